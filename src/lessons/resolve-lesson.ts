@@ -3,7 +3,8 @@ import { parseFailure, type Parsed } from '../scenario/format/schema.ts';
 import type { Lesson } from './format/lesson.ts';
 import { runOfLesson, scriptOfLesson, type ResolvedLesson } from './lesson-run.ts';
 import { ScriptPlayer } from './script/play-script.ts';
-import { MAX_STEP_WAIT_S, timeOf } from './script/step-outcome.ts';
+import { timeOf } from './script/step-outcome.ts';
+import { MAX_WAIT_S } from '../scenario/format/cue.ts';
 
 /** Returns the run at a lesson's start, or the cue or step that does not happen on this seed. */
 export function resolveLesson(lesson: Lesson, seed: number): Parsed<ResolvedLesson> {
@@ -15,7 +16,7 @@ export function resolveLesson(lesson: Lesson, seed: number): Parsed<ResolvedLess
       return parseFailure(
         `script[${i}]`,
         outcome.rejection === null
-          ? `waits for something that does not happen within ${MAX_STEP_WAIT_S} s`
+          ? `waits for something that does not happen within ${MAX_WAIT_S} s`
           : `is rejected: ${outcome.rejection}`,
       );
   return { ok: true, value: runOfLesson(lesson, seed, resolved.value, outcomes.map(timeOf)) };

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { attachCaptions } from '../../lessons/authoring/attach-captions.ts';
+import { attachCues } from '../../lessons/authoring/attach-cues.ts';
 import { checkLesson, seedsOf, type CheckedLesson } from '../../lessons/check-lesson.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { runOfLesson, scriptOfLesson, type ResolvedLesson } from '../../lessons/lesson-run.ts';
@@ -11,8 +11,8 @@ import { timeOf, type StepOutcome } from '../../lessons/script/step-outcome.ts';
 import { surveyScript, type Survey } from '../../lessons/script/survey-script.ts';
 import { readScenario } from '../../runtime/cues/read-scenario.ts';
 import { resolveCues } from '../../runtime/cues/resolve-cues.ts';
-import type { CuedScenario } from '../../scenario/format/cue.ts';
 import type { Parsed } from '../../scenario/format/schema.ts';
+import type { Variant } from '../../scenario/built-in/built-in.ts';
 
 /** What the page needs played for lessons, which a Worker does for it. */
 export interface LessonService {
@@ -23,7 +23,7 @@ export interface LessonService {
   /** Unlike `resolve`, this leaves out the steps that cannot happen. */
   playDraft(draft: Lesson): { readonly outcomes: readonly StepOutcome[]; readonly run: ResolvedLesson };
   survey(draft: Lesson): Survey;
-  attachCaptions(request: { lesson: Lesson; source: CuedScenario }): Lesson;
+  attachCues(request: { lesson: Lesson; source: Variant }): Lesson;
   verify(request: { lesson: Lesson; result: LessonResult }): Verdict;
 }
 
@@ -44,9 +44,9 @@ export function lessonService(): LessonService {
       ({ run, script = [] }) => [run, script.map((step) => (step.kind === 'action' ? step : step.at))],
       (draft) => surveyScript(playerOf(draft), draft.script ?? []),
     ),
-    attachCaptions: ({ lesson, source }) => ({
+    attachCues: ({ lesson, source }) => ({
       ...lesson,
-      script: attachCaptions(playerOf(lesson), lesson.script ?? [], source),
+      script: attachCues(playerOf(lesson), lesson.script ?? [], source),
     }),
     verify: ({ lesson, result }) => verifierOf(lesson)(result),
   };

@@ -9,13 +9,16 @@ import { changesNothing } from '../format/action-kinds.ts';
 import { lessonOfRun } from './new-lesson.ts';
 
 test.each(builtInScenarios.flatMap((one) => variantsOf(one).slice(-1)))(
-  'a copy of $key has its commands and captions',
-  ({ scenario, source }) => {
+  'a copy of $key has its commands and captions, and no cue has become a fixed time',
+  (source) => {
+    const { scenario } = source;
     const service = lessonService();
     const original = runOfScenario(scenario, 0);
-    const { run, outcomes } = service.playDraft(
-      service.attachCaptions({ lesson: lessonOfRun('own-1', original), source }),
-    );
+    const draft = service.attachCues({ lesson: lessonOfRun('own-1', original), source });
+    const { run, outcomes } = service.playDraft(draft);
+    const fixedMs = [...source.source.commands, ...(source.source.captions ?? [])].map(({ atMs }) => atMs);
+    for (const { at } of draft.script ?? [])
+      expect([undefined, draft.run.openMs, ...fixedMs]).toContain(at.notBeforeMs);
     expect(outcomes.filter(({ ok }) => !ok)).toEqual([]);
     expect(run.scenario.commands.map(toSharedCommand)).toEqual(
       commandsOfRun(original).filter(({ atUs, command }) => atUs < run.momentUs || !changesNothing(command)),

@@ -17,11 +17,36 @@ export function waitsForEvent({ event, when }: StepTime): boolean {
   return event !== undefined || when !== undefined;
 }
 
+/** Returns whether a step only follows the one before it, at once or after a delay. */
+export function isDelay(at: StepTime): boolean {
+  return !waitsForEvent(at) && at.notBeforeMs === undefined;
+}
+
 /** Inserts a step after those that happen up to its time. A caption that lost its event follows it, and may get one. */
 export function insertStep(steps: readonly TimedStep[], step: ScriptStep, atUs: InstantUs): readonly TimedStep[] {
   // Steps that were added at one paused instant are played a microsecond apart.
   const index = steps.findLastIndex((one) => (one.atUs ?? (one.step.at.notBeforeMs ?? Infinity) * 1000) < atUs + 1000);
-  return steps.toSpliced(index + 1, 0, { step, atUs });
+  const inserted = steps.toSpliced(index + 1, 0, { step, atUs });
+  const next = steps[index + 1];
+  if (next === undefined || next.atUs === null) return inserted;
+  // If the new step falls into the next one's delay, only the rest of that delay remains.
+  const afterMs = (next.atUs - atUs) / 1000;
+  return afterMs <= (next.step.at.afterMs ?? 0) ? inserted.with(index + 2, withTime(next, { afterMs })) : inserted;
+}
+
+/** Removes a step. If the next one only follows it after a delay, that one takes over its wait and so keeps its time. */
+export function removeStep(steps: readonly TimedStep[], index: number): readonly TimedStep[] {
+  const [removed, next] = [steps[index], steps[index + 1]];
+  const rest = steps.toSpliced(index, 1);
+  if (removed === undefined || removed.atUs === null || next === undefined || !isDelay(next.step.at)) return rest;
+  const { at } = removed.step;
+  const delayMs = next.step.at.afterMs ?? 0;
+  const field = at.notBeforeMs === undefined ? 'afterMs' : 'notBeforeMs';
+  return rest.with(index, withTime(next, { ...at, [field]: (at[field] ?? 0) + delayMs }));
+}
+
+function withTime({ step, atUs }: TimedStep, at: StepTime): TimedStep {
+  return { step: { ...step, at }, atUs };
 }
 
 export function actionOf({ atUs, command }: SharedCommand): ScriptStep {
@@ -41,9 +66,12 @@ export function insertCommand(steps: readonly TimedStep[], { atUs, command }: Sh
 export function swapSteps(steps: readonly TimedStep[], index: number): readonly TimedStep[] {
   const [first, second] = [steps[index], steps[index + 1]];
   if (first === undefined || second === undefined) return steps;
+  // A step that waits beyond its event uses the event only to tell the time.
+  const areDelayed = [first, second].every(({ step: { at } }) => !waitsForEvent(at) || at.afterMs !== undefined);
   const inPlaceOf = (own: TimedStep, other: TimedStep): TimedStep => {
-    if (waitsForEvent(own.step.at)) return own;
-    if (!waitsForEvent(other.step.at)) return { step: { ...own.step, at: other.step.at }, atUs: other.atUs };
+    if (!areDelayed && waitsForEvent(own.step.at)) return own;
+    if (areDelayed || !waitsForEvent(other.step.at))
+      return { step: { ...own.step, at: other.step.at }, atUs: other.atUs };
     // A step that moves ahead of an event must come before it, or the event would be missed.
     const atUs =
       other.atUs === null ? null : Math.max(steps[index - 1]?.atUs ?? 0, other.atUs - (own === second ? 2_000_000 : 0));

@@ -8,10 +8,11 @@ import { runOfLesson } from '../lesson-run.ts';
 import { ownLesson } from '../own-lesson.test-support.ts';
 import { lessonRun } from '../play-lesson.test-support.ts';
 import { resolveLesson } from '../resolve-lesson.ts';
-import { insertStep } from './edit-script.ts';
+import { insertStep, type TimedStep, atTime, removeStep } from './edit-script.ts';
 import { ScriptPlayer } from './play-script.ts';
 import { timeOf } from './step-outcome.ts';
 import { surveyScript } from './survey-script.ts';
+import { resolveCues } from '../../runtime/cues/resolve-cues.ts';
 
 const player = new ScriptPlayer(lessonRun({ ...ownLesson, script: [] }).scenario, 1);
 const action = (type: 'killProcess' | 'start', machine: string, afterMs = 0): ScriptStep => ({
@@ -92,4 +93,36 @@ test('reports an action that Kafka rejects later', () => {
   expect(errors).toEqual([
     { atUs: player.atEnd().nowUs - 1, message: expect.stringContaining('1 partition') as string },
   ]);
+});
+
+test('a script and a scenario give the same cues the same times', () => {
+  const kill = { type: 'killProcess', machine: 'b1' } as const;
+  const atMs = player.scenario.openMs ?? 0;
+  const chains = [
+    [{ event: 'LeaderElected' }, { event: 'LeaderElected topic=orders' }, { afterMs: 500 }],
+    [{ event: 'LeaderElected topic=orders', when: 'isAvailable("orders-0")' }, { event: 'BrokerFenced' }],
+    [{ event: 'BrokerFenced' }, {}, { when: 'count("LeaderElected") > 0' }],
+  ];
+  for (const waits of chains) {
+    const outcomes = player.play([action('killProcess', 'b1'), ...waits.map((at) => ({ ...elected, at }))]);
+    const captions = [{ notBeforeMs: atMs }, ...waits].map((at) => ({ at, text: NO_TEXT }));
+    expect(resolveCues({ ...player.scenario, commands: [{ atMs, command: kill }], captions }, 1)).toMatchObject({
+      value: { captions: outcomes.map((outcome) => ({ atMs: Math.round((timeOf(outcome) ?? -1000) / 1000) })) },
+    });
+  }
+});
+
+test('adding or removing a caption moves no step that follows after a delay', () => {
+  const script = [
+    action('killProcess', 'b1', 2000),
+    { ...elected, at: { ...elected.at, afterMs: 3000 } },
+    action('start', 'b1', 4000),
+  ];
+  const timesOf = (steps: readonly TimedStep[]) => player.play(steps.map(({ step }) => step)).map(timeOf);
+  const timed = player.play(script).map((outcome, i) => ({ step: script[i] ?? elected, atUs: timeOf(outcome) ?? 0 }));
+  const insertions = timed.map(({ atUs }) =>
+    insertStep(timed, { ...elected, at: atTime(atUs - 1_000_000) }, atUs - 1_000_000),
+  );
+  for (const edited of [...insertions, ...insertions.map(removeStep), removeStep(timed, 1)])
+    expect(timesOf(edited)).toEqual(edited.map(({ atUs }) => atUs));
 });

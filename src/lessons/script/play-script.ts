@@ -1,17 +1,16 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { POLL_US } from '../../runtime/cues/resolve-cues.ts';
 import { EvaluatedRun } from '../../runtime/expressions/evaluated-run.ts';
-import { RunEvaluator } from '../../runtime/expressions/run-evaluator.ts';
 import { validateLinkTime } from '../../scenario/links/shared-run.ts';
 import type { ScriptStep, StepTime } from '../format/lesson.ts';
-import { MAX_STEP_WAIT_S, type StepOutcome } from './step-outcome.ts';
+import type { StepOutcome } from './step-outcome.ts';
+import { type CueTime, nextPollUs, waitForCue } from '../../runtime/cues/cue-wait.ts';
+import { MAX_WAIT_S } from '../../scenario/format/cue.ts';
 
 /** The run after a step. It is never advanced, only forked. */
 interface Position {
   readonly run: EvaluatedRun;
-  /** The event that the step waited for. The next step must not miss another event of that instant. */
-  readonly event: { readonly pattern: string; readonly atUs: InstantUs } | null;
+  readonly time: CueTime;
 }
 
 interface PlayedStep extends Position {
@@ -27,7 +26,8 @@ export class ScriptPlayer {
   /** Scripts start at the scenario's `openMs`. */
   constructor(scenario: Scenario, seed: number) {
     this.scenario = scenario;
-    this.start = { run: EvaluatedRun.start(scenario, seed, Math.round((scenario.openMs ?? 0) * 1000)), event: null };
+    const atUs = Math.round((scenario.openMs ?? 0) * 1000);
+    this.start = { run: EvaluatedRun.start(scenario, seed, atUs), time: { atUs } };
   }
 
   /** Returns what becomes of each step. One that cannot happen is left out, and the rest go on without it. */
@@ -35,8 +35,7 @@ export class ScriptPlayer {
     const { played } = this;
     for (const [i, step] of steps.entries()) {
       const key = JSON.stringify([step.at, step.kind === 'action' ? step.commands : []]);
-      if (played[i]?.key !== key)
-        played.splice(i, Infinity, { ...this.playStep(played[i - 1] ?? this.start, step), key });
+      if (played[i]?.key !== key) played.splice(i, Infinity, { ...playStep(played[i - 1] ?? this.start, step), key });
     }
     played.length = steps.length;
     return played.map(({ outcome }) => outcome);
@@ -47,37 +46,37 @@ export class ScriptPlayer {
     return (this.played.at(-1) ?? this.start).run.fork();
   }
 
-  private playStep(before: Position, step: ScriptStep): PlayedStep {
-    const run = before.run.fork();
-    const waited = this.waitFor({ ...before, run }, step.at);
-    if (waited === null) return { ...before, outcome: { ok: false, rejection: null } };
-    const { afterMs = 0, notBeforeMs = 0 } = step.at;
-    const atUs = Math.max(run.nowUs + Math.round(afterMs * 1000), Math.round(notBeforeMs * 1000));
-    const tooLate = validateLinkTime(atUs);
-    if (tooLate !== null) return { ...before, outcome: { ok: false, rejection: tooLate } };
-    const event = atUs === run.nowUs && step.kind !== 'action' ? waited.event : null;
-    run.runTo(atUs);
-    const known = run.rejections.length;
-    for (const command of step.kind === 'action' ? step.commands : []) run.give(command);
-    const rejection = run.rejections[known]?.reason;
-    if (rejection !== undefined) return { ...before, outcome: { ok: false, rejection } };
-    // Each step has an instant of its own, so that it sees what the step before it did.
-    run.runTo(atUs + 1);
-    return { run, event, outcome: { ok: true, atUs } };
+  /** Returns the time that a further step would have, or null if its wait lasts beyond `deadlineUs`. */
+  timeOfNext(at: StepTime, deadlineUs: InstantUs): InstantUs | null {
+    const { run, time } = this.played.at(-1) ?? this.start;
+    return playUntilCue({ run: run.fork(), time }, at, deadlineUs)?.atUs ?? null;
   }
+}
 
-  /** Advances the run until the event has happened and the condition holds. Returns null if they do not. */
-  private waitFor({ run, event: last }: Position, { event, when }: StepTime): Position | null {
-    const fromUs = last === null ? Math.max(0, run.nowUs - 1) : last.atUs + (last.pattern === event ? 1 : 0);
-    const evaluator = new RunEvaluator(run.shown, fromUs);
-    const pollUs = POLL_US[this.scenario.cluster.timing];
-    const deadlineUs = run.nowUs + MAX_STEP_WAIT_S * 1_000_000;
-    for (; run.nowUs <= deadlineUs; run.runTo((Math.floor(run.nowUs / pollUs) + 1) * pollUs)) {
-      const atUs = event === undefined ? run.nowUs : evaluator.firstTimeOf(event);
-      if (atUs === undefined || (when !== undefined && evaluator.read([when])[when] !== true)) continue;
-      if (event !== undefined) return { run, event: { pattern: event, atUs } };
-      return { run, event: when === undefined ? last : null };
-    }
-    return null;
+function playStep(before: Position, step: ScriptStep): PlayedStep {
+  const failed = (rejection: string | null): PlayedStep => ({ ...before, outcome: { ok: false, rejection } });
+  const run = before.run.fork();
+  const time = playUntilCue({ ...before, run }, step.at, run.nowUs + MAX_WAIT_S * 1_000_000);
+  if (time === null) return failed(null);
+  const atUs = Math.max(time.atUs, run.nowUs);
+  const tooLate = validateLinkTime(atUs);
+  if (tooLate !== null) return failed(tooLate);
+  run.runTo(atUs);
+  const known = run.rejections.length;
+  for (const command of step.kind === 'action' ? step.commands : []) run.give(command);
+  const rejection = run.rejections[known]?.reason;
+  if (rejection !== undefined) return failed(rejection);
+  // Each step has an instant of its own, so that it sees what the step before it did.
+  run.runTo(atUs + 1);
+  // The step after an action waits for that action's effects, so no earlier event counts.
+  return { run, time: step.kind === 'action' ? { atUs } : { ...time, atUs }, outcome: { ok: true, atUs } };
+}
+
+function playUntilCue({ run, time: start }: Position, at: StepTime, deadlineUs: InstantUs): CueTime | null {
+  const poll = waitForCue(run, at, start);
+  for (; run.nowUs <= deadlineUs; run.runTo(nextPollUs(run))) {
+    const time = poll();
+    if (time !== null) return time;
   }
+  return null;
 }

@@ -1,8 +1,5 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 
-/** How long a step waits for its event. A producer gives up after 120 seconds by default. */
-export const MAX_STEP_WAIT_S = 150;
-
 /** The time of a step, or why it cannot happen. Without a `rejection`, its event does not come. */
 export type StepOutcome =
   | { readonly ok: true; readonly atUs: InstantUs }

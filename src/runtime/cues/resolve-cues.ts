@@ -1,15 +1,11 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
-import type { Scenario, TimingName } from '../../engine/world/scenario.ts';
+import type { Scenario } from '../../engine/world/scenario.ts';
 import type { View } from '../../projection/view.ts';
-import { cuesOf, replaceCues, type Cue, type CuedScenario, type Wait } from '../../scenario/format/cue.ts';
+import { cuesOf, replaceCues, type Cue, type CuedScenario, type Wait, MAX_WAIT_S } from '../../scenario/format/cue.ts';
 import { parseFailure, type Parsed, type ParseFailure } from '../../scenario/format/schema.ts';
 import { EvaluatedRun } from '../expressions/evaluated-run.ts';
-import { RunEvaluator } from '../expressions/run-evaluator.ts';
-
-/** The interval at which events and conditions are checked. */
-export const POLL_US: Readonly<Record<TimingName, number>> = { classroom: 100_000, kafka: 10_000, fast: 10_000 };
-const MAX_WAIT_S = 600;
+import { type CueTime, nextPollUs, waitForCue } from './cue-wait.ts';
 
 /** A cue or a fixed time of the script, while the run is played. */
 interface Entry {
@@ -18,13 +14,8 @@ interface Entry {
   /** The entry at whose time the wait begins. */
   readonly previous: Entry | undefined;
   readonly command: Command | undefined;
-  evaluator?: RunEvaluator;
-  /** The entry's time, once it is known. It can lie ahead of the run. */
-  atUs?: InstantUs;
-  /** The time from which the entries that follow count events. */
-  eventsFromUs?: InstantUs;
-  /** The type of the event that ended the wait one microsecond before `eventsFromUs`, if one did. */
-  endedBy?: string | undefined;
+  poll?: ReturnType<typeof waitForCue>;
+  time: CueTime | null;
 }
 
 /** Plays a script once and returns it with a time in place of each cue, or the first cue that does not happen. */
@@ -40,7 +31,10 @@ export function timesOfCues(source: CuedScenario, seed: number = source.seed): P
   const paths = [...cuesOf(source).keys()];
   const failure = paths.length === 0 ? null : play(source, seed, [...entries.value.values()]);
   return (
-    failure ?? { ok: true, value: new Map(paths.map((path) => [path, (entries.value.get(path)?.atUs ?? 0) / 1000])) }
+    failure ?? {
+      ok: true,
+      value: new Map(paths.map((path) => [path, (entries.value.get(path)?.time?.atUs ?? 0) / 1000])),
+    }
   );
 }
 
@@ -53,7 +47,7 @@ function entriesOf(source: CuedScenario): Parsed<ReadonlyMap<string, Entry>> {
     const previous = entries.get(wait.after === undefined ? defaultPrevious : `cues.${wait.after}`);
     if (wait.after !== undefined && previous === undefined)
       failures.push(parseFailure(path, `there is no earlier entry named ${JSON.stringify(wait.after)} in cues`));
-    entries.set(path, { path, wait, previous, command });
+    entries.set(path, { path, wait, previous, command, time: null });
   };
   for (const [name, cue] of Object.entries(source.cues ?? {})) add(`cues.${name}`, cue);
   for (const list of ['commands', 'captions'] as const) {
@@ -69,52 +63,29 @@ function entriesOf(source: CuedScenario): Parsed<ReadonlyMap<string, Entry>> {
 
 function play(source: CuedScenario, seed: number, entries: readonly Entry[]): ParseFailure | null {
   const run = EvaluatedRun.start({ ...replaceCues(source, () => 0), commands: [] }, seed);
-  const pollUs = POLL_US[source.cluster.timing];
   let waiting = entries;
   let unissued = entries.filter(({ command }) => command !== undefined);
   for (;;) {
     let view: View | undefined;
-    for (const entry of waiting) check(entry, run, () => (view ??= run.view()));
-    waiting = waiting.filter(({ atUs }) => atUs === undefined);
+    for (const entry of waiting) {
+      const start = entry.previous === undefined ? { atUs: 0 } : entry.previous.time;
+      if (start === null) continue;
+      entry.poll ??= waitForCue(run, entry.wait, start);
+      entry.time = entry.poll(() => (view ??= run.view()));
+    }
+    waiting = waiting.filter(({ time }) => time === null);
     if (waiting.length === 0) return null;
     const overdue = waiting.find((entry) => run.nowUs - startOf(entry) > MAX_WAIT_S * 1_000_000);
     if (overdue !== undefined) return neverHappens(overdue, run);
     // Commands follow the checks, so that those of one instant are issued in the script's order, as in a replay.
-    for (const { atUs, command } of unissued) if (atUs === run.nowUs && command !== undefined) run.give(command);
-    unissued = unissued.filter(({ atUs }) => atUs !== run.nowUs);
-    const nextPollUs = (Math.floor(run.nowUs / pollUs) + 1) * pollUs;
-    run.runTo(unissued.reduce((nextUs, { atUs = Infinity }) => Math.min(nextUs, atUs), nextPollUs));
+    for (const { time, command } of unissued) if (time?.atUs === run.nowUs && command !== undefined) run.give(command);
+    unissued = unissued.filter(({ time }) => time?.atUs !== run.nowUs);
+    run.runTo(unissued.reduce((nextUs, { time }) => Math.min(nextUs, time?.atUs ?? Infinity), nextPollUs(run)));
   }
 }
 
 function startOf({ previous }: Entry): InstantUs {
-  return previous === undefined ? 0 : (previous.atUs ?? Infinity);
-}
-
-/** Gives an entry its time if what it waits for has happened. */
-function check(entry: Entry, run: EvaluatedRun, view: () => View): void {
-  const { event, when, afterMs = 0, notBeforeMs = 0 } = entry.wait;
-  let readyUs = startOf(entry);
-  let eventsFromUs = entry.previous?.eventsFromUs ?? 0;
-  let endedBy = entry.previous?.endedBy;
-  if (readyUs === Infinity) return;
-  if (event !== undefined || when !== undefined) {
-    if (run.nowUs < readyUs) return;
-    const type = event?.trim().split(' ')[0];
-    // One step emits several events at the same instant.
-    const sharesInstant = type !== undefined && endedBy !== undefined && type !== endedBy;
-    const evaluator = (entry.evaluator ??= new RunEvaluator(run.shown, eventsFromUs - (sharesInstant ? 1 : 0)));
-    const eventUs = event === undefined ? undefined : evaluator.firstTimeOf(event);
-    if (event !== undefined && eventUs === undefined) return;
-    if (when !== undefined && evaluator.read([when], view())[when] !== true) return;
-    readyUs = run.nowUs;
-    // The next cue must not miss an event that happened between this one's event and the poll.
-    eventsFromUs = eventUs !== undefined && when === undefined ? eventUs + 1 : readyUs;
-    endedBy = when === undefined ? type : undefined;
-  }
-  entry.atUs = Math.max(readyUs + Math.round(afterMs * 1000), Math.round(notBeforeMs * 1000));
-  entry.eventsFromUs = entry.atUs === readyUs ? eventsFromUs : entry.atUs;
-  entry.endedBy = entry.atUs === readyUs ? endedBy : undefined;
+  return previous === undefined ? 0 : (previous.time?.atUs ?? Infinity);
 }
 
 function neverHappens(entry: Entry, { rejections }: EvaluatedRun): ParseFailure {

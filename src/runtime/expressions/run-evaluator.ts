@@ -29,10 +29,10 @@ export class RunEvaluator {
     return Object.fromEntries(expressions.map((source) => [source, evaluate(expressionOf(source), evidence)]));
   }
 
-  /** Returns the time of the first event since the opening that matches a pattern. */
-  firstTimeOf(pattern: string): InstantUs | undefined {
+  /** Returns the events since the opening that match a pattern. */
+  eventsMatching(pattern: string): readonly TraceRecord[] {
     const { nowUs } = this.shown.world();
-    return eventsOf({ happened: (type) => this.events.of(type, nowUs) }, pattern).at(0)?.id.atUs;
+    return eventsOf({ happened: (type) => this.events.of(type, nowUs) }, pattern);
   }
 
   private evidence(view: View): EvaluationContext {

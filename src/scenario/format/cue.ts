@@ -18,6 +18,9 @@ export interface Wait {
   readonly notBeforeMs?: number;
 }
 
+/** A cue that has not happened after this long is an error. */
+export const MAX_WAIT_S = 600;
+
 /** The fields that hold a cue. Each stands in for the field of the same name with the suffix `Ms`. */
 export const CUE_FIELDS = ['at', 'since', 'from', 'open', 'until'] as const;
 type CueField = (typeof CUE_FIELDS)[number];

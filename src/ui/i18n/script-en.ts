@@ -16,6 +16,7 @@ export const scriptEn = {
   whenEvent: (clause: string) => `When ${clause}`,
   later: (seconds: number) => `${seconds} s later`,
   when: 'When',
+  afterPrevious: 'after the previous step',
   fixedTime: 'at a fixed time',
   clock: 'Time (m:ss)',
   badTime: 'Type a time such as 0:45, from the start of the lesson up to two hours.',

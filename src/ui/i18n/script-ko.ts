@@ -17,6 +17,7 @@ export const scriptKo: typeof scriptEn = {
   whenEvent: (clause) => clause,
   later: (seconds) => `${seconds}초 뒤`,
   when: '시점',
+  afterPrevious: '앞 단계에 이어서',
   fixedTime: '정해진 시각에',
   clock: '시각 (분:초)',
   badTime: '레슨 시작부터 두 시간 사이의 시각을 0:45처럼 입력하세요.',

@@ -6,9 +6,9 @@ import { ScriptEditor } from '../../app/script/script-editor.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { draftText } from '../../lessons/authoring/draft-text.ts';
-import type { CuedScenario } from '../../scenario/format/cue.ts';
 import { showNotice } from '../components/notices.ts';
 import { saveDraft, watchDraft } from './drafts.ts';
+import type { Variant } from '../../scenario/built-in/built-in.ts';
 
 export const DRAFT_HEAD = '#/1/draft/';
 
@@ -18,13 +18,13 @@ export const editors = createStore<{ readonly editor: ScriptEditor | null }>(() 
 let isOpening = false;
 
 /** Opens a lesson in the Script panel. `source` is the scenario that it was copied from, with its cues. */
-export async function openDraft(playground: Playground, lesson: Lesson, source?: CuedScenario): Promise<void> {
+export async function openDraft(playground: Playground, lesson: Lesson, source?: Variant): Promise<void> {
   if (isOpening) return;
   const worker = newLessonWorker();
   isOpening = true;
   document.body.setAttribute('aria-busy', 'true');
   try {
-    const draft = source === undefined ? lesson : await worker.call('attachCaptions', { lesson, source });
+    const draft = source === undefined ? lesson : await worker.call('attachCues', { lesson, source });
     const { run } = await worker.call('playDraft', draft);
     const link = DRAFT_HEAD + draft.id;
     const scenario = scenarioOnStage({ run, recording: null });

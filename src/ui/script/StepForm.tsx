@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import { timedSteps } from '../../app/script/editor-state.ts';
 import { NO_TEXT } from '../../lessons/format/lesson-json.ts';
 import type { ScriptStep, QuestionStep, StepTime } from '../../lessons/format/lesson.ts';
-import { atTime, insertStep, swapSteps, waitsForEvent } from '../../lessons/script/edit-script.ts';
+import { atTime, insertStep, swapSteps, waitsForEvent, isDelay, removeStep } from '../../lessons/script/edit-script.ts';
 import { LESSON_LIMITS } from '../../lessons/script/parse-script.ts';
 import { keyOfEvent, firstAfterEachStep } from '../../lessons/script/run-events.ts';
 import { LINK_LIMITS } from '../../scenario/links/shared-run.ts';
@@ -70,7 +70,7 @@ function TimeForm({ step, index }: StepFormProps) {
   const state = useEditor();
   const textOf = useEventText();
   const steps = timedSteps(state);
-  const others = steps.toSpliced(index, 1);
+  const others = removeStep(steps, index);
   const ownUs =
     steps[index]?.atUs ?? Math.max((step.at.notBeforeMs ?? 0) * 1000, steps[index - 1]?.atUs ?? state.run.momentUs);
   // What follows an action may be its effect, so it cannot wait for that.
@@ -102,7 +102,7 @@ function TimeForm({ step, index }: StepFormProps) {
     <div className="script-row">
       <ValueInput
         label={script.when}
-        value={chosen < 0 ? (textOf(step.at) ?? 'fixed') : String(chosen)}
+        value={chosen < 0 ? (textOf(step.at) ?? (isDelay(step.at) ? script.afterPrevious : 'fixed')) : String(chosen)}
         options={[
           ['fixed', script.fixedTime],
           ...events.map(({ at, atUs }, i) => [String(i), `${clockText(atUs, 'seconds')} ${textOf(at)}`] as const),

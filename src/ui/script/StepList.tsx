@@ -1,7 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { timedSteps, type EditorState } from '../../app/script/editor-state.ts';
 import type { ScriptStep } from '../../lessons/format/lesson.ts';
-import { MAX_STEP_WAIT_S } from '../../lessons/script/step-outcome.ts';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { usePlayground } from '../context/playground-context.tsx';
@@ -14,6 +13,8 @@ import { hasBlankText } from './check-draft.ts';
 import { StepForm } from './StepForm.tsx';
 import { useEditor } from './use-editor.ts';
 import { useEventText } from './use-event-text.ts';
+import { removeStep } from '../../lessons/script/edit-script.ts';
+import { MAX_WAIT_S } from '../../scenario/format/cue.ts';
 
 const ICONS = { action: 'bolt', caption: 'caption', question: 'info' } as const;
 
@@ -105,7 +106,7 @@ function StepRow({
         size="small"
         className="ghost"
         label={script.remove}
-        onPress={() => editor.editSteps(timedSteps(state).toSpliced(index, 1))}
+        onPress={() => editor.editSteps(removeStep(timedSteps(state), index))}
       />
       {step.kind === 'question' && !isEditing ? (
         <ul className="script-answers">
@@ -133,7 +134,7 @@ function problemOf(
 ): string | null {
   const outcome = outcomes.get(step.at);
   if (outcome?.ok === false)
-    return outcome.rejection === null ? strings.neverHappens(MAX_STEP_WAIT_S) : strings.rejected(outcome.rejection);
+    return outcome.rejection === null ? strings.neverHappens(MAX_WAIT_S) : strings.rejected(outcome.rejection);
   if (step.kind !== 'action') return hasBlankText(step) ? strings.blank : null;
   const error = survey.errors.find(({ atUs }) => atUs === outcome?.atUs);
   return error === undefined ? null : strings.kafkaError(error.message);

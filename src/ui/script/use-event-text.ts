@@ -10,6 +10,6 @@ export function useEventText(): (at: StepTime) => string | null {
   return (at) => {
     if (!waitsForEvent(at)) return null;
     const text = at.label === undefined ? [at.event ?? [], at.when ?? []].flat().join(' · ') : inLanguage(at.label);
-    return at.afterMs === undefined ? text : `${text} (${script.later(at.afterMs / 1000)})`;
+    return at.afterMs === undefined ? text : `${text} (${script.later(Math.round(at.afterMs) / 1000)})`;
   };
 }

@@ -47,9 +47,9 @@ export function OwnLessons() {
       .flatMap((one) => variantsOf(one));
     const variant = variants.find((one) => one.source.cluster.mode === mode) ?? variants[0];
     if (variant === undefined) throw new Error('expected a listed scenario');
-    const { scenario, source } = variant;
+    const { scenario } = variant;
     const stage = status?.scenarios.find(({ name }) => name === scenario.name)?.stage ?? 'replicas';
-    void openDraft(playground, lessonOfRun(newLessonId(), { ...runOfScenario(scenario, 0), look: { stage } }), source);
+    void openDraft(playground, lessonOfRun(newLessonId(), { ...runOfScenario(scenario, 0), look: { stage } }), variant);
   };
   const remove = (id: string, title: string): void => {
     if (!confirm(teaching.reallyDelete(title))) return;
