@@ -18,7 +18,11 @@ export function operatorChecks(tools: JavaTools, folder: string): Check[] {
     const reassign = (action: string): Promise<string> =>
       tools.runTool('reassign.ReassignPartitionsCommand', '--reassignment-json-file', plan, action);
     assert.match(await reassign('--execute'), /Successfully started/);
-    assert.match(await reassign('--verify'), /moved-0 is completed/);
+    // The new replicas join the ISR after up to two fetch waits, which can take longer than the tool needs to start.
+    const deadlineMs = performance.now() + 30_000;
+    let status = await reassign('--verify');
+    while (status.includes('still in progress') && performance.now() < deadlineMs) status = await reassign('--verify');
+    assert.match(status, /moved-0 is completed/);
     assert.match(
       await tools.runTool('LogDirsCommand', '--describe', '--broker-list', '3', '--topic-list', 'moved'),
       /"size":[1-9]/,
