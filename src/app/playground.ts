@@ -33,11 +33,13 @@ import { share } from '../projection/share.ts';
 import { watchMemoryBudget } from './memory-budget.ts';
 import { keepPanelsInMode } from './store/panels.ts';
 import type { LaneWatch } from '../projection/focus/lanes-view.ts';
+import { type CommandQueue, commandQueue } from './session/command-queue.ts';
 
 /** The application without React: a store, a session and their shared lifecycle. */
 export interface Playground {
   readonly store: PlaygroundStore;
   readonly session: Session;
+  readonly enqueue: CommandQueue['enqueue'];
   /** The data for the traffic graph under the timeline. */
   readonly traffic: Traffic;
   /** Publishes a ZooKeeper server's tree to the store. Null unsubscribes. */
@@ -145,7 +147,9 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
   };
   const tracked = withCommandTracking(store, session);
   let intercepted = tracked;
+  const queue = commandQueue(store, (command) => intercepted.send(command));
   const resetForNewRun = (): void => {
+    queue.clear();
     intercepted = tracked;
     dismissLink();
     traffic.forget();
@@ -156,11 +160,12 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     store,
     session: {
       ...tracked,
-      send: (command) => intercepted.send(command),
+      send: queue.send,
       play: () => intercepted.play(),
       undo: () => intercepted.undo(),
       redo: () => intercepted.redo(),
     },
+    enqueue: queue.enqueue,
     intercept: (interceptor) => void (intercepted = { ...tracked, ...interceptor?.(tracked) }),
     traffic,
     ...panelsOf(store, session),

@@ -10,6 +10,7 @@ import { ROW_KEYS, type ListDelta, type RowKey, type RowsDelta, type View, type 
 export function applyDelta(view: View, delta: ViewDelta): View {
   return {
     nowUs: delta.nowUs,
+    commands: applySection(view.commands, delta.commands),
     run: applySection(view.run, delta.run),
     quorum: applySection(view.quorum, delta.quorum),
     metadata: applySection(view.metadata, delta.metadata),

@@ -7,6 +7,7 @@ import { ROW_KEYS, type RowKey, type RowsDelta, type View, type ViewDelta } from
 export function diffViews(previous: View, next: View): ViewDelta {
   return {
     nowUs: next.nowUs,
+    ...diffSection('commands', previous, next),
     ...diffSection('run', previous, next),
     ...diffSection('quorum', previous, next),
     ...diffSection('metadata', previous, next),

@@ -381,7 +381,7 @@ const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<Tr
     sentCrc: 'number',
   },
   RecordsFailed: { ...byClient, recordCount: 'number', values: 'texts', error: 'text', message: 'text' },
-  ProduceRetried: { ...byClient, error: 'text', attempt: 'number', recordCount: 'number' },
+  ProduceRetried: { ...byClient, error: 'text', attempt: 'number', recordCount: 'number', sentCrc: 'number' },
   ProcessorStepChanged: {
     client: 'text',
     step: ['starting', 'reading', 'processing', 'writing', 'committing', 'aborting', 'fenced'],
@@ -437,7 +437,12 @@ const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<Tr
     replica: 'number',
     reason: ['closest', 'expired', 'offsetOutOfRange', 'unavailable'],
   },
-  PositionReset: { ...byClient, offset: 'number', reason: 'text' },
+  PositionReset: {
+    ...byClient,
+    offset: 'number',
+    cause: ['committedOffset', 'autoOffsetReset', 'seek', 'seekToBound', 'truncation'],
+    reason: 'text',
+  },
   FetchFailed: { ...byClient, error: 'text' },
   CoordinatorFound: { ...byMember, host: 'text' },
   GroupJoining: { ...byMember, reason: 'text' },
@@ -453,7 +458,7 @@ const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<Tr
   RecordProcessed: { ...byClient, commit: commitTimes, offset: 'number', value: 'text' },
   ProcessingFailed: { ...byClient, offset: 'number', value: 'text' },
   MetadataUpdated: { client: 'text', partitions: 'structure' },
-  CommandDone: { client: 'text', commandId: 'number', text: 'text' },
+  CommandDone: { client: 'text', commandId: 'number', text: 'text', result: 'structure' },
   CommandRefused: { client: 'text', commandId: 'number', error: 'text', message: 'text' },
 };
 

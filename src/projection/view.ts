@@ -20,6 +20,7 @@ import type { ClusterMode } from '../engine/world/scenario.ts';
 import type { GroupProcessingView } from './processing-view.ts';
 import type { CrossZoneTraffic, ZoneChanged, ZoneView } from './zones-view.ts';
 import type { ShareGroupView } from './share-groups-view.ts';
+import type { IssuedCommandsView } from './issued-commands.ts';
 
 /**
  * The state of a run as the page sees it, in plain data. It is projected from a complete world, sent as a `ViewDelta`,
@@ -29,6 +30,7 @@ import type { ShareGroupView } from './share-groups-view.ts';
 export interface View {
   readonly nowUs: InstantUs;
   readonly run: RunView;
+  readonly commands: IssuedCommandsView;
   readonly quorum: QuorumView;
   /** The control plane's committed metadata, which is authoritative. Individual brokers may have a stale copy. */
   readonly metadata: MetadataView;
@@ -445,6 +447,7 @@ export interface RowsDelta<Row> {
 export interface ViewDelta {
   readonly nowUs: InstantUs;
   readonly run?: RunView;
+  readonly commands?: IssuedCommandsView;
   readonly quorum?: QuorumView;
   readonly metadata?: MetadataView;
   readonly topics?: readonly TopicView[];
@@ -487,6 +490,7 @@ export function messageCountOf({ messages, unseenMessageCount }: View): number {
 /** The view before the first delta. */
 export const EMPTY_VIEW: View = {
   nowUs: 0,
+  commands: { lastId: -1, growth: null },
   run: {
     scenario: '',
     title: { en: '', ko: '' },

@@ -13,6 +13,8 @@ import {
 import type { World } from '../engine/world/world-state.ts';
 import { type QuorumView, voterCountOf } from './view.ts';
 import { brokerOfProgram, brokerInProcess } from '../engine/machine/process-kinds.ts';
+import type { ProcessorSpec } from '../engine/client/processor/processor-state.ts';
+import { programOf } from '../engine/machine/runner.ts';
 
 /** A record in a replica's log. */
 export interface StoredRecord {
@@ -83,4 +85,14 @@ export function quorumLeader(quorum: QuorumView): number | null {
   if (leader === undefined) return null;
   const followers = running.filter((server) => server.role === 'following' && server.epoch === leader.epoch);
   return 1 + followers.length >= majority ? leader.serverId : null;
+}
+
+/** Returns the processors by name, including removed ones. */
+export function processorsOf({ runners }: World): ReadonlyMap<string, ProcessorSpec> {
+  return new Map(
+    runners.flatMap((runner) => {
+      const program = programOf(runner);
+      return program.kind === 'processor' ? [[runner.environment.spec.host, program.config.spec]] : [];
+    }),
+  );
 }

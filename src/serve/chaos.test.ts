@@ -49,6 +49,8 @@ test('lost records and errors are attributed to their client', async () => {
   for (const value of ['a', 'b']) await hasty.send({ topic: 'orders', acks: 1, messages: [{ value }] });
   await hasty.disconnect();
   await cluster.kill(leader);
+  // The new leader learns the high watermark only from its follower's first fetch.
+  await cluster.waitFor(({ topics }) => topics[0]?.partitions[0]?.highWatermark === 1);
   expect(await storedValues(cluster)).toEqual(['safe']);
   expect(clients.get('hasty')?.lost).toEqual([{ partition: 'orders-0', acks: 1, fromOffset: 1, count: 2 }]);
   expect(clients.get('shop')?.lost).toEqual([]);

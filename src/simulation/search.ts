@@ -23,9 +23,9 @@ import { findViolation } from '../scenario/claims/guarantees.ts';
 import { createPrng, oneIn } from './prng.ts';
 import { issueCommand } from '../engine/world/world.ts';
 import { groupMembersOf, haveMembersSettled, haveShareConsumersJoined, processedCountsOf } from './search-groups.ts';
-import { processorsOf } from '../scenario/claims/processor-output.ts';
 import { subscribedTopics } from '../engine/client/consumer/state/subscription.ts';
 import { type TopicSettings, topicSettingsOf } from './topic-settings.ts';
+import { processorsOf } from '../projection/world-queries.ts';
 
 export interface SearchRequest {
   readonly scenario: Scenario;

@@ -54,7 +54,7 @@ export class GroupLog {
     if (!this.isInput(event)) return;
     if (event.type === 'PositionReset')
       this.events.push({
-        type: event.reason === 'committed offset' ? 'resumed' : 'reset',
+        type: event.cause === 'committedOffset' ? 'resumed' : 'reset',
         client,
         offset: event.offset,
       });

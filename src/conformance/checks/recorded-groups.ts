@@ -1,5 +1,5 @@
 import type { GroupMemberView, GroupOffsetView, GroupView } from '../../projection/groups-view.ts';
-import type { ToolContext } from '../../kafka-tools/commands/tool.ts';
+import type { ToolContext, ToolResponse } from '../../kafka-tools/commands/tool.ts';
 
 /** A table row by column name. A cell that is blank or `-` is left out. */
 type Cells = Readonly<Record<string, string | undefined>>;
@@ -48,6 +48,14 @@ export class RecordedGroups {
     }
   }
 
+  /** Returns the coordinator's response about a recorded group, or null for another group. */
+  describe(groupId: string): ToolResponse | null {
+    const known = this.groups.get(groupId);
+    if (known === undefined) return null;
+    const group = { ...known, coordinatorAddress: this.addresses.get(known.coordinator ?? LEADER) ?? '' };
+    return { ok: true, text: '', result: { kind: 'consumerGroup', group } };
+  }
+
   remove(groupId: string): void {
     this.groups.delete(groupId);
   }
@@ -58,11 +66,6 @@ export class RecordedGroups {
       ...new Map(this.all.flatMap((group) => group.offsets).map((offset) => [offset.key, offset])).values(),
     ];
     const broker = { host: '', rack: null, process: 'running' as const };
-    const coordinators = [...this.addresses].map(([brokerId, address]) => {
-      const [host = '', port] = address.split(':');
-      const { replicas = [] } = cluster.brokers.find((one) => one.brokerId === brokerId) ?? {};
-      return { ...broker, brokerId, host, port: Number(port), replicas };
-    });
     const replicas = offsets.map(({ key, logEndOffset }) => ({
       key,
       logStartOffset: 0,
@@ -84,7 +87,7 @@ export class RecordedGroups {
         ...offsets.map(({ key, topic, partition }) => ({ key, topic, partition, ...leadership })),
         ...cluster.partitions.filter((row) => !offsets.some(({ key }) => key === row.key)),
       ],
-      brokers: [...coordinators, ...cluster.brokers, { ...broker, brokerId: LEADER, replicas }],
+      brokers: [...cluster.brokers, { ...broker, brokerId: LEADER, replicas }],
     };
   }
 

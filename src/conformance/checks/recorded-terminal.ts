@@ -131,7 +131,8 @@ export class RecordedTerminal {
       if (replicas.length > 0 && count <= placement.length)
         return cluster.outcomeOf(createPlacedPartitions(cluster, { topic, count, replicas }), FAULT_MS);
     }
-    const response = callAndWait(cluster, command);
+    const recorded = command.type === 'describeConsumerGroup' ? this.groups.describe(command.group) : null;
+    const response = recorded ?? callAndWait(cluster, command);
     if (command.type === 'deleteGroup' && response.ok) this.groups.remove(command.group);
     return response;
   }

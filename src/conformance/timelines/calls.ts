@@ -10,6 +10,7 @@ import { createPartitionsRequest } from '../../engine/protocol/generated/create-
 import { responseError } from '../../engine/client/admin/admin-calls.ts';
 import { exceptionName } from '../../engine/client/admin/exceptions.ts';
 import { errorMessage } from '../../engine/client/shared/error-messages.ts';
+import { reportOutput } from '../../engine/client/command-result.ts';
 
 interface AdminCall {
   readonly replay: Replay;
@@ -130,7 +131,7 @@ export function createPlacedPartitions(
     if (result === 'disconnected') return { ms, ok: false, error: 'DisconnectException', message: '' };
     const { error, message } = responseError(result);
     return error === 'NONE'
-      ? { ms, ok: true, text: '' }
+      ? { ms, ok: true, ...reportOutput('') }
       : { ms, ok: false, error: exceptionName(error), message: message ?? errorMessage(error) };
   };
 }

@@ -5,6 +5,7 @@ import { BadInput } from '../checker.ts';
 import { TOLERANCE_MS } from './timing.ts';
 import { exceptionName } from '../../engine/client/admin/exceptions.ts';
 import type { ErrorName } from '../../engine/protocol/errors.ts';
+import { reportOutput } from '../../engine/client/command-result.ts';
 
 const CONFIG_NAMES: Readonly<Record<string, string>> = {
   acks: 'acks',
@@ -73,7 +74,7 @@ export function sendRecord({ cluster, timeline }: Replay, line: TimelineLine): P
         outcome ??= {
           ms,
           ok: true,
-          text: String(event.baseOffset < 0 ? -1 : event.baseOffset + event.values.indexOf(value)),
+          ...reportOutput(String(event.baseOffset < 0 ? -1 : event.baseOffset + event.values.indexOf(value))),
         };
         return;
       }

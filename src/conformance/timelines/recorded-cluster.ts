@@ -17,6 +17,7 @@ import { codecs } from '../../runtime/compression/loaded-codecs.ts';
 import { idleScenario } from '../idle-scenario.ts';
 import { Probe, type Exchange } from './probe.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
+import type { ToolResponse } from '../../kafka-tools/commands/tool.ts';
 
 /** The settings in which all recorded clusters differ from Kafka's defaults. */
 const RECORDED_CONFIGS = {
@@ -35,10 +36,7 @@ export function recordedBrokers(brokerIds: readonly number[]): ClusterSpec['brok
 }
 
 /** The result of a call, with the time at which it arrived. */
-export type Outcome = { readonly ms: number } & (
-  | { readonly ok: true; readonly text: string }
-  | { readonly ok: false; readonly error: string; readonly message: string }
-);
+export type Outcome = { readonly ms: number } & ToolResponse;
 
 /** A call in progress. It returns undefined until the result arrives. */
 export type PendingCall = () => Outcome | undefined;
@@ -123,7 +121,8 @@ export class RecordedCluster {
     observe(this.checker, record);
     const { event } = record;
     const ms = record.id.atUs / 1000;
-    if (event.type === 'CommandDone') this.outcomes.set(event.commandId, { ms, ok: true, text: event.text });
+    if (event.type === 'CommandDone')
+      this.outcomes.set(event.commandId, { ms, ok: true, text: event.text, result: event.result });
     if (event.type === 'CommandRefused')
       this.outcomes.set(event.commandId, { ms, ok: false, error: event.error, message: event.message });
     for (const observer of this.observers) observer.trace?.(record);

@@ -1,6 +1,7 @@
 import type { BrokerId, LeaderEpoch, Offset, PartitionId } from '../kernel/units.ts';
 import type { OffsetRange } from '../protocol/offset-ranges.ts';
 import type { AcknowledgeType } from '../protocol/share-protocol.ts';
+import type { CommandOutput } from './command-result.ts';
 
 /** A consumer's own view of its membership. `generation` is -1 and `memberId` is empty until they are assigned. */
 interface ByMember {
@@ -138,6 +139,7 @@ export type ClientTrace =
       readonly error: string;
       readonly attempt: number;
       readonly recordCount: number;
+      readonly sentCrc: number;
     }
   /** The application replaced its producer to change its configs. */
   | {
@@ -216,6 +218,8 @@ export type ClientTrace =
       readonly topic: string;
       readonly partition: PartitionId;
       readonly offset: Offset;
+      readonly cause: PositionCause;
+      /** The cause in words. */
       readonly reason: string;
     }
   /** The consumer switched to another broker for this partition (KIP-392). `reason` explains the switch. */
@@ -244,7 +248,7 @@ export type ClientTrace =
         readonly leaderEpoch: LeaderEpoch;
       }[];
     }
-  | { readonly type: 'CommandDone'; readonly client: string; readonly commandId: number; readonly text: string }
+  | ({ readonly type: 'CommandDone'; readonly client: string; readonly commandId: number } & CommandOutput)
   /** The command failed without effect. The error name and message are those that Kafka's tools print. */
   | {
       readonly type: 'CommandRefused';
@@ -253,6 +257,9 @@ export type ClientTrace =
       readonly error: string;
       readonly message: string;
     };
+
+/** Why a consumer's position was set. `seek` names an offset, and `seekToBound` the earliest or latest one. */
+export type PositionCause = 'committedOffset' | 'autoOffsetReset' | 'seek' | 'seekToBound' | 'truncation';
 
 /** A transaction as its producer sees it. `partitions` are those added at the coordinator. */
 export interface ClientTransaction {

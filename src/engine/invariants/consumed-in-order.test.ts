@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { TraceRecord } from '../machine/contract.ts';
 import { violationsOf, newTraceChecker, observe } from './checker.ts';
+import type { PositionCause } from '../client/trace.ts';
 
 type Event = TraceRecord['event'];
 const ORDERS = { topic: 'orders', partition: 0 } as const;
@@ -53,14 +54,15 @@ const READ_TWO: Event = {
   values: ['a', 'b'],
   isolation: 'read_uncommitted',
 };
-const put = (offset: number, reason: string): Event => ({
+const put = (offset: number, cause: PositionCause): Event => ({
   type: 'PositionReset',
   client: 'c',
   ...ORDERS,
   offset,
-  reason,
+  cause,
+  reason: cause === 'autoOffsetReset' ? 'auto.offset.reset=latest' : cause,
 });
-const BY_POLICY = put(4, 'auto.offset.reset=latest');
+const BY_POLICY = put(4, 'autoOffsetReset');
 
 function isViolation(...events: readonly Event[]): boolean {
   const checker = newTraceChecker();
@@ -72,8 +74,8 @@ function isViolation(...events: readonly Event[]): boolean {
 
 test('reports auto.offset.reset moving a consumer with a valid position', () => {
   expect(isViolation(READ_TWO, BY_POLICY)).toBe(true);
-  expect(isViolation(put(2, 'committed offset'), BY_POLICY)).toBe(true);
-  expect(isViolation(READ_TWO, put(4, 'seek to the latest offset'))).toBe(false);
+  expect(isViolation(put(2, 'committedOffset'), BY_POLICY)).toBe(true);
+  expect(isViolation(READ_TWO, put(4, 'seekToBound'))).toBe(false);
 });
 
 test('allows auto.offset.reset for a position that is missing, out of range, lost or deleted', () => {
@@ -94,7 +96,7 @@ test('allows auto.offset.reset for a position that is missing, out of range, los
   };
   expect(isViolation(BY_POLICY)).toBe(false);
   expect(isViolation(READ_TWO, assigned, BY_POLICY)).toBe(false);
-  expect(isViolation(put(9, 'committed offset'), BY_POLICY)).toBe(false);
+  expect(isViolation(put(9, 'committedOffset'), BY_POLICY)).toBe(false);
   expect(isViolation(READ_TWO, ...elected(2, 1, 'unclean'), BY_POLICY)).toBe(false);
   expect(isViolation(READ_TWO, deleted, BY_POLICY)).toBe(false);
 });

@@ -72,17 +72,17 @@ function onReset(
   event: Extract<ClientTrace, { type: 'PositionReset' }>,
   checkerState: CheckerState,
 ): string | null {
-  const { client, offset, reason } = event;
+  const { client, offset, cause, reason } = event;
   const key = clientPartitionName(event);
   const before = consumer.readings.get(key);
   // An application that is still processing may seek back to a failed record.
   consumer.readings.set(key, before === null || isUnfinished(consumer, before) ? null : progressAt(offset));
   const place = consumer.places.get(key);
   // A seek has no leader epoch, so a stale leader that lacks the offset can only report it as out of range.
-  if (reason === 'seek' || offset > (checkerState.highWatermarks.get(partitionKey(event)) ?? 0))
+  if (cause === 'seek' || offset > (checkerState.highWatermarks.get(partitionKey(event)) ?? 0))
     consumer.places.delete(key);
   else consumer.places.set(key, offset);
-  if (!reason.startsWith('auto.offset.reset') || place === undefined) return null;
+  if (cause !== 'autoOffsetReset' || place === undefined) return null;
   if (exemptCleaned(checkerState, partitionKey(event), place) || exemptRewritten(checkerState, event)) return null;
   return `${client} was put to offset ${offset} of ${key} by ${reason}, though the log has all from ${place} on`;
 }

@@ -83,9 +83,10 @@ export function deliveryAsConfigured(): Invariant {
           return;
         case 'PositionReset': {
           const provided = progressOf(event.client, clientPartitionName(event));
-          if (event.reason.startsWith('seek')) processed.clear();
+          const isSeek = event.cause === 'seek' || event.cause === 'seekToBound';
+          if (isSeek) processed.clear();
           if (provided === undefined) return;
-          if (event.offset < provided.position && !event.reason.startsWith('seek')) {
+          if (event.offset < provided.position && !isSeek) {
             provided.earlierPosition = Math.max(provided.earlierPosition, provided.position);
             processed.clear();
           }

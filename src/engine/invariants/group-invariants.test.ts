@@ -134,7 +134,7 @@ describe('groups', () => {
   test('requires a consumer to continue from its position unless it was reset', () => {
     const seek: HostEvent = [
       'c',
-      { type: 'PositionReset', client: 'c', topic: 'orders', partition: 0, offset: 50, reason: 'seek' },
+      { type: 'PositionReset', client: 'c', topic: 'orders', partition: 0, offset: 50, cause: 'seek', reason: 'seek' },
     ];
     expect(isOutOfOrder(provided('c', 0, 2), provided('c', 2, 3))).toBe(false);
     expect(isOutOfOrder(provided('c', 0, 2), provided('c', 50, 51))).toBe(true);
@@ -158,7 +158,7 @@ describe('groups', () => {
   test('lets a processing application rewind to its current records after any number of seeks', () => {
     const seek: HostEvent = [
       'c',
-      { type: 'PositionReset', client: 'c', topic: 'orders', partition: 0, offset: 50, reason: 'seek' },
+      { type: 'PositionReset', client: 'c', topic: 'orders', partition: 0, offset: 50, cause: 'seek', reason: 'seek' },
     ];
     const twice = [
       assigned('c', 1, ['orders-0']),

@@ -14,3 +14,9 @@ export function partitionName(topic: string, partition: PartitionId): string {
   }
   return (names[partition] ??= `${topic}-${partition}`);
 }
+
+/** Splits a name such as `eu-orders-0` into its topic and partition. */
+export function parsePartitionName(name: string): { readonly topic: string; readonly partition: PartitionId } {
+  const dash = name.lastIndexOf('-');
+  return { topic: name.slice(0, dash), partition: Number(name.slice(dash + 1)) };
+}

@@ -235,6 +235,11 @@ export const COMMANDS = {
       timestampMs: described(optional(integer(0)), 'The time to look up, in milliseconds since 1970.'),
     },
   },
+  describeConsumerGroup: {
+    target: 'admin',
+    summary: "Requests a consumer group's state, members and committed offsets from its coordinator.",
+    fields: { group: GROUP },
+  },
   deleteGroup: {
     target: 'admin',
     summary: 'Deletes a group that has no members, together with its offsets.',

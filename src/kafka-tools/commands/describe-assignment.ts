@@ -1,8 +1,7 @@
-import { expectSuccess, type ToolStep } from './tool.ts';
+import { type ToolStep, expectResult } from './tool.ts';
 
 /** Describes a topic and returns the replicas of each partition. */
 export function* describeAssignment(topic: string): ToolStep<ReadonlyMap<number, readonly number[]>> {
-  const text = expectSuccess(yield { type: 'describeTopics', topics: [topic] });
-  const parts = [...text.matchAll(/\tPartition: (\d+)\t.*?Replicas: ([\d,]*)/g)];
-  return new Map(parts.map(([, partition, replicas = '']) => [Number(partition), replicas.split(',').map(Number)]));
+  const { partitions } = expectResult('partitions', yield { type: 'describeTopics', topics: [topic] });
+  return new Map(partitions.map(({ partition, replicas }) => [partition, replicas]));
 }

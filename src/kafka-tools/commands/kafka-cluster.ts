@@ -1,4 +1,4 @@
-import { expectSuccess, printResponse, ToolError, type ToolContext, type ToolRun } from './tool.ts';
+import { printResponse, ToolError, type ToolContext, type ToolRun, expectResult } from './tool.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import { uuidFromBase64 } from '../../engine/log/partition-metadata.ts';
 import { isServing } from '../../projection/leading-replica.ts';
@@ -21,18 +21,15 @@ export function* kafkaCluster(options: ToolOptions): ToolRun {
 
 /** Implements kafka-broker-api-versions.sh (BrokerApiVersionsCommand). It lists only the APIs that Highwater serves. */
 export function* kafkaBrokerApiVersions(_options: ToolOptions, site: ToolContext): ToolRun {
-  const [, ...rows] = expectSuccess(yield { type: 'describeCluster' }).split('\n');
-  const ids = new Set(rows.map((row) => Number.parseInt(row)));
+  const ids = new Set(expectResult('brokers', yield { type: 'describeCluster' }).brokerIds);
   const lines: string[] = [];
-  for (const { brokerId, host, port = 9092, rack, process } of site.view.brokers.filter((one) =>
-    ids.has(one.brokerId),
-  )) {
-    const node = `${host}:${port} (id: ${brokerId} rack: ${rack}${site.release === '4.4' ? ' isFenced: false' : ''})`;
+  for (const { brokerId, host, rack, process } of site.view.brokers.filter((one) => ids.has(one.brokerId))) {
+    const node = `${host}:9092 (id: ${brokerId} rack: ${rack}${site.release === '4.4' ? ' isFenced: false' : ''})`;
     // Unlike the admin client, this tool does not retry a broker that is down.
     const response = isServing(process) ? yield { type: 'listApiVersions', broker: brokerId } : null;
     lines.push(
       response?.ok === true
-        ? `${node} -> (\n\t${response.text.replaceAll('\n', ',\n\t')}\n)`
+        ? `${node} -> (\n\t${expectResult('rows', response).rows.flat().join(',\n\t')}\n)`
         : `${node} -> ERROR: org.apache.kafka.common.errors.DisconnectException`,
     );
   }

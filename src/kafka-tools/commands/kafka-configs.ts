@@ -1,5 +1,14 @@
 import { UsageError, type ToolOptions } from './tool-options.ts';
-import { findDuplicates, expectSuccess, ToolError, type ToolStep, type ToolRun, type ToolContext } from './tool.ts';
+import {
+  findDuplicates,
+  expectSuccess,
+  ToolError,
+  type ToolStep,
+  type ToolRun,
+  type ToolContext,
+  expectResult,
+  listTopicNames,
+} from './tool.ts';
 import { entityWords } from '../../engine/client/admin/config-calls.ts';
 import { parseProperties } from './properties.ts';
 
@@ -83,20 +92,15 @@ function* allEntities(options: ToolOptions, { brokerIds, view }: ToolContext): T
   if (parseEntityType(options) === 'groups') return view.groups.map(({ groupId }) => ({ group: groupId }));
   if (parseEntityType(options) === 'brokers')
     return [...brokerIds.map((broker) => ({ broker })), { broker: 'default' }];
-  const topics = expectSuccess(yield { type: 'listTopics' }).split('\n');
-  return topics.filter((topic) => topic !== '').map((topic) => ({ topic }));
+  const topics = yield* listTopicNames();
+  return topics.map((topic) => ({ topic }));
 }
 
 function* exists(entity: Entity, { brokerIds, view }: ToolContext): ToolStep<boolean> {
   if ('group' in entity)
-    return (
-      view.groups.some(({ groupId }) => groupId === entity.group) ||
-      dynamicConfigs(expectSuccess(yield { type: 'describeConfigs', ...entity })).size > 0
-    );
+    return view.groups.some(({ groupId }) => groupId === entity.group) || (yield* dynamicConfigs(entity)).size > 0;
   if ('broker' in entity) return entity.broker === 'default' || brokerIds.includes(entity.broker);
-  return expectSuccess(yield { type: 'listTopics' })
-    .split('\n')
-    .includes(entity.topic);
+  return (yield* listTopicNames()).includes(entity.topic);
 }
 
 function* describe(entity: Entity, options: ToolOptions, lines: string[]): ToolStep<void> {
@@ -128,13 +132,13 @@ function* alter(entity: Entity | null, options: ToolOptions, { release }: ToolCo
     .filter((name) => name !== '');
   // Kafka 4's tool sends the changes without reading the present configs (KIP-1011).
   if (release === '4.4') return [expectSuccess(yield { type: 'alterConfig', ...entity, set, remove })];
-  const present = dynamicConfigs(expectSuccess(yield { type: 'describeConfigs', ...entity }));
+  const present = yield* dynamicConfigs(entity);
   const invalid = remove.filter((name) => !present.has(name));
   if (invalid.length > 0)
     throw new ToolError('InvalidConfigurationException', `Invalid config(s): ${invalid.join(',')}`);
   // The tool resends all of a broker's configs, but cannot read the values of sensitive ones.
   const hidden = [...present].filter(
-    ([name, value]) => 'broker' in entity && value === 'null' && set[name] === undefined && !remove.includes(name),
+    ([name, value]) => 'broker' in entity && value === null && set[name] === undefined && !remove.includes(name),
   );
   if (hidden.length > 0) {
     const names = hidden.map(([name]) => name).join(', ');
@@ -158,9 +162,6 @@ function configsToAdd(text: string | null): Readonly<Record<string, string>> {
   return Object.fromEntries(pairs.map(([name = '', value = '']) => [name.trim(), value.replace(/[[\]]/g, '').trim()]));
 }
 
-/** Parses names and values from describe output, such as `  retention.ms=5 sensitive=false synonyms={...}`. */
-function dynamicConfigs(description: string): ReadonlyMap<string, string> {
-  return new Map(
-    [...description.matchAll(/^ {2}([^=\s]+)=(.*?) sensitive=/gm)].map(([, name = '', value = '']) => [name, value]),
-  );
+function* dynamicConfigs(entity: Entity): ToolStep<ReadonlyMap<string, string | null>> {
+  return new Map(Object.entries(expectResult('configs', yield { type: 'describeConfigs', ...entity }).configs));
 }

@@ -5,6 +5,11 @@ import { consumerOf } from '../../scenario/format/building-blocks.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { findCommandResult } from '../../app/store/selectors.ts';
 import { runTool } from './run-tool.ts';
+import type { CommandOutput } from '../../engine/client/command-result.ts';
+import { outputOf, callAndWait, toolContextOf } from '../../conformance/timelines/tool-output.ts';
+import { RecordedCluster } from '../../conformance/timelines/recorded-cluster.ts';
+import { describeGroupOf } from '../../cli/describe-group.ts';
+import { projectView } from '../../projection/cluster/project.ts';
 
 const DESCRIBE = '--describe --group readers';
 
@@ -30,7 +35,7 @@ function printed(args: string, type: 'killProcess' | 'pauseProcess', machines: r
     step = tool.next(
       event?.type === 'CommandRefused'
         ? { ok: false, error: event.error, message: event.message }
-        : { ok: true, text: '' },
+        : { ok: true, ...(event as CommandOutput) },
     );
   }
   return step.value.join('\n');
@@ -49,9 +54,31 @@ describe('kafka-consumer-groups with failed brokers', () => {
     expect(printed(args, type, ['b1', 'b2', 'b3'])).toMatch(expected);
   });
 
-  test('fails if the coordinator is paused, but not if another broker is', () => {
-    const outputs = ['b1', 'b2', 'b3'].map((host) => printed(DESCRIBE, 'pauseProcess', [host]));
-    expect(outputs.filter((text) => text.includes('CoordinatorNotAvailableException'))).toHaveLength(1);
-    expect(outputs.filter((text) => text.includes('CURRENT-OFFSET'))).toHaveLength(2);
+  test.each(['b1', 'b2', 'b3'])('finds the coordinator, or its successor, after %s is killed', (host) => {
+    const output = printed(`${DESCRIBE} --state`, 'killProcess', [host]);
+    expect(output).toMatch(/^readers +b\d:9092 +\(\d\) /m);
+    expect(output).not.toContain(`${host}:9092`);
   });
+});
+
+test.each([
+  ['zookeeper', 'classic'],
+  ['kraft', 'classic'],
+  ['kraft', 'consumer'],
+] as const)('with %s, --describe prints the state that the coordinator has for a %s group', (mode, protocol) => {
+  const config = { topic: 'orders', group: 'readers', configs: { 'group.protocol': protocol } };
+  const consumers = ['a', 'b'].map((name) => ({ name, config }));
+  const cluster = new RecordedCluster({ ...firstLook.cluster, mode, consumers, producers: [] }, 1);
+  cluster.run(60_000);
+  const view = projectView({
+    world: cluster.world,
+    checkerState: { violations: [], losses: [], permittedLosses: [] },
+    events: [],
+  });
+  const context = { ...toolContextOf(cluster), view: { ...view, groups: [] } };
+  const lines = ['', '--members --verbose', '--state'].flatMap((report) =>
+    outputOf(`kafka-consumer-groups ${DESCRIBE} ${report}`, context, (command) => callAndWait(cluster, command)),
+  );
+  expect([...lines, '']).toEqual(describeGroupOf(cluster.world, 'readers'));
+  expect(lines.join()).toContain('CURRENT-OFFSET');
 });

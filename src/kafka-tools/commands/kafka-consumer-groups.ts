@@ -1,18 +1,20 @@
 import { describeGroup, type GroupReport } from '../../projection/groups/describe-group.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
-import { ToolError, type ToolStep, type ToolRun, type ToolContext } from './tool.ts';
+import { ToolError, type ToolStep, type ToolRun, type ToolContext, expectResult } from './tool.ts';
 import { resetTimeOf } from './reset-time.ts';
-import { listGroups, listShareGroups } from './list-groups.ts';
-import { isServing } from '../../projection/leading-replica.ts';
-import { resetTargetResolver, partitionsToReset, resetTable, planReset } from './plan-reset.ts';
+import { listGroups } from './list-groups.ts';
+import { resetTargetResolver, partitionsToReset, resetTable, planReset, leaderLog } from './plan-reset.ts';
+import type { DescribedConsumerGroup } from '../../engine/client/command-result.ts';
+import type { GroupOffsetView } from '../../projection/groups-view.ts';
+import { parsePartitionName } from '../../engine/kernel/partition-name.ts';
 
-const PORT = 9092;
 const FUTURE_DEFAULT = {
   '3.9':
     'In a future major release, the default behavior of this command will be to prompt the user before executing the reset rather than doing a dry run.',
   '4.4': 'In version 5.0, this command will require either --dry-run or --execute to be specified.',
 };
 
+const NOT_FOUND = 'GroupIdNotFoundException';
 const FAILED = 'Error: Executing consumer group command failed due to';
 const FAILED_WAITING = `${FAILED} java.util.concurrent.ExecutionException:`;
 const NO_TOPIC = `${FAILED_WAITING} org.apache.kafka.common.errors.UnknownTopicOrPartitionException: This server does not host this topic-partition.`;
@@ -39,22 +41,25 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolContext): T
     resetTargetResolver(options, null, site);
     partitionsToReset(options, null, site);
   }
-  const failure = yield* connectionFailure(options.has('all-groups') ? 'list' : action);
+  const failure = action === 'list' || options.has('all-groups') ? yield* listingFailure() : null;
   if (failure !== null) return failure;
   if (action === 'list') return listGroups(site.view.groups, options);
   const ids = options.has('all-groups')
     ? site.view.groups.map((group) => group.groupId)
     : [...new Set(options.all('group'))];
-  if (action === 'describe') {
-    const areKnown = ids.every((id) => site.view.groups.some(({ groupId }) => groupId === id));
-    const shareIds = areKnown ? [] : [...(yield* listShareGroups(site)).keys()];
-    return ids.toSorted().flatMap((id) => describe(id, options, site, shareIds));
-  }
+  if (action === 'describe') return yield* describe(ids.toSorted(), options, site);
   if (action === 'delete') return yield* deleteGroups(ids, site);
   const lines: string[] = options.has('execute') || options.has('dry-run') ? [] : [noExecuteWarning(site)];
   const rows: Row[] = [];
   for (const id of ids) {
-    const outcome = yield* reset(id, options, site);
+    const group = yield* requestGroup(id);
+    if (group instanceof ToolError && group.exception !== NOT_FOUND)
+      return [...lines, '', `${FAILED_WAITING} ${group.text}`];
+    const outcome = yield* reset(
+      group instanceof ToolError ? { groupId: id, state: 'Dead', offsets: [] } : group,
+      options,
+      site,
+    );
     if (outcome === 'unknownTopic') return [...lines, '', NO_TOPIC];
     lines.push(...outcome.remarks);
     rows.push(...outcome.rows);
@@ -65,17 +70,13 @@ export function* kafkaConsumerGroups(options: ToolOptions, site: ToolContext): T
 }
 
 /**
- * Returns the tool's output when no broker responds to its first call, or null if one does. `Simplified:` the admin
- * client has no group calls, so this lists topics instead, which any broker can also serve.
+ * Returns the tool's output when no broker can list groups, or null if one responds. `Simplified:` the groups' ids are
+ * read from the view, so this lists topics instead.
  */
-function* connectionFailure(
-  first: 'list' | 'describe' | 'delete' | 'reset-offsets',
-): ToolStep<readonly string[] | null> {
+function* listingFailure(): ToolStep<readonly string[] | null> {
   const response = yield { type: 'listTopics' };
   if (response.ok) return null;
-  const call = first === 'list' ? 'findAllBrokers' : 'describeConsumerGroups(api=FIND_COORDINATOR)';
-  const { text } = new ToolError(response.error, response.message.replace('listTopics', call));
-  if (first !== 'list') return ['', `${first === 'describe' ? FAILED : FAILED_WAITING} ${text}`];
+  const { text } = new ToolError(response.error, response.message.replace('listTopics', 'findAllBrokers'));
   return [
     '',
     `${FAILED_WAITING} org.apache.kafka.common.KafkaException: Failed to find brokers to send ListGroups`,
@@ -117,34 +118,45 @@ export function parseReport(options: ToolOptions): GroupReport {
   return report;
 }
 
-function describe(
-  id: string,
-  options: ToolOptions,
-  { view, release }: ToolContext,
-  shareIds: readonly string[],
-): readonly string[] {
+function* requestGroup(group: string): ToolStep<DescribedConsumerGroup | ToolError> {
+  const response = yield { type: 'describeConsumerGroup', group };
+  return response.ok ? expectResult('consumerGroup', response).group : new ToolError(response.error, response.message);
+}
+
+function* describe(ids: readonly string[], options: ToolOptions, site: ToolContext): ToolRun {
   const report = parseReport(options);
-  const group = view.groups.find((each) => each.groupId === id) ?? null;
-  const coordinator = view.brokers.find(
-    ({ brokerId, process }) => brokerId === group?.coordinator && isServing(process),
-  );
-  if (group !== null && coordinator === undefined)
-    return [
-      '',
-      `${FAILED} org.apache.kafka.common.errors.CoordinatorNotAvailableException: The coordinator is not available.`,
-    ];
-  const address = `${coordinator?.host ?? ''}:${coordinator?.port ?? PORT}`;
-  if (release === '4.4') {
-    if (group !== null && group.state !== 'Dead')
-      return describeGroup(id, group, report, address, options.has('verbose') ? 'verbose' : 'plain');
-    const { text } = new ToolError(
-      'GroupIdNotFoundException',
-      `Group ${id} ${shareIds.includes(id) ? 'is not a consumer group' : 'not found'}.`,
-    );
-    return ['', `${FAILED} ${text}`, `java.util.concurrent.ExecutionException: ${text}`, `Caused by: ${text}`];
+  const layout = site.release !== '4.4' ? 'legacy' : options.has('verbose') ? 'verbose' : 'plain';
+  const hidesAssignments = layout === 'legacy' && report === 'members' && !options.has('verbose');
+  const lines: string[] = [];
+  for (const id of ids) {
+    const group = yield* requestGroup(id);
+    if (group instanceof ToolError) {
+      const { text } = group;
+      lines.push('', `${FAILED} ${text}`, `java.util.concurrent.ExecutionException: ${text}`, `Caused by: ${text}`);
+    } else {
+      const table = describeGroup(
+        id,
+        { ...group, offsets: offsetsWithLag(group, site) },
+        report,
+        group.coordinatorAddress,
+        layout,
+      );
+      lines.push(...(hidesAssignments ? withoutAssignments(table) : table));
+    }
   }
-  const lines = describeGroup(id, group, report, address);
-  return report === 'members' && !options.has('verbose') ? withoutAssignments(lines) : lines;
+  return lines;
+}
+
+/** Returns a row for each partition that is assigned or has an offset. `Simplified:` log ends are read from the view. */
+function offsetsWithLag({ members, offsets }: DescribedConsumerGroup, { view }: ToolContext): GroupOffsetView[] {
+  const owners = new Map(members.flatMap(({ memberId, assignment }) => assignment.map((key) => [key, memberId])));
+  const committed = new Map(offsets.map((one) => [`${one.topic}-${one.partition}`, one]));
+  return [...new Set([...committed.keys(), ...owners.keys()])].map((key) => {
+    const row = committed.get(key) ?? { ...parsePartitionName(key), committedOffset: null };
+    const logEndOffset = leaderLog(view, key)?.highWatermark ?? null;
+    const lag = logEndOffset === null || row.committedOffset === null ? null : logEndOffset - row.committedOffset;
+    return { ...row, key, logEndOffset, lag, memberId: owners.get(key) ?? null };
+  });
 }
 
 /** Removes the last column, the assignments, which only `--verbose` shows. */
@@ -162,9 +174,13 @@ type Row = readonly string[];
 type ResetOutcome = { readonly remarks: readonly string[]; readonly rows: readonly Row[] } | 'unknownTopic';
 
 /** Computes the new offsets for all partitions first, then commits them one by one if `--execute` is set. */
-function* reset(id: string, options: ToolOptions, site: ToolContext): ToolStep<ResetOutcome> {
-  const group = site.view.groups.find((each) => each.groupId === id) ?? null;
-  if (group !== null && group.state !== 'Empty' && group.state !== 'Dead')
+function* reset(
+  group: Pick<DescribedConsumerGroup, 'groupId' | 'state' | 'offsets'>,
+  options: ToolOptions,
+  site: ToolContext,
+): ToolStep<ResetOutcome> {
+  const id = group.groupId;
+  if (group.state !== 'Empty' && group.state !== 'Dead')
     return {
       remarks: [
         '',

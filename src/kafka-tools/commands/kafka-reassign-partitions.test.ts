@@ -8,6 +8,7 @@ import { readMoves } from '../import/read-plan.ts';
 import { runTool } from './run-tool.ts';
 import { throttleMoves } from './throttle-moves.ts';
 import type { ToolResponse } from './tool.ts';
+import { reportOutput } from '../../engine/client/command-result.ts';
 
 const TOOL = 'kafka-reassign-partitions';
 const ORDERS = `--topics-to-move-json-file '{"version":1,"topics":[{"topic":"orders"}]}'`;
@@ -60,7 +61,7 @@ function terminal(): { type(line: string): readonly string[]; wait(ms: number): 
     for (let tries = 0; tries < 100; tries++) {
       wait(50);
       for (const event of log.slice(from)) {
-        if (event.type === 'CommandDone') return { ok: true, text: event.text };
+        if (event.type === 'CommandDone') return { ok: true, text: event.text, result: event.result };
         if (event.type === 'CommandRefused') return { ok: false, error: event.error, message: event.message };
       }
     }
@@ -213,7 +214,9 @@ describe('kafka-reassign-partitions accepts the same input as Kafka’s tool', (
         const broker = 'broker' in step.value ? step.value.broker : null;
         asked.push(broker);
         step = run.next(
-          broker === 1 ? { ok: false, error: 'REQUEST_TIMED_OUT', message: 'no answer' } : { ok: true, text: '' },
+          broker === 1
+            ? { ok: false, error: 'REQUEST_TIMED_OUT', message: 'no answer' }
+            : { ok: true, ...reportOutput('') },
         );
       }
     }).toThrow('no answer');

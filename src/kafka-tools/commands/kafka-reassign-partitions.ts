@@ -24,7 +24,9 @@ import {
   type ToolStep,
   type ToolRun,
   type ToolContext,
+  expectResult,
 } from './tool.ts';
+import type { OngoingReassignment } from '../../engine/client/command-result.ts';
 
 const PERMITTED = {
   generate: ['topics-to-move-json-file', 'broker-list', 'disable-rack-aware'],
@@ -186,7 +188,7 @@ function* cancel(context: ReassignContext): ToolStep<void> {
   const moving = yield* activeReassignments();
   const active = plan.filter((row) => {
     const move = moving.get(partitionName(row));
-    return move !== undefined && (!move.includes(' adding: ') || move.includes(' removing: '));
+    return move !== undefined && (move.adding.length === 0 || move.removing.length > 0);
   });
   const errors = yield* alter(active.map((row) => ({ ...row, replicas: null })));
   if (errors.length > 0) {
@@ -214,10 +216,10 @@ function* clearThrottles({ plan, options, site, lines }: ReassignContext, linePr
   yield* requestAll(topics.map((topic) => ({ type: 'alterConfig', topic, remove: TOPIC_THROTTLES })));
 }
 
-/** The `--list` output for each partition being reassigned, keyed by partition name. */
-function* activeReassignments(): ToolStep<ReadonlyMap<string, string>> {
-  const text = expectSuccess(yield { type: 'listPartitionReassignments' });
-  return new Map([...text.matchAll(/^(\S+): (replicas: .*)$/gm)].map(([, name = '', move = '']) => [name, move]));
+/** Returns the reassignments in progress by partition name. */
+function* activeReassignments(): ToolStep<ReadonlyMap<string, OngoingReassignment>> {
+  const { reassignments } = expectResult('reassignments', yield { type: 'listPartitionReassignments' });
+  return new Map(reassignments.map((one) => [partitionName(one), one]));
 }
 
 /** Requests every reassignment and returns one line for each that was rejected. */

@@ -1,9 +1,9 @@
 import { NEEDS_KAFKA_4 } from '../../engine/world/validate-config.ts';
 import { parseReport } from './kafka-consumer-groups.ts';
 import { wantedValues, listShareGroups } from './list-groups.ts';
-import { planReset, resetTable, type KnownOffsets } from './plan-reset.ts';
+import { planReset, resetTable } from './plan-reset.ts';
 import { type ToolOptions, UsageError } from './tool-options.ts';
-import { type ToolContext, type ToolRun, ToolError, expectSuccess, type ToolResponse, type ToolStep } from './tool.ts';
+import { type ToolContext, type ToolRun, ToolError, expectSuccess, type ToolResponse, expectResult } from './tool.ts';
 
 const ACTIONS = {
   list,
@@ -113,7 +113,8 @@ function* resetOffsets(options: ToolOptions, site: ToolContext): ToolRun {
   requireOneOf(options, 'reset-offsets', RESET_TARGETS);
   const state = (yield* listShareGroups(site)).get(group);
   if (state === 'Stable') throw new UsageError(`Share group '${group}' is not empty.`);
-  const plan = yield* planReset(options, state === undefined ? null : yield* startOffsetsOf(group), site);
+  const known = state === undefined ? null : expectResult('shareOffsets', yield { type: 'describeShareGroup', group });
+  const plan = yield* planReset(options, known, site);
   if (plan === 'unknownTopic')
     throw new ToolError('UnknownTopicOrPartitionException', 'This server does not host this topic-partition.');
   const { planned, warnings } = plan;
@@ -133,17 +134,4 @@ function* resetOffsets(options: ToolOptions, site: ToolContext): ToolRun {
           site,
         )),
   ];
-}
-
-function* startOffsetsOf(group: string): ToolStep<KnownOffsets> {
-  const rows = expectSuccess(yield { type: 'describeShareGroup', group }).matchAll(
-    / (\S+) +(\d+) +(?:(\d+)|-) +\S+$/gm,
-  );
-  return {
-    offsets: Array.from(rows, ([, topic = '', partition, start]) => ({
-      topic,
-      partition: Number(partition),
-      committedOffset: start === undefined ? null : Number(start),
-    })),
-  };
 }

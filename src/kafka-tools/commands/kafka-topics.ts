@@ -1,13 +1,22 @@
 import { validateTopicConfigs } from '../../engine/log/log-config.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
-import { findDuplicates, expectSuccess, ToolError, type ToolStep, type ToolRun, type ToolContext } from './tool.ts';
+import {
+  findDuplicates,
+  expectSuccess,
+  ToolError,
+  type ToolStep,
+  type ToolRun,
+  type ToolContext,
+  expectResult,
+  listTopicNames,
+} from './tool.ts';
 import type { Release } from '../../engine/kernel/release.ts';
-import { configTable, minimalServerConfigs } from '../../engine/configs/config-tables.ts';
+import { minimalServerConfigs } from '../../engine/configs/config-tables.ts';
 import { missingTopicMessage } from '../../engine/client/admin/describe.ts';
 import { intendedName } from '../../scenario/config-warnings.ts';
-import { javaHashCode } from '../../engine/protocol/murmur2.ts';
-import { hashOrderBy } from '../../engine/protocol/znode-json.ts';
+import type { PartitionReplicas } from '../../engine/client/command-result.ts';
+import { distinctBy } from '../../engine/kernel/duplicates.ts';
 
 type Create = Extract<Command, { type: 'createTopic' }>;
 type Report = NonNullable<Extract<Command, { type: 'describeTopics' }>['report']>;
@@ -156,52 +165,30 @@ const REPORTS: readonly (readonly [string, Report])[] = [
 
 function* describe(options: ToolOptions, lines: string[], release: Release): ToolStep<void> {
   const topics = yield* existingTopics(options, release);
-  const reports = REPORTS.filter(([name]) => options.has(name)).map(([, report]) => ({ report }));
-  const texts: string[] = [];
-  for (const report of reports.length === 0 ? [{}] : reports)
-    texts.push(expectSuccess(yield { type: 'describeTopics', topics, ...report }));
-  const textLines = texts
-    .flatMap((text) => withConfigsInHashOrder(text, release).split('\n'))
-    .filter((line) => (options.has('topics-with-overrides') ? /\tConfigs: \S/.test(line) : line !== ''));
-  lines.push(...(reports.length < 2 ? textLines : uniquePartitionLines(textLines, topics)));
-}
-
-/** Sorts each topic's configs as Kafka's tool does, which iterates over a hash map of all of them. */
-function withConfigsInHashOrder(text: string, release: Release): string {
-  const order = hashOrderBy(
-    configTable('topic', release).map(({ name }) => name),
-    javaHashCode,
+  const reports = REPORTS.filter(([name]) => options.has(name));
+  const all = reports.length === 0 ? expectSuccess(yield { type: 'describeTopics', topics }).split('\n') : [];
+  const reported: (PartitionReplicas & { readonly line: string })[] = [];
+  for (const [, report] of reports) {
+    const response = yield { type: 'describeTopics', topics, report };
+    const texts = expectSuccess(response).split('\n');
+    reported.push(
+      ...expectResult('partitions', response).partitions.map((one, i) => ({ ...one, line: texts[i] ?? '' })),
+    );
+  }
+  // A partition can match several reports.
+  reported.sort((a, b) => topics.indexOf(a.topic) - topics.indexOf(b.topic) || a.partition - b.partition);
+  all.push(...distinctBy(reported, ({ topic, partition }) => `${topic}-${partition}`).map(({ line }) => line));
+  lines.push(
+    ...all.filter((line) => (options.has('topics-with-overrides') ? /\tConfigs: \S/.test(line) : line !== '')),
   );
-  const rankOf = (config: string): number => order.indexOf(config.replace(/=.*/, ''));
-  return text.replaceAll(/(?<=\tConfigs: ).+/g, (list) =>
-    list
-      .split(/,(?=[\w.]+=)/)
-      .sort((a, b) => rankOf(a) - rankOf(b))
-      .join(','),
-  );
-}
-
-/** Removes duplicate lines for partitions that match several filters, and sorts by topic and partition. */
-function uniquePartitionLines(lines: readonly string[], topics: readonly string[]): readonly string[] {
-  const rows = lines.map((line) => {
-    const [key = '', topic = '', partition] = /Topic: (\S+)\tPartition: (\d+)/.exec(line) ?? [];
-    return [key, { line, rank: topics.indexOf(topic), partition: Number(partition) }] as const;
-  });
-  return [...new Map(rows).values()]
-    .sort((a, b) => a.rank - b.rank || a.partition - b.partition)
-    .map(({ line }) => line);
 }
 
 /** Returns all topics, or those whose names match `--topic`. */
 export function* matchingTopics(options: ToolOptions): ToolStep<readonly string[]> {
   const wanted = options.one('topic');
-  const names = expectSuccess(yield { type: 'listTopics' })
-    .split('\n')
-    .filter(
-      (name) =>
-        name !== '' &&
-        !((options.has('exclude-internal') || options.has('exclude-internal-topics')) && INTERNAL.has(name)),
-    );
+  const names = (yield* listTopicNames()).filter(
+    (name) => !((options.has('exclude-internal') || options.has('exclude-internal-topics')) && INTERNAL.has(name)),
+  );
   if (wanted === null) return names;
   const pattern = compileTopicPattern(wanted);
   return names.filter((name) => pattern.test(name));

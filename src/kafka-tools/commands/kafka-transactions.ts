@@ -1,6 +1,6 @@
 import type { Command } from '../../engine/world/command.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
-import { expectSuccess, type ToolContext, type ToolRun, type ToolStep } from './tool.ts';
+import { expectSuccess, type ToolContext, type ToolRun, type ToolStep, expectResult } from './tool.ts';
 
 type Row = readonly string[];
 
@@ -93,7 +93,7 @@ function* findHanging(options: ToolOptions, site: ToolContext): ToolStep<readonl
 function* query(action: string, command: Command): ToolStep<readonly Row[]> {
   const response = yield command;
   if (!response.ok) throw failure(action, response.message);
-  return response.text === '' ? [] : response.text.split('\n').map((line) => line.split('\t'));
+  return expectResult('rows', response).rows;
 }
 
 function failure(action: string, cause: string): UsageError {

@@ -1,4 +1,4 @@
-import { type ToolContext, type ToolRun, expectSuccess, type ToolStep } from './tool.ts';
+import { type ToolContext, type ToolRun, expectSuccess, type ToolStep, expectResult } from './tool.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import type { GroupView } from '../../projection/groups-view.ts';
 
@@ -64,9 +64,7 @@ export function* kafkaGroups(options: ToolOptions, site: ToolContext): ToolRun {
 export function* listShareGroups({ release, brokerIds }: ToolContext): ToolStep<ReadonlyMap<string, string>> {
   const states = new Map<string, string>();
   for (const broker of release === '4.4' ? brokerIds : [])
-    for (const [, id = '', state = ''] of expectSuccess(yield { type: 'listShareGroups', broker }).matchAll(
-      /^(.*)\t(\w+)$/gm,
-    ))
+    for (const [id = '', state = ''] of expectResult('rows', yield { type: 'listShareGroups', broker }).rows)
       states.set(id, state);
   return states;
 }

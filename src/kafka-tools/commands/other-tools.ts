@@ -3,7 +3,7 @@ import { leaderLog } from './plan-reset.ts';
 import { compileTopicPattern, matchingTopics } from './kafka-topics.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import * as v from 'valibot';
-import { ToolError, type ToolRun, type ToolContext, findDuplicates } from './tool.ts';
+import { ToolError, type ToolRun, type ToolContext, findDuplicates, expectResult } from './tool.ts';
 import { partitionName } from './reassignment-plan.ts';
 
 /**
@@ -32,18 +32,19 @@ export function* kafkaGetOffsets(options: ToolOptions, { view }: ToolContext): T
   const [skipped, lines]: [string[], string[]] = [[], []];
   for (const { name, topic, partition } of places.sort((a, b) => (a.name < b.name ? -1 : 1))) {
     const log = isEarliest ? leaderLog(view, name) : null;
+    if (log !== null) {
+      lines.push(`${topic}:${partition}:${log.logStartOffset}`);
+      continue;
+    }
     // If no leader serves the log, send the request anyway to get the error.
-    const response =
-      log === null
-        ? yield { type: 'listOffsets', topic, partition, ...timestamp }
-        : ({ ok: true, text: `${topic}:${partition}:${log.logStartOffset}` } as const);
+    const response = yield { type: 'listOffsets', topic, partition, ...timestamp };
     if (!response.ok)
       skipped.push(
         `Skip getting offsets for topic-partition ${name} due to error: ${new ToolError(response.error, response.message).text}`,
       );
-    else if (isEarliest && log === null)
+    else if (isEarliest)
       skipped.push(`Skip getting offsets for topic-partition ${name} due to error: its leader has changed`);
-    else if (!response.text.endsWith(':-1')) lines.push(response.text);
+    else if (expectResult('offset', response).offset >= 0) lines.push(response.text);
   }
   return [...skipped, ...lines];
 }

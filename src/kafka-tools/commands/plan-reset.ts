@@ -1,9 +1,10 @@
 import { inPrintedOrder } from '../../projection/groups/describe-group.ts';
 import type { ReplicaView } from '../../projection/view.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
-import { type ToolStep, type ToolContext, expectSuccess } from './tool.ts';
+import { type ToolStep, type ToolContext, expectResult } from './tool.ts';
 import { resetTimeOf } from './reset-time.ts';
 import { isServing } from '../../projection/leading-replica.ts';
+import type { GroupPosition } from '../../engine/client/command-result.ts';
 
 const LOGGER = 'org.apache.kafka.tools.consumer.group.ConsumerGroupCommand';
 
@@ -14,7 +15,7 @@ interface ResetPartition {
 
 /** The current offsets of a consumer group or share group. */
 export interface KnownOffsets {
-  readonly offsets: readonly (ResetPartition & { readonly committedOffset: number | null })[];
+  readonly offsets: readonly GroupPosition[];
 }
 
 /** Computes the new offsets of `--reset-offsets` (GroupOffsetsResetter). */
@@ -36,7 +37,7 @@ export function* planReset(
   const planned: (ResetPartition & Target)[] = [];
   for (const { topic, partition } of inPrintedOrder(places)) {
     const response = timestampMs === null ? null : yield { type: 'listOffsets', topic, partition, timestampMs };
-    const offset = response === null ? -1 : Number(expectSuccess(response).split(':').at(-1));
+    const offset = response === null ? -1 : expectResult('offset', response).offset;
     // Without a record from that time on, the target is the end of the log.
     planned.push({ topic, partition, ...(offset < 0 ? targetFor({ topic, partition }) : { offset, to: offset }) });
   }

@@ -1,6 +1,6 @@
 import { describeAssignment } from './describe-assignment.ts';
 import { UsageError } from './tool-options.ts';
-import { expectSuccess, ToolError, type ToolContext, type ToolStep } from './tool.ts';
+import { ToolError, type ToolContext, type ToolStep, listTopicNames } from './tool.ts';
 
 /** The replicas of each partition, in the format of a reassignment file. */
 export type ReassignmentPlan = readonly {
@@ -35,7 +35,7 @@ export function planAsJson(plan: ReassignmentPlan, site?: ToolContext): string {
 /** Returns the current assignment of these topics, skipping topics that do not exist. */
 export function* currentAssignment(topics: readonly string[]): ToolStep<ReassignmentPlan> {
   const rows: ReassignmentPlan[number][] = [];
-  const known = expectSuccess(yield { type: 'listTopics' }).split('\n');
+  const known = yield* listTopicNames();
   for (const topic of new Set(topics))
     if (known.includes(topic))
       for (const [partition, replicas] of yield* describeAssignment(topic)) rows.push({ topic, partition, replicas });

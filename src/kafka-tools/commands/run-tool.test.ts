@@ -5,11 +5,11 @@ import { EMPTY_VIEW } from '../../projection/view.ts';
 import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
 import { runTool } from './run-tool.ts';
 import type { ToolResponse, ToolContext } from './tool.ts';
+import type { CommandResult, OngoingReassignment } from '../../engine/client/command-result.ts';
 
 const SITE = { bootstrapServer: 'b1:9092', brokerIds: [1, 2], time: 'now', view: EMPTY_VIEW };
 
-/** The request that `kafka-consumer-groups` uses to check that a broker is reachable. */
-const PROBE_REQUEST = { type: 'listTopics' };
+const DESCRIBE_IDLE = { type: 'describeConsumerGroup', group: 'idle' };
 
 const READERS: GroupView = {
   groupId: 'readers',
@@ -38,17 +38,38 @@ function runLine(
   let step = run.next();
   while (step.done !== true) {
     asked.push(step.value);
-    step = run.next(responses[step.value.type] ?? { ok: true, text: '' });
+    step = run.next(responses[step.value.type] ?? answer(defaultResult(step.value, view)));
   }
   return { asked, printed: step.value };
 }
 
+function answer(result: CommandResult): ToolResponse {
+  return { ok: true, text: '', result };
+}
+
+function defaultResult(command: Command, { groups }: ToolContext['view']): CommandResult {
+  if (command.type === 'listTopics') return { kind: 'topics', topics: [] };
+  if (command.type === 'describeTopics') return { kind: 'partitions', partitions: [] };
+  if (command.type === 'describeConfigs') return { kind: 'configs', configs: {} };
+  if (command.type === 'listPartitionReassignments') return { kind: 'reassignments', reassignments: [] };
+  if (command.type !== 'describeConsumerGroup') return { kind: 'report' };
+  const group = groups.find(({ groupId }) => groupId === command.group) ?? {
+    ...READERS,
+    groupId: command.group,
+    state: 'Dead',
+    offsets: [],
+  };
+  return { kind: 'consumerGroup', group: { ...group, coordinatorAddress: `b${group.coordinator}:9092` } };
+}
+
 function described(topic: string, ...replicas: readonly string[]): ToolResponse {
+  const partitions = replicas.map((ids, partition) => ({ topic, partition, replicas: ids.split(',').map(Number) }));
   return {
     ok: true,
     text: replicas
       .map((ids, i) => `\tTopic: ${topic}\tPartition: ${i}\tLeader: 1\tReplicas: ${ids}\tIsr: ${ids}`)
       .join('\n'),
+    result: { kind: 'partitions', partitions },
   };
 }
 
@@ -93,7 +114,7 @@ describe("Kafka's tools", () => {
       set: { 'log.cleanup.policy': 'compact,delete', 'log.retention.ms': '5' },
       remove: [],
     });
-    const listed = { listTopics: { ok: true, text: 'a1\na2\nb' } } as const;
+    const listed = { listTopics: answer({ kind: 'topics', topics: ['a1', 'a2', 'b'] }) } as const;
     expect(runLine('kafka-topics.sh --delete --topic a.', listed).asked.slice(1)).toEqual([
       { type: 'deleteTopic', topic: 'a1' },
       { type: 'deleteTopic', topic: 'a2' },
@@ -244,10 +265,10 @@ describe("Kafka's tools", () => {
     );
     const reset = `kafka-consumer-groups --reset-offsets --to-offset 3 --topic orders:0 --group idle`;
     const planned = runLine(`${reset} --dry-run`, {}, view);
-    expect(planned.asked).toEqual([PROBE_REQUEST]);
+    expect(planned.asked).toEqual([DESCRIBE_IDLE]);
     expect(planned.printed.at(-1)).toMatch(/^idle +orders +0 +3 *$/);
     expect(runLine(`${reset} --execute`, {}, view).asked).toEqual([
-      PROBE_REQUEST,
+      DESCRIBE_IDLE,
       { type: 'resetOffsets', group: 'idle', topic: 'orders', partition: 0, to: 3 },
     ]);
   });
@@ -257,20 +278,20 @@ describe("Kafka's tools", () => {
     const view = { ...fixtureView('failover', 0), groups: [group] };
     const reset = (target: string, topic = 'orders:0', on = view): ReturnType<typeof runLine> =>
       runLine(`kafka-consumer-groups --reset-offsets --${target} --topic ${topic} --group idle --execute`, {}, on);
-    expect(reset('to-latest').asked).toMatchObject([PROBE_REQUEST, { type: 'resetOffsets', to: 'latest' }]);
-    expect(reset('to-earliest').asked).toMatchObject([PROBE_REQUEST, { type: 'resetOffsets', to: 'earliest' }]);
+    expect(reset('to-latest').asked).toMatchObject([DESCRIBE_IDLE, { type: 'resetOffsets', to: 'latest' }]);
+    expect(reset('to-earliest').asked).toMatchObject([DESCRIBE_IDLE, { type: 'resetOffsets', to: 'earliest' }]);
     const committed = group.offsets.find((row) => row.key === 'orders-0')?.committedOffset;
     expect(reset('to-current')).toMatchObject({
-      asked: [PROBE_REQUEST],
+      asked: [DESCRIBE_IDLE],
       printed: expect.arrayContaining([expect.stringMatching(new RegExp(`^idle +orders +0 +${committed} *$`))]),
     });
     expect(reset('shift-by -1', 'orders:0', { ...view, groups: [{ ...group, offsets: [] }] })).toEqual({
-      asked: [PROBE_REQUEST],
+      asked: [DESCRIBE_IDLE],
       printed: ['Cannot shift offset for partition orders-0 since there is no current committed offset'],
     });
     const gone = { ...view, brokers: view.brokers.map((broker) => ({ ...broker, process: 'killed' as const })) };
     expect(reset('to-latest', 'orders:0', gone)).toEqual({
-      asked: [PROBE_REQUEST],
+      asked: [DESCRIBE_IDLE],
       printed: ['Error getting ending offset of topic partition: orders-0'],
     });
   });
@@ -278,7 +299,7 @@ describe("Kafka's tools", () => {
   test('accepts inline JSON in place of a file, and a record piped from echo', () => {
     const plan = `'{"version":1,"partitions":[{"topic":"a","partition":0,"replicas":[2,1]}]}'`;
     const moved = runLine(`kafka-reassign-partitions --execute --reassignment-json-file ${plan}`, {
-      listTopics: { ok: true, text: 'a' },
+      listTopics: answer({ kind: 'topics', topics: ['a'] }),
       describeTopics: described('a', '1,2'),
     });
     expect(moved.asked.at(-1)).toEqual({
@@ -302,7 +323,10 @@ describe("Kafka's tools", () => {
     expect(rejection('1:1')).toMatch(/: Partition replica lists may not contain duplicate entries: 1$/);
     expect(rejection('1,1:2')).toMatch(/: Partition 1 has different replication factor: \[1, 2\]$/);
     expect(rejection('1:x')).toMatch(/: For input string: "x"$/);
-    const responses = { listTopics: { ok: true, text: 'a' }, describeTopics: described('a', '1', '2') } as const;
+    const responses = {
+      listTopics: answer({ kind: 'topics', topics: ['a'] }),
+      describeTopics: described('a', '1', '2'),
+    } as const;
     const { asked, printed } = runLine(
       'kafka-topics --describe --under-replicated-partitions --unavailable-partitions',
       responses,
@@ -314,7 +338,7 @@ describe("Kafka's tools", () => {
   test('kafka-get-offsets filters by pattern and partition, reads either end, and skips unavailable partitions', () => {
     const view = fixtureView('failover', 0);
     const responses = {
-      listTopics: { ok: true, text: 'orders\nb' },
+      listTopics: answer({ kind: 'topics', topics: ['orders', 'b'] }),
       describeTopics: described('orders', '1', '2'),
     } as const;
     expect(runLine('kafka-get-offsets --topic nope', responses).printed).toEqual([
@@ -417,7 +441,7 @@ describe("Kafka's tools", () => {
     'strips spaces and surrounding quotes from the topics %s',
     (topics) => {
       const { asked } = runLine(`kafka-topics --delete --topic ${topics}`, {
-        listTopics: { ok: true, text: 'a\nb\norders' },
+        listTopics: answer({ kind: 'topics', topics: ['a', 'b', 'orders'] }),
       });
       expect(asked.slice(1)).toEqual(['a', 'orders'].map((topic) => ({ type: 'deleteTopic', topic })));
     },
@@ -458,7 +482,7 @@ describe('kafka-reassign-partitions', () => {
   function reassign(
     args: string,
     plan: Readonly<Record<number, readonly number[]>>,
-    moving = '',
+    moving: OngoingReassignment[] = [],
     more = {},
   ): ReturnType<typeof runLine> {
     const partitions = Object.entries(plan).map(([partition, replicas]) => ({
@@ -469,19 +493,16 @@ describe('kafka-reassign-partitions', () => {
     return runLine(
       `kafka-reassign-partitions ${args} --reassignment-json-file '${JSON.stringify({ version: 1, partitions: partitions.toReversed() })}'`,
       {
-        listTopics: { ok: true, text: 'a' },
+        listTopics: answer({ kind: 'topics', topics: ['a'] }),
         describeTopics: described('a', '1,2', '1,2'),
-        listPartitionReassignments: {
-          ok: true,
-          text: moving === '' ? 'No partition reassignments found.' : `Current partition reassignments:\n${moving}`,
-        },
+        listPartitionReassignments: answer({ kind: 'reassignments', reassignments: moving }),
         ...more,
       },
     );
   }
   const changes = ({ asked }: ReturnType<typeof runLine>): readonly Command[] =>
     asked.filter(({ type }) => type.startsWith('alter'));
-  const ANOTHER = 'data-0: replicas: 2,1. adding: 2. removing: 1.';
+  const ANOTHER = [{ topic: 'data', partition: 0, replicas: [2, 1], adding: [2], removing: [1] }];
 
   test('--verify compares the replicas with the plan', () => {
     expect(reassign('--verify', { 0: [1, 2], 1: [2, 1] }).printed).toEqual([
@@ -492,13 +513,13 @@ describe('kafka-reassign-partitions', () => {
       ...CLEARED,
     ]);
     const unknown = {
-      listTopics: { ok: true, text: '' },
+      listTopics: answer({ kind: 'topics', topics: [] }),
       describeTopics: { ok: false, error: 'IllegalArgumentException', message: 'no' },
     };
-    expect(reassign('--execute', { 0: [1] }, '', unknown).printed[0]).toMatch(
+    expect(reassign('--execute', { 0: [1] }, [], unknown).printed[0]).toMatch(
       /^Error: .*UnknownTopicOrPartitionException: Topic a not found\.$/,
     );
-    expect(reassign('--verify', { 0: [1] }, '', unknown).printed[1]).toBe(
+    expect(reassign('--verify', { 0: [1] }, [], unknown).printed[1]).toBe(
       'There is no active reassignment of partition a-0, but replica set is  rather than 1.',
     );
   });
@@ -539,7 +560,7 @@ describe('kafka-reassign-partitions', () => {
   });
 
   test('prints cluster errors per partition after the rollback plan', () => {
-    const { printed } = reassign('--execute', { 0: [2], 1: [2] }, '', {
+    const { printed } = reassign('--execute', { 0: [2], 1: [2] }, [], {
       alterPartitionReassignments: { ok: false, error: 'X', message: 'no' },
     });
     expect(printed.slice(-4)).toEqual([
@@ -556,7 +577,9 @@ describe('kafka-reassign-partitions', () => {
       'None of the specified partition reassignments are active.',
       ...rest,
     ]);
-    const run = reassign('--cancel', { 0: [2] }, 'a-0: replicas: 2,1. adding: 2. removing: 1.');
+    const run = reassign('--cancel', { 0: [2] }, [
+      { topic: 'a', partition: 0, replicas: [2, 1], adding: [2], removing: [1] },
+    ]);
     expect(run.printed).toEqual(['Successfully cancelled partition reassignment for: a-0', ...rest]);
     expect(changes(run)[0]).toEqual({ type: 'alterPartitionReassignments', topic: 'a', partition: 0, replicas: null });
   });

@@ -1,6 +1,7 @@
 import type { Command } from '../../engine/world/command.ts';
 import { partitionName, type ReassignmentPlan } from './reassignment-plan.ts';
 import { requestAll, type ToolStep } from './tool.ts';
+import type { OngoingReassignment } from '../../engine/client/command-result.ts';
 
 /** The brokers that have a partition and the brokers that will copy it. */
 interface PartitionMove {
@@ -13,8 +14,8 @@ interface PartitionMove {
 export interface Moves {
   readonly plan: ReassignmentPlan;
   readonly current: ReassignmentPlan;
-  /** The `--list` output for each partition being reassigned, keyed by partition name. */
-  readonly underWay: ReadonlyMap<string, string>;
+  /** The reassignments in progress, by partition name. */
+  readonly underWay: ReadonlyMap<string, OngoingReassignment>;
 }
 
 /**
@@ -46,14 +47,8 @@ export function* throttleMoves(moves: Moves, bytesPerSecond: bigint): ToolStep<v
 
 function partitionMoves({ plan, current, underWay }: Moves): readonly PartitionMove[] {
   const all = new Map<string, PartitionMove>();
-  for (const [name, move] of underWay) {
-    const ids = (label: string): readonly number[] =>
-      new RegExp(`${label}: ([\\d,]+)`).exec(move)?.[1]?.split(',').map(Number) ?? [];
-    const destinations = ids('adding');
-    const dash = name.lastIndexOf('-');
-    const sources = ids('replicas').filter((id) => !destinations.includes(id));
-    all.set(name, { topic: name.slice(0, dash), partition: Number(name.slice(dash + 1)), sources, destinations });
-  }
+  for (const [name, { topic, partition, replicas, adding }] of underWay)
+    all.set(name, { topic, partition, sources: replicas.filter((id) => !adding.includes(id)), destinations: adding });
   for (const { topic, partition, replicas } of plan) {
     const name = partitionName({ topic, partition });
     const sources = all.get(name)?.sources ?? current.find((row) => partitionName(row) === name)?.replicas ?? [];

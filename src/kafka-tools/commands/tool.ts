@@ -1,10 +1,12 @@
 import type { Command } from '../../engine/world/command.ts';
 import type { BrokerView, ReplicaView, View } from '../../projection/view.ts';
 import type { Release } from '../../engine/kernel/release.ts';
+import type { CommandOutput, CommandResult } from '../../engine/client/command-result.ts';
+import { assert } from '../../engine/kernel/assert.ts';
 
 /** The admin client's result for one request from a tool. */
 export type ToolResponse =
-  | { readonly ok: true; readonly text: string }
+  | ({ readonly ok: true } & CommandOutput)
   | { readonly ok: false; readonly error: string; readonly message: string };
 
 /** A step of a tool that yields requests, receives their responses and returns a result. */
@@ -29,7 +31,7 @@ export interface ToolContext {
   /** The current time in the format of the tool's logger. */
   readonly time: string;
   /**
-   * State that the admin client cannot request, so tools read it directly: groups and their offsets, log offsets and
+   * State that the admin client cannot request, so tools read it directly: the list of groups, log offsets and
    * running producers.
    */
   readonly view: Pick<View, 'groups' | 'partitions' | 'producers'> & { readonly brokers: readonly ToolBroker[] };
@@ -37,8 +39,6 @@ export interface ToolContext {
 
 /** The broker fields that tools read. */
 interface ToolBroker extends Pick<BrokerView, 'brokerId' | 'host' | 'rack' | 'process'> {
-  /** The default is 9092. */
-  readonly port?: number;
   readonly logDirs?: readonly string[];
   readonly replicas: readonly Pick<ReplicaView, 'key' | 'logStartOffset' | 'highWatermark'>[];
 }
@@ -79,6 +79,20 @@ function packageOf(exception: string): string {
 export function expectSuccess(response: ToolResponse): string {
   if (!response.ok) throw new ToolError(response.error, response.message, 'cluster');
   return response.text;
+}
+
+/** Returns the data of a successful response, and throws for an error. */
+export function expectResult<Kind extends CommandResult['kind']>(
+  kind: Kind,
+  response: ToolResponse,
+): Extract<CommandResult, { kind: Kind }> {
+  expectSuccess(response);
+  assert(response.ok && response.result.kind === kind, `a result of the kind ${kind}`);
+  return response.result as Extract<CommandResult, { kind: Kind }>;
+}
+
+export function* listTopicNames(): ToolStep<readonly string[]> {
+  return expectResult('topics', yield { type: 'listTopics' }).topics;
 }
 
 /** Sends every request and only then throws the first error, like `all()` on an admin client result. */

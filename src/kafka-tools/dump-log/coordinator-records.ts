@@ -1,4 +1,4 @@
-import { decodeStored, storedVersion } from '../../engine/broker/coordinators/stored-record.ts';
+import { decodeStored, storedVersion } from '../../engine/protocol/stored-record.ts';
 import { STATE_IDS } from '../../engine/broker/transactions/transitions.ts';
 import { DecodeError, newReader, readInt16 } from '../../engine/protocol/codec.ts';
 import { transactionLogKeyCodec } from '../../engine/protocol/generated/transaction-log-key.ts';

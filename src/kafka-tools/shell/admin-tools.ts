@@ -80,7 +80,8 @@ export async function request(process: Process, command: Command): Promise<ToolR
   while (process.host.nowUs() < deadlineUs) {
     await advance(process);
     for (const { event } of await newEvents()) {
-      if (event.type === 'CommandDone' && event.commandId === commandId) return { ok: true, text: event.text };
+      if (event.type === 'CommandDone' && event.commandId === commandId)
+        return { ok: true, text: event.text, result: event.result };
       if (event.type === 'CommandRefused' && event.commandId === commandId)
         return { ok: false, error: event.error, message: event.message };
     }

@@ -15,6 +15,8 @@ export interface ClientsHistory {
   readonly batches: Ring<SentBatch>;
   /** Events from group members and coordinators. */
   readonly groups: Ring<TraceRecord>;
+  /** Producers' retries and processed records, which can store a record a second time. */
+  readonly attempts: Ring<TraceRecord>;
 }
 
 /** One send attempt of a batch. A retry is a separate entry with the same CRC. */
@@ -58,13 +60,15 @@ export function newClientsHistory(): ClientsHistory {
     steps: newRing(MAX_STEPS),
     batches: newRing(MAX_BATCHES),
     groups: newRing(MAX_GROUP_EVENTS),
+    attempts: newRing(MAX_BATCHES),
   };
 }
 
-export function recordClientTrace({ steps, groups }: ClientsHistory, record: TraceRecord): void {
+export function recordClientTrace({ steps, groups, attempts }: ClientsHistory, record: TraceRecord): void {
   const { type } = record.event;
   if (RECORD_EVENTS.has(type)) pushToRing(steps, record);
   else if (GROUP_EVENTS.has(type)) pushToRing(groups, record);
+  else if (type === 'ProduceRetried' || type === 'RecordProcessed') pushToRing(attempts, record);
 }
 
 export function recordClientPackets(memory: ClientsHistory, world: World, packets: readonly Packet[]): void {

@@ -42,6 +42,7 @@ import { isIsolated, zonesOf } from '../../engine/world/zones.ts';
 import { shareConsumerOf } from '../clients/project-share-consumer.ts';
 import { shareGroupsOf } from '../share-groups/project-share-groups.ts';
 import type { ShareLedgers } from '../share-groups/share-history.ts';
+import { issuedCommandsOf } from '../issued-commands.ts';
 
 export interface ProjectionInput {
   readonly world: World;
@@ -84,6 +85,7 @@ export function projectView(input: ProjectionInput): View {
   const lost = [...input.checkerState.losses, ...input.checkerState.permittedLosses];
   return {
     nowUs: world.nowUs,
+    commands: issuedCommandsOf(world),
     run: runOf(world, { topics, partitions, configs }),
     quorum: isKRaft ? controllerQuorumOf(world, links) : ensembleOf(world, links),
     metadata: { known, controller, controllerEpoch, liveBrokers },

@@ -21,8 +21,6 @@ export interface LanesView {
   readonly samples: readonly SampleRecords[];
   /** What each consumer last read from all its partitions, oldest first. */
   readonly reads: readonly { readonly host: HostName; readonly records: readonly ReadRecord[] }[];
-  /** The latest request for more partitions, whether or not Kafka has answered it. */
-  readonly growth: { readonly commandId: number; readonly topic: string; readonly totalCount: number } | null;
 }
 
 export interface LaneLog {
@@ -35,6 +33,8 @@ export interface LaneLog {
 export interface LaneRecord extends RecordView {
   /** The transaction that the record or marker belongs to. Its `id` is unique within the log. */
   readonly transaction: { readonly id: string; readonly state: TransactionOutcome } | null;
+  /** The offset of the same record's first write, if a retry or a processor has stored it again. */
+  readonly copyOf?: Offset;
 }
 
 export type TransactionOutcome = 'open' | 'committed' | 'aborted';
@@ -70,4 +70,6 @@ export interface ReadRecord {
   readonly value: string;
   /** The record, if an open lane has it. */
   readonly record: LaneRecord | null;
+  /** Identifies a record together with its copies, or is null if its offset is not known. */
+  readonly identity: string | null;
 }

@@ -12,6 +12,7 @@ import { CommitHistory } from '../commit-history.ts';
 import type { LaneWatch } from './lanes-view.ts';
 import { exactlyOnce } from '../../scenario/built-in/exactly-once.ts';
 import { timeOf } from '../../testing/scenes.ts';
+import { duplicatesIn } from '../lanes/duplicates.ts';
 
 function playing(scenario = defaultCluster) {
   const history = newClientsHistory();
@@ -224,4 +225,43 @@ describe('a lane', () => {
     issueCommandNow(player, { type: 'killProcess', machine: 'b2' });
     expect(outcomes(ms + 100)).toBe(expected);
   });
+});
+
+describe('duplicates in a lane', () => {
+  function duplicatesAfter(action: 'dropRequest' | 'dropResponse' | null, topicConfigs = {}) {
+    const config = {
+      topic: 'orders',
+      recordsPerSecond: 0,
+      keyCount: 0,
+      valueBytes: 10,
+      configs: { 'enable.idempotence': 'false' },
+    };
+    const producers = ['producer-1', 'producer-2'].map((name) => ({ name, config }));
+    const topics = [
+      { topic: 'orders', assignment: { 0: [1] }, partitionCount: 1, replicationFactor: 1, configs: topicConfigs },
+    ];
+    const { player, send, at } = playing({
+      ...defaultCluster,
+      cluster: { ...defaultCluster.cluster, producers, topics, consumers: [] },
+    });
+    at(25_000);
+    send('order #7');
+    at(30_000);
+    if (action !== null)
+      issueCommandNow(player, { type: 'injectFault', api: 'Produce', action, clientId: 'producer-1' });
+    send('order #7');
+    const records = at(50_000, [{ key: 'orders-0', brokerId: 1, around: [] }]).lanes?.logs[0]?.records ?? [];
+    return { count: records.length, duplicates: [...duplicatesIn(records)] };
+  }
+
+  test.each([null, 'dropRequest'] as const)('a value that was sent twice is none, with the fault %s', (action) => {
+    expect(duplicatesAfter(action)).toEqual({ count: 2, duplicates: [] });
+  });
+
+  test.each([{}, { 'message.timestamp.type': 'LogAppendTime' }])(
+    'the retry of a stored batch is one, in a topic with %j',
+    (configs) => {
+      expect(duplicatesAfter('dropResponse', configs)).toEqual({ count: 3, duplicates: [[2, 1]] });
+    },
+  );
 });

@@ -22,6 +22,7 @@ import type {
 } from './lanes-view.ts';
 import { shortened, type MessageIdentity } from './log-records.ts';
 import { brokerRunner, logParts, logSource } from './replica-log.ts';
+import { withCopies } from './record-copies.ts';
 
 const READ_COUNT = 8;
 /** More dots than this could not be told apart. */
@@ -35,31 +36,21 @@ export function projectLanes(
 ): LanesView {
   const logs = watches.flatMap((watch) => {
     const runner = brokerRunner(world, watch.brokerId);
-    return runner === undefined
-      ? []
-      : [
-          laneLog(
-            watch,
-            world,
-            runner,
-            logSource(runner, watch.key),
-            mine?.value ?? null,
-            mine?.timestampMs ?? Infinity,
-          ),
-        ];
+    if (runner === undefined) return [];
+    const source = logSource(runner, watch.key);
+    return withCopies(
+      world,
+      history,
+      laneLog(watch, world, runner, source, mine?.value ?? null, mine?.timestampMs ?? Infinity),
+    );
   });
   const issued = world.commands.filter(({ atUs }) => atUs <= world.nowUs);
-  const growth = issued.findLast(({ command }) => command.type === 'createPartitions');
   return {
     logs,
     transfers: world.runners.flatMap((runner) => transfersTo(world, runner)).slice(0, MAX_TRANSFERS),
     staleMetadata: staleMetadataOf(world),
     samples: world.runners.flatMap((runner) => samplesOf(runner, issued)),
     reads: readsOf(history, logs),
-    growth:
-      growth?.command.type === 'createPartitions'
-        ? { commandId: growth.id, topic: growth.command.topic, totalCount: growth.command.totalCount }
-        : null,
   };
 }
 
@@ -153,8 +144,15 @@ function readsOf({ steps }: ClientsHistory, logs: readonly LaneLog[]): LanesView
     );
     const values = event.values.slice(later.length - READ_COUNT).map(shortened);
     const records = values.map((value, i) => {
-      const record = delivered.at(i - values.length);
-      return { value, record: record !== undefined && (record.value ?? '') === value ? record : null };
+      const found = delivered.at(i - values.length);
+      const record = found !== undefined && (found.value ?? '') === value ? found : null;
+      const hasGaps = event.values.length < event.nextOffset - event.baseOffset;
+      const offset = record?.copyOf ?? record?.offset ?? (hasGaps ? null : event.nextOffset + i - values.length);
+      return {
+        value,
+        record,
+        identity: offset === null ? null : `${event.topic}-${event.partition} ${offset} ${value}`,
+      };
     });
     reads.set(event.client, [...records, ...later]);
   }

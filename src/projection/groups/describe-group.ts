@@ -1,13 +1,18 @@
 import type { PartitionId } from '../../engine/kernel/units.ts';
 import { javaHashCode } from '../../engine/protocol/murmur2.ts';
 import { hashOrderBy } from '../../engine/protocol/znode-json.ts';
-import type { GroupMemberView, GroupOffsetView, GroupView } from '../groups-view.ts';
+import type { GroupOffsetView } from '../groups-view.ts';
+import type { DescribedConsumerGroup, DescribedGroupMember } from '../../engine/client/command-result.ts';
 
 /** The reports of `kafka-consumer-groups --describe`. The default is offsets. */
 export type GroupReport = 'offsets' | 'members' | 'state';
 
 /** The layout of Kafka 3.9's tool, or that of 4.4's without or with `--verbose`. */
 type Layout = 'legacy' | 'plain' | 'verbose';
+
+type Group = Omit<DescribedConsumerGroup, 'coordinatorAddress' | 'offsets'> & {
+  readonly offsets: readonly GroupOffsetView[];
+};
 
 const MISSING = '-';
 
@@ -17,7 +22,7 @@ const MISSING = '-';
  */
 export function describeGroup(
   groupId: string,
-  group: GroupView | null,
+  group: Group | null,
   report: GroupReport,
   coordinator: string,
   layout: Layout = 'legacy',
@@ -32,7 +37,7 @@ export function describeGroup(
 }
 
 /** Removes the assignments, which the coordinator does not report while a classic group is rebalancing. */
-function withoutAssignment(group: GroupView): GroupView {
+function withoutAssignment(group: Group): Group {
   const members = group.members.map((member) => ({ ...member, assignment: [] }));
   const offsets = group.offsets
     .filter((offset) => offset.committedOffset !== null)
@@ -40,14 +45,14 @@ function withoutAssignment(group: GroupView): GroupView {
   return { ...group, members, offsets };
 }
 
-function stateLine({ groupId, state }: GroupView): string | null {
+function stateLine({ groupId, state }: Group): string | null {
   if (state === 'Stable' || state === 'Dead') return null;
   return state === 'Empty'
     ? `Consumer group '${groupId}' has no active members.`
     : `Warning: Consumer group '${groupId}' is rebalancing.`;
 }
 
-function offsetLines(group: GroupView, layout: Layout): readonly string[] {
+function offsetLines(group: Group, layout: Layout): readonly string[] {
   const rows = offsetRows(group, layout);
   if (rows.length === 0) return [];
   const head = [
@@ -81,7 +86,7 @@ function offsetLines(group: GroupView, layout: Layout): readonly string[] {
  * Lists assigned partitions first, starting with the members that have the most, then unassigned partitions with
  * committed offsets.
  */
-function offsetRows(group: GroupView, layout: Layout): readonly (readonly string[])[] {
+function offsetRows(group: Group, layout: Layout): readonly (readonly string[])[] {
   const ordered = (offsets: readonly GroupOffsetView[]): readonly GroupOffsetView[] =>
     layout === 'legacy'
       ? inPrintedOrder(offsets)
@@ -121,10 +126,10 @@ export function inPrintedOrder<Place extends { readonly topic: string; readonly 
   return hashOrderBy(sorted, ({ topic, partition }) => (Math.imul(31, 31 + partition) + javaHashCode(topic)) | 0);
 }
 
-function memberLines(group: GroupView, layout: Layout): readonly string[] {
+function memberLines(group: Group, layout: Layout): readonly string[] {
   const { members, groupId } = group;
   const withInstances = members.some((member) => member.groupInstanceId !== null);
-  const rowOf = (member: GroupMemberView): readonly string[] => {
+  const rowOf = (member: DescribedGroupMember): readonly string[] => {
     const instance = withInstances ? [member.groupInstanceId ?? ''] : [];
     return [
       groupId,
@@ -161,7 +166,7 @@ function memberLines(group: GroupView, layout: Layout): readonly string[] {
 }
 
 /** Returns a member's current and target epochs and assignments. A classic member has only a current assignment. */
-function reconciliationCells({ assignmentEpoch }: GroupView, member: GroupMemberView): readonly string[] {
+function reconciliationCells({ assignmentEpoch }: Group, member: DescribedGroupMember): readonly string[] {
   const text = (keys: readonly string[] = []): string =>
     [...byTopic(keys)]
       .map(([topic, partitions]) => `${topic}:${partitions.sort(byText).join(',')}`)
@@ -185,7 +190,7 @@ function byTopic(keys: readonly string[]): ReadonlyMap<string, string[]> {
 }
 
 /** Formats partition numbers grouped by topic and sorted as strings, such as `(0,1)` or `(0), (2,3)`. */
-function assignmentText({ assignment }: GroupMemberView): string {
+function assignmentText({ assignment }: DescribedGroupMember): string {
   if (assignment.length === 0) return MISSING;
   return [...byTopic(assignment).values()]
     .map((partitions) => `(${partitions.sort(byText).join(',')})`)
@@ -198,7 +203,7 @@ function byText(a: string, b: string): number {
 }
 
 /** Formats the state report. Kafka 3.9's tool sizes the first column by the length of the coordinator address. */
-function stateLines(group: GroupView, address: string, layout: Layout): readonly string[] {
+function stateLines(group: Group, address: string, layout: Layout): readonly string[] {
   const coordinator = `${address}  (${group.coordinator ?? -1})`;
   const verbose = <Cell>(...cells: readonly Cell[]): readonly Cell[] => (layout === 'verbose' ? cells : []);
   const width = Math.max(25, coordinator.length);

@@ -4,7 +4,6 @@ import { membersOf, type Group } from '../../engine/broker/groups/group.ts';
 import { readGroups } from '../../engine/broker/group-coordinator/load-groups.ts';
 import { consumerGroupState, namesOf, type ConsumerGroup } from '../../engine/broker/groups/consumer-group.ts';
 import { preferredAssignor } from '../../engine/broker/group-coordinator/target-assignment.ts';
-import { assignedPartitions } from '../../engine/broker/group-coordinator/subscriptions.ts';
 import { mapGet, mapHas, mapValues } from '../../engine/kernel/persistent-map.ts';
 import type { BrokerId, PartitionId } from '../../engine/kernel/units.ts';
 import { latestLeaderEpoch, type LogState } from '../../engine/log/log-state.ts';
@@ -13,6 +12,7 @@ import type { World } from '../../engine/world/world-state.ts';
 import { leaderOf, runningBrokers } from '../leaders.ts';
 import type { PartitionKey } from '../view.ts';
 import type { GroupMemberView, GroupOffsetView, GroupView } from '../groups-view.ts';
+import { assignedPartitions } from '../../engine/protocol/consumer-assignment.ts';
 
 /**
  * Returns all groups, sorted by id. Each is read from its coordinator, or from the most up-to-date log of a running

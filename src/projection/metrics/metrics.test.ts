@@ -179,6 +179,7 @@ describe('metrics', () => {
       partition: 0,
       error: 'NOT_LEADER_OR_FOLLOWER',
       attempt: 1,
+      sentCrc: 0,
       recordCount: 7,
     } as const;
     expect(counted([retried, { ...retried, recordCount: 2 }], 'retries')).toBe(9);

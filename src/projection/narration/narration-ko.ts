@@ -23,6 +23,7 @@ import { brokerIdOf, quorumIdOf, type Servers } from '../../engine/metadata/host
 import { quorumInKorean } from './quorum-ko.ts';
 import { faultsInKorean } from './faults-ko.ts';
 import { shareGroupsInKorean } from './share-groups-ko.ts';
+import { resultInKorean } from './results-ko.ts';
 
 function machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
@@ -291,7 +292,7 @@ export const korean = (servers: Servers): Templates => ({
   ...consumersInKorean,
   ...membersInKorean(servers),
   MetadataUpdated: (event) => koreanSentence`${event.client}(이)가 메타데이터를 새로 받았습니다.`,
-  CommandDone: (event) => koreanSentence`${event.text}`,
+  CommandDone: resultInKorean,
   CommandRefused: (event) => koreanSentence`거부됨: ${span('out', event.error)}. ${event.message}`,
 });
 

@@ -58,8 +58,9 @@ export interface OffsetReset {
   readonly offset: Offset;
 }
 
-/** Returns the reset that an event reports in the format of `kafka-consumer-groups --reset-offsets`, or null. */
+/** Returns the reset of a consumer group's offset that an event reports, or null. */
 export function offsetResetIn(event: DisplayEvent): OffsetReset | null {
-  const row = event.type === 'CommandDone' ? /NEW-OFFSET *\n(.+?) +(\S+) +(\d+) +(\d+) *$/.exec(event.text) : null;
-  return row === null ? null : { groupId: row[1] ?? '', key: `${row[2]}-${row[3]}`, offset: Number(row[4]) };
+  if (event.type !== 'CommandDone' || event.result.kind !== 'offsetReset') return null;
+  const { groupId, topic, partition, offset } = event.result;
+  return { groupId, key: `${topic}-${partition}`, offset };
 }

@@ -12,7 +12,6 @@ import { listHoles } from '../log-holes.ts';
 import type { EpochSpan, OffsetRange, PartitionKey } from '../view.ts';
 import type { PositionChange } from './ledger.ts';
 import type { TransactionalBatch } from './log-outline.ts';
-import type { MoveCause } from '../processing-view.ts';
 import { simulatesProcessing } from '../../engine/client/consumer/state/application-state.ts';
 
 export type ReadInput = { readonly client: HostName; readonly key: PartitionKey } & (
@@ -69,9 +68,8 @@ export function inputsOf(record: TraceRecord, world: World): readonly Processing
       const stored = log === undefined ? null : { from: log.logStartOffset, end: log.logEndOffset };
       const runner = world.runners[record.id.machine];
       const isReadCommitted = consumerInProcess(runner?.state.process.state)?.settings.isolation === 'read_committed';
-      return [
-        { type: 'moved', client, key, offset: event.offset, cause: causeOf(event.reason), stored, isReadCommitted },
-      ];
+      const cause = event.cause === 'seekToBound' ? 'seek' : event.cause;
+      return [{ type: 'moved', client, key, offset: event.offset, cause, stored, isReadCommitted }];
     }
     case 'RecordsConsumed': {
       const { ranges, baseOffset: from, nextOffset: end } = event;
@@ -176,12 +174,6 @@ function logInputsOf({ event, id }: TraceRecord, world: World): readonly Process
 
 function keyOf({ topic, partition }: { readonly topic: string; readonly partition: number }): PartitionKey {
   return partitionName(topic, partition);
-}
-
-function causeOf(reason: string): MoveCause {
-  if (reason.startsWith('auto.offset.reset')) return 'autoOffsetReset';
-  if (reason === 'truncation detected') return 'truncation';
-  return reason === 'committed offset' ? 'committedOffset' : 'seek';
 }
 
 /** Returns the inputs that describe a world whose earlier trace was not recorded. */

@@ -6,6 +6,7 @@ export const READ_ONLY_COMMANDS: ReadonlySet<Command['type']> = new Set([
   'listOffsets',
   'listPartitionReassignments',
   'describeTopics',
+  'describeConsumerGroup',
   'describeShareGroup',
   'describeConfigs',
   'describeCluster',

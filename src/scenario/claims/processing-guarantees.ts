@@ -2,7 +2,8 @@ import type { ProcessingGuarantee } from '../../engine/world/claim.ts';
 import { clusterImage } from '../../engine/world/cluster-image.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import type { GroupProcessingView } from '../../projection/processing-view.ts';
-import { processorsOf, valueAt, type ProcessingViolation } from './processor-output.ts';
+import { valueAt, type ProcessingViolation } from './processor-output.ts';
+import { processorsOf } from '../../projection/world-queries.ts';
 
 /** Finds a record that the page marks as skipped or repeated. A processor may repeat its work, if not its output. */
 export function findGroupViolation(

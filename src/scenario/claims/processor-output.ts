@@ -2,12 +2,12 @@ import { outputValue, type ProcessorSpec } from '../../engine/client/processor/p
 import { NO_PRODUCER_ID } from '../../engine/client/producer/transaction-manager.ts';
 import type { OneRecord } from '../../engine/client/trace.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
-import { programOf } from '../../engine/machine/runner.ts';
 import type { ProcessingGuarantee } from '../../engine/world/claim.ts';
 import { clusterImage } from '../../engine/world/cluster-image.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import type { TraceEvent } from '../../projection/view.ts';
 import { liveRecordsOf, servingLog, type LiveRecord } from './leader-logs.ts';
+import { processorsOf } from '../../projection/world-queries.ts';
 
 /** An input record that a group did not process exactly once. */
 export interface ProcessingViolation {
@@ -31,16 +31,6 @@ export const OUTPUT_EVENTS: readonly TraceEvent['type'][] = [
   'TopicCreated',
   'LogCleaned',
 ];
-
-/** Returns the processors by name, including removed ones. */
-export function processorsOf({ runners }: World): ReadonlyMap<string, ProcessorSpec> {
-  return new Map(
-    runners.flatMap((runner) => {
-      const program = programOf(runner);
-      return program.kind === 'processor' ? [[runner.environment.spec.host, program.config.spec]] : [];
-    }),
-  );
-}
 
 /** Compares the processors' input with their output topics. A topic is judged only while all its leaders are serving. */
 export function findOutputViolation(

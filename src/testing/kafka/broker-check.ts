@@ -5,7 +5,6 @@ import { freePort } from '../../../scripts/ports.mjs';
 import { GROUP_METADATA_TOPIC } from '../../engine/broker/metadata/internal-topics.ts';
 import { membersOf } from '../../engine/broker/groups/group.ts';
 import { readGroups } from '../../engine/broker/group-coordinator/load-groups.ts';
-import { assignedPartitions } from '../../engine/broker/group-coordinator/subscriptions.ts';
 import { NO_CODECS } from '../../engine/kernel/codecs.ts';
 import { mapValues } from '../../engine/kernel/persistent-map.ts';
 import { parseLogDirName } from '../../engine/log/file-names.ts';
@@ -18,6 +17,7 @@ import { recordLines } from './record-lines.ts';
 import { ALL_CODECS, type AnyCodec } from './written-segments.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { writeProperties, SINGLE_BROKER } from './server-properties.ts';
+import { assignedPartitions } from '../../engine/protocol/consumer-assignment.ts';
 
 const CLIENT = fileURLToPath(new URL('KafkaClient.java', import.meta.url));
 /** A generous timeout for a busy machine. The wait ends as soon as the server is up. */

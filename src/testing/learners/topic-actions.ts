@@ -8,7 +8,7 @@ import { setIdempotence } from '../../ui/messages/producer-commands.ts';
 import {
   addMember,
   addProcessor,
-  newShareGroup,
+  addShareGroup,
   COMMIT_POLICIES,
   commitPolicyOf,
   setCommitPolicy,
@@ -72,7 +72,7 @@ export function topicActions(playground: Playground): readonly TopicAction[] {
   });
   return [
     adding('add consumer group', [addMember(view, focus.topic, null)]),
-    adding('add share group', newShareGroup(view, focus.topic).commands),
+    adding('add share group', addShareGroup(view, focus.topic)),
     ...producers.flatMap(({ host: client, topic, idempotent }) => [
       sending('send with key', (prng) => [
         { type: 'produce', client, topic, partition: null, key: pick(prng, ['paris', '서울']), value: 'hello' },

@@ -15,7 +15,7 @@ const refused = {
   error: 'IllegalStateException',
   message: 'Not now',
 } as const;
-const done = { type: 'CommandDone', client, commandId: ID, text: 'It is done' } as const;
+const done = { type: 'CommandDone', result: { kind: 'report' }, client, commandId: ID, text: 'It is done' } as const;
 const MOVE: Command = { type: 'alterPartitionReassignments', topic: 'orders', partition: 0, replicas: [2, 3] };
 const RESET: Command = { type: 'resetOffsets', group: 'billing', topic: 'orders', partition: 0, to: 'earliest' };
 const BEGIN: Command = { type: 'beginTransaction', client };

@@ -65,7 +65,13 @@ test('does not report a pause of a broker that is running again', async () => {
 
 test("does not show a tool's output", async () => {
   const { happen, text } = await renderNarrator('detailed');
-  happen('admin', { type: 'CommandDone', client: 'admin', commandId: 1, text: 'Topic: orders\tPartitionCount: 3' });
+  happen('admin', {
+    type: 'CommandDone',
+    result: { kind: 'report' },
+    client: 'admin',
+    commandId: 1,
+    text: 'Topic: orders\tPartitionCount: 3',
+  });
   expect(text()).toMatch(STATUS);
 });
 

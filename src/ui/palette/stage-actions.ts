@@ -3,10 +3,9 @@ import { setUiState } from '../../app/store/playground-store.ts';
 import { focusPartition } from '../../app/store/selectors.ts';
 import { STAGE_VIEWS } from '../../scenario/links/view-state.ts';
 import type { Dictionary } from '../i18n/en.ts';
-import { sendCommands } from '../menus/use-send.ts';
-import { addProcessor } from '../stage/partitions/topic-commands.ts';
+import { addProcessor, addShareGroup } from '../stage/partitions/topic-commands.ts';
 import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
-import { addShareGroup } from '../stage/partitions/add-share-group.ts';
+import { sendAddition } from '../stage/partitions/send-addition.ts';
 
 /** Returns the actions that choose the view of Simple, and those that add a processor or a share group to the topic in focus. */
 export function stageActions(
@@ -26,14 +25,14 @@ export function stageActions(
     id: kind,
     icon: 'plus',
     text: `${partitions.addLabel(partitions.add.processor)}: ${partitions.add[kind]}`,
-    press: () => sendCommands(playground, addProcessor(store.getState().view, topic, kind === 'transactional')),
+    press: () => sendAddition(playground, ({ view }) => addProcessor(view, topic, kind === 'transactional')),
   }));
   // In ZooKeeper mode, the rejection says that share groups need Kafka 4.
   const shareGroup: ActionDraft = {
     id: 'shareGroup',
     icon: 'plus',
     text: `${partitions.addLabel(partitions.add.group)}: ${partitions.add.shareGroup}`,
-    press: () => addShareGroup(playground, topic),
+    press: () => sendAddition(playground, ({ view }) => addShareGroup(view, topic)),
   };
   return withSubject(topic, [...views, ...processors, shareGroup]);
 }

@@ -19,7 +19,7 @@ import { consumerGroupTargetAssignmentMemberKeyCodec } from '../../protocol/gene
 import { consumerGroupTargetAssignmentMemberValueCodec } from '../../protocol/generated/consumer-group-target-assignment-member-value.ts';
 import { consumerGroupTargetAssignmentMetadataKeyCodec } from '../../protocol/generated/consumer-group-target-assignment-metadata-key.ts';
 import { consumerGroupTargetAssignmentMetadataValueCodec } from '../../protocol/generated/consumer-group-target-assignment-metadata-value.ts';
-import { decodeStored, encodeStored, storedVersion } from '../coordinators/stored-record.ts';
+import { decodeStored, encodeStored, storedVersion } from '../../protocol/stored-record.ts';
 import {
   byTopicId,
   keysOf,

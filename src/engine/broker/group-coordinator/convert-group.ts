@@ -1,13 +1,6 @@
 import type { RecordToWrite } from '../../protocol/record-batch.ts';
 import type { BrokerState } from '../state/broker-state.ts';
-import {
-  CONSUMER,
-  classicAssignment,
-  decodeOrNull,
-  isConsumerGroup,
-  keysOfNamed,
-  subscribedTopics,
-} from './subscriptions.ts';
+import { CONSUMER, classicAssignment, isConsumerGroup, keysOfNamed, subscribedTopics } from './subscriptions.ts';
 import {
   type ConsumerGroup,
   type ConsumerMember,
@@ -44,6 +37,7 @@ import { groupRecord, tombstone } from './group-records.ts';
 import { mapGet, mapValues } from '../../kernel/persistent-map.ts';
 import { refreshTopics } from './target-assignment.ts';
 import { resumeGroup, suspendGroup } from './group-timers.ts';
+import { decodeOrNull } from '../../protocol/stored-record.ts';
 
 /** Returns why a classic group cannot become a KIP-848 group, or null (GroupMetadataManager.validateOnlineUpgrade). */
 export function upgradeObstacle({ config, metadata }: BrokerState, group: Group): string | null {

@@ -6,7 +6,7 @@ import { Calls, errorOf, GROUPS, newCoordinator, requireGroup, subscription } fr
 import { assignAndLoadPartition } from '../coordinators/coordinators.test-support.ts';
 import { syncGroupRequest } from '../../protocol/generated/sync-group-request.ts';
 import { consumerProtocolAssignmentCodec } from '../../protocol/generated/consumer-protocol-assignment.ts';
-import { encodeStored } from '../coordinators/stored-record.ts';
+import { encodeStored } from '../../protocol/stored-record.ts';
 
 const SHORT_RETENTION = { 'offsets.retention.minutes': '1', 'offsets.retention.check.interval.ms': '10000' };
 const LONG_SESSION = { sessionTimeoutMs: 300_000, rebalanceTimeoutMs: 300_000 };

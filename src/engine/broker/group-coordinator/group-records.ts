@@ -3,7 +3,7 @@ import { groupMetadataKeyCodec } from '../../protocol/generated/group-metadata-k
 import { groupMetadataValueCodec, type GroupMetadataValue } from '../../protocol/generated/group-metadata-value.ts';
 import { offsetCommitKeyCodec, type OffsetCommitKey } from '../../protocol/generated/offset-commit-key.ts';
 import { offsetCommitValueCodec } from '../../protocol/generated/offset-commit-value.ts';
-import { decodeStored, encodeStored, storedVersion } from '../coordinators/stored-record.ts';
+import { decodeStored, encodeStored, storedVersion } from '../../protocol/stored-record.ts';
 import type { EpochMs } from '../../kernel/units.ts';
 import { emptyMap } from '../../kernel/persistent-map.ts';
 import {

@@ -10,7 +10,7 @@ import { joinGroupRequest, type JoinGroupRequest } from '../../protocol/generate
 import { offsetCommitRequest } from '../../protocol/generated/offset-commit-request.ts';
 import { offsetFetchRequest } from '../../protocol/generated/offset-fetch-request.ts';
 import { syncGroupRequest, type SyncGroupRequest } from '../../protocol/generated/sync-group-request.ts';
-import { encodeStored } from '../coordinators/stored-record.ts';
+import { encodeStored } from '../../protocol/stored-record.ts';
 import { assignAndLoadPartition } from '../coordinators/coordinators.test-support.ts';
 import {
   advance,

@@ -1,11 +1,9 @@
-import { DecodeError, type MessageCodec } from '../../protocol/codec.ts';
 import {
   consumerProtocolAssignmentCodec,
   type ConsumerProtocolAssignment,
 } from '../../protocol/generated/consumer-protocol-assignment.ts';
 import { consumerProtocolSubscriptionCodec } from '../../protocol/generated/consumer-protocol-subscription.ts';
-import { partitionKey } from '../state/broker-state.ts';
-import { decodeStored, encodeStored, storedVersion } from '../coordinators/stored-record.ts';
+import { encodeStored, storedVersion, decodeOrNull } from '../../protocol/stored-record.ts';
 import { membersOf, protocolMetadata, type Group } from '../groups/group.ts';
 import {
   type AssignedKeys,
@@ -39,28 +37,6 @@ export function subscribedTopics(group: Group): readonly string[] | null {
     for (const topic of subscription.topics) topics.add(topic);
   }
   return [...topics].sort((a, b) => (a < b ? -1 : 1));
-}
-
-/**
- * Returns the partitions in an assignment, such as `orders-0`. The result is empty if it is not a consumer assignment.
- */
-export function assignedPartitions(assignment: Uint8Array): readonly string[] {
-  const decoded = assignment.length === 0 ? null : decodeOrNull(consumerProtocolAssignmentCodec, assignment);
-  return decoded === null
-    ? []
-    : decoded.assignedPartitions.flatMap(({ topic, partitions }) =>
-        partitions.map((partition) => partitionKey(topic, partition)),
-      );
-}
-
-/** Returns null for undecodable bytes, because members may send arbitrary metadata. */
-export function decodeOrNull<T>(codec: MessageCodec<T>, bytes: Uint8Array): T | null {
-  try {
-    return decodeStored(codec, bytes);
-  } catch (error) {
-    if (error instanceof DecodeError) return null;
-    throw error;
-  }
 }
 
 /** Converts partitions from topic names to topic ids, omitting unknown topics. */

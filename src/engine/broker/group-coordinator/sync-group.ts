@@ -19,9 +19,9 @@ import type { Assignment, GroupWrite } from '../state/group-writes.ts';
 import { generationError } from './member-checks.ts';
 import { maybePrepareRebalance, clearPendingSync, propagateAssignment, propagateError } from './rebalance.ts';
 import { storeGroup, storeGroupError } from './store-group.ts';
-import { assignedPartitions } from './subscriptions.ts';
 import { syncConsumerGroup } from './classic-members.ts';
 import { changeConsumerGroup } from './store-consumer-group.ts';
+import { assignedPartitions } from '../../protocol/consumer-assignment.ts';
 
 const FIRST_VERSION_WITH_PROTOCOL = 5;
 

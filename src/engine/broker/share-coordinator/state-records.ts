@@ -12,7 +12,7 @@ import {
   storedVersion,
   decodeTypedKey,
   decodeStored,
-} from '../coordinators/stored-record.ts';
+} from '../../protocol/stored-record.ts';
 import { type SharePartitionId, sharePartitionKey } from '../shares/share-partition.ts';
 import type { ShareState, StateBatch, StateFields } from '../shares/share-state.ts';
 

@@ -17,7 +17,7 @@ import {
   storedVersion,
   decodeTypedKey,
   decodeStored,
-} from '../coordinators/stored-record.ts';
+} from '../../protocol/stored-record.ts';
 import { byTopicId, type AssignedKeys, keysOf } from '../groups/consumer-group.ts';
 import { type MetadataCache, topicNameOf } from '../metadata/metadata-cache.ts';
 import { type ShareGroup, newShareGroup, newShareMember, type ShareMember } from '../shares/share-group.ts';

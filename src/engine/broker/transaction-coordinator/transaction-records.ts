@@ -4,7 +4,7 @@ import type { EpochMs } from '../../kernel/units.ts';
 import { transactionLogKeyCodec } from '../../protocol/generated/transaction-log-key.ts';
 import { transactionLogValueCodec } from '../../protocol/generated/transaction-log-value.ts';
 import { isControlBatch, readRecords, type RecordToWrite } from '../../protocol/record-batch.ts';
-import { decodeStored, encodeStored, storedVersion } from '../coordinators/stored-record.ts';
+import { decodeStored, encodeStored, storedVersion } from '../../protocol/stored-record.ts';
 import { STATE_IDS } from '../transactions/transitions.ts';
 import { NO_EPOCH, type TopicPartition, type Transaction, type Transit } from '../transactions/transaction.ts';
 import { type Features, FEATURES } from '../../protocol/features.ts';

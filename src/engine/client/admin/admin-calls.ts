@@ -1,5 +1,4 @@
 import { unreachable } from '../../kernel/assert.ts';
-import { compareStrings } from '../../kernel/order.ts';
 import type { NodeAddress, QueuedRequest } from '../../network-client/contract.ts';
 import { errorName, type ErrorName } from '../../protocol/errors.ts';
 import {
@@ -27,7 +26,6 @@ import {
   deleteTopicsRequestDeleteTopicState,
 } from '../../protocol/generated/delete-topics-request.ts';
 import { listPartitionReassignmentsRequest } from '../../protocol/generated/list-partition-reassignments-request.ts';
-import type { ListPartitionReassignmentsResponse } from '../../protocol/generated/list-partition-reassignments-response.ts';
 import {
   electLeadersRequest,
   electLeadersRequestTopicPartitions,
@@ -39,18 +37,10 @@ import {
 } from '../../protocol/generated/list-offsets-request.ts';
 import { metadataRequest } from '../../protocol/generated/metadata-request.ts';
 import type { ResponseFrame } from '../../protocol/wire.ts';
-import {
-  alteredText,
-  alterRequest,
-  configsText,
-  describeRequest,
-  type ConfigAlteration,
-  type ConfiguredEntity,
-} from './config-calls.ts';
+import { alterRequest, describeRequest, type ConfigAlteration, type ConfiguredEntity } from './config-calls.ts';
 import type { TopicReport } from './describe.ts';
 import { resetRequest, type ResetOffsets, deleteGroupRequest } from './reset-offsets.ts';
 import { type ClusterCommand, isClusterCommand, clusterRequest, clusterResponseError } from './cluster-calls.ts';
-import type { Release } from '../../kernel/release.ts';
 import { isServedByBroker } from '../../protocol/advertised-apis.ts';
 import { describeTopicPartitionsRequest } from '../../protocol/generated/describe-topic-partitions-request.ts';
 import {
@@ -59,6 +49,8 @@ import {
   shareGroupRequest,
   shareResponseError,
 } from './share-group-calls.ts';
+import type { Features } from '../../protocol/features.ts';
+import { describeGroupRequest } from './consumer-group-calls.ts';
 
 export interface TopicToCreate {
   readonly topic: string;
@@ -106,7 +98,7 @@ export type AdminCommand =
   | ClusterCommand
   | ShareGroupCommand
   | { readonly type: 'listTopics'; readonly commandId: number }
-  | { readonly type: 'deleteGroup'; readonly commandId: number; readonly group: string }
+  | { readonly type: 'deleteGroup' | 'describeConsumerGroup'; readonly commandId: number; readonly group: string }
   /** Returns the offset of the next record to be committed, or of the first record from a time on. */
   | {
       readonly type: 'listOffsets';
@@ -130,6 +122,7 @@ const LATEST_TIMESTAMP = -1;
 /** Returns the call name that KafkaAdminClient uses in its messages. */
 export function callName(command: AdminCommand): string {
   if (command.type === 'alterConfig') return 'incrementalAlterConfigs';
+  if (command.type === 'describeConsumerGroup') return 'describeConsumerGroups(api=FIND_COORDINATOR)';
   if (command.type === 'deleteTopic') return 'deleteTopics';
   return command.type === 'createTopic' ? 'createTopics' : command.type;
 }
@@ -149,7 +142,7 @@ export function tagOf(command: AdminCommand): string {
 export function requestOf(
   command: AdminCommand,
   node: NodeAddress,
-  how: { readonly timeoutMs: number; readonly responses: readonly ResponseFrame[]; readonly release: Release },
+  how: { readonly timeoutMs: number; readonly responses: readonly ResponseFrame[]; readonly features: Features },
 ): QueuedRequest {
   const { timeoutMs } = how;
   const common = { node, tag: tagOf(command), expectsResponse: true } as const;
@@ -213,7 +206,10 @@ export function requestOf(
     case 'describeTopics': {
       const last = how.responses[how.responses.length - 1];
       const cursor = last?.api === 'DescribeTopicPartitions' ? last.body.nextCursor : null;
-      if (cursor !== null || (how.responses.length === 1 && isServedByBroker('DescribeTopicPartitions', how.release))) {
+      if (
+        cursor !== null ||
+        (how.responses.length === 1 && isServedByBroker('DescribeTopicPartitions', how.features.release))
+      ) {
         const body = describeTopicPartitionsRequest({ topics: command.topics.map((name) => ({ name })), cursor });
         return { ...common, api: 'DescribeTopicPartitions', body };
       }
@@ -223,6 +219,8 @@ export function requestOf(
     }
     case 'resetOffsets':
       return resetRequest(command, common, how.responses);
+    case 'describeConsumerGroup':
+      return describeGroupRequest(command.group, common, how);
     case 'deleteGroup':
       return deleteGroupRequest(command.group, common, how.responses);
     case 'listTopics':
@@ -347,8 +345,10 @@ export function responseError(frame: ResponseFrame): { readonly error: ErrorName
         error: errorName(frame.body.coordinators[0]?.errorCode ?? -1),
         message: frame.body.coordinators[0]?.errorMessage ?? null,
       };
+    case 'OffsetFetch':
+    case 'ConsumerGroupDescribe':
     case 'DescribeGroups': {
-      // The offsets of a group that does not exist yet can be reset.
+      // Each call decides for itself what a missing group means.
       const error = errorName(frame.body.groups[0]?.errorCode ?? -1);
       return { error: error === 'GROUP_ID_NOT_FOUND' ? 'NONE' : error, message: null };
     }
@@ -368,64 +368,4 @@ export function responseError(frame: ResponseFrame): { readonly error: ErrorName
         clusterResponseError(frame) ?? shareResponseError(frame) ?? { error: 'UNKNOWN_SERVER_ERROR', message: null }
       );
   }
-}
-
-/** Returns the text that Kafka's tool prints on success. */
-export function successText(
-  command: Exclude<AdminCommand, ClusterCommand | ShareGroupCommand>,
-  response: ResponseFrame,
-): string {
-  switch (command.type) {
-    case 'createTopic':
-      return `Created topic ${command.topic}.`;
-    case 'createPartitions':
-      return `Topic ${command.topic} has ${command.totalCount} partitions.`;
-    case 'electLeaders':
-      return `Successfully completed leader election (${command.electionType}) for partitions ${command.topic}-${command.partition}`;
-    case 'alterConfig':
-      return alteredText(command);
-    case 'describeConfigs':
-      return response.api === 'DescribeConfigs' ? configsText(command, response.body, command.all === true) : '';
-    case 'listTopics':
-      return response.api === 'Metadata'
-        ? response.body.topics
-            .map((topic) => topic.name ?? '')
-            .sort(compareStrings)
-            .join('\n')
-        : '';
-    case 'listOffsets':
-      return `${command.topic}:${command.partition}:${response.api === 'ListOffsets' ? response.body.topics[0]?.partitions[0]?.offset : -1}`;
-    case 'deleteRecords': {
-      const lowWatermark =
-        response.api === 'DeleteRecords' ? response.body.topics[0]?.partitions[0]?.lowWatermark : undefined;
-      return `partition: ${command.topic}-${command.partition}\tlow_watermark: ${lowWatermark ?? -1}`;
-    }
-    case 'deleteGroup':
-      return `Deletion of requested consumer groups ('${command.group}') was successful.`;
-    case 'deleteTopic':
-      return `Topic ${command.topic} is marked for deletion.`;
-    case 'alterPartitionReassignments':
-      return `Successfully ${command.replicas === null ? 'cancelled' : 'started'} partition reassignment${command.replicas === null ? 's' : ''} for ${command.topic}-${command.partition}`;
-    case 'listPartitionReassignments':
-      return response.api === 'ListPartitionReassignments' ? listText(response.body) : '';
-    case 'describeTopics':
-    case 'resetOffsets':
-      return '';
-    default:
-      return unreachable(command);
-  }
-}
-
-/** Formats reassignments like `kafka-reassign-partitions --list`. */
-function listText(body: ListPartitionReassignmentsResponse): string {
-  const lines = body.topics.flatMap(({ name, partitions }) =>
-    partitions.map(({ partitionIndex, replicas, addingReplicas, removingReplicas }) => {
-      const adding = addingReplicas.length === 0 ? '' : ` adding: ${addingReplicas.join(',')}.`;
-      const removing = removingReplicas.length === 0 ? '' : ` removing: ${removingReplicas.join(',')}.`;
-      return `${name}-${partitionIndex}: replicas: ${replicas.join(',')}.${adding}${removing}`;
-    }),
-  );
-  return lines.length === 0
-    ? 'No partition reassignments found.'
-    : ['Current partition reassignments:', ...lines].join('\n');
 }

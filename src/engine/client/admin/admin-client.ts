@@ -28,25 +28,20 @@ import {
   type ClientMetadata,
 } from '../shared/metadata.ts';
 import type { ClientTrace } from '../trace.ts';
-import {
-  callName,
-  successText,
-  requestOf,
-  tagOf,
-  responseError,
-  type AdminCommand,
-  type TopicToCreate,
-} from './admin-calls.ts';
-import { describeTopic, missingTopicMessage } from './describe.ts';
+import { callName, requestOf, tagOf, responseError, type AdminCommand, type TopicToCreate } from './admin-calls.ts';
+import { missingTopicMessage, reassignmentsIn, topicsOutput } from './describe.ts';
 import { errorMessage } from '../shared/error-messages.ts';
 import { exceptionName } from './exceptions.ts';
 import { coordinatorOf, resetOutcome, resetStep } from './reset-offsets.ts';
 import { type Features, FEATURES } from '../../protocol/features.ts';
-import { isClusterCommand, CLUSTER_APIS, clusterText } from './cluster-calls.ts';
+import { isClusterCommand, CLUSTER_APIS, clusterOutput } from './cluster-calls.ts';
 import { isServedByBroker } from '../../protocol/advertised-apis.ts';
 import { backoffEndUs } from '../../network-client/connect-node.ts';
 import { isShareGroupCommand } from './share-group-calls.ts';
-import { shareGroupText } from './share-group-text.ts';
+import { shareGroupOutput } from './share-group-text.ts';
+import type { CallOutcome } from '../command-result.ts';
+import { describeGroupOutcome } from './consumer-group-calls.ts';
+import { successOutput } from './call-output.ts';
 
 export interface AdminConfig {
   readonly clientId: string;
@@ -237,8 +232,8 @@ function advance(work: Work, call: AdminCall): void {
     return finish(work, call.command, { error: 'TimeoutException', message: timeoutMessage(work, call) });
   }
   if (call.sent || call.notBeforeUs > nowUs) return;
-  const { release } = work.state.config.features ?? FEATURES;
-  if (isClusterCommand(call.command) && !isServedByBroker(CLUSTER_APIS[call.command.type], release)) {
+  const { features = FEATURES } = work.state.config;
+  if (isClusterCommand(call.command) && !isServedByBroker(CLUSTER_APIS[call.command.type], features.release)) {
     const api = CLUSTER_APIS[call.command.type].replace(/(?<=.)[A-Z]/g, '_$&').toUpperCase();
     replaceCall(work, call, null);
     return finish(work, call.command, {
@@ -249,6 +244,7 @@ function advance(work: Work, call: AdminCall): void {
   if (call.command.type === 'describeTopics' && !isReadyToDescribe(work, call, call.command.topics)) return;
   const node = nodeFor(work, call);
   if (node === null) {
+    if (hasCoordinator(call) && call.responses.length > 0) return retry(work, call, 0);
     work.state = { ...work.state, metadata: requestUpdate(work.state.metadata) };
     return;
   }
@@ -260,11 +256,18 @@ function advance(work: Work, call: AdminCall): void {
       requestOf(call.command, node, {
         timeoutMs: configNumber(work.state.config.configs, ADMIN_DEFAULTS, 'request.timeout.ms'),
         responses: call.responses,
-        release,
+        features,
       }),
       work.scope,
     ),
     onRequest,
+  );
+}
+
+/** Returns whether a call first finds its group's coordinator, and must find it again when that cannot be reached. */
+function hasCoordinator({ command }: Pick<AdminCall, 'command'>): boolean {
+  return (
+    isShareGroupCommand(command) || ['resetOffsets', 'deleteGroup', 'describeConsumerGroup'].includes(command.type)
   );
 }
 
@@ -276,36 +279,23 @@ function nodeFor(work: Work, { command, responses }: AdminCall): NodeAddress | n
   const { brokers, controllerId } = work.state.metadata;
   const byId = (id: number | undefined): NodeAddress | null => brokers.find((broker) => broker.nodeId === id) ?? null;
   if ('broker' in command && typeof command.broker === 'number') return byId(command.broker);
+  const anyBroker = (): NodeAddress | null => (brokers.length > 0 ? leastLoadedNode(work.state, work.scope) : null);
+  const asksLeader = command.type === 'resetOffsets' && resetStep(command, responses) === 'listEnd';
+  if (hasCoordinator({ command }) && !asksLeader)
+    return responses.length === 0 ? anyBroker() : byId(coordinatorOf(responses));
   switch (command.type) {
     case 'alterConfig':
     case 'describeConfigs':
-      return brokers.length > 0 ? leastLoadedNode(work.state, work.scope) : null;
+    case 'listTopics':
+      return anyBroker();
     case 'describeTopics':
       return responses.length === 0 ? leastLoadedNode(work.state, work.scope) : byId(controllerId);
-    case 'listTopics':
-      return brokers.length > 0 ? leastLoadedNode(work.state, work.scope) : null;
-    case 'describeShareGroup':
-    case 'alterShareGroupOffsets':
-    case 'deleteShareGroupOffsets':
-    case 'deleteGroup':
-      if (responses.length > 0) return byId(coordinatorOf(responses));
-      return brokers.length > 0 ? leastLoadedNode(work.state, work.scope) : null;
-    case 'resetOffsets': {
-      const step = resetStep(command, responses);
-      if (step === 'findCoordinator') return brokers.length > 0 ? leastLoadedNode(work.state, work.scope) : null;
-      return byId(
-        step === 'listEnd'
-          ? mapGet(work.state.metadata.topics, command.topic)?.partitions[command.partition]?.leader
-          : coordinatorOf(responses),
-      );
-    }
+    case 'resetOffsets':
     case 'deleteRecords':
     case 'listOffsets':
       return byId(mapGet(work.state.metadata.topics, command.topic)?.partitions[command.partition]?.leader);
     default:
-      return isClusterCommand(command) && brokers.length > 0
-        ? leastLoadedNode(work.state, work.scope)
-        : byId(controllerId);
+      return isClusterCommand(command) ? anyBroker() : byId(controllerId);
   }
 }
 
@@ -357,21 +347,31 @@ function isReadyToDescribe(work: Work, call: AdminCall, topics: readonly string[
   return false;
 }
 
-/** Returns the output of a completed call, or null if it needs another request. */
-function textOf(work: Work, call: AdminCall, frame: ResponseFrame): string | null {
-  const { command } = call;
+/** Returns the outcome of a call after a successful response, or null if it needs another request. */
+function outcomeOf(
+  { state, scope }: Work,
+  { command, responses: earlier }: AdminCall,
+  frame: ResponseFrame,
+): CallOutcome | null {
+  const responses = [...earlier, frame];
   if (frame.api === 'FindCoordinator') return null;
-  if (isShareGroupCommand(command)) return shareGroupText(command, [...call.responses, frame]);
-  if (isClusterCommand(command)) return clusterText(command, [...call.responses, frame], work.scope.context.nowMs);
-  if (command.type !== 'describeTopics') return successText(command, frame);
-  const [configs] = call.responses;
+  if (isShareGroupCommand(command)) return shareGroupOutput(command, responses);
+  if (isClusterCommand(command)) return clusterOutput(command, responses, scope.context.nowMs);
+  if (command.type === 'resetOffsets') return resetOutcome(command, earlier, frame);
+  if (command.type === 'describeConsumerGroup') return describeGroupOutcome(command.group, responses);
+  if (command.type !== 'describeTopics') return successOutput(command, frame);
+  const [configs] = responses;
   if (configs?.api !== 'DescribeConfigs' || frame.api !== 'ListPartitionReassignments') return null;
-  const pages = call.responses.flatMap((one) => (one.api === 'DescribeTopicPartitions' ? [one.body] : []));
-  const params = { metadata: work.state.metadata, configs: configs.body, reassignments: frame.body, pages };
-  return command.topics
-    .map((topic) => describeTopic(params, topic, command.report ?? null) ?? '')
-    .filter((text) => text !== '')
-    .join('\n');
+  const pages = responses.flatMap((one) => (one.api === 'DescribeTopicPartitions' ? [one.body] : []));
+  const { release } = state.config.features ?? FEATURES;
+  const params = {
+    metadata: state.metadata,
+    configs: configs.body,
+    reassignments: reassignmentsIn(frame.body),
+    pages,
+    release,
+  };
+  return topicsOutput(params, command.topics, command.report ?? null);
 }
 
 function onRequest(work: Work, event: RequestEvent): void {
@@ -390,10 +390,11 @@ function onRequestFailed(work: Work, event: Extract<RequestEvent, { type: 'faile
   if (call !== undefined) retry(work, call, event.reason === 'refused' ? 0 : 1);
 }
 
-function retry(work: Work, call: AdminCall, attempts = 1, before = call): void {
+function retry(work: Work, call: AdminCall, attempts = 1): void {
   const backoffMs = retryBackoffMs(work, call);
-  replaceCall(work, before, {
+  replaceCall(work, call, {
     ...call,
+    responses: hasCoordinator(call) ? [] : call.responses,
     sent: false,
     attempts: call.attempts + attempts,
     notBeforeUs: work.scope.context.nowUs + msToUs(backoffMs),
@@ -415,31 +416,21 @@ function onResponse(work: Work, tag: string, frame: ResponseFrame): void {
   )
     return retry(work, call);
   // Rediscover a coordinator that has moved or is still loading.
-  const rediscovers = isShareGroupCommand(call.command)
-    ? result.error.includes('COORDINATOR')
-    : call.command.type === 'resetOffsets' || call.command.type === 'deleteGroup';
-  if (rediscovers && isRetriable(result.error)) return retry(work, { ...call, responses: [] }, 1, call);
-  if (call.command.type === 'resetOffsets' && result.error === 'NONE') {
-    const outcome = resetOutcome(call.command, call.responses, frame);
-    replaceCall(work, call, outcome === null ? { ...call, sent: false, responses: [...call.responses, frame] } : null);
-    return outcome === null ? undefined : finish(work, call.command, outcome);
-  }
-  const text = result.error === 'NONE' ? textOf(work, call, frame) : '';
-  if (text === null) return replaceCall(work, call, { ...call, sent: false, responses: [...call.responses, frame] });
-  replaceCall(work, call, null);
-  if (result.error === 'NONE') finish(work, call.command, { text });
-  else
-    finish(work, call.command, {
-      error: exceptionName(result.error),
-      message: result.message ?? errorMessage(result.error, work.state.config.features?.release),
-    });
+  const rediscovers =
+    call.command.type === 'resetOffsets' || (hasCoordinator(call) && result.error.includes('COORDINATOR'));
+  if (rediscovers && isRetriable(result.error)) return retry(work, call);
+  const outcome =
+    result.error === 'NONE'
+      ? outcomeOf(work, call, frame)
+      : {
+          error: exceptionName(result.error),
+          message: result.message ?? errorMessage(result.error, work.state.config.features?.release),
+        };
+  replaceCall(work, call, outcome === null ? { ...call, sent: false, responses: [...call.responses, frame] } : null);
+  if (outcome !== null) finish(work, call.command, outcome);
 }
 
-function finish(
-  work: Work,
-  command: AdminCommand,
-  outcome: { readonly text: string } | { readonly error: string; readonly message: string },
-): void {
+function finish(work: Work, command: AdminCommand, outcome: CallOutcome): void {
   // After a restart, the setup topics are expected to exist already.
   if (command.commandId === SETUP_COMMAND_ID && 'error' in outcome && outcome.error === 'TopicExistsException') return;
   const params = { client: work.state.config.clientId, commandId: command.commandId };
@@ -447,7 +438,7 @@ function finish(
     type: 'trace',
     event:
       'text' in outcome
-        ? { type: 'CommandDone', ...params, text: outcome.text }
+        ? { type: 'CommandDone', ...params, ...outcome }
         : { type: 'CommandRefused', ...params, ...outcome },
   });
   // Topics are created sequentially, so the last of many may need more than one call timeout.

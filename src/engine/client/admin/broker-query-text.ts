@@ -1,11 +1,11 @@
 import { API_KEYS, type ApiName } from '../../protocol/generated/apis.ts';
 import type { ResponseFrame } from '../../protocol/wire.ts';
+import type { CommandOutput } from '../command-result.ts';
 
 /** Formats a broker's answer to a query as Kafka's tools do, but with bare tabs between columns and without a header. */
-export function brokerQueryText(broker: number, frame: ResponseFrame, nowMs: number): string {
-  return rowsOf(broker, frame, nowMs)
-    .map((row) => row.join('\t'))
-    .join('\n');
+export function brokerQueryOutput(broker: number, frame: ResponseFrame, nowMs: number): CommandOutput {
+  const rows = rowsOf(broker, frame, nowMs).map((row) => row.map(String));
+  return { text: rows.map((row) => row.join('\t')).join('\n'), result: { kind: 'rows', rows } };
 }
 
 function rowsOf(broker: number, frame: ResponseFrame, nowMs: number): readonly (readonly (string | number)[])[] {

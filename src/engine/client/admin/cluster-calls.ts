@@ -9,7 +9,8 @@ import { addRaftVoterRequest } from '../../protocol/generated/add-raft-voter-req
 import { uuidFromBase64, uuidToBase64 } from '../../log/partition-metadata.ts';
 import { endpointsText, quorumStatusText, quorumReplicationText, featuresText } from './quorum-text.ts';
 import { listTransactionsRequest } from '../../protocol/generated/list-transactions-request.ts';
-import { brokerQueryText } from './broker-query-text.ts';
+import { brokerQueryOutput } from './broker-query-text.ts';
+import { type CommandOutput, changeOutput, reportOutput } from '../command-result.ts';
 
 /** The admin commands about the cluster's nodes, controller quorum and features. */
 export type ClusterCommand = { readonly commandId: number } & (
@@ -179,43 +180,50 @@ export function clusterResponseError(
   }
 }
 
-/** Returns the text that Kafka's tool prints on success, or null if the command needs another request. */
-export function clusterText(
+/** Returns the output of Kafka's tool, or null if the command needs another request. */
+export function clusterOutput(
   command: ClusterCommand,
   responses: readonly ResponseFrame[],
   nowMs: number,
-): string | null {
+): CommandOutput | null {
   const frame = responses[responses.length - 1];
   if (frame?.api !== CLUSTER_APIS[command.type]) return null;
-  if ('broker' in command) return brokerQueryText(command.broker, frame, nowMs);
-  if (command.type === 'describeCluster' && frame.api === 'DescribeCluster')
-    return command.report === 'id'
-      ? `Cluster ID: ${frame.body.clusterId}`
-      : endpointsText(
-          'broker',
-          frame.body.brokers.map((broker) => ({ ...broker, id: broker.brokerId })),
-        );
+  if ('broker' in command) return brokerQueryOutput(command.broker, frame, nowMs);
+  if (command.type === 'describeCluster' && frame.api === 'DescribeCluster') {
+    const brokers = frame.body.brokers.map((broker) => ({ ...broker, id: broker.brokerId }));
+    const text = command.report === 'id' ? `Cluster ID: ${frame.body.clusterId}` : endpointsText('broker', brokers);
+    return { text, result: { kind: 'brokers', brokerIds: brokers.map(({ id }) => id) } };
+  }
   if (command.type === 'describeMetadataQuorum' && frame.api === 'DescribeQuorum') {
     const [first] = responses;
     const { topics, nodes } = frame.body;
     const quorum = required(topics[0]?.partitions[0], 'a partition in a successful response');
-    if (first?.api === 'DescribeCluster') return quorumStatusText(first.body.clusterId, quorum, nodes);
+    if (first?.api === 'DescribeCluster') return reportOutput(quorumStatusText(first.body.clusterId, quorum, nodes));
     if (command.report !== 'endpoints')
-      return quorumReplicationText(quorum, command.report === 'replication' ? null : nowMs);
-    return endpointsText(
-      'controller',
-      nodes.flatMap(({ nodeId, listeners }) =>
-        listeners.map(({ host, port }) => ({ id: nodeId, host, port, rack: null })),
+      return reportOutput(quorumReplicationText(quorum, command.report === 'replication' ? null : nowMs));
+    return reportOutput(
+      endpointsText(
+        'controller',
+        nodes.flatMap(({ nodeId, listeners }) =>
+          listeners.map(({ host, port }) => ({ id: nodeId, host, port, rack: null })),
+        ),
       ),
     );
   }
-  if (frame.api === 'ApiVersions') return featuresText(frame.body);
-  if (command.type === 'unregisterBroker') return `Broker ${command.brokerId} is no longer registered.`;
+  if (frame.api === 'ApiVersions') return reportOutput(featuresText(frame.body));
+  if (command.type === 'unregisterBroker')
+    return changeOutput('brokerUnregistered', command.brokerId, `Broker ${command.brokerId} is no longer registered.`);
   if (command.type === 'updateFeatures')
-    return command.validateOnly === true ? 'The features can be updated.' : 'The features were updated.';
+    return command.validateOnly === true
+      ? reportOutput('The features can be updated.')
+      : changeOutput('featuresUpdated', Object.keys(command.levels).join(', '), 'The features were updated.');
   if (command.type !== 'addRaftVoter' && command.type !== 'removeRaftVoter') return null;
   const voter = `controller ${command.controllerId} with directory id ${uuidToBase64(directoryIdOf(command, responses))}`;
   return command.type === 'addRaftVoter'
-    ? `Added ${voter} and endpoints: ${CONTROLLER_LISTENER.name}://${command.host}:${CONTROLLER_LISTENER.port}`
-    : `Removed KRaft ${voter}`;
+    ? changeOutput(
+        'voterAdded',
+        command.controllerId,
+        `Added ${voter} and endpoints: ${CONTROLLER_LISTENER.name}://${command.host}:${CONTROLLER_LISTENER.port}`,
+      )
+    : changeOutput('voterRemoved', command.controllerId, `Removed KRaft ${voter}`);
 }

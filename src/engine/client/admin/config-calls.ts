@@ -15,6 +15,7 @@ import {
   incrementalAlterConfigsRequestAlterConfigsResource,
   type IncrementalAlterConfigsRequest,
 } from '../../protocol/generated/incremental-alter-configs-request.ts';
+import type { CommandOutput } from '../command-result.ts';
 
 /** The target of a config call: exactly one of a topic, a group, a broker or the cluster-wide `default`. */
 export interface ConfiguredEntity {
@@ -101,7 +102,7 @@ export function alteredText(entity: ConfiguredEntity): string {
  * Formats configs like `kafka-configs --describe`: the entity's own dynamic configs, or all effective configs with
  * `all`.
  */
-export function configsText(entity: ConfiguredEntity, body: DescribeConfigsResponse, all: boolean): string {
+export function configsOutput(entity: ConfiguredEntity, body: DescribeConfigsResponse, all: boolean): CommandOutput {
   const title =
     entity.broker === 'default'
       ? 'Default configs for brokers in the cluster are:'
@@ -109,7 +110,10 @@ export function configsText(entity: ConfiguredEntity, body: DescribeConfigsRespo
   const configs = (body.results[0]?.configs ?? []).filter(
     (config) => all || CONFIG_SOURCES[config.configSource] === ownSource(entity),
   );
-  return [title, ...configs.sort((a, b) => compareStrings(a.name, b.name)).map(lineOf)].join('\n');
+  return {
+    text: [title, ...configs.sort((a, b) => compareStrings(a.name, b.name)).map(lineOf)].join('\n'),
+    result: { kind: 'configs', configs: Object.fromEntries(configs.map(({ name, value }) => [name, value])) },
+  };
 }
 
 function lineOf({ name, value, isSensitive, synonyms }: DescribeConfigsResponseDescribeConfigsResourceResult): string {

@@ -5,6 +5,10 @@ import type { ListPartitionReassignmentsResponse } from '../../protocol/generate
 import { topicOf, type ClientMetadata, type PartitionMetadata } from '../shared/metadata.ts';
 import type { DescribeTopicPartitionsResponse } from '../../protocol/generated/describe-topic-partitions-response.ts';
 import type { Release } from '../../kernel/release.ts';
+import type { CommandOutput, OngoingReassignment, PartitionReplicas } from '../command-result.ts';
+import { configTable } from '../../configs/config-tables.ts';
+import { hashOrderBy } from '../../protocol/znode-json.ts';
+import { javaHashCode } from '../../protocol/murmur2.ts';
 
 /** A partition filter. Without one, all partitions are listed after a topic summary line. */
 export type TopicReport = 'underReplicated' | 'unavailable' | 'underMinIsr' | 'atMinIsr';
@@ -13,7 +17,8 @@ export type TopicReport = 'underReplicated' | 'unavailable' | 'underMinIsr' | 'a
 export interface TopicDescriptionInput {
   readonly metadata: ClientMetadata;
   readonly configs: DescribeConfigsResponse;
-  readonly reassignments: ListPartitionReassignmentsResponse;
+  readonly reassignments: readonly OngoingReassignment[];
+  readonly release: Release;
   /** The partitions with their ELR. There are no pages if the broker lacks DescribeTopicPartitions. */
   readonly pages: readonly DescribeTopicPartitionsResponse[];
 }
@@ -43,51 +48,72 @@ function partitionsOf({ metadata, pages }: TopicDescriptionInput, topic: string)
     }));
 }
 
-interface Reassignment {
-  readonly adding: readonly number[];
-  readonly removing: readonly number[];
+/** Formats topics like `kafka-topics --describe` (TopicCommand). With a report, each line is one of the result's partitions. */
+export function topicsOutput(
+  params: TopicDescriptionInput,
+  topics: readonly string[],
+  report: TopicReport | null,
+): CommandOutput {
+  const lines = topics.flatMap((topic) => topicLines(params, topic, report));
+  const partitions = lines.flatMap(({ partition }) => partition ?? []);
+  return { text: lines.map(({ text }) => text).join('\n'), result: { kind: 'partitions', partitions } };
 }
 
-/** Formats a topic like `kafka-topics --describe` (TopicCommand). Returns null for an unknown topic. */
-export function describeTopic(params: TopicDescriptionInput, topic: string, report: TopicReport | null): string | null {
+interface Line {
+  readonly text: string;
+  readonly partition?: PartitionReplicas;
+}
+
+function topicLines(params: TopicDescriptionInput, topic: string, report: TopicReport | null): readonly Line[] {
   const known = topicOf(params.metadata, topic);
   const partitions = partitionsOf(params, topic);
   const [first] = partitions;
-  if (known === undefined || first === undefined) return null;
+  if (known === undefined || first === undefined) return [];
   const configs = params.configs.results.find((result) => result.resourceName === topic)?.configs ?? [];
   const minIsr = Number(configs.find((config) => config.name === 'min.insync.replicas')?.value ?? '1');
-  const moving = (partition: number): Reassignment | null => findReassignment(params.reassignments, topic, partition);
-  const lines: string[] = [];
+  const moving = (partition: number): OngoingReassignment | null =>
+    params.reassignments.find((one) => one.topic === topic && one.partition === partition) ?? null;
+  const lines: Line[] = [];
   if (report === null) {
+    // Kafka's tool iterates over a hash map of all the topic's configs.
+    const order = hashOrderBy(
+      configTable('topic', params.release).map(({ name }) => name),
+      javaHashCode,
+    );
     const set = configs
       .filter((config) => CONFIG_SOURCES[config.configSource] !== 'DEFAULT_CONFIG')
+      .sort((a, b) => order.indexOf(a.name) - order.indexOf(b.name))
       .map((config) => `${config.name}=${config.value}`);
     const id = `TopicId: ${uuidToBase64(known.topicId)}\tPartitionCount: ${partitions.length}`;
-    lines.push(
-      `Topic: ${topic}\t${id}\tReplicationFactor: ${replicationFactor(first, moving(first.partition))}\tConfigs: ${set.join(',')}`,
-    );
+    lines.push({
+      text: `Topic: ${topic}\t${id}\tReplicationFactor: ${replicationFactor(first, moving(first.partition))}\tConfigs: ${set.join(',')}`,
+    });
   }
   for (const part of partitions) {
     const move = moving(part.partition);
     if (report === null || isReported(report, part, { minIsr, replicas: replicationFactor(part, move), facts: params }))
-      lines.push(partitionLine(topic, part, move));
+      lines.push({
+        text: partitionLine(topic, part, move),
+        partition: { topic, partition: part.partition, replicas: part.replicas },
+      });
   }
-  return lines.join('\n');
+  return lines;
 }
 
-function findReassignment(
-  reassignments: ListPartitionReassignmentsResponse,
-  topic: string,
-  partition: number,
-): Reassignment | null {
-  const found = reassignments.topics
-    .find((one) => one.name === topic)
-    ?.partitions.find((one) => one.partitionIndex === partition);
-  return found === undefined ? null : { adding: found.addingReplicas, removing: found.removingReplicas };
+export function reassignmentsIn({ topics }: ListPartitionReassignmentsResponse): readonly OngoingReassignment[] {
+  return topics.flatMap(({ name: topic, partitions }) =>
+    partitions.map(({ partitionIndex: partition, replicas, addingReplicas: adding, removingReplicas: removing }) => ({
+      topic,
+      partition,
+      replicas,
+      adding,
+      removing,
+    })),
+  );
 }
 
 /** Returns the replication factor, excluding replicas that a reassignment is adding. */
-function replicationFactor({ replicas }: DescribedPartition, move: Reassignment | null): number {
+function replicationFactor({ replicas }: DescribedPartition, move: OngoingReassignment | null): number {
   return replicas.length - (move?.adding.length ?? 0);
 }
 
@@ -114,7 +140,7 @@ function isReported(
   }
 }
 
-function partitionLine(topic: string, part: DescribedPartition, move: Reassignment | null): string {
+function partitionLine(topic: string, part: DescribedPartition, move: OngoingReassignment | null): string {
   const moving =
     move === null ? '' : `\tAdding Replicas: ${move.adding.join(',')}\tRemoving Replicas: ${move.removing.join(',')}`;
   const replicas = `Replicas: ${part.replicas.join(',')}\tIsr: ${part.isr.join(',')}${moving}`;

@@ -14,6 +14,7 @@ import {
 import type { ResponseFrame } from '../../protocol/wire.ts';
 import { deleteGroupsRequest } from '../../protocol/generated/delete-groups-request.ts';
 import { LAST_OFFSET_VERSION_WITH_NAMES } from '../../protocol/api-versions.ts';
+import type { CallOutcome } from '../command-result.ts';
 
 /**
  * The equivalent of `kafka-consumer-groups --reset-offsets --execute` for one partition
@@ -127,14 +128,12 @@ function newOffset({ to }: ResetOffsets, responses: readonly ResponseFrame[]): n
 
 const TABLE_WIDTHS = [30, 30, 10, 15] as const;
 
-export type ResetOutcome = { readonly text: string } | { readonly error: string; readonly message: string };
-
 /** Returns the tool's output or error, or null while more requests are needed. */
 export function resetOutcome(
   command: ResetOffsets,
   responses: readonly ResponseFrame[],
   frame: ResponseFrame,
-): ResetOutcome | null {
+): CallOutcome | null {
   const { group, topic, partition } = command;
   if (frame.api === 'DescribeGroups') {
     const state = frame.body.groups[0]?.groupState ?? 'Dead';
@@ -145,8 +144,10 @@ export function resetOutcome(
     };
   }
   if (frame.api !== 'OffsetCommit') return null;
+  const offset = newOffset(command, responses);
   const row = (cells: readonly string[]): string => cells.map((cell, i) => cell.padEnd(TABLE_WIDTHS[i] ?? 0)).join(' ');
   return {
-    text: `${row(['GROUP', 'TOPIC', 'PARTITION', 'NEW-OFFSET'])}\n${row([group, topic, String(partition), String(newOffset(command, responses))])}`,
+    text: `${row(['GROUP', 'TOPIC', 'PARTITION', 'NEW-OFFSET'])}\n${row([group, topic, String(partition), String(offset)])}`,
+    result: { kind: 'offsetReset', groupId: group, topic, partition, offset },
   };
 }

@@ -5,6 +5,7 @@ import type { ShareGroupDescribeResponseMember } from '../../protocol/generated/
 import { flattenTopicIds } from '../../protocol/share-protocol.ts';
 import type { ResponseFrame } from '../../protocol/wire.ts';
 import type { ShareGroupCommand } from './share-group-calls.ts';
+import { type CommandOutput, changeOutput, reportOutput } from '../command-result.ts';
 
 type Cell = string | number;
 /** A column's title and minimum width. */
@@ -39,22 +40,27 @@ const COLUMNS = {
 } as const satisfies Record<string, readonly Column[]>;
 
 /** Returns what `kafka-share-groups` prints, which starts with an empty line, or null if another request is needed. */
-export function shareGroupText(
+export function shareGroupOutput(
   command: ShareGroupCommand,
-  [found, described, offsets]: readonly ResponseFrame[],
-): string | null {
+  responses: readonly ResponseFrame[],
+): CommandOutput | null {
   const { group: groupId } = command;
-  if (command.type === 'deleteShareGroupOffsets') return table(command, [[command.topic, 'Successful']]);
-  if (command.type === 'alterShareGroupOffsets')
-    return table(
-      command,
-      Object.entries(command.offsets).map((entry) => [groupId, command.topic, ...entry]),
-    );
-  if ((command.report ?? 'offsets') === 'offsets') {
-    if (offsets?.api !== 'DescribeShareGroupOffsets') return null;
-    const rows = offsets.body.groups.flatMap(offsetRows);
-    return rows.length === 0 ? `\nShare group '${groupId}' has no offset information.` : table(command, rows);
+  if (command.type === 'deleteShareGroupOffsets')
+    return changeOutput('shareOffsetsDeleted', groupId, table(command, [[command.topic, 'Successful']]));
+  if (command.type === 'alterShareGroupOffsets') {
+    const rows = Object.entries(command.offsets).map((entry) => [groupId, command.topic, ...entry]);
+    return changeOutput('shareOffsetsAltered', groupId, table(command, rows));
   }
+  if ((command.report ?? 'offsets') !== 'offsets') return reportOutput(membershipText(command, responses));
+  const last = responses.at(-1);
+  return last?.api === 'DescribeShareGroupOffsets' ? offsetsOutput(command, last.body) : null;
+}
+
+function membershipText(
+  command: Extract<ShareGroupCommand, { type: 'describeShareGroup' }>,
+  [found, described]: readonly ResponseFrame[],
+): string {
+  const { group: groupId } = command;
   assert(found?.api === 'FindCoordinator' && described?.api === 'ShareGroupDescribe', 'a described group');
   const { members, groupState, groupEpoch, assignmentEpoch } = required(described.body.groups[0], 'a group');
   const remark = `\nShare group '${groupId}' has no active members.`;
@@ -72,20 +78,27 @@ export function shareGroupText(
   );
 }
 
-function offsetRows({ groupId, topics }: DescribeShareGroupOffsetsResponse['groups'][number]): Cell[][] {
-  return [...topics]
-    .sort((a, b) => compareStrings(a.topicName, b.topicName))
-    .flatMap(({ topicName, partitions }) =>
-      partitions
-        .filter((one) => one.errorCode === 0)
-        .sort((a, b) => a.partitionIndex - b.partitionIndex)
-        .map(({ partitionIndex, leaderEpoch, startOffset, lag }) => [
-          groupId,
-          topicName,
-          partitionIndex,
-          ...[leaderEpoch, startOffset, lag].map((value) => (value < 0 || startOffset < 0 ? '-' : value)),
-        ]),
-    );
+function offsetsOutput(command: ShareGroupCommand, { groups }: DescribeShareGroupOffsetsResponse): CommandOutput {
+  const found = groups
+    .flatMap(({ topics }) => topics)
+    .flatMap(({ topicName: topic, partitions }) =>
+      partitions.map((one) => ({ ...one, topic, partition: one.partitionIndex })),
+    )
+    .filter((one) => one.errorCode === 0)
+    .sort((a, b) => compareStrings(a.topic, b.topic) || a.partition - b.partition);
+  const rows = found.map(({ topic, partition, leaderEpoch, startOffset, lag }) => [
+    command.group,
+    topic,
+    partition,
+    ...[leaderEpoch, startOffset, lag].map((value) => (value < 0 || startOffset < 0 ? '-' : value)),
+  ]);
+  const offsets = found.map(({ topic, partition, startOffset }) => ({
+    topic,
+    partition,
+    committedOffset: startOffset < 0 ? null : startOffset,
+  }));
+  const text = rows.length === 0 ? `\nShare group '${command.group}' has no offset information.` : table(command, rows);
+  return { text, result: { kind: 'shareOffsets', offsets } };
 }
 
 function memberCells({

@@ -5,6 +5,7 @@ import { changeApplication } from './application.ts';
 import { copyConsumed, type Work } from './state/consumer-state.ts';
 import { putPartition, seekTo } from './state/put-partition.ts';
 import { unblockPartition } from './poison-record.ts';
+import { type CommandOutput, changeOutput } from '../command-result.ts';
 
 /** The commands that a user can send to a consumer application. */
 export type ConsumerCommand =
@@ -39,11 +40,9 @@ export function applyCommand(work: Work, command: ConsumerCommand): void {
     (part) => part.paused !== paused && keys?.includes(`${part.topic}-${part.partition}`) !== false,
   );
   for (const part of parts) putPartition(work, assignFields(copyConsumed(part), { paused }));
-  trace(
-    work,
-    command.commandId,
-    `${paused ? 'paused' : 'resumed'}: ${parts.map((part) => `${part.topic}-${part.partition}`).join(', ') || 'no partition'}`,
-  );
+  const change = paused ? 'paused' : 'resumed';
+  const names = parts.map((part) => `${part.topic}-${part.partition}`).join(', ');
+  trace(work, command.commandId, changeOutput(change, names, `${change}: ${names || 'no partition'}`));
 }
 
 /**
@@ -51,7 +50,8 @@ export function applyCommand(work: Work, command: ConsumerCommand): void {
  */
 function seek(work: Work, { commandId, topic, partition, to }: Extract<ConsumerCommand, { type: 'seek' }>): void {
   const { clientId } = work.state.config;
-  const part = mapGet(work.state.partitions, `${topic}-${partition}`);
+  const key = `${topic}-${partition}`;
+  const part = mapGet(work.state.partitions, key);
   if (part === undefined) {
     const message = `No current assignment for partition ${topic}-${partition}`;
     work.scope.effects.push({
@@ -63,19 +63,19 @@ function seek(work: Work, { commandId, topic, partition, to }: Extract<ConsumerC
   unblockPartition(work, part);
   if (to === 'earliest' || to === 'latest') {
     putPartition(work, assignFields(copyConsumed(part), { status: 'needsOffset', resetTo: to, fetched: null }));
-    return trace(work, commandId, `seek ${topic}-${partition} to the ${to} offset`);
+    return trace(work, commandId, changeOutput('positionMoved', key, `seek ${key} to the ${to} offset`));
   }
   seekTo(work, part, to);
   work.scope.effects.push({
     type: 'trace',
-    event: { type: 'PositionReset', client: clientId, topic, partition, offset: to, reason: 'seek' },
+    event: { type: 'PositionReset', client: clientId, topic, partition, offset: to, cause: 'seek', reason: 'seek' },
   });
-  trace(work, commandId, `seek ${topic}-${partition} to ${to}`);
+  trace(work, commandId, changeOutput('positionMoved', key, `seek ${key} to ${to}`));
 }
 
-function trace(work: Work, commandId: number, text: string): void {
+function trace(work: Work, commandId: number, output: CommandOutput): void {
   work.scope.effects.push({
     type: 'trace',
-    event: { type: 'CommandDone', client: work.state.config.clientId, commandId, text },
+    event: { type: 'CommandDone', client: work.state.config.clientId, commandId, ...output },
   });
 }

@@ -41,7 +41,7 @@ export function rewindToCommitted(consumer: Work, { records }: Batch): void {
       seekTo(consumer, part, offset);
       consumer.scope.effects.push({
         type: 'trace',
-        event: { type: 'PositionReset', client, topic, partition, offset, reason: 'seek' },
+        event: { type: 'PositionReset', client, topic, partition, offset, cause: 'seek', reason: 'seek' },
       });
     } else
       putPartition(

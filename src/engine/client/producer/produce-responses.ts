@@ -162,6 +162,7 @@ function onRejected(work: Work, batch: ProducerBatch, rejection: Rejection): voi
         error,
         attempt: attempts + 1,
         recordCount: records.length,
+        sentCrc: rejection.sentCrc,
       },
     });
     const bounds = { initialMs: settings.retryBackoffMs, maxMs: settings.retryBackoffMaxMs };

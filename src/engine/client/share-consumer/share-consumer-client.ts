@@ -16,6 +16,7 @@ import { onLeaderResponse, nextLeaderRequests } from './leader-sessions.ts';
 import { processHeldRecords } from './share-application.ts';
 import type { ShareConsumerConfig, ShareConsumerState, ShareConsumerWork } from './share-consumer-state.ts';
 import { onMembershipResponse, nextMembershipRequest } from './share-membership.ts';
+import { changeOutput } from '../command-result.ts';
 
 type Input = SystemInput<WireMessage, ConsumerCommand>;
 
@@ -75,13 +76,14 @@ function onInput(work: ShareConsumerWork, input: Input): void {
     state.doneUs = Infinity;
   } else if (input.type === 'command') {
     state.isPaused = input.command.type === 'pauseConsumer';
+    const change = state.isPaused ? 'paused' : 'resumed';
     scope.effects.push({
       type: 'trace',
       event: {
         type: 'CommandDone',
         client: state.config.clientId,
         commandId: input.command.commandId,
-        text: `${state.isPaused ? 'paused' : 'resumed'}: ${state.config.topic}`,
+        ...changeOutput(change, state.config.topic, `${change}: ${state.config.topic}`),
       },
     });
   } else if (input.type !== 'timer' || input.name !== TIMER)

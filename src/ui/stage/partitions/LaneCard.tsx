@@ -14,7 +14,7 @@ import { below, LessonMarks } from '../simple/CardParts.tsx';
 import { switchStageView } from '../simple/StageViewSwitch.tsx';
 import { LaneTrack } from './LaneTrack.tsx';
 import { leaderText, logText, progressText, slotsText } from './lane-text.ts';
-import { duplicatesIn, hasUniqueSamples } from '../../../projection/lanes/duplicates.ts';
+import { duplicatesIn } from '../../../projection/lanes/duplicates.ts';
 import { ShareStates } from './lazy-share-parts.ts';
 
 /** An older part of a log that the user has unfolded. */
@@ -44,8 +44,7 @@ export const LaneCard = memo(function LaneCard({ lane, topicRole, showsProgress,
   const { key, source } = lane;
   const log = usePlayground(({ focus }) => focus?.lanes?.logs.find((row) => row.key === key));
   const isLabelled = width >= MIN_LABELLED_WIDTH;
-  const areUnique = usePlayground(({ view }) => hasUniqueSamples(view));
-  const duplicates = useMemo(() => duplicatesIn(areUnique ? (log?.records ?? []) : []), [areUnique, log]);
+  const duplicates = useMemo(() => duplicatesIn(log?.records ?? []), [log]);
   const slots = useMemo(
     () => layoutLane(lane, log, width - (isLabelled ? LABEL_WIDTH : 22), browsed, [...duplicates].slice(0, 2).flat()),
     [lane, log, width, isLabelled, browsed, duplicates],

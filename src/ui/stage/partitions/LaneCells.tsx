@@ -7,8 +7,10 @@ import { usePlayground, useStrings } from '../../context/playground-context.tsx'
 import { measure } from '../../interactions/measure.ts';
 import { fitName, fitText } from '../../layout/text-measure.ts';
 import { LANE_ROWS } from './lane-sizes.ts';
-import { SERIAL_VALUE } from '../../../projection/lanes/duplicates.ts';
 import type { ShareRecords } from '../../../projection/share-groups-view.ts';
+
+/** A value such as `order #1042` is shortened to its number. */
+const SERIAL_VALUE = /^\p{L}+ (#[\d-]+) *$/u;
 
 interface CellProps {
   readonly width: number;

@@ -10,7 +10,6 @@ import { lookOf, shortValue } from './LaneCells.tsx';
 import { memberNotes } from './member-notes.ts';
 import { ProcessorSteps } from './ProcessorSteps.tsx';
 import { toggleSlow } from './topic-commands.ts';
-import { hasUniqueSamples, SERIAL_VALUE } from '../../../projection/lanes/duplicates.ts';
 import type { Command } from '../../../engine/world/command.ts';
 
 interface MemberCardProps {
@@ -154,17 +153,16 @@ function OwnedPartitions({ member, topic, isCompact }: Omit<MemberCardProps, 'sh
 const Reads = memo(function Reads({ host }: { readonly host: string }) {
   const { partitions } = useStrings().stage;
   const records = usePlayground(({ focus }) => focus?.lanes?.reads.find((row) => row.host === host)?.records) ?? [];
-  const areUnique = usePlayground(({ view }) => hasUniqueSamples(view));
   return records.length === 0 ? null : (
     <p className="member-reads">
       <span className="note">{partitions.member.lastRead}</span>
-      {records.map(({ value, record }, i) => (
+      {records.map(({ value, record, identity }, i) => (
         <span key={i} data-look={record === null ? 'committed' : lookOf(record, true)}>
           {record?.value === null ? partitions.lane.tombstone : shortValue(value, 90)}
           {record?.transaction?.state === 'aborted' ? (
             <span className="sr-only">{partitions.legend.aborted}</span>
           ) : null}
-          {areUnique && SERIAL_VALUE.test(value) && records.findIndex((one) => one.value === value) < i ? (
+          {identity !== null && records.findIndex((one) => one.identity === identity) < i ? (
             <b className="bad"> {partitions.member.again}</b>
           ) : null}
         </span>

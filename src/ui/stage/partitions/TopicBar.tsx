@@ -5,12 +5,10 @@ import { Icon } from '../../components/Icon.tsx';
 import { ActionMenu } from '../../components/MenuButton.tsx';
 import { showNotice } from '../../components/notices.ts';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
-import { useSend } from '../../menus/use-send.ts';
 import { StageViewSwitch } from '../simple/StageViewSwitch.tsx';
 import { ControlPlanePill } from '../simple/TopicLine.tsx';
-import { addMember, addPartition, addProcessor, requestedPartitionCount } from './topic-commands.ts';
-import { useRepeatableCommand } from './use-repeatable-command.ts';
-import { addShareGroup } from './add-share-group.ts';
+import { addMember, addPartition, addProcessor, addShareGroup, requestedPartitionCount } from './topic-commands.ts';
+import { sendAddition } from './send-addition.ts';
 
 /** Names the topic, and offers more partitions. */
 export const TopicBar = memo(function TopicBar({
@@ -66,14 +64,6 @@ export const TopicBar = memo(function TopicBar({
   );
 });
 
-/** Returns a function that issues the command, and opens the group of a consumer that it adds. */
-function useAdd(commandOf: (state: PlaygroundState) => Command): () => void {
-  const { store } = usePage().playground;
-  return useRepeatableCommand(commandOf, (command) => {
-    if (command.type === 'addConsumer') setUiState(store, { chosenGroup: command.config.group ?? null });
-  });
-}
-
 function AddButton({
   what,
   commandOf,
@@ -82,7 +72,8 @@ function AddButton({
   readonly commandOf: (state: PlaygroundState) => Command;
 }) {
   const { partitions } = useStrings().stage;
-  const add = useAdd(commandOf);
+  const { playground } = usePage();
+  const add = (): void => sendAddition(playground, (state) => [commandOf(state)]);
   return (
     <button type="button" className="btn add-button" aria-label={partitions.addLabel(what)} onClick={add}>
       <Icon name="plus" size={12} />
@@ -103,25 +94,23 @@ export const AddReaders = memo(function AddReaders({ topic, groupId, offersProce
   const { playground } = usePage();
   const { store } = playground;
   const { add, addLabel } = useStrings().stage.partitions;
-  const send = useSend();
   const isProcessor = usePlayground(
     ({ view }) => view.consumers.find(({ group }) => group === groupId)?.processor !== undefined,
   );
   const isKRaft = usePlayground(({ view }) => view.run.mode === 'kraft');
-  const addGroup = useAdd(({ view }) => addMember(view, topic, null));
   const groups = [
-    { text: add.consumerGroup, press: addGroup },
+    { text: add.consumerGroup, press: () => sendAddition(playground, ({ view }) => [addMember(view, topic, null)]) },
     {
       text: isKRaft ? add.shareGroup : add.noShareGroup,
       isOff: !isKRaft,
-      press: () => addShareGroup(playground, topic),
+      press: () => sendAddition(playground, ({ view }) => addShareGroup(view, topic)),
     },
   ];
   const processors = [false, true].map((isTransactional) => ({
     text: isTransactional ? add.transactional : add.plain,
     press: () => {
       setUiState(store, { chosenGroup: null });
-      send(addProcessor(store.getState().view, topic, isTransactional));
+      sendAddition(playground, ({ view }) => addProcessor(view, topic, isTransactional));
     },
   }));
   return (

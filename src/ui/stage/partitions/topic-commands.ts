@@ -12,12 +12,9 @@ import type { ShareGroupView } from '../../../projection/share-groups-view.ts';
 /** These functions return the commands behind the controls of the Partitions view. */
 
 /** Returns a topic's partition count, including the partitions that are still being created. */
-export function requestedPartitionCount(
-  { view, focus }: Pick<PlaygroundState, 'view' | 'focus'>,
-  topic: string,
-): number {
+export function requestedPartitionCount({ view }: Pick<PlaygroundState, 'view'>, topic: string): number {
   const count = view.topics.find((row) => row.topic === topic)?.partitionCount ?? 0;
-  const growth = focus?.lanes?.growth;
+  const { growth } = view.commands;
   return growth?.topic === topic &&
     growth.totalCount > count &&
     findCommandResult(view.events, growth.commandId) === null
@@ -25,7 +22,7 @@ export function requestedPartitionCount(
     : count;
 }
 
-export function addPartition(state: Pick<PlaygroundState, 'view' | 'focus'>, topic: string): Command {
+export function addPartition(state: Pick<PlaygroundState, 'view'>, topic: string): Command {
   return { type: 'createPartitions', topic, totalCount: requestedPartitionCount(state, topic) + 1 };
 }
 
@@ -79,26 +76,24 @@ function addShareConsumer(view: View, topic: string, { groupId, limits }: ShareG
 /** In slow motion, it takes about this many members to keep up with the sample records. */
 const FIRST_SHARE_MEMBERS = 3;
 
-export function newShareGroup(
-  view: View,
-  topic: string,
-): { readonly groupId: string; readonly commands: readonly Command[] } {
+export function addShareGroup(view: View, topic: string): readonly Command[] {
   const groupId = freeGroupId(view, ['packing', 'mailing']);
   const names = view.configs.clients.map(({ name }) => name);
   for (let i = 0; i < FIRST_SHARE_MEMBERS; i++) names.push(nextName('consumer-', names));
   const config = shareConsumerSpec(topic, groupId);
-  return {
-    groupId,
-    commands: names.slice(-FIRST_SHARE_MEMBERS).map((name) => ({ type: 'addShareConsumer', name, config })),
-  };
+  return names.slice(-FIRST_SHARE_MEMBERS).map((name) => ({ type: 'addShareConsumer', name, config }));
 }
 
-function freeGroupId({ groups, shareGroups, consumers }: View, preferred: readonly string[]): string {
+function freeGroupId(
+  { groups, shareGroups, consumers }: View,
+  preferred: readonly string[],
+  prefix = 'group-',
+): string {
   const taken = [
     ...[...groups, ...shareGroups].map(({ groupId }) => groupId),
     ...consumers.flatMap(({ group }) => group ?? []),
   ];
-  return preferred.find((id) => !taken.includes(id)) ?? nextName('group-', taken);
+  return preferred.find((id) => !taken.includes(id)) ?? nextName(prefix, taken);
 }
 
 function specLike(
@@ -127,9 +122,10 @@ function specLike(
 
 /** Adds a processor with an output topic, and a consumer that reads the committed output. */
 export function addProcessor(view: View, topic: string, isTransactional: boolean): readonly Command[] {
-  const topics = view.topics.map((row) => row.topic);
+  // The output topic of a processor that was just added does not exist yet.
+  const topics = [...view.topics, ...view.consumers].map((row) => row.topic);
   const outputTopic = topics.includes('invoices') ? nextName('invoices', topics) : 'invoices';
-  const group = freeGroupId(view, ['invoicing']);
+  const group = freeGroupId(view, ['invoicing'], 'invoicing-');
   const configs = { ...groupMemberOf(topic, group).configs, 'allow.auto.create.topics': 'false' };
   return [
     {
@@ -156,7 +152,7 @@ export function addProcessor(view: View, topic: string, isTransactional: boolean
       name: freeName(view, 'consumer-'),
       config: {
         topic: outputTopic,
-        group: freeGroupId(view, ['ledger']),
+        group: freeGroupId(view, ['ledger'], 'ledger-'),
         configs: { ...configs, 'isolation.level': 'read_committed' },
       },
     },

@@ -95,6 +95,14 @@ function onCommittedOffset(
   const { clientId } = work.state.config;
   work.scope.effects.push({
     type: 'trace',
-    event: { type: 'PositionReset', client: clientId, topic, partition, offset, reason: 'committed offset' },
+    event: {
+      type: 'PositionReset',
+      client: clientId,
+      topic,
+      partition,
+      offset,
+      cause: 'committedOffset',
+      reason: 'committed offset',
+    },
   });
 }

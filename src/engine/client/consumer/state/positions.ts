@@ -206,6 +206,7 @@ export function onListedOffsets(
           topic: part.topic,
           partition: part.partition,
           offset: result.offset,
+          cause: part.resetTo === null ? 'autoOffsetReset' : 'seekToBound',
           reason,
         },
       });
@@ -267,6 +268,7 @@ export function onEpochEndOffsets(
             topic: part.topic,
             partition: part.partition,
             offset: result.endOffset,
+            cause: 'truncation',
             reason: 'truncation detected',
           },
         });

@@ -1,4 +1,4 @@
-import type { MessageCodec } from '../../protocol/codec.ts';
+import { type MessageCodec, DecodeError } from './codec.ts';
 
 const VERSION_BYTES = 2;
 
@@ -30,4 +30,14 @@ export function encodeTypedKey<T>(codec: MessageCodec<T>, key: T, type: number):
 
 export function decodeTypedKey<T>(codec: MessageCodec<T>, bytes: Uint8Array): T {
   return codec.decode(bytes.subarray(VERSION_BYTES), 0);
+}
+
+/** Returns null for undecodable bytes, because members may send arbitrary metadata. */
+export function decodeOrNull<T>(codec: MessageCodec<T>, bytes: Uint8Array): T | null {
+  try {
+    return decodeStored(codec, bytes);
+  } catch (error) {
+    if (error instanceof DecodeError) return null;
+    throw error;
+  }
 }

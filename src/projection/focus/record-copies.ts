@@ -1,0 +1,69 @@
+import { outputValue } from '../../engine/client/processor/processor-state.ts';
+import { parsePartitionName } from '../../engine/kernel/partition-name.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import { shortened } from './log-records.ts';
+import type { ClientsHistory } from '../clients/clients-history.ts';
+import type { LaneLog } from './lanes-view.ts';
+import type { Offset } from '../../engine/kernel/units.ts';
+import { processorsOf } from '../world-queries.ts';
+
+/** The offset of a record that was stored again, and the offset of the first. */
+type Copy = readonly [offset: Offset, firstOffset: Offset];
+
+/** Sets `copyOf` on the records that a client has written a second time. Equal contents alone make no copy. */
+export function withCopies(world: World, history: ClientsHistory, log: LaneLog): LaneLog {
+  if (new Set(log.records.map(({ value }) => value)).size === log.records.length) return log;
+  const copies = new Map([...retriedCopies(history, log), ...reprocessedCopies(world, history, log)]);
+  const records = log.records.map((record) => {
+    const copyOf = copies.get(record.offset);
+    return copyOf === undefined ? record : { ...record, copyOf };
+  });
+  return { ...log, records };
+}
+
+/** Finds the retried batches of which the log has more than one attempt. */
+function retriedCopies({ attempts, steps, batches }: ClientsHistory, { key, records }: LaneLog): Copy[] {
+  const { topic, partition } = parsePartitionName(key);
+  const retried = new Set(
+    attempts.items.flatMap(({ event }) => (event.type === 'ProduceRetried' ? event.sentCrc : [])),
+  );
+  const appends = steps.items
+    .flatMap(({ event }) => (event.type === 'RecordsAppended' && retried.has(event.sentCrc) ? event : []))
+    .filter((append) => append.role === 'leader' && append.topic === topic && append.partition === partition)
+    .filter((append) =>
+      records.some(
+        ({ offset, leaderEpoch }) => offset === append.logEndOffset - 1 && leaderEpoch === append.leaderEpoch,
+      ),
+    );
+  return appends.flatMap(({ sentCrc, baseOffset, logEndOffset }, i) => {
+    const earlier = appends.slice(0, i).filter((append) => append.sentCrc === sentCrc);
+    const [first] = earlier;
+    if (first === undefined) return [];
+    // Equal producers send equal batches in the same millisecond.
+    const senders = new Set(
+      batches.items.filter((sent) => sent.crc === sentCrc && sent.key === key).map(({ client }) => client),
+    );
+    if (earlier.length < senders.size) return [];
+    return Array.from({ length: logEndOffset - baseOffset }, (_, n): Copy => [baseOffset + n, first.baseOffset + n]);
+  });
+}
+
+/** Finds the outputs of an input that was processed again, unless another input has the same output. */
+function reprocessedCopies(world: World, { attempts }: ClientsHistory, { key, records }: LaneLog): Copy[] {
+  const { topic } = parsePartitionName(key);
+  const processors = processorsOf(world);
+  const inputsByOutput = new Map<string, string[]>();
+  for (const { event, host } of attempts.items) {
+    const spec = processors.get(host);
+    if (event.type !== 'RecordProcessed' || spec?.outputTopic !== topic) continue;
+    const output = shortened(outputValue(spec, event.value));
+    const inputs = inputsByOutput.get(output) ?? [];
+    inputs.push(`${spec.group} ${event.topic}-${event.partition} ${event.offset}`);
+    inputsByOutput.set(output, inputs);
+  }
+  return [...inputsByOutput].flatMap(([output, inputs]) => {
+    if (inputs.length === 1 || new Set(inputs).size > 1) return [];
+    const [first = 0, ...later] = records.filter(({ value }) => value === output).map(({ offset }) => offset);
+    return later.length < inputs.length ? later.map((offset): Copy => [offset, first]) : [];
+  });
+}
