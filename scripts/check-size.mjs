@@ -13,7 +13,9 @@ const dist = resolve(process.argv[2] ?? join(root, 'dist'));
 /** @type {Record<string, { file: string, imports?: string[] }>} */
 const manifest = JSON.parse(readFileSync(join(dist, '.vite/manifest.json'), 'utf8'));
 
-for (const language of ['en', 'ko']) {
+const languages = Object.keys(manifest).flatMap((key) => /^src\/ui\/i18n\/(\w\w)\.ts$/.exec(key)?.[1] ?? []);
+if (languages.length === 0) throw new Error('expected a dictionary in the build manifest');
+for (const language of languages) {
   const sizeKB = gzippedKB(['index.html', `src/ui/i18n/${language}.ts`]);
   console.log(`first scripts (${language}): ${sizeKB.toFixed(1)} kB gzip, at most ${MAX_KB}`);
   if (sizeKB > MAX_KB) process.exitCode = 1;

@@ -1,8 +1,8 @@
-import type { Language } from '../projection/narration/sentence.ts';
 import { InvalidArgumentError, Option } from 'commander';
 import type { ClusterMode } from '../engine/world/scenario.ts';
 import type { Guarantee } from '../engine/world/claim.ts';
 import type { FaultKind } from '../simulation/fault-kinds.ts';
+import type { Language } from '../engine/kernel/language.ts';
 
 export interface RunArguments {
   /** A path or the name of a built-in scenario. */

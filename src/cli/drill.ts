@@ -1,8 +1,6 @@
 import { availableParallelism } from 'node:os';
-import { noteStrings } from '../kafka-tools/import/import-notes.ts';
 import { printable, UsageError, type ExitStatus, type Io } from '../kafka-tools/output.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
-import type { Language } from '../projection/narration/sentence.ts';
 import type { DrillPlan, DrillRow } from '../simulation/drill/drill-result.ts';
 import { drillTable, type DrillTable } from '../simulation/drill/drill-table.ts';
 import { prepareDrill, type Drill } from '../simulation/drill/drill.ts';
@@ -12,6 +10,8 @@ import { importPaths } from './import-paths.ts';
 import { playAll, PROGRESS_EVERY_MS } from './simulate-pool.ts';
 import { linkOf } from './simulate-report.ts';
 import { describeSettings } from '../simulation/topic-settings.ts';
+import type { Language } from '../engine/kernel/language.ts';
+import { noteStrings } from '../kafka-tools/import/note-strings.ts';
 
 export interface DrillOptions {
   readonly json?: true;

@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { noteStrings } from '../kafka-tools/import/import-notes.ts';
 import { printable, UsageError, type ExitStatus, type Io } from '../kafka-tools/output.ts';
-import type { Language } from '../projection/narration/sentence.ts';
 import { scenarioText } from '../scenario/links/exported-scenario.ts';
 import { reportCluster } from './cluster-report.ts';
 import { importPaths } from './import-paths.ts';
+import type { Language } from '../engine/kernel/language.ts';
+import { noteStrings } from '../kafka-tools/import/note-strings.ts';
 
 export interface ImportOptions {
   /** The file to write the scenario to. */

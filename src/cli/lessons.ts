@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs';
-import type { Language } from '../projection/narration/sentence.ts';
 import { checkLesson, seedsOf } from '../lessons/check-lesson.ts';
 import { claimsOfLesson } from '../lessons/claims-of-lesson.ts';
 import { BUILT_IN_LESSONS, ALL_CHAPTERS, lessonOf } from '../lessons/course/course.ts';
@@ -9,6 +8,7 @@ import { parseLessonText } from '../lessons/parse-lesson.ts';
 import type { LessonsArguments } from './arguments.ts';
 import { readTextFile } from './text-file.ts';
 import { printable, UsageError, type ExitStatus, type Io } from '../kafka-tools/output.ts';
+import type { Language } from '../engine/kernel/language.ts';
 
 /** Lists lessons or their claims, or runs them and reports false claims. Returns 0 if all claims hold. */
 export function runLessons(args: LessonsArguments, io: Io): ExitStatus {

@@ -1,11 +1,12 @@
 import type { Scenario } from '../engine/world/scenario.ts';
 import type { TraceRecord } from '../engine/machine/contract.ts';
 import { importanceOf, narrate } from '../projection/narration/narrate.ts';
-import { plainText, type Language } from '../projection/narration/sentence.ts';
+import { plainText } from '../projection/narration/sentence.ts';
 import { newEventDeduplicator } from '../projection/narration/event-deduplicator.ts';
 import { formatTime, printable, type Io } from '../kafka-tools/output.ts';
 import type { World } from '../engine/world/world-state.ts';
 import { serversOf } from '../engine/world/cluster-image.ts';
+import type { Language } from '../engine/kernel/language.ts';
 
 export interface NarratorOptions {
   readonly language: Language;

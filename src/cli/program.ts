@@ -1,5 +1,4 @@
 import { Command, Option } from 'commander';
-import type { Language } from '../projection/narration/sentence.ts';
 import { type Io, type ExitStatus, printable } from '../kafka-tools/output.ts';
 import { builtInScenarios } from '../scenario/built-in/built-in-scenarios.ts';
 import type { ImportOptions } from './import-file.ts';
@@ -21,6 +20,7 @@ import { declareServe, type ServeArguments } from './serve-options.ts';
 import { addSimulate } from './simulate-options.ts';
 import type { ResultsOptions } from './results.ts';
 import type { DrillOptions } from './drill.ts';
+import { LANGUAGES, type Language } from '../engine/kernel/language.ts';
 
 const DUMP_LOG_HELP = `
 Options, as in kafka-dump-log.sh:
@@ -267,7 +267,7 @@ function addImportAndExport(program: Command, io: Io, finish: (status: ExitStatu
 }
 
 function languageOption(): Option {
-  return new Option('--lang <language>', 'the language of the output').choices(['en', 'ko']).default('en');
+  return new Option('--lang <language>', 'the language of the output').choices(LANGUAGES).default('en');
 }
 
 /** Commander would keep the last value and silently drop the others. */

@@ -7,9 +7,9 @@ import { findResults } from '../lessons/results/find-results.ts';
 import { csvLines, resultsTable } from '../lessons/results/results-table.ts';
 import { TABLE_WORDS } from '../lessons/results/table-words.ts';
 import { resultVerifier } from '../lessons/results/verify-result.ts';
-import type { Language } from '../projection/narration/sentence.ts';
 import { readTextFile } from './text-file.ts';
 import { aligned } from './aligned.ts';
+import type { Language } from '../engine/kernel/language.ts';
 
 export interface ResultsOptions {
   readonly csv?: boolean;

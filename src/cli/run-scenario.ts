@@ -3,7 +3,6 @@ import type { Scenario } from '../engine/world/scenario.ts';
 import { describeClaim } from '../scenario/claims/describe-claim.ts';
 import { passed, playScenario, type ScenarioRun } from '../runtime/in-process/play-scenario.ts';
 import { ENGINE_VERSION } from '../scenario/engine-version.ts';
-import type { Language } from '../projection/narration/sentence.ts';
 import type { RunArguments } from './arguments.ts';
 import { describeGroupOf } from './describe-group.ts';
 import { checkDiskOut, writeDisks } from './disk-out.ts';
@@ -15,6 +14,7 @@ import { findRun } from './scenario-file.ts';
 import { newTraceFile } from './trace-out.ts';
 import type { World } from '../engine/world/world-state.ts';
 import { scenarioWarnings } from '../scenario/config-warnings.ts';
+import type { Language } from '../engine/kernel/language.ts';
 
 /**
  * Runs a scenario or a recording on this thread and prints the narration, the claim results and the trace hash. Returns 0 only if

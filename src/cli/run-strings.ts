@@ -1,5 +1,5 @@
-import type { Language } from '../projection/narration/sentence.ts';
-import { runStringsEn, type RunStrings } from './run-strings-en.ts';
+import { runStringsEn } from './run-strings-en.ts';
 import { runStringsKo } from './run-strings-ko.ts';
+import { catalog } from '../engine/kernel/language.ts';
 
-export const RUN_STRINGS: Readonly<Record<Language, RunStrings>> = { en: runStringsEn, ko: runStringsKo };
+export const RUN_STRINGS = catalog({ en: runStringsEn, ko: runStringsKo });

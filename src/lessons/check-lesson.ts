@@ -12,6 +12,7 @@ import { textExpressions, renderTarget, renderLessonText, textsOf, type LessonTe
 import { EvaluatedRun } from '../runtime/expressions/evaluated-run.ts';
 import { isAllowed } from './format/action-kinds.ts';
 import { hasPrediction } from './format/lesson-json.ts';
+import { LANGUAGES } from '../engine/kernel/language.ts';
 
 /** An error in a lesson and its location. */
 export interface LessonError {
@@ -172,7 +173,7 @@ function checkText(text: LessonText, values: Readonly<Record<string, Value>>, vi
   const target = renderTarget(text, values);
   return [
     ...unknown.map((source) => ({ place, reason: `has an expression with no value in this run: ${source}` })),
-    ...(['en', 'ko'] as const).flatMap((language) => {
+    ...LANGUAGES.flatMap((language) => {
       const left = UNFILLED.exec(renderLessonText(text, language, values) ?? '')?.[0];
       return left === undefined ? [] : [{ place: `${place}.${language}`, reason: `contains ${left} after rendering` }];
     }),

@@ -1,6 +1,7 @@
-import type { Lesson, LocalizedText } from './format/lesson.ts';
+import type { Lesson } from './format/lesson.ts';
 import { expressionsIn } from '../runtime/expressions/template.ts';
 import { textsOf } from './texts.ts';
+import type { LocalizedText } from '../engine/kernel/language.ts';
 
 /** A lesson's statement about its run, and the expressions that must hold for it. */
 export interface LessonClaim {

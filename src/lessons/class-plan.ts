@@ -1,4 +1,4 @@
-import type { LocalizedText } from './format/lesson.ts';
+import type { LocalizedText } from '../engine/kernel/language.ts';
 
 /** One lesson in the class plan, with its duration and instructions for the teacher. */
 export interface ClassStep {

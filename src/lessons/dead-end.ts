@@ -1,8 +1,8 @@
 import type { InstantUs } from '../engine/kernel/units.ts';
 import { countMoves, type LearnerAction } from './actions.ts';
-import type { LocalizedText } from './format/lesson.ts';
 import { currentPhase, type OpenLesson } from './open-lesson.ts';
 import { isReady, MAX_SOLUTION_S } from './solution.ts';
+import type { LocalizedText } from '../engine/kernel/language.ts';
 
 /** Why a task makes no progress, and from where it can be tried again. */
 export interface DeadEnd {

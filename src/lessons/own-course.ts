@@ -1,12 +1,12 @@
 import * as v from 'valibot';
 import { list, object, oneOf, parseFailure, parseWith, text, type Parsed } from '../scenario/format/schema.ts';
-import { inOneLanguage } from '../scenario/format/localized.ts';
 import { packJson, parsePacked } from '../scenario/links/packed-link.ts';
 import { lessonOf } from './course/course.ts';
 import type { CoursePath } from './course/paths.ts';
 import { lessonJson, NO_TEXT } from './format/lesson-json.ts';
 import type { Lesson } from './format/lesson.ts';
 import { parseLesson } from './parse-lesson.ts';
+import { inOneLanguage } from '../engine/kernel/language.ts';
 
 /** A teacher's ordered list of lessons. A string is the id of a built-in one. */
 export interface OwnCourse {

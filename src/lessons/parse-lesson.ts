@@ -22,18 +22,7 @@ import {
 import { LINK_LIMITS } from '../scenario/links/shared-run.ts';
 import { uiStateParser } from '../scenario/links/ui-state-parser.ts';
 import type { LessonError } from './check-lesson.ts';
-import type {
-  Anchor,
-  Answer,
-  Goal,
-  Lesson,
-  LessonRun,
-  Move,
-  Prediction,
-  Statement,
-  Task,
-  LocalizedText,
-} from './format/lesson.ts';
+import type { Anchor, Answer, Goal, Lesson, LessonRun, Move, Prediction, Statement, Task } from './format/lesson.ts';
 import {
   cueParser,
   expressionParser,
@@ -51,6 +40,7 @@ import { ACTION_KINDS } from './format/action-kinds.ts';
 import { EMPTY_PARTS, hasPrediction, hasTask } from './format/lesson-json.ts';
 import { LESSON_LIMITS, stepsParser } from './script/parse-script.ts';
 import { templateOfTyped } from './format/typed-text.ts';
+import type { LocalizedText } from '../engine/kernel/language.ts';
 
 /** A text that may contain expressions. */
 const templateText: Parser<string> = refine(text({ min: 1, max: LESSON_LIMITS.textChars }), (source) =>

@@ -1,8 +1,8 @@
-import type { Language } from '../projection/narration/sentence.ts';
-import type { Lesson, Statement, LocalizedText } from './format/lesson.ts';
+import type { Lesson, Statement } from './format/lesson.ts';
 import { expressionsIn, renderTemplate } from '../runtime/expressions/template.ts';
 import { isList, type Value } from '../runtime/expressions/value.ts';
 import type { Subject } from './format/subjects.ts';
+import { LANGUAGES, inEachLanguage, type Language, type LocalizedText } from '../engine/kernel/language.ts';
 
 /**
  * The time that a text refers to: the opening, or when the goals are reached. `never` means that it does not refer to
@@ -47,10 +47,10 @@ export function textsOf(lesson: Lesson): readonly LessonText[] {
   ];
 }
 
-function statement(place: string, { holds, at, reveals, en, ko }: Statement, refersTo: TextTime): LessonText {
+function statement(place: string, { holds, at, reveals, ...text }: Statement, refersTo: TextTime): LessonText {
   return {
     place,
-    words: { en, ko },
+    words: inEachLanguage((language) => text[language]),
     refersTo,
     ...(holds === undefined ? {} : { holds }),
     ...(at === undefined ? {} : { at }),
@@ -67,8 +67,7 @@ function expressionAt(source: string, refersTo: TextTime): string {
 export function textExpressions({ words, refersTo, holds, at }: LessonText): readonly string[] {
   if (refersTo === 'never') return [];
   const sources = [
-    ...expressionsIn(words.en),
-    ...expressionsIn(words.ko),
+    ...LANGUAGES.flatMap((language) => expressionsIn(words[language])),
     ...expressionsIn(at ?? ''),
     ...(holds === undefined ? [] : [holds]),
   ];
@@ -77,7 +76,7 @@ export function textExpressions({ words, refersTo, holds, at }: LessonText): rea
 
 /** Returns whether a text holds in the learner's run, and has a value for each expression in its words. */
 export function isShowable(text: LessonText, values: Readonly<Record<string, Value>>): boolean {
-  const shown = expressionsIn(text.words.en + text.words.ko).map(
+  const shown = expressionsIn(LANGUAGES.map((language) => text.words[language]).join('')).map(
     (source) => values[expressionAt(source, text.refersTo)] ?? null,
   );
   return (

@@ -21,6 +21,7 @@ import type { GroupProcessingView } from './processing-view.ts';
 import type { CrossZoneTraffic, ZoneChanged, ZoneView } from './zones-view.ts';
 import type { ShareGroupView } from './share-groups-view.ts';
 import type { IssuedCommandsView } from './issued-commands.ts';
+import { type LocalizedText, inOneLanguage } from '../engine/kernel/language.ts';
 
 /**
  * The state of a run as the page sees it, in plain data. It is projected from a complete world, sent as a `ViewDelta`,
@@ -81,7 +82,7 @@ export interface View {
 /** General information about the run. */
 export interface RunView {
   readonly scenario: string;
-  readonly title: Readonly<Record<'en' | 'ko', string>>;
+  readonly title: LocalizedText;
   /** The subtitle, such as `acks=all, min.insync.replicas=2`. */
   readonly facts: string;
   readonly mode: ClusterMode;
@@ -94,7 +95,7 @@ export interface RunView {
   /** The identities of the brokers and control-plane servers. */
   readonly servers: Servers;
   /** The lesson text by language, or empty strings if there is none. Blank lines separate paragraphs. */
-  readonly text: Readonly<Record<'en' | 'ko', string>>;
+  readonly text: LocalizedText;
 }
 
 /** The state of a machine's process. */
@@ -493,14 +494,14 @@ export const EMPTY_VIEW: View = {
   commands: { lastId: -1, growth: null },
   run: {
     scenario: '',
-    title: { en: '', ko: '' },
+    title: inOneLanguage(''),
     facts: '',
     mode: 'zookeeper',
     timing: 'classroom',
     features: {},
     seed: 0,
     servers: [],
-    text: { en: '', ko: '' },
+    text: inOneLanguage(''),
   },
   quorum: { servers: [], inQuorumCount: 0 },
   metadata: { known: false, controller: null, controllerEpoch: 0, liveBrokers: [] },

@@ -4,7 +4,7 @@ import {
   TOPIC_RESOURCE,
   alterationsOf,
 } from '../engine/broker/configs/alter-configs.ts';
-import { configTable, findConfig, type ConfigOwner } from '../engine/configs/config-tables.ts';
+import { configTable, findConfig } from '../engine/configs/config-tables.ts';
 import { isSupportedConfig, topicConfigOf } from '../engine/configs/supported-configs.ts';
 import { distinctBy } from '../engine/kernel/duplicates.ts';
 import type { Release } from '../engine/kernel/release.ts';
@@ -14,21 +14,16 @@ import { addsClient, clientsOf, kafkaClientsOf } from '../engine/world/client-ki
 import { releaseOfMode } from '../engine/world/scenario-features.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
 import { GROUP_CONFIGS, isIgnoredGroupConfig } from '../engine/configs/group-configs.ts';
+import { type LocalizedText, catalog, localize } from '../engine/kernel/language.ts';
+import { type WarnedOwner, configWarningsEn } from './config-warnings-en.ts';
+import { configWarningsKo } from './config-warnings-ko.ts';
 
 /** The warning about one config that is accepted but has no effect. */
-export type ConfigWarning = Readonly<Record<'en' | 'ko', string>>;
+export type ConfigWarning = LocalizedText;
 
-type Owner = ConfigOwner | 'group';
-
+const WORDS = catalog({ en: configWarningsEn, ko: configWarningsKo });
 const MAX_TYPO_EDITS = 2;
 const MAX_SHOWN_CHARS = 100;
-const KOREAN_OWNERS: Readonly<Record<Owner, string>> = {
-  group: '그룹',
-  broker: '브로커',
-  topic: '토픽',
-  producer: '프로듀서',
-  consumer: '컨슈머',
-};
 
 /** Returns the warnings for a scenario's cluster and commands, each once. */
 export function scenarioWarnings({
@@ -84,7 +79,7 @@ function namesSetBy(configs: Readonly<Record<string, string | null>> = {}): read
   return Object.keys(configs).filter((name) => configs[name] !== null);
 }
 
-function warningsFor(owner: Owner, names: readonly string[], release: Release): readonly ConfigWarning[] {
+function warningsFor(owner: WarnedOwner, names: readonly string[], release: Release): readonly ConfigWarning[] {
   return names.flatMap((name) => {
     if (definitionsOf(owner, release).some((def) => def.name === name)) {
       const isIgnored = owner === 'group' ? isIgnoredGroupConfig(name) : !isSupportedConfig(owner, name, release);
@@ -95,26 +90,20 @@ function warningsFor(owner: Owner, names: readonly string[], release: Release): 
     // Kafka rejects such a name with its own error, so only a suggestion adds anything.
     const isRejected = owner === 'topic' || owner === 'group';
     if (isRejected && meant === undefined) return [];
-    return {
-      en: `Warning: ${shown} is not a ${owner} config of Kafka ${release}, so it ${isRejected ? 'is rejected' : 'has no effect'}.${meant === undefined ? '' : ` Did you mean ${meant}?`}`,
-      ko: `경고: ${shown} 설정은 Kafka ${release} ${KOREAN_OWNERS[owner]}에 없어서 ${isRejected ? '거부됩니다' : '효과가 없습니다'}.${meant === undefined ? '' : ` ${meant} 설정을 뜻했나요?`}`,
-    };
+    return localize(WORDS, (words) => words.unknown({ owner, shown, release, isRejected, meant }));
   });
 }
 
-function definitionsOf(owner: Owner, release: Release): readonly { readonly name: string }[] {
+function definitionsOf(owner: WarnedOwner, release: Release): readonly { readonly name: string }[] {
   return owner === 'group' ? GROUP_CONFIGS : configTable(owner, release);
 }
 
-function noEffectWarning(owner: Owner, name: string): ConfigWarning {
-  return {
-    en: `Warning: the ${owner} config ${name} has no effect in Highwater.`,
-    ko: `경고: ${KOREAN_OWNERS[owner]}의 ${name} 설정은 Highwater에서 효과가 없습니다.`,
-  };
+function noEffectWarning(owner: WarnedOwner, name: string): ConfigWarning {
+  return localize(WORDS, (words) => words.noEffect(owner, name));
 }
 
 /** Returns the owner's own name for another owner's config, or else the config with the closest spelling, if one is close. */
-export function intendedName(owner: Owner, name: string, release: Release): string | undefined {
+export function intendedName(owner: WarnedOwner, name: string, release: Release): string | undefined {
   const dotted = name
     .replace(/^KAFKA_(CFG_)?/, '')
     .toLowerCase()
@@ -128,7 +117,7 @@ export function intendedName(owner: Owner, name: string, release: Release): stri
   return undefined;
 }
 
-function synonymFor(owner: Owner, name: string, release: Release): string | undefined {
+function synonymFor(owner: WarnedOwner, name: string, release: Release): string | undefined {
   if (owner === 'broker') return findConfig('topic', name, release)?.synonyms?.[0]?.name;
   if (owner === 'topic') return topicConfigOf(name) ?? undefined;
   return owner === 'group'

@@ -9,8 +9,6 @@ import { type ScheduleHost, nowMs, acceptedCommands } from './fault-schedule.ts'
 import type { TraceRecord } from '../engine/machine/contract.ts';
 import { newPlayer, playerFrom, playUntil } from '../runtime/in-process/player.ts';
 import { type WorldCheckpoint, checkpointWorld } from '../engine/world/world.ts';
-import type { Guarantee } from '../engine/world/claim.ts';
-import { type Bilingual, bilingual } from '../scenario/claims/bilingual.ts';
 import type { World } from '../engine/world/world-state.ts';
 import { violationsOf } from '../engine/invariants/checker.ts';
 import { settleTopicConfigs } from '../engine/invariants/requested-configs.ts';
@@ -18,6 +16,8 @@ import { clusterImage } from '../engine/world/cluster-image.ts';
 import { ProcessingHistory } from '../projection/processing/processing-history.ts';
 import { projectView } from '../projection/cluster/project.ts';
 import type { View } from '../projection/view.ts';
+import { GUARANTEE_WORDS } from '../scenario/claims/describe-guarantee.ts';
+import { localize } from '../engine/kernel/language.ts';
 
 /** The clock stops at the start of the window in which the engine threw, and no machine is idle for this long. */
 const CRASH_MARGIN_MS = 5000;
@@ -104,22 +104,13 @@ export function checkpointRun({ world, trace, history }: GuaranteeRun): RunCheck
   return { world: checkpointWorld(world), trace: [...trace], history };
 }
 
-const TITLES: Readonly<Record<Guarantee, Bilingual>> = {
-  'no-loss': bilingual('An acknowledged record is lost', 'ack를 받은 레코드의 유실'),
-  'no-duplicates': bilingual('A record is written twice', '두 번 기록된 레코드'),
-  ordered: bilingual('Records are out of order', '순서가 바뀐 레코드'),
-  'no-divergence': bilingual('Replicas diverge', '서로 어긋난 복제본'),
-  'processed-at-least-once': bilingual('A record is skipped', '건너뛴 레코드'),
-  'processed-exactly-once': bilingual('A record is not processed exactly once', '정확히 한 번 처리되지 않은 레코드'),
-};
-
 /** Returns a run so far as a scenario that ends now and claims that the guarantee holds. */
 export function scenarioOfViolation(world: World, { guarantee }: GuaranteeViolation): Scenario {
   const untilMs = nowMs(world);
   return {
     ...world.scenario,
     name: `counterexample-${guarantee}`,
-    title: TITLES[guarantee],
+    title: localize(GUARANTEE_WORDS, ({ titles }) => titles[guarantee]),
     commands: acceptedCommands(world),
     claims: [{ type: 'guaranteeHolds', atMs: untilMs, guarantee }],
     untilMs,

@@ -1,9 +1,11 @@
 import type { AssumedSetting } from '../engine/world/scenario.ts';
 import { minIsrOf } from '../projection/min-isr.ts';
 import { MAX_NAMED_ITEMS } from '../projection/narration/format.ts';
-import type { Language } from '../projection/narration/sentence.ts';
 import type { View } from '../projection/view.ts';
 import type { ConfigChange } from './fixes-apply.ts';
+import { catalog, type Language } from '../engine/kernel/language.ts';
+import { topicSettingsEn } from './topic-settings-en.ts';
+import { topicSettingsKo } from './topic-settings-ko.ts';
 
 /** The settings on which a verdict about a topic depends. */
 export interface TopicSettings {
@@ -57,10 +59,7 @@ export function withChanges(settings: TopicSettings, changes: readonly ConfigCha
   };
 }
 
-const WORDS = {
-  en: { topic: 'Topic', topics: 'Topics', factor: 'replication factor', minIsr: 'min ISR', assumed: ' (assumed)' },
-  ko: { topic: '토픽', topics: '토픽', factor: '복제 계수', minIsr: '최소 ISR', assumed: '(가정)' },
-} as const;
+const WORDS = catalog({ en: topicSettingsEn, ko: topicSettingsKo });
 
 /** Returns one line for each combination of settings. */
 export function describeSettings(settings: readonly TopicSettings[], language: Language): readonly string[] {
@@ -84,6 +83,5 @@ export function describeSettings(settings: readonly TopicSettings[], language: L
 /** Lists the first few names, and counts the others. */
 export function shortList(names: readonly string[], language: Language): string {
   const more = names.length - MAX_NAMED_ITEMS;
-  const rest = language === 'ko' ? ` 외 ${more}개` : ` and ${more} more`;
-  return names.slice(0, MAX_NAMED_ITEMS).join(', ') + (more > 0 ? rest : '');
+  return names.slice(0, MAX_NAMED_ITEMS).join(', ') + (more > 0 ? WORDS[language].more(more) : '');
 }

@@ -16,6 +16,7 @@ const GENERATED = [
   'src/testing/goldens-kraft',
   'src/testing/released/c74dcc64',
   'src/testing/released/9c408ad2',
+  'src/testing/released/cb820da6',
   'src/engine/protocol/spec',
 ];
 
@@ -148,3 +149,14 @@ function findingsIn(
 ): string[] {
   return paths.flatMap((path) => check(read(path)).map((finding) => `${path}:${finding.line}: ${finding.problem}`));
 }
+
+test('outside lessons and scenarios, only a catalog or a scenario’s title names a language other than English', () => {
+  const namesLanguage = /^(?!.*(catalog\(|title: )).*(\bko: |\.ko\b|'ko')/;
+  for (const bad of ["language === 'ko'", "{ en: 'a', ko: 'b' }", 'text.ko']) expect(bad).toMatch(namesLanguage);
+  const content = /^src\/(testing|lessons\/(course|class-plan|format)|scenario\/built-in)|\bko\.ts$/;
+  const declarations = /\/(kernel\/language|i18n\/dictionary|i18n\/terms|glossary\/mark-terms)\.ts$/;
+  const logic = SOURCES.filter(
+    (path) => path.startsWith('src/') && !isTest(path) && !content.test(path) && !declarations.test(path),
+  );
+  expect(linesMatching(logic, namesLanguage)).toEqual([]);
+});

@@ -2,11 +2,12 @@ import type { Command } from '../engine/world/command.ts';
 import type { Servers } from '../engine/metadata/hosts.ts';
 import type { ClusterSpec } from '../engine/world/scenario.ts';
 import { controllerFirst, ordersTopic, steadyProducer, threeBrokers } from '../scenario/format/building-blocks.ts';
-import { plainText, type Language } from '../projection/narration/sentence.ts';
+import { plainText } from '../projection/narration/sentence.ts';
 import { formatFact } from '../projection/why/format-why.ts';
 import type { WhyAnswer } from '../projection/why/why-view.ts';
 import { createWhyRun, type WhyRun } from './why-run.ts';
 import { servers } from './servers.ts';
+import type { Language } from '../engine/kernel/language.ts';
 
 /**
  * Plays a run with commands timed in seconds. Broker 3 is the controller and broker 1 the leader, unless `parts`

@@ -1,8 +1,9 @@
 import { isAllowed } from '../../lessons/format/action-kinds.ts';
-import type { LocalizedText } from '../../lessons/format/lesson.ts';
 import { countVisibleSteps, currentPhase, openQuestionOf, type OpenLesson } from '../../lessons/open-lesson.ts';
 import type { Session } from '../../runtime/api/session.ts';
 import type { InterceptedCalls, Playground } from '../playground.ts';
+import { rejectionText } from '../store/rejections.ts';
+import type { LocalizedText } from '../../engine/kernel/language.ts';
 
 /** The part of the guide that playing a script needs. */
 export interface ScriptGuide {
@@ -10,15 +11,9 @@ export interface ScriptGuide {
   readonly change: (to: OpenLesson) => void;
 }
 
-export const STILL_WATCHING: LocalizedText = {
-  en: 'This part of the run belongs to the lesson. You can act once it has ended.',
-  ko: '이 구간은 레슨이 진행합니다. 끝난 뒤에 조작할 수 있습니다.',
-};
+export const STILL_WATCHING: LocalizedText = rejectionText('stillWatching');
 
-const NOT_ALLOWED: LocalizedText = {
-  en: 'This task does not allow that action.',
-  ko: '이 과제에서는 허용되지 않는 동작입니다.',
-};
+const NOT_ALLOWED: LocalizedText = rejectionText('notInTask');
 
 /** Keeps the learner from branching off before the opening, passing a question, or breaking the task's rules. */
 export function lessonRules(

@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Playground } from '../playground.ts';
 import { setUiState, type StageMark } from '../store/playground-store.ts';
-import type { Lesson, LocalizedText } from '../../lessons/format/lesson.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
 import type { ResolvedLesson } from '../../lessons/lesson-run.ts';
 import {
   atPrediction,
@@ -22,11 +22,10 @@ import { applySharedUiState } from '../sharing/shared-ui-state.ts';
 import { share } from '../../projection/share.ts';
 import { revealedBy } from '../../lessons/revealed.ts';
 import { followScript, lessonRules, STILL_WATCHING, type ScriptGuide } from './follow-script.ts';
+import { rejectionText } from '../store/rejections.ts';
+import type { LocalizedText } from '../../engine/kernel/language.ts';
 
-const NOT_YET: LocalizedText = {
-  en: 'The cluster is paused until the task begins. Read on, make your prediction if you are asked for one, and press “Try it”.',
-  ko: '과제가 시작될 때까지 클러스터는 멈춰 있습니다. 예측이 있으면 먼저 고른 뒤 과제를 시작하세요.',
-};
+const NOT_YET: LocalizedText = rejectionText('notYet');
 
 export interface LessonsState {
   readonly open: OpenLesson | null;

@@ -2,7 +2,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Command } from '../../engine/world/command.ts';
 import { withSolution } from '../../lessons/authoring/edit-task.ts';
 import { changesNothing, isAllowed } from '../../lessons/format/action-kinds.ts';
-import type { Lesson, LocalizedText, ScriptStep } from '../../lessons/format/lesson.ts';
+import type { Lesson, ScriptStep } from '../../lessons/format/lesson.ts';
 import { isAllReached, noneReached, reachedAfter } from '../../lessons/goals.ts';
 import type { ResolvedLesson } from '../../lessons/lesson-run.ts';
 import { actionOf, insertCommand, insertStep, type TimedStep } from '../../lessons/script/edit-script.ts';
@@ -16,6 +16,8 @@ import { DraftStage } from './draft-stage.ts';
 import { scenarioOnStage, timedSteps, type EditorState } from './editor-state.ts';
 import { revealedBy } from '../../lessons/revealed.ts';
 import { textsOf } from '../../lessons/texts.ts';
+import { rejectionText } from '../store/rejections.ts';
+import type { LocalizedText } from '../../engine/kernel/language.ts';
 
 interface EditorOptions {
   readonly draft: Lesson;
@@ -26,16 +28,6 @@ interface EditorOptions {
   /** Reports each version that another tab stores, until the returned function is called. */
   readonly watch: (id: string, onChange: (draft: Lesson) => void) => () => void;
 }
-
-const REJECTIONS = {
-  beforeStart: {
-    en: 'The script starts later than this. Select a step first.',
-    ko: '스크립트가 시작되기 전입니다. 먼저 단계를 선택하세요.',
-  },
-  beforeTask: { en: 'A solution starts after the last step.', ko: '풀이는 마지막 단계 뒤에 시작합니다.' },
-  notAllowed: { en: 'Your task does not allow that action.', ko: '이 과제에서 허용하지 않은 동작입니다.' },
-  full: { en: 'The lesson has no room for another action.', ko: '레슨에 동작을 더 넣을 수 없습니다.' },
-} as const;
 
 const MAX_UNDO = 200;
 
@@ -220,12 +212,12 @@ export class ScriptEditor {
     const { draft, run, recording } = this.state;
     const { nowUs } = this.playground.store.getState().view;
     if (recording === null) {
-      if (nowUs < run.momentUs) return REJECTIONS.beforeStart;
-      return (draft.script ?? []).length < LESSON_LIMITS.steps ? null : REJECTIONS.full;
+      if (nowUs < run.momentUs) return rejectionText('beforeStart');
+      return (draft.script ?? []).length < LESSON_LIMITS.steps ? null : rejectionText('full');
     }
-    if (nowUs < run.openedUs) return REJECTIONS.beforeTask;
-    if (recording.commands.length >= LESSON_LIMITS.moves) return REJECTIONS.full;
-    return isAllowed(draft.task, command) ? null : REJECTIONS.notAllowed;
+    if (nowUs < run.openedUs) return rejectionText('beforeTask');
+    if (recording.commands.length >= LESSON_LIMITS.moves) return rejectionText('full');
+    return isAllowed(draft.task, command) ? null : rejectionText('notAllowed');
   }
 
   private record(issued: SharedCommand): void {

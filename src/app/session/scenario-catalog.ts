@@ -2,6 +2,7 @@ import type { Scenario } from '../../engine/world/scenario.ts';
 import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
 import type { ScenarioTitle } from '../../runtime/api/session.ts';
 import type { StageView } from '../../scenario/links/view-state.ts';
+import { inEachLanguage } from '../../engine/kernel/language.ts';
 
 /** The built-in scenarios. The default one is available immediately and the rest are loaded lazily. */
 export interface ScenarioCatalog {
@@ -50,7 +51,12 @@ export function createScenarioCatalog(load: () => Promise<readonly Scenario[]>, 
 }
 
 function titleOf({ name, title, text, cluster }: Scenario): ScenarioTitle {
-  return { name, title, opening: { en: openingOf(text?.en), ko: openingOf(text?.ko) }, stage: stageViewOf(cluster) };
+  return {
+    name,
+    title,
+    opening: inEachLanguage((language) => openingOf(text?.[language])),
+    stage: stageViewOf(cluster),
+  };
 }
 
 /** Replicas shows neither keys nor how consumers share a topic. */

@@ -26,6 +26,7 @@ import type { RecordView } from '../../projection/focus/record-view.ts';
 import type { Revealed } from '../../lessons/revealed.ts';
 import type { MetadataLogView } from '../../projection/metadata-log/metadata-log-view.ts';
 import type { ClusterMode } from '../../engine/world/scenario.ts';
+import type { Language } from '../../engine/kernel/language.ts';
 
 /** The displayed run and the user's UI state. */
 export interface PlaygroundState {
@@ -97,7 +98,7 @@ export interface Compared {
 }
 
 export interface Preferences {
-  readonly language: 'en' | 'ko';
+  readonly language: Language;
   readonly theme: 'dark' | 'light';
   /** Uses larger text and higher contrast. */
   readonly projector?: boolean;

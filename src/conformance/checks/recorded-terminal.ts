@@ -174,9 +174,13 @@ export class RecordedTerminal {
   }
 }
 
-/** Masks a topic's id, and the paths of the recorded machine in a reassignment plan. */
+/**
+ * Masks a topic's id, the paths of the recorded machine in a reassignment plan, and a topic config's synonym from the
+ * random broker that has described it.
+ */
 function masked(line: string): string {
   return line
+    .replace(/(?<=DYNAMIC_TOPIC_CONFIG:.*), DYNAMIC_BROKER_CONFIG:[^,}]*/, '')
     .replace(/TopicId: [\w-]+/, 'TopicId: <id>')
     .replaceAll(/(?<="log_dirs":\[)[^\]]*/g, (dirs) => dirs.replaceAll(/"[^"]*"/g, '"any"'));
 }

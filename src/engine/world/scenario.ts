@@ -4,17 +4,18 @@ import type { Command } from './command.ts';
 import type { ConsumerSpec, ProducerSpec } from './command-fields.ts';
 import type { ProcessorSpec } from '../client/processor/processor-state.ts';
 import type { ShareConsumerSpec } from '../client/share-consumer/share-consumer-state.ts';
+import type { LocalizedText } from '../kernel/language.ts';
 
 /** Version 1 of the scenario format, which includes claims that tests verify. */
 export interface Scenario {
   readonly format: 1;
   readonly name: string;
-  readonly title: Readonly<Record<'en' | 'ko', string>>;
+  readonly title: LocalizedText;
   readonly seed: number;
   readonly cluster: ClusterSpec;
   readonly commands: readonly TimedCommand[];
   /** Lesson text by language, shown with the run. */
-  readonly text?: Readonly<Record<'en' | 'ko', string>>;
+  readonly text?: LocalizedText;
   /** The story of the run in time order. It holds only for the scenario's own seed and commands. */
   readonly captions?: readonly Caption[];
   readonly claims: readonly Claim[];
@@ -31,7 +32,7 @@ export type AssumedSetting = 'acks' | 'replication.factor' | 'min.insync.replica
 /** A text that is shown from its time until the next caption's. */
 export interface Caption {
   readonly atMs: number;
-  readonly text: Readonly<Record<'en' | 'ko', string>>;
+  readonly text: LocalizedText;
   /** Whether playback pauses at this time. */
   readonly pauses?: boolean;
 }

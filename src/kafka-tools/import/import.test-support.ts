@@ -1,7 +1,7 @@
 import { parseImport } from '../../app/files/parse-import.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { noteStrings } from './import-notes.ts';
 import { readDescription, type DescriptionResult } from './read-description.ts';
+import { noteStrings } from './note-strings.ts';
 
 export function readText(text: string): DescriptionResult {
   return readDescription([{ name: '', text }]);

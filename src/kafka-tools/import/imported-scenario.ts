@@ -7,7 +7,7 @@ import { parseScenario } from '../../scenario/format/parse-scenario.ts';
 import { NOTES } from './config-notes.ts';
 import { rackField } from './declared-cluster.ts';
 import { brokerIdsOf, isInternalTopic, type DescribedCluster, type DescribedTopic } from './described-cluster.ts';
-import { kindOfNote, NOTE_KINDS, noteSome, noteStrings, type AddNote, type ImportNote } from './import-notes.ts';
+import { kindOfNote, NOTE_KINDS, noteSome, type AddNote, type ImportNote } from './import-notes.ts';
 import { clientsFor, MAX_PRODUCERS } from './imported-clients.ts';
 import { importedConfigs, INTERNAL_TOPIC_CONFIGS, type ConfigContext } from './imported-configs.ts';
 import { controlPlaneOf } from './imported-control-plane.ts';
@@ -18,6 +18,8 @@ import { renumberNodes } from './renumber.ts';
 import { representativePart, type ClusterWithNodes } from './representative-part.ts';
 import { setupCommands } from './setup-commands.ts';
 import { SHARE_STATE_TOPIC } from '../../engine/broker/metadata/internal-topics.ts';
+import { type Language, inEachLanguage } from '../../engine/kernel/language.ts';
+import { noteStrings } from './note-strings.ts';
 
 /** The time at which brokers get their own dynamic configs. They have all started by then. */
 const DYNAMIC_CONFIGS_MS = 15_000;
@@ -170,7 +172,7 @@ function buildScenario(parts: {
   const distinct = distinctBy(parts.notes, (note) => noteStrings(note).en);
   const notes = NOTE_KINDS.flatMap((kind) => distinct.filter((note) => kindOfNote(note) === kind));
   const args = notes.map(noteStrings);
-  const inLanguage = (language: 'en' | 'ko'): string =>
+  const inLanguage = (language: Language): string =>
     args
       .map((one) => one[language])
       .join('\n')
@@ -182,7 +184,7 @@ function buildScenario(parts: {
     seed: 1,
     cluster: spec,
     commands,
-    ...(args.length === 0 ? {} : { text: { en: inLanguage('en'), ko: inLanguage('ko') } }),
+    ...(args.length === 0 ? {} : { text: inEachLanguage(inLanguage) }),
     claims: [],
     untilMs: openAtMs + 60_000,
     openMs: openAtMs,

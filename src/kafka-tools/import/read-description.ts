@@ -1,6 +1,6 @@
 import { splitLines } from '../../scenario/format/saved-text.ts';
 import { baseName, definitionsOf } from './compose-services.ts';
-import { NOTES, type InputForm } from './config-notes.ts';
+import { NOTES } from './config-notes.ts';
 import { declaresAnything, emptyDeclaration, type DeclaredCluster } from './declared-cluster.ts';
 import { DescriptionError, type DescribedCluster } from './described-cluster.ts';
 import { readCompose } from './read-compose.ts';
@@ -9,6 +9,7 @@ import { readStrimzi } from './read-strimzi.ts';
 import { readToolOutput } from './read-tool-output.ts';
 import { createYamlParser, flatten, textAt, valueAt, type YamlDocument } from './read-yaml.ts';
 import { splitInput, type SplitInput } from './split-input.ts';
+import type { InputForm } from './config-notes-en.ts';
 
 const MAX_DESCRIPTION_CHARS = 2_000_000;
 

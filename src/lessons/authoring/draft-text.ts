@@ -1,7 +1,8 @@
 import { isObject } from '../../scenario/format/schema.ts';
 import { lessonJson } from '../format/lesson-json.ts';
-import type { Lesson, LocalizedText } from '../format/lesson.ts';
+import type { Lesson } from '../format/lesson.ts';
 import { finishedLesson } from './edit-task.ts';
+import type { LocalizedText } from '../../engine/kernel/language.ts';
 
 /** A lesson file allows no empty text, so this stands for one that is not written yet. */
 const PLACEHOLDER = '…';

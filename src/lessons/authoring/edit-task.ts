@@ -3,10 +3,12 @@ import type { SharedCommand } from '../../scenario/links/shared-run.ts';
 import { clicksOf } from '../actions.ts';
 import { ACTION_KINDS } from '../format/action-kinds.ts';
 import { EMPTY_PARTS, hasTask } from '../format/lesson-json.ts';
-import type { Goal, Lesson, LocalizedText, Move } from '../format/lesson.ts';
+import type { Goal, Lesson, Move } from '../format/lesson.ts';
 import { countSolutionMoves, literalCommand } from '../solution.ts';
+import { GOAL_WORDS } from '../script/goal-conditions.ts';
+import { localize, type LocalizedText } from '../../engine/kernel/language.ts';
 
-export const DEFAULT_INSTRUCTIONS: LocalizedText = { en: 'Reach the goal.', ko: '목표를 달성하세요.' };
+export const DEFAULT_INSTRUCTIONS: LocalizedText = localize(GOAL_WORDS, (words) => words.instructions);
 
 /** Replaces the goals. The first one creates the task, and without any there is nothing to predict or solve. */
 export function withGoals(lesson: Lesson, goals: readonly Goal[]): Lesson {

@@ -1,4 +1,5 @@
-import type { Lesson, LocalizedText } from '../format/lesson.ts';
+import type { Lesson } from '../format/lesson.ts';
+import type { LocalizedText } from '../../engine/kernel/language.ts';
 
 /** A short selection of the course's lessons for one kind of learner. */
 export interface CoursePath {

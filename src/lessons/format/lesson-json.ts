@@ -1,6 +1,6 @@
-import { inOneLanguage } from '../../scenario/format/localized.ts';
 import { isObject } from '../../scenario/format/schema.ts';
-import type { Lesson, LocalizedText } from './lesson.ts';
+import type { Lesson } from './lesson.ts';
+import { LANGUAGES, LANGUAGE_NAMES, type LocalizedText, inOneLanguage } from '../../engine/kernel/language.ts';
 
 export const NO_TEXT: LocalizedText = inOneLanguage('');
 
@@ -33,8 +33,10 @@ export function lessonJson(lesson: Lesson): object {
 
 function withoutRepeatedText(_: string, value: unknown): unknown {
   if (!isObject(value)) return value;
-  const { en, ko, ...rest } = value;
-  return typeof en === 'string' && en === ko ? { [/[가-힣]/.test(en) ? 'ko' : 'en']: en, ...rest } : value;
+  const text = value['en'];
+  if (typeof text !== 'string' || LANGUAGES.some((language) => value[language] !== text)) return value;
+  const rest = Object.entries(value).filter(([key]) => !Object.hasOwn(LANGUAGE_NAMES, key));
+  return Object.fromEntries([[/[가-힣]/.test(text) ? 'ko' : 'en', text], ...rest]);
 }
 
 /** Formats a lesson as the text of a file. */

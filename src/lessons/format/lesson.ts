@@ -5,6 +5,7 @@ import type { SharedUiState } from '../../scenario/links/shared-run.ts';
 import type { CuedScenario, Wait } from '../../scenario/format/cue.ts';
 import type { Subject } from './subjects.ts';
 import type { ActionKind } from './action-kinds.ts';
+import type { LocalizedText } from '../../engine/kernel/language.ts';
 
 /**
  * A lesson in format 1: a situation on a running cluster, a prediction, a task and an explanation, all as data.
@@ -62,8 +63,6 @@ export interface Anchor {
   /** The time from which the run is shown, if the action precedes the opening. */
   readonly sinceMs?: number;
 }
-
-export type LocalizedText = Readonly<Record<'en' | 'ko', string>>;
 
 /** The cluster and its script, which can continue after the opening. The lesson opens paused, at `open` or `openMs`. */
 export interface LessonRun extends Pick<CuedScenario, 'seed' | 'cluster' | 'cues' | 'commands' | 'open' | 'openMs'> {

@@ -1,10 +1,11 @@
 import { importanceOf, narrate } from '../../projection/narration/narrate.ts';
-import { plainText, type Language } from '../../projection/narration/sentence.ts';
+import { plainText } from '../../projection/narration/sentence.ts';
 import type { EventView } from '../../projection/view.ts';
 import type { Lesson } from '../format/lesson.ts';
 import { anchorIn, realAnchorOf } from './anchor.ts';
 import { isRecorded, recordedEvents } from './recorded.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
+import type { Language } from '../../engine/kernel/language.ts';
 
 export interface AlignedRow {
   /** The time relative to the anchor. */

@@ -1,4 +1,6 @@
-import type { LocalizedText } from '../format/lesson.ts';
+import { catalog, localize, type LocalizedText } from '../../engine/kernel/language.ts';
+import { recordedEn } from './recorded-en.ts';
+import { recordedKo } from './recorded-ko.ts';
 import timelines from './timelines.json' with { type: 'json' };
 
 /** An event in a real cluster, timed from the first operator action. */
@@ -24,8 +26,8 @@ export function recordedEvents(name: RecordedName): readonly RecordedEvent[] {
   const first = lines.findIndex((line, i) => i > created && ACTIONS.has(line.event));
   const beganMs = lines[first]?.ms ?? 0;
   return lines.slice(first).flatMap((line) => {
-    const words = describeLine(line);
-    return words === null ? [] : [{ seconds: (line.ms - beganMs) / 1000, words, operatorAction: actionOf(line) }];
+    const words = localize(WORDS, (strings) => describeLine(line, strings) ?? '');
+    return words.en === '' ? [] : [{ seconds: (line.ms - beganMs) / 1000, words, operatorAction: actionOf(line) }];
   });
 }
 
@@ -44,60 +46,39 @@ function actionOf(line: Line): string | null {
     .join(' ');
 }
 
-const SIGNALS: Readonly<Record<string, (host: LocalizedText) => LocalizedText>> = {
-  KILL: ({ en, ko }) => ({ en: `${en} killed (SIGKILL)`, ko: `${ko} 강제 종료(SIGKILL)` }),
-  TERM: ({ en, ko }) => ({ en: `${en} begins a graceful shutdown (SIGTERM)`, ko: `${ko} 정상 종료 시작(SIGTERM)` }),
-  STOP: ({ en, ko }) => ({ en: `${en} paused (SIGSTOP)`, ko: `${ko} 일시 정지(SIGSTOP)` }),
-  CONT: ({ en, ko }) => ({ en: `${en} resumed (SIGCONT)`, ko: `${ko} 재개(SIGCONT)` }),
-};
+const WORDS = catalog({ en: recordedEn, ko: recordedKo });
+type Words = typeof recordedEn;
 
 /** Returns the full name of a recorded host, because some recorded values, such as "b1", look like host names. */
-function hostName(host: string): LocalizedText {
+function hostName(host: string, words: Words): string {
   const id = host.replace(/^\D+/, '');
-  return host.startsWith('zk')
-    ? { en: `ZooKeeper server ${id}`, ko: `주키퍼 서버 ${id}` }
-    : { en: `Broker ${id}`, ko: `브로커 ${id}` };
+  return host.startsWith('zk') ? words.zooKeeper(id) : words.broker(id);
 }
 
 /** Describes a recorded line, or returns null if it is irrelevant to learners. */
-function describeLine(line: Line): LocalizedText | null {
+function describeLine(line: Line, words: Words): string | null {
   const text = (field: string): string => String(line[field]);
   switch (line.event) {
     case 'signal':
-      return SIGNALS[text('signal')]?.(hostName(text('target'))) ?? null;
+      return words.signals[text('signal')]?.(hostName(text('target'), words)) ?? null;
     case 'start':
-      return { en: `${hostName(text('target')).en} started`, ko: `${hostName(text('target')).ko} 시작` };
+      return words.started(hostName(text('target'), words));
     case 'createPartitions':
-      return {
-        en: `Partition count of ${text('topic')} set to ${text('to')}`,
-        ko: `${text('topic')}의 파티션을 ${text('to')}개로 변경`,
-      };
+      return words.partitionCount(text('topic'), text('to'));
     case 'alterPartitionReassignments':
-      return {
-        en: `Reassignment of ${text('topic')}-0 to brokers ${listed(line['replicas'])} requested`,
-        ko: `${text('topic')}-0 재할당 요청: 브로커 ${listed(line['replicas'])}`,
-      };
+      return words.reassignment(text('topic'), listed(line['replicas']));
     case 'electLeaders':
-      return { en: `${text('type')} election: ${text('result')}`, ko: `${text('type')} 선출: ${text('result')}` };
+      return words.election(text('type'), text('result'));
     case 'acked':
-      return {
-        en: `Record “${text('value')}” acknowledged at offset ${text('offset')}`,
-        ko: `레코드 “${text('value')}” ack 받음, 오프셋 ${text('offset')}`,
-      };
+      return words.acknowledged(text('value'), text('offset'));
     case 'refused':
-      return {
-        en: `${rejectedSubject(line)} rejected: ${text('error')}`,
-        ko: `${rejectedSubject(line)} 거부됨: ${text('error')}`,
-      };
+      return words.rejected(rejectedSubject(line), text('error'));
     case 'read':
-      return {
-        en: `Record values read by a consumer: ${readValues(line['records'])}`,
-        ko: `컨슈머가 읽은 레코드 값: ${readValues(line['records'])}`,
-      };
+      return words.read(readValues(line['records']));
     case 'znode-gone':
-      return { en: `${text('path')} deleted`, ko: `${text('path')} 삭제됨` };
+      return words.deleted(text('path'));
     case 'znode':
-      return describeZnode(text('path'), line['data']);
+      return describeZnode(text('path'), line['data'], words);
     default:
       return null;
   }
@@ -115,25 +96,16 @@ function rejectedSubject(line: Line): string {
   return `${request} “${asked.length > MAX_NAME_CHARS ? `${asked.slice(0, MAX_NAME_CHARS)}…` : asked}”`;
 }
 
-function describeZnode(path: string, data: unknown): LocalizedText | null {
-  if (path === '/brokers/ids')
-    return { en: `Registered brokers: ${listed(data)}`, ko: `등록된 브로커: ${listed(data)}` };
+function describeZnode(path: string, data: unknown, words: Words): string | null {
+  if (path === '/brokers/ids') return words.registered(listed(data));
   if (typeof data !== 'object' || data === null) return null;
-  if (path === '/controller' && 'brokerid' in data)
-    return { en: `Broker ${String(data.brokerid)} is the controller`, ko: `컨트롤러: 브로커 ${String(data.brokerid)}` };
+  if (path === '/controller' && 'brokerid' in data) return words.controller(String(data.brokerid));
   const partition = /^\/brokers\/topics\/([^/]+)\/partitions\/(\d+)\/state$/.exec(path);
   if (partition === null || !('leader' in data) || !('isr' in data) || !('leader_epoch' in data)) return null;
   const key = `${partition[1]}-${partition[2]}`;
   const epoch = String(data.leader_epoch);
-  if (data.leader === -1)
-    return {
-      en: `Partition ${key}: no leader, leader epoch ${epoch}, ISR ${listed(data.isr)}`,
-      ko: `파티션 ${key}: 리더 없음, 리더 에포크 ${epoch}, ISR ${listed(data.isr)}`,
-    };
-  return {
-    en: `Partition ${key}: leader is broker ${String(data.leader)}, leader epoch ${epoch}, ISR ${listed(data.isr)}`,
-    ko: `파티션 ${key}: 리더 브로커 ${String(data.leader)}, 리더 에포크 ${epoch}, ISR ${listed(data.isr)}`,
-  };
+  if (data.leader === -1) return words.noLeader(key, epoch, listed(data.isr));
+  return words.leader(key, String(data.leader), epoch, listed(data.isr));
 }
 
 function listed(value: unknown): string {

@@ -1,11 +1,11 @@
-import type { Language } from '../../projection/narration/sentence.ts';
 import { hasPrediction } from '../format/lesson-json.ts';
-import type { Lesson, LocalizedText } from '../format/lesson.ts';
+import type { Lesson } from '../format/lesson.ts';
 import { renderLessonText } from '../texts.ts';
 import type { Submission } from './find-results.ts';
 import type { LessonResult } from './result-link.ts';
 import { TABLE_WORDS } from './table-words.ts';
 import type { Replayed, Verdict } from './verify-result.ts';
+import type { Language, LocalizedText } from '../../engine/kernel/language.ts';
 
 /** A submission with its verdict, if it has been verified. */
 export interface ResultRow extends Submission {

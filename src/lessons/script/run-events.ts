@@ -1,7 +1,11 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
-import { koreanText } from '../../projection/narration/particles.ts';
 import type { StepTime } from '../format/lesson.ts';
+import { catalog, localize } from '../../engine/kernel/language.ts';
+import { runEventsEn } from './run-events-en.ts';
+import { runEventsKo } from './run-events-ko.ts';
+
+const WORDS = catalog({ en: runEventsEn, ko: runEventsKo });
 
 /** An event of a run that a step can wait for. */
 export interface RunEvent {
@@ -32,102 +36,67 @@ export function awaitedEventsOf({ event }: TraceRecord, messages: ReadonlySet<st
     'topic' in event && 'partition' in event
       ? [`${event.topic}-${event.partition}`, ` topic=${event.topic} partition=${event.partition}`]
       : ['', ''];
-  const on = (field: string, en: string, ko: string, when?: string): StepTime => ({
+  const on = (field: string, label: (words: typeof runEventsEn) => string, when?: string): StepTime => ({
     // A pattern cannot hold a value with a space.
     event: `${event.type}${fields} ${field.includes(' ') ? '' : field}`.trim(),
     ...(when === undefined ? {} : { when }),
-    label: { en, ko },
+    label: localize(WORDS, label),
   });
   switch (event.type) {
     case 'LeaderElected':
       return event.leader < 0
-        ? [on('leader=-1', `${key} is left without a leader`, `${key}의 리더가 없어질 때`)]
-        : [on('', `a new leader of ${key} is elected`, `${key}의 새 리더가 선출될 때`, `isAvailable("${key}")`)];
+        ? [on('leader=-1', (words) => words.leaderless(key))]
+        : [on('', (words) => words.elected(key), `isAvailable("${key}")`)];
     case 'IsrChanged':
       return event.replicas.flatMap((id) => {
         const isIn = event.isr.includes(id);
         if (isIn === event.previousIsr.includes(id)) return [];
-        const en = `broker ${id} ${isIn ? 'joins' : 'leaves'} the ISR of ${key}`;
-        const ko = koreanText`브로커 ${id}(이)가 ${key}의 ${isIn ? 'ISR에 들어올' : 'ISR에서 빠질'} 때`;
-        return [on('', en, ko, `${isIn ? '' : '!'}has(isr("${key}"), ${id})`)];
+        return [
+          on(
+            '',
+            (words) => (isIn ? words.joinsIsr : words.leavesIsr)(id, key),
+            `${isIn ? '' : '!'}has(isr("${key}"), ${id})`,
+          ),
+        ];
       });
     case 'BrokerFenced':
-      return [
-        on(
-          `brokerId=${event.brokerId}`,
-          `broker ${event.brokerId} is fenced`,
-          koreanText`브로커 ${event.brokerId}(이)가 펜싱될 때`,
-        ),
-      ];
+      return [on(`brokerId=${event.brokerId}`, (words) => words.fenced(event.brokerId))];
     case 'BrokerRegistered':
-      return [
-        on(
-          `brokerId=${event.brokerId}`,
-          `broker ${event.brokerId} registers`,
-          koreanText`브로커 ${event.brokerId}(이)가 등록될 때`,
-        ),
-      ];
+      return [on(`brokerId=${event.brokerId}`, (words) => words.registers(event.brokerId))];
     case 'LogTruncated':
-      return [
-        on(
-          `brokerId=${event.brokerId}`,
-          `broker ${event.brokerId} truncates ${key}`,
-          koreanText`브로커 ${event.brokerId}(이)가 ${key}의 로그를 잘라낼 때`,
-        ),
-      ];
+      return [on(`brokerId=${event.brokerId}`, (words) => words.truncates(event.brokerId, key))];
     case 'ControllerElected':
     case 'ControllerActivated':
-      return [on('', 'a new controller takes over', '새 컨트롤러가 이어받을 때')];
+      return [on('', (words) => words.newController)];
     case 'SegmentsDeleted':
-      return [on('', `segments of ${key} are deleted`, `${key}의 세그먼트가 삭제될 때`)];
+      return [on('', (words) => words.segmentsDeleted(key))];
     case 'LogCleaned':
-      return [on('', `${key} is compacted`, `${key}의 컴팩션이 끝날 때`)];
+      return [on('', (words) => words.compacted(key))];
     case 'GroupRebalanceStarted':
-      return [
-        on(
-          `groupId=${event.groupId}`,
-          `group ${event.groupId} starts to rebalance`,
-          `그룹 ${event.groupId}의 리밸런스가 시작될 때`,
-        ),
-      ];
+      return [on(`groupId=${event.groupId}`, (words) => words.rebalances(event.groupId))];
     case 'GroupAssigned':
     case 'GroupTargetAssigned':
-      return [
-        on(
-          `groupId=${event.groupId}`,
-          `group ${event.groupId} gets a new assignment`,
-          `그룹 ${event.groupId}에 파티션이 새로 할당될 때`,
-        ),
-      ];
+      return [on(`groupId=${event.groupId}`, (words) => words.assigned(event.groupId))];
     case 'OffsetsCommitted':
-      return [
-        on(
-          `groupId=${event.groupId}`,
-          `group ${event.groupId} commits offsets`,
-          `그룹 ${event.groupId}의 오프셋이 커밋될 때`,
-        ),
-      ];
+      return [on(`groupId=${event.groupId}`, (words) => words.commits(event.groupId))];
     case 'RecordsAcknowledged':
-      return event.acks === 0
-        ? []
-        : [on('', `a write to ${key} is acknowledged`, `${key}에 쓴 레코드가 ack를 받을 때`)];
+      return event.acks === 0 ? [] : [on('', (words) => words.acknowledged(key))];
     case 'RecordsFailed':
-      return [on('', `a write to ${key} fails`, `${key}에 쓰기가 실패할 때`)];
+      return [on('', (words) => words.writeFails(key))];
     case 'RecordsConsumed':
       return event.values
         .filter((value) => messages.has(value) && value.length <= 200)
         .map((value) =>
           on(
             '',
-            `${event.client} reads “${value}”`,
-            koreanText`${event.client}(이)가 ‘${value}’ 메시지를 읽을 때`,
+            (words) => words.reads(event.client, value),
             `has(received(${JSON.stringify(event.client)}), ${JSON.stringify(value)})`,
           ),
         );
     case 'TransactionCommitted':
-      return [on('', 'a transaction is committed', '트랜잭션이 커밋될 때')];
+      return [on('', (words) => words.committed)];
     case 'TransactionAborted':
-      return [on('', 'a transaction is aborted', '트랜잭션이 중단될 때')];
+      return [on('', (words) => words.aborted)];
     default:
       return [];
   }

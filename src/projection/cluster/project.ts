@@ -43,6 +43,7 @@ import { shareConsumerOf } from '../clients/project-share-consumer.ts';
 import { shareGroupsOf } from '../share-groups/project-share-groups.ts';
 import type { ShareLedgers } from '../share-groups/share-history.ts';
 import { issuedCommandsOf } from '../issued-commands.ts';
+import { inOneLanguage } from '../../engine/kernel/language.ts';
 
 export interface ProjectionInput {
   readonly world: World;
@@ -170,7 +171,7 @@ function runOf(world: World, cluster: Pick<View, 'topics' | 'partitions' | 'conf
     },
     seed: world.seed,
     servers: serversOf(world),
-    text: scenario.text ?? { en: '', ko: '' },
+    text: scenario.text ?? inOneLanguage(''),
   };
 }
 

@@ -2,11 +2,12 @@ import type { EventView } from '../view.ts';
 import { narrate } from './narrate.ts';
 import { forFocusEn } from './for-focus-en.ts';
 import { forFocusKo } from './for-focus-ko.ts';
-import { say, type Language, type Sentence } from './sentence.ts';
+import { say, type Sentence } from './sentence.ts';
 import { isrChange } from './format.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
+import { catalog, type Language } from '../../engine/kernel/language.ts';
 
-const STRINGS: Readonly<Record<Language, typeof forFocusEn>> = { en: forFocusEn, ko: forFocusKo };
+const STRINGS = catalog({ en: forFocusEn, ko: forFocusKo });
 
 /** A partition whose leader just went down. No trace event reports this, because the cluster has not noticed yet. */
 export interface LostLeader {

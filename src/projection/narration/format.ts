@@ -110,3 +110,9 @@ export function byteSize(bytes: number): string {
 export function partitionNumber(key: string): number {
   return Number(key.slice(key.lastIndexOf('-') + 1));
 }
+
+/** Returns a suffix for an error name, such as ` (too few replicas are in sync)`, or an empty string if it has none. */
+export function reasonOf(error: string, reasons: Readonly<Record<string, string>>, api = ''): string {
+  const reason = reasons[`${api} ${error}`] ?? reasons[error];
+  return reason === undefined ? '' : ` (${reason})`;
+}

@@ -1,13 +1,14 @@
 import { isFailure } from '../../engine/machine/exit-code.ts';
 import { english } from './narration-en.ts';
 import { korean } from './narration-ko.ts';
-import type { Language, Sentence } from './sentence.ts';
-import { registeredBroker, type Templates } from './format.ts';
+import type { Sentence } from './sentence.ts';
+import { registeredBroker } from './format.ts';
 import type { EventView, DisplayEvent } from '../view.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
 import { classOf, type Importance } from '../event-classes.ts';
+import { catalog, type Language } from '../../engine/kernel/language.ts';
 
-const TEMPLATES: Readonly<Record<Language, (servers: Servers) => Templates>> = { en: english, ko: korean };
+const TEMPLATES = catalog({ en: english, ko: korean });
 
 /** Describes an event in the given language. The page and the command line share this function. */
 export function narrate(servers: Servers, language: Language, entry: Pick<EventView, 'event' | 'host'>): Sentence {

@@ -1,4 +1,3 @@
-import { reasonOf } from './error-reasons.ts';
 import { producersInEnglish } from './producers-en.ts';
 import { consumersInEnglish } from './consumers-en.ts';
 import { membersInEnglish } from './members-en.ts';
@@ -18,11 +17,13 @@ import {
   partitionName,
   registeredBroker,
   type Templates,
+  reasonOf,
 } from './format.ts';
 import { brokerIdOf, quorumIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 import { quorumInEnglish } from './quorum-en.ts';
 import { faultsInEnglish } from './faults-en.ts';
 import { shareGroupsInEnglish } from './share-groups-en.ts';
+import { errorReasonsEn } from './error-reasons-en.ts';
 
 function Machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
@@ -204,7 +205,7 @@ export const english = (servers: Servers): Templates => ({
   IsrExpanded: (event) =>
     say`The leader, broker ${event.brokerId}, got confirmation that broker ${idList(event.added, '?')} joined the ISR for ${partitionName(event)}: [${span('isr', idList(event.isr, 'empty'))}].`,
   RequestRefused: (event) =>
-    say`Broker ${event.brokerId} rejected a ${event.api} request from ${event.from} for ${event.topic === '' ? 'an unknown topic' : partitionName(event)}: ${span('out', event.error)}${reasonOf(event.error, 'en', event.api)}.`,
+    say`Broker ${event.brokerId} rejected a ${event.api} request from ${event.from} for ${event.topic === '' ? 'an unknown topic' : partitionName(event)}: ${span('out', event.error)}${reasonOf(event.error, errorReasonsEn, event.api)}.`,
   ControlRequestRefused: (event) =>
     event.error === 'STALE_CONTROLLER_EPOCH'
       ? say`Broker ${event.brokerId} rejected ${event.api} from broker ${event.controllerId}: ${span('out', event.error)}. Controller epoch ${event.controllerEpoch} is stale; the current one is ${event.latestControllerEpoch}.`

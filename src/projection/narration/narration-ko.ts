@@ -1,4 +1,3 @@
-import { reasonOf } from './error-reasons.ts';
 import { producersInKorean } from './producers-ko.ts';
 import { consumersInKorean } from './consumers-ko.ts';
 import { membersInKorean } from './members-ko.ts';
@@ -18,12 +17,14 @@ import {
   partitionName,
   registeredBroker,
   type Templates,
+  reasonOf,
 } from './format.ts';
 import { brokerIdOf, quorumIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 import { quorumInKorean } from './quorum-ko.ts';
 import { faultsInKorean } from './faults-ko.ts';
 import { shareGroupsInKorean } from './share-groups-ko.ts';
 import { resultInKorean } from './results-ko.ts';
+import { errorReasonsKo } from './error-reasons-ko.ts';
 
 function machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
@@ -206,7 +207,7 @@ export const korean = (servers: Servers): Templates => ({
   IsrExpanded: (event) =>
     koreanSentence`리더인 브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 ISR에 ${brokers(event.added)}(이)가 들어온 것을 확인했습니다: ${span('isr', idList(event.isr, '없음'))}.`,
   RequestRefused: (event) =>
-    koreanSentence`브로커 ${event.brokerId}(이)가 ${event.from}의 ${event.topic === '' ? '아직 모르는 토픽에 대한' : partitionName(event)} ${event.api} 요청을 거부했습니다: ${span('out', event.error)}${reasonOf(event.error, 'ko', event.api)}.`,
+    koreanSentence`브로커 ${event.brokerId}(이)가 ${event.from}의 ${event.topic === '' ? '아직 모르는 토픽에 대한' : partitionName(event)} ${event.api} 요청을 거부했습니다: ${span('out', event.error)}${reasonOf(event.error, errorReasonsKo, event.api)}.`,
   ControlRequestRefused: (event) =>
     event.error === 'STALE_CONTROLLER_EPOCH'
       ? koreanSentence`브로커 ${event.brokerId}(이)가 브로커 ${event.controllerId}의 ${event.api} 요청을 거부합니다: ${span('out', event.error)}(에포크 ${event.controllerEpoch}, 현재 ${event.latestControllerEpoch}).`

@@ -1,7 +1,7 @@
-import { reasonOf } from './error-reasons.ts';
 import { offsetsInEnglish } from './groups-en.ts';
 import { say, span } from './sentence.ts';
-import { pluralize, partitionName, type Templates } from './format.ts';
+import { pluralize, partitionName, type Templates, reasonOf } from './format.ts';
+import { errorReasonsEn } from './error-reasons-en.ts';
 
 const ACKS = { [-1]: 'by every in-sync replica', 1: 'by the leader only' } as const;
 
@@ -30,7 +30,7 @@ export const producersInEnglish = {
     return say`${event.client}: ${records} acknowledged ${ACKS[event.acks]}${place}.`;
   },
   RecordsFailed: (event) =>
-    say`${event.client} failed to send ${pluralize(event.recordCount, 'record')} to ${partitionName(event)}: ${span('out', event.error)}${reasonOf(event.error, 'en')}.`,
+    say`${event.client} failed to send ${pluralize(event.recordCount, 'record')} to ${partitionName(event)}: ${span('out', event.error)}${reasonOf(event.error, errorReasonsEn)}.`,
   ProduceRetried: (event) =>
     say`${event.client} is retrying a batch for ${partitionName(event)} after ${event.error}, attempt ${event.attempt}.`,
   ProcessorStepChanged: ({ client, step, recordCount, error }) => {

@@ -1,8 +1,8 @@
-import { reasonOf } from './error-reasons.ts';
 import { offsetsInKorean } from './groups-ko.ts';
 import { koreanSentence } from './particles.ts';
 import { span } from './sentence.ts';
-import { partitionName, type Templates } from './format.ts';
+import { partitionName, type Templates, reasonOf } from './format.ts';
+import { errorReasonsKo } from './error-reasons-ko.ts';
 
 const ACKS = { [-1]: 'ISR 전체가', 1: '리더 혼자' } as const;
 
@@ -29,7 +29,7 @@ export const producersInKorean = {
     return koreanSentence`${event.client}: ${partitionName(event)}의${place} 레코드 ${event.recordCount}개에 ${ACKS[event.acks]} ack를 보냈습니다.`;
   },
   RecordsFailed: (event) =>
-    koreanSentence`${event.client}(이)가 ${partitionName(event)}에 보낼 레코드 ${event.recordCount}개를 포기했습니다: ${span('out', event.error)}${reasonOf(event.error, 'ko')}.`,
+    koreanSentence`${event.client}(이)가 ${partitionName(event)}에 보낼 레코드 ${event.recordCount}개를 포기했습니다: ${span('out', event.error)}${reasonOf(event.error, errorReasonsKo)}.`,
   ProduceRetried: (event) =>
     koreanSentence`${event.client}(이)가 ${event.error} 때문에 ${partitionName(event)}에 다시 보냅니다(${event.attempt}차 시도).`,
   ProcessorStepChanged: ({ client, step, recordCount, error }) =>

@@ -9,8 +9,6 @@ export interface Span {
 /** One or more sentences, as styled spans. */
 export type Sentence = readonly Span[];
 
-export type Language = 'en' | 'ko';
-
 export type Piece = string | number | Span;
 
 export function span(tone: Tone, text: string | number): Span {

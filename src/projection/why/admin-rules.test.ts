@@ -3,7 +3,7 @@ import type { Command } from '../../engine/world/command.ts';
 import { consumerOf } from '../../scenario/format/building-blocks.ts';
 import type { WhyRun } from '../../testing/why-run.ts';
 import { kill, playWhyRun, sentencesOf } from '../../testing/why-helpers.ts';
-import type { Language } from '../narration/sentence.ts';
+import type { Language } from '../../engine/kernel/language.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 const KILLED = 'Broker 1 was killed (SIGKILL).';

@@ -12,11 +12,12 @@ import { createWhyRun, type WhyRun } from '../../testing/why-run.ts';
 import { cut, playUntilUnflushed, playWhyRun, SINGLE_REPLICA } from '../../testing/why-helpers.ts';
 import { markerOf } from '../narration/markers.ts';
 import { narrate } from '../narration/narrate.ts';
-import { plainText, type Language } from '../narration/sentence.ts';
+import { plainText } from '../narration/sentence.ts';
 import { clusterHealthOf } from '../diagnosis/cluster-health.ts';
 import { formatFact, formatSubject } from './format-why.ts';
 import type { WhyAnswer } from './why-view.ts';
 import { servers } from '../../testing/servers.ts';
+import type { Language } from '../../engine/kernel/language.ts';
 
 const KEY = 'orders-0';
 

@@ -1,13 +1,13 @@
 import { narrate } from '../narration/narrate.ts';
-import type { Language, Sentence } from '../narration/sentence.ts';
+import type { Sentence } from '../narration/sentence.ts';
 import type { DisplayEvent } from '../view.ts';
 import { whyEnglish } from './why-en.ts';
 import { whyKorean } from './why-ko.ts';
 import type { WhyFact, WhySubject } from './why-view.ts';
-import type { WhyTemplates } from './templates.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
+import { catalog, type Language } from '../../engine/kernel/language.ts';
 
-const TEMPLATES: Readonly<Record<Language, (servers: Servers) => WhyTemplates>> = { en: whyEnglish, ko: whyKorean };
+const TEMPLATES = catalog({ en: whyEnglish, ko: whyKorean });
 
 /** Formats a fact as one sentence. */
 export function formatFact(servers: Servers, language: Language, fact: WhyFact): Sentence {

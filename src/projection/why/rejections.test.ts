@@ -9,7 +9,7 @@ import { beforeLeaderEpochs } from '../../scenario/built-in/before-leader-epochs
 import { duplicatesAndIdempotence } from '../../scenario/built-in/duplicates-and-idempotence.ts';
 import { zombieController } from '../../scenario/built-in/zombie-controller.ts';
 import { createWhyRun, type WhyRun } from '../../testing/why-run.ts';
-import { plainText, type Language } from '../narration/sentence.ts';
+import { plainText } from '../narration/sentence.ts';
 import { formatFact } from './format-why.ts';
 import { servers } from '../../testing/servers.ts';
 import {
@@ -21,6 +21,7 @@ import {
   SINGLE_REPLICA,
   start,
 } from '../../testing/why-helpers.ts';
+import type { Language } from '../../engine/kernel/language.ts';
 
 function whyRunOfLesson(
   id: string,

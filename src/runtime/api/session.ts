@@ -25,6 +25,7 @@ import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { MetadataLogWatch, MetadataLogView } from '../../projection/metadata-log/metadata-log-view.ts';
 import type { LaneWatch } from '../../projection/focus/lanes-view.ts';
 import type { StageView } from '../../scenario/links/view-state.ts';
+import type { LocalizedText } from '../../engine/kernel/language.ts';
 
 /**
  * The page's interface to a run: it controls playback, sends commands and receives view deltas. One implementation runs
@@ -247,9 +248,9 @@ export interface ScenarioTitle {
   /** The view of Simple that shows the scenario best. */
   readonly stage?: StageView;
   readonly name: string;
-  readonly title: Readonly<Record<'en' | 'ko', string>>;
+  readonly title: LocalizedText;
   /** A short introduction to the scenario, possibly empty. */
-  readonly opening: Readonly<Record<'en' | 'ko', string>>;
+  readonly opening: LocalizedText;
 }
 
 export interface SessionFailure {

@@ -1,7 +1,7 @@
 import { withParticle } from '../../projection/narration/particles.ts';
-import type { Language } from '../../projection/narration/sentence.ts';
 import { parseExpression } from './expression.ts';
 import { isList, type Scalar, type Value } from './value.ts';
+import { catalog, type Language } from '../../engine/kernel/language.ts';
 
 /** Returns the expressions between braces in a template, in order. */
 export function expressionsIn(text: string): readonly string[] {
@@ -37,7 +37,7 @@ export function escapeBraces(text: string): string {
 }
 
 const UNKNOWN = '–';
-const LAST_SEPARATOR: Readonly<Record<Language, string>> = { en: ' and ', ko: ', ' };
+const LAST_SEPARATOR = catalog({ en: ' and ', ko: ', ' });
 
 function formatValue(value: Value, language: Language): string {
   if (value === null) return UNKNOWN;

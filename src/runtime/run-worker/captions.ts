@@ -4,6 +4,7 @@ import type { Caption } from '../../engine/world/scenario.ts';
 import { toSharedCommand, includesCommand } from '../api/script.ts';
 import type { LiveRun } from './open-run.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
+import { inOneLanguage } from '../../engine/kernel/language.ts';
 
 /**
  * Returns the captions that are true of a branch: those up to the first command that differs from the scenario's own.
@@ -25,7 +26,7 @@ export function captionsOf(
   // An empty caption ends the last true one.
   return [
     ...scenario.captions.filter(({ atMs }) => atMs * 1000 <= endUs),
-    { atMs: endUs / 1000, text: { en: '', ko: '' } },
+    { atMs: endUs / 1000, text: inOneLanguage('') },
   ];
 }
 

@@ -1,6 +1,7 @@
 import { validateTopicName } from '../../engine/broker/metadata/topic-name.ts';
 import type { Scenario, ClusterMode } from '../../engine/world/scenario.ts';
 import { threeBrokers, CITY_KEYS, groupMemberOf, QUICK_METADATA } from '../format/building-blocks.ts';
+import { inOneLanguage } from '../../engine/kernel/language.ts';
 
 /** The zones of the brokers and clients in each layout. A tie-breaker is one more zone, with one server of the quorum. */
 export const ZONE_LAYOUTS = {
@@ -85,7 +86,7 @@ export function newClusterScenario(
   return {
     format: 1,
     name: 'my-cluster',
-    title: { en: title, ko: title },
+    title: inOneLanguage(title),
     seed: 1,
     cluster: threeBrokers({
       mode,
@@ -131,7 +132,7 @@ export function newClusterScenario(
       })),
     }),
     commands: [],
-    ...(note === '' ? {} : { text: { en: note, ko: note } }),
+    ...(note === '' ? {} : { text: inOneLanguage(note) }),
     claims: [],
     // The consumer group has its assignments by this time.
     openMs: 33_000,

@@ -2,7 +2,8 @@ import type { Bounds, Claim, EventPattern, ClaimOf } from '../../engine/world/cl
 import { unreachable } from '../../engine/kernel/assert.ts';
 import { keyOf } from './claim-context.ts';
 import { listOf, patternText } from './values.ts';
-import { GUARANTEE_TEXTS } from './describe-guarantee.ts';
+import type { ClusterMode } from '../../engine/world/scenario.ts';
+import { guaranteesEn } from './guarantees-en.ts';
 
 export type LossCause = ClaimOf<'promiseVoided'>['kind'];
 
@@ -17,7 +18,8 @@ export const LOSS_CAUSES_EN: Readonly<Record<LossCause, string>> = {
 };
 
 /** Describes a claim in one English sentence. */
-export function claimInEnglish(claim: Claim): string {
+export function claimInEnglish(claim: Claim, mode: ClusterMode): string {
+  const node = mode === 'kraft' ? 'node' : 'broker';
   const at = `At ${seconds(claim.atMs)}`;
   switch (claim.type) {
     case 'leader':
@@ -56,13 +58,16 @@ export function claimInEnglish(claim: Claim): string {
             : `at least ${claim.epochAtLeast}`
           : String(claim.epoch);
       if (claim.brokerId === undefined) return `${at}, the controller epoch is ${epoch}.`;
-      return `${at}, ${claim.brokerId < 0 ? 'there is no controller' : `broker ${claim.brokerId} is the controller`}${epoch === '' ? '' : `, in controller epoch ${epoch}`}.`;
+      return `${at}, ${claim.brokerId < 0 ? 'there is no controller' : `${node} ${claim.brokerId} is the controller`}${epoch === '' ? '' : `, in controller epoch ${epoch}`}.`;
     }
     case 'activeControllers':
-      return `${at}, ${claim.count} ${claim.count === 1 ? 'broker acts' : 'brokers act'} as the controller${claim.brokerId === undefined ? '' : `, including broker ${claim.brokerId}`} (ActiveControllerCount).`;
+      return `${at}, ${claim.count} ${node}${claim.count === 1 ? ' acts' : 's act'} as the controller${claim.brokerId === undefined ? '' : `, including ${node} ${claim.brokerId}`} (ActiveControllerCount).`;
     case 'liveBrokers':
+      if (mode === 'kraft') return `${at}, the unfenced brokers are ${listOf(claim.brokerIds)}.`;
       return `${at}, the brokers registered in ZooKeeper are ${listOf(claim.brokerIds)}.`;
     case 'zooKeeperQuorum':
+      if (mode === 'kraft')
+        return `${at}, ${claim.leader === undefined ? `the controllers have ${claim.holds ? 'a' : 'no'} quorum` : `node ${claim.leader} is the leader of the controller quorum`}.`;
       return `${at}, ZooKeeper has ${claim.leader === undefined ? (claim.holds ? 'a quorum' : 'no quorum') : `a quorum with zk${claim.leader} as its leader`}.`;
     case 'process':
       return `${at}, the process of ${claim.machine} is ${claim.is}.`;
@@ -79,7 +84,7 @@ export function claimInEnglish(claim: Claim): string {
     case 'promiseVoided':
       return `By ${seconds(claim.atMs)}, ${keyOf(claim)} has lost its durability guarantee after ${LOSS_CAUSES_EN[claim.kind]}.`;
     case 'guaranteeHolds':
-      return `${at}, ${GUARANTEE_TEXTS[claim.guarantee].en}${claim.group === undefined ? '' : ` (only group ${claim.group} is checked)`}.`;
+      return `${at}, ${guaranteesEn.clauses[claim.guarantee]}${claim.group === undefined ? '' : ` (only group ${claim.group} is checked)`}.`;
     case 'invariantsHold':
       return `Up to ${seconds(claim.atMs)}, every invariant holds.`;
     default:

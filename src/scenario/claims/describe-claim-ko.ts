@@ -4,7 +4,8 @@ import { withParticle } from '../../projection/narration/particles.ts';
 import { keyOf } from './claim-context.ts';
 import { listOf, patternText } from './values.ts';
 import type { LossCause } from './describe-claim-en.ts';
-import { GUARANTEE_TEXTS } from './describe-guarantee.ts';
+import type { ClusterMode } from '../../engine/world/scenario.ts';
+import { guaranteesKo } from './guarantees-ko.ts';
 
 /** The faults after which Kafka may lose acknowledged records. */
 export const LOSS_CAUSES_KO: Readonly<Record<LossCause, string>> = {
@@ -26,7 +27,8 @@ const PROCESSES = {
 } as const;
 
 /** Describes a claim in one Korean sentence. */
-export function claimInKorean(claim: Claim): string {
+export function claimInKorean(claim: Claim, mode: ClusterMode): string {
+  const node = mode === 'kraft' ? '노드' : '브로커';
   const at = `${seconds(claim.atMs)}에`;
   switch (claim.type) {
     case 'leader': {
@@ -69,13 +71,16 @@ export function claimInKorean(claim: Claim): string {
             : `${claim.epochAtLeast} 이상`
           : String(claim.epoch);
       if (claim.brokerId === undefined) return `${at} 컨트롤러 에포크는 ${epoch}입니다.`;
-      return `${at} ${claim.brokerId < 0 ? '컨트롤러가 없습니다' : `컨트롤러는 브로커 ${claim.brokerId}입니다`}${epoch === '' ? '' : `(컨트롤러 에포크 ${epoch})`}.`;
+      return `${at} ${claim.brokerId < 0 ? '컨트롤러가 없습니다' : `컨트롤러는 ${node} ${claim.brokerId}입니다`}${epoch === '' ? '' : `(컨트롤러 에포크 ${epoch})`}.`;
     }
     case 'activeControllers':
-      return `${at} 컨트롤러로 동작하는 브로커(ActiveControllerCount)는 ${claim.brokerId === undefined ? '' : `${withParticle(`브로커 ${claim.brokerId}`, '(을)를')} 포함해 `}${claim.count}개입니다.`;
+      return `${at} 컨트롤러로 동작하는 ${node}(ActiveControllerCount)는 ${claim.brokerId === undefined ? '' : `${withParticle(`${node} ${claim.brokerId}`, '(을)를')} 포함해 `}${claim.count}개입니다.`;
     case 'liveBrokers':
+      if (mode === 'kraft') return `${at} 펜싱되지 않은 브로커는 ${listOf(claim.brokerIds)}입니다.`;
       return `${at} 주키퍼에 등록된 브로커는 ${listOf(claim.brokerIds)}입니다.`;
     case 'zooKeeperQuorum':
+      if (mode === 'kraft')
+        return `${at} ${claim.leader === undefined ? `컨트롤러에 쿼럼이 ${claim.holds ? '있습니다' : '없습니다'}` : `컨트롤러 쿼럼의 리더는 노드 ${claim.leader}입니다`}.`;
       return `${at} ${claim.leader === undefined ? (claim.holds ? '주키퍼에 쿼럼이 있습니다' : '주키퍼에 쿼럼이 없습니다') : `${withParticle(`zk${claim.leader}`, '(이)가')} 주키퍼 쿼럼의 리더입니다`}.`;
     case 'process':
       return `${at} ${claim.machine}의 프로세스는 ${PROCESSES[claim.is]}.`;
@@ -92,7 +97,7 @@ export function claimInKorean(claim: Claim): string {
     case 'promiseVoided':
       return `${seconds(claim.atMs)}까지 ${keyOf(claim)}의 내구성 보장이 깨집니다: ${LOSS_CAUSES_KO[claim.kind]}.`;
     case 'guaranteeHolds':
-      return `${at} ${GUARANTEE_TEXTS[claim.guarantee].ko}${claim.group === undefined ? '' : `(${claim.group} 그룹만 검사)`}.`;
+      return `${at} ${guaranteesKo.clauses[claim.guarantee]}${claim.group === undefined ? '' : `(${claim.group} 그룹만 검사)`}.`;
     case 'invariantsHold':
       return `${seconds(claim.atMs)}까지 모든 불변식이 성립합니다.`;
     default:

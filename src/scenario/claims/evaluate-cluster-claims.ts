@@ -1,12 +1,11 @@
 import { unreachable } from '../../engine/kernel/assert.ts';
 import type { ClaimOf, ClusterClaim } from '../../engine/world/claim.ts';
 import { quorumLeader } from '../../projection/world-queries.ts';
-import { withParticle } from '../../projection/narration/particles.ts';
 import type { View } from '../../projection/view.ts';
-import { bilingual, untranslated } from './bilingual.ts';
 import type { ClaimContext } from './claim-context.ts';
-import type { ClaimResult } from './claim-result.ts';
+import { type ClaimResult, finding } from './claim-result.ts';
 import { listOf } from './values.ts';
+import { inOneLanguage } from '../../engine/kernel/language.ts';
 
 /** Evaluates claims about the controller, broker registrations, the ensemble and machines. */
 export function evaluateClusterClaim(claim: ClusterClaim, { view }: ClaimContext): ClaimResult {
@@ -16,12 +15,12 @@ export function evaluateClusterClaim(claim: ClusterClaim, { view }: ClaimContext
     case 'activeControllers': {
       const active = activeControllersOf(view);
       const holds = active.length === claim.count && (claim.brokerId === undefined || active.includes(claim.brokerId));
-      return { holds, found: untranslated(`ActiveControllerCount ${active.length} (${listOf(active)})`) };
+      return { holds, found: inOneLanguage(`ActiveControllerCount ${active.length} (${listOf(active)})`) };
     }
     case 'liveBrokers':
       return {
         holds: view.metadata.known && view.metadata.liveBrokers.join() === claim.brokerIds.join(),
-        found: untranslated(
+        found: inOneLanguage(
           `${view.run.mode === 'kraft' ? 'unfenced' : '/brokers/ids'}: ${listOf(view.metadata.liveBrokers)}`,
         ),
       };
@@ -31,17 +30,14 @@ export function evaluateClusterClaim(claim: ClusterClaim, { view }: ClaimContext
       const holds = (leader !== null) === claim.holds && (claim.leader === undefined || claim.leader === leader);
       return {
         holds,
-        found:
-          host === undefined
-            ? bilingual('no quorum', '쿼럼 없음')
-            : bilingual(`a quorum with ${host} as its leader`, `${withParticle(host, '(이)가')} 쿼럼의 리더입니다`),
+        found: host === undefined ? finding((words) => words.noQuorum) : finding((words) => words.quorum(host)),
       };
     }
     case 'process': {
       const found = processOf(view, claim.machine);
       return {
         holds: found === claim.is,
-        found: found === null ? bilingual('there is no such machine', '그런 머신이 없습니다') : untranslated(found),
+        found: found === null ? finding((words) => words.noMachine) : inOneLanguage(found),
       };
     }
     default:
@@ -63,14 +59,7 @@ function evaluateController(claim: ClaimOf<'controller'>, { metadata }: View): C
     (claim.brokerId === undefined || (controller ?? -1) === claim.brokerId) &&
     (claim.epoch === undefined || controllerEpoch === claim.epoch) &&
     (claim.epochAtLeast === undefined || controllerEpoch >= claim.epochAtLeast);
-  const who =
-    controller === null
-      ? bilingual('no controller', '컨트롤러 없음')
-      : bilingual(`controller ${controller}`, `컨트롤러 ${controller}`);
-  return {
-    holds,
-    found: bilingual(`${who.en}, controller epoch ${controllerEpoch}`, `${who.ko}, 컨트롤러 에포크 ${controllerEpoch}`),
-  };
+  return { holds, found: finding((words) => words.controller(controller, controllerEpoch)) };
 }
 
 function processOf(view: View, host: string): string | null {

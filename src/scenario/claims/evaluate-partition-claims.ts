@@ -1,11 +1,10 @@
 import { unreachable } from '../../engine/kernel/assert.ts';
 import type { ClaimOf, PartitionClaim } from '../../engine/world/claim.ts';
-import { withParticle } from '../../projection/narration/particles.ts';
 import type { View } from '../../projection/view.ts';
-import { bilingual, untranslated, type Bilingual } from './bilingual.ts';
 import { eventsWithin, keyOf, partitionOf, replicaOf, type ClaimContext } from './claim-context.ts';
-import type { ClaimResult } from './claim-result.ts';
+import { type ClaimResult, finding } from './claim-result.ts';
 import { inBounds, listOf } from './values.ts';
+import { type LocalizedText, inOneLanguage } from '../../engine/kernel/language.ts';
 
 /** Evaluates claims about a partition's committed metadata, a replica's state and the high watermark. */
 export function evaluatePartitionClaim(claim: PartitionClaim, evidence: ClaimContext): ClaimResult {
@@ -21,7 +20,7 @@ export function evaluatePartitionClaim(claim: PartitionClaim, evidence: ClaimCon
       return {
         holds:
           claim.anyOrder === true ? ascending(part.isr) === ascending(claim.isr) : part.isr.join() === claim.isr.join(),
-        found: untranslated(`ISR ${listOf(part.isr)}`),
+        found: inOneLanguage(`ISR ${listOf(part.isr)}`),
       };
     case 'replica':
       return evaluateReplica(claim, evidence.view);
@@ -29,7 +28,7 @@ export function evaluatePartitionClaim(claim: PartitionClaim, evidence: ClaimCon
       const ref = highWatermarkAt(evidence.view, claim);
       return ref === null
         ? { holds: false, found: noReplica(claim) }
-        : { holds: inBounds(ref, claim), found: bilingual(`high watermark ${ref}`, `하이워터마크 ${ref}`) };
+        : { holds: inBounds(ref, claim), found: finding((words) => words.highWatermark(ref)) };
     }
     case 'highWatermarkUnchanged':
       return evaluateUnchanged(claim, evidence);
@@ -42,28 +41,25 @@ function ascending(ids: readonly number[]): string {
   return ids.toSorted((a, b) => a - b).join();
 }
 
-export function noPartition(claim: { readonly topic: string; readonly partition: number }): Bilingual {
-  return bilingual(`there is no partition ${keyOf(claim)}`, `파티션 ${withParticle(keyOf(claim), '(이)가')} 없습니다`);
+export function noPartition(claim: { readonly topic: string; readonly partition: number }): LocalizedText {
+  return finding((words) => words.noPartition(keyOf(claim)));
 }
 
-function leaderText(leader: number | null, leaderEpoch: number): Bilingual {
-  if (leader === null) return bilingual('no leader has been elected yet', '아직 리더가 선출되지 않았습니다');
+function leaderText(leader: number | null, leaderEpoch: number): LocalizedText {
+  if (leader === null) return finding((words) => words.noElectionYet);
   return leader < 0
-    ? bilingual(`no leader, leader epoch ${leaderEpoch}`, `리더 없음, 리더 에포크 ${leaderEpoch}`)
-    : bilingual(`leader ${leader}, leader epoch ${leaderEpoch}`, `리더 ${leader}, 리더 에포크 ${leaderEpoch}`);
+    ? finding((words) => words.noLeaderInEpoch(leaderEpoch))
+    : finding((words) => words.leader(leader, leaderEpoch));
 }
 
 function noReplica(claim: {
   readonly topic: string;
   readonly partition: number;
   readonly brokerId?: number;
-}): Bilingual {
+}): LocalizedText {
   const { brokerId } = claim;
-  if (brokerId === undefined) return bilingual('no leader', '리더 없음');
-  return bilingual(
-    `broker ${brokerId} has no replica of ${keyOf(claim)}`,
-    `브로커 ${brokerId}에 ${keyOf(claim)} 복제본이 없습니다`,
-  );
+  if (brokerId === undefined) return finding((words) => words.noLeader);
+  return finding((words) => words.noReplica(brokerId, keyOf(claim)));
 }
 
 const REPLICA_FIELDS = ['role', 'leader', 'leaderEpoch', 'highWatermark', 'logEndOffset'] as const;
@@ -73,7 +69,7 @@ function evaluateReplica(claim: ClaimOf<'replica'>, view: View): ClaimResult {
   if (replica === undefined) return { holds: false, found: noReplica(claim) };
   const asked = REPLICA_FIELDS.filter((field) => claim[field] !== undefined);
   const holds = asked.every((field) => replica[field] === claim[field]);
-  return { holds, found: untranslated(asked.map((field) => `${field} ${replica[field]}`).join(', ')) };
+  return { holds, found: inOneLanguage(asked.map((field) => `${field} ${replica[field]}`).join(', ')) };
 }
 
 interface ReplicaRef {
@@ -98,9 +94,6 @@ function evaluateUnchanged(claim: ClaimOf<'highWatermarkUnchanged'>, evidence: C
       event.partition === claim.partition &&
       (claim.brokerId === undefined ? event.role === 'leader' : event.brokerId === claim.brokerId),
   );
-  const found = bilingual(
-    `from ${before} to ${after}, in ${moves.length} steps`,
-    `${before}에서 ${after}까지 ${moves.length}번 움직임`,
-  );
+  const found = finding((words) => words.moved(before, after, moves.length));
   return { holds: before === after && moves.length === 0, found };
 }

@@ -1,13 +1,12 @@
 import { unreachable } from '../../engine/kernel/assert.ts';
 import type { ClaimOf, RecordClaim } from '../../engine/world/claim.ts';
 import { recordsOfReplica, type StoredRecord } from '../../projection/world-queries.ts';
-import { withParticle } from '../../projection/narration/particles.ts';
 import type { PartitionView } from '../../projection/view.ts';
-import { bilingual, untranslated, type Bilingual } from './bilingual.ts';
 import { eventsWithin, keyOf, partitionOf, replicaOf, type ClaimContext } from './claim-context.ts';
-import type { ClaimResult } from './claim-result.ts';
+import { type ClaimResult, finding } from './claim-result.ts';
 import { noPartition } from './evaluate-partition-claims.ts';
 import { inBounds } from './values.ts';
+import { type LocalizedText, inEachLanguage } from '../../engine/kernel/language.ts';
 
 /** Evaluates claims about log contents, acknowledgments and consumed records. */
 export function evaluateRecordClaim(claim: RecordClaim, evidence: ClaimContext): ClaimResult {
@@ -30,7 +29,7 @@ export function evaluateRecordClaim(claim: RecordClaim, evidence: ClaimContext):
       const count = acknowledged.reduce((sum, event) => sum + event.recordCount, 0);
       return {
         holds: inBounds(count, claim),
-        found: bilingual(`${count} acknowledged`, `ack를 받은 레코드 ${count}개`),
+        found: finding((words) => words.acknowledged(count)),
       };
     }
     case 'consumed': {
@@ -41,9 +40,9 @@ export function evaluateRecordClaim(claim: RecordClaim, evidence: ClaimContext):
       if (position === null)
         return {
           holds: false,
-          found: bilingual(`${claim.client} has no position yet`, `${claim.client}에 아직 위치가 없습니다`),
+          found: finding((words) => words.noPosition(claim.client)),
         };
-      return { holds: inBounds(position, claim), found: bilingual(`position ${position}`, `위치 ${position}`) };
+      return { holds: inBounds(position, claim), found: finding((words) => words.position(position)) };
     }
     default:
       return unreachable(claim);
@@ -61,7 +60,7 @@ function evaluateLogEquals(claim: ClaimOf<'logEquals'>, evidence: ClaimContext):
   const wrong = logs.filter(({ records }) => records === null || !sameValues(records, claim.records));
   return {
     holds: wrong.length === 0,
-    found: joinBilingual(wrong.map(({ brokerId, records }) => logText(brokerId, records))),
+    found: joinFindings(wrong.map(({ brokerId, records }) => logText(brokerId, records))),
   };
 }
 
@@ -71,12 +70,11 @@ function sameValues(records: readonly StoredRecord[], values: readonly string[])
 
 const MAX_SHOWN = 12;
 
-function logText(brokerId: number, records: readonly StoredRecord[] | null): Bilingual {
-  if (records === null)
-    return bilingual(`broker ${brokerId} has no such log`, `브로커 ${brokerId}에는 그 로그가 없습니다`);
+function logText(brokerId: number, records: readonly StoredRecord[] | null): LocalizedText {
+  if (records === null) return finding((words) => words.noLog(brokerId));
   const values = records.slice(-MAX_SHOWN).map((record) => record.value ?? 'null');
   const shown = values.length === 0 ? '–' : `${records.length > MAX_SHOWN ? '…, ' : ''}${values.join(', ')}`;
-  return bilingual(`broker ${brokerId} has ${shown}`, `브로커 ${brokerId}: ${shown}`);
+  return finding((words) => words.log(brokerId, shown));
 }
 
 function evaluateLogsAgree(claim: ClaimOf<'logsAgree'>, evidence: ClaimContext): ClaimResult {
@@ -85,42 +83,27 @@ function evaluateLogsAgree(claim: ClaimOf<'logsAgree'>, evidence: ClaimContext):
   const problems = part.replicas.flatMap((brokerId) => lacksCommitted(part, brokerId, evidence));
   const difference = firstDifference(part, evidence);
   if (difference !== null) problems.push(difference);
-  return { holds: problems.length === 0, found: joinBilingual(problems) };
+  return { holds: problems.length === 0, found: joinFindings(problems) };
 }
 
 /** Reports a replica that is not running or is behind the leader's high watermark. */
-function lacksCommitted(part: PartitionView, brokerId: number, { view }: ClaimContext): Bilingual[] {
+function lacksCommitted(part: PartitionView, brokerId: number, { view }: ClaimContext): LocalizedText[] {
   if (view.brokers.find((broker) => broker.brokerId === brokerId)?.process !== 'running')
-    return [
-      bilingual(
-        `broker ${brokerId} is not running`,
-        `${withParticle(`브로커 ${brokerId}`, '(이)가')} 실행 중이 아닙니다`,
-      ),
-    ];
+    return [finding((words) => words.notRunning(brokerId))];
   const committed = replicaOf(view, part.leader ?? -1, part.key)?.highWatermark;
-  if (committed === undefined) return [bilingual('no leader', '리더 없음')];
+  if (committed === undefined) return [finding((words) => words.noLeader)];
   const end = replicaOf(view, brokerId, part.key)?.logEndOffset ?? 0;
-  return end >= committed
-    ? []
-    : [
-        bilingual(
-          `broker ${brokerId} has log end offset ${end}, but the high watermark is ${committed}`,
-          `브로커 ${brokerId}의 로그 끝 오프셋 ${end}, 하이워터마크 ${committed}`,
-        ),
-      ];
+  return end >= committed ? [] : [finding((words) => words.behind(brokerId, end, committed))];
 }
 
-function firstDifference(part: PartitionView, { world }: ClaimContext): Bilingual | null {
+function firstDifference(part: PartitionView, { world }: ClaimContext): LocalizedText | null {
   const seen = new Map<number, { readonly brokerId: number; readonly record: StoredRecord }>();
   for (const brokerId of part.replicas) {
     for (const record of recordsOfReplica(world, brokerId, part.key) ?? []) {
       const other = seen.get(record.offset);
       if (other === undefined) seen.set(record.offset, { brokerId, record });
       else if (other.record.value !== record.value || other.record.leaderEpoch !== record.leaderEpoch)
-        return bilingual(
-          `brokers ${other.brokerId} and ${brokerId} diverge at offset ${record.offset}`,
-          `브로커 ${other.brokerId}, ${brokerId}의 ${withParticle(`오프셋 ${record.offset}`, '(이)가')} 다릅니다`,
-        );
+        return finding((words) => words.diverge(other.brokerId, brokerId, record.offset));
     }
   }
   return null;
@@ -136,7 +119,7 @@ function evaluateRecordLost(claim: ClaimOf<'recordLost'>, evidence: ClaimContext
       event.partition === claim.partition &&
       event.values.includes(claim.value),
   );
-  if (!acknowledged) return { holds: false, found: bilingual('it was never acknowledged', 'ack를 받은 적이 없습니다') };
+  if (!acknowledged) return { holds: false, found: finding((words) => words.neverAcknowledged) };
   const holders = part.replicas.filter(
     (brokerId) =>
       recordsOfReplica(evidence.world, brokerId, part.key)?.some((record) => record.value === claim.value) === true,
@@ -144,14 +127,10 @@ function evaluateRecordLost(claim: ClaimOf<'recordLost'>, evidence: ClaimContext
   return {
     holds: holders.length === 0,
     found:
-      holders.length === 0
-        ? bilingual('no broker has it', '가진 브로커가 없습니다')
-        : bilingual(`broker ${holders.join(', ')} has it`, `브로커 ${holders.join(', ')}에 있습니다`),
+      holders.length === 0 ? finding((words) => words.noHolder) : finding((words) => words.holders(holders.join(', '))),
   };
 }
 
-function joinBilingual(parts: readonly Bilingual[]): Bilingual {
-  return parts.length === 0
-    ? untranslated('–')
-    : bilingual(parts.map((part) => part.en).join('; '), parts.map((part) => part.ko).join('; '));
+function joinFindings(parts: readonly LocalizedText[]): LocalizedText {
+  return inEachLanguage((language) => parts.map((part) => part[language]).join('; ') || '–');
 }

@@ -3,11 +3,11 @@ import { unreachable } from '../../engine/kernel/assert.ts';
 import type { ClaimOf, SafetyClaim } from '../../engine/world/claim.ts';
 import { recordsOfReplica } from '../../projection/world-queries.ts';
 import type { View } from '../../projection/view.ts';
-import { bilingual, untranslated, type Bilingual } from './bilingual.ts';
 import { eventsWithin, keyOf, partitionOf, replicaOf, type ClaimContext } from './claim-context.ts';
-import type { ClaimResult } from './claim-result.ts';
+import { type ClaimResult, finding } from './claim-result.ts';
 import { findViolation } from './guarantees.ts';
 import { describeViolation } from './describe-guarantee.ts';
+import { type LocalizedText, inEachLanguage, inOneLanguage } from '../../engine/kernel/language.ts';
 
 /** Evaluates claims about safety properties and guarantees voided by faults. */
 export function evaluateSafetyClaim(claim: SafetyClaim, evidence: ClaimContext): ClaimResult {
@@ -19,20 +19,17 @@ export function evaluateSafetyClaim(claim: SafetyClaim, evidence: ClaimContext):
       const found = losses.map((loss) => `${loss.partition}: ${loss.kind}`).join('; ');
       return {
         holds: losses.some((loss) => loss.partition === keyOf(claim) && loss.kind === claim.kind),
-        found:
-          found === ''
-            ? bilingual('no durability guarantee was lost', '깨진 내구성 보장이 없습니다')
-            : untranslated(found),
+        found: found === '' ? finding((words) => words.noGuaranteeLost) : inOneLanguage(found),
       };
     }
     case 'guaranteeHolds': {
       const { guarantee, group } = claim;
       if (group !== undefined && !evidence.view.processing.some(({ groupId }) => groupId === group))
-        return { holds: false, found: bilingual(`there is no group ${group}`, `${group} 그룹이 없습니다`) };
+        return { holds: false, found: finding((words) => words.noGroup(group)) };
       const violation = findViolation(guarantee, evidence, group);
       return violation === null
-        ? { holds: true, found: bilingual('no violation', '위반 없음') }
-        : { holds: false, found: bilingual(describeViolation(violation, 'en'), describeViolation(violation, 'ko')) };
+        ? { holds: true, found: finding((words) => words.noViolation) }
+        : { holds: false, found: inEachLanguage((language) => describeViolation(violation, language)) };
     }
     case 'invariantsHold': {
       const [first] = evidence.checkerState.violations;
@@ -40,8 +37,8 @@ export function evaluateSafetyClaim(claim: SafetyClaim, evidence: ClaimContext):
         holds: first === undefined,
         found:
           first === undefined
-            ? bilingual('all hold', '모두 성립')
-            : untranslated(`${first.invariant}: ${first.detail}`),
+            ? finding((words) => words.allHold)
+            : inOneLanguage(`${first.invariant}: ${first.detail}`),
       };
     }
     default:
@@ -57,7 +54,7 @@ function evaluateNothingLost(claim: ClaimOf<'noAcknowledgedRecordLost'>, evidenc
       (claim.topic === undefined || event.topic === claim.topic) &&
       (claim.acks === undefined || event.acks === claim.acks),
   );
-  const logs = new Map<string, AuthoritativeLog | Bilingual>();
+  const logs = new Map<string, AuthoritativeLog | LocalizedText>();
   for (const event of acknowledged) {
     const key = keyOf(event);
     const log = logs.get(key) ?? authoritativeLog(evidence, event);
@@ -66,13 +63,13 @@ function evaluateNothingLost(claim: ClaimOf<'noAcknowledgedRecordLost'>, evidenc
     const lost = event.values.findIndex((value, i) => isLost(log, event.baseOffset + i, value));
     if (lost >= 0) {
       const what = `${key}, ${event.baseOffset + lost}: ${event.values[lost] ?? ''}`;
-      return { holds: false, found: bilingual(`lost (${what})`, `유실 (${what})`) };
+      return { holds: false, found: finding((words) => words.lost(what)) };
     }
   }
   // The claim must not hold vacuously.
   return acknowledged.length === 0
-    ? { holds: false, found: bilingual('nothing was acknowledged', 'ack를 받은 레코드가 없습니다') }
-    : { holds: true, found: bilingual('all are present', '모두 있습니다') };
+    ? { holds: false, found: finding((words) => words.nothingAcknowledged) }
+    : { holds: true, found: finding((words) => words.allPresent) };
 }
 
 /**
@@ -93,11 +90,10 @@ interface AuthoritativeLog {
 function authoritativeLog(
   { world, view, checkerState }: ClaimContext,
   where: { readonly topic: string; readonly partition: number },
-): AuthoritativeLog | Bilingual {
+): AuthoritativeLog | LocalizedText {
   const holder = holderOf(view, where);
   const records = holder === null ? null : recordsOfReplica(world, holder, keyOf(where));
-  if (holder === null || records === null)
-    return bilingual(`${keyOf(where)} has no leader`, `${keyOf(where)}의 리더가 없습니다`);
+  if (holder === null || records === null) return finding((words) => words.leaderless(keyOf(where)));
   return {
     startOffset: replicaOf(view, holder, keyOf(where))?.logStartOffset ?? 0,
     cleanedBelow: cleanedBelow(checkerState, keyOf(where)),

@@ -1,18 +1,18 @@
 import { unreachable } from '../../engine/kernel/assert.ts';
 import type { ClaimOf, TraceClaim } from '../../engine/world/claim.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
-import { bilingual } from './bilingual.ts';
 import { recordsWithin, type ClaimContext } from './claim-context.ts';
-import type { ClaimResult } from './claim-result.ts';
+import { type ClaimResult, finding } from './claim-result.ts';
 import { rejectedCommands } from './rejected-commands.ts';
 import { inBounds, matches, patternText } from './values.ts';
+import { inOneLanguage } from '../../engine/kernel/language.ts';
 
 /** Evaluates claims about the count and order of trace events, and about errors. */
 export function evaluateTraceClaim(claim: TraceClaim, evidence: ClaimContext): ClaimResult {
   switch (claim.type) {
     case 'traceCount': {
       const count = recordsWithin(evidence, claim).filter((record) => matches(record, claim)).length;
-      return { holds: inBounds(count, claim), found: bilingual(`${count} times`, `${count}번`) };
+      return { holds: inBounds(count, claim), found: finding((words) => words.times(count)) };
     }
     case 'inOrder':
       return evaluateOrder(claim, evidence);
@@ -21,10 +21,7 @@ export function evaluateTraceClaim(claim: TraceClaim, evidence: ClaimContext): C
       const found = [...new Set(errors)].toSorted().join(', ');
       return {
         holds: errors.includes(claim.error),
-        found:
-          found === ''
-            ? bilingual('no errors', '오류가 없었습니다')
-            : bilingual(`errors received: ${found}`, `받은 오류: ${found}`),
+        found: found === '' ? finding((words) => words.noErrors) : finding((words) => words.errors(found)),
       };
     }
     case 'commandRefused': {
@@ -37,8 +34,8 @@ export function evaluateTraceClaim(claim: TraceClaim, evidence: ClaimContext): C
         holds,
         found:
           refused.length === 0
-            ? bilingual('no such command was rejected', '해당 명령은 거부되지 않았습니다')
-            : bilingual(refused.map((one) => one.reason).join('; '), refused.map((one) => one.reason).join('; ')),
+            ? finding((words) => words.noRejection)
+            : inOneLanguage(refused.map((one) => one.reason).join('; ')),
       };
     }
     default:
@@ -53,13 +50,10 @@ function evaluateOrder(claim: ClaimOf<'inOrder'>, evidence: ClaimContext): Claim
     if (wanted !== undefined && matches(record, wanted)) next++;
   }
   const missing = claim.events[next];
-  if (missing === undefined) return { holds: true, found: bilingual('all of them', '모두') };
+  if (missing === undefined) return { holds: true, found: finding((words) => words.allEvents) };
   return {
     holds: false,
-    found: bilingual(
-      `the first ${next}, then no ${patternText(missing)}`,
-      `처음 ${next}개까지. 그 뒤 ${patternText(missing)} 없음`,
-    ),
+    found: finding((words) => words.missingEvent(next, patternText(missing))),
   };
 }
 

@@ -1,23 +1,24 @@
 import * as v from 'valibot';
 import { object, optional, refine, type Parser } from './schema.ts';
+import { LANGUAGES, type LocalizedText, inEachLanguage } from '../../engine/kernel/language.ts';
 
-type InBothLanguages = Readonly<Record<'en' | 'ko', string>>;
-
-/** A text in English, Korean or both, with further fields. A single language is shown to readers of either. */
+/** A text in one or more languages, with further fields. The first of them stands in for the others. */
 export function localized<Entries extends v.ObjectEntries>(
   words: Parser<string>,
   entries: Entries,
-): Parser<InBothLanguages & Readonly<v.InferOutput<v.StrictObjectSchema<Entries, string>>>> {
-  const given = object({ en: optional(words), ko: optional(words), ...entries }) as Parser<Partial<InBothLanguages>>;
+): Parser<LocalizedText & Readonly<v.InferOutput<v.StrictObjectSchema<Entries, string>>>> {
+  const given = object({ ...inEachLanguage(() => optional(words)), ...entries }) as Parser<Partial<LocalizedText>>;
   return v.pipe(
-    refine(given, ({ en, ko }) =>
-      (en ?? ko) === undefined ? { path: 'en', reason: 'is missing; give the text in "en", "ko" or both' } : null,
+    refine(given, (text) =>
+      LANGUAGES.some((language) => language in text)
+        ? null
+        : { path: 'en', reason: `is missing; give the text in at least one of "${LANGUAGES.join('", "')}"` },
     ),
-    v.transform(({ en, ko, ...rest }) => ({ en: en || (ko ?? ''), ko: ko || (en ?? ''), ...rest })),
+    v.transform((text) => {
+      const fallback = LANGUAGES.map((language) => text[language]).find(Boolean) ?? '';
+      const filled = inEachLanguage((language) => text[language] || fallback);
+      // The languages come first, because a lesson's JSON is compared and shown.
+      return Object.assign({ ...filled }, text, filled);
+    }),
   ) as Parser<unknown> as Parser<never>;
-}
-
-/** Returns a text that its author wrote in one language. */
-export function inOneLanguage(text: string): InBothLanguages {
-  return { en: text, ko: text };
 }

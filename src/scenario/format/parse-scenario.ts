@@ -42,6 +42,7 @@ import { controlPlaneHosts } from '../../engine/world/control-plane-spec.ts';
 import { clientsOf } from '../../engine/world/client-kinds.ts';
 import { localized } from './localized.ts';
 import { RACK } from '../../engine/world/zone-spec.ts';
+import type { LocalizedText } from '../../engine/kernel/language.ts';
 
 export const MAX_MACHINES = 50;
 export const MAX_TOPICS = 200;
@@ -50,8 +51,7 @@ export const MAX_COMMANDS = 10_000;
 /** The maximum length of a scenario file. */
 export const MAX_SCENARIO_CHARS = 2_000_000;
 
-const localizedText = (max: number): Parser<{ readonly en: string; readonly ko: string }> =>
-  localized(text({ max }), {});
+const localizedText = (max: number): Parser<LocalizedText> => localized(text({ max }), {});
 const timedCommand: Parser<TimedCommand> = object({ atMs: instantMs, command: commandParser });
 
 const topicSpec = object({

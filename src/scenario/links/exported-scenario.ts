@@ -1,5 +1,6 @@
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import type { SharedCommand, SharedRun } from './shared-run.ts';
+import { inOneLanguage } from '../../engine/kernel/language.ts';
 
 const AFTERWARDS_MS = 10_000;
 
@@ -19,8 +20,8 @@ export function scenarioOfRun(run: SharedRun): Scenario {
   const { title = '', note = '' } = run.intro ?? {};
   return {
     ...withCommandsOfRun(run),
-    ...(title === '' ? {} : { title: { en: title, ko: title } }),
-    ...(note === '' ? {} : { text: { en: note, ko: note } }),
+    ...(title === '' ? {} : { title: inOneLanguage(title) }),
+    ...(note === '' ? {} : { text: inOneLanguage(note) }),
   };
 }
 

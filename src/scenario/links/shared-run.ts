@@ -3,6 +3,7 @@ import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
 import type { MainView, StageView, PanelTab, Selected, ShownClient } from './view-state.ts';
+import type { Language } from '../../engine/kernel/language.ts';
 
 /** The content of a link: a run, a time in it and the UI state. */
 export interface SharedRun {
@@ -43,7 +44,7 @@ export interface SharedBranch {
 
 /** The sender's UI state. Absent fields keep the recipient's settings. */
 export interface SharedUiState {
-  readonly language?: 'en' | 'ko';
+  readonly language?: Language;
   /** The focused partition, such as `orders-0`. */
   readonly partition?: string;
   readonly selected?: Selected;

@@ -1,6 +1,7 @@
 import { integer, nullable, object, oneOf, optional, tagged, text, type Parser } from '../format/schema.ts';
 import type { SharedUiState } from './shared-run.ts';
 import { MAIN_VIEWS, PANEL_TABS, STAGE_VIEWS } from './view-state.ts';
+import { LANGUAGES } from '../../engine/kernel/language.ts';
 
 /** Host names have at most 60 characters and topic names 300. A path contains several names. */
 const name = text({ min: 1, max: 320 });
@@ -55,7 +56,7 @@ const why = tagged(
 
 /** Parses the UI state in a compressed link. */
 export const uiStateParser: Parser<SharedUiState> = object({
-  language: optional(oneOf('en', 'ko')),
+  language: optional(oneOf(...LANGUAGES)),
   partition: optional(name),
   selected: optional(selected),
   panel: optional(oneOf(...PANEL_TABS)),

@@ -1,15 +1,15 @@
-import type { Language } from '../../projection/narration/sentence.ts';
 import { shortList } from '../topic-settings.ts';
 import { SERVICES, type DrillFailure, type DrillPlan, type DrillRow, type Service } from './drill-result.ts';
-import { drillEn, type DrillWords } from './drill-words-en.ts';
+import { drillEn } from './drill-words-en.ts';
 import { drillKo } from './drill-words-ko.ts';
 import {
   GROUP_METADATA_TOPIC,
   SHARE_STATE_TOPIC,
   TRANSACTION_STATE_TOPIC,
 } from '../../engine/broker/metadata/internal-topics.ts';
+import { catalog, type Language } from '../../engine/kernel/language.ts';
 
-const WORDS: Readonly<Record<Language, DrillWords>> = { en: drillEn, ko: drillKo };
+const WORDS = catalog({ en: drillEn, ko: drillKo });
 
 interface Cell {
   readonly text: string;

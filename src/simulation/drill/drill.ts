@@ -12,6 +12,7 @@ import type { Cause, DrillFailure, DrillPlan, DrillRow, Interruption } from './d
 import { DrillRun } from './drill-run.ts';
 import { failureName } from './drill-table.ts';
 import { causeOf, mainOutage, type Outage } from './outages.ts';
+import { inEachLanguage } from '../../engine/kernel/language.ts';
 
 /** The time before a failure at which its run opens. */
 const LEAD_IN_MS = 1000;
@@ -119,7 +120,7 @@ function playFailure(drill: DrillRun, plan: DrillPlan, index: number, booted: Vi
     scenario: {
       ...run.world.scenario,
       name: `drill-${failure.kind}`,
-      title: { en: failureName(failure, plan, 'en'), ko: failureName(failure, plan, 'ko') },
+      title: inEachLanguage((language) => failureName(failure, plan, language)),
       commands: loss === null ? withoutRepair : acceptedCommands(run.world),
       openMs: faultMs - LEAD_IN_MS,
       untilMs: nowMs(run.world),

@@ -8,6 +8,7 @@ import { usePage, usePlayground, useStrings } from '../context/playground-contex
 import type { Dictionary } from '../i18n/en.ts';
 import { sendCommands } from '../menus/use-send.ts';
 import { isTransportOff, restartRun, useTimingActions } from '../timeline/playback-actions.ts';
+import { LANGUAGE_NAMES, nextLanguage } from '../../engine/kernel/language.ts';
 
 interface MoreMenuProps {
   /** Adds the actions that have their own buttons in the wide layout. */
@@ -141,7 +142,7 @@ function appearanceActions(
   strings: Dictionary,
   { theme, language, projector }: Preferences,
 ): readonly MenuAction[] {
-  const otherLanguage = language === 'en' ? 'ko' : 'en';
+  const otherLanguage = nextLanguage(language);
   return [
     {
       icon: theme === 'dark' ? 'sun' : 'moon',
@@ -155,7 +156,7 @@ function appearanceActions(
     },
     {
       icon: 'globe',
-      text: strings.language.other,
+      text: LANGUAGE_NAMES[otherLanguage],
       lang: otherLanguage,
       press: () => changePreferences(store, { language: otherLanguage }),
     },

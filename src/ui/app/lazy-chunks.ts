@@ -15,6 +15,7 @@ import {
 } from '../panels/frame/parts.ts';
 import { lazyComponent } from '../components/lazy-component.tsx';
 import { ShareLesson, TeachingDialog } from '../teaching/lazy-chunks.ts';
+import { LANGUAGES } from '../../engine/kernel/language.ts';
 
 export const StageMenu = lazyComponent(async () => (await import('../menus/StageMenu.tsx')).StageMenu);
 export const Dialogs = lazyComponent(async () => (await import('./Dialogs.tsx')).Dialogs);
@@ -46,7 +47,10 @@ const PRELOAD_ORDER = [
 
 /** Preloads the lazy chunks one at a time, each after `rest` resolves. */
 export async function preloadChunks(rest: () => Promise<void> = () => Promise.resolve()): Promise<void> {
-  for (const load of [...PRELOAD_ORDER.map((part) => part.load), () => loadStrings('en'), () => loadStrings('ko')]) {
+  for (const load of [
+    ...PRELOAD_ORDER.map((part) => part.load),
+    ...LANGUAGES.map((language) => () => loadStrings(language)),
+  ]) {
     await rest();
     await load();
   }

@@ -1,4 +1,5 @@
 import type { Preferences } from '../../app/store/playground-store.ts';
+import { languageOfTag } from '../../engine/kernel/language.ts';
 
 const KEY = 'highwater.preferences';
 
@@ -6,7 +7,7 @@ const KEY = 'highwater.preferences';
 export function readPreferences(search: string): Preferences {
   const query = new URLSearchParams(search);
   const saved = loadPreferences();
-  const language = query.get('lang') ?? saved.language ?? (navigator.language.startsWith('ko') ? 'ko' : 'en');
+  const language = query.get('lang') ?? saved.language ?? navigator.language;
   const theme =
     query.get('theme') ??
     saved.theme ??
@@ -17,7 +18,7 @@ export function readPreferences(search: string): Preferences {
   const level = wanted === 'detailed' ? 'detailed' : 'simple';
   const mode = query.get('mode') ?? saved.mode;
   return {
-    language: language === 'ko' ? 'ko' : 'en',
+    language: languageOfTag(language),
     theme: theme === 'light' ? 'light' : 'dark',
     projector,
     level,

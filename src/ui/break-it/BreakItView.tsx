@@ -1,7 +1,7 @@
 import { useEffect, useId, useRef } from 'react';
 import '../theme/break-it.css';
-import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
-import { useBreakItStrings, useBreakIt, useBreakItState } from './use-break-it.ts';
+import { usePage, usePlayground, useStrings, usePanelStrings } from '../context/playground-context.tsx';
+import { useBreakIt, useBreakItState } from './use-break-it.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { SearchResult } from './SearchResult.tsx';
@@ -17,7 +17,7 @@ import { RadioSwitch } from '../components/RadioSwitch.tsx';
 export function BreakItView() {
   const { store } = usePage().playground;
   const { header, dialog } = useStrings();
-  const strings = useBreakItStrings();
+  const strings = usePanelStrings().breakIt;
   const { enter, openTab } = useBreakIt();
   const tab = useBreakItState((state) => state.tab);
   const heading = useRef<HTMLHeadingElement>(null);
@@ -64,7 +64,7 @@ export function BreakItView() {
 }
 
 function Options() {
-  const strings = useBreakItStrings();
+  const strings = usePanelStrings().breakIt;
   const { choose } = useBreakIt();
   const guarantee = useBreakItState((state) => state.guarantee);
   const faults = useBreakItState((state) => state.faults);
@@ -109,7 +109,7 @@ function Options() {
 /** Starts and cancels the search with one button, which therefore keeps the focus. */
 function SearchProgress() {
   const isDrill = useBreakItState((state) => state.tab === 'drill');
-  const common = useBreakItStrings();
+  const common = usePanelStrings().breakIt;
   const strings = isDrill
     ? { ...common, ...common.drill, phases: { ...common.phases, ...common.drill.phases } }
     : common;

@@ -1,14 +1,14 @@
 import { runOfScenario } from '../../app/break-it/break-it.ts';
 import { drillTable, type DrillTable } from '../../simulation/drill/drill-table.ts';
 import { Icon } from '../components/Icon.tsx';
-import { usePage, usePlayground } from '../context/playground-context.tsx';
+import { usePage, usePlayground, usePanelStrings } from '../context/playground-context.tsx';
 import { AcceptedChanges } from './Fixes.tsx';
 import { SearchFailure, Settings } from './ResultParts.tsx';
-import { useBreakItState, useBreakItStrings, useOpenRun } from './use-break-it.ts';
+import { useBreakItState, useOpenRun } from './use-break-it.ts';
 
 /** Shows the rows of a drill as they arrive, and the verdict once all have. */
 export function DrillResult() {
-  const strings = useBreakItStrings();
+  const strings = usePanelStrings().breakIt;
   const { manageRun } = usePage().playground.session.can;
   const language = usePlayground((state) => state.preferences.language);
   const drill = useBreakItState((state) => state.status?.drill ?? null);
@@ -33,7 +33,7 @@ export function DrillResult() {
 }
 
 function Rows({ table: { header, rows } }: { readonly table: DrillTable }) {
-  const strings = useBreakItStrings();
+  const strings = usePanelStrings().breakIt;
   const openRun = useOpenRun();
   return (
     <div className="break-card drill-table">

@@ -1,12 +1,13 @@
-import { useBreakItStrings, useBreakIt, useBreakItState, useOpenRun } from './use-break-it.ts';
+import { useBreakIt, useBreakItState, useOpenRun } from './use-break-it.ts';
 import { Icon } from '../components/Icon.tsx';
 import { runOfScenario } from '../../app/break-it/break-it.ts';
 import { applyChanges } from '../../simulation/fixes-apply.ts';
 import type { ConfigChange } from '../../simulation/fixes-apply.ts';
+import { usePanelStrings } from '../context/playground-context.tsx';
 
 /** Shows the config changes that prevented the counterexample in a rerun. */
 export function SuggestedFix() {
-  const strings = useBreakItStrings();
+  const strings = usePanelStrings().breakIt;
   const { retry } = useBreakIt();
   const fix = useBreakItState((state) => state.status?.fix ?? null);
   const hasFailed = useBreakItState((state) => state.status?.error !== null);
@@ -40,7 +41,7 @@ export function SuggestedFix() {
 
 /** Lists the fixes that the search now applies to the user's cluster. */
 export function AcceptedChanges() {
-  const strings = useBreakItStrings();
+  const strings = usePanelStrings().breakIt;
   const { choose } = useBreakIt();
   const openRun = useOpenRun();
   const changes = useBreakItState((state) => state.changes);
@@ -70,7 +71,7 @@ export function AcceptedChanges() {
 
 /** Shows a Kafka config as `name=value`, and any other change as a phrase. */
 function Setting({ change, side }: { readonly change: ConfigChange; readonly side: 'before' | 'after' }) {
-  const { otherChanges } = useBreakItStrings();
+  const { otherChanges } = usePanelStrings().breakIt;
   return change.scope === 'cluster' || change.name === 'commit' ? (
     <b className={side}>{otherChanges[change.scope === 'cluster' ? change.name : 'commit'][side]}</b>
   ) : (
@@ -81,7 +82,7 @@ function Setting({ change, side }: { readonly change: ConfigChange; readonly sid
 }
 
 function ChangeList({ changes }: { readonly changes: readonly ConfigChange[] }) {
-  const strings = useBreakItStrings();
+  const strings = usePanelStrings().breakIt;
   return (
     <ul className="break-changes">
       {changes.map((change, i) => (

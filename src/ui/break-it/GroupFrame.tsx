@@ -3,7 +3,7 @@ import type { Frame } from '../../app/break-it/storyboard.ts';
 import type { ProcessingViolation } from '../../scenario/claims/processor-output.ts';
 import { Icon } from '../components/Icon.tsx';
 import { valueText } from './frame-text.ts';
-import { useBreakItStrings } from './use-break-it.ts';
+import { usePanelStrings } from '../context/playground-context.tsx';
 
 interface GroupFrameProps {
   readonly group: Required<Frame>['group'];
@@ -17,7 +17,7 @@ export function GroupFrame({
   violation,
   isLast,
 }: GroupFrameProps) {
-  const { group: strings, events } = useBreakItStrings();
+  const { group: strings, events } = usePanelStrings().breakIt;
   const { topic, partition, offset: marked, outcome, output } = violation;
   const result = valueText(output?.value ?? null);
   const sentenceOf = (event: GroupEvent): string => {

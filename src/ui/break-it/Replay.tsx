@@ -1,13 +1,13 @@
-import { usePlayground } from '../context/playground-context.tsx';
+import { usePlayground, usePanelStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { pageAddress } from '../interactions/page-address.ts';
-import { useBreakIt, useBreakItStrings } from './use-break-it.ts';
+import { useBreakIt } from './use-break-it.ts';
 
 const focus = (element: HTMLElement | null): void => element?.focus();
 
 /** Plays a run in an embedded page, which leaves the lesson and its stored run as they are. */
 export function Replay({ link }: { readonly link: string }) {
-  const strings = useBreakItStrings();
+  const strings = usePanelStrings().breakIt;
   const { store } = useBreakIt();
   const { language, theme } = usePlayground((state) => state.preferences);
   const level = usePlayground((state) => state.uiState.level);

@@ -1,7 +1,7 @@
 import { describeSettings, withChanges } from '../../simulation/topic-settings.ts';
 import { Icon } from '../components/Icon.tsx';
-import { usePlayground } from '../context/playground-context.tsx';
-import { useBreakItState, useBreakItStrings } from './use-break-it.ts';
+import { usePlayground, usePanelStrings } from '../context/playground-context.tsx';
+import { useBreakItState } from './use-break-it.ts';
 
 /** States the settings that a verdict depends on. */
 export function Settings() {
@@ -21,7 +21,7 @@ export function Settings() {
 }
 
 export function SearchFailure() {
-  const strings = useBreakItStrings();
+  const strings = usePanelStrings().breakIt;
   const isDrill = useBreakItState((state) => state.tab === 'drill');
   const error = useBreakItState((state) => state.status?.error ?? null);
   return error === null ? null : (

@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { useBreakItState, useBreakItStrings, useOpenRun } from './use-break-it.ts';
+import { useBreakItState, useOpenRun } from './use-break-it.ts';
 import { AcceptedChanges, SuggestedFix } from './Fixes.tsx';
 import { StoryboardCards } from './StoryboardCards.tsx';
-import { useStrings, usePage, usePlayground } from '../context/playground-context.tsx';
+import { useStrings, usePage, usePlayground, usePanelStrings } from '../context/playground-context.tsx';
 import { isRunning, type SearchStatus } from '../../app/break-it/run-search.ts';
 import { describeViolation } from '../../scenario/claims/describe-guarantee.ts';
 import type { IconName } from '../components/icons.ts';
@@ -42,7 +42,7 @@ export function SearchResult() {
 }
 
 function Summary() {
-  const strings = useBreakItStrings();
+  const strings = usePanelStrings().breakIt;
   const { controlPlane } = useStrings();
   const { manageRun } = usePage().playground.session.can;
   const language = usePlayground((state) => state.preferences.language);
@@ -84,7 +84,7 @@ function Headline({
 }: {
   readonly result: NonNullable<SearchStatus['result']>;
 }) {
-  const strings = useBreakItStrings();
+  const strings = usePanelStrings().breakIt;
   const language = usePlayground((state) => state.preferences.language);
   const originalCount = useBreakItState((state) => state.status?.failure?.stepCount ?? 0);
   const { violation, engineBug } = counterexample;
@@ -152,7 +152,7 @@ function Badge({
 }
 
 function ResultActions({ counterexample }: { readonly counterexample: Counterexample }) {
-  const strings = useBreakItStrings();
+  const strings = usePanelStrings().breakIt;
   const openRun = useOpenRun();
   const [uncopied, setUncopied] = useState<{ readonly of: Counterexample; readonly link: string } | null>(null);
   const share = async (): Promise<void> => {
@@ -186,7 +186,7 @@ function ResultActions({ counterexample }: { readonly counterexample: Counterexa
 
 /** Lists the topics that the result applies to, and those that it does not. */
 function SearchedTopics() {
-  const strings = useBreakItStrings().topics;
+  const strings = usePanelStrings().breakIt.topics;
   const topics = useBreakItState((state) => state.status?.topics ?? null);
   const guarantee = useBreakItState((state) => state.guarantee);
   const hasResult = useBreakItState((state) => state.status?.result !== null);

@@ -1,10 +1,9 @@
 import type { Storyboard, Frame, FrameReplica } from '../../app/break-it/storyboard.ts';
 import type { GuaranteeViolation, LogViolation } from '../../scenario/claims/guarantees.ts';
-import { useBreakItStrings } from './use-break-it.ts';
 import { commandTitle, frameCaption, valueText, recordStatus } from './frame-text.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { Icon } from '../components/Icon.tsx';
-import { useStrings } from '../context/playground-context.tsx';
+import { useStrings, usePanelStrings } from '../context/playground-context.tsx';
 import { GroupFrame } from './GroupFrame.tsx';
 
 /** A schedule that has not been shrunk yet can have many steps, of which the last ones are shown. */
@@ -18,7 +17,7 @@ export function StoryboardCards({
   readonly storyboard: Storyboard;
   readonly violation: GuaranteeViolation;
 }) {
-  const strings = useBreakItStrings();
+  const strings = usePanelStrings().breakIt;
   const first = Math.max(0, frames.length - MAX_CARDS);
   return (
     <>
@@ -57,7 +56,7 @@ function ReplicasFrame({
   readonly violation: LogViolation;
   readonly isLast: boolean;
 }) {
-  const strings = useBreakItStrings();
+  const strings = usePanelStrings().breakIt;
   return (
     <>
       <p>{frameCaption(strings, frame, violation)}</p>
@@ -88,7 +87,7 @@ const ROLE_ICONS = { leader: 'crown', isr: 'check', out: 'slash' } as const;
 
 /** Draws the records of one replica around the violation as a small tank. */
 function Replica({ replica: { brokerId, process, role, logEndOffset, cells } }: { readonly replica: FrameReplica }) {
-  const strings = useBreakItStrings();
+  const strings = usePanelStrings().breakIt;
   const { stage } = useStrings();
   const isDown = process !== 'running';
   const label = [

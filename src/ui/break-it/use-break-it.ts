@@ -3,8 +3,6 @@ import { type BreakIt, type BreakItState, createBreakIt } from '../../app/break-
 import { spawnSearchers } from '../../app/break-it/search-pool.ts';
 import type { Playground } from '../../app/playground.ts';
 import { usePage, usePlayground } from '../context/playground-context.tsx';
-import { breakItEn, type BreakItStrings } from '../i18n/break-it-en.ts';
-import { breakItKo } from '../i18n/break-it-ko.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { pageAddress } from '../interactions/page-address.ts';
@@ -22,10 +20,6 @@ export function useBreakIt(): BreakIt {
 
 export function useBreakItState<T>(selector: (state: BreakItState) => T): T {
   return useStore(useBreakIt().store, selector);
-}
-
-export function useBreakItStrings(): BreakItStrings {
-  return usePlayground((state) => (state.preferences.language === 'ko' ? breakItKo : breakItEn));
 }
 
 /**

@@ -1,11 +1,11 @@
 import { useMemo, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
 import { useSize } from '../interactions/use-size.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { useTimeWindow } from '../timeline/use-time-window.ts';
 import { SvgText } from '../stage/SvgText.tsx';
 import { layoutLineChart, sampleAt, shortNumber, type ChartLine, type PlacedLine } from './chart-lines.ts';
 import { pointerWithin } from '../interactions/pointer-within.ts';
+import { usePanelStrings } from '../context/playground-context.tsx';
 
 /** The style of a line. Lines must differ by more than colour. */
 export interface LineStyle {

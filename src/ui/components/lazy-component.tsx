@@ -1,4 +1,5 @@
 import { useEffect, useState, type ComponentType } from 'react';
+import { loadPanelStrings } from '../i18n/dictionary.ts';
 
 export type LazyComponent<Props> = ComponentType<Props> & {
   /** Preloads the chunk. */
@@ -6,15 +7,15 @@ export type LazyComponent<Props> = ComponentType<Props> & {
 };
 
 /**
- * Wraps a component that is loaded on first render or by `load`. It renders nothing until then, and renders
+ * Wraps a component that is loaded on first render or by `load`, with its strings. It renders nothing until then, and renders
  * synchronously once loaded. A load failure is thrown to the error boundary.
  */
 export function lazyComponent<Props extends object>(load: () => Promise<ComponentType<Props>>): LazyComponent<Props> {
   let Loaded: ComponentType<Props> | null = null;
   let loading: Promise<void> | null = null;
   const begin = (): Promise<void> => {
-    loading ??= load().then(
-      (part) => void (Loaded = part),
+    loading ??= Promise.all([load(), loadPanelStrings()]).then(
+      ([part]) => void (Loaded = part),
       (error: unknown) => {
         // Allow a retry, since the network may be back.
         loading = null;

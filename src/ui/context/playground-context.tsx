@@ -3,13 +3,14 @@ import { useStore } from 'zustand';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Playground } from '../../app/playground.ts';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import type { Language } from '../../projection/narration/sentence.ts';
-import { loadStrings, stringsOf } from '../i18n/dictionary.ts';
+import { loadStrings, stringsOf, withPanelStrings } from '../i18n/dictionary.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import type { FrameLoop, FrameWork } from './frame-loop.ts';
 import type { DrawingContext } from '../layout/pen.ts';
 import type { ModeStrings } from '../i18n/mode-strings.ts';
+import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
+import type { Language } from '../../engine/kernel/language.ts';
 
 export interface PageTools {
   readonly playground: Playground;
@@ -73,6 +74,11 @@ export function useStrings(): Dictionary {
   const strings = useContext(StringsContext);
   if (strings === null) throw new Error('expected to be rendered inside the page');
   return strings;
+}
+
+/** Returns the translations including those that load with the first `lazyComponent`. Use it only inside one. */
+export function usePanelStrings(): PanelDictionary {
+  return withPanelStrings(useStrings());
 }
 
 /** Returns the strings of the open cluster's mode. */

@@ -1,5 +1,5 @@
 import { Fragment, useDeferredValue, useState } from 'react';
-import { kindOfNote, NOTE_KINDS, noteStrings } from '../../kafka-tools/import/import-notes.ts';
+import { kindOfNote, NOTE_KINDS } from '../../kafka-tools/import/import-notes.ts';
 import type { ImportResult } from '../../app/files/parse-import.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { isRecording } from '../../scenario/recording/recording.ts';
@@ -10,6 +10,7 @@ import { ImportFiles } from './ImportFiles.tsx';
 import { useImport } from './use-import.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { teachingDialogFor } from '../../app/files/teaching-files.ts';
+import { noteStrings } from '../../kafka-tools/import/note-strings.ts';
 
 /** A longer recording is not put into the text area, where it would freeze the page. */
 const MAX_SHOWN_RECORDING_CHARS = 100_000;

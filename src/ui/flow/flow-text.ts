@@ -1,9 +1,9 @@
 import type { FlowMarker, FlowMessage, MessageSummary } from '../../projection/flow/flow-view.ts';
 import { markerOf, type Marker } from '../../projection/narration/markers.ts';
-import type { Language } from '../../projection/narration/sentence.ts';
 import { offsetRange, registeredBroker } from '../../projection/narration/format.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
+import type { Language } from '../../engine/kernel/language.ts';
 
 /** Returns a short label for a message's content. */
 export function summaryText({ flow }: Pick<Dictionary, 'flow'>, summary: MessageSummary): string {

@@ -1,15 +1,15 @@
 import { useMemo, useState } from 'react';
-import { usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePlayground, useStrings, usePanelStrings } from '../context/playground-context.tsx';
 import { Field, Modal } from '../components/Modal.tsx';
 import { findTerms } from './find-terms.ts';
-import { GLOSSARIES, Definition } from './TermCard.tsx';
+import { Definition } from './TermCard.tsx';
 
 /** Lists the terms alphabetically, searchable by name, definition or Kafka's term. */
 export function GlossaryDialog() {
   const strings = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   const [wanted, setWanted] = useState('');
-  const explanations = GLOSSARIES[language];
+  const explanations = usePanelStrings().definitions;
   const found = useMemo(() => findTerms(explanations, language, wanted), [explanations, language, wanted]);
   return (
     <Modal title={strings.glossary.title}>

@@ -1,6 +1,4 @@
 import {
-  lazy,
-  Suspense,
   useCallback,
   useEffect,
   useId,
@@ -17,8 +15,9 @@ import { usePlayground } from '../context/playground-context.tsx';
 import { NoWrapNames } from '../components/NoWrapNames.tsx';
 import { markTerms, type MarkedPart } from './mark-terms.ts';
 import { TERM_IDS, type TermId } from '../i18n/terms.ts';
+import { lazyComponent } from '../components/lazy-component.tsx';
 
-const TermCard = lazy(async () => ({ default: (await import('./TermCard.tsx')).TermCard }));
+const TermCard = lazyComponent(async () => (await import('./TermCard.tsx')).TermCard);
 
 interface ProseProps {
   /** One paragraph of plain text. */
@@ -133,16 +132,14 @@ export function Term({ id, text, isStop }: { readonly id: TermId; readonly text:
         {text}
       </span>
       {isOpen && word !== null ? (
-        <Suspense fallback={null}>
-          <TermCard
-            id={cardId}
-            term={id}
-            word={word}
-            onStay={() => clearTimeout(timer.current)}
-            onLeave={() => turn(false, CLOSES_AFTER_MS)}
-            onClose={close}
-          />
-        </Suspense>
+        <TermCard
+          id={cardId}
+          term={id}
+          word={word}
+          onStay={() => clearTimeout(timer.current)}
+          onLeave={() => turn(false, CLOSES_AFTER_MS)}
+          onClose={close}
+        />
       ) : null}
     </>
   );
@@ -192,14 +189,12 @@ export function SvgTerms({ drawing }: { readonly drawing: RefObject<HTMLElement 
     };
   }, [drawing, after, close]);
   return shown === null ? null : (
-    <Suspense fallback={null}>
-      <TermCard
-        id={cardId}
-        {...shown}
-        onStay={() => clearTimeout(timer.current)}
-        onLeave={() => after(CLOSES_AFTER_MS, close)}
-        onClose={close}
-      />
-    </Suspense>
+    <TermCard
+      id={cardId}
+      {...shown}
+      onStay={() => clearTimeout(timer.current)}
+      onLeave={() => after(CLOSES_AFTER_MS, close)}
+      onClose={close}
+    />
   );
 }

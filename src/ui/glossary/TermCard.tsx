@@ -2,13 +2,10 @@ import { PreviewCard } from '@base-ui/react/preview-card';
 import { useRef } from 'react';
 import { showPanel, hasPanel } from '../../app/store/panels.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
-import type { Language } from '../../projection/narration/sentence.ts';
 import type { PanelTab } from '../../scenario/links/view-state.ts';
-import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
-import { glossaryEn } from '../i18n/glossary-en.ts';
-import { glossaryKo } from '../i18n/glossary-ko.ts';
+import { usePage, usePlayground, useStrings, usePanelStrings } from '../context/playground-context.tsx';
 import { TERM_INFO } from './term-info.ts';
-import type { Explanation, Explanations, TermId } from '../i18n/terms.ts';
+import type { TermId } from '../i18n/terms.ts';
 
 interface TermCardProps {
   readonly id: string;
@@ -28,7 +25,7 @@ const EDGE = 8;
  */
 export function TermCard({ id, term, word, onStay, onLeave, onClose }: TermCardProps) {
   const box = useRef<HTMLDivElement>(null);
-  const explanation = useExplanation(term);
+  const explanation = usePanelStrings().definitions[term];
   const onOpenChange = (_: boolean, { reason, event }: PreviewCard.Root.ChangeEventDetails): void => {
     if (reason === 'outside-press' && event.target instanceof Node && word.contains(event.target)) return;
     if (reason === 'escape-key') {
@@ -69,12 +66,6 @@ export function TermCard({ id, term, word, onStay, onLeave, onClose }: TermCardP
     </PreviewCard.Root>
   );
 }
-
-function useExplanation(term: TermId): Explanation {
-  return usePlayground((state) => GLOSSARIES[state.preferences.language][term]);
-}
-
-export const GLOSSARIES: Readonly<Record<Language, Explanations>> = { en: glossaryEn, ko: glossaryKo };
 
 /** Renders a term's definition. `onLeave` is called before navigating to a panel. */
 export function Definition({

@@ -1,6 +1,6 @@
-import type { Language } from '../../projection/narration/sentence.ts';
 import { TERM_INFO } from './term-info.ts';
 import { TERM_IDS, type Explanations, type TermId } from '../i18n/terms.ts';
+import type { Language } from '../../engine/kernel/language.ts';
 
 /** Searches the glossary. Matches in a name come before matches in a definition, and each group is alphabetical. */
 export function findTerms(explanations: Explanations, language: Language, query: string): readonly TermId[] {

@@ -1,27 +1,46 @@
-import type { Language } from '../../projection/narration/sentence.ts';
 import type { Dictionary } from './en.ts';
+import type { PanelDictionary, PanelStrings } from './panel-strings-en.ts';
+import { catalog, languageOfTag, type Language } from '../../engine/kernel/language.ts';
+import { required } from '../../engine/kernel/assert.ts';
 
-const FETCH: Readonly<Record<Language, () => Promise<Dictionary>>> = {
-  en: async () => (await import('./en.ts')).en,
-  ko: async () => (await import('./ko.ts')).ko,
-};
-const fetched = new Map<Language, Dictionary>();
+const LOADERS = catalog({
+  en: {
+    page: async (): Promise<Dictionary> => (await import('./en.ts')).en,
+    panels: async (): Promise<PanelStrings> => (await import('./panel-strings-en.ts')).panelStringsEn,
+  },
+  ko: {
+    page: async () => (await import('./ko.ts')).ko,
+    panels: async () => (await import('./panel-strings-ko.ts')).panelStringsKo,
+  },
+});
 
-/** Loads and caches a language's dictionary. */
+const pageStrings = new Map<Language, Dictionary>();
+const panelStrings = new Map<Language, PanelDictionary>();
+let needsPanels = false;
+
+/** Loads a language's dictionary, and its panel strings too once a lazy component needs them. */
 export async function loadStrings(language: Language): Promise<Dictionary> {
-  const words = fetched.get(language) ?? (await FETCH[language]());
-  fetched.set(language, words);
-  return words;
+  const { page, panels } = LOADERS[language];
+  const strings = await page();
+  if (needsPanels && !panelStrings.has(language)) panelStrings.set(language, { ...strings, ...(await panels()) });
+  pageStrings.set(language, strings);
+  return strings;
 }
 
-/** Returns a language's dictionary. Until it has loaded, returns the other language's, or null if there is none. */
+/** Loads the strings of the lazy components, for every language that is loaded now or later. */
+export async function loadPanelStrings(): Promise<void> {
+  needsPanels = true;
+  await Promise.all([...pageStrings.keys()].map(loadStrings));
+}
+
+/** Returns a language's dictionary. Until it has loaded, returns another language's, or null if there is none. */
 export function stringsOf(language: Language): Dictionary | null {
-  return fetched.get(language) ?? Array.from(fetched.values())[0] ?? null;
+  return pageStrings.get(language) ?? Array.from(pageStrings.values())[0] ?? null;
 }
 
-/** Returns the language of a loaded dictionary. */
-export function languageOf(words: Dictionary): Language {
-  return words.language === fetched.get('ko')?.language ? 'ko' : 'en';
+/** Returns a dictionary with its panel strings, which only code behind a `lazyComponent` may use. */
+export function withPanelStrings({ language }: Dictionary): PanelDictionary {
+  return required(panelStrings.get(languageOfTag(language.code)), 'loaded panel strings');
 }
 
 const SECOND_US = 1_000_000;

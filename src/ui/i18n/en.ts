@@ -25,7 +25,7 @@ import { zonesEn } from './zones-en.ts';
 /** The English strings, except those loaded with lazy panels. They define the shape of every dictionary. */
 export const en = {
   appName: 'highwater',
-  language: { other: '한국어', switch: '한국어: switch to Korean' },
+  language: { code: 'en', switch: '한국어: switch to Korean' },
   theme: {
     toLight: 'Light theme',
     toDark: 'Dark theme',

@@ -25,7 +25,7 @@ import { zonesKo } from './zones-ko.ts';
 
 export const ko: Dictionary = {
   appName: 'highwater',
-  language: { other: 'English', switch: 'English: 영어로 보기' },
+  language: { code: 'ko', switch: 'English: 영어로 보기' },
   theme: {
     toLight: '밝은 테마',
     toDark: '어두운 테마',

@@ -8,9 +8,19 @@ import type { Dictionary, Widened } from './en.ts';
 import { metadataEn } from './metadata-en.ts';
 import { teachingEn } from './teaching-en.ts';
 import { scriptEn } from './script-en.ts';
+import { allowedLossEn, invariantsEn, oldBugLossEn } from './invariants-en.ts';
+import { breakItEn } from './break-it-en.ts';
+import { configMeaningsEn } from './config-meanings-en.ts';
+import { glossaryEn } from './glossary-en.ts';
+import { shareGroupsEn } from './share-groups-en.ts';
 
 /** The English strings that only lazily loaded panels use. */
 export const panelStringsEn = {
+  breakIt: breakItEn,
+  configMeanings: configMeaningsEn,
+  definitions: glossaryEn,
+  invariants: { claims: invariantsEn, allowedLoss: allowedLossEn, oldBugLoss: oldBugLossEn },
+  shareGroups: shareGroupsEn,
   clients: clientsEn,
   configs: configsEn,
   controller: controllerEn,

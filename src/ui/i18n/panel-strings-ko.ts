@@ -8,9 +8,19 @@ import type { PanelStrings } from './panel-strings-en.ts';
 import { metadataKo } from './metadata-ko.ts';
 import { teachingKo } from './teaching-ko.ts';
 import { scriptKo } from './script-ko.ts';
+import { allowedLossKo, invariantsKo, oldBugLossKo } from './invariants-ko.ts';
+import { breakItKo } from './break-it-ko.ts';
+import { configMeaningsKo } from './config-meanings-ko.ts';
+import { glossaryKo } from './glossary-ko.ts';
+import { shareGroupsKo } from './share-groups-ko.ts';
 
 /** The Korean translation of the English strings of the same name. */
 export const panelStringsKo: PanelStrings = {
+  breakIt: breakItKo,
+  configMeanings: configMeaningsKo,
+  definitions: glossaryKo,
+  invariants: { claims: invariantsKo, allowedLoss: allowedLossKo, oldBugLoss: oldBugLossKo },
+  shareGroups: shareGroupsKo,
   clients: clientsKo,
   configs: configsKo,
   controller: controllerKo,

@@ -1,8 +1,7 @@
+import type { LocalizedText } from '../../engine/kernel/language.ts';
+
 /** Regular expression sources that match a term. Korean texts also match the English form. */
-interface Forms {
-  readonly en: string;
-  readonly ko: string;
-}
+type Forms = LocalizedText;
 
 /** All glossary terms. Their definitions are in separate modules that are loaded on demand. */
 export const TERMS = {

@@ -1,13 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { configMeaningsEn } from './config-meanings-en.ts';
-import { configMeaningsKo } from './config-meanings-ko.ts';
 import { en } from './en.ts';
 import { glossaryEn } from './glossary-en.ts';
 import { glossaryKo } from './glossary-ko.ts';
-import { allowedLossEn, invariantsEn, oldBugLossEn } from './invariants-en.ts';
-import { allowedLossKo, invariantsKo, oldBugLossKo } from './invariants-ko.ts';
 import { ko } from './ko.ts';
 import { panelStringsEn } from './panel-strings-en.ts';
 import { panelStringsKo } from './panel-strings-ko.ts';
@@ -34,15 +30,11 @@ const SRC = new URL('../..', import.meta.url).pathname;
 const ENGLISH = leaves({
   ...en,
   ...panelStringsEn,
-  MEANINGS: configMeaningsEn,
-  INVARIANTS: { ...invariantsEn, loss: allowedLossEn, lossByOldBug: oldBugLossEn },
 });
 const KOREAN = new Map(
   leaves({
     ...ko,
     ...panelStringsKo,
-    MEANINGS: configMeaningsKo,
-    INVARIANTS: { ...invariantsKo, loss: allowedLossKo, lossByOldBug: oldBugLossKo },
   }),
 );
 
@@ -84,14 +76,7 @@ describe('translations', () => {
     const identifiers = new Set(code.match(/[\w-]+/g));
     // An action's hint is looked up by the action's name.
     const isUsed = (key: string): boolean => identifiers.has(key) || identifiers.has(key.replace(/Hint$/, ''));
-    // Upper-case prefixes are this test's names for the separate dictionaries, not keys.
-    const unused = ENGLISH.filter(
-      ([path]) =>
-        !path
-          .replace(/^[A-Z]+\./, '')
-          .split('.')
-          .every(isUsed),
-    );
+    const unused = ENGLISH.filter(([path]) => !path.split('.').every(isUsed));
     expect(unused.map(([path]) => path)).toEqual([]);
   });
 });

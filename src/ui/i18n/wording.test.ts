@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { expect, test } from 'vitest';
+import { LANGUAGE_NAMES } from '../../engine/kernel/language.ts';
 
 const SRC = new URL('../..', import.meta.url).pathname;
 
@@ -13,10 +14,9 @@ function isIdentifier(node: ts.Node): boolean {
   return ts.isImportDeclaration(parent) || ts.isLiteralTypeNode(parent) || ts.isCaseClause(parent);
 }
 
-/** Returns whether a node is bilingual data: an `en` or `ko` property, or a call of `bilingual()`. */
+/** Returns whether a node is bilingual data: an `en` or `ko` property. */
 function isBilingual(node: ts.Node): boolean {
-  if (ts.isPropertyAssignment(node)) return ['en', 'ko'].includes(node.name.getText());
-  return ts.isCallExpression(node) && node.expression.getText() === 'bilingual';
+  return ts.isPropertyAssignment(node) && Object.hasOwn(LANGUAGE_NAMES, node.name.getText());
 }
 
 /** Returns the user text in a source file: all strings of a dictionary, and the bilingual data of any other file. */
@@ -43,7 +43,7 @@ test.each([
   ['a dictionary', 'ui/i18n/config-meanings-en.ts'],
   ['a lesson', 'lessons/course/pieces/the-cast.ts'],
   ['a scenario', 'scenario/built-in/kill-the-leader.ts'],
-  ['a claim result', 'scenario/claims/evaluate-record-claims.ts'],
+  ['a claim result', 'scenario/claims/findings-en.ts'],
 ])('reads the text of %s', (_, file) => {
   expect(TEXTS.map((one) => one.file)).toContain(file);
 });

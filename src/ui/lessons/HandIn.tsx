@@ -2,8 +2,7 @@ import { useState } from 'react';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { decodeResultLink, encodeResultLink, MAX_NAME_CHARS, resultOf } from '../../lessons/results/result-link.ts';
 import { Field, Modal } from '../components/Modal.tsx';
-import { usePage } from '../context/playground-context.tsx';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
+import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { LinkOrFile } from './LinkOrFile.tsx';
 import { useLessons } from './use-lesson.ts';
 

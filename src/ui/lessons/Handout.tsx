@@ -8,9 +8,10 @@ import { pageAddress } from '../interactions/page-address.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { SeedChoice } from './SeedChoice.tsx';
 import { inMode } from '../../lessons/modes.ts';
+import type { Language } from '../../engine/kernel/language.ts';
 
 interface HandoutProps {
-  readonly language: 'en' | 'ko';
+  readonly language: Language;
   readonly strings: Dictionary['lessons'];
 }
 
@@ -60,7 +61,7 @@ export function Handout({ language, strings }: HandoutProps) {
 interface HandoutChapterProps {
   readonly chapter: Chapter;
   readonly seed: number | null;
-  readonly language: 'en' | 'ko';
+  readonly language: Language;
 }
 
 function HandoutChapter({ chapter, language, seed }: HandoutChapterProps) {

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef } from 'react';
 import { canAdvance, textsAt } from '../../app/lessons/lesson-guide.ts';
 import { firstStepOf, currentPhase, type OpenLesson } from '../../lessons/open-lesson.ts';
 import { positionInCourse } from '../../lessons/position-in-course.ts';
-import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings, usePanelStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { LessonProse } from './LessonProse.tsx';
 import { LeftDock } from '../panels/frame/LeftDock.tsx';
@@ -18,7 +18,6 @@ import { ContinueButton, Watching } from './Watching.tsx';
 import { HandInButton } from './HandIn.tsx';
 import { readDraft } from './drafts.ts';
 import { openDraft } from './open-draft.ts';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
 
 /** Shows the open lesson to the left of the cluster. */
 export function LessonPanel() {

@@ -1,10 +1,10 @@
 import { useState, type ReactNode } from 'react';
 import { LINK_LIMITS } from '../../scenario/links/shared-run.ts';
 import { Icon } from '../components/Icon.tsx';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
 import { copyText } from '../interactions/copy-text.ts';
 import { pageAddress } from '../interactions/page-address.ts';
 import { saveFile } from '../interactions/save-file.ts';
+import { usePanelStrings } from '../context/playground-context.tsx';
 
 interface LinkOrFileProps {
   readonly fragment: string;

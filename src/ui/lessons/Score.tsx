@@ -3,8 +3,8 @@ import { ACTION_KINDS } from '../../lessons/format/action-kinds.ts';
 import { hasPrediction, hasTask } from '../../lessons/format/lesson-json.ts';
 import type { OpenLesson } from '../../lessons/open-lesson.ts';
 import { Icon } from '../components/Icon.tsx';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
 import { useLocalize } from './use-lesson.ts';
+import { usePanelStrings } from '../context/playground-context.tsx';
 
 /** Names the actions that a task allows, if it does not allow all. */
 export function AllowedActions({ open }: { readonly open: OpenLesson }) {

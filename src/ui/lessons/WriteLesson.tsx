@@ -2,7 +2,7 @@ import { useMachine } from '@xstate/react';
 import { useDeferredValue, useEffect, useMemo, useState } from 'react';
 import { theCast } from '../../lessons/course/pieces/the-cast.ts';
 import { parseLessonOrLink } from '../../lessons/lesson-link.ts';
-import { usePage, useStrings } from '../context/playground-context.tsx';
+import { usePage, useStrings, usePanelStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
 import { TextFileButton } from '../components/TextFileButton.tsx';
@@ -14,7 +14,6 @@ import { copyOfLesson, newLessonId } from '../../lessons/authoring/new-lesson.ts
 import { lessonOf } from '../../lessons/course/course.ts';
 import { lessonText } from '../../lessons/format/lesson-json.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
 import { readStored, writeStored } from './local-storage.ts';
 import { openDraft } from './open-draft.ts';
 import { useGivenText } from './use-given-text.ts';

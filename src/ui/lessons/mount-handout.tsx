@@ -1,9 +1,10 @@
 import { createRoot } from 'react-dom/client';
 import { loadStrings } from '../i18n/dictionary.ts';
 import { Handout } from './Handout.tsx';
+import type { Language } from '../../engine/kernel/language.ts';
 
 /** Renders the printable course without running a cluster. */
-export async function mountHandout(container: HTMLElement, language: 'en' | 'ko'): Promise<void> {
+export async function mountHandout(container: HTMLElement, language: Language): Promise<void> {
   const { lessons } = await loadStrings(language);
   document.documentElement.lang = language;
   document.documentElement.dataset['theme'] = 'light';

@@ -2,10 +2,10 @@ import { useStore } from 'zustand';
 import type { LessonGuide, LessonsState } from '../../app/lessons/lesson-guide.ts';
 import type { OpenLesson } from '../../lessons/open-lesson.ts';
 import { valuesAt } from '../../lessons/open-lesson.ts';
-import type { LocalizedText } from '../../lessons/format/lesson.ts';
 import { renderLessonText, type LessonText } from '../../lessons/texts.ts';
 import { usePage, usePlayground } from '../context/playground-context.tsx';
 import { guideOf } from './guide.ts';
+import type { LocalizedText } from '../../engine/kernel/language.ts';
 
 export function useGuide(): LessonGuide {
   return guideOf(usePage().playground);

@@ -1,7 +1,6 @@
 import { useEffect } from 'react';
 import type { Lesson } from '../../lessons/format/lesson.ts';
-import { usePage } from '../context/playground-context.tsx';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
+import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { focusControl } from '../interactions/focus-control.ts';
 
 /** Scrolls the Clients panel to the control that the task needs, whenever the learner inspects a client. */

@@ -1,8 +1,7 @@
 import { Menu } from '@base-ui/react/menu';
 import { useId, useState } from 'react';
-import { usePlayground } from '../context/playground-context.tsx';
+import { usePlayground, usePanelStrings } from '../context/playground-context.tsx';
 import { termsOf } from '../glossary/machine-terms.ts';
-import { GLOSSARIES } from '../glossary/TermCard.tsx';
 
 /**
  * Lists a machine's terms for keyboard and touch users, and defines the focused one. All definitions share one area to
@@ -10,7 +9,7 @@ import { GLOSSARIES } from '../glossary/TermCard.tsx';
  */
 export function MachineTerms({ host }: { readonly host: string }) {
   const id = useId();
-  const explanations = usePlayground((state) => GLOSSARIES[state.preferences.language]);
+  const explanations = usePanelStrings().definitions;
   const terms = usePlayground((state) => termsOf(state.view, host));
   const [chosen, setChosen] = useState(terms[0]);
   return (

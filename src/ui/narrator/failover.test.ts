@@ -5,12 +5,13 @@ import { ordersTopic, steadyProducer } from '../../scenario/format/building-bloc
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { killTheLeader } from '../../scenario/built-in/kill-the-leader.ts';
 import { narrate } from '../../projection/narration/narrate.ts';
-import { plainText, type Language } from '../../projection/narration/sentence.ts';
+import { plainText } from '../../projection/narration/sentence.ts';
 import type { View } from '../../projection/view.ts';
 import { createWhyRun } from '../../testing/why-run.ts';
 import { filterLog, NO_FILTER } from './log.ts';
 import { NO_NARRATION, readingMs, nextNarration, sentenceOf, type NarrationState } from './narration-state.ts';
 import { servers } from '../../testing/servers.ts';
+import type { Language } from '../../engine/kernel/language.ts';
 
 const FRAME_MS = 200;
 const FROM_MS = 26_000;

@@ -1,9 +1,10 @@
 import { partitionOf, subjectOf } from '../../projection/narration/event-subject.ts';
 import { importanceOf, narrate } from '../../projection/narration/narrate.ts';
-import { plainText, type Language } from '../../projection/narration/sentence.ts';
+import { plainText } from '../../projection/narration/sentence.ts';
 import type { EventView } from '../../projection/view.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
 import type { EventSubject } from '../../projection/event-classes.ts';
+import type { Language } from '../../engine/kernel/language.ts';
 
 /** The event log filter. Null and empty values match everything. */
 export interface LogFilter {

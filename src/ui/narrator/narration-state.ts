@@ -6,12 +6,13 @@ import {
   narrateCommandResult,
 } from '../../projection/narration/for-focus.ts';
 import { importanceOf, narrate } from '../../projection/narration/narrate.ts';
-import { plainText, type Language, type Sentence } from '../../projection/narration/sentence.ts';
+import { plainText, type Sentence } from '../../projection/narration/sentence.ts';
 import type { EventView } from '../../projection/view.ts';
 import { isTransient, leaderFirst, lostLeaderOf, nextKeyEvent } from './failover.ts';
 import { isAlike } from './headline.ts';
 import { isCommandResult, selectNarratedEvent, type NarratorInput } from './select-event.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
+import type { Language } from '../../engine/kernel/language.ts';
 
 /** An event and the related events narrated with it. */
 interface NarratedEvent {

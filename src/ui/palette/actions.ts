@@ -6,7 +6,6 @@ import { isTimeAdvancing, isSimple } from '../../app/store/selectors.ts';
 import type { View } from '../../projection/view.ts';
 import { PANEL_TABS, type PanelTab } from '../../scenario/links/view-state.ts';
 import type { PaletteHandles } from '../context/palette-handles.ts';
-import { withPanelStrings } from '../context/use-panel-strings.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { linkItems, machineItems, partitionItems, topicItems } from '../menus/menu-items.ts';
@@ -23,6 +22,8 @@ import { restartRun } from '../timeline/playback-actions.ts';
 import { dedicatedServers, peersOf, shownPartitions } from '../../projection/lookup.ts';
 import { stageActions } from './stage-actions.ts';
 import { ZONE_ICONS, zoneActionsOf } from '../menus/zone-actions.ts';
+import { nextLanguage } from '../../engine/kernel/language.ts';
+import { withPanelStrings } from '../i18n/dictionary.ts';
 
 /** Returns all currently available actions, most common first. */
 export function paletteActions(
@@ -212,7 +213,7 @@ function pageActions(playground: Playground, strings: PanelDictionary): readonly
       id: 'language',
       icon: 'info',
       text: strings.language.switch,
-      press: () => changePreferences(store, { language: language === 'en' ? 'ko' : 'en' }),
+      press: () => changePreferences(store, { language: nextLanguage(language) }),
     },
     ...ifManaged(
       dialogAction(playground, 'share', 'share', strings.header.share),

@@ -2,10 +2,7 @@ import { useId, useMemo, useState } from 'react';
 import { configRows, configSubjects, type ConfigRow } from '../../projection/configs/config-rows.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { waitForInvariants } from '../../app/store/selectors.ts';
-import { usePage, usePlayground } from '../context/playground-context.tsx';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
-import { allowedLossEn, invariantsEn, oldBugLossEn } from '../i18n/invariants-en.ts';
-import { allowedLossKo, invariantsKo, oldBugLossKo } from '../i18n/invariants-ko.ts';
+import { usePage, usePlayground, usePanelStrings } from '../context/playground-context.tsx';
 import { ConfigItem } from './configs/ConfigItem.tsx';
 import { describeConfig } from './configs/config-description.ts';
 import { keyOf, nameOf } from './configs/subject-names.ts';
@@ -13,10 +10,10 @@ import { LegacyBehaviours } from './LegacyBehaviours.tsx';
 
 /** Shows the invariants, then each config's effective value, source, Kafka default and description. */
 export function ConfigsPanel() {
-  const strings = usePanelStrings().configs;
+  const dictionary = usePanelStrings();
+  const strings = dictionary.configs;
   const configs = usePlayground((state) => state.view.configs);
   const topics = usePlayground((state) => state.view.topics);
-  const language = usePlayground((state) => state.preferences.language);
   const { store } = usePage().playground;
   const chosen = usePlayground((state) => state.uiState.configsOf);
   const [search, setSearch] = useState('');
@@ -28,7 +25,7 @@ export function ConfigsPanel() {
     () => (subject === undefined ? [] : configRows({ configs, topics }, subject)),
     [configs, topics, subject],
   );
-  const found = rows.filter((row) => matches(row, search, (one) => describeConfig(one, strings, language)));
+  const found = rows.filter((row) => matches(row, search, (one) => describeConfig(one, dictionary)));
   const idle = found.filter((row) => !row.obeyed && row.source === 'kafka');
   const shown = showsIdle || search !== '' ? found : found.filter((row) => !idle.includes(row));
   const hasInvariants = usePlayground(waitForInvariants);
@@ -97,20 +94,14 @@ function matches(row: ConfigRow, search: string, meaning: (row: ConfigRow) => st
   return wanted === '' || row.name.includes(wanted) || (row.obeyed && meaning(row).toLowerCase().includes(wanted));
 }
 
-const CLAIMS = { en: invariantsEn, ko: invariantsKo };
-const ALLOWED_LOSS = { en: allowedLossEn, ko: allowedLossKo };
-const OLD_BUG_LOSS = { en: oldBugLossEn, ko: oldBugLossKo };
-
 function Invariants() {
   const strings = usePanelStrings();
   const invariants = usePlayground((state) => state.view.invariants);
-  const claims = usePlayground((state) => CLAIMS[state.preferences.language]);
+  const { claims, allowedLoss, oldBugLoss } = strings.invariants;
   const holding = invariants.filter((row) => row.holds).length;
   const isSound = holding === invariants.length;
-  const lossNote = usePlayground(({ view, preferences }) =>
-    isSound && view.lostRecordCount > 0
-      ? (view.hasLostToOldBug ? OLD_BUG_LOSS : ALLOWED_LOSS)[preferences.language]
-      : null,
+  const lossNote = usePlayground(({ view }) =>
+    isSound && view.lostRecordCount > 0 ? (view.hasLostToOldBug ? oldBugLoss : allowedLoss) : null,
   );
   // A later loss does not expand the section, because that would push the configs down.
   const [cameWithLoss] = useState(lossNote !== null);

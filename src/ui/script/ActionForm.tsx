@@ -1,8 +1,7 @@
 import { leavesOf, updateAt } from '../../lessons/authoring/paths.ts';
 import type { ActionStep } from '../../lessons/format/lesson.ts';
 import { parseCommand } from '../../scenario/format/parse-command.ts';
-import { usePage } from '../context/playground-context.tsx';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
+import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { machineLabel, actionLabel } from '../lessons/task-actions.ts';
 import { ValueInput } from './Inputs.tsx';
 import { hostsOf } from './slot-options.ts';

@@ -5,11 +5,12 @@ import {
   goalOf,
   conditionsOf,
   type Condition,
+  clauseOf,
+  slotWords,
 } from '../../lessons/script/goal-conditions.ts';
-import { fillWords, slotNamesIn, slotWords, type SlotName } from '../../lessons/script/phrases.ts';
+import { slotNamesIn, type SlotName } from '../../lessons/script/slots.ts';
 import { IconButton } from '../components/IconButton.tsx';
-import { usePage, usePlayground } from '../context/playground-context.tsx';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
+import { usePage, usePlayground, usePanelStrings } from '../context/playground-context.tsx';
 import { useLocalize } from '../lessons/use-lesson.ts';
 import { TextInput, ValueInput, PlusButton } from './Inputs.tsx';
 import { hostsOf, optionsOf, completed } from './slot-options.ts';
@@ -104,13 +105,13 @@ function ConditionForm({
         <ValueInput
           label={label}
           value={condition.kind}
-          options={kinds.map((one) => [one.kind, inLanguage(fillWords(CONDITIONS[one.kind], one))])}
+          options={kinds.map((one) => [one.kind, inLanguage(clauseOf(one))])}
           onCommit={(kind) => onChange(kinds.find((one) => one.kind === kind) ?? condition)}
         />
         <IconButton icon="trash" size="small" className="ghost" label={script.remove} onPress={() => onChange(null)} />
       </div>
       <div className="script-row wraps">
-        {slotNamesIn(CONDITIONS[condition.kind].en).map((slot) => (
+        {slotNamesIn(CONDITIONS[condition.kind]).map((slot) => (
           <ValueInput
             key={slot}
             label={script.slots[slot]}

@@ -1,10 +1,9 @@
 import { useState } from 'react';
-import type { LocalizedText } from '../../lessons/format/lesson.ts';
 import { LESSON_LIMITS } from '../../lessons/script/parse-script.ts';
 import { templateOfTyped, typedOfTemplate } from '../../lessons/format/typed-text.ts';
-import { inOneLanguage } from '../../scenario/format/localized.ts';
 import { Icon } from '../components/Icon.tsx';
 import { useLocalize } from '../lessons/use-lesson.ts';
+import { type LocalizedText, inOneLanguage } from '../../engine/kernel/language.ts';
 
 interface TextInputProps {
   readonly label: string;

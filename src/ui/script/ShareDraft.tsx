@@ -5,12 +5,12 @@ import { encodeLessonLink } from '../../lessons/lesson-link.ts';
 import { scenarioText } from '../../scenario/links/exported-scenario.ts';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
 import { saveFile } from '../interactions/save-file.ts';
 import { LinkOrFile } from '../lessons/LinkOrFile.tsx';
 import { useDraftChecks } from './check-draft.ts';
 import { useEditor } from './use-editor.ts';
 import { draftText } from '../../lessons/authoring/draft-text.ts';
+import { usePanelStrings } from '../context/playground-context.tsx';
 
 /** Checks the open draft, and offers its link and file. */
 export function ShareDraft() {

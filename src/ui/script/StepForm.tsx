@@ -7,12 +7,12 @@ import { LESSON_LIMITS } from '../../lessons/script/parse-script.ts';
 import { keyOfEvent, firstAfterEachStep } from '../../lessons/script/run-events.ts';
 import { LINK_LIMITS } from '../../scenario/links/shared-run.ts';
 import { IconButton } from '../components/IconButton.tsx';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { ActionForm } from './ActionForm.tsx';
 import { TextInput, ValueInput, CheckInput, PlusButton } from './Inputs.tsx';
 import { useEditor } from './use-editor.ts';
 import { useEventText } from './use-event-text.ts';
+import { usePanelStrings } from '../context/playground-context.tsx';
 
 interface StepFormProps {
   readonly step: ScriptStep;

@@ -5,9 +5,9 @@ import type { LessonError } from '../../lessons/check-lesson.ts';
 import { hasTask, lessonJson } from '../../lessons/format/lesson-json.ts';
 import type { Lesson, ScriptStep } from '../../lessons/format/lesson.ts';
 import { parseLesson } from '../../lessons/parse-lesson.ts';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { isUnwritten } from '../../lessons/authoring/draft-text.ts';
+import { usePanelStrings } from '../context/playground-context.tsx';
 
 type Strings = PanelDictionary['script'];
 

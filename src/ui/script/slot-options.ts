@@ -1,5 +1,5 @@
 import { CONDITIONS, type Condition } from '../../lessons/script/goal-conditions.ts';
-import { slotNamesIn, type SlotName } from '../../lessons/script/phrases.ts';
+import { slotNamesIn, type SlotName } from '../../lessons/script/slots.ts';
 import { configRows, choicesOf, type ConfigRow } from '../../projection/configs/config-rows.ts';
 import type { View } from '../../projection/view.ts';
 
@@ -47,7 +47,7 @@ function settingsOf(view: View, { kind, topic, client }: Condition): readonly Co
 /** Fills the blanks that are empty or no longer fit. Returns null if the cluster has nothing for one, such as a group. */
 export function completed(view: View, given: Condition): Condition | null {
   let condition = given;
-  for (const slot of slotNamesIn(CONDITIONS[given.kind].source)) {
+  for (const slot of slotNamesIn(CONDITIONS[given.kind])) {
     const options = optionsOf(view, condition, slot);
     const usual = { config: given.kind === 'topicSetting' ? 'min.insync.replicas' : 'acks', count: 2, value: '1' }[
       slot as string

@@ -1,7 +1,7 @@
 import type { StepTime } from '../../lessons/format/lesson.ts';
 import { waitsForEvent } from '../../lessons/script/edit-script.ts';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
 import { useLocalize } from '../lessons/use-lesson.ts';
+import { usePanelStrings } from '../context/playground-context.tsx';
 
 /** Returns a function that says what a step waits for, or null for a fixed time. A wait without words is shown as it is written. */
 export function useEventText(): (at: StepTime) => string | null {

@@ -3,7 +3,6 @@ import { createRoot } from 'react-dom/client';
 import { onTestFinished } from 'vitest';
 import { startPlayground } from '../../app/playground.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
-import type { Language } from '../../projection/narration/sentence.ts';
 import type { View } from '../../projection/view.ts';
 import { createFrameLoop } from '../context/frame-loop.ts';
 import { StringsProvider, emptyStagePainter, PageContext } from '../context/playground-context.tsx';
@@ -11,6 +10,7 @@ import { loadStrings } from '../i18n/dictionary.ts';
 import { layoutStage } from '../layout/stage-layout.ts';
 import type { StageInput, StageLayout } from '../layout/stage-types.ts';
 import { createNodesSelector } from './stage-nodes.ts';
+import type { Language } from '../../engine/kernel/language.ts';
 
 await loadStrings('en');
 

@@ -3,8 +3,7 @@ import { resultsTable, csvLines, type ResultRow } from '../../lessons/results/re
 import { TABLE_WORDS } from '../../lessons/results/table-words.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { Icon } from '../components/Icon.tsx';
-import { usePage, usePlayground } from '../context/playground-context.tsx';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
+import { usePage, usePlayground, usePanelStrings } from '../context/playground-context.tsx';
 import { pageAddress } from '../interactions/page-address.ts';
 import { saveFile } from '../interactions/save-file.ts';
 

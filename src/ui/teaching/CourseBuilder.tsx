@@ -6,13 +6,13 @@ import type { Lesson } from '../../lessons/format/lesson.ts';
 import { COURSE_LIMITS, courseJson, encodeCourseLink } from '../../lessons/own-course.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { Field } from '../components/Modal.tsx';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
 import { listDrafts } from '../lessons/drafts.ts';
 import { LinkOrFile } from '../lessons/LinkOrFile.tsx';
 import { readStored, writeStored, readStoredList } from '../lessons/local-storage.ts';
 import { useLocalize } from '../lessons/use-lesson.ts';
 import { useDraftChecks } from '../script/check-draft.ts';
 import { LessonSelect } from './LessonSelect.tsx';
+import { usePanelStrings } from '../context/playground-context.tsx';
 
 const TITLE_KEY = 'highwater.course-draft.title';
 const LESSONS_KEY = 'highwater.course-draft.lessons';

@@ -1,10 +1,10 @@
 import { ALL_CHAPTERS } from '../../lessons/course/course.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
-import { inOneLanguage } from '../../scenario/format/localized.ts';
 import { Field } from '../components/Modal.tsx';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
 import { useLocalize } from '../lessons/use-lesson.ts';
 import type { ReactNode } from 'react';
+import { inOneLanguage } from '../../engine/kernel/language.ts';
+import { usePanelStrings } from '../context/playground-context.tsx';
 
 interface LessonSelectProps {
   readonly label: string;

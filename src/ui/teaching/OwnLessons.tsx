@@ -8,15 +8,14 @@ import { lessonOf } from '../../lessons/course/course.ts';
 import { inMode } from '../../lessons/modes.ts';
 import { builtInScenarios } from '../../scenario/built-in/built-in-scenarios.ts';
 import { variantsOf } from '../../scenario/built-in/built-in.ts';
-import { inOneLanguage } from '../../scenario/format/localized.ts';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
-import { usePage } from '../context/playground-context.tsx';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
+import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { listDrafts, readDraft, deleteDraft } from '../lessons/drafts.ts';
 import { editors, openDraft } from '../lessons/open-draft.ts';
 import { useLocalize } from '../lessons/use-lesson.ts';
 import { LessonSelect } from './LessonSelect.tsx';
+import { inOneLanguage } from '../../engine/kernel/language.ts';
 
 /** A scenario may have the name of a lesson. */
 const SCENARIO = 'scenario:';

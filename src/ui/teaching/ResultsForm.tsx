@@ -5,12 +5,12 @@ import { lessonOf } from '../../lessons/course/course.ts';
 import { parseLessonOrLink } from '../../lessons/lesson-link.ts';
 import { findResults } from '../../lessons/results/find-results.ts';
 import { TextFileButton } from '../components/TextFileButton.tsx';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
 import { listDrafts } from '../lessons/drafts.ts';
 import { ClassTable } from './ClassTable.tsx';
 import { LessonSelect } from './LessonSelect.tsx';
 import { resultsStore, addLinks, cancelVerification, verifyResults } from './results-store.ts';
 import { mode } from 'd3-array';
+import { usePanelStrings } from '../context/playground-context.tsx';
 
 /** Takes pasted result links and the teacher's lesson, and verifies them. */
 export function ResultsForm() {

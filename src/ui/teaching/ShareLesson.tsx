@@ -2,10 +2,10 @@ import { useState } from 'react';
 import { lessonText } from '../../lessons/format/lesson-json.ts';
 import { encodeLessonLink } from '../../lessons/lesson-link.ts';
 import { Modal } from '../components/Modal.tsx';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
 import { ShareDialog } from '../dialogs/ShareDialog.tsx';
 import { LinkOrFile } from '../lessons/LinkOrFile.tsx';
 import { useLessons } from '../lessons/use-lesson.ts';
+import { usePanelStrings } from '../context/playground-context.tsx';
 
 /** Shares the open lesson, or on request only its run. */
 export function ShareLesson() {

@@ -2,12 +2,12 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { Modal } from '../components/Modal.tsx';
 import { RadioSwitch } from '../components/RadioSwitch.tsx';
-import { usePanelStrings } from '../context/use-panel-strings.ts';
 import { useGivenText } from '../lessons/use-given-text.ts';
 import { CourseBuilder } from './CourseBuilder.tsx';
 import { OwnLessons } from './OwnLessons.tsx';
 import { addLinks } from './results-store.ts';
 import { ResultsForm } from './ResultsForm.tsx';
+import { usePanelStrings } from '../context/playground-context.tsx';
 import '../theme/teaching.css';
 
 const TABS = ['lessons', 'course', 'results'] as const;

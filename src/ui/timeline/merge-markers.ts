@@ -1,9 +1,9 @@
 import { FAULT_WEIGHT, markerOf, type Marker } from '../../projection/narration/markers.ts';
-import type { Language } from '../../projection/narration/sentence.ts';
 import type { EventView, DisplayEvent } from '../../projection/view.ts';
 import { xAtTime, type Span } from './span.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
 import { isFault } from '../../projection/event-classes.ts';
+import type { Language } from '../../engine/kernel/language.ts';
 
 /** The width of the largest marker. Closer markers are merged. */
 const MERGE_PIXELS = 16;

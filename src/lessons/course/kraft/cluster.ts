@@ -1,6 +1,6 @@
 import type { ClusterSpec } from '../../../engine/world/scenario.ts';
 import { ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { LocalizedText } from '../../format/lesson.ts';
+import type { LocalizedText } from '../../../engine/kernel/language.ts';
 
 /** Returns three controllers and three brokers, with a producer that writes to `orders-0` on broker 1. */
 export function kraftCluster(parts: Partial<ClusterSpec> = {}): ClusterSpec {

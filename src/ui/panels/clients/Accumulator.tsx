@@ -1,8 +1,7 @@
 import { useRef, type CSSProperties } from 'react';
 import type { AccumulatorView, BatchView, ProducerInternalsView } from '../../../projection/producer/producer-view.ts';
 import { byteSize } from '../../../projection/narration/format.ts';
-import { useFrame } from '../../context/playground-context.tsx';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import { useFrame, usePanelStrings } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 
 const US_PER_MS = 1000;

@@ -1,8 +1,8 @@
 import type { Arrivals, Workload } from '../../../engine/client/producer/producer-state.ts';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import type { SentCommands } from '../../components/sent.ts';
 import { StepSlider } from '../../components/StepSlider.tsx';
 import { Choice } from './Choice.tsx';
+import { usePanelStrings } from '../../context/playground-context.tsx';
 
 const ARRIVAL_TYPES: readonly Arrivals['type'][] = ['constant', 'bursty', 'poisson', 'ramp'];
 const BURSTS = [2, 5, 10, 20, 50, 100];

@@ -1,8 +1,7 @@
 import { useMemo } from 'react';
 import type { GroupView } from '../../../projection/groups-view.ts';
 import { compareAssignors } from '../../../projection/groups/compare-assignors.ts';
-import { usePlayground } from '../../context/playground-context.tsx';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import { usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { useAlterGroup } from './use-alter-group.ts';
 
 /**

@@ -2,8 +2,7 @@ import { effectiveClientConfig } from '../../../projection/configs/effective-con
 import { byteSize } from '../../../projection/narration/format.ts';
 import { memoize } from '../../../projection/memoize.ts';
 import type { View } from '../../../projection/view.ts';
-import { usePlayground } from '../../context/playground-context.tsx';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import { usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { StepSlider } from '../../components/StepSlider.tsx';
 import { Choice } from './Choice.tsx';
 import { useAlterGroup } from './use-alter-group.ts';

@@ -1,7 +1,6 @@
 import { consumerLagOf } from '../../../projection/leading-replica.ts';
 import { setUiState } from '../../../app/store/playground-store.ts';
-import { usePage, usePlayground } from '../../context/playground-context.tsx';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import { usePage, usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { LagSection } from './LagSection.tsx';
 import { WhyButton } from '../why/WhyButton.tsx';

@@ -1,8 +1,7 @@
 import { useState, type FormEvent } from 'react';
 import { setUiState } from '../../../app/store/playground-store.ts';
 import { focusKey } from '../../../app/store/selectors.ts';
-import { usePage, usePlayground } from '../../context/playground-context.tsx';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import { usePage, usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 
 /** Lets the user follow a record of the focused partition by its offset. */
 export function FollowOffset() {

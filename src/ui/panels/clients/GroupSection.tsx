@@ -6,8 +6,7 @@ import {
   type GroupView,
 } from '../../../projection/groups-view.ts';
 import { setUiState } from '../../../app/store/playground-store.ts';
-import { usePage, usePlayground } from '../../context/playground-context.tsx';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import { usePage, usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { StateChart } from '../controller/StateChart.tsx';
 import { AssignorTable } from './AssignorTable.tsx';

@@ -1,8 +1,7 @@
 import { useEffect, useRef } from 'react';
 import type { JourneyStep, JourneyView, RecordWatch } from '../../../projection/clients/panel-view.ts';
 import { setUiState } from '../../../app/store/playground-store.ts';
-import { usePage, usePlayground } from '../../context/playground-context.tsx';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import { usePage, usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import type { IconName } from '../../components/icons.ts';
 import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';

@@ -1,8 +1,7 @@
 import { useMemo } from 'react';
 import { committedSeries, lagSeries, offsetSeries, positionSeries } from '../../../projection/metrics/jmx.ts';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { lagSamples } from '../../charts/lag-samples.ts';
-import { usePlayground } from '../../context/playground-context.tsx';
+import { usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { LineChart, type NamedLine } from '../../charts/LineChart.tsx';
 import { useSeries } from '../../charts/use-series.ts';
 import { measure } from '../../interactions/measure.ts';

@@ -3,8 +3,8 @@ import type { Workload } from '../../../engine/client/producer/producer-state.ts
 import type { InputFile } from '../../../app/files/dropped-file.ts';
 import { LINE_LIMITS, readLines, readTextFile, type LinesError } from '../../../app/files/read-lines.ts';
 import { byteSize } from '../../../projection/narration/format.ts';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { FileButton } from '../../components/FileButton.tsx';
+import { usePanelStrings } from '../../context/playground-context.tsx';
 
 interface LinesControlsProps {
   readonly workload: Workload;

@@ -1,5 +1,4 @@
-import { usePlayground } from '../../context/playground-context.tsx';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import { usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { StepSlider } from '../../components/StepSlider.tsx';
 import { Choice } from './Choice.tsx';
 import { useAlterGroup } from './use-alter-group.ts';

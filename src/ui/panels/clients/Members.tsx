@@ -1,7 +1,6 @@
 import type { GroupMemberView, GroupView } from '../../../projection/groups-view.ts';
 import type { ConsumerView } from '../../../projection/machines-view.ts';
-import { usePlayground } from '../../context/playground-context.tsx';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import { usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';
 import { WhyButton } from '../why/WhyButton.tsx';

@@ -1,7 +1,6 @@
 import type { Workload } from '../../../engine/client/producer/producer-state.ts';
 import { byteSize } from '../../../projection/narration/format.ts';
-import { usePage, usePlayground } from '../../context/playground-context.tsx';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import { usePage, usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import type { SentCommands } from '../../components/sent.ts';
 import { StepSlider } from '../../components/StepSlider.tsx';
 import { sendWithOutcome } from '../../menus/use-send.ts';

@@ -1,8 +1,7 @@
 import { METRICS, seriesOf, type Metric } from '../../../projection/metrics/jmx.ts';
 import type { ProducerInternalsView } from '../../../projection/producer/producer-view.ts';
 import { byteSize } from '../../../projection/narration/format.ts';
-import { usePlayground, usePage } from '../../context/playground-context.tsx';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import { usePlayground, usePage, usePanelStrings } from '../../context/playground-context.tsx';
 import { useSeries } from '../../charts/use-series.ts';
 import { MetricChart } from '../metrics/MetricsPanel.tsx';
 import { WhyButton } from '../why/WhyButton.tsx';

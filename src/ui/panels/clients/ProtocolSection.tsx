@@ -1,7 +1,6 @@
 import type { GroupView } from '../../../projection/groups-view.ts';
 import { otherProtocolChoice } from '../../context/other-choices.ts';
-import { usePage, usePlayground } from '../../context/playground-context.tsx';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import { usePage, usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 
 /**

@@ -1,8 +1,7 @@
 import { scaleLinear } from 'd3-scale';
 import { useRef } from 'react';
 import type { RebalanceMember, RebalanceView } from '../../../projection/clients/panel-view.ts';
-import { usePlayground } from '../../context/playground-context.tsx';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import { usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { useSize } from '../../interactions/use-size.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
 import { SvgText } from '../../stage/SvgText.tsx';

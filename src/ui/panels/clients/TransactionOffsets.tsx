@@ -1,8 +1,7 @@
 import { useState } from 'react';
 import type { Command } from '../../../engine/world/command.ts';
 import type { ConsumerView } from '../../../projection/machines-view.ts';
-import { usePlayground } from '../../context/playground-context.tsx';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import { usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { useSend } from '../../menus/use-send.ts';
 
 type SendOffsets = Extract<Command, { type: 'sendOffsetsToTransaction' }>;

@@ -1,10 +1,10 @@
 import type { TransactionView } from '../../../projection/producer/producer-view.ts';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { Pairs, type Pair } from '../../components/Pairs.tsx';
 import { useSend } from '../../menus/use-send.ts';
 import { mayCall, TRANSACTION_CALLS } from './transaction-calls.ts';
 import { TransactionCharts } from './TransactionCharts.tsx';
 import { TransactionOffsets } from './TransactionOffsets.tsx';
+import { usePanelStrings } from '../../context/playground-context.tsx';
 
 /** Shows a transactional producer's state and partitions, with controls to begin and end a transaction. */
 export function TransactionSection({

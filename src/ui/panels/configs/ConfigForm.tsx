@@ -6,9 +6,9 @@ import {
   type ConfigRow,
   type ConfigSubject,
 } from '../../../projection/configs/config-rows.ts';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { Progress } from '../../commands/Progress.tsx';
 import { useCommand } from '../../commands/use-command.ts';
+import { usePanelStrings } from '../../context/playground-context.tsx';
 
 interface ConfigFormProps {
   readonly row: ConfigRow;

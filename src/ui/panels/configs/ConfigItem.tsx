@@ -1,16 +1,15 @@
 import { Fragment, useState, type ReactNode } from 'react';
 import type { ConfigRow, ConfigSubject } from '../../../projection/configs/config-rows.ts';
 import { readableAmount } from '../../../projection/configs/readable-amount.ts';
-import { usePlayground } from '../../context/playground-context.tsx';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import { usePanelStrings } from '../../context/playground-context.tsx';
 import { Prose } from '../../glossary/Prose.tsx';
 import { ConfigForm } from './ConfigForm.tsx';
 import { describeConfig } from './config-description.ts';
 
 /** Shows a config's effective value, description, source and Kafka default. Dynamic configs can be edited in place. */
 export function ConfigItem({ row, subject }: { readonly row: ConfigRow; readonly subject: ConfigSubject }) {
-  const strings = usePanelStrings().configs;
-  const language = usePlayground((state) => state.preferences.language);
+  const dictionary = usePanelStrings();
+  const strings = dictionary.configs;
   const [isOpen, setOpen] = useState(false);
   const { name, value, kafkaDefault, source, from } = row;
   const canChange = row.changeable && (row.obeyed || source !== 'kafka');
@@ -22,7 +21,7 @@ export function ConfigItem({ row, subject }: { readonly row: ConfigRow; readonly
         <Amount row={row} />
       </output>
       <p>
-        <Prose text={describeConfig(row, strings, language)} within="control" />
+        <Prose text={describeConfig(row, dictionary)} within="control" />
       </p>
       <p className="config-facts">
         <span className="config-source">

@@ -2,9 +2,11 @@ import { describe, expect, test } from 'vitest';
 import type { ConfigOwner } from '../../../engine/configs/config-tables.ts';
 import { supportedConfigs, topicConfigOf } from '../../../engine/configs/supported-configs.ts';
 import type { ConfigRow } from '../../../projection/configs/config-rows.ts';
-import { panelStringsEn as en } from '../../i18n/panel-strings-en.ts';
-import { panelStringsKo as ko } from '../../i18n/panel-strings-ko.ts';
-import { describeConfig, DESCRIPTIONS } from './config-description.ts';
+import { panelStringsEn as en, panelStringsEn } from '../../i18n/panel-strings-en.ts';
+import { panelStringsKo as ko, panelStringsKo } from '../../i18n/panel-strings-ko.ts';
+import { describeConfig } from './config-description.ts';
+
+const DICTIONARIES = { en: panelStringsEn, ko: panelStringsKo };
 
 const OWNERS: readonly ConfigOwner[] = ['topic', 'broker', 'producer', 'consumer'];
 
@@ -35,7 +37,7 @@ describe.each(['en', 'ko'] as const)('config descriptions in %s', (language) => 
 
   test.each(OWNERS)('describes every supported %s config', (owner) => {
     const meanings = supportedInAnyRelease(owner).map(
-      (name) => [name, describeConfig(row(owner, name), strings, language)] as const,
+      (name) => [name, describeConfig(row(owner, name), DICTIONARIES[language])] as const,
     );
     expect(meanings.filter(([, meaning]) => meaning === strings.idle || !meaning.endsWith('.'))).toEqual([]);
   });
@@ -43,10 +45,12 @@ describe.each(['en', 'ko'] as const)('config descriptions in %s', (language) => 
   test('describes no unsupported config', () => {
     for (const owner of OWNERS) {
       const obeyed = supportedInAnyRelease(owner);
-      expect(Object.keys(DESCRIPTIONS[language][owner]).filter((name) => !obeyed.includes(name))).toEqual([]);
+      expect(
+        Object.keys(DICTIONARIES[language].configMeanings[owner]).filter((name) => !obeyed.includes(name)),
+      ).toEqual([]);
     }
     const clients = new Set([...supportedInAnyRelease('producer'), ...supportedInAnyRelease('consumer')]);
-    expect(Object.keys(DESCRIPTIONS[language].client).filter((name) => !clients.has(name))).toEqual([]);
+    expect(Object.keys(DICTIONARIES[language].configMeanings.client).filter((name) => !clients.has(name))).toEqual([]);
   });
 
   test('mentions when a limit is approximate', () => {
@@ -60,12 +64,12 @@ describe.each(['en', 'ko'] as const)('config descriptions in %s', (language) => 
       ['consumer', 'max.partition.fetch.bytes', firstBatch],
     ] as const;
     for (const [owner, name, caveat] of caveats)
-      expect(describeConfig(row(owner, name), strings, language)).toContain(caveat[language]);
+      expect(describeConfig(row(owner, name), DICTIONARIES[language])).toContain(caveat[language]);
   });
 
   test('marks unsupported and unknown configs, and names the topic config for a broker default', () => {
-    expect(describeConfig(row('broker', 'num.io.threads', false), strings, language)).toBe(strings.idle);
-    expect(describeConfig(row('broker', 'no.such', false, 'UNKNOWN'), strings, language)).toBe(strings.unknown);
-    expect(describeConfig(row('broker', 'log.retention.hours'), strings, language)).toContain('retention.ms');
+    expect(describeConfig(row('broker', 'num.io.threads', false), DICTIONARIES[language])).toBe(strings.idle);
+    expect(describeConfig(row('broker', 'no.such', false, 'UNKNOWN'), DICTIONARIES[language])).toBe(strings.unknown);
+    expect(describeConfig(row('broker', 'log.retention.hours'), DICTIONARIES[language])).toContain('retention.ms');
   });
 });

@@ -1,19 +1,10 @@
 import type { ConfigRow } from '../../../projection/configs/config-rows.ts';
-import type { Language } from '../../../projection/narration/sentence.ts';
-import { configMeaningsEn } from '../../i18n/config-meanings-en.ts';
-import { configMeaningsKo } from '../../i18n/config-meanings-ko.ts';
-import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';
-
-type ConfigStrings = PanelDictionary['configs'];
-
-/** Both languages are bundled here, because only the Configs panel needs them. */
-export const DESCRIPTIONS = { en: configMeaningsEn, ko: configMeaningsKo };
+import type { PanelStrings } from '../../i18n/panel-strings-en.ts';
 
 /** Returns a config's one-sentence description, or a note that it has no effect. */
-export function describeConfig(row: ConfigRow, strings: ConfigStrings, language: Language): string {
+export function describeConfig(row: ConfigRow, { configs: strings, configMeanings: meanings }: PanelStrings): string {
   const { owner, name, topicConfig } = row;
   if (!row.obeyed) return row.type === 'UNKNOWN' ? strings.unknown : strings.idle;
-  const meanings = DESCRIPTIONS[language];
   const own =
     sentence(meanings[owner], name) ??
     (owner === 'producer' || owner === 'consumer' ? sentence(meanings.client, name) : undefined);

@@ -6,8 +6,7 @@ import {
   type ControllerView,
 } from '../../../projection/controller/controller-view.ts';
 import { focusKey } from '../../../app/store/selectors.ts';
-import { usePage, usePlayground } from '../../context/playground-context.tsx';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import { usePage, usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useTallest } from '../../interactions/use-tallest.ts';
 import { WhyButton } from '../why/WhyButton.tsx';

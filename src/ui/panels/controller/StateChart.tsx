@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import type { TransitionTable } from '../../../projection/controller/controller-view.ts';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { layoutStatechart, type PlacedEdge, type PlacedState } from '../../layout/statechart-layout.ts';
 import { SvgText } from '../../stage/SvgText.tsx';
+import { usePanelStrings } from '../../context/playground-context.tsx';
 
 interface StateChartProps<State extends string> {
   /** True if the chart tracks a single item, so counts are hidden. */

@@ -1,9 +1,9 @@
 import { useEffect, useRef, type KeyboardEvent } from 'react';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { revealRow, useVirtual } from '../../interactions/use-virtual.ts';
 import type { HighlightRange } from './HexView.tsx';
 import type { SpanRow } from './span-rows.ts';
 import { nameOf, valueOf } from './span-text.ts';
+import { usePanelStrings } from '../../context/playground-context.tsx';
 
 const ROW_PX = 24;
 

@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react';
-import { usePage, usePlayground } from '../../context/playground-context.tsx';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
+import { usePage, usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import type { MetadataLogView, MetadataRow } from '../../../projection/metadata-log/metadata-log-view.ts';
 import { summarizeRecord } from './summarize-record.ts';
 

@@ -1,9 +1,8 @@
 import { useMemo, useState } from 'react';
 import { METRICS, partitionMetrics, seriesOf, type Metric, type MetricOwner } from '../../../projection/metrics/jmx.ts';
 import { focusKey, isAwaitingFirstView } from '../../../app/store/selectors.ts';
-import { usePlayground } from '../../context/playground-context.tsx';
+import { usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { usePaletteHandle } from '../../context/palette-handles.ts';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { LineChart, type NamedLine } from '../../charts/LineChart.tsx';
 import { useSeries } from '../../charts/use-series.ts';
 import { Icon } from '../../components/Icon.tsx';

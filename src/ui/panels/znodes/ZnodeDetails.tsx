@@ -8,9 +8,8 @@ import type {
   ZnodesHead,
 } from '../../../projection/znodes/znodes-view.ts';
 import { isTimeAdvancing } from '../../../app/store/selectors.ts';
-import { usePlayground } from '../../context/playground-context.tsx';
+import { usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { usePaletteHandle } from '../../context/palette-handles.ts';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { Pairs } from '../../components/Pairs.tsx';
 import { useTallest } from '../../interactions/use-tallest.ts';
 import { clockText } from '../../layout/timeline-layout.ts';

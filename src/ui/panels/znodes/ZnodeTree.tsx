@@ -8,9 +8,8 @@ import {
   type ZnodesView,
 } from '../../../projection/znodes/znodes-state.ts';
 import type { ZnodeRow } from '../../../projection/znodes/znodes-view.ts';
-import { usePlayground } from '../../context/playground-context.tsx';
+import { usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { usePaletteHandle } from '../../context/palette-handles.ts';
-import { usePanelStrings } from '../../context/use-panel-strings.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { measure } from '../../interactions/measure.ts';
 import { useMedia } from '../../interactions/use-media.ts';

@@ -4,13 +4,13 @@ import {
   shareStateAt,
   type ShareGroupView,
 } from '../../../projection/share-groups-view.ts';
-import { useShareStrings } from './use-share-strings.ts';
 import { useState } from 'react';
 import { Icon } from '../../components/Icon.tsx';
+import { usePanelStrings } from '../../context/playground-context.tsx';
 
 /** Lists the deliveries of the record that failed last. */
 export function Deliveries({ group }: { readonly group: ShareGroupView }) {
-  const strings = useShareStrings();
+  const strings = usePanelStrings().shareGroups;
   const [dismissed, setDismissed] = useState('');
   const latest = latestFailureOf(group.partitions);
   if (latest === undefined) return null;

@@ -6,7 +6,7 @@ import { sizeOf } from '../../../projection/processing/ranges.ts';
 import type { ShareGroupView } from '../../../projection/share-groups-view.ts';
 import { shareConsumerSpec } from '../../../scenario/format/building-blocks.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { usePlayground, useStrings, usePanelStrings } from '../../context/playground-context.tsx';
 import { useSend } from '../../menus/use-send.ts';
 import { useIsMarked } from '../simple/CardParts.tsx';
 import { writerOf } from '../simple/partition-clients.ts';
@@ -14,7 +14,6 @@ import { shortValue } from './LaneCells.tsx';
 import { MemberHeader } from './MemberCard.tsx';
 import { ReaderMarks } from './ReaderCard.tsx';
 import { useSecondsLeft } from './ShareStates.tsx';
-import { useShareStrings } from './use-share-strings.ts';
 
 interface GroupProps {
   readonly group: ShareGroupView;
@@ -27,7 +26,7 @@ const OVERRUN_MS = 5000;
 /** Shows a share group with its limits, its members and its tally. */
 export function ShareGroupCard({ reader, group, topic }: GroupProps & { readonly reader: ShownReader }) {
   const texts = useStrings().stage.partitions.group;
-  const strings = useShareStrings();
+  const strings = usePanelStrings().shareGroups;
   const { groupId, limits } = group;
   const partitions = group.partitions.filter(({ key }) => splitKey(key).topic === topic);
   return (
@@ -78,7 +77,7 @@ export function ShareGroupCard({ reader, group, topic }: GroupProps & { readonly
 
 /** Sends the value on which the group's consumers fail. A group that has not started would begin after it. */
 function PoisonButton({ group: { groupId, partitions }, topic }: GroupProps) {
-  const strings = useShareStrings();
+  const strings = usePanelStrings().shareGroups;
   const send = useSend();
   const value = usePlayground(({ view, uiState }) =>
     uiState.revealed === null
@@ -101,7 +100,7 @@ function PoisonButton({ group: { groupId, partitions }, topic }: GroupProps) {
 
 function ShareMember({ member, group, topic }: GroupProps & { readonly member: Member }) {
   const texts = useStrings().stage.partitions.member;
-  const strings = useShareStrings();
+  const strings = usePanelStrings().shareGroups;
   const { host, name, process, status, isSlow } = member;
   const isMarked = useIsMarked(host);
   const numbers = member.partitions
@@ -146,7 +145,7 @@ function HeldRecord({
   readonly group: ShareGroupView;
 }) {
   const { lane } = useStrings().stage.partitions;
-  const strings = useShareStrings();
+  const strings = usePanelStrings().shareGroups;
   const current = usePlayground(({ view }) => view.consumers.find((one) => one.host === host)?.share?.current ?? null);
   const held = partitions.flatMap(({ key, records }) =>
     records

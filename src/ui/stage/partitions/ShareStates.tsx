@@ -1,7 +1,6 @@
 import { shareStateAt, type SharePartitionView, type ShareRecords } from '../../../projection/share-groups-view.ts';
-import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings, usePanelStrings } from '../../context/playground-context.tsx';
 import { xOfOffset, type Slot } from '../../layout/lane-layout.ts';
-import { useShareStrings } from './use-share-strings.ts';
 import '../../theme/share-groups.css';
 import { measure } from '../../interactions/measure.ts';
 import { fitName } from '../../layout/text-measure.ts';
@@ -16,7 +15,7 @@ interface ShareStatesProps {
 
 /** Shows a share group's start offset, and its state of each record under that record. A click on a state asks Why?. */
 export function ShareStates({ groupId, partition, slots, highWatermark, width }: ShareStatesProps) {
-  const strings = useShareStrings();
+  const strings = usePanelStrings().shareGroups;
   const { key, startOffset } = partition;
   const x = startOffset === null ? 0 : xOfOffset(slots, startOffset) - 1;
   return (
@@ -53,7 +52,7 @@ function StateCell({
   readonly record: ShareRecords;
 }) {
   const { playground } = usePage();
-  const strings = useShareStrings();
+  const strings = usePanelStrings().shareGroups;
   const { lane } = useStrings().stage.partitions;
   const seconds = useSecondsLeft(lock);
   const lockMs = usePlayground(({ view }) => view.shareGroups.find((one) => one.groupId === groupId)?.limits?.lockMs);
@@ -96,7 +95,7 @@ function StateIcon({ state, remaining }: { readonly state: ShareRecords['state']
 }
 
 export function ShareLegend() {
-  const { states, legend } = useShareStrings();
+  const { states, legend } = usePanelStrings().shareGroups;
   return (
     <p className="lane-legend when-tall">
       {(['available', 'acquired', 'acknowledged', 'archived'] as const).map((state) => (

@@ -1,0 +1,21 @@
+/** The events that a step can wait for. Each follows "When". */
+export const runEventsEn = {
+  joinsIsr: (id: number, key: string) => `broker ${id} joins the ISR of ${key}`,
+  leavesIsr: (id: number, key: string) => `broker ${id} leaves the ISR of ${key}`,
+  leaderless: (key: string) => `${key} is left without a leader`,
+  elected: (key: string) => `a new leader of ${key} is elected`,
+  fenced: (id: number) => `broker ${id} is fenced`,
+  registers: (id: number) => `broker ${id} registers`,
+  truncates: (id: number, key: string) => `broker ${id} truncates ${key}`,
+  newController: 'a new controller takes over',
+  segmentsDeleted: (key: string) => `segments of ${key} are deleted`,
+  compacted: (key: string) => `${key} is compacted`,
+  rebalances: (group: string) => `group ${group} starts to rebalance`,
+  assigned: (group: string) => `group ${group} gets a new assignment`,
+  commits: (group: string) => `group ${group} commits offsets`,
+  acknowledged: (key: string) => `a write to ${key} is acknowledged`,
+  writeFails: (key: string) => `a write to ${key} fails`,
+  reads: (client: string, value: string) => `${client} reads “${value}”`,
+  committed: 'a transaction is committed',
+  aborted: 'a transaction is aborted',
+};

@@ -1,0 +1,10 @@
+import type { topicSettingsEn } from './topic-settings-en.ts';
+
+export const topicSettingsKo: typeof topicSettingsEn = {
+  topic: '토픽',
+  topics: '토픽',
+  factor: '복제 계수',
+  minIsr: '최소 ISR',
+  assumed: '(가정)',
+  more: (count) => ` 외 ${count}개`,
+};
