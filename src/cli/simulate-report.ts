@@ -15,6 +15,7 @@ import { describeChange } from '../simulation/fixes.ts';
 import type { ConfigChange } from '../simulation/fixes-apply.ts';
 import type { SharedRun } from '../scenario/links/shared-run.ts';
 import { describeSettings } from '../simulation/topic-settings.ts';
+import { pluralize } from '../projection/words-en.ts';
 
 type AnyFailure = Counterexample | SwarmFailure;
 
@@ -105,7 +106,7 @@ export function resultAsJson({
 
 export function resultAsText(result: SimulationResult): readonly string[] {
   const { job, topics, seedCount, seconds, paths, exemptions, failures, found, fix, out } = result;
-  const tried = `${plural(seedCount, 'schedule')} in ${seconds.toFixed(1)} s`;
+  const tried = `${pluralize(seedCount, 'schedule')} in ${seconds.toFixed(1)} s`;
   const rows = (counts: ReadonlyMap<string, number>): string[] =>
     [...counts].map(([name, count]) => `  ${String(count || 'never').padStart(6)}  ${name}`);
   const head =
@@ -135,7 +136,7 @@ export function resultAsText(result: SimulationResult): readonly string[] {
       ? 'This is allowed by these settings and faults: Kafka does not promise more.'
       : `This is an engine bug in Highwater${'violation' in found.shrunk ? `: ${engineBug}` : ''}.`,
     '',
-    `${plural(scenario.commands.length, 'command')}${scenario.commands.length < originalCount ? `, shrunk from ${originalCount}` : ''}:`,
+    `${pluralize(scenario.commands.length, 'command')}${scenario.commands.length < originalCount ? `, shrunk from ${originalCount}` : ''}:`,
     ...scenario.commands.map(({ atMs, command }) => `  ${formatTime(atMs * 1000)}  ${commandLine(command)}`),
     ...(scenario.cluster.producers.some(({ config }) => config.recordCount !== 0)
       ? ['The producers also send numbered records by themselves.']
@@ -163,11 +164,11 @@ function topicLines(topics: SearchTopics | null): readonly string[] {
     );
   if (similar.length > 0)
     lines.push(
-      `Not searched: ${plural(similar.length, 'topic')} with the same replication factor, min ISR and unclean election setting as a topic that has a producer.`,
+      `Not searched: ${pluralize(similar.length, 'topic')} with the same replication factor, min ISR and unclean election setting as a topic that has a producer.`,
     );
   if (unacknowledged.length > 0)
     lines.push(
-      `Not searched: ${plural(unacknowledged.length, 'topic')} whose producer gets no acknowledgment even without faults (${unacknowledged.join(', ')}).`,
+      `Not searched: ${pluralize(unacknowledged.length, 'topic')} whose producer gets no acknowledgment even without faults (${unacknowledged.join(', ')}).`,
     );
   return lines;
 }
@@ -176,8 +177,4 @@ function topicLines(topics: SearchTopics | null): readonly string[] {
 function commandLine(command: Command): string {
   const { type, ...args } = command;
   return plainCommand(command) ?? `${type}(${JSON.stringify(args)})`;
-}
-
-function plural(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }

@@ -6,6 +6,7 @@ import type { World } from '../engine/world/world-state.ts';
 import { leadersOf, runningBrokers } from './leaders.ts';
 import { firstEpochMismatch } from './replica-rows.ts';
 import type { CommitView, EpochSpan, PartitionKey } from './view.ts';
+import { parsePartitionName } from '../engine/kernel/partition-name.ts';
 
 /** What was committed in a partition at some time. */
 export interface CommitPoint extends Pick<CommitView, 'highWatermark' | 'rollback'> {
@@ -48,7 +49,7 @@ export class CommitHistory {
   traced({ event, id: { atUs, machine } }: TraceRecord, world: World): void {
     if (event.type === 'TopicDeleted')
       for (const key of this.points.keys())
-        if (key.replace(/-\d+$/, '') === event.topic) this.add(key, { ...NOTHING_COMMITTED, atUs });
+        if (parsePartitionName(key).topic === event.topic) this.add(key, { ...NOTHING_COMMITTED, atUs });
     if (event.type !== 'BecameLeader' && (event.type !== 'HighWatermarkAdvanced' || event.role !== 'leader')) return;
     const { leaderEpoch, highWatermark } = event;
     const key = `${event.topic}-${event.partition}`;

@@ -8,8 +8,7 @@ import { newPlayer, playUntil } from '../runtime/in-process/player.ts';
 import { compaction } from '../scenario/built-in/compaction.ts';
 import { holesOf } from './log-holes.ts';
 import { projectView } from './cluster/project.ts';
-import type { OffsetRange } from './view.ts';
-import { NEWEST_OFFSETS } from './view.ts';
+import { type OffsetRange, NEWEST_OFFSETS } from './view.ts';
 
 const allocate = (sizeBytes: number): Uint8Array => new Uint8Array(sizeBytes);
 

@@ -1,6 +1,7 @@
 import type { PermittedLoss } from '../engine/invariants/invariant.ts';
 import { plainName } from '../engine/invariants/topic-identities.ts';
 import type { EventView, LossView } from './view.ts';
+import { parsePartitionName } from '../engine/kernel/partition-name.ts';
 
 const NO_LOSSES: readonly LossView[] = [];
 
@@ -30,6 +31,6 @@ export function withoutDeletedTopics(
   for (const { event, atUs } of events) if (event.type === 'TopicDeleted') deletedAtUs.set(event.topic, atUs);
   return lost.filter(({ at, partition, recordCount }) => {
     const key = plainName(partition);
-    return recordCount > 0 && at.atUs > (deletedAtUs.get(key.slice(0, key.lastIndexOf('-'))) ?? -1);
+    return recordCount > 0 && at.atUs > (deletedAtUs.get(parsePartitionName(key).topic) ?? -1);
   });
 }

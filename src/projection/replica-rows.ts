@@ -25,8 +25,15 @@ import { findPartition } from '../engine/broker/metadata/metadata-cache.ts';
 import type { DiskState } from '../engine/machine/contract.ts';
 import { holesOf, NO_HOLES, type LogPart } from './log-holes.ts';
 import { memoize } from './memoize.ts';
-import type { DiskView, EpochSpan, FollowerView, PartitionView, ReplicaView, OffsetRange } from './view.ts';
-import { NEWEST_OFFSETS } from './view.ts';
+import {
+  type DiskView,
+  type EpochSpan,
+  type FollowerView,
+  type PartitionView,
+  type ReplicaView,
+  type OffsetRange,
+  NEWEST_OFFSETS,
+} from './view.ts';
 
 /** The files and codecs from which a broker's replicas are read. */
 export interface ReplicaSource {

@@ -19,10 +19,10 @@ import { formatAddress } from './gateway/advertise.ts';
 import type { Gateway } from './gateway/gateway.ts';
 import type { BrokerState } from '../engine/broker/state/broker-state.ts';
 import { groupsOf } from '../projection/groups/project-groups.ts';
-import { splitKey } from '../projection/lanes/readers.ts';
 import { javaHashCode, kafkaAbs } from '../engine/protocol/murmur2.ts';
 import { shareLagOf } from '../projection/share-groups-view.ts';
 import { shareGroupsOf } from '../projection/share-groups/project-share-groups.ts';
+import { parsePartitionName } from '../engine/kernel/partition-name.ts';
 
 export function describeCluster(world: World, gateway: Gateway): ClusterDescription {
   const image = clusterImage(world);
@@ -73,7 +73,7 @@ function describeShareGroups(world: World): GroupDescription[] {
         const image = partitions.find(({ key }) => key === one.key);
         const log = image === undefined ? null : leaderLog(world, image);
         return {
-          ...splitKey(one.key),
+          ...parsePartitionName(one.key),
           committedOffset: one.startOffset,
           lag: log === null ? null : shareLagOf(one, log.highWatermark),
         };
@@ -88,7 +88,7 @@ function describeShareGroups(world: World): GroupDescription[] {
           memberId,
           clientId,
           groupInstanceId: null,
-          assignment: assignment.map(splitKey),
+          assignment: assignment.map(parsePartitionName),
         })),
         offsets,
         lag: lags.length === 0 ? null : lags.reduce((sum, lag) => sum + lag),
@@ -107,7 +107,7 @@ function describeConsumerGroups(world: World): GroupDescription[] {
       memberId,
       clientId,
       groupInstanceId,
-      assignment: assignment.map(splitKey),
+      assignment: assignment.map(parsePartitionName),
     })),
     offsets: offsets.map(({ topic, partition, committedOffset, lag }) => ({ topic, partition, committedOffset, lag })),
     lag: offsets.some(({ lag }) => lag !== null) ? total : null,

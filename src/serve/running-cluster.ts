@@ -7,7 +7,7 @@ import type { Runner } from '../engine/machine/runner.ts';
 import { brokerHost, brokerIdOf, controllerHost } from '../engine/metadata/hosts.ts';
 import { clusterImage, serversOf } from '../engine/world/cluster-image.ts';
 import type { Command } from '../engine/world/command.ts';
-import { runnerOf, type IssuedCommand } from '../engine/world/world-state.ts';
+import { runnerOf, type IssuedCommand, isCut } from '../engine/world/world-state.ts';
 import { parseCommand } from '../scenario/format/parse-command.ts';
 import { isObject } from '../scenario/format/schema.ts';
 import {
@@ -38,7 +38,6 @@ import { parseFault, parseTopicOptions, topicSpec } from './options.ts';
 import type { ServedRun } from './run/served-run.ts';
 import { waitUntil } from './wait.ts';
 import { GROUP_METADATA_TOPIC, TRANSACTION_STATE_TOPIC } from '../engine/broker/metadata/internal-topics.ts';
-import { isCut } from '../engine/world/world-state.ts';
 import type { ZoneAction } from '../engine/world/zone-spec.ts';
 import { isIsolated, zonesOf } from '../engine/world/zones.ts';
 

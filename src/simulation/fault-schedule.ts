@@ -1,6 +1,6 @@
 import type { PartitionImage } from '../engine/metadata/cluster-image.ts';
 import { violationsOf } from '../engine/invariants/checker.ts';
-import { FAULT_SOURCES, type Fault, type FaultSource } from './faults.ts';
+import { FAULT_SOURCES, type Fault, type FaultSource, isPowerCut } from './faults.ts';
 import type { TraceEvent } from '../projection/view.ts';
 import type { Player } from '../runtime/in-process/player.ts';
 import type { TraceRecord } from '../engine/machine/contract.ts';
@@ -9,7 +9,6 @@ import { type Prng, pick, oneIn } from './prng.ts';
 import type { TimedCommand } from '../engine/world/scenario.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 import { issueCommand, nextWorldEventUs } from '../engine/world/world.ts';
-import { isPowerCut } from './faults.ts';
 import { numberConfig } from '../engine/configs/effective-configs.ts';
 
 /** What a random schedule may contain. The schedule itself is drawn while it plays, so that it can react to the run. */

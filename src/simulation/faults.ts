@@ -3,14 +3,13 @@ import { type World, runnerOf } from '../engine/world/world-state.ts';
 import { type Prng, pick, oneIn } from './prng.ts';
 import type { PartitionImage } from '../engine/metadata/cluster-image.ts';
 import type { FaultKind } from './fault-kinds.ts';
-import type { MachineRole } from '../engine/machine/contract.ts';
+import type { MachineRole, TraceRecord } from '../engine/machine/contract.ts';
 import { rolesOf } from '../engine/machine/runner.ts';
 import { brokerHost } from '../engine/metadata/hosts.ts';
 import { serversOf, clusterImage } from '../engine/world/cluster-image.ts';
 import { ADMIN_HOST } from '../engine/world/cluster.ts';
 import { brokerInProcess } from '../engine/machine/process-kinds.ts';
 import { groupMembersOf } from './search-groups.ts';
-import type { TraceRecord } from '../engine/machine/contract.ts';
 import { zonesOf } from '../engine/world/zones.ts';
 
 /** The commands that cause a fault, and those that end it. The world rejects the ones that do not apply. */

@@ -11,7 +11,7 @@ import { type Counterexample, violationIn } from './counterexample.ts';
 import { applyChanges, BROKER_DEFAULTS, type ConfigChange } from './fixes-apply.ts';
 import { groupRemedies } from './fixes-groups.ts';
 import { isPowerCut } from './faults.ts';
-import { pluralize } from '../projection/narration/format.ts';
+import { pluralize } from '../projection/words-en.ts';
 
 export interface Fix {
   readonly changes: readonly ConfigChange[];

@@ -1,6 +1,6 @@
 import { mapValues } from '../engine/kernel/persistent-map.ts';
 import type { Command } from '../engine/world/command.ts';
-import { runnerOf, type World } from '../engine/world/world-state.ts';
+import { runnerOf, type World, isCut } from '../engine/world/world-state.ts';
 import { STABLE_TOPIC } from './operator.ts';
 import { brokerHost } from '../engine/metadata/hosts.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
@@ -8,7 +8,6 @@ import type { ConsumerSpec } from '../engine/world/command-fields.ts';
 import type { Prng } from './prng.ts';
 import { isSwarmProcessor } from './processors.ts';
 import { consumerInProcess } from '../engine/machine/process-kinds.ts';
-import { isCut } from '../engine/world/world-state.ts';
 import { isShareWorker } from './share-workers.ts';
 
 /** The consumer group whose members and faults are derived from the seed. */

@@ -1,7 +1,6 @@
 import type { Scenario, ClusterSpec } from '../engine/world/scenario.ts';
-import { controllersOf, zooKeeperHostsOf } from '../engine/world/control-plane-spec.ts';
+import { controllersOf, zooKeeperHostsOf, withQuorumSize } from '../engine/world/control-plane-spec.ts';
 import { clientsOf } from '../engine/world/client-kinds.ts';
-import { withQuorumSize } from '../engine/world/control-plane-spec.ts';
 
 /** A run that fails. Its scenario has only the commands that were accepted, and ends when the failure shows. */
 export interface Failure {

@@ -3,6 +3,8 @@ import type { FeatureSwitches } from '../engine/protocol/features.ts';
 import { playAndHeal, randomFaults } from './swarm.ts';
 import { swarmScenario, swarmSettingsOf } from './swarm-scenario.ts';
 import type { SwarmSettings } from './swarm-settings.ts';
+import { RegressionScript } from './regression-script.test-support.ts';
+import type { TraceRecord } from '../engine/machine/contract.ts';
 
 const BEFORE_KIP_497: FeatureSwitches = { isrWriter: 'leader', truncation: 'commonEpoch', holdsBelowMinIsr: false };
 const BEFORE_KIP_320: FeatureSwitches = { ...BEFORE_KIP_497, fencesLeaderEpochs: false, fencesBrokerEpochs: false };
@@ -13,24 +15,41 @@ const RULES: readonly (readonly [string, FeatureSwitches])[] = [
   ['2.6', BEFORE_KIP_497],
 ];
 
-/** Under legacy rules, diverging logs and lost records are expected, and the checker explains them. */
-const EXPECTED_FAILURES = /differ after healing|lacks the acknowledged record|have different latest records/;
-
-test.each(RULES)('recovers from faults and explains all losses under the rules of %s', (_, features) => {
-  const settings: SwarmSettings = {
-    ...swarmSettingsOf(8, 'zookeeper'),
-    timing: 'classroom',
-    brokerCount: 3,
-    replicationFactor: 3,
-    isTransactional: false,
-    groupProtocol: 'classic',
-    faults: ['kill', 'pause', 'cut', 'controller'],
-    faultCount: 8,
-  };
-  const scenario = swarmScenario(8, settings);
-  const { failure } = playAndHeal(
-    { ...scenario, cluster: { ...scenario.cluster, features } },
-    randomFaults(8, settings),
-  );
-  expect((failure?.detail.split('; ') ?? []).filter((problem) => !EXPECTED_FAILURES.test(problem))).toEqual([]);
-});
+test.each(RULES)(
+  'under the rules of %s, a deposed leader truncates its log, and the cluster recovers from random faults',
+  (_, features) => {
+    const settings: SwarmSettings = {
+      ...swarmSettingsOf(8, 'zookeeper'),
+      timing: 'classroom',
+      isSurvivable: false,
+      brokerCount: 3,
+      partitionCount: 1,
+      replicationFactor: 3,
+      isTransactional: false,
+      groupProtocol: 'classic',
+      faults: ['kill', 'pause', 'cut', 'controller'],
+      faultCount: 8,
+    };
+    const scenario = swarmScenario(8, settings);
+    const trace: TraceRecord[] = [];
+    const { failure } = playAndHeal(
+      { ...scenario, cluster: { ...scenario.cluster, features } },
+      (host) => {
+        const run = new RegressionScript(host.player, trace);
+        const { host: leader, topic, partition } = run.next('RecordsAppended', { topic: 'orders', role: 'leader' });
+        const followers = ['b1', 'b2', 'b3'].filter((broker) => broker !== leader);
+        run.links('cutLink', leader, ...followers);
+        run.next('RecordsAppended', { host: leader, topic, partition });
+        run.each('killProcess', leader);
+        run.next('BecameLeader', { topic, partition });
+        run.links('healLink', leader, ...followers);
+        run.each('start', leader);
+        const { reason } = run.next('LogTruncated', { host: leader, topic, partition });
+        expect(reason).toBe(features.truncation === 'highWatermark' ? 'highWatermark' : 'divergingEpoch');
+        randomFaults(8, settings)(host);
+      },
+      { onTrace: (record) => trace.push(record) },
+    );
+    expect(failure?.detail).toBeUndefined();
+  },
+);

@@ -1,6 +1,5 @@
 import { codecs } from '../runtime/compression/loaded-codecs.ts';
-import type { TraceHashState } from '../engine/kernel/hash.ts';
-import { combinedHash } from '../engine/kernel/hash.ts';
+import { type TraceHashState, combinedHash } from '../engine/kernel/hash.ts';
 import { drawAt, streamKey } from '../engine/kernel/random.ts';
 import type { InstantUs } from '../engine/kernel/units.ts';
 import type { Command } from '../engine/world/command.ts';

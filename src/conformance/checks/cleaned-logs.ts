@@ -1,4 +1,4 @@
-import { listPaths, readFile } from '../../engine/kernel/files.ts';
+import { listPaths, readFile, emptyTree, replaceFile, type FileTree } from '../../engine/kernel/files.ts';
 import { cleanableOf } from '../../engine/log/cleaner/cleanable.ts';
 import { CLEANER_DEFAULTS } from '../../engine/log/cleaner/cleaner-config.ts';
 import { cleanLog } from '../../engine/log/cleaner/clean-log.ts';
@@ -6,7 +6,6 @@ import { loadLog } from '../../engine/log/load.ts';
 import { resolveLogConfig } from '../../engine/log/log-config.ts';
 import { updateHighWatermark } from '../../engine/log/log-state.ts';
 import { batchBytesAt } from '../../engine/log/recovery.ts';
-import { emptyTree, replaceFile, type FileTree } from '../../engine/kernel/files.ts';
 import { performEffect } from '../../engine/kernel/perform-effect.ts';
 import type { DiskEffect } from '../../engine/kernel/system.ts';
 import { baseTimestamp, hasDeleteHorizon } from '../../engine/protocol/record-batch.ts';

@@ -1,5 +1,5 @@
 import type { BrokerId, LeaderEpoch, Offset, PartitionId } from '../kernel/units.ts';
-import type { OffsetRange } from '../protocol/offset-ranges.ts';
+import type { InclusiveRange } from '../protocol/offset-ranges.ts';
 import type { AcknowledgeType } from '../protocol/share-protocol.ts';
 import type { CommandOutput } from './command-result.ts';
 
@@ -67,7 +67,7 @@ export interface ByShareConsumer {
 export type ShareConsumerTrace =
   | (ByShareConsumer & {
       readonly type: 'ShareRecordsReceived';
-      readonly ranges: readonly (OffsetRange & { readonly deliveryCount: number })[];
+      readonly ranges: readonly (InclusiveRange & { readonly deliveryCount: number })[];
     })
   /** The application has finished with a record. Only a console consumer reports the complete `record`. */
   | (ByShareConsumer &
@@ -79,7 +79,7 @@ export type ShareConsumerTrace =
       })
   /** The leader confirmed an acknowledgment, or it failed with `error`. */
   | (ByShareConsumer &
-      OffsetRange & {
+      InclusiveRange & {
         readonly type: 'ShareAcknowledgeCompleted';
         readonly acknowledgeType: AcknowledgeType;
         readonly error: string | null;

@@ -1,5 +1,6 @@
 import { type Invariant, partitionKey } from './invariant.ts';
 import { missingCommittedBatch } from './isr-has-committed-records.ts';
+import { parsePartitionName } from '../kernel/partition-name.ts';
 
 /**
  * Checks that each eligible leader replica has the last committed batch, and by log matching all others (KIP-966). It is
@@ -12,7 +13,7 @@ export function elrHasCommittedRecords(): Invariant {
     events: ['TopicDeleted', 'ElrChanged', 'HighWatermarkAdvanced'],
     onTrace({ id, event }, checkerState) {
       if (event.type === 'TopicDeleted')
-        for (const key of elrs.keys()) if (key.slice(0, key.lastIndexOf('-')) === event.topic) elrs.delete(key);
+        for (const key of elrs.keys()) if (parsePartitionName(key).topic === event.topic) elrs.delete(key);
       if (event.type === 'ElrChanged') {
         if (event.elr.length === 0) elrs.delete(partitionKey(event));
         else elrs.set(partitionKey(event), event.elr);

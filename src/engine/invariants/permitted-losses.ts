@@ -3,6 +3,7 @@ import { cleanedBelow } from './cleaned-below.ts';
 import { partitionKey, type CheckerState, type EventOf, type LeaderAckState } from './invariant.ts';
 import { currentTopicName } from './topic-identities.ts';
 import { batchAt, firstWithin, shadowLog, type ShadowBatch } from './shadow-logs.ts';
+import { parsePartitionName } from '../kernel/partition-name.ts';
 
 type Part = { readonly topic: string; readonly partition: number };
 
@@ -138,7 +139,7 @@ function saveTruncatedBatches(checkerState: CheckerState, key: string, brokerId:
 /** Stops tracking a deleted topic, whose records do not count as lost. */
 function removeTopic({ leaderAcks }: CheckerState, topic: string): void {
   for (const key of leaderAcks.keys())
-    if (key.startsWith(topic) && key.slice(0, key.lastIndexOf('-')) === topic) leaderAcks.delete(key);
+    if (key.startsWith(topic) && parsePartitionName(key).topic === topic) leaderAcks.delete(key);
 }
 
 /** Returns whether this broker may still acknowledge a batch. */

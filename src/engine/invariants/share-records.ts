@@ -1,7 +1,7 @@
 import { SHARE_STATE_TOPIC } from '../broker/metadata/internal-topics.ts';
 import type { RecordState } from '../broker/shares/share-partition.ts';
 import type { OnSharePartition } from '../broker/shares/trace.ts';
-import { spliceRanges, rangesWithin, type OffsetRange, joinRanges } from '../protocol/offset-ranges.ts';
+import { spliceRanges, rangesWithin, type InclusiveRange, joinRanges } from '../protocol/offset-ranges.ts';
 import { exempt } from './exemptions.ts';
 import { type EventOf, partitionKey, type InvariantId, type Invariant, type CheckerState } from './invariant.ts';
 
@@ -51,7 +51,7 @@ function onLeader(
   };
 }
 
-interface KnownRange extends OffsetRange {
+interface KnownRange extends InclusiveRange {
   readonly state: RecordState;
   readonly clientId?: string;
 }

@@ -202,21 +202,3 @@ export function withFlippedBits(
     return copy;
   });
 }
-
-const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-const BASE64_VALUES = Uint8Array.from({ length: 128 }, (_, code) => BASE64.indexOf(String.fromCharCode(code)) & 63);
-
-/** Decodes valid base64 (RFC 4648 section 4). */
-export function base64Decode(text: string): Uint8Array {
-  const length = text.length - (text.endsWith('==') ? 2 : text.endsWith('=') ? 1 : 0);
-  const bytes = new Uint8Array(Math.floor((length * 3) / 4));
-  let [bits, bitCount, at] = [0, 0, 0];
-  for (let i = 0; i < length; i++) {
-    bits = (bits << 6) | (BASE64_VALUES[text.charCodeAt(i)] ?? 0);
-    bitCount += 6;
-    if (bitCount < 8) continue;
-    bitCount -= 8;
-    bytes[at++] = bits >> bitCount;
-  }
-  return bytes;
-}

@@ -20,3 +20,16 @@ export function parsePartitionName(name: string): { readonly topic: string; read
   const dash = name.lastIndexOf('-');
   return { topic: name.slice(0, dash), partition: Number(name.slice(dash + 1)) };
 }
+
+/** Groups partitions by topic in order of first appearance. */
+export function partitionsByTopic(
+  keys: readonly string[],
+): readonly { readonly topic: string; readonly partitions: readonly number[] }[] {
+  const topics = new Map<string, number[]>();
+  for (const { topic, partition } of keys.map(parsePartitionName)) {
+    const partitions = topics.get(topic);
+    if (partitions === undefined) topics.set(topic, [partition]);
+    else partitions.push(partition);
+  }
+  return [...topics].map(([topic, partitions]) => ({ topic, partitions }));
+}

@@ -126,7 +126,7 @@ function decodeLines<Entry>(
   };
 }
 
-function malformed(path: string, line: string): { readonly ok: false; readonly message: string } {
+export function malformed(path: string, line: string): { readonly ok: false; readonly message: string } {
   return { ok: false, message: `Malformed line in checkpoint file [${path}]: ${line}` };
 }
 

@@ -1,9 +1,8 @@
-import { copyLog } from './log-state.ts';
+import { copyLog, type LogState } from './log-state.ts';
 import { assignFields } from '../kernel/mutable.ts';
 import type { EpochMs, Offset } from '../kernel/units.ts';
 import { DELETED_SUFFIX } from './file-names.ts';
 import type { LogScope } from './log-scope.ts';
-import type { LogState } from './log-state.ts';
 import { markSnapshotsDeleted } from './producer-store.ts';
 import { filesOfSegment, type Segment } from './segment.ts';
 

@@ -1,5 +1,4 @@
-import type { LeaderEpoch, Offset } from '../kernel/units.ts';
-import { NO_EPOCH } from '../kernel/units.ts';
+import { type LeaderEpoch, type Offset, NO_EPOCH } from '../kernel/units.ts';
 
 /** A leader epoch and the first offset written (or to be written) in it. */
 export interface EpochEntry {

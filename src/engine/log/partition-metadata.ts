@@ -1,46 +1,18 @@
 import type { FileTree } from '../kernel/files.ts';
 import type { Uuid } from '../kernel/units.ts';
-import { readText } from './checkpoint-files.ts';
+import { readText, malformed } from './checkpoint-files.ts';
 import { PARTITION_METADATA } from './file-names.ts';
-
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
-const UUID_BASE64_LENGTH = 22;
-const UUID_HEX_LENGTH = 32;
+import { base64Decode, base64UrlEncode } from '../kernel/base64.ts';
 
 /** A UUID (32 hex digits) as Kafka prints it: 22 characters of URL-safe base64 without padding. */
 export function uuidToBase64(uuid: Uuid): string {
-  let text = '';
-  let bits = 0;
-  let bitCount = 0;
-  for (let i = 0; i < uuid.length; i++) {
-    bits = (bits << 4) | parseInt(uuid.charAt(i), 16);
-    bitCount += 4;
-    if (bitCount < 6) continue;
-    bitCount -= 6;
-    text += ALPHABET.charAt((bits >>> bitCount) & 63);
-    bits &= (1 << bitCount) - 1;
-  }
-  return text + ALPHABET.charAt((bits << (6 - bitCount)) & 63);
+  return base64UrlEncode(Uint8Array.from(uuid.match(/../g) ?? [], (digits) => parseInt(digits, 16)));
 }
 
 /** Reverses `uuidToBase64`, or returns null for invalid text. */
 export function uuidFromBase64(text: string): Uuid | null {
-  if (text.length !== UUID_BASE64_LENGTH) return null;
-  let hex = '';
-  let bits = 0;
-  let bitCount = 0;
-  for (let i = 0; i < text.length; i++) {
-    const value = ALPHABET.indexOf(text.charAt(i));
-    if (value < 0) return null;
-    bits = (bits << 6) | value;
-    bitCount += 6;
-    while (bitCount >= 4 && hex.length < UUID_HEX_LENGTH) {
-      bitCount -= 4;
-      hex += ((bits >>> bitCount) & 15).toString(16);
-      bits &= (1 << bitCount) - 1;
-    }
-  }
-  return hex;
+  if (!/^[\w-]{22}$/.test(text)) return null;
+  return Array.from(base64Decode(text), (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
 /** Encodes `partition.metadata`, which has no trailing newline. */
@@ -66,8 +38,4 @@ export function readPartitionMetadata(files: FileTree, dir: string): PartitionMe
   if (topicId === null) return malformed(path, idLine);
   if (/^0+$/.test(topicId)) return { ok: false, message: `Invalid topic ID in partition metadata file (${path})` };
   return { ok: true, topicId };
-}
-
-function malformed(path: string, line: string): { readonly ok: false; readonly message: string } {
-  return { ok: false, message: `Malformed line in checkpoint file [${path}]: ${line}` };
 }

@@ -1,4 +1,4 @@
-import { copySegment } from './segment.ts';
+import { copySegment, type Segment } from './segment.ts';
 import { assignFields } from '../kernel/mutable.ts';
 import { arrayPush } from '../kernel/persistent-array.ts';
 import { MAX_INT, NO_EPOCH, type Offset } from '../kernel/units.ts';
@@ -18,7 +18,6 @@ import { assignEpochStart, latestEpoch, type EpochCache } from './epoch-cache.ts
 import type { LogConfig } from './log-config.ts';
 import type { LogScope } from './log-scope.ts';
 import { updateMapEndOffset, applyBatches, type ProducerStore } from './producer-store.ts';
-import type { Segment } from './segment.ts';
 import {
   emptyIndex,
   encodeOffsetIndex,
@@ -48,7 +47,7 @@ export function batchBytesAt(file: Uint8Array, position: number): Uint8Array | n
 }
 
 /** The offsets that a segment may hold, from its base up to the next segment's. */
-export interface OffsetRange {
+export interface SegmentBounds {
   readonly from: Offset;
   readonly below: Offset;
 }
@@ -210,7 +209,7 @@ function updateProducerState(rebuilt: RebuildState, entry: BatchEntry): void {
 }
 
 /** Checks a batch's offsets, because the CRC does not cover the base offset. */
-export function offsetsAreValid(before: readonly BatchEntry[], entry: BatchEntry, range: OffsetRange): boolean {
+export function offsetsAreValid(before: readonly BatchEntry[], entry: BatchEntry, range: SegmentBounds): boolean {
   if (entry.baseOffset < range.from || entry.lastOffset < entry.baseOffset) return false;
   if (entry.lastOffset >= range.below || entry.lastOffset - range.from > MAX_INT) return false;
   return entry.baseOffset > (before[before.length - 1]?.lastOffset ?? -1);

@@ -1,11 +1,10 @@
-import { copyLog } from './log-state.ts';
+import { copyLog, type LogState } from './log-state.ts';
 import { assignFields } from '../kernel/mutable.ts';
 import { assert } from '../kernel/assert.ts';
 import { arrayPush } from '../kernel/persistent-array.ts';
 import type { Offset } from '../kernel/units.ts';
 import { flushUpTo } from './flush.ts';
 import { LOG_OWNER, UNAWAITED_OPERATION, type LogScope } from './log-scope.ts';
-import type { LogState } from './log-state.ts';
 import { takeSnapshot } from './producer-store.ts';
 import { markSegmentsDeleted } from './delayed-deletion.ts';
 import { createSegment, sealIndexes } from './segment.ts';

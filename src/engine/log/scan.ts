@@ -4,7 +4,7 @@ import { baseOffset, BATCH_OVERHEAD_BYTES, batchError, magic } from '../protocol
 import { batchEntry } from './batch-header.ts';
 import { batchesFrom, lastOffsetAt, type BatchEntry, type BatchList } from './batch-list.ts';
 import { NO_CORRUPT_RANGES, type CorruptRange } from './corruption.ts';
-import { batchBytesAt, offsetsAreValid, type OffsetRange } from './recovery.ts';
+import { batchBytesAt, offsetsAreValid, type SegmentBounds } from './recovery.ts';
 import type { OffsetIndex, OffsetIndexEntry } from './segment-index.ts';
 
 export interface ScannedLog {
@@ -21,7 +21,7 @@ const MAGIC = 2;
  * do, using the batch's length or else the next offset index entry. `Simplified:` this happens once at load instead of
  * on each read, and impossible offsets count as corruption.
  */
-export function scanBatches(file: Uint8Array, range: OffsetRange, offsetIndex: OffsetIndex): ScannedLog {
+export function scanBatches(file: Uint8Array, range: SegmentBounds, offsetIndex: OffsetIndex): ScannedLog {
   const entries: BatchEntry[] = [];
   const damaged: CorruptRange[] = [];
   let position = 0;
@@ -46,11 +46,11 @@ export function scanBatches(file: Uint8Array, range: OffsetRange, offsetIndex: O
 
 interface Scan {
   readonly file: Uint8Array;
-  readonly range: OffsetRange;
+  readonly range: SegmentBounds;
   readonly entries: readonly BatchEntry[];
 }
 
-function endOf(entries: readonly BatchEntry[], range: OffsetRange): Offset {
+function endOf(entries: readonly BatchEntry[], range: SegmentBounds): Offset {
   const last = entries[entries.length - 1];
   return last === undefined ? range.from : last.lastOffset + 1;
 }
@@ -80,7 +80,7 @@ function resumePoint(scan: Scan, position: number, offsetIndex: OffsetIndex): Of
  * Like `scanBatches`, but marks trailing garbage in a rolled segment as a corrupt range, since nothing is appended
  * there.
  */
-export function scanSegment(file: Uint8Array, range: OffsetRange, offsetIndex: OffsetIndex): ScannedLog {
+export function scanSegment(file: Uint8Array, range: SegmentBounds, offsetIndex: OffsetIndex): ScannedLog {
   const scanned = scanBatches(file, range, offsetIndex);
   const { batches, sizeBytes, damaged } = scanned;
   if (sizeBytes === file.length || range.below === Infinity) return scanned;

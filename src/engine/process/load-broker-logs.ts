@@ -18,8 +18,7 @@ import {
 } from '../log/file-names.ts';
 import { EMPTY_BYTES } from '../kernel/bytes.ts';
 import { mapValues, mapDelete } from '../kernel/persistent-map.ts';
-import { logName } from '../log/log-state.ts';
-import { segmentList } from '../log/log-state.ts';
+import { logName, segmentList } from '../log/log-state.ts';
 import { nextOffset } from '../log/segment.ts';
 
 const MICROSECONDS_PER_SECOND = 1_000_000;

@@ -18,6 +18,7 @@ import {
 } from './codec.ts';
 import { CONTROL_FORMATS, METADATA_FORMATS } from './generated/metadata-formats.ts';
 import type { FieldFormat, MessageFormat, RecordFormat } from './message-format.ts';
+import { base64Encode } from '../kernel/base64.ts';
 
 /** A record of a metadata log or snapshot as `kafka-dump-log --cluster-metadata-decoder` shows it. */
 export interface MetadataJson {
@@ -151,7 +152,7 @@ function elementJson(reader: Reader, field: FieldFormat, encoding: Encoding): st
     default: {
       assert(field.type === 'bytes', `a type that metadata records use, got ${field.type}`);
       const bytes = readNullableBytes(reader, encoding.flexible);
-      return bytes === null ? 'null' : `"${toBase64(bytes)}"`;
+      return bytes === null ? 'null' : `"${base64Encode(bytes)}"`;
     }
   }
 }
@@ -166,17 +167,6 @@ function doubleJson(value: number): string {
 
 /** Formats a UUID like Uuid.toString, in URL-safe Base64 without padding. */
 function uuidJson(reader: Reader): string {
-  const text = toBase64(Uint8Array.from({ length: 16 }, () => readInt8(reader)));
+  const text = base64Encode(Uint8Array.from({ length: 16 }, () => readInt8(reader)));
   return `"${text.slice(0, -2).replaceAll('+', '-').replaceAll('/', '_')}"`;
-}
-
-const BASE64_DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-
-function toBase64(bytes: Uint8Array): string {
-  let text = '';
-  for (let at = 0; at < bytes.length; at += 3) {
-    const bits = ((bytes[at] ?? 0) << 16) | ((bytes[at + 1] ?? 0) << 8) | (bytes[at + 2] ?? 0);
-    for (let i = 0; i < 4; i++) text += at + i > bytes.length ? '=' : BASE64_DIGITS.charAt((bits >> (18 - 6 * i)) & 63);
-  }
-  return text;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { rangesWithin, spliceRanges, type OffsetRange } from './offset-ranges.ts';
+import { rangesWithin, spliceRanges, type InclusiveRange } from './offset-ranges.ts';
 
-const range = (firstOffset: number, lastOffset: number): OffsetRange => ({ firstOffset, lastOffset });
+const range = (firstOffset: number, lastOffset: number): InclusiveRange => ({ firstOffset, lastOffset });
 
 test('finding and replacing a range inspect only a few of many ranges', () => {
   const inspected = new Set<number>();

@@ -2,25 +2,25 @@ import type { Offset } from '../kernel/units.ts';
 import { required } from '../kernel/assert.ts';
 
 /** A range of offsets in the share group protocol. Unlike elsewhere, its end is inclusive. */
-export interface OffsetRange {
+export interface InclusiveRange {
   readonly firstOffset: Offset;
   readonly lastOffset: Offset;
 }
 
-export function rangeSize({ firstOffset, lastOffset }: OffsetRange): number {
+export function rangeSize({ firstOffset, lastOffset }: InclusiveRange): number {
   return lastOffset - firstOffset + 1;
 }
 
-export function totalSize(ranges: readonly OffsetRange[]): number {
+export function totalSize(ranges: readonly InclusiveRange[]): number {
   return ranges.reduce((sum, range) => sum + rangeSize(range), 0);
 }
 
-export function rangesOverlap(a: OffsetRange, b: OffsetRange): boolean {
+export function rangesOverlap(a: InclusiveRange, b: InclusiveRange): boolean {
   return a.firstOffset <= b.lastOffset && b.firstOffset <= a.lastOffset;
 }
 
 /** Returns the index of the first range that meets a condition, which all later ones must meet too, by binary search. */
-function firstIndex(ranges: readonly OffsetRange[], meets: (range: OffsetRange) => boolean): number {
+function firstIndex(ranges: readonly InclusiveRange[], meets: (range: InclusiveRange) => boolean): number {
   let [low, high] = [0, ranges.length];
   while (low < high) {
     const middle = (low + high) >>> 1;
@@ -31,7 +31,7 @@ function firstIndex(ranges: readonly OffsetRange[], meets: (range: OffsetRange) 
 }
 
 /** Returns the start and end index of the sorted, disjoint ranges that overlap the bounds. */
-function overlappingIndexes(ranges: readonly OffsetRange[], bounds: OffsetRange): [number, number] {
+function overlappingIndexes(ranges: readonly InclusiveRange[], bounds: InclusiveRange): [number, number] {
   return [
     firstIndex(ranges, ({ lastOffset }) => lastOffset >= bounds.firstOffset),
     firstIndex(ranges, ({ firstOffset }) => firstOffset > bounds.lastOffset),
@@ -39,9 +39,9 @@ function overlappingIndexes(ranges: readonly OffsetRange[], bounds: OffsetRange)
 }
 
 /** Returns the parts of sorted, disjoint ranges that lie inside the bounds. */
-export function rangesWithin<Range extends OffsetRange>(
+export function rangesWithin<Range extends InclusiveRange>(
   ranges: readonly Range[],
-  { firstOffset = -Infinity, lastOffset = Infinity }: Partial<OffsetRange>,
+  { firstOffset = -Infinity, lastOffset = Infinity }: Partial<InclusiveRange>,
 ): Range[] {
   return ranges.slice(...overlappingIndexes(ranges, { firstOffset, lastOffset })).map((range) =>
     range.firstOffset >= firstOffset && range.lastOffset <= lastOffset
@@ -55,9 +55,9 @@ export function rangesWithin<Range extends OffsetRange>(
 }
 
 /** Returns sorted ranges in which `replacement` takes the place of whatever lay inside the bounds. */
-export function spliceRanges<Range extends OffsetRange>(
+export function spliceRanges<Range extends InclusiveRange>(
   ranges: readonly Range[],
-  bounds: OffsetRange,
+  bounds: InclusiveRange,
   replacement: readonly Range[],
 ): Range[] {
   const [start, end] = overlappingIndexes(ranges, bounds);
@@ -73,7 +73,7 @@ export function spliceRanges<Range extends OffsetRange>(
 }
 
 /** Joins the adjacent ranges that are alike. */
-export function joinRanges<Range extends OffsetRange>(
+export function joinRanges<Range extends InclusiveRange>(
   ranges: readonly Range[],
   isAlike: (a: Range, b: Range) => boolean,
 ): Range[] {

@@ -1,8 +1,8 @@
-import { base64Decode } from '../kernel/bytes.ts';
 import type { ExternalCommand } from '../client/external/external-client.ts';
 import type { Runner } from '../machine/runner.ts';
 import type { CommandFor } from './command.ts';
 import { runnerOf, type World } from './world-state.ts';
+import { base64Decode } from '../kernel/base64.ts';
 
 /** Returns whether a machine represents a real client. */
 export function isExternal(runner: Runner | undefined): boolean {

@@ -18,7 +18,8 @@ import {
   type ReassignmentPlan,
 } from './reassignment-plan.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
-import { findDuplicates, ToolError, type ToolRun, type ToolContext } from './tool.ts';
+import { ToolError, type ToolRun, type ToolContext } from './tool.ts';
+import { duplicatesOf } from '../../engine/kernel/duplicates.ts';
 
 const MISSING_RACKS_MESSAGE =
   'Not all brokers have rack information. Add --disable-rack-aware in command line to make replica assignment without rack information.';
@@ -70,7 +71,7 @@ function parseBrokerList(listed: string): readonly number[] {
       if (!/^[+-]?\d{1,9}$/.test(word)) throw new ToolError('NumberFormatException', `For input string: "${word}"`);
       return Number(word);
     });
-  const duplicates = hashOrderBy(findDuplicates(ids), (id) => id);
+  const duplicates = hashOrderBy([...duplicatesOf(ids)], (id) => id);
   if (duplicates.length > 0)
     throw new ToolError(
       'AdminCommandFailedException',
@@ -87,7 +88,7 @@ function parseTopicsJson(source: string): readonly string[] {
   const { version = 1, topics = [] } = parsed.value;
   if (version !== 1) throw new ToolError('AdminOperationException', `Not supported version field value ${version}`);
   const names = topics.map(({ topic }) => topic);
-  const duplicates = hashOrderBy(findDuplicates(names), javaHashCode);
+  const duplicates = hashOrderBy([...duplicatesOf(names)], javaHashCode);
   if (duplicates.length > 0)
     throw new ToolError(
       'AdminCommandFailedException',

@@ -1,6 +1,5 @@
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import {
-  findDuplicates,
   expectSuccess,
   ToolError,
   type ToolStep,
@@ -11,6 +10,7 @@ import {
 } from './tool.ts';
 import { entityWords } from '../../engine/client/admin/config-calls.ts';
 import { parseProperties } from './properties.ts';
+import { duplicatesOf } from '../../engine/kernel/duplicates.ts';
 
 type Entity = { readonly topic: string } | { readonly group: string } | { readonly broker: number | 'default' };
 
@@ -76,7 +76,7 @@ function parseEntityType(options: ToolOptions): 'topics' | 'groups' | 'brokers' 
     ...Object.entries(FLAGS).flatMap(([name, type]) => (options.has(name) ? [type] : [])),
   ];
   const [type, another] = types;
-  const duplicates = findDuplicates(types);
+  const duplicates = [...duplicatesOf(types)];
   if (duplicates.length > 0) throw new UsageError(`Duplicate entity type(s) specified: ${duplicates.join(',')}`);
   if (type === undefined) throw new UsageError('At least one entity type must be specified');
   if (another !== undefined) throw new UsageError("Only 'users' and 'clients' entity types may be specified together");

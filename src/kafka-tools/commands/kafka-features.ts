@@ -1,10 +1,11 @@
-import { printResponse, type ToolRun, findDuplicates } from './tool.ts';
+import { printResponse, type ToolRun } from './tool.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import {
   METADATA_VERSIONS,
   metadataVersionLevel,
   metadataVersionName,
 } from '../../engine/protocol/metadata-versions.ts';
+import { duplicatesOf } from '../../engine/kernel/duplicates.ts';
 
 const METADATA_VERSION = 'metadata.version';
 const ELR_VERSION = 'eligible.leader.replicas.version';
@@ -40,7 +41,7 @@ function* update(options: ToolOptions): ToolRun {
   const verb = options.subcommand;
   const levels = requestedLevels(options).toSorted(([a], [b]) => (a < b ? -1 : 1));
   if (levels.length === 0) throw new UsageError(`You must specify at least one feature to ${verb}`);
-  const [duplicate] = findDuplicates(levels.map(([name]) => name));
+  const [duplicate] = duplicatesOf(levels.map(([name]) => name));
   if (duplicate !== undefined) throw new UsageError(`Feature ${duplicate} was specified more than once.`);
   const validateOnly = options.has('dry-run');
   const downgrade = verb === 'upgrade' ? {} : ({ downgrade: options.has('unsafe') ? 'unsafe' : 'safe' } as const);

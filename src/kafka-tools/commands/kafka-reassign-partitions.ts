@@ -9,7 +9,6 @@ import {
   requireInlineJson,
   sortPlan,
   pickKnownFields,
-  partitionName,
   planAsJson,
   currentAssignment,
   type ReassignmentPlan,
@@ -18,7 +17,6 @@ import { throttleMoves } from './throttle-moves.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import {
   requestAll,
-  findDuplicates,
   expectSuccess,
   ToolError,
   type ToolStep,
@@ -27,6 +25,9 @@ import {
   expectResult,
 } from './tool.ts';
 import type { OngoingReassignment } from '../../engine/client/command-result.ts';
+import { nounFor } from '../../projection/words-en.ts';
+import { duplicatesOf } from '../../engine/kernel/duplicates.ts';
+import { partitionName } from '../../projection/narration/format.ts';
 
 const PERMITTED = {
   generate: ['topics-to-move-json-file', 'broker-list', 'disable-rack-aware'],
@@ -136,18 +137,20 @@ function* execute({ plan, options, site, lines }: ReassignContext): ToolStep<voi
   const errors = yield* alter(plan);
   if (errors.length > 0) lines.push('Error reassigning partition(s):', ...errors);
   else
-    lines.push(`Successfully started partition reassignment${plural(plan)} for ${plan.map(partitionName).join(',')}`);
+    lines.push(
+      `Successfully started partition ${nounFor(plan.length, 'reassignment')} for ${plan.map(partitionName).join(',')}`,
+    );
 }
 
 function validatePlan(plan: ReassignmentPlan): string | null {
   if (plan.length === 0) return 'Partition reassignment list cannot be empty';
   if (plan.some(({ replicas }) => replicas.length === 0)) return 'Partition replica list cannot be empty';
-  const duplicates = findDuplicates(plan.map(partitionName));
+  const duplicates = [...duplicatesOf(plan.map(partitionName))];
   if (duplicates.length > 0)
     return `Partition reassignment contains duplicate topic partitions: ${duplicates.join(',')}`;
   const entries = plan
-    .filter(({ replicas }) => findDuplicates(replicas).length > 0)
-    .map((row) => `${partitionName(row)} contains multiple entries for ${findDuplicates(row.replicas).join(',')}`);
+    .filter(({ replicas }) => duplicatesOf(replicas).size > 0)
+    .map((row) => `${partitionName(row)} contains multiple entries for ${[...duplicatesOf(row.replicas)].join(',')}`);
   return entries.length === 0
     ? null
     : `Partition replica lists may not contain duplicate entries: ${entries.join('. ')}`;
@@ -192,13 +195,13 @@ function* cancel(context: ReassignContext): ToolStep<void> {
   });
   const errors = yield* alter(active.map((row) => ({ ...row, replicas: null })));
   if (errors.length > 0) {
-    lines.push(`Error cancelling partition reassignment${plural(errors)} for:`, ...errors);
+    lines.push(`Error cancelling partition ${nounFor(errors.length, 'reassignment')} for:`, ...errors);
     return;
   }
   if (active.length === 0) lines.push('None of the specified partition reassignments are active.');
   else
     lines.push(
-      `Successfully cancelled partition reassignment${plural(active)} for: ${active.map(partitionName).join(',')}`,
+      `Successfully cancelled partition ${nounFor(active.length, 'reassignment')} for: ${active.map(partitionName).join(',')}`,
     );
   // Kafka's tool prints no newline here, so the next message continues the same line.
   if (options.has('preserve-throttles')) lines.push(NO_DIR_MOVES);
@@ -209,10 +212,12 @@ function* cancel(context: ReassignContext): ToolStep<void> {
 function* clearThrottles({ plan, options, site, lines }: ReassignContext, linePrefix: string): ToolStep<void> {
   if (options.has('preserve-throttles')) return;
   const brokers = [...new Set([...site.brokerIds, ...plan.flatMap(({ replicas }) => replicas)])].sort((a, b) => a - b);
-  lines.push(`${linePrefix}Clearing broker-level throttles on broker${plural(brokers)} ${brokers.join(',')}`);
+  lines.push(
+    `${linePrefix}Clearing broker-level throttles on ${nounFor(brokers.length, 'broker')} ${brokers.join(',')}`,
+  );
   yield* requestAll(brokers.map((broker) => ({ type: 'alterConfig', broker, remove: BROKER_THROTTLES })));
   const topics = hashOrderBy([...new Set(plan.map(({ topic }) => topic))], javaHashCode);
-  lines.push(`Clearing topic-level throttles on topic${plural(topics)} ${topics.join(',')}`);
+  lines.push(`Clearing topic-level throttles on ${nounFor(topics.length, 'topic')} ${topics.join(',')}`);
   yield* requestAll(topics.map((topic) => ({ type: 'alterConfig', topic, remove: TOPIC_THROTTLES })));
 }
 
@@ -232,8 +237,4 @@ function* alter(
     if (!response.ok) errors.push(`${partitionName(move)}: ${response.message}`);
   }
   return errors;
-}
-
-function plural(things: readonly unknown[]): string {
-  return things.length === 1 ? '' : 's';
 }

@@ -2,7 +2,6 @@ import { validateTopicConfigs } from '../../engine/log/log-config.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import {
-  findDuplicates,
   expectSuccess,
   ToolError,
   type ToolStep,
@@ -16,7 +15,7 @@ import { minimalServerConfigs } from '../../engine/configs/config-tables.ts';
 import { missingTopicMessage } from '../../engine/client/admin/describe.ts';
 import { intendedName } from '../../scenario/config-warnings.ts';
 import type { PartitionReplicas } from '../../engine/client/command-result.ts';
-import { distinctBy } from '../../engine/kernel/duplicates.ts';
+import { distinctBy, duplicatesOf } from '../../engine/kernel/duplicates.ts';
 
 type Create = Extract<Command, { type: 'createTopic' }>;
 type Report = NonNullable<Extract<Command, { type: 'describeTopics' }>['report']>;
@@ -111,7 +110,7 @@ function parseReplicaAssignment(options: ToolOptions): Pick<Create, 'assignment'
   options.forbid('replica-assignment', ['partitions', 'replication-factor']);
   const partitions = text.split(',').map((replicas) => replicas.split(':').map((id) => parseBrokerId(id.trim())));
   for (const [partition, replicas] of partitions.entries()) {
-    const duplicates = findDuplicates(replicas);
+    const duplicates = [...duplicatesOf(replicas)];
     if (duplicates.length > 0)
       throw new ToolError(
         'AdminCommandFailedException',

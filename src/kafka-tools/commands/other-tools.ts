@@ -3,8 +3,9 @@ import { leaderLog } from './plan-reset.ts';
 import { compileTopicPattern, matchingTopics } from './kafka-topics.ts';
 import { UsageError, type ToolOptions } from './tool-options.ts';
 import * as v from 'valibot';
-import { ToolError, type ToolRun, type ToolContext, findDuplicates, expectResult } from './tool.ts';
-import { partitionName } from './reassignment-plan.ts';
+import { ToolError, type ToolRun, type ToolContext, expectResult } from './tool.ts';
+import { duplicatesOf } from '../../engine/kernel/duplicates.ts';
+import { partitionName } from '../../projection/narration/format.ts';
 
 /**
  * Implements kafka-get-offsets.sh (GetOffsetShell). Prints the high watermark or log start offset of each partition of
@@ -144,7 +145,7 @@ const OFFSETS_FILE = v.pipe(
 export function* kafkaDeleteRecords(options: ToolOptions): ToolRun {
   options.require('offset-json-file');
   const { partitions } = parseFile(OFFSETS_FILE, 'offset', options.one('offset-json-file'));
-  const duplicates = findDuplicates(partitions.map(partitionName));
+  const duplicates = [...duplicatesOf(partitions.map(partitionName))];
   if (duplicates.length > 0)
     throw new ToolError(
       'AdminCommandFailedException',

@@ -1,6 +1,7 @@
 import { describeAssignment } from './describe-assignment.ts';
 import { UsageError } from './tool-options.ts';
 import { ToolError, type ToolContext, type ToolStep, listTopicNames } from './tool.ts';
+import { isObject } from '../../scenario/format/schema.ts';
 
 /** The replicas of each partition, in the format of a reassignment file. */
 export type ReassignmentPlan = readonly {
@@ -51,10 +52,6 @@ export function* requireCurrentAssignment(topics: readonly string[]): ToolStep<R
   return current;
 }
 
-export function partitionName({ topic, partition }: { readonly topic: string; readonly partition: number }): string {
-  return `${topic}-${partition}`;
-}
-
 /**
  * Parses valid JSON and keeps only the version and the listed fields of each row. Kafka's tool ignores all other
  * fields.
@@ -68,8 +65,4 @@ export function pickKnownFields(source: string, list: string, fields: readonly s
 
 function pickFields(value: unknown, fields: readonly string[]): unknown {
   return isObject(value) ? Object.fromEntries(Object.entries(value).filter(([name]) => fields.includes(name))) : value;
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

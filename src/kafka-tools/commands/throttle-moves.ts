@@ -1,7 +1,8 @@
 import type { Command } from '../../engine/world/command.ts';
-import { partitionName, type ReassignmentPlan } from './reassignment-plan.ts';
+import type { ReassignmentPlan } from './reassignment-plan.ts';
 import { requestAll, type ToolStep } from './tool.ts';
 import type { OngoingReassignment } from '../../engine/client/command-result.ts';
+import { partitionName } from '../../projection/narration/format.ts';
 
 /** The brokers that have a partition and the brokers that will copy it. */
 interface PartitionMove {

@@ -102,11 +102,6 @@ export function* requestAll(commands: readonly Command[]): ToolStep<void> {
   for (const response of responses) expectSuccess(response);
 }
 
-/** Returns the items that appear more than once. */
-export function findDuplicates<Item>(items: readonly Item[]): readonly Item[] {
-  return [...new Set(items.filter((item, i) => items.indexOf(item) < i))];
-}
-
 /** Sends a request and returns its output, or the stack trace without frames that a tool prints when it fails. */
 export function* printResponse(command: Command): ToolRun {
   const response = yield command;

@@ -8,6 +8,7 @@ import type { DumpRecord } from './read-records.ts';
 import { required } from '../../engine/kernel/assert.ts';
 import { MESSAGE_FORMATS } from '../../engine/protocol/generated/coordinator-formats.ts';
 import { recordJson } from '../../engine/protocol/metadata-json.ts';
+import { base64Decode } from '../../engine/kernel/base64.ts';
 
 interface DecodedRecord {
   readonly key: string;
@@ -87,7 +88,7 @@ function withConsumerProtocol(json: string): string {
   if (!json.startsWith('{"protocolType":"consumer"')) return json;
   return json.replaceAll(/"(subscription|assignment)":"([^"]*)"/g, (field, name: string, base64: string) => {
     const message = name === 'subscription' ? 'ConsumerProtocolSubscription' : 'ConsumerProtocolAssignment';
-    const bytes = Uint8Array.from(atob(base64), (character) => character.codePointAt(0) ?? 0);
+    const bytes = base64Decode(base64);
     try {
       return `"${name}":${storedJson(message, bytes)}`;
     } catch (error) {

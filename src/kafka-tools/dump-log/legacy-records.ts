@@ -1,5 +1,5 @@
 import type { BatchHeader } from './batch-header.ts';
-import { crc32 } from '../../engine/control-plane/zookeeper/ensemble/crc32.ts';
+import { crc32 } from '../../engine/kernel/crc32.ts';
 import { invalidRecord } from './java-exception.ts';
 
 const MAGIC_POSITION = 16;

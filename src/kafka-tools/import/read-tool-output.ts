@@ -6,6 +6,7 @@ import { pastedLines, type PastedLine } from './pasted-lines.ts';
 import { createTopicOutputParser, joinWrappedTopicLine, splitJoinedTopicLines } from './read-topics.ts';
 import type { DeclaredCluster } from './declared-cluster.ts';
 import { createClusterOutputParser } from './read-cluster-tools.ts';
+import { partitionName } from '../../projection/narration/format.ts';
 
 /**
  * Parses the output of `kafka-topics.sh --describe`, `kafka-consumer-groups.sh --describe` and `kcat -L`, and
@@ -50,10 +51,12 @@ export function readToolOutput(source: string, declared: DeclaredCluster): Descr
   );
   const present = withPartitions(described, current);
   const keys = new Set(
-    present.flatMap(({ topic, partitions }) => partitions.map(({ partition }) => keyOf({ topic, partition }))),
+    present.flatMap(({ topic, partitions }) => partitions.map(({ partition }) => partitionName({ topic, partition }))),
   );
   const moves = new Map(
-    [...inProgress, ...proposed].filter((move) => keys.has(keyOf(move))).map((move) => [keyOf(move), move]),
+    [...inProgress, ...proposed]
+      .filter((move) => keys.has(partitionName(move)))
+      .map((move) => [partitionName(move), move]),
   );
   // For a partition that is not described elsewhere, the plan is its current assignment.
   return {
@@ -64,10 +67,6 @@ export function readToolOutput(source: string, declared: DeclaredCluster): Descr
     declared,
     unread,
   };
-}
-
-function keyOf({ topic, partition }: Pick<Move, 'topic' | 'partition'>): string {
-  return `${topic}-${partition}`;
 }
 
 /** Text that spans one or more lines, and the index after its last line. */

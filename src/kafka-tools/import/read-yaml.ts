@@ -1,5 +1,6 @@
 import { isAlias, isCollection, isPair, isScalar, parseDocument } from 'yaml';
 import { DescriptionError } from './described-cluster.ts';
+import { isObject } from '../../scenario/format/schema.ts';
 
 const MAX_EXPANDED_CHARS = 4_000_000;
 const MAX_ALIASES = 1000;
@@ -59,7 +60,10 @@ export function createYamlParser(): (text: string, line: number) => YamlDocument
 }
 
 export function valueAt(value: unknown, ...path: readonly string[]): unknown {
-  return path.reduce((parent, key) => (isMap(parent) && Object.hasOwn(parent, key) ? parent[key] : undefined), value);
+  return path.reduce(
+    (parent, key) => (isObject(parent) && Object.hasOwn(parent, key) ? parent[key] : undefined),
+    value,
+  );
 }
 
 /** Returns the scalar at a path, or an empty string. */
@@ -75,13 +79,13 @@ export function listAt(value: unknown, ...path: readonly string[]): readonly unk
 
 export function mapAt(value: unknown, ...path: readonly string[]): Readonly<Record<string, unknown>> {
   const found = valueAt(value, ...path);
-  return isMap(found) ? found : {};
+  return isObject(found) ? found : {};
 }
 
 /** Returns the scalars and lists of nested maps by their dotted paths. */
 export function flatten(value: unknown, prefix = ''): [string, string][] {
   return Object.entries(mapAt(value)).flatMap(([key, inner]): [string, string][] =>
-    isMap(inner)
+    isObject(inner)
       ? flatten(inner, `${prefix}${key}.`.slice(-300))
       : [
           [
@@ -92,8 +96,4 @@ export function flatten(value: unknown, prefix = ''): [string, string][] {
           ],
         ],
   );
-}
-
-function isMap(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

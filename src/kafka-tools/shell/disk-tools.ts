@@ -13,6 +13,7 @@ import { ShellError, type Process } from './process.ts';
 import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
 import { METADATA_TOPIC } from '../../engine/log/file-names.ts';
 import { isServing } from '../../projection/leading-replica.ts';
+import { parsePartitionName } from '../../engine/kernel/partition-name.ts';
 
 /** Returns the files of a partition in one of a broker's log directories. */
 function readPartition(
@@ -44,7 +45,7 @@ export async function logDirs(options: ToolOptions, process: Process): Promise<E
   const brokers = [];
   for (const broker of live.filter(({ brokerId }) => ids.length === 0 || ids.includes(String(brokerId)))) {
     const replicas = broker.replicas.filter(
-      ({ key }) => topics.length === 0 || topics.includes(key.replace(/-\d+$/, '')),
+      ({ key }) => topics.length === 0 || topics.includes(parsePartitionName(key).topic),
     );
     const dirs = [];
     for (const dir of broker.logDirs) {

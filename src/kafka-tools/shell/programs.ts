@@ -10,7 +10,7 @@ import { faultProgram, sleep } from './faults.ts';
 import { cutLink, delayLink, healLink, zoneFault } from './link-faults.ts';
 import { producerPerfTest } from './producer-perf-test.ts';
 import { ShellError, type Process, type Program } from './process.ts';
-import { cat, cut, grep, head, sort, tail, tee, tr, uniq, wc } from './text-programs.ts';
+import { cat, cut, grep, head, sort, tail, tee, tr, uniq, wc, printAll } from './text-programs.ts';
 import { BUILTINS } from './builtins.ts';
 import { docker, SERVER_SCRIPTS } from './containers.ts';
 import { consumerPerfTest } from './consumer-perf-test.ts';
@@ -72,9 +72,9 @@ function kafkaTool(name: ToolName, tool: Tool): readonly [string, Program] {
       (process.args.length === 0 && name !== 'kafka-broker-api-versions') ||
       process.args.some((word) => /^--?h(elp)?$/.test(word))
     )
-      return printLines(process, usageOf(name));
+      return printAll(process, usageOf(name));
     if (process.args.includes('--version'))
-      return printLines(process, [RELEASE_VERSIONS[releaseOfMode(process.host.view().run.mode)]]);
+      return printAll(process, [RELEASE_VERSIONS[releaseOfMode(process.host.view().run.mode)]]);
     const options = new ToolOptions(name, process.args);
     const stray = options.positionals.find((word) => /^\p{Pd}/u.test(word));
     if (stray !== undefined)
@@ -83,11 +83,6 @@ function kafkaTool(name: ToolName, tool: Tool): readonly [string, Program] {
     return tool(options, process);
   };
   return [name, program];
-}
-
-function printLines(process: Process, lines: readonly string[]): ExitStatus {
-  for (const line of lines) process.out(line);
-  return 0;
 }
 
 const FILTERS = { cat, cut, grep, head, sort, tail, tee, tr, uniq, wc };
@@ -116,7 +111,7 @@ const PROGRAMS: ReadonlyMap<string, Program> = new Map([
   ['delay-link', delayLink],
   ['heal-link', healLink],
   ['zone', zoneFault],
-  ['help', (process) => printLines(process, HELP.split('\n'))],
+  ['help', (process) => printAll(process, HELP.split('\n'))],
   ...Object.entries<Program>({ sleep, echo, printf, seq, ls, docker, ...FILTERS, ...BUILTINS, ...SERVER_SCRIPTS }),
 ]);
 

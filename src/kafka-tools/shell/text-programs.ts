@@ -5,7 +5,7 @@ import { withEscapes } from './print-programs.ts';
 import { ShellError, type Process } from './process.ts';
 import { collect, linesOf, parseCount, parseFlags, rawLinesOf, readText, type Flags } from './text-input.ts';
 
-function printAll(process: Process, lines: readonly string[]): ExitStatus {
+export function printAll(process: Process, lines: readonly string[]): ExitStatus {
   for (const line of lines) process.out(line);
   return 0;
 }

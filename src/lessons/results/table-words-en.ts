@@ -15,7 +15,7 @@ export const tableWordsEn = {
   share: (count: number, all: number) => `${count} of ${all}`,
   notVerified: 'Not verified yet.',
   notResult: 'This link is not a result.',
-  damaged: 'The link is cut off or damaged.',
+  damaged: 'The link is incomplete or damaged.',
   unreadable: (reason: string) => `The result cannot be read, and may need a newer Highwater: ${reason}.`,
   otherLesson: (id: string) => `This result belongs to another lesson, ${id}.`,
   failed: (message: string) => `The replay failed: ${message}`,

@@ -1,7 +1,6 @@
 import type { Codecs } from '../../engine/kernel/codecs.ts';
 import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
-import type { CheckerState, InvariantId } from '../../engine/invariants/invariant.ts';
-import { INVARIANT_IDS } from '../../engine/invariants/invariant.ts';
+import { type CheckerState, type InvariantId, INVARIANT_IDS } from '../../engine/invariants/invariant.ts';
 import type { MachineState } from '../../engine/machine/contract.ts';
 import { brokerOfProgram, brokerInProcess } from '../../engine/machine/process-kinds.ts';
 import type { Runner } from '../../engine/machine/runner.ts';

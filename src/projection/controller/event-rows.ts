@@ -2,6 +2,7 @@ import { isBeingReassigned } from '../../engine/protocol/assignment.ts';
 import type { ControllerEvent } from '../../engine/control-plane/zookeeper/controller/state.ts';
 import type { Task } from '../../engine/control-plane/zookeeper/controller/steps.ts';
 import type { EventRow } from './controller-view.ts';
+import { pluralize } from '../words-en.ts';
 
 export function eventRow(event: ControllerEvent): EventRow {
   return { type: event.type, about: eventSubject(event) };
@@ -72,8 +73,4 @@ export function stepText(task: Task): string {
 
 function partitions(keys: readonly string[]): string {
   return keys.length === 1 ? (keys[0] ?? '') : pluralize(keys.length, 'partition');
-}
-
-function pluralize(count: number, one: string): string {
-  return `${count} ${one}${count === 1 ? '' : 's'}`;
 }

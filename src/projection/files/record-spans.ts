@@ -4,6 +4,7 @@ import { readVarint, readVarlong, type Cursor } from '../../engine/protocol/vari
 import { contentOf } from './content.ts';
 import type { FieldId, FieldValues, Reason, RecordText } from './fields.ts';
 import { span, type FileSpan, type ByteRange } from './span.ts';
+import { readInt16 } from '../../engine/log/big-endian.ts';
 
 const CONTROL_TYPES = [
   'ABORT',
@@ -123,17 +124,17 @@ class RecordReader {
   private controlContent(): RecordText {
     const key = this.bytes('keyLength', null);
     const keyAt = this.cursor.at - (key?.length ?? 0);
-    const type = key !== null && key.length >= CONTROL_KEY_BYTES ? int16(key, 2) : -1;
+    const type = key !== null && key.length >= CONTROL_KEY_BYTES ? readInt16(key, 2) : -1;
     const control = CONTROL_TYPES[type] ?? String(type);
     if (key?.length === CONTROL_KEY_BYTES) {
-      this.put(keyAt, 'controlVersion', int16(key, 0), keyAt + 2);
+      this.put(keyAt, 'controlVersion', readInt16(key, 0), keyAt + 2);
       this.put(keyAt + 2, 'controlType', control);
     } else if (key !== null && key.length > 0) this.put(keyAt, 'key', contentOf(key));
     const value = this.bytes('valueLength', null);
     const valueAt = this.cursor.at - (value?.length ?? 0);
     if (value?.length === MARKER_BYTES) {
-      this.put(valueAt, 'markerVersion', int16(value, 0), valueAt + 2);
-      this.put(valueAt + 2, 'coordinatorEpoch', (int16(value, 2) << 16) | (int16(value, 4) & 0xffff));
+      this.put(valueAt, 'markerVersion', readInt16(value, 0), valueAt + 2);
+      this.put(valueAt + 2, 'coordinatorEpoch', (readInt16(value, 2) << 16) | (readInt16(value, 4) & 0xffff));
     } else if (value !== null && value.length > 0) this.put(valueAt, 'value', contentOf(value));
     return { control };
   }
@@ -183,7 +184,3 @@ class RecordReader {
 
 type LengthField = 'keyLength' | 'valueLength' | 'headerKeyLength' | 'headerValueLength';
 type ContentField = 'key' | 'value' | 'headerKey' | 'headerValue';
-
-function int16(bytes: Uint8Array, at: number): number {
-  return (((bytes[at] ?? 0) << 24) >> 16) | (bytes[at + 1] ?? 0);
-}

@@ -3,6 +3,8 @@ import { javaHashCode } from '../../engine/protocol/murmur2.ts';
 import { hashOrderBy } from '../../engine/protocol/znode-json.ts';
 import type { GroupOffsetView } from '../groups-view.ts';
 import type { DescribedConsumerGroup, DescribedGroupMember } from '../../engine/client/command-result.ts';
+import { compareStrings } from '../../engine/kernel/order.ts';
+import { partitionsByTopic } from '../../engine/kernel/partition-name.ts';
 
 /** The reports of `kafka-consumer-groups --describe`. The default is offsets. */
 export type GroupReport = 'offsets' | 'members' | 'state';
@@ -90,7 +92,7 @@ function offsetRows(group: Group, layout: Layout): readonly (readonly string[])[
   const ordered = (offsets: readonly GroupOffsetView[]): readonly GroupOffsetView[] =>
     layout === 'legacy'
       ? inPrintedOrder(offsets)
-      : offsets.toSorted((a, b) => byText(a.topic, b.topic) || a.partition - b.partition);
+      : offsets.toSorted((a, b) => compareStrings(a.topic, b.topic) || a.partition - b.partition);
   const owners = group.members
     .filter((member) => member.assignment.length > 0)
     .sort((a, b) => b.assignment.length - a.assignment.length);
@@ -168,9 +170,9 @@ function memberLines(group: Group, layout: Layout): readonly string[] {
 /** Returns a member's current and target epochs and assignments. A classic member has only a current assignment. */
 function reconciliationCells({ assignmentEpoch }: Group, member: DescribedGroupMember): readonly string[] {
   const text = (keys: readonly string[] = []): string =>
-    [...byTopic(keys)]
-      .map(([topic, partitions]) => `${topic}:${partitions.sort(byText).join(',')}`)
-      .sort(byText)
+    partitionsByTopic(keys)
+      .map(({ topic, partitions }) => `${topic}:${partitions.map(String).sort(compareStrings).join(',')}`)
+      .sort(compareStrings)
       .join(';') || MISSING;
   return [
     String(member.memberEpoch ?? MISSING),
@@ -180,26 +182,13 @@ function reconciliationCells({ assignmentEpoch }: Group, member: DescribedGroupM
   ];
 }
 
-function byTopic(keys: readonly string[]): ReadonlyMap<string, string[]> {
-  const topics = new Map<string, string[]>();
-  for (const key of keys) {
-    const at = key.lastIndexOf('-');
-    topics.set(key.slice(0, at), [...(topics.get(key.slice(0, at)) ?? []), key.slice(at + 1)]);
-  }
-  return topics;
-}
-
 /** Formats partition numbers grouped by topic and sorted as strings, such as `(0,1)` or `(0), (2,3)`. */
 function assignmentText({ assignment }: DescribedGroupMember): string {
   if (assignment.length === 0) return MISSING;
-  return [...byTopic(assignment).values()]
-    .map((partitions) => `(${partitions.sort(byText).join(',')})`)
-    .sort(byText)
+  return partitionsByTopic(assignment)
+    .map(({ partitions }) => `(${partitions.map(String).sort(compareStrings).join(',')})`)
+    .sort(compareStrings)
     .join(', ');
-}
-
-function byText(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
 }
 
 /** Formats the state report. Kafka 3.9's tool sizes the first column by the length of the coordinator address. */

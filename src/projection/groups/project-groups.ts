@@ -13,6 +13,7 @@ import { leaderOf, runningBrokers } from '../leaders.ts';
 import type { PartitionKey } from '../view.ts';
 import type { GroupMemberView, GroupOffsetView, GroupView } from '../groups-view.ts';
 import { assignedPartitions } from '../../engine/protocol/consumer-assignment.ts';
+import { parsePartitionName } from '../../engine/kernel/partition-name.ts';
 
 /**
  * Returns all groups, sorted by id. Each is read from its coordinator, or from the most up-to-date log of a running
@@ -162,14 +163,12 @@ function offsetsOf(
   ]);
   const offsets = [...keys]
     .map((key): GroupOffsetView => {
-      const at = key.lastIndexOf('-');
       const { offset: committedOffset = null, leaderEpoch = -1 } = mapGet(committed, key) ?? {};
       const logEndOffset = leaderOf(brokers, key)?.log.highWatermark ?? null;
       const lag = committedOffset === null || logEndOffset === null ? null : logEndOffset - committedOffset;
       return {
         key,
-        topic: key.slice(0, at),
-        partition: Number(key.slice(at + 1)),
+        ...parsePartitionName(key),
         committedOffset,
         ...(leaderEpoch < 0 ? {} : { leaderEpoch }),
         logEndOffset,

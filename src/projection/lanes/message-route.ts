@@ -1,7 +1,7 @@
 import { partitionForKey } from '../../engine/protocol/murmur2.ts';
 import type { FocusView } from '../focus/focus-view.ts';
 import type { View } from '../view.ts';
-import { splitKey } from './readers.ts';
+import { parsePartitionName } from '../../engine/kernel/partition-name.ts';
 
 /** Where the user's message went, and why. */
 export interface MessageRoute {
@@ -20,13 +20,13 @@ export function messageRouteOf(view: View, focus: FocusView | null): MessageRout
   const message = focus?.message ?? null;
   if (message === null) return null;
   const { journey, key, topic, client } = message;
-  const logs = (focus?.lanes?.logs ?? []).filter((log) => splitKey(log.key).topic === topic);
+  const logs = (focus?.lanes?.logs ?? []).filter((log) => parsePartitionName(log.key).topic === topic);
   // While the producer retries, only the log shows where the record is.
   const stored = logs.flatMap((log) =>
     log.records.filter((one) => one.isMine && one.key === key).map(({ offset }) => ({ key: log.key, offset })),
   )[0];
   const place = journey.offset === null ? (stored ?? journey) : journey;
-  const partition = place.key === null ? null : splitKey(place.key).partition;
+  const partition = place.key === null ? null : parsePartitionName(place.key).partition;
   const partitionCount = view.topics.find((row) => row.topic === topic)?.partitionCount ?? 1;
   const hashed = partitionForKey(new TextEncoder().encode(key ?? ''), partitionCount);
   const configs = view.configs.clients.find(({ name }) => name === client)?.configs ?? {};

@@ -6,6 +6,7 @@ import type { GroupProcessingView } from '../processing-view.ts';
 import type { PartitionKey, ProcessView, View } from '../view.ts';
 import { diagnosisOf } from '../diagnosis/diagnose.ts';
 import type { ShareGroupView } from '../share-groups-view.ts';
+import { parsePartitionName } from '../../engine/kernel/partition-name.ts';
 
 /** A group that reads a topic, or a consumer that reads it without a group. */
 export interface Reader {
@@ -61,7 +62,7 @@ export type MemberStatus =
 /** Returns the readers of a topic in the order in which their first consumers were added. */
 export function readersOf(view: View, topic: string): readonly Reader[] {
   const consumers = view.consumers.filter(
-    (one) => one.topic === topic || one.positions.some(({ key }) => splitKey(key).topic === topic),
+    (one) => one.topic === topic || one.positions.some(({ key }) => parsePartitionName(key).topic === topic),
   );
   const groups = view.groups.filter(({ offsets }) => offsets.some((row) => row.topic === topic));
   const ids = new Set([...consumers.flatMap(({ group }) => group ?? []), ...groups.map(({ groupId }) => groupId)]);
@@ -78,11 +79,6 @@ export function readersOf(view: View, topic: string): readonly Reader[] {
       .filter(({ group, share }) => group === null && share === undefined)
       .map((one) => readerOf(view, topic, null, [one])),
   ];
-}
-
-export function splitKey(key: PartitionKey): { readonly topic: string; readonly partition: number } {
-  const at = key.lastIndexOf('-');
-  return { topic: key.slice(0, at), partition: Number(key.slice(at + 1)) };
 }
 
 function readerOf(view: View, topic: string, id: string | null, consumers: readonly ConsumerView[]): Reader {
@@ -120,7 +116,7 @@ function readerOf(view: View, topic: string, id: string | null, consumers: reado
     committed: (group?.offsets ?? []).flatMap(({ key, committedOffset: offset }) =>
       offset === null ? [] : [{ key, offset }],
     ),
-    outcomes: (processing?.partitions ?? []).filter(({ key }) => splitKey(key).topic === topic),
+    outcomes: (processing?.partitions ?? []).filter(({ key }) => parsePartitionName(key).topic === topic),
   };
 }
 
@@ -160,7 +156,9 @@ function memberOf(
     process,
     status,
     partitions:
-      status === 'removed' ? [] : partitions.toSorted((a, b) => splitKey(a.key).partition - splitKey(b.key).partition),
+      status === 'removed'
+        ? []
+        : partitions.toSorted((a, b) => parsePartitionName(a.key).partition - parsePartitionName(b.key).partition),
     waitingCount: application.processingMs > 0 ? application.waitingCount : 0,
     isSlow: application.processingMs >= SLOW_MS,
     blockedAt: application.blockedAt,

@@ -2,6 +2,7 @@ import { joinedNames } from './joined-names.ts';
 import type { Release } from '../../engine/kernel/release.ts';
 import { API_VERSIONS } from '../../engine/protocol/generated/apis.ts';
 import type { ClusterMode } from '../../engine/world/scenario.ts';
+import { parsePartitionName } from '../../engine/kernel/partition-name.ts';
 
 export type MetricOwner = 'broker' | 'controller' | 'producer' | 'consumer';
 
@@ -200,8 +201,8 @@ export const METRICS: Readonly<Record<ClusterMode, Readonly<Record<MetricOwner, 
 
 /** Returns a consumer's per-partition metrics. */
 export function partitionMetrics(partition: string): readonly Metric[] {
-  const at = partition.lastIndexOf('-');
-  const mbean = `kafka.consumer:type=consumer-fetch-manager-metrics,client-id={client},topic=${partition.slice(0, at)},partition=${partition.slice(at + 1)}`;
+  const name = parsePartitionName(partition);
+  const mbean = `kafka.consumer:type=consumer-fetch-manager-metrics,client-id={client},topic=${name.topic},partition=${name.partition}`;
   return (['records-lag', 'records-lead'] as const).map((attribute) => ({
     id: `${attribute} ${partition}`,
     owner: 'consumer',

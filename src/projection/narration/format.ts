@@ -2,6 +2,7 @@ import type { HostName } from '../../engine/kernel/units.ts';
 import { quorumIdOf, zooKeeperHost, type Servers } from '../../engine/metadata/hosts.ts';
 import type { DisplayEvent } from '../view.ts';
 import type { Sentence } from './sentence.ts';
+import { parsePartitionName } from '../../engine/kernel/partition-name.ts';
 
 /**
  * One template per event type, so that a missing one is a type error. `host` is the machine on which the event
@@ -86,11 +87,6 @@ export function offsetRange(from: number, end: number): string {
   return end - from <= 1 ? String(from) : `${from}–${end - 1}`;
 }
 
-/** Formats a count with an English noun, such as `1 record` or `2 records`. */
-export function pluralize(count: number, one: string): string {
-  return `${count} ${one}${count === 1 ? '' : 's'}`;
-}
-
 const KIBI = 1024;
 
 /** Formats a size, such as `640 B` or `3.1 KiB`. */
@@ -108,7 +104,7 @@ export function byteSize(bytes: number): string {
 
 /** Returns the number in a partition's name, such as 2 for `orders-2`. */
 export function partitionNumber(key: string): number {
-  return Number(key.slice(key.lastIndexOf('-') + 1));
+  return parsePartitionName(key).partition;
 }
 
 /** Returns a suffix for an error name, such as ` (too few replicas are in sync)`, or an empty string if it has none. */

@@ -1,6 +1,7 @@
 import type { AssignedMember, GroupTrace } from '../../engine/broker/groups/trace.ts';
 import { say, span } from './sentence.ts';
-import { MAX_NAMED_ITEMS, pluralize, type CommittedOffset, type Templates } from './format.ts';
+import { MAX_NAMED_ITEMS, type CommittedOffset, type Templates } from './format.ts';
+import { pluralize } from '../words-en.ts';
 
 const REBALANCE_REASONS = {
   memberJoined: 'joined',

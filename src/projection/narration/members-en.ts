@@ -1,7 +1,8 @@
 import type { MemberTrace } from '../../engine/client/trace.ts';
 import { say, span } from './sentence.ts';
-import { pluralize, type Templates } from './format.ts';
+import type { Templates } from './format.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
+import { pluralize } from '../words-en.ts';
 
 /** Formats partitions as `orders-0, orders-1`, or as a count if there are many. */
 function partitions(keys: readonly string[]): string {

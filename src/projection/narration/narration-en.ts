@@ -12,7 +12,6 @@ import {
   isServer,
   idList,
   isrChange,
-  pluralize,
   offsetRange,
   partitionName,
   registeredBroker,
@@ -24,6 +23,7 @@ import { quorumInEnglish } from './quorum-en.ts';
 import { faultsInEnglish } from './faults-en.ts';
 import { shareGroupsInEnglish } from './share-groups-en.ts';
 import { errorReasonsEn } from './error-reasons-en.ts';
+import { listWithAnd, pluralize } from '../words-en.ts';
 
 function Machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
@@ -36,7 +36,7 @@ function machine(servers: Servers, host: string): string {
   return Machine(servers, host).replace(/^(Broker|Controller) /, (noun) => noun.toLowerCase());
 }
 
-function leader(id: number): Span {
+export function leader(id: number): Span {
   return span('leader', `broker ${id}`);
 }
 
@@ -45,7 +45,7 @@ function epoch(value: number): Span {
 }
 
 /** Formats ids as `broker 1` or `brokers 1, 2`. */
-function brokers(ids: readonly number[]): string {
+export function brokers(ids: readonly number[]): string {
   return `${ids.length === 1 ? 'broker' : 'brokers'} ${idList(ids, '?')}`;
 }
 
@@ -53,7 +53,7 @@ function brokers(ids: readonly number[]): string {
 function peers(servers: Servers, hosts: readonly string[]): string {
   if (hosts.length > MAX_NAMED_ITEMS) return `${hosts.length} machines`;
   const names = hosts.map((host) => (quorumIdOf(servers, host) === null ? machine(servers, host) : host));
-  return `${names.slice(0, -1).join(', ')} and ${names[names.length - 1] ?? ''}`;
+  return listWithAnd(names);
 }
 
 const CUT_REASONS = {

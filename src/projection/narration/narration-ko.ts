@@ -33,7 +33,7 @@ function machine(servers: Servers, host: string): string {
   return quorumIdOf(servers, host) === null ? host : `주키퍼 서버 ${host}`;
 }
 
-function leader(id: number): Span {
+export function leader(id: number): Span {
   return span('leader', `브로커 ${id}`);
 }
 
@@ -41,7 +41,7 @@ function epoch(value: number): Span {
   return span('leader', `에포크 ${value}`);
 }
 
-function brokers(ids: readonly number[]): string {
+export function brokers(ids: readonly number[]): string {
   return `브로커 ${idList(ids, '?')}`;
 }
 

@@ -1,7 +1,8 @@
 import { offsetsInEnglish } from './groups-en.ts';
 import { say, span } from './sentence.ts';
-import { pluralize, partitionName, type Templates, reasonOf } from './format.ts';
+import { partitionName, type Templates, reasonOf } from './format.ts';
 import { errorReasonsEn } from './error-reasons-en.ts';
+import { pluralize } from '../words-en.ts';
 
 const ACKS = { [-1]: 'by every in-sync replica', 1: 'by the leader only' } as const;
 

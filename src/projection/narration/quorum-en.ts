@@ -1,6 +1,7 @@
 import type { RaftRoleReason, QuorumEventType } from '../../engine/control-plane/kraft/trace.ts';
 import { type Span, span, say } from './sentence.ts';
-import { type Templates, offsetRange, byteSize, pluralize, partitionName, idList } from './format.ts';
+import { type Templates, offsetRange, byteSize, partitionName, idList } from './format.ts';
+import { pluralize } from '../words-en.ts';
 
 const ROLE_REASONS: Readonly<Record<RaftRoleReason, string>> = {
   started: 'after starting',

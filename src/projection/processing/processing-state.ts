@@ -30,6 +30,7 @@ import {
 import { NEW_OUTLINE, truncateOutline, withBatch, type LogOutline } from './log-outline.ts';
 import type { LogInput, ProcessingInput, ReadInput } from './processing-inputs.ts';
 import { overwrite, within } from './ranges.ts';
+import { parsePartitionName } from '../../engine/kernel/partition-name.ts';
 
 /** The ledgers of all groups. The state is immutable, so a checkpoint is a reference. */
 export interface ProcessingState {
@@ -113,7 +114,7 @@ export function applyInput(state: ProcessingState, input: TimedInput): Processin
         partitions: mapSet(partitions, input.key, onLogChange(mapGet(partitions, input.key) ?? NEW_PARTITION, input)),
       };
     case 'topicDeleted': {
-      const deleted = mapKeys(partitions).filter((key) => key.replace(/-\d+$/, '') === input.topic);
+      const deleted = mapKeys(partitions).filter((key) => parsePartitionName(key).topic === input.topic);
       return { ...state, partitions: deleted.reduce((rest, key) => mapDelete(rest, key), partitions) };
     }
     case 'groupDeleted':

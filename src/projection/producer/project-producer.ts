@@ -1,5 +1,4 @@
 import { estimatedBytes } from '../../engine/client/producer/compression.ts';
-import { parseQueueKey, queueKey } from '../../engine/client/producer/partition-names.ts';
 import type { ProducerBatch, ProducerState } from '../../engine/client/producer/producer-state.ts';
 import type { TransactionManager } from '../../engine/client/producer/transaction-manager.ts';
 import { partitionOf } from '../../engine/client/shared/metadata.ts';
@@ -13,6 +12,7 @@ import type {
   ProducerInternalsView,
   TransactionView,
 } from './producer-view.ts';
+import { partitionName, parsePartitionName } from '../../engine/kernel/partition-name.ts';
 
 /** A view with the state that it was computed from, so that an unchanged producer costs one comparison. */
 export interface ProducerPanelSnapshot {
@@ -50,7 +50,10 @@ function internalsOf(host: string, state: ProducerState): ProducerInternalsView 
     requests: mapValues(state.requests)
       .map(({ nodeId, batches }) => ({
         brokerId: nodeId,
-        batches: batches.map((batch) => ({ key: queueKey(batch.topic, batch.partition), ...batchOf(state, batch) })),
+        batches: batches.map((batch) => ({
+          key: partitionName(batch.topic, batch.partition),
+          ...batchOf(state, batch),
+        })),
       }))
       .sort((a, b) => a.brokerId - b.brokerId || (a.batches[0]?.id ?? 0) - (b.batches[0]?.id ?? 0)),
     producerId: transactionManager === null ? null : producerIdOf(transactionManager),
@@ -59,7 +62,7 @@ function internalsOf(host: string, state: ProducerState): ProducerInternalsView 
 }
 
 function accumulatorOf(state: ProducerState, key: string, queue: readonly ProducerBatch[]): AccumulatorView {
-  const { topic, partition } = parseQueueKey(key);
+  const { topic, partition } = parsePartitionName(key);
   const manager = state.transactionManager;
   const sequences = manager === null ? undefined : mapGet(manager.partitions, key);
   return {
@@ -84,7 +87,7 @@ function batchOf(state: ProducerState, batch: ProducerBatch): BatchView {
   const inFlight =
     state.transactionManager === null
       ? []
-      : (mapGet(state.transactionManager.partitions, queueKey(batch.topic, batch.partition))?.inFlight ?? []);
+      : (mapGet(state.transactionManager.partitions, partitionName(batch.topic, batch.partition))?.inFlight ?? []);
   return {
     id: batch.id,
     recordCount: batch.records.length,

@@ -1,10 +1,7 @@
 import { say, span, type Span } from '../narration/sentence.ts';
-import { pluralize } from '../narration/format.ts';
 import type { HighWatermarkTemplates } from './templates.ts';
-
-export function leader(brokerId: number): Span {
-  return span('leader', `broker ${brokerId}`);
-}
+import { pluralize } from '../words-en.ts';
+import { leader } from '../narration/narration-en.ts';
 
 export function Leader(brokerId: number): Span {
   return span('leader', `Broker ${brokerId}`);

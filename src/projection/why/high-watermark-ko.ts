@@ -1,10 +1,7 @@
 import { koreanSentence } from '../narration/particles.ts';
 import { span, type Span } from '../narration/sentence.ts';
 import type { HighWatermarkTemplates } from './templates.ts';
-
-export function leader(brokerId: number): Span {
-  return span('leader', `브로커 ${brokerId}`);
-}
+import { leader } from '../narration/narration-ko.ts';
 
 export function watermarkSpan(offset: number): Span {
   return span('water', offset);

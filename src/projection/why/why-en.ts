@@ -5,18 +5,19 @@ import {
   isKRaft,
   idList,
   isrChange,
-  pluralize,
   offsetRange,
   partitionName,
   registeredBroker,
 } from '../narration/format.ts';
 import { externalFactsEnglish } from './external-en.ts';
-import { isr, leader, Leader, watermarkSpan, highWatermarkEnglish } from './high-watermark-en.ts';
+import { isr, Leader, watermarkSpan, highWatermarkEnglish } from './high-watermark-en.ts';
 import type { ElectionEvent } from '../view.ts';
 import { clock, seconds, type WhyTemplates } from './templates.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 import { addsClient } from '../../engine/world/client-kinds.ts';
 import { applicationFactsEnglish, applicationSubjectsEnglish } from './application-en.ts';
+import { pluralize } from '../words-en.ts';
+import { leader, brokers } from '../narration/narration-en.ts';
 
 function machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
@@ -34,10 +35,6 @@ function Machine(servers: Servers, host: string): string {
 /** Formats a client id. Followers use ids such as `broker-1`. */
 function sender(clientId: string): string {
   return clientId.replace(/^broker-(\d+)$/, 'Broker $1');
-}
-
-function brokers(ids: readonly number[]): string {
-  return `${ids.length === 1 ? 'broker' : 'brokers'} ${idList(ids, '?')}`;
 }
 
 /** Formats a range as `offset 4` or `offsets 4–6`. */

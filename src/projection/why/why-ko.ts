@@ -11,12 +11,13 @@ import {
   registeredBroker,
 } from '../narration/format.ts';
 import { externalFactsKorean } from './external-ko.ts';
-import { isr, leader, watermarkSpan, highWatermarkKorean } from './high-watermark-ko.ts';
+import { isr, watermarkSpan, highWatermarkKorean } from './high-watermark-ko.ts';
 import type { ElectionEvent } from '../view.ts';
 import { clock, seconds, type WhyTemplates } from './templates.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 import { addsClient } from '../../engine/world/client-kinds.ts';
 import { applicationFactsKorean, applicationSubjectsKorean } from './application-ko.ts';
+import { leader, brokers } from '../narration/narration-ko.ts';
 
 function machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
@@ -28,10 +29,6 @@ function machine(servers: Servers, host: string): string {
 /** Formats a client id. Followers use ids such as `broker-1`. */
 function sender(clientId: string): string {
   return clientId.replace(/^broker-(\d+)$/, '브로커 $1');
-}
-
-function brokers(ids: readonly number[]): string {
-  return `브로커 ${idList(ids, '?')}`;
 }
 
 function secondsKo(ms: number): string {

@@ -1,3 +1,5 @@
+import { base64Decode, base64Encode } from '../../engine/kernel/base64.ts';
+
 /**
  * Extends JSON with the other values that views contain: bytes, big integers, `undefined`, NaN and the infinities. Each becomes an
  * object whose only key is `TAG`. An object that has that key itself, such as a user's config, is tagged too.
@@ -29,7 +31,7 @@ function tagOf(value: unknown): Tagged | null {
   if (typeof value === 'bigint') return ['bigint', String(value)];
   if (typeof value === 'number') return Number.isFinite(value) ? null : ['number', String(value)];
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return null;
-  if (value instanceof Uint8Array) return ['bytes', toBase64(value)];
+  if (value instanceof Uint8Array) return ['bytes', base64Encode(value)];
   const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype !== Object.prototype && prototype !== null)
     throw new TypeError(`expected plain data, got a ${value.constructor.name}`);
@@ -43,7 +45,7 @@ function untag(value: unknown): unknown {
   const tagged = value[TAG] as Tagged;
   switch (tagged[0]) {
     case 'bytes':
-      return fromBase64(tagged[1]);
+      return base64Decode(tagged[1]);
     case 'number':
       return Number(tagged[1]);
     case 'bigint':
@@ -57,21 +59,4 @@ function untag(value: unknown): unknown {
 
 function untagEntries(entries: readonly (readonly [string, unknown])[]): unknown {
   return Object.fromEntries(entries.map(([key, value]) => [key, untag(value)]));
-}
-
-/** A function call takes a limited number of arguments. */
-const CHUNK_BYTES = 8192;
-
-function toBase64(bytes: Uint8Array): string {
-  let binary = '';
-  for (let at = 0; at < bytes.length; at += CHUNK_BYTES)
-    binary += String.fromCharCode(...bytes.subarray(at, at + CHUNK_BYTES));
-  return btoa(binary);
-}
-
-function fromBase64(text: string): Uint8Array {
-  const binary = atob(text);
-  const bytes = new Uint8Array(binary.length);
-  for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i);
-  return bytes;
 }

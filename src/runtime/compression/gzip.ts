@@ -1,4 +1,5 @@
 import { deflateSync, inflateSync } from 'fflate';
+import { crc32 } from '../../engine/kernel/crc32.ts';
 
 /**
  * The gzip member header (RFC 1952) that Java 17 writes: no flags, no timestamp, no extra flags and an unknown
@@ -74,17 +75,4 @@ function bodyOffset(bytes: Uint8Array): number | null {
     at = end + 1;
   }
   return at + ((flags & FLAG_HEADER_CRC) === 0 ? 0 : 2);
-}
-
-const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
-  let value = byte;
-  for (let bit = 0; bit < 8; bit++) value = (value & 1) === 0 ? value >>> 1 : (value >>> 1) ^ 0xedb88320;
-  return value;
-});
-
-/** Returns the unsigned CRC-32 (IEEE). */
-function crc32(bytes: Uint8Array): number {
-  let crc = -1;
-  for (const byte of bytes) crc = (CRC_TABLE[(crc ^ byte) & 255] ?? 0) ^ (crc >>> 8);
-  return ~crc >>> 0;
 }

@@ -2,6 +2,7 @@ import { withParticle } from '../../projection/narration/particles.ts';
 import { parseExpression } from './expression.ts';
 import { isList, type Scalar, type Value } from './value.ts';
 import { catalog, type Language } from '../../engine/kernel/language.ts';
+import { listWithAnd } from '../../projection/words-en.ts';
 
 /** Returns the expressions between braces in a template, in order. */
 export function expressionsIn(text: string): readonly string[] {
@@ -37,14 +38,12 @@ export function escapeBraces(text: string): string {
 }
 
 const UNKNOWN = '–';
-const LAST_SEPARATOR = catalog({ en: ' and ', ko: ', ' });
+const LISTS = catalog({ en: listWithAnd, ko: (items) => items.join(', ') });
 
 function formatValue(value: Value, language: Language): string {
   if (value === null) return UNKNOWN;
   if (!isList(value)) return formatScalar(value);
-  const words = value.map(formatScalar);
-  if (words.length < 2) return words[0] ?? UNKNOWN;
-  return `${words.slice(0, -1).join(', ')}${LAST_SEPARATOR[language]}${words.at(-1)}`;
+  return value.length === 0 ? UNKNOWN : LISTS[language](value.map(formatScalar));
 }
 
 /** Formats a scalar. Numbers have no thousands separators, because they are usually offsets or ids. */

@@ -13,6 +13,7 @@ import { parseGeneratedValue } from '../../engine/client/producer/workload.ts';
 import { currentReplica, servingLog } from './leader-logs.ts';
 import { findOutputViolation, OUTPUT_EVENTS, type ProcessingViolation } from './processor-output.ts';
 import { findGroupViolation } from './processing-guarantees.ts';
+import { parsePartitionName } from '../../engine/kernel/partition-name.ts';
 
 export type GuaranteeViolation = LogViolation | ProcessingViolation;
 
@@ -105,7 +106,7 @@ function acknowledgedRecordsOf(trace: readonly TraceRecord[]): ReadonlyMap<strin
   const byKey = new Map<string, AcknowledgedRecord[]>();
   for (const { event } of trace) {
     if (event.type === 'TopicCreated')
-      for (const key of byKey.keys()) if (key.slice(0, key.lastIndexOf('-')) === event.topic) byKey.delete(key);
+      for (const key of byKey.keys()) if (parsePartitionName(key).topic === event.topic) byKey.delete(key);
     if (event.type !== 'RecordsAcknowledged') continue;
     const { client, baseOffset, values, topic, partition } = event;
     const records = byKey.get(`${topic}-${partition}`) ?? [];

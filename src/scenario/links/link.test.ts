@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { deflateSync } from 'fflate';
 import type { Command } from '../../engine/world/command.ts';
 import { firstLook } from '../built-in/first-look.ts';
-import { toBase64Url } from './base64url.ts';
 import { decodeLink, encodeLink } from './link.ts';
 import { writePacked } from './packed-link.ts';
 import { readTime, writeTime } from './readable-link.ts';
 import { LINK_LIMITS, type SharedRun } from './shared-run.ts';
+import { base64UrlEncode } from '../../engine/kernel/base64.ts';
 
 const RUN: SharedRun = {
   scenario: firstLook,
@@ -312,7 +312,7 @@ describe('compressed links', () => {
 
   test('rejects a decompression bomb before it exhausts memory', () => {
     const bomb = deflateSync(new Uint8Array(40_000_000).fill(32), { level: 9 });
-    const link = `#/1/~${toBase64Url(Uint8Array.of(0, 0, 0, 0, ...bomb))}`;
+    const link = `#/1/~${base64UrlEncode(Uint8Array.of(0, 0, 0, 0, ...bomb))}`;
     expect(link.length).toBeLessThan(LINK_LIMITS.chars);
     expect(decodeLink(link)).toMatchObject({ ok: false, reason: expect.stringMatching(/more than 1000000 bytes/) });
   });

@@ -20,7 +20,7 @@ import {
   type Parsed,
 } from '../format/schema.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { fromBase64Url, toBase64Url } from './base64url.ts';
+import { fromBase64Url } from './base64url.ts';
 import { uiStateParser } from './ui-state-parser.ts';
 import {
   validateFork,
@@ -30,6 +30,8 @@ import {
   validateLinkTime,
   type SharedRun,
 } from './shared-run.ts';
+import { crc32 } from '../../engine/kernel/crc32.ts';
+import { base64UrlEncode } from '../../engine/kernel/base64.ts';
 
 const CHECKSUM_BYTES = 4;
 /** Deflate expands by at most about 1,000 times, so one slice cannot exhaust memory before the size check. */
@@ -94,7 +96,7 @@ export function writePacked(run: SharedRun, scenario: Scenario | string): string
 /** Encodes a value as its JSON's CRC-32 followed by the deflated JSON, in base64url. */
 export function packJson(value: object): string {
   const json = utf8Encode(JSON.stringify(value));
-  return toBase64Url(concatBytes([checksumOf(json), deflateSync(json, { level: 9 })]));
+  return base64UrlEncode(concatBytes([checksumOf(json), deflateSync(json, { level: 9 })]));
 }
 
 /** Decodes the output of `writePacked` and throws if it is invalid. `start` is its position in the link. */
@@ -159,11 +161,6 @@ function parseJson(json: Uint8Array, start: number): unknown {
 
 /** Returns gzip's CRC-32 in big-endian order. */
 function checksumOf(bytes: Uint8Array): Uint8Array {
-  let crc = -1;
-  for (const byte of bytes) {
-    crc ^= byte;
-    for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
-  }
-  const word = ~crc;
+  const word = crc32(bytes);
   return Uint8Array.of(word >>> 24, word >>> 16, word >>> 8, word);
 }

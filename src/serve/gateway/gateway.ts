@@ -5,7 +5,7 @@ import type { Runner } from '../../engine/machine/runner.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
 import { BROKER_PORT } from '../../engine/world/cluster.ts';
 import { scenarioFeatures } from '../../engine/world/scenario-features.ts';
-import { runnerOf } from '../../engine/world/world-state.ts';
+import { runnerOf, isCut } from '../../engine/world/world-state.ts';
 import { ClusterError } from '../run/api.ts';
 import type { ServedRun } from '../run/served-run.ts';
 import { forRealClient, type Address } from './advertise.ts';
@@ -17,7 +17,6 @@ import { MemoryBudget } from './memory-budget.ts';
 import { lenientSettingsCheck } from './lenient-settings.ts';
 import { PendingFaults } from './pending-faults.ts';
 import type { SaslUsers } from '../security/sasl-users.ts';
-import { isCut } from '../../engine/world/world-state.ts';
 
 export interface GatewayOptions {
   readonly host: string;

@@ -8,6 +8,7 @@ import {
   TRANSACTION_STATE_TOPIC,
 } from '../../engine/broker/metadata/internal-topics.ts';
 import { catalog, type Language } from '../../engine/kernel/language.ts';
+import { parsePartitionName } from '../../engine/kernel/partition-name.ts';
 
 const WORDS = catalog({ en: drillEn, ko: drillKo });
 
@@ -102,7 +103,7 @@ function causeText({ cause }: DrillRow, { mode }: DrillPlan, language: Language)
 /** Names a partition and, if it is internal, the clients that depend on it. */
 function partitionText(key: string, groups: readonly string[], language: Language): string {
   const words = WORDS[language];
-  const topic = key.slice(0, key.lastIndexOf('-'));
+  const topic = parsePartitionName(key).topic;
   if (topic === GROUP_METADATA_TOPIC) return words.offsetsOf(key, shortList(groups, language) || null);
   if (topic === TRANSACTION_STATE_TOPIC) return words.transactionsOf(key);
   return topic === SHARE_STATE_TOPIC ? words.shareStateOf(key) : key;

@@ -7,10 +7,9 @@ import type { ClusterImage, PartitionImage } from '../../engine/metadata/cluster
 import { brokerHost } from '../../engine/metadata/hosts.ts';
 import { resolveFeatures } from '../../engine/protocol/features.ts';
 import { clusterImage, serversOf } from '../../engine/world/cluster-image.ts';
-import type { World } from '../../engine/world/world-state.ts';
+import { type World, isCut } from '../../engine/world/world-state.ts';
 import { required } from '../../engine/kernel/assert.ts';
 import { COMMANDS } from '../../engine/world/command.ts';
-import { isCut } from '../../engine/world/world-state.ts';
 
 /** Answers questions about one moment from the engine's state and trace. It uses nothing of the projection. */
 export class Oracle {

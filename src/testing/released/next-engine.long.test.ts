@@ -9,6 +9,8 @@ import { playScenario } from '../../runtime/in-process/play-scenario.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import { scenarioOfRun } from '../../scenario/links/exported-scenario.ts';
+import { traceHash as hashOfWorld } from '../../engine/world/world.ts';
+import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 
 /** What a release left must also open in a later engine, whose version and timing constants differ. */
 
@@ -78,13 +80,18 @@ test.each([
 });
 
 test('a siteReload whose flush numbers do not fit plays as a plain power cut', () => {
-  const hashWith = (flushSequences: Record<string, number>): string =>
-    playScenario({
-      ...firstLook,
-      claims: [],
-      commands: [{ atMs: 30_000, command: { type: 'siteReload', flushSequences } }],
-    }).traceHash;
-  expect(hashWith({ b1: 100_000, b2: 100_000, zk1: 100_000 })).toBe(hashWith({}));
+  const playWith = (flushSequences: Record<string, number>) => {
+    const poweredOff: string[] = [];
+    const player = newPlayer(
+      { ...firstLook, commands: [{ atMs: 30_000, command: { type: 'siteReload', flushSequences } }] },
+      { onTrace: ({ event, host }) => event.type === 'PoweredOff' && poweredOff.push(host) },
+    );
+    playUntil(player, 60_000);
+    return { poweredOff, hash: hashOfWorld(player.world) };
+  };
+  const unfitting = playWith({ b1: 100_000, b2: 100_000, zk1: 100_000 });
+  expect(unfitting.poweredOff).toEqual(expect.arrayContaining(['b1', 'b2', 'b3', 'zk1']));
+  expect(unfitting).toEqual(playWith({}));
 });
 
 function replay(run: SharedRun) {

@@ -1,8 +1,7 @@
 import { useBreakIt, useBreakItState, useOpenRun } from './use-break-it.ts';
 import { Icon } from '../components/Icon.tsx';
 import { runOfScenario } from '../../app/break-it/break-it.ts';
-import { applyChanges } from '../../simulation/fixes-apply.ts';
-import type { ConfigChange } from '../../simulation/fixes-apply.ts';
+import { applyChanges, type ConfigChange } from '../../simulation/fixes-apply.ts';
 import { usePanelStrings } from '../context/playground-context.tsx';
 
 /** Shows the config changes that prevented the counterexample in a rerun. */

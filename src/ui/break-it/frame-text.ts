@@ -3,9 +3,8 @@ import { type Servers, brokerIdOf } from '../../engine/metadata/hosts.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { controllerIdOf } from '../../projection/narration/format.ts';
 import { commandText } from '../../scenario/links/write-command.ts';
-import type { FrameEvent } from '../../app/break-it/storyboard.ts';
+import type { FrameEvent, Frame } from '../../app/break-it/storyboard.ts';
 import type { LogViolation } from '../../scenario/claims/guarantees.ts';
-import type { Frame } from '../../app/break-it/storyboard.ts';
 
 /** Returns the title of a command in a storyboard. A command without a translation uses the link syntax. */
 export function commandTitle(strings: BreakItStrings, servers: Servers, command: Command): string {

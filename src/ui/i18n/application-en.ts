@@ -1,6 +1,6 @@
-import { MAX_NAMED_ITEMS, pluralize } from '../../projection/narration/format.ts';
+import { MAX_NAMED_ITEMS } from '../../projection/narration/format.ts';
 import { incidentInEnglish } from '../../projection/narration/incidents-en.ts';
-import { list } from './situation-en.ts';
+import { listWithAnd, nounFor, pluralize } from '../../projection/words-en.ts';
 
 const NUMBERS = ['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine'];
 
@@ -11,7 +11,7 @@ function recordsWere(count: number): string {
 /** Formats numbers as `partition 1` or `partitions 0 and 2`, or counts them if there are many. */
 function partitions(numbers: readonly number[], noun = 'partition'): string {
   if (numbers.length > MAX_NAMED_ITEMS) return `${numbers.length} partitions`;
-  return `${noun}${numbers.length === 1 ? '' : 's'} ${list(numbers.toSorted((a, b) => a - b))}`;
+  return `${nounFor(numbers.length, noun)} ${listWithAnd(numbers.toSorted((a, b) => a - b))}`;
 }
 
 function partitionsAre(numbers: readonly number[]): string {
@@ -118,7 +118,7 @@ export const applicationEn = {
   expanded: (topic: string, count: number) => `Topic ${topic} now has ${count} partitions.`,
   expandedDetail: 'Existing records stay where they are, but a key may go to another partition from now on.',
   awaitsMetadata: (hosts: readonly string[]) =>
-    `${hosts.length > MAX_NAMED_ITEMS ? `${hosts.length} clients` : list(hosts)} will use them all after the next metadata refresh (metadata.max.age.ms).`,
+    `${hosts.length > MAX_NAMED_ITEMS ? `${hosts.length} clients` : listWithAnd(hosts)} will use them all after the next metadata refresh (metadata.max.age.ms).`,
   acks: (host: string, acks: number | 'all') => `${host} now uses acks=${acks}.`,
   acksDetail: {
     0: 'It does not wait for an acknowledgment, so it never learns that a record was lost.',

@@ -1,5 +1,5 @@
-import { pluralize } from '../../projection/narration/format.ts';
 import { zonesEn } from './zones-en.ts';
+import { pluralize } from '../../projection/words-en.ts';
 
 const number = (count: number): string => count.toLocaleString('en');
 const steps = (count: number): string =>

@@ -1,5 +1,6 @@
 import type { ConsumerGroupState, GroupState } from '../../projection/groups-view.ts';
 import type { JourneyStep, RebalanceView } from '../../projection/clients/panel-view.ts';
+import { pluralize } from '../../projection/words-en.ts';
 
 const GROUP_IS: Readonly<Record<GroupState | ConsumerGroupState, string>> = {
   Empty: 'no members',
@@ -50,9 +51,9 @@ export const clientsEn = {
     `${queue.key}: ${queue.waiting} records waiting, ${queue.underWay} in flight to broker ${queue.leader < 0 ? 'unknown' : queue.leader}`,
   leaderOf: (key: string) => `The leader of ${key} according to this producer’s metadata`,
   batch: (batch: { records: number; size: string; of: string; attempts: number }) =>
-    `${batch.records} record${batch.records === 1 ? '' : 's'}, ${batch.size} of ${batch.of}${batch.attempts === 0 ? '' : `, ${batch.attempts} failed attempt${batch.attempts === 1 ? '' : 's'}`}`,
+    `${pluralize(batch.records, 'record')}, ${batch.size} of ${batch.of}${batch.attempts === 0 ? '' : `, ${pluralize(batch.attempts, 'failed attempt')}`}`,
   blocked: (count: number) =>
-    `send() is blocked for ${count} record${count === 1 ? '' : 's'}: no metadata, or buffer.memory is full.`,
+    `send() is blocked for ${pluralize(count, 'record')}: no metadata, or buffer.memory is full.`,
   memory: (used: string, all: string) => `buffer.memory: ${used} of ${all} in use`,
 
   workload: 'Workload',
@@ -78,9 +79,8 @@ export const clientsEn = {
   lines: 'Lines to replay',
   linesHint: 'Paste text, or drop a file here',
   linesNote: 'Each line is a record, sent once and in order.',
-  linesRead: (count: number) => `${count} line${count === 1 ? '' : 's'}: each is a record, sent once and in order.`,
-  linesSent: (count: number) =>
-    `The producer sends the ${count} line${count === 1 ? '' : 's'} that you provided, then stops.`,
+  linesRead: (count: number) => `${pluralize(count, 'line')}: each is a record, sent once and in order.`,
+  linesSent: (count: number) => `The producer sends the ${pluralize(count, 'line')} that you provided, then stops.`,
   openLines: 'Open a text file',
   sendLines: 'Replay lines',
   dropLines: 'Generate records again',
@@ -122,7 +122,7 @@ export const clientsEn = {
   },
   steps: {
     handedOver: (client: string) => `send() called on ${client}`,
-    batched: (records: number) => `in a batch with ${records} record${records === 1 ? '' : 's'}`,
+    batched: (records: number) => `in a batch with ${pluralize(records, 'record')}`,
     sent: (broker: string, records: number) => `sent to ${broker}, ${records} in the batch`,
     sentAgain: (broker: string) => `retried to ${broker}`,
     appended: (broker: string) => `appended by the leader, ${broker}`,
@@ -148,7 +148,7 @@ export const clientsEn = {
   resetNote:
     'Offsets can be reset only while the group has no members. Consumers that you stop here restart after the reset.',
   resetDone: (group: string, partitions: number, started: number) =>
-    `Offsets of ${group} were reset in ${partitions} partition${partitions === 1 ? '' : 's'}${started === 0 ? '. New members will start reading there.' : ', and its consumers are restarting.'}`,
+    `Offsets of ${group} were reset in ${pluralize(partitions, 'partition')}${started === 0 ? '. New members will start reading there.' : ', and its consumers are restarting.'}`,
   stopMembers: (count: number) => `Stop ${count === 1 ? 'its consumer' : `its ${count} consumers`}`,
   resetTo: 'Reset to',
   resetTargets: { earliest: 'the beginning', latest: 'the end: skip all', offset: 'an offset' },

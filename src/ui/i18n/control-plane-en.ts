@@ -1,3 +1,5 @@
+import { pluralize } from '../../projection/words-en.ts';
+
 /** English strings for choosing the control plane, and those that only KRaft mode uses. */
 export const controlPlaneEn = {
   names: { zookeeper: 'ZooKeeper', kraft: 'KRaft' },
@@ -12,7 +14,7 @@ export const controlPlaneEn = {
   quorumSize: (controllers: number, failures: number) =>
     failures === 0
       ? 'One controller stores the metadata. If it fails, no leader can be elected.'
-      : `${controllers} controllers store the metadata and tolerate ${failures} ${failures === 1 ? 'failure' : 'failures'}.`,
+      : `${controllers} controllers store the metadata and tolerate ${pluralize(failures, 'failure')}.`,
   showServers: { zookeeper: 'Show the ZooKeeper servers', kraft: 'Show the controllers' },
   hideServers: { zookeeper: 'Hide the ZooKeeper servers', kraft: 'Hide the controllers' },
   votedFor: (name: string) => `voted for ${name.toLowerCase()}`,

@@ -1,3 +1,5 @@
+import { pluralize } from '../../projection/words-en.ts';
+
 /** English strings for the Controller panel. */
 export const controllerEn = {
   reading: 'Loading…',
@@ -19,7 +21,7 @@ export const controllerEn = {
   queueNote: 'The controller processes one event at a time.',
   channels: 'Requests to brokers',
   nothingSent: 'none',
-  request: (api: string, partitions: number) => `${api}, ${partitions} partition${partitions === 1 ? '' : 's'}`,
+  request: (api: string, partitions: number) => `${api}, ${pluralize(partitions, 'partition')}`,
   thenRequests: (count: number) => `+ ${count} queued`,
   channelNote: 'Each broker gets one request at a time, retried until it responds.',
   partitionStates: 'Partitions',

@@ -1,9 +1,11 @@
+import { pluralize } from '../../projection/words-en.ts';
+
 /** English strings for the dense layout of large clusters. */
 export const denseEn = {
   catchingUp: 'catching up',
   lags: 'lags',
   counts: ({ leaders, inSync, out }: { readonly leaders: number; readonly inSync: number; readonly out: number }) =>
-    `Leader of ${leaders} ${leaders === 1 ? 'partition' : 'partitions'}, in sync for ${inSync} and out of sync for ${out}.`,
+    `Leader of ${pluralize(leaders, 'partition')}, in sync for ${inSync} and out of sync for ${out}.`,
   replicas: (broker: string, count: number, chosen: string | null) =>
     `Replicas of ${broker}: ${count}. ${chosen === null ? 'Use the arrow keys to select one.' : `${chosen} is selected. Press to open its menu.`}`,
   bar: 'each bar is a replica: blue is committed',

@@ -1,7 +1,7 @@
 import { timeText } from '../../projection/files/content.ts';
 import type { FieldStrings } from './field-strings.ts';
+import { pluralize } from '../../projection/words-en.ts';
 
-const plural = (count: number, one: string): string => `${count} ${one}${count === 1 ? '' : 's'}`;
 const checksum = ({ stored, computed }: { readonly stored: number; readonly computed: number }): string =>
   stored === computed ? `${stored}, valid` : `${stored}, invalid (computed: ${computed})`;
 const relative = ({ delta, offset }: { readonly delta: number; readonly offset: bigint }): string =>
@@ -37,7 +37,7 @@ export const fieldsEn: FieldStrings = {
   },
   values: {
     batch: ({ first, last, recordCount, isControl }) =>
-      `${first === last ? `offset ${first}` : `offsets ${first}–${last}`}, ${isControl ? 'control batch' : plural(recordCount, 'record')}`,
+      `${first === last ? `offset ${first}` : `offsets ${first}–${last}`}, ${isControl ? 'control batch' : pluralize(recordCount, 'record')}`,
     crc: checksum,
     attributes: ({ codec, appendTime, transactional, control, deleteHorizon }) =>
       [
@@ -66,8 +66,8 @@ export const fieldsEn: FieldStrings = {
     epochEntry: ({ startOffset }) => `starts at offset ${startOffset}`,
     property: ({ text }) => text,
     messageField: ({ text }) => text,
-    messagePart: ({ count }) => (count === null ? '' : plural(count, 'item')),
-    foreign: ({ sizeBytes }) => plural(sizeBytes, 'byte'),
+    messagePart: ({ count }) => (count === null ? '' : pluralize(count, 'item')),
+    foreign: ({ sizeBytes }) => pluralize(sizeBytes, 'byte'),
   },
   about: {
     batch: 'Records that a producer sent together. A batch is compressed, checksummed and replicated as a unit.',
@@ -167,7 +167,7 @@ export const fieldsEn: FieldStrings = {
   },
   reasons: {
     tooFewForBatch: ({ leftBytes }) =>
-      `The file ends with ${plural(leftBytes, 'byte')}, which is too short for a batch.`,
+      `The file ends with ${pluralize(leftBytes, 'byte')}, which is too short for a batch.`,
     batchTooShort: ({ batchLength }) => `batchLength is ${batchLength}, which is smaller than a batch header.`,
     batchCut: ({ declaredBytes, leftBytes }) =>
       `The batch declares ${declaredBytes} bytes, but the file ends after ${leftBytes}.`,
@@ -178,7 +178,7 @@ export const fieldsEn: FieldStrings = {
     unknownCodec: ({ codec }) => `The compression codec ${codec} is unknown.`,
     tooManyRecords: ({ count }) => `This batch is too large to show: it has ${count} records.`,
     notDecompressed: ({ codec }) => `The records are too large to show (over 64 MiB), or are not valid ${codec} data.`,
-    bytesAfterLast: ({ leftBytes }) => `The batch has ${plural(leftBytes, 'extra byte')} after its last record.`,
+    bytesAfterLast: ({ leftBytes }) => `The batch has ${pluralize(leftBytes, 'extra byte')} after its last record.`,
     recordSize: ({ sizeBytes, at }) =>
       `The record at byte ${at} of the batch declares ${sizeBytes} bytes, which does not match its contents.`,
     fieldSize: ({ field, sizeBytes, at }) =>
@@ -190,10 +190,10 @@ export const fieldsEn: FieldStrings = {
     partOfEntry: ({ entryBytes, leftBytes }) =>
       `The last entry is incomplete: it has ${leftBytes} of ${entryBytes} bytes.`,
     snapshotTooShort: ({ sizeBytes }) =>
-      `The file has ${plural(sizeBytes, 'byte')}, which is too short for a producer snapshot.`,
+      `The file has ${pluralize(sizeBytes, 'byte')}, which is too short for a producer snapshot.`,
     snapshotVersion: ({ version }) => `Kafka 3.9 does not support version ${version}.`,
     snapshotCount: ({ count, sizeBytes }) =>
-      `The snapshot declares ${plural(count, 'producer')}, which does not match its size of ${sizeBytes} bytes.`,
+      `The snapshot declares ${pluralize(count, 'producer')}, which does not match its size of ${sizeBytes} bytes.`,
     checkpoint: () => 'The lines are not in the checkpoint file format.',
   },
 };

@@ -1,3 +1,5 @@
+import { pluralize } from '../../projection/words-en.ts';
+
 /** English strings for the side panel and its tabs. */
 export const panelEn = {
   label: 'Inspector',
@@ -22,7 +24,7 @@ export const panelEn = {
   noPartition: 'There is no topic yet. Create one.',
   lostFrom: (offset: number) => `The loss began at offset ${offset}; a different record may have that offset now.`,
   holes: (gone: number, left: number) =>
-    `Compaction removed ${gone} ${gone === 1 ? 'record' : 'records'} with a newer record for the same key; ${left} remain. Offsets do not change.`,
+    `Compaction removed ${pluralize(gone, 'record')} with a newer record for the same key; ${left} remain. Offsets do not change.`,
   openTransaction: (offset: number) =>
     `A transaction is open. Until it ends, consumers with isolation.level=read_committed cannot read offset ${offset} (the last stable offset, LSO) or beyond.`,
   compareReplicas: 'Compare the replicas by offset',

@@ -1,11 +1,11 @@
-const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+import { pluralize } from '../../projection/words-en.ts';
 
 /** English strings for the New cluster form. */
 export const newClusterEn = {
   ensemble: (servers: number, failures: number) =>
     failures === 0
       ? 'One server stores the metadata. If it fails, no leader can be elected.'
-      : `${servers} servers store the metadata and tolerate ${counted(failures, 'failure')}.`,
+      : `${servers} servers store the metadata and tolerate ${pluralize(failures, 'failure')}.`,
   fields: {
     zookeeperServers: 'ZooKeeper servers',
     brokers: 'Brokers',
@@ -19,9 +19,9 @@ export const newClusterEn = {
   decrease: (field: string) => `Decrease: ${field}`,
   increase: (field: string) => `Increase: ${field}`,
   writes: {
-    tolerates: (failures: number) => `Writes continue with ${counted(failures, 'broker')} down.`,
+    tolerates: (failures: number) => `Writes continue with ${pluralize(failures, 'broker')} down.`,
     minIsr1: (failures: number) =>
-      `Writes continue with ${counted(failures, 'broker')} down, but then only one replica has them.`,
+      `Writes continue with ${pluralize(failures, 'broker')} down, but then only one replica has them.`,
     noFailure: 'Writes to a partition stop if any of its replicas is down.',
     oneReplica: 'A partition is unavailable while its only replica is down.',
     acks1: 'Acknowledged records can be lost if the leader fails.',
@@ -30,9 +30,9 @@ export const newClusterEn = {
   reads: {
     none: 'No consumer reads the topic.',
     one: 'One consumer reads the whole topic.',
-    even: (share: number) => `Each consumer gets ${counted(share, 'partition')}.`,
+    even: (share: number) => `Each consumer gets ${pluralize(share, 'partition')}.`,
     uneven: (share: number) => `Each consumer gets ${share} or ${share + 1} partitions.`,
-    idle: (count: number) => `${counted(count, 'consumer')} will have no partition to read.`,
+    idle: (count: number) => `${pluralize(count, 'consumer')} will have no partition to read.`,
   },
   errors: {
     range: (field: string, min: number, max: number) => `${field} must be a whole number from ${min} to ${max}.`,

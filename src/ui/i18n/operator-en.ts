@@ -1,3 +1,5 @@
+import { pluralize } from '../../projection/words-en.ts';
+
 /** English strings for topic and partition operations. */
 export const operatorEn = {
   menuOf: (key: string) => `Menu of ${key}`,
@@ -55,7 +57,7 @@ export const operatorEn = {
     `Broker ${id} is running and in sync, so it will become the leader and no records will be lost.`,
   uncleanNoCandidate: 'All replicas are down, so no leader can be elected.',
   uncleanCosts: (id: number, lost: number) =>
-    `Broker ${id} was not in sync. It is missing at least ${lost} committed record${lost === 1 ? '' : 's'}: ${lost === 1 ? 'it will be' : 'they will be'} lost permanently, even though ${lost === 1 ? 'it was' : 'they were'} acknowledged.`,
+    `Broker ${id} was not in sync. It is missing at least ${pluralize(lost, 'committed record')}: ${lost === 1 ? 'it will be' : 'they will be'} lost permanently, even though ${lost === 1 ? 'it was' : 'they were'} acknowledged.`,
   uncleanCheap: (id: number) =>
     `Broker ${id} was not in sync, but it has every record known to be committed. Any later records that it is missing will be lost.`,
 
@@ -67,7 +69,7 @@ export const operatorEn = {
   deleteTopicOf: (topic: string) => `Delete ${topic}`,
   deleteNow: 'Delete',
   deleteNote: (partitions: number) =>
-    `This deletes all records in the topic’s ${partitions} partition${partitions === 1 ? '' : 's'}, on every broker. The deletion finishes when every replica has confirmed it.`,
+    `This deletes all records in the topic’s ${pluralize(partitions, 'partition')}, on every broker. The deletion finishes when every replica has confirmed it.`,
   deleteWaits: (ids: string) =>
     `Broker ${ids} is down and hosts replicas of this topic, so the deletion will wait for it.`,
   beingDeleted: (topic: string) => `${topic} is being deleted`,

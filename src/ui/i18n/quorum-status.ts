@@ -1,7 +1,6 @@
 import type { Dictionary } from './en.ts';
-import type { QuorumView } from '../../projection/view.ts';
+import { type QuorumView, canVote, voterCountOf, hasQuorum, type QuorumServerView } from '../../projection/view.ts';
 import type { ClusterMode } from '../../engine/world/scenario.ts';
-import { canVote, voterCountOf, hasQuorum, type QuorumServerView } from '../../projection/view.ts';
 
 export interface QuorumStatus {
   readonly short: string;

@@ -1,3 +1,5 @@
+import { pluralize } from '../../projection/words-en.ts';
+
 /** English strings for sharing, import and export. */
 export const sharingEn = {
   title: 'Share this run',
@@ -41,9 +43,9 @@ export const sharingEn = {
   openResolving: 'Playing the scenario to find the events that it waits for…',
   openProducers: 'Add producers to generate traffic',
   openCounts: (count: { brokers: number; topics: number; partitions: number; clients: number; commands: number }) =>
-    `${counted(count.brokers, 'broker')}, ${counted(count.topics, 'topic')} with ${counted(count.partitions, 'partition')}, ${counted(count.clients, 'client')}, ${counted(count.commands, 'command')}.`,
+    `${pluralize(count.brokers, 'broker')}, ${pluralize(count.topics, 'topic')} with ${pluralize(count.partitions, 'partition')}, ${pluralize(count.clients, 'client')}, ${pluralize(count.commands, 'command')}.`,
   recordingCounts: (brokers: number, clients: number, end: string) =>
-    `${counted(brokers, 'broker')} and ${counted(clients, 'client')}, recorded until ${end}. The topics appear when it is replayed.`,
+    `${pluralize(brokers, 'broker')} and ${pluralize(clients, 'client')}, recorded until ${end}. The topics appear when it is replayed.`,
   atLine: (line: number) => `Line ${line}`,
   atCharacter: (character: number) => `Character ${character}`,
   saveAsKind: (kind: string) => `Save as ${kind}`,
@@ -61,7 +63,3 @@ export const sharingEn = {
   composeHint:
     'The same brokers, topics, replicas and clients on Apache Kafka, with the same release and control plane.',
 };
-
-function counted(count: number, thing: string): string {
-  return `${count} ${thing}${count === 1 ? '' : 's'}`;
-}

@@ -1,4 +1,4 @@
-import { pluralize } from '../../projection/narration/format.ts';
+import { pluralize } from '../../projection/words-en.ts';
 
 /** English strings for the Simple stage. */
 export const simpleEn = {

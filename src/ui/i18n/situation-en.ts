@@ -1,11 +1,9 @@
 import { zonesEn } from './zones-en.ts';
-export function list(items: readonly (number | string)[]): string {
-  return items.length < 2 ? items.join() : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
-}
+import { listWithAnd, nounFor } from '../../projection/words-en.ts';
 
 /** Formats ids as `broker 1` or `brokers 1, 2 and 3`. */
 function brokers(ids: readonly number[], noun = 'broker'): string {
-  return `${noun}${ids.length === 1 ? '' : 's'} ${list(ids)}`;
+  return `${nounFor(ids.length, noun)} ${listWithAnd(ids)}`;
 }
 
 function are(ids: readonly number[]): string {
@@ -75,7 +73,7 @@ export const situationEn = {
       start: (names: string) => `restart ${names}`,
     },
     machines: (brokerIds: readonly number[], controllerIds: readonly number[], hosts: readonly string[]) =>
-      list([
+      listWithAnd([
         ...hosts,
         ...(controllerIds.length === 0 ? [] : [brokers(controllerIds, 'controller')]),
         ...(brokerIds.length === 0 ? [] : [brokers(brokerIds)]),

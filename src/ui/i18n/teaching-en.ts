@@ -1,3 +1,5 @@
+import { pluralize } from '../../projection/words-en.ts';
+
 /** English strings for assignments, courses and results. */
 export const teachingEn = {
   title: 'Teach',
@@ -67,7 +69,7 @@ export const teachingEn = {
   against: 'Your lesson',
   lessonFile: 'Use a lesson file',
   unknownLesson: 'This browser does not have the lesson of these results. Open its file.',
-  verify: (count: number) => `Verify ${count} ${count === 1 ? 'link' : 'links'}`,
+  verify: (count: number) => `Verify ${pluralize(count, 'link')}`,
   verifying: (done: number, all: number) => `Verified ${done} of ${all}`,
   exportCsv: 'Export as CSV',
   openRun: (name: string) => `Open the run of ${name}`,

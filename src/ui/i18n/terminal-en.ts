@@ -1,3 +1,5 @@
+import { pluralize } from '../../projection/words-en.ts';
+
 /** English strings for the terminal's controls. The output of its commands is not translated. */
 export const terminalEn = {
   title: 'Terminal',
@@ -11,7 +13,7 @@ export const terminalEn = {
   addSession: 'New session',
   closeSession: 'Close this session',
   running: (recordCount: number | null) =>
-    recordCount === null ? 'running' : `running · ${recordCount} ${recordCount === 1 ? 'record' : 'records'}`,
+    recordCount === null ? 'running' : `running · ${pluralize(recordCount, 'record')}`,
   output: 'Output',
   command: 'Command',
   input: 'Input for the running command',

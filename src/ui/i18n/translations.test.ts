@@ -51,8 +51,10 @@ function visible(text: string): string {
 const NAMES: ReadonlySet<string> = new Set(
   [
     'highwater, Highwater, kafka, Kafka, Kafka:, ZooKeeper, KRaft, Znodes, IndexedDB, API, SIGCONT, SIGTERM, KafkaConsumer.resume(), zxid, v, HW, LSO, LEO, ISR, acks, ack, all, HW / LEO',
-    'Produce, Fetch, correlation id, client id, ms, KiB, MiB, GiB, compression.type, min.insync.replicas, broker.id, __cluster_metadata, auto.offset.reset',
-  ].flatMap((names) => names.split(', ')),
+    'Produce, Fetch, linger.ms, correlation id, client id, ms, KiB, MiB, GiB, compression.type, min.insync.replicas, broker.id, __cluster_metadata, auto.offset.reset',
+  ]
+    .flatMap((names) => names.split(', '))
+    .concat('Kafka 3.9, ZooKeeper', 'Kafka 4.4, KRaft'),
 );
 
 describe('translations', () => {
@@ -74,8 +76,8 @@ describe('translations', () => {
       .map((file) => readFileSync(file, 'utf8'))
       .join('\n');
     const identifiers = new Set(code.match(/[\w-]+/g));
-    // An action's hint is looked up by the action's name.
-    const isUsed = (key: string): boolean => identifiers.has(key) || identifiers.has(key.replace(/Hint$/, ''));
+    // An action's hint is looked up by the action's name, and a headline about output by its outcome.
+    const isUsed = (key: string): boolean => identifiers.has(key) || identifiers.has(key.replace(/(Hint|Output)$/, ''));
     const unused = ENGLISH.filter(([path]) => !path.split('.').every(isUsed));
     expect(unused.map(([path]) => path)).toEqual([]);
   });

@@ -59,7 +59,12 @@ function placesOf(layout: StageLayout, target: ResolvedTarget): readonly MarkerA
   }
 }
 
-function machinesOf({ cards, servers, left, right }: StageLayout): readonly (Rect & { readonly host: string })[] {
+export function machinesOf({
+  cards,
+  servers,
+  left,
+  right,
+}: StageLayout): readonly (Rect & { readonly host: string })[] {
   return [...cards, ...servers, ...left.boxes, ...right.boxes];
 }
 

@@ -1,7 +1,6 @@
 import { useStore } from 'zustand';
 import type { LessonGuide, LessonsState } from '../../app/lessons/lesson-guide.ts';
-import type { OpenLesson } from '../../lessons/open-lesson.ts';
-import { valuesAt } from '../../lessons/open-lesson.ts';
+import { type OpenLesson, valuesAt } from '../../lessons/open-lesson.ts';
 import { renderLessonText, type LessonText } from '../../lessons/texts.ts';
 import { usePage, usePlayground } from '../context/playground-context.tsx';
 import { guideOf } from './guide.ts';

@@ -1,6 +1,7 @@
 import type { Command } from '../../engine/world/command.ts';
-import type { BrokerView, ProcessView, View } from '../../projection/view.ts';
+import type { BrokerView, View } from '../../projection/view.ts';
 import { peersOf, isCut, processOnHost } from '../../projection/lookup.ts';
+import { isDown } from '../../projection/leading-replica.ts';
 
 export type MachineActionId =
   | 'stop'
@@ -46,7 +47,7 @@ export function machineActions(view: View, host: string): MachineAction[] {
   ): void => {
     actions.push({ id, commands: [{ type, machine: host }] });
   };
-  if (isDown(process)) add('start', 'start');
+  if (isDown({ process })) add('start', 'start');
   else {
     if (process !== 'paused' && process !== 'stopping') add('stop', 'stopProcess');
     add('kill', 'killProcess');
@@ -54,7 +55,7 @@ export function machineActions(view: View, host: string): MachineAction[] {
   }
   if (process !== 'off') add('powerOff', 'powerOff');
   actions.push(...networkActions(view, host));
-  if (!isDown(process) && view.producers.some((row) => row.host === host && row.acks !== 0))
+  if (!isDown({ process }) && view.producers.some((row) => row.host === host && row.acks !== 0))
     actions.push(loseAcknowledgment(host));
   if ([...view.producers, ...view.consumers].some((row) => row.host === host))
     actions.push({ id: 'remove', commands: [{ type: 'removeClient', client: host }] });
@@ -119,10 +120,6 @@ export function actionText(
   action: MachineAction,
 ): string {
   return action.dir === undefined ? strings.menu[action.id] : `${strings.menu[action.id]} ${action.dir}`;
-}
-
-function isDown(process: ProcessView): boolean {
-  return process === 'killed' || process === 'stopped' || process === 'off';
 }
 
 /** Returns whether a machine stores files. Brokers and ZooKeeper servers do, and clients do not. */

@@ -3,6 +3,7 @@ import type { EventView, View } from '../../projection/view.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import type { Report } from './describe-situation.ts';
+import { parsePartitionName } from '../../engine/kernel/partition-name.ts';
 
 /** Something that is true now about the applications of a topic. */
 export interface ApplicationReport extends Report {
@@ -28,5 +29,5 @@ export function since({ id, atUs }: EventView): Pick<ApplicationReport, 'atUs' |
 }
 
 export function isOfTopics(key: string, topics: readonly string[]): boolean {
-  return topics.includes(key.slice(0, key.lastIndexOf('-')));
+  return topics.includes(parsePartitionName(key).topic);
 }

@@ -7,6 +7,7 @@ import type { StageLayout } from '../layout/stage-types.ts';
 import type { Zoom } from '../layout/zoom.ts';
 import { dropOn, type DropResult, type DragItem } from './drag.ts';
 import type { DragState } from './use-drag.ts';
+import { machinesOf } from '../layout/lesson-markers.ts';
 
 interface DragHintProps {
   readonly layout: StageLayout;
@@ -21,7 +22,7 @@ export function DragHint({ layout, zoom, dragging }: DragHintProps) {
   const strings = useStrings();
   const view = usePlayground((state) => state.view);
   const { load, over, at: hand } = dragging;
-  const boxes = machineBoxes(layout);
+  const boxes = machinesOf(layout);
   const from = boxes.find((box) => box.host === load.host);
   const drop = over === null ? null : dropOn(view, load, over);
   return (
@@ -108,10 +109,6 @@ function Tether({ from, to, isBroken }: { readonly from: Point; readonly to: Poi
       <circle cx={to.x} cy={to.y} r={5} fill="var(--focus)" />
     </g>
   );
-}
-
-function machineBoxes({ cards, servers, left, right }: StageLayout): readonly (Rect & { readonly host: string })[] {
-  return [...cards, ...servers, ...left.boxes, ...right.boxes];
 }
 
 function zoomedRect({ x, y, width, height }: Rect, zoom: Zoom): Rect {

@@ -1,5 +1,4 @@
-import type { PointerEvent } from 'react';
-import { use, useRef } from 'react';
+import { type PointerEvent, use, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import { useFrame, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { usePaletteHandle, type Switch } from '../context/palette-handles.ts';

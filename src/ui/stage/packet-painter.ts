@@ -1,12 +1,11 @@
 import type { MessageKind, MessageView } from '../../projection/view.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import type { Measure } from '../layout/text-measure.ts';
-import type { Rect } from '../layout/geometry.ts';
+import type { Rect, Point } from '../layout/geometry.ts';
 import { zoomedRoute, routeOf, type Route } from '../layout/routes.ts';
 import type { StageLayout } from '../layout/stage-types.ts';
 import { placeTags, type PlacedTag, type TagPlace, type TagRequest } from '../layout/tag-placement.ts';
 import { pointAlong, progressOf, sliceTrack } from '../layout/track.ts';
-import type { Point } from '../layout/geometry.ts';
 import { NO_ZOOM, type Zoom } from '../layout/zoom.ts';
 import { memoizedTagText } from './tag-text.ts';
 import type { DrawingContext } from '../layout/pen.ts';

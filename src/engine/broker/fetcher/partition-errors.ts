@@ -1,8 +1,7 @@
 import { compareStrings } from '../../kernel/order.ts';
 import { assignFields } from '../../kernel/mutable.ts';
-import { copyBroker } from '../state/broker-state.ts';
+import { copyBroker, type BrokerState } from '../state/broker-state.ts';
 import { msToUs } from '../../kernel/units.ts';
-import type { BrokerState } from '../state/broker-state.ts';
 import type { SessionPartition } from '../../network-client/fetch-session-handler.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { copyFetcher, delayPartition, findFetcherPartition, getFetcher, putFetcher } from './fetcher-state.ts';

@@ -19,7 +19,6 @@ import {
 } from '../groups/consumer-group.ts';
 import { findConsumerGroup, type ConsumerGroupWork } from './consumer-group-work.ts';
 import { leaveConsumerGroup } from './leave-consumer-group.ts';
-import { sameKeys } from './reconcile-member.ts';
 import { isServerAssignor, SERVER_ASSIGNORS } from './server-assignors.ts';
 import { topicRegexError } from './topic-regex.ts';
 import { joiningMember, newMemberId, updateMember } from './update-member.ts';
@@ -27,6 +26,7 @@ import { upgradeObstacle } from './convert-group.ts';
 import { changeConsumerGroup } from './store-consumer-group.ts';
 import { groupOverrides } from '../groups/group-state.ts';
 import { findShareGroup } from '../shares/share-state.ts';
+import { sameElements } from '../../kernel/order.ts';
 
 interface Rejection {
   readonly error: ErrorName;
@@ -235,7 +235,7 @@ function heartbeat(work: ConsumerGroupWork, { body, clientId, clientHost }: Hear
     (body.rebalanceTimeoutMs !== -1 &&
       (body.subscribedTopicNames ?? body.subscribedTopicRegex) !== null &&
       body.topicPartitions !== null);
-  const includesAssignment = isFull || !sameKeys(reconciled.assigned, before.assigned);
+  const includesAssignment = isFull || !sameElements(reconciled.assigned, before.assigned);
   return {
     throttleTimeMs: 0,
     errorCode: 0,

@@ -33,6 +33,7 @@ import { downgradeEmptyGroup } from './convert-group.ts';
 import { joinConsumerGroup } from './classic-members.ts';
 import { changeConsumerGroup } from './store-consumer-group.ts';
 import { findShareGroup } from '../shares/share-state.ts';
+import { sameElements } from '../../kernel/order.ts';
 
 const UNKNOWN_MEMBER = '';
 /**
@@ -223,10 +224,6 @@ function rejoin(work: GroupWork, member: GroupMember, join: Join, seen: Rebalanc
 function sameProtocols(some: readonly MemberProtocol[], others: readonly MemberProtocol[]): boolean {
   return (
     some.length === others.length &&
-    some.every((one, i) => one.name === others[i]?.name && sameBytes(one.metadata, others[i].metadata))
+    some.every((one, i) => one.name === others[i]?.name && sameElements(one.metadata, others[i].metadata))
   );
-}
-
-function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
-  return a.length === b.length && a.every((byte, i) => byte === b[i]);
 }

@@ -7,6 +7,7 @@ import {
   type ConsumerMember,
   type ConsumerMemberState,
 } from '../groups/consumer-group.ts';
+import { sameElements } from '../../kernel/order.ts';
 
 export interface ReconcileTarget {
   readonly assignmentEpoch: number;
@@ -65,8 +66,8 @@ function transitionMember(
     member.state === state &&
     member.memberEpoch === to.memberEpoch &&
     member.previousMemberEpoch === previousMemberEpoch &&
-    sameKeys(member.assigned, to.assigned) &&
-    sameKeys(member.revoking, to.revoking);
+    sameElements(member.assigned, to.assigned) &&
+    sameElements(member.revoking, to.revoking);
   const isRegained = (key: string): boolean => member.revoking.includes(key) && to.assigned.includes(key);
   const epochOf = (key: string): number =>
     isRegained(key) ? to.memberEpoch : (member.assignmentEpochs[key] ?? to.memberEpoch);
@@ -79,8 +80,4 @@ function transitionMember(
         previousMemberEpoch,
         state: applyTransition(CONSUMER_MEMBER_TRANSITIONS, member.state, state),
       };
-}
-
-export function sameKeys(a: AssignedKeys, b: AssignedKeys): boolean {
-  return a.length === b.length && a.every((key, i) => key === b[i]);
 }

@@ -2,9 +2,9 @@ import { mapGet, mapKeys, mapValues } from '../../kernel/persistent-map.ts';
 import { findTopic, type MetadataCache } from '../metadata/metadata-cache.ts';
 import { namesOf, type ConsumerMember, type SubscribedTopic } from '../groups/consumer-group.ts';
 import { change, type ConsumerGroupWork } from './consumer-group-work.ts';
-import { sameKeys } from './reconcile-member.ts';
 import { assignOnServer, isServerAssignor, SERVER_ASSIGNORS, type ServerAssignor } from './server-assignors.ts';
 import { compileTopicRegex } from './topic-regex.ts';
+import { sameElements } from '../../kernel/order.ts';
 
 /**
  * Refreshes the subscribed topics from the metadata cache and returns whether they changed
@@ -58,7 +58,7 @@ export function updateTarget(work: ConsumerGroupWork): void {
   const assignment = assignOnServer(assignor, { members, topics: group.topics });
   for (const { memberId, assigned } of members) {
     const target = assignment.get(memberId) ?? [];
-    if (!sameKeys(target, assigned) || mapGet(group.targetAssignment, memberId) === undefined)
+    if (!sameElements(target, assigned) || mapGet(group.targetAssignment, memberId) === undefined)
       change(work, { type: 'target', memberId, target });
   }
   change(work, { type: 'assignmentEpoch', epoch: group.groupEpoch });

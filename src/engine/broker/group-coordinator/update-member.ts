@@ -16,7 +16,8 @@ import { cancelMemberTimers, renewSession } from './group-timers.ts';
 import { currentOf, memberTombstones } from './consumer-group-changes.ts';
 import { mapGet } from '../../kernel/persistent-map.ts';
 import { randomUuid } from '../../kernel/random.ts';
-import { reconcileMember, sameKeys, type ReconcileTarget } from './reconcile-member.ts';
+import { reconcileMember, type ReconcileTarget } from './reconcile-member.ts';
+import { sameElements } from '../../kernel/order.ts';
 
 export function newMemberId(scope: BrokerScope): string {
   return uuidToBase64(randomUuid(() => scope.context.draw('member-id')));
@@ -100,7 +101,7 @@ function isSameMember(a: ConsumerMember, b: ConsumerMember): boolean {
 }
 
 function isSameSubscription(a: ConsumerMember, b: ConsumerMember): boolean {
-  return a.subscribedRegex === b.subscribedRegex && sameKeys(a.subscribedTopics, b.subscribedTopics);
+  return a.subscribedRegex === b.subscribedRegex && sameElements(a.subscribedTopics, b.subscribedTopics);
 }
 
 /**
@@ -128,7 +129,9 @@ function reconcile(
     setGroupTimer(scope, timer, next.rebalanceTimeoutMs);
   else cancelGroupTimer(scope, timer);
   const isFirstReport =
-    next.state !== member.state || next.memberEpoch !== member.memberEpoch || !sameKeys(next.assigned, member.assigned);
+    next.state !== member.state ||
+    next.memberEpoch !== member.memberEpoch ||
+    !sameElements(next.assigned, member.assigned);
   if (isFirstReport) traceReconciled(work, next, state.identity.brokerId);
   return next;
 }

@@ -1,12 +1,12 @@
-import type {
-  BrokerId,
-  ControllerEpoch,
-  LeaderEpoch,
-  Offset,
-  PartitionEpoch,
-  PartitionId,
+import {
+  type BrokerId,
+  type ControllerEpoch,
+  type LeaderEpoch,
+  type Offset,
+  type PartitionEpoch,
+  type PartitionId,
+  NO_EPOCH,
 } from '../../kernel/units.ts';
-import { NO_EPOCH } from '../../kernel/units.ts';
 import type { Mutable } from '../../kernel/mutable.ts';
 import { logName, type LogState } from '../../log/log-state.ts';
 import { uuidToBase64 } from '../../log/partition-metadata.ts';

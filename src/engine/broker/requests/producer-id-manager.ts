@@ -1,11 +1,10 @@
 import { assignFields } from '../../kernel/mutable.ts';
-import { copyBroker } from '../state/broker-state.ts';
+import { copyBroker, type BrokerState } from '../state/broker-state.ts';
 import type { SystemInput } from '../../kernel/system.ts';
 import type { BrokerId } from '../../kernel/units.ts';
 import { errorName } from '../../protocol/errors.ts';
 import type { WireMessage } from '../../protocol/wire.ts';
 import type { BrokerConfig } from '../contract/broker-config.ts';
-import type { BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { newControllerChannel, onChannelInput, sendToController } from '../controller-client/controller-channel.ts';
 import { controllerNode } from '../metadata/metadata-cache.ts';

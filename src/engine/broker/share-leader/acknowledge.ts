@@ -1,6 +1,12 @@
 import { required } from '../../kernel/assert.ts';
 import type { ShareAcknowledgeRequestAcknowledgementBatch } from '../../protocol/generated/share-acknowledge-request.ts';
-import { rangeSize, rangesWithin, rangesOverlap, type OffsetRange, joinRanges } from '../../protocol/offset-ranges.ts';
+import {
+  rangeSize,
+  rangesWithin,
+  rangesOverlap,
+  type InclusiveRange,
+  joinRanges,
+} from '../../protocol/offset-ranges.ts';
 import { type AcknowledgeType, ACKNOWLEDGE_TYPES } from '../../protocol/share-protocol.ts';
 import type { ShareWork } from '../coordinators/share-work.ts';
 import { groupOverrides } from '../groups/group-state.ts';
@@ -89,7 +95,7 @@ function rangesByType({
   firstOffset,
   lastOffset,
   acknowledgeTypes,
-}: Batch): readonly (OffsetRange & { readonly cause: AcknowledgeType })[] {
+}: Batch): readonly (InclusiveRange & { readonly cause: AcknowledgeType })[] {
   const ranges = acknowledgeTypes.map((type, index) => ({
     firstOffset: firstOffset + index,
     lastOffset: acknowledgeTypes.length === 1 ? lastOffset : firstOffset + index,

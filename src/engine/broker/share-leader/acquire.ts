@@ -1,6 +1,6 @@
 import { required } from '../../kernel/assert.ts';
 import {
-  type OffsetRange,
+  type InclusiveRange,
   rangeSize,
   rangesWithin,
   spliceRanges,
@@ -23,8 +23,8 @@ import { type PartitionDraft, archiveMissing, setRecordState, advanceStartOffset
 export interface Acquisition {
   readonly holder: RecordHolder;
   /** The offsets of the record batches, of which there is at least one, and of those in aborted transactions. */
-  readonly batches: readonly OffsetRange[];
-  readonly aborted: readonly OffsetRange[];
+  readonly batches: readonly InclusiveRange[];
+  readonly aborted: readonly InclusiveRange[];
   readonly maxRecords: number;
   readonly batchSize: number;
   /** Whether `maxRecords` is a strict limit. Otherwise it is rounded up to a whole batch. */
@@ -101,7 +101,7 @@ function chooseRecords(work: ShareWork, draft: PartitionDraft, acquisition: Acqu
 
 /** Starts an in-flight batch in a range that has none. It ends with a record batch. */
 function newBatch(
-  { firstOffset, lastOffset }: OffsetRange,
+  { firstOffset, lastOffset }: InclusiveRange,
   wanted: number,
   { batches, batchSize, isStrict }: Acquisition,
 ): RecordRun {

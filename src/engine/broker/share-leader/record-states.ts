@@ -1,7 +1,7 @@
 import type { Mutable } from '../../kernel/mutable.ts';
 import { mapGet, mapSet } from '../../kernel/persistent-map.ts';
 import type { InstantUs } from '../../kernel/units.ts';
-import { spliceRanges, rangesWithin, type OffsetRange, totalSize } from '../../protocol/offset-ranges.ts';
+import { spliceRanges, rangesWithin, type InclusiveRange, totalSize } from '../../protocol/offset-ranges.ts';
 import { type ShareWork, setShareTimer, shareGroupConfig, deadlineIn, traceShare } from '../coordinators/share-work.ts';
 import { callPersister } from '../share-coordinator/persister.ts';
 import {
@@ -109,7 +109,7 @@ export function advanceStartOffset(work: ShareWork, draft: PartitionDraft): void
 export function archiveMissing(
   work: ShareWork,
   draft: PartitionDraft,
-  range: OffsetRange,
+  range: InclusiveRange,
   cause: 'compacted' | 'deleted',
 ): void {
   const runs = rangesWithin(draft.runs, range).reduce(

@@ -2,7 +2,7 @@ import type { LogState } from '../../log/log-state.ts';
 import { type ReadResult, readLog, abortedTransactions } from '../../log/read.ts';
 import type { AbortedTxn } from '../../protocol/generated/aborted-txn.ts';
 import type { ShareFetchRequest } from '../../protocol/generated/share-fetch-request.ts';
-import { totalSize, rangesOverlap, type OffsetRange } from '../../protocol/offset-ranges.ts';
+import { totalSize, rangesOverlap, type InclusiveRange } from '../../protocol/offset-ranges.ts';
 import { baseOffset, producerId, isControlBatch, lastOffset } from '../../protocol/record-batch.ts';
 import { type TopicIdPartition, sameIdPartition, RECORD_LIMIT_MODE } from '../../protocol/share-protocol.ts';
 import type { ShareWork } from '../coordinators/share-work.ts';
@@ -182,6 +182,6 @@ function deliver(
   return { ...empty, records, acquiredRecords };
 }
 
-function offsetsOf(batch: Uint8Array): OffsetRange {
+function offsetsOf(batch: Uint8Array): InclusiveRange {
   return { firstOffset: baseOffset(batch), lastOffset: lastOffset(batch) };
 }

@@ -1,7 +1,7 @@
 import { required } from '../../kernel/assert.ts';
 import { hashString } from '../../kernel/hash.ts';
 import type { Mutable } from '../../kernel/mutable.ts';
-import { compareStrings } from '../../kernel/order.ts';
+import { compareStrings, sameElements } from '../../kernel/order.ts';
 import { partitionName } from '../../kernel/partition-name.ts';
 import { mapGet, mapSet, mapHas, mapValues, mapFrom, mapDelete } from '../../kernel/persistent-map.ts';
 import type { PartitionId } from '../../kernel/units.ts';
@@ -20,7 +20,6 @@ import {
   recordsToLoad,
 } from '../coordinators/share-work.ts';
 import { findGroup } from '../group-coordinator/group-work.ts';
-import { sameKeys } from '../group-coordinator/reconcile-member.ts';
 import { byTopicId, type AssignedKeys, assignedKey } from '../groups/consumer-group.ts';
 import { type TopicMetadata, findTopic } from '../metadata/metadata-cache.ts';
 import { newShareMember, type ShareGroup, type ShareMember } from '../shares/share-group.ts';
@@ -76,7 +75,7 @@ export function onShareGroupHeartbeat(
   group.metadataHash = hashOf(topics);
   const assignable = assignableKeys(group, topics);
   if (
-    !sameKeys(known.subscribedTopicNames, updated.subscribedTopicNames) ||
+    !sameElements(known.subscribedTopicNames, updated.subscribedTopicNames) ||
     group.metadataHash !== before.metadataHash ||
     hasUnassigned(before, assignable)
   )
@@ -85,7 +84,7 @@ export function onShareGroupHeartbeat(
   const member = reconcile(group, memberId, assignable);
   const calls = initializations(work, group, topics);
   const assignment =
-    subscribedTopicNames !== null || !sameKeys(known.assigned, member.assigned)
+    subscribedTopicNames !== null || !sameElements(known.assigned, member.assigned)
       ? { topicPartitions: byTopicId(member.assigned) }
       : null;
   const response = {

@@ -1,6 +1,6 @@
 import type { Uuid, PartitionId, InstantUs, LeaderEpoch, Offset } from '../../kernel/units.ts';
 import { uuidToBase64 } from '../../log/partition-metadata.ts';
-import type { OffsetRange } from '../../protocol/offset-ranges.ts';
+import type { InclusiveRange } from '../../protocol/offset-ranges.ts';
 import type { AcknowledgeType } from '../../protocol/share-protocol.ts';
 
 /** The delivery state of a record in one share group (RecordState). The last two are final. */
@@ -32,9 +32,9 @@ export interface RecordHolder {
 }
 
 /** Consecutive records of one in-flight batch that have the same state. */
-export interface RecordRun extends OffsetRange {
+export interface RecordRun extends InclusiveRange {
   /** The records that were first acquired together, and are delivered again together (InFlightBatch). */
-  readonly batch: OffsetRange;
+  readonly batch: InclusiveRange;
   readonly state: RecordState;
   readonly deliveryCount: number;
   /** The member that holds the records, or held them last. */
@@ -88,7 +88,7 @@ export function nextFetchOffset({ runs, startOffset }: SharePartition): Offset {
 }
 
 /** Returns a new in-flight batch of records that were never delivered. */
-export function newRecordRun({ firstOffset, lastOffset }: OffsetRange): RecordRun {
+export function newRecordRun({ firstOffset, lastOffset }: InclusiveRange): RecordRun {
   return {
     firstOffset,
     lastOffset,

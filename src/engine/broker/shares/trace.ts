@@ -1,5 +1,5 @@
 import type { BrokerId, PartitionId, LeaderEpoch, Offset } from '../../kernel/units.ts';
-import type { OffsetRange } from '../../protocol/offset-ranges.ts';
+import type { InclusiveRange } from '../../protocol/offset-ranges.ts';
 import type { AssignedMember } from '../groups/trace.ts';
 import type { RecordState, RecordHolder, RecordStateCause } from './share-partition.ts';
 
@@ -14,7 +14,7 @@ export interface OnSharePartition extends OnShareGroup {
   readonly leaderEpoch: LeaderEpoch;
 }
 
-interface TracedRecords extends OffsetRange {
+interface TracedRecords extends InclusiveRange {
   readonly state: RecordState;
   readonly deliveryCount: number;
 }

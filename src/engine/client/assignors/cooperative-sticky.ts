@@ -1,6 +1,12 @@
-import type { Assignor, Assignment, PartitionCounts, Subscription, TopicPartition } from './assignor.ts';
+import {
+  type Assignor,
+  type Assignment,
+  type PartitionCounts,
+  type Subscription,
+  type TopicPartition,
+  partitionKey,
+} from './assignor.ts';
 import { assignSticky, keysOf } from './sticky.ts';
-import { partitionKey } from './assignor.ts';
 
 /**
  * Computes the sticky assignment but withholds partitions that another member still owns (CooperativeStickyAssignor,

@@ -7,7 +7,6 @@ import { exactRecordSize, recordSizeUpperBound } from '../../protocol/record-siz
 import { requestUpdate, topicOf, wantTopic, type TopicMetadata } from '../shared/metadata.ts';
 import { estimatedBytes, estimatedRatio } from './compression.ts';
 import { failTransaction, hasSequence } from './idempotence.ts';
-import { queueKey } from './partition-names.ts';
 import {
   updateStickyPartition,
   fixedPartition,
@@ -18,6 +17,7 @@ import {
 import type { OutgoingRecord, ProducerBatch, Work } from './producer-state.ts';
 import type { ProducerException } from './transaction-manager.ts';
 import { maybeAddPartition } from './transactions.ts';
+import { partitionName } from '../../kernel/partition-name.ts';
 
 /** This module implements RecordAccumulator. */
 
@@ -169,7 +169,7 @@ function appendTo(
   record: OutgoingRecord,
   place: AppendTarget,
 ): { readonly bytes: number; readonly batchIsFull: boolean } | null {
-  const key = queueKey(record.topic, place.partition);
+  const key = partitionName(record.topic, place.partition);
   const last = lastBatchWithSpace(work, record, place);
   const wantedBytes = last === null ? bufferFor(work, place.upperBound) : 0;
   if (work.state.usedBytes + wantedBytes > work.state.settings.bufferBytes) return null;
@@ -204,7 +204,7 @@ function lastBatchWithSpace(
   record: OutgoingRecord,
   { partition, upperBound }: AppendTarget,
 ): ProducerBatch | null {
-  const queue = mapGet(work.state.queues, queueKey(record.topic, partition));
+  const queue = mapGet(work.state.queues, partitionName(record.topic, partition));
   const last = queue?.at(-1);
   if (last === undefined || last.closed) return null;
   return estimatedBytes(work, last) + exactBytes(last, record, upperBound) <= last.bufferBytes ? last : null;
@@ -284,7 +284,7 @@ export function requeue(work: Work, batch: ProducerBatch, notBeforeUs: InstantUs
 }
 
 export function putBack(work: Work, batch: ProducerBatch): void {
-  const key = queueKey(batch.topic, batch.partition);
+  const key = partitionName(batch.topic, batch.partition);
   const queue = mapGet(work.state.queues, key) ?? [];
   const inFlight =
     work.state.transactionManager === null

@@ -3,7 +3,6 @@ import type { Mutable } from '../../kernel/mutable.ts';
 import { mapDelete, mapEntries, mapGet, mapSet } from '../../kernel/persistent-map.ts';
 import { isRetriable, type ErrorName } from '../../protocol/errors.ts';
 import { incrementSequence } from '../../protocol/record-batch.ts';
-import { queueKey } from './partition-names.ts';
 import type { ProducerBatch, Work } from './producer-state.ts';
 import { abortableError, enqueue, fatalError, isCompleting, managerOf, transitionTo } from './txn-state.ts';
 import {
@@ -16,6 +15,7 @@ import {
   type SequencedBatch,
   type TransactionManager,
 } from './transaction-manager.ts';
+import { partitionName } from '../../kernel/partition-name.ts';
 
 /**
  * This module manages producer ids, epochs and sequences (TransactionManager, TxnPartitionMap, TxnPartitionEntry;
@@ -30,7 +30,7 @@ function sequencesOf(manager: TransactionManager, key: string): PartitionSequenc
 }
 
 function keyOf(batch: ProducerBatch): string {
-  return queueKey(batch.topic, batch.partition);
+  return partitionName(batch.topic, batch.partition);
 }
 
 function sequencedOf(manager: TransactionManager, batch: ProducerBatch): SequencedBatch | undefined {

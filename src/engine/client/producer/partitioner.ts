@@ -3,8 +3,8 @@ import { msToUs } from '../../kernel/units.ts';
 import { partitionForKey } from '../../protocol/murmur2.ts';
 import { partitionOf } from '../shared/metadata.ts';
 import { estimatedBytes } from './compression.ts';
-import { queueKey } from './partition-names.ts';
 import type { OutgoingRecord, Work } from './producer-state.ts';
+import { partitionName } from '../../kernel/partition-name.ts';
 
 /**
  * The current partition for records without a key, and the bytes produced to it
@@ -50,7 +50,7 @@ export function stickyPartition(work: Work, topic: Topic): number {
 
 /** Returns whether all queued batches are full, which depends only on the last (RecordAccumulator.allBatchesFull). */
 function areAllFull(work: Work, topic: Topic, partition: number): boolean {
-  const last = mapGet(work.state.queues, queueKey(topic.name, partition))?.at(-1);
+  const last = mapGet(work.state.queues, partitionName(topic.name, partition))?.at(-1);
   return last === undefined || last.closed || estimatedBytes(work, last) >= last.bufferBytes;
 }
 
@@ -129,7 +129,7 @@ function weightsOf(work: Work, topic: Topic): Weights | null {
   const sizes: number[] = [];
   if (topic.partitionCount < 2) return null;
   for (let i = 0; i < topic.partitionCount; i++) {
-    const queue = mapGet(queues, queueKey(topic.name, i));
+    const queue = mapGet(queues, partitionName(topic.name, i));
     if (queue === undefined) return null;
     const leader = partitionOf(metadata, topic.name, i)?.leader ?? -1;
     if (leader < 0) continue;

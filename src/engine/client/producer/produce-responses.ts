@@ -19,9 +19,9 @@ import {
   onBatchSplit,
   sequenceOf,
 } from './idempotence.ts';
-import { queueKey } from './partition-names.ts';
 import type { ProducerBatch, ProducerRequest, Work } from './producer-state.ts';
 import type { ProducerException } from './transaction-manager.ts';
+import { partitionName } from '../../kernel/partition-name.ts';
 
 /** This module handles Produce responses (Sender.handleProduceResponse, completeBatch). */
 
@@ -52,7 +52,7 @@ function takeRequest(work: Work, tag: string): ProducerRequest | undefined {
 
 /** Unmutes a partition when its request ends. A batch that expires in the queue does not unmute it. */
 function unmute(work: Work, batch: ProducerBatch): void {
-  const key = queueKey(batch.topic, batch.partition);
+  const key = partitionName(batch.topic, batch.partition);
   if (work.state.muted.includes(key)) work.state.muted = work.state.muted.filter((other) => other !== key);
 }
 
@@ -78,14 +78,14 @@ export function onProduced(work: Work, tag: string, response: ProduceResponse): 
   const results = new Map<string, ProduceResponsePartitionProduceResponse>();
   for (const topic of response.responses) {
     const name = request.topicNames.find(({ topicId }) => topicId === topic.topicId)?.name ?? topic.name;
-    for (const part of topic.partitionResponses) results.set(queueKey(name, part.index), part);
+    for (const part of topic.partitionResponses) results.set(partitionName(name, part.index), part);
   }
   for (const { batch, sequence } of request.expired) {
-    const result = results.get(queueKey(batch.topic, batch.partition));
+    const result = results.get(partitionName(batch.topic, batch.partition));
     if (result?.errorCode === 0) onBatchCompleted(work, batch, { baseOffset: result.baseOffset, expired: sequence });
   }
   for (const [i, batch] of request.batches.entries()) {
-    const result = results.get(queueKey(batch.topic, batch.partition));
+    const result = results.get(partitionName(batch.topic, batch.partition));
     const error = result === undefined ? 'UNKNOWN_SERVER_ERROR' : errorName(result.errorCode);
     if (error === 'NONE') complete(work, batch, sentAt(request, i), result?.baseOffset ?? -1);
     else

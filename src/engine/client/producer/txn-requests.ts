@@ -10,12 +10,12 @@ import { initProducerIdRequest } from '../../protocol/generated/init-producer-id
 import { txnOffsetCommitRequest } from '../../protocol/generated/txn-offset-commit-request.ts';
 import { leastLoadedNode, requestUpdate, topicOf } from '../shared/metadata.ts';
 import { hasIncompleteBatches } from './accumulator.ts';
-import { byTopic } from './partition-names.ts';
 import type { Work } from './producer-state.ts';
 import { addPartitions, completeTransaction, enqueue, hasError, managerOf } from './txn-state.ts';
 import { copyManager, type TransactionManager, type TxnRequest } from './transaction-manager.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 import { versionOf } from '../../network-client/network-client.ts';
+import { partitionsByTopic } from '../../kernel/partition-name.ts';
 
 /** The tag of the transaction manager's requests (Sender.maybeSendAndPollTransactionalRequest). */
 
@@ -170,7 +170,10 @@ function requestOf(work: Work, request: TxnRequest, node: NodeAddress): QueuedRe
         v3AndBelowTransactionalId: transactionalId,
         v3AndBelowProducerId: producerId,
         v3AndBelowProducerEpoch: producerEpoch,
-        v3AndBelowTopics: byTopic(request.partitions).map(({ topic, partitions }) => ({ name: topic, partitions })),
+        v3AndBelowTopics: partitionsByTopic(request.partitions).map(({ topic, partitions }) => ({
+          name: topic,
+          partitions,
+        })),
       });
       return { ...common, api: 'AddPartitionsToTxn', version: ADD_PARTITIONS_VERSION, body };
     }

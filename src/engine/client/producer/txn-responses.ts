@@ -4,7 +4,6 @@ import type { InitProducerIdResponse } from '../../protocol/generated/init-produ
 import type { ResponseFrame } from '../../protocol/wire.ts';
 import { errorMessage } from '../shared/error-messages.ts';
 import type { Work } from './producer-state.ts';
-import { queueKey } from './partition-names.ts';
 import { lookUpCoordinator } from './txn-requests.ts';
 import {
   abortableError,
@@ -20,6 +19,7 @@ import { emptyMap } from '../../kernel/persistent-map.ts';
 import { usesTopicIds } from '../../protocol/api-versions.ts';
 import { topicNameOf, requestUpdate } from '../shared/metadata.ts';
 import type { EndTxnResponse } from '../../protocol/generated/end-txn-response.ts';
+import { partitionName } from '../../kernel/partition-name.ts';
 
 /** This module implements TransactionManager's response handlers. */
 
@@ -37,7 +37,7 @@ export function onTransactionalResponse(work: Work, frame: ResponseFrame): void 
     case 'AddPartitionsToTxn': {
       const results = frame.body.resultsByTopicV3AndBelow.flatMap((topic) =>
         topic.resultsByPartition.map((part) => ({
-          key: queueKey(topic.name, part.partitionIndex),
+          key: partitionName(topic.name, part.partitionIndex),
           error: errorName(part.partitionErrorCode),
         })),
       );

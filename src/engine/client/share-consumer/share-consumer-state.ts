@@ -3,7 +3,7 @@ import type { PersistentMap } from '../../kernel/persistent-map.ts';
 import { type InstantUs, msToUs } from '../../kernel/units.ts';
 import type { NodeAddress } from '../../network-client/contract.ts';
 import type { NetworkClientState } from '../../network-client/network-client.ts';
-import type { OffsetRange } from '../../protocol/offset-ranges.ts';
+import type { InclusiveRange } from '../../protocol/offset-ranges.ts';
 import type { TopicIdPartition, AcknowledgeType } from '../../protocol/share-protocol.ts';
 import type { ConsumerSettings } from '../consumer/state/consumer-settings.ts';
 import type { ConsumerConfig, ConsumerScope } from '../consumer/state/consumer-state.ts';
@@ -30,7 +30,7 @@ export interface ShareConsumerSpec {
 export type ShareConsumerConfig = ShareConsumerSpec & Pick<ConsumerConfig, 'clientId' | 'bootstrap' | 'features'>;
 
 /** Offsets that a broker has acquired for this consumer. */
-interface Delivery extends TopicIdPartition, OffsetRange {
+interface Delivery extends TopicIdPartition, InclusiveRange {
   readonly nodeId: number;
 }
 

@@ -8,6 +8,7 @@ import { messageFile } from './message-file.ts';
 import { parseVersions, type MessageSchema } from './schema.ts';
 import { API_HANDLERS } from '../api-handlers.ts';
 import type { Release } from '../../kernel/release.ts';
+import { lowerFirst } from './fields.ts';
 
 /**
  * Generates `protocol/generated/` from the message schemas and `configs/generated/` from the config definitions. It
@@ -154,10 +155,6 @@ function allMessagesFile(messages: readonly MessageSchema[]): string {
 
 function codecName(message: string): string {
   return `${lowerFirst(message)}Codec`;
-}
-
-function lowerFirst(text: string): string {
-  return text.charAt(0).toLowerCase() + text.slice(1);
 }
 
 main();

@@ -1,6 +1,6 @@
 import type { ApiName, RequestBodies, ResponseBodies } from '../../../engine/protocol/generated/apis.ts';
 import { PREFIX, type Portable } from './transcript.ts';
-import type { OffsetRange } from '../../../engine/protocol/offset-ranges.ts';
+import type { InclusiveRange } from '../../../engine/protocol/offset-ranges.ts';
 
 /** A request's body, and what the client learns from the response. */
 export type Move<Api extends ApiName> = Portable<RequestBodies[Api]> & {
@@ -24,7 +24,7 @@ export interface Member {
   epoch: number;
   /** The next epoch of its share session, and the records that it has acquired. */
   sessionEpoch: number;
-  readonly held: (OffsetRange & { readonly topicId: string; readonly partitionIndex: number })[];
+  readonly held: (InclusiveRange & { readonly topicId: string; readonly partitionIndex: number })[];
   owned: NonNullable<Move<'ConsumerGroupHeartbeat'>['topicPartitions']>;
 }
 

@@ -3,6 +3,7 @@ import type { Command } from '../../../engine/world/command.ts';
 import type { ConsumerView } from '../../../projection/machines-view.ts';
 import { usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { useSend } from '../../menus/use-send.ts';
+import { parsePartitionName } from '../../../engine/kernel/partition-name.ts';
 
 type SendOffsets = Extract<Command, { type: 'sendOffsetsToTransaction' }>;
 
@@ -10,10 +11,7 @@ type SendOffsets = Extract<Command, { type: 'sendOffsetsToTransaction' }>;
 function offsetsOf(consumers: readonly ConsumerView[], client: string, group: string): readonly SendOffsets[] {
   return consumers.flatMap(({ host, group: own, positions }) => {
     const offsets = positions.flatMap(({ key, position }) => {
-      const at = key.lastIndexOf('-');
-      return position === null
-        ? []
-        : [{ topic: key.slice(0, at), partition: Number(key.slice(at + 1)), offset: position }];
+      return position === null ? [] : [{ ...parsePartitionName(key), offset: position }];
     });
     return own !== group || offsets.length === 0
       ? []

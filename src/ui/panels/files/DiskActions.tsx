@@ -1,5 +1,4 @@
-import type { MachineActionId } from '../../menus/machine-actions.ts';
-import { actionText, storesFiles, machineActions } from '../../menus/machine-actions.ts';
+import { type MachineActionId, actionText, storesFiles, machineActions } from '../../menus/machine-actions.ts';
 import { ACTION_ICONS, hintOf } from '../../menus/MachineActions.tsx';
 import { useSend } from '../../menus/use-send.ts';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';

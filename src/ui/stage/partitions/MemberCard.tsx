@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { splitKey, type Member } from '../../../projection/lanes/readers.ts';
+import type { Member } from '../../../projection/lanes/readers.ts';
 import { isDown } from '../../../projection/leading-replica.ts';
 import { idRanges } from '../../../projection/narration/format.ts';
 import { Icon } from '../../components/Icon.tsx';
@@ -11,6 +11,7 @@ import { memberNotes } from './member-notes.ts';
 import { ProcessorSteps } from './ProcessorSteps.tsx';
 import { toggleSlow } from './topic-commands.ts';
 import type { Command } from '../../../engine/world/command.ts';
+import { parsePartitionName } from '../../../engine/kernel/partition-name.ts';
 
 interface MemberCardProps {
   readonly member: Member;
@@ -121,13 +122,13 @@ export const MemberHeader = memo(function MemberHeader({
 
 function OwnedPartitions({ member, topic, isCompact }: Omit<MemberCardProps, 'showsReads'>) {
   const { partitions } = useStrings().stage;
-  const owned = member.partitions.filter(({ key }) => splitKey(key).topic === topic);
+  const owned = member.partitions.filter(({ key }) => parsePartitionName(key).topic === topic);
   const rows = owned.length > (isCompact ? 1 : MAX_PARTITION_ROWS) ? [owned] : owned.map((one) => [one]);
   const otherCount = member.partitions.length - owned.length;
   return (
     <>
       {rows.map((row) => {
-        const numbers = row.map(({ key }) => splitKey(key).partition);
+        const numbers = row.map(({ key }) => parsePartitionName(key).partition);
         const lags = row.flatMap(({ lag }) => lag ?? []);
         return (
           <p

@@ -1,4 +1,4 @@
-import { splitKey, type Member } from '../../../projection/lanes/readers.ts';
+import type { Member } from '../../../projection/lanes/readers.ts';
 import type { ShownReader } from '../../../projection/lanes/topic-sections.ts';
 import { isServing } from '../../../projection/leading-replica.ts';
 import { idRanges, offsetRange } from '../../../projection/narration/format.ts';
@@ -14,6 +14,7 @@ import { shortValue } from './LaneCells.tsx';
 import { MemberHeader } from './MemberCard.tsx';
 import { ReaderMarks } from './ReaderCard.tsx';
 import { useSecondsLeft } from './ShareStates.tsx';
+import { parsePartitionName } from '../../../engine/kernel/partition-name.ts';
 
 interface GroupProps {
   readonly group: ShareGroupView;
@@ -28,7 +29,7 @@ export function ShareGroupCard({ reader, group, topic }: GroupProps & { readonly
   const texts = useStrings().stage.partitions.group;
   const strings = usePanelStrings().shareGroups;
   const { groupId, limits } = group;
-  const partitions = group.partitions.filter(({ key }) => splitKey(key).topic === topic);
+  const partitions = group.partitions.filter(({ key }) => parsePartitionName(key).topic === topic);
   return (
     <section
       className="simple-card reader share-group"
@@ -104,7 +105,7 @@ function ShareMember({ member, group, topic }: GroupProps & { readonly member: M
   const { host, name, process, status, isSlow } = member;
   const isMarked = useIsMarked(host);
   const numbers = member.partitions
-    .map(({ key }) => splitKey(key))
+    .map(({ key }) => parsePartitionName(key))
     .filter((one) => one.topic === topic)
     .map(({ partition }) => partition);
   const processingMs = isSlow

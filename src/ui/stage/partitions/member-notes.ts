@@ -1,6 +1,7 @@
-import { splitKey, type Member } from '../../../projection/lanes/readers.ts';
+import type { Member } from '../../../projection/lanes/readers.ts';
 import { offsetRange } from '../../../projection/narration/format.ts';
 import type { Dictionary } from '../../i18n/en.ts';
+import { parsePartitionName } from '../../../engine/kernel/partition-name.ts';
 
 export interface MemberNote {
   readonly text: string;
@@ -23,7 +24,7 @@ export function memberNotes(
     notes.push({ text: member.statuses[status], isBad: status === 'removed' || status === 'fenced' });
   if (blockedAt !== null)
     notes.push({
-      text: member.blocked(splitKey(blockedAt.key).partition, blockedAt.offset, blockedAt.attempts),
+      text: member.blocked(parsePartitionName(blockedAt.key).partition, blockedAt.offset, blockedAt.attempts),
       isBad: true,
     });
   else if (waitingCount > 0) notes.push({ text: member.waiting(waitingCount), isBad: false });

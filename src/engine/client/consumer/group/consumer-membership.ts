@@ -22,6 +22,7 @@ import {
   NO_GENERATION,
   type GroupMember,
   type MemberWork,
+  pollEndUs,
 } from '../state/group-member.ts';
 import type { ConsumerMembership } from '../state/consumer-membership-state.ts';
 import { loseCoordinator } from './membership.ts';
@@ -70,11 +71,6 @@ function mustNotRejoin(work: MembershipWork): boolean {
     work.state.group.state === 'UNJOINED' &&
     (work.state.application.status === 'closing' || pollEndUs(work) <= work.scope.context.nowUs)
   );
-}
-
-function pollEndUs({ state }: MembershipWork): InstantUs {
-  const { application, group } = state;
-  return application.status === 'polling' ? Infinity : application.sinceUs + msToUs(group.settings.maxPollIntervalMs);
 }
 
 export function nextMembershipWorkUs(work: MembershipWork): InstantUs {

@@ -17,8 +17,8 @@ import {
 import {
   offsetFetchResponse,
   offsetFetchResponseOffsetFetchResponseGroup,
+  offsetFetchResponseOffsetFetchResponsePartitions,
 } from '../../../protocol/generated/offset-fetch-response.ts';
-import { offsetFetchResponseOffsetFetchResponsePartitions } from '../../../protocol/generated/offset-fetch-response.ts';
 import { syncGroupResponse } from '../../../protocol/generated/sync-group-response.ts';
 import type { TestBrokers } from '../../shared/brokers.test-support.ts';
 import type { ScriptedReply, Handler, ReceivedRequest } from '../../shared/cluster.test-support.ts';

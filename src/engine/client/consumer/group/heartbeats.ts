@@ -4,7 +4,7 @@ import { heartbeatRequest } from '../../../protocol/generated/heartbeat-request.
 import type { HeartbeatResponse } from '../../../protocol/generated/heartbeat-response.ts';
 import { lookUpCoordinator, nextLookupUs } from '../state/coordinator-lookup.ts';
 import { sendToCoordinator, failConsumer, generationTag, retryUs } from './coordinator-requests.ts';
-import { changeMember, hasJoined, type GroupMember, type MemberWork } from '../state/group-member.ts';
+import { changeMember, hasJoined, type GroupMember, type MemberWork, pollEndUs } from '../state/group-member.ts';
 import { leaveGroup } from './leave-group.ts';
 import { loseCoordinator, onGenerationLost, requestRejoin } from './membership.ts';
 import { usesConsumerProtocol, runMembership, nextMembershipWorkUs } from './consumer-membership.ts';
@@ -23,12 +23,6 @@ export function runHeartbeats(work: MemberWork): void {
   if (group.heartbeats.sessionEndUs <= nowUs) return loseCoordinator(work, 'REQUEST_TIMED_OUT');
   if (pollEndUs(work) <= nowUs) return leaveGroup(work, 'consumer poll timeout has expired.');
   sendHeartbeat(work, group);
-}
-
-/** Returns the deadline for the application's next poll(). */
-function pollEndUs({ state }: MemberWork): InstantUs {
-  const { application, group } = state;
-  return application.status === 'polling' ? Infinity : application.sinceUs + msToUs(group.settings.maxPollIntervalMs);
 }
 
 export function nextHeartbeatWorkUs(work: MemberWork): InstantUs {

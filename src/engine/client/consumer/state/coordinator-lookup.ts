@@ -1,5 +1,4 @@
-import type { InstantUs } from '../../../kernel/units.ts';
-import { msToUs } from '../../../kernel/units.ts';
+import { type InstantUs, msToUs } from '../../../kernel/units.ts';
 import type { NodeAddress } from '../../../network-client/contract.ts';
 import { exponentialBackoffMs } from '../../../network-client/exponential-backoff.ts';
 import { disconnectNode, nodeOf, queueRequest } from '../../../network-client/network-client.ts';

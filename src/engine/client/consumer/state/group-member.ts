@@ -1,7 +1,6 @@
 import { assignFields, type Mutable } from '../../../kernel/mutable.ts';
-import type { TransitionTable } from '../../../kernel/transition-table.ts';
-import { applyTransition } from '../../../kernel/transition-table.ts';
-import type { InstantUs } from '../../../kernel/units.ts';
+import { type TransitionTable, applyTransition } from '../../../kernel/transition-table.ts';
+import { type InstantUs, msToUs } from '../../../kernel/units.ts';
 import type { JoinGroupResponse } from '../../../protocol/generated/join-group-response.ts';
 import type { TopicPartition } from '../../assignors/assignor.ts';
 import { simulatesProcessing } from './application-state.ts';
@@ -175,4 +174,10 @@ export function isPendingRevocation({ config, group }: Pick<ConsumerState, 'conf
 
 export function isSameGeneration(a: Generation, b: Generation): boolean {
   return a.id === b.id && a.memberId === b.memberId && a.protocol === b.protocol;
+}
+
+/** Returns the deadline for the application's next poll(). */
+export function pollEndUs({ state }: MemberWork): InstantUs {
+  const { application, group } = state;
+  return application.status === 'polling' ? Infinity : application.sinceUs + msToUs(group.settings.maxPollIntervalMs);
 }

@@ -1,5 +1,5 @@
 import { partitionName } from '../../../kernel/partition-name.ts';
-import { copyConsumed } from './consumer-state.ts';
+import { copyConsumed, type OffsetRequestPartition, type ConsumedPartition, type Work } from './consumer-state.ts';
 import { assignFields } from '../../../kernel/mutable.ts';
 import { mapGet, mapMin, mapSet, mapValues } from '../../../kernel/persistent-map.ts';
 import { msToUs } from '../../../kernel/units.ts';
@@ -21,7 +21,6 @@ import type { OffsetForLeaderEpochResponse } from '../../../protocol/generated/o
 import { leaderOf, partitionOf, requestUpdate } from '../../shared/metadata.ts';
 import { putPartition, stopPartition } from './put-partition.ts';
 import type { ConsumerSettings } from './consumer-settings.ts';
-import type { OffsetRequestPartition, ConsumedPartition, Work } from './consumer-state.ts';
 import { resetDurationMs } from '../../../configs/validate-config-value.ts';
 
 /** The ListOffsets timestamps for the end and start of a log. */

@@ -2,7 +2,6 @@ import type { BrokerId, Uuid } from '../../../kernel/units.ts';
 import {
   type PartitionRegistration,
   type TopicPartitionState,
-  sameElements,
   NO_LEADER_CHANGE,
   type MetadataImage,
   registrationOf,
@@ -15,6 +14,7 @@ import {
 import { type ControllerOperation, topicConfigText, isElrEnabled, writeRecord } from './controller-state.ts';
 import { newRecord } from '../records/metadata-record.ts';
 import { NO_LEADER } from '../../../broker/partition/partition.ts';
+import { sameElements } from '../../../kernel/order.ts';
 
 /** What an operation wants to change in a partition. The leader and the ELR follow from it. */
 export interface PartitionTarget {

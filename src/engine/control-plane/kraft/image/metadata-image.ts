@@ -159,7 +159,3 @@ export function partitionsWhere(
 export function isReassigning(state: Pick<PartitionRegistration, 'addingReplicas' | 'removingReplicas'>): boolean {
   return state.addingReplicas.length + state.removingReplicas.length > 0;
 }
-
-export function sameElements<T>(a: readonly T[], b: readonly T[]): boolean {
-  return a.length === b.length && a.every((element, i) => element === b[i]);
-}

@@ -4,7 +4,6 @@ import {
   findPartitionState,
   registrationOf,
   isReassigning,
-  sameElements,
   type PartitionRegistration,
   isActiveBroker,
   hasOnlineDirectory,
@@ -20,6 +19,7 @@ import { partitionDifferences, type PartitionDifference } from '../image/image-c
 import { uuidToBase64 } from '../../../log/partition-metadata.ts';
 import type { ElectionStrategy, ElrElectionStrategy } from '../../../metadata/controller-trace.ts';
 import { asControllerEpoch } from '../raft/raft-state.ts';
+import { sameElements } from '../../../kernel/order.ts';
 
 type CommitEvent = PartitionTrace | MetadataChange;
 

@@ -26,7 +26,7 @@ import {
   deleteTopicsResponseDeletableTopicResult,
 } from '../../../protocol/generated/delete-topics-response.ts';
 import { deletionPath, DELETIONS_PATH, TOPICS_PATH } from '../../../protocol/znodes.ts';
-import type { ZkOperation, ZkResult } from '../client/contract.ts';
+import { type ZkOperation, type ZkResult, childrenOf } from '../client/contract.ts';
 import { topicError, type PendingAdmin, type TopicAdminState, type TopicResult, type AdminWork } from './admin-work.ts';
 import { TOPIC_ADMIN } from './topic-admin-contract.ts';
 import { validateTopics, precheckTopics } from './topic-creation.ts';
@@ -171,10 +171,6 @@ function onRead(work: AdminWork, pending: PendingAdmin, results: readonly ZkResu
     return respond(work, { ...next, results: validated.map((result) => ({ ...result, topicId: '' })) });
   if (operations.length === 0) return respond(work, next);
   callZooKeeper(work, next, operations);
-}
-
-function childrenOf(result: ZkResult | undefined): readonly string[] {
-  return result?.ok === true && result.op === 'getChildren' ? result.children : [];
 }
 
 /**

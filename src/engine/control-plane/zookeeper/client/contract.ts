@@ -89,3 +89,7 @@ export interface ZkSessionChanged {
   readonly sessionId: string | null;
 }
 export type ZkEvent = ZkResponse | ZkWatchFired | ZkSessionChanged;
+
+export function childrenOf(result: ZkResult | undefined): readonly string[] {
+  return result?.ok === true && result.op === 'getChildren' ? result.children : [];
+}

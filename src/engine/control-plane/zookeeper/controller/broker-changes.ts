@@ -1,7 +1,7 @@
 import { mapDelete, mapSet, mapValues } from '../../../kernel/persistent-map.ts';
 import { NO_EPOCH, type BrokerId } from '../../../kernel/units.ts';
 import { BROKER_IDS_PATH, brokerPath, decodeBroker, type LiveBroker } from '../../../protocol/znodes.ts';
-import type { ZkResult } from '../client/contract.ts';
+import { type ZkResult, childrenOf } from '../client/contract.ts';
 import { closeChannel, openChannel } from './channels.ts';
 import { addMetadata, partitionsWithLeaders, sendBatch } from './request-batch.ts';
 import {
@@ -15,7 +15,7 @@ import {
   type Work,
 } from './state.ts';
 import type { Task } from './steps.ts';
-import { childrenOf, znodeContentOf, watchChildren, read } from './zookeeper-calls.ts';
+import { znodeContentOf, watchChildren, read } from './zookeeper-calls.ts';
 
 /** Reads and watches the list of registered brokers (processBrokerChange). */
 export function readBrokerList(work: Work): void {

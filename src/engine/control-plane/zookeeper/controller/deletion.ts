@@ -10,7 +10,7 @@ import {
   topicConfigPath,
   topicPath,
 } from '../../../protocol/znodes.ts';
-import type { ZkResult } from '../client/contract.ts';
+import { type ZkResult, childrenOf } from '../client/contract.ts';
 import { replicaStateOf } from './replica-states.ts';
 import {
   awaitZooKeeper,
@@ -27,7 +27,7 @@ import {
   type Work,
 } from './state.ts';
 import type { PartitionReplica, Task } from './steps.ts';
-import { childrenOf, guarded, watchChildren } from './zookeeper-calls.ts';
+import { guarded, watchChildren } from './zookeeper-calls.ts';
 
 /**
  * Reads and watches `/admin/delete_topics` (TopicDeletionManager). A topic is deleted once all its replicas are online

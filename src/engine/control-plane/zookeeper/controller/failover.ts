@@ -13,7 +13,7 @@ import {
   topicPath,
   type LiveBroker,
 } from '../../../protocol/znodes.ts';
-import type { ZkResult } from '../client/contract.ts';
+import { type ZkResult, childrenOf } from '../client/contract.ts';
 import { decodedBrokers } from './broker-changes.ts';
 import { openChannel } from './channels.ts';
 import { initDeletions } from './deletion.ts';
@@ -34,7 +34,7 @@ import {
 } from './state.ts';
 import type { FailoverLists, ReadStep, PartitionReplica, Task } from './steps.ts';
 import { storeTopic } from './topic-changes.ts';
-import { childrenOf, znodeContentOf, guarded, watchChildren, read } from './zookeeper-calls.ts';
+import { znodeContentOf, guarded, watchChildren, read } from './zookeeper-calls.ts';
 
 /** Starts onControllerFailover, which sets watches, reads the cluster state and then sends it to all brokers. */
 export function startFailover(work: Work, claim: { readonly epoch: number; readonly epochVersion: number }): void {

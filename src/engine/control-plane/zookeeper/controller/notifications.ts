@@ -10,7 +10,7 @@ import {
   LOG_DIR_EVENTS_PATH,
   statePath,
 } from '../../../protocol/znodes.ts';
-import type { ZkResult } from '../client/contract.ts';
+import { type ZkResult, childrenOf } from '../client/contract.ts';
 import { traceIsr } from './state-writes.ts';
 import {
   awaitZooKeeper,
@@ -24,7 +24,7 @@ import {
   type Work,
 } from './state.ts';
 import type { ReadStep } from './steps.ts';
-import { childrenOf, znodeContentOf, watchChildren, read } from './zookeeper-calls.ts';
+import { znodeContentOf, watchChildren, read } from './zookeeper-calls.ts';
 
 /**
  * Handles the notifications that brokers write as sequential znodes: log dir failures and, before KIP-497, ISR changes.

@@ -1,6 +1,6 @@
 import { mapGet, mapKeys, mapSet } from '../../../kernel/persistent-map.ts';
 import { decodeTopic, encodeTopic, TOPICS_PATH, topicPath } from '../../../protocol/znodes.ts';
-import type { ZkResult } from '../client/contract.ts';
+import { type ZkResult, childrenOf } from '../client/contract.ts';
 import { removeTopic } from './deletion.ts';
 import {
   awaitZooKeeper,
@@ -14,7 +14,7 @@ import {
   type Work,
 } from './state.ts';
 import type { ReadStep, PartitionReplica } from './steps.ts';
-import { childrenOf, znodeContentOf, guarded, watchChildren, read } from './zookeeper-calls.ts';
+import { znodeContentOf, guarded, watchChildren, read } from './zookeeper-calls.ts';
 
 /** Reads and watches the topic list, to detect added and vanished topics (processTopicChange). */
 export function readTopicList(work: Work): void {

@@ -24,10 +24,6 @@ export function statOfWrite(result: ZkResult | undefined): WireStat | null {
   return inner?.ok === true && (inner.op === 'setData' || inner.op === 'create') ? inner.stat : null;
 }
 
-export function childrenOf(result: ZkResult | undefined): readonly string[] {
-  return result?.ok === true && result.op === 'getChildren' ? result.children : [];
-}
-
 export interface ZnodeContent {
   readonly data: string;
   readonly stat: WireStat;

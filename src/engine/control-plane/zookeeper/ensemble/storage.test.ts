@@ -7,7 +7,7 @@ import { arrayToList } from '../../../kernel/persistent-array.ts';
 import { mapGet } from '../../../kernel/persistent-map.ts';
 import type { TransactionBody, ZabTransaction } from '../../../protocol/zookeeper-types.ts';
 import { adler32 } from './adler32.ts';
-import { addText, CRC_START, finishCrc } from './crc32.ts';
+import { addText, CRC_START, finishCrc } from '../../../kernel/crc32.ts';
 import { encodeLogEntry, encodeLogHeader, logPath, readLogFile, snapshotPath } from './log-file.ts';
 import { prepareBody } from './prepare.ts';
 import { decodeSnapshot, encodeSnapshot } from './snapshot-file.ts';

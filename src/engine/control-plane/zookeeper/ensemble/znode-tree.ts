@@ -12,7 +12,7 @@ import {
 } from '../../../kernel/persistent-map.ts';
 import type { Zxid } from '../../../kernel/units.ts';
 import type { TransactionBody, WireStat, ZabTransaction } from '../../../protocol/zookeeper-types.ts';
-import { addInt32, addInt64, addText, CRC_START, finishCrc } from './crc32.ts';
+import { addInt32, addInt64, addText, CRC_START, finishCrc } from '../../../kernel/crc32.ts';
 
 /** One znode (DataNode). */
 export interface Znode {

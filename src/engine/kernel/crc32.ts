@@ -46,7 +46,9 @@ export function finishCrc(crc: number): number {
   return ~crc >>> 0;
 }
 
-/** Returns the checksum of some bytes, as message formats v0 and v1 use it. */
+/** Returns the checksum of some bytes, as gzip and the message formats v0 and v1 use it. */
 export function crc32(bytes: Uint8Array): number {
-  return finishCrc(bytes.reduce((crc, byte) => addByte(crc, byte), CRC_START));
+  let crc = CRC_START;
+  for (const byte of bytes) crc = addByte(crc, byte);
+  return finishCrc(crc);
 }
