@@ -5,7 +5,7 @@ import { pageAddress } from '../interactions/page-address.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { Narrator } from '../narrator/Narrator.tsx';
 import { Stage } from '../stage/frame/Stage.tsx';
-import { StageDefs } from '../stage/StageDefs.tsx';
+import { StageDefs } from '../stage/shared/StageDefs.tsx';
 import { useShortcuts } from '../shortcuts/use-shortcuts.ts';
 import { usePageAttributes } from './Page.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';

@@ -8,7 +8,7 @@ import { useShortViewport } from '../panels/frame/use-docking.ts';
 import { Inspector } from '../panels/frame/Inspector.tsx';
 import { useShortcuts } from '../shortcuts/use-shortcuts.ts';
 import { Stage } from '../stage/frame/Stage.tsx';
-import { StageDefs } from '../stage/StageDefs.tsx';
+import { StageDefs } from '../stage/shared/StageDefs.tsx';
 import { ComparedBranch } from '../timeline/ComparedBranch.tsx';
 import { PastBar } from '../timeline/PastBar.tsx';
 import { useDropFiles } from './drop-files.ts';

@@ -10,7 +10,7 @@ import { PanelContent } from '../panels/frame/PanelContent.tsx';
 import { panelText } from '../panels/frame/panel-text.ts';
 import { PANEL_ORDER, useOpenPanel } from '../panels/frame/use-docking.ts';
 import { LegacyPill } from '../panels/LegacyBehaviours.tsx';
-import { LegendPortalContext } from '../stage/Legend.tsx';
+import { LegendPortalContext } from '../stage/detailed/Legend.tsx';
 import { Stage } from '../stage/frame/Stage.tsx';
 import { ComparedBranch } from '../timeline/ComparedBranch.tsx';
 import { PastBar } from '../timeline/PastBar.tsx';

@@ -2,7 +2,7 @@ import { useMemo, useRef, useState, type KeyboardEvent, type PointerEvent } from
 import { useSize } from '../interactions/use-size.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { useTimeWindow } from '../timeline/use-time-window.ts';
-import { SvgText } from '../stage/SvgText.tsx';
+import { SvgText } from '../stage/shared/SvgText.tsx';
 import { layoutLineChart, sampleAt, shortNumber, type ChartLine, type PlacedLine } from './chart-lines.ts';
 import { pointerWithin } from '../interactions/pointer-within.ts';
 import { usePanelStrings } from '../context/playground-context.tsx';

@@ -3,7 +3,7 @@ import type { MessageKind } from '../../projection/view.ts';
 import { focusKey } from '../../app/store/selectors.ts';
 import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
-import { PacketShape } from '../stage/PacketShape.tsx';
+import { PacketShape } from '../stage/shared/PacketShape.tsx';
 
 const KINDS: readonly MessageKind[] = ['produce', 'fetch', 'data', 'control', 'zk'];
 

@@ -2,7 +2,7 @@ import { useRef } from 'react';
 import { useFrame, useStrings } from '../context/playground-context.tsx';
 import { AXIS_PIXELS, type FlowLayout, type PlacedLine } from '../layout/flow-layout.ts';
 import { secondsText } from '../layout/flow-scale.ts';
-import { PacketShape } from '../stage/PacketShape.tsx';
+import { PacketShape } from '../stage/shared/PacketShape.tsx';
 
 interface NowProps {
   readonly layout: FlowLayout;

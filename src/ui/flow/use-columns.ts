@@ -4,7 +4,7 @@ import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import type { ExternalClientView } from '../../projection/machines-view.ts';
-import { externalName } from '../stage/external-status.ts';
+import { externalName } from '../stage/shared/external-status.ts';
 import { dedicatedServers } from '../../projection/lookup.ts';
 import { isServing } from '../../projection/leading-replica.ts';
 

@@ -162,7 +162,7 @@ test.each(['producer-1', 'consumer-1'])(
   },
 );
 
-await Promise.all([preloadChunks(), import('./PaletteDialog.tsx'), import('../stage/d3-gestures.ts')]);
+await Promise.all([preloadChunks(), import('./PaletteDialog.tsx'), import('../stage/gestures/d3-gestures.ts')]);
 
 describe('view actions', () => {
   test('toggles the side panel and labels the action accordingly', async () => {

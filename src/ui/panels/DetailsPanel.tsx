@@ -14,7 +14,7 @@ import { useOpenedMessage } from './message/use-opened-message.ts';
 import { ExternalDetails } from './ExternalDetails.tsx';
 import { MachineActions } from '../menus/MachineActions.tsx';
 import { WhyButton } from './why/WhyButton.tsx';
-import { tagText } from '../stage/tag-text.ts';
+import { tagText } from '../stage/shared/tag-text.ts';
 import { EventSteps } from '../timeline/EventSteps.tsx';
 import { serverRoleText } from '../i18n/quorum-status.ts';
 

@@ -2,7 +2,7 @@ import type { ExternalClientView } from '../../projection/machines-view.ts';
 import { idList } from '../../projection/narration/format.ts';
 import { Pairs } from '../components/Pairs.tsx';
 import { useStrings } from '../context/playground-context.tsx';
-import { connectionStatus, externalCounts, externalName } from '../stage/external-status.ts';
+import { connectionStatus, externalCounts, externalName } from '../stage/shared/external-status.ts';
 
 /** Lists what is known of a real client. */
 export function ExternalDetails({ client }: { readonly client: ExternalClientView }) {

@@ -1,4 +1,4 @@
-import { svgMarksOf } from '../stage/svg-marks.ts';
+import { svgMarksOf } from '../stage/canvas/svg-marks.ts';
 import type { DrawingContext } from '../layout/pen.ts';
 
 /** Returns the SVG markup for what `paint` draws. */

@@ -5,7 +5,7 @@ import { useFrame, usePage, usePlayground, useStrings } from '../context/playgro
 import { IconButton } from '../components/IconButton.tsx';
 import { useSize } from '../interactions/use-size.ts';
 import { clockText, ticksOf, TIMELINE_ZOOMS } from '../layout/timeline-layout.ts';
-import { SvgText } from '../stage/SvgText.tsx';
+import { SvgText } from '../stage/shared/SvgText.tsx';
 import { BranchLines } from './BranchLines.tsx';
 import { Markers } from './Markers.tsx';
 import { Scrubber } from './Scrubber.tsx';

@@ -3,10 +3,10 @@ import { memoize } from '../../../projection/memoize.ts';
 import type { LossView, PartitionView, ReplicaView } from '../../../projection/view.ts';
 import { useStrings } from '../../context/playground-context.tsx';
 import { levelOf, offsetInRow, ownWindow, tankWindow, type TankWindow } from '../../layout/tank-window.ts';
-import { replicaAppearance } from '../../stage/appearance.ts';
-import { SvgText } from '../../stage/SvgText.tsx';
-import { EpochStripes } from '../../stage/Records.tsx';
-import { Tank } from '../../stage/Tank.tsx';
+import { replicaAppearance } from '../../stage/shared/appearance.ts';
+import { SvgText } from '../../stage/shared/SvgText.tsx';
+import { EpochStripes } from '../../stage/tank/Records.tsx';
+import { Tank } from '../../stage/tank/Tank.tsx';
 import { LensLines, LABELS_WIDTH, LENS_HEIGHT, LENS_TOP } from './LensLines.tsx';
 import { committedOffsetOf } from '../../../projection/committed.ts';
 

@@ -2,12 +2,12 @@ import { useRef } from 'react';
 import { useSize } from '../../interactions/use-size.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
 import { focusPartition, isAwaitingFirstView, showsPartitions } from '../../../app/store/selectors.ts';
-import { useFocusSubscription } from '../use-focus-view.ts';
-import { StageAnnouncer } from '../StageAnnouncer.tsx';
-import { StageSkeleton } from '../StageSkeleton.tsx';
+import { useFocusSubscription } from './use-focus-view.ts';
+import { StageAnnouncer } from './StageAnnouncer.tsx';
+import { StageSkeleton } from './StageSkeleton.tsx';
 import { SimpleStage } from '../simple/SimpleStage.tsx';
 import { simpleFormOf } from '../../layout/simple-layout.ts';
-import { DetailedStage } from '../DetailedStage.tsx';
+import { DetailedStage } from '../detailed/DetailedStage.tsx';
 import { PartitionsStage } from '../partitions/PartitionsStage.tsx';
 
 /**

@@ -2,8 +2,8 @@ import { memo } from 'react';
 import { brokerOutlines } from '../../../app/store/selectors.ts';
 import type { BrokerOutline } from '../../../projection/view.ts';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
-import { appearanceOfHost } from '../appearance.ts';
-import { stateLabel } from '../broker-chips.ts';
+import { appearanceOfHost } from '../shared/appearance.ts';
+import { stateLabel } from '../shared/broker-chips.ts';
 import { LessonMarks, MachineButton, ProcessButton } from '../simple/CardParts.tsx';
 
 /** Shows each broker as one line. */

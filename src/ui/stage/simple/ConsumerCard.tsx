@@ -6,7 +6,7 @@ import { Icon } from '../../components/Icon.tsx';
 import { LastRead } from '../../messages/LastRead.tsx';
 import type { ConsumerView } from '../../../projection/machines-view.ts';
 import { consumerLagOf, leadingReplica, nextOffsetsOf, replicaRows } from '../../../projection/leading-replica.ts';
-import { rebalances, partitionTexts, consumerStateOf } from '../client-status.ts';
+import { rebalances, partitionTexts, consumerStateOf } from '../shared/client-status.ts';
 import { obstacleToLeader } from '../../../projection/diagnosis/diagnose.ts';
 import type { Dictionary } from '../../i18n/en.ts';
 import { ClientZone } from './Zones.tsx';

@@ -2,7 +2,7 @@ import type { PartitionView } from '../../../projection/view.ts';
 import { useStrings, usePlayground } from '../../context/playground-context.tsx';
 import { useSampled } from '../../context/use-sampled.ts';
 import { writerOf } from './partition-clients.ts';
-import { recentProduceError } from '../client-status.ts';
+import { recentProduceError } from '../shared/client-status.ts';
 import { LessonMarks, MachineButton, ProcessButton } from './CardParts.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { SendBox } from '../../messages/SendBox.tsx';

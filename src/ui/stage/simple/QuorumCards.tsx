@@ -4,7 +4,7 @@ import { voterCountOf, type QuorumServerView, type QuorumView } from '../../../p
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import type { Dictionary } from '../../i18n/en.ts';
 import { serverRoleText } from '../../i18n/quorum-status.ts';
-import { machineAppearance } from '../appearance.ts';
+import { machineAppearance } from '../shared/appearance.ts';
 import { LessonMarks, MachineButton, ProcessButton } from './CardParts.tsx';
 
 /** Shows each controller or ZooKeeper server with its own role, epoch and vote. */

@@ -13,7 +13,7 @@ import type { Point } from '../../layout/geometry.ts';
 import { LinkShape, Packets, type MovingRecords } from './LinkParts.tsx';
 import { isServing } from '../../../projection/leading-replica.ts';
 import { isCut } from '../../../projection/lookup.ts';
-import { externalCards } from '../external-status.ts';
+import { externalCards } from '../shared/external-status.ts';
 
 interface Link {
   readonly kind: 'produce' | 'replication' | 'fetch';

@@ -14,7 +14,7 @@ import { WatermarkLine } from './WatermarkLine.tsx';
 import { highWatermarkOf } from '../../../projection/committed.ts';
 import { QuorumCards } from './QuorumCards.tsx';
 import { MessageTrace } from '../../messages/MessageTrace.tsx';
-import { externalCards } from '../external-status.ts';
+import { externalCards } from '../shared/external-status.ts';
 import { byZone, zoneColumnsOf } from '../../layout/zone-layout.ts';
 import { CrossZoneFigure, ZoneBar, ZoneFrames } from './Zones.tsx';
 

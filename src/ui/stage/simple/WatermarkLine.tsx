@@ -5,7 +5,7 @@ import { useSharedWindow } from './use-shared-window.ts';
 import { readerOf, nextOffsetIn } from './partition-clients.ts';
 import { isDown } from '../../../projection/leading-replica.ts';
 import { rightOf } from '../../layout/geometry.ts';
-import { Eased } from '../Eased.tsx';
+import { Eased } from '../shared/Eased.tsx';
 
 interface WatermarkProps {
   readonly layout: SimpleLayout;

@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { type TankWindow, tankWindow } from '../../layout/tank-window.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
-import { maxLogEndOffset } from '../Replicas.tsx';
 import { highWatermarkOf } from '../../../projection/committed.ts';
+import { maxLogEndOffset } from '../shared/max-log-end-offset.ts';
 
 /** Returns the range of offsets that all tanks of a partition show, and the high watermark that is drawn across them. */
 export function useSharedWindow(

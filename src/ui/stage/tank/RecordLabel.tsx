@@ -1,0 +1,93 @@
+import { memo } from 'react';
+import type { RecordView } from '../../../projection/focus/record-view.ts';
+import { useStrings } from '../../context/playground-context.tsx';
+import { measure } from '../../interactions/measure.ts';
+import { LARGE_ROW_HEIGHT, MIN_WIDTH_FOR_VALUES, recordBox } from '../../layout/record-box.ts';
+import { fitValue } from '../../layout/text-measure.ts';
+
+interface RecordLabelProps {
+  readonly offset: number;
+  /** Undefined while the contents are not known. */
+  readonly record: RecordView | undefined;
+  readonly ink: string;
+  readonly isDead: boolean;
+  readonly width: number;
+  readonly rowHeight: number;
+}
+
+/** No tank is wide enough for more characters, and measuring a long text is slow. */
+const MAX_VALUE_CHARS = 48;
+const MIN_WIDTH_FOR_BODY_TEXT = 150;
+const MIN_WIDTH_FOR_YOURS = 170;
+
+/** Draws a record's offset, and its value if there is space. The user's message is a solid block. */
+export const RecordLabel = memo(function RecordLabel({
+  offset,
+  record,
+  ink,
+  isDead,
+  width,
+  rowHeight,
+}: RecordLabelProps) {
+  const { radius, ...box } = recordBox(offset, width, rowHeight);
+  const isMine = record?.isMine === true;
+  const fill = !isMine ? ink : isDead ? 'var(--mine)' : 'var(--on-mine)';
+  const middle = box.y + box.height / 2;
+  return (
+    <g data-offset={offset} className={isMine ? 'record mine' : 'record'}>
+      <rect
+        {...box}
+        rx={radius}
+        fill={isMine && !isDead ? 'var(--mine)' : 'transparent'}
+        stroke={isMine ? 'var(--mine)' : 'none'}
+      />
+      {width < MIN_WIDTH_FOR_VALUES ? (
+        <text x={width / 2 + 1.5} y={middle + 3.6} textAnchor="middle" className="numeral" style={{ fill }}>
+          {offset}
+        </text>
+      ) : (
+        <OffsetAndValue offset={offset} record={record} fill={fill} width={width} rowHeight={rowHeight} />
+      )}
+    </g>
+  );
+});
+
+function OffsetAndValue({
+  offset,
+  record,
+  fill,
+  width,
+  rowHeight,
+}: Omit<RecordLabelProps, 'ink' | 'isDead'> & { readonly fill: string }) {
+  const { messages } = useStrings().stage;
+  const box = recordBox(offset, width, rowHeight);
+  const size = rowHeight < LARGE_ROW_HEIGHT ? 10 : width < MIN_WIDTH_FOR_BODY_TEXT ? 11 : 13;
+  const y = box.y + box.height / 2 + size * 0.36;
+  const pad = size > 11 ? 8 : size > 10 ? 3 : 6;
+  const offsetEnd = box.x + pad + measure(String(Math.max(10, offset)), { size, mono: true });
+  const valueX = offsetEnd + (size > 11 ? 9 : 4);
+  const bold = record?.isMine === true;
+  const yours = bold && width >= MIN_WIDTH_FOR_YOURS ? messages.yours : '';
+  const space = box.x + box.width - valueX - (yours === '' ? 2 : measure(yours, { size: 11 }) + 2 * pad);
+  const value =
+    record === undefined
+      ? ''
+      : record.control === null
+        ? (record.value ?? messages.tombstone)
+        : messages.marker(record.control);
+  return (
+    <>
+      <text x={offsetEnd} y={y} textAnchor="end" className="numeral" style={{ fill, fontSize: size }}>
+        {offset}
+      </text>
+      <text x={valueX} y={y} style={{ fill, fontSize: size, fontWeight: bold ? 700 : 400 }}>
+        {fitValue(value.slice(0, MAX_VALUE_CHARS).trimEnd(), { size, bold }, { width: space, measure })}
+      </text>
+      {yours === '' ? null : (
+        <text x={box.x + box.width - pad} y={y} textAnchor="end" style={{ fill, fontSize: 11 }}>
+          {yours}
+        </text>
+      )}
+    </>
+  );
+}
