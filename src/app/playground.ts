@@ -33,7 +33,7 @@ import { share } from '../projection/share.ts';
 import { watchMemoryBudget } from './memory-budget.ts';
 import { keepPanelsInMode } from './store/panels.ts';
 import type { LaneWatch } from '../projection/focus/lanes-view.ts';
-import { type CommandQueue, commandQueue } from './session/command-queue.ts';
+import { type CommandQueue, commandQueue } from './store/command-queue.ts';
 
 /** The application without React: a store, a session and their shared lifecycle. */
 export interface Playground {

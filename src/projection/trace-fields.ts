@@ -1,6 +1,7 @@
 import type { TraceEvent } from './view.ts';
 import { FAULT_ACTIONS } from '../engine/machine/request-fault.ts';
 import { SHARE_TRACE_FIELDS } from './share-trace-fields.ts';
+import { ZOOKEEPER_TRACE_FIELDS } from './zookeeper-trace-fields.ts';
 
 type Fields<Event> = Omit<Event, 'type'>;
 type Literal<T> = string extends T ? never : Extract<T, string>;
@@ -338,37 +339,7 @@ const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<Tr
   ElrChanged: { ...committed, ...onPartition, topicId: 'text', elr: 'numbers', previousElr: 'numbers' },
   VotersChanged: { ...committed, voters: 'numbers' },
   FeatureLevelChanged: { ...committed, feature: 'text', level: 'number' },
-  ZooKeeperLooking: { server: 'number', round: 'number' },
-  ZooKeeperVoted: {
-    server: 'number',
-    forServer: 'number',
-    round: 'number',
-    epoch: 'number',
-    zxid: 'number',
-    ownEpoch: 'number',
-    ownZxid: 'number',
-  },
-  ZooKeeperLeaderEstablished: {
-    server: 'number',
-    epoch: 'number',
-    followers: 'numbers',
-    zxid: 'number',
-    digest: 'number',
-  },
-  ZooKeeperFollowing: { server: 'number', leader: 'number', epoch: 'number', zxid: 'number', digest: 'number' },
-  ZooKeeperQuorumLost: { server: 'number' },
-  ZooKeeperDiskRefused: { server: 'number', path: 'text', error: ['EIO', 'ENOSPC'] },
-  ZooKeeperTransactionApplied: {
-    server: 'number',
-    zxid: 'number',
-    kind: 'text',
-    path: 'text',
-    digest: 'number',
-    changes: 'structure',
-  },
-  ZooKeeperSessionCreated: { server: 'number', sessionId: 'text', timeoutMs: 'number' },
-  ZooKeeperSessionExpiring: { server: 'number', sessionId: 'text' },
-  ZooKeeperSessionClosed: { server: 'number', sessionId: 'text', expired: 'flag', ephemerals: 'texts' },
+  ...ZOOKEEPER_TRACE_FIELDS,
 
   RecordsAcknowledged: {
     ...byClient,

@@ -25,15 +25,21 @@ test.each(RULES)(
       brokerCount: 3,
       partitionCount: 1,
       replicationFactor: 3,
+      hasChurnedTopic: false,
       isTransactional: false,
       groupProtocol: 'classic',
       faults: ['kill', 'pause', 'cut', 'controller'],
       faultCount: 8,
     };
     const scenario = swarmScenario(8, settings);
+    // An acks=all producer would write again only after the ISR had shrunk to the leader, and then no follower is elected.
+    const producers = scenario.cluster.producers.map(({ name, config }) => ({
+      name,
+      config: name === 'other' ? { ...config, configs: { ...config.configs, acks: '1' } } : config,
+    }));
     const trace: TraceRecord[] = [];
     const { failure } = playAndHeal(
-      { ...scenario, cluster: { ...scenario.cluster, features } },
+      { ...scenario, cluster: { ...scenario.cluster, features, producers } },
       (host) => {
         const run = new RegressionScript(host.player, trace);
         const { host: leader, topic, partition } = run.next('RecordsAppended', { topic: 'orders', role: 'leader' });

@@ -23,7 +23,7 @@ import { TOPOLOGY_COMMANDS } from './topology-commands.ts';
 import { INJECT_FAULT } from './inject-fault-spec.ts';
 import { ZONE } from './zone-spec.ts';
 import { BROKER_QUERIES } from './broker-queries.ts';
-import { SHARE_GROUP_COMMANDS } from './share-group-commands.ts';
+import { GROUP_COMMANDS } from './group-commands.ts';
 
 const { described, text, integer, number, boolean, bytes, choice, numberOr, list, table, nullable, optional, object } =
   field;
@@ -235,17 +235,7 @@ export const COMMANDS = {
       timestampMs: described(optional(integer(0)), 'The time to look up, in milliseconds since 1970.'),
     },
   },
-  describeConsumerGroup: {
-    target: 'admin',
-    summary: "Requests a consumer group's state, members and committed offsets from its coordinator.",
-    fields: { group: GROUP },
-  },
-  deleteGroup: {
-    target: 'admin',
-    summary: 'Deletes a group that has no members, together with its offsets.',
-    fields: { group: GROUP },
-  },
-  ...SHARE_GROUP_COMMANDS,
+  ...GROUP_COMMANDS,
   deleteRecords: {
     target: 'admin',
     summary: 'Deletes the records before an offset. -1 means the high watermark.',

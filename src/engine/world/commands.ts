@@ -25,7 +25,7 @@ import { addsClient } from './client-kinds.ts';
 import { resolveFault } from './request-commands.ts';
 import { replacementInputs } from './replace-disk.ts';
 import { checkZoneCommand, isolationInputs, zoneInputs } from './zones.ts';
-import { SHARE_GROUP_COMMANDS } from './share-group-commands.ts';
+import { SHARE_GROUP_COMMANDS } from './group-commands.ts';
 import { NEEDS_KAFKA_4 } from './validate-config.ts';
 
 /** Returns why a command cannot be applied now, as a sentence, or null if it can. */

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { startPlayground } from '../../app/playground.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import type { View } from '../../projection/view.ts';
-import { loadStrings } from '../i18n/dictionary.ts';
+import { loadPanelStrings, loadStrings } from '../i18n/dictionary.ts';
 import { Narrator } from '../narrator/Narrator.tsx';
 import { narratorInputOf, selectNarratedEvent } from '../narrator/select-event.ts';
 import { TruncatedName } from '../stage/shared/TruncatedName.tsx';
@@ -22,6 +22,7 @@ let root: Root | null = null;
 beforeEach(async () => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   await loadStrings('en');
+  await loadPanelStrings();
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
 });
 

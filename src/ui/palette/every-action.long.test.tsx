@@ -77,7 +77,8 @@ const COMMANDS_WITH_INPUT: { readonly [Type in Command['type']]?: readonly [want
 
 test('every command that the page can issue is reachable from the palette', () => {
   const sent: Command[] = [];
-  const playground = openFixture(sent);
+  // The fixture answers no command, so the queue would wait for ever.
+  const playground = { ...openFixture(sent), enqueue: (issue: () => void) => issue() };
   const zones = [{ rack: 'a', hosts: ['b1'], isOff: false, isIsolated: false, latencyUs: 0 }];
   const view = { ...playground.store.getState().view, zones };
   playground.store.setState({ view });

@@ -3,10 +3,14 @@ import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import { startPlayground, type Playground } from '../../app/playground.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
+import { loadPanelStrings, loadStrings } from '../i18n/dictionary.ts';
 import { en } from '../i18n/en.ts';
 import { ko } from '../i18n/ko.ts';
 import { paletteActions } from './actions.ts';
 import { findActions } from './find-actions.ts';
+
+await Promise.all([loadStrings('en'), loadStrings('ko')]);
+await loadPanelStrings();
 
 async function opened(): Promise<{ readonly playground: Playground; readonly commands: readonly Command[] }> {
   const commands: Command[] = [];

@@ -5,7 +5,7 @@ import { field } from './fields.ts';
 const { described, optional, choice, table, integer } = field;
 const group = described(GROUP, 'The id of the share group.');
 
-/** The part of `COMMANDS` that manages share groups. `deleteGroup` and `alterConfig` also apply to them. */
+/** The commands that exist only for share groups. */
 export const SHARE_GROUP_COMMANDS = {
   describeShareGroup: {
     target: 'admin',
@@ -30,4 +30,19 @@ export const SHARE_GROUP_COMMANDS = {
     summary: 'Deletes the state of a share group that has no members, for one topic.',
     fields: { group, topic: TOPIC },
   },
+} as const;
+
+/** The part of `COMMANDS` that manages consumer groups and share groups. `alterConfig` also applies to them. */
+export const GROUP_COMMANDS = {
+  describeConsumerGroup: {
+    target: 'admin',
+    summary: "Requests a consumer group's state, members and committed offsets from its coordinator.",
+    fields: { group: GROUP },
+  },
+  deleteGroup: {
+    target: 'admin',
+    summary: 'Deletes a group that has no members, together with its offsets.',
+    fields: { group: GROUP },
+  },
+  ...SHARE_GROUP_COMMANDS,
 } as const;

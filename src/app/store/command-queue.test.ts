@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { CommandOutcome } from '../../runtime/api/session.ts';
 import { commandQueue } from './command-queue.ts';
-import { createPlaygroundStore, setUiState } from '../store/playground-store.ts';
+import { createPlaygroundStore, setUiState } from './playground-store.ts';
 
 /** Queues three commands, which get these outcomes, and lets the first be answered. */
 async function queueThree(outcomeOf: (commandId: number) => CommandOutcome = (commandId) => ({ ok: true, commandId })) {

@@ -1,5 +1,5 @@
 import type { Session } from '../../runtime/api/session.ts';
-import type { PlaygroundStore } from '../store/playground-store.ts';
+import type { PlaygroundStore } from './playground-store.ts';
 
 export interface CommandQueue {
   /** Issues a command at once. */
