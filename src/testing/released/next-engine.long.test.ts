@@ -4,7 +4,7 @@ import type * as Timing from '../../engine/world/timing-profile.ts';
 import { opened, RELOAD, stubBrowserStorage } from '../../runtime/run-worker/open-run.test-support.ts';
 import { cli, LINKS, pathOf, read, RELEASES, runOf, SCENARIOS } from './releases.ts';
 import { restoreReleasedDatabases } from './released-storage.test-support.ts';
-import { parseScenarioText } from '../../scenario/format/parse-scenario.ts';
+import { readScenarioText } from '../../runtime/cues/read-scenario.ts';
 import { playScenario } from '../../runtime/in-process/play-scenario.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
@@ -65,7 +65,7 @@ test.each(LINKS)('the link $name of $release replays to another hash', ({ link, 
 });
 
 test.each(SCENARIOS.map(({ path }) => path).filter((path) => path.endsWith('.json')))('%s plays to its end', (name) => {
-  const parsed = parseScenarioText(read(name));
+  const parsed = readScenarioText(read(name));
   if (!parsed.ok) throw new Error(parsed.reason);
   expect(playScenario(parsed.value).violations).toEqual([]);
 });
@@ -73,6 +73,7 @@ test.each(SCENARIOS.map(({ path }) => path).filter((path) => path.endsWith('.jso
 test.each([
   ['recordings/engine-41.jsonl', 41],
   ['9c408ad2/recording.jsonl', 43],
+  ['cb820da6/recording.jsonl', 55],
 ])('%s opens with a notice, and its different hash is no failure', async (name, version) => {
   const { status, output } = await cli('run', pathOf(name));
   expect(output).toContain(`made by engine version ${version}, and this is version 1000`);

@@ -1,12 +1,14 @@
 import { expect, test } from 'vitest';
 import { clusterImage } from '../../engine/world/cluster-image.ts';
+import { lessonJson } from '../../lessons/format/lesson-json.ts';
 import { parseLessonText } from '../../lessons/parse-lesson.ts';
 import { playScenario } from '../../runtime/in-process/play-scenario.ts';
 import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
 import { scenarioOfRun } from '../../scenario/links/exported-scenario.ts';
 import { temporaryPath } from '../temporary-path.ts';
 import results from './9c408ad2/scenarios.json';
-import { cli, LINKS, pathOf, read, RELEASES, runOf, SCENARIOS } from './releases.ts';
+import laterResults from './cb820da6/scenarios.json';
+import { cli, LESSON_FILES, LINKS, pathOf, read, runOf, SCENARIOS } from './releases.ts';
 
 test.each(SCENARIOS)('$path ends as it did, with the same hash on the same engine version', async (released) => {
   const { status, output } = await cli('run', pathOf(released.path));
@@ -40,10 +42,11 @@ test('the links of 9c408ad2 keep the texts that their authors wrote', () => {
     for (const text of shows.texts) expect(JSON.stringify(runOf(link))).toContain(text);
 });
 
-test.each(RELEASES)('the lesson file of %s is accepted unchanged, and its statements are true', async (release) => {
-  const name = `${release}/lesson.json`;
+test.each(LESSON_FILES)('%s is accepted unchanged, and its statements are true', async (name) => {
   const { $schema: _, ...lesson } = JSON.parse(read(name)) as Record<string, unknown>;
-  expect(parseLessonText(read(name))).toEqual({ ok: true, lesson });
+  const parsed = parseLessonText(read(name));
+  // A teacher's file leaves out the defaults, and a translation that equals the original.
+  expect(parsed.ok && (name.startsWith('cb820da6') ? lessonJson(parsed.lesson) : parsed.lesson)).toEqual(lesson);
   expect(await cli('lessons', '--check', pathOf(name), '--seeds', '1')).toMatchObject({ status: 0 });
 });
 
@@ -61,8 +64,15 @@ test('the recording of 9c408ad2 replays with its clients, records and committed 
   );
   for (const client of clients) expect(output).toContain(client);
   expect(output).toMatch(new RegExp(`^billing +orders +0 +${committedOffset} `, 'm'));
-  const dump = await cli('dump-log', `${disks}/${log}/00000000000000000000.log`, '--print-data-log');
-  expect(dump.output.match(/(?<=payload: ).*/g)).toEqual(records);
+  expect(await payloadsIn(`${disks}/${log}`)).toEqual(records);
+});
+
+test('the recording of cb820da6 replays with its duplicate record', async () => {
+  const { log, clients, records } = laterResults['recording.jsonl'];
+  const disks = temporaryPath('disks');
+  const { output } = await cli('run', pathOf('cb820da6/recording.jsonl'), '--disk-out', disks, '--trace');
+  for (const client of clients) expect(output).toContain(client);
+  expect(await payloadsIn(`${disks}/${log}`)).toEqual(records);
 });
 
 test('a recording of kcat from engine version 41 replays', async () => {
@@ -71,3 +81,8 @@ test('a recording of kcat from engine version 41 replays', async () => {
   expect(output).toContain('made by engine version 41');
   expect(status).toBe(0);
 });
+
+async function payloadsIn(partitionFolder: string) {
+  const { output } = await cli('dump-log', `${partitionFolder}/00000000000000000000.log`, '--print-data-log');
+  return output.match(/(?<=payload: ).*/g);
+}

@@ -1,12 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import manifest from '../../../package.json';
 import { COMMANDS } from '../../engine/world/command.ts';
-import { ALL_LESSONS } from '../../lessons/course/course.ts';
+import { BUILT_IN_LESSONS } from '../../lessons/course/course.ts';
 import { traceFieldsOf } from '../../projection/trace-fields.ts';
 import { builtInScenarios } from '../../scenario/built-in/built-in-scenarios.ts';
+import { parseCommand } from '../../scenario/format/parse-command.ts';
 import { FIELD_NAMES } from '../../scenario/links/readable-link.ts';
 import latest from './9c408ad2/interfaces.json';
 import first from './c74dcc64/interfaces.json';
+import additions from './cb820da6/additions.json';
 import { cli, runOf } from './releases.ts';
 
 describe.each([
@@ -16,7 +18,7 @@ describe.each([
   test('every command, scenario id and lesson id still exists', () => {
     expect(Object.keys(COMMANDS)).toEqual(expect.arrayContaining(released.commands));
     expect(builtInScenarios.map(({ name }) => name)).toEqual(expect.arrayContaining(released.scenarios));
-    expect(ALL_LESSONS.map(({ id }) => id)).toEqual(expect.arrayContaining(released.lessons));
+    expect(BUILT_IN_LESSONS.map(({ id }) => id)).toEqual(expect.arrayContaining(released.lessons));
   });
 
   test('the help names every command of the command line, and each of its flags', async () => {
@@ -46,4 +48,19 @@ test('links accept every released field and panel', () => {
   expect(FIELD_NAMES).toEqual(expect.arrayContaining(latest.url.fields));
   for (const panel of latest.url.panels)
     expect(JSON.stringify(runOf(`#/1/first-look?panel=${panel}`))).toContain(`"panel":"${panel}"`);
+});
+
+describe('release cb820da6', () => {
+  test.each(additions.commands)('the command $type is accepted unchanged', (command) => {
+    expect(parseCommand(command)).toEqual({ ok: true, value: command });
+  });
+
+  test('every lesson id and trace event still exists', () => {
+    expect(BUILT_IN_LESSONS.map(({ id }) => id)).toEqual(expect.arrayContaining(additions.lessons));
+    expect(additions.traceEvents.filter((type) => traceFieldsOf(type) === null)).toEqual([]);
+  });
+
+  test('a link still chooses the stage and the group', () => {
+    expect(runOf(additions.address).look).toMatchObject({ stage: 'partitions', group: 'billing' });
+  });
 });

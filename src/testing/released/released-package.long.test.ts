@@ -1,11 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { highwater, node } from '../built-command.ts';
 import { temporaryPath } from '../temporary-path.ts';
 import released from './9c408ad2/interfaces.json';
-
-const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
+import additions from './cb820da6/additions.json';
+import { missingPaths, pathOf } from './releases.ts';
 
 const DESCRIBED_CLUSTER = `Topic: orders\tPartitionCount: 1\tReplicationFactor: 2\tConfigs:
 \tTopic: orders\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: 1,2\tElr: \tLastKnownElr: 
@@ -16,29 +15,28 @@ billing  orders  0          1               1               0    reader-1     /1
 {"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[2,1]}]}
 `;
 
-/** Returns the paths that a JSON text lacks. In a path, `*` stands for any key or index. */
-function missingPaths(json: string, paths: readonly string[]): string[] {
-  const has = (value: unknown, [key, ...rest]: readonly string[]): boolean =>
-    key === undefined ||
-    Object.entries(value ?? {}).some(([name, inner]) => (key === '*' || key === name) && has(inner, rest));
-  return paths.filter((path) => !has(JSON.parse(json), path.split('.')));
-}
-
-test('a program that uses every export, option and method of the released library still runs', () => {
-  const { status, out, err } = node([pathOf('9c408ad2/library.mjs')]);
-  expect({ status, out }, err).toEqual({ status: 0, out: 'every method works\n' });
-}, 120_000);
+test.each([
+  ['9c408ad2', 'every method works\n'],
+  ['cb820da6', 'every new method works\n'],
+])(
+  'a program that uses every option and method of release %s still runs',
+  (release, printed) => {
+    const { status, out, err } = node([pathOf(`${release}/library.mjs`)]);
+    expect({ status, out }, err).toEqual({ status: 0, out: printed });
+  },
+  120_000,
+);
 
 test('the library declares every released type', () => {
   const declared = readFileSync(pathOf('../../../lib/api/index.d.ts'), 'utf8').match(
     /(?<=export (type|interface) )\w+/g,
   );
-  expect(declared).toEqual(expect.arrayContaining(released.library.types));
+  expect(declared).toEqual(expect.arrayContaining([...released.library.types, ...additions.libraryTypes]));
 });
 
 test.each([
   ['import', ['import', '-'], DESCRIBED_CLUSTER],
-  ['simulate', ['simulate', '--seeds', '1'], ''],
+  ['simulate', ['simulate', '--seeds', '3'], ''],
   ['simulate <scenario>', ['simulate', 'acks1-loses-data', '--guarantee', 'no-loss', '--jobs', '1'], ''],
 ] as const)(
   'the JSON of %s has every released key',

@@ -5,9 +5,16 @@ import { decodeLessonLink } from '../../lessons/lesson-link.ts';
 import { lessonRun } from '../../lessons/play-lesson.test-support.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
+import additions from './cb820da6/additions.json';
+import teaching from './cb820da6/teaching.json';
 
-/** The folders with the data of each release. Their files never change. */
+/** The releases that left links and browser storage. The folder of `cb820da6` holds only what that release added. */
 export const RELEASES = ['c74dcc64', '9c408ad2'];
+
+export const LESSON_FILES = [
+  ...RELEASES.map((release) => `${release}/lesson.json`),
+  ...teaching.lessons.map(({ file }) => `cb820da6/${file}`),
+];
 
 interface Recorded {
   readonly engineVersion: number;
@@ -32,10 +39,11 @@ export const LINKS = RELEASES.flatMap((release) =>
 );
 
 /** The scenario files and recordings, with the results that their release gave. */
-export const SCENARIOS = RELEASES.flatMap((release) =>
-  Object.entries(
-    JSON.parse(read(`${release}/scenarios.json`)) as Record<string, Recorded & { exitStatus: number }>,
-  ).map(([name, result]) => ({ path: `${release}/${name}`, ...result })),
+export const SCENARIOS = [...RELEASES, 'cb820da6'].flatMap((release) =>
+  Object.entries({
+    ...(JSON.parse(read(`${release}/scenarios.json`)) as Record<string, Recorded & { exitStatus: number }>),
+    ...(release === additions.release ? additions.cued : {}),
+  }).map(([name, result]) => ({ path: `${release}/${name}`, ...result })),
 );
 
 export function pathOf(name: string): string {
@@ -57,4 +65,12 @@ export async function cli(...args: string[]): Promise<{ status: number; output: 
   const lines: string[] = [];
   const status = await runCli(args, { out: (line) => lines.push(line), err: () => undefined });
   return { status, output: lines.join('\n') };
+}
+
+/** Returns the paths that a JSON text lacks. In a path, `*` stands for any key or index. */
+export function missingPaths(json: string, paths: readonly string[]): string[] {
+  const has = (value: unknown, [key, ...rest]: readonly string[]): boolean =>
+    key === undefined ||
+    Object.entries(value ?? {}).some(([name, inner]) => (key === '*' || key === name) && has(inner, rest));
+  return paths.filter((path) => !has(JSON.parse(json), path.split('.')));
 }

@@ -1,0 +1,74 @@
+// @vitest-environment happy-dom
+import { expect, onTestFinished, test } from 'vitest';
+import { finishedLesson } from '../../lessons/authoring/edit-task.ts';
+import { lessonOf } from '../../lessons/course/course.ts';
+import { lessonJson } from '../../lessons/format/lesson-json.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
+import { decodeLessonLink, encodeLessonLink } from '../../lessons/lesson-link.ts';
+import { courseJson, decodeCourseLink } from '../../lessons/own-course.ts';
+import { parseProgressText, progressJson } from '../../lessons/progress-file.ts';
+import { findResults } from '../../lessons/results/find-results.ts';
+import { resultVerifier } from '../../lessons/results/verify-result.ts';
+import { listDrafts } from '../../ui/lessons/drafts.ts';
+import course from './cb820da6/course.json';
+import stored from './cb820da6/local-storage.json';
+import progress from './cb820da6/progress.json';
+import teaching from './cb820da6/teaching.json';
+import { cli, pathOf, read } from './releases.ts';
+
+/** The lessons, courses, drafts and results that teachers and learners made with release cb820da6. */
+
+function lessonIn(link: string): Lesson {
+  const decoded = decodeLessonLink(link);
+  if (!decoded.ok) throw new Error(decoded.reason);
+  return decoded.lesson;
+}
+
+function storedDrafts(): Lesson[] {
+  onTestFinished(() => localStorage.clear());
+  for (const [key, text] of Object.entries(stored.localStorage)) localStorage.setItem(key, text);
+  return listDrafts().map(finishedLesson);
+}
+
+test.each(teaching.lessons)('the link of $file opens the whole lesson, and can be shared again', ({ file, link }) => {
+  const lesson = lessonIn(link);
+  expect(JSON.parse(read(`cb820da6/${file}`))).toMatchObject(lessonJson(lesson));
+  expect(lessonIn(encodeLessonLink(lesson, lesson.run.seed))).toEqual(lesson);
+});
+
+test('the link of a course opens the whole course', () => {
+  const decoded = decodeCourseLink(teaching.course.link);
+  expect(decoded.ok && courseJson(decoded.value)).toEqual(course);
+});
+
+test.each([
+  ['course.json', { format: 1, finished: [], courses: [course] }],
+  ['progress.json', progress],
+])('%s is read whole', (name, expected) => {
+  const parsed = parseProgressText(read(`cb820da6/${name}`));
+  expect(parsed.ok && progressJson(parsed.value)).toEqual(expected);
+});
+
+test.each(teaching.results)('the results for $lesson give the released rows', async ({ lesson, rows }) => {
+  const name = lessonOf(lesson)?.id ?? pathOf(`cb820da6/${lesson}`);
+  const { output } = await cli('results', name, pathOf('cb820da6/results.txt'), '--csv');
+  const [header = [], ...lines] = output.split('\n').map((line) => line.match(/(?<=(^\uFEFF?|",)")[^"]*/g) ?? []);
+  const table = lines.map((cells) => Object.fromEntries(header.map((column, i) => [column, cells[i]])));
+  expect(table.filter((row) => row['Hints'] !== '')).toMatchObject(rows);
+});
+
+test('the stored drafts give the released course again', () => {
+  const drafts = storedDrafts();
+  const ids = JSON.parse(stored.localStorage['highwater.course-draft.lessons']) as string[];
+  const lessons = ids.map((id) => drafts.find((draft) => draft.id === id) ?? id);
+  expect(courseJson({ title: course.title, lessons })).toEqual(course);
+});
+
+test('the results verify against the stored drafts, which count as unchanged', () => {
+  const results = findResults(read('cb820da6/results.txt')).flatMap(({ result }) => (result?.ok ? [result.value] : []));
+  const verdicts = storedDrafts().flatMap((draft) =>
+    results.filter(({ lesson }) => lesson === draft.id).map(resultVerifier(draft)),
+  );
+  const unchanged = { kind: 'replayed', remarks: expect.not.arrayContaining(['changedLesson']) };
+  expect(verdicts).toMatchObject(Array.from({ length: 6 }, () => unchanged));
+});
