@@ -7,10 +7,13 @@ import { testProjects } from './src/testing/test-projects.ts';
 /** Keep top-level constants as `const`, so that the JIT compiler can inline the engine's tables. */
 const CONSTANTS_STAY = { output: { topLevelVar: false } } as const;
 
+/** The bundler would warn that Vite's plugin is slow, when it only waits for a Worker's bundle. */
+const CHECKS = { bundlerTimings: false } as const;
+
 export default defineConfig(({ mode }) => ({
   base: './',
   plugins: [react(), precache()],
-  worker: { format: 'es', rolldownOptions: CONSTANTS_STAY },
+  worker: { format: 'es', rolldownOptions: { ...CONSTANTS_STAY, checks: CHECKS } },
   build: {
     target: 'es2022',
     chunkSizeWarningLimit: 1000,
@@ -18,6 +21,7 @@ export default defineConfig(({ mode }) => ({
     // Read by scripts/check-size.mjs.
     manifest: true,
     rolldownOptions: {
+      checks: CHECKS,
       input: { index: 'index.html', sw: SERVICE_WORKER },
       output: {
         ...CONSTANTS_STAY.output,

@@ -1,6 +1,6 @@
-import { existsSync } from 'node:fs';
-import { buildLib } from './build-lib.mjs';
-import { generate, programs, quietly, root, runPackage } from './run-step.mjs';
+import { existsSync, rmSync } from 'node:fs';
+import { build, COMMAND, LIBRARY, PAGE } from './build.mjs';
+import { programs, quietly, root } from './run-step.mjs';
 import { setup } from './setup.mjs';
 
 /**
@@ -9,6 +9,6 @@ import { setup } from './setup.mjs';
  * package that has one. It also runs after `npm install`, which must not start another installation.
  */
 if (!existsSync(`${root}/node_modules/${programs.vite}`)) await quietly(setup);
-await quietly(generate);
-await quietly((options) => runPackage(programs.vite, ['build'], options));
-await quietly(buildLib);
+// The chunks of earlier builds must not be packed.
+rmSync(`${root}/lib`, { recursive: true, force: true });
+await quietly((options) => build([PAGE, COMMAND, ...LIBRARY], options));

@@ -1,12 +1,15 @@
-import { generate, programs, quietly, run, runPackage } from './run-step.mjs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { build, COMMAND, PAGE, staleOf } from './build.mjs';
+import { quietly, root } from './run-step.mjs';
 import { setup } from './setup.mjs';
 
-/** `npm run highwater` and `npm start`: run the command from its source, after any set-up that a fresh clone needs. */
-const args = process.argv.slice(2);
+/** `npm run highwater` and `npm start`: run the built command, after installing and building whatever is out of date. */
+const servesPage = process.argv.slice(2).every((arg) => /^(--no-open|--port(=.*)?|\d+)$/.test(arg));
 await quietly(setup);
-await quietly(generate);
-if (args.every((arg) => /^(--no-open|--port(=.*)?|\d+)$/.test(arg))) {
-  console.error('Building the page ...');
-  await quietly((options) => runPackage(programs.vite, ['build'], options));
+const stale = staleOf(servesPage ? [PAGE, COMMAND] : [COMMAND]);
+if (stale.length > 0) {
+  if (servesPage) console.error('Building the page ...');
+  await quietly((options) => build(stale, options));
 }
-process.exitCode = await run(process.execPath, ['--import', 'tsx', 'src/cli/highwater.ts', ...args]);
+await import(pathToFileURL(join(root, COMMAND.entry)).href);

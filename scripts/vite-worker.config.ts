@@ -1,13 +1,12 @@
 import { defineConfig } from 'vite';
 
-/** Bundles the worker thread that both module formats of the library start. It is built after the library. */
+/** Bundles the worker thread that both module formats of the library start. */
 export default defineConfig({
   publicDir: false,
   ssr: { noExternal: true },
   build: {
     ssr: 'src/serve/cluster-worker.ts',
     outDir: 'lib/api',
-    emptyOutDir: false,
     target: 'node20',
     // The stack of an internal error is logged, and needs the functions' names.
     minify: false,

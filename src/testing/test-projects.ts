@@ -20,7 +20,7 @@ export function testProjects(mode: string): TestProjectConfiguration[] {
     test: {
       name,
       include: files.filter(({ project }) => project === name).map(({ path }) => path),
-      globalSetup: name === 'built' ? ['scripts/build-lib.mjs'] : [],
+      globalSetup: name === 'built' ? ['scripts/build.mjs'] : [],
       isolate: name === 'isolated',
     },
   }));
