@@ -125,13 +125,6 @@ module.exports = {
       to: { path: TEST },
     },
     {
-      name: 'no-cycles',
-      comment: 'Types may refer to each other across files, code may not.',
-      severity: 'error',
-      from: { path: '^src/' },
-      to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } },
-    },
-    {
       name: 'no-unresolvable',
       severity: 'error',
       from: {},
@@ -158,6 +151,8 @@ module.exports = {
   options: {
     doNotFollow: { path: 'node_modules' },
     tsPreCompilationDeps: true,
+    // The linter finds cycles between files much faster.
+    skipAnalysisNotInRules: true,
     tsConfig: { fileName: 'tsconfig.json' },
     enhancedResolveOptions: {
       extensions: ['.ts', '.tsx', '.js', '.json'],

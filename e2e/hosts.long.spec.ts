@@ -20,7 +20,8 @@ async function open(page: Page): Promise<void> {
   await page.waitForFunction(() => typeof highwaterHosts !== 'undefined');
 }
 
-for (const seed of HOST_SEEDS)
+// Two neighbouring seeds have the same faults in the two modes. Node and Firefox play both, and Chromium one of them.
+for (const seed of HOST_SEEDS.filter((one) => one % 4 < 2))
   test(`seed ${seed} has the same hashes in Node, in the page and in Workers`, async ({ page }) => {
     await open(page);
     const reference = playReference(seed);

@@ -133,3 +133,22 @@ test("switches to ZooKeeper, where a killed broker's ephemeral znode vanishes an
   await openPanel(page, 'Controller');
   await expect(panel.getByText('controller epoch 2')).toBeVisible();
 });
+
+test('a standby replaces a killed controller, and the metadata log records it', async ({ page }) => {
+  await openPaused(page, healthy());
+  const active = page.getByRole('button', { name: /^c10\d, active$/ });
+  const activeHost = async (): Promise<string> => ((await active.getAttribute('aria-label')) ?? '').slice(0, 4);
+  const killed = await activeHost();
+  await chooseMenuItem(page, `${killed}, active`, /^Kill/);
+  await expect(page.getByRole('button', { name: `${killed}, killed` })).toBeVisible();
+  await setSpeed(page, 5);
+  await play(page);
+  await expect(active).toBeVisible();
+  const elected = (await activeHost()).slice(1);
+  await openPanel(page, 'Metadata');
+  await expect(page.locator('.metadata-record.committed', { hasText: `Controller ${elected} elected` })).toBeVisible();
+  await pause(page);
+  await page.getByRole('checkbox', { name: /^Hide NoOpRecords/ }).uncheck();
+  await expect(page.locator('.metadata-record').getByText('NoOpRecord').first()).toBeAttached();
+  await expectAllInvariantsHold(page);
+});

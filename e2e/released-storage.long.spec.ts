@@ -52,7 +52,15 @@ interface SavedLink {
   readonly shows: { readonly language: string; readonly moment?: string; readonly texts: readonly string[] };
 }
 
+interface SavedTeaching {
+  readonly course: { readonly title: string; readonly own: string[]; readonly size: number; readonly done: number };
+  readonly resultLink: { readonly name: string; readonly link: string };
+}
+
 const RELEASES = ['c74dcc64', '9c408ad2'];
+
+/** These links differ from the others only in their runs, which `released-data.long.test.ts` replays. */
+const REPLAYED_IN_NODE = ['short', 'one-kill', 'scripted', 'long', 'imported', 'terminal', 'counterexample'];
 
 function readReleased(release: string, file: string): string {
   return readFileSync(new URL(`../src/testing/released/${release}/${file}`, import.meta.url), 'utf8');
@@ -133,7 +141,7 @@ for (const release of RELEASES) {
   });
 
   const { links } = JSON.parse(readReleased(release, 'links.json')) as { links: readonly SavedLink[] };
-  for (const { name, query = '', link, shows } of links) {
+  for (const { name, query = '', link, shows } of links.filter((one) => !REPLAYED_IN_NODE.includes(one.name))) {
     test(`the link "${name}" of release ${release} opens at its time with its texts`, async ({ page }) => {
       await holdMachines(page);
       await loadPage(page, `/${query}${link}`);
@@ -150,3 +158,24 @@ for (const release of RELEASES) {
     });
   }
 }
+
+test('the drafts, course and progress of release cb820da6 are listed, and its result link verifies', async ({
+  page,
+}) => {
+  const { localStorage: stored } = JSON.parse(readReleased('cb820da6', 'local-storage.json')) as SavedStorage;
+  const { course, resultLink } = JSON.parse(readReleased('cb820da6', 'teaching.json')) as SavedTeaching;
+  await page.addInitScript((entries) => Object.assign(localStorage, entries), stored);
+  await holdMachines(page);
+  await loadPage(page, `/?paused${resultLink.link}`);
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('button', { name: /^Verify/ }).click();
+  await expect(dialog.locator('tbody tr')).toHaveText([new RegExp(`${resultLink.name}reached`)]);
+  await dialog.getByRole('radio', { name: 'Course link' }).click();
+  await expect(page.getByLabel('Course title')).toHaveValue(course.title);
+  await expect(dialog.getByRole('listitem')).toContainText(course.own);
+  await page.keyboard.press('Escape');
+  await openCourse(page);
+  await expect(dialog.getByRole('button', { name: course.title }).first()).toContainText(
+    `${course.done} of ${course.size} done`,
+  );
+});

@@ -118,6 +118,17 @@ test('a branch has its own disks, and can be compared, undone, renamed, shared a
     await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
   });
 
+  await test.step('a reload resumes it with the same trace hash', async () => {
+    const timeAndHash = async () => /&t=.*&hash=\w+/.exec(await sharedLink(page))?.[0];
+    const shown = await timeAndHash();
+    expect(shown).toBeDefined();
+    await page.reload();
+    await waitForMachines(page);
+    await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
+    expect(await timeAndHash()).toBe(shown);
+    await expect(page.locator('.banner')).toHaveCount(0);
+  });
+
   await test.step('renames, shares and deletes it', async () => {
     await button(page, '2 branches').click();
     const dialog = page.getByRole('dialog');

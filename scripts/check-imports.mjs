@@ -16,9 +16,7 @@ const { summary, modules } = JSON.parse(stdout);
 const EXEMPT = /\.test(-support)?\.tsx?$|^src\/testing\/|^(?!src\/)/;
 
 const errors = [
-  ...summary.violations.map(
-    ({ rule, from, to, cycle }) => `${rule.name}: ${from} -> ${cycle?.map(({ name }) => name).join(' -> ') ?? to}`,
-  ),
+  ...summary.violations.map(({ rule, from, to }) => `${rule.name}: ${from} -> ${to}`),
   ...folderCycles(folderImports()),
 ];
 for (const error of errors) console.error(error);

@@ -6,6 +6,8 @@ import { findBrowser } from './browser.mjs';
 import { freePort } from './ports.mjs';
 import { programs, root, runPackage } from './run-step.mjs';
 
+/** @typedef {'quick' | 'long' | 'all'} Tier */
+
 /**
  * @typedef {object} SuiteResult
  * @property {number} status The exit status of the test runner.
@@ -22,15 +24,17 @@ const NO_REPORT = { status: 1, passed: 0, failed: 0, skipped: 0, failedTests: []
 /**
  * Runs the `*.long.test.*` files in the long tier, and all others in the quick tier.
  * It uses every core. By default Vitest leaves one free, which is half of a small machine.
- * @param {'quick' | 'long'} tier
+ * @param {Tier} tier
+ * @param {string} shard Such as `2/3`, for the second third.
  * @returns {Promise<SuiteResult>}
  */
-export async function unitTests(tier) {
-  const files = tier === 'long' ? ['.long.test.'] : ['--exclude=**/*.long.test.*'];
+export async function unitTests(tier, shard) {
+  const files = { quick: ['--exclude=**/*.long.test.*'], long: ['.long.test.'], all: [] }[tier];
   const { status, report } = await withReport((file) =>
     runPackage(programs.vitest, [
       'run',
       ...files,
+      `--shard=${shard}`,
       '--maxWorkers=100%',
       '--reporter=dot',
       '--reporter=./scripts/hang-reporter.mjs',
@@ -61,14 +65,15 @@ export async function unitTests(tier) {
 
 /**
  * Runs Playwright: the `*.long.spec.ts` files in the long tier, and all others in the quick tier.
- * @param {'quick' | 'long'} tier
+ * @param {Tier} tier
+ * @param {string} shard Such as `2/3`, for the second third.
  * @returns {Promise<SuiteResult>}
  */
-export async function browserTests(tier) {
+export async function browserTests(tier, shard) {
   const browser = await findBrowser();
   if (browser === null) return NO_REPORT;
   const env = { HIGHWATER_BROWSER: browser, HIGHWATER_PORT: String(await freePort()) };
-  const args = ['test', '--reporter=list,json', `--project=${tier}`];
+  const args = ['test', '--reporter=list,json', `--project=${tier === 'all' ? '*' : tier}`, `--shard=${shard}`];
   const { status, report } = await withReport((file) =>
     runPackage(programs.playwright, args, { env: { ...env, PLAYWRIGHT_JSON_OUTPUT_FILE: file } }),
   );

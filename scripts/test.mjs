@@ -1,36 +1,35 @@
-import { buildLib } from './build-lib.mjs';
-import { programs, generate, root, run, runPackage } from './run-step.mjs';
+import { parseArgs } from 'node:util';
+import { build, COMMAND, LIBRARY, PAGE } from './build.mjs';
+import { programs, run } from './run-step.mjs';
 import { setup } from './setup.mjs';
 import { browserTests, unitTests } from './test-suites.mjs';
 
 /**
- * Runs the checks of one tier, or of both: `node scripts/test.mjs quick|long|all`. Every test counts as one result, and so
- * does every other step. The last line is `N passed, N failed`.
+ * Runs the checks of one tier, or of both. Every test counts as one result, and so does every other step. The last line is
+ * `N passed, N failed`.
  */
-const selected = process.argv.at(-1);
-if (selected !== 'quick' && selected !== 'long' && selected !== 'all')
-  throw new Error(`Expected quick, long or all, got ${selected}.`);
-/** @type {readonly ('quick' | 'long')[]} */
-const tiers = selected === 'all' ? ['quick', 'long'] : [selected];
+const USAGE = 'Usage: node scripts/test.mjs quick|long|all [--only static|unit|browser] [--shard N/COUNT]';
+const PARTS = ['static', 'unit', 'browser'];
+
+const { values, positionals } = parseArgs({
+  options: { only: { type: 'string' }, shard: { type: 'string', default: '1/1' } },
+  allowPositionals: true,
+});
+// `npm test -- all` adds its tier after that of the script.
+const tier = positionals.at(-1);
+const parts = PARTS.filter((part) => part === (values.only ?? part));
+if ((tier !== 'quick' && tier !== 'long' && tier !== 'all') || parts.length === 0) throw new Error(USAGE);
 
 const total = { passed: 0, failed: 0, skipped: 0 };
 /** @type {string[]} */
 const failures = [];
 const startedMs = Date.now();
 
-if ((await step('packages', setup)) && (await step('generated code', generate))) {
-  const [isBuilt] = await Promise.all([
-    step('build of the page', () => runPackage(programs.vite, ['build', '--logLevel', 'warn'])),
-    step('build of the command and the library', buildLib),
-  ]);
-  for (const tier of tiers) {
-    if (tier === 'quick') await staticChecks();
-    // The linter skips generated files, so the slower compiler checks the engine with them.
-    else await step('types of the generated code', () => runPackage(programs.tsc, ['-p', 'src/engine/tsconfig.json']));
-    const unit = await suite(`unit tests (${tier})`, () => unitTests(tier));
-    const browser = isBuilt ? await suite(`browser tests (${tier})`, () => browserTests(tier)) : [];
-    printSlowest(tier, [...unit, ...browser]);
-  }
+if ((await step('packages', setup)) && (await step('build', () => build([PAGE, COMMAND, ...LIBRARY])))) {
+  if (parts.includes('static')) await staticChecks();
+  const unit = parts.includes('unit') ? await suite('unit tests', () => unitTests(tier, values.shard)) : [];
+  const browser = parts.includes('browser') ? await suite('browser tests', () => browserTests(tier, values.shard)) : [];
+  printSlowest([...unit, ...browser]);
 }
 for (const failure of failures) console.log(`FAILED ${failure}`);
 if (total.skipped > 0) console.log(`${total.skipped} skipped`);
@@ -39,23 +38,23 @@ process.exitCode = total.failed === 0 && total.passed > 0 ? 0 : 1;
 
 /** Runs the checks two at a time, the longest first. The output of each is printed in one piece when it ends. */
 async function staticChecks() {
-  /** @type {[name: string, work: (output: Buffer[]) => Promise<number>][]} */
-  const queue = [
-    [
-      'types and lint',
-      (output) => runPackage(programs.oxlint, ['--type-aware', '--type-check', '--deny-warnings'], { output }),
-    ],
-    ['format', (output) => runPackage(programs.oxfmt, ['--check'], { output })],
-    ['imports', (output) => run(process.execPath, [`${root}/scripts/check-imports.mjs`], { output })],
-    ['unused code', (output) => runPackage(programs.knip, ['--no-gitignore', '--no-progress'], { output })],
-    ['size of the first scripts', (output) => run(process.execPath, [`${root}/scripts/check-size.mjs`], { output })],
+  /** @type {[name: string, tier: 'quick' | 'long', program: string, ...args: string[]][]} */
+  const checks = [
+    ['types and lint', 'quick', `node_modules/${programs.oxlint}`, '--type-aware', '--type-check', '--deny-warnings'],
+    ['imports', 'quick', 'scripts/check-imports.mjs'],
+    // The linter skips generated files, so the slower compiler checks the engine with them.
+    ['types of the generated code', 'long', `node_modules/${programs.tsc}`, '-p', 'src/engine/tsconfig.json'],
+    ['unused code', 'long', `node_modules/${programs.knip}`, '--no-gitignore', '--no-progress'],
+    ['format', 'quick', `node_modules/${programs.oxfmt}`, '--check'],
+    ['size of the first scripts', 'quick', 'scripts/check-size.mjs'],
   ];
+  const queue = checks.filter(([, own]) => tier === 'all' || tier === own);
   const runQueue = async () => {
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
-      const [name, work] = next;
+      const [name, , ...args] = next;
       /** @type {Buffer[]} */
       const output = [];
-      const status = await work(output);
+      const status = await run(process.execPath, args, { output });
       await step(name, () => {
         process.stdout.write(Buffer.concat(output));
         return Promise.resolve(status);
@@ -103,12 +102,9 @@ function count(name, counts) {
   if (counts.failed > 0) failures.push(`${name} (${counts.failed})`);
 }
 
-/**
- * @param {string} tier
- * @param {import('./test-suites.mjs').SuiteResult['files']} files
- */
-function printSlowest(tier, files) {
-  printHeading(`the ten slowest files (${tier})`);
+/** @param {import('./test-suites.mjs').SuiteResult['files']} files */
+function printSlowest(files) {
+  if (files.length > 0) printHeading('the ten slowest files');
   for (const { name, ms } of files.toSorted((a, b) => b.ms - a.ms).slice(0, 10))
     console.log(`${(ms / 1000).toFixed(1).padStart(7)} s  ${name}`);
 }

@@ -255,23 +255,6 @@ describe('other commands', () => {
     expect((await run('conformance', folder)).status).toBe(1);
     expect((await run('conformance', folder)).out.at(-1)).toBe('0 passed, 1 failed');
   });
-
-  test('seed FROM..TO prints one line per seed and a total', async () => {
-    const { status, out } = await run('seed', '1..2');
-    expect(status).toBe(0);
-    expect(out.slice(0, -1).map((line) => line.replace(/[0-9a-f]{16}$/, 'HASH'))).toEqual(
-      [1, 2].map((seed) => `seed ${seed}: recovered, trace hash HASH`),
-    );
-    expect(out.at(-1)).toBe('2 passed, 0 failed');
-  });
-
-  test('seed narrates the faults and reports whether the cluster recovered', async () => {
-    const { status, out } = await run('seed', '1');
-    expect(status).toBe(0);
-    expect(out).toContainEqual(expect.stringMatching(/SIGKILL|SIGSTOP|SIGTERM|lost power|is cut/));
-    expect(out.at(-2)).toMatch(/^trace hash [0-9a-f]{16}$/);
-    expect(out.at(-1)).toBe('seed 1: recovered, and no invariant was violated');
-  });
 });
 
 describe('--describe-group', () => {

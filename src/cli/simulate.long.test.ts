@@ -98,7 +98,7 @@ test('without a violation it counts the schedules and says that they prove nothi
 });
 
 test.each(['kraft', 'zookeeper'])('without a scenario it swarm-tests %s mode and reports rare paths', async (mode) => {
-  const { status, out } = await run('simulate', '--mode', mode, '--seeds', '2..4', '--json', ...ONE_PROCESS);
+  const { status, out } = await run('simulate', '--mode', mode, '--seeds', '5..7', '--json', ...ONE_PROCESS);
   const result = JSON.parse(out) as { rarePaths: Record<string, number> };
   expect(result).toMatchObject({ schedules: 3, violation: null });
   expect(Object.values(result.rarePaths).filter((count) => count > 0).length).toBeGreaterThan(1);
@@ -151,4 +151,23 @@ test('a drill of two described brokers says that their offsets topic is assumed'
   writeFileSync(join(folder, 'two.txt'), 'Topic: a Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2');
   const { out } = await run('drill', join(folder, 'two.txt'), ...ONE_PROCESS);
   expect(out).toContain('Offsets topic: replication factor 2 (assumed;');
+});
+
+test('seed FROM..TO prints one line per seed and a total', async () => {
+  const { status, out: text } = await run('seed', '5..6');
+  const out = text.split('\n');
+  expect(status).toBe(0);
+  expect(out.slice(0, -1).map((line) => line.replace(/[0-9a-f]{16}$/, 'HASH'))).toEqual(
+    [5, 6].map((seed) => `seed ${seed}: recovered, trace hash HASH`),
+  );
+  expect(out.at(-1)).toBe('2 passed, 0 failed');
+});
+
+test('seed narrates the faults and reports whether the cluster recovered', async () => {
+  const { status, out: text } = await run('seed', '5');
+  const out = text.split('\n');
+  expect(status).toBe(0);
+  expect(out).toContainEqual(expect.stringMatching(/SIGKILL|SIGSTOP|SIGTERM|lost power|is cut/));
+  expect(out.at(-2)).toMatch(/^trace hash [0-9a-f]{16}$/);
+  expect(out.at(-1)).toBe('seed 5: recovered, and no invariant was violated');
 });

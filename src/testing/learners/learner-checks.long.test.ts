@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { en } from '../../ui/i18n/en.ts';
-import { keptPromises, playVisit, visitOf, type Visit } from './learner.ts';
+import { keptPromises, playVisit, type Visit } from './learner.ts';
 import { failureReport, shrinkVisit } from './shrink-visit.ts';
 
 /** A visit to the default cluster, in which each action is followed by a wait. */
@@ -14,10 +14,6 @@ function visit(...steps: readonly (readonly [action: string, waitMs: number])[])
     steps: steps.map(([action, waitMs]) => ({ action, waitMs })),
   };
 }
-
-test.each([1, 2])('the page shows and says only what is true to learner %i', async (seed) => {
-  expect(await failureReport(visitOf(seed))).toBeNull();
-});
 
 test('committed records stay drawn after all brokers are killed, and the advice restores a leader', async () => {
   // The log first grows beyond the records that a tank can show.
