@@ -134,7 +134,7 @@ function checkFollowerSet(log: LogState, batches: readonly BatchEntry[], first: 
 
 /**
  * Runs the steps common to leader and follower in Kafka's order: assign epochs, check segment.bytes, roll, check
- * producers, write, and apply flush.messages.
+ * producers, write, and apply flush.messages. `Simplified:` the response does not wait for that flush.
  */
 function appendSet(
   log: LogState,
