@@ -109,7 +109,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
   const watchMessages = throttleDenseStage(store, session);
   session.open({
     opened: (status, linkVerification) => {
-      store.setState({ linkVerification, isOpeningLink: false });
+      store.setState({ linkVerification });
       lifecycle.send({ type: 'opened', status });
       requestPendingExplanation(store, session);
     },
@@ -134,10 +134,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     course: (course) => store.setState({ course }),
     compared: (update) =>
       store.setState((state) => ({ compared: update === null ? null : comparedWith(state, update) })),
-    linkUiState: (look) => {
-      store.setState({ isOpeningLink: true });
-      applySharedUiState(store, look);
-    },
+    linkUiState: (look) => applySharedUiState(store, look),
     linkRejected: (linkError) => store.setState({ linkError }),
   });
   const dismissLink = (): void => {

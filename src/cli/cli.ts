@@ -1,6 +1,7 @@
 import { CommanderError } from 'commander';
 import { InputError, type Io, UsageError, printable } from '../kafka-tools/output.ts';
 import { createProgram } from './program.ts';
+import { errorMessage } from '../engine/kernel/error-message.ts';
 
 /** Runs the command line and returns its exit status. */
 export async function runCli(args: readonly string[], io: Io): Promise<number> {
@@ -16,9 +17,7 @@ export async function runCli(args: readonly string[], io: Io): Promise<number> {
       return 2;
     }
     // An assertion in the engine failed.
-    io.err(
-      `highwater: internal error in the engine: ${printable(error instanceof Error ? error.message : String(error))}`,
-    );
+    io.err(`highwater: internal error in the engine: ${printable(errorMessage(error))}`);
     return 1;
   }
 }

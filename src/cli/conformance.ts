@@ -21,6 +21,7 @@ import {
 import { metadataDumpChecker } from '../conformance/checks/metadata-dumps.ts';
 import { configDefaultsChecker } from '../conformance/checks/config-defaults.ts';
 import { apiVersionsChecker } from '../conformance/checks/api-versions.ts';
+import { errorMessage } from '../engine/kernel/error-message.ts';
 
 /** All checkers. The first one that recognizes a file checks it. Register new checkers here. */
 const CHECKERS: readonly Checker[] = [
@@ -159,12 +160,8 @@ function readOrError(path: string): Uint8Array | string {
   try {
     return readFileSync(path);
   } catch (error) {
-    return `cannot be read: ${messageOf(error)}`;
+    return `cannot be read: ${errorMessage(error)}`;
   }
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }
 
 interface Listing {
@@ -185,7 +182,7 @@ function listFiles(folder: string): Listing {
         else problems.push(`${path}: not a file or folder`);
       }
     } catch (error) {
-      problems.push(`${below === '' ? folder : below}: ${validateFolder(join(folder, below)) ?? messageOf(error)}`);
+      problems.push(`${below === '' ? folder : below}: ${validateFolder(join(folder, below)) ?? errorMessage(error)}`);
     }
   };
   if (folder === '') return { paths, problems: ['no folder was specified'] };

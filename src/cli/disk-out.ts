@@ -6,6 +6,7 @@ import { readFile } from '../engine/kernel/files.ts';
 import { mapGet, mapKeys } from '../engine/kernel/persistent-map.ts';
 import type { World } from '../engine/world/world-state.ts';
 import { UsageError, type Io } from '../kafka-tools/output.ts';
+import { errorMessage } from '../engine/kernel/error-message.ts';
 
 /** Rejects a non-empty `--disk-out` directory before the run starts. */
 export function checkDiskOut(folder: string): void {
@@ -24,7 +25,7 @@ export function writeDisks(world: World, folder: string, io: Io): void {
     for (const runner of world.runners)
       writeMachine(runner.state.disk.cache, join(folder, safeRelativePath(runner.environment.spec.host)), io);
   } catch (error) {
-    throw new UsageError(`--disk-out ${folder}: ${error instanceof Error ? error.message : String(error)}`, {
+    throw new UsageError(`--disk-out ${folder}: ${errorMessage(error)}`, {
       cause: error,
     });
   }

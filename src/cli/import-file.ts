@@ -6,6 +6,7 @@ import { reportCluster } from './cluster-report.ts';
 import { importPaths } from './import-paths.ts';
 import type { Language } from '../engine/kernel/language.ts';
 import { noteStrings } from '../kafka-tools/import/note-strings.ts';
+import { errorMessage } from '../engine/kernel/error-message.ts';
 
 export interface ImportOptions {
   /** The file to write the scenario to. */
@@ -35,7 +36,7 @@ function writeScenario(path: string, text: string): void {
   try {
     writeFileSync(path, text);
   } catch (error) {
-    throw new UsageError(`--output ${path}: ${error instanceof Error ? error.message : String(error)}`, {
+    throw new UsageError(`--output ${path}: ${errorMessage(error)}`, {
       cause: error,
     });
   }

@@ -2,6 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { FileSource } from '../kafka-tools/dump-log/dump-log.ts';
 import { UsageError } from '../kafka-tools/output.ts';
+import { errorMessage } from '../engine/kernel/error-message.ts';
 
 const MAX_FILE_BYTES = 100 * 1024 * 1024;
 
@@ -20,7 +21,7 @@ function read(path: string): Uint8Array {
   try {
     return new Uint8Array(readFileSync(path));
   } catch (error) {
-    throw new UsageError(`${path}: cannot be read: ${error instanceof Error ? error.message : String(error)}`, {
+    throw new UsageError(`${path}: cannot be read: ${errorMessage(error)}`, {
       cause: error,
     });
   }

@@ -27,6 +27,7 @@ import { type SimulateOptions, DEFAULT_LAST_SEED } from './arguments.ts';
 import { scenarioWarnings } from '../scenario/config-warnings.ts';
 import { EXEMPTIONS } from '../engine/invariants/exemptions.ts';
 import { racksOf } from '../engine/world/zones.ts';
+import { errorMessage } from '../engine/kernel/error-message.ts';
 
 const MAX_SEED = 4_294_967_295;
 
@@ -80,7 +81,7 @@ function checkWritable(path: string): void {
     if (stats?.isDirectory() === true) throw new Error('it is a folder');
     accessSync(stats === undefined ? dirname(resolve(path)) : path, constants.W_OK);
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = errorMessage(error);
     throw new UsageError(`${path}: cannot be written: ${reason}`, { cause: error });
   }
 }
@@ -169,7 +170,7 @@ function fixOf(failure: Counterexample | SwarmFailure, original: Failure, io: Io
   try {
     return 'violation' in failure ? (suggestFix(failure, original.scenario)?.changes ?? null) : null;
   } catch (error) {
-    io.err(printable(`Config changes could not be tested: ${error instanceof Error ? error.message : String(error)}`));
+    io.err(printable(`Config changes could not be tested: ${errorMessage(error)}`));
     return null;
   }
 }

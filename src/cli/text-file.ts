@@ -3,6 +3,7 @@ import { UsageError } from '../kafka-tools/output.ts';
 import { MAX_SCENARIO_CHARS } from '../scenario/format/parse-scenario.ts';
 import { isRecording, MAX_RECORDING_BYTES } from '../scenario/recording/recording.ts';
 import { decodeText } from '../scenario/format/saved-text.ts';
+import { errorMessage } from '../engine/kernel/error-message.ts';
 
 /** A character takes at most four bytes. */
 const MAX_BYTES = 4 * MAX_SCENARIO_CHARS;
@@ -30,7 +31,7 @@ function readStart(path: string, maxBytes: number): Uint8Array {
       if (file !== STANDARD_INPUT) closeSync(file);
     }
   } catch (error) {
-    throw new UsageError(`${path}: cannot be read: ${error instanceof Error ? error.message : String(error)}`, {
+    throw new UsageError(`${path}: cannot be read: ${errorMessage(error)}`, {
       cause: error,
     });
   }

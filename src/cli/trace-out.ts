@@ -2,6 +2,7 @@ import { closeSync, openSync, writeSync } from 'node:fs';
 import type { TraceRecord } from '../engine/machine/contract.ts';
 import { traceLine } from '../runtime/in-process/run-trace.ts';
 import { UsageError } from '../kafka-tools/output.ts';
+import { errorMessage } from '../engine/kernel/error-message.ts';
 
 const FLUSH_LINES = 1000;
 
@@ -35,7 +36,7 @@ function openNew(path: string): number {
   try {
     return openSync(path, 'wx');
   } catch (error) {
-    throw new UsageError(`--trace-out ${path}: ${error instanceof Error ? error.message : String(error)}`, {
+    throw new UsageError(`--trace-out ${path}: ${errorMessage(error)}`, {
       cause: error,
     });
   }

@@ -1,3 +1,5 @@
+import { errorMessage } from '../engine/kernel/error-message.ts';
+
 /** A file in the directory being checked. */
 export interface GoldenFile {
   /** The path relative to that directory, separated by `/`. */
@@ -42,7 +44,7 @@ export function runCheck(report: Report, place: string, check: () => string | nu
   try {
     problem = check();
   } catch (error) {
-    problem = error instanceof Error ? error.message : String(error);
+    problem = errorMessage(error);
   }
   if (problem === null) report.pass();
   else report.fail(place, problem);

@@ -398,8 +398,6 @@ export interface InvariantView {
   readonly holds: boolean;
   /** A description of the violation, or an empty string while the invariant holds. */
   readonly detail: string;
-  /** When the violation was detected. */
-  readonly brokenAtUs: InstantUs | null;
 }
 
 /**

@@ -18,6 +18,7 @@ import { projectView } from '../projection/cluster/project.ts';
 import type { View } from '../projection/view.ts';
 import { GUARANTEE_WORDS } from '../scenario/claims/describe-guarantee.ts';
 import { localize } from '../engine/kernel/language.ts';
+import { errorMessage } from '../engine/kernel/error-message.ts';
 
 /** The clock stops at the start of the window in which the engine threw, and no machine is idle for this long. */
 const CRASH_MARGIN_MS = 5000;
@@ -77,7 +78,7 @@ export class EngineCrash extends Error {
   readonly scenario: Scenario;
 
   constructor(world: World, cause: unknown) {
-    super(cause instanceof Error ? cause.message : String(cause), { cause });
+    super(errorMessage(cause), { cause });
     this.name = 'EngineCrash';
     const untilMs = Math.ceil(nowMs(world)) + CRASH_MARGIN_MS;
     const claims = [{ type: 'invariantsHold', atMs: untilMs } as const];

@@ -23,6 +23,7 @@ import { describeViolation } from '../scenario/claims/describe-guarantee.ts';
 import type { TraceRecord } from '../engine/machine/contract.ts';
 import { exempt, type Exemption, isForLostData } from '../engine/invariants/exemptions.ts';
 import { recoverWithoutRepair } from './swarm-recovery.ts';
+import { errorMessage } from '../engine/kernel/error-message.ts';
 
 /** A run in which the engine misbehaved. */
 export interface SwarmFailure extends Failure {
@@ -199,7 +200,7 @@ function failureOf({ player, copied, trace, isSurvivable }: SwarmRun, play: () =
   try {
     stalled = play();
   } catch (error) {
-    crash = error instanceof Error ? error.message : String(error);
+    crash = errorMessage(error);
   }
   const [violation] = violationsOf(player.checker);
   if (violation !== undefined) return failure(violation.invariant, violation.detail, violation.at.atUs / 1000);

@@ -23,7 +23,7 @@ function hex(word: number): string {
 }
 
 /** Hashes plain data by structure and content, with keys sorted. */
-function digestOf(value: unknown): number {
+export function digestOf(value: unknown): number {
   if (typeof value === 'string') return hashString(value);
   if (typeof value === 'number') return hashString(Object.is(value, -0) ? '-0' : String(value)) ^ 1;
   if (typeof value !== 'object' || value === null)

@@ -14,6 +14,7 @@ import type { Searcher } from './search-pool.ts';
 import { copyOfServedCluster } from './served-copy.ts';
 import { topicSettingsOf, type TopicSettings } from '../../simulation/topic-settings.ts';
 import { runDrill } from './run-drill.ts';
+import { errorMessage } from '../../engine/kernel/error-message.ts';
 
 export const SCHEDULE_COUNT = 2000;
 
@@ -80,7 +81,7 @@ export function createBreakIt(
   const fail = (error: unknown): void =>
     report({
       phase: 'done',
-      error: { reason: 'crash', message: error instanceof Error ? error.message : String(error) },
+      error: { reason: 'crash', message: errorMessage(error) },
     });
   const cancel = (): void => (searchers.length === 0 ? undefined : report({ phase: 'cancelled' }));
   const choose: BreakIt['choose'] = (options) => {

@@ -1,6 +1,7 @@
 import { loadCodecs } from '../../runtime/compression/load-codecs.ts';
 import { traceRun } from '../../runtime/in-process/run-trace.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
+import { errorMessage } from '../../engine/kernel/error-message.ts';
 
 /** A message from the trace Worker, which replays one run and streams its trace until the page terminates it. */
 export type FromTraceWorker =
@@ -24,7 +25,5 @@ self.onmessage = (event: MessageEvent) => {
       });
       post({ type: 'done' });
     })
-    .catch((error: unknown) =>
-      post({ type: 'failed', message: error instanceof Error ? error.message : String(error) }),
-    );
+    .catch((error: unknown) => post({ type: 'failed', message: errorMessage(error) }));
 };

@@ -4,6 +4,7 @@ import type { ResolvedLesson } from '../../lessons/lesson-run.ts';
 import { parseFailure, type Parsed, type ParseFailure } from '../../scenario/format/schema.ts';
 import { serviceClient, type ServiceClient } from '../workers/service-client.ts';
 import type { LessonService } from './lesson-service.ts';
+import { errorMessage } from '../../engine/kernel/error-message.ts';
 
 export type LessonWorker = ServiceClient<LessonService>;
 
@@ -32,5 +33,5 @@ export function prepareLesson(lesson: Lesson, seed: number, signal?: AbortSignal
 }
 
 export function failureOf(error: unknown): ParseFailure {
-  return parseFailure('', error instanceof Error ? error.message : String(error));
+  return parseFailure('', errorMessage(error));
 }

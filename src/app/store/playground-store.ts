@@ -74,8 +74,6 @@ export interface PlaygroundState {
   readonly linkVerification: LinkVerification | null;
   /** The title, note and captions of the run, or null until it is open. */
   readonly story: RunStory | null;
-  /** True from parsing the URL's link until its run is open. */
-  readonly isOpeningLink: boolean;
   /** The link's parse error, until the user dismisses it. */
   readonly linkError: LinkError | null;
   readonly preferences: Preferences;
@@ -330,31 +328,35 @@ const INITIAL_UI_STATE: UiState = {
   commandsRejected: null,
 };
 
+/** The part of the state that is cleared when another run opens. */
+const NO_RUN = {
+  view: EMPTY_VIEW,
+  time: INITIAL_TIME_STATUS,
+  course: null,
+  compared: null,
+  files: null,
+  znodes: null,
+  controllers: null,
+  metadataLog: undefined,
+  clients: null,
+  metrics: null,
+  focus: null,
+  pausedAtBytes: null,
+  flow: null,
+  readings: null,
+  why: null,
+  lastEventBeforeCommand: null,
+  arrivedUs: Infinity,
+  failure: null,
+  linkVerification: null,
+  story: null,
+} satisfies Partial<PlaygroundState>;
+
 export function createPlaygroundStore(preferences: Preferences): PlaygroundStore {
   return createStore<PlaygroundState>(() => ({
-    view: EMPTY_VIEW,
-    time: INITIAL_TIME_STATUS,
-    course: null,
-    compared: null,
-    files: null,
-    znodes: null,
-    controllers: null,
-    metadataLog: undefined,
-    clients: null,
-    metrics: null,
-    focus: null,
-    pausedAtBytes: null,
-    flow: null,
-    readings: null,
-    why: null,
-    lastEventBeforeCommand: null,
-    arrivedUs: Infinity,
+    ...NO_RUN,
     phase: 'loading',
     status: null,
-    failure: null,
-    linkVerification: null,
-    story: null,
-    isOpeningLink: false,
     linkError: null,
     preferences,
     uiState: { ...INITIAL_UI_STATE, level: preferences.level ?? 'simple' },
@@ -372,27 +374,7 @@ export function applyView(store: PlaygroundStore, delta: ViewDelta): void {
 /** Resets the store for another run. */
 export function resetView(store: PlaygroundStore): void {
   store.setState((state) => ({
-    view: EMPTY_VIEW,
-    time: INITIAL_TIME_STATUS,
-    course: null,
-    compared: null,
-    files: null,
-    znodes: null,
-    controllers: null,
-    metadataLog: undefined,
-    clients: null,
-    metrics: null,
-    focus: null,
-    pausedAtBytes: null,
-    flow: null,
-    readings: null,
-    why: null,
-    lastEventBeforeCommand: null,
-    arrivedUs: Infinity,
-    failure: null,
-    linkVerification: null,
-    story: null,
-    isOpeningLink: false,
+    ...NO_RUN,
     uiState: { ...INITIAL_UI_STATE, ...uiStateAcrossRuns(state.uiState) },
   }));
 }

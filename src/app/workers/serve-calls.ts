@@ -1,3 +1,5 @@
+import { errorMessage } from '../../engine/kernel/error-message.ts';
+
 /** The methods that a Worker offers. Their arguments and results must be cloneable. */
 export type Service<T> = { readonly [Method in keyof T]: (argument: never) => unknown };
 
@@ -12,6 +14,6 @@ export function serveCalls<T extends Service<T>>(service: Promise<T>): void {
   globalThis.onmessage = ({ data }: MessageEvent<{ readonly method: keyof T; readonly argument: never }>): void => {
     service
       .then((loaded) => post({ result: loaded[data.method](data.argument) }))
-      .catch((error: unknown) => post({ error: error instanceof Error ? error.message : String(error) }));
+      .catch((error: unknown) => post({ error: errorMessage(error) }));
   };
 }

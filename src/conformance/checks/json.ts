@@ -1,4 +1,5 @@
 import { BadInput, type GoldenFile } from '../checker.ts';
+import { errorMessage } from '../../engine/kernel/error-message.ts';
 
 /** A JSON object whose fields are validated on access. */
 export type Row = Readonly<Record<string, unknown>>;
@@ -15,7 +16,7 @@ export function parseJson(bytes: Uint8Array): unknown {
   try {
     return JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes)) as unknown;
   } catch (error) {
-    throw new BadInput(`not JSON: ${error instanceof Error ? error.message : String(error)}`);
+    throw new BadInput(`not JSON: ${errorMessage(error)}`);
   }
 }
 

@@ -1,4 +1,4 @@
-import { partitionKey, type Subscription, type TopicPartition } from '../../engine/client/assignors/assignor.ts';
+import { partitionKey, type Subscription } from '../../engine/client/assignors/assignor.ts';
 import { ASSIGNORS } from '../../engine/client/assignors/assignors.ts';
 import { utf8Encode } from '../../engine/kernel/bytes.ts';
 import {
@@ -22,6 +22,7 @@ import {
 } from '../../engine/protocol/varint.ts';
 import { BadInput, runCheck, firstDifference, type Checker, type Report } from '../checker.ts';
 import { arrayField, asRow, fromHex, integerField, rowsOf, textField, type Row } from './json.ts';
+import type { TopicPartition } from '../../engine/kernel/partition-name.ts';
 
 export const partitionerChecker: Checker = {
   knows: (path) => path === 'vectors/partitioner.json',

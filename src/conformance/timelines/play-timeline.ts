@@ -14,6 +14,7 @@ import { clusterImage } from '../../engine/world/cluster-image.ts';
 import { compareRead, followTopic } from './reads.ts';
 import { compareDescriptions } from './compare-description.ts';
 import { isKRaftTimeline, KRAFT_LAYOUT } from './kraft-layout.ts';
+import { errorMessage } from '../../engine/kernel/error-message.ts';
 
 const SEED_COUNT = 3;
 /** Seeds on which a race, such as an election, has another winner are replaced, up to this seed. */
@@ -93,7 +94,7 @@ class TimelinePlayer {
       part();
     } catch (error) {
       if (error instanceof OtherWinner) throw error;
-      this.replay.check(place, error instanceof Error ? error.message : String(error));
+      this.replay.check(place, errorMessage(error));
     }
   }
 

@@ -12,6 +12,7 @@ import {
 import { errorName } from '../../engine/protocol/errors.ts';
 import { codecs } from '../../runtime/compression/loaded-codecs.ts';
 import { utf8Decode } from '../../engine/kernel/bytes.ts';
+import type { TopicPartition } from '../../engine/kernel/partition-name.ts';
 
 /** The newest version of Fetch that names topics instead of giving their ids. */
 const FETCH_VERSION = 12;
@@ -52,11 +53,6 @@ export function compareRead(replay: Replay, line: TimelineLine): void {
       ['consumed records', records.map((record) => record.replace(/:-?\d+:/, ':')), consumed.filter(isRetained)],
     ]),
   );
-}
-
-interface TopicPartition {
-  readonly topic: string;
-  readonly partition: number;
 }
 
 export function leaderOf(cluster: RecordedCluster, { topic, partition }: TopicPartition): number {

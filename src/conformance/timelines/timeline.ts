@@ -1,4 +1,5 @@
 import { BadInput } from '../checker.ts';
+import { errorMessage } from '../../engine/kernel/error-message.ts';
 
 /** One line of a recorded timeline: an action, a result that a client received, or a change of the metadata. */
 export interface TimelineLine {
@@ -34,7 +35,7 @@ function parseJsonLine(row: string, line: number): unknown {
   try {
     return JSON.parse(row);
   } catch (error) {
-    throw new BadInput(`line ${line}: ${error instanceof Error ? error.message : String(error)}`);
+    throw new BadInput(`line ${line}: ${errorMessage(error)}`);
   }
 }
 

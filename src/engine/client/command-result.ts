@@ -1,9 +1,5 @@
-import type { BrokerId, Offset, PartitionId } from '../kernel/units.ts';
-
-interface OnPartition {
-  readonly topic: string;
-  readonly partition: PartitionId;
-}
+import type { BrokerId, Offset } from '../kernel/units.ts';
+import type { TopicPartition } from '../kernel/partition-name.ts';
 
 /** What a successful command prints, and the same as data. Code reads only the data. */
 export interface CommandOutput {
@@ -16,7 +12,7 @@ export type CallOutcome = CommandOutput | { readonly error: string; readonly mes
 export type CommandResult =
   /** `subject` names what has changed, such as `orders-0`. */
   | { readonly kind: 'changed'; readonly change: Change; readonly subject: string }
-  | ({ readonly kind: 'offsetReset'; readonly groupId: string; readonly offset: Offset } & OnPartition)
+  | ({ readonly kind: 'offsetReset'; readonly groupId: string; readonly offset: Offset } & TopicPartition)
   | { readonly kind: 'offset'; readonly offset: Offset }
   | { readonly kind: 'topics'; readonly topics: readonly string[] }
   | { readonly kind: 'partitions'; readonly partitions: readonly PartitionReplicas[] }
@@ -51,7 +47,7 @@ export type Change =
   | 'resumed'
   | 'positionMoved';
 
-export interface PartitionReplicas extends OnPartition {
+export interface PartitionReplicas extends TopicPartition {
   readonly replicas: readonly BrokerId[];
 }
 
@@ -60,7 +56,7 @@ export interface OngoingReassignment extends PartitionReplicas {
   readonly removing: readonly BrokerId[];
 }
 
-export interface GroupPosition extends OnPartition {
+export interface GroupPosition extends TopicPartition {
   readonly committedOffset: Offset | null;
   readonly leaderEpoch?: number;
 }

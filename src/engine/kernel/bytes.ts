@@ -181,12 +181,6 @@ function isLowSurrogate(unit: number): boolean {
   return unit >= 0xdc00 && unit <= 0xdfff;
 }
 
-export function bytesEqual(a: Uint8Array, b: Uint8Array): boolean {
-  if (a.length !== b.length) return false;
-  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
-  return true;
-}
-
 /** Applies the bit flips of a file to its consecutive `pieces`, which start at `position`. */
 export function withFlippedBits(
   pieces: readonly Uint8Array[],

@@ -1,5 +1,10 @@
 import type { PartitionId } from './units.ts';
 
+export interface TopicPartition {
+  readonly topic: string;
+  readonly partition: PartitionId;
+}
+
 /** The names are cached because they are map keys in most steps, and a new string must be hashed or compared in full. */
 const namesByTopic = new Map<string, string[]>();
 /** The cache is cleared at this size, because a served cluster can see any number of topics. */
@@ -16,7 +21,7 @@ export function partitionName(topic: string, partition: PartitionId): string {
 }
 
 /** Splits a name such as `eu-orders-0` into its topic and partition. */
-export function parsePartitionName(name: string): { readonly topic: string; readonly partition: PartitionId } {
+export function parsePartitionName(name: string): TopicPartition {
   const dash = name.lastIndexOf('-');
   return { topic: name.slice(0, dash), partition: Number(name.slice(dash + 1)) };
 }

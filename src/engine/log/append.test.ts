@@ -7,7 +7,7 @@ import {
   partitionLeaderEpoch,
 } from '../protocol/record-batch.ts';
 import { appendAsFollower, appendAsLeader } from './append.ts';
-import { flushAwaiting, flushLog, logIdOfOperation, onFlushDone } from './flush.ts';
+import { flushLog, logIdOfOperation, onFlushDone } from './flush.ts';
 import { arrayToList } from '../kernel/persistent-array.ts';
 import { segmentList, type LogState } from './log-state.ts';
 import {
@@ -261,10 +261,10 @@ describe('a segment rolls', () => {
   test('without advancing the recovery point if the flush fails', () => {
     const disk = newTestDisk();
     let log = flushLog(appendTestBatch(newTestLog(disk), {}, disk).log, disk.scope);
-    const operation = flushAwaiting(log, 1) ?? -1;
+    const operation = log.pendingFlushes[0]?.operation ?? -1;
     log = onFlushDone(log, operation, 'EIO', disk.scope);
     log = onFlushDone(onFlushDone(log, operation, null, disk.scope), operation, null, disk.scope);
-    expect([log.recoveryPoint, flushAwaiting(log, 1)]).toEqual([0, null]);
+    expect([log.recoveryPoint, log.pendingFlushes]).toEqual([0, []]);
   });
 
   test('independently of flush.messages, which flushes after that many unflushed records', () => {

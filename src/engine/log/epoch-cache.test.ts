@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import {
   assignEpochStart,
   endOffsetFor,
-  epochForOffset,
   truncateEpochsFromEnd,
   truncateEpochsFromStart,
   type EpochCache,
@@ -68,10 +67,5 @@ describe('the epoch cache', () => {
     ]);
     expect(truncateEpochsFromStart(cache, 10)).toBe(cache);
     expect(truncateEpochsFromStart(cache, 5)).toBe(cache);
-  });
-
-  test('finds the epoch of an offset', () => {
-    const cache = cacheOf([2, 10], [4, 20]);
-    expect([9, 10, 19, 20, 99].map((offset) => epochForOffset(cache, offset))).toEqual([-1, 2, 2, 4, 4]);
   });
 });

@@ -72,13 +72,3 @@ export function endOffsetFor(cache: EpochCache, requested: LeaderEpoch, logEndOf
   const floor = cache[above - 1];
   return { leaderEpoch: floor === undefined ? requested : floor.epoch, endOffset: higher.startOffset };
 }
-
-/** The epoch that `offset` belongs to, or -1 below the first entry. */
-export function epochForOffset(cache: EpochCache, offset: Offset): LeaderEpoch {
-  let epoch: LeaderEpoch = NO_EPOCH;
-  for (const entry of cache) {
-    if (entry.startOffset > offset) break;
-    epoch = entry.epoch;
-  }
-  return epoch;
-}

@@ -60,12 +60,6 @@ export function unflushedCount(log: LogState): number {
   return log.logEndOffset - offset;
 }
 
-/** Returns the pending flush that makes everything below `offset` durable, or null if none is needed or pending. */
-export function flushAwaiting(log: LogState, offset: Offset): number | null {
-  if (offset <= log.recoveryPoint) return null;
-  return log.pendingFlushes.find((pending) => pending.recoveryPoint >= offset)?.operation ?? null;
-}
-
 /**
  * Handles the completion of one file of a flush. On an error the recovery point stays, and the broker takes the log dir
  * offline.

@@ -2,7 +2,6 @@ import { mapGet, mapKeys } from '../kernel/persistent-map.ts';
 import type { InstantUs } from '../kernel/units.ts';
 import type { DiskState, PageRange } from './contract.ts';
 import { sharedBytes, storedContent } from './disk-state.ts';
-import { PAGE_BYTES } from './page-ranges.ts';
 
 /** Describes how much of a file is durable and how much is only in the page cache. */
 export interface FileStatus {
@@ -49,10 +48,4 @@ export function fileStatus(disk: DiskState, path: string): FileStatus | null {
 /** Returns the status of every file, sorted by path. */
 export function allFileStatuses(disk: DiskState): readonly FileStatus[] {
   return mapKeys(disk.cache).flatMap((path) => fileStatus(disk, path) ?? []);
-}
-
-/** Returns the half-open range [first, end) of a file's dirty pages. */
-export function dirtyPages(status: FileStatus): { readonly first: number; readonly end: number } {
-  if (status.onDeviceUpTo >= status.dataEnd) return { first: 0, end: 0 };
-  return { first: Math.floor(status.onDeviceUpTo / PAGE_BYTES), end: Math.ceil(status.dataEnd / PAGE_BYTES) };
 }

@@ -17,7 +17,7 @@ import {
 } from './machine.test-support.ts';
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { LinkSettings } from './contract.ts';
-import { stateDigest } from './machine.ts';
+import { digestOf } from '../../testing/world-digest.ts';
 import { acceptEvent, checkpointRunner, restoreRunner, type Runner } from './runner.ts';
 
 beforeEach(resetPrograms);
@@ -239,8 +239,8 @@ describe('timers and order', () => {
     };
     run(net, 1_000_000);
     run(copy, 1_000_000);
-    expect(copy.runners.map((runner) => stateDigest(runner.state))).toEqual(
-      net.runners.map((runner) => stateDigest(runner.state)),
+    expect(copy.runners.map((runner) => digestOf(runner.state))).toEqual(
+      net.runners.map((runner) => digestOf(runner.state)),
     );
   });
 });

@@ -1,6 +1,6 @@
 import { assignFields } from '../kernel/mutable.ts';
 import { emptyTree, type FileTree } from '../kernel/files.ts';
-import { hashString, INITIAL_HASH_STATE } from '../kernel/hash.ts';
+import { INITIAL_HASH_STATE } from '../kernel/hash.ts';
 import { arrayFrom, arrayToList, emptyArray } from '../kernel/persistent-array.ts';
 import { emptyMap } from '../kernel/persistent-map.ts';
 import { unreachable } from '../kernel/assert.ts';
@@ -251,17 +251,4 @@ function setLink(draft: Draft, command: Extract<MachineCommand, { type: 'setLink
   const to = hostOf(draft, command.to);
   if (command.cut === null) trace(draft, { type: 'LinkChanged', to });
   else trace(draft, command.cut ? { type: 'LinkCut', to } : { type: 'LinkHealed', to });
-}
-
-/** Hashes the entire state, ignoring arena positions, for tests that compare hosts at checkpoints. */
-export function stateDigest(state: MachineState): number {
-  return hashString(
-    JSON.stringify(state, (_key, value: unknown) => (value instanceof Uint8Array ? bytesDigest(value) : value)),
-  );
-}
-
-function bytesDigest(bytes: Uint8Array): string {
-  let digest = bytes.length;
-  for (const byte of bytes) digest = (Math.imul(digest, 31) + byte) | 0;
-  return `${bytes.length}:${digest}`;
 }

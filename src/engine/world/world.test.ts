@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { FileTree } from '../kernel/files.ts';
-import { stateDigest } from '../machine/machine.ts';
+import { digestOf } from '../../testing/world-digest.ts';
 import type { Command } from './command.ts';
 import type { Scenario } from './scenario.ts';
 import { validateProfile, timingProfile } from './timing-profile.ts';
@@ -128,8 +128,8 @@ describe('order and time', () => {
     issueCommand(again, { type: 'killProcess', machine: 'b1' });
     runUntil(again, 9_000_000);
     expect(traceHash(again)).toBe(traceHash(world));
-    expect(again.runners.map(({ state }) => stateDigest(state))).toEqual(
-      world.runners.map(({ state }) => stateDigest(state)),
+    expect(again.runners.map(({ state }) => digestOf(state))).toEqual(
+      world.runners.map(({ state }) => digestOf(state)),
     );
   });
 

@@ -5,13 +5,9 @@ import { type ToolStep, type ToolContext, expectResult } from './tool.ts';
 import { resetTimeOf } from './reset-time.ts';
 import { isServing } from '../../projection/leading-replica.ts';
 import type { GroupPosition } from '../../engine/client/command-result.ts';
+import type { TopicPartition } from '../../engine/kernel/partition-name.ts';
 
 const LOGGER = 'org.apache.kafka.tools.consumer.group.ConsumerGroupCommand';
-
-interface ResetPartition {
-  readonly topic: string;
-  readonly partition: number;
-}
 
 /** The current offsets of a consumer group or share group. */
 export interface KnownOffsets {
@@ -24,7 +20,7 @@ export function* planReset(
   group: KnownOffsets | null,
   site: ToolContext,
 ): ToolStep<
-  { readonly planned: readonly (ResetPartition & Target)[]; readonly warnings: readonly string[] } | 'unknownTopic'
+  { readonly planned: readonly (TopicPartition & Target)[]; readonly warnings: readonly string[] } | 'unknownTopic'
 > {
   const targetFor = resetTargetResolver(options, group, site);
   const places = partitionsToReset(options, group, site);
@@ -34,7 +30,7 @@ export function* planReset(
   )
     return 'unknownTopic';
   const timestampMs = resetTimeOf(options, site);
-  const planned: (ResetPartition & Target)[] = [];
+  const planned: (TopicPartition & Target)[] = [];
   for (const { topic, partition } of inPrintedOrder(places)) {
     const response = timestampMs === null ? null : yield { type: 'listOffsets', topic, partition, timestampMs };
     const offset = response === null ? -1 : expectResult('offset', response).offset;
@@ -66,7 +62,7 @@ export function resetTargetResolver(
   options: ToolOptions,
   group: KnownOffsets | null,
   { view }: ToolContext,
-): (place: ResetPartition) => Target {
+): (place: TopicPartition) => Target {
   const specs = [
     'to-earliest',
     'to-latest',
@@ -128,7 +124,7 @@ export function partitionsToReset(
   options: ToolOptions,
   group: KnownOffsets | null,
   { view }: ToolContext,
-): readonly ResetPartition[] {
+): readonly TopicPartition[] {
   if (options.has('all-topics')) return group?.offsets ?? [];
   if (!options.has('topic')) throw new UsageError('One of the reset scopes should be defined: --all-topics, --topic.');
   return options.all('topic').flatMap((text) => {

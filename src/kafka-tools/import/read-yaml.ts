@@ -1,6 +1,7 @@
 import { isAlias, isCollection, isPair, isScalar, parseDocument } from 'yaml';
 import { DescriptionError } from './described-cluster.ts';
 import { isObject } from '../../scenario/format/schema.ts';
+import { errorMessage } from '../../engine/kernel/error-message.ts';
 
 const MAX_EXPANDED_CHARS = 4_000_000;
 const MAX_ALIASES = 1000;
@@ -54,7 +55,7 @@ export function createYamlParser(): (text: string, line: number) => YamlDocument
     try {
       return { value: document.toJS({ maxAliasCount: -1 }), line };
     } catch (cause) {
-      throw errorAt(0, cause instanceof Error ? cause.message : String(cause));
+      throw errorAt(0, errorMessage(cause));
     }
   };
 }

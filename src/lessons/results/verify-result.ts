@@ -14,6 +14,7 @@ import { textExpressions, textsOf } from '../texts.ts';
 import { fingerprintOf, type LessonResult } from './result-link.ts';
 import { lessonOf } from '../course/course.ts';
 import { CLASS_SEEDS } from '../lesson-link.ts';
+import { errorMessage } from '../../engine/kernel/error-message.ts';
 
 /** What a teacher should know about a result, besides its goals. */
 export type Remark = 'changedLesson' | 'otherEngine' | 'otherSeed' | 'notAllowed' | 'rejected' | 'notConfirmed';
@@ -59,7 +60,7 @@ export function resultVerifier(original: Lesson): (result: LessonResult) => Verd
       return verify(lesson, opening, result);
     } catch (error) {
       // One result must not spoil the others.
-      return { kind: 'failed', message: error instanceof Error ? error.message : String(error) };
+      return { kind: 'failed', message: errorMessage(error) };
     }
   };
 }

@@ -257,7 +257,6 @@ function invariantsOf(checkerState: Pick<CheckerState, 'violations'>, mode: Clus
       id,
       holds: violation === undefined,
       detail: violation?.detail ?? '',
-      brokenAtUs: violation?.at.atUs ?? null,
     };
   });
 }

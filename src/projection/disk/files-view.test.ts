@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { appendToFile, emptyTree, resizeFile } from '../../engine/kernel/files.ts';
 import { mapDelete, mapGet, mapSet } from '../../engine/kernel/persistent-map.ts';
 import { emptyDisk } from '../../engine/machine/disk-state.ts';
-import { dirtyPages, fileStatus } from '../../engine/machine/disk-view.ts';
+import { fileStatus } from '../../engine/machine/disk-view.ts';
 import { utf8Encode } from '../../engine/kernel/bytes.ts';
 import { buildBatch } from '../../engine/protocol/record-batch.ts';
 import { cutPart, filesSignature, PART_BYTES, type FilesView } from './files-view.ts';
@@ -94,7 +94,6 @@ describe('file status', () => {
     };
     const status = fileStatus(grown, 'a');
     expect(status).toMatchObject({ dataEnd: 9000, onDeviceUpTo: 5000, journalOnly: true, dirtySinceUs: 7 });
-    expect(status === null ? null : dirtyPages(status)).toEqual({ first: 1, end: 3 });
     expect(fileStatus({ ...disk, device: mapDelete(disk.device, 'a') }, 'a')).toMatchObject({
       onDeviceUpTo: 0,
       journalOnly: true,

@@ -14,8 +14,6 @@ export interface AssignorPreview {
   readonly movedByJoin: number;
   /** The number of partitions that move when a member leaves, excluding its own. Null if it is the only member. */
   readonly movedByLeave: number | null;
-  /** Whether members keep consuming their retained partitions during a rebalance. */
-  readonly isCooperative: boolean;
 }
 
 const STRATEGIES: Readonly<Record<AssignorName, string>> = {
@@ -60,7 +58,6 @@ export function compareAssignors(group: GroupView, topics: readonly TopicView[])
       spread: memberIds.map((id) => now.get(id)?.length ?? 0).toSorted((a, b) => b - a),
       movedByJoin: countMoved(now, joined),
       movedByLeave: others.length === 0 ? null : countMoved(now, settle(others, now)) - (now.get(firstId)?.length ?? 0),
-      isCooperative: protocols.includes('COOPERATIVE'),
     };
   });
 }

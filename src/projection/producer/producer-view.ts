@@ -1,25 +1,22 @@
 import type { TransactionManagerState } from '../../engine/client/producer/transaction-manager.ts';
-import type { HostName, InstantUs, Offset } from '../../engine/kernel/units.ts';
+import type { HostName, InstantUs } from '../../engine/kernel/units.ts';
 import type { PartitionKey } from '../view.ts';
 
 /** The engine's transaction manager statechart, re-exported for the component that draws it. */
 export type { TransactionManagerState };
 
 /**
- * A producer's internals: its accumulator, in-flight requests, sequence numbers and transaction. They are projected
+ * A producer's internals: its accumulator, in-flight requests and transaction. They are projected
  * only while the panel is open.
  */
 export interface ProducerInternalsView {
   readonly host: HostName;
-  readonly batchSizeBytes: number;
   readonly lingerMs: number;
   /** `buffer.memory`. `usedBytes` is the part that incomplete batches hold. */
   readonly memoryBytes: number;
   readonly usedBytes: number;
-  readonly maxInFlight: number;
-  /** The number of records whose send() is blocked on memory or metadata, and when the first one blocked. */
+  /** The number of records whose send() is blocked on memory or metadata. */
   readonly blockedCount: number;
-  readonly blockedSinceUs: InstantUs | null;
   /** Sorted by name. Includes only partitions that have had a batch. */
   readonly partitions: readonly AccumulatorView[];
   /** The in-flight Produce requests, sorted by broker. */
@@ -37,12 +34,6 @@ export interface AccumulatorView {
   readonly leader: number;
   /** In send order. The last batch may still grow. */
   readonly batches: readonly BatchView[];
-  /** Whether the sticky partitioner currently sends keyless records here. */
-  readonly isSticky: boolean;
-  /** Whether a batch is in flight and `max.in.flight.requests.per.connection` is 1. */
-  readonly isMuted: boolean;
-  /** This is null without idempotence. */
-  readonly sequences: SequencesView | null;
 }
 
 export interface BatchView {
@@ -60,19 +51,6 @@ export interface BatchView {
   readonly createdUs: InstantUs;
   /** The number of failed send attempts. */
   readonly attempts: number;
-  /** The earliest time of the next retry, or 0 if there is none. */
-  readonly notBeforeUs: InstantUs;
-  readonly baseSequence: number | null;
-}
-
-export interface SequencesView {
-  /** The sequence number for the next new batch. */
-  readonly next: number;
-  /** -1 until a batch is acknowledged. */
-  readonly lastAcked: number;
-  readonly lastAckedOffset: Offset;
-  /** Whether a sent batch expired. New batches are held until it is known whether that one was written. */
-  readonly isUnresolved: boolean;
 }
 
 export interface ProduceRequestView {

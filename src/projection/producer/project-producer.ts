@@ -2,7 +2,7 @@ import { estimatedBytes } from '../../engine/client/producer/compression.ts';
 import type { ProducerBatch, ProducerState } from '../../engine/client/producer/producer-state.ts';
 import type { TransactionManager } from '../../engine/client/producer/transaction-manager.ts';
 import { partitionOf } from '../../engine/client/shared/metadata.ts';
-import { mapEntries, mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
+import { mapEntries, mapValues } from '../../engine/kernel/persistent-map.ts';
 import { runnerOf, type World } from '../../engine/world/world-state.ts';
 import { share } from '../share.ts';
 import type {
@@ -39,13 +39,10 @@ function internalsOf(host: string, state: ProducerState): ProducerInternalsView 
   const { settings, transactionManager } = state;
   return {
     host,
-    batchSizeBytes: settings.batchSizeBytes,
     lingerMs: settings.lingerMs,
     memoryBytes: settings.bufferBytes,
     usedBytes: state.usedBytes,
-    maxInFlight: settings.maxInFlight,
     blockedCount: state.blocked.length,
-    blockedSinceUs: state.blocked[0]?.sinceUs ?? null,
     partitions: mapEntries(state.queues).map(([key, queue]) => accumulatorOf(state, key, queue)),
     requests: mapValues(state.requests)
       .map(({ nodeId, batches }) => ({
@@ -63,31 +60,14 @@ function internalsOf(host: string, state: ProducerState): ProducerInternalsView 
 
 function accumulatorOf(state: ProducerState, key: string, queue: readonly ProducerBatch[]): AccumulatorView {
   const { topic, partition } = parsePartitionName(key);
-  const manager = state.transactionManager;
-  const sequences = manager === null ? undefined : mapGet(manager.partitions, key);
   return {
     key,
     leader: partitionOf(state.metadata, topic, partition)?.leader ?? -1,
     batches: queue.map((batch) => batchOf(state, batch)),
-    isSticky: mapGet(state.sticky, topic)?.partition === partition,
-    isMuted: state.muted.includes(key),
-    sequences:
-      manager === null
-        ? null
-        : {
-            next: sequences?.nextSequence ?? 0,
-            lastAcked: sequences?.lastAckedSequence ?? -1,
-            lastAckedOffset: sequences?.lastAckedOffset ?? -1,
-            isUnresolved: mapGet(manager.unresolved, key) !== undefined,
-          },
   };
 }
 
 function batchOf(state: ProducerState, batch: ProducerBatch): BatchView {
-  const inFlight =
-    state.transactionManager === null
-      ? []
-      : (mapGet(state.transactionManager.partitions, partitionName(batch.topic, batch.partition))?.inFlight ?? []);
   return {
     id: batch.id,
     recordCount: batch.records.length,
@@ -95,8 +75,6 @@ function batchOf(state: ProducerState, batch: ProducerBatch): BatchView {
     bufferBytes: batch.bufferBytes,
     createdUs: batch.createdUs,
     attempts: batch.attempts,
-    notBeforeUs: batch.notBeforeUs,
-    baseSequence: inFlight.find((each) => each.batchId === batch.id)?.baseSequence ?? null,
   };
 }
 

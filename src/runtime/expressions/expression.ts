@@ -2,6 +2,7 @@ import jsep from 'jsep';
 import { FUNCTIONS, functionOf, isFunctionName, type FunctionName } from './functions.ts';
 import { parseEventPattern } from './pattern.ts';
 import type { Scalar } from './value.ts';
+import { errorMessage } from '../../engine/kernel/error-message.ts';
 
 /** A parsed and validated expression. Every function and event that it names exists. */
 export type Expression =
@@ -30,7 +31,7 @@ export function parseExpression(source: string): ParsedExpression {
   } catch (error) {
     return {
       ok: false,
-      reason: `${JSON.stringify(source)}: ${error instanceof Error ? error.message : String(error)}`,
+      reason: `${JSON.stringify(source)}: ${errorMessage(error)}`,
     };
   }
 }

@@ -14,6 +14,7 @@ import { beginBranch, compare, deleteBranch, openBranch, redo, renameBranch, und
 import { captionPauseUs, captionsOf } from './captions.ts';
 import { parseCommand } from '../../scenario/format/parse-command.ts';
 import { replaceScript } from './replace-script.ts';
+import { errorMessage } from '../../engine/kernel/error-message.ts';
 
 const HORIZON_US = 120_000_000;
 const LINK_TIMEOUT_MS = 3000;
@@ -62,7 +63,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
     if (!failureReported)
       port.post({
         type: 'failed',
-        failure: { kind: 'assertion', where: 'start', message: messageOf(error), atUs: 0, replayLink: null },
+        failure: { kind: 'assertion', where: 'start', message: errorMessage(error), atUs: 0, replayLink: null },
       });
     failureReported = true;
     for (const message of early.splice(0)) refuse(message);
@@ -135,7 +136,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
               failed(run, {
                 kind: 'assertion',
                 where: message.type,
-                message: messageOf(error),
+                message: errorMessage(error),
                 atUs: run.conductor.nowUs,
                 problem: null,
               });
@@ -316,7 +317,7 @@ async function handleCommand(
   };
   const outcome = await (pastUs === null ? issue() : pace.travel(issue)).catch((error: unknown) => ({
     ok: false as const,
-    reason: messageOf(error),
+    reason: errorMessage(error),
   }));
   if (outcome.ok) run.branches.clearRedoStack();
   if (outcome.ok && pastUs !== null) pace.play(true);
@@ -324,10 +325,6 @@ async function handleCommand(
   postBranches(port, run);
   if (pastUs !== null) port.post({ type: 'travelled', arrived: outcome.ok });
   if (outcome.ok) pace.nudgeIfPaused();
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }
 
 /** Runs to `targetUs` and issues the scripted commands at their times. */

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { assert } from '../../engine/kernel/assert.ts';
-import { bytesEqual } from '../../engine/kernel/bytes.ts';
 import { StorageError, type DeviceBatch, type DeviceImage, type DeviceStore, type DeviceWrite } from './contract.ts';
+import { sameElements } from '../../engine/kernel/order.ts';
 
 /** A disk implementation under test. Opening the same name again restores its content. */
 export interface DiskHarness {
@@ -301,7 +301,7 @@ function assertMatchesModel(image: DeviceImage, model: Model): void {
       .map((path) => ({ path, sizeBytes: model[path]?.sizeBytes })),
   );
   for (const file of image.files)
-    assert(bytesEqual(file.bytes, model[file.path]?.bytes ?? bytes()), `the bytes written to ${file.path}`);
+    assert(sameElements(file.bytes, model[file.path]?.bytes ?? bytes()), `the bytes written to ${file.path}`);
 }
 
 function batch(flushSequence: number, writes: readonly DeviceWrite[]): DeviceBatch {

@@ -20,7 +20,8 @@ import { deviceWritesOf } from './device-writes.ts';
 import { openIndexedDbDisk } from './indexed-db-disk.ts';
 import { MemoryDisk } from './memory-disk.ts';
 import type { DeviceImage } from './contract.ts';
-import { bytesEqual, EMPTY_BYTES } from '../../engine/kernel/bytes.ts';
+import { EMPTY_BYTES } from '../../engine/kernel/bytes.ts';
+import { sameElements } from '../../engine/kernel/order.ts';
 
 /** A simulated device. Content that does not extend earlier content gets a new generation, as in the engine. */
 class ModelDevice {
@@ -282,7 +283,8 @@ function describeImageDifference(
     if (stored?.path !== path) return `${stored?.path ?? 'no file'} stands where ${path} should be`;
     if (stored.sizeBytes !== file.sizeBytes)
       return `${path} has ${stored.sizeBytes} bytes instead of ${file.sizeBytes}`;
-    if (!bytesEqual(stored.bytes, readFile(model.files, path) ?? EMPTY_BYTES)) return `the content of ${path} differs`;
+    if (!sameElements(stored.bytes, readFile(model.files, path) ?? EMPTY_BYTES))
+      return `the content of ${path} differs`;
   }
   return null;
 }

@@ -1,7 +1,6 @@
 import { openIndexedDbRuns, RUNS_DATABASE } from './indexed-db-runs.ts';
 import { destroyDatabase } from './indexed-db-disk.ts';
-import { MemoryRuns } from './memory-runs.ts';
-import type { OpenResult, StorageFailure } from './contract.ts';
+import type { OpenResult } from './contract.ts';
 import { type RunId, type RunsStore, machineDatabaseName, MACHINE_DATABASE_PREFIX } from './runs-contract.ts';
 
 /** The part of the Web Locks API that is used. */
@@ -39,14 +38,6 @@ export async function openRuns(options: OpenRunsOptions): Promise<OpenResult<Run
     return opened;
   }
   return { ok: true, store: releasingOnClose(opened.store, release) };
-}
-
-/** Like `openRuns`, but falls back to a memory store and returns the reason. */
-export async function openRunsOrMemory(
-  options: OpenRunsOptions,
-): Promise<{ readonly store: RunsStore; readonly problem: StorageFailure | null }> {
-  const opened = await openRuns(options);
-  return opened.ok ? { store: opened.store, problem: null } : { store: new MemoryRuns(), problem: opened.problem };
 }
 
 function storageDenied(message: string): OpenResult<RunsStore> {

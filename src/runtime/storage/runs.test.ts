@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { openIndexedDbDisk } from './indexed-db-disk.ts';
 import { openIndexedDbRuns } from './indexed-db-runs.ts';
 import { MemoryRuns, newMemoryRunsContent, type MemoryRunsContent } from './memory-runs.ts';
-import { destroyOtherDisks, openRuns, openRunsOrMemory, type Locks } from './open-runs.ts';
+import { destroyOtherDisks, openRuns, type Locks } from './open-runs.ts';
 import { machineDatabaseName } from './runs-contract.ts';
 import { describeRunsContract, EXAMPLE_SCENARIO } from './runs-suite.test-support.ts';
 
@@ -43,7 +43,7 @@ function sharedLocks(): Locks {
 }
 
 describe('one tab at a time', () => {
-  test('reports the conflict to a second tab, which runs in memory', async () => {
+  test('reports the conflict to a second tab', async () => {
     const locks = sharedLocks();
     const first = await openRuns({ locks, graceMs: 5, database: 'tabs' });
     expect(first.ok).toBe(true);
@@ -51,9 +51,6 @@ describe('one tab at a time', () => {
       ok: false,
       problem: { kind: 'otherTab' },
     });
-    const second = await openRunsOrMemory({ locks, graceMs: 5, database: 'tabs' });
-    expect(second.problem?.kind).toBe('otherTab');
-    expect((await second.store.createRun({ engineVersion: 1, seed: 1, scenario: EXAMPLE_SCENARIO })).id).toBe(1);
     if (first.ok) await first.store.close();
   });
 

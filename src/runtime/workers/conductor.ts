@@ -19,6 +19,7 @@ import type {
   ToMachine,
 } from './messages.ts';
 import { MachineFailure, MachineWorkerHandle, type BootParams } from './machine-worker-handle.ts';
+import { errorMessage } from '../../engine/kernel/error-message.ts';
 
 /** Persists the parts of a run that must survive a page reload. */
 export interface RunJournal {
@@ -263,7 +264,7 @@ export class Conductor {
     this.fail({
       kind: 'assertion',
       where: 'conductor',
-      message: error instanceof Error ? error.message : String(error),
+      message: errorMessage(error),
       problem: null,
     });
   }

@@ -20,6 +20,7 @@ import { AttachedPage, type AttachTarget } from './attached-page.ts';
 import { parsePageMessage } from './parse-message.ts';
 import { sendReply, serveApiRequest } from './http-api.ts';
 import { API_PATH } from '../run/methods.ts';
+import { errorMessage } from '../../engine/kernel/error-message.ts';
 
 export interface PageServerOptions {
   /** The cluster whose methods the HTTP API calls. */
@@ -155,7 +156,7 @@ function attach(socket: WebSocket, target: AttachTarget, log: (line: string) => 
     else socket.send(toTaggedJson(message));
   };
   const fail = (error: unknown): void => {
-    const message = error instanceof Error ? error.message : String(error);
+    const message = errorMessage(error);
     send({ type: 'failed', message });
     disconnect(INTERNAL_ERROR, `internal error: ${message}`);
   };

@@ -5,7 +5,6 @@ export const dialogsEn = {
   create: 'Create',
   add: 'Add',
   sending: 'Waiting for the response…',
-  done: 'Done',
   clusterStopped: 'The run is paused. Press Play to get the response.',
   onTheWay: (api: string, to: string) => `Sending ${api} to ${to}…`,
   answerFrom: (api: string, from: string) => `Receiving the ${api} response from ${from}…`,

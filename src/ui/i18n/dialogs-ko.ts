@@ -7,7 +7,6 @@ export const dialogsKo: Dictionary['dialog'] = {
   create: '만들기',
   add: '추가',
   sending: '응답을 기다리는 중…',
-  done: '완료',
   clusterStopped: '멈춰 있습니다. 다시 재생해야 응답이 옵니다.',
   onTheWay: (api, to) => `${api} 요청이 ${to} 쪽으로 가고 있습니다…`,
   answerFrom: (api, from) => `${from}의 ${api} 응답이 오고 있습니다…`,

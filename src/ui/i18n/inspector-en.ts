@@ -33,8 +33,6 @@ export const panelEn = {
   epochs: (mine: number, theirs: number) => `epoch ${mine} / ${theirs}`,
   disks: 'Disks and page caches',
   storage: { indexeddb: 'IndexedDB', memory: 'in memory' },
-  flushedBytes: 'on disk',
-  dirtyBytes: 'page cache only',
   powerCutNote: 'a power cut can lose data that is only in the page cache',
   nothingSelected: 'Select a broker, server, client, network link or message to see its details.',
   noEvents: 'Nothing has happened yet.',

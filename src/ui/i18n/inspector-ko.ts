@@ -33,8 +33,6 @@ export const panelKo: Dictionary['panel'] = {
   epochs: (mine, theirs) => `에포크 ${mine} / ${theirs}`,
   disks: '디스크와 페이지 캐시',
   storage: { indexeddb: 'IndexedDB', memory: '메모리' },
-  flushedBytes: '디스크에 있음',
-  dirtyBytes: '페이지 캐시에만',
   powerCutNote: '페이지 캐시에만 있는 것은 정전 때 사라질 수 있습니다',
   nothingSelected: '브로커, 서버, 클라이언트, 네트워크 연결, 메시지를 고르면 여기에서 자세히 볼 수 있습니다.',
   noEvents: '아직 아무 일도 없었습니다.',

@@ -107,7 +107,6 @@ export const stageEn = {
   leaderOf: (key: string) => `${key} leader`,
   inFlight: 'in flight',
   waiting: 'waiting',
-  acknowledged: 'acked',
   failed: 'failed',
   refused: 'rejected',
   /** The size of a producer's records after compression. */

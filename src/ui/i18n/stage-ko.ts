@@ -106,7 +106,6 @@ export const stageKo: Dictionary['stage'] = {
   leaderOf: (key) => `${key} 리더`,
   inFlight: '응답 대기',
   waiting: '전송 대기',
-  acknowledged: 'ack 받음',
   failed: '실패',
   refused: '거부됨',
   size: (percent) => `크기 ${percent}`,

@@ -10,7 +10,6 @@ export const znodesEn = {
   notServing: 'not serving clients: no quorum',
   noLeader: 'no leader: writes are unavailable',
   zxid: (zxid: string) => `zxid ${zxid}`,
-  choose: 'Select a znode to see its data.',
   notThere: (path: string) => `${path} does not exist.`,
   version: (version: number) => `v${version}`,
   watched: (count: number) => `watched by ${count}`,
@@ -60,7 +59,6 @@ export const znodesEn = {
     expired: 'session expired',
     refused: (error: string) => `rejected: ${error}`,
   },
-  show: 'Show znode',
   purposes: {
     root: 'The root. Kafka can also be configured to use a subpath (a chroot).',
     admin: 'Admin requests for the controller to carry out.',

@@ -12,7 +12,6 @@ export const znodesKo: ZnodesStrings = {
   notServing: '쿼럼이 없어 클라이언트에 답하지 않음',
   noLeader: '리더가 없어 아무것도 쓸 수 없음',
   zxid: (zxid: string) => `zxid ${zxid}`,
-  choose: '읽을 znode를 고르세요.',
   notThere: (path: string) => `${path} 경로는 없습니다.`,
   version: (version: number) => `v${version}`,
   watched: (count: number) => `${count}곳이 감시 중`,
@@ -62,7 +61,6 @@ export const znodesKo: ZnodesStrings = {
     expired: '세션 만료',
     refused: (error: string) => `거부: ${error}`,
   },
-  show: 'znode 보기',
   purposes: {
     root: '루트입니다. 카프카는 따로 정한 경로(chroot) 아래에 둘 수도 있습니다.',
     admin: '운영자의 요청이 놓이는 곳으로, 컨트롤러가 처리합니다.',

@@ -1,10 +1,11 @@
 import type { PersistentMap } from '../../kernel/persistent-map.ts';
-import type { Transaction, Transit, TopicPartition } from '../transactions/transaction.ts';
+import type { Transaction, Transit } from '../transactions/transaction.ts';
 import type { NetworkClientState } from '../../network-client/network-client.ts';
 import type { LeaderEpoch, PartitionId, InstantUs } from '../../kernel/units.ts';
 import type { EndTxnResult } from '../../protocol/control-batch.ts';
 import type { WriteTxnMarkersResponseWritableTxnMarkerResult } from '../../protocol/generated/write-txn-markers-response.ts';
 import type { RequestFrameOf } from '../../protocol/wire.ts';
+import type { TopicPartition } from '../../kernel/partition-name.ts';
 
 /** The state of TransactionCoordinator, including its state manager and marker channels. */
 export interface TransactionCoordinator {

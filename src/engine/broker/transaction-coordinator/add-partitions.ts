@@ -13,13 +13,8 @@ import { findPartition } from '../metadata/metadata-cache.ts';
 import { ownedTransaction } from './coordinator-state.ts';
 import { storeTransaction } from './store-transaction.ts';
 import type { AddedPartitions } from '../transactions/transaction-writes.ts';
-import {
-  hasPartition,
-  prepareAddPartitions,
-  validateProducer,
-  type TopicPartition,
-  type Transaction,
-} from '../transactions/transaction.ts';
+import { hasPartition, prepareAddPartitions, validateProducer, type Transaction } from '../transactions/transaction.ts';
+import type { TopicPartition } from '../../kernel/partition-name.ts';
 
 /** From this version on, the request can name several transactions, and may only verify their partitions. */
 const FIRST_BROKER_VERSION = 4;

@@ -23,8 +23,9 @@ import { ownedTransaction, putTransaction, withTransactions } from './coordinato
 import { storeTransaction } from './store-transaction.ts';
 import { byTopic } from './transaction-records.ts';
 import type { TransitWrite } from '../transactions/transaction-writes.ts';
-import { hasPartition, type TopicPartition, type Transaction, type Transit } from '../transactions/transaction.ts';
+import { hasPartition, type Transaction, type Transit } from '../transactions/transaction.ts';
 import type { MarkerQueue, Marker, PendingCompletion } from '../state/transaction-coordinator-state.ts';
+import type { TopicPartition } from '../../kernel/partition-name.ts';
 
 const EMPTY_QUEUE: MarkerQueue = { waiting: [], sent: [] };
 const NO_LEADER = -1;

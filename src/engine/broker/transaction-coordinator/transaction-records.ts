@@ -6,8 +6,9 @@ import { transactionLogValueCodec } from '../../protocol/generated/transaction-l
 import { isControlBatch, readRecords, type RecordToWrite } from '../../protocol/record-batch.ts';
 import { decodeStored, encodeStored, storedVersion } from '../../protocol/stored-record.ts';
 import { STATE_IDS } from '../transactions/transitions.ts';
-import { NO_EPOCH, type TopicPartition, type Transaction, type Transit } from '../transactions/transaction.ts';
+import { NO_EPOCH, type Transaction, type Transit } from '../transactions/transaction.ts';
 import { type Features, FEATURES } from '../../protocol/features.ts';
+import type { TopicPartition } from '../../kernel/partition-name.ts';
 
 /** The version of `__transaction_state` keys. Values have version 1 once `transaction.version` is 1 or more. */
 const VERSION = 0;

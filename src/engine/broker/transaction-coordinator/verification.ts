@@ -22,13 +22,13 @@ import { appendRecords, onlyBatch, type RejectedRecords } from '../requests/prod
 import { verifiedErrors } from './add-partitions.ts';
 import { withTransactions } from './coordinator-state.ts';
 import { byTopic } from './transaction-records.ts';
-import type { TopicPartition } from '../transactions/transaction.ts';
 import type { PendingVerification } from '../state/transaction-coordinator-state.ts';
 import { hasKnownPartition, onTxnOffsetCommit } from '../group-coordinator/txn-offset-commit.ts';
 import { msToUs } from '../../kernel/units.ts';
 import { copyLog } from '../../log/log-state.ts';
 import { withAttempt, type VerificationState } from '../../log/verification-state.ts';
 import { withLog } from '../partition/partition.ts';
+import type { TopicPartition } from '../../kernel/partition-name.ts';
 
 type ProducerIdAndEpoch = Pick<PendingVerification, 'producerId' | 'producerEpoch'>;
 

@@ -1,13 +1,9 @@
 import { assert } from '../../kernel/assert.ts';
 import { canTransition } from '../../kernel/transition-table.ts';
-import type { EpochMs, PartitionId } from '../../kernel/units.ts';
+import type { EpochMs } from '../../kernel/units.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import { eventTo, TRANSACTION_TRANSITIONS, type TransactionState, TRANSACTION_V2_TRANSITIONS } from './transitions.ts';
-
-export interface TopicPartition {
-  readonly topic: string;
-  readonly partition: PartitionId;
-}
+import type { TopicPartition } from '../../kernel/partition-name.ts';
 
 /** The coordinator's metadata for a transactional id (TransactionMetadata). */
 export interface Transaction {

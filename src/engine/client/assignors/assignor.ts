@@ -1,11 +1,5 @@
-import { partitionName } from '../../kernel/partition-name.ts';
+import { partitionName, type TopicPartition } from '../../kernel/partition-name.ts';
 import { compareStrings } from '../../kernel/order.ts';
-import type { PartitionId } from '../../kernel/units.ts';
-
-export interface TopicPartition {
-  readonly topic: string;
-  readonly partition: PartitionId;
-}
 
 /** The metadata that a member sends when it joins (ConsumerPartitionAssignor.Subscription). */
 export interface Subscription {

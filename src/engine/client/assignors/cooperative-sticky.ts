@@ -1,12 +1,6 @@
-import {
-  type Assignor,
-  type Assignment,
-  type PartitionCounts,
-  type Subscription,
-  type TopicPartition,
-  partitionKey,
-} from './assignor.ts';
+import { type Assignor, type Assignment, type PartitionCounts, type Subscription, partitionKey } from './assignor.ts';
 import { assignSticky, keysOf } from './sticky.ts';
+import type { TopicPartition } from '../../kernel/partition-name.ts';
 
 /**
  * Computes the sticky assignment but withholds partitions that another member still owns (CooperativeStickyAssignor,

@@ -1,4 +1,4 @@
-import type { TopicPartition } from './assignor.ts';
+import type { TopicPartition } from '../../kernel/partition-name.ts';
 
 /** Tracks the partitions moved between members so far (AbstractStickyAssignor.PartitionMovements). */
 export interface Movements {

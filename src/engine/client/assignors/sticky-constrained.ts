@@ -1,7 +1,8 @@
 import { compareStrings } from '../../kernel/order.ts';
 import { assert } from '../../kernel/assert.ts';
-import type { Assignment, TopicPartition } from './assignor.ts';
+import type { Assignment } from './assignor.ts';
 import type { Claims, Partitions, StickyResult } from './sticky.ts';
+import type { TopicPartition } from '../../kernel/partition-name.ts';
 
 /**
  * Assigns partitions when all subscriptions are equal (AbstractStickyAssignor.ConstrainedAssignmentBuilder). Each

@@ -1,9 +1,10 @@
 import { assert } from '../../kernel/assert.ts';
 import { compareStrings } from '../../kernel/order.ts';
-import type { Assignment, Subscription, TopicPartition } from './assignor.ts';
+import type { Assignment, Subscription } from './assignor.ts';
 import { addMember, leastLoaded, loadOf, newLoads, removeMember, type MemberLoads } from './member-loads.ts';
 import { partitionToMove, newMovements, recordMovement, type Movements } from './movements.ts';
 import type { Partitions } from './sticky.ts';
+import type { TopicPartition } from '../../kernel/partition-name.ts';
 
 /**
  * Assigns partitions when subscriptions differ (AbstractStickyAssignor.GeneralAssignmentBuilder). Members keep their

@@ -6,10 +6,10 @@ import {
   type Assignor,
   type PartitionCounts,
   type Subscription,
-  type TopicPartition,
 } from './assignor.ts';
 import { assignConstrained } from './sticky-constrained.ts';
 import { assignGeneral } from './sticky-general.ts';
+import type { TopicPartition } from '../../kernel/partition-name.ts';
 
 /**
  * Balances partitions while moving as few as possible (StickyAssignor). Members revoke everything before joining and

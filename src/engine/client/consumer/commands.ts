@@ -6,6 +6,7 @@ import { copyConsumed, type Work } from './state/consumer-state.ts';
 import { putPartition, seekTo } from './state/put-partition.ts';
 import { unblockPartition } from './poison-record.ts';
 import { type CommandOutput, changeOutput } from '../command-result.ts';
+import type { TopicPartition } from '../../kernel/partition-name.ts';
 
 /** The commands that a user can send to a consumer application. */
 export type ConsumerCommand =
@@ -16,7 +17,7 @@ export type ConsumerCommand =
   | {
       readonly type: 'pauseConsumer' | 'resumeConsumer';
       readonly commandId: number;
-      readonly partitions?: readonly PausedPartition[];
+      readonly partitions?: readonly TopicPartition[];
     }
   | {
       readonly type: 'seek';
@@ -25,11 +26,6 @@ export type ConsumerCommand =
       readonly partition: PartitionId;
       readonly to: Offset | 'earliest' | 'latest';
     };
-
-export interface PausedPartition {
-  readonly topic: string;
-  readonly partition: PartitionId;
-}
 
 export function applyCommand(work: Work, command: ConsumerCommand): void {
   if (command.type === 'seek') return seek(work, command);

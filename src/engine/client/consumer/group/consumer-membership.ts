@@ -3,7 +3,7 @@ import { msToUs, type InstantUs, type PartitionId, type Uuid } from '../../../ke
 import { errorName, isRetriable, type ErrorName } from '../../../protocol/errors.ts';
 import { consumerGroupHeartbeatRequest } from '../../../protocol/generated/consumer-group-heartbeat-request.ts';
 import type { ConsumerGroupHeartbeatResponse } from '../../../protocol/generated/consumer-group-heartbeat-response.ts';
-import { partitionKey, type TopicPartition } from '../../assignors/assignor.ts';
+import { partitionKey } from '../../assignors/assignor.ts';
 import { lookUpCoordinator, nextLookupUs } from '../state/coordinator-lookup.ts';
 import { requestUpdate } from '../../shared/metadata.ts';
 import { subscribedTopics } from '../state/subscription.ts';
@@ -30,6 +30,7 @@ import { releasePartitions, ownedPartitions, addAssignedPartitions } from './par
 import { versionOf } from '../../../network-client/network-client.ts';
 import { uuidToBase64 } from '../../../log/partition-metadata.ts';
 import { randomUuid } from '../../../kernel/random.ts';
+import type { TopicPartition } from '../../../kernel/partition-name.ts';
 
 const LEAVE_EPOCH = -1;
 /** The epoch with which a static member leaves temporarily. */

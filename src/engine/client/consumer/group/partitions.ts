@@ -1,11 +1,12 @@
 import { assignFields } from '../../../kernel/mutable.ts';
 import { mapDelete, mapGet, mapValues } from '../../../kernel/persistent-map.ts';
-import { partitionKey, type TopicPartition } from '../../assignors/assignor.ts';
+import { partitionKey } from '../../assignors/assignor.ts';
 import { simulatesProcessing } from '../state/application-state.ts';
 import { newPartition } from '../state/consumer-state.ts';
 import { putPartition } from '../state/put-partition.ts';
 import { memberTraceFields, traceMember } from './coordinator-requests.ts';
 import type { MemberWork } from '../state/group-member.ts';
+import type { TopicPartition } from '../../../kernel/partition-name.ts';
 
 /** Returns the assigned partitions (SubscriptionState.assignedPartitions). */
 export function ownedPartitions(work: MemberWork): TopicPartition[] {

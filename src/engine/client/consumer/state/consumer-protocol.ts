@@ -20,7 +20,8 @@ import {
   consumerProtocolSubscription,
   consumerProtocolSubscriptionCodec,
 } from '../../../protocol/generated/consumer-protocol-subscription.ts';
-import type { AssignorName, Subscription, TopicPartition } from '../../assignors/assignor.ts';
+import type { AssignorName, Subscription } from '../../assignors/assignor.ts';
+import type { TopicPartition } from '../../../kernel/partition-name.ts';
 
 /**
  * Subscriptions and assignments are encoded as a version followed by the message (ConsumerProtocol). Brokers relay them

@@ -9,12 +9,12 @@ import type { NetworkClientState } from '../../../network-client/network-client.
 import type { WireMessage } from '../../../protocol/wire.ts';
 import type { Configs } from '../../shared/client-configs.ts';
 import type { ClientMetadata } from '../../shared/metadata.ts';
-import type { TopicPartition } from '../../assignors/assignor.ts';
 import type { ClientTrace } from '../../trace.ts';
 import type { Application } from './application-state.ts';
 import type { ConsumerSettings } from './consumer-settings.ts';
 import type { GroupMember } from './group-member.ts';
 import type { Features } from '../../../protocol/features.ts';
+import type { TopicPartition } from '../../../kernel/partition-name.ts';
 
 export interface ConsumerConfig {
   readonly clientId: string;

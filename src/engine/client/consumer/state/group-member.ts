@@ -2,12 +2,12 @@ import { assignFields, type Mutable } from '../../../kernel/mutable.ts';
 import { type TransitionTable, applyTransition } from '../../../kernel/transition-table.ts';
 import { type InstantUs, msToUs } from '../../../kernel/units.ts';
 import type { JoinGroupResponse } from '../../../protocol/generated/join-group-response.ts';
-import type { TopicPartition } from '../../assignors/assignor.ts';
 import { simulatesProcessing } from './application-state.ts';
 import { newCoordinatorLookup, type CoordinatorLookup } from './coordinator-lookup.ts';
 import type { GroupSettings } from './consumer-settings.ts';
 import type { ConsumerState, Work } from './consumer-state.ts';
 import { NEW_CONSUMER_MEMBERSHIP, type ConsumerMembership } from './consumer-membership-state.ts';
+import type { TopicPartition } from '../../../kernel/partition-name.ts';
 
 /** The states of AbstractCoordinator.MemberState. */
 export type MemberState = 'UNJOINED' | 'PREPARING_REBALANCE' | 'COMPLETING_REBALANCE' | 'STABLE';

@@ -1,10 +1,11 @@
-import type { BrokerId, ControllerEpoch, EpochMs, PartitionId } from '../../../kernel/units.ts';
+import type { BrokerId, ControllerEpoch, EpochMs } from '../../../kernel/units.ts';
 import { alterPartitionResponsePartitionData } from '../../../protocol/generated/alter-partition-response.ts';
 import { isrChangeZnode, partitionStateZnode } from '../../../protocol/znode-json.ts';
 import { ISR_CHANGES_PATH, statePath } from '../../../protocol/znodes.ts';
 import type { ZkResponse, ZkResult } from '../client/contract.ts';
 import type { AlterPartitionResult, AlterPartitionItem } from '../../../broker/contract/contract.ts';
 import type { AdapterScope } from './contract.ts';
+import type { TopicPartition } from '../../../kernel/partition-name.ts';
 
 /**
  * Before KIP-497 a leader wrote its ISR to the state znode with a version check (ReplicationUtils.updateLeaderAndIsr)
@@ -15,8 +16,8 @@ export interface IsrWriter {
   /** The writes in flight, at most one per partition. */
   readonly writes: readonly IsrWrite[];
   /** The changes not yet reported to the controller, followed by those whose notification is in flight. */
-  readonly unannounced: readonly ChangedPartition[];
-  readonly notifying: readonly ChangedPartition[];
+  readonly unannounced: readonly TopicPartition[];
+  readonly notifying: readonly TopicPartition[];
   readonly lastChangeMs: EpochMs;
   readonly lastReportedMs: EpochMs;
 }
@@ -24,11 +25,6 @@ export interface IsrWriter {
 interface IsrWrite {
   readonly item: AlterPartitionItem;
   readonly data: string;
-}
-
-interface ChangedPartition {
-  readonly topic: string;
-  readonly partition: PartitionId;
 }
 
 export function newIsrWriter(nowMs: EpochMs): IsrWriter {
@@ -103,7 +99,7 @@ function writtenVersion({ data }: IsrWrite, [written, read]: readonly ZkResult[]
   return read?.ok === true && read.op === 'getData' && read.data === data ? read.stat.version : null;
 }
 
-function union(some: readonly ChangedPartition[], others: readonly ChangedPartition[]): readonly ChangedPartition[] {
+function union(some: readonly TopicPartition[], others: readonly TopicPartition[]): readonly TopicPartition[] {
   return [
     ...some,
     ...others.filter((one) => !some.some((other) => other.topic === one.topic && other.partition === one.partition)),
