@@ -1,9 +1,12 @@
 import type { PartitionId } from '../../kernel/units.ts';
-import type { BrokerState } from '../state/broker-state.ts';
+import { getPartition, partitionKey, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
-import { appendRecords } from '../requests/produce.ts';
+import { appendRecords, respondOrDelay } from '../requests/produce.ts';
 import type { CoordinatorWrite } from '../state/inbox.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
+import { produceResult } from '../responses/produce-response.ts';
+import { errorCode } from '../../protocol/errors.ts';
+import type { TopicPartition } from '../../kernel/partition-name.ts';
 
 export interface CoordinatorAppend {
   readonly entries: readonly { readonly topic: string; readonly partition: PartitionId; readonly batch: Uint8Array }[];
@@ -28,6 +31,24 @@ export function appendAsCoordinator(state: BrokerState, append: CoordinatorAppen
     { requester: { kind: 'coordinator', write: append.write }, acks: -1, timeoutMs: append.timeoutMs, topicData },
     scope,
   );
+}
+
+/**
+ * Waits until a partition's log is committed as far as it is written, and reports that like an append
+ * (CoordinatorRuntime.waitForPendingWrites). Returns null if there is nothing to wait for.
+ */
+export function waitForPendingWrites(
+  state: BrokerState,
+  { topic, partition, timeoutMs, write }: TopicPartition & Omit<CoordinatorAppend, 'entries'>,
+  scope: BrokerScope,
+): BrokerState | null {
+  const key = partitionKey(topic, partition);
+  const log = getPartition(state, key)?.log;
+  if (log === undefined || log.highWatermark >= log.logEndOffset) return null;
+  const requiredOffset = log.logEndOffset;
+  const response = produceResult(partition, { errorCode: errorCode('REQUEST_TIMED_OUT'), baseOffset: requiredOffset });
+  const status = { key, topic, topicId: ZERO_UUID, partition, requiredOffset, acksPending: true, response };
+  return respondOrDelay(state, { requester: { kind: 'coordinator', write }, acks: -1, timeoutMs }, [status], scope);
 }
 
 /** Appends coordinator records with acks=0, so no result is reported. */

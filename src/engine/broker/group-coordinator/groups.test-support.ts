@@ -25,6 +25,8 @@ import type { Group } from '../groups/group.ts';
 import { findGroup } from './group-work.ts';
 import type { AdapterEffect } from '../../control-plane/zookeeper/broker-adapter/contract.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
+import { fetchRequest, fetchRequestFetchPartition } from '../../protocol/generated/fetch-request.ts';
+import { requirePartition } from '../state/broker-state.ts';
 
 export const GROUPS = '__consumer_offsets';
 export const BILLING = 'billing';
@@ -215,4 +217,12 @@ export function assignment(partitions: readonly number[]): Uint8Array {
     { assignedPartitions: [{ topic: 'orders', partitions }], userData: null },
     3,
   );
+}
+
+/** Fetches as broker 2 from the end of the groups' log, which commits it. */
+export function replicate(calls: Calls): void {
+  const { logEndOffset } = requirePartition(calls.broker.state, `${GROUPS}-0`).log;
+  const partitions = [fetchRequestFetchPartition({ partition: 0, fetchOffset: logEndOffset })];
+  const topics = [{ topic: GROUPS, topicId: ZERO_UUID, partitions }];
+  calls.send('Fetch', fetchRequest({ replicaId: 2, sessionEpoch: -1, topics }), 'follower', 12);
 }

@@ -5,7 +5,7 @@ import type { ConsumerGroupWork } from './consumer-group-work.ts';
 import type { CoordinatorAppendResult } from '../state/inbox.ts';
 import { type ErrorName, errorCode } from '../../protocol/errors.ts';
 import { appendForGroup } from './store-group.ts';
-import { changeGroup, findGroup, groupOrNew, transitionTo } from './group-work.ts';
+import { changeGroup, findGroup, groupOrNew, transitionTo, type GroupWork } from './group-work.ts';
 import { consumerGroupHeartbeatResponse } from '../../protocol/generated/consumer-group-heartbeat-response.ts';
 import { copyGroup, replaceMembership } from '../groups/group.ts';
 import { downgradeGroup, traceConversion, upgradeGroup } from './convert-group.ts';
@@ -18,6 +18,8 @@ import { rejectJoin, rejectSync } from './group-responses.ts';
 import { resumeGroup, suspendGroup } from './group-timers.ts';
 import { coordinatorWriteError } from '../coordinators/append-error.ts';
 import { unreachable } from '../../kernel/assert.ts';
+import { waitForPendingWrites } from '../coordinators/coordinator-log.ts';
+import { GROUP_METADATA_TOPIC } from '../metadata/internal-topics.ts';
 
 /**
  * Runs an operation on a KIP-848 group, which it first creates or converts from a classic one if necessary. The changes
@@ -42,7 +44,7 @@ export function changeConsumerGroup(
     if (consumer === null) upgradeGroup(entry, work);
     const response = operate(work);
     entry.group.consumer = group;
-    if (work.changes.length === 0) return respond(response, scope);
+    if (work.changes.length === 0) return respondOnceCommitted(entry, { groupId, response, before });
     const records = [
       ...(isUpgrade ? [tombstone(groupRecordKey(groupId), nowMs)] : []),
       ...work.changes.map((made) => ({ timestamp: nowMs, ...recordOf(groupId, made), headers: [] })),
@@ -50,6 +52,24 @@ export function changeConsumerGroup(
     ];
     appendForGroup(entry, records, { type: 'consumerGroup', write: { groupId, response, before } });
   });
+}
+
+/** Responds to an operation that changed nothing. It may have read the changes of a write that is not committed yet. */
+function respondOnceCommitted(work: GroupWork, write: ConsumerGroupWrite): void {
+  const { state, group, scope } = work;
+  if (write.response === null) return;
+  const waiting = waitForPendingWrites(
+    state,
+    {
+      topic: GROUP_METADATA_TOPIC,
+      partition: group.partition,
+      timeoutMs: state.config.groups.offsetsCommitTimeoutMs,
+      write: { coordinator: 'group', write: { type: 'consumerGroup', write } },
+    },
+    scope,
+  );
+  if (waiting === null) respond(write.response, scope);
+  else work.state = waiting;
 }
 
 /** Sends the response after a write completes, and rolls back changes that never reached the log. */

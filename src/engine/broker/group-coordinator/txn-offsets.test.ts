@@ -1,8 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { BILLING, Calls, GROUPS, newCoordinator } from './groups.test-support.ts';
+import { BILLING, Calls, GROUPS, newCoordinator, replicate } from './groups.test-support.ts';
 import { requirePartition } from '../state/broker-state.ts';
-import { fetchRequest, fetchRequestFetchPartition } from '../../protocol/generated/fetch-request.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 import { txnOffsetCommitRequest } from '../../protocol/generated/txn-offset-commit-request.ts';
 
@@ -15,12 +14,6 @@ function writeMarker(calls: Calls, transactionResult: boolean): void {
   calls.send('WriteTxnMarkers', {
     markers: [{ ...PRODUCER, transactionResult, topics, coordinatorEpoch: 0, transactionVersion: 0 }],
   });
-}
-
-function replicate(calls: Calls): void {
-  const partitions = [fetchRequestFetchPartition({ partition: 0, fetchOffset: logEndOf(calls) })];
-  const topics = [{ topic: GROUPS, topicId: ZERO_UUID, partitions }];
-  calls.send('Fetch', fetchRequest({ replicaId: 2, sessionEpoch: -1, topics }), 'follower', 12);
 }
 
 const STEPS = {

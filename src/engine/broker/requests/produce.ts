@@ -129,9 +129,10 @@ export function appendRecords(state: BrokerState, records: RecordsToAppend, scop
   return next;
 }
 
-function respondOrDelay(
+/** Finishes a produce, or parks it in the purgatory while a partition's acks are pending. */
+export function respondOrDelay(
   state: BrokerState,
-  { requester, acks, timeoutMs }: RecordsToAppend,
+  { requester, acks, timeoutMs }: Omit<RecordsToAppend, 'topicData'>,
   appended: readonly ProduceStatus[],
   scope: BrokerScope,
 ): BrokerState {
