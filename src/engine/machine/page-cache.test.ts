@@ -408,3 +408,27 @@ describe('random operations', () => {
     );
   });
 });
+
+test('a power cut leaves files that are replaced by renames whole, and keeps the order of the renames', () => {
+  const replacements = fc.array(fc.record({ path: fc.constantFrom('a', 'b'), waitUs: fc.nat(20_000) }), {
+    maxLength: 6,
+  });
+  fc.assert(
+    fc.property(fc.integer({ min: 1, max: 1000 }), replacements, (seed, steps) => {
+      const disk = new TestMachineDisk(seed);
+      disk.perform({ type: 'replace', path: 'a', bytes: new Uint8Array() }, append('b', 100), flush('b'));
+      let nowUs = 1_000_000;
+      const sizes = { a: 0, b: 100 };
+      const history = [{ ...sizes }];
+      for (const [i, { path, waitUs }] of steps.entries()) {
+        disk.wait((nowUs += waitUs));
+        sizes[path] = 2 * PAGE + i;
+        disk.perform(append('tmp', sizes[path]), flush('tmp'), { type: 'rename', from: 'tmp', to: path });
+        history.push({ ...sizes });
+      }
+      disk.wait(nowUs);
+      disk.cutPower();
+      expect(history).toContainEqual({ a: onDevice(disk, 'a'), b: onDevice(disk, 'b') });
+    }),
+  );
+});

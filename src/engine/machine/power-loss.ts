@@ -47,7 +47,9 @@ export function losePower(draft: Draft, cut: PowerCut): PowerLoss {
         : draw(draft, 'power-journal') % (journal.length + 1);
     while (isOneRename(journal[reached - 1], journal[reached])) reached += 1;
     commitEntries(draft, journal.slice(0, reached), []);
-    for (const path of mapKeys(draft.state.disk.dirtySinceUs)) if (survive(draft, path, cut.torn)) tornFiles.push(path);
+    const unnamed = new Set(journal.slice(reached).flatMap(nameGivenBy));
+    for (const path of mapKeys(draft.state.disk.dirtySinceUs))
+      if (!unnamed.has(path) && survive(draft, path, cut.torn)) tornFiles.push(path);
   }
   const { disk } = draft.state;
   const { device } = disk;
@@ -61,6 +63,11 @@ export function losePower(draft: Draft, cut: PowerCut): PowerLoss {
   });
   changeDisk(draft, { faults: faultsAfterPowerLoss(disk, draft.state.disk) });
   return { ...compareTrees(before, device), tornFiles };
+}
+
+/** Returns the name that an entry gives to a file. If the entry is lost, that name still belongs to the earlier file. */
+function nameGivenBy(entry: JournalEntry): readonly string[] {
+  return entry.op === 'rename' ? [entry.to] : entry.op === 'create' ? [entry.path] : [];
 }
 
 /** Returns whether two entries belong to one directory rename, which must survive entirely or not at all. */
