@@ -10,6 +10,7 @@ import type { TimedCommand } from '../engine/world/scenario.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 import { issueCommand, nextWorldEventUs } from '../engine/world/world.ts';
 import { numberConfig } from '../engine/configs/effective-configs.ts';
+import { kraftServersOf } from '../engine/world/quorum-image.ts';
 
 /** What a random schedule may contain. The schedule itself is drawn while it plays, so that it can react to the run. */
 export interface SchedulePlan {
@@ -53,8 +54,14 @@ export function sessionTimeoutMs({ scenario, profile }: World): number {
   return Number(scenario.cluster.brokerConfigs[name] ?? profile.brokerConfigs[name] ?? (isKRaft ? 9000 : 18_000));
 }
 
-/** Allows for the quorum to miss its leader and hold an election, and then for the expiry of a broker's session, twice. */
-export function failoverBoundMs(world: World): number {
+/** Raft's random timeouts make no number of split votes impossible, but more than this many mean a bug. */
+const MAX_SPLIT_VOTES = 20;
+
+/**
+ * Returns a function that gives the time allowed for a failover that begins now. It allows for the quorum to miss its
+ * leader and hold an election, and then for the expiry of a broker's session, twice. Each split vote adds an election.
+ */
+export function failoverBound(world: World): () => number {
   const { brokerConfigs, zookeeper } = world.profile;
   const quorumMs = (name: string): number =>
     numberConfig('broker', `controller.quorum.${name}.timeout.ms`, {
@@ -65,7 +72,12 @@ export function failoverBoundMs(world: World): number {
     world.scenario.cluster.mode === 'kraft'
       ? quorumMs('fetch') + 2 * quorumMs('election')
       : (zookeeper.syncLimit + zookeeper.initLimit) * zookeeper.tickTime;
-  return 2 * (electionMs + sessionTimeoutMs(world));
+  const quorumEpoch = (): number => Math.max(0, ...kraftServersOf(world).map(({ raft }) => raft.epoch));
+  const nextEpoch = quorumEpoch() + 1;
+  return () => {
+    const splitVotes = Math.min(MAX_SPLIT_VOTES, Math.max(0, quorumEpoch() - nextEpoch));
+    return 2 * (electionMs + sessionTimeoutMs(world) + splitVotes * quorumMs('election'));
+  };
 }
 
 /** The ranges of a gap between faults and of a fault's duration, in percent of the session timeout. */

@@ -15,6 +15,7 @@ import { RegressionScript } from './regression-script.test-support.ts';
 import { swarmScenario } from './swarm-scenario.ts';
 import type { SwarmSettings } from './swarm-settings.ts';
 import { playAndHeal } from './swarm.ts';
+import { failoverBound } from './fault-schedule.ts';
 
 const BROKERS = ['b1', 'b2', 'b3'];
 const ORDERS = { topic: 'orders' } as const;
@@ -591,6 +592,24 @@ describe('the checks of the swarm', () => {
         run.next('FaultTriggered');
         run.issue({ ...fault, action: 'error', error: 'TOPIC_AUTHORIZATION_FAILED' });
         run.until(() => run.player.checker.checkerState.exemptions.has('injected-error'));
+      }),
+    ).toBeNull();
+  });
+
+  test('the bound for a failover grows with each further election that the quorum needs', () => {
+    expect(
+      failureAfter({ quorumSize: 3 }, (run) => {
+        const { world } = run.player;
+        const boundMs = failoverBound(world);
+        const boundsMs = [1, 2].map(() => {
+          const { host } = required(run.earlier('ControllerActivated').at(-1), 'a controller');
+          run.each('killProcess', host);
+          run.next('ControllerActivated');
+          run.each('start', host);
+          run.next('RaftRoleChanged', { host, role: 'Follower' });
+          return boundMs();
+        });
+        expect(boundsMs[1]).toBeGreaterThan(boundsMs[0] ?? Infinity);
       }),
     ).toBeNull();
   });

@@ -4,7 +4,7 @@ import { clusterImage } from '../engine/world/cluster-image.ts';
 import type { Command } from '../engine/world/command.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
 import { issueCommand } from '../engine/world/world.ts';
-import { failoverBoundMs, nowMs, type ScheduleHost } from './fault-schedule.ts';
+import { failoverBound, nowMs, type ScheduleHost } from './fault-schedule.ts';
 import { kill, pause } from './faults.ts';
 import type { Progress } from './liveness.ts';
 import { GROUP, healMembers } from './members.ts';
@@ -31,12 +31,12 @@ export function recoverWithoutRepair(host: ScheduleHost, progress: Progress, prn
   const issue = (commands: readonly Command[]): void => {
     for (const command of commands) issueCommand(world, command);
   };
-  const problemsAfter = (boundMs: number, problemsNow: () => readonly string[]): readonly string[] => {
-    for (const deadlineMs = nowMs(world) + boundMs; violationsOf(checker).length === 0;) {
+  const problemsAfter = (boundMs: () => number, problemsNow: () => readonly string[]): readonly string[] => {
+    for (const startMs = nowMs(world); violationsOf(checker).length === 0;) {
       host.advance(nowMs(world) + STEP_MS);
       const problems = problemsNow();
-      if (problems.length === 0 || nowMs(world) >= deadlineMs)
-        return problems.map((problem) => `${problem} within ${boundMs / 1000} s`);
+      if (problems.length === 0 || nowMs(world) >= startMs + boundMs())
+        return problems.map((problem) => `${problem} within ${boundMs() / 1000} s`);
       // An application restarts a client that a timeout has fenced.
       const repairs = [...healProducers(world), ...healMembers(world), ...stopFencedProcessors(world)];
       issue(repairs.filter((command) => 'machine' in command && command.machine !== client));
@@ -49,17 +49,19 @@ export function recoverWithoutRepair(host: ScheduleHost, progress: Progress, prn
     if (fault === null) break;
     issue(fault.commands);
     undos.push(...fault.undo);
-    const problems = problemsAfter(failoverBoundMs(world), () =>
+    const problems = problemsAfter(failoverBound(world), () =>
       hasFailedOver(world, fault.machine) ? [] : [`the cluster did not fail over from ${fault.machine}`],
     );
     if (problems.length > 0) return problems;
   }
   // Responses that were under way when the faults began are no progress.
   const sinceUs = world.nowUs + 1000 * STEP_MS;
-  const problems = problemsAfter(clientBoundMs(world), () =>
-    lastProgress(world, progress, client).flatMap(([what, atUs = 0]) =>
-      atUs < sinceUs ? [`${what} did not resume`] : [],
-    ),
+  const problems = problemsAfter(
+    () => clientBoundMs(world),
+    () =>
+      lastProgress(world, progress, client).flatMap(([what, atUs = 0]) =>
+        atUs < sinceUs ? [`${what} did not resume`] : [],
+      ),
   );
   if (problems.length === 0) issue(undos);
   return problems;

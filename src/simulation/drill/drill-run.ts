@@ -4,7 +4,7 @@ import { issueCommandNow } from '../../runtime/in-process/player.ts';
 import { isDown } from '../../projection/leading-replica.ts';
 import { hasQuorum, voterCountOf, type View } from '../../projection/view.ts';
 import { newGuaranteeRun, viewOfRun, type GuaranteeRun } from '../counterexample.ts';
-import { failoverBoundMs, nowMs, sessionTimeoutMs } from '../fault-schedule.ts';
+import { failoverBound, nowMs, sessionTimeoutMs } from '../fault-schedule.ts';
 import type { Search } from '../search.ts';
 import { SERVICES, type Interruption, type Service } from './drill-result.ts';
 import { needsRepair, outagesOf, type Outage } from './outages.ts';
@@ -82,11 +82,12 @@ export class DrillRun {
     const rejection = issueCommandNow(player, command);
     if (rejection !== null) throw new Error(`The drill could not issue ${command.type}: ${rejection.reason}`);
     const stepMs = Math.ceil(sessionTimeoutMs(world) / SAMPLES_PER_SESSION);
-    const deadlineMs = nowMs(world) + failoverBoundMs(world);
+    const startMs = nowMs(world);
+    const boundMs = failoverBound(world);
     let sample: Sample | undefined;
     for (
       let stable = 0;
-      stable < STABLE_SAMPLES && nowMs(world) < deadlineMs;
+      stable < STABLE_SAMPLES && nowMs(world) < startMs + boundMs();
       stable = isDone(sample) ? stable + 1 : 0
     ) {
       this.run.advance(nowMs(world) + stepMs);
