@@ -12,7 +12,7 @@ import { insertStep, type TimedStep, atTime, removeStep } from './edit-script.ts
 import { ScriptPlayer } from './play-script.ts';
 import { timeOf } from './step-outcome.ts';
 import { surveyScript } from './survey-script.ts';
-import { resolveCues } from '../../runtime/cues/resolve-cues.ts';
+import { resolveCues, timesOfCues } from '../../runtime/cues/resolve-cues.ts';
 
 const player = new ScriptPlayer(lessonRun({ ...ownLesson, script: [] }).scenario, 1);
 const action = (type: 'killProcess' | 'start', machine: string, afterMs = 0): ScriptStep => ({
@@ -100,7 +100,7 @@ test('a script and a scenario give the same cues the same times', () => {
   const atMs = player.scenario.openMs ?? 0;
   const chains = [
     [{ event: 'LeaderElected' }, { event: 'LeaderElected topic=orders' }, { afterMs: 500 }],
-    [{ event: 'LeaderElected topic=orders', when: 'isAvailable("orders-0")' }, { event: 'BrokerFenced' }],
+    [{ event: 'LeaderElected topic=orders', when: 'count("LeaderElected") > 0' }, { event: 'BrokerFenced' }],
     [{ event: 'BrokerFenced' }, {}, { when: 'count("LeaderElected") > 0' }],
   ];
   for (const waits of chains) {
@@ -110,6 +110,24 @@ test('a script and a scenario give the same cues the same times', () => {
       value: { captions: outcomes.map((outcome) => ({ atMs: Math.round((timeOf(outcome) ?? -1000) / 1000) })) },
     });
   }
+});
+
+test('events between an event and a later condition count for the next step of a script, but not of a scenario', () => {
+  const kill = { type: 'killProcess', machine: 'b1' } as const;
+  const atMs = player.scenario.openMs ?? 0;
+  const late = { event: 'BrokerFenced', when: 'since("BrokerFenced") > 5' };
+  const waits = [late, { event: 'BecameLeader topic=orders' }];
+  const [, first, second] = player.play([action('killProcess', 'b1'), ...waits.map((at) => ({ ...elected, at }))]);
+  expect((timeOf(second) ?? Infinity) - (timeOf(first) ?? 0)).toBe(1);
+
+  const captions = [{ notBeforeMs: atMs }, late, { event: 'RecordsConsumed' }];
+  const times = timesOfCues({
+    ...player.scenario,
+    commands: [{ atMs, command: kill }],
+    captions: captions.map((at) => ({ at, text: NO_TEXT })),
+  });
+  const [firstMs = 0, secondMs = 0] = times.ok ? [...times.value.values()].slice(-2) : [];
+  expect(secondMs).toBeGreaterThan(firstMs);
 });
 
 test('adding or removing a caption moves no step that follows after a delay', () => {

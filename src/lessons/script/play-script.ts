@@ -73,7 +73,7 @@ function playStep(before: Position, step: ScriptStep): PlayedStep {
 }
 
 function playUntilCue({ run, time: start }: Position, at: StepTime, deadlineUs: InstantUs): CueTime | null {
-  const poll = waitForCue(run, at, start);
+  const poll = waitForCue(run, at, start, 'script');
   for (; run.nowUs <= deadlineUs; run.runTo(nextPollUs(run))) {
     const time = poll();
     if (time !== null) return time;

@@ -19,7 +19,12 @@ export interface CueTime {
  * Begins to wait for a cue of a scenario or of a lesson's script. Returns a function to call at each poll, which gives
  * the cue's time once it is known. That time can lie ahead of the run. Several waits can share the poll's `view`.
  */
-export function waitForCue(run: EvaluatedRun, wait: Wait, start: CueTime): (view?: () => View) => CueTime | null {
+export function waitForCue(
+  run: EvaluatedRun,
+  wait: Wait,
+  start: CueTime,
+  format: 'scenario' | 'script',
+): (view?: () => View) => CueTime | null {
   const { event: pattern, when, afterMs = 0, notBeforeMs = 0 } = wait;
   const delayed = (ready: CueTime): CueTime => {
     const atUs = Math.max(ready.atUs + Math.round(afterMs * 1000), Math.round(notBeforeMs * 1000));
@@ -27,17 +32,20 @@ export function waitForCue(run: EvaluatedRun, wait: Wait, start: CueTime): (view
   };
   if (pattern === undefined && when === undefined) return () => delayed(start);
   const evaluator = new RunEvaluator(run.shown, eventsFromUs(wait, start));
+  let hasWaitedForCondition = false;
   return (view) => {
     if (run.nowUs < start.atUs) return null;
-    const events = pattern === undefined ? [] : evaluator.eventsMatching(pattern);
-    // With a condition, the wait ends with the latest event, after which the condition held.
-    const eventUs = events.at(when === undefined ? 0 : -1)?.id.atUs;
+    const eventUs = pattern === undefined ? undefined : evaluator.eventsMatching(pattern)[0]?.id.atUs;
     if (pattern !== undefined && eventUs === undefined) return null;
-    if (when !== undefined && evaluator.read([when], view?.())[when] !== true) return null;
+    if (when !== undefined && evaluator.read([when], view?.())[when] !== true) {
+      hasWaitedForCondition = true;
+      return null;
+    }
     const atUs = run.nowUs;
-    return delayed(
-      pattern === undefined || eventUs === undefined ? { atUs } : { atUs, event: { pattern, atUs: eventUs } },
-    );
+    // The released formats differ here: only a script goes on counting events while it waits for the condition.
+    if (pattern === undefined || eventUs === undefined || (hasWaitedForCondition && format === 'scenario'))
+      return delayed({ atUs });
+    return delayed({ atUs, event: { pattern, atUs: eventUs } });
   };
 }
 

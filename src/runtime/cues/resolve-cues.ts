@@ -70,7 +70,7 @@ function play(source: CuedScenario, seed: number, entries: readonly Entry[]): Pa
     for (const entry of waiting) {
       const start = entry.previous === undefined ? { atUs: 0 } : entry.previous.time;
       if (start === null) continue;
-      entry.poll ??= waitForCue(run, entry.wait, start);
+      entry.poll ??= waitForCue(run, entry.wait, start, 'scenario');
       entry.time = entry.poll(() => (view ??= run.view()));
     }
     waiting = waiting.filter(({ time }) => time === null);
