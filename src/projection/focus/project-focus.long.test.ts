@@ -264,4 +264,43 @@ describe('duplicates in a lane', () => {
       expect(duplicatesAfter('dropResponse', configs)).toEqual({ count: 3, duplicates: [[2, 1]] });
     },
   );
+
+  test('of a processor are the outputs that it repeats, also if two inputs are equal', () => {
+    const topics = ['orders', 'invoices'].map((topic) => ({
+      topic,
+      assignment: { 0: [1] },
+      partitionCount: 1,
+      replicationFactor: 1,
+    }));
+    const producers = [
+      {
+        name: 'producer-1',
+        config: { topic: 'orders', recordsPerSecond: 0, keyCount: 0, valueBytes: 10, configs: {} },
+      },
+    ];
+    const consumerConfigs = { 'auto.offset.reset': 'earliest' };
+    const processors = [
+      { name: 'copier', config: { topic: 'orders', outputTopic: 'invoices', group: 'g', consumerConfigs } },
+    ];
+    const { player, send, at } = playing({
+      ...defaultCluster,
+      cluster: { ...defaultCluster.cluster, topics, producers, processors, consumers: [] },
+    });
+    const duplicatesAt = (ms: number) => [
+      ...duplicatesIn(at(ms, [{ key: 'invoices-0', brokerId: 1, around: [] }]).lanes?.logs[0]?.records ?? []),
+    ];
+    at(25_000);
+    send('order #7');
+    send('order #7');
+    expect(duplicatesAt(40_000)).toEqual([]);
+    issueCommandNow(player, { type: 'stopProcess', machine: 'copier' });
+    at(50_000);
+    issueCommandNow(player, { type: 'resetOffsets', group: 'g', topic: 'orders', partition: 0, to: 0 });
+    at(57_000);
+    issueCommandNow(player, { type: 'start', machine: 'copier' });
+    expect(duplicatesAt(80_000)).toEqual([
+      [2, 0],
+      [3, 1],
+    ]);
+  });
 });

@@ -48,7 +48,7 @@ function retriedCopies({ attempts, steps, batches }: ClientsHistory, { key, reco
   });
 }
 
-/** Finds the outputs of an input that was processed again, unless another input has the same output. */
+/** Finds the outputs of an input that was processed again. */
 function reprocessedCopies(world: World, { attempts }: ClientsHistory, { key, records }: LaneLog): Copy[] {
   const { topic } = parsePartitionName(key);
   const processors = processorsOf(world);
@@ -62,8 +62,12 @@ function reprocessedCopies(world: World, { attempts }: ClientsHistory, { key, re
     inputsByOutput.set(output, inputs);
   }
   return [...inputsByOutput].flatMap(([output, inputs]) => {
-    if (inputs.length === 1 || new Set(inputs).size > 1) return [];
-    const [first = 0, ...later] = records.filter(({ value }) => value === output).map(({ offset }) => offset);
-    return later.length < inputs.length ? later.map((offset): Copy => [offset, first]) : [];
+    const offsets = records.filter(({ value }) => value === output).map(({ offset }) => offset);
+    // Equal outputs of different inputs can be told apart only by their order, and so only if none is missing.
+    if (offsets.length > inputs.length || (offsets.length < inputs.length && new Set(inputs).size > 1)) return [];
+    return offsets.flatMap((offset, i): Copy[] => {
+      const first = offsets[inputs.indexOf(inputs[i] ?? '')] ?? offset;
+      return first < offset ? [[offset, first]] : [];
+    });
   });
 }
