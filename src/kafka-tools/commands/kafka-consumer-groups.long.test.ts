@@ -50,6 +50,8 @@ describe('kafka-consumer-groups with failed brokers', () => {
     ],
     [DESCRIBE, 'killProcess', /failed due to \S+TimeoutException: .*FIND_COORDINATOR/],
     [DESCRIBE, 'pauseProcess', /failed due to \S+TimeoutException: .*FIND_COORDINATOR/],
+    ['--delete --group readers', 'killProcess', /TimeoutException: .*deleteConsumerGroups/],
+    [`${DESCRIBE} --group others`, 'killProcess', /^\s*Error:(?![^]*Error:)/],
   ] as const)('%s times out after %s on every broker', (args, type, expected) => {
     expect(printed(args, type, ['b1', 'b2', 'b3'])).toMatch(expected);
   });

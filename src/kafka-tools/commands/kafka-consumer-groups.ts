@@ -133,6 +133,7 @@ function* describe(ids: readonly string[], options: ToolOptions, site: ToolConte
     if (group instanceof ToolError) {
       const { text } = group;
       lines.push('', `${FAILED} ${text}`, `java.util.concurrent.ExecutionException: ${text}`, `Caused by: ${text}`);
+      if (group.exception !== NOT_FOUND) break;
     } else {
       const table = describeGroup(
         id,

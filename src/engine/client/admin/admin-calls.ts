@@ -123,6 +123,7 @@ const LATEST_TIMESTAMP = -1;
 export function callName(command: AdminCommand): string {
   if (command.type === 'alterConfig') return 'incrementalAlterConfigs';
   if (command.type === 'describeConsumerGroup') return 'describeConsumerGroups(api=FIND_COORDINATOR)';
+  if (command.type === 'deleteGroup') return 'deleteConsumerGroups(api=FIND_COORDINATOR)';
   if (command.type === 'deleteTopic') return 'deleteTopics';
   return command.type === 'createTopic' ? 'createTopics' : command.type;
 }
