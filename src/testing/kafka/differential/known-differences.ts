@@ -105,6 +105,15 @@ export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   },
   {
     description:
+      "A TxnOffsetCommit that the log rejects for its old epoch leaves the producer's pending offsets alone, as in Kafka 4. Kafka 3.9 forgets them although they are in the log.",
+    pattern: /^3.9 OffsetFetch\S+partitions.errorCode: Kafka "NONE", Highwater "UNSTABLE_OFFSET_COMMIT"/,
+    condition: ({ history }) =>
+      /"NONE".*"INVALID_PRODUCER_EPOCH"/s.test(
+        formatValue(history.flatMap(({ request, responses }) => (request.api === 'TxnOffsetCommit' ? responses : []))),
+      ),
+  },
+  {
+    description:
       "The members of a share group may get each other's partitions, because Kafka's choice follows the hashes of random ids.",
     pattern: /^4.4 ShareGroup\S+assignment[.:]/,
     condition: ({ history }) =>
