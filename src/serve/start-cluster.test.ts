@@ -54,7 +54,9 @@ test('a misspelt field of a topic or an argument of the wrong type is rejected b
 });
 
 test('the loosely typed calls that release 9c408ad2 accepted work, with one warning for whatever is ignored', () => {
-  const { status, err } = node([fileURLToPath(new URL('../testing/released/loose-calls.mjs', import.meta.url))]);
+  const script = fileURLToPath(new URL('../testing/released/loose-calls.mjs', import.meta.url));
+  // Newer versions of Node warn about a timer of KafkaJS.
+  const { status, err } = node(['--no-warnings', script]);
   expect(err.trim().split('\n')).toEqual(
     [
       'leaderOf ignores the key "fromOffset". It takes { timeoutMs }.',

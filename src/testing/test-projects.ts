@@ -6,6 +6,12 @@ const ROOT = new URL('../../', import.meta.url);
 
 /** A test file that mocks a module or installs IndexedDB would affect the files after it. */
 const NEEDS_ISOLATION = /\bvi\.mock\(|fake-indexeddb\/auto/;
+const NODE_FLAGS = [
+  // From Node 25 on, Node's own localStorage would hide that of happy-dom.
+  '--no-experimental-webstorage',
+  // KafkaJS sets timers with negative delays.
+  '--disable-warning=TimeoutNegativeWarning',
+];
 
 /**
  * Groups the unit tests by how they run. Loading the engine takes longer than most tests do, so files share their
@@ -22,6 +28,7 @@ export function testProjects(mode: string): TestProjectConfiguration[] {
       include: files.filter(({ project }) => project === name).map(({ path }) => path),
       globalSetup: name === 'built' ? ['scripts/build.mjs'] : [],
       isolate: name === 'isolated',
+      execArgv: NODE_FLAGS.filter((flag) => process.allowedNodeEnvironmentFlags.has(flag)),
     },
   }));
 }

@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { en } from './en.ts';
@@ -26,7 +27,7 @@ function sources(folder: string): readonly string[] {
     .map((name) => join(folder, name));
 }
 
-const SRC = new URL('../..', import.meta.url).pathname;
+const SRC = fileURLToPath(new URL('../..', import.meta.url));
 const ENGLISH = leaves({
   ...en,
   ...panelStringsEn,

@@ -1,10 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { expect, test } from 'vitest';
 import { LANGUAGE_NAMES } from '../../engine/kernel/language.ts';
 
-const SRC = new URL('../..', import.meta.url).pathname;
+const SRC = fileURLToPath(new URL('../..', import.meta.url));
 
 /** Returns whether a string literal is an identifier for the code, such as a key or a style name, instead of text. */
 function isIdentifier(node: ts.Node): boolean {
