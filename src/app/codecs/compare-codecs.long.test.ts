@@ -6,10 +6,10 @@ const lines = Array.from(
   { length: 120 },
   (_, i) => `{"order":${i},"what":"order placed","city":"${i % 2 === 0 ? 'Seoul' : 'Busan'}"}`,
 ).join('\n');
-/** A fake clock that advances 5 ms on every call. */
+/** A fake clock that advances 100 ms on every call, so that each measurement needs one run. */
 const clock = (): (() => number) => {
   let ms = 0;
-  return () => (ms += 5);
+  return () => (ms += 100);
 };
 
 describe('comparing codecs on a text', () => {
@@ -37,10 +37,10 @@ describe('comparing codecs on a text', () => {
     const { results } = compareCodecs({ text: long, recordsPerBatch: 120 }, codecs, clock());
     expect(results.map((one) => [one.compressMs, one.openMs])).toEqual([
       [null, null],
-      [5, 5],
-      [5, 5],
-      [5, 5],
-      [5, 5],
+      [100, 100],
+      [100, 100],
+      [100, 100],
+      [100, 100],
     ]);
     expect(
       compareCodecs({ text: '\n\n', recordsPerBatch: 5 }, codecs, clock()).results.map((one) => one.bytes),
