@@ -37,13 +37,6 @@ const PATHS: Readonly<Record<string, (run: RegressionScript) => void>> = {
     for (let i = 0; i < 10; i++) run.next('RecordsAcknowledged', { ...ORDERS, partition: 0 });
     expect(clusterImage(run.player.world).partitions.map(({ leader }) => leader)).toContain(-1);
   },
-  'commit-completes-after-lost-partition-returns'(run) {
-    const { client } = run.next('PartitionsLost');
-    run.next('PartitionsAssigned', ({ client: member, added }) => member === client && added.length > 0);
-    const pollCount = run.earlier('RecordsConsumed', { client }).length;
-    run.next('PositionsCommitted', { client });
-    expect(run.earlier('RecordsConsumed', { client })).toHaveLength(pollCount);
-  },
   'deposed-controller-reports-late'(run) {
     run.next('ProcessResumed');
     run.next('LeaderElected', ({ topic, partition, leaderEpoch }) =>

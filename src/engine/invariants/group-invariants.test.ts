@@ -106,6 +106,18 @@ describe('groups', () => {
     expect(check([first, assigned('c2', 2, ['orders-0']), assigned('c2', 2, ['orders-0'])]).violations).toEqual([]);
   });
 
+  test('allows a commit to complete after its member has lost the partition and got it back', () => {
+    const returns = (type: 'PartitionsLost' | 'PartitionsRevoked'): HostEvent[] => [
+      assigned('c', 1, ['orders-0']),
+      provided('c', 0, 2),
+      ['c', { type, ...by('c', 1), partitions: ['orders-0'] }],
+      assigned('c', 2, ['orders-0']),
+    ];
+    expect(groupViolations([...returns('PartitionsLost'), commits('c', 2)])).toEqual([]);
+    expect(groupViolations([...returns('PartitionsLost'), commits('c', 3)])).toHaveLength(1);
+    expect(groupViolations([...returns('PartitionsRevoked'), commits('c', 2)])).toHaveLength(1);
+  });
+
   test('reports commits beyond the received or processed records', () => {
     const start = [assigned('c', 1, ['orders-0']), provided('c', 0, 2)];
     expect(groupViolations([...start, commits('c', 2)])).toEqual([]);
