@@ -5,6 +5,13 @@ import type { CommandOutcome, Session } from '../../runtime/api/session.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
 import type { PlaygroundState, PlaygroundStore } from '../store/playground-store.ts';
 
+interface CommandHandlers {
+  /** Returns why the command cannot be issued at this time, if there is a reason. */
+  readonly rejectionAt: (nowUs: InstantUs) => string | undefined;
+  /** Receives an accepted command with its exact time. */
+  readonly record: (issued: SharedCommand) => void;
+}
+
 /** Keeps the page's run equal to a draft. Acting in the past inserts into the script, where it would otherwise branch. */
 export class DraftStage {
   /** The number of commands that the run may have and the draft does not have yet. */
@@ -37,10 +44,13 @@ export class DraftStage {
     this.session.play();
   }
 
-  /** Issues a command, and passes it to `record` with its exact time if it is accepted. */
-  async send(command: Command, record: (issued: SharedCommand) => void): Promise<CommandOutcome> {
+  /** Issues a command once the run has finished moving. */
+  async send(command: Command, { rejectionAt, record }: CommandHandlers): Promise<CommandOutcome> {
     this.unrecorded++;
     try {
+      await this.queue;
+      const reason = rejectionAt(this.presentUs());
+      if (reason !== undefined) return { ok: false, reason };
       await this.leavePast();
       const outcome = await this.session.send(command);
       const issued = outcome.ok ? (await this.session.requestRun()).commands[outcome.commandId] : undefined;
@@ -49,6 +59,12 @@ export class DraftStage {
     } finally {
       this.unrecorded--;
     }
+  }
+
+  /** Returns the time that a command would have. Just after the run has moved, the view still shows the old time. */
+  private presentUs(): InstantUs {
+    const { view, time } = this.store.getState();
+    return time.standing === 'live' ? Math.max(view.nowUs, ...time.branches.map(({ headUs }) => headUs)) : view.nowUs;
   }
 
   private leavePast(): Promise<void> {

@@ -1,4 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { withSolution } from '../../lessons/authoring/edit-task.ts';
 import { changesNothing, isAllowed } from '../../lessons/format/action-kinds.ts';
@@ -200,17 +201,21 @@ export class ScriptEditor {
   }
 
   private async send(stage: DraftStage, command: Command): Promise<CommandOutcome> {
-    const reason = this.rejectionOf(command)?.[this.playground.store.getState().preferences.language];
-    if (reason !== undefined) return { ok: false, reason };
-    const outcome = await stage.send(command, (issued) => this.record(issued));
+    const { language } = this.playground.store.getState().preferences;
+    const isMove = this.state.recording !== null;
+    const outcome = await stage.send(command, {
+      rejectionAt: (nowUs) => this.rejectionOf(command, nowUs)?.[language],
+      // A move that outlasts its recording is no step of the script, and the replay takes it out of the run.
+      record: (issued) => (isMove && this.state.recording === null ? this.replay() : this.record(issued)),
+    });
+    this.stopIfSolved();
     // A replay that met this command on its way has given up.
     if (this.state.isReplaying) this.replay();
     return outcome;
   }
 
-  private rejectionOf(command: Command): LocalizedText | null {
+  private rejectionOf(command: Command, nowUs: InstantUs): LocalizedText | null {
     const { draft, run, recording } = this.state;
-    const { nowUs } = this.playground.store.getState().view;
     if (recording === null) {
       if (nowUs < run.momentUs) return rejectionText('beforeStart');
       return (draft.script ?? []).length < LESSON_LIMITS.steps ? null : rejectionText('full');
@@ -243,8 +248,13 @@ export class ScriptEditor {
     if (recording === null || readings === null || readings === before.readings || readings.isPast) return;
     const reached = reachedAfter(recording.reached, draft.task, readings.values, readings.atUs);
     this.store.setState({ recording: { ...recording, reached } });
+    this.stopIfSolved();
+  }
+
+  private stopIfSolved(): void {
+    const { recording } = this.state;
     // Without a move, the recording goes on, and the teacher sees that the goals were reached by themselves.
-    if (isAllReached(reached) && recording.commands.length > 0 && this.stage?.unrecorded === 0)
-      this.stopRecording(true);
+    if (recording === null || recording.commands.length === 0) return;
+    if (isAllReached(recording.reached) && this.stage?.unrecorded === 0) this.stopRecording(true);
   }
 }

@@ -1,0 +1,129 @@
+import { expect, test } from 'vitest';
+import { assert } from '../../engine/kernel/assert.ts';
+import type { Command } from '../../engine/world/command.ts';
+import { runOfLesson, scriptOfLesson } from '../../lessons/lesson-run.ts';
+import { ownLesson } from '../../lessons/own-lesson.test-support.ts';
+import type { Session, SessionListener } from '../../runtime/api/session.ts';
+import { INITIAL_TIME_STATUS, type TimeMode } from '../../runtime/api/time.ts';
+import { replaceCues } from '../../scenario/format/cue.ts';
+import type { SharedCommand } from '../../scenario/links/shared-run.ts';
+import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
+import type { LessonWorker } from '../lessons/resolve-in-worker.ts';
+import { startPlayground } from '../playground.ts';
+import { rejectionsEn } from '../store/rejections-en.ts';
+import { ScriptEditor } from './script-editor.ts';
+
+const DRAFT = { ...ownLesson, solution: [] };
+const RUN = runOfLesson(
+  DRAFT,
+  1,
+  replaceCues(scriptOfLesson(DRAFT), () => 30_000),
+  [30_000_000, 31_000_000, 37_000_000],
+);
+const RESTART: Command = { type: 'start', machine: 'b1' };
+const GOALS_REACHED = Object.fromEntries(DRAFT.task.goals.map(({ when }) => [when, true]));
+
+const worker = {
+  call: (method: string) =>
+    Promise.resolve(method === 'playDraft' ? { run: RUN, outcomes: [] } : { events: [], errors: [] }),
+  terminate: () => undefined,
+} as LessonWorker;
+
+const settle = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
+
+/** Opens the draft on a run that moves only when the test calls `arrive`. Its view stays at the script's start. */
+async function opened({ onCommand = (_: SessionListener): void => undefined } = {}) {
+  const issued: SharedCommand[] = [];
+  let listener: SessionListener | null = null;
+  let headUs = RUN.momentUs;
+  let targetUs: number | null = null;
+  const report = (standing: TimeMode): void =>
+    listener?.time({
+      ...INITIAL_TIME_STATUS,
+      standing,
+      branches: INITIAL_TIME_STATUS.branches.map((branch) => ({ ...branch, headUs })),
+    });
+  const inner = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
+  const session: Session = {
+    ...inner,
+    open: (to) => inner.open((listener = to)),
+    play: () => undefined,
+    replaceScript: (_, atUs) => {
+      targetUs = atUs ?? headUs;
+      report('branching');
+    },
+    send: (command) => {
+      assert(listener !== null && targetUs === null, 'a run that is not moving');
+      const commandId = issued.push({ atUs: headUs, command }) - 1;
+      onCommand(listener);
+      return Promise.resolve({ ok: true, commandId });
+    },
+    requestRun: () => Promise.resolve({ ...RUN, commands: issued }),
+  };
+  const playground = startPlayground(session, { language: 'en', theme: 'dark' });
+  const showAt = (nowUs: number): void => playground.store.setState(({ view }) => ({ view: { ...view, nowUs } }));
+  showAt(RUN.momentUs);
+  const editor = new ScriptEditor(playground, {
+    draft: DRAFT,
+    run: RUN,
+    worker,
+    save: () => true,
+    watch: () => () => undefined,
+  });
+  const arrive = async (): Promise<void> => {
+    for (await settle(); targetUs !== null; await settle()) {
+      [headUs, targetUs] = [targetUs, null];
+      report('live');
+    }
+  };
+  const rewind = (atUs: number): void => {
+    report('history');
+    showAt(atUs);
+  };
+  await arrive();
+  return { editor, send: playground.session.send, issued, arrive, rewind };
+}
+
+test.each(['the run', 'the view'])('a move is recorded before %s has reached the end of the script', async (late) => {
+  const { editor, send, arrive } = await opened();
+  void editor.startRecording();
+  if (late === 'the view') await arrive();
+  const outcome = send(RESTART);
+  await arrive();
+  expect(await outcome).toMatchObject({ ok: true });
+  expect(editor.state.recording?.commands).toEqual([{ atUs: RUN.openedUs, command: RESTART }]);
+});
+
+test('a move is rejected after a rewind into the script', async () => {
+  const { editor, send, issued, arrive, rewind } = await opened();
+  void editor.startRecording();
+  await arrive();
+  rewind(RUN.openedUs - 1);
+  const outcome = send(RESTART);
+  await arrive();
+  expect(await outcome).toEqual({ ok: false, reason: rejectionsEn.beforeTask });
+  expect(issued).toEqual([]);
+});
+
+test('a move that is still on its way when the recording is cancelled does not become a step', async () => {
+  const { editor, send, arrive } = await opened();
+  void editor.startRecording();
+  void send(RESTART);
+  editor.stopRecording(false);
+  await arrive();
+  expect(editor.state.draft).toEqual(DRAFT);
+});
+
+test('the recording ends when a move reaches the goals before the run has confirmed it', async () => {
+  const { editor, send, arrive, rewind } = await opened({
+    onCommand: (listener) =>
+      listener.readings({ values: GOALS_REACHED, commands: [], isPast: false, atUs: RUN.openedUs }),
+  });
+  void editor.startRecording();
+  await arrive();
+  rewind(RUN.openedUs);
+  void send(RESTART);
+  await arrive();
+  expect(editor.state.recording).toBeNull();
+  expect(editor.state.draft.solution).toMatchObject([{ command: RESTART }]);
+});
