@@ -18,7 +18,7 @@ const RUN = runOfLesson(
 );
 
 /** Opens a lesson on a fake session whose readings the test controls. */
-function opened({ hasReadings = true } = {}) {
+function opened({ hasReadings = true, forkUs = null as number | null } = {}) {
   const watched: (ReadingsWatch | null)[] = [];
   const finished: (readonly string[])[] = [];
   /** The playback calls. A number is a seek target. */
@@ -36,6 +36,8 @@ function opened({ hasReadings = true } = {}) {
     play: () => asked.push('play'),
     pause: () => asked.push('pause'),
     seekTo: (atUs) => asked.push(atUs),
+    forkUs: () => forkUs,
+    replayHistory: () => asked.push('replay'),
     openRun: (run) => runs.push(run),
   };
   const playground = startPlayground(session, { language: 'en', theme: 'dark' });
@@ -172,4 +174,19 @@ test('resumes at the saved step without opening the run again', () => {
   expect(playground.store.getState().uiState.lesson).toBe(highWatermark.id);
   expect(watched.at(-1)).not.toBeNull();
   expect(runs).toEqual([RUN]);
+});
+
+test.each([
+  { forkUs: RUN.openedUs - 1, viewUs: RUN.openedUs, ok: false, playback: 'replay' },
+  { forkUs: RUN.openedUs, viewUs: RUN.openedUs - 1, ok: true, playback: 'play' },
+])("a learner can branch only within the task, by a pending seek's target: %j", async (expected) => {
+  const { playground, predict, asked } = opened({ forkUs: expected.forkUs });
+  predict();
+  playground.store.setState(({ view, time }) => ({
+    view: { ...view, nowUs: expected.viewUs },
+    time: { ...time, standing: 'history' },
+  }));
+  playground.session.play();
+  expect(asked.at(-1)).toBe(expected.playback);
+  expect(await playground.session.send({ type: 'killProcess', machine: 'b1' })).toMatchObject({ ok: expected.ok });
 });

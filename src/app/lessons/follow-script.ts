@@ -21,10 +21,7 @@ export function lessonRules(
   session: Session,
   { current, change }: ScriptGuide,
 ): InterceptedCalls {
-  const isBeforeOpening = ({ openedUs }: OpenLesson): boolean => {
-    const { time, view } = store.getState();
-    return time.standing !== 'live' && view.nowUs < openedUs;
-  };
+  const isBeforeOpening = ({ openedUs }: OpenLesson): boolean => (session.forkUs() ?? Infinity) < openedUs;
   const rejection = (reason: LocalizedText) =>
     ({ ok: false, reason: reason[store.getState().preferences.language] }) as const;
   return {

@@ -14,8 +14,8 @@ interface CommandHandlers {
 
 /** Keeps the page's run equal to a draft. Acting in the past inserts into the script, where it would otherwise branch. */
 export class DraftStage {
-  /** The number of commands that the run may have and the draft does not have yet. */
-  unrecorded = 0;
+  /** The number of commands in flight, which the run may have and the draft does not have yet. */
+  pendingCommandCount = 0;
   private queue: Promise<void> = Promise.resolve();
   private readonly store: PlaygroundStore;
   private readonly session: Session;
@@ -44,12 +44,12 @@ export class DraftStage {
     this.session.play();
   }
 
-  /** Issues a command once the run has finished moving. */
+  /** Issues a command once the queued replays have finished. */
   async send(command: Command, { rejectionAt, record }: CommandHandlers): Promise<CommandOutcome> {
-    this.unrecorded++;
+    this.pendingCommandCount++;
     try {
       await this.queue;
-      const reason = rejectionAt(this.presentUs());
+      const reason = rejectionAt(this.commandTimeUs());
       if (reason !== undefined) return { ok: false, reason };
       await this.leavePast();
       const outcome = await this.session.send(command);
@@ -57,14 +57,14 @@ export class DraftStage {
       if (issued !== undefined) record(issued);
       return outcome;
     } finally {
-      this.unrecorded--;
+      this.pendingCommandCount--;
     }
   }
 
-  /** Returns the time that a command would have. Just after the run has moved, the view still shows the old time. */
-  private presentUs(): InstantUs {
+  /** Returns the time to check a command against. After a replay, the head is reported before the view shows it. */
+  private commandTimeUs(): InstantUs {
     const { view, time } = this.store.getState();
-    return time.standing === 'live' ? Math.max(view.nowUs, ...time.branches.map(({ headUs }) => headUs)) : view.nowUs;
+    return this.session.forkUs() ?? Math.max(view.nowUs, ...time.branches.map(({ headUs }) => headUs));
   }
 
   private leavePast(): Promise<void> {

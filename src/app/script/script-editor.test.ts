@@ -31,12 +31,13 @@ const worker = {
 
 const settle = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
-/** Opens the draft on a run that moves only when the test calls `arrive`. Its view stays at the script's start. */
-async function opened({ onCommand = (_: SessionListener): void => undefined } = {}) {
+/** Opens the draft on a run whose replays finish only with `arrive`, and whose view changes only with `showAt`. */
+async function openEditor(onCommand?: (listener: SessionListener) => void) {
   const issued: SharedCommand[] = [];
   let listener: SessionListener | null = null;
   let headUs = RUN.momentUs;
   let targetUs: number | null = null;
+  let seekUs: number | null = null;
   const report = (standing: TimeMode): void =>
     listener?.time({
       ...INITIAL_TIME_STATUS,
@@ -48,14 +49,16 @@ async function opened({ onCommand = (_: SessionListener): void => undefined } = 
     ...inner,
     open: (to) => inner.open((listener = to)),
     play: () => undefined,
+    forkUs: () => seekUs,
     replaceScript: (_, atUs) => {
-      targetUs = atUs ?? headUs;
+      [targetUs, seekUs] = [atUs ?? seekUs ?? headUs, null];
+      issued.length = 0;
       report('branching');
     },
     send: (command) => {
-      assert(listener !== null && targetUs === null, 'a run that is not moving');
+      assert(listener !== null && targetUs === null, 'a run that is not replaying');
       const commandId = issued.push({ atUs: headUs, command }) - 1;
-      onCommand(listener);
+      onCommand?.(listener);
       return Promise.resolve({ ok: true, commandId });
     },
     requestRun: () => Promise.resolve({ ...RUN, commands: issued }),
@@ -76,52 +79,59 @@ async function opened({ onCommand = (_: SessionListener): void => undefined } = 
       report('live');
     }
   };
-  const rewind = (atUs: number): void => {
+  const seekTo = (atUs: number): void => {
+    seekUs = atUs;
     report('history');
-    showAt(atUs);
   };
   await arrive();
-  return { editor, send: playground.session.send, issued, arrive, rewind };
+  return { editor, send: playground.session.send, issued, arrive, showAt, seekTo };
 }
 
-test.each(['the run', 'the view'])('a move is recorded before %s has reached the end of the script', async (late) => {
-  const { editor, send, arrive } = await opened();
+test('a move made before the run reaches the end of the script is recorded there', async () => {
+  const { editor, send, arrive } = await openEditor();
   void editor.startRecording();
-  if (late === 'the view') await arrive();
   const outcome = send(RESTART);
   await arrive();
   expect(await outcome).toMatchObject({ ok: true });
   expect(editor.state.recording?.commands).toEqual([{ atUs: RUN.openedUs, command: RESTART }]);
 });
 
-test('a move is rejected after a rewind into the script', async () => {
-  const { editor, send, issued, arrive, rewind } = await opened();
+test('a move made before the view shows the end of the script is recorded there', async () => {
+  const { editor, send, arrive } = await openEditor();
   void editor.startRecording();
   await arrive();
-  rewind(RUN.openedUs - 1);
+  expect(await send(RESTART)).toMatchObject({ ok: true });
+  expect(editor.state.recording?.commands).toEqual([{ atUs: RUN.openedUs, command: RESTART }]);
+});
+
+test('a move is rejected after a seek into the script, before the view shows that time', async () => {
+  const { editor, send, issued, arrive, showAt, seekTo } = await openEditor();
+  void editor.startRecording();
+  await arrive();
+  showAt(RUN.openedUs);
+  seekTo(RUN.openedUs - 1);
   const outcome = send(RESTART);
   await arrive();
   expect(await outcome).toEqual({ ok: false, reason: rejectionsEn.beforeTask });
   expect(issued).toEqual([]);
 });
 
-test('a move that is still on its way when the recording is cancelled does not become a step', async () => {
-  const { editor, send, arrive } = await opened();
+test('a move that is in flight when the recording is cancelled stays out of the draft and the run', async () => {
+  const { editor, send, issued, arrive } = await openEditor();
   void editor.startRecording();
   void send(RESTART);
   editor.stopRecording(false);
   await arrive();
   expect(editor.state.draft).toEqual(DRAFT);
+  expect(issued).toEqual([]);
 });
 
 test('the recording ends when a move reaches the goals before the run has confirmed it', async () => {
-  const { editor, send, arrive, rewind } = await opened({
-    onCommand: (listener) =>
-      listener.readings({ values: GOALS_REACHED, commands: [], isPast: false, atUs: RUN.openedUs }),
-  });
+  const { editor, send, arrive } = await openEditor((listener) =>
+    listener.readings({ values: GOALS_REACHED, commands: [], isPast: false, atUs: RUN.openedUs }),
+  );
   void editor.startRecording();
   await arrive();
-  rewind(RUN.openedUs);
   void send(RESTART);
   await arrive();
   expect(editor.state.recording).toBeNull();

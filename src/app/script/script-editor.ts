@@ -176,7 +176,7 @@ export class ScriptEditor {
   private replay(): void {
     const version = ++this.version;
     this.store.setState({ isReplaying: true });
-    this.play(() => version === this.version && this.stage?.unrecorded === 0).catch((error: unknown) => {
+    this.play(() => version === this.version && this.stage?.pendingCommandCount === 0).catch((error: unknown) => {
       if (version === this.version) this.store.setState({ failure: failureOf(error).reason, isReplaying: false });
     });
   }
@@ -205,11 +205,11 @@ export class ScriptEditor {
     const isMove = this.state.recording !== null;
     const outcome = await stage.send(command, {
       rejectionAt: (nowUs) => this.rejectionOf(command, nowUs)?.[language],
-      // A move that outlasts its recording is no step of the script, and the replay takes it out of the run.
+      // If the recording ended while this move was in flight, replay to remove the move from the run.
       record: (issued) => (isMove && this.state.recording === null ? this.replay() : this.record(issued)),
     });
     this.stopIfSolved();
-    // A replay that met this command on its way has given up.
+    // A replay gives up if it finds a command in flight.
     if (this.state.isReplaying) this.replay();
     return outcome;
   }
@@ -255,6 +255,6 @@ export class ScriptEditor {
     const { recording } = this.state;
     // Without a move, the recording goes on, and the teacher sees that the goals were reached by themselves.
     if (recording === null || recording.commands.length === 0) return;
-    if (isAllReached(recording.reached) && this.stage?.unrecorded === 0) this.stopRecording(true);
+    if (isAllReached(recording.reached) && this.stage?.pendingCommandCount === 0) this.stopRecording(true);
   }
 }

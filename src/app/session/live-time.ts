@@ -43,6 +43,8 @@ export function liveTime({ post, showTime, wake, presentUs, listener }: LiveTime
     },
   });
   const isLive = (): boolean => timeTravel.status.standing === 'live';
+  const pastUs = (): InstantUs => timeTravel.forkUs(presentUs());
+  const forkUs = (): InstantUs | null => (isLive() ? null : pastUs());
   const travel = (message: ToRunWorker): void => {
     if (timeTravel.status.standing === 'branching') return;
     timeTravel.travel();
@@ -56,9 +58,9 @@ export function liveTime({ post, showTime, wake, presentUs, listener }: LiveTime
     },
     forkTimeForCommand: () => {
       if (isLive() || timeTravel.status.standing === 'branching') return null;
-      const forkUs = timeTravel.forkUs(presentUs());
+      const atUs = pastUs();
       timeTravel.travel();
-      return forkUs;
+      return atUs;
     },
     branches: (status) => {
       const { comparedWith } = timeTravel.status;
@@ -67,22 +69,21 @@ export function liveTime({ post, showTime, wake, presentUs, listener }: LiveTime
       if (comparedWith !== null && timeTravel.status.comparedWith === null) post({ type: 'compare', id: null });
     },
     calls: {
-      play: () =>
-        isLive() ? post({ type: 'play' }) : travel({ type: 'branch', atUs: timeTravel.forkUs(presentUs()) }),
+      play: () => (isLive() ? post({ type: 'play' }) : travel({ type: 'branch', atUs: pastUs() })),
       pause: () => (isLive() ? post({ type: 'pause' }) : timeTravel.stay()),
       seekTo: (atUs) => timeTravel.seekTo(atUs),
       reach: (atUs) => timeTravel.reach(atUs),
       stepToPreviousEvent: (of) => timeTravel.step('previousEvent', of),
       stepToNextEvent: (of) => (isLive() ? post({ type: 'stepToNextEvent', of }) : timeTravel.step('nextEvent', of)),
       returnToLive: () => timeTravel.returnToLive(true),
-      replayHistory: () => timeTravel.replayHistory(presentUs()),
+      replayHistory: () => timeTravel.replayHistory(pastUs()),
+      forkUs,
       openBranch: (id) => travel({ type: 'openBranch', id }),
       renameBranch: (id, name) => post({ type: 'renameBranch', id, name }),
       deleteBranch: (id) => post({ type: 'deleteBranch', id }),
       undo: () => (timeTravel.status.canUndo ? travel({ type: 'undo' }) : undefined),
       redo: () => (timeTravel.status.canRedo ? travel({ type: 'redo' }) : undefined),
-      replaceScript: (scenario, atUs) =>
-        travel({ type: 'replaceScript', scenario, atUs: atUs ?? (isLive() ? null : timeTravel.forkUs(presentUs())) }),
+      replaceScript: (scenario, atUs) => travel({ type: 'replaceScript', scenario, atUs: atUs ?? forkUs() }),
       compareWith: (id) => {
         timeTravel.compares(id);
         post({ type: 'compare', id });

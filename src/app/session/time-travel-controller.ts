@@ -80,7 +80,7 @@ export class TimeTravelController {
     this.sendNextSeek();
   }
 
-  /** Starts replaying from `fromUs`, the displayed time. */
+  /** Starts replaying from `fromUs`. */
   replayHistory(fromUs: InstantUs): void {
     if (this.status.standing !== 'history') return;
     this.replayUs = fromUs;
@@ -119,9 +119,10 @@ export class TimeTravelController {
   /** Returns the time at which a branch would fork: that of the latest seek, even if it is not displayed yet. */
   forkUs(displayedUs: InstantUs): InstantUs {
     const target = this.seekTargets.at(-1) ?? this.asked;
-    return this.status.standing === 'history' && target?.kind === 'moment'
-      ? Math.max(0, Math.min(Math.round(target.atUs), Math.max(this.status.headUs, displayedUs)))
-      : displayedUs;
+    if (this.status.standing !== 'history') return displayedUs;
+    const headUs = Math.max(this.status.headUs, displayedUs);
+    if (target?.kind === 'edge') return headUs;
+    return target?.kind === 'moment' ? Math.max(0, Math.min(Math.round(target.atUs), headUs)) : displayedUs;
   }
 
   /** Starts a branch switch, which `travelled` completes. */

@@ -90,6 +90,11 @@ export interface TimeTravel {
   returnToLive(): void;
   /** Replays history from the displayed time to the head at the selected speed. */
   replayHistory(): void;
+  /**
+   * Returns the time at which Play or a command would fork, or null at the head. After a seek this is its target, which
+   * the view may not show yet.
+   */
+  forkUs(): InstantUs | null;
   /** Switches to the head of another branch. */
   openBranch(id: BranchId): void;
   renameBranch(id: BranchId, name: string): void;
@@ -125,6 +130,7 @@ export const NO_TIME_TRAVEL: Omit<TimeTravel, 'stepToNextEvent'> = {
   stepToPreviousEvent: () => undefined,
   returnToLive: () => undefined,
   replayHistory: () => undefined,
+  forkUs: () => null,
   openBranch: () => undefined,
   renameBranch: () => undefined,
   deleteBranch: () => undefined,
