@@ -1,5 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { PanelName } from '../src/app/store/playground-store.ts';
+import { waitForFrames } from './wait-for-frames.ts';
 
 /** Helpers that read and operate the page as a user would. */
 
@@ -267,7 +268,5 @@ export async function switchLanguage(page: Page, language: 'en' | 'ko'): Promise
 /** Resizes the window and waits until the page has laid out and drawn the change. */
 export async function resize(page: Page, width: number, height: number): Promise<void> {
   await page.setViewportSize({ width, height });
-  await page.evaluate(async () => {
-    for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
-  });
+  await waitForFrames(page, 3);
 }

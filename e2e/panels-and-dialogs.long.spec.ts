@@ -8,6 +8,7 @@ import { installTestFonts } from './fonts.ts';
 import { layoutProblems } from './layout-problems.ts';
 import { LOADED_SELECTORS, openPaused, resize, runPaletteAction } from './page-actions.ts';
 import { DEFAULT_CLUSTER, failover } from './scenes.ts';
+import { waitForFrames } from './wait-for-frames.ts';
 
 /** Opens every panel and dialog, and checks it for clipped text, accessibility and use at 200% zoom. */
 
@@ -30,7 +31,7 @@ async function press(page: Page, presses: readonly Press[], filled: string): Pro
     }
   }, presses);
   await page.waitForFunction((wanted) => document.querySelector(wanted) !== null, filled);
-  await page.evaluate(() => new Promise(requestAnimationFrame));
+  await waitForFrames(page, 1);
 }
 
 /** Returns the clicks that open a panel and dock it at a position. */
