@@ -122,6 +122,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     metadataLog: (metadataLog) => store.setState({ metadataLog }),
     clients: (clients) => store.setState({ clients }),
     focus: (view) => store.setState((state) => ({ focus: share(state.focus, view) })),
+    stageStory: (view) => store.setState((state) => ({ stageStory: share(state.stageStory, view) })),
     metrics: (delta) => store.setState((state) => ({ metrics: applyMetrics(state.metrics, delta) })),
     readings: (readings) => store.setState({ readings }),
     flow: (view) => store.setState((state) => ({ flow: shareFlow(state.flow, view) })),

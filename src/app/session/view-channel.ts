@@ -12,6 +12,7 @@ import type { SessionListener, ClientTraceRange } from '../../runtime/api/sessio
 import { newRequests } from './requests.ts';
 import type { MetadataLogWatch } from '../../projection/metadata-log/metadata-log-view.ts';
 import type { LaneWatch } from '../../projection/focus/lanes-view.ts';
+import type { StoryWatch } from '../../projection/story/story-view.ts';
 
 /** The part of a `MessagePort` that the channel uses. */
 export interface ViewPort {
@@ -42,6 +43,7 @@ interface ViewRequests {
   readonly watchMetadataLog: (watch: MetadataLogWatch | null) => void;
   readonly watchClients: (watch: ClientsWatch | null) => void;
   readonly watchFocus: (key: string | null, lanes?: readonly LaneWatch[]) => void;
+  readonly watchStory: (watch: StoryWatch | null) => void;
   readonly watchMetrics: (series: readonly string[] | null) => void;
   readonly watchFlow: (watch: FlowWatch | null) => void;
   readonly watchReadings: (watch: ReadingsWatch | null) => void;
@@ -124,6 +126,7 @@ export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions
       watchMetadataLog: (log) => watch({ type: 'watchMetadataLog', watch: log }),
       watchClients: (clients) => watch({ type: 'watchClients', watch: clients }),
       watchFocus: (key, lanes) => watch({ type: 'watchFocus', key, ...(lanes === undefined ? {} : { lanes }) }),
+      watchStory: (story) => watch({ type: 'watchStory', watch: story }),
       watchMetrics: (series) => watch({ type: 'watchMetrics', series }),
       watchFlow: (flow) => watch({ type: 'watchFlow', watch: flow }),
       watchReadings: (readingsWatch) => watch({ type: 'watchReadings', watch: readingsWatch }),
@@ -147,6 +150,7 @@ type PanelUpdate = Extract<
       | 'metadataLog'
       | 'clients'
       | 'focus'
+      | 'stageStory'
       | 'metrics'
       | 'flow'
       | 'readings';
@@ -171,6 +175,8 @@ function dispatchPanelUpdate(listener: SessionListener | null, message: PanelUpd
       return listener?.clients(message.view);
     case 'focus':
       return listener?.focus(message.view);
+    case 'stageStory':
+      return listener?.stageStory(message.view);
     case 'metrics':
       return listener?.metrics(message.delta);
     case 'flow':

@@ -27,6 +27,7 @@ import type { Revealed } from '../../lessons/revealed.ts';
 import type { MetadataLogView } from '../../projection/metadata-log/metadata-log-view.ts';
 import type { ClusterMode } from '../../engine/world/scenario.ts';
 import type { Language } from '../../engine/kernel/language.ts';
+import type { StoryView } from '../../projection/story/story-view.ts';
 
 /** The displayed run and the user's UI state. */
 export interface PlaygroundState {
@@ -48,6 +49,8 @@ export interface PlaygroundState {
   readonly controllers: ControllersView | null;
   /** The Metadata panel's data. It is undefined before the first update, and null while the controller is down. */
   readonly metadataLog: MetadataLogView | null | undefined;
+  /** The story that Simple tells. It is null in Detailed. */
+  readonly stageStory: StoryView | null;
   /** The Clients panel's data and the charts' series, each null before its first update. */
   readonly clients: ClientsView | null;
   readonly metrics: MetricsView | null;
@@ -338,6 +341,7 @@ const NO_RUN = {
   znodes: null,
   controllers: null,
   metadataLog: undefined,
+  stageStory: null,
   clients: null,
   metrics: null,
   focus: null,

@@ -20,6 +20,7 @@ import type { RecentRunsAction, RecentRun } from './recent-runs.ts';
 import type { FocusView } from '../../projection/focus/focus-view.ts';
 import type { MetadataLogWatch, MetadataLogView } from '../../projection/metadata-log/metadata-log-view.ts';
 import type { LaneWatch } from '../../projection/focus/lanes-view.ts';
+import type { StoryView, StoryWatch } from '../../projection/story/story-view.ts';
 
 /** Selects the run to open: the persisted run of an earlier page if there is one, or a requested run. */
 export type RunChoice =
@@ -151,6 +152,7 @@ export type ToViewPort =
   /** Subscribes to the znode tree of a ZooKeeper server. Null unsubscribes. */
   | { readonly type: 'watchZnodes'; readonly host: string | null }
   | { readonly type: 'watchControllers'; readonly watch: ControllersWatch | null }
+  | { readonly type: 'watchStory'; readonly watch: StoryWatch | null }
   | { readonly type: 'watchMetadataLog'; readonly watch: MetadataLogWatch | null }
   | { readonly type: 'watchFocus'; readonly key: string | null; readonly lanes?: readonly LaneWatch[] }
   | { readonly type: 'watchClients'; readonly watch: ClientsWatch | null }
@@ -189,6 +191,7 @@ export type FromViewPort =
   | { readonly type: 'files'; readonly view: FilesView | null }
   | { readonly type: 'znodes'; readonly delta: ZnodesDelta }
   | { readonly type: 'controllers'; readonly view: ControllersView }
+  | { readonly type: 'stageStory'; readonly view: StoryView }
   | { readonly type: 'metadataLog'; readonly view: MetadataLogView | null }
   | { readonly type: 'focus'; readonly view: FocusView }
   | { readonly type: 'clients'; readonly view: ClientsView }

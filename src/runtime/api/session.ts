@@ -26,6 +26,7 @@ import type { MetadataLogWatch, MetadataLogView } from '../../projection/metadat
 import type { LaneWatch } from '../../projection/focus/lanes-view.ts';
 import type { StageView } from '../../scenario/links/view-state.ts';
 import type { LocalizedText } from '../../engine/kernel/language.ts';
+import type { StoryView, StoryWatch } from '../../projection/story/story-view.ts';
 
 /**
  * The page's interface to a run: it controls playback, sends commands and receives view deltas. One implementation runs
@@ -61,6 +62,8 @@ export interface Session extends TimeTravel {
   watchMetadataLog(watch: MetadataLogWatch | null): void;
   /** Subscribes the stage to `focus` updates of a partition. Null unsubscribes. */
   watchFocus(key: string | null, lanes?: readonly LaneWatch[]): void;
+  /** Subscribes Simple to `stageStory` updates. Null unsubscribes. */
+  watchStory(watch: StoryWatch | null): void;
   /** Subscribes the Clients panel to `clients` updates. Null unsubscribes. */
   watchClients(watch: ClientsWatch | null): void;
   /** Subscribes the open charts to `metrics` updates for these series. Null unsubscribes. */
@@ -162,6 +165,8 @@ export interface SessionListener extends TimeListener {
   metadataLog(view: MetadataLogView | null): void;
   /** Delivers updates for `watchFocus`. */
   focus(view: FocusView): void;
+  /** Delivers updates for `watchStory`. */
+  stageStory(view: StoryView): void;
   /** Delivers updates for `watchClients`. */
   clients(view: ClientsView): void;
   /** Delivers updates for `watchMetrics`: all retained samples first, then each new one. */

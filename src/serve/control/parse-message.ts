@@ -92,6 +92,17 @@ const message = variants('a message', 'type', {
   watchFiles: { watch: nullable(object({ host: name, path: nullable(name), from: number })) },
   watchZnodes: { host: nullable(name) },
   watchControllers: { watch: nullable(object({ focus: nullable(name) })) },
+  watchStory: {
+    watch: nullable(
+      object({
+        stage: oneOf('replicas', 'partitions'),
+        focus: name,
+        topics: names,
+        clients: nullable(names),
+        followsSamples: flag,
+      }),
+    ),
+  },
   watchMetadataLog: { watch: nullable(object({ host: nullable(name), hidesRoutine: flag })) },
   watchFocus: {
     key: nullable(name),

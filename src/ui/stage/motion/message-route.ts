@@ -1,0 +1,18 @@
+import type { StoryMessage } from '../../../projection/story/story-view.ts';
+import type { Point } from '../../layout/geometry.ts';
+import type { LinkPath } from '../../layout/simple-layout.ts';
+
+/** Where a message is drawn, in the coordinates of the element that contains `StoryMessages`. */
+export interface MessageRoute {
+  /** The link from the machine that asks to the server. A response travels it backwards. */
+  readonly path: LinkPath;
+  /** The centre of the request while it waits. Without a seat, a waiting request is not drawn. */
+  readonly seat?: Point;
+  /** The slot into which the message's records drop during the last part of the trip. */
+  readonly slot?: Point;
+  /** Draws a small token instead of the label, for a gutter that is too narrow. */
+  readonly isCompact?: boolean;
+}
+
+/** Returns undefined for a message whose link is not drawn. */
+export type MessageRouter = (message: StoryMessage) => MessageRoute | undefined;
