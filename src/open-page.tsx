@@ -13,6 +13,7 @@ import { preloadChunks } from './ui/app/lazy-chunks.ts';
 import { showNotice } from './ui/components/notices.ts';
 import { loadStrings, stringsOf } from './ui/i18n/dictionary.ts';
 import { hasSavedLesson } from './ui/lessons/saved-lesson.ts';
+import { loadShownStage } from './ui/stage/frame/lazy-chunks.ts';
 import './ui/theme/tokens.css';
 import './ui/theme/page.css';
 import './ui/theme/panels.css';
@@ -130,6 +131,7 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
   if (!query.has('embed')) persistStageView(playground.store, runId !== null || address.link === null);
   if ((runId !== null || address.link === null) && hasSavedLesson())
     (await import('./ui/lessons/resume-lesson.ts')).resumeLesson(playground);
+  await loadShownStage(playground.store.getState());
   const embedded = query.has('embed') ? (query.get('embed') === 'minimal' ? 'minimal' : 'none') : null;
   mountPage(page, playground, embedded);
   if (embedded === null) {

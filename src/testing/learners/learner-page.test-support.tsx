@@ -12,9 +12,11 @@ import { Narrator } from '../../ui/narrator/Narrator.tsx';
 import { Stage } from '../../ui/stage/frame/Stage.tsx';
 import type { LearnerSession } from './learner-session.ts';
 import { installVirtualTimers } from './virtual-timers.ts';
+import { DetailedStage, PartitionsStage } from '../../ui/stage/frame/lazy-chunks.ts';
 import * as shareParts from '../../ui/stage/partitions/lazy-share-parts.ts';
 
-await Promise.all([loadStrings('en'), loadStrings('ko'), ...Object.values(shareParts).map((part) => part.load())]);
+const lazyChunks = [DetailedStage, PartitionsStage, ...Object.values(shareParts)];
+await Promise.all([loadStrings('en'), loadStrings('ko'), ...lazyChunks.map((chunk) => chunk.load())]);
 
 /** The components whose output is checked. */
 function CheckedViews() {

@@ -15,6 +15,7 @@ import {
 } from '../panels/frame/parts.ts';
 import { lazyComponent } from '../components/lazy-component.tsx';
 import { ShareLesson, TeachingDialog } from '../teaching/lazy-chunks.ts';
+import { DetailedStage, PartitionsStage } from '../stage/frame/lazy-chunks.ts';
 import { LANGUAGES } from '../../engine/kernel/language.ts';
 
 export const StageMenu = lazyComponent(async () => (await import('../menus/StageMenu.tsx')).StageMenu);
@@ -23,6 +24,8 @@ export const BreakItView = lazyComponent(async () => (await import('../break-it/
 export const TerminalPanel = lazyComponent(async () => (await import('../terminal/TerminalPanel.tsx')).TerminalPanel);
 
 const PRELOAD_ORDER = [
+  PartitionsStage,
+  DetailedStage,
   StageMenu,
   Flow,
   WhyPanel,

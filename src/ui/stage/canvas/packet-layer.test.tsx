@@ -11,6 +11,7 @@ import { layoutStage } from '../../layout/stage-layout.ts';
 import { ComparedBranch } from '../../timeline/ComparedBranch.tsx';
 import { createNodesSelector } from '../detailed/stage-nodes.ts';
 import { PacketLayer, type PacketHitTest } from './PacketLayer.tsx';
+import { DetailedStage } from '../frame/lazy-chunks.ts';
 import { Stage } from '../frame/Stage.tsx';
 
 const SIZE = { width: 1120, height: 712 };
@@ -22,7 +23,7 @@ beforeEach(async () => {
   // A canvas context that accepts every call.
   const context = new Proxy({}, { get: () => () => ({ width: 0 }), set: () => true });
   vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(context as never);
-  await loadStrings('en');
+  await Promise.all([loadStrings('en'), DetailedStage.load()]);
 });
 
 /** Creates a page with messages in flight. */

@@ -7,8 +7,7 @@ import { StageAnnouncer } from './StageAnnouncer.tsx';
 import { StageSkeleton } from './StageSkeleton.tsx';
 import { SimpleStage } from '../simple/SimpleStage.tsx';
 import { simpleFormOf } from '../../layout/simple-layout.ts';
-import { DetailedStage } from '../detailed/DetailedStage.tsx';
-import { PartitionsStage } from '../partitions/PartitionsStage.tsx';
+import { DetailedStage, PartitionsStage } from './lazy-chunks.ts';
 
 /**
  * Draws the cluster: the control plane, the brokers with their tanks, the clients at the sides, and the messages between
