@@ -26,6 +26,7 @@ import './ui/theme/file-reader.css';
 import './ui/theme/bytes.css';
 import './ui/theme/cluster.css';
 import './ui/theme/simple-stage.css';
+import './ui/theme/motion.css';
 import './ui/theme/zones.css';
 import './ui/theme/lanes.css';
 import './ui/theme/partitions-stage.css';
@@ -127,6 +128,7 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
   // Going back to a lesson that was left starts it again, because only the open lesson's progress is saved.
   const runId = address.opensAnew === true ? null : entry.runId;
   const playground = startPlayground(sessionOf(query, address.link, { ...entry, runId }), preferences);
+  if (query.has('embed') && query.get('pace') !== 'auto') playground.store.setState({ offersAutoPace: false });
   if (runId === null) address.begin(playground);
   if (!query.has('embed')) persistStageView(playground.store, runId !== null || address.link === null);
   if ((runId !== null || address.link === null) && hasSavedLesson())

@@ -34,6 +34,8 @@ import { watchMemoryBudget } from './memory-budget.ts';
 import { keepPanelsInMode } from './store/panels.ts';
 import type { LaneWatch } from '../projection/focus/lanes-view.ts';
 import { type CommandQueue, commandQueue } from './store/command-queue.ts';
+import type { StoryWatch } from '../projection/story/story-view.ts';
+import { followPace } from './store/auto-pace.ts';
 
 /** The application without React: a store, a session and their shared lifecycle. */
 export interface Playground {
@@ -50,6 +52,8 @@ export interface Playground {
   watchClients(watch: ClientsWatch | null): void;
   /** Publishes the records of the partition in focus, or of the lanes, to the store. Returns an unsubscribe function. */
   watchFocus(key: string, lanes?: readonly LaneWatch[]): () => void;
+  /** Publishes Simple's story to the store. Null unsubscribes. */
+  watchStory(watch: StoryWatch | null): void;
   /** Adds these series to those published to the store. Returns an unsubscribe function. */
   watchMetrics(series: readonly string[]): () => void;
   /** Includes all in-flight messages in the view, even if the stage draws none. Returns an unsubscribe function. */
@@ -106,6 +110,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
   const unsubscribeFiles = syncFilesSubscription(store, session);
   const unsubscribeBudget = watchMemoryBudget(store, session);
   const unsubscribePanels = keepPanelsInMode(store);
+  const unsubscribePace = followPace(store, session);
   const watchMessages = throttleDenseStage(store, session);
   session.open({
     opened: (status, linkVerification) => {
@@ -123,6 +128,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     clients: (clients) => store.setState({ clients }),
     focus: (view) => store.setState((state) => ({ focus: share(state.focus, view) })),
     stageStory: (view) => store.setState((state) => ({ stageStory: share(state.stageStory, view) })),
+    pacePlan: (pacePlan) => store.setState({ pacePlan }),
     metrics: (delta) => store.setState((state) => ({ metrics: applyMetrics(state.metrics, delta) })),
     readings: (readings) => store.setState({ readings }),
     flow: (view) => store.setState((state) => ({ flow: shareFlow(state.flow, view) })),
@@ -193,16 +199,18 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
       unsubscribeFiles();
       unsubscribeBudget();
       unsubscribePanels();
+      unsubscribePace();
       session.close();
       lifecycle.stop();
     },
   };
 }
 
-/** Wraps a session so that the store records the last event before each command. */
+/** Wraps a session so that the store records the user's speed, and the last event before each command. */
 function withCommandTracking(store: PlaygroundStore, session: Session): Session {
   return {
     ...session,
+    setSpeed: (chosenSpeed) => store.setState({ chosenSpeed }),
     send: (command) => {
       const { uiState, preferences } = store.getState();
       const reason = uiState.commandsRejected?.[preferences.language];
@@ -241,6 +249,7 @@ function panelsOf(
   | 'watchControllers'
   | 'watchClients'
   | 'watchFocus'
+  | 'watchStory'
   | 'watchMetrics'
   | 'watchFlow'
   | 'watchReadings'
@@ -264,6 +273,10 @@ function panelsOf(
       session.watchClients(watch);
     },
     watchFocus: focusSubscription(session),
+    watchStory: (watch) => {
+      session.watchStory(watch);
+      if (watch === null) store.setState({ stageStory: null, pacePlan: null });
+    },
     watchMetrics: sharedSubscription<readonly string[]>(
       (series) => {
         store.setState({ metrics: null });

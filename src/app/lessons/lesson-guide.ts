@@ -24,6 +24,7 @@ import { revealedBy } from '../../lessons/revealed.ts';
 import { followScript, lessonRules, STILL_WATCHING, type ScriptGuide } from './follow-script.ts';
 import { rejectionText } from '../store/rejections.ts';
 import type { LocalizedText } from '../../engine/kernel/language.ts';
+import { isReady } from '../../lessons/solution.ts';
 
 const NOT_YET: LocalizedText = rejectionText('notYet');
 
@@ -91,7 +92,7 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
     if (currentPhase(open) === 'watching') return session.play();
     change(moveStep(open, 1));
     if (open.steps[open.at + 1]?.kind !== 'task') return;
-    session.setSpeed(open.lesson.run.speed ?? 1);
+    playground.store.setState({ baseSpeed: open.lesson.run.speed ?? 1 });
     session.play();
   };
   followRun(playground, { store, change, current, next, again });
@@ -109,7 +110,7 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
     },
     resume: (left) => {
       applySharedUiState(playground.store, left.lesson.look ?? {});
-      session.setSpeed(left.lesson.run.speed ?? 1);
+      playground.store.setState({ baseSpeed: left.lesson.run.speed ?? 1 });
       begin(left);
     },
     choose: (answer) => {
@@ -144,7 +145,13 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
       if (atUs !== store.getState().open?.openedUs) session.play();
     },
     leave: () => {
-      setUiState(playground.store, { lesson: null, marks: [], revealed: null, commandsRejected: null });
+      setUiState(playground.store, {
+        lesson: null,
+        marks: [],
+        revealed: null,
+        commandsRejected: null,
+        awaitsLearner: false,
+      });
       session.clearLink();
     },
   };
@@ -249,6 +256,9 @@ function updateStage(playground: Playground, open: OpenLesson): void {
   const revealed = share(uiState.revealed, revealedBy(lesson, seen, commandsRejected === null));
   if (revealed !== uiState.revealed) setUiState(playground.store, { revealed });
   if (commandsRejected !== uiState.commandsRejected) setUiState(playground.store, { commandsRejected });
+  const move = currentPhase(open) === 'doing' ? lesson.solution[open.progress.given] : undefined;
+  const awaitsLearner = move !== undefined && isReady(move, open.values);
+  if (awaitsLearner !== uiState.awaitsLearner) setUiState(playground.store, { awaitsLearner });
   if (JSON.stringify(marks) === JSON.stringify(uiState.marks)) return;
   const newest = marks.at(-1)?.target;
   const consumer = newest?.kind === 'machine' ? view.consumers.find(({ host }) => host === newest.host) : undefined;

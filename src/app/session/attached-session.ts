@@ -7,7 +7,7 @@ import type {
   SessionListener,
   SessionStatus,
 } from '../../runtime/api/session.ts';
-import { NO_TIME_TRAVEL } from '../../runtime/api/time.ts';
+import { ANY_EVENT, NO_TIME_TRAVEL } from '../../runtime/api/time.ts';
 import { controlSocket, type Socket } from './control-socket.ts';
 import { createFrameScheduler, type FrameSource } from './frame-scheduler.ts';
 import { liveTime, type LiveTime } from './live-time.ts';
@@ -145,6 +145,8 @@ function timeControls({ calls, timeTravel }: LiveTime, presentUs: () => number, 
   return {
     ...NO_TIME_TRAVEL,
     setSpeed: () => undefined,
+    setPace: () => undefined,
+    playToNextStep: () => (isLive() ? undefined : calls.stepToNextEvent(ANY_EVENT)),
     play: () => calls.returnToLive(),
     pause: () => (isLive() ? seekTo(presentUs() - 1) : calls.pause()),
     seekTo,

@@ -157,6 +157,12 @@ export function liveSession(environment: BrowserEnvironment): Session {
     throttleViews: frames.setMinInterval,
     ...onceOpen(time.calls, () => isOpen),
     setSpeed: (wanted) => post({ type: 'speed', speed: wanted }),
+    setPace: time.setPace,
+    playToNextStep: () => {
+      if (!isOpen) return;
+      time.calls.pause();
+      void view.findNextStep().then((atUs) => (isOpen ? time.playTo(atUs) : undefined));
+    },
     send: (command) => worker.command(command, time.forkTimeForCommand()),
     requestRun,
     clearLink: () => environment.clearLink(),

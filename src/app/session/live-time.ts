@@ -1,8 +1,9 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { BranchesStatus, SeekTarget, ToRunWorker } from '../../runtime/api/messages.ts';
 import type { Session, SessionListener, Speed } from '../../runtime/api/session.ts';
-import type { TimeTravel } from '../../runtime/api/time.ts';
+import { ANY_EVENT, type TimeTravel } from '../../runtime/api/time.ts';
 import { TimeTravelController } from './time-travel-controller.ts';
+import { playFor, type Pace } from '../../projection/story/play-plan.ts';
 
 interface LiveTimeOptions {
   readonly post: (message: ToRunWorker) => void;
@@ -18,6 +19,9 @@ export interface LiveTime {
   readonly timeTravel: TimeTravelController;
   /** Called on every frame with the playback speed that the user chose. */
   readonly frame: (wallMs: number, speed: Speed) => void;
+  readonly setPace: Session['setPace'];
+  /** Plays to a time and pauses. Null steps to the next event instead. */
+  readonly playTo: (atUs: InstantUs | null) => void;
   /** Returns the time at which a new command forks a branch, or null at the head. */
   readonly forkTimeForCommand: () => InstantUs | null;
   /** Receives the branch status from the run Worker. */
@@ -31,6 +35,7 @@ const MAX_FRAME_MS = 200;
 /** Creates the time controls. At the head they drive the run Worker, and in the past only the history Worker. */
 export function liveTime({ post, showTime, wake, presentUs, listener }: LiveTimeOptions): LiveTime {
   let lastFrameMs: number | null = null;
+  let pace: Pace | null = null;
   const timeTravel = new TimeTravelController({
     showTime,
     viewed: (atUs) => post({ type: 'viewed', atUs }),
@@ -50,11 +55,22 @@ export function liveTime({ post, showTime, wake, presentUs, listener }: LiveTime
     timeTravel.travel();
     post(message);
   };
+  const stepToNextEvent: TimeTravel['stepToNextEvent'] = (of) =>
+    isLive() ? post({ type: 'stepToNextEvent', of }) : timeTravel.step('nextEvent', of);
   return {
     timeTravel,
     frame: (wallMs, speed) => {
-      timeTravel.passed(Math.min(MAX_FRAME_MS, wallMs - (lastFrameMs ?? wallMs)) * 1000 * speed);
+      const wallUs = Math.min(MAX_FRAME_MS, wallMs - (lastFrameMs ?? wallMs)) * 1000;
+      timeTravel.passed(playFor(pace, speed, timeTravel.replayUs, wallUs) - timeTravel.replayUs);
       lastFrameMs = wallMs;
+    },
+    setPace: (next) => {
+      pace = next;
+      post({ type: 'pace', pace });
+    },
+    playTo: (atUs) => {
+      if (atUs === null) return stepToNextEvent(ANY_EVENT);
+      return isLive() ? post({ type: 'playTo', atUs }) : timeTravel.replayHistory(pastUs(), atUs);
     },
     forkTimeForCommand: () => {
       if (isLive() || timeTravel.status.standing === 'branching') return null;
@@ -74,7 +90,7 @@ export function liveTime({ post, showTime, wake, presentUs, listener }: LiveTime
       seekTo: (atUs) => timeTravel.seekTo(atUs),
       reach: (atUs) => timeTravel.reach(atUs),
       stepToPreviousEvent: (of) => timeTravel.step('previousEvent', of),
-      stepToNextEvent: (of) => (isLive() ? post({ type: 'stepToNextEvent', of }) : timeTravel.step('nextEvent', of)),
+      stepToNextEvent,
       returnToLive: () => timeTravel.returnToLive(true),
       replayHistory: () => timeTravel.replayHistory(pastUs()),
       forkUs,

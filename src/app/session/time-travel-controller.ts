@@ -33,12 +33,13 @@ export class TimeTravelController {
   status: TimeStatus = INITIAL_TIME_STATUS;
   /** The displayed past time, or null at the head. */
   past: PastPosition | null = null;
+  /** The time that a replay has reached. */
+  replayUs = 0;
   private readonly options: TimeTravelControllerOptions;
   private seekTargets: SeekTarget[] = [];
   /** The seek that is in flight. */
   private asked: SeekTarget | null = null;
   private resumePlayback = true;
-  private replayUs = 0;
   /** The target of the latest `reach`, until another request replaces it. */
   private reachTargetUs: InstantUs | null = null;
   private leftFrom: 'live' | 'history' = 'live';
@@ -80,11 +81,12 @@ export class TimeTravelController {
     this.sendNextSeek();
   }
 
-  /** Starts replaying from `fromUs`. */
-  replayHistory(fromUs: InstantUs): void {
+  /** Starts replaying from `fromUs`. With `untilUs`, it pauses there, even if that is beyond the head. */
+  replayHistory(fromUs: InstantUs, untilUs: InstantUs | null = null): void {
     if (this.status.standing !== 'history') return;
     this.replayUs = fromUs;
-    this.reachTargetUs = null;
+    this.reachTargetUs = untilUs;
+    if (untilUs !== null) this.resumePlayback = false;
     this.notify({ standing: 'replaying' });
   }
 
@@ -97,7 +99,8 @@ export class TimeTravelController {
   passed(virtualUs: number): void {
     if (this.status.standing !== 'replaying') return;
     this.replayUs += virtualUs;
-    this.queueSeek(this.replayUs);
+    if (this.reachTargetUs !== null && this.replayUs >= this.reachTargetUs) this.reach(this.reachTargetUs);
+    else this.queueSeek(this.replayUs);
   }
 
   looked({ atUs, atHead, headUs, hash, kept: retained }: SeekResult): void {

@@ -30,6 +30,8 @@ export interface ViewChannel {
   /** Polls for a view, which arrives once something has changed. */
   readonly want: () => void;
   readonly showTime: (at: SeekTarget) => void;
+  /** Returns the time just after the story's next arrival or decision, if it has one. */
+  readonly findNextStep: () => Promise<InstantUs | null>;
   readonly asking: ViewRequests;
 }
 
@@ -44,6 +46,7 @@ interface ViewRequests {
   readonly watchClients: (watch: ClientsWatch | null) => void;
   readonly watchFocus: (key: string | null, lanes?: readonly LaneWatch[]) => void;
   readonly watchStory: (watch: StoryWatch | null) => void;
+  readonly watchPace: (isWatched: boolean) => void;
   readonly watchMetrics: (series: readonly string[] | null) => void;
   readonly watchFlow: (watch: FlowWatch | null) => void;
   readonly watchReadings: (watch: ReadingsWatch | null) => void;
@@ -66,6 +69,7 @@ export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions
   const traces = newRequests<ClientTraceRange>();
   const whys = newRequests<WhyAnswer | null>();
   const messages = newRequests<OpenedMessage | null>();
+  const nextSteps = newRequests<InstantUs | null>();
   let port: ViewPort | null = null;
   /** The latest subscription of each type. */
   const watches = new Map<ToViewPort['type'], ToViewPort>();
@@ -92,6 +96,8 @@ export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions
         return readings.answer(message.request, message.contents);
       case 'clientTrace':
         return traces.answer(message.request, message.range);
+      case 'nextStep':
+        return nextSteps.answer(message.request, message.atUs);
       case 'whyAnswered':
         return whys.answer(message.request, message.answer);
       default:
@@ -105,6 +111,7 @@ export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions
     traces.end({ records: [], untilUs: nowUs });
     readings.end([]);
     whys.end(null);
+    nextSteps.end(null);
     messages.end(null);
   };
   return {
@@ -117,6 +124,7 @@ export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions
     },
     want: () => ask({ type: 'want' }),
     showTime: (at) => ask({ type: 'look', at }),
+    findNextStep: () => nextSteps.ask((request) => ask({ type: 'findNextStep', request })),
     asking: {
       presentUs: () => nowUs,
       watchMessages: (which) => watch({ type: 'watchMessages', which }),
@@ -127,6 +135,7 @@ export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions
       watchClients: (clients) => watch({ type: 'watchClients', watch: clients }),
       watchFocus: (key, lanes) => watch({ type: 'watchFocus', key, ...(lanes === undefined ? {} : { lanes }) }),
       watchStory: (story) => watch({ type: 'watchStory', watch: story }),
+      watchPace: (isWatched) => watch({ type: 'watchPace', isWatched }),
       watchMetrics: (series) => watch({ type: 'watchMetrics', series }),
       watchFlow: (flow) => watch({ type: 'watchFlow', watch: flow }),
       watchReadings: (readingsWatch) => watch({ type: 'watchReadings', watch: readingsWatch }),
@@ -150,6 +159,7 @@ type PanelUpdate = Extract<
       | 'metadataLog'
       | 'clients'
       | 'focus'
+      | 'pacePlan'
       | 'stageStory'
       | 'metrics'
       | 'flow'
@@ -177,6 +187,8 @@ function dispatchPanelUpdate(listener: SessionListener | null, message: PanelUpd
       return listener?.focus(message.view);
     case 'stageStory':
       return listener?.stageStory(message.view);
+    case 'pacePlan':
+      return listener?.pacePlan(message.plan);
     case 'metrics':
       return listener?.metrics(message.delta);
     case 'flow':

@@ -28,6 +28,8 @@ import type { MetadataLogView } from '../../projection/metadata-log/metadata-log
 import type { ClusterMode } from '../../engine/world/scenario.ts';
 import type { Language } from '../../engine/kernel/language.ts';
 import type { StoryView } from '../../projection/story/story-view.ts';
+import type { PacePlan } from '../../projection/story/pace-plan.ts';
+import type { Speed } from '../../runtime/api/session.ts';
 
 /** The displayed run and the user's UI state. */
 export interface PlaygroundState {
@@ -51,6 +53,14 @@ export interface PlaygroundState {
   readonly metadataLog: MetadataLogView | null | undefined;
   /** The story that Simple tells. It is null in Detailed. */
   readonly stageStory: StoryView | null;
+  /** How Auto plays the coming steps of that story. */
+  readonly pacePlan: PacePlan | null;
+  /** The fixed speed that the user chose, which also holds for later runs, or null for Auto. */
+  readonly chosenSpeed: Speed | null;
+  /** The speed between Auto's waits and events, which a lesson can raise. */
+  readonly baseSpeed: Speed;
+  /** False in an embed without `pace=auto`, which plays at `baseSpeed` throughout. */
+  readonly offersAutoPace: boolean;
   /** The Clients panel's data and the charts' series, each null before its first update. */
   readonly clients: ClientsView | null;
   readonly metrics: MetricsView | null;
@@ -168,6 +178,8 @@ export interface UiState {
   readonly showsQuorum: boolean | null;
   /** Why the open lesson accepts no commands yet, or null if it does. */
   readonly commandsRejected: Readonly<Record<Preferences['language'], string>> | null;
+  /** Whether a lesson's task needs an action now, so that Auto must not hurry. */
+  readonly awaitsLearner: boolean;
 }
 
 export interface StageMark {
@@ -329,6 +341,7 @@ const INITIAL_UI_STATE: UiState = {
   revealed: null,
   showsQuorum: null,
   commandsRejected: null,
+  awaitsLearner: false,
 };
 
 /** The part of the state that is cleared when another run opens. */
@@ -342,6 +355,8 @@ const NO_RUN = {
   controllers: null,
   metadataLog: undefined,
   stageStory: null,
+  pacePlan: null,
+  baseSpeed: 1 as Speed,
   clients: null,
   metrics: null,
   focus: null,
@@ -362,6 +377,8 @@ export function createPlaygroundStore(preferences: Preferences): PlaygroundStore
     phase: 'loading',
     status: null,
     linkError: null,
+    chosenSpeed: null,
+    offersAutoPace: true,
     preferences,
     uiState: { ...INITIAL_UI_STATE, level: preferences.level ?? 'simple' },
   }));

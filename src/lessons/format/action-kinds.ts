@@ -1,5 +1,5 @@
 import { COMMANDS, type Command, type CommandSpec } from '../../engine/world/command.ts';
-import { READ_ONLY_COMMANDS } from '../../runtime/api/read-only-commands.ts';
+import { READ_ONLY_COMMANDS } from '../../projection/read-only-commands.ts';
 
 /** The groups of commands that a task can allow. */
 export const ACTION_KINDS = [

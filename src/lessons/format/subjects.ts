@@ -17,6 +17,8 @@ export const SUBJECTS = [
   'metadata',
   // The row of brokers in the Partitions view.
   'brokers',
+  // An occasional sample record, which is followed with labelled requests and responses.
+  'samples',
 ] as const;
 
 export type Subject = (typeof SUBJECTS)[number];

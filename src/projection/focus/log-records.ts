@@ -33,26 +33,37 @@ export function recordsBetween(
     for (let i = indexOfOffset(batches, from); i < batches.length; i++) {
       const { bytes, baseOffset } = batchAt(batches, i);
       if (baseOffset >= end) break;
-      const read = readRecords(bytes, codecs);
-      if (!read.ok) continue;
-      const marker = isControlBatch(bytes) ? readControlRecord(bytes) : null;
-      const control = marker?.ok === true ? marker.type : null;
-      for (const record of read.records.filter(({ offset }) => isInRange(offset))) {
-        const value = control === null ? textOf(record.value) : null;
-        records.push({
-          offset: record.offset,
-          leaderEpoch: partitionLeaderEpoch(bytes),
-          timestampMs: record.timestamp,
-          key: control === null ? textOf(record.key) : null,
-          value,
-          headers: record.headers.map((header) => ({ key: header.key, value: textOf(header.value) })),
-          control,
-          isMine: control === null && isMessage(mine, value, record.timestamp),
-        });
-      }
+      for (const record of recordsInBatch(bytes, codecs, { isInRange, mine })) records.push(record);
     }
   }
   return records;
+}
+
+/** Returns the records of a batch, or none if it cannot be decoded. */
+export function recordsInBatch(
+  bytes: Uint8Array,
+  codecs: Codecs,
+  only?: { readonly isInRange: (offset: Offset) => boolean; readonly mine: MessageIdentity | null },
+): RecordView[] {
+  const read = readRecords(bytes, codecs);
+  if (!read.ok) return [];
+  const marker = isControlBatch(bytes) ? readControlRecord(bytes) : null;
+  const control = marker?.ok === true ? marker.type : null;
+  return read.records
+    .filter(({ offset }) => only?.isInRange(offset) ?? true)
+    .map((record) => {
+      const value = control === null ? textOf(record.value) : null;
+      return {
+        offset: record.offset,
+        leaderEpoch: partitionLeaderEpoch(bytes),
+        timestampMs: record.timestamp,
+        key: control === null ? textOf(record.key) : null,
+        value,
+        headers: record.headers.map((header) => ({ key: header.key, value: textOf(header.value) })),
+        control,
+        isMine: control === null && isMessage(only?.mine ?? null, value, record.timestamp),
+      };
+    });
 }
 
 /** Returns whether a record is the user's message. No earlier record is, even if it has the same value. */

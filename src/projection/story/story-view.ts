@@ -28,8 +28,8 @@ export interface StoryView {
   readonly steps: readonly StoryStep[];
   /** The messages that are travelling, are waiting or were just lost, labelled or not. */
   readonly messages: readonly StoryMessage[];
-  /** The links on which too many messages travel to draw each. */
-  readonly busyLinks: readonly { readonly client: HostName; readonly server: HostName }[];
+  /** One request for each link on which too many messages travel to draw them all. */
+  readonly busyLinks: readonly StoryMessage[];
   /** The virtual time over which the stage draws an effect, such as the rise of the water. */
   readonly settleUs: number;
 }

@@ -21,6 +21,8 @@ import type { FocusView } from '../../projection/focus/focus-view.ts';
 import type { MetadataLogWatch, MetadataLogView } from '../../projection/metadata-log/metadata-log-view.ts';
 import type { LaneWatch } from '../../projection/focus/lanes-view.ts';
 import type { StoryView, StoryWatch } from '../../projection/story/story-view.ts';
+import type { PacePlan } from '../../projection/story/pace-plan.ts';
+import type { Pace } from '../../projection/story/play-plan.ts';
 
 /** Selects the run to open: the persisted run of an earlier page if there is one, or a requested run. */
 export type RunChoice =
@@ -68,6 +70,9 @@ export type ToRunWorker =
   | { readonly type: 'play' }
   | { readonly type: 'pause' }
   | { readonly type: 'speed'; readonly speed: Speed }
+  | { readonly type: 'pace'; readonly pace: Pace | null }
+  /** Plays to the given time at the current pace, and pauses there. */
+  | { readonly type: 'playTo'; readonly atUs: InstantUs }
   | { readonly type: 'stepToNextEvent'; readonly of: EventFilter }
   /** Fast-forwards to the given time and pauses there. */
   | { readonly type: 'runTo'; readonly atUs: InstantUs }
@@ -153,6 +158,9 @@ export type ToViewPort =
   | { readonly type: 'watchZnodes'; readonly host: string | null }
   | { readonly type: 'watchControllers'; readonly watch: ControllersWatch | null }
   | { readonly type: 'watchStory'; readonly watch: StoryWatch | null }
+  | { readonly type: 'watchPace'; readonly isWatched: boolean }
+  /** Asks for the time just after the story's next arrival or decision. */
+  | { readonly type: 'findNextStep'; readonly request: number }
   | { readonly type: 'watchMetadataLog'; readonly watch: MetadataLogWatch | null }
   | { readonly type: 'watchFocus'; readonly key: string | null; readonly lanes?: readonly LaneWatch[] }
   | { readonly type: 'watchClients'; readonly watch: ClientsWatch | null }
@@ -192,6 +200,8 @@ export type FromViewPort =
   | { readonly type: 'znodes'; readonly delta: ZnodesDelta }
   | { readonly type: 'controllers'; readonly view: ControllersView }
   | { readonly type: 'stageStory'; readonly view: StoryView }
+  | { readonly type: 'pacePlan'; readonly plan: PacePlan }
+  | { readonly type: 'nextStep'; readonly request: number; readonly atUs: InstantUs | null }
   | { readonly type: 'metadataLog'; readonly view: MetadataLogView | null }
   | { readonly type: 'focus'; readonly view: FocusView }
   | { readonly type: 'clients'; readonly view: ClientsView }

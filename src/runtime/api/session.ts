@@ -27,6 +27,8 @@ import type { LaneWatch } from '../../projection/focus/lanes-view.ts';
 import type { StageView } from '../../scenario/links/view-state.ts';
 import type { LocalizedText } from '../../engine/kernel/language.ts';
 import type { StoryView, StoryWatch } from '../../projection/story/story-view.ts';
+import type { PacePlan } from '../../projection/story/pace-plan.ts';
+import type { Pace } from '../../projection/story/play-plan.ts';
 
 /**
  * The page's interface to a run: it controls playback, sends commands and receives view deltas. One implementation runs
@@ -44,6 +46,12 @@ export interface Session extends TimeTravel {
   pause(): void;
   /** Sets the number of virtual seconds per real second. */
   setSpeed(speed: Speed): void;
+  /** Makes playback slow down and hurry as a plan says, until the next command. Null keeps the speed constant. */
+  setPace(pace: Pace | null): void;
+  /** Subscribes Auto to `pacePlan` updates for the watched story. */
+  watchPace(isWatched: boolean): void;
+  /** Plays to the story's next arrival or decision, or else to the next event, and pauses. */
+  playToNextStep(): void;
   /** Sets the minimum interval between views during playback. The default, 0, sends a view on every frame. */
   throttleViews(leastPauseMs: number): void;
   /** Selects which in-flight messages the views include. The default is all. */
@@ -167,6 +175,8 @@ export interface SessionListener extends TimeListener {
   focus(view: FocusView): void;
   /** Delivers updates for `watchStory`. */
   stageStory(view: StoryView): void;
+  /** Delivers updates for `watchPace`. */
+  pacePlan(plan: PacePlan): void;
   /** Delivers updates for `watchClients`. */
   clients(view: ClientsView): void;
   /** Delivers updates for `watchMetrics`: all retained samples first, then each new one. */

@@ -17,12 +17,14 @@ import { RecordedRun } from '../history/recorded-run.ts';
 import { BranchView, ViewDiffer } from '../history/branch-view.ts';
 import { watchedPanels, type WatchedPanels } from './watched-panels.ts';
 import { isStop } from '../../projection/event-classes.ts';
+import { StoryPublisher } from './story-publisher.ts';
 
 /** Publishes a run to the page: the view at the head or at a past time, the open panels and the compared branch. */
 export class RunPublisher implements HistoryObserver {
   readonly samples = { everyUs: SAMPLE_US, take: (world: World): void => this.open().recorded.sample(world) };
   private readonly port: Port<FromViewPort, ToViewPort>;
   private readonly panels: WatchedPanels;
+  private readonly story: StoryPublisher;
   private readonly recordings = new WeakMap<BranchHistory, RecordedRun>();
   private shown: BranchView | null = null;
   /**
@@ -45,6 +47,7 @@ export class RunPublisher implements HistoryObserver {
       () => this.open().written(),
       { again: () => this.open().line.again(), because: (sent) => this.open().because(sent) },
     );
+    this.story = new StoryPublisher((message) => port.post(message));
     port.onMessage((message) => this.take(message));
   }
 
@@ -63,15 +66,18 @@ export class RunPublisher implements HistoryObserver {
     this.shown = back ?? new BranchView(line, recorded);
     this.course = null;
     this.panels.forget();
+    this.story.forget();
   }
 
   traced(record: TraceRecord): void {
     const { recorded, line } = this.open();
     recorded.traced(record, line.world);
+    this.story.traced(record);
   }
 
   sent(world: World, packets: readonly Packet[]): void {
     this.open().recorded.sent(world, packets);
+    this.story.sent(world, packets);
   }
 
   advanced(): void {
@@ -110,11 +116,16 @@ export class RunPublisher implements HistoryObserver {
         }
         this.requestPolling();
         this.publishChanges();
+        if (shown !== null && this.story.lookAhead(shown)) this.port.post({ type: 'readingOn' });
         return shown?.recorded.pack();
       case 'look':
         return shown === null ? undefined : this.look(shown, message.at);
       case 'watchMessages':
         return this.watchMessages(message.which);
+      case 'watchStory':
+      case 'watchPace':
+      case 'findNextStep':
+        return this.story.take(message, shown);
       case 'askWhy':
         return this.port.post({
           type: 'whyAnswered',
@@ -159,6 +170,7 @@ export class RunPublisher implements HistoryObserver {
 
   private show(shown: BranchView): void {
     this.panels.show(shown.world());
+    this.story.show(shown);
     const view = shown.project();
     this.tell(shown, view);
     this.read(shown, view);

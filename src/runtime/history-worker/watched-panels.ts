@@ -21,7 +21,18 @@ export interface WatchedPanels {
   readonly take: (
     message: Exclude<
       ToViewPort,
-      { type: 'want' | 'look' | 'askWhy' | 'readClientTrace' | 'watchReadings' | 'watchMessages' }
+      {
+        type:
+          | 'want'
+          | 'look'
+          | 'askWhy'
+          | 'readClientTrace'
+          | 'watchReadings'
+          | 'watchMessages'
+          | 'watchStory'
+          | 'watchPace'
+          | 'findNextStep';
+      }
     >,
     world: World | null,
   ) => void;

@@ -4,7 +4,7 @@ import type { IssuedCommand } from '../../engine/world/world-state.ts';
 import type { BranchId, TimeStatus } from '../api/time.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
 import { includesCommand, pendingCommands } from '../api/script.ts';
-import { READ_ONLY_COMMANDS } from '../api/read-only-commands.ts';
+import { READ_ONLY_COMMANDS } from '../../projection/read-only-commands.ts';
 
 /** A branch's commands since time zero, and the point where it forks from its parent. */
 export interface BranchState {

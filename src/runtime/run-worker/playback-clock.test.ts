@@ -15,6 +15,7 @@ async function played(pace: {
     nowUs: () => nowUs,
     advance: async (toUs) => void (nowUs = Math.min(toUs, nowUs + pace.mostUs)),
     changed: () => undefined,
+    lastCommandId: () => -1,
     hasStopped: () => false,
   });
   run.begin(true);
@@ -48,6 +49,7 @@ test('fast-forwards in short steps to the exact target, unless paused', async ()
     nowUs,
     advance: async (toUs) => void edges.push(toUs),
     changed: () => undefined,
+    lastCommandId: () => -1,
     hasStopped: () => false,
   });
   let wallMs = 0;
@@ -74,6 +76,7 @@ test('a throttled frame advances the run in full, and a very long one by 200 ms 
     nowUs: () => nowUs,
     advance: async (toUs) => void (nowUs = toUs),
     changed: () => undefined,
+    lastCommandId: () => -1,
     hasStopped: () => false,
   });
   const after = async (wallMs: number): Promise<number> => {

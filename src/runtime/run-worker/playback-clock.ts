@@ -1,5 +1,6 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Speed } from '../api/session.ts';
+import { playFor, type Pace } from '../../projection/story/play-plan.ts';
 
 /** The cap on a frame's duration, for a busy computer or a hidden tab. */
 const MAX_FRAME_MS = 200;
@@ -7,6 +8,8 @@ const MAX_FRAME_MS = 200;
 const STEP_MS = 1200;
 /** The fast-forward rate limit, which keeps frames short enough to cancel it. */
 const MAX_US_PER_MS = 100_000;
+/** How long Auto holds the clock after a command, until the plan for its story arrives. */
+const PLAN_WAIT_MS = 500;
 /** The wall time over which the actual speed is measured. */
 const MEASUREMENT_WINDOW_MS = 1500;
 /** The actual speed is reported only below this fraction of the requested speed. */
@@ -15,6 +18,8 @@ const SLOW_THRESHOLD = 0.8;
 export interface PlaybackClockOptions {
   readonly nowUs: () => InstantUs;
   readonly advance: (toUs: InstantUs) => Promise<void>;
+  /** Returns the id of the latest command, or -1. */
+  readonly lastCommandId: () => number;
   /** Called when the playback status changes. */
   readonly changed: () => void;
   /** Called after a failed advance. Returns true if the run has stopped permanently. */
@@ -39,7 +44,12 @@ export class PlaybackClock {
   /** Incremented by every action that invalidates a pending search for the next event. */
   private orders = 0;
   /** The target and rate of the current step or fast-forward. */
-  private stopAt: { readonly atUs: InstantUs; readonly usPerMs: number } | null = null;
+  private stopAt: { readonly atUs: InstantUs; readonly usPerMs: number; readonly isPaced: boolean } | null = null;
+  private pace: Pace | null = null;
+  /** The wall time for which the plan has been out of date. */
+  private staleMs = 0;
+  /** The part of a microsecond that has been played. */
+  private fractionUs = 0;
   private readonly options: PlaybackClockOptions;
 
   constructor(options: PlaybackClockOptions) {
@@ -49,6 +59,10 @@ export class PlaybackClock {
   /** Whether a frame would advance the run. */
   get needsFrames(): boolean {
     return this.playing || this.stopAt !== null;
+  }
+
+  get isPaced(): boolean {
+    return this.pace !== null;
   }
 
   begin(playing: boolean): void {
@@ -70,6 +84,17 @@ export class PlaybackClock {
     this.options.changed();
   }
 
+  setPace(pace: Pace | null): void {
+    this.pace = pace;
+    this.staleMs = 0;
+  }
+
+  /** Plays to `atUs` and pauses. It follows Auto's plan where that slows down, and is quick elsewhere. */
+  playTo(atUs: InstantUs): void {
+    this.play(false);
+    if (atUs > this.options.nowUs()) this.stopThere(atUs, true);
+  }
+
   hold(): void {
     this.wasPlaying = this.playing;
     this.play(false);
@@ -81,12 +106,10 @@ export class PlaybackClock {
 
   /** Advances to the time that `found` resolves to and pauses there, unless another action intervened. */
   async stepTo(found: Promise<InstantUs | null>): Promise<void> {
-    const { nowUs } = this.options;
     const { orders } = this;
     const atUs = await found;
     if (atUs === null || orders !== this.orders) return;
-    this.stopAt = { atUs, usPerMs: Math.max(1000 * this.speed, Math.min(MAX_US_PER_MS, (atUs - nowUs()) / STEP_MS)) };
-    this.options.changed();
+    this.stopThere(atUs, false);
   }
 
   /**
@@ -103,10 +126,16 @@ export class PlaybackClock {
     // Skipped frames do not count while fast-forwarding, so that steps stay short.
     const elapsedMs = Math.min(this.stopAt === null ? MAX_FRAME_MS : MAX_FRAME_MS / 2, frameMs);
     this.lastWallMs = wallMs;
-    if (this.playing && !this.travelling) this.measure(wallMs, frameMs);
+    if (this.pace !== null) this.resetMeasurement();
+    else if (this.playing && !this.travelling) this.measure(wallMs, frameMs);
     if (!this.isIdle() || !this.needsFrames) return;
-    const aimUs = Math.floor(this.options.nowUs() + elapsedMs * (this.stopAt?.usPerMs ?? 1000 * this.speed));
-    this.advance(Math.min(aimUs, this.stopAt?.atUs ?? Infinity));
+    const pace = this.stopAt?.isPaced === false ? null : this.pace;
+    const isStale = pace !== null && pace.lastCommandId !== this.options.lastCommandId();
+    if (isStale && (this.staleMs += elapsedMs) < PLAN_WAIT_MS) return;
+    const speed = this.stopAt === null ? this.speed : this.stopAt.usPerMs / 1000;
+    const aimUs = playFor(isStale ? null : pace, speed, this.options.nowUs() + this.fractionUs, elapsedMs * 1000);
+    this.fractionUs = pace === null ? 0 : aimUs % 1;
+    this.advance(Math.min(Math.floor(aimUs), this.stopAt?.atUs ?? Infinity));
   }
 
   /** Advances a paused run by one microsecond, so that a command's effect becomes visible. */
@@ -122,6 +151,12 @@ export class PlaybackClock {
     this.orders += 1;
     await this.advancing;
     return work().finally(() => (this.travelling = false));
+  }
+
+  private stopThere(atUs: InstantUs, isPaced: boolean): void {
+    const usPerMs = Math.max(1000 * this.speed, Math.min(MAX_US_PER_MS, (atUs - this.options.nowUs()) / STEP_MS));
+    this.stopAt = { atUs, usPerMs, isPaced };
+    this.options.changed();
   }
 
   private resetMeasurement(): void {

@@ -40,8 +40,11 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
     advance: async (toUs) => {
       if (live === null) return;
       const pauseUs = pace.playing && pausesAtCaptions ? captionPauseUs(live, live.conductor.nowUs, toUs) : null;
-      await advance(live, pauseUs ?? toUs);
-      if (pauseUs !== null) pace.play(false);
+      // A scripted command starts a story, whose first steps Auto must not skip.
+      const scriptedUs = pace.isPaced ? (live.branches.open.pending[0]?.atUs ?? Infinity) : Infinity;
+      const untilUs = Math.min(pauseUs ?? toUs, scriptedUs);
+      await advance(live, untilUs);
+      if (untilUs === pauseUs) pace.play(false);
       // While the run plays, the conductor's sync points record the time.
       if (!pace.playing) savePosition();
     },
@@ -49,6 +52,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
       postStatus();
       savePosition();
     },
+    lastCommandId: () => live?.branches.open.commands.at(-1)?.id ?? -1,
     hasStopped: () => failureReported,
     isStarting: () => host !== 'workers',
   });
@@ -119,6 +123,10 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
         return pace.release(message.resumePlayback);
       case 'speed':
         return pace.setSpeed(message.speed);
+      case 'pace':
+        return pace.setPace(message.pace);
+      case 'playTo':
+        return pace.playTo(message.atUs);
       case 'close':
         savePosition();
         void closeRun(live).then(() => port.post({ type: 'closed' }));
@@ -192,6 +200,8 @@ type OpenMessage = Exclude<
       | 'hold'
       | 'release'
       | 'speed'
+      | 'pace'
+      | 'playTo'
       | 'close'
       | 'command';
   }

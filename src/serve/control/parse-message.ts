@@ -103,6 +103,8 @@ const message = variants('a message', 'type', {
       }),
     ),
   },
+  watchPace: { isWatched: flag },
+  findNextStep: { request: number },
   watchMetadataLog: { watch: nullable(object({ host: nullable(name), hidesRoutine: flag })) },
   watchFocus: {
     key: nullable(name),

@@ -7,6 +7,8 @@ import { BranchView, ViewDiffer } from '../../runtime/history/branch-view.ts';
 import { RecordedRun } from '../../runtime/history/recorded-run.ts';
 import { fixtureSession, INITIAL_STATUS } from '../fixtures/fixture-session.ts';
 import type { LaneWatch } from '../../projection/focus/lanes-view.ts';
+import type { StoryWatch } from '../../projection/story/story-view.ts';
+import { BranchStory } from '../../runtime/history/branch-story.ts';
 
 /** Runs a branch in this thread and publishes it to a page, as the history Worker does. */
 export class LearnerSession {
@@ -17,6 +19,8 @@ export class LearnerSession {
   private publishedTime = '';
   private lanes: readonly LaneWatch[] | undefined;
   private focus: string | null = null;
+  private storyWatch: StoryWatch | null = null;
+  private story: BranchStory | null = null;
 
   /** The page's side of the session. The methods that no learner uses are the fixture's. */
   readonly api: Session = {
@@ -33,6 +37,10 @@ export class LearnerSession {
       this.lanes = lanes;
       this.focus = key;
       this.publishFocus();
+    },
+    watchStory: (watch) => {
+      this.storyWatch = watch;
+      this.publishStory();
     },
     send: (command) => Promise.resolve(this.issue(command)),
     requestExplanation: (question) => Promise.resolve(this.shown.explain(question)),
@@ -52,8 +60,14 @@ export class LearnerSession {
     const { line, recorded } = this.shown;
     const untilUs = Math.max(this.openedUs, this.nowUs + ms * 1000);
     line.run(untilUs, {
-      trace: (record) => recorded.traced(record, line.world),
-      packets: (packets) => recorded.sent(line.world, packets),
+      trace: (record) => {
+        recorded.traced(record, line.world);
+        if (this.story?.line === line) this.story.traced(record);
+      },
+      packets: (packets) => {
+        recorded.sent(line.world, packets);
+        if (this.story?.line === line) this.story.sent(line.world, packets);
+      },
     });
     this.shown.lookAt(untilUs);
   }
@@ -78,6 +92,14 @@ export class LearnerSession {
     this.publishedTime = time;
     this.listener?.view(this.differ.next(this.shown.project()));
     this.publishFocus();
+    this.publishStory();
+  }
+
+  private publishStory(): void {
+    const { storyWatch: watch, shown } = this;
+    if (this.story?.line !== shown.line || this.story.watch !== watch)
+      this.story = watch === null ? null : new BranchStory(shown.line, watch);
+    if (this.story !== null) this.listener?.stageStory(this.story.viewAt(shown.world()));
   }
 
   private publishFocus(): void {

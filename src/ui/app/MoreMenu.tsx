@@ -94,7 +94,7 @@ export function MoreMenu({ isPhone = false, showLegend }: MoreMenuProps) {
       { icon: 'book', text: strings.glossary.title, press: opens('glossary') },
       { icon: 'info', text: strings.shortcuts.title, press: opens('shortcuts') },
     ],
-    isPhone ? ifManaged(...timing) : [],
+    isPhone && isDetailed ? ifManaged(...timing) : [],
   ];
   const actions = groups.flatMap((group) => group.map((action, i) => (i === 0 ? { heading: '', ...action } : action)));
   return (

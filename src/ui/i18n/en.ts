@@ -21,6 +21,7 @@ import { terminalEn } from './terminal-en.ts';
 import { controlPlaneEn } from './control-plane-en.ts';
 import { modesEn } from './modes-en.ts';
 import { zonesEn } from './zones-en.ts';
+import { storyEn } from './story-en.ts';
 
 /** The English strings, except those loaded with lazy panels. They define the shape of every dictionary. */
 export const en = {
@@ -60,6 +61,7 @@ export const en = {
   },
   timing: { classroom: 'Slow motion', kafka: 'Real time' },
   stage: stageEn,
+  story: storyEn,
   controlPlane: controlPlaneEn,
   modes: modesEn,
   menu: menuEn,

@@ -22,6 +22,7 @@ import { terminalKo } from './terminal-ko.ts';
 import { controlPlaneKo } from './control-plane-ko.ts';
 import { modesKo } from './modes-ko.ts';
 import { zonesKo } from './zones-ko.ts';
+import { storyKo } from './story-ko.ts';
 
 export const ko: Dictionary = {
   appName: 'highwater',
@@ -60,6 +61,7 @@ export const ko: Dictionary = {
   },
   timing: { classroom: '슬로 모션', kafka: '실시간' },
   stage: stageKo,
+  story: storyKo,
   controlPlane: controlPlaneKo,
   modes: modesKo,
   menu: menuKo,

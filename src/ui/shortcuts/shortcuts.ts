@@ -3,7 +3,7 @@ import { SPEEDS } from '../../runtime/api/session.ts';
 import { ANY_EVENT } from '../../runtime/api/time.ts';
 import { openPanels, showPanel, showView } from '../../app/store/panels.ts';
 import { setUiState, type DialogName } from '../../app/store/playground-store.ts';
-import { isTimeAdvancing } from '../../app/store/selectors.ts';
+import { isSimple, isTimeAdvancing } from '../../app/store/selectors.ts';
 import { PANEL_TABS } from '../../scenario/links/view-state.ts';
 import type { Dictionary } from '../i18n/en.ts';
 
@@ -30,7 +30,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { id: 'sheet', keys: ['?'], yieldsTo: 'typing', press: dialogOpener('shortcuts'), needsFullPage: true },
   { id: 'glossary', keys: ['g'], yieldsTo: 'typing', press: dialogOpener('glossary'), needsFullPage: true },
   { id: 'play', keys: [' '], yieldsTo: 'control', press: playOrPause },
-  { id: 'next', keys: ['n'], yieldsTo: 'typing', press: ({ session }) => session.stepToNextEvent(ANY_EVENT) },
+  { id: 'next', keys: ['n'], yieldsTo: 'typing', press: nextEvent },
   { id: 'previous', keys: ['p'], yieldsTo: 'typing', press: ({ session }) => session.stepToPreviousEvent(ANY_EVENT) },
   {
     id: 'slower',
@@ -77,6 +77,11 @@ function dialogOpener(dialog: DialogName): (playground: Playground) => void {
 function playOrPause({ store, session }: Playground): void {
   if (isTimeAdvancing(store.getState())) session.pause();
   else session.play();
+}
+
+function nextEvent({ store, session }: Playground): void {
+  if (isSimple(store.getState())) session.playToNextStep();
+  else session.stepToNextEvent(ANY_EVENT);
 }
 
 function changeSpeed({ store, session }: Playground, by: 1 | -1): void {

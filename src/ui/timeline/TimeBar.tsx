@@ -1,5 +1,4 @@
 import { isSimple } from '../../app/store/selectors.ts';
-import { SPEEDS } from '../../runtime/api/session.ts';
 import { Icon } from '../components/Icon.tsx';
 import { ActionMenu } from '../components/MenuButton.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
@@ -7,18 +6,18 @@ import { clockText } from '../layout/timeline-layout.ts';
 import { useTimingActions } from './playback-actions.ts';
 import { Timeline } from './Timeline.tsx';
 import { Transport } from './Transport.tsx';
+import { PaceMenu, PaceNote } from './PaceMenu.tsx';
 
-/** The row below the stage, with the playback controls, the timeline and the timing menu. */
+/** The row below the stage, with the playback controls, the timeline and the pace or the timing. */
 export function TimeBar() {
-  const strings = useStrings();
   const { manageRun } = usePage().playground.session.can;
-  const hasNote = usePlayground((state) => isSimple(state) && state.view.run.timing === 'classroom');
+  const hasPace = usePlayground(isSimple);
   return (
     <div className="time">
       <Transport />
       <Timeline />
-      {hasNote ? <p className="timing-note">{strings.timeline.stretched}</p> : null}
-      {manageRun ? <TimingMenu /> : <HistoryNote />}
+      {manageRun && hasPace ? <PaceNote /> : null}
+      {manageRun ? hasPace ? <PaceMenu /> : <TimingMenu /> : <HistoryNote />}
     </div>
   );
 }
@@ -34,28 +33,13 @@ function HistoryNote() {
   );
 }
 
-/** Selects the timing. In Simple it also selects the playback speed. */
+/** Restarts the run with another timing profile. */
 function TimingMenu() {
-  const { session } = usePage().playground;
   const strings = useStrings();
-  const name = strings.timing[usePlayground((state) => state.view.run.timing)];
-  const current = usePlayground((state) => state.status?.speed ?? 1);
-  const hasSpeeds = usePlayground(isSimple);
+  const text = strings.timing[usePlayground((state) => state.view.run.timing)];
   const timings = useTimingActions();
-  const speeds = (hasSpeeds ? SPEEDS : []).map((speed, i) => ({
-    ...(i === 0 ? { heading: strings.timeline.speed } : {}),
-    text: strings.timeline.speedOf(String(speed)),
-    isChosen: speed === current,
-    press: () => session.setSpeed(speed),
-  }));
-  const text = hasSpeeds && current !== 1 ? `${name}, ${strings.timeline.speedOf(String(current))}` : name;
   return (
-    <ActionMenu
-      className="btn timing-menu"
-      label={strings.timeline.timing(text)}
-      opens="up"
-      actions={[...timings, ...speeds]}
-    >
+    <ActionMenu className="btn timing-menu" label={strings.timeline.timing(text)} opens="up" actions={timings}>
       <Icon name="clock" size={14} />
       <span className="btn-word">{text}</span>
       <Icon name="chevronDown" size={10} />

@@ -34,6 +34,20 @@ export function Transport() {
         <Icon name={isPlaying ? 'pause' : 'play'} size={14} />
         <span className="btn-word">{label}</span>
       </button>
+      {manageRun && !isDetailed ? (
+        <button
+          type="button"
+          className="btn next-event"
+          disabled={isOff}
+          onClick={() => session.playToNextStep()}
+          aria-label={strings.story.pace.nextEvent}
+          title={strings.story.pace.nextEventHint}
+          aria-keyshortcuts="n"
+        >
+          <Icon name="next" size={14} />
+          <span className="btn-word">{strings.story.pace.nextEvent}</span>
+        </button>
+      ) : null}
       {manageRun ? (
         <button
           type="button"

@@ -8,6 +8,8 @@ import { StageSkeleton } from './StageSkeleton.tsx';
 import { SimpleStage } from '../simple/SimpleStage.tsx';
 import { simpleFormOf } from '../../layout/simple-layout.ts';
 import { DetailedStage, PartitionsStage } from './lazy-chunks.ts';
+import { useStorySubscription } from './use-story.ts';
+import { currentPaceSegment } from '../../../app/store/auto-pace.ts';
 
 /**
  * Draws the cluster: the control plane, the brokers with their tanks, the clients at the sides, and the messages between
@@ -19,9 +21,11 @@ export function Stage({ isEmbedded = false }: { readonly isEmbedded?: boolean })
   const isLoading = usePlayground(isAwaitingFirstView);
   const level = usePlayground((state) => state.uiState.level);
   const topic = usePlayground((state) => (showsPartitions(state) ? focusPartition(state)?.topic : undefined));
+  const isHurrying = usePlayground((state) => currentPaceSegment(state)?.isWait === true);
   useFocusSubscription();
+  useStorySubscription();
   return (
-    <div ref={frame} className="stage-frame">
+    <div ref={frame} className={isHurrying ? 'stage-frame hurrying' : 'stage-frame'}>
       <StageAnnouncer />
       {size === null || size.width < 60 || size.height < 60 ? null : isLoading ? (
         <StageSkeleton size={size} />

@@ -1,0 +1,52 @@
+import { segmentAt, type Pace } from '../../projection/story/play-plan.ts';
+import type { PaceSegment } from '../../projection/story/pace-plan.ts';
+import type { Session } from '../../runtime/api/session.ts';
+import type { PlaygroundState, PlaygroundStore } from './playground-store.ts';
+
+/** Faster than this, the machines' Workers could not keep up. */
+const MAX_SPEED = 30;
+/** The page learns a few frames late that a task needs the learner, and little time must pass in those frames. */
+const MAX_LESSON_SPEED = 5;
+const CAPTION_READING_US = 6_000_000;
+
+/** Returns whether Auto sets the pace. Detailed has no story, and a served cluster stays in real time. */
+export function isAutoPace({ chosenSpeed, offersAutoPace, uiState, status }: PlaygroundState): boolean {
+  return chosenSpeed === null && offersAutoPace && uiState.level === 'simple' && status?.host !== 'served';
+}
+
+/** Returns the part of Auto's plan that changes the speed at the displayed time, if any. */
+export function currentPaceSegment(state: PlaygroundState): PaceSegment | null {
+  return segmentAt(paceOf(state), state.baseSpeed, state.view.nowUs);
+}
+
+/** Keeps the session at the speed that the user chose, or on Auto's plan. Returns an unsubscribe function. */
+export function followPace(store: PlaygroundStore, session: Session): () => void {
+  let pace: Pace | null = null;
+  let isWatched = false;
+  return store.subscribe((state, before) => {
+    const hasOpened = before.phase === 'loading' && state.phase !== 'loading';
+    const speed = state.chosenSpeed ?? state.baseSpeed;
+    const [next, isAuto] = [paceOf(state), isAutoPace(state)];
+    const isNewPace = hasOpened || next?.segments !== pace?.segments || next?.maxSpeed !== pace?.maxSpeed;
+    const isNewWatch = isAuto !== isWatched;
+    [pace, isWatched] = [next, isAuto];
+    if (isNewWatch) session.watchPace(isAuto);
+    if (isNewPace) session.setPace(next);
+    if (speed !== (hasOpened ? state.status?.speed : (before.chosenSpeed ?? before.baseSpeed))) session.setSpeed(speed);
+  });
+}
+
+function paceOf(state: PlaygroundState): Pace | null {
+  const { pacePlan, stageStory } = state;
+  return pacePlan === null || stageStory === null || !isAutoPace(state)
+    ? null
+    : { ...pacePlan, maxSpeed: maxSpeedOf(state) };
+}
+
+function maxSpeedOf({ uiState, story, view }: PlaygroundState): number {
+  const caption = story?.captions.findLast(({ atMs }) => atMs * 1000 <= view.nowUs);
+  const isReading =
+    caption !== undefined && caption.text.en !== '' && view.nowUs - caption.atMs * 1000 < CAPTION_READING_US;
+  if (isReading || uiState.awaitsLearner) return 1;
+  return uiState.lesson === null ? MAX_SPEED : MAX_LESSON_SPEED;
+}

@@ -1,0 +1,25 @@
+import { mapGet } from '../../engine/kernel/persistent-map.ts';
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { Packet } from '../../engine/machine/contract.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import { unusualLinksOf } from '../links.ts';
+
+/** Returns whether the server still holds a request that has arrived. A paused process has not read it yet. */
+export function isHeldByServer({ runners }: World, { to, toSocket, message }: Packet): boolean {
+  const state = runners[to]?.state;
+  const socket = state === undefined ? undefined : mapGet(state.sockets, String(toSocket));
+  const process = state?.process.state;
+  if (socket === undefined || message?.kind !== 'request') return false;
+  if (state?.process.status === 'paused') return true;
+  if (process?.kind !== 'kafka' && process?.kind !== 'kraft') return false;
+  const accepted = mapGet(process.state.connections, String(socket.connection));
+  return [accepted?.current, ...(accepted?.waiting ?? [])].some((one) => one?.correlationId === message.correlationId);
+}
+
+/** Returns the packets that were sent into a cut link since a time. */
+export function heldPacketsSince({ runners, nowUs }: World, sinceUs: InstantUs): readonly Packet[] {
+  return runners
+    .flatMap(unusualLinksOf)
+    .flatMap(({ link }) => link.held)
+    .filter(({ sentUs }) => sinceUs <= sentUs && sentUs < nowUs);
+}

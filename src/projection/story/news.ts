@@ -1,0 +1,246 @@
+import type { BrokerId, HostName } from '../../engine/kernel/units.ts';
+import type { TraceRecord } from '../../engine/machine/contract.ts';
+import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
+import type { PartitionKey, TraceEvent } from '../view.ts';
+import type { DescribedPacket } from './describe-packet.ts';
+import type { MessagePart } from './message-part.ts';
+import type { MessageContent, StoryCause, StoryWatch } from './story-view.ts';
+import type { StoryFrame } from './story-frame.ts';
+
+/** The events that a story waits for and slows down at, by the stage that shows them. */
+const DECISIONS: Readonly<Partial<Record<TraceEvent['type'], StoryWatch['stage'] | 'both'>>> = {
+  BrokerSessionExpired: 'both',
+  ZooKeeperSessionClosed: 'both',
+  LeaderElected: 'both',
+  IsrChanged: 'both',
+  PartitionsAdded: 'partitions',
+  ControllerActivated: 'replicas',
+  ControllerElected: 'replicas',
+  ZooKeeperLeaderEstablished: 'replicas',
+  BrokerUnfenced: 'replicas',
+  LogTruncated: 'replicas',
+  GroupMemberRemoved: 'partitions',
+  GroupAssigned: 'partitions',
+  ShareMemberRemoved: 'partitions',
+  TransactionTimedOut: 'partitions',
+};
+const SILENCING: ReadonlySet<TraceEvent['type']> = new Set(['ProcessKilled', 'PoweredOff', 'ProcessPaused', 'LinkCut']);
+const EXPIRING: ReadonlySet<TraceEvent['type']> = new Set([
+  'BrokerSessionExpired',
+  'ZooKeeperSessionClosed',
+  'GroupMemberRemoved',
+  'ShareMemberRemoved',
+]);
+/** These messages are sent only when something changes. */
+const ALWAYS_NEWS: ReadonlySet<MessageContent['kind']> = new Set([
+  'diverged',
+  'redirect',
+  'alterIsr',
+  'brokersChanged',
+  'join',
+  'rejoin',
+  'leave',
+  'assign',
+  'revoke',
+  'committedOffsets',
+]);
+const TRANSACTION_APIS: ReadonlySet<string> = new Set([
+  'InitProducerId',
+  'AddPartitionsToTxn',
+  'TxnOffsetCommit',
+  'EndTxn',
+]);
+/** The heartbeats of this many live machines are labelled, for contrast with the silent one. */
+const LABELLED_HEARTBEATS = 2;
+
+/** `hidden` messages are routine traffic that the stage omits. */
+export interface Judgement {
+  readonly part: MessagePart;
+  readonly prominence: 'labelled' | 'quiet' | 'hidden';
+}
+
+/** Decides which messages and events change something, from what each machine has been told so far. */
+export class News {
+  private readonly watch: StoryWatch;
+  private readonly cause: StoryCause | null;
+  private readonly hosts: readonly HostName[];
+  private readonly servers: Servers;
+  /** The link on which a machine has fallen silent, until its session expires. */
+  private silentLink: 'session' | 'coordinator' | null = null;
+  private heartbeatCount = 0;
+  /** The controller's latest decision about the partition in focus, and the brokers that it has been sent to. */
+  private decision: { readonly host: HostName; readonly content: MessageContent; readonly told: Set<HostName> } | null =
+    null;
+  /** What the clients' metadata may still lack. */
+  private elected: { readonly key: PartitionKey; readonly leader: BrokerId } | null = null;
+  private partitionCount: number | null = null;
+  private changeCount = 0;
+  /** The connection that each machine last used for a partition, and how far the story has shown it. */
+  private readonly links = new Map<string, { readonly connection: string; phase: 'new' | 'asked' | 'known' }>();
+  private readonly revoked = new Map<HostName, readonly PartitionKey[]>();
+  private readonly told = new Set<string>();
+
+  constructor(watch: StoryWatch, { cause, hosts }: StoryFrame, servers: Servers) {
+    this.watch = watch;
+    this.cause = cause;
+    this.hosts = hosts;
+    this.servers = servers;
+  }
+
+  /** Returns whether the event is a decision. */
+  takeEvent({ id, host, event }: TraceRecord): boolean {
+    if (SILENCING.has(event.type) && this.isInStory(id.atUs))
+      this.silentLink = brokerIdOf(this.servers, host) === null ? 'coordinator' : 'session';
+    if (EXPIRING.has(event.type)) this.silentLink = null;
+    if (event.type === 'PartitionsAdded') {
+      this.partitionCount = event.partitionCount;
+      this.changeCount += 1;
+    }
+    // A new partition's first leader replaces nobody.
+    if (event.type === 'LeaderElected' && event.leaderEpoch === 0) return false;
+    if (event.type === 'LeaderElected' || event.type === 'IsrChanged') this.takeDecision(host, event);
+    if (event.type === 'ZooKeeperSessionClosed') return event.ephemerals.length > 0 && this.isFirst(event.sessionId);
+    const stage = DECISIONS[event.type];
+    return stage === 'both' || stage === this.watch.stage;
+  }
+
+  /** `request` is what a response answers. */
+  judge(message: DescribedPacket, part: MessagePart, request: Judgement | null): Judgement {
+    const { content } = part;
+    const as = (isNews: boolean, otherwise: Judgement['prominence'], told = content): Judgement => ({
+      part: told === content ? part : { ...part, content: told },
+      prominence: isNews ? 'labelled' : otherwise,
+    });
+    if (content.kind === 'assign' || content.kind === 'diverged') this.renewLinks(message.client, part);
+    if (content.kind === 'revoke') this.revoked.set(message.client, content.partitions);
+    if (ALWAYS_NEWS.has(content.kind)) return as(true, 'quiet');
+    if (content.kind === 'release') {
+      const partitions = (this.revoked.get(message.client) ?? []).filter((key) => !content.partitions.includes(key));
+      if (partitions.length === 0) return as(false, 'hidden', { link: 'coordinator', kind: 'heartbeat' });
+      this.revoked.delete(message.client);
+      return as(true, 'quiet', { ...content, partitions });
+    }
+    if (content.kind === 'heartbeat' || request?.part.content.kind === 'heartbeat') {
+      if (this.silentLink !== content.link) return as(false, 'hidden');
+      const isFirst = !message.isResponse && this.isFirst(`heartbeat ${message.client}`);
+      return as(isFirst && this.heartbeatCount++ < LABELLED_HEARTBEATS, 'quiet');
+    }
+    switch (content.link) {
+      case 'records':
+        return as(this.isNewOnLink(message, part, request), 'quiet');
+      case 'metadata':
+        return as(this.isNewMetadata(message, part), 'hidden');
+      case 'coordinator':
+        return as(this.isTransactionStep(message), 'quiet');
+      default: {
+        const told = this.controlNews(message, content);
+        return as(told !== null, 'hidden', told ?? content);
+      }
+    }
+  }
+
+  /** Makes a follower's next Fetch a step, because that is how the leader learns what it has received. */
+  expectFetch(client: HostName, key: PartitionKey | null): void {
+    if (brokerIdOf(this.servers, client) !== null) this.told.delete(`confirmed ${client} ${key}`);
+  }
+
+  private takeDecision(host: HostName, event: Extract<TraceEvent, { type: 'LeaderElected' | 'IsrChanged' }>): void {
+    const { leader, isr } = event;
+    const key = `${event.topic}-${event.partition}`;
+    const isNewLeader = event.type === 'LeaderElected';
+    if (isNewLeader && leader >= 0) {
+      this.elected = { key, leader };
+      this.changeCount += 1;
+    }
+    // A leader that asked for the change has it in the response to AlterPartition.
+    if (key !== this.watch.focus || (!isNewLeader && event.by === 'leader')) return;
+    const before = this.decision;
+    const isUntoldElection = before?.told.size === 0 && 'isNewLeader' in before.content && before.content.isNewLeader;
+    const content = { link: 'controller', kind: 'partitionState', leader, isr } as const;
+    this.decision = { host, content: { ...content, isNewLeader: isNewLeader || isUntoldElection }, told: new Set() };
+  }
+
+  /** Returns what a message between a broker and the control plane tells, or null if it is routine. */
+  private controlNews(message: DescribedPacket, content: MessageContent): MessageContent | null {
+    const { decision } = this;
+    if (content.kind === 'partitionState') {
+      const isElected = message.api === 'LeaderAndIsr' ? this.elected?.leader === content.leader : content.isNewLeader;
+      const isFirst = this.isFirst(`${message.api} ${message.server} ${content.leader} ${content.isr.join()}`);
+      return isFirst || message.api === 'AlterPartition' ? { ...content, isNewLeader: isElected } : null;
+    }
+    if (message.api !== 'Fetch')
+      return !message.isResponse && this.isFirst(`${message.api} ${message.client}`) ? content : null;
+    // A decision is traced when it is committed, so the next response brings the high watermark that applies it.
+    if (!message.isResponse || decision?.host !== message.server || decision.told.has(message.client)) return null;
+    decision.told.add(message.client);
+    return decision.content;
+  }
+
+  /** The first request on a new connection for a partition is a step, and so is the first response with content. */
+  private isNewOnLink(
+    message: DescribedPacket,
+    { key, content, error }: MessagePart,
+    request: Judgement | null,
+  ): boolean {
+    const { client, server, packet, isResponse, sentUs } = message;
+    if (content.kind === 'marker')
+      return (!content.isCommit || this.told.has('EndTxn')) && this.isInStory(sentUs) && this.isFirst(`marker ${key}`);
+    if (content.kind === 'other') return false;
+    if (content.kind === 'shareAcknowledge')
+      return this.hosts.includes(client) && this.isInStory(sentUs) && this.isFirst(content.type);
+    const name = `${client} ${key}`;
+    let link = this.links.get(name);
+    if (isResponse) {
+      if (error !== null) return this.isInStory(sentUs) && this.isFirst(`${name} ${server} ${error}`);
+      if (content.kind === 'acknowledgment' && request?.prominence === 'labelled') return true;
+      if (link?.phase !== 'asked' || content.kind !== 'fetched' || content.records === null) return false;
+      link.phase = 'known';
+      return true;
+    }
+    const connection = `${server} ${packet.fromSocket}`;
+    if (link?.connection !== connection) {
+      // A producer may simply have had nothing for the partition lately.
+      const isIdle = link === undefined && content.kind === 'produce' && this.elected?.key !== key;
+      const isNew = this.isInStory(sentUs) && (!isIdle || this.hosts.includes(client));
+      link = { connection, phase: isNew ? 'new' : 'known' };
+      this.links.set(name, link);
+      this.told.add(`confirmed ${name}`);
+    }
+    if (link.phase !== 'new') return content.kind === 'fetch' && this.isFirst(`confirmed ${name}`);
+    link.phase = 'asked';
+    return true;
+  }
+
+  private renewLinks(client: HostName, { key, content }: MessagePart): void {
+    for (const one of content.kind === 'assign' ? content.partitions : [key]) this.links.delete(`${client} ${one}`);
+  }
+
+  private isNewMetadata({ client, isResponse }: DescribedPacket, { key, content }: MessagePart): boolean {
+    const answered = `metadata ${client} ${this.changeCount}`;
+    if (this.changeCount === 0 || this.told.has(answered)) return false;
+    if (!isResponse) return this.elected !== null && this.isFirst(`asked ${answered}`);
+    const isElected =
+      content.kind === 'leaderIs' && key === this.elected?.key && content.leader === this.elected.leader;
+    const isGrown = content.kind === 'partitionCount' && content.count === this.partitionCount;
+    return (isElected || isGrown) && this.isFirst(answered);
+  }
+
+  /** Only the first transaction of the client that was acted on is labelled, because a processor never stops. */
+  private isTransactionStep({ api, client, isResponse, sentUs }: DescribedPacket): boolean {
+    return (
+      !isResponse &&
+      TRANSACTION_APIS.has(api) &&
+      this.hosts.includes(client) &&
+      this.isInStory(sentUs) &&
+      this.isFirst(api)
+    );
+  }
+
+  private isInStory(atUs: number): boolean {
+    return this.cause !== null && atUs >= this.cause.atUs;
+  }
+
+  private isFirst(step: string): boolean {
+    return !this.told.has(step) && this.told.add(step).has(step);
+  }
+}

@@ -1,0 +1,83 @@
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import { LOST_SETTLES } from './project-story.ts';
+import type { StoryStep } from './story-view.ts';
+
+/** The wall time that Auto gives a labelled trip, an effect, a lost message and, at most, a wait. */
+const TRIP_US = 1_400_000;
+const EFFECT_US = 500_000;
+const LOSS_US = 2_000_000;
+const WAIT_US = 2_000_000;
+/** A wait that is too short to be named is cut to this. */
+const PAUSE_US = 700_000;
+const NAMED_WAIT_US = 3_000_000;
+
+/** An interval of virtual time that Auto plays at a speed of its own. */
+export interface PaceSegment {
+  readonly fromUs: InstantUs;
+  readonly untilUs: InstantUs;
+  /** Virtual time per wall time. */
+  readonly speed: number;
+  /** Whether it compresses a wait that is long enough to name. */
+  readonly isWait: boolean;
+  /** The step that it shows, or that a wait ends with. */
+  readonly step: StoryStep;
+}
+
+/** How to play the coming part of a run, as long as no command is issued. */
+export interface PacePlan {
+  /** The id of the latest command that the plan knows, or -1. */
+  readonly lastCommandId: number;
+  /** Ascending and disjoint. */
+  readonly segments: readonly PaceSegment[];
+}
+
+/**
+ * Slows down for each step. If `causeUs` is given, the waits from that time up to the last step are compressed.
+ * `settleUs` is the virtual time over which the stage draws an effect.
+ */
+export function paceSegments(
+  steps: readonly StoryStep[],
+  settleUs: number,
+  causeUs: InstantUs | null,
+): readonly PaceSegment[] {
+  const spans = steps.flatMap((step) => spansOf(step, settleUs));
+  const edges = [
+    ...new Set([...(causeUs === null ? [] : [causeUs]), ...spans.flatMap((one) => [one.fromUs, one.untilUs])]),
+  ];
+  edges.sort((a, b) => a - b);
+  return edges.flatMap((fromUs, i) => {
+    const untilUs = edges[i + 1];
+    if (untilUs === undefined) return [];
+    const [slowest] = spans
+      .filter((span) => span.fromUs <= fromUs && untilUs <= span.untilUs)
+      .sort((a, b) => a.speed - b.speed);
+    if (slowest !== undefined) return [{ ...slowest, fromUs, untilUs }];
+    const next = spans.filter((span) => span.fromUs === untilUs);
+    const step = (next.find((span) => span.step.kind === 'decision') ?? next[0])?.step;
+    const waitUs = untilUs - fromUs;
+    if (causeUs === null || step === undefined || waitUs <= PAUSE_US) return [];
+    const isWait = waitUs >= NAMED_WAIT_US;
+    return [{ fromUs, untilUs, speed: waitUs / (isWait ? WAIT_US : PAUSE_US), isWait, step }];
+  });
+}
+
+function spansOf(step: StoryStep, settleUs: number): readonly PaceSegment[] {
+  const span = (fromUs: InstantUs, lengthUs: number, wallUs: number): PaceSegment => ({
+    fromUs,
+    untilUs: fromUs + lengthUs,
+    speed: lengthUs / wallUs,
+    isWait: false,
+    step,
+  });
+  if (step.kind === 'decision') return [span(step.atUs, settleUs, EFFECT_US)];
+  const { state, sentUs, arrivesUs } = step.message;
+  if (state === 'lost') return [span(step.atUs, settleUs * LOST_SETTLES, LOSS_US)];
+  // A trip on a slowed link takes as long as a wait.
+  const tripUs = arrivesUs - sentUs;
+  return [span(sentUs, tripUs, Math.max(TRIP_US, Math.min(WAIT_US, tripUs))), span(arrivesUs, settleUs, EFFECT_US)];
+}
+
+/** Returns the time of a step's arrival or decision. */
+export function outcomeUsOf(step: StoryStep): InstantUs {
+  return step.kind === 'message' && step.message.state !== 'lost' ? step.message.arrivesUs : step.atUs;
+}

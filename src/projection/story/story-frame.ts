@@ -1,0 +1,86 @@
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import { hasTarget, type Command } from '../../engine/world/command.ts';
+import type { IssuedCommand, World } from '../../engine/world/world-state.ts';
+import { shortened } from '../focus/log-records.ts';
+import { READ_ONLY_COMMANDS } from '../read-only-commands.ts';
+import type { StoryCause } from './story-view.ts';
+
+/** How long after its cause a story can last. Kafka's longest default wait, a consumer's session, takes 45 s. */
+export const STORY_US = 60_000_000;
+/** One sample record is followed in each interval of this length. */
+export const SAMPLE_PERIOD_US = 8_000_000;
+/** A story is read from this long before its cause, to know the requests that already wait. */
+const LEAD_US = 10_000_000;
+/** A sent record is followed through an action that comes this soon after it. */
+const FOLLOW_US = 20_000_000;
+const CLICK_US = 2_000_000;
+/** A served cluster has a command for each request of a real client. */
+const MAX_SEARCHED = 1000;
+
+/** A record that a `produce` command gave to a producer. */
+export interface SentRecord {
+  readonly commandId: number;
+  readonly atUs: InstantUs;
+  readonly client: string;
+  readonly key: string | null;
+  readonly value: string | null;
+  /** The record's timestamp is at least this. */
+  readonly timestampMs: number;
+  /** False if the scenario's script sent it. */
+  readonly isMine: boolean;
+}
+
+/** What a story is about, which depends only on the commands so far and the time. */
+export interface StoryFrame {
+  readonly startUs: InstantUs;
+  readonly cause: StoryCause | null;
+  /** The machines that the cause names. One click can issue several commands. */
+  readonly hosts: readonly string[];
+  readonly sent: SentRecord | null;
+}
+
+export function storyFrameOf(world: World): StoryFrame {
+  const { nowUs } = world;
+  const actions = world.commands
+    .slice(-MAX_SEARCHED)
+    .filter(
+      ({ atUs, command }) => atUs <= nowUs && !READ_ONLY_COMMANDS.has(command.type) && !hasTarget(command, 'external'),
+    );
+  const last = actions.at(-1);
+  // The links of a served cluster are too short to see, and its traffic is too heavy to replay for long.
+  const leadUs = world.scenario.cluster.timing === 'fast' ? LEAD_US / 10 : LEAD_US;
+  if (last === undefined || nowUs - last.atUs >= STORY_US)
+    return { startUs: Math.max(0, nowUs - (nowUs % SAMPLE_PERIOD_US) - leadUs), cause: null, hosts: [], sent: null };
+  const { id, atUs, command } = last;
+  const produced = actions.findLast((one) => one.command.type === 'produce' && atUs - one.atUs < FOLLOW_US);
+  return {
+    startUs: Math.max(0, (produced ?? last).atUs - leadUs),
+    cause: { commandId: id, atUs, type: command.type, host: hostOf(command) },
+    hosts: actions.filter((one) => atUs - one.atUs < CLICK_US).flatMap((one) => hostOf(one.command) ?? []),
+    sent: produced === undefined ? null : sentRecordOf(world, produced),
+  };
+}
+
+export function isSameFrame(a: StoryFrame, b: StoryFrame): boolean {
+  return a.startUs === b.startUs && a.cause?.commandId === b.cause?.commandId;
+}
+
+function hostOf(command: Command): string | null {
+  if ('machine' in command) return command.machine;
+  if ('client' in command) return command.client ?? null;
+  return hasTarget(command, 'topology') && 'name' in command ? command.name : null;
+}
+
+function sentRecordOf({ scenario }: World, { id, atUs, command }: IssuedCommand): SentRecord | null {
+  if (command.type !== 'produce') return null;
+  const { client, key, value, timestampMs } = command;
+  return {
+    commandId: id,
+    atUs,
+    client,
+    key: key === null ? null : shortened(key),
+    value: value === null ? null : shortened(value),
+    timestampMs: timestampMs ?? scenario.cluster.epochMs + Math.floor(atUs / 1000),
+    isMine: !scenario.commands.some((one) => one.command.type === 'produce' && one.atMs * 1000 === atUs),
+  };
+}

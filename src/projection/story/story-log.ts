@@ -1,0 +1,86 @@
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
+import { defaultLink } from '../../engine/machine/network.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import { countBelow } from '../packed-list.ts';
+import { describePacket, type DescribedPacket } from './describe-packet.ts';
+import { isWatched } from './message-part.ts';
+import type { StoryWatch } from './story-view.ts';
+
+export type LogEntry = { readonly atUs: InstantUs } & (
+  | { readonly kind: 'trace'; readonly record: TraceRecord }
+  /** A machine closed its end of a connection. */
+  | { readonly kind: 'close'; readonly packet: Packet }
+  | { readonly kind: 'message'; readonly packet: Packet; readonly described: DescribedPacket }
+);
+
+/** A busier run than this loses the start of its story. */
+const MAX_ENTRIES = 40_000;
+
+/** The packets and trace events from which a story is told, for an interval of one branch. */
+export class StoryLog {
+  readonly watch: StoryWatch;
+  fromUs: InstantUs;
+  /** Sorted by time. An event comes before the messages of the same instant. */
+  private entries: LogEntry[];
+
+  constructor(watch: StoryWatch, fromUs: InstantUs, entries: LogEntry[] = []) {
+    this.watch = watch;
+    this.fromUs = fromUs;
+    this.entries = entries;
+  }
+
+  traced(record: TraceRecord): void {
+    const { event } = record;
+    if ('topic' in event && 'partition' in event && !isWatched(this.watch, `${event.topic}-${event.partition}`)) return;
+    this.add({ kind: 'trace', atUs: record.id.atUs, record });
+  }
+
+  /** Takes the packets of the window that starts at `world.nowUs`. */
+  sent(world: World, packets: readonly Packet[]): void {
+    for (const packet of packets) {
+      const atUs = packet.sentUs < world.nowUs ? retransmittedUs(world, packet) : packet.sentUs;
+      if (packet.kind === 'fin' || packet.kind === 'rst') this.add({ kind: 'close', atUs, packet });
+      const described = describePacket(world, this.watch, packet, atUs);
+      if (described !== null) this.add({ kind: 'message', atUs, packet, described });
+    }
+  }
+
+  between(fromUs: InstantUs, untilUs: InstantUs): readonly LogEntry[] {
+    return this.entries.slice(this.countBefore(fromUs), this.countBefore(untilUs));
+  }
+
+  /** Frees the entries before a time, once they make up half of the log. */
+  forgetBefore(atUs: InstantUs): void {
+    const count = this.countBefore(atUs);
+    if (count * 2 <= this.entries.length) return;
+    this.entries = this.entries.slice(count);
+    this.fromUs = atUs;
+  }
+
+  copyBefore(untilUs: InstantUs): StoryLog {
+    return new StoryLog(this.watch, this.fromUs, this.entries.slice(0, this.countBefore(untilUs)));
+  }
+
+  private countBefore(atUs: InstantUs): number {
+    return countBelow(this.entries, (entry) => entry.atUs, atUs);
+  }
+
+  /** The engine reports a window machine by machine, and where windows end depends on the frame rate. */
+  private add(entry: LogEntry): void {
+    const { entries } = this;
+    if (entries.length >= MAX_ENTRIES) entries.splice(0, MAX_ENTRIES / 4);
+    const before = entries.findLastIndex((other) => compare(other, entry) <= 0);
+    entries.splice(before + 1, 0, entry);
+  }
+}
+
+function compare(a: LogEntry, b: LogEntry): number {
+  if (a.atUs !== b.atUs) return a.atUs - b.atUs;
+  if (a.kind === 'trace' || b.kind === 'trace') return Number(b.kind === 'trace') - Number(a.kind === 'trace');
+  return a.packet.from - b.packet.from || a.packet.sequence - b.packet.sequence;
+}
+
+function retransmittedUs({ topology, nowUs }: World, { from, to, arrivesUs }: Packet): InstantUs {
+  return Math.max(nowUs, arrivesUs - defaultLink(topology, from, to).latencyUs);
+}

@@ -1,0 +1,82 @@
+import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import { share } from '../../projection/share.ts';
+import type { StoryView, StoryWatch } from '../../projection/story/story-view.ts';
+import type { FromViewPort, ToViewPort } from '../api/messages.ts';
+import { BranchStory } from '../history/branch-story.ts';
+import type { BranchView } from '../history/branch-view.ts';
+import { StoryScout } from '../history/story-scout.ts';
+
+type StoryRequest = Extract<ToViewPort, { type: 'watchStory' | 'watchPace' | 'findNextStep' }>;
+
+/** Sends Simple its story, and Auto its plan. Neither costs anything while it is not watched. */
+export class StoryPublisher {
+  private readonly post: (message: FromViewPort) => void;
+  private watch: StoryWatch | null = null;
+  private plansPace = false;
+  private story: BranchStory | null = null;
+  private scout: StoryScout | null = null;
+  private view: StoryView | undefined;
+
+  constructor(post: (message: FromViewPort) => void) {
+    this.post = post;
+  }
+
+  take(message: StoryRequest, shown: BranchView | null): void {
+    if (message.type === 'findNextStep') {
+      const story = shown === null ? null : this.storyOf(shown);
+      const atUs = shown === null || story === null ? null : new StoryScout(story, shown.world()).nextOutcomeUs();
+      return this.post({ type: 'nextStep', request: message.request, atUs });
+    }
+    if (message.type === 'watchPace') {
+      this.plansPace = message.isWatched;
+      this.scout = null;
+    } else {
+      this.watch = message.watch;
+      this.forget();
+    }
+    if (shown !== null) this.show(shown);
+  }
+
+  /** Drops what is known of the open branch, because another one is opened. */
+  forget(): void {
+    this.story = null;
+    this.scout = null;
+    this.view = undefined;
+  }
+
+  traced(record: TraceRecord): void {
+    this.story?.traced(record);
+  }
+
+  sent(world: World, packets: readonly Packet[]): void {
+    this.story?.sent(world, packets);
+  }
+
+  show(shown: BranchView): void {
+    const story = this.storyOf(shown);
+    if (story === null) return;
+    const view = share(this.view, story.viewAt(shown.world()));
+    if (view !== this.view) this.post({ type: 'stageStory', view });
+    this.view = view;
+    this.lookAhead(shown);
+  }
+
+  /** Extends the plan a little. Returns whether there may be more to find. */
+  lookAhead(shown: BranchView): boolean {
+    const { story } = this;
+    if (story === null || !this.plansPace) return false;
+    const world = shown.world();
+    const known = this.scout?.appliesTo(world) === true ? this.scout : null;
+    const knownCount = known?.stepCount;
+    const scout = (this.scout = known ?? new StoryScout(story, world));
+    const hasAdvanced = scout.advance(world.nowUs);
+    if (scout.stepCount !== knownCount) this.post({ type: 'pacePlan', plan: scout.plan() });
+    return hasAdvanced;
+  }
+
+  private storyOf({ line }: BranchView): BranchStory | null {
+    if (this.watch !== null) this.story ??= new BranchStory(line, this.watch);
+    return this.story;
+  }
+}

@@ -1,0 +1,68 @@
+import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import type { WorldSink } from '../../engine/world/world.ts';
+import { projectStory } from '../../projection/story/project-story.ts';
+import { isSameFrame, storyFrameOf } from '../../projection/story/story-frame.ts';
+import { StoryLog } from '../../projection/story/story-log.ts';
+import { StoryTeller } from '../../projection/story/story-teller.ts';
+import type { StoryView, StoryWatch } from '../../projection/story/story-view.ts';
+import { runWithCommands, type BranchHistory } from './branch-history.ts';
+
+/** The log is kept from this long before the story, so that a short seek or an action needs no replay. */
+const KEPT_US = 30_000_000;
+
+/**
+ * Tells the story of a branch at any time. At the head it listens to the running world. For any other time it replays
+ * the seconds that the story needs.
+ */
+export class BranchStory {
+  readonly line: BranchHistory;
+  readonly watch: StoryWatch;
+  private log: StoryLog | null = null;
+  /** The world that has filled the log, or null if that is the head. */
+  private replayed: World | null = null;
+  private teller: StoryTeller | null = null;
+
+  constructor(line: BranchHistory, watch: StoryWatch) {
+    this.line = line;
+    this.watch = watch;
+  }
+
+  traced(record: TraceRecord): void {
+    if (this.replayed === null) this.log?.traced(record);
+  }
+
+  sent(world: World, packets: readonly Packet[]): void {
+    if (this.replayed === null) this.log?.sent(world, packets);
+  }
+
+  /** `world` is the head or an earlier state of the branch. */
+  viewAt(world: World): StoryView {
+    const frame = storyFrameOf(world);
+    const log = this.logAt(world);
+    if (this.teller === null || !isSameFrame(this.teller.frame, frame) || this.teller.untilUs > world.nowUs)
+      this.teller = new StoryTeller(world, this.watch, frame);
+    this.teller.readUntil(log, world.nowUs);
+    return projectStory(world, this.watch, this.teller);
+  }
+
+  /** Returns a log that covers the story at the world's time. */
+  logAt(world: World): StoryLog {
+    const { line } = this;
+    const startUs = Math.max(line.startUs, storyFrameOf(world).startUs);
+    if (this.log === null || startUs < this.log.fromUs || startUs > (this.replayed?.nowUs ?? Infinity)) {
+      this.log = new StoryLog(this.watch, startUs);
+      this.replayed = line.replay(startUs, startUs);
+    }
+    const { log, replayed } = this;
+    if (replayed !== null && replayed.nowUs < world.nowUs)
+      runWithCommands(replayed, line.world.commands, world.nowUs, sinkOf(log, replayed));
+    if (world === line.world) this.replayed = null;
+    log.forgetBefore(startUs - KEPT_US);
+    return log;
+  }
+}
+
+export function sinkOf(log: StoryLog, world: World): WorldSink {
+  return { trace: (record) => log.traced(record), packets: (packets) => log.sent(world, packets) };
+}

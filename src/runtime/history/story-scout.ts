@@ -1,0 +1,94 @@
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import { nextCommandId, type World } from '../../engine/world/world-state.ts';
+import { checkpointWorld, restoreWorld, runUntil } from '../../engine/world/world.ts';
+import { outcomeUsOf, paceSegments, type PacePlan } from '../../projection/story/pace-plan.ts';
+import { settleUsOf } from '../../projection/story/project-story.ts';
+import { SAMPLE_PERIOD_US, STORY_US, storyFrameOf } from '../../projection/story/story-frame.ts';
+import type { StoryLog } from '../../projection/story/story-log.ts';
+import { StoryTeller } from '../../projection/story/story-teller.ts';
+import type { StoryStep, StoryWatch } from '../../projection/story/story-view.ts';
+import { sinkOf, type BranchStory } from './branch-story.ts';
+
+const CHUNK_US = 500_000;
+/** One call runs about this many engine steps, which takes less than a frame. */
+const STEPS_PER_CALL = 400;
+/** The scout gives up on a story after this many steps, because a large cluster cannot be hurried anyway. */
+const MAX_STEPS = 100_000;
+
+/**
+ * Runs a copy of the world ahead to find the coming steps of the story, which is exact until the next command. Only the
+ * pace uses what it finds, so the stage never shows the future.
+ */
+export class StoryScout {
+  private readonly startUs: InstantUs;
+  private readonly startStepCount: number;
+  private readonly ahead: World;
+  private readonly log: StoryLog;
+  private readonly teller: StoryTeller;
+  private readonly watch: StoryWatch;
+  /** Each followed sample record clears the teller's steps, so they are collected here. */
+  private readonly steps = new Set<StoryStep>();
+
+  constructor(story: BranchStory, world: World) {
+    const { watch } = story;
+    this.startUs = world.nowUs;
+    this.startStepCount = world.stepCount;
+    this.watch = watch;
+    this.log = story.logAt(world).copyBefore(world.nowUs);
+    this.ahead = restoreWorld(world, checkpointWorld(world));
+    this.teller = new StoryTeller(world, watch, storyFrameOf(world));
+    this.read();
+  }
+
+  /** Returns whether its findings apply to this state of the branch. */
+  appliesTo(world: World): boolean {
+    return (
+      world.nowUs >= this.startUs &&
+      nextCommandId(world) === nextCommandId(this.ahead) &&
+      storyFrameOf(world).cause?.commandId === this.teller.frame.cause?.commandId &&
+      (this.teller.frame.cause !== null || world.nowUs < this.startUs + STORY_US)
+    );
+  }
+
+  /** Looks a little further. Returns false once it has seen enough for the given time. */
+  advance(nowUs: InstantUs): boolean {
+    const { ahead } = this;
+    const { cause } = this.teller.frame;
+    const sampleUs = this.watch.followsSamples ? nowUs + SAMPLE_PERIOD_US : 0;
+    const untilUs = cause === null ? sampleUs : cause.atUs + STORY_US;
+    const limit = Math.min(ahead.stepCount + STEPS_PER_CALL, this.startStepCount + MAX_STEPS);
+    if (ahead.nowUs >= untilUs || ahead.stepCount >= limit) return false;
+    while (ahead.nowUs < untilUs && ahead.stepCount < limit) {
+      runUntil(ahead, ahead.nowUs + CHUNK_US, sinkOf(this.log, ahead));
+      this.read();
+    }
+    return true;
+  }
+
+  get stepCount(): number {
+    return this.steps.size;
+  }
+
+  plan(): PacePlan {
+    const { cause, sent } = this.teller.frame;
+    // Nobody waits for the next sample record.
+    const causeUs = cause === null || (this.watch.followsSamples && sent === null) ? null : cause.atUs;
+    return {
+      lastCommandId: nextCommandId(this.ahead) - 1,
+      segments: paceSegments([...this.steps], settleUsOf(this.ahead), causeUs),
+    };
+  }
+
+  /** Returns the time just after the story's next arrival or decision, or null if it has none. */
+  nextOutcomeUs(): InstantUs | null {
+    const nowUs = this.startUs;
+    const next = (): number => Math.min(...[...this.steps].map(outcomeUsOf).filter((atUs) => atUs >= nowUs));
+    while (next() >= this.ahead.nowUs && this.advance(nowUs));
+    return next() === Infinity ? null : next() + 1;
+  }
+
+  private read(): void {
+    this.teller.readUntil(this.log, this.ahead.nowUs);
+    for (const step of this.teller.steps) this.steps.add(step);
+  }
+}

@@ -1,0 +1,54 @@
+import type { Command } from '../engine/world/command.ts';
+import type { Scenario } from '../engine/world/scenario.ts';
+import { issueCommand, newWorld } from '../engine/world/world.ts';
+import type { PacePlan } from '../projection/story/pace-plan.ts';
+import type { StoryView, StoryWatch } from '../projection/story/story-view.ts';
+import { BranchHistory } from '../runtime/history/branch-history.ts';
+import { BranchStory } from '../runtime/history/branch-story.ts';
+import { StoryScout } from '../runtime/history/story-scout.ts';
+import { codecs } from '../runtime/compression/loaded-codecs.ts';
+
+export const REPLICAS_WATCH: StoryWatch = {
+  stage: 'replicas',
+  focus: 'orders-0',
+  topics: ['orders'],
+  clients: null,
+  followsSamples: false,
+};
+
+/** Runs a scenario's cluster without its script, and tells its story as the history Worker does. */
+export class StoryRun {
+  readonly line: BranchHistory;
+  readonly story: BranchStory;
+
+  constructor(scenario: Scenario, watch: Partial<StoryWatch> = {}, startMs = 30_000) {
+    this.line = new BranchHistory(newWorld(scenario, scenario.seed, { codecs }));
+    this.story = new BranchStory(this.line, { ...REPLICAS_WATCH, ...watch });
+    this.advance(startMs);
+  }
+
+  get nowUs(): number {
+    return this.line.world.nowUs;
+  }
+
+  issue(command: Command): void {
+    const outcome = issueCommand(this.line.world, command);
+    if (!outcome.ok) throw new Error(outcome.reason);
+  }
+
+  advance(ms: number): StoryView {
+    const { line, story } = this;
+    line.run(this.nowUs + Math.round(ms * 1000), {
+      trace: (record) => story.traced(record),
+      packets: (packets) => story.sent(line.world, packets),
+    });
+    return story.viewAt(line.world);
+  }
+
+  /** Returns Auto's plan for the whole story. */
+  plan(): PacePlan {
+    const scout = new StoryScout(this.story, this.line.world);
+    while (scout.advance(this.nowUs));
+    return scout.plan();
+  }
+}

@@ -1,0 +1,50 @@
+import { currentPaceSegment, isAutoPace } from '../../app/store/auto-pace.ts';
+import { isTimeAdvancing } from '../../app/store/selectors.ts';
+import { SPEEDS } from '../../runtime/api/session.ts';
+import { Icon } from '../components/Icon.tsx';
+import { ActionMenu } from '../components/MenuButton.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { awaitedText } from './awaited-text.ts';
+
+/** Selects Auto or a fixed speed. It changes only playback. */
+export function PaceMenu() {
+  const { session, store } = usePage().playground;
+  const { story, timeline } = useStrings();
+  const isAuto = usePlayground(isAutoPace);
+  const current = usePlayground(({ chosenSpeed, baseSpeed }) => chosenSpeed ?? baseSpeed);
+  const text = story.pace.label(isAuto ? story.pace.auto : timeline.speedOf(String(current)));
+  const speeds = SPEEDS.map((speed, i) => ({
+    ...(i === 0 ? { heading: story.pace.fixed } : {}),
+    text: timeline.speedOf(String(speed)),
+    isChosen: !isAuto && speed === current,
+    press: () => session.setSpeed(speed),
+  }));
+  const auto = { text: story.pace.autoHint, isChosen: isAuto, press: () => store.setState({ chosenSpeed: null }) };
+  return (
+    <ActionMenu className="btn timing-menu" label={text} opens="up" actions={[auto, ...speeds]}>
+      <Icon name="clock" size={14} />
+      <span className="btn-word">{text}</span>
+      <Icon name="chevronDown" size={10} />
+    </ActionMenu>
+  );
+}
+
+/** Says what Auto is doing, or else that the network is slower than a real one. */
+export function PaceNote() {
+  const { story, timeline } = useStrings();
+  const awaited = usePlayground((state) => {
+    const segment = isTimeAdvancing(state) ? currentPaceSegment(state) : null;
+    return segment?.isWait === true ? awaitedText(segment.step, state.view.run.servers, story.pace.until) : null;
+  });
+  const isStretched = usePlayground(({ view }) => view.run.timing === 'classroom');
+  const isSlowed = usePlayground((state) => isTimeAdvancing(state) && (currentPaceSegment(state)?.speed ?? 1) < 1);
+  if (awaited !== null)
+    return (
+      <p className="timing-note hurrying">
+        <Icon name="hurry" size={16} />
+        <span>{awaited}</span>
+      </p>
+    );
+  // A note that came and went with every message would flicker.
+  return <p className="timing-note">{isStretched ? timeline.stretched : isSlowed ? story.pace.slowed : ''}</p>;
+}
