@@ -37,6 +37,7 @@ export interface SentBatch {
 
 const RECORD_EVENTS: ReadonlySet<TraceRecord['event']['type']> = new Set([
   'RecordsAppended',
+  'LogTruncated',
   'HighWatermarkAdvanced',
   'RecordsAcknowledged',
   'RecordsFailed',

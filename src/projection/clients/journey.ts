@@ -19,7 +19,7 @@ export function journeyOf(memory: ClientsHistory, world: World, watch: RecordWat
 }
 
 type OffsetWatch = Extract<RecordWatch, { kind: 'offset' }>;
-type SentWatch = Extract<RecordWatch, { kind: 'sent' }>;
+export type SentWatch = Extract<RecordWatch, { kind: 'sent' }>;
 
 function journeyOfOffset(memory: ClientsHistory, world: World, { key, offset }: OffsetWatch): JourneyView {
   const transaction = transactionOf(world, { key, offset });
@@ -70,15 +70,7 @@ function journeyOfSent(memory: ClientsHistory, world: World, watch: SentWatch): 
   if (held === null) return { key: null, offset: null, steps: [begun], isForgotten: false, transaction: null };
   const { batch, index } = held;
   const key = `${batch.topic}-${batch.partition}`;
-  const baseTimestampMs = arrayGet(batch.records, 0)?.record.timestamp;
-  const sent = memory.batches.items.filter(
-    (one) =>
-      one.client === client &&
-      one.key === key &&
-      one.sentUs >= atUs &&
-      one.recordCount === batch.records.length &&
-      one.baseTimestampMs === baseTimestampMs,
-  );
+  const sent = attemptsOfBatch(memory, batch, watch);
   const crc = held.isInFlight ? sent.at(-1)?.crc : undefined;
   const appended = memory.steps.items.find(
     ({ event }) => event.type === 'RecordsAppended' && event.role === 'leader' && event.batchCrc === crc,
@@ -104,6 +96,28 @@ function journeyOfSent(memory: ClientsHistory, world: World, watch: SentWatch): 
     isForgotten: false,
     transaction: null,
   };
+}
+
+function attemptsOfBatch({ batches }: ClientsHistory, batch: ProducerBatch, { client, atUs }: SentWatch): SentBatch[] {
+  const baseTimestampMs = arrayGet(batch.records, 0)?.record.timestamp;
+  return batches.items.filter(
+    (one) =>
+      one.client === client &&
+      one.key === `${batch.topic}-${batch.partition}` &&
+      one.sentUs >= atUs &&
+      one.recordCount === batch.records.length &&
+      one.baseTimestampMs === baseTimestampMs,
+  );
+}
+
+/** Returns the attempts to send a record that its producer still holds, and its position in their batch. */
+export function pendingAttempts(
+  memory: ClientsHistory,
+  world: World,
+  watch: SentWatch,
+): { readonly sent: readonly SentBatch[]; readonly index: number } | null {
+  const held = queuedBatch(world, watch);
+  return held === null ? null : { sent: attemptsOfBatch(memory, held.batch, watch), index: held.index };
 }
 
 /** Returns the record's partition and offset from its acknowledgment. */

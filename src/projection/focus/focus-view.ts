@@ -1,4 +1,4 @@
-import type { BrokerId, HostName, InstantUs, Offset } from '../../engine/kernel/units.ts';
+import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
 import type { JourneyView } from '../clients/panel-view.ts';
 import type { PartitionKey } from '../view.ts';
 import type { LanesView } from './lanes-view.ts';
@@ -14,6 +14,11 @@ export interface FocusView {
   readonly buffers: Readonly<Record<HostName, BufferView>>;
   /** The latest message that the user sent to any partition. */
   readonly message: SentMessage | null;
+  readonly watermark: WatermarkRise;
+  /** The offset that the oldest waiting acks=all Produce request needs replicas to reach, or null if none waits. */
+  readonly requiredOffset: Offset | null;
+  /** The brokers' sessions that the control plane tracks. */
+  readonly sessions: readonly SessionView[];
   /** This is set for the Partitions view, which gets no `replicas`. */
   readonly lanes?: LanesView;
 }
@@ -22,6 +27,22 @@ export interface ReplicaRecords {
   readonly brokerId: BrokerId;
   /** The records near the log end and near the high watermark, ascending. */
   readonly records: readonly RecordView[];
+  /** The log end offset after the latest append, or before the latest truncation if that is more recent. */
+  readonly formerEnd: { readonly offset: Offset; readonly isTruncated: boolean } | null;
+}
+
+/** The latest rise of the high watermark. Both offsets are equal if the history does not have it. */
+export interface WatermarkRise {
+  readonly from: Offset;
+  readonly to: Offset;
+  readonly atUs: InstantUs;
+}
+
+export interface SessionView {
+  readonly brokerId: BrokerId;
+  /** When the session expires unless a heartbeat renews it. */
+  readonly atUs: InstantUs;
+  readonly timeoutMs: number;
 }
 
 export interface ReadValue {
@@ -59,6 +80,35 @@ export interface SentMessage {
   /** The record's timestamp is at least this. */
   readonly timestampMs: number;
   readonly journey: JourneyView;
+  readonly delivery: DeliveryView;
+}
+
+/** What became of the attempts to send a message. A time is null until its step has happened. */
+export interface DeliveryView {
+  /** Each time that a leader appended the message, in order. */
+  readonly appends: readonly MessageAppend[];
+  /** When the producer last sent the message again. */
+  readonly resentUs: InstantUs | null;
+  readonly acknowledged: { readonly atUs: InstantUs; readonly acks: -1 | 0 | 1 } | null;
+  /** The remaining steps are those of the first append that the latest leader has. */
+  readonly appendedUs: InstantUs | null;
+  /** When each follower appended it. */
+  readonly replicatedUs: readonly InstantUs[];
+  readonly committedUs: InstantUs | null;
+  readonly readUs: InstantUs | null;
+}
+
+export interface MessageAppend {
+  readonly offset: Offset;
+  readonly leaderEpoch: LeaderEpoch;
+  readonly isResent: boolean;
+  /** Whether a later leader took over without it. */
+  readonly isLost: boolean;
+}
+
+/** Returns the offsets at which the latest leader stores a message. A duplicate has several. */
+export function storedOffsetsOf({ appends }: DeliveryView): readonly Offset[] {
+  return appends.filter(({ isLost }) => !isLost).map(({ offset }) => offset);
 }
 
 /** Returns the records that a broker stores of the partition in focus, if the view is for that partition. */

@@ -9,7 +9,16 @@ import { journeyOf } from '../clients/journey.ts';
 import { memoize } from '../memoize.ts';
 import { share } from '../share.ts';
 import type { PartitionKey, OffsetRange } from '../view.ts';
-import type { BufferedValue, BufferView, FocusView, ReadValue, ReplicaRecords, SentMessage } from './focus-view.ts';
+import type {
+  BufferedValue,
+  BufferView,
+  FocusView,
+  ReadValue,
+  ReplicaRecords,
+  SentMessage,
+  SessionView,
+  WatermarkRise,
+} from './focus-view.ts';
 import type { RecordView } from './record-view.ts';
 import { isMessage, recordsBetween, shortened, type MessageIdentity } from './log-records.ts';
 import type { Runner } from '../../engine/machine/runner.ts';
@@ -19,6 +28,11 @@ import { brokerOfProgram } from '../../engine/machine/process-kinds.ts';
 import { currentHighWatermark, type CommitLookup } from '../commit-history.ts';
 import { leaderOf, runningBrokers } from '../leaders.ts';
 import type { LaneWatch } from './lanes-view.ts';
+import type { Partition } from '../../engine/broker/partition/partition.ts';
+import { parsePartitionName } from '../../engine/kernel/partition-name.ts';
+import type { BrokerId, Offset } from '../../engine/kernel/units.ts';
+import { sessionExpiryOf } from '../../engine/world/cluster-image.ts';
+import { deliveryOf } from './message-delivery.ts';
 import { projectLanes } from './project-lanes.ts';
 import { brokerRunner, logParts, logSource } from './replica-log.ts';
 
@@ -39,9 +53,15 @@ export function projectFocus(
   lanes?: readonly LaneWatch[],
 ): FocusView {
   const history = clients();
-  const message = latestMessage(world, history);
+  const message = latestMessage(world, history, commits);
   const mine = message === null ? null : { value: message.value, timestampMs: message.timestampMs };
-  const times = { nowUs: world.nowUs, committedUs: lastCommitUs(history, key), sentUs: message?.atUs ?? 0 };
+  const leader = leaderOf(runningBrokers(world), key);
+  const highWatermark = currentHighWatermark(
+    commits(key),
+    leader === null ? undefined : { leaderEpoch: leader.leaderEpoch, highWatermark: leader.log.highWatermark },
+  );
+  const watermark = watermarkRise(history, key, highWatermark);
+  const times = { nowUs: world.nowUs, committedUs: watermark.atUs, sentUs: message?.atUs ?? 0 };
   const buffers: Record<string, BufferView> = {};
   for (const { environment, state } of world.runners) {
     const process = state.process.state;
@@ -49,7 +69,10 @@ export function projectFocus(
   }
   const view = {
     key,
-    replicas: lanes === undefined ? replicasOf(world, key, mine, commits) : [],
+    replicas: lanes === undefined ? replicasOf(world, history, { key, highWatermark }, mine) : [],
+    watermark,
+    requiredOffset: requiredOffsetOf(world, key, leader),
+    sessions: lanes === undefined ? sessionsOf(world) : [],
     lastRead: lastReadOf(history, key, message),
     buffers,
     message,
@@ -59,7 +82,7 @@ export function projectFocus(
 }
 
 /** Returns the last `produce` command that is not part of the scenario's script. */
-function latestMessage(world: World, history: ClientsHistory): SentMessage | null {
+function latestMessage(world: World, history: ClientsHistory, commits: CommitLookup): SentMessage | null {
   const isScripted = ({ atUs }: IssuedCommand): boolean =>
     world.scenario.commands.some(({ atMs, command }) => command.type === 'produce' && atMs * US_PER_MS === atUs);
   const issued = world.commands.findLast(
@@ -73,6 +96,7 @@ function latestMessage(world: World, history: ClientsHistory): SentMessage | nul
     atUs,
     command: { client, topic, key, partition, value, timestampMs },
   } = issued;
+  const watch = { kind: 'sent', client, value: value ?? '', atUs } as const;
   return {
     client,
     topic,
@@ -81,25 +105,22 @@ function latestMessage(world: World, history: ClientsHistory): SentMessage | nul
     value: value === null ? null : shortened(value),
     atUs,
     timestampMs: timestampMs ?? world.scenario.cluster.epochMs + Math.floor(atUs / US_PER_MS),
-    journey: journeyOf(history, world, { kind: 'sent', client, value: value ?? '', atUs }),
+    journey: journeyOf(history, world, watch),
+    delivery: deliveryOf(history, world, watch, commits),
   };
 }
 
 function replicasOf(
   world: World,
-  key: PartitionKey,
+  history: ClientsHistory,
+  { key, highWatermark }: { readonly key: PartitionKey; readonly highWatermark: Offset },
   mine: MessageIdentity | null,
-  commits: CommitLookup,
 ): ReplicaRecords[] {
   const brokers = world.runners.flatMap((runner) => {
     const config = brokerOfProgram(runner.environment.spec.process);
     return config === null ? [] : [{ runner, config }];
   });
-  const leader = leaderOf(runningBrokers(world), key);
-  const highWatermark = currentHighWatermark(
-    commits(key),
-    leader === null ? undefined : { leaderEpoch: leader.leaderEpoch, highWatermark: leader.log.highWatermark },
-  );
+  const formerEnds = formerEndsOf(history, key);
   return brokers.map(({ runner, config }) => ({
     brokerId: config.brokerId,
     records: shownRecords(
@@ -111,7 +132,39 @@ function replicasOf(
       mine?.timestampMs ?? Infinity,
       world.codecs,
     ),
+    formerEnd: formerEnds.get(config.brokerId) ?? null,
   }));
+}
+
+function formerEndsOf(
+  { steps }: ClientsHistory,
+  key: PartitionKey,
+): ReadonlyMap<BrokerId, ReplicaRecords['formerEnd']> {
+  const { topic, partition } = parsePartitionName(key);
+  const ends = new Map<BrokerId, ReplicaRecords['formerEnd']>();
+  for (const { event } of steps.items.toReversed()) {
+    if (event.type !== 'RecordsAppended' && event.type !== 'LogTruncated') continue;
+    if (event.partition !== partition || event.topic !== topic || ends.has(event.brokerId)) continue;
+    const isTruncated = event.type === 'LogTruncated';
+    ends.set(event.brokerId, { offset: isTruncated ? event.from : event.logEndOffset, isTruncated });
+  }
+  return ends;
+}
+
+function requiredOffsetOf(world: World, key: PartitionKey, leader: Partition | null): Offset | null {
+  const broker = runningBrokers(world).find(({ partitions }) => mapGet(partitions, key) === leader);
+  const waiting = broker?.delayedProduce.operations
+    .filter(({ requester }) => requester.kind === 'client')
+    .flatMap(({ partitions }) => partitions);
+  return waiting?.find((status) => status.key === key && status.acksPending)?.requiredOffset ?? null;
+}
+
+function sessionsOf(world: World): SessionView[] {
+  return world.runners.flatMap(({ environment }) => {
+    const brokerId = brokerOfProgram(environment.spec.process)?.brokerId;
+    const expiry = brokerId === undefined ? null : sessionExpiryOf(world, brokerId);
+    return brokerId === undefined || expiry === null ? [] : [{ brokerId, ...expiry }];
+  });
 }
 
 /** Reads a replica from its log in memory, or from its files if the broker has not loaded it. */
@@ -154,13 +207,14 @@ export function replicaRecordsBetween(
   });
 }
 
-/** Returns when a leader of the partition last advanced the high watermark. */
-function lastCommitUs({ steps }: ClientsHistory, key: PartitionKey): number {
+function watermarkRise({ steps }: ClientsHistory, key: PartitionKey, to: Offset): WatermarkRise {
   const last = steps.items.findLast(
     ({ event }) =>
       event.type === 'HighWatermarkAdvanced' && event.role === 'leader' && `${event.topic}-${event.partition}` === key,
   );
-  return last?.id.atUs ?? 0;
+  const event = last?.event;
+  const from = event?.type === 'HighWatermarkAdvanced' && event.highWatermark === to ? event.previous : to;
+  return { from, to, atUs: last?.id.atUs ?? 0 };
 }
 
 function lastReadOf({ steps }: ClientsHistory, key: PartitionKey, message: SentMessage | null): FocusView['lastRead'] {
@@ -177,7 +231,7 @@ function lastReadOf({ steps }: ClientsHistory, key: PartitionKey, message: SentM
         message !== null &&
         id.atUs >= message.atUs &&
         value === (message.value ?? '') &&
-        (offset === null || offset === message.journey.offset);
+        (offset === null || message.delivery.appends.some((append) => append.offset === offset));
       values.push({ offset, value, isMine });
     }
   }

@@ -17,7 +17,6 @@ export interface ModeStrings {
   readonly sessionShort: Readonly<Record<SessionFault, string>>;
   readonly sessionless: string;
   readonly sessionEndsIn: (state: string, seconds: number) => string;
-  readonly untilExpiry: string;
   readonly metadataUnknown: string;
   readonly showMetadata: string;
   readonly showMetadataHint: string;

@@ -1,5 +1,5 @@
 import { path as d3Path } from 'd3-path';
-import { clamp, type Point, type Rect, bottomOf } from './geometry.ts';
+import { bottomOf, clamp, rightOf, type Point, type Rect } from './geometry.ts';
 
 /** Where the clients are: at both sides of the brokers, in one column to their left, or above and below them. */
 export type SimpleForm = 'wide' | 'medium' | 'narrow';
@@ -11,204 +11,278 @@ export function simpleFormOf(stageWidth: number): SimpleForm {
 export interface SimpleInput {
   readonly width: number;
   readonly height: number;
-  readonly isNarrow: boolean;
+  readonly form: SimpleForm;
   readonly brokers: readonly { readonly host: string; readonly hasReplica: boolean }[];
+  /** The broker whose card holds the waiting requests. */
+  readonly leader: string | null;
+  /** Whether that broker acts as the leader, so that it has a view of each log. */
+  readonly hasPosts: boolean;
   /** The lines of text below each tank. */
   readonly detailRows: number;
-  /** The height of the zones' heads above this area, if it has zones. */
-  readonly headHeight?: number;
+  /** The most servers that a zone lists below the controller strip, if zones are drawn. */
+  readonly zoneRows?: number;
+  /** A list of consumers needs a wider column. */
+  readonly hasSeveralConsumers?: boolean;
 }
 
-/** The geometry of the area between the producer and the consumer in Simple. */
+/** The geometry of the Replicas view. All coordinates are relative to the top left corner of the scene. */
 export interface SimpleLayout {
+  readonly form: SimpleForm;
   readonly width: number;
   readonly height: number;
   /** The height below which the tanks would have too few rows, so that the stage scrolls instead. */
   readonly minHeight: number;
-  /** The height at which a link meets a client's card. */
-  readonly portY: number;
   readonly cards: readonly SimpleCard[];
-  /** The space beside the cards for links. The right gutter also holds the label of the high watermark. */
-  readonly gutters: { readonly left: number; readonly right: number };
-  /** The tank's position within its card, and its number of record rows. */
-  readonly tank: { readonly top: number; readonly height: number; readonly rows: number };
-  /** A compact header has no icons, and a stacked one has the button below the name. */
-  readonly header: 'full' | 'compact' | 'stacked';
-  /** The y positions of the network lanes, or null if the cards are in several rows and have no lanes. */
-  readonly lanes: { readonly replication: number; readonly clients: number } | null;
+  readonly tankRows: number;
+  /** A compact footer has no icons, and a stacked one has the button below the name. */
+  readonly footer: 'full' | 'compact' | 'stacked';
+  /** The y positions of the links above the cards: the producer's, the consumer's, and up to two for followers. */
+  readonly linkRows: readonly number[];
+  /** Whether the leader's card has space for a caption above its seats. */
+  readonly hasCaption: boolean;
+  /** The clients' columns. On a narrow stage, the clients lie outside the scene and these only anchor their links. */
+  readonly producer: Rect;
+  readonly consumer: Rect;
+  /** The space after the last card, for the label of the high watermark and the tab of the ISR. */
+  readonly gutter: Rect;
+  readonly strip: Rect;
 }
 
 export interface SimpleCard extends Rect {
   readonly host: string;
   readonly hasReplica: boolean;
-  /** The margin at each side of the tank. */
-  readonly pad: number;
+  readonly isLeader: boolean;
+  readonly tank: Rect;
+  /** The leader's view of each log. Its width is 0 on other cards. */
+  readonly posts: Rect;
+  readonly footer: Rect;
+  /** The broker's part of the controller strip. */
+  readonly session: Rect;
 }
 
-const MIN_TANK_HEIGHT = 90;
-const MAX_CARD_HEIGHT = 560;
-const NARROW_CARD_HEIGHT = 316;
-const EMPTY_CARD_HEIGHT = 168;
-const MAX_CARD_WIDTH = 280;
-const MIN_WIDTH_FOR_FULL_HEADER = 200;
-const MIN_WIDTH_FOR_COMPACT_HEADER = 136;
-const HEADER_HEIGHTS = { full: 86, compact: 78, stacked: 116, narrow: 140 } as const;
-const MIN_NARROW_CARD_WIDTH = 104;
-/** The width of a broker without a replica, relative to one with a replica. */
-const EMPTY_WEIGHT = 0.5;
-const MIN_EMPTY_WIDTH = 76;
-const DETAIL_ROW_HEIGHT = 18;
-/** A lower area moves the network lanes closer together. */
-const MIN_HEIGHT_FOR_WIDE_LANES = 420;
-const ZONE_GAP = 14;
-const PORT_Y = 64;
+const TOP = 2;
+const CAPTION_HEIGHT = 19;
+const STRIP_HEIGHT = 34;
+const DETAIL_ROW_HEIGHT = 15;
+const FOOTER_HEIGHTS = { full: 57, compact: 57, stacked: 94 } as const;
+const MIN_WIDTH_FOR_FULL_FOOTER = 200;
+const MIN_WIDTH_FOR_COMPACT_FOOTER = 128;
+const MAX_CARD_WIDTH = 290;
+/** The leader's card needs this width for a name beside a waiting request. */
+const LEADER_WIDTH = 224;
+const EMPTY_WIDTHS = { min: 72, max: 130 } as const;
+const CARD_PADDING = 6;
+/** A lower row gets smaller text. */
+const ROW_HEIGHT = 22.2;
+const MIN_TANK_ROWS = 4;
+/** The heights that give way on a low stage. They grow together until the tanks have seven rows. */
+const TIGHT = { linkRow: 17, controlGap: 10, tank: 72 } as const;
+const ROOMY = { linkRow: 26, controlGap: 46, tank: 158 } as const;
+const MAX_TANK_HEIGHT = 440;
 
 export function layoutSimple(input: SimpleInput): SimpleLayout {
-  const { width, isNarrow, brokers, detailRows } = input;
-  const gap = isNarrow
-    ? 6
-    : input.headHeight !== undefined
-      ? ZONE_GAP
-      : brokers.length > 4 || width < 700
-        ? 8
-        : clamp(Math.floor(width / 38), 10, 24);
-  const columns = isNarrow ? Math.max(1, Math.floor((width + gap) / (MIN_NARROW_CARD_WIDTH + gap))) : brokers.length;
-  const rowCount = Math.max(1, Math.ceil(brokers.length / columns));
-  const lane = isNarrow || input.height >= MIN_HEIGHT_FOR_WIDE_LANES ? 22 : 15;
-  const lanesHeight = rowCount > 1 ? 0 : (isNarrow ? lane : 2 * lane) + 10;
-  const row = oneRow(input, gap);
-  // A phone's buttons are too tall for a one-line header.
-  const header = isNarrow ? 'stacked' : headerOf(Math.max(0, ...row.map((box) => box.width)));
-  const top = HEADER_HEIGHTS[isNarrow ? 'narrow' : header];
-  const frameHeight = top + (header === 'full' ? 14 : 6) + detailRows * DETAIL_ROW_HEIGHT;
-  const height = isNarrow
-    ? NARROW_CARD_HEIGHT
-    : clamp(input.height - lanesHeight, frameHeight + MIN_TANK_HEIGHT, MAX_CARD_HEIGHT);
-  const boxes = rowCount === 1 ? row.map((box) => ({ ...box, y: 0, height })) : severalRows(input, columns, gap);
-  const cards = brokers.map((broker, i): SimpleCard => {
-    const box = boxes[i] ?? { x: 0, y: 0, width: 0, height: 0 };
-    return { ...broker, ...box, pad: box.width < MIN_WIDTH_FOR_FULL_HEADER ? 5 : 14 };
+  return input.form === 'narrow' ? stacked(input) : sideBySide(input);
+}
+
+function sideBySide(input: SimpleInput): SimpleLayout {
+  const { width, form, brokers, leader } = input;
+  const { producerWidth, consumerWidth, gutterWidth, lead } = columnsOf(input);
+  const row = oneRow(input, {
+    x: producerWidth + lead,
+    width: width - producerWidth - lead - gutterWidth - consumerWidth,
   });
-  const tankHeight = height - frameHeight;
+  const footer = footerOf(row.followerWidth);
+  const footerHeight = FOOTER_HEIGHTS[footer] + input.detailRows * DETAIL_ROW_HEIGHT;
+  const replicaCount = brokers.filter(({ hasReplica }) => hasReplica).length;
+  const linkCount = 2 + clamp(replicaCount - 1, 0, 2);
+  const zoneHeight = input.zoneRows === undefined ? 0 : zoneFooterHeight(input.zoneRows, row.followerWidth);
+  const fixed = TOP + 2 * CARD_PADDING + footerHeight + STRIP_HEIGHT + zoneHeight;
+  const heightOf = (sizes: typeof TIGHT | typeof ROOMY): number =>
+    linkCount * sizes.linkRow + sizes.controlGap + sizes.tank;
+  const minHeight = fixed + heightOf(TIGHT);
+  const ease = clamp((input.height - minHeight) / (CAPTION_HEIGHT + heightOf(ROOMY) - heightOf(TIGHT)), 0, 1);
+  const eased = (name: keyof typeof TIGHT): number => Math.floor(TIGHT[name] + ease * (ROOMY[name] - TIGHT[name]));
+  const hasCaption = ease > 0.4;
+  const [linkRow, controlGap, caption] = [eased('linkRow'), eased('controlGap'), hasCaption ? CAPTION_HEIGHT : 0];
+  const tankHeight = clamp(
+    input.height - fixed - caption - linkCount * linkRow - controlGap,
+    TIGHT.tank,
+    MAX_TANK_HEIGHT,
+  );
+  const linkRows = Array.from({ length: linkCount }, (_, i) => TOP + 2 + caption + Math.round((i + 0.5) * linkRow));
+  const top = TOP + CARD_PADDING + caption + linkCount * linkRow;
+  const bottom = top + CARD_PADDING + tankHeight + footerHeight;
+  const strip = { x: 0, y: bottom + controlGap, width, height: STRIP_HEIGHT };
+  const cards = row.boxes.map((box): SimpleCard => {
+    const isLeader = box.host === leader;
+    const y = isLeader ? TOP : top;
+    const pad = footer === 'full' ? 9 : 5;
+    const inside = { x: box.x + pad, y: top + CARD_PADDING, width: box.width - 2 * pad, height: tankHeight };
+    return {
+      ...box,
+      y,
+      height: bottom - y,
+      isLeader,
+      ...tankAndPosts(inside, isLeader && input.hasPosts ? replicaCount : 0),
+      footer: { ...inside, y: bottomOf(inside), height: footerHeight },
+      session: { x: box.x, y: strip.y, width: box.width, height: STRIP_HEIGHT },
+    };
+  });
+  const gutterX = Math.max(producerWidth + lead, ...cards.map(rightOf));
   return {
+    form,
     width,
-    height: Math.max(0, ...cards.map(bottomOf)) + lanesHeight,
-    minHeight: frameHeight + MIN_TANK_HEIGHT + lanesHeight,
+    height: bottomOf(strip) + zoneHeight,
+    minHeight,
     cards,
-    portY: Math.max(16, PORT_Y - (input.headHeight ?? 0)),
-    gutters: guttersOf(input),
-    tank: {
-      top,
-      height: tankHeight,
-      rows: Math.max(4, Math.floor(tankHeight / (header !== 'full' || tankHeight < 280 ? 22.5 : 30))),
-    },
-    header,
-    lanes: rowCount > 1 ? null : { replication: height + lane, clients: height + 2 * lane },
+    tankRows: Math.max(MIN_TANK_ROWS, Math.floor(tankHeight / (tankHeight < 280 ? ROW_HEIGHT : 28))),
+    footer,
+    linkRows,
+    hasCaption,
+    ...clientColumns(input, { linkRows, top, bottom: strip.y - 6 }),
+    gutter: { x: gutterX, y: top, width: width - consumerWidth - gutterX, height: bottom - top },
+    strip,
   };
 }
 
-function headerOf(cardWidth: number): SimpleLayout['header'] {
-  if (cardWidth >= MIN_WIDTH_FOR_FULL_HEADER) return 'full';
-  return cardWidth >= MIN_WIDTH_FOR_COMPACT_HEADER ? 'compact' : 'stacked';
+function columnsOf({ width, form, hasSeveralConsumers = false }: SimpleInput) {
+  const isRoomy = width >= 1150;
+  const minListWidth = hasSeveralConsumers ? 196 : 0;
+  const share = (part: number, min: number, max: number): number => Math.round(clamp(width * part, min, max));
+  return {
+    producerWidth: form === 'wide' ? share(0.162, 148, 250) : Math.max(minListWidth, share(0.25, 172, 200)),
+    consumerWidth: form === 'wide' ? Math.max(minListWidth, share(0.136, 140, 230)) : 0,
+    gutterWidth: isRoomy ? 116 : 92,
+    /** The space between the producer's column and the first card. */
+    lead: isRoomy || form === 'medium' ? 26 : 16,
+  };
 }
 
-function guttersOf({ width, isNarrow, brokers }: SimpleInput): SimpleLayout['gutters'] {
-  if (isNarrow) return { left: 0, right: 0 };
-  return width > 760 && brokers.length <= 4 ? { left: 48, right: 128 } : { left: 24, right: 92 };
+function clientColumns(
+  input: SimpleInput,
+  { linkRows: [first = 0, second = 0], top, bottom }: Pick<SimpleLayout, 'linkRows'> & Record<'top' | 'bottom', number>,
+): Pick<SimpleLayout, 'producer' | 'consumer'> {
+  const { producerWidth, consumerWidth } = columnsOf(input);
+  const y = Math.round(first + 0.85 * (second - first));
+  const column = { x: 0, y, width: producerWidth, height: bottom - y };
+  if (input.form === 'medium') {
+    const height = Math.min(170, Math.round(column.height / 2));
+    return { producer: { ...column, height }, consumer: { ...column, y: y + height, height: column.height - height } };
+  }
+  // A low stage gives the consumer the space beside the followers' links.
+  const consumerY = bottom - top < 260 || input.hasSeveralConsumers === true ? second + 18 : top;
+  return {
+    producer: column,
+    consumer: { x: input.width - consumerWidth, y: consumerY, width: consumerWidth, height: bottom - consumerY },
+  };
 }
 
-/** Spreads the cards between the gutters. */
-function oneRow(input: SimpleInput, gap: number): { readonly x: number; readonly width: number }[] {
-  const { width, brokers } = input;
-  const { left, right } = guttersOf(input);
-  const space = width - left - right - gap * (brokers.length - 1);
+function footerOf(cardWidth: number): SimpleLayout['footer'] {
+  if (cardWidth >= MIN_WIDTH_FOR_FULL_FOOTER) return 'full';
+  return cardWidth >= MIN_WIDTH_FOR_COMPACT_FOOTER ? 'compact' : 'stacked';
+}
+
+/** Spreads the cards over a range. The followers narrow before the leader does. */
+function oneRow({ brokers, leader, zoneRows }: SimpleInput, range: Pick<Rect, 'x' | 'width'>) {
+  const gap = zoneRows !== undefined ? 22 : range.width / brokers.length > 220 ? 20 : 10;
+  const space = range.width - gap * (brokers.length - 1);
   const full = brokers.filter(({ hasReplica }) => hasReplica).length;
   const empty = brokers.length - full;
-  const share = space / (full + EMPTY_WEIGHT * empty);
-  const emptyWidth = Math.min(
-    MAX_CARD_WIDTH / 2,
-    space / brokers.length,
-    input.headHeight === undefined ? Math.max(MIN_EMPTY_WIDTH, share * EMPTY_WEIGHT) : Infinity,
-  );
-  const fullWidth = Math.min(MAX_CARD_WIDTH, (space - empty * emptyWidth) / Math.max(1, full));
-  let x = left + (space - full * fullWidth - empty * emptyWidth) / 2;
-  return brokers.map(({ hasReplica }) => {
-    const box = { x: Math.round(x), width: Math.floor(hasReplica ? fullWidth : emptyWidth) };
-    x += box.width + gap;
+  const emptyWidth =
+    zoneRows === undefined
+      ? Math.min(space / brokers.length, clamp(space / (3 * full + empty), EMPTY_WIDTHS.min, EMPTY_WIDTHS.max))
+      : Math.min(space / brokers.length, EMPTY_WIDTHS.max);
+  const fullSpace = space - empty * emptyWidth;
+  const even = Math.min(MAX_CARD_WIDTH, fullSpace / Math.max(1, full));
+  const leaderWidth = Math.max(even, Math.min(LEADER_WIDTH, 1.6 * even, fullSpace - (full - 1) * EMPTY_WIDTHS.min));
+  const followerWidth = full < 2 ? even : Math.min(even, (fullSpace - leaderWidth) / (full - 1));
+  const widthOf = ({ host, hasReplica }: SimpleInput['brokers'][number]): number =>
+    !hasReplica ? emptyWidth : host === leader ? leaderWidth : leader === null ? even : followerWidth;
+  let x = range.x + (space - brokers.reduce((sum, broker) => sum + widthOf(broker), 0)) / 2;
+  const boxes = brokers.map((broker) => {
+    const box = { ...broker, x: Math.round(x), width: Math.floor(widthOf(broker)) };
+    x += widthOf(broker) + gap;
     return box;
   });
+  return { boxes, followerWidth };
 }
 
-/** Puts the brokers with a replica in the first rows, and the others in short rows below them. */
-function severalRows({ width, brokers }: SimpleInput, columns: number, gap: number): Rect[] {
-  const hosting = brokers.filter(({ hasReplica }) => hasReplica);
-  const others = brokers.filter(({ hasReplica }) => !hasReplica);
-  return brokers.map((broker) => {
-    const [group, top, height] = broker.hasReplica
-      ? [hosting, 0, NARROW_CARD_HEIGHT]
-      : [others, Math.ceil(hosting.length / columns) * (NARROW_CARD_HEIGHT + gap), EMPTY_CARD_HEIGHT];
-    const i = group.indexOf(broker);
+const POST_WIDTH = 25;
+
+/** Splits the inside of a card. The posts take at most half of it. */
+function tankAndPosts(inside: Rect, postCount: number): Pick<SimpleCard, 'tank' | 'posts'> {
+  const width = Math.floor(Math.min(postCount * POST_WIDTH, inside.width / 2));
+  return {
+    tank: { ...inside, width: inside.width - width - (postCount > 0 ? 4 : 0) },
+    posts: { ...inside, x: rightOf(inside) - width, width },
+  };
+}
+
+/** A narrow zone has its name above its buttons, and one server on each line. */
+function zoneFooterHeight(serverCount: number, cardWidth: number): number {
+  return cardWidth >= MIN_WIDTH_FOR_FULL_FOOTER ? 32 + Math.ceil(serverCount / 2) * 24 : 50 + serverCount * 24;
+}
+
+/** The width of the gutter in which messages travel on a narrow stage. */
+export const SIDE_GUTTER = 30;
+const STACKED = { gap: 8, footerWidth: 112, tankRows: 5, emptyHeight: 62, tabHeight: 26, sessionHeight: 22 } as const;
+
+/** Puts each broker in a row of its own, with its name beside a short tank. */
+function stacked({ width, brokers, leader, hasPosts, detailRows }: SimpleInput): SimpleLayout {
+  const [x, cardWidth] = [SIDE_GUTTER, width - SIDE_GUTTER - CARD_PADDING];
+  const tankHeight = Math.ceil(STACKED.tankRows * ROW_HEIGHT) + detailRows * DETAIL_ROW_HEIGHT;
+  const replicaCount = brokers.filter(({ hasReplica }) => hasReplica).length;
+  const heights = brokers.map(({ hasReplica }) => (hasReplica ? tankHeight + 2 * CARD_PADDING : STACKED.emptyHeight));
+  const topOf = (i: number): number => heights.slice(0, i).reduce((y, height) => y + height + STACKED.gap, 14);
+  const gutter = { x, y: topOf(brokers.length) - 4, width: cardWidth, height: STACKED.tabHeight };
+  const stripHeight = STRIP_HEIGHT + brokers.length * STACKED.sessionHeight + 4;
+  const strip = { x, y: bottomOf(gutter) + 14, width: width - x, height: stripHeight };
+  const cards = brokers.map((broker, i): SimpleCard => {
+    const box = { x, y: topOf(i), width: cardWidth, height: heights[i] ?? 0 };
+    const footer = {
+      x: x + CARD_PADDING,
+      y: box.y + 2,
+      width: broker.hasReplica ? STACKED.footerWidth : cardWidth - 2 * CARD_PADDING,
+      height: box.height - 4,
+    };
+    const tankX = x + STACKED.footerWidth + 2 * CARD_PADDING;
+    const inside = {
+      x: tankX,
+      y: box.y + CARD_PADDING,
+      width: rightOf(box) - CARD_PADDING - tankX,
+      height: tankHeight,
+    };
+    const isLeader = broker.host === leader;
+    const sessionY = strip.y + STRIP_HEIGHT + i * STACKED.sessionHeight;
     return {
-      x: ((i % columns) * (width + gap)) / columns,
-      y: top + Math.floor(i / columns) * (height + gap),
-      width: (width + gap) / columns - gap,
-      height,
+      ...broker,
+      ...box,
+      isLeader,
+      ...tankAndPosts(inside, isLeader && hasPosts ? replicaCount : 0),
+      footer,
+      session: { ...strip, y: sessionY, height: STACKED.sessionHeight },
     };
   });
+  const height = bottomOf(strip);
+  return {
+    form: 'narrow',
+    width,
+    height,
+    minHeight: height,
+    cards,
+    tankRows: STACKED.tankRows,
+    footer: 'stacked',
+    linkRows: [],
+    hasCaption: false,
+    producer: { x, y: -50, width: width - x, height: 50 },
+    consumer: { x, y: height + 10, width: width - x, height: 50 },
+    gutter,
+    strip,
+  };
 }
 
-/** A network link as a line through its corners, in the direction in which records move. */
+/** A network link as a line through its corners, from the machine that asks to the server. */
 export type LinkPath = readonly Point[];
-
-/** Returns where the clients' links meet the leader: on a side without followers, so that they cross no other link. */
-function clientPortsOf(
-  { cards }: SimpleLayout,
-  leader: SimpleCard,
-): { readonly produce: number; readonly fetch: number } {
-  const hasFollower = (side: -1 | 1): boolean =>
-    cards.some(({ x, hasReplica }) => hasReplica && Math.sign(x - leader.x) === side);
-  const [produce, fetch] = !hasFollower(-1) ? [0.18, 0.34] : hasFollower(1) ? [0.25, 0.75] : [0.66, 0.82];
-  return { produce: leader.x + leader.width * produce, fetch: leader.x + leader.width * fetch };
-}
-
-/** Returns the link from the producer at the left edge to the leader. */
-export function produceLink(layout: SimpleLayout, leader: SimpleCard): LinkPath {
-  const { cards, lanes } = layout;
-  const start = { x: 0, y: layout.portY };
-  if (leader === cards[0] || lanes === null) return [start, { x: leader.x, y: layout.portY }];
-  const x = clientPortsOf(layout, leader).produce;
-  return [
-    start,
-    { x: 14, y: layout.portY },
-    { x: 14, y: lanes.clients },
-    { x, y: lanes.clients },
-    { x, y: leader.height },
-  ];
-}
-
-/** Returns the link from the leader to a follower, below the cards. */
-export function replicationLink(laneY: number, leader: SimpleCard, follower: SimpleCard): LinkPath {
-  const [from, to] = [leader.x + leader.width / 2, follower.x + follower.width / 2];
-  return [
-    { x: from, y: leader.height },
-    { x: from, y: laneY },
-    { x: to, y: laneY },
-    { x: to, y: follower.height },
-  ];
-}
-
-/** Returns the link from the replica that it reads to the consumer at the right edge. */
-export function fetchLink(layout: SimpleLayout, laneY: number, leader: SimpleCard): LinkPath {
-  const { width } = layout;
-  const [from, turn] = [clientPortsOf(layout, leader).fetch, width - 14];
-  return [
-    { x: from, y: leader.height },
-    { x: from, y: laneY },
-    { x: turn, y: laneY },
-    { x: turn, y: layout.portY },
-    { x: width, y: layout.portY },
-  ];
-}
 
 /** Returns the point at a fraction of a link's length. */
 export function pointAlong(path: LinkPath, fraction: number): Point {

@@ -66,6 +66,18 @@ export function tankWindow(maxEndOffset: number, rows: number, watermark: number
 }
 
 /**
+ * Returns the window of Simple, in which the high watermark never moves down while it rises. It rises until a third of
+ * the rows remain above it, and from then on the logs slide down. Uncommitted records that do not fit share one row.
+ */
+export function slidingWindow(maxEndOffset: number, rows: number, watermark: number): TankWindow {
+  const rowsAbove = Math.max(HEADROOM_ROWS, Math.floor(rows / 3));
+  const base = Math.max(0, watermark - rows + rowsAbove);
+  if (maxEndOffset <= base + rows) return { base, rows, fold: null };
+  const newestRows = rowsAbove > HEADROOM_ROWS ? 1 : 0;
+  return { base, rows, fold: { first: base + rows - 1 - newestRows, end: maxEndOffset - newestRows } };
+}
+
+/**
  * Returns the shared window, unless this replica's high watermark is too low for it because the replica lags. The lower
  * rows then show its own committed records and a collapsed range. Its log end keeps its position in the shared window,
  * or uses the second row if that is out of view.

@@ -11,12 +11,10 @@ export interface ZoneColumns {
     readonly rows: readonly string[];
   }[];
   readonly slots: SimpleInput['brokers'];
-  /** The height above the cards, for a zone's name and rows. */
-  readonly headHeight: number;
+  /** The most rows that a zone has. */
+  readonly rowCount: number;
 }
 
-const HEADER_HEIGHT = 32;
-const ROW_HEIGHT = 24;
 const MAX_ROWS = 4;
 const MAX_SLOTS = 6;
 
@@ -39,8 +37,17 @@ export function zoneColumnsOf(
   const rowCount = Math.max(...zones.map(({ rows }) => rows.length));
   const isComplete = brokers.every(({ host }) => all.some(({ hosts }) => hosts.includes(host)));
   return zones.length > 1 && isComplete && rowCount <= MAX_ROWS && slots.length <= MAX_SLOTS
-    ? { zones, slots, headHeight: HEADER_HEIGHT + rowCount * ROW_HEIGHT }
+    ? { zones, slots, rowCount }
     : null;
+}
+
+/** Returns the zones with the producer's first and the consumer's last, so that both clients can be drawn inside them. */
+export function betweenClients(
+  zones: readonly ZoneView[],
+  { producer = '', consumer = '' }: Readonly<Record<'producer' | 'consumer', string | undefined>>,
+): readonly ZoneView[] {
+  const rankOf = ({ hosts }: ZoneView): number => (hosts.includes(producer) ? -1 : hosts.includes(consumer) ? 1 : 0);
+  return zones.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
 /** Returns the machines in the order of their zones. */

@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { SentMessage } from '../../projection/focus/focus-view.ts';
+import { storedOffsetsOf, type SentMessage } from '../../projection/focus/focus-view.ts';
 import { messageRouteOf } from '../../projection/lanes/message-route.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePlayground, useStrings } from '../context/playground-context.tsx';
@@ -9,13 +9,20 @@ const MAX_KEY_CHARS = 24;
 
 /** Shows the user's message and how its key chose the partition, until the user closes it. */
 export function MessageCard({ message, children }: { readonly message: SentMessage; readonly children: ReactNode }) {
-  const { messages, partitions } = useStrings().stage;
+  const { messages, partitions, simple } = useStrings().stage;
   const route = usePlayground(
     useShallow(({ view, focus }) => (message.key === null ? null : messageRouteOf(view, focus))),
   );
+  const isHeld = usePlayground(({ focus }) => {
+    const buffer = focus?.buffers[message.client];
+    return buffer?.isDelayed === true && buffer.oldest.some(({ isMine }) => isMine);
+  });
   const [dismissedUs, setDismissedUs] = useState<number | null>(null);
   if (message.atUs === dismissedUs) return null;
   const key = message.key ?? '';
+  const offsets = storedOffsetsOf(message.delivery);
+  const resent = message.delivery.resentUs === null ? null : messages.resent;
+  const note = offsets.length > 1 ? messages.storedTimes(offsets.length) : isHeld ? simple.notAcknowledged : resent;
   return (
     <section className="simple-card message-trace" aria-label={messages.yourMessage}>
       <p className="list-head">
@@ -31,8 +38,9 @@ export function MessageCard({ message, children }: { readonly message: SentMessa
       </p>
       <ul className="values">
         <li className="mine">
-          <code>{message.journey.offset}</code>
+          <code>{offsets.join(', ')}</code>
           <span>{message.value ?? messages.tombstone}</span>
+          {note === null ? null : <small>{note}</small>}
         </li>
       </ul>
 

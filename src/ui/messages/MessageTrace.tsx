@@ -3,28 +3,36 @@ import { isTimeAdvancing } from '../../app/store/selectors.ts';
 import { messageSteps } from './message-steps.ts';
 import { Icon } from '../components/Icon.tsx';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import { recordsOnBroker } from '../../projection/focus/focus-view.ts';
+import { useShallow } from 'zustand/react/shallow';
 import { MessageCard } from './MessageCard.tsx';
 
 /** Traces the user's latest message from the producer to the consumer. */
 export function MessageTrace() {
   const { messages } = useStrings().stage;
   const message = usePlayground(({ focus }) => focus?.message ?? null);
-  const isrSize = usePlayground(isrSizeOf);
+  const settings = usePlayground(useShallow(settingsOf));
   const isSlowMotion = usePlayground(({ view }) => view.run.timing === 'classroom');
   const isPaused = usePlayground((state) => !isTimeAdvancing(state));
   const isLost = usePlayground(isMessageLost);
   if (message === null) return null;
-  const steps = messageSteps(message, isrSize);
+  const steps = messageSteps(message, settings);
   const failure = message.journey.steps.find((step) => step.type === 'failed');
+  // The steps of a message that the producer gave up on are unknown: a leader may still have stored it.
+  const shown = failure === undefined ? steps : steps.slice(0, 1);
   const problem = failure === undefined ? (isLost ? messages.lost : null) : messages.failed(failure.error);
   const isWaiting = isPaused && steps.some(({ name, afterUs }) => name === 'committed' && afterUs === null);
   return (
     <MessageCard message={message}>
       <ol aria-live="polite">
-        {steps.map(({ name, afterUs }) => (
-          <li key={name} className={afterUs === null ? undefined : 'done'}>
-            <i>{afterUs === null ? null : <Icon name="check" size={11} />}</i>
+        {shown.map(({ name, afterUs }) => (
+          <li key={name} className={name === 'unacknowledged' ? 'skipped' : afterUs === null ? undefined : 'done'}>
+            <i>
+              {name === 'unacknowledged' ? (
+                <Icon name="minus" size={11} />
+              ) : afterUs === null ? null : (
+                <Icon name="check" size={11} />
+              )}
+            </i>
             <span>{messages.steps[name]}</span>
             <small>
               {afterUs === null
@@ -39,7 +47,7 @@ export function MessageTrace() {
       {problem !== null ? (
         <p className="note bad">{problem}</p>
       ) : isWaiting || isSlowMotion ? (
-        <p className={isWaiting ? 'note' : 'note timing'}>{isWaiting ? messages.paused : messages.slowMotion}</p>
+        <p className="note timing">{isWaiting ? messages.paused : messages.slowMotion}</p>
       ) : null}
     </MessageCard>
   );
@@ -54,22 +62,21 @@ export function MessageStatus() {
     const failure = message.journey.steps.find((step) => step.type === 'failed');
     if (failure !== undefined) return messages.failed(failure.error);
     if (isMessageLost(state)) return messages.lost;
-    const step = messageSteps(message, isrSizeOf(state)).findLast(({ afterUs }) => afterUs !== null);
+    const step = messageSteps(message, settingsOf(state)).findLast(({ afterUs }) => afterUs !== null);
     return `${messages.yourMessage}: ${messages.steps[step?.name ?? 'sent']}`;
   });
   return status === '' ? null : <p className="note message-status">{status}</p>;
 }
 
-function isrSizeOf({ focus, view }: PlaygroundState): number {
-  return view.partitions.find(({ key }) => key === focus?.message?.journey.key)?.isr.length ?? Infinity;
+function settingsOf({ focus, view }: PlaygroundState): Parameters<typeof messageSteps>[1] {
+  return {
+    isrSize: view.partitions.find(({ key }) => key === focus?.message?.journey.key)?.isr.length ?? Infinity,
+    acks: view.producers.find(({ host }) => host === focus?.message?.client)?.acks ?? -1,
+  };
 }
 
-/** Returns whether the leader's log lacks a message that an earlier leader had appended. */
-function isMessageLost({ focus, view }: PlaygroundState): boolean {
-  const journey = focus?.message?.journey;
-  if (focus === null || journey?.key !== focus.key || journey.offset === null) return false;
-  const { offset } = journey;
-  const leader = view.partitions.find(({ key }) => key === focus.key)?.leader ?? -1;
-  const records = recordsOnBroker(focus, focus.key, leader) ?? [];
-  return !records.some(({ isMine }) => isMine) && records.some((record) => record.offset === offset);
+/** Returns whether the leader lacks a message that its producer will not send again. */
+function isMessageLost({ focus }: PlaygroundState): boolean {
+  const { appends = [], acknowledged = null } = focus?.message?.delivery ?? {};
+  return acknowledged !== null && appends.length > 0 && appends.every(({ isLost }) => isLost);
 }

@@ -1,34 +1,51 @@
 import type { SentMessage } from '../../projection/focus/focus-view.ts';
-import type { JourneyStep } from '../../projection/clients/panel-view.ts';
-
-const MESSAGE_STEPS = ['sent', 'appended', 'replicated', 'committed', 'read'] as const;
 
 export interface MessageStep {
-  readonly name: (typeof MESSAGE_STEPS)[number];
+  readonly name:
+    | 'sent'
+    | 'sentAgain'
+    | 'appended'
+    | 'replicated'
+    | 'committed'
+    | 'acknowledged'
+    | 'unacknowledged'
+    | 'read';
   /** The time since the message was sent, or null if the step has not happened. */
   readonly afterUs: number | null;
 }
 
+/** The step that acks changes comes at once, after the leader's append, or after the commit. */
+const STEPS_BY_ACKS = {
+  0: ['unacknowledged', 'appended', 'replicated', 'committed', 'read'],
+  1: ['appended', 'acknowledged', 'replicated', 'committed', 'read'],
+  [-1]: ['appended', 'replicated', 'committed', 'acknowledged', 'read'],
+} as const;
+
 /**
- * Reduces a record's journey to five steps. The record is replicated once every follower in the ISR has it. That step
- * is omitted if the leader has no such follower.
+ * Returns the steps of the user's message. It is replicated once every follower in the ISR has it. That step is omitted
+ * if the leader has no such follower.
  */
-export function messageSteps({ atUs, journey: { steps } }: SentMessage, isrSize: number): readonly MessageStep[] {
-  const timeOf = (type: JourneyStep['type']): number | undefined => steps.find((step) => step.type === type)?.atUs;
-  const committed = timeOf('committed');
-  const fetched = steps.filter(
-    (step) => step.type === 'appended' && step.role === 'follower' && step.atUs <= (committed ?? Infinity),
-  );
+export function messageSteps(
+  { atUs, delivery }: Pick<SentMessage, 'atUs' | 'delivery'>,
+  { isrSize, acks }: { readonly isrSize: number; readonly acks: -1 | 0 | 1 },
+): readonly MessageStep[] {
+  const { committedUs, resentUs, acknowledged } = delivery;
+  const fetched = delivery.replicatedUs.filter((timeUs) => timeUs <= (committedUs ?? Infinity));
   const times = {
     sent: atUs,
-    appended: timeOf('appended'),
-    replicated: committed !== undefined || fetched.length >= isrSize - 1 ? fetched.at(-1)?.atUs : undefined,
-    committed,
-    read: timeOf('read'),
+    sentAgain: resentUs,
+    appended: delivery.appendedUs,
+    replicated: committedUs !== null || fetched.length >= isrSize - 1 ? (fetched.at(-1) ?? null) : null,
+    committed: committedUs,
+    acknowledged: acknowledged?.atUs ?? null,
+    unacknowledged: null,
+    read: delivery.readUs,
   };
-  const hasFollowers = committed === undefined ? isrSize > 1 : fetched.length > 0;
-  return MESSAGE_STEPS.filter((name) => name !== 'replicated' || hasFollowers).map((name) => {
-    const time = times[name];
-    return { name, afterUs: time === undefined ? null : time - atUs };
-  });
+  const hasFollowers = committedUs === null ? isrSize > 1 : fetched.length > 0;
+  return [resentUs === null ? ('sent' as const) : ('sentAgain' as const), ...STEPS_BY_ACKS[acknowledged?.acks ?? acks]]
+    .filter((name) => name !== 'replicated' || hasFollowers)
+    .map((name) => {
+      const timeUs = times[name];
+      return { name, afterUs: timeUs === null ? null : timeUs - atUs };
+    });
 }

@@ -5,7 +5,13 @@ import { LessonMarks, MachineButton, ProcessButton, useIsMarked } from './CardPa
 import { Icon } from '../../components/Icon.tsx';
 import { LastRead } from '../../messages/LastRead.tsx';
 import type { ConsumerView } from '../../../projection/machines-view.ts';
-import { consumerLagOf, leadingReplica, nextOffsetsOf, replicaRows } from '../../../projection/leading-replica.ts';
+import {
+  consumerLagOf,
+  isDown,
+  leadingReplica,
+  nextOffsetsOf,
+  replicaRows,
+} from '../../../projection/leading-replica.ts';
 import { rebalances, partitionTexts, consumerStateOf } from '../shared/client-status.ts';
 import { obstacleToLeader } from '../../../projection/diagnosis/diagnose.ts';
 import type { Dictionary } from '../../i18n/en.ts';
@@ -22,7 +28,10 @@ export function ConsumerCard({ partition }: { readonly partition: PartitionView 
   const position = reader.positions.find((one) => one.key === key);
   const isAlone = consumers.length === 1;
   return (
-    <section className="simple-card simple-client consumer" aria-label={simple.consumer}>
+    <section
+      className={`simple-card simple-client consumer${isAlone && isDown(reader) ? ' dead' : ''}`}
+      aria-label={simple.consumer}
+    >
       <LessonMarks isAt={(target) => target.kind === 'machine' && consumers.some(({ host }) => host === target.host)} />
       <header>
         <span className="glyph">

@@ -11,6 +11,7 @@ import { obstacleToLeader } from '../../../projection/diagnosis/diagnose.ts';
 import type { ReactNode } from 'react';
 import { AcksMenu, acksSetting } from './AcksMenu.tsx';
 import { KeyedSendBox } from '../../messages/KeyedSendBox.tsx';
+import { isDown } from '../../../projection/leading-replica.ts';
 import { ClientZone } from './Zones.tsx';
 
 interface ProducerCardProps {
@@ -32,7 +33,11 @@ export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
   if (producer === undefined) return null;
   const isRunning = producer.process === 'running';
   return (
-    <section className="simple-card simple-client producer" aria-label={stage.simple.producer} data-link-end="producer">
+    <section
+      className={`simple-card simple-client producer${isDown(producer) ? ' dead' : ''}`}
+      aria-label={stage.simple.producer}
+      data-link-end="producer"
+    >
       <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === producer.host} />
       <header>
         <span className="glyph">
@@ -51,10 +56,15 @@ export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
         )}
       </header>
       <ClientZone host={producer.host} />
-      {topicNotes === undefined ? (
+      {isDown(producer) ? (
+        <p className="note bad">{stage.simple.producerIs[producer.process === 'off' ? 'off' : 'down']}</p>
+      ) : topicNotes === undefined ? (
         <SendBox producer={producer} partition={partition} />
       ) : (
         <KeyedSendBox host={producer.host} topic={partition?.topic ?? producer.topic} />
+      )}
+      {producer.idempotent || producer.acks !== -1 ? null : (
+        <p className="note idempotence-off">{stage.simple.idempotenceOff}</p>
       )}
       <MessageStatus />
       {error === null ? null : <p className="note bad">{stage.simple.rejected(error)}</p>}
@@ -81,7 +91,7 @@ export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
   );
 }
 
-/** Shows the records that the producer cannot deliver, or else its children. */
+/** Shows the records that the producer cannot deliver, or its children if there are none or the user's message is one. */
 export function ProducerProgress({
   partition,
   children,
@@ -94,6 +104,7 @@ export function ProducerProgress({
   const buffer = usePlayground(({ focus }) => (focus?.key === partition?.key ? focus?.buffers[host] : undefined));
   const obstacle = usePlayground(({ view }) => (partition === null ? null : obstacleToLeader(view, partition, host)));
   if (buffer === undefined || buffer.count === 0 || (obstacle === null && !buffer.isDelayed)) return children;
+  if (buffer.oldest.some(({ isMine }) => isMine)) return children;
   return (
     <section className="simple-card buffered" aria-label={simple.buffered}>
       <p className="figure-line">

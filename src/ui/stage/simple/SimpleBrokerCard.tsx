@@ -1,43 +1,52 @@
-import { memo, useMemo, type MouseEvent } from 'react';
+import { memo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { SimpleCard, SimpleLayout } from '../../layout/simple-layout.ts';
+import type { SimpleCard } from '../../layout/simple-layout.ts';
 import type { PartitionView, BrokerView, ReplicaView } from '../../../projection/view.ts';
-import { usePlayground, useStrings, usePage, useModeStrings } from '../../context/playground-context.tsx';
+import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { brokerByHost } from '../../../app/store/selectors.ts';
-import { appearanceOfHost, type BrokerAppearance, replicaAppearance } from '../shared/appearance.ts';
-import { useFaultChips, useSessionSecondsLeft } from '../shared/broker-chips.ts';
-import { LessonMarks, MachineButton, ProcessButton, below } from './CardParts.tsx';
+import { appearanceOfHost, brokerAppearanceInCluster, type BrokerAppearance } from '../shared/appearance.ts';
+import { useFaultChips } from '../shared/broker-chips.ts';
+import { LessonMarks, MachineButton, ProcessButton } from './CardParts.tsx';
 import { Icon } from '../../components/Icon.tsx';
-import { recordsOnBroker } from '../../../projection/focus/focus-view.ts';
-import { ROLE_CHIPS } from './replica-role.ts';
-import { useSharedWindow } from './use-shared-window.ts';
-import { isDown } from '../../../projection/leading-replica.ts';
-import { Tank } from '../tank/Tank.tsx';
-import { showRecord, showClickedRecord } from '../../menus/show-record.ts';
+import { roleChipOf } from './replica-role.ts';
 import { replicaStatusOf } from '../../../projection/diagnosis/replica-status.ts';
-import { OwnWatermark } from './OwnWatermark.tsx';
+import { replicaOn } from '../../../projection/lookup.ts';
+import type { View } from '../../../projection/view.ts';
+import { boxStyle } from './box-style.ts';
+import { BrokerTank } from './BrokerTank.tsx';
+import { LeaderSeats } from './LeaderSeats.tsx';
+import type { ReplicaScene } from './use-replica-scene.ts';
 
 interface CardProps {
   readonly card: SimpleCard;
-  readonly layout: SimpleLayout;
+  readonly scene: ReplicaScene;
   readonly partition: PartitionView | null;
 }
 
 /** Draws a broker with its replica of the partition in focus. */
 export const SimpleBrokerCard = memo(function SimpleBrokerCard(props: CardProps) {
   const broker = usePlayground((state) => brokerByHost(state.view, props.card.host));
-  const appearance = usePlayground((state) => appearanceOfHost(state.view, props.card.host));
+  const appearance = usePlayground((state) => appearanceFor(state.view, props.card.host, props.partition?.key ?? ''));
   return broker === null || appearance === null ? null : <Card {...props} broker={broker} appearance={appearance} />;
 });
 
+/** A broker is drawn as a zombie only if it still acts as the leader of this partition, not of another one. */
+function appearanceFor(view: View, host: string, key: string): BrokerAppearance | null {
+  const [appearance, broker] = [appearanceOfHost(view, host), brokerByHost(view, host)];
+  return appearance === 'zombie' && broker !== null && replicaOn(broker, key)?.role !== 'leader'
+    ? brokerAppearanceInCluster({ ...broker, replicas: [] }, view)
+    : appearance;
+}
+
 function Card({
   card,
-  layout,
+  scene,
   partition,
   broker,
   appearance,
 }: CardProps & { readonly broker: BrokerView; readonly appearance: BrokerAppearance }) {
   const { stage, controlPlane } = useStrings();
+  const { layout } = scene;
   const revealed = usePlayground((state) => state.uiState.revealed);
   const isInElr = revealed?.elr === true && partition?.elr?.includes(broker.brokerId) === true;
   const fenced = broker.registration?.state === 'fenced' ? controlPlane.registrations.fenced : undefined;
@@ -47,12 +56,12 @@ function Card({
     : status;
   const name = stage.broker(broker.brokerId);
   const replica = card.hasReplica ? broker.replicas.find(({ key }) => key === partition?.key) : undefined;
-  const header = card.hasReplica ? layout.header : 'stacked';
-  const isController = broker.isController && appearance !== 'dead' && revealed?.controlPlane === true;
+  const footer = card.hasReplica ? layout.footer : 'stacked no-replica';
+  const hasLog = replica !== undefined && partition !== null;
   return (
     <section
-      className={`simple-card simple-broker ${appearance} ${header}${replica === undefined && header === 'stacked' ? ' no-replica' : ''}`}
-      style={{ left: card.x, top: card.y, width: card.width, height: card.height }}
+      className={`simple-card simple-broker ${appearance} ${footer}`}
+      style={boxStyle(card)}
       aria-label={name}
       data-host={card.host}
     >
@@ -61,28 +70,34 @@ function Card({
           'host' in target && target.host === card.host && (target.kind === 'machine' || target.key === partition?.key)
         }
       />
-      {isController ? (
-        <span className="controller-tag">
-          <Icon name="hexagon" size={10} />
-          {stage.chips.controller}
-        </span>
+      <div
+        className="broker-foot"
+        style={boxStyle(
+          card.hasReplica || layout.form === 'narrow'
+            ? card.footer
+            : { ...card.footer, y: card.y, height: card.height - 6 },
+          card,
+        )}
+      >
+        <header>
+          <h2>
+            {appearance === 'live' ? <i className="dot" /> : <Icon name={STATE_ICONS[appearance]} size={13} />}
+            {revealed === null ? name : <MachineButton host={card.host} name={name} />}
+          </h2>
+          <ProcessButton machine={broker} name={name} ends="kill" />
+        </header>
+        {hasLog ? (
+          <ReplicaTexts partition={partition} broker={broker} replica={replica} fault={fault} />
+        ) : (
+          <p className="role">{fault ?? stage.simple[partition === null ? 'noPartition' : 'noReplica']}</p>
+        )}
+      </div>
+      {hasLog ? (
+        <BrokerTank card={card} rows={layout.tankRows} partition={partition} broker={broker} replica={replica} />
       ) : null}
-      <header>
-        <h2>
-          {appearance === 'live' ? <i className="dot" /> : <Icon name={STATE_ICONS[appearance]} size={13} />}
-          {revealed === null ? name : <MachineButton host={card.host} name={name} />}
-        </h2>
-        <ProcessButton machine={broker} name={name} ends="kill" />
-      </header>
-      {replica === undefined || partition === null ? (
-        <p className="role">{fault ?? stage.simple[partition === null ? 'noPartition' : 'noReplica']}</p>
-      ) : (
-        <Replica card={card} layout={layout} partition={partition} broker={broker} replica={replica} fault={fault} />
-      )}
-      <SessionCountdown
-        broker={broker}
-        top={layout.tank.top + (header !== 'full' && card.hasReplica ? layout.tank.height : 0)}
-      />
+      {hasLog && card.isLeader && layout.form !== 'narrow' ? (
+        <LeaderSeats scene={scene} card={card} partition={partition} broker={broker} />
+      ) : null}
     </section>
   );
 }
@@ -96,7 +111,7 @@ const STATE_ICONS = {
   recovering: 'disk',
 } as const;
 
-interface ReplicaProps extends CardProps {
+interface ReplicaProps {
   readonly partition: PartitionView;
   readonly broker: BrokerView;
   readonly replica: ReplicaView;
@@ -104,78 +119,41 @@ interface ReplicaProps extends CardProps {
   readonly fault: string | undefined;
 }
 
-function Replica({ card, layout: { tank }, partition, broker, replica, fault }: ReplicaProps) {
-  const { store } = usePage().playground;
+function ReplicaTexts({ partition, broker, replica, fault }: ReplicaProps) {
   const { stage } = useStrings();
-  const { brokerId } = broker;
   const revealed = usePlayground((state) => state.uiState.revealed);
-  const contents = usePlayground((state) => recordsOnBroker(state.focus, partition.key, brokerId));
   const status = usePlayground(useShallow(({ view }) => replicaStatusOf(partition, view, broker)));
-  const { window } = useSharedWindow(partition.key, tank.rows);
-  const isDead = isDown(broker) || replica.role === 'failed';
-  const appearance = replicaAppearance(replica, partition, broker, isDead);
-  const role = ROLE_CHIPS[status.role];
-  const { statuses } = stage.simple;
-  const activity = replica.divergedFrom === null ? statuses[status.activity] : statuses.diverged(replica.divergedFrom);
-  const showsDisk = revealed?.disk === true;
-  const shown = useMemo(
-    () => (showsDisk ? replica : { ...replica, flushedOffset: replica.logEndOffset, rolledAt: [] }),
-    [replica, showsDisk],
-  );
-  const hasOwnWatermark =
-    revealed?.offsets === true && (status.role !== 'leader' || replica.committedOffset !== undefined);
-  const width = card.width - 2 * card.pad - 2;
-  const open = (event: MouseEvent): void => void showRecord(store, { brokerId, offset: null }, below(event));
+  const role = roleChipOf(status);
+  const { simple } = stage;
+  const activity =
+    replica.divergedFrom === null ? simple.statuses[status.activity] : simple.statuses.diverged(replica.divergedFrom);
+  const hasOwnWatermark = replica.role !== 'leader' || replica.committedOffset !== undefined;
   return (
     <>
       <p className="role">
         <span className={`role-chip ${role.style}`}>
           <Icon name={role.icon} size={12} />
-          {stage.simple.roles[role.name]}
+          {simple.roles[role.name]}
         </span>
         <span>{fault ?? activity}</span>
       </p>
-      <div
-        className="tank"
-        style={{ left: card.pad, top: tank.top }}
-        role="presentation"
-        onClickCapture={(event) => showClickedRecord(store, brokerId, event)}
-      >
-        <svg width={width} height={tank.height} aria-hidden="true">
-          <Tank
-            replica={shown}
-            appearance={appearance}
-            isDead={isDead}
-            window={window}
-            x={0}
-            y={0}
-            width={width}
-            height={tank.height}
-            numbered
-            contents={contents}
-            hidesEpochs={revealed?.epochs !== true}
-          />
-          {hasOwnWatermark ? (
-            <OwnWatermark replica={replica} window={window} width={width} height={tank.height} />
-          ) : null}
-        </svg>
-        <button
-          type="button"
-          aria-haspopup="dialog"
-          aria-label={stage.simple.recordsOf(brokerId, replica.logEndOffset)}
-          onClick={open}
-        />
-      </div>
       {revealed === null ? null : (
-        <p className="replica-details" style={{ top: tank.top + tank.height + 3 }}>
+        <p className="replica-details">
           {revealed.offsets ? (
-            <span>{`${stage.logEnd(replica.logEndOffset)} · ${stage.highWatermark(replica.highWatermark)}`}</span>
+            <span>
+              {`${stage.logEnd(replica.logEndOffset)} · `}
+              {hasOwnWatermark ? (
+                <b className="own">{simple.ownWatermark(replica.highWatermark)}</b>
+              ) : (
+                stage.highWatermark(replica.highWatermark)
+              )}
+            </span>
           ) : null}
-          {revealed.epochs ? <span>{stage.simple.leaderEpoch(replica.leaderEpoch)}</span> : null}
+          {revealed.epochs ? <span>{simple.leaderEpoch(replica.leaderEpoch)}</span> : null}
           {revealed.metadata ? <MetadataOffset broker={broker} /> : null}
           {revealed.disk ? (
             <span>
-              {stage.simple.notFlushed(replica.logEndOffset - Math.max(replica.flushedOffset, replica.logStartOffset))}
+              {simple.notFlushed(replica.logEndOffset - Math.max(replica.flushedOffset, replica.logStartOffset))}
             </span>
           ) : null}
         </p>
@@ -188,26 +166,4 @@ function MetadataOffset({ broker }: { readonly broker: BrokerView }) {
   const { controlPlane } = useStrings();
   const offset = broker.registration?.metadataOffset ?? null;
   return offset === null ? null : <span>{`${controlPlane.metadataOffset} ${offset}`}</span>;
-}
-
-/** A small card has no room above the newest record, so there the countdown covers the oldest rows. */
-function SessionCountdown({ broker, top }: { readonly broker: BrokerView; readonly top: number }) {
-  const { simple } = useStrings().stage;
-  const modeStrings = useModeStrings();
-  const secondsLeft = useSessionSecondsLeft(broker);
-  if (secondsLeft === null || broker.sessionExpiry === undefined) return null;
-  const timeout = Math.ceil(broker.sessionExpiry.timeoutMs / 1000);
-  return (
-    <div className="countdown" role="timer" style={{ top }}>
-      <b
-        style={{ backgroundImage: `conic-gradient(var(--control) ${(360 * secondsLeft) / timeout}deg, var(--line) 0)` }}
-      >
-        <span>{simple.seconds(secondsLeft)}</span>
-      </b>
-      <p>
-        {modeStrings.untilExpiry}
-        <small>{simple.timeout(timeout)}</small>
-      </p>
-    </div>
-  );
 }

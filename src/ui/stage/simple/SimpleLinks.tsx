@@ -1,144 +1,128 @@
-import { memo, useMemo } from 'react';
-import {
-  type LinkPath,
-  type SimpleLayout,
-  replicationLink,
-  produceLink,
-  fetchLink,
-} from '../../layout/simple-layout.ts';
-import type { PartitionView, View } from '../../../projection/view.ts';
-import { useStrings, usePlayground, usePage } from '../../context/playground-context.tsx';
-import { readerOf } from './partition-clients.ts';
-import type { Point } from '../../layout/geometry.ts';
-import { LinkShape, Packets, type MovingRecords } from './LinkParts.tsx';
+import { memo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { brokerByHost } from '../../../app/store/selectors.ts';
 import { isServing } from '../../../projection/leading-replica.ts';
-import { isCut } from '../../../projection/lookup.ts';
+import { brokerById, isCut, processOnHost, replicaOn } from '../../../projection/lookup.ts';
+import type { PartitionView, View } from '../../../projection/view.ts';
+import { usePlayground } from '../../context/playground-context.tsx';
+import { rightOf, type Point } from '../../layout/geometry.ts';
+import { linkOutline, pointAlong, type LinkPath, type SimpleCard } from '../../layout/simple-layout.ts';
+import { replicaLink, stripLink, type Requester } from '../../layout/simple-links.ts';
 import { externalCards } from '../shared/external-status.ts';
-
-interface Link {
-  readonly kind: 'produce' | 'replication' | 'fetch';
-  readonly from: string;
-  readonly to: string;
-  readonly path: LinkPath;
-}
+import { readerOf, writerOf } from './partition-clients.ts';
+import { sessionStatusOf } from './session-status.ts';
+import type { ReplicaScene } from './use-replica-scene.ts';
 
 interface LinksProps {
-  readonly layout: SimpleLayout;
-  readonly partition: PartitionView;
-  readonly hasProducer: boolean;
-  readonly hasConsumer: boolean;
+  readonly scene: ReplicaScene;
+  readonly partition: PartitionView | null;
+  readonly hasStrip: boolean;
 }
 
-/** Draws the network links that carry the partition's records, and the records in flight on them. */
-export const SimpleLinks = memo(function SimpleLinks({ layout, partition, hasProducer, hasConsumer }: LinksProps) {
-  const { simple } = useStrings().stage;
-  const { store } = usePage().playground;
-  const leaderHost = usePlayground(
-    ({ view }) => view.brokers.find(({ brokerId }) => brokerId === partition.leader)?.host,
-  );
-  const producer = usePlayground(
-    ({ view }) =>
-      view.producers.find(({ topic }) => hasProducer && topic === partition.topic)?.host ??
-      externalCards(view.externals, 'producer').find(
-        ({ produced, connectionCount }) => hasProducer && connectionCount > 0 && produced?.topic === partition.topic,
-      )?.host,
-  );
-  const consumer = usePlayground(({ view }) =>
-    hasConsumer
-      ? (
-          readerOf(view, partition.key) ??
-          externalCards(view.externals, 'consumer').find(
-            ({ fetched, connectionCount }) => connectionCount > 0 && fetched?.topic === partition.topic,
-          )
-        )?.host
-      : undefined,
-  );
-  const followerHost = usePlayground(({ view }) => {
-    const { readReplica } = readerOf(view, partition.key)?.positions.find(({ key }) => key === partition.key) ?? {};
-    return view.brokers.find(({ brokerId }) => brokerId === readReplica)?.host;
-  });
-  const links = useMemo(
-    () => linksOf(layout, { leaderHost, followerHost, producer, consumer }),
-    [layout, leaderHost, followerHost, producer, consumer],
-  );
-  const labelOf = (kind: Link['kind']) => {
-    // The label of the replication lane goes on its shortest link, where no other link turns off.
-    const corners = links.filter((link) => link.kind === kind).map(({ path }) => path.slice(1, 3));
-    const [from, to] = corners.toSorted((a, b) => spanOf(a) - spanOf(b))[0] ?? [];
-    if (from === undefined || to === undefined || spanOf([from, to]) < 110) return null;
-    const x = kind === 'fetch' ? to.x - 44 : (from.x + to.x) / 2;
-    return (
-      <text x={x} y={to.y + 4} className="link-label">
-        {simple.links[kind]}
-      </text>
-    );
-  };
+/** Draws the link of each requester to the broker that it takes for the leader, and of each broker to the strip. */
+export const SimpleLinks = memo(function SimpleLinks({ scene, partition, hasStrip }: LinksProps) {
+  const { layout } = scene;
+  const requesters: readonly Requester[] = [
+    ...(scene.hasProducer ? (['producer'] as const) : []),
+    ...(scene.hasConsumer ? (['consumer'] as const) : []),
+    ...layout.cards.filter(({ hasReplica }) => hasReplica),
+  ];
   return (
-    <>
-      {links.map((link) => (
-        <LinkLine key={`${link.from} ${link.to}`} link={link} />
-      ))}
-      <Packets inFlight={() => recordsInFlight(store.getState().view, links)} />
-      {labelOf('replication')}
-      {labelOf('fetch')}
-    </>
+    <svg className="simple-overlay" width={layout.width} height={layout.height} aria-hidden="true">
+      {partition === null
+        ? null
+        : requesters.map((from) => (
+            <RecordsLink
+              key={typeof from === 'string' ? from : `@${from.host}`}
+              scene={scene}
+              partition={partition}
+              from={from}
+            />
+          ))}
+      {hasStrip && layout.form !== 'narrow'
+        ? layout.cards.map((card) => <ControlLinks key={card.host} scene={scene} card={card} />)
+        : null}
+    </svg>
   );
 });
 
-function spanOf([from, to]: readonly Point[]): number {
-  return Math.abs((to?.x ?? 0) - (from?.x ?? 0));
-}
-
-function linksOf(
-  layout: SimpleLayout,
-  hosts: Readonly<Record<'leaderHost' | 'followerHost' | 'producer' | 'consumer', string | undefined>>,
-): Link[] {
-  const { cards, lanes } = layout;
-  const leader = cards.find(({ host }) => host === hosts.leaderHost);
-  if (leader === undefined || lanes === null) return [];
-  const links = cards
-    .filter((card) => card.hasReplica && card !== leader)
-    .map((card): Link => ({
-      kind: 'replication',
-      from: leader.host,
-      to: card.host,
-      path: replicationLink(lanes.replication, leader, card),
-    }));
-  if (hosts.producer !== undefined)
-    links.push({ kind: 'produce', from: hosts.producer, to: leader.host, path: produceLink(layout, leader) });
-  const source = cards.find(({ host }) => host === hosts.followerHost) ?? leader;
-  if (hosts.consumer !== undefined)
-    links.push({
-      kind: 'fetch',
-      from: source.host,
-      to: hosts.consumer,
-      path: fetchLink(layout, lanes.clients, source),
-    });
-  return links;
-}
-
-function LinkLine({ link: { kind, from, to, path } }: { readonly link: Link }) {
-  const isBroken = usePlayground(
-    ({ view }) =>
-      isCut(view.links, from, to) ||
-      [view.brokers, view.producers, view.consumers].some((rows) =>
-        rows.some(({ host, process }) => (host === from || host === to) && !isServing(process)),
-      ),
+function RecordsLink({
+  scene,
+  partition,
+  from,
+}: {
+  readonly scene: ReplicaScene;
+  readonly partition: PartitionView;
+  readonly from: Requester;
+}) {
+  const { server, isBroken } = usePlayground(
+    useShallow(({ view }) => {
+      const ends = endsOf(view, partition, from);
+      const host = brokerById(view, ends?.brokerId ?? null)?.host;
+      if (ends === undefined || host === undefined || host === ends.client)
+        return { server: undefined, isBroken: false };
+      const isSilent = [ends.client, host].some((one) => !isServing(processOnHost(view, one) ?? 'running'));
+      return { server: host, isBroken: isSilent || isCut(view.links, ends.client, host) };
+    }),
   );
-  return <LinkShape kind={kind} path={path} isBroken={isBroken} />;
+  const to = scene.layout.cards.find(({ host }) => host === server);
+  if (to === undefined) return null;
+  const { path, seat, isFromLeft } = replicaLink(scene.layout, scene.rows, from, to);
+  const isOnRow = to.isLeader && scene.layout.form !== 'narrow';
+  const cross = isOnRow ? { x: isFromLeft ? to.x - 9 : rightOf(to) + 18, y: seat.y } : pointAlong(path, 0.04);
+  return <Link kind={from === 'producer' ? 'produce' : 'fetch'} path={path} cross={isBroken ? cross : null} />;
 }
 
-/** More dots than this on one link could not be told apart. */
-const MAX_PACKETS = 40;
+/** Returns the machine at the start of a link, and the broker to which it sends its requests for the partition. */
+function endsOf(
+  view: View,
+  { key, topic, leader }: PartitionView,
+  from: Requester,
+): { readonly client: string; readonly brokerId: number | null } | undefined {
+  if (typeof from !== 'string')
+    return { client: from.host, brokerId: replicaOn(brokerByHost(view, from.host) ?? undefined, key)?.leader ?? null };
+  const [writer, reader] = [writerOf(view, topic), readerOf(view, key)];
+  if (from === 'producer' && writer?.topic === topic)
+    return { client: writer.host, brokerId: writer.leaders.find((row) => row.key === key)?.leader ?? leader };
+  if (from === 'consumer' && reader?.topic === topic) {
+    const position = reader.positions.find((row) => row.key === key);
+    return { client: reader.host, brokerId: position?.readReplica ?? position?.leader ?? leader };
+  }
+  const external = externalCards(view.externals, from).find(
+    (client) => client.connectionCount > 0 && client[from === 'producer' ? 'produced' : 'fetched']?.topic === topic,
+  );
+  return external === undefined ? undefined : { client: external.host, brokerId: leader };
+}
 
-function recordsInFlight({ messages }: View, links: readonly Link[]): readonly MovingRecords[] {
-  return messages
-    .filter(({ kind, answer, held }) => !held && (kind === 'data' || (kind === 'produce' && !answer)))
-    .slice(0, MAX_PACKETS)
-    .map(({ kind, from, to, sentUs, arrivesUs }) => ({
-      kind,
-      sentUs,
-      arrivesUs,
-      path: links.find((one) => one.from === from && one.to === to)?.path,
-    }));
+function ControlLinks({ scene: { layout }, card }: { readonly scene: ReplicaScene; readonly card: SimpleCard }) {
+  const status = usePlayground(({ view }) => {
+    const broker = brokerByHost(view, card.host);
+    return broker === null ? null : sessionStatusOf(view, broker);
+  });
+  const isConnected = usePlayground(({ view }) => {
+    const process = processOnHost(view, card.host) ?? 'off';
+    return process === 'starting' || isServing(process);
+  });
+  const fetchesMetadata = usePlayground(({ view }) => view.run.mode === 'kraft');
+  if (status === null) return null;
+  const path = stripLink(layout, card, 'session');
+  const isBroken = !isConnected || status === 'silent' || status === 'expired';
+  return (
+    <>
+      <Link kind="control" path={path} cross={isBroken ? pointAlong(path, 0.58) : null} />
+      {fetchesMetadata && !isBroken ? (
+        <Link kind="control" path={stripLink(layout, card, 'controller')} cross={null} />
+      ) : null}
+    </>
+  );
+}
+
+/** Draws a link, which is dashed and has a cross while nothing gets through. */
+function Link({ kind, path, cross }: { readonly kind: string; readonly path: LinkPath; readonly cross: Point | null }) {
+  return (
+    <g className={`simple-link thin ${cross === null ? kind : 'broken'}`}>
+      <path d={linkOutline(path)} />
+      {cross === null ? null : <path className="cross" d={`M${cross.x - 4} ${cross.y - 4}l8 8m0 -8l-8 8`} />}
+    </g>
+  );
 }

@@ -4,7 +4,6 @@ import { usePage, useStrings, usePlayground } from '../../context/playground-con
 import { setUiState } from '../../../app/store/playground-store.ts';
 import { below, LessonMarks } from './CardParts.tsx';
 import { Icon } from '../../components/Icon.tsx';
-import type { SimpleLayout } from '../../layout/simple-layout.ts';
 import { quorumStatusOf } from '../../i18n/quorum-status.ts';
 import { shownPartitions } from '../../../projection/lookup.ts';
 import { isQuorumShown } from '../../../app/store/selectors.ts';
@@ -17,23 +16,21 @@ const ADD_LABELS = {
   addConsumer: 'consumer',
 } as const;
 
-/** Names the partition on the stage, lets the user pick another, and shows the control plane. */
+/** Names the partition on the stage, and lets the user pick another. */
 export function TopicLine({
   partition,
-  gutters,
+  left,
 }: {
   readonly partition: PartitionView | null;
-  readonly gutters: SimpleLayout['gutters'] | undefined;
+  /** Where the line begins if it is in the top right corner of the scene. */
+  readonly left: number | undefined;
 }) {
   const { store } = usePage().playground;
   const { stage } = useStrings();
   const revealed = usePlayground((state) => state.uiState.revealed);
   const dialogs = revealed?.dialogs ?? (partition === null ? (['createTopic'] as const) : []);
   return (
-    <div
-      className="simple-topic"
-      style={revealed === null ? { paddingLeft: gutters?.left, paddingRight: gutters?.right } : undefined}
-    >
+    <div className="simple-topic" style={{ left }}>
       {partition === null || revealed?.hasLanes === false ? null : <StageViewSwitch />}
       {partition === null ? <span>{stage.simple.noTopic}</span> : <PartitionPicker partition={partition} />}
       {partition === null || revealed === null ? null : (
@@ -59,13 +56,11 @@ export function TopicLine({
           {stage[ADD_LABELS[dialog]]}
         </button>
       ))}
-      <span className="spacer" />
-      {revealed?.controlPlane === false ? null : <ControlPlanePill />}
     </div>
   );
 }
 
-function PartitionPicker({ partition: { key, topic, partition, replicas } }: { readonly partition: PartitionView }) {
+function PartitionPicker({ partition: { key, topic, partition } }: { readonly partition: PartitionView }) {
   const { store } = usePage().playground;
   const { simple } = useStrings().stage;
   const all = usePlayground((state) => state.view.partitions);
@@ -73,7 +68,7 @@ function PartitionPicker({ partition: { key, topic, partition, replicas } }: { r
   if (choices.length === 1)
     return (
       <span>
-        {simple.topic} <b>{topic}</b> · {simple.partition(partition)} · {simple.replicas(replicas.length)}
+        {simple.topic} <b>{topic}</b> · {simple.partition(partition)}
       </span>
     );
   return (
@@ -86,8 +81,7 @@ function PartitionPicker({ partition: { key, topic, partition, replicas } }: { r
           ))}
         </select>
       </label>{' '}
-      {simple.oneOf(all.filter((row) => row.topic === topic).length, choices.length)} ·{' '}
-      {simple.replicas(replicas.length)}
+      {simple.oneOf(all.filter((row) => row.topic === topic).length, choices.length)}
     </span>
   );
 }

@@ -1,79 +1,88 @@
+import { memo } from 'react';
 import type { SimpleLayout } from '../../layout/simple-layout.ts';
 import type { PartitionView } from '../../../projection/view.ts';
 import { useStrings, usePlayground } from '../../context/playground-context.tsx';
 import { useSharedWindow } from './use-shared-window.ts';
 import { readerOf, nextOffsetIn } from './partition-clients.ts';
 import { isDown } from '../../../projection/leading-replica.ts';
-import { rightOf } from '../../layout/geometry.ts';
-import { Eased } from '../shared/Eased.tsx';
+import { bottomOf, rightOf } from '../../layout/geometry.ts';
+import { diagnosisOf } from '../../../projection/diagnosis/diagnose.ts';
+import { Settling } from '../tank/Settling.tsx';
 
 interface WatermarkProps {
   readonly layout: SimpleLayout;
   readonly partition: PartitionView;
-  /** Whether there is a gutter at the right for labels. */
-  readonly hasLabels: boolean;
 }
 
 /** The vertical space that a two-line label needs. */
-const LABEL_HEIGHT = 44;
-const MIN_GUTTER_FOR_ONE_LINE = 118;
+const LABEL_HEIGHT = 42;
+const LINE_HEIGHT = 14;
+const MIN_GUTTER_FOR_ONE_LINE = 110;
 
 /** Draws the high watermark across the replicas, and the committed offset of a stopped consumer below it. */
-export function WatermarkLine({ layout, partition: { key }, hasLabels }: WatermarkProps) {
+export const WatermarkLine = memo(function WatermarkLine({ layout, partition }: WatermarkProps) {
   const { simple } = useStrings().stage;
-  const { cards, tank } = layout;
-  const { window, highWatermark } = useSharedWindow(key, tank.rows);
+  const { key } = partition;
+  const { cards, gutter, tankRows } = layout;
+  const { window, highWatermark, rise } = useSharedWindow(key, tankRows);
   const committed = usePlayground(({ view }) => {
     const reader = readerOf(view, key);
     return reader !== undefined && isDown(reader) ? nextOffsetIn(view, reader, key) : null;
   });
-  const tanks = cards.filter(({ hasReplica }) => hasReplica);
-  const last = cards.at(-1);
-  if (last === undefined || tanks.length === 0) return null;
-  const rowHeight = tank.height / tank.rows;
-  const labelX = rightOf(last) + 8;
-  const end = hasLabels ? Math.min(layout.width - 22, labelX + 96) : rightOf(last);
-  const line = tanks.map((card, i) => {
-    const next = tanks[i + 1];
-    return `M${rightOf(card) - card.pad} 0H${next === undefined ? end : next.x + next.pad}`;
+  const missedMinIsr = usePlayground(({ view }) => {
+    const diagnosis = diagnosisOf(partition, view);
+    return diagnosis.kind === 'belowMinIsr' && view.run.features.holdsBelowMinIsr !== false ? diagnosis.minIsr : null;
   });
-  const words =
-    layout.width - labelX < MIN_GUTTER_FOR_ONE_LINE - 8 ? simple.highWatermark.split(' ') : [simple.highWatermark];
+  const tanks = cards.filter(({ hasReplica }) => hasReplica).map(({ tank }) => tank);
+  const last = tanks.at(-1);
+  if (last === undefined) return null;
+  const rowHeight = last.height / tankRows;
+  const labelX = gutter.x + 11;
+  const end = Math.min(rightOf(gutter) - 6, labelX + 98);
+  const line = tanks.map((tank, i) => `M${rightOf(tank)} 0H${tanks[i + 1]?.x ?? end}`);
+  const words = gutter.width < MIN_GUTTER_FOR_ONE_LINE ? simple.highWatermark.split(' ') : [simple.highWatermark];
+  const level = (highWatermark - window.base) * rowHeight;
   const depth = committed === null ? 0 : (highWatermark - Math.max(committed, window.base)) * rowHeight;
-  const scale = `${key} ${rowHeight}`;
-  // The nested groups move exactly as the water in a tank does.
+  const wordsTop = -7 - LINE_HEIGHT * words.length;
+  // Near the bottom of the tanks, the tab of the ISR takes the space under the line.
+  const committedY = level < LABEL_HEIGHT ? wordsTop - 22 : Math.max(Math.min(depth, level - 4), LABEL_HEIGHT);
+  const held = missedMinIsr === null ? [] : [simple.cannotRise, simple.minIsrIs(missedMinIsr)];
   return (
-    <Eased x={0} y={tank.top + tank.height + 1 + window.base * rowHeight} scale={scale}>
-      <Eased x={0} y={-highWatermark * rowHeight} scale={scale}>
+    <svg className="simple-overlay" width={layout.width} height={layout.height} aria-hidden="true">
+      <Settling
+        x={0}
+        y={bottomOf(last) - level}
+        distance={(rise.slidRows + rise.from - highWatermark) * rowHeight}
+        sinceUs={rise.sinceUs}
+      >
         <g className="watermark">
           <path d={line.join('')} />
-          {hasLabels ? (
-            <>
-              {words.map((word, i) => (
-                <text key={word} x={labelX} y={-8 - 14 * (words.length - 1 - i)} fontWeight={700}>
-                  {word}
-                </text>
-              ))}
-              <text x={labelX} y={17}>
-                {simple.offset(highWatermark)}
-              </text>
-            </>
-          ) : null}
+          {held.map((text, i) => (
+            <text key={text} className="held" x={labelX} y={wordsTop - 2 - LINE_HEIGHT * (held.length - 1 - i)}>
+              {text}
+            </text>
+          ))}
+          {words.map((word, i) => (
+            <text key={word} x={labelX} y={wordsTop + LINE_HEIGHT * (i + 1)} fontWeight={700}>
+              {word}
+            </text>
+          ))}
+          <text x={labelX} y={17} fontSize={13}>
+            {simple.offset(highWatermark)}
+          </text>
         </g>
-        {committed === null || !hasLabels ? null : (
+        {committed === null ? null : (
           <g className="committed-offset">
-            <path
-              d={`M${rightOf(last) - last.pad} ${depth}h${last.pad}L${labelX - 2} ${Math.max(depth, LABEL_HEIGHT)}`}
-            />
-            <text x={labelX} y={Math.max(depth, LABEL_HEIGHT) - 3} fontWeight={700}>
+            <path d={`M${rightOf(last)} ${depth}H${gutter.x}L${labelX - 2} ${committedY}`} />
+            <text x={labelX} y={committedY - 3} fontWeight={700}>
               {simple.consumer}
             </text>
-            <text x={labelX} y={Math.max(depth, LABEL_HEIGHT) + 12}>
+            <text x={labelX} y={committedY + 11}>
               {simple.offset(committed)}
             </text>
           </g>
         )}
-      </Eased>
-    </Eased>
+      </Settling>
+    </svg>
   );
-}
+});

@@ -1,5 +1,5 @@
 import { useShallow } from 'zustand/react/shallow';
-import { focusPartition, isSimple, showsPartitions } from '../../../app/store/selectors.ts';
+import { focusKey, focusPartition, isSimple, showsPartitions } from '../../../app/store/selectors.ts';
 import { processOnHost } from '../../../projection/lookup.ts';
 import { byteSize } from '../../../projection/narration/format.ts';
 import { isDown } from '../../../projection/leading-replica.ts';
@@ -11,22 +11,38 @@ import type { SimpleLayout } from '../../layout/simple-layout.ts';
 import type { ZoneColumns } from '../../layout/zone-layout.ts';
 import { useSend } from '../../menus/use-send.ts';
 import { LessonMarks, MachineButton } from './CardParts.tsx';
+import { bottomOf, rightOf } from '../../layout/geometry.ts';
+import { readerOf, writerOf } from './partition-clients.ts';
 import { ZONE_ICONS, zoneActionsOf } from '../../menus/zone-actions.ts';
 
-/** Outlines each zone around its replicas, with its other servers as rows above them. */
+/** The space between a zone's outline and its cards. */
+const ZONE_MARGIN = 9;
+
+/** Outlines each zone around its replicas and clients, with its name and its other servers under the controller strip. */
 export function ZoneFrames({ columns, layout }: { readonly columns: ZoneColumns; readonly layout: SimpleLayout }) {
-  const { headHeight } = columns;
-  return columns.zones.map(({ zone, slots, rows }) => {
+  const producer = usePlayground((state) => writerOf(state.view, focusPartition(state)?.topic)?.host ?? '');
+  const consumer = usePlayground((state) => readerOf(state.view, focusKey(state) ?? '')?.host ?? '');
+  return columns.zones.map(({ zone, slots, rows }, i) => {
     const cards = layout.cards.filter(({ host }) => slots.includes(host));
-    const left = Math.min(...cards.map(({ x }) => x)) - 4;
-    const width = Math.max(...cards.map((card) => card.x + card.width)) + 4 - left;
-    const height = headHeight + (cards[0]?.height ?? 0) + 4;
+    // On a medium stage both clients share a column, so they only name their zones.
+    const hasClient = (host: string): boolean => layout.form === 'wide' && zone.hosts.includes(host);
+    const left = i === 0 && hasClient(producer) ? -5 : Math.min(...cards.map(({ x }) => x)) - ZONE_MARGIN;
+    const right =
+      i === columns.zones.length - 1 && hasClient(consumer)
+        ? layout.width + 5
+        : Math.max(...cards.map(rightOf)) + ZONE_MARGIN;
     return (
-      <div key={zone.rack} className={`${classOf(zone)} zone-frame`} style={{ left, width, top: -headHeight, height }}>
+      <div
+        key={zone.rack}
+        className={`${classOf(zone)} zone-frame`}
+        style={{ left, width: right - left, height: layout.height, paddingTop: bottomOf(layout.strip) + 1 }}
+      >
         <ZoneHeader zone={zone} />
-        {rows.map((host) => (
-          <ServerRow key={host} host={host} />
-        ))}
+        <div className="zone-rows">
+          {rows.map((host) => (
+            <ServerRow key={host} host={host} />
+          ))}
+        </div>
       </div>
     );
   });

@@ -8,8 +8,7 @@ interface RoleChip {
   readonly name: keyof Dictionary['stage']['simple']['roles'];
 }
 
-/** How each role of a replica is drawn. */
-export const ROLE_CHIPS: Readonly<Record<ReplicaStatus['role'], RoleChip>> = {
+const ROLE_CHIPS: Readonly<Record<ReplicaStatus['role'], RoleChip>> = {
   leader: { style: 'leader', icon: 'crown', name: 'leader' },
   idleLeader: { style: 'down-leader', icon: 'crown', name: 'leader' },
   staleLeader: { style: 'stale', icon: 'ghost', name: 'staleLeader' },
@@ -19,3 +18,8 @@ export const ROLE_CHIPS: Readonly<Record<ReplicaStatus['role'], RoleChip>> = {
   moving: { style: 'plain', icon: 'move', name: 'follower' },
   offline: { style: 'out', icon: 'slash', name: 'offline' },
 };
+
+/** Returns how a replica's role is drawn. An elected broker gets its crown when it learns that it is the leader. */
+export function roleChipOf({ role, activity }: ReplicaStatus): RoleChip {
+  return activity === 'notNotified' ? { style: 'plain', icon: 'clock', name: 'elected' } : ROLE_CHIPS[role];
+}

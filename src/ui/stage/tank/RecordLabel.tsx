@@ -5,10 +5,15 @@ import { measure } from '../../interactions/measure.ts';
 import { LARGE_ROW_HEIGHT, MIN_WIDTH_FOR_VALUES, recordBox } from '../../layout/record-box.ts';
 import { fitValue } from '../../layout/text-measure.ts';
 
+export interface TankRecord extends RecordView {
+  /** Takes the place of "yours" on the user's message, and of the end of its value if space is short. */
+  readonly note?: string;
+}
+
 interface RecordLabelProps {
   readonly offset: number;
   /** Undefined while the contents are not known. */
-  readonly record: RecordView | undefined;
+  readonly record: TankRecord | undefined;
   readonly ink: string;
   readonly isDead: boolean;
   readonly width: number;
@@ -19,6 +24,7 @@ interface RecordLabelProps {
 const MAX_VALUE_CHARS = 48;
 const MIN_WIDTH_FOR_BODY_TEXT = 150;
 const MIN_WIDTH_FOR_YOURS = 170;
+const MIN_WIDTH_FOR_NOTE = 118;
 
 /** Draws a record's offset, and its value if there is space. The user's message is a solid block. */
 export const RecordLabel = memo(function RecordLabel({
@@ -67,7 +73,8 @@ function OffsetAndValue({
   const offsetEnd = box.x + pad + measure(String(Math.max(10, offset)), { size, mono: true });
   const valueX = offsetEnd + (size > 11 ? 9 : 4);
   const bold = record?.isMine === true;
-  const yours = bold && width >= MIN_WIDTH_FOR_YOURS ? messages.yours : '';
+  const note = width >= MIN_WIDTH_FOR_NOTE ? record?.note : undefined;
+  const yours = note ?? (bold && width >= MIN_WIDTH_FOR_YOURS ? messages.yours : '');
   const space = box.x + box.width - valueX - (yours === '' ? 2 : measure(yours, { size: 11 }) + 2 * pad);
   const value =
     record === undefined

@@ -5,8 +5,7 @@ import type { Rect } from '../../layout/geometry.ts';
 import { epochAt, type TankWindow } from '../../layout/tank-window.ts';
 import { HoleMark, isHole } from './Holes.tsx';
 import { roundedBox } from './shapes.ts';
-import type { RecordView } from '../../../projection/focus/record-view.ts';
-import { RecordLabel } from './RecordLabel.tsx';
+import { RecordLabel, type TankRecord } from './RecordLabel.tsx';
 import { MIN_WIDTH_FOR_VALUES, recordBox, type RecordBox } from '../../layout/record-box.ts';
 import { committedOffsetOf } from '../../../projection/committed.ts';
 
@@ -20,7 +19,7 @@ interface RecordsProps {
   readonly rowHeight: number;
   readonly numbered: boolean;
   /** The contents of the records, or null if they are not known. */
-  readonly contents: readonly RecordView[] | null;
+  readonly contents: readonly TankRecord[] | null;
   readonly hasEpochs: boolean;
 }
 

@@ -1,4 +1,4 @@
-import { memo, useId } from 'react';
+import { memo, useId, type ReactNode } from 'react';
 import type { ReplicaView } from '../../../projection/view.ts';
 import { levelOf, ownWindow, type TankWindow } from '../../layout/tank-window.ts';
 import { segmentBoundaryPath, waveClosed, waveOpen, tankPath } from './shapes.ts';
@@ -6,7 +6,8 @@ import type { ReplicaAppearance } from '../shared/appearance.ts';
 import { Eased } from '../shared/Eased.tsx';
 import { holesBelow } from './Holes.tsx';
 import { Records } from './Records.tsx';
-import type { RecordView } from '../../../projection/focus/record-view.ts';
+import type { TankRecord } from './RecordLabel.tsx';
+import { Settling, type Rise } from './Settling.tsx';
 import { LARGE_ROW_HEIGHT, MIN_WIDTH_FOR_VALUES } from '../../layout/record-box.ts';
 import { useStrings } from '../../context/playground-context.tsx';
 import { committedOffsetOf } from '../../../projection/committed.ts';
@@ -23,9 +24,13 @@ interface TankProps {
   /** Whether the blocks show their offsets. */
   readonly numbered: boolean;
   /** The contents of the records, for a tank of the partition in focus. */
-  readonly contents?: readonly RecordView[] | null;
+  readonly contents?: readonly TankRecord[] | null;
   /** Omits the leader epoch stripes. */
   readonly hidesEpochs?: boolean;
+  /** Makes the water and the records move in virtual time. */
+  readonly rise?: Rise;
+  /** Marks that move with the records. Offset 0 starts at y = 0. */
+  readonly children?: ReactNode;
 }
 
 const RIMS = {
@@ -68,6 +73,8 @@ export const Tank = memo(function Tank({
   numbered,
   contents = null,
   hidesEpochs = false,
+  rise,
+  children,
 }: TankProps) {
   const window = ownWindow(shared, replica);
   const clip = useId();
@@ -86,8 +93,15 @@ export const Tank = memo(function Tank({
       </clipPath>
       <path d={`${vessel}z`} fill="var(--well)" />
       <g clipPath={`url(#${clip})`}>
-        <Eased x={x} y={y + height + window.base * rowHeight} scale={wide ? `${replica.key} ${rowHeight}` : null}>
+        <Moving
+          x={x}
+          y={y + height + window.base * rowHeight}
+          scale={wide ? `${replica.key} ${rowHeight}` : null}
+          rise={rise}
+          distance={window === shared ? (rise?.slidRows ?? 0) * rowHeight : 0}
+        >
           <Water
+            rise={rise}
             replica={replica}
             window={window}
             isDead={isDead}
@@ -109,7 +123,8 @@ export const Tank = memo(function Tank({
             hasEpochs={!hidesEpochs}
           />
           {wide ? <SegmentBoundaries replica={replica} window={window} width={width} rowHeight={rowHeight} /> : null}
-        </Eased>
+          {children}
+        </Moving>
         {below ? (
           <SummaryRow
             replica={replica}
@@ -137,7 +152,26 @@ export const Tank = memo(function Tank({
   );
 });
 
+interface MovingProps {
+  readonly x: number;
+  readonly y: number;
+  readonly scale: string | null;
+  readonly rise: Rise | undefined;
+  /** How far the group moves down during the rise. */
+  readonly distance: number;
+  readonly children: ReactNode;
+}
+
+function Moving({ rise, distance, scale, ...group }: MovingProps) {
+  return rise === undefined ? (
+    <Eased scale={scale} {...group} />
+  ) : (
+    <Settling sinceUs={rise.sinceUs} distance={distance} {...group} />
+  );
+}
+
 interface WaterProps {
+  readonly rise: Rise | undefined;
   readonly window: TankWindow;
   readonly replica: ReplicaView;
   readonly isDead: boolean;
@@ -151,7 +185,7 @@ interface WaterProps {
  * Draws the water downwards from its surface, so that a rise is a single translation. A dead broker's tank is striped
  * up to its flushed offset, which may be above or below the surface, unless the stripes would obscure values.
  */
-function Water({ replica, window, isDead, width, rowHeight, wide, depth }: WaterProps) {
+function Water({ rise, replica, window, isDead, width, rowHeight, wide, depth }: WaterProps) {
   const flushedHeight =
     isDead && width < MIN_WIDTH_FOR_VALUES && replica.flushedOffset > replica.logStartOffset
       ? levelOf(window, replica.flushedOffset) * rowHeight
@@ -163,7 +197,13 @@ function Water({ replica, window, isDead, width, rowHeight, wide, depth }: Water
   const amplitude = wide && rowHeight < LARGE_ROW_HEIGHT ? 0.7 : 1.3;
   const surface = committedOffsetOf(replica) * rowHeight;
   return (
-    <Eased x={0} y={-surface} scale={wide ? `${replica.key} ${rowHeight}` : null}>
+    <Moving
+      x={0}
+      y={-surface}
+      scale={wide ? `${replica.key} ${rowHeight}` : null}
+      rise={rise}
+      distance={Math.min(0, (rise?.from ?? 0) * rowHeight - surface)}
+    >
       <path
         d={waveClosed(width, amplitude, depth + surface)}
         // Without stripes, grey would look like the legend's uncommitted records.
@@ -177,7 +217,7 @@ function Water({ replica, window, isDead, width, rowHeight, wide, depth }: Water
         stroke={isDead ? 'var(--dead)' : 'var(--surf)'}
         strokeWidth={wide ? 1.8 : 1.6}
       />
-    </Eased>
+    </Moving>
   );
 }
 

@@ -1,0 +1,126 @@
+import { useMemo, type MouseEvent } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { recordsOnBroker, type DeliveryView } from '../../../projection/focus/focus-view.ts';
+import type { RecordView } from '../../../projection/focus/record-view.ts';
+import { isDown } from '../../../projection/leading-replica.ts';
+import type { BrokerView, PartitionView, ReplicaView } from '../../../projection/view.ts';
+import { committedOffsetOf } from '../../../projection/committed.ts';
+import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
+import type { SimpleCard } from '../../layout/simple-layout.ts';
+import { ownWindow } from '../../layout/tank-window.ts';
+import { showClickedRecord, showRecord } from '../../menus/show-record.ts';
+import { replicaAppearance } from '../shared/appearance.ts';
+import { Tank } from '../tank/Tank.tsx';
+import { boxStyle } from './box-style.ts';
+import { below } from './CardParts.tsx';
+import { Posts } from './Posts.tsx';
+import { FollowedRows, OwnWatermark, RemovedRow } from './TankMarks.tsx';
+import { useSharedWindow } from './use-shared-window.ts';
+
+interface BrokerTankProps {
+  readonly card: SimpleCard;
+  readonly rows: number;
+  readonly partition: PartitionView;
+  readonly broker: BrokerView;
+  readonly replica: ReplicaView;
+}
+
+/** Draws a broker's log of the partition in focus, and beside the leader's log its view of all logs. */
+export function BrokerTank({ card, rows, partition, broker, replica }: BrokerTankProps) {
+  const { store } = usePage().playground;
+  const { simple, messages } = useStrings().stage;
+  const { brokerId } = broker;
+  const { key } = partition;
+  const revealed = usePlayground((state) => state.uiState.revealed);
+  const records = usePlayground((state) => recordsOnBroker(state.focus, key, brokerId));
+  const isDead = isDown(broker) || replica.role === 'failed';
+  const notes = usePlayground(
+    useShallow(({ focus }) =>
+      (records ?? [])
+        .filter(({ isMine }) => isMine)
+        .map((record) =>
+          noteOf(record, focus?.message?.delivery, isDead && record.offset >= committedOffsetOf(replica)),
+        ),
+    ),
+  );
+  const contents = useMemo(() => {
+    const mine = records?.filter(({ isMine }) => isMine) ?? [];
+    return (
+      records?.map((record) =>
+        record.isMine ? { ...record, note: messages[notes[mine.indexOf(record)] ?? 'yours'] } : record,
+      ) ?? null
+    );
+  }, [records, notes, messages]);
+  const { window, rise } = useSharedWindow(key, rows);
+  const showsDisk = revealed?.disk === true;
+  const shown = useMemo(
+    () => (showsDisk ? replica : { ...replica, flushedOffset: replica.logEndOffset, rolledAt: [] }),
+    [replica, showsDisk],
+  );
+  const { width, height } = card.tank;
+  const marks = { replica, brokerId, window: ownWindow(window, replica), width, rowHeight: height / rows };
+  const hasOwnWatermark =
+    revealed?.offsets === true && (replica.role !== 'leader' || replica.committedOffset !== undefined);
+  const open = (event: MouseEvent): void => void showRecord(store, { brokerId, offset: null }, below(event));
+  return (
+    <>
+      <div
+        className="tank"
+        style={boxStyle(card.tank, card)}
+        role="presentation"
+        onClickCapture={(event) => showClickedRecord(store, brokerId, event)}
+      >
+        <svg width={width} height={height} aria-hidden="true">
+          <Tank
+            replica={shown}
+            appearance={replicaAppearance(replica, partition, broker, isDead)}
+            isDead={isDead}
+            window={window}
+            x={0}
+            y={0}
+            width={width}
+            height={height}
+            numbered
+            contents={contents}
+            hidesEpochs={revealed?.epochs !== true}
+            rise={rise}
+          >
+            <FollowedRows {...marks} records={records} />
+            <RemovedRow {...marks} isPoweredOff={broker.process === 'off'} />
+            {hasOwnWatermark ? <OwnWatermark {...marks} /> : null}
+          </Tank>
+        </svg>
+        <button
+          type="button"
+          aria-haspopup="dialog"
+          aria-label={simple.recordsOf(brokerId, replica.logEndOffset)}
+          onClick={open}
+        />
+      </div>
+      {card.posts.width > 0 ? (
+        <div className="leaders-view" style={boxStyle(card.posts, card)} title={simple.leadersViewHint}>
+          {replica.logEndOffset - window.base < rows && card.posts.width >= MIN_WIDTH_FOR_CAPTION ? (
+            <p aria-hidden="true">{simple.leadersView}</p>
+          ) : null}
+          <Posts leader={replica} brokerId={brokerId} window={window} rise={rise} size={card.posts} />
+        </div>
+      ) : null}
+    </>
+  );
+}
+
+const MIN_WIDTH_FOR_CAPTION = 48;
+
+/** Returns which attempt to send the user's message a record is. A stranded record is uncommitted on a dead broker. */
+function noteOf(
+  record: RecordView,
+  delivery: DeliveryView | undefined,
+  isStranded: boolean,
+): 'yours' | 'firstTry' | 'resent' {
+  const append = delivery?.appends.find(
+    (one) => one.offset === record.offset && one.leaderEpoch === record.leaderEpoch,
+  );
+  if (append?.isResent === true) return 'resent';
+  const willBeResent = isStranded && delivery?.acknowledged === null;
+  return append !== undefined && (willBeResent || delivery?.resentUs !== null) ? 'firstTry' : 'yours';
+}

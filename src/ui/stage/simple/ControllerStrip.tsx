@@ -1,0 +1,162 @@
+import { memo, useRef } from 'react';
+import { brokerByHost } from '../../../app/store/selectors.ts';
+import type { SessionView } from '../../../projection/focus/focus-view.ts';
+import { hasQuorum, type EventView, type PartitionView } from '../../../projection/view.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { useFrame, usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { useMedia } from '../../interactions/use-media.ts';
+import { bottomOf, clamp } from '../../layout/geometry.ts';
+import type { SimpleCard, SimpleLayout } from '../../layout/simple-layout.ts';
+import { boxStyle } from './box-style.ts';
+import { isSessionHealthy, sessionStatusOf } from './session-status.ts';
+import { ControlPlanePill } from './TopicLine.tsx';
+import { memoize } from '../../../projection/memoize.ts';
+
+const SECOND_US = 1_000_000;
+/** How long the strip names an election. */
+const DECISION_US = 10 * SECOND_US;
+const MIN_WIDTH_FOR_LONG_TEXT = 200;
+const MIN_GAP_FOR_TEXT = 26;
+
+/** Returns whether the strip is drawn. A lesson that has not introduced the control plane shows it once it acts. */
+export function useHasStrip(partition: PartitionView | null): boolean {
+  return usePlayground(
+    ({ view, uiState }) =>
+      uiState.revealed?.controlPlane !== false ||
+      (partition !== null &&
+        partition.leader !== null &&
+        (partition.leaderEpoch > 0 ||
+          partition.isr.length < partition.replicas.length ||
+          view.brokers.some((broker) => !isSessionHealthy(view, broker)))),
+  );
+}
+
+/** Draws the control plane under the brokers: its latest decision, each broker's session, and the quorum's health. */
+export const ControllerStrip = memo(function ControllerStrip({
+  layout,
+  partition,
+}: {
+  readonly layout: SimpleLayout;
+  readonly partition: PartitionView | null;
+}) {
+  const { strip } = useStrings().stage.simple;
+  const mode = usePlayground(({ view }) => view.run.mode);
+  const isUp = usePlayground(({ view }) => hasQuorum(view.quorum));
+  const elected = usePlayground(({ view }) => {
+    const election = lastElectionOf(view.events, partition?.key ?? '');
+    const isRecent = election !== undefined && view.nowUs - election.atUs < DECISION_US;
+    return isRecent && partition !== null && partition.leaderEpoch > 0 && (partition.leader ?? -1) >= 0
+      ? partition.leader
+      : null;
+  });
+  return (
+    <section
+      className={isUp ? 'controller-strip' : 'controller-strip bad'}
+      style={boxStyle(layout.strip)}
+      aria-label={strip.label}
+    >
+      <p className="strip-head" style={{ maxWidth: layout.form === 'narrow' ? undefined : layout.cards[0]?.x }}>
+        <b>{strip.names[mode]}</b>
+        {mode === 'zookeeper' && partition !== null && partition.leader !== null ? (
+          <span className={elected === null ? undefined : 'decision'}>
+            {strip.stored(partition.leader, partition.isr)}
+          </span>
+        ) : elected === null ? null : (
+          <span className="decision">{strip.elected(elected)}</span>
+        )}
+      </p>
+      {layout.cards.map((card) => (
+        <Session key={card.host} card={card} layout={layout} />
+      ))}
+      <ControlPlanePill />
+    </section>
+  );
+});
+
+const lastElectionOf = memoize((events: readonly EventView[], key: string) =>
+  events.findLast(({ event }) => event.type === 'LeaderElected' && `${event.topic}-${event.partition}` === key),
+);
+
+function Session({ card, layout }: { readonly card: SimpleCard; readonly layout: SimpleLayout }) {
+  const { stage } = useStrings();
+  const mode = usePlayground(({ view }) => view.run.mode);
+  const brokerId = usePlayground(({ view }) => brokerByHost(view, card.host)?.brokerId);
+  const status = usePlayground(({ view }) => {
+    const broker = brokerByHost(view, card.host);
+    return broker === null ? null : sessionStatusOf(view, broker);
+  });
+  const controller = usePlayground(({ view }) => {
+    const broker = brokerByHost(view, card.host);
+    if (broker?.isController !== true) return null;
+    return view.metadata.controller === broker.brokerId || !view.metadata.known ? 'current' : 'stale';
+  });
+  const session = usePlayground(
+    ({ view, focus }) =>
+      brokerByHost(view, card.host)?.sessionExpiry ?? focus?.sessions.find((row) => row.brokerId === brokerId),
+  );
+  const secondsLeft = usePlayground(({ view }) =>
+    status !== 'silent' || session === undefined
+      ? null
+      : // ZooKeeper rounds a deadline up to its next tick, which can make it later than the timeout.
+        clamp(Math.ceil((session.atUs - view.nowUs) / SECOND_US), 0, Math.ceil(session.timeoutMs / 1000)),
+  );
+  if (status === null || brokerId === undefined) return null;
+  const { strip } = stage.simple;
+  const isNarrow = layout.form === 'narrow';
+  const texts = card.session.width < MIN_WIDTH_FOR_LONG_TEXT ? strip.short : strip.long;
+  const isTrouble = status === 'silent' || status === 'expired';
+  return (
+    <p
+      className={`strip-session ${status} ${mode}`}
+      style={boxStyle(card.session, layout.strip)}
+      data-session={card.host}
+    >
+      <span className={isNarrow ? 'broker-name' : 'sr-only'}>{stage.broker(brokerId)}</span>
+      <SessionRing session={status === 'healthy' || status === 'silent' ? session : undefined} />
+      {secondsLeft === null ? (
+        <span className="session-text">
+          {status === 'healthy' || status === 'silent' || status === 'starting' ? strip[status] : texts[status][mode]}
+        </span>
+      ) : (
+        <span role="timer">{texts.expiresIn(secondsLeft)}</span>
+      )}
+      {controller === null || isTrouble ? null : (
+        <span className={`controller-tag ${controller}`}>
+          <Icon name="hexagon" size={11} />
+          <span>{stage.chips.controller}</span>
+        </span>
+      )}
+      {secondsLeft !== null && !isNarrow && card.width > 140 && layout.strip.y - bottomOf(card) >= MIN_GAP_FOR_TEXT ? (
+        <span
+          className="no-heartbeats"
+          style={{ left: card.width / 4 + 12, top: (bottomOf(card) - layout.strip.y) * 0.42 - 9 }}
+        >
+          {strip.silent}
+        </span>
+      ) : null}
+    </p>
+  );
+}
+
+/** The ring empties in this many steps, so that it is not repainted in every frame. */
+const RING_STEPS = 48;
+
+/** Shows how much of a session is left. Each heartbeat that arrives fills the ring again. */
+function SessionRing({ session }: { readonly session: Omit<SessionView, 'brokerId'> | undefined }) {
+  const arc = useRef<SVGCircleElement>(null);
+  const shown = useRef<number | null>(null);
+  const isStill = useMedia('(prefers-reduced-motion: reduce)');
+  useFrame((nowUs) => {
+    const leftUs = session === undefined ? 0 : session.atUs - nowUs;
+    const roundedUs = isStill ? Math.ceil(leftUs / SECOND_US) * SECOND_US : leftUs;
+    const steps = Math.ceil(clamp(roundedUs / 1000 / (session?.timeoutMs ?? 1), 0, 1) * RING_STEPS);
+    if (steps !== shown.current) arc.current?.setAttribute('stroke-dasharray', `${steps} ${RING_STEPS}`);
+    shown.current = steps;
+  });
+  return (
+    <svg className="session-ring" width={20} height={20} aria-hidden="true">
+      <circle cx={10} cy={10} r={8} />
+      <circle ref={arc} cx={10} cy={10} r={8} pathLength={RING_STEPS} transform="rotate(-90 10 10)" />
+    </svg>
+  );
+}

@@ -1,0 +1,122 @@
+import { useShallow } from 'zustand/react/shallow';
+import { brokerByHost } from '../../../app/store/selectors.ts';
+import type { PlaygroundState } from '../../../app/store/playground-store.ts';
+import { diagnosisOf } from '../../../projection/diagnosis/diagnose.ts';
+import { isDown } from '../../../projection/leading-replica.ts';
+import { replicaOn } from '../../../projection/lookup.ts';
+import type { BrokerView, PartitionView } from '../../../projection/view.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { usePlayground, useStrings } from '../../context/playground-context.tsx';
+import type { SimpleCard } from '../../layout/simple-layout.ts';
+import { replicaLink, type Requester } from '../../layout/simple-links.ts';
+import { readerOf } from './partition-clients.ts';
+import type { ReplicaScene } from './use-replica-scene.ts';
+
+interface SeatsProps {
+  readonly scene: ReplicaScene;
+  readonly card: SimpleCard;
+  readonly partition: PartitionView;
+  readonly broker: BrokerView;
+}
+
+/** A narrower card has no space for a name beside a waiting request. */
+const MIN_WIDTH_FOR_NAMES = 205;
+
+/** Fills the top of the leader's card: a name for each seat, or why no request waits there. */
+export function LeaderSeats(props: SeatsProps) {
+  const { simple } = useStrings().stage;
+  const { scene, card, broker } = props;
+  if (isDown(broker)) return <DownLeader {...props} />;
+  return (
+    <>
+      {scene.layout.hasCaption ? (
+        <p className="seats-caption">
+          {card.width < MIN_WIDTH_FOR_NAMES ? simple.waitingRequests : simple.waitingAtLeader}
+        </p>
+      ) : null}
+      {card.width < MIN_WIDTH_FOR_NAMES ? null : <SeatNames {...props} />}
+    </>
+  );
+}
+
+function DownLeader({ broker, partition, card }: SeatsProps) {
+  const { stage } = useStrings();
+  // Requests that were lost in their seats are drawn there for a moment.
+  const hasLostRequests = usePlayground(
+    ({ stageStory }) =>
+      stageStory?.messages.some(
+        ({ state, server, isLabelled }) => state === 'lost' && isLabelled && server === broker.host,
+      ) === true,
+  );
+  const space = card.tank.y - card.y;
+  return hasLostRequests && space < 100 ? null : (
+    <div className="down-leader-note" style={{ height: space }}>
+      <p className="state">
+        <Icon name="cross" size={12} />
+        <span>{stage.processes[broker.process]}</span>
+      </p>
+      {partition.leader === broker.brokerId && !hasLostRequests && space > 70 ? (
+        <p>{stage.simple.staysLeader}</p>
+      ) : null}
+    </div>
+  );
+}
+
+function SeatNames({ scene, card, partition, broker }: SeatsProps) {
+  const { stage } = useStrings();
+  const { simple } = stage;
+  const { layout, rows } = scene;
+  const needed = usePlayground(useShallow((state) => neededBrokers(state, partition, broker)));
+  const readsHere = usePlayground(({ view }) => {
+    const position = readerOf(view, partition.key)?.positions.find(({ key }) => key === partition.key);
+    return (position?.readReplica ?? broker.brokerId) === broker.brokerId;
+  });
+  const brokerIds = usePlayground(
+    useShallow(({ view }) => layout.cards.map(({ host }) => brokerByHost(view, host)?.brokerId ?? -1)),
+  );
+  const name = (from: Requester, text: string, className = 'seat-name') => {
+    const { seat, isFromLeft, row } = replicaLink(layout, rows, from, card);
+    return (
+      <p
+        key={row}
+        className={className}
+        style={{ top: seat.y - card.y - 10, textAlign: isFromLeft ? 'right' : 'left' }}
+      >
+        {text}
+      </p>
+    );
+  };
+  return (
+    <>
+      {needed === null || !scene.hasProducer ? null : name('producer', simple.needs(needed), 'seat-name needs')}
+      {scene.hasConsumer && readsHere ? name('consumer', simple.consumer) : null}
+      {[2, 3].map((row) => {
+        const followers = layout.cards.filter(({ host }) => rows.get(host) === row);
+        const [first] = followers;
+        if (first === undefined) return null;
+        const id = brokerIds[layout.cards.indexOf(first)] ?? -1;
+        return name(first, followers.length === 1 ? stage.broker(id) : simple.followerCount(followers.length));
+      })}
+    </>
+  );
+}
+
+/** Returns the in-sync followers that a waiting acks=all Produce request still needs, or null if none is of interest. */
+function neededBrokers(
+  { view, focus, stageStory }: PlaygroundState,
+  partition: PartitionView,
+  leader: BrokerView,
+): readonly number[] | null {
+  const { key } = partition;
+  const required = focus?.key === key ? focus.requiredOffset : null;
+  const replica = replicaOn(leader, key);
+  const waiting = stageStory?.messages.find(
+    (one) => one.state === 'waiting' && one.content.kind === 'produce' && one.key === key && one.server === leader.host,
+  );
+  if (required === null || replica === undefined || waiting === undefined) return null;
+  if (!waiting.isLabelled && diagnosisOf(partition, view).kind !== 'stalled') return null;
+  const needed = replica.followers
+    .filter(({ brokerId, logEndOffset }) => replica.isr.includes(brokerId) && (logEndOffset ?? -1) < required)
+    .map(({ brokerId }) => brokerId);
+  return needed.length === 0 ? null : needed.toSorted((a, b) => a - b);
+}

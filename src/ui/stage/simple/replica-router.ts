@@ -1,0 +1,116 @@
+import { brokerByHost } from '../../../app/store/selectors.ts';
+import { highWatermarkOf } from '../../../projection/committed.ts';
+import { replicaOn } from '../../../projection/lookup.ts';
+import type { StoryMessage } from '../../../projection/story/story-view.ts';
+import type { View } from '../../../projection/view.ts';
+import { bottomOf, clamp, type Point } from '../../layout/geometry.ts';
+import type { SimpleCard } from '../../layout/simple-layout.ts';
+import {
+  brokerLink,
+  metadataSeat,
+  replicaLink,
+  stripLink,
+  type ReplicaLink,
+  type Requester,
+} from '../../layout/simple-links.ts';
+import { levelOf, ownWindow, slidingWindow } from '../../layout/tank-window.ts';
+import type { MessageRoute } from '../motion/message-route.ts';
+import { maxLogEndOffset } from '../shared/max-log-end-offset.ts';
+import { isSessionHealthy } from './session-status.ts';
+import type { ReplicaScene } from './use-replica-scene.ts';
+
+/** A scene with the partition that it draws. */
+export interface RoutedScene extends ReplicaScene {
+  readonly key: string;
+  readonly hasStrip: boolean;
+}
+
+/** Returns where the Replicas view draws a message, or undefined if it does not draw its link. */
+export function routeMessage(scene: RoutedScene, view: View, message: StoryMessage): MessageRoute | undefined {
+  const route = routeOnLink(scene, view, message);
+  return route !== undefined && scene.layout.form === 'narrow' ? { ...route, isCompact: true } : route;
+}
+
+function routeOnLink(scene: RoutedScene, view: View, message: StoryMessage): MessageRoute | undefined {
+  const { link } = message.content;
+  if (link === 'coordinator') return undefined;
+  if (link === 'session' || link === 'controller')
+    return scene.hasStrip ? controlRoute(scene, view, message) : undefined;
+  if (link === 'records' && message.key !== scene.key) return undefined;
+  const drawn = linkOf(scene, view, message);
+  // A client asks any broker for metadata, and no line leads there for a quiet message to follow.
+  if (drawn === undefined || (link === 'metadata' && !message.isLabelled)) return undefined;
+  const slot = slotOf(scene, view, message);
+  return { path: drawn.path, seat: drawn.seat, ...(slot === undefined ? {} : { slot }) };
+}
+
+function cardOf({ layout }: ReplicaScene, host: string): SimpleCard | undefined {
+  return layout.cards.find((card) => card.host === host);
+}
+
+function requesterOf(scene: ReplicaScene, view: View, host: string): Requester | undefined {
+  const side = view.externals.find((client) => client.host === host)?.side;
+  if (side === 'producer' || view.producers.some((client) => client.host === host))
+    return scene.hasProducer ? 'producer' : undefined;
+  if (side === 'consumer' || view.consumers.some((client) => client.host === host))
+    return scene.hasConsumer ? 'consumer' : undefined;
+  return cardOf(scene, host);
+}
+
+function linkOf(scene: ReplicaScene, view: View, { client, server, content }: StoryMessage): ReplicaLink | undefined {
+  const [from, to] = [requesterOf(scene, view, client), cardOf(scene, server)];
+  if (from === undefined || to === undefined || from === to) return undefined;
+  // A transaction coordinator's marker is not replication, so it has no link here.
+  return typeof from !== 'string' && (content.kind === 'marker' || !from.hasReplica)
+    ? undefined
+    : replicaLink(scene.layout, scene.rows, from, to);
+}
+
+/** The distance from the top of the consumer's card to its newest value. */
+const NEWEST_VALUE_Y = 74;
+
+function slotOf(scene: RoutedScene, view: View, { content, client, server }: StoryMessage): Point | undefined {
+  if (content.kind !== 'produce' && content.kind !== 'fetched') return undefined;
+  const { layout, key } = scene;
+  const host = content.kind === 'produce' ? server : client;
+  const card = cardOf(scene, host);
+  if (card === undefined) {
+    const { x, y, width } = layout.consumer;
+    return layout.form === 'wide' && view.consumers.length === 1
+      ? { x: x + width / 2, y: y + NEWEST_VALUE_Y }
+      : undefined;
+  }
+  const replica = replicaOn(brokerByHost(view, host) ?? undefined, key);
+  // A broker that is not the leader rejects a Produce request.
+  if (replica === undefined || (content.kind === 'produce' && replica.role !== 'leader')) return undefined;
+  const rows = layout.tankRows;
+  const window = ownWindow(
+    slidingWindow(maxLogEndOffset(view.brokers, key), rows, highWatermarkOf(view, key)),
+    replica,
+  );
+  const row = clamp(levelOf(window, replica.logEndOffset) - window.base, 0, rows - 1);
+  const { tank } = card;
+  return { x: tank.x + tank.width / 2, y: bottomOf(tank) - ((row + 0.5) * tank.height) / rows };
+}
+
+function controlRoute(
+  scene: RoutedScene,
+  view: View,
+  { client, server, content }: StoryMessage,
+): MessageRoute | undefined {
+  const { layout } = scene;
+  const from = cardOf(scene, client);
+  // In ZooKeeper mode the controller is a broker, and only ZooKeeper itself is in the strip.
+  const to = view.run.mode === 'zookeeper' ? brokerByHost(view, server) : null;
+  if (from === undefined) return undefined;
+  if (to !== null) {
+    const card = cardOf(scene, to.host);
+    return card === undefined ? undefined : { path: brokerLink(layout, [from, card]) };
+  }
+  if (content.link === 'session' || view.run.mode === 'zookeeper') return { path: stripLink(layout, from, 'session') };
+  const path = stripLink(layout, from, 'controller');
+  const broker = brokerByHost(view, client);
+  // The text of a session that is in trouble takes the place of the seat.
+  const seat = broker !== null && isSessionHealthy(view, broker) ? metadataSeat(layout, from) : undefined;
+  return seat === undefined ? { path } : { path: [...path.slice(0, -1), seat], seat };
+}
