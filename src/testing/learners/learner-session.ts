@@ -9,17 +9,24 @@ import { fixtureSession, INITIAL_STATUS } from '../fixtures/fixture-session.ts';
 import type { LaneWatch } from '../../projection/focus/lanes-view.ts';
 import type { StoryWatch } from '../../projection/story/story-view.ts';
 import { BranchStory } from '../../runtime/history/branch-story.ts';
+import type { Packet } from '../../engine/machine/contract.ts';
+import { messageId } from '../../projection/messages.ts';
+
+/** This is longer than any request waits in the clusters of the learners. */
+const RECENT_US = 4_000_000;
 
 /** Runs a branch in this thread and publishes it to a page, as the history Worker does. */
 export class LearnerSession {
   shown: BranchView;
   readonly openedUs: number;
+  storyWatch: StoryWatch | null = null;
+  /** The packets that the open branch has sent since shortly before the visit, by message id. */
+  readonly packets = new Map<number, Packet>();
   private readonly differ = new ViewDiffer();
   private listener: SessionListener | null = null;
   private publishedTime = '';
   private lanes: readonly LaneWatch[] | undefined;
   private focus: string | null = null;
-  private storyWatch: StoryWatch | null = null;
   private story: BranchStory | null = null;
 
   /** The page's side of the session. The methods that no learner uses are the fixture's. */
@@ -49,6 +56,7 @@ export class LearnerSession {
   constructor(booted: BranchView) {
     this.shown = forkOf(booted);
     this.openedUs = this.nowUs;
+    this.shown.line.replay(this.nowUs - RECENT_US, this.nowUs, { packets: (packets) => this.remember(packets) });
   }
 
   get nowUs(): number {
@@ -66,6 +74,7 @@ export class LearnerSession {
       },
       packets: (packets) => {
         recorded.sent(line.world, packets);
+        this.remember(packets);
         if (this.story?.line === line) this.story.sent(line.world, packets);
       },
     });
@@ -74,7 +83,9 @@ export class LearnerSession {
 
   /** Starts a branch if the past is displayed, which drops the later commands. */
   branch(): void {
-    if (this.shown.seekUs !== null) this.shown = forkOf(this.shown);
+    if (this.shown.seekUs === null) return;
+    this.shown = forkOf(this.shown);
+    for (const [id, { sentUs }] of this.packets) if (sentUs >= this.nowUs) this.packets.delete(id);
   }
 
   publish(): void {
@@ -93,6 +104,10 @@ export class LearnerSession {
     this.listener?.view(this.differ.next(this.shown.project()));
     this.publishFocus();
     this.publishStory();
+  }
+
+  private remember(packets: readonly Packet[]): void {
+    for (const packet of packets) this.packets.set(messageId(packet), packet);
   }
 
   private publishStory(): void {

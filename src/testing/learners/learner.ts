@@ -14,6 +14,7 @@ import { check, checkScreen, checkTranslation, PropertyFailure } from './propert
 import { readScreen, type Screen } from './screen.ts';
 import { toSharedUiState } from '../../app/sharing/shared-ui-state.ts';
 import { SHARE_ACTION_WEIGHTS, TOPIC_ACTION_WEIGHTS } from './topic-actions.ts';
+import { checkStory, checkStoryIsPure } from './story-properties.ts';
 
 /** One learner's visit to the page. */
 export interface Visit {
@@ -96,11 +97,12 @@ export function shareVisitOf(seed: number): Visit {
 }
 
 /** Plays a visit, and returns the first property that the page breaks, or null. */
-export async function playVisit(visit: Visit): Promise<Failure | null> {
-  const learner = new Learner(visit);
+export async function playVisit(visit: Visit, onLook: Learner['onLook'] = () => undefined): Promise<Failure | null> {
+  const learner = new Learner(visit, onLook);
   try {
     await learner.look();
     for (const step of visit.steps) await learner.take(step);
+    checkStoryIsPure(learner.page);
     return null;
   } catch (error) {
     const [property, detail] =
@@ -116,12 +118,25 @@ export async function playVisit(visit: Visit): Promise<Failure | null> {
   }
 }
 
+/** Returns a link to the last moment of a visit at which the most labelled messages are drawn. */
+export async function busiestMomentOf(visit: Visit): Promise<string> {
+  let best = { count: -1, link: '' };
+  await playVisit({ ...visit, level: 'simple' }, (learner) => {
+    const messages = learner.page.playground.store.getState().stageStory?.messages ?? [];
+    const count = messages.filter(({ isLabelled, state }) => isLabelled || state === 'lost').length;
+    if (count >= best.count) best = { count, link: learner.link() };
+  });
+  return best.link;
+}
+
 class Learner {
   readonly page: LearnerPage;
   readonly taken: Step[] = [];
+  readonly onLook: (learner: Learner) => void;
   screen: Screen;
 
-  constructor({ cluster, mode, level, stage }: Visit) {
+  constructor({ cluster, mode, level, stage }: Visit, onLook: Learner['onLook']) {
+    this.onLook = onLook;
     this.page = new LearnerPage(new LearnerSession(bootedRun(cluster, mode).shown), level);
     if (stage !== undefined) setUiState(this.page.playground.store, { stageView: stage });
     this.screen = readScreen(this.page);
@@ -144,6 +159,8 @@ class Learner {
     await this.page.draw(elapsedMs);
     this.screen = readScreen(this.page);
     checkScreen(this.screen, this.oracle());
+    checkStory(this.page);
+    this.onLook(this);
   }
 
   link(): string {

@@ -1,10 +1,19 @@
 import { parseArgs } from 'node:util';
-import { keptPromises, partitionsVisitOf, playVisit, shareVisitOf, visitOf, zonesVisitOf } from './learner.ts';
+import {
+  busiestMomentOf,
+  keptPromises,
+  partitionsVisitOf,
+  playVisit,
+  shareVisitOf,
+  visitOf,
+  zonesVisitOf,
+} from './learner.ts';
 import { statementCounts } from './properties.ts';
 import { describeFailure, shrinkVisit } from './shrink-visit.ts';
 
 const { values, positionals } = parseArgs({
   options: {
+    links: { type: 'boolean' },
     'no-shrink': { type: 'boolean' },
     partitions: { type: 'boolean' },
     zones: { type: 'boolean' },
@@ -30,6 +39,10 @@ const drawVisit =
       : values.share === true
         ? shareVisitOf
         : visitOf;
+if (values.links === true) {
+  for (const seed of seeds) print(await busiestMomentOf(drawVisit(seed)));
+  process.exit(0);
+}
 let failedCount = 0;
 for (const [i, seed] of seeds.entries()) {
   if (i > 0 && i % 100 === 0) print(`${i} of ${seeds.length} seeds played`);
