@@ -31,7 +31,7 @@ export const highWatermark: Lesson = {
     commands: [],
     open: READING,
   },
-  reveals: [],
+  reveals: ['samples'],
   situation: [
     {
       en: 'Broker {leader("orders-0")} is the leader of orders-0, so every write goes to it first.',

@@ -35,7 +35,7 @@ export const nextFetchTells: Lesson = {
     open: { when: 'highWatermark("orders-0", 2) == 2', afterMs: 2000 },
     speed: 0.25,
   },
-  reveals: [],
+  reveals: ['samples'],
   situation: [
     {
       en: 'Both replicas of orders-0 have {logEndOffset("orders-0")} records, all committed. Nothing is being written.',

@@ -33,7 +33,7 @@ export const pullNotPush: Lesson = {
     commands: [],
     open: READING,
   },
-  reveals: ['consumers'],
+  reveals: ['consumers', 'samples'],
   situation: [
     {
       en: 'Two consumers read orders-0 independently. Both are near the end of the log, at offsets {position("consumer-1", "orders-0")} and {position("consumer-2", "orders-0")}.',

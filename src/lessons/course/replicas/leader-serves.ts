@@ -22,7 +22,7 @@ export const leaderServes: Lesson = {
     commands: [],
     open: READING,
   },
-  reveals: [],
+  reveals: ['samples'],
   situation: [
     {
       en: 'Broker {leader("orders-0")} is the leader of orders-0. Broker 2 is a follower and has the same records.',
