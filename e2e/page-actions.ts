@@ -205,12 +205,6 @@ export async function openCourse(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Course', exact: true }).click();
 }
 
-/** Restarts the run in slow motion or real time. */
-export async function chooseTiming(page: Page, name: 'Slow motion' | 'Real time'): Promise<void> {
-  await page.getByRole('button', { name: /^Timing:/ }).click();
-  await page.getByRole('menuitemradio', { name }).click();
-}
-
 /** Asserts that the header's menu in Detailed reports that all invariants hold. */
 export async function expectAllInvariantsHold(page: Page): Promise<void> {
   await page.locator('.more-menu').click();

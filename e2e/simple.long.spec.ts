@@ -1,6 +1,6 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
-import { button, chooseFromMore, chooseTiming, openPaused, play, playhead, resize, setSpeed } from './page-actions.ts';
+import { button, chooseFromMore, openPaused, play, playhead, resize, setSpeed } from './page-actions.ts';
 import { clusterLink, DEFAULT_CLUSTER, healthy } from './scenes.ts';
 
 /** Tests Simple, and the switch to Detailed. */
@@ -72,10 +72,13 @@ test("the narrator's buttons lead through a failover, and the first screen's oth
     await expect(page.locator('.committed-offset')).toHaveText(marker ?? '');
   });
 
-  await test.step('restarts the run in real time', async () => {
+  await test.step('New cluster chooses the timing, and the speed stays as the user set it', async () => {
     await setSpeed(page, 1);
-    await chooseTiming(page, 'Real time');
-    await expect(page.getByRole('button', { name: 'Timing: Real time' })).toBeVisible();
+    await button(page, 'New cluster').click();
+    await page.getByRole('combobox', { name: 'Timing' }).selectOption('Real time');
+    await button(page, 'Create cluster').click();
+    await expect(page.locator('.timing-note')).toBeEmpty();
+    await expect(button(page, 'Pace: 1×')).toBeVisible();
   });
 });
 

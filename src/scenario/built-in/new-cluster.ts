@@ -25,6 +25,7 @@ export interface ClusterSettings {
   readonly minIsr: number;
   readonly acks: '0' | '1' | 'all';
   readonly consumers: number;
+  readonly timing: 'classroom' | 'kafka';
 }
 
 export const DEFAULT_SETTINGS: ClusterSettings = {
@@ -38,6 +39,7 @@ export const DEFAULT_SETTINGS: ClusterSettings = {
   minIsr: 2,
   acks: 'all',
   consumers: 1,
+  timing: 'classroom',
 };
 
 /** The inclusive range of each count. */
@@ -90,6 +92,7 @@ export function newClusterScenario(
     seed: 1,
     cluster: threeBrokers({
       mode,
+      timing: settings.timing,
       zookeeperServers,
       brokers: numbersUpTo(brokers).map((brokerId) => ({
         brokerId,

@@ -15,6 +15,7 @@ export const newClusterEn = {
     minIsr: 'Min ISR',
     acks: 'Producer acks',
     consumers: 'Consumers in the group',
+    timing: 'Timing',
   },
   decrease: (field: string) => `Decrease: ${field}`,
   increase: (field: string) => `Increase: ${field}`,

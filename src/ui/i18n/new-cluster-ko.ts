@@ -15,6 +15,7 @@ export const newClusterKo: typeof newClusterEn = {
     minIsr: '최소 ISR',
     acks: '프로듀서 acks',
     consumers: '그룹의 컨슈머',
+    timing: '시간 설정',
   },
   decrease: (field) => `줄이기: ${field}`,
   increase: (field) => `늘리기: ${field}`,
