@@ -87,3 +87,52 @@ test('a throttled frame advances the run in full, and a very long one by 200 ms 
   run.begin(true);
   expect([await after(0), await after(120), await after(60_000)]).toEqual([0, 120_000, 320_000]);
 });
+
+/** A clock that follows a plan with one segment, on a computer that keeps up. */
+function paced(segment: { fromUs: number; untilUs: number; speed: number }) {
+  const state = { nowUs: 0, lastCommandId: 0, wallMs: 0 };
+  const clock = new PlaybackClock({
+    nowUs: () => state.nowUs,
+    advance: async (toUs) => void (state.nowUs = toUs),
+    changed: () => undefined,
+    lastCommandId: () => state.lastCommandId,
+    hasStopped: () => false,
+  });
+  const step = { kind: 'decision', atUs: 0, host: 'b1', event: { type: 'ProcessKilled' } } as const;
+  clock.begin(true);
+  clock.setPace({ lastCommandId: 0, maxSpeed: 30, segments: [{ ...segment, isWait: false, step }] });
+  clock.frame(0);
+  const play = async (ms: number): Promise<number> => {
+    for (let i = 0; i < ms / 10; i++) {
+      await new Promise((resolve) => setImmediate(resolve));
+      clock.frame((state.wallMs += 10));
+    }
+    await new Promise((resolve) => setImmediate(resolve));
+    return state.nowUs;
+  };
+  return { clock, state, play };
+}
+
+test('Auto plays a trip so slowly that a frame is less than a microsecond', async () => {
+  const { play } = paced({ fromUs: 0, untilUs: 50, speed: 0.00005 });
+  expect(await play(500)).toBe(25);
+});
+
+test('Auto stops hurrying exactly at the end of a wait', async () => {
+  const { play } = paced({ fromUs: 0, untilUs: 1_000_000, speed: 20 });
+  expect(await play(100)).toBe(1_050_000);
+});
+
+test('after a command, Auto holds the clock for the new plan, and plays on at the usual speed if none comes', async () => {
+  const { state, play } = paced({ fromUs: 0, untilUs: 60_000_000, speed: 20 });
+  state.lastCommandId = 1;
+  expect(await play(400)).toBe(0);
+  expect(await play(600)).toBe(510_000);
+});
+
+test('Next event plays slowly through a trip, and pauses at its end', async () => {
+  const { clock, play } = paced({ fromUs: 0, untilUs: 300_000, speed: 0.25 });
+  clock.playTo(300_001);
+  expect(await play(610)).toBe(150_000);
+  expect([await play(2000), clock.needsFrames]).toEqual([300_001, false]);
+});
