@@ -47,6 +47,7 @@ export function attachedSession({ openSocket, frames: frameSource }: AttachEnvir
     wake: frames.wake,
     showTime: (at) => view.showTime(at),
     presentUs: () => view.asking.presentUs(),
+    findNextStep: () => view.findNextStep(),
     listener: () => listener,
   });
   const view = viewChannel({

@@ -79,6 +79,7 @@ export function liveSession(environment: BrowserEnvironment): Session {
     wake: frames.wake,
     showTime: (at) => view.showTime(at),
     presentUs: () => view.asking.presentUs(),
+    findNextStep: () => view.findNextStep(),
     listener: () => listener,
   });
   const view = viewChannel({
@@ -156,13 +157,6 @@ export function liveSession(environment: BrowserEnvironment): Session {
     ...view.asking,
     throttleViews: frames.setMinInterval,
     ...onceOpen(time.calls, () => isOpen),
-    setSpeed: (wanted) => post({ type: 'speed', speed: wanted }),
-    setPace: time.setPace,
-    playToNextStep: () => {
-      if (!isOpen) return;
-      time.calls.pause();
-      void view.findNextStep().then((atUs) => (isOpen ? time.playTo(atUs) : undefined));
-    },
     send: (command) => worker.command(command, time.forkTimeForCommand()),
     requestRun,
     clearLink: () => environment.clearLink(),
@@ -241,6 +235,7 @@ function onceOpen(calls: LiveTime['calls'], isOpen: () => boolean): LiveTime['ca
     ...calls,
     seekTo: (atUs) => (isOpen() ? calls.seekTo(atUs) : undefined),
     reach: (atUs) => (isOpen() ? calls.reach(atUs) : undefined),
+    playToNextStep: () => (isOpen() ? calls.playToNextStep() : undefined),
     stepToPreviousEvent: (of) => (isOpen() ? calls.stepToPreviousEvent(of) : undefined),
   };
 }

@@ -13,6 +13,7 @@ function afterSeeks(...timesUs: number[]) {
     showTime: (at) => shown.push(at),
     wake: () => undefined,
     presentUs: () => 9000,
+    findNextStep: () => Promise.resolve(null),
     listener: () => null,
   });
   for (const atUs of timesUs) time.calls.seekTo(atUs);

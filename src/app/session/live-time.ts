@@ -12,6 +12,7 @@ interface LiveTimeOptions {
   readonly wake: () => void;
   /** The displayed time. */
   readonly presentUs: () => InstantUs;
+  readonly findNextStep: () => Promise<InstantUs | null>;
   readonly listener: () => SessionListener | null;
 }
 
@@ -19,21 +20,18 @@ export interface LiveTime {
   readonly timeTravel: TimeTravelController;
   /** Called on every frame with the playback speed that the user chose. */
   readonly frame: (wallMs: number, speed: Speed) => void;
-  readonly setPace: Session['setPace'];
-  /** Plays to a time and pauses. Null steps to the next event instead. */
-  readonly playTo: (atUs: InstantUs | null) => void;
   /** Returns the time at which a new command forks a branch, or null at the head. */
   readonly forkTimeForCommand: () => InstantUs | null;
   /** Receives the branch status from the run Worker. */
   readonly branches: (status: BranchesStatus) => void;
-  readonly calls: TimeTravel & Pick<Session, 'play' | 'pause'>;
+  readonly calls: TimeTravel & Pick<Session, 'play' | 'pause' | 'setSpeed' | 'setPace' | 'playToNextStep'>;
 }
 
 /** The cap on a frame's duration. */
 const MAX_FRAME_MS = 200;
 
 /** Creates the time controls. At the head they drive the run Worker, and in the past only the history Worker. */
-export function liveTime({ post, showTime, wake, presentUs, listener }: LiveTimeOptions): LiveTime {
+export function liveTime({ post, showTime, wake, presentUs, findNextStep, listener }: LiveTimeOptions): LiveTime {
   let lastFrameMs: number | null = null;
   let pace: Pace | null = null;
   const timeTravel = new TimeTravelController({
@@ -57,20 +55,18 @@ export function liveTime({ post, showTime, wake, presentUs, listener }: LiveTime
   };
   const stepToNextEvent: TimeTravel['stepToNextEvent'] = (of) =>
     isLive() ? post({ type: 'stepToNextEvent', of }) : timeTravel.step('nextEvent', of);
+  const pause = (): void => (isLive() ? post({ type: 'pause' }) : timeTravel.stay());
+  const playTo = (atUs: InstantUs | null): void => {
+    if (atUs === null) stepToNextEvent(ANY_EVENT);
+    else if (isLive()) post({ type: 'playTo', atUs });
+    else timeTravel.replayHistory(pastUs(), atUs);
+  };
   return {
     timeTravel,
     frame: (wallMs, speed) => {
       const wallUs = Math.min(MAX_FRAME_MS, wallMs - (lastFrameMs ?? wallMs)) * 1000;
       timeTravel.passed(playFor(pace, speed, timeTravel.replayUs, wallUs) - timeTravel.replayUs);
       lastFrameMs = wallMs;
-    },
-    setPace: (next) => {
-      pace = next;
-      post({ type: 'pace', pace });
-    },
-    playTo: (atUs) => {
-      if (atUs === null) return stepToNextEvent(ANY_EVENT);
-      return isLive() ? post({ type: 'playTo', atUs }) : timeTravel.replayHistory(pastUs(), atUs);
     },
     forkTimeForCommand: () => {
       if (isLive() || timeTravel.status.standing === 'branching') return null;
@@ -86,7 +82,16 @@ export function liveTime({ post, showTime, wake, presentUs, listener }: LiveTime
     },
     calls: {
       play: () => (isLive() ? post({ type: 'play' }) : travel({ type: 'branch', atUs: pastUs() })),
-      pause: () => (isLive() ? post({ type: 'pause' }) : timeTravel.stay()),
+      pause,
+      setSpeed: (speed) => post({ type: 'speed', speed }),
+      setPace: (next) => {
+        pace = next;
+        post({ type: 'pace', pace });
+      },
+      playToNextStep: () => {
+        pause();
+        void findNextStep().then(playTo);
+      },
       seekTo: (atUs) => timeTravel.seekTo(atUs),
       reach: (atUs) => timeTravel.reach(atUs),
       stepToPreviousEvent: (of) => timeTravel.step('previousEvent', of),

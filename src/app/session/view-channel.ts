@@ -69,7 +69,7 @@ export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions
   const traces = newRequests<ClientTraceRange>();
   const whys = newRequests<WhyAnswer | null>();
   const messages = newRequests<OpenedMessage | null>();
-  const nextSteps = newRequests<InstantUs | null>();
+  let nextSteps = newRequests<InstantUs | null>();
   let port: ViewPort | null = null;
   /** The latest subscription of each type. */
   const watches = new Map<ToViewPort['type'], ToViewPort>();
@@ -111,7 +111,8 @@ export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions
     traces.end({ records: [], untilUs: nowUs });
     readings.end([]);
     whys.end(null);
-    nextSteps.end(null);
+    // An answer about the old run must not move the new one.
+    nextSteps = newRequests();
     messages.end(null);
   };
   return {

@@ -6,7 +6,11 @@ import { createPlaygroundStore, resetView, setUiState, type PlaygroundState } fr
 
 function followed() {
   const store = createPlaygroundStore({ language: 'en', theme: 'light' });
-  const session = { setPace: vi.fn(), watchPace: vi.fn(), setSpeed: vi.fn() };
+  const session = {
+    setPace: vi.fn<Session['setPace']>(),
+    watchPace: vi.fn<Session['watchPace']>(),
+    setSpeed: vi.fn<Session['setSpeed']>(),
+  };
   followPace(store, session as unknown as Session);
   store.setState({
     phase: 'playing',

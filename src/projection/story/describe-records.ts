@@ -29,8 +29,8 @@ export function describeRecordsRequest(ends: MessageEnds, frame: RequestFrame): 
       return [...fetchOffsets(ends, frame)].map(([key, offset]) => partOf({ link, kind: 'fetch', offset }, key));
     case 'ShareFetch': {
       const acknowledged = acknowledgments(ends, frame.body.topics);
-      const fetched = shareSessionKeys(ends, frame).filter((key) => !acknowledged.some((part) => part.key === key));
-      return [...acknowledged, ...fetched.map((key) => partOf({ link, kind: 'fetch', offset: null }, key))];
+      const others = shareSessionKeys(ends, frame).filter((key) => !acknowledged.some((part) => part.key === key));
+      return [...acknowledged, ...others.map((key) => partOf({ link, kind: 'fetch', offset: null }, key))];
     }
     case 'ShareAcknowledge':
       return acknowledgments(ends, frame.body.topics);

@@ -10,6 +10,7 @@ import { StoryRun } from '../../testing/story-run.ts';
 import { BranchStory } from './branch-story.ts';
 import { StoryScout } from './story-scout.ts';
 import { LOST_SETTLES } from '../../projection/story/project-story.ts';
+import { required } from '../../engine/kernel/assert.ts';
 
 const HELLO: Command = {
   type: 'produce',
@@ -21,24 +22,33 @@ const HELLO: Command = {
 };
 const KILL_LEADER: Command = { type: 'killProcess', machine: 'b1' };
 
+interface Options {
+  readonly mode?: ClusterMode;
+  readonly acks?: string;
+  readonly samples?: number;
+  readonly partitions?: 1 | 2 | 3;
+  readonly members?: number;
+  readonly protocol?: string;
+}
+
 function cluster({
-  mode = 'kraft' as ClusterMode,
+  mode = 'kraft',
   acks = 'all',
   samples = 0,
-  partitions = 1 as 1 | 2 | 3,
+  partitions = 1,
   members = 1,
   protocol = 'classic',
-} = {}): Scenario {
-  const [producer] = defaultCluster.cluster.producers;
+}: Options = {}): Scenario {
+  const producer = required(defaultCluster.cluster.producers[0], 'a producer');
   const member = groupMemberOf('orders', 'billing');
-  const configs = { ...producer!.config.configs, acks, 'enable.idempotence': String(acks === 'all') };
+  const configs = { ...producer.config.configs, acks, 'enable.idempotence': String(acks === 'all') };
   return {
     ...defaultCluster,
     cluster: {
       ...defaultCluster.cluster,
       mode,
       topics: [ordersTopic(partitions)],
-      producers: [{ ...producer!, config: { ...producer!.config, configs, recordsPerSecond: samples } }],
+      producers: [{ ...producer, config: { ...producer.config, configs, recordsPerSecond: samples } }],
       consumers: Array.from({ length: members }, (_, i) => ({
         name: `consumer-${i + 1}`,
         config:
@@ -58,8 +68,14 @@ function stepsOf({ steps }: StoryView): string[] {
   });
 }
 
-function expectInOrder(view: StoryView, patterns: readonly RegExp[]): void {
-  expect(stepsOf(view).join('\n')).toMatch(new RegExp(patterns.map(({ source }) => `^${source}$`).join('[^]*'), 'm'));
+/** Returns the first pattern that no step matches after the steps that match the patterns before it. */
+function firstMissing(view: StoryView, patterns: readonly RegExp[]): RegExp | undefined {
+  const steps = stepsOf(view);
+  return patterns.find(({ source }) => {
+    const index = steps.findIndex((step) => new RegExp(`^${source}$`).test(step));
+    steps.splice(0, index + 1);
+    return index < 0;
+  });
 }
 
 function storyAfter(command: Command, scenario: Scenario, stage: 'replicas' | 'partitions', ms: number): StoryView {
@@ -72,23 +88,27 @@ describe('one record', () => {
   test('with acks=all, the next Fetch of each follower comes before the watermark and the acknowledgment', () => {
     const view = storyAfter(HELLO, cluster(), 'replicas', 6000);
     for (const follower of ['b2', 'b3'])
-      expectInOrder(view, [
-        /producer-1>b1 produce/,
-        /RecordsAppended/,
-        new RegExp(`${follower}<b1 fetched`),
-        new RegExp(`${follower}>b1 fetch`),
-        /HighWatermarkAdvanced/,
-        /producer-1<b1 acknowledgment/,
-      ]);
-    expectInOrder(view, [/HighWatermarkAdvanced/, /consumer-1<b1 fetched/]);
+      expect(
+        firstMissing(view, [
+          /producer-1>b1 produce/,
+          /RecordsAppended/,
+          new RegExp(`${follower}<b1 fetched`),
+          new RegExp(`${follower}>b1 fetch`),
+          /HighWatermarkAdvanced/,
+          /producer-1<b1 acknowledgment/,
+        ]),
+      ).toBeUndefined();
+    expect(firstMissing(view, [/HighWatermarkAdvanced/, /consumer-1<b1 fetched/])).toBeUndefined();
     expect(view.record).toMatchObject({ isSent: true, value: 'hello', partition: 'orders-0', offsets: [0] });
   });
 
   test('the acknowledgment comes before replication with acks=1, and never with acks=0', () => {
-    expectInOrder(storyAfter(HELLO, cluster({ acks: '1' }), 'replicas', 6000), [
-      /.* acknowledgment/,
-      /HighWatermarkAdvanced/,
-    ]);
+    expect(
+      firstMissing(storyAfter(HELLO, cluster({ acks: '1' }), 'replicas', 6000), [
+        /.* acknowledgment/,
+        /HighWatermarkAdvanced/,
+      ]),
+    ).toBeUndefined();
     expect(stepsOf(storyAfter(HELLO, cluster({ acks: '0' }), 'replicas', 6000)).join()).not.toContain('acknowledgment');
   });
 
@@ -107,11 +127,13 @@ describe('one record', () => {
     const run = new StoryRun(cluster(), {}, 40_000);
     run.issue({ type: 'injectFault', clientId: 'producer-1', api: 'Produce', action: 'dropResponse', count: 1 });
     run.issue(HELLO);
-    expectInOrder(run.advance(12_000), [
-      /lost producer-1<b1 acknowledgment/,
-      /producer-1>b1 produce/,
-      /producer-1<b1 acknowledgment/,
-    ]);
+    expect(
+      firstMissing(run.advance(12_000), [
+        /lost producer-1<b1 acknowledgment/,
+        /producer-1>b1 produce/,
+        /producer-1<b1 acknowledgment/,
+      ]),
+    ).toBeUndefined();
   });
 
   test('a request into a cut link is lost halfway, and does not wait at the leader', () => {
@@ -127,34 +149,40 @@ describe('one record', () => {
   });
 
   test('the Partitions view follows it to the offset commit', () => {
-    expectInOrder(storyAfter(HELLO, cluster(), 'partitions', 12_000), [
-      /consumer-1<b1 fetched/,
-      /consumer-1>b\d commit/,
-      /OffsetsCommitted/,
-    ]);
+    expect(
+      firstMissing(storyAfter(HELLO, cluster(), 'partitions', 12_000), [
+        /consumer-1<b1 fetched/,
+        /consumer-1>b\d commit/,
+        /OffsetsCommitted/,
+      ]),
+    ).toBeUndefined();
   });
 });
 
 describe('a failover', () => {
   test('in KRaft mode, brokers learn the new leader by fetching metadata, and clients by asking', () => {
-    expectInOrder(storyAfter(KILL_LEADER, cluster({ samples: 1 }), 'replicas', 15_000), [
-      /lost b\d>b1 fetch/,
-      /b\d>c\d+ heartbeat/,
-      /BrokerSessionExpired/,
-      /LeaderElected/,
-      /b2<c\d+ partitionState/,
-      /producer-1<b\d leaderIs/,
-      /producer-1>b2 produce/,
-    ]);
+    expect(
+      firstMissing(storyAfter(KILL_LEADER, cluster({ samples: 1 }), 'replicas', 15_000), [
+        /lost b\d>b1 fetch/,
+        /b\d>c\d+ heartbeat/,
+        /BrokerSessionExpired/,
+        /LeaderElected/,
+        /b2<c\d+ partitionState/,
+        /producer-1<b\d leaderIs/,
+        /producer-1>b2 produce/,
+      ]),
+    ).toBeUndefined();
   });
 
   test('in ZooKeeper mode, the controller stores the state and then sends LeaderAndIsr', () => {
-    expectInOrder(storyAfter(KILL_LEADER, cluster({ mode: 'zookeeper', samples: 1 }), 'replicas', 15_000), [
-      /ZooKeeperSessionClosed/,
-      /b3<zk\d brokersChanged/,
-      /b3>zk\d partitionState/,
-      /b3>b2 partitionState/,
-    ]);
+    expect(
+      firstMissing(storyAfter(KILL_LEADER, cluster({ mode: 'zookeeper', samples: 1 }), 'replicas', 15_000), [
+        /ZooKeeperSessionClosed/,
+        /b3<zk\d brokersChanged/,
+        /b3>zk\d partitionState/,
+        /b3>b2 partitionState/,
+      ]),
+    ).toBeUndefined();
   });
 
   test.each(['kraft', 'zookeeper'] as const)(
@@ -173,14 +201,16 @@ describe('a failover', () => {
       for (const to of ['b2', 'b3']) run.issue({ type: 'healLink', from: 'b1', to });
       run.issue({ type: 'start', machine: 'b1' });
       const view = run.advance(25_000);
-      expectInOrder(view, [
-        /b1>b2 fetch/,
-        /b1<b2 diverged/,
-        /LogTruncated/,
-        /b1>b2 fetch/,
-        /b2>\w+ alterIsr/,
-        /IsrChanged/,
-      ]);
+      expect(
+        firstMissing(view, [
+          /b1>b2 fetch/,
+          /b1<b2 diverged/,
+          /LogTruncated/,
+          /b1>b2 fetch/,
+          /b2>\w+ alterIsr/,
+          /IsrChanged/,
+        ]),
+      ).toBeUndefined();
       expect(view.steps).toContainEqual(
         expect.objectContaining({
           message: expect.objectContaining({
@@ -196,23 +226,31 @@ describe('a rebalance', () => {
   const KILL_MEMBER: Command = { type: 'killProcess', machine: 'consumer-2' };
 
   test('with the classic protocol, the member gives up everything and receives all partitions', () => {
-    expectInOrder(storyAfter(KILL_MEMBER, cluster({ partitions: 3, members: 2 }), 'partitions', 25_000), [
-      /GroupMemberRemoved/,
-      /consumer-1<b\d rejoin/,
-      /consumer-1>b\d join/,
-      /consumer-1<b\d assign orders-\d,orders-\d,orders-\d/,
-    ]);
+    expect(
+      firstMissing(storyAfter(KILL_MEMBER, cluster({ partitions: 3, members: 2 }), 'partitions', 25_000), [
+        /GroupMemberRemoved/,
+        /consumer-1<b\d rejoin/,
+        /consumer-1>b\d join/,
+        /consumer-1<b\d assign orders-\d,orders-\d,orders-\d/,
+      ]),
+    ).toBeUndefined();
   });
 
   test('with the consumer protocol, only the reassigned partition moves', () => {
     const scenario = cluster({ partitions: 2, protocol: 'consumer' });
-    const add: Command = { type: 'addConsumer', name: 'consumer-2', config: scenario.cluster.consumers[0]!.config };
-    expectInOrder(storyAfter(add, scenario, 'partitions', 30_000), [
-      /consumer-2>b\d join/,
-      /consumer-1<b\d revoke (orders-\d)/,
-      /consumer-1>b\d release orders-\d/,
-      /consumer-2<b\d assign orders-\d/,
-    ]);
+    const add: Command = {
+      type: 'addConsumer',
+      name: 'consumer-2',
+      config: required(scenario.cluster.consumers[0], 'a consumer').config,
+    };
+    expect(
+      firstMissing(storyAfter(add, scenario, 'partitions', 30_000), [
+        /consumer-2>b\d join/,
+        /consumer-1<b\d revoke (orders-\d)/,
+        /consumer-1>b\d release orders-\d/,
+        /consumer-2<b\d assign orders-\d/,
+      ]),
+    ).toBeUndefined();
   });
 });
 
@@ -254,7 +292,7 @@ describe('Auto', () => {
     run.issue(command);
     const [startUs, pace] = [run.nowUs, { ...run.plan(), maxSpeed: 30 }];
     const frames = [startUs];
-    while (frames.at(-1)! < startUs + 59_000_000) frames.push(playFor(pace, 1, frames.at(-1)!, 10_000));
+    for (let atUs = startUs; atUs < startUs + 59_000_000; frames.push(atUs)) atUs = playFor(pace, 1, atUs, 10_000);
     const wallMs = (atUs: number): number => 10 * frames.findIndex((one) => one >= atUs);
     const { steps, settleUs } = run.advance(59_000);
     expect(steps.length).toBeGreaterThan(4);

@@ -39,12 +39,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
     nowUs: () => live?.conductor.nowUs ?? 0,
     advance: async (toUs) => {
       if (live === null) return;
-      const pauseUs = pace.playing && pausesAtCaptions ? captionPauseUs(live, live.conductor.nowUs, toUs) : null;
-      // A scripted command starts a story, whose first steps Auto must not skip.
-      const scriptedUs = pace.isPaced ? (live.branches.open.pending[0]?.atUs ?? Infinity) : Infinity;
-      const untilUs = Math.min(pauseUs ?? toUs, scriptedUs);
-      await advance(live, untilUs);
-      if (untilUs === pauseUs) pace.play(false);
+      await play({ run: live, pace }, toUs, pausesAtCaptions);
       // While the run plays, the conductor's sync points record the time.
       if (!pace.playing) savePosition();
     },
@@ -335,6 +330,16 @@ async function handleCommand(
   postBranches(port, run);
   if (pastUs !== null) port.post({ type: 'travelled', arrived: outcome.ok });
   if (outcome.ok) pace.nudgeIfPaused();
+}
+
+/** Plays one frame, which ends early at a caption that pauses. */
+async function play({ run, pace }: RunContext, toUs: InstantUs, pausesAtCaptions: boolean): Promise<void> {
+  const pauseUs = pace.playing && pausesAtCaptions ? captionPauseUs(run, run.conductor.nowUs, toUs) : null;
+  // A scripted command starts a story, whose first steps Auto must not skip.
+  const scriptedUs = pace.isPaced ? (run.branches.open.pending[0]?.atUs ?? Infinity) : Infinity;
+  const untilUs = Math.min(pauseUs ?? toUs, scriptedUs);
+  await advance(run, untilUs);
+  if (untilUs === pauseUs) pace.play(false);
 }
 
 /** Runs to `targetUs` and issues the scripted commands at their times. */
