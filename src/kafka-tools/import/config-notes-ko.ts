@@ -21,7 +21,7 @@ export const configNotesKo: typeof configNotesEn = {
   kraft: (brokers, controllers) =>
     `KRaft 모드의 Kafka 4.4로 실행합니다. 브로커: ${list(brokers)}. 컨트롤러: ${list(controllers)}.`,
   zookeeper: (brokers, count) => `ZooKeeper 서버 ${count}대와 Kafka 3.9로 실행합니다. 브로커: ${list(brokers)}.`,
-  racks: (racks) => `브로커가 있는 랙(rack): ${list(racks)}.`,
+  racks: (racks) => `브로커가 있는 rack: ${list(racks)}.`,
   controllersAssumed: (ids) =>
     `입력에 컨트롤러가 없어 KRaft 모드의 Kafka 4.4와 다음 컨트롤러를 가정했습니다: ${list(ids)}.`,
   zookeepersAssumed: () => '입력에 KRaft의 흔적이 없어 ZooKeeper 서버 3대와 Kafka 3.9를 가정했습니다.',
@@ -31,7 +31,7 @@ export const configNotesKo: typeof configNotesEn = {
   controllerRenumbered: (from, to) =>
     `노드 ID는 1000 이하이고 겹칠 수 없어 ${from}번 컨트롤러를 ${to}번으로 바꿨습니다.`,
   zonesAssumed: () => '리소스에 영역 이름이 다 나오지 않아, 노드가 세 영역에 고르게 있다고 가정했습니다.',
-  racksAssumed: (ids) => `다음 브로커는 랙(rack)이 적혀 있지 않아 각각 다른 랙에 있다고 가정했습니다: ${list(ids)}.`,
+  racksAssumed: (ids) => `다음 브로커는 rack이 적혀 있지 않아 각각 다른 rack에 있다고 가정했습니다: ${list(ids)}.`,
   imageDefaults: (names) =>
     `이 이미지는 카프카의 예제 server.properties를 바탕으로 하므로 다음 설정을 1로 가정했습니다: ${list(names)}.`,
   internalTopicsLowered: (names, count) =>

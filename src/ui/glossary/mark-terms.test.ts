@@ -38,9 +38,9 @@ describe('marking terms', () => {
       '하이워터마크: highWatermark',
     ]);
     expect(marked('ko', '로그인, 리더십, 세션장, 토픽스')).toEqual([]);
-    expect(marked('ko', '복제본 배치는 랙을 살핍니다. 레코드 배치는 그렇지 않습니다.')).toEqual([
+    expect(marked('ko', '복제본 배치는 rack을 살핍니다. 레코드 배치는 그렇지 않습니다.')).toEqual([
       '복제본: replica',
-      '랙: rack',
+      'rack: rack',
       '레코드 배치: batch',
     ]);
   });

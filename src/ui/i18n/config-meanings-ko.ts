@@ -50,7 +50,7 @@ export const configMeaningsKo: Meanings = {
   broker: {
     'broker.id': '클러스터 안에서 이 브로커의 번호입니다.',
     'node.id': '같은 번호를 KRaft에서 부르는 이름입니다.',
-    'broker.rack': '브로커가 있는 랙입니다. 파티션의 복제본은 여러 랙에 나뉘어 놓입니다.',
+    'broker.rack': '브로커가 있는 rack입니다. 파티션의 복제본은 여러 rack에 나뉘어 놓입니다.',
     listeners: '브로커가 연결을 받는 주소입니다.',
     'zookeeper.connect': '브로커가 연결할 주키퍼 서버 목록입니다.',
     'zookeeper.session.timeout.ms': '이 시간 동안 주키퍼에 하트비트를 보내지 않은 브로커는 다운된 것으로 봅니다.',
@@ -83,7 +83,7 @@ export const configMeaningsKo: Meanings = {
     'replica.fetch.backoff.ms': '팔로워는 오류가 난 파티션을 이만큼 쉬었다가 다시 가져옵니다.',
     'replica.socket.timeout.ms': '팔로워가 Fetch 응답을 기다리는 시간입니다.',
     'replica.selector.class':
-      '컨슈머가 읽을 복제본을 고르는 클래스입니다. RackAwareReplicaSelector는 같은 랙의 복제본을 고르고, 없으면 리더에서 읽습니다.',
+      '컨슈머가 읽을 복제본을 고르는 클래스입니다. RackAwareReplicaSelector는 같은 rack의 복제본을 고르고, 없으면 리더에서 읽습니다.',
     'num.replica.fetchers': '다른 브로커 하나에서 복제해 오는 스레드 수입니다.',
     'leader.replication.throttled.rate':
       '동기화되지 않은 스로틀 대상 팔로워에게 리더가 1초에 보내는 최대 바이트 수입니다.',
@@ -213,7 +213,7 @@ export const configMeaningsKo: Meanings = {
       '이 시간 동안 요청을 받지 못한 브로커의 파티션에는 키 없는 레코드를 보내지 않습니다. 0이면 이 기능을 끕니다.',
   },
   consumer: {
-    'client.rack': '컨슈머가 있는 랙(rack)입니다. 랙 인식 선택기를 쓰는 브로커는 같은 랙의 복제본에서 읽게 합니다.',
+    'client.rack': '컨슈머가 있는 rack입니다. rack 인식 선택기를 쓰는 브로커는 같은 rack의 복제본에서 읽게 합니다.',
     'allow.auto.create.topics': '없는 토픽을 찾을 때 만들어도 되는지 정합니다. 브로커도 허용해야 합니다.',
     'auto.offset.reset':
       '읽을 위치가 없거나 그 레코드가 이미 없을 때 어디서 시작할지 정합니다. earliest, latest, 또는 none(오류)입니다.',

@@ -20,13 +20,14 @@ export const operatorKo: OperatorStrings = {
   pickBrokers: '복제본을 둘 브로커',
   pickHint: '고른 순서대로 놓이며, 첫 번째가 선호 리더입니다.',
   dead: '다운됨',
-  onRack: (rack: string) => `랙 ${rack}`,
+  onRack: (rack: string) => `rack ${rack}`,
   comes: (ids: string) => `브로커 ${ids}: 로그 전체를 복제한 뒤 ISR에 들어옵니다.`,
   goes: (ids: string) => `브로커 ${ids}: 나머지가 동기화되면 빠지고 로그를 지웁니다.`,
   sameReplicas: '이미 이 브로커들에 있습니다.',
   deadRefused: (ids: string) => `브로커 ${ids}: 다운되어 있어 카프카가 재할당을 거부합니다.`,
   deadAwaited: (ids: string) => `브로커 ${ids}: 다운되어 있어, 재시작할 때까지 재할당이 끝나지 않습니다.`,
-  oneRack: (rack: string) => `복제본이 모두 랙 ${rack}에 있습니다. 그 랙에 장애가 나면 파티션을 사용할 수 없습니다.`,
+  oneRack: (rack: string) =>
+    `복제본이 모두 rack ${rack}에 있습니다. 그 rack에 장애가 나면 파티션을 사용할 수 없습니다.`,
   factorChanges: (before: number, after: number) =>
     `복제 계수가 ${before}에서 ${withParticle(String(after), '(으)로')} 바뀝니다.`,
 
@@ -76,10 +77,10 @@ export const operatorKo: OperatorStrings = {
     `복제본이 있는 브로커 ${ids}번이 다운되어 있어 기다립니다. 시작하면 삭제가 이어집니다.`,
   deletionWaitsForMove: '재할당이 끝날 때까지 삭제가 대기합니다.',
 
-  spread: (topic: string) => `랙별 ${topic} 복제본`,
+  spread: (topic: string) => `rack별 ${topic} 복제본`,
   someWithoutRack:
-    '랙이 있는 브로커와 없는 브로커가 섞입니다. 그러면 카프카는 복제본을 배치하지 못해, 토픽이나 파티션을 만들 때 UNKNOWN_SERVER_ERROR로 답합니다.',
-  noRack: '랙 없음',
-  spreadGood: (racks: number) => `모든 파티션이 랙 ${racks}곳에 나뉘어 있습니다.`,
-  spreadPoor: (keys: string) => `${keys}: 복제본이 모두 한 랙에 있습니다.`,
+    'rack이 있는 브로커와 없는 브로커가 섞입니다. 그러면 카프카는 복제본을 배치하지 못해, 토픽이나 파티션을 만들 때 UNKNOWN_SERVER_ERROR로 답합니다.',
+  noRack: 'rack 없음',
+  spreadGood: (racks: number) => `모든 파티션이 rack ${racks}곳에 나뉘어 있습니다.`,
+  spreadPoor: (keys: string) => `${keys}: 복제본이 모두 한 rack에 있습니다.`,
 };

@@ -69,7 +69,7 @@ export const TERMS = {
   deadLetterTopic: { en: 'dead letter topics?', ko: '데드 레터 토픽' },
   purgatory: { en: 'purgator(?:y|ies)', ko: '퍼거토리' },
   reassignment: { en: 'reassign(?:ments?|ed)', ko: '재할당' },
-  rack: { en: 'racks?', ko: '(?<!컨슈머 )랙(?=[이을에은]? (?:있|살|\\d|[a-z])|별)' },
+  rack: { en: 'racks?', ko: 'rack' },
   metadata: { en: 'metadata', ko: '메타데이터' },
   linger: { en: 'linger\\.ms', ko: 'linger\\.ms' },
 } as const satisfies Readonly<Record<string, Forms>>;

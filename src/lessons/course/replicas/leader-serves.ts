@@ -61,7 +61,7 @@ export const leaderServes: Lesson = {
         holds: `!(${READ})`,
         reply: {
           en: 'Consumers also read from the leader. They can read from a follower only if rack-aware fetching is configured (replica.selector.class).',
-          ko: '컨슈머도 리더에게서 읽습니다. 같은 서버 랙(rack)의 복제본을 고르도록 설정했을 때만(replica.selector.class) 팔로워에게서 읽을 수 있습니다.',
+          ko: '컨슈머도 리더에게서 읽습니다. 같은 rack의 복제본을 고르도록 설정했을 때만(replica.selector.class) 팔로워에게서 읽을 수 있습니다.',
           holds: READ,
           at: 'consumer-1',
         },

@@ -149,7 +149,7 @@ export const threeReplicas: Lesson = {
     },
     {
       en: 'If the last broker in the ISR also loses power, acknowledged records can be lost. It returns as the leader with a shorter log, and the followers truncate theirs to match. Spread replicas across racks (broker.rack) to make this unlikely.',
-      ko: 'ISR에 마지막으로 남은 브로커마저 전원이 나가면 ack를 받은 레코드도 잃을 수 있습니다. 그 브로커가 짧아진 로그로 다시 리더가 되고, 나머지도 거기에 맞춰 로그를 자르기 때문입니다. 그래서 복제본은 서로 다른 서버 랙(rack)에 둡니다(broker.rack).',
+      ko: 'ISR에 마지막으로 남은 브로커마저 전원이 나가면 ack를 받은 레코드도 잃을 수 있습니다. 그 브로커가 짧아진 로그로 다시 리더가 되고, 나머지도 거기에 맞춰 로그를 자르기 때문입니다. 그래서 복제본은 서로 다른 rack에 둡니다(broker.rack).',
       general: true,
       at: 'orders-0',
       mode: 'zookeeper',

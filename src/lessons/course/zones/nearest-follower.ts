@@ -98,7 +98,7 @@ export const nearestFollower: Lesson = {
     hints: [
       {
         en: 'The consumer sends its rack in every Fetch request.',
-        ko: '컨슈머는 Fetch 요청마다 자기 랙을 보냅니다.',
+        ko: '컨슈머는 Fetch 요청마다 자기 rack을 보냅니다.',
       },
       {
         en: 'Press “Set client.rack=c”. The consumer restarts with it.',

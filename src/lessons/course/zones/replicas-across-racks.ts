@@ -6,7 +6,7 @@ export const acrossRacks: Lesson = {
   format: 1,
   id: 'replicas-across-racks',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'Replicas across racks survive a zone', ko: '랙에 나눈 복제본은 영역 장애를 견딘다' },
+  title: { en: 'Replicas across racks survive a zone', ko: 'rack에 나눈 복제본은 영역 장애를 견딘다' },
   question: { en: 'What happens when an availability zone fails?', ko: '가용 영역 하나에 장애가 나면 어떻게 될까요?' },
   run: {
     seed: 1,
