@@ -33,7 +33,7 @@ function assignmentClaims(
 export const oneConsumerTooMany: Scenario = builtIn(() => ({
   format: 1,
   name: 'one-consumer-too-many',
-  title: { en: 'More consumers than partitions', ko: '파티션보다 많은 컨슈머' },
+  title: { en: 'One consumer too many', ko: '남는 컨슈머 하나' },
   seed: 12,
   cluster: threeBrokers({
     topics: [ordersTopic(3)],

@@ -12,8 +12,8 @@ export const shareGroup: Lesson = {
   ...SHARE_LESSON,
   id: 'share-group',
   title: {
-    en: 'More consumers than partitions',
-    ko: '파티션보다 많은 컨슈머',
+    en: 'Several consumers share one partition',
+    ko: '여러 컨슈머가 파티션 하나를 공유하기',
   },
   question: {
     en: 'Can several consumers share one partition?',
