@@ -13,7 +13,6 @@ export function outOfView(page: Page): Promise<string[]> {
         '.simple-stage',
         '.partitions-stage',
         '[data-scrolls]',
-        '.topic-sections',
         '.lesson-body',
         '.left-dock',
         'body',

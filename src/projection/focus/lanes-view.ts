@@ -1,3 +1,4 @@
+import type { TransactionState } from '../../engine/broker/transactions/transitions.ts';
 import type { BrokerId, HostName, InstantUs, Offset } from '../../engine/kernel/units.ts';
 import type { OffsetRange, PartitionKey } from '../view.ts';
 import type { RecordView } from './record-view.ts';
@@ -16,7 +17,13 @@ export interface LaneWatch {
 /** What the Partitions view needs besides the main view. */
 export interface LanesView {
   readonly logs: readonly LaneLog[];
-  readonly transfers: readonly Transfer[];
+  readonly sessions: readonly MemberSession[];
+  readonly transactions: readonly CoordinatedTransaction[];
+  readonly work: readonly RecordWork[];
+  /** The number of records that retries have stored a second time, for each partition that has any. */
+  readonly copyCounts: readonly { readonly key: PartitionKey; readonly count: number }[];
+  /** When partitions were last added to each topic that has grown. */
+  readonly grownUs: Readonly<Record<string, InstantUs>>;
   readonly staleMetadata: readonly StaleMetadata[];
   readonly samples: readonly SampleRecords[];
   /** What each consumer last read from all its partitions, oldest first. */
@@ -39,13 +46,34 @@ export interface LaneRecord extends RecordView {
 
 export type TransactionOutcome = 'open' | 'committed' | 'aborted';
 
-/** Records of one partition that are in flight from a producer or to a consumer. */
-export interface Transfer {
-  readonly kind: 'produce' | 'fetch';
-  readonly client: HostName;
+/** A coordinator's session timer for one member of a consumer group or share group. */
+export interface MemberSession {
+  readonly brokerId: BrokerId;
+  readonly groupId: string;
+  readonly memberId: string;
+  readonly expiresUs: InstantUs;
+  readonly timeoutUs: number;
+  /** The partitions whose release the coordinator still awaits from a member of the consumer protocol. */
+  readonly revoking: readonly PartitionKey[];
+}
+
+/** A transactional id as its coordinator stores it. */
+export interface CoordinatedTransaction {
+  readonly transactionalId: string;
+  readonly brokerId: BrokerId;
+  readonly state: TransactionState;
+  /** The clients that are configured with this id. */
+  readonly clients: readonly HostName[];
+}
+
+/** The record that a consumer's application is processing, or else the one that it processed last. */
+export interface RecordWork {
+  readonly host: HostName;
   readonly key: PartitionKey;
-  readonly sentUs: InstantUs;
-  readonly arrivesUs: InstantUs;
+  readonly offset: Offset;
+  readonly value: string;
+  /** This is null once the record is processed. */
+  readonly period: { readonly startUs: InstantUs; readonly endUs: InstantUs } | null;
 }
 
 /** A client whose cached metadata lacks the newest partitions of a topic. */
@@ -67,6 +95,9 @@ export interface SampleRecords {
 }
 
 export interface ReadRecord {
+  readonly key: PartitionKey;
+  /** Null if the fetched range had gaps and no open lane has the record. */
+  readonly offset: Offset | null;
   readonly value: string;
   /** The record, if an open lane has it. */
   readonly record: LaneRecord | null;

@@ -2,31 +2,21 @@ import { nextUpdateUs } from '../../engine/client/shared/metadata.ts';
 import type { FileTree } from '../../engine/kernel/files.ts';
 import { mapValues } from '../../engine/kernel/persistent-map.ts';
 import type { LogState } from '../../engine/log/log-state.ts';
-import type { Packet } from '../../engine/machine/contract.ts';
-import { brokerOfProgram, consumerInProcess, producerInProcess } from '../../engine/machine/process-kinds.ts';
+import { consumerInProcess, producerInProcess } from '../../engine/machine/process-kinds.ts';
 import { programOf, type Runner } from '../../engine/machine/runner.ts';
 import { clusterImage } from '../../engine/world/cluster-image.ts';
 import type { IssuedCommand, World } from '../../engine/world/world-state.ts';
-import { sentBatches, type ClientsHistory } from '../clients/clients-history.ts';
+import type { ClientsHistory } from '../clients/clients-history.ts';
 import { memoize } from '../memoize.ts';
-import { topicNameIn } from '../topic-names.ts';
 import { readLaneLog } from './lane-log.ts';
-import type {
-  LaneLog,
-  LanesView,
-  LaneWatch,
-  ReadRecord,
-  SampleRecords,
-  StaleMetadata,
-  Transfer,
-} from './lanes-view.ts';
+import type { LaneLog, LanesView, LaneWatch, ReadRecord, SampleRecords, StaleMetadata } from './lanes-view.ts';
 import { shortened, type MessageIdentity } from './log-records.ts';
 import { brokerRunner, logParts, logSource } from './replica-log.ts';
-import { withCopies } from './record-copies.ts';
+import { sessionsOf, transactionsOf } from './coordinator-state.ts';
+import { recordWorkOf } from './record-work.ts';
+import { retriedCopyCounts, withCopies } from './record-copies.ts';
 
 const READ_COUNT = 8;
-/** More dots than this could not be told apart. */
-const MAX_TRANSFERS = 60;
 
 export function projectLanes(
   world: World,
@@ -44,13 +34,20 @@ export function projectLanes(
       laneLog(watch, world, runner, source, mine?.value ?? null, mine?.timestampMs ?? Infinity),
     );
   });
+  const reads = readsOf(history, logs);
   const issued = world.commands.filter(({ atUs }) => atUs <= world.nowUs);
   return {
     logs,
-    transfers: world.runners.flatMap((runner) => transfersTo(world, runner)).slice(0, MAX_TRANSFERS),
+    sessions: sessionsOf(world),
+    transactions: transactionsOf(world),
+    work: world.runners.flatMap((runner) => recordWorkOf(runner, history, reads) ?? []),
+    copyCounts: retriedCopyCounts(world, history),
+    grownUs: Object.fromEntries(
+      issued.flatMap(({ command, atUs }) => (command.type === 'createPartitions' ? [[command.topic, atUs]] : [])),
+    ),
     staleMetadata: staleMetadataOf(world),
     samples: world.runners.flatMap((runner) => samplesOf(runner, issued)),
-    reads: readsOf(history, logs),
+    reads,
   };
 }
 
@@ -64,31 +61,6 @@ const laneLog = memoize(
     timestampMs: number,
   ) => readLaneLog(logParts(runner, source, watch.key), watch, { codecs, mine: { value, timestampMs } }),
 );
-
-function transfersTo(world: World, { heap, environment: { spec } }: Runner): readonly Transfer[] {
-  const packets = heap.items.flatMap(({ input }): readonly Packet[] => (input.type === 'packet' ? [input.packet] : []));
-  if (brokerOfProgram(spec.process) !== null)
-    return sentBatches(world, packets).map(({ client, key, sentUs, arrivesUs }) => ({
-      kind: 'produce',
-      client,
-      key,
-      sentUs,
-      arrivesUs,
-    }));
-  if (spec.process.kind === 'kraft') return [];
-  return packets.flatMap(({ message, sentUs, arrivesUs }) =>
-    message?.kind !== 'response' || (message.api !== 'Fetch' && message.api !== 'ShareFetch')
-      ? []
-      : message.body.responses.flatMap((response) =>
-          [...response.partitions]
-            .filter(({ records }) => (records?.length ?? 0) > 0)
-            .map(({ partitionIndex }): Transfer => {
-              const key = `${topicNameIn(world, 'topic' in response ? response.topic : '', response.topicId)}-${partitionIndex}`;
-              return { kind: 'fetch', client: spec.host, key, sentUs, arrivesUs };
-            }),
-        ),
-  );
-}
 
 function staleMetadataOf(world: World): readonly StaleMetadata[] {
   const { topics } = clusterImage(world);
@@ -134,7 +106,8 @@ function readsOf({ steps }: ClientsHistory, logs: readonly LaneLog[]): LanesView
     if (event.type !== 'RecordsConsumed') continue;
     const later = reads.get(event.client) ?? [];
     if (later.length >= READ_COUNT) continue;
-    const log = logs.find(({ key }) => key === `${event.topic}-${event.partition}`);
+    const key = `${event.topic}-${event.partition}`;
+    const log = logs.find((row) => row.key === key);
     const delivered = (log?.records ?? []).filter(
       ({ offset, control, transaction }) =>
         event.baseOffset <= offset &&
@@ -147,12 +120,9 @@ function readsOf({ steps }: ClientsHistory, logs: readonly LaneLog[]): LanesView
       const found = delivered.at(i - values.length);
       const record = found !== undefined && (found.value ?? '') === value ? found : null;
       const hasGaps = event.values.length < event.nextOffset - event.baseOffset;
-      const offset = record?.copyOf ?? record?.offset ?? (hasGaps ? null : event.nextOffset + i - values.length);
-      return {
-        value,
-        record,
-        identity: offset === null ? null : `${event.topic}-${event.partition} ${offset} ${value}`,
-      };
+      const offset = record?.offset ?? (hasGaps ? null : event.nextOffset + i - values.length);
+      const identity = offset === null ? null : `${key} ${record?.copyOf ?? offset} ${value}`;
+      return { key, offset, value, record, identity };
     });
     reads.set(event.client, [...records, ...later]);
   }

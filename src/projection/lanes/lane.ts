@@ -9,7 +9,7 @@ import type { Reader } from './readers.ts';
 import { shareLagOf, type SharePartitionView } from '../share-groups-view.ts';
 
 /** One partition as its leader stores it, with the progress of the readers that are shown. */
-export interface Lane extends Pick<PartitionView, 'key' | 'topic' | 'partition' | 'isr'> {
+export interface Lane extends Pick<PartitionView, 'key' | 'topic' | 'partition' | 'isr' | 'replicas'> {
   readonly leader: BrokerId | null;
   readonly problem: 'creating' | 'noLeader' | 'unavailable' | 'belowMinIsr' | 'stalled' | null;
   /** The broker whose log is drawn. Without a leader, it is the one with the most committed records. */
@@ -56,6 +56,7 @@ export function laneOf(view: View, partition: PartitionView): Omit<Lane, 'progre
     topic,
     partition: partition.partition,
     isr,
+    replicas: partition.replicas,
     leader: leader === null || leader < 0 ? null : leader,
     problem: problemOf(view, partition),
     source: source?.broker.brokerId ?? null,
@@ -92,10 +93,11 @@ function problemOf(view: View, partition: PartitionView): Lane['problem'] {
 
 export function progressOf(lane: Omit<Lane, 'progress'>, reader: Reader): Progress {
   const ofLane = ({ key }: { readonly key: string }): boolean => key === lane.key;
+  const lagWithoutOffset = lane.highWatermark === 0 ? 0 : null;
   const share = reader.share?.partitions.find(ofLane);
   if (share !== undefined) {
     const names = reader.members.filter(({ partitions }) => partitions.some(ofLane)).map(({ name }) => name);
-    const lag = shareLagOf(share, lane.highWatermark);
+    const lag = shareLagOf(share, lane.highWatermark) ?? lagWithoutOffset;
     return {
       reader: reader.id,
       owner: names.join(', ') || null,
@@ -117,7 +119,7 @@ export function progressOf(lane: Omit<Lane, 'progress'>, reader: Reader): Progre
     owner: owner?.name ?? null,
     committed,
     position: owned?.position ?? null,
-    lag: owned?.lag ?? (committed === null ? null : Math.max(0, end - committed)),
+    lag: owned?.lag ?? (committed === null ? lagWithoutOffset : Math.max(0, end - committed)),
     canReset:
       reader.isGroup &&
       reader.state === 'empty' &&
@@ -127,6 +129,12 @@ export function progressOf(lane: Omit<Lane, 'progress'>, reader: Reader): Progre
       ...(outcomes?.skipped ?? []).map((range) => ({ from: range.from, end: range.end, times: 0 })),
     ].sort((a, b) => a.from - b.from),
   };
+}
+
+/** Returns the sum of the partitions' lags, or null if there are none or any of them is unknown. */
+export function totalLagOf(partitions: readonly { readonly lag: number | null }[]): number | null {
+  const lags = partitions.flatMap(({ lag }) => lag ?? []);
+  return lags.length === 0 || lags.length < partitions.length ? null : lags.reduce((sum, lag) => sum + lag);
 }
 
 /** Repeated and skipped records stay in view until the log has grown by this many offsets. */

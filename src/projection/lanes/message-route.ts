@@ -7,8 +7,11 @@ import { parsePartitionName } from '../../engine/kernel/partition-name.ts';
 export interface MessageRoute {
   readonly partition: number | null;
   readonly offset: number | null;
-  /** With `fewerPartitions`, the key was hashed over fewer partitions than the topic has now. */
-  readonly reason: 'chosen' | 'noKey' | 'ignoresKey' | 'hash' | 'fewerPartitions';
+  /**
+   * With `fewerPartitions`, the producer hashed the key over fewer partitions than the topic had. With `none`, there is
+   * nothing to explain, because the topic has one partition or has grown since.
+   */
+  readonly reason: 'none' | 'chosen' | 'noKey' | 'ignoresKey' | 'hash' | 'fewerPartitions';
   readonly partitionCount: number;
   /** The partition of the key among all the partitions that the topic has now. */
   readonly hashed: number;
@@ -31,6 +34,7 @@ export function messageRouteOf(view: View, focus: FocusView | null): MessageRout
   const hashed = partitionForKey(new TextEncoder().encode(key ?? ''), partitionCount);
   const configs = view.configs.clients.find(({ name }) => name === client)?.configs ?? {};
   const reason = (): MessageRoute['reason'] => {
+    if (partitionCount === 1 || (focus?.lanes?.grownUs[topic] ?? 0) > message.atUs) return 'none';
     if (message.partition !== null) return 'chosen';
     if (key === null) return 'noKey';
     if (configs['partitioner.class'] !== undefined || configs['partitioner.ignore.keys'] === 'true')

@@ -1,6 +1,7 @@
 import { memoize } from '../memoize.ts';
 import type { View } from '../view.ts';
-import { laneOf, progressOf, type Lane } from './lane.ts';
+import { coordinatorOf, type Coordinator } from './coordinator.ts';
+import { laneOf, progressOf, totalLagOf, type Lane } from './lane.ts';
 import { readersOf, type Reader } from './readers.ts';
 import { shareReadersOf } from './share-readers.ts';
 
@@ -9,18 +10,19 @@ export interface TopicSection {
   readonly topic: string;
   readonly role: 'input' | 'output' | null;
   readonly lanes: readonly Lane[];
-  /** Groups are drawn below a single lane, all expanded, or beside several lanes with one expanded. */
-  readonly placement: 'below' | 'beside';
+  /** All readers of a single lane are open if they fit, and otherwise only one is. */
   readonly readers: readonly ShownReader[];
 }
 
 export interface ShownReader extends Reader {
   readonly isOpen: boolean;
-  /** Null until the reader has an offset in some partition. */
+  /** The total of all partitions that it reads, or null if the lag of any of them is unknown. */
   readonly lag: number | null;
+  /** This is set for an open group. */
+  readonly coordinator: Coordinator | null;
 }
 
-const MAX_READERS_BELOW = 3;
+const MAX_OPEN_READERS = 3;
 
 /** Returns the section of a topic, or the input and output of a processor that uses it. Unchanged parts keep their identity. */
 export function topicSectionsOf(view: View, topic: string, chosenGroup: string | null): readonly TopicSection[] {
@@ -51,15 +53,17 @@ function sectionOf(
   const shareReaders = shareReadersOf(view, topic);
   const all = [...readersOf(view, topic), ...shareReaders];
   // Each open share group adds a row of states to the lane, and a second row leaves no room below it.
-  const fitsBelow = all.length <= MAX_READERS_BELOW && shareReaders.length <= 1;
-  const placement = logs.length === 1 && role !== 'input' && fitsBelow ? 'below' : 'beside';
+  const opensAll = logs.length === 1 && role !== 'input' && all.length <= MAX_OPEN_READERS && shareReaders.length <= 1;
   const first = preferred.flatMap((wanted) => all.filter(({ id }) => id === wanted))[0] ?? all[0];
   const readers = all.map((reader) => {
-    const lags = logs.flatMap((lane) => progressOf(lane, reader).lag ?? []);
-    const lag = lags.length === 0 ? null : lags.reduce((sum, one) => sum + one);
-    return { ...reader, isOpen: placement === 'below' || reader === first, lag };
+    const isOpen = opensAll || reader === first;
+    const progress = logs.map((lane) => progressOf(lane, reader));
+    // A consumer without a group reads only the partitions that it was given.
+    const lag = totalLagOf(progress.filter(({ owner }) => reader.isGroup || owner !== null));
+    const keys = logs.map(({ key }) => key);
+    return { ...reader, isOpen, lag, coordinator: isOpen && reader.isGroup ? coordinatorOf(view, reader, keys) : null };
   });
   const open = readers.filter(({ isOpen }) => isOpen);
   const lanes = logs.map((lane) => ({ ...lane, progress: open.map((reader) => progressOf(lane, reader)) }));
-  return { topic, role, lanes, placement, readers };
+  return { topic, role, lanes, readers };
 }

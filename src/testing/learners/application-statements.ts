@@ -1,5 +1,6 @@
 import { mapGet } from '../../engine/kernel/persistent-map.ts';
-import { producerInProcess } from '../../engine/machine/process-kinds.ts';
+import { consumerOfProgram, producerInProcess } from '../../engine/machine/process-kinds.ts';
+import { programOf } from '../../engine/machine/runner.ts';
 import {
   consumerOn,
   hasServerFault,
@@ -33,6 +34,30 @@ function owns(oracle: Oracle, host: string, numbers: string): boolean {
 
 function hasProcessed(oracle: Oracle, host: string, offset: number): boolean {
   return processings(oracle).some((one) => one.client === host && one.offset === offset);
+}
+
+/** Returns whether a group's lag is the sum over all partitions, each from its reader's position or else from the commit. */
+function coversEveryPartition(oracle: Oracle, topic: string, groupId: string, lag: number): boolean {
+  const hosts = tracedMembers(oracle).flatMap((one) => (one.groupId === groupId ? one.clientId : []));
+  const lags = oracle.image.partitions
+    .filter((row) => row.topic === topic)
+    .map(({ key }) => {
+      const { highWatermark } = oracle.logs(key);
+      const [position] = hosts.flatMap((host) => positionOf(oracle, host, key) ?? []);
+      const from = position ?? lastCommit(oracle, groupId, key) ?? (highWatermark === 0 ? 0 : NaN);
+      return Math.max(0, highWatermark - from);
+    });
+  const total = lags.reduce((sum, one) => sum + one, 0);
+  // A read_committed consumer counts up to the last stable offset, and only the learners' output topics have one.
+  return topic === TOPIC ? lag === total : lag <= total;
+}
+
+/** Counts the records of a topic that have the value of an earlier record in their partition. */
+function repeatedValueCount(oracle: Oracle, topic: string): number {
+  return oracle.image.partitions
+    .filter((row) => row.topic === topic)
+    .map(({ key }) => [...(storedRecords(oracle, key)?.values() ?? [])].map(({ value }) => value))
+    .reduce((sum, values) => sum + values.length - new Set(values).size, 0);
 }
 
 /** Statements about applications, anywhere on the page except in Why?. */
@@ -164,14 +189,48 @@ export const TOPIC_CARD_STATEMENTS: Readonly<Record<string, readonly Statement<C
         +offset < oracle.logs(name).highWatermark && storedRecords(oracle, name)?.get(+offset - 1)?.state !== 'open',
     ],
   ],
+  coordinator: [
+    [
+      /Partition (\d+)[| ]+(\d+)/g,
+      ({ oracle, name, groupId }, n, offset) =>
+        hasServerFault(oracle) || lastCommit(oracle, groupId, `${name}-${n}`) === +offset,
+    ],
+    [
+      /(\w+-\d+)(?:’s session| expires in)/g,
+      ({ oracle, groupId }, host) =>
+        consumerOfProgram(programOf(oracle.runner(host))) === null ||
+        membersAre(oracle, (all) => all.some((one) => one.groupId === groupId && one.clientId === host)),
+    ],
+    [
+      /(\w+-\d+) is not a member/g,
+      ({ oracle }, host) => membersAre(oracle, (all) => all.every(({ clientId }) => clientId !== host)),
+    ],
+    [
+      /(?:Unassigned|Being assigned)((?:[| ]+\d+(?=\|))+)/g,
+      ({ oracle, name, groupId }, numbers) =>
+        numbersIn(numbers).every((n) =>
+          membersAre(oracle, (all) =>
+            all.every((one) => one.groupId !== groupId || positionOf(oracle, one.clientId, `${name}-${n}`) === null),
+          ),
+        ),
+    ],
+  ],
   reader: [
+    [
+      /\|(\d+)\| lag\|/g,
+      ({ oracle, name, groupId }, lag) => hasServerFault(oracle) || coversEveryPartition(oracle, name, groupId, +lag),
+    ],
+    [
+      /\|(\d+)\| stored twice/g,
+      ({ oracle, name }, count) => hasServerFault(oracle) || +count <= repeatedValueCount(oracle, name),
+    ],
     [
       /\|(\d+) members?\|/g,
       ({ oracle, groupId }, count) =>
         membersAre(oracle, (all) => all.filter((one) => one.groupId === groupId).length === +count),
     ],
     [
-      /\|(\d+)\| (processed|twice|repeated)\|/g,
+      /\|(\d+)\| (processed|twice|repeated|reread)\|/g,
       ({ oracle, name, groupId }, count, what) =>
         timesProcessed(oracle, ({ group, key }) => group === groupId && key.startsWith(`${name}-`)).filter(
           (times) => what === 'processed' || times > 1,
@@ -192,7 +251,7 @@ export const TOPIC_CARD_STATEMENTS: Readonly<Record<string, readonly Statement<C
         oracle.isDown(name) && numbersIn(offsets).every((offset) => hasProcessed(oracle, name, offset)),
     ],
     [
-      /\|Partition (\d+)[| ]+lag \|(\d+)/g,
+      /\|Partition \|(\d+)[| ]+lag \|(\d+)/g,
       ({ oracle, name }, n, lag) => {
         const consumer = consumerOn(oracle, name);
         const key = `${consumer?.config.topic}-${n}`;
@@ -200,6 +259,22 @@ export const TOPIC_CARD_STATEMENTS: Readonly<Record<string, readonly Statement<C
         return consumer?.settings.isolation === 'read_committed' ? +lag <= behind : +lag === behind;
       },
     ],
+    [
+      /\|Partitions((?:[| ]+\d+(?=\|))+)[| ]+lag \|(\d+)/g,
+      ({ oracle, name }, numbers, lag) => {
+        const consumer = consumerOn(oracle, name);
+        const total = numbersIn(numbers)
+          .map((n) => `${consumer?.config.topic}-${n}`)
+          .map((key) => Math.max(0, oracle.logs(key).highWatermark - (positionOf(oracle, name, key) ?? NaN)))
+          .reduce((sum, one) => sum + one, 0);
+        return consumer?.settings.isolation === 'read_committed' ? +lag <= total : +lag === total;
+      },
+    ],
+    [
+      /\|(\d+)\| [^|]+\|Processed\|/g,
+      ({ oracle, name }, offset) => consumerOn(oracle, name)?.group === null || hasProcessed(oracle, name, +offset),
+    ],
+    [/\|Processing\|/g, ({ oracle, name }) => consumerOn(oracle, name)?.application.status === 'processing'],
     [
       /Knows of (\d+) partition/g,
       ({ oracle, name }, count) => {

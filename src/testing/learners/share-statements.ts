@@ -10,6 +10,13 @@ function ifLoaded(oracle: Oracle, groupId: string, key: string, holds: (share: T
   return share === null || holds(share);
 }
 
+function wasLoaded({ trace }: Oracle, groupId: string, key: string): boolean {
+  return trace.some(
+    ({ event }) =>
+      event.type === 'SharePartitionLoaded' && event.groupId === groupId && `${event.topic}-${event.partition}` === key,
+  );
+}
+
 function hasMembers(oracle: Oracle, groupId: string, count: string): boolean {
   return hasServerFault(oracle) || shareMemberCount(oracle, groupId) === +count;
 }
@@ -79,7 +86,9 @@ export const SHARE_CARD_STATEMENTS: typeof TOPIC_CARD_STATEMENTS = {
         let sum = 0;
         for (const { key } of oracle.image.partitions.filter(({ topic }) => topic === name)) {
           const share = tracedShare(oracle, groupId, key);
-          if (share === null) return true;
+          // Only a partition without records may be left out of what there is to do.
+          if (share === null && oracle.logs(key).highWatermark === 0) continue;
+          if (share === null) return state !== 'to do' || hasServerFault(oracle) || wasLoaded(oracle, groupId, key);
           if (state !== 'to do') sum += [...share.records.values()].filter((one) => one.state === state).length;
           else
             for (let offset = oracle.logs(key).highWatermark - 1; offset >= share.startOffset; offset--)

@@ -28,6 +28,7 @@ function laneOf(end: number, progress: Partial<Progress> = {}, fields: Partial<L
     topic: 'orders',
     partition: 0,
     isr: [1],
+    replicas: [1],
     leader: 1,
     source: 1,
     problem: null,
@@ -99,25 +100,28 @@ test('the slots fit, cover each offset once, and keep the marks in order', () =>
   );
 });
 
-test('the labels of two marks stay inside the lane and cover neither each other nor a mark', () => {
+test('the labels of two marks stand beside them, inside the card, and cover neither each other nor a mark', () => {
   const x = fc.integer({ min: 3, max: 500 });
   fc.assert(
     fc.property(x, x, (a, b) => {
-      const placed =
+      const place = (first: number, second: number): ReturnType<typeof placeMarkLabels> =>
         placeMarkLabels(
           [
-            { x: Math.min(a, b), width: 120 },
-            { x: Math.max(a, b), width: 70 },
+            { x: Math.min(a, b), width: first },
+            { x: Math.max(a, b), width: second },
           ],
           520,
-        ) ?? [];
+        );
+      const placed = place(120, 70) ?? place(14, 14) ?? [];
+      for (const mark of placed)
+        expect(Math.min(Math.abs(mark.labelX - mark.x), Math.abs(mark.labelX + mark.width - mark.x))).toBe(10);
       expect(placed).toHaveLength(2);
       const labels = placed.map(({ labelX, width }) => [labelX, labelX + width] as const);
       const edges = [...labels, ...placed.map((mark) => [mark.x - 6, mark.x + 6] as const)]
         .sort((p, q) => p[0] - q[0])
         .flat();
       expect(edges).toEqual(edges.toSorted((p, q) => p - q));
-      expect(labels.flat().filter((edge) => edge < 0 || edge > 520)).toEqual([]);
+      expect(labels.flat().filter((edge) => edge < -10 || edge > 530)).toEqual([]);
     }),
     { numRuns: 1000 },
   );

@@ -1,25 +1,26 @@
 const MARK_WIDTH = 14;
 const LABEL_GAP = 10;
-/** A label that stands beyond the other one gets an arrow towards its own mark. */
-const ARROW_WIDTH = 16;
+/** A label may reach this far into the padding of its card. */
+const OVERHANG = 10;
+const MIN_FIRST_X = 16;
 
 /**
  * Places the labels of one or two marks, which are in the order of their offsets. A label stands on the outer side of
- * its mark if there is room, and never right beside the other mark alone. Marks at one place stand side by side.
+ * its mark if there is room, and otherwise on the inner side. Marks at one place stand side by side.
  * Returns null if the labels do not fit.
  */
 export function placeMarkLabels<Mark extends { readonly x: number; readonly width: number }>(
   marks: readonly Mark[],
   width: number,
-): readonly (Mark & { readonly labelX: number; readonly arrowX: number | null })[] | null {
+): readonly (Mark & { readonly labelX: number })[] | null {
   const overlap = Math.max(0, MARK_WIDTH - ((marks[1]?.x ?? Infinity) - (marks[0]?.x ?? 0)));
-  const [first, second] = marks.map((mark, i) => ({ ...mark, x: mark.x + overlap * (i - 0.5) }));
+  // Marks at the start of the lane move right, to leave room for a number before them.
+  const shift = Math.max(0, MIN_FIRST_X - ((marks[0]?.x ?? 0) - overlap / 2)) * Number(overlap > 0);
+  const [first, second] = marks.map((mark, i) => ({ ...mark, x: mark.x + overlap * (i - 0.5) + shift }));
   if (first === undefined) return [];
   const before = (x: number, mark: Mark): number => x - LABEL_GAP - mark.width;
   if (second === undefined)
-    return [
-      { ...first, arrowX: null, labelX: before(first.x, first) >= 0 ? before(first.x, first) : first.x + LABEL_GAP },
-    ];
+    return [{ ...first, labelX: before(first.x, first) >= 0 ? before(first.x, first) : first.x + LABEL_GAP }];
   const [outerLeft, outerRight] = [before(first.x, first), second.x + LABEL_GAP];
   const [innerLeft, innerRight] = [first.x + LABEL_GAP, before(second.x, second)];
   const choices = [
@@ -27,19 +28,17 @@ export function placeMarkLabels<Mark extends { readonly x: number; readonly widt
     [outerLeft, innerRight],
     [innerLeft, outerRight],
     [innerLeft, innerRight],
-    [outerLeft, before(outerLeft, second) - ARROW_WIDTH],
-    [outerRight + second.width + LABEL_GAP + ARROW_WIDTH, outerRight],
   ] as const;
   const isFree = (x: number, mark: Mark): boolean =>
-    x >= 0 &&
-    x + mark.width <= width &&
+    x >= -OVERHANG &&
+    x + mark.width <= width + OVERHANG &&
     [first, second].every((one) => one.x + MARK_WIDTH / 2 <= x || one.x - MARK_WIDTH / 2 >= x + mark.width);
   const [left, right] =
     choices.find(([a, b]) => isFree(a, first) && isFree(b, second) && (a + first.width < b || b + second.width < a)) ??
     [];
   if (left === undefined || right === undefined) return null;
   return [
-    { ...first, labelX: left, arrowX: left > second.x ? left - ARROW_WIDTH / 2 : null },
-    { ...second, labelX: right, arrowX: right < first.x ? right + second.width + ARROW_WIDTH / 2 : null },
+    { ...first, labelX: left },
+    { ...second, labelX: right },
   ];
 }

@@ -6,11 +6,14 @@ import { appearanceOfHost } from '../shared/appearance.ts';
 import { stateLabel } from '../shared/broker-chips.ts';
 import { LessonMarks, MachineButton, ProcessButton } from '../simple/CardParts.tsx';
 
+/** With more brokers, two share a row, and Kill is only in their menus. */
+const MAX_FULL_ROWS = 4;
+
 /** Shows each broker as one line. */
 export const BrokerRow = memo(function BrokerRow() {
   const brokers = usePlayground(brokerOutlines);
   return (
-    <div className="broker-row">
+    <div className={brokers.length > MAX_FULL_ROWS ? 'broker-row many' : 'broker-row'}>
       {brokers.map((broker) => (
         <BrokerLine key={broker.host} broker={broker} />
       ))}

@@ -2,18 +2,19 @@ import { memo, useMemo, useRef, useState, type MouseEvent } from 'react';
 import { setUiState } from '../../../app/store/playground-store.ts';
 import type { Lane } from '../../../projection/lanes/lane.ts';
 import type { TopicSection } from '../../../projection/lanes/topic-sections.ts';
-import { idList, offsetRange } from '../../../projection/narration/format.ts';
+import { offsetRange } from '../../../projection/narration/format.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { ActionMenu } from '../../components/MenuButton.tsx';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import type { PressPoint } from '../../interactions/press.ts';
 import { useSize } from '../../interactions/use-size.ts';
-import { layoutLane, type Slot } from '../../layout/lane-layout.ts';
+import type { Slot } from '../../layout/lane-layout.ts';
 import { useSend } from '../../menus/use-send.ts';
 import { below, LessonMarks } from '../simple/CardParts.tsx';
 import { switchStageView } from '../simple/StageViewSwitch.tsx';
+import { laneGeometryOf, type LaneSpace } from './lane-sizes.ts';
 import { LaneTrack } from './LaneTrack.tsx';
-import { leaderText, logText, progressText, slotsText } from './lane-text.ts';
+import { isrText, leaderText, logText, progressText, slotsText } from './lane-text.ts';
 import { duplicatesIn } from '../../../projection/lanes/duplicates.ts';
 import { ShareStates } from './lazy-share-parts.ts';
 
@@ -23,31 +24,38 @@ export interface Browsed {
   readonly offset: number;
 }
 
-interface LaneCardProps {
+interface LaneCardProps extends LaneSpace {
   readonly lane: Lane;
   readonly topicRole: TopicSection['role'];
   readonly showsProgress: boolean;
-  readonly browsed: number | null;
   readonly onBrowse: (browsed: Browsed | null) => void;
 }
 
-/** A wide lane keeps this much space after its records, for the label of the high watermark. */
-const LABEL_WIDTH = 118;
-const MIN_LABELLED_WIDTH = 600;
-
 /** Shows one partition: its leader, its records and the marks of its readers. */
-export const LaneCard = memo(function LaneCard({ lane, topicRole, showsProgress, browsed, onBrowse }: LaneCardProps) {
+export const LaneCard = memo(function LaneCard({
+  lane,
+  topicRole,
+  showsProgress,
+  form,
+  canGrow,
+  browsed,
+  onBrowse,
+}: LaneCardProps) {
   const { store } = usePage().playground;
-  const { simple, partitions } = useStrings().stage;
+  const { partitions } = useStrings().stage;
   const track = useRef<HTMLDivElement>(null);
   const width = useSize(track)?.width ?? 0;
   const { key, source } = lane;
   const log = usePlayground(({ focus }) => focus?.lanes?.logs.find((row) => row.key === key));
-  const isLabelled = width >= MIN_LABELLED_WIDTH;
   const duplicates = useMemo(() => duplicatesIn(log?.records ?? []), [log]);
-  const slots = useMemo(
-    () => layoutLane(lane, log, width - (isLabelled ? LABEL_WIDTH : 22), browsed, [...duplicates].slice(0, 2).flat()),
-    [lane, log, width, isLabelled, browsed, duplicates],
+  const geometry = useMemo(
+    () => laneGeometryOf(lane, log, width, { form, canGrow, browsed }),
+    [lane, log, width, form, canGrow, browsed],
+  );
+  const { slots, scale } = geometry;
+  const scaled = useMemo(
+    () => slots.map((slot) => ({ ...slot, x: slot.x * scale, width: slot.width * scale })),
+    [slots, scale],
   );
   const progress = showsProgress ? lane.progress : [];
   const press = (slot: Slot | undefined, at: PressPoint): void => {
@@ -74,12 +82,22 @@ export const LaneCard = memo(function LaneCard({ lane, topicRole, showsProgress,
   };
   const name = topicRole === null ? partitions.partition(lane.partition) : partitions.roles[topicRole](key);
   return (
-    <section className="simple-card lane" aria-label={name} data-link-end={`lane ${key}`}>
+    <section className="simple-card lane" aria-label={name} data-form={form} data-link-end={`lane ${key}`}>
       <LessonMarks isAt={(target) => target.kind === 'partition' && target.key === key} />
       <header>
-        <h2>{name}</h2>
-        <Leadership lane={lane} />
-        {isLabelled ? null : <b className="lane-watermark">{`${simple.highWatermark} ${lane.highWatermark}`}</b>}
+        <div className="lane-name">
+          <h2>
+            {topicRole === null ? (
+              <>
+                {partitions.beforeTokens(1)} <span className="partition-token plain">{lane.partition}</span>
+              </>
+            ) : (
+              name
+            )}
+          </h2>
+          <Leader lane={lane} />
+        </div>
+        <LaneProblem lane={lane} />
         <span className="spacer" />
         {browsed === null ? null : (
           <button type="button" className="btn mini" onClick={() => onBrowse(null)}>
@@ -96,16 +114,11 @@ export const LaneCard = memo(function LaneCard({ lane, topicRole, showsProgress,
           <span>{partitions.views.replicas}</span>
           <Icon name="chevronRight" size={11} />
         </button>
+        <i className="lane-seat" data-anchor={`seat ${key}`} />
+        <i className="lane-corridor" data-anchor={`corridor ${key}`} />
       </header>
-      <div ref={track} className="lane-track" role="presentation" onClick={click}>
-        <LaneTrack
-          lane={lane}
-          slots={slots}
-          width={width}
-          progress={progress}
-          isLabelled={isLabelled}
-          duplicates={duplicates}
-        />
+      <div ref={track} className="lane-track" role="presentation" data-anchor={`track ${key}`} onClick={click}>
+        <LaneTrack lane={lane} geometry={geometry} width={width / scale} progress={progress} duplicates={duplicates} />
         <button
           type="button"
           aria-haspopup="dialog"
@@ -117,7 +130,7 @@ export const LaneCard = memo(function LaneCard({ lane, topicRole, showsProgress,
             )
           }
         />
-        {slots
+        {scaled
           .filter(({ kind }) => kind === 'fold')
           .map((slot, i) => (
             <button
@@ -136,7 +149,7 @@ export const LaneCard = memo(function LaneCard({ lane, topicRole, showsProgress,
             key={reader}
             groupId={reader}
             partition={share}
-            slots={slots}
+            slots={scaled}
             highWatermark={lane.highWatermark}
             width={width}
           />
@@ -153,34 +166,32 @@ export const LaneCard = memo(function LaneCard({ lane, topicRole, showsProgress,
   );
 });
 
-function Leadership({ lane }: { readonly lane: Lane }) {
+/** Names the leader in few words. Screen readers and the tooltip get the ISR too. */
+function Leader({ lane }: { readonly lane: Lane }) {
   const { partitions } = useStrings().stage;
-  const { problem } = lane;
-  if (problem === 'creating' || problem === 'noLeader' || problem === 'unavailable')
-    return <span className={problem === 'creating' ? 'note' : 'note bad'}>{leaderText(lane, partitions)}</span>;
+  const { leader, problem } = lane;
+  if (leader === null || problem === 'creating' || problem === 'unavailable') return null;
+  const text = [leaderText(lane, partitions), ...(problem === null ? [isrText(lane, partitions)] : [])].join('. ');
   return (
-    <>
-      <span className="note lane-leader">
-        <i>
-          <Icon name="crown" size={11} />
-        </i>
-        {leaderText(lane, partitions)}
-      </span>
-      {problem === null ? (
-        <span className="note lane-isr">
-          <Icon name="check" size={12} />
-          {partitions.lane.inSync(
-            idList(
-              lane.isr.toSorted((a, b) => a - b),
-              '–',
-            ),
-            lane.isr.length,
-          )}
-        </span>
-      ) : (
-        <span className="note bad">{partitions.lane[problem]}</span>
-      )}
-    </>
+    <span className="note lane-leader" title={text}>
+      <i>
+        <Icon name="crown" size={11} />
+      </i>
+      <span aria-hidden="true">{partitions.lane.leaderShort(leader)}</span>
+      <span className="leader-text sr-only">{text}</span>
+    </span>
+  );
+}
+
+function LaneProblem({ lane }: { readonly lane: Lane }) {
+  const { partitions } = useStrings().stage;
+  const { problem, isr, replicas } = lane;
+  if (problem === null)
+    return isr.length < replicas.length ? <span className="note lane-isr">{isrText(lane, partitions)}</span> : null;
+  return (
+    <span className={problem === 'creating' ? 'note lane-problem' : 'note lane-problem bad'}>
+      {problem === 'belowMinIsr' || problem === 'stalled' ? partitions.lane[problem] : leaderText(lane, partitions)}
+    </span>
   );
 }
 

@@ -9,8 +9,8 @@ import { fitName, fitText } from '../../layout/text-measure.ts';
 import { LANE_ROWS } from './lane-sizes.ts';
 import type { ShareRecords } from '../../../projection/share-groups-view.ts';
 
-/** A value such as `order #1042` is shortened to its number. */
-const SERIAL_VALUE = /^\p{L}+ (#[\d-]+) *$/u;
+/** A sample value such as `order #1042` is shortened to its number, and one such as `v-29abcde` loses its padding. */
+const SERIAL_VALUE = /^\p{L}+ (#[\d-]+) *$|^(v\d*-\d+)abc[a-z…]*$/u;
 
 interface CellProps {
   readonly width: number;
@@ -32,7 +32,8 @@ const HATCHING = Array.from({ length: 6 }, (_, i) => `M${6 + 8 * i} ${HEIGHT + 3
 
 /** Shortens a sample value to its number, and any other value to the width. */
 export function shortValue(value: string, width: number): string {
-  return fitText(SERIAL_VALUE.exec(value)?.[1] ?? value, { size: 12 }, { width, measure });
+  const [, number, name] = SERIAL_VALUE.exec(value) ?? [];
+  return fitText(number ?? name ?? value, { size: 12 }, { width, measure });
 }
 
 export function lookOf({ control, isMine, transaction }: LaneRecord, isCommitted: boolean): string {
@@ -67,7 +68,12 @@ export const RecordCell = memo(function RecordCell({
           {offset}
         </text>
       ) : null}
-      <g className={isFault ? 'lane-cell fault' : 'lane-cell'} data-look={look} data-share={shareState}>
+      <g
+        className={isFault ? 'lane-cell fault' : 'lane-cell'}
+        data-look={look}
+        data-tombstone={value === null && control === null ? '' : undefined}
+        data-share={shareState}
+      >
         <rect x={2.5} y={4} width={width - 5} height={HEIGHT} rx={6} />
         {look === 'aborted' || shareState === 'archived' ? <path className="hatching" d={HATCHING} /> : null}
         {control === null ? (

@@ -1,30 +1,57 @@
-import { memo } from 'react';
+import { memo, useState } from 'react';
 import { Icon } from '../../components/Icon.tsx';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { ShareLegend } from './lazy-share-parts.ts';
 
-export const LaneLegend = memo(function LaneLegend() {
+interface LegendProps {
+  readonly hasShareGroup: boolean;
+}
+
+/** Explains the looks of records and marks. It tells a committed record, offset and transaction apart. */
+export const LaneLegend = memo(function LaneLegend({ hasShareGroup }: LegendProps) {
   const { legend } = useStrings().stage.partitions;
   const hasTransactions = usePlayground(
     ({ focus }) =>
       focus?.lanes?.logs.some(({ records }) => records.some(({ transaction }) => transaction !== null)) === true,
   );
-  const swatches = hasTransactions
-    ? (['belowWatermark', 'open', 'aborted', 'marker'] as const)
-    : (['committed', 'uncommitted'] as const);
+  const swatch = (name: 'committed' | 'uncommitted' | 'marker' | 'open' | 'aborted') => (
+    <span key={name}>
+      <i data-look={name} />
+      {legend[name]}
+    </span>
+  );
   return (
-    <p className="lane-legend when-tall">
-      {swatches.map((name) => (
-        <span key={name}>
-          <i data-look={name} />
-          {legend[name]}
-        </span>
-      ))}
-      {(hasTransactions ? [] : (['bookmark', 'triangle'] as const)).map((name) => (
+    <p className="lane-legend">
+      {(['committed', 'uncommitted'] as const).map(swatch)}
+      {(['bookmark', 'triangle'] as const).map((name) => (
         <span key={name} className={name}>
           <Icon name={name} size={12} />
           {legend[name]}
         </span>
       ))}
+      {hasTransactions ? (['marker', 'open', 'aborted'] as const).map(swatch) : null}
+      {hasShareGroup ? <ShareLegend /> : null}
     </p>
   );
 });
+
+/** Opens the legend on a stage that has no row for it. */
+export function LegendButton({ hasShareGroup }: LegendProps) {
+  const { legend } = useStrings().stage.partitions;
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <div className="legend-button">
+      <button
+        type="button"
+        className="btn ghost"
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+        onBlur={() => setOpen(false)}
+        onKeyDown={({ key }) => setOpen(isOpen && key !== 'Escape')}
+      >
+        {legend.title}
+      </button>
+      {isOpen ? <LaneLegend hasShareGroup={hasShareGroup} /> : null}
+    </div>
+  );
+}

@@ -4,7 +4,7 @@ import { Glyph } from '../../components/Icon.tsx';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { measure } from '../../interactions/measure.ts';
 import { bracketsOf, xOfOffset, type Bracket, type Slot } from '../../layout/lane-layout.ts';
-import { LANE_ROWS } from './lane-sizes.ts';
+import { LANE_ROWS, type LaneGeometry } from './lane-sizes.ts';
 import { RangeCell, RecordCell } from './LaneCells.tsx';
 import { placeMarkLabels } from '../../layout/mark-labels.ts';
 import { shareStateAt } from '../../../projection/share-groups-view.ts';
@@ -20,14 +20,13 @@ const LABEL = { size: 12, bold: true } as const;
 /** Draws a partition's log from left to right, with water up to the high watermark. The track's top edge is at y = 0. */
 export function LaneTrack({
   lane,
-  slots,
+  geometry: { slots, wellWidth, scale },
   width,
   progress,
-  isLabelled,
   duplicates,
-}: TrackProps & {
+}: Omit<TrackProps, 'slots'> & {
+  readonly geometry: LaneGeometry;
   readonly progress: readonly Progress[];
-  readonly isLabelled: boolean;
   readonly duplicates: ReadonlyMap<number, number>;
 }) {
   const { simple, partitions } = useStrings().stage;
@@ -45,7 +44,10 @@ export function LaneTrack({
   const top =
     offsets + (brackets.length > 0 || lastStableOffset !== null || lane.rolledAt !== null ? LANE_ROWS.brackets : 0);
   const waterX = xOfOffset(slots, highWatermark);
-  const label = isLabelled ? `${highWatermark} ${simple.highWatermark}` : String(highWatermark);
+  const fullLabel = `${highWatermark} ${simple.highWatermark}`;
+  // Without room above the track, the name stands in the free slot after the last record.
+  const isLabelled = waterX + measure(fullLabel, LABEL) <= width + 2;
+  const label = isLabelled ? fullLabel : String(highWatermark);
   const labelEnd = waterX + 6 + measure(label, LABEL);
   const positioned = progress.filter((one) => one.share === undefined);
   // The cells can show the states of only one share group.
@@ -53,13 +55,17 @@ export function LaneTrack({
   const share = shares.length === 1 ? shares[0] : undefined;
   const faults = progress.flatMap((one) => one.faults);
   return (
-    <svg width={width} height={top + track + Math.max(6, marks * positioned.length)} aria-hidden="true">
+    <svg
+      width={width * scale}
+      height={scale * (top + track + Math.max(6, marks * positioned.length))}
+      aria-hidden="true"
+    >
       <linearGradient id={gradient}>
         <stop stopColor="var(--water-2)" />
         <stop offset="1" stopColor="var(--water-1)" />
       </linearGradient>
-      <g transform={`translate(0 ${top})`}>
-        <rect className="lane-well" width={width} height={track} rx={8} />
+      <g transform={`scale(${scale}) translate(0 ${top})`}>
+        <rect className="lane-well" data-anchor={`well ${lane.key}`} width={wellWidth} height={track} rx={8} />
         {highWatermark === 0 ? null : (
           <path fill={`url(#${gradient})`} d={`M${waterX} 0H8Q0 0 0 8V${track - 8}q0 8 8 8H${waterX}z`} />
         )}
@@ -107,6 +113,11 @@ export function LaneTrack({
           <text x={6} y={-4}>
             {label}
           </text>
+          {(isLabelled || highWatermark < lane.logEndOffset ? [] : simple.highWatermark.split(' ')).map((word, i) => (
+            <text key={word} className="wrapped" x={6} y={14 + 13 * i}>
+              {word}
+            </text>
+          ))}
         </g>
         <Brackets lane={lane} slots={slots} width={width} brackets={brackets} />
         {typeof share?.startOffset === 'number' ? (
@@ -212,8 +223,16 @@ function ProgressMarks({
         width: measure(text, { size: 12 }) + measure(String(offset), LABEL),
       };
     });
-  const numbers = marks.map((mark) => ({ ...mark, text: '', width: measure(String(mark.offset), LABEL) }));
-  const placed = placeMarkLabels(marks, width) ?? placeMarkLabels(numbers, width) ?? [];
+  const [first, second] = marks;
+  const joined = `${isNamed ? `${progress.reader}: ` : ''}${lane.committedAndPosition} `;
+  const relabel = (texts: readonly (string | null)[]): typeof marks =>
+    marks.map((mark, i) => {
+      const text = texts[i] ?? mark.text;
+      return { ...mark, text, width: measure(text, { size: 12 }) + measure(String(mark.offset), LABEL) };
+    });
+  // A label always stands beside its own mark, so it loses its words before it moves away.
+  const choices = [[], ...(first?.offset === second?.offset ? [['', joined]] : []), [''], [null, ''], ['', '']];
+  const placed = choices.map((texts) => placeMarkLabels(relabel(texts), width)).find((one) => one !== null) ?? [];
   const spans = progress.faults.slice(-1).map(({ from, end, times }) => {
     let [left, right] = [xOfOffset(slots, from) + 3, xOfOffset(slots, end) - 3];
     for (const mark of placed) {
@@ -240,14 +259,9 @@ function ProgressMarks({
   return (
     <>
       {spans}
-      {placed.map(({ icon, text, offset, x, labelX, arrowX }) => (
+      {placed.map(({ icon, text, offset, x, labelX }) => (
         <g key={icon} className={icon}>
           <Glyph name={icon} x={x - 6} y={3} size={12} color="currentColor" />
-          {arrowX === null ? null : (
-            <text x={arrowX} y={14} textAnchor="middle">
-              {arrowX > x ? '←' : '→'}
-            </text>
-          )}
           <text x={labelX} y={14}>
             {text}
             <tspan>{offset}</tspan>

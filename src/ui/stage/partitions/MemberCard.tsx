@@ -1,13 +1,16 @@
 import { memo } from 'react';
 import type { Member } from '../../../projection/lanes/readers.ts';
 import { isDown } from '../../../projection/leading-replica.ts';
-import { idRanges } from '../../../projection/narration/format.ts';
+import { totalLagOf } from '../../../projection/lanes/lane.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { useSend } from '../../menus/use-send.ts';
 import { MachineButton, ProcessButton, useIsMarked } from '../simple/CardParts.tsx';
 import { lookOf, shortValue } from './LaneCells.tsx';
 import { memberNotes } from './member-notes.ts';
+import { MemberWork } from './MemberWork.tsx';
+import { PartitionTokens } from './PartitionTokens.tsx';
+import { travellingTokens } from './story-subject.ts';
 import { ProcessorSteps } from './ProcessorSteps.tsx';
 import { toggleSlow } from './topic-commands.ts';
 import type { Command } from '../../../engine/world/command.ts';
@@ -36,6 +39,8 @@ export const MemberCard = memo(function MemberCard({ member, topic, showsReads, 
     view.configs.clients.some((one) => one.name === host && 'group.instance.id' in one.configs),
   );
   const isOff = process !== null && isDown({ process });
+  const notes = memberNotes(member, partitions);
+  const hasSteps = processor !== undefined && processor.step !== 'starting' && processor.step !== 'fenced';
   return (
     <section
       className={isOff || process === 'paused' ? 'reader-member is-down' : 'reader-member'}
@@ -52,17 +57,16 @@ export const MemberCard = memo(function MemberCard({ member, topic, showsReads, 
       />
       {isStatic ? <p className="note">{partitions.member.static}</p> : null}
       <OwnedPartitions member={member} topic={topic} isCompact={isCompact || processor !== undefined} />
-      {memberNotes(processor === undefined ? member : { ...member, waitingCount: 0 }, partitions).map(
-        ({ text, isBad }, i) => (
-          <p key={i} className={isBad ? 'note bad' : 'note'}>
-            {text}
-          </p>
-        ),
-      )}
+      {hasSteps ? <ProcessorSteps host={host} processor={processor} /> : <MemberWork member={member} note={notes[0]} />}
+      {notes.slice(hasSteps ? 0 : 1).map(({ text, isBad }) => (
+        <p key={text} className={isBad ? 'note bad' : 'note'}>
+          {text}
+        </p>
+      ))}
       {stale === undefined || process !== 'running' ? null : (
         <p className="note stale">{partitions.staleMetadata(stale.partitionCount, stale.secondsLeft)}</p>
       )}
-      {processor === undefined ? showsReads ? <Reads host={host} /> : null : <ProcessorSteps processor={processor} />}
+      {processor === undefined && showsReads ? <Reads host={host} /> : null}
     </section>
   );
 });
@@ -123,23 +127,26 @@ export const MemberHeader = memo(function MemberHeader({
 function OwnedPartitions({ member, topic, isCompact }: Omit<MemberCardProps, 'showsReads'>) {
   const { partitions } = useStrings().stage;
   const owned = member.partitions.filter(({ key }) => parsePartitionName(key).topic === topic);
+  const travelling = usePlayground((state) => travellingTokens(state, [member.host])).split(' ');
   const rows = owned.length > (isCompact ? 1 : MAX_PARTITION_ROWS) ? [owned] : owned.map((one) => [one]);
   const otherCount = member.partitions.length - owned.length;
   return (
     <>
       {rows.map((row) => {
-        const numbers = row.map(({ key }) => parsePartitionName(key).partition);
-        const lags = row.flatMap(({ lag }) => lag ?? []);
+        const keys = row.map(({ key }) => key);
+        const lag = totalLagOf(row);
         return (
           <p
-            key={numbers.join()}
-            className="fact"
-            data-link-end={row.length === 1 ? `member ${member.host} ${row[0]?.key}` : undefined}
+            key={keys.join()}
+            className="fact owned"
+            data-anchor={row.length === 1 ? `owned ${member.host} ${keys[0]}` : `owned ${member.host}`}
           >
-            <span>{partitions.member.partitions(idRanges(numbers), numbers.length)}</span>{' '}
-            {lags.length === 0 ? null : (
+            <PartitionTokens keys={keys} hasNoun away={travelling} />{' '}
+            {member.status === 'missing' ? (
+              <span className="note">{partitions.member.stillAssigned}</span>
+            ) : lag === null ? null : (
               <span>
-                {partitions.lag} <b>{lags.reduce((sum, lag) => sum + lag)}</b>
+                {partitions.lag} <b>{lag}</b>
               </span>
             )}
           </p>

@@ -1,29 +1,31 @@
-import { memo, useEffect, useMemo, useRef, useState } from 'react';
+import { memo, useEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
 import { focusKey, isQuorumShown } from '../../../app/store/selectors.ts';
 import type { LaneWatch } from '../../../projection/focus/lanes-view.ts';
 import { watchOf } from '../../../projection/lanes/lane.ts';
-import { topicSectionsOf } from '../../../projection/lanes/topic-sections.ts';
+import { topicSectionsOf, type TopicSection } from '../../../projection/lanes/topic-sections.ts';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { useNearbyFocus } from '../../interactions/use-nearby-focus.ts';
 import type { Size } from '../../interactions/use-size.ts';
+import { CurrentMessage } from '../motion/CurrentMessage.tsx';
 import { QuorumCards } from '../simple/QuorumCards.tsx';
 import { BrokerRow } from './BrokerRow.tsx';
+import { CoordinatorCard, TransactionCard } from './CoordinatorCard.tsx';
 import { LaneCard, type Browsed } from './LaneCard.tsx';
-import { LaneLegend } from './LaneLegend.tsx';
+import { LaneLegend, LegendButton } from './LaneLegend.tsx';
 import { LaneRow } from './LaneRow.tsx';
-import { openLanesOf } from './lane-sizes.ts';
+import { ShareGroupCard } from './lazy-share-parts.ts';
 import { ProducerColumn } from './ProducerColumn.tsx';
 import { ReaderCard, ReaderRow } from './ReaderCard.tsx';
+import { planStage } from './stage-plan.ts';
+import { shownTransactionsOf } from './topic-links.ts';
 import { AddReaders, TopicBar } from './TopicBar.tsx';
 import { TopicLinks } from './TopicLinks.tsx';
-import { useNearbyFocus } from '../../interactions/use-nearby-focus.ts';
-import { ShareGroupCard, ShareLegend } from './lazy-share-parts.ts';
+import { useStorySubject } from './use-story-subject.ts';
 
-/** The height of the topic's bar and the row of brokers. */
-const BARS_HEIGHT = 80;
-/** Below these widths the stage is one column. */
-const MIN_WIDTH = { withProducer: 840, withoutProducer: 590 } as const;
+/** An embedded stage below this width is for watching, so it leaves out the producer and the brokers. */
+const MIN_EMBEDDED_WIDTH = 840;
 
-/** Draws a whole topic: its producer, a lane for each partition, and the groups that read it. */
+/** Draws a whole topic: its producer, a lane for each partition, the groups that read it and their coordinators. */
 export const PartitionsStage = memo(function PartitionsStage({
   topic,
   size,
@@ -31,114 +33,150 @@ export const PartitionsStage = memo(function PartitionsStage({
 }: {
   readonly topic: string;
   readonly size: Size;
-  /** A small embedded stage is for watching, so it leaves out the producer and the brokers. */
   readonly isEmbedded: boolean;
 }) {
   const { stage } = useStrings();
   const area = useRef<HTMLDivElement>(null);
   const trackFocus = useNearbyFocus();
-  const chosenGroup = usePlayground(({ uiState }) => uiState.chosenGroup);
+  const subject = useStorySubject(area);
+  const chosenGroup = usePlayground(({ uiState }) => subject.group ?? uiState.chosenGroup);
   const sections = usePlayground(({ view }) => topicSectionsOf(view, topic, chosenGroup));
+  const transactions = usePlayground(({ view, focus }) =>
+    shownTransactionsOf(view.run, view, sections, focus?.lanes?.transactions),
+  );
   const focus = usePlayground(focusKey);
   const revealed = usePlayground(({ uiState }) => uiState.revealed);
   const showsQuorum = usePlayground(isQuorumShown);
-  const isBare = isEmbedded && size.width < MIN_WIDTH.withProducer;
+  const isBare = isEmbedded && size.width < MIN_EMBEDDED_WIDTH;
   const hasProducer =
     usePlayground(({ view }) => view.producers.length > 0 || view.externals.some(({ side }) => side === 'producer')) &&
     revealed?.producers !== false &&
     !isBare;
+  const [hasBrokers, hasReaders] = [revealed?.brokers !== false && !isBare, revealed?.consumers !== false];
+  const plan = planStage(size, {
+    sections,
+    hasProducer,
+    hasBrokers,
+    hasReaders,
+    isInLesson: revealed !== null,
+    transactionCount: transactions.length,
+    wanted: [subject.partition, focus],
+  });
+  const { open, laneForm, canGrow, widths } = plan;
   const [browsed, setBrowsed] = useState<Browsed | null>(null);
   const browsedIn = (key: string): number | null => (browsed?.key === key ? browsed.offset : null);
-  const open = openLanesOf(sections, focus, size.height - BARS_HEIGHT);
   useLaneRecords(
     focus,
     open.flatMap((lane) => watchOf(lane, browsedIn(lane.key))),
   );
-  const isNarrow = size.width < MIN_WIDTH[hasProducer ? 'withProducer' : 'withoutProducer'];
-  const [hasBrokers, hasReaders] = [revealed?.brokers !== false && !isBare, revealed?.consumers !== false];
   const groups = sections.flatMap(({ readers }) => readers).filter(({ isGroup, isOpen }) => isGroup && isOpen);
   const groupId = (groups.find(({ id }) => id === chosenGroup) ?? groups[0])?.id ?? null;
   const shareGroup =
     groups.find(({ id }) => id === groupId)?.share ?? groups.find(({ share }) => share !== undefined)?.share;
   const offersProcessor = revealed === null && sections[0]?.role === null;
-  const addReaders = useMemo(
-    () => (hasReaders ? <AddReaders topic={topic} groupId={groupId} offersProcessor={offersProcessor} /> : null),
-    [hasReaders, topic, groupId, offersProcessor],
+  const hasShareGroup = shareGroup !== undefined;
+  const hasLegendRow = plan.isTall && !plan.isNarrow;
+  const barControls = useMemo(
+    () => (
+      <>
+        {hasLegendRow ? null : <LegendButton hasShareGroup={hasShareGroup} />}
+        {hasReaders ? <AddReaders topic={topic} groupId={groupId} offersProcessor={offersProcessor} /> : null}
+      </>
+    ),
+    [hasLegendRow, hasShareGroup, hasReaders, topic, groupId, offersProcessor],
   );
   const classes = [
     'topic-grid',
-    isNarrow && 'narrow',
+    plan.isNarrow && 'narrow',
+    plan.isTall && 'tall',
+    plan.isRoomy && 'roomy',
+    plan.isDense && 'dense',
     isBare && 'bare',
-    hasProducer && 'with-producer',
-    sections[1]?.placement === 'below' && 'with-output-lane',
+    plan.producer !== null && `producer-${plan.producer}`,
     revealed !== null && 'in-lesson',
   ];
+  const columns = Object.fromEntries(Object.entries(widths).map(([name, width]) => [`--${name}`, `${width}px`]));
+  const first = sections[0];
   return (
     <section className="partitions-stage" aria-label={stage.label} onFocus={trackFocus}>
-      <div ref={area} className={classes.filter(Boolean).join(' ')}>
-        <TopicBar topic={topic}>{hasBrokers || isBare ? null : addReaders}</TopicBar>
+      <div ref={area} className={classes.filter(Boolean).join(' ')} style={columns as CSSProperties}>
+        <TopicBar topic={topic}>{barControls}</TopicBar>
         {showsQuorum ? <QuorumCards /> : null}
-        {hasProducer ? <ProducerColumn topic={sections[0]?.topic ?? topic} shareGroup={shareGroup} /> : null}
-        <div className="topic-sections" data-scrolls>
-          {sections.map(({ topic: name, role, lanes, placement, readers }) => (
-            <div
-              key={name}
-              className="topic-section"
-              data-placement={hasReaders && readers.length > 0 ? placement : 'below'}
-            >
-              <div className="lanes" data-scrolls>
-                {lanes.map((lane) =>
-                  open.includes(lane) ? (
-                    <LaneCard
-                      key={lane.key}
-                      lane={lane}
-                      topicRole={role}
-                      showsProgress={hasReaders}
-                      browsed={browsedIn(lane.key)}
-                      onBrowse={setBrowsed}
-                    />
-                  ) : (
-                    <LaneRow key={lane.key} lane={lane} />
-                  ),
-                )}
-              </div>
-              <div className="readers">
-                {(hasReaders ? readers : []).map((reader) =>
-                  reader.isOpen && reader.share !== undefined ? (
-                    <ShareGroupCard key={`share ${reader.id}`} reader={reader} group={reader.share} topic={name} />
-                  ) : reader.isOpen ? (
-                    <ReaderCard
-                      key={`${reader.isGroup} ${reader.id}`}
-                      reader={reader}
-                      topic={name}
-                      showsReads={placement === 'below' || reader.members.length === 1}
-                    />
-                  ) : (
-                    <ReaderRow key={`${reader.isGroup} ${reader.id}`} reader={reader} />
-                  ),
-                )}
-              </div>
-            </div>
-          ))}
-        </div>
-        {hasBrokers ? (
-          <div className="topic-foot">
-            <BrokerRow />
-            {addReaders}
+        {hasProducer ? (
+          <div className="topic-side">
+            <ProducerColumn topic={first?.topic ?? topic} shareGroup={shareGroup} />
+            {hasBrokers && plan.producer === 'side' ? <BrokerRow /> : null}
           </div>
         ) : null}
-        {shareGroup === undefined ? <LaneLegend /> : <ShareLegend />}
-        {isNarrow ? null : (
-          <TopicLinks
-            area={area}
-            sections={sections}
-            layoutKey={`${classes.join()} ${hasReaders} ${open.map(({ key }) => key).join()}`}
-          />
-        )}
+        <div className="topic-middle">
+          <div className="lanes" data-scrolls>
+            {sections.flatMap(({ role, lanes }) =>
+              lanes.map((lane) =>
+                open.includes(lane) ? (
+                  <LaneCard
+                    key={lane.key}
+                    lane={lane}
+                    topicRole={role}
+                    showsProgress={hasReaders}
+                    form={laneForm}
+                    canGrow={canGrow}
+                    browsed={browsedIn(lane.key)}
+                    onBrowse={setBrowsed}
+                  />
+                ) : (
+                  <LaneRow key={lane.key} lane={lane} />
+                ),
+              ),
+            )}
+          </div>
+          {transactions.map((transaction) => (
+            <TransactionCard key={transaction.transactionalId} transaction={transaction} />
+          ))}
+          {(hasReaders && plan.sessionRows > 0 ? (first?.readers ?? []) : []).map((reader) =>
+            reader.coordinator === null ? null : (
+              <CoordinatorCard
+                key={reader.id}
+                reader={reader}
+                coordinator={reader.coordinator}
+                topic={first?.topic ?? topic}
+                isNamed={groups.length > 1}
+                sessionRows={plan.sessionRows}
+              />
+            ),
+          )}
+        </div>
+        {hasReaders ? <Readers sections={sections} isDense={plan.isDense} /> : null}
+        {hasBrokers && plan.producer !== 'side' ? <BrokerRow /> : null}
+        {hasLegendRow ? <LaneLegend hasShareGroup={hasShareGroup} /> : null}
+        <TopicLinks
+          area={area}
+          sections={sections}
+          transactions={transactions}
+          plan={plan}
+          browsed={browsed}
+          layoutKey={`${classes.join()} ${laneForm} ${plan.sessionRows} ${open.map(({ key }) => key).join()}`}
+        />
       </div>
+      {plan.isNarrow ? <CurrentMessage /> : null}
     </section>
   );
 });
+
+function Readers({ sections, isDense }: { readonly sections: readonly TopicSection[]; readonly isDense: boolean }) {
+  return (
+    <div className="readers" data-scrolls>
+      {sections.flatMap(({ topic, role, readers }) =>
+        readers.map((reader) => {
+          const key = `${topic} ${reader.isGroup} ${reader.id}`;
+          if (!reader.isOpen) return <ReaderRow key={key} reader={reader} />;
+          if (reader.share !== undefined)
+            return <ShareGroupCard key={key} reader={reader} group={reader.share} topic={topic} />;
+          return <ReaderCard key={key} reader={reader} topic={topic} isDense={isDense} isOutput={role === 'output'} />;
+        }),
+      )}
+    </div>
+  );
+}
 
 /** Keeps the records of the open lanes in the store. */
 function useLaneRecords(focus: string | null, watches: readonly LaneWatch[]): void {

@@ -5,8 +5,10 @@ import { shortValue } from './LaneCells.tsx';
 
 /** Shows how far a processor has come with its batch. */
 export function ProcessorSteps({
+  host,
   processor: { step, isTransactional, readValues, writtenCount, commitOffsets, error },
 }: {
+  readonly host: string;
   readonly processor: ProcessorView;
 }) {
   const { processor } = useStrings().stage.partitions;
@@ -29,7 +31,7 @@ export function ProcessorSteps({
     [processor.commit, processor.commits(isTransactional, current === 0 ? null : offsets)],
   ];
   return (
-    <ol className="processor-steps">
+    <ol className="processor-steps" data-anchor={`work ${host}`}>
       {rows.map(([name, detail], i) => (
         <li key={name} aria-current={i === current ? 'step' : undefined}>
           {i > current ? <i /> : <Icon name={i < current ? 'check' : 'clock'} size={12} />}

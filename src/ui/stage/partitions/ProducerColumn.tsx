@@ -25,7 +25,7 @@ export const ProducerColumn = memo(function ProducerColumn({
     (state) => [focusPartition(state), ...state.view.partitions].find((row) => row?.topic === topic) ?? null,
   );
   return (
-    <div className="producer-column">
+    <div className="producer-column" data-scrolls>
       <ProducerCard partition={partition} topicNotes={<ProducerNotes topic={topic} />} />
       <ExternalCards side="producer" />
       {shareGroup === undefined ? null : <Deliveries group={shareGroup} />}
@@ -58,14 +58,11 @@ function ProducerNotes({ topic }: { readonly topic: string }) {
     <>
       {samples === undefined || !isOwnTopic || (rate === 0 && !samples.isPaused) ? null : (
         <p className="note sample-rate">
-          <span>{samples.isPaused ? producer.samplesPaused : simple.alsoSends(samples.recordsPerSecond)}</span>
-          <button
-            type="button"
-            className="btn mini"
-            aria-label={samples.isPaused ? producer.resumeSamples : producer.pauseSamples}
-            onClick={() => send([toggleSamples(samples)])}
-          >
-            {samples.isPaused ? simple.actions.resume : producer.pause}
+          <span className="when-tall">
+            {samples.isPaused ? producer.samplesPaused : simple.alsoSends(samples.recordsPerSecond)}
+          </span>
+          <button type="button" className="btn mini" onClick={() => send([toggleSamples(samples)])}>
+            {samples.isPaused ? producer.resumeSamples : producer.pauseSamples}
           </button>
         </p>
       )}
@@ -110,7 +107,7 @@ function MessageOutcome() {
           </p>
         )}
       </div>
-      {reason === 'fewerPartitions' ? null : (
+      {reason === 'fewerPartitions' || reason === 'none' ? null : (
         <p className={reason === 'hash' ? 'note when-tall' : 'note'}>{texts.reasons[reason]}</p>
       )}
     </MessageCard>

@@ -1,5 +1,6 @@
 import { memo } from 'react';
 import { setUiState } from '../../../app/store/playground-store.ts';
+import { copyCountOf } from '../../../projection/lanes/duplicates.ts';
 import type { ShownReader } from '../../../projection/lanes/topic-sections.ts';
 import { tallyOf } from '../../../projection/processing-view.ts';
 import { Icon } from '../../components/Icon.tsx';
@@ -14,11 +15,14 @@ import { COMMIT_POLICIES, commitPolicyOf, setCommitPolicy } from './topic-comman
 export const ReaderCard = memo(function ReaderCard({
   reader,
   topic,
-  showsReads,
+  isDense,
+  isOutput,
 }: {
   readonly reader: ShownReader;
   readonly topic: string;
-  readonly showsReads: boolean;
+  readonly isDense: boolean;
+  /** The reader of a processor's output is drawn with less detail. */
+  readonly isOutput: boolean;
 }) {
   const { group } = useStrings().stage.partitions;
   const { id, isGroup, state, members, isolation } = reader;
@@ -27,12 +31,12 @@ export const ReaderCard = memo(function ReaderCard({
       view.producers.some((one) => one.topic === topic && one.transactionState !== null) ||
       view.consumers.some(({ processor }) => processor?.outputTopic === topic && processor.isTransactional),
   );
-  const isCompact = members.length > 4;
   const name = isGroup ? group.name(id) : group.none;
   return (
     <section
       className="simple-card reader"
       data-state={state}
+      data-output={isOutput}
       aria-label={isGroup ? name : `${name}: ${id}`}
       data-link-end={`reader ${topic} ${id}`}
     >
@@ -49,22 +53,19 @@ export const ReaderCard = memo(function ReaderCard({
           </span>
         ) : null}
       </header>
-      {state === 'noCoordinator' && reader.committed.length === 0 ? (
-        <p className="note bad">{group.offsetsUnavailable}</p>
-      ) : null}
-      {isGroup ? <CommitMenu groupId={id} /> : null}
-      <div className={isCompact ? 'reader-members compact' : 'reader-members'} data-scrolls>
+      {isGroup && !isOutput ? <CommitMenu groupId={id} /> : null}
+      <div className="reader-members">
         {members.map((member, i) => (
           <MemberCard
             key={member.process === null ? i : member.host}
             member={member}
             topic={topic}
-            showsReads={showsReads}
-            isCompact={isCompact}
+            showsReads={members.length === 1}
+            isCompact={isDense}
           />
         ))}
       </div>
-      {isGroup ? <Tally reader={reader} /> : null}
+      {isGroup ? <Tally reader={reader} topic={topic} /> : null}
     </section>
   );
 });
@@ -125,10 +126,17 @@ const CommitMenu = memo(function CommitMenu({ groupId }: { readonly groupId: str
   );
 });
 
-function Tally({ reader: { outcomes, lag, members } }: { readonly reader: ShownReader }) {
+function Tally({
+  reader: { outcomes, lag, members },
+  topic,
+}: {
+  readonly reader: ShownReader;
+  readonly topic: string;
+}) {
   const { partitions } = useStrings().stage;
   const { tally } = partitions.group;
   const { processedCount, repeatedCount, skippedCount } = tallyOf(outcomes);
+  const copyCount = usePlayground(({ focus }) => copyCountOf(focus?.lanes, topic));
   const isOften = outcomes.some(({ repeated }) => repeated.some(({ times }) => times > 2));
   return (
     <p className="tally">
@@ -139,15 +147,20 @@ function Tally({ reader: { outcomes, lag, members } }: { readonly reader: ShownR
             <b>{processedCount}</b> {tally.processed}
           </span>
           <span className={repeatedCount > 0 ? 'bad' : undefined}>
-            <b>{repeatedCount}</b> {isOften ? tally.repeated : tally.twice}
+            <b>{repeatedCount}</b> {copyCount > 0 ? tally.reread : isOften ? tally.repeated : tally.twice}
           </span>
           <span className={skippedCount > 0 ? 'bad' : undefined}>
             <b>{skippedCount}</b> {tally.skipped}
           </span>
         </>
       )}
-      <span>
-        <b>{lag ?? '–'}</b> {partitions.lag}
+      {copyCount === 0 ? null : (
+        <span className="bad">
+          <b>{copyCount}</b> {tally.storedTwice}
+        </span>
+      )}
+      <span title={lag === null ? partitions.unknownLag : undefined}>
+        <b>{lag ?? '?'}</b> {partitions.lag}
       </span>
     </p>
   );

@@ -1,7 +1,7 @@
 import type { Member } from '../../../projection/lanes/readers.ts';
 import type { ShownReader } from '../../../projection/lanes/topic-sections.ts';
 import { isServing } from '../../../projection/leading-replica.ts';
-import { idRanges, offsetRange } from '../../../projection/narration/format.ts';
+import { offsetRange } from '../../../projection/narration/format.ts';
 import { sizeOf } from '../../../projection/processing/ranges.ts';
 import type { ShareGroupView } from '../../../projection/share-groups-view.ts';
 import { shareConsumerSpec } from '../../../scenario/format/building-blocks.ts';
@@ -12,6 +12,8 @@ import { useIsMarked } from '../simple/CardParts.tsx';
 import { writerOf } from '../simple/partition-clients.ts';
 import { shortValue } from './LaneCells.tsx';
 import { MemberHeader } from './MemberCard.tsx';
+import { WorkBar } from './MemberWork.tsx';
+import { PartitionTokens } from './PartitionTokens.tsx';
 import { ReaderMarks } from './ReaderCard.tsx';
 import { useSecondsLeft } from './ShareStates.tsx';
 import { parsePartitionName } from '../../../engine/kernel/partition-name.ts';
@@ -47,14 +49,14 @@ export function ShareGroupCard({ reader, group, topic }: GroupProps & { readonly
         </span>
 
         {limits === null ? null : (
-          <span className="note">
+          <span className="note share-limits">
             {strings.lockDuration} <b>{strings.seconds(limits.lockMs / 1000)}</b> · {strings.deliveryLimit}{' '}
             <b>{limits.deliveryCount}</b>
           </span>
         )}
         <PoisonButton group={group} topic={topic} />
       </header>
-      <div className="reader-members" data-scrolls>
+      <div className="reader-members">
         {reader.members.map((member) => (
           <ShareMember key={member.memberId ?? member.host} member={member} group={group} topic={topic} />
         ))}
@@ -66,7 +68,7 @@ export function ShareGroupCard({ reader, group, topic }: GroupProps & { readonly
           </span>
         ))}
         <span>
-          <b>{reader.lag ?? '–'}</b> {strings.tally.lag}
+          <b>{reader.lag ?? '?'}</b> {strings.tally.lag}
         </span>
       </p>
       {partitions.some(({ isComplete, startOffset }) => !isComplete && startOffset !== null) ? (
@@ -100,14 +102,12 @@ function PoisonButton({ group: { groupId, partitions }, topic }: GroupProps) {
 }
 
 function ShareMember({ member, group, topic }: GroupProps & { readonly member: Member }) {
-  const texts = useStrings().stage.partitions.member;
+  const { partitions } = useStrings().stage;
+  const texts = partitions.member;
   const strings = usePanelStrings().shareGroups;
   const { host, name, process, status, isSlow } = member;
   const isMarked = useIsMarked(host);
-  const numbers = member.partitions
-    .map(({ key }) => parsePartitionName(key))
-    .filter((one) => one.topic === topic)
-    .map(({ partition }) => partition);
+  const keys = member.partitions.map(({ key }) => key).filter((key) => parsePartitionName(key).topic === topic);
   const processingMs = isSlow
     ? shareConsumerSpec(topic, group.groupId).processingMs
     : (group.limits?.lockMs ?? 0) + OVERRUN_MS;
@@ -126,10 +126,13 @@ function ShareMember({ member, group, topic }: GroupProps & { readonly member: M
         isProcessor={false}
         slowing={{ hint: strings.slowHint, command: { type: 'alterConsumer', client: host, processingMs } }}
       />
-      {group.partitions.length > 1 && numbers.length > 0 ? (
-        <p className="note">{texts.partitions(idRanges(numbers.toSorted((a, b) => a - b)), numbers.length)}</p>
+      {group.partitions.length > 1 && keys.length > 0 ? (
+        <p className="share-owned" data-anchor={`owned ${host}`}>
+          <span className="sr-only">{partitions.beforeTokens(keys.length)}</span>
+          <PartitionTokens keys={keys} hasNoun={false} />
+        </p>
       ) : null}
-      <div className="share-work">
+      <div className="member-work share-work" data-anchor={`work ${host}`}>
         {status === 'reading' ? null : <p className="note">{texts.statuses[status]}</p>}
         <HeldRecord member={member} group={group} />
       </div>
@@ -165,7 +168,7 @@ function HeldRecord({
     ) : null;
   return (
     <>
-      <p className="fact held-record">
+      <p className="fact">
         <span>
           {partitions.length > 1 ? `${shown.key} · ` : ''}
           {shown.end - shown.from > 1 ? offsetRange(shown.from, shown.end) : lane.toOffset(shown.from)}
@@ -182,6 +185,7 @@ function HeldRecord({
           <span>{seconds === null ? strings.savingResult : strings.lockExpires(seconds)}</span>
         )}
       </p>
+      {current === null || status !== 'reading' ? null : <WorkBar host={host} />}
     </>
   );
 }

@@ -97,13 +97,13 @@ function StateIcon({ state, remaining }: { readonly state: ShareRecords['state']
 export function ShareLegend() {
   const { states, legend } = usePanelStrings().shareGroups;
   return (
-    <p className="lane-legend when-tall">
+    <>
       {(['available', 'acquired', 'acknowledged', 'archived'] as const).map((state) => (
         <span key={state}>
           <StateIcon state={state} remaining={0.7} />
           {`${states[state]}: ${legend[state]}`}
         </span>
       ))}
-    </p>
+    </>
   );
 }

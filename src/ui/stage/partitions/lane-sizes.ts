@@ -1,28 +1,58 @@
+import type { LaneLog } from '../../../projection/focus/lanes-view.ts';
+import { duplicatesIn } from '../../../projection/lanes/duplicates.ts';
 import type { Lane } from '../../../projection/lanes/lane.ts';
-import type { TopicSection } from '../../../projection/lanes/topic-sections.ts';
+import { layoutLane, xOfOffset, type Slot } from '../../layout/lane-layout.ts';
 
-/** The heights of a lane's rows in pixels. `header` includes the card's padding and the gap below it. */
-export const LANE_ROWS = { header: 36, brackets: 16, offsets: 16, track: 44, marks: 18, shareStates: 77 } as const;
+/** The heights of a lane's rows in pixels. `header` includes the card's border and padding. */
+export const LANE_ROWS = { header: 24, brackets: 16, offsets: 16, track: 44, marks: 18, shareStates: 59 } as const;
 
-/** From this many partitions, only the consumer of the open lane has links. */
+/** From this many partitions, only the consumers of the open lanes have links. */
 export const MANY_PARTITIONS = 12;
 
-/** A phone scrolls, so it opens this many lanes whatever its height. Other stages scroll a little to do the same. */
-const ALWAYS_OPEN = 3;
+/** The width in which a Fetch request waits. */
+export const SEAT_WIDTH = 136;
 
-/** Returns the lanes that show their records. If they do not all fit, the others become rows. */
-export function openLanesOf(sections: readonly TopicSection[], focus: string | null, height: number): readonly Lane[] {
-  const all = sections.flatMap(({ lanes }) => lanes);
-  const { header, offsets, track } = LANE_ROWS;
-  const hasStates = all.some(({ progress }) => progress.some(({ share }) => share !== undefined));
-  const marks = hasStates ? LANE_ROWS.shareStates : LANE_ROWS.marks;
-  if (
-    all.length <=
-    Math.max(
-      ALWAYS_OPEN - Number(hasStates),
-      Math.min(MANY_PARTITIONS - 1, height / (header + offsets + track + marks)),
-    )
-  )
-    return all;
-  return sections.flatMap(({ lanes }) => lanes.find(({ key }) => key === focus) ?? lanes.slice(0, 1));
+/** The width after the last record, into which the next one drops. */
+export const FREE_SLOT_WIDTH = 70;
+
+/**
+ * A `wide` lane has its name to the left of the records, and the waiting Fetch to their right. A `stacked` lane has
+ * both in a row above the records.
+ */
+export type LaneForm = 'wide' | 'stacked';
+
+export interface LaneGeometry {
+  readonly slots: readonly Slot[];
+  /** The width of the well that holds the records, before scaling. */
+  readonly wellWidth: number;
+  readonly scale: number;
+  /** The centre of the slot that the next record takes, from the track's left edge and after scaling. */
+  readonly nextSlotX: number;
+}
+
+export interface LaneSpace {
+  readonly form: LaneForm;
+  /** Whether the stage has the height to enlarge a short log. */
+  readonly canGrow: boolean;
+  /** The older offset that the user has unfolded. */
+  readonly browsed: number | null;
+}
+
+const ENLARGED = 1.35;
+/** A log is enlarged only while a record of this width fits for every offset, so that nothing folds because of it. */
+const WIDEST_RECORD = 82;
+
+/** Places a lane's records in a track. The lane and the routes of its messages both use the result. */
+export function laneGeometryOf(
+  lane: Lane,
+  log: LaneLog | undefined,
+  trackWidth: number,
+  { form, canGrow, browsed }: LaneSpace,
+): LaneGeometry {
+  const room = trackWidth - (form === 'wide' ? SEAT_WIDTH : 0);
+  const scale = canGrow && (lane.logEndOffset + 1) * WIDEST_RECORD * ENLARGED <= room ? ENLARGED : 1;
+  const wellWidth = Math.max(0, room / scale);
+  const duplicates = [...duplicatesIn(log?.records ?? [])].slice(0, 2).flat();
+  const slots = layoutLane(lane, log, wellWidth - FREE_SLOT_WIDTH, browsed, duplicates);
+  return { slots, wellWidth, scale, nextSlotX: (xOfOffset(slots, Infinity) + FREE_SLOT_WIDTH / 2) * scale };
 }

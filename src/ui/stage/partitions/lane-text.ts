@@ -1,5 +1,5 @@
 import type { Lane, Progress } from '../../../projection/lanes/lane.ts';
-import { offsetRange } from '../../../projection/narration/format.ts';
+import { idList, offsetRange } from '../../../projection/narration/format.ts';
 import type { Dictionary } from '../../i18n/en.ts';
 import { bracketsOf, type Slot } from '../../layout/lane-layout.ts';
 
@@ -8,6 +8,16 @@ type Strings = Dictionary['stage']['partitions'];
 export function leaderText({ leader, problem }: Lane, { lane }: Strings): string {
   if (problem === 'creating') return lane.creating;
   return leader === null ? lane.noLeader : problem === 'unavailable' ? lane.unavailable(leader) : lane.leader(leader);
+}
+
+export function isrText({ isr }: Lane, { lane }: Strings): string {
+  return lane.inSync(
+    idList(
+      isr.toSorted((a, b) => a - b),
+      '–',
+    ),
+    isr.length,
+  );
 }
 
 /** Writes out the marks of one reader. */

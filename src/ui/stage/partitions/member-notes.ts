@@ -10,7 +10,7 @@ export interface MemberNote {
 
 /** Returns what a member's card says besides its partitions. */
 export function memberNotes(
-  { status, uncommitted, blockedAt, waitingCount }: Member,
+  { status, uncommitted, blockedAt }: Member,
   { member }: Dictionary['stage']['partitions'],
 ): readonly MemberNote[] {
   const notes: MemberNote[] = [];
@@ -20,13 +20,12 @@ export function memberNotes(
       uncommitted.length === 1 ? member.uncommitted(offsetRange(first.from, first.end)) : member.uncommittedRecords;
     notes.push({ text, isBad: true });
   }
-  if (status !== 'reading' && (status !== 'killed' || first === undefined))
+  if (status !== 'reading' && ((status !== 'killed' && status !== 'missing') || first === undefined))
     notes.push({ text: member.statuses[status], isBad: status === 'removed' || status === 'fenced' });
   if (blockedAt !== null)
     notes.push({
       text: member.blocked(parsePartitionName(blockedAt.key).partition, blockedAt.offset, blockedAt.attempts),
       isBad: true,
     });
-  else if (waitingCount > 0) notes.push({ text: member.waiting(waitingCount), isBad: false });
   return notes;
 }

@@ -143,7 +143,8 @@ export function addProcessor(view: View, topic: string, isTransactional: boolean
         group,
         valueLabel: 'invoice',
         processingMs: 100,
-        consumerConfigs: configs,
+        // A transaction and its marker then fit in the lane, however long the backlog is.
+        consumerConfigs: { ...configs, 'max.poll.records': '3' },
         producerConfigs: isTransactional ? { 'transactional.id': group } : {},
       },
     },
