@@ -39,39 +39,47 @@ function Verdict({ open }: { readonly open: OpenLesson }) {
   const strings = useStrings().lessons;
   const say = useLessonText(open);
   const correct = correctAnswerIndex(open);
-  const answer = (index: number | null): string => {
-    const text =
-      index === null ? undefined : textsOf(open.lesson).find(({ place }) => place === `prediction.answers[${index}]`);
+  const textAt = (place: string): string => {
+    const text = textsOf(open.lesson).find((one) => one.place === place);
     return text === undefined ? '' : (say(text) ?? '');
   };
+  const answer = (index: number): string => textAt(`prediction.answers[${index}]`);
   if (open.chosen === null || correct === null) return null;
   const isRight = correct === open.chosen;
-  const reply = replyAt(open);
+  const replyText = replyAt(open);
+  const reply =
+    replyText === undefined ? null : (
+      <p className="lesson-reply">
+        <LessonProse text={say(replyText) ?? ''} />
+      </p>
+    );
   return (
     <div className={`lesson-verdict ${isRight ? 'right' : 'wrong'}`}>
       <Icon name={isRight ? 'check' : 'info'} size={15} />
       <div>
         <b>{isRight ? strings.right : strings.wrong}</b>
+        <p className="lesson-question">
+          <NoWrapNames text={textAt('prediction.question')} />
+        </p>
         {isRight ? (
-          <p>
-            <NoWrapNames text={answer(correct)} />
-          </p>
+          <>
+            <p>
+              <NoWrapNames text={answer(correct)} />
+            </p>
+            {reply}
+          </>
         ) : (
           <dl>
             <dt>{strings.predicted}</dt>
             <dd>
               <NoWrapNames text={answer(open.chosen)} />
+              {reply}
             </dd>
             <dt>{strings.happened}</dt>
             <dd>
               <NoWrapNames text={answer(correct)} />
             </dd>
           </dl>
-        )}
-        {reply === undefined ? null : (
-          <p className="lesson-reply">
-            <LessonProse text={say(reply) ?? ''} />
-          </p>
         )}
       </div>
     </div>
