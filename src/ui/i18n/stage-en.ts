@@ -63,6 +63,7 @@ export const stageEn = {
   notFlushed: (size: string) => `${size} not flushed`,
   inPageCache: (size: string) => `${size} in cache`,
   roleText: {
+    withEpoch: (text: string, epoch: number) => `${text}, epoch ${epoch}`,
     leads: (epoch: number) => `Leader, epoch ${epoch}`,
     follows: (leader: number, epoch: number) => `Follower (leader: broker ${leader}), epoch ${epoch}`,
     leaderless: (epoch: number) => `No leader, epoch ${epoch}`,
@@ -87,13 +88,12 @@ export const stageEn = {
       diverged: (offset: number) => `diverges at ${offset}`,
       keeps: (offset: number) => `up to offset ${offset}`,
       cachedOnly: (offsets: string) => `${offsets} not flushed`,
-      cluster: (leader: number, epoch: number) => `actual: ${leader < 0 ? 'none' : leader}, epoch ${epoch}`,
+      cluster: (leader: number) => `actual: ${leader < 0 ? 'none' : leader}`,
       dirOffline: 'offline',
     },
     least: {
-      leads: (epoch: number) => `leader, epoch ${epoch}`,
-      follows: (leader: number, epoch: number) =>
-        leader < 0 ? `no leader, epoch ${epoch}` : `leader: broker ${leader}, epoch ${epoch}`,
+      leads: 'leader',
+      follows: (leader: number) => (leader < 0 ? 'no leader' : `leader: broker ${leader}`),
       nothing: 'no replica',
       noMetadata: 'no metadata',
       empty: 'no records',

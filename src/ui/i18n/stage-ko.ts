@@ -63,6 +63,7 @@ export const stageKo: Dictionary['stage'] = {
   notFlushed: (size) => `${size} 플러시 전`,
   inPageCache: (size) => `${size} 캐시에만`,
   roleText: {
+    withEpoch: (text, epoch) => `${text}, 에포크 ${epoch}`,
     leads: (epoch) => `리더, 에포크 ${epoch}`,
     follows: (leader, epoch) => `팔로워 (리더: 브로커 ${leader}), 에포크 ${epoch}`,
     leaderless: (epoch) => `리더 없음, 에포크 ${epoch}`,
@@ -87,12 +88,12 @@ export const stageKo: Dictionary['stage'] = {
       diverged: (offset) => `${offset}부터 어긋남`,
       keeps: (offset) => `오프셋 ${offset}까지`,
       cachedOnly: (offsets) => `${offsets}: 캐시에만`,
-      cluster: (leader, epoch) => `클러스터: ${leader < 0 ? '없음' : leader}, 에포크 ${epoch}`,
+      cluster: (leader) => `클러스터: ${leader < 0 ? '없음' : leader}`,
       dirOffline: '오프라인',
     },
     least: {
-      leads: (epoch) => `리더, 에포크 ${epoch}`,
-      follows: (leader, epoch) => (leader < 0 ? `리더 없음, 에포크 ${epoch}` : `리더 ${leader}, 에포크 ${epoch}`),
+      leads: '리더',
+      follows: (leader) => (leader < 0 ? '리더 없음' : `리더 ${leader}`),
       nothing: '복제본 없음',
       noMetadata: '아직 모름',
       empty: '레코드 없음',

@@ -18,17 +18,9 @@ const ROLE_STYLES = {
 /** A narrower card has little space around the text. */
 const NARROW_CARD = 150;
 
-/** The trailing epoch can be omitted, because it is also shown under the tank. */
-const LAST_EPOCH = /, (?:epoch|에포크) \d+$/;
-
-/** Returns the first text that fits, or else the last without its epoch. */
-function fitting(texts: readonly string[], style: TextStyle, space: number): string {
-  return texts.find((text) => measure(text, style) <= space) ?? (texts.at(-1) ?? '').replace(LAST_EPOCH, '');
-}
-
-/** Returns the glossary term for a text that mentions the leader epoch. */
-function termIn(text: string): 'leaderEpoch' | undefined {
-  return /epoch|에포크/.test(text) ? 'leaderEpoch' : undefined;
+/** Returns the first text that fits, or else the last. `bare` is a last choice without the epoch. */
+function fitting(texts: readonly string[], bare: string | undefined, style: TextStyle, space: number): string {
+  return texts.find((text) => measure(text, style) <= space) ?? bare ?? texts.at(-1) ?? '';
 }
 
 interface RoleBoxProps {
@@ -64,7 +56,7 @@ export function RoleBox({ roleText, card, form, appearance, strings }: RoleBoxPr
     const isHollow = roleText.kind === 'hollow';
     // Move both lines up to fit a third.
     const y = top + (isHollow ? 15 : 20);
-    const text = roleText.least.replace(LAST_EPOCH, '');
+    const text = roleText.bareTitle ?? roleText.least;
     // Only a role that needs a comment is captioned as the broker's metadata.
     const isPlain =
       roleText.kind === 'agrees' || roleText.least === captions.nothing || roleText.least === captions.noMetadata;
@@ -99,13 +91,17 @@ export function RoleBox({ roleText, card, form, appearance, strings }: RoleBoxPr
   const single = card.roleHeight < 30;
   const indent = card.width < NARROW_CARD ? 23 : 29;
   const space = width - indent - 5;
-  const detail = fitting([roleText.detail, roleText.shortDetail ?? roleText.detail], { size: 11 }, space);
+  const detail = fitting(
+    [roleText.detail, roleText.shortDetail ?? roleText.detail],
+    roleText.bareDetail,
+    { size: 11 },
+    space,
+  );
   // A single line has no room for the correction, without which stale metadata would read as a fact.
-  const titles =
-    single && roleText.kind === 'stale'
-      ? [strings.stage.simple.statuses.staleMetadata]
-      : [roleText.title, roleText.short, roleText.least];
-  const title = fitting(titles, { size: 12, bold: true }, space);
+  const isStaleOnly = single && roleText.kind === 'stale';
+  const title = isStaleOnly
+    ? strings.stage.simple.statuses.staleMetadata
+    : fitting([roleText.title, roleText.short, roleText.least], roleText.bareTitle, { size: 12, bold: true }, space);
   return (
     <g>
       {frame}
@@ -121,7 +117,7 @@ export function RoleBox({ roleText, card, form, appearance, strings }: RoleBoxPr
         x={pad + indent}
         y={top + (single || detail !== '' ? 16 : 23)}
         text={title}
-        term={termIn(title)}
+        term={isStaleOnly || title === roleText.bareTitle ? undefined : roleText.titleTerm}
         size={12}
         bold
         color={ink}
@@ -132,7 +128,7 @@ export function RoleBox({ roleText, card, form, appearance, strings }: RoleBoxPr
           x={pad + indent}
           y={top + 30}
           text={detail}
-          term={termIn(detail)}
+          term={detail === roleText.bareDetail ? undefined : roleText.detailTerm}
           size={11}
           color={appearance === 'dead' ? 'var(--ink-3)' : 'var(--ink-2)'}
           maxWidth={space}

@@ -125,6 +125,12 @@ export interface RoleSummary {
   readonly short: string;
   /** The shortest title, for use below a caption or on a narrow card. */
   readonly least: string;
+  /** The glossary term of the titles and of the details, if they name a leader epoch. */
+  readonly titleTerm?: 'leaderEpoch';
+  readonly detailTerm?: 'leaderEpoch';
+  /** The shortest title and detail without their epoch, which is also shown under the tank. */
+  readonly bareTitle?: string;
+  readonly bareDetail?: string;
 }
 
 /** Summarises a broker's metadata for a partition and compares it with the committed metadata. */
@@ -174,9 +180,8 @@ export function summarizeRole(
     : input.appearance === 'zombie'
       ? { detail: modeStrings.sessionless, shortDetail: modeStrings.session.none }
       : null;
-  const min = leads
-    ? roleText.least.leads(replica.leaderEpoch)
-    : roleText.least.follows(replica.leader, replica.leaderEpoch);
+  const bareTitle = leads ? roleText.least.leads : roleText.least.follows(replica.leader);
+  const min = roleText.withEpoch(bareTitle, replica.leaderEpoch);
   // Metadata that agrees with the controller's needs no comment.
   if (agrees && but === null && replica.leader >= 0) {
     const title = leads ? roleText.leader : roleText.follower;
@@ -198,6 +203,8 @@ export function summarizeRole(
     ...(agrees ? (but ?? { detail: '' }) : committedDetail(strings, modeStrings, partition, metadata)),
     short: min,
     least: min,
+    titleTerm: 'leaderEpoch',
+    bareTitle,
   };
 }
 
@@ -212,8 +219,18 @@ function summarizeDisk(strings: Dictionary, replica: ReplicaView): RoleSummary {
     return { kind: 'disk', title: roleText.empty, detail: '', short: roleText.empty, least: roleText.least.empty };
   const title =
     replica.role === 'leader' ? roleText.diskLeads(replica.leaderEpoch) : roleText.lastEpochOnDisk(lastEpoch);
-  const min = replica.role === 'leader' ? roleText.least.leads(replica.leaderEpoch) : strings.stage.epoch(lastEpoch);
-  return { kind: 'disk', title, detail, shortDetail, short: `${roleText.least.disk} ${min}`, least: min };
+  const bare = replica.role === 'leader' ? { bareTitle: roleText.least.leads } : null;
+  const min = bare === null ? strings.stage.epoch(lastEpoch) : roleText.withEpoch(bare.bareTitle, replica.leaderEpoch);
+  return {
+    kind: 'disk',
+    title,
+    detail,
+    shortDetail,
+    short: `${roleText.least.disk} ${min}`,
+    least: min,
+    titleTerm: 'leaderEpoch',
+    ...bare,
+  };
 }
 
 type DiskStrings = Pick<Dictionary['stage']['roleText'], 'diverged' | 'empty' | 'keeps' | 'cachedOnly'>;
@@ -233,13 +250,15 @@ function committedDetail(
   modeStrings: ModeStrings,
   partition: PartitionView,
   metadata: MetadataView,
-): Pick<RoleSummary, 'detail' | 'shortDetail'> {
+): Pick<RoleSummary, 'detail' | 'shortDetail' | 'detailTerm' | 'bareDetail'> {
   const roleText = strings.stage.roleText;
   const { leader, leaderEpoch } = partition;
   if (!metadata.known || leader === null) return { detail: modeStrings.metadataUnknown };
   return {
     detail: leader < 0 ? roleText.staleLeaderless(leaderEpoch) : roleText.cluster(leader, leaderEpoch),
-    shortDetail: roleText.short.cluster(leader, leaderEpoch),
+    shortDetail: roleText.withEpoch(roleText.short.cluster(leader), leaderEpoch),
+    detailTerm: 'leaderEpoch',
+    bareDetail: roleText.short.cluster(leader),
   };
 }
 
