@@ -189,7 +189,7 @@ const EVENT_CLASSES: Readonly<Record<DisplayEvent['type'], EventClass>> = {
   TransactionCommitted: ['transactions', 'headline', 0, 'listed'],
   TransactionAborted: ['transactions', 'headline', 0, 'listed'],
   RecordsConsumed: ['clients', 'quiet', 0],
-  ReadReplicaChanged: ['clients', 'line', 0],
+  ReadReplicaChanged: ['clients', 'line', 0, 'listed'],
   PositionReset: ['clients', 'line', 0, 'stop', 'noFlowMarker'],
   FetchFailed: ['clients', 'quiet', 0],
   MetadataUpdated: ['clients', 'quiet', 0],
@@ -234,7 +234,9 @@ export function isStop(entry: Classified): boolean {
 
 /** Returns whether an event is shown to the user. */
 export function isNotable(entry: Classified): boolean {
-  return isStop(entry) || hasTag(entry, 'listed');
+  // No client reports an abort that the coordinator decides by itself.
+  const isAbort = 'state' in entry.event && entry.event.state === 'PrepareAbort';
+  return isStop(entry) || hasTag(entry, 'listed') || isAbort;
 }
 
 export function isFault(entry: Classified): boolean {

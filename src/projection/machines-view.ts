@@ -198,6 +198,8 @@ export interface LostAcknowledgmentView {
   readonly offset: Offset;
   readonly recordCount: number;
   readonly atUs: InstantUs;
+  /** The records that were stored again. The closed connection makes the producer retry its other batches too. */
+  readonly duplicateCount: number;
   /** The acknowledgment of the retry. It has the same offset if the broker recognized the duplicate. */
   readonly retry: { readonly offset: Offset; readonly atUs: InstantUs } | null;
 }

@@ -1,6 +1,6 @@
 import type { RequestFaultTrace } from '../../engine/machine/request-fault.ts';
 import type { Templates } from './format.ts';
-import { say, span } from './sentence.ts';
+import { DETAIL, say, span } from './sentence.ts';
 
 function outcome({ action, delayMs, error }: RequestFaultTrace): string {
   if (error !== null) return `rejected with ${error}`;
@@ -22,7 +22,7 @@ export function faultsInEnglish(nameOf: (host: string) => string): Pick<Template
         ? `response from ${nameOf(peer)} to ${nameOf(host)}`
         : `request from ${nameOf(host)} to ${nameOf(peer)}`;
       return action.startsWith('drop')
-        ? say`The ${api} ${message} was ${span('out', 'lost')}. The connection closed, so ${nameOf(host)} cannot know whether the request was handled.`
+        ? say`The ${api} ${message} was ${span('out', 'lost')}.${DETAIL} The connection closed, so ${nameOf(host)} cannot know whether the request was handled.`
         : say`The ${api} ${message} is ${span('out', outcome(event))}.`;
     },
   };

@@ -1,7 +1,7 @@
 import type { RequestFaultTrace } from '../../engine/machine/request-fault.ts';
 import type { Templates } from './format.ts';
 import { koreanSentence } from './particles.ts';
-import { span } from './sentence.ts';
+import { DETAIL, span } from './sentence.ts';
 
 function outcome({ action, delayMs, error }: RequestFaultTrace): string {
   if (error !== null) return `${error} 오류로 거부`;
@@ -20,7 +20,7 @@ export function faultsInKorean(nameOf: (host: string) => string): Pick<Templates
       const { api, action, peer } = event;
       const [from, to, noun] = action.endsWith('Response') ? [peer, host, '응답'] : [host, peer, '요청'];
       return action.startsWith('drop')
-        ? koreanSentence`${nameOf(from)}(이)가 ${nameOf(to)}에 보낸 ${api} ${noun}(이)가 ${span('out', '유실')}되었습니다. 연결이 끊겨 ${nameOf(host)}(은)는 요청이 처리되었는지 알 수 없습니다.`
+        ? koreanSentence`${nameOf(from)}(이)가 ${nameOf(to)}에 보낸 ${api} ${noun}(이)가 ${span('out', '유실')}되었습니다.${DETAIL} 연결이 끊겨 ${nameOf(host)}(은)는 요청이 처리되었는지 알 수 없습니다.`
         : koreanSentence`${nameOf(from)}(이)가 ${nameOf(to)}에 보낸 ${api} ${noun}(이)가 ${span('out', outcome(event))}됩니다.`;
     },
   };

@@ -1,6 +1,6 @@
 import type { MemberTrace } from '../../engine/client/trace.ts';
 import { koreanSentence } from './particles.ts';
-import { span } from './sentence.ts';
+import { DETAIL, span } from './sentence.ts';
 import type { Templates } from './format.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 
@@ -31,7 +31,7 @@ export const membersInKorean = (
   },
   PartitionsRevoked: (event) => koreanSentence`${event.client}(이)가 ${partitions(event.partitions)}(을)를 내놓습니다.`,
   PartitionsLost: (event) =>
-    koreanSentence`${event.client}(이)가 ${partitions(event.partitions)}(을)를 ${span('out', '잃었습니다')}. 그룹에서 빠져 있던 사이에 다른 멤버가 읽었을 수 있습니다.`,
+    koreanSentence`${event.client}(이)가 ${partitions(event.partitions)}(을)를 ${span('out', '잃었습니다')}.${DETAIL} 그룹에서 빠져 있던 사이에 다른 멤버가 읽었을 수 있습니다.`,
   GenerationLost: (event) =>
     koreanSentence`${event.client}(은)는 그룹 ${event.group}의 세대 ${event.generation}에서 ${span('out', '더는 멤버가 아닙니다')}(${event.error}). 다시 참여해야 합니다.`,
   GroupLeft: (event) =>

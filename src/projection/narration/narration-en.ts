@@ -3,7 +3,7 @@ import { consumersInEnglish } from './consumers-en.ts';
 import { membersInEnglish } from './members-en.ts';
 import { coordinatorsInEnglish } from './coordinators-en.ts';
 import { groupsInEnglish } from './groups-en.ts';
-import { say, span, type Span } from './sentence.ts';
+import { DETAIL, say, span, type Span } from './sentence.ts';
 import {
   MAX_NAMED_ITEMS,
   byteSize,
@@ -89,26 +89,26 @@ const STRATEGIES = {
 export const english = (servers: Servers): Templates => ({
   ZoneFailed: ({ rack, action }) =>
     action === 'powerOff'
-      ? say`Zone ${rack} ${span('out', 'lost power')}. All of its machines are down.`
-      : say`Zone ${rack} is ${span('out', 'isolated')}. Its machines reach only each other.`,
+      ? say`Zone ${rack} ${span('out', 'lost power')}.${DETAIL} All of its machines are down.`
+      : say`Zone ${rack} is ${span('out', 'isolated')}.${DETAIL} Its machines reach only each other.`,
   ZoneRestored: ({ rack, action }) =>
     action === 'start' ? say`The machines of zone ${rack} are starting.` : say`Zone ${rack} is connected again.`,
   SiteReloaded: (event) =>
-    say`The whole cluster ${span('out', 'lost power')}. ${event.lostBytes === 0 ? 'All written data was already on disk' : span('out', `${byteSize(event.lostBytes)} of unflushed data was lost`)}. Every machine is restarting from its disk.`,
+    say`The whole cluster ${span('out', 'lost power')}.${DETAIL} ${event.lostBytes === 0 ? 'All written data was already on disk' : span('out', `${byteSize(event.lostBytes)} of unflushed data was lost`)}. Every machine is restarting from its disk.`,
   ProcessStarting: (_, host) => say`${Machine(servers, host)} is starting.`,
   ProcessStarted: (_, host) => say`The process on ${machine(servers, host)} is running.`,
   ProcessKilled: (_, host) =>
-    say`${Machine(servers, host)} was ${span('out', 'killed')} (SIGKILL). ${isServer(servers, host) ? 'Its sockets closed; its writes are still in the page cache.' : 'It had no chance to finish its work.'}`,
+    say`${Machine(servers, host)} was ${span('out', 'killed')} (SIGKILL).${DETAIL} ${isServer(servers, host) ? 'Its sockets closed; its writes are still in the page cache.' : 'It had no chance to finish its work.'}`,
   ProcessStopping: (_, host) => say`${Machine(servers, host)} is shutting down (SIGTERM).`,
   ProcessExited: (event, host) =>
     say`${Machine(servers, host)} exited with code ${event.code}${event.reason === '' ? '' : `: ${event.reason}`}.`,
   ProcessPaused: (_, host) =>
-    say`${Machine(servers, host)} was ${span('out', 'paused')} (SIGSTOP). Its sockets stay open.`,
+    say`${Machine(servers, host)} was ${span('out', 'paused')} (SIGSTOP).${DETAIL} Its sockets stay open.`,
   ProcessResumed: (event, host) =>
     say`${Machine(servers, host)} resumed (SIGCONT) with ${event.waitingInputs === 0 ? 'no network messages' : pluralize(event.waitingInputs, 'network message')} queued.`,
   PoweredOff: (event, host) =>
     event.lostBytes === 0
-      ? say`${Machine(servers, host)} ${span('out', 'lost power')}.${isServer(servers, host) ? ' All its data was already on disk.' : ''}`
+      ? say`${Machine(servers, host)} ${span('out', 'lost power')}.${DETAIL}${isServer(servers, host) ? ' All its data was already on disk.' : ''}`
       : say`${Machine(servers, host)} ${span('out', 'lost power')}; ${span('out', byteSize(event.lostBytes))} of unflushed data in its page cache was lost.`,
   PoweredOn: (_, host) => say`${Machine(servers, host)} powered on.`,
   MachineRetired: (_, host) => say`${Machine(servers, host)} was removed.`,
@@ -142,7 +142,7 @@ export const english = (servers: Servers): Templates => ({
   PageCorrupted: (event, host) =>
     say`A bit of ${event.path} ${span('out', 'flipped')} on the disk of ${machine(servers, host)} (page ${event.page}, byte ${event.position}).`,
   LogDirFailed: (event) =>
-    say`Broker ${event.brokerId} took its log directory ${event.dir} ${span('out', 'offline')}: ${event.error}.${event.partitions.length === 0 ? '' : ` Affected replicas: ${event.partitions.join(', ')}.`}`,
+    say`Broker ${event.brokerId} took its log directory ${event.dir} ${span('out', 'offline')}: ${event.error}.${DETAIL}${event.partitions.length === 0 ? '' : ` Affected replicas: ${event.partitions.join(', ')}.`}`,
   DiskFailed: (event, host) =>
     say`The disk of ${machine(servers, host)} ${span('out', 'failed')} at ${event.path}: ${event.error}.`,
 
@@ -179,7 +179,7 @@ export const english = (servers: Servers): Templates => ({
   RecordsAppended: (event) =>
     say`Broker ${event.brokerId} appended ${offsetRange(event.baseOffset, event.logEndOffset)} to ${partitionName(event)}.`,
   SegmentsDeleted: (event) =>
-    say`Broker ${event.brokerId} deleted ${pluralize(event.baseOffsets.length, 'segment')} of ${partitionName(event)}, ${DELETION_REASONS[event.reason]}. The log start offset is now ${event.logStartOffset}.`,
+    say`Broker ${event.brokerId} deleted ${pluralize(event.baseOffsets.length, 'segment')} of ${partitionName(event)}, ${DELETION_REASONS[event.reason]}.${DETAIL} The log start offset is now ${event.logStartOffset}.`,
   LogStartOffsetIncremented: (event) =>
     say`On broker ${event.brokerId}, the log start offset of ${partitionName(event)} moved to ${event.logStartOffset}, ${event.reason === 'clientRecordDeletion' ? 'at a client’s request' : 'to match the leader'}.`,
   LogCleaningStarted: (event) =>
@@ -187,7 +187,7 @@ export const english = (servers: Servers): Templates => ({
   LogCleaned: (event) =>
     say`The log cleaner on broker ${event.brokerId} kept ${event.kept} of ${pluralize(event.records, 'record')} in ${partitionName(event)}, the latest for each key${event.tombstones === 0 ? '' : `, including ${pluralize(event.tombstones, 'tombstone')}`}: ${byteSize(event.bytesBefore)} in ${pluralize(event.segments.length, 'segment')} became ${byteSize(event.bytesAfter)} in ${event.cleanedSegments.length}.`,
   LogUncleanable: (event) =>
-    say`The log cleaner on broker ${event.brokerId} found a batch in ${partitionName(event)} that ${span('out', 'cannot be read')}. It will skip this log until the broker restarts.`,
+    say`The log cleaner on broker ${event.brokerId} found a batch in ${partitionName(event)} that ${span('out', 'cannot be read')}.${DETAIL} It will skip this log until the broker restarts.`,
   LogCleaningAborted: (event) =>
     say`The log cleaner on broker ${event.brokerId} stopped compacting ${partitionName(event)} because the log changed.`,
   SegmentRolled: (event) =>
@@ -251,17 +251,17 @@ export const english = (servers: Servers): Templates => ({
   PartitionsAdded: (event) =>
     say`Topic ${span('strong', event.topic)} was expanded by ${pluralize(event.partitionCount, 'partition')}.`,
   TopicDeletionQueued: (event) =>
-    say`Topic ${span('strong', event.topic)} is marked for ${span('out', 'deletion')}. The controller will start when all its replicas are reachable.`,
+    say`Topic ${span('strong', event.topic)} is marked for ${span('out', 'deletion')}.${DETAIL} The controller will start when all its replicas are reachable.`,
   TopicDeletionHalted: (event) =>
     say`The deletion of topic ${span('strong', event.topic)} ${span('out', 'is waiting')} ${event.waitsFor.length === 0 ? 'for a reassignment to finish' : `for ${brokers(event.waitsFor)}`}.`,
   TopicDeleted: (event) =>
-    say`Topic ${span('strong', event.topic)} was ${span('out', 'deleted')} ${isKRaft(servers) ? 'from the metadata. Each broker removes its replicas when it replays the record' : 'from every replica and from ZooKeeper'}.`,
+    say`Topic ${span('strong', event.topic)} was ${span('out', 'deleted')} from ${isKRaft(servers) ? 'the metadata' : 'every replica and from ZooKeeper'}.${DETAIL}${isKRaft(servers) ? ' Each broker removes its replicas when it replays the record.' : ''}`,
   ReassignmentStarted: (event) =>
     event.adding.length + event.removing.length === 0
-      ? say`The controller is cancelling the reassignment of ${partitionName(event)}. Its replicas return to [${span('strong', idList(event.replicas, 'none'))}].`
-      : say`The controller is reassigning ${partitionName(event)}${event.adding.length === 0 ? '' : `, ${brokers(event.adding)} ${event.adding.length === 1 ? 'is being added' : 'are being added'}`}${event.removing.length === 0 ? '' : `, ${brokers(event.removing)} ${event.removing.length === 1 ? 'is being removed' : 'are being removed'}`}. Until it finishes, the replicas are [${span('strong', idList(event.replicas, 'none'))}].`,
+      ? say`The controller is cancelling the reassignment of ${partitionName(event)}.${DETAIL} Its replicas return to [${span('strong', idList(event.replicas, 'none'))}].`
+      : say`The controller is reassigning ${partitionName(event)}${event.adding.length === 0 ? '' : `, ${brokers(event.adding)} ${event.adding.length === 1 ? 'is being added' : 'are being added'}`}${event.removing.length === 0 ? '' : `, ${brokers(event.removing)} ${event.removing.length === 1 ? 'is being removed' : 'are being removed'}`}.${DETAIL} Until it finishes, the replicas are [${span('strong', idList(event.replicas, 'none'))}].`,
   ReassignmentCompleted: (event) =>
-    say`The reassignment of ${partitionName(event)} finished. Its replicas are [${span('isr', idList(event.replicas, 'none'))}].`,
+    say`The reassignment of ${partitionName(event)} finished.${DETAIL} Its replicas are [${span('isr', idList(event.replicas, 'none'))}].`,
 
   ZooKeeperLooking: (event) => say`zk${event.server} started leader election round ${event.round}.`,
   ZooKeeperVoted: (event) => say`zk${event.server} voted for zk${event.forServer} in round ${event.round}.`,
@@ -271,9 +271,9 @@ export const english = (servers: Servers): Templates => ({
       : say`${span('control', `zk${event.server}`)} became the ZooKeeper leader in epoch ${event.epoch}, with ${event.followers.length === 0 ? 'no followers' : event.followers.map((id) => `zk${id}`).join(', ')}.`,
   ZooKeeperFollowing: (event) => say`zk${event.server} is following zk${event.leader} in epoch ${event.epoch}.`,
   ZooKeeperQuorumLost: (event) =>
-    say`zk${event.server} ${span('out', 'left the quorum')} and stopped serving clients. ZooKeeper needs a majority of its servers to be connected.`,
+    say`zk${event.server} ${span('out', 'left the quorum')} and stopped serving clients.${DETAIL} ZooKeeper needs a majority of its servers to be connected.`,
   ZooKeeperDiskRefused: (event) =>
-    say`The disk of zk${event.server} ${span('out', 'failed a write')} (${event.error}), so it serves no clients until the disk recovers. The other servers continue if they have a quorum.`,
+    say`The disk of zk${event.server} ${span('out', 'failed a write')} (${event.error}), so it serves no clients until the disk recovers.${DETAIL} The other servers continue if they have a quorum.`,
   ZooKeeperTransactionApplied: (event) =>
     say`zk${event.server} applied ${event.kind}${event.path === null ? '' : ` ${event.path}`}.`,
   ZooKeeperSessionCreated: (event) => say`A ZooKeeper session was created with a timeout of ${event.timeoutMs} ms.`,

@@ -4,7 +4,7 @@ import { membersInKorean } from './members-ko.ts';
 import { coordinatorsInKorean } from './coordinators-ko.ts';
 import { groupsInKorean } from './groups-ko.ts';
 import { koreanSentence } from './particles.ts';
-import { span, type Span } from './sentence.ts';
+import { DETAIL, span, type Span } from './sentence.ts';
 import {
   MAX_NAMED_ITEMS,
   byteSize,
@@ -38,7 +38,7 @@ export function leader(id: number): Span {
 }
 
 function epoch(value: number): Span {
-  return span('leader', `에포크 ${value}`);
+  return { ...span('leader', `에포크 ${value}`), term: 'leaderEpoch' };
 }
 
 export function brokers(ids: readonly number[]): string {
@@ -84,29 +84,29 @@ const STRATEGIES = {
 export const korean = (servers: Servers): Templates => ({
   ZoneFailed: ({ rack, action }) =>
     action === 'powerOff'
-      ? koreanSentence`영역 ${rack}의 ${span('out', '전원이 나갔습니다')}. 그 안의 머신이 모두 다운되었습니다.`
-      : koreanSentence`영역 ${rack}(이)가 ${span('out', '격리되었습니다')}. 그 안의 머신끼리만 통신할 수 있습니다.`,
+      ? koreanSentence`영역 ${rack}의 ${span('out', '전원이 나갔습니다')}.${DETAIL} 그 안의 머신이 모두 다운되었습니다.`
+      : koreanSentence`영역 ${rack}(이)가 ${span('out', '격리되었습니다')}.${DETAIL} 그 안의 머신끼리만 통신할 수 있습니다.`,
   ZoneRestored: ({ rack, action }) =>
     action === 'start'
       ? koreanSentence`영역 ${rack}의 머신이 시작합니다.`
       : koreanSentence`영역 ${rack}의 연결이 복구되었습니다.`,
   SiteReloaded: (event) =>
-    koreanSentence`${span('out', '클러스터 전체의 전원이 나갔다')} 들어왔습니다. ${event.lostBytes === 0 ? '쓴 내용은 모두 디스크에 있었습니다.' : span('out', `페이지 캐시에만 있던 ${byteSize(event.lostBytes)}는 사라졌습니다.`)} 모든 머신이 디스크에 남은 것으로 다시 시작합니다.`,
+    koreanSentence`${span('out', '클러스터 전체의 전원이 나갔다')} 들어왔습니다.${DETAIL} ${event.lostBytes === 0 ? '쓴 내용은 모두 디스크에 있었습니다.' : span('out', `페이지 캐시에만 있던 ${byteSize(event.lostBytes)}는 사라졌습니다.`)} 모든 머신이 디스크에 남은 것으로 다시 시작합니다.`,
   ProcessStarting: (_, host) => koreanSentence`${machine(servers, host)}(이)가 시작합니다.`,
   ProcessStarted: (_, host) => koreanSentence`${machine(servers, host)}의 프로세스가 돌기 시작했습니다.`,
   ProcessKilled: (_, host) =>
-    koreanSentence`${machine(servers, host)}(이)가 ${span('out', '강제 종료')}되었습니다(SIGKILL). ${isServer(servers, host) ? '소켓은 닫히고, 쓴 내용은 페이지 캐시에 남습니다.' : '하던 작업을 마무리할 기회가 없었습니다.'}`,
+    koreanSentence`${machine(servers, host)}(이)가 ${span('out', '강제 종료')}되었습니다(SIGKILL).${DETAIL} ${isServer(servers, host) ? '소켓은 닫히고, 쓴 내용은 페이지 캐시에 남습니다.' : '하던 작업을 마무리할 기회가 없었습니다.'}`,
   ProcessStopping: (_, host) => koreanSentence`${machine(servers, host)}에 종료를 요청했습니다(SIGTERM).`,
   ProcessExited: (event, host) =>
     koreanSentence`${machine(servers, host)}의 프로세스가 코드 ${event.code}(으)로 끝났습니다${event.reason === '' ? '' : `: ${event.reason}`}.`,
   ProcessPaused: (_, host) =>
-    koreanSentence`${machine(servers, host)}(이)가 ${span('out', '일시 정지되었습니다')}(SIGSTOP). 소켓은 열린 채 버퍼가 차오릅니다.`,
+    koreanSentence`${machine(servers, host)}(이)가 ${span('out', '일시 정지되었습니다')}(SIGSTOP).${DETAIL} 소켓은 열린 채 버퍼가 차오릅니다.`,
   ProcessResumed: (event, host) =>
-    koreanSentence`${machine(servers, host)}(이)가 다시 움직입니다(SIGCONT). ${event.waitingInputs === 0 ? '기다리던 메시지는 없습니다' : `메시지 ${event.waitingInputs}개가 기다리고 있었습니다`}.`,
+    koreanSentence`${machine(servers, host)}(이)가 다시 움직입니다(SIGCONT).${DETAIL} ${event.waitingInputs === 0 ? '기다리던 메시지는 없습니다' : `메시지 ${event.waitingInputs}개가 기다리고 있었습니다`}.`,
   PoweredOff: (event, host) =>
     event.lostBytes === 0
-      ? koreanSentence`${machine(servers, host)}의 ${span('out', '전원이 꺼졌습니다')}.${isServer(servers, host) ? ' 쓴 내용은 모두 디스크에 있었습니다.' : ''}`
-      : koreanSentence`${machine(servers, host)}의 ${span('out', '전원이 꺼졌습니다')}. 페이지 캐시에만 있던 ${span('out', byteSize(event.lostBytes))}(이)가 사라졌습니다.`,
+      ? koreanSentence`${machine(servers, host)}의 ${span('out', '전원이 꺼졌습니다')}.${DETAIL}${isServer(servers, host) ? ' 쓴 내용은 모두 디스크에 있었습니다.' : ''}`
+      : koreanSentence`${machine(servers, host)}의 ${span('out', '전원이 꺼졌습니다')}.${DETAIL} 페이지 캐시에만 있던 ${span('out', byteSize(event.lostBytes))}(이)가 사라졌습니다.`,
   PoweredOn: (_, host) => koreanSentence`${machine(servers, host)}에 전원이 들어왔습니다.`,
   MachineRetired: (_, host) => koreanSentence`${machine(servers, host)}(을)를 완전히 없앴습니다.`,
   LinkCut: (event, host) =>
@@ -114,7 +114,7 @@ export const korean = (servers: Servers): Templates => ({
   LinkHealed: (event, host) =>
     koreanSentence`${machine(servers, host)}에서 ${machine(servers, event.to)}(으)로 가는 네트워크 연결이 복구되었습니다.`,
   LinksCut: (event, host) =>
-    koreanSentence`${machine(servers, host)}(과)와 ${peers(servers, event.peers)} 사이의 네트워크 연결이 모두 ${span('out', '끊겼습니다')}. 서로 통신하지 못합니다.`,
+    koreanSentence`${machine(servers, host)}(과)와 ${peers(servers, event.peers)} 사이의 네트워크 연결이 모두 ${span('out', '끊겼습니다')}.${DETAIL} 서로 통신하지 못합니다.`,
   LinksHealed: (event, host) =>
     koreanSentence`${machine(servers, host)}(과)와 ${peers(servers, event.peers)} 사이의 네트워크 연결이 복구되었습니다.`,
   LinkChanged: (event, host) =>
@@ -123,11 +123,11 @@ export const korean = (servers: Servers): Templates => ({
     koreanSentence`${machine(servers, host)}(이)가 ${machine(servers, event.peer)}(과)와의 연결을 잃었습니다(${event.reason}).`,
   DiskFilled: (event, host) =>
     event.freeBytes === 0
-      ? koreanSentence`${machine(servers, host)}의 디스크가 ${span('out', '가득 찼습니다')}. 다음 쓰기는 ENOSPC를 받습니다.`
+      ? koreanSentence`${machine(servers, host)}의 디스크가 ${span('out', '가득 찼습니다')}.${DETAIL} 다음 쓰기는 ENOSPC를 받습니다.`
       : koreanSentence`${machine(servers, host)}의 디스크에 ${span('out', byteSize(event.freeBytes))}만 남았습니다.`,
   DiskFreed: (_, host) => koreanSentence`${machine(servers, host)}의 디스크에 다시 자리가 생겼습니다.`,
   DiskBroken: (event, host) =>
-    koreanSentence`${machine(servers, host)}의 디스크${under(event.dir)}가 ${span('out', '고장')} 났습니다. 모든 접근이 EIO를 받습니다.`,
+    koreanSentence`${machine(servers, host)}의 디스크${under(event.dir)}가 ${span('out', '고장')} 났습니다.${DETAIL} 모든 접근이 EIO를 받습니다.`,
   DiskReplaced: (_, host) =>
     koreanSentence`${machine(servers, host)}의 디스크가 ${span('out', '빈 디스크')}로 교체되었습니다.`,
   DiskHealed: (event, host) => koreanSentence`${machine(servers, host)}의 디스크${under(event.dir)}가 다시 동작합니다.`,
@@ -138,7 +138,7 @@ export const korean = (servers: Servers): Templates => ({
   PageCorrupted: (event, host) =>
     koreanSentence`${machine(servers, host)}의 디스크에서 ${event.path}의 비트 하나가 ${span('out', '뒤집혔습니다')}(페이지 ${event.page}, 바이트 ${event.position}).`,
   LogDirFailed: (event) =>
-    koreanSentence`브로커 ${event.brokerId}(이)가 로그 디렉터리 ${event.dir}(을)를 ${span('out', '오프라인')}으로 돌립니다: ${event.error}.${event.partitions.length === 0 ? '' : ` 함께 멈춘 파티션: ${event.partitions.join(', ')}.`}`,
+    koreanSentence`브로커 ${event.brokerId}(이)가 로그 디렉터리 ${event.dir}(을)를 ${span('out', '오프라인')}으로 돌립니다: ${event.error}.${DETAIL}${event.partitions.length === 0 ? '' : ` 함께 멈춘 파티션: ${event.partitions.join(', ')}.`}`,
   DiskFailed: (event, host) =>
     koreanSentence`${machine(servers, host)}의 디스크에서 ${event.path} 작업이 ${span('out', '실패')}했습니다: ${event.error}.`,
 
@@ -151,7 +151,7 @@ export const korean = (servers: Servers): Templates => ({
   ZooKeeperSessionLost: (event) =>
     event.state === 'expired'
       ? koreanSentence`브로커 ${event.brokerId}(이)가 자기 주키퍼 세션이 ${span('out', '만료')}된 것을 알았습니다.`
-      : koreanSentence`브로커 ${event.brokerId}(과)와 주키퍼의 연결이 ${span('out', '끊겼습니다')}. 다시 연결을 시도합니다.`,
+      : koreanSentence`브로커 ${event.brokerId}(과)와 주키퍼의 연결이 ${span('out', '끊겼습니다')}.${DETAIL} 다시 연결을 시도합니다.`,
   ZooKeeperSessionBack: (event) =>
     event.state === 'established'
       ? koreanSentence`브로커 ${event.brokerId}(이)가 새 주키퍼 세션을 얻었습니다.`
@@ -175,7 +175,7 @@ export const korean = (servers: Servers): Templates => ({
   RecordsAppended: (event) =>
     koreanSentence`브로커 ${event.brokerId}(이)가 ${partitionName(event)}에 ${offsetRange(event.baseOffset, event.logEndOffset)}(을)를 덧붙입니다.`,
   SegmentsDeleted: (event) =>
-    koreanSentence`브로커 ${event.brokerId}(이)가 ${DELETION_REASONS[event.reason]} ${partitionName(event)}의 세그먼트 ${event.baseOffsets.length}개를 지웁니다. 로그는 이제 ${event.logStartOffset}에서 시작합니다.`,
+    koreanSentence`브로커 ${event.brokerId}(이)가 ${DELETION_REASONS[event.reason]} ${partitionName(event)}의 세그먼트 ${event.baseOffsets.length}개를 지웁니다.${DETAIL} 로그는 이제 ${event.logStartOffset}에서 시작합니다.`,
   LogStartOffsetIncremented: (event) =>
     koreanSentence`${event.reason === 'clientRecordDeletion' ? '클라이언트의 요청으로' : '리더의 로그를 따라'} 브로커 ${event.brokerId}에서 ${partitionName(event)}의 로그가 이제 ${event.logStartOffset}에서 시작합니다.`,
   LogCleaningStarted: (event) =>
@@ -194,8 +194,8 @@ export const korean = (servers: Servers): Templates => ({
       : koreanSentence`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 하이워터마크가 ${span('water', event.highWatermark)}까지 오른 것을 리더에게서 들었습니다.`,
   LogTruncated: (event) =>
     event.reason !== 'outOfRange' && event.to < event.from
-      ? koreanSentence`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 로그를 잘라 오프셋 ${span('out', offsetRange(event.to, event.from))}의 레코드를 ${span('out', '버립니다')}. ${TRUNCATION_REASONS[event.reason]}.`
-      : koreanSentence`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 로그를 ${event.from}에서 ${span('out', event.to)}(으)로 ${span('out', '잘라 냅니다')}. ${TRUNCATION_REASONS[event.reason]}.`,
+      ? koreanSentence`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 로그를 잘라 오프셋 ${span('out', offsetRange(event.to, event.from))}의 레코드를 ${span('out', '버립니다')}.${DETAIL} ${TRUNCATION_REASONS[event.reason]}.`
+      : koreanSentence`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 로그를 ${event.from}에서 ${span('out', event.to)}(으)로 ${span('out', '잘라 냅니다')}.${DETAIL} ${TRUNCATION_REASONS[event.reason]}.`,
   IsrChangeRequested: (event) =>
     event.change === 'shrink'
       ? koreanSentence`브로커 ${event.brokerId}(이)가 ${partitionName(event)}의 ISR에서 ${brokers(event.replicas)}(을)를 빼 달라고 컨트롤러에 요청합니다.`
@@ -254,33 +254,33 @@ export const korean = (servers: Servers): Templates => ({
   PartitionsAdded: (event) =>
     koreanSentence`토픽 ${span('strong', event.topic)}에 파티션이 ${event.partitionCount}개 늘었습니다.`,
   TopicDeletionQueued: (event) =>
-    koreanSentence`토픽 ${span('strong', event.topic)}(을)를 ${span('out', '삭제')}하기로 했습니다. 모든 복제본에 닿을 수 있을 때 컨트롤러가 시작합니다.`,
+    koreanSentence`토픽 ${span('strong', event.topic)}(을)를 ${span('out', '삭제')}하기로 했습니다.${DETAIL} 모든 복제본에 닿을 수 있을 때 컨트롤러가 시작합니다.`,
   TopicDeletionHalted: (event) =>
     event.waitsFor.length === 0
       ? koreanSentence`토픽 ${span('strong', event.topic)}의 삭제는 재할당이 끝날 때까지 ${span('out', '기다립니다')}.`
       : koreanSentence`토픽 ${span('strong', event.topic)}의 삭제는 ${brokers(event.waitsFor)}(을)를 ${span('out', '기다립니다')}.`,
   TopicDeleted: (event) =>
-    koreanSentence`토픽 ${span('strong', event.topic)}(이)가 ${span('out', '사라졌습니다')}. ${isKRaft(servers) ? '각 브로커는 이 메타데이터 레코드를 적용할 때 복제본을 지웁니다' : '모든 복제본이 로그를 지웠고 주키퍼에서도 삭제되었습니다'}.`,
+    koreanSentence`토픽 ${span('strong', event.topic)}(이)가 ${span('out', '사라졌습니다')}.${DETAIL} ${isKRaft(servers) ? '각 브로커는 이 메타데이터 레코드를 적용할 때 복제본을 지웁니다' : '모든 복제본이 로그를 지웠고 주키퍼에서도 삭제되었습니다'}.`,
   ReassignmentStarted: (event) =>
     event.adding.length + event.removing.length === 0
-      ? koreanSentence`컨트롤러가 ${partitionName(event)}의 이동을 취소합니다. 복제본은 전처럼 ${span('strong', idList(event.replicas, '없음'))}입니다.`
-      : koreanSentence`컨트롤러가 ${partitionName(event)}(을)를 옮깁니다.${event.adding.length === 0 ? '' : ` 들어오는 쪽: ${brokers(event.adding)}.`}${event.removing.length === 0 ? '' : ` 나가는 쪽: ${brokers(event.removing)}.`} 끝날 때까지 복제본은 ${span('strong', idList(event.replicas, '없음'))}입니다.`,
+      ? koreanSentence`컨트롤러가 ${partitionName(event)}의 이동을 취소합니다.${DETAIL} 복제본은 전처럼 ${span('strong', idList(event.replicas, '없음'))}입니다.`
+      : koreanSentence`컨트롤러가 ${partitionName(event)}(을)를 옮깁니다.${DETAIL}${event.adding.length === 0 ? '' : ` 들어오는 쪽: ${brokers(event.adding)}.`}${event.removing.length === 0 ? '' : ` 나가는 쪽: ${brokers(event.removing)}.`} 끝날 때까지 복제본은 ${span('strong', idList(event.replicas, '없음'))}입니다.`,
   ReassignmentCompleted: (event) =>
-    koreanSentence`${partitionName(event)}의 이동이 끝났습니다. 복제본은 ${span('isr', idList(event.replicas, '없음'))}입니다.`,
+    koreanSentence`${partitionName(event)}의 이동이 끝났습니다.${DETAIL} 복제본은 ${span('isr', idList(event.replicas, '없음'))}입니다.`,
 
   ZooKeeperLooking: (event) => koreanSentence`zk${event.server}(이)가 ${event.round}라운드에서 리더를 찾습니다.`,
   ZooKeeperVoted: (event) =>
     koreanSentence`zk${event.server}(이)가 ${event.round}라운드에서 zk${event.forServer}에 투표합니다.`,
   ZooKeeperLeaderEstablished: (event) =>
     event.epoch === 0
-      ? koreanSentence`${span('control', `zk${event.server}`)}(이)가 혼자 서비스합니다. 데이터를 나눠 가진 다른 서버는 없습니다.`
-      : koreanSentence`${span('control', `zk${event.server}`)}(이)가 에포크 ${event.epoch}에서 앙상블의 리더가 되었습니다. 팔로워는 ${event.followers.length === 0 ? '없습니다' : `${event.followers.map((id) => `zk${id}`).join(', ')}입니다`}.`,
+      ? koreanSentence`${span('control', `zk${event.server}`)}(이)가 혼자 서비스합니다.${DETAIL} 데이터를 나눠 가진 다른 서버는 없습니다.`
+      : koreanSentence`${span('control', `zk${event.server}`)}(이)가 에포크 ${event.epoch}에서 앙상블의 리더가 되었습니다.${DETAIL} 팔로워는 ${event.followers.length === 0 ? '없습니다' : `${event.followers.map((id) => `zk${id}`).join(', ')}입니다`}.`,
   ZooKeeperFollowing: (event) =>
     koreanSentence`zk${event.server}(이)가 에포크 ${event.epoch}에서 ${`zk${event.leader}`}(을)를 따릅니다.`,
   ZooKeeperQuorumLost: (event) =>
-    koreanSentence`zk${event.server}(이)가 ${span('out', '쿼럼에서 빠져')} 요청에 응답하지 않습니다. 주키퍼는 서버 과반수가 서로 이어져 있을 때만 동작합니다.`,
+    koreanSentence`zk${event.server}(이)가 ${span('out', '쿼럼에서 빠져')} 요청에 응답하지 않습니다.${DETAIL} 주키퍼는 서버 과반수가 서로 이어져 있을 때만 동작합니다.`,
   ZooKeeperDiskRefused: (event) =>
-    koreanSentence`zk${event.server}의 디스크가 ${span('out', '쓰기를 거부합니다')}(${event.error}). 디스크가 다시 쓰기를 받을 때까지 이 서버는 아무에게도 답하지 않습니다. 나머지는 과반수인 동안 계속합니다.`,
+    koreanSentence`zk${event.server}의 디스크가 ${span('out', '쓰기를 거부합니다')}(${event.error}).${DETAIL} 디스크가 다시 쓰기를 받을 때까지 이 서버는 아무에게도 답하지 않습니다. 나머지는 과반수인 동안 계속합니다.`,
   ZooKeeperTransactionApplied: (event) =>
     koreanSentence`zk${event.server}(이)가 ${event.kind}${event.path === null ? '' : ` ${event.path}`}(을)를 적용합니다.`,
   ZooKeeperSessionCreated: (event) => koreanSentence`타임아웃이 ${event.timeoutMs}ms인 주키퍼 세션이 시작됩니다.`,

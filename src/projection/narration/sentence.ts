@@ -4,7 +4,14 @@ export type Tone = 'plain' | 'strong' | 'leader' | 'isr' | 'out' | 'stale' | 'co
 export interface Span {
   readonly text: string;
   readonly tone: Tone;
+  /** The glossary term that the whole span stands for, if its text does not spell the term out. */
+  readonly term?: 'leaderEpoch';
+  /** This is set on the first span after the headline. */
+  readonly startsDetail?: true;
 }
+
+/** A template puts this after its first sentence, if Simple shows the rest as the second line. */
+export const DETAIL: Span = { text: '', tone: 'plain', startsDetail: true };
 
 /** One or more sentences, as styled spans. */
 export type Sentence = readonly Span[];
@@ -35,9 +42,9 @@ export function joinPlain(spans: readonly Span[]): Sentence {
   const joined: Span[] = [];
   for (const next of spans) {
     const last = joined[joined.length - 1];
-    if (next.text === '') continue;
-    if (last !== undefined && last.tone === next.tone)
-      joined[joined.length - 1] = { text: last.text + next.text, tone: last.tone };
+    if (next.text === '' && next.startsDetail !== true) continue;
+    if (last !== undefined && last.tone === next.tone && next.startsDetail !== true)
+      joined[joined.length - 1] = { ...last, text: last.text + next.text };
     else joined.push(next);
   }
   return joined;
@@ -46,4 +53,11 @@ export function joinPlain(spans: readonly Span[]): Sentence {
 /** Returns the unstyled text, for terminals and screen readers. */
 export function plainText(sentence: Sentence): string {
   return sentence.map((part) => part.text).join('');
+}
+
+/** Returns the unstyled text before and after `DETAIL`. */
+export function headlineAndDetail(sentence: Sentence): { readonly headline: string; readonly detail: string } {
+  const index = sentence.findIndex(({ startsDetail }) => startsDetail === true);
+  const end = index < 0 ? sentence.length : index;
+  return { headline: plainText(sentence.slice(0, end)), detail: plainText(sentence.slice(end)).trim() };
 }

@@ -3,7 +3,7 @@ import type { Command } from '../../engine/world/command.ts';
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
 import { cut, kill, linkedApis, playWhyRun, sentencesOf, start, stepTypes, stop } from '../../testing/why-helpers.ts';
 import type { WhyRun } from '../../testing/why-run.ts';
-import { headlineOf } from '../../ui/narrator/headline.ts';
+import { headlineOf } from '../story/narration/headline.ts';
 import { narrate } from '../narration/narrate.ts';
 import { plainText } from '../narration/sentence.ts';
 import { formatSubject } from './format-why.ts';

@@ -23,7 +23,7 @@ export interface Action {
  */
 export const ACTION_WEIGHTS: readonly (readonly [RegExp, number])[] = [
   [/^click (Kill|Stop)/, 8],
-  [/^click (Restart|Resume|Run preferred)/, 6],
+  [/^click (Restart|Resume|Run preferred|Next: )/, 6],
   [/^Broker \d+ kill$/, 6],
   [/^Broker \d+ (stop|pause|powerOff|isolate)$/, 10],
   [/^Broker \d+ (tearPages|fillDisk|failDisk|slowDisk|replaceDisk|slow)$/, 3],

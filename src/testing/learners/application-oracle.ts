@@ -53,6 +53,16 @@ export function storedRecords(oracle: Oracle, key: string): ReadonlyMap<number, 
   return records;
 }
 
+/** Counts the values that a topic stores again. Returns null if a partition has no working leader. */
+export function duplicateCountOf(oracle: Oracle, topic: string): number | null {
+  const logs = oracle.image.partitions
+    .filter((row) => row.topic === topic)
+    .map(({ key }) => storedRecords(oracle, key));
+  if (logs.includes(null)) return null;
+  const values = logs.flatMap((log) => [...(log?.values() ?? [])].map(({ value }) => value));
+  return values.length - new Set(values).size;
+}
+
 /** One time that a member processed a record. */
 interface Processing {
   readonly group: string;

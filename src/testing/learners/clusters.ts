@@ -12,6 +12,13 @@ const CLUSTERS = {
   },
   threeZones: inZones(['a', 'b', 'c']),
   twoZones: inZones(['a', 'a', 'b']),
+  closestReplica: {
+    ...inZones(['a', 'b', 'c']),
+    brokerConfigs: {
+      ...defaultCluster.cluster.brokerConfigs,
+      'replica.selector.class': 'org.apache.kafka.common.replica.RackAwareReplicaSelector',
+    },
+  },
   group: {
     topics: [ordersTopic(3)],
     consumers: [

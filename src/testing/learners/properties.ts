@@ -14,6 +14,7 @@ import {
 import { storedRecords, timesProcessed } from './application-oracle.ts';
 import { APPLICATION_STATEMENTS, TOPIC_CARD_STATEMENTS } from './application-statements.ts';
 import { SHARE_CARD_STATEMENTS, SHARE_STATEMENTS } from './share-statements.ts';
+import { STORY_STATEMENTS } from './story-statements.ts';
 
 /** A property that the page broke. Shrinking keeps `property`, while `message` may change. */
 export class PropertyFailure extends Error {
@@ -37,6 +38,7 @@ export const statementCounts = new Map<RegExp, number>(
     ...WHY_STATEMENTS,
     ...APPLICATION_STATEMENTS,
     ...SHARE_STATEMENTS,
+    ...STORY_STATEMENTS,
     ...Object.values(SHARE_CARD_STATEMENTS).flat(),
     ...Object.values(TOPIC_CARD_STATEMENTS).flat(),
   ].map(([pattern]) => [pattern, 0]),
@@ -168,6 +170,7 @@ function checkCells({ names: [, key = ''], cells, text: laneText }: TopicCard, o
 function statementsAreTrue(screen: Screen, subject: Subject): void {
   checkStatements(STATEMENTS, screen.text, subject);
   checkStatements(APPLICATION_STATEMENTS, screen.text, subject);
+  checkStatements(STORY_STATEMENTS, screen.narrator, subject);
   checkStatements(SHARE_STATEMENTS, `${screen.narrator}|${screen.why}`, subject);
   for (const { names, text } of screen.topicCards) {
     const [kind = '', name = '', groupId = ''] = names;

@@ -4,7 +4,7 @@ import { formatFact, formatSubject } from '../../projection/why/format-why.ts';
 import { notices } from '../../ui/components/notices.ts';
 import type { LearnerPage } from './learner-page.test-support.tsx';
 import type { DetailLevel } from '../../app/store/playground-store.ts';
-import { narratedPartition } from '../../ui/narrator/narrated-partition.ts';
+import { narratedPartition } from '../../ui/narrator/narration-input.ts';
 
 /** What a learner sees. In its texts, `|` separates labels. */
 export interface Screen {

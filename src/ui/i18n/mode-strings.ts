@@ -1,11 +1,12 @@
 import type { ClusterMode } from '../../engine/world/scenario.ts';
+import type { ControlPlaneStrings } from '../../projection/story/narration/report.ts';
 import type { QuorumServerView } from '../../projection/view.ts';
 
 /** What is wrong with a broker's ZooKeeper session, or with its heartbeats to the KRaft controller. */
 export type SessionFault = 'expired' | 'cut' | 'cutExpired' | 'lost' | 'none' | 'connecting';
 
 /** The strings that differ between KRaft and ZooKeeper. */
-export interface ModeStrings {
+export interface ModeStrings extends ControlPlaneStrings {
   /** What Highwater models in this mode. */
   readonly source: string;
   /** The name of all quorum servers together. */
@@ -21,10 +22,6 @@ export interface ModeStrings {
   readonly showMetadata: string;
   readonly showMetadataHint: string;
   readonly electWithoutQuorum: string;
-  /** The narrator's sentences. */
-  readonly awaitsExpiry: (brokerId: number, successor: string) => string;
-  readonly noElection: string;
-  readonly noQuorum: string;
   readonly noQuorumStatus: string;
   readonly legacy: Readonly<Record<'title' | 'note' | 'replay', string>>;
 }

@@ -1,5 +1,6 @@
-import { situationEn } from './situation-en.ts';
-import { applicationEn } from './application-en.ts';
+import { situationEn } from '../../projection/story/narration/situation-en.ts';
+import { stepsEn } from '../../projection/story/narration/steps-en.ts';
+import { applicationEn } from '../../projection/story/narration/application-en.ts';
 
 /** English strings for the narrator, the event log and the stage's screen reader text. */
 export const narratorEn = {
@@ -9,12 +10,24 @@ export const narratorEn = {
     headline: 'See how Apache Kafka works, then break it',
     detail: 'A working model of a Kafka cluster runs in this tab. Send a message, then kill the leader.',
   },
-  killLeader: 'Kill the leader',
   startCourse: 'Start the course',
   courseFailed: 'The course could not be loaded. Check your connection and try again.',
   electPreferred: 'Run preferred leader election',
+  experiments: {
+    restoreZone: (rack: string) => `Next: restore zone ${rack}`,
+    restartBroker: (id: string) => `Next: restart broker ${id}`,
+    restartClient: (host: string) => `Next: restart ${host}`,
+    killLeader: () => 'Kill the leader',
+    stopConsumer: () => 'Next: stop the consumer',
+    loseAcknowledgment: () => 'Next: lose an acknowledgment',
+    addPartition: () => 'Next: add a partition',
+    addConsumer: () => 'Next: add a consumer',
+    killConsumer: (host: string) => `Next: kill ${host}`,
+    slowConsumer: (host: string) => `Next: slow ${host} down`,
+  },
   application: applicationEn,
   situation: situationEn,
+  steps: stepsEn,
   /** The line break applies where space is short. */
   passedOver: (count: number) => `${count} more\n${count === 1 ? 'event' : 'events'}`,
   passedOverHint: 'Open the event log',

@@ -1,7 +1,8 @@
 import { withParticle } from '../../projection/narration/particles.ts';
 import type { Dictionary } from './en.ts';
-import { situationKo } from './situation-ko.ts';
-import { applicationKo } from './application-ko.ts';
+import { situationKo } from '../../projection/story/narration/situation-ko.ts';
+import { stepsKo } from '../../projection/story/narration/steps-ko.ts';
+import { applicationKo } from '../../projection/story/narration/application-ko.ts';
 
 export const narratorKo: Dictionary['narrator'] = {
   label: '해설',
@@ -10,12 +11,24 @@ export const narratorKo: Dictionary['narrator'] = {
     headline: '아파치 카프카의 동작을 보고, 직접 깨뜨려 보세요',
     detail: '이 탭에서 카프카 클러스터 모델이 실행 중입니다. 메시지를 보낸 다음 리더를 강제 종료해 보세요.',
   },
-  killLeader: '리더 강제 종료',
   startCourse: '강좌 시작',
   courseFailed: '강좌를 불러오지 못했습니다. 연결을 확인하고 다시 시도하세요.',
   electPreferred: '선호 리더 선출 실행',
+  experiments: {
+    restoreZone: (rack) => `다음: 영역 ${rack} 복구`,
+    restartBroker: (id) => `다음: 브로커 ${id} 재시작`,
+    restartClient: (host) => `다음: ${host} 재시작`,
+    killLeader: () => '리더 강제 종료',
+    stopConsumer: () => '다음: 컨슈머 종료',
+    loseAcknowledgment: () => '다음: ack 유실시키기',
+    addPartition: () => '다음: 파티션 추가',
+    addConsumer: () => '다음: 컨슈머 추가',
+    killConsumer: (host) => `다음: ${host} 강제 종료`,
+    slowConsumer: (host) => `다음: ${host} 느리게`,
+  },
   application: applicationKo,
   situation: situationKo,
+  steps: stepsKo,
   passedOver: (count) => `이벤트\n${count}건 더`,
   passedOverHint: '보기: 읽는 동안 지나간 일입니다',
   logSubject: '종류',

@@ -15,9 +15,4 @@ export const zonesEn = {
   traffic: 'Cross-zone traffic',
   trafficHint: 'The record batches that crossed zones, averaged over five seconds. Request headers are not counted.',
   kinds: { replication: 'Replication', producers: 'Producers', consumers: 'Consumers' },
-  report: {
-    isOff: (rack: string) => `Zone ${rack} is powered off.`,
-    isIsolated: (rack: string) => `Zone ${rack} is isolated.`,
-    stillAvailable: (key: string) => `${key} still takes writes.`,
-  },
 };

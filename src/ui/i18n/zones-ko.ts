@@ -16,9 +16,4 @@ export const zonesKo: typeof zonesEn = {
   traffic: '영역 간 트래픽',
   trafficHint: '영역을 넘은 레코드 배치의 5초 평균입니다. 요청 헤더는 세지 않습니다.',
   kinds: { replication: '복제', producers: '프로듀서', consumers: '컨슈머' },
-  report: {
-    isOff: (rack) => `영역 ${rack}의 전원이 꺼져 있습니다.`,
-    isIsolated: (rack) => `영역 ${rack}의 네트워크가 격리되어 있습니다.`,
-    stillAvailable: (key) => `${key}에는 여전히 쓸 수 있습니다.`,
-  },
 };

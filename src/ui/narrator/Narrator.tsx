@@ -1,19 +1,19 @@
-import { Fragment, useLayoutEffect, useMemo, type ReactNode } from 'react';
-import type { Report } from './describe-situation.ts';
+import { useLayoutEffect, useMemo, type ReactNode } from 'react';
+import type { ReportText } from '../../projection/story/narration/report.ts';
 import { span, plainText, type Sentence, type Tone, say } from '../../projection/narration/sentence.ts';
 import { showPanel } from '../../app/store/panels.ts';
-import { isSimple, isDefaultCluster, showsPartitions } from '../../app/store/selectors.ts';
+import { showsPartitions } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { usePreservedFocus } from '../interactions/use-preserved-focus.ts';
 import { markTerms } from '../glossary/mark-terms.ts';
 import { Marked } from '../glossary/Prose.tsx';
 import type { TermId } from '../i18n/terms.ts';
-import { letterCount } from './narration-state.ts';
-import { useReport, type NarratorReport } from './use-report.ts';
+import { letterCount, sentenceOf } from './narration-state.ts';
+import { useNarration } from './use-narration.ts';
+import { useReport } from './use-report.ts';
 import { NarratorButtons } from './NarratorButtons.tsx';
 import { NoWrapNames } from '../components/NoWrapNames.tsx';
-import { isFault } from '../../projection/event-classes.ts';
-import type { PlaygroundState } from '../../app/store/playground-store.ts';
+import { progressOf } from './suggestion.ts';
 
 const TONES: Readonly<Record<Tone, string | undefined>> = {
   plain: undefined,
@@ -26,19 +26,12 @@ const TONES: Readonly<Record<Tone, string | undefined>> = {
   water: 'var(--surf)',
 };
 
-/** An epoch in the leader colour is a leader epoch. */
-const EPOCH = /^(?:epoch|에포크) \d+$/;
-
 /** Renders a coloured sentence. Its terms show definitions but are not tab stops, because there are many sentences. */
 export function NarratedSentence({ sentence }: { readonly sentence: Sentence }) {
   const language = usePlayground((state) => state.preferences.language);
   const marked = useMemo(() => {
     const seen = new Set<TermId>();
-    return sentence.map(({ tone, text }) =>
-      tone === 'leader' && EPOCH.test(text)
-        ? [{ text, term: 'leaderEpoch' } as const]
-        : markTerms(language, text, seen),
-    );
+    return sentence.map(({ text, term }) => (term === undefined ? markTerms(language, text, seen) : [{ text, term }]));
   }, [language, sentence]);
   return (
     <>
@@ -89,78 +82,95 @@ function SkippedEvents({ count }: { readonly count: number }) {
 interface NarratorProps {
   /** Shows only the sentence, on one line in both levels. */
   readonly isEmbedded?: boolean;
-  /** Opens the first lesson from the welcome headline. */
+  /** Opens the first lesson. */
   readonly onStartCourse?: () => void;
   readonly children?: ReactNode;
 }
 
-/**
- * Reports what matters most now, as a headline in Simple and as one line in Detailed. It is also the live region for
- * screen readers.
- */
-export function Narrator({ isEmbedded = false, onStartCourse, children }: NarratorProps) {
+/** Reports what matters most now, as a headline in Simple and as one line in Detailed. */
+export function Narrator(props: NarratorProps) {
+  const level = usePlayground((state) => state.uiState.level);
+  if (level === 'detailed') return <DetailedNarrator {...props} />;
+  return props.isEmbedded === true ? <EmbeddedNarrator /> : <SimpleNarrator {...props} />;
+}
+
+/** A longer headline gets a smaller font. */
+const MAX_LARGE_LETTERS = 88;
+
+/** Screen readers announce only the headline, so that they read one sentence for each event. */
+function SimpleNarrator({ onStartCourse, children }: NarratorProps) {
   const strings = useStrings().narrator;
-  const isLarge = usePlayground(isSimple) && !isEmbedded;
-  const isWelcome = usePlayground((state) => isDefaultCluster(state) && !hasChangedCluster(state)) && isLarge;
-  const events = usePlayground((state) => state.view.events);
-  const showsWelcome = useMemo(() => isWelcome && !events.some(isFault), [isWelcome, events]);
-  const report = useReport(isLarge ? 'simple' : 'detailed');
+  const report = useReport(null);
+  const progress = usePlayground(progressOf);
+  // A message has its own story, after which the welcome returns.
+  const showsWelcome = progress === 'untouched' || (progress === 'sent' && report.priority === 'background');
   const welcome = usePlayground(showsPartitions) ? strings.application.welcome : strings.welcome;
-  const text = showsWelcome ? welcome : report.event === null ? report : splitEvent(report.event, report);
-  const line = report.event === null ? `${report.headline} ${report.detail}` : plainText(report.event);
+  const { headline, detail } = showsWelcome ? welcome : report;
   return (
-    <div className={isLarge ? (showsWelcome ? 'narrator large welcome' : 'narrator large') : 'narrator'}>
-      <div
-        className={!isLarge && letterCount(line) > MAX_PHONE_LETTERS ? 'narrator-line long' : 'narrator-line'}
-        role="status"
-        aria-live="polite"
-        aria-label={strings.label}
-        title={isLarge ? undefined : line}
-      >
-        {/* Remount for each sentence to avoid layout shift. */}
-        <Fragment key={isLarge ? text.headline + text.detail : line}>
-          {isLarge ? (
-            <Headline {...text} />
-          ) : (
-            <NarratedSentence sentence={report.event ?? say`${span('strong', report.headline)} ${report.detail}`} />
+    <div className={showsWelcome ? 'narrator large welcome' : 'narrator large'}>
+      <div className="narrator-line">
+        {/* The keys remount each sentence, which avoids layout shift. */}
+        <div role="status" aria-label={strings.label}>
+          {headline === '' ? null : (
+            <h1 key={headline} className={letterCount(headline) > MAX_LARGE_LETTERS ? 'long' : undefined}>
+              <NoWrapNames text={headline} />
+            </h1>
           )}
-        </Fragment>
+        </div>{' '}
+        <p key={headline + detail}>
+          <NarratedSentence sentence={[span('plain', detail)]} />
+        </p>
       </div>
-      {!isLarge && report.skipped > 0 ? <SkippedEvents count={report.skipped} /> : null}
       {children}
-      {isEmbedded ? null : <NarratorButtons onStartCourse={showsWelcome ? onStartCourse : undefined} report={report} />}
+      <NarratorButtons report={report} isWelcome={showsWelcome} onStartCourse={onStartCourse} />
     </div>
   );
 }
 
-/** Returns whether the user has done more than send messages, up to the displayed time. */
-function hasChangedCluster({ time, view }: PlaygroundState): boolean {
-  return time.userCommands.some(({ type, atUs }) => type !== 'produce' && atUs <= view.nowUs);
+function EmbeddedNarrator() {
+  return (
+    <div className="narrator">
+      <Line sentence={sentenceOfReport(useReport(null))} />
+    </div>
+  );
 }
 
-/** Uses an event's first sentence as the headline, and the rest of it or else the situation as the second line. */
-function splitEvent(event: Sentence, situation: NarratorReport): Report {
-  const [headline = '', ...rest] = plainText(event).split(/(?<=\.) /);
-  if (situation.isBlocked) return { headline, detail: situation.headline };
-  return { headline, detail: rest.length === 0 ? situation.headline : rest.join(' ') };
+function DetailedNarrator({ isEmbedded = false, children }: NarratorProps) {
+  const language = usePlayground((state) => state.preferences.language);
+  const servers = usePlayground((state) => state.view.run.servers);
+  const narration = useNarration();
+  const report = useReport(narration.entry);
+  const hasEvent = report.priority === 'event' || report.priority === 'action';
+  return (
+    <div className="narrator">
+      <Line sentence={hasEvent ? sentenceOf(servers, language, narration) : sentenceOfReport(report)} />
+      {hasEvent && narration.skipped > 0 ? <SkippedEvents count={narration.skipped} /> : null}
+      {children}
+      {isEmbedded ? null : <NarratorButtons report={report} />}
+    </div>
+  );
+}
+
+function sentenceOfReport({ headline, detail }: ReportText): Sentence {
+  return say`${span('strong', headline)} ${detail}`;
 }
 
 /** On a phone, a longer line gets a smaller font and a fourth row. */
 const MAX_PHONE_LETTERS = 135;
 
-/** A longer headline gets a smaller font. */
-const MAX_LARGE_LETTERS = 88;
-
-function Headline({ headline, detail }: Report) {
-  if (headline === '') return null;
+function Line({ sentence }: { readonly sentence: Sentence }) {
+  const { label } = useStrings().narrator;
+  const text = plainText(sentence);
   return (
-    <>
-      <h1 className={letterCount(headline) > MAX_LARGE_LETTERS ? 'long' : undefined}>
-        <NoWrapNames text={headline} />
-      </h1>{' '}
-      <p>
-        <NarratedSentence sentence={[span('plain', detail)]} />
-      </p>
-    </>
+    <div
+      className={letterCount(text) > MAX_PHONE_LETTERS ? 'narrator-line long' : 'narrator-line'}
+      role="status"
+      aria-live="polite"
+      aria-label={label}
+      title={text}
+    >
+      {/* Remount for each sentence to avoid layout shift. */}
+      <NarratedSentence key={text} sentence={sentence} />
+    </div>
   );
 }

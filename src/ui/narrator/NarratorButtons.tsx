@@ -1,29 +1,38 @@
 import { useRef, type MouseEvent } from 'react';
-import { showsPartitions } from '../../app/store/selectors.ts';
+import { useShallow } from 'zustand/react/shallow';
+import { isDefaultCluster } from '../../app/store/selectors.ts';
 import type { Command } from '../../engine/world/command.ts';
+import { offersPreferredElection } from '../../projection/story/narration/situation.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { sendCommands } from '../menus/use-send.ts';
-import { offersPreferredElection } from './situation.ts';
-import type { NarratorReport } from './use-report.ts';
-import { narratedPartition } from './narrated-partition.ts';
+import { narratedPartition } from './narration-input.ts';
+import { commandOf, progressOf, suggestionOf } from './suggestion.ts';
+import type { ShownReport } from './use-report.ts';
 
 interface NarratorButtonsProps {
-  /** Set while the welcome headline is shown. */
-  readonly onStartCourse: (() => void) | undefined;
-  readonly report: Pick<NarratorReport, 'canExplain' | 'explain'>;
+  readonly report: ShownReport;
+  readonly isWelcome?: boolean;
+  /** Set in Simple, where the cluster of a first visit offers the course. */
+  readonly onStartCourse?: (() => void) | undefined;
 }
 
-/** The suggested next action, if there is one, and Why? or the start of the course. */
-export function NarratorButtons({ onStartCourse, report }: NarratorButtonsProps) {
+/** The one suggested next action, if there is one, the start of the course, and Why?. */
+export function NarratorButtons({ report, isWelcome = false, onStartCourse }: NarratorButtonsProps) {
   const { playground } = usePage();
   const strings = useStrings().narrator;
-  const isWelcome = onStartCourse !== undefined;
   const last = useRef<HTMLButtonElement>(null);
   const partition = usePlayground(narratedPartition);
-  const offersKill = !usePlayground(showsPartitions) && isWelcome;
-  const leader = usePlayground(({ view }) => view.brokers.find(({ brokerId }) => brokerId === partition?.leader)?.host);
   const canElect = usePlayground(({ view }) => partition !== null && offersPreferredElection(view, partition));
+  const offersCourse = usePlayground(isDefaultCluster) && onStartCourse !== undefined && !isWelcome;
+  const hasOutcome = report.role === 'outcome' || report.role === 'state';
+  const suggestion = usePlayground(
+    useShallow((state) => {
+      // Kill the leader stays while a first message travels, because killing the leader then is worth seeing.
+      const isInvited = state.uiState.stageView === 'replicas' && progressOf(state) !== 'changed';
+      return !canElect && (hasOutcome || isInvited) ? suggestionOf(state) : null;
+    }),
+  );
   const send = (event: MouseEvent, command: Command): void => {
     // The pressed button disappears, so keyboard focus moves to the one that stays.
     if (event.detail === 0) last.current?.focus();
@@ -31,19 +40,17 @@ export function NarratorButtons({ onStartCourse, report }: NarratorButtonsProps)
   };
   return (
     <div className="narrator-buttons">
-      {offersKill ? (
+      {suggestion === null ? null : (
         <button
+          key={suggestion.kind}
           type="button"
-          className="btn kill-leader"
-          disabled={leader === undefined}
-          onClick={(event) =>
-            leader === undefined ? undefined : send(event, { type: 'killProcess', machine: leader })
-          }
+          className={suggestion.kind === 'killLeader' ? 'btn kill-leader' : 'btn next-experiment'}
+          onClick={(event) => send(event, commandOf(suggestion, playground.store.getState()))}
         >
-          <Icon name="power" size={15} />
-          {strings.killLeader}
+          <Icon name={suggestion.kind === 'killLeader' ? 'power' : 'flag'} size={15} />
+          {strings.experiments[suggestion.kind](suggestion.subject)}
         </button>
-      ) : null}
+      )}
       {canElect && partition !== null ? (
         <button
           type="button"
@@ -61,12 +68,18 @@ export function NarratorButtons({ onStartCourse, report }: NarratorButtonsProps)
           {strings.electPreferred}
         </button>
       ) : null}
+      {offersCourse ? (
+        <button type="button" className="btn course-offer" title={strings.startCourse} onClick={onStartCourse}>
+          <Icon name="book" size={14} />
+          <span>{strings.startCourse}</span>
+        </button>
+      ) : null}
       <button
         ref={last}
         type="button"
         className={isWelcome ? 'btn start-course' : 'btn why-button'}
         disabled={!isWelcome && !report.canExplain}
-        onClick={() => (isWelcome ? onStartCourse() : report.explain())}
+        onClick={() => (isWelcome ? onStartCourse?.() : report.explain())}
       >
         <Icon name={isWelcome ? 'book' : 'search'} size={14} />
         {isWelcome ? strings.startCourse : strings.why}

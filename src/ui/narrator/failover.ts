@@ -2,7 +2,7 @@ import { partitionOf } from '../../projection/narration/event-subject.ts';
 import type { LostLeader } from '../../projection/narration/for-focus.ts';
 import { registeredBroker } from '../../projection/narration/format.ts';
 import type { EventView } from '../../projection/view.ts';
-import { isAlike } from './headline.ts';
+import { isAlike } from '../../projection/story/narration/headline.ts';
 import type { NarratorInput } from './select-event.ts';
 import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 import { diagnosisOf } from '../../projection/diagnosis/diagnose.ts';

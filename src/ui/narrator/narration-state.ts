@@ -9,7 +9,7 @@ import { importanceOf, narrate } from '../../projection/narration/narrate.ts';
 import { plainText, type Sentence } from '../../projection/narration/sentence.ts';
 import type { EventView } from '../../projection/view.ts';
 import { isTransient, leaderFirst, lostLeaderOf, nextKeyEvent } from './failover.ts';
-import { isAlike } from './headline.ts';
+import { isAlike } from '../../projection/story/narration/headline.ts';
 import { isCommandResult, selectNarratedEvent, type NarratorInput } from './select-event.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
 import type { Language } from '../../engine/kernel/language.ts';

@@ -1,49 +1,42 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import type { Sentence } from '../../projection/narration/sentence.ts';
+import { isSimple, isTimeAdvancing } from '../../app/store/selectors.ts';
+import type { Report } from '../../projection/story/narration/report.ts';
+import { selectReport } from '../../projection/story/narration/select-report.ts';
+import type { EventView } from '../../projection/view.ts';
 import { usePage, usePlayground, useStrings, useModeStrings } from '../context/playground-context.tsx';
-import { currentReport } from './current-report.ts';
-import type { Report } from './describe-situation.ts';
-import { sentenceOf } from './narration-state.ts';
-import { useNarration } from './use-narration.ts';
+import { narrationInputOf } from './narration-input.ts';
 
-/** The narrator's content: the current situation, and an event if one matters more. */
-export interface NarratorReport extends Report {
-  readonly event: Sentence | null;
-  /** The number of events skipped while the previous one was shown. */
-  readonly skipped: number;
-  /** Whether the situation is a wait, which must stay in view beside an event. */
-  readonly isBlocked: boolean;
+export interface ShownReport extends Pick<Report, 'headline' | 'detail' | 'role' | 'priority'> {
   readonly canExplain: boolean;
   explain(): void;
 }
 
-const LOADING = { headline: '', detail: '', hasEvent: false, canExplain: false, isBlocked: false };
+const LOADING = { headline: '', detail: '', role: 'wait', priority: 'background', canExplain: false } as const;
 
-export function useReport(level: 'simple' | 'detailed'): NarratorReport {
+/** Returns the report to show. `entry` is the event whose turn it is in Detailed. */
+export function useReport(entry: EventView | null): ShownReport {
   const { playground } = usePage();
-  const { situation, application } = useStrings().narrator;
+  const { situation, application, steps } = useStrings().narrator;
   const modeStrings = useModeStrings();
-  const strings = useMemo(() => ({ ...situation, ...modeStrings, application }), [situation, modeStrings, application]);
-  const language = usePlayground((state) => state.preferences.language);
-  const servers = usePlayground((state) => state.view.run.servers);
-  const narration = useNarration();
-  const { entry } = narration;
-  // The situation is derived from every view, but the component renders only when its text changes.
-  const current = usePlayground(
+  const strings = useMemo(
+    () => ({ situation: { ...situation, ...modeStrings }, application, steps }),
+    [situation, modeStrings, application, steps],
+  );
+  const reportOn = (state: PlaygroundState): Report =>
+    selectReport({
+      ...narrationInputOf(state),
+      queue: isSimple(state) ? null : { entry, isPlaying: isTimeAdvancing(state) },
+      strings,
+    });
+  // The report is derived from every view, but the component renders only when its text changes.
+  const shown = usePlayground(
     useShallow((state: PlaygroundState) => {
       if (state.phase === 'loading') return LOADING;
-      const { question, ...shown } = currentReport(state, { entry, level, strings });
-      return { ...shown, canExplain: question !== null };
+      const { headline, detail, role, priority, question } = reportOn(state);
+      return { headline, detail, role, priority, canExplain: question !== null };
     }),
   );
-  const { hasEvent, ...report } = current;
-  return {
-    ...report,
-    event: hasEvent ? sentenceOf(servers, language, narration) : null,
-    skipped: hasEvent ? narration.skipped : 0,
-    explain: () =>
-      playground.requestExplanation(currentReport(playground.store.getState(), { entry, level, strings }).question),
-  };
+  return { ...shown, explain: () => playground.requestExplanation(reportOn(playground.store.getState()).question) };
 }

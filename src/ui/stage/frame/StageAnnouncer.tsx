@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { leadingReplica, replicaRows, isServing } from '../../../projection/leading-replica.ts';
 import { idList } from '../../../projection/narration/format.ts';
 import type { BrokerView, PartitionView } from '../../../projection/view.ts';
-import { focusPartition, isTimeAdvancing } from '../../../app/store/selectors.ts';
+import { focusPartition, isSimple, isTimeAdvancing } from '../../../app/store/selectors.ts';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { useSampled } from '../../context/use-sampled.ts';
 import type { Dictionary } from '../../i18n/en.ts';
@@ -27,8 +27,15 @@ export function StageAnnouncer() {
     partition === null ? '' : describeHighWatermark(partition, brokers, strings),
     isAdvancing ? WATERMARK_INTERVAL_MS : LEADERSHIP_INTERVAL_MS,
   );
+  // In Simple the headline announces the same changes.
+  const isNarrated = usePlayground(isSimple);
   return (
-    <div className="sr-only" role="status" aria-label={strings.narrator.stageLabel}>
+    <div
+      className="sr-only"
+      role="status"
+      aria-live={isNarrated ? 'off' : 'polite'}
+      aria-label={strings.narrator.stageLabel}
+    >
       <p>{who}</p>
       <p>{watermark}</p>
     </div>

@@ -1,8 +1,7 @@
-import { zonesEn } from './zones-en.ts';
-import { listWithAnd, nounFor } from '../../projection/words-en.ts';
+import { listWithAnd, nounFor } from '../../words-en.ts';
 
 /** Formats ids as `broker 1` or `brokers 1, 2 and 3`. */
-function brokers(ids: readonly number[], noun = 'broker'): string {
+export function brokers(ids: readonly number[], noun = 'broker'): string {
   return `${nounFor(ids.length, noun)} ${listWithAnd(ids)}`;
 }
 
@@ -12,7 +11,12 @@ function are(ids: readonly number[]): string {
 
 /** English strings for the narrator's reports on the current state of a partition. */
 export const situationEn = {
-  zone: zonesEn.report,
+  zone: {
+    isOff: (rack: string) => `Zone ${rack} is powered off.`,
+    isIsolated: (rack: string) => `Zone ${rack} is isolated.`,
+    stillAvailable: (key: string) => `${key} still takes writes.`,
+    noProducer: 'Nothing is written, because no producer is running.',
+  },
   noTopics: 'This cluster has no topics yet.',
   empty: 'No partition has a leader yet.',
   lost: (key: string, count: number) => `${key} lost ${count} acknowledged ${count === 1 ? 'record' : 'records'}.`,
@@ -45,6 +49,7 @@ export const situationEn = {
     'A crashed broker may have lost records, so the controller first hears from each one that was in sync, then elects the last leader.',
   noReplica: 'No replica is available to take over.',
   cutFromController: (id: number) => `The leader, broker ${id}, cannot reach the controller.`,
+  leaderIsolated: (id: number) => `The leader, broker ${id}, is isolated, so new records cannot be committed.`,
   isrFrozen: 'So the leader cannot shrink the ISR.',
   rolledBack: (key: string, count: number) => `${key} lost ${count} committed ${count === 1 ? 'record' : 'records'}.`,
   rolledBackDetail: (before: number, after: number) =>

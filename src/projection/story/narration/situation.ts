@@ -1,19 +1,19 @@
-import { partitionOf } from '../../projection/narration/event-subject.ts';
-import type { BrokerView, ElectionEvent, EventView, PartitionView, View } from '../../projection/view.ts';
-import type { WhyQuestion } from '../../projection/why/why-view.ts';
-import { isIntervention, hasTag, isFault } from '../../projection/event-classes.ts';
-import { isDown } from '../../projection/leading-replica.ts';
+import { partitionOf } from '../../narration/event-subject.ts';
+import type { BrokerView, ElectionEvent, EventView, PartitionView, View } from '../../view.ts';
+import type { WhyQuestion } from '../../why/why-view.ts';
+import { isFault } from '../../event-classes.ts';
+import { isDown } from '../../leading-replica.ts';
 import {
   diagnosisOf,
   replicationFactorOf,
   type Availability,
   type Outage,
   deletionOf,
-} from '../../projection/diagnosis/diagnose.ts';
-import { canCatchUp } from '../../projection/diagnosis/repair.ts';
-import { brokerById, replicaOn } from '../../projection/lookup.ts';
-import { committedOffsetOf, highWatermarkOf } from '../../projection/committed.ts';
-import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
+} from '../../diagnosis/diagnose.ts';
+import { canCatchUp } from '../../diagnosis/repair.ts';
+import { brokerHost } from '../../../engine/metadata/hosts.ts';
+import { brokerById, isCut, replicaOn } from '../../lookup.ts';
+import { committedOffsetOf, highWatermarkOf } from '../../committed.ts';
 
 /** The most important thing that is true now about the focused partition. It is derived from the view, so it is never stale. */
 export type Situation =
@@ -45,16 +45,20 @@ export type Situation =
       readonly key: string;
       readonly brokerIds: readonly number[];
       readonly areDown: boolean;
+      /** Whether the fault is the leader's, because it is cut from these followers, and from the controller or the other zones. */
+      readonly isLeaderIsolated: boolean;
       readonly leader: number;
       readonly isrBlockedBy: Availability['isrBlockedBy'];
     }
-  | { readonly kind: 'catchingUp' | 'rejoined' | 'notifying'; readonly key: string; readonly brokerId: number }
+  | { readonly kind: 'notifying'; readonly key: string; readonly brokerId: number }
+  | { readonly kind: 'catchingUp' | 'rejoined'; readonly key: string; readonly brokerId: number; readonly atUs: number }
   | {
       readonly kind: 'elected';
       readonly key: string;
       readonly brokerId: number;
       readonly strategy: ElectionEvent['strategy'];
       readonly hasLoss: boolean;
+      readonly atUs: number;
     }
   | { readonly kind: 'belowMinIsr'; readonly key: string; readonly inSync: number; readonly wanted: number }
   | {
@@ -97,7 +101,8 @@ export interface SituationInput {
   readonly partition: PartitionView | null;
   /** Earlier elections and ISR changes are no longer news. */
   readonly oldestUs: number;
-  readonly isPlaying: boolean;
+  /** Whether to omit a divergence that the follower is about to truncate. */
+  readonly hidesBriefDivergence: boolean;
 }
 
 /** A loss outranks everything else for this long. */
@@ -134,6 +139,10 @@ export function situationOf(input: SituationInput): Situation {
       brokerIds,
       isrBlockedBy,
       areDown: downAmong(view, brokerIds).length === brokerIds.length,
+      isLeaderIsolated:
+        (isrBlockedBy === 'controllerLink' ||
+          view.zones.some(({ isIsolated, hosts }) => isIsolated && hosts.includes(brokerHost(leader)))) &&
+        brokerIds.every((id) => isCut(view.links, brokerHost(id), brokerHost(leader))),
     };
   if (isrBlockedBy === 'quorum' && diagnosis.kind !== 'belowMinIsr') return { kind: 'noQuorum' };
   const urgent = divergence ?? catchingUp(view, partition);
@@ -178,7 +187,7 @@ function leaderDown(view: View, { key, leader, isr, replicas, elr = [] }: Partit
   };
 }
 
-function divergenceOf({ view, isPlaying }: SituationInput, { key }: PartitionView): Divergence | null {
+function divergenceOf({ view, hidesBriefDivergence }: SituationInput, { key }: PartitionView): Divergence | null {
   for (const { brokerId, process, processSinceUs, replicas } of view.brokers) {
     const offset = replicas.find((replica) => replica.key === key)?.divergedFrom ?? null;
     if (offset === null || (process !== 'running' && process !== 'starting')) continue;
@@ -187,7 +196,7 @@ function divergenceOf({ view, isPlaying }: SituationInput, { key }: PartitionVie
     );
     const isSettled =
       process === 'running' && view.nowUs - Math.max(processSinceUs, election?.atUs ?? 0) > TRUNCATION_US;
-    if (isSettled || !isPlaying) return { kind: 'diverged', key, brokerId, offset };
+    if (isSettled || !hidesBriefDivergence) return { kind: 'diverged', key, brokerId, offset };
   }
   return null;
 }
@@ -202,14 +211,16 @@ function catchingUp(view: View, partition: PartitionView): Situation | null {
       (process === 'starting' || (process === 'running' && view.nowUs - processSinceUs < CATCH_UP_US)) &&
       canCatchUp(partition, view, brokerId),
   );
-  return broker === undefined ? null : { kind: 'catchingUp', key, brokerId: broker.brokerId };
+  return broker === undefined
+    ? null
+    : { kind: 'catchingUp', key, brokerId: broker.brokerId, atUs: broker.processSinceUs };
 }
 
 /** Returns the partition's latest election or ISR expansion, if it is recent and nothing has changed since. */
 function recentChange({ view, oldestUs }: SituationInput, { key, leader, isr }: PartitionView): Situation | null {
   // The metadata changes shortly before the controller reports the event and notifies the leader.
   const joining = isr.find((id) => replicaOn(brokerById(view, leader), key)?.isr.includes(id) === false);
-  if (joining !== undefined) return { kind: 'rejoined', key, brokerId: joining };
+  if (joining !== undefined) return { kind: 'rejoined', key, brokerId: joining, atUs: view.nowUs };
   const last = view.events.findLast(
     (entry) => entry.atUs < oldestUs || (isPartitionChange(entry) && partitionOf(entry) === key),
   );
@@ -222,12 +233,15 @@ function recentChange({ view, oldestUs }: SituationInput, { key, leader, isr }: 
       brokerId: event.leader,
       strategy: event.strategy,
       hasLoss: view.lostRecordCount > 0,
+      atUs: last.atUs,
     };
   const added = event.type === 'IsrChanged' ? event.isr.find((id) => !event.previousIsr.includes(id)) : undefined;
-  return added === undefined || !isr.includes(added) ? null : { kind: 'rejoined', key, brokerId: added };
+  return added === undefined || !isr.includes(added)
+    ? null
+    : { kind: 'rejoined', key, brokerId: added, atUs: last.atUs };
 }
 
-function isPartitionChange({ event }: EventView): boolean {
+export function isPartitionChange({ event }: EventView): boolean {
   return event.type === 'LeaderElected' || event.type === 'IsrChanged';
 }
 
@@ -249,36 +263,6 @@ export function offersPreferredElection(view: View, partition: PartitionView): b
   return diagnosis.kind === 'unavailable'
     ? diagnosis.awaits === 'preferredElection'
     : waitingPreferredLeader(view, partition) !== null;
-}
-
-/** Returns whether the narrator reports the situation instead of the given event. */
-export function outranksEvent(
-  situation: Situation,
-  entry: EventView,
-  level: 'simple' | 'detailed',
-  servers: Servers,
-): boolean {
-  if (situation.kind === 'lost' && situation.isRecent)
-    return (
-      !isIntervention(entry) ||
-      entry.atUs <= situation.atUs ||
-      (situation.divergence !== null && entry.event.type === 'ProcessStarting')
-    );
-  if (situation.kind === 'rolledBack') return !isIntervention(entry) || entry.atUs <= situation.atUs;
-  if (situation.kind === 'diverged') return !isIntervention(entry) || entry.event.type === 'ProcessStarting';
-  // A new partition's first leader is part of the setup, and the situation names it too.
-  if (entry.event.type === 'LeaderElected' && entry.event.strategy === 'newPartition') return true;
-  if (level === 'detailed' || situation.kind === 'empty') return false;
-  const { type } = entry.event;
-  const isOnBroker = brokerIdOf(servers, entry.host) !== null;
-  // No situation describes a failover of the KRaft controller.
-  if (type === 'ControllerActivated' && situation.kind !== 'leaderDown' && situation.kind !== 'waiting') return false;
-  if (situation.kind === 'healthy' || situation.kind === 'lost')
-    return isPartitionChange(entry) || type.startsWith('Broker');
-  if (['leaderDown', 'notifying', 'waiting', 'catchingUp'].includes(situation.kind))
-    return !isIntervention(entry) || (type.startsWith('Process') && isOnBroker);
-  if (situation.kind === 'elected' || situation.kind === 'rejoined') return !isIntervention(entry);
-  return hasTag(entry, 'failover');
 }
 
 /** Returns the question that Why? asks about a situation. */

@@ -1,14 +1,18 @@
-import { withParticle } from '../../projection/narration/particles.ts';
-import type { Dictionary } from './en.ts';
-import { zonesKo } from './zones-ko.ts';
+import { withParticle } from '../../narration/particles.ts';
+import type { situationEn } from './situation-en.ts';
 
 /** Formats ids as `브로커 1, 2`, followed by the correct form of a particle. */
-function brokers(ids: number | readonly number[], particle = ''): string {
+export function brokers(ids: number | readonly number[], particle = ''): string {
   return withParticle(`브로커 ${[ids].flat().join(', ')}`, particle);
 }
 
-export const situationKo: Dictionary['narrator']['situation'] = {
-  zone: zonesKo.report,
+export const situationKo: typeof situationEn = {
+  zone: {
+    isOff: (rack) => `영역 ${rack}의 전원이 꺼져 있습니다.`,
+    isIsolated: (rack) => `영역 ${rack}의 네트워크가 격리되어 있습니다.`,
+    stillAvailable: (key) => `${key}에는 여전히 쓸 수 있습니다.`,
+    noProducer: '실행 중인 프로듀서가 없어 새로 기록되는 레코드는 없습니다.',
+  },
   noTopics: '이 클러스터에는 아직 토픽이 없습니다.',
   empty: '아직 리더가 있는 파티션이 없습니다.',
   lost: (key, count) => `${key}에서 ack를 받은 레코드 ${count}개가 유실되었습니다.`,
@@ -40,6 +44,7 @@ export const situationKo: Dictionary['narrator']['situation'] = {
     '비정상 종료한 브로커는 레코드를 잃었을 수 있어, 컨트롤러는 동기화되어 있던 브로커를 모두 확인한 뒤 마지막 리더를 선출합니다.',
   noReplica: '리더를 맡을 수 있는 복제본이 없습니다.',
   cutFromController: (id) => `리더인 ${brokers(id, '(이)가')} 컨트롤러에 연결할 수 없습니다.`,
+  leaderIsolated: (id) => `리더인 ${brokers(id, '(이)가')} 격리되어 새 레코드를 커밋할 수 없습니다.`,
   isrFrozen: '그래서 리더가 ISR을 줄일 수 없습니다.',
   rolledBack: (key, count) => `${key}에서 커밋된 레코드 ${count}개가 유실되었습니다.`,
   rolledBackDetail: (before, after) =>

@@ -1,7 +1,7 @@
-import { partitionOf } from '../../projection/narration/event-subject.ts';
-import { importanceOf } from '../../projection/narration/narrate.ts';
-import { isrChange } from '../../projection/narration/format.ts';
-import type { EventView } from '../../projection/view.ts';
+import { partitionOf } from '../../narration/event-subject.ts';
+import { importanceOf } from '../../narration/narrate.ts';
+import { isrChange } from '../../narration/format.ts';
+import type { EventView } from '../../view.ts';
 
 /** Events within this virtual time count as simultaneous. */
 const SIMULTANEOUS_US = 60_000;
@@ -51,7 +51,7 @@ function hasPartitionChange(events: readonly EventView[], index: number): boolea
 }
 
 /** Returns whether a disconnect was caused by a quorum loss, which is narrated instead. */
-function isAftermath(events: readonly EventView[], index: number): boolean {
+export function isAftermath(events: readonly EventView[], index: number): boolean {
   const entry = events[index];
   if (entry?.event.type !== 'ZooKeeperSessionLost' || entry.event.state !== 'disconnected') return false;
   for (let i = index - 1; i >= 0; i--) {
@@ -67,7 +67,7 @@ function isAftermath(events: readonly EventView[], index: number): boolean {
  * Returns whether an event is only a consequence of a reported failure, such as a supervisor restart or a failed
  * consumer's exit.
  */
-function followsFailure(events: readonly EventView[], index: number): boolean {
+export function followsFailure(events: readonly EventView[], index: number): boolean {
   const entry = events[index];
   if (entry?.event.type !== 'ProcessStarting' && entry?.event.type !== 'ProcessExited') return false;
   for (let i = index - 1; i >= 0; i--) {

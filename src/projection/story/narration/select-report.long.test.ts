@@ -1,16 +1,17 @@
 import { expect, test } from 'vitest';
-import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
-import type { Command } from '../../engine/world/command.ts';
-import type { ClusterSpec } from '../../engine/world/scenario.ts';
-import { plainText } from '../../projection/narration/sentence.ts';
-import { formatFact, formatSubject } from '../../projection/why/format-why.ts';
-import { applicationScenario, billingConsumer } from '../../testing/application-run.ts';
-import { createWhyRun, type WhyRun } from '../../testing/why-run.ts';
-import { applicationEn } from '../i18n/application-en.ts';
-import { applicationKo } from '../i18n/application-ko.ts';
-import { selectApplicationReport, topicsAround } from './select-application-report.ts';
-import { shareConsumerSpec } from '../../scenario/format/building-blocks.ts';
-import { topicSectionsOf } from '../../projection/lanes/topic-sections.ts';
+import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
+import type { Command } from '../../../engine/world/command.ts';
+import type { ClusterSpec } from '../../../engine/world/scenario.ts';
+import { plainText } from '../../narration/sentence.ts';
+import { formatFact, formatSubject } from '../../why/format-why.ts';
+import { applicationScenario, billingConsumer } from '../../../testing/application-run.ts';
+import { createWhyRun, type WhyRun } from '../../../testing/why-run.ts';
+import type { Language } from '../../../engine/kernel/language.ts';
+import type { StoryView } from '../story-view.ts';
+import { reportOn } from './narration.test-support.ts';
+import type { Report } from './report.ts';
+import { shareConsumerSpec } from '../../../scenario/format/building-blocks.ts';
+import { topicSectionsOf } from '../../lanes/topic-sections.ts';
 
 const machine = 'consumer-1';
 const LOSE: Command = { type: 'injectFault', api: 'Produce', action: 'dropResponse' };
@@ -23,30 +24,31 @@ function start(spec: Partial<ConsumerSpec> = {}, parts: Partial<ClusterSpec> = {
   return run;
 }
 
+/** Returns a story that has only its cause. */
+function storyOf({ world }: WhyRun): StoryView {
+  const last = world.commands.at(-1);
+  const cause =
+    last === undefined ? null : { commandId: last.id, atUs: last.atUs, type: last.command.type, host: machine };
+  return { cause, record: null, steps: [], messages: [], busyLinks: [], settleUs: 0 };
+}
+
 /** Issues commands, plays until the headline matches, and returns the report and the answer to its Why?. */
 function reach(run: WhyRun, headline: RegExp, ...commands: readonly Command[]): string {
-  const report = (strings: typeof applicationEn): ReturnType<typeof selectApplicationReport> => {
-    const view = run.view();
-    const userKillsUs = run.world.commands.map(({ atUs }) => atUs);
-    return selectApplicationReport(
-      { view, topics: topicsAround(view, 'orders'), userKillsUs, strings },
-      view.nowUs - 10_000_000,
+  const report = (language: Language): Report =>
+    reportOn(
+      run.view(),
+      { stage: 'partitions', story: storyOf(run), userKillsUs: run.world.commands.map(({ atUs }) => atUs) },
+      language,
     );
-  };
   for (const command of commands) run.issue(command);
   const deadlineUs = run.world.nowUs + 120_000_000;
-  while (!headline.test(report(applicationEn)?.headline ?? '') && run.world.nowUs < deadlineUs)
+  while (!headline.test(report('en').headline) && run.world.nowUs < deadlineUs)
     run.playTo(run.world.nowUs / 1000 + 200);
-  expect(report(applicationEn)?.headline).toMatch(headline);
+  expect(report('en').headline).toMatch(headline);
   const { servers } = run.view().run;
-  const [english = '', korean] = (
-    [
-      ['en', applicationEn],
-      ['ko', applicationKo],
-    ] as const
-  ).map(([language, strings]) => {
-    const shown = report(strings) ?? expect.unreachable();
-    const { subject, steps } = run.ask(shown.question);
+  const [english = '', korean] = (['en', 'ko'] as const).map((language) => {
+    const shown = report(language);
+    const { subject, steps } = run.ask(shown.question ?? expect.unreachable());
     const why = [
       formatSubject(servers, language, subject),
       ...steps.map(({ fact }) => formatFact(servers, language, fact)),
@@ -64,7 +66,7 @@ test.each([
   const run = start({ processingMs: 400, commit });
   expect(
     reach(run, /consumer-2 joined/, { type: 'addConsumer', name: 'consumer-2', config: billingConsumer() }),
-  ).toContain('gives up');
+  ).toContain('next heartbeat');
   expect(reach(run, /consumer-2 is idle/)).toContain('2 members and only 1 partition');
   run.playToEvent('RecordProcessed');
   expect(reach(run, /Partition 0 is still assigned/, { type: 'killProcess', machine })).toContain('session.timeout.ms');

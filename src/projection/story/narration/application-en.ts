@@ -1,6 +1,6 @@
-import { MAX_NAMED_ITEMS } from '../../projection/narration/format.ts';
-import { incidentInEnglish } from '../../projection/narration/incidents-en.ts';
-import { listWithAnd, nounFor, pluralize } from '../../projection/words-en.ts';
+import { MAX_NAMED_ITEMS } from '../../narration/format.ts';
+import { incidentInEnglish } from '../../narration/incidents-en.ts';
+import { listWithAnd, nounFor, pluralize } from '../../words-en.ts';
 
 const NUMBERS = ['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine'];
 
@@ -28,9 +28,14 @@ export const applicationEn = {
     headline: 'See where each record goes, and who reads it',
     detail: 'Add a partition and send a message with a key. Then add a consumer, and kill one.',
   },
-  topic: (topic: string, count: number) => `Topic ${topic} has ${pluralize(count, 'partition')}.`,
-  topicDetail: 'A record’s key decides its partition. In a consumer group, each partition is read by one consumer.',
-  onePartitionDetail: 'Records are appended in order, and reading does not remove them.',
+  onePartition: {
+    headline: 'Records are appended in order, and reading does not remove them.',
+    detail: 'Each consumer keeps its own position in the partition.',
+  },
+  manyPartitions: {
+    headline: 'A record’s key decides its partition.',
+    detail: 'Order holds only within a partition. In a consumer group, each partition is read by one consumer.',
+  },
   unavailable: (numbers: readonly number[]) => `${partitionsAre(numbers)} unavailable.`,
   untilElection: (numbers: readonly number[]) => `${partitionsAre(numbers)} unavailable until a new leader is elected.`,
   share: {
@@ -75,7 +80,20 @@ export const applicationEn = {
     expired: (host: string) => `The session of ${host} expired.`,
   },
   rebalancing: (group: string) => `Group ${group} is rebalancing.`,
+  joining: (host: string, group: string) => `${host} is joining group ${group}.`,
+  joiningDetail: 'It finds the broker that coordinates the group, and asks to become a member.',
+  restarting: (host: string) => `${host} restarts with its new settings.`,
+  restartingDetail: 'It leaves its group and joins again. Records that arrive in the meantime add to the lag.',
+  slow: (host: string, seconds: number) => `${host} needs ${seconds} s for each record, so it lags behind.`,
+  slowDetail: (lag: number) =>
+    `Its lag is ${pluralize(lag, 'record')}. Producers do not wait for it: the records stay in the log until it gets to them.`,
+  readsFollower: (host: string, id: number) => `The leader told ${host} to read from a follower, broker ${id}.`,
+  readsFollowerDetail: 'That replica is in the consumer’s own rack (client.rack). Writes still go to the leader.',
+  aborted: (host: string) => `The transaction of ${host} was aborted.`,
+  abortedAfterKill: 'Its transaction was aborted.',
+  abortedDetail: 'The aborted records stay in the log, but read_committed consumers skip them.',
   rebalancingDetail: {
+    untold: 'The members learn of it in the response to their next heartbeat.',
     first: 'In a rebalance, the partitions are divided among the group’s current members.',
     eager: 'Every member gives up its partitions and rejoins. Then the partitions are divided again.',
     incremental: 'The members keep reading, and give up only the partitions that move.',
@@ -115,11 +133,18 @@ export const applicationEn = {
     `A transaction is open, so the read_committed consumer waits at offset ${offset}.`,
   openTransactionDetail: (host: string, key: string) =>
     `${host} is at the last stable offset of ${key}. The next records are replicated, but wait for a COMMIT or ABORT marker.`,
+  expanding: (topic: string) => `Topic ${topic} is getting more partitions.`,
+  expandedRebalance: (group: string) => `Group ${group} divides the partitions among its members again.`,
   expanded: (topic: string, count: number) => `Topic ${topic} now has ${count} partitions.`,
   expandedDetail: 'Existing records stay where they are, but a key may go to another partition from now on.',
   awaitsMetadata: (hosts: readonly string[]) =>
     `${hosts.length > MAX_NAMED_ITEMS ? `${hosts.length} clients` : listWithAnd(hosts)} will use them all after the next metadata refresh (metadata.max.age.ms).`,
   acks: (host: string, acks: number | 'all') => `${host} now uses acks=${acks}.`,
+  reconfigured: (host: string) => `${host} now uses its new settings.`,
+  idempotence: {
+    on: 'Idempotence is on, so the leader recognizes a retry and stores each record once.',
+    off: 'Idempotence is off, so a retry can store a record twice.',
+  },
   acksDetail: {
     0: 'It does not wait for an acknowledgment, so it never learns that a record was lost.',
     1: 'The leader acknowledges a record before it is replicated, so a leader failure can lose it.',
@@ -136,7 +161,7 @@ export const applicationEn = {
   storedOnceDetail: (partition: number, offset: number) =>
     `The producer is idempotent: the leader recognized the sequence number, and acknowledged offset ${offset} of partition ${partition} again.`,
   storedTwice: (host: string, count: number) =>
-    `${host} retried, and the ${count === 1 ? 'record was' : 'records were'} stored twice.`,
+    `${host} retried, and ${count === 1 ? 'the record was' : `${count} records were`} stored twice.`,
   storedTwiceDetail: (partition: number, first: number, second: number) =>
-    `Without idempotence, a retry looks like a new batch. It was stored at offsets ${first} and ${second} of partition ${partition}.`,
+    `Without idempotence, a retry looks like a new batch. The first one was stored at offsets ${first} and ${second} of partition ${partition}.`,
 };

@@ -1,10 +1,10 @@
-import { isDown } from '../../projection/leading-replica.ts';
-import { latestFailureOf, shareStateAt, type ShareGroupView } from '../../projection/share-groups-view.ts';
-import { classOf, isFault } from '../../projection/event-classes.ts';
-import { isOfTopics, since, type ApplicationContext, type ApplicationReport } from './application-report.ts';
+import { isDown } from '../../leading-replica.ts';
+import { latestFailureOf, shareStateAt, type ShareGroupView } from '../../share-groups-view.ts';
+import { classOf, isFault } from '../../event-classes.ts';
+import { isOfTopics, since, OUTCOME, RESULT, WAIT, type ApplicationContext, type Report } from './report.ts';
 
 /** Returns the reports on the members of share groups, and on deliveries that fail. */
-export function shareReports(context: ApplicationContext): readonly ApplicationReport[] {
+export function shareReports(context: ApplicationContext): readonly Report[] {
   return context.view.shareGroups
     .map((group) => ({ ...group, partitions: group.partitions.filter(({ key }) => isOfTopics(key, context.topics)) }))
     .filter(({ partitions }) => partitions.length > 0)
@@ -14,22 +14,21 @@ export function shareReports(context: ApplicationContext): readonly ApplicationR
 function membership(
   { view, strings }: ApplicationContext,
   { groupId, coordinator, members, partitions }: ShareGroupView,
-): readonly ApplicationReport[] {
+): readonly Report[] {
   const changed = view.events.findLast(
     ({ event }) =>
       (event.type === 'ShareMemberJoined' || event.type === 'ShareMemberRemoved') && event.groupId === groupId,
   );
   if (changed === undefined || coordinator === null) return [];
   const isNew = partitions.every(({ startOffset, records }) => startOffset === null && records.length === 0);
-  const report = {
-    ...since(changed),
-    headline: strings.share.members(groupId, members.length),
-    detail: isNew ? strings.share.newDetail : strings.share.detail,
-  };
-  // Once it is no longer news, every other report takes precedence.
   return [
-    { ...report, kind: 'state', atUs: 0 },
-    { ...report, kind: 'change' },
+    {
+      ...OUTCOME,
+      laterPriority: 'background',
+      ...since(changed),
+      headline: strings.share.members(groupId, members.length),
+      detail: isNew ? strings.share.newDetail : strings.share.detail,
+    },
   ];
 }
 
@@ -37,17 +36,17 @@ function membership(
 function abandonedLocks(
   { view, strings }: ApplicationContext,
   { groupId, partitions }: ShareGroupView,
-): readonly ApplicationReport[] {
+): readonly Report[] {
   return view.consumers
     .filter(({ process }) => process === 'off' || process === 'paused')
     .flatMap((consumer) =>
-      partitions.flatMap(({ key, records }): readonly ApplicationReport[] => {
+      partitions.flatMap(({ key, records }): readonly Report[] => {
         const { host } = consumer;
         const offset = records.find(({ lock }) => lock?.host === host && lock.untilUs !== null)?.from;
         if (offset === undefined) return [];
         return [
           {
-            kind: 'state',
+            ...WAIT,
             atUs:
               view.events.findLast(
                 (entry) => entry.host === host && isFault(entry) && classOf(entry).subject === 'machines',
@@ -64,7 +63,7 @@ function abandonedLocks(
 function latestFailure(
   { view, strings: { share } }: ApplicationContext,
   { groupId, partitions, limits }: ShareGroupView,
-): readonly ApplicationReport[] {
+): readonly Report[] {
   const latest = latestFailureOf(partitions);
   if (latest === undefined || limits === null) return [];
   const { firstOffset: offset, cause, clientId, deliveryCount } = latest.event;
@@ -80,7 +79,7 @@ function latestFailure(
   const details = { acknowledged: share.accepted(now.deliveryCount), archived: share.archivedDetail };
   return [
     {
-      kind: 'outcome',
+      ...RESULT,
       atUs: latest.id.atUs,
       question: { kind: 'processing', groupId, key, offset },
       headline: view.shareGroups.length > 1 ? `${groupId}: ${headline}` : headline,

@@ -1,18 +1,11 @@
-import type { Dictionary } from '../i18n/en.ts';
 import type { LeaderDown, Situation } from './situation.ts';
-import type { ModeStrings } from '../i18n/mode-strings.ts';
-import type { Outage } from '../../projection/diagnosis/diagnose.ts';
-import type { Repair } from '../../projection/diagnosis/repair.ts';
-import { isDown } from '../../projection/leading-replica.ts';
-import { hasQuorum, type View } from '../../projection/view.ts';
-import { brokerIdOf } from '../../engine/metadata/hosts.ts';
-import { controllerIdOf } from '../../projection/narration/format.ts';
-
-/** A headline and the line that explains it. */
-export interface Report {
-  readonly headline: string;
-  readonly detail: string;
-}
+import type { NarrationStrings, ReportText } from './report.ts';
+import type { Outage } from '../../diagnosis/diagnose.ts';
+import type { Repair } from '../../diagnosis/repair.ts';
+import { isDown } from '../../leading-replica.ts';
+import { hasQuorum, type View } from '../../view.ts';
+import { brokerIdOf } from '../../../engine/metadata/hosts.ts';
+import { controllerIdOf } from '../../narration/format.ts';
 
 interface ReportContext {
   /** The preferred leader, if a preferred leader election would make it the leader. */
@@ -23,7 +16,7 @@ interface ReportContext {
   readonly advice: string;
 }
 
-type Strings = Dictionary['narrator']['situation'] & ModeStrings;
+type Strings = NarrationStrings['situation'];
 
 const SPECIAL_ELECTIONS = ['unclean', 'preferred', 'eligible', 'lastKnownLeader'] as const;
 
@@ -31,7 +24,7 @@ export function describeSituation(
   situation: Situation,
   { preferred, userKillsUs, advice }: ReportContext,
   strings: Strings,
-): Report {
+): ReportText {
   const offer = preferred === null ? null : strings.preferredDetail(preferred);
   switch (situation.kind) {
     case 'empty':
@@ -75,7 +68,9 @@ export function describeSituation(
       };
     case 'waiting':
       return {
-        headline: strings[situation.areDown ? 'waitingForDown' : 'waiting'](situation.brokerIds),
+        headline: situation.isLeaderIsolated
+          ? strings.leaderIsolated(situation.leader)
+          : strings[situation.areDown ? 'waitingForDown' : 'waiting'](situation.brokerIds),
         detail:
           situation.isrBlockedBy === null
             ? strings.waitingDetail
@@ -122,7 +117,7 @@ function describeLeaderDown(
   situation: LeaderDown,
   { userKillsUs, advice }: Omit<ReportContext, 'preferred'>,
   strings: Strings,
-): Report {
+): ReportText {
   const { key, leader, outage, safeOn, down } = situation;
   const headlineWith = (consequence: string): string =>
     leader === null

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { EventView } from '../../projection/view.ts';
+import type { EventView } from '../../view.ts';
 import { headlineOf } from './headline.ts';
 
 function elected(id: number, partition: number, atUs: number): EventView {

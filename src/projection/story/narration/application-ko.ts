@@ -1,7 +1,7 @@
-import { MAX_NAMED_ITEMS } from '../../projection/narration/format.ts';
-import { incidentInKorean } from '../../projection/narration/incidents-ko.ts';
-import { koreanText } from '../../projection/narration/particles.ts';
-import type { Dictionary } from './en.ts';
+import { MAX_NAMED_ITEMS } from '../../narration/format.ts';
+import { incidentInKorean } from '../../narration/incidents-ko.ts';
+import { koreanText } from '../../narration/particles.ts';
+import type { applicationEn } from './application-en.ts';
 
 function partitions(numbers: readonly number[]): string {
   return `파티션 ${numbers.length > MAX_NAMED_ITEMS ? `${numbers.length}개` : numbers.toSorted((a, b) => a - b).join(', ')}`;
@@ -11,14 +11,19 @@ function killed(host: string, isByUser: boolean): string {
   return isByUser ? koreanText`${host}(을)를 강제 종료했습니다.` : koreanText`${host}(이)가 강제 종료되었습니다.`;
 }
 
-export const applicationKo: Dictionary['narrator']['application'] = {
+export const applicationKo: typeof applicationEn = {
   welcome: {
     headline: '레코드가 어디로 가고 누가 읽는지 살펴보세요',
     detail: '파티션을 추가하고 키가 있는 메시지를 보내 보세요. 그다음 컨슈머를 추가하고 하나를 강제 종료해 보세요.',
   },
-  topic: (topic, count) => `토픽 ${topic}의 파티션은 ${count}개입니다.`,
-  topicDetail: '레코드의 키가 파티션을 결정합니다. 컨슈머 그룹에서 각 파티션은 컨슈머 하나가 읽습니다.',
-  onePartitionDetail: '레코드는 순서대로 추가되며, 읽어도 삭제되지 않습니다.',
+  onePartition: {
+    headline: '레코드는 순서대로 추가되며, 읽어도 삭제되지 않습니다.',
+    detail: '컨슈머는 파티션에서 읽을 위치를 각자 기억합니다.',
+  },
+  manyPartitions: {
+    headline: '레코드의 키가 파티션을 결정합니다.',
+    detail: '순서는 파티션 안에서만 보장됩니다. 컨슈머 그룹에서 각 파티션은 컨슈머 하나가 읽습니다.',
+  },
   unavailable: (numbers) => koreanText`${partitions(numbers)}(을)를 쓸 수 없습니다.`,
   untilElection: (numbers) => koreanText`새 리더가 선출될 때까지 ${partitions(numbers)}(을)를 쓸 수 없습니다.`,
   share: {
@@ -60,7 +65,20 @@ export const applicationKo: Dictionary['narrator']['application'] = {
     expired: (host) => `${host}의 세션이 만료되었습니다.`,
   },
   rebalancing: (group) => koreanText`그룹 ${group}(이)가 리밸런스 중입니다.`,
+  joining: (host, group) => koreanText`${host}(이)가 그룹 ${group}에 참여하는 중입니다.`,
+  joiningDetail: '그룹의 코디네이터인 브로커를 찾아 멤버로 받아 달라고 요청합니다.',
+  restarting: (host) => koreanText`${host}(이)가 새 설정으로 재시작합니다.`,
+  restartingDetail: '그룹을 나갔다가 다시 참여합니다. 그동안 들어온 레코드만큼 랙이 늘어납니다.',
+  slow: (host, seconds) => koreanText`${host}(은)는 레코드 하나에 ${seconds}초가 걸려 뒤처지고 있습니다.`,
+  slowDetail: (lag) =>
+    `랙은 레코드 ${lag}개입니다. 프로듀서는 기다리지 않으며, 레코드는 읽힐 때까지 로그에 남아 있습니다.`,
+  readsFollower: (host, id) => `리더가 ${host}에 팔로워인 브로커 ${id}에서 읽으라고 알렸습니다.`,
+  readsFollowerDetail: '그 복제본은 컨슈머의 client.rack과 같은 곳에 있습니다. 쓰기는 여전히 리더로 갑니다.',
+  aborted: (host) => `${host}의 트랜잭션이 중단되었습니다.`,
+  abortedAfterKill: '트랜잭션은 중단되었습니다.',
+  abortedDetail: '중단된 레코드는 로그에 남지만 read_committed 컨슈머는 건너뜁니다.',
   rebalancingDetail: {
+    untold: '멤버는 다음 하트비트의 응답을 받고서야 이를 알게 됩니다.',
     first: '리밸런스는 그룹의 현재 멤버에게 파티션을 나누는 과정입니다.',
     eager: '모든 멤버가 파티션을 반납하고 다시 참여합니다. 그다음 파티션을 다시 나눕니다.',
     incremental: '멤버는 계속 읽으면서 옮겨야 하는 파티션만 반납합니다.',
@@ -102,11 +120,18 @@ export const applicationKo: Dictionary['narrator']['application'] = {
   openTransaction: (offset) => `트랜잭션이 열려 있어 read_committed 컨슈머가 오프셋 ${offset}에서 기다립니다.`,
   openTransactionDetail: (host, key) =>
     koreanText`${host}(은)는 ${key}의 마지막 안정 오프셋(LSO)에 있습니다. 다음 레코드는 복제되었지만 COMMIT 또는 ABORT 마커를 기다립니다.`,
+  expanding: (topic) => `토픽 ${topic}에 파티션을 추가하는 중입니다.`,
+  expandedRebalance: (group) => koreanText`그룹 ${group}(이)가 멤버에게 파티션을 다시 나눕니다.`,
   expanded: (topic, count) => `토픽 ${topic}의 파티션이 ${count}개가 되었습니다.`,
   expandedDetail: '기존 레코드는 그대로 있지만, 이제부터 같은 키가 다른 파티션으로 갈 수 있습니다.',
   awaitsMetadata: (hosts) =>
     koreanText`${hosts.length > MAX_NAMED_ITEMS ? `클라이언트 ${hosts.length}개` : hosts.join(', ')}(은)는 다음 메타데이터 갱신(metadata.max.age.ms) 후에 새 파티션을 사용합니다.`,
   acks: (host, acks) => koreanText`${host}(은)는 이제 acks=${acks} 설정을 사용합니다.`,
+  reconfigured: (host) => koreanText`${host}(은)는 이제 새 설정을 사용합니다.`,
+  idempotence: {
+    on: '멱등성이 켜져 있어 리더가 재시도를 알아보고 레코드를 한 번만 저장합니다.',
+    off: '멱등성이 꺼져 있어 재시도하면 레코드가 두 번 저장될 수 있습니다.',
+  },
   acksDetail: {
     0: 'ack를 기다리지 않으므로 레코드가 유실되어도 알 수 없습니다.',
     1: '리더가 복제 전에 ack를 보내므로 리더에 장애가 나면 레코드가 유실될 수 있습니다.',
@@ -120,7 +145,7 @@ export const applicationKo: Dictionary['narrator']['application'] = {
   storedOnce: (host) => koreanText`${host}(이)가 재시도했고 레코드는 한 번만 저장되었습니다.`,
   storedOnceDetail: (partition, offset) =>
     `멱등 프로듀서이므로 리더가 시퀀스 번호로 중복을 확인하고, 파티션 ${partition}의 오프셋 ${offset}에 대한 ack만 다시 보냈습니다.`,
-  storedTwice: (host) => koreanText`${host}(이)가 재시도해 레코드가 두 번 저장되었습니다.`,
+  storedTwice: (host, count) => koreanText`${host}(이)가 재시도해 레코드 ${count}개가 두 번 저장되었습니다.`,
   storedTwiceDetail: (partition, first, second) =>
-    koreanText`멱등성이 없으면 재시도와 새 배치를 구별할 수 없습니다. 파티션 ${partition}의 오프셋 ${first}(과)와 ${second}에 저장되었습니다.`,
+    koreanText`멱등성이 없으면 재시도와 새 배치를 구별할 수 없습니다. 첫 배치는 파티션 ${partition}의 오프셋 ${first}(과)와 ${second}에 저장되었습니다.`,
 };

@@ -1,35 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import type { Command } from '../../engine/world/command.ts';
-import { solve } from '../../lessons/check-lesson.ts';
-import { lessonOf } from '../../lessons/course/course.ts';
-import { playToOpening } from '../../lessons/play-lesson.test-support.ts';
-import type { View } from '../../projection/view.ts';
-import { builtInScenario } from '../../scenario/built-in/built-in-scenarios.ts';
-import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
-import { createWhyRun, type WhyRun } from '../../testing/why-run.ts';
-import { mergeMarkers } from '../timeline/merge-markers.ts';
-import { describeSituation, type Report, describeRepair } from './describe-situation.ts';
+import type { Command } from '../../../engine/world/command.ts';
+import { solve } from '../../../lessons/check-lesson.ts';
+import { lessonOf } from '../../../lessons/course/course.ts';
+import { playToOpening } from '../../../lessons/play-lesson.test-support.ts';
+import type { View } from '../../view.ts';
+import { builtInScenario } from '../../../scenario/built-in/built-in-scenarios.ts';
+import { defaultCluster } from '../../../scenario/built-in/default-cluster.ts';
+import { createWhyRun, type WhyRun } from '../../../testing/why-run.ts';
+import { mergeMarkers } from '../../../ui/timeline/merge-markers.ts';
 import { headlineOf } from './headline.ts';
-import { outranksEvent, questionAbout, situationOf, waitingPreferredLeader, type Situation } from './situation.ts';
-import { en, type Dictionary } from '../i18n/en.ts';
-import { ko } from '../i18n/ko.ts';
-import { repairOf } from '../../projection/diagnosis/repair.ts';
+import { reportOn } from './narration.test-support.ts';
+import { waitingPreferredLeader } from './situation.ts';
 
 const focusOf = (view: View) => view.partitions.find(({ topic }) => !topic.startsWith('__')) ?? null;
-
-function situationIn(view: View): Situation {
-  return situationOf({ view, partition: focusOf(view), oldestUs: view.nowUs - 10_000_000, isPlaying: false });
-}
-
-function reportOn(view: View, strings: Dictionary = en, userKillsUs: readonly number[] = []): Report {
-  const all = { ...strings.narrator.situation, ...strings.modes[view.run.mode] };
-  const advice = describeRepair(repairOf(focusOf(view) ?? expect.unreachable(), view), view, all);
-  return describeSituation(
-    situationIn(view),
-    { preferred: waitingPreferredLeader(view, focusOf(view)), userKillsUs, advice },
-    all,
-  );
-}
 
 function runWith(...commands: readonly (readonly [seconds: number, command: Command])[]): WhyRun {
   return createWhyRun({
@@ -56,7 +39,7 @@ describe('a failover in the default cluster', () => {
   const at = (seconds: number): View => views.get(seconds) ?? expect.unreachable();
 
   test('reports each step while it is true', () => {
-    expect([...views.values()].map((view) => reportOn(view).headline)).toEqual([
+    expect([...views.values()].map((view) => reportOn(view, { openedUs: at(29).nowUs }).headline)).toEqual([
       'Broker 1 is the leader of orders-0, and all 3 replicas are in sync.',
       'Broker 1 was killed. The partition is unavailable until a new leader is elected.',
       'Broker 2 is the new leader of orders-0.',
@@ -69,12 +52,12 @@ describe('a failover in the default cluster', () => {
   });
 
   test('addresses the user only for their own kill, and names the brokers that have the records', () => {
-    expect(reportOn(at(32), en, [30_000_000])).toEqual({
+    expect(reportOn(at(32), { userKillsUs: [30_000_000] })).toMatchObject({
       headline: 'You killed broker 1. The partition is unavailable until a new leader is elected.',
       detail:
         'The controller waits for broker 1’s session to expire, then elects an in-sync follower. Every committed record is safe on brokers 2 and 3.',
     });
-    expect(reportOn(at(32), ko, [30_000_000]).headline).toMatch(/^브로커 1을 강제 종료했습니다/);
+    expect(reportOn(at(32), { userKillsUs: [30_000_000] }, 'ko').headline).toMatch(/^브로커 1을 강제 종료했습니다/);
   });
 
   test('offers a preferred leader election only while the preferred leader is an in-sync follower', () => {
@@ -95,9 +78,9 @@ test.each([
 ] as const)('describes %s, and Why? has an answer', (_, commands, text) => {
   const run = runWith(...commands.map((command) => [30, command] as const));
   const view = viewAt(run, 33);
-  const { headline, detail } = reportOn(view);
+  const { headline, detail, question } = reportOn(view, { openedUs: view.nowUs });
   expect(`${headline} ${detail}`).toMatch(text);
-  expect(run.ask(questionAbout(situationIn(view)) ?? expect.unreachable())).toBeTruthy();
+  expect(run.ask(question ?? expect.unreachable())).toBeTruthy();
 });
 
 test('reports a loss instead of the election that caused it, in both levels', () => {
@@ -105,8 +88,7 @@ test('reports a loss instead of the election that caused it, in both levels', ()
   const view = viewAt(createWhyRun(scenario), 47);
   const election = view.events.findLast(({ event }) => event.type === 'LeaderElected') ?? expect.unreachable();
   expect(reportOn(view).headline).toBe('payments-0 lost 1 acknowledged record.');
-  expect(outranksEvent(situationIn(view), election, 'simple', view.run.servers)).toBe(true);
-  expect(outranksEvent(situationIn(view), election, 'detailed', view.run.servers)).toBe(true);
+  expect(reportOn(view, { stage: 'detailed', queue: { entry: election, isPlaying: false } }).priority).toBe('loss');
 });
 
 function endOfLesson(id: string): View {
@@ -129,12 +111,6 @@ test('reports diverged logs instead of the last start at the end of the lesson b
   expect(Object.values(reportOn(view))).toContainEqual(expect.stringMatching(diverged));
   // Once the loss is no longer news, the divergence becomes the headline.
   expect(reportOn({ ...view, nowUs: view.nowUs + 20_000_000 }).headline).toMatch(diverged);
-  expect(
-    outranksEvent(
-      situationIn(view),
-      headlineOf(view.events, null) ?? expect.unreachable(),
-      'detailed',
-      view.run.servers,
-    ),
-  ).toBe(true);
+  const queue = { entry: headlineOf(view.events, null), isPlaying: false };
+  expect(reportOn(view, { stage: 'detailed', queue }).priority).toBe('loss');
 });

@@ -1,10 +1,9 @@
-import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import { focusPartition, showsPartitions } from '../../app/store/selectors.ts';
-import { diagnosisOf, type Diagnosis } from '../../projection/diagnosis/diagnose.ts';
-import { memoize } from '../../projection/memoize.ts';
-import { partitionOf } from '../../projection/narration/event-subject.ts';
-import type { PartitionView, View } from '../../projection/view.ts';
-import { isDown } from '../../projection/leading-replica.ts';
+import { diagnosisOf, type Diagnosis } from '../../diagnosis/diagnose.ts';
+import { memoize } from '../../memoize.ts';
+import { partitionOf } from '../../narration/event-subject.ts';
+import type { PartitionView, View } from '../../view.ts';
+import { isDown } from '../../leading-replica.ts';
+import type { NarrationInput } from './report.ts';
 
 const WORST_FIRST: readonly Diagnosis['kind'][] = ['unavailable', 'stalled', 'belowMinIsr'];
 
@@ -12,9 +11,12 @@ const WORST_FIRST: readonly Diagnosis['kind'][] = ['unavailable', 'stalled', 'be
 const RECENT_ELECTION_US = 10_000_000;
 
 /** Returns the partition that the narrator reports on. In the Partitions view, that is the topic's most troubled one. */
-export function narratedPartition(state: PlaygroundState): PartitionView | null {
-  const focus = focusPartition(state);
-  return focus !== null && showsPartitions(state) ? mostTroubled(state.view, focus) : focus;
+export function narratedPartitionOf(
+  view: View,
+  focus: PartitionView | null,
+  stage: NarrationInput['stage'],
+): PartitionView | null {
+  return focus !== null && stage === 'partitions' ? mostTroubled(view, focus) : focus;
 }
 
 const mostTroubled = memoize((view: View, focus: PartitionView): PartitionView => {

@@ -1,9 +1,20 @@
-import type { GroupMemberView, GroupView } from '../../projection/groups-view.ts';
-import { partitionNumber } from '../../projection/narration/format.ts';
-import { offsetResetIn } from '../../projection/processing/incidents.ts';
-import type { DisplayEvent, EventView, ProcessView, View } from '../../projection/view.ts';
-import { isOfTopics, since, type ApplicationContext, type ApplicationReport } from './application-report.ts';
-import { offsetsPartitionOf } from '../../projection/groups/offsets-partition.ts';
+import type { GroupMemberView, GroupView } from '../../groups-view.ts';
+import { isDown } from '../../leading-replica.ts';
+import type { ConsumerView } from '../../machines-view.ts';
+import { partitionNumber } from '../../narration/format.ts';
+import { offsetResetIn } from '../../processing/incidents.ts';
+import type { DisplayEvent, EventView, ProcessView, View } from '../../view.ts';
+import {
+  isOfTopics,
+  since,
+  LASTING_OUTCOME,
+  messagesSince,
+  OUTCOME,
+  WAIT,
+  type ApplicationContext,
+  type Report,
+} from './report.ts';
+import { offsetsPartitionOf } from '../../groups/offsets-partition.ts';
 
 const MEMBERSHIP_EVENTS: ReadonlySet<DisplayEvent['type']> = new Set([
   'GroupMemberAdded',
@@ -21,7 +32,7 @@ const ABSENCES: Readonly<Partial<Record<ProcessView, DisplayEvent['type']>>> = {
 };
 
 /** Returns the reports on the membership of the groups that read the topics. */
-export function groupReports(context: ApplicationContext): readonly ApplicationReport[] {
+export function groupReports(context: ApplicationContext): readonly Report[] {
   const { view, topics } = context;
   const readsTopics = ({ groupId, offsets }: GroupView): boolean =>
     [...offsets, ...view.consumers.filter(({ group }) => group === groupId)].some(({ topic }) =>
@@ -40,11 +51,42 @@ export function groupReports(context: ApplicationContext): readonly ApplicationR
       if (group.state !== 'Stable') return [...absent, rebalancing(context, group, last)];
       return absent.length > 0 ? absent : rebalanced(context, group, last);
     })
-    .concat(withoutCoordinator(context));
+    .concat(
+      view.consumers.flatMap((consumer) => joining(context, consumer)),
+      withoutCoordinator(context),
+    );
+}
+
+/**
+ * Reports a consumer between its start and its first membership. A change of settings restarts a consumer, and then its
+ * exit, its return and the rebalances are told as one wait.
+ */
+function joining({ view, story, topics, strings }: ApplicationContext, consumer: ConsumerView): readonly Report[] {
+  const { host, topic, group, process, member, positions, share } = consumer;
+  const cause = story?.cause?.type === 'alterConsumer' && story.cause.host === host ? story.cause : null;
+  const members = view.groups.find(({ groupId }) => groupId === group)?.members ?? [];
+  const isSettled = group === null || members.some(({ memberId }) => memberId === member?.memberId);
+  if ((isSettled && cause === null) || share !== undefined || !topics.includes(topic)) return [];
+  const hasCoordinator = group === null || offsetsPartitionOf(view, group)?.leader !== -1;
+  if (!hasCoordinator || isDown(consumer) || process === 'paused') return [];
+  const own = view.events.filter((entry) => entry.host === host);
+  const started = own.findLast(({ event }) => event.type === 'ProcessStarting');
+  if (started === undefined) return [];
+  const later = own.filter(({ id }) => id > started.id).map(({ event }) => event.type);
+  const isReading = member?.state === 'STABLE' && positions.every(({ position }) => position !== null);
+  const hasJoined = isReading || later.includes('PositionReset');
+  const wait = { ...WAIT, question: { kind: 'machine', host } } as const;
+  if (cause !== null && (started.atUs < cause.atUs || !hasJoined)) {
+    const detail = group === null ? '' : strings.restartingDetail;
+    return [{ ...wait, priority: 'summary', atUs: view.nowUs, headline: strings.restarting(host), detail }];
+  }
+  return isSettled || hasJoined || later.includes('ProcessStopping')
+    ? []
+    : [{ ...wait, atUs: started.atUs, headline: strings.joining(host, group), detail: strings.joiningDetail }];
 }
 
 /** An outage of the topics themselves matters more, and has its own report. */
-function withoutCoordinator({ view, topics, strings }: ApplicationContext): readonly ApplicationReport[] {
+function withoutCoordinator({ view, topics, strings }: ApplicationContext): readonly Report[] {
   const offline = view.partitions.filter(({ leader }) => leader === -1);
   if (offline.length === 0 || offline.some(({ topic }) => topics.includes(topic))) return [];
   return view.consumers.flatMap(({ group, topic }) => {
@@ -52,7 +94,7 @@ function withoutCoordinator({ view, topics, strings }: ApplicationContext): read
     const failure = view.events.findLast(({ event }) => Object.values(ABSENCES).includes(event.type));
     if (group === null || partition?.leader !== -1 || failure === undefined) return [];
     return {
-      kind: 'state',
+      ...WAIT,
       ...since(failure),
       headline: strings.cannotCommit(group),
       detail: strings.cannotCommitDetail(partition.key),
@@ -60,11 +102,7 @@ function withoutCoordinator({ view, topics, strings }: ApplicationContext): read
   });
 }
 
-function emptyGroup(
-  { view, strings }: ApplicationContext,
-  { groupId, offsets }: GroupView,
-  last: EventView,
-): ApplicationReport {
+function emptyGroup({ view, strings }: ApplicationContext, { groupId, offsets }: GroupView, last: EventView): Report {
   const entry = view.events.findLast(({ id, event }) => id <= last.id || offsetResetIn(event)?.groupId === groupId);
   const reset = entry === undefined ? null : offsetResetIn(entry.event);
   if (
@@ -73,14 +111,14 @@ function emptyGroup(
     offsets.some(({ key, committedOffset }) => key === reset.key && committedOffset === reset.offset)
   )
     return {
-      kind: 'state',
+      ...LASTING_OUTCOME,
       ...since(entry),
       headline: strings.reset(groupId, partitionNumber(reset.key), reset.offset),
       detail: strings.resetDetail,
     };
   const hasOffsets = offsets.some(({ committedOffset }) => committedOffset !== null);
   return {
-    kind: 'state',
+    ...LASTING_OUTCOME,
     ...since(last),
     headline: strings.empty(groupId),
     detail: hasOffsets ? strings.emptyDetail : strings.noOffsetsDetail,
@@ -91,7 +129,7 @@ function absentMember(
   { view, topics, userKillsUs, strings }: ApplicationContext,
   { protocol }: GroupView,
   { host, assignment, groupInstanceId }: GroupMemberView,
-): readonly ApplicationReport[] {
+): readonly Report[] {
   const process = view.consumers.find((row) => row.host === host)?.process ?? 'running';
   const type = ABSENCES[process];
   const entry =
@@ -111,7 +149,7 @@ function absentMember(
   const timeout = protocol === 'classic' ? 'session.timeout.ms' : 'group.consumer.session.timeout.ms';
   return [
     {
-      kind: 'state',
+      ...WAIT,
       atUs: entry.atUs,
       question: { kind: 'machine', host },
       headline: `${strings.memberIs[how](host)} ${partitions.length === 0 ? strings.stillMember : strings.notRead(partitions)}`,
@@ -126,7 +164,7 @@ function isAbsent({ consumers }: View, { host, memberId }: GroupMemberView): boo
   return consumer !== undefined && (consumer.process === 'paused' || consumer.member?.memberId !== memberId);
 }
 
-function rebalancing({ view, strings }: ApplicationContext, group: GroupView, last: EventView): ApplicationReport {
+function rebalancing({ view, story, strings }: ApplicationContext, group: GroupView, last: EventView): Report {
   const { groupId, members, protocol, protocolName, state } = group;
   const awaited =
     state === 'PreparingRebalance'
@@ -134,11 +172,23 @@ function rebalancing({ view, strings }: ApplicationContext, group: GroupView, la
       : undefined;
   const isIncremental = protocol === 'consumer' || protocolName === 'cooperative-sticky';
   const method = protocolName === null || members.length === 1 ? 'first' : isIncremental ? 'incremental' : 'eager';
+  // The other members know nothing of a rebalance until the response to a heartbeat arrives.
+  const isUntold =
+    story !== null &&
+    method === 'eager' &&
+    state === 'PreparingRebalance' &&
+    !messagesSince(story, last.atUs).some(
+      ({ content, arrivesUs }) => content.kind === 'rejoin' && arrivesUs < view.nowUs,
+    ) &&
+    view.consumers.some((row) => row.group === groupId && row.member?.state === 'STABLE');
   return {
-    kind: 'state',
+    ...WAIT,
     ...since(last),
     headline: `${triggerOf(last.event, strings)} ${strings.rebalancing(groupId)}`.trim(),
-    detail: awaited === undefined ? strings.rebalancingDetail[method] : strings.awaitsMember(awaited.host),
+    detail:
+      awaited === undefined
+        ? strings.rebalancingDetail[isUntold ? 'untold' : method]
+        : strings.awaitsMember(awaited.host),
   };
 }
 
@@ -158,7 +208,7 @@ function rebalanced(
   { view, strings }: ApplicationContext,
   { groupId, members, protocol }: GroupView,
   last: EventView,
-): readonly ApplicationReport[] {
+): readonly Report[] {
   const assigned = members.flatMap(({ assignment }) => assignment);
   const topics = view.topics.filter(({ topic }) => assigned.some((key) => isOfTopics(key, [topic])));
   // Partitions have no owner between the rounds of a cooperative rebalance, and just after they were added.
@@ -167,7 +217,7 @@ function rebalanced(
   if (idle[0] !== undefined && members.length > assigned.length)
     return [
       {
-        kind: 'state',
+        ...LASTING_OUTCOME,
         atUs: last.atUs,
         question: { kind: 'machine', host: idle[0] },
         headline: strings.idle(idle, members.length, assigned.length),
@@ -182,7 +232,7 @@ function rebalanced(
   // With KIP-848 no event marks the end of a rebalance, so its age is unknown.
   return [
     {
-      kind: protocol === 'consumer' ? 'state' : 'change',
+      ...(protocol === 'consumer' ? LASTING_OUTCOME : OUTCOME),
       ...since(last),
       headline: strings.rebalanced(groupId),
       detail,

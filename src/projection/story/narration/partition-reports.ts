@@ -1,0 +1,105 @@
+import { brokerHost } from '../../../engine/metadata/hosts.ts';
+import { repairOf } from '../../diagnosis/repair.ts';
+import { isDown } from '../../leading-replica.ts';
+import { partitionOf } from '../../narration/event-subject.ts';
+import { describeRepair, describeSituation } from './describe-situation.ts';
+import { describeFailoverStep } from './failover-steps.ts';
+import { unavailableWith } from './narrated-partition.ts';
+import type { NarrationInput, Report, ReportText } from './report.ts';
+import { isPartitionChange, questionAbout, waitingPreferredLeader, type Situation } from './situation.ts';
+
+type Rank = Pick<Report, 'role' | 'priority' | 'laterPriority'>;
+
+const OUTAGE: Rank = { role: 'wait', priority: 'outage' };
+const LOSS: Rank = { role: 'outcome', priority: 'loss' };
+const RECOVERY: Rank = { role: 'outcome', priority: 'summary', laterPriority: 'condition' };
+const AT_REST: Rank = { role: 'state', priority: 'background', laterPriority: 'background' };
+
+const RANKS: Readonly<Record<Situation['kind'], Rank>> = {
+  lost: LOSS,
+  rolledBack: LOSS,
+  diverged: { ...LOSS, role: 'wait' },
+  leaderDown: OUTAGE,
+  notifying: OUTAGE,
+  deleting: OUTAGE,
+  waiting: OUTAGE,
+  belowMinIsr: OUTAGE,
+  noQuorum: OUTAGE,
+  catchingUp: { ...RECOVERY, role: 'wait' },
+  elected: RECOVERY,
+  rejoined: RECOVERY,
+  underReplicated: { ...RECOVERY, priority: 'news' },
+  moving: { role: 'wait', priority: 'condition', laterPriority: 'condition' },
+  healthy: AT_REST,
+  empty: AT_REST,
+};
+
+const OLD_LOSS: Rank = { role: 'state', priority: 'condition', laterPriority: 'condition' };
+
+/** Returns the report on the narrated partition. There always is one. */
+export function partitionReport(input: NarrationInput, situation: Situation): Report {
+  const text = describe(input, situation);
+  return {
+    ...(situation.kind === 'lost' && !situation.isRecent ? OLD_LOSS : RANKS[situation.kind]),
+    ...text,
+    ...describeFailoverStep(input, situation),
+    atUs: startOf(input, situation),
+    question: questionAbout(situation),
+  };
+}
+
+function startOf({ view }: NarrationInput, situation: Situation): number {
+  if ('atUs' in situation) return situation.atUs;
+  if (situation.kind === 'healthy' || !('key' in situation)) return 0;
+  return view.events.findLast((entry) => isPartitionChange(entry) && partitionOf(entry) === situation.key)?.atUs ?? 0;
+}
+
+function describe(input: NarrationInput, situation: Situation): ReportText {
+  const { view, partition, stage, lesson, userKillsUs } = input;
+  const { situation: strings, application } = input.strings;
+  if (situation.kind === 'empty' && view.metadata.known && view.topics.length === 0)
+    return { headline: strings.noTopics, detail: '' };
+  const context = {
+    preferred: waitingPreferredLeader(view, partition),
+    userKillsUs,
+    // In a lesson, the task says what to do.
+    advice: describeRepair(partition === null || lesson !== null ? null : repairOf(partition, view), view, strings),
+  };
+  if (partition === null || stage !== 'partitions') return describeSituation(situation, context, strings);
+  if (situation.kind === 'healthy' && context.preferred === null) {
+    // A lesson may be about to ask for what these sentences say.
+    if (lesson !== null) return { headline: '', detail: '' };
+    const hasOne = view.topics.some(({ topic, partitionCount }) => topic === partition.topic && partitionCount === 1);
+    return hasOne ? application.onePartition : application.manyPartitions;
+  }
+  const numbers = unavailableWith(partition, view);
+  return describeSituation(situation, context, {
+    ...strings,
+    unavailable: application.unavailable(numbers),
+    untilElection: application.untilElection(numbers),
+  });
+}
+
+/** Reports that the partition has come through the failure of a zone. */
+export function zoneReports(
+  { view, partition, strings }: NarrationInput,
+  situation: Situation,
+  ofPartition: Report,
+): readonly Report[] {
+  const failed = view.zones.filter(({ isOff, isIsolated }) => isOff || isIsolated);
+  if (failed.length === 0 || (situation.kind !== 'healthy' && situation.kind !== 'underReplicated')) return [];
+  if (failed.some(({ hosts }) => hosts.includes(brokerHost(situation.leader)))) return [];
+  const { zone } = strings.situation;
+  const causes = failed.map(({ rack, isOff }) => (isOff ? zone.isOff : zone.isIsolated)(rack));
+  const producers = view.producers.filter(({ topic }) => topic === partition?.topic);
+  const failureUs = view.events.findLast(({ event }) => event.type === 'ZoneFailed')?.atUs ?? 0;
+  return [
+    {
+      ...RANKS.underReplicated,
+      atUs: Math.max(failureUs, ofPartition.atUs),
+      question: ofPartition.question,
+      headline: [...causes, zone.stillAvailable(situation.key)].join(' '),
+      detail: producers.length > 0 && producers.every(isDown) ? zone.noProducer : ofPartition.headline,
+    },
+  ];
+}

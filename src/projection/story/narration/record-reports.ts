@@ -1,0 +1,67 @@
+import { brokerHost } from '../../../engine/metadata/hosts.ts';
+import { partitionsByKey } from '../../lookup.ts';
+import { partitionNumber } from '../../narration/format.ts';
+import type { StoryMessage, StoryStep, StoryView } from '../story-view.ts';
+import type { TraceEvent } from '../../view.ts';
+import { messagesSince, type NarrationInput, type Report, type ReportText } from './report.ts';
+
+/**
+ * Follows the record that the user sent. Each sentence covers several steps, so that there is time to read it. Replicas
+ * tells how the record is committed, and Partitions where it goes and who reads it.
+ */
+export function recordReports(input: NarrationInput): readonly Report[] {
+  const { view, story, stage, strings } = input;
+  if (story?.cause?.type !== 'produce' || story.record?.isSent !== true) return [];
+  const { cause, record } = story;
+  const key = record.partition;
+  const report = (role: Report['role'], atUs: number, text: ReportText): readonly Report[] => [
+    { role, priority: 'summary', atUs, question: key === null ? null : { kind: 'highWatermark', key }, ...text },
+  ];
+  const messages = messagesSince(story, cause.atUs);
+  const producer = view.producers.find(({ host }) => host === record.client);
+  const sent = messages.flatMap(({ content }) => (content.kind === 'produce' ? content : [])).at(-1) ?? producer;
+  if (sent === undefined || lastDecision(story, 'RecordsFailed') !== undefined) return [];
+  const acks = sent.acks === -1 ? 'all' : sent.acks;
+  const { record: texts } = strings.steps;
+  const [appended, offset] = [lastDecision(story, 'RecordsAppended'), record.offsets.at(-1)];
+  if (key === null || appended === undefined || offset === undefined)
+    return report('cause', cause.atUs, { headline: texts.sent, detail: texts.sentDetail[acks] });
+  // Another leader may not have the record.
+  const partition = partitionsByKey(view.partitions).get(key);
+  const electedUs = lastDecision(story, 'LeaderElected')?.atUs ?? -1;
+  if (partition === undefined || brokerHost(partition.leader ?? -1) !== appended.host || electedUs > appended.atUs)
+    return [];
+  const deliveries = messages.filter((message) => delivers(message, offset) && message.arrivesUs < view.nowUs);
+  const read = deliveries.find(({ client }) => view.consumers.some(({ host }) => host === client));
+  const committed = lastDecision(story, 'HighWatermarkAdvanced');
+  const isCommitted = committed !== undefined && committed.atUs >= appended.atUs;
+  if (stage === 'partitions')
+    return read === undefined
+      ? report(isCommitted ? 'outcome' : 'wait', appended.atUs, {
+          headline: texts.stored(partitionNumber(key), offset),
+          detail: texts.storedDetail,
+        })
+      : report('outcome', read.arrivesUs, { headline: texts.read(read.client), detail: texts.readDetail });
+  if (isCommitted)
+    return report('outcome', committed.atUs, {
+      headline: partition.isr.length === 1 ? texts.committedAlone : texts.committed,
+      detail: texts.committedDetail[acks],
+    });
+  return deliveries[0] === undefined
+    ? report('wait', appended.atUs, { headline: texts.appended, detail: texts.appendedDetail[acks] })
+    : report('wait', deliveries[0].arrivesUs, { headline: texts.fetched, detail: texts.fetchedDetail });
+}
+
+function lastDecision(
+  { steps }: StoryView,
+  type: TraceEvent['type'],
+): Extract<StoryStep, { kind: 'decision' }> | undefined {
+  return steps.filter((step) => step.kind === 'decision').findLast(({ event }) => event.type === type);
+}
+
+/** Returns whether a message is a response with the followed record at this offset. */
+function delivers({ content }: StoryMessage, offset: number): boolean {
+  return (
+    content.kind === 'fetched' && content.records?.shown?.isFollowed === true && content.records.shown.offset === offset
+  );
+}

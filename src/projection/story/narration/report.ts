@@ -1,0 +1,113 @@
+import type { Language } from '../../../engine/kernel/language.ts';
+import { parsePartitionName } from '../../../engine/kernel/partition-name.ts';
+import type { InstantUs } from '../../../engine/kernel/units.ts';
+import type { EventView, PartitionView, View } from '../../view.ts';
+import type { WhyQuestion } from '../../why/why-view.ts';
+import type { StoryMessage, StoryView, StoryWatch } from '../story-view.ts';
+import type { applicationEn } from './application-en.ts';
+import type { situationEn } from './situation-en.ts';
+import type { stepsEn } from './steps-en.ts';
+
+/** A headline and the line that explains it. */
+export interface ReportText {
+  readonly headline: string;
+  readonly detail: string;
+}
+
+/** The priorities of reports, from the lowest to the highest. */
+export const PRIORITIES = [
+  /** Nothing is happening. */
+  'background',
+  /** The applications are in a lasting state, or something happened that happens all the time. */
+  'routine',
+  /** The partition has a lasting fault, but it works. */
+  'condition',
+  /** A report of the next three priorities gets this one when a later action starts another story. */
+  'earlier',
+  'news',
+  /** The report tells several pieces of news as one. */
+  'summary',
+  /** Records were repeated, skipped or aborted, which is what an experiment is meant to show. */
+  'result',
+  'outage',
+  /** Detailed is showing this event for its reading time. */
+  'event',
+  'loss',
+  /** The user has just acted during an outage or after a loss. */
+  'action',
+] as const;
+export type Priority = (typeof PRIORITIES)[number];
+
+/** Something that is true now. Every source of the narrator returns this type. */
+export interface Report extends ReportText {
+  /** Its place in the story of an action. A `state` belongs to no story. */
+  readonly role: 'cause' | 'wait' | 'outcome' | 'state';
+  readonly priority: Priority;
+  /** Its priority once it is no longer recent. Without this, it is then dropped. */
+  readonly laterPriority?: Priority | undefined;
+  /** When it became true. Among reports of equal priority, the latest wins. */
+  readonly atUs: InstantUs;
+  readonly question: WhyQuestion | null;
+}
+
+/** The usual kinds of report on applications. */
+export const WAIT = { role: 'wait', priority: 'news', laterPriority: 'routine' } as const;
+export const OUTCOME = { role: 'outcome', priority: 'news' } as const;
+export const LASTING_OUTCOME = { ...OUTCOME, laterPriority: 'routine' } as const;
+export const RESULT = { role: 'outcome', priority: 'result' } as const;
+
+/** The sentences that differ between KRaft and ZooKeeper. */
+export interface ControlPlaneStrings {
+  readonly awaitsExpiry: (brokerId: number, successor: string) => string;
+  readonly noElection: string;
+  readonly noQuorum: string;
+}
+
+export interface NarrationStrings {
+  readonly situation: typeof situationEn & ControlPlaneStrings;
+  readonly application: typeof applicationEn;
+  readonly steps: typeof stepsEn;
+}
+
+/** Everything that the narrator's choice depends on. The displayed time is that of the view. */
+export interface NarrationInput {
+  readonly view: View;
+  readonly story: StoryView | null;
+  readonly stage: StoryWatch['stage'] | 'detailed';
+  /** The partition to report on, from `narratedPartitionOf`. */
+  readonly partition: PartitionView | null;
+  /** What happened before this time was never on the screen, and is no news. */
+  readonly openedUs: InstantUs;
+  /** The times at which the user killed a process. */
+  readonly userKillsUs: readonly InstantUs[];
+  /** What an open lesson keeps the narrator from saying, or null outside a lesson. */
+  readonly lesson: { readonly hidesClients: boolean; readonly awaitsPrediction: boolean } | null;
+  /** Only Detailed has a queue of events, which advances with the wall clock while the run plays. */
+  readonly queue: { readonly entry: EventView | null; readonly isPlaying: boolean } | null;
+  readonly language: Language;
+  readonly strings: NarrationStrings;
+}
+
+export interface ApplicationContext extends Pick<NarrationInput, 'view' | 'story' | 'userKillsUs'> {
+  /** The focused topic, and the topics that a processor connects it to. */
+  readonly topics: readonly string[];
+  readonly strings: NarrationStrings['application'];
+}
+
+/** A report is recent for this long, which is longer than the session timeout in slow motion. */
+export const RECENT_US = 10_000_000;
+
+/** Returns the time and the question of a report that an event began. */
+export function since({ id, atUs }: EventView): Pick<Report, 'atUs' | 'question'> {
+  return { atUs, question: { kind: 'event', id } };
+}
+
+export function isOfTopics(key: string, topics: readonly string[]): boolean {
+  return topics.includes(parsePartitionName(key).topic);
+}
+
+/** Returns the labelled messages that were sent since a time and were not lost, oldest first. */
+export function messagesSince(story: StoryView | null, sinceUs: InstantUs): readonly StoryMessage[] {
+  const all = (story?.steps ?? []).flatMap((step) => (step.kind === 'message' ? [step.message] : []));
+  return all.filter(({ id, sentUs }) => sentUs >= sinceUs && !all.some((one) => one.id === id && one.state === 'lost'));
+}

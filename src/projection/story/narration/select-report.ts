@@ -1,0 +1,71 @@
+import { isIntervention } from '../../event-classes.ts';
+import { consumerReports } from './consumer-reports.ts';
+import { eventReports } from './event-reports.ts';
+import { groupReports } from './group-reports.ts';
+import { partitionReport, zoneReports } from './partition-reports.ts';
+import { producerReports } from './producer-reports.ts';
+import { recordReports } from './record-reports.ts';
+import { PRIORITIES, RECENT_US, type NarrationInput, type Priority, type Report } from './report.ts';
+import { shareReports } from './share-reports.ts';
+import { situationOf } from './situation.ts';
+
+/** An outcome is what the user has waited for, so it stays longer than other news. */
+const OUTCOME_US = 20_000_000;
+
+const OF_ONE_STORY: ReadonlySet<Priority> = new Set(['news', 'summary', 'result']);
+
+/** Returns the report that matters most at the view's time, with the priority that it has then. */
+export function selectReport(input: NarrationInput): Report {
+  const { view, story, partition, openedUs, lesson, queue } = input;
+  const oldestUs = Math.max(view.nowUs - RECENT_US, openedUs);
+  const situation = situationOf({ view, partition, oldestUs, hidesBriefDivergence: queue?.isPlaying ?? true });
+  const ofPartition = partitionReport(input, situation);
+  const actionUs = Math.max(story?.cause?.atUs ?? 0, view.events.findLast(isIntervention)?.atUs ?? 0);
+  // Of two reports with the same priority and time, the later one in this list explains the earlier one.
+  const reports = [
+    ...(lesson?.hidesClients === true ? [] : eventReports(input, situation, ofPartition)),
+    ofPartition,
+    ...zoneReports(input, situation, ofPartition),
+    ...(lesson?.hidesClients === true && input.stage !== 'partitions' ? [] : applicationReports(input)),
+  ];
+  const ranked = reports
+    .flatMap((report) => {
+      const priority = priorityNow(report, input, actionUs);
+      return priority === undefined ? [] : [{ ...report, priority }];
+    })
+    .sort((a, b) => PRIORITIES.indexOf(a.priority) - PRIORITIES.indexOf(b.priority) || a.atUs - b.atUs);
+  const first = ranked.at(-1) ?? ofPartition;
+  // An outage or a loss stays in view under a later action.
+  return first.priority === 'action' ? { ...first, detail: ofPartition.headline } : first;
+}
+
+/** Returns the priority that a report has at the view's time, or undefined if it has expired. */
+function priorityNow(report: Report, { view, openedUs }: NarrationInput, actionUs: number): Priority | undefined {
+  const { role, priority, laterPriority, atUs } = report;
+  if (PRIORITIES.indexOf(priority) >= PRIORITIES.indexOf('outage')) return priority;
+  const isOfLatestAction = atUs >= actionUs;
+  if (isOfLatestAction && role === 'wait') return priority;
+  const lifetimeUs = isOfLatestAction && role === 'outcome' ? OUTCOME_US : RECENT_US;
+  if (atUs < view.nowUs - lifetimeUs || (atUs < openedUs && priority !== 'result')) return laterPriority;
+  return !isOfLatestAction && OF_ONE_STORY.has(priority) ? 'earlier' : priority;
+}
+
+function applicationReports(input: NarrationInput): readonly Report[] {
+  const { view, partition, stage, lesson } = input;
+  if (partition === null || stage === 'detailed') return [];
+  const pipes = view.consumers.map((row) =>
+    row.processor === undefined ? [] : [row.topic, row.processor.outputTopic],
+  );
+  const topics = pipes.find((pipe) => pipe.includes(partition.topic)) ?? [partition.topic];
+  const context = { ...input, topics, strings: input.strings.application };
+  return [
+    ...recordReports(input),
+    ...[shareReports, groupReports, producerReports, consumerReports].flatMap((source) => source(context)),
+  ].map((report) => ({
+    ...report,
+    // Replicas returns to its partition once an application has nothing new to report.
+    laterPriority: stage === 'partitions' ? report.laterPriority : undefined,
+    // Until a lesson's prediction is made, an explanation could give the answer away.
+    detail: lesson?.awaitsPrediction === true ? '' : report.detail,
+  }));
+}

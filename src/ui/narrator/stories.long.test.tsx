@@ -1,0 +1,185 @@
+// @vitest-environment happy-dom
+import { expect, onTestFinished, test } from 'vitest';
+import { setUiState } from '../../app/store/playground-store.ts';
+import type { Command } from '../../engine/world/command.ts';
+import type { ClusterMode } from '../../engine/world/scenario.ts';
+import type { StageView } from '../../scenario/links/view-state.ts';
+import { duplicateCountOf } from '../../testing/learners/application-oracle.ts';
+import { Oracle } from '../../testing/learners/oracle.ts';
+import { bootedRun, type ClusterName } from '../../testing/learners/clusters.ts';
+import { LearnerPage } from '../../testing/learners/learner-page.test-support.tsx';
+import { LearnerSession } from '../../testing/learners/learner-session.ts';
+import { sendCommands } from '../menus/use-send.ts';
+import { setAcks, setIdempotence } from '../messages/producer-commands.ts';
+import { useStorySubscription } from '../stage/frame/use-story.ts';
+import { toggleSlow } from '../stage/partitions/topic-commands.ts';
+import { Narrator } from './Narrator.tsx';
+
+const STEP_MS = 200;
+const client = 'producer-1';
+const SEND: Command = { type: 'produce', client, topic: 'orders', partition: null, key: 'paris', value: 'hello' };
+const kill = (machine: string): Command => ({ type: 'killProcess', machine });
+const start = (machine: string): Command => ({ type: 'start', machine });
+
+function NarratorWithoutStage() {
+  useStorySubscription();
+  return <Narrator onStartCourse={() => undefined} />;
+}
+
+interface Visit {
+  /** Issues commands, lets time pass, and returns the headlines that were shown, in order. */
+  play(seconds: number, ...commands: readonly Command[]): Promise<readonly string[]>;
+  detail(): string;
+  /** Counts the repeated values in the leader's log. */
+  duplicateCount(): number;
+  buttons(): readonly string[];
+  press(name: string): void;
+}
+
+async function visit(
+  stageView: StageView,
+  cluster: ClusterName = 'default',
+  mode: ClusterMode = 'kraft',
+): Promise<Visit> {
+  const page = new LearnerPage(new LearnerSession(bootedRun(cluster, mode).shown), 'simple', <NarratorWithoutStage />);
+  onTestFinished(() => page.close());
+  setUiState(page.playground.store, { stageView });
+  await page.draw();
+  const textOf = (selector: string): string => page.container.querySelector(`.narrator ${selector}`)?.textContent ?? '';
+  const buttons = (): HTMLElement[] => Array.from(page.container.querySelectorAll('.narrator-buttons button'));
+  return {
+    play: async (seconds, ...commands) => {
+      sendCommands(page.playground, commands);
+      const headlines: string[] = [];
+      for (let ms = 0; ms < seconds * 1000; ms += STEP_MS) {
+        page.session.advance(ms === 0 ? 1 : STEP_MS);
+        await page.draw();
+        if (textOf('h1') !== headlines.at(-1)) headlines.push(textOf('h1'));
+      }
+      return headlines;
+    },
+    duplicateCount: () => duplicateCountOf(new Oracle(page.session.shown.world(), []), 'orders') ?? NaN,
+    detail: () => textOf('p'),
+    buttons: () => buttons().map(({ textContent }) => textContent),
+    press: (name) => (buttons().find(({ textContent }) => textContent === name) ?? expect.unreachable()).click(),
+  };
+}
+
+test.each([
+  ['all', 'the acknowledgment waits for the commit'],
+  ['1', 'did not wait for the commit'],
+  ['0', 'never learns'],
+] as const)('the headline follows a message with acks=%s to its commit', async (acks, detail) => {
+  const page = await visit('replicas');
+  if (acks !== 'all') await page.play(8, setAcks(client, acks));
+  expect(await page.play(8, SEND)).toEqual([
+    'The producer sends your record to the partition’s leader.',
+    'The leader has your record. It is not committed yet.',
+    'A follower’s next Fetch tells the leader which records it has.',
+    'Every in-sync replica has your record, so it is committed.',
+  ]);
+  expect(page.detail()).toContain(detail);
+  expect(page.buttons()).toContain('Kill the leader');
+});
+
+test.each(['kraft', 'zookeeper'] as const)('the suggestions lead through a failover and back (%s)', async (mode) => {
+  const page = await visit('replicas', 'default', mode);
+  expect(page.buttons()).toEqual(['Kill the leader', 'Start the course']);
+  page.press('Kill the leader');
+  expect(await page.play(2)).toEqual([expect.stringMatching(/^You killed broker 1\./)]);
+  expect(page.buttons()).toEqual(['Start the course', 'Why?']);
+  expect((await page.play(12)).slice(1)).toEqual([
+    'Broker 2 is the new leader of orders-0.',
+    'producer-1 finds the new leader, broker 2.',
+  ]);
+  page.press('Next: restart broker 1');
+  expect(await page.play(15)).toEqual([
+    'Broker 1 is back and has to catch up.',
+    'Broker 1 has caught up, so the leader asks to add it to the ISR.',
+    'Broker 1 caught up and joined the ISR.',
+  ]);
+  page.press('Run preferred leader election');
+  await page.play(8);
+  expect(page.buttons()).toEqual(['Next: stop the consumer', 'Start the course', 'Why?']);
+});
+
+test('a returning leader is said to truncate the records that only it had', async () => {
+  const page = await visit('replicas');
+  const links = (type: 'cutLink' | 'healLink'): Command[] => ['b2', 'b3'].map((to) => ({ type, from: 'b1', to }));
+  await page.play(3, ...links('cutLink'));
+  await page.play(10, kill('b1'));
+  expect(await page.play(10, ...links('healLink'), start('b1'))).toContainEqual(
+    expect.stringMatching(/^Broker 1 is back, and truncates \d/),
+  );
+});
+
+test('an outage interrupts a message, and a second action is told at once above the outage', async () => {
+  const page = await visit('replicas');
+  await page.play(1, SEND);
+  expect(await page.play(1, kill('b1'))).toEqual([expect.stringMatching(/^You killed broker 1\./)]);
+  expect(await page.play(0.4, kill('consumer-1'))).toEqual(['consumer-1 was killed (SIGKILL).']);
+  expect(page.detail()).toContain('The partition is unavailable');
+});
+
+test('two added partitions are one story, which suggests a consumer next', async () => {
+  const page = await visit('partitions');
+  const grow = (totalCount: number): Command => ({ type: 'createPartitions', topic: 'orders', totalCount });
+  await page.play(1, grow(2));
+  expect(await page.play(18, grow(3))).toEqual([
+    'Topic orders is getting more partitions.',
+    'Topic orders now has 3 partitions.',
+  ]);
+  page.press('Next: add a consumer');
+  expect(await page.play(14)).toEqual([
+    'consumer-2 is joining group billing.',
+    'consumer-2 joined. Group billing is rebalancing.',
+    'Group billing finished rebalancing.',
+  ]);
+  expect(page.buttons()[0]).toBe('Next: kill consumer-2');
+});
+
+test('slowing a consumer is told as a restart and then as lag', async () => {
+  const page = await visit('partitions');
+  expect(await page.play(22, toggleSlow({ host: 'consumer-1', isSlow: false }))).toEqual([
+    'consumer-1 restarts with its new settings.',
+    'consumer-1 needs 4 s for each record, so it lags behind.',
+  ]);
+  expect(page.detail()).toMatch(/^Its lag is \d\d records/);
+});
+
+test('the headline counts the duplicates of every batch that a lost acknowledgment makes the producer retry', async () => {
+  const page = await visit('partitions');
+  await page.play(3, setIdempotence(client, false));
+  const headlines = await page.play(10, { type: 'injectFault', api: 'Produce', action: 'dropResponse' });
+  expect(headlines.at(-1)).toBe(`producer-1 retried, and ${page.duplicateCount()} records were stored twice.`);
+});
+
+test('the abort of a killed processor’s transaction is the outcome of its restart', async () => {
+  const page = await visit('partitions', 'processor');
+  await page.play(22);
+  await page.play(1, kill('processor-1'));
+  expect((await page.play(12, start('processor-1'))).at(-1)).toBe(
+    'You killed processor-1 before it committed. Its transaction was aborted.',
+  );
+});
+
+test('a consumer that reads from a follower is announced', async () => {
+  const page = await visit('replicas', 'closestReplica');
+  const configs = { 'client.rack': 'b' };
+  expect((await page.play(22, { type: 'alterConsumer', client: 'consumer-1', configs })).at(-1)).toBe(
+    'The leader told consumer-1 to read from a follower, broker 2.',
+  );
+});
+
+test('an isolated leader is blamed instead of its followers', async () => {
+  const page = await visit('replicas', 'threeZones');
+  await page.play(2, { type: 'zone', rack: 'a', action: 'isolate' });
+  expect(page.detail()).toBe('The leader, broker 1, is isolated, so new records cannot be committed.');
+});
+
+test('compaction and retention are told without byte counts', async () => {
+  const page = await visit('partitions', 'cleaned');
+  const headlines = await page.play(30, { type: 'alterProducer', client, workload: { recordsPerSecond: 2 } });
+  expect(headlines).toContain('The log cleaner compacted orders-0.');
+  expect(headlines.join()).not.toMatch(/\d B|has 1 partition/);
+});

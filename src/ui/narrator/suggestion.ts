@@ -1,0 +1,64 @@
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
+import { isDefaultCluster, isSimple } from '../../app/store/selectors.ts';
+import { unreachable } from '../../engine/kernel/assert.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
+import type { Command } from '../../engine/world/command.ts';
+import { isFault } from '../../projection/event-classes.ts';
+import { memoize } from '../../projection/memoize.ts';
+import { nextExperiment, type Experiment } from '../../projection/story/narration/next-experiment.ts';
+import type { EventView } from '../../projection/view.ts';
+import { addMember, addPartition, toggleSlow } from '../stage/partitions/topic-commands.ts';
+import { narratedPartition } from './narration-input.ts';
+
+function commandsSoFar({ time, view }: PlaygroundState): readonly Command['type'][] {
+  return time.userCommands.flatMap(({ type, atUs }) => (atUs <= view.nowUs ? [type] : []));
+}
+
+const hasFault = memoize((events: readonly EventView[]) => events.some(isFault));
+
+/** Returns what the user has done to the cluster of a first visit, up to the displayed time. */
+export function progressOf(state: PlaygroundState): 'untouched' | 'sent' | 'changed' {
+  const tried = commandsSoFar(state);
+  if (!isDefaultCluster(state) || tried.some((type) => type !== 'produce') || hasFault(state.view.events))
+    return 'changed';
+  return tried.length === 0 ? 'untouched' : 'sent';
+}
+
+/** Returns the experiment to suggest, if the user is exploring on their own in Simple. */
+export function suggestionOf(state: PlaygroundState): Experiment | null {
+  const { view, uiState, status } = state;
+  const [partition, tried, stage] = [narratedPartition(state), commandsSoFar(state), uiState.stageView];
+  const isGuided = uiState.lesson !== null || uiState.draftStartUs !== null || status?.host === 'served';
+  if (partition === null || isGuided || !isSimple(state)) return null;
+  // The first screen of Replicas suggests to kill the leader. Elsewhere, the user takes the first step.
+  if (tried.length === 0 && (stage !== 'replicas' || progressOf(state) === 'changed')) return null;
+  return nextExperiment({ view, stage, partition, tried });
+}
+
+export function commandOf({ kind, subject }: Experiment, state: PlaygroundState): Command {
+  switch (kind) {
+    case 'restoreZone': {
+      const isOff = state.view.zones.some((zone) => zone.rack === subject && zone.isOff);
+      return { type: 'zone', rack: subject, action: isOff ? 'start' : 'reconnect' };
+    }
+    case 'restartBroker':
+      return { type: 'start', machine: brokerHost(Number(subject)) };
+    case 'restartClient':
+      return { type: 'start', machine: subject };
+    case 'killLeader':
+    case 'killConsumer':
+      return { type: 'killProcess', machine: subject };
+    case 'stopConsumer':
+      return { type: 'stopProcess', machine: subject };
+    case 'loseAcknowledgment':
+      return { type: 'injectFault', clientId: subject, api: 'Produce', action: 'dropResponse' };
+    case 'addPartition':
+      return addPartition(state, subject);
+    case 'addConsumer':
+      return addMember(state.view, narratedPartition(state)?.topic ?? '', subject);
+    case 'slowConsumer':
+      return toggleSlow({ host: subject, isSlow: false });
+    default:
+      return unreachable(kind);
+  }
+}
