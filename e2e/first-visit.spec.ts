@@ -39,7 +39,7 @@ test('a message is replicated and read, and no record is lost through a failover
     await expect(card(page, `Broker ${id}`).locator('.record.mine')).toContainText('hello, <b>');
 
   await button(page, 'Kill the leader').click();
-  await expect(card(page, 'Broker 1').getByRole('timer')).toBeVisible();
+  await expect(card(page, 'Control plane').getByRole('timer')).toContainText('Session expires in');
   await button(page, 'Play').click();
   await expect(card(page, 'Buffered')).toContainText('order #');
   await setSpeed(page, 10);
@@ -51,7 +51,7 @@ test('a message is replicated and read, and no record is lost through a failover
   await expect(button(page, 'Play')).toBeVisible();
   await page.reload();
   await waitForMachines(page);
-  await expect(card(page, 'Your message').locator('.done')).toHaveCount(5);
+  await expect(card(page, 'Your message').locator('.done')).toHaveCount(6);
   await expect(page.locator('body')).not.toContainText(/\blost\b|data loss/i);
 
   // The producer numbers its orders from 1035. If none is missing or repeated, the message alone shifts their offsets.

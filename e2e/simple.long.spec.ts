@@ -90,7 +90,7 @@ test('seven brokers each have a Kill button, nothing scrolls sideways, and a mes
     await resize(page, width, 768);
     await expect(page.getByRole('button', { name: /^Kill broker/ })).toHaveCount(7);
     const overflowing = await page
-      .locator('.simple-stage, .simple-broker > header')
+      .locator('.simple-stage, .broker-foot > header')
       .evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth + 1).map((one) => one.textContent));
     expect(overflowing).toEqual([]);
   }

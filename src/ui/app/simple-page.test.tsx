@@ -42,11 +42,11 @@ test('the pill shows the servers as cards, and the marks move to them', async ()
   const { store } = await show();
   await settle(() => setUiState(store, { marks: [{ number: 0, target: { kind: 'machine', host: 'zk2' } }] }));
   expect(texts('.simple-server')).toEqual([]);
-  expect(texts('.simple-topic .stage-mark')).toEqual(['•']);
+  expect(texts('.controller-strip .stage-mark')).toEqual(['•']);
   await click('.control-pill');
   await click('[role=menuitem]');
   expect(texts('.simple-server h2')).toEqual(['zk1', 'zk2', 'zk3']);
-  expect(texts('.simple-topic .stage-mark')).toEqual([]);
+  expect(texts('.controller-strip .stage-mark')).toEqual([]);
   expect(texts('[aria-label=zk2] .stage-mark')).toEqual(['•']);
 });
 

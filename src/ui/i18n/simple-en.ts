@@ -28,7 +28,8 @@ export const simpleEn = {
       ? `needs ${brokerIds.length} brokers`
       : `needs ${brokerIds.length === 1 ? 'broker' : 'brokers'} ${brokerIds.join(', ')}`,
   staysLeader: 'It stays the leader, and in the ISR, until the controller notices.',
-  leadersView: 'Leader’s view of each log',
+  leadersView: 'Leader’s view',
+  ofEachLog: 'of each log',
   leadersViewHint:
     'The log end offset that the leader knows of each replica. A follower reports it with its next Fetch.',
   truncated: (range: string) => `${range} truncated`,

@@ -79,6 +79,8 @@ const MIN_TANK_ROWS = 4;
 const TIGHT = { linkRow: 17, controlGap: 10, tank: 72 } as const;
 const ROOMY = { linkRow: 26, controlGap: 46, tank: 158 } as const;
 const MAX_TANK_HEIGHT = 440;
+const LABEL_HEIGHT = 24;
+const EMPTY_CARD_HEIGHT = 112;
 
 export function layoutSimple(input: SimpleInput): SimpleLayout {
   return input.form === 'narrow' ? stacked(input) : sideBySide(input);
@@ -101,9 +103,11 @@ function sideBySide(input: SimpleInput): SimpleLayout {
     linkCount * sizes.linkRow + sizes.controlGap + sizes.tank;
   const minHeight = fixed + heightOf(TIGHT);
   const ease = clamp((input.height - minHeight) / (CAPTION_HEIGHT + heightOf(ROOMY) - heightOf(TIGHT)), 0, 1);
-  const eased = (name: keyof typeof TIGHT): number => Math.floor(TIGHT[name] + ease * (ROOMY[name] - TIGHT[name]));
+  const eased = (name: keyof typeof TIGHT, share: number): number => Math.floor(TIGHT[name] + share * (ROOMY[name] - TIGHT[name]));
   const hasCaption = ease > 0.4;
-  const [linkRow, controlGap, caption] = [eased('linkRow'), eased('controlGap'), hasCaption ? CAPTION_HEIGHT : 0];
+  // The links' rows grow first, until labels in adjacent rows no longer touch, and the gap above the strip grows last.
+  const linkRow = Math.max(eased('linkRow', ease), Math.min(LABEL_HEIGHT, eased('linkRow', 2 * ease)));
+  const [controlGap, caption] = [eased('controlGap', ease ** 2), hasCaption ? CAPTION_HEIGHT : 0];
   const tankHeight = clamp(
     input.height - fixed - caption - linkCount * linkRow - controlGap,
     TIGHT.tank,
@@ -115,8 +119,8 @@ function sideBySide(input: SimpleInput): SimpleLayout {
   const strip = { x: 0, y: bottom + controlGap, width, height: STRIP_HEIGHT };
   const cards = row.boxes.map((box): SimpleCard => {
     const isLeader = box.host === leader;
-    const y = isLeader ? TOP : top;
-    const pad = footer === 'full' ? 9 : 5;
+    const y = isLeader ? TOP : box.hasReplica ? top : bottom - EMPTY_CARD_HEIGHT;
+    const pad = footer === 'full' && box.hasReplica ? 9 : 5;
     const inside = { x: box.x + pad, y: top + CARD_PADDING, width: box.width - 2 * pad, height: tankHeight };
     return {
       ...box,
@@ -124,7 +128,7 @@ function sideBySide(input: SimpleInput): SimpleLayout {
       height: bottom - y,
       isLeader,
       ...tankAndPosts(inside, isLeader && input.hasPosts ? replicaCount : 0),
-      footer: { ...inside, y: bottomOf(inside), height: footerHeight },
+      footer: box.hasReplica ? { ...inside, y: bottomOf(inside), height: footerHeight } : { ...inside, y, height: bottom - y },
       session: { x: box.x, y: strip.y, width: box.width, height: STRIP_HEIGHT },
     };
   });
@@ -220,7 +224,7 @@ function tankAndPosts(inside: Rect, postCount: number): Pick<SimpleCard, 'tank' 
 
 /** A narrow zone has its name above its buttons, and one server on each line. */
 function zoneFooterHeight(serverCount: number, cardWidth: number): number {
-  return cardWidth >= MIN_WIDTH_FOR_FULL_FOOTER ? 32 + Math.ceil(serverCount / 2) * 24 : 50 + serverCount * 24;
+  return (cardWidth >= MIN_WIDTH_FOR_FULL_FOOTER ? 31 : 48) + Math.ceil(serverCount / (cardWidth >= 236 ? 2 : 1)) * 24;
 }
 
 /** The width of the gutter in which messages travel on a narrow stage. */

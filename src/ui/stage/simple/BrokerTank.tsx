@@ -6,7 +6,7 @@ import { isDown } from '../../../projection/leading-replica.ts';
 import type { BrokerView, PartitionView, ReplicaView } from '../../../projection/view.ts';
 import { committedOffsetOf } from '../../../projection/committed.ts';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
-import type { SimpleCard } from '../../layout/simple-layout.ts';
+import type { SimpleCard, SimpleLayout } from '../../layout/simple-layout.ts';
 import { ownWindow } from '../../layout/tank-window.ts';
 import { showClickedRecord, showRecord } from '../../menus/show-record.ts';
 import { replicaAppearance } from '../shared/appearance.ts';
@@ -19,18 +19,19 @@ import { useSharedWindow } from './use-shared-window.ts';
 
 interface BrokerTankProps {
   readonly card: SimpleCard;
-  readonly rows: number;
+  readonly layout: SimpleLayout;
   readonly partition: PartitionView;
   readonly broker: BrokerView;
   readonly replica: ReplicaView;
 }
 
 /** Draws a broker's log of the partition in focus, and beside the leader's log its view of all logs. */
-export function BrokerTank({ card, rows, partition, broker, replica }: BrokerTankProps) {
+export function BrokerTank({ card, layout, partition, broker, replica }: BrokerTankProps) {
   const { store } = usePage().playground;
   const { simple, messages } = useStrings().stage;
   const { brokerId } = broker;
   const { key } = partition;
+  const rows = layout.tankRows;
   const revealed = usePlayground((state) => state.uiState.revealed);
   const records = usePlayground((state) => recordsOnBroker(state.focus, key, brokerId));
   const isDead = isDown(broker) || replica.role === 'failed';
@@ -61,6 +62,7 @@ export function BrokerTank({ card, rows, partition, broker, replica }: BrokerTan
   const marks = { replica, brokerId, window: ownWindow(window, replica), width, rowHeight: height / rows };
   const hasOwnWatermark =
     revealed?.offsets === true && (replica.role !== 'leader' || replica.committedOffset !== undefined);
+  const hasFreeRow = replica.logEndOffset - window.base < rows;
   const open = (event: MouseEvent): void => void showRecord(store, { brokerId, offset: null }, below(event));
   return (
     <>
@@ -99,9 +101,11 @@ export function BrokerTank({ card, rows, partition, broker, replica }: BrokerTan
       </div>
       {card.posts.width > 0 ? (
         <div className="leaders-view" style={boxStyle(card.posts, card)} title={simple.leadersViewHint}>
-          {replica.logEndOffset - window.base < rows && card.posts.width >= MIN_WIDTH_FOR_CAPTION ? (
-            <p aria-hidden="true">{simple.leadersView}</p>
-          ) : null}
+          {card.posts.width < MIN_WIDTH_FOR_CAPTION || !(hasFreeRow || layout.hasCaption) ? null : (
+            <p className={layout.hasCaption ? 'raised' : undefined} aria-hidden="true">
+              {simple.leadersView} <span>{hasFreeRow ? simple.ofEachLog : null}</span>
+            </p>
+          )}
           <Posts leader={replica} brokerId={brokerId} window={window} rise={rise} size={card.posts} />
         </div>
       ) : null}
@@ -109,7 +113,7 @@ export function BrokerTank({ card, rows, partition, broker, replica }: BrokerTan
   );
 }
 
-const MIN_WIDTH_FOR_CAPTION = 48;
+const MIN_WIDTH_FOR_CAPTION = 68;
 
 /** Returns which attempt to send the user's message a record is. A stranded record is uncommitted on a dead broker. */
 function noteOf(

@@ -71,8 +71,11 @@ function SeatNames({ scene, card, partition, broker }: SeatsProps) {
     const position = readerOf(view, partition.key)?.positions.find(({ key }) => key === partition.key);
     return (position?.readReplica ?? broker.brokerId) === broker.brokerId;
   });
-  const brokerIds = usePlayground(
-    useShallow(({ view }) => layout.cards.map(({ host }) => brokerByHost(view, host)?.brokerId ?? -1)),
+  const runningIds = usePlayground(
+    useShallow(({ view }) => layout.cards.map(({ host }) => {
+  const follower = brokerByHost(view, host);
+  return follower === null || isDown(follower) ? null : follower.brokerId;
+})),
   );
   const name = (from: Requester, text: string, className = 'seat-name') => {
     const { seat, isFromLeft, row } = replicaLink(layout, rows, from, card);
@@ -93,9 +96,9 @@ function SeatNames({ scene, card, partition, broker }: SeatsProps) {
       {[2, 3].map((row) => {
         const followers = layout.cards.filter(({ host }) => rows.get(host) === row);
         const [first] = followers;
-        if (first === undefined) return null;
-        const id = brokerIds[layout.cards.indexOf(first)] ?? -1;
-        return name(first, followers.length === 1 ? stage.broker(id) : simple.followerCount(followers.length));
+        const [id, ...others] = followers.flatMap((follower) => runningIds[layout.cards.indexOf(follower)] ?? []);
+        if (first === undefined || id === undefined) return null;
+        return name(first, others.length === 0 ? stage.broker(id) : simple.followerCount(others.length + 1));
       })}
     </>
   );

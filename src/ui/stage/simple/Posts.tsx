@@ -37,7 +37,7 @@ export function Posts({ leader, brokerId, window, rise, size: { width, height } 
       width={width}
       height={height}
       role="img"
-      aria-label={`${stage.simple.leadersView}. ${label}`}
+      aria-label={`${stage.simple.leadersView} ${stage.simple.ofEachLog}. ${label}`}
     >
       <clipPath id={clip}>
         <rect x={-1} y={-2} width={width + 2} height={height + 2} />

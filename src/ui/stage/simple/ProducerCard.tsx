@@ -63,7 +63,7 @@ export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
       ) : (
         <KeyedSendBox host={producer.host} topic={partition?.topic ?? producer.topic} />
       )}
-      {producer.idempotent || producer.acks !== -1 ? null : (
+      {producer.idempotent || producer.acks !== -1 || !isRunning ? null : (
         <p className="note idempotence-off">{stage.simple.idempotenceOff}</p>
       )}
       <MessageStatus />

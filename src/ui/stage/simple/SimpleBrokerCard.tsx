@@ -1,17 +1,17 @@
 import { memo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { SimpleCard } from '../../layout/simple-layout.ts';
-import type { PartitionView, BrokerView, ReplicaView } from '../../../projection/view.ts';
+import type { PartitionView, BrokerView, ReplicaView, View } from '../../../projection/view.ts';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { brokerByHost } from '../../../app/store/selectors.ts';
 import { appearanceOfHost, brokerAppearanceInCluster, type BrokerAppearance } from '../shared/appearance.ts';
-import { useFaultChips } from '../shared/broker-chips.ts';
+import { useFaultChips, useSessionSecondsLeft } from '../shared/broker-chips.ts';
 import { LessonMarks, MachineButton, ProcessButton } from './CardParts.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { roleChipOf } from './replica-role.ts';
 import { replicaStatusOf } from '../../../projection/diagnosis/replica-status.ts';
 import { replicaOn } from '../../../projection/lookup.ts';
-import type { View } from '../../../projection/view.ts';
+
 import { boxStyle } from './box-style.ts';
 import { BrokerTank } from './BrokerTank.tsx';
 import { LeaderSeats } from './LeaderSeats.tsx';
@@ -50,7 +50,11 @@ function Card({
   const revealed = usePlayground((state) => state.uiState.revealed);
   const isInElr = revealed?.elr === true && partition?.elr?.includes(broker.brokerId) === true;
   const fenced = broker.registration?.state === 'fenced' ? controlPlane.registrations.fenced : undefined;
-  const status = useFaultChips(broker, appearance)[0]?.text ?? fenced;
+  const problem = useFaultChips(broker, appearance)[0]?.text ?? fenced;
+  const secondsLeft = useSessionSecondsLeft(broker);
+  // On a narrow stage the controller strip can be out of view, so the card repeats its countdown.
+  const status =
+    layout.form === 'narrow' && secondsLeft !== null ? stage.simple.strip.long.expiresIn(secondsLeft) : problem;
   const fault = isInElr
     ? [appearance === 'dead' ? stage.processes[broker.process] : status, controlPlane.inElr].filter(Boolean).join(' · ')
     : status;
@@ -72,12 +76,7 @@ function Card({
       />
       <div
         className="broker-foot"
-        style={boxStyle(
-          card.hasReplica || layout.form === 'narrow'
-            ? card.footer
-            : { ...card.footer, y: card.y, height: card.height - 6 },
-          card,
-        )}
+        style={boxStyle(card.footer, card)}
       >
         <header>
           <h2>
@@ -93,7 +92,7 @@ function Card({
         )}
       </div>
       {hasLog ? (
-        <BrokerTank card={card} rows={layout.tankRows} partition={partition} broker={broker} replica={replica} />
+        <BrokerTank card={card} layout={layout} partition={partition} broker={broker} replica={replica} />
       ) : null}
       {hasLog && card.isLeader && layout.form !== 'narrow' ? (
         <LeaderSeats scene={scene} card={card} partition={partition} broker={broker} />

@@ -1,4 +1,4 @@
-import { memo, useCallback, useRef } from 'react';
+import { memo, useCallback, useRef, type RefObject } from 'react';
 import { useStrings, usePage, usePlayground } from '../../context/playground-context.tsx';
 import { focusPartition, isQuorumShown } from '../../../app/store/selectors.ts';
 import { TopicLine } from './TopicLine.tsx';
@@ -23,6 +23,7 @@ import { ControllerStrip, useHasStrip } from './ControllerStrip.tsx';
 import { IsrOutline } from './IsrOutline.tsx';
 import { routeMessage } from './replica-router.ts';
 import { SimpleLegend } from './SimpleLegend.tsx';
+import { useDestinationInView } from './use-destination-in-view.ts';
 import { useReplicaScene, type ReplicaScene } from './use-replica-scene.ts';
 
 /** Draws one partition: its producer, its replica on each broker, its consumer, and the control plane below them. */
@@ -73,7 +74,7 @@ export const SimpleStage = memo(function SimpleStage({ form }: { readonly form: 
         {form === 'wide' ? progress : null}
       </div>
       <div ref={area} className="simple-scene" style={{ minHeight: layout?.minHeight }}>
-        {scene === null ? null : <Scene scene={scene} partition={partition} />}
+        {scene === null ? null : <Scene area={area} scene={scene} partition={partition} />}
       </div>
       <div className="simple-consumer" style={columns && boxStyle(columns.consumer)}>
         {hasConsumer ? <ConsumerCard partition={partition} /> : null}
@@ -89,7 +90,13 @@ export const SimpleStage = memo(function SimpleStage({ form }: { readonly form: 
   );
 });
 
-function Scene({ scene, partition }: { readonly scene: ReplicaScene; readonly partition: PartitionView | null }) {
+interface SceneProps {
+  readonly area: RefObject<HTMLElement | null>;
+  readonly scene: ReplicaScene;
+  readonly partition: PartitionView | null;
+}
+
+function Scene({ area, scene, partition }: SceneProps) {
   const { store } = usePage().playground;
   const { layout, columns } = scene;
   const hasStrip = useHasStrip(partition);
@@ -98,6 +105,7 @@ function Scene({ scene, partition }: { readonly scene: ReplicaScene; readonly pa
     (message: StoryMessage) => routeMessage({ ...scene, key, hasStrip }, store.getState().view, message),
     [scene, key, hasStrip, store],
   );
+  useDestinationInView(area, route);
   return (
     <>
       {columns === null ? null : <ZoneFrames columns={columns} layout={layout} />}

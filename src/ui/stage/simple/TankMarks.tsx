@@ -78,5 +78,5 @@ export function RemovedRow({
 /** Marks the high watermark that a replica's broker knows, which can be below the water. The text under the tank names it. */
 export function OwnWatermark({ replica, window, width, rowHeight }: MarkProps) {
   const y = -levelOf(window, replica.highWatermark) * rowHeight;
-  return <path className="own-watermark" d={`M0 ${y}H${width}l-1 -5l-6 5l6 5z`} />;
+  return <path className="own-watermark" d={`M0 ${y}H${width - 7}M${width - 1} ${y - 5}l-6 5l6 5z`} />;
 }
