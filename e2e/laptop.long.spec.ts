@@ -77,7 +77,7 @@ test('a command runs from the task, and a dead end rewinds to before its cause',
   await expect(button(page, 'Kill broker 2')).toBeVisible();
   await expect(page.locator('.past-bar')).toBeHidden();
   await expect(reached).toHaveCount(1);
-  await button(page, 'Shut down broker 2').click();
+  await button(page, 'Stop broker 2').click();
   await expect(reached).toHaveCount(2);
   await expect(page.getByRole('region', { name: 'Broker 2' })).toContainText('stopped');
   await expect(page.locator('.lesson-dead-end')).toBeHidden();

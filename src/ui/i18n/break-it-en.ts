@@ -128,7 +128,7 @@ export const breakItEn = {
   controller: (id: number) => `controller ${id}`,
   commands: {
     killProcess: (machine: string) => `Kill ${machine}`,
-    stopProcess: (machine: string) => `Shut down ${machine}`,
+    stopProcess: (machine: string) => `Stop ${machine}`,
     pauseProcess: (machine: string) => `Pause ${machine}`,
     resumeProcess: (machine: string) => `Resume ${machine}`,
     powerOff: (machine: string) => `Cut the power of ${machine}`,

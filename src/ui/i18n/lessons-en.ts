@@ -35,7 +35,7 @@ export const lessonsEn = {
   again: 'Restart the task',
   actions: {
     killProcess: (name: string) => `Kill ${name}`,
-    stopProcess: (name: string) => `Shut down ${name}`,
+    stopProcess: (name: string) => `Stop ${name}`,
     pauseProcess: (name: string) => `Pause ${name}`,
     resumeProcess: (name: string) => `Resume ${name}`,
     powerOff: (name: string) => `Power off ${name}`,

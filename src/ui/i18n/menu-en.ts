@@ -1,7 +1,7 @@
 /** English strings for the machine and network link menus. */
 export const menuEn = {
-  stop: 'Graceful shutdown',
-  stopHint: 'SIGTERM',
+  stop: 'Stop',
+  stopHint: 'SIGTERM: graceful shutdown',
   kill: 'Kill',
   killHint: 'SIGKILL: page cache survives',
   killHintClient: 'SIGKILL: sockets close',
@@ -31,7 +31,7 @@ export const menuEn = {
   speedDisk: 'Restore disk speed',
   speedDiskHint: 'back to normal',
   remove: 'Remove',
-  removeHint: 'Shut down and remove',
+  removeHint: 'Stop and remove',
   start: 'Restart',
   startHint: 'power on and start the process',
   isolate: 'Isolate',

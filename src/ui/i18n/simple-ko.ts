@@ -51,7 +51,7 @@ export const simpleKo: typeof simpleEn = {
       none: { kraft: '펜싱됨', zookeeper: '세션 없음' },
     },
   },
-  actions: { kill: '강제 종료', stop: '정지', start: '재시작', resume: '재개' },
+  actions: { kill: '강제 종료', stop: '정상 종료', start: '재시작', resume: '재개' },
   actionOn: (action, name) => `${name} ${action}`,
   roles: { leader: '리더', follower: '팔로워', offline: '오프라인', staleLeader: '이전 리더', elected: '선출됨' },
   statuses: {

@@ -41,7 +41,7 @@ export const teachingEn = {
   allowed: 'Allowed actions',
   kinds: {
     kill: 'Kill',
-    stop: 'Graceful shutdown',
+    stop: 'Stop',
     pause: 'Pause and resume',
     power: 'Power off',
     start: 'Restart',

@@ -103,7 +103,8 @@ function sideBySide(input: SimpleInput): SimpleLayout {
     linkCount * sizes.linkRow + sizes.controlGap + sizes.tank;
   const minHeight = fixed + heightOf(TIGHT);
   const ease = clamp((input.height - minHeight) / (CAPTION_HEIGHT + heightOf(ROOMY) - heightOf(TIGHT)), 0, 1);
-  const eased = (name: keyof typeof TIGHT, share: number): number => Math.floor(TIGHT[name] + share * (ROOMY[name] - TIGHT[name]));
+  const eased = (name: keyof typeof TIGHT, share: number): number =>
+    Math.floor(TIGHT[name] + share * (ROOMY[name] - TIGHT[name]));
   const hasCaption = ease > 0.4;
   // The links' rows grow first, until labels in adjacent rows no longer touch, and the gap above the strip grows last.
   const linkRow = Math.max(eased('linkRow', ease), Math.min(LABEL_HEIGHT, eased('linkRow', 2 * ease)));
@@ -128,7 +129,9 @@ function sideBySide(input: SimpleInput): SimpleLayout {
       height: bottom - y,
       isLeader,
       ...tankAndPosts(inside, isLeader && input.hasPosts ? replicaCount : 0),
-      footer: box.hasReplica ? { ...inside, y: bottomOf(inside), height: footerHeight } : { ...inside, y, height: bottom - y },
+      footer: box.hasReplica
+        ? { ...inside, y: bottomOf(inside), height: footerHeight }
+        : { ...inside, y, height: bottom - y },
       session: { x: box.x, y: strip.y, width: box.width, height: STRIP_HEIGHT },
     };
   });

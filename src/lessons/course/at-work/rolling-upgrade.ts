@@ -144,7 +144,7 @@ export const rollingUpgrade: Lesson = {
         ko: '하나씩 하세요. 다음 브로커를 내리기 전에 앞의 브로커가 ISR에 돌아왔는지 보세요.',
       },
       {
-        en: 'Click broker 1 and choose “Graceful shutdown”, not “Kill”. When it is down, choose “Restart”. Wait until the ISR has three members, then continue with the next broker.',
+        en: 'Click broker 1 and choose “Stop”, not “Kill”. When it is down, choose “Restart”. Wait until the ISR has three members, then continue with the next broker.',
         ko: '브로커 1을 누르고 ‘강제 종료’가 아니라 ‘정상 종료’를 고르세요. 내려가면 ‘재시작’을 누르고, ISR이 셋이 되면 브로커 2로 넘어가세요.',
       },
     ],

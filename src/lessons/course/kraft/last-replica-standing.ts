@@ -138,7 +138,7 @@ export const lastReplicaStanding: Lesson = {
         ko: '목표를 하나 이룬 뒤에 다음 단계로 가세요. 비정상 종료된 브로커는 돌아올 때 ELR에서 빠지므로 브로커 2는 정상 종료해야 합니다.',
       },
       {
-        en: 'Choose “Restart” on broker 1, and press “Run” under the command. Then choose “Graceful shutdown” on broker 2, “Kill” on broker 1 and “Restart” on broker 2.',
+        en: 'Choose “Restart” on broker 1, and press “Run” under the command. Then choose “Stop” on broker 2, “Kill” on broker 1 and “Restart” on broker 2.',
         ko: '브로커 1에서 ‘재시작’을 고르고 명령 아래의 ‘실행’을 누르세요. 이어서 브로커 2에서 ‘정상 종료’, 브로커 1에서 ‘강제 종료’, 브로커 2에서 ‘재시작’을 고르세요.',
       },
     ],

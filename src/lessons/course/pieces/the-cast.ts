@@ -110,7 +110,7 @@ export const theCast: Lesson = {
         ko: '프로듀서는 그대로 두고 컨슈머만 멈추면 됩니다.',
       },
       {
-        en: 'Click consumer-1 and choose “Graceful shutdown”. After about five seconds, click it again and choose “Restart”.',
+        en: 'Click consumer-1 and choose “Stop”. After about five seconds, click it again and choose “Restart”.',
         ko: 'consumer-1을 눌러 ‘정상 종료’를 고르고, 5초쯤 뒤 다시 눌러 ‘재시작’을 고르세요.',
       },
     ],

@@ -72,10 +72,12 @@ function SeatNames({ scene, card, partition, broker }: SeatsProps) {
     return (position?.readReplica ?? broker.brokerId) === broker.brokerId;
   });
   const runningIds = usePlayground(
-    useShallow(({ view }) => layout.cards.map(({ host }) => {
-  const follower = brokerByHost(view, host);
-  return follower === null || isDown(follower) ? null : follower.brokerId;
-})),
+    useShallow(({ view }) =>
+      layout.cards.map(({ host }) => {
+        const follower = brokerByHost(view, host);
+        return follower === null || isDown(follower) ? null : follower.brokerId;
+      }),
+    ),
   );
   const name = (from: Requester, text: string, className = 'seat-name') => {
     const { seat, isFromLeft, row } = replicaLink(layout, rows, from, card);

@@ -74,10 +74,7 @@ function Card({
           'host' in target && target.host === card.host && (target.kind === 'machine' || target.key === partition?.key)
         }
       />
-      <div
-        className="broker-foot"
-        style={boxStyle(card.footer, card)}
-      >
+      <div className="broker-foot" style={boxStyle(card.footer, card)}>
         <header>
           <h2>
             {appearance === 'live' ? <i className="dot" /> : <Icon name={STATE_ICONS[appearance]} size={13} />}

@@ -120,7 +120,7 @@ function ControlLinks({ scene: { layout }, card }: { readonly scene: ReplicaScen
 /** Draws a link, which is dashed and has a cross while nothing gets through. */
 function Link({ kind, path, cross }: { readonly kind: string; readonly path: LinkPath; readonly cross: Point | null }) {
   return (
-    <g className={`simple-link thin ${cross === null ? kind : 'broken'}`}>
+    <g className={`simple-link ${cross === null ? kind : 'broken'}`}>
       <path d={linkOutline(path)} />
       {cross === null ? null : <path className="cross" d={`M${cross.x - 4} ${cross.y - 4}l8 8m0 -8l-8 8`} />}
     </g>
