@@ -38,10 +38,7 @@ function requestedIsrChanges({ trace }: Oracle, change: 'shrink' | 'expand'): re
 
 /** The narrator's statements about the steps of a story. */
 export const STORY_STATEMENTS: readonly Statement[] = [
-  [
-    /It is not committed yet|next Fetch tells the leader/g,
-    ({ oracle }) => ownRecords(oracle).some((record) => !isCommitted(oracle, record)),
-  ],
+  [/It is not committed yet/g, ({ oracle }) => ownRecords(oracle).some((record) => !isCommitted(oracle, record))],
   [
     /has your record, so it is committed|Your record is committed/g,
     ({ oracle }) => ownRecords(oracle).some((record) => isCommitted(oracle, record)),

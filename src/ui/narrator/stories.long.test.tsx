@@ -75,7 +75,6 @@ test.each([
   expect(await page.play(8, SEND)).toEqual([
     'The producer sends your record to the partition’s leader.',
     'The leader has your record. It is not committed yet.',
-    'A follower’s next Fetch tells the leader which records it has.',
     'Every in-sync replica has your record, so it is committed.',
   ]);
   expect(page.detail()).toContain(detail);
@@ -95,12 +94,20 @@ test.each(['kraft', 'zookeeper'] as const)('the suggestions lead through a failo
   page.press('Next: restart broker 1');
   expect(await page.play(15)).toEqual([
     'Broker 1 is back and has to catch up.',
-    'Broker 1 has caught up, so the leader asks to add it to the ISR.',
     'Broker 1 caught up and joined the ISR.',
   ]);
   page.press('Run preferred leader election');
   await page.play(8);
   expect(page.buttons()).toEqual(['Next: stop the consumer', 'Start the course', 'Why?']);
+});
+
+test('the outcome of a message stays until the next action has something to report', async () => {
+  const page = await visit('replicas');
+  await page.play(4, SEND);
+  expect(await page.play(3, setAcks(client, '1'))).toEqual([
+    'Every in-sync replica has your record, so it is committed.',
+    'producer-1 now uses acks=1.',
+  ]);
 });
 
 test('a returning leader is said to truncate the records that only it had', async () => {

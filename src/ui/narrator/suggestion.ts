@@ -10,8 +10,9 @@ import type { EventView } from '../../projection/view.ts';
 import { addMember, addPartition, toggleSlow } from '../stage/partitions/topic-commands.ts';
 import { narratedPartition } from './narration-input.ts';
 
+/** Returns the types of the user's commands that have taken effect by the displayed time. */
 function commandsSoFar({ time, view }: PlaygroundState): readonly Command['type'][] {
-  return time.userCommands.flatMap(({ type, atUs }) => (atUs <= view.nowUs ? [type] : []));
+  return time.userCommands.flatMap(({ type, atUs }) => (atUs < view.nowUs ? [type] : []));
 }
 
 const hasFault = memoize((events: readonly EventView[]) => events.some(isFault));

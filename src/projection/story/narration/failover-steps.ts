@@ -60,8 +60,10 @@ function whileCatchingUp(
   { key, brokerId, atUs }: Of<'catchingUp' | 'rejoined'>,
 ): Partial<ReportText> {
   const { view, strings } = input;
-  if (requestedChange(input, atUs).added.includes(brokerId))
-    return { headline: strings.steps.asksToAdd(brokerId), detail: strings.steps.asksToAddDetail };
+  // The request is too brief for a headline of its own.
+  const request = requestedChange(input, atUs).added.includes(brokerId)
+    ? { detail: strings.steps.asksToAdd(brokerId) }
+    : {};
   const event = view.events.findLast(
     (entry) =>
       entry.atUs >= atUs &&
@@ -69,9 +71,10 @@ function whileCatchingUp(
       entry.event.brokerId === brokerId &&
       partitionOf(entry) === key,
   )?.event;
-  if (event?.type !== 'LogTruncated' || event.reason !== 'divergingEpoch' || event.to >= event.from) return {};
+  if (event?.type !== 'LogTruncated' || event.reason !== 'divergingEpoch' || event.to >= event.from) return request;
   return {
     headline: strings.steps.truncated(brokerId, event.from - event.to),
     detail: strings.steps.truncatedDetail(event.to),
+    ...request,
   };
 }

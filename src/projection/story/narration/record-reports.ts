@@ -11,13 +11,16 @@ import { messagesSince, type NarrationInput, type Report, type ReportText } from
  */
 export function recordReports(input: NarrationInput): readonly Report[] {
   const { view, story, stage, strings } = input;
-  if (story?.cause?.type !== 'produce' || story.record?.isSent !== true) return [];
+  if (story === null || story.cause === null || story.record?.isSent !== true) return [];
   const { cause, record } = story;
   const key = record.partition;
-  const report = (role: Report['role'], atUs: number, text: ReportText): readonly Report[] => [
-    { role, priority: 'summary', atUs, question: key === null ? null : { kind: 'highWatermark', key }, ...text },
-  ];
-  const messages = messagesSince(story, cause.atUs);
+  const question = key === null ? null : ({ kind: 'highWatermark', key } as const);
+  const report = (role: Report['role'], atUs: number, text: ReportText): readonly Report[] => {
+    if (cause.type === 'produce') return [{ role, priority: 'summary', atUs, question, ...text }];
+    // An outcome stays until a later action has something to report.
+    return role === 'outcome' && atUs < cause.atUs ? [{ role, priority: 'earlier', atUs, question, ...text }] : [];
+  };
+  const messages = messagesSince(story, 0);
   const producer = view.producers.find(({ host }) => host === record.client);
   const sent = messages.flatMap(({ content }) => (content.kind === 'produce' ? content : [])).at(-1) ?? producer;
   if (sent === undefined || lastDecision(story, 'RecordsFailed') !== undefined) return [];
@@ -31,8 +34,12 @@ export function recordReports(input: NarrationInput): readonly Report[] {
   const electedUs = lastDecision(story, 'LeaderElected')?.atUs ?? -1;
   if (partition === undefined || brokerHost(partition.leader ?? -1) !== appended.host || electedUs > appended.atUs)
     return [];
-  const deliveries = messages.filter((message) => delivers(message, offset) && message.arrivesUs < view.nowUs);
-  const read = deliveries.find(({ client }) => view.consumers.some(({ host }) => host === client));
+  const read = messages.find(
+    (message) =>
+      delivers(message, offset) &&
+      message.arrivesUs < view.nowUs &&
+      view.consumers.some(({ host }) => host === message.client),
+  );
   const committed = lastDecision(story, 'HighWatermarkAdvanced');
   const isCommitted = committed !== undefined && committed.atUs >= appended.atUs;
   if (stage === 'partitions')
@@ -47,9 +54,7 @@ export function recordReports(input: NarrationInput): readonly Report[] {
       headline: partition.isr.length === 1 ? texts.committedAlone : texts.committed,
       detail: texts.committedDetail[acks],
     });
-  return deliveries[0] === undefined
-    ? report('wait', appended.atUs, { headline: texts.appended, detail: texts.appendedDetail[acks] })
-    : report('wait', deliveries[0].arrivesUs, { headline: texts.fetched, detail: texts.fetchedDetail });
+  return report('wait', appended.atUs, { headline: texts.appended, detail: texts.appendedDetail[acks] });
 }
 
 function lastDecision(

@@ -12,12 +12,10 @@ export const stepsEn = {
     },
     appended: 'The leader has your record. It is not committed yet.',
     appendedDetail: {
-      0: 'With acks=0, the producer is never told. The followers get the record in the response to a Fetch.',
-      1: 'With acks=1, the leader acknowledges it at once. The followers get it in the response to a Fetch.',
-      all: 'With acks=all, the Produce request waits. The followers get the record in the response to a Fetch.',
+      0: 'With acks=0, the producer is not told. A follower’s next Fetch tells the leader which records it has.',
+      1: 'With acks=1, the leader acknowledges it at once. A follower’s next Fetch tells the leader which records it has.',
+      all: 'With acks=all, the Produce request waits. A follower’s next Fetch tells the leader which records it has.',
     },
-    fetched: 'A follower’s next Fetch tells the leader which records it has.',
-    fetchedDetail: 'The high watermark rises when the slowest in-sync replica asks for the next offset.',
     committed: 'Every in-sync replica has your record, so it is committed.',
     committedAlone: 'Your record is committed, because the leader has no in-sync follower to wait for.',
     committedDetail: {
@@ -41,7 +39,6 @@ export const stepsEn = {
   truncatedDetail: (offset: number) =>
     `Its log diverged from the leader’s at offset ${offset}. From there it fetches the leader’s records.`,
   asksToAdd: (id: number) => `Broker ${id} has caught up, so the leader asks to add it to the ISR.`,
-  asksToAddDetail: 'The ISR changes only when the change is stored in the cluster’s metadata.',
   asksToRemove: (ids: readonly number[]) =>
     `The leader has waited for replica.lag.time.max.ms, and asks to remove ${brokers(ids)} from the ISR.`,
   machine: (host: string, brokerId: number | null, controllerId: number | null) =>

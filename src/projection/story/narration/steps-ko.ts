@@ -12,12 +12,10 @@ export const stepsKo: typeof stepsEn = {
     },
     appended: '리더가 내 레코드를 기록했습니다. 아직 커밋 전입니다.',
     appendedDetail: {
-      0: 'acks=0이므로 프로듀서에게는 알리지 않습니다. 팔로워는 Fetch 응답으로 레코드를 받습니다.',
-      1: 'acks=1이므로 리더가 바로 ack를 보냅니다. 팔로워는 Fetch 응답으로 레코드를 받습니다.',
-      all: 'acks=all이므로 Produce 요청은 대기합니다. 팔로워는 Fetch 응답으로 레코드를 받습니다.',
+      0: 'acks=0이므로 프로듀서에게는 알리지 않습니다. 리더는 팔로워의 다음 Fetch 요청으로 복제 위치를 압니다.',
+      1: 'acks=1이므로 리더가 바로 ack를 보냅니다. 리더는 팔로워의 다음 Fetch 요청으로 복제 위치를 압니다.',
+      all: 'acks=all이므로 Produce 요청은 대기합니다. 리더는 팔로워의 다음 Fetch 요청으로 복제 위치를 압니다.',
     },
-    fetched: '리더는 팔로워의 다음 Fetch 요청을 보고 어디까지 복제했는지 압니다.',
-    fetchedDetail: '동기화된 복제본 중 가장 느린 복제본이 다음 오프셋을 요청하면 하이워터마크가 올라갑니다.',
     committed: '동기화된 모든 복제본이 내 레코드를 받아 커밋되었습니다.',
     committedAlone: '기다릴 동기화된 팔로워가 없어 내 레코드가 커밋되었습니다.',
     committedDetail: {
@@ -38,7 +36,6 @@ export const stepsKo: typeof stepsEn = {
   truncated: (id, count) => `${brokers(id, '(이)가')} 돌아와 리더에게 없는 레코드 ${count}개를 잘라냅니다.`,
   truncatedDetail: (offset) => `오프셋 ${offset}부터 리더의 로그와 달랐습니다. 거기서부터 리더의 레코드를 가져옵니다.`,
   asksToAdd: (id) => `${brokers(id, '(이)가')} 따라잡아 리더가 ISR에 추가해 달라고 요청합니다.`,
-  asksToAddDetail: 'ISR은 변경 내용이 클러스터 메타데이터에 저장되어야 바뀝니다.',
   asksToRemove: (ids) =>
     `리더는 replica.lag.time.max.ms만큼 기다린 뒤 ${brokers(ids, '(을)를')} ISR에서 빼 달라고 요청합니다.`,
   machine: (host, brokerId, controllerId) =>
