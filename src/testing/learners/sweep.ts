@@ -40,7 +40,10 @@ const drawVisit =
         ? shareVisitOf
         : visitOf;
 if (values.links === true) {
-  for (const seed of seeds) print(await busiestMomentOf(drawVisit(seed)));
+  for (const seed of seeds) {
+    const kinds = [visitOf, partitionsVisitOf, zonesVisitOf, partitionsVisitOf, shareVisitOf];
+    print(await busiestMomentOf((kinds[seed % kinds.length] ?? visitOf)(seed)));
+  }
   process.exit(0);
 }
 let failedCount = 0;
