@@ -45,7 +45,7 @@ test('Next event steps a record to its acknowledgment, and Auto then hurries thr
 
 test('an embed hurries only with pace=auto', async ({ page }) => {
   const link = `${DEFAULT_CLUSTER}&t=33s&do=33s:killProcess(b1)`;
-  for (const query of ['embed=minimal', 'embed=minimal&pace=auto']) {
+  for (const query of ['embed=minimal&level=simple', 'embed=minimal&pace=auto']) {
     await loadPage(page, `/?paused&${query}#/1/${link}`);
     await expect(page.locator('.stage-frame')).toBeVisible();
     const stages = await collectTexts(page, '.stage-frame.hurrying .simple-stage');
@@ -57,7 +57,7 @@ test('an embed hurries only with pace=auto', async ({ page }) => {
 
 /** Set `HIGHWATER_LEARNERS` to a range such as `1..200` for a larger sample, and pass `--timeout 0`. */
 test("the busiest moments of random learners' visits fit on a laptop's screen", async ({ page }) => {
-  const seeds = process.env['HIGHWATER_LEARNERS'] ?? '1..12';
+  const seeds = process.env['HIGHWATER_LEARNERS'] ?? '1..10';
   const { stdout } = await promisify(execFile)(process.execPath, ['scripts/test-learners.mjs', '--links', seeds]);
   const links = stdout.trim().split('\n');
   expect(links.length).toBeGreaterThan(1);

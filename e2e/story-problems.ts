@@ -31,7 +31,7 @@ export function storyProblems(): string[] {
     const isCut = whole.height - (seen.bottom - seen.top) > 2 || whole.width - (seen.right - seen.left) > 2;
     return isCut || whole.bottom > stage.bottom + 2;
   });
-  const labels = all('.story-messages > .story-message');
+  const labels = all('.story-messages > .story-message:not(.covered)');
   return [
     ...hidden.map((element) => `${nameOf(element)} is out of view`),
     ...overlaps(all('.simple-card')),

@@ -81,6 +81,8 @@ function namesSetBy(configs: Readonly<Record<string, string | null>> = {}): read
 
 function warningsFor(owner: WarnedOwner, names: readonly string[], release: Release): readonly ConfigWarning[] {
   return names.flatMap((name) => {
+    // This names the consumer's group. It is not listed as supported, because it is not a setting to tune.
+    if (owner === 'consumer' && name === 'group.id') return [];
     if (definitionsOf(owner, release).some((def) => def.name === name)) {
       const isIgnored = owner === 'group' ? isIgnoredGroupConfig(name) : !isSupportedConfig(owner, name, release);
       return isIgnored ? noEffectWarning(owner, name) : [];

@@ -56,8 +56,9 @@ export function paceSegments(
     const step = (next.find((span) => span.step.kind === 'decision') ?? next[0])?.step;
     const waitUs = untilUs - fromUs;
     if (causeUs === null || step === undefined || waitUs <= PAUSE_US) return [];
-    const isWait = waitUs >= NAMED_WAIT_US;
-    return [{ fromUs, untilUs, speed: waitUs / (isWait ? WAIT_US : PAUSE_US), isWait, step }];
+    // A decision ends a timeout, which is worth naming even if little of it is left.
+    const isWait = waitUs >= (step.kind === 'decision' ? NAMED_WAIT_US / 2 : NAMED_WAIT_US);
+    return [{ fromUs, untilUs, speed: waitUs / (isWait ? Math.min(WAIT_US, 0.8 * waitUs) : PAUSE_US), isWait, step }];
   });
 }
 

@@ -14,7 +14,9 @@ export function readPreferences(search: string): Preferences {
     (window.matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark');
   const projector = query.has('projector') ? query.get('projector') !== '0' : saved.projector === true;
   // An embedded stage is for watching, and Simple's cards need more space than a small frame has.
-  const wanted = query.get('level') ?? (query.has('embed') ? 'detailed' : saved.level);
+  // Only Simple has Auto's pace.
+  const embedded = query.get('pace') === 'auto' ? 'simple' : 'detailed';
+  const wanted = query.get('level') ?? (query.has('embed') ? embedded : saved.level);
   const level = wanted === 'detailed' ? 'detailed' : 'simple';
   const mode = query.get('mode') ?? saved.mode;
   return {

@@ -1,15 +1,15 @@
-import { useLayoutEffect, useRef } from 'react';
+import { useLayoutEffect, useRef, useState } from 'react';
 import { isTimeAdvancing } from '../../../app/store/selectors.ts';
 import type { StoryMessage, StoryView } from '../../../projection/story/story-view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useFrame, usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { useMedia } from '../../interactions/use-media.ts';
-import type { Point } from '../../layout/geometry.ts';
 import { linkOutline } from '../../layout/simple-layout.ts';
 import { CargoParts, LabelParts } from './LabelParts.tsx';
 import { labelOf, labelText, toneOf } from './message-label.ts';
-import { pathOf, placeOf } from './message-place.ts';
+import { pathOf } from './message-place.ts';
 import type { MessageRoute, MessageRouter } from './message-route.ts';
+import { moveMessages, type DrawnMessage } from './move-messages.ts';
 
 const NO_MESSAGES: StoryView['messages'] = [];
 const NO_LINKS: StoryView['busyLinks'] = [];
@@ -26,6 +26,11 @@ export function StoryMessages({ route: router }: { readonly route: MessageRouter
   const busyLinks = usePlayground(({ stageStory }) => stageStory?.busyLinks ?? NO_LINKS);
   const isStill = useMedia('(prefers-reduced-motion: reduce)');
   const isPaused = !usePlayground(isTimeAdvancing);
+  const { session } = usePage().playground;
+  const [drawn] = useState(() => new Map<string, DrawnMessage>());
+  const move = (nowUs: number): void => moveMessages([...drawn.values()], nowUs, isStill);
+  useLayoutEffect(() => move(session.presentUs()));
+  useFrame((nowUs) => (!isStill && messages.some(({ state }) => state === 'travelling') ? move(nowUs) : undefined));
   const routed = (list: readonly StoryMessage[]): readonly Routed[] =>
     list.flatMap((message) => {
       const route = router(message);
@@ -39,7 +44,7 @@ export function StoryMessages({ route: router }: { readonly route: MessageRouter
         ))}
       </svg>
       {visible(routed(messages), isStill).map(({ message, route }) => (
-        <Message key={message.id} message={message} route={route} isStill={isStill} isPaused={isPaused} />
+        <Message key={message.id} message={message} route={route} drawn={drawn} isPaused={isPaused} />
       ))}
     </div>
   );
@@ -63,9 +68,14 @@ function visible(all: readonly Routed[], isStill: boolean): readonly Routed[] {
   return all.filter((one) => kept.has(one));
 }
 
-function Message({ message, route, isStill, isPaused }: Routed & Readonly<Record<'isStill' | 'isPaused', boolean>>) {
+interface MessageProps extends Routed {
+  /** The message enters its elements here, for the layer to move them. */
+  readonly drawn: Map<string, DrawnMessage>;
+  readonly isPaused: boolean;
+}
+
+function Message({ message, route, drawn, isPaused }: MessageProps) {
   const strings = useStrings().story.messages;
-  const { session } = usePage().playground;
   const body = useRef<HTMLDivElement>(null);
   const cargo = useRef<HTMLDivElement>(null);
   const trail = useRef<SVGPathElement>(null);
@@ -77,25 +87,17 @@ function Message({ message, route, isStill, isPaused }: Routed & Readonly<Record
   const text = labelText(label);
   const hasText = !isDot && route.isCompact !== true;
   const carried = hasText ? label.cargo : undefined;
-  const draw = (nowUs: number): void => {
-    if (body.current === null) return;
-    const place = placeOf(message, route, nowUs, { size: size.current, hasCargo: carried !== undefined, isStill });
-    moveTo(body.current, place.at);
-    if (!isMoving) return;
-    body.current.dataset['heading'] = place.heading;
-    body.current.classList.toggle('unloaded', place.cargoAt !== null);
-    trail.current?.setAttribute('stroke-dasharray', `${place.trail.toFixed(1)} 99999`);
-    if (cargo.current === null) return;
-    cargo.current.hidden = place.cargoAt === null;
-    moveTo(cargo.current, place.cargoAt ?? place.at);
-  };
   useLayoutEffect(() => {
     const element = body.current;
-    const isMeasured = element !== null && !isDot && state !== 'waiting';
+    const isMeasured = element !== null && !isDot;
     size.current = isMeasured ? { width: element.offsetWidth, height: element.offsetHeight } : NO_SIZE;
-  }, [isDot, state, text, hasText]);
-  useLayoutEffect(() => draw(session.presentUs()));
-  useFrame((nowUs) => (state === 'travelling' ? draw(nowUs) : undefined));
+  }, [isDot, state, isLabelled, text, hasText]);
+  useLayoutEffect(() => {
+    if (body.current === null) return undefined;
+    const elements = { body: body.current, trail: trail.current, cargo: cargo.current };
+    drawn.set(message.id, { message, route, size: size.current, ...elements });
+    return () => void drawn.delete(message.id);
+  });
   const name = (isResponse ? strings.response : strings.request)(api);
   const classes = [
     isDot ? 'message-dot' : 'story-message',
@@ -129,8 +131,4 @@ function Message({ message, route, isStill, isPaused }: Routed & Readonly<Record
       ) : null}
     </>
   );
-}
-
-function moveTo({ style }: HTMLElement, { x, y }: Point): void {
-  style.transform = `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px) translate(-50%, -50%)`;
 }
