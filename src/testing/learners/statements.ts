@@ -168,6 +168,14 @@ export const CARD_STATEMENTS: readonly Statement<Subject & { readonly id: number
     /\|Stale leader\|/g,
     ({ oracle, partition, key, id }) => partition.leader !== id && oracle.replica(key, id)?.role.kind === 'leader',
   ],
+  [
+    /\|Elected\|/g,
+    ({ oracle, partition, key, id }) => partition.leader === id && oracle.replica(key, id)?.role.kind !== 'leader',
+  ],
+  [
+    /\|It stays the leader, and in the ISR/g,
+    ({ partition, id }) => partition.leader === id && partition.isr.includes(id),
+  ],
   [/\|Offline\|/g, ({ oracle, key, id }) => oracle.replica(key, id) === undefined],
   [/\|takes writes\|/g, ({ oracle, key, id }) => oracle.workingLeader(key) === id && oracle.acceptsWrites(key)],
   [/\|under min ISR\|/g, ({ oracle, key }) => !oracle.acceptsWrites(key)],

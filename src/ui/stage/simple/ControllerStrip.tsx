@@ -154,7 +154,7 @@ function SessionRing({ session }: { readonly session: Omit<SessionView, 'brokerI
     shown.current = steps;
   });
   return (
-    <svg className="session-ring" width={20} height={20} aria-hidden="true">
+    <svg className="broker-ring" width={20} height={20} aria-hidden="true">
       <circle cx={10} cy={10} r={8} />
       <circle ref={arc} cx={10} cy={10} r={8} pathLength={RING_STEPS} transform="rotate(-90 10 10)" />
     </svg>

@@ -108,17 +108,19 @@ test('a duplicate has both of its offsets in the trace, and the producer says th
 });
 
 test('the high watermark says that it cannot rise below min ISR', async () => {
-  const { send, until } = await open();
+  const { texts, send, until } = await open();
+  expect(texts('.watermark .held')).toEqual([]);
   await send(kill('b2'), kill('b3'));
   await until('.watermark .held', 'min ISR is 2', 500);
 });
 
 test('a power cut names the records that it took from the page cache', async () => {
-  const { send, until, offset } = await open();
+  const { texts, send, until, offset } = await open();
   await send(HELLO);
   await until('.message-trace .done', 'Committed');
   await send({ type: 'powerOff', machine: 'b1' });
   await until('[data-host=b1] .removed-row', `${offset} lost`);
+  expect(texts('[data-host=b1] .record.mine')).toEqual([]);
 });
 
 test('a producer that has lost power says so, and has no send box', async () => {
