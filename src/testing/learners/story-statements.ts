@@ -26,6 +26,13 @@ function ownRecords(oracle: Oracle): readonly OwnRecord[] {
   });
 }
 
+/** Retention or compaction may have removed the record since, which leaves nothing to compare. */
+function holdsForOwnRecord(oracle: Oracle, holds: (record: OwnRecord) => boolean): boolean {
+  const records = ownRecords(oracle);
+  const isCleaned = oracle.trace.some(({ event }) => event.type === 'SegmentsDeleted' || event.type === 'LogCleaned');
+  return records.some(holds) || (records.length === 0 && isCleaned);
+}
+
 function isCommitted(oracle: Oracle, { key, offset }: OwnRecord): boolean {
   return offset < oracle.logs(key).highWatermark;
 }
@@ -41,13 +48,13 @@ export const STORY_STATEMENTS: readonly Statement[] = [
   [/It is not committed yet/g, ({ oracle }) => ownRecords(oracle).some((record) => !isCommitted(oracle, record))],
   [
     /has your record, so it is committed|Your record is committed/g,
-    ({ oracle }) => ownRecords(oracle).some((record) => isCommitted(oracle, record)),
+    ({ oracle }) => holdsForOwnRecord(oracle, (record) => isCommitted(oracle, record)),
   ],
   [
     /Your record goes to the end of partition (\d+), at offset (\d+)/g,
-    ({ oracle }, n, offset) => ownRecords(oracle).some((one) => one.key.endsWith(`-${n}`) && one.offset === +offset),
+    ({ oracle }, n, offset) => holdsForOwnRecord(oracle, (one) => one.key.endsWith(`-${n}`) && one.offset === +offset),
   ],
-  [/has fetched your record/g, ({ oracle }) => ownRecords(oracle).some((record) => isCommitted(oracle, record))],
+  [/has fetched your record/g, ({ oracle }) => holdsForOwnRecord(oracle, (record) => isCommitted(oracle, record))],
   [
     /(\S+) finds the new leader, broker (\d+)/g,
     ({ oracle, partition }, host, id) => {
