@@ -12,7 +12,7 @@ import { CommitHistory } from '../commit-history.ts';
 import type { LaneWatch } from './lanes-view.ts';
 import { exactlyOnce } from '../../scenario/built-in/exactly-once.ts';
 import { timeOf } from '../../testing/scenes.ts';
-import { duplicatesIn } from '../lanes/duplicates.ts';
+import { copyCountOf, duplicatesIn } from '../lanes/duplicates.ts';
 
 function playing(scenario = defaultCluster) {
   const history = newClientsHistory();
@@ -250,18 +250,19 @@ describe('duplicates in a lane', () => {
     if (action !== null)
       issueCommandNow(player, { type: 'injectFault', api: 'Produce', action, clientId: 'producer-1' });
     send('order #7');
-    const records = at(50_000, [{ key: 'orders-0', brokerId: 1, around: [] }]).lanes?.logs[0]?.records ?? [];
-    return { count: records.length, duplicates: [...duplicatesIn(records)] };
+    const { lanes } = at(50_000, [{ key: 'orders-0', brokerId: 1, around: [] }]);
+    const records = lanes?.logs[0]?.records ?? [];
+    return { count: records.length, duplicates: [...duplicatesIn(records)], tally: copyCountOf(lanes, 'orders') };
   }
 
   test.each([null, 'dropRequest'] as const)('a value that was sent twice is none, with the fault %s', (action) => {
-    expect(duplicatesAfter(action)).toEqual({ count: 2, duplicates: [] });
+    expect(duplicatesAfter(action)).toEqual({ count: 2, duplicates: [], tally: 0 });
   });
 
   test.each([{}, { 'message.timestamp.type': 'LogAppendTime' }])(
     'the retry of a stored batch is one, in a topic with %j',
     (configs) => {
-      expect(duplicatesAfter('dropResponse', configs)).toEqual({ count: 3, duplicates: [[2, 1]] });
+      expect(duplicatesAfter('dropResponse', configs)).toEqual({ count: 3, duplicates: [[2, 1]], tally: 1 });
     },
   );
 

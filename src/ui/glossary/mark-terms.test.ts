@@ -56,7 +56,7 @@ describe('marking terms', () => {
     // Texts use these terms in a different form than their heading.
     const otherForms: Readonly<Record<'en' | 'ko', readonly TermId[]>> = {
       en: ['watch'],
-      ko: ['truncation', 'retention', 'rack'],
+      ko: ['truncation', 'retention'],
     };
     expect(lost).toEqual(otherForms[language]);
   });

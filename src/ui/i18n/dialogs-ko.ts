@@ -31,7 +31,7 @@ export const dialogsKo: Dictionary['dialog'] = {
   transactionalHint: '정하면 트랜잭션 안에서만 보냅니다. 클라이언트 탭에서 시작하세요',
   keys: '서로 다른 키',
   brokerId: 'broker.id',
-  rack: 'rack',
+  rack: '서버 rack',
   partition: '파티션',
   optional: '선택',
   refused: '거부됨',

@@ -78,7 +78,7 @@ export const detailsKo: Dictionary['details'] = {
   controller: '컨트롤러로 동작 중',
   yes: '예',
   no: '아니요',
-  rack: 'rack',
+  rack: '서버 rack',
   flushed: '디스크에 있음',
   dirty: '페이지 캐시에만',
   diskWrites: '디스크에 쓴 양',

@@ -20,7 +20,7 @@ export const operatorKo: OperatorStrings = {
   pickBrokers: '복제본을 둘 브로커',
   pickHint: '고른 순서대로 놓이며, 첫 번째가 선호 리더입니다.',
   dead: '다운됨',
-  onRack: (rack: string) => `rack ${rack}`,
+  onRack: (rack: string) => `서버 rack ${rack}`,
   comes: (ids: string) => `브로커 ${ids}: 로그 전체를 복제한 뒤 ISR에 들어옵니다.`,
   goes: (ids: string) => `브로커 ${ids}: 나머지가 동기화되면 빠지고 로그를 지웁니다.`,
   sameReplicas: '이미 이 브로커들에 있습니다.',

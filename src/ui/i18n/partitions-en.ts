@@ -51,7 +51,9 @@ export const partitionsEn = {
     notAcknowledged: 'It has not been acknowledged.',
     storedIn: 'Stored in',
     place: (partition: number, offset: number) => `partition ${partition}, offset ${offset}`,
+    alsoStored: (offset: number) => `Also stored at offset ${offset}`,
     processedBy: 'Processed by',
+    committedBy: 'Offset committed by',
     reasons: {
       hash: 'Records with the same key go to the same partition, in order, as long as the number of partitions stays the same.',
       fewerPartitions: 'Your message went elsewhere, because the producer knew of fewer partitions then.',

@@ -49,7 +49,9 @@ export const partitionsKo: typeof partitionsEn = {
     notAcknowledged: 'ack를 받지 않았습니다.',
     storedIn: '저장 위치',
     place: (partition, offset) => `파티션 ${partition}, 오프셋 ${offset}`,
+    alsoStored: (offset) => `오프셋 ${offset}에도 저장됨`,
     processedBy: '처리한 컨슈머',
+    committedBy: '오프셋을 커밋한 그룹',
     reasons: {
       hash: '파티션 수가 그대로라면 키가 같은 레코드는 같은 파티션에 순서대로 저장됩니다.',
       fewerPartitions: '보낼 당시에는 프로듀서가 아는 파티션이 더 적어서 다른 파티션으로 갔습니다.',

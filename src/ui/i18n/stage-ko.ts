@@ -49,7 +49,7 @@ export const stageKo: Dictionary['stage'] = {
     stopped: (ago) => `${ago} 전 종료`,
     off: (ago) => `전원 꺼진 지 ${ago}`,
   },
-  rack: (rack) => `rack ${rack}`,
+  rack: (rack) => `서버 rack ${rack}`,
   epoch: (epoch) => (epoch < 0 ? '에포크 없음' : `에포크 ${epoch}`),
   highWatermark: (offset) => `HW ${offset}`,
   saved: '(저장값)',

@@ -101,7 +101,8 @@ test('the slots fit, cover each offset once, and keep the marks in order', () =>
 });
 
 test('the labels of two marks stand beside them, inside the card, and cover neither each other nor a mark', () => {
-  const x = fc.integer({ min: 3, max: 500 });
+  // The slot for the next record is always free.
+  const x = fc.integer({ min: 3, max: 450 });
   fc.assert(
     fc.property(x, x, (a, b) => {
       const place = (first: number, second: number): ReturnType<typeof placeMarkLabels> =>

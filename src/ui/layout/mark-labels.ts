@@ -3,6 +3,7 @@ const LABEL_GAP = 10;
 /** A label may reach this far into the padding of its card. */
 const OVERHANG = 10;
 const MIN_FIRST_X = 16;
+const MIN_SPACE_FOR_NUMBER = 40;
 
 /**
  * Places the labels of one or two marks, which are in the order of their offsets. A label stands on the outer side of
@@ -14,9 +15,13 @@ export function placeMarkLabels<Mark extends { readonly x: number; readonly widt
   width: number,
 ): readonly (Mark & { readonly labelX: number })[] | null {
   const overlap = Math.max(0, MARK_WIDTH - ((marks[1]?.x ?? Infinity) - (marks[0]?.x ?? 0)));
-  // Marks at the start of the lane move right, to leave room for a number before them.
-  const shift = Math.max(0, MIN_FIRST_X - ((marks[0]?.x ?? 0) - overlap / 2)) * Number(overlap > 0);
-  const [first, second] = marks.map((mark, i) => ({ ...mark, x: mark.x + overlap * (i - 0.5) + shift }));
+  const [firstX = 0, secondX = Infinity] = marks.map((mark, i) => mark.x + overlap * (i - 0.5));
+  // Close marks at the start of the lane move right, to leave room for a number before them.
+  const leftX = secondX - firstX < MIN_SPACE_FOR_NUMBER ? Math.max(firstX, MIN_FIRST_X) : firstX;
+  const [first, second] = marks.map((mark, i) => ({
+    ...mark,
+    x: i === 0 ? leftX : Math.max(secondX, leftX + MARK_WIDTH),
+  }));
   if (first === undefined) return [];
   const before = (x: number, mark: Mark): number => x - LABEL_GAP - mark.width;
   if (second === undefined)

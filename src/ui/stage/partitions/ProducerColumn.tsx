@@ -10,7 +10,7 @@ import { toggleSamples } from '../../messages/producer-commands.ts';
 import { ExternalCards } from '../simple/ExternalCards.tsx';
 import { writerOf } from '../simple/partition-clients.ts';
 import { ProducerCard, ProducerProgress } from '../simple/ProducerCard.tsx';
-import type { ShareGroupView } from '../../../projection/share-groups-view.ts';
+import { latestFailureOf, type ShareGroupView } from '../../../projection/share-groups-view.ts';
 import { Deliveries } from './lazy-share-parts.ts';
 
 /** Shows the producer with its send box, and what became of the user's message. */
@@ -30,7 +30,7 @@ export const ProducerColumn = memo(function ProducerColumn({
       <ExternalCards side="producer" />
       {shareGroup === undefined ? null : <Deliveries group={shareGroup} />}
       <ProducerProgress partition={partition}>
-        <MessageOutcome />
+        <MessageOutcome shareGroup={shareGroup} />
       </ProducerProgress>
     </div>
   );
@@ -74,15 +74,29 @@ function ProducerNotes({ topic }: { readonly topic: string }) {
   );
 }
 
-function MessageOutcome() {
+function MessageOutcome({ shareGroup }: { readonly shareGroup: ShareGroupView | undefined }) {
   const { messages, partitions } = useStrings().stage;
   const message = usePlayground(({ focus }) => focus?.message ?? null);
   const route = usePlayground(useShallow(({ view, focus }) => messageRouteOf(view, focus)));
-  const processedBy = usePlayground((state) =>
-    processorsOf(state, `${message?.topic}-${route?.partition}`, route?.offset ?? -1),
+  const key = `${message?.topic}-${route?.partition}`;
+  const processedBy = usePlayground((state) => processorsOf(state, key, route?.offset ?? -1));
+  const committedBy = usePlayground(({ view }) =>
+    view.groups
+      .filter(({ offsets }) =>
+        offsets.some((row) => row.key === key && (row.committedOffset ?? 0) > (route?.offset ?? Infinity)),
+      )
+      .map(({ groupId }) => groupId)
+      .join(', '),
+  );
+  const firstOffset = usePlayground(
+    ({ focus }) =>
+      focus?.lanes?.logs.find((log) => log.key === key)?.records.find((one) => one.offset === route?.offset)?.copyOf,
   );
   const isPaused = usePlayground((state) => !isTimeAdvancing(state));
   if (message === null || route === null) return null;
+  const failed = latestFailureOf(shareGroup?.partitions ?? []);
+  // The card of its deliveries tells what became of a poison record.
+  if (failed?.partition.key === key && failed.event.firstOffset === route.offset) return null;
   const texts = partitions.message;
   const failure = message.journey.steps.find((step) => step.type === 'failed');
   const problem = failure === undefined ? (route.isLost ? messages.lost : null) : messages.failed(failure.error);
@@ -101,9 +115,15 @@ function MessageOutcome() {
             <span>{texts.storedIn}</span> <b>{texts.place(partition, offset)}</b>
           </p>
         )}
+        {firstOffset === undefined ? null : <p className="note bad">{texts.alsoStored(firstOffset)}</p>}
         {processedBy === '' || route.isLost ? null : (
           <p className="fact">
             <span>{texts.processedBy}</span> <b>{processedBy}</b>
+          </p>
+        )}
+        {processedBy === '' || committedBy === '' || route.isLost ? null : (
+          <p className="fact">
+            <span>{texts.committedBy}</span> <b>{committedBy}</b>
           </p>
         )}
       </div>

@@ -21,11 +21,15 @@ export function isrText({ isr }: Lane, { lane }: Strings): string {
 }
 
 /** Writes out the marks of one reader. */
-export function progressText({ reader, owner, committed, position, faults }: Progress, { lane }: Strings): string {
+export function progressText(
+  { reader, owner, committed, position, lag, faults }: Progress,
+  { lane, lag: lagName }: Strings,
+): string {
   const parts = [
     owner ?? lane.noConsumer,
     ...(committed === null ? [] : [`${lane.committedOffset} ${committed}`]),
     ...(position === null ? [] : [`${lane.position} ${position}`]),
+    ...(lag === null || lag === 0 ? [] : [`${lagName} ${lag}`]),
     ...faults.slice(-1).map(({ from, end, times }) => `${lane.fault(times)}: ${offsetRange(from, end)}`),
   ];
   return `${owner === reader ? '' : `${reader}: `}${parts.join(' · ')}`;

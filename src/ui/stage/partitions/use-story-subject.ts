@@ -1,5 +1,6 @@
 import { useEffect, useState, type RefObject } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { focusKey, isTimeAdvancing } from '../../../app/store/selectors.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
 import { NO_SUBJECT, storySubjectOf, type StorySubject } from './story-subject.ts';
 
@@ -14,21 +15,29 @@ export function useStorySubject(area: RefObject<HTMLElement | null>): StorySubje
   if (atAction.commandId !== told.commandId) setAtAction({ commandId: told.commandId, choice });
   const subject = atAction.choice === choice ? told : NO_SUBJECT;
   const { commandId, partition, member } = subject;
+  const isInLesson = usePlayground(({ uiState }) => uiState.revealed !== null);
   useEffect(() => {
-    const cards = [...(area.current?.querySelectorAll<HTMLElement>('[data-link-end]') ?? [])];
-    for (const name of [partition, member]) {
-      const card = cards.find(({ dataset }) => dataset['linkEnd']?.split(' ')[1] === name);
-      if (card !== undefined) revealInStage(card);
-    }
-  }, [area, commandId, partition, member]);
+    // A phone cannot show both beside a lesson, and a lane names its consumer.
+    const showsMember = !isInLesson || area.current?.classList.contains('narrow') !== true;
+    for (const name of [partition, showsMember ? member : null]) reveal(area.current, name);
+  }, [area, commandId, partition, member, isInLesson]);
+  // A lesson's marks scroll to other cards, so the stage returns to the lesson's partition when there is something to watch.
+  const watched = usePlayground((state) =>
+    isInLesson && (state.uiState.marks.length === 0 || isTimeAdvancing(state)) ? focusKey(state) : null,
+  );
+  useEffect(() => reveal(area.current, watched), [area, watched]);
   return subject;
 }
 
-/** Scrolls only the stage's own lists, because `scrollIntoView` would also scroll a page that embeds the stage. */
-function revealInStage(card: HTMLElement): void {
+/** Scrolls a lane or member into view. Unlike `scrollIntoView`, it leaves a page that embeds the stage alone. */
+function reveal(area: HTMLElement | null, name: string | null): void {
+  const cards = [...(area?.querySelectorAll<HTMLElement>('[data-link-end]') ?? [])];
+  const card = cards.find(({ dataset }) => dataset['linkEnd']?.split(' ')[1] === name);
+  if (card === undefined) return;
   for (const list of [card.closest('[data-scrolls]'), card.closest('.partitions-stage')]) {
     if (list === null) continue;
     const [inner, outer] = [card.getBoundingClientRect(), list.getBoundingClientRect()];
-    list.scrollTop += Math.min(inner.top - outer.top, Math.max(0, inner.bottom - outer.bottom));
+    const covered = list.querySelector('.current-message')?.clientHeight ?? 0;
+    list.scrollTop += Math.min(inner.top - outer.top, Math.max(0, inner.bottom - outer.bottom + covered));
   }
 }
