@@ -42,7 +42,16 @@ const MIN_TALL_HEIGHT = 580;
 const PADDING = 32;
 const SIDE_GAP = 24;
 /** These heights mirror the style sheet. */
-const HEIGHTS = { bar: 38, producer: 62, brokers: 38, row: 30, coordinator: 32, session: 20, transaction: 36 } as const;
+const HEIGHTS = {
+  bar: 38,
+  legend: 56,
+  producer: 62,
+  brokers: 38,
+  row: 30,
+  coordinator: 32,
+  session: 20,
+  transaction: 36,
+} as const;
 const GAP = { low: 4, tall: 24 } as const;
 const MAX_SESSION_ROWS = 3;
 /** A phone and a lesson scroll, if they must, to open this many lanes. */
@@ -76,6 +85,7 @@ export function planStage(size: Size, content: StageContent): StagePlan {
   const roomWith = (sessionRows: number): number =>
     size.height -
     HEIGHTS.bar -
+    (isTall ? HEIGHTS.legend : 0) -
     (producer === 'above' ? HEIGHTS.producer : 0) -
     (hasBrokers && producer !== 'side' ? HEIGHTS.brokers : 0) -
     transactionCount * HEIGHTS.transaction -
