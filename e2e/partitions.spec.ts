@@ -53,7 +53,8 @@ test('a key stays in one lane, and the records of a killed consumer are processe
     page.getByRole('button', { name: /SVG/ }).click(),
   ]);
   const svg = readFileSync(await download.path(), 'utf8');
-  for (const text of ['>Partition<', '>Group billing<', '>Group coordinator<', '>×2<', '>&lt;b&gt;<']) expect(svg).toContain(text);
+  for (const text of ['>Partition<', '>Group billing<', '>Group coordinator<', '>×2<', '>&lt;b&gt;<'])
+    expect(svg).toContain(text);
   expect(svg).not.toMatch(/var\(|class=|foreignObject/);
 
   await page.reload();

@@ -11,10 +11,10 @@ import { useSize } from '../../interactions/use-size.ts';
 import type { Slot } from '../../layout/lane-layout.ts';
 import { useSend } from '../../menus/use-send.ts';
 import { below, LessonMarks } from '../simple/CardParts.tsx';
-import { switchStageView } from '../simple/StageViewSwitch.tsx';
 import { laneGeometryOf, type LaneSpace } from './lane-sizes.ts';
+import { LaneHeader } from './LaneHeader.tsx';
 import { LaneTrack } from './LaneTrack.tsx';
-import { isrText, leaderText, logText, progressText, slotsText } from './lane-text.ts';
+import { logText, progressText, slotsText } from './lane-text.ts';
 import { duplicatesIn } from '../../../projection/lanes/duplicates.ts';
 import { ShareStates } from './lazy-share-parts.ts';
 
@@ -84,39 +84,14 @@ export const LaneCard = memo(function LaneCard({
   return (
     <section className="simple-card lane" aria-label={name} data-form={form} data-link-end={`lane ${key}`}>
       <LessonMarks isAt={(target) => target.kind === 'partition' && target.key === key} />
-      <header>
-        <div className="lane-name">
-          <h2>
-            {topicRole === null ? (
-              <>
-                {partitions.beforeTokens(1)} <span className="partition-token plain">{lane.partition}</span>
-              </>
-            ) : (
-              name
-            )}
-          </h2>
-          <Leader lane={lane} />
-        </div>
-        <LaneProblem lane={lane} />
-        <span className="spacer" />
+      <LaneHeader lane={lane} title={topicRole === null ? null : name}>
         {browsed === null ? null : (
           <button type="button" className="btn mini" onClick={() => onBrowse(null)}>
             {partitions.lane.showNewest}
           </button>
         )}
         {progress.some(({ canReset }) => canReset) ? <ResetMenu lane={lane} slots={slots} /> : null}
-        <button
-          type="button"
-          className="lane-link"
-          aria-label={partitions.lane.replicasOf(key)}
-          onClick={() => switchStageView(store, { stageView: 'replicas', chosenPartition: key })}
-        >
-          <span>{partitions.views.replicas}</span>
-          <Icon name="chevronRight" size={11} />
-        </button>
-        <i className="lane-seat" data-anchor={`seat ${key}`} />
-        <i className="lane-corridor" data-anchor={`corridor ${key}`} />
-      </header>
+      </LaneHeader>
       <div ref={track} className="lane-track" role="presentation" data-anchor={`track ${key}`} onClick={click}>
         <LaneTrack lane={lane} geometry={geometry} width={width / scale} progress={progress} duplicates={duplicates} />
         <button
@@ -165,35 +140,6 @@ export const LaneCard = memo(function LaneCard({
     </section>
   );
 });
-
-/** Names the leader in few words. Screen readers and the tooltip get the ISR too. */
-function Leader({ lane }: { readonly lane: Lane }) {
-  const { partitions } = useStrings().stage;
-  const { leader, problem } = lane;
-  if (leader === null || problem === 'creating' || problem === 'unavailable') return null;
-  const text = [leaderText(lane, partitions), ...(problem === null ? [isrText(lane, partitions)] : [])].join('. ');
-  return (
-    <span className="note lane-leader" title={text}>
-      <i>
-        <Icon name="crown" size={11} />
-      </i>
-      <span aria-hidden="true">{partitions.lane.leaderShort(leader)}</span>
-      <span className="leader-text sr-only">{text}</span>
-    </span>
-  );
-}
-
-function LaneProblem({ lane }: { readonly lane: Lane }) {
-  const { partitions } = useStrings().stage;
-  const { problem, isr, replicas } = lane;
-  if (problem === null)
-    return isr.length < replicas.length ? <span className="note lane-isr">{isrText(lane, partitions)}</span> : null;
-  return (
-    <span className={problem === 'creating' ? 'note lane-problem' : 'note lane-problem bad'}>
-      {problem === 'belowMinIsr' || problem === 'stalled' ? partitions.lane[problem] : leaderText(lane, partitions)}
-    </span>
-  );
-}
 
 /** Moves the committed offset of a stopped group to the start, the end or a record in view. */
 function ResetMenu({

@@ -11,7 +11,7 @@ interface PartitionTokensProps {
 }
 
 /** Draws a token for each partition, or one token with their number if there are many. */
-export function PartitionTokens({ keys, hasNoun, away = [] }: PartitionTokensProps) {
+export function PartitionTokens({ keys, hasNoun, away }: PartitionTokensProps) {
   const { partitions } = useStrings().stage;
   const tokens = keys
     .map((key) => ({ key, number: parsePartitionName(key).partition }))
@@ -25,7 +25,7 @@ export function PartitionTokens({ keys, hasNoun, away = [] }: PartitionTokensPro
       {hasNoun ? partitions.beforeTokens(keys.length) : null}
       {tokens.flatMap(({ key, number }) => [
         ' ',
-        <b key={key} className={away.includes(key) ? 'partition-token plain' : 'partition-token'}>
+        <b key={key} className={away?.includes(key) === true ? 'partition-token plain' : 'partition-token'}>
           {number}
         </b>,
       ])}

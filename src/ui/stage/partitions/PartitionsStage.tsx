@@ -1,4 +1,4 @@
-import { memo, useEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
+import { memo, useEffect, useRef, useState } from 'react';
 import { focusKey, isQuorumShown } from '../../../app/store/selectors.ts';
 import type { LaneWatch } from '../../../projection/focus/lanes-view.ts';
 import { watchOf } from '../../../projection/lanes/lane.ts';
@@ -11,14 +11,14 @@ import { QuorumCards } from '../simple/QuorumCards.tsx';
 import { BrokerRow } from './BrokerRow.tsx';
 import { CoordinatorCard, TransactionCard } from './CoordinatorCard.tsx';
 import { LaneCard, type Browsed } from './LaneCard.tsx';
-import { LaneLegend, LegendButton } from './LaneLegend.tsx';
+import { LaneLegend } from './LaneLegend.tsx';
 import { LaneRow } from './LaneRow.tsx';
 import { ShareGroupCard } from './lazy-share-parts.ts';
 import { ProducerColumn } from './ProducerColumn.tsx';
 import { ReaderCard, ReaderRow } from './ReaderCard.tsx';
-import { planStage } from './stage-plan.ts';
+import { planStage, type StagePlan } from './stage-plan.ts';
 import { shownTransactionsOf } from './topic-links.ts';
-import { AddReaders, TopicBar } from './TopicBar.tsx';
+import { TopicBar } from './TopicBar.tsx';
 import { TopicLinks } from './TopicLinks.tsx';
 import { useStorySubject } from './use-story-subject.ts';
 
@@ -76,31 +76,19 @@ export const PartitionsStage = memo(function PartitionsStage({
   const offersProcessor = revealed === null && sections[0]?.role === null;
   const hasShareGroup = shareGroup !== undefined;
   const hasLegendRow = plan.isTall && !plan.isNarrow;
-  const barControls = useMemo(
-    () => (
-      <>
-        {hasLegendRow ? null : <LegendButton hasShareGroup={hasShareGroup} />}
-        {hasReaders ? <AddReaders topic={topic} groupId={groupId} offersProcessor={offersProcessor} /> : null}
-      </>
-    ),
-    [hasLegendRow, hasShareGroup, hasReaders, topic, groupId, offersProcessor],
-  );
-  const classes = [
-    'topic-grid',
-    plan.isNarrow && 'narrow',
-    plan.isTall && 'tall',
-    plan.isRoomy && 'roomy',
-    plan.isDense && 'dense',
-    isBare && 'bare',
-    plan.producer !== null && `producer-${plan.producer}`,
-    revealed !== null && 'in-lesson',
-  ];
+  const classes = classesOf(plan, { isBare, isInLesson: revealed !== null });
   const columns = Object.fromEntries(Object.entries(widths).map(([name, width]) => [`--${name}`, `${width}px`]));
   const first = sections[0];
   return (
     <section className="partitions-stage" aria-label={stage.label} onFocus={trackFocus}>
-      <div ref={area} className={classes.filter(Boolean).join(' ')} style={columns as CSSProperties}>
-        <TopicBar topic={topic}>{barControls}</TopicBar>
+      <div ref={area} className={classes} style={columns}>
+        <TopicBar
+          topic={topic}
+          legend={hasLegendRow ? null : hasShareGroup ? 'withShareGroup' : 'plain'}
+          offersReaders={hasReaders}
+          groupId={groupId}
+          offersProcessor={offersProcessor}
+        />
         {showsQuorum ? <QuorumCards /> : null}
         {hasProducer ? (
           <div className="topic-side">
@@ -132,18 +120,9 @@ export const PartitionsStage = memo(function PartitionsStage({
           {transactions.map((transaction) => (
             <TransactionCard key={transaction.transactionalId} transaction={transaction} />
           ))}
-          {(hasReaders && plan.sessionRows > 0 ? (first?.readers ?? []) : []).map((reader) =>
-            reader.coordinator === null ? null : (
-              <CoordinatorCard
-                key={reader.id}
-                reader={reader}
-                coordinator={reader.coordinator}
-                topic={first?.topic ?? topic}
-                isNamed={groups.length > 1}
-                sessionRows={plan.sessionRows}
-              />
-            ),
-          )}
+          {hasReaders && plan.sessionRows > 0 && first !== undefined ? (
+            <Coordinators section={first} isNamed={groups.length > 1} sessionRows={plan.sessionRows} />
+          ) : null}
         </div>
         {hasReaders ? <Readers sections={sections} isDense={plan.isDense} /> : null}
         {hasBrokers && plan.producer !== 'side' ? <BrokerRow /> : null}
@@ -154,13 +133,45 @@ export const PartitionsStage = memo(function PartitionsStage({
           transactions={transactions}
           plan={plan}
           browsed={browsed}
-          layoutKey={`${classes.join()} ${laneForm} ${plan.sessionRows} ${open.map(({ key }) => key).join()}`}
+          layoutKey={`${classes} ${laneForm} ${plan.sessionRows} ${open.map(({ key }) => key).join()}`}
         />
       </div>
       {plan.isNarrow ? <CurrentMessage /> : null}
     </section>
   );
 });
+
+function classesOf(
+  plan: StagePlan,
+  { isBare, isInLesson }: Readonly<Record<'isBare' | 'isInLesson', boolean>>,
+): string {
+  const classes = [
+    'topic-grid',
+    plan.isNarrow && 'narrow',
+    plan.isTall && 'tall',
+    plan.isRoomy && 'roomy',
+    plan.isDense && 'dense',
+    plan.producer !== null && `producer-${plan.producer}`,
+    isBare && 'bare',
+    isInLesson && 'in-lesson',
+  ];
+  return classes.filter(Boolean).join(' ');
+}
+
+function Coordinators({
+  section: { topic, readers },
+  ...card
+}: {
+  readonly section: TopicSection;
+  readonly isNamed: boolean;
+  readonly sessionRows: number;
+}) {
+  return readers.map((reader) =>
+    reader.coordinator === null ? null : (
+      <CoordinatorCard key={reader.id} reader={reader} coordinator={reader.coordinator} topic={topic} {...card} />
+    ),
+  );
+}
 
 function Readers({ sections, isDense }: { readonly sections: readonly TopicSection[]; readonly isDense: boolean }) {
   return (

@@ -1,4 +1,4 @@
-import { memo, type ReactNode } from 'react';
+import { memo } from 'react';
 import { setUiState, type PlaygroundState } from '../../../app/store/playground-store.ts';
 import type { Command } from '../../../engine/world/command.ts';
 import { Icon } from '../../components/Icon.tsx';
@@ -7,17 +7,18 @@ import { showNotice } from '../../components/notices.ts';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { StageViewSwitch } from '../simple/StageViewSwitch.tsx';
 import { ControlPlanePill } from '../simple/TopicLine.tsx';
+import { LegendButton } from './LaneLegend.tsx';
 import { addMember, addPartition, addProcessor, addShareGroup, requestedPartitionCount } from './topic-commands.ts';
 import { sendAddition } from './send-addition.ts';
 
-/** Names the topic, and offers more partitions. */
-export const TopicBar = memo(function TopicBar({
-  topic,
-  children,
-}: {
-  readonly topic: string;
-  readonly children: ReactNode;
-}) {
+interface TopicBarProps extends AddReadersProps {
+  /** The legend that a button opens, or null if the stage has a row for it. */
+  readonly legend: 'plain' | 'withShareGroup' | null;
+  readonly offersReaders: boolean;
+}
+
+/** Names the topic, and offers more partitions and readers. */
+export const TopicBar = memo(function TopicBar({ topic, legend, offersReaders, ...readers }: TopicBarProps) {
   const { store } = usePage().playground;
   const { simple, partitions } = useStrings().stage;
   const topics = usePlayground(({ view }) => view.topics).filter((row) => !row.internal || row.topic === topic);
@@ -58,7 +59,8 @@ export const TopicBar = memo(function TopicBar({
       <span className="spacer" role="status">
         {addedCount > 0 ? partitions.adding(addedCount) : ''}
       </span>
-      {children}
+      {legend === null ? null : <LegendButton hasShareGroup={legend === 'withShareGroup'} />}
+      {offersReaders ? <AddReaders topic={topic} {...readers} /> : null}
       {showsControlPlane ? <ControlPlanePill /> : null}
     </div>
   );
@@ -90,7 +92,7 @@ interface AddReadersProps {
 }
 
 /** Adds a member, a group or a processor. */
-export const AddReaders = memo(function AddReaders({ topic, groupId, offersProcessor }: AddReadersProps) {
+const AddReaders = memo(function AddReaders({ topic, groupId, offersProcessor }: AddReadersProps) {
   const { playground } = usePage();
   const { store } = playground;
   const { add, addLabel } = useStrings().stage.partitions;
