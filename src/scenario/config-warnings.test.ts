@@ -29,3 +29,8 @@ test.each([
 test('the built-in scenarios set only configs that have an effect', () => {
   expect(builtInScenarios.flatMap((scenario) => scenarioWarnings(scenario))).toEqual([]);
 });
+
+test("a consumer's group.id gets no warning, because it names the group", () => {
+  const config = { topic: 'orders', configs: { 'group.id': 'billing' } };
+  expect(commandWarnings({ type: 'addConsumer', name: 'consumer-2', config }, '4.4')).toEqual([]);
+});
