@@ -8,6 +8,7 @@ import { ExternalCards, NoClientsCard } from './ExternalCards.tsx';
 import type { PartitionView } from '../../../projection/view.ts';
 import type { StoryMessage } from '../../../projection/story/story-view.ts';
 import { useSize } from '../../interactions/use-size.ts';
+import { rightOf } from '../../layout/geometry.ts';
 import type { SimpleForm } from '../../layout/simple-layout.ts';
 import { SimpleBrokerCard } from './SimpleBrokerCard.tsx';
 import { SimpleLinks } from './SimpleLinks.tsx';
@@ -65,7 +66,7 @@ export const SimpleStage = memo(function SimpleStage({ form }: { readonly form: 
     >
       <TopicLine
         partition={partition}
-        left={form === 'wide' && layout !== undefined ? layout.gutter.x + 8 : undefined}
+        left={form === 'wide' && layout !== undefined ? rightOf(layout.cards.find(({ isLeader }) => isLeader) ?? layout.producer) + 8 : undefined}
       />
       {form === 'narrow' ? <CurrentMessage /> : null}
       <div className="simple-producer" style={columns && boxStyle(columns.producer)}>

@@ -22,7 +22,7 @@ export function TopicLine({
   left,
 }: {
   readonly partition: PartitionView | null;
-  /** Where the line begins if it is in the top right corner of the scene. */
+  /** Where the line may begin if it is in the top right corner of the scene, after the leader's card. */
   readonly left: number | undefined;
 }) {
   const { store } = usePage().playground;
