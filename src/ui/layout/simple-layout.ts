@@ -5,7 +5,7 @@ import { bottomOf, clamp, rightOf, type Point, type Rect } from './geometry.ts';
 export type SimpleForm = 'wide' | 'medium' | 'narrow';
 
 export function simpleFormOf(stageWidth: number): SimpleForm {
-  return stageWidth >= 840 ? 'wide' : stageWidth >= 620 ? 'medium' : 'narrow';
+  return stageWidth >= 840 ? 'wide' : stageWidth >= 590 ? 'medium' : 'narrow';
 }
 
 export interface SimpleInput {
@@ -157,11 +157,11 @@ function columnsOf({ width, form, hasSeveralConsumers = false }: SimpleInput) {
   const minListWidth = hasSeveralConsumers ? 196 : 0;
   const share = (part: number, min: number, max: number): number => Math.round(clamp(width * part, min, max));
   return {
-    producerWidth: form === 'wide' ? share(0.162, 148, 250) : Math.max(minListWidth, share(0.25, 172, 200)),
+    producerWidth: form === 'wide' ? share(0.162, 148, 250) : Math.max(minListWidth, share(0.26, 148, 204)),
     consumerWidth: form === 'wide' ? Math.max(minListWidth, share(0.136, 140, 230)) : 0,
     gutterWidth: isRoomy ? 116 : 92,
     /** The space between the producer's column and the first card. */
-    lead: isRoomy || form === 'medium' ? 26 : 16,
+    lead: isRoomy ? 26 : form === 'medium' ? 22 : 16,
   };
 }
 
@@ -201,7 +201,7 @@ function oneRow({ brokers, leader, zoneRows }: SimpleInput, range: Pick<Rect, 'x
       : Math.min(space / brokers.length, EMPTY_WIDTHS.max);
   const fullSpace = space - empty * emptyWidth;
   const even = Math.min(MAX_CARD_WIDTH, fullSpace / Math.max(1, full));
-  const leaderWidth = Math.max(even, Math.min(LEADER_WIDTH, 1.6 * even, fullSpace - (full - 1) * EMPTY_WIDTHS.min));
+  const leaderWidth = Math.max(even, Math.min(LEADER_WIDTH, 1.45 * even, fullSpace - (full - 1) * EMPTY_WIDTHS.min));
   const followerWidth = full < 2 ? even : Math.min(even, (fullSpace - leaderWidth) / (full - 1));
   const widthOf = ({ host, hasReplica }: SimpleInput['brokers'][number]): number =>
     !hasReplica ? emptyWidth : host === leader ? leaderWidth : leader === null ? even : followerWidth;

@@ -77,7 +77,7 @@ function startOf(
       { x, y },
     ];
   }
-  const x = Math.round(box.x + box.width * (from === 'producer' ? 0.4 : 0.5));
+  const x = Math.round(box.x + box.width / 2);
   return [
     { x, y: box.y },
     { x, y },

@@ -66,7 +66,11 @@ export const SimpleStage = memo(function SimpleStage({ form }: { readonly form: 
     >
       <TopicLine
         partition={partition}
-        left={form === 'wide' && layout !== undefined ? rightOf(layout.cards.find(({ isLeader }) => isLeader) ?? layout.producer) + 8 : undefined}
+        left={
+          form === 'wide' && layout !== undefined
+            ? rightOf(layout.cards.find(({ isLeader }) => isLeader) ?? layout.producer) + 8
+            : undefined
+        }
       />
       {form === 'narrow' ? <CurrentMessage /> : null}
       <div className="simple-producer" style={columns && boxStyle(columns.producer)}>
