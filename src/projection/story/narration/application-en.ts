@@ -28,6 +28,7 @@ export const applicationEn = {
     headline: 'See where each record goes, and who reads it',
     detail: 'Add a partition and send a message with a key. Then add a consumer, and kill one.',
   },
+  available: (topic: string) => `Topic ${topic} is available for writes and reads.`,
   onePartition: {
     headline: 'Records are appended in order, and reading does not remove them.',
     detail: 'Each consumer keeps its own position in the partition.',

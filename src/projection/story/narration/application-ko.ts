@@ -16,6 +16,7 @@ export const applicationKo: typeof applicationEn = {
     headline: '레코드가 어디로 가고 누가 읽는지 살펴보세요',
     detail: '파티션을 추가하고 키가 있는 메시지를 보내 보세요. 그다음 컨슈머를 추가하고 하나를 강제 종료해 보세요.',
   },
+  available: (topic) => `토픽 ${topic}에 쓰고 읽을 수 있습니다.`,
   onePartition: {
     headline: '레코드는 순서대로 추가되며, 읽어도 삭제되지 않습니다.',
     detail: '컨슈머는 파티션에서 읽을 위치를 각자 기억합니다.',

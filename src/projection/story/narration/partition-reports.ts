@@ -67,8 +67,8 @@ function describe(input: NarrationInput, situation: Situation): ReportText {
   };
   if (partition === null || stage !== 'partitions') return describeSituation(situation, context, strings);
   if (situation.kind === 'healthy' && context.preferred === null) {
-    // A lesson may be about to ask for what these sentences say.
-    if (lesson !== null) return { headline: '', detail: '' };
+    // A lesson may be about to ask for what the sentences below say.
+    if (lesson !== null) return { headline: application.available(partition.topic), detail: '' };
     const hasOne = view.topics.some(({ topic, partitionCount }) => topic === partition.topic && partitionCount === 1);
     return hasOne ? application.onePartition : application.manyPartitions;
   }
