@@ -90,5 +90,8 @@ function isrRequest({ client, watch }: MessageEnds, isr: readonly BrokerId[]): M
   const role = (broker === null ? undefined : mapGet(broker.partitions, watch.focus))?.role;
   const before = role?.kind === 'leader' ? role.committedIsr : isr;
   const added = isr.filter((id) => !before.includes(id));
-  return partOf({ link: 'session', kind: 'alterIsr', isr, added, removed: before.filter((id) => !isr.includes(id)) });
+  const removed = before.filter((id) => !isr.includes(id));
+  // The leader may have learned of the same change from the controller before its request left.
+  if (added.length + removed.length === 0) return partOf({ link: 'session', kind: 'other' });
+  return partOf({ link: 'session', kind: 'alterIsr', isr, added, removed });
 }
