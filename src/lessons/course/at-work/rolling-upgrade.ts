@@ -128,7 +128,7 @@ export const rollingUpgrade: Lesson = {
     ],
     deadEnds: [
       {
-        en: 'The leader went down without handing over, so clients had to wait. Shut down one broker at a time, gracefully.',
+        en: 'The leader went down without handing over, so clients had to wait. Stop one broker at a time, gracefully.',
         ko: '리더가 역할을 넘기지 못한 채 다운되어 클라이언트가 기다려야 했습니다. 한 번에 한 대씩 정상 종료하세요.',
         when: 'count("LeaderElected strategy=offline") > 0',
       },

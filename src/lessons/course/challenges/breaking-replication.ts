@@ -52,7 +52,7 @@ export const breakingReplication: readonly Lesson[] = [
           ko: '컨트롤러는 1, 2, 3 순서에서 ISR에 있는 첫 복제본을 선출합니다.',
         },
         {
-          en: 'Shut down broker 2, then broker 1. Restart one of them, because writes need two in-sync replicas.',
+          en: 'Stop broker 2, then broker 1. Restart one of them, because writes need two in-sync replicas.',
           ko: '브로커 2, 브로커 1 순서로 종료하세요. 쓰기에는 ISR에 복제본 두 개가 필요하므로 하나를 재시작하세요.',
         },
       ],

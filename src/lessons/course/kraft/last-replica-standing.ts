@@ -103,7 +103,7 @@ export const lastReplicaStanding: Lesson = {
     ],
   },
   task: {
-    en: `Restart broker 1 and enable ELR: \`kafka-features upgrade --feature ${FEATURE}=1\` Then shut down broker 2, kill broker 1 and restart broker 2.`,
+    en: `Restart broker 1 and enable ELR: \`kafka-features upgrade --feature ${FEATURE}=1\` Then stop broker 2, kill broker 1 and restart broker 2.`,
     ko: `브로커 1을 재시작하고 ELR을 켜세요. \`kafka-features upgrade --feature ${FEATURE}=1\` 그런 다음 브로커 2를 정상 종료하고, 브로커 1을 강제 종료하고, 브로커 2를 재시작하세요.`,
     inOrder: true,
     showsActions: true,
