@@ -191,7 +191,7 @@ export const TOPIC_CARD_STATEMENTS: Readonly<Record<string, readonly Statement<C
   ],
   coordinator: [
     [
-      /Partition (\d+)[| ]+(\d+)/g,
+      /\|Partition[| ]+(\d+)[| ]+(\d+)/g,
       ({ oracle, name, groupId }, n, offset) =>
         hasServerFault(oracle) || lastCommit(oracle, groupId, `${name}-${n}`) === +offset,
     ],

@@ -101,7 +101,8 @@ function StoredOffsets({ offsets, hosts }: Pick<Coordinator, 'offsets'> & { read
         {offsets.length > MAX_OFFSETS ? <li className="note">{partitions.count(offsets.length)}</li> : null}
         {(offsets.length > MAX_OFFSETS ? [] : offsets).map(({ key, offset }) => (
           <li key={key} title={key} data-changed={told?.some((one) => one.key === key && one.offset === offset)}>
-            <span className="note">{partitions.partition(parsePartitionName(key).partition)}</span>{' '}
+            <span className="note">{partitions.beforeTokens(1)}</span>{' '}
+            <span className="partition-token plain">{parsePartitionName(key).partition}</span>{' '}
             <b>
               <Icon name="bookmark" size={11} />
               {offset}

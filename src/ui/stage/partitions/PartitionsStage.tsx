@@ -39,8 +39,8 @@ export const PartitionsStage = memo(function PartitionsStage({
   const area = useRef<HTMLDivElement>(null);
   const trackFocus = useNearbyFocus();
   const subject = useStorySubject(area);
-  const chosenGroup = usePlayground(({ uiState }) => subject.group ?? uiState.chosenGroup);
-  const sections = usePlayground(({ view }) => topicSectionsOf(view, topic, chosenGroup));
+  const chosenGroup = usePlayground(({ uiState }) => uiState.chosenGroup);
+  const sections = usePlayground(({ view }) => topicSectionsOf(view, topic, subject.group ?? chosenGroup));
   const transactions = usePlayground(({ view, focus }) =>
     shownTransactionsOf(view.run, view, sections, focus?.lanes?.transactions),
   );

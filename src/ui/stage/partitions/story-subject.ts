@@ -1,4 +1,5 @@
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
+import type { GroupMemberView } from '../../../projection/groups-view.ts';
 import type { StoryMessage } from '../../../projection/story/story-view.ts';
 
 /** What the story of the user's latest action is about. A sample record does not rearrange the stage. */
@@ -26,11 +27,25 @@ export function storySubjectOf({ stageStory, view }: Pick<PlaygroundState, 'stag
   const isSent = stageStory.record?.isSent === true;
   return {
     commandId: cause.commandId,
-    partition: (isSent ? stageStory.record?.partition : delivery?.key) ?? null,
+    partition:
+      (isSent ? stageStory.record?.partition : named === undefined ? null : partitionOf(view, named.host)) ?? null,
     member: named?.host ?? (isSent ? delivery?.client : null) ?? null,
     group: named?.share?.spec.group ?? named?.group ?? null,
   };
 }
+
+/** Returns a partition that a consumer owns, or else one that it read before its removal from the group. */
+function partitionOf({ groups, shareGroups, processing }: PlaygroundState['view'], host: string): string | undefined {
+  const members = [...groups, ...shareGroups].flatMap((group): readonly Assigned[] => group.members);
+  return (
+    members.find((one) => one.host === host)?.assignment[0] ??
+    processing
+      .flatMap(({ partitions }) => partitions)
+      .findLast(({ recent }) => recent.some(({ client }) => client === host))?.key
+  );
+}
+
+type Assigned = Pick<GroupMemberView, 'host' | 'assignment'>;
 
 /** Returns the partitions whose tokens are inside a labelled message of a group's members, as one text for a selector. */
 export function travellingTokens(
