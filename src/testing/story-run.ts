@@ -8,7 +8,7 @@ import { BranchStory } from '../runtime/history/branch-story.ts';
 import { StoryScout } from '../runtime/history/story-scout.ts';
 import { codecs } from '../runtime/compression/loaded-codecs.ts';
 
-export const REPLICAS_WATCH: StoryWatch = {
+const REPLICAS_WATCH: StoryWatch = {
   stage: 'replicas',
   focus: 'orders-0',
   topics: ['orders'],

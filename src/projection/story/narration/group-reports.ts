@@ -205,10 +205,16 @@ function triggerOf(event: DisplayEvent, { triggers }: ApplicationContext['string
 const MAX_NAMED_MEMBERS = 3;
 
 function rebalanced(
-  { view, strings }: ApplicationContext,
+  { view, story, strings }: ApplicationContext,
   { groupId, members, protocol }: GroupView,
   last: EventView,
 ): readonly Report[] {
+  const isOnItsWay = story?.messages.some(
+    ({ client, content, state }) =>
+      content.kind === 'assign' && state === 'travelling' && members.some(({ host }) => host === client),
+  );
+  if (isOnItsWay === true)
+    return [{ ...WAIT, ...since(last), headline: strings.assigning(groupId), detail: strings.assigningDetail }];
   const assigned = members.flatMap(({ assignment }) => assignment);
   const topics = view.topics.filter(({ topic }) => assigned.some((key) => isOfTopics(key, [topic])));
   // Partitions have no owner between the rounds of a cooperative rebalance, and just after they were added.
