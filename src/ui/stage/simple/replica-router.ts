@@ -20,7 +20,7 @@ import { isSessionHealthy } from './session-status.ts';
 import type { ReplicaScene } from './use-replica-scene.ts';
 
 /** A scene with the partition that it draws. */
-export interface RoutedScene extends ReplicaScene {
+interface RoutedScene extends ReplicaScene {
   readonly key: string;
   readonly hasStrip: boolean;
 }
@@ -48,8 +48,10 @@ function cardOf({ layout }: ReplicaScene, host: string): SimpleCard | undefined 
   return layout.cards.find((card) => card.host === host);
 }
 
-function requesterOf(scene: ReplicaScene, view: View, host: string): Requester | undefined {
-  const side = view.externals.find((client) => client.host === host)?.side;
+function requesterOf(scene: ReplicaScene, view: View, { client: host, api }: StoryMessage): Requester | undefined {
+  const external = view.externals.find((client) => client.host === host);
+  // A real client that both produces and consumes has a card at each side.
+  const side = external !== undefined && api.endsWith('Fetch') ? 'consumer' : external?.side;
   if (side === 'producer' || view.producers.some((client) => client.host === host))
     return scene.hasProducer ? 'producer' : undefined;
   if (side === 'consumer' || view.consumers.some((client) => client.host === host))
@@ -57,11 +59,11 @@ function requesterOf(scene: ReplicaScene, view: View, host: string): Requester |
   return cardOf(scene, host);
 }
 
-function linkOf(scene: ReplicaScene, view: View, { client, server, content }: StoryMessage): ReplicaLink | undefined {
-  const [from, to] = [requesterOf(scene, view, client), cardOf(scene, server)];
+function linkOf(scene: ReplicaScene, view: View, message: StoryMessage): ReplicaLink | undefined {
+  const [from, to] = [requesterOf(scene, view, message), cardOf(scene, message.server)];
   if (from === undefined || to === undefined || from === to) return undefined;
   // A transaction coordinator's marker is not replication, so it has no link here.
-  return typeof from !== 'string' && (content.kind === 'marker' || !from.hasReplica)
+  return typeof from !== 'string' && (message.content.kind === 'marker' || !from.hasReplica)
     ? undefined
     : replicaLink(scene.layout, scene.rows, from, to);
 }
