@@ -10,10 +10,10 @@ export const LANE_ROWS = { header: 24, brackets: 16, offsets: 16, track: 44, mar
 export const MANY_PARTITIONS = 12;
 
 /** The width in which a Fetch request waits. */
-export const SEAT_WIDTH = 136;
+const SEAT_WIDTH = 136;
 
 /** The width after the last record, into which the next one drops. */
-export const FREE_SLOT_WIDTH = 70;
+const FREE_SLOT_WIDTH = 66;
 
 /**
  * A `wide` lane has its name to the left of the records, and the waiting Fetch to their right. A `stacked` lane has

@@ -44,6 +44,9 @@ const SIDE_GAP = 24;
 /** These heights mirror the style sheet. */
 const HEIGHTS = {
   bar: 38,
+  group: 104,
+  member: 74,
+  reads: 44,
   legend: 56,
   producer: 62,
   brokers: 38,
@@ -101,7 +104,12 @@ export function planStage(size: Size, content: StageContent): StagePlan {
     : ([MAX_SESSION_ROWS, 2, 1].find((rows) => spare(rows) >= 0) ?? minRows);
   const openReaders = readers.filter(({ isOpen }) => isOpen);
   const memberCount = openReaders.reduce((sum, { members }) => sum + members.length, 0);
-  const fullHeight = 104 * openReaders.length + 32 * (readers.length - openReaders.length) + 72 * memberCount;
+  const fullHeight =
+    HEIGHTS.group * openReaders.length +
+    HEIGHTS.row * (readers.length - openReaders.length) +
+    HEIGHTS.member * memberCount +
+    HEIGHTS.reads * openReaders.filter(({ members }) => members.length === 1).length +
+    HEIGHTS.session * Math.min(lanes.length * openReaders.length, 3 * memberCount);
   return {
     isNarrow,
     isTall,
@@ -112,7 +120,7 @@ export function planStage(size: Size, content: StageContent): StagePlan {
     isRoomy: !isNarrow && spare(sessionRows) >= 40 + 28 * (open.length + coordinators.length),
     open,
     sessionRows,
-    isDense: !isNarrow && fullHeight + 21 * Math.min(lanes.length, 3 * memberCount) > size.height - HEIGHTS.bar,
+    isDense: !isNarrow && fullHeight > size.height - HEIGHTS.bar,
   };
 }
 
