@@ -46,6 +46,7 @@ export const PartitionsStage = memo(function PartitionsStage({
   );
   const focus = usePlayground(focusKey);
   const revealed = usePlayground(({ uiState }) => uiState.revealed);
+  const isKorean = usePlayground(({ preferences }) => preferences.language === 'ko');
   const showsQuorum = usePlayground(isQuorumShown);
   const isBare = isEmbedded && size.width < MIN_EMBEDDED_WIDTH;
   const hasProducer =
@@ -59,6 +60,7 @@ export const PartitionsStage = memo(function PartitionsStage({
     hasBrokers,
     hasReaders,
     isInLesson: revealed !== null,
+    hasWideControls: isKorean && revealed === null,
     transactionCount: transactions.length,
     wanted: [subject.partition, focus],
   });

@@ -32,6 +32,7 @@ function openLanes(count: number, wanted: readonly string[]): readonly number[] 
     hasBrokers: true,
     hasReaders: true,
     isInLesson: false,
+    hasWideControls: false,
     transactionCount: 0,
     wanted,
   });

@@ -11,6 +11,8 @@ export interface StageContent {
   readonly hasBrokers: boolean;
   readonly hasReaders: boolean;
   readonly isInLesson: boolean;
+  /** Whether the language needs more width for a member's three buttons. */
+  readonly hasWideControls: boolean;
   readonly transactionCount: number;
   /** The partitions whose lanes must be open, most important first. */
   readonly wanted: readonly (string | null)[];
@@ -77,7 +79,18 @@ export function planStage(size: Size, content: StageContent): StagePlan {
       readers.length === 0
         ? 0
         : clamp(Math.round(size.width * (isCramped ? 0.11 : isSpacious ? 0.125 : 0.16)), 84, 200),
-    readers: readers.length === 0 ? 0 : isSpacious ? 268 : size.width < 700 ? 184 : isInLesson && isCramped ? 220 : 260,
+    readers:
+      readers.length === 0
+        ? 0
+        : isSpacious
+          ? content.hasWideControls
+            ? 308
+            : 268
+          : size.width < 700
+            ? 184
+            : isInLesson && isCramped
+              ? 220
+              : 260,
   };
   const laneWidth = Math.min(size.width - PADDING, MAX_WIDTH) - widths.side - widths.gutter - widths.readers;
   const needsWidth = sections.length > 1 || lanes.some(hasShareStates) || isInLesson;
