@@ -101,8 +101,7 @@ export const applicationEn = {
   },
   awaitsMember: (host: string) =>
     `Every member must rejoin, so the coordinator waits until the old session of ${host} expires.`,
-  assigning: (group: string) => `The coordinator sends group ${group} its new assignment.`,
-  assigningDetail: 'A member owns a partition once this response arrives.',
+  assigning: 'The coordinator’s responses are bringing the members their partitions.',
   rebalanced: (group: string) => `Group ${group} finished rebalancing.`,
   owns: (host: string, numbers: readonly number[]) => `${host} has ${partitions(numbers)}.`,
   shared: (memberCount: number, count: number) => `${memberCount} members share ${count} partitions.`,

@@ -86,8 +86,7 @@ export const applicationKo: typeof applicationEn = {
   },
   awaitsMember: (host) =>
     `코디네이터는 모든 멤버의 재참여를 기다립니다. ${host}의 기존 세션도 만료될 때까지 기다립니다.`,
-  assigning: (group) => `코디네이터가 그룹 ${group}에 새 할당을 보냅니다.`,
-  assigningDetail: '이 응답이 도착해야 멤버가 파티션을 맡습니다.',
+  assigning: '코디네이터의 응답이 멤버에게 파티션을 전달하고 있습니다.',
   rebalanced: (group) => `그룹 ${group}의 리밸런스가 끝났습니다.`,
   owns: (host, numbers) => koreanText`${host}(은)는 ${partitions(numbers)}(을)를 맡습니다.`,
   shared: (memberCount, count) => `멤버 ${memberCount}개가 파티션 ${count}개를 나누어 맡습니다.`,

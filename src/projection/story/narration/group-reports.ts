@@ -213,8 +213,6 @@ function rebalanced(
     ({ client, content, state }) =>
       content.kind === 'assign' && state === 'travelling' && members.some(({ host }) => host === client),
   );
-  if (isOnItsWay === true)
-    return [{ ...WAIT, ...since(last), headline: strings.assigning(groupId), detail: strings.assigningDetail }];
   const assigned = members.flatMap(({ assignment }) => assignment);
   const topics = view.topics.filter(({ topic }) => assigned.some((key) => isOfTopics(key, [topic])));
   // Partitions have no owner between the rounds of a cooperative rebalance, and just after they were added.
@@ -241,7 +239,7 @@ function rebalanced(
       ...(protocol === 'consumer' ? LASTING_OUTCOME : OUTCOME),
       ...since(last),
       headline: strings.rebalanced(groupId),
-      detail,
+      detail: isOnItsWay === true ? strings.assigning : detail,
     },
   ];
 }
