@@ -43,9 +43,9 @@ export class RecordFollower {
   }
 
   get view(): FollowedRecord {
-    const { client, key, value } = this.sent;
+    const { client, key, value, isMine } = this.sent;
     const offsets = this.copies.map(({ offset }) => offset);
-    return { isSent: !this.isSample, client, key, value, partition: this.partition, offsets };
+    return { isSent: !this.isSample, isMine, client, key, value, partition: this.partition, offsets };
   }
 
   /** Returns the record if the message carries it. */

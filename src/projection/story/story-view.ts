@@ -45,6 +45,8 @@ export interface StoryCause {
 export interface FollowedRecord {
   /** False for a sample record. */
   readonly isSent: boolean;
+  /** Whether the user sent it, and not the scenario's script. */
+  readonly isMine: boolean;
   readonly client: HostName;
   readonly key: string | null;
   readonly value: string | null;

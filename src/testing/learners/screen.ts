@@ -80,7 +80,9 @@ export function readScreen({ container, playground }: LearnerPage): Screen {
     if (names !== undefined)
       topicCards.push({
         names,
-        text: normalized(`|${element.getAttribute('aria-label') ?? ''}|${text}`),
+        text: normalized(
+          `|${element.getAttribute('aria-label') ?? element.getAttribute('aria-description') ?? ''}|${text}`,
+        ),
         cells: names[0] === 'lane' ? cells.splice(0) : [],
       });
     return text;

@@ -165,5 +165,5 @@ export const applicationEn = {
   storedTwice: (host: string, count: number) =>
     `${host} retried, and ${count === 1 ? 'the record was' : `${count} records were`} stored twice.`,
   storedTwiceDetail: (partition: number, first: number, second: number) =>
-    `Without idempotence, a retry looks like a new batch. The first one was stored at offsets ${first} and ${second} of partition ${partition}.`,
+    `Without idempotence, a retry looks like a new batch. The copies start at offsets ${first} and ${second} of partition ${partition}.`,
 };

@@ -149,5 +149,5 @@ export const applicationKo: typeof applicationEn = {
     `멱등 프로듀서이므로 리더가 시퀀스 번호로 중복을 확인하고, 파티션 ${partition}의 오프셋 ${offset}에 대한 ack만 다시 보냈습니다.`,
   storedTwice: (host, count) => koreanText`${host}(이)가 재시도해 레코드 ${count}개가 두 번 저장되었습니다.`,
   storedTwiceDetail: (partition, first, second) =>
-    koreanText`멱등성이 없으면 재시도와 새 배치를 구별할 수 없습니다. 첫 배치는 파티션 ${partition}의 오프셋 ${first}(과)와 ${second}에 저장되었습니다.`,
+    koreanText`멱등성이 없으면 재시도와 새 배치를 구별할 수 없습니다. 같은 배치가 파티션 ${partition}의 오프셋 ${first}(과)와 ${second}부터 저장되었습니다.`,
 };

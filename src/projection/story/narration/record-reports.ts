@@ -11,7 +11,7 @@ import { messagesSince, type NarrationInput, type Report, type ReportText } from
  */
 export function recordReports(input: NarrationInput): readonly Report[] {
   const { view, story, stage, strings } = input;
-  if (story === null || story.cause === null || story.record?.isSent !== true) return [];
+  if (story === null || story.cause === null || story.record?.isMine !== true) return [];
   const { cause, record } = story;
   const key = record.partition;
   const question = key === null ? null : ({ kind: 'highWatermark', key } as const);
