@@ -64,7 +64,7 @@ export const STORY_STATEMENTS: readonly Statement[] = [
     },
   ],
   [
-    /Broker (\d+) is back, and truncates (\d+) record/g,
+    /Broker (\d+) is back, and has truncated (\d+) record/g,
     ({ oracle }, id, count) =>
       oracle.trace.some(
         ({ event }) => event.type === 'LogTruncated' && event.brokerId === +id && event.from - event.to === +count,

@@ -70,6 +70,7 @@ export const simpleEn = {
     unavailable: 'unavailable',
     notNotified: 'not notified yet',
     staleMetadata: 'stale metadata',
+    joiningIsr: 'joining the ISR',
     inSync: 'in sync',
     outOfIsr: 'out of sync',
     noLeader: 'retrying fetch',

@@ -60,6 +60,7 @@ export const simpleKo: typeof simpleEn = {
     unavailable: '사용 불가',
     notNotified: '통보 대기 중',
     staleMetadata: '오래된 메타데이터',
+    joiningIsr: 'ISR 합류 중',
     inSync: '동기화됨',
     outOfIsr: '동기화 안 됨',
     noLeader: 'Fetch 재시도 중',

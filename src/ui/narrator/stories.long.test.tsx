@@ -116,7 +116,7 @@ test('a returning leader is said to truncate the records that only it had', asyn
   await page.play(3, ...links('cutLink'));
   await page.play(10, kill('b1'));
   expect(await page.play(10, ...links('healLink'), start('b1'))).toContainEqual(
-    expect.stringMatching(/^Broker 1 is back, and truncates \d/),
+    expect.stringMatching(/^Broker 1 is back, and has truncated \d/),
   );
 });
 

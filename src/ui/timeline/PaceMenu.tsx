@@ -34,7 +34,10 @@ export function PaceNote() {
   const { story, timeline } = useStrings();
   const awaited = usePlayground((state) => {
     const segment = isTimeAdvancing(state) ? currentPaceSegment(state) : null;
-    return segment?.isWait === true ? awaitedText(segment.step, state.view.run.servers, story.pace.until) : null;
+    if (segment?.isWait !== true) return null;
+    // Before a lesson's task, the name of the event could give an answer away.
+    if (state.uiState.commandsRejected !== null) return story.pace.until.nextStep;
+    return awaitedText(segment.step, state.view.run.servers, story.pace.until);
   });
   const isStretched = usePlayground(({ view }) => view.run.timing === 'classroom');
   const isSlowed = usePlayground((state) => isTimeAdvancing(state) && (currentPaceSegment(state)?.speed ?? 1) < 1);

@@ -101,6 +101,7 @@ export const applicationEn = {
   },
   awaitsMember: (host: string) =>
     `Every member must rejoin, so the coordinator waits until the old session of ${host} expires.`,
+  assigned: (group: string) => `Group ${group} has a new assignment.`,
   assigning: 'The coordinator’s responses are bringing the members their partitions.',
   rebalanced: (group: string) => `Group ${group} finished rebalancing.`,
   owns: (host: string, numbers: readonly number[]) => `${host} has ${partitions(numbers)}.`,

@@ -86,6 +86,7 @@ export const applicationKo: typeof applicationEn = {
   },
   awaitsMember: (host) =>
     `코디네이터는 모든 멤버의 재참여를 기다립니다. ${host}의 기존 세션도 만료될 때까지 기다립니다.`,
+  assigned: (group) => `그룹 ${group}의 새 할당이 정해졌습니다.`,
   assigning: '코디네이터의 응답이 멤버에게 파티션을 전달하고 있습니다.',
   rebalanced: (group) => `그룹 ${group}의 리밸런스가 끝났습니다.`,
   owns: (host, numbers) => koreanText`${host}(은)는 ${partitions(numbers)}(을)를 맡습니다.`,

@@ -238,7 +238,7 @@ function rebalanced(
     {
       ...(protocol === 'consumer' ? LASTING_OUTCOME : OUTCOME),
       ...since(last),
-      headline: strings.rebalanced(groupId),
+      headline: (isOnItsWay === true ? strings.assigned : strings.rebalanced)(groupId),
       detail: isOnItsWay === true ? strings.assigning : detail,
     },
   ];

@@ -25,7 +25,7 @@ export const stepsEn = {
     },
     stored: (partition: number, offset: number) =>
       `Your record goes to the end of partition ${partition}, at offset ${offset}.`,
-    storedDetail: 'Once it is committed, a consumer can get it in the response to a Fetch.',
+    storedDetail: 'A consumer gets committed records in the response to its Fetch.',
     read: (host: string) => `${host} has fetched your record.`,
     readDetail: 'Reading does not remove it from the log, so other groups can read it too.',
   },
@@ -35,7 +35,7 @@ export const stepsEn = {
     yours: 'It asked a broker for metadata, and sends your unacknowledged record there.',
   },
   truncated: (id: number, count: number) =>
-    `Broker ${id} is back, and truncates ${pluralize(count, 'record')} that the leader does not have.`,
+    `Broker ${id} is back, and has truncated ${pluralize(count, 'record')} that the leader does not have.`,
   truncatedDetail: (offset: number) =>
     `Its log diverged from the leader’s at offset ${offset}. From there it fetches the leader’s records.`,
   asksToAdd: (id: number) => `Broker ${id} has caught up, so the leader asks to add it to the ISR.`,

@@ -24,7 +24,7 @@ export const stepsKo: typeof stepsEn = {
       all: '컨슈머는 커밋된 레코드만 읽습니다. acks=all이므로 ack도 커밋된 뒤에야 보냅니다.',
     },
     stored: (partition, offset) => `내 레코드가 파티션 ${partition}의 끝인 오프셋 ${offset}에 추가됩니다.`,
-    storedDetail: '커밋되고 나면 컨슈머가 Fetch 응답으로 받을 수 있습니다.',
+    storedDetail: '컨슈머는 커밋된 레코드를 Fetch 응답으로 받습니다.',
     read: (host) => koreanText`${host}(이)가 내 레코드를 가져갔습니다.`,
     readDetail: '읽어도 로그에서 삭제되지 않으므로 다른 그룹도 읽을 수 있습니다.',
   },
@@ -33,7 +33,7 @@ export const stepsKo: typeof stepsEn = {
     waiting: '브로커에 메타데이터를 요청해 알아냈고, 이제 레코드를 새 리더로 보냅니다.',
     yours: '브로커에 메타데이터를 요청해 알아냈고, ack를 받지 못한 내 레코드를 새 리더로 보냅니다.',
   },
-  truncated: (id, count) => `${brokers(id, '(이)가')} 돌아와 리더에게 없는 레코드 ${count}개를 잘라냅니다.`,
+  truncated: (id, count) => `${brokers(id, '(이)가')} 돌아와 리더에게 없는 레코드 ${count}개를 잘라냈습니다.`,
   truncatedDetail: (offset) => `오프셋 ${offset}부터 리더의 로그와 달랐습니다. 거기서부터 리더의 레코드를 가져옵니다.`,
   asksToAdd: (id) => `${brokers(id, '(이)가')} 따라잡아 리더가 ISR에 추가해 달라고 요청합니다.`,
   asksToRemove: (ids) =>

@@ -5,6 +5,7 @@ import type { MessageRoute } from './message-route.ts';
 
 /** The share of a trip after which the message stands at its destination while its records drop into their slot. */
 const DROP_FROM = 0.78;
+const CLEAR_SHARE = 0.25;
 /** The room for the arrowhead, between a label and the card at either end. */
 const END_GAP = 12;
 
@@ -63,7 +64,10 @@ export function placeOf(message: StoryMessage, route: MessageRoute, nowUs: numbe
     at,
     heading,
     trail,
-    cargoAt: isDropping ? between(at, slot, eased((share - DROP_FROM) / (1 - DROP_FROM))) : null,
+    // The records appear clear of the label, which would otherwise be covered.
+    cargoAt: isDropping
+      ? between(at, slot, CLEAR_SHARE + (1 - CLEAR_SHARE) * eased((share - DROP_FROM) / (1 - DROP_FROM)))
+      : null,
   };
 }
 

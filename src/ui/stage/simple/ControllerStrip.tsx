@@ -59,7 +59,10 @@ export const ControllerStrip = memo(function ControllerStrip({
         <b>{strip.names[mode]}</b>
         {mode === 'zookeeper' && partition !== null && partition.leader !== null ? (
           <span className={elected === null ? undefined : 'decision'}>
-            {strip.stored(partition.leader, partition.isr)}
+            {strip.stored(
+              partition.leader,
+              partition.isr.toSorted((a, b) => a - b),
+            )}
           </span>
         ) : elected === null ? null : (
           <span className="decision">{strip.elected(elected)}</span>

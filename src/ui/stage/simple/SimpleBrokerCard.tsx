@@ -16,6 +16,7 @@ import { boxStyle } from './box-style.ts';
 import { BrokerTank } from './BrokerTank.tsx';
 import { LeaderSeats } from './LeaderSeats.tsx';
 import type { ReplicaScene } from './use-replica-scene.ts';
+import { shownIsrOf } from './shown-leadership.ts';
 
 interface CardProps {
   readonly card: SimpleCard;
@@ -119,10 +120,16 @@ function ReplicaTexts({ partition, broker, replica, fault }: ReplicaProps) {
   const { stage } = useStrings();
   const revealed = usePlayground((state) => state.uiState.revealed);
   const status = usePlayground(useShallow(({ view }) => replicaStatusOf(partition, view, broker)));
-  const role = roleChipOf(status);
+  // The controller has added it, but the outline waits until the leader learns of that.
+  const isJoining = usePlayground(
+    ({ view }) => status.activity === 'inSync' && !shownIsrOf(view, partition).includes(broker.brokerId),
+  );
+  const role = roleChipOf(isJoining ? { ...status, role: 'idleFollower' } : status);
   const { simple } = stage;
   const activity =
-    replica.divergedFrom === null ? simple.statuses[status.activity] : simple.statuses.diverged(replica.divergedFrom);
+    replica.divergedFrom === null
+      ? simple.statuses[isJoining ? 'joiningIsr' : status.activity]
+      : simple.statuses.diverged(replica.divergedFrom);
   const hasOwnWatermark = replica.role !== 'leader' || replica.committedOffset !== undefined;
   return (
     <>

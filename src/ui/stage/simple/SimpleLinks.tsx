@@ -56,13 +56,18 @@ function RecordsLink({
   readonly from: Requester;
 }) {
   const { server, isBroken } = usePlayground(
-    useShallow(({ view }) => {
+    useShallow(({ view, stageStory }) => {
       const ends = endsOf(view, partition, from);
       const host = brokerById(view, ends?.brokerId ?? null)?.host;
       if (ends === undefined || host === undefined || host === ends.client)
         return { server: undefined, isBroken: false };
       const isSilent = [ends.client, host].some((one) => !isServing(processOnHost(view, one) ?? 'running'));
-      return { server: host, isBroken: isSilent || isCut(view.links, ends.client, host) };
+      const isCutOff = isSilent || isCut(view.links, ends.client, host);
+      // A message to another broker starts on the same row, and must not seem to pass through the cross.
+      const asksAnother = stageStory?.messages.some(
+        (one) => one.isLabelled && one.content.link === 'metadata' && one.client === ends.client && one.server !== host,
+      );
+      return { server: isCutOff && asksAnother === true ? undefined : host, isBroken: isCutOff };
     }),
   );
   const to = scene.layout.cards.find(({ host }) => host === server);
