@@ -47,3 +47,11 @@ test("a replay right after a seek starts at the seek's target", () => {
   time.timeTravel.looked({ ...LOOKED, atUs: 4000 });
   expect(shown.at(-1)).toEqual({ kind: 'moment', atUs: 5000 });
 });
+
+test('Play cancels a Next event whose step has not been found yet', async () => {
+  const { time, posted } = afterSeeks();
+  time.calls.playToNextStep();
+  time.calls.play();
+  await Promise.resolve();
+  expect(posted.map(({ type }) => type)).toEqual(['pause', 'play']);
+});

@@ -34,6 +34,8 @@ const MAX_FRAME_MS = 200;
 export function liveTime({ post, showTime, wake, presentUs, findNextStep, listener }: LiveTimeOptions): LiveTime {
   let lastFrameMs: number | null = null;
   let pace: Pace | null = null;
+  /** The search for the next step, until another action takes its place. */
+  let search: Promise<InstantUs | null> | null = null;
   const timeTravel = new TimeTravelController({
     showTime,
     viewed: (atUs) => post({ type: 'viewed', atUs }),
@@ -50,6 +52,7 @@ export function liveTime({ post, showTime, wake, presentUs, findNextStep, listen
   const forkUs = (): InstantUs | null => (isLive() ? null : pastUs());
   const travel = (message: ToRunWorker): void => {
     if (timeTravel.status.standing === 'branching') return;
+    search = null;
     timeTravel.travel();
     post(message);
   };
@@ -69,6 +72,7 @@ export function liveTime({ post, showTime, wake, presentUs, findNextStep, listen
       lastFrameMs = wallMs;
     },
     forkTimeForCommand: () => {
+      search = null;
       if (isLive() || timeTravel.status.standing === 'branching') return null;
       const atUs = pastUs();
       timeTravel.travel();
@@ -81,7 +85,10 @@ export function liveTime({ post, showTime, wake, presentUs, findNextStep, listen
       if (comparedWith !== null && timeTravel.status.comparedWith === null) post({ type: 'compare', id: null });
     },
     calls: {
-      play: () => (isLive() ? post({ type: 'play' }) : travel({ type: 'branch', atUs: pastUs() })),
+      play: () => {
+        search = null;
+        return isLive() ? post({ type: 'play' }) : travel({ type: 'branch', atUs: pastUs() });
+      },
       pause,
       setSpeed: (speed) => post({ type: 'speed', speed }),
       setPace: (next) => {
@@ -90,9 +97,13 @@ export function liveTime({ post, showTime, wake, presentUs, findNextStep, listen
       },
       playToNextStep: () => {
         pause();
-        void findNextStep().then(playTo);
+        const own = (search = findNextStep());
+        void own.then((atUs) => (search === own ? playTo(atUs) : undefined));
       },
-      seekTo: (atUs) => timeTravel.seekTo(atUs),
+      seekTo: (atUs) => {
+        search = null;
+        timeTravel.seekTo(atUs);
+      },
       reach: (atUs) => timeTravel.reach(atUs),
       stepToPreviousEvent: (of) => timeTravel.step('previousEvent', of),
       stepToNextEvent,

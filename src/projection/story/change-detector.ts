@@ -32,7 +32,7 @@ const EXPIRING: ReadonlySet<TraceEvent['type']> = new Set([
   'ShareMemberRemoved',
 ]);
 /** These messages are sent only when something changes. */
-const ALWAYS_NEWS: ReadonlySet<MessageContent['kind']> = new Set([
+const ALWAYS_CHANGES: ReadonlySet<MessageContent['kind']> = new Set([
   'diverged',
   'redirect',
   'alterIsr',
@@ -54,13 +54,13 @@ const TRANSACTION_APIS: ReadonlySet<string> = new Set([
 const LABELLED_HEARTBEATS = 2;
 
 /** `hidden` messages are routine traffic that the stage omits. */
-export interface Judgement {
+export interface ClassifiedPart {
   readonly part: MessagePart;
   readonly prominence: 'labelled' | 'quiet' | 'hidden';
 }
 
-/** Decides which messages and events change something, from what each machine has been told so far. */
-export class News {
+/** Decides which messages and events change something, from what each machine has received so far. */
+export class ChangeDetector {
   private readonly watch: StoryWatch;
   private readonly cause: StoryCause | null;
   private readonly hosts: readonly HostName[];
@@ -69,8 +69,11 @@ export class News {
   private silentLink: 'session' | 'coordinator' | null = null;
   private heartbeatCount = 0;
   /** The controller's latest decision about the partition in focus, and the brokers that it has been sent to. */
-  private decision: { readonly host: HostName; readonly content: MessageContent; readonly told: Set<HostName> } | null =
-    null;
+  private decision: {
+    readonly host: HostName;
+    readonly content: MessageContent;
+    readonly sentTo: Set<HostName>;
+  } | null = null;
   /** What the clients' metadata may still lack. */
   private elected: { readonly key: PartitionKey; readonly leader: BrokerId } | null = null;
   private partitionCount: number | null = null;
@@ -78,7 +81,7 @@ export class News {
   /** The connection that each machine last used for a partition, and how far the story has shown it. */
   private readonly links = new Map<string, { readonly connection: string; phase: 'new' | 'asked' | 'known' }>();
   private readonly revoked = new Map<HostName, readonly PartitionKey[]>();
-  private readonly told = new Set<string>();
+  private readonly seen = new Set<string>();
 
   constructor(watch: StoryWatch, { cause, hosts }: StoryFrame, servers: Servers) {
     this.watch = watch;
@@ -105,15 +108,15 @@ export class News {
   }
 
   /** `request` is what a response answers. */
-  judge(message: DescribedPacket, part: MessagePart, request: Judgement | null): Judgement {
+  classify(message: DescribedPacket, part: MessagePart, request: ClassifiedPart | null): ClassifiedPart {
     const { content } = part;
-    const as = (isNews: boolean, otherwise: Judgement['prominence'], told = content): Judgement => ({
-      part: told === content ? part : { ...part, content: told },
-      prominence: isNews ? 'labelled' : otherwise,
+    const as = (isChange: boolean, otherwise: ClassifiedPart['prominence'], shown = content): ClassifiedPart => ({
+      part: shown === content ? part : { ...part, content: shown },
+      prominence: isChange ? 'labelled' : otherwise,
     });
     if (content.kind === 'assign' || content.kind === 'diverged') this.renewLinks(message.client, part);
     if (content.kind === 'revoke') this.revoked.set(message.client, content.partitions);
-    if (ALWAYS_NEWS.has(content.kind)) return as(true, 'quiet');
+    if (ALWAYS_CHANGES.has(content.kind)) return as(true, 'quiet');
     if (content.kind === 'release') {
       const partitions = (this.revoked.get(message.client) ?? []).filter((key) => !content.partitions.includes(key));
       if (partitions.length === 0) return as(false, 'hidden', { link: 'coordinator', kind: 'heartbeat' });
@@ -133,15 +136,15 @@ export class News {
       case 'coordinator':
         return as(this.isTransactionStep(message), 'quiet');
       default: {
-        const told = this.controlNews(message, content);
-        return as(told !== null, 'hidden', told ?? content);
+        const shown = this.controlChange(message, content);
+        return as(shown !== null, 'hidden', shown ?? content);
       }
     }
   }
 
   /** Makes a follower's next Fetch a step, because that is how the leader learns what it has received. */
   expectFetch(client: HostName, key: PartitionKey | null): void {
-    if (brokerIdOf(this.servers, client) !== null) this.told.delete(`confirmed ${client} ${key}`);
+    if (brokerIdOf(this.servers, client) !== null) this.seen.delete(`confirmed ${client} ${key}`);
   }
 
   private takeDecision(host: HostName, event: Extract<TraceEvent, { type: 'LeaderElected' | 'IsrChanged' }>): void {
@@ -155,13 +158,13 @@ export class News {
     // A leader that asked for the change has it in the response to AlterPartition.
     if (key !== this.watch.focus || (!isNewLeader && event.by === 'leader')) return;
     const before = this.decision;
-    const isUntoldElection = before?.told.size === 0 && 'isNewLeader' in before.content && before.content.isNewLeader;
+    const isUnsentElection = before?.sentTo.size === 0 && 'isNewLeader' in before.content && before.content.isNewLeader;
     const content = { link: 'controller', kind: 'partitionState', leader, isr } as const;
-    this.decision = { host, content: { ...content, isNewLeader: isNewLeader || isUntoldElection }, told: new Set() };
+    this.decision = { host, content: { ...content, isNewLeader: isNewLeader || isUnsentElection }, sentTo: new Set() };
   }
 
-  /** Returns what a message between a broker and the control plane tells, or null if it is routine. */
-  private controlNews(message: DescribedPacket, content: MessageContent): MessageContent | null {
+  /** Returns what a message between a broker and the control plane changes, or null if it is routine. */
+  private controlChange(message: DescribedPacket, content: MessageContent): MessageContent | null {
     const { decision } = this;
     if (content.kind === 'partitionState') {
       const isElected = message.api === 'LeaderAndIsr' ? this.elected?.leader === content.leader : content.isNewLeader;
@@ -171,8 +174,8 @@ export class News {
     if (message.api !== 'Fetch')
       return !message.isResponse && this.isFirst(`${message.api} ${message.client}`) ? content : null;
     // A decision is traced when it is committed, so the next response brings the high watermark that applies it.
-    if (!message.isResponse || decision?.host !== message.server || decision.told.has(message.client)) return null;
-    decision.told.add(message.client);
+    if (!message.isResponse || decision?.host !== message.server || decision.sentTo.has(message.client)) return null;
+    decision.sentTo.add(message.client);
     return decision.content;
   }
 
@@ -180,11 +183,11 @@ export class News {
   private isNewOnLink(
     message: DescribedPacket,
     { key, content, error }: MessagePart,
-    request: Judgement | null,
+    request: ClassifiedPart | null,
   ): boolean {
     const { client, server, packet, isResponse, sentUs } = message;
     if (content.kind === 'marker')
-      return (!content.isCommit || this.told.has('EndTxn')) && this.isInStory(sentUs) && this.isFirst(`marker ${key}`);
+      return (!content.isCommit || this.seen.has('EndTxn')) && this.isInStory(sentUs) && this.isFirst(`marker ${key}`);
     if (content.kind === 'other') return false;
     if (content.kind === 'shareAcknowledge')
       return this.hosts.includes(client) && this.isInStory(sentUs) && this.isFirst(content.type);
@@ -204,7 +207,7 @@ export class News {
       const isNew = this.isInStory(sentUs) && (!isIdle || this.hosts.includes(client));
       link = { connection, phase: isNew ? 'new' : 'known' };
       this.links.set(name, link);
-      this.told.add(`confirmed ${name}`);
+      this.seen.add(`confirmed ${name}`);
     }
     if (link.phase !== 'new') return content.kind === 'fetch' && this.isFirst(`confirmed ${name}`);
     link.phase = 'asked';
@@ -217,7 +220,7 @@ export class News {
 
   private isNewMetadata({ client, isResponse }: DescribedPacket, { key, content }: MessagePart): boolean {
     const answered = `metadata ${client} ${this.changeCount}`;
-    if (this.changeCount === 0 || this.told.has(answered)) return false;
+    if (this.changeCount === 0 || this.seen.has(answered)) return false;
     if (!isResponse) return this.elected !== null && this.isFirst(`asked ${answered}`);
     const isElected =
       content.kind === 'leaderIs' && key === this.elected?.key && content.leader === this.elected.leader;
@@ -241,6 +244,6 @@ export class News {
   }
 
   private isFirst(step: string): boolean {
-    return !this.told.has(step) && this.told.add(step).has(step);
+    return !this.seen.has(step) && this.seen.add(step).has(step);
   }
 }

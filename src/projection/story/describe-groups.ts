@@ -40,7 +40,7 @@ function requestContent(ends: MessageEnds, frame: RequestFrame): MessageContent 
       const { memberEpoch } = frame.body;
       if (memberEpoch <= 0) return memberEpoch < 0 ? { link, kind: 'leave' } : { link, kind: 'join', partitions: [] };
       const owned = frame.api === 'ConsumerGroupHeartbeat' ? frame.body.topicPartitions : null;
-      // `News` reduces these to the partitions that the member has given up.
+      // `ChangeDetector` reduces these to the partitions that the member has given up.
       return owned === null ? { link, kind: 'heartbeat' } : { link, kind: 'release', partitions: keysOf(ends, owned) };
     }
     case 'Heartbeat':

@@ -32,17 +32,17 @@ export interface PacePlan {
 }
 
 /**
- * Slows down for each step. If `causeUs` is given, the waits from that time up to the last step are compressed.
+ * Slows down for each step. The waits between the steps within `hurried` are compressed.
  * `settleUs` is the virtual time over which the stage draws an effect.
  */
 export function paceSegments(
   steps: readonly StoryStep[],
   settleUs: number,
-  causeUs: InstantUs | null,
+  hurried: { readonly fromUs: InstantUs; readonly untilUs: InstantUs } | null,
 ): readonly PaceSegment[] {
   const spans = steps.flatMap((step) => spansOf(step, settleUs));
   const edges = [
-    ...new Set([...(causeUs === null ? [] : [causeUs]), ...spans.flatMap((one) => [one.fromUs, one.untilUs])]),
+    ...new Set([...(hurried === null ? [] : [hurried.fromUs]), ...spans.flatMap((one) => [one.fromUs, one.untilUs])]),
   ];
   edges.sort((a, b) => a - b);
   return edges.flatMap((fromUs, i) => {
@@ -55,7 +55,7 @@ export function paceSegments(
     const next = spans.filter((span) => span.fromUs === untilUs);
     const step = (next.find((span) => span.step.kind === 'decision') ?? next[0])?.step;
     const waitUs = untilUs - fromUs;
-    if (causeUs === null || step === undefined || waitUs <= PAUSE_US) return [];
+    if (hurried === null || untilUs >= hurried.untilUs || step === undefined || waitUs <= PAUSE_US) return [];
     // A decision ends a timeout, which is worth naming even if little of it is left.
     const isWait = waitUs >= (step.kind === 'decision' ? NAMED_WAIT_US / 2 : NAMED_WAIT_US);
     return [{ fromUs, untilUs, speed: waitUs / (isWait ? Math.min(WAIT_US, 0.8 * waitUs) : PAUSE_US), isWait, step }];

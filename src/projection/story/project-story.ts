@@ -2,7 +2,7 @@ import { defaultLink } from '../../engine/machine/network.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { heldPacketsSince, isHeldByServer } from './connections.ts';
 import { describePacket } from './describe-packet.ts';
-import { isDrawnWhenLost, messageOf, type StoryTeller, type ToldMessage } from './story-teller.ts';
+import { isDrawnWhenLost, messageOf, type StoryBuilder, type TrackedMessage } from './story-builder.ts';
 import type { StoryMessage, StoryView, StoryWatch } from './story-view.ts';
 
 /** A lost message is drawn for this many times `settleUs`. */
@@ -18,22 +18,22 @@ export function settleUsOf({ topology }: World): number {
   return Math.ceil(topology.links.brokerToBroker.latencyUs / 2);
 }
 
-/** Returns the story at the world's time. The teller must have read up to that time. */
-export function projectStory(world: World, watch: StoryWatch, teller: StoryTeller): StoryView {
+/** Returns the story at the world's time. The builder must have read up to that time. */
+export function projectStory(world: World, watch: StoryWatch, builder: StoryBuilder): StoryView {
   const { nowUs } = world;
   const settleUs = settleUsOf(world);
-  const busyLinks = busyLinksOf(teller.messages, nowUs);
+  const busyLinks = busyLinksOf(builder.messages, nowUs);
   const isOnBusyLink = ({ client, server, key, state, isLabelled }: StoryMessage): boolean =>
     !isLabelled && state === 'travelling' && busyLinks.some((one) => one.id === `${client} ${server} ${key}`);
   const messages = [
-    ...teller.messages.flatMap((told) => currentMessage(world, teller, told, settleUs * LOST_SETTLES) ?? []),
-    ...cutMessages(world, watch, teller, settleUs * LOST_SETTLES),
+    ...builder.messages.flatMap((tracked) => currentMessage(world, builder, tracked, settleUs * LOST_SETTLES) ?? []),
+    ...cutMessages(world, watch, builder, settleUs * LOST_SETTLES),
   ].filter((message) => !isOnBusyLink(message));
   return {
-    cause: teller.frame.cause,
-    record: teller.record,
+    cause: builder.frame.cause,
+    record: builder.record,
     // A message that cannot be delivered is lost only when it gets there.
-    steps: teller.steps
+    steps: builder.steps
       .filter(({ atUs }) => atUs < nowUs)
       .sort((a, b) => a.atUs - b.atUs)
       .slice(-MAX_STEPS),
@@ -43,39 +43,52 @@ export function projectStory(world: World, watch: StoryWatch, teller: StoryTelle
   };
 }
 
-function currentMessage(world: World, teller: StoryTeller, told: ToldMessage, lostForUs: number): StoryMessage | null {
+function currentMessage(
+  world: World,
+  builder: StoryBuilder,
+  tracked: TrackedMessage,
+  lostForUs: number,
+): StoryMessage | null {
   const { nowUs } = world;
-  const { described, part, prominence, lostUs, isOpen } = told;
-  if (nowUs <= described.packet.arrivesUs) return prominence === 'hidden' ? null : messageOf(told);
-  if (lostUs !== null) return isDrawnWhenLost(told) && nowUs < lostUs + lostForUs ? messageOf(told, 'lost') : null;
+  const { described, part, prominence, lostUs, isOpen } = tracked;
+  if (nowUs <= described.packet.arrivesUs) return prominence === 'hidden' ? null : messageOf(tracked);
+  if (lostUs !== null)
+    return isDrawnWhenLost(tracked) && nowUs < lostUs + lostForUs ? messageOf(tracked, 'lost') : null;
   const isSeated = prominence !== 'hidden' || part.content.kind === 'fetchMetadata';
   if (!isOpen || !isSeated || !isHeldByServer(world, described.packet)) return null;
-  const isAwaited = teller.follower?.awaits(described.client, part.key, part.content) === true;
-  return messageOf(isAwaited ? { ...told, prominence: 'labelled' } : told, 'waiting');
+  const isAwaited = builder.follower?.awaits(described.client, part.key, part.content) === true;
+  return messageOf(isAwaited ? { ...tracked, prominence: 'labelled' } : tracked, 'waiting');
 }
 
 /** A message that is sent into a cut link gets halfway. */
-function cutMessages(world: World, watch: StoryWatch, teller: StoryTeller, lostForUs: number): readonly StoryMessage[] {
+function cutMessages(
+  world: World,
+  watch: StoryWatch,
+  builder: StoryBuilder,
+  lostForUs: number,
+): readonly StoryMessage[] {
   return heldPacketsSince(world, world.nowUs - lostForUs - SECOND_US).flatMap((held) => {
     const tripUs = defaultLink(world.topology, held.from, held.to).latencyUs;
     const lostUs = held.sentUs + Math.ceil(tripUs / 2);
     const described = describePacket(world, watch, { ...held, arrivesUs: held.sentUs + tripUs }, held.sentUs);
     if (described === null || world.nowUs >= lostUs + lostForUs) return [];
-    return teller
+    return builder
       .partsOf(described)
       .map(([part]) => ({ part, prominence: 'quiet' as const, described, lostUs }))
       .filter(isDrawnWhenLost)
-      .map((told) => messageOf(told, world.nowUs <= lostUs ? 'travelling' : 'lost'));
+      .map((tracked) => messageOf(tracked, world.nowUs <= lostUs ? 'travelling' : 'lost'));
   });
 }
 
-function busyLinksOf(messages: readonly ToldMessage[], nowUs: number): StoryView['busyLinks'] {
-  const links = new Map<string, ToldMessage[]>();
-  for (const told of messages) {
-    const { client, server, isResponse, sentUs } = told.described;
-    if (isResponse || told.part.content.link !== 'records' || sentUs < nowUs - SECOND_US) continue;
-    const name = `${client} ${server} ${told.part.key}`;
-    links.set(name, [...(links.get(name) ?? []), told]);
+function busyLinksOf(messages: readonly TrackedMessage[], nowUs: number): StoryView['busyLinks'] {
+  const links = new Map<string, TrackedMessage[]>();
+  for (const tracked of messages) {
+    const { client, server, isResponse, sentUs } = tracked.described;
+    if (isResponse || tracked.part.content.link !== 'records' || sentUs < nowUs - SECOND_US) continue;
+    const name = `${client} ${server} ${tracked.part.key}`;
+    const requests = links.get(name) ?? [];
+    requests.push(tracked);
+    links.set(name, requests);
   }
   return [...links]
     .sort(([a], [b]) => (a < b ? -1 : 1))

@@ -5,9 +5,9 @@ import { recordsInBatch } from '../focus/log-records.ts';
 import { messageId } from '../messages.ts';
 import type { DescribedPacket } from './describe-packet.ts';
 import { partOf, type MessagePart } from './message-part.ts';
-import { News, type Judgement } from './news.ts';
+import { ChangeDetector, type ClassifiedPart } from './change-detector.ts';
 import { RecordFollower } from './record-follower.ts';
-import { SAMPLE_PERIOD_US, type StoryFrame } from './story-frame.ts';
+import { ACTION_US, SAMPLE_PERIOD_US, type StoryFrame } from './story-frame.ts';
 import type { LogEntry, StoryLog } from './story-log.ts';
 import type { CarriedRecords, FollowedRecord, StoryMessage, StoryStep, StoryWatch } from './story-view.ts';
 import { serversOf } from '../../engine/world/cluster-image.ts';
@@ -16,10 +16,11 @@ import { serversOf } from '../../engine/world/cluster-image.ts';
 const MAX_MOVING_LABELS = 4;
 /** Finished messages are kept for this long, which is longer than a lost one is drawn. */
 const KEPT_US = 3_000_000;
+const EVICT_EVERY = 50;
 const ENDING: ReadonlySet<TraceRecord['event']['type']> = new Set(['ProcessKilled', 'PoweredOff', 'ProcessExited']);
 
 /** One part of a message, with what has become of it. */
-export interface ToldMessage extends Judgement {
+export interface TrackedMessage extends ClassifiedPart {
   readonly described: DescribedPacket;
   /** Whether it is a request that expects a response and has none yet. */
   isOpen: boolean;
@@ -27,15 +28,15 @@ export interface ToldMessage extends Judgement {
 }
 
 /** Reads a log in order and tells the story of one frame. Reading on gives the same result as starting again. */
-export class StoryTeller {
+export class StoryBuilder {
   readonly frame: StoryFrame;
   readonly steps: StoryStep[] = [];
-  messages: ToldMessage[] = [];
+  messages: TrackedMessage[] = [];
   follower: RecordFollower | null = null;
   untilUs: InstantUs;
   private readonly watch: StoryWatch;
   private readonly world: Pick<World, 'codecs'>;
-  private readonly news: News;
+  private readonly changes: ChangeDetector;
   private samplePeriod = -1;
   /** When an injected fault last dropped or delayed a message. */
   private faultUs = -1;
@@ -49,7 +50,7 @@ export class StoryTeller {
     this.watch = watch;
     this.world = world;
     this.untilUs = frame.startUs;
-    this.news = new News(watch, frame, serversOf(world));
+    this.changes = new ChangeDetector(watch, frame, serversOf(world));
     if (frame.sent !== null) this.follower = new RecordFollower(frame.sent, false, world.codecs);
   }
 
@@ -59,16 +60,15 @@ export class StoryTeller {
 
   readUntil(log: StoryLog, untilUs: InstantUs): void {
     const entries = log.between(this.untilUs, untilUs);
-    for (const entry of entries) this.take(entry);
+    for (const [i, entry] of entries.entries()) {
+      this.take(entry);
+      if (i % EVICT_EVERY === 0) this.evictFinished(entry.atUs);
+    }
     this.untilUs = untilUs;
-    if (entries.length === 0) return;
-    this.messages = this.messages.filter(
-      ({ described, isOpen, lostUs }) => isOpen || (lostUs ?? described.packet.arrivesUs) > untilUs - KEPT_US,
-    );
   }
 
   /** Returns the parts of a message, each with the part of the request that it answers. */
-  partsOf(described: DescribedPacket): readonly (readonly [MessagePart, ToldMessage | null])[] {
+  partsOf(described: DescribedPacket): readonly (readonly [MessagePart, TrackedMessage | null])[] {
     const { isResponse, exchange, parts } = described;
     if (!isResponse || exchange === null) return parts.map((part) => [part, null]);
     return this.messages
@@ -82,6 +82,12 @@ export class StoryTeller {
             : partOf({ link: content.link, kind: 'other' }, key);
         return (own.length === 0 ? [empty] : own).map((part) => [part, request] as const);
       });
+  }
+
+  private evictFinished(nowUs: InstantUs): void {
+    this.messages = this.messages.filter(
+      ({ described, isOpen, lostUs }) => isOpen || (lostUs ?? described.packet.arrivesUs) > nowUs - KEPT_US,
+    );
   }
 
   private take(entry: LogEntry): void {
@@ -104,7 +110,7 @@ export class StoryTeller {
     if (event.type === 'PoweredOff') this.off.add(id.machine);
     if (event.type === 'PoweredOn') this.off.delete(id.machine);
     const isOfRecord = this.follower?.takeEvent(record) === true;
-    if (this.news.takeEvent(record) || isOfRecord) this.addStep({ kind: 'decision', atUs, host, event });
+    if (this.changes.takeEvent(record) || isOfRecord) this.addStep({ kind: 'decision', atUs, host, event });
   }
 
   private takeMessage(described: DescribedPacket): void {
@@ -114,32 +120,33 @@ export class StoryTeller {
       if (request !== null) request.isOpen = false;
       const { content } = part;
       const isOpen = !isResponse && exchange !== null && !(content.kind === 'produce' && content.acks === 0);
-      const told = { ...this.judge(described, part, request, isDoomed), described, isOpen, lostUs: null };
-      this.messages.push(told);
-      if (told.prominence === 'labelled') this.addStep({ kind: 'message', atUs: sentUs, message: messageOf(told) });
+      const tracked = { ...this.classify(described, part, request, isDoomed), described, isOpen, lostUs: null };
+      this.messages.push(tracked);
+      if (tracked.prominence === 'labelled')
+        this.addStep({ kind: 'message', atUs: sentUs, message: messageOf(tracked) });
     }
     if (isDoomed) this.lose(sentUs, (other) => other === packet);
   }
 
-  private judge(
+  private classify(
     described: DescribedPacket,
     part: MessagePart,
-    request: Judgement | null,
+    request: ClassifiedPart | null,
     isDoomed: boolean,
-  ): Judgement {
+  ): ClassifiedPart {
     if (part.content.kind === 'produce') this.followSample(described, part);
-    const judged = this.news.judge(described, part, request);
+    const classified = this.changes.classify(described, part, request);
     const followed = this.follower?.findIn(described, part) ?? null;
     const isOfRecord = followed !== null || this.follower?.concerns(described, part) === true;
-    if (judged.prominence !== 'labelled' && !isOfRecord) return judged;
+    if (classified.prominence !== 'labelled' && !isOfRecord) return classified;
     const moving = this.messages.filter(
       (one) => one.prominence === 'labelled' && one.described.packet.arrivesUs > described.sentUs,
     );
-    if (moving.length >= MAX_MOVING_LABELS) return { ...judged, prominence: 'quiet' };
-    const { content } = judged.part;
+    if (moving.length >= MAX_MOVING_LABELS) return { ...classified, prominence: 'quiet' };
+    const { content } = classified.part;
     if ((content.kind !== 'produce' && content.kind !== 'fetched') || content.records === null)
-      return { ...judged, prominence: 'labelled' };
-    if (content.kind === 'fetched' && !isDoomed) this.news.expectFetch(described.client, part.key);
+      return { ...classified, prominence: 'labelled' };
+    if (content.kind === 'fetched' && !isDoomed) this.changes.expectFetch(described.client, part.key);
     const records = { ...content.records, shown: followed ?? this.firstRecord(part, content.records) };
     return { part: { ...part, content: { ...content, records } }, prominence: 'labelled' };
   }
@@ -149,7 +156,8 @@ export class StoryTeller {
     const { sent, cause } = this.frame;
     const awaitsRecord = cause?.type === 'injectFault' && described.sentUs >= cause.atUs;
     const period = awaitsRecord ? Infinity : Math.floor(described.sentUs / SAMPLE_PERIOD_US);
-    if (period <= this.samplePeriod || !(awaitsRecord || (this.watch.followsSamples && sent === null))) return;
+    const isCalm = sent === null && (cause === null || described.sentUs >= cause.atUs + ACTION_US);
+    if (period <= this.samplePeriod || !(awaitsRecord || (this.watch.followsSamples && isCalm))) return;
     this.samplePeriod = period;
     this.follower = RecordFollower.ofSample(described, part, this.world.codecs);
     if (cause === null) this.steps.length = 0;
@@ -165,12 +173,13 @@ export class StoryTeller {
 
   /** Marks the messages that are on their way to a closed socket, or wait at it. */
   private lose(atUs: InstantUs, isAffected: (packet: Packet) => boolean): void {
-    for (const told of this.messages) {
-      const { packet } = told.described;
-      if (told.lostUs !== null || !isAffected(packet) || (!told.isOpen && packet.arrivesUs < atUs)) continue;
-      told.lostUs = Math.max(atUs, packet.arrivesUs);
-      told.isOpen = false;
-      if (isDrawnWhenLost(told)) this.addStep({ kind: 'message', atUs: told.lostUs, message: messageOf(told, 'lost') });
+    for (const tracked of this.messages) {
+      const { packet } = tracked.described;
+      if (tracked.lostUs !== null || !isAffected(packet) || (!tracked.isOpen && packet.arrivesUs < atUs)) continue;
+      tracked.lostUs = Math.max(atUs, packet.arrivesUs);
+      tracked.isOpen = false;
+      if (isDrawnWhenLost(tracked))
+        this.addStep({ kind: 'message', atUs: tracked.lostUs, message: messageOf(tracked, 'lost') });
     }
   }
 
@@ -181,13 +190,13 @@ export class StoryTeller {
 }
 
 /** A lost heartbeat or a lost empty response changes nothing that the stage shows. */
-export function isDrawnWhenLost({ prominence, part: { content } }: Judgement): boolean {
+export function isDrawnWhenLost({ prominence, part: { content } }: ClassifiedPart): boolean {
   if (prominence === 'labelled') return true;
   return content.link === 'records' && content.kind !== 'other' && !('records' in content && content.records === null);
 }
 
 export function messageOf(
-  { described, part, prominence, lostUs }: Omit<ToldMessage, 'isOpen'>,
+  { described, part, prominence, lostUs }: Omit<TrackedMessage, 'isOpen'>,
   state: StoryMessage['state'] = 'travelling',
 ): StoryMessage {
   const { packet, client, server, isResponse, api, sentUs } = described;

@@ -5,8 +5,10 @@ import { shortened } from '../focus/log-records.ts';
 import { READ_ONLY_COMMANDS } from '../read-only-commands.ts';
 import type { StoryCause } from './story-view.ts';
 
-/** How long after its cause a story can last. Kafka's longest default wait, a consumer's session, takes 45 s. */
-export const STORY_US = 60_000_000;
+/** How long after its cause a story can last. This covers the default timeouts of a session and of a transaction. */
+export const STORY_US = 75_000_000;
+/** No sample record is followed for this long after an action. */
+export const ACTION_US = 20_000_000;
 /** One sample record is followed in each interval of this length. */
 export const SAMPLE_PERIOD_US = 8_000_000;
 /** A story is read from this long before its cause, to know the requests that already wait. */

@@ -16,18 +16,21 @@ export type LogEntry = { readonly atUs: InstantUs } & (
 
 /** A busier run than this loses the start of its story. */
 const MAX_ENTRIES = 40_000;
+const MAX_BYTES = 64 * 1024 * 1024;
 
 /** The packets and trace events from which a story is told, for an interval of one branch. */
 export class StoryLog {
   readonly watch: StoryWatch;
   fromUs: InstantUs;
   /** Sorted by time. An event comes before the messages of the same instant. */
-  private entries: LogEntry[];
+  private readonly entries: LogEntry[];
+  private bytes: number;
 
   constructor(watch: StoryWatch, fromUs: InstantUs, entries: LogEntry[] = []) {
     this.watch = watch;
     this.fromUs = fromUs;
     this.entries = entries;
+    this.bytes = bytesOf(entries);
   }
 
   traced(record: TraceRecord): void {
@@ -51,15 +54,19 @@ export class StoryLog {
   }
 
   /** Frees the entries before a time, once they make up half of the log. */
-  forgetBefore(atUs: InstantUs): void {
+  evictBefore(atUs: InstantUs): void {
     const count = this.countBefore(atUs);
     if (count * 2 <= this.entries.length) return;
-    this.entries = this.entries.slice(count);
+    this.evict(count);
     this.fromUs = atUs;
   }
 
   copyBefore(untilUs: InstantUs): StoryLog {
     return new StoryLog(this.watch, this.fromUs, this.entries.slice(0, this.countBefore(untilUs)));
+  }
+
+  private evict(count: number): void {
+    this.bytes -= bytesOf(this.entries.splice(0, count));
   }
 
   private countBefore(atUs: InstantUs): number {
@@ -69,10 +76,15 @@ export class StoryLog {
   /** The engine reports a window machine by machine, and where windows end depends on the frame rate. */
   private add(entry: LogEntry): void {
     const { entries } = this;
-    if (entries.length >= MAX_ENTRIES) entries.splice(0, MAX_ENTRIES / 4);
+    if (entries.length >= MAX_ENTRIES || this.bytes > MAX_BYTES) this.evict(Math.ceil(entries.length / 4));
+    this.bytes += bytesOf([entry]);
     const before = entries.findLastIndex((other) => compare(other, entry) <= 0);
     entries.splice(before + 1, 0, entry);
   }
+}
+
+function bytesOf(entries: readonly LogEntry[]): number {
+  return entries.reduce((sum, entry) => sum + (entry.kind === 'trace' ? 0 : entry.packet.sizeBytes), 0);
 }
 
 function compare(a: LogEntry, b: LogEntry): number {

@@ -66,7 +66,7 @@ export class RunPublisher implements HistoryObserver {
     this.shown = back ?? new BranchView(line, recorded);
     this.course = null;
     this.panels.forget();
-    this.story.forget();
+    this.story.reset();
   }
 
   traced(record: TraceRecord): void {

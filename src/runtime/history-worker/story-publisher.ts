@@ -33,13 +33,13 @@ export class StoryPublisher {
       this.scout = null;
     } else {
       this.watch = message.watch;
-      this.forget();
+      this.reset();
     }
     if (shown !== null) this.show(shown);
   }
 
   /** Drops what is known of the open branch, because another one is opened. */
-  forget(): void {
+  reset(): void {
     this.story = null;
     this.scout = null;
     this.view = undefined;

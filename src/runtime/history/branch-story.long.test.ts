@@ -306,6 +306,17 @@ describe('Auto', () => {
     }
   });
 
+  test('in the past, the plan ends at the next recorded command', () => {
+    const run = new StoryRun(cluster({ samples: 1 }), {}, 40_000);
+    run.issue(KILL_LEADER);
+    run.advance(3000);
+    run.issue({ type: 'start', machine: 'b1' });
+    run.advance(10_000);
+    const scout = new StoryScout(run.story, run.line.worldAt(40_000_001));
+    while (scout.advance(40_000_001));
+    expect(Math.max(...scout.plan().segments.map(({ step }) => step.atUs))).toBeLessThan(43_000_000);
+  });
+
   test('Next event stops just after each arrival or decision in turn', () => {
     const run = new StoryRun(cluster(), {}, 40_000);
     run.issue(HELLO);

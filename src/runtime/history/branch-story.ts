@@ -4,7 +4,7 @@ import type { WorldSink } from '../../engine/world/world.ts';
 import { projectStory } from '../../projection/story/project-story.ts';
 import { isSameFrame, storyFrameOf } from '../../projection/story/story-frame.ts';
 import { StoryLog } from '../../projection/story/story-log.ts';
-import { StoryTeller } from '../../projection/story/story-teller.ts';
+import { StoryBuilder } from '../../projection/story/story-builder.ts';
 import type { StoryView, StoryWatch } from '../../projection/story/story-view.ts';
 import { runWithCommands, type BranchHistory } from './branch-history.ts';
 
@@ -21,7 +21,7 @@ export class BranchStory {
   private log: StoryLog | null = null;
   /** The world that has filled the log, or null if that is the head. */
   private replayed: World | null = null;
-  private teller: StoryTeller | null = null;
+  private builder: StoryBuilder | null = null;
 
   constructor(line: BranchHistory, watch: StoryWatch) {
     this.line = line;
@@ -40,10 +40,10 @@ export class BranchStory {
   viewAt(world: World): StoryView {
     const frame = storyFrameOf(world);
     const log = this.logAt(world);
-    if (this.teller === null || !isSameFrame(this.teller.frame, frame) || this.teller.untilUs > world.nowUs)
-      this.teller = new StoryTeller(world, this.watch, frame);
-    this.teller.readUntil(log, world.nowUs);
-    return projectStory(world, this.watch, this.teller);
+    if (this.builder === null || !isSameFrame(this.builder.frame, frame) || this.builder.untilUs > world.nowUs)
+      this.builder = new StoryBuilder(world, this.watch, frame);
+    this.builder.readUntil(log, world.nowUs);
+    return projectStory(world, this.watch, this.builder);
   }
 
   /** Returns a log that covers the story at the world's time. */
@@ -58,7 +58,7 @@ export class BranchStory {
     if (replayed !== null && replayed.nowUs < world.nowUs)
       runWithCommands(replayed, line.world.commands, world.nowUs, sinkOf(log, replayed));
     if (world === line.world) this.replayed = null;
-    log.forgetBefore(startUs - KEPT_US);
+    log.evictBefore(startUs - KEPT_US);
     return log;
   }
 }

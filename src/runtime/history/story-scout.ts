@@ -3,9 +3,9 @@ import { nextCommandId, type World } from '../../engine/world/world-state.ts';
 import { checkpointWorld, restoreWorld, runUntil } from '../../engine/world/world.ts';
 import { outcomeUsOf, paceSegments, type PacePlan } from '../../projection/story/pace-plan.ts';
 import { settleUsOf } from '../../projection/story/project-story.ts';
-import { SAMPLE_PERIOD_US, STORY_US, storyFrameOf } from '../../projection/story/story-frame.ts';
+import { ACTION_US, SAMPLE_PERIOD_US, STORY_US, storyFrameOf } from '../../projection/story/story-frame.ts';
 import type { StoryLog } from '../../projection/story/story-log.ts';
-import { StoryTeller } from '../../projection/story/story-teller.ts';
+import { StoryBuilder } from '../../projection/story/story-builder.ts';
 import type { StoryStep, StoryWatch } from '../../projection/story/story-view.ts';
 import { sinkOf, type BranchStory } from './branch-story.ts';
 
@@ -13,7 +13,7 @@ const CHUNK_US = 500_000;
 /** One call runs about this many engine steps, which takes less than a frame. */
 const STEPS_PER_CALL = 400;
 /** The scout gives up on a story after this many steps, because a large cluster cannot be hurried anyway. */
-const MAX_STEPS = 100_000;
+const MAX_STEPS = 40_000;
 
 /**
  * Runs a copy of the world ahead to find the coming steps of the story, which is exact until the next command. Only the
@@ -21,22 +21,31 @@ const MAX_STEPS = 100_000;
  */
 export class StoryScout {
   private readonly startUs: InstantUs;
+  /** The time of the next command that is already known, after which the copy would be another run. */
+  private readonly endUs: InstantUs;
   private readonly startStepCount: number;
   private readonly ahead: World;
   private readonly log: StoryLog;
-  private readonly teller: StoryTeller;
+  private readonly builder: StoryBuilder;
   private readonly watch: StoryWatch;
-  /** Each followed sample record clears the teller's steps, so they are collected here. */
+  /** Each followed sample record clears the builder's steps, so they are collected here. */
   private readonly steps = new Set<StoryStep>();
 
   constructor(story: BranchStory, world: World) {
     const { watch } = story;
     this.startUs = world.nowUs;
+    this.endUs = Math.min(
+      story.line.world.commands.find(({ id }) => id >= nextCommandId(world))?.atUs ?? Infinity,
+      world.scenario.commands.reduce(
+        (first, { atMs }) => (atMs * 1000 > world.nowUs ? Math.min(first, atMs * 1000) : first),
+        Infinity,
+      ),
+    );
     this.startStepCount = world.stepCount;
     this.watch = watch;
     this.log = story.logAt(world).copyBefore(world.nowUs);
     this.ahead = restoreWorld(world, checkpointWorld(world));
-    this.teller = new StoryTeller(world, watch, storyFrameOf(world));
+    this.builder = new StoryBuilder(world, watch, storyFrameOf(world));
     this.read();
   }
 
@@ -44,22 +53,23 @@ export class StoryScout {
   appliesTo(world: World): boolean {
     return (
       world.nowUs >= this.startUs &&
+      world.nowUs <= this.endUs &&
       nextCommandId(world) === nextCommandId(this.ahead) &&
-      storyFrameOf(world).cause?.commandId === this.teller.frame.cause?.commandId &&
-      (this.teller.frame.cause !== null || world.nowUs < this.startUs + STORY_US)
+      storyFrameOf(world).cause?.commandId === this.builder.frame.cause?.commandId &&
+      (this.builder.frame.cause !== null || world.nowUs < this.startUs + STORY_US)
     );
   }
 
   /** Looks a little further. Returns false once it has seen enough for the given time. */
   advance(nowUs: InstantUs): boolean {
     const { ahead } = this;
-    const { cause } = this.teller.frame;
+    const { cause } = this.builder.frame;
     const sampleUs = this.watch.followsSamples ? nowUs + SAMPLE_PERIOD_US : 0;
-    const untilUs = cause === null ? sampleUs : cause.atUs + STORY_US;
+    const untilUs = Math.min(this.endUs, cause === null ? sampleUs : cause.atUs + STORY_US);
     const limit = Math.min(ahead.stepCount + STEPS_PER_CALL, this.startStepCount + MAX_STEPS);
     if (ahead.nowUs >= untilUs || ahead.stepCount >= limit) return false;
     while (ahead.nowUs < untilUs && ahead.stepCount < limit) {
-      runUntil(ahead, ahead.nowUs + CHUNK_US, sinkOf(this.log, ahead));
+      runUntil(ahead, Math.ceil(Math.min(this.endUs, ahead.nowUs + CHUNK_US)), sinkOf(this.log, ahead));
       this.read();
     }
     return true;
@@ -70,12 +80,13 @@ export class StoryScout {
   }
 
   plan(): PacePlan {
-    const { cause, sent } = this.teller.frame;
+    const { cause, sent } = this.builder.frame;
     // Nobody waits for the next sample record.
-    const causeUs = cause === null || (this.watch.followsSamples && sent === null) ? null : cause.atUs;
+    const lengthUs = this.watch.followsSamples && sent === null ? ACTION_US : Infinity;
+    const hurried = cause === null ? null : { fromUs: cause.atUs, untilUs: cause.atUs + lengthUs };
     return {
       lastCommandId: nextCommandId(this.ahead) - 1,
-      segments: paceSegments([...this.steps], settleUsOf(this.ahead), causeUs),
+      segments: paceSegments([...this.steps], settleUsOf(this.ahead), hurried),
     };
   }
 
@@ -84,11 +95,11 @@ export class StoryScout {
     const nowUs = this.startUs;
     const next = (): number => Math.min(...[...this.steps].map(outcomeUsOf).filter((atUs) => atUs >= nowUs));
     while (next() >= this.ahead.nowUs && this.advance(nowUs));
-    return next() === Infinity ? null : next() + 1;
+    return next() === Infinity ? null : Math.ceil(Math.min(next(), this.endUs)) + 1;
   }
 
   private read(): void {
-    this.teller.readUntil(this.log, this.ahead.nowUs);
-    for (const step of this.teller.steps) this.steps.add(step);
+    this.builder.readUntil(this.log, this.ahead.nowUs);
+    for (const step of this.builder.steps) this.steps.add(step);
   }
 }

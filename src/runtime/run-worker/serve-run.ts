@@ -121,7 +121,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
       case 'pace':
         return pace.setPace(message.pace);
       case 'playTo':
-        return pace.playTo(message.atUs);
+        return pace.playTo(Math.min(message.atUs, (live?.branches.open.pending[0]?.atUs ?? Infinity) + 1));
       case 'close':
         savePosition();
         void closeRun(live).then(() => port.post({ type: 'closed' }));
