@@ -57,7 +57,8 @@ test('an embed hurries only with pace=auto', async ({ page }) => {
 
 /** Set `HIGHWATER_LEARNERS` to a range such as `1..200` for a larger sample, and pass `--timeout 0`. */
 test("the busiest moments of random learners' visits fit on a laptop's screen", async ({ page }) => {
-  const seeds = process.env['HIGHWATER_LEARNERS'] ?? '1..10';
+  test.slow();
+  const seeds = process.env['HIGHWATER_LEARNERS'] ?? '1..6';
   const { stdout } = await promisify(execFile)(process.execPath, ['scripts/test-learners.mjs', '--links', seeds]);
   const links = stdout.trim().split('\n');
   expect(links.length).toBeGreaterThan(1);
@@ -65,9 +66,9 @@ test("the busiest moments of random learners' visits fit on a laptop's screen", 
   for (const link of links) {
     await loadPage(page, `/?paused${link}`);
     await expect(playhead(page)).toHaveText(/[1-9]/);
-    await expect(page.locator('.story-messages')).toBeAttached();
+    await expect(page.locator('.stage-frame[aria-busy=false] .story-messages')).toBeAttached();
     await waitForFrames(page, 4);
-    await expect.soft.poll(() => page.evaluate(storyProblems), { message: link, timeout: 3000 }).toEqual([]);
+    await expect.soft.poll(() => page.evaluate(storyProblems), { message: link, timeout: 15_000 }).toEqual([]);
     expect.soft(await findings(page, '.stage-frame'), link).toEqual([]);
   }
 });

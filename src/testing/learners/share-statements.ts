@@ -86,10 +86,10 @@ export const SHARE_CARD_STATEMENTS: typeof TOPIC_CARD_STATEMENTS = {
         let sum = 0;
         for (const { key } of oracle.image.partitions.filter(({ topic }) => topic === name)) {
           const share = tracedShare(oracle, groupId, key);
-          // Only a partition without records may be left out of what there is to do.
-          if (share === null && oracle.logs(key).highWatermark === 0) continue;
-          if (share === null) return state !== 'to do' || hasServerFault(oracle) || wasLoaded(oracle, groupId, key);
-          if (state !== 'to do') sum += [...share.records.values()].filter((one) => one.state === state).length;
+          if (share === null && (hasServerFault(oracle) || wasLoaded(oracle, groupId, key))) return true;
+          // An added partition starts at offset 0, so all its records are to do before its leader has loaded it.
+          if (share === null) sum += state === 'to do' ? oracle.logs(key).highWatermark : 0;
+          else if (state !== 'to do') sum += [...share.records.values()].filter((one) => one.state === state).length;
           else
             for (let offset = oracle.logs(key).highWatermark - 1; offset >= share.startOffset; offset--)
               sum += Number(['available', 'acquired'].includes(share.records.get(offset)?.state ?? 'available'));

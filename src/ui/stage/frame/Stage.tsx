@@ -10,6 +10,7 @@ import { simpleFormOf } from '../../layout/simple-layout.ts';
 import { DetailedStage, PartitionsStage } from './lazy-chunks.ts';
 import { useStorySubscription } from './use-story.ts';
 import { currentPaceSegment } from '../../../app/store/auto-pace.ts';
+import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 
 /**
  * Draws the cluster: the control plane, the brokers with their tanks, the clients at the sides, and the messages between
@@ -22,10 +23,11 @@ export function Stage({ isEmbedded = false }: { readonly isEmbedded?: boolean })
   const level = usePlayground((state) => state.uiState.level);
   const topic = usePlayground((state) => (showsPartitions(state) ? focusPartition(state)?.topic : undefined));
   const isHurrying = usePlayground((state) => currentPaceSegment(state)?.isWait === true);
+  const isBusy = usePlayground(awaitsRecords);
   useFocusSubscription();
   useStorySubscription();
   return (
-    <div ref={frame} className={isHurrying ? 'stage-frame hurrying' : 'stage-frame'}>
+    <div ref={frame} className={isHurrying ? 'stage-frame hurrying' : 'stage-frame'} aria-busy={isBusy}>
       <StageAnnouncer />
       {size === null || size.width < 60 || size.height < 60 ? null : isLoading ? (
         <StageSkeleton size={size} />
@@ -37,5 +39,13 @@ export function Stage({ isEmbedded = false }: { readonly isEmbedded?: boolean })
         <DetailedStage frame={size} />
       )}
     </div>
+  );
+}
+
+/** Returns whether Simple is still waiting for the records and messages that it has asked for. */
+function awaitsRecords(state: PlaygroundState): boolean {
+  if (state.uiState.level !== 'simple' || focusPartition(state) === null) return false;
+  return (
+    state.stageStory === null || (showsPartitions(state) ? state.focus?.lanes === undefined : state.focus === null)
   );
 }
