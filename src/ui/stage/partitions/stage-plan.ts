@@ -58,6 +58,8 @@ const HEIGHTS = {
   transaction: 36,
 } as const;
 const GAP = { low: 4, tall: 24 } as const;
+/** The lanes of two topics are a little higher than their rows add up to. */
+const TOPICS_MARGIN = 8;
 const MAX_SESSION_ROWS = 3;
 /** A phone and a lesson scroll, if they must, to open this many lanes. */
 const ALWAYS_OPEN = 3;
@@ -114,7 +116,8 @@ export function planStage(size: Size, content: StageContent): StagePlan {
   const minRows = sections.length > 1 ? 0 : 1;
   const sessionRows = isNarrow
     ? MAX_SESSION_ROWS
-    : ([MAX_SESSION_ROWS, 2, 1].find((rows) => spare(rows) >= 0) ?? minRows);
+    : ([MAX_SESSION_ROWS, 2, 1].find((rows) => spare(rows) >= (rows > 1 && sections.length > 1 ? TOPICS_MARGIN : 0)) ??
+      minRows);
   const openReaders = readers.filter(({ isOpen }) => isOpen);
   const memberCount = openReaders.reduce((sum, { members }) => sum + members.length, 0);
   const fullHeight =
