@@ -98,7 +98,7 @@ export const SCREENSHOT_SCENES: readonly ScreenshotScene[] = [
         SEND_MESSAGE,
         { at: MESSAGE_READ, command: { type: 'killProcess', machine: 'b1' } },
       ]),
-    filled: '.record.mine',
+    filled: '.record',
   },
   {
     name: 'leader-killed',

@@ -57,8 +57,14 @@ async function expectTextSnapshot(page: Page, file: string): Promise<void> {
     '.stage-layers > svg text, svg[data-picture=heads] text, :is(.simple-stage, .partitions-stage) :is(text, h2, p, li)',
   );
   await expect(labels.first()).toBeAttached();
-  const texts = await labels.evaluateAll((all) => all.map((text) => (text.querySelector('title') ?? text).textContent));
-  expect.soft(`${texts.join('\n')}\n`).toMatchSnapshot(file);
+  await expect(page.locator('.stage-frame[aria-busy=true]')).toHaveCount(0);
+  // A lesson's page changes what the stage asks for, and the history Worker responds to each part separately.
+  await expect(async () => {
+    const texts = await labels.evaluateAll((all) =>
+      all.map((text) => (text.querySelector('title') ?? text).textContent),
+    );
+    expect(`${texts.join('\n')}\n`).toMatchSnapshot(file);
+  }).toPass({ timeout: 30_000 });
 }
 
 /**

@@ -84,8 +84,10 @@ export function eventReports(input: NarrationInput, situation: Situation, ofPart
   });
 }
 
-function reactionKind({ host, event }: EventView, { view }: NarrationInput): 'news' | 'routine' | undefined {
+function reactionKind({ host, event }: EventView, { view, story }: NarrationInput): 'news' | 'routine' | undefined {
   if ('topic' in event && event.topic.startsWith('__')) return undefined;
+  // The scenario's own topics are part of the setup.
+  if (event.type === 'TopicCreated' && (story?.cause ?? null) === null) return undefined;
   if (event.type === 'RecordsFailed' && importanceOf(event) !== 'headline') return undefined;
   // A processor begins and commits transactions without end.
   if (event.type.startsWith('Transaction') && view.consumers.some((row) => row.host === host)) return undefined;
