@@ -21,6 +21,10 @@ import { shownTransactionsOf } from './topic-links.ts';
 import { TopicBar } from './TopicBar.tsx';
 import { TopicLinks } from './TopicLinks.tsx';
 import { useStorySubject } from './use-story-subject.ts';
+import { letterCount } from '../../narrator/narration-state.ts';
+
+/** A member's Stop and Kill buttons need a wider card if their labels are longer than this. */
+const MAX_CONTROL_LETTERS = 10;
 
 /** An embedded stage below this width is for watching, so it leaves out the producer and the brokers. */
 const MIN_EMBEDDED_WIDTH = 840;
@@ -46,7 +50,7 @@ export const PartitionsStage = memo(function PartitionsStage({
   );
   const focus = usePlayground(focusKey);
   const revealed = usePlayground(({ uiState }) => uiState.revealed);
-  const isKorean = usePlayground(({ preferences }) => preferences.language === 'ko');
+  const hasWideControls = letterCount(stage.simple.actions.kill + stage.simple.actions.stop) > MAX_CONTROL_LETTERS;
   const showsQuorum = usePlayground(isQuorumShown);
   const isBare = isEmbedded && size.width < MIN_EMBEDDED_WIDTH;
   const hasProducer =
@@ -60,7 +64,7 @@ export const PartitionsStage = memo(function PartitionsStage({
     hasBrokers,
     hasReaders,
     isInLesson: revealed !== null,
-    hasWideControls: isKorean && revealed === null,
+    hasWideControls: hasWideControls && revealed === null,
     transactionCount: transactions.length,
     wanted: [subject.partition, focus],
   });
