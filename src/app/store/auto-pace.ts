@@ -32,7 +32,8 @@ export function followPace(store: PlaygroundStore, session: Session): () => void
     [pace, isWatched] = [next, isAuto];
     if (isNewWatch) session.watchPace(isAuto);
     if (isNewPace) session.setPace(next);
-    if (speed !== (hasOpened ? state.status?.speed : (before.chosenSpeed ?? before.baseSpeed))) session.setSpeed(speed);
+    if (speed !== (hasOpened ? (state.status?.speed ?? 1) : (before.chosenSpeed ?? before.baseSpeed)))
+      session.setSpeed(speed);
   });
 }
 
