@@ -120,8 +120,6 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
         return pace.setSpeed(message.speed);
       case 'pace':
         return pace.setPace(message.pace);
-      case 'playTo':
-        return pace.playTo(Math.min(message.atUs, (live?.branches.open.pending[0]?.atUs ?? Infinity) + 1));
       case 'close':
         savePosition();
         void closeRun(live).then(() => port.post({ type: 'closed' }));
@@ -196,7 +194,6 @@ type OpenMessage = Exclude<
       | 'release'
       | 'speed'
       | 'pace'
-      | 'playTo'
       | 'close'
       | 'command';
   }
@@ -213,6 +210,8 @@ async function serveOpen(
     case 'stepToNextEvent':
       pace.play(false);
       return pace.stepTo(nextEventOf(run, message.of));
+    case 'playTo':
+      return pace.playTo(Math.min(message.atUs, (run.branches.open.pending[0]?.atUs ?? Infinity) + 1));
     case 'runTo':
       await pace.runTo(message.atUs);
       return run.conductor.nowUs > message.atUs ? port.post({ type: 'ranPast', atUs: message.atUs }) : undefined;

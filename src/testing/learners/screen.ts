@@ -80,9 +80,7 @@ export function readScreen({ container, playground }: LearnerPage): Screen {
     if (names !== undefined)
       topicCards.push({
         names,
-        text: normalized(
-          `|${element.getAttribute('aria-label') ?? element.getAttribute('aria-description') ?? ''}|${text}`,
-        ),
+        text: normalized(`|${element.getAttribute('aria-label') ?? element.getAttribute('title') ?? ''}|${text}`),
         cells: names[0] === 'lane' ? cells.splice(0) : [],
       });
     return text;

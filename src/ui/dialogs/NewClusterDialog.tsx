@@ -25,7 +25,7 @@ import { preferredMode } from '../../app/store/playground-store.ts';
 /** Creates a cluster from a form, with the recent runs beside it. */
 export function NewClusterDialog() {
   const { playground } = usePage();
-  const { newCluster: strings, runs, controlPlane, zones, timing } = useStrings();
+  const { newCluster: strings, runs, controlPlane, zones } = useStrings();
   const [settings, setSettings] = useState({
     ...DEFAULT_SETTINGS,
     mode: preferredMode(playground.store.getState().preferences),
@@ -137,19 +137,31 @@ export function NewClusterDialog() {
           />
         </div>
         {count('consumers')}
-        <Field label={strings.fields.timing}>
-          <select
-            value={settings.timing}
-            onChange={(event) => set({ timing: event.currentTarget.value === 'kafka' ? 'kafka' : 'classroom' })}
-          >
-            <option value="classroom">{timing.classroom}</option>
-            <option value="kafka">{timing.kafka}</option>
-          </select>
-        </Field>
+        <TimingField value={settings.timing} onChange={(timing) => set({ timing })} />
       </div>
       <SettingsSummary settings={settings} error={error} />
       <IntroFields intro={intro} defaultTitle={strings.defaultTitle} onChange={setIntro} />
     </Modal>
+  );
+}
+
+interface TimingProps {
+  readonly value: ClusterSettings['timing'];
+  readonly onChange: (timing: ClusterSettings['timing']) => void;
+}
+
+function TimingField({ value, onChange }: TimingProps) {
+  const { newCluster, timing } = useStrings();
+  return (
+    <Field label={newCluster.fields.timing}>
+      <select
+        value={value}
+        onChange={(event) => onChange(event.currentTarget.value === 'kafka' ? 'kafka' : 'classroom')}
+      >
+        <option value="classroom">{timing.classroom}</option>
+        <option value="kafka">{timing.kafka}</option>
+      </select>
+    </Field>
   );
 }
 

@@ -32,7 +32,7 @@ export const LaneRow = memo(function LaneRow({ lane }: { readonly lane: Lane }) 
       className="simple-card lane-row"
       data-link-end={`lane ${lane.key}`}
       aria-expanded={false}
-      aria-description={label.join('. ')}
+      title={label.join('. ')}
       onClick={open}
     >
       <b>{partitions.partition(lane.partition)}</b>
