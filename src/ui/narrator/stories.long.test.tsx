@@ -140,6 +140,7 @@ test('two added partitions are one story, which suggests a consumer next', async
   expect(await page.play(14)).toEqual([
     'consumer-2 is joining group billing.',
     'consumer-2 joined. Group billing is rebalancing.',
+    'Group billing has a new assignment.',
     'Group billing finished rebalancing.',
   ]);
   expect(page.buttons()[0]).toBe('Next: kill consumer-2');

@@ -166,5 +166,5 @@ export const applicationEn = {
   storedTwice: (host: string, count: number) =>
     `${host} retried, and ${count === 1 ? 'the record was' : `${count} records were`} stored twice.`,
   storedTwiceDetail: (partition: number, first: number, second: number) =>
-    `Without idempotence, a retry looks like a new batch. The copies start at offsets ${first} and ${second} of partition ${partition}.`,
+    `Without idempotence, a retry looks like a new batch. The batch is at offset ${first} of partition ${partition}, and again at ${second}.`,
 };
