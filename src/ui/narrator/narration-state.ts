@@ -13,6 +13,7 @@ import { isAlike } from '../../projection/story/narration/headline.ts';
 import { isCommandResult, selectNarratedEvent, type NarratorInput } from './select-event.ts';
 import type { Servers } from '../../engine/metadata/hosts.ts';
 import type { Language } from '../../engine/kernel/language.ts';
+import { letterCount } from '../i18n/letter-count.ts';
 
 /** An event and the related events narrated with it. */
 interface NarratedEvent {
@@ -42,8 +43,6 @@ export const NO_NARRATION: NarrationState = {
 };
 
 const MS_PER_LETTER = 50;
-/** A Korean syllable counts as two letters. */
-const SYLLABLES = /[가-힣]/g;
 const MIN_READING_MS = 1500;
 
 export function sentenceOf(servers: Servers, language: Language, { entry, lost, others }: NarratedEvent): Sentence {
@@ -58,11 +57,6 @@ export function sentenceOf(servers: Servers, language: Language, { entry, lost, 
 
 export function readingMs(servers: Servers, language: Language, narrated: NarratedEvent): number {
   return Math.max(MIN_READING_MS, letterCount(plainText(sentenceOf(servers, language, narrated))) * MS_PER_LETTER);
-}
-
-/** Returns the length of a text in Latin letters. */
-export function letterCount(text: string): number {
-  return text.length + (text.match(SYLLABLES)?.length ?? 0);
 }
 
 interface NarrationContext extends NarratorInput {

@@ -21,7 +21,7 @@ import { shownTransactionsOf } from './topic-links.ts';
 import { TopicBar } from './TopicBar.tsx';
 import { TopicLinks } from './TopicLinks.tsx';
 import { useStorySubject } from './use-story-subject.ts';
-import { letterCount } from '../../narrator/narration-state.ts';
+import { letterCount } from '../../i18n/letter-count.ts';
 
 /** A member's Stop and Kill buttons need a wider card if their labels are longer than this. */
 const MAX_CONTROL_LETTERS = 10;
