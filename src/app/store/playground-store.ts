@@ -51,7 +51,7 @@ export interface PlaygroundState {
   readonly controllers: ControllersView | null;
   /** The Metadata panel's data. It is undefined before the first update, and null while the controller is down. */
   readonly metadataLog: MetadataLogView | null | undefined;
-  /** The story that Simple tells. It is null in Detailed. */
+  /** The story that Simple shows. It is null in Detailed. */
   readonly stageStory: StoryView | null;
   /** How Auto plays the coming steps of that story. */
   readonly pacePlan: PacePlan | null;

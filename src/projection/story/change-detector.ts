@@ -99,7 +99,7 @@ export class ChangeDetector {
       this.partitionCount = event.partitionCount;
       this.changeCount += 1;
     }
-    // A new partition's first leader replaces nobody.
+    // A new partition's first election is not a failover.
     if (event.type === 'LeaderElected' && event.leaderEpoch === 0) return false;
     if (event.type === 'LeaderElected' || event.type === 'IsrChanged') this.takeDecision(host, event);
     if (event.type === 'ZooKeeperSessionClosed') return event.ephemerals.length > 0 && this.isFirst(event.sessionId);

@@ -17,7 +17,7 @@ export interface StoryWatch {
 }
 
 /**
- * The one story that Simple tells at a time. It is a function of the run up to the displayed time, so it never contains
+ * The one story that Simple shows at a time. It is a function of the run up to the displayed time, so it never contains
  * an effect before its cause.
  */
 export interface StoryView {

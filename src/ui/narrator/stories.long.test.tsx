@@ -146,7 +146,7 @@ test('two added partitions are one story, which suggests a consumer next', async
   expect(page.buttons()[0]).toBe('Next: kill consumer-2');
 });
 
-test('slowing a consumer is told as a restart and then as lag', async () => {
+test('slowing a consumer is reported as a restart and then as lag', async () => {
   const page = await visit('partitions');
   expect(await page.play(22, toggleSlow({ host: 'consumer-1', isSlow: false }))).toEqual([
     'consumer-1 restarts with its new settings.',

@@ -23,28 +23,28 @@ import type { Situation } from './situation.ts';
 import { isStillTrue } from './still-true.ts';
 
 /** The reactions of the cluster that Simple tells. The others are details, or another source tells them better. */
-const REACTIONS: Readonly<Partial<Record<DisplayEvent['type'], 'news' | 'routine'>>> = {
-  ControllerActivated: 'news',
-  ControllerElected: 'news',
-  ZooKeeperLeaderEstablished: 'news',
-  ZooKeeperQuorumLost: 'news',
-  ZooKeeperDiskRefused: 'news',
-  ZooKeeperSessionLost: 'news',
-  VotersChanged: 'news',
-  BrokerUnregistered: 'news',
-  LogDirFailed: 'news',
-  LogUncleanable: 'news',
-  LogTruncated: 'news',
-  TopicCreated: 'news',
-  TopicDeletionQueued: 'news',
-  TopicDeleted: 'news',
-  ReassignmentStarted: 'news',
-  ReassignmentCompleted: 'news',
-  GroupDeleted: 'news',
-  PartitionsLost: 'news',
-  RecordsFailed: 'news',
-  ProducerFailed: 'news',
-  ConsumerFailed: 'news',
+const REACTIONS: Readonly<Partial<Record<DisplayEvent['type'], 'reaction' | 'routine'>>> = {
+  ControllerActivated: 'reaction',
+  ControllerElected: 'reaction',
+  ZooKeeperLeaderEstablished: 'reaction',
+  ZooKeeperQuorumLost: 'reaction',
+  ZooKeeperDiskRefused: 'reaction',
+  ZooKeeperSessionLost: 'reaction',
+  VotersChanged: 'reaction',
+  BrokerUnregistered: 'reaction',
+  LogDirFailed: 'reaction',
+  LogUncleanable: 'reaction',
+  LogTruncated: 'reaction',
+  TopicCreated: 'reaction',
+  TopicDeletionQueued: 'reaction',
+  TopicDeleted: 'reaction',
+  ReassignmentStarted: 'reaction',
+  ReassignmentCompleted: 'reaction',
+  GroupDeleted: 'reaction',
+  PartitionsLost: 'reaction',
+  RecordsFailed: 'reaction',
+  ProducerFailed: 'reaction',
+  ConsumerFailed: 'reaction',
   ProcessExited: 'routine',
   SegmentsDeleted: 'routine',
   LogCleaned: 'routine',
@@ -66,7 +66,7 @@ export function eventReports(input: NarrationInput, situation: Situation, ofPart
     const priority = ofPartition.priority === 'loss' && isNewAction(entry) ? 'action' : 'event';
     return [{ role: 'cause', priority, ...since(entry), headline: '', detail: '' }];
   }
-  const latest = new Map<'cause' | 'news' | 'routine', EventView>();
+  const latest = new Map<'cause' | 'reaction' | 'routine', EventView>();
   for (let i = events.length - 1; i >= 0; i--) {
     const entry = events[i];
     if (entry === undefined || entry.atUs < nowUs - 2 * RECENT_US) break;
@@ -78,13 +78,13 @@ export function eventReports(input: NarrationInput, situation: Situation, ofPart
   return [...latest].flatMap(([kind, entry]): readonly Report[] => {
     if (!isStillTrue(entry, view)) return [];
     const report = { ...since(entry), ...describeEvent(entry, view.run.servers, language, strings.steps) };
-    if (kind !== 'cause') return [{ ...report, role: kind === 'news' ? 'outcome' : 'state', priority: kind }];
+    if (kind !== 'cause') return [{ ...report, role: kind === 'reaction' ? 'outcome' : 'state', priority: kind }];
     const interrupts = isAlarmed && entry.atUs >= Math.max(nowUs - RECENT_US, input.openedUs) && isNewAction(entry);
-    return [{ ...report, role: 'cause', priority: interrupts ? 'action' : 'news' }];
+    return [{ ...report, role: 'cause', priority: interrupts ? 'action' : 'reaction' }];
   });
 }
 
-function reactionKind({ host, event }: EventView, { view, story }: NarrationInput): 'news' | 'routine' | undefined {
+function reactionKind({ host, event }: EventView, { view, story }: NarrationInput): 'reaction' | 'routine' | undefined {
   if ('topic' in event && event.topic.startsWith('__')) return undefined;
   // The scenario's own topics are part of the setup.
   if (event.type === 'TopicCreated' && (story?.cause ?? null) === null) return undefined;
@@ -92,7 +92,7 @@ function reactionKind({ host, event }: EventView, { view, story }: NarrationInpu
   // A processor begins and commits transactions without end.
   if (event.type.startsWith('Transaction') && view.consumers.some((row) => row.host === host)) return undefined;
   if (event.type !== 'ProcessExited') return REACTIONS[event.type];
-  if (isFailure(event.code)) return 'news';
+  if (isFailure(event.code)) return 'reaction';
   return isDown({ process: processOnHost(view, host) ?? 'running' }) ? REACTIONS[event.type] : undefined;
 }
 

@@ -28,7 +28,7 @@ const RANKS: Readonly<Record<Situation['kind'], Rank>> = {
   catchingUp: { ...RECOVERY, role: 'wait' },
   elected: RECOVERY,
   rejoined: RECOVERY,
-  underReplicated: { ...RECOVERY, priority: 'news' },
+  underReplicated: { ...RECOVERY, priority: 'reaction' },
   moving: { role: 'wait', priority: 'condition', laterPriority: 'condition' },
   healthy: AT_REST,
   empty: AT_REST,

@@ -24,7 +24,7 @@ export const PRIORITIES = [
   'condition',
   /** A report of the next three priorities gets this one when a later action starts another story. */
   'earlier',
-  'news',
+  'reaction',
   /** The report tells several pieces of news as one. */
   'summary',
   /** Records were repeated, skipped or aborted, which is what an experiment is meant to show. */
@@ -51,8 +51,8 @@ export interface Report extends ReportText {
 }
 
 /** The usual kinds of report on applications. */
-export const WAIT = { role: 'wait', priority: 'news', laterPriority: 'routine' } as const;
-export const OUTCOME = { role: 'outcome', priority: 'news' } as const;
+export const WAIT = { role: 'wait', priority: 'reaction', laterPriority: 'routine' } as const;
+export const OUTCOME = { role: 'outcome', priority: 'reaction' } as const;
 export const LASTING_OUTCOME = { ...OUTCOME, laterPriority: 'routine' } as const;
 export const RESULT = { role: 'outcome', priority: 'result' } as const;
 

@@ -9,10 +9,10 @@ import { PRIORITIES, RECENT_US, type NarrationInput, type Priority, type Report 
 import { shareReports } from './share-reports.ts';
 import { situationOf } from './situation.ts';
 
-/** An outcome is what the user has waited for, so it stays longer than other news. */
+/** An outcome is what the user has waited for, so it stays longer than other reports. */
 const OUTCOME_US = 20_000_000;
 
-const OF_ONE_STORY: ReadonlySet<Priority> = new Set(['news', 'summary', 'result']);
+const OF_ONE_STORY: ReadonlySet<Priority> = new Set(['reaction', 'summary', 'result']);
 
 /** Returns the report that matters most at the view's time, with the priority that it has then. */
 export function selectReport(input: NarrationInput): Report {

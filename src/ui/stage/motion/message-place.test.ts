@@ -28,7 +28,7 @@ test('a lost request stays where it failed: before the server, or in its seat if
   expect(placeOf({ ...REQUEST, state: 'lost', lostUs: 2000 }, ROUTE, 2500, DRAWING).at).toEqual(SEAT);
 });
 
-test('with reduced motion, a message stands still until it arrives', () => {
+test('with reduced motion, a message does not move until it arrives', () => {
   const [first, last] = [1, 999].map((atUs) => placeOf(REQUEST, ROUTE, atUs, { ...DRAWING, isStill: true }));
   expect(first).toEqual(last);
 });

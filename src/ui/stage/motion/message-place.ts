@@ -3,7 +3,7 @@ import { clamp, type Point } from '../../layout/geometry.ts';
 import type { LinkPath } from '../../layout/simple-layout.ts';
 import type { MessageRoute } from './message-route.ts';
 
-/** The share of a trip after which the message stands at its destination while its records drop into their slot. */
+/** The share of a trip after which the message stays at its destination while its records drop into their slot. */
 const DROP_FROM = 0.78;
 const CLEAR_SHARE = 0.25;
 /** The room for the arrowhead, between a label and the card at either end. */

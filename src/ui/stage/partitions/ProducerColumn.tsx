@@ -95,7 +95,7 @@ function MessageOutcome({ shareGroup }: { readonly shareGroup: ShareGroupView | 
   const isPaused = usePlayground((state) => !isTimeAdvancing(state));
   if (message === null || route === null) return null;
   const failed = latestFailureOf(shareGroup?.partitions ?? []);
-  // The card of its deliveries tells what became of a poison record.
+  // The card of its deliveries shows what happened to a poison record.
   if (failed?.partition.key === key && failed.event.firstOffset === route.offset) return null;
   const texts = partitions.message;
   const failure = message.journey.steps.find((step) => step.type === 'failed');
