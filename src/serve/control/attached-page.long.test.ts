@@ -83,6 +83,23 @@ describe.each(['kraft', 'zookeeper'] as const)('a page on a served %s cluster', 
     expect(await why(page, { kind: 'leader', key: 'orders-0' })).toContain(`Broker ${leader} was killed`);
   });
 
+  it("follows a failover in Simple's story", async () => {
+    const served = await clusterWithPage({ mode });
+    const producer = await connectProducer(served, 'billing');
+    await produce(producer, 'before');
+    const page = openPage(served);
+    page.watchStory({ stage: 'replicas', focus: 'orders-0', topics: ['orders'], clients: null, followsSamples: false });
+    await page.until(({ stageStory }) => stageStory);
+    const leader = await page.until(({ view }) => view.partitions[0]?.leader);
+    await page.session.send({ type: 'killProcess', machine: `b${leader}` });
+    await produce(producer, 'after');
+    await page.until(({ view }) => highWatermarkOf(view) === 2);
+    const { stageStory } = page.store.getState();
+    expect(stageStory?.cause).toMatchObject({ type: 'killProcess' });
+    expect(stageStory?.steps.map((step) => step.kind === 'decision' && step.event.type)).toContain('LeaderElected');
+    expect(stageStory?.messages.filter(({ client }) => client !== `b${leader}`)).not.toEqual([]);
+  });
+
   it('serves every panel', async () => {
     const served = await clusterWithPage({ mode });
     const page = openPage(served);

@@ -55,9 +55,14 @@ export class AttachedPage {
     });
     this.publisher.switchTo(live, this.recorded);
     this.sendStatus();
+    // The publisher also feeds its story, which must not hear of the present while it shows a frozen history.
     this.detach = target.run.subscribe({
-      trace: (record) => this.guard(() => this.recorded.traced(record, live.world)),
-      packets: (packets) => this.guard(() => this.recorded.sent(live.world, packets)),
+      trace: (record) =>
+        this.guard(() =>
+          this.frozenStartUs === null ? this.publisher.traced(record) : this.recorded.traced(record, live.world),
+        ),
+      packets: (packets) =>
+        this.guard(() => (this.frozenStartUs === null ? this.publisher : this.recorded).sent(live.world, packets)),
       advanced: () => this.guard(() => this.onAdvanced()),
     });
   }
