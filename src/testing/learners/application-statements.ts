@@ -52,12 +52,20 @@ function coversEveryPartition(oracle: Oracle, topic: string, groupId: string, la
   return topic === TOPIC ? lag === total : lag <= total;
 }
 
-/** Counts the records of a topic that have the value of an earlier record in their partition. */
-function repeatedValueCount(oracle: Oracle, topic: string): number {
+/**
+ * Returns how many records of a topic can be second copies: those with the value of an earlier record in their partition,
+ * and those that compaction or retention has removed since.
+ */
+function maxDuplicateCount(oracle: Oracle, topic: string): number {
   return oracle.image.partitions
     .filter((row) => row.topic === topic)
-    .map(({ key }) => [...(storedRecords(oracle, key)?.values() ?? [])].map(({ value }) => value))
-    .reduce((sum, values) => sum + values.length - new Set(values).size, 0);
+    .map(({ key }) => {
+      const records = [...(storedRecords(oracle, key) ?? [])];
+      const { highWatermark } = oracle.logs(key);
+      const removedCount = highWatermark - records.filter(([offset]) => offset < highWatermark).length;
+      return removedCount + records.length - new Set(records.map(([, { value }]) => value)).size;
+    })
+    .reduce((sum, count) => sum + count, 0);
 }
 
 /** Statements about applications, anywhere on the page except in Why?. */
@@ -222,7 +230,7 @@ export const TOPIC_CARD_STATEMENTS: Readonly<Record<string, readonly Statement<C
     ],
     [
       /\|(\d+)\| stored twice/g,
-      ({ oracle, name }, count) => hasServerFault(oracle) || +count <= repeatedValueCount(oracle, name),
+      ({ oracle, name }, count) => hasServerFault(oracle) || +count <= maxDuplicateCount(oracle, name),
     ],
     [
       /\|(\d+) members?\|/g,
