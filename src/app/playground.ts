@@ -10,7 +10,7 @@ import { applyZnodes } from '../projection/znodes/znodes-state.ts';
 import { EMPTY_VIEW } from '../projection/view.ts';
 import type { WhyQuestion } from '../projection/why/why-view.ts';
 import { requestPendingExplanation, requestExplanation } from './request-explanation.ts';
-import type { Session, ScenarioChoice } from '../runtime/api/session.ts';
+import type { Session, SessionListener, ScenarioChoice } from '../runtime/api/session.ts';
 import { applySharedUiState } from './sharing/shared-ui-state.ts';
 import type { SharedRun } from '../scenario/links/shared-run.ts';
 import { phaseOf, sessionLifecycle } from './session/lifecycle.ts';
@@ -36,6 +36,7 @@ import type { LaneWatch } from '../projection/focus/lanes-view.ts';
 import { type CommandQueue, commandQueue } from './store/command-queue.ts';
 import type { StoryWatch } from '../projection/story/story-view.ts';
 import { followPace } from './store/auto-pace.ts';
+import { batchedUpdates } from './store/batched-updates.ts';
 
 /** The application without React: a store, a session and their shared lifecycle. */
 export interface Playground {
@@ -96,6 +97,27 @@ function comparedWith({ view, compared }: PlaygroundState, { delta }: ComparedDe
   return { view: other, differences, hosts: hostsThatDiffer(differences) };
 }
 
+/** Returns the listeners for the parts of a view. */
+function viewListeners(store: PlaygroundStore) {
+  const { setState, batch } = batchedUpdates(store);
+  return {
+    batch,
+    view: (delta) => applyView({ setState }, delta),
+    files: (files) => setState({ files }),
+    znodes: (delta) => setState((state) => ({ znodes: applyZnodes(state.znodes, delta) })),
+    controllers: (controllers) => setState({ controllers }),
+    metadataLog: (metadataLog) => setState({ metadataLog }),
+    clients: (clients) => setState({ clients }),
+    focus: (view) => setState((state) => ({ focus: share(state.focus, view) })),
+    stageStory: (view) => setState((state) => ({ stageStory: share(state.stageStory, view) })),
+    pacePlan: (pacePlan) => setState({ pacePlan }),
+    metrics: (delta) => setState((state) => ({ metrics: applyMetrics(state.metrics, delta) })),
+    readings: (readings) => setState({ readings }),
+    flow: (view) => setState((state) => ({ flow: shareFlow(state.flow, view) })),
+    compared: (update) => setState((state) => ({ compared: update === null ? null : comparedWith(state, update) })),
+  } satisfies Partial<SessionListener>;
+}
+
 /** Opens the session and keeps the store up to date with it. */
 export function startPlayground(session: Session, preferences: Preferences): Playground {
   const store = createPlaygroundStore(preferences);
@@ -119,19 +141,8 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
       requestPendingExplanation(store, session);
     },
     story: (story) => store.setState({ story }),
-    view: (delta) => applyView(store, delta),
+    ...viewListeners(store),
     sent: (counts) => traffic.take(counts),
-    files: (files) => store.setState({ files }),
-    znodes: (delta) => store.setState((state) => ({ znodes: applyZnodes(state.znodes, delta) })),
-    controllers: (controllers) => store.setState({ controllers }),
-    metadataLog: (metadataLog) => store.setState({ metadataLog }),
-    clients: (clients) => store.setState({ clients }),
-    focus: (view) => store.setState((state) => ({ focus: share(state.focus, view) })),
-    stageStory: (view) => store.setState((state) => ({ stageStory: share(state.stageStory, view) })),
-    pacePlan: (pacePlan) => store.setState({ pacePlan }),
-    metrics: (delta) => store.setState((state) => ({ metrics: applyMetrics(state.metrics, delta) })),
-    readings: (readings) => store.setState({ readings }),
-    flow: (view) => store.setState((state) => ({ flow: shareFlow(state.flow, view) })),
     status: (status) => lifecycle.send({ type: 'status', status }),
     failed: (failure) => lifecycle.send({ type: 'failed', failure }),
     time: (time) => {
@@ -139,8 +150,6 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
       lifecycle.send({ type: 'time', standing: time.standing });
     },
     course: (course) => store.setState({ course }),
-    compared: (update) =>
-      store.setState((state) => ({ compared: update === null ? null : comparedWith(state, update) })),
     linkUiState: (look) => applySharedUiState(store, look),
     linkRejected: (linkError) => store.setState({ linkError }),
   });

@@ -82,6 +82,8 @@ export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions
   const onMessage = (message: FromViewPort): void => {
     onActivity();
     switch (message.type) {
+      case 'batch':
+        return listener()?.batch(() => message.messages.forEach(onMessage));
       case 'readingOn':
         return;
       case 'delta':

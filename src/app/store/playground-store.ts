@@ -385,7 +385,10 @@ export function createPlaygroundStore(preferences: Preferences): PlaygroundStore
 }
 
 /** Applies a delta. No other function updates the view. */
-export function applyView(store: PlaygroundStore, delta: ViewDelta): void {
+export function applyView(
+  store: { readonly setState: (update: (state: PlaygroundState) => Partial<PlaygroundState>) => void },
+  delta: ViewDelta,
+): void {
   store.setState(({ view, phase, arrivedUs }) => ({
     view: applyDelta(view, delta),
     arrivedUs: phase === 'loading' || view === EMPTY_VIEW ? delta.nowUs : arrivedUs,

@@ -180,6 +180,8 @@ export type SeekTarget =
   | { readonly kind: 'previousEvent' | 'nextEvent'; readonly of: EventFilter };
 
 export type FromViewPort =
+  /** The view, the story and the panels of one time. */
+  | { readonly type: 'batch'; readonly messages: readonly FromViewPort[] }
   | { readonly type: 'delta'; readonly delta: ViewDelta; readonly sent: ListDelta<number> }
   /** The invariant checker is still catching up on the branch's history. It advances a little on each `want`. */
   | { readonly type: 'readingOn' }

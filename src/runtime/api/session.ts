@@ -160,6 +160,8 @@ export interface SessionListener extends TimeListener {
   linkUiState(look: SharedUiState): void;
   /** Reports the run's title, note and captions when it opens, and again after each command or branch switch. */
   story(story: RunStory): void;
+  /** Runs `report`, whose calls all describe the same time and must be displayed together. */
+  batch(report: () => void): void;
   view(delta: ViewDelta): void;
   /** Reports the open branch's message count per fixed time bucket. It is called before each view. */
   sent(counts: ListDelta<number>): void;

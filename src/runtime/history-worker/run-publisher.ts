@@ -39,15 +39,17 @@ export class RunPublisher implements HistoryObserver {
   private wanted = false;
   private isDirty = false;
   private isFirst = true;
+  /** The messages of the view that is being published. */
+  private batch: FromViewPort[] | null = null;
 
   constructor(port: Port<FromViewPort, ToViewPort>) {
     this.port = port;
     this.panels = watchedPanels(
-      (message) => port.post(message),
+      (message) => this.post(message),
       () => this.open().written(),
       { again: () => this.open().line.again(), because: (sent) => this.open().because(sent) },
     );
-    this.story = new StoryPublisher((message) => port.post(message));
+    this.story = new StoryPublisher((message) => this.post(message));
     port.onMessage((message) => this.take(message));
   }
 
@@ -95,7 +97,7 @@ export class RunPublisher implements HistoryObserver {
     this.comparedBranch =
       line === null || recorded === undefined ? null : new ComparedBranchRunner(line, recorded, upcoming);
     // Clear the previous comparison, because the first delta of the new one does not remove stale entries.
-    this.port.post({ type: 'compared', compared: null });
+    this.post({ type: 'compared', compared: null });
     this.publishComparedBranch();
   }
 
@@ -116,7 +118,7 @@ export class RunPublisher implements HistoryObserver {
         }
         this.requestPolling();
         this.publishChanges();
-        if (shown !== null && this.story.lookAhead(shown)) this.port.post({ type: 'readingOn' });
+        if (shown !== null && this.story.lookAhead(shown)) this.post({ type: 'readingOn' });
         return shown?.recorded.pack();
       case 'look':
         return shown === null ? undefined : this.look(shown, message.at);
@@ -127,7 +129,7 @@ export class RunPublisher implements HistoryObserver {
       case 'findNextStep':
         return this.story.take(message, shown);
       case 'askWhy':
-        return this.port.post({
+        return this.post({
           type: 'whyAnswered',
           request: message.request,
           answer: shown?.explain(message.question) ?? null,
@@ -136,7 +138,7 @@ export class RunPublisher implements HistoryObserver {
         const untilUs = shown?.world().nowUs ?? message.fromUs;
         const all = untilUs > message.fromUs ? (shown?.recorded.recordsBetween(message.fromUs, untilUs) ?? []) : [];
         const range = { records: all.filter(({ event }) => 'client' in event), untilUs };
-        return this.port.post({ type: 'clientTrace', request: message.request, range });
+        return this.post({ type: 'clientTrace', request: message.request, range });
       }
       case 'watchReadings':
         this.readings = message.watch === null ? null : new WatchedReadings(message.watch);
@@ -156,7 +158,7 @@ export class RunPublisher implements HistoryObserver {
 
   /** Notifies the page of pending catch-up work, because an idle page does not poll. */
   private requestPolling(): void {
-    if (this.shown?.recorded.hasCaughtUp() === false) this.port.post({ type: 'readingOn' });
+    if (this.shown?.recorded.hasCaughtUp() === false) this.post({ type: 'readingOn' });
   }
 
   private publishChanges(): void {
@@ -168,33 +170,45 @@ export class RunPublisher implements HistoryObserver {
     this.isFirst = false;
   }
 
+  private post(message: FromViewPort): void {
+    if (this.batch === null) this.port.post(message);
+    else this.batch.push(message);
+  }
+
   private show(shown: BranchView): void {
-    this.panels.show(shown.world());
-    this.story.show(shown);
-    const view = shown.project();
-    this.tell(shown, view);
-    this.read(shown, view);
-    this.publishComparedBranch();
+    const messages: FromViewPort[] = [];
+    this.batch = messages;
+    try {
+      this.panels.show(shown.world());
+      this.story.show(shown);
+      const view = shown.project();
+      this.tell(shown, view);
+      this.read(shown, view);
+      this.publishComparedBranch();
+    } finally {
+      this.batch = null;
+      this.post({ type: 'batch', messages });
+    }
   }
 
   private tell({ recorded }: BranchView, view: View): void {
     const delta = this.differ.next(this.messages === 'all' ? view : withAdminMessagesOnly(view));
-    this.port.post({ type: 'delta', delta, sent: recorded.sentCounts.takeDelta() });
+    this.post({ type: 'delta', delta, sent: recorded.sentCounts.takeDelta() });
   }
 
   private read(shown: BranchView, view: View): void {
     const readings = this.readings?.next(shown, view) ?? null;
-    if (readings !== null) this.port.post({ type: 'readings', readings });
+    if (readings !== null) this.post({ type: 'readings', readings });
   }
 
   private publishComparedBranch(): void {
     if (this.comparedBranch === null || this.shown === null) return;
     const delta = this.comparedBranch.showAt(this.shown.world().nowUs);
-    this.port.post({ type: 'compared', compared: { delta } });
+    this.post({ type: 'compared', compared: { delta } });
   }
 
   private publishEventHistory({ recorded: { events } }: BranchView): void {
-    if (this.course !== events) this.port.post({ type: 'course', events });
+    if (this.course !== events) this.post({ type: 'course', events });
     this.course = events;
   }
 
@@ -212,7 +226,7 @@ export class RunPublisher implements HistoryObserver {
       longestGapUs: longestGapUs(checkpoints),
     };
     const world = shown.world();
-    this.port.post({
+    this.post({
       type: 'looked',
       atUs: world.nowUs,
       atHead: shown.seekUs === null,

@@ -31,7 +31,8 @@ function newHistory() {
     ports.push(conductor.port1, view.port1);
     conductor.port1.onmessage = (event) => void notifications.push(event.data as FromHistory);
     view.port1.onmessage = (event) => {
-      shown.push(event.data as FromViewPort);
+      const message = event.data as FromViewPort;
+      shown.push(...(message.type === 'batch' ? message.messages : [message]));
       if (shown.at(-1)?.type === 'readingOn') ask({ type: 'want' });
     };
     take({ conductor: conductor.port2, view: view.port2 });

@@ -12,6 +12,7 @@ import { RunPublisher } from '../history-worker/run-publisher.ts';
 test('clears the previous compared branch when another is selected', () => {
   let beside = EMPTY_VIEW;
   const post = (message: FromViewPort): void => {
+    if (message.type === 'batch') message.messages.forEach(post);
     if (message.type === 'compared')
       beside = message.compared === null ? EMPTY_VIEW : applyDelta(beside, message.compared.delta);
   };
@@ -37,6 +38,7 @@ test('clears the previous compared branch when another is selected', () => {
 function watchedShow() {
   const page = { view: EMPTY_VIEW, traffic: createTraffic(), ask: vi.fn<(message: ToViewPort) => void>() };
   const post = (message: FromViewPort): void => {
+    if (message.type === 'batch') message.messages.forEach(post);
     if (message.type !== 'delta') return;
     page.view = applyDelta(page.view, message.delta);
     page.traffic.take(message.sent);
