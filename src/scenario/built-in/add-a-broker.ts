@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../format/building-blocks.ts';
+import { consumerOf, ordersTopic, orderProducer, threeBrokers } from '../format/building-blocks.ts';
 import { story } from './story.ts';
 import { after } from '../format/cue.ts';
 import { builtIn } from './built-in.ts';
@@ -21,7 +21,7 @@ export const addABroker: Scenario = builtIn((mode) => ({
   seed: 9,
   cluster: threeBrokers({
     topics: [ordersTopic(2)],
-    producers: [{ name: 'producer-1', config: steadyProducer(4) }],
+    producers: [{ name: 'producer-1', config: orderProducer(4) }],
     consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
   }),
   cues: {

@@ -1,6 +1,6 @@
 import type { Claim } from '../../engine/world/claim.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../format/building-blocks.ts';
+import { consumerOf, ordersTopic, orderProducer, threeBrokers } from '../format/building-blocks.ts';
 import type { Cued } from '../format/cue.ts';
 import { builtIn } from './built-in.ts';
 
@@ -12,7 +12,7 @@ export const firstLook: Scenario = builtIn((mode) => ({
   seed: 1,
   cluster: threeBrokers({
     topics: [ordersTopic(3)],
-    producers: [{ name: 'producer-1', config: steadyProducer(4) }],
+    producers: [{ name: 'producer-1', config: orderProducer(4) }],
     consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
   }),
   cues: {

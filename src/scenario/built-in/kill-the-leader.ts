@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../format/building-blocks.ts';
+import { consumerOf, ordersTopic, orderProducer, threeBrokers } from '../format/building-blocks.ts';
 import { story } from './story.ts';
 import { after } from '../format/cue.ts';
 import { builtIn } from './built-in.ts';
@@ -14,7 +14,7 @@ export const killTheLeader: Scenario = builtIn((mode) => ({
   seed: 2,
   cluster: threeBrokers({
     topics: [ordersTopic(3)],
-    producers: [{ name: 'producer-1', config: steadyProducer(4) }],
+    producers: [{ name: 'producer-1', config: orderProducer(4) }],
     consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
   }),
   cues: {

@@ -1,6 +1,6 @@
 import type { Claim } from '../../engine/world/claim.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { ordersTopic, steadyProducer, threeBrokers } from '../format/building-blocks.ts';
+import { ordersTopic, orderProducer, threeBrokers } from '../format/building-blocks.ts';
 import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 import { story } from './story.ts';
 import { after, type Cue, type Cued } from '../format/cue.ts';
@@ -37,7 +37,7 @@ export const oneConsumerTooMany: Scenario = builtIn(() => ({
   seed: 12,
   cluster: threeBrokers({
     topics: [ordersTopic(3)],
-    producers: [{ name: 'producer-1', config: steadyProducer(4) }],
+    producers: [{ name: 'producer-1', config: orderProducer(4) }],
     consumers: [1, 2, 3].map((i) => ({ name: `consumer-${i}`, config: MEMBER })),
   }),
   cues: {

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { consumerOf, steadyProducer, threeBrokers } from '../format/building-blocks.ts';
+import { consumerOf, orderProducer, threeBrokers } from '../format/building-blocks.ts';
 import { story } from './story.ts';
 import { after } from '../format/cue.ts';
 import { builtIn } from './built-in.ts';
@@ -30,7 +30,7 @@ export const oneDiskOfTwo: Scenario = builtIn((mode) => ({
         assignment: { 0: [1, 2, 3], 1: [1, 3, 2], 2: [2, 3, 1], 3: [3, 1, 2] },
       },
     ],
-    producers: [{ name: 'producer-1', config: steadyProducer(4) }],
+    producers: [{ name: 'producer-1', config: orderProducer(4) }],
     consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
   }),
   cues: {

@@ -1,6 +1,6 @@
 import type { Claim } from '../../engine/world/claim.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { steadyProducer, threeBrokers } from '../format/building-blocks.ts';
+import { orderProducer, threeBrokers } from '../format/building-blocks.ts';
 import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 import { story } from './story.ts';
 import type { Cued } from '../format/cue.ts';
@@ -43,7 +43,7 @@ export const rebalance: Scenario = builtIn(() => ({
   seed: 13,
   cluster: threeBrokers({
     topics: [{ topic: 'orders', partitionCount: 4, replicationFactor: 3, configs: { 'min.insync.replicas': '2' } }],
-    producers: [{ name: 'producer-1', config: steadyProducer(3) }],
+    producers: [{ name: 'producer-1', config: orderProducer(3) }],
     consumers: [...membersOf('eager'), ...membersOf('cooperative')],
   }),
   cues: {

@@ -1,6 +1,6 @@
 import type { Claim } from '../../engine/world/claim.ts';
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
-import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../format/building-blocks.ts';
+import { consumerOf, ordersTopic, orderProducer, threeBrokers } from '../format/building-blocks.ts';
 import { story } from './story.ts';
 import { after, type Cued } from '../format/cue.ts';
 import { builtIn } from './built-in.ts';
@@ -62,7 +62,7 @@ export const rollingRestart: Scenario = builtIn((mode) => ({
   seed: 8,
   cluster: threeBrokers({
     topics: [ordersTopic(3)],
-    producers: [{ name: 'producer-1', config: steadyProducer(4) }],
+    producers: [{ name: 'producer-1', config: orderProducer(4) }],
     consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
   }),
   cues: {

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { consumerOf, ordersTopic, steadyProducer, threeBrokers } from '../format/building-blocks.ts';
+import { consumerOf, ordersTopic, orderProducer, threeBrokers } from '../format/building-blocks.ts';
 import { story } from './story.ts';
 import { builtIn } from './built-in.ts';
 
@@ -20,7 +20,7 @@ export const zombieController: Scenario = builtIn(
       zookeeperServers: 1,
       brokers: [{ brokerId: 1 }, { brokerId: 2, startMs: 6000 }, { brokerId: 3, startMs: 6000 }],
       topics: [ordersTopic(2)],
-      producers: [{ name: 'producer-1', config: steadyProducer(3) }],
+      producers: [{ name: 'producer-1', config: orderProducer(3) }],
       consumers: [{ name: 'consumer-1', config: consumerOf('orders') }],
     }),
     cues: {

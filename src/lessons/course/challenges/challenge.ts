@@ -1,9 +1,10 @@
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 import type { ClusterSpec } from '../../../engine/world/scenario.ts';
-import { groupMemberOf, orderProducer, ordersTopic, threeBrokers } from '../../../scenario/format/building-blocks.ts';
+import { groupMemberOf, ordersTopic, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import { EMPTY_PARTS } from '../../format/lesson-json.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import { READING } from '../../format/openings.ts';
+import { cityOrders } from '../../format/city-orders.ts';
 
 interface Setting {
   readonly topic?: Partial<ClusterSpec['topics'][number]>;
@@ -22,7 +23,7 @@ export function challenge(
   const cluster = threeBrokers({
     mode: 'kraft',
     topics: [{ ...ordersTopic(1), ...topic }],
-    producers: [{ name: 'producer-1', config: { ...orderProducer(1), valueBytes: 0, configs: producerConfigs } }],
+    producers: [{ name: 'producer-1', config: { ...cityOrders(1), configs: producerConfigs } }],
     consumers: [{ name: 'consumer-1', config: { ...groupMemberOf('orders', group), ...consumer } }],
   });
   return {
