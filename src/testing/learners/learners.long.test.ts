@@ -3,14 +3,14 @@ import { expect, test } from 'vitest';
 import { partitionsVisitOf, shareVisitOf, visitOf, zonesVisitOf } from './learner.ts';
 import { failureReport } from './shrink-visit.ts';
 
-test.each([...Array.from({ length: 30 }, (_, i) => 1 + i), 181, 451, 802, 1160])(
+test.each([...Array.from({ length: 30 }, (_, i) => 1 + i), 181, 451, 802, 938, 1160])(
   'the page shows and says only what is true to learner %i',
   async (seed) => {
     expect(await failureReport(visitOf(seed))).toBeNull();
   },
 );
 
-test.each([1, 2, 3, 4, 5, 6, 7, 8, 11, 71, 149, 166, 218, 264, 516])(
+test.each([1, 2, 3, 4, 5, 6, 7, 8, 11, 63, 71, 149, 166, 218, 264, 516])(
   'the Partitions view shows and says only what is true to learner %i',
   async (seed) => {
     expect(await failureReport(partitionsVisitOf(seed))).toBeNull();

@@ -51,8 +51,13 @@ export function checkStoryIsPure({ playground, session }: LearnerPage): void {
   check(
     isDeepStrictEqual(fresh, stageStory),
     'the story is a function of the run and the time',
-    `at ${session.nowUs} µs`,
+    `at ${session.nowUs} µs, only one has ${JSON.stringify([...onlyIn(fresh, stageStory), ...onlyIn(stageStory, fresh)])}`,
   );
+}
+
+function onlyIn(story: StoryView | null, other: StoryView | null): readonly unknown[] {
+  const [own, others] = [story, other].map((one) => [...(one?.steps ?? []), ...(one?.messages ?? [])]);
+  return own?.filter((item) => others?.some((one) => isDeepStrictEqual(one, item)) !== true) ?? [];
 }
 
 function isSameMessage(
