@@ -27,7 +27,7 @@ export interface TrackedMessage extends ClassifiedPart {
   lostUs: InstantUs | null;
 }
 
-/** Reads a log in order and tells the story of one frame. Reading on gives the same result as starting again. */
+/** Reads a log in order and derives the story of one frame. Reading on gives the same result as starting again. */
 export class StoryBuilder {
   readonly frame: StoryFrame;
   readonly steps: StoryStep[] = [];

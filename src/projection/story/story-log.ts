@@ -18,7 +18,7 @@ export type LogEntry = { readonly atUs: InstantUs } & (
 const MAX_ENTRIES = 40_000;
 const MAX_BYTES = 64 * 1024 * 1024;
 
-/** The packets and trace events from which a story is told, for an interval of one branch. */
+/** The packets and trace events from which a story is derived, for an interval of one branch. */
 export class StoryLog {
   readonly watch: StoryWatch;
   fromUs: InstantUs;

@@ -282,6 +282,11 @@ describe('Auto', () => {
     ['an added consumer', 'partitions', { type: 'addConsumer', name: 'consumer-3', config: member }],
     ['a killed consumer', 'partitions', { type: 'killProcess', machine: 'consumer-2' }],
     [
+      'a slowed consumer',
+      'partitions',
+      { type: 'alterConsumer', client: 'consumer-2', processingMs: 3000, configs: { 'max.poll.records': '1' } },
+    ],
+    [
       'a share group',
       'partitions',
       { type: 'addShareConsumer', name: 'consumer-3', config: shareConsumerSpec('orders', 'packing') },

@@ -12,7 +12,7 @@ import { runWithCommands, type BranchHistory } from './branch-history.ts';
 const KEPT_US = 30_000_000;
 
 /**
- * Tells the story of a branch at any time. At the head it listens to the running world. For any other time it replays
+ * Derives the story of a branch at any time. At the head it listens to the running world. For any other time it replays
  * the seconds that the story needs.
  */
 export class BranchStory {

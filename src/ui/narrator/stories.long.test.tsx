@@ -120,7 +120,7 @@ test('a returning leader is said to truncate the records that only it had', asyn
   );
 });
 
-test('an outage interrupts a message, and a second action is told at once above the outage', async () => {
+test('an outage interrupts a message, and a second action is reported at once above the outage', async () => {
   const page = await visit('replicas');
   await page.play(1, SEND);
   expect(await page.play(1, kill('b1'))).toEqual([expect.stringMatching(/^You killed broker 1\./)]);
@@ -185,7 +185,7 @@ test('an isolated leader is blamed instead of its followers', async () => {
   expect(page.detail()).toBe('The leader, broker 1, is isolated, so new records cannot be committed.');
 });
 
-test('compaction and retention are told without byte counts', async () => {
+test('compaction and retention are reported without byte counts', async () => {
   const page = await visit('partitions', 'cleaned');
   const headlines = await page.play(30, { type: 'alterProducer', client, workload: { recordsPerSecond: 2 } });
   expect(headlines).toContain('The log cleaner compacted orders-0.');

@@ -103,7 +103,7 @@ function lagging({ view, story, strings }: ApplicationContext, consumer: Consume
 function sentToFollower({ view, strings }: ApplicationContext, { host, positions }: ConsumerView): readonly Report[] {
   if (positions.length === 0 || view.brokers.every(({ rack }) => rack === null)) return [];
   const start = view.events.findLastIndex((entry) => entry.host === host && entry.event.type === 'ProcessStarting');
-  // The consumer returns to the leader from time to time and is sent back, so only the first time is news.
+  // The consumer returns to the leader from time to time and is sent back, so only the first time is reported.
   const entry = view.events
     .slice(start + 1)
     .find((one) => one.host === host && one.event.type === 'ReadReplicaChanged');

@@ -22,7 +22,7 @@ import {
 import type { Situation } from './situation.ts';
 import { isStillTrue } from './still-true.ts';
 
-/** The reactions of the cluster that Simple tells. The others are details, or another source tells them better. */
+/** The reactions of the cluster that Simple reports. The others are details, or another source reports them better. */
 const REACTIONS: Readonly<Partial<Record<DisplayEvent['type'], 'reaction' | 'routine'>>> = {
   ControllerActivated: 'reaction',
   ControllerElected: 'reaction',
@@ -96,7 +96,7 @@ function reactionKind({ host, event }: EventView, { view, story }: NarrationInpu
   return isDown({ process: processOnHost(view, host) ?? 'running' }) ? REACTIONS[event.type] : undefined;
 }
 
-/** Returns whether the report on a loss or an outage already tells what an action did. */
+/** Returns whether the report on a loss or an outage already says what an action did. */
 function isExplainedBy(situation: Situation, { atUs, host, event }: EventView, servers: Servers): boolean {
   const isStart = event.type === 'ProcessStarting';
   if (situation.kind === 'lost') return atUs <= situation.atUs || (situation.divergence !== null && isStart);

@@ -59,7 +59,7 @@ export function groupReports(context: ApplicationContext): readonly Report[] {
 
 /**
  * Reports a consumer between its start and its first membership. A change of settings restarts a consumer, and then its
- * exit, its return and the rebalances are told as one wait.
+ * exit, its return and the rebalances are reported as one wait.
  */
 function joining({ view, story, topics, strings }: ApplicationContext, consumer: ConsumerView): readonly Report[] {
   const { host, topic, group, process, member, positions, share } = consumer;

@@ -6,7 +6,7 @@ export function producerReports(context: ApplicationContext): readonly Report[] 
   return [addedPartitions, changedSettings, pendingLoss, lostAcknowledgment].flatMap((report) => report(context));
 }
 
-/** The request, the clients' metadata and the rebalance that follow one click are told under one headline. */
+/** The request, the clients' metadata and the rebalance that follow one click share one headline. */
 function addedPartitions({ view, story, topics, strings }: ApplicationContext): readonly Report[] {
   const isLatestAction = story?.cause?.type === 'createPartitions';
   const { growth } = view.commands;

@@ -7,7 +7,7 @@ import { messagesSince, type NarrationInput, type Report, type ReportText } from
 
 /**
  * Follows the record that the user sent. Each sentence covers several steps, so that there is time to read it. Replicas
- * tells how the record is committed, and Partitions where it goes and who reads it.
+ * reports how the record is committed, and Partitions where it goes and who reads it.
  */
 export function recordReports(input: NarrationInput): readonly Report[] {
   const { view, story, stage, strings } = input;

@@ -25,7 +25,7 @@ export const PRIORITIES = [
   /** A report of the next three priorities gets this one when a later action starts another story. */
   'earlier',
   'reaction',
-  /** The report tells several pieces of news as one. */
+  /** The report combines several events in one sentence. */
   'summary',
   /** Records were repeated, skipped or aborted, which is what an experiment is meant to show. */
   'result',
@@ -76,7 +76,7 @@ export interface NarrationInput {
   readonly stage: StoryWatch['stage'] | 'detailed';
   /** The partition to report on, from `narratedPartitionOf`. */
   readonly partition: PartitionView | null;
-  /** What happened before this time was never on the screen, and is no news. */
+  /** What happened before this time was never on the screen, and is not reported. */
   readonly openedUs: InstantUs;
   /** The times at which the user killed a process. */
   readonly userKillsUs: readonly InstantUs[];

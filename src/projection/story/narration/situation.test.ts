@@ -109,7 +109,7 @@ test('reports diverged logs instead of the last start at the end of the lesson b
   const view = endOfLesson('before-leader-epochs');
   const diverged = /^Broker \d’s log diverges from the leader’s at offset \d+\.$/;
   expect(Object.values(reportOn(view))).toContainEqual(expect.stringMatching(diverged));
-  // Once the loss is no longer news, the divergence becomes the headline.
+  // Once the loss is no longer recent, the divergence becomes the headline.
   expect(reportOn({ ...view, nowUs: view.nowUs + 20_000_000 }).headline).toMatch(diverged);
   const queue = { entry: headlineOf(view.events, null), isPlaying: false };
   expect(reportOn(view, { stage: 'detailed', queue }).priority).toBe('loss');

@@ -19,7 +19,7 @@ import { committedOffsetOf, highWatermarkOf } from '../../committed.ts';
 export type Situation =
   /** There is no partition with a leader yet. */
   | { readonly kind: 'empty' }
-  /** `isRecent` is false once other news takes precedence again. */
+  /** `isRecent` is false once other reports take precedence again. */
   | {
       readonly kind: 'lost';
       readonly key: string;
@@ -99,7 +99,7 @@ export interface LeaderDown {
 export interface SituationInput {
   readonly view: View;
   readonly partition: PartitionView | null;
-  /** Earlier elections and ISR changes are no longer news. */
+  /** Earlier elections and ISR changes are no longer reported. */
   readonly oldestUs: number;
   /** Whether to omit a divergence that the follower is about to truncate. */
   readonly hidesBriefDivergence: boolean;
