@@ -28,6 +28,11 @@ test('a lost request stays where it failed: before the server, or in its seat if
   expect(placeOf({ ...REQUEST, state: 'lost', lostUs: 2000 }, ROUTE, 2500, DRAWING).at).toEqual(SEAT);
 });
 
+test('a label stays within the range of its route', () => {
+  const route = { ...ROUTE, range: { left: 80, right: 510 } };
+  expect([0, 1000].map((atUs) => placeOf(REQUEST, route, atUs, DRAWING).at.x)).toEqual([460, 130]);
+});
+
 test('with reduced motion, a message does not move until it arrives', () => {
   const [first, last] = [1, 999].map((atUs) => placeOf(REQUEST, ROUTE, atUs, { ...DRAWING, isStill: true }));
   expect(first).toEqual(last);

@@ -58,7 +58,9 @@ export function placeOf(message: StoryMessage, route: MessageRoute, nowUs: numbe
   const [first, last] = [gapAt(legs[0], isResponse), gapAt(legs.at(-1), !isResponse)];
   const [from, to] = first + last > length ? [length / 2, length / 2] : [first, length - last];
   const trail = from + (to - from) * eased(slot === undefined ? share : share / DROP_FROM);
-  const { at, heading } = along(legs, trail) ?? { at: path[0] ?? { x: 0, y: 0 }, heading: 'right' };
+  const { at: onLink, heading } = along(legs, trail) ?? { at: path[0] ?? { x: 0, y: 0 }, heading: 'right' };
+  const { left = -Infinity, right = Infinity } = route.range ?? {};
+  const at = { x: clamp(onLink.x, left + drawing.size.width / 2, right - drawing.size.width / 2), y: onLink.y };
   const isDropping = slot !== undefined && share > DROP_FROM;
   return {
     at,

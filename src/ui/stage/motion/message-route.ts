@@ -10,6 +10,8 @@ export interface MessageRoute {
   readonly seat?: Point;
   /** The slot into which the message's records drop during the last part of the trip. */
   readonly slot?: Point;
+  /** The horizontal range that a label stays within, so that it does not cover the buttons of its client. */
+  readonly range?: { readonly left: number; readonly right: number };
   /** Draws a small token instead of the label, for a gutter that is too narrow. */
   readonly isCompact?: boolean;
 }

@@ -86,7 +86,7 @@ function rebalanceText(
 /** Lists the committed offsets, and highlights those that the story's latest message has stored or fetched. */
 function StoredOffsets({ offsets, hosts }: Pick<Coordinator, 'offsets'> & { readonly hosts: readonly string[] }) {
   const { partitions } = useStrings().stage;
-  const told = usePlayground(({ stageStory }) => {
+  const carried = usePlayground(({ stageStory }) => {
     const content = stageStory?.steps
       .flatMap((step) => (step.kind === 'message' && hosts.includes(step.message.client) ? step.message.content : []))
       .slice(-2)
@@ -100,7 +100,7 @@ function StoredOffsets({ offsets, hosts }: Pick<Coordinator, 'offsets'> & { read
         {offsets.length === 0 ? <li className="note">{partitions.coordinator.noOffsets}</li> : null}
         {offsets.length > MAX_OFFSETS ? <li className="note">{partitions.count(offsets.length)}</li> : null}
         {(offsets.length > MAX_OFFSETS ? [] : offsets).map(({ key, offset }) => (
-          <li key={key} title={key} data-changed={told?.some((one) => one.key === key && one.offset === offset)}>
+          <li key={key} title={key} data-changed={carried?.some((one) => one.key === key && one.offset === offset)}>
             <span className="note">{partitions.beforeTokens(1)}</span>{' '}
             <span className="partition-token plain">{parsePartitionName(key).partition}</span>{' '}
             <b>

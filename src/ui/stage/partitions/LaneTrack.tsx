@@ -219,6 +219,7 @@ function ProgressMarks({
         icon,
         text,
         offset,
+        number: String(offset),
         x: xOfOffset(slots, offset),
         width: measure(text, { size: 12 }) + measure(String(offset), LABEL),
       };
@@ -228,7 +229,9 @@ function ProgressMarks({
   const relabel = (texts: readonly (string | null)[]): typeof marks =>
     marks.map((mark, i) => {
       const text = texts[i] ?? mark.text;
-      return { ...mark, text, width: measure(text, { size: 12 }) + measure(String(mark.offset), LABEL) };
+      // Two marks that share a label have their number once.
+      const number = i === 0 && texts[1] === joined ? '' : mark.number;
+      return { ...mark, text, number, width: measure(text, { size: 12 }) + measure(number, LABEL) };
     });
   // A label always stands beside its own mark, so it loses its words before it moves away.
   const choices = [[], ...(first?.offset === second?.offset ? [['', joined]] : []), [''], [null, ''], ['', '']];
@@ -259,12 +262,12 @@ function ProgressMarks({
   return (
     <>
       {spans}
-      {placed.map(({ icon, text, offset, x, labelX }) => (
+      {placed.map(({ icon, text, number, x, labelX }) => (
         <g key={icon} className={icon}>
           <Glyph name={icon} x={x - 6} y={3} size={12} color="currentColor" />
           <text x={labelX} y={14}>
             {text}
-            <tspan>{offset}</tspan>
+            <tspan>{number}</tspan>
           </text>
         </g>
       ))}

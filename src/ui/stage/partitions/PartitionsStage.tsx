@@ -5,7 +5,7 @@ import { watchOf } from '../../../projection/lanes/lane.ts';
 import { topicSectionsOf, type TopicSection } from '../../../projection/lanes/topic-sections.ts';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { useNearbyFocus } from '../../interactions/use-nearby-focus.ts';
-import type { Size } from '../../interactions/use-size.ts';
+import { useSize, type Size } from '../../interactions/use-size.ts';
 import { CurrentMessage } from '../motion/CurrentMessage.tsx';
 import { QuorumCards } from '../simple/QuorumCards.tsx';
 import { BrokerRow } from './BrokerRow.tsx';
@@ -58,6 +58,8 @@ export const PartitionsStage = memo(function PartitionsStage({
     revealed?.producers !== false &&
     !isBare;
   const [hasBrokers, hasReaders] = [revealed?.brokers !== false && !isBare, revealed?.consumers !== false];
+  const side = useRef<HTMLDivElement>(null);
+  const producerHeight = useSize(side)?.height ?? 0;
   const plan = planStage(size, {
     sections,
     hasProducer,
@@ -66,6 +68,7 @@ export const PartitionsStage = memo(function PartitionsStage({
     isInLesson: revealed !== null,
     hasWideControls: hasWideControls && revealed === null,
     transactionCount: transactions.length,
+    producerHeight,
     wanted: [subject.partition, focus],
   });
   const { open, laneForm, canGrow, widths } = plan;
@@ -96,12 +99,10 @@ export const PartitionsStage = memo(function PartitionsStage({
           offersProcessor={offersProcessor}
         />
         {showsQuorum ? <QuorumCards /> : null}
-        {hasProducer ? (
-          <div className="topic-side">
-            <ProducerColumn topic={first?.topic ?? topic} shareGroup={shareGroup} />
-            {hasBrokers && plan.producer === 'side' ? <BrokerRow /> : null}
-          </div>
-        ) : null}
+        <div ref={side} className="topic-side">
+          {hasProducer ? <ProducerColumn topic={first?.topic ?? topic} shareGroup={shareGroup} /> : null}
+          {hasBrokers && plan.producer === 'side' ? <BrokerRow /> : null}
+        </div>
         <div className="topic-middle">
           <div className="lanes" data-scrolls>
             {sections.flatMap(({ role, lanes }) =>

@@ -29,9 +29,11 @@ export const ProducerColumn = memo(function ProducerColumn({
       <ProducerCard partition={partition} topicNotes={<ProducerNotes topic={topic} />} />
       <ExternalCards side="producer" />
       {shareGroup === undefined ? null : <Deliveries group={shareGroup} />}
-      <ProducerProgress partition={partition}>
-        <MessageOutcome shareGroup={shareGroup} />
-      </ProducerProgress>
+      <div className="topic-progress">
+        <ProducerProgress partition={partition}>
+          <MessageOutcome shareGroup={shareGroup} />
+        </ProducerProgress>
+      </div>
     </div>
   );
 });

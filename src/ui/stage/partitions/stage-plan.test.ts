@@ -34,6 +34,7 @@ function openLanes(count: number, wanted: readonly string[]): readonly number[] 
     isInLesson: false,
     hasWideControls: false,
     transactionCount: 0,
+    producerHeight: 0,
     wanted,
   });
   return open.map(({ partition }) => partition);

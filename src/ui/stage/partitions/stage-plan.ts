@@ -14,6 +14,8 @@ export interface StageContent {
   /** Whether the language needs more width for a member's three buttons. */
   readonly hasWideControls: boolean;
   readonly transactionCount: number;
+  /** The measured height of the producer's cards, which counts when they are above the lanes. */
+  readonly producerHeight: number;
   /** The partitions whose lanes must be open, most important first. */
   readonly wanted: readonly (string | null)[];
 }
@@ -38,7 +40,7 @@ export interface StagePlan {
   readonly isDense: boolean;
 }
 
-const MIN_WIDTH = { columns: 590, sideProducer: 940, spacious: 1200, wideLane: 620 } as const;
+const MIN_WIDTH = { columns: 590, sideProducer: 940, spacious: 1200, wideLane: 620, coordinatorHeader: 480 } as const;
 const MAX_WIDTH = 1560;
 const MIN_TALL_HEIGHT = 580;
 const PADDING = 32;
@@ -50,7 +52,6 @@ const HEIGHTS = {
   member: 74,
   reads: 44,
   legend: 56,
-  producer: 62,
   brokers: 38,
   row: 30,
   coordinator: 32,
@@ -100,15 +101,17 @@ export function planStage(size: Size, content: StageContent): StagePlan {
 
   const gap = GAP[isTall ? 'tall' : 'low'];
   const coordinators = hasReaders ? (sections[0]?.readers ?? []).filter(({ coordinator }) => coordinator !== null) : [];
+  // In a narrow coordinator, the state of a rebalance takes a second line.
+  const headerHeight = HEIGHTS.coordinator + (laneWidth < MIN_WIDTH.coordinatorHeader ? HEIGHTS.session : 0);
   const roomWith = (sessionRows: number): number =>
     size.height -
     HEIGHTS.bar -
     (isTall ? HEIGHTS.legend : 0) -
-    (producer === 'above' ? HEIGHTS.producer : 0) -
+    (producer === 'above' ? content.producerHeight + gap : 0) -
     (hasBrokers && producer !== 'side' ? HEIGHTS.brokers : 0) -
     transactionCount * HEIGHTS.transaction -
     (sessionRows === 0 ? [] : coordinators)
-      .map(({ share }) => HEIGHTS.coordinator + (sessionRows - Number(share !== undefined)) * HEIGHTS.session + gap)
+      .map(({ share }) => headerHeight + (sessionRows - Number(share !== undefined)) * HEIGHTS.session + gap)
       .reduce((sum, height) => sum + height, 0);
   const minOpen = isNarrow || isInLesson ? ALWAYS_OPEN : 0;
   const open = openLanesOf(content, { room: roomWith(1), gap, minOpen });

@@ -106,11 +106,28 @@ function linkOf(
 
 /** Returns where a message of the story is drawn, or undefined if one of its machines is not on the stage. */
 export function routeMessage(message: StoryMessage, context: RouteContext): MessageRoute | undefined {
-  const { links, ends, nextSlotXs, isNarrow } = context;
-  const link = linkOf(message, links);
+  const link = linkOf(message, context.links);
   if (link === undefined) return undefined;
-  const { wire, kind, key, client } = link;
-  if (isNarrow) return { path: wire, isCompact: true };
+  return context.isNarrow
+    ? { path: link.wire, isCompact: true }
+    : { ...routeOnLink(message, link, context), range: rangeOf(link, context.ends) };
+}
+
+/** A gutter is narrower than a label, which then lies over the lanes. */
+function rangeOf({ from, to }: RoutedLink, ends: Ends): NonNullable<MessageRoute['range']> {
+  const [client, server] = [ends.get(from), ends.get(to)];
+  if (client === undefined || server === undefined) return { left: 0, right: Infinity };
+  return {
+    left: rightOf(client) <= server.x ? rightOf(client) : 0,
+    right: client.x >= rightOf(server) ? client.x : Infinity,
+  };
+}
+
+function routeOnLink(
+  message: StoryMessage,
+  { wire, kind, key, client }: RoutedLink,
+  { ends, nextSlotXs }: RouteContext,
+): MessageRoute {
   if (message.content.link !== 'records') return { path: wire };
   if (kind === 'fetch') {
     const [seat, work] = [ends.get(`seat ${key}`), ends.get(`work ${client}`)];

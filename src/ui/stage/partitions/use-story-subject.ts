@@ -9,11 +9,11 @@ import { NO_SUBJECT, storySubjectOf, type StorySubject } from './story-subject.t
  * or group, there is no subject until the next action.
  */
 export function useStorySubject(area: RefObject<HTMLElement | null>): StorySubject {
-  const told = usePlayground(useShallow(storySubjectOf));
+  const latest = usePlayground(useShallow(storySubjectOf));
   const choice = usePlayground(({ uiState }) => `${uiState.chosenPartition} ${uiState.chosenGroup}`);
-  const [atAction, setAtAction] = useState({ commandId: told.commandId, choice });
-  if (atAction.commandId !== told.commandId) setAtAction({ commandId: told.commandId, choice });
-  const subject = atAction.choice === choice ? told : NO_SUBJECT;
+  const [atAction, setAtAction] = useState({ commandId: latest.commandId, choice });
+  if (atAction.commandId !== latest.commandId) setAtAction({ commandId: latest.commandId, choice });
+  const subject = atAction.choice === choice ? latest : NO_SUBJECT;
   const { commandId, partition, member } = subject;
   const isInLesson = usePlayground(({ uiState }) => uiState.revealed !== null);
   useEffect(() => {
