@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, test, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
-import { button, holdMachines, loadPage, openPaused, play, playhead } from './page-actions.ts';
+import { button, holdMachines, loadPage, openPaused, play, playhead, toPrediction } from './page-actions.ts';
 import { DEFAULT_CLUSTER } from './scenes.ts';
 import { storyProblems } from './story-problems.ts';
 import { waitForFrames } from './wait-for-frames.ts';
@@ -52,6 +52,24 @@ test('an embed hurries only with pace=auto', async ({ page }) => {
     await button(page, 'Play').click();
     await expect(page.locator('.whole-page')).toHaveText(/00:[45]\d/);
     expect((await stages()) !== '').toBe(query.includes('pace=auto'));
+  }
+});
+
+test('a lesson opens on what its text describes, and not on the start of its cluster', async ({ page }) => {
+  await holdMachines(page);
+  const open = async (lesson: string): Promise<void> => {
+    await loadPage(page, `/#/1/lesson/${lesson}`);
+    await expect(page.locator('.stage-frame[aria-busy=false] .story-messages')).toBeAttached();
+    await toPrediction(page);
+  };
+  for (const mode of ['kraft', 'zookeeper']) {
+    await open(`next-fetch-tells?mode=${mode}`);
+    await expect(page.getByRole('img', { name: /^Fetch request, waiting.*offset 2/ })).toBeVisible();
+  }
+  for (const lesson of ['the-cast', 'one-record', 'nearest-follower']) {
+    await open(lesson);
+    await expect(page.locator('.narrator h1')).toContainText('is the leader of orders-0');
+    await expect.poll(() => page.evaluate(storyProblems)).toEqual([]);
   }
 });
 

@@ -1,29 +1,34 @@
 /**
  * Runs in the page and lists what spoils a frame of Simple: a part of the story that is out of view, a card that covers
- * another, a message that covers another or a button, and a warning.
+ * another, a message that covers another or a button, a text that covers another, and a warning.
  */
 export function storyProblems(): string[] {
   const stage = document.querySelector('.stage-frame')?.getBoundingClientRect() ?? new DOMRect();
-  /** Returns the part of an element that its scrolling ancestors do not hide. */
-  const visibleBox = (element: Element): Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'> => {
-    let { left, top, right, bottom } = element.getBoundingClientRect();
-    for (let parent = element.parentElement; parent !== null; parent = parent.parentElement) {
-      if (getComputedStyle(parent).overflowY === 'visible') continue;
-      const box = parent.getBoundingClientRect();
-      [left, top] = [Math.max(left, box.left), Math.max(top, box.top)];
-      [right, bottom] = [Math.min(right, box.right), Math.min(bottom, box.bottom)];
-    }
-    return { left, top, right, bottom };
+  type Box = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
+  const intersection = (a: Box, b: Box): Box => ({
+    left: Math.max(a.left, b.left),
+    top: Math.max(a.top, b.top),
+    right: Math.min(a.right, b.right),
+    bottom: Math.min(a.bottom, b.bottom),
+  });
+  const exceeds = ({ left, top, right, bottom }: Box, size: number): boolean =>
+    right - left > size && bottom - top > size;
+  /** Returns the area in which an element and its ancestors let its content be seen. */
+  const clipOf = (element: Element | null): Box => {
+    if (element === null) return { left: -Infinity, top: -Infinity, right: Infinity, bottom: Infinity };
+    const outer = clipOf(element.parentElement);
+    const clips = element.matches('.tank') || getComputedStyle(element).overflowY !== 'visible';
+    return clips ? intersection(outer, element.getBoundingClientRect()) : outer;
   };
+  const visibleBox = (element: Element): Box =>
+    intersection(clipOf(element.parentElement), element.getBoundingClientRect());
   const all = (selector: string): Element[] => [...document.querySelectorAll(`.stage-frame :is(${selector})`)];
   const nameOf = (element: Element): string => (element.ariaLabel ?? element.textContent).slice(0, 60);
   const overlaps = (some: readonly Element[], others: readonly Element[] = some): string[] =>
     some.flatMap((a, i) =>
       others.slice(others === some ? i + 1 : 0).flatMap((b) => {
-        const [x, y] = [visibleBox(a), visibleBox(b)];
-        const width = Math.min(x.right, y.right) - Math.max(x.left, y.left);
-        const height = Math.min(x.bottom, y.bottom) - Math.max(x.top, y.top);
-        return width > 3 && height > 3 && !a.contains(b) && !b.contains(a) ? [`${nameOf(a)} covers ${nameOf(b)}`] : [];
+        const covers = exceeds(intersection(visibleBox(a), visibleBox(b)), 3) && !a.contains(b) && !b.contains(a);
+        return covers ? [`${nameOf(a)} covers ${nameOf(b)}`] : [];
       }),
     );
   const hidden = all('.story-messages > .story-message, .message-trace, .simple-broker, .lane').filter((element) => {
@@ -31,10 +36,32 @@ export function storyProblems(): string[] {
     const isCut = whole.height - (seen.bottom - seen.top) > 2 || whole.width - (seen.right - seen.left) > 2;
     return isCut || whole.bottom > stage.bottom + 2;
   });
+  /** The middle of each line of text, because the boxes of adjacent lines overlap. */
+  const lines = all('*').flatMap((element) => {
+    if (element.closest('.story-messages, .sr-only') !== null) return [];
+    if (!element.checkVisibility({ visibilityProperty: true, opacityProperty: true })) return [];
+    const range = document.createRange();
+    const clip = clipOf(element);
+    return [...element.childNodes].flatMap((node) => {
+      if (!(node instanceof Text) || node.data.trim() === '') return [];
+      range.selectNode(node);
+      return [...range.getClientRects()].map(({ left, top, right, bottom, width, height }) => {
+        const [dx, dy] = height > width && node.length > 3 ? [width / 4, 0] : [0, height / 4];
+        return {
+          text: node.data,
+          box: intersection(clip, { left: left + dx, top: top + dy, right: right - dx, bottom: bottom - dy }),
+        };
+      });
+    });
+  });
+  const coveredTexts = lines.flatMap((a, i) =>
+    lines.slice(i + 1).flatMap((b) => (exceeds(intersection(a.box, b.box), 1) ? `"${a.text}" covers "${b.text}"` : [])),
+  );
   const labels = all('.story-messages > .story-message:not(.covered)');
   return [
     ...hidden.map((element) => `${nameOf(element)} is out of view`),
     ...overlaps(all('.simple-card')),
+    ...coveredTexts,
     ...overlaps(labels),
     ...overlaps(labels, all('.btn')),
     ...[...document.querySelectorAll('[role=alert], .notices .notice')].map((one) => `A warning says: ${nameOf(one)}`),

@@ -58,9 +58,7 @@ export function PhonePage() {
     >
       <PhoneHeader onLegendPlace={setLegendPlace} />
       {hasLesson ? <LessonPanel /> : hasDraft ? <ScriptPanel /> : null}
-      <Narrator onStartCourse={startCourse}>
-        <ClusterHealthStatus />
-      </Narrator>
+      <Narrator onStartCourse={startCourse}>{level === 'detailed' ? <ClusterHealthStatus /> : null}</Narrator>
       {level === 'detailed' ? <PartitionPicks /> : null}
       <main className="main">
         <MemoryBanner />

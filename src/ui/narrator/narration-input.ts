@@ -12,9 +12,12 @@ export function narratedPartition(state: PlaygroundState): PartitionView | null 
   return narratedPartitionOf(state.view, focusPartition(state), stageOf(state));
 }
 
-/** Returns the time before which nothing is news. A link to a moment, or a seek to before the arrival, has no such limit. */
-export function openedUsOf({ view, linkVerification, arrivedUs }: PlaygroundState): number {
-  return linkVerification === null && view.nowUs >= arrivedUs ? arrivedUs : 0;
+/**
+ * Returns the time before which no event is reported, so that a run does not open with the start of its cluster. A link
+ * to a moment, or a seek to before the arrival, has no such limit.
+ */
+export function openedUsOf({ view, linkVerification, arrivedUs, uiState }: PlaygroundState): number {
+  return (linkVerification === null || uiState.lesson !== null) && view.nowUs >= arrivedUs ? arrivedUs : 0;
 }
 
 /** Returns the part of the narrator's input that comes from the store. */

@@ -32,7 +32,8 @@ export const nextFetchTells: Lesson = {
       { at: { event: 'BecameLeader', afterMs: 3000 }, command: send('first') },
       { at: { event: 'RecordsAcknowledged' }, command: send('second') },
     ],
-    open: { when: 'highWatermark("orders-0", 2) == 2', afterMs: 2000 },
+    // The follower's next Fetch request has arrived by then, and has not expired.
+    open: { when: 'highWatermark("orders-0", 2) == 2', afterMs: 800 },
     speed: 0.25,
   },
   reveals: ['samples'],

@@ -29,6 +29,7 @@ export function LessonMarks({ isAt }: { readonly isAt: (target: ResolvedTarget) 
     <span ref={element} className="lesson-marks" aria-hidden="true">
       {numbers.map((number) => (
         <span key={number} className="stage-mark">
+          <Icon name="book" size={11} />
           {/* The feedback on the prediction has no numbered paragraph. */}
           {number === 0 ? '•' : number}
         </span>

@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/react/shallow';
 import type { SimpleCard } from '../../layout/simple-layout.ts';
 import type { PartitionView, BrokerView, ReplicaView, View } from '../../../projection/view.ts';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
-import { brokerByHost } from '../../../app/store/selectors.ts';
+import { brokerByHost, isDefaultCluster } from '../../../app/store/selectors.ts';
 import { appearanceOfHost, brokerAppearanceInCluster, type BrokerAppearance } from '../shared/appearance.ts';
 import { useFaultChips, useSessionSecondsLeft } from '../shared/broker-chips.ts';
 import { LessonMarks, MachineButton, ProcessButton } from './CardParts.tsx';
@@ -49,6 +49,8 @@ function Card({
   const { stage, controlPlane } = useStrings();
   const { layout } = scene;
   const revealed = usePlayground((state) => state.uiState.revealed);
+  // The untouched first screen has few controls.
+  const hasMenu = usePlayground((state) => !isDefaultCluster(state) || state.time.userCommands.length > 0);
   const isInElr = revealed?.elr === true && partition?.elr?.includes(broker.brokerId) === true;
   const fenced = broker.registration?.state === 'fenced' ? controlPlane.registrations.fenced : undefined;
   const problem = useFaultChips(broker, appearance)[0]?.text ?? fenced;
@@ -79,7 +81,7 @@ function Card({
         <header>
           <h2>
             {appearance === 'live' ? <i className="dot" /> : <Icon name={STATE_ICONS[appearance]} size={13} />}
-            {revealed === null ? name : <MachineButton host={card.host} name={name} />}
+            {hasMenu ? <MachineButton host={card.host} name={name} /> : name}
           </h2>
           <ProcessButton machine={broker} name={name} ends="kill" />
         </header>
