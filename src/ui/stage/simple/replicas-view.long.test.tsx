@@ -86,6 +86,8 @@ test('a message that only the killed leader had is sent again, and its first try
   await until('[data-host=b3] .record.mine', 'resent');
   expect(texts('.message-trace .done span')[0]).toBe('Sent again');
   await send(...linksOfBroker1('healLink'), { type: 'start', machine: 'b1' });
+  await until('[data-host=b1] .role', 'Follower');
+  expect(texts('[data-state=diverged] .record.mine:has(> rect[fill=transparent])').join()).toContain('first try');
   await until('.removed-row', `${offset} truncated`);
   await until('[data-host=b1] .record.mine', 'resent');
   expect(texts('.removed-row')).toEqual([]);

@@ -15,7 +15,8 @@ interface RecordLabelProps {
   /** Undefined while the contents are not known. */
   readonly record: TankRecord | undefined;
   readonly ink: string;
-  readonly isDead: boolean;
+  /** Leaves the user's message unfilled, so that a dead or diverged block shows through. */
+  readonly isOutlined: boolean;
   readonly width: number;
   readonly rowHeight: number;
 }
@@ -31,20 +32,20 @@ export const RecordLabel = memo(function RecordLabel({
   offset,
   record,
   ink,
-  isDead,
+  isOutlined,
   width,
   rowHeight,
 }: RecordLabelProps) {
   const { radius, ...box } = recordBox(offset, width, rowHeight);
   const isMine = record?.isMine === true;
-  const fill = !isMine ? ink : isDead ? 'var(--mine)' : 'var(--on-mine)';
+  const fill = !isMine ? ink : isOutlined ? 'var(--mine)' : 'var(--on-mine)';
   const middle = box.y + box.height / 2;
   return (
     <g data-offset={offset} className={isMine ? 'record mine' : 'record'}>
       <rect
         {...box}
         rx={radius}
-        fill={isMine && !isDead ? 'var(--mine)' : 'transparent'}
+        fill={isMine && !isOutlined ? 'var(--mine)' : 'transparent'}
         stroke={isMine ? 'var(--mine)' : 'none'}
       />
       {width < MIN_WIDTH_FOR_VALUES ? (
@@ -64,7 +65,7 @@ function OffsetAndValue({
   fill,
   width,
   rowHeight,
-}: Omit<RecordLabelProps, 'ink' | 'isDead'> & { readonly fill: string }) {
+}: Omit<RecordLabelProps, 'ink' | 'isOutlined'> & { readonly fill: string }) {
   const { messages } = useStrings().stage;
   const box = recordBox(offset, width, rowHeight);
   const size = rowHeight < LARGE_ROW_HEIGHT ? 10 : width < MIN_WIDTH_FOR_BODY_TEXT ? 11 : 13;

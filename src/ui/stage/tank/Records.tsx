@@ -41,7 +41,7 @@ export function Records({ replica, isDead, first, fold, contents, hasEpochs, ...
                   offset={offset}
                   record={byOffset.get(offset)}
                   ink={BLOCKS[run.state].ink}
-                  isDead={isDead}
+                  isOutlined={isDead || run.state === 'diverged'}
                   width={sizes.width}
                   rowHeight={sizes.rowHeight}
                 />
