@@ -8,8 +8,9 @@ import type { ReadingsWatch } from '../runtime/expressions/readings.ts';
 import { highWatermark } from './course/commits/high-watermark.ts';
 import { runOfLesson, scriptOfLesson } from './lesson-run.ts';
 import { lessonGuide, replyAt, textsAt } from '../app/lessons/lesson-guide.ts';
-import { expressionsOf, type OpenLesson } from './open-lesson.ts';
+import { currentPhase, expressionsOf, type OpenLesson } from './open-lesson.ts';
 import { replaceCues } from '../scenario/format/cue.ts';
+import { ownLesson } from './own-lesson.test-support.ts';
 
 const RUN = runOfLesson(
   highWatermark,
@@ -189,4 +190,22 @@ test.each([
   playground.session.play();
   expect(asked.at(-1)).toBe(expected.playback);
   expect(await playground.session.send({ type: 'killProcess', machine: 'b1' })).toMatchObject({ ok: expected.ok });
+});
+
+test('a lesson that plays a script takes the readings that arrive together with a view', () => {
+  const run = runOfLesson(
+    ownLesson,
+    1,
+    replaceCues(scriptOfLesson(ownLesson), () => 30_000),
+    [30e6, 31e6, 38e6],
+  );
+  const { playground, guide, open } = opened({ hasReadings: false });
+  guide.open(ownLesson, run);
+  const values = Object.fromEntries(expressionsOf(ownLesson).map((source) => [source, false]));
+  expect(currentPhase(open())).toBe('watching');
+  playground.store.setState(({ view }) => ({
+    view: { ...view, nowUs: run.openedUs },
+    readings: { values, commands: [], isPast: false, atUs: run.openedUs },
+  }));
+  expect(open().values).toEqual(values);
 });

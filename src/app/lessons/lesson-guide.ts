@@ -175,11 +175,13 @@ function followRun(playground: Playground, { store, change, current, next, again
       store.setState({ open: null });
       return;
     }
+    const earlier = store.getState().open;
+    if (earlier !== null && currentPhase(earlier) === 'before' && phase === 'playing' && before.phase !== 'playing')
+      return playedEarly(earlier);
+    if (earlier !== null && currentPhase(earlier) === 'watching' && view.nowUs !== before.view.nowUs)
+      followScript(playground, earlier, { current, change });
+    // A view and its readings arrive in one update.
     const { open } = store.getState();
-    if (open !== null && currentPhase(open) === 'before' && phase === 'playing' && before.phase !== 'playing')
-      return playedEarly(open);
-    if (open !== null && currentPhase(open) === 'watching' && view.nowUs !== before.view.nowUs)
-      return followScript(playground, open, { current, change });
     const hasNewReadings = readings !== null && readings !== before.readings;
     // Readings arrive only on change, but a move may depend on time alone.
     const isDue = open?.isShowing === true && view.nowUs !== before.view.nowUs;

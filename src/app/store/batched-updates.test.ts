@@ -11,9 +11,9 @@ test('the updates of a batch build on each other and notify once, and later ones
     setState({ chosenSpeed: 2 });
     setState(({ chosenSpeed }) => ({ arrivedUs: 10 * (chosenSpeed ?? 0) }));
   });
-  setState({ chosenSpeed: 3 });
+  setState({ chosenSpeed: 5 });
   expect(seen.mock.calls).toEqual([
     [2, 20],
-    [3, 20],
+    [5, 20],
   ]);
 });
