@@ -48,10 +48,10 @@ test("a replay right after a seek starts at the seek's target", () => {
   expect(shown.at(-1)).toEqual({ kind: 'moment', atUs: 5000 });
 });
 
-test('Play cancels a Next event whose step has not been found yet', async () => {
+test.each(['play', 'pause'] as const)('%s cancels a Next event whose step has not been found yet', async (call) => {
   const { time, posted } = afterSeeks();
   time.calls.playToNextStep();
-  time.calls.play();
+  time.calls[call]();
   await Promise.resolve();
-  expect(posted.map(({ type }) => type)).toEqual(['pause', 'play']);
+  expect(posted.map(({ type }) => type)).toEqual(['pause', call]);
 });

@@ -58,7 +58,10 @@ export function liveTime({ post, showTime, wake, presentUs, findNextStep, listen
   };
   const stepToNextEvent: TimeTravel['stepToNextEvent'] = (of) =>
     isLive() ? post({ type: 'stepToNextEvent', of }) : timeTravel.step('nextEvent', of);
-  const pause = (): void => (isLive() ? post({ type: 'pause' }) : timeTravel.stay());
+  const pause = (): void => {
+    search = null;
+    return isLive() ? post({ type: 'pause' }) : timeTravel.stay();
+  };
   const playTo = (atUs: InstantUs | null): void => {
     if (atUs === null) stepToNextEvent(ANY_EVENT);
     else if (isLive()) post({ type: 'playTo', atUs });
@@ -107,8 +110,14 @@ export function liveTime({ post, showTime, wake, presentUs, findNextStep, listen
       reach: (atUs) => timeTravel.reach(atUs),
       stepToPreviousEvent: (of) => timeTravel.step('previousEvent', of),
       stepToNextEvent,
-      returnToLive: () => timeTravel.returnToLive(true),
-      replayHistory: () => timeTravel.replayHistory(pastUs()),
+      returnToLive: () => {
+        search = null;
+        timeTravel.returnToLive(true);
+      },
+      replayHistory: () => {
+        search = null;
+        timeTravel.replayHistory(pastUs());
+      },
       forkUs,
       openBranch: (id) => travel({ type: 'openBranch', id }),
       renameBranch: (id, name) => post({ type: 'renameBranch', id, name }),

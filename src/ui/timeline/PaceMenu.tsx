@@ -19,7 +19,11 @@ export function PaceMenu() {
     isChosen: !isAuto && speed === current,
     press: () => session.setSpeed(speed),
   }));
-  const auto = { text: story.pace.autoHint, isChosen: isAuto, press: () => store.setState({ chosenSpeed: null }) };
+  const auto = {
+    text: story.pace.autoHint,
+    isChosen: isAuto,
+    press: () => store.setState({ chosenSpeed: null, offersAutoPace: true }),
+  };
   return (
     <ActionMenu className="btn timing-menu" label={text} opens="up" actions={[auto, ...speeds]}>
       <Icon name="clock" size={14} />
