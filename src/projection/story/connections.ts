@@ -23,3 +23,19 @@ export function heldPacketsSince({ runners, nowUs }: World, sinceUs: InstantUs):
     .flatMap(({ link }) => link.held)
     .filter(({ sentUs }) => sinceUs <= sentUs && sentUs < nowUs);
 }
+
+/** Returns whether the response to a request is held by a cut link, or has been released and has yet to arrive. */
+export function hasUndeliveredResponse(world: World, request: Packet): boolean {
+  const { from, to, toSocket, message: asked } = request;
+  const released = (world.runners[from]?.heap.items ?? []).flatMap(({ input }) =>
+    input.type === 'packet' ? input.packet : [],
+  );
+  return [...heldPacketsSince(world, 0), ...released].some(
+    ({ message, ...packet }) =>
+      packet.from === to &&
+      packet.fromSocket === toSocket &&
+      message?.kind === 'response' &&
+      asked?.kind === 'request' &&
+      message.correlationId === asked.correlationId,
+  );
+}

@@ -1,6 +1,6 @@
 import { defaultLink } from '../../engine/machine/network.ts';
 import type { World } from '../../engine/world/world-state.ts';
-import { heldPacketsSince, isHeldByServer } from './connections.ts';
+import { hasUndeliveredResponse, heldPacketsSince, isHeldByServer } from './connections.ts';
 import { describePacket } from './describe-packet.ts';
 import { isDrawnWhenLost, messageOf, type StoryBuilder, type TrackedMessage } from './story-builder.ts';
 import type { StoryMessage, StoryView, StoryWatch } from './story-view.ts';
@@ -53,7 +53,9 @@ function currentMessage(
   const { described, part, prominence, lostUs, isOpen } = tracked;
   if (nowUs <= described.packet.arrivesUs) return prominence === 'hidden' ? null : messageOf(tracked);
   if (lostUs !== null)
-    return isDrawnWhenLost(tracked) && nowUs < lostUs + lostForUs ? messageOf(tracked, 'lost') : null;
+    return isDrawnWhenLost(tracked) && nowUs < lostUs + lostForUs && !hasUndeliveredResponse(world, described.packet)
+      ? messageOf(tracked, 'lost')
+      : null;
   const isSeated = prominence !== 'hidden' || part.content.kind === 'fetchMetadata';
   if (!isOpen || !isSeated || !isHeldByServer(world, described.packet)) return null;
   const isAwaited = builder.follower?.awaits(described.client, part.key, part.content) === true;

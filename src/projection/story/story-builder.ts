@@ -72,7 +72,10 @@ export class StoryBuilder {
     const { isResponse, exchange, parts } = described;
     if (!isResponse || exchange === null) return parts.map((part) => [part, null]);
     return this.messages
-      .filter((one) => one.isOpen && one.described.exchange === exchange)
+      .filter(
+        (one) =>
+          (one.isOpen || one.lostUs !== null) && !one.described.isResponse && one.described.exchange === exchange,
+      )
       .flatMap((request) => {
         const { key, content } = request.part;
         const own = parts.filter((part) => part.content.link === content.link && (key === null || part.key === key));
@@ -117,7 +120,8 @@ export class StoryBuilder {
     const { packet, sentUs, isResponse, exchange } = described;
     const isDoomed = this.off.has(packet.to) || this.closed.has(`${packet.to} ${packet.toSocket}`);
     for (const [part, request] of this.partsOf(described)) {
-      if (request !== null) request.isOpen = false;
+      // A cut link can release a response after its server has died. The request was then answered, and not lost.
+      if (request !== null) Object.assign(request, { isOpen: false, lostUs: null });
       const { content } = part;
       const isOpen = !isResponse && exchange !== null && !(content.kind === 'produce' && content.acks === 0);
       const tracked = { ...this.classify(described, part, request, isDoomed), described, isOpen, lostUs: null };

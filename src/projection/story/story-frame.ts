@@ -16,7 +16,10 @@ const LEAD_US = 10_000_000;
 /** A sent record is followed through an action that comes this soon after it. */
 const FOLLOW_US = 20_000_000;
 const CLICK_US = 2_000_000;
-/** A served cluster has a command for each request of a real client. */
+/**
+ * A served cluster has a command for each request of a real client. Its story ends after this many, because deriving a
+ * story can replay all of them on the thread that serves the clients.
+ */
 const MAX_SEARCHED = 1000;
 
 /** A record that a `produce` command gave to a producer. */

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { partitionsVisitOf, shareVisitOf, visitOf, zonesVisitOf } from './learner.ts';
 import { failureReport } from './shrink-visit.ts';
 
-test.each([...Array.from({ length: 30 }, (_, i) => 1 + i), 181, 451, 802, 938, 1160])(
+test.each([...Array.from({ length: 30 }, (_, i) => 1 + i), 181, 451, 802, 938, 1069, 1160])(
   'the page shows and says only what is true to learner %i',
   async (seed) => {
     expect(await failureReport(visitOf(seed))).toBeNull();
