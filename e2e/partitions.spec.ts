@@ -44,7 +44,7 @@ test('a key stays in one lane, and the records of a killed consumer are processe
   await button(page, 'Kill consumer-3').click();
   await expect(region('Partition 2').locator('.lane-badge')).toHaveText(['×2', '×2']);
   await expect(region('Coordinator of billing')).toContainText(/consumer-4’s session|3 sessions/);
-  await expect(region('consumer-3')).toContainText('Processed 0–1, but did not commit.');
+  await expect(region('consumer-3')).toContainText('Processed offsets 0–1, no commit.');
   await pause(page);
 
   await runPaletteAction(page, 'Save as a file');

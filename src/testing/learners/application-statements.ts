@@ -254,7 +254,7 @@ export const TOPIC_CARD_STATEMENTS: Readonly<Record<string, readonly Statement<C
       ({ oracle, name }) => membersAre(oracle, (all) => all.every(({ clientId }) => clientId !== name)),
     ],
     [
-      /Processed ([\d–]+), but did not commit/g,
+      /Processed offsets? ([\d–]+), no commit/g,
       ({ oracle, name }, offsets) =>
         oracle.isDown(name) && numbersIn(offsets).every((offset) => hasProcessed(oracle, name, offset)),
     ],

@@ -151,7 +151,7 @@ export const partitionsEn = {
       missing: 'Down, but still a member of the group',
       removed: 'No longer a member, and unaware of it',
     },
-    uncommitted: (range: string) => `Processed ${range}, but did not commit.`,
+    uncommitted: (range: string) => `Processed ${range.includes('–') ? 'offsets' : 'offset'} ${range}, no commit.`,
     uncommittedRecords: 'Did not commit all that it processed.',
     blocked: (partition: number, offset: number, attempts: number) =>
       `Offset ${offset} of partition ${partition} failed ${attempts === 1 ? 'once' : `${attempts} times`}.`,

@@ -25,6 +25,8 @@ const TRANSACTION_APIS = new Set(['InitProducerId', 'AddPartitionsToTxn', 'AddOf
 /** The distance of a link from the cards that it passes. */
 const MARGIN = 12;
 const TURN_SPACING = 14;
+/** With more Fetch links than this, those of one client share their turn. */
+const MAX_SEPARATE_FETCHES = 4;
 
 function middleY({ y, height }: Rect): number {
   return y + height / 2;
@@ -57,9 +59,10 @@ function clientY({ kind, key, client }: TopicLink, card: Rect, ends: Ends): numb
   return bottomOf(card) - Math.min(card.height / 2, { produce: 40, group: 24, transaction: 10 }[kind]);
 }
 
-/** Routes the links through the gutters. Each kind of link of each client turns at a place of its own. */
+/** Routes the links through the gutters. Each link turns at a place of its own. */
 export function routeLinks(links: readonly TopicLink[], ends: Ends, isNarrow: boolean): readonly RoutedLink[] {
-  const turnOf = ({ kind, from }: TopicLink): string => `${kind} ${from}`;
+  const isFew = links.filter(({ kind }) => kind === 'fetch').length <= MAX_SEPARATE_FETCHES;
+  const turnOf = ({ kind, from, key }: TopicLink): string => `${kind} ${from} ${isFew ? key : ''}`;
   const turns = [...new Set(links.filter(({ from, kind }) => from !== 'producer' && kind !== 'marker').map(turnOf))];
   // Links to lanes turn nearer to the lanes than links to coordinators, which avoids most crossings.
   turns.sort((a, b) => Number(b.startsWith('fetch')) - Number(a.startsWith('fetch')));

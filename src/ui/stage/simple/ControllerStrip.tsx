@@ -100,8 +100,7 @@ function Session({ card, layout }: { readonly card: SimpleCard; readonly layout:
   const secondsLeft = usePlayground(({ view }) =>
     status !== 'silent' || session === undefined
       ? null
-      : // ZooKeeper rounds a deadline up to its next tick, which can make it later than the timeout.
-        clamp(Math.ceil((session.atUs - view.nowUs) / SECOND_US), 0, Math.ceil(session.timeoutMs / 1000)),
+      : Math.max(0, Math.ceil((session.atUs - view.nowUs) / SECOND_US)),
   );
   if (status === null || brokerId === undefined) return null;
   const { strip } = stage.simple;
@@ -124,7 +123,10 @@ function Session({ card, layout }: { readonly card: SimpleCard; readonly layout:
         <span role="timer">{texts.expiresIn(secondsLeft)}</span>
       )}
       {controller === null || isTrouble ? null : (
-        <span className={`controller-tag ${controller}`}>
+        <span
+          className={`controller-tag ${controller}`}
+          style={isNarrow ? undefined : { top: bottomOf(card) - layout.strip.y - 5 }}
+        >
           <Icon name="hexagon" size={11} />
           <span>{stage.chips.controller}</span>
         </span>
