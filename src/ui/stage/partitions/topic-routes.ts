@@ -61,8 +61,9 @@ function clientY({ kind, key, client }: TopicLink, card: Rect, ends: Ends): numb
 
 /** Routes the links through the gutters. Each link turns at a place of its own. */
 export function routeLinks(links: readonly TopicLink[], ends: Ends, isNarrow: boolean): readonly RoutedLink[] {
-  const isFew = links.filter(({ kind }) => kind === 'fetch').length <= MAX_SEPARATE_FETCHES;
-  const turnOf = ({ kind, from, key }: TopicLink): string => `${kind} ${from} ${isFew ? key : ''}`;
+  const fetches = links.filter(({ kind, line }) => kind === 'fetch' && line !== 'none');
+  const separate = fetches.length <= MAX_SEPARATE_FETCHES ? fetches : [];
+  const turnOf = (link: TopicLink): string => `${link.kind} ${link.from} ${separate.includes(link) ? link.key : ''}`;
   const turns = [...new Set(links.filter(({ from, kind }) => from !== 'producer' && kind !== 'marker').map(turnOf))];
   // Links to lanes turn nearer to the lanes than links to coordinators, which avoids most crossings.
   turns.sort((a, b) => Number(b.startsWith('fetch')) - Number(a.startsWith('fetch')));
