@@ -14,13 +14,16 @@ test('throttles views while the stage uses the dense layout', () => {
   expect(pauses).toEqual([80, 0]);
 });
 
-test('requests in-flight messages in the dense layout only while a panel lists them', () => {
+test('requests in-flight messages in Simple and in the dense layout only while a panel lists them', () => {
   const asked: string[] = [];
   const session = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
   const playground = startPlayground(
     { ...session, watchMessages: (which) => asked.push(which) },
     { language: 'en', theme: 'dark' },
   );
+  expect(asked.splice(0)).toEqual(['ofAdmins']);
+  setUiState(playground.store, { level: 'detailed' });
+  expect(asked.splice(0)).toEqual(['all']);
   setUiState(playground.store, { isDense: true });
   const closePanel = playground.watchMessages();
   closePanel();
