@@ -182,7 +182,7 @@ export class RunPublisher implements HistoryObserver {
       this.panels.show(shown.world());
       this.story.show(shown);
       const view = shown.project();
-      this.tell(shown, view);
+      this.publishView(shown, view);
       this.read(shown, view);
       this.publishComparedBranch();
     } finally {
@@ -191,7 +191,7 @@ export class RunPublisher implements HistoryObserver {
     }
   }
 
-  private tell({ recorded }: BranchView, view: View): void {
+  private publishView({ recorded }: BranchView, view: View): void {
     const delta = this.differ.next(this.messages === 'all' ? view : withAdminMessagesOnly(view));
     this.post({ type: 'delta', delta, sent: recorded.sentCounts.takeDelta() });
   }
