@@ -16,7 +16,7 @@ import type { GroupView } from './groups-view.ts';
 import type { Patch } from './patch.ts';
 import type { ClusterImage, TopicImage, PartitionImage } from '../engine/metadata/cluster-image.ts';
 import type { Servers } from '../engine/metadata/hosts.ts';
-import type { ClusterMode } from '../engine/world/scenario.ts';
+import type { NodeNames, ClusterMode } from '../engine/world/scenario.ts';
 import type { GroupProcessingView } from './processing-view.ts';
 import type { CrossZoneTraffic, ZoneChanged, ZoneView } from './zones-view.ts';
 import type { ShareGroupView } from './share-groups-view.ts';
@@ -94,6 +94,8 @@ export interface RunView {
   readonly seed: number;
   /** The identities of the brokers and control-plane servers. */
   readonly servers: Servers;
+  /** The names that the nodes had in the imported files. */
+  readonly nodeNames?: readonly NodeNames[];
   /** The lesson text by language, or empty strings if there is none. Blank lines separate paragraphs. */
   readonly text: LocalizedText;
 }

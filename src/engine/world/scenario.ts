@@ -25,6 +25,14 @@ export interface Scenario {
   readonly openMs?: number;
   /** The settings that an import chose because its input did not state them. Verdicts name them as assumptions. */
   readonly assumed?: readonly AssumedSetting[];
+  /** The names that the nodes had in the imported files. The terminal accepts them. */
+  readonly nodeNames?: readonly NodeNames[];
+}
+
+export interface NodeNames {
+  readonly machine: string;
+  /** The name of its Compose service or its pod, followed by its container name and host name. */
+  readonly names: readonly string[];
 }
 
 export type AssumedSetting = 'acks' | 'replication.factor' | 'min.insync.replicas' | 'offsets.topic.replication.factor';

@@ -12,6 +12,8 @@ const MAX_NESTING = 4;
 /** A Compose service after `extends`, override files and variables have been applied. */
 export interface Service {
   readonly name: string;
+  /** Its name, followed by its `container_name` and `hostname`. */
+  readonly names: readonly string[];
   /** The line at which its file starts. */
   readonly line: number;
   readonly image: string;
@@ -93,6 +95,7 @@ export function servicesOf(
     ]);
     return {
       name,
+      names: [name, expand(each('container_name').at(-1)), expand(each('hostname').at(-1))],
       line,
       image: expand(each('image').at(-1)),
       replicas: parseNodeCount(

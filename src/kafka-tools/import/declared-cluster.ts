@@ -15,7 +15,7 @@ export interface DeclaredCluster {
   readonly nodes: DeclaredNode[];
   voters?: readonly number[];
   isDynamicQuorum?: boolean;
-  readonly zookeepers: { readonly rack?: string }[];
+  readonly zookeepers: { readonly rack?: string; readonly names?: readonly string[] }[];
   /** The dynamic configs of all brokers, which override their static ones. */
   readonly clusterConfigs: Record<string, string>;
   /** The settings that name no node or client, and so apply to all of their kind. */
@@ -36,6 +36,8 @@ export interface DeclaredNode {
   /** Its properties, which include its roles and rack. */
   readonly configs: ConfigTexts;
   readonly dynamicConfigs?: ConfigTexts;
+  /** The name of its service or pod, followed by its other names. */
+  readonly names?: readonly string[];
 }
 
 export interface DeclaredTopic {

@@ -50,7 +50,10 @@ export function controlPlaneOf(
       controllers.map(({ nodeId }) => nodeId),
     ),
   );
-  return { controllers, ...(isDynamicQuorum ? { dynamicQuorum: true } : {}) };
+  return {
+    controllers: controllers.map(({ names: _, ...spec }) => spec),
+    ...(isDynamicQuorum ? { dynamicQuorum: true } : {}),
+  };
 }
 
 /** Returns at most `size` servers, from each rack in turn. */

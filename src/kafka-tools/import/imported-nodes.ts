@@ -20,10 +20,11 @@ export interface Nodes {
     readonly brokerId: number;
     readonly rack?: string;
     readonly dynamicConfigs?: ConfigTexts;
+    readonly names?: readonly string[] | undefined;
   }[];
   /** This and `zookeepers` are empty if the input does not name them. */
-  readonly controllers: readonly ControllerSpec[];
-  readonly zookeepers: readonly { readonly rack?: string }[];
+  readonly controllers: readonly (ControllerSpec & { readonly names?: readonly string[] | undefined })[];
+  readonly zookeepers: readonly { readonly rack?: string; readonly names?: readonly string[] }[];
   readonly isDynamicQuorum: boolean;
   /** The unchecked configs of all brokers. */
   readonly configs: ConfigTexts;
@@ -74,6 +75,7 @@ export function nodesOf(described: DescribedCluster, note: AddNote): Nodes {
   const observers = isDynamicQuorum ? withRole('controller').filter((id) => !voters.has(id)) : [];
   const controllers = [...voters, ...observers].map((nodeId) => ({
     nodeId,
+    names: nodes.get(nodeId)?.names,
     ...(voters.has(nodeId) ? {} : { observer: true }),
     ...(brokerIds.has(nodeId) ? {} : rackOf(nodes.get(nodeId), note)),
   }));
@@ -114,6 +116,7 @@ function mergedNodes(described: DescribedCluster, note: AddNote): ReadonlyMap<nu
     }
     const before = merged.get(id);
     merged.set(id, {
+      ...before,
       ...node,
       configs: { ...before?.configs, ...node.configs },
       dynamicConfigs: { ...before?.dynamicConfigs, ...node.dynamicConfigs },
@@ -182,6 +185,7 @@ function brokersWithRacks(
     .toSorted((a, b) => a - b)
     .map((brokerId) => ({
       brokerId,
+      names: nodes.get(brokerId)?.names,
       ...rackOf(nodes.get(brokerId), note),
       dynamicConfigs: nodes.get(brokerId)?.dynamicConfigs ?? {},
     }));

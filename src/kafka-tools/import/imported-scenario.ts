@@ -1,7 +1,7 @@
 import type { ConfigTexts } from '../../engine/configs/config-def.ts';
 import { distinctBy } from '../../engine/kernel/duplicates.ts';
 import { releaseOfMode } from '../../engine/world/scenario-features.ts';
-import type { AssumedSetting, ClusterSpec, Scenario, TimedCommand } from '../../engine/world/scenario.ts';
+import type { AssumedSetting, ClusterSpec, NodeNames, Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { controllerFirst, EPOCH_MS } from '../../scenario/format/building-blocks.ts';
 import { parseScenario } from '../../scenario/format/parse-scenario.ts';
 import { NOTES } from './config-notes.ts';
@@ -11,6 +11,7 @@ import { kindOfNote, NOTE_KINDS, noteSome, type AddNote, type ImportNote } from 
 import { clientsFor, MAX_PRODUCERS } from './imported-clients.ts';
 import { importedConfigs, INTERNAL_TOPIC_CONFIGS, type ConfigContext } from './imported-configs.ts';
 import { controlPlaneOf } from './imported-control-plane.ts';
+import { nodeNamesOf } from './imported-names.ts';
 import { nodesOf, type Nodes } from './imported-nodes.ts';
 import { allTopics, topicsFor, withDefaultSize, withImpliedMinIsr } from './imported-topics.ts';
 import { inferFailures, type InferredFailures, type Row, rowsOf } from './infer-failures.ts';
@@ -93,6 +94,7 @@ export function importCluster(described: DescribedCluster, options: { readonly w
     notes,
     assumed: [...new Set(assumptions.map(([name]) => name)), ...lowered],
     openAtMs: settledMs,
+    nodeNames: nodeNamesOf(nodes, controlPlane),
   });
 }
 
@@ -167,6 +169,7 @@ function buildScenario(parts: {
   readonly notes: readonly ImportNote[];
   readonly assumed: readonly AssumedSetting[];
   readonly openAtMs: number;
+  readonly nodeNames: readonly NodeNames[];
 }): ImportResult {
   const { spec, commands, assumed, openAtMs } = parts;
   const distinct = distinctBy(parts.notes, (note) => noteStrings(note).en);
@@ -188,6 +191,7 @@ function buildScenario(parts: {
     claims: [],
     untilMs: openAtMs + 60_000,
     openMs: openAtMs,
+    ...(parts.nodeNames.length === 0 ? {} : { nodeNames: parts.nodeNames }),
     ...(assumed.length === 0 ? {} : { assumed }),
   });
   return parsed.ok

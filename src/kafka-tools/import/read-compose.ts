@@ -44,7 +44,7 @@ export function readCompose(
     ].includes(true);
     if (own.includes(service)) readServer(service, unstated, declared);
     else if (isZooKeeper(service) && (own.length === servers.length || quorum.has(name)))
-      declared.zookeepers.push(rackField(labels[LABELS.zone]));
+      declared.zookeepers.push({ ...rackField(labels[LABELS.zone]), names: service.names });
     else if (!isClient && !servers.includes(service)) ignored.push(name);
   }
   if (ignored.length > 0) declared.notes.push(NOTES.services(ignored));
@@ -63,7 +63,7 @@ function readServer(service: Service, unstated: readonly string[], declared: Dec
   const implied = SAMPLE_BASED_IMAGE.test(image) && stated['process.roles'] !== 'controller' ? unstated : [];
   declared.notes.push(...missing, ...(implied.length === 0 ? [] : [NOTES.imageDefaults(implied)]));
   const configs = { ...Object.fromEntries(implied.map((config) => [config, '1'])), ...stated };
-  for (let i = 0; i < replicas; i++) declared.nodes.push({ id, isListed: true, configs });
+  for (let i = 0; i < replicas; i++) declared.nodes.push({ id, isListed: true, configs, names: service.names });
   const [voters = ''] = [
     ...optionValues(commands.flat(), 'initial-controllers'),
     environment['KAFKA_INITIAL_CONTROLLERS'],

@@ -51,7 +51,9 @@ function readNodes(kafka: YamlDocument | undefined, pools: readonly YamlDocument
     declared.notes.push(NOTES.zonesAssumed());
     return zones[index % zones.length] ?? '';
   };
-  for (let i = 0; i < zookeeperCount; i++) declared.zookeepers.push(rackField(assumedZone(i)));
+  const [cluster] = [kafka ?? [], pools].flat().map(clusterOf);
+  for (let i = 0; i < zookeeperCount; i++)
+    declared.zookeepers.push({ ...rackField(assumedZone(i)), names: [`${cluster}-zookeeper-${i}`] });
   const taken = new Set(pools.flatMap(({ value }) => assignedIds(value)));
   const placed = { broker: 0, controller: 0 };
   let nextId = 0;
@@ -74,8 +76,10 @@ function readNodes(kafka: YamlDocument | undefined, pools: readonly YamlDocument
       while (taken.has(nextId)) nextId++;
       const rack =
         pinned[i % pinned.length] ?? assumedZone(placed[roles.includes('broker') ? 'broker' : 'controller']++);
+      const id = ids[i] ?? nextId++;
       declared.nodes.push({
-        id: ids[i] ?? nextId++,
+        id,
+        names: [`${cluster}-${nameOf(pool) || 'kafka'}-${id}`],
         isListed: true,
         configs: { 'process.roles': roles, 'broker.rack': rack, 'log.dirs': dirs },
       });

@@ -170,6 +170,7 @@ function runOf(world: World, cluster: Pick<View, 'topics' | 'partitions' | 'conf
     },
     seed: world.seed,
     servers: serversOf(world),
+    ...(scenario.nodeNames === undefined ? {} : { nodeNames: scenario.nodeNames }),
     text: scenario.text ?? inOneLanguage(''),
   };
 }

@@ -191,6 +191,8 @@ const captionsParser: Parser<readonly Caption[]> = refine(
   },
 );
 
+const nodeNames = object({ machine: text({ min: 1, max: 60 }), names: list(text({ min: 1, max: 253 }), 10) });
+
 /** A new format gets the next number, and every older format stays readable. */
 const format: Parser<1> = v.literal(1, ({ input }) =>
   typeof input === 'number' && Number.isInteger(input) && input > 1
@@ -215,6 +217,7 @@ export const scenarioParser: Parser<Scenario> = refine(
     claims: list(claimParser, 1000),
     untilMs: instantMs,
     openMs: optional(instantMs),
+    nodeNames: optional(list(nodeNames, MAX_MACHINES + MAX_CONTROLLERS)),
     assumed: optional(
       list(oneOf('acks', 'replication.factor', 'min.insync.replicas', 'offsets.topic.replication.factor'), 4),
     ),
