@@ -203,6 +203,7 @@ const EVENT_CLASSES: Readonly<Record<DisplayEvent['type'], EventClass>> = {
   GroupLeft: ['groups', 'line', 0, 'listed'],
   PositionsCommitted: ['groups', 'quiet', 0],
   CommitFailed: ['groups', 'line', 0, 'listed'],
+  ClientStartFailed: ['clients', 'headline', 0, 'stop'],
   ConsumerFailed: ['clients', 'headline', 0, 'stop'],
   RecordProcessed: ['clients', 'quiet', 0],
   ProcessingFailed: ['clients', 'line', 0, 'listed'],

@@ -425,6 +425,7 @@ const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<Tr
   GroupLeft: { ...byMember, reason: 'text' },
   PositionsCommitted: { ...byMember, when: commitTimes, offsets: 'structure' },
   CommitFailed: { ...byMember, error: 'text' },
+  ClientStartFailed: { client: 'text', error: 'text', message: 'text' },
   ConsumerFailed: { ...byMember, error: 'text', message: 'text' },
   RecordProcessed: { ...byClient, commit: commitTimes, offset: 'number', value: 'text' },
   ProcessingFailed: { ...byClient, offset: 'number', value: 'text' },

@@ -141,6 +141,8 @@ export type ClientTrace =
       readonly recordCount: number;
       readonly sentCrc: number;
     }
+  /** The constructor of a producer or consumer rejected its configs, and the process exited. */
+  | ({ readonly type: 'ClientStartFailed'; readonly client: string } & ClientStartError)
   /** The application replaced its producer to change its configs. */
   | {
       readonly type: 'ProducerReplaced';
@@ -257,6 +259,12 @@ export type ClientTrace =
       readonly error: string;
       readonly message: string;
     };
+
+/** The name and message of the exception that a Java client's constructor throws, or of its cause if it is wrapped. */
+export interface ClientStartError {
+  readonly error: string;
+  readonly message: string;
+}
 
 /** Why a consumer's position was set. `seek` names an offset, and `seekToBound` the earliest or latest one. */
 export type PositionCause = 'committedOffset' | 'autoOffsetReset' | 'seek' | 'seekToBound' | 'truncation';

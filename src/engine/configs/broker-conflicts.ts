@@ -9,6 +9,8 @@ import type { Release } from '../kernel/release.ts';
 export interface ConfigError {
   readonly name: string;
   readonly reason: string;
+  /** The exception that Kafka throws, if it is not a ConfigException. */
+  readonly exception?: string;
 }
 
 const MEGABYTE = 1_048_576;

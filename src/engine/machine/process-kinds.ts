@@ -9,7 +9,7 @@ import type { AdminCommand } from '../client/admin/admin-calls.ts';
 import type { ConsumerCommand } from '../client/consumer/commands.ts';
 import type { ConsumerConfig, ConsumerState } from '../client/consumer/consumer-client.ts';
 import type { ProducerCommand, ProducerConfig, ProducerState } from '../client/producer/producer-client.ts';
-import type { ClientTrace } from '../client/trace.ts';
+import type { ClientStartError, ClientTrace } from '../client/trace.ts';
 import type { KafkaServerConfig, KafkaServerState } from '../process/kafka-server.ts';
 import type { WireMessage } from '../protocol/wire.ts';
 import type { ZooKeeperServerConfig, ZooKeeperState } from '../control-plane/zookeeper/ensemble/server.ts';
@@ -28,12 +28,22 @@ export type ProcessSpec =
   | { readonly kind: 'zooKeeper'; readonly config: ZooKeeperServerConfig }
   | { readonly kind: 'kafka'; readonly config: KafkaServerConfig }
   | { readonly kind: 'kraft'; readonly config: KRaftServerConfig }
+  | ClientProgram
+  | { readonly kind: 'admin'; readonly config: AdminConfig }
+  | { readonly kind: 'external'; readonly config: ExternalConfig };
+
+/** The program of a simulated client. With a `startError`, its process exits as soon as it starts. */
+export type ClientProgram = { readonly startError?: ClientStartError } & (
   | { readonly kind: 'producer'; readonly config: ProducerConfig }
   | { readonly kind: 'consumer'; readonly config: ConsumerConfig }
   | { readonly kind: 'processor'; readonly config: ProcessorConfig }
   | { readonly kind: 'shareConsumer'; readonly config: ShareConsumerConfig }
-  | { readonly kind: 'admin'; readonly config: AdminConfig }
-  | { readonly kind: 'external'; readonly config: ExternalConfig };
+);
+
+/** Returns the exception that stops a client's program from starting, or null if it starts. */
+export function startErrorOf(program: ProcessSpec | null): ClientStartError | null {
+  return program !== null && 'startError' in program ? (program.startError ?? null) : null;
+}
 
 export type ProcessState =
   | { readonly kind: 'zooKeeper'; readonly state: ZooKeeperState }

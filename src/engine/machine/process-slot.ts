@@ -12,7 +12,7 @@ import { isFailure } from './exit-code.ts';
 import { foldEffect, foldSystemInput } from './fold-trace.ts';
 import { cancelTimer, setTimer, takeHeldTimer } from './timers.ts';
 import { removeSocket, sendOnSocket } from './network.ts';
-import type { ProcessCommandInput, ProcessStep, ProcessTrace } from './process-kinds.ts';
+import { startErrorOf, type ProcessCommandInput, type ProcessStep, type ProcessTrace } from './process-kinds.ts';
 
 type ProcessInput = SystemInput<WireMessage, ProcessCommandInput>;
 type ProcessEffect = SystemEffect<WireMessage, ProcessTrace>;
@@ -60,11 +60,19 @@ export function startProcess(draft: Draft, restartsLeft: number): void {
 export function onProcessReady(draft: Draft, incarnation: number): void {
   const { process } = draft.state;
   if (process.status !== 'starting' || process.incarnation !== incarnation) return;
+  const { spec, programs } = draft.environment;
+  const program = draft.state.program ?? spec.process;
+  const startError = startErrorOf(program);
+  if (startError !== null) {
+    // The same configs would fail again, so the supervisor does not restart the client.
+    process.restartsLeft = 0;
+    trace(draft, { type: 'ClientStartFailed', client: spec.host, ...startError });
+    return exitProcess(draft, { code: 1, reason: `${startError.error}: ${startError.message}` });
+  }
   setStatus(draft, 'running');
   trace(draft, { type: 'ProcessStarted', incarnation });
-  const { spec, programs } = draft.environment;
   const start = { files: draft.state.disk.cache, incarnation, host: spec.host };
-  const step = programs.initProcess(draft.state.program ?? spec.process, start, processContext(draft));
+  const step = programs.initProcess(program, start, processContext(draft));
   finishStep(draft, step);
 }
 

@@ -1,3 +1,4 @@
+import type { ConfigError } from '../configs/broker-conflicts.ts';
 import type { ConfigTexts } from '../configs/config-def.ts';
 import { validateProgramConfigs } from './validate-config.ts';
 import type { Release } from '../kernel/release.ts';
@@ -26,7 +27,11 @@ export function validateAlteredConfigs(
   altered: ConfigTexts,
   profile: ConfigTexts,
   release: Release,
-): string | null {
-  const explicit = Object.fromEntries(Object.entries(altered).filter(([name, value]) => profile[name] !== value));
-  return validateProgramConfigs(program, explicit, profile, release)?.reason ?? null;
+): ConfigError | null {
+  return validateProgramConfigs(program, statedConfigs(altered, profile), profile, release);
+}
+
+/** Returns the configs of a client that do not come from the timing profile. */
+export function statedConfigs(configs: ConfigTexts, profile: ConfigTexts): ConfigTexts {
+  return Object.fromEntries(Object.entries(configs).filter(([name, value]) => profile[name] !== value));
 }

@@ -1,5 +1,5 @@
 import type { ConfigTexts } from '../configs/config-def.ts';
-import type { ProcessSpec } from '../machine/process-kinds.ts';
+import type { ClientProgram, ProcessSpec } from '../machine/process-kinds.ts';
 import {
   consumerConfigOf,
   processorConfigOf,
@@ -26,7 +26,7 @@ interface ClientKind<Spec> {
   /** The field of a scenario's cluster that lists the clients of this kind. */
   readonly list: keyof ClusterSpec;
   kafkaClients(spec: Spec): readonly KafkaClientSpec[];
-  program(spec: Spec, context: ClientContext): ProcessSpec;
+  program(spec: Spec, context: ClientContext): ClientProgram;
 }
 
 /** Every kind of simulated client, keyed by the command that adds one. Machines are ranked in this order. */
@@ -85,7 +85,7 @@ export function kafkaClientsOf(client: ClientAddition): readonly KafkaClientSpec
   return kindOf(client).kafkaClients(client.config);
 }
 
-export function programOfClient(client: ClientAddition, context: ClientContext): ProcessSpec {
+export function programOfClient(client: ClientAddition, context: ClientContext): ClientProgram {
   return kindOf(client).program(client.config, context);
 }
 

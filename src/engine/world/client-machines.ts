@@ -1,12 +1,11 @@
 import { arrayGet } from '../kernel/persistent-array.ts';
 import type { MachineRank } from '../kernel/units.ts';
 import type { MachineCommand } from '../machine/contract.ts';
-import type { ProcessSpec } from '../machine/process-kinds.ts';
+import { startErrorOf, type ProcessSpec } from '../machine/process-kinds.ts';
 import { programOf, type Runner } from '../machine/runner.ts';
 import { processOfClient } from './cluster.ts';
-import { validateClientConfigs } from './validate-config.ts';
+import { NEEDS_KAFKA_4 } from './validate-config.ts';
 import { runnerOf, type World } from './world-state.ts';
-import { scenarioFeatures } from './scenario-features.ts';
 import { isClientProgram, type ClientAddition } from './client-kinds.ts';
 
 /**
@@ -29,7 +28,7 @@ export function checkAddition(world: World, command: ClientAddition): string | n
     command.rack !== world.topology.zones?.racks[runner.environment.spec.rank]
   )
     return `The name ${command.name} belongs to a machine outside zone ${command.rack}. Choose another name.`;
-  return validateClientConfigs(command, world.profile, scenarioFeatures(world.scenario).release)?.reason ?? null;
+  return command.type === 'addShareConsumer' && world.scenario.cluster.mode !== 'kraft' ? NEEDS_KAFKA_4 : null;
 }
 
 export function checkRemoval(world: World, client: string): string | null {
@@ -51,6 +50,16 @@ function pendingProgram({ heap }: Runner): ProcessSpec | null {
     if (last === null || sequence > last.sequence) last = { sequence, program: input.command.program };
   }
   return last?.program ?? null;
+}
+
+/**
+ * Returns the commands that install a client's altered program and restart the client if it is running. A client that
+ * could not start with its old configs tries again.
+ */
+export function restartWith(world: World, host: string, program: ProcessSpec): readonly MachineCommand[] {
+  const { power, process } = runnerOf(world, host)?.state ?? {};
+  const hasFailed = power === 'on' && process?.status === 'exited' && startErrorOf(programAt(world, host)) !== null;
+  return [{ type: 'install', program }, { type: hasFailed ? 'start' : 'restart' }];
 }
 
 export interface CommandFor {

@@ -14,6 +14,7 @@ import type { ConfigTexts } from '../configs/config-def.ts';
 import type { KRaftServerConfig } from '../process/kraft/kraft-state.ts';
 import { resolveLogDirs } from '../broker/contract/log-dirs.ts';
 import { addsClient, clientsOf, programOfClient, type ClientAddition } from './client-kinds.ts';
+import { validateClientConfigs, withStartError } from './validate-config.ts';
 
 /** The host of the admin client. */
 export const ADMIN_HOST = 'admin';
@@ -72,7 +73,10 @@ export function processOfClient(
   client: ClientAddition,
 ): ProcessSpec {
   const connection = { clientId: client.name, bootstrap: bootstrapOf(scenario), features: scenarioFeatures(scenario) };
-  return programOfClient(client, { connection, profile });
+  return withStartError(
+    programOfClient(client, { connection, profile }),
+    validateClientConfigs(client, profile, connection.features.release),
+  );
 }
 
 /**

@@ -3,7 +3,7 @@ import { mapGet } from '../kernel/persistent-map.ts';
 import type { MachineRank } from '../kernel/units.ts';
 import type { LinkSettings, MachineCommand, MachineEvent, ProcessStatus } from '../machine/contract.ts';
 import { defaultLink } from '../machine/network.ts';
-import { type ProcessState, consumerInProcess } from '../machine/process-kinds.ts';
+import { type ProcessSpec, type ProcessState, consumerInProcess, startErrorOf } from '../machine/process-kinds.ts';
 import type { Runner } from '../machine/runner.ts';
 import {
   type Command,
@@ -13,7 +13,7 @@ import {
   type CommandFor,
   type ConsumerCommand,
 } from './command.ts';
-import { ADMIN_HOST } from './cluster.ts';
+import { ADMIN_HOST, processOfClient } from './cluster.ts';
 import { checkDiskCommand, diskCommandOf } from './disk-commands.ts';
 import { checkAddition, checkRemoval, isRemoved, reuseMachine, programAt } from './client-machines.ts';
 import { validateConsumerAlteration, consumerAlteration, shareConsumerObstacle } from './consumer-commands.ts';
@@ -50,6 +50,26 @@ export function checkCommand(world: World, command: Command): string | null {
     [command.topic, command.broker, command.group].filter((name) => name !== undefined).length !== 1
     ? 'Specify one topic, broker or group.'
     : null;
+}
+
+/**
+ * Returns why a command that the user has just entered is not applied, or null. Unlike a command in a script, it must
+ * not leave a client with configs that stop it from starting, so that a form can show Kafka's error.
+ */
+export function checkEnteredCommand(world: World, command: Command): string | null {
+  return checkCommand(world, command) ?? startErrorOf(programAfter(world, command))?.message ?? null;
+}
+
+/** Returns the client program that a valid command installs, or null if it installs none. */
+function programAfter(world: World, command: Command): ProcessSpec | null {
+  if (addsClient(command)) return processOfClient(world, command);
+  const inputs =
+    command.type === 'alterProducer'
+      ? producerInputs(world, command, 0)
+      : command.type === 'alterConsumer'
+        ? consumerAlteration(world, command)
+        : [];
+  return inputs.find((input) => input.type === 'install')?.program ?? null;
 }
 
 function checkTopologyCommand(world: World, command: CommandFor<'topology'>): string | null {

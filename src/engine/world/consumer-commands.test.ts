@@ -6,6 +6,7 @@ import type { TraceRecord } from '../machine/contract.ts';
 import { programOf } from '../machine/runner.ts';
 import type { Command } from './command.ts';
 import { runnerOf } from './world-state.ts';
+import { checkEnteredCommand } from './commands.ts';
 
 const READER = {
   type: 'addConsumer',
@@ -34,11 +35,11 @@ describe('altering a consumer', () => {
     expect(runner.state.process.incarnation).toBe(2);
     expect(programOf(runner).config).toMatchObject({ commit: 'afterProcessing', group: 'readers' });
     expect(
-      issueCommandNow(player, {
+      checkEnteredCommand(player.world, {
         type: 'alterConsumer',
         client: 'consumer-2',
         configs: { 'heartbeat.interval.ms': '900000' },
-      })?.reason,
+      }),
     ).toMatch(/session timeout/);
     expect(issueCommandNow(player, { type: 'alterConsumer', client: 'nobody' })?.reason).toBe(
       'There is no consumer named nobody.',

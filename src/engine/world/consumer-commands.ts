@@ -1,28 +1,24 @@
 import type { ConsumerConfig } from '../client/consumer/state/consumer-state.ts';
+import type { ConfigError } from '../configs/broker-conflicts.ts';
 import type { MachineCommand } from '../machine/contract.ts';
-import { alteredConfigs, validateAlteredConfigs } from './altered-configs.ts';
-import { programAt } from './client-machines.ts';
+import { alteredConfigs, statedConfigs, validateAlteredConfigs } from './altered-configs.ts';
+import { programAt, restartWith } from './client-machines.ts';
 import type { ConsumerCommand } from './command.ts';
 import type { World } from './world-state.ts';
 import { scenarioFeatures } from './scenario-features.ts';
-import { consumerOfProgram, type ProcessSpec } from '../machine/process-kinds.ts';
+import { consumerOfProgram, type ClientProgram } from '../machine/process-kinds.ts';
 import type { ProcessorSpec } from '../client/processor/processor-state.ts';
-import { shareConsumerConflict } from './validate-config.ts';
+import { shareConsumerConflict, withStartError } from './validate-config.ts';
 
 type AlterConsumer = Extract<ConsumerCommand, { type: 'alterConsumer' }>;
 
-/** Returns the reason why the altered consumer would not start, or null. */
+/** Returns the reason why the consumer cannot be altered in this way, or null. */
 export function validateConsumerAlteration(world: World, command: AlterConsumer): string | null {
   const altered = alteredConsumer(world, command);
   if (altered === null) return `There is no consumer named ${command.client}.`;
   if (altered.isEmbedded === true && changesLoop(altered))
     return `${command.client} is a processor: it processes every record, and commits after its writes.`;
-  return validateAlteredConfigs(
-    'consumer',
-    altered.configs,
-    world.profile.consumerConfigs,
-    scenarioFeatures(world.scenario).release,
-  );
+  return null;
 }
 
 function changesLoop({ commit, failEvery, configs }: ConsumerConfig): boolean {
@@ -34,13 +30,26 @@ export function consumerAlteration(world: World, command: AlterConsumer): readon
   const config = alteredConsumer(world, command);
   if (config === null) return [];
   const before = programAt(world, command.client);
-  const program: ProcessSpec =
+  const program: ClientProgram =
     before?.kind === 'processor'
       ? { ...before, config: { ...before.config, consumer: config, spec: alteredSpec(before.config.spec, command) } }
       : before?.kind === 'shareConsumer'
         ? { ...before, config: { ...config, group: before.config.group } }
         : { kind: 'consumer', config };
-  return [{ type: 'install', program }, { type: 'restart' }];
+  return restartWith(world, command.client, withStartError(program, validateAlteredProgram(world, program, config)));
+}
+
+/** Returns the error that stops the altered consumer from starting, or else that of a processor's producer. */
+function validateAlteredProgram(world: World, program: ClientProgram, { configs }: ConsumerConfig): ConfigError | null {
+  const { consumerConfigs, producerConfigs } = world.profile;
+  const { release } = scenarioFeatures(world.scenario);
+  if (program.kind === 'shareConsumer') {
+    const error = shareConsumerConflict(statedConfigs(configs, consumerConfigs));
+    if (error !== null) return error;
+  }
+  const error = validateAlteredConfigs('consumer', configs, consumerConfigs, release);
+  if (error !== null || program.kind !== 'processor') return error;
+  return validateAlteredConfigs('producer', program.config.producer.configs, producerConfigs, release);
 }
 
 function alteredSpec(spec: ProcessorSpec, { configs = {}, processingMs }: AlterConsumer): ProcessorSpec {
@@ -79,5 +88,5 @@ export function shareConsumerObstacle(command: ConsumerCommand): string | null {
       : `${command.client} is a share consumer, so it cannot pause single partitions.`;
   if (command.commit !== undefined)
     return `${command.client} is a share consumer: it acknowledges records and commits no offsets.`;
-  return shareConsumerConflict(command.configs ?? {})?.reason ?? null;
+  return null;
 }

@@ -177,12 +177,9 @@ describe('a processor', () => {
     );
   });
 
-  test.each([
-    [{ outputTopic: 'orders' }, 'outputTopic'],
-    [{ producerConfigs: { acks: '7' } }, 'producerConfigs.acks'],
-  ])('is rejected in a scenario with %j', (change, field) => {
-    expect(JSON.stringify(parseScenario(scenarioOf('kraft', { ...PLAIN, ...change })))).toContain(
-      `processors[0].config.${field}`,
+  test('is rejected in a scenario if it writes to its own input', () => {
+    expect(JSON.stringify(parseScenario(scenarioOf('kraft', { ...PLAIN, outputTopic: 'orders' })))).toContain(
+      'processors[0].config.outputTopic',
     );
   });
 });

@@ -3,11 +3,12 @@ import type { ProducerConfig } from '../client/producer/producer-state.ts';
 import type { GroupMetadata } from '../client/producer/transaction-manager.ts';
 import type { MachineCommand } from '../machine/contract.ts';
 import { alteredConfigs, validateAlteredConfigs } from './altered-configs.ts';
-import { programAt } from './client-machines.ts';
+import { programAt, restartWith } from './client-machines.ts';
 import type { Command, ProducerCommand } from './command.ts';
 import { runnerOf, type World } from './world-state.ts';
 import { scenarioFeatures } from './scenario-features.ts';
-import { consumerInProcess } from '../machine/process-kinds.ts';
+import { consumerInProcess, startErrorOf } from '../machine/process-kinds.ts';
+import { withStartError } from './validate-config.ts';
 
 type AlterProducer = Extract<ProducerCommand, { type: 'alterProducer' }>;
 
@@ -24,15 +25,7 @@ export function checkProducerCommand(
     memberOf(world, command.consumer)?.settings.groupId !== command.group
   )
     return `There is no running consumer named ${command.consumer} in group ${command.group}.`;
-  if (command.type !== 'alterProducer') return null;
-  const altered = alteredProducer(world, command);
-  if (altered === null) return null;
-  return validateAlteredConfigs(
-    'producer',
-    altered.configs,
-    world.profile.producerConfigs,
-    scenarioFeatures(world.scenario).release,
-  );
+  return null;
 }
 
 function memberOf(world: World, host: string): GroupMember | null {
@@ -78,8 +71,14 @@ export function producerInputs(world: World, command: ProducerCommand, commandId
   if (command.type !== 'alterProducer') return [{ type: 'client', command: { type: command.type, commandId } }];
   const config = alteredProducer(world, command);
   if (config === null) return [];
+  const { release } = scenarioFeatures(world.scenario);
+  const error = validateAlteredConfigs('producer', config.configs, world.profile.producerConfigs, release);
+  const program = withStartError({ kind: 'producer', config }, error);
+  // A producer that cannot be created ends its process, so it cannot be replaced within one.
+  if (error !== null || startErrorOf(programAt(world, command.client)) !== null)
+    return restartWith(world, command.client, program);
   return [
-    { type: 'install', program: { kind: 'producer', config } },
+    { type: 'install', program },
     {
       type: 'client',
       command: {

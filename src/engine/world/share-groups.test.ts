@@ -11,6 +11,7 @@ import type { TraceRecord } from '../machine/contract.ts';
 import type { Command } from './command.ts';
 import type { ClusterMode, Scenario } from './scenario.ts';
 import { expect, describe, it } from 'vitest';
+import { checkEnteredCommand } from './commands.ts';
 
 const WORKER: ShareConsumerSpec = {
   topic: 'jobs',
@@ -209,7 +210,7 @@ describe('a share group', () => {
     ).toContain('no position');
     expect(
       JSON.stringify(
-        issueCommandNow(player, {
+        checkEnteredCommand(player.world, {
           type: 'addShareConsumer',
           name: 'c',
           config: { ...WORKER, configs: { 'auto.offset.reset': 'earliest' } },

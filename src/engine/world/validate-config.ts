@@ -5,6 +5,7 @@ import type { ConfigTexts } from '../configs/config-def.ts';
 import { configNumber, CONSUMER_DEFAULTS, changedDefaults } from '../client/shared/client-configs.ts';
 import { configTable, minimalServerConfigs } from '../configs/config-tables.ts';
 import type { Release } from '../kernel/release.ts';
+import type { ClientProgram } from '../machine/process-kinds.ts';
 import { kafkaClientsOf, type ClientAddition } from './client-kinds.ts';
 import type { TimingProfile } from './timing-profile.ts';
 import { NOT_FOR_SHARE_CONSUMERS } from '../configs/share-consumer-configs.ts';
@@ -60,7 +61,6 @@ export function validateClientConfigs(
   release: Release,
 ): (ConfigError & { readonly field: string }) | null {
   if (client.type === 'addShareConsumer') {
-    if (release === '3.9') return { field: 'group', name: '', reason: NEEDS_KAFKA_4 };
     const error = shareConsumerConflict(client.config.configs);
     if (error !== null) return { ...error, field: 'configs' };
   }
@@ -71,6 +71,12 @@ export function validateClientConfigs(
   return null;
 }
 
+/** Returns the program, marked to fail at its start if there is an error. An earlier mark is removed. */
+export function withStartError({ startError: _, ...program }: ClientProgram, error: ConfigError | null): ClientProgram {
+  if (error === null) return program;
+  return { ...program, startError: { error: error.exception ?? 'ConfigException', message: error.reason } };
+}
+
 /**
  * Returns the conflicts that ConsumerConfig and Heartbeat reject among individually valid configs. `Simplified:`
  * `enable.auto.commit=true` without a group is accepted and ignored.
@@ -78,7 +84,11 @@ export function validateClientConfigs(
 function consumerConflict(texts: ConfigTexts): ConfigError | null {
   const value = (name: string): number => configNumber(texts, CONSUMER_DEFAULTS, name);
   if (value('heartbeat.interval.ms') >= value('session.timeout.ms'))
-    return { name: 'heartbeat.interval.ms', reason: 'Heartbeat must be set lower than the session timeout' };
+    return {
+      name: 'heartbeat.interval.ms',
+      reason: 'Heartbeat must be set lower than the session timeout',
+      exception: 'IllegalArgumentException',
+    };
   return null;
 }
 

@@ -1,3 +1,4 @@
+import { checkEnteredCommand } from '../../engine/world/commands.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { projectView } from '../../projection/cluster/project.ts';
@@ -33,6 +34,8 @@ export function playerHost(scenario: Scenario, { isInteractive }: Pick<ShellHost
     view: () => (view ??= projectView({ world, checkerState: NO_FINDINGS, events: [] })),
     issue: (command) => {
       view = null;
+      const reason = checkEnteredCommand(world, command);
+      if (reason !== null) return Promise.resolve({ ok: false, reason });
       const rejection = issueCommandNow(player, command);
       const commandId = world.commands.at(-1)?.id ?? -1;
       return Promise.resolve(rejection === null ? { ok: true, commandId } : { ok: false, reason: rejection.reason });

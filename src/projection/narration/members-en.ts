@@ -12,7 +12,7 @@ function partitions(keys: readonly string[]): string {
 /** English templates for group member events. */
 export const membersInEnglish = (
   servers: Servers,
-): Pick<Templates, MemberTrace['type'] | 'RecordProcessed' | 'ProcessingFailed'> => ({
+): Pick<Templates, MemberTrace['type'] | 'RecordProcessed' | 'ProcessingFailed' | 'ClientStartFailed'> => ({
   CoordinatorFound: (event) =>
     say`${event.client} found the coordinator of group ${event.group}: broker ${brokerIdOf(servers, event.host) ?? event.host}.`,
   GroupJoining: (event) =>
@@ -46,6 +46,8 @@ export const membersInEnglish = (
       ? say`${event.client} ${span('out', 'could not commit')} its offsets (CommitFailedException). It was removed from the group, so the new owner of its partitions will read these records again.`
       : say`${event.client} could not commit its offsets: ${event.error}.`,
   ConsumerFailed: (event) => say`${event.client} ${span('out', 'failed')} with ${event.error}: ${event.message}`,
+  ClientStartFailed: (event) =>
+    say`${event.client} ${span('out', 'failed to start')} with ${event.error}: ${event.message}`,
   RecordProcessed: (event) =>
     say`${event.client} processed offset ${event.offset} of ${event.topic}-${event.partition}.`,
   ProcessingFailed: (event) =>

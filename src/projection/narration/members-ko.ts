@@ -11,7 +11,7 @@ function partitions(keys: readonly string[]): string {
 /** Korean templates for group member events. */
 export const membersInKorean = (
   servers: Servers,
-): Pick<Templates, MemberTrace['type'] | 'RecordProcessed' | 'ProcessingFailed'> => ({
+): Pick<Templates, MemberTrace['type'] | 'RecordProcessed' | 'ProcessingFailed' | 'ClientStartFailed'> => ({
   CoordinatorFound: (event) =>
     koreanSentence`${event.client}(이)가 그룹 ${event.group}의 코디네이터를 찾았습니다: 브로커 ${brokerIdOf(servers, event.host) ?? event.host}.`,
   GroupJoining: (event) =>
@@ -47,6 +47,8 @@ export const membersInKorean = (
       : koreanSentence`${event.client}(이)가 오프셋을 커밋하지 못했습니다: ${event.error}.`,
   ConsumerFailed: (event) =>
     koreanSentence`${event.client}(이)가 ${event.error}(으)로 ${span('out', '끝났습니다')}: ${event.message}`,
+  ClientStartFailed: (event) =>
+    koreanSentence`${event.client}(이)가 ${event.error}(으)로 ${span('out', '시작하지 못했습니다')}: ${event.message}`,
   RecordProcessed: (event) =>
     koreanSentence`${event.client}(이)가 ${event.topic}-${event.partition}의 오프셋 ${event.offset}(을)를 처리했습니다.`,
   ProcessingFailed: (event) =>

@@ -3,7 +3,7 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { checkpointRunner, type RunnerCheckpoint } from '../../engine/machine/runner.ts';
 import type { Command } from '../../engine/world/command.ts';
-import { checkCommand, machineEventsOf } from '../../engine/world/commands.ts';
+import { checkEnteredCommand, machineEventsOf } from '../../engine/world/commands.ts';
 import { matchesFilter } from '../../projection/event-filter.ts';
 import {
   applyIssued,
@@ -122,7 +122,8 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
         case 'checkpoint':
           return port.post(openedResponse(running(), message.request));
         case 'goTo': {
-          const reason = message.trial === null ? null : checkCommand(open().worldAt(message.atUs), message.trial);
+          const reason =
+            message.trial === null ? null : checkEnteredCommand(open().worldAt(message.atUs), message.trial);
           if (reason !== null)
             return port.post({ type: 'commandChecked', request: message.request, outcome: { ok: false, reason } });
           goTo(message);
@@ -208,6 +209,8 @@ function openedResponse(world: World, request: number): FromHistory {
 }
 
 function checkAndApply(world: World, command: Extract<ToHistory, { type: 'command' }>['command']): CommandChecked {
+  const reason = checkEnteredCommand(world, command);
+  if (reason !== null) return { ok: false, reason };
   const machinesBefore = world.runners.length;
   const outcome = issueCommand(world, command);
   if (!outcome.ok) return outcome;

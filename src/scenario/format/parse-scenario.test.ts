@@ -272,21 +272,6 @@ describe('parsing scenarios', () => {
       /Not a number of type INT/,
     ],
     [
-      'a producer config out of range',
-      (s) =>
-        (s['cluster'] = {
-          ...firstLook.cluster,
-          producers: [
-            {
-              name: 'p',
-              config: { configs: { acks: '2' }, topic: 't', recordsPerSecond: 1, keyCount: 1, valueBytes: 1 },
-            },
-          ],
-        }),
-      'cluster.producers[0].config.configs.acks',
-      /must be one of: all, -1, 0, 1/,
-    ],
-    [
       'two ZooKeeper servers',
       (s) => (s['cluster'] = { ...firstLook.cluster, zookeeperServers: 2 }),
       'cluster.zookeeperServers',

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { validateProgramConfigs, validateClientConfigs } from '../../engine/world/validate-config.ts';
+import { NEEDS_KAFKA_4, validateProgramConfigs } from '../../engine/world/validate-config.ts';
 import type { ClusterSpec, Scenario, TimedCommand, Caption } from '../../engine/world/scenario.ts';
 import { timingProfile } from '../../engine/world/timing-profile.ts';
 import { validateClaims } from './validate-claims.ts';
@@ -166,21 +166,16 @@ function validateMachineNames(cluster: ClusterSpec): { path: string; reason: str
   return null;
 }
 
-/** Returns Kafka's error for a config that would stop a broker or client from starting. */
+/** Returns the error that would stop the cluster from starting. A client with invalid configs fails inside the run. */
 function validateClusterConfigs(cluster: ClusterSpec): { path: string; reason: string } | null {
   const profile = timingProfile(cluster.timing, cluster.mode);
   const { release } = scenarioFeatures({ cluster });
   const broker = validateProgramConfigs('broker', cluster.brokerConfigs, profile.brokerConfigs, release);
   if (broker !== null) return { path: `brokerConfigs.${broker.name}`, reason: broker.reason };
-  for (const client of clientsOf(cluster)) {
-    const error = validateClientConfigs(client, profile, release);
-    if (error !== null)
-      return {
-        path: `${client.path}.config.${error.field}${error.name === '' ? '' : `.${error.name}`}`,
-        reason: error.reason,
-      };
-  }
-  return null;
+  const hasShareConsumers = (cluster.shareConsumers ?? []).length > 0;
+  return hasShareConsumers && cluster.mode !== 'kraft'
+    ? { path: 'shareConsumers[0].config.group', reason: NEEDS_KAFKA_4 }
+    : null;
 }
 
 const captionsParser: Parser<readonly Caption[]> = refine(

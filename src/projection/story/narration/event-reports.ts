@@ -44,6 +44,7 @@ const REACTIONS: Readonly<Partial<Record<DisplayEvent['type'], 'reaction' | 'rou
   PartitionsLost: 'reaction',
   RecordsFailed: 'reaction',
   ProducerFailed: 'reaction',
+  ClientStartFailed: 'reaction',
   ConsumerFailed: 'reaction',
   ProcessExited: 'routine',
   SegmentsDeleted: 'routine',

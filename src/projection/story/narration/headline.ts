@@ -75,7 +75,7 @@ export function followsFailure(events: readonly EventView[], index: number): boo
     if (before === undefined || entry.atUs - before.atUs > RESTART_US) return false;
     if (before.host !== entry.host || importanceOf(before.event) !== 'headline') continue;
     return entry.event.type === 'ProcessExited'
-      ? before.event.type === 'ConsumerFailed'
+      ? before.event.type === 'ConsumerFailed' || before.event.type === 'ClientStartFailed'
       : before.event.type === 'ProcessExited' && before.event.isByCommand !== true && !followsFailure(events, i);
   }
   return false;
