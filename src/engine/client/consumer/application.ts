@@ -6,6 +6,9 @@ import type { ClientTrace } from '../trace.ts';
 import { simulatesProcessing, type Application, type PolledRecord } from './state/application-state.ts';
 import type { Work } from './state/consumer-state.ts';
 import { allConsumed, sendCommit } from './group/commits.ts';
+import { timeOutCommit } from './group/commit-outcome.ts';
+import { findCoordinator } from './group/coordinator-requests.ts';
+import { nextLookupUs } from './state/coordinator-lookup.ts';
 import { isMember } from './state/group-member.ts';
 import { seekTo } from './state/put-partition.ts';
 import { blockPartition, isPoison, unblockPartition } from './poison-record.ts';
@@ -135,7 +138,8 @@ export function nextApplicationWorkUs({ state, scope }: Work): InstantUs {
   const { status, doneUs, untilUs, commit } = state.application;
   if (status === 'polling') return Infinity;
   if (status === 'processing') return doneUs;
-  return commit === 'toSend' && doneUs > scope.context.nowUs ? Math.min(doneUs, untilUs) : untilUs;
+  if (commit !== 'toSend' || state.group === null) return untilUs;
+  return Math.min(untilUs, doneUs > scope.context.nowUs ? doneUs : nextLookupUs(state.group.coordinator));
 }
 
 /** Sends the pending commit when it is due and returns its status. close() uses it too. */
@@ -143,15 +147,17 @@ export function commitOutcome(work: Work): 'waits' | 'committed' | 'refused' {
   const { commit, doneUs, untilUs, offsets } = work.state.application;
   const { nowUs } = work.scope.context;
   if (commit === 'committed' || commit === 'refused') return commit;
-  if (untilUs <= nowUs || !isMember(work)) return 'refused';
+  if (!isMember(work)) return 'refused';
+  if (commit === 'toSend' && offsets.length === 0) return 'committed';
+  if (untilUs <= nowUs) {
+    timeOutCommit(work);
+    return 'refused';
+  }
   if (commit === 'sent' || doneUs > nowUs) return 'waits';
   const sent = sendCommit(work, 'application', offsets);
-  if (sent === 'noGeneration') changeApplication(work, { commit: 'refused' });
-  if (sent === 'noGeneration') return 'refused';
-  if (sent === 'nothingToCommit') return 'committed';
-  // If there is no coordinator, the heartbeat logic looks for one in the meantime.
-  if (sent === 'sent') changeApplication(work, { commit: 'sent' });
-  return 'waits';
+  if (sent === 'noCoordinator') findCoordinator(work);
+  else changeApplication(work, { commit: sent === 'sent' ? 'sent' : 'refused' });
+  return sent === 'noGeneration' ? 'refused' : 'waits';
 }
 
 /** Seeks each partition to the first of these records, so that the next poll() returns them again. */

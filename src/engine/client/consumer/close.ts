@@ -3,6 +3,7 @@ import { inFlightCount } from '../../network-client/network-client.ts';
 import { changeApplication, commitOutcome, rewindTo } from './application.ts';
 import type { Work } from './state/consumer-state.ts';
 import { closeFetchSessions } from './fetcher.ts';
+import { abandonCommit } from './group/commit-outcome.ts';
 import { allConsumed } from './group/commits.ts';
 import { isMember } from './state/group-member.ts';
 import { leaveGroup } from './group/leave-group.ts';
@@ -25,6 +26,7 @@ export function beginClose(work: Work): void {
     config.isEmbedded !== true &&
     config.commit !== 'beforeProcessing' &&
     (config.commit !== undefined || work.state.group.settings.autoCommitIntervalMs !== null);
+  if (isMember(work)) abandonCommit(work);
   changeApplication(work, {
     status: 'closing',
     commit: commits ? 'toSend' : 'committed',

@@ -30,7 +30,7 @@ import { consumerSettings, groupSettings } from './state/consumer-settings.ts';
 import { nextGroupWorkUs, onGroupRequestFailed, onGroupResponse } from './group/group-events.ts';
 import { isMember, isPendingRevocation, newGroupMember } from './state/group-member.ts';
 import { runHeartbeats } from './group/heartbeats.ts';
-import { checkPartitionCounts, pollCoordinator } from './group/poll-coordinator.ts';
+import { checkPartitionCounts, mayUpdatePositions, pollCoordinator } from './group/poll-coordinator.ts';
 import { subscribedTopics } from './state/subscription.ts';
 import { pollRecords } from './take-records.ts';
 import { maybeRequireValidation, putPartition, seekTo } from './state/put-partition.ts';
@@ -133,11 +133,11 @@ function isClosing({ state }: Work): boolean {
  * if it returned records.
  */
 function poll(work: Work): boolean {
-  if (isMember(work)) {
-    pollCoordinator(work);
-    requestCommittedOffsets(work);
+  if (isMember(work)) pollCoordinator(work);
+  if (mayUpdatePositions(work.state.group)) {
+    if (isMember(work)) requestCommittedOffsets(work);
+    applyNetworkResult(work, sendOffsetRequests(work), onRequest);
   }
-  applyNetworkResult(work, sendOffsetRequests(work), onRequest);
   if (isPendingRevocation(work.state)) return false;
   const records = pollRecords(work, hasWork(work) ? work.state.settings.maxPollRecords : Infinity);
   applyNetworkResult(work, sendFetches(work), onRequest);

@@ -11,12 +11,28 @@ export function failCommit(work: MemberWork, commit: Commit, error: ErrorName, t
   endCommit(work, commit, error);
 }
 
+/** Stops waiting for the application's commit in flight, so that its response cannot end a later one. */
+export function abandonCommit(work: MemberWork): void {
+  const commits = work.state.group.commits.map((commit): Commit =>
+    commit.by === 'application' ? { ...commit, by: 'abandoned' } : commit,
+  );
+  changeMember(work, { commits });
+}
+
+/** Ends a commitSync() that has exceeded `default.api.timeout.ms`. */
+export function timeOutCommit(work: MemberWork): void {
+  abandonCommit(work);
+  traceMember(work, { type: 'CommitFailed', ...memberTraceFields(work), error: 'TimeoutException' });
+}
+
 /** Reports a commit's result to the operation that waits for it. */
 export function endCommit(work: MemberWork, { by }: Commit, error: ErrorName | null): void {
   const { step, settings, nextAutoCommitUs, next } = work.state.group;
   const shouldRetry =
     error !== null && (by === 'rebalance' && next !== null ? shouldRetryBeforeRevocation(error) : isRetriable(error));
   switch (by) {
+    case 'abandoned':
+      return;
     case 'interval':
       if (shouldRetry && settings.autoCommitIntervalMs !== null)
         changeMember(work, { nextAutoCommitUs: Math.min(nextAutoCommitUs, retryUs(work, 0)) });

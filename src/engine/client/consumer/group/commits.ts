@@ -47,6 +47,7 @@ export function sendCommit(
 ): 'sent' | 'nothingToCommit' | 'noGeneration' | 'noCoordinator' {
   const { settings, generation, state, coordinator, commits } = work.state.group;
   if (offsets.length === 0) return 'nothingToCommit';
+  if (coordinator.node === null) return 'noCoordinator';
   if (state !== 'STABLE' && !settings.isManual) {
     // This is the exception that commitSync() throws and that an auto-commit logs.
     traceMember(work, {
@@ -56,7 +57,6 @@ export function sendCommit(
     });
     return 'noGeneration';
   }
-  if (coordinator.node === null) return 'noCoordinator';
   const tag = `${generationTag(generation)} ${by} ${work.state.nextTag}`;
   work.state.nextTag += 1;
   changeMember(work, { commits: [...commits, { tag, generation, offsets, by }] });

@@ -4,12 +4,13 @@ import { errorName, isRetriable, type ErrorName } from '../../../protocol/errors
 import { consumerGroupHeartbeatRequest } from '../../../protocol/generated/consumer-group-heartbeat-request.ts';
 import type { ConsumerGroupHeartbeatResponse } from '../../../protocol/generated/consumer-group-heartbeat-response.ts';
 import { partitionKey } from '../../assignors/assignor.ts';
-import { lookUpCoordinator, nextLookupUs } from '../state/coordinator-lookup.ts';
+import { nextLookupUs } from '../state/coordinator-lookup.ts';
 import { requestUpdate } from '../../shared/metadata.ts';
 import { subscribedTopics } from '../state/subscription.ts';
 import {
   sendToCoordinator,
   failConsumer,
+  findCoordinator,
   generationTag,
   memberTraceFields,
   retryUs,
@@ -58,7 +59,7 @@ export function runMembership(work: MembershipWork): void {
   if (mustNotRejoin(work)) return;
   const { coordinator, state } = work.state.group;
   const { nowUs } = work.scope.context;
-  if (coordinator.node === null) return changeMember(work, { coordinator: lookUpCoordinator(work, coordinator) });
+  if (coordinator.node === null) return findCoordinator(work);
   if (pollEndUs(work) <= nowUs) return sendLeaveHeartbeat(work, 'consumer poll timeout has expired.');
   if (state === 'UNJOINED') transitionMemberTo(work, 'PREPARING_REBALANCE');
   if (work.state.application.status !== 'closing') maybeReconcile(work);

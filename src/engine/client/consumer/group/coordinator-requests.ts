@@ -6,7 +6,8 @@ import { errorMessage } from '../../../protocol/error-messages.ts';
 import type { ErrorName } from '../../../protocol/errors.ts';
 import type { ApiName, RequestBodies } from '../../../protocol/generated/apis.ts';
 import type { ClientTrace } from '../../trace.ts';
-import type { Generation, MemberWork } from '../state/group-member.ts';
+import { lookUpCoordinator } from '../state/coordinator-lookup.ts';
+import { changeMember, type Generation, type MemberWork } from '../state/group-member.ts';
 import { topicOf } from '../../shared/metadata.ts';
 import { ZERO_UUID } from '../../../protocol/codec.ts';
 import { LAST_OFFSET_VERSION_WITH_NAMES } from '../../../protocol/api-versions.ts';
@@ -15,6 +16,13 @@ type GroupApi = Extract<
   ApiName,
   'JoinGroup' | 'SyncGroup' | 'Heartbeat' | 'LeaveGroup' | 'OffsetCommit' | 'OffsetFetch' | 'ConsumerGroupHeartbeat'
 >;
+
+/** Looks up the coordinator, unless it is known and reachable (AbstractCoordinator.ensureCoordinatorReady). */
+export function findCoordinator(work: MemberWork): void {
+  const { coordinator } = work.state.group;
+  const found = lookUpCoordinator(work, coordinator);
+  if (found !== coordinator) changeMember(work, { coordinator: found });
+}
 
 /** Sends a request on the dedicated coordinator connection. The coordinator must be known. */
 export function sendToCoordinator<Api extends GroupApi>(

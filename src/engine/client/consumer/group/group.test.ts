@@ -303,6 +303,53 @@ describe('commits and shutdown', () => {
     expect(coordinator.committed.get(`${TOPIC}-0`)).toBe(3);
   });
 
+  test('throws TimeoutException from a commitSync() that exceeds default.api.timeout.ms', () => {
+    const { cluster } = start(brokersWith([['a']]), {
+      commit: 'afterProcessing',
+      configs: { 'default.api.timeout.ms': '2000' },
+      coordinator: (coordinator) => (coordinator.commitAfterUs = 5_000_000),
+      untilMs: 4000,
+    });
+    expect(traced(cluster, 'CommitFailed')).toMatchObject([{ error: 'TimeoutException' }]);
+    expect(cluster.state().application.status).toBe('polling');
+  });
+
+  test('does not end a commitSync() with the late response to an earlier one', () => {
+    const { cluster } = start(brokersWith([['a', 'b']]), {
+      commit: 'afterProcessing',
+      configs: { 'default.api.timeout.ms': '2000', 'max.poll.records': '1' },
+      coordinator: (coordinator) => (coordinator.commitAfterUs = 3_000_000),
+      untilMs: 8000,
+    });
+    expect(traced(cluster, 'CommitFailed').map(({ error }) => error)).toEqual(['TimeoutException', 'TimeoutException']);
+  });
+
+  test('finds a moved coordinator during the commitSync() of manually assigned partitions', () => {
+    const brokers = brokersWith([['a']]);
+    const { cluster, coordinator } = start(brokers, { commit: 'afterProcessing', partitions: [0] });
+    coordinator.nodeId = 2;
+    appendValues(brokers.partitions[0] as TestPartition, ['b']);
+    cluster.runUntilMs(5000);
+    expect(coordinator.committed.get(`${TOPIC}-0`)).toBe(2);
+  });
+
+  test('validates no position after a leader change until it has a coordinator again', () => {
+    const brokers = brokersWith([['a'], ['x']]);
+    const { cluster, coordinator } = start(brokers);
+    coordinator.errors.Heartbeat = ['COORDINATOR_NOT_AVAILABLE'];
+    coordinator.errors.FindCoordinator = Array.from({ length: 500 }, () => 'COORDINATOR_NOT_AVAILABLE' as const);
+    cluster.runUntilMs(5000);
+    const [moved, other] = brokers.partitions as [TestPartition, TestPartition];
+    Object.assign(moved, { leader: 2, leaderEpoch: moved.leaderEpoch + 1 });
+    appendValues(moved, ['b']);
+    appendValues(other, ['y']);
+    cluster.runUntilMs(10_000);
+    expect(consumed(cluster).sort()).toEqual(['a', 'x', 'y']);
+    coordinator.errors.FindCoordinator = [];
+    cluster.runUntilMs(14_000);
+    expect(consumed(cluster).at(-1)).toBe('b');
+  });
+
   test('commits, leaves and exits on SIGTERM', () => {
     const { cluster, coordinator } = start(brokersWith([['a', 'b']]));
     cluster.terminate();

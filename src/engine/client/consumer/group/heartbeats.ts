@@ -2,8 +2,8 @@ import { msToUs, type InstantUs } from '../../../kernel/units.ts';
 import { errorName, type ErrorName } from '../../../protocol/errors.ts';
 import { heartbeatRequest } from '../../../protocol/generated/heartbeat-request.ts';
 import type { HeartbeatResponse } from '../../../protocol/generated/heartbeat-response.ts';
-import { lookUpCoordinator, nextLookupUs } from '../state/coordinator-lookup.ts';
-import { sendToCoordinator, failConsumer, generationTag, retryUs } from './coordinator-requests.ts';
+import { nextLookupUs } from '../state/coordinator-lookup.ts';
+import { sendToCoordinator, failConsumer, findCoordinator, generationTag, retryUs } from './coordinator-requests.ts';
 import { changeMember, hasJoined, type GroupMember, type MemberWork, pollEndUs } from '../state/group-member.ts';
 import { leaveGroup } from './leave-group.ts';
 import { loseCoordinator, onGenerationLost, requestRejoin } from './membership.ts';
@@ -18,8 +18,7 @@ export function runHeartbeats(work: MemberWork): void {
   const { group } = work.state;
   const { nowUs } = work.scope.context;
   if (!hasJoined(group) || nextHeartbeatWorkUs(work) > nowUs) return;
-  if (group.coordinator.node === null)
-    return changeMember(work, { coordinator: lookUpCoordinator(work, group.coordinator) });
+  if (group.coordinator.node === null) return findCoordinator(work);
   if (group.heartbeats.sessionEndUs <= nowUs) return loseCoordinator(work, 'REQUEST_TIMED_OUT');
   if (pollEndUs(work) <= nowUs) return leaveGroup(work, 'consumer poll timeout has expired.');
   sendHeartbeat(work, group);

@@ -1,8 +1,8 @@
 import { mapGet } from '../../../kernel/persistent-map.ts';
 import { msToUs, type InstantUs } from '../../../kernel/units.ts';
 import { partitionKey } from '../../assignors/assignor.ts';
-import { lookUpCoordinator, nextLookupUs } from '../state/coordinator-lookup.ts';
-import { failConsumer } from './coordinator-requests.ts';
+import { nextLookupUs } from '../state/coordinator-lookup.ts';
+import { failConsumer, findCoordinator } from './coordinator-requests.ts';
 import { maybeAutoCommit, sendCommit } from './commits.ts';
 import { decodeAssignment } from '../state/consumer-protocol.ts';
 import { changeMember, type GroupMember, type MemberWork } from '../state/group-member.ts';
@@ -16,14 +16,22 @@ import { releasePartitions, ownedPartitions, addAssignedPartitions } from './par
  * application is processing their records.
  */
 export function pollCoordinator(work: MemberWork): void {
-  const { coordinator } = work.state.group;
-  const found = lookUpCoordinator(work, coordinator);
-  if (found !== coordinator) changeMember(work, { coordinator: found });
+  findCoordinator(work);
+  const found = work.state.group.coordinator;
   if (found.fatalError !== null) return failConsumer(work, found.fatalError);
   if (found.node === null) return;
   if (usesConsumerProtocol(work)) return pollMembership(work);
   while (isRebalancing(work.state.group) && advance(work));
   if (!isRebalancing(work.state.group)) maybeAutoCommit(work);
+}
+
+/**
+ * Returns whether poll() goes on to look up and validate positions. A classic member does so only while it has a
+ * coordinator and is not rebalancing (ClassicKafkaConsumer.updateAssignmentMetadataIfNeeded).
+ */
+export function mayUpdatePositions(group: GroupMember | null): boolean {
+  if (group === null || group.next !== null || group.settings.isManual) return true;
+  return group.coordinator.node !== null && !isRebalancing(group);
 }
 
 /** Returns whether a rebalance is needed or in progress (AbstractCoordinator.rejoinNeededOrPending). */

@@ -70,8 +70,11 @@ export interface Commit {
   readonly tag: string;
   readonly generation: Generation;
   readonly offsets: readonly CommittedOffset[];
-  /** The trigger: the auto-commit interval, a rebalance, or the application's commitSync() or close(). */
-  readonly by: 'interval' | 'rebalance' | 'application';
+  /**
+   * The trigger: the auto-commit interval, a rebalance, or the application's commitSync() or close(). The application no
+   * longer waits for an `abandoned` commit, which can still succeed.
+   */
+  readonly by: 'interval' | 'rebalance' | 'application' | 'abandoned';
 }
 
 export interface CommittedOffset extends TopicPartition {
