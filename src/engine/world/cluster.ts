@@ -61,7 +61,7 @@ export function buildCluster(scenario: Scenario): BuiltCluster {
 }
 
 /** Returns a machine's profile. Processes other than brokers start in a quarter of the time. */
-function profileOf(profile: TimingProfile, role: MachineRole): TimingProfile['machine'] {
+export function profileOf(profile: TimingProfile, role: MachineRole): TimingProfile['machine'] {
   return role === 'broker'
     ? profile.machine
     : { ...profile.machine, processStartUs: Math.floor(profile.machine.processStartUs / 4) };

@@ -72,7 +72,8 @@ export function validateClientConfigs(
 }
 
 /** Returns the program, marked to fail at its start if there is an error. An earlier mark is removed. */
-export function withStartError({ startError: _, ...program }: ClientProgram, error: ConfigError | null): ClientProgram {
+export function withStartError(marked: ClientProgram, error: ConfigError | null): ClientProgram {
+  const { startError: _, ...program } = marked;
   if (error === null) return program;
   return { ...program, startError: { error: error.exception ?? 'ConfigException', message: error.reason } };
 }

@@ -18,6 +18,7 @@ import { checkKRaft } from './kraft-check.ts';
 import type { Suite } from './differential/transcript.ts';
 import { runRealTools } from './tools/real-tools.ts';
 import { checkTools } from './tools/tools-check.ts';
+import { checkJavaClients } from './java-clients/java-clients-check.ts';
 
 /**
  * `npm run test:kafka` checks Highwater's files and behaviour against a real Kafka.
@@ -27,6 +28,7 @@ import { checkTools } from './tools/tools-check.ts';
  * `-- --plays 200` runs only that many random log sequences.
  * `-- --clusters` runs only the checks that need a running broker.
  * `-- --tools` runs only the comparison of the command-line tools.
+ * `-- --java-clients` runs only the comparison with the Java clients, and `--rows PATTERN` selects its rows.
  * `-- --kraft` runs only the checks against Kafka 4.4.
  */
 process.exitCode = await testKafka();
@@ -44,6 +46,7 @@ async function testKafka(): Promise<number> {
   try {
     const plays = process.argv.indexOf('--plays');
     if (plays > 0) checkRandomLogOperations(kafkaClassPath(), folder, checks, Number(process.argv[plays + 1]));
+    else if (process.argv.includes('--java-clients')) await compareClients(folder, checks);
     else if (process.argv.includes('--tools')) {
       if (!process.argv.includes('--kraft')) await compareTools('3.9', folder, checks);
       await compareTools('4.4', folder, checks);
@@ -111,6 +114,22 @@ async function checkKafka4(folder: string, checks: Checks): Promise<void> {
   }
   await compareTools('4.4', folder, checks);
   await checkDifferential('4.4', folder, checks);
+  await compareClients(folder, checks);
+}
+
+async function compareClients(folder: string, checks: Checks): Promise<void> {
+  const flag = process.argv.indexOf('--rows');
+  const pattern = flag < 0 ? '' : process.argv[flag + 1];
+  if (pattern === undefined) throw new Error('--rows needs a regular expression.');
+  printLine(`Kafka ${RELEASE_VERSIONS['4.4']}: its Java clients beside ours`);
+  await checkJavaClients(
+    {
+      folder: mkdtempSync(join(folder, 'java-clients-')),
+      pattern: new RegExp(pattern),
+      printsEvents: process.argv.includes('--events'),
+    },
+    checks,
+  );
 }
 
 async function compareTools(release: Release, folder: string, checks: Checks): Promise<void> {

@@ -15,6 +15,7 @@ export async function withKafka(
   release: Release,
   folder: string,
   run: (broker: SocketBroker, ports: { readonly port: number; readonly controlPort: number }) => Promise<void>,
+  configs: Readonly<Record<string, string>> = brokerConfigs(release),
 ): Promise<void> {
   const [port, controlPort] = [await freePort(), await freePort()];
   const jvm = [
@@ -35,7 +36,7 @@ export async function withKafka(
           ...quorumProperties(1, controlPort),
         ]),
     `log.dirs=${join(folder, 'data')}`,
-    ...Object.entries(brokerConfigs(release)).map((entry) => entry.join('=')),
+    ...Object.entries(configs).map((entry) => entry.join('=')),
   ]);
   const servers: Server[] = [];
   const start = (name: string, words: readonly string[], ready: RegExp): Promise<void> => {
