@@ -65,8 +65,8 @@ function staticFirst(a: MemberToAssign, b: MemberToAssign): number {
 }
 
 /**
- * Lets each member keep partitions up to its quota and gives the rest to members below their quota
- * (UniformHomogeneousAssignmentBuilder).
+ * Lets each member keep partitions up to its quota and gives the rest to members below their quota. The remainder
+ * stays with the members that already own it, and otherwise goes to the last ones (UniformHomogeneousAssignmentBuilder).
  */
 function assignUniformly({ members, topics }: AssignmentRequest): ServerAssignment {
   const wanted = topics.filter(({ topic }) => members[0]?.subscribedTopics.includes(topic) === true);
@@ -75,20 +75,18 @@ function assignUniformly({ members, topics }: AssignmentRequest): ServerAssignme
   const taken = new Set(members.flatMap((member) => member.assigned));
   const unassigned = all.filter((key) => !taken.has(key));
   const min = Math.floor(all.length / members.length);
-  const extra = all.length % members.length;
-  const assignment = new Map<string, string[]>();
-  members.forEach(({ memberId, assigned }, i) => {
-    const quota = min + (i < extra ? 1 : 0);
+  let extraCount = all.length % members.length;
+  const shares = members.map(({ memberId, assigned }, i) => {
     const retained = assigned.filter((key) => exists.has(key));
+    const hasExtra = extraCount > 0 && (retained.length > min || members.length - i <= extraCount);
+    if (hasExtra) extraCount -= 1;
+    const quota = hasExtra ? min + 1 : min;
     unassigned.push(...retained.slice(quota));
-    assignment.set(memberId, retained.slice(0, quota));
+    return { memberId, quota, own: retained.slice(0, quota) };
   });
-  let next = 0;
-  members.forEach(({ memberId }, i) => {
-    const own = assignment.get(memberId) ?? [];
-    const quota = min + (i < extra ? 1 : 0);
-    while (own.length < quota && next < unassigned.length) own.push(unassigned[next++] ?? '');
-  });
+  const assignment = new Map(
+    shares.map(({ memberId, quota, own }) => [memberId, [...own, ...unassigned.splice(0, quota - own.length)]]),
+  );
   return sortedAssignment(assignment, all);
 }
 
