@@ -35,6 +35,8 @@ export interface Features {
   readonly transactionVersion: 0 | 2;
   /** The order of the ISR that a leader proposes, which is that of the set type in the release's code. */
   readonly isrOrder: 'scalaSet' | 'ascending';
+  /** A consumer does not fetch from a broker while it still has buffered records from it (KAFKA-17182). */
+  readonly skipsBufferedNodes: boolean;
   /** Clients follow `metadata.recovery.strategy` when they can reach no broker that they know (KIP-899, KIP-1102). */
   readonly rebootstraps: boolean;
 }
@@ -49,7 +51,9 @@ export interface Features {
 export type TruncationRule = 'highWatermark' | 'epochEnd' | 'commonEpoch' | 'fetch';
 
 /** A scenario's overrides. Omitted switches have the default of the cluster's release. */
-export type FeatureSwitches = Partial<Omit<Features, 'release' | 'isrOrder' | 'transactionVersion' | 'rebootstraps'>>;
+export type FeatureSwitches = Partial<
+  Omit<Features, 'release' | 'isrOrder' | 'skipsBufferedNodes' | 'transactionVersion' | 'rebootstraps'>
+>;
 
 /** The defaults of Kafka 3.9 in ZooKeeper mode. */
 export const FEATURES: Features = {
@@ -64,6 +68,7 @@ export const FEATURES: Features = {
   eligibleLeaderReplicas: false,
   transactionVersion: 0,
   isrOrder: 'scalaSet',
+  skipsBufferedNodes: false,
   rebootstraps: false,
 };
 
@@ -75,6 +80,7 @@ export const KRAFT_FEATURES: Features = {
   eligibleLeaderReplicas: true,
   transactionVersion: 2,
   isrOrder: 'ascending',
+  skipsBufferedNodes: true,
   rebootstraps: true,
 };
 

@@ -191,7 +191,11 @@ describe('disk commands', () => {
       config: { configs: { 'auto.offset.reset': 'earliest' }, topic: 'orders' },
     });
     cluster.run(80_000_000);
-    expect(cluster.saw('FetchFailed', 'late')).toMatchObject([{ error: 'CORRUPT_MESSAGE' }]);
+    // The consumer fails, and again after its supervisor has restarted it.
+    expect(cluster.saw('FetchFailed', 'late')).toMatchObject([
+      { error: 'CORRUPT_MESSAGE' },
+      { error: 'CORRUPT_MESSAGE' },
+    ]);
     expect(cluster.saw('RecordsConsumed', 'late')).toEqual([]);
   });
 

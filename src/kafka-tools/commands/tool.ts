@@ -72,6 +72,8 @@ function packageOf(exception: string): string {
     return 'java.lang.';
   if (exception === 'AdminCommandFailedException' || exception === 'AdminOperationException')
     return 'org.apache.kafka.server.common.';
+  if (/^(NoOffsetForPartition|LogTruncation)Exception$/.test(exception)) return 'org.apache.kafka.clients.consumer.';
+  if (exception === 'KafkaException') return 'org.apache.kafka.common.';
   return exception === 'ConfigException' ? 'org.apache.kafka.common.config.' : 'org.apache.kafka.common.errors.';
 }
 

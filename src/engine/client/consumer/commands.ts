@@ -58,7 +58,10 @@ function seek(work: Work, { commandId, topic, partition, to }: Extract<ConsumerC
   }
   unblockPartition(work, part);
   if (to === 'earliest' || to === 'latest') {
-    putPartition(work, assignFields(copyConsumed(part), { status: 'needsOffset', resetTo: to, fetched: null }));
+    putPartition(
+      work,
+      assignFields(copyConsumed(part), { status: 'needsOffset', resetTo: to, fetched: null, notBeforeUs: 0 }),
+    );
     return trace(work, commandId, changeOutput('positionMoved', key, `seek ${key} to the ${to} offset`));
   }
   seekTo(work, part, to);

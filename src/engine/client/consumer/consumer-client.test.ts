@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { mapGet } from '../../kernel/persistent-map.ts';
+import { FEATURES, KRAFT_FEATURES } from '../../protocol/features.ts';
 import {
   appendValues,
   newTestBrokers,
@@ -13,10 +13,7 @@ import { consumerClient, type ConsumerConfig, type ConsumerState } from './consu
 
 type Cluster = TestCluster<ConsumerState, never>;
 
-function start(
-  brokers: TestBrokers,
-  setup: { readonly configs?: Readonly<Record<string, string>>; readonly partitions?: readonly number[] } = {},
-): Cluster {
+function start(brokers: TestBrokers, setup: Partial<ConsumerConfig> = {}): Cluster {
   const bootstrap = brokers.brokerIds.map((id) => ({ host: `b${id}`, port: 9092 }));
   const config: ConsumerConfig = {
     clientId: 'consumer-1',
@@ -50,10 +47,6 @@ function apis(cluster: Cluster): string[] {
   return cluster.requests.map(({ frame }) => frame.api);
 }
 
-function stateOf(cluster: Cluster, index = 0) {
-  return mapGet(cluster.state().partitions, `${TOPIC}-${index}`);
-}
-
 /** Moves leadership to broker 2 in the next epoch, with the given log. */
 function fail(partition: TestPartition, over: Partial<TestPartition>): void {
   Object.assign(partition, { leader: 2, leaderEpoch: partition.leaderEpoch + 1, ...over });
@@ -83,6 +76,7 @@ describe('initial position', () => {
     appendValues(partitionOf(brokers), ['a']);
     const cluster = start(brokers, { configs: { 'auto.offset.reset': 'none' } });
     expect(traced(cluster, 'FetchFailed')).toMatchObject([{ error: 'NoOffsetForPartitionException' }]);
+    expect(traced(cluster, 'ConsumerFailed')).toMatchObject([{ error: 'NoOffsetForPartitionException' }]);
     expect(apis(cluster)).not.toContain('ListOffsets');
     expect(apis(cluster)).not.toContain('Fetch');
   });
@@ -262,26 +256,32 @@ describe('errors', () => {
     expect(consumed(cluster)).toEqual(['a']);
   });
 
-  test('stops only the partition that has a corrupt batch', () => {
+  test('fails at a corrupt batch', () => {
     const brokers = newTestBrokers([1], 2);
     brokers.partitions.forEach((partition, i) => appendValues(partition, [`p${i}`]));
     const batch = partitionOf(brokers).batches[0] as Uint8Array;
     batch[batch.length - 1] = (batch[batch.length - 1] as number) ^ 1;
     const cluster = start(brokers);
     expect(traced(cluster, 'FetchFailed')).toMatchObject([{ partition: 0, error: 'CORRUPT_MESSAGE' }]);
-    expect(stateOf(cluster)?.status).toBe('stopped');
-    expect(consumed(cluster)).toEqual(['p1']);
-    expect(apis(cluster).filter((api) => api === 'Fetch').length).toBeLessThan(10);
+    expect(traced(cluster, 'ConsumerFailed')).toMatchObject([{ error: 'KafkaException' }]);
+    expect(cluster.exits).toMatchObject([{ code: 1 }]);
   });
 
-  test('stops only the partition whose batch length exceeds the response', () => {
+  test('fails at a batch whose length exceeds the response', () => {
     const brokers = newTestBrokers([1], 2);
     brokers.partitions.forEach((partition, i) => appendValues(partition, [`p${i}`]));
     const batch = partitionOf(brokers).batches[0] as Uint8Array;
     batch[9] = 1;
     const cluster = start(brokers);
     expect(traced(cluster, 'FetchFailed')).toMatchObject([{ partition: 0, error: 'CORRUPT_MESSAGE' }]);
-    expect([stateOf(cluster)?.status, consumed(cluster)]).toEqual(['stopped', ['p1']]);
+    expect(cluster.exits).toMatchObject([{ code: 1 }]);
+  });
+
+  test('fails on OFFSET_OUT_OF_RANGE without a reset policy', () => {
+    const brokers = newTestBrokers([1], 1);
+    Object.assign(partitionOf(brokers), { logStartOffset: 5, highWatermark: 5 });
+    const cluster = start(brokers, { configs: { 'auto.offset.reset': 'none' }, console: { startOffset: 2 } });
+    expect(traced(cluster, 'ConsumerFailed')).toMatchObject([{ error: 'OffsetOutOfRangeException' }]);
   });
 });
 
@@ -292,3 +292,16 @@ test('sends fetch.min.bytes and fetch.max.wait.ms in a Fetch request', () => {
     maxWaitMs: 250,
   });
 });
+
+test.each([
+  { features: FEATURES, fetchCount: 2 },
+  { features: KRAFT_FEATURES, fetchCount: 1 },
+])(
+  'sends $fetchCount Fetch in $features.release while one partition of the broker is buffered',
+  ({ features, fetchCount }) => {
+    const brokers = newTestBrokers([1], 2);
+    appendValues(partitionOf(brokers), ['a', 'b']);
+    const cluster = start(brokers, { features, processingMs: 5000, configs: { 'max.poll.records': '1' } });
+    expect(apis(cluster).filter((api) => api === 'Fetch')).toHaveLength(fetchCount);
+  },
+);

@@ -23,14 +23,15 @@ import {
 import { onFetchFailed, onFetchResponse, onFetchWhileClosing, sendFetches } from './fetcher.ts';
 import { advanceApplication, beginWork, hasWork, nextApplicationWorkUs } from './application.ts';
 import { NEW_APPLICATION } from './state/application-state.ts';
-import { beginClose, advanceClose } from './close.ts';
+import { beginClose, advanceClose, closeAfterException } from './close.ts';
 import { applyCommand, type ConsumerCommand } from './commands.ts';
 import { requestCommittedOffsets } from './group/committed-offsets.ts';
 import { consumerSettings, groupSettings } from './state/consumer-settings.ts';
 import { nextGroupWorkUs, onGroupRequestFailed, onGroupResponse } from './group/group-events.ts';
-import { isMember, isPendingRevocation, newGroupMember } from './state/group-member.ts';
+import { isMember, newGroupMember } from './state/group-member.ts';
 import { runHeartbeats } from './group/heartbeats.ts';
 import { checkPartitionCounts, mayUpdatePositions, pollCoordinator } from './group/poll-coordinator.ts';
+import { invalidTopicException, throwFromPoll } from './state/poll-exception.ts';
 import { subscribedTopics } from './state/subscription.ts';
 import { pollRecords } from './take-records.ts';
 import { maybeRequireValidation, putPartition, seekTo } from './state/put-partition.ts';
@@ -114,14 +115,22 @@ export function onConsumerInput(work: Work, input: Input): void {
 export function runConsumer(work: Work): void {
   keepMetadataFresh(work);
   if (isMember(work)) runHeartbeats(work);
+  if (!isClosing(work)) runApplication(work);
   if (isClosing(work)) advanceClose(work);
-  else {
-    advanceApplication(work);
-    // Each iteration is one poll() call, and the last one returns no records.
-    while (work.state.application.status === 'polling' && poll(work)) advanceApplication(work);
-  }
   const groupUs = isMember(work) ? nextGroupWorkUs(work) : Infinity;
   setTimer(work, Math.min(nextUpdateUs(work.state.metadata), nextRetryUs(work), nextApplicationWorkUs(work), groupUs));
+}
+
+function runApplication(work: Work): void {
+  advanceApplication(work);
+  // Each iteration is one poll() call, and the last one returns no records.
+  while (work.state.application.status === 'polling' && poll(work)) advanceApplication(work);
+  const { status, exception } = work.state.application;
+  if (status === 'polling' && exception !== null) closeAfterException(work, exception);
+}
+
+function willThrow({ state }: Work): boolean {
+  return state.application.exception !== null;
 }
 
 function isClosing({ state }: Work): boolean {
@@ -133,12 +142,13 @@ function isClosing({ state }: Work): boolean {
  * if it returned records.
  */
 function poll(work: Work): boolean {
+  if (willThrow(work)) return false;
   if (isMember(work)) pollCoordinator(work);
   if (mayUpdatePositions(work.state.group)) {
     if (isMember(work)) requestCommittedOffsets(work);
     applyNetworkResult(work, sendOffsetRequests(work), onRequest);
   }
-  if (isPendingRevocation(work.state)) return false;
+  if (willThrow(work)) return false;
   const records = pollRecords(work, hasWork(work) ? work.state.settings.maxPollRecords : Infinity);
   applyNetworkResult(work, sendFetches(work), onRequest);
   if (records.length === 0 || !hasWork(work)) return false;
@@ -215,6 +225,8 @@ function statusAfterFailure(part: ConsumedPartition): ConsumedPartition['status'
  */
 function onNewMetadata(work: Work): void {
   const { config, metadata } = work.state;
+  const exception = invalidTopicException(metadata, subscribedTopics(config));
+  if (exception !== null) return throwFromPoll(work, exception);
   for (const name of subscribedTopics(config)) {
     for (const { partition } of topicOf(metadata, name)?.partitions ?? []) {
       const known = mapGet(work.state.partitions, `${name}-${partition}`);

@@ -19,6 +19,7 @@ import {
 import { canConnect, queueRequest, type NetworkResult } from '../../network-client/network-client.ts';
 import { ZERO_UUID } from '../../protocol/codec.ts';
 import { errorName, type ErrorName } from '../../protocol/errors.ts';
+import { FEATURES } from '../../protocol/features.ts';
 import { fetchRequest, fetchRequestFetchPartition, type FetchRequest } from '../../protocol/generated/fetch-request.ts';
 import type {
   FetchResponse,
@@ -28,9 +29,10 @@ import type {
 import { applyLeaderHints } from '../shared/client-network.ts';
 import { partitionOf, requestUpdate, topicOf, type LeaderHint } from '../shared/metadata.ts';
 import { hasWork } from './application.ts';
-import { isPendingRevocation } from './state/group-member.ts';
+import { isWithheld } from './state/group-member.ts';
 import { takeRecords, remainingRecords } from './take-records.ts';
-import { maybeRequireValidation, putPartition, stopPartition } from './state/put-partition.ts';
+import { throwCorruptRecord, throwFromPoll, traceFetchFailure } from './state/poll-exception.ts';
+import { maybeRequireValidation, putPartition } from './state/put-partition.ts';
 import { switchReadReplica, returnToLeader, selectReadReplica } from './read-replica.ts';
 
 /** The replica id that a consumer sends in a Fetch request. */
@@ -41,17 +43,20 @@ const NONE_ABORTED: readonly FetchResponseAbortedTransaction[] = [];
 export function sendFetches(work: Work): NetworkResult {
   let net = work.state.net;
   const ready = new Map<number, { node: NodeAddress; parts: ConsumedPartition[] }>();
+  const buffered = new Set<number>();
+  const { skipsBufferedNodes } = work.state.config.features ?? FEATURES;
   for (const part of mapValues(work.state.partitions)) {
     if (
       part.status !== 'fetching' ||
       part.position === null ||
-      part.paused ||
-      part.fetched !== null ||
+      isWithheld(work.state, part) ||
+      (part.fetched !== null && !skipsBufferedNodes) ||
       part.notBeforeUs > work.scope.context.nowUs
     )
       continue;
     const node = selectReadReplica(work, part);
     if (node === null) work.state.metadata = requestUpdate(work.state.metadata);
+    else if (part.fetched !== null) buffered.add(node.nodeId);
     else if (!work.state.fetching.includes(node.nodeId)) {
       const known = ready.get(node.nodeId);
       if (known === undefined) ready.set(node.nodeId, { node, parts: [part] });
@@ -59,6 +64,7 @@ export function sendFetches(work: Work): NetworkResult {
     }
   }
   for (const { node, parts } of ready.values()) {
+    if (buffered.has(node.nodeId)) continue;
     const body = fetchBody(work, node.nodeId, parts);
     work.state.fetching = [...work.state.fetching, node.nodeId];
     net = queueRequest(net, { node, api: 'Fetch', body, tag: '', expectsResponse: true }, work.scope).client;
@@ -250,7 +256,8 @@ function onPartitionData(work: Work, part: ConsumedPartition, data: FetchRespons
     highWatermark,
     aborted: data.abortedTransactions ?? NONE_ABORTED,
   };
-  if (!part.paused && !hasWork(work) && remainingRecords(work) === Infinity && !isPendingRevocation(work.state)) {
+  const isTaken = !isWithheld(work.state, part) && work.state.application.exception === null;
+  if (isTaken && !hasWork(work) && remainingRecords(work) === Infinity) {
     takeRecords(work, updated, fetched, Infinity);
     return;
   }
@@ -265,9 +272,8 @@ function onPartitionError(work: Work, part: ConsumedPartition, error: ErrorName)
   // A follower's log may end earlier or start later than the leader's, so retry on the leader.
   if (error === 'OFFSET_OUT_OF_RANGE' && part.preferredReadReplica !== NO_PREFERRED_REPLICA)
     return returnToLeader(work, key, error);
-  // poll() throws: "Encountered corrupt message when fetching offset".
-  if (error === 'CORRUPT_MESSAGE') return stopPartition(work, part, error);
-  traceFailure(work, part, error);
+  if (error === 'CORRUPT_MESSAGE') return throwCorruptRecord(work, part);
+  traceFetchFailure(work, part, error);
   if (error === 'OFFSET_OUT_OF_RANGE') return onOutOfRange(work, part);
   backOff(work, key);
   if (error === 'UNKNOWN_LEADER_EPOCH') return;
@@ -276,19 +282,10 @@ function onPartitionError(work: Work, part: ConsumedPartition, error: ErrorName)
 }
 
 function onOutOfRange(work: Work, part: ConsumedPartition): void {
-  const stops = work.state.settings.reset === 'none';
-  putPartition(work, assignFields(copyConsumed(part), { status: stops ? 'stopped' : 'needsOffset' }));
-}
-
-function traceFailure(work: Work, part: ConsumedPartition, error: ErrorName): void {
-  work.scope.effects.push({
-    type: 'trace',
-    event: {
-      type: 'FetchFailed',
-      client: work.state.config.clientId,
-      topic: part.topic,
-      partition: part.partition,
-      error,
-    },
+  if (work.state.settings.reset !== 'none')
+    return putPartition(work, assignFields(copyConsumed(part), { status: 'needsOffset' }));
+  throwFromPoll(work, {
+    error: 'OffsetOutOfRangeException',
+    message: `Fetch position ${part.position} is out of range for partition ${partitionName(part.topic, part.partition)}`,
   });
 }

@@ -17,14 +17,16 @@ import {
 } from '../../protocol/record-batch.ts';
 import type { PolledRecord } from './state/application-state.ts';
 import { copyConsumed, type ConsumedPartition, type CompletedFetch, type Work } from './state/consumer-state.ts';
-import { putPartition, stopPartition } from './state/put-partition.ts';
+import { isWithheld } from './state/group-member.ts';
+import { throwCorruptRecord } from './state/poll-exception.ts';
+import { putPartition } from './state/put-partition.ts';
 import type { ConsumedRange, ConsumedRecord } from '../trace.ts';
 
 /** Returns up to `limit` buffered records in arrival order (FetchCollector.collectFetch). */
 export function pollRecords(work: Work, maxPollRecords: number): PolledRecord[] {
   const limit = Math.min(maxPollRecords, remainingRecords(work));
   const records: PolledRecord[] = [];
-  while (records.length < limit) {
+  while (records.length < limit && work.state.application.exception === null) {
     const part = firstFetched(work);
     if (part?.fetched === undefined || part.fetched === null) break;
     // The position has moved or needs validation, so the buffer is discarded and fetched again.
@@ -47,7 +49,11 @@ export function remainingRecords({ state }: Work): number {
 function firstFetched(work: Work): ConsumedPartition | null {
   let first: ConsumedPartition | null = null;
   for (const part of mapValues(work.state.partitions))
-    if (part.fetched !== null && !part.paused && (first === null || part.fetched.order < (first.fetched?.order ?? 0)))
+    if (
+      part.fetched !== null &&
+      !isWithheld(work.state, part) &&
+      (first === null || part.fetched.order < (first.fetched?.order ?? 0))
+    )
       first = part;
   return first;
 }
@@ -73,8 +79,7 @@ export function takeRecords(
   part.consumed += read.values.length;
   part.fetched = read.isLimited ? { ...fetched, nextOffset: read.nextOffset } : null;
   putPartition(work, part);
-  // poll() throws a KafkaException here, because fetching the same bytes again would not help.
-  if (read.corrupt) stopPartition(work, part, 'CORRUPT_MESSAGE');
+  if (read.corrupt) throwCorruptRecord(work, part);
   if (read.nextOffset === baseOffset) return [];
   work.scope.effects.push({
     type: 'trace',

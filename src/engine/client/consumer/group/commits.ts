@@ -1,6 +1,6 @@
 import { assignFields } from '../../../kernel/mutable.ts';
 import { mapGet, mapValues } from '../../../kernel/persistent-map.ts';
-import { msToUs } from '../../../kernel/units.ts';
+import { msToUs, type InstantUs } from '../../../kernel/units.ts';
 import { errorName, type ErrorName } from '../../../protocol/errors.ts';
 import {
   offsetCommitRequest,
@@ -24,6 +24,7 @@ import {
   isSameGeneration,
   type Commit,
   type CommittedOffset,
+  type GroupMember,
   type MemberWork,
 } from '../state/group-member.ts';
 import { endCommit, failCommit } from './commit-outcome.ts';
@@ -45,10 +46,11 @@ export function sendCommit(
   by: Commit['by'],
   offsets: readonly CommittedOffset[] = allConsumed(work),
 ): 'sent' | 'nothingToCommit' | 'noGeneration' | 'noCoordinator' {
-  const { settings, generation, state, coordinator, commits } = work.state.group;
+  const { settings, generation, state, coordinator, commits, next } = work.state.group;
   if (offsets.length === 0) return 'nothingToCommit';
   if (coordinator.node === null) return 'noCoordinator';
-  if (state !== 'STABLE' && !settings.isManual) {
+  // Under KIP-848 the coordinator decides. It accepts a commit without an epoch if the group has no members.
+  if (state !== 'STABLE' && !settings.isManual && next === null) {
     // This is the exception that commitSync() throws and that an auto-commit logs.
     traceMember(work, {
       type: 'CommitFailed',
@@ -94,11 +96,20 @@ function byTopic(offsets: readonly CommittedOffset[]): Omit<OffsetCommitRequestO
   return [...topics].map(([name, partitions]) => ({ name, partitions }));
 }
 
+/**
+ * Returns the time of the next periodic commit. With `group.protocol=consumer`, only one is in flight at a time
+ * (AutoCommitState.shouldAutoCommit).
+ */
+export function autoCommitDueUs({ settings, commits, nextAutoCommitUs }: GroupMember): InstantUs {
+  const isWaiting = settings.groupProtocol === 'consumer' && commits.length > 0;
+  return settings.autoCommitIntervalMs === null || isWaiting ? Infinity : nextAutoCommitUs;
+}
+
 /** Sends an auto-commit from poll() once `auto.commit.interval.ms` has elapsed. */
 export function maybeAutoCommit(work: MemberWork): void {
-  const { settings, nextAutoCommitUs } = work.state.group;
+  const { settings } = work.state.group;
   const { nowUs } = work.scope.context;
-  if (settings.autoCommitIntervalMs === null || nextAutoCommitUs > nowUs) return;
+  if (settings.autoCommitIntervalMs === null || autoCommitDueUs(work.state.group) > nowUs) return;
   changeMember(work, { nextAutoCommitUs: nowUs + msToUs(settings.autoCommitIntervalMs) });
   sendCommit(work, 'interval');
 }
@@ -137,7 +148,7 @@ function onCommitRejected(work: MemberWork, commit: Commit, error: ErrorName): v
   // A member that is already rejoining does not need to reset its generation.
   const isExpelled = isOut && (isPresent || state !== 'PREPARING_REBALANCE');
   if (isExpelled) onGenerationLost(work, error, 'OFFSET_COMMIT');
-  if (error === 'FENCED_INSTANCE_ID' && isPresent) return failConsumer(work, error);
+  if (error === 'FENCED_INSTANCE_ID' && isPresent) failConsumer(work, error);
   const thrown = isExpelled
     ? 'CommitFailedException'
     : isOut || error === 'REBALANCE_IN_PROGRESS'

@@ -128,7 +128,7 @@ describe('consumer protocol member (KIP-848)', () => {
     expect(eventTypes(run, /^(CommitFailed|PartitionsRevoked)/)).toEqual(['CommitFailed', 'PartitionsRevoked']);
   });
 
-  test('returns records during the commit before a revocation', () => {
+  test('returns records of its other partitions during the commit before a revocation', () => {
     const run = start();
     run.coordinator.commitAfterUs = 3_000_000;
     Object.assign(run.script, { partitions: [1], hasSentAssignment: false });
@@ -159,28 +159,37 @@ describe('consumer protocol member (KIP-848)', () => {
     expect(run.cluster.state().group?.generation.id).toBe(4);
   });
 
-  test('rejoins after fencing while the application is still processing', () => {
+  test('loses its partitions and rejoins only at the next poll() when it is fenced while processing', () => {
     const run = start({ processingMs: 10_000 });
     Object.assign(run.script, { epoch: 4, errors: ['FENCED_MEMBER_EPOCH'] });
-    run.cluster.runUntilMs(5000);
-    expect(run.cluster.state().application.status).toBe('processing');
-    expect(eventTypes(run, /^Partitions(Lost|Assigned)/)).toEqual([
-      'PartitionsAssigned',
-      'PartitionsLost',
-      'PartitionsAssigned',
-    ]);
+    run.cluster.runUntilMs(15_000);
+    expect(eventTypes(run, /^(Partitions|GenerationLost)/)).toEqual(['PartitionsAssigned', 'GenerationLost']);
+    run.cluster.runUntilMs(22_000);
+    expect(eventTypes(run, /^Partitions/)).toEqual(['PartitionsAssigned', 'PartitionsLost', 'PartitionsAssigned']);
   });
 
-  test('rejoins only at the next poll() after a poll timeout', () => {
-    const run = start({ configs: { 'max.poll.interval.ms': '6000' }, processingMs: 5000 });
-    run.cluster.runUntilMs(9000);
-    expect(eventTypes(run, /^(GroupLeft|GroupJoining|PartitionsLost)/)).toEqual([
-      'GroupJoining',
-      'GroupLeft',
-      'PartitionsLost',
-    ]);
-    run.cluster.runUntilMs(12_000);
-    expect(eventTypes(run, /^GroupJoining/)).toHaveLength(2);
+  test.each([{}, { commit: 'afterProcessing' } as const])(
+    'commits without an epoch after a poll timeout, before it loses its partitions and rejoins: %o',
+    (setup) => {
+      const run = start({ configs: { 'max.poll.interval.ms': '6000' }, processingMs: 5000, ...setup });
+      run.cluster.runUntilMs(9000);
+      expect(eventTypes(run, /^(GroupLeft|GroupJoining|PartitionsLost)/)).toEqual(['GroupJoining', 'GroupLeft']);
+      run.cluster.runUntilMs(12_000);
+      expect(eventTypes(run, /^(GroupJoining|PartitionsLost)/).slice(1)).toEqual(['PartitionsLost', 'GroupJoining']);
+      expect(run.cluster.requests.find(({ frame }) => frame.api === 'OffsetCommit')?.frame.body).toMatchObject({
+        generationIdOrMemberEpoch: -1,
+      });
+    },
+  );
+
+  test('returns no records of a partition during the commit before its revocation', () => {
+    const run = start();
+    run.coordinator.commitAfterUs = 3_000_000;
+    Object.assign(run.script, { partitions: [1], hasSentAssignment: false });
+    run.cluster.runUntilMs(4500);
+    appendValues(run.brokers.partitions[0] as TestPartition, ['c']);
+    run.cluster.runUntilMs(5500);
+    expect(mapGet(run.cluster.state().partitions, 'orders-0')?.position).toBe(2);
   });
 
   test('backs off when it is fenced repeatedly', () => {
@@ -197,10 +206,10 @@ describe('consumer protocol member (KIP-848)', () => {
     expect(run.cluster.state().application.status).toBe('processing');
     expect(eventTypes(run, /^(PositionsCommitted|PartitionsRevoked)/)).toEqual([]);
     run.cluster.runUntilMs(8000);
-    expect(eventTypes(run, /^(PositionsCommitted|PartitionsRevoked)/)).toEqual([
-      'PositionsCommitted',
-      'PartitionsRevoked',
-    ]);
+    expect(eventTypes(run, /^(PositionsCommitted|PartitionsRevoked)/)).toEqual(['PositionsCommitted']);
+    // The same poll() returned records of the other partition, so the rebalance listener runs in the next one.
+    run.cluster.runUntilMs(13_000);
+    expect(owned(run)).toEqual(['orders-1']);
   });
 
   test('keeps its member id when it rejoins after fencing or a poll timeout', () => {

@@ -53,7 +53,7 @@ function changeMembership(work: MembershipWork, fields: Partial<ConsumerMembersh
 }
 
 /**
- * Does the work of ConsumerNetworkThread, independently of the application: heartbeats, rejoining and reconciliation.
+ * Does the work of ConsumerNetworkThread, independently of the application: heartbeats and joining.
  */
 export function runMembership(work: MembershipWork): void {
   if (mustNotRejoin(work)) return;
@@ -62,17 +62,19 @@ export function runMembership(work: MembershipWork): void {
   if (coordinator.node === null) return findCoordinator(work);
   if (pollEndUs(work) <= nowUs) return sendLeaveHeartbeat(work, 'consumer poll timeout has expired.');
   if (state === 'UNJOINED') transitionMemberTo(work, 'PREPARING_REBALANCE');
-  if (work.state.application.status !== 'closing') maybeReconcile(work);
   const { next } = work.state.group;
   if (!next.isHeartbeatInFlight && next.nextUs <= nowUs) sendHeartbeat(work);
 }
 
-/** Returns whether the member must not rejoin, because it is closing or has not polled since its poll timeout. */
+/**
+ * Returns whether the member must not rejoin. It may be closing or have failed, or poll() has yet to report its lost
+ * partitions or to end its poll timeout.
+ */
 function mustNotRejoin(work: MembershipWork): boolean {
-  return (
-    work.state.group.state === 'UNJOINED' &&
-    (work.state.application.status === 'closing' || pollEndUs(work) <= work.scope.context.nowUs)
-  );
+  const { group, application, partitions } = work.state;
+  if (group.state !== 'UNJOINED') return false;
+  const isEnding = application.status === 'closing' || application.exception !== null;
+  return isEnding || partitions.size > 0 || pollEndUs(work) <= work.scope.context.nowUs;
 }
 
 export function nextMembershipWorkUs(work: MembershipWork): InstantUs {
@@ -130,7 +132,7 @@ export function onConsumerGroupHeartbeatResponse(
   const { nowUs } = work.scope.context;
   // Ignore a response to a leave request or to an earlier epoch.
   if (state === 'UNJOINED' || tag !== generationTag(generation)) return;
-  if (error !== 'NONE') return onHeartbeatRejected(work, error);
+  if (error !== 'NONE') return onHeartbeatRejected(work, error, response.errorMessage);
   if (state === 'PREPARING_REBALANCE') {
     transitionMemberTo(work, 'COMPLETING_REBALANCE');
     transitionMemberTo(work, 'STABLE');
@@ -143,7 +145,7 @@ export function onConsumerGroupHeartbeatResponse(
   changeMembership(work, { isHeartbeatInFlight: false, failures: 0, nextUs, target });
 }
 
-function onHeartbeatRejected(work: MembershipWork, error: ErrorName): void {
+function onHeartbeatRejected(work: MembershipWork, error: ErrorName, message: string | null): void {
   const { failures } = work.state.group.next;
   changeMembership(work, {
     isHeartbeatInFlight: false,
@@ -161,22 +163,29 @@ function onHeartbeatRejected(work: MembershipWork, error: ErrorName): void {
     if (failures > 0) changeMembership(work, { nextUs });
     return;
   }
-  if (!isRetriable(error)) failConsumer(work, error);
+  if (isRetriable(error)) return;
+  endMembership(work);
+  failConsumer(work, error, message);
 }
 
-/** Ends the membership and loses all partitions, but keeps the member id for rejoining. */
+/**
+ * Ends the membership, but keeps the member id for rejoining. The partitions remain until the next poll() calls the
+ * rebalance listener, so the application can still try to commit them.
+ */
 function endMembership(work: MembershipWork): void {
   const { memberId } = work.state.group.generation;
   transitionMemberTo(work, 'UNJOINED');
   changeMember(work, { generation: { ...NO_GENERATION, memberId }, step: { type: 'idle' } });
   changeMembership(work, { target: null, reportedFields: 'all', isHeartbeatInFlight: false, nextUs: 0 });
-  releasePartitions(work, ownedPartitions(work), 'lost');
 }
 
-/** Does the work that needs poll(): rejoining after a poll timeout, and periodic auto-commits. */
+/** Does the work that needs poll(): reconciliation, periodic auto-commits and the loss of partitions (AsyncPollEvent). */
 export function pollMembership(work: MembershipWork): void {
+  maybeReconcile(work);
+  const { step, coordinator, state } = work.state.group;
+  if (step.type === 'idle' && coordinator.node !== null) maybeAutoCommit(work);
+  if (state === 'UNJOINED') releasePartitions(work, ownedPartitions(work), 'lost');
   runMembership(work);
-  if (work.state.group.step.type === 'idle') maybeAutoCommit(work);
 }
 
 /** Reconciles the target assignment once its topic names are known (MembershipManagerImpl.maybeReconcile). */
@@ -205,21 +214,14 @@ function withNames(
 
 /** Commits before revoking partitions, and keeps reading the retained ones in the meantime. */
 function reconcile(work: MembershipWork, target: readonly TopicPartition[]): void {
-  const { settings, step, notBeforeUs, next } = work.state.group;
+  const { settings, next } = work.state.group;
   const { nowUs } = work.scope.context;
   const keys = new Set(target.map(partitionKey));
   const revoked = ownedPartitions(work).filter((partition) => !keys.has(partitionKey(partition)));
   // `Simplified:` Kafka 3.9 does not wait for poll(), so it can commit records that the application has not processed
-  // yet (KAFKA-18641).
-  if (revoked.length > 0 && work.state.application.status !== 'polling') return;
-  if (revoked.length > 0 && settings.autoCommitIntervalMs !== null) {
-    const untilUs = step.type === 'committing' ? step.untilUs : nowUs + msToUs(settings.maxPollIntervalMs);
-    const isToSend = step.type !== 'committing' || step.state === 'toSend';
-    if (step.type === 'committing' && untilUs > nowUs && (isToSend ? notBeforeUs > nowUs : step.state === 'sent'))
-      return;
-    if (isToSend && untilUs > nowUs && sendCommit(work, 'rebalance') === 'sent')
-      return changeMember(work, { step: { type: 'committing', state: 'sent', untilUs } });
-  }
+  // yet (KAFKA-18641). Kafka also commits before it only adds partitions.
+  if (revoked.length > 0 && settings.autoCommitIntervalMs !== null && !hasCommitted(work, revoked.map(partitionKey)))
+    return;
   changeMember(work, { step: { type: 'idle' } });
   releasePartitions(work, revoked, 'revoked');
   addAssignedPartitions(work, target);
@@ -230,6 +232,21 @@ function reconcile(work: MembershipWork, target: readonly TopicPartition[]): voi
   });
   if (settings.autoCommitIntervalMs !== null)
     changeMember(work, { nextAutoCommitUs: nowUs + msToUs(settings.autoCommitIntervalMs) });
+}
+
+/** Advances the commit before a revocation, and returns whether it has ended, successfully or not. */
+function hasCommitted(work: MembershipWork, revoking: readonly string[]): boolean {
+  const { settings, step, notBeforeUs } = work.state.group;
+  const { nowUs } = work.scope.context;
+  const untilUs = step.type === 'committing' ? step.untilUs : nowUs + msToUs(settings.maxPollIntervalMs);
+  if (untilUs <= nowUs) return true;
+  if (step.type === 'committing' && step.state === 'sent') return false;
+  // The target may have lost further partitions since the commit was sent, which then need another one.
+  if (step.type === 'committing' && step.state === 'done' && revoking.every((key) => step.revoking.includes(key)))
+    return true;
+  const sent = notBeforeUs > nowUs ? null : sendCommit(work, 'rebalance');
+  changeMember(work, { step: { type: 'committing', state: sent === 'sent' ? 'sent' : 'toSend', untilUs, revoking } });
+  return sent === 'nothingToCommit';
 }
 
 /** Sends a leave heartbeat. A static member leaves only temporarily. */

@@ -8,6 +8,7 @@ import type { ApiName, RequestBodies } from '../../../protocol/generated/apis.ts
 import type { ClientTrace } from '../../trace.ts';
 import { lookUpCoordinator } from '../state/coordinator-lookup.ts';
 import { changeMember, type Generation, type MemberWork } from '../state/group-member.ts';
+import { throwFromPoll } from '../state/poll-exception.ts';
 import { topicOf } from '../../shared/metadata.ts';
 import { ZERO_UUID } from '../../../protocol/codec.ts';
 import { LAST_OFFSET_VERSION_WITH_NAMES } from '../../../protocol/api-versions.ts';
@@ -99,9 +100,7 @@ export function retryUs({ state, scope }: MemberWork, attempts: number): Instant
   );
 }
 
-/** Exits the process, as when poll() throws a fatal error. */
-export function failConsumer(work: MemberWork, error: ErrorName): void {
-  const message = errorMessage(error);
-  traceMember(work, { type: 'ConsumerFailed', ...memberTraceFields(work), error, message });
-  work.scope.effects.push({ type: 'exit', code: 1, reason: `${error}: ${message}` });
+/** Makes poll() throw a fatal error of the group, with the coordinator's message if it sent one. */
+export function failConsumer(work: MemberWork, error: ErrorName, message: string | null = null): void {
+  throwFromPoll(work, { error, message: message ?? errorMessage(error) });
 }

@@ -350,6 +350,13 @@ describe('commits and shutdown', () => {
     expect(consumed(cluster).at(-1)).toBe('b');
   });
 
+  test('leaves its group and fails when poll() throws', () => {
+    const { cluster } = start(brokersWith([['a']]), { configs: { 'auto.offset.reset': 'none' } });
+    expect(traced(cluster, 'ConsumerFailed')).toMatchObject([{ error: 'NoOffsetForPartitionException' }]);
+    expect(sentBodies(cluster, 'LeaveGroup')).toHaveLength(1);
+    expect(cluster.exits).toMatchObject([{ code: 1 }]);
+  });
+
   test('commits, leaves and exits on SIGTERM', () => {
     const { cluster, coordinator } = start(brokersWith([['a', 'b']]));
     cluster.terminate();

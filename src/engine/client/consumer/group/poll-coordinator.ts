@@ -3,7 +3,7 @@ import { msToUs, type InstantUs } from '../../../kernel/units.ts';
 import { partitionKey } from '../../assignors/assignor.ts';
 import { nextLookupUs } from '../state/coordinator-lookup.ts';
 import { failConsumer, findCoordinator } from './coordinator-requests.ts';
-import { maybeAutoCommit, sendCommit } from './commits.ts';
+import { autoCommitDueUs, maybeAutoCommit, sendCommit } from './commits.ts';
 import { decodeAssignment } from '../state/consumer-protocol.ts';
 import { changeMember, type GroupMember, type MemberWork } from '../state/group-member.ts';
 import { assignAsLeader, onJoined, sendJoinGroup } from './join-group.ts';
@@ -19,8 +19,8 @@ export function pollCoordinator(work: MemberWork): void {
   findCoordinator(work);
   const found = work.state.group.coordinator;
   if (found.fatalError !== null) return failConsumer(work, found.fatalError);
-  if (found.node === null) return;
   if (usesConsumerProtocol(work)) return pollMembership(work);
+  if (found.node === null) return;
   while (isRebalancing(work.state.group) && advance(work));
   if (!isRebalancing(work.state.group)) maybeAutoCommit(work);
 }
@@ -81,7 +81,8 @@ function beginRebalance(work: MemberWork): void {
 
 function commitBeforeRebalance(work: MemberWork, untilUs: InstantUs): boolean {
   if (sendCommit(work, 'rebalance') !== 'sent') return false;
-  changeMember(work, { step: { type: 'committing', state: 'sent', untilUs } });
+  const revoking = work.state.group.settings.protocol === 'EAGER' ? ownedPartitions(work).map(partitionKey) : [];
+  changeMember(work, { step: { type: 'committing', state: 'sent', untilUs, revoking } });
   return true;
 }
 
@@ -131,8 +132,7 @@ export function checkPartitionCounts(work: MemberWork): void {
 /** Returns the time of the next scheduled work for `pollCoordinator`. */
 export function nextCoordinatorWorkUs({ group }: { readonly group: GroupMember }, nowUs: InstantUs): InstantUs {
   if (group.coordinator.node === null) return nextLookupUs(group.coordinator);
-  const autoCommitUs = group.settings.autoCommitIntervalMs === null ? Infinity : group.nextAutoCommitUs;
-  if (!isRebalancing(group)) return autoCommitUs;
+  if (!isRebalancing(group)) return autoCommitDueUs(group);
   if (group.step.type === 'committing' && group.step.state === 'sent') return group.step.untilUs;
   return group.notBeforeUs > nowUs ? group.notBeforeUs : Infinity;
 }

@@ -9,6 +9,12 @@ export interface PartitionPosition {
   readonly leaderEpoch: LeaderEpoch;
 }
 
+/** An exception that a call of the client throws. `error` is a protocol error or the name of a Java class. */
+export interface ClientException {
+  readonly error: string;
+  readonly message: string;
+}
+
 /** The application that uses the consumer. It polls, processes records and may commit manually. */
 export interface Application {
   /**
@@ -40,6 +46,8 @@ export interface Application {
   readonly failedCount: number;
   /** The poison records that the application keeps retrying, at most one for each partition. */
   readonly blocked: readonly BlockedRecord[];
+  /** The exception that the next poll() throws or, while the application is closing, that it has thrown. */
+  readonly exception: ClientException | null;
 }
 
 export interface BlockedRecord {
@@ -89,4 +97,5 @@ export const NEW_APPLICATION: Application = {
   processedCount: 0,
   failedCount: 0,
   blocked: [],
+  exception: null,
 };

@@ -62,8 +62,7 @@ export interface ConsumedPartition {
     | 'listing'
     | 'fetching'
     | 'needsValidation'
-    | 'validating'
-    | 'stopped';
+    | 'validating';
   /** The target of an explicit seek, or null to use the reset policy. */
   readonly resetTo: 'earliest' | 'latest' | null;
   /** The offset of the next record to return, or null before the first lookup. */

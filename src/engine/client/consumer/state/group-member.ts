@@ -2,12 +2,11 @@ import { assignFields, type Mutable } from '../../../kernel/mutable.ts';
 import { type TransitionTable, applyTransition } from '../../../kernel/transition-table.ts';
 import { type InstantUs, msToUs } from '../../../kernel/units.ts';
 import type { JoinGroupResponse } from '../../../protocol/generated/join-group-response.ts';
-import { simulatesProcessing } from './application-state.ts';
 import { newCoordinatorLookup, type CoordinatorLookup } from './coordinator-lookup.ts';
 import type { GroupSettings } from './consumer-settings.ts';
-import type { ConsumerState, Work } from './consumer-state.ts';
+import type { ConsumedPartition, ConsumerState, Work } from './consumer-state.ts';
 import { NEW_CONSUMER_MEMBERSHIP, type ConsumerMembership } from './consumer-membership-state.ts';
-import type { TopicPartition } from '../../../kernel/partition-name.ts';
+import { partitionName, type TopicPartition } from '../../../kernel/partition-name.ts';
 
 /** The states of AbstractCoordinator.MemberState. */
 export type MemberState = 'UNJOINED' | 'PREPARING_REBALANCE' | 'COMPLETING_REBALANCE' | 'STABLE';
@@ -45,8 +44,13 @@ export const NO_GENERATION: Generation = { id: -1, memberId: '', protocol: null 
 /** The member's progress in a rebalance. `rejoinReason` determines whether one is needed. */
 export type RebalanceStep =
   | { readonly type: 'idle' }
-  /** Committing offsets before revoking partitions, for no longer than `untilUs`. */
-  | { readonly type: 'committing'; readonly state: 'toSend' | 'sent' | 'done'; readonly untilUs: InstantUs }
+  /** Committing offsets before the partitions in `revoking` are revoked, for no longer than `untilUs`. */
+  | {
+      readonly type: 'committing';
+      readonly state: 'toSend' | 'sent' | 'done';
+      readonly untilUs: InstantUs;
+      readonly revoking: readonly string[];
+    }
   /** Ready to send JoinGroup. */
   | { readonly type: 'prepared' }
   | { readonly type: 'joining' }
@@ -166,13 +170,12 @@ export function hasJoined({ state }: GroupMember): boolean {
 }
 
 /**
- * Returns whether records are withheld during the commit before a revocation (SubscriptionState.markPendingRevocation).
- * An eager member withholds them because the next owner would read them again. Under KIP-848 reading continues, except
- * for an application with processing time, which would get a full poll() ahead of the commit.
+ * Returns whether a partition is neither fetched nor returned by poll(). Besides pause(), the commit before its
+ * revocation causes that, because the next owner would read the records again (SubscriptionState.markPendingRevocation).
  */
-export function isPendingRevocation({ config, group }: Pick<ConsumerState, 'config' | 'group'>): boolean {
-  if (group === null || group.step.type !== 'committing') return false;
-  return group.next === null ? group.settings.protocol === 'EAGER' : simulatesProcessing(config, true);
+export function isWithheld({ group }: Pick<ConsumerState, 'group'>, part: ConsumedPartition): boolean {
+  if (part.paused) return true;
+  return group?.step.type === 'committing' && group.step.revoking.includes(partitionName(part.topic, part.partition));
 }
 
 export function isSameGeneration(a: Generation, b: Generation): boolean {

@@ -19,7 +19,8 @@ import {
 } from '../../../protocol/generated/offset-for-leader-epoch-request.ts';
 import type { OffsetForLeaderEpochResponse } from '../../../protocol/generated/offset-for-leader-epoch-response.ts';
 import { leaderOf, partitionOf, requestUpdate } from '../../shared/metadata.ts';
-import { putPartition, stopPartition } from './put-partition.ts';
+import { throwFromPoll, traceFetchFailure } from './poll-exception.ts';
+import { putPartition } from './put-partition.ts';
 import type { ConsumerSettings } from './consumer-settings.ts';
 import { resetDurationMs } from '../../../configs/validate-config-value.ts';
 
@@ -39,7 +40,7 @@ interface LeaderPartitions {
 /** Sends each leader the offset lookups and position validations that are due (OffsetFetcher). */
 export function sendOffsetRequests(work: Work): NetworkResult {
   let net = work.state.net;
-  if (work.state.settings.reset === 'none') stopWithoutOffset(work);
+  if (work.state.settings.reset === 'none' && throwIfWithoutOffset(work)) return { client: net, events: NO_EVENTS };
   if (
     mapMin(work.state.partitions, (part) =>
       part.status === 'needsOffset' || part.status === 'needsValidation' ? 0 : Infinity,
@@ -87,11 +88,20 @@ function byLeader(work: Work, status: ConsumedPartition['status']): LeaderPartit
   return groups;
 }
 
-/** Stops the partitions that have neither a committed offset nor a reset policy. */
-function stopWithoutOffset(work: Work): void {
-  for (const part of mapValues(work.state.partitions))
-    if (part.status === 'needsOffset' && part.resetTo === null)
-      stopPartition(work, part, 'NoOffsetForPartitionException');
+/**
+ * Makes poll() throw if a partition has neither a committed offset nor a reset policy, and returns whether it did
+ * (SubscriptionState.resetInitializingPositions).
+ */
+function throwIfWithoutOffset(work: Work): boolean {
+  const parts = mapValues(work.state.partitions).filter(
+    ({ status, resetTo }) => status === 'needsOffset' && resetTo === null,
+  );
+  if (parts.length === 0) return false;
+  const error = 'NoOffsetForPartitionException';
+  for (const part of parts) traceFetchFailure(work, part, error);
+  const names = parts.map(({ topic, partition }) => partitionName(topic, partition)).join(', ');
+  throwFromPoll(work, { error, message: `Undefined offset with no reset policy for partitions: [${names}]` });
+  return true;
 }
 
 function epochOf(work: Work, part: ConsumedPartition): number {
@@ -182,9 +192,15 @@ export function onListedOffsets(
       // A later seek has requested the other end of the log (SubscriptionState.maybeSeekUnvalidated).
       if (requested.find((one) => one.key === key)?.reset !== resetOf(work, part)) continue;
       const error = errorName(result.errorCode);
-      // With `by_duration`, there is no offset until a record is new enough.
-      if (error !== 'NONE' || (result.offset < 0 && resetDurationMs(resetOf(work, part)) !== null)) {
+      if (error !== 'NONE') {
         retryLater(work, part, 'needsOffset');
+        continue;
+      }
+      // With `by_duration`, there is no offset until a record is new enough. The client then treats the request as
+      // pending until `request.timeout.ms` has passed (OffsetFetcher.resetPositionsAsync).
+      if (result.offset < 0) {
+        const notBeforeUs = work.scope.context.nowUs + msToUs(work.state.settings.requestTimeoutMs);
+        putPartition(work, assignFields(copyConsumed(part), { status: 'needsOffset', notBeforeUs }));
         continue;
       }
       const fields = {
@@ -253,8 +269,11 @@ export function onEpochEndOffsets(
       });
       const unknown = result.endOffset < 0 || result.leaderEpoch < 0;
       const truncated = unknown || result.endOffset < part.position;
-      if (truncated && work.state.settings.reset === 'none') stopPartition(work, part, 'LogTruncationException');
-      else if (unknown) {
+      if (truncated && work.state.settings.reset === 'none') {
+        const error = 'LogTruncationException';
+        traceFetchFailure(work, part, error);
+        throwFromPoll(work, { error, message: `Detected truncated partitions: [${key} at offset ${part.position}]` });
+      } else if (unknown) {
         // The leader does not know the epoch, so the reset policy applies.
         putPartition(work, assignFields(copyConsumed(part), { status: 'needsOffset' }));
       } else if (truncated) {

@@ -30,21 +30,6 @@ export function seekTo(work: Work, part: ConsumedPartition, position: Offset, no
   );
 }
 
-/** Stops fetching a partition and reports the error that poll() would throw. */
-export function stopPartition(work: Work, part: ConsumedPartition, error: string): void {
-  putPartition(work, assignFields(copyConsumed(part), { status: 'stopped' }));
-  work.scope.effects.push({
-    type: 'trace',
-    event: {
-      type: 'FetchFailed',
-      client: work.state.config.clientId,
-      topic: part.topic,
-      partition: part.partition,
-      error,
-    },
-  });
-}
-
 /**
  * Marks a position for validation after a leader epoch change (KIP-320). It also clears the preferred read replica,
  * which the new leader may choose differently.
