@@ -1,3 +1,4 @@
+import { shareConsumerConfigs } from '../engine/client/share-consumer/acknowledgement-mode.ts';
 import type { BrokerConfigSources } from '../engine/configs/broker-sources.ts';
 import { programOf, type Runner } from '../engine/machine/runner.ts';
 import { serverProperties } from '../engine/process/kafka-server.ts';
@@ -25,7 +26,12 @@ export function configsOf({ runners, profile }: World, image: ClusterImage): Con
     if (broker !== null) brokers.push({ brokerId: broker.brokerId, sources: sourcesOf(runner, broker, image) });
     else if (consumer !== null) clients.push({ name: host, kind: 'consumer', configs: consumer.configs });
     else if (process.kind === 'shareConsumer')
-      clients.push({ name: host, kind: 'consumer', isShareConsumer: true, configs: process.config.configs });
+      clients.push({
+        name: host,
+        kind: 'consumer',
+        isShareConsumer: true,
+        configs: shareConsumerConfigs(process.config),
+      });
     else if (process.kind === 'producer')
       clients.push({ name: host, kind: process.kind, configs: process.config.configs });
   }

@@ -222,7 +222,12 @@ const SUPPORTED_SINCE_4: Readonly<Record<ConfigOwner, readonly string[]>> = {
     'add.partitions.to.txn.retry.backoff.max.ms',
   ],
   producer: ['metadata.recovery.strategy', 'metadata.recovery.rebootstrap.trigger.ms'],
-  consumer: ['share.acquire.mode', 'metadata.recovery.strategy', 'metadata.recovery.rebootstrap.trigger.ms'],
+  consumer: [
+    'share.acknowledgement.mode',
+    'share.acquire.mode',
+    'metadata.recovery.strategy',
+    'metadata.recovery.rebootstrap.trigger.ms',
+  ],
 };
 
 /** Returns whether a config affects the simulation, directly or as the broker synonym of a topic config. */

@@ -45,9 +45,9 @@ function scenarioOf(mode: ClusterMode, worker: ShareConsumerSpec): Scenario {
 }
 
 /** Plays until two workers wait for records of one partition. */
-function started(worker: Partial<ShareConsumerSpec> = {}) {
+function started(worker: Partial<ShareConsumerSpec> = {}, base: ShareConsumerSpec = WORKER) {
   const trace: TraceRecord['event'][] = [];
-  const player = bootedPlayer(scenarioOf('kraft', { ...WORKER, ...worker }), 8000, {
+  const player = bootedPlayer(scenarioOf('kraft', { ...base, ...worker }), 8000, {
     onTrace: ({ event }) => trace.push(event),
   });
   const events = <Type extends TraceRecord['event']['type']>(type: Type) =>
@@ -113,6 +113,37 @@ describe('a share group', () => {
     run.send('one');
     run.wait(7000);
     expect(run.events('ShareAcknowledgeCompleted').map(({ error }) => error)).toEqual(['INVALID_RECORD_STATE']);
+  });
+
+  it('delivers a released record again before later ones, because commitAsync() precedes the next fetch', () => {
+    const run = started();
+    run.issue({ type: 'stopProcess', machine: 'b' });
+    run.wait(2000);
+    run.send('poison', 'one', 'two');
+    run.wait(10_000);
+    expect(run.events('ShareRecordProcessed').map(({ offset }) => offset)).toEqual([0, 0, 0, 0, 0, 1, 2]);
+  });
+
+  it.each([
+    ['implicit', {}, [0, 1, 2]],
+    ['explicit', { 'share.acknowledgement.mode': 'explicit' }, [2]],
+  ])('in %s mode, repeats the records that a slow poll had not acknowledged', (_, configs, repeated) => {
+    const run = started({}, { topic: 'jobs', group: 'workers', configs, processingMs: 2000 });
+    for (const client of ['a', 'b']) run.issue({ type: 'pauseConsumer', client });
+    run.wait(1000);
+    run.send('one', 'two', 'three');
+    run.issue({ type: 'resumeConsumer', client: 'a' });
+    run.wait(13_000);
+    const again = run.events('ShareRecordProcessed').filter(({ deliveryCount }) => deliveryCount === 2);
+    expect(again.map(({ offset }) => offset)).toEqual(repeated);
+  });
+
+  it('fails a member that releases a record in implicit mode', () => {
+    const run = started({ configs: { 'share.acknowledgement.mode': 'implicit' } });
+    run.send('poison');
+    run.wait(1500);
+    expect(run.events('ConsumerFailed')).toMatchObject([{ error: 'IllegalStateException' }]);
+    expect(run.history(0).slice(0, 2)).toEqual(['delivery 1', 'sessionClosed: available']);
   });
 
   it('leaves a record with a member that renews its lock', () => {

@@ -253,6 +253,8 @@ export const configMeaningsEn = {
       'How often a consumer sends a heartbeat to its coordinator. The response tells it when a rebalance starts.',
     'max.poll.interval.ms':
       'A consumer that does not call poll() for this long leaves its group. A rebalance also waits this long for each member.',
+    'share.acknowledgement.mode':
+      'With implicit, the next poll() accepts all records of the last one. With explicit, the application acknowledges each.',
     'share.acquire.mode':
       'With record_limit, a share consumer acquires at most max.poll.records. Otherwise it acquires whole batches.',
     'max.poll.records': 'The maximum number of records that one poll() returns.',

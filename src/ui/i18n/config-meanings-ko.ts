@@ -228,6 +228,8 @@ export const configMeaningsKo: Meanings = {
     'heartbeat.interval.ms': '코디네이터에 하트비트를 보내는 주기입니다. 리밸런스도 이때 알게 됩니다.',
     'max.poll.interval.ms':
       'poll 사이가 이보다 길어지면 컨슈머가 그룹을 떠납니다. 리밸런스도 멤버를 이만큼 기다립니다.',
+    'share.acknowledgement.mode':
+      'implicit이면 다음 poll이 직전 poll의 레코드를 모두 수락하고, explicit이면 애플리케이션이 레코드마다 확인 응답을 보냅니다.',
     'share.acquire.mode':
       'record_limit이면 공유 컨슈머가 max.poll.records까지만 획득하고, 아니면 배치 단위로 획득합니다.',
     'max.poll.records': 'poll 한 번에 애플리케이션에 주는 최대 레코드 수입니다.',

@@ -8,6 +8,7 @@ import { abandonCommit } from './group/commit-outcome.ts';
 import { allConsumed } from './group/commits.ts';
 import { memberTraceFields } from './group/coordinator-requests.ts';
 import { isMember } from './state/group-member.ts';
+import { exitEffect } from './state/poll-exception.ts';
 import { leaveGroup } from './group/leave-group.ts';
 import { releasePartitions, ownedPartitions } from './group/partitions.ts';
 
@@ -58,11 +59,7 @@ export function advanceClose(work: Work): void {
   const { untilUs, exception } = work.state.application;
   const { scope } = work;
   if (untilUs > scope.context.nowUs && (!hasLeft(work) || !hasEndedSessions(work))) return;
-  scope.effects.push(
-    exception === null
-      ? { type: 'exit', code: 143, reason: 'SIGTERM' }
-      : { type: 'exit', code: 1, reason: `${exception.error}: ${exception.message}` },
-  );
+  scope.effects.push(exitEffect(exception));
 }
 
 /** Commits and leaves the group, and returns whether that is complete (ConsumerCoordinator.close). */

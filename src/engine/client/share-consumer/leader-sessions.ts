@@ -18,6 +18,7 @@ import {
 } from '../../protocol/share-protocol.ts';
 import type { ResponseFrame } from '../../protocol/wire.ts';
 import { leaderOf, topicNameOf, requestUpdate } from '../shared/metadata.ts';
+import { acknowledgementStyle } from './acknowledgement-mode.ts';
 import { isApplicationStopped, receiveAcquired } from './share-application.ts';
 import {
   type ShareConsumerWork,
@@ -34,12 +35,18 @@ function putSession({ state }: ShareConsumerWork, session: LeaderSession): void 
 
 /**
  * Returns the requests that are due for the leaders (ShareConsumeRequestManager). The consumer fetches only when it has no
- * records left, because their locks are running. In `record_limit` mode, it fetches from one broker at a time.
+ * records left, because their locks are running. In `record_limit` mode, it fetches from one broker at a time. After
+ * commitAsync(), it fetches from none until all acknowledgments are complete.
  */
 export function nextLeaderRequests(work: ShareConsumerWork): readonly QueuedRequest[] {
   const { state, scope } = work;
   const led = partitionsByLeader(work);
   const isStrict = state.config.configs['share.acquire.mode']?.trim().toLowerCase() === 'record_limit';
+  const isCommitting =
+    acknowledgementStyle(state.config) === 'commitAsync' &&
+    (state.acknowledgments.length > 0 ||
+      mapValues(state.sessions).some(({ inFlight }) => inFlight?.api === 'ShareAcknowledge'));
+  const queuedCount = state.acknowledgments.length;
   const requests: QueuedRequest[] = [];
   for (const session of [...mapValues(state.sessions)].sort((a, b) => a.lastFetchUs - b.lastFetchUs)) {
     if (session.inFlight !== null || session.notBeforeUs > scope.context.nowUs) continue;
@@ -51,6 +58,7 @@ export function nextLeaderRequests(work: ShareConsumerWork): readonly QueuedRequ
     const fields = { groupId: state.config.group, memberId: state.memberId, shareSessionEpoch: epoch, isRenewAck };
     const wantsRecords =
       state.records.length === 0 &&
+      !isCommitting &&
       !isApplicationStopped(state) &&
       !(isStrict && mapValues(state.sessions).some(({ inFlight }) => inFlight?.api === 'ShareFetch'));
     if (wantsRecords && partitions.length > 0 && !isRenewAck && without(acknowledgments, partitions).length === 0) {
@@ -90,7 +98,8 @@ export function nextLeaderRequests(work: ShareConsumerWork): readonly QueuedRequ
       });
     }
   }
-  return requests;
+  // Acknowledgments of a lost session fail without a request, and then no longer delay the fetches.
+  return requests.length === 0 && state.acknowledgments.length < queuedCount ? nextLeaderRequests(work) : requests;
 }
 
 function without(all: readonly TopicIdPartition[], excluded: readonly TopicIdPartition[]): readonly TopicIdPartition[] {

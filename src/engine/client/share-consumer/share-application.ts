@@ -5,12 +5,14 @@ import { spliceRanges, rangesWithin, rangesOverlap } from '../../protocol/offset
 import { isControlBatch, batchError, readRecords, baseOffset, lastOffset } from '../../protocol/record-batch.ts';
 import type { AcknowledgeType, TopicIdPartition } from '../../protocol/share-protocol.ts';
 import { consumedRecord } from '../consumer/take-records.ts';
+import { acknowledgementStyle } from './acknowledgement-mode.ts';
 import {
   type ShareConsumerState,
   type ShareConsumerWork,
   type Acknowledgment,
   type HeldRecord,
   deliveryTraceFields,
+  failShareConsumer,
 } from './share-consumer-state.ts';
 
 /** Returns whether the application takes no further records. */
@@ -24,25 +26,62 @@ export function isApplicationStopped({
   return closeByUs !== null || isPaused || processedCount + failedCount >= (config.console?.maxRecords ?? Infinity);
 }
 
-/** Processes the held records one at a time. The application acknowledges each explicitly, and then calls commitAsync(). */
+/** What acknowledge() throws in implicit mode (ShareConsumerImpl.ensureExplicitAcknowledgement). */
+const IMPLICIT_MODE_EXCEPTION = {
+  error: 'IllegalStateException',
+  message: 'Implicit acknowledgement of delivery is being used.',
+};
+
+/** Processes the held records one at a time, and queues their acknowledgments. */
 export function processHeldRecords(work: ShareConsumerWork): void {
   const { state, scope } = work;
   const { nowUs } = scope.context;
+  const isImplicit = acknowledgementStyle(state.config) === 'implicit';
   const finished: Acknowledgment[] = [];
+  const inPoll = isImplicit ? [...state.processedInPoll] : finished;
+  let doneCount = 0;
   for (const held of state.records) {
-    if (state.doneUs === Infinity && !isApplicationStopped(state))
+    if (state.doneUs === Infinity && !isApplicationStopped(state)) {
+      if (state.polledCount === 0) state.polledCount = pollSize(state, doneCount);
       state.doneUs = nowUs + msToUs(state.config.processingMs ?? 0);
+    }
     if (state.doneUs > nowUs) break;
     state.doneUs = Infinity;
-    finished.push(acknowledgmentOf(held, finishRecord(work, held)));
+    const outcome = outcomeOf(work, held);
+    if (isImplicit && outcome !== 'accept') return failInImplicitMode(work, finished);
+    traceProcessed(work, held, outcome);
+    doneCount += 1;
+    state.polledCount -= 1;
+    inPoll.push(acknowledgmentOf(held, outcome));
+    if (isImplicit && state.polledCount === 0) for (const one of inPoll.splice(0)) finished.push(one);
   }
-  const left = state.records.slice(finished.length);
+  if (isImplicit) state.processedInPoll = inPoll;
+  const left = state.records.slice(doneCount);
   const renewed = left.filter(({ renewAtUs }) => renewAtUs <= nowUs).map((held) => acknowledgmentOf(held, 'renew'));
-  const added = [...finished, ...renewed];
-  if (added.length === 0) return;
+  if (isImplicit && renewed.length > 0) return failInImplicitMode(work, finished);
+  if (doneCount + renewed.length === 0) return;
   state.records = left.map((held) =>
     held.renewAtUs <= nowUs ? { ...held, renewAtUs: renewalTimeUs(work, held.lockMs) } : held,
   );
+  queueAcknowledgments(work, [...finished, ...renewed]);
+}
+
+/**
+ * Returns how many of the held records from an index on poll() returns. It exceeds `max.poll.records` to finish a batch
+ * (ShareCompletedFetch.fetchRecords).
+ */
+function pollSize({ records, settings }: ShareConsumerState, from: number): number {
+  let end = Math.min(records.length, from + settings.maxPollRecords);
+  while (records[end - 1]?.endsBatch === false) end += 1;
+  return end - from;
+}
+
+function failInImplicitMode(work: ShareConsumerWork, finished: readonly Acknowledgment[]): void {
+  queueAcknowledgments(work, finished);
+  failShareConsumer(work, IMPLICIT_MODE_EXCEPTION);
+}
+
+function queueAcknowledgments({ state }: ShareConsumerWork, added: readonly Acknowledgment[]): void {
   // A request may name an offset only once, so the latest acknowledgment replaces an earlier one.
   state.acknowledgments = [
     ...new Map(
@@ -63,29 +102,33 @@ function renewalTimeUs({ state, scope }: ShareConsumerWork, lockMs: number): Ins
   return state.config.renewLocks === true ? scope.context.nowUs + msToUs(lockMs / 2) : Infinity;
 }
 
-function finishRecord({ state, scope }: ShareConsumerWork, held: HeldRecord): AcknowledgeType {
+type Outcome = 'accept' | 'release' | 'reject';
+
+/** Counts a record as processed or failed, and returns how the application wants to acknowledge it. */
+function outcomeOf({ state, scope }: ShareConsumerWork, { record }: HeldRecord): Outcome {
   const { poisonValue, failEvery = 0, onFailure = 'release', console: printer } = state.config;
-  const { record, deliveryCount } = held;
-  const value = record.value ?? '';
   const fails =
-    value.trimEnd() === poisonValue?.trimEnd() ||
+    (record.value ?? '').trimEnd() === poisonValue?.trimEnd() ||
     (failEvery > 0 && scaleDraw(scope.context.draw('processing'), failEvery) === 0);
   if (fails) state.failedCount++;
   else state.processedCount++;
-  const outcome = fails ? onFailure : (printer?.acknowledge ?? 'accept');
+  return fails ? onFailure : (printer?.acknowledge ?? 'accept');
+}
+
+function traceProcessed({ state, scope }: ShareConsumerWork, held: HeldRecord, outcome: Outcome): void {
+  const { record, deliveryCount } = held;
   scope.effects.push({
     type: 'trace',
     event: {
       type: 'ShareRecordProcessed',
       ...deliveryTraceFields(state, held),
       offset: record.offset,
-      value,
+      value: record.value ?? '',
       deliveryCount,
       outcome,
-      ...(printer === undefined ? {} : { record }),
+      ...(state.config.console === undefined ? {} : { record }),
     },
   });
-  return outcome;
 }
 
 /**
@@ -112,15 +155,18 @@ export function receiveAcquired(
       );
       continue;
     }
-    for (const record of read.records) {
+    const acquired = read.records.flatMap((record) => {
       const range = { firstOffset: record.offset, lastOffset: record.offset };
       const deliveryCount = data.acquiredRecords.find((one) => rangesOverlap(one, range))?.deliveryCount;
-      if (deliveryCount === undefined) continue;
+      return deliveryCount === undefined ? [] : [{ record, range, deliveryCount }];
+    });
+    for (const { record, range, deliveryCount } of acquired) {
       held.push({
         ...from,
         ...range,
         record: consumedRecord(record, batch),
         deliveryCount,
+        endsBatch: record === acquired.at(-1)?.record,
         lockMs,
         renewAtUs: renewalTimeUs(work, lockMs),
       });

@@ -2,19 +2,25 @@ import type { Machine } from '../../kernel/machine-contract.ts';
 import { emptyMap, mapValues } from '../../kernel/persistent-map.ts';
 import { randomUuid } from '../../kernel/random.ts';
 import type { SystemInput, ProcessStart, SystemEffect } from '../../kernel/system.ts';
-import { msToUs } from '../../kernel/units.ts';
 import { uuidToBase64 } from '../../log/partition-metadata.ts';
 import { onNetworkInput, queueRequest } from '../../network-client/network-client.ts';
 import { OPEN_SESSION_EPOCH } from '../../protocol/share-protocol.ts';
 import type { WireMessage } from '../../protocol/wire.ts';
 import type { ConsumerCommand } from '../consumer/commands.ts';
 import { newConsumer } from '../consumer/consumer-client.ts';
+import { exitEffect, invalidTopicException } from '../consumer/state/poll-exception.ts';
 import { applyNetworkResult, type RequestEvent, keepMetadataFresh } from '../shared/client-network.ts';
 import { nextUpdateUs } from '../shared/metadata.ts';
 import type { ClientTrace } from '../trace.ts';
 import { onLeaderResponse, nextLeaderRequests } from './leader-sessions.ts';
 import { processHeldRecords } from './share-application.ts';
-import type { ShareConsumerConfig, ShareConsumerState, ShareConsumerWork } from './share-consumer-state.ts';
+import {
+  beginClose,
+  failShareConsumer,
+  type ShareConsumerConfig,
+  type ShareConsumerState,
+  type ShareConsumerWork,
+} from './share-consumer-state.ts';
 import { onMembershipResponse, nextMembershipRequest } from './share-membership.ts';
 import { changeOutput } from '../command-result.ts';
 
@@ -24,8 +30,8 @@ const OWNER = 'consumer';
 const TIMER = 'poll';
 
 /**
- * A KafkaShareConsumer and its application. `Simplified:` it always acknowledges explicitly, has no poll interval, and
- * learns of a new leader only from Metadata responses.
+ * A KafkaShareConsumer and its application. `Simplified:` it has no poll interval, learns of a new leader only from
+ * Metadata responses, retries no acknowledgment, and rejects a corrupt batch without an exception.
  */
 export const shareConsumerClient: Machine<
   ProcessStart<ShareConsumerConfig>,
@@ -49,11 +55,14 @@ export const shareConsumerClient: Machine<
       sessions: emptyMap(),
       records: [],
       doneUs: Infinity,
+      polledCount: 0,
+      processedInPoll: [],
       acknowledgments: [],
       processedCount: 0,
       failedCount: 0,
       isPaused: false,
       closeByUs: null,
+      exception: null,
     };
     const work: ShareConsumerWork = { state, scope: { context, effects: [] } };
     run(work);
@@ -62,19 +71,15 @@ export const shareConsumerClient: Machine<
   step(state, input, context) {
     const work: ShareConsumerWork = { state: { ...state }, scope: { context, effects: [] } };
     onInput(work, input);
-    if (work.scope.effects.at(-1)?.type !== 'exit') run(work);
+    run(work);
     return { state: work.state, effects: work.scope.effects };
   },
 };
 
 function onInput(work: ShareConsumerWork, input: Input): void {
   const { state, scope } = work;
-  if (input.type === 'signal') {
-    state.closeByUs ??= scope.context.nowUs + msToUs(state.settings.requestTimeoutMs);
-    // Closing the sessions releases the records that were not processed.
-    state.records = [];
-    state.doneUs = Infinity;
-  } else if (input.type === 'command') {
+  if (input.type === 'signal') beginClose(work);
+  else if (input.type === 'command') {
     state.isPaused = input.command.type === 'pauseConsumer';
     const change = state.isPaused ? 'paused' : 'resumed';
     scope.effects.push({
@@ -94,6 +99,10 @@ function onRequestEvent(work: ShareConsumerWork, event: RequestEvent): void {
   const frame = event.type === 'response' ? event.frame : null;
   if (event.tag === 'membership') onMembershipResponse(work, frame);
   else if (event.tag === 'session') onLeaderResponse(work, event.nodeId, frame);
+  else if (frame?.api === 'Metadata') {
+    const exception = invalidTopicException(work.state.metadata, [work.state.config.topic]);
+    if (exception !== null) failShareConsumer(work, exception);
+  }
 }
 
 function run(work: ShareConsumerWork): void {
@@ -108,7 +117,7 @@ function run(work: ShareConsumerWork): void {
     state.heartbeatUs !== Infinity &&
     sessions.every(({ epoch, inFlight }) => epoch === OPEN_SESSION_EPOCH && inFlight === null);
   if (state.closeByUs !== null && (isIdle || nowUs >= state.closeByUs))
-    return void scope.effects.push({ type: 'exit', code: 143, reason: 'SIGTERM' });
+    return void scope.effects.push(exitEffect(state.exception));
   const times = [
     state.heartbeatUs,
     state.doneUs,

@@ -5,6 +5,7 @@ import type { NodeAddress } from '../../network-client/contract.ts';
 import type { NetworkClientState } from '../../network-client/network-client.ts';
 import type { InclusiveRange } from '../../protocol/offset-ranges.ts';
 import type { TopicIdPartition, AcknowledgeType } from '../../protocol/share-protocol.ts';
+import type { ClientException } from '../consumer/state/application-state.ts';
 import type { ConsumerSettings } from '../consumer/state/consumer-settings.ts';
 import type { ConsumerConfig, ConsumerScope } from '../consumer/state/consumer-state.ts';
 import type { Configs } from '../shared/client-configs.ts';
@@ -37,6 +38,8 @@ interface Delivery extends TopicIdPartition, InclusiveRange {
 export interface HeldRecord extends Delivery {
   readonly record: ConsumedRecord;
   readonly deliveryCount: number;
+  /** Whether it is the last acquired record of its batch, where a poll() may end. */
+  readonly endsBatch: boolean;
   readonly lockMs: number;
   readonly renewAtUs: InstantUs;
 }
@@ -78,6 +81,10 @@ export interface ShareConsumerState {
   /** The records that are not processed yet. The application works on the first until `doneUs`. */
   readonly records: readonly HeldRecord[];
   readonly doneUs: InstantUs;
+  /** How many of `records` the last poll() returned. The others are still in the client's buffer. */
+  readonly polledCount: number;
+  /** In implicit mode, the records of the current poll() that are processed. The next poll() accepts them. */
+  readonly processedInPoll: readonly Acknowledgment[];
   /** The acknowledgments that have not been sent yet. */
   readonly acknowledgments: readonly Acknowledgment[];
   readonly processedCount: number;
@@ -85,6 +92,8 @@ export interface ShareConsumerState {
   readonly isPaused: boolean;
   /** The deadline of close(), or null before it is called. */
   readonly closeByUs: InstantUs | null;
+  /** The exception that made the application close its consumer, or null. */
+  readonly exception: ClientException | null;
 }
 
 export interface ShareConsumerWork {
@@ -98,4 +107,25 @@ export function retryTimeUs({ state, scope }: ShareConsumerWork): InstantUs {
 
 export function deliveryTraceFields({ config }: ShareConsumerState, { partition }: TopicIdPartition): ByShareConsumer {
   return { client: config.clientId, group: config.group, topic: config.topic, partition };
+}
+
+/** Calls close(). Closing the sessions releases the records that were not acknowledged. */
+export function beginClose({ state, scope }: ShareConsumerWork): void {
+  state.closeByUs ??= scope.context.nowUs + msToUs(state.settings.requestTimeoutMs);
+  state.records = [];
+  state.polledCount = 0;
+  state.processedInPoll = [];
+  state.doneUs = Infinity;
+}
+
+/** Ends the application after a call has thrown. It closes the consumer, and then fails. */
+export function failShareConsumer(work: ShareConsumerWork, exception: ClientException): void {
+  const { config, memberId, memberEpoch: generation, closeByUs } = work.state;
+  if (closeByUs !== null) return;
+  work.scope.effects.push({
+    type: 'trace',
+    event: { type: 'ConsumerFailed', client: config.clientId, group: config.group, memberId, generation, ...exception },
+  });
+  work.state.exception = exception;
+  beginClose(work);
 }

@@ -7,7 +7,7 @@ import { flattenTopicIds } from '../../protocol/share-protocol.ts';
 import type { ResponseFrame } from '../../protocol/wire.ts';
 import { errorMessage } from '../shared/error-messages.ts';
 import { leastLoadedNode } from '../shared/metadata.ts';
-import { type ShareConsumerWork, retryTimeUs } from './share-consumer-state.ts';
+import { type ShareConsumerWork, failShareConsumer, retryTimeUs } from './share-consumer-state.ts';
 
 /** Returns the FindCoordinator or ShareGroupHeartbeat request that is due, if any (ShareHeartbeatRequestManager). */
 export function nextMembershipRequest(work: ShareConsumerWork): QueuedRequest | null {
@@ -50,7 +50,8 @@ export function onMembershipResponse(work: ShareConsumerWork, frame: ResponseFra
   if (state.coordinator !== null) state.heartbeatUs = 0;
 }
 
-function onHeartbeatResponse({ state, scope }: ShareConsumerWork, body: ShareGroupHeartbeatResponse): void {
+function onHeartbeatResponse(work: ShareConsumerWork, body: ShareGroupHeartbeatResponse): void {
+  const { state, scope } = work;
   const error = errorName(body.errorCode);
   if (state.memberEpoch < 0 || error === 'COORDINATOR_LOAD_IN_PROGRESS') return;
   if (error === 'NONE') {
@@ -63,22 +64,7 @@ function onHeartbeatResponse({ state, scope }: ShareConsumerWork, body: ShareGro
     state.assignment = [];
   } else if (isRetriable(error)) state.coordinator = null;
   else {
-    const { config, memberId, memberEpoch } = state;
-    const message = body.errorMessage ?? errorMessage(error);
-    scope.effects.push(
-      {
-        type: 'trace',
-        event: {
-          type: 'ConsumerFailed',
-          client: config.clientId,
-          group: config.group,
-          memberId,
-          generation: memberEpoch,
-          error,
-          message,
-        },
-      },
-      { type: 'exit', code: 1, reason: `${error}: ${message}` },
-    );
+    state.memberEpoch = 0;
+    failShareConsumer(work, { error, message: body.errorMessage ?? errorMessage(error) });
   }
 }

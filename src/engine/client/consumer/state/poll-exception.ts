@@ -1,6 +1,6 @@
 import { topicOf, type ClientMetadata } from '../../shared/metadata.ts';
 import type { ClientException } from './application-state.ts';
-import type { ConsumedPartition, Work } from './consumer-state.ts';
+import type { ConsumedPartition, ConsumerScope, Work } from './consumer-state.ts';
 
 /** Makes the current or the next poll() throw. Only the first exception counts, and none once close() was called. */
 export function throwFromPoll({ state }: Work, exception: ClientException): void {
@@ -35,4 +35,11 @@ export function invalidTopicException(metadata: ClientMetadata, topics: readonly
   return invalid.length === 0
     ? null
     : { error: 'InvalidTopicException', message: `Invalid topics: [${invalid.join(', ')}]` };
+}
+
+/** Returns the exit of an application whose close() has returned, after SIGTERM or after an exception. */
+export function exitEffect(exception: ClientException | null): ConsumerScope['effects'][number] {
+  return exception === null
+    ? { type: 'exit', code: 143, reason: 'SIGTERM' }
+    : { type: 'exit', code: 1, reason: `${exception.error}: ${exception.message}` };
 }
