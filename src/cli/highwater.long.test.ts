@@ -10,12 +10,9 @@ describe('the CLI as a process', () => {
   });
 
   test('runs piped lines in the shell without a prompt, and exits with 2 if the last one is rejected', () => {
-    const { status, out, err } = highwater(
-      ['shell', 'first-look'],
-      '\u{FEFF}$ bin/kafka-topics.sh --list\r\nkcat -L\r\n',
-    );
+    const { status, out, err } = highwater(['shell', 'first-look'], '\u{FEFF}$ bin/kafka-topics.sh --list\r\njq .\r\n');
     expect({ status, out }).toEqual({ status: 2, out: 'orders\n' });
-    expect(err).toMatch(/^kcat: command not found/);
+    expect(err).toMatch(/^jq: command not found/);
   });
 
   test('opens the shell in the chosen mode', () => {

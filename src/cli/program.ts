@@ -227,12 +227,14 @@ function addShell(program: Command, io: Io, finish: (status: ExitStatus) => void
   program
     .command('shell')
     .description("run Kafka's command-line tools on a simulated cluster, one line of standard input at a time")
-    .argument('[scenario]', `${SCENARIO_HELP}; start a tutorial from empty-cluster`, 'default-cluster')
+    .argument('[input...]', `${SCENARIO_HELP}, or files as for import; start a tutorial from empty-cluster`, [
+      'default-cluster',
+    ])
     .addOption(
       new Option('--mode <mode>', "the control plane (default: the scenario's)").choices(['kraft', 'zookeeper']),
     )
-    .action(async (scenario: string, { mode }: { readonly mode?: ClusterMode }) =>
-      finish(await (await import('./shell.ts')).runShell(scenario, mode, io)),
+    .action(async (paths: readonly string[], { mode }: { readonly mode?: ClusterMode }) =>
+      finish(await (await import('./shell.ts')).runShell(paths, mode, io)),
     );
 }
 

@@ -43,7 +43,11 @@ export function findScenario(argument: string): Scenario {
 
 /** Returns that scenario with the control plane that `--mode` names, if any. */
 export function findScenarioInMode(argument: string, chosenMode: ClusterMode | undefined): Scenario {
-  const scenario = findScenario(argument);
+  return scenarioInMode(findScenario(argument), chosenMode);
+}
+
+/** Returns a scenario with the control plane that `--mode` names, if any. */
+export function scenarioInMode(scenario: Scenario, chosenMode: ClusterMode | undefined): Scenario {
   const mode = chosenMode ?? scenario.cluster.mode;
   const error = modeSwitchError(scenario, mode);
   if (error !== null) throw new UsageError(`${scenario.name} cannot run with --mode ${mode}: ${error}`);

@@ -1,18 +1,28 @@
+import { existsSync, statSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { Transform } from 'node:stream';
 import { isatty } from 'node:tty';
-import type { ClusterMode } from '../engine/world/scenario.ts';
-import type { ExitStatus, Io } from '../kafka-tools/output.ts';
+import type { ClusterMode, Scenario } from '../engine/world/scenario.ts';
+import { printable, type ExitStatus, type Io } from '../kafka-tools/output.ts';
 import { completeLine } from '../kafka-tools/shell/complete-line.ts';
 import { playerHost } from '../kafka-tools/shell/player-host.ts';
 import { newEnvironment } from '../kafka-tools/shell/process.ts';
 import { Shell } from '../kafka-tools/shell/shell.ts';
-import { findScenarioInMode } from './scenario-file.ts';
+import { isWholeRun } from '../app/files/parse-import.ts';
+import { noteStrings } from '../kafka-tools/import/note-strings.ts';
+import { builtInScenario } from '../scenario/built-in/built-in-scenarios.ts';
+import { importPaths } from './import-paths.ts';
+import { findScenario, scenarioInMode } from './scenario-file.ts';
+import { readTextFile } from './text-file.ts';
 import { scenarioWarnings } from '../scenario/config-warnings.ts';
 
 /** Runs the lines of standard input against a scenario. Returns the exit status of the last command. */
-export async function runShell(argument: string, chosenMode: ClusterMode | undefined, io: Io): Promise<ExitStatus> {
-  const scenario = findScenarioInMode(argument, chosenMode);
+export async function runShell(
+  paths: readonly string[],
+  chosenMode: ClusterMode | undefined,
+  io: Io,
+): Promise<ExitStatus> {
+  const scenario = scenarioInMode(scenarioOfPaths(paths, io), chosenMode);
   for (const { en } of scenarioWarnings(scenario)) io.err(en);
   const isInteractive = isatty(0);
   const host = playerHost(scenario, { isInteractive });
@@ -61,6 +71,16 @@ export async function runShell(argument: string, chosenMode: ClusterMode | undef
     // After `exit`, a pipe that is still open must not keep the process alive.
     if (!isInteractive) process.stdin.destroy();
   }
+}
+
+/** Returns the scenario that one argument names, or else imports the files and prints the import's notes. */
+function scenarioOfPaths(paths: readonly string[], io: Io): Scenario {
+  const [first = ''] = paths;
+  const isFile = builtInScenario(first) === undefined && existsSync(first) && statSync(first).isFile();
+  if (paths.length === 1 && (!isFile || isWholeRun(readTextFile(first)))) return findScenario(first);
+  const { scenario, notes } = importPaths(paths);
+  for (const note of notes) if (note.type !== 'configWarning') io.err(printable(noteStrings(note).en));
+  return scenario;
 }
 
 /** Returns a stream that decodes piped input: UTF-8, or UTF-16 with a byte order mark, as PowerShell saves it. */

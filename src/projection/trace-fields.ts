@@ -348,6 +348,7 @@ const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<Tr
     baseOffset: 'number',
     recordCount: 'number',
     values: 'texts',
+    latenciesMs: 'structure',
     nodeId: 'number',
     sentCrc: 'number',
   },

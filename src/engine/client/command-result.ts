@@ -15,7 +15,7 @@ export type CommandResult =
   | ({ readonly kind: 'offsetReset'; readonly groupId: string; readonly offset: Offset } & TopicPartition)
   | { readonly kind: 'offset'; readonly offset: Offset }
   | { readonly kind: 'topics'; readonly topics: readonly string[] }
-  | { readonly kind: 'partitions'; readonly partitions: readonly PartitionReplicas[] }
+  | { readonly kind: 'partitions'; readonly partitions: readonly PartitionDescription[] }
   | { readonly kind: 'reassignments'; readonly reassignments: readonly OngoingReassignment[] }
   /** A sensitive config has no value. */
   | { readonly kind: 'configs'; readonly configs: Readonly<Record<string, string | null>> }
@@ -49,6 +49,12 @@ export type Change =
 
 export interface PartitionReplicas extends TopicPartition {
   readonly replicas: readonly BrokerId[];
+}
+
+export interface PartitionDescription extends PartitionReplicas {
+  /** The id of the leader, or -1 if there is none. */
+  readonly leader: BrokerId;
+  readonly isr: readonly BrokerId[];
 }
 
 export interface OngoingReassignment extends PartitionReplicas {

@@ -114,6 +114,8 @@ export type ClientTrace =
       readonly baseOffset: Offset;
       readonly recordCount: number;
       readonly values: readonly string[];
+      /** The time from each record's send() until now. Only a workload with `reportsLatency` has it. */
+      readonly latenciesMs?: readonly number[];
       /** The broker that responded or, with acks=0, the one that received the request. */
       readonly nodeId: number;
       /** The CRC of the batch as sent. It identifies the batch, because the response has only offsets. */
@@ -292,4 +294,6 @@ export interface ConsumedRecord {
   readonly key: string | null;
   readonly value: string | null;
   readonly headers: readonly { readonly key: string; readonly value: string | null }[];
+  /** The exact key and value of an internal topic's record, which are not text. */
+  readonly base64?: { readonly key: string | null; readonly value: string | null };
 }

@@ -8,6 +8,10 @@ export const LIMITS = {
   brokerId: 1000,
   recordsPerSecond: 10_000,
   valueBytes: 1_048_576,
+  /** A workload of at most this many records and bytes in total may have a higher rate and larger values. */
+  boundedRecords: 100_000,
+  boundedBytes: 20_000_000,
+  boundedRecordsPerSecond: 1_000_000,
   /** The largest request of a real client, with its length prefix. */
   requestBytes: 32 * 1024 * 1024,
   latencyMs: 60_000,

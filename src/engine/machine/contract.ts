@@ -298,6 +298,8 @@ export interface MachineState {
   readonly links: PersistentArray<LinkState | null>;
   /** This is null while no injected fault is pending or in effect. */
   readonly requestFaults: RequestFaults | null;
+  /** Whether slow motion is lifted for a performance test, so that its low dirty limit throttles no writer. */
+  readonly isRealTime: boolean;
   readonly disk: DiskState;
   readonly draws: PersistentMap<number>;
   /** The packets that arrived while the machine was powered off. Their retransmissions get a reset once it is back. */
@@ -361,6 +363,16 @@ export type MachineCommand =
       readonly to: MachineRank;
       readonly cut: boolean | null;
       readonly settings: LinkSettings | null;
+    }
+  /** Lifts or restores slow motion. Each of these links gets its new settings if it still has the latency `latencyUs`. */
+  | {
+      readonly type: 'retime';
+      readonly isRealTime: boolean;
+      readonly links: readonly {
+        readonly to: MachineRank;
+        readonly latencyUs: number;
+        readonly settings: LinkSettings;
+      }[];
     }
   | DiskCommand
   | { readonly type: 'replaceDisk' }

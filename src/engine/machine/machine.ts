@@ -14,7 +14,7 @@ import { losePower, type PowerCut } from './power-loss.ts';
 import { finishWriteBack, writeBack } from './write-back.ts';
 import { beginDraft, copyState, draw, endDraft, trace, type Draft, type MachineEnvironment } from './draft.ts';
 import { foldInput } from './fold-trace.ts';
-import { copyLink, changeLink, expireHeld, hostOf, sendReset, traceClosed } from './network.ts';
+import { copyLink, changeLink, retimeLinks, expireHeld, hostOf, sendReset, traceClosed } from './network.ts';
 import {
   deliver,
   killProcess,
@@ -44,6 +44,7 @@ export function newMachine(files: FileTree = emptyTree()): MachineState {
     nextSocket: 1,
     links: emptyArray(),
     requestFaults: null,
+    isRealTime: false,
     disk: emptyDisk(files),
     draws: emptyMap(),
     unanswered: [],
@@ -167,6 +168,9 @@ function onCommand(draft: Draft, command: MachineCommand): void {
       return powerOff(draft, command);
     case 'setLink':
       return setLink(draft, command);
+    case 'retime':
+      draft.state.isRealTime = command.isRealTime;
+      return retimeLinks(draft, command);
     case 'fillDisk':
     case 'failDisk':
     case 'slowDisk':

@@ -5,7 +5,15 @@ import { drawAt, streamKey } from '../kernel/random.ts';
 import type { CloseReason } from '../kernel/system.ts';
 import type { ConnectionId, InstantUs, MachineRank } from '../kernel/units.ts';
 import type { WireMessage } from '../protocol/wire.ts';
-import { EVENT_CLASS, type LinkSettings, type LinkState, type Packet, type Socket, type Topology } from './contract.ts';
+import {
+  EVENT_CLASS,
+  type LinkSettings,
+  type MachineCommand,
+  type LinkState,
+  type Packet,
+  type Socket,
+  type Topology,
+} from './contract.ts';
 import { nextSequence, schedule, trace, type Draft } from './draft.ts';
 
 /** Bytes that TCP and IP add to a segment. */
@@ -240,6 +248,13 @@ export function changeLink(
   const lastArrivals = new Map<number, InstantUs>();
   for (const packet of link.held)
     lastArrivals.set(packet.fromSocket, retransmit(draft, packet, lastArrivals.get(packet.fromSocket) ?? 0));
+}
+
+export function retimeLinks(draft: Draft, { links }: Extract<MachineCommand, { type: 'retime' }>): void {
+  for (const { to, latencyUs, settings } of links) {
+    const link = linkTo(draft, to);
+    if (link.settings.latencyUs === latencyUs) setLink(draft, to, assignFields(copyLink(link), { settings }));
+  }
 }
 
 /** Sends a held packet at its next retransmission time and returns its arrival time. */

@@ -48,7 +48,7 @@ export function applyDirtyLimits(draft: Draft): void {
   if (dirtyBytes <= limitBytes) return;
   if (writingBack.length === 0) writeBackAmount(draft, limitBytes);
   const excessBytes = dirtyBytes - throttleLimit(profile);
-  if (excessBytes <= 0) return;
+  if (excessBytes <= 0 || draft.state.isRealTime) return;
   const waitUs = transferUs(draft, excessBytes);
   draft.stallUs = Math.max(draft.stallUs, waitUs);
   count(draft, { throttledUs: waitUs });

@@ -78,6 +78,7 @@ const WORKLOAD_OPTIONS = {
     'The Zipf exponent of the keys. With 0, the default, all are equally frequent. With 1, the second is half as frequent as the first.',
   ),
   maxValueBytes: described(optional(VALUE_BYTES), 'Makes the sizes of values random, from `valueBytes` up to this.'),
+  reportsLatency: described(optional(field.boolean()), 'Adds the latency of each record to `RecordsAcknowledged`.'),
   valueLabel: described(optional(text(1, 60)), 'The label for readable values, such as `order #1042`.'),
   lines: described(
     optional(list(text(0, LIMITS.valueBytes), 100_000)),
@@ -97,13 +98,34 @@ const WORKLOAD_OPTIONS = {
   ),
 };
 
-export const WORKLOAD_CHANGE: Field<Partial<Workload>> = object({
-  topic: optional(TOPIC),
-  recordsPerSecond: optional(RATE),
-  keyCount: optional(KEY_COUNT),
-  valueBytes: optional(VALUE_BYTES),
-  ...WORKLOAD_OPTIONS,
-});
+export const WORKLOAD_CHANGE: Field<Partial<Workload>> = object(
+  {
+    topic: optional(TOPIC),
+    recordsPerSecond: described(
+      optional(number(0, LIMITS.boundedRecordsPerSecond)),
+      `${RATE.meaning} A rate above ${LIMITS.recordsPerSecond} needs a \`recordCount\` of at most ${LIMITS.boundedRecords}.`,
+    ),
+    keyCount: optional(KEY_COUNT),
+    valueBytes: described(
+      optional(integer(0, LIMITS.boundedBytes)),
+      `${VALUE_BYTES.meaning} A size above ${LIMITS.valueBytes} needs a \`recordCount\` that keeps the total within the limit.`,
+    ),
+    ...WORKLOAD_OPTIONS,
+  },
+  ({ recordsPerSecond = 0, valueBytes = 0, recordCount = Infinity }) => {
+    if (recordsPerSecond > LIMITS.recordsPerSecond && recordCount > LIMITS.boundedRecords)
+      return {
+        path: 'recordsPerSecond',
+        reason: `may exceed ${LIMITS.recordsPerSecond} only with a "recordCount" of at most ${LIMITS.boundedRecords}`,
+      };
+    return valueBytes > LIMITS.valueBytes && recordCount * valueBytes > LIMITS.boundedBytes
+      ? {
+          path: 'valueBytes',
+          reason: `may exceed ${LIMITS.valueBytes} only with a "recordCount" that keeps the total within ${LIMITS.boundedBytes} bytes`,
+        }
+      : null;
+  },
+);
 
 /** A producer's Kafka configs and workload. */
 export interface ProducerSpec extends Workload {

@@ -23,6 +23,7 @@ import { brokerHost, controllerHost } from '../metadata/hosts.ts';
 import { checkExternalCommand, isExternal, externalInputOf } from './external-commands.ts';
 import { addsClient } from './client-kinds.ts';
 import { resolveFault } from './request-commands.ts';
+import { retimingInputs } from './real-time-clients.ts';
 import { replacementInputs } from './replace-disk.ts';
 import { checkZoneCommand, isolationInputs, zoneInputs } from './zones.ts';
 import { SHARE_GROUP_COMMANDS } from './group-commands.ts';
@@ -192,6 +193,7 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
     for (const input of inputs) add(rankOf(world, command.machine), input);
     return events;
   }
+  for (const one of retimingInputs(world, command)) add(one.rank, one.command);
   if (addsClient(command)) {
     for (const one of [...reuseMachine(world, command), ...isolationInputs(world, command.name)])
       add(one.rank, one.command);

@@ -12,6 +12,10 @@ import { RACK } from './zone-spec.ts';
 
 const { described, optional } = field;
 const rack = described(optional(RACK), "The zone of the client's machine. It does not set `client.rack`.");
+const realTime = described(
+  optional(field.boolean()),
+  'Lifts slow motion from all network links and disk writes until the client is removed, so that it can measure performance.',
+);
 
 /** The part of `COMMANDS` that adds and removes machines. */
 export const TOPOLOGY_COMMANDS = {
@@ -23,7 +27,7 @@ export const TOPOLOGY_COMMANDS = {
   addProducer: {
     target: 'topology',
     summary: 'Adds a producer on a machine of its own.',
-    fields: { name, config: described(PRODUCER_SPEC, "The producer's configs and workload."), rack },
+    fields: { name, config: described(PRODUCER_SPEC, "The producer's configs and workload."), rack, realTime },
   },
   addConsumer: {
     target: 'topology',
@@ -32,6 +36,7 @@ export const TOPOLOGY_COMMANDS = {
       name,
       config: described(CONSUMER_SPEC, "The consumer's configs and the behaviour of its application."),
       rack,
+      realTime,
     },
   },
   addProcessor: {

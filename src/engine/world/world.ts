@@ -1,3 +1,4 @@
+import { lowestLatencyUs } from './real-time-clients.ts';
 import { NO_CODECS, type Codecs } from '../kernel/codecs.ts';
 import { assert } from '../kernel/assert.ts';
 import { emptyMap, mapSet } from '../kernel/persistent-map.ts';
@@ -170,8 +171,7 @@ export function applyIssued(world: World, issued: IssuedCommand): void {
       sequence: commandSequence(issued.id, 0),
     });
   }
-  if (issued.command.type === 'slowLink')
-    world.lookaheadUs = Math.min(world.lookaheadUs, Math.max(1, Math.floor(issued.command.latencyMs * 1000)));
+  world.lookaheadUs = Math.min(world.lookaheadUs, lowestLatencyUs(issued.command));
   for (const { rank, event } of machineEventsOf(world, issued)) {
     const runner = world.runners[rank];
     assert(runner !== undefined, `a machine of rank ${rank}`);

@@ -63,7 +63,10 @@ function defaultResult(command: Command, { groups }: ToolContext['view']): Comma
 }
 
 function described(topic: string, ...replicas: readonly string[]): ToolResponse {
-  const partitions = replicas.map((ids, partition) => ({ topic, partition, replicas: ids.split(',').map(Number) }));
+  const partitions = replicas.map((ids, partition) => {
+    const brokerIds = ids.split(',').map(Number);
+    return { topic, partition, leader: 1, replicas: brokerIds, isr: brokerIds };
+  });
   return {
     ok: true,
     text: replicas

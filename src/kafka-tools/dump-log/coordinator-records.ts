@@ -77,7 +77,8 @@ function jsonDecoder(name: string, keyVersion?: number): Decoder {
   });
 }
 
-function storedJson(message: string, bytes: Uint8Array, version?: number): string {
+/** Decodes a key or value with its version prefix into Kafka's JSON. */
+export function storedJson(message: string, bytes: Uint8Array, version?: number): string {
   const reader = newReader(bytes);
   const prefix = readInt16(reader);
   return recordJson(reader, required(MESSAGE_FORMATS[message], `the format of ${message}`), version ?? prefix);

@@ -10,9 +10,9 @@ import { advance, issue, type Process, ShellError } from './process.ts';
 import { releaseOfMode } from '../../engine/world/scenario-features.ts';
 import { readFile } from './files.ts';
 import { parseProperties } from '../commands/properties.ts';
-import { findContainer } from './containers.ts';
+import { findContainer } from './machine-names.ts';
 
-const PORT = 9092;
+export const PORT = 9092;
 /** The time in which a change reaches every broker, even in slow motion. */
 const PROPAGATION_US = 3_000_000;
 /** Deleting a topic takes several round trips, and its name cannot be used again until then. */
@@ -125,9 +125,10 @@ export async function runZooKeeperShell(process: Process): Promise<ExitStatus> {
   const name = process.args[0]?.split(':')[0] ?? '';
   if (name === '' || name === '--help')
     throw new UsageError('USAGE: zookeeper-shell zookeeper_host:port[/path] [args...]');
-  const server = ['localhost', '127.0.0.1', 'zookeeper'].includes(name)
-    ? servers[0]
-    : servers.find(({ host }) => host === findContainer(process.host.view(), name));
+  const isLocal = name === 'localhost' || name === '127.0.0.1';
+  const named = findContainer(process.host.view(), isLocal ? (process.state.container ?? '') : name);
+  const server =
+    servers.find(({ host }) => host === named) ?? (isLocal || name === 'zookeeper' ? servers[0] : undefined);
   if (server === undefined) throw new UsageError(`java.net.UnknownHostException: ${name}`);
   const [address = '', ...command] = process.args;
   const outputOf = async (words: readonly string[]): Promise<readonly string[]> =>

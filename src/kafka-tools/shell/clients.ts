@@ -5,7 +5,7 @@ import { advance, issue, ShellError, type Process } from './process.ts';
 import { ToolError } from '../commands/tool.ts';
 import { exceptionName } from '../../engine/client/admin/exceptions.ts';
 import type { ErrorName } from '../../engine/protocol/errors.ts';
-import { logTime, recordChange, request } from './admin-tools.ts';
+import { logTime, recordChange, request, waitForPropagation } from './admin-tools.ts';
 import { readFile } from './files.ts';
 import { parseProperties } from '../commands/properties.ts';
 
@@ -35,7 +35,7 @@ export async function withClient<Result>(
     try {
       while ((findClient(process, name)?.process ?? 'off') === 'off' || isStarting(process, name))
         await advance(process);
-      warnOfUnknownTopic(process, name, addition.config.topic);
+      if (process.name.startsWith('kafka-')) warnOfUnknownTopic(process, name, addition.config.topic);
       await createOnFirstUse(process, addition.config);
       return await work(name);
     } finally {
@@ -48,6 +48,16 @@ export async function withClient<Result>(
   } finally {
     clientNames.delete(name);
   }
+}
+
+/** Runs `withClient` with slow motion lifted, because figures that were measured in slow motion would mislead. */
+export async function withMeasuringClient<Result>(
+  process: Process,
+  addition: Extract<Addition, { type: 'addProducer' | 'addConsumer' }>,
+  work: (name: string) => Promise<Result>,
+): Promise<Result> {
+  await waitForPropagation(process);
+  return withClient(process, { ...addition, realTime: true }, work);
 }
 
 /** Prints the warning of Kafka's clients, without which a misspelled topic would look like an empty one. */

@@ -3,7 +3,9 @@ import type { View } from '../../projection/view.ts';
 import { optionsOf, TOOL_NAMES, type OptionValue, type ToolName, subcommandsOf } from '../commands/option-tables.ts';
 import { PROGRAM_NAMES } from './programs.ts';
 import { toolNameOf } from '../commands/run-tool.ts';
-import { machinesOf } from './faults.ts';
+import { isKcat } from './kcat.ts';
+import { KCAT_FLAGS } from './kcat-options.ts';
+import { machineNamesOf } from './machine-names.ts';
 import { CONTROLLER_PORT } from '../../engine/world/cluster.ts';
 import { releaseOfMode } from '../../engine/world/scenario-features.ts';
 
@@ -39,7 +41,14 @@ const FAULT_VERBS: ReadonlySet<string> = new Set([
 /** Returns completions for the last word of a line: tools, unused options, topics, groups, brokers or configs. */
 export function completeLine(line: string, view: CompletionContext): readonly string[] {
   const [, before = '', part = ''] = /^(.*[\s|])?(\S*)$/s.exec(line) ?? [];
-  const args = candidatesFor(before.split(/[|;]|&&/).at(-1) ?? '', part, view);
+  const args = candidatesFor(
+    before
+      .split(/[|;]|&&/)
+      .at(-1)
+      ?.replace(/^\s*(do\s+)?(time\s+)?/, '') ?? '',
+    part,
+    view,
+  );
   return args.filter((word) => word.startsWith(part) && word !== part);
 }
 
@@ -64,7 +73,8 @@ function candidatesFor(before: string, part: string, view: CompletionContext): r
   const words = before.trim().split(/\s+/);
   const at = words.findIndex((word) => word !== 'docker' && PROGRAM_NAMES.includes(toolNameOf(word)));
   const [tool, args] = [toolNameOf(words[at] ?? ''), words.slice(at + 1)];
-  if (FAULT_VERBS.has(tool)) return machinesOf(view);
+  if (FAULT_VERBS.has(tool)) return machineNamesOf(view);
+  if (isKcat(tool)) return args.at(-1) === '-t' ? valueCandidates('topic', [], view) : KCAT_FLAGS;
   if (tool === SHELL) return view.run.mode === 'kraft' ? [] : shellCandidates(args, view);
   const known = TOOL_NAMES.find((name) => name === tool);
   if (known === undefined) return [];

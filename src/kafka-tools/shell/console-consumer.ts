@@ -5,6 +5,7 @@ import type { ExitStatus } from '../output.ts';
 import { logTime } from './admin-tools.ts';
 import { propertiesOf, requireAlive, requireSupported, withClient, withoutAddress, exceptionText } from './clients.ts';
 import { followTrace, type ClientEvent } from './host.ts';
+import { FormatError, offsetsFormatter } from './offsets-formatter.ts';
 import { advance, ShellError, type Process } from './process.ts';
 import { replicaOn } from '../../projection/lookup.ts';
 import type { Command } from '../../engine/world/command.ts';
@@ -23,7 +24,7 @@ const FORMAT_PROPERTIES = [
 ];
 
 /** How long a consumer in a script keeps running after it has caught up, in place of the user's Ctrl-C. */
-const SCRIPT_LINGER_US = 10_000_000;
+export const SCRIPT_LINGER_US = 10_000_000;
 /** How long a consumer that cannot catch up waits for a record before its timeout starts. */
 export const STALLED_US = 60_000_000;
 
@@ -49,16 +50,19 @@ export async function printRecords(
     inline: ['property', 'formatter-property'],
   });
   requireSupported(format, FORMAT_PROPERTIES);
-  for (const name of ['key-deserializer', 'value-deserializer', 'formatter'])
+  const formatter = offsetsFormatter(options.one('formatter') ?? '', process);
+  for (const name of ['key-deserializer', 'value-deserializer', ...(formatter === null ? ['formatter'] : [])])
     if (!/(^|\.)(StringDeserializer|DefaultMessageFormatter)$/.test(options.one(name) ?? 'StringDeserializer'))
-      throw new UsageError(`Highwater does not support --${name} ${options.one(name)}. Records are printed as text.`);
+      throw new UsageError(
+        `Highwater does not support --${name} ${options.one(name)}. Records are printed as text, or with org.apache.kafka.tools.consumer.OffsetsMessageFormatter.`,
+      );
   const { config } = addition;
   const timeoutMs = options.number('timeout-ms') ?? -1;
   const newEvents = followTrace(process.host);
   const progress = { count: 0 };
   const print = (partition: number, record: PrintedRecord): void => {
-    for (const line of formatRecord(record, partition, format).split('\n')) process.out(line);
     progress.count++;
+    process.write(formatter?.(record) ?? `${formatRecord(record, partition, format)}\n`);
   };
   const limits = { maxRecords: config.console?.maxRecords ?? null, timeoutUs: timeoutMs < 0 ? null : timeoutMs * 1000 };
   let hasStarted = false;
@@ -67,6 +71,9 @@ export async function printRecords(
       hasStarted = true;
       return consume(process, { client, newEvents, print, progress, isCaughtUp, ...limits });
     });
+  } catch (error) {
+    if (error instanceof FormatError) return fail(process, error.message);
+    throw error;
   } finally {
     if (hasStarted || process.signal.aborted) process.err(`Processed a total of ${progress.count} messages`);
   }
@@ -129,18 +136,26 @@ function fail(process: Process, exception: string): ExitStatus {
   return 1;
 }
 
-/** Returns whether the consumer has a position in each of its partitions, at the end that it last saw or that it may read. */
-export function hasCaughtUp({ host }: Process, client: string): boolean {
+/** Returns whether the consumer has partitions, and has reached the end of each. */
+export function hasCaughtUp(process: Process, client: string): boolean {
+  const positions = positionsOf(process, client);
+  return positions.length > 0 && positions.every(({ isAtEnd }) => isAtEnd);
+}
+
+/** Returns a consumer's positions. One is at the end if it is at the end that the consumer last saw or that it may read. */
+export function positionsOf(
+  { host }: Process,
+  client: string,
+): readonly { readonly key: string; readonly position: number | null; readonly isAtEnd: boolean }[] {
   const view = host.view();
   const consumer = view.consumers.find((one) => one.host === client);
-  if (consumer === undefined || consumer.positions.length === 0) return false;
-  return consumer.positions.every(({ key, position, highWatermark, leader }) => {
+  return (consumer?.positions ?? []).map(({ key, position, highWatermark, leader }) => {
     const log = replicaOn(
       view.brokers.find(({ brokerId }) => brokerId === leader),
       key,
     );
-    const end = consumer.isolation === 'read_committed' ? log?.lastStableOffset : log?.highWatermark;
-    return position !== null && (position === end || position === highWatermark);
+    const end = consumer?.isolation === 'read_committed' ? log?.lastStableOffset : log?.highWatermark;
+    return { key, position, isAtEnd: position !== null && (position === end || position === highWatermark) };
   });
 }
 

@@ -1,10 +1,9 @@
-import type { Command } from '../../engine/world/command.ts';
 import { UsageError, type ToolOptions } from '../commands/tool-options.ts';
 import type { ExitStatus } from '../output.ts';
 import { logTime } from './admin-tools.ts';
-import { propertiesOf, requireAlive, requireSupported, withClient, withoutAddress, exceptionText } from './clients.ts';
-import { followTrace } from './host.ts';
-import { advance, issue, type Process } from './process.ts';
+import { propertiesOf, requireSupported, withoutAddress, exceptionText } from './clients.ts';
+import type { Process } from './process.ts';
+import { sendRecords, type InputRecord } from './send-records.ts';
 
 const READER_PROPERTIES = [
   'parse.key',
@@ -31,8 +30,6 @@ const CONFIG_OPTIONS = {
   'metadata-expiry-ms': 'metadata.max.age.ms',
 };
 
-type Fields = Pick<Extract<Command, { type: 'produce' }>, 'key' | 'value' | 'headers'>;
-
 /**
  * Implements kafka-console-producer.sh (ConsoleProducer) with a producer of its own. `Simplified:` configs have the
  * defaults of the run's other producers, not those of the tool.
@@ -54,70 +51,24 @@ export function consoleProducer(options: ToolOptions, process: Process): Promise
   for (const [option, config] of Object.entries(CONFIG_OPTIONS))
     if (options.has(option)) configs[config] = options.one(option) ?? '';
   if (options.has('compression-codec')) configs['compression.type'] = options.one('compression-codec') ?? 'gzip';
-  const config = { configs, topic, recordsPerSecond: 0, keyCount: 0, valueBytes: 0 };
-  return withClient(process, { type: 'addProducer', name: 'console-producer', config }, async (client) => {
-    const results = trackResults(process, { client, topic });
-    let sentCount = 0;
-    const flush = async (): Promise<void> => {
-      while (results.doneCount < sentCount) await results.next();
-    };
-    try {
-      for (;;) {
-        const reading = process.read();
-        // A user sees failures while the prompt is waiting. A script must not depend on when its lines arrive.
-        if (process.host.isInteractive) await watchUntil(reading, () => results.doneCount < sentCount, results.next);
-        const line = await reading;
-        if (line === null) break;
-        requireAlive(process, client);
-        const fields = parseRecord(line, sentCount + 1, properties);
-        await issue(process, { type: 'produce', client, topic, partition: null, ...fields });
-        process.countRecords(++sentCount);
-        if (options.has('sync')) await flush();
-      }
-    } catch (error) {
-      if (error instanceof UsageError) await flush();
-      throw error;
-    }
-    await flush();
-    return results.hasFailed ? 1 : 0;
+  return sendRecords(process, {
+    name: 'console-producer',
+    topic,
+    configs,
+    isSync: options.has('sync'),
+    read: () => process.read(),
+    parse: (line, lineNumber) => parseRecord(line, lineNumber, properties),
+    onFailure: (failure) => {
+      process.err(
+        `[${logTime(process.host)}] ERROR Error when sending message to topic ${topic} with error: (org.apache.kafka.clients.producer.internals.ErrorLoggingCallback)`,
+      );
+      process.err(exceptionText(failure));
+    },
   });
 }
 
-/** Repeats `step` while there is work, until the promise is settled. */
-async function watchUntil(promise: Promise<unknown>, hasWork: () => boolean, step: () => Promise<void>): Promise<void> {
-  const pending = Symbol('pending');
-  // Yielding to the event loop first lets lines that are already queued arrive.
-  const poll = (): Promise<unknown> => Promise.race([promise, new Promise((done) => setTimeout(done, 0, pending))]);
-  while (hasWork() && (await poll()) === pending) await step();
-}
-
-/** Counts the records that were acknowledged or have failed, and prints the failures (ErrorLoggingCallback). */
-function trackResults(process: Process, { client, topic }: { readonly client: string; readonly topic: string }) {
-  const newEvents = followTrace(process.host);
-  const results = {
-    doneCount: 0,
-    hasFailed: false,
-    next: async (): Promise<void> => {
-      await advance(process);
-      for (const { event } of await newEvents()) {
-        if (event.client !== client) continue;
-        if (event.type === 'RecordsAcknowledged') results.doneCount += event.recordCount;
-        if (event.type !== 'RecordsFailed' && event.type !== 'CommandRefused') continue;
-        results.doneCount += event.type === 'RecordsFailed' ? event.recordCount : 1;
-        results.hasFailed = true;
-        process.err(
-          `[${logTime(process.host)}] ERROR Error when sending message to topic ${topic} with error: (org.apache.kafka.clients.producer.internals.ErrorLoggingCallback)`,
-        );
-        process.err(exceptionText(event));
-      }
-      requireAlive(process, client);
-    },
-  };
-  return results;
-}
-
 /** Splits a line into headers, key and value (LineMessageReader). */
-function parseRecord(line: string, lineNumber: number, properties: Readonly<Record<string, string>>): Fields {
+function parseRecord(line: string, lineNumber: number, properties: Readonly<Record<string, string>>): InputRecord {
   const isOn = (name: string): boolean => properties[name]?.trim().toLowerCase() === 'true';
   const orNull = (text: string | null): string | null => (text === properties['null.marker'] ? null : text);
   const split = (text: string, separator: string, what: string): readonly [string | null, string] => {
@@ -140,5 +91,5 @@ function parseRecord(line: string, lineNumber: number, properties: Readonly<Reco
       const [name, text] = split(pair, properties['headers.key.separator'] ?? ':', 'header key separator');
       return name === null ? { key: text, value: '' } : { key: name, value: text };
     });
-  return { key: orNull(key), value: orNull(value), ...(headers === undefined ? {} : { headers }) };
+  return { partition: null, key: orNull(key), value: orNull(value), ...(headers === undefined ? {} : { headers }) };
 }

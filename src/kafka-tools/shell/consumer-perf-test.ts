@@ -2,7 +2,7 @@ import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 import { UsageError, type ToolOptions } from '../commands/tool-options.ts';
 import type { ExitStatus } from '../output.ts';
 import { logTime } from './admin-tools.ts';
-import { exceptionText, propertiesOf, requireAlive, withClient, withoutAddress } from './clients.ts';
+import { exceptionText, propertiesOf, requireAlive, withMeasuringClient, withoutAddress } from './clients.ts';
 import { hasCaughtUp, STALLED_US } from './console-consumer.ts';
 import { followTrace } from './host.ts';
 import { advance, type Process } from './process.ts';
@@ -30,7 +30,7 @@ export function consumerPerfTest(options: ToolOptions, process: Process): Promis
   const config = consumerOf(options, process);
   const newEvents = followTrace(host);
   const start: Progress = { atUs: host.nowUs(), count: 0, bytes: 0, joinUs: 0 };
-  return withClient(
+  return withMeasuringClient(
     process,
     { type: 'addConsumer', name: 'perf-consumer', config },
     async (client): Promise<ExitStatus> => {

@@ -1,7 +1,8 @@
 import type { View } from '../../projection/view.ts';
 import type { ExitStatus } from '../output.ts';
-import { findMachine, SIGNALS, type FaultType } from './faults.ts';
+import { SIGNALS, type FaultType } from './faults.ts';
 import { openFile, readFile } from './files.ts';
+import { displayNameOf, findByNumber, findContainer, findContainers, hasImportedNames } from './machine-names.ts';
 import { advance, issue, ShellError, type Process, type Program } from './process.ts';
 import { leadingOptions } from './wrappers.ts';
 
@@ -36,30 +37,15 @@ function nodesOf({ brokers, quorum }: View): ReadonlyMap<string, string> {
   return new Map([...brokers, ...quorum.servers].map(({ host, process }) => [host, process]));
 }
 
-/** Returns the node whose number ends a container's name, or null. Compose adds a `-1`, as in `lab-kafka2-1`. */
-export function findContainer(view: View, name: string): string | null {
-  const exact = findMachine(view, name);
-  if (exact !== null) return exact;
-  const id = (/(?:kafka|broker|controller|zookeeper)[-_]?(\d+)[-_]1$/.exec(name) ?? /(\d+)$/.exec(name))?.[1];
-  const role = /(controller|zookeeper|zoo|zk)[-_\d]*$/.exec(name)?.[1];
-  const { servers } = view.quorum;
-  if (role !== undefined && (role === 'controller') !== (view.run.mode === 'kraft')) return null;
-  if (id !== undefined)
-    return role === undefined
-      ? findMachine(view, String(Number(id)))
-      : ((servers.find(({ serverId }) => serverId === Number(id)) ?? servers[Number(id) - 1])?.host ?? null);
-  const [only, another] = role !== undefined ? servers : /(kafka|broker)$/.test(name) ? view.brokers : [];
-  return another === undefined ? (only?.host ?? null) : null;
-}
-
 /** Implements the subcommands of `docker` and `docker compose` that do not run another command. */
 export async function docker(process: Process): Promise<ExitStatus> {
   const [verb = '', ...args] = process.args;
   const view = process.host.view();
   const { rest, values } = leadingOptions(args, /^(-[st]|--(signal|time|timeout))$/);
   if (verb === 'ps' && args.every((word) => word === '-a')) {
-    for (const [name, status] of [['NAME', 'STATUS'] as const, ...nodesOf(view)])
-      process.out(`${name.padEnd(9)} ${status}`);
+    const rows = [...nodesOf(view)].map(([host, status]) => [displayNameOf(view, host), status] as const);
+    const width = Math.max(9, ...rows.map(([name]) => name.length));
+    for (const [name, status] of [['NAME', 'STATUS'] as const, ...rows]) process.out(`${name.padEnd(width)} ${status}`);
     return 0;
   }
   if (verb === 'cp' && rest.length === 2) return copy(process, rest);
@@ -70,7 +56,9 @@ export async function docker(process: Process): Promise<ExitStatus> {
   const graceSeconds = Number(values('-t', '--time', '--timeout').at(-1) ?? GRACE_SECONDS);
   if (faults.length === 0 || !(graceSeconds >= 0 && graceSeconds <= 3600))
     throw new ShellError(`docker ${process.args.join(' ')} is not supported. Type help to list the commands.`);
-  const named = rest.filter((word) => word !== '-d').map((name) => requireContainer(process, name));
+  const named = rest
+    .filter((word) => word !== '-d')
+    .flatMap((name) => requireNodes(process, name, findContainers(view, name)));
   for (const type of faults)
     for (const machine of named.length > 0 ? named : nodesOf(view).keys())
       await apply(process, { type, machine }, graceSeconds);
@@ -78,12 +66,14 @@ export async function docker(process: Process): Promise<ExitStatus> {
   return 0;
 }
 
-function requireContainer({ host, name: program }: Process, name: string): string {
-  const nodes = nodesOf(host.view());
-  const machine = findContainer(host.view(), name);
-  if (machine !== null && nodes.has(machine)) return machine;
+/** Returns the machines that were found for a name. Throws `ShellError` unless they are nodes. */
+function requireNodes({ host, name: program }: Process, name: string, found: readonly string[]): readonly string[] {
+  const view = host.view();
+  const nodes = [...nodesOf(view).keys()];
+  if (found.length > 0 && found.every((machine) => nodes.includes(machine))) return found;
+  const hint = hasImportedNames(view) ? '' : " The name must end in a node's number, as kafka2 does.";
   throw new ShellError(
-    `${program}: no node matches ${name}. The name must end in a node's number, as kafka2 does. The nodes are ${[...nodes.keys()].join(', ')}.`,
+    `${program}: no node matches ${name}.${hint} The nodes are ${nodes.map((node) => displayNameOf(view, node)).join(', ')}.`,
   );
 }
 
@@ -107,6 +97,8 @@ async function apply(
 ): Promise<void> {
   const { type, machine } = fault;
   if (isAlive(process, machine) === (type === 'start')) return;
+  const isPaused = nodesOf(process.host.view()).get(machine) === 'paused';
+  if (type === (isPaused ? 'pauseProcess' : 'resumeProcess')) return;
   await issue(process, fault);
   await advance(process);
   // A reader gives a broker time to register before typing the next command.
@@ -118,17 +110,28 @@ async function apply(
   await apply(process, { type: 'killProcess', machine }, 0);
 }
 
-/** Starts or stops the node whose number ends the name of the properties file, or else all nodes of that kind. */
+/**
+ * Starts or stops the node in whose container the script runs, or else the one whose number ends the name of the
+ * properties file, or else all nodes of that kind.
+ */
 async function serverScript(process: Process): Promise<ExitStatus> {
   const { name, args } = process;
-  const { brokers, quorum, run } = process.host.view();
+  const view = process.host.view();
+  const { brokers, quorum, run } = view;
   const isKafka = name.startsWith('kafka');
   const id = args
     .map((word) => /\d+(?=\.properties$)|(?<=^--node-id=)\d+/.exec(word)?.[0])
     .find((one) => one !== undefined);
   const all = isKafka ? brokers : run.mode === 'kraft' ? [] : quorum.servers;
+  const container = process.state.container ?? '';
+  const own = findContainer(view, container);
+  const numbered = `${isKafka ? 'kafka' : 'zk'}${id}`;
   const machines =
-    id === undefined ? all.map(({ host }) => host) : [requireContainer(process, `${isKafka ? 'kafka' : 'zk'}${id}`)];
+    own !== null || (container !== '' && hasImportedNames(view))
+      ? requireNodes(process, container, [own ?? []].flat())
+      : id === undefined
+        ? all.map(({ host }) => host)
+        : requireNodes(process, numbered, [findByNumber(view, numbered) ?? []].flat());
   const type = name.endsWith('start') ? 'start' : 'stopProcess';
   if (type === 'start' && machines.every((machine) => isAlive(process, machine))) return skip(process, name);
   for (const machine of machines) await apply(process, { type, machine }, GRACE_SECONDS);

@@ -37,6 +37,31 @@ describe.each(['kraft', 'zookeeper'] as const)('a course lab in %s mode', (mode)
     ).toEqual([expect.stringMatching(/ 69 0{20}\.log$/), '0 0', 'payload: a', '/lab']);
   });
 
+  test('writes records in a loop, and prints their commit with the offsets formatter', async () => {
+    const { run } = testShell('empty-cluster', { mode });
+    await run(
+      'kafka-topics.sh --create --topic counts --partitions 1 --replication-factor 3',
+      'for n in {1..5}; do echo "count $n"; done | kafka-console-producer.sh --topic counts',
+      'kafka-console-consumer.sh --topic counts --group readers --from-beginning --max-messages 3',
+    );
+    expect(await run('time kafka-get-offsets.sh --topic counts')).toEqual([
+      'counts:0:5',
+      '',
+      expect.stringMatching(/^real/),
+    ]);
+    const read = 'kafka-console-consumer.sh --topic __consumer_offsets --from-beginning --timeout-ms 5000 2>/dev/null';
+    expect(await run(`${read} --formatter org.apache.kafka.tools.consumer.OffsetsMessageFormatter`)).toEqual([
+      expect.stringMatching(/^{"key":{"\w+":1,"data":{"group":"readers","topic":"counts","partition":0}}.*"offset":3,/),
+    ]);
+    expect(
+      await run(`${read} --formatter 'kafka.coordinator.group.GroupMetadataManager$OffsetsMessageFormatter'`),
+    ).toContainEqual(
+      expect.stringContaining(
+        mode === 'kraft' ? 'Kafka 4 has no class' : '[readers,counts,0]::OffsetAndMetadata(offset=3,',
+      ),
+    );
+  });
+
   test.each(['default-cluster', 'empty-cluster'])('creates a topic on first use in %s', async (name) => {
     const { run } = testShell(name, { mode });
     expect(

@@ -1,5 +1,5 @@
 import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
-import { findContainer } from './containers.ts';
+import { findByNumber, findContainer, hasImportedNames } from './machine-names.ts';
 import { resolvePath } from './files.ts';
 import { compileGlob } from './patterns.ts';
 import { ShellError, type Process } from './process.ts';
@@ -18,7 +18,7 @@ export interface Entry {
 
 /** Returns what a path or pattern names among the shell's files and on a node's disk, sorted by path. */
 export async function findEntries(process: Process, pattern: string): Promise<readonly Entry[]> {
-  const [, machine, path = ''] = /^(?:([\w-]+):)?(.*)$/s.exec(resolvePath(process.state.folder, pattern)) ?? [];
+  const [, machine, path = ''] = /^(?:([\w.-]+):)?(.*)$/s.exec(resolvePath(process.state.folder, pattern)) ?? [];
   const root: Entry = { path: '', bytes: null, children: new Map() };
   const add = (file: string, bytes: Uint8Array | null): void => {
     let parent = root;
@@ -53,10 +53,11 @@ function namesOf(path: string): readonly string[] {
  * number at the end of the directory names, or else the partition's leader, or else the first broker.
  */
 async function filesOnDisk(
-  { host, state }: Process,
+  process: Process,
   path: string,
   machine: string | undefined,
 ): Promise<ReadonlyMap<string, Uint8Array>> {
+  const { host, state } = process;
   const view = host.view();
   const partition = view.partitions.find(({ key }) => namesOf(path).slice(-2).includes(key));
   const real = view.brokers.flatMap(({ logDirs }) => logDirs).find((dir) => `${path}/`.startsWith(`${dir}/`));
@@ -67,10 +68,8 @@ async function filesOnDisk(
       : path.slice(0, path.lastIndexOf(`/${partition.key}`)));
   const files = new Map<string, Uint8Array>();
   if (dir === null) return files;
-  const container = machine ?? state.container ?? (real === undefined ? dir : '');
-  const named = findContainer(view, container);
-  if (named === null && (machine !== undefined || /[1-9]$/.test(state.container ?? '')))
-    throw new ShellError(`${path}: there is no machine named ${container}`);
+  const isNumbered = state.container === null && real === undefined;
+  const named = machineOfPath(process, path, machine) ?? (isNumbered ? findByNumber(view, dir) : null);
   const node =
     named ?? (view.brokers.find(({ brokerId }) => brokerId === partition?.leader) ?? view.brokers[0])?.host ?? '';
   const logDirs = view.brokers.find((broker) => broker.host === node)?.logDirs ?? [real ?? '/metadata'];
@@ -79,4 +78,17 @@ async function filesOnDisk(
       for (const file of await host.readFiles(node, prefix + (partition?.key ?? '')))
         files.set(`${dir}/${file.path.slice(prefix.length)}`, file.bytes);
   return files;
+}
+
+/**
+ * Returns the machine that a path's prefix or the shell's container names, or null if they name no particular one.
+ * Throws `ShellError` for a name that is meant for a machine and matches none.
+ */
+export function machineOfPath({ host, state }: Process, path: string, prefix: string | undefined): string | null {
+  const view = host.view();
+  const name = prefix ?? state.container ?? '';
+  const machine = findContainer(view, name);
+  if (machine === null && name !== '' && (prefix !== undefined || /[1-9]$/.test(name) || hasImportedNames(view)))
+    throw new ShellError(`${path}: there is no machine named ${name}`);
+  return machine;
 }

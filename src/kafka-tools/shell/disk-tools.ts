@@ -6,7 +6,7 @@ import { runDumpLog } from '../dump-log/dump-log.ts';
 import { parseDumpOptions } from '../dump-log/dump-options.ts';
 import type { ExitStatus } from '../output.ts';
 import { checkAdminConfigs, request, waitForPropagation } from './admin-tools.ts';
-import { findContainer } from './containers.ts';
+import { machineOfPath } from './disk-paths.ts';
 import { resolvePath } from './files.ts';
 import { compileGlob } from './patterns.ts';
 import { ShellError, type Process } from './process.ts';
@@ -100,9 +100,8 @@ export async function dumpLog({ args }: ToolOptions, process: Process): Promise<
 async function readFolder(process: Process, folder: string): Promise<readonly FileContent[]> {
   const view = process.host.view();
   const [, prefix, key = ''] =
-    /^(?:([\w-]+):)?(?:.*\/)?([^/]+)\/$/.exec(`${resolvePath(process.state.folder, folder)}/`) ?? [];
-  const named = findContainer(view, prefix ?? process.state.container ?? '');
-  if (prefix !== undefined && named === null) throw new ShellError(`${folder}: there is no machine named ${prefix}`);
+    /^(?:([\w.-]+):)?(?:.*\/)?([^/]+)\/$/.exec(`${resolvePath(process.state.folder, folder)}/`) ?? [];
+  const named = machineOfPath(process, folder, prefix);
   const isMetadata = view.run.mode === 'kraft' && key === `${METADATA_TOPIC}-0`;
   const leader = isMetadata ? view.metadata.controller : view.partitions.find((row) => row.key === key)?.leader;
   // A machine that is only a controller has a single log dir.

@@ -2,6 +2,7 @@ import type { ArithmeticExpression, HereDoc, ParameterExpansionPart, ParsedScrip
 import { limitLength } from './files.ts';
 import { compileGlob, literally } from './patterns.ts';
 import { ShellError } from './process.ts';
+import { MAX_SEQUENCE_LENGTH, rangeValues } from './ranges.ts';
 import { HOME, type ShellState } from './shell-state.ts';
 
 export interface Expander {
@@ -24,8 +25,42 @@ const OPERATORS: Readonly<Record<string, (a: bigint, b: bigint) => bigint>> = {
   '%': (a, b) => a % b,
 };
 
-/** Expands a word and splits it into fields as a POSIX shell does. File name patterns are left to the programs. */
+/**
+ * Expands a word and splits it into fields as a POSIX shell does, with Bash's ranges. File name patterns are left to the
+ * programs.
+ */
 export async function expandFields(word: Word, expander: Expander): Promise<readonly string[]> {
+  const fields: string[] = [];
+  let length = 0;
+  for (const variant of withRangesExpanded(word))
+    for (const field of await fieldsOf(variant, expander)) {
+      limitLength('a command', (length += field.length));
+      fields.push(field);
+    }
+  return fields;
+}
+
+/** Returns a copy of a word for each value of its ranges, such as `b1` and `b2` for `b{1..2}`. */
+function withRangesExpanded(word: Word): readonly Word[] {
+  let words = [word];
+  for (const [i, part] of (word.parts ?? []).entries()) {
+    const values = part.type === 'BraceExpansion' ? rangeValues(part.text) : null;
+    if (values === null) continue;
+    if (words.length * values.length > MAX_SEQUENCE_LENGTH)
+      throw new ShellError(`${word.text}: a range may have at most ${MAX_SEQUENCE_LENGTH} values`);
+    words = words.flatMap(({ parts }) =>
+      values.map((value): Word => ({
+        ...word,
+        text: word.text,
+        value: word.value,
+        parts: parts?.with(i, { ...part, type: 'Literal', text: value, value }),
+      })),
+    );
+  }
+  return words;
+}
+
+async function fieldsOf(word: Word, expander: Expander): Promise<readonly string[]> {
   const separators = expander.state.variables.get('IFS') ?? ' \t\n';
   const blank = `[${separators.replaceAll(/\S/g, '')}]`;
   const separator = new RegExp(`(${blank}*[${literally(separators.replaceAll(/\s/g, ''))}]${blank}*|${blank}+)`);
@@ -91,8 +126,6 @@ async function expandPart(part: WordPart, expander: Expander): Promise<readonly 
       return [{ kind: 'quoted', text: textOf(await expandParts(part.parts, expander)) }];
     case 'Glob':
     case 'BraceExpansion': {
-      if (/^\{\w+\.\.\w+\}$/.test(part.text))
-        throw new ShellError(`${part.text}: brace expansion is not supported. Use seq.`);
       const inner = part.parts === undefined ? null : textOf(await expandParts(part.parts, expander));
       return [
         { kind: 'literal', text: inner === null ? part.text : part.text.charAt(0) + inner + part.text.slice(-1) },

@@ -1,5 +1,5 @@
-import type { View } from '../../projection/view.ts';
 import type { ExitStatus } from '../output.ts';
+import { findImported, findMachines, machineNamesOf } from './machine-names.ts';
 import { advance, issue, ShellError, type Process, type Program } from './process.ts';
 
 export type FaultType = 'killProcess' | 'stopProcess' | 'start' | 'pauseProcess' | 'resumeProcess';
@@ -33,42 +33,18 @@ export function faultProgram(defaultType: FaultType): Program {
 
 /** Returns the machines that the words name. Throws `ShellError` if there is none, or if one is unknown. */
 export function requireMachines({ name, host }: Process, words: readonly string[]): string[] {
-  const targets = words.filter((word) => word !== 'broker' && word !== 'controller');
   const view = host.view();
-  const known = `The machines are ${machinesOf(view).join(', ')}.`;
+  // These words are the nouns of `kill broker 2`, unless a node was imported under that name and no id follows.
+  const isNoun = (word: string, next = ''): boolean =>
+    (word === 'broker' || word === 'controller') && (/^\d+$/.test(next) || findImported(view, word).length === 0);
+  const targets = words.filter((word, i) => !isNoun(word, words[i + 1]));
+  const known = `The machines are ${machineNamesOf(view).join(', ')}.`;
   if (targets.length === 0) throw new ShellError(`${name}: name a machine or a broker id. ${known}`);
-  return targets.map((word) => {
-    const machine = findMachine(view, word);
-    if (machine === null) throw new ShellError(`${name}: there is no machine named ${word}. ${known}`);
-    return machine;
+  return targets.flatMap((word) => {
+    const machines = findMachines(view, word);
+    if (machines.length === 0) throw new ShellError(`${name}: there is no machine named ${word}. ${known}`);
+    return machines;
   });
-}
-
-export function machinesOf(
-  view: Pick<View, 'brokers' | 'quorum' | 'producers' | 'consumers' | 'externals'>,
-): readonly string[] {
-  // A combined node is both a broker and a controller.
-  return [
-    ...new Set(
-      [...view.brokers, ...view.quorum.servers, ...view.producers, ...view.consumers, ...view.externals].map(
-        ({ host }) => host,
-      ),
-    ),
-  ];
-}
-
-/** Returns the machine with this name, the real client with this `client.id`, or the node that `2`, `kafka-2` or `controller101` refers to, or null. */
-export function findMachine(view: View, word: string): string | null {
-  if (machinesOf(view).includes(word)) return word;
-  const [, role, id] = /^(?:(broker|kafka|controller)[-_]?)?(\d+)$/.exec(word) ?? [];
-  const broker = view.brokers.find(({ brokerId }) => String(brokerId) === id);
-  const controller =
-    view.run.mode === 'kraft' ? view.quorum.servers.find(({ serverId }) => String(serverId) === id) : undefined;
-  return (
-    (role === 'controller' ? controller : role === 'broker' ? broker : (broker ?? controller))?.host ??
-    view.externals.find(({ name }) => name === word)?.host ??
-    null
-  );
 }
 
 /** Waits for an amount of virtual time, such as `5`, `500ms` or `2m`. */

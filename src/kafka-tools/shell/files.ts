@@ -8,7 +8,7 @@ type Place = Pick<Process, 'files' | 'state'>;
 /** Returns a path without `.` and `..`. It starts at the root, or at a machine's prefix such as `b1:`. */
 export function resolvePath(folder: string, path: string): string {
   const [, machine = '', rest = ''] =
-    /^([\w-]+:)?(.*)$/s.exec(/^(\/|[\w-]+:)/.test(path) ? path : `${folder}/${path}`) ?? [];
+    /^([\w.-]+:)?(.*)$/s.exec(/^(\/|[\w.-]+:)/.test(path) ? path : `${folder}/${path}`) ?? [];
   const names: string[] = [];
   for (const name of rest.split('/'))
     if (name === '..') names.pop();

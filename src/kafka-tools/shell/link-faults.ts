@@ -5,6 +5,7 @@ import { peersOf } from '../../projection/lookup.ts';
 import type { View } from '../../projection/view.ts';
 import type { ExitStatus } from '../output.ts';
 import { parseSeconds, requireMachines } from './faults.ts';
+import { findImported } from './machine-names.ts';
 import { advance, issue, ShellError, type Process } from './process.ts';
 
 /** Cuts the links that are not cut yet. */
@@ -58,8 +59,18 @@ export function zoneFault(process: Process): Promise<ExitStatus> {
 
 /** Returns the links from the first machine to the others, or all of its links if it is the only one. */
 function linksOf(process: Process, words: readonly string[]): LinkEnds[] {
-  const [from = '', ...others] = requireMachines(process, words);
-  return (others.length > 0 ? others : peersOf(process.host.view(), from)).map((to) => ({ from, to }));
+  const view = process.host.view();
+  const machines = requireMachines(process, words);
+  // The first word names several machines if it is a Compose service with replicas.
+  const sourceCount = Math.max(1, findImported(view, words[0] ?? '').length);
+  const others = machines.slice(sourceCount);
+  return machines
+    .slice(0, sourceCount)
+    .flatMap((from, i) =>
+      (others.length > 0 ? others : peersOf(view, from).filter((to) => !machines.slice(0, i).includes(to))).map(
+        (to) => ({ from, to }),
+      ),
+    );
 }
 
 function cutOf({ links }: View, { from, to }: LinkEnds): View['links'][number]['cut'] {

@@ -14,8 +14,6 @@ const QUOTED = /\\[^]|'[^']*'|"(?:\\[^]|[^"\\])*"/g;
 
 /** The syntax that the shell rejects, with its name. */
 const UNSUPPORTED: Readonly<Partial<Record<SyntaxNode['type'], string>>> = {
-  For: 'for: loops are',
-  ArithmeticFor: 'for: loops are',
   Select: 'select: loops are',
   If: 'if: conditionals are',
   Case: 'case: conditionals are',
@@ -26,11 +24,26 @@ const UNSUPPORTED: Readonly<Partial<Record<SyntaxNode['type'], string>>> = {
   ArithmeticCommand: '((: arithmetic commands are',
   ProcessSubstitution: '<(: process substitution is',
   ArrayValue: 'arrays are',
-  Time: 'time is',
 };
 
 export function withoutPrompt(line: string): string {
   return line.replace(PROMPT, '');
+}
+
+/** Returns whether the text starts a `for` loop. */
+export function isLoop(text: string): boolean {
+  return /^\s*(time\s+)?for\s/.test(text);
+}
+
+/** Joins the lines of a loop with semicolons, as a shell's history does. */
+export function asOneLine(text: string): string {
+  if (!isLoop(text)) return text;
+  const code = text.replaceAll(new RegExp(`${QUOTED.source}|(?<=^|\\s)#.*`, 'g'), (part) =>
+    part.startsWith('#') ? '' : part,
+  );
+  return code.replaceAll(new RegExp(`${QUOTED.source}|(\\bdo|;)?\\s*\\n\\s*`, 'g'), (part, end?: string) =>
+    /^['"\\]/.test(part) ? part : `${end ?? ';'} `,
+  );
 }
 
 /** Returns the text without the character that continues its last line, or null if it has none. */
@@ -62,6 +75,8 @@ export function parseScript(text: string): ParsedScript {
   for (const node of nodes) {
     if (node.type === 'Statement' && node.background === true)
       throw new ShellError('& is not supported. Run the command without it, or in another session.');
+    if (node.type === 'ArithmeticFor' || (node.type === 'For' && node.wordlist === undefined))
+      throw new ShellError('for: a loop needs a list of words or a range, as in for i in {1..5}');
     const name =
       node.type === 'While'
         ? `${node.kind}: loops are`

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { asOneLine } from './parse-line.ts';
 import { testShell } from './shell.test-support.ts';
 
 const { run } = testShell('empty-cluster');
@@ -35,13 +36,55 @@ test.each([
   "seq 1 3 8; seq -w 9 10; seq -f 'm-%02g' 2; seq 2 -1 1",
   'echo 1 > b.txt; echo 2 > a.txt; echo > .c; ls; ls -r *.txt; cat ?.txt',
 ])('prints what sh prints for %j', async (script) => {
+  const { real, ours } = await outputsOf('sh', script);
+  expect(ours).toEqual(real);
+});
+
+test.each([
+  'for n in {1..3}; do echo "count $n"; done; echo $n',
+  'for n in {3..1} {08..10} {0..10..5} {-1..1} {c..a} "{1..2}"; do printf "[$n]"; done; echo',
+  'echo b{1..2}-{a..b}; A={1..2}; echo $A',
+  'for a in x "y z"\ndo\n  # a comment\n  for b in $(seq 2); do\n    echo $a$b\n  done\ndone | sort -r; echo "[$a]"',
+  'for n in 1 2; do cat <<E\n{"id": $((n * 2))}\nE\ndone > f; cat f',
+  'for n in {1..10000}; do echo $n; done | tail -1',
+  'for n in; do echo a; done; echo $?; for n in 1; do false; done || echo b',
+  'set -e; for n in 1 2; do echo $n; false; done; echo a',
+  "sh -c 'for n in 1 2; do echo $n; exit; done'",
+])('prints what Bash prints for %j', async (script) => {
+  const { real, ours } = await outputsOf('bash', script);
+  expect(ours).toEqual(real);
+});
+
+/** Runs a script in a real shell and in ours, and returns the lines that each prints. */
+async function outputsOf(shell: string, script: string): Promise<Record<'real' | 'ours', readonly string[]>> {
   const cwd = mkdtempSync(join(tmpdir(), 'highwater-sh-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
-  const { stdout, stderr } = spawnSync('sh', ['-c', script], {
+  const { stdout, stderr } = spawnSync(shell, [...(shell === 'bash' ? ['--norc'] : []), '-c', script], {
     cwd,
     encoding: 'utf8',
     env: { PATH: process.env['PATH'], LC_ALL: 'C' },
   });
   expect(stderr).toBe('');
-  expect(await run(`cd '${cwd}'`, ...script.split('\n'))).toEqual(stdout.replace(/\n$/, '').split('\n'));
+  return { real: stdout.replace(/\n$/, '').split('\n'), ours: await run(`cd '${cwd}'`, ...script.split('\n')) };
+}
+
+test('runs a loop that was pasted with its continuation prompts', async () => {
+  expect(await run('$ for n in 1 2', '> do', '> echo $n', '> done')).toEqual(['1', '2']);
+});
+
+test('joins the lines of a loop for the history', () => {
+  expect(asOneLine('for n in 1 2 # both\ndo\n  echo "a # $n"\n\n  sleep 1;\ndone | cat')).toBe(
+    'for n in 1 2; do echo "a # $n"; sleep 1; done | cat',
+  );
+});
+
+test('time prints the simulated time of a command and keeps its status', async () => {
+  expect(await run('time sleep 61.5; time false; echo $?', 'time -p for n in 1 2; do sleep 1; done')).toEqual([
+    '',
+    'real\t1m1.500s',
+    '',
+    'real\t0m0.000s',
+    '1',
+    'real 2.00',
+  ]);
 });

@@ -1,8 +1,8 @@
 import type { ExitStatus } from '../output.ts';
 import { limitLength } from './files.ts';
 import { ShellError, type Process } from './process.ts';
+import { MAX_SEQUENCE_LENGTH } from './ranges.ts';
 
-const MAX_SEQUENCE_LENGTH = 10_000;
 const ESCAPES: Readonly<Record<string, string>> = {
   a: '\u{7}',
   b: '\b',

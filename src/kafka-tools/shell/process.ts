@@ -28,6 +28,8 @@ export interface Process extends ShellEnvironment {
   readonly state: ShellState;
   /** Aborted by Ctrl-C, and when the next command of the pipeline has ended. */
   readonly signal: AbortSignal;
+  /** Whether standard input is the keyboard, and not a pipe or a file. */
+  readonly readsTerminal: boolean;
   /** Returns the next line of standard input, or null at its end. */
   read(): Promise<string | null>;
   /** Returns the next line with its line break, which the last one may lack. */

@@ -14,6 +14,7 @@ import { cat, cut, grep, head, sort, tail, tee, tr, uniq, wc, printAll } from '.
 import { BUILTINS } from './builtins.ts';
 import { docker, SERVER_SCRIPTS } from './containers.ts';
 import { consumerPerfTest } from './consumer-perf-test.ts';
+import { kcat } from './kcat.ts';
 import { ls } from './ls.ts';
 import { echo, printf, seq } from './print-programs.ts';
 import { RELEASE_VERSIONS } from '../../engine/kernel/release.ts';
@@ -43,7 +44,8 @@ const HELP = `Kafka's tools (add --help for the options; --bootstrap-server is o
   kafka-broker-api-versions    list the live brokers and their API versions
   kafka-transactions           list and describe transactions and producers
   zookeeper-shell              get, ls or stat a znode (ZooKeeper mode)
-Faults (name a machine such as b1, c101 or zk1, or a broker id):
+  kcat                         produce (-P), consume (-C) and list metadata (-L)
+Faults (name a machine such as b1, c101 or zk1, an imported node, or a broker id):
   kill, stop, start            SIGKILL, graceful shutdown (SIGTERM), restart
   pause, resume                SIGSTOP, SIGCONT
   cut-link A [B ...]           cut the network links from A to B, or all links of A
@@ -51,7 +53,7 @@ Faults (name a machine such as b1, c101 or zk1, or a broker id):
   heal-link A [B ...]          undo both
   zone power-off NAME          act on a whole zone (also start, isolate, reconnect)
   sleep 10                     let simulated time pass (also 500ms, 2m)
-Containers (docker or docker compose; the number that ends a name selects the node):
+Containers (docker or docker compose; an imported name, or else the number that ends a name, selects the node):
   exec, run                    run a command, or open a shell until exit
   stop, start, kill, restart, pause, unpause, up, down, ps, cp
 Text and files:
@@ -60,7 +62,8 @@ Text and files:
   >, >>, 2>, 2>&1, < and <<EOF write and read small files, which exist only in this shell.
 Shell:
   |, ;, && and || join commands. NAME=value, export, unset, $NAME, $(command) and $((1 + 2)) work as in sh.
-  Loops, conditionals, functions, & and other programs are not supported.
+  for n in {1..5}; do ...; done repeats commands, and time prints the simulated time that a command takes.
+  Other loops, conditionals, functions, & and other programs are not supported.
 Lines may be pasted with a prompt, bin/, .bat, sh, sudo, kubectl exec or kubectl run.`;
 
 type Tool = (options: ToolOptions, process: Process) => Promise<ExitStatus>;
@@ -102,6 +105,8 @@ const PROGRAMS: ReadonlyMap<string, Program> = new Map([
   kafkaTool('kafka-log-dirs', logDirs),
   kafkaTool('kafka-dump-log', dumpLog),
   ['zookeeper-shell', runZooKeeperShell],
+  ['kcat', kcat],
+  ['kafkacat', kcat],
   ['kill', faultProgram('killProcess')],
   ['stop', faultProgram('stopProcess')],
   ['start', faultProgram('start')],

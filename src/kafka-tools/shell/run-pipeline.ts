@@ -1,9 +1,11 @@
-import type { Assignment, Command, ParsedScript, PipelineNode } from 'unbash';
+import type { Assignment, Command, CommandNode, ParsedScript, PipelineNode, Time } from 'unbash';
 import { UsageError as OptionError } from '../commands/tool-options.ts';
 import { UsageError, type ExitStatus } from '../output.ts';
 import { assign } from './builtins.ts';
 import { expandFields, expandText, type Expander } from './expand.ts';
 import { limitLength, readFile, resolvePath } from './files.ts';
+import { runLoop } from './for-loop.ts';
+import { isKcat } from './kcat.ts';
 import { LineQueue, lineWriter, withoutBreak } from './line-queue.ts';
 import { parseScript } from './parse-line.ts';
 import { FileError, Interrupted, ShellError, type Process, type Program, type ShellEnvironment } from './process.ts';
@@ -23,6 +25,10 @@ export interface Job {
   readonly terminal: Streams;
   /** The number of scripts that the line has started. */
   scriptCount: number;
+  /** The number of iterations that the line's loops have run or are about to run. */
+  iterationCount: number;
+  /** The number of the line's commands that the shell has rejected. */
+  rejectionCount: number;
   note(line: string): void;
   started(command: string, input: Streams['read']): void;
   countRecords(count: number): void;
@@ -37,6 +43,8 @@ interface Context {
   readonly signal: AbortSignal;
   /** Set inside `$(...)`, where a rejection must also stop the command that would have used the output. */
   readonly isSubstitution?: true;
+  /** Set inside a loop or script that is piped to or from another command, which the session shows instead. */
+  readonly isPiped?: true;
 }
 
 /** One command of a pipeline, with its words expanded and its streams redirected. */
@@ -50,17 +58,21 @@ interface Stage extends Context {
 const MAX_SCRIPTS = 100;
 
 /** Runs pipelines that are joined by line breaks, `;`, `&&` and `||`. Returns the status of the last one that ran. */
-export async function runScript(script: ParsedScript, context: Context): Promise<ExitStatus> {
+export async function runScript(script: Pick<ParsedScript, 'commands'>, context: Context): Promise<ExitStatus> {
   const { state, signal, job } = context;
   for (const { command } of script.commands) {
     const { commands, operators } = command.type === 'AndOr' ? command : { commands: [command], operators: [] };
     for (const [i, pipeline] of commands.entries()) {
       if (signal.aborted || state.hasExited) return state.status;
       if (operators[i - 1] === (state.status === 0 ? '||' : '&&')) continue;
+      const startUs = job.environment.host.nowUs();
       const statuses = await runPipeline(pipeline, context).catch((error: unknown) => [
         reportFailure(error, 'sh', context),
       ]);
-      const isNegated = pipeline.type === 'Pipeline' && pipeline.prefixes.length % 2 === 1;
+      const prefixes = pipeline.type === 'Pipeline' ? pipeline.prefixes : [];
+      const timer = prefixes.find((prefix) => prefix.type === 'Time');
+      if (timer !== undefined) context.streams.err(elapsedText(job.environment.host.nowUs() - startUs, timer));
+      const isNegated = prefixes.filter(({ type }) => type === 'Negation').length % 2 === 1;
       state.worstStatus = statuses.includes(2) ? 2 : statuses.includes(1) ? 1 : 0;
       state.status = state.options.has('pipefail') ? state.worstStatus : (statuses.at(-1) ?? 0);
       if (isNegated) state.worstStatus = state.status = state.status === 0 ? 1 : 0;
@@ -74,12 +86,18 @@ export async function runScript(script: ParsedScript, context: Context): Promise
   return state.status;
 }
 
+/** Formats the virtual time that a pipeline took, as Bash's `time` does. No CPU time is simulated, so none is printed. */
+function elapsedText(elapsedUs: number, { posix }: Time): string {
+  const ms = Math.round(elapsedUs / 1000);
+  if (posix !== undefined) return `real ${(ms / 1000).toFixed(2)}\n`;
+  return `\nreal\t${Math.floor(ms / 60_000)}m${((ms % 60_000) / 1000).toFixed(3)}s\n`;
+}
+
 /** Runs the commands of a pipeline concurrently and returns their statuses. None runs if one of them is unknown. */
 async function runPipeline(node: PipelineNode, context: Context): Promise<readonly ExitStatus[]> {
   const { commands, operators } = node.type === 'Pipeline' ? node : { commands: [node], operators: [] };
   const steps: { stage: Stage; pipe: LineQueue; flush: () => void; controller: AbortController }[] = [];
   for (const [i, command] of commands.entries()) {
-    if (command.type !== 'Command') throw new Error(`parseScript accepted a ${command.type}`);
     const [pipe, input] = [new LineQueue(), steps.at(-1)?.pipe];
     const { write, flush } = lineWriter((line) => pipe.push(line));
     const streams: Streams = {
@@ -88,15 +106,17 @@ async function runPipeline(node: PipelineNode, context: Context): Promise<readon
       err: operators[i] === '|&' ? write : context.streams.err,
     };
     const state = commands.length === 1 ? context.state : structuredClone(context.state);
+    const own: Context = { ...context, state, streams, ...(commands.length > 1 && { isPiped: true }) };
     steps.push({
-      stage: await prepare(command, { ...context, state, streams }),
+      stage: await (command.type === 'Command' ? prepare(command, own) : prepareLoop(command, own)),
       pipe,
       flush,
       controller: new AbortController(),
     });
   }
   if (context.signal.aborted) return [];
-  const shown = (steps.find(({ stage }) => stage.name.startsWith('kafka-')) ?? steps[0])?.stage;
+  const tool = steps.find(({ stage }) => stage.name.startsWith('kafka-') || isKcat(stage.name));
+  const shown = (tool ?? (context.isPiped === true ? undefined : steps[0]))?.stage;
   if (shown !== undefined && shown.name !== '') context.job.started(shown.name, shown.streams.read);
   // Filters such as `sort` end when their input does, so that they still print after Ctrl-C.
   const interrupt = (): void => {
@@ -119,15 +139,14 @@ async function runPipeline(node: PipelineNode, context: Context): Promise<readon
   ).finally(() => context.signal.removeEventListener('abort', interrupt));
 }
 
-async function prepare(command: Command, context: Context): Promise<Stage> {
-  const { files } = context.job.environment;
-  let lastStatus: ExitStatus = 0;
+/** Returns what expands the words of a command, and records the status of its last `$(...)`. */
+function expanderOf(context: Context): Expander & Pick<ShellEnvironment, 'files'> & { lastStatus: ExitStatus } {
   const capture = async (script: ParsedScript): Promise<string> => {
     let output = '';
     const out = (text: string): void => limitLength('the output of $(...)', (output += text).length);
     // The earlier commands of a pipeline have not started yet, so reading from them would never end.
     const streams = { ...context.streams, out, read: () => Promise.resolve(null) };
-    lastStatus = await runScript(script, {
+    expander.lastStatus = await runScript(script, {
       ...context,
       state: structuredClone(context.state),
       streams,
@@ -135,7 +154,27 @@ async function prepare(command: Command, context: Context): Promise<Stage> {
     });
     return output;
   };
-  const expander = { state: context.state, capture, files };
+  const expander = { state: context.state, capture, files: context.job.environment.files, lastStatus: 0 as ExitStatus };
+  return expander;
+}
+
+async function prepareLoop(node: CommandNode, context: Context): Promise<Stage> {
+  const { command: loop, redirects } = node.type === 'Redirected' ? node : { command: node, redirects: [] };
+  if (loop.type !== 'For') throw new Error(`parseScript accepted a ${loop.type}`);
+  let { streams } = context;
+  for (const one of redirects) streams = await redirect(streams, one, expanderOf(context));
+  const program: Program = ({ signal }) => {
+    const own = { ...context, streams, signal };
+    return runLoop(loop, { ...own, expander: expanderOf(own) }, (out) =>
+      runScript(loop.body, { ...own, streams: { ...streams, out } }),
+    );
+  };
+  return { ...context, streams, name: 'for', args: [], program };
+}
+
+async function prepare(command: Command, context: Context): Promise<Stage> {
+  const expander = expanderOf(context);
+  const { files, capture } = expander;
   const words = await expandWords(command, expander);
   const { name, args, container, folder, assignments } = unwrap(words, (path) =>
     files.has(resolvePath(context.state.folder, path)),
@@ -156,7 +195,7 @@ async function prepare(command: Command, context: Context): Promise<Stage> {
   let { streams } = context;
   const program: Program =
     words.length === 0
-      ? () => lastStatus
+      ? () => expander.lastStatus
       : ['sh', 'bash', 'source', '.'].includes(name)
         ? (process) => runNested(process, { ...context, streams })
         : findProgram(name);
@@ -212,6 +251,7 @@ function processOf({ job, name, args, state, streams }: Stage, signal: AbortSign
     args,
     state,
     signal,
+    readsTerminal: streams.read === job.terminal.read,
     readRaw: () => streams.read(signal),
     read: () => streams.read(signal).then((line) => (line === null ? null : withoutBreak(line))),
     write: streams.out,
@@ -230,6 +270,7 @@ function reportFailure(error: unknown, name: string, { job, streams, isSubstitut
     return 1;
   }
   if (isSubstitution === true) throw error;
+  job.rejectionCount++;
   if (error instanceof ShellError) job.note(error.message);
   else if (error instanceof UsageError) job.note(`${name}: ${error.message}`);
   else throw error;

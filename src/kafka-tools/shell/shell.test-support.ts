@@ -19,9 +19,11 @@ export function testShell(
 ): TestShell {
   const scenario = builtInScenario(name);
   if (scenario === null || scenario === undefined) throw new Error(`no scenario named ${name}`);
-  const environment = newEnvironment(
-    playerHost({ ...scenario, ...opening, cluster: { ...scenario.cluster, ...cluster } }, { isInteractive: false }),
-  );
+  return shellOn({ ...scenario, ...opening, cluster: { ...scenario.cluster, ...cluster } });
+}
+
+export function shellOn(scenario: Scenario): TestShell {
+  const environment = newEnvironment(playerHost(scenario, { isInteractive: false }));
   const run = async (...lines: readonly string[]): Promise<readonly string[]> => {
     const printed: string[] = [];
     const shell = new Shell(environment, {

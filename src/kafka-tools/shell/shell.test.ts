@@ -75,7 +75,9 @@ describe('text commands', () => {
 
 describe('unsupported input', () => {
   test.each([
-    ['kcat -L', 'kcat: command not found'],
+    ['kcat -G readers orders', 'kcat: -G is not supported'],
+    ['kcat -C -t orders -X ssl.ca.location=a', '-X ssl.ca.location is not supported'],
+    ['printf %20001s | kafka-console-producer --topic orders', 'at most 20000 characters'],
     ['kafka-topics --create --topic never | awk 1', 'awk: command not found'],
     ['kafka-topics --create --topic never &', '& is not supported'],
     ['kafka-topics --create --topic "$(date)"', 'date: command not found'],
@@ -87,7 +89,13 @@ describe('unsupported input', () => {
     ['docker stop kafka9', 'no node matches kafka9'],
     ['docker stop $UNSET', 'docker stop needs a container'],
     ['docker run postgres', 'docker run postgres is not supported'],
-    ['for i in 1 2\ndo\nkafka-topics --create --topic never\ndone', 'for: loops are not supported'],
+    ['for ((i = 0; i < 2; i++))\ndo\nkafka-topics --create --topic never\ndone', 'a list of words or a range'],
+    ['N=2; for i in {1..$N}; do kafka-topics --create --topic never; done', '{1..$N} is not supported'],
+    ['for i in {1..10001}; do kafka-topics --create --topic never; done', 'at most 10000 values'],
+    ['echo {1..101}{1..100}', 'at most 10000 values'],
+    ['for i in {1..9000}; do for j in {1..9000}; do :; done; done', 'at most 20000 iterations'],
+    ['for i in {1..9000}; do printf %999999s; done > /dev/null', 'may print at most'],
+    ['for i in {1..9000}; do date; done', 'date: command not found'],
     ['kafka-topics --create --topic never; while true; do :; done', 'while: loops are not supported'],
     ['make() {\nkafka-topics --create --topic never\n}', 'make(): functions are not supported'],
     ['if true; then', 'if: conditionals are not supported'],

@@ -2,8 +2,9 @@ import type { ExitStatus } from '../output.ts';
 import type { HereDoc } from 'unbash';
 import { asShellSyntax } from '../commands/split-words.ts';
 import { RunEnded } from './host.ts';
+import { isKcat } from './kcat.ts';
 import { LineQueue, lineWriter, withoutBreak } from './line-queue.ts';
-import { missingPart, parseScript, withoutContinuation, withoutPrompt } from './parse-line.ts';
+import { asOneLine, isLoop, missingPart, parseScript, withoutContinuation, withoutPrompt } from './parse-line.ts';
 import { ShellError, type ShellEnvironment } from './process.ts';
 import { runScript, type Job, type OutputKind } from './run-pipeline.ts';
 import { newShellState, type ShellState } from './shell-state.ts';
@@ -34,7 +35,7 @@ export const IDLE_STATUS: ShellStatus = { prompt: '$ ', command: null, isRunning
 /** Matches Ctrl-C or Ctrl-D as a line: the control character, or the way a transcript prints it. */
 const END_OF_INPUT = /^>?(\^[CD](\s+[(#].*)?|\p{Cc}(?<![\t\r]))\s*$/u;
 const NAMES_A_TOOL =
-  /^(sudo )?(\S*kafka-[a-z-]+(\.sh|\.bat)?\s+(--|\\$)|(docker|docker[ -]compose|kubectl) (exec|run|stop|start|kill|down|-\w)\b)/;
+  /^(sudo )?(\S*kafka-[a-z-]+(\.sh|\.bat)?\s+(--|\\$)|(kcat|kafkacat) -|(docker|docker[ -]compose|kubectl) (exec|run|stop|start|kill|down|-\w)\b)/;
 
 /** One terminal session. It reads typed lines in order, as commands or as the input of the running command. */
 export class Shell {
@@ -124,6 +125,8 @@ export class Shell {
       environment: this.environment,
       terminal: { read: (stop) => this.readKeyboard(stop), out: out.write, err: err.write },
       scriptCount: 0,
+      iterationCount: 0,
+      rejectionCount: 0,
       note: (line) => this.screen.print('rejection', line),
       started: (command, input) => {
         this.readsKeyboard = input === job.terminal.read && command === 'kafka-console-producer';
@@ -148,13 +151,15 @@ export class Shell {
       const missing = continued === null ? missingPart(text + asShellSyntax(typed)) : 'line';
       if (missing === 'line') {
         const line = await this.readLine('> ');
+        // A transcript has the continuation prompt before each line.
+        const prompt = continued === null && isLoop(text + typed) ? /^> +/ : /^> +(?=-|done\b)/;
         if (line !== null)
-          typed = (continued ?? typed + (/[|&]\s*$/.test(typed) ? ' ' : '\n')) + line.replace(/^> +(?=-|done\b)/, ' ');
+          typed = (continued ?? typed + (/[|&]\s*$/.test(typed) ? ' ' : '\n')) + line.replace(prompt, ' ');
         else if (continued === null || this.controller.signal.aborted) return text + typed;
         else throw new ShellError('unexpected end of input: a continued line is not finished');
         continue;
       }
-      if (text === '' && typed.trim() !== '') this.screen.commandRead?.(typed);
+      if (text === '' && typed.trim() !== '') this.screen.commandRead?.(asOneLine(typed));
       text += asShellSyntax(typed);
       if (missing === null || this.controller.signal.aborted) return text;
       text = [text, ...(await this.readHereDocument(missing)), missing.delimiter?.value].join('\n');
@@ -177,6 +182,8 @@ export class Shell {
 
   /** Reads a line of a command's input. In a pasted transcript, the next Kafka or container command also ends the input. */
   private async readKeyboard(signal: AbortSignal): Promise<string | null> {
+    // kcat reads the keyboard only as a producer.
+    if (isKcat(this.status.command ?? '')) this.readsKeyboard = true;
     this.update({ prompt: '>' });
     const next = await this.keyboard.peek(signal);
     const isCommand = next !== null && NAMES_A_TOOL.test(withoutPrompt(next));

@@ -4,13 +4,13 @@ import { queueOf, withoutBreak } from './line-queue.ts';
 import { ShellError, type Process } from './process.ts';
 
 export interface Flags {
-  /** The value of each flag that was specified, or an empty string for a flag without one. Several `-e` or `-k` are joined by line breaks. */
+  /** The value of each flag that was specified, or an empty string for a flag without one. The values of a repeated flag are joined by line breaks. */
   readonly flags: ReadonlyMap<string, string>;
   readonly operands: readonly string[];
 }
 
 /** Parses short options. `known` lists their letters as getopt does, with a colon after those that take a value. */
-export function parseFlags({ name, args }: Pick<Process, 'name' | 'args'>, known: string): Flags {
+export function parseFlags({ name, args }: Pick<Process, 'name' | 'args'>, known: string, repeatable = 'ek'): Flags {
   const flags = new Map<string, string>();
   const operands: string[] = [];
   const words = args.values();
@@ -25,7 +25,7 @@ export function parseFlags({ name, args }: Pick<Process, 'name' | 'args'>, known
         const takesValue = known.includes(`${letter}:`);
         const value = !takesValue ? '' : at + 1 < word.length ? word.slice(at + 1) : words.next().value;
         if (value === undefined) throw new ShellError(`${name}: -${letter} needs a value`);
-        if (takesValue && flags.has(letter) && !'ek'.includes(letter))
+        if (takesValue && flags.has(letter) && !repeatable.includes(letter))
           throw new ShellError(`${name}: -${letter} is supported only once`);
         flags.set(letter, takesValue && flags.has(letter) ? `${flags.get(letter)}\n${value}` : value);
         if (takesValue) break;

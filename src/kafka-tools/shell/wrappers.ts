@@ -75,6 +75,9 @@ function unwrapDocker(args: readonly string[], isScript: IsScript): Unwrapped {
   const { rest, values } = leadingOptions(afterVerb, verb === 'run' ? RUN_VALUE_OPTIONS : DOCKER_VALUE_OPTIONS);
   const [target = '', ...words] = rest;
   const command = [...values('--entrypoint').filter((word) => word !== ''), ...words.slice(words[0] === '--' ? 1 : 0)];
+  // kcat's images start kcat with the arguments.
+  if (verb === 'run' && /(^|\/)(kcat|kafkacat)(:|$)/.test(target) && command[0]?.startsWith('-') === true)
+    command.unshift('kcat');
   if (verb === 'run' && (command[0] ?? '-').startsWith('-')) return plain('docker', [verb, target]);
   if (command.length === 0) throw new ShellError('docker exec needs a container and a command');
   return {

@@ -5,7 +5,7 @@ import type { ListPartitionReassignmentsResponse } from '../../protocol/generate
 import { topicOf, type ClientMetadata, type PartitionMetadata } from '../shared/metadata.ts';
 import type { DescribeTopicPartitionsResponse } from '../../protocol/generated/describe-topic-partitions-response.ts';
 import type { Release } from '../../kernel/release.ts';
-import type { CommandOutput, OngoingReassignment, PartitionReplicas } from '../command-result.ts';
+import type { CommandOutput, OngoingReassignment, PartitionDescription } from '../command-result.ts';
 import { configTable } from '../../configs/config-tables.ts';
 import { hashOrderBy } from '../../protocol/znode-json.ts';
 import { javaHashCode } from '../../protocol/murmur2.ts';
@@ -61,7 +61,7 @@ export function topicsOutput(
 
 interface Line {
   readonly text: string;
-  readonly partition?: PartitionReplicas;
+  readonly partition?: PartitionDescription;
 }
 
 function topicLines(params: TopicDescriptionInput, topic: string, report: TopicReport | null): readonly Line[] {
@@ -94,7 +94,7 @@ function topicLines(params: TopicDescriptionInput, topic: string, report: TopicR
     if (report === null || isReported(report, part, { minIsr, replicas: replicationFactor(part, move), facts: params }))
       lines.push({
         text: partitionLine(topic, part, move),
-        partition: { topic, partition: part.partition, replicas: part.replicas },
+        partition: { topic, partition: part.partition, replicas: part.replicas, leader: part.leader, isr: part.isr },
       });
   }
   return lines;

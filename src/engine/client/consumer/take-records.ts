@@ -1,3 +1,4 @@
+import { base64Encode } from '../../kernel/base64.ts';
 import { utf8Decode } from '../../kernel/bytes.ts';
 import type { Codecs } from '../../kernel/codecs.ts';
 import { assignFields, type Mutable } from '../../kernel/mutable.ts';
@@ -162,7 +163,7 @@ function readBatches(
         if (values.length >= limit) return end(false, true);
         values.push(value === null ? '' : utf8Decode(value));
         offsets.push(offset);
-        records?.push(consumedRecord(record, batch));
+        records?.push({ ...consumedRecord(record, batch), ...(part.topic.startsWith('__') && exactBytes(record)) });
         nextOffset = offset + 1;
         epoch = partitionLeaderEpoch(batch);
         const last = ranges.at(-1);
@@ -213,5 +214,11 @@ export function consumedRecord(
     key: text(key),
     value: text(value),
     headers: headers.map((header) => ({ key: header.key, value: text(header.value) })),
+  };
+}
+
+function exactBytes({ key, value }: BatchRecord): Pick<ConsumedRecord, 'base64'> {
+  return {
+    base64: { key: key === null ? null : base64Encode(key), value: value === null ? null : base64Encode(value) },
   };
 }

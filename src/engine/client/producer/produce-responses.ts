@@ -1,3 +1,4 @@
+import { arrayToList } from '../../kernel/persistent-array.ts';
 import { mapDelete, mapGet } from '../../kernel/persistent-map.ts';
 import { msToUs } from '../../kernel/units.ts';
 import { exponentialBackoffMs } from '../../network-client/exponential-backoff.ts';
@@ -119,6 +120,9 @@ function complete(work: Work, batch: ProducerBatch, { nodeId, sentCrc }: Sent, b
       baseOffset,
       recordCount: values.length,
       values,
+      ...(config.workload.reportsLatency === true && {
+        latenciesMs: arrayToList(batch.records).map(({ record }) => work.scope.context.nowMs - record.timestamp),
+      }),
       nodeId,
       sentCrc,
     },

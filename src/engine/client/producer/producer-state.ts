@@ -37,6 +37,8 @@ export interface Workload {
   readonly valueBytes: number;
   /** The number of records to generate. The default is unlimited. */
   readonly recordCount?: number;
+  /** Whether `RecordsAcknowledged` has the latency of each record. */
+  readonly reportsLatency?: boolean;
   /** The arrival pattern. The default is a constant rate. */
   readonly arrivals?: Arrivals;
   /** The Zipf exponent. 0, the default, is uniform, and 1 makes the second key half as frequent as the first. */

@@ -45,6 +45,9 @@ kafka-consumer-groups $AT --reset-offsets --group readers --topic notes --shift-
 4.4 kafka-groups $AT --list
 kafka-consumer-groups $AT --delete --group readers
 kafka-consumer-groups $AT --delete --group absent
+kafka-console-consumer $AT --topic __consumer_offsets --partition 0 --offset 0 --timeout-ms 3000 --formatter org.apache.kafka.tools.consumer.OffsetsMessageFormatter
+kafka-console-consumer $AT --topic __consumer_offsets --partition 0 --offset 0 --timeout-ms 3000 --formatter kafka.coordinator.group.GroupMetadataManager$OffsetsMessageFormatter
+kafka-console-consumer $AT --topic notes --partition 0 --offset 0 --max-messages 1 --formatter org.apache.kafka.tools.consumer.OffsetsMessageFormatter
 4.4 kafka-share-groups $AT --reset-offsets --group workers --topic notes --to-earliest --execute
 4.4 kafka-console-share-consumer $AT --topic notes --group workers --formatter-property print.delivery=true --max-messages 1 --reject
 4.4 kafka-console-share-consumer $AT --topic notes --group workers --formatter-property print.delivery=true --max-messages 2
@@ -92,6 +95,8 @@ kafka-reassign-partitions $AT --list
 kafka-producer-perf-test --topic notes --num-records 20 --record-size 1000 --throughput -1 --producer-props bootstrap.servers=$BROKER
 kafka-consumer-perf-test $AT --topic notes --messages 22
 kafka-consumer-perf-test $AT --topic notes --messages 50 --timeout 2000 --hide-header
+kafka-producer-perf-test --topic notes --num-records 1 --record-size 2000000 --throughput -1 --producer-props bootstrap.servers=$BROKER
+kafka-producer-perf-test --topic notes --num-records 1 --record-size 2000000 --throughput -1 --producer-props bootstrap.servers=$BROKER max.request.size=3000000
 kafka-broker-api-versions $AT
 kafka-cluster cluster-id $AT
 4.4 kafka-cluster list-endpoints $AT

@@ -27,11 +27,13 @@ const KNOWN: readonly Rewrite[] = [
   [/^.*( deprecated\b|\(KIP-848\) is production-ready).*\n/gm, ''],
   [/WATCHER::\n\nWatchedEvent .*\n/, ''],
   [/(NEW-OFFSET {5})(?=\w)/, '$1\n'],
+  [/"version":4(,"data":[^}]*),"topicId":"[^"]*"/g, '"version":3$1'],
+  [/(leaderEpoch"?[:=])(-1|0|Optional(\.empty|\[0\]))/g, '$1N'],
   [/missing\.In/, 'missing. In'],
 ];
 
 /** Matches a log message. The real tools run without their logger, whose format depends on the installation. */
-const LOG_MESSAGE = /^\[\d{4}-[^]*?\(org\.apache\.[\w.]+\)(\norg\.apache\..*)?/gm;
+const LOG_MESSAGE = /^\[\d{4}-[^]*?\(org\.apache\.[\w.]+\)(\n(org\.apache|java)\..*)?/gm;
 
 /** Runs the script in our terminal, and compares each command's output, errors and status with Kafka's. */
 export async function checkTools(release: Release, real: readonly ToolResult[], checks: Checks): Promise<void> {
@@ -55,7 +57,7 @@ export async function checkTools(release: Release, real: readonly ToolResult[], 
   for (const [i, { line, input }] of stepsOf(release).entries()) {
     const status = await run(
       'DIR=/lab BROKER=b1:9092 ZOOKEEPER=zk1:2181 AT="--bootstrap-server $BROKER"',
-      `${line} > out 2> err <<END`,
+      `${line.replace(/\$(?=Offsets)/, '\\$')} > out 2> err <<END`,
       ...input,
       'END',
       'echo $?',
@@ -76,7 +78,11 @@ export async function checkTools(release: Release, real: readonly ToolResult[], 
 /** Returns Kafka's result without the APIs that we lack, and with status 1 after an error, as our terminal promises. */
 function expected({ status, out, err }: ToolResult, ours: ToolResult): ToolResult {
   const served = out.replaceAll(/^\t\w+(\(\d+\): ).*\n/gm, (line, key: string) => (ours.out.includes(key) ? line : ''));
-  return { status: out.startsWith('\nError: ') ? 1 : status, out: served.replace(',\n)', '\n)'), err };
+  return {
+    status: out.startsWith('\nError: ') || /^0 records sent/m.test(out) ? 1 : status,
+    out: served.replace(',\n)', '\n)'),
+    err,
+  };
 }
 
 function textOf({ status, out, err }: ToolResult): string {
