@@ -7,6 +7,9 @@ import { importPaths } from './import-paths.ts';
 import type { Language } from '../engine/kernel/language.ts';
 import { noteStrings } from '../kafka-tools/import/note-strings.ts';
 import { errorMessage } from '../engine/kernel/error-message.ts';
+import { kindOfNote, type NoteKind } from '../kafka-tools/import/import-notes.ts';
+
+const WARNINGS: readonly NoteKind[] = ['unread', 'broken', 'warning'];
 
 export interface ImportOptions {
   /** The file to write the scenario to. */
@@ -27,7 +30,10 @@ export function importFiles(paths: readonly string[], { output, json, lang }: Im
   if (json) printJson({ ...reportCluster(scenario, notes), notes: texts }, io);
   else {
     if (output === undefined) printJson(scenario, io);
-    for (const text of texts) io.err(printable(text));
+  }
+  for (const note of notes) {
+    const isWarning = WARNINGS.includes(kindOfNote(note));
+    if (isWarning || !json) io.err(printable(`${isWarning ? 'warning: ' : ''}${noteStrings(note)[lang]}`));
   }
   return 0;
 }

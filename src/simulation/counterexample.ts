@@ -25,6 +25,9 @@ const CRASH_MARGIN_MS = 5000;
 /** `written-once` sees a duplicate only after a request timeout and ten more acknowledgements. */
 const INVARIANT_DELAY_MS = 45_000;
 
+/** A drill also needs to know which clients failed while the cluster booted. */
+const KEPT_EVENTS: readonly string[] = [...GUARANTEE_EVENTS, 'ClientStartFailed', 'ConsumerFailed', 'ProducerFailed'];
+
 /** A run that violates a guarantee. */
 export interface Counterexample {
   /** An ordinary scenario with one claim, which fails: that the guarantee holds. */
@@ -47,7 +50,7 @@ export function newGuaranteeRun(scenario: Scenario, from?: RunCheckpoint): Guara
   const trace = [...(from?.trace ?? [])];
   const onTrace = (record: TraceRecord, world: World): void => {
     history.traced(record, world);
-    if (GUARANTEE_EVENTS.includes(record.event.type)) trace.push(record);
+    if (KEPT_EVENTS.includes(record.event.type)) trace.push(record);
     run.watcher?.(record);
   };
   const player =

@@ -26,6 +26,7 @@ import { groupMembersOf, haveMembersSettled, haveShareConsumersJoined, processed
 import { subscribedTopics } from '../engine/client/consumer/state/subscription.ts';
 import { type TopicSettings, topicSettingsOf } from './topic-settings.ts';
 import { processorsOf } from '../projection/world-queries.ts';
+import { programAt } from '../engine/world/client-machines.ts';
 
 export interface SearchRequest {
   readonly scenario: Scenario;
@@ -62,6 +63,7 @@ const SEARCH_ERRORS = {
   'no-topic': 'the cluster has no topic to write to',
   'not-ready': 'the cluster acknowledges no record even without faults, so there is nothing to break',
   'no-group': 'the cluster has no consumer group or processor that processes records even without faults',
+  'not-read': 'a part of the input could not be read, so there is no verdict',
 } as const;
 
 /** The cluster cannot be searched. */
@@ -95,10 +97,16 @@ const PROCESSING_MOMENTS: readonly EventType[] = [
 ];
 
 /** Boots the cluster until every producer's records are being acknowledged. */
-export function prepareSearch(
-  request: SearchRequest,
-  setUp: Scenario = searchScenarioOf(request.scenario, request.guarantees),
-): Search {
+export function prepareSearch(request: SearchRequest): Search {
+  const search = bootSearch(request, searchScenarioOf(request.scenario, request.guarantees));
+  if (search.topics.searched.length === 0) throw new SearchError('not-ready');
+  if (search.topics.groups === undefined && request.guarantees.some(isAboutProcessing))
+    throw new SearchError('no-group');
+  return search;
+}
+
+/** Boots a cluster with a producer for each kind of topic, whether or not it then works. */
+export function bootSearch(request: SearchRequest, setUp: Scenario): Search {
   let scenario = setUp;
   let run = boot(scenario);
   const added = topicsNeedingProducer(run);
@@ -109,9 +117,7 @@ export function prepareSearch(
   const written = new Set([...producerTopics(run.world), ...outputTopics(run.world)]);
   if (written.size === 0) throw new SearchError('no-topic');
   const searched = acknowledgedTopics(run);
-  if (searched.length === 0) throw new SearchError('not-ready');
   const groups = [...processedCountsOf(run)].flatMap(([group, count]) => (count > 0 ? [group] : [])).sort();
-  if (groups.length === 0 && request.guarantees.some(isAboutProcessing)) throw new SearchError('no-group');
   const view = viewOfRun(run);
   const writers = [...view.producers, ...acknowledgementsSince(run, setUpEndMs(scenario))];
   const topics: SearchTopics = {
@@ -189,10 +195,11 @@ function boot(scenario: Scenario): GuaranteeRun {
 }
 
 /** Returns the topic of each producer. */
-function producerTopics({ runners }: World): readonly string[] {
-  return runners.flatMap(({ state: { process } }) =>
-    process.state?.kind === 'producer' ? [process.state.state.config.workload.topic] : [],
-  );
+function producerTopics(world: World): readonly string[] {
+  return world.topology.hosts.flatMap((host) => {
+    const program = programAt(world, host);
+    return program?.kind === 'producer' ? [program.config.workload.topic] : [];
+  });
 }
 
 function outputTopics(world: World): readonly string[] {

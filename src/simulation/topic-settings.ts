@@ -33,8 +33,10 @@ export function topicSettingsOf(
       replicationFactor: Math.min(...partitions.map(({ replicas }) => replicas.length)),
       minIsr: minIsrOf(view, partitions[0]),
       acks: acks.length === 0 ? ['all'] : [...new Set(acks)].sort(),
-      assumed: (['acks', 'replication.factor', 'min.insync.replicas'] as const).filter(
-        (name) => (assumed.includes(name) && !(name in configs)) || (name === 'acks' && acks.length === 0),
+      assumed: (['acks', 'replication.factor', 'min.insync.replicas'] as const).filter((name) =>
+        name === 'acks'
+          ? acks.length === 0 || (assumed.includes(name) && acks.includes('all'))
+          : assumed.includes(name) && !(name in configs),
       ),
     };
   });
@@ -70,7 +72,7 @@ export function describeSettings(settings: readonly TopicSettings[], language: L
     const text = [
       `${words.factor} ${replicationFactor}${mark('replication.factor')}`,
       `${words.minIsr} ${minIsr}${mark('min.insync.replicas')}`,
-      ...acks.map((value) => `acks=${value}${mark('acks')}`),
+      ...acks.map((value) => `acks=${value}${value === 'all' ? mark('acks') : ''}`),
     ].join(', ');
     topicsByText.set(text, [...(topicsByText.get(text) ?? []), topic]);
   }

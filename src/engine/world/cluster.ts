@@ -132,7 +132,8 @@ function brokerProcess(
   profile: TimingProfile,
   { brokerId, rack }: { readonly brokerId: number; readonly rack?: string },
 ): ProcessSpec {
-  const identity = { brokerId, rack: rack ?? null, host: brokerHost(brokerId) };
+  const isRackAware = scenario.cluster.rackAware !== false;
+  const identity = { brokerId, rack: isRackAware ? (rack ?? null) : null, host: brokerHost(brokerId) };
   if (scenario.cluster.mode === 'kraft') return kraftProcess(scenario, profile, { nodeId: brokerId, ...identity });
   const zookeeperServers = zooKeeperHostsOf(scenario.cluster);
   return {

@@ -25,6 +25,8 @@ export interface Scenario {
   readonly openMs?: number;
   /** The settings that an import chose because its input did not state them. Verdicts name them as assumptions. */
   readonly assumed?: readonly AssumedSetting[];
+  /** What an import found in its input that a drill has to report. */
+  readonly findings?: readonly Finding[];
   /** The names that the nodes had in the imported files. The terminal accepts them. */
   readonly nodeNames?: readonly NodeNames[];
 }
@@ -35,7 +37,23 @@ export interface NodeNames {
   readonly names: readonly string[];
 }
 
-export type AssumedSetting = 'acks' | 'replication.factor' | 'min.insync.replicas' | 'offsets.topic.replication.factor';
+/** `cluster` means that the input described no server. */
+export const ASSUMED_SETTINGS = [
+  'acks',
+  'replication.factor',
+  'min.insync.replicas',
+  'offsets.topic.replication.factor',
+  'cluster',
+] as const;
+export type AssumedSetting = (typeof ASSUMED_SETTINGS)[number];
+
+/** A drill gives no verdict if something is `unread`, and fails without a failure if something is `broken`. */
+export const FINDING_KINDS = ['unread', 'broken', 'warning', 'assumed', 'leftOut'] as const;
+
+export interface Finding {
+  readonly kind: (typeof FINDING_KINDS)[number];
+  readonly text: LocalizedText;
+}
 
 /** A text that is shown from its time until the next caption's. */
 export interface Caption {
@@ -84,6 +102,8 @@ export interface ClusterSpec {
     /** The time at which the machine is powered on, 0 by default. With ZooKeeper, the first broker to start becomes the controller. */
     readonly startMs?: number;
   }[];
+  /** If false, a broker's `rack` is only the zone of its machine, and does not set `broker.rack`. */
+  readonly rackAware?: boolean;
   /** The broker configs that override the timing profile's on every broker and KRaft controller. */
   readonly brokerConfigs: Readonly<Record<string, string>>;
   /** Switches for older behaviour. Omitted ones behave as in the mode's release. */

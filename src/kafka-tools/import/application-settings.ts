@@ -1,18 +1,19 @@
-import { findConfig } from '../../engine/configs/config-tables.ts';
+import { configTable, findConfig } from '../../engine/configs/config-tables.ts';
 
-type Client = 'producer' | 'consumer';
+export const CLIENT_ROLES = ['producer', 'consumer'] as const;
+export type ClientRole = (typeof CLIENT_ROLES)[number];
 
-/** Matches the prefixes under which Spring Boot, Spring Cloud Stream and similar frameworks hold client configs. */
-const PREFIXED =
-  /^(?:(?:spring\.(?:cloud\.stream\.)?)?kafka\.(?:binder\.)?|(?=producer\.|consumer\.))(?:(producer|consumer)\.)?(properties\.|configuration\.)?(.+)/;
-/** Kafka's names for the Spring properties that are named differently. */
+/** Matches the prefixes under which Spring Boot and similar frameworks hold client configs. */
+const PREFIXED = /^(?:(?:spring\.)?kafka\.|(?=producer\.|consumer\.))(?:(producer|consumer)\.)?(properties\.)?(.+)/;
+/** Kafka's names by their letters, because Spring ignores dots, dashes and case. Some of its names differ further. */
 const KAFKA_NAMES: ReadonlyMap<string, string> = new Map([
-  ['auto.commit.interval', 'auto.commit.interval.ms'],
-  ['fetch.max.wait', 'fetch.max.wait.ms'],
-  ['fetch.min.size', 'fetch.min.bytes'],
-  ['heartbeat.interval', 'heartbeat.interval.ms'],
-  ['max.poll.interval', 'max.poll.interval.ms'],
-  ['transaction.id.prefix', 'transactional.id'],
+  ...CLIENT_ROLES.flatMap((role) => configTable(role, '4.4')).map(({ name }) => [lettersOf(name), name] as const),
+  ['autocommitinterval', 'auto.commit.interval.ms'],
+  ['fetchmaxwait', 'fetch.max.wait.ms'],
+  ['fetchminsize', 'fetch.min.bytes'],
+  ['heartbeatinterval', 'heartbeat.interval.ms'],
+  ['maxpollinterval', 'max.poll.interval.ms'],
+  ['transactionidprefix', 'transactional.id'],
 ]);
 const UNITS: Readonly<Record<string, number>> = {
   ms: 1,
@@ -27,34 +28,60 @@ const UNITS: Readonly<Record<string, number>> = {
 };
 
 export interface ApplicationSetting {
-  readonly owners: readonly Client[];
+  /** The role under which it is set, or null if it is common to both. */
+  readonly role: ClientRole | null;
+  /** The roles that have a config of this name. */
+  readonly owners: readonly ClientRole[];
   readonly name: string;
   readonly value: string;
   /** A client's own setting overrides a common one, and one under `properties` overrides both. */
   readonly precedence: number;
 }
 
+/** Returns whether a property or variable belongs to Spring or Quarkus. */
+export function isFrameworkSetting(name: string): boolean {
+  return /^(?:%[\w,-]+\.)?(?:spring|quarkus|mp[._]messaging)[._]/i.test(name);
+}
+
 /** Returns the one spelling of the names that Spring treats as equal, such as `groupId`, `group-id` and `GROUP_ID`. */
 export function dottedName(name: string): string {
   return name
+    .replaceAll(/["\]]/g, '')
     .replaceAll(/(?<=[a-z])(?=[A-Z])|[-_[.]+/g, '.')
-    .replaceAll(']', '')
     .toLowerCase();
 }
 
-/** Translates an application's property to a client config, or returns null if it is not about Kafka. */
+export function lettersOf(name: string): string {
+  return name.toLowerCase().replaceAll(/[^a-z\d%]/g, '');
+}
+
+/** Returns Kafka's name for a client config in any of Spring's spellings, or else the name as it is. */
+export function kafkaName(name: string): string {
+  return KAFKA_NAMES.get(lettersOf(name)) ?? name;
+}
+
+export function ownersOfConfig(name: string): readonly ClientRole[] {
+  return CLIENT_ROLES.filter((role) => findConfig(role, name, '4.4') !== undefined);
+}
+
+/** Translates an application's property to a client config, or returns null if it is not about Kafka's clients. */
 export function applicationSetting(property: string, text: string): ApplicationSetting | null {
   const dotted = dottedName(property);
-  // Durability depends on `acks`, so it is read under any prefix.
-  const isOtherAcks = dotted.endsWith('.acks') && !dotted.startsWith('spring.kafka.');
-  const [, client, nested, suffix] = PREFIXED.exec(isOtherAcks ? 'producer.acks' : dotted) ?? [];
-  if (suffix === undefined || (client === undefined && property.startsWith('KAFKA_'))) return null;
-  const name = KAFKA_NAMES.get(suffix) ?? suffix;
-  const owners = (['producer', 'consumer'] as const).filter((owner) =>
-    client === undefined ? findConfig(owner, name, '4.4') !== undefined : owner === client,
-  );
-  const precedence = (client === undefined ? 0 : 2) + (nested === undefined ? 0 : 1);
-  return { owners: owners.length === 0 ? ['consumer'] : owners, name, value: kafkaValue(name, text), precedence };
+  const match = PREFIXED.exec(dotted);
+  const [, role, nested, suffix = ''] = match ?? [];
+  const name = kafkaName(suffix);
+  // Durability depends on `acks`, so it is read under any prefix of the application's own.
+  if (dotted.endsWith('.acks') && name !== 'acks' && !isFrameworkSetting(property))
+    return { role: 'producer', owners: ['producer'], name: 'acks', value: text, precedence: -1 };
+  if (match === null) return null;
+  return {
+    role: CLIENT_ROLES.find((one) => one === role) ?? null,
+    owners: ownersOfConfig(name),
+    name,
+    // Spring converts only its own properties. Those under `properties` reach the client as they are.
+    value: nested === undefined && dotted.startsWith('spring.') ? kafkaValue(name, text) : text,
+    precedence: (role === undefined ? 0 : 2) + (nested === undefined ? 0 : 1),
+  };
 }
 
 /** Converts Spring's durations, data sizes and enum constants. */

@@ -1,13 +1,15 @@
 import type { ConfigTexts } from '../../engine/configs/config-def.ts';
 import { shellQuote } from '../export/quoting.ts';
-import { NOTES } from './config-notes.ts';
-import type { ImportNote } from './import-notes.ts';
+import { baseName, propertiesOf, type GivenFiles } from './given-files.ts';
 import { parseNodeCount } from './read-topics.ts';
 import { flatten, listAt, mapAt, textAt, valueAt, type YamlDocument } from './read-yaml.ts';
 import { interpolate, UNSET, type Variables } from './variables.ts';
-import { scriptCommands } from './script-commands.ts';
+import { containerCommands, scriptCommands } from './script-commands.ts';
 
 const MAX_NESTING = 4;
+/** Matches the scripts that come with Kafka or its images, or that only wait for another service. */
+const BUILT_IN_SCRIPT =
+  /^(?:(?:kafka|zookeeper|connect)-(?!init|setup|create)[\w-]+|start-kafka|run|(?:docker-)?entrypoint|wait[\w-]*|zkServer)\.sh$/;
 
 /** A Compose service after `extends`, override files and variables have been applied. */
 export interface Service {
@@ -22,19 +24,30 @@ export interface Service {
   readonly labels: ConfigTexts;
   /** The words of each command that it runs, followed by the lines of that command's here-document. */
   readonly commands: readonly (readonly string[])[];
-  /** The settings files that it refers to and that the input lacks. */
-  readonly missing: readonly ImportNote[];
+  readonly mounts: readonly Mount[];
+  readonly profiles: readonly string[];
+  /** Whether `localhost` in its container also reaches other services. */
+  readonly sharesNetwork: boolean;
+  /** The files of settings and the scripts that it refers to, and that the input lacks. */
+  readonly missingFiles: readonly string[];
+  readonly missingScripts: readonly string[];
+}
+
+interface Mount {
+  readonly source: string;
+  readonly target: string;
 }
 
 export interface ComposeContext {
   readonly variables: Variables;
-  /** The properties of each input file, by its name. */
-  readonly files: ReadonlyMap<string, ConfigTexts>;
+  readonly files: GivenFiles;
 }
 
 /** Returns a document's services by name. The first Compose format had them at the top level. */
 export function definitionsOf(value: unknown): readonly (readonly [string, unknown])[] {
   const listed = valueAt(value, 'services');
+  if (listed !== undefined && valueAt(value, 'spring') === undefined)
+    return Object.entries(mapAt(listed)).filter(([, service]) => Object.keys(mapAt(service)).length > 0);
   return Object.entries(mapAt(listed ?? value)).filter(([, service]) =>
     ['image', 'build', 'environment', 'extends', 'env_file', 'command', 'deploy'].some(
       (key) => valueAt(service, key) !== undefined,
@@ -71,15 +84,21 @@ export function servicesOf(
       layers.map((layer) => valueAt(layer, ...path)).filter((one) => one !== undefined);
     const envFiles = each('env_file')
       .flat()
-      .map((file) => baseName(textAt(file) || textAt(file, 'path')));
-    const mounted = each('volumes')
-      .flat()
-      .map((volume) => textAt(volume))
-      .filter((volume) => volume.includes('server.properties'));
+      .map((entry) => ({
+        path: expand(textAt(entry) || textAt(entry, 'path')),
+        isOptional: textAt(entry, 'required') === 'false',
+      }));
     const referred = [
-      ...envFiles,
-      ...[...mounted, ...each('extends', 'file')].map((path) => baseName(textAt(path).replace(/:\/.*/, ''))),
+      ...envFiles.flatMap(({ path, isOptional }) => (isOptional ? [] : path)),
+      ...each('extends', 'file').map((path) => textAt(path)),
     ];
+    const mounts = [...each('volumes'), ...each('configs')].flat().map((volume): Mount => {
+      const [source = '', target = ''] = expand(volume).split(/:(?=\/)|:\w+$/);
+      return {
+        source: source || expand(valueAt(volume, 'source')),
+        target: target || expand(valueAt(volume, 'target')),
+      };
+    });
     const script = [each('entrypoint').at(-1), each('command').at(-1)].map((part) =>
       Array.isArray(part)
         ? listAt(part)
@@ -88,11 +107,19 @@ export function servicesOf(
         : expand(part),
     );
     const environment = Object.fromEntries([
-      ...envFiles.flatMap((file) => Object.entries(files.get(file) ?? {})),
+      ...envFiles.flatMap(({ path }) =>
+        [files.find(path) ?? []].flat().flatMap((file) => Object.entries(propertiesOf(file))),
+      ),
       ...each('environment')
         .flatMap(tableOf)
         .map(([key, text]) => [key, text.trim().replace(/^(["'])(.*)\1$/, '$2')] as const),
     ]);
+    const hooks = each('post_start')
+      .flat()
+      .map((hook) => listAt(hook, 'command').map(expand).join(' '));
+    const variablesInside = new Map(Object.entries(environment));
+    const own = [script.join(' '), ...hooks].flatMap((command) => containerCommands(command, variablesInside));
+    const scripts = scriptsOf(own, mounts).map((path) => ({ path, file: files.find(path) }));
     return {
       name,
       names: [name, expand(each('container_name').at(-1)), expand(each('hostname').at(-1))],
@@ -105,19 +132,47 @@ export function servicesOf(
       ),
       environment,
       labels: Object.fromEntries(each('labels').flatMap(tableOf)),
-      commands: scriptCommands(script.join(' '), new Map(Object.entries(environment))),
-      missing: referred.filter((file) => !files.has(file)).map(NOTES.missingFile),
+      commands: [
+        ...own,
+        ...scripts.flatMap(({ file }) => (file === undefined ? [] : scriptCommands(file.text, variablesInside))),
+      ],
+      mounts,
+      profiles: listAt(each('profiles').at(-1)).map(expand),
+      sharesNetwork: /^(?:host|service:|container:)/.test(expand(each('network_mode').at(-1))),
+      missingFiles: referred.filter((path) => files.find(path) === undefined),
+      missingScripts: scripts.flatMap(({ path, file }) => (file === undefined ? path : [])),
     };
   });
   return services.filter(({ name }) => !templates.has(name));
+}
+
+/** Returns the scripts that a container runs, by their paths outside it where a mount tells those. */
+function scriptsOf(commands: Service['commands'], mounts: readonly Mount[]): readonly string[] {
+  const outside = (word: string): string | undefined => {
+    const mount = mounts.find(
+      ({ target }) => target !== '' && (word.startsWith(`${target}/`) || baseName(target) === baseName(word)),
+    );
+    return mount === undefined
+      ? undefined
+      : mount.source + (word.startsWith(`${mount.target}/`) ? word.slice(mount.target.length) : '');
+  };
+  const run = commands.flatMap((words) =>
+    words.flatMap((word, i) => {
+      const isProgram = i === 0 || /(?:^|\/)(?:(?:ba)?sh|source|exec|python3?)$/.test(words[i - 1] ?? '');
+      const isScriptName = /^\S+\.(?:sh|py)$/.test(word);
+      if (isScriptName) return outside(word) ?? (BUILT_IN_SCRIPT.test(baseName(word)) ? [] : word);
+      return isProgram && word.includes('/') ? (outside(word) ?? []) : [];
+    }),
+  );
+  // Bitnami's entry point runs whatever is in this folder.
+  const automatic = mounts
+    .filter(({ target }) => target.startsWith('/docker-entrypoint-initdb.d'))
+    .map(({ source }) => source);
+  return [...new Set([...run, ...automatic])];
 }
 
 /** Splits `name=value` at its first equals sign. */
 export function splitSetting(text: string): [string, string] {
   const [name = '', ...value] = text.split('=');
   return [name.trim(), value.join('=')];
-}
-
-export function baseName(path: string): string {
-  return path.split(/[/\\]/).at(-1) ?? path;
 }

@@ -5,6 +5,7 @@ const FORMS = {
   compose: 'a Docker Compose file',
   strimzi: 'Strimzi resources',
   settings: 'Kafka settings',
+  script: 'a shell script',
   output: 'the output of Kafka’s tools',
 } as const;
 
@@ -37,13 +38,10 @@ export const configNotesEn = {
     `The image starts from Kafka’s sample server.properties, so these configs are assumed to be 1: ${list(names)}.`,
   internalTopicsLowered: (names: Items, count: number) =>
     `These configs are assumed to be ${count}, because Kafka’s defaults need more brokers: ${list(names)}.`,
-  offsetsTopicTooWide: (factor: number) =>
-    `Consumer groups cannot form, because offsets.topic.replication.factor=${factor} exceeds the number of brokers.`,
   topicAssumed: (topic: string, partitions: number, factor: number) =>
     `Topic ${topic} was assumed, with ${partitions === 1 ? 'one partition' : `${partitions} partitions`} and replication factor ${factor}.`,
-  factorLowered: (topics: Items, count: number) =>
-    `The replication factor of these topics was lowered to ${count}, the number of brokers: ${list(topics)}.`,
   consumerAssumed: (group: string) => `A consumer was added in group ${group}.`,
+  topicsAssumed: () => 'A producer whose settings name no topic is assumed to write to every topic.',
   settingsAssumed: (entries: Items) =>
     `These settings are assumed where the input does not state them: ${list(entries)}.`,
   valuesDiffer: (names: Items) =>
@@ -55,14 +53,8 @@ export const configNotesEn = {
   security: () => 'Security settings and credentials were left out.',
   invalid: (owner: ConfigOwner, name: string, reason: string) =>
     `The ${owner} config ${name} was left out: ${reason.slice(0, 300)}`,
-  unset: (name: string) =>
-    `${name} was left out, because it uses a variable that has no value. Add a .env file that sets the variable.`,
   services: (names: Items) => `These services were left out: ${list(names)}.`,
   resources: (kinds: Items) => `Resources of these kinds were left out: ${list(kinds)}.`,
-  otherCluster: (names: Items) => `These were left out, because they belong to another cluster: ${list(names)}.`,
-  missingFile: (name: string) => `The Compose file refers to ${name}. Add that file to import its settings.`,
-  profile: (name: string) =>
-    `The Spring profile ${name} was left out, because spring.profiles.active does not name it.`,
   quorumSize: (from: number, to: number) =>
     `The quorum has ${to} of the ${from} servers, because Highwater cannot run that number. The real quorum needs ${Math.floor(from / 2) + 1} of them to be up.`,
   limit: (what: ConfigOwner | 'partition', max: number, names: Items) =>

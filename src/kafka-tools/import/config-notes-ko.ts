@@ -12,6 +12,7 @@ const FORMS = {
   compose: 'Docker Compose 파일을',
   strimzi: 'Strimzi 리소스를',
   settings: '카프카 설정을',
+  script: '셸 스크립트를',
   output: '카프카 도구의 출력을',
 } as const;
 
@@ -36,24 +37,18 @@ export const configNotesKo: typeof configNotesEn = {
     `이 이미지는 카프카의 예제 server.properties를 바탕으로 하므로 다음 설정을 1로 가정했습니다: ${list(names)}.`,
   internalTopicsLowered: (names, count) =>
     `카프카 기본값에는 브로커가 더 필요해서 다음 설정을 브로커 수(${count})에 맞췄습니다: ${list(names)}.`,
-  offsetsTopicTooWide: (factor) =>
-    `offsets.topic.replication.factor=${factor} 설정이 브로커 수보다 커서 컨슈머 그룹이 만들어지지 않습니다.`,
   topicAssumed: (topic, partitions, factor) =>
     `${topic} 토픽(파티션 ${partitions}개, 복제 계수 ${factor})이 있다고 가정했습니다.`,
-  factorLowered: (topics, count) => `다음 토픽의 복제 계수를 브로커 수(${count})로 낮췄습니다: ${list(topics)}.`,
   consumerAssumed: (group) => `${group} 그룹에 컨슈머를 하나 추가했습니다.`,
+  topicsAssumed: () => '설정에 토픽이 없는 프로듀서는 모든 토픽에 쓴다고 가정했습니다.',
   settingsAssumed: (entries) => `입력에 없는 곳에는 다음 설정을 가정했습니다: ${list(entries)}.`,
   valuesDiffer: (names) => `다음 설정은 브로커마다 다르지만 여기서는 모두 처음 나온 값을 씁니다: ${list(names)}.`,
   overridden: (owner, name) => `${NOUNS[owner]}의 ${name} 설정은 값이 여러 개여서 마지막 값을 씁니다.`,
   noEffect: (owner, names) => `다음 ${NOUNS[owner]} 설정은 여기서 효과가 없어 뺐습니다: ${list(names)}.`,
   security: () => '보안 설정과 인증 정보는 뺐습니다.',
   invalid: (owner, name, reason) => `${NOUNS[owner]}의 ${name} 설정은 뺐습니다: ${reason.slice(0, 300)}`,
-  unset: (name) => `${name} 항목은 값이 없는 변수를 써서 뺐습니다. 그 변수를 정하는 .env 파일을 추가하세요.`,
   services: (names) => `다음 서비스는 뺐습니다: ${list(names)}.`,
   resources: (kinds) => `다음 종류의 리소스는 뺐습니다: ${list(kinds)}.`,
-  otherCluster: (names) => `다음은 다른 클러스터에 속해서 뺐습니다: ${list(names)}.`,
-  missingFile: (name) => `Compose 파일이 ${name} 파일을 참조합니다. 그 설정도 가져오려면 파일을 추가하세요.`,
-  profile: (name) => `Spring 프로필 ${name}의 설정은 spring.profiles.active에 없어서 뺐습니다.`,
   quorumSize: (from, to) =>
     `Highwater가 지원하지 않는 쿼럼 크기여서 서버 ${from}대 중 ${to}대만 씁니다. 실제 쿼럼은 ${Math.floor(from / 2) + 1}대가 살아 있어야 합니다.`,
   limit: (what, max, names) =>

@@ -1,9 +1,12 @@
 import type { ImportNote, NoteKind } from './import-notes.ts';
-import { catalog, localize } from '../../engine/kernel/language.ts';
+import { catalog, inEachLanguage, localize, type LocalizedText } from '../../engine/kernel/language.ts';
 import { configNotesEn } from './config-notes-en.ts';
 import { configNotesKo } from './config-notes-ko.ts';
+import type { Items } from './note-lists.ts';
+import { verdictNotesEn } from './verdict-notes-en.ts';
+import { verdictNotesKo } from './verdict-notes-ko.ts';
 
-const WORDS = catalog({ en: configNotesEn, ko: configNotesKo });
+const WORDS = catalog({ en: { ...configNotesEn, ...verdictNotesEn }, ko: { ...configNotesKo, ...verdictNotesKo } });
 
 /** The notes about config files, nodes and limits, each with its kind. */
 export const NOTES = {
@@ -22,29 +25,73 @@ export const NOTES = {
   racksAssumed: note('assumed', (words) => words.racksAssumed),
   imageDefaults: note('assumed', (words) => words.imageDefaults),
   internalTopicsLowered: note('assumed', (words) => words.internalTopicsLowered),
-  offsetsTopicTooWide: note('read', (words) => words.offsetsTopicTooWide),
   topicAssumed: note('assumed', (words) => words.topicAssumed),
-  factorLowered: note('assumed', (words) => words.factorLowered),
   consumerAssumed: note('assumed', (words) => words.consumerAssumed),
+  topicsAssumed: note('assumed', (words) => words.topicsAssumed),
   settingsAssumed: note('assumed', (words) => words.settingsAssumed),
   valuesDiffer: note('leftOut', (words) => words.valuesDiffer),
   overridden: note('leftOut', (words) => words.overridden),
   noEffect: note('leftOut', (words) => words.noEffect),
   security: note('leftOut', (words) => words.security),
   invalid: note('leftOut', (words) => words.invalid),
-  unset: note('leftOut', (words) => words.unset),
   services: note('leftOut', (words) => words.services),
   resources: note('leftOut', (words) => words.resources),
-  otherCluster: note('leftOut', (words) => words.otherCluster),
-  missingFile: note('leftOut', (words) => words.missingFile),
-  profile: note('leftOut', (words) => words.profile),
   quorumSize: note('leftOut', (words) => words.quorumSize),
   limit: note('leftOut', (words) => words.limit),
+  foreignForm: note('unread', (words) => words.foreignForm),
+  missingFile: note('unread', (words) => words.missingFile),
+  unknownServer: note('unread', (words) => words.unknownServer),
+  unknownTopics: note('unread', (words) => words.unknownTopics),
+  missingNodes: note('unread', (words) => words.missingNodes),
+  missingResource: note('unread', (words) => words.missingResource),
+  sameId: note('unread', (words) => words.sameId),
+  nodesDisagree: note('unread', (words) => words.nodesDisagree),
+  severalBinders: note('unread', (words) => words.severalBinders),
+  unset: note('unread', (words) => words.unset),
+  clusterIdsDiffer: note('broken', (words) => words.clusterIdsDiffer),
+  advertisesLocalhost: note('broken', (words) => words.advertisesLocalhost),
+  invalidTopic: note('broken', (words) => words.invalidTopic),
+  minIsrAboveFactor: note('broken', (words) => words.minIsrAboveFactor),
+  ignoredVariables: note('warning', (words) => words.ignoredVariables),
+  wrongRole: note('warning', (words) => words.wrongRole),
+  topicDefaultDiffers: note('warning', (words) => words.topicDefaultDiffers),
+  wrongOwner: note('warning', (words) => words.wrongOwner),
+  zonesWithoutRack: note('warning', (words) => words.zonesWithoutRack),
+  singleBootstrap: note('warning', (words) => words.singleBootstrap),
+  floatingTag: note('warning', (words) => words.floatingTag),
+  customSettings: note('warning', (words) => words.customSettings),
+  otherCluster: note('warning', (words) => words.otherCluster),
+  composeProfiles: note('assumed', (words) => words.composeProfiles),
+  version: note('assumed', (words) => words.version),
+  unknownImage: note('assumed', (words) => words.unknownImage),
+  controllerConfigsAssumed: note('assumed', (words) => words.controllerConfigsAssumed),
+  workingAssumed: note('assumed', (words) => words.workingAssumed),
+  classAssumed: note('assumed', (words) => words.classAssumed),
+  identityAssumed: note('assumed', (words) => words.identityAssumed),
+  frameworkAcks: note('assumed', (words) => words.frameworkAcks),
+  profile: note('leftOut', (words) => words.profile),
+  invalidServer: (nodes: Items, reason: LocalizedText): ImportNote => ({
+    type: 'sentence',
+    kind: 'broken',
+    text: inEachLanguage((language) => WORDS[language].invalidServer(nodes, reason[language])),
+  }),
 };
 
-function note<Args extends unknown[]>(
-  kind: NoteKind,
-  select: (words: typeof configNotesEn) => (...args: Args) => string,
-): (...args: Args) => ImportNote {
-  return (...args) => ({ type: 'sentence', kind, text: localize(WORDS, (words) => select(words)(...args)) });
+/** The reasons why a server does not start. */
+export const REASONS = {
+  missingConfig: sentence((words) => words.missingConfig),
+  noZooKeeperSupport: sentence((words) => words.noZooKeeperSupport),
+  idsDiffer: sentence((words) => words.idsDiffer),
+  notAVoter: sentence((words) => words.notAVoter),
+  brokerIsVoter: sentence((words) => words.brokerIsVoter),
+};
+
+type Select<Args extends unknown[]> = (words: (typeof WORDS)['en']) => (...args: Args) => string;
+
+function sentence<Args extends unknown[]>(select: Select<Args>): (...args: Args) => LocalizedText {
+  return (...args) => localize(WORDS, (words) => select(words)(...args));
+}
+
+function note<Args extends unknown[]>(kind: NoteKind, select: Select<Args>): (...args: Args) => ImportNote {
+  return (...args) => ({ type: 'sentence', kind, text: sentence(select)(...args) });
 }

@@ -1,6 +1,9 @@
 import type { ConfigTexts } from '../../engine/configs/config-def.ts';
 import type { ClusterMode, ClusterSpec } from '../../engine/world/scenario.ts';
 import type { ImportNote } from './import-notes.ts';
+import type { ClientRole } from './application-settings.ts';
+import type { KafkaVersion } from './kafka-version.ts';
+import { UNSET } from './variables.ts';
 
 /**
  * What the input states about nodes, configs and clients. Each reader adds to it. Its configs are unchecked and may
@@ -8,6 +11,9 @@ import type { ImportNote } from './import-notes.ts';
  */
 export interface DeclaredCluster {
   mode?: ClusterMode;
+  version?: KafkaVersion;
+  /** False if the brokers are in zones that Kafka does not know about. */
+  isRackAware?: false;
   /** Whether this is Highwater's own export, to which no topics or clients are added. */
   isExport?: boolean;
   /** Whether the input has a file that sets up servers or topics. Such a file cannot show the groups. */
@@ -18,9 +24,11 @@ export interface DeclaredCluster {
   readonly zookeepers: { readonly rack?: string; readonly names?: readonly string[] }[];
   /** The dynamic configs of all brokers, which override their static ones. */
   readonly clusterConfigs: Record<string, string>;
-  /** The settings that name no node or client, and so apply to all of their kind. */
-  readonly settings: Readonly<Record<SettingOwner, Record<string, string>>>;
+  /** The static configs that name no node, and so apply to all servers. */
+  readonly serverConfigs: Record<string, string>;
+  readonly applications: DeclaredApplication[];
   readonly topics: DeclaredTopic[];
+  /** The clients that services run with Kafka's tools. */
   readonly producers: ClusterSpec['producers'][number][];
   readonly consumers: ClusterSpec['consumers'][number][];
   readonly notes: ImportNote[];
@@ -28,13 +36,30 @@ export interface DeclaredCluster {
 
 export type SettingOwner = 'broker' | 'producer' | 'consumer';
 
+export interface DeclaredApplication {
+  /** It is empty if the input has no need to tell applications apart. */
+  readonly name: string;
+  readonly clients: readonly DeclaredClient[];
+}
+
+export interface DeclaredClient {
+  readonly role: ClientRole;
+  /** It is empty if only the application's code knows its topics. */
+  readonly topics: readonly string[];
+  readonly configs: ConfigTexts;
+}
+
 export interface DeclaredNode {
   /** Null if the id is generated or computed when the node starts. */
   readonly id: number | null;
   /** Whether it comes from a list of all brokers, such as a Compose file. */
   readonly isListed: boolean;
+  /** The service, pool or file that holds all its static configs. A node from a tool's output has none. */
+  readonly origin?: string;
   /** Its properties, which include its roles and rack. */
   readonly configs: ConfigTexts;
+  /** The values that its image gives to configs which it does not state. */
+  readonly imageDefaults?: ConfigTexts;
   readonly dynamicConfigs?: ConfigTexts;
   /** The name of its service or pod, followed by its other names. */
   readonly names?: readonly string[];
@@ -49,12 +74,12 @@ export interface DeclaredTopic {
 }
 
 export function emptyDeclaration(): DeclaredCluster {
-  const settings = { broker: {}, producer: {}, consumer: {} };
   return {
     nodes: [],
     zookeepers: [],
     clusterConfigs: {},
-    settings,
+    serverConfigs: {},
+    applications: [],
     topics: [],
     producers: [],
     consumers: [],
@@ -62,10 +87,37 @@ export function emptyDeclaration(): DeclaredCluster {
   };
 }
 
-export function declaresAnything({ nodes, voters = [], topics, clusterConfigs, settings }: DeclaredCluster): boolean {
-  return [nodes, voters, topics, clusterConfigs, ...Object.values(settings)].some(
+export function declaresAnything(declared: DeclaredCluster): boolean {
+  const { nodes, voters = [], topics, clusterConfigs, serverConfigs, applications } = declared;
+  return [nodes, voters, topics, clusterConfigs, serverConfigs, applications].some(
     (part) => Object.keys(part).length > 0,
   );
+}
+
+/** Returns the applications' clients of one role, each with the start of its machines' names. */
+export function applicationClients(
+  declared: DeclaredCluster,
+  role: DeclaredClient['role'],
+): readonly (DeclaredClient & { readonly prefix: string })[] {
+  return declared.applications.flatMap(({ name, clients }) =>
+    clients
+      .filter((client) => client.role === role)
+      .map((client) => ({ ...client, prefix: name === '' ? role : `${name}-${role}` })),
+  );
+}
+
+export function rolesOf(configs: ConfigTexts): readonly string[] {
+  const roles = itemsOf(configs['process.roles']).filter((role) => !role.includes(UNSET));
+  return roles.length === 0 ? ['broker'] : roles;
+}
+
+export function votersOf(configs: ConfigTexts): readonly number[] {
+  return itemsOf(configs['controller.quorum.voters']).flatMap((voter) => /^\d+(?=@)/.exec(voter)?.map(Number) ?? []);
+}
+
+/** Returns the topics in a list, without patterns and other texts that only the application can resolve. */
+export function topicNamesOf(text: string | undefined): readonly string[] {
+  return itemsOf(text).filter((topic) => /^(?!\.\.?$)[\w.-]{1,249}$/.test(topic));
 }
 
 export function nodeIdOf(configs: ConfigTexts): number | null {

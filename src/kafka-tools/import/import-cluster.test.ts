@@ -88,8 +88,8 @@ Topic: pay TopicId: x1 PartitionCount: 3 ReplicationFactor: 2 Configs: cleanup.p
     const one = imported(`Topic: a Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,3
 Topic: a Partition: 1 Leader: 3 Replicas: 3,2 Isr: 3,2`);
     expect(one.notes).toEqual([
-      { type: 'cut', from: 2, to: 1 },
       { type: 'producersAdded', count: 1 },
+      { type: 'cut', from: 2, to: 1 },
     ]);
     expect(played(one)).toEqual([
       ['a-0', 1, [1, 2, 3], [1, 3]],

@@ -38,7 +38,7 @@ export type ImportNote =
   | { readonly type: 'unread'; readonly line: number; readonly file?: string }
   | { readonly type: 'sentence'; readonly kind: NoteKind; readonly text: LocalizedText };
 
-export const NOTE_KINDS = ['read', 'assumed', 'leftOut'] as const;
+export const NOTE_KINDS = ['unread', 'broken', 'warning', 'read', 'assumed', 'leftOut'] as const;
 export type NoteKind = (typeof NOTE_KINDS)[number];
 export type AddNote = (note: ImportNote) => void;
 
@@ -58,7 +58,7 @@ const ASSUMPTIONS: ReadonlySet<ImportNote['type']> = new Set([
   'producersAdded',
 ]);
 
-/** Returns whether a note is about something that was read, assumed or left out. */
+/** Returns whether a note is about something that was read, assumed or left out, or that decides a drill. */
 export function kindOfNote(note: ImportNote): NoteKind {
   if (note.type === 'sentence') return note.kind;
   if (note.type === 'planAsCommands') return 'read';

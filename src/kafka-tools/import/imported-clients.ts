@@ -1,63 +1,53 @@
+import type { ConfigTexts } from '../../engine/configs/config-def.ts';
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
-import { consumerOf, steadyProducer } from '../../scenario/format/building-blocks.ts';
-import {
-  type DescribedCluster,
-  isInternalTopic,
-  type DescribedGroup,
-  usesConsumerProtocol,
-} from './described-cluster.ts';
-import type { ImportNote } from './import-notes.ts';
-import { LIMITS } from '../../engine/kernel/limits.ts';
+import { steadyProducer } from '../../scenario/format/building-blocks.ts';
 import { MAX_MACHINES } from '../../scenario/format/parse-scenario.ts';
 import { NOTES } from './config-notes.ts';
-import { rackField } from './declared-cluster.ts';
-import { importedConfigs, isSecret, type ConfigContext } from './imported-configs.ts';
+import { applicationClients, itemsOf } from './declared-cluster.ts';
+import type { DescribedCluster } from './described-cluster.ts';
+import type { AddNote } from './import-notes.ts';
+import { importedConfigs, type ConfigContext } from './imported-configs.ts';
+import { groupsOf } from './imported-groups.ts';
 import { sample } from './representative-part.ts';
 import { UNSET } from './variables.ts';
 
-export const MAX_PRODUCERS = 4;
+/** The number of topics that get a producer with Kafka's defaults. */
+const MAX_ASSUMED_TOPICS = 4;
+/** The producers of one client share this rate, so that many topics do not slow a run down. */
+const CLIENT_RECORDS_PER_SECOND = 8;
 
-/** Assignor classes, keyed by the names that `--state` prints. */
-const ASSIGNORS = new Map(
-  Object.entries({
-    range: 'org.apache.kafka.clients.consumer.RangeAssignor',
-    roundrobin: 'org.apache.kafka.clients.consumer.RoundRobinAssignor',
-    sticky: 'org.apache.kafka.clients.consumer.StickyAssignor',
-    'cooperative-sticky': 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor',
-  }),
-);
-/** The coordinator's assignors, for the consumer protocol. */
-const REMOTE_ASSIGNORS = ['uniform', 'range'];
-
-/** The name of the group that a cluster without any gets. */
-const ASSUMED_GROUP = 'app';
 const RECORDS_PER_TRANSACTION = 4;
 
 type Clients = Pick<ClusterSpec, 'producers' | 'consumers'>;
 
-/** Returns the declared and described clients with the stated settings, and adds producers for the `written` topics. */
+/** The topics that need traffic to reach their described state, and those that may get some. */
+interface Traffic {
+  readonly required: readonly string[];
+  readonly optional: ClusterSpec['topics'];
+  readonly brokerCount: number;
+}
+
+/** Returns the clients of applications, tools and described groups, and adds producers for topics that have none. */
 export function clientsFor(
   cluster: DescribedCluster,
-  written: readonly string[],
+  traffic: Traffic,
   context: ConfigContext,
 ): Clients & { readonly statesAcks: boolean } {
   const { declared } = cluster;
   const { note } = context;
-  const added = written
-    .slice(0, MAX_PRODUCERS)
-    .map((topic, i) => ({ name: `producer-${i + 1}`, config: { ...steadyProducer(2), topic, configs: {} } }));
+  const added = producersOf(cluster, traffic, note);
+  const stated = [...added, ...declared.producers];
   const taken = new Set<string>();
-  let statesAcks = added.length + declared.producers.length > 0;
-  const producers = [...added, ...declared.producers].map((client, i) => {
-    const configs = {
-      ...importedConfigs('producer', { ...declared.settings.producer, ...client.config.configs }, context),
-    };
+  const transactionalIds = new Set<string>();
+  let statesAcks = stated.length > 0;
+  const producers = stated.map((client, i) => {
+    const configs = { ...importedConfigs('producer', client.config.configs, context) };
     statesAcks &&= 'acks' in configs;
     if (i < added.length) configs['acks'] ??= 'all';
     const id = configs['transactional.id'];
     // Producers that share a transactional id would fence each other.
-    if (i > 0 && id !== undefined && id === declared.settings.producer['transactional.id'])
-      configs['transactional.id'] = `${id}${i}`;
+    if (id !== undefined && i < added.length && transactionalIds.has(id)) configs['transactional.id'] = `${id}${i}`;
+    if (id !== undefined) transactionalIds.add(id);
     const transaction = id === undefined ? {} : { transaction: { recordCount: RECORDS_PER_TRANSACTION } };
     return {
       ...client,
@@ -66,16 +56,20 @@ export function clientsFor(
     };
   });
   const consumers = [
-    ...withSettings(cluster, consumersOf(cluster.groups, note), context),
+    ...groupsOf(cluster, context),
     ...declared.consumers.map((client) => ({
       ...client,
-      config: {
-        ...client.config,
-        configs: importedConfigs('consumer', { ...declared.settings.consumer, ...client.config.configs }, context),
-      },
+      config: { ...client.config, configs: importedConfigs('consumer', client.config.configs, context) },
     })),
   ];
-  const writers = sample(producers, MAX_MACHINES, ({ config }) => config.topic);
+  const single = [
+    ...[...applicationClients(declared, 'producer'), ...applicationClients(declared, 'consumer')].map(
+      ({ prefix, configs }) => ({ name: prefix, configs }),
+    ),
+    ...[...declared.producers, ...declared.consumers].map(({ name, config }) => ({ name, configs: config.configs })),
+  ].filter(({ configs }) => hasSingleAddress(configs));
+  if (single.length > 0 && traffic.brokerCount > 1) note(NOTES.singleBootstrap(single.map(({ name }) => name)));
+  const writers = sample(producers, MAX_MACHINES, ({ config }) => JSON.stringify(config.configs));
   const readers = sample(consumers, MAX_MACHINES, ({ config }) => config.group);
   for (const [kind, { dropped }] of [
     ['producer', writers],
@@ -96,99 +90,39 @@ export function clientsFor(
   };
 }
 
-/** Applies the consumer settings to the members of their group, and adds a member if config files leave it without any. */
-function withSettings(
-  { declared, topics }: DescribedCluster,
-  members: Clients['consumers'],
-  context: ConfigContext,
-): Clients['consumers'] {
-  const settings = importedConfigs('consumer', declared.settings.consumer, context);
-  const id = declared.settings.consumer['group.id'] ?? '';
-  if (id.includes(UNSET)) context.note(NOTES.unset('group.id'));
-  const group = id === '' || id.includes(UNSET) || isSecret('', id) ? undefined : id.slice(0, LIMITS.nameChars);
-  const applies = ({ config }: Clients['consumers'][number]): boolean => group === undefined || config.group === group;
-  const [topic, ...moreTopics] = topics
-    .map((one) => one.topic)
-    .filter((name) => !isInternalTopic(name))
-    .slice(0, MAX_PRODUCERS);
-  const isWanted =
-    group !== undefined ||
-    Object.keys(settings).length > 0 ||
-    (declared.hasConfigFiles === true && declared.isExport !== true);
-  const all = [...members];
-  if (topic !== undefined && isWanted && ![...members, ...declared.consumers].some(applies)) {
-    context.note(NOTES.consumerAssumed(group ?? ASSUMED_GROUP));
-    all.push({
-      name: 'consumer-1',
-      config: {
-        ...consumerOf(topic),
-        ...(moreTopics.length === 0 ? {} : { moreTopics }),
-        group: group ?? ASSUMED_GROUP,
-      },
-    });
-  }
-  // Described members have their own instance id, protocol and assignor.
-  const common = Object.fromEntries(Object.entries(settings).filter(([name]) => !name.startsWith('group.')));
-  const commit =
-    settings['enable.auto.commit']?.toLowerCase() === 'false' ? { commit: 'afterProcessing' as const } : {};
-  return all.map((client, i) =>
-    applies(client)
-      ? {
-          ...client,
-          ...rackField(settings['client.rack']),
-          config: {
-            ...client.config,
-            ...commit,
-            configs: { ...client.config.configs, ...(i < members.length ? common : settings) },
-          },
-        }
-      : client,
+/** A Kubernetes service, such as Strimzi's bootstrap address, leads to every broker. */
+function hasSingleAddress(configs: ConfigTexts): boolean {
+  const [address, ...others] = itemsOf(configs['bootstrap.servers']);
+  return address !== undefined && others.length === 0 && !address.includes(UNSET) && !address.includes('bootstrap');
+}
+
+/** Returns a producer for each topic of each application. One whose topics are unknown may write to any, so it writes to all. */
+function producersOf(cluster: DescribedCluster, { required, optional }: Traffic, note: AddNote): Clients['producers'] {
+  // If not all fit, each combination of durability settings still gets a producer.
+  const spread = sample(
+    optional,
+    MAX_MACHINES,
+    ({ replicationFactor, configs }) => `${replicationFactor} ${configs?.['min.insync.replicas']}`,
   );
-}
-
-/** Creates a consumer for each member of each group, subscribed to the group's topics. */
-function consumersOf(groups: readonly DescribedGroup[], note: (one: ImportNote) => void): ClusterSpec['consumers'] {
-  return groups.flatMap((described) => {
-    const { group, isNamed, isActive, members, topics } = described;
-    const [first, ...more] = topics.map(({ topic }) => topic);
-    if (members.length === 0 || first === undefined) {
-      note({
-        type: members.length > 0 ? 'groupWithoutTopics' : isActive ? 'membersNotNamed' : 'groupWithoutMembers',
-        group,
-      });
-      return [];
-    }
-    if (!isNamed) note({ type: 'groupNotNamed', group });
-    const assignment = assignmentConfigs(described, note);
-    return members.map(({ clientId, instanceId }) => ({
-      name: instanceId ?? clientId,
-      config: {
-        configs: {
-          'auto.offset.reset': 'earliest',
-          ...assignment,
-          ...(instanceId === null ? {} : { 'group.instance.id': instanceId }),
-        },
-        topic: first,
-        ...(more.length === 0 ? {} : { moreTopics: more }),
-        group,
-      },
-    }));
-  });
-}
-
-/** Returns the configs that select a group's protocol and assignor. */
-function assignmentConfigs(
-  described: DescribedGroup,
-  note: (one: ImportNote) => void,
-): Readonly<Record<string, string>> {
-  const { group, assignor } = described;
-  const isRemote = usesConsumerProtocol(described);
-  const value = isRemote ? REMOTE_ASSIGNORS.find((name) => name === assignor) : ASSIGNORS.get(assignor ?? '');
-  if (assignor !== null && value === undefined) note({ type: 'assignorUnknown', group, assignor });
-  return {
-    ...(isRemote ? { 'group.protocol': 'consumer' } : {}),
-    ...(value === undefined ? {} : { [isRemote ? 'group.remote.assignor' : 'partition.assignment.strategy']: value }),
-  };
+  const known = new Set([...required, ...optional.map(({ topic }) => topic)]);
+  const all = [...new Set([...required, ...spread.kept.map(({ topic }) => topic)])];
+  const stated = applicationClients(cluster.declared, 'producer').map((client) => ({
+    ...client,
+    topics: client.topics.length === 0 ? all : client.topics.filter((topic) => known.has(topic)),
+  }));
+  const unwritten = [...(cluster.declared.producers.length === 0 ? known : new Set(required))]
+    .filter((topic) => !stated.some(({ topics }) => topics.includes(topic)))
+    .slice(0, stated.some(({ topics }) => topics === all) ? 0 : MAX_ASSUMED_TOPICS);
+  if (unwritten.length > 0) note({ type: 'producersAdded', count: unwritten.length });
+  if (stated.some(({ topics }) => topics === all)) note(NOTES.topicsAssumed());
+  const counts = new Map<string, number>();
+  return [...stated, { prefix: 'producer', topics: unwritten, configs: {} }].flatMap(({ prefix, topics, configs }) =>
+    topics.map((topic) => {
+      counts.set(prefix, (counts.get(prefix) ?? 0) + 1);
+      const rate = Math.max(0.5, Math.min(2, Math.floor((2 * CLIENT_RECORDS_PER_SECOND) / topics.length) / 2));
+      return { name: `${prefix}-${counts.get(prefix)}`, config: { ...steadyProducer(rate), topic, configs } };
+    }),
+  );
 }
 
 /**

@@ -1,17 +1,13 @@
 import type { ConfigTexts } from '../../engine/configs/config-def.ts';
-import { isSupportedConfig } from '../../engine/configs/supported-configs.ts';
 import { LIMITS } from '../../engine/kernel/limits.ts';
 import type { ClusterMode, ControllerSpec } from '../../engine/world/scenario.ts';
 import { NOTES } from './config-notes.ts';
-import { itemsOf, rackField, type DeclaredNode } from './declared-cluster.ts';
+import { itemsOf, rackField, rolesOf, votersOf, type DeclaredNode } from './declared-cluster.ts';
 import { brokerIdsOf, modeOf, type DescribedCluster } from './described-cluster.ts';
 import type { AddNote } from './import-notes.ts';
-import { isSecret, LAYOUT_CONFIG } from './imported-configs.ts';
+import { isSecret } from './imported-configs.ts';
+import { configsByRole } from './role-configs.ts';
 import { UNSET } from './variables.ts';
-
-/** Matches the configs that have an effect on a node that is only a controller. */
-const CONTROLLER_CONFIG =
-  /^(?:controller|metadata|broker\.session|unclean|auto\.leader|leader\.imbalance|num\.partitions|default\.replication|min\.insync|delete\.topic)/;
 
 /** The servers of a described cluster, under the ids of the input. */
 export interface Nodes {
@@ -28,6 +24,10 @@ export interface Nodes {
   readonly isDynamicQuorum: boolean;
   /** The unchecked configs of all brokers. */
   readonly configs: ConfigTexts;
+  /** The defaults of a topic that an admin client creates. */
+  readonly adminDefaults: ConfigTexts;
+  /** Whether the input has the brokers' configs, so that Kafka's default applies to each one that it does not state. */
+  readonly hasConfigs: boolean;
 }
 
 /** Combines everything that the input says about servers, and adds those that it only implies. */
@@ -37,10 +37,8 @@ export function nodesOf(described: DescribedCluster, note: AddNote): Nodes {
   const longest = (name: string): readonly string[] =>
     [...nodes.values()].map(({ configs }) => itemsOf(configs[name])).sort((a, b) => b.length - a.length)[0] ?? [];
   const withRole = (role: string): number[] =>
-    [...nodes].filter(([, node]) => rolesOf(node).includes(role)).map(([id]) => id);
-  const staticVoters = longest('controller.quorum.voters').flatMap(
-    (voter) => /^\d+(?=@)/.exec(voter)?.map(Number) ?? [],
-  );
+    [...nodes].filter(([, node]) => rolesOf(node.configs).includes(role)).map(([id]) => id);
+  const staticVoters = votersOf({ 'controller.quorum.voters': longest('controller.quorum.voters').join(',') });
   const [ensemble, bootstrap] = [longest('zookeeper.connect'), longest('controller.quorum.bootstrap.servers')];
   const zookeepers = declared.zookeepers.length > 0 ? declared.zookeepers : ensemble.map(() => ({}));
   const statedMode =
@@ -51,7 +49,10 @@ export function nodesOf(described: DescribedCluster, note: AddNote): Nodes {
         ? 'zookeeper'
         : undefined);
   const mode = statedMode ?? (described.topics.length + described.groups.length > 0 ? modeOf(described) : 'kraft');
-  const isComplete = declared.nodes.some((node) => node.isListed && rolesOf(node).includes('broker'));
+  const stated = declared.nodes.filter(({ configs }) => rolesOf(configs).includes('broker'));
+  // The file of one broker stands for others like it, but whoever gives several has given them all.
+  const isComplete =
+    stated.some(({ isListed }) => isListed) || stated.filter(({ origin }) => origin !== undefined).length > 1;
   const brokerIds = new Set([...withRole('broker'), ...brokerIdsOf(described)]);
   const voters = new Set(declared.voters ?? (staticVoters.length > 0 ? staticVoters : withRole('controller')));
   const known = new Set([...brokerIds, ...nodes.keys()]);
@@ -59,14 +60,13 @@ export function nodesOf(described: DescribedCluster, note: AddNote): Nodes {
   const isDynamicQuorum = declared.isDynamicQuorum ?? (bootstrap.length > 0 && staticVoters.length === 0);
   if (isDynamicQuorum && declared.voters === undefined)
     for (const _ of bootstrap.slice(voters.size, LIMITS.replicas)) voters.add(freeId(withRole('controller')[0] ?? 101));
-  const configs = {
-    ...sharedConfigs([...nodes.values()], note),
-    ...declared.settings.broker,
-    ...declared.clusterConfigs,
-  };
+  const byRole = configsByRole([...nodes.values()], { mode, version: declared.version }, note);
+  const shared = { ...declared.serverConfigs, ...declared.clusterConfigs };
+  const configs = { ...byRole.configs, ...shared };
+  const isCombined = known.size === 0 || [...voters].some((id) => brokerIds.has(id));
+  if (isCombined && !stated.some(({ isListed }) => isListed))
+    for (const id of voters) if (!known.has(id)) brokerIds.add(id);
   if (!isComplete) {
-    const isCombined = known.size === 0 || [...voters].some((id) => brokerIds.has(id));
-    if (isCombined) for (const id of voters) if (!known.has(id)) brokerIds.add(id);
     const needed = neededBrokers(described, configs, isCombined && voters.size > 0);
     while (brokerIds.size < needed) brokerIds.add(freeId(1));
   }
@@ -79,13 +79,20 @@ export function nodesOf(described: DescribedCluster, note: AddNote): Nodes {
     ...(voters.has(nodeId) ? {} : { observer: true }),
     ...(brokerIds.has(nodeId) ? {} : rackOf(nodes.get(nodeId), note)),
   }));
+  const brokers = brokersWithRacks([...brokerIds], nodes, note);
+  const racks = brokers.flatMap(({ brokerId, rack }) => (nodes.has(brokerId) ? (rack ?? []) : []));
+  if (racks.length > 0 && declared.isRackAware !== false) note(NOTES.racks(racks));
   return {
     mode,
-    brokers: brokersWithRacks([...brokerIds], nodes, note),
+    brokers,
     controllers,
     zookeepers,
     isDynamicQuorum,
     configs,
+    adminDefaults: { ...byRole.adminDefaults, ...shared },
+    hasConfigs:
+      Object.keys(declared.serverConfigs).length > 0 ||
+      declared.nodes.some((node) => node.origin !== undefined || Object.keys(node.configs).length > 1),
   };
 }
 
@@ -126,11 +133,6 @@ function mergedNodes(described: DescribedCluster, note: AddNote): ReadonlyMap<nu
   return merged;
 }
 
-function rolesOf({ configs }: DeclaredNode): readonly string[] {
-  const roles = itemsOf(configs['process.roles']).filter((role) => !role.includes(UNSET));
-  return roles.length === 0 ? ['broker'] : roles;
-}
-
 /** Returns the number of brokers that the stated replication factors need. */
 function neededBrokers(
   { declared, topics, groups }: DescribedCluster,
@@ -145,28 +147,6 @@ function neededBrokers(
     ...new Set(declared.topics.map((topic) => topic.replicationFactor)),
   ];
   return Math.min(LIMITS.replicas, Math.max(0, ...factors.map(Number).filter(Number.isInteger)));
-}
-
-/** Returns one value for each config, because the brokers of a scenario share their static configs. */
-function sharedConfigs(nodes: readonly DeclaredNode[], note: AddNote): ConfigTexts {
-  const brokers = nodes.filter((node) => rolesOf(node).includes('broker') && Object.keys(node.configs).length > 1);
-  const shared = new Map<string, string>();
-  for (const node of new Set([...brokers, ...nodes]))
-    for (const [name, value] of Object.entries(node.configs))
-      if (
-        !shared.has(name) &&
-        (brokers.length === 0 || rolesOf(node).includes('broker') || CONTROLLER_CONFIG.test(name))
-      )
-        shared.set(name, value);
-  const differing = [...shared.keys()].filter(
-    (name) =>
-      (isSupportedConfig('broker', name, '4.4') || isSupportedConfig('broker', name)) &&
-      !LAYOUT_CONFIG.test(name) &&
-      new Set(brokers.map(({ configs }) => (name === 'log.dirs' ? configs[name]?.split(',').length : configs[name])))
-        .size > 1,
-  );
-  if (differing.length > 0) note(NOTES.valuesDiffer(differing));
-  return Object.fromEntries(shared);
 }
 
 function rackOf(node: DeclaredNode | undefined, note: AddNote): { readonly rack?: string } {
@@ -189,9 +169,7 @@ function brokersWithRacks(
       ...rackOf(nodes.get(brokerId), note),
       dynamicConfigs: nodes.get(brokerId)?.dynamicConfigs ?? {},
     }));
-  const racks = brokers.flatMap(({ rack }) => rack ?? []);
-  if (racks.length === 0) return brokers;
-  note(NOTES.racks(racks));
+  if (brokers.every(({ rack }) => rack === undefined)) return brokers;
   const unknown = ids.filter((id) => !nodes.has(id));
   if (unknown.length > 0) note(NOTES.racksAssumed(unknown));
   return brokers.map((broker) =>

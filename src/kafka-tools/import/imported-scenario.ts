@@ -3,12 +3,12 @@ import { distinctBy } from '../../engine/kernel/duplicates.ts';
 import { releaseOfMode } from '../../engine/world/scenario-features.ts';
 import type { AssumedSetting, ClusterSpec, NodeNames, Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { controllerFirst, EPOCH_MS } from '../../scenario/format/building-blocks.ts';
-import { parseScenario } from '../../scenario/format/parse-scenario.ts';
+import { MAX_FINDINGS, parseScenario } from '../../scenario/format/parse-scenario.ts';
 import { NOTES } from './config-notes.ts';
 import { rackField } from './declared-cluster.ts';
 import { brokerIdsOf, isInternalTopic, type DescribedCluster, type DescribedTopic } from './described-cluster.ts';
 import { kindOfNote, NOTE_KINDS, noteSome, type AddNote, type ImportNote } from './import-notes.ts';
-import { clientsFor, MAX_PRODUCERS } from './imported-clients.ts';
+import { clientsFor } from './imported-clients.ts';
 import { importedConfigs, INTERNAL_TOPIC_CONFIGS, type ConfigContext } from './imported-configs.ts';
 import { controlPlaneOf } from './imported-control-plane.ts';
 import { nodeNamesOf } from './imported-names.ts';
@@ -21,6 +21,9 @@ import { setupCommands } from './setup-commands.ts';
 import { SHARE_STATE_TOPIC } from '../../engine/broker/metadata/internal-topics.ts';
 import { type Language, inEachLanguage } from '../../engine/kernel/language.ts';
 import { noteStrings } from './note-strings.ts';
+import { serverProblems } from './server-problems.ts';
+import { realReleaseOf, versionNotes } from './version-notes.ts';
+import { isBefore } from './kafka-version.ts';
 
 /** The time at which brokers get their own dynamic configs. They have all started by then. */
 const DYNAMIC_CONFIGS_MS = 15_000;
@@ -37,6 +40,10 @@ export function importCluster(described: DescribedCluster, options: { readonly w
   const note: AddNote = (one) => void notes.push(one);
   const { cluster, nodes, assumptions } = completeCluster(described, note);
   const { mode } = nodes;
+  const { declared } = cluster;
+  const realRelease = realReleaseOf(declared, mode);
+  notes.push(...serverProblems(declared, realRelease));
+  if (declared.hasConfigFiles === true || declared.applications.length > 0) note(NOTES.workingAssumed());
   const context = { release: releaseOfMode(mode), note };
   const own = cluster.topics.filter(({ topic }) => !isInternalTopic(topic));
   const failures = inferFailures(cluster);
@@ -46,8 +53,14 @@ export function importCluster(described: DescribedCluster, options: { readonly w
   for (const { topic, partitions } of cluster.topics)
     if (isInternalTopic(topic)) note({ type: 'internalTopic', topic });
     else if (partitions.some((row) => row.hasObservers === true)) note({ type: 'observers', topic });
-  const brokerConfigs = withInternalTopicConfigs(nodes.configs, brokerIds.length, note);
-  const topics = topicsFor(own, { ...context, brokerCount: brokerIds.length });
+  const brokerConfigs = nodes.hasConfigs
+    ? nodes.configs
+    : withInternalTopicConfigs(nodes.configs, brokerIds.length, note);
+  const topics = topicsFor(own, {
+    ...context,
+    placement: declared.isRackAware === false ? brokersByZone(nodes) : null,
+    realRelease: declared.hasConfigFiles === true && described.topics.length === 0 ? realRelease : null,
+  });
   const { commands, settledMs } = setupCommands(own, failures, { mode, brokerConfigs });
   const movedMs = settledMs + PLAN_DELAY_MS;
   const moves = cluster.moves.map(({ topic, partition, replicas }): TimedCommand => ({
@@ -58,15 +71,18 @@ export function importCluster(described: DescribedCluster, options: { readonly w
   const cutOff = own
     .flatMap(rowsOf)
     .filter((row) => failures.cuts.some(({ from, to }) => row.leader === to && row.replicas.includes(from)));
-  const addsProducers =
-    options.withProducers && cluster.declared.producers.length === 0 && cluster.declared.isExport !== true;
-  const written = [...new Set([...cutOff, ...(addsProducers ? topics : [])].map(({ topic }) => topic))];
+  const isWritten = options.withProducers && declared.isExport !== true;
+  const { statesAcks, ...clients } = clientsFor(
+    cluster,
+    { required: cutOff.map(({ topic }) => topic), optional: isWritten ? topics : [], brokerCount: brokerIds.length },
+    context,
+  );
   const controller = cutOff.length === 0 || mode === 'kraft' ? undefined : findReachableBroker(brokerIds, failures);
   const reachesController = mode === 'kraft' || controller !== undefined;
-  const uncertain = cutOff.filter(({ topic }) => !reachesController || written.indexOf(topic) >= MAX_PRODUCERS);
-  const { statesAcks, ...clients } = clientsFor(cluster, written, context);
+  const uncertain = cutOff.filter(
+    ({ topic }) => !reachesController || !clients.producers.some(({ config }) => config.topic === topic),
+  );
   noteFailures({ ...failures, otherIsr: [...failures.otherIsr, ...uncertain] }, note);
-  if (written.length > 0) note({ type: 'producersAdded', count: Math.min(MAX_PRODUCERS, written.length) });
   if (moves.length > 0) note({ type: 'planAsCommands', count: moves.length, atMs: movedMs });
   if (cluster.groups.some((group) => group.hasOffsets)) note({ type: 'recordsNotTaken' });
   noteSome(
@@ -88,11 +104,25 @@ export function importCluster(described: DescribedCluster, options: { readonly w
     ...broker,
     ...rackField(nodes.brokers.find(({ brokerId }) => brokerId === broker.brokerId)?.rack),
   }));
+  const spec: ClusterSpec = {
+    mode,
+    ...controlPlane,
+    brokers,
+    ...(declared.isRackAware === false ? { rackAware: false } : {}),
+    brokerConfigs,
+    ...(mode === 'zookeeper' && isBefore(declared.version, [3, 7]) ? { features: { holdsBelowMinIsr: false } } : {}),
+    timing: 'kafka',
+    epochMs: EPOCH_MS,
+    topics,
+    ...clients,
+  };
+  notes.push(...versionNotes(declared, spec));
+  const hasServers = declared.nodes.length + brokerIdsOf(described).length + (declared.voters?.length ?? 0) > 0;
   return buildScenario({
-    spec: { mode, ...controlPlane, brokers, brokerConfigs, timing: 'kafka', epochMs: EPOCH_MS, topics, ...clients },
+    spec,
     commands: [...dynamicConfigCommands(nodes, context), ...commands, ...moves],
     notes,
-    assumed: [...new Set(assumptions.map(([name]) => name)), ...lowered],
+    assumed: [...new Set(assumptions.map(([name]) => name)), ...lowered, ...(hasServers ? [] : ['cluster' as const])],
     openAtMs: settledMs,
     nodeNames: nodeNamesOf(nodes, controlPlane),
   });
@@ -110,18 +140,18 @@ function completeCluster(
     { ...nodes.configs, ...internalTopicFactors(stated) },
     { release: releaseOfMode(nodes.mode), note },
   );
-  // Kafka's default is known to apply only if the input has the brokers' configs.
-  const usual = Object.keys(nodes.configs).some((name) => name !== 'broker.rack')
-    ? 1
-    : Math.min(3, nodes.brokers.length || 3);
-  const defaults = {
-    partitionCount: Number(configs['num.partitions'] ?? 1),
-    replicationFactor: Number(configs['default.replication.factor'] ?? usual),
+  const usual = nodes.hasConfigs ? 1 : Math.min(3, nodes.brokers.length || 3);
+  const created = new Set(described.declared.topics.map(({ topic }) => topic));
+  const countOf = (topic: string, name: string): number | undefined => {
+    const text = (created.has(topic) ? nodes.adminDefaults : configs)[name]?.trim() ?? '';
+    return /^[1-9]\d{0,8}$/.test(text) ? Number(text) : undefined;
   };
   const assumptions: [AssumedSetting, string][] = [];
   const topics = stated.map((one) => {
     if (isInternalTopic(one.topic)) return one;
-    if (one.partitions.length === 0 && (one.replicationFactor ?? configs['default.replication.factor']) === undefined)
+    const factor = countOf(one.topic, 'default.replication.factor');
+    const defaults = { partitionCount: countOf(one.topic, 'num.partitions') ?? 1, replicationFactor: factor ?? usual };
+    if (one.partitions.length === 0 && (one.replicationFactor ?? factor) === undefined)
       assumptions.push(['replication.factor', String(usual)]);
     const implied = withImpliedMinIsr(one, note);
     if (implied !== one && !('min.insync.replicas' in configs))
@@ -180,6 +210,10 @@ function buildScenario(parts: {
       .map((one) => one[language])
       .join('\n')
       .slice(0, 20_000);
+  const findings = notes
+    .map((note) => ({ kind: kindOfNote(note), text: noteStrings(note) }))
+    .filter(({ kind }) => kind !== 'read')
+    .slice(0, MAX_FINDINGS);
   const parsed = parseScenario({
     format: 1,
     name: 'described-cluster',
@@ -193,6 +227,7 @@ function buildScenario(parts: {
     openMs: openAtMs,
     ...(parts.nodeNames.length === 0 ? {} : { nodeNames: parts.nodeNames }),
     ...(assumed.length === 0 ? {} : { assumed }),
+    findings,
   });
   return parsed.ok
     ? { ok: true, scenario: parsed.value, notes, openAtMs }
@@ -200,12 +235,10 @@ function buildScenario(parts: {
 }
 
 /**
- * Lowers the unstated replication settings of internal topics for small clusters. Kafka only creates them once there are
+ * Lowers the unknown replication settings of internal topics for small clusters. Kafka only creates them once there are
  * enough brokers, three by default.
  */
 function withInternalTopicConfigs(stated: ConfigTexts, count: number, note: AddNote): ConfigTexts {
-  const factor = Number(stated['offsets.topic.replication.factor']);
-  if (factor > count) note(NOTES.offsetsTopicTooWide(factor));
   const names = INTERNAL_TOPIC_CONFIGS.filter((name) => !(name in stated));
   if (count >= 3 || names.length === 0) return stated;
   note(
@@ -214,6 +247,14 @@ function withInternalTopicConfigs(stated: ConfigTexts, count: number, note: AddN
       : NOTES.internalTopicsLowered(names, count),
   );
   return { ...stated, ...Object.fromEntries(names.map((name) => [name, String(count)])) };
+}
+
+/** Returns the brokers zone by zone, so that neighbouring replicas share a zone as they can by chance. */
+function brokersByZone({ brokers }: Nodes): readonly number[] {
+  const zones = [...new Set(brokers.map(({ rack }) => rack))].map((zone) =>
+    brokers.filter(({ rack }) => rack === zone),
+  );
+  return zones.toSorted((a, b) => b.length - a.length).flatMap((zone) => zone.map(({ brokerId }) => brokerId));
 }
 
 /** Returns the described brokers, or 1, 2 and 3 if there are none. At least one of them stays up. */

@@ -13,12 +13,16 @@ import { NOTES } from './config-notes.ts';
 import type { DeclaredTopic } from './declared-cluster.ts';
 import { isSecret } from './imported-configs.ts';
 import { UNSET } from './variables.ts';
+import { LIMITS } from '../../engine/kernel/limits.ts';
 
 type TopicSpec = ClusterSpec['topics'][number];
 
 interface TopicImportOptions {
-  readonly brokerCount: number;
+  /** The brokers in the order in which replicas are placed on them, unless Kafka places them. */
+  readonly placement: readonly number[] | null;
   readonly release: Release;
+  /** The release that would reject a topic's configs, or null if the topics already exist. */
+  readonly realRelease: Release | null;
   readonly note: (one: ImportNote) => void;
 }
 
@@ -31,6 +35,7 @@ export function allTopics({ topics, groups, declared }: DescribedCluster): reado
   const used = [
     ...declared.producers.map(({ config }) => config.topic),
     ...declared.consumers.flatMap(({ config }) => [config.topic, ...(config.moreTopics ?? [])]),
+    ...declared.applications.flatMap(({ clients }) => clients.flatMap((client) => client.topics)),
   ];
   const isEmpty =
     [topics, groups, declared.topics, used].every(({ length }) => length === 0) && declared.isExport !== true;
@@ -76,16 +81,12 @@ export function partitionCountOf({ partitionCount = 0, partitions }: DescribedTo
 
 /** Returns the topics with each partition's leader first. A topic without described partitions is placed by Kafka. */
 export function topicsFor(topics: readonly DescribedTopic[], options: TopicImportOptions): TopicSpec[] {
-  const { brokerCount, note } = options;
+  const { note } = options;
   const unplaced = topics.filter(({ partitions }) => partitions.length === 0);
   noteSome(
     unplaced.map(({ topic }) => ({ type: 'placedByKafka', topic })),
     note,
   );
-  const lowered = unplaced
-    .filter(({ replicationFactor = 0 }) => replicationFactor > brokerCount)
-    .map(({ topic }) => topic);
-  if (lowered.length > 0) note(NOTES.factorLowered(lowered, brokerCount));
   return topics.map((topic) => ({
     topic: topic.topic,
     ...placementOf(topic, options),
@@ -93,12 +94,16 @@ export function topicsFor(topics: readonly DescribedTopic[], options: TopicImpor
   }));
 }
 
-function placementOf(described: DescribedTopic, { brokerCount, note }: TopicImportOptions): Omit<TopicSpec, 'topic'> {
+function placementOf(described: DescribedTopic, { placement, note }: TopicImportOptions): Omit<TopicSpec, 'topic'> {
   const { topic, partitions, replicationFactor = 3 } = described;
   const partitionCount = partitionCountOf(described);
   const [first] = partitions;
   if (first === undefined) {
-    return { partitionCount, replicationFactor: Math.max(1, Math.min(replicationFactor, brokerCount)) };
+    const size = { partitionCount, replicationFactor: Math.max(1, Math.min(replicationFactor, LIMITS.replicas)) };
+    if (placement === null || replicationFactor > placement.length) return size;
+    const from = (start: number): number[] => [...placement, ...placement].slice(start, start + size.replicationFactor);
+    const assignment = Array.from({ length: partitionCount }, (_, partition) => from(partition % placement.length));
+    return { ...size, assignment: Object.fromEntries(assignment.entries()) };
   }
   const fewest = minReplicaCount(partitions);
   const rows = new Map(partitions.map((row) => [row.partition, row]));
@@ -111,13 +116,15 @@ function placementOf(described: DescribedTopic, { brokerCount, note }: TopicImpo
 
 function supportedConfigs(
   { topic, configs }: DescribedTopic,
-  { release, note }: TopicImportOptions,
+  { release, realRelease, note }: TopicImportOptions,
 ): Pick<TopicSpec, 'configs'> {
   const retained = Object.entries(configs).filter(([name, value]) => {
     if (isSecret(name, value) || value.includes(UNSET)) {
       note(isSecret(name, value) ? NOTES.security() : NOTES.unset(name));
       return false;
     }
+    const refusal = realRelease === null ? null : refusalOf(name, value, realRelease);
+    if (refusal !== null) note(NOTES.invalidTopic(topic, refusal));
     const definition = findConfig('topic', name, release);
     const reason = definition === undefined ? null : validateConfigValue(definition, value);
     const isTaken = definition !== undefined && reason === null;
@@ -125,6 +132,14 @@ function supportedConfigs(
     return isTaken;
   });
   return retained.length === 0 ? {} : { configs: Object.fromEntries(retained) };
+}
+
+/** Returns the error with which Kafka refuses to create a topic with this config. Vendors add configs of their own. */
+function refusalOf(name: string, value: string, release: Release): string | null {
+  const definition = findConfig('topic', name, release);
+  if (definition !== undefined) return validateConfigValue(definition, value);
+  const isUnknown = findConfig('topic', name) === undefined && /^(?!confluent\.)[a-z]+(?:\.[a-z]+)+$/.test(name);
+  return isUnknown ? `Unknown topic config name: ${name}` : null;
 }
 
 /** Returns the smallest replica count, since a new topic needs the same count for every partition. */

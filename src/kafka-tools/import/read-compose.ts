@@ -1,75 +1,149 @@
-import type { ConfigTexts } from '../../engine/configs/config-def.ts';
 import { LABELS } from '../export/labels.ts';
+import { isFrameworkSetting } from './application-settings.ts';
+import { composeProblems } from './compose-problems.ts';
+import { isServer, isZooKeeper, quorumOf, serverOf, type Server } from './compose-servers.ts';
 import { servicesOf, splitSetting, type ComposeContext, type Service } from './compose-services.ts';
 import { NOTES } from './config-notes.ts';
 import { itemsOf, nodeIdOf, rackField, type DeclaredCluster } from './declared-cluster.ts';
 import { DescriptionError } from './described-cluster.ts';
 import { INTERNAL_TOPIC_CONFIGS } from './imported-configs.ts';
-import { optionConfigs, optionValues, readServiceCommands } from './read-service-commands.ts';
-import { configOfVariable, readSettings, validateNodeSetting } from './read-settings.ts';
+import { KAFKA_IMAGE } from './kafka-images.ts';
+import type { SettingsSource } from './read-applications.ts';
+import { optionValues, readServiceCommands } from './read-service-commands.ts';
+import { validateNodeSetting } from './read-settings.ts';
 import { MAX_NODES, parseCount, parseTopicName } from './read-topics.ts';
-import { textAt, type YamlDocument } from './read-yaml.ts';
+import { listAt, textAt, type YamlDocument } from './read-yaml.ts';
 import { UNSET } from './variables.ts';
 
-const KAFKA_IMAGE = /(?:^|\/)(?:kafka|kafka-native|cp-kafka|cp-server|cp-enterprise-kafka|confluent-local)(?:[:@]|$)/;
-/** These images edit Kafka's sample server.properties, while the others write a new file. */
-const SAMPLE_BASED_IMAGE = /bitnami|wurstmeister|debezium/;
-const START_SCRIPT = /kafka-server-start|start-kafka|docker\/run|\/run\.sh/;
-/** The variables of Debezium's image, which have no prefix. */
-const BARE_VARIABLE = /^(?=(?:BROKER_ID|NODE_ID|ZOOKEEPER_CONNECT)$)/;
+/** Matches images that speak Kafka's protocol, but are configured in their own way. */
+const OTHER_SERVER = /redpanda(?:[:@]|$)|fast-data-dev|automq|warpstream/;
+/** Matches the tools that run beside a cluster. */
+const COMPANION = /ui|console|drop|manager|exporter|connect|registry|rest|sql|cat\b|monitor|akhq|kowl|magic|jmx/i;
 
-/** Reads the nodes, topics and clients of Compose files. Later files override earlier ones. */
+/**
+ * Reads the nodes, topics and tools of Compose files, and returns the settings of their applications. Later files
+ * override earlier ones.
+ */
 export function readCompose(
   documents: readonly YamlDocument[],
   context: ComposeContext,
   declared: DeclaredCluster,
-): void {
-  const services = servicesOf(documents, context);
+): readonly SettingsSource[] {
+  const { files } = context;
+  const { notes } = declared;
+  for (const { value, line } of documents)
+    for (const path of listAt(value, 'include').flatMap((one) => (textAt(one) === '' ? listAt(one, 'path') : [one])))
+      if (files.find(textAt(path)) === undefined) notes.push(NOTES.missingFile(files.pathAt(line), textAt(path)));
+  const services = startedServices(servicesOf(documents, context), context, declared);
   declared.isExport = documents.some(({ value }) => textAt(value, 'name') === 'highwater');
-  const servers = services.filter(isServer);
+  const servers = services.filter(isServer).map((service) => serverOf(service, files));
   const quorum = new Set(servers.map(quorumOf).find(({ length }) => length > 0));
   const own = servers.filter((one) => quorumOf(one).length === 0 || quorumOf(one).some((host) => quorum.has(host)));
   if (own.length < servers.length)
-    declared.notes.push(NOTES.otherCluster(servers.filter((one) => !own.includes(one)).map(({ name }) => name)));
-  const unstated = INTERNAL_TOPIC_CONFIGS.filter((config) => !own.some((one) => config in configsOf(one)));
+    notes.push(NOTES.otherCluster(servers.filter((one) => !own.includes(one)).map(({ service }) => service.name)));
   const ignored: string[] = [];
+  const applications: SettingsSource[] = [];
   for (const service of services) {
-    const { name, line, environment, labels } = service;
-    const spring = Object.entries(environment).flatMap(([key, value]) =>
-      /^spring.kafka/i.test(key) ? [{ name: key, value, line }] : [],
-    );
-    const isClient = [
-      readServiceCommands(service, declared),
-      readSettings(spring, { ...context, file: '' }, declared),
-    ].includes(true);
-    if (own.includes(service)) readServer(service, unstated, declared);
-    else if (isZooKeeper(service) && (own.length === servers.length || quorum.has(name)))
-      declared.zookeepers.push({ ...rackField(labels[LABELS.zone]), names: service.names });
-    else if (!isClient && !servers.includes(service)) ignored.push(name);
+    const { name, names, line, labels } = service;
+    const server = servers.find((one) => one.service === service);
+    const settings = applicationSettingsOf(service);
+    const runsTools = readServiceCommands({ ...service, file: files.pathAt(line) }, declared);
+    if (settings.length > 0 && server === undefined) applications.push({ service: name, path: '', settings });
+    const isClient = runsTools || settings.some((one) => /kafka|stream|messaging/i.test(one.name));
+    if (server !== undefined) {
+      if (own.includes(server)) readServer(server, declared);
+    } else if (isZooKeeper(service)) {
+      if (own.length === servers.length || names.some((one) => quorum.has(one)))
+        declared.zookeepers.push({ ...rackField(labels[LABELS.zone]), names });
+      continue;
+    } else if (!isClient) ignored.push(name);
+    const role = server === undefined ? (isClient ? 'client' : 'ignored') : 'server';
+    noteUnreadParts(service, { role, hasServers: servers.length > 0, file: files.pathAt(line) }, declared);
   }
-  if (ignored.length > 0) declared.notes.push(NOTES.services(ignored));
+  const file = files.pathAt(own[0]?.service.line ?? 1);
+  notes.push(...composeProblems(own, { file, hasZooKeeper: declared.zookeepers.length > 0 }));
+  if (ignored.length > 0) notes.push(NOTES.services(ignored));
+  return applications;
 }
 
-function readServer(service: Service, unstated: readonly string[], declared: DeclaredCluster): void {
-  const { name, line, image, environment, commands, replicas, missing } = service;
-  const stated = configsOf(service);
-  for (const [config, value] of Object.entries(stated))
+/** Returns the services that `docker compose up` starts. If every server needs a profile, the first one's is assumed. */
+function startedServices(
+  all: readonly Service[],
+  { variables }: ComposeContext,
+  { notes }: DeclaredCluster,
+): readonly Service[] {
+  const servers = all.filter(isServer);
+  const assumed = servers.every(({ profiles }) => profiles.length > 0) ? servers[0]?.profiles.slice(0, 1) : undefined;
+  const active = variables.has('COMPOSE_PROFILES') ? itemsOf(variables.get('COMPOSE_PROFILES')) : (assumed ?? []);
+  const isStarted = ({ profiles }: Service): boolean =>
+    profiles.length === 0 || active.includes('*') || profiles.some((profile) => active.includes(profile));
+  const skipped = all.filter((one) => !isStarted(one)).map(({ name, profiles }) => `${name} (${profiles.join(', ')})`);
+  if (all.some(({ profiles }) => profiles.length > 0)) notes.push(NOTES.composeProfiles(active, skipped));
+  return all.filter(isStarted);
+}
+
+/** Returns a service's settings if it is a Spring or Quarkus application. Its variables are among them. */
+function applicationSettingsOf({ environment, commands, line }: Service): SettingsSource['settings'] {
+  const options = [...commands.flat(), ...Object.values(environment).flatMap((value) => value.split(/\s+/))]
+    .filter((word) => /^(?:--|-D)[\w.[\]-]+=/.test(word))
+    .map((word) => splitSetting(word.slice(2)))
+    .filter(([name]) => isFrameworkSetting(name));
+  const settings = [...Object.entries(environment), ...options].map(([name, value]) => ({ name, value, line }));
+  return settings.some(({ name }) => isFrameworkSetting(name)) ? settings : [];
+}
+
+/** Notes the files, servers and topics of a service that a verdict would miss. */
+function noteUnreadParts(
+  { name, image, environment, missingFiles, missingScripts }: Service,
+  {
+    role,
+    hasServers,
+    file,
+  }: { readonly role: 'server' | 'client' | 'ignored'; readonly hasServers: boolean; readonly file: string },
+  { notes }: DeclaredCluster,
+): void {
+  const isCompanion = COMPANION.test(`${name} ${image.replace(/.*\//, '')}`);
+  const isKafka =
+    role === 'server' || KAFKA_IMAGE.test(image) || (/kafka|broker|topic/i.test(`${name} ${image}`) && !isCompanion);
+  const missing = [
+    ...(isKafka || role === 'client' ? missingFiles : []),
+    ...missingScripts.filter((path) => isKafka || /topic/i.test(path)),
+  ];
+  notes.push(...missing.map((path) => NOTES.missingFile(file, path)));
+  if (role !== 'ignored' || missing.length > 0) return;
+  const custom = Object.keys(environment).filter((variable) => /_ACKS$/.test(variable));
+  if (custom.length > 0) notes.push(NOTES.customSettings(custom));
+  if (OTHER_SERVER.test(image) || (isKafka && !hasServers && !/topic/i.test(name)))
+    notes.push(NOTES.unknownServer(file, name));
+  else if (!isCompanion && !KAFKA_IMAGE.test(image) && /topic|kafka.?(?:init|setup)|(?:init|setup).?kafka/i.test(name))
+    notes.push(NOTES.unknownTopics(`${file} (${name})`.trim()));
+}
+
+function readServer({ service, image, configs, base, notes }: Server, declared: DeclaredCluster): void {
+  const { name, names, line, environment, commands, replicas } = service;
+  for (const [config, value] of Object.entries(configs))
     validateNodeSetting({ name: config, value, line }, ` of service ${name}`);
-  const id = replicas === 1 ? nodeIdOf(stated) : null;
+  const id = replicas === 1 ? nodeIdOf(configs) : null;
   if (declared.nodes.length + replicas > MAX_NODES)
     throw new DescriptionError(line, `at most ${MAX_NODES} nodes can be read`);
   if (id !== null && declared.nodes.some((node) => node.isListed && node.id === id))
     throw new DescriptionError(line, `service ${name} has node id ${id}, which another node has too`);
-  const implied = SAMPLE_BASED_IMAGE.test(image) && stated['process.roles'] !== 'controller' ? unstated : [];
-  declared.notes.push(...missing, ...(implied.length === 0 ? [] : [NOTES.imageDefaults(implied)]));
-  const configs = { ...Object.fromEntries(implied.map((config) => [config, '1'])), ...stated };
-  for (let i = 0; i < replicas; i++) declared.nodes.push({ id, isListed: true, configs, names: service.names });
+  const hasSample = base === 'sample' && configs['process.roles'] !== 'controller';
+  const imageDefaults = Object.fromEntries((hasSample ? INTERNAL_TOPIC_CONFIGS : []).map((config) => [config, '1']));
+  declared.notes.push(...notes);
+  if (image.version !== null) declared.version ??= image.version;
+  for (let i = 0; i < replicas; i++)
+    declared.nodes.push({ id, isListed: true, origin: name, configs, imageDefaults, names });
   const [voters = ''] = [
     ...optionValues(commands.flat(), 'initial-controllers'),
     environment['KAFKA_INITIAL_CONTROLLERS'],
   ];
   if (/^\d+@/.test(voters)) declared.voters = [...voters.matchAll(/(\d{1,10})@/g)].map(([, voter]) => Number(voter));
   const created = environment['KAFKA_CREATE_TOPICS'] ?? '';
+  if (created === '') return;
+  // Only wurstmeister's image, and those built from it, create topics.
+  if (image.family !== 'wurstmeister' && image.family !== 'other')
+    return void declared.notes.push(NOTES.ignoredVariables(service.image, ['KAFKA_CREATE_TOPICS']));
   if (created.includes(UNSET)) declared.notes.push(NOTES.unset('KAFKA_CREATE_TOPICS'));
   for (const entry of created.split(/[,;\s]+/).filter((one) => one !== '' && !one.includes(UNSET))) {
     const [topic = '', partitions, factor, policy = ''] = entry.split(':');
@@ -80,57 +154,4 @@ function readServer(service: Service, unstated: readonly string[], declared: Dec
       configs: policy === '' ? {} : { 'cleanup.policy': policy },
     });
   }
-}
-
-/** Returns the properties that a service sets through its environment, a here-document and `--override`. */
-function configsOf({ environment, commands, labels }: Service): ConfigTexts {
-  const fromEnvironment = Object.entries(environment).flatMap(([variable, value]) => {
-    const name = configOfVariable(variable.replace(BARE_VARIABLE, 'KAFKA_'));
-    return name === undefined || name === 'create.topics' ? [] : [[name, value] as const];
-  });
-  const written = commands
-    .filter(([program]) => program === 'cat')
-    .flat()
-    .filter((word) => /^[a-z.]+=/.test(word))
-    .map(splitSetting);
-  const overrides = Object.entries(optionConfigs(commands.flat(), 'override'));
-  return {
-    'broker.rack': labels[LABELS.zone] ?? '',
-    ...Object.fromEntries([...fromEnvironment, ...written, ...overrides]),
-  };
-}
-
-/** Returns whether a service is a broker or a controller. Kafka's images also run one-off tools, with dummy settings. */
-function isServer(service: Service): boolean {
-  const [configs, words] = [configsOf(service), service.commands.flat()];
-  if (isZooKeeper(service)) return false;
-  if (words.some((word) => word.includes('kafka-server-start'))) return true;
-  const starts = words.length === 0 || words.some((word) => START_SCRIPT.test(word));
-  if (KAFKA_IMAGE.test(service.image) && starts) return true;
-  if (!starts && words.some((word) => word.includes('kafka-topics'))) return false;
-  const listens = ['listeners', 'advertised.listeners', 'advertised.host.name'].some((name) => name in configs);
-  return 'process.roles' in configs || ('zookeeper.connect' in configs && (listens || nodeIdOf(configs) !== null));
-}
-
-function isZooKeeper({ image, environment, commands }: Service): boolean {
-  return (
-    /zookeeper(?:[:@]|$)/.test(image) ||
-    'ZOO_MY_ID' in environment ||
-    'ZOOKEEPER_SERVER_ID' in environment ||
-    commands.flat().some((word) => word.includes('zookeeper-server-start'))
-  );
-}
-
-/** Returns the hosts of a server's control plane, with ZooKeeper's chroot. Servers that share one are in one cluster. */
-function quorumOf(service: Service): readonly string[] {
-  const configs = configsOf(service);
-  const [hosts, chroot = ''] = (
-    configs['zookeeper.connect'] ??
-    configs['controller.quorum.voters'] ??
-    configs['controller.quorum.bootstrap.servers'] ??
-    ''
-  ).split('/');
-  return itemsOf(hosts).map(
-    (host) => host.replaceAll(/^\d+@|:\d+$/g, '').replace(/^(?:localhost|127\.0\.0\.1)$/, () => service.name) + chroot,
-  );
 }

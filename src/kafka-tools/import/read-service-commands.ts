@@ -8,15 +8,23 @@ import { itemsOf, rackField, type DeclaredCluster } from './declared-cluster.ts'
 import { DescriptionError } from './described-cluster.ts';
 import { parseConfigs, parseCount, parseNonNegativeInt, parseTopicName } from './read-topics.ts';
 import { UNSET } from './variables.ts';
+import { baseName } from './given-files.ts';
 
 const TOOL = /(?:^|\/)kafka-(topics|configs|console-producer|producer-perf-test|console-consumer)(?:\.sh)?$/;
-const SHAPE_OPTIONS = ['topic', 'partitions', 'replication-factor', 'replica-assignment', 'entity-name'];
 
 type Words = readonly string[];
 
-/** Reads the topics, configs and clients that a service creates with Kafka's tools. Returns whether it runs any tool. */
-export function readServiceCommands(service: Service, declared: DeclaredCluster): boolean {
-  const { name, labels, commands, line } = service;
+/** The commands of a Compose service or a script, and the file that they are in. */
+type CommandSource = Pick<Service, 'name' | 'labels' | 'commands' | 'line'> & { readonly file: string };
+
+/** Reads the topics, configs and clients that commands create with Kafka's tools. Returns whether they run any tool. */
+export function readServiceCommands(source: CommandSource, declared: DeclaredCluster): boolean {
+  const { name, labels, commands, line, file } = source;
+  const unknownTopics = (): void =>
+    void declared.notes.push(
+      NOTES.unknownTopics(baseName(file).startsWith(`${name}.`) ? file : `${file} (${name})`.trim()),
+    );
+  if (commands.some(changesTopicsOtherwise)) unknownTopics();
   const client = { name: labels[LABELS.name] ?? name, ...rackField(labels[LABELS.zone]) };
   const calls = commands.flatMap((words) =>
     words
@@ -30,11 +38,14 @@ export function readServiceCommands(service: Service, declared: DeclaredCluster)
       ...optionValues(words, 'include').flatMap((pattern) => pattern.replaceAll('\\', '').split('|')),
     ];
     const [topic, ...moreTopics] = topics.filter((one) => /^[\w.-]{1,249}$/.test(one));
-    if (optionValues(words, ...SHAPE_OPTIONS).some((value) => value.includes(UNSET) || value.includes('$')))
-      declared.notes.push(NOTES.unset(`kafka-${tool} (${name})`));
-    else if (tool === 'configs') readAlteredConfigs(words, line, declared);
-    else if (tool === 'topics') readCreatedTopic(words, line, declared);
-    else if (topic === undefined) declared.notes.push(NOTES.services([name]));
+    if (tool === 'topics' || tool === 'configs') {
+      if (!words.includes(tool === 'topics' ? '--create' : '--alter')) continue;
+      if (
+        !isCertain(words) ||
+        !readsWithoutError(() => (tool === 'topics' ? readCreatedTopic : readAlteredConfigs)(words, line, declared))
+      )
+        unknownTopics();
+    } else if (topic === undefined) declared.notes.push(NOTES.services([name]));
     else if (tool === 'console-consumer')
       declared.consumers.push({
         ...client,
@@ -43,6 +54,36 @@ export function readServiceCommands(service: Service, declared: DeclaredCluster)
     else declared.producers.push({ ...client, config: { topic, ...producerOf(words, commands) } });
   }
   return calls.length > 0;
+}
+
+/** Returns whether a command creates topics or moves replicas with a tool that is not read. */
+function changesTopicsOtherwise(words: Words): boolean {
+  if (/^(?:echo|printf|log\w*)$/.test(words[0] ?? '') || words.some((word) => TOOL.test(word))) return false;
+  const has = (pattern: RegExp): boolean => words.some((word) => pattern.test(word));
+  return (
+    (has(/^(?:--)?create$/) && has(/^(?:--)?topics?(?:=|$)/)) ||
+    (has(/kafka-reassign-partitions/) && has(/^--execute$/)) ||
+    has(/kafka-topics.*--create/s)
+  );
+}
+
+/** Returns whether no variable without a value can change the topic, either in a value or as further options. */
+function isCertain(words: Words): boolean {
+  const isOpen = (word: string): boolean => word.includes(UNSET) || word.includes('$');
+  const args = words.slice(words.findIndex((word) => TOOL.test(word)) + 1);
+  const takesValue = (word = ''): boolean => /^--(?:bootstrap-server|zookeeper|command-config)$/.test(word);
+  return !args.some((word, i) => isOpen(word) && !takesValue(args[i - 1]) && !takesValue(word.split('=')[0]));
+}
+
+/** A command with an invalid value creates nothing, so its topic is as unknown as one from a variable. */
+function readsWithoutError(read: () => void): boolean {
+  try {
+    read();
+    return true;
+  } catch (error) {
+    if (error instanceof DescriptionError) return false;
+    throw error;
+  }
 }
 
 /** Returns the values of the options with these names. Further `name=value` words belong to the option before them. */
@@ -63,7 +104,6 @@ export function optionConfigs(words: Words, ...names: Words): ConfigTexts {
 }
 
 function readCreatedTopic(words: Words, line: number, { topics }: DeclaredCluster): void {
-  if (!words.includes('--create')) return;
   const [assignment] = optionValues(words, 'replica-assignment');
   if (assignment !== undefined && !/^\d+(?:[:,] ?\d+)*$/.test(assignment))
     throw new DescriptionError(line, '--replica-assignment must list broker ids, such as 1:2,2:3');
@@ -80,7 +120,6 @@ function readAlteredConfigs(words: Words, line: number, declared: DeclaredCluste
   const configs = parseConfigs(optionValues(words, 'add-config').join(',').replaceAll(/[[\]]/g, ''));
   const [type = words.includes('--topic') ? 'topics' : ''] = optionValues(words, 'entity-type');
   const [name] = optionValues(words, 'entity-name', 'topic');
-  if (!words.includes('--alter')) return;
   if (type === 'topics') declared.topics.push({ topic: parseTopicName(name ?? '', line), configs });
   else if (type === 'brokers' && name === undefined) Object.assign(declared.clusterConfigs, configs);
   else if (type === 'brokers')
@@ -95,6 +134,7 @@ function producerOf(words: Words, commands: readonly Words[]): Omit<ProducerSpec
   const numberOf = (option: string): number | null => parseNonNegativeInt(optionValues(words, option)[0] ?? '');
   const loopRate = script.startsWith('tail -f') ? 0 : Number((1 / Number(pause ?? 0.5)).toPrecision(4));
   const configs = {
+    ...bootstrapOf(words),
     ...Object.fromEntries(optionValues(words, 'request-required-acks').map((acks) => ['acks', acks])),
     ...Object.fromEntries(optionValues(words, 'transactional-id').map((id) => ['transactional.id', id])),
     ...optionConfigs(words, 'producer-property', 'producer-props', 'command-property'),
@@ -108,7 +148,10 @@ function producerOf(words: Words, commands: readonly Words[]): Omit<ProducerSpec
 }
 
 function consumerOf(words: Words): Omit<ConsumerSpec, 'topic'> {
-  const configs = optionConfigs(words, 'consumer-property', 'command-property');
+  const configs: ConfigTexts = {
+    ...bootstrapOf(words),
+    ...optionConfigs(words, 'consumer-property', 'command-property'),
+  };
   const [group = configs['group.id']] = optionValues(words, 'group');
   const partition = parseNonNegativeInt(optionValues(words, 'partition')[0] ?? '');
   return {
@@ -116,4 +159,10 @@ function consumerOf(words: Words): Omit<ConsumerSpec, 'topic'> {
     ...(group === undefined ? {} : { group }),
     ...(partition === null ? {} : { partitions: [partition] }),
   };
+}
+
+function bootstrapOf(words: Words): ConfigTexts {
+  return Object.fromEntries(
+    optionValues(words, 'bootstrap-server', 'broker-list').map((list) => ['bootstrap.servers', list]),
+  );
 }

@@ -5,15 +5,37 @@ import { DescriptionError } from './described-cluster.ts';
 import { validateNodeSetting } from './read-settings.ts';
 import { MAX_NODES, parseCount, parseNodeCount, parseTopicName } from './read-topics.ts';
 import { flatten, listAt, textAt, valueAt, type YamlDocument } from './read-yaml.ts';
+import type { GivenFiles } from './given-files.ts';
+import { parseVersion } from './kafka-version.ts';
 
 const KINDS = new Set(['Kafka', 'KafkaNodePool', 'KafkaTopic']);
 const ZONES = ['zone-a', 'zone-b', 'zone-c'];
 
-/** Reads the first cluster of Strimzi's Kafka, KafkaNodePool and KafkaTopic resources. */
-export function readStrimzi(documents: readonly YamlDocument[], declared: DeclaredCluster): void {
-  const all = documents.flatMap((one) =>
+/** Matches the resources that run programs, or that stand for resources which are not in the file. */
+const WORKLOAD =
+  /^(?:StatefulSet|Deployment(?:Config)?|DaemonSet|ReplicaSet|ReplicationController|Pod|(?:Cron)?Job|HelmRelease|HelmChart|Kustomization|Application|Template|KafkaCluster)$/;
+
+export function resourcesOf(documents: readonly YamlDocument[]): readonly YamlDocument[] {
+  return documents.flatMap((one) =>
     kindOf(one).endsWith('List') ? listAt(one.value, 'items').map((value) => ({ ...one, value })) : [one],
   );
+}
+
+export function isStrimziResource(resource: YamlDocument): boolean {
+  const apiVersion = textAt(resource.value, 'apiVersion');
+  return apiVersion === '' ? KINDS.has(kindOf(resource)) : apiVersion.includes('strimzi.io/');
+}
+
+/** Returns whether a resource may hold servers or clients that are not read. Other operators also have a kind `Kafka`. */
+export function isForeignResource(resource: YamlDocument): boolean {
+  const kind = kindOf(resource);
+  const holdsClient = kind === 'ConfigMap' && /\backs\b|_ACKS\b|spring[._]kafka/i.test(JSON.stringify(resource.value));
+  return WORKLOAD.test(kind) || holdsClient || (KINDS.has(kind) && !isStrimziResource(resource));
+}
+
+/** Reads the first cluster of Strimzi's Kafka, KafkaNodePool and KafkaTopic resources. */
+export function readStrimzi(documents: readonly YamlDocument[], files: GivenFiles, declared: DeclaredCluster): void {
+  const all = resourcesOf(documents);
   const known = all.filter((one) => KINDS.has(kindOf(one)));
   if (known.length < all.length)
     declared.notes.push(NOTES.resources(all.map(kindOf).filter((kind) => !KINDS.has(kind))));
@@ -26,7 +48,11 @@ export function readStrimzi(documents: readonly YamlDocument[], declared: Declar
       known.filter((one) => isOwn(one) && kindOf(one) === kind),
       nameOf,
     );
-  readNodes(ofKind('Kafka')[0], ofKind('KafkaNodePool'), declared);
+  const [[kafka], pools] = [ofKind('Kafka'), ofKind('KafkaNodePool')];
+  readNodes(kafka, pools, declared);
+  const missing = missingResource(kafka, pools);
+  if (missing !== null && isStrimziResource(first))
+    declared.notes.push(NOTES.missingResource(files.pathAt(first.line), missing));
   for (const { value, line } of ofKind('KafkaTopic'))
     declared.topics.push({
       topic: parseTopicName(textAt(value, 'spec', 'topicName') || textAt(value, 'metadata', 'name'), line),
@@ -34,6 +60,16 @@ export function readStrimzi(documents: readonly YamlDocument[], declared: Declar
       replicationFactor: parseCount(textAt(value, 'spec', 'replicas'), 'spec.replicas', line),
       configs: Object.fromEntries(flatten(valueAt(value, 'spec', 'config'))),
     });
+}
+
+/** Returns the resource without which the operator would start no cluster, or null. */
+function missingResource(kafka: YamlDocument | undefined, pools: readonly YamlDocument[]): string | null {
+  if (kafka === undefined) return pools.length === 0 ? null : 'Kafka';
+  const has = (role: string): boolean => pools.some(({ value }) => listAt(value, 'spec', 'roles').includes(role));
+  if (!has('broker') && textAt(kafka.value, 'spec', 'kafka', 'replicas') === '') return 'KafkaNodePool (broker)';
+  return has('controller') || valueAt(kafka.value, 'spec', 'zookeeper') !== undefined
+    ? null
+    : 'KafkaNodePool (controller)';
 }
 
 function readNodes(kafka: YamlDocument | undefined, pools: readonly YamlDocument[], declared: DeclaredCluster): void {
@@ -44,7 +80,16 @@ function readNodes(kafka: YamlDocument | undefined, pools: readonly YamlDocument
     ? 0
     : parseNodeCount(textAt(spec, 'zookeeper', 'replicas') || '0', 'spec.zookeeper.replicas', line);
   declared.mode = zookeeperCount > 0 ? 'zookeeper' : 'kraft';
-  Object.assign(declared.settings.broker, Object.fromEntries(flatten(valueAt(spec, 'kafka', 'config'))));
+  const version = parseVersion(textAt(spec, 'kafka', 'version'));
+  if (version !== null) declared.version = version;
+  const brokerZones = pools
+    .filter(({ value }) => listAt(value, 'spec', 'roles').includes('broker'))
+    .flatMap(({ value }) => pinnedZones(value));
+  if (valueAt(spec, 'kafka', 'rack') === undefined && brokerZones.length > 0) {
+    declared.isRackAware = false;
+    if (new Set(brokerZones).size > 1) declared.notes.push(NOTES.zonesWithoutRack());
+  }
+  Object.assign(declared.serverConfigs, Object.fromEntries(flatten(valueAt(spec, 'kafka', 'config'))));
   const zones = [...new Set([...pools.flatMap(({ value }) => pinnedZones(value)), ...ZONES])].slice(0, ZONES.length);
   const assumedZone = (index: number): string => {
     if (valueAt(spec, 'kafka', 'rack') === undefined) return '';
@@ -81,6 +126,7 @@ function readNodes(kafka: YamlDocument | undefined, pools: readonly YamlDocument
         id,
         names: [`${cluster}-${nameOf(pool) || 'kafka'}-${id}`],
         isListed: true,
+        origin: nameOf(pool),
         configs: { 'process.roles': roles, 'broker.rack': rack, 'log.dirs': dirs },
       });
     }

@@ -13,11 +13,15 @@ import { partitionName } from '../../projection/narration/format.ts';
  * `kafka-reassign-partitions.sh` plans, in any number and order and mixed with the command lines. A plan for described
  * topics becomes a reassignment. A plan on its own is treated as the current assignment.
  */
-export function readToolOutput(source: string, declared: DeclaredCluster): DescribedCluster {
+export function readToolOutput(
+  source: string,
+  declared: DeclaredCluster,
+): DescribedCluster & { readonly readLines: readonly number[] } {
   const clusterLines = createClusterOutputParser(declared);
   const topicLines = createTopicOutputParser();
   const groupLines = createGroupOutputParser();
   const unread: { line: number }[] = [];
+  const readLines: number[] = [];
   const current: Move[] = [];
   const proposed: Move[] = [];
   const lines = pastedLines(source).flatMap((line) =>
@@ -26,7 +30,9 @@ export function readToolOutput(source: string, declared: DeclaredCluster): Descr
   let isCurrent = false;
   let next = 0;
   for (const [i, { number, text, isMarked }] of lines.entries()) {
-    if (i < next || text.trim() === '' || clusterLines.take(text, number)) continue;
+    if (i < next || text.trim() === '') continue;
+    readLines.push(number);
+    if (clusterLines.take(text, number)) continue;
     const heading = /(Current) partition replica assignment|Proposed partition reassignment configuration/.exec(text);
     if (heading !== null) isCurrent = heading[1] !== undefined;
     const json = findJson(lines, i);
@@ -39,9 +45,11 @@ export function readToolOutput(source: string, declared: DeclaredCluster): Descr
     } else if (heading === null) {
       const line = unwrapTopicLine(lines, i);
       next = line.end;
-      if (!topicLines.take(line.source, number) && !groupLines.take(line.source, number) && !isMarked)
-        unread.push({ line: number });
+      if (topicLines.take(line.source, number) || groupLines.take(line.source, number)) continue;
+      readLines.pop();
+      if (!isMarked) unread.push({ line: number });
     }
+    if (json !== null && unread.at(-1)?.line === number) readLines.pop();
   }
   const described = topicLines.topics();
   const inProgress = described.flatMap(({ topic, partitions }) =>
@@ -66,6 +74,7 @@ export function readToolOutput(source: string, declared: DeclaredCluster): Descr
     liveBrokers: [...topicLines.liveBrokers(), ...clusterLines.finish()],
     declared,
     unread,
+    readLines,
   };
 }
 

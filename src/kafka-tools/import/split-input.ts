@@ -2,11 +2,11 @@ import { CODE_FENCE, splitLines } from '../../scenario/format/saved-text.ts';
 import { isKafkaSetting, type Setting } from './read-settings.ts';
 import { joinWrappedTopicLine } from './read-topics.ts';
 
-const YAML_KEY = /^\s*["']?([\w.-]+)["']? *:(?:\s|$)/;
+const YAML_KEY = /^\s*["']?(%?[\w.-]+)["']? *:(?:\s|$)/;
 const YAML_SIGNATURE =
-  /^\s*(?:- )?["']?(?:services|image|environment|spring[\w.-]*|apiVersion|kind|kafka|producer|consumer|acks)["']? *:/;
-const TOOL_LINE = /^\s*(?:Topic ?:.*Partition|(?:ClusterId|LeaderId|CurrentVoters):)| sensitive=(?:true|false)/;
-const PROPERTY = /^\s*(?:export |- )?([A-Za-z_][\w.[\]-]*)(\s*[=:]|\s)(.*)$/;
+  /^\s*(?:- )?["']?(?:services|include|mp|quarkus|image|environment|spring[\w.-]*|apiVersion|kind|kafka|producer|consumer|acks)["']? *:/;
+export const TOOL_LINE = /^\s*(?:Topic ?:.*Partition|(?:ClusterId|LeaderId|CurrentVoters):)| sensitive=(?:true|false)/;
+const PROPERTY = /^\s*(?:export |- )?((?:%[\w,-]+\.)?[A-Za-z_][\w.[\]-]*(?:"[\w.-]+"\.[\w.-]+)?)(\s*[=:]|\s)(.*)$/;
 const DOCUMENT_MARKER = /^(?:---|\.\.\.|%YAML)(?:\s|$)/;
 
 /** A text's YAML documents and properties, and its lines with those blanked. */
@@ -45,7 +45,7 @@ export function splitInput(source: string, firstLine: number): SplitInput {
     if (separator.endsWith('=') || (isValue && isKafkaSetting(name))) {
       while (/(?:^|[^\\])(?:\\\\)*\\$/.test(lines[end - 1]?.trimEnd().slice(-100) ?? '') && end < lines.length) end++;
       settings.push({ name, value: propertyValue([value, ...lines.slice(i + 1, end)]), line: firstLine + i });
-    } else if (i >= scannedEnd && /^[a-z_]/.test(YAML_KEY.exec(text)?.[1] ?? '')) {
+    } else if (i >= scannedEnd && /^%?[a-z_]/.test(YAML_KEY.exec(text)?.[1] ?? '')) {
       scannedEnd = endOfDocument(lines, i);
       const block = lines.slice(i, scannedEnd);
       if (!block.some((line) => YAML_SIGNATURE.test(line))) continue;

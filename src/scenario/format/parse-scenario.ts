@@ -1,6 +1,13 @@
 import * as v from 'valibot';
 import { NEEDS_KAFKA_4, validateProgramConfigs } from '../../engine/world/validate-config.ts';
-import type { ClusterSpec, Scenario, TimedCommand, Caption } from '../../engine/world/scenario.ts';
+import {
+  ASSUMED_SETTINGS,
+  FINDING_KINDS,
+  type ClusterSpec,
+  type Scenario,
+  type TimedCommand,
+  type Caption,
+} from '../../engine/world/scenario.ts';
 import { timingProfile } from '../../engine/world/timing-profile.ts';
 import { validateClaims } from './validate-claims.ts';
 import { toPlainJson, findJsonSyntaxError } from './json-syntax-error.ts';
@@ -47,6 +54,7 @@ import type { LocalizedText } from '../../engine/kernel/language.ts';
 export const MAX_MACHINES = 50;
 export const MAX_TOPICS = 200;
 const MAX_CONTROLLERS = 5;
+export const MAX_FINDINGS = 200;
 export const MAX_COMMANDS = 10_000;
 /** The maximum length of a scenario file. */
 export const MAX_SCENARIO_CHARS = 2_000_000;
@@ -90,6 +98,7 @@ export const clusterParser: Parser<ClusterSpec> = refine(
       }),
       MAX_MACHINES,
     ),
+    rackAware: optional(flag),
     brokerConfigs: parserOf(CONFIGS),
     features: optional(featuresParser),
     timing: oneOf('classroom', 'kafka', 'fast'),
@@ -213,8 +222,9 @@ export const scenarioParser: Parser<Scenario> = refine(
     untilMs: instantMs,
     openMs: optional(instantMs),
     nodeNames: optional(list(nodeNames, MAX_MACHINES + MAX_CONTROLLERS)),
-    assumed: optional(
-      list(oneOf('acks', 'replication.factor', 'min.insync.replicas', 'offsets.topic.replication.factor'), 4),
+    assumed: optional(list(oneOf(...ASSUMED_SETTINGS), ASSUMED_SETTINGS.length)),
+    findings: optional(
+      list(object({ kind: oneOf(...FINDING_KINDS), text: localizedText(LIMITS.textChars) }), MAX_FINDINGS),
     ),
   }),
   validateClaims,

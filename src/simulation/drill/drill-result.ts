@@ -1,4 +1,5 @@
-import type { Scenario } from '../../engine/world/scenario.ts';
+import type { LocalizedText } from '../../engine/kernel/language.ts';
+import type { Finding, Scenario } from '../../engine/world/scenario.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import type { TopicSettings } from '../topic-settings.ts';
 
@@ -6,7 +7,7 @@ import type { TopicSettings } from '../topic-settings.ts';
 export type DrillFailure =
   | { readonly kind: 'broker' | 'controller'; readonly target: number; readonly machine: string }
   | { readonly kind: 'zone'; readonly target: string }
-  | { readonly kind: 'rolling-restart'; readonly target: null };
+  | { readonly kind: 'rolling-restart' | 'none'; readonly target: null };
 
 /** What a drill will play, and what its verdicts depend on. */
 export interface DrillPlan {
@@ -21,7 +22,17 @@ export interface DrillPlan {
   readonly unwritableTopics: readonly string[];
   /** In a cluster with zones, the machines of the servers that are in none. */
   readonly serversOutsideZones: readonly string[];
+  /** Whether the input described no server, so that the verdict is only about its clients and topics. */
+  readonly isClusterAssumed: boolean;
+  /** The run without a failure. The failures are played only if it works. */
+  readonly baseline: DrillRow;
+  readonly findings: readonly Finding[];
+  readonly warnings: readonly DrillWarning[];
 }
+
+export type DrillWarning =
+  | { readonly kind: 'transactionLog'; readonly factor: number; readonly minIsr: number; readonly brokerCount: number }
+  | { readonly kind: 'deliveryTimeout'; readonly timeoutMs: number; readonly pauseMs: number };
 
 export const SERVICES = ['writes', 'reads', 'commits'] as const;
 export type Service = (typeof SERVICES)[number];
@@ -34,9 +45,32 @@ export interface Interruption {
   readonly resumed: boolean;
 }
 
+/** An error that an application saw, or its standstill. `topics` are those whose `service` it affects. */
+export type ClientFailure = {
+  readonly client: string;
+  readonly group: string | null;
+  readonly service: Service;
+  readonly topics: readonly string[];
+} & (
+  | { readonly kind: 'stalled' }
+  | { readonly kind: 'commitTimedOut' }
+  | { readonly kind: 'startFailed' | 'clientFailed'; readonly error: string; readonly message: string }
+  | {
+      readonly kind: 'sendsFailed';
+      readonly error: string;
+      readonly message: string;
+      readonly recordCount: number;
+      readonly deliveryTimeoutMs: number;
+    }
+);
+
 /** `groups` are the cluster's groups whose offsets are in the partition. */
 export type Cause =
   | { readonly kind: 'unaffected' | 'quorumKept' | 'quorumLostHarmlessly' | 'failover' | 'handover' | 'noOffsetsTopic' }
+  | { readonly kind: 'works' | 'notPlayed' }
+  | { readonly kind: 'broken'; readonly texts: readonly LocalizedText[] }
+  | { readonly kind: 'tooFewBrokers'; readonly topic: string; readonly factor: number; readonly brokerCount: number }
+  | ClientFailure
   | { readonly kind: 'quorumLost'; readonly left: number; readonly voters: number }
   | { readonly kind: 'unwritable'; readonly topic: string }
   | { readonly kind: 'lost'; readonly key: string }
@@ -48,11 +82,14 @@ export type Cause =
 
 export type DrillRow = DrillFailure &
   Readonly<Record<Service, readonly Interruption[]>> & {
-    /** The position in the plan. */
+    /** The position in the plan, or -1 for the baseline. */
     readonly index: number;
     readonly survived: boolean;
+    /** False if no run can show the row, because the cluster would not work even without the failure. */
+    readonly isPlayed: boolean;
     /** The cluster's groups whose commits did not resume. */
     readonly stoppedGroups: readonly string[];
+    readonly clientFailures: readonly ClientFailure[];
     readonly lostRecords: boolean;
     readonly cause: Cause;
     /** The run, which opens just before the failure. */

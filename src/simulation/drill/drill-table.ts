@@ -1,5 +1,13 @@
 import { shortList } from '../topic-settings.ts';
-import { SERVICES, type DrillFailure, type DrillPlan, type DrillRow, type Service } from './drill-result.ts';
+import {
+  SERVICES,
+  type ClientFailure,
+  type DrillFailure,
+  type DrillPlan,
+  type DrillRow,
+  type DrillWarning,
+  type Service,
+} from './drill-result.ts';
 import { drillEn } from './drill-words-en.ts';
 import { drillKo } from './drill-words-ko.ts';
 import {
@@ -9,11 +17,16 @@ import {
 } from '../../engine/broker/metadata/internal-topics.ts';
 import { catalog, type Language } from '../../engine/kernel/language.ts';
 import { parsePartitionName } from '../../engine/kernel/partition-name.ts';
+import type { Finding } from '../../engine/world/scenario.ts';
+import { RELEASE_VERSIONS } from '../../engine/kernel/release.ts';
+import { releaseOfMode } from '../../engine/world/scenario-features.ts';
 
 const WORDS = catalog({ en: drillEn, ko: drillKo });
 
 interface Cell {
   readonly text: string;
+  /** The text without the names of topics and groups. */
+  readonly short: string;
   readonly isBad: boolean;
 }
 
@@ -23,12 +36,17 @@ export interface DrillTable {
   /** The settings of the cluster that the verdict depends on, beside those of its topics. */
   readonly cluster: string;
   readonly header: readonly string[];
+  readonly headings: (typeof drillEn)['headings'];
+  /** The baseline comes first. */
   readonly rows: readonly {
     readonly row: DrillRow;
     readonly name: string;
     readonly cells: readonly Cell[];
     readonly cause: string;
   }[];
+  readonly warnings: readonly string[];
+  /** What the verdict takes for granted, which includes everything that the import left out. */
+  readonly assumptions: readonly string[];
   readonly notes: readonly string[];
 }
 
@@ -36,59 +54,104 @@ export function drillTable(plan: DrillPlan, rows: readonly DrillRow[], language:
   const words = WORDS[language];
   const hasWeakAcks = plan.settings.some(({ acks }) => acks.some((one) => one !== 'all'));
   const outside = shortList(plan.serversOutsideZones, language);
+  const found = (...kinds: readonly Finding['kind'][]): readonly string[] =>
+    plan.findings.filter(({ kind }) => kinds.includes(kind)).map(({ text }) => text[language]);
+  const subject = plan.isClusterAssumed ? words.assumedCluster : words.ownCluster;
   return {
-    verdict: words.verdict(rows.filter(({ survived }) => !survived).length, rows.length),
+    verdict: plan.baseline.survived
+      ? words.verdict(subject, rows.filter(({ survived }) => !survived).length, rows.length)
+      : words.doesNotWork(subject),
     cluster: words.cluster(plan.offsetsReplicationFactor, plan.isOffsetsFactorAssumed, plan.sessionTimeoutMs / 1000),
     header: words.header,
-    rows: rows
-      .toSorted((a, b) => a.index - b.index)
-      .map((row) => ({
-        row,
-        name: failureName(row, plan, language),
-        cells: [
-          { text: row.survived ? words.yes : words.no, isBad: !row.survived },
-          ...SERVICES.map((service) => serviceCell(row, service, plan, language)),
-          { text: row.lostRecords ? words.lost : words.kept, isBad: row.lostRecords },
-        ],
-        cause: causeText(row, plan, language),
-      })),
-    notes: [
-      words.method,
-      ...(hasWeakAcks ? [words.weakAcks] : []),
+    headings: words.headings,
+    rows: [plan.baseline, ...rows.toSorted((a, b) => a.index - b.index)].map((row) => ({
+      row,
+      name: failureName(row, plan.mode, language),
+      cells: cellsOf(row, plan, language),
+      cause: causeText(row, plan, language),
+    })),
+    warnings: [...found('warning'), ...plan.warnings.map((warning) => warningText(warning, language))],
+    assumptions: [
+      ...found('assumed', 'leftOut'),
       ...(outside === '' ? [] : [words.outsideZones(outside)]),
+      words.clientsAssumed(RELEASE_VERSIONS[releaseOfMode(plan.mode)]),
     ],
+    notes: [words.method, ...(hasWeakAcks ? [words.weakAcks] : [])],
   };
 }
 
-export function failureName(failure: DrillFailure, { mode }: DrillPlan, language: Language): string {
+export function noVerdictText(language: Language): string {
+  return WORDS[language].noVerdict;
+}
+
+export function failureName(failure: DrillFailure, mode: DrillPlan['mode'], language: Language): string {
   const { failures } = WORDS[language];
   if ('machine' in failure) return failures[failure.kind === 'broker' ? 'broker' : mode](failure.target);
-  return failure.kind === 'zone' ? failures.zone(failure.target) : failures.rollingRestart;
+  if (failure.kind === 'zone') return failures.zone(failure.target);
+  return failure.kind === 'none' ? failures.none : failures.rollingRestart;
+}
+
+function cellsOf(row: DrillRow, plan: DrillPlan, language: Language): readonly Cell[] {
+  const words = WORDS[language];
+  const plain = (text: string, isBad = false): Cell => ({ text, short: text, isBad });
+  const survived = plain(row.survived ? words.yes : words.no, !row.survived);
+  if (!row.isPlayed) return [survived, ...words.header.slice(2).map(() => plain(words.notPlayed))];
+  return [
+    survived,
+    ...SERVICES.map((service) => serviceCell(row, service, plan, language)),
+    plain(row.lostRecords ? words.lost : words.kept, row.lostRecords),
+  ];
+}
+
+function warningText(warning: DrillWarning, language: Language): string {
+  const { warnings } = WORDS[language];
+  if (warning.kind === 'deliveryTimeout') return warnings.deliveryTimeout(warning.timeoutMs, warning.pauseMs / 1000);
+  const { factor, minIsr, brokerCount } = warning;
+  return factor > brokerCount ? warnings.noTransactionLog(factor) : warnings.weakTransactionLog(factor, minIsr);
 }
 
 function serviceCell(row: DrillRow, service: Service, plan: DrillPlan, language: Language): Cell {
   const words = WORDS[language];
   const stopped = row[service].filter(({ resumed }) => !resumed);
   const paused = row[service].filter(({ resumed }) => resumed);
-  const pause = words.pause(Math.round(Math.max(0, ...paused.map(({ durationMs }) => durationMs)) / 100) / 10);
-  const topics = (some: typeof paused): string =>
-    shortList(
-      some.map(({ topic }) => topic),
-      language,
-    );
+  const failed = row.clientFailures.filter((one) => one.service === service);
+  const topicsOf = (some: typeof paused): readonly string[] => some.map(({ topic }) => topic);
   const groups =
     shortList(row.stoppedGroups, language) ||
     (plan.offsetsReplicationFactor === null ? words.allGroups : words.someGroups);
-  const [stopText, pauseText] =
-    service === 'commits'
-      ? [`${words.stop}: ${groups}`, pause]
-      : [`${words.stop}: ${topics(stopped)}`, `${pause}: ${topics(paused)}`];
-  const parts = [...(stopped.length > 0 ? [stopText] : []), ...(paused.length > 0 ? [pauseText] : [])];
-  return { text: parts.join('. ') || words.continues, isBad: stopped.length > 0 };
+  const named = (names: readonly string[]): string => shortList([...new Set(names)], language);
+  const isCommits = service === 'commits';
+  const parts = [
+    { status: words.stop, names: isCommits ? groups : named(topicsOf(stopped)), isShown: stopped.length > 0 },
+    {
+      status: words.fail,
+      names: named(failed.flatMap(({ group, topics }) => (isCommits ? (group ?? []) : topics))),
+      isShown: failed.length > 0 && stopped.length === 0,
+    },
+    {
+      status: words.pause(longestPauseSeconds(paused)),
+      names: isCommits ? '' : named(topicsOf(paused)),
+      isShown: paused.length > 0,
+    },
+  ].filter(({ isShown }) => isShown);
+  return {
+    text:
+      parts.map(({ status, names }) => (names === '' ? status : `${status}: ${names}`)).join('. ') || words.continues,
+    short: parts[0]?.status ?? words.continues,
+    isBad: stopped.length + failed.length > 0,
+  };
 }
 
-function causeText({ cause }: DrillRow, { mode }: DrillPlan, language: Language): string {
+function longestPauseSeconds(pauses: DrillRow['writes']): number {
+  return Math.round(Math.max(0, ...pauses.map(({ durationMs }) => durationMs)) / 100) / 10;
+}
+
+function causeText(row: DrillRow, { mode }: DrillPlan, language: Language): string {
+  const { cause } = row;
   const { causes, servers } = WORDS[language];
+  if ('client' in cause) return clientText(cause, row, language);
+  if (cause.kind === 'broken') return cause.texts.map((text) => text[language]).join(' ');
+  if (cause.kind === 'tooFewBrokers') return causes.tooFewBrokers(cause.topic, cause.factor, cause.brokerCount);
   if (cause.kind === 'quorumLost') return causes.quorumLost(servers[mode], cause.left, cause.voters);
   if (cause.kind === 'lost') return causes.lost(cause.key);
   if (cause.kind === 'unwritable') return causes.unwritable(cause.topic);
@@ -98,6 +161,20 @@ function causeText({ cause }: DrillRow, { mode }: DrillPlan, language: Language)
   return cause.kind === 'belowMinIsr'
     ? causes.belowMinIsr(partition, cause.isrSize, cause.minIsr)
     : causes.noFailover(partition);
+}
+
+function clientText(failure: ClientFailure, { writes }: DrillRow, language: Language): string {
+  const { clients } = WORDS[language];
+  const { client, group } = failure;
+  if (failure.kind === 'stalled') return group === null ? clients.producerStalled(client) : clients.groupStalled(group);
+  if (failure.kind === 'commitTimedOut') return clients.commitTimedOut(client);
+  const error = `${failure.error}: ${failure.message.replace(/\.?$/, '.')}`;
+  if (failure.kind !== 'sendsFailed') return clients[failure.kind](client, error);
+  const { recordCount, deliveryTimeoutMs, topics } = failure;
+  const seconds = longestPauseSeconds(writes.filter(({ topic, resumed }) => resumed && topics.includes(topic)));
+  return seconds * 1000 > deliveryTimeoutMs
+    ? clients.sendsExpired(client, recordCount, failure.error, { seconds, deliveryTimeoutMs })
+    : clients.sendsFailed(client, recordCount, error);
 }
 
 /** Names a partition and, if it is internal, the clients that depend on it. */

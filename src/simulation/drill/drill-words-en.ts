@@ -2,8 +2,9 @@ import { pluralize } from '../../projection/words-en.ts';
 
 /** English strings for the result of a drill. */
 export const drillEn = {
-  header: ['Failure', 'Survived', 'Writes', 'Reads', 'Commits', 'Acknowledged records'],
+  header: ['Failure', 'Survived', 'Writes', 'Reads', 'Commits', 'Acked records'],
   failures: {
+    none: 'No failure',
     broker: (id: number) => `Broker ${id} is killed`,
     kraft: (id: number) => `Controller ${id} is killed`,
     zookeeper: (id: number) => `ZooKeeper server ${id} is killed`,
@@ -16,27 +17,65 @@ export const drillEn = {
   kept: 'None lost',
   lost: 'Some lost',
   continues: 'Continue',
+  notPlayed: 'Not played',
   stop: 'Stop',
+  fail: 'Some fail',
   pause: (seconds: number) => `Pause ${seconds} s`,
   allGroups: 'all groups',
   someGroups: 'some groups',
-  verdict: (failed: number, all: number) =>
+  ownCluster: 'The cluster',
+  assumedCluster: 'The cluster was assumed, and with these settings it',
+  verdict: (subject: string, failed: number, all: number) =>
     failed === 0
-      ? `The cluster survives all ${all} failures`
-      : `The cluster survives ${failed === all ? 'none' : `only ${all - failed}`} of ${all} failures`,
+      ? `${subject} survives all ${all} failures`
+      : `${subject} survives ${failed === all ? 'none' : `only ${all - failed}`} of ${all} failures`,
+  doesNotWork: (subject: string) => `${subject} does not work even without a failure`,
+  noVerdict: 'The drill gives no verdict on input that it could not read.',
+  headings: { warnings: 'Warnings', assumptions: 'Assumptions', links: 'Links' },
   cluster: (factor: number | null, isAssumed: boolean, seconds: number) =>
     `Offsets topic: ${factor === null ? 'cannot be created' : `replication factor ${factor}`}${isAssumed ? ' (assumed; with Kafka’s default of 3, no group could commit)' : ''}. Broker session timeout: ${seconds} s`,
   method:
-    'A failure is survived if writes, reads and commits resume while it lasts, and no acknowledged record is lost. Pauses are measured at the brokers. After a power cut, a client can take its request.timeout.ms longer to notice.',
+    'A failure is survived if writes, reads and commits resume while it lasts, no application sees a failed send or another error, and no acknowledged record is lost. Clients in a failed zone do not count. Pauses are measured at the brokers. After a power cut, a client can take its request.timeout.ms longer to notice.',
   weakAcks: 'Each failure was played once. Without acks=all, the same failure at another moment can lose records.',
   offsetsOf: (key: string, groups: string | null) =>
     `${key}, which stores the offsets of ${groups === null ? 'any group that hashes to it' : `group ${groups}`},`,
   transactionsOf: (key: string) => `${key}, without which a transactional producer that hashes to it cannot write,`,
   shareStateOf: (key: string) => `${key}, which stores the acknowledgments of share groups,`,
   outsideZones: (hosts: string) => `These servers have no zone, so they are assumed to outlive every zone: ${hosts}.`,
+  clientsAssumed: (version: string) =>
+    `The applications are assumed to use the Java clients of Kafka ${version}, to set no other configs in their code, and not to repeat a failed send.`,
+  warnings: {
+    noTransactionLog: (factor: number) =>
+      `No transactional producer can start, because transaction.state.log.replication.factor=${factor} exceeds the number of brokers.`,
+    weakTransactionLog: (factor: number, minIsr: number) =>
+      `The transaction log has replication factor ${factor} and min ISR ${minIsr}, so the failure of one broker can stop a transactional producer.`,
+    deliveryTimeout: (timeoutMs: number, seconds: number) =>
+      `A producer has delivery.timeout.ms=${timeoutMs}. A real failover can take ${seconds} s, so its sends may fail even where they succeed here.`,
+  },
+  clients: {
+    startFailed: (client: string, error: string) => `Client ${client} does not start. ${error}`,
+    clientFailed: (client: string, error: string) => `Client ${client} fails with ${error}`,
+    sendsFailed: (client: string, count: number, error: string) =>
+      `${pluralize(count, 'send')} of ${client} failed with ${error}`,
+    sendsExpired: (
+      client: string,
+      count: number,
+      error: string,
+      pause: { readonly seconds: number; readonly deliveryTimeoutMs: number },
+    ) =>
+      `The pause of ${pause.seconds} s exceeds delivery.timeout.ms=${pause.deliveryTimeoutMs}, so ${pluralize(count, 'send')} of ${client} failed with ${error}.`,
+    commitTimedOut: (client: string) =>
+      `A commitSync() of ${client} exceeded default.api.timeout.ms, and threw TimeoutException.`,
+    producerStalled: (client: string) => `Producer ${client} gets no further with its sends or its transaction.`,
+    groupStalled: (group: string) => `Group ${group} reads nothing, although its topics get new records.`,
+  },
   causes: {
+    works: (): string => 'The servers start, the producers write, and the groups join and read.',
+    notPlayed: (): string => 'This was not played, because the run without a failure already fails.',
+    tooFewBrokers: (topic: string, factor: number, brokerCount: number) =>
+      `Topic ${topic} cannot be created, because it has replication factor ${factor} and the cluster has ${pluralize(brokerCount, 'broker')}.`,
     unwritable: (topic: string) =>
-      `Topic ${topic} takes no writes even without a failure, because it cannot be created or its producer gets no acknowledgment.`,
+      `Topic ${topic} takes no writes, because it cannot be created or its producer gets no acknowledgment.`,
     unaffected: (): string => 'No partition depends on what failed.',
     quorumKept: (servers: string) => `The other ${servers} are still a majority.`,
     quorumLostHarmlessly: (servers: string) =>
@@ -45,7 +84,7 @@ export const drillEn = {
     handover: (): string =>
       'Each broker hands over its partitions before it stops, and enough in-sync replicas are left.',
     noOffsetsTopic: (): string =>
-      'No group can commit even without a failure, because offsets.topic.replication.factor exceeds the number of brokers.',
+      'No group can join or commit, because offsets.topic.replication.factor, which is 3 by default, exceeds the number of brokers.',
     quorumLost: (servers: string, left: number, voters: number) =>
       `With ${left} of ${voters} ${servers} there is no majority, so no leader can be elected and no ISR can shrink.`,
     lost: (key: string) =>

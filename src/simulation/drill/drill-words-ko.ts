@@ -4,6 +4,7 @@ import type { DrillWords } from './drill-words-en.ts';
 export const drillKo: DrillWords = {
   header: ['장애', '견딤', '쓰기', '읽기', '커밋', 'ack를 받은 레코드'],
   failures: {
+    none: '장애 없음',
     broker: (id) => `브로커 ${id} 강제 종료`,
     kraft: (id) => `컨트롤러 ${id} 강제 종료`,
     zookeeper: (id) => `주키퍼 서버 ${id} 강제 종료`,
@@ -16,26 +17,57 @@ export const drillKo: DrillWords = {
   kept: '유실 없음',
   lost: '일부 유실',
   continues: '계속됨',
+  notPlayed: '실행 안 함',
   stop: '중단',
+  fail: '일부 실패',
   pause: (seconds) => `${seconds}초 멈춤`,
   allGroups: '모든 그룹',
   someGroups: '일부 그룹',
-  verdict: (failed, all) =>
+  ownCluster: '클러스터가',
+  assumedCluster: '이 설정에서는 가정한 클러스터가',
+  verdict: (subject, failed, all) =>
     failed === 0
-      ? `클러스터가 장애 ${all}가지를 모두 견딥니다`
-      : `클러스터가 장애 ${all}가지 중 ${failed}가지를 견디지 못합니다`,
+      ? `${subject} 장애 ${all}가지를 모두 견딥니다`
+      : `${subject} 장애 ${all}가지 중 ${failed}가지를 견디지 못합니다`,
+  doesNotWork: (subject) => `${subject} 장애가 없어도 동작하지 않습니다`,
+  noVerdict: '읽지 못한 입력에 대해서는 판정하지 않습니다.',
+  headings: { warnings: '경고', assumptions: '가정', links: '링크' },
   cluster: (factor, isAssumed, seconds) =>
     `오프셋 토픽: ${factor === null ? '만들 수 없음' : `복제 계수 ${factor}`}${isAssumed ? '(가정. 카프카 기본값인 3이면 어느 그룹도 커밋할 수 없음)' : ''}. 브로커 세션 타임아웃: ${seconds}초`,
   method:
-    '장애가 이어지는 동안 쓰기, 읽기, 커밋이 재개되고 ack를 받은 레코드가 유실되지 않으면 견딘 것으로 봅니다. 멈춘 시간은 브로커에서 잽니다. 정전 뒤에는 클라이언트가 알아차리기까지 request.timeout.ms만큼 더 걸릴 수 있습니다.',
+    '장애가 이어지는 동안 쓰기, 읽기, 커밋이 재개되고, 애플리케이션에 전송 실패나 다른 오류가 없고, ack를 받은 레코드가 유실되지 않으면 견딘 것으로 봅니다. 장애가 난 영역의 클라이언트는 따지지 않습니다. 멈춘 시간은 브로커에서 잽니다. 정전 뒤에는 클라이언트가 알아차리기까지 request.timeout.ms만큼 더 걸릴 수 있습니다.',
   weakAcks: '각 장애는 한 번씩 실행했습니다. acks=all이 아니면 같은 장애라도 시점에 따라 레코드가 유실될 수 있습니다.',
   offsetsOf: (key, groups) => `${groups === null ? '해시로 배정된 그룹' : `그룹 ${groups}`}의 오프셋을 저장하는 ${key}`,
   transactionsOf: (key) => `해시로 배정된 트랜잭션 프로듀서의 쓰기에 필요한 ${key}`,
   shareStateOf: (key) => `공유 그룹의 ack를 저장하는 ${key}`,
   outsideZones: (hosts) => `다음 서버는 영역이 없으므로 어느 영역에 장애가 나도 계속 동작한다고 가정합니다: ${hosts}.`,
+  clientsAssumed: (version) =>
+    `애플리케이션은 Kafka ${version}의 Java 클라이언트를 쓰고, 코드에서 다른 설정을 하지 않으며, 실패한 전송을 다시 보내지 않는다고 가정합니다.`,
+  warnings: {
+    noTransactionLog: (factor) =>
+      `transaction.state.log.replication.factor=${factor} 설정이 브로커 수보다 커서 트랜잭션 프로듀서가 시작할 수 없습니다.`,
+    weakTransactionLog: (factor, minIsr) =>
+      `트랜잭션 로그가 복제 계수 ${factor}, 최소 ISR ${minIsr}이므로 브로커 한 대의 장애로 트랜잭션 프로듀서가 멈출 수 있습니다.`,
+    deliveryTimeout: (timeoutMs, seconds) =>
+      `delivery.timeout.ms=${timeoutMs}인 프로듀서가 있습니다. 실제 페일오버는 ${seconds}초까지 걸릴 수 있어, 여기서 성공한 전송도 실제로는 실패할 수 있습니다.`,
+  },
+  clients: {
+    startFailed: (client, error) => `${client} 클라이언트가 시작하지 못합니다. ${error}`,
+    clientFailed: (client, error) => `${client} 클라이언트에 오류가 납니다. ${error}`,
+    sendsFailed: (client, count, error) => `${client}의 전송 ${count}건이 실패했습니다. ${error}`,
+    sendsExpired: (client, count, error, pause) =>
+      `멈춘 시간 ${pause.seconds}초가 delivery.timeout.ms=${pause.deliveryTimeoutMs}보다 길어 ${client}의 전송 ${count}건이 실패했습니다(${error}).`,
+    commitTimedOut: (client) =>
+      `${client}의 commitSync()가 default.api.timeout.ms를 넘겨 TimeoutException이 발생했습니다.`,
+    producerStalled: (client) => `${client} 프로듀서의 전송이나 트랜잭션이 더 진행되지 않습니다.`,
+    groupStalled: (group) => `토픽에 새 레코드가 들어오는데도 ${group} 그룹이 아무것도 읽지 못합니다.`,
+  },
   causes: {
-    unwritable: (topic) =>
-      `토픽을 만들 수 없거나 프로듀서가 ack를 받지 못해, 장애가 없어도 토픽 ${topic}에 쓸 수 없습니다.`,
+    works: () => '서버가 시작하고, 프로듀서가 쓰고, 그룹이 참여해 읽습니다.',
+    notPlayed: () => '장애가 없는 실행부터 실패하므로 실행하지 않았습니다.',
+    tooFewBrokers: (topic, factor, brokerCount) =>
+      `${topic} 토픽은 복제 계수가 ${factor}인데 브로커가 ${brokerCount}대뿐이라 만들 수 없습니다.`,
+    unwritable: (topic) => `토픽을 만들 수 없거나 프로듀서가 ack를 받지 못해 토픽 ${topic}에 쓸 수 없습니다.`,
     unaffected: () => '장애가 난 서버에 의존하는 파티션이 없습니다.',
     quorumKept: (servers) => `남은 ${servers}가 여전히 과반수입니다.`,
     quorumLostHarmlessly: (servers) =>
@@ -43,7 +75,7 @@ export const drillKo: DrillWords = {
     failover: () => '세션이 만료되면 남은 동기화된 복제본이 이어받습니다.',
     handover: () => '각 브로커가 멈추기 전에 파티션을 넘기고, 동기화된 복제본도 충분히 남습니다.',
     noOffsetsTopic: () =>
-      'offsets.topic.replication.factor가 브로커 수보다 커서 장애가 없어도 그룹이 커밋할 수 없습니다.',
+      'offsets.topic.replication.factor(기본값 3)가 브로커 수보다 커서 어느 그룹도 참여하거나 커밋할 수 없습니다.',
     quorumLost: (servers, left, voters) =>
       `${servers} ${voters}대 중 ${left}대는 과반수가 아니므로 리더를 선출할 수도, ISR을 줄일 수도 없습니다.`,
     lost: (key) =>

@@ -81,18 +81,22 @@ describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
     expect(witness(row)).toMatchObject({ writes: acks === '1', reads: false });
   });
 
-  test('a single machine in a zone loses its unflushed records, and has no offsets topic by default', () => {
-    const settings = { mode, brokers: 1, zookeeperServers: 1, replicationFactor: 1, minIsr: 1 };
-    const rows = rowsOf(
-      clusterOf(settings, { brokers: [{ brokerId: 1, rack: 'a' }], brokerConfigs: {}, consumers: [] }),
+  const alone = (brokerConfigs: ClusterSpec['brokerConfigs']): Scenario =>
+    clusterOf(
+      { mode, brokers: 1, zookeeperServers: 1, replicationFactor: 1, minIsr: 1 },
+      { brokers: [{ brokerId: 1, rack: 'a' }], brokerConfigs, consumers: [] },
     );
-    expect(failedOf(rows).map((line) => line.split(': ')[1])).toEqual([
-      'noReplica',
-      'noOffsetsTopic',
-      'noReplica',
-      'noReplica',
-    ]);
+
+  test('a single machine in a zone loses its unflushed records', () => {
+    const rows = rowsOf(alone({ 'offsets.topic.replication.factor': '1' }));
+    expect(failedOf(rows)).toEqual(['broker 1: noReplica', 'zone a: noReplica', 'rolling-restart null: noReplica']);
     expect(rows.map(({ lostRecords }) => lostRecords)).toEqual([false, false, true, false]);
+  });
+
+  test('a single broker has no offsets topic by default, so the baseline fails and no failure is played', () => {
+    const { plan, play } = prepareDrill(alone({}));
+    expect(plan.baseline).toMatchObject({ survived: false, cause: { kind: 'noOffsetsTopic' } });
+    expect(play(1)).toMatchObject({ kind: 'controller', survived: false, isPlayed: false });
   });
 });
 
@@ -101,8 +105,8 @@ describe('the set-up of a drill', () => {
 
   function firstRowOf(scenario: Scenario) {
     const { plan, play } = prepareDrill(scenario);
-    const { rows, notes } = drillTable(plan, [play(0)], 'en');
-    return { ...rows[0], notes };
+    const { rows, assumptions } = drillTable(plan, [play(0)], 'en');
+    return { ...rows[1], baseline: rows[0], assumptions };
   }
 
   test.each<Partial<ClusterSpec>>([
@@ -130,13 +134,14 @@ describe('the set-up of a drill', () => {
 
   test('does not pass a cluster with a topic that cannot be created', () => {
     const topics = [...kraft({}).cluster.topics, { topic: 'wide', partitionCount: 1, replicationFactor: 5 }];
-    const { row, cells } = firstRowOf(kraft({ topics }));
-    expect(row).toMatchObject({ survived: false, cause: { kind: 'unwritable', topic: 'wide' } });
-    expect(cells?.[1]?.text).toMatch(/^Stop: wide/);
+    const { row, baseline } = firstRowOf(kraft({ topics }));
+    expect(row?.survived).toBe(false);
+    expect(baseline?.cause).toContain('Topic wide cannot be created, because it has replication factor 5');
+    expect(baseline?.cells[1]?.text).toMatch(/^Stop: wide/);
   });
 
   test('names the servers that no zone takes down', () => {
     const brokers = ['a', 'a', 'b'].map((rack, i) => ({ brokerId: i + 1, rack }));
-    expect(firstRowOf(kraft({ brokers })).notes.at(-1)).toContain('every zone: c101, c102, c103.');
+    expect(firstRowOf(kraft({ brokers })).assumptions[0]).toContain('every zone: c101, c102, c103.');
   });
 });

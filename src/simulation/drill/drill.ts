@@ -5,10 +5,12 @@ import { issueCommand } from '../../engine/world/world.ts';
 import { hasQuorum, type View } from '../../projection/view.ts';
 import { findViolation } from '../../scenario/claims/guarantees.ts';
 import { newGuaranteeRun, viewOfRun } from '../counterexample.ts';
-import { acceptedCommands, nowMs, sessionTimeoutMs } from '../fault-schedule.ts';
+import { nowMs, sessionTimeoutMs } from '../fault-schedule.ts';
 import { searchScenarioOf } from '../search-scenario.ts';
-import { prepareSearch, recover } from '../search.ts';
-import type { Cause, DrillFailure, DrillPlan, DrillRow, Interruption } from './drill-result.ts';
+import { bootSearch, recover, SearchError } from '../search.ts';
+import { playBaseline, unwritableTopicsOf } from './baseline.ts';
+import type { Cause, DrillFailure, DrillPlan, DrillRow } from './drill-result.ts';
+import { warningsOf } from './drill-warnings.ts';
 import { DrillRun } from './drill-run.ts';
 import { failureName } from './drill-table.ts';
 import { causeOf, mainOutage, type Outage } from './outages.ts';
@@ -23,14 +25,14 @@ export interface Drill {
   readonly play: (index: number) => DrillRow;
 }
 
-/** Boots the cluster as a search does. Throws a `SearchError` if it takes no writes. */
+/** Boots the cluster as a search does. Throws a `SearchError` if it has no topic, or its input was not read. */
 export function prepareDrill(scenario: Scenario): Drill {
+  const { findings = [], assumed = [] } = scenario;
+  if (findings.some(({ kind }) => kind === 'unread')) throw new SearchError('not-read');
   const setUp = withGroup(searchScenarioOf(scenario, ['processed-at-least-once']));
-  const search = prepareSearch({ scenario, guarantees: ['no-loss'], faults: ['kill'] }, setUp);
+  const search = bootSearch({ scenario, guarantees: ['no-loss'], faults: ['kill'] }, setUp);
   const booted = newGuaranteeRun(search.scenario, search.booted);
   const view = viewOfRun(booted);
-  const created = new Set(booted.trace.flatMap(({ event }) => (event.type === 'TopicCreated' ? [event.topic] : [])));
-  const missing = setUp.cluster.topics.map(({ topic }) => topic).filter((topic) => !created.has(topic));
   const servers = view.run.servers.map(({ host }) => host);
   const outside = servers.filter((host) => !view.zones.some(({ hosts }) => hosts.includes(host)));
   const plan: DrillPlan = {
@@ -39,12 +41,26 @@ export function prepareDrill(scenario: Scenario): Drill {
     settings: search.topics.settings,
     offsetsReplicationFactor:
       view.partitions.find(({ topic }) => topic === GROUP_METADATA_TOPIC)?.replicas.length ?? null,
-    isOffsetsFactorAssumed: scenario.assumed?.includes('offsets.topic.replication.factor') === true,
+    isOffsetsFactorAssumed: assumed.includes('offsets.topic.replication.factor'),
     sessionTimeoutMs: sessionTimeoutMs(booted.world),
-    unwritableTopics: [...new Set([...missing, ...search.topics.unacknowledged])],
+    unwritableTopics: unwritableTopicsOf(search, view),
     serversOutsideZones: outside.length < servers.length ? outside : [],
+    isClusterAssumed: assumed.includes('cluster'),
+    baseline: playBaseline(scenario, search, view),
+    findings,
+    warnings: warningsOf(scenario, booted.world, view),
   };
-  return { plan, play: (index) => playFailure(new DrillRun(search, view), plan, index, view) };
+  return {
+    plan,
+    play: (index) =>
+      plan.baseline.survived ? playFailure(new DrillRun(search, view), plan, index, view) : unplayedRow(plan, index),
+  };
+}
+
+/** Returns the row of a failure of a cluster that does not work without one. What stops there stops here too. */
+function unplayedRow({ baseline, failures }: DrillPlan, index: number): DrillRow {
+  const failure = required(failures[index], 'a failure of the plan');
+  return { ...baseline, ...failure, index, isPlayed: false, cause: { kind: 'notPlayed' } };
 }
 
 /** Adds a group to a cluster that has none, because Kafka creates the offsets topic on first use. */
@@ -78,11 +94,13 @@ function playFailure(drill: DrillRun, plan: DrillPlan, index: number, booted: Vi
   const failure = required(plan.failures[index], 'a failure of the plan');
   const { run, results } = drill;
   inject(drill, failure, booted);
-  const withoutRepair = acceptedCommands(run.world);
+  const withoutRepair = drill.commands;
+  const [writes, reads] = [drill.interruptionsOf('writes'), drill.interruptionsOf('reads')];
   // Only the return of the failed servers shows whether a record is gone for good.
   if (failure.kind === 'zone') issueCommand(run.world, { type: 'zone', rack: failure.target, action: 'start' });
   if ('machine' in failure) issueCommand(run.world, { type: 'start', machine: failure.machine });
   if (failure.kind !== 'rolling-restart') recover(run);
+  drill.awaitClients();
   const loss = findViolation('no-loss', run);
   const lostKey = loss === null ? null : `${loss.topic}-${loss.partition}`;
   const lasting = results.flatMap(({ outages }) => outages);
@@ -91,37 +109,29 @@ function playFailure(drill: DrillRun, plan: DrillPlan, index: number, booted: Vi
     results.find(({ outages }) => main === undefined || outages.includes(main)),
     'a fault',
   );
-  const hasOffsets = plan.offsetsReplicationFactor !== null;
-  const [unwritable] = plan.unwritableTopics;
-  const throughout = (topic: string): Interruption => ({
-    topic,
-    durationMs: view.nowUs / 1000 - faultMs,
-    resumed: false,
-  });
-  const otherCause = (): Cause => {
-    if (lostKey !== null) return { kind: 'lost', key: lostKey };
-    if (unwritable !== undefined) return { kind: 'unwritable', topic: unwritable };
-    return { kind: hasOffsets ? reasonToSurvive(failure, drill, view) : 'noOffsetsTopic' };
-  };
+  const { clientFailures } = drill;
+  const otherCause = (): Cause =>
+    lostKey === null
+      ? (clientFailures[0] ?? { kind: reasonToSurvive(failure, drill, view) })
+      : { kind: 'lost', key: lostKey };
   const shown = main ?? drill.firstOutages.find(({ services }) => services.includes('reads'));
   return {
     ...failure,
     index,
-    survived: main === undefined && loss === null && hasOffsets && unwritable === undefined,
-    writes: [
-      ...plan.unwritableTopics.map(throughout),
-      ...drill.interruptionsOf('writes').filter(({ topic }) => !plan.unwritableTopics.includes(topic)),
-    ],
-    reads: drill.interruptionsOf('reads'),
-    commits: hasOffsets ? drill.interruptionsOf('commits') : [throughout(GROUP_METADATA_TOPIC)],
+    survived: main === undefined && loss === null && clientFailures.length === 0,
+    isPlayed: true,
+    writes,
+    reads,
+    commits: drill.interruptionsOf('commits'),
+    clientFailures,
     stoppedGroups: [...new Set(lasting.flatMap(({ groups }) => groups))],
     lostRecords: loss !== null,
     cause: main === undefined ? otherCause() : causeOf(main, view),
     scenario: {
       ...run.world.scenario,
       name: `drill-${failure.kind}`,
-      title: inEachLanguage((language) => failureName(failure, plan, language)),
-      commands: loss === null ? withoutRepair : acceptedCommands(run.world),
+      title: inEachLanguage((language) => failureName(failure, plan.mode, language)),
+      commands: loss === null ? withoutRepair : drill.commands,
       openMs: faultMs - LEAD_IN_MS,
       untilMs: nowMs(run.world),
     },

@@ -25,10 +25,29 @@ export function DrillResult() {
         </div>
       </div>
       <AcceptedChanges />
-      {table === null || table.rows.length === 0 ? null : <Rows table={table} />}
-      {table === null ? null : <small>{table.notes.join(' ')}</small>}
+      {table === null ? null : (
+        <>
+          <Rows table={table} />
+          <Remarks heading={table.headings.warnings} texts={table.warnings} />
+          <Remarks heading={table.headings.assumptions} texts={table.assumptions} />
+          <small>{table.notes.join(' ')}</small>
+        </>
+      )}
       <SearchFailure />
     </div>
+  );
+}
+
+function Remarks({ heading, texts }: { readonly heading: string; readonly texts: readonly string[] }) {
+  return texts.length === 0 ? null : (
+    <section className="drill-remarks">
+      <h3>{heading}</h3>
+      <ul>
+        {texts.map((text) => (
+          <li key={text}>{text}</li>
+        ))}
+      </ul>
+    </section>
   );
 }
 
@@ -62,15 +81,17 @@ function Rows({ table: { header, rows } }: { readonly table: DrillTable }) {
                 </td>
               ))}
               <td rowSpan={2}>
-                <button
-                  type="button"
-                  className="btn"
-                  aria-label={`${strings.play}: ${name}`}
-                  onClick={() => openRun({ ...runOfScenario(row.scenario), look: row.look })}
-                >
-                  <Icon name="play" size={14} />
-                  {strings.play}
-                </button>
+                {row.isPlayed ? (
+                  <button
+                    type="button"
+                    className="btn"
+                    aria-label={`${strings.play}: ${name}`}
+                    onClick={() => openRun({ ...runOfScenario(row.scenario), look: row.look })}
+                  >
+                    <Icon name="play" size={14} />
+                    {strings.play}
+                  </button>
+                ) : null}
               </td>
             </tr>
             <tr>

@@ -24,11 +24,15 @@ export function SearchFailure() {
   const strings = usePanelStrings().breakIt;
   const isDrill = useBreakItState((state) => state.tab === 'drill');
   const error = useBreakItState((state) => state.status?.error ?? null);
+  const language = usePlayground((state) => state.preferences.language);
+  const findings = useBreakItState((state) => state.scenario?.findings);
+  const unread = error?.reason === 'not-read' ? (findings ?? []).filter(({ kind }) => kind === 'unread') : [];
   return error === null ? null : (
     <div className="refusal" role="alert">
       <Icon name="warning" size={16} />
       <p>
         <b>{(isDrill ? strings.drill : strings).failed}.</b> {strings.errors[error.reason]} {error.message}
+        {unread.map(({ text }) => text[language]).join(' ')}
       </p>
     </div>
   );

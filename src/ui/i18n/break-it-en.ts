@@ -81,6 +81,7 @@ export const breakItEn = {
     'no-topic': 'This cluster has no topic to write to. Add a topic, then search again.',
     'not-ready':
       'This cluster never became ready to accept writes, even without faults. Check its brokers, replication factor and configs.',
+    'not-read': 'It gives no verdict on input that was not read.',
     crash: 'An unexpected error stopped it.',
     'no-group':
       'No consumer group or processor in this cluster processes records, even without faults. Add one, then search again.',

@@ -1,0 +1,82 @@
+import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, expect, test } from 'vitest';
+import { widthOf } from './aligned.ts';
+import { runCli } from './cli.ts';
+
+const CASES = fileURLToPath(new URL('../testing/cases/drill', import.meta.url));
+const folder = mkdtempSync(join(tmpdir(), 'highwater-drill-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function filesOf(name: string): string[] {
+  const path = join(CASES, name);
+  return statSync(path).isDirectory() ? readdirSync(path).map((file) => join(path, file)) : [path];
+}
+
+async function run(...args: string[]) {
+  const [out, err]: [string[], string[]] = [[], []];
+  const status = await runCli(args, { out: (line) => out.push(line), err: (line) => err.push(line) });
+  return { status, out: out.join('\n'), err: err.join('\n') };
+}
+
+const drill = (...args: string[]) => run('drill', ...args, '--jobs', '1');
+
+test.each([
+  ['msk.tf', 'msk.tf is Terraform'],
+  ['helm-values.yaml', 'helm-values.yaml holds Helm values'],
+  ['statefulset', 'kafka.yaml has Kubernetes manifests'],
+  ['include.yml', 'refers to kafka/compose.yml'],
+  ['topic-script/compose.yml', 'refers to ./topics.sh'],
+])('%s gets no verdict, also through a scenario, and imports with a warning', async (name, reason) => {
+  expect(await drill(...filesOf(name), '--json')).toEqual({ status: 2, out: '', err: expect.stringContaining(reason) });
+  const scenario = join(folder, 'imported.json');
+  const imported = await run('import', ...filesOf(name), '--output', scenario);
+  expect([imported.status, imported.err.split('\n')[0]]).toEqual([0, expect.stringMatching(/^warning: /)]);
+  expect(await drill(scenario)).toMatchObject({ status: 2, err: expect.stringContaining(reason) });
+});
+
+test.each([
+  ['two-brokers.yaml', 'No group can join or commit', 6],
+  ['invalid-value.yml', 'do not start: kafka1, kafka2, kafka3. Invalid value 7d', 4],
+  ['advertised-localhost.yml', 'advertise localhost', 4],
+  ['old-version.yml', 'Before Kafka 3.7', 4],
+  ['compose-profiles.yml', 'replication factor 3 and the cluster has 1 broker', 2],
+])('%s fails in the baseline, and keeps its rows', async (name, cause, rowCount) => {
+  const { status, out } = await drill(...filesOf(name), '--json');
+  const report = JSON.parse(out) as { baseline: object; failures: { survived: boolean }[] };
+  expect(status).toBe(1);
+  expect(report).toMatchObject({
+    survived: false,
+    baseline: { survived: false, cause: expect.stringContaining(cause) },
+  });
+  expect(report.failures.map(({ survived }) => survived)).toEqual(Array.from({ length: rowCount }, () => false));
+});
+
+test('zones without a rack are not survived', async () => {
+  const { out } = await drill(...filesOf('zones-without-rack.yaml'), '--json');
+  const { failures } = JSON.parse(out) as { failures: { kind: string; survived: boolean }[] };
+  expect(failures.filter(({ survived }) => !survived).map(({ kind }) => kind)).toEqual(['zone', 'zone', 'zone']);
+});
+
+test('the verdict on client configs alone says that the cluster was assumed, and the JSON has the assumptions', async () => {
+  const { status, out } = await drill(...filesOf('quarkus.properties'), '--json');
+  expect(status).toBe(0);
+  expect(JSON.parse(out)).toMatchObject({
+    verdict: 'The cluster was assumed, and with these settings it survives all 7 failures',
+    isClusterAssumed: true,
+    baseline: { kind: 'none', survived: true },
+    assumptions: expect.arrayContaining([expect.stringContaining('SmallRye'), expect.stringContaining('serializers')]),
+  });
+});
+
+test.each(['en', 'ko'])('the report in %s fits 100 columns, whatever the names', async (language) => {
+  const zone = 'z'.repeat(59);
+  const path = join(folder, 'long.txt');
+  const topics = [1, 2, 3, 4, 5].map((i) => `Topic: ${'t'.repeat(40 * i)} Partition: 0 Leader: 1 Replicas: 1 Isr: 1`);
+  writeFileSync(path, [`h:9092 (id: 1 rack: ${zone}) -> (`, ')', ...topics].join('\n'));
+  const { out } = await drill(path, '--lang', language);
+  expect(out).toContain(zone);
+  expect(out.split('\n').filter((line) => widthOf(line) > 100 && !line.startsWith('  http'))).toEqual([]);
+});
