@@ -46,7 +46,8 @@ class RowRun implements Callable<List<JsonNode>> {
   private void issue(JsonNode command) throws Exception {
     switch (command.get("type").asText()) {
       case "addProducer" -> start(new ProducerApplication(this, command));
-      case "addConsumer", "addShareConsumer" -> start(new ConsumerApplication(this, command));
+      case "addConsumer" -> start(new ConsumerApplication(this, command));
+      case "addShareConsumer" -> start(new ShareConsumerApplication(this, command));
       case "createTopic" -> createTopic(command);
       case "deleteTopic" -> admin.deleteTopics(List.of(command.get("topic").asText())).all().get();
       case "alterConfig" -> alterConfig(command);
