@@ -17,6 +17,7 @@ import { RELEASE_VERSIONS, type Release } from '../../engine/kernel/release.ts';
 import { checkKRaft } from './kraft-check.ts';
 import type { Suite } from './differential/transcript.ts';
 import { runRealTools } from './tools/real-tools.ts';
+import { checkDrill } from './drill/drill-check.ts';
 import { checkTools } from './tools/tools-check.ts';
 import { checkJavaClients } from './java-clients/java-clients-check.ts';
 
@@ -29,6 +30,7 @@ import { checkJavaClients } from './java-clients/java-clients-check.ts';
  * `-- --clusters` runs only the checks that need a running broker.
  * `-- --tools` runs only the comparison of the command-line tools.
  * `-- --java-clients` runs only the comparison with the Java clients, and `--rows PATTERN` selects its rows.
+ * `-- --drill` runs only the comparison of the drill with real clusters.
  * `-- --kraft` runs only the checks against Kafka 4.4.
  */
 process.exitCode = await testKafka();
@@ -47,6 +49,7 @@ async function testKafka(): Promise<number> {
     const plays = process.argv.indexOf('--plays');
     if (plays > 0) checkRandomLogOperations(kafkaClassPath(), folder, checks, Number(process.argv[plays + 1]));
     else if (process.argv.includes('--java-clients')) await compareClients(folder, checks);
+    else if (process.argv.includes('--drill')) await compareDrill(folder, checks);
     else if (process.argv.includes('--tools')) {
       if (!process.argv.includes('--kraft')) await compareTools('3.9', folder, checks);
       await compareTools('4.4', folder, checks);
@@ -115,6 +118,12 @@ async function checkKafka4(folder: string, checks: Checks): Promise<void> {
   await compareTools('4.4', folder, checks);
   await checkDifferential('4.4', folder, checks);
   await compareClients(folder, checks);
+  await compareDrill(folder, checks);
+}
+
+async function compareDrill(folder: string, checks: Checks): Promise<void> {
+  printLine(`Kafka ${RELEASE_VERSIONS['4.4']}: clusters of three nodes beside the drill's verdicts`);
+  await checkDrill(folder, checks);
 }
 
 async function compareClients(folder: string, checks: Checks): Promise<void> {

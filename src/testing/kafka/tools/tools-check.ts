@@ -89,5 +89,7 @@ function textOf({ status, out, err }: ToolResult): string {
   const [output, errors] = [out, err].map((text) =>
     [...VARYING, ...KNOWN].reduce((result, [pattern, replacement]) => result.replace(pattern, replacement), text),
   );
-  return `${output?.trimEnd()}\nstandard error: ${errors?.trim()}\nstatus: ${status}`;
+  // The offsets formatter also counts a group's other records, of which Kafka 4.4 writes one more.
+  const shown = out.startsWith('{"key":{"type"') ? errors?.replace(/\d+(?= messages)/, 'N') : errors;
+  return `${output?.trimEnd()}\nstandard error: ${shown?.trim()}\nstatus: ${status}`;
 }
