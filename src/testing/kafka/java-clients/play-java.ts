@@ -1,6 +1,8 @@
+import { execFile } from 'node:child_process';
 import { mkdtempSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import { RELEASE_VERSIONS } from '../../../engine/kernel/release.ts';
 import { kafkaClassPath } from '../class-path.ts';
 import { withKafka } from '../differential/start-kafka.ts';
@@ -16,10 +18,7 @@ const CLUSTER_NAMES = new Set(['topic', 'moreTopics', 'outputTopic', 'group', 'g
 
 /** Plays the rows on Kafka's Java clients against a new broker, and returns the events of each row. */
 export async function playJava(rows: readonly Row[], folder: string): Promise<readonly (readonly ClientEvent[])[]> {
-  const classes = mkdtempSync(join(folder, 'classes-'));
-  const classPath = `${kafkaClassPath(RELEASE_VERSIONS['4.4'])}:${classes}`;
-  const sources = readdirSync(SOURCES).flatMap((name) => (name.endsWith('.java') ? [join(SOURCES, name)] : []));
-  java(['-m', 'jdk.compiler/com.sun.tools.javac.Main', '-proc:none', '-cp', classPath, '-d', classes, ...sources]);
+  const classPath = compileApplications(folder);
   const input = rows.map((row, i) => `${scriptJson(row, prefixOf(i))}\n`).join('');
   let output = '';
   await withKafka(
@@ -36,6 +35,26 @@ export async function playJava(rows: readonly Row[], folder: string): Promise<re
     .trim()
     .split('\n')
     .map((line, i) => JSON.parse(line.replaceAll(prefixOf(i), '')) as ClientEvent[]);
+}
+
+/** Plays one row on Kafka's Java clients against a running cluster, without blocking the thread that may serve it. */
+export async function playJavaAgainst(
+  row: Row,
+  { classPath, bootstrap }: { readonly classPath: string; readonly bootstrap: string },
+): Promise<readonly ClientEvent[]> {
+  const words = [...JVM_OPTIONS, '-cp', classPath, 'PlayRows', bootstrap];
+  const running = promisify(execFile)('java', words, { timeout: TIMEOUT_MS, maxBuffer: 1 << 28 });
+  running.child.stdin?.end(`${scriptJson(row, '')}\n`);
+  return JSON.parse((await running).stdout) as ClientEvent[];
+}
+
+/** Compiles the Java files of this folder, and returns the class path that has them and Kafka. */
+export function compileApplications(folder: string): string {
+  const classes = mkdtempSync(join(folder, 'classes-'));
+  const classPath = `${kafkaClassPath(RELEASE_VERSIONS['4.4'])}:${classes}`;
+  const sources = readdirSync(SOURCES).flatMap((name) => (name.endsWith('.java') ? [join(SOURCES, name)] : []));
+  java(['-m', 'jdk.compiler/com.sun.tools.javac.Main', '-proc:none', '-cp', classPath, '-d', classes, ...sources]);
+  return classPath;
 }
 
 function prefixOf(index: number): string {

@@ -2,7 +2,7 @@ import { exceptionName } from '../../../engine/client/admin/exceptions.ts';
 import type { ErrorName } from '../../../engine/protocol/errors.ts';
 import { addsClient } from '../../../engine/world/client-kinds.ts';
 import { profileOf } from '../../../engine/world/cluster.ts';
-import type { Scenario } from '../../../engine/world/scenario.ts';
+import type { ClusterSpec, Scenario } from '../../../engine/world/scenario.ts';
 import { timingProfile } from '../../../engine/world/timing-profile.ts';
 import { newPlayer, playUntil } from '../../../runtime/in-process/player.ts';
 import { BROKER_CONFIGS, type ClientEvent, type Row } from './row.ts';
@@ -11,9 +11,9 @@ import { BROKER_CONFIGS, type ClientEvent, type Row } from './row.ts';
 const SCRIPT_START_MS = 10_000;
 
 /** Plays a row on the simulated clients and returns their events. Throws if a command is rejected. */
-export function playSimulated(row: Row): readonly ClientEvent[] {
+export function playSimulated(row: Row, cluster: Partial<ClusterSpec> = {}): readonly ClientEvent[] {
   const events: ClientEvent[] = [];
-  const player = newPlayer(scenarioOf(row), {
+  const player = newPlayer(scenarioOf(row, cluster), {
     onTrace: ({ id, event }) => {
       const atMs = id.atUs / 1000 - SCRIPT_START_MS;
       if (atMs >= 0 && 'client' in event) events.push(withExceptionName({ ...event, atMs }));
@@ -25,7 +25,7 @@ export function playSimulated(row: Row): readonly ClientEvent[] {
   return events;
 }
 
-function scenarioOf({ name, topics, script, untilMs }: Row): Scenario {
+function scenarioOf({ name, topics, script, untilMs }: Row, cluster: Partial<ClusterSpec>): Scenario {
   const processStartMs = profileOf(timingProfile('kafka', 'kraft'), 'client').processStartUs / 1000;
   return {
     format: 1,
@@ -41,6 +41,7 @@ function scenarioOf({ name, topics, script, untilMs }: Row): Scenario {
       topics: topics.map((topic) => ({ ...topic, replicationFactor: 1 })),
       producers: [],
       consumers: [],
+      ...cluster,
     },
     // A Java client needs no process of its own, so a simulated one is launched early enough to start at its time.
     commands: script.map(({ atMs, command }) => ({
