@@ -97,8 +97,13 @@ const CUSTOM_VALIDATORS: Readonly<Record<string, CustomValidator>> = {
 /** Returns the duration of an `auto.offset.reset` value such as `by_duration:PT5M` (KIP-1106), or null. */
 export function resetDurationMs(text: string): number | null {
   const [strategy, duration = ''] = text.split(/:(.*)/);
-  const match = /^P(?!$)(?:(\d+)D)?(?:T(?!$)(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d{0,9})?)S)?)?$/i.exec(duration);
+  // This is the grammar of java.time.Duration.parse, in which the duration and each of its parts may have a sign.
+  const match =
+    /^([-+]?)P(?!$)(?:([-+]?\d+)D)?(?:T(?!$)(?:([-+]?\d+)H)?(?:([-+]?\d+)M)?(?:([-+]?\d+(?:[.,]\d{0,9})?)S)?)?$/i.exec(
+      duration,
+    );
   if (strategy !== 'by_duration' || match === null) return null;
-  const seconds = [86_400, 3600, 60, 1].reduce((sum, unit, i) => sum + unit * Number(match[i + 1] ?? 0), 0);
-  return Math.floor(seconds * 1000);
+  const parts = [86_400, 3600, 60, 1].map((unit, i) => unit * Number(match[i + 2]?.replace(',', '.') ?? 0));
+  const seconds = parts.reduce((sum, part) => sum + part, 0);
+  return (match[1] === '-' ? -seconds : seconds) < 0 ? null : Math.floor(Math.abs(seconds) * 1000);
 }

@@ -1,6 +1,7 @@
 import type { ConfigError } from '../configs/broker-conflicts.ts';
+import { normalizeClientConfigs } from '../configs/client-values.ts';
 import type { ConfigTexts } from '../configs/config-def.ts';
-import { validateProgramConfigs } from './validate-config.ts';
+import { validateProgramConfigs, type ClientProgramName } from './validate-config.ts';
 import type { Release } from '../kernel/release.ts';
 
 /** Returns a client's configs after a change. Null restores the profile's value or Kafka's default. */
@@ -8,14 +9,14 @@ export function alteredConfigs(
   configs: ConfigTexts,
   changes: Readonly<Record<string, string | null>>,
   profile: ConfigTexts,
-): Record<string, string> {
+): ConfigTexts {
   const altered: Record<string, string> = { ...configs };
   for (const [name, value] of Object.entries(changes)) {
     const explicit = value ?? profile[name];
     if (explicit === undefined) delete altered[name];
     else altered[name] = explicit;
   }
-  return altered;
+  return normalizeClientConfigs(altered);
 }
 
 /**
@@ -23,15 +24,11 @@ export function alteredConfigs(
  * rather than explicit settings.
  */
 export function validateAlteredConfigs(
-  program: 'producer' | 'consumer',
+  program: ClientProgramName,
   altered: ConfigTexts,
   profile: ConfigTexts,
   release: Release,
 ): ConfigError | null {
-  return validateProgramConfigs(program, statedConfigs(altered, profile), profile, release);
-}
-
-/** Returns the configs of a client that do not come from the timing profile. */
-export function statedConfigs(configs: ConfigTexts, profile: ConfigTexts): ConfigTexts {
-  return Object.fromEntries(Object.entries(configs).filter(([name, value]) => profile[name] !== value));
+  const explicit = Object.fromEntries(Object.entries(altered).filter(([name, value]) => profile[name] !== value));
+  return validateProgramConfigs(program, explicit, profile, release);
 }

@@ -1,3 +1,4 @@
+import { normalizeClientConfigs } from '../configs/client-values.ts';
 import type { ConfigTexts } from '../configs/config-def.ts';
 import type { ClientProgram, ProcessSpec } from '../machine/process-kinds.ts';
 import {
@@ -58,7 +59,11 @@ const CLIENT_KINDS = {
     kafkaClients: ({ configs }) => [{ library: 'consumer', field: 'configs', configs }],
     program: (spec, { connection, profile }) => ({
       kind: 'shareConsumer',
-      config: { ...connection, ...spec, configs: { ...profile.consumerConfigs, ...spec.configs } },
+      config: {
+        ...connection,
+        ...spec,
+        configs: { ...profile.consumerConfigs, ...normalizeClientConfigs(spec.configs) },
+      },
     }),
   },
 } as const satisfies { readonly [Addition in ClientAddition as Addition['type']]: ClientKind<Addition['config']> };

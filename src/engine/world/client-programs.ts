@@ -3,6 +3,7 @@ import type { ProducerConfig } from '../client/producer/producer-state.ts';
 import type { ConsumerSpec, ProducerSpec } from './command-fields.ts';
 import type { TimingProfile } from './timing-profile.ts';
 import type { ProcessorConfig, ProcessorSpec } from '../client/processor/processor-state.ts';
+import { normalizeClientConfigs } from '../configs/client-values.ts';
 import type { ConfigTexts } from '../configs/config-def.ts';
 
 /** What a client's program takes from its cluster. */
@@ -15,13 +16,14 @@ export function producerConfigOf(
   { configs, ...workload }: ProducerSpec,
   { connection, profile }: ClientContext,
 ): ProducerConfig {
-  return { ...connection, configs: { ...profile.producerConfigs, ...configs }, workload };
+  return { ...connection, configs: { ...profile.producerConfigs, ...normalizeClientConfigs(configs) }, workload };
 }
 
 export function consumerConfigOf(
-  { configs, ...spec }: ConsumerSpec,
+  { configs: texts, ...spec }: ConsumerSpec,
   { connection, profile }: ClientContext,
 ): ConsumerConfig {
+  const configs = normalizeClientConfigs(texts);
   // A consumer with manually assigned partitions does not join a group.
   const group = spec.partitions === undefined ? (spec.group ?? configs['group.id']) : undefined;
   const own = {

@@ -1,14 +1,14 @@
 import type { ConsumerConfig } from '../client/consumer/state/consumer-state.ts';
 import type { ConfigError } from '../configs/broker-conflicts.ts';
 import type { MachineCommand } from '../machine/contract.ts';
-import { alteredConfigs, statedConfigs, validateAlteredConfigs } from './altered-configs.ts';
+import { alteredConfigs, validateAlteredConfigs } from './altered-configs.ts';
 import { programAt, restartWith } from './client-machines.ts';
 import type { ConsumerCommand } from './command.ts';
 import type { World } from './world-state.ts';
 import { scenarioFeatures } from './scenario-features.ts';
 import { consumerOfProgram, type ClientProgram } from '../machine/process-kinds.ts';
 import type { ProcessorSpec } from '../client/processor/processor-state.ts';
-import { shareConsumerConflict, withStartError } from './validate-config.ts';
+import { consumerName, withStartError } from './validate-config.ts';
 
 type AlterConsumer = Extract<ConsumerCommand, { type: 'alterConsumer' }>;
 
@@ -40,14 +40,11 @@ export function consumerAlteration(world: World, command: AlterConsumer): readon
 }
 
 /** Returns the error that stops the altered consumer from starting, or else that of a processor's producer. */
-function validateAlteredProgram(world: World, program: ClientProgram, { configs }: ConsumerConfig): ConfigError | null {
+function validateAlteredProgram(world: World, program: ClientProgram, config: ConsumerConfig): ConfigError | null {
   const { consumerConfigs, producerConfigs } = world.profile;
   const { release } = scenarioFeatures(world.scenario);
-  if (program.kind === 'shareConsumer') {
-    const error = shareConsumerConflict(statedConfigs(configs, consumerConfigs));
-    if (error !== null) return error;
-  }
-  const error = validateAlteredConfigs('consumer', configs, consumerConfigs, release);
+  const name = program.kind === 'shareConsumer' ? program.kind : consumerName(config);
+  const error = validateAlteredConfigs(name, config.configs, consumerConfigs, release);
   if (error !== null || program.kind !== 'processor') return error;
   return validateAlteredConfigs('producer', program.config.producer.configs, producerConfigs, release);
 }

@@ -19,6 +19,7 @@ import type { Suite } from './differential/transcript.ts';
 import { runRealTools } from './tools/real-tools.ts';
 import { checkDrill } from './drill/drill-check.ts';
 import { checkTools } from './tools/tools-check.ts';
+import { checkConstructors } from './java-clients/constructors-check.ts';
 import { checkJavaClients } from './java-clients/java-clients-check.ts';
 
 /**
@@ -131,6 +132,7 @@ async function compareClients(folder: string, checks: Checks): Promise<void> {
   const pattern = flag < 0 ? '' : process.argv[flag + 1];
   if (pattern === undefined) throw new Error('--rows needs a regular expression.');
   printLine(`Kafka ${RELEASE_VERSIONS['4.4']}: its Java clients beside ours`);
+  if (flag < 0) for (const release of ['3.9', '4.4'] as const) checkConstructors(release, checks);
   await checkJavaClients(
     {
       folder: mkdtempSync(join(folder, 'java-clients-')),

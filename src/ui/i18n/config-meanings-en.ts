@@ -221,12 +221,12 @@ export const configMeaningsEn = {
     'compression.lz4.level': 'The lz4 level. Higher levels compress better but are slower.',
     'compression.zstd.level': 'The zstd level. Higher levels compress better but are slower.',
     'enable.idempotence':
-      'Adds sequence numbers to batches, so that brokers discard duplicates. It is on unless acks, retries or max.in.flight.requests.per.connection conflicts with it.',
+      'Adds sequence numbers to batches, so that brokers discard duplicates. It is on unless acks or retries conflicts with it. More than five requests in flight turn it off in Kafka 3.9, and are an error in Kafka 4 unless it is false.',
     'transactional.id':
       'Identifies a transactional producer across restarts. A new producer with the same id fences the old one, which can no longer write.',
     'transaction.timeout.ms': 'The coordinator aborts a transaction that stays open longer than this.',
     'partitioner.class':
-      'Chooses each record’s partition. Leave it empty for the default partitioner. RoundRobinPartitioner rotates through the partitions and ignores keys.',
+      'Chooses each record’s partition. Leave it unset for the default partitioner. RoundRobinPartitioner rotates through the partitions and ignores keys.',
     'partitioner.ignore.keys': 'Whether the default partitioner treats records with a key like records without one.',
     'partitioner.adaptive.partitioning.enable':
       'Whether fewer records without a key are sent to partitions on slower brokers.',
@@ -275,7 +275,8 @@ export const configMeaningsEn = {
     'metadata.max.age.ms': 'The client refreshes its metadata at least this often.',
     'retry.backoff.ms': 'The delay before the first retry. It doubles with each further retry.',
     'retry.backoff.max.ms': 'The maximum delay between retries.',
-    'reconnect.backoff.ms': 'The delay before reconnecting to a broker. It doubles with each failed attempt.',
+    'reconnect.backoff.ms':
+      'The delay before reconnecting to a broker. It doubles with each failed attempt, unless it is set without reconnect.backoff.max.ms.',
     'reconnect.backoff.max.ms': 'The maximum delay between connection attempts.',
     'socket.connection.setup.timeout.ms': 'How long the client waits for a connection to be established.',
     'metadata.recovery.strategy':

@@ -201,12 +201,12 @@ export const configMeaningsKo: Meanings = {
     'compression.lz4.level': 'lz4 수준입니다. 높을수록 작고 느립니다.',
     'compression.zstd.level': 'zstd 수준입니다. 높을수록 작고 느립니다.',
     'enable.idempotence':
-      '배치마다 번호를 붙여 브로커가 이미 쓴 배치를 알아보게 합니다. acks, retries, 동시 요청 수가 맞지 않으면 꺼집니다.',
+      '배치마다 번호를 붙여 브로커가 이미 쓴 배치를 알아보게 합니다. acks나 retries가 맞지 않으면 꺼집니다. 동시 요청 수가 5를 넘으면 Kafka 3.9에서는 꺼지고, Kafka 4에서는 false로 지정하지 않는 한 오류가 납니다.',
     'transactional.id':
       '프로듀서가 재시작한 뒤에도 트랜잭션을 이어 가는 이름입니다. 같은 이름으로 새로 시작하면 이전 프로듀서는 펜싱됩니다.',
     'transaction.timeout.ms': '이보다 오래 열려 있는 트랜잭션은 코디네이터가 중단합니다.',
     'partitioner.class':
-      '파티션을 고르는 클래스입니다. 비워 두면 카프카 기본 방식이고, RoundRobinPartitioner는 키와 상관없이 차례로 돌립니다.',
+      '파티션을 고르는 클래스입니다. 지정하지 않으면 카프카 기본 방식이고, RoundRobinPartitioner는 키와 상관없이 차례로 돌립니다.',
     'partitioner.ignore.keys': '키가 있는 레코드도 키가 없는 레코드처럼 파티션을 고릅니다.',
     'partitioner.adaptive.partitioning.enable': '키가 없는 레코드를 밀려 있는 브로커의 파티션에는 덜 보냅니다.',
     'partitioner.availability.timeout.ms':
@@ -250,7 +250,7 @@ export const configMeaningsKo: Meanings = {
     'retry.backoff.ms': '처음 재시도하기 전에 기다리는 시간입니다. 그다음부터는 두 배씩 늘어납니다.',
     'retry.backoff.max.ms': '재시도 사이에 기다리는 최대 시간입니다.',
     'reconnect.backoff.ms':
-      '연결에 실패한 브로커에 다시 연결하기 전에 기다리는 시간입니다. 할 때마다 두 배로 늘어납니다.',
+      '연결에 실패한 브로커에 다시 연결하기 전에 기다리는 시간입니다. 실패할 때마다 두 배로 늘어나지만, reconnect.backoff.max.ms 없이 이 값만 지정하면 늘어나지 않습니다.',
     'reconnect.backoff.max.ms': '다시 연결하기까지 기다리는 최대 시간입니다.',
     'socket.connection.setup.timeout.ms': '연결이 맺어질 때까지 기다리는 시간입니다.',
     'metadata.recovery.strategy':

@@ -50,7 +50,10 @@ export function networkConfig(
     clientId: client.clientId,
     requestTimeoutMs: value('request.timeout.ms'),
     reconnectBackoffMs: value('reconnect.backoff.ms'),
-    reconnectBackoffMaxMs: value('reconnect.backoff.max.ms'),
+    // A backoff that is set without its maximum does not grow (CommonClientConfigs.postProcessReconnectBackoffConfigs).
+    reconnectBackoffMaxMs: Number(
+      configs['reconnect.backoff.max.ms'] ?? configs['reconnect.backoff.ms'] ?? value('reconnect.backoff.max.ms'),
+    ),
     connectionSetupTimeoutMs: value('socket.connection.setup.timeout.ms'),
     maxInFlightPerConnection: client.maxInFlight ?? value('max.in.flight.requests.per.connection'),
     discoverApiVersions: true,

@@ -11,7 +11,12 @@ import { BROKER_CONFIGS, type ClientEvent, type Row } from './row.ts';
 
 const SOURCES = fileURLToPath(new URL('.', import.meta.url));
 const TIMEOUT_MS = 900_000;
-const JVM_OPTIONS = ['-Xmx512m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'];
+const JVM_OPTIONS = [
+  '-Xmx512m',
+  '-XX:TieredStopAtLevel=1',
+  '-XX:+UseSerialGC',
+  '-Dorg.slf4j.simpleLogger.defaultLogLevel=off',
+];
 
 /** The fields and configs whose values name something in the cluster, which the rows must not share. */
 const CLUSTER_NAMES = new Set(['topic', 'moreTopics', 'outputTopic', 'group', 'group.id', 'transactional.id']);
@@ -25,7 +30,7 @@ export async function playJava(rows: readonly Row[], folder: string): Promise<re
     '4.4',
     folder,
     (_, { port }) => {
-      const words = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=off', '-cp', classPath, 'PlayRows', `127.0.0.1:${port}`];
+      const words = ['-cp', classPath, 'PlayRows', `127.0.0.1:${port}`];
       output = java(words, input);
       return Promise.resolve();
     },
@@ -71,7 +76,7 @@ function scriptJson({ topics, script, untilMs }: Row, prefix: string): string {
 }
 
 /** Runs Java and returns its standard output. Throws if it fails. */
-function java(words: readonly string[], input = ''): string {
+export function java(words: readonly string[], input = ''): string {
   const { status, out, err } = runProgram('java', [...JVM_OPTIONS, ...words], { timeoutMs: TIMEOUT_MS, input });
   if (status !== 0) throw new Error(`Java exited with ${status}:\n${err}`);
   return out;
