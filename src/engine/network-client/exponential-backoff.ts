@@ -13,7 +13,7 @@ const JITTER_PERCENT = 20;
  */
 export function exponentialBackoffMs(bounds: BackoffBounds, attempts: number, draw: number): number {
   const { initialMs, maxMs } = bounds;
-  if (maxMs <= initialMs) return initialMs;
+  if (maxMs <= initialMs) return maxMs;
   let termMs = initialMs;
   for (let i = 0; i < attempts && termMs < maxMs; i++) termMs *= 2;
   const percent = 100 - JITTER_PERCENT + (draw / UINT32_RANGE) * 2 * JITTER_PERCENT;

@@ -37,6 +37,15 @@ export interface Features {
   readonly isrOrder: 'scalaSet' | 'ascending';
   /** A consumer does not fetch from a broker while it still has buffered records from it (KAFKA-17182). */
   readonly skipsBufferedNodes: boolean;
+  /** A producer calls a `partitioner.class` again when a record needs a new batch (KAFKA-9965, up to 3.9). */
+  readonly repartitionsOnNewBatch: boolean;
+  /** A producer halves a batch that is still too large after a split, instead of sending it again (KAFKA-8350). */
+  readonly halvesSplitBatches: boolean;
+  /**
+   * A producer classifies the errors of transactions as in KIP-1050. An expired transactional id is fatal, and a
+   * retriable error that ends a transaction becomes a TransactionAbortableException.
+   */
+  readonly classifiesTransactionErrors: boolean;
   /** Clients follow `metadata.recovery.strategy` when they can reach no broker that they know (KIP-899, KIP-1102). */
   readonly rebootstraps: boolean;
 }
@@ -52,7 +61,17 @@ export type TruncationRule = 'highWatermark' | 'epochEnd' | 'commonEpoch' | 'fet
 
 /** A scenario's overrides. Omitted switches have the default of the cluster's release. */
 export type FeatureSwitches = Partial<
-  Omit<Features, 'release' | 'isrOrder' | 'skipsBufferedNodes' | 'transactionVersion' | 'rebootstraps'>
+  Omit<
+    Features,
+    | 'release'
+    | 'isrOrder'
+    | 'skipsBufferedNodes'
+    | 'transactionVersion'
+    | 'rebootstraps'
+    | 'repartitionsOnNewBatch'
+    | 'halvesSplitBatches'
+    | 'classifiesTransactionErrors'
+  >
 >;
 
 /** The defaults of Kafka 3.9 in ZooKeeper mode. */
@@ -69,6 +88,9 @@ export const FEATURES: Features = {
   transactionVersion: 0,
   isrOrder: 'scalaSet',
   skipsBufferedNodes: false,
+  repartitionsOnNewBatch: true,
+  halvesSplitBatches: false,
+  classifiesTransactionErrors: false,
   rebootstraps: false,
 };
 
@@ -81,6 +103,9 @@ export const KRAFT_FEATURES: Features = {
   transactionVersion: 2,
   isrOrder: 'ascending',
   skipsBufferedNodes: true,
+  repartitionsOnNewBatch: false,
+  halvesSplitBatches: true,
+  classifiesTransactionErrors: true,
   rebootstraps: true,
 };
 

@@ -14,7 +14,7 @@ import {
   stickyPartition,
   type Topic,
 } from './partitioner.ts';
-import type { OutgoingRecord, ProducerBatch, Work } from './producer-state.ts';
+import { featuresOf, type OutgoingRecord, type ProducerBatch, type Work } from './producer-state.ts';
 import type { ProducerException } from './transaction-manager.ts';
 import { maybeAddPartition } from './transactions.ts';
 import { partitionName } from '../../kernel/partition-name.ts';
@@ -29,17 +29,21 @@ export function sendRecord(work: Work, record: OutgoingRecord): void {
   }
 }
 
-/** Retries the blocked records and fails those that have waited longer than `max.block.ms`. */
+/**
+ * Retries the blocked records in order, and fails one that has waited for `max.block.ms`. The application has one
+ * thread, so each send() starts to wait only when the one before it has returned.
+ */
 export function unblock(work: Work): void {
   while (work.state.blocked.length > 0) {
-    const [first, ...rest] = work.state.blocked;
+    const [first, next, ...rest] = work.state.blocked;
     if (first === undefined) return;
-    const waited = work.scope.context.nowUs - first.sinceUs;
+    const { nowUs } = work.scope.context;
+    const waited = nowUs - first.sinceUs;
     if (!appendRecord(work, first.record)) {
       if (waited < msToUs(work.state.settings.maxBlockMs)) return;
       failBlocked(work, first.record);
     }
-    work.state.blocked = rest;
+    work.state.blocked = next === undefined ? [] : [{ record: next.record, sinceUs: nowUs }, ...rest];
   }
 }
 
@@ -96,6 +100,10 @@ export function failRecord(work: Work, record: OutgoingRecord, failure: Producer
  * true.
  */
 function appendRecord(work: Work, record: OutgoingRecord): boolean {
+  if (topicOf(work.state.metadata, record.topic)?.error === 'INVALID_TOPIC_EXCEPTION') {
+    failSend(work, record, { error: 'INVALID_TOPIC_EXCEPTION', message: `Invalid topics: [${record.topic}]` });
+    return true;
+  }
   const known = metadataFor(work, record);
   if (known === null) {
     work.state.metadata = requestUpdate(wantTopic(work.state.metadata, record.topic));
@@ -105,6 +113,13 @@ function appendRecord(work: Work, record: OutgoingRecord): boolean {
   const tooLarge = tooLargeMessage(work, BATCH_OVERHEAD_BYTES + upperBound);
   if (tooLarge !== null) {
     failSend(work, record, { error: 'MESSAGE_TOO_LARGE', message: tooLarge });
+    return true;
+  }
+  const { batchSizeBytes, bufferBytes } = work.state.settings;
+  // BufferPool.allocate throws this from send(), so a transaction is not affected.
+  if (batchSizeBytes > bufferBytes) {
+    const message = `Attempt to allocate ${batchSizeBytes} bytes, but there is a hard limit of ${bufferBytes} on memory allocations.`;
+    failRecord(work, record, { error: 'IllegalArgumentException', message });
     return true;
   }
   const topic: Topic = { name: record.topic, partitionCount: known.partitions.length };
@@ -120,6 +135,8 @@ function appendRecord(work: Work, record: OutgoingRecord): boolean {
     work.state.turns = mapSet(work.state.turns, topic.name, { callCount: turn.callCount });
     return true;
   }
+  // Closing a full batch allows a switch before the next batch is opened (RecordAccumulator.partitionChanged).
+  closeIfFull(work, record, { partition: stickyPartition(work, topic), upperBound });
   const appended = appendTo(work, record, { partition: stickyPartition(work, topic), upperBound });
   if (appended === null) return false;
   updateStickyPartition(work, topic, appended);
@@ -217,6 +234,16 @@ function exactBytes(batch: ProducerBatch, { record }: OutgoingRecord, upperBound
   });
 }
 
+/** Closes the partition's last batch if the record does not fit in it (RecordAccumulator.tryAppend). */
+function closeIfFull(work: Work, record: OutgoingRecord, place: AppendTarget): void {
+  const key = partitionName(record.topic, place.partition);
+  const queue = mapGet(work.state.queues, key) ?? [];
+  if (queue.at(-1)?.closed !== false || lastBatchWithSpace(work, record, place) !== null) return;
+  const batches = queue.slice();
+  closeLast(batches);
+  work.state.queues = mapSet(work.state.queues, key, batches);
+}
+
 /** Closes the last batch before another is queued behind it. */
 function closeLast(batches: ProducerBatch[]): void {
   const last = batches.at(-1);
@@ -301,11 +328,11 @@ export function putBack(work: Work, batch: ProducerBatch): void {
 }
 
 /**
- * Splits a batch that the broker rejected as too large into pieces of at most `batch.size` (ProducerBatch.split). They
- * keep its creation time and start with no attempts.
+ * Splits a batch that the broker rejected as too large (ProducerBatch.split). The pieces keep
+ * its creation time and start with no attempts.
  */
 export function splitBatch(work: Work, batch: ProducerBatch): readonly ProducerBatch[] {
-  const { batchSizeBytes } = work.state.settings;
+  const pieceBytes = splitSizeBytes(work, batch);
   const pieces: ProducerBatch[] = [];
   for (const { record, value } of arrayToList(batch.records)) {
     const outgoing: OutgoingRecord = { topic: batch.topic, partition: batch.partition, record, value };
@@ -319,12 +346,19 @@ export function splitBatch(work: Work, batch: ProducerBatch): readonly ProducerB
         work,
         outgoing,
         { partition: batch.partition, upperBound },
-        Math.max(batchSizeBytes, BATCH_OVERHEAD_BYTES + upperBound),
+        Math.max(pieceBytes, BATCH_OVERHEAD_BYTES + upperBound),
       );
       pieces.push(assignFields(copyBatch(piece), { createdUs: batch.createdUs, isSplit: true }));
     }
   }
   return pieces.map((piece) => assignFields(copyBatch(piece), { closed: true }));
+}
+
+/** Returns `batch.size`, or half the size of a batch that has been split before (RecordAccumulator.splitAndReenqueue). */
+function splitSizeBytes(work: Work, batch: ProducerBatch): number {
+  if (!batch.isSplit || !featuresOf(work).halvesSplitBatches) return work.state.settings.batchSizeBytes;
+  const largest = recordsOf(batch).reduce((max, record) => Math.max(max, recordSizeUpperBound(record)), 0);
+  return Math.max(BATCH_OVERHEAD_BYTES + largest, Math.floor(estimatedBytes(work, batch) / 2));
 }
 
 /** Frees the buffer memory of a completed or failed batch. */

@@ -7,15 +7,16 @@ import { abortTransaction, beginTransaction, commitTransaction, sendOffsetsToTra
 import { isCompleting } from './txn-state.ts';
 
 /**
- * Makes a producer call for a user command. The application is single-threaded, so later calls wait while send()
- * blocks.
+ * Makes a producer call for a user command. The application is single-threaded, so later calls wait while
+ * send() or a transactional call blocks.
  */
 
 export function call(work: Work, command: ProducerCall): void {
   const { blocked, deferredCalls, settings } = work.state;
   // A record needs no deferral, because blocked records stay in order.
   const wouldOvertake = command.type !== 'produce' && settings.transactionalId !== null && blocked.length > 0;
-  if (wouldOvertake || deferredCalls.length > 0) work.state.deferredCalls = [...deferredCalls, command];
+  if (wouldOvertake || deferredCalls.length > 0 || isInTransactionalCall(work))
+    work.state.deferredCalls = [...deferredCalls, command];
   else makeCall(work, command);
 }
 
@@ -28,11 +29,16 @@ export function resumeCalls(work: Work): void {
   }
 }
 
-export function mayResumeCalls({ state }: Work): boolean {
+export function mayResumeCalls(work: Work): boolean {
+  return work.state.deferredCalls.length > 0 && work.state.blocked.length === 0 && !isInTransactionalCall(work);
+}
+
+/** Returns whether initTransactions(), commitTransaction() or abortTransaction() has not returned yet. */
+function isInTransactionalCall({ state }: Work): boolean {
   const manager = state.transactionManager;
-  if (state.deferredCalls.length === 0 || state.blocked.length > 0 || manager === null) return false;
+  if (manager === null || manager.transactionalId === null) return false;
   const awaitsEpoch = manager.state === 'INITIALIZING' && (manager.inFlight !== null || manager.pending.length > 0);
-  return !isCompleting(manager) && !awaitsEpoch;
+  return isCompleting(manager) || awaitsEpoch;
 }
 
 const CLOSED: ProducerException = {

@@ -3,7 +3,7 @@ import type { Mutable } from '../../kernel/mutable.ts';
 import { mapDelete, mapEntries, mapGet, mapSet } from '../../kernel/persistent-map.ts';
 import { isRetriable, type ErrorName } from '../../protocol/errors.ts';
 import { incrementSequence } from '../../protocol/record-batch.ts';
-import type { ProducerBatch, Work } from './producer-state.ts';
+import { featuresOf, type ProducerBatch, type Work } from './producer-state.ts';
 import { abortableError, enqueue, fatalError, isCompleting, managerOf, transitionTo } from './txn-state.ts';
 import {
   copyManager,
@@ -210,7 +210,9 @@ export interface BatchFailure {
 export function onBatchFailed(work: Work, batch: ProducerBatch, failure: BatchFailure): void {
   if (work.state.transactionManager === null) return;
   const { exception } = failure;
-  if (exception.error === 'PRODUCER_FENCED') fatalError(work, exception);
+  const hasExpiredId =
+    exception.error === 'INVALID_PRODUCER_ID_MAPPING' && featuresOf(work).classifiesTransactionErrors;
+  if (exception.error === 'PRODUCER_FENCED' || hasExpiredId) fatalError(work, exception);
   else if (
     work.state.transactionManager.transactionalId !== null &&
     work.state.transactionManager.state !== 'FATAL_ERROR'

@@ -3,7 +3,7 @@ import { msToUs } from '../../kernel/units.ts';
 import { partitionForKey } from '../../protocol/murmur2.ts';
 import { partitionOf } from '../shared/metadata.ts';
 import { estimatedBytes } from './compression.ts';
-import type { OutgoingRecord, Work } from './producer-state.ts';
+import { featuresOf, type OutgoingRecord, type Work } from './producer-state.ts';
 import { partitionName } from '../../kernel/partition-name.ts';
 
 /**
@@ -66,7 +66,7 @@ export function roundRobinPartition(
   const { callCount } = mapGet(work.state.turns, topic.name) ?? { callCount: 0 };
   const from = availablePartitions(work, topic);
   const first = from[callCount % from.length] ?? 0;
-  if (hasRoom(first)) return { partition: first, callCount: callCount + 1 };
+  if (!featuresOf(work).repartitionsOnNewBatch || hasRoom(first)) return { partition: first, callCount: callCount + 1 };
   return { partition: from[(callCount + 1) % from.length] ?? 0, callCount: callCount + 2 };
 }
 

@@ -36,6 +36,8 @@ interface Rejection extends Sent {
   readonly error: ErrorName;
   readonly message: string | null;
   readonly logStartOffset: number;
+  /** The records that made the batch invalid (KIP-467). */
+  readonly recordErrors?: ProduceResponsePartitionProduceResponse['recordErrors'];
 }
 
 function sentAt({ nodeId, crcs }: ProducerRequest, place: number): Sent {
@@ -94,6 +96,7 @@ export function onProduced(work: Work, tag: string, response: ProduceResponse): 
         error,
         message: result?.errorMessage ?? null,
         logStartOffset: result?.logStartOffset ?? -1,
+        recordErrors: result?.recordErrors ?? [],
         ...sentAt(request, i),
       });
     const includesLeader = error === 'NOT_LEADER_OR_FOLLOWER' || error === 'FENCED_LEADER_EPOCH';
@@ -179,13 +182,28 @@ function onRejected(work: Work, batch: ProducerBatch, rejection: Rejection): voi
   // The broker has written the batch but no longer knows its offset.
   if (error === 'DUPLICATE_SEQUENCE_NUMBER') return complete(work, batch, rejection, -1);
   const exception = { error, message: rejection.message ?? errorMessage(error) };
-  fail(work, batch, exception, { adjustSequences: batch.attempts < settings.retries });
+  onBatchFailed(work, batch, { exception, adjustSequences: batch.attempts < settings.retries });
+  const { recordErrors = [] } = rejection;
+  if (recordErrors.length === 0) return abort(work, batch, exception);
+  release(work, batch);
+  // Each invalid record gets its own exception (Sender.failBatch).
+  const values = valuesOf(batch);
+  const invalidError = recordErrors.length === 1 ? error : 'INVALID_RECORD';
+  for (const { batchIndex, batchIndexErrorMessage } of recordErrors) {
+    const message = batchIndexErrorMessage ?? exception.message;
+    failValues(work, batch, values.slice(batchIndex, batchIndex + 1), { error: invalidError, message });
+  }
+  const invalid = new Set(recordErrors.map(({ batchIndex }) => batchIndex));
+  const others = values.filter((_, i) => !invalid.has(i));
+  if (others.length > 0) failValues(work, batch, others, IN_INVALID_BATCH);
 }
 
-/**
- * Requeues a batch in pieces of `batch.size`, without a backoff or counting a retry. An uncompressed batch may come out
- * unchanged.
- */
+const IN_INVALID_BATCH: ProducerException = {
+  error: 'KafkaException',
+  message: 'Failed to append record because it was part of a batch which had one more more invalid records',
+};
+
+/** Requeues a batch in pieces, without a backoff or counting a retry. An uncompressed batch may come out unchanged. */
 function splitAndRequeue(work: Work, batch: ProducerBatch): void {
   resetCompressionEstimate(work, batch);
   const pieces = splitBatch(work, batch);
@@ -218,27 +236,22 @@ export function failExpired(work: Work, batch: ProducerBatch): void {
       ? '. The request has not been sent, or no server response has been received yet.'
       : '';
   const message = `Expiring ${batch.records.length} record(s) for ${batch.topic}-${batch.partition}:${waitedMs} ms has passed since batch creation${explanation}`;
-  fail(work, batch, { error: 'TimeoutException', message }, { adjustSequences: false });
+  const exception = { error: 'TimeoutException', message } as const;
+  onBatchFailed(work, batch, { exception, adjustSequences: false });
+  abort(work, batch, exception);
   // Kafka marks only retried batches. Marking a first attempt during an abort could keep the producer from returning to
   // READY.
   const isLeftOpen = batch.attempts === 0 && work.state.transactionManager?.state === 'ABORTING_TRANSACTION';
   if (sequence !== null && !isLeftOpen) markUnresolved(work, batch, sequence);
 }
 
-function fail(
-  work: Work,
-  batch: ProducerBatch,
-  exception: ProducerException,
-  how: { readonly adjustSequences: boolean },
-): void {
-  onBatchFailed(work, batch, { exception, adjustSequences: how.adjustSequences });
-  abort(work, batch, exception);
-}
-
 /** Fails a batch's records without notifying the transaction manager (ProducerBatch.abort). */
 export function abort(work: Work, batch: ProducerBatch, exception: ProducerException): void {
-  const values = valuesOf(batch);
   release(work, batch);
+  failValues(work, batch, valuesOf(batch), exception);
+}
+
+function failValues(work: Work, batch: ProducerBatch, values: readonly string[], exception: ProducerException): void {
   work.state.failed = work.state.failed + values.length;
   work.scope.effects.push({
     type: 'trace',

@@ -14,7 +14,7 @@ import type { ClientTrace } from '../trace.ts';
 import type { StickyPartition } from './partitioner.ts';
 import type { ProducerSettings } from './producer-settings.ts';
 import type { GroupMetadata, OffsetToCommit, SequencedBatch, TransactionManager } from './transaction-manager.ts';
-import type { Features } from '../../protocol/features.ts';
+import { FEATURES, type Features } from '../../protocol/features.ts';
 
 export interface ProducerConfig {
   readonly clientId: string;
@@ -261,4 +261,9 @@ export function copyProducer(state: ProducerState): Mutable<ProducerState> {
 export interface Work {
   readonly state: Mutable<ProducerState>;
   readonly scope: ProducerScope;
+}
+
+/** Returns the features of the producer's release. */
+export function featuresOf({ state }: Work): Features {
+  return state.config.features ?? FEATURES;
 }

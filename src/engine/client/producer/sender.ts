@@ -18,7 +18,9 @@ import { takeExpired, takeExpiredInFlight } from './expiry.ts';
 import { bumpEpochAndResetId, producerFields, resolveSequences } from './idempotence.ts';
 import { abort, failExpired, onProduced, onRequestLost, onSentWithoutAck } from './produce-responses.ts';
 import { OWNER } from './new-producer.ts';
-import type { ProducerBatch, Work } from './producer-state.ts';
+import { featuresOf, type ProducerBatch, type Work } from './producer-state.ts';
+import type { ProducerException } from './transaction-manager.ts';
+import { isErrorName, isRetriable } from '../../protocol/errors.ts';
 import { onTransactionalResponse, onTransactionalRequestLost } from './txn-responses.ts';
 import { endTransactionWhenDue } from './transactional-workload.ts';
 import { nextTransactionalRequest, TRANSACTION_TAG } from './txn-requests.ts';
@@ -95,7 +97,22 @@ function abortBatches(work: Work): void {
   const { state, lastError } = manager;
   if (state !== 'ABORTABLE_ERROR' && state !== 'ABORTING_TRANSACTION' && state !== 'FATAL_ERROR') return;
   const batches = state === 'FATAL_ERROR' ? takeFromQueues(work, () => true) : takeUndrained(work);
-  for (const batch of batches) abort(work, batch, lastError ?? ABORTED);
+  for (const batch of batches)
+    abort(
+      work,
+      batch,
+      lastError === null ? ABORTED : state === 'FATAL_ERROR' ? lastError : abortCause(work, lastError),
+    );
+}
+
+/** Returns the exception of the batches that an abortable error drops (TransactionManager.maybeTransitionToErrorState). */
+function abortCause(work: Work, cause: ProducerException): ProducerException {
+  const isWrapped =
+    ['TimeoutException', 'BufferExhaustedException', 'INVALID_TXN_STATE'].includes(cause.error) ||
+    (isErrorName(cause.error) && isRetriable(cause.error));
+  return isWrapped && featuresOf(work).classifiesTransactionErrors
+    ? { error: 'TRANSACTION_ABORTABLE', message: 'Transaction Request was aborted after exhausting retries.' }
+    : cause;
 }
 
 /**

@@ -120,6 +120,7 @@ export interface ProducerException {
     | 'CommitFailedException'
     | 'TimeoutException'
     | 'BufferExhaustedException'
+    | 'IllegalArgumentException'
     | 'IllegalStateException'
     | 'TransactionAbortedException'
     | 'ConfigException';

@@ -19,14 +19,18 @@ import { assignFields } from '../../kernel/mutable.ts';
 
 /** The transactional calls in this module return the exception that KafkaProducer would throw, or null. */
 
-const NOT_TRANSACTIONAL: ProducerException = {
-  error: 'IllegalStateException',
-  message: 'Transactional method invoked on a non-transactional producer.',
-};
+/** Returns the exception of a transactional call on a producer without a transactional id. */
+function notTransactional(manager: TransactionManager | null): ProducerException {
+  const message =
+    manager === null
+      ? 'Cannot use transactional methods without enabling transactions by setting the transactional.id configuration property'
+      : 'Transactional method invoked on a non-transactional producer.';
+  return { error: 'IllegalStateException', message };
+}
 
 export function initTransactions(work: Work): ProducerException | null {
   const manager = work.state.transactionManager;
-  if (manager === null || manager.transactionalId === null) return NOT_TRANSACTIONAL;
+  if (manager === null || manager.transactionalId === null) return notTransactional(manager);
   if (manager.state !== 'UNINITIALIZED') return wrongState(manager, 'INITIALIZING');
   transitionTo(work, 'INITIALIZING');
   enqueue(work, { kind: 'InitProducerId', isEpochBump: false });
@@ -48,7 +52,7 @@ export function sendOffsetsToTransaction(
   offsets: readonly OffsetToCommit[],
 ): ProducerException | null {
   const manager = work.state.transactionManager;
-  if (manager === null || manager.transactionalId === null) return NOT_TRANSACTIONAL;
+  if (manager === null || manager.transactionalId === null) return notTransactional(manager);
   if (hasError(manager)) return errorState(manager);
   if (manager.state !== 'IN_TRANSACTION')
     return {
@@ -106,7 +110,7 @@ function validateTransition(
   to: TransactionManager['state'],
 ): ProducerException | null {
   const manager = work.state.transactionManager;
-  if (manager === null || manager.transactionalId === null) return NOT_TRANSACTIONAL;
+  if (manager === null || manager.transactionalId === null) return notTransactional(manager);
   if (hasError(manager)) return errorState(manager);
   return manager.state === from ? null : wrongState(manager, to);
 }

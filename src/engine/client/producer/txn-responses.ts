@@ -3,7 +3,7 @@ import type { FindCoordinatorResponse } from '../../protocol/generated/find-coor
 import type { InitProducerIdResponse } from '../../protocol/generated/init-producer-id-response.ts';
 import type { ResponseFrame } from '../../protocol/wire.ts';
 import { errorMessage } from '../shared/error-messages.ts';
-import type { Work } from './producer-state.ts';
+import { featuresOf, type Work } from './producer-state.ts';
 import { lookUpCoordinator } from './txn-requests.ts';
 import {
   abortableError,
@@ -230,6 +230,7 @@ function traceOffsets(work: Work, group: string, offsets: readonly OffsetToCommi
 function onEnded(work: Work, request: TxnRequest, response: EndTxnResponse): void {
   const error = errorName(response.errorCode);
   const { state, transactionVersion } = managerOf(work);
+  const { classifiesTransactionErrors } = featuresOf(work);
   if (error === 'NONE') {
     completeTransaction(work);
     if (transactionVersion < 2) return;
@@ -244,8 +245,10 @@ function onEnded(work: Work, request: TxnRequest, response: EndTxnResponse): voi
     };
     return;
   }
-  if (error === 'INVALID_PRODUCER_ID_MAPPING' && state === 'ABORTING_TRANSACTION' && transactionVersion < 2)
+  if (error === 'INVALID_PRODUCER_ID_MAPPING' && state === 'ABORTING_TRANSACTION' && !classifiesTransactionErrors)
     return onIdExpiredWhileAborting(work);
+  if (error === 'TRANSACTION_ABORTABLE' && state === 'ABORTING_TRANSACTION' && classifiesTransactionErrors)
+    return fatalError(work, { error: 'KafkaException', message: 'Failed to abort transaction' });
   onErrorResponse(work, request, error, 'Unhandled error in EndTxnResponse: ');
 }
 
@@ -277,7 +280,7 @@ function onErrorResponse(work: Work, request: TxnRequest, error: ErrorName, unex
     case 'UNKNOWN_PRODUCER_ID':
     case 'INVALID_PRODUCER_ID_MAPPING': {
       if (request.kind === 'InitProducerId') break;
-      if (error === 'INVALID_PRODUCER_ID_MAPPING' && managerOf(work).transactionVersion >= 2)
+      if (error === 'INVALID_PRODUCER_ID_MAPPING' && featuresOf(work).classifiesTransactionErrors)
         return fatalError(work, exceptionOf(error));
       const manager = copyManager(managerOf(work));
       manager.epochBumpRequired = true;

@@ -1,7 +1,7 @@
 import { required } from '../../kernel/assert.ts';
 import { applyTransition } from '../../kernel/transition-table.ts';
 import { msToUs, type InstantUs } from '../../kernel/units.ts';
-import type { Work } from './producer-state.ts';
+import { featuresOf, type Work } from './producer-state.ts';
 import {
   copyManager,
   TRANSACTION_MANAGER_TRANSITIONS,
@@ -63,6 +63,16 @@ export function awaitResult(work: Work, operation: string): void {
   work.state.transactionManager = manager;
 }
 
+/** The sentences that Kafka 4.4 adds to the timeout of each operation. */
+const TIMEOUT_REASONS: Readonly<Record<string, string>> = {
+  InitProducerId:
+    'InitTransactions timed out - did not complete coordinator discovery or receive the InitProducerId response within max.block.ms.',
+  'EndTxn(true)':
+    'CommitTransaction timed out - did not complete EndTxn with the transaction coordinator within max.block.ms',
+  'EndTxn(false)':
+    'AbortTransaction timed out - did not complete EndTxn(abort) with the transaction coordinator within max.block.ms',
+};
+
 /**
  * Times out the blocked call after `max.block.ms`, and the application repeats it (TransactionalRequestResult.await).
  * Returns the next deadline, or Infinity.
@@ -71,7 +81,8 @@ export function expireAwaitedCall(work: Work): InstantUs {
   const awaited = work.state.transactionManager?.awaited ?? null;
   if (awaited === null) return Infinity;
   if (awaited.untilUs > work.scope.context.nowUs) return awaited.untilUs;
-  const message = `Timeout expired after ${work.state.settings.maxBlockMs}ms while awaiting ${awaited.operation}`;
+  const reason = featuresOf(work).release === '4.4' ? `. ${TIMEOUT_REASONS[awaited.operation]}` : '';
+  const message = `Timeout expired after ${work.state.settings.maxBlockMs}ms while awaiting ${awaited.operation}${reason}`;
   traceError(work, { error: 'TimeoutException', message }, 'retriable');
   awaitResult(work, awaited.operation);
   return managerOf(work).awaited?.untilUs ?? Infinity;

@@ -30,7 +30,21 @@ const MESSAGES: { readonly [Name in ErrorName]?: string } = {
   UNKNOWN_LEADER_EPOCH: 'The leader epoch in the request is newer than the epoch on the broker.',
   GROUP_ID_NOT_FOUND: 'The group id does not exist.',
   NON_EMPTY_GROUP: 'The group is not empty.',
-  INVALID_RECORD: 'This record has failed the validation on the broker and hence will be rejected.',
+  INVALID_RECORD: 'This record has failed the validation on broker and hence will be rejected.',
+  INVALID_TXN_STATE: 'The producer attempted a transactional operation in an invalid state.',
+  INVALID_PRODUCER_ID_MAPPING:
+    'The producer attempted to use a producer id which is not currently assigned to its transactional id.',
+  INVALID_TRANSACTION_TIMEOUT:
+    'The transaction timeout is larger than the maximum value allowed by the broker (as configured by transaction.max.timeout.ms).',
+  PRODUCER_FENCED: 'There is a newer producer with the same transactionalId which fences the current one.',
+  TRANSACTION_ABORTABLE:
+    'The server encountered an error with the transaction. The client can abort the transaction to continue using this transactional ID.',
+  FENCED_INSTANCE_ID:
+    'The broker rejected this static consumer since another consumer with the same group.instance.id has registered with a different member.id.',
+  ILLEGAL_GENERATION: 'Specified group generation id is not valid.',
+  UNKNOWN_MEMBER_ID: 'The coordinator is not aware of this member.',
+  STALE_MEMBER_EPOCH:
+    'The member epoch is stale. The member must retry after receiving its updated member epoch via the ConsumerGroupHeartbeat API.',
 };
 
 /** Returns the exception message for an error (Errors.message). */

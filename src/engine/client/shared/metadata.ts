@@ -275,7 +275,8 @@ export function applyMetadata(metadata: ClientMetadata, response: MetadataRespon
   for (const topic of response.topics) {
     const name = topic.name ?? '';
     const error = errorName(topic.errorCode);
-    if (error !== 'NONE') incomplete = true;
+    // A topic with an invalid name cannot appear later.
+    if (error !== 'NONE' && error !== 'INVALID_TOPIC_EXCEPTION') incomplete = true;
     if (error !== 'NONE' && topic.partitions.length === 0) {
       // A newly started broker knows no brokers either, so its missing topics are ignored.
       if (brokers.length > 0 || mapGet(topics, name) === undefined)
