@@ -5,6 +5,7 @@ import { configNotesKo } from './config-notes-ko.ts';
 import type { Items } from './note-lists.ts';
 import { verdictNotesEn } from './verdict-notes-en.ts';
 import { verdictNotesKo } from './verdict-notes-ko.ts';
+import { UNSET } from './variables.ts';
 
 const WORDS = catalog({ en: { ...configNotesEn, ...verdictNotesEn }, ko: { ...configNotesKo, ...verdictNotesKo } });
 
@@ -89,7 +90,7 @@ export const REASONS = {
 type Select<Args extends unknown[]> = (words: (typeof WORDS)['en']) => (...args: Args) => string;
 
 function sentence<Args extends unknown[]>(select: Select<Args>): (...args: Args) => LocalizedText {
-  return (...args) => localize(WORDS, (words) => select(words)(...args));
+  return (...args) => localize(WORDS, (words) => select(words)(...args).replaceAll(UNSET, '…'));
 }
 
 function note<Args extends unknown[]>(kind: NoteKind, select: Select<Args>): (...args: Args) => ImportNote {

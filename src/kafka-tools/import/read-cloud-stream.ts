@@ -7,6 +7,7 @@ import type { Setting } from './read-settings.ts';
 import { UNSET } from './variables.ts';
 
 const PREFIX = 'spring.cloud.stream.';
+const OTHER_BINDERS = ['rabbit', 'kinesis', 'pubsub', 'pulsar', 'rocketmq', 'solace', 'servicebus', 'eventhubs'];
 /** A binder with a name repeats the whole prefix below its `environment`. */
 const NAMED_BINDER = /^binders\.(.+?)\.environment\.spring\.cloud\.stream\./;
 /** A binding's name may itself contain `producer` or `consumer`, as in `orderConsumer-in-0`. */
@@ -24,9 +25,11 @@ export function readCloudStream(
   );
   const values = new Map(own.map(([name, value]) => [name.replace(NAMED_BINDER, ''), value]));
   const uses = (binder: string): boolean => settings.some(({ name }) => dottedName(name).includes(`.${binder}`));
-  if (values.size === 0 || (uses('rabbit') && !uses('kafka'))) return [];
-  if (new Set(own.flatMap(([name]) => NAMED_BINDER.exec(name)?.[1] ?? [])).size > 1)
-    declared.notes.push(NOTES.severalBinders());
+  if (values.size === 0 || (OTHER_BINDERS.some(uses) && !uses('kafka'))) return [];
+  const binders = own.flatMap(([name, value]) =>
+    /^bindings\..*\.binder$/.test(name) ? dottedName(value) : (NAMED_BINDER.exec(name)?.[1] ?? []),
+  );
+  if (new Set(binders).size > 1) declared.notes.push(NOTES.severalBinders());
   const below = (prefix: string): ConfigTexts =>
     Object.fromEntries(
       [...values].flatMap(([name, value]) =>

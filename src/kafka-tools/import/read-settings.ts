@@ -128,7 +128,7 @@ function programsOf(file: string, settings: readonly Setting[]): readonly Settin
   if (file === '' || file === '-') return OWNERS;
   const named = CLIENT_ROLES.filter((role) => file.includes(role));
   if (named.length > 0) return named;
-  if (has('bootstrap.servers')) return has(...NODE_CONFIGS) ? OWNERS : CLIENT_ROLES;
+  if (has('bootstrap.servers') || file.includes('client')) return has(...NODE_CONFIGS) ? OWNERS : CLIENT_ROLES;
   return /server|broker|controller/.test(file) || (has(...NODE_CONFIGS) && file.endsWith('.properties'))
     ? ['broker']
     : OWNERS;

@@ -6,6 +6,8 @@ import { consumerOfProgram, producerInProcess, type ProcessSpec } from '../../en
 import { programAt } from '../../engine/world/client-machines.ts';
 import { runnerOf, type World } from '../../engine/world/world-state.ts';
 import type { ClientFailure, Service } from './drill-result.ts';
+import { exceptionName } from '../../engine/client/admin/exceptions.ts';
+import type { ErrorName } from '../../engine/protocol/errors.ts';
 
 /** What an application writes and reads. A processor does both. */
 interface Client {
@@ -108,19 +110,23 @@ function clientOf(host: string, program: ProcessSpec | null): readonly Client[] 
 function failureOf(event: TraceRecord['event'], client: Client, world: World): ClientFailure | null {
   const ownService = client.group === null ? 'writes' : 'reads';
   if (event.type === 'RecordsFailed') {
-    const { error, recordCount } = event;
-    const deliveryTimeoutMs = deliveryTimeoutOf(world, client.host);
-    const { message } = event;
+    const { message, recordCount } = event;
+    const [error, deliveryTimeoutMs] = [thrownAs(event.error), deliveryTimeoutOf(world, client.host)];
     return { kind: 'sendsFailed', ...placeOf(client, 'writes'), error, message, recordCount, deliveryTimeoutMs };
   }
   if (event.type === 'ClientStartFailed' || event.type === 'ConsumerFailed' || event.type === 'ProducerFailed') {
     const kind = event.type === 'ClientStartFailed' ? 'startFailed' : 'clientFailed';
-    return { kind, ...placeOf(client, ownService), error: event.error, message: event.message };
+    return { kind, ...placeOf(client, ownService), error: thrownAs(event.error), message: event.message };
   }
   const isTimeout = event.type === 'CommitFailed' && event.error === 'TimeoutException';
   return isTimeout && client.progress.includes('PositionsCommitted')
     ? { kind: 'commitTimedOut', ...placeOf(client, 'commits') }
     : null;
+}
+
+/** A trace names an error by its code if a broker sent it, and otherwise by its exception. */
+function thrownAs(error: string): string {
+  return /^[A-Z_]+$/.test(error) ? exceptionName(error as ErrorName) : error;
 }
 
 function placeOf(

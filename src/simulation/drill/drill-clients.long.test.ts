@@ -57,7 +57,10 @@ describe('a failure that the partitions survive', () => {
 
   test('is not survived if commitSync() times out', () => {
     const consumer = 'enable.auto.commit=false\ndefault.api.timeout.ms=3000\nrequest.timeout.ms=2000';
-    const { rows } = drillOf({ consumer }).tableOf(0, 1, 2);
+    // Some partitions are not on the failed broker, so the consumer has something to commit.
+    const server = 'default.replication.factor=2\nmin.insync.replicas=1\nnum.partitions=3';
+    const { rows, warnings } = drillOf({ server, consumer }).tableOf(0, 1, 2);
+    expect(warnings).toEqual([expect.stringContaining('default.api.timeout.ms=3000')]);
     expect(rows.map(({ row }) => row.cause.kind)).toContain('commitTimedOut');
   });
 
@@ -71,7 +74,7 @@ describe('a failure that the partitions survive', () => {
 });
 
 describe('an unavailable internal topic', () => {
-  test('stops the reads of a consumer that blocks in commitSync(), and of no other', () => {
+  test('stops the reads of a consumer that blocks in commitSync()', () => {
     const readsStop = (consumer: string) =>
       drillOf({ server: 'offsets.topic.replication.factor=1', consumer })
         .tableOf(0, 1, 2)

@@ -32,7 +32,7 @@ export interface DrillPlan {
 
 export type DrillWarning =
   | { readonly kind: 'transactionLog'; readonly factor: number; readonly minIsr: number; readonly brokerCount: number }
-  | { readonly kind: 'deliveryTimeout'; readonly timeoutMs: number; readonly pauseMs: number };
+  | { readonly kind: 'timeout'; readonly config: string; readonly timeoutMs: number; readonly pauseMs: number };
 
 export const SERVICES = ['writes', 'reads', 'commits'] as const;
 export type Service = (typeof SERVICES)[number];

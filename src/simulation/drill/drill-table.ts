@@ -105,7 +105,8 @@ function cellsOf(row: DrillRow, plan: DrillPlan, language: Language): readonly C
 
 function warningText(warning: DrillWarning, language: Language): string {
   const { warnings } = WORDS[language];
-  if (warning.kind === 'deliveryTimeout') return warnings.deliveryTimeout(warning.timeoutMs, warning.pauseMs / 1000);
+  if (warning.kind === 'timeout')
+    return warnings.timeout(`${warning.config}=${warning.timeoutMs}`, warning.pauseMs / 1000);
   const { factor, minIsr, brokerCount } = warning;
   return factor > brokerCount ? warnings.noTransactionLog(factor) : warnings.weakTransactionLog(factor, minIsr);
 }

@@ -1,7 +1,7 @@
 import { numberConfig } from '../../engine/configs/effective-configs.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { World } from '../../engine/world/world-state.ts';
-import { producerInProcess } from '../../engine/machine/process-kinds.ts';
+import { consumerInProcess, producerInProcess } from '../../engine/machine/process-kinds.ts';
 import type { View } from '../../projection/view.ts';
 import { sessionTimeoutMs } from '../fault-schedule.ts';
 import type { DrillWarning } from './drill-result.ts';
@@ -17,11 +17,28 @@ export function warningsOf({ assumed = [] }: Scenario, world: World, { brokers }
   const isStated = !assumed.includes('offsets.topic.replication.factor');
   const isWeak = factor > brokers.length || (factor <= minIsr && brokers.length > 1);
   const pauseMs = REAL_PAUSE_SESSIONS * sessionTimeoutMs(world);
-  const timeoutMs = Math.min(
-    ...world.runners.map(({ state }) => producerInProcess(state.process.state)?.settings.deliveryTimeoutMs ?? Infinity),
-  );
+  const [shortest] = timeoutsOf(world).toSorted((a, b) => a.timeoutMs - b.timeoutMs);
   return [
     ...(isStated && isWeak ? [{ kind: 'transactionLog', factor, minIsr, brokerCount: brokers.length } as const] : []),
-    ...(timeoutMs < pauseMs ? [{ kind: 'deliveryTimeout', timeoutMs, pauseMs } as const] : []),
+    ...(shortest !== undefined && shortest.timeoutMs < pauseMs
+      ? [{ kind: 'timeout', ...shortest, pauseMs } as const]
+      : []),
   ];
+}
+
+/** Returns the clients' timeouts that a call has to outlast if it begins just as a broker fails. */
+function timeoutsOf({ runners }: World): readonly { readonly config: string; readonly timeoutMs: number }[] {
+  return runners.flatMap(({ state: { process } }) => {
+    const [producer, consumer] = [producerInProcess(process.state), consumerInProcess(process.state)];
+    const isTransactional = producer?.config.configs['transactional.id'] !== undefined;
+    const timeouts = {
+      'delivery.timeout.ms': producer?.settings.deliveryTimeoutMs,
+      'transaction.timeout.ms': isTransactional ? producer?.settings.transactionTimeoutMs : undefined,
+      'max.block.ms': isTransactional ? producer?.settings.maxBlockMs : undefined,
+      'default.api.timeout.ms': consumer?.config.commit === undefined ? undefined : consumer.settings.apiTimeoutMs,
+    };
+    return Object.entries(timeouts).flatMap(([config, timeoutMs]) =>
+      timeoutMs === undefined ? [] : { config, timeoutMs },
+    );
+  });
 }

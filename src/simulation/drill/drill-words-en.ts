@@ -49,8 +49,8 @@ export const drillEn = {
       `No transactional producer can start, because transaction.state.log.replication.factor=${factor} exceeds the number of brokers.`,
     weakTransactionLog: (factor: number, minIsr: number) =>
       `The transaction log has replication factor ${factor} and min ISR ${minIsr}, so the failure of one broker can stop a transactional producer.`,
-    deliveryTimeout: (timeoutMs: number, seconds: number) =>
-      `A producer has delivery.timeout.ms=${timeoutMs}. A real failover can take ${seconds} s, so its sends may fail even where they succeed here.`,
+    timeout: (setting: string, seconds: number) =>
+      `A client has ${setting}. A real failover can take ${seconds} s, so its calls may time out even where they succeed here.`,
   },
   clients: {
     startFailed: (client: string, error: string) => `Client ${client} does not start. ${error}`,

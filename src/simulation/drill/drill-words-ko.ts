@@ -48,8 +48,8 @@ export const drillKo: DrillWords = {
       `transaction.state.log.replication.factor=${factor} 설정이 브로커 수보다 커서 트랜잭션 프로듀서가 시작할 수 없습니다.`,
     weakTransactionLog: (factor, minIsr) =>
       `트랜잭션 로그가 복제 계수 ${factor}, 최소 ISR ${minIsr}이므로 브로커 한 대의 장애로 트랜잭션 프로듀서가 멈출 수 있습니다.`,
-    deliveryTimeout: (timeoutMs, seconds) =>
-      `delivery.timeout.ms=${timeoutMs}인 프로듀서가 있습니다. 실제 페일오버는 ${seconds}초까지 걸릴 수 있어, 여기서 성공한 전송도 실제로는 실패할 수 있습니다.`,
+    timeout: (setting, seconds) =>
+      `${setting}인 클라이언트가 있습니다. 실제 페일오버는 ${seconds}초까지 걸릴 수 있어, 여기서 성공한 호출도 실제로는 시간을 넘길 수 있습니다.`,
   },
   clients: {
     startFailed: (client, error) => `${client} 클라이언트가 시작하지 못합니다. ${error}`,
