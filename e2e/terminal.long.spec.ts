@@ -44,3 +44,21 @@ test('the terminal creates a topic, and runs a producer and a consumer until Ctr
   await expect(terminal).toBeHidden();
   await expect(page.getByRole('button', { name: 'Terminal' })).toBeFocused();
 });
+
+test('the terminal runs a loop into kcat, and a performance test in slow motion', async ({ page }) => {
+  await openPaused(page, healthy());
+  await setSpeed(page, 5);
+  await page.getByRole('button', { name: 'Terminal' }).click();
+  const terminal = page.getByRole('region', { name: 'Terminal' });
+  const output = terminal.getByRole('log', { name: 'Output' });
+  await run(page, 'kafka-topics --create --topic load --replication-factor 3');
+  await button(terminal, 'Play').click();
+  for (const line of ['for n in {1..3}', 'do echo "k:count $n"', 'done | kcat -P -t load -K:']) await run(page, line);
+  await run(page, String.raw`kcat -C -t load -e -f '%o=%s\n'`);
+  await expect(output).toContainText('at offset 3: exiting');
+  await expect(output).toContainText('2=count 3');
+  await run(page, 'kafka-producer-perf-test --topic load --num-records 3000 --record-size 1024 --throughput -1');
+  await expect(output).toContainText('3000 records sent');
+  await run(page, 'kafka-get-offsets --topic load');
+  await expect(output).toContainText('load:0:3003');
+});

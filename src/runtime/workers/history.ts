@@ -219,7 +219,8 @@ function checkAndApply(world: World, command: Extract<ToHistory, { type: 'comman
   return {
     ok: true,
     issued: outcome.issued,
-    events: machineEventsOf(world, outcome.issued),
+    // The checkpoint of an added machine already contains its events.
+    events: machineEventsOf(world, outcome.issued).filter(({ rank }) => rank < machinesBefore),
     added,
     topology: world.topology,
     lookaheadUs: world.lookaheadUs,

@@ -272,6 +272,16 @@ describe('Worker runtime', () => {
     expect([run.ended, run.started.slice(machines)]).toEqual([['consumer-1'], ['consumer-1']]);
   });
 
+  test('delivers the events of a command once to the machine that it adds', async () => {
+    const config = { configs: {}, topic: 'orders', recordsPerSecond: 2, keyCount: 0, valueBytes: 10 };
+    const run = await live(7);
+    await expectAsInOneThread(run, 7, [
+      [22_000_000, { type: 'addProducer', name: 'perf-producer', config, realTime: true }],
+      [24_000_000, { type: 'removeClient', client: 'perf-producer' }],
+    ]);
+    expect(run.ended).toEqual(['perf-producer']);
+  });
+
   test('neither delivers a command nor advances time before the command is journalled', async () => {
     const held: (() => void)[] = [];
     let holds = false;
