@@ -13,6 +13,8 @@ export interface ProducerView {
   readonly host: HostName;
   readonly name: string;
   readonly process: ProcessView;
+  /** The exception and its message, if the client has exited because its configs stop it from starting. */
+  readonly startFailure?: string;
   readonly acks: -1 | 0 | 1;
   readonly idempotent: boolean;
   readonly topic: string;
@@ -55,6 +57,8 @@ export interface ConsumerView {
   readonly host: HostName;
   readonly name: string;
   readonly process: ProcessView;
+  /** The exception and its message, if the client has exited because its configs stop it from starting. */
+  readonly startFailure?: string;
   readonly topic: string;
   /** The consumer group. It is null if partitions are assigned manually, and for a share consumer. */
   readonly group: string | null;

@@ -2,7 +2,6 @@ import type { Scenario, ClusterMode } from '../engine/world/scenario.ts';
 import { controlPlaneHosts } from '../engine/world/control-plane-spec.ts';
 import { resolveFeatures, validateModeFeatures } from '../engine/protocol/features.ts';
 import { validateProgramConfigs } from '../engine/world/validate-config.ts';
-import { clientsOf, kafkaClientsOf } from '../engine/world/client-kinds.ts';
 
 /** Returns why a scenario cannot run in a mode, or null if it can. */
 export function modeSwitchError({ cluster, commands }: Scenario, mode: ClusterMode): string | null {
@@ -15,11 +14,6 @@ export function modeSwitchError({ cluster, commands }: Scenario, mode: ClusterMo
   const { release } = resolveFeatures({}, mode);
   const error =
     validateModeFeatures(cluster.features ?? {}, mode) ??
-    validateProgramConfigs('broker', cluster.brokerConfigs, {}, release) ??
-    clientsOf(cluster)
-      .flatMap(kafkaClientsOf)
-      .map(({ library, configs }) => validateProgramConfigs(library, configs, {}, release))
-      .find((found) => found !== null) ??
-    null;
+    validateProgramConfigs('broker', cluster.brokerConfigs, {}, release);
   return error === null ? null : `${error.name}: ${error.reason}`;
 }

@@ -67,7 +67,7 @@ export function onProcessReady(draft: Draft, incarnation: number): void {
     // The same configs would fail again, so the supervisor does not restart the client.
     process.restartsLeft = 0;
     trace(draft, { type: 'ClientStartFailed', client: spec.host, ...startError });
-    return exitProcess(draft, { code: 1, reason: `${startError.error}: ${startError.message}` });
+    return exitProcess(draft, { code: 1, reason: startError.error });
   }
   setStatus(draft, 'running');
   trace(draft, { type: 'ProcessStarted', incarnation });

@@ -58,7 +58,7 @@ test.each(CLIENTS)('a client in %s with an invalid config fails once and does no
   const { events } = start({ [list]: [{ name: 'app', config }] });
   expect(events.slice(events.findIndex(({ type }) => type === 'ProcessStarting') + 1)).toEqual([
     FAILURE,
-    { type: 'ProcessExited', code: 1, reason: `ConfigException: ${MESSAGE}` },
+    { type: 'ProcessExited', code: 1, reason: 'ConfigException' },
   ]);
 });
 

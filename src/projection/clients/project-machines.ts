@@ -22,8 +22,22 @@ import type {
   ProducerView,
 } from '../machines-view.ts';
 import type { ProcessView } from '../view.ts';
-import { consumerInProcess, consumerOfProgram, producerInProcess } from '../../engine/machine/process-kinds.ts';
+import {
+  consumerInProcess,
+  consumerOfProgram,
+  producerInProcess,
+  startErrorOf,
+} from '../../engine/machine/process-kinds.ts';
 import { processorOf } from './project-processor.ts';
+
+/** Returns the `startFailure` of a client's view, or no field if its process has not exited for that reason. */
+export function startFailureOf(runner: Runner): Pick<ProducerView, 'startFailure'> {
+  const startError = startErrorOf(programOf(runner));
+  // A process that was stopped before its configs were changed has not tried them yet.
+  return startError === null || runner.state.process.exitReason !== startError.error
+    ? {}
+    : { startFailure: `${startError.error}: ${startError.message}` };
+}
 
 /** Returns the view of a producer machine, or an empty array for any other machine. */
 export function producerOf(runner: Runner, process: ProcessView, killed: readonly BrokerId[] = []): ProducerView[] {
@@ -51,6 +65,7 @@ export function producerOf(runner: Runner, process: ProcessView, killed: readonl
       host: spec.host,
       name: spec.host,
       process,
+      ...startFailureOf(runner),
       acks,
       idempotent: manager !== null,
       topic: config.workload.topic,
@@ -103,6 +118,7 @@ export function consumerOf(runner: Runner, process: ProcessView): ConsumerView[]
       host: spec.host,
       name: spec.host,
       process,
+      ...startFailureOf(runner),
       topic: config.topic,
       group: config.group ?? null,
       member: state === null ? null : memberOf(state),

@@ -3,6 +3,7 @@ import { programOf, type Runner } from '../../engine/machine/runner.ts';
 import { isRemoved } from '../../engine/world/client-machines.ts';
 import type { ConsumerView } from '../machines-view.ts';
 import type { ProcessView } from '../view.ts';
+import { startFailureOf } from './project-machines.ts';
 
 const MAX_VALUE_LENGTH = 80;
 
@@ -22,6 +23,7 @@ export function shareConsumerOf(runner: Runner, process: ProcessView): ConsumerV
       host,
       name: host,
       process,
+      ...startFailureOf(runner),
       topic,
       group: null,
       member: null,

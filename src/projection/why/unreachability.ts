@@ -26,14 +26,15 @@ export function unreachabilityCause(
     if (record.host !== host) continue;
     switch (event.type) {
       case 'ProcessStopping':
+      case 'ClientStartFailed':
       case 'ProcessKilled':
       case 'ProcessPaused':
       case 'PoweredOff':
         gone = record;
         break;
       case 'ProcessExited':
-        // For a graceful shutdown, keep the SIGTERM as the cause.
-        if (gone?.event.type !== 'ProcessStopping') gone = record;
+        // For a graceful shutdown, keep the SIGTERM as the cause, and for a failed start its exception.
+        if (gone?.event.type !== 'ProcessStopping' && gone?.event.type !== 'ClientStartFailed') gone = record;
         break;
       case 'ProcessStarting':
       case 'ProcessResumed':

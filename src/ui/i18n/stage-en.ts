@@ -108,6 +108,8 @@ export const stageEn = {
   inFlight: 'in flight',
   waiting: 'waiting',
   failed: 'failed',
+  notStarted: 'failed to start',
+  failedToStart: (cause: string) => `Failed to start. ${cause}`,
   refused: 'rejected',
   /** The size of a producer's records after compression. */
   size: (percent: string) => `size ${percent}`,

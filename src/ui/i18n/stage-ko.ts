@@ -108,6 +108,8 @@ export const stageKo: Dictionary['stage'] = {
   inFlight: '응답 대기',
   waiting: '전송 대기',
   failed: '실패',
+  notStarted: '시작 실패',
+  failedToStart: (cause) => `시작하지 못했습니다. ${cause}`,
   refused: '거부됨',
   size: (percent) => `크기 ${percent}`,
   assigned: (partitions) => `할당된 파티션 ${partitions}`,

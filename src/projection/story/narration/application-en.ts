@@ -127,6 +127,7 @@ export const applicationEn = {
   },
   incident: incidentInEnglish,
   guarantees: { repeated: 'This is at-least-once delivery.', skipped: 'This is at-most-once delivery.' },
+  failedToStart: (host: string) => `${host} failed to start.`,
   fenced: (host: string) => `${host} was fenced, and has stopped processing.`,
   fencedDetail: 'Its transactional.id has a newer producer epoch, so Kafka rejects its writes and commits.',
   poison: (partition: number, offset: number) => `The record at offset ${offset} blocks partition ${partition}.`,

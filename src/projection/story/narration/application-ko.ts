@@ -115,6 +115,7 @@ export const applicationKo: typeof applicationEn = {
     repeated: '이것이 최소 한 번(at-least-once) 전달입니다.',
     skipped: '이것이 최대 한 번(at-most-once) 전달입니다.',
   },
+  failedToStart: (host) => koreanText`${host}(이)가 시작하지 못했습니다.`,
   fenced: (host) => koreanText`${host}(이)가 펜싱되어 처리를 멈췄습니다.`,
   fencedDetail: 'transactional.id의 프로듀서 에포크가 더 높아져 카프카가 쓰기와 커밋을 거부합니다.',
   poison: (partition, offset) => koreanText`오프셋 ${offset}의 레코드가 파티션 ${partition}(을)를 막고 있습니다.`,

@@ -155,3 +155,19 @@ test('of two share groups, one is open and a failed delivery names its group', (
     { id: 'packing' },
   ]);
 });
+
+test('a client that failed to start is reported with its exception until its config is corrected', () => {
+  const run = start();
+  const alter = (value: string | null): Command => ({
+    type: 'alterConsumer',
+    client: machine,
+    configs: { 'group.instance.id': value },
+  });
+  const text = reach(run, /failed to start/, alter('a/b'));
+  expect(text).toContain('InvalidConfigurationException: Group instance id is invalid');
+  run.playTo(run.world.nowUs / 1000 + 60_000);
+  expect(reportOn(run.view()).headline).toBe(`${machine} failed to start.`);
+  run.issue(alter(null));
+  run.playToEvent('PartitionsAssigned');
+  expect(run.view().consumers[0]).not.toHaveProperty('startFailure');
+});

@@ -25,6 +25,7 @@ export function selectReport(input: NarrationInput): Report {
   const reports = [
     ...(lesson?.hidesClients === true ? [] : eventReports(input, situation, ofPartition)),
     ofPartition,
+    ...(lesson?.hidesClients === true ? [] : startFailureReports(input)),
     ...zoneReports(input, situation, ofPartition),
     ...(lesson?.hidesClients === true && input.stage !== 'partitions' ? [] : applicationReports(input)),
   ];
@@ -48,6 +49,16 @@ function priorityNow(report: Report, { view, openedUs }: NarrationInput, actionU
   const lifetimeUs = isOfLatestAction && role === 'outcome' ? OUTCOME_US : RECENT_US;
   if (atUs < view.nowUs - lifetimeUs || (atUs < openedUs && priority !== 'result')) return laterPriority;
   return !isOfLatestAction && OF_ONE_STORY.has(priority) ? 'earlier' : priority;
+}
+
+/** Returns a lasting report on each client that failed to start, which may have happened before the run was shown. */
+function startFailureReports({ view, strings }: NarrationInput): readonly Report[] {
+  return [...view.producers, ...view.consumers].flatMap(({ host, startFailure }): Report[] => {
+    if (startFailure === undefined) return [];
+    const text = { headline: strings.application.failedToStart(host), detail: startFailure };
+    const question = { kind: 'machine', host } as const;
+    return [{ role: 'state', priority: 'condition', laterPriority: 'condition', atUs: 0, question, ...text }];
+  });
 }
 
 function applicationReports(input: NarrationInput): readonly Report[] {

@@ -6,6 +6,7 @@ import { LagSection } from './LagSection.tsx';
 import { WhyButton } from '../why/WhyButton.tsx';
 import { LastReadSection } from './LastReadSection.tsx';
 import { highWatermarkOf } from '../../../projection/committed.ts';
+import { StartFailure } from '../../components/StartFailure.tsx';
 
 /** Shows a consumer that assigns its own partitions, or a share consumer. */
 export function ConsumerSection({ host }: { readonly host: string }) {
@@ -28,6 +29,7 @@ export function ConsumerSection({ host }: { readonly host: string }) {
     return (
       <section className="sec">
         {heading}
+        <StartFailure host={host} />
         <p>{stage.partitions.group.shareName(consumer.share.spec.group)}</p>
         <p className="dim">{stage.partitions.group.shareNote}</p>
       </section>
@@ -36,6 +38,7 @@ export function ConsumerSection({ host }: { readonly host: string }) {
     <>
       <section className="sec">
         {heading}
+        <StartFailure host={host} />
         <p className="dim">{clients.withoutGroup}</p>
         <table className="grid">
           <thead>

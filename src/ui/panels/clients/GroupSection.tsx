@@ -17,6 +17,7 @@ import { Members } from './Members.tsx';
 import { ProtocolSection } from './ProtocolSection.tsx';
 import { RebalanceSection } from './RebalanceSection.tsx';
 import { LastReadSection } from './LastReadSection.tsx';
+import { StartFailure } from '../../components/StartFailure.tsx';
 
 /** Shows a consumer group's assignments, idle members, lag and last rebalance. */
 export function GroupSection({ groupId }: { readonly groupId: string }) {
@@ -34,6 +35,7 @@ export function GroupSection({ groupId }: { readonly groupId: string }) {
         </h3>
         {group === null ? null : <GroupSummary group={group} />}
         <Members groupId={groupId} group={group} />
+        <FailedMembers groupId={groupId} />
         <div className="actions">
           <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'addConsumer' })}>
             <Icon name="plus" size={12} />
@@ -62,6 +64,19 @@ export function GroupSection({ groupId }: { readonly groupId: string }) {
       {group === null ? null : <GroupChart group={group} />}
     </>
   );
+}
+
+/** Lists the group's consumers that failed to start, which never become members. */
+function FailedMembers({ groupId }: { readonly groupId: string }) {
+  const consumers = usePlayground((state) => state.view.consumers);
+  return consumers
+    .filter(({ group, startFailure }) => group === groupId && startFailure !== undefined)
+    .map(({ host }) => (
+      <div key={host}>
+        <b>{host}</b>
+        <StartFailure host={host} />
+      </div>
+    ));
 }
 
 function GroupSummary({ group }: { readonly group: GroupView }) {

@@ -11,6 +11,7 @@ import { TransactionSection } from './TransactionSection.tsx';
 import { focusPartition } from '../../../app/store/selectors.ts';
 import { setUiState } from '../../../app/store/playground-store.ts';
 import { SendBox } from '../../messages/SendBox.tsx';
+import { StartFailure } from '../../components/StartFailure.tsx';
 
 /** The metrics that the sliders affect. */
 const SHOWN: readonly string[] = [
@@ -38,6 +39,7 @@ export function ProducerSection({ host }: { readonly host: string }) {
           <small key={identity}>{identity}</small>
           <WhyButton question={{ kind: 'machine', host }} about={host} />
         </h3>
+        <StartFailure host={host} />
         <SendAndTrace host={host} />
         {inside === null ? <p className="dim">{strings.clients.notRunning}</p> : <Accumulator inside={inside} />}
       </section>

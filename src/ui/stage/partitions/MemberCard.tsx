@@ -15,6 +15,7 @@ import { ProcessorSteps } from './ProcessorSteps.tsx';
 import { toggleSlow } from './topic-commands.ts';
 import type { Command } from '../../../engine/world/command.ts';
 import { parsePartitionName } from '../../../engine/kernel/partition-name.ts';
+import { StartFailure } from '../../components/StartFailure.tsx';
 
 interface MemberCardProps {
   readonly member: Member;
@@ -55,6 +56,7 @@ export const MemberCard = memo(function MemberCard({ member, topic, showsReads, 
         isSlow={member.isSlow}
         isProcessor={processor !== undefined}
       />
+      <StartFailure host={host} />
       {isStatic ? <p className="note">{partitions.member.static}</p> : null}
       <OwnedPartitions member={member} topic={topic} isCompact={isCompact || processor !== undefined} />
       {hasSteps ? <ProcessorSteps host={host} processor={processor} /> : <MemberWork member={member} note={notes[0]} />}

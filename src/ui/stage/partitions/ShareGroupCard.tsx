@@ -17,6 +17,7 @@ import { PartitionTokens } from './PartitionTokens.tsx';
 import { ReaderMarks } from './ReaderCard.tsx';
 import { useSecondsLeft } from './ShareStates.tsx';
 import { parsePartitionName } from '../../../engine/kernel/partition-name.ts';
+import { StartFailure } from '../../components/StartFailure.tsx';
 
 interface GroupProps {
   readonly group: ShareGroupView;
@@ -126,6 +127,7 @@ function ShareMember({ member, group, topic }: GroupProps & { readonly member: M
         isProcessor={false}
         slowing={{ hint: strings.slowHint, command: { type: 'alterConsumer', client: host, processingMs } }}
       />
+      <StartFailure host={host} />
       {group.partitions.length > 1 && keys.length > 0 ? (
         <p className="share-owned" data-anchor={`owned ${host}`}>
           <span className="sr-only">{partitions.beforeTokens(keys.length)}</span>

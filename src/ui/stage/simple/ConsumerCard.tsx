@@ -16,6 +16,7 @@ import { rebalances, partitionTexts, consumerStateOf } from '../shared/client-st
 import { obstacleToLeader } from '../../../projection/diagnosis/diagnose.ts';
 import type { Dictionary } from '../../i18n/en.ts';
 import { ClientZone } from './Zones.tsx';
+import { StartFailure } from '../../components/StartFailure.tsx';
 
 /** Shows what the consumer of the partition in focus last read and its lag, and lists all consumers if there are several. */
 export function ConsumerCard({ partition }: { readonly partition: PartitionView | null }) {
@@ -50,7 +51,9 @@ export function ConsumerCard({ partition }: { readonly partition: PartitionView 
       </header>
       {isAlone ? <ClientZone host={reader.host} source={position?.readReplica ?? position?.leader} /> : null}
       {isAlone ? null : consumers.map((consumer) => <ConsumerRow key={consumer.host} consumer={consumer} />)}
-      {reader.share !== undefined ? (
+      {reader.startFailure !== undefined ? (
+        <StartFailure host={reader.host} />
+      ) : reader.share !== undefined ? (
         <p className="note">{partitions.group.shareNote}</p>
       ) : (
         <>
@@ -123,6 +126,7 @@ function Lag({ consumer, partition }: { readonly consumer: ConsumerView; readonl
 
 /** A fenced processor has closed its consumer, but its process stays up. */
 function stateText(consumer: ConsumerView, stage: Dictionary['stage']): string {
+  if (consumer.startFailure !== undefined) return stage.notStarted;
   return consumer.processor?.step === 'fenced'
     ? stage.processorSteps.fenced
     : stage.processes[consumerStateOf(consumer)];

@@ -13,6 +13,7 @@ import { AcksMenu, acksSetting } from './AcksMenu.tsx';
 import { KeyedSendBox } from '../../messages/KeyedSendBox.tsx';
 import { isDown } from '../../../projection/leading-replica.ts';
 import { ClientZone } from './Zones.tsx';
+import { StartFailure } from '../../components/StartFailure.tsx';
 
 interface ProducerCardProps {
   readonly partition: PartitionView | null;
@@ -56,7 +57,9 @@ export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
         )}
       </header>
       <ClientZone host={producer.host} />
-      {isDown(producer) ? (
+      {producer.startFailure !== undefined ? (
+        <StartFailure host={producer.host} />
+      ) : isDown(producer) ? (
         <p className="note bad">{stage.simple.producerIs[producer.process === 'off' ? 'off' : 'down']}</p>
       ) : topicNotes === undefined ? (
         <SendBox producer={producer} partition={partition} />
@@ -83,7 +86,11 @@ export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
             <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === other.host} />
             <MachineButton host={other.host} name={other.name} />
             <span className="note">
-              {other.process === 'running' ? `${other.topic} · ${acksSetting(other)}` : stage.processes[other.process]}
+              {other.process === 'running'
+                ? `${other.topic} · ${acksSetting(other)}`
+                : other.startFailure === undefined
+                  ? stage.processes[other.process]
+                  : stage.notStarted}
             </span>
           </div>
         ))}
