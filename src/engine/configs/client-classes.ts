@@ -42,7 +42,7 @@ function interfaceOf(className: string, release: Release): string | null {
 }
 
 /** Returns whether a name could be a class of the application or of another library, which only its owner can check. */
-export function isApplicationClass(className: string): boolean {
+function isApplicationClass(className: string): boolean {
   return (
     /^([a-z_$][\w$]*\.)+[a-z_$][\w$]*$/i.test(className) &&
     !/^org\.apache\.kafka\.(clients|common\.serialization)\./.test(className)
