@@ -17,7 +17,7 @@ export async function runDrill(
   const work = async (searcher: Searcher): Promise<void> => {
     for (const index of waiting) {
       rows.push(await searcher.call('playFailure', index));
-      report({ triedCount: rows.length, drill: { plan, rows: [...rows] } });
+      report({ triedCount: rows.filter(({ isPlayed }) => isPlayed).length, drill: { plan, rows: [...rows] } });
     }
   };
   await Promise.all(searchers.map(work));

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { importTexts } from './import.test-support.ts';
+import { parseImport } from '../../app/files/parse-import.ts';
 
 const file = (name: string): string =>
   readFileSync(new URL(`../../testing/cases/drill/${name}`, import.meta.url), 'utf8');
@@ -88,6 +89,11 @@ describe('each application keeps its own settings', () => {
       'producer.properties': 'acks=1',
     };
     expect(clientsOf(files).toSorted()).toEqual(['events acks=0', 'events acks=1', 'events acks=all']);
+  });
+
+  test('even if no producers are to be added', () => {
+    const result = parseImport(acks('1'), { withProducers: false });
+    expect(result.ok && result.run.scenario.cluster.producers).toMatchObject([{ config: { configs: { acks: '1' } } }]);
   });
 
   test('on every topic that it may write to', () => {

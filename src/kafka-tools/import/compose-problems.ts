@@ -28,7 +28,7 @@ export function composeProblems(
     ...(servers.length > 0 && !servers.some(({ configs }) => rolesOf(configs).includes('broker')) ? ['brokers'] : []),
   ];
   const count = servers.reduce((sum, { service }) => sum + service.replicas, 0);
-  const [alone] = servers.filter((one) => !inKRaft.includes(one) && !inZooKeeper.includes(one));
+  const alone = servers.find((one) => !inKRaft.includes(one) && !inZooKeeper.includes(one));
   const floating = inZooKeeper.filter(({ image }) => image.version === null && /confluent|bitnami/.test(image.family));
   const clusterIds = inKRaft.flatMap(clusterIdOf);
   const brokers = servers.filter(({ configs }) => rolesOf(configs).includes('broker'));
@@ -57,6 +57,9 @@ function missingConfig({ service, image: { family, version }, configs, base }: S
       ? REASONS.missingConfig('process.roles or zookeeper.connect')
       : null;
   }
+  // Confluent's entry point knows KRaft only since its release 7.4.
+  if (family === 'confluent' && isBefore(version, [3, 4]) && lacks('zookeeper.connect'))
+    return REASONS.missingConfig('zookeeper.connect');
   if (lacks('node.id', 'broker.id', 'node.id.command', 'broker.id.command')) return REASONS.missingConfig('node.id');
   if (lacks('controller.quorum.voters', 'controller.quorum.bootstrap.servers'))
     return REASONS.missingConfig('controller.quorum.voters');

@@ -65,7 +65,7 @@ export function serverOf(service: Service, files: GivenFiles): Server {
     .flat()
     .filter((word) => /^[a-z.]+=/.test(word))
     .map(splitSetting);
-  const configs = {
+  const configs: ConfigTexts = {
     'broker.rack': labels[LABELS.zone] ?? '',
     ...(readsFile && mounted !== undefined ? propertiesOf(mounted) : {}),
     ...(readsEnvironment ? fromEnvironment.configs : {}),
@@ -83,8 +83,14 @@ export function serverOf(service: Service, files: GivenFiles): Server {
       (EDITOR.test(program) && (startsItself || args.some((word) => word.includes('.properties')))) ||
       (/^(?:echo|printf)$/.test(program) && args.some((word) => /^[a-z]+(?:\.[a-z]+)+=/.test(word))),
   );
+  // An unknown image may start from Kafka's sample file, whose offsets topic has one replica.
   const isOpaque =
-    family === 'other' && !startsItself && !('process.roles' in configs || 'zookeeper.connect' in configs);
+    family === 'other' &&
+    !startsItself &&
+    !(
+      ('process.roles' in configs || 'zookeeper.connect' in configs) &&
+      ('offsets.topic.replication.factor' in configs || configs['process.roles'] === 'controller')
+    );
   const baseOf = (): Server['base'] => {
     if (readsFile || written.length > 0) return mounted === undefined && readsFile ? 'unknown' : 'nothing';
     if (startsItself) return 'sample';

@@ -28,9 +28,10 @@ export interface Service {
   readonly profiles: readonly string[];
   /** Whether `localhost` in its container also reaches other services. */
   readonly sharesNetwork: boolean;
-  /** The files of settings and the scripts that it refers to, and that the input lacks. */
+  /** The files of settings that it refers to, and that the input lacks. */
   readonly missingFiles: readonly string[];
-  readonly missingScripts: readonly string[];
+  /** The scripts that it runs. The commands of those that were given are among `commands`. */
+  readonly scripts: readonly { readonly path: string; readonly isMissing: boolean }[];
 }
 
 interface Mount {
@@ -119,7 +120,10 @@ export function servicesOf(
       .map((hook) => listAt(hook, 'command').map(expand).join(' '));
     const variablesInside = new Map(Object.entries(environment));
     const own = [script.join(' '), ...hooks].flatMap((command) => containerCommands(command, variablesInside));
-    const scripts = scriptsOf(own, mounts).map((path) => ({ path, file: files.find(path) }));
+    const scripts = scriptsOf(own, mounts).map((path) => ({
+      path,
+      file: path.endsWith('.py') ? undefined : files.find(path),
+    }));
     return {
       name,
       names: [name, expand(each('container_name').at(-1)), expand(each('hostname').at(-1))],
@@ -140,7 +144,7 @@ export function servicesOf(
       profiles: listAt(each('profiles').at(-1)).map(expand),
       sharesNetwork: /^(?:host|service:|container:)/.test(expand(each('network_mode').at(-1))),
       missingFiles: referred.filter((path) => files.find(path) === undefined),
-      missingScripts: scripts.flatMap(({ path, file }) => (file === undefined ? path : [])),
+      scripts: scripts.map(({ path, file }) => ({ path, isMissing: file === undefined && !path.endsWith('.py') })),
     };
   });
   return services.filter(({ name }) => !templates.has(name));

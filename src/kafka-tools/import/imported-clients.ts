@@ -20,10 +20,12 @@ const RECORDS_PER_TRANSACTION = 4;
 
 type Clients = Pick<ClusterSpec, 'producers' | 'consumers'>;
 
-/** The topics that need traffic to reach their described state, and those that may get some. */
 interface Traffic {
+  readonly topics: ClusterSpec['topics'];
+  /** The topics that need traffic to reach their described state. */
   readonly required: readonly string[];
-  readonly optional: ClusterSpec['topics'];
+  /** Whether the other topics without a producer get one too. */
+  readonly addsProducers: boolean;
   readonly brokerCount: number;
 }
 
@@ -97,20 +99,21 @@ function hasSingleAddress(configs: ConfigTexts): boolean {
 }
 
 /** Returns a producer for each topic of each application. One whose topics are unknown may write to any, so it writes to all. */
-function producersOf(cluster: DescribedCluster, { required, optional }: Traffic, note: AddNote): Clients['producers'] {
+function producersOf(cluster: DescribedCluster, traffic: Traffic, note: AddNote): Clients['producers'] {
+  const { required, addsProducers } = traffic;
   // If not all fit, each combination of durability settings still gets a producer.
   const spread = sample(
-    optional,
+    traffic.topics,
     MAX_MACHINES,
     ({ replicationFactor, configs }) => `${replicationFactor} ${configs?.['min.insync.replicas']}`,
   );
-  const known = new Set([...required, ...optional.map(({ topic }) => topic)]);
+  const known = new Set([...required, ...traffic.topics.map(({ topic }) => topic)]);
   const all = [...new Set([...required, ...spread.kept.map(({ topic }) => topic)])];
   const stated = applicationClients(cluster.declared, 'producer').map((client) => ({
     ...client,
     topics: client.topics.length === 0 ? all : client.topics.filter((topic) => known.has(topic)),
   }));
-  const unwritten = [...(cluster.declared.producers.length === 0 ? known : new Set(required))]
+  const unwritten = [...(addsProducers && cluster.declared.producers.length === 0 ? known : new Set(required))]
     .filter((topic) => !stated.some(({ topics }) => topics.includes(topic)))
     .slice(0, stated.some(({ topics }) => topics === all) ? 0 : MAX_ASSUMED_TOPICS);
   if (unwritten.length > 0) note({ type: 'producersAdded', count: unwritten.length });

@@ -1,5 +1,5 @@
 import { controllersOf } from '../../engine/world/control-plane-spec.ts';
-import type { ClusterSpec } from '../../engine/world/scenario.ts';
+import type { ClusterSpec, ControllerSpec } from '../../engine/world/scenario.ts';
 import { NOTES } from './config-notes.ts';
 import type { DescribedCluster } from './described-cluster.ts';
 import type { AddNote } from './import-notes.ts';
@@ -51,9 +51,14 @@ export function controlPlaneOf(
     ),
   );
   return {
-    controllers: controllers.map(({ names: _, ...spec }) => spec),
+    controllers: controllers.map(specOf),
     ...(isDynamicQuorum ? { dynamicQuorum: true } : {}),
   };
+}
+
+function specOf(controller: Nodes['controllers'][number]): ControllerSpec {
+  const { names: _, ...spec } = controller;
+  return spec;
 }
 
 /** Returns at most `size` servers, from each rack in turn. */

@@ -71,10 +71,10 @@ export function importCluster(described: DescribedCluster, options: { readonly w
   const cutOff = own
     .flatMap(rowsOf)
     .filter((row) => failures.cuts.some(({ from, to }) => row.leader === to && row.replicas.includes(from)));
-  const isWritten = options.withProducers && declared.isExport !== true;
+  const addsProducers = options.withProducers && declared.isExport !== true;
   const { statesAcks, ...clients } = clientsFor(
     cluster,
-    { required: cutOff.map(({ topic }) => topic), optional: isWritten ? topics : [], brokerCount: brokerIds.length },
+    { required: cutOff.map(({ topic }) => topic), topics, addsProducers, brokerCount: brokerIds.length },
     context,
   );
   const controller = cutOff.length === 0 || mode === 'kraft' ? undefined : findReachableBroker(brokerIds, failures);

@@ -57,7 +57,7 @@ export function readApplications(
     if (valueOf('spring.profiles.active')?.includes(UNSET) === true) notes.push(NOTES.unset('spring.profiles.active'));
     if (
       /kafka/i.test(valueOf('spring.application.json') ?? '') ||
-      settings.some((one) => /^SPRING_KAFKA_STREAMS_/.test(one.name))
+      settings.some((one) => one.name.startsWith('SPRING_KAFKA_STREAMS_'))
     )
       notes.push(NOTES.foreignForm(name, 'unknown'));
     const custom = settings

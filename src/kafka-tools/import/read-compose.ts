@@ -14,6 +14,7 @@ import { validateNodeSetting } from './read-settings.ts';
 import { MAX_NODES, parseCount, parseTopicName } from './read-topics.ts';
 import { listAt, textAt, type YamlDocument } from './read-yaml.ts';
 import { UNSET } from './variables.ts';
+import { baseName } from './given-files.ts';
 
 /** Matches images that speak Kafka's protocol, but are configured in their own way. */
 const OTHER_SERVER = /redpanda(?:[:@]|$)|fast-data-dev|automq|warpstream/;
@@ -94,7 +95,7 @@ function applicationSettingsOf({ environment, commands, line }: Service): Settin
 
 /** Notes the files, servers and topics of a service that a verdict would miss. */
 function noteUnreadParts(
-  { name, image, environment, missingFiles, missingScripts }: Service,
+  { name, image, environment, missingFiles, scripts }: Service,
   {
     role,
     hasServers,
@@ -107,15 +108,18 @@ function noteUnreadParts(
     role === 'server' || KAFKA_IMAGE.test(image) || (/kafka|broker|topic/i.test(`${name} ${image}`) && !isCompanion);
   const missing = [
     ...(isKafka || role === 'client' ? missingFiles : []),
-    ...missingScripts.filter((path) => isKafka || /topic/i.test(path)),
+    ...scripts.flatMap(({ path, isMissing }) => (isMissing && (isKafka || /topic/i.test(path)) ? path : [])),
   ];
   notes.push(...missing.map((path) => NOTES.missingFile(file, path)));
   if (role !== 'ignored' || missing.length > 0) return;
-  const custom = Object.keys(environment).filter((variable) => /_ACKS$/.test(variable));
+  const custom = Object.keys(environment).filter((variable) => variable.endsWith('_ACKS'));
   if (custom.length > 0) notes.push(NOTES.customSettings(custom));
   if (OTHER_SERVER.test(image) || (isKafka && !hasServers && !/topic/i.test(name)))
     notes.push(NOTES.unknownServer(file, name));
-  else if (!isCompanion && !KAFKA_IMAGE.test(image) && /topic|kafka.?(?:init|setup)|(?:init|setup).?kafka/i.test(name))
+  else if (
+    scripts.some(({ path }) => /topic/i.test(baseName(path))) ||
+    (!isCompanion && !KAFKA_IMAGE.test(image) && /topic|kafka.?(?:init|setup)|(?:init|setup).?kafka/i.test(name))
+  )
     notes.push(NOTES.unknownTopics(`${file} (${name})`.trim()));
 }
 

@@ -78,9 +78,12 @@ export function readDescription(sources: readonly ImportSource[]): DescriptionRe
     const hasOutput = cluster.topics.length + cluster.groups.length > 0;
     if (!hasOutput && !declaresAnything(declared)) return { ok: false, line: 1, reason: NOT_A_DESCRIPTION };
     if (hasOutput || JSON.stringify(declared) !== before) declared.notes.push(NOTES.form('output', []));
-    const unreadLines = cluster.unread.map(({ line }) => line);
-    for (const file of files.all)
-      noteForm(file, { readLines, unreadLines, isReferredTo: files.isReferredTo(file) }, declared);
+    const used = files.all.filter((file) => files.isReferredTo(file) && file.documents.length === 0);
+    const unreadLines = cluster.unread
+      .map(({ line }) => line)
+      .filter((line) => !used.some(({ rest, firstLine }) => line >= firstLine && line < firstLine + rest.length));
+    // The Compose reader has judged the scripts and the properties that its services use.
+    for (const file of files.all) if (!used.includes(file)) noteForm(file, { readLines, unreadLines }, declared);
     return { ok: true, cluster: { ...cluster, unread: [...skipped, ...unreadLines].map(placeOf) } };
   } catch (error) {
     if (error instanceof DescriptionError) return { ok: false, ...placeOf(error.line), reason: error.message };
@@ -94,7 +97,6 @@ function noteForm(
   facts: {
     readonly readLines: readonly number[];
     readonly unreadLines: readonly number[];
-    readonly isReferredTo: boolean;
   },
   { notes }: DeclaredCluster,
 ): void {
@@ -102,8 +104,7 @@ function noteForm(
     lines.flatMap((line) => file.rest[line - file.firstLine] ?? []);
   const unread = textsOf(facts.unreadLines);
   const hasOutput = textsOf(facts.readLines).some((text) => /\w/.test(text));
-  // The Compose reader has judged the scripts and the files of variables that its services use.
-  const form = facts.isReferredTo && file.documents.length === 0 ? null : foreignFormOf(file, { hasOutput, unread });
+  const form = foreignFormOf(file, { hasOutput, unread });
   if (form !== null) notes.push(NOTES.foreignForm(file.path, form));
   else if (!hasOutput && unread.some((text) => /--create\b/.test(text))) notes.push(NOTES.unknownTopics(file.path));
 }

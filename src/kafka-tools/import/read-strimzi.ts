@@ -82,13 +82,6 @@ function readNodes(kafka: YamlDocument | undefined, pools: readonly YamlDocument
   declared.mode = zookeeperCount > 0 ? 'zookeeper' : 'kraft';
   const version = parseVersion(textAt(spec, 'kafka', 'version'));
   if (version !== null) declared.version = version;
-  const brokerZones = pools
-    .filter(({ value }) => listAt(value, 'spec', 'roles').includes('broker'))
-    .flatMap(({ value }) => pinnedZones(value));
-  if (valueAt(spec, 'kafka', 'rack') === undefined && brokerZones.length > 0) {
-    declared.isRackAware = false;
-    if (new Set(brokerZones).size > 1) declared.notes.push(NOTES.zonesWithoutRack());
-  }
   Object.assign(declared.serverConfigs, Object.fromEntries(flatten(valueAt(spec, 'kafka', 'config'))));
   const zones = [...new Set([...pools.flatMap(({ value }) => pinnedZones(value)), ...ZONES])].slice(0, ZONES.length);
   const assumedZone = (index: number): string => {
@@ -104,7 +97,15 @@ function readNodes(kafka: YamlDocument | undefined, pools: readonly YamlDocument
   let nextId = 0;
   // Before node pools, the Kafka resource had the number of brokers.
   const implicit = textAt(spec, 'kafka', 'replicas') === '' ? [] : [{ value: { spec: valueAt(spec, 'kafka') }, line }];
-  for (const pool of pools.length > 0 ? pools : implicit) {
+  const groups = pools.length > 0 ? pools : implicit;
+  const brokerZones = groups
+    .filter(({ value }) => listAt(value, 'spec', 'roles').join() !== 'controller')
+    .flatMap(({ value }) => pinnedZones(value));
+  if (valueAt(spec, 'kafka', 'rack') === undefined && brokerZones.length > 0) {
+    declared.isRackAware = false;
+    if (new Set(brokerZones).size > 1) declared.notes.push(NOTES.zonesWithoutRack());
+  }
+  for (const pool of groups) {
     const roles =
       listAt(pool.value, 'spec', 'roles')
         .map((role) => textAt(role))

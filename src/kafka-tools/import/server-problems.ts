@@ -55,7 +55,7 @@ function invalidValue(stated: ConfigTexts, release: Release): LocalizedText | nu
 function roleConflict(configs: ConfigTexts): LocalizedText | null {
   const [id, voters] = [nodeIdOf(configs), votersOf(configs)];
   const brokerId = nodeIdOf({ 'broker.id': configs['broker.id'] ?? '' });
-  if (id === null || !('process.roles' in configs) || configs['process.roles']?.includes(UNSET) === true) return null;
+  if (id === null || !('process.roles' in configs) || configs['process.roles'].includes(UNSET)) return null;
   if (brokerId !== null && brokerId !== id) return REASONS.idsDiffer();
   if (voters.length === 0 || configs['controller.quorum.voters']?.includes(`${UNSET}@`) === true) return null;
   const isController = rolesOf(configs).includes('controller');

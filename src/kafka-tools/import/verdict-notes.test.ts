@@ -42,6 +42,8 @@ describe('input that is not read', () => {
       withService('init: { image: curlimages/curl, command: rpk topic create a -r 1 }'),
       /topics that compose.yml \(init\)/,
     ],
+    [withService('init: { image: python, command: python make_topics.py }'), /topics that/],
+    [SOUND.replaceAll('apache/kafka:4.1.0', 'registry.example/kafka'), /service kafka1 .* cannot be read/],
     [withService('create-topics: { build: ./topics }'), /topics that/],
     [
       withService('init: { image: apache/kafka, volumes: [./s:/s], command: sh /s/init.sh }'),
