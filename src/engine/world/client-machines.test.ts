@@ -75,8 +75,8 @@ describe('removing a client', () => {
     const { player } = started();
     issueCommandNow(player, { type: 'cutLink', from: 'consumer-2', to: 'b1' });
     issueCommandNow(player, { type: 'removeClient', client: 'consumer-2' });
-    // It cannot reach b1 to leave the group, so close() has to time out.
-    playUntil(player, 50_000);
+    // It cannot reach b1 to leave the group, so close() has to time out after `request.timeout.ms`.
+    playUntil(player, player.world.nowUs / 1000 + 7000);
     expect(issueCommandNow(player, READER)?.reason).toBe('consumer-2 is still closing.');
     playUntil(player, 75_000);
     const machines = player.world.runners.length;
