@@ -60,7 +60,7 @@ export const verdictNotesEn = {
   zonesWithoutRack: () =>
     'The brokers are in several zones, but spec.kafka.rack is not set, so Kafka ignores zones when it places replicas. Here some partitions have several replicas in one zone, as they may in your cluster.',
   singleBootstrap: (clients: Items) =>
-    `These clients have a single bootstrap address: ${list(clients)}. Unless it leads to several brokers, they cannot start while that broker is down.`,
+    `These clients have a single bootstrap address: ${list(clients)}. Unless several brokers are behind it, they cannot start while that broker is down.`,
   floatingTag: (image: string) =>
     `The image ${image} has no version, and is assumed to be older than Kafka 4.0. Newer ones do not start with ZooKeeper.`,
   customSettings: (names: Items) =>

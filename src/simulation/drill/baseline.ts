@@ -9,7 +9,7 @@ import type { Cause, ClientFailure, DrillRow, Interruption } from './drill-resul
 import { DrillRun } from './drill-run.ts';
 import { failureName } from './drill-table.ts';
 
-export const NO_FAILURE = { kind: 'none', target: null } as const;
+const NO_FAILURE = { kind: 'none', target: null } as const;
 
 /** Returns the topics that cannot be created as stated, or in which no record is acknowledged. */
 export function unwritableTopicsOf({ scenario, topics }: Search, view: View): readonly string[] {
