@@ -4,6 +4,7 @@ import type { ImportNote } from './import-notes.ts';
 import type { ClientRole } from './application-settings.ts';
 import type { KafkaVersion } from './kafka-version.ts';
 import { UNSET } from './variables.ts';
+import { LIMITS } from '../../engine/kernel/limits.ts';
 
 /**
  * What the input states about nodes, configs and clients. Each reader adds to it. Its configs are unchecked and may
@@ -117,7 +118,9 @@ export function votersOf(configs: ConfigTexts): readonly number[] {
 
 /** Returns the topics in a list, without patterns and other texts that only the application can resolve. */
 export function topicNamesOf(text: string | undefined): readonly string[] {
-  return itemsOf(text).filter((topic) => /^(?!\.\.?$)[\w.-]{1,249}$/.test(topic));
+  return itemsOf(text).filter(
+    (topic) => topic.length <= LIMITS.nameChars && !topic.includes(UNSET) && !/[*+?#{}$|()[\]\\^]/.test(topic),
+  );
 }
 
 export function nodeIdOf(configs: ConfigTexts): number | null {

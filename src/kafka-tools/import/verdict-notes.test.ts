@@ -52,7 +52,7 @@ describe('input that is not read', () => {
     [withService('panda: { image: redpandadata/redpanda:v24 }'), /service panda/],
     [SOUND.replace('    environment:', '    env_file: kafka.env\n    environment:'), /refers to kafka.env/],
     [
-      SOUND.replace('    environment:', '    volumes: [./conf:/mnt/shared/config]\n    environment:'),
+      SOUND.replace('    environment:', '    volumes: [./conf:/opt/kafka/config]\n    environment:'),
       /server.properties/,
     ],
     [SOUND.slice(0, SOUND.indexOf('  kafka3:')), /does not define them: 3/],
@@ -126,7 +126,7 @@ describe('an image', () => {
 
   test('adds its variables to the properties that are mounted for each service', () => {
     const service = (id: number): string =>
-      `  k${id}: { image: apache/kafka, volumes: ['./k${id}/server.properties:/mnt/shared/config/server.properties:ro'], environment: { KAFKA_NUM_PARTITIONS: 5 } }\n`;
+      `  k${id}: { image: apache/kafka, volumes: ['./k${id}/server.properties:/opt/kafka/config/server.properties:ro'], environment: { KAFKA_NUM_PARTITIONS: 5 } }\n`;
     const properties = (id: number): string => `${SERVER.replace('node.id=1', `node.id=${id}`)}\nbroker.rack=r${id}`;
     const { cluster, nodeNames } = importTexts({
       ...Object.fromEntries([3, 1, 2].map((id) => [`k${id}/server.properties`, properties(id)])),

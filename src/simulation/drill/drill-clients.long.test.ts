@@ -28,6 +28,7 @@ describe('the run without a failure', () => {
     [{ producer: 'max.request.size=10' }, /of producer-1 failed with RecordTooLargeException/],
     [{ consumer: 'heartbeat.interval.ms=60000' }, /consumer-1 does not start.*Heartbeat/],
     [{ consumer: 'session.timeout.ms=4000\nheartbeat.interval.ms=1000' }, /consumer-1 fails with.*session/i],
+    [{ producer: 'spring.kafka.template.default-topic=bad name' }, /InvalidTopicException/],
     [{ server: 'transaction.state.log.min.isr=0' }, /do not start.*must be at least 1/],
   ])('fails with %j, and says why', (files, reason) => {
     const { baseline, tableOf } = drillOf(files);
