@@ -7,6 +7,9 @@ import { startFailures } from './server-problems.ts';
 import type { LocalizedText } from '../../engine/kernel/language.ts';
 import { UNSET } from './variables.ts';
 
+/** The id with which Apache's image formats its storage by default. */
+const APACHE_CLUSTER_ID = '5L6g3nShT-eMCtK--X86sw';
+
 /** Returns the reasons why the servers of one Compose cluster would not start or join, or cannot be judged. */
 export function composeProblems(
   servers: readonly Server[],
@@ -64,6 +67,8 @@ function missingConfig({ service, image: { family, version }, configs, base }: S
   if (lacks('controller.quorum.voters', 'controller.quorum.bootstrap.servers'))
     return REASONS.missingConfig('controller.quorum.voters');
   if (lacks('controller.listener.names')) return REASONS.missingConfig('controller.listener.names');
+  if (rolesOf(configs).includes('controller') && lacks('listeners', 'advertised.listeners'))
+    return REASONS.missingConfig('listeners');
   return family === 'confluent' && !('CLUSTER_ID' in service.environment) ? REASONS.missingConfig('CLUSTER_ID') : null;
 }
 
@@ -71,6 +76,7 @@ function missingConfig({ service, image: { family, version }, configs, base }: S
 function clusterIdOf({ service: { name, environment, commands }, image: { family } }: Server): readonly string[] {
   if (commands.length > 0 || family === 'other') return [];
   const stated = environment[family === 'bitnami' ? 'KAFKA_KRAFT_CLUSTER_ID' : 'CLUSTER_ID'];
+  if (stated === undefined && family === 'apache') return [APACHE_CLUSTER_ID];
   if (stated === undefined)
     return family === 'bitnami' && !('KAFKA_CLUSTER_ID' in environment) ? [`random ${name}`] : [];
   return stated.includes(UNSET) ? [] : [stated];

@@ -132,7 +132,10 @@ export function quorumOf({ configs, service }: Server): readonly string[] {
     configs['controller.quorum.bootstrap.servers'] ??
     ''
   ).split('/');
-  return itemsOf(hosts).map(
-    (host) => host.replaceAll(/^\d+@|:\d+$/g, '').replace(/^(?:localhost|127\.0\.0\.1)$/, () => service.name) + chroot,
-  );
+  // In a container of its own, localhost is that container. On a shared network, its port tells servers apart.
+  return itemsOf(hosts).map((address) => {
+    const [host = '', port = ''] = address.replace(/^\d+@/, '').split(':');
+    const local = service.sharesNetwork ? `localhost:${port}` : service.name;
+    return (/^(?:localhost|127\.0\.0\.1)$/.test(host) ? local : host) + chroot;
+  });
 }

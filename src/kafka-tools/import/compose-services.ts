@@ -1,15 +1,13 @@
 import type { ConfigTexts } from '../../engine/configs/config-def.ts';
 import { shellQuote } from '../export/quoting.ts';
-import { baseName, propertiesOf, type GivenFiles } from './given-files.ts';
+import { propertiesOf, type GivenFiles } from './given-files.ts';
 import { parseNodeCount } from './read-topics.ts';
 import { flatten, listAt, mapAt, textAt, valueAt, type YamlDocument } from './read-yaml.ts';
 import { interpolate, UNSET, type Variables } from './variables.ts';
-import { containerCommands, scriptCommands } from './script-commands.ts';
+import { containerCommands } from './script-commands.ts';
+import { mountedPath, withScripts, type Mount, type Script } from './script-files.ts';
 
 const MAX_NESTING = 4;
-/** Matches the scripts that come with Kafka or its images, or that only wait for another service. */
-const BUILT_IN_SCRIPT =
-  /^(?:(?:kafka|zookeeper|connect)-(?!init|setup|create)[\w-]+|start-kafka|run|(?:docker-)?entrypoint|wait[\w-]*|zkServer)\.sh$/;
 
 /** A Compose service after `extends`, override files and variables have been applied. */
 export interface Service {
@@ -28,15 +26,12 @@ export interface Service {
   readonly profiles: readonly string[];
   /** Whether `localhost` in its container also reaches other services. */
   readonly sharesNetwork: boolean;
+  /** Whether it is built from a folder named for Kafka, or publishes Kafka's port. */
+  readonly mayRunKafka: boolean;
   /** The files of settings that it refers to, and that the input lacks. */
   readonly missingFiles: readonly string[];
   /** The scripts that it runs. The commands of those that were given are among `commands`. */
-  readonly scripts: readonly { readonly path: string; readonly isMissing: boolean }[];
-}
-
-interface Mount {
-  readonly source: string;
-  readonly target: string;
+  readonly scripts: readonly Script[];
 }
 
 export interface ComposeContext {
@@ -120,10 +115,12 @@ export function servicesOf(
       .map((hook) => listAt(hook, 'command').map(expand).join(' '));
     const variablesInside = new Map(Object.entries(environment));
     const own = [script.join(' '), ...hooks].flatMap((command) => containerCommands(command, variablesInside));
-    const scripts = scriptsOf(own, mounts).map((path) => ({
-      path,
-      file: path.endsWith('.py') ? undefined : files.find(path),
-    }));
+    const { commands, scripts } = withScripts(own, { mounts, environment: variablesInside, files });
+    const clientFiles = commands.flatMap((words) => {
+      const option = words.findIndex((word) => /^--(?:producer|consumer)\.config$|^--command-config$/.test(word));
+      const isClient = option >= 0 && words.some((word) => /kafka-(?:console|\w+-perf)/.test(word));
+      return isClient ? (mountedPath(words[option + 1] ?? '', mounts) ?? []) : [];
+    });
     return {
       name,
       names: [name, expand(each('container_name').at(-1)), expand(each('hostname').at(-1))],
@@ -136,43 +133,23 @@ export function servicesOf(
       ),
       environment,
       labels: Object.fromEntries(each('labels').flatMap(tableOf)),
-      commands: [
-        ...own,
-        ...scripts.flatMap(({ file }) => (file === undefined ? [] : scriptCommands(file.text, variablesInside))),
-      ],
+      commands,
       mounts,
       profiles: listAt(each('profiles').at(-1)).map(expand),
       sharesNetwork: /^(?:host|service:|container:)/.test(expand(each('network_mode').at(-1))),
-      missingFiles: referred.filter((path) => files.find(path) === undefined),
-      scripts: scripts.map(({ path, file }) => ({ path, isMissing: file === undefined && !path.endsWith('.py') })),
+      mayRunKafka:
+        /kafka/i.test(JSON.stringify(each('build'))) ||
+        each('ports')
+          .flat()
+          .some((port) => /\b9092\b/.test(JSON.stringify(port))),
+      missingFiles: [
+        ...referred.filter((path) => files.find(path) === undefined),
+        ...clientFiles.filter((path) => !files.has(path)),
+      ],
+      scripts,
     };
   });
   return services.filter(({ name }) => !templates.has(name));
-}
-
-/** Returns the scripts that a container runs, by their paths outside it where a mount tells those. */
-function scriptsOf(commands: Service['commands'], mounts: readonly Mount[]): readonly string[] {
-  const outside = (word: string): string | undefined => {
-    const mount = mounts.find(
-      ({ target }) => target !== '' && (word.startsWith(`${target}/`) || baseName(target) === baseName(word)),
-    );
-    return mount === undefined
-      ? undefined
-      : mount.source + (word.startsWith(`${mount.target}/`) ? word.slice(mount.target.length) : '');
-  };
-  const run = commands.flatMap((words) =>
-    words.flatMap((word, i) => {
-      const isProgram = i === 0 || /(?:^|\/)(?:(?:ba)?sh|source|exec|python3?)$/.test(words[i - 1] ?? '');
-      const isScriptName = /^\S+\.(?:sh|py)$/.test(word);
-      if (isScriptName) return outside(word) ?? (BUILT_IN_SCRIPT.test(baseName(word)) ? [] : word);
-      return isProgram && word.includes('/') ? (outside(word) ?? []) : [];
-    }),
-  );
-  // Bitnami's entry point runs whatever is in this folder.
-  const automatic = mounts
-    .filter(({ target }) => target.startsWith('/docker-entrypoint-initdb.d'))
-    .map(({ source }) => source);
-  return [...new Set([...run, ...automatic])];
 }
 
 /** Splits `name=value` at its first equals sign. */

@@ -54,7 +54,9 @@ services:
       brokers: [{ brokerId: 7 }, { brokerId: 8, rack: 'west' }],
       topics: [{ partitionCount: 4, replicationFactor: 2 }],
     });
-    expect(notes).toMatch(/min.insync.replicas uses a variable[^]*another cluster: far\.[^]*left out: ui\./);
+    expect(notes).toMatch(
+      /another cluster, which were left out: far\.[^]*min.insync.replicas uses a variable[^]*left out: ui\./,
+    );
   });
 
   test('gives the topics that its images and scripts create', () => {

@@ -62,7 +62,8 @@ export function foreignFormOf(
   if (hasOutput) return null;
   if (unread.some((line) => !DOTTED_PROPERTY.test(line))) return /\.ya?ml$/.test(path) ? 'helm' : 'unknown';
   const isEnvironment = names.every((name) => /^[A-Z\d_]+$/.test(name)) && unread.length === 0;
-  return isEnvironment || names.some(isKnownSetting) ? null : 'unknown';
+  const isZooKeeper = names.includes('clientPort') && names.includes('dataDir');
+  return isEnvironment || isZooKeeper || names.some(isKnownSetting) ? null : 'unknown';
 }
 
 function isKnownSetting(name: string): boolean {

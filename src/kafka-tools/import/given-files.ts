@@ -37,6 +37,11 @@ export class GivenFiles {
     return found?.file;
   }
 
+  /** Returns whether a file of this name was given, which is then read on its own. */
+  has(reference: string): boolean {
+    return this.all.some(({ path }) => baseName(path) === baseName(reference));
+  }
+
   isReferredTo(file: GivenFile): boolean {
     return [...this.#byReference.values()].includes(file);
   }

@@ -142,6 +142,13 @@ function completeCluster(
   );
   const usual = nodes.hasConfigs ? 1 : Math.min(3, nodes.brokers.length || 3);
   const created = new Set(described.declared.topics.map(({ topic }) => topic));
+  const uncreated = stated.filter(({ topic, partitions }) => !created.has(topic) && partitions.length === 0);
+  if (
+    created.size > 0 &&
+    uncreated.length > 0 &&
+    configs['auto.create.topics.enable']?.trim().toLowerCase() === 'false'
+  )
+    note(NOTES.notCreated(uncreated.map(({ topic }) => topic)));
   const countOf = (topic: string, name: string): number | undefined => {
     const text = (created.has(topic) ? nodes.adminDefaults : configs)[name]?.trim() ?? '';
     return /^[1-9]\d{0,8}$/.test(text) ? Number(text) : undefined;

@@ -40,12 +40,20 @@ export function readCompose(
   const servers = services.filter(isServer).map((service) => serverOf(service, files));
   const quorum = new Set(servers.map(quorumOf).find(({ length }) => length > 0));
   const own = servers.filter((one) => quorumOf(one).length === 0 || quorumOf(one).some((host) => quorum.has(host)));
-  if (own.length < servers.length)
-    notes.push(NOTES.otherCluster(servers.filter((one) => !own.includes(one)).map(({ service }) => service.name)));
+  const file = files.pathAt(own[0]?.service.line ?? 1);
+  const others = servers.filter((one) => !own.includes(one)).map(({ service }) => service);
+  if (others[0] !== undefined)
+    notes.push(
+      NOTES.otherCluster(
+        files.pathAt(others[0].line),
+        others.map(({ name }) => name),
+      ),
+    );
+  readZooKeepers(services.filter(isZooKeeper), { quorum, isOnlyCluster: others.length === 0 }, declared);
   const ignored: string[] = [];
   const applications: SettingsSource[] = [];
   for (const service of services) {
-    const { name, names, line, labels } = service;
+    const { name, line } = service;
     const server = servers.find((one) => one.service === service);
     const settings = applicationSettingsOf(service);
     const runsTools = readServiceCommands({ ...service, file: files.pathAt(line) }, declared);
@@ -53,18 +61,33 @@ export function readCompose(
     const isClient = runsTools || settings.some((one) => /kafka|stream|messaging/i.test(one.name));
     if (server !== undefined) {
       if (own.includes(server)) readServer(server, declared);
-    } else if (isZooKeeper(service)) {
-      if (own.length === servers.length || names.some((one) => quorum.has(one)))
-        declared.zookeepers.push({ ...rackField(labels[LABELS.zone]), names });
-      continue;
-    } else if (!isClient) ignored.push(name);
+    } else if (isZooKeeper(service)) continue;
+    else if (!isClient) ignored.push(name);
     const role = server === undefined ? (isClient ? 'client' : 'ignored') : 'server';
     noteUnreadParts(service, { role, hasServers: servers.length > 0, file: files.pathAt(line) }, declared);
   }
-  const file = files.pathAt(own[0]?.service.line ?? 1);
   notes.push(...composeProblems(own, { file, hasZooKeeper: declared.zookeepers.length > 0 }));
   if (ignored.length > 0) notes.push(NOTES.services(ignored));
   return applications;
+}
+
+/** Reads the ZooKeeper servers that the brokers use. Those that list no others each run alone. */
+function readZooKeepers(
+  all: readonly Service[],
+  { quorum, isOnlyCluster }: { readonly quorum: ReadonlySet<string>; readonly isOnlyCluster: boolean },
+  { zookeepers, notes }: DeclaredCluster,
+): void {
+  const isStandalone = ({ environment, commands, mounts }: Service): boolean =>
+    commands.length === 0 &&
+    !Object.keys(environment).some((variable) => /SERVERS|SERVER_\d/.test(variable)) &&
+    !mounts.some(({ target }) => /conf|\.cfg$|\.properties$/.test(target));
+  const named = all.filter(({ names }) => names.some((name) => quorum.has(name)));
+  const areSeparate = all.length > 1 && all.every(isStandalone);
+  const used = (isOnlyCluster && !areSeparate) || named.length === 0 ? all : named;
+  if (areSeparate && used.length > 1) notes.push(NOTES.separateZooKeepers(used.map(({ name }) => name)));
+  if (used.length < all.length)
+    notes.push(NOTES.services(all.filter((one) => !used.includes(one)).map(({ name }) => name)));
+  for (const { labels, names } of used) zookeepers.push({ ...rackField(labels[LABELS.zone]), names });
 }
 
 /** Returns the services that `docker compose up` starts. If every server needs a profile, the first one's is assumed. */
@@ -95,7 +118,7 @@ function applicationSettingsOf({ environment, commands, line }: Service): Settin
 
 /** Notes the files, servers and topics of a service that a verdict would miss. */
 function noteUnreadParts(
-  { name, image, environment, missingFiles, scripts }: Service,
+  { name, image, environment, mayRunKafka, missingFiles, scripts }: Service,
   {
     role,
     hasServers,
@@ -107,14 +130,16 @@ function noteUnreadParts(
   const isKafka =
     role === 'server' || KAFKA_IMAGE.test(image) || (/kafka|broker|topic/i.test(`${name} ${image}`) && !isCompanion);
   const missing = [
-    ...(isKafka || role === 'client' ? missingFiles : []),
+    ...(role !== 'ignored' || KAFKA_IMAGE.test(image) || (isKafka && (!hasServers || image === ''))
+      ? missingFiles
+      : []),
     ...scripts.flatMap(({ path, isMissing }) => (isMissing && (isKafka || /topic/i.test(path)) ? path : [])),
   ];
   notes.push(...missing.map((path) => NOTES.missingFile(file, path)));
   if (role !== 'ignored' || missing.length > 0) return;
   const custom = Object.keys(environment).filter((variable) => variable.endsWith('_ACKS'));
   if (custom.length > 0) notes.push(NOTES.customSettings(custom));
-  if (OTHER_SERVER.test(image) || (isKafka && !hasServers && !/topic/i.test(name)))
+  if (OTHER_SERVER.test(image) || ((isKafka || mayRunKafka) && !hasServers && !/topic/i.test(name)))
     notes.push(NOTES.unknownServer(file, name));
   else if (
     scripts.some(({ path }) => /topic/i.test(baseName(path))) ||

@@ -12,6 +12,9 @@ import { isKafkaSetting, readSettings, type Setting } from './read-settings.ts';
 import { readStrimzi } from './read-strimzi.ts';
 import { flatten, type YamlDocument } from './read-yaml.ts';
 import { scriptCommands } from './script-commands.ts';
+import type { ComposeContext } from './compose-services.ts';
+import { KAFKA_IMAGE } from './kafka-images.ts';
+import { withScripts } from './script-files.ts';
 
 const VARIABLE = /^[A-Z\d_-]+$/;
 
@@ -29,17 +32,13 @@ export function readConfigFiles(files: GivenFiles, declared: DeclaredCluster): r
   const compose = ofForm('compose');
   const applications: SettingsSource[] = [...readCompose(compose, { variables, files }, declared)];
   readStrimzi(ofForm('strimzi'), files, declared);
+  for (const file of files.all)
+    if (file.isScript && !files.isReferredTo(file)) readScript(file, { variables, files }, declared);
   const skipped = files.all.flatMap((file) => {
-    const { path, text, firstLine: line } = file;
+    const { path } = file;
     if (file.isScript) noteForm('script', file);
     if (files.isReferredTo(file) && file.documents.length === 0) return [];
-    if (file.isScript) {
-      const commands = scriptCommands(text, variables);
-      const name = baseName(path).replace(/\.\w+$/, '') || 'script';
-      if (!readServiceCommands({ name, labels: {}, commands, line, file: path }, declared))
-        declared.notes.push(NOTES.unknownTopics(path));
-      return [];
-    }
+    if (file.isScript) return [];
     // Beside a Compose file, these are its variables.
     const all = settingsOf(file).filter(
       ({ name }) => compose.length === 0 || !VARIABLE.test(name) || isFrameworkSetting(name) || name === '---',
@@ -58,6 +57,30 @@ export function readConfigFiles(files: GivenFiles, declared: DeclaredCluster): r
     declared.nodes.length + declared.topics.length + Object.keys(declared.serverConfigs).length > 0;
   readApplications(applications, variables, declared);
   return skipped;
+}
+
+/** Reads a script that no service runs. */
+function readScript(
+  { path, text, firstLine: line }: GivenFile,
+  { variables, files }: ComposeContext,
+  declared: DeclaredCluster,
+): void {
+  const { commands, scripts } = withScripts(scriptCommands(text, variables), {
+    mounts: [],
+    environment: variables,
+    files,
+  });
+  const name = baseName(path).replace(/\.\w+$/, '') || 'script';
+  const runsTools = readServiceCommands({ name, labels: {}, commands, line, file: path }, declared);
+  if (!runsTools || scripts.some((one) => one.path.endsWith('.py'))) declared.notes.push(NOTES.unknownTopics(path));
+  for (const script of scripts) if (script.isMissing) declared.notes.push(NOTES.missingFile(path, script.path));
+  if (commands.some(startsServer)) declared.notes.push(NOTES.foreignForm(path, 'launcher'));
+}
+
+function startsServer(words: readonly string[]): boolean {
+  const has = (pattern: RegExp): boolean => words.some((word) => pattern.test(word));
+  if (words[0] === 'docker' && words[1] === 'run') return has(KAFKA_IMAGE) && !has(/kafka-(?:topics|configs|console)/);
+  return words[0] === 'helm' || has(/kafka-server-start(?:\.sh)?$/);
 }
 
 /** Returns a file's properties and the values of its YAML documents, in their order. */

@@ -4,7 +4,7 @@ import type { ConsumerSpec, ProducerSpec } from '../../engine/world/command-fiel
 import { LABELS } from '../export/labels.ts';
 import { splitSetting, type Service } from './compose-services.ts';
 import { NOTES } from './config-notes.ts';
-import { itemsOf, rackField, type DeclaredCluster } from './declared-cluster.ts';
+import { itemsOf, rackField, type DeclaredCluster, type DeclaredTopic } from './declared-cluster.ts';
 import { DescriptionError } from './described-cluster.ts';
 import { parseConfigs, parseCount, parseNonNegativeInt, parseTopicName } from './read-topics.ts';
 import { UNSET } from './variables.ts';
@@ -25,6 +25,7 @@ export function readServiceCommands(source: CommandSource, declared: DeclaredClu
       NOTES.unknownTopics(baseName(file).startsWith(`${name}.`) ? file : `${file} (${name})`.trim()),
     );
   if (commands.some(changesTopicsOtherwise)) unknownTopics();
+  const firstTopic = declared.topics.length;
   const client = { name: labels[LABELS.name] ?? name, ...rackField(labels[LABELS.zone]) };
   const calls = commands.flatMap((words) =>
     words
@@ -53,7 +54,14 @@ export function readServiceCommands(source: CommandSource, declared: DeclaredClu
       });
     else declared.producers.push({ ...client, config: { topic, ...producerOf(words, commands) } });
   }
+  if (createsTopicTwice(declared.topics.slice(firstTopic))) unknownTopics();
   return calls.length > 0;
+}
+
+/** Of two commands that create one topic differently, a condition decides which one runs. */
+function createsTopicTwice(topics: readonly DeclaredTopic[]): boolean {
+  const created = topics.filter(({ assignment }) => assignment !== undefined);
+  return new Set(created.map((one) => JSON.stringify(one))).size > new Set(created.map(({ topic }) => topic)).size;
 }
 
 /** Returns whether a command creates topics or moves replicas with a tool that is not read. */
@@ -118,8 +126,15 @@ function readCreatedTopic(words: Words, line: number, { topics }: DeclaredCluste
 
 function readAlteredConfigs(words: Words, line: number, declared: DeclaredCluster): void {
   const configs = parseConfigs(optionValues(words, 'add-config').join(',').replaceAll(/[[\]]/g, ''));
-  const [type = words.includes('--topic') ? 'topics' : ''] = optionValues(words, 'entity-type');
-  const [name] = optionValues(words, 'entity-name', 'topic');
+  const shorthand = words.some((word) => word.startsWith('--broker'))
+    ? 'brokers'
+    : words.includes('--topic')
+      ? 'topics'
+      : '';
+  const [type = shorthand] = optionValues(words, 'entity-type');
+  const [name] = optionValues(words, 'entity-name', 'topic', 'broker');
+  if (['topics', 'brokers'].includes(type) && words.some((word) => /^--(?:add-config-file|delete-config)/.test(word)))
+    throw new DescriptionError(line, 'only --add-config is read');
   if (type === 'topics') declared.topics.push({ topic: parseTopicName(name ?? '', line), configs });
   else if (type === 'brokers' && name === undefined) Object.assign(declared.clusterConfigs, configs);
   else if (type === 'brokers')

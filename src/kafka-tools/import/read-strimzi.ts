@@ -6,7 +6,7 @@ import { validateNodeSetting } from './read-settings.ts';
 import { MAX_NODES, parseCount, parseNodeCount, parseTopicName } from './read-topics.ts';
 import { flatten, listAt, textAt, valueAt, type YamlDocument } from './read-yaml.ts';
 import type { GivenFiles } from './given-files.ts';
-import { parseVersion } from './kafka-version.ts';
+import { isBefore, parseVersion } from './kafka-version.ts';
 
 const KINDS = new Set(['Kafka', 'KafkaNodePool', 'KafkaTopic']);
 const ZONES = ['zone-a', 'zone-b', 'zone-c'];
@@ -42,7 +42,22 @@ export function readStrimzi(documents: readonly YamlDocument[], files: GivenFile
   const first = known.find((one) => kindOf(one) === 'Kafka') ?? known[0];
   if (first === undefined) return;
   const isOwn = (one: YamlDocument): boolean => ['', clusterOf(first)].includes(clusterOf(one));
-  if (!known.every(isOwn)) declared.notes.push(NOTES.otherCluster(known.filter((one) => !isOwn(one)).map(nameOf)));
+  const others = known.filter((one) => !isOwn(one));
+  if (others[0] !== undefined)
+    declared.notes.push(NOTES.otherCluster(files.pathAt(others[0].line), others.map(nameOf)));
+  const seen = new Map<string, YamlDocument>();
+  for (const one of known.filter(isOwn)) {
+    const key = `${kindOf(one)} ${nameOf(one)}`;
+    const twin = seen.get(key) ?? one;
+    seen.set(key, twin);
+    if (JSON.stringify(valueAt(twin.value, 'spec')) !== JSON.stringify(valueAt(one.value, 'spec')))
+      declared.notes.push(
+        NOTES.sameResource(
+          [twin, one].map(({ line }) => files.pathAt(line)),
+          nameOf(one),
+        ),
+      );
+  }
   const ofKind = (kind: string): readonly YamlDocument[] =>
     distinctBy(
       known.filter((one) => isOwn(one) && kindOf(one) === kind),
@@ -52,7 +67,7 @@ export function readStrimzi(documents: readonly YamlDocument[], files: GivenFile
   readNodes(kafka, pools, declared);
   const missing = missingResource(kafka, pools);
   if (missing !== null && isStrimziResource(first))
-    declared.notes.push(NOTES.missingResource(files.pathAt(first.line), missing));
+    declared.notes.push(NOTES.missingResource(files.pathAt((kafka ?? first).line), missing));
   for (const { value, line } of ofKind('KafkaTopic'))
     declared.topics.push({
       topic: parseTopicName(textAt(value, 'spec', 'topicName') || textAt(value, 'metadata', 'name'), line),
@@ -82,6 +97,8 @@ function readNodes(kafka: YamlDocument | undefined, pools: readonly YamlDocument
   declared.mode = zookeeperCount > 0 ? 'zookeeper' : 'kraft';
   const version = parseVersion(textAt(spec, 'kafka', 'version'));
   if (version !== null) declared.version = version;
+  if (version !== null && zookeeperCount > 0 && !isBefore(version, [4, 0]))
+    declared.notes.push(NOTES.noZooKeeperMode());
   Object.assign(declared.serverConfigs, Object.fromEntries(flatten(valueAt(spec, 'kafka', 'config'))));
   const zones = [...new Set([...pools.flatMap(({ value }) => pinnedZones(value)), ...ZONES])].slice(0, ZONES.length);
   const assumedZone = (index: number): string => {

@@ -1,13 +1,15 @@
-import { parse, type Assignment, type Command, type For, type Word, type WordPart } from 'unbash';
+import { parse, type AndOr, type Assignment, type Command, type For, type Word, type WordPart } from 'unbash';
 import { interpolate, UNSET, type Variables } from './variables.ts';
 
 const MAX_NESTING = 3;
 /** A loop is unrolled only if that gives at most this much text. */
 const MAX_UNROLLED_CHARS = 100_000;
 /** The statements whose parts may run any number of times. */
-const CONDITIONAL = new Set(['If', 'Case', 'While', 'Function', 'ArithmeticFor']);
+const CONDITIONAL = new Set(['If', 'Case', 'While', 'ArithmeticFor']);
+/** Among a scope's variables, this name means that any other variable may have a value too, so no default applies. */
+const OTHERS = '*';
 
-type Commands = readonly (readonly string[])[];
+export type Commands = readonly (readonly string[])[];
 
 interface Scope {
   /** Null outside a shell: Compose splits a command into words, and expands nothing. */
@@ -39,14 +41,33 @@ function commandsOf(node: unknown, scope: Scope): Commands {
   const type = 'type' in node ? String(node.type) : '';
   if (type === 'Command') return simpleCommand(node as Command, scope);
   if (type === 'For') return unrolled(node as For, scope);
-  const inner = CONDITIONAL.has(type) ? { ...scope, isConditional: true } : scope;
+  if (type === 'Function') return functionCommands(node, scope);
+  const inner =
+    CONDITIONAL.has(type) || (type === 'AndOr' && isCondition(node as AndOr))
+      ? { ...scope, isConditional: true }
+      : scope;
   return Object.values(node).flatMap((child) => commandsOf(child, inner));
+}
+
+/** A chain of `&&` is only a sequence, unless it starts with a test. */
+function isCondition({ commands: [first], operators }: AndOr): boolean {
+  const isTest = first?.type !== 'Command' || ['[', 'test', 'grep'].includes(first.name?.value ?? '');
+  return isTest || operators.includes('||');
+}
+
+/** A function sees the variables of its call, which are not known where it is defined. */
+function functionCommands(node: object, scope: Scope): Commands {
+  const variables = new Map([[OTHERS, UNSET]]);
+  const commands = Object.values(node).flatMap((child) => commandsOf(child, { ...scope, variables }));
+  for (const name of variables.keys()) if (name !== OTHERS) scope.variables?.set(name, UNSET);
+  return commands;
 }
 
 function simpleCommand({ name, prefix, args, redirects }: Command, scope: Scope): Commands {
   for (const one of [...(name === undefined ? prefix : []), ...args]) if (one.type === 'Assignment') assign(one, scope);
   if (name === undefined) return [];
   const words = [name, ...args].flatMap((word) => (word.type === 'Word' ? fieldsOf(word, scope) : [word.text]));
+  if (words[0] === 'source' || words[0] === '.') scope.variables?.set(OTHERS, UNSET);
   if (words[0] === 'read') for (const variable of words.slice(1)) scope.variables?.set(variable, UNSET);
   const flag = words.findIndex((word) => /^-[a-z]{0,4}c[a-z]?$/.test(word));
   const isShell =
@@ -96,6 +117,8 @@ function expanded({ value, parts }: Word, { variables }: Scope): string {
   const textOf = (part: WordPart): string => {
     if (part.type === 'DoubleQuoted') return part.parts.map(textOf).join('');
     if (part.type === 'CommandExpansion') return UNSET;
+    const isOpen = (name: string): boolean => /^\d/.test(name) || (variables.has(OTHERS) && !variables.has(name));
+    if (part.type === 'ParameterExpansion' && isOpen(part.parameter)) return UNSET;
     if (part.type === 'SimpleExpansion' || part.type === 'ParameterExpansion')
       return interpolate(part.text.replace('[@]', ''), variables, 'compose');
     return 'value' in part ? part.value : part.text;

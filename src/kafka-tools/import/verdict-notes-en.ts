@@ -5,6 +5,7 @@ const FOREIGN_FORMS = {
   helm: 'holds Helm values or other YAML that is not Compose, Strimzi, Spring or Quarkus, and is not read',
   kubernetes: 'has Kubernetes manifests other than Strimzi’s, which are not read',
   product: 'configures Kafka Connect, Kafka Streams or a client other than Java’s, and is not read',
+  launcher: 'starts servers with commands that are not read',
   unknown: 'is not in a form that is read',
 } as const;
 
@@ -65,7 +66,15 @@ export const verdictNotesEn = {
     `The image ${image} has no version, and is assumed to be older than Kafka 4.0. Newer ones do not start with ZooKeeper.`,
   customSettings: (names: Items) =>
     `Only the application’s code knows what these settings do, so they were not applied: ${list(names)}.`,
-  otherCluster: (names: Items) => `These were left out, because they belong to another cluster: ${list(names)}.`,
+  otherCluster: (file: string, names: Items) =>
+    `${file || 'The input'} also has these parts of another cluster, which were left out: ${list(names)}. Give one cluster at a time.`,
+  sameResource: (files: Items, name: string) =>
+    `${list(files) || 'The input'} has several different resources named ${name}. Give one complete resource.`,
+  notCreated: (topics: Items) =>
+    `auto.create.topics.enable is false, and the input does not create these topics: ${list(topics)}. They are assumed to be created elsewhere, with the brokers’ defaults.`,
+  separateZooKeepers: (names: Items) =>
+    `These ZooKeeper servers do not list each other, so they are no ensemble: ${list(names)}.`,
+  noZooKeeperMode: () => 'Kafka 4.0 and newer do not run with ZooKeeper.',
   profile: (name: string) => `The settings of the profile ${name} were left out, because it is not active.`,
   composeProfiles: (active: Items, services: Items) =>
     `${active.length === 0 ? 'No Compose profile is' : `These Compose profiles are`} assumed to be active${active.length === 0 ? '' : `: ${list(active)}`}.${services.length === 0 ? '' : ` These services were left out: ${list(services)}.`} Set COMPOSE_PROFILES in a .env file to choose others.`,

@@ -6,6 +6,7 @@ const FOREIGN_FORMS = {
   helm: 'Helm values처럼 Compose, Strimzi, Spring, Quarkus가 아닌 YAML은 읽지 않습니다',
   kubernetes: 'Strimzi 리소스가 아닌 Kubernetes 매니페스트는 읽지 않습니다',
   product: 'Kafka Connect, Kafka Streams, Java가 아닌 클라이언트의 설정은 읽지 않습니다',
+  launcher: '서버를 시작하는 명령은 읽지 않습니다',
   unknown: '읽을 수 있는 형식이 아닙니다',
 } as const;
 const OWNERS = { broker: '브로커', controller: '컨트롤러', producer: '프로듀서', consumer: '컨슈머' } as const;
@@ -56,7 +57,14 @@ export const verdictNotesKo: typeof verdictNotesEn = {
   floatingTag: (image) =>
     `${image} 이미지에 버전이 없어 Kafka 4.0보다 오래된 것으로 가정했습니다. 그 뒤의 이미지는 주키퍼로 시작하지 못합니다.`,
   customSettings: (names) => `다음 설정의 뜻은 애플리케이션 코드만 알 수 있어 적용하지 않았습니다: ${list(names)}.`,
-  otherCluster: (names) => `다음은 다른 클러스터에 속해서 뺐습니다: ${list(names)}.`,
+  otherCluster: (file, names) =>
+    `${file || '입력'}에서 다른 클러스터에 속한 다음 항목은 뺐습니다: ${list(names)}. 클러스터를 한 번에 하나씩 주세요.`,
+  sameResource: (files, name) =>
+    `${list(files) || '입력'}에 이름이 ${name}인 서로 다른 리소스가 여러 개 있습니다. 완전한 리소스 하나만 주세요.`,
+  notCreated: (topics) =>
+    `auto.create.topics.enable이 false인데 입력에서 다음 토픽을 만들지 않습니다: ${list(topics)}. 다른 곳에서 브로커 기본값으로 만든다고 가정했습니다.`,
+  separateZooKeepers: (names) => `다음 주키퍼 서버는 서로를 목록에 두지 않아 앙상블이 아닙니다: ${list(names)}.`,
+  noZooKeeperMode: () => 'Kafka 4.0부터는 주키퍼로 실행할 수 없습니다.',
   profile: (name) => `${name} 프로필은 활성 상태가 아니어서 그 설정을 뺐습니다.`,
   composeProfiles: (active, services) =>
     `${active.length === 0 ? '활성화한 Compose 프로필이 없다고 가정했습니다' : `다음 Compose 프로필을 활성화했다고 가정했습니다: ${list(active)}`}.${services.length === 0 ? '' : ` 뺀 서비스: ${list(services)}.`} 다른 프로필을 고르려면 .env 파일에 COMPOSE_PROFILES를 적으세요.`,

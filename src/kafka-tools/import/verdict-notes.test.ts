@@ -8,6 +8,9 @@ const SOUND = file('drill/invalid-value.yml').replace('  KAFKA_LOG_RETENTION_HOU
 const withService = (service: string): string => `${SOUND}  ${service}\n`;
 const CREATE = 'kafka-topics.sh --bootstrap-server $BROKER --create';
 
+const zooKeeperCompose = (connect: string, more = ''): string =>
+  `services:\n${[1, 2].map((id) => `  k${id}: { image: confluentinc/cp-kafka:7.9.0, ${more} environment: { KAFKA_BROKER_ID: ${id}, KAFKA_ZOOKEEPER_CONNECT: '${connect}' } }\n`).join('')}  z1: { image: zookeeper }\n`;
+
 type Files = Record<string, string>;
 
 function findings(files: Files, kind: string): string {
@@ -31,6 +34,24 @@ describe('input that is not read', () => {
     ['topics.sh', `create() { ${CREATE} --topic "$1"; }\ncreate a`, /topics that topics.sh creates/],
     ['topics.sh', `${CREATE} --topic a $OPTIONS`, /topics that topics.sh creates/],
     ['topics.sh', `RF=3\nif [ -n "$CI" ]; then RF=1; fi\n${CREATE} --topic a --replication-factor $RF`, /topics that/],
+    ['topics.sh', `if a; then ${CREATE} --topic a --replication-factor 3; else ${CREATE} --topic a; fi`, /topics that/],
+    ['topics.sh', `RF=1\n[ -n "$CI" ] && RF=3\n${CREATE} --topic a --replication-factor $RF`, /topics that/],
+    ['topics.sh', `f() { ${CREATE} --topic a --replication-factor "\${RF:-3}"; }\nRF=1 f`, /topics that/],
+    ['topics.sh', `${CREATE} --topic a --replication-factor "\${1:-3}"`, /topics that/],
+    ['topics.sh', `. ./settings.env\n${CREATE} --topic a`, /refers to .\/settings.env/],
+    ['topics.sh', `${CREATE} --topic a\n./more.sh`, /refers to .\/more.sh/],
+    ['topics.sh', 'kafka-configs.sh --alter --topic a --delete-config min.insync.replicas', /topics that/],
+    ['topics.sh', `docker run -d apache/kafka:4.0.0\n${CREATE} --topic a`, /starts servers/],
+    [
+      'two.yaml',
+      `${STRIMZI}\n---\nkind: Kafka\nmetadata: { name: other }`,
+      /another cluster, which were left out: other/,
+    ],
+    [
+      'two.yaml',
+      `${STRIMZI}\n---\n${STRIMZI.replace('partitions: 4', 'partitions: 5')}`,
+      /several different resources/,
+    ],
     ['producer.properties', 'acks=${ACKS}', /acks uses a variable/],
     ['other.properties', `${SERVER}\nnum.partitions=7`, /Several files have node id 1/],
   ])('%s beside a sound file prevents a verdict (%#)', (name, text, reason) => {
@@ -44,6 +65,16 @@ describe('input that is not read', () => {
     ],
     [withService('init: { image: python, command: python make_topics.py }'), /topics that/],
     [SOUND.replaceAll('apache/kafka:4.1.0', 'registry.example/kafka'), /service kafka1 .* cannot be read/],
+    [
+      withService(
+        'p: { image: a, volumes: [./p.properties:/p.properties], command: kafka-console-producer --topic a --producer.config /p.properties }',
+      ),
+      /refers to .\/p.properties/,
+    ],
+    [
+      'services:\n  queue: { build: ., ports: ["9092:9092"] }\n  app: { environment: [SPRING_KAFKA_PRODUCER_ACKS=1] }',
+      /service queue/,
+    ],
     [withService('create-topics: { build: ./topics }'), /topics that/],
     [
       withService('init: { image: apache/kafka, volumes: [./s:/s], command: sh /s/init.sh }'),
@@ -72,6 +103,12 @@ describe('input that is not read', () => {
   });
 
   test.each<Files>([
+    { 'compose.yml': withService('kafka-producer: { image: app, env_file: .env }') },
+    { 'compose.yml': zooKeeperCompose('localhost:2181', 'network_mode: host,') },
+    {
+      'server.properties': 'broker.id=1\nzookeeper.connect=a',
+      'zookeeper.properties': 'dataDir=/data\nclientPort=2181',
+    },
     { 'compose.yml': withService('ui: { image: provectuslabs/kafka-ui, env_file: ui.env }'), '.env': 'A=1' },
     { 'kafka.yaml': `${STRIMZI}\n---\napiVersion: v1\nkind: ConfigMap\ndata: { metrics: x }` },
     {
@@ -89,6 +126,11 @@ test.each<[string, RegExp]>([
     /do not start: kafka2\. Invalid value many/,
   ],
   [SOUND.replaceAll(/KAFKA_(?=[A-Z])/g, 'KAFKA_CFG_'), /process.roles is not set/],
+  [`${zooKeeperCompose('z1,z2')}  z2: { image: zookeeper }`, /no ensemble: z1, z2/],
+  [
+    'kind: Kafka\nspec:\n  kafka: { version: 4.0.0, replicas: 3 }\n  zookeeper: { replicas: 3 }',
+    /do not run with ZooKeeper/,
+  ],
   [SOUND.replace(/.*CONTROLLER_LISTENER_NAMES.*\n/, ''), /controller.listener.names is required/],
   [
     SOUND.replace('KAFKA_NODE_ID: 3', 'KAFKA_NODE_ID: 3\n      KAFKA_PROCESS_ROLES: broker'),
@@ -158,6 +200,20 @@ describe('a topic script', () => {
   test('may use variables, arrays, loops and Windows line ends', () => {
     const text = `#!/bin/bash\nTOOL="docker exec k kafka-topics --create"\nRF=\${RF:-2}\nALL=(a b)\nfor t in "\${ALL[@]}"; do\n  $TOOL --topic "$t" \\\n --replication-factor $RF\ndone\n`;
     expect(topicsOf({ 'topics.sh': text.replaceAll('\n', '\r\n') })).toEqual(['a 2', 'b 2']);
+  });
+
+  test('may set the default of all brokers', () => {
+    const text = 'kafka-configs.sh --alter --broker-defaults --add-config min.insync.replicas=3';
+    expect(importTexts({ 'compose.yml': SOUND, 'a.sh': text }).cluster.brokerConfigs['min.insync.replicas']).toBe('3');
+  });
+
+  test('that omits a client’s topic gets a warning if nothing else would create it', () => {
+    const files = {
+      'server.properties': `${SERVER}\nauto.create.topics.enable=false`,
+      'topics.sh': `${CREATE} --topic a`,
+      'application.properties': 'spring.kafka.template.default-topic=b',
+    };
+    expect(findings(files, 'warning')).toContain('does not create these topics: b.');
   });
 
   test('keeps a replication factor above the number of brokers', () => {

@@ -107,3 +107,10 @@ test('a weak transaction log and a single bootstrap address get a warning, also 
     expect.stringContaining('The transaction log has replication factor 1'),
   ]);
 });
+
+test('a rolling restart of two brokers is survived by clients that do not bootstrap again', () => {
+  const server = (id: number): string =>
+    `broker.id=${id}\nzookeeper.connect=zk:2181\nnum.partitions=6\ndefault.replication.factor=2\noffsets.topic.replication.factor=2`;
+  const { notes: _, ...scenario } = importTexts({ 'a.properties': server(1), 'b.properties': server(2) });
+  expect(prepareDrill(scenario).play(ROLLING_RESTART)).toMatchObject({ kind: 'rolling-restart', survived: true });
+});

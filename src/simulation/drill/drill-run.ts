@@ -75,6 +75,8 @@ export class DrillRun {
       outages.every(needsRepair);
     const sample = this.#play(command, hasFailedOver);
     this.results.push({ ...sample, faultMs });
+    // A client that knows only this server waits for it, which in a rolling restart is not for long.
+    if (command.type === 'stopProcess' && sample.outages.length === 0) return;
     const earlier = this.#clients.failures.map(({ client }) => client);
     this.awaitClients(sample.outages);
     if (sample.outages.length === 0) return;

@@ -149,6 +149,7 @@ function inject(drill: DrillRun, failure: DrillFailure, { zones, quorum, brokers
   for (const machine of new Set([...quorum.servers, ...brokers].map(({ host }) => host))) {
     drill.fail({ type: 'stopProcess', machine }, [machine]);
     drill.restart(machine);
+    drill.awaitClients();
   }
 }
 
