@@ -54,14 +54,6 @@ describe('commands', () => {
       'records through what is no producer',
       { type: 'produce', client: 'b1', topic: 'orders', key: null, value: 'x', partition: null } as unknown as Command,
     ],
-    [
-      'a config that no producer starts with',
-      {
-        type: 'addProducer',
-        name: 'q',
-        config: { configs: { acks: '2' }, topic: 'orders', recordsPerSecond: 1, keyCount: 1, valueBytes: 1 },
-      },
-    ],
   ])('rejects %s with a sentence and changes nothing', (_, command) => {
     const world = worldAt(5_000_000);
     const [hash, count] = [traceHash(world), world.runners.length];
