@@ -25,9 +25,15 @@ export class ClientMonitor {
   readonly #clients: Map<string, Client>;
   readonly #failures = new Map<string, ClientFailure>();
   readonly #progressUs = new Map<string, number>();
+  /** The partitions that each client had written before the drill began, and those where its first batch is stuck. */
+  readonly #written: ReadonlySet<string>;
+  readonly #overtaken = new Set<string>();
 
-  constructor(world: World) {
+  constructor(world: World, boot: readonly TraceRecord[] = []) {
     this.#world = world;
+    this.#written = new Set(
+      boot.flatMap(({ host, event }) => (event.type === 'RecordsAcknowledged' ? keyOf(host, event) : [])),
+    );
     this.#clients = new Map(
       world.topology.hosts.flatMap((host) => clientOf(host, programAt(world, host)).map((one) => [host, one] as const)),
     );
@@ -47,6 +53,13 @@ export class ClientMonitor {
     const client = this.#clients.get(host);
     if (client === undefined) return;
     if (client.progress.includes(event.type)) this.#progressUs.set(host, id.atUs);
+    // A leader without state for a producer takes any sequence, so a second batch can overtake a lost first one, which
+    // then expires (KAFKA-14359). That comes from the drill's new producers, and not from the configs.
+    if (event.type === 'ProduceRetried' && event.error === 'OUT_OF_ORDER_SEQUENCE_NUMBER') {
+      if (!this.#written.has(keyOf(host, event))) this.#overtaken.add(keyOf(host, event));
+    } else if (event.type === 'RecordsFailed' && this.#overtaken.has(keyOf(host, event))) {
+      return;
+    }
     const before = this.#failures.get(host);
     const failure = failureOf(event, client, this.#world);
     if (before === undefined && failure !== null) this.#failures.set(host, failure);
@@ -83,6 +96,10 @@ export class ClientMonitor {
   deliveryTimeoutMs(): number {
     return Math.max(0, ...[...this.#clients.keys()].map((host) => deliveryTimeoutOf(this.#world, host)));
   }
+}
+
+function keyOf(host: string, { topic, partition }: { readonly topic: string; readonly partition: number }): string {
+  return `${host} ${topic} ${partition}`;
 }
 
 function clientOf(host: string, program: ProcessSpec | null): readonly Client[] {

@@ -50,7 +50,7 @@ export class DrillRun {
     this.#groups = groups;
     this.#search = search;
     this.run = newGuaranteeRun(search.scenario, search.booted);
-    this.#clients = new ClientMonitor(this.run.world);
+    this.#clients = new ClientMonitor(this.run.world, this.run.trace);
     this.run.watcher = (record) => this.#clients.traced(record);
   }
 

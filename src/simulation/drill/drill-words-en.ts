@@ -43,7 +43,7 @@ export const drillEn = {
   shareStateOf: (key: string) => `${key}, which stores the acknowledgments of share groups,`,
   outsideZones: (hosts: string) => `These servers have no zone, so they are assumed to outlive every zone: ${hosts}.`,
   clientsAssumed: (version: string) =>
-    `The applications are assumed to use the Java clients of Kafka ${version}, to set no other configs in their code, and not to repeat a failed send.`,
+    `The applications are assumed to use the Java clients of Kafka ${version}, to set no other configs in their code, to have written to every partition before, and not to repeat a failed send.`,
   warnings: {
     noTransactionLog: (factor: number) =>
       `No transactional producer can start, because transaction.state.log.replication.factor=${factor} exceeds the number of brokers.`,

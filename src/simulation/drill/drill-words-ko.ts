@@ -42,7 +42,7 @@ export const drillKo: DrillWords = {
   shareStateOf: (key) => `공유 그룹의 ack를 저장하는 ${key}`,
   outsideZones: (hosts) => `다음 서버는 영역이 없으므로 어느 영역에 장애가 나도 계속 동작한다고 가정합니다: ${hosts}.`,
   clientsAssumed: (version) =>
-    `애플리케이션은 Kafka ${version}의 Java 클라이언트를 쓰고, 코드에서 다른 설정을 하지 않으며, 실패한 전송을 다시 보내지 않는다고 가정합니다.`,
+    `애플리케이션은 Kafka ${version}의 Java 클라이언트를 쓰고, 코드에서 다른 설정을 하지 않으며, 모든 파티션에 이미 쓴 적이 있고, 실패한 전송을 다시 보내지 않는다고 가정합니다.`,
   warnings: {
     noTransactionLog: (factor) =>
       `transaction.state.log.replication.factor=${factor} 설정이 브로커 수보다 커서 트랜잭션 프로듀서가 시작할 수 없습니다.`,

@@ -116,6 +116,13 @@ describe('the set-up of a drill', () => {
     expect(failedOf(rowsOf(kraft(nodes)))).toEqual([]);
   });
 
+  test('does not blame a sound cluster for the first batches of its new producer', () => {
+    const settings = { ...DEFAULT_SETTINGS, brokers: 6, zones: 'threeZones', partitions: 100 } as const;
+    const scenario = newClusterScenario(settings, { title: 'Test', note: '' });
+    const row = prepareDrill({ ...scenario, cluster: { ...scenario.cluster, timing: 'kafka' } }).play(10);
+    expect(row).toMatchObject({ target: 'b', survived: true });
+  });
+
   test('keeps a reassignment to an added broker', () => {
     const row = prepareDrill(builtInScenario('add-a-broker') ?? expect.unreachable()).play(3);
     expect(row).toMatchObject({ target: 4, writes: [{ topic: 'orders', resumed: true }] });
