@@ -38,7 +38,7 @@ export interface DeclaredCluster {
 export type SettingOwner = 'broker' | 'producer' | 'consumer';
 
 export interface DeclaredApplication {
-  /** It is empty if the input has no need to tell applications apart. */
+  /** The prefix of its clients' names. It is empty if the input gives the application no name. */
   readonly name: string;
   readonly clients: readonly DeclaredClient[];
 }

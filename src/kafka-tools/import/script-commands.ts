@@ -105,7 +105,7 @@ function unrolled({ name, wordlist = [], body }: For, scope: Scope): Commands {
   );
 }
 
-/** A variable without quotes may stand for several words, such as a tool with its options. */
+/** The shell splits an unquoted variable into several words, such as a tool with its options. */
 function fieldsOf(word: Word, scope: Scope): readonly string[] {
   const text = expanded(word, scope);
   const isSplit = word.parts?.length === 1 && /^(?:\$|"\$\{\w+\[@]}"$)/.test(word.text) && scope.variables !== null;

@@ -36,7 +36,7 @@ export class DrillRun {
   firstOutages: readonly Outage[] = [];
   readonly #search: Search;
   readonly #clients: ClientMonitor;
-  /** The clients that stood still, and those that failed while a partition was unavailable. */
+  /** The clients that stalled, and those that failed while a partition was unavailable. */
   readonly #stopped: ClientFailure[] = [];
   /** The groups before the failure. Later views lack those whose offsets are unavailable. */
   readonly #groups: View['groups'];
@@ -58,7 +58,7 @@ export class DrillRun {
     return acceptedCommands(this.run.world);
   }
 
-  /** The clients' errors, followed by the clients that stood still without one. */
+  /** The clients' errors, followed by the clients that stalled without one. */
   get clientFailures(): readonly ClientFailure[] {
     return [...new Set([...this.#clients.failures, ...this.#stopped])];
   }

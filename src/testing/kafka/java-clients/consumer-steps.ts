@@ -1,7 +1,7 @@
 import type { TimedCommand } from '../../../engine/world/scenario.ts';
 import { eventsOf, type ClientEvent } from './row.ts';
 
-/** Adds the producer `p`, which writes only what `write` tells it to. */
+/** Adds the producer `p`, which sends only the records of `write` steps. */
 export function writer(configs: Readonly<Record<string, string>> = {}): TimedCommand {
   const config = { configs, topic: 't', recordsPerSecond: 0, keyCount: 0, valueBytes: 0 };
   return { atMs: 0, command: { type: 'addProducer', name: 'p', config } };
