@@ -10,6 +10,7 @@ import { messageCountOf, type MessageKind, type MessageView, type View } from '.
 import { isMetadataFetch, metadataChangesIn } from './metadata-fetch.ts';
 import { consumerOfProgram } from '../engine/machine/process-kinds.ts';
 import { totalSize } from '../engine/protocol/offset-ranges.ts';
+import { isDatabaseMessage, type DatabaseMessage } from '../engine/protocol/database-messages.ts';
 
 const MESSAGE_LIMIT = 500;
 /** ZooKeeper pings, which are too frequent to draw. */
@@ -42,7 +43,7 @@ export function messagesOf(world: World): Messages {
 
 /** Returns a packet's message, or null if it is not drawn. */
 export function shownMessageOf({ message, from, to }: Packet): WireMessage | null {
-  return message === null || from === to || isPing(message) ? null : message;
+  return message === null || from === to || isDatabaseMessage(message) || isPing(message) ? null : message;
 }
 
 /**
@@ -59,7 +60,7 @@ function isAdminPacket({ runners }: World, { from, to }: Packet): boolean {
 }
 
 /** KRaft's equivalents of pings are broker heartbeats, and metadata fetches that bring no change. */
-function isPing(message: WireMessage): boolean {
+function isPing(message: Exclude<WireMessage, DatabaseMessage>): boolean {
   if (message.kind !== 'request' && message.kind !== 'response') return PING_KINDS.includes(message.kind);
   if (message.api === 'BrokerHeartbeat') return true;
   return (
@@ -137,6 +138,7 @@ interface MessageDescription {
 function describe(message: WireMessage): MessageDescription {
   if (message.kind === 'request') return describeRequest(message);
   if (message.kind === 'response') return describeResponse(message);
+  if (isDatabaseMessage(message)) return { kind: 'control', label: 'SQL', api: 'SQL' };
   return { kind: 'zk', label: zooKeeperLabel(message), api: message.kind };
 }
 

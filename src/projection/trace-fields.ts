@@ -2,6 +2,7 @@ import type { TraceEvent } from './view.ts';
 import { FAULT_ACTIONS } from '../engine/machine/request-fault.ts';
 import { SHARE_TRACE_FIELDS } from './share-trace-fields.ts';
 import { ZOOKEEPER_TRACE_FIELDS } from './zookeeper-trace-fields.ts';
+import { TABLES } from '../engine/protocol/database-messages.ts';
 
 type Fields<Event> = Omit<Event, 'type'>;
 type Literal<T> = string extends T ? never : Extract<T, string>;
@@ -36,6 +37,7 @@ const transaction = {
   partitions: 'texts',
 } as const;
 const fault = { api: 'text', action: FAULT_ACTIONS, delayMs: 'number', error: 'text' } as const;
+const orderInTable = { client: 'text', table: TABLES, order: 'text' } as const;
 const commitTimes = ['auto', 'beforeProcessing', 'afterProcessing'] as const;
 const byMember = { client: 'text', group: 'text', memberId: 'text', generation: 'number' } as const;
 
@@ -47,6 +49,7 @@ const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<Tr
   ProcessStarting: { incarnation: 'number' },
   ProcessStarted: { incarnation: 'number' },
   ProcessKilled: {},
+  CrashedAtLine: { line: 'number' },
   ProcessStopping: {},
   ProcessExited: { code: 'number', reason: 'text' },
   ProcessPaused: {},
@@ -354,6 +357,11 @@ const TRACE_FIELDS: { readonly [Type in TraceEvent['type']]: FieldsOf<Extract<Tr
   },
   RecordsFailed: { ...byClient, recordCount: 'number', values: 'texts', error: 'text', message: 'text' },
   ProduceRetried: { ...byClient, error: 'text', attempt: 'number', recordCount: 'number', sentCrc: 'number' },
+  LineReached: { client: 'text', line: 'number', order: 'text', isIdle: 'flag' },
+  ExceptionThrown: { client: 'text', line: 'number', error: 'text', message: 'text', isCaught: 'flag' },
+  RowInserted: orderInTable,
+  RowDeleted: orderInTable,
+  InsertIgnored: orderInTable,
   ProcessorStepChanged: {
     client: 'text',
     step: ['starting', 'reading', 'processing', 'writing', 'committing', 'aborting', 'fenced'],

@@ -2,6 +2,7 @@ import type { BrokerId, LeaderEpoch, Offset, PartitionId } from '../kernel/units
 import type { InclusiveRange } from '../protocol/offset-ranges.ts';
 import type { AcknowledgeType } from '../protocol/share-protocol.ts';
 import type { CommandOutput } from './command-result.ts';
+import type { TableName } from '../protocol/database-messages.ts';
 
 /** A consumer's own view of its membership. `generation` is -1 and `memberId` is empty until they are assigned. */
 interface ByMember {
@@ -88,10 +89,42 @@ export type ShareConsumerTrace =
 /** The steps of a processor's loop. While it is `committing`, its output is written and its input is not committed yet. */
 export type ProcessorStep = 'starting' | 'reading' | 'processing' | 'writing' | 'committing' | 'aborting' | 'fenced';
 
+/** The trace events of applications and their database. An order is the text of its record. */
+export type ApplicationTrace =
+  /** The line runs next. An idle application only waits for new records or orders. */
+  | {
+      readonly type: 'LineReached';
+      readonly client: string;
+      readonly line: number;
+      readonly order: string | null;
+      readonly isIdle: boolean;
+    }
+  /** `error` is a Java class. An exception that is not caught ends the process. */
+  | {
+      readonly type: 'ExceptionThrown';
+      readonly client: string;
+      readonly line: number;
+      readonly error: string;
+      readonly message: string;
+      readonly isCaught: boolean;
+    }
+  | ({ readonly type: 'RowInserted' } & OrderInTable)
+  | ({ readonly type: 'RowDeleted' } & OrderInTable)
+  /** The table already had the order, and has a unique index. */
+  | ({ readonly type: 'InsertIgnored' } & OrderInTable);
+
+/** The database reports a change once it is committed. `client` is the application that made it. */
+interface OrderInTable {
+  readonly client: string;
+  readonly table: TableName;
+  readonly order: string;
+}
+
 /** The trace events of producers, consumers, processors and the admin client. `client` is the client.id. */
 export type ClientTrace =
   | MemberTrace
   | ShareConsumerTrace
+  | ApplicationTrace
   | {
       readonly type: 'ProcessorStepChanged';
       readonly client: string;

@@ -38,6 +38,7 @@ export function producedInOrder(): Invariant {
       'ProcessStarting',
       'ProducerReplaced',
       'ProcessorStepChanged',
+      'LineReached',
       'ProducerIdAssigned',
       'ProducerEpochBumped',
       'RecordsAcknowledged',
@@ -45,7 +46,7 @@ export function producedInOrder(): Invariant {
     onTrace(record, checkerState) {
       const { event } = record;
       if (event.type === 'ProcessStarting') processors.delete(record.host);
-      if (event.type === 'ProcessorStepChanged') processors.add(record.host);
+      if (event.type === 'ProcessorStepChanged' || event.type === 'LineReached') processors.add(record.host);
       if (processors.has(record.host)) return;
       if (checkerState.losses.length > lossCount) {
         lossCount = checkerState.losses.length;

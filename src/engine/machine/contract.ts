@@ -298,6 +298,8 @@ export interface MachineState {
   readonly links: PersistentArray<LinkState | null>;
   /** This is null while no injected fault is pending or in effect. */
   readonly requestFaults: RequestFaults | null;
+  /** The line before which the application crashes once, or null. */
+  readonly crashLine: number | null;
   /** Whether slow motion is lifted for a performance test, so that its low dirty limit throttles no writer. */
   readonly isRealTime: boolean;
   readonly disk: DiskState;
@@ -377,6 +379,7 @@ export type MachineCommand =
   | DiskCommand
   | { readonly type: 'replaceDisk' }
   | { readonly type: 'injectFault'; readonly fault: RequestFault }
+  | { readonly type: 'crashAtLine'; readonly line: number | null }
   /** Installs the program that the machine runs from its next start. */
   | { readonly type: 'install'; readonly program: ProcessSpec }
   /** Sends SIGTERM and restarts the process once it exits. It does nothing if the process is not running. */
@@ -428,6 +431,8 @@ export type MachineTrace =
   | { readonly type: 'ProcessStarting'; readonly incarnation: number }
   | { readonly type: 'ProcessStarted'; readonly incarnation: number }
   | { readonly type: 'ProcessKilled' }
+  /** The application has reached the line of its crash mark. Its process exits next. */
+  | { readonly type: 'CrashedAtLine'; readonly line: number }
   | { readonly type: 'ProcessStopping' }
   | { readonly type: 'ProcessExited'; readonly code: number; readonly reason: string }
   | { readonly type: 'ProcessPaused' }

@@ -93,6 +93,7 @@ export function copyState(state: MachineState): DraftState {
     nextSocket: state.nextSocket,
     links: state.links,
     requestFaults: state.requestFaults,
+    crashLine: state.crashLine,
     isRealTime: state.isRealTime,
     disk: state.disk,
     draws: state.draws,

@@ -44,6 +44,7 @@ export function newMachine(files: FileTree = emptyTree()): MachineState {
     nextSocket: 1,
     links: emptyArray(),
     requestFaults: null,
+    crashLine: null,
     isRealTime: false,
     disk: emptyDisk(files),
     draws: emptyMap(),
@@ -181,6 +182,9 @@ function onCommand(draft: Draft, command: MachineCommand): void {
       return replaceDisk(draft);
     case 'injectFault':
       return injectFault(draft, command.fault);
+    case 'crashAtLine':
+      draft.state.crashLine = command.line;
+      return;
     case 'restart':
       return restartGracefully(draft);
     case 'install':
@@ -210,6 +214,7 @@ function start(draft: Draft): void {
 /** Retires the machine. A paused process cannot handle SIGTERM, so it is killed. */
 function retire(draft: Draft): void {
   draft.state.isRetired = true;
+  draft.state.crashLine = null;
   if (draft.state.requestFaults !== null) draft.state.requestFaults = { ...draft.state.requestFaults, pending: [] };
   if (draft.state.process.status === 'paused') killProcess(draft);
   else terminateProcess(draft);

@@ -22,6 +22,9 @@ import type { ExternalConfig, ExternalCommand } from '../client/external/externa
 import type { TrackedExternalState } from '../client/external/tracked-client.ts';
 import type { ProcessorConfig, ProcessorState } from '../client/processor/processor-state.ts';
 import type { ShareConsumerConfig, ShareConsumerState } from '../client/share-consumer/share-consumer-state.ts';
+import { hasConsumer, hasProducer } from '../client/application/application-spec.ts';
+import type { ApplicationConfig, ApplicationState } from '../client/application/application-state.ts';
+import type { DatabaseSpec, DatabaseState } from '../client/database/database-state.ts';
 
 /** Which program a machine runs, and with what configuration. */
 export type ProcessSpec =
@@ -29,6 +32,7 @@ export type ProcessSpec =
   | { readonly kind: 'kafka'; readonly config: KafkaServerConfig }
   | { readonly kind: 'kraft'; readonly config: KRaftServerConfig }
   | ClientProgram
+  | { readonly kind: 'database'; readonly config: DatabaseSpec }
   | { readonly kind: 'admin'; readonly config: AdminConfig }
   | { readonly kind: 'external'; readonly config: ExternalConfig };
 
@@ -38,6 +42,7 @@ export type ClientProgram = { readonly startError?: ClientStartError } & (
   | { readonly kind: 'consumer'; readonly config: ConsumerConfig }
   | { readonly kind: 'processor'; readonly config: ProcessorConfig }
   | { readonly kind: 'shareConsumer'; readonly config: ShareConsumerConfig }
+  | { readonly kind: 'application'; readonly config: ApplicationConfig }
 );
 
 /** Returns the exception that stops a client's program from starting, or null if it starts. */
@@ -53,6 +58,8 @@ export type ProcessState =
   | { readonly kind: 'consumer'; readonly state: ConsumerState }
   | { readonly kind: 'processor'; readonly state: ProcessorState }
   | { readonly kind: 'shareConsumer'; readonly state: ShareConsumerState }
+  | { readonly kind: 'application'; readonly state: ApplicationState }
+  | { readonly kind: 'database'; readonly state: DatabaseState }
   | { readonly kind: 'admin'; readonly state: AdminState }
   | { readonly kind: 'external'; readonly state: TrackedExternalState };
 
@@ -111,17 +118,20 @@ export function brokerOfProgram(program: ProcessSpec): BrokerProgram | null {
 /** Returns the state of the KafkaProducer in a process, or null if it has none. */
 export function producerInProcess(process: ProcessState | null | undefined): ProducerState | null {
   if (process?.kind === 'processor') return process.state.producer;
+  if (process?.kind === 'application') return hasProducer(process.state.config.spec) ? process.state.producer : null;
   return process?.kind === 'producer' ? process.state : null;
 }
 
 /** Returns the state of the KafkaConsumer in a process, or null if it has none. */
 export function consumerInProcess(process: ProcessState | null | undefined): ConsumerState | null {
   if (process?.kind === 'processor') return process.state.consumer;
+  if (process?.kind === 'application') return hasConsumer(process.state.config.spec) ? process.state.consumer : null;
   return process?.kind === 'consumer' ? process.state : null;
 }
 
 /** Returns the config of the KafkaConsumer that a program runs, or null if it runs none. */
 export function consumerOfProgram(program: ProcessSpec | null): ConsumerConfig | null {
   if (program?.kind === 'processor') return program.config.consumer;
+  if (program?.kind === 'application') return hasConsumer(program.config.spec) ? program.config.consumer : null;
   return program?.kind === 'consumer' ? program.config : null;
 }

@@ -96,6 +96,17 @@ function finishStep(draft: Draft, step: ProcessStep): void {
     perform(draft, effect);
     if (effect.type === 'exit') return;
   }
+  if (draft.state.crashLine !== null) crashAtMark(draft, step.effects.at(-1));
+}
+
+/** Kills an application that has just reached the line of its crash mark with work to do. Its supervisor restarts it. */
+function crashAtMark(draft: Draft, last: ProcessEffect | undefined): void {
+  const event = last?.type === 'trace' ? last.event : null;
+  if (event?.type !== 'LineReached' || event.line !== draft.state.crashLine || event.isIdle) return;
+  draft.state.crashLine = null;
+  draft.state.process.restartsLeft = MAX_RESTARTS;
+  trace(draft, { type: 'CrashedAtLine', line: event.line });
+  exitProcess(draft, { code: 137, reason: 'SIGKILL' });
 }
 
 function perform(draft: Draft, effect: ProcessEffect): void {

@@ -1,6 +1,7 @@
 import type { ApiName, RequestBodies, ResponseBodies } from './generated/apis.ts';
 import type { ZooKeeperMessage } from './zookeeper-messages.ts';
 import type { ErrorName } from './errors.ts';
+import type { DatabaseMessage } from './database-messages.ts';
 
 /** A Kafka request on a connection. `sizeBytes` is the encoded size with its int32 prefix and header. */
 export type RequestFrame = { [Api in ApiName]: RequestFrameOf<Api> }[ApiName];
@@ -28,4 +29,4 @@ export interface ResponseFrameOf<Api extends ApiName> {
 }
 
 /** Any message sent between processes. */
-export type WireMessage = RequestFrame | ResponseFrame | ZooKeeperMessage;
+export type WireMessage = RequestFrame | ResponseFrame | ZooKeeperMessage | DatabaseMessage;

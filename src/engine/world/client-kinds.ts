@@ -2,6 +2,7 @@ import { normalizeClientConfigs } from '../configs/client-values.ts';
 import type { ConfigTexts } from '../configs/config-def.ts';
 import type { ClientProgram, ProcessSpec } from '../machine/process-kinds.ts';
 import {
+  applicationConfigOf,
   consumerConfigOf,
   processorConfigOf,
   processorConsumerConfigs,
@@ -10,6 +11,7 @@ import {
 } from './client-programs.ts';
 import type { CommandFor, Command } from './command.ts';
 import type { ClusterSpec } from './scenario.ts';
+import { hasConsumer, hasProducer } from '../client/application/application-spec.ts';
 
 /** A command that adds a simulated client. A scenario's own clients have the same form. */
 export type ClientAddition = Extract<CommandFor<'topology'>, { readonly config: unknown }>;
@@ -65,6 +67,15 @@ const CLIENT_KINDS = {
         configs: { ...profile.consumerConfigs, ...normalizeClientConfigs(spec.configs) },
       },
     }),
+  },
+  addApplication: {
+    kind: 'application',
+    list: 'applications',
+    kafkaClients: (spec) =>
+      (['consumer', 'producer'] as const)
+        .filter((library) => (library === 'consumer' ? hasConsumer(spec) : hasProducer(spec)))
+        .map((library) => ({ library, field: `${library}Configs`, configs: spec[`${library}Configs`] ?? {} })),
+    program: (spec, context) => ({ kind: 'application', config: applicationConfigOf(spec, context) }),
   },
 } as const satisfies { readonly [Addition in ClientAddition as Addition['type']]: ClientKind<Addition['config']> };
 

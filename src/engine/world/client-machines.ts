@@ -7,6 +7,7 @@ import { processOfClient } from './cluster.ts';
 import { NEEDS_KAFKA_4 } from './validate-config.ts';
 import { runnerOf, type World } from './world-state.ts';
 import { isClientProgram, type ClientAddition } from './client-kinds.ts';
+import { checkApplication } from './application-commands.ts';
 
 /**
  * Returns whether the machine has been removed. It stays powered off and hidden, and the next client with that name
@@ -28,6 +29,7 @@ export function checkAddition(world: World, command: ClientAddition): string | n
     command.rack !== world.topology.zones?.racks[runner.environment.spec.rank]
   )
     return `The name ${command.name} belongs to a machine outside zone ${command.rack}. Choose another name.`;
+  if (command.type === 'addApplication') return checkApplication(world, command.config);
   return command.type === 'addShareConsumer' && world.scenario.cluster.mode !== 'kraft' ? NEEDS_KAFKA_4 : null;
 }
 

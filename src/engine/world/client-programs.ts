@@ -5,6 +5,14 @@ import type { TimingProfile } from './timing-profile.ts';
 import type { ProcessorConfig, ProcessorSpec } from '../client/processor/processor-state.ts';
 import { normalizeClientConfigs } from '../configs/client-values.ts';
 import type { ConfigTexts } from '../configs/config-def.ts';
+import {
+  completeSpec,
+  hasConsumer,
+  hasProducer,
+  INSTANCE_PLACEHOLDER,
+  type ApplicationSpec,
+} from '../client/application/application-spec.ts';
+import type { ApplicationConfig } from '../client/application/application-state.ts';
 
 /** What a client's program takes from its cluster. */
 export interface ClientContext {
@@ -59,5 +67,31 @@ export function processorConfigOf(spec: ProcessorSpec, context: ClientContext): 
     consumer: { ...consumer, isEmbedded: true },
     producer: producerConfigOf(output, context),
     commitDelayMs,
+  };
+}
+
+export function applicationConfigOf(declared: ApplicationSpec, context: ClientContext): ApplicationConfig {
+  const spec = completeSpec(declared);
+  const { topic, group } = spec;
+  const forInstance = (configs: ConfigTexts): ConfigTexts =>
+    Object.fromEntries(
+      Object.entries(configs).map(([name, value]) => [
+        name,
+        value.split(INSTANCE_PLACEHOLDER).join(context.connection.clientId),
+      ]),
+    );
+  // The configs of a client that the program never creates are not validated, so they must not be read.
+  const consumerConfigs = hasConsumer(spec) ? forInstance(spec.consumerConfigs) : {};
+  const producerConfigs = hasProducer(spec) ? forInstance(spec.producerConfigs) : {};
+  const output = { configs: producerConfigs, topic: '', recordsPerSecond: 0, keyCount: 0, valueBytes: 0 };
+  return {
+    spec,
+    consumer: {
+      ...consumerConfigOf({ configs: consumerConfigs, topic, group }, context),
+      isEmbedded: true,
+      isDriven: true,
+    },
+    producer: { ...producerConfigOf(output, context), isDriven: true },
+    lineUs: context.profile.lineUs,
   };
 }

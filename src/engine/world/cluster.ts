@@ -15,6 +15,7 @@ import type { KRaftServerConfig } from '../process/kraft/kraft-state.ts';
 import { resolveLogDirs } from '../broker/contract/log-dirs.ts';
 import { addsClient, clientsOf, programOfClient, type ClientAddition } from './client-kinds.ts';
 import { validateClientConfigs, withStartError } from './validate-config.ts';
+import { DATABASE_HOST } from '../client/database/database-state.ts';
 
 /** The host of the admin client. */
 export const ADMIN_HOST = 'admin';
@@ -56,6 +57,7 @@ export function buildCluster(scenario: Scenario): BuiltCluster {
   for (const broker of cluster.brokers)
     add('broker', brokerHost(broker.brokerId), brokerProcess(scenario, profile, broker), broker.startMs);
   add('client', ADMIN_HOST, adminProcess(scenario, profile));
+  if (cluster.database !== undefined) add('client', DATABASE_HOST, { kind: 'database', config: cluster.database });
   for (const client of clientsOf(cluster)) add('client', client.name, processOfClient({ scenario, profile }, client));
   return { profile, machines };
 }

@@ -62,7 +62,7 @@ const namesOneResource: Check<ObjectOf<typeof configResource>> = (resource) =>
     : null;
 
 /** What a command acts on. `commands.ts` checks and delivers commands by their target. */
-type Target = FaultTarget | 'topology' | 'admin' | 'producer' | 'consumer' | 'external';
+type Target = FaultTarget | 'topology' | 'admin' | 'producer' | 'consumer' | 'application' | 'external';
 type FaultTarget = 'site' | 'zone' | 'process' | 'disk' | 'link' | 'request';
 
 export interface CommandSpec {
@@ -418,6 +418,18 @@ export const COMMANDS = {
     target: 'consumer',
     summary: 'Sets the position from which the next poll reads.',
     fields: { client, topic, partition: PARTITION, to: POSITION },
+  },
+  crashAtLine: {
+    target: 'application',
+    summary:
+      'Makes an application crash once, when it next reaches a line while it has work to do. Its supervisor restarts it.',
+    fields: {
+      client,
+      line: described(
+        nullable(integer(1, 1000)),
+        'The line that does not run any more, counted from 1. Null removes the mark.',
+      ),
+    },
   },
   addExternalClient: {
     target: 'external',

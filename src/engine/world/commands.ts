@@ -28,12 +28,16 @@ import { replacementInputs } from './replace-disk.ts';
 import { checkZoneCommand, isolationInputs, zoneInputs } from './zones.ts';
 import { SHARE_GROUP_COMMANDS } from './group-commands.ts';
 import { NEEDS_KAFKA_4 } from './validate-config.ts';
+import { checkCrashLine, isDatabase } from './application-commands.ts';
 
 /** Returns why a command cannot be applied now, as a sentence, or null if it can. */
 export function checkCommand(world: World, command: Command): string | null {
   if (hasTarget(command, 'external')) return checkExternalCommand(world, command);
   if ('machine' in command && isExternal(runnerOf(world, command.machine)))
     return `${command.machine} is a real client, so only its network links can be changed.`;
+  if ('machine' in command && isDatabase(runnerOf(world, command.machine)))
+    return `${command.machine} is a database outside Kafka, so only its network links can be changed.`;
+  if (hasTarget(command, 'application')) return checkCrashLine(programAt(world, command.client), command);
   if (hasTarget(command, 'process')) return checkProcessCommand(world, command);
   if (hasTarget(command, 'zone')) return checkZoneCommand(world, command);
   if (hasTarget(command, 'disk')) return checkDiskCommand(world, command);
@@ -84,7 +88,9 @@ function checkTopologyCommand(world: World, command: CommandFor<'topology'>): st
 }
 
 function checkConsumerCommand(world: World, command: ConsumerCommand): string | null {
-  const obstacle = programAt(world, command.client)?.kind === 'shareConsumer' ? shareConsumerObstacle(command) : null;
+  const kind = programAt(world, command.client)?.kind;
+  if (kind === 'application') return `${command.client} is an application, so only its program calls its consumer.`;
+  const obstacle = kind === 'shareConsumer' ? shareConsumerObstacle(command) : null;
   if (obstacle !== null) return obstacle;
   if (command.type === 'alterConsumer') return validateConsumerAlteration(world, command);
   const process = runningProcess(world, command.client);
@@ -201,7 +207,7 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
   }
   switch (command.type) {
     case 'siteReload': {
-      const simulated = world.runners.filter((runner) => !isExternal(runner));
+      const simulated = world.runners.filter((runner) => !isExternal(runner) && !isDatabase(runner));
       for (const runner of simulated)
         add(runner.environment.spec.rank, powerOffForReload(runner, command.flushSequences));
       for (const runner of simulated) if (!runner.state.isRetired) add(runner.environment.spec.rank, { type: 'start' });
@@ -257,6 +263,9 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
     case 'externalSend':
     case 'externalClose':
       add(rankOf(world, command.client), { type: 'client', command: externalInputOf(command) });
+      break;
+    case 'crashAtLine':
+      add(rankOf(world, command.client), { type: 'crashAtLine', line: command.line });
       break;
     case 'removeClient':
       add(rankOf(world, command.client), { type: 'retire' });

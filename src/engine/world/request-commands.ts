@@ -15,6 +15,7 @@ type InjectFault = CommandFor<'request'>;
 /** The APIs that each kind of simulated client uses. Other kinds of client may use any. */
 const CLIENT_APIS: Readonly<Record<string, RegExp>> = {
   producer: /^(ApiVersions|Metadata|FindCoordinator|Produce|InitProducerId|Add\w+ToTxn|TxnOffsetCommit|EndTxn)$/,
+  database: /^$/,
   consumer: /^(ApiVersions|Metadata|FindCoordinator|Fetch|ListOffsets|Offset\w+|\w+Group|(ConsumerGroup)?Heartbeat)$/,
 };
 

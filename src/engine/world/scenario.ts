@@ -5,6 +5,8 @@ import type { ConsumerSpec, ProducerSpec } from './command-fields.ts';
 import type { ProcessorSpec } from '../client/processor/processor-state.ts';
 import type { ShareConsumerSpec } from '../client/share-consumer/share-consumer-state.ts';
 import type { LocalizedText } from '../kernel/language.ts';
+import type { ApplicationSpec } from '../client/application/application-spec.ts';
+import type { DatabaseSpec } from '../client/database/database-state.ts';
 
 /** Version 1 of the scenario format, which includes claims that tests verify. */
 export interface Scenario {
@@ -129,4 +131,11 @@ export interface ClusterSpec {
     readonly rack?: string;
     readonly config: ShareConsumerSpec;
   }[];
+  readonly applications?: readonly {
+    readonly name: string;
+    readonly rack?: string;
+    readonly config: ApplicationSpec;
+  }[];
+  /** Adds the machine `db`, which applications need. */
+  readonly database?: DatabaseSpec;
 }

@@ -24,6 +24,8 @@ export interface TimingProfile {
   readonly adminConfigs: Readonly<Record<string, string>>;
   /** The default durations of a processor's own steps. */
   readonly processor: { readonly processingMs: number; readonly commitDelayMs: number };
+  /** The time that an application takes for a line, apart from any call in which it blocks. */
+  readonly lineUs: number;
 }
 
 export interface ZooKeeperTiming {
@@ -83,6 +85,7 @@ const KAFKA: TimingProfile = {
   consumerConfigs: {},
   adminConfigs: {},
   processor: { processingMs: 5, commitDelayMs: 20 },
+  lineUs: 500,
 };
 
 const CLASSROOM: TimingProfile = {
@@ -163,6 +166,7 @@ const CLASSROOM: TimingProfile = {
   },
   adminConfigs: { 'request.timeout.ms': '8000', 'retry.backoff.ms': '500' },
   processor: { processingMs: 500, commitDelayMs: 2000 },
+  lineUs: 20_000,
 };
 
 const FAST_LINK = { latencyUs: 20, jitterUs: 0, lossPerMillion: 0, bytesPerSecond: 100 * LAN_BYTES_PER_SECOND };

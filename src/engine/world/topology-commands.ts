@@ -9,6 +9,7 @@ import {
 } from './command-fields.ts';
 import { field } from './fields.ts';
 import { RACK } from './zone-spec.ts';
+import { APPLICATION_SPEC } from './application-fields.ts';
 
 const { described, optional } = field;
 const rack = described(optional(RACK), "The zone of the client's machine. It does not set `client.rack`.");
@@ -55,9 +56,14 @@ export const TOPOLOGY_COMMANDS = {
       rack,
     },
   },
+  addApplication: {
+    target: 'topology',
+    summary: 'Adds a Java application that runs a program of statements. The cluster needs a `database`.',
+    fields: { name, config: described(APPLICATION_SPEC, "The application's program, topics and configs."), rack },
+  },
   removeClient: {
     target: 'topology',
-    summary: 'Closes a producer, consumer or processor and removes its machine. An unresponsive client is killed.',
+    summary: 'Closes a simulated client and removes its machine. An unresponsive client is killed.',
     fields: { client },
   },
 } as const;

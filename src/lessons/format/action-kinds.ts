@@ -36,6 +36,7 @@ const BY_TARGET: Readonly<Record<CommandSpec['target'], ActionKind>> = {
   topology: 'clients',
   producer: 'clients',
   consumer: 'clients',
+  application: 'kill',
   external: 'admin',
   admin: 'admin',
 };

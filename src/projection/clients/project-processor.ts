@@ -1,12 +1,8 @@
-import {
-  isTransactional,
-  NO_BATCH,
-  offsetsToCommit,
-  writtenCount,
-} from '../../engine/client/processor/processor-state.ts';
+import { isTransactional, NO_BATCH, writtenCount } from '../../engine/client/processor/processor-state.ts';
 import { programOf, type Runner } from '../../engine/machine/runner.ts';
 import type { ConsumerView } from '../machines-view.ts';
 import { topicOf } from '../../engine/client/shared/metadata.ts';
+import { offsetsAfter } from '../../engine/client/embedding/input-offsets.ts';
 
 /** Returns what a processor adds to the view of its consumer, and nothing for any other machine. */
 export function processorOf(runner: Runner): Pick<ConsumerView, 'processor'> {
@@ -26,7 +22,7 @@ export function processorOf(runner: Runner): Pick<ConsumerView, 'processor'> {
       step: state?.step ?? 'starting',
       readValues: batch.records.map(({ value }) => value),
       writtenCount: state === null ? 0 : writtenCount(state),
-      commitOffsets: offsetsToCommit(batch).map(({ topic, partition, offset }) => ({
+      commitOffsets: offsetsAfter(batch.records).map(({ topic, partition, offset }) => ({
         key: `${topic}-${partition}`,
         offset,
       })),

@@ -9,6 +9,7 @@ import type { FlowGroup, MessageSummary } from './flow-view.ts';
 import type { FlowRecording, SentMessage } from './recording.ts';
 import { topicNameIn } from '../topic-names.ts';
 import { isMetadataFetch, type FetchFrame, metadataChangesIn } from '../metadata-fetch.ts';
+import { isDatabaseMessage } from '../../engine/protocol/database-messages.ts';
 
 /** A message's summary, category and label priority. Messages that concern only other partitions have none. */
 export interface ClassifiedMessage {
@@ -44,7 +45,7 @@ export function summarizeMessage(
       return { summary: { type: 'answer', api: message.api }, group: 'pulse', weight: 0 };
     return summarizeResponse(recording, sent, message, focus);
   }
-  return summarizeZooKeeperMessage(message);
+  return isDatabaseMessage(message) ? null : summarizeZooKeeperMessage(message);
 }
 
 /** Summarizes a fetch of the metadata log. It counts as a heartbeat unless it returns more than NoOpRecords. */

@@ -11,6 +11,7 @@ import { deliveryStatusOf } from './project-flow.ts';
 import type { SentMessage } from './recording.ts';
 import { kafkaSpans } from './bytes/kafka-spans.ts';
 import { zooKeeperBytes, type AnnotatedBytes } from './bytes/zookeeper-bytes.ts';
+import { encodeDatabaseMessage, isDatabaseMessage } from '../../engine/protocol/database-messages.ts';
 
 /** The details shown in the message inspector. */
 export interface OpenedMessage extends AnnotatedBytes {
@@ -28,6 +29,7 @@ export interface OpenedMessage extends AnnotatedBytes {
 
 /** Encodes a message as its sender would, and labels every byte. */
 export function encodeWithSpans(message: WireMessage, codecs: Codecs): AnnotatedBytes {
+  if (isDatabaseMessage(message)) return { bytes: encodeDatabaseMessage(message), spans: [] };
   if (message.kind !== 'request' && message.kind !== 'response') return zooKeeperBytes(message);
   const bytes = encodeFrame(message);
   return { bytes, spans: kafkaSpans(bytes, message, codecs) };

@@ -24,6 +24,7 @@ import { faultsInEnglish } from './faults-en.ts';
 import { shareGroupsInEnglish } from './share-groups-en.ts';
 import { errorReasonsEn } from './error-reasons-en.ts';
 import { listWithAnd, pluralize } from '../words-en.ts';
+import { applicationsInEnglish } from './applications-en.ts';
 
 function Machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
@@ -284,6 +285,7 @@ export const english = (servers: Servers): Templates => ({
 
   ...faultsInEnglish((host) => machine(servers, host)),
   ...producersInEnglish,
+  ...applicationsInEnglish,
   ...consumersInEnglish,
   ...membersInEnglish(servers),
   MetadataUpdated: (event) => say`${event.client} refreshed its metadata.`,

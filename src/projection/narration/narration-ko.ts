@@ -25,6 +25,7 @@ import { faultsInKorean } from './faults-ko.ts';
 import { shareGroupsInKorean } from './share-groups-ko.ts';
 import { resultInKorean } from './results-ko.ts';
 import { errorReasonsKo } from './error-reasons-ko.ts';
+import { applicationsInKorean } from './applications-ko.ts';
 
 function machine(servers: Servers, host: string): string {
   const brokerId = brokerIdOf(servers, host);
@@ -290,6 +291,7 @@ export const korean = (servers: Servers): Templates => ({
 
   ...faultsInKorean((host) => machine(servers, host)),
   ...producersInKorean,
+  ...applicationsInKorean,
   ...consumersInKorean,
   ...membersInKorean(servers),
   MetadataUpdated: (event) => koreanSentence`${event.client}(이)가 메타데이터를 새로 받았습니다.`,

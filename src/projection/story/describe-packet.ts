@@ -11,6 +11,7 @@ import { describeCoordination } from './describe-groups.ts';
 import { describeRecordsRequest, describeRecordsResponse } from './describe-records.ts';
 import { isWatched, partOf, type MessageEnds, type MessagePart } from './message-part.ts';
 import type { StoryWatch } from './story-view.ts';
+import { isDatabaseMessage } from '../../engine/protocol/database-messages.ts';
 
 /** A message on a link that the stage draws. */
 export interface DescribedPacket {
@@ -62,7 +63,8 @@ function partsOf(ends: MessageEnds, message: WireMessage): readonly MessagePart[
   const program = programOf(client);
   const isBroker = brokerOfProgram(program) !== null;
   const isDrawn = isBroker || (watch.clients?.includes(client.environment.spec.host) ?? true);
-  if (!isDrawn || program.kind === 'admin' || (!isBroker && program.kind === 'kraft')) return null;
+  if (!isDrawn || isDatabaseMessage(message) || program.kind === 'admin' || (!isBroker && program.kind === 'kraft'))
+    return null;
   const drawsBrokers = watch.stage === 'replicas';
   if (message.kind !== 'request' && message.kind !== 'response')
     return isBroker && drawsBrokers ? describeZooKeeper(ends, message) : null;

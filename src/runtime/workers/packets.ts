@@ -19,6 +19,11 @@ import type { WireMessage } from '../../engine/protocol/wire.ts';
 import { decodeZooKeeperMessage, encodeZooKeeperMessage } from '../../engine/protocol/zookeeper-messages.ts';
 import type { Packet } from '../../engine/machine/contract.ts';
 import { errorCode, errorName } from '../../engine/protocol/errors.ts';
+import {
+  decodeDatabaseMessage,
+  encodeDatabaseMessage,
+  isDatabaseMessage,
+} from '../../engine/protocol/database-messages.ts';
 
 /** A kind is encoded as its index in this list. */
 const PACKET_KINDS: readonly Packet['kind'][] = ['syn', 'synAck', 'data', 'fin', 'rst'];
@@ -26,6 +31,7 @@ const NO_MESSAGE = 0;
 const KAFKA_REQUEST = 1;
 const KAFKA_RESPONSE = 2;
 const ZOOKEEPER = 3;
+const DATABASE = 4;
 
 const COUNT_BYTES = 4;
 /**
@@ -59,6 +65,7 @@ export function encodePackets(packets: readonly Packet[]): ArrayBuffer {
 
 function encodeMessage(message: WireMessage | null): Uint8Array {
   if (message === null) return new Uint8Array(0);
+  if (isDatabaseMessage(message)) return encodeDatabaseMessage(message);
   if (message.kind !== 'request' && message.kind !== 'response') return encodeZooKeeperMessage(message);
   const bytes = encodeFrame(message);
   assert(
@@ -92,6 +99,7 @@ function writePacket(writer: Writer, packet: Packet, message: Uint8Array): void 
 function messageKindOf(message: WireMessage | null): number {
   if (message === null) return NO_MESSAGE;
   if (message.kind === 'request') return KAFKA_REQUEST;
+  if (isDatabaseMessage(message)) return DATABASE;
   return message.kind === 'response' ? KAFKA_RESPONSE : ZOOKEEPER;
 }
 
@@ -141,6 +149,8 @@ function readMessage(reader: Reader, messageKind: number): WireMessage | null {
       return null;
     case ZOOKEEPER:
       return decodeZooKeeperMessage(bytes);
+    case DATABASE:
+      return decodeDatabaseMessage(bytes);
     case KAFKA_REQUEST:
     case KAFKA_RESPONSE: {
       const api = API_OF_KEY.get(apiKey);

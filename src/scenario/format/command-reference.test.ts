@@ -13,6 +13,7 @@ const HEADINGS: Record<CommandSpec['target'], string> = {
   admin: 'The admin client',
   producer: 'Producers',
   consumer: 'Consumers',
+  application: 'Applications',
   external: 'Real clients',
 };
 

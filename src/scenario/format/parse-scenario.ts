@@ -50,6 +50,8 @@ import { clientsOf } from '../../engine/world/client-kinds.ts';
 import { localized } from './localized.ts';
 import { RACK } from '../../engine/world/zone-spec.ts';
 import type { LocalizedText } from '../../engine/kernel/language.ts';
+import { APPLICATION_SPEC, DATABASE_SPEC } from '../../engine/world/application-fields.ts';
+import { DATABASE_HOST } from '../../engine/client/database/database-state.ts';
 
 export const MAX_MACHINES = 50;
 export const MAX_TOPICS = 200;
@@ -111,6 +113,8 @@ export const clusterParser: Parser<ClusterSpec> = refine(
     shareConsumers: optional(
       list(object({ name: machineName, rack, config: parserOf(SHARE_CONSUMER_SPEC) }), MAX_MACHINES),
     ),
+    applications: optional(list(object({ name: machineName, rack, config: parserOf(APPLICATION_SPEC) }), MAX_MACHINES)),
+    database: optional(parserOf(DATABASE_SPEC)),
   }),
   (cluster) =>
     cluster.brokers.length === 0
@@ -163,6 +167,9 @@ function validateRacks(cluster: ClusterSpec): { path: string; reason: string } |
 /** Checks that host names are unique and that clients do not use server names. */
 function validateMachineNames(cluster: ClusterSpec): { path: string; reason: string } | null {
   const taken = new Set(['admin', ...controlPlaneHosts(cluster)]);
+  if (cluster.database !== undefined) taken.add(DATABASE_HOST);
+  else if ((cluster.applications ?? []).length > 0)
+    return { path: 'database', reason: 'is missing; applications need it, and it may be {}' };
   for (const [i, broker] of cluster.brokers.entries()) {
     if (taken.has(brokerHost(broker.brokerId)))
       return { path: `brokers[${i}].brokerId`, reason: `duplicate broker id ${broker.brokerId}` };

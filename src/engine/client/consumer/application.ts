@@ -20,13 +20,14 @@ export function changeApplication(work: Work, fields: Partial<Application>): voi
 }
 
 export function hasWork({ state }: Work): boolean {
-  return simulatesProcessing(state.config, state.group !== null);
+  return state.config.isDriven === true || simulatesProcessing(state.config, state.group !== null);
 }
 
 /** Starts committing or processing the records returned by poll(). */
 export function beginWork(work: Work, records: readonly PolledRecord[]): void {
   changeApplication(work, { records, next: 0, sinceUs: work.scope.context.nowUs });
-  if (work.state.config.commit === 'beforeProcessing') beginCommit(work);
+  if (work.state.config.isDriven === true) handOver(work);
+  else if (work.state.config.commit === 'beforeProcessing') beginCommit(work);
   else beginProcessing(work);
 }
 

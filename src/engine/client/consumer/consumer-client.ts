@@ -126,7 +126,8 @@ function runApplication(work: Work): void {
   // Each iteration is one poll() call, and the last one returns no records.
   while (work.state.application.status === 'polling' && poll(work)) advanceApplication(work);
   const { status, exception } = work.state.application;
-  if (status === 'polling' && exception !== null) closeAfterException(work, exception);
+  if (status === 'polling' && exception !== null && work.state.config.isDriven !== true)
+    closeAfterException(work, exception);
 }
 
 function willThrow({ state }: Work): boolean {

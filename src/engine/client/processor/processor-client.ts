@@ -3,11 +3,11 @@ import type { ProcessStart, SystemEffect, SystemInput } from '../../kernel/syste
 import type { WireMessage } from '../../protocol/wire.ts';
 import { handOver } from '../consumer/application.ts';
 import { applyCommand, type ConsumerCommand } from '../consumer/commands.ts';
-import { newConsumer, onConsumerInput } from '../consumer/consumer-client.ts';
+import { newConsumer } from '../consumer/consumer-client.ts';
 import { newProducer } from '../producer/new-producer.ts';
-import { onProducerInput, runProducer } from '../producer/producer-client.ts';
+import { runProducer } from '../producer/producer-client.ts';
 import type { ClientTrace } from '../trace.ts';
-import { callConsumer, CLOSED_CODE, stepConsumer, stepProducer } from './embedded-clients.ts';
+import { callConsumer, CLOSED_CODE, onClientInput, stepProducer } from '../embedding/embedded-clients.ts';
 import { enterStep, runLoop, shutDown } from './processor-loop.ts';
 import { copyProcessor, NO_BATCH, type ProcessorConfig, type ProcessorState, type Work } from './processor-state.ts';
 
@@ -49,11 +49,7 @@ export const processorClient: Machine<ProcessStart<ProcessorConfig>, ProcessorSt
 function onInput(work: Work, input: Input): void {
   if (input.type === 'signal') return onTerminate(work);
   if (input.type === 'command') return onCommand(work, input.command);
-  if (input.type === 'accepted') return;
-  if (input.owner === work.state.consumer.net.config.owner)
-    stepConsumer(work, (consumer) => onConsumerInput(consumer, input));
-  else if (input.owner === work.state.producer.net.config.owner)
-    stepProducer(work, (producer) => onProducerInput(producer, input));
+  onClientInput(work, input);
 }
 
 function onCommand(work: Work, command: ConsumerCommand): void {

@@ -15,9 +15,10 @@ import {
   sendOffsetsToTransaction,
 } from '../producer/transactions.ts';
 import type { ProcessorStep } from '../trace.ts';
-import { callConsumer, callProducer, markClosed, stepConsumer } from './embedded-clients.ts';
-import { completedMembership, noteCommitted, rewindToCommitted } from './input-offsets.ts';
-import { isTransactional, NO_BATCH, offsetsToCommit, outputValue, writtenCount, type Work } from './processor-state.ts';
+import { callConsumer, callProducer, markClosed, stepConsumer } from '../embedding/embedded-clients.ts';
+import { completedMembership, noteCommitted, offsetsAfter } from '../embedding/input-offsets.ts';
+import { rewindToCommitted } from './rewind.ts';
+import { isTransactional, NO_BATCH, outputValue, writtenCount, type Work } from './processor-state.ts';
 
 /** Runs the application's thread until it blocks in a call of one of its clients. */
 export function runLoop(work: Work): void {
@@ -142,7 +143,7 @@ function continueCommit(work: Work): void {
       return callProducer(work, commitTransaction);
     case 'commitTransaction':
       if (manager?.state !== 'READY') return;
-      stepConsumer(work, (own) => noteCommitted(own, batch));
+      stepConsumer(work, (own) => noteCommitted(own, offsetsAfter(batch.records)));
       return poll(work);
     default:
       return unreachable(batch.call);
@@ -151,7 +152,7 @@ function continueCommit(work: Work): void {
 
 function sendOffsets(work: Work): void {
   const { config, batch, groupMetadata } = work.state;
-  const offsets = offsetsToCommit(batch);
+  const offsets = offsetsAfter(batch.records);
   if (isTransactional(config)) {
     const group = required(groupMetadata, 'the membership under which the records were read');
     work.state.batch = { ...batch, call: 'sendOffsetsToTransaction' };

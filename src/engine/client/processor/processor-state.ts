@@ -1,11 +1,12 @@
 import type { Mutable } from '../../kernel/mutable.ts';
 import type { InstantUs } from '../../kernel/units.ts';
 import type { PolledRecord } from '../consumer/state/application-state.ts';
-import type { ConsumerConfig, ConsumerScope, ConsumerState } from '../consumer/state/consumer-state.ts';
-import type { ProducerConfig, ProducerState } from '../producer/producer-state.ts';
-import type { GroupMetadata, OffsetToCommit } from '../producer/transaction-manager.ts';
+import type { ConsumerConfig, ConsumerScope } from '../consumer/state/consumer-state.ts';
+import type { ProducerConfig } from '../producer/producer-state.ts';
+import type { GroupMetadata } from '../producer/transaction-manager.ts';
 import type { ProcessorStep } from '../trace.ts';
 import type { Configs } from '../shared/client-configs.ts';
+import type { EmbeddedClients } from '../embedding/embedded-clients.ts';
 
 /** A processor as scenarios and commands describe it. `PROCESSOR_SPEC` explains the fields. */
 export interface ProcessorSpec {
@@ -27,14 +28,8 @@ export interface ProcessorConfig {
   readonly commitDelayMs: number;
 }
 
-/** Whether a client inside the processor takes inputs. A `new` one has not been used yet. */
-type ClientStatus = 'new' | 'open' | 'closed';
-
-export interface ProcessorState {
+export interface ProcessorState extends EmbeddedClients {
   readonly config: ProcessorConfig;
-  readonly consumer: ConsumerState;
-  readonly producer: ProducerState;
-  readonly clients: Readonly<Record<'consumer' | 'producer', ClientStatus>>;
   readonly step: ProcessorStep;
   readonly batch: Batch;
   /** The last membership that poll() completed, which outlives the membership itself (KafkaConsumer.groupMetadata). */
@@ -82,14 +77,6 @@ export function isTransactional({ producer }: ProcessorConfig): boolean {
 /** Returns the number of acknowledged output records of the current batch. */
 export function writtenCount({ batch, producer }: ProcessorState): number {
   return batch.records.length === 0 ? 0 : producer.acknowledged - batch.acknowledgedBefore;
-}
-
-/** Returns the offset after a batch's last record in each partition. */
-export function offsetsToCommit({ records }: Batch): readonly OffsetToCommit[] {
-  const offsets = new Map<string, OffsetToCommit>();
-  for (const { topic, partition, offset } of records)
-    offsets.set(`${topic}-${partition}`, { topic, partition, offset: offset + 1 });
-  return [...offsets.values()];
 }
 
 /** Returns the output for an input value. With the label `invoice`, `order #1042` becomes `invoice #1042`. */

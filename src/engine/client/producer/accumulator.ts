@@ -14,7 +14,13 @@ import {
   stickyPartition,
   type Topic,
 } from './partitioner.ts';
-import { featuresOf, type OutgoingRecord, type ProducerBatch, type Work } from './producer-state.ts';
+import {
+  featuresOf,
+  type OutgoingRecord,
+  type ProducerBatch,
+  type ProducerState,
+  type Work,
+} from './producer-state.ts';
 import type { ProducerException } from './transaction-manager.ts';
 import { maybeAddPartition } from './transactions.ts';
 import { partitionName } from '../../kernel/partition-name.ts';
@@ -244,6 +250,15 @@ function closeIfFull(work: Work, record: OutgoingRecord, place: AppendTarget): v
   work.state.queues = mapSet(work.state.queues, key, batches);
 }
 
+/** Closes every batch, so that none lingers (RecordAccumulator.beginFlush). */
+export function closeAllBatches(work: Work): void {
+  for (const [key, queue] of mapEntries(work.state.queues)) {
+    const batches = queue.slice();
+    closeLast(batches);
+    work.state.queues = mapSet(work.state.queues, key, batches);
+  }
+}
+
 /** Closes the last batch before another is queued behind it. */
 function closeLast(batches: ProducerBatch[]): void {
   const last = batches.at(-1);
@@ -367,10 +382,10 @@ export function release(work: Work, batch: ProducerBatch): void {
 }
 
 /** Returns whether any batch is queued or in flight. */
-export function hasIncompleteBatches(work: Work): boolean {
+export function hasIncompleteBatches({ queues, requests }: ProducerState): boolean {
   return (
-    mapMin(work.state.queues, (queue) => (queue.length > 0 ? 0 : 1)) === 0 ||
-    mapMin(work.state.requests, (request) => (request.batches.length > 0 ? 0 : 1)) === 0
+    mapMin(queues, (queue) => (queue.length > 0 ? 0 : 1)) === 0 ||
+    mapMin(requests, (request) => (request.batches.length > 0 ? 0 : 1)) === 0
   );
 }
 

@@ -67,7 +67,8 @@ export function onProducerInput(work: Work, input: Input): void {
 /** Runs one Sender iteration. If that finishes closing the producer, it exits or starts the replacement. */
 export function runProducer(work: Work): void {
   const manager = work.state.transactionManager;
-  if (manager?.transactionalId !== null && manager?.state === 'UNINITIALIZED') initTransactions(work);
+  const needsInit = manager?.transactionalId !== null && manager?.state === 'UNINITIALIZED';
+  if (needsInit && work.state.config.isDriven !== true) initTransactions(work);
   runSender(work);
   if (mayResumeCalls(work)) return runProducer(work);
   if (work.state.successor === null || !hasSentAll(work)) return;

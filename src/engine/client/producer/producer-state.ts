@@ -23,6 +23,8 @@ export interface ProducerConfig {
   /** The features of the cluster, which a real client learns from ApiVersions. The default is Kafka 3.9. */
   readonly features?: Features;
   readonly workload: Workload;
+  /** Set inside an application, whose program calls initTransactions() itself. */
+  readonly isDriven?: true;
 }
 
 /** The records that the application generates, in the form used by scenarios and commands. */

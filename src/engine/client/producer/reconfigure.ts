@@ -39,7 +39,10 @@ export function hasSentAll(work: Work): boolean {
   const state = work.state.transactionManager?.state;
   const isCalling = work.state.blocked.length > 0 || work.state.deferredCalls.length > 0;
   return (
-    state !== 'COMMITTING_TRANSACTION' && state !== 'ABORTING_TRANSACTION' && !isCalling && !hasIncompleteBatches(work)
+    state !== 'COMMITTING_TRANSACTION' &&
+    state !== 'ABORTING_TRANSACTION' &&
+    !isCalling &&
+    !hasIncompleteBatches(work.state)
   );
 }
 

@@ -39,5 +39,5 @@ export function endTransactionWhenDue(work: Work): void {
   const { count, recordCount } = work.state.inTransaction;
   if (state !== 'IN_TRANSACTION' || recordCount < transaction.recordCount || work.state.blocked.length > 0) return;
   if (transaction.abortEvery === undefined || count % transaction.abortEvery > 0) commitTransaction(work);
-  else if (!hasIncompleteBatches(work)) abortTransaction(work);
+  else if (!hasIncompleteBatches(work.state)) abortTransaction(work);
 }

@@ -69,7 +69,7 @@ function nextRequest(work: Work): TxnRequest | null {
     const manager = managerOf(work);
     const first = manager.pending[0];
     if (first === undefined) return null;
-    if (first.kind === 'EndTxn' && hasIncompleteBatches(work)) return null;
+    if (first.kind === 'EndTxn' && hasIncompleteBatches(work.state)) return null;
     const canProceed = !hasError(manager) || (manager.state === 'ABORTABLE_ERROR' && first.kind === 'FindCoordinator');
     if (canProceed && !(first.kind === 'EndTxn' && !manager.transactionStarted)) return first;
     const rest = copyManager(manager);

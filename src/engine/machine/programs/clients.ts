@@ -6,11 +6,13 @@ import { producerClient, type ProducerCommand } from '../../client/producer/prod
 import { assert } from '../../kernel/assert.ts';
 import type { SystemInput } from '../../kernel/system.ts';
 import type { WireMessage } from '../../protocol/wire.ts';
-import { lift, type ProcessCommandInput, type Programs } from '../process-kinds.ts';
+import { lift, withoutCommand, type ProcessCommandInput, type Programs } from '../process-kinds.ts';
 import type { ExternalCommand } from '../../client/external/external-client.ts';
 import { trackedExternalClient } from '../../client/external/tracked-client.ts';
 import { processorClient } from '../../client/processor/processor-client.ts';
 import { shareConsumerClient } from '../../client/share-consumer/share-consumer-client.ts';
+import { applicationClient } from '../../client/application/application-client.ts';
+import { database } from '../../client/database/database.ts';
 
 type Input = SystemInput<WireMessage, ProcessCommandInput>;
 
@@ -25,6 +27,9 @@ export const CLIENT_PROGRAMS: Programs = {
       return lift('processor', processorClient.init({ ...start, config: spec.config }, context));
     if (spec.kind === 'shareConsumer')
       return lift('shareConsumer', shareConsumerClient.init({ ...start, config: spec.config }, context));
+    if (spec.kind === 'application')
+      return lift('application', applicationClient.init({ ...start, config: spec.config }, context));
+    if (spec.kind === 'database') return lift('database', database.init({ ...start, config: spec.config }, context));
     if (spec.kind === 'external')
       return lift('external', trackedExternalClient.init({ ...start, config: spec.config }, context));
     assert(spec.kind === 'admin', 'a client on this machine');
@@ -39,6 +44,10 @@ export const CLIENT_PROGRAMS: Programs = {
       return lift('processor', processorClient.step(process.state, consumerInput(input), context));
     if (process.kind === 'shareConsumer')
       return lift('shareConsumer', shareConsumerClient.step(process.state, consumerInput(input), context));
+    if (process.kind === 'application')
+      return lift('application', applicationClient.step(process.state, withoutCommand(input), context));
+    if (process.kind === 'database')
+      return lift('database', database.step(process.state, withoutCommand(input), context));
     if (process.kind === 'external')
       return lift('external', trackedExternalClient.step(process.state, externalInput(input), context));
     assert(process.kind === 'admin', 'a client on this machine');

@@ -40,6 +40,8 @@ export interface ConsumerConfig {
   readonly console?: ConsoleConfig;
   /** Set inside a processor, which takes over once the records of a poll are processed, and decides what to commit. */
   readonly isEmbedded?: true;
+  /** Set inside an application, whose program makes every call and handles every exception itself. */
+  readonly isDriven?: true;
 }
 
 /** Makes the application a console consumer, whose trace contains each complete record so that it can be printed. */

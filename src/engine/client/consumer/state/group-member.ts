@@ -78,6 +78,7 @@ export interface Commit {
    * The trigger: the auto-commit interval, a rebalance, or the application's commitSync() or close(). The application no
    * longer waits for an `abandoned` commit, which can still succeed.
    */
+  /** Nothing waits for an `abandoned` commit, which may also come from commitAsync(). */
   readonly by: 'interval' | 'rebalance' | 'application' | 'abandoned';
 }
 

@@ -244,6 +244,8 @@ function onReceived(work: Work, connection: ConnectionId, message: WireMessage):
       return onVote(work, message);
     case 'request':
     case 'response':
+    case 'databaseRequest':
+    case 'databaseResponse':
     case 'zkConnected':
     case 'zkReply':
     case 'zkPong':

@@ -1,11 +1,40 @@
+import type { Mutable } from '../../kernel/mutable.ts';
 import { mapValues } from '../../kernel/persistent-map.ts';
-import { runConsumer } from '../consumer/consumer-client.ts';
-import { copyConsumer, type ConsumerScope, type Work as ConsumerWork } from '../consumer/state/consumer-state.ts';
-import { runProducer } from '../producer/producer-client.ts';
-import { copyProducer, type Work as ProducerWork } from '../producer/producer-state.ts';
-import type { Work } from './processor-state.ts';
+import type { SystemInput } from '../../kernel/system.ts';
+import type { WireMessage } from '../../protocol/wire.ts';
+import { onConsumerInput, runConsumer } from '../consumer/consumer-client.ts';
+import {
+  copyConsumer,
+  type ConsumerScope,
+  type ConsumerState,
+  type Work as ConsumerWork,
+} from '../consumer/state/consumer-state.ts';
+import { onProducerInput, runProducer } from '../producer/producer-client.ts';
+import { copyProducer, type ProducerState, type Work as ProducerWork } from '../producer/producer-state.ts';
 
-/** Makes one step of the processor's consumer, unless that is closed. */
+/** A consumer and a producer that share one process. */
+export interface EmbeddedClients {
+  readonly consumer: ConsumerState;
+  readonly producer: ProducerState;
+  /** Whether each client takes inputs. A `new` one has not been used yet. */
+  readonly clients: Readonly<Record<'consumer' | 'producer', 'new' | 'open' | 'closed'>>;
+}
+
+interface Work {
+  readonly state: Mutable<EmbeddedClients>;
+  readonly scope: ConsumerScope;
+}
+
+/** Passes a timer or a network event to the client that owns it. */
+export function onClientInput(work: Work, input: SystemInput<WireMessage, never>): void {
+  if (!('owner' in input)) return;
+  if (input.owner === work.state.consumer.net.config.owner)
+    stepConsumer(work, (consumer) => onConsumerInput(consumer, input));
+  else if (input.owner === work.state.producer.net.config.owner)
+    stepProducer(work, (producer) => onProducerInput(producer, input));
+}
+
+/** Makes one step of the consumer, unless that is closed. */
 export function stepConsumer(work: Work, step: (consumer: ConsumerWork) => void): void {
   stepClient(work, 'consumer', (scope) => {
     const state = copyConsumer(work.state.consumer);
@@ -14,7 +43,7 @@ export function stepConsumer(work: Work, step: (consumer: ConsumerWork) => void)
   });
 }
 
-/** Makes one step of the processor's producer, unless that is closed. */
+/** Makes one step of the producer, unless that is closed. */
 export function stepProducer(work: Work, step: (producer: ProducerWork) => void): void {
   stepClient(work, 'producer', (scope) => {
     const state = copyProducer(work.state.producer);
@@ -24,7 +53,7 @@ export function stepProducer(work: Work, step: (producer: ProducerWork) => void)
 }
 
 /** Calls a method of the consumer, which then does the resulting work if it is in use. */
-export function callConsumer(work: Work, method: (consumer: ConsumerWork) => void): void {
+export function callConsumer(work: Work, method: (consumer: ConsumerWork) => unknown): void {
   stepConsumer(work, (consumer) => {
     method(consumer);
     if (work.state.clients.consumer === 'open') runConsumer(consumer);
