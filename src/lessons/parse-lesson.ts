@@ -41,6 +41,7 @@ import { EMPTY_PARTS, hasPrediction, hasTask } from './format/lesson-json.ts';
 import { LESSON_LIMITS, stepsParser } from './script/parse-script.ts';
 import { templateOfTyped } from './format/typed-text.ts';
 import type { LocalizedText } from '../engine/kernel/language.ts';
+import { codeExerciseErrors, codeExerciseParser } from './code/parse-exercise.ts';
 
 /** A text that may contain expressions. */
 const templateText: Parser<string> = refine(text({ min: 1, max: LESSON_LIMITS.textChars }), (source) =>
@@ -120,6 +121,7 @@ export const LESSON_FIELDS: {
   search: optional(flag),
   reveals,
   script: optional(stepsParser),
+  code: optional(codeExerciseParser),
   situation: optional(list(statement, 5)),
   prediction: optional(prediction),
   task: optional(task),
@@ -161,6 +163,7 @@ export function parseLesson(value: unknown): ParsedLesson {
 }
 
 function taskErrors(lesson: Lesson): readonly LessonError[] {
+  if (lesson.code !== undefined) return codeExerciseErrors(lesson, lesson.code);
   if (hasTask(lesson)) return [];
   if (hasPrediction(lesson)) return [{ place: 'task', reason: 'is missing; a prediction is decided by its task' }];
   return (lesson.script ?? []).length > 0

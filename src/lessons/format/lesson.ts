@@ -6,6 +6,7 @@ import type { CuedScenario, Wait } from '../../scenario/format/cue.ts';
 import type { Subject } from './subjects.ts';
 import type { ActionKind } from './action-kinds.ts';
 import type { LocalizedText } from '../../engine/kernel/language.ts';
+import type { CodeExercise } from './code-exercise.ts';
 
 /**
  * A lesson in format 1: a situation on a running cluster, a prediction, a task and an explanation, all as data.
@@ -30,6 +31,8 @@ export interface Lesson {
   readonly reveals?: readonly Subject[];
   /** What the learner watches first. It starts at the run's `open`, and the lesson's opening is its end. */
   readonly script?: readonly ScriptStep[];
+  /** Makes the lesson a code exercise, which has no script, situation, prediction, task, solution or explanation. */
+  readonly code?: CodeExercise;
   /** One to three sentences that describe the cluster before it runs. */
   readonly situation: readonly Statement[];
   readonly prediction: Prediction;

@@ -10,6 +10,7 @@ import {
   nullable,
   object,
   oneOf,
+  optional,
   parseWith,
   refine,
   text,
@@ -22,6 +23,8 @@ import { hasPrediction } from '../format/lesson-json.ts';
 import type { Lesson } from '../format/lesson.ts';
 import type { OpenLesson } from '../open-lesson.ts';
 import { LESSON_LIMITS } from '../script/parse-script.ts';
+import type { Code } from '../format/code-exercise.ts';
+import { codeParser } from '../code/parse-exercise.ts';
 
 export const RESULT_HEAD = '#/1/result/';
 export const MAX_NAME_CHARS = 80;
@@ -46,6 +49,8 @@ const resultParser = refine(
     /** The replay also looks at these times, because a goal may hold for an instant only. They prove nothing. */
     goalsUs: list(elapsedUs, LESSON_LIMITS.goals),
     endUs: elapsedUs,
+    /** The answer to a code exercise, which the teacher's page checks again. */
+    code: optional(codeParser),
   }),
   ({ commands }) => (indexOutOfOrder(commands) < 0 ? null : { path: 'commands', reason: 'are not in order' }),
 );
@@ -77,11 +82,35 @@ export function resultOf(open: OpenLesson, name: string, headUs: InstantUs): Les
   };
 }
 
+/** Returns the learner's answer to a code exercise. */
+export function codeResultOf(
+  lesson: Lesson,
+  work: { readonly seed: number; readonly code: Code; readonly hints: number },
+  name: string,
+): LessonResult {
+  return {
+    lesson: lesson.id,
+    fingerprint: fingerprintOf(lesson),
+    engineVersion: ENGINE_VERSION,
+    seed: work.seed,
+    mode: lesson.run.cluster.mode,
+    name: name.trim(),
+    answers: [],
+    hints: work.hints,
+    commands: [],
+    goalsUs: [],
+    endUs: 0,
+    code: work.code,
+  };
+}
+
 /** Hashes what a result depends on, whatever the order of the fields. A new title or takeaway changes nothing. */
-export function fingerprintOf({ run, script = [], prediction, task }: Lesson): number {
+export function fingerprintOf({ run, script = [], prediction, task, code }: Lesson): number {
   const sorted = (_: string, value: unknown): unknown =>
     isObject(value) ? Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)) : value;
-  return hashString(JSON.stringify([run, script, prediction, task], sorted)) >>> 0;
+  const exercise =
+    code === undefined ? [] : [code.application, code.statements, code.configs, code.guarantee, code.faults];
+  return hashString(JSON.stringify([run, script, prediction, task, ...exercise], sorted)) >>> 0;
 }
 
 export function encodeResultLink(result: LessonResult): string {

@@ -1,0 +1,104 @@
+import { required } from '../../engine/kernel/assert.ts';
+import { msToUs } from '../../engine/kernel/units.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
+import { checkpointWorld, issueCommand, restoreWorld, type WorldCheckpoint } from '../../engine/world/world.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
+import type { Code, CodeExercise } from '../format/code-exercise.ts';
+import type { ResolvedLesson } from '../lesson-run.ts';
+import { CaseRun } from './case-run.ts';
+import { reportOf, type CaseResult, type CheckReport, type Fault } from './check-result.ts';
+import { applicationWith, startCommand } from './exercise-code.ts';
+import { failureSteps } from './failure-steps.ts';
+import { planFaults } from './plan-faults.ts';
+
+export interface CheckRequest {
+  readonly exercise: CodeExercise;
+  readonly code: Code;
+  /** The lesson's run without the application, as `resolveLesson` returns it. */
+  readonly run: Pick<ResolvedLesson, 'scenario' | 'seed' | 'openedUs'>;
+}
+
+/** A check whose cases can be played in any order, and by several Workers. */
+export interface CodeCheck {
+  /** The first case has no fault. It is the only one if the code does not pass it. */
+  readonly faults: readonly Fault[];
+  play(index: number): CaseResult;
+}
+
+/** The longest time that the second instance gets before the first one resumes. */
+const MAX_PAUSE_US = msToUs(60_000);
+
+/** Plays the code without a fault, and plans the other cases from that run. */
+export function prepareCheck(request: CheckRequest): CodeCheck {
+  const { exercise, code, run } = request;
+  const scenario = { ...run.scenario, seed: run.seed };
+  const spec = applicationWith(exercise, code);
+  const baseline = new CaseRun(exercise, scenario, startApplication(request), null);
+  const finish = (caseRun: CaseRun, fault: Fault): CaseResult => {
+    const takesRequests = spec.program.includes('forNewOrders');
+    const { outcome, violation } = caseRun.judge(takesRequests && fault.kind === 'crash' ? 1 : 0);
+    const steps = violation === null ? [] : failureSteps(spec, fault, violation, caseRun.trace);
+    return { fault, outcome, violation, steps, commands: caseRun.commands, endUs: caseRun.world.nowUs };
+  };
+  const withoutFault = finish(baseline, { kind: 'none', atUs: run.openedUs });
+  const faults = [
+    withoutFault.fault,
+    ...(withoutFault.outcome === 'passed' ? planFaults(exercise, spec, baseline) : []),
+  ];
+  return {
+    faults,
+    play: (index) => {
+      const fault = required(faults[index], 'a planned case');
+      if (fault.kind === 'none') return withoutFault;
+      const checkpoint = baseline.checkpoints.findLast(({ atUs }) => atUs < fault.atUs);
+      const caseRun = new CaseRun(exercise, scenario, required(checkpoint, 'an earlier checkpoint'), baseline.trace);
+      inject(caseRun, request, fault);
+      return finish(caseRun, fault);
+    },
+  };
+}
+
+/** Plays all cases in this thread. */
+export function checkCode(request: CheckRequest): CheckReport {
+  const check = prepareCheck(request);
+  return reportOf(
+    request.exercise.faults,
+    check.faults.map((_, index) => check.play(index)),
+  );
+}
+
+function inject(run: CaseRun, { exercise, code }: CheckRequest, fault: Exclude<Fault, { kind: 'none' }>): void {
+  const { client } = exercise;
+  // A command precedes the events of its instant, and a line that is reached at one instant runs at a later one.
+  run.runTo(fault.kind === 'pause' ? fault.atUs + 1 : fault.atUs);
+  switch (fault.kind) {
+    case 'crash':
+      return run.issue({ type: 'crashAtLine', client, line: fault.line });
+    case 'lostResponse':
+      return run.issue({ type: 'injectFault', clientId: client, api: fault.api, action: 'dropResponse' });
+    case 'leaderFailure':
+      return run.issue({ type: 'killProcess', machine: brokerHost(fault.brokerId) });
+    case 'pause':
+      run.issue({ type: 'pauseProcess', machine: client });
+      run.issue(startCommand(exercise, code, 2));
+      run.settle(MAX_PAUSE_US);
+      return run.issue({ type: 'resumeProcess', machine: client });
+  }
+}
+
+/** The cluster at the opening of the last lesson that was checked. It does not depend on the code. */
+let opening: { readonly key: string; readonly world: World } | null = null;
+
+function startApplication({ exercise, code, run: { scenario, seed, openedUs } }: CheckRequest): WorldCheckpoint {
+  const key = JSON.stringify([scenario, seed, openedUs]);
+  if (opening?.key !== key) {
+    const player = newPlayer(scenario, { seed, unchecked: true });
+    playUntil(player, openedUs / 1000);
+    opening = { key, world: player.world };
+  }
+  const world = restoreWorld(opening.world, checkpointWorld(opening.world));
+  const outcome = issueCommand(world, startCommand(exercise, code));
+  if (!outcome.ok) throw new Error(outcome.reason);
+  return checkpointWorld(world);
+}

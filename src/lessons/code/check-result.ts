@@ -1,0 +1,92 @@
+import type { InstantUs, Offset } from '../../engine/kernel/units.ts';
+import type { TableName } from '../../engine/protocol/database-messages.ts';
+import type { SharedCommand } from '../../scenario/links/shared-run.ts';
+import type { FaultKind, Place } from '../format/code-exercise.ts';
+
+/** One case of the check: a single fault at a time of the run without faults. */
+export type Fault = { readonly atUs: InstantUs } & (
+  | { readonly kind: 'none' }
+  | { readonly kind: 'crash' | 'pause'; readonly line: number }
+  | { readonly kind: 'lostResponse'; readonly api: string }
+  | { readonly kind: 'leaderFailure'; readonly brokerId: number; readonly partition: string }
+);
+
+/** A `reordered` order is stored after one that came later. */
+export interface Violation {
+  readonly kind: 'missing' | 'duplicate' | 'reordered' | 'unexpected';
+  readonly place: Place;
+  readonly order: string;
+}
+
+/** `unknown` means that the run broke no rule but never came to rest, or that there was no order to judge. */
+export type CheckOutcome = 'passed' | 'failed' | 'unknown';
+
+/** Something that happened on the way to a violation. Unless it says otherwise, it concerns the violation's order. */
+export type FailureStep =
+  | ({ readonly client: string } & (
+      | { readonly type: 'polled'; readonly firstOffset: Offset; readonly lastOffset: Offset }
+      | { readonly type: 'tookFromShop' | 'foundNoBill' | 'submitted'; readonly line: number }
+      | { readonly type: 'sent'; readonly line: number; readonly topic: string }
+      | { readonly type: 'inserted' | 'deleted'; readonly table: TableName }
+      | { readonly type: 'sendFailed'; readonly error: string }
+      | { readonly type: 'threw'; readonly line: number; readonly error: string; readonly isCaught: boolean }
+      | { readonly type: 'crashed' | 'paused'; readonly line: number; readonly committed: Offset | null }
+      | { readonly type: 'startedAt'; readonly offset: Offset }
+      | { readonly type: 'lostResponse'; readonly api: string }
+      | { readonly type: 'retried' | 'resumed' | 'exceededPollInterval' | 'exited' }
+      | { readonly type: 'didNotStart'; readonly message: string }
+    ))
+  | { readonly type: 'committed'; readonly offset: Offset }
+  | { readonly type: 'leaderKilled'; readonly brokerId: number; readonly partition: string };
+
+export interface CaseResult {
+  readonly fault: Fault;
+  readonly outcome: CheckOutcome;
+  readonly violation: Violation | null;
+  readonly steps: readonly FailureStep[];
+  /** The commands that reproduce the case on the run of `runWithCode`. */
+  readonly commands: readonly SharedCommand[];
+  /** The time at which the case was judged. */
+  readonly endUs: InstantUs;
+}
+
+/** The cases with one kind of fault. */
+export interface CheckRow {
+  readonly kind: FaultKind | 'none';
+  readonly caseCount: number;
+  /** Faults are `notTried` if the code does not pass without them. */
+  readonly outcome: CheckOutcome | 'notTried';
+  /** The row's shortest failure, or else a case that could not be judged. */
+  readonly example: CaseResult | null;
+}
+
+export interface CheckReport {
+  readonly outcome: CheckOutcome;
+  /** The run without a fault, followed by the exercise's faults. */
+  readonly rows: readonly CheckRow[];
+  /** The shortest failure, or else a case that could not be judged. */
+  readonly example: CaseResult | null;
+}
+
+/** Summarizes the results of all cases of a check. */
+export function reportOf(kinds: readonly FaultKind[], results: readonly CaseResult[]): CheckReport {
+  const isBaselinePassed = results.some(({ fault, outcome }) => fault.kind === 'none' && outcome === 'passed');
+  const rows = (['none', ...kinds] as const).map((kind): CheckRow => {
+    const cases = results.filter(({ fault }) => fault.kind === kind);
+    const example = exampleOf(cases);
+    const outcome = example?.outcome ?? (isBaselinePassed ? 'passed' : 'notTried');
+    return { kind, caseCount: cases.length, outcome, example };
+  });
+  const example = exampleOf(results);
+  return { outcome: example?.outcome ?? (isBaselinePassed ? 'passed' : 'unknown'), rows, example };
+}
+
+function exampleOf(results: readonly CaseResult[]): CaseResult | null {
+  const failures = results.filter(({ outcome }) => outcome === 'failed');
+  // Among equally short failures, a duplicate says least, because a retry may be all that it takes.
+  const rank = ({ violation }: CaseResult): number => (violation?.kind === 'duplicate' ? 1 : 0);
+  const [shortest] = failures.toSorted(
+    (a, b) => a.steps.length - b.steps.length || rank(a) - rank(b) || a.fault.atUs - b.fault.atUs,
+  );
+  return shortest ?? results.find(({ outcome }) => outcome === 'unknown') ?? null;
+}

@@ -1,0 +1,65 @@
+import type { ApplicationSpec } from '../../engine/client/application/application-spec.ts';
+import { compileError, describeCompileError } from '../../engine/client/application/compile.ts';
+import type { Configs } from '../../engine/client/shared/client-configs.ts';
+import type { Command } from '../../engine/world/command.ts';
+import type { Scenario } from '../../engine/world/scenario.ts';
+import type { Code, CodeExercise, ConfigChoice } from '../format/code-exercise.ts';
+import type { ResolvedLesson } from '../lesson-run.ts';
+import { fixedLines } from './edit-program.ts';
+
+export function startingCode({ application }: CodeExercise): Code {
+  return { program: application.program, configs: {} };
+}
+
+/** Returns the value that a config has in the learner's code, or an empty string if it is unset. */
+export function configValue({ application }: CodeExercise, code: Code, { of, name }: ConfigChoice): string {
+  return code.configs[name] ?? application[`${of}Configs`]?.[name] ?? '';
+}
+
+/** Returns the exercise's application with the learner's program and configs. */
+export function applicationWith(exercise: CodeExercise, code: Code): ApplicationSpec {
+  const { application, configs } = exercise;
+  const configsOf = (of: ConfigChoice['of']): Configs => {
+    const chosen = configs
+      .filter((one) => one.of === of)
+      .map((one) => [one.name, configValue(exercise, code, one)] as const);
+    const all = { ...application[`${of}Configs`], ...Object.fromEntries(chosen) };
+    return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== ''));
+  };
+  return {
+    ...application,
+    program: code.program,
+    consumerConfigs: configsOf('consumer'),
+    producerConfigs: configsOf('producer'),
+  };
+}
+
+/** Returns why the Code panel could not have produced this code, or null. */
+export function validateCode(
+  exercise: CodeExercise,
+  code: Code,
+): { readonly path: string; readonly reason: string } | null {
+  const error = compileError(code.program);
+  if (error !== null) return { path: 'program', reason: `line ${error.line}: ${describeCompileError(error)}` };
+  if (fixedLines(exercise, code.program).join() !== fixedLines(exercise, exercise.application.program).join())
+    return { path: 'program', reason: 'adds, moves or removes a statement that the exercise does not offer' };
+  const unknown = Object.entries(code.configs).find(
+    ([name, value]) => !exercise.configs.some((one) => one.name === name && one.values.includes(value)),
+  );
+  return unknown === undefined ? null : { path: 'configs', reason: `the exercise does not offer ${unknown.join('=')}` };
+}
+
+/** Returns the command that starts the application. The second instance of `consumer-1` is `consumer-2`. */
+export function startCommand(exercise: CodeExercise, code: Code, instance: 1 | 2 = 1): Command {
+  const { client } = exercise;
+  const name = instance === 1 ? client : `${client.replace(/-1$/, '')}-2`;
+  return { type: 'addApplication', name, config: applicationWith(exercise, code) };
+}
+
+/** Returns a lesson's run in which the learner's code starts at the opening. */
+export function runWithCode(resolved: ResolvedLesson, exercise: CodeExercise, code: Code): ResolvedLesson {
+  const start = { atMs: resolved.openedUs / 1000, command: startCommand(exercise, code) };
+  const commands = [...resolved.scenario.commands, start].sort((a, b) => a.atMs - b.atMs);
+  const scenario: Scenario = { ...resolved.scenario, commands };
+  return { ...resolved, scenario };
+}
