@@ -13,6 +13,7 @@ import { EvaluatedRun } from '../runtime/expressions/evaluated-run.ts';
 import { isAllowed } from './format/action-kinds.ts';
 import { hasPrediction } from './format/lesson-json.ts';
 import { LANGUAGES } from '../engine/kernel/language.ts';
+import { checkExercise } from './code/check-exercise.ts';
 
 /** An error in a lesson and its location. */
 export interface LessonError {
@@ -53,6 +54,7 @@ export function checkLesson(
 ): CheckedLesson {
   const run = resolveLesson(lesson, seed);
   if (!run.ok) return { problems: [{ place: run.path, reason: run.reason }], solvedS: null };
+  if (lesson.code !== undefined) return checkExercise(lesson.code, run.value);
   const player = EvaluatedRun.start(run.value.scenario, seed, run.value.openedUs);
   const idle = player.fork();
   const slow = depth === 'full' ? player.fork() : null;

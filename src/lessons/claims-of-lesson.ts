@@ -24,5 +24,10 @@ export function claimsOfLesson(lesson: Lesson): readonly LessonClaim[] {
     holds: [one.holds],
   }));
   const goals = task.goals.map((one, i) => ({ place: `task.goals[${i}].when`, words: one, holds: [one.when] }));
-  return [...said.filter(({ holds }) => holds.length > 0), ...answers, ...goals];
+  const { code } = lesson;
+  const rules =
+    code === undefined
+      ? []
+      : [{ place: 'code.guarantee', words: code.goal, holds: code.guarantee.map((rule) => JSON.stringify(rule)) }];
+  return [...said.filter(({ holds }) => holds.length > 0), ...answers, ...goals, ...rules];
 }

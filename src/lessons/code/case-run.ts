@@ -93,10 +93,10 @@ export class CaseRun {
     this.#activeUs = this.world.nowUs;
   }
 
-  /** Plays until the instances that are not paused have come to rest, or for at most `limitUs`. */
-  settle(limitUs: number): void {
+  /** Plays until a condition holds, or for at most `limitUs`. */
+  runUntil(isDone: () => boolean, limitUs: number): void {
     const endUs = this.world.nowUs + limitUs;
-    while (this.world.nowUs < endUs && !this.#areInstancesAtRest()) this.runTo(this.world.nowUs + STEP_US);
+    while (this.world.nowUs < endUs && !isDone()) this.runTo(this.world.nowUs + STEP_US);
   }
 
   /** Plays until the outcome is certain, and returns it. */
@@ -123,10 +123,11 @@ export class CaseRun {
 
   #isOver({ isCommitted }: Reading): boolean {
     const isQuiet = this.world.nowUs - this.#activeUs >= QUIET_US && this.#player.pending.length === 0;
-    return isQuiet && isCommitted && this.#areInstancesAtRest();
+    return isQuiet && isCommitted && this.areInstancesAtRest();
   }
 
-  #areInstancesAtRest(): boolean {
+  /** Returns whether all instances that are not paused have come to rest. */
+  areInstancesAtRest(): boolean {
     const { world } = this;
     return world.runners
       .filter((runner) => programOf(runner).kind === 'application' && runner.state.process.status !== 'paused')

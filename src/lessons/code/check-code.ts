@@ -2,7 +2,7 @@ import { required } from '../../engine/kernel/assert.ts';
 import { msToUs } from '../../engine/kernel/units.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
 import { checkpointWorld, issueCommand, restoreWorld, type WorldCheckpoint } from '../../engine/world/world.ts';
-import type { World } from '../../engine/world/world-state.ts';
+import { runnerOf, type World } from '../../engine/world/world-state.ts';
 import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import type { Code, CodeExercise } from '../format/code-exercise.ts';
 import type { ResolvedLesson } from '../lesson-run.ts';
@@ -28,6 +28,10 @@ export interface CodeCheck {
 
 /** The longest time that the second instance gets before the first one resumes. */
 const MAX_PAUSE_US = msToUs(60_000);
+
+/** The longest wait for a send's first request, and the time from that request to the crash. */
+const MAX_LINGER_US = msToUs(10_000);
+const STALLED_SEND_US = msToUs(2000);
 
 /** Plays the code without a fault, and plans the other cases from that run. */
 export function prepareCheck(request: CheckRequest): CodeCheck {
@@ -74,6 +78,7 @@ function inject(run: CaseRun, { exercise, code }: CheckRequest, fault: Exclude<F
   run.runTo(fault.kind === 'pause' ? fault.atUs + 1 : fault.atUs);
   switch (fault.kind) {
     case 'crash':
+      if (fault.isDuringSend === true) return crashDuringSend(run, client);
       return run.issue({ type: 'crashAtLine', client, line: fault.line });
     case 'lostResponse':
       return run.issue({ type: 'injectFault', clientId: client, api: fault.api, action: 'dropResponse' });
@@ -82,9 +87,20 @@ function inject(run: CaseRun, { exercise, code }: CheckRequest, fault: Exclude<F
     case 'pause':
       run.issue({ type: 'pauseProcess', machine: client });
       run.issue(startCommand(exercise, code, 2));
-      run.settle(MAX_PAUSE_US);
+      run.runUntil(() => run.areInstancesAtRest(), MAX_PAUSE_US);
       return run.issue({ type: 'resumeProcess', machine: client });
   }
+}
+
+function crashDuringSend(run: CaseRun, client: string): void {
+  run.issue({ type: 'injectFault', clientId: client, api: 'Produce', action: 'dropRequest', count: 2 });
+  run.runUntil(() => run.trace.some(({ event }) => event.type === 'FaultTriggered'), MAX_LINGER_US);
+  run.runTo(run.world.nowUs + STALLED_SEND_US);
+  // The program may have ended by itself, or have failed because of the lost requests.
+  if (runnerOf(run.world, client)?.state.process.status !== 'running') return;
+  run.issue({ type: 'killProcess', machine: client });
+  run.runTo(run.world.nowUs + run.world.profile.machine.restartDelayUs);
+  run.issue({ type: 'start', machine: client });
 }
 
 /** The cluster at the opening of the last lesson that was checked. It does not depend on the code. */

@@ -3,15 +3,17 @@ import type { TableName } from '../../engine/protocol/database-messages.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
 import type { FaultKind, Place } from '../format/code-exercise.ts';
 
-/** One case of the check: a single fault at a time of the run without faults. */
+/** One case of the check: a fault at a time of the run without faults. */
 export type Fault = { readonly atUs: InstantUs } & (
   | { readonly kind: 'none' }
-  | { readonly kind: 'crash' | 'pause'; readonly line: number }
+  | { readonly kind: 'pause'; readonly line: number }
+  /** With `isDuringSend`, the line's send() gets no request through, and the crash follows a few seconds later. */
+  | { readonly kind: 'crash'; readonly line: number; readonly isDuringSend?: true }
   | { readonly kind: 'lostResponse'; readonly api: string }
   | { readonly kind: 'leaderFailure'; readonly brokerId: number; readonly partition: string }
 );
 
-/** A `reordered` order is stored after one that came later. */
+/** A `reordered` order is first stored after one that came later. */
 export interface Violation {
   readonly kind: 'missing' | 'duplicate' | 'reordered' | 'unexpected';
   readonly place: Place;
@@ -30,10 +32,10 @@ export type FailureStep =
       | { readonly type: 'inserted' | 'deleted'; readonly table: TableName }
       | { readonly type: 'sendFailed'; readonly error: string }
       | { readonly type: 'threw'; readonly line: number; readonly error: string; readonly isCaught: boolean }
-      | { readonly type: 'crashed' | 'paused'; readonly line: number; readonly committed: Offset | null }
+      | { readonly type: 'crashed' | 'killed' | 'paused'; readonly line: number; readonly committed: Offset | null }
       | { readonly type: 'startedAt'; readonly offset: Offset }
       | { readonly type: 'lostResponse'; readonly api: string }
-      | { readonly type: 'retried' | 'resumed' | 'exceededPollInterval' | 'exited' }
+      | { readonly type: 'lostRequest' | 'retried' | 'resumed' | 'exceededPollInterval' | 'exited' }
       | { readonly type: 'didNotStart'; readonly message: string }
     ))
   | { readonly type: 'committed'; readonly offset: Offset }

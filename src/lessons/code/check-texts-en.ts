@@ -47,6 +47,10 @@ function describeStep(step: FailureStep, order: string): string {
       return `Line ${step.line} throws ${step.error}, which ${step.isCaught ? 'the program catches' : `ends ${step.client}`}.`;
     case 'crashed':
       return `${step.client} crashes before line ${step.line}.${committedOffset(step.committed)}`;
+    case 'killed':
+      return `${step.client} crashes while it is at line ${step.line}.${committedOffset(step.committed)}`;
+    case 'lostRequest':
+      return 'The connection breaks before the Produce request reaches the broker.';
     case 'paused':
       return `${step.client} freezes before line ${step.line}.${committedOffset(step.committed)}`;
     case 'startedAt':
@@ -104,6 +108,8 @@ export const checkTextsInEnglish = {
     if (fault.kind === 'none') return 'A run without a fault';
     if (fault.kind === 'lostResponse') return `A lost ${fault.api} response`;
     if (fault.kind === 'leaderFailure') return `A failure of the leader of ${fault.partition}`;
+    if (fault.kind === 'crash' && fault.isDuringSend === true)
+      return `A crash while the send of line ${fault.line} is retried`;
     return `A ${fault.kind === 'crash' ? 'crash' : 'long pause'} before line ${fault.line}`;
   },
   step: describeStep,
@@ -119,8 +125,7 @@ export const checkTextsInEnglish = {
     }[kind];
   },
   unknown: 'No rule was broken, but the application never finished its work, or it had no orders.',
-  tried: (caseCount: number): string =>
-    `Highwater ran ${pluralize(caseCount, 'case')}, each with at most one fault. This is a test, not a proof.`,
+  tried: (caseCount: number): string => `Highwater ran ${pluralize(caseCount, 'case')}. This is a test, not a proof.`,
 };
 
 export type CheckTexts = typeof checkTextsInEnglish;

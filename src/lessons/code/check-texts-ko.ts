@@ -55,6 +55,10 @@ function describeStep(step: FailureStep, order: string): string {
         : korean`${step.line}번 줄에서 ${step.error} 예외가 발생해 ${step.client}(이)가 종료됩니다.`;
     case 'crashed':
       return korean`${step.client}(이)가 ${step.line}번 줄 앞에서 비정상 종료됩니다.${committedOffset(step.committed)}`;
+    case 'killed':
+      return korean`${step.client}(이)가 ${step.line}번 줄에 있을 때 비정상 종료됩니다.${committedOffset(step.committed)}`;
+    case 'lostRequest':
+      return 'Produce 요청이 브로커에 닿기 전에 연결이 끊깁니다.';
     case 'paused':
       return korean`${step.client}(이)가 ${step.line}번 줄 앞에서 멈춥니다.${committedOffset(step.committed)}`;
     case 'startedAt':
@@ -112,6 +116,8 @@ export const checkTextsInKorean: CheckTexts = {
     if (fault.kind === 'none') return '장애 없는 실행';
     if (fault.kind === 'lostResponse') return `${fault.api} 응답 유실`;
     if (fault.kind === 'leaderFailure') return `${fault.partition}의 리더 장애`;
+    if (fault.kind === 'crash' && fault.isDuringSend === true)
+      return `${fault.line}번 줄의 전송을 재시도하는 중에 비정상 종료`;
     return `${fault.line}번 줄 앞에서 ${fault.kind === 'crash' ? '비정상 종료' : '긴 멈춤'}`;
   },
   step: describeStep,
@@ -127,5 +133,5 @@ export const checkTextsInKorean: CheckTexts = {
     }[kind];
   },
   unknown: '어긴 규칙은 없지만, 애플리케이션이 일을 끝내지 못했거나 처리할 주문이 없었습니다.',
-  tried: (caseCount) => `장애를 최대 하나씩 넣어 ${caseCount}건을 실행했습니다. 이것은 시험이지 증명은 아닙니다.`,
+  tried: (caseCount) => `모두 ${caseCount}건을 실행했습니다. 이것은 시험이지 증명은 아닙니다.`,
 };

@@ -49,11 +49,13 @@ export function validateCode(
   return unknown === undefined ? null : { path: 'configs', reason: `the exercise does not offer ${unknown.join('=')}` };
 }
 
-/** Returns the command that starts the application. The second instance of `consumer-1` is `consumer-2`. */
+/** Returns the machine of an instance. The second instance of `consumer-1` is `consumer-2`, and that of `app` is `app-2`. */
+export function instanceName({ client }: CodeExercise, instance: 1 | 2): string {
+  return instance === 1 ? client : `${client.replace(/-1$/, '')}-2`;
+}
+
 export function startCommand(exercise: CodeExercise, code: Code, instance: 1 | 2 = 1): Command {
-  const { client } = exercise;
-  const name = instance === 1 ? client : `${client.replace(/-1$/, '')}-2`;
-  return { type: 'addApplication', name, config: applicationWith(exercise, code) };
+  return { type: 'addApplication', name: instanceName(exercise, instance), config: applicationWith(exercise, code) };
 }
 
 /** Returns a lesson's run in which the learner's code starts at the opening. */

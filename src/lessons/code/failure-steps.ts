@@ -8,7 +8,7 @@ import type { FailureStep, Fault, Violation } from './check-result.ts';
 type LineReached = Extract<TraceRecord['event'], { type: 'LineReached' }>;
 
 /** A crash loop repeats its steps without end, so an explanation stops here. */
-const MAX_STEPS = 9;
+const MAX_STEPS = 12;
 
 interface Reader {
   readonly spec: ApplicationSpec;
@@ -26,7 +26,7 @@ interface Reader {
 export function failureSteps(
   spec: ApplicationSpec,
   fault: Fault,
-  { order }: Violation,
+  { kind, order }: Violation,
   trace: readonly TraceRecord[],
 ): readonly FailureStep[] {
   const reader: Reader = { spec, fault, order, lines: new Map(), offset: null, committed: null, startCount: 0 };
@@ -34,9 +34,13 @@ export function failureSteps(
   for (const record of trace) {
     const step = clientStep(reader, record) ?? outsideStep(reader, record);
     const same = steps.filter((one) => JSON.stringify(one) === JSON.stringify(step));
-    if (step !== null && same.length < (step.type === 'retried' ? 1 : 2)) steps.push(step);
+    if (step !== null && same.length < (step.type === 'retried' || step.type === 'lostRequest' ? 1 : 2))
+      steps.push(step);
   }
-  return steps.slice(0, MAX_STEPS);
+  // A poll() shows where its consumer started, and a commit after the repetition does not explain it.
+  const shown = steps.filter(({ type }, i) => type !== 'startedAt' || steps[i + 1]?.type !== 'polled');
+  const last = kind === 'duplicate' ? shown.findLastIndex(({ type }) => type === 'inserted' || type === 'polled') : -1;
+  return shown.filter(({ type }, i) => type !== 'committed' || last < 0 || i < last).slice(0, MAX_STEPS);
 }
 
 /** Returns the step for an event of an instance. */
@@ -78,6 +82,9 @@ function clientStep(reader: Reader, { event, host: client }: TraceRecord): Failu
       return { type: 'exceededPollInterval', client };
     case 'CrashedAtLine':
       return { type: 'crashed', client, line: event.line, committed };
+    case 'ProcessKilled':
+      lines.set(client, null);
+      return { type: 'killed', client, line: last?.line ?? 1, committed };
     case 'ProcessPaused':
       return { type: 'paused', client, line: last?.line ?? 1, committed };
     case 'ProcessResumed':
@@ -86,7 +93,9 @@ function clientStep(reader: Reader, { event, host: client }: TraceRecord): Failu
       lines.set(client, null);
       return event.code === 0 ? { type: 'exited', client } : null;
     case 'FaultTriggered':
-      return { type: 'lostResponse', client, api: event.api };
+      return event.action === 'dropRequest'
+        ? { type: 'lostRequest', client }
+        : { type: 'lostResponse', client, api: event.api };
     default:
       return null;
   }

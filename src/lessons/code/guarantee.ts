@@ -25,11 +25,13 @@ function checkRule(rule: Rule, results: Results, actual: readonly string[]): Omi
   const expected = expectedOrders(rule, results);
   const [expectedIds, actualIds] = [expected.map(orderIdOf), actual.map(orderIdOf)];
   const ranks = actualIds.map((id) => expectedIds.indexOf(id));
+  const isFirst = (i: number): boolean => actualIds.indexOf(actualIds[i] ?? '') === i;
+  const isOvertaken = (i: number): boolean => isFirst(i) && ranks.slice(0, i).some((rank) => rank > (ranks[i] ?? 0));
   const excused = 'table' in rule && rule.table === 'orders' ? results.lostRequests : 0;
   const candidates: readonly (readonly [Violation['kind'], string | undefined])[] = [
     ['unexpected', actual.find((_, i) => ranks[i] === -1)],
-    ['reordered', actual.find((_, i) => rule.inOrder === true && (ranks[i] ?? 0) < (ranks[i - 1] ?? 0))],
-    ['duplicate', actual.find((order, i) => rule.times === 'exactlyOnce' && actualIds.indexOf(orderIdOf(order)) < i)],
+    ['reordered', actual.find((_, i) => rule.inOrder === true && isOvertaken(i))],
+    ['duplicate', actual.find((_, i) => rule.times === 'exactlyOnce' && !isFirst(i))],
     ['missing', expected.filter((order) => !actualIds.includes(orderIdOf(order)))[excused]],
   ];
   const [kind, order] = candidates.find(([, one]) => one !== undefined) ?? [];

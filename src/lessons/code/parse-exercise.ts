@@ -2,7 +2,9 @@ import { STATEMENT_NAMES } from '../../engine/client/application/statements.ts';
 import { LIMITS } from '../../engine/kernel/limits.ts';
 import { TABLES } from '../../engine/protocol/database-messages.ts';
 import { APPLICATION_SPEC, PROGRAM } from '../../engine/world/application-fields.ts';
-import { clientsOf } from '../../engine/world/client-kinds.ts';
+import { buildCluster } from '../../engine/world/cluster.ts';
+import { replaceCues } from '../../scenario/format/cue.ts';
+import { scriptOfLesson } from '../lesson-run.ts';
 import { CONFIGS } from '../../engine/world/command-fields.ts';
 import { localized } from '../../scenario/format/localized.ts';
 import { machineName, parserOf } from '../../scenario/format/parse-command.ts';
@@ -12,7 +14,7 @@ import { FAULT_KINDS, type Code, type CodeExercise, type Rule } from '../format/
 import { hasPrediction, hasTask } from '../format/lesson-json.ts';
 import type { Lesson } from '../format/lesson.ts';
 import { LESSON_LIMITS } from '../script/parse-script.ts';
-import { configValue, startingCode, validateCode } from './exercise-code.ts';
+import { configValue, instanceName, startingCode, validateCode } from './exercise-code.ts';
 
 const words = localized(text({ min: 1, max: LESSON_LIMITS.textChars }), {});
 const name = text({ min: 1, max: LIMITS.nameChars });
@@ -68,11 +70,11 @@ export function codeExerciseErrors(lesson: Lesson, exercise: CodeExercise): read
     'run.cluster.database',
     'is missing; a code exercise needs it, and it may be {}',
   );
-  check(
-    !clientsOf(cluster).some((one) => one.name === exercise.client),
-    'code.client',
-    'is already a client of the cluster',
-  );
+  const hosts = buildCluster(replaceCues(scriptOfLesson(lesson), () => 0)).machines.map(({ machine }) => machine.host);
+  for (const instance of [1, 2] as const) {
+    const host = instanceName(exercise, instance);
+    check(!hosts.includes(host), 'code.client', `needs the name ${host}, which the cluster already uses`);
+  }
   for (const [i, choice] of exercise.configs.entries()) {
     const value = configValue(exercise, startingCode(exercise), choice);
     check(choice.values.includes(value), `code.configs[${i}].values`, `must include the starting value "${value}"`);

@@ -28,13 +28,25 @@ export function planFaults(exercise: CodeExercise, spec: ApplicationSpec, baseli
   return exercise.faults.flatMap((kind): readonly Fault[] => {
     if (kind === 'lostResponse') return lostResponses(exercise, baseline);
     if (kind === 'leaderFailure') return leaderFailures(spec, baseline, visits);
-    return [...groupBy(visits, ({ line }) => line)].flatMap((ofLine) => {
-      // A fault after a line that only moves the program counter repeats the fault before that line.
-      const distinct = ofLine.filter((visit) => !isLocal(visits[visits.indexOf(visit) - 1]));
-      const chosen = distinct.length > 0 ? spread(distinct, MAX_TIMES[kind]) : ofLine.slice(0, 1);
-      return chosen.map(({ line, atUs }) => ({ kind, line, atUs }));
-    });
+    return [...beforeEachLine(kind, visits), ...(kind === 'crash' ? duringEachSend(visits) : [])];
   });
+}
+
+function beforeEachLine(kind: 'crash' | 'pause', visits: readonly Visit[]): readonly Fault[] {
+  return [...groupBy(visits, ({ line }) => line)].flatMap((ofLine) => {
+    // A fault after a line that only moves the program counter repeats the fault before that line.
+    const distinct = ofLine.filter((visit) => !isLocal(visits[visits.indexOf(visit) - 1]));
+    const chosen = distinct.length > 0 ? spread(distinct, MAX_TIMES[kind]) : ofLine.slice(0, 1);
+    return chosen.map(({ line, atUs }) => ({ kind, line, atUs }));
+  });
+}
+
+/** A program that does not wait for a send must not pass only because the send was faster than its next lines. */
+function duringEachSend(visits: readonly Visit[]): readonly Fault[] {
+  const sends = visits.filter(({ effect }) => effect.call === 'send' && !effect.waits);
+  return [...groupBy(sends, ({ line }) => line)]
+    .flatMap((ofLine) => spread(ofLine, 2))
+    .map(({ line, atUs }) => ({ kind: 'crash', line, atUs, isDuringSend: true }));
 }
 
 function isLocal(visit: Visit | undefined): boolean {

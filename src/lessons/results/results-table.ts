@@ -5,7 +5,8 @@ import type { Submission } from './find-results.ts';
 import type { LessonResult } from './result-link.ts';
 import { TABLE_WORDS } from './table-words.ts';
 import type { Replayed, Verdict } from './verify-result.ts';
-import type { Language, LocalizedText } from '../../engine/kernel/language.ts';
+import { inEachLanguage, type Language, type LocalizedText } from '../../engine/kernel/language.ts';
+import { templateOfTyped } from '../format/typed-text.ts';
 
 /** A submission with its verdict, if it has been verified. */
 export interface ResultRow extends Submission {
@@ -28,7 +29,9 @@ interface Question {
 
 export function resultsTable(lesson: Lesson, rows: readonly ResultRow[], language: Language): ResultsTable {
   const words = TABLE_WORDS[language];
-  const { goals, par } = lesson.task;
+  const { task, code } = lesson;
+  const { par } = task;
+  const goals = code === undefined ? task.goals : [inEachLanguage((one) => templateOfTyped(code.goal[one]))];
   const replayed = rows.flatMap((row) => replayOf(row) ?? []);
   const judged = replayed.filter(({ remarks }) => !remarks.includes('changedLesson'));
   const say = (text: LocalizedText): string =>
@@ -49,14 +52,15 @@ export function resultsTable(lesson: Lesson, rows: readonly ResultRow[], languag
     ...goals.map((_, i) => words.goal(i + 1)),
     ...questions.map((_, i) => words.question(i + 1)),
     words.hints,
-    par === undefined ? words.moves : `${words.moves} (${words.par(par)})`,
+    ...(code === undefined ? [par === undefined ? words.moves : `${words.moves} (${words.par(par)})`] : []),
   ];
   return {
     header: [words.line, words.name, ...scores, words.remarks],
     rows: rows.map((row) => {
       const replay = replayOf(row);
       const name = (row.result?.ok === true ? row.result.value.name : '') || row.sender || words.noName;
-      const cells = replay === null ? scores.map(() => '') : scoresOf(replay, questions, language);
+      const cells =
+        replay === null ? scores.map(() => '') : scoresOf(replay, questions, language).slice(0, scores.length);
       return [String(row.line), name, ...cells, remarksOf(row, language)];
     }),
     summary: [

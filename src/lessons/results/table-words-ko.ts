@@ -27,6 +27,7 @@ export const tableWordsKo: typeof tableWordsEn = {
   notAllowed: '레슨이 허용하지 않는 동작은 빼고 재실행했습니다.',
   rejected: '재실행에서 거부된 동작이 있습니다.',
   notConfirmed: '링크가 달성했다고 하는 목표가 재실행에서 확인되지 않습니다.',
+  undecided: '이 코드가 올바른지 검사로는 판단할 수 없었습니다.',
   caveat:
     '목표는 각 실행을 선생님의 레슨에서 재실행해 검증합니다. 누가 풀었는지까지 증명하지는 않습니다. 이름, 답, 힌트 수는 링크에 적힌 그대로입니다.',
 };

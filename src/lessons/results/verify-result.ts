@@ -15,9 +15,19 @@ import { fingerprintOf, type LessonResult } from './result-link.ts';
 import { lessonOf } from '../course/course.ts';
 import { CLASS_SEEDS } from '../lesson-link.ts';
 import { errorMessage } from '../../engine/kernel/error-message.ts';
+import { checkCode } from '../code/check-code.ts';
+import { runWithCode, validateCode } from '../code/exercise-code.ts';
+import type { CodeExercise } from '../format/code-exercise.ts';
 
 /** What a teacher should know about a result, besides its goals. */
-export type Remark = 'changedLesson' | 'otherEngine' | 'otherSeed' | 'notAllowed' | 'rejected' | 'notConfirmed';
+export type Remark =
+  | 'changedLesson'
+  | 'otherEngine'
+  | 'otherSeed'
+  | 'notAllowed'
+  | 'rejected'
+  | 'notConfirmed'
+  | 'undecided';
 
 export type Verdict =
   | Replayed
@@ -57,7 +67,9 @@ export function resultVerifier(original: Lesson): (result: LessonResult) => Verd
     try {
       const opening = openings.get(key) ?? openingOf(lesson, result.seed);
       openings.set(key, opening);
-      return verify(lesson, opening, result);
+      return lesson.code === undefined
+        ? verify(lesson, opening, result)
+        : verifyCode(lesson, lesson.code, opening, result);
     } catch (error) {
       // One result must not spoil the others.
       return { kind: 'failed', message: errorMessage(error) };
@@ -75,31 +87,62 @@ function openingOf(lesson: Lesson, seed: number): Opening {
 
 function verify(lesson: Lesson, opening: Opening, result: LessonResult): Replayed {
   const run = opening.run.fork();
-  const changedLesson = result.fingerprint !== fingerprintOf(lesson);
-  const otherEngine = result.engineVersion !== ENGINE_VERSION;
+  const origin = remarksOnOrigin(lesson, result);
   const allowed = result.commands.filter(({ command }) => isAllowed(lesson.task, command));
-  const endUs = result.endUs + (changedLesson || otherEngine ? EXTRA_US : 0);
+  const endUs = result.endUs + (origin.changedLesson || origin.otherEngine ? EXTRA_US : 0);
   const reached = replay(lesson, run, { ...result, commands: allowed, endUs });
   const goals = reached.map((atUs) => atUs !== null);
   const commands = allowed.map(({ atUs, command }): SharedCommand => ({ atUs: run.openedUs + atUs, command }));
-  const remarks: Readonly<Record<Remark, boolean>> = {
-    changedLesson,
-    otherEngine,
-    // The link chooses the seed, and on an unchecked one a goal may be reached by doing nothing.
-    otherSeed: ![lesson.run.seed, ...(lessonOf(lesson.id) === undefined ? [] : CLASS_SEEDS)].includes(result.seed),
+  const remarks = listRemarks({
+    ...origin,
     notAllowed: allowed.length < result.commands.length,
     rejected: run.rejections.some(({ command }) => allowed.some((one) => one.command === command)),
     notConfirmed: goals.filter(Boolean).length < result.goalsUs.length,
-  };
+  });
   return {
     kind: 'replayed',
     goals,
     moves: clicksOf(result.commands).length,
     truePrediction: isAllReached(reached) ? (trueAnswers(lesson, run)[0] ?? null) : null,
-    remarks: (Object.keys(remarks) as Remark[]).filter((remark) => remarks[remark]),
+    remarks,
     values: opening.values,
     run: { ...opening.resolved, commands, momentUs: run.nowUs },
   };
+}
+
+/** Checks a learner's code again. The verdict's run is its shortest failure, if it has one. */
+function verifyCode(lesson: Lesson, exercise: CodeExercise, { resolved }: Opening, result: LessonResult): Verdict {
+  const { code } = result;
+  if (code === undefined) return { kind: 'failed', message: 'The result has no code.' };
+  const invalid = validateCode(exercise, code);
+  if (invalid !== null) return { kind: 'failed', message: `${invalid.path}: ${invalid.reason}` };
+  const { outcome, example } = checkCode({ exercise, code, run: resolved });
+  const run = runWithCode(resolved, exercise, code);
+  return {
+    kind: 'replayed',
+    goals: [outcome === 'passed'],
+    moves: 0,
+    truePrediction: null,
+    remarks: listRemarks({ ...remarksOnOrigin(lesson, result), undecided: outcome === 'unknown' }),
+    values: {},
+    run: example === null ? run : { ...run, commands: example.commands, momentUs: example.endUs },
+  };
+}
+
+function remarksOnOrigin(
+  lesson: Lesson,
+  result: LessonResult,
+): Record<'changedLesson' | 'otherEngine' | 'otherSeed', boolean> {
+  return {
+    changedLesson: result.fingerprint !== fingerprintOf(lesson),
+    otherEngine: result.engineVersion !== ENGINE_VERSION,
+    // The link chooses the seed, and on an unchecked one a goal may be reached by doing nothing.
+    otherSeed: ![lesson.run.seed, ...(lessonOf(lesson.id) === undefined ? [] : CLASS_SEEDS)].includes(result.seed),
+  };
+}
+
+function listRemarks(applies: Readonly<Partial<Record<Remark, boolean>>>): readonly Remark[] {
+  return (Object.keys(applies) as Remark[]).filter((remark) => applies[remark] === true);
 }
 
 function replay({ task }: Lesson, run: EvaluatedRun, { commands, goalsUs, endUs }: LessonResult): Reached {

@@ -9,6 +9,7 @@ import { draftText } from '../../lessons/authoring/draft-text.ts';
 import { showNotice } from '../components/notices.ts';
 import { saveDraft, watchDraft } from './drafts.ts';
 import type { Variant } from '../../scenario/built-in/built-in.ts';
+import { lessonText } from '../../lessons/format/lesson-json.ts';
 
 export const DRAFT_HEAD = '#/1/draft/';
 
@@ -19,6 +20,9 @@ let isOpening = false;
 
 /** Opens a lesson in the Script panel. `source` is the scenario that it was copied from, with its cues. */
 export async function openDraft(playground: Playground, lesson: Lesson, source?: Variant): Promise<void> {
+  // A code exercise has no script, so it is edited as JSON.
+  if (lesson.code !== undefined)
+    return setUiState(playground.store, { dialog: 'writeLesson', given: lessonText(lesson) });
   if (isOpening) return;
   const worker = newLessonWorker();
   isOpening = true;

@@ -134,7 +134,7 @@ export const threadPool = exercise({
       topic: 'orders',
       consumerConfigs: { ...MANUAL_COMMITS, 'enable.auto.commit': 'true', 'auto.commit.interval.ms': '1000' },
     },
-    statements: ['submit', 'newTasks', 'submitAndKeep', 'awaitTasks', 'commitSync', 'sleep'],
+    statements: ['submit', 'newTasks', 'submitAndKeep', 'awaitTasks', 'commitSync'],
     configs: [{ ...AUTO_COMMIT, values: ['true', 'false'] }, POLL_RECORDS],
     guarantee: [BILLED_ONCE],
     faults: ['crash', 'lostResponse'],

@@ -109,8 +109,8 @@ export function exercise(parts: ExerciseParts): Lesson {
     ...EMPTY_PARTS,
     ...parts,
     simplified: {
-      en: 'The network is slow and the timeouts are short, so that you can watch. The database never fails, and each case has one fault.',
-      ko: '지켜볼 수 있도록 네트워크는 느리게, 타임아웃은 짧게 했습니다. 데이터베이스는 고장 나지 않고, 한 번에 장애 하나만 시험합니다.',
+      en: 'The network is slow and the timeouts are short, so that you can watch. The database never fails.',
+      ko: '지켜볼 수 있도록 네트워크는 느리게, 타임아웃은 짧게 했습니다. 데이터베이스는 고장 나지 않습니다.',
     },
   };
 }

@@ -33,7 +33,6 @@ export const deadLetter = exercise({
       program: [...BOTH_CLIENTS, ...pollLoop({ perOrder: ['validate', 'insertBillIfAbsent'], after: ['commitSync'] })],
       topic: 'orders',
       consumerConfigs: MANUAL_COMMITS,
-      producerConfigs: { 'linger.ms': '5000' },
     },
     statements: [
       'catchInvalidOrder',

@@ -109,8 +109,8 @@ export const reordering = exercise({
   run: producingRun({ orders: ORDERS }),
   code: {
     symptom: {
-      en: 'A job sends the orders one after the other to one partition. After a network glitch, the warehouse received them in another order.',
-      ko: '작업이 주문을 차례대로 파티션 하나에 보냅니다. 네트워크가 잠깐 끊긴 뒤 창고에는 주문이 다른 순서로 도착했습니다.',
+      en: 'A job sends the orders one after the other to one partition. After a broker failed, the warehouse received them in another order.',
+      ko: '작업이 주문을 차례대로 파티션 하나에 보냅니다. 브로커 장애 뒤에 창고에는 주문이 다른 순서로 도착했습니다.',
     },
     goal: {
       en: 'The topic orders has every order exactly once, in the order of the table.',

@@ -1,0 +1,27 @@
+import { required } from '../../engine/kernel/assert.ts';
+import type { Program } from '../../engine/client/application/statements.ts';
+import { lessonOf } from '../course/course.ts';
+import type { Code } from '../format/code-exercise.ts';
+import type { ResolvedLesson } from '../lesson-run.ts';
+import { resolveLesson } from '../resolve-lesson.ts';
+
+const runs = new Map<string, ResolvedLesson>();
+
+/** Returns a built-in exercise with its run. */
+export function openExercise(id: string) {
+  const lesson = required(lessonOf(id), id);
+  if (!runs.has(id)) {
+    const resolved = resolveLesson(lesson, lesson.run.seed);
+    if (resolved.ok) runs.set(id, resolved.value);
+  }
+  return { lesson, exercise: required(lesson.code, 'an exercise'), run: required(runs.get(id), 'a run') };
+}
+
+/** Returns the program for statement names that are separated by spaces. */
+export function programOf(names: string): Program {
+  return names.split(/\s+/).filter((name) => name !== '') as unknown as Program;
+}
+
+export function codeOf(names: string, configs: Code['configs'] = {}): Code {
+  return { program: programOf(names), configs };
+}
