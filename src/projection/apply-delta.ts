@@ -23,6 +23,7 @@ export function applyDelta(view: View, delta: ViewDelta): View {
     groups: applyRows(view.groups, delta.groups, ROW_KEYS.groups),
     shareGroups: applyRows(view.shareGroups, delta.shareGroups, ROW_KEYS.groups),
     processing: applyRows(view.processing, delta.processing, ROW_KEYS.groups),
+    applications: applySection(view.applications, delta.applications),
     admins: applySection(view.admins, delta.admins),
     links: applySection(view.links, delta.links),
     pendingFaults: applySection(view.pendingFaults, delta.pendingFaults),

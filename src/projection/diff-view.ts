@@ -12,6 +12,7 @@ export function diffViews(previous: View, next: View): ViewDelta {
     ...diffSection('quorum', previous, next),
     ...diffSection('metadata', previous, next),
     ...diffSection('topics', previous, next),
+    ...diffSection('applications', previous, next),
     ...diffSection('admins', previous, next),
     ...diffSection('links', previous, next),
     ...diffSection('pendingFaults', previous, next),

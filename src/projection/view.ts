@@ -20,6 +20,7 @@ import type { NodeNames, ClusterMode } from '../engine/world/scenario.ts';
 import type { GroupProcessingView } from './processing-view.ts';
 import type { CrossZoneTraffic, ZoneChanged, ZoneView } from './zones-view.ts';
 import type { ShareGroupView } from './share-groups-view.ts';
+import type { ApplicationsView } from './applications-view.ts';
 import type { IssuedCommandsView } from './issued-commands.ts';
 import { type LocalizedText, inOneLanguage } from '../engine/kernel/language.ts';
 
@@ -43,6 +44,8 @@ export interface View {
   readonly commits: readonly CommitView[];
   readonly producers: readonly ProducerView[];
   readonly consumers: readonly ConsumerView[];
+  /** This is null in a cluster without a database. */
+  readonly applications: ApplicationsView | null;
   /** The real clients of a served or recorded run. */
   readonly externals: readonly ExternalClientView[];
   /** Sorted by id. */
@@ -465,6 +468,7 @@ export interface ViewDelta {
   readonly zones?: readonly ZoneView[];
   readonly shareGroups?: RowsDelta<ShareGroupView>;
   readonly crossZoneTraffic?: readonly CrossZoneTraffic[];
+  readonly applications?: ApplicationsView | null;
   readonly lostAcknowledgment?: LostAcknowledgmentView | null;
   readonly messages?: RowsDelta<MessageView>;
   readonly unseenMessageCount?: number;
@@ -519,6 +523,7 @@ export const EMPTY_VIEW: View = {
   pendingFaults: [],
   zones: [],
   crossZoneTraffic: [],
+  applications: null,
   lostAcknowledgment: null,
   messages: [],
   unseenMessageCount: 0,

@@ -9,6 +9,7 @@ import type { KafkaServerState } from '../../engine/process/kafka-server-state.t
 import type { World } from '../../engine/world/world-state.ts';
 import { configsOf } from '../configs.ts';
 import { consumerOf, producerOf } from '../clients/project-machines.ts';
+import { applicationsOf } from '../clients/project-applications.ts';
 import { externalsOf } from '../clients/project-externals.ts';
 import { groupsOf } from '../groups/project-groups.ts';
 import { linksOf } from '../links.ts';
@@ -95,6 +96,7 @@ export function projectView(input: ProjectionInput): View {
     commits,
     producers: world.runners.flatMap((runner) => producerRows(runner, runner.state, killed)),
     consumers,
+    applications: applicationsOf(world, input.events),
     externals: externalsOf(world),
     groups: groupsOf(world),
     shareGroups: shareGroupsOf(world, { partitions, consumers }, input.shareLedgers),

@@ -8,6 +8,8 @@ export const markersEn = {
     error: 'Request failed',
   },
   killed: (who: string) => `${who} killed`,
+  crashed: 'Crash',
+  threw: 'Exception',
   stopped: (who: string) => `${who} stopped`,
   paused: (who: string) => `${who} paused`,
   poweredOff: (who: string) => `${who} lost power`,

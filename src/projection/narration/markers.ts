@@ -39,6 +39,10 @@ export function markerOf(
   switch (event.type) {
     case 'ProcessKilled':
       return faultMarker(words.killed(who));
+    case 'CrashedAtLine':
+      return faultMarker(words.crashed);
+    case 'ExceptionThrown':
+      return event.isCaught ? null : faultMarker(words.threw);
     case 'ProcessStopping':
       return faultMarker(words.stopped(who));
     case 'ProcessPaused':
