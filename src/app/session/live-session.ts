@@ -151,7 +151,8 @@ export function liveSession(environment: BrowserEnvironment): Session {
     open: (to) => {
       listener = to;
       const { choice: opening, rejection, metadata } = choiceOf(environment);
-      start(opening, metadata);
+      const isDraft = environment.link?.ok === true && environment.link.run.isDraft === true;
+      start(opening, metadata, isDraft ? { inMemory: true } : {});
       reportLink(to, rejection, metadata);
     },
     ...view.asking,

@@ -110,6 +110,7 @@ export function liveTime({ post, showTime, wake, presentUs, findNextStep, listen
       reach: (atUs) => timeTravel.reach(atUs),
       stepToPreviousEvent: (of) => timeTravel.step('previousEvent', of),
       stepToNextEvent,
+      stepToNextLine: () => (isLive() ? post({ type: 'stepToNextLine' }) : undefined),
       returnToLive: () => {
         search = null;
         timeTravel.returnToLive(true);

@@ -74,6 +74,7 @@ export type ToRunWorker =
   /** Plays to the given time at the current pace, and pauses there. */
   | { readonly type: 'playTo'; readonly atUs: InstantUs }
   | { readonly type: 'stepToNextEvent'; readonly of: EventFilter }
+  | { readonly type: 'stepToNextLine' }
   /** Fast-forwards to the given time and pauses there. */
   | { readonly type: 'runTo'; readonly atUs: InstantUs }
   /** Suspends the machines until `release`. With `playOn`, a run that was playing then resumes. */

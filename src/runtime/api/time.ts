@@ -86,6 +86,8 @@ export interface TimeTravel {
   stepToPreviousEvent(of: EventFilter): void;
   /** Seeks to just after the next event. At the head, the run plays until the next event and pauses. */
   stepToNextEvent(of: EventFilter): void;
+  /** Plays from the head until an application reaches its next line with work to do, and pauses. */
+  stepToNextLine(): void;
   /** Returns to the head, and resumes playback if the run was playing before the seek. */
   returnToLive(): void;
   /** Replays history from the displayed time to the head at the selected speed. */
@@ -128,6 +130,7 @@ export const NO_TIME_TRAVEL: Omit<TimeTravel, 'stepToNextEvent'> = {
   seekTo: () => undefined,
   reach: () => undefined,
   stepToPreviousEvent: () => undefined,
+  stepToNextLine: () => undefined,
   returnToLive: () => undefined,
   replayHistory: () => undefined,
   forkUs: () => null,

@@ -112,13 +112,18 @@ export class PlaybackClock {
     this.stopThere(atUs, false);
   }
 
+  /** Pauses, and steps to the time that `find` returns once the advance in progress has finished. */
+  stepFromRest(find: () => Promise<InstantUs | null>): Promise<void> {
+    this.play(false);
+    return this.stepTo(Promise.resolve(this.advancing).then(find));
+  }
+
   /**
    * Fast-forwards to `atUs`. Resolves when the advance in progress has finished, which may already have passed the
    * target.
    */
   runTo(atUs: InstantUs): Promise<void> {
-    this.play(false);
-    return this.stepTo(Promise.resolve(this.advancing).then(() => atUs));
+    return this.stepFromRest(() => Promise.resolve(atUs));
   }
 
   frame(wallMs: number): void {

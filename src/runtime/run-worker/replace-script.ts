@@ -6,7 +6,7 @@ import { Branches } from './branches.ts';
 import type { LiveRun } from './open-run.ts';
 
 /**
- * Gives a draft's run another script on the same cluster, and moves it to `toUs`, or leaves it at its head. Only what
+ * Gives a draft's or an exercise's run another script on the same cluster, and moves it to `toUs`, or leaves it at its head. Only what
  * follows the first changed command is replayed. The run keeps one branch, and it must not be a stored one.
  */
 export async function replaceScript(
@@ -21,14 +21,18 @@ export async function replaceScript(
   let { id, commands } = run.branches.open;
   if (toUs !== null || due.length !== commands.length || !due.every((one) => includesCommand(commands, one))) {
     const keep = async (accepted: readonly IssuedCommand[]): Promise<void> => void (commands = accepted.slice());
-    const outcome = await conductor.goTo({ line: id + 1, commands: due, atUs, trial: null, isUnchecked: true }, keep);
+    const oldIds = run.branches.status().branches.map((branch) => branch.id);
+    id = Math.max(...oldIds) + 1;
+    const outcome = await conductor.goTo({ line: id, commands: due, atUs, trial: null, isUnchecked: true }, keep);
     if (!outcome.ok) return outcome;
-    conductor.dropBranch(id++);
+    for (const oldId of oldIds) conductor.dropBranch(oldId);
   }
   // A command shows its effect one microsecond later.
   if (commands.at(-1)?.atUs === atUs) await conductor.advanceTo(atUs + 1);
   const pending = script.slice(due.length);
   run.request = { ...run.request, scenario };
-  run.branches = new Branches([{ ...run.branches.open, id, headUs: conductor.nowUs, commands, pending }], id, script);
+  const root = { parent: null, forkUs: 0, sharedCount: 0, scriptFromUs: 0 };
+  const only = { ...run.branches.open, ...root, id, headUs: conductor.nowUs, commands, pending };
+  run.branches = new Branches([only], id, script);
   return { ok: true };
 }

@@ -210,6 +210,8 @@ async function serveOpen(
     case 'stepToNextEvent':
       pace.play(false);
       return pace.stepTo(nextEventOf(run, message.of));
+    case 'stepToNextLine':
+      return pace.stepFromRest(() => run.conductor.findNextLine(run.branches.open.pending));
     case 'playTo':
       return pace.playTo(Math.min(message.atUs, (run.branches.open.pending[0]?.atUs ?? Infinity) + 1));
     case 'runTo':

@@ -4,6 +4,7 @@ import { combinedHash, type TraceHashState } from '../../engine/kernel/hash.ts';
 import type { Topology } from '../../engine/machine/contract.ts';
 import type { RunnerCheckpoint } from '../../engine/machine/runner.ts';
 import type { Command } from '../../engine/world/command.ts';
+import type { SharedCommand } from '../../scenario/links/shared-run.ts';
 import { ANY_EVENT, type EventFilter } from '../../projection/event-filter.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
@@ -221,6 +222,15 @@ export class Conductor {
     return this.exclusively(async () => {
       const found = await this.ask({ type: 'findNext', request: this.nextRequest++, horizonUs, of });
       assert(found.type === 'foundNext', 'an answer to findNext');
+      return found.atUs;
+    });
+  }
+
+  /** Returns the time just after an application's next line, given the commands that are still to come. */
+  findNextLine(upcoming: readonly SharedCommand[]): Promise<InstantUs | null> {
+    return this.exclusively(async () => {
+      const found = await this.ask({ type: 'findNextLine', request: this.nextRequest++, upcoming });
+      assert(found.type === 'foundNext', 'an answer to findNextLine');
       return found.atUs;
     });
   }

@@ -19,6 +19,7 @@ import type { IssuedCommand, World } from '../../engine/world/world-state.ts';
 import { BranchHistory } from '../history/branch-history.ts';
 import { CHECKPOINT_LIMITS, newCheckpoints, evictToFit } from '../history/checkpoints.ts';
 import type { CommandChecked, FromHistory, Port, ToHistory } from './messages.ts';
+import { findNextLine } from '../history/find-next-line.ts';
 import { isStop } from '../../projection/event-classes.ts';
 
 /**
@@ -140,6 +141,12 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
           return;
         case 'findNext':
           return port.post({ type: 'foundNext', request: message.request, atUs: findNext(running(), message) });
+        case 'findNextLine':
+          return port.post({
+            type: 'foundNext',
+            request: message.request,
+            atUs: findNextLine(running(), message.upcoming),
+          });
       }
     } catch (error) {
       const failure = failureOf(error);

@@ -6,6 +6,7 @@ import type { Command } from '../../engine/world/command.ts';
 import type { StorageFailure } from '../storage/contract.ts';
 import type { ContentHashes } from '../storage/offloaded-content.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
+import type { SharedCommand } from '../../scenario/links/shared-run.ts';
 import type { EventFilter } from '../../projection/event-filter.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
 
@@ -130,7 +131,9 @@ export type ToHistory =
   /** Releases a deleted branch. */
   | { readonly type: 'dropBranch'; readonly line: number }
   /** Finds the next matching event after the last `advance` by running a copy ahead. */
-  | { readonly type: 'findNext'; readonly request: number; readonly horizonUs: number; readonly of: EventFilter };
+  | { readonly type: 'findNext'; readonly request: number; readonly horizonUs: number; readonly of: EventFilter }
+  /** Finds an application's next line in the same way. */
+  | { readonly type: 'findNextLine'; readonly request: number; readonly upcoming: readonly SharedCommand[] };
 
 export type FromHistory =
   | {

@@ -9,7 +9,7 @@ import type { Language } from '../../engine/kernel/language.ts';
 export interface SharedRun {
   /** This is set if the run was read from the recording of a served cluster. */
   readonly isRecording?: true;
-  /** This is set for the run of the Script panel, which is not stored, because its draft is. */
+  /** This is set for the run of the Script panel or a code exercise. It is not stored, because its draft or code is. */
   readonly isDraft?: true;
   readonly scenario: Scenario;
   readonly seed: number;
