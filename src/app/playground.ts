@@ -72,6 +72,8 @@ export interface Playground {
   reopenRun(recent: RecentRun): void;
   /** Lets a lesson or the Script panel take over some of the user's calls, until null is passed or the run ends. */
   intercept(interceptor: ((session: Session) => InterceptedCalls) | null): void;
+  /** Lets the interceptor restart the run. Returns false if it does not take over that call. */
+  restartInPlace(): boolean;
   /** Dismisses the invalid link notice and reveals the run behind it. */
   dismissLink(): void;
   /** Continues the run in memory after a storage failure. */
@@ -80,7 +82,7 @@ export interface Playground {
   close(): void;
 }
 
-export type InterceptedCalls = Partial<Pick<Session, 'send' | 'play' | 'undo' | 'redo'>>;
+export type InterceptedCalls = Partial<Pick<Session, 'send' | 'play' | 'undo' | 'redo'> & { restart(): void }>;
 
 function focusSubscription(session: Session): Playground['watchFocus'] {
   const subscribe = sharedSubscription<Parameters<Playground['watchFocus']>>(
@@ -159,7 +161,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     store.setState({ linkError: null });
   };
   const tracked = withCommandTracking(store, session);
-  let intercepted = tracked;
+  let intercepted: Session & InterceptedCalls = tracked;
   const queue = commandQueue(store, (command) => intercepted.send(command));
   const resetForNewRun = (): void => {
     queue.clear();
@@ -180,6 +182,10 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     },
     enqueue: queue.enqueue,
     intercept: (interceptor) => void (intercepted = { ...tracked, ...interceptor?.(tracked) }),
+    restartInPlace: () => {
+      intercepted.restart?.();
+      return intercepted.restart !== undefined;
+    },
     traffic,
     ...panelsOf(store, session),
     watchMessages,

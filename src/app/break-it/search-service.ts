@@ -6,6 +6,8 @@ import { storyboardOf } from './storyboard.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { DrillPlan, DrillRow } from '../../simulation/drill/drill-result.ts';
 import { type Drill, prepareDrill } from '../../simulation/drill/drill.ts';
+import { prepareCheck, type CheckRequest, type CodeCheck } from '../../lessons/code/check-code.ts';
+import type { CaseResult } from '../../lessons/code/check-result.ts';
 
 export type SearchService = ReturnType<typeof searchService>;
 
@@ -13,6 +15,7 @@ export type SearchService = ReturnType<typeof searchService>;
 export function searchService() {
   let search: Search | null = null;
   let drill: Drill | null = null;
+  let check: CodeCheck | null = null;
   let shrinking: ReturnType<typeof shrink> | null = null;
   return {
     /** Boots the cluster. Returns the topics that the search covers, or why the cluster cannot be searched. */
@@ -23,6 +26,12 @@ export function searchService() {
     playFailure: (index: number): DrillRow => {
       if (drill === null) throw new Error('expected a prepared drill');
       return drill.play(index);
+    },
+    /** Plays a learner's code without a fault. Returns the number of the check's cases. */
+    prepareCheck: (request: CheckRequest): number => (check = prepareCheck(request)).faults.length,
+    playCase: (index: number): CaseResult => {
+      if (check === null) throw new Error('expected a prepared check');
+      return check.play(index);
     },
     trySchedule: (seed: number): Counterexample | null => {
       if (search === null) throw new Error('expected a prepared search');

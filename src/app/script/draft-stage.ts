@@ -67,7 +67,8 @@ export class DraftStage {
     return this.session.forkUs() ?? Math.max(view.nowUs, ...time.branches.map(({ headUs }) => headUs));
   }
 
-  private leavePast(): Promise<void> {
+  /** Makes the displayed time the head. */
+  leavePast(): Promise<void> {
     return this.show(null, () => this.store.getState().time.standing !== 'live');
   }
 

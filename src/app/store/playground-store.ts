@@ -168,6 +168,8 @@ export interface UiState {
   readonly configsOf: string;
   /** The id of the open lesson. */
   readonly lesson: string | null;
+  /** This is set if the open lesson is a code exercise. */
+  readonly exercise: ExerciseUiState | null;
   /** The time at which the script starts while the Script panel is open, and otherwise null. */
   readonly draftStartUs: number | null;
   /** The numbered markers on the stage that lesson texts refer to. */
@@ -180,6 +182,13 @@ export interface UiState {
   readonly commandsRejected: Readonly<Record<Preferences['language'], string>> | null;
   /** Whether a lesson's task needs an action now, so that Auto must not hurry. */
   readonly awaitsLearner: boolean;
+}
+
+export interface ExerciseUiState {
+  /** The time at which the application starts. */
+  readonly startUs: number;
+  /** Whether Simple shows the ordinary stage in place of the application's input and output. */
+  readonly showsStage: boolean;
 }
 
 export interface StageMark {
@@ -336,6 +345,7 @@ const INITIAL_UI_STATE: UiState = {
   clients: { shown: null, record: null },
   configsOf: 'cluster',
   lesson: null,
+  exercise: null,
   draftStartUs: null,
   marks: [],
   revealed: null,

@@ -109,3 +109,13 @@ export function isBreakItOpen({ uiState }: PlaygroundState): boolean {
 export function isQuorumShown({ uiState }: Pick<PlaygroundState, 'uiState'>): boolean {
   return uiState.showsQuorum ?? uiState.revealed?.quorum ?? false;
 }
+
+/** Returns whether a code exercise shows its input and output in place of the stage. */
+export function showsExerciseResults({ uiState: { exercise, level } }: PlaygroundState): boolean {
+  return exercise !== null && !exercise.showsStage && level === 'simple';
+}
+
+/** Returns the time from which the timeline counts. In Simple, a code exercise counts from its application's start. */
+export function clockStartUs({ uiState: { exercise, level } }: PlaygroundState): number {
+  return level === 'simple' ? (exercise?.startUs ?? 0) : 0;
+}

@@ -14,6 +14,7 @@ import { PastBar } from '../timeline/PastBar.tsx';
 import { useDropFiles } from './drop-files.ts';
 import { Header } from './Header.tsx';
 import { LessonPanel, useStartCourse } from '../lessons/lazy-chunks.ts';
+import { BackToResults, CodePanel, ExerciseResults } from '../code/lazy-chunks.ts';
 import { BreakItView, Dialogs, StageMenu } from './lazy-chunks.ts';
 import { PhonePage } from './PhonePage.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
@@ -22,7 +23,7 @@ import { applyPreferences } from './preferences.ts';
 import { Failed, InvalidLink, Loading, MemoryBanner } from './RunStates.tsx';
 import { TimeBar } from '../timeline/TimeBar.tsx';
 import { StatusBar } from './StatusBar.tsx';
-import { isDefaultCluster, isBreakItOpen } from '../../app/store/selectors.ts';
+import { isDefaultCluster, isBreakItOpen, showsExerciseResults } from '../../app/store/selectors.ts';
 import { StoryBanner } from './StoryBanner.tsx';
 import { ScriptPanel } from '../teaching/lazy-chunks.ts';
 import { StageZones } from '../stage/frame/StageZones.tsx';
@@ -62,6 +63,8 @@ function WidePage() {
   const hasFlow = usePlayground((state) => openPanels(state.uiState).lower === 'flow');
   const hasDraft = usePlayground((state) => state.uiState.draftStartUs !== null);
   const hasLesson = usePlayground((state) => state.uiState.lesson !== null);
+  const hasExercise = usePlayground((state) => state.uiState.exercise !== null);
+  const hasResults = usePlayground(showsExerciseResults);
   const level = usePlayground((state) => state.uiState.level);
   const startCourse = useStartCourse();
   const hasLeft = usePlayground((state) => state.uiState.hasLeft);
@@ -77,16 +80,17 @@ function WidePage() {
     <div className={hasLeft ? 'app with-left' : 'app'} data-level={level}>
       <Header />
       <div className={hasFlow && !hasStage ? 'middle with-flow' : 'middle'}>
-        {hasLesson ? <LessonPanel /> : hasDraft ? <ScriptPanel /> : null}
+        {hasExercise ? <CodePanel /> : hasLesson ? <LessonPanel /> : hasDraft ? <ScriptPanel /> : null}
         <main className="main">
           <MemoryBanner />
           <StoryBanner />
-          <Narrator onStartCourse={startCourse} />
-          {hasStage ? <StageZones /> : null}
+          {hasExercise && !hasResults ? <BackToResults /> : null}
+          {hasResults ? null : <Narrator onStartCourse={startCourse} />}
+          {hasStage && !hasResults ? <StageZones /> : null}
           {hasStage ? (
             <div className="futures">
-              <Stage />
-              <ComparedBranch />
+              {hasResults ? <ExerciseResults /> : <Stage />}
+              {hasResults ? null : <ComparedBranch />}
               <PastBar />
             </div>
           ) : null}

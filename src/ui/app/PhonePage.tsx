@@ -1,7 +1,13 @@
 import { useMemo, useState } from 'react';
 import { showView, closeSidePanel, closeLower, hasPanel } from '../../app/store/panels.ts';
 import { setUiState, type PanelName, type PlaygroundState } from '../../app/store/playground-store.ts';
-import { focusKey, isDefaultCluster, isSimple, isBreakItOpen } from '../../app/store/selectors.ts';
+import {
+  focusKey,
+  isDefaultCluster,
+  isSimple,
+  isBreakItOpen,
+  showsExerciseResults,
+} from '../../app/store/selectors.ts';
 import { Icon } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
 import { MenuButton } from '../components/MenuButton.tsx';
@@ -17,6 +23,7 @@ import { PastBar } from '../timeline/PastBar.tsx';
 import { InvariantsPill, ShareButton, Brand, RunTitle } from './Header.tsx';
 import { LessonPanel, useStartCourse } from '../lessons/lazy-chunks.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { BackToResults, PhoneExercise } from '../code/lazy-chunks.ts';
 import { BreakItView, TerminalPanel } from './lazy-chunks.ts';
 import { usePaletteHandle } from '../context/palette-handles.ts';
 import { MemoryBanner } from './RunStates.tsx';
@@ -36,7 +43,9 @@ type PhonePart = PlaygroundState['uiState']['phonePart'];
 export function PhonePage() {
   const part = usePlayground(visiblePhoneView);
   const hasDraft = usePlayground((state) => state.uiState.draftStartUs !== null);
-  const hasLesson = usePlayground((state) => state.uiState.lesson !== null);
+  const hasExercise = usePlayground((state) => state.uiState.exercise !== null);
+  const hasResults = usePlayground(showsExerciseResults);
+  const hasLesson = usePlayground((state) => state.uiState.lesson !== null) && !hasExercise;
   const startCourse = useStartCourse();
   const hasLeft = usePlayground((state) => state.uiState.hasLeft);
   const level = usePlayground((state) => state.uiState.level);
@@ -49,6 +58,14 @@ export function PhonePage() {
       <div className="app phone with-break-it" data-level={level}>
         <PhoneHeader onLegendPlace={setLegendPlace} />
         <BreakItView />
+      </div>
+    );
+  if (hasResults && part === 'stage')
+    return (
+      <div className="app phone with-code" data-level={level}>
+        <PhoneHeader onLegendPlace={setLegendPlace} />
+        <PhoneExercise />
+        {isTerminalOpen ? <TerminalPanel /> : null}
       </div>
     );
   return (
@@ -64,6 +81,7 @@ export function PhonePage() {
         <MemoryBanner />
         <StoryBanner />
         <PastBar />
+        {hasExercise && !hasResults ? <BackToResults /> : null}
         {level === 'simple' && part !== 'stage' ? <PanelHeading panel={part} /> : null}
         {part === 'stage' ? <StageZones /> : null}
         {part === 'stage' ? (

@@ -16,6 +16,7 @@ import {
 import { lazyComponent } from '../components/lazy-component.tsx';
 import { ShareLesson, TeachingDialog } from '../teaching/lazy-chunks.ts';
 import { DetailedStage, PartitionsStage } from '../stage/frame/lazy-chunks.ts';
+import { CodePanel } from '../code/lazy-chunks.ts';
 import { LANGUAGES } from '../../engine/kernel/language.ts';
 
 export const StageMenu = lazyComponent(async () => (await import('../menus/StageMenu.tsx')).StageMenu);
@@ -46,6 +47,7 @@ const PRELOAD_ORDER = [
   BreakItView,
   ShareLesson,
   TeachingDialog,
+  CodePanel,
 ];
 
 /** Preloads the lazy chunks one at a time, each after `rest` resolves. */

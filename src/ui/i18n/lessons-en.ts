@@ -97,6 +97,8 @@ export const lessonsEn = {
     notCopied: 'The browser blocked copying. Select the command instead.',
   },
   repeatIn: (mode: string) => `Repeat with ${mode}`,
+  codeNotRestored: 'Your saved code does not fit this exercise, so it opens with the starting code.',
+  codeNotSaved: 'This browser does not save your code, so a reload will lose it.',
   toCourse: 'All lessons',
   right: 'As you predicted',
   wrong: 'Not quite',

@@ -98,6 +98,8 @@ export const lessonsKo: typeof lessonsEn = {
     notCopied: '브라우저가 복사를 막았습니다. 명령을 직접 선택하세요.',
   },
   repeatIn: (mode) => `${mode} 모드로 다시 하기`,
+  codeNotRestored: '저장된 코드가 이 연습 문제와 맞지 않아 처음 코드로 엽니다.',
+  codeNotSaved: '이 브라우저에는 코드가 저장되지 않아 새로 고치면 사라집니다.',
   toCourse: '전체 레슨',
   right: '예측한 대로입니다',
   wrong: '예측과 달랐습니다',

@@ -1,4 +1,5 @@
 import { clientsEn } from './clients-en.ts';
+import { codeEn } from './code-en.ts';
 import { configsEn } from './configs-en.ts';
 import { controllerEn } from './controller-en.ts';
 import { fieldsEn } from './fields-en.ts';
@@ -22,6 +23,7 @@ export const panelStringsEn = {
   invariants: { claims: invariantsEn, allowedLoss: allowedLossEn, oldBugLoss: oldBugLossEn },
   shareGroups: shareGroupsEn,
   clients: clientsEn,
+  code: codeEn,
   configs: configsEn,
   controller: controllerEn,
   fields: fieldsEn,

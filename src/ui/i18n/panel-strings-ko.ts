@@ -1,4 +1,5 @@
 import { clientsKo } from './clients-ko.ts';
+import { codeKo } from './code-ko.ts';
 import { configsKo } from './configs-ko.ts';
 import { controllerKo } from './controller-ko.ts';
 import { fieldsKo } from './fields-ko.ts';
@@ -22,6 +23,7 @@ export const panelStringsKo: PanelStrings = {
   invariants: { claims: invariantsKo, allowedLoss: allowedLossKo, oldBugLoss: oldBugLossKo },
   shareGroups: shareGroupsKo,
   clients: clientsKo,
+  code: codeKo,
   configs: configsKo,
   controller: controllerKo,
   fields: fieldsKo,

@@ -1,10 +1,16 @@
 import { useState } from 'react';
 import { setUiState } from '../../app/store/playground-store.ts';
-import { decodeResultLink, encodeResultLink, MAX_NAME_CHARS, resultOf } from '../../lessons/results/result-link.ts';
+import {
+  codeResultOf,
+  decodeResultLink,
+  encodeResultLink,
+  MAX_NAME_CHARS,
+  resultOf,
+} from '../../lessons/results/result-link.ts';
 import { Field, Modal } from '../components/Modal.tsx';
 import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { LinkOrFile } from './LinkOrFile.tsx';
-import { useLessons } from './use-lesson.ts';
+import { useLessons, useOpenExercise } from './use-lesson.ts';
 
 export function HandInButton({ className }: { readonly className: string }) {
   const { store } = usePage().playground;
@@ -18,17 +24,22 @@ export function HandInButton({ className }: { readonly className: string }) {
 /** Makes the link that a learner sends to the teacher. */
 export function HandInDialog() {
   const { store } = usePage().playground;
-  const { teaching } = usePanelStrings();
+  const { teaching, code } = usePanelStrings();
   const open = useLessons((state) => state.open);
+  const exercise = useOpenExercise();
   const [name, setName] = useState('');
   const [headUs] = useState(() => store.getState().view.nowUs);
-  if (open === null) return null;
-  const result = resultOf(open, name, headUs);
+  const result =
+    exercise === null
+      ? open && resultOf(open, name, headUs)
+      : codeResultOf(exercise.lesson, { ...exercise.state, seed: exercise.run.seed }, name);
+  if (result === null) return null;
+  const isUnfinished = open === null ? exercise?.hasPassed !== true : result.goalsUs.length < open.reached.length;
   const link = encodeResultLink(result);
   return (
     <Modal title={teaching.handIn}>
-      <p className="note">{teaching.handInHint}</p>
-      {result.goalsUs.length < open.reached.length ? <p>{teaching.unfinished}</p> : null}
+      <p className="note">{open === null ? code.handInHint : teaching.handInHint}</p>
+      {isUnfinished ? <p>{open === null ? code.notPassed : teaching.unfinished}</p> : null}
       <Field label={teaching.yourName}>
         <input
           value={name}

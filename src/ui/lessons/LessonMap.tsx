@@ -46,11 +46,11 @@ export function LessonMap() {
           <section key={chapter.id}>
             <h3>{inLanguage(chapter.title)}</h3>
             <ol>
-              {chapter.lessons.map((lesson) => (
+              {chapter.lessons.map((lesson, i) => (
                 <li key={lesson.id}>
                   <MapEntry
                     lesson={lesson}
-                    number={positionInCourse(lesson, path)?.number ?? null}
+                    number={positionInCourse(lesson, path)?.number ?? (lesson.code === undefined ? null : i + 1)}
                     order={order}
                     isFinished={finished.includes(lesson.id)}
                   />
@@ -67,7 +67,7 @@ export function LessonMap() {
 
 interface MapEntryProps {
   readonly lesson: Lesson;
-  /** The position on the path or in the course, or null for an incident. */
+  /** The position on the path, in the course or among the code exercises, or null for an incident. */
   readonly number: number | null;
   readonly order: 'byOrder' | 'byQuestion';
   readonly isFinished: boolean;

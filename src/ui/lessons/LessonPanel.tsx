@@ -1,8 +1,8 @@
-import { useEffect, useMemo, useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import { canAdvance, textsAt } from '../../app/lessons/lesson-guide.ts';
 import { firstStepOf, currentPhase, type OpenLesson } from '../../lessons/open-lesson.ts';
 import { positionInCourse } from '../../lessons/position-in-course.ts';
-import { usePage, usePlayground, useStrings, usePanelStrings } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { LessonProse } from './LessonProse.tsx';
 import { LeftDock } from '../panels/frame/LeftDock.tsx';
@@ -15,9 +15,7 @@ import { startCourseLesson } from './start-lesson.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { useChosenPath } from './chosen-path.ts';
 import { ContinueButton, Watching } from './Watching.tsx';
-import { HandInButton } from './HandIn.tsx';
-import { readDraft } from './drafts.ts';
-import { openDraft } from './open-draft.ts';
+import { HeadAction } from './HeadAction.tsx';
 
 /** Shows the open lesson to the left of the cluster. */
 export function LessonPanel() {
@@ -46,7 +44,7 @@ function LessonHead({ open }: { readonly open: OpenLesson }) {
           {path === null ? '' : `${inLanguage(path.title)} · `}
           {place === null ? strings.lesson : strings.number(place.number, place.all)}
         </span>
-        <HeadAction open={open} />
+        <HeadAction lesson={open.lesson} canHandIn={currentPhase(open) === 'doing'} />
         <button
           type="button"
           className="btn icon ghost"
@@ -64,25 +62,6 @@ function LessonHead({ open }: { readonly open: OpenLesson }) {
       </div>
       <h2>{inLanguage(open.lesson.title)}</h2>
     </header>
-  );
-}
-
-/** Leads a teacher from the preview back to the draft, and lets a learner hand in an unfinished task. */
-function HeadAction({ open }: { readonly open: OpenLesson }) {
-  const { playground } = usePage();
-  const { script } = usePanelStrings();
-  const draft = useMemo(() => readDraft(open.lesson.id), [open.lesson]);
-  if (draft === null)
-    return currentPhase(open) === 'doing' ? <HandInButton className="btn ghost lesson-aside" /> : null;
-  return (
-    <button
-      type="button"
-      className="btn lesson-aside"
-      onClick={() => void openDraft(playground, readDraft(draft.id) ?? draft)}
-    >
-      <Icon name="pencil" size={13} />
-      {script.backToScript}
-    </button>
   );
 }
 

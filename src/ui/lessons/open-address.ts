@@ -3,6 +3,7 @@ import { prepareLesson } from '../../app/lessons/resolve-in-worker.ts';
 import type { Playground } from '../../app/playground.ts';
 import type { DecodedLink } from '../../scenario/links/shared-run.ts';
 import { guideOf } from './guide.ts';
+import { prepareExercise } from './open-exercise.ts';
 import { hasSavedLesson, readSavedLesson } from './saved-lesson.ts';
 
 /** Decodes a lesson link into the run to start and a callback that opens the lesson once the page exists. */
@@ -17,6 +18,10 @@ export async function openLessonAddress(hash: string): Promise<{
   const run = await prepareLesson(lesson, seed);
   if (!run.ok)
     return { link: { ok: false, position: 0, reason: `${run.path} ${run.reason}`.trim() }, begin: () => undefined };
+  if (lesson.code !== undefined) {
+    const { run: withCode, begin } = prepareExercise(lesson, lesson.code, run.value);
+    return { link: { ok: true, run: withCode }, opensAnew: true, begin };
+  }
   const saved = hasSavedLesson() ? readSavedLesson() : null;
   return {
     link: { ok: true, run: run.value },

@@ -4,6 +4,7 @@ import { preferredMode, setUiState } from '../../app/store/playground-store.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { inMode } from '../../lessons/modes.ts';
 import { showNotice } from '../components/notices.ts';
+import { prepareExercise } from './open-exercise.ts';
 import { guideOf } from './guide.ts';
 
 let pending: AbortController | null = null;
@@ -25,7 +26,8 @@ export async function startLesson(
   if (now.uiState.dialog !== uiState.dialog) return;
   if (!run.ok) return showNotice({ kind: 'refused', text: `${lesson.id}: ${run.path} ${run.reason}` });
   setUiState(playground.store, { dialog: null });
-  guideOf(playground).open(lesson, run.value);
+  if (lesson.code === undefined) guideOf(playground).open(lesson, run.value);
+  else prepareExercise(lesson, lesson.code, run.value).open(playground);
 }
 
 /** Opens a lesson of the course in the user's mode, which is KRaft by default, if the lesson can run in it. */

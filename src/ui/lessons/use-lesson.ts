@@ -3,6 +3,8 @@ import type { LessonGuide, LessonsState } from '../../app/lessons/lesson-guide.t
 import { type OpenLesson, valuesAt } from '../../lessons/open-lesson.ts';
 import { renderLessonText, type LessonText } from '../../lessons/texts.ts';
 import { usePage, usePlayground } from '../context/playground-context.tsx';
+import type { ExerciseSession } from '../../app/code/exercise-session.ts';
+import { exercises } from './open-exercise.ts';
 import { guideOf } from './guide.ts';
 import type { LocalizedText } from '../../engine/kernel/language.ts';
 
@@ -12,6 +14,11 @@ export function useGuide(): LessonGuide {
 
 export function useLessons<T>(selector: (state: LessonsState) => T): T {
   return useStore(useGuide().store, selector);
+}
+
+/** Returns the open code exercise, or null. */
+export function useOpenExercise(): ExerciseSession | null {
+  return useStore(exercises, ({ session }) => session);
 }
 
 /** Returns a function that renders a lesson text in the user's language, or null if its condition does not hold. */

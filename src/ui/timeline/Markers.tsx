@@ -7,7 +7,7 @@ import { clockText, separatorsOf, placeMarkLabels } from '../layout/timeline-lay
 import { SvgText } from '../stage/shared/SvgText.tsx';
 import { mergeMarkers, type PlacedMarker, eventsForSimple } from './merge-markers.ts';
 import { LABEL_Y, labelSize, LINE_Y, type Span, xAtTime } from './span.ts';
-import { isSimple } from '../../app/store/selectors.ts';
+import { clockStartUs, isSimple } from '../../app/store/selectors.ts';
 
 const TONES: Readonly<Record<MarkerTone, string>> = {
   out: 'var(--out)',
@@ -36,6 +36,7 @@ export const Markers = memo(function Markers({ window, x0, x1 }: Span) {
   const servers = usePlayground((state) => state.view.run.servers);
   const hasAll = !usePlayground(isSimple);
   const size = usePlayground(labelSize);
+  const startUs = usePlayground(clockStartUs);
   const { yourMessage } = useStrings().timeline;
   const { lessons } = useStrings();
   const captions = usePlayground(({ story, uiState }) => (uiState.draftStartUs === null ? undefined : story?.captions));
@@ -55,8 +56,8 @@ export const Markers = memo(function Markers({ window, x0, x1 }: Span) {
           color: 'var(--accent)',
         })),
     ];
-    return [...ownMarkers(own, span), ...ofEvents.map(eventMarker)];
-  }, [servers, events, commands, hasAll, language, yourMessage, captions, lessons, window, x0, x1]);
+    return [...ownMarkers(own, span), ...ofEvents.map((one) => eventMarker(one, startUs))];
+  }, [servers, events, commands, hasAll, language, yourMessage, captions, lessons, startUs, window, x0, x1]);
   const { labels, partings } = useMemo(() => {
     const preferredPositions = marks.map(({ x, label, weight }) => ({
       x,
@@ -77,8 +78,10 @@ export const Markers = memo(function Markers({ window, x0, x1 }: Span) {
   );
 });
 
-function eventMarker({ event, marker, x, label, tooltipEvents }: PlacedMarker): DrawnMarker {
-  const tooltip = tooltipEvents.map((one) => `${clockText(one.event.atUs, 'millis')} ${one.marker.label}`).join('\n');
+function eventMarker({ event, marker, x, label, tooltipEvents }: PlacedMarker, startUs: number): DrawnMarker {
+  const tooltip = tooltipEvents
+    .map((one) => `${clockText(one.event.atUs - startUs, 'millis')} ${one.marker.label}`)
+    .join('\n');
   return {
     key: `event ${event.id}`,
     x,

@@ -1,3 +1,4 @@
+import { clockStartUs } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
@@ -7,8 +8,10 @@ export function PastBar() {
   const { playground } = usePage();
   const strings = useStrings();
   const phase = usePlayground((state) => state.phase);
-  const headUs = usePlayground((state) => state.time.headUs);
-  if (phase === 'branching')
+  const headUs = usePlayground((state) => Math.max(0, state.time.headUs - clockStartUs(state)));
+  // An exercise restarts its run after each edit, which makes no branch.
+  const isExercise = usePlayground((state) => state.uiState.exercise !== null);
+  if (phase === 'branching' && !isExercise)
     return (
       <div className="past-bar">
         <Icon name="branch" size={15} />
@@ -23,7 +26,7 @@ export function PastBar() {
     <div className="past-bar">
       <Icon name="clock" size={15} />
       <span role="status">{phase === 'history' ? past : strings.time.again}</span>
-      {phase === 'history' ? <small className="past-hint">{pastHint}</small> : null}
+      {phase === 'history' && !isExercise ? <small className="past-hint">{pastHint}</small> : null}
       <button
         type="button"
         className="btn"

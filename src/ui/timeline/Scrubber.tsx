@@ -1,5 +1,6 @@
 import { useRef, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
 import { ANY_EVENT } from '../../runtime/api/time.ts';
+import { clockStartUs } from '../../app/store/selectors.ts';
 import { useFrame, usePage, useStrings } from '../context/playground-context.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { timeAtX, type Span } from './span.ts';
@@ -15,9 +16,13 @@ export function Scrubber({ span, children }: { readonly span: Span; readonly chi
   const strings = useStrings();
   const slider = useRef<HTMLDivElement>(null);
   const { session, store } = playground;
+  const startUs = (): number => clockStartUs(store.getState());
   useFrame((nowUs) => {
     const element = slider.current;
-    const text = clockText(nowUs, store.getState().time.standing === 'live' ? 'seconds' : 'millis');
+    const text = clockText(
+      Math.max(0, nowUs - startUs()),
+      store.getState().time.standing === 'live' ? 'seconds' : 'millis',
+    );
     if (element === null || element.ariaValueText === text) return;
     element.ariaValueText = text;
     element.ariaValueNow = String(Math.floor(nowUs / 1000));
@@ -32,7 +37,8 @@ export function Scrubber({ span, children }: { readonly span: Span; readonly chi
   };
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>): void => {
     const lengthUs = span.window.toUs - span.window.fromUs;
-    const by = (share: number): void => session.seekTo(Math.max(0, session.presentUs() + Math.round(lengthUs * share)));
+    const by = (share: number): void =>
+      session.seekTo(Math.max(startUs(), session.presentUs() + Math.round(lengthUs * share)));
     switch (event.key) {
       case 'ArrowLeft':
       case 'ArrowDown':
@@ -51,7 +57,7 @@ export function Scrubber({ span, children }: { readonly span: Span; readonly chi
         by(PAGE_STEP);
         break;
       case 'Home':
-        session.seekTo(0);
+        session.seekTo(startUs());
         break;
       case 'End':
         session.returnToLive();

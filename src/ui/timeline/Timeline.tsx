@@ -1,6 +1,6 @@
 import { useMemo, useRef } from 'react';
 import { setUiState } from '../../app/store/playground-store.ts';
-import { isTimeAdvancing, isSimple } from '../../app/store/selectors.ts';
+import { clockStartUs, isTimeAdvancing, isSimple } from '../../app/store/selectors.ts';
 import { useFrame, usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { useSize } from '../interactions/use-size.ts';
@@ -132,7 +132,10 @@ function Playhead(span: Span) {
 /** Shows the displayed time in seconds. A paused run in Detailed adds milliseconds, which tell its steps apart. */
 function Clock() {
   const text = usePlayground((state) =>
-    clockText(state.view.nowUs, isSimple(state) || isTimeAdvancing(state) ? 'seconds' : 'millis'),
+    clockText(
+      Math.max(0, state.view.nowUs - clockStartUs(state)),
+      isSimple(state) || isTimeAdvancing(state) ? 'seconds' : 'millis',
+    ),
   );
   return <span className="mono clock">{text}</span>;
 }

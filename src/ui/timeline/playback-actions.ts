@@ -14,6 +14,7 @@ export function isTransportOff({ phase, status }: PlaygroundState): boolean {
 
 /** Starts the current scenario from the beginning. */
 export function restartRun(playground: Playground, { runs }: Dictionary): void {
+  if (playground.restartInPlace()) return;
   const state = playground.store.getState();
   if (state.uiState.draftStartUs !== null) return playground.session.seekTo(state.uiState.draftStartUs);
   const isChanged = state.time.userCommands.length > 0;

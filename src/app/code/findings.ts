@@ -1,0 +1,184 @@
+import { hasConsumer } from '../../engine/client/application/application-spec.ts';
+import { DATABASE_HOST } from '../../engine/client/database/database-state.ts';
+import { isValidOrder, orderIdOf } from '../../engine/protocol/database-messages.ts';
+import type { Violation } from '../../lessons/code/check-result.ts';
+import type { CodeExercise, Place, Rule } from '../../lessons/format/code-exercise.ts';
+import type { ApplicationsView, ExecutionView } from '../../projection/applications-view.ts';
+import type { LaneLog, LaneRecord } from '../../projection/focus/lanes-view.ts';
+import { laneOf } from '../../projection/lanes/lane.ts';
+import type { View } from '../../projection/view.ts';
+
+/** Something that the run has done to an order so far. A duplicate is allowed if its rule says "at least once". */
+export interface Finding extends Violation {
+  readonly isAllowed: boolean;
+}
+
+export interface Scene {
+  readonly exercise: CodeExercise;
+  readonly view: View;
+  /** The logs of the exercise's topics. */
+  readonly logs: readonly LaneLog[];
+  /** The orders of the table `orders` and of the shop at the start. */
+  readonly initialOrders: readonly string[];
+}
+
+/** The orders in a place. */
+interface Contents {
+  /** The orders that count, in their order. */
+  readonly stored: readonly string[];
+  /** The orders that may still come to count, or null if the place cannot be read completely. */
+  readonly pending: readonly string[] | null;
+}
+
+const NO_APPLICATIONS: ApplicationsView = {
+  instances: [],
+  tables: { bills: [], orders: [], outbox: [] },
+  uncommitted: [],
+};
+
+/** Returns what is certain at the displayed time, with the broken rules first. */
+export function findingsOf(scene: Scene): readonly Finding[] {
+  return scene.exercise.guarantee
+    .flatMap((rule) => findingsOfRule(scene, rule))
+    .sort((a, b) => Number(a.isAllowed) - Number(b.isAllowed));
+}
+
+export function isSamePlace(a: Place, b: Place): boolean {
+  return 'table' in a ? 'table' in b && a.table === b.table : 'topic' in b && a.topic === b.topic;
+}
+
+function findingsOfRule(scene: Scene, rule: Rule): readonly Finding[] {
+  const place: Place = 'table' in rule ? { table: rule.table } : { topic: rule.topic };
+  const { stored, pending } = contentsOf(scene, place);
+  const ids = stored.map(orderIdOf);
+  const absent = (order: string): boolean => pending !== null && !has([...stored, ...pending], order);
+  const orders: Readonly<Record<Violation['kind'], readonly string[]>> = {
+    missing: dueOrders(scene, rule).filter((order) => belongs(rule, order) && absent(order)),
+    unexpected: stored.filter((order) => !belongs(rule, order) || isNeverStored(scene, rule, order)),
+    reordered: rule.inOrder === true ? reorderedIn(stored, inputOf(scene)) : [],
+    duplicate: stored.filter((order, i) => ids.indexOf(orderIdOf(order)) < i),
+  };
+  return (['missing', 'unexpected', 'reordered', 'duplicate'] as const).flatMap((kind) =>
+    [...new Set(orders[kind])].map((order) => ({
+      kind,
+      place,
+      order,
+      isAllowed: kind === 'duplicate' && rule.times === 'atLeastOnce',
+    })),
+  );
+}
+
+function has(orders: readonly string[], order: string): boolean {
+  return orders.some((one) => orderIdOf(one) === orderIdOf(order));
+}
+
+function belongs({ orders }: Rule, order: string): boolean {
+  return orders === 'valid' || orders === 'invalid' ? isValidOrder(order) === (orders === 'valid') : true;
+}
+
+function reorderedIn(stored: readonly string[], input: readonly string[]): readonly string[] {
+  const inputIds = input.map(orderIdOf);
+  const ranks = stored.map((order) => inputIds.indexOf(orderIdOf(order)));
+  return stored.filter((_, i) => ranks[i] !== -1 && (ranks[i] ?? 0) < (ranks[i - 1] ?? 0));
+}
+
+function inputOf(scene: Scene): readonly string[] {
+  const { application } = scene.exercise;
+  return hasConsumer(application) ? contentsOf(scene, { topic: application.topic }).stored : scene.initialOrders;
+}
+
+/** Reads a table, or a topic as a `read_committed` consumer sees it. */
+export function contentsOf({ view, logs }: Pick<Scene, 'view' | 'logs'>, place: Place): Contents {
+  if ('table' in place) {
+    const { tables, uncommitted } = view.applications ?? NO_APPLICATIONS;
+    return {
+      stored: tables[place.table].map(({ order }) => order),
+      pending: uncommitted
+        .filter(({ op, table }) => op === 'insert' && table === place.table)
+        .map(({ order }) => order),
+    };
+  }
+  const lanes = view.partitions.filter(({ topic }) => topic === place.topic).map((one) => laneOf(view, one));
+  const parts = lanes.map(({ key, highWatermark, lastStableOffset, logEndOffset, problem }) => {
+    const log = logs.find((one) => one.key === key);
+    const records = (log?.records ?? []).filter(isLive);
+    const counts = ({ offset, transaction }: LaneRecord): boolean =>
+      offset < (lastStableOffset ?? highWatermark) && transaction?.state !== 'open';
+    const [first] = log?.windows ?? [];
+    return {
+      stored: valuesOf(records.filter(counts)),
+      pending: valuesOf(records.filter((record) => !counts(record))),
+      isComplete: first?.from === 0 && first.end >= logEndOffset && problem !== 'noLeader' && problem !== 'unavailable',
+    };
+  });
+  return {
+    stored: parts.flatMap(({ stored }) => stored),
+    pending: parts.every(({ isComplete }) => isComplete) ? parts.flatMap(({ pending }) => pending) : null,
+  };
+}
+
+function isLive({ control, transaction }: LaneRecord): boolean {
+  return control === null && transaction?.state !== 'aborted';
+}
+
+function valuesOf(records: readonly LaneRecord[]): readonly string[] {
+  return records.flatMap(({ value }) => value ?? []);
+}
+
+/** Returns the orders that the application has left behind: it does not hold them, and will not get them again. */
+function dueOrders(scene: Scene, rule: Rule): readonly string[] {
+  const { exercise, view, initialOrders } = scene;
+  const { instances, tables } = view.applications ?? NO_APPLICATIONS;
+  if (instances.length === 0 || hasOrphanedRequest(view)) return [];
+  const isLeft = (order: string): boolean => !isHeld(view, order);
+  if (hasConsumer(exercise.application)) return passedOrders(scene).filter(isLeft);
+  if (instances.every(({ status }) => status === 'finished'))
+    return rule.orders === 'stored' ? tables.orders.map(({ order }) => order) : initialOrders;
+  // A program that reads the table can send its orders at any later time.
+  if (rule.orders !== 'stored' || instances.some(({ spec }) => spec.program.includes('forStoredOrders'))) return [];
+  return tables.orders.map(({ order }) => order).filter(isLeft);
+}
+
+/** Returns the input's orders that are below the committed offset and below every instance's position. */
+function passedOrders({ exercise, view, logs }: Scene): readonly string[] {
+  const { instances } = view.applications ?? NO_APPLICATIONS;
+  const offsets = view.groups.find(({ groupId }) => groupId === instances[0]?.spec.group)?.offsets ?? [];
+  return offsets
+    .filter(({ topic }) => topic === exercise.application.topic)
+    .flatMap(({ key, committedOffset }) => {
+      const positions = instances
+        .flatMap(({ execution }) => execution?.positions ?? [])
+        .filter((one) => one.key === key);
+      const end = Math.min(committedOffset ?? 0, ...positions.map(({ offset }) => offset));
+      const records = logs.find((log) => log.key === key)?.records ?? [];
+      return valuesOf(records.filter((record) => isLive(record) && record.offset < end));
+    });
+}
+
+function isHeld({ applications }: View, order: string): boolean {
+  const { instances, tables, uncommitted } = applications ?? NO_APPLICATIONS;
+  const inDatabase = [...tables.outbox, ...uncommitted].map((row) => row.order);
+  return has([...inDatabase, ...instances.flatMap(({ execution }) => (execution ? ordersIn(execution) : []))], order);
+}
+
+function ordersIn({ order, laterOrders, polled, tasks, unsent }: ExecutionView): readonly string[] {
+  return [
+    ...(order === null ? [] : [order]),
+    ...laterOrders,
+    ...[...polled, ...tasks, ...unsent].map((one) => one.order),
+  ];
+}
+
+/** Returns whether a write is on its way for which no instance waits: its process has ended, or it has `acks=0`. */
+function hasOrphanedRequest({ applications, messages }: View): boolean {
+  return messages.some(({ from, to, api, sentUs }) => {
+    const instance = applications?.instances.find(({ host }) => host === from);
+    if (instance === undefined || (to !== DATABASE_HOST && api !== 'Produce')) return false;
+    return sentUs <= instance.statusSinceUs || (api === 'Produce' && instance.spec.producerConfigs['acks'] === '0');
+  });
+}
+
+function isNeverStored(scene: Scene, rule: Rule, order: string): boolean {
+  if (rule.orders !== 'stored' || has(contentsOf(scene, { table: 'orders' }).stored, order)) return false;
+  return !isHeld(scene.view, order) && !hasOrphanedRequest(scene.view);
+}

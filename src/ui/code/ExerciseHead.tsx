@@ -1,0 +1,61 @@
+import { useEffect, useRef } from 'react';
+import { Icon } from '../components/Icon.tsx';
+import { IconButton } from '../components/IconButton.tsx';
+import { usePanelStrings } from '../context/playground-context.tsx';
+import { useChosenPath } from '../lessons/chosen-path.ts';
+import { HeadAction } from '../lessons/HeadAction.tsx';
+import { useLocalize } from '../lessons/use-lesson.ts';
+import { exercisePosition } from './exercise-position.ts';
+import { useExercise, useExerciseState } from './use-exercise.ts';
+
+export function ExerciseHead() {
+  const { code, lessons } = usePanelStrings();
+  const session = useExercise();
+  const inLanguage = useLocalize();
+  const place = exercisePosition(session.lesson, useChosenPath());
+  const numbered = place?.isOnPath === true ? lessons.number : code.exerciseNumber;
+  return (
+    <header className="code-head">
+      <div>
+        <span>
+          {place === null ? code.exercise : `${inLanguage(place.title)} · ${numbered(place.number, place.all)}`}
+        </span>
+        <HeadAction lesson={session.lesson} canHandIn />
+        <IconButton icon="cross" className="ghost" label={lessons.close} onPress={() => session.leave()} />
+      </div>
+      <h2>
+        <Icon name="flag" size={18} />
+        {inLanguage(session.lesson.title)}
+      </h2>
+    </header>
+  );
+}
+
+/** Shows the symptom, the goal and the hints that the learner has asked for. */
+export function ExerciseBrief() {
+  const strings = usePanelStrings().code;
+  const { symptom, goal, hints } = useExercise().exercise;
+  const inLanguage = useLocalize();
+  const hintCount = useExerciseState((state) => state.hints);
+  const list = useRef<HTMLDivElement>(null);
+  const seenCount = useRef(hintCount);
+  useEffect(() => {
+    if (hintCount > seenCount.current) list.current?.lastElementChild?.scrollIntoView({ block: 'nearest' });
+    seenCount.current = hintCount;
+  }, [hintCount]);
+  return (
+    <div ref={list} className="code-brief" aria-live="polite">
+      <p>
+        <b>{strings.symptom}</b> {inLanguage(symptom)}
+      </p>
+      <p className="code-goal">
+        <b>{strings.goal}</b> {inLanguage(goal)}
+      </p>
+      {hints.slice(0, hintCount).map((hint, i) => (
+        <p key={i} className="code-hint">
+          <b>{strings.hintNumber(i + 1)}</b> {inLanguage(hint)}
+        </p>
+      ))}
+    </div>
+  );
+}

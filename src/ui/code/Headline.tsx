@@ -1,0 +1,91 @@
+import { activityOf } from '../../app/code/activity.ts';
+import { contentsOf } from '../../app/code/findings.ts';
+import { isTimeAdvancing } from '../../app/store/selectors.ts';
+import { orderIdOf } from '../../projection/application-code.ts';
+import type { InstanceView } from '../../projection/applications-view.ts';
+import type { View } from '../../projection/view.ts';
+import { Icon } from '../components/Icon.tsx';
+import { usePanelStrings, usePlayground } from '../context/playground-context.tsx';
+import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
+import { placesOf } from '../../app/code/exercise-places.ts';
+import { useCheckTexts, useExercise, useExerciseState } from './use-exercise.ts';
+import { sceneOf, useFindings } from './use-findings.ts';
+
+const MAX_LARGE_LETTERS = 66;
+
+/** States the most important finding, and what the application is doing or waiting for. */
+export function Headline() {
+  const strings = usePanelStrings().code;
+  const texts = useCheckTexts();
+  const { run } = useExercise();
+  const [finding] = useFindings();
+  const fault = useExerciseState(({ playedCase }) => playedCase?.fault);
+  const isHurrying = usePlayground((state) => isTimeAdvancing(state) && state.baseSpeed > 1);
+  const activity = usePlayground(({ view }) => {
+    const instances = view.applications?.instances ?? [];
+    // A command shows its effect one microsecond later, so crash marks move the clock a little.
+    if (view.nowUs < run.openedUs + 1000 || instances.length === 0) return strings.results.notStarted;
+    return instances.map((one) => activityText(view, one, strings)).join(' ');
+  });
+  const found = finding && `${texts.violation(finding)}${finding.isAllowed ? ` ${strings.results.allowed}` : ''}`;
+  const details = [
+    ...(fault === undefined ? [] : [strings.results.playingCase(texts.fault(fault))]),
+    ...(found === undefined ? [] : [activity]),
+  ];
+  return (
+    <header className="code-headline">
+      <h2
+        data-broken={finding?.isAllowed === false ? '' : undefined}
+        data-long={(found ?? activity).length > MAX_LARGE_LETTERS ? '' : undefined}
+      >
+        {found ?? activity}
+      </h2>
+      <p>
+        <span>{details.join(' · ')}</span>
+        {isHurrying ? (
+          <span className="code-hurrying">
+            <Icon name="hurry" size={14} />
+            {strings.results.hurrying}
+          </span>
+        ) : null}
+      </p>
+      <span className="sr-only" role="status">
+        {found}
+      </span>
+    </header>
+  );
+}
+
+function activityText(view: View, instance: InstanceView, { results, orderNumber }: PanelDictionary['code']): string {
+  const { host, startFailure, execution } = instance;
+  if (startFailure !== null) return results.cannotStart(host, startFailure);
+  const activity = activityOf(view, instance);
+  const order = activity === 'working' ? (execution?.order ?? null) : null;
+  return order === null ? results.activities[activity](host) : results.handling(host, orderNumber(orderIdOf(order)));
+}
+
+/** Sums up the offsets and the output in one line, for a phone, where their cards are below the code. */
+export function Summary() {
+  const { code, stage } = usePanelStrings();
+  const session = useExercise();
+  const { inputTopic, outputTopics, tables } = placesOf(session.exercise);
+  const text = usePlayground((state) => {
+    const scene = sceneOf(session, state);
+    const instances = state.view.applications?.instances ?? [];
+    const group = state.view.groups.find(({ groupId }) => groupId === instances[0]?.spec.group);
+    const committed = group?.offsets.find(({ topic }) => topic === inputTopic)?.committedOffset ?? '–';
+    const position = instances.flatMap(({ execution }) => execution?.positions ?? []).at(-1)?.offset ?? '–';
+    const { lane } = stage.partitions;
+    return [
+      ...(inputTopic === null ? [] : [`${lane.committedOffset} ${committed}`, `${lane.position} ${position}`]),
+      ...tables.map((table) => {
+        const { stored } = contentsOf(scene, { table });
+        return table === 'bills'
+          ? code.results.billCount(stored.length, new Set(stored).size)
+          : code.results.rowCount(table, stored.length);
+      }),
+      ...outputTopics.map((topic) => code.results.recordCount(topic, contentsOf(scene, { topic }).stored.length)),
+    ].join(' · ');
+  });
+  return <p className="code-summary">{text}</p>;
+}

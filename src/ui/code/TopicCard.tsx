@@ -1,0 +1,194 @@
+import { useEffect, useRef, type CSSProperties } from 'react';
+import { contentsOf, isSamePlace, type Finding } from '../../app/code/findings.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { isValidOrder, orderIdOf } from '../../projection/application-code.ts';
+import type { LaneRecord } from '../../projection/focus/lanes-view.ts';
+import type { Lane } from '../../projection/lanes/lane.ts';
+import { Icon } from '../components/Icon.tsx';
+import { usePage, usePanelStrings, usePlayground } from '../context/playground-context.tsx';
+import { lookOf } from '../stage/partitions/LaneCells.tsx';
+import { isrText, leaderText } from '../stage/partitions/lane-text.ts';
+import { MissingOrders, OrderBadge } from './OrderMarks.tsx';
+import { shortOrder, useDerived, useExercise } from './use-exercise.ts';
+import { sceneOf } from './use-findings.ts';
+
+export type ShownLane = Omit<Lane, 'progress'>;
+
+const MAX_SHOWN_RECORDS = 60;
+const NO_RECORDS: readonly LaneRecord[] = [];
+
+interface TopicCardProps {
+  readonly lane: ShownLane;
+  readonly side: 'input' | 'output';
+  readonly findings: readonly Finding[];
+}
+
+/** Shows one partition's records. The input's are marked with what happened to their orders anywhere. */
+export function TopicCard({ lane, side, findings }: TopicCardProps) {
+  const { partitions, simple } = usePanelStrings().stage;
+  const { key, topic, highWatermark } = lane;
+  const all = usePlayground(({ focus }) => focus?.lanes?.logs.find((log) => log.key === key)?.records ?? NO_RECORDS);
+  const records = all.slice(-MAX_SHOWN_RECORDS);
+  const columnOf = (offset: number): number => 1 + records.filter((record) => record.offset < offset).length;
+  const own = side === 'input' ? findings : findings.filter(({ place }) => isSamePlace(place, { topic }));
+  const track = useRef<HTMLDivElement>(null);
+  const newest = records.at(-1)?.offset;
+  useEffect(() => {
+    if (side === 'output' && newest !== undefined) track.current?.scrollTo({ left: track.current.scrollWidth });
+  }, [side, newest]);
+  return (
+    <section className="code-card code-topic" aria-label={partitions.roles[side](key)}>
+      <TopicHead lane={lane} title={partitions.roles[side](key)} />
+      <div ref={track} className="code-track-scroll" role="group" aria-label={key} tabIndex={0}>
+        <div
+          className="code-track"
+          data-side={side}
+          style={{ '--count': Math.max(1, records.length) } as CSSProperties}
+        >
+          <i className="code-well" />
+          {columnOf(highWatermark) > 1 ? (
+            <i className="code-water" style={{ gridColumnEnd: columnOf(highWatermark) }} />
+          ) : null}
+          {records.map((record, i) => (
+            <Record key={record.offset} record={record} column={i + 1} lane={lane} side={side} findings={own} />
+          ))}
+          <span className="code-watermark" style={{ gridColumnStart: columnOf(highWatermark) }}>
+            <span>
+              {highWatermark} {simple.highWatermark}
+            </span>
+          </span>
+          {side === 'input' ? <ReaderMarks partitionKey={key} columnOf={columnOf} /> : null}
+        </div>
+      </div>
+      {side === 'output' ? <MissingOrders findings={own} /> : null}
+    </section>
+  );
+}
+
+function TopicHead({ lane, title }: { readonly lane: ShownLane; readonly title: string }) {
+  const { store } = usePage().playground;
+  const { partitions } = usePanelStrings().stage;
+  const showReplicas = (): void => {
+    const { exercise } = store.getState().uiState;
+    setUiState(store, {
+      stageView: 'replicas',
+      chosenPartition: lane.key,
+      exercise: exercise && { ...exercise, showsStage: true },
+    });
+  };
+  const whole = { ...lane, progress: [] };
+  return (
+    <header>
+      <h3>{title}</h3>
+      <span className={lane.problem === null ? 'code-aside' : 'code-aside bad'}>{leaderText(whole, partitions)}</span>
+      <span className="code-aside code-isr">{isrText(whole, partitions)}</span>
+      <button
+        type="button"
+        className="code-link"
+        aria-label={partitions.lane.replicasOf(lane.key)}
+        onClick={showReplicas}
+      >
+        {partitions.views.replicas}
+        <Icon name="chevronRight" size={11} />
+      </button>
+    </header>
+  );
+}
+
+function Record({
+  record,
+  column,
+  lane,
+  side,
+  findings,
+}: TopicCardProps & { readonly record: LaneRecord; readonly column: number }) {
+  const { results } = usePanelStrings().code;
+  const session = useExercise();
+  const { offset, key, value, control } = record;
+  const look = lookOf({ ...record, isMine: false }, offset < lane.highWatermark);
+  const isOrder = value !== null && control === null;
+  const finding =
+    isOrder && look === 'committed' ? findings.find(({ order }) => orderIdOf(order) === orderIdOf(value)) : undefined;
+  const count = usePlayground((state) =>
+    finding?.kind === 'duplicate'
+      ? contentsOf(sceneOf(session, state), finding.place).stored.filter((one) => one === finding.order).length
+      : 0,
+  );
+  const state = look === 'uncommitted' || look === 'open' || look === 'aborted' ? results.states[look] : null;
+  const label = isOrder && !isValidOrder(value) ? results.invalid : side === 'input' ? key : null;
+  return (
+    <div className="code-record" style={{ gridColumn: column }}>
+      <span className="code-offset">
+        {offset < lane.highWatermark ? offset : <span className="sr-only">{offset}</span>}
+      </span>
+      <div
+        data-look={look}
+        data-broken={finding?.isAllowed === false ? '' : undefined}
+        title={[value, state].filter(Boolean).join(' · ')}
+      >
+        {control === null ? <b>{shortOrder(value ?? '')}</b> : control}
+        {(state ?? label) === null ? null : <small>{state ?? label}</small>}
+        {finding === undefined ? null : <OrderBadge finding={finding} count={count} />}
+      </div>
+    </div>
+  );
+}
+
+/** Marks the committed offset, and each instance's position and last poll. */
+function ReaderMarks({
+  partitionKey,
+  columnOf,
+}: {
+  readonly partitionKey: string;
+  readonly columnOf: (offset: number) => number;
+}) {
+  const { code, stage } = usePanelStrings();
+  const { committed, readers } = useDerived(({ view }) => {
+    const instances = view.applications?.instances ?? [];
+    const group = view.groups.find(({ groupId }) => groupId === instances[0]?.spec.group);
+    return {
+      committed: group?.offsets.find(({ key }) => key === partitionKey)?.committedOffset ?? null,
+      readers: instances.map(({ host, execution }) => ({
+        name: instances.length > 1 ? `${host}: ` : '',
+        position: execution?.positions.find(({ key }) => key === partitionKey)?.offset ?? null,
+        polled: (execution?.polled ?? []).filter(({ key }) => key === partitionKey).map(({ offset }) => offset),
+      })),
+    };
+  });
+  return (
+    <>
+      {committed === null ? null : (
+        <span className="code-reader" style={{ gridRow: MARKS_ROW, gridColumnStart: columnOf(committed) }}>
+          <Icon name="bookmark" size={12} />
+          {stage.partitions.lane.committedOffset} <b>{committed}</b>
+        </span>
+      )}
+      {readers.map(({ name, position }, i) =>
+        position === null ? null : (
+          <span
+            key={name}
+            className="code-reader position"
+            style={{ gridRow: MARKS_ROW + 1 + i, gridColumnStart: columnOf(position) }}
+          >
+            <Icon name="triangle" size={12} />
+            {name + stage.partitions.lane.position} <b>{position}</b>
+          </span>
+        ),
+      )}
+      {readers.slice(0, 2).map(({ name, polled: [first, ...later] }, i) =>
+        first === undefined ? null : (
+          <span
+            key={name}
+            className="code-polled"
+            style={{ gridRow: 2 - i, gridColumn: `${columnOf(first)} / ${columnOf((later.at(-1) ?? first) + 1)}` }}
+          >
+            {name + (later.length >= 2 && name === '' ? code.results.returnedByLastPoll : code.results.lastPoll)}
+          </span>
+        ),
+      )}
+    </>
+  );
+}
+
+/** Above it are two rows for the last polls, and the records with their offsets. */
+const MARKS_ROW = 5;
