@@ -62,7 +62,7 @@ export function searchScenarioOf(scenario: Scenario, guarantees: readonly Guaran
     );
   }
   const producers = scenario.cluster.producers.map((one) => ({ ...one, config: steady(one.config) }));
-  const { processors, shareConsumers, ...rest } = scenario.cluster;
+  const { processors, shareConsumers, applications: _, ...rest } = scenario.cluster;
   const consumers = rest.consumers.filter((one) => isKept({ type: 'addConsumer', ...one }));
   const needsGroups = guarantees.some(isAboutProcessing);
   const cluster = {
@@ -105,6 +105,8 @@ function clientFilter(
   const needsGroups = guarantees.some(isAboutProcessing);
   const needsConsumers = needsGroups && !(processors.size > 0 && guarantees.includes('processed-exactly-once'));
   return ({ type, config }) => {
+    // Only a code check knows what an application's program has to achieve.
+    if (type === 'addApplication') return false;
     if (type !== 'addConsumer') return type === 'addProducer' || needsGroups;
     const joins = (config.group ?? config.configs['group.id']) !== undefined && config.partitions === undefined;
     return needsConsumers && joins && config.console === undefined;

@@ -13,7 +13,7 @@ const MAX_PARSED_LINES = 1000;
 
 export const PROGRAM: Field<Program> = described(
   list(choice(...STATEMENT_NAMES), MAX_PARSED_LINES),
-  'The [statements](code-exercises.md#statements), one for each line.',
+  'The [statements](statements.md), one for each line.',
 );
 
 /** Rejects a program that does not compile, with its line and the reason. */

@@ -1,4 +1,4 @@
-import { msToUs, type InstantUs } from '../../engine/kernel/units.ts';
+import { msToUs, type InstantUs, type Offset } from '../../engine/kernel/units.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { programOf } from '../../engine/machine/runner.ts';
 import type { Command } from '../../engine/world/command.ts';
@@ -7,10 +7,12 @@ import type { World } from '../../engine/world/world-state.ts';
 import { checkpointWorld, type WorldCheckpoint } from '../../engine/world/world.ts';
 import { issueCommandNow, playerFrom, playUntil, type Player } from '../../runtime/in-process/player.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
-import type { CodeExercise } from '../format/code-exercise.ts';
-import type { CheckOutcome, Violation } from './check-result.ts';
+import type { CodeExercise, Rule } from '../format/code-exercise.ts';
+import type { CheckOutcome, Fault, Violation } from './check-result.ts';
 import { findViolation } from './guarantee.ts';
 import { isAtRest, readResults, type Reading } from './read-results.ts';
+import { completeSpec } from '../../engine/client/application/application-spec.ts';
+import { partitionName } from '../../engine/kernel/partition-name.ts';
 
 /** How often a run is looked at. */
 const STEP_US = msToUs(1000);
@@ -43,11 +45,13 @@ export class CaseRun {
   readonly commands: SharedCommand[] = [];
   /** The checkpoint before each step, which only the run without faults keeps. */
   readonly checkpoints: WorldCheckpoint[] = [];
-  /** The responses that are sent to any machine, which only the run without faults keeps. */
-  readonly responses: Packet[] = [];
+  /** The packets that any machine has sent, which only the run without faults keeps. */
+  readonly packets: Packet[] = [];
   readonly #player: Player;
   readonly #exercise: CodeExercise;
   readonly #isBaseline: boolean;
+  /** The offsets that the application's group has committed since the checkpoint. */
+  readonly #committed = new Map<string, Offset>();
   #activeUs: InstantUs;
 
   /** `earlier` is the trace of the run that the checkpoint comes from, or null to play the run without faults. */
@@ -63,7 +67,7 @@ export class CaseRun {
     this.trace = (earlier ?? []).filter(({ id }) => id.atUs < checkpoint.atUs);
     const commands = scenario.commands.filter(({ atMs }) => Math.round(atMs * 1000) > checkpoint.atUs);
     const packets = (sent: readonly Packet[]): void => {
-      this.responses.push(...sent.filter(({ message }) => message?.kind === 'response'));
+      this.packets.push(...sent);
     };
     this.#player = playerFrom({ ...scenario, commands }, checkpoint, {
       seed: scenario.seed,
@@ -79,6 +83,9 @@ export class CaseRun {
   #onTrace(record: TraceRecord): void {
     const { event, id } = record;
     this.trace.push(record);
+    if (event.type === 'OffsetsCommitted' && event.groupId === completeSpec(this.#exercise.application).group)
+      for (const { topic, partition, offset } of event.offsets)
+        this.#committed.set(partitionName(topic, partition), offset);
     if (event.type === 'LineReached' ? !event.isIdle : ACTIVITY.has(event.type)) this.#activeUs = id.atUs;
   }
 
@@ -100,7 +107,7 @@ export class CaseRun {
   }
 
   /** Plays until the outcome is certain, and returns it. */
-  judge(lostRequests: number): Judgement {
+  judge(fault: Fault): Judgement {
     const { guarantee } = this.#exercise;
     const startUs = this.world.nowUs;
     let progress = { count: 0, atUs: startUs };
@@ -109,16 +116,31 @@ export class CaseRun {
       this.runTo(this.world.nowUs + STEP_US);
       const { nowUs } = this.world;
       const reading = readResults(this.world, this.#exercise);
-      const violation = reading.isReadable ? findViolation(guarantee, { ...reading, lostRequests }) : null;
+      const violation = reading.isReadable ? this.#findViolation(reading, fault) : null;
       // A table may be judged at once for a duplicate. A topic is read to its end, because a reordering may follow.
       if (violation?.kind === 'duplicate' && 'table' in violation.place) return { outcome: 'failed', violation };
       const count = guarantee.reduce((sum, rule) => sum + new Set(reading.ordersIn(rule)).size, reading.input.length);
       if (count > progress.count || this.#player.pending.length > 0) progress = { count, atUs: nowUs };
-      if (this.#isOver(reading))
+      // An automatic commit may come long after the work.
+      if (violation?.kind !== 'uncommitted' && this.#isOver(reading))
         return { outcome: violation !== null ? 'failed' : reading.input.length > 0 ? 'passed' : 'unknown', violation };
       if (nowUs - progress.atUs >= STALLED_US) return { outcome: violation === null ? 'unknown' : 'failed', violation };
       if (nowUs - startUs >= MAX_RUN_US) return { outcome: 'unknown', violation: null };
     }
+  }
+
+  #findViolation(reading: Reading, { kind }: Fault): Violation | null {
+    const { guarantee, endsWithoutLag = false, application } = this.#exercise;
+    const hasCrashed = kind === 'crash';
+    const rules = guarantee.map((rule): Rule =>
+      hasCrashed && rule.repeatsAfterCrash === true ? { ...rule, times: 'atLeastOnce' } : rule,
+    );
+    const lostRequests = hasCrashed && application.program.includes('forNewOrders') ? 1 : 0;
+    const violation = findViolation(rules, { ...reading, lostRequests });
+    const order = endsWithoutLag && kind === 'none' ? reading.firstUncommitted(this.#committed) : undefined;
+    return (
+      violation ?? (order === undefined ? null : { kind: 'uncommitted', place: { topic: application.topic }, order })
+    );
   }
 
   #isOver({ isCommitted }: Reading): boolean {

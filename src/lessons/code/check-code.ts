@@ -40,8 +40,7 @@ export function prepareCheck(request: CheckRequest): CodeCheck {
   const spec = applicationWith(exercise, code);
   const baseline = new CaseRun(exercise, scenario, startApplication(request), null);
   const finish = (caseRun: CaseRun, fault: Fault): CaseResult => {
-    const takesRequests = spec.program.includes('forNewOrders');
-    const { outcome, violation } = caseRun.judge(takesRequests && fault.kind === 'crash' ? 1 : 0);
+    const { outcome, violation } = caseRun.judge(fault);
     const steps = violation === null ? [] : failureSteps(spec, fault, violation, caseRun.trace);
     return { fault, outcome, violation, steps, commands: caseRun.commands, endUs: caseRun.world.nowUs };
   };

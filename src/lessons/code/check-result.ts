@@ -13,9 +13,9 @@ export type Fault = { readonly atUs: InstantUs } & (
   | { readonly kind: 'leaderFailure'; readonly brokerId: number; readonly partition: string }
 );
 
-/** A `reordered` order is first stored after one that came later. */
+/** A `reordered` order is first stored after one that came later. The group's offset never passes an `uncommitted` one. */
 export interface Violation {
-  readonly kind: 'missing' | 'duplicate' | 'reordered' | 'unexpected';
+  readonly kind: 'missing' | 'duplicate' | 'reordered' | 'unexpected' | 'uncommitted';
   readonly place: Place;
   readonly order: string;
 }

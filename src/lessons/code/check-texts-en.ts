@@ -101,6 +101,7 @@ export const checkTextsInEnglish = {
       missing: bills ? 'Misses a bill' : 'Loses an order',
       duplicate: bills ? 'Bills twice' : 'Repeats an order',
       reordered: 'Reorders',
+      uncommitted: 'Lag never reaches 0',
       unexpected: bills ? 'Bills wrongly' : 'Writes a wrong order',
     }[violation.kind];
   },
@@ -115,6 +116,8 @@ export const checkTextsInEnglish = {
   step: describeStep,
   violation: ({ kind, place, order }: Violation): string => {
     const name = `Order #${orderIdOf(order)}`;
+    if (kind === 'uncommitted')
+      return `The committed offset never passes ${orderName(order)}, so every restart would read it again.`;
     if (isBills(place) && kind !== 'reordered')
       return `${name} ${{ missing: 'has no bill', duplicate: 'was billed more than once', unexpected: 'must not be billed' }[kind]}.`;
     return {

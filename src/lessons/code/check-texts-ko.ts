@@ -109,6 +109,7 @@ export const checkTextsInKorean: CheckTexts = {
       missing: bills ? '청구 누락' : '주문 유실',
       duplicate: bills ? '이중 청구' : '주문 중복',
       reordered: '순서 바뀜',
+      uncommitted: '랙이 0이 되지 않음',
       unexpected: bills ? '잘못된 청구' : '잘못된 주문 기록',
     }[violation.kind];
   },
@@ -123,6 +124,8 @@ export const checkTextsInKorean: CheckTexts = {
   step: describeStep,
   violation: ({ kind, place, order }) => {
     const name = orderName(order);
+    if (kind === 'uncommitted')
+      return korean`커밋된 오프셋이 ${name}(을)를 끝내 지나가지 않아, 재시작할 때마다 다시 읽게 됩니다.`;
     if (isBills(place) && kind !== 'reordered')
       return korean`${name}(은)는 ${{ missing: '청구되지 않았습니다', duplicate: '두 번 이상 청구됐습니다', unexpected: '청구하면 안 됩니다' }[kind]}.`;
     return {

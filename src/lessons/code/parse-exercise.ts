@@ -31,6 +31,7 @@ const rule = refine(
     orders: oneOf('all', 'valid', 'invalid', 'stored'),
     times: oneOf('atLeastOnce', 'exactlyOnce'),
     inOrder: optional(flag),
+    repeatsAfterCrash: optional(flag),
   }),
   ({ table, topic }) =>
     (table === undefined) === (topic === undefined)
@@ -48,6 +49,7 @@ export const codeExerciseParser: Parser<CodeExercise> = object({
   statements: list(oneOf(...OFFERED), OFFERED.length),
   configs: list(object({ of: oneOf('consumer', 'producer'), name, values: list(text({ max: 200 }), 8, 1) }), 4),
   guarantee: list(rule, 4, 1),
+  endsWithoutLag: optional(flag),
   faults: list(oneOf(...FAULT_KINDS), FAULT_KINDS.length),
   solution: codeParser,
 });

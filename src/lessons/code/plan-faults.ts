@@ -5,6 +5,7 @@ import { clusterImage } from '../../engine/world/cluster-image.ts';
 import type { CodeExercise, FaultKind } from '../format/code-exercise.ts';
 import type { CaseRun } from './case-run.ts';
 import type { Fault } from './check-result.ts';
+import { partitionName } from '../../engine/kernel/partition-name.ts';
 
 /** The requests that change something, so that a client cannot tell their outcome without the response. */
 const WRITING_APIS: readonly string[] = ['Produce', 'OffsetCommit', 'TxnOffsetCommit', 'EndTxn'];
@@ -27,7 +28,8 @@ export function planFaults(exercise: CodeExercise, spec: ApplicationSpec, baseli
   );
   return exercise.faults.flatMap((kind): readonly Fault[] => {
     if (kind === 'lostResponse') return lostResponses(exercise, baseline);
-    if (kind === 'leaderFailure') return leaderFailures(spec, baseline, visits);
+    if (kind === 'leaderFailure')
+      return [...leaderFailures(spec, baseline, visits), ...leaderFailuresAfterAppends(exercise, baseline)];
     return [...beforeEachLine(kind, visits), ...(kind === 'crash' ? duringEachSend(visits) : [])];
   });
 }
@@ -53,8 +55,8 @@ function isLocal(visit: Visit | undefined): boolean {
   return visit?.effect.on === 'thread' && visit.effect.call !== 'work' && visit.effect.call !== 'sleep';
 }
 
-function lostResponses({ client }: CodeExercise, { responses, world }: CaseRun): readonly Fault[] {
-  const all = responses.flatMap(({ message, to, arrivesUs }) =>
+function lostResponses({ client }: CodeExercise, { packets, world }: CaseRun): readonly Fault[] {
+  const all = packets.flatMap(({ message, to, arrivesUs }) =>
     message?.kind === 'response' && WRITING_APIS.includes(message.api) && world.topology.hosts[to] === client
       ? [{ kind: 'lostResponse', api: message.api, atUs: arrivesUs } as const]
       : [],
@@ -73,6 +75,29 @@ function leaderFailures(spec: ApplicationSpec, { world }: CaseRun, visits: reado
       const { leader = null, key = '' } = partitions.find((one) => one.topic === topic) ?? {};
       return leader === null ? [] : [{ kind: 'leaderFailure', brokerId: leader, partition: key, atUs }];
     });
+}
+
+/** Kills a leader that has just appended a batch of the application, before its followers have fetched it. */
+function leaderFailuresAfterAppends({ client }: CodeExercise, { packets, trace, world }: CaseRun): readonly Fault[] {
+  const arrivals = packets
+    .filter(
+      ({ message, from }) =>
+        message?.kind === 'request' && message.api === 'Produce' && world.topology.hosts[from] === client,
+    )
+    .map(({ arrivesUs }) => arrivesUs);
+  const faults = trace.flatMap(({ event, id }): Fault[] =>
+    event.type === 'RecordsAppended' && event.role === 'leader' && arrivals.includes(id.atUs)
+      ? [
+          {
+            kind: 'leaderFailure',
+            brokerId: event.brokerId,
+            partition: partitionName(event.topic, event.partition),
+            atUs: id.atUs + 1,
+          },
+        ]
+      : [],
+  );
+  return spread(faults, MAX_TIMES.leaderFailure);
 }
 
 function groupBy<T>(items: readonly T[], keyOf: (item: T) => unknown): Iterable<readonly T[]> {

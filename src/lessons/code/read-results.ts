@@ -11,12 +11,15 @@ import { runnerOf, type World } from '../../engine/world/world-state.ts';
 import { liveRecordsOf, servingLog, type LiveRecord } from '../../scenario/claims/leader-logs.ts';
 import type { CodeExercise } from '../format/code-exercise.ts';
 import type { Results } from './guarantee.ts';
+import type { Offset } from '../../engine/kernel/units.ts';
 
 export interface Reading extends Omit<Results, 'lostRequests'> {
   /** Whether every topic has a serving leader. Otherwise its records are unknown. */
   readonly isReadable: boolean;
   /** Whether the topics have no record that is still being replicated or belongs to an open transaction. */
   readonly isCommitted: boolean;
+  /** Returns the first input order that a group with these offsets, by partition, has not committed. */
+  readonly firstUncommitted: (offsets: ReadonlyMap<string, Offset>) => string | undefined;
 }
 
 /** Reads the exercise's input, tables and topics from a world. */
@@ -28,7 +31,7 @@ export function readResults(world: World, { application, guarantee }: CodeExerci
   const partitions = clusterImage(world).partitions.filter(({ topic }) => names.includes(topic));
   const logs = partitions.map((image) => {
     const log = servingLog(world, image);
-    return { topic: image.topic, records: log === null ? null : liveRecordsOf(world, log) };
+    return { topic: image.topic, key: image.key, records: log === null ? null : liveRecordsOf(world, log) };
   });
   const committedIn = (topic: string): readonly string[] =>
     logs
@@ -44,6 +47,11 @@ export function readResults(world: World, { application, guarantee }: CodeExerci
       'topic' in place
         ? committedIn(place.topic)
         : (tables === null ? [] : arrayToList(tables[place.table])).map(({ order }) => order),
+    firstUncommitted: (offsets) =>
+      logs
+        .filter(({ topic }) => topic === application.topic)
+        .flatMap(({ key, records }) => (records ?? []).filter(({ offset }) => offset >= (offsets.get(key) ?? 0)))[0]
+        ?.value,
     isReadable: logs.every(({ records }) => records !== null),
     isCommitted: logs.every(({ records }) => records?.every(({ isCommitted }) => isCommitted) === true),
   };

@@ -24,6 +24,8 @@ export interface CodeExercise {
   readonly statements: readonly StatementName[];
   readonly configs: readonly ConfigChoice[];
   readonly guarantee: readonly Rule[];
+  /** Requires the group's lag to reach 0 in the run without faults. Otherwise a program could pass by never committing. */
+  readonly endsWithoutLag?: boolean;
   readonly faults: readonly FaultKind[];
   readonly solution: Code;
 }
@@ -51,4 +53,6 @@ export type Rule = Place & {
   readonly orders: 'all' | 'valid' | 'invalid' | 'stored';
   readonly times: 'atLeastOnce' | 'exactlyOnce';
   readonly inOrder?: boolean;
+  /** Makes `times` count as `atLeastOnce` in a case with a crash. */
+  readonly repeatsAfterCrash?: boolean;
 };

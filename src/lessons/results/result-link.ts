@@ -109,7 +109,9 @@ export function fingerprintOf({ run, script = [], prediction, task, code }: Less
   const sorted = (_: string, value: unknown): unknown =>
     isObject(value) ? Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)) : value;
   const exercise =
-    code === undefined ? [] : [code.application, code.statements, code.configs, code.guarantee, code.faults];
+    code === undefined
+      ? []
+      : [code.application, code.statements, code.configs, code.guarantee, code.endsWithoutLag, code.faults];
   return hashString(JSON.stringify([run, script, prediction, task, ...exercise], sorted)) >>> 0;
 }
 

@@ -23,6 +23,7 @@ const TRANSACTIONAL = { 'transactional.id': '{instance}' };
 /** Each attempt has its first failure as the kinds of fault and violation, or `passes`. */
 const ATTEMPTS: Record<string, readonly (readonly [name: string, code: Code, result: string])[]> = {
   'code-exit-early': [
+    ['closing with acks=0', codeOf(job('send', 'close'), { acks: '0' }), 'leaderFailure missing'],
     ['linger.ms=0', codeOf(job('send', ''), { 'linger.ms': '0' }), 'none missing'],
     ['sleeping before the end', codeOf(job('send', 'sleep sleep sleep sleep sleep')), 'leaderFailure missing'],
     ['flushing before the loop', codeOf('newProducer flush forStoredOrders send end'), 'none missing'],
@@ -89,6 +90,11 @@ const ATTEMPTS: Record<string, readonly (readonly [name: string, code: Code, res
   ],
   'code-thread-pool': [
     [
+      'never committing',
+      codeOf(`${CONSUMER} newPool ${loop('', 'submit', '')}`, { 'enable.auto.commit': 'false' }),
+      'none uncommitted',
+    ],
+    [
       'commitSync after the loop',
       codeOf(`${CONSUMER} newPool ${loop('', 'submit', 'commitSync')}`, { 'enable.auto.commit': 'false' }),
       'crash missing',
@@ -105,6 +111,7 @@ const ATTEMPTS: Record<string, readonly (readonly [name: string, code: Code, res
     ],
   ],
   'code-poll-interval': [
+    ['committing first', codeOf(`${CONSUMER} ${loop('commitAsync', 'checkFraud insertBill', '')}`), 'crash missing'],
     ['a longer session', codeOf(SLOW('commitSync'), { 'session.timeout.ms': '45000' }), 'none duplicate'],
     ['catching the exception', codeOf(SLOW('try commitSync catchCommitFailed logException end')), 'none duplicate'],
     ['commitAsync', codeOf(SLOW('commitAsync')), 'none duplicate'],

@@ -19,8 +19,8 @@ export const commitFirst = exercise({
       ko: '청구 서비스가 메모리 부족으로 재시작했습니다. 랙은 0인데 청구서가 없는 주문이 있습니다.',
     },
     goal: {
-      en: 'Every order is billed at least once. A second bill is acceptable here.',
-      ko: '모든 주문이 한 번 이상 청구되어야 합니다. 여기서는 두 번 청구되어도 괜찮습니다.',
+      en: 'Every order is billed at least once, and the lag returns to 0. A second bill is acceptable here.',
+      ko: '모든 주문이 한 번 이상 청구되고 랙이 0으로 돌아와야 합니다. 여기서는 두 번 청구되어도 괜찮습니다.',
     },
     hints: [
       {
@@ -41,6 +41,7 @@ export const commitFirst = exercise({
     statements: ['commitSync', 'commitAsync', 'commitRecord', 'insertBill'],
     configs: [AUTO_COMMIT, OFFSET_RESET, POLL_RECORDS],
     guarantee: [{ table: 'bills', orders: 'all', times: 'atLeastOnce' }],
+    endsWithoutLag: true,
     faults: ['crash', 'lostResponse'],
     solution: { program: [...CONSUMER, ...pollLoop({ perOrder: ['insertBill'], after: ['commitSync'] })], configs: {} },
   },
@@ -65,8 +66,8 @@ export const billOnce = exercise({
       ko: '고객이 이중 청구를 항의해서 커밋을 앞으로 옮겼습니다. 이제는 아예 청구되지 않는 주문이 있습니다.',
     },
     goal: {
-      en: 'The table bills has exactly one row for each order.',
-      ko: 'bills 테이블에 주문마다 행이 정확히 하나 있어야 합니다.',
+      en: 'The table bills has exactly one row for each order, and the lag returns to 0.',
+      ko: 'bills 테이블에 주문마다 행이 정확히 하나 있고, 랙이 0으로 돌아와야 합니다.',
     },
     hints: [
       {
@@ -87,6 +88,7 @@ export const billOnce = exercise({
     statements: ['commitSync', 'commitAsync', 'insertBill', 'insertBillIfAbsent', 'skipIfBilled'],
     configs: [AUTO_COMMIT, OFFSET_RESET, POLL_RECORDS],
     guarantee: [BILLED_ONCE],
+    endsWithoutLag: true,
     faults: ['crash', 'pause', 'lostResponse'],
     solution: {
       program: [...CONSUMER, ...pollLoop({ perOrder: ['insertBillIfAbsent'], after: ['commitSync'] })],
@@ -111,8 +113,8 @@ export const threadPool = exercise({
       ko: '사기 검사가 느려서 작업을 스레드 풀로 옮겼습니다. 그 뒤로 죽을 때마다 청구되지 않은 주문이 몇 개씩 생깁니다.',
     },
     goal: {
-      en: 'The table bills has exactly one row for each order.',
-      ko: 'bills 테이블에 주문마다 행이 정확히 하나 있어야 합니다.',
+      en: 'The table bills has exactly one row for each order, and the lag returns to 0.',
+      ko: 'bills 테이블에 주문마다 행이 정확히 하나 있고, 랙이 0으로 돌아와야 합니다.',
     },
     hints: [
       {
@@ -137,6 +139,7 @@ export const threadPool = exercise({
     statements: ['submit', 'newTasks', 'submitAndKeep', 'awaitTasks', 'commitSync'],
     configs: [{ ...AUTO_COMMIT, values: ['true', 'false'] }, POLL_RECORDS],
     guarantee: [BILLED_ONCE],
+    endsWithoutLag: true,
     faults: ['crash', 'lostResponse'],
     solution: {
       program: [
@@ -170,8 +173,8 @@ export const pollInterval = exercise({
       ko: '주문이 밀리기 전까지는 잘 돌던 서비스입니다. 지금은 같은 주문을 계속 다시 청구하고 랙이 줄지 않습니다.',
     },
     goal: {
-      en: 'The backlog is billed, with one row for each order. Assume that the service itself does not crash.',
-      ko: '밀린 주문을 주문마다 한 행씩 청구해야 합니다. 서비스 자체는 죽지 않는다고 가정합니다.',
+      en: 'Each order is billed once, and the lag returns to 0. Only a crash may repeat a bill, and nothing may lose one.',
+      ko: '주문마다 한 번씩 청구하고 랙이 0으로 돌아와야 합니다. 중복 청구는 비정상 종료 때만 허용되고, 누락은 허용되지 않습니다.',
     },
     hints: [
       {
@@ -199,8 +202,9 @@ export const pollInterval = exercise({
       { of: 'consumer', name: 'max.poll.interval.ms', values: ['10000', '300000'] },
       POLL_RECORDS,
     ],
-    guarantee: [BILLED_ONCE],
-    faults: ['lostResponse', 'leaderFailure'],
+    guarantee: [{ ...BILLED_ONCE, repeatsAfterCrash: true }],
+    endsWithoutLag: true,
+    faults: ['crash', 'lostResponse', 'leaderFailure'],
     solution: { program: SLOW_LOOP, configs: { 'max.poll.records': '1' } },
   },
   remember: {

@@ -11,8 +11,8 @@ export const deadLetter = exercise({
       ko: '주소 없는 주문 하나가 들어온 뒤로 청구 서비스가 계속 재시작하고, 그 뒤의 주문은 하나도 청구되지 않습니다.',
     },
     goal: {
-      en: 'Each valid order has exactly one bill. Each invalid one has none, and reaches the topic orders.dlq.',
-      ko: '올바른 주문은 정확히 한 번 청구되어야 합니다. 잘못된 주문은 청구하지 않고 orders.dlq 토픽으로 보내야 합니다.',
+      en: 'Each valid order has exactly one bill. Each invalid one has none, and reaches the topic orders.dlq. The lag returns to 0.',
+      ko: '올바른 주문은 정확히 한 번 청구되어야 합니다. 잘못된 주문은 청구하지 않고 orders.dlq 토픽으로 보내야 합니다. 랙은 0으로 돌아와야 합니다.',
     },
     hints: [
       {
@@ -50,6 +50,7 @@ export const deadLetter = exercise({
       { table: 'bills', orders: 'valid', times: 'exactlyOnce' },
       { topic: 'orders.dlq', orders: 'invalid', times: 'atLeastOnce' },
     ],
+    endsWithoutLag: true,
     faults: ['crash', 'lostResponse', 'leaderFailure'],
     solution: {
       program: [
@@ -83,8 +84,8 @@ export const readProcessWrite = exercise({
       ko: '이 서비스는 주문마다 인보이스를 씁니다. 서비스가 죽은 뒤 회계팀이 read_committed로 읽는데도 같은 인보이스를 두 번 받았습니다.',
     },
     goal: {
-      en: 'A read_committed consumer of the topic invoices gets each order exactly once.',
-      ko: 'invoices 토픽을 read_committed로 읽는 컨슈머가 각 주문을 정확히 한 번 받아야 합니다.',
+      en: 'A read_committed consumer of the topic invoices gets each order exactly once, and the service’s lag returns to 0.',
+      ko: 'invoices 토픽을 read_committed로 읽는 컨슈머가 각 주문을 정확히 한 번 받고, 서비스의 랙이 0으로 돌아와야 합니다.',
     },
     hints: [
       {
@@ -126,6 +127,7 @@ export const readProcessWrite = exercise({
       { of: 'consumer', name: 'max.poll.records', values: ['1', '3', '500'] },
     ],
     guarantee: [{ topic: 'invoices', orders: 'all', times: 'exactlyOnce' }],
+    endsWithoutLag: true,
     faults: ['crash', 'pause', 'lostResponse', 'leaderFailure'],
     solution: {
       program: [

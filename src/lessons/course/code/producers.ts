@@ -58,8 +58,8 @@ export const ignoredError = exercise({
       ko: '이 서비스는 주문을 shipments 토픽으로 전달합니다. 브로커 장애 뒤에 일부 주문이 배송되지 않았는데, 서비스에는 예외가 하나도 없었습니다.',
     },
     goal: {
-      en: 'Every order reaches the topic shipments at least once, even if a send times out.',
-      ko: '전송이 타임아웃되더라도 모든 주문이 shipments 토픽에 한 번 이상 도착해야 합니다.',
+      en: 'Every order reaches the topic shipments at least once, even if a send times out, and the lag returns to 0.',
+      ko: '전송이 타임아웃되더라도 모든 주문이 shipments 토픽에 한 번 이상 도착하고, 랙이 0으로 돌아와야 합니다.',
     },
     hints: [
       {
@@ -87,6 +87,7 @@ export const ignoredError = exercise({
     statements: ['send', 'sendWithCallback', 'sendAndWait', 'flush', 'catchException', 'logException', 'commitSync'],
     configs: [{ of: 'producer', name: 'acks', values: ['0', 'all'] }],
     guarantee: [{ topic: 'shipments', orders: 'all', times: 'atLeastOnce' }],
+    endsWithoutLag: true,
     faults: ['crash', 'lostResponse', 'leaderFailure'],
     solution: {
       program: [...BOTH_CLIENTS, ...pollLoop({ perOrder: ['sendAndWait'], after: ['commitSync'] })],

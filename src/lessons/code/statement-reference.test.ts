@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { javaNames } from '../../engine/client/application/java-listing.ts';
+import { STATEMENT_NAMES, statementOf } from '../../engine/client/application/statements.ts';
+import { STATEMENT_TEXTS } from './statement-texts.ts';
+
+test('docs/statements.md matches the statement table (update it with vitest -u)', async () => {
+  const names = javaNames({ program: [], topic: 'orders', outputTopic: 'invoices' });
+  const page = [
+    '# Statements',
+    '',
+    'The programs of [code exercises](code-exercises.md) consist of these statements. The topics here are examples.',
+    'This page is generated from the table in `src/engine/client/application/statements.ts`.',
+    '',
+    '| Name | Java | Effect |',
+    '| --- | --- | --- |',
+    ...STATEMENT_NAMES.map(
+      (name) => `| \`${name}\` | \`${statementOf(name).java(names)}\` | ${STATEMENT_TEXTS.en[name]} |`,
+    ),
+  ];
+  await expect(`${page.join('\n')}\n`).toMatchFileSnapshot('../../../docs/statements.md');
+});
