@@ -4,7 +4,7 @@ import type { TransactionManagerState } from '../engine/client/producer/transact
 import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../engine/kernel/units.ts';
 import type { PartitionKey, ProcessView } from './view.ts';
 import type { ProcessorStep } from '../engine/client/trace.ts';
-import type { ProcessorSpec } from '../engine/client/processor/processor-state.ts';
+import type { Batch, ProcessorSpec } from '../engine/client/processor/processor-state.ts';
 import type { RequestFault } from '../engine/machine/request-fault.ts';
 import type { ShareConsumerSpec } from '../engine/client/share-consumer/share-consumer-state.ts';
 
@@ -60,6 +60,8 @@ export interface ConsumerView {
   /** The exception and its message, if the client has exited because its configs stop it from starting. */
   readonly startFailure?: string;
   readonly topic: string;
+  /** The topics that it reads in addition to `topic`. */
+  readonly moreTopics?: readonly string[];
   /** The consumer group. It is null if partitions are assigned manually, and for a share consumer. */
   readonly group: string | null;
   /** The consumer's own view of its membership. Null if it has no group or is not running. */
@@ -99,6 +101,8 @@ export interface ProcessorView {
   readonly isTransactional: boolean;
   /** This is `starting`, with an empty batch, while the process is down. */
   readonly step: ProcessorStep;
+  /** The call that the `committing` step has reached. */
+  readonly call: Batch['call'];
   /** The input values of the current batch. */
   readonly readValues: readonly string[];
   /** The number of the batch's output records that are acknowledged. */

@@ -143,6 +143,9 @@ function omissionsOf(run: SharedRun, view: View): readonly string[] {
     ...view.consumers
       .filter(({ share }) => share !== undefined)
       .map(({ name }) => `Omitted, because it needs application code: share consumer ${name}.`),
+    ...(view.applications?.instances ?? []).map(
+      ({ host }) => `Omitted, because it needs application code: application ${host}.`,
+    ),
     ...(commandTypes.size === 0
       ? []
       : [`Omitted, because the file replays no commands: ${[...commandTypes].join(', ')}.`]),

@@ -120,6 +120,7 @@ export function consumerOf(runner: Runner, process: ProcessView): ConsumerView[]
       process,
       ...startFailureOf(runner),
       topic: config.topic,
+      ...(config.moreTopics === undefined ? {} : { moreTopics: config.moreTopics }),
       group: config.group ?? null,
       member: state === null ? null : memberOf(state),
       application: applicationOf(state, config),

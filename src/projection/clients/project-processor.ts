@@ -20,6 +20,7 @@ export function processorOf(runner: Runner): Pick<ConsumerView, 'processor'> {
       outputBrokers: output?.partitions.map(({ leader }) => leader) ?? [],
       isTransactional: isTransactional(program.config),
       step: state?.step ?? 'starting',
+      call: batch.call,
       readValues: batch.records.map(({ value }) => value),
       writtenCount: state === null ? 0 : writtenCount(state),
       commitOffsets: offsetsAfter(batch.records).map(({ topic, partition, offset }) => ({

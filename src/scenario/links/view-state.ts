@@ -21,6 +21,7 @@ export const PANEL_TABS = [
   'flow',
   'states',
   'metadata',
+  'code',
 ] as const;
 
 export type PanelTab = (typeof PANEL_TABS)[number];

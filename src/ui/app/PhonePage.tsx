@@ -227,6 +227,7 @@ const ICONS: Readonly<Record<'stage' | PanelName, IconName>> = {
   states: 'branch',
   configs: 'gear',
   files: 'disk',
+  code: 'terminal',
 };
 
 function PhoneNav() {

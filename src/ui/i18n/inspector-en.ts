@@ -15,6 +15,7 @@ export const panelEn = {
     flow: 'Flow',
     states: 'States',
     metadata: 'Metadata',
+    code: 'Code',
   },
   leader: 'Leader',
   epoch: 'Leader epoch',

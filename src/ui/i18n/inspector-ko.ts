@@ -15,6 +15,7 @@ export const panelKo: Dictionary['panel'] = {
     flow: '흐름',
     states: '상태',
     metadata: '메타데이터',
+    code: '코드',
   },
   leader: '리더',
   epoch: '리더 에포크',

@@ -61,4 +61,5 @@ export const menuEn = {
   insideHint: { producer: 'accumulator, configs', consumer: 'group, lag' },
   send: 'Send a message…',
   details: 'Show details',
+  code: 'Show code',
 };

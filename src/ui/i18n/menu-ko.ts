@@ -63,4 +63,5 @@ export const menuKo: Dictionary['menu'] = {
   insideHint: { producer: '어큐뮬레이터와 설정', consumer: '그룹과 컨슈머 랙' },
   send: '메시지 보내기…',
   details: '자세히 보기',
+  code: '코드 보기',
 };

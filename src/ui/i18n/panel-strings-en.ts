@@ -14,6 +14,7 @@ import { breakItEn } from './break-it-en.ts';
 import { configMeaningsEn } from './config-meanings-en.ts';
 import { glossaryEn } from './glossary-en.ts';
 import { shareGroupsEn } from './share-groups-en.ts';
+import { listingEn } from './listing-en.ts';
 
 /** The English strings that only lazily loaded panels use. */
 export const panelStringsEn = {
@@ -32,6 +33,7 @@ export const panelStringsEn = {
   teaching: teachingEn,
   script: scriptEn,
   znodes: znodesEn,
+  listing: listingEn,
 };
 
 export type PanelStrings = Widened<typeof panelStringsEn>;

@@ -14,6 +14,7 @@ import { breakItKo } from './break-it-ko.ts';
 import { configMeaningsKo } from './config-meanings-ko.ts';
 import { glossaryKo } from './glossary-ko.ts';
 import { shareGroupsKo } from './share-groups-ko.ts';
+import { listingKo } from './listing-ko.ts';
 
 /** The Korean translation of the English strings of the same name. */
 export const panelStringsKo: PanelStrings = {
@@ -32,4 +33,5 @@ export const panelStringsKo: PanelStrings = {
   teaching: teachingKo,
   script: scriptKo,
   znodes: znodesKo,
+  listing: listingKo,
 };

@@ -35,7 +35,7 @@ const SUBMENUS = [
   { name: 'cables', icon: 'cable' },
 ] as const;
 /** These items are read-only and come last. */
-const READ_ONLY_ITEMS: ReadonlySet<string> = new Set(['files', 'details']);
+const READ_ONLY_ITEMS: ReadonlySet<string> = new Set(['files', 'code', 'details']);
 
 function MachineMenu({ menu }: { readonly menu: MachineMenuTarget }) {
   const servers = usePlayground((state) => state.view.run.servers);

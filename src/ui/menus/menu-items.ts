@@ -37,9 +37,9 @@ export function machineItems(
   const isClient = isProducer || view.consumers.some((row) => row.host === host);
   const hasFiles = storesFiles(view, host);
   const whose = isProducer ? 'producer' : 'consumer';
-  const uiState = (): void => {
+  const showIn = (panel: 'details' | 'code') => (): void => {
     setUiState(store, { selected: { kind: 'machine', host } });
-    showPanel(store, 'details');
+    showPanel(store, panel);
   };
   const isBroker = view.brokers.some((row) => row.host === host);
   const cables = peersOf(view, host).map((to) => ({ from: host, to }));
@@ -98,7 +98,14 @@ export function machineItems(
       hint: strings.files.openHint,
       press: () => showFiles(store, host),
     }),
-    { id: 'details', icon: 'info', text: strings.menu.details, hint: '', press: uiState },
+    ...only(isClient && !isProducer, {
+      id: 'code',
+      icon: 'terminal',
+      text: strings.menu.code,
+      hint: '',
+      press: showIn('code'),
+    }),
+    { id: 'details', icon: 'info', text: strings.menu.details, hint: '', press: showIn('details') },
   ];
 }
 

@@ -8,6 +8,7 @@ import {
   EventsPanel,
   FilesPanel,
   Flow,
+  ListingPanel,
   MetadataPanel,
   MetricsPanel,
   StatesPanel,
@@ -41,6 +42,8 @@ export function PanelContent({ panel, isPhone = false }: { readonly panel: Panel
       return <MetadataPanel />;
     case 'states':
       return <StatesPanel />;
+    case 'code':
+      return <ListingPanel />;
     case 'flow':
       return <Flow />;
     default:

@@ -15,6 +15,7 @@ export const PANEL_ORDER: readonly PanelName[] = [
   'znodes',
   'metrics',
   'details',
+  'code',
   'configs',
   'controller',
   'states',
