@@ -14,7 +14,7 @@ const USAGE = `npm run bench [-- --engine | --page | --log | --soak | --first-sc
   --page     only the page and its Workers in the browser
   --log      only the log and the disk that keeps it
   --first-screen  only the load time and frames of a first visit, and the frames of the Partitions view
-  --teaching  an edit in the Script panel, and verifying 100 results; done only when asked for
+  --teaching  an edit in the Script panel, verifying 100 results, and a code check; done only when asked for
   --drill    highwater drill with 100 and 1,000 partitions; done only when asked for
   --soak     the page's memory over half an hour of real time; done only when asked for
   --serve    highwater serve beside Kafka and kfake; done only when asked for

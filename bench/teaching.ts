@@ -1,10 +1,13 @@
-import type { Page } from '@playwright/test';
+import type { Browser, Page } from '@playwright/test';
 import { ownLesson, solvedResult } from '../src/lessons/own-lesson.test-support.ts';
 import { encodeResultLink } from '../src/lessons/results/result-link.ts';
 import { median, type Measurement } from './measure.ts';
 import { inBrowser, withBuiltPage } from './page.ts';
+import { billOnce } from '../src/lessons/course/code/consumers.ts';
+import { readProcessWrite } from '../src/lessons/course/code/patterns.ts';
+import type { Lesson } from '../src/lessons/format/lesson.ts';
 
-/** Measures the teacher's waits, on a lesson about a failover of the default cluster. */
+/** Measures the teacher's waits, on a lesson about a failover of the default cluster, and the wait for a code check. */
 export function measureTeaching(): Promise<Measurement[]> {
   return withBuiltPage((executablePath, url) =>
     inBrowser(executablePath, async (browser) => {
@@ -14,7 +17,10 @@ export function measureTeaching(): Promise<Measurement[]> {
         ownLesson,
       );
       await page.goto(`${url}#/1/draft/${ownLesson.id}`);
-      return [...(await measureEdits(page)), ...(await measureResults(page))];
+      const waits = [...(await measureEdits(page)), ...(await measureResults(page))];
+      await page.close();
+      for (const lesson of [billOnce, readProcessWrite]) waits.push(await measureCodeCheck(browser, url, lesson));
+      return waits;
     }),
   );
 }
@@ -70,4 +76,26 @@ async function measureResults(page: Page): Promise<Measurement[]> {
     { name: 'results: the longest frame meanwhile', value: Math.max(...framesMs), unit: 'ms' },
     { name: 'results: goals reached', value: await page.locator('.is-reached').count(), unit: '' },
   ];
+}
+
+/** Checks an exercise's solution for the first time, in a fresh profile each time. */
+async function measureCodeCheck(browser: Browser, url: string, { id, code }: Lesson): Promise<Measurement> {
+  const timesMs: number[] = [];
+  for (let i = 0; i < 3; i++) {
+    const page = await browser.newPage();
+    const saved = { key: `highwater.code.${id}`, text: JSON.stringify({ code: code?.solution, hints: 0 }) };
+    await page.addInitScript(({ key, text }) => localStorage.setItem(key, text), saved);
+    await page.goto(`${url}#/1/lesson/${id}`);
+    await page.waitForTimeout(8000);
+    const timeMs = await page.getByRole('button', { name: 'Check my code' }).evaluate(async (button: HTMLElement) => {
+      const startMs = performance.now();
+      button.click();
+      do await new Promise((resolve) => setTimeout(resolve, 20));
+      while (document.querySelector('.code-check[data-outcome=passed]') === null);
+      return performance.now() - startMs;
+    });
+    timesMs.push(timeMs);
+    await page.close();
+  }
+  return { name: `code check: the solution of ${id}`, value: median(timesMs) / 1000, unit: 's' };
 }

@@ -2,6 +2,7 @@ import { expect, test } from '@playwright/test';
 import { inSyncReplicas, twoReplicas, packJson, lessonsKo } from './bundled.ts';
 import { findings } from './axe-findings.ts';
 import {
+  button,
   lessonPanel,
   openCourse,
   runPaletteAction,
@@ -144,4 +145,13 @@ test('solves a lesson with its task buttons, and follows the chosen path after a
   await expect(lesson.getByText('As you predicted')).toBeVisible();
   for (let step = 0; step < 4; step++) await page.keyboard.press('PageDown');
   await expect(lesson.getByRole('button', { name: /^Next: A poison record/ })).toBeVisible();
+});
+
+test('a consumer’s menu opens its code, with the running line marked', async ({ page }) => {
+  await openPaused(page, 'lesson/at-least-once');
+  await button(page, 'consumer-1').click();
+  await page.getByRole('menuitem', { name: 'Show code' }).click();
+  const listing = page.getByRole('list', { name: 'The code of consumer-1' });
+  await expect(listing).toContainText(/commitSync.*process\(record\)/);
+  await expect(listing.locator('[aria-current]')).toContainText('process(record);');
 });

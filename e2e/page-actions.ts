@@ -161,6 +161,7 @@ export const LOADED_SELECTORS: Readonly<Record<PanelName, string>> = {
   configs: '.config',
   controller: '.why-ask',
   states: 'svg text',
+  code: '.code-line',
   files: '.meaning-row',
   flow: '.flow [role=option]',
 };
