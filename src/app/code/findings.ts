@@ -1,5 +1,6 @@
 import { hasConsumer } from '../../engine/client/application/application-spec.ts';
 import { DATABASE_HOST } from '../../engine/client/database/database-state.ts';
+import type { Offset } from '../../engine/kernel/units.ts';
 import { isValidOrder, orderIdOf } from '../../engine/protocol/database-messages.ts';
 import type { Violation } from '../../lessons/code/check-result.ts';
 import type { CodeExercise, Place, Rule } from '../../lessons/format/code-exercise.ts';
@@ -139,20 +140,20 @@ function dueOrders(scene: Scene, rule: Rule): readonly string[] {
   return tables.orders.map(({ order }) => order).filter(isLeft);
 }
 
+/** Returns the committed offset of the application's group in a partition, or null before its first commit. */
+export function committedOffsetIn({ applications, groups }: View, key: string): Offset | null {
+  const group = groups.find(({ groupId }) => groupId === applications?.instances[0]?.spec.group);
+  return group?.offsets.find((one) => one.key === key)?.committedOffset ?? null;
+}
+
 /** Returns the input's orders that are below the committed offset and below every instance's position. */
-function passedOrders({ exercise, view, logs }: Scene): readonly string[] {
-  const { instances } = view.applications ?? NO_APPLICATIONS;
-  const offsets = view.groups.find(({ groupId }) => groupId === instances[0]?.spec.group)?.offsets ?? [];
-  return offsets
-    .filter(({ topic }) => topic === exercise.application.topic)
-    .flatMap(({ key, committedOffset }) => {
-      const positions = instances
-        .flatMap(({ execution }) => execution?.positions ?? [])
-        .filter((one) => one.key === key);
-      const end = Math.min(committedOffset ?? 0, ...positions.map(({ offset }) => offset));
-      const records = logs.find((log) => log.key === key)?.records ?? [];
-      return valuesOf(records.filter((record) => isLive(record) && record.offset < end));
-    });
+function passedOrders({ view, logs }: Scene): readonly string[] {
+  const positions = (view.applications?.instances ?? []).flatMap(({ execution }) => execution?.positions ?? []);
+  return logs.flatMap(({ key, records }) => {
+    const own = positions.filter((one) => one.key === key).map(({ offset }) => offset);
+    const end = Math.min(committedOffsetIn(view, key) ?? 0, ...own);
+    return valuesOf(records.filter((record) => isLive(record) && record.offset < end));
+  });
 }
 
 function isHeld({ applications }: View, order: string): boolean {

@@ -9,7 +9,7 @@ export const markersKo: typeof markersEn = {
     error: '요청 실패',
   },
   killed: (who) => `${who} 강제 종료`,
-  crashed: '크래시',
+  crashed: '비정상 종료',
   threw: '예외',
   stopped: (who) => `${who} 종료`,
   paused: (who) => `${who} 일시 정지`,

@@ -58,7 +58,9 @@ export function CodeEditor({ form }: { readonly form: 'wide' | 'phone' }) {
     onClick: toggleActions,
   });
   useLayoutEffect(() => {
-    if (cursor.takesFocus) list.current?.querySelector<HTMLElement>('[data-line][tabindex="0"]')?.focus();
+    if (!cursor.takesFocus) return;
+    list.current?.querySelector<HTMLElement>('[data-line][tabindex="0"]')?.focus();
+    list.current?.querySelector('.code-actions')?.scrollIntoView({ block: 'nearest' });
   }, [cursor]);
   useFollowedLine(
     form === 'wide' ? list : null,

@@ -1,13 +1,14 @@
 import { activityOf } from '../../app/code/activity.ts';
 import { contentsOf } from '../../app/code/findings.ts';
 import { isTimeAdvancing } from '../../app/store/selectors.ts';
-import { orderIdOf } from '../../projection/application-code.ts';
+import { javaListing, orderIdOf } from '../../projection/application-code.ts';
 import type { InstanceView } from '../../projection/applications-view.ts';
 import type { View } from '../../projection/view.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePanelStrings, usePlayground } from '../context/playground-context.tsx';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { placesOf } from '../../app/code/exercise-places.ts';
+import { javaTokens } from './java-tokens.ts';
 import { useCheckTexts, useExercise, useExerciseState } from './use-exercise.ts';
 import { sceneOf, useFindings } from './use-findings.ts';
 
@@ -57,11 +58,15 @@ export function Headline() {
 }
 
 function activityText(view: View, instance: InstanceView, { results, orderNumber }: PanelDictionary['code']): string {
-  const { host, startFailure, execution } = instance;
+  const { host, startFailure, execution, spec } = instance;
   if (startFailure !== null) return results.cannotStart(host, startFailure);
   const activity = activityOf(view, instance);
-  const order = activity === 'working' ? (execution?.order ?? null) : null;
-  return order === null ? results.activities[activity](host) : results.handling(host, orderNumber(orderIdOf(order)));
+  if (activity !== 'working' || execution === null) return results.activities[activity](host);
+  const { order, tasks, line, isBlocked } = execution;
+  if (order !== null) return results.handling(host, orderNumber(orderIdOf(order)));
+  if (tasks.length > 0) return results.poolIsWorking(host);
+  const method = javaTokens(javaListing(spec)[line - 1]?.text ?? '').find(({ kind }) => kind === 'call');
+  return isBlocked && method !== undefined ? results.waitingIn(host, method.text) : results.activities.working(host);
 }
 
 /** Sums up the offsets and the output in one line, for a phone, where their cards are below the code. */

@@ -1,5 +1,5 @@
 import { useEffect, useRef, type CSSProperties } from 'react';
-import { contentsOf, isSamePlace, type Finding } from '../../app/code/findings.ts';
+import { committedOffsetIn, contentsOf, isSamePlace, type Finding } from '../../app/code/findings.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { isValidOrder, orderIdOf } from '../../projection/application-code.ts';
 import type { LaneRecord } from '../../projection/focus/lanes-view.ts';
@@ -15,6 +15,8 @@ import { sceneOf } from './use-findings.ts';
 export type ShownLane = Omit<Lane, 'progress'>;
 
 const MAX_SHOWN_RECORDS = 60;
+/** Above it are two rows for the last polls, and the records with their offsets. */
+const MARKS_ROW = 5;
 const NO_RECORDS: readonly LaneRecord[] = [];
 
 interface TopicCardProps {
@@ -107,8 +109,11 @@ function Record({
   const { offset, key, value, control } = record;
   const look = lookOf({ ...record, isMine: false }, offset < lane.highWatermark);
   const isOrder = value !== null && control === null;
-  const finding =
-    isOrder && look === 'committed' ? findings.find(({ order }) => orderIdOf(order) === orderIdOf(value)) : undefined;
+  const own =
+    isOrder && look === 'committed' ? findings.filter(({ order }) => orderIdOf(order) === orderIdOf(value)) : [];
+  // Only one of a repeated order's records may be out of place, but all of them are duplicates.
+  const finding = own.find(({ kind }) => kind === 'duplicate') ?? own[0];
+  const isPassed = usePlayground(({ view }) => offset < (committedOffsetIn(view, lane.key) ?? 0));
   const count = usePlayground((state) =>
     finding?.kind === 'duplicate'
       ? contentsOf(sceneOf(session, state), finding.place).stored.filter((one) => one === finding.order).length
@@ -128,7 +133,7 @@ function Record({
       >
         {control === null ? <b>{shortOrder(value ?? '')}</b> : control}
         {(state ?? label) === null ? null : <small>{state ?? label}</small>}
-        {finding === undefined ? null : <OrderBadge finding={finding} count={count} />}
+        {finding === undefined ? null : <OrderBadge finding={finding} count={count} isPassed={isPassed} />}
       </div>
     </div>
   );
@@ -145,9 +150,8 @@ function ReaderMarks({
   const { code, stage } = usePanelStrings();
   const { committed, readers } = useDerived(({ view }) => {
     const instances = view.applications?.instances ?? [];
-    const group = view.groups.find(({ groupId }) => groupId === instances[0]?.spec.group);
     return {
-      committed: group?.offsets.find(({ key }) => key === partitionKey)?.committedOffset ?? null,
+      committed: committedOffsetIn(view, partitionKey),
       readers: instances.map(({ host, execution }) => ({
         name: instances.length > 1 ? `${host}: ` : '',
         position: execution?.positions.find(({ key }) => key === partitionKey)?.offset ?? null,
@@ -189,6 +193,3 @@ function ReaderMarks({
     </>
   );
 }
-
-/** Above it are two rows for the last polls, and the records with their offsets. */
-const MARKS_ROW = 5;
