@@ -1,5 +1,8 @@
 /** What the tests use from `src/` in Node. They import it from `bundled.ts`. */
 
+export { billOnce } from '../src/lessons/course/code/consumers.ts';
+export { lessonJson } from '../src/lessons/format/lesson-json.ts';
+export { decodeResultLink } from '../src/lessons/results/result-link.ts';
 export { highWatermark } from '../src/lessons/course/commits/high-watermark.ts';
 export { inSyncReplicas } from '../src/lessons/course/commits/in-sync-replicas.ts';
 export { twoReplicas } from '../src/lessons/course/replicas/two-replicas.ts';

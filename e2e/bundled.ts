@@ -21,8 +21,10 @@ if (process.env['TEST_WORKER_INDEX'] === undefined) {
 }
 
 export const {
+  billOnce,
   consumerOf,
   decodeLink,
+  decodeResultLink,
   describeHostDivergence,
   en,
   encodeLink,
@@ -32,6 +34,7 @@ export const {
   hostRunOf,
   inSyncReplicas,
   ko,
+  lessonJson,
   lessonsKo,
   packJson,
   panelText,

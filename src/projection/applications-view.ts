@@ -10,6 +10,8 @@ export interface ApplicationsView {
   readonly tables: Readonly<Record<TableName, readonly Row[]>>;
   /** The changes of the database's open transactions. */
   readonly uncommitted: readonly Change[];
+  /** The inserts that are on their way to the database. They arrive even if their sender has crashed. */
+  readonly arriving: readonly Change[];
 }
 
 /** One machine that runs an application's program. */

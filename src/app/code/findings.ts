@@ -1,5 +1,4 @@
 import { hasConsumer } from '../../engine/client/application/application-spec.ts';
-import { DATABASE_HOST } from '../../engine/client/database/database-state.ts';
 import type { Offset } from '../../engine/kernel/units.ts';
 import { isValidOrder, orderIdOf } from '../../engine/protocol/database-messages.ts';
 import type { Violation } from '../../lessons/code/check-result.ts';
@@ -7,9 +6,9 @@ import type { CodeExercise, Place, Rule } from '../../lessons/format/code-exerci
 import type { ApplicationsView, ExecutionView } from '../../projection/applications-view.ts';
 import type { LaneLog, LaneRecord } from '../../projection/focus/lanes-view.ts';
 import { laneOf } from '../../projection/lanes/lane.ts';
-import type { View } from '../../projection/view.ts';
+import type { EventView, View } from '../../projection/view.ts';
 
-/** Something that the run has done to an order so far. A duplicate is allowed if its rule says "at least once". */
+/** Something that the run has done to an order so far. Some rules allow a duplicate. */
 export interface Finding extends Violation {
   readonly isAllowed: boolean;
 }
@@ -35,6 +34,7 @@ const NO_APPLICATIONS: ApplicationsView = {
   instances: [],
   tables: { bills: [], orders: [], outbox: [] },
   uncommitted: [],
+  arriving: [],
 };
 
 /** Returns what is certain at the displayed time, with the broken rules first. */
@@ -53,7 +53,7 @@ function findingsOfRule(scene: Scene, rule: Rule): readonly Finding[] {
   const { stored, pending } = contentsOf(scene, place);
   const ids = stored.map(orderIdOf);
   const absent = (order: string): boolean => pending !== null && !has([...stored, ...pending], order);
-  const orders: Readonly<Record<Violation['kind'], readonly string[]>> = {
+  const orders: Readonly<Record<Exclude<Violation['kind'], 'uncommitted'>, readonly string[]>> = {
     missing: dueOrders(scene, rule).filter((order) => belongs(rule, order) && absent(order)),
     unexpected: stored.filter((order) => !belongs(rule, order) || isNeverStored(scene, rule, order)),
     reordered: rule.inOrder === true ? reorderedIn(stored, inputOf(scene)) : [],
@@ -64,9 +64,17 @@ function findingsOfRule(scene: Scene, rule: Rule): readonly Finding[] {
       kind,
       place,
       order,
-      isAllowed: kind === 'duplicate' && rule.times === 'atLeastOnce',
+      isAllowed: kind === 'duplicate' && allowsRepeats(scene.view, rule),
     })),
   );
+}
+
+function allowsRepeats({ applications, events }: View, { times, repeatsAfterCrash }: Rule): boolean {
+  if (times === 'atLeastOnce') return true;
+  const isCrash = ({ host, event: { type } }: EventView): boolean =>
+    (type === 'CrashedAtLine' || type === 'ProcessKilled') &&
+    applications?.instances.some((one) => one.host === host) === true;
+  return repeatsAfterCrash === true && events.some(isCrash);
 }
 
 function has(orders: readonly string[], order: string): boolean {
@@ -91,10 +99,10 @@ function inputOf(scene: Scene): readonly string[] {
 /** Reads a table, or a topic as a `read_committed` consumer sees it. */
 export function contentsOf({ view, logs }: Pick<Scene, 'view' | 'logs'>, place: Place): Contents {
   if ('table' in place) {
-    const { tables, uncommitted } = view.applications ?? NO_APPLICATIONS;
+    const { tables, uncommitted, arriving } = view.applications ?? NO_APPLICATIONS;
     return {
       stored: tables[place.table].map(({ order }) => order),
-      pending: uncommitted
+      pending: [...uncommitted, ...arriving]
         .filter(({ op, table }) => op === 'insert' && table === place.table)
         .map(({ order }) => order),
     };
@@ -157,8 +165,8 @@ function passedOrders({ view, logs }: Scene): readonly string[] {
 }
 
 function isHeld({ applications }: View, order: string): boolean {
-  const { instances, tables, uncommitted } = applications ?? NO_APPLICATIONS;
-  const inDatabase = [...tables.outbox, ...uncommitted].map((row) => row.order);
+  const { instances, tables, uncommitted, arriving } = applications ?? NO_APPLICATIONS;
+  const inDatabase = [...tables.outbox, ...uncommitted, ...arriving].map((row) => row.order);
   return has([...inDatabase, ...instances.flatMap(({ execution }) => (execution ? ordersIn(execution) : []))], order);
 }
 
@@ -170,12 +178,12 @@ function ordersIn({ order, laterOrders, polled, tasks, unsent }: ExecutionView):
   ];
 }
 
-/** Returns whether a write is on its way for which no instance waits: its process has ended, or it has `acks=0`. */
+/** Returns whether a Produce request is on its way for which no instance waits: its process has ended, or it has `acks=0`. */
 function hasOrphanedRequest({ applications, messages }: View): boolean {
-  return messages.some(({ from, to, api, sentUs }) => {
+  return messages.some(({ from, api, sentUs }) => {
     const instance = applications?.instances.find(({ host }) => host === from);
-    if (instance === undefined || (to !== DATABASE_HOST && api !== 'Produce')) return false;
-    return sentUs <= instance.statusSinceUs || (api === 'Produce' && instance.spec.producerConfigs['acks'] === '0');
+    if (instance === undefined || api !== 'Produce') return false;
+    return sentUs <= instance.statusSinceUs || instance.spec.producerConfigs['acks'] === '0';
   });
 }
 

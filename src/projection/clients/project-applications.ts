@@ -20,12 +20,18 @@ import { startFailureOf } from './project-machines.ts';
 /** Returns null for a cluster without a database, which cannot have applications. */
 export function applicationsOf(world: World, events: readonly EventView[]): ApplicationsView | null {
   if (world.scenario.cluster.database === undefined) return null;
-  const process = runnerOf(world, DATABASE_HOST)?.state.process.state;
+  const machine = runnerOf(world, DATABASE_HOST);
+  const process = machine?.state.process.state;
   const database = process?.kind === 'database' ? process.state : EMPTY_DATABASE;
   return {
     instances: world.runners.flatMap((runner) => instanceRows(runner, runner.state, events)),
     tables: tableRows(database.tables),
     uncommitted: database.sessions.flatMap(({ changes }) => changes ?? []),
+    arriving: (machine?.heap.items ?? []).flatMap(({ input }) => {
+      const message = input.type === 'packet' ? input.packet.message : null;
+      const query = message?.kind === 'databaseRequest' ? message.query : null;
+      return query?.op === 'insert' ? { op: query.op, table: query.table, order: query.order } : [];
+    }),
   };
 }
 

@@ -69,7 +69,9 @@ export function CodeEditor({ form }: { readonly form: 'wide' | 'phone' }) {
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'Escape') setHasActions(false);
     if (!(event.target instanceof HTMLElement) || event.target.dataset['line'] === undefined) return;
-    if (handleLineKey(event, { line: selected, lineCount: lines.length, edits, select })) event.preventDefault();
+    // A screen reader can focus a line without selecting it.
+    const line = Number(event.target.dataset['line']);
+    if (handleLineKey(event, { line, lineCount: lines.length, edits, select })) event.preventDefault();
   };
   return (
     <section className="code-card code-editor" aria-label={strings.label}>

@@ -89,7 +89,7 @@ export const codeEn = {
     lastPoll: 'Last poll()',
     returnedByLastPoll: 'Returned by the last poll()',
     states: { uncommitted: 'not committed', open: 'open', aborted: 'aborted' },
-    marks: { skipped: 'skipped', missing: 'missing', unexpected: 'wrong', reordered: 'late' },
+    marks: { skipped: 'skipped', missing: 'missing', unexpected: 'wrong', reordered: 'late', uncommitted: 'lag' },
     invalid: 'invalid',
     missing: (orders: string) => `Missing: ${orders}`,
     table: 'Table',

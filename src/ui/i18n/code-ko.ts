@@ -103,7 +103,7 @@ export const codeKo: typeof codeEn = {
     lastPoll: '마지막 poll()',
     returnedByLastPoll: '마지막 poll()이 반환',
     states: { uncommitted: '커밋 전', open: '진행 중', aborted: '중단됨' },
-    marks: { skipped: '건너뜀', missing: '누락', unexpected: '잘못됨', reordered: '늦음' },
+    marks: { skipped: '건너뜀', missing: '누락', unexpected: '잘못됨', reordered: '늦음', uncommitted: '랙' },
     invalid: '잘못된 주문',
     missing: (orders) => `누락: ${orders}`,
     table: '테이블',

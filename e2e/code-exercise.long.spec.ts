@@ -1,0 +1,182 @@
+import { readFileSync } from 'node:fs';
+import { expect, test, type Locator, type Page } from '@playwright/test';
+import { findings } from './axe-findings.ts';
+import { billOnce, decodeResultLink, lessonJson, packJson } from './bundled.ts';
+import { button, loadPage, openCourse, pause, play, playhead, waitForMachines } from './page-actions.ts';
+
+/** Solves a code exercise through the UI. */
+
+test.use({ storageState: { cookies: [], origins: [] }, viewport: { width: 1366, height: 650 } });
+
+async function openExercise(page: Page, lesson = 'code-bill-once'): Promise<void> {
+  await loadPage(page, `/#/1/lesson/${lesson}`);
+  await waitForMachines(page);
+}
+
+function line(page: Page, number: number): Locator {
+  return page.locator(`[data-line="${number}"]`);
+}
+
+function headline(page: Page): Locator {
+  return page.locator('.code-headline h2');
+}
+
+function report(page: Page): Locator {
+  return page.getByRole('region', { name: 'Check my code' });
+}
+
+test('finds a missing bill, then a double bill, and passes with an idempotent insert', async ({ page }) => {
+  await openExercise(page);
+  await expect(page.getByText('Writing applications · Code exercise 5 of 10')).toBeVisible();
+
+  await test.step('Step passes over the empty polls', async () => {
+    for (const number of [1, 2, 3, 4]) {
+      await button(page, 'Step').click();
+      await expect(line(page, number)).toContainText('Runs next');
+    }
+    await button(page, 'Step').click();
+    await expect(page.getByText('Returned by the last poll()')).toBeVisible();
+    await expect(line(page, 5)).toContainText('Runs next');
+  });
+
+  await test.step('a crash of the starting code leaves an order without a bill', async () => {
+    await button(page, 'Crash before line 8').click();
+    await expect(button(page, 'Crash before line 8')).toHaveAttribute('aria-pressed', 'true');
+    await play(page);
+    await expect(headline(page)).toHaveText('Order #1035 has no bill.');
+    await pause(page);
+    await expect(line(page, 8)).toContainText('Crashed before this line at');
+    expect(await findings(page, '.app')).toEqual([]);
+  });
+
+  await test.step('rewinding takes the crash back', async () => {
+    await page.getByRole('slider').press('Home');
+    await expect(headline(page)).toHaveText('Press Step or Play to run the code.');
+    await expect(line(page, 8)).not.toContainText('Crashed');
+  });
+
+  await test.step('a commit after the loop bills twice', async () => {
+    await button(page, 'Move line 5').dragTo(line(page, 10), { targetPosition: { x: 100, y: 2 } });
+    await expect(line(page, 9)).toContainText('commitSync');
+    await button(page, 'Check my code').click();
+    await expect(report(page)).toContainText('Bills twice');
+    expect(await findings(page, '.app')).toEqual([]);
+    await button(page, 'Play this case').click();
+    await expect(headline(page)).toHaveText(/^Order #\d+ was billed more than once\.$/);
+    await expect(page.getByRole('region', { name: 'Table bills' }).getByText('×2').first()).toBeVisible();
+    await expect(button(page, 'Play')).toBeEnabled();
+  });
+
+  await test.step('an idempotent insert passes', async () => {
+    await button(page, 'Remove line 7').click();
+    await expect(report(page)).not.toContainText('Bills twice');
+    await expect(playhead(page)).toHaveText('00:00');
+    await button(page, 'Add a statement').click();
+    await page.getByRole('menuitem', { name: /insertBillIfAbsent/ }).click();
+    await expect(line(page, 7)).toContainText('insertBillIfAbsent');
+    await button(page, 'Check my code').click();
+    await expect(report(page).getByRole('heading', { name: 'Your code meets the goal' })).toBeVisible();
+    await expect(report(page)).toContainText(billOnce.remember.en);
+  });
+
+  await test.step('the hand-in link has the code', async () => {
+    await button(report(page), 'Hand in').click();
+    const link = await page.getByRole('dialog').locator('[readonly]').inputValue();
+    const decoded = decodeResultLink(new URL(link).hash);
+    expect(JSON.stringify(decoded)).toContain(JSON.stringify(billOnce.code?.solution.program));
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('the exercise is finished, and leads to the next one', async () => {
+    await button(page, 'Next exercise').click();
+    await expect(page.getByText('Code exercise 6 of 10')).toBeVisible();
+    await openCourse(page);
+    await expect(page.getByRole('button', { name: /^Bill every order exactly once.*done$/ })).toBeVisible();
+  });
+});
+
+test('edits a teacher’s exercise by keyboard, and keeps the code after a reload', async ({ page }) => {
+  await openExercise(page, `~${packJson(lessonJson({ ...billOnce, id: 'for-my-class' }))}`);
+  const editor = page.getByRole('region', { name: 'Code', exact: true });
+  const workerCount = page.workers().length;
+
+  await test.step('the lines are one Tab stop, and keep the focus', async () => {
+    await button(page, 'Step').press('Tab');
+    await expect(line(page, 8)).toBeFocused();
+    for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowUp');
+    for (let i = 0; i < 4; i++) await page.keyboard.press('Alt+ArrowDown');
+    await expect(line(page, 9)).toContainText('commitSync');
+    await expect(line(page, 9)).toBeFocused();
+    await expect(editor.getByRole('status').last()).toContainText('Moved to line 9');
+    await page.keyboard.press('Enter');
+    await expect(button(page, 'Crash before line 9')).toHaveAttribute('aria-pressed', 'true');
+    await page.keyboard.press('Delete');
+    await expect(editor.getByRole('row')).toHaveCount(9);
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    await page.getByRole('menuitem', { name: /commitAsync/ }).press('Enter');
+    await expect(editor.getByRole('row', { name: /commitAsync/ })).toBeFocused();
+  });
+
+  await test.step('an edit that does not compile is rejected with its line', async () => {
+    await line(page, 7).press('Alt+ArrowUp');
+    await expect(editor.getByText(/line 6 would not compile: the variable order is not declared here/)).toBeVisible();
+    await expect(line(page, 7)).toContainText('insertBill');
+  });
+
+  await test.step('Cancel ends the check and its Workers', async () => {
+    await page.getByLabel('max.poll.records').selectOption('1');
+    await page.route(/search-worker/, (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
+    await button(page, 'Check my code').press('Enter');
+    await expect(report(page).getByRole('progressbar')).toBeVisible();
+    await page.keyboard.press('Enter');
+    await expect(button(page, 'Check my code')).toBeFocused();
+    await expect.poll(() => page.workers().length).toBeLessThanOrEqual(workerCount);
+  });
+
+  await test.step('a reload keeps the code, and no run is stored', async () => {
+    await page.reload();
+    await waitForMachines(page);
+    await expect(editor.getByRole('row', { name: /commitAsync/ })).toBeVisible();
+    await expect(page.getByLabel('max.poll.records')).toHaveValue('1');
+    expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
+    await button(page, 'Back to the starting code').click();
+    await expect(line(page, 5)).toContainText('commitSync');
+  });
+
+  await test.step('the download is a zip file', async () => {
+    const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Download as Java').click()]);
+    expect(download.suggestedFilename()).toBe('for-my-class.zip');
+    expect(readFileSync(await download.path(), 'latin1')).toMatch(/^PK.*pom\.xml/s);
+  });
+
+  await test.step('the ordinary stage stays reachable', async () => {
+    await button(page, 'Replicas of orders-0').click();
+    await expect(page.locator('.stage-frame')).toBeVisible();
+    await page.getByRole('radio', { name: 'Detailed' }).click();
+    await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+    await button(page, 'Back to the exercise').click();
+    await expect(headline(page)).toBeVisible();
+  });
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 740 }, hasTouch: true, colorScheme: 'dark' });
+
+  test('moves and crashes a line by tapping it', async ({ page }) => {
+    await openExercise(page);
+    await line(page, 5).tap();
+    await button(page, 'Move down').tap();
+    await expect(line(page, 6)).toContainText('commitSync');
+    await line(page, 8).tap();
+    await button(page, 'Crash here').tap();
+    await expect(button(page, 'Clear crash mark')).toBeVisible();
+    await play(page);
+    await expect(headline(page)).toHaveText('Order #1035 has no bill.');
+    await pause(page);
+    await expect(headline(page)).toBeInViewport();
+    await expect(button(page, 'Check my code')).toBeInViewport({ ratio: 1 });
+    expect(await page.locator('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
+    expect(await findings(page, '.app')).toEqual([]);
+  });
+});
