@@ -110,6 +110,10 @@ test('any text changes only the values of Java string literals, and is kept in t
   );
 });
 
+test('a backslash after an unpaired surrogate gets an octal escape, because javac 17 would misread two backslashes', () => {
+  expect(sourceOf('Settings', { ...FORWARDER, topic: '\uD800\\u0022' })).toContain('"\\ud800\\134u0022"');
+});
+
 test('no name takes a file of the zip out of its folder', () => {
   fc.assert(
     fc.property(userText, (name) => {

@@ -121,6 +121,7 @@ with \`kill -CONT\`.
 
 - The page slows down the network and each line. Here a line takes microseconds and a request milliseconds, so a
   \`kill\` rarely hits the gap between two lines, and a race can end differently.
+- A config that \`Application.java\` does not set has Kafka's default. The page changes some timeouts and \`linger.ms\`.
 - \`setup\` writes all sample orders at once, while some arrive later on the page.
 - The page restarts an application that fails. Here you start it again, and a consumer then waits until the session of
   the crashed one has expired.

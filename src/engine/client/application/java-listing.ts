@@ -31,12 +31,14 @@ export function javaNames(spec: ApplicationSpec): JavaNames {
 
 /**
  * Returns a Java string literal of printable ASCII. Control characters get octal escapes, because javac turns a Unicode
- * escape into its character before it reads the literal.
+ * escape into its character before it reads the literal. So does a backslash after an unpaired high surrogate, where
+ * javac 17 miscounts backslashes.
  */
 export function javaString(text: string): string {
-  const escaped = text.replaceAll(/["\\]|[^ -~]/g, (char) => {
+  const escaped = text.replaceAll(/["\\]|[^ -~]/g, (char, index: number) => {
     const code = char.charCodeAt(0);
-    if (char === '"' || char === '\\') return `\\${char}`;
+    const followsSurrogate = /[\uD800-\uDBFF]/.test(text.charAt(index - 1));
+    if (char === '"' || (char === '\\' && !followsSurrogate)) return `\\${char}`;
     return code < 0x80 ? `\\${code.toString(8).padStart(3, '0')}` : `\\u${code.toString(16).padStart(4, '0')}`;
   });
   return `"${escaped}"`;
