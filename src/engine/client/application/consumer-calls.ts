@@ -23,6 +23,8 @@ export const CONSUMER_CALLS: Calls<ConsumerEffect> = {
       case 'poll':
         return startPoll(work);
       case 'commitSync':
+        // Before its first poll() the consumer has no position to commit.
+        if (work.state.clients.consumer === 'new') return 'next';
         callConsumer(work, beginCommit);
         return resumeCommit(work);
       case 'commitRecord': {

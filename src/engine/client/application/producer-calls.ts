@@ -56,7 +56,8 @@ function callMethod({ state, scope }: Work, producer: ProducerWork, effect: Prod
       terminate(producer);
       return null;
     case 'sendOffsets': {
-      if (records.length === 0 && producer.state.settings.transactionalId !== null) return null;
+      // Without offsets, KafkaProducer checks only that it has a TransactionManager, which idempotence also creates.
+      if (records.length === 0 && producer.state.transactionManager !== null) return null;
       const group = state.groupMetadata ?? {
         groupId: spec.group,
         generationId: -1,

@@ -139,6 +139,11 @@ export function maybeAddPartition(work: Work, key: string): ProducerException | 
   if (before === null) return null;
   if (hasError(before)) return errorState(before);
   if (before.transactionalId === null) return null;
+  if (before.state === 'UNINITIALIZED')
+    return {
+      error: 'IllegalStateException',
+      message: `Cannot add partition ${key} to transaction before completing a call to initTransactions`,
+    };
   if (before.state !== 'IN_TRANSACTION')
     return {
       error: 'IllegalStateException',
