@@ -19,6 +19,7 @@ import type { Suite } from './differential/transcript.ts';
 import { runRealTools } from './tools/real-tools.ts';
 import { checkDrill } from './drill/drill-check.ts';
 import { checkTools } from './tools/tools-check.ts';
+import { checkCodeExercises } from './code/code-check.ts';
 import { checkConstructors } from './java-clients/constructors-check.ts';
 import { checkJavaClients } from './java-clients/java-clients-check.ts';
 
@@ -32,6 +33,7 @@ import { checkJavaClients } from './java-clients/java-clients-check.ts';
  * `-- --tools` runs only the comparison of the command-line tools.
  * `-- --java-clients` runs only the comparison with the Java clients, and `--rows PATTERN` selects its rows.
  * `-- --drill` runs only the comparison of the drill with real clusters.
+ * `-- --code` runs only the comparison of the code exercises with Java, and `--only PATTERN` selects its parts.
  * `-- --kraft` runs only the checks against Kafka 4.4.
  */
 process.exitCode = await testKafka();
@@ -51,6 +53,7 @@ async function testKafka(): Promise<number> {
     if (plays > 0) checkRandomLogOperations(kafkaClassPath(), folder, checks, Number(process.argv[plays + 1]));
     else if (process.argv.includes('--java-clients')) await compareClients(folder, checks);
     else if (process.argv.includes('--drill')) await compareDrill(folder, checks);
+    else if (process.argv.includes('--code')) await compareCode(folder, checks);
     else if (process.argv.includes('--tools')) {
       if (!process.argv.includes('--kraft')) await compareTools('3.9', folder, checks);
       await compareTools('4.4', folder, checks);
@@ -120,6 +123,15 @@ async function checkKafka4(folder: string, checks: Checks): Promise<void> {
   await checkDifferential('4.4', folder, checks);
   await compareClients(folder, checks);
   await compareDrill(folder, checks);
+  await compareCode(folder, checks);
+}
+
+async function compareCode(folder: string, checks: Checks): Promise<void> {
+  const flag = process.argv.indexOf('--only');
+  const pattern = flag < 0 ? '' : process.argv[flag + 1];
+  if (pattern === undefined) throw new Error('--only needs a regular expression.');
+  printLine(`Kafka ${RELEASE_VERSIONS['4.4']}: the code exercises in Java beside the simulated ones`);
+  await checkCodeExercises(mkdtempSync(join(folder, 'code-')), new RegExp(pattern), checks);
 }
 
 async function compareDrill(folder: string, checks: Checks): Promise<void> {
