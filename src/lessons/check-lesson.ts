@@ -13,7 +13,7 @@ import { EvaluatedRun } from '../runtime/expressions/evaluated-run.ts';
 import { isAllowed } from './format/action-kinds.ts';
 import { hasPrediction } from './format/lesson-json.ts';
 import { LANGUAGES } from '../engine/kernel/language.ts';
-import { checkExercise } from './code/check-exercise.ts';
+import { checkExercise } from './check-exercise.ts';
 
 /** An error in a lesson and its location. */
 export interface LessonError {

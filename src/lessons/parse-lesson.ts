@@ -41,7 +41,7 @@ import { EMPTY_PARTS, hasPrediction, hasTask } from './format/lesson-json.ts';
 import { LESSON_LIMITS, stepsParser } from './script/parse-script.ts';
 import { templateOfTyped } from './format/typed-text.ts';
 import type { LocalizedText } from '../engine/kernel/language.ts';
-import { codeExerciseErrors, codeExerciseParser } from './code/parse-exercise.ts';
+import { codeExerciseErrors, codeExerciseParser } from './parse-exercise.ts';
 
 /** A text that may contain expressions. */
 const templateText: Parser<string> = refine(text({ min: 1, max: LESSON_LIMITS.textChars }), (source) =>

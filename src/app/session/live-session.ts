@@ -151,8 +151,7 @@ export function liveSession(environment: BrowserEnvironment): Session {
     open: (to) => {
       listener = to;
       const { choice: opening, rejection, metadata } = choiceOf(environment);
-      const isDraft = environment.link?.ok === true && environment.link.run.isDraft === true;
-      start(opening, metadata, isDraft ? { inMemory: true } : {});
+      start(opening, metadata, opensDraft(environment) ? { inMemory: true } : {});
       reportLink(to, rejection, metadata);
     },
     ...view.asking,
@@ -204,6 +203,10 @@ function runOpeners(
     start({ kind: 'resume', runId: id, startsPaused: true, otherwise: toRunRequest(run) }, null);
   };
   return { begin, openRun, reopenRun };
+}
+
+function opensDraft({ link }: BrowserEnvironment): boolean {
+  return link?.ok === true && link.run.isDraft === true;
 }
 
 /** Records the opened run in the address. The default cluster keeps the plain address. */

@@ -6,7 +6,6 @@ import {
   PARTITION,
   BROKER_ID,
   CLIENT as client,
-  NEW_CLIENT as name,
   PARTITION_COUNT,
   REPLICATION_FACTOR,
   ASSIGNMENT,
@@ -23,10 +22,10 @@ import { TOPOLOGY_COMMANDS } from './topology-commands.ts';
 import { INJECT_FAULT } from './inject-fault-spec.ts';
 import { ZONE } from './zone-spec.ts';
 import { BROKER_QUERIES } from './broker-queries.ts';
+import { EXTERNAL_CLIENT_COMMANDS } from './external-client-commands.ts';
 import { GROUP_COMMANDS } from './group-commands.ts';
 
-const { described, text, integer, number, boolean, bytes, choice, numberOr, list, table, nullable, optional, object } =
-  field;
+const { described, text, integer, number, boolean, choice, numberOr, list, table, nullable, optional, object } = field;
 
 const machine = described(MACHINE, "The name of the machine, such as `b1`, `c101`, `zk1` or a client's name.");
 const flag = optional(boolean());
@@ -39,7 +38,6 @@ const topicPartitions = described(
   optional(list(object({ topic, partition: PARTITION }), LIMITS.partitions)),
   'The partitions. The default is all of them.',
 );
-const connection = described(integer(1, 2_147_483_647), 'The number that identifies the connection.');
 const voter = {
   controllerId: described(BROKER_ID, 'The node id of the controller.'),
   directoryId: described(
@@ -431,22 +429,7 @@ export const COMMANDS = {
       ),
     },
   },
-  addExternalClient: {
-    target: 'external',
-    summary: 'Adds a machine that represents the real clients with one `client.id`.',
-    fields: { name, clientId: described(text(0, LIMITS.nameChars), 'The `client.id` of the real clients.') },
-  },
-  externalConnect: {
-    target: 'external',
-    summary: 'Opens a connection from a real client to a broker. The `connection` number is unique within the run.',
-    fields: { client, connection, brokerId: BROKER_ID },
-  },
-  externalSend: {
-    target: 'external',
-    summary: 'Sends one complete request, with its length prefix. An invalid request closes the connection.',
-    fields: { client, connection, frame: described(bytes(LIMITS.requestBytes), 'The bytes of the request.') },
-  },
-  externalClose: { target: 'external', summary: "Closes a real client's connection.", fields: { client, connection } },
+  ...EXTERNAL_CLIENT_COMMANDS,
 } as const satisfies Readonly<Record<string, CommandSpec>>;
 
 type Commands = typeof COMMANDS;

@@ -5,18 +5,16 @@ import { checkpointWorld, issueCommand, restoreWorld, type WorldCheckpoint } fro
 import { runnerOf, type World } from '../../engine/world/world-state.ts';
 import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import type { Code, CodeExercise } from '../format/code-exercise.ts';
-import type { ResolvedLesson } from '../lesson-run.ts';
 import { CaseRun } from './case-run.ts';
 import { reportOf, type CaseResult, type CheckReport, type Fault } from './check-result.ts';
-import { applicationWith, startCommand } from './exercise-code.ts';
+import { applicationWith, startCommand, type OpenedRun } from './exercise-code.ts';
 import { failureSteps } from './failure-steps.ts';
 import { planFaults } from './plan-faults.ts';
 
 export interface CheckRequest {
   readonly exercise: CodeExercise;
   readonly code: Code;
-  /** The lesson's run without the application, as `resolveLesson` returns it. */
-  readonly run: Pick<ResolvedLesson, 'scenario' | 'seed' | 'openedUs'>;
+  readonly run: OpenedRun;
 }
 
 /** A check whose cases can be played in any order, and by several Workers. */

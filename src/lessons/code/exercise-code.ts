@@ -1,11 +1,18 @@
 import type { ApplicationSpec } from '../../engine/client/application/application-spec.ts';
 import { compileError, describeCompileError } from '../../engine/client/application/compile.ts';
 import type { Configs } from '../../engine/client/shared/client-configs.ts';
+import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { Code, CodeExercise, ConfigChoice } from '../format/code-exercise.ts';
-import type { ResolvedLesson } from '../lesson-run.ts';
 import { fixedLines } from './edit-program.ts';
+
+/** A lesson's run without the application, as `resolveLesson` returns it. */
+export interface OpenedRun {
+  readonly scenario: Scenario;
+  readonly seed: number;
+  readonly openedUs: InstantUs;
+}
 
 export function startingCode({ application }: CodeExercise): Code {
   return { program: application.program, configs: {} };
@@ -59,7 +66,7 @@ export function startCommand(exercise: CodeExercise, code: Code, instance: 1 | 2
 }
 
 /** Returns a lesson's run in which the learner's code starts at the opening. */
-export function runWithCode(resolved: ResolvedLesson, exercise: CodeExercise, code: Code): ResolvedLesson {
+export function runWithCode<Run extends OpenedRun>(resolved: Run, exercise: CodeExercise, code: Code): Run {
   const start = { atMs: resolved.openedUs / 1000, command: startCommand(exercise, code) };
   const commands = [...resolved.scenario.commands, start].sort((a, b) => a.atMs - b.atMs);
   const scenario: Scenario = { ...resolved.scenario, commands };

@@ -24,7 +24,7 @@ import type { Lesson } from '../format/lesson.ts';
 import type { OpenLesson } from '../open-lesson.ts';
 import { LESSON_LIMITS } from '../script/parse-script.ts';
 import type { Code } from '../format/code-exercise.ts';
-import { codeParser } from '../code/parse-exercise.ts';
+import { codeParser } from '../parse-exercise.ts';
 
 export const RESULT_HEAD = '#/1/result/';
 export const MAX_NAME_CHARS = 80;

@@ -4,7 +4,7 @@ import { javaNames, statementOf, type JavaNames, type StatementName } from '../.
 import { STATEMENT_TEXTS } from '../../lessons/code/statement-texts.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePanelStrings, usePlayground } from '../context/playground-context.tsx';
-import { JavaText } from './CodeListing.tsx';
+import { JavaText } from '../components/CodeListing.tsx';
 import { useExercise } from './use-exercise.ts';
 
 interface AddStatementProps {

@@ -4,7 +4,7 @@ import { orderIdOf } from '../../projection/application-code.ts';
 import type { InstanceView } from '../../projection/applications-view.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePanelStrings } from '../context/playground-context.tsx';
-import { JavaText, RunningNote } from './CodeListing.tsx';
+import { JavaText, RunningNote } from '../components/CodeListing.tsx';
 import type { Edits } from './use-edits.ts';
 import { useClock } from './use-exercise.ts';
 import type { LineDrag } from './use-line-drag.ts';

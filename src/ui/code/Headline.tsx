@@ -8,7 +8,7 @@ import { Icon } from '../components/Icon.tsx';
 import { usePanelStrings, usePlayground } from '../context/playground-context.tsx';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { placesOf } from '../../app/code/exercise-places.ts';
-import { javaTokens } from './java-tokens.ts';
+import { javaTokens } from '../components/java-tokens.ts';
 import { useCheckTexts, useExercise, useExerciseState } from './use-exercise.ts';
 import { sceneOf, useFindings } from './use-findings.ts';
 

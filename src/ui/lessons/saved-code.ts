@@ -1,6 +1,6 @@
 import type { ExerciseWork } from '../../app/code/exercise-session.ts';
 import { startingCode, validateCode } from '../../lessons/code/exercise-code.ts';
-import { codeParser } from '../../lessons/code/parse-exercise.ts';
+import { codeParser } from '../../lessons/parse-exercise.ts';
 import type { CodeExercise } from '../../lessons/format/code-exercise.ts';
 import { integer, object, parseWith } from '../../scenario/format/schema.ts';
 import { readStored, readStoredJson, writeStored } from './local-storage.ts';

@@ -1,8 +1,8 @@
 import { setUiState } from '../../app/store/playground-store.ts';
-import { javaListing } from '../../engine/client/application/java-listing.ts';
+import { javaListing } from '../../projection/application-code.ts';
 import { listingOf, type Listing } from '../../projection/clients/consumer-listing.ts';
 import type { View } from '../../projection/view.ts';
-import { CodeListing } from '../code/CodeListing.tsx';
+import { CodeListing } from '../components/CodeListing.tsx';
 import { Field } from '../components/Modal.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../context/playground-context.tsx';
 

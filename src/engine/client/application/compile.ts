@@ -63,7 +63,7 @@ function compileJump(compilation: Compilation, name: StatementName, line: number
   const { call } = statementOf(name).effect;
   if (call !== 'break' && call !== 'continue' && call !== 'continueIfEmpty' && call !== 'continueIfPresent')
     return null;
-  const loop = compilation.open.filter((one) => statementOf(one.name).block === 'loop').at(-1);
+  const loop = [...compilation.open].reverse().find((one) => statementOf(one.name).block === 'loop');
   if (loop === undefined) return { line, kind: 'outsideLoop' };
   if (call === 'break') loop.hasExit = true;
   if (call === 'break' || call === 'continue') compilation.isReachable = false;

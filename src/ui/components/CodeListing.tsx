@@ -1,6 +1,6 @@
 import { memo, type CSSProperties, type ReactNode } from 'react';
 import type { JavaLine } from '../../engine/client/application/java-listing.ts';
-import { Icon } from '../components/Icon.tsx';
+import { Icon } from './Icon.tsx';
 import { javaTokens } from './java-tokens.ts';
 import '../theme/code-listing.css';
 

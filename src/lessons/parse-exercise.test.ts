@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { required } from '../../engine/kernel/assert.ts';
-import { codeExercises } from '../course/code/chapter.ts';
-import { billOnce } from '../course/code/consumers.ts';
-import { lessonJson } from '../format/lesson-json.ts';
-import { decodeLessonLink, encodeLessonLink } from '../lesson-link.ts';
-import { parseLesson } from '../parse-lesson.ts';
-import { codeOf, programOf } from './exercise.test-support.ts';
+import { required } from '../engine/kernel/assert.ts';
+import { codeExercises } from './course/code/chapter.ts';
+import { billOnce } from './course/code/consumers.ts';
+import { lessonJson } from './format/lesson-json.ts';
+import { decodeLessonLink, encodeLessonLink } from './lesson-link.ts';
+import { parseLesson } from './parse-lesson.ts';
+import { codeOf, programOf } from './code/exercise.test-support.ts';
 
 const exercise = required(billOnce.code, 'an exercise');
 

@@ -1,10 +1,10 @@
-import type { CheckedLesson, LessonError } from '../check-lesson.ts';
-import type { Code, CodeExercise } from '../format/code-exercise.ts';
-import type { ResolvedLesson } from '../lesson-run.ts';
-import { prepareCheck } from './check-code.ts';
-import type { CaseResult } from './check-result.ts';
-import { CHECK_TEXTS } from './check-texts.ts';
-import { startingCode } from './exercise-code.ts';
+import type { CheckedLesson, LessonError } from './check-lesson.ts';
+import type { Code, CodeExercise } from './format/code-exercise.ts';
+import type { ResolvedLesson } from './lesson-run.ts';
+import { prepareCheck } from './code/check-code.ts';
+import type { CaseResult } from './code/check-result.ts';
+import { CHECK_TEXTS } from './code/check-texts.ts';
+import { startingCode } from './code/exercise-code.ts';
 
 /** Checks, for an exercise's author, that the starting code fails and that the solution passes. */
 export function checkExercise(exercise: CodeExercise, run: ResolvedLesson): CheckedLesson {
