@@ -8,7 +8,7 @@ import { checkpointWorld, type WorldCheckpoint } from '../../engine/world/world.
 import { issueCommandNow, playerFrom, playUntil, type Player } from '../../runtime/in-process/player.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
 import type { CodeExercise, Rule } from '../format/code-exercise.ts';
-import type { CheckOutcome, Fault, Violation } from './check-result.ts';
+import type { CaseResult, Fault, Violation } from './check-result.ts';
 import { findViolation } from './guarantee.ts';
 import { isAtRest, readResults, type Reading } from './read-results.ts';
 import { completeSpec } from '../../engine/client/application/application-spec.ts';
@@ -20,6 +20,7 @@ const STEP_US = msToUs(1000);
 const QUIET_US = msToUs(4000);
 /** A busy run is given up after this long without a result for another order. */
 const STALLED_US = msToUs(60_000);
+const DEFAULT_SESSION_MS = 45_000;
 const MAX_RUN_US = msToUs(300_000);
 
 /** The events that mean that the run is still going on. `LineReached` counts unless it is idle. */
@@ -34,10 +35,7 @@ const ACTIVITY: ReadonlySet<string> = new Set([
   'LeaderElected',
 ]);
 
-export interface Judgement {
-  readonly outcome: CheckOutcome;
-  readonly violation: Violation | null;
-}
+export type Judgement = Pick<CaseResult, 'outcome' | 'violation' | 'busyWith'>;
 
 /** A run of the learner's code that continues from a checkpoint, and keeps its trace. */
 export class CaseRun {
@@ -110,6 +108,7 @@ export class CaseRun {
   judge(fault: Fault): Judgement {
     const { guarantee } = this.#exercise;
     const startUs = this.world.nowUs;
+    const stalledUs = STALLED_US + (fault.kind === 'none' ? 0 : this.#sessionUs());
     let progress = { count: 0, atUs: startUs };
     for (;;) {
       if (this.#isBaseline) this.checkpoints.push(checkpointWorld(this.world));
@@ -124,9 +123,24 @@ export class CaseRun {
       // An automatic commit may come long after the work.
       if (violation?.kind !== 'uncommitted' && this.#isOver(reading))
         return { outcome: violation !== null ? 'failed' : reading.input.length > 0 ? 'passed' : 'unknown', violation };
-      if (nowUs - progress.atUs >= STALLED_US) return { outcome: violation === null ? 'unknown' : 'failed', violation };
-      if (nowUs - startUs >= MAX_RUN_US) return { outcome: 'unknown', violation: null };
+      if (nowUs - progress.atUs >= stalledUs)
+        return violation === null ? this.#giveUp() : { outcome: 'failed', violation };
+      if (nowUs - startUs >= MAX_RUN_US) return this.#giveUp();
     }
+  }
+
+  /** Returns how long a restarted instance may have to wait for its predecessor's session to expire. */
+  #sessionUs(): number {
+    const configs = { ...this.world.profile.consumerConfigs, ...this.#exercise.application.consumerConfigs };
+    return msToUs(Number(configs['session.timeout.ms'] ?? DEFAULT_SESSION_MS));
+  }
+
+  #giveUp(): Judgement {
+    const sinceUs = this.world.nowUs - STALLED_US / 2;
+    const busyWith = this.trace
+      .flatMap(({ event, id }) => (event.type === 'LineReached' && id.atUs > sinceUs ? (event.order ?? []) : []))
+      .at(-1);
+    return { outcome: 'unknown', violation: null, ...(busyWith !== undefined && { busyWith }) };
   }
 
   #findViolation(reading: Reading, { kind }: Fault): Violation | null {

@@ -57,12 +57,12 @@ test('explains how two instances both find no bill', () => {
       [
         "poll() gives consumer-1 offsets 0 to 2, including order #1035.",
         "Line 7 of consumer-1 finds no bill for order #1035.",
-        "consumer-1 freezes before line 8. The committed offset is 0.",
+        "consumer-1 pauses before line 8. The committed offset is 0.",
         "poll() gives consumer-2 offsets 0 to 2, including order #1035.",
         "Line 7 of consumer-2 finds no bill for order #1035.",
         "consumer-2 bills order #1035.",
         "The committed offset moves to 3, past order #1035.",
-        "consumer-1 wakes up and continues where it was.",
+        "consumer-1 resumes where it was.",
         "consumer-1 bills order #1035.",
       ]
     `);
@@ -82,6 +82,7 @@ test('cannot tell for a program that breaks no rule but never finishes', () => {
   const code = { program: exercise.solution.program.filter((name) => name !== 'deleteOutbox'), configs: {} };
   expect(checkCode({ exercise, code, run })).toMatchObject({
     outcome: 'unknown',
+    example: { busyWith: expect.stringContaining('order #') },
     rows: [{ outcome: 'unknown' }, { outcome: 'notTried' }, {}, {}],
   });
 });
@@ -114,4 +115,11 @@ test('a teacher’s table checks each handed-in program again', () => {
     ['2', 'learner 1', 'not reached', '1', ''],
     ['3', 'learner 2', '', '', expect.stringContaining('does not offer')],
   ]);
+});
+
+test('does not blame a learner for a statement that the teacher has removed since', () => {
+  const { lesson, exercise } = openExercise('code-bill-once');
+  const result = codeResultOf(lesson, { seed: lesson.run.seed, code: CHECK_THEN_INSERT, hints: 0 }, 'learner');
+  const statements = exercise.statements.filter((name) => name !== 'skipIfBilled');
+  expect(resultVerifier({ ...lesson, code: { ...exercise, statements } })(result)).toEqual({ kind: 'otherVersion' });
 });

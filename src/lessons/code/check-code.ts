@@ -6,7 +6,7 @@ import { runnerOf, type World } from '../../engine/world/world-state.ts';
 import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import type { Code, CodeExercise } from '../format/code-exercise.ts';
 import { CaseRun } from './case-run.ts';
-import { reportOf, type CaseResult, type CheckReport, type Fault } from './check-result.ts';
+import { OUTAGE_S, reportOf, type CaseResult, type CheckReport, type Fault } from './check-result.ts';
 import { applicationWith, startCommand, type OpenedRun } from './exercise-code.ts';
 import { failureSteps } from './failure-steps.ts';
 import { planFaults } from './plan-faults.ts';
@@ -36,11 +36,14 @@ export function prepareCheck(request: CheckRequest): CodeCheck {
   const { exercise, code, run } = request;
   const scenario = { ...run.scenario, seed: run.seed };
   const spec = applicationWith(exercise, code);
-  const baseline = new CaseRun(exercise, scenario, startApplication(request), null);
+  // The starting program decides what the input is, whichever lines the learner has removed.
+  const configured = { ...exercise, application: { ...spec, program: exercise.application.program } };
+  const baseline = new CaseRun(configured, scenario, startApplication(request), null);
   const finish = (caseRun: CaseRun, fault: Fault): CaseResult => {
-    const { outcome, violation } = caseRun.judge(fault);
-    const steps = violation === null ? [] : failureSteps(spec, fault, violation, caseRun.trace);
-    return { fault, outcome, violation, steps, commands: caseRun.commands, endUs: caseRun.world.nowUs };
+    const judgement = caseRun.judge(fault);
+    const { violation } = judgement;
+    const steps = violation === null ? [] : failureSteps(spec, violation, caseRun, fault);
+    return { fault, ...judgement, steps, commands: caseRun.commands, endUs: caseRun.world.nowUs };
   };
   const withoutFault = finish(baseline, { kind: 'none', atUs: run.openedUs });
   const faults = [
@@ -53,7 +56,7 @@ export function prepareCheck(request: CheckRequest): CodeCheck {
       const fault = required(faults[index], 'a planned case');
       if (fault.kind === 'none') return withoutFault;
       const checkpoint = baseline.checkpoints.findLast(({ atUs }) => atUs < fault.atUs);
-      const caseRun = new CaseRun(exercise, scenario, required(checkpoint, 'an earlier checkpoint'), baseline.trace);
+      const caseRun = new CaseRun(configured, scenario, required(checkpoint, 'an earlier checkpoint'), baseline.trace);
       inject(caseRun, request, fault);
       return finish(caseRun, fault);
     },
@@ -75,11 +78,13 @@ function inject(run: CaseRun, { exercise, code }: CheckRequest, fault: Exclude<F
   run.runTo(fault.kind === 'pause' ? fault.atUs + 1 : fault.atUs);
   switch (fault.kind) {
     case 'crash':
-      if (fault.isDuringSend === true) return crashDuringSend(run, client);
+      if (fault.isDuringSend === true) return blockSends(run, client, () => crashSoon(run, client));
       return run.issue({ type: 'crashAtLine', client, line: fault.line });
     case 'lostResponse':
       return run.issue({ type: 'injectFault', clientId: client, api: fault.api, action: 'dropResponse' });
     case 'leaderFailure':
+      if (fault.isUnreachable === true)
+        return blockSends(run, client, () => run.runTo(run.world.nowUs + msToUs(OUTAGE_S * 1000)));
       return run.issue({ type: 'killProcess', machine: brokerHost(fault.brokerId) });
     case 'pause':
       run.issue({ type: 'pauseProcess', machine: client });
@@ -89,9 +94,20 @@ function inject(run: CaseRun, { exercise, code }: CheckRequest, fault: Exclude<F
   }
 }
 
-function crashDuringSend(run: CaseRun, client: string): void {
-  run.issue({ type: 'injectFault', clientId: client, api: 'Produce', action: 'dropRequest', count: 2 });
-  run.runUntil(() => run.trace.some(({ event }) => event.type === 'FaultTriggered'), MAX_LINGER_US);
+/** Breaks the connection at the next Produce request, and keeps that broker out of reach while `meanwhile` plays. */
+function blockSends(run: CaseRun, client: string, meanwhile: () => void): void {
+  const brokers = (): readonly string[] =>
+    run.trace.flatMap(({ event }) => (event.type === 'FaultTriggered' ? event.peer : []));
+  // A cut link alone would hold the request, and deliver it afterwards.
+  run.issue({ type: 'injectFault', clientId: client, api: 'Produce', action: 'dropRequest' });
+  run.runUntil(() => brokers().length > 0, MAX_LINGER_US);
+  const [to] = brokers();
+  if (to !== undefined) run.issue({ type: 'cutLink', from: client, to });
+  meanwhile();
+  if (to !== undefined) run.issue({ type: 'healLink', from: client, to });
+}
+
+function crashSoon(run: CaseRun, client: string): void {
   run.runTo(run.world.nowUs + STALLED_SEND_US);
   // The program may have ended by itself, or have failed because of the lost requests.
   if (runnerOf(run.world, client)?.state.process.status !== 'running') return;

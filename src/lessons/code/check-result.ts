@@ -3,6 +3,9 @@ import type { TableName } from '../../engine/protocol/database-messages.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
 import type { FaultKind, Place } from '../format/code-exercise.ts';
 
+/** The duration of a long outage. The longest program cannot sleep through it. */
+export const OUTAGE_S = 45;
+
 /** One case of the check: a fault at a time of the run without faults. */
 export type Fault = { readonly atUs: InstantUs } & (
   | { readonly kind: 'none' }
@@ -10,7 +13,13 @@ export type Fault = { readonly atUs: InstantUs } & (
   /** With `isDuringSend`, the line's send() gets no request through, and the crash follows a few seconds later. */
   | { readonly kind: 'crash'; readonly line: number; readonly isDuringSend?: true }
   | { readonly kind: 'lostResponse'; readonly api: string }
-  | { readonly kind: 'leaderFailure'; readonly brokerId: number; readonly partition: string }
+  /** With `isUnreachable`, the leader keeps running, but the application cannot reach it for `OUTAGE_S`. */
+  | {
+      readonly kind: 'leaderFailure';
+      readonly brokerId: number;
+      readonly partition: string;
+      readonly isUnreachable?: true;
+    }
 );
 
 /** A `reordered` order is first stored after one that came later. The group's offset never passes an `uncommitted` one. */
@@ -27,25 +36,37 @@ export type CheckOutcome = 'passed' | 'failed' | 'unknown';
 export type FailureStep =
   | ({ readonly client: string } & (
       | { readonly type: 'polled'; readonly firstOffset: Offset; readonly lastOffset: Offset }
-      | { readonly type: 'tookFromShop' | 'foundNoBill' | 'submitted'; readonly line: number }
+      | { readonly type: 'tookFromShop' | 'foundNoBill' | 'submitted' | 'leftLoop'; readonly line: number }
       | { readonly type: 'sent'; readonly line: number; readonly topic: string }
-      | { readonly type: 'inserted' | 'deleted'; readonly table: TableName }
+      | { readonly type: 'inserted' | 'deleted' | 'insertedWithoutCommit'; readonly table: TableName }
       | { readonly type: 'sendFailed'; readonly error: string }
-      | { readonly type: 'threw'; readonly line: number; readonly error: string; readonly isCaught: boolean }
+      | {
+          readonly type: 'threw';
+          readonly line: number;
+          readonly error: string;
+          readonly isCaught: boolean;
+          /** The order that the line was handling, if it is another one. */
+          readonly otherOrder: string | null;
+          /** The exception's message, if its class does not tell the cause. */
+          readonly message: string | null;
+        }
       | { readonly type: 'crashed' | 'killed' | 'paused'; readonly line: number; readonly committed: Offset | null }
-      | { readonly type: 'startedAt'; readonly offset: Offset }
+      | { readonly type: 'startedAt' | 'seek'; readonly offset: Offset }
       | { readonly type: 'lostResponse'; readonly api: string }
-      | { readonly type: 'lostRequest' | 'retried' | 'resumed' | 'exceededPollInterval' | 'exited' }
+      | { readonly type: 'lostRequest' | 'retried' | 'overtaken' | 'resumed' | 'exceededPollInterval' | 'exited' }
       | { readonly type: 'didNotStart'; readonly message: string }
     ))
   | { readonly type: 'committed'; readonly offset: Offset }
-  | { readonly type: 'leaderKilled'; readonly brokerId: number; readonly partition: string };
+  | { readonly type: 'aborted' | 'notCommitted' }
+  | { readonly type: 'brokerKilled'; readonly brokerId: number; readonly leaderOf: string | null };
 
 export interface CaseResult {
   readonly fault: Fault;
   readonly outcome: CheckOutcome;
   readonly violation: Violation | null;
   readonly steps: readonly FailureStep[];
+  /** The order that the application was handling last, if the check gave up on it without a verdict. */
+  readonly busyWith?: string;
   /** The commands that reproduce the case on the run of `runWithCode`. */
   readonly commands: readonly SharedCommand[];
   /** The time at which the case was judged. */

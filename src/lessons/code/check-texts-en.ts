@@ -2,7 +2,14 @@ import { unreachable } from '../../engine/kernel/assert.ts';
 import { orderIdOf } from '../../engine/protocol/database-messages.ts';
 import { pluralize } from '../../projection/words-en.ts';
 import type { Place } from '../format/code-exercise.ts';
-import type { CheckRow, FailureStep, Fault, Violation } from './check-result.ts';
+import {
+  OUTAGE_S,
+  type CaseResult,
+  type CheckRow,
+  type FailureStep,
+  type Fault,
+  type Violation,
+} from './check-result.ts';
 
 function orderName(order: string): string {
   return `order #${orderIdOf(order)}`;
@@ -18,6 +25,13 @@ function isBills(place: Place): boolean {
 
 function committedOffset(offset: number | null): string {
   return offset === null ? '' : ` The committed offset is ${offset}.`;
+}
+
+function describeException(step: Extract<FailureStep, { type: 'threw' }>): string {
+  const { client, line, error, otherOrder, message, isCaught } = step;
+  const when = otherOrder === null ? 'Line' : `For ${orderName(otherOrder)}, line`;
+  const detail = message === null ? '' : ` (“${message}”)`;
+  return `${when} ${line} throws ${error}${detail}, which ${isCaught ? 'the program catches' : `ends ${client}`}.`;
 }
 
 function describeStep(step: FailureStep, order: string): string {
@@ -44,7 +58,19 @@ function describeStep(step: FailureStep, order: string): string {
     case 'sendFailed':
       return `The producer gives up on ${name} with ${step.error}.`;
     case 'threw':
-      return `Line ${step.line} throws ${step.error}, which ${step.isCaught ? 'the program catches' : `ends ${step.client}`}.`;
+      return describeException(step);
+    case 'leftLoop':
+      return `The break in line ${step.line} leaves its loop.`;
+    case 'seek':
+      return `seek() moves the position of ${step.client} to offset ${step.offset}.`;
+    case 'insertedWithoutCommit':
+      return `${step.client} adds ${name} to the table ${step.table}, in a transaction that it does not commit.`;
+    case 'aborted':
+      return `The transaction with ${name} is aborted.`;
+    case 'notCommitted':
+      return `The transaction with ${name} is not committed, so read_committed consumers do not get it.`;
+    case 'overtaken':
+      return 'The producer retries the batches that have no response, but a later batch gets there first.';
     case 'crashed':
       return `${step.client} crashes before line ${step.line}.${committedOffset(step.committed)}`;
     case 'killed':
@@ -52,7 +78,7 @@ function describeStep(step: FailureStep, order: string): string {
     case 'lostRequest':
       return 'The connection breaks before the Produce request reaches the broker.';
     case 'paused':
-      return `${step.client} freezes before line ${step.line}.${committedOffset(step.committed)}`;
+      return `${step.client} pauses before line ${step.line}.${committedOffset(step.committed)}`;
     case 'startedAt':
       return `${step.client} starts reading at offset ${step.offset}.`;
     case 'lostResponse':
@@ -60,7 +86,7 @@ function describeStep(step: FailureStep, order: string): string {
     case 'retried':
       return 'The producer retries the batches that have no response.';
     case 'resumed':
-      return `${step.client} wakes up and continues where it was.`;
+      return `${step.client} resumes where it was.`;
     case 'exceededPollInterval':
       return `${step.client} exceeds max.poll.interval.ms and leaves its group.`;
     case 'exited':
@@ -69,8 +95,8 @@ function describeStep(step: FailureStep, order: string): string {
       return `${step.client} does not start: ${step.message}`;
     case 'committed':
       return `The committed offset moves to ${step.offset}, past ${name}.`;
-    case 'leaderKilled':
-      return `Broker ${step.brokerId}, the leader of ${step.partition}, is killed.`;
+    case 'brokerKilled':
+      return `Broker ${step.brokerId}${step.leaderOf === null ? '' : `, the leader of ${step.leaderOf},`} is killed.`;
     default:
       return unreachable(step);
   }
@@ -108,6 +134,8 @@ export const checkTextsInEnglish = {
   fault: (fault: Fault): string => {
     if (fault.kind === 'none') return 'A run without a fault';
     if (fault.kind === 'lostResponse') return `A lost ${fault.api} response`;
+    if (fault.kind === 'leaderFailure' && fault.isUnreachable === true)
+      return `The leader of ${fault.partition} is unreachable for ${OUTAGE_S} s`;
     if (fault.kind === 'leaderFailure') return `A failure of the leader of ${fault.partition}`;
     if (fault.kind === 'crash' && fault.isDuringSend === true)
       return `A crash while the send of line ${fault.line} is retried`;
@@ -127,7 +155,10 @@ export const checkTextsInEnglish = {
       unexpected: `${name} is in ${placeName(place)}, where it does not belong.`,
     }[kind];
   },
-  unknown: 'No rule was broken, but the application never finished its work, or it had no orders.',
+  unknown: ({ busyWith }: CaseResult): string =>
+    busyWith !== undefined
+      ? `No rule was broken, but the application never finished. It was still handling ${orderName(busyWith)} when the check stopped.`
+      : 'No rule was broken, but the application never finished its work, or it had no orders.',
   tried: (caseCount: number): string => `Highwater ran ${pluralize(caseCount, 'case')}. This is a test, not a proof.`,
 };
 

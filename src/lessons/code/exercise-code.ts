@@ -1,5 +1,11 @@
-import type { ApplicationSpec } from '../../engine/client/application/application-spec.ts';
+import {
+  completeSpec,
+  hasConsumer,
+  hasProducer,
+  type ApplicationSpec,
+} from '../../engine/client/application/application-spec.ts';
 import { compileError, describeCompileError } from '../../engine/client/application/compile.ts';
+import { javaNames } from '../../engine/client/application/java-listing.ts';
 import type { Configs } from '../../engine/client/shared/client-configs.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
@@ -39,6 +45,18 @@ export function applicationWith(exercise: CodeExercise, code: Code): Application
     consumerConfigs: configsOf('consumer'),
     producerConfigs: configsOf('producer'),
   };
+}
+
+/** Returns the configs of each of the program's clients, with the variable that holds them in the listing. */
+export function propertiesOf(
+  exercise: CodeExercise,
+  code: Code,
+): readonly { readonly variable: string; readonly configs: Configs }[] {
+  const spec = completeSpec(applicationWith(exercise, code));
+  const { consumerProps, producerProps } = javaNames(spec);
+  const consumer = { variable: consumerProps, configs: { ...spec.consumerConfigs, 'group.id': spec.group } };
+  const producer = { variable: producerProps, configs: spec.producerConfigs };
+  return [...(hasConsumer(spec) ? [consumer] : []), ...(hasProducer(spec) ? [producer] : [])];
 }
 
 /** Returns why the Code panel could not have produced this code, or null. */

@@ -8,13 +8,14 @@ import { resolveLesson } from '../resolve-lesson.ts';
 const runs = new Map<string, ResolvedLesson>();
 
 /** Returns a built-in exercise with its run. */
-export function openExercise(id: string) {
+export function openExercise(id: string, seed?: number) {
+  const key = `${id} ${seed}`;
   const lesson = required(lessonOf(id), id);
-  if (!runs.has(id)) {
-    const resolved = resolveLesson(lesson, lesson.run.seed);
-    if (resolved.ok) runs.set(id, resolved.value);
+  if (!runs.has(key)) {
+    const resolved = resolveLesson(lesson, seed ?? lesson.run.seed);
+    if (resolved.ok) runs.set(key, resolved.value);
   }
-  return { lesson, exercise: required(lesson.code, 'an exercise'), run: required(runs.get(id), 'a run') };
+  return { lesson, exercise: required(lesson.code, 'an exercise'), run: required(runs.get(key), 'a run') };
 }
 
 /** Returns the program for statement names that are separated by spaces. */

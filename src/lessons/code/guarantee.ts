@@ -26,16 +26,21 @@ function checkRule(rule: Rule, results: Results, actual: readonly string[]): Omi
   const [expectedIds, actualIds] = [expected.map(orderIdOf), actual.map(orderIdOf)];
   const ranks = actualIds.map((id) => expectedIds.indexOf(id));
   const isFirst = (i: number): boolean => actualIds.indexOf(actualIds[i] ?? '') === i;
-  const isOvertaken = (i: number): boolean => isFirst(i) && ranks.slice(0, i).some((rank) => rank > (ranks[i] ?? 0));
   const excused = 'table' in rule && rule.table === 'orders' ? results.lostRequests : 0;
   const candidates: readonly (readonly [Violation['kind'], string | undefined])[] = [
     ['unexpected', actual.find((_, i) => ranks[i] === -1)],
-    ['reordered', actual.find((_, i) => rule.inOrder === true && isOvertaken(i))],
+    ['reordered', actual.find((_, i) => rule.inOrder === true && isOvertaken(ranks, i))],
     ['duplicate', actual.find((_, i) => rule.times === 'exactlyOnce' && !isFirst(i))],
     ['missing', expected.filter((order) => !actualIds.includes(orderIdOf(order)))[excused]],
   ];
   const [kind, order] = candidates.find(([, one]) => one !== undefined) ?? [];
   return kind === undefined || order === undefined ? null : { kind, order };
+}
+
+/** Returns whether an order first appears after a later one. `ranks` has each stored order's position in the input. */
+export function isOvertaken(ranks: readonly number[], index: number): boolean {
+  const own = ranks[index] ?? 0;
+  return ranks.indexOf(own) === index && ranks.slice(0, index).some((rank) => rank > own);
 }
 
 function expectedOrders({ orders }: Rule, { input, ordersIn }: Results): readonly string[] {

@@ -13,32 +13,45 @@ const WRITING_APIS: readonly string[] = ['Produce', 'OffsetCommit', 'TxnOffsetCo
 /** The most times that a fault is tried at one line, or for one API. */
 const MAX_TIMES: Readonly<Record<FaultKind, number>> = { crash: 6, pause: 2, lostResponse: 3, leaderFailure: 2 };
 
+type LeaderFailure = Extract<Fault, { kind: 'leaderFailure' }>;
+
 interface Visit {
   readonly line: number;
   readonly atUs: InstantUs;
   readonly effect: StatementEffect;
+  readonly order: string | null;
 }
 
 /** Returns the faults to try, at times that are taken from the run without faults. */
 export function planFaults(exercise: CodeExercise, spec: ApplicationSpec, baseline: CaseRun): readonly Fault[] {
   const visits = baseline.trace.flatMap(({ event, id, host }): Visit[] =>
     host === exercise.client && event.type === 'LineReached' && !event.isIdle
-      ? [{ line: event.line, atUs: id.atUs, effect: statementOf(spec.program[event.line - 1] ?? 'end').effect }]
+      ? [
+          {
+            line: event.line,
+            order: event.order,
+            atUs: id.atUs,
+            effect: statementOf(spec.program[event.line - 1] ?? 'end').effect,
+          },
+        ]
       : [],
   );
   return exercise.faults.flatMap((kind): readonly Fault[] => {
     if (kind === 'lostResponse') return lostResponses(exercise, baseline);
     if (kind === 'leaderFailure')
-      return [...leaderFailures(spec, baseline, visits), ...leaderFailuresAfterAppends(exercise, baseline)];
+      return [
+        ...leaderFailures(spec, baseline, visits),
+        ...leaderFailuresAfterAppends(exercise, baseline),
+        ...longOutage(spec, baseline, visits),
+      ];
     return [...beforeEachLine(kind, visits), ...(kind === 'crash' ? duringEachSend(visits) : [])];
   });
 }
 
 function beforeEachLine(kind: 'crash' | 'pause', visits: readonly Visit[]): readonly Fault[] {
   return [...groupBy(visits, ({ line }) => line)].flatMap((ofLine) => {
-    // A fault after a line that only moves the program counter repeats the fault before that line.
-    const distinct = ofLine.filter((visit) => !isLocal(visits[visits.indexOf(visit) - 1]));
-    const chosen = distinct.length > 0 ? spread(distinct, MAX_TIMES[kind]) : ofLine.slice(0, 1);
+    // A fault before a line that only moves the program counter is much like the fault before the next line.
+    const chosen = isLocal(ofLine[0]) ? ofLine.slice(0, 1) : spread(ofLine, MAX_TIMES[kind]);
     return chosen.map(({ line, atUs }) => ({ kind, line, atUs }));
   });
 }
@@ -65,16 +78,23 @@ function lostResponses({ client }: CodeExercise, { packets, world }: CaseRun): r
 }
 
 /** Kills the leader of a topic before each line that reads or writes it. */
-function leaderFailures(spec: ApplicationSpec, { world }: CaseRun, visits: readonly Visit[]): readonly Fault[] {
+function leaderFailures(spec: ApplicationSpec, { world }: CaseRun, visits: readonly Visit[]): readonly LeaderFailure[] {
   const topics = completeSpec(spec);
   const { partitions } = clusterImage(world);
   return [...groupBy(visits, ({ line }) => line)]
     .flatMap((ofLine) => spread(ofLine, MAX_TIMES.leaderFailure))
-    .flatMap(({ effect, atUs }): Fault[] => {
+    .flatMap(({ effect, atUs }): LeaderFailure[] => {
       const topic = effect.call === 'send' ? topics[effect.to] : effect.call === 'poll' ? topics.topic : null;
       const { leader = null, key = '' } = partitions.find((one) => one.topic === topic) ?? {};
       return leader === null ? [] : [{ kind: 'leaderFailure', brokerId: leader, partition: key, atUs }];
     });
+}
+
+/** Makes a leader unreachable when the last order is first sent, so that waiting out an election does not pass. */
+function longOutage(spec: ApplicationSpec, baseline: CaseRun, visits: readonly Visit[]): readonly Fault[] {
+  const sends = visits.filter(({ effect }) => effect.call === 'send');
+  const first = sends.filter(({ order }) => order === sends.at(-1)?.order).slice(0, 1);
+  return leaderFailures(spec, baseline, first).map((fault) => ({ ...fault, isUnreachable: true }));
 }
 
 /** Kills a leader that has just appended a batch of the application, before its followers have fetched it. */

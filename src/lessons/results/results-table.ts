@@ -106,6 +106,7 @@ function remarksOf({ result, verdict }: ResultRow, language: Language): string {
   if (!result.ok) return result.path === '' ? words.damaged : words.unreadable(`${result.path} ${result.reason}`);
   if (verdict === undefined) return words.notVerified;
   if (verdict.kind === 'replayed') return verdict.remarks.map((remark) => words[remark]).join(' ');
+  if (verdict.kind === 'otherVersion') return words.changedLesson;
   return verdict.kind === 'failed' ? words.failed(verdict.message) : words.otherLesson(result.value.lesson);
 }
 

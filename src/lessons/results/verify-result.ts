@@ -32,6 +32,8 @@ export type Remark =
 export type Verdict =
   | Replayed
   | { readonly kind: 'otherLesson' }
+  /** The code was written for another version of the exercise, and does not fit this one. */
+  | { readonly kind: 'otherVersion' }
   | { readonly kind: 'failed'; readonly message: string };
 
 export interface Replayed {
@@ -115,6 +117,7 @@ function verifyCode(lesson: Lesson, exercise: CodeExercise, { resolved }: Openin
   const { code } = result;
   if (code === undefined) return { kind: 'failed', message: 'The result has no code.' };
   const invalid = validateCode(exercise, code);
+  if (invalid !== null && remarksOnOrigin(lesson, result).changedLesson) return { kind: 'otherVersion' };
   if (invalid !== null) return { kind: 'failed', message: `${invalid.path}: ${invalid.reason}` };
   const { outcome, example } = checkCode({ exercise, code, run: resolved });
   const run = runWithCode(resolved, exercise, code);

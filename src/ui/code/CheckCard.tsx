@@ -6,6 +6,7 @@ import type { IconName } from '../components/icons.ts';
 import { usePanelStrings } from '../context/playground-context.tsx';
 import { HandInButton } from '../lessons/HandIn.tsx';
 import { useLocalize } from '../lessons/use-lesson.ts';
+import { FailureSteps } from './FailureSteps.tsx';
 import { useCheckTexts, useExercise, useExerciseState } from './use-exercise.ts';
 
 const ICONS: Readonly<Record<CheckRow['outcome'], IconName>> = {
@@ -116,18 +117,7 @@ function Example({ result }: { readonly result: CaseResult }) {
           {strings.playCase}
         </button>
       </header>
-      {violation === null ? (
-        <p>{texts.unknown}</p>
-      ) : (
-        <ol>
-          {steps.map((step, i) => (
-            <li key={i}>{texts.step(step, violation.order)}</li>
-          ))}
-          <li>
-            <b>{texts.violation(violation)}</b>
-          </li>
-        </ol>
-      )}
+      {violation === null ? <p>{texts.unknown(result)}</p> : <FailureSteps steps={steps} violation={violation} />}
     </div>
   );
 }

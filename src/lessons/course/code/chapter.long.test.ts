@@ -26,6 +26,7 @@ const ATTEMPTS: Record<string, readonly (readonly [name: string, code: Code, res
     ['closing with acks=0', codeOf(job('send', 'close'), { acks: '0' }), 'leaderFailure missing'],
     ['linger.ms=0', codeOf(job('send', ''), { 'linger.ms': '0' }), 'none missing'],
     ['sleeping before the end', codeOf(job('send', 'sleep sleep sleep sleep sleep')), 'leaderFailure missing'],
+    ['sleeping for as long as a program can', codeOf(job('send', 'sleep '.repeat(36))), 'leaderFailure missing'],
     ['flushing before the loop', codeOf('newProducer flush forStoredOrders send end'), 'none missing'],
     ['waiting for each send', codeOf(job('sendAndWait', '')), 'passes'],
   ],
@@ -43,6 +44,11 @@ const ATTEMPTS: Record<string, readonly (readonly [name: string, code: Code, res
     [
       'catching what get() throws',
       codeOf(`${BOTH} ${loop('', 'try sendAndWait catchException logException end', 'commitSync')}`),
+      'leaderFailure missing',
+    ],
+    [
+      'sending three times',
+      codeOf(`${BOTH} ${loop('', 'send flush '.repeat(3), 'commitSync')}`),
       'leaderFailure missing',
     ],
     ['acks=0', codeOf(`${BOTH} ${loop('', 'sendAndWait', 'commitSync')}`, { acks: '0' }), 'leaderFailure missing'],
@@ -115,6 +121,11 @@ const ATTEMPTS: Record<string, readonly (readonly [name: string, code: Code, res
     ['a longer session', codeOf(SLOW('commitSync'), { 'session.timeout.ms': '45000' }), 'none duplicate'],
     ['catching the exception', codeOf(SLOW('try commitSync catchCommitFailed logException end')), 'none duplicate'],
     ['commitAsync', codeOf(SLOW('commitAsync')), 'none duplicate'],
+    [
+      'Kafka’s default timeouts',
+      codeOf(SLOW('commitSync'), { 'max.poll.interval.ms': '300000', 'session.timeout.ms': '45000' }),
+      'passes',
+    ],
     ['a longer poll interval', codeOf(SLOW('commitSync'), { 'max.poll.interval.ms': '300000' }), 'passes'],
   ],
   'code-dead-letter': [
@@ -147,6 +158,11 @@ const ATTEMPTS: Record<string, readonly (readonly [name: string, code: Code, res
     ],
   ],
   'code-outbox': [
+    [
+      'sending twice without waiting',
+      codeOf(shop('dbBegin insertOrder insertOutbox dbCommit send', 'send deleteOutbox')),
+      'leaderFailure missing',
+    ],
     ['sending first', codeOf(shop('sendAndWait insertOrder')), 'crash unexpected'],
     [
       'sending inside a database transaction',
@@ -171,8 +187,8 @@ const ATTEMPTS: Record<string, readonly (readonly [name: string, code: Code, res
   ],
 };
 
-function firstFailure(id: string, code: Code): string {
-  const { exercise, run } = openExercise(id);
+function firstFailure(id: string, code: Code, seed?: number): string {
+  const { exercise, run } = openExercise(id, seed);
   expect(validateCode(exercise, code)).toBeNull();
   const check = prepareCheck({ exercise, code, run });
   for (const index of check.faults.keys()) {
@@ -199,5 +215,15 @@ describe.each(codeExercises.lessons.map((lesson) => [lesson.id, lesson] as const
     const { exercise } = openExercise(id);
     const program = fixedLines(exercise, exercise.application.program);
     expect(firstFailure(id, { program, configs: {} })).not.toBe('passes');
+  });
+});
+
+describe.each([
+  ['code-commit-first', 'insertBill'],
+  ['code-bill-once', 'insertBillIfAbsent'],
+])('%s', (id, insert) => {
+  test.each([undefined, ...CLASS_SEEDS])('fails an early commitAsync() of single records on seed %s', (seed) => {
+    const code = codeOf(`${CONSUMER} ${loop('commitAsync', insert, '')}`, { 'max.poll.records': '1' });
+    expect(firstFailure(id, code, seed)).toBe('crash missing');
   });
 });

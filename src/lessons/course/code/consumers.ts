@@ -11,7 +11,10 @@ const COMMITS_FIRST = [...CONSUMER, ...pollLoop({ before: ['commitSync'], perOrd
 export const commitFirst = exercise({
   id: 'code-commit-first',
   title: { en: 'The orders without a bill', ko: '청구서가 없는 주문' },
-  question: { en: 'Why does my consumer lose records when it crashes?', ko: '컨슈머가 죽으면 왜 레코드가 누락될까요?' },
+  question: {
+    en: 'Why does my consumer lose records when it crashes?',
+    ko: '컨슈머가 비정상 종료되면 왜 레코드가 누락될까요?',
+  },
   run: consumingRun(),
   code: {
     symptom: {
@@ -25,7 +28,7 @@ export const commitFirst = exercise({
     hints: [
       {
         en: 'Crash the application inside the loop, and watch where it resumes.',
-        ko: '반복문 안에서 애플리케이션을 죽여 보고, 어디서부터 다시 읽는지 보세요.',
+        ko: '반복문 안에서 애플리케이션을 비정상 종료시켜 보고, 어디서부터 다시 읽는지 보세요.',
       },
       {
         en: 'commitSync() commits the position, which is already past all records of the last poll().',
@@ -34,7 +37,7 @@ export const commitFirst = exercise({
     ],
     explanation: {
       en: 'After a restart, the group resumes at its committed offset. That offset may pass an order only once the order is billed. A crash between the two then repeats work instead of losing it.',
-      ko: '재시작한 그룹은 커밋된 오프셋부터 다시 읽습니다. 이 오프셋은 주문을 청구한 뒤에야 그 주문을 지나가야 합니다. 그러면 그 사이에 죽어도 작업이 누락되지 않고 반복됩니다.',
+      ko: '재시작한 그룹은 커밋된 오프셋부터 다시 읽습니다. 이 오프셋은 주문을 청구한 뒤에야 그 주문을 지나가야 합니다. 그러면 그 사이에 비정상 종료되어도 작업이 누락되지 않고 반복됩니다.',
     },
     client: 'consumer-1',
     application: { program: COMMITS_FIRST, topic: 'orders', consumerConfigs: MANUAL_COMMITS },
@@ -72,7 +75,7 @@ export const billOnce = exercise({
     hints: [
       {
         en: 'The bill and the offset are in two systems. A crash can always come between the two writes.',
-        ko: '청구서와 오프셋은 서로 다른 시스템에 있습니다. 두 쓰기 사이에서는 언제든 죽을 수 있습니다.',
+        ko: '청구서와 오프셋은 서로 다른 시스템에 있습니다. 두 쓰기 사이에서는 언제든 비정상 종료될 수 있습니다.',
       },
       {
         en: 'Let an order come twice, and make the second time harmless, even while another instance handles it.',
@@ -110,7 +113,7 @@ export const threadPool = exercise({
   code: {
     symptom: {
       en: 'The fraud check is slow, so the work was moved to a thread pool. Since then, each crash leaves a few orders without a bill.',
-      ko: '사기 검사가 느려서 작업을 스레드 풀로 옮겼습니다. 그 뒤로 죽을 때마다 청구되지 않은 주문이 몇 개씩 생깁니다.',
+      ko: '사기 검사가 느려서 작업을 스레드 풀로 옮겼습니다. 그 뒤로 비정상 종료될 때마다 청구되지 않은 주문이 몇 개씩 생깁니다.',
     },
     goal: {
       en: 'The table bills has exactly one row for each order, and the lag returns to 0.',

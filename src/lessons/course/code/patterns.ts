@@ -81,7 +81,7 @@ export const readProcessWrite = exercise({
   code: {
     symptom: {
       en: 'This service writes an invoice for each order. After a crash, accounting found some invoices twice, although it reads with read_committed.',
-      ko: '이 서비스는 주문마다 인보이스를 씁니다. 서비스가 죽은 뒤 회계팀이 read_committed로 읽는데도 같은 인보이스를 두 번 받았습니다.',
+      ko: '이 서비스는 주문마다 인보이스를 씁니다. 서비스가 비정상 종료된 뒤 회계팀이 read_committed로 읽는데도 같은 인보이스를 두 번 받았습니다.',
     },
     goal: {
       en: 'A read_committed consumer of the topic invoices gets each order exactly once, and the service’s lag returns to 0.',
@@ -160,11 +160,11 @@ export const outbox = exercise({
   code: {
     symptom: {
       en: 'The shop stores each order and announces it in Kafka. After a crash, a customer had paid for an order of which the warehouse never heard.',
-      ko: '쇼핑몰은 주문을 저장하고 카프카에 알립니다. 서비스가 죽은 뒤, 고객은 결제했는데 창고는 모르는 주문이 생겼습니다.',
+      ko: '쇼핑몰은 주문을 저장하고 카프카에 알립니다. 서비스가 비정상 종료된 뒤, 고객은 결제했는데 창고는 모르는 주문이 생겼습니다.',
     },
     goal: {
       en: 'An order is in the topic orders if and only if it is in the table orders. A crash may fail one customer’s request.',
-      ko: 'orders 토픽에 있는 주문과 orders 테이블에 있는 주문이 같아야 합니다. 죽는 순간 고객 한 명의 요청이 실패하는 것은 괜찮습니다.',
+      ko: 'orders 토픽에 있는 주문과 orders 테이블에 있는 주문이 같아야 합니다. 비정상 종료되는 순간 고객 한 명의 요청이 실패하는 것은 괜찮습니다.',
     },
     hints: [
       {
@@ -178,7 +178,7 @@ export const outbox = exercise({
     ],
     explanation: {
       en: 'One database transaction stores the order and its outbox row. The row is deleted only after Kafka has the record, so a crash can repeat a record but not lose it. Consumers must tolerate that.',
-      ko: '데이터베이스 트랜잭션 하나로 주문과 아웃박스 행을 함께 저장합니다. 행은 카프카가 레코드를 받은 뒤에만 지우므로, 죽으면 레코드가 중복될 수는 있어도 유실되지는 않습니다. 컨슈머는 중복을 견뎌야 합니다.',
+      ko: '데이터베이스 트랜잭션 하나로 주문과 아웃박스 행을 함께 저장합니다. 행은 카프카가 레코드를 받은 뒤에만 지우므로, 비정상 종료되면 레코드가 중복될 수는 있어도 유실되지는 않습니다. 컨슈머는 중복을 견뎌야 합니다.',
     },
     client: 'shop-1',
     application: {

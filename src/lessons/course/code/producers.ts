@@ -1,5 +1,8 @@
 import { BOTH_CLIENTS, consumingRun, exercise, MANUAL_COMMITS, ORDERS, pollLoop, producingRun } from './exercise.ts';
 
+/** Kafka's default, which outlasts the check's longest outage. Classroom timing would shorten it. */
+const DELIVERY_TIMEOUT = { 'delivery.timeout.ms': '120000' };
+
 export const exitEarly = exercise({
   id: 'code-exit-early',
   title: { en: 'The export that sends nothing', ko: '아무것도 보내지 않는 내보내기' },
@@ -22,14 +25,14 @@ export const exitEarly = exercise({
       },
     ],
     explanation: {
-      en: 'send() only adds a record to a batch in memory. A daemon thread sends it later, and the JVM does not wait for that thread. flush(), close() and get() wait for the responses.',
-      ko: 'send()는 메모리의 배치에 레코드를 넣기만 합니다. 전송은 나중에 데몬 스레드가 하는데, JVM은 이 스레드를 기다리지 않습니다. flush(), close(), get()은 응답을 기다립니다.',
+      en: 'send() only adds a record to a batch in memory. A daemon thread sends it later, and the JVM does not wait for that thread. flush(), close() and get() wait for the responses, but only get() reports a failure.',
+      ko: 'send()는 메모리의 배치에 레코드를 넣기만 합니다. 전송은 나중에 데몬 스레드가 하는데, JVM은 이 스레드를 기다리지 않습니다. flush(), close(), get()은 응답을 기다리지만, 실패를 알려 주는 것은 get()뿐입니다.',
     },
     client: 'export-1',
     application: {
       program: ['newProducer', 'forStoredOrders', 'send', 'end'],
       topic: 'orders',
-      producerConfigs: { 'linger.ms': '500', acks: 'all' },
+      producerConfigs: { 'linger.ms': '500', acks: 'all', ...DELIVERY_TIMEOUT },
     },
     statements: ['send', 'sendAndWait', 'sleep', 'flush', 'close'],
     configs: [
@@ -142,6 +145,7 @@ export const reordering = exercise({
         'enable.idempotence': 'false',
         retries: '2147483647',
         'max.in.flight.requests.per.connection': '5',
+        ...DELIVERY_TIMEOUT,
       },
     },
     statements: ['send', 'sendAndWait', 'flush'],

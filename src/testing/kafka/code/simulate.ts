@@ -162,10 +162,11 @@ function roleOf(program: Program, { line }: Point): string {
   return call === 'commitTransaction' ? 'commitSync' : call;
 }
 
-/** Returns null for a crash during a send, which is a sequence of faults that the harness does not reproduce. */
+/** Returns null for a crash during a send and for a long outage, which are sequences of faults that the harness does not reproduce. */
 function realFault({ baseline: { packets, points } }: Subject, fault: Fault): RealFault | null {
   if (fault.kind === 'none') return { kind: 'none' };
   if (fault.kind === 'crash' && fault.isDuringSend === true) return null;
+  if (fault.kind === 'leaderFailure' && fault.isUnreachable === true) return null;
   const messages = (kind: 'request' | 'response', api: string): readonly Packet[] =>
     packets.filter(({ message }) => message?.kind === kind && message.api === api);
   if (fault.kind === 'lostResponse') {
