@@ -49,6 +49,17 @@ test('finds a missing bill, then a double bill, and passes with an idempotent in
     expect(await findings(page, '.app')).toEqual([]);
   });
 
+  await test.step('Why? explains the learner’s own crash, and Configs lists the fixed configs', async () => {
+    await button(page, 'Why?').click();
+    await expect(page.getByRole('dialog', { name: /#1035/ })).toContainText('crashes before line 8');
+    expect(await findings(page, '.code-popup')).toEqual([]);
+    await page.keyboard.press('Escape');
+    await expect(button(page, 'Why?')).toBeFocused();
+    await button(page, 'Configs').click();
+    await expect(page.getByRole('dialog', { name: 'Configs' })).toContainText('session.timeout.ms=10000');
+    await page.keyboard.press('Escape');
+  });
+
   await test.step('rewinding takes the crash back', async () => {
     await page.getByRole('slider').press('Home');
     await expect(headline(page)).toHaveText('Press Step or Play to run the code.');

@@ -8,6 +8,7 @@ import type { DrillPlan, DrillRow } from '../../simulation/drill/drill-result.ts
 import { type Drill, prepareDrill } from '../../simulation/drill/drill.ts';
 import { prepareCheck, type CheckRequest, type CodeCheck } from '../../lessons/code/check-code.ts';
 import type { CaseResult } from '../../lessons/code/check-result.ts';
+import { explainRun } from '../../lessons/code/explain-run.ts';
 
 export type SearchService = ReturnType<typeof searchService>;
 
@@ -33,6 +34,7 @@ export function searchService() {
       if (check === null) throw new Error('expected a prepared check');
       return check.play(index);
     },
+    explainRun,
     trySchedule: (seed: number): Counterexample | null => {
       if (search === null) throw new Error('expected a prepared search');
       return trySchedule(search, seed);

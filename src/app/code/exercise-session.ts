@@ -1,8 +1,9 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { required } from '../../engine/kernel/assert.ts';
 import { errorMessage } from '../../engine/kernel/error-message.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
-import type { CaseResult, CheckReport } from '../../lessons/code/check-result.ts';
-import { runWithCode } from '../../lessons/code/exercise-code.ts';
+import type { CaseResult, CheckReport, FailureStep, Violation } from '../../lessons/code/check-result.ts';
+import { applicationWith, runWithCode } from '../../lessons/code/exercise-code.ts';
 import { changesNothing } from '../../lessons/format/action-kinds.ts';
 import type { Code, CodeExercise } from '../../lessons/format/code-exercise.ts';
 import { NO_TEXT } from '../../lessons/format/lesson-json.ts';
@@ -97,7 +98,7 @@ export class ExerciseSession {
         restart: () => void this.#restart(null),
       };
     });
-    this.#stage = new DraftStage(playground.store, direct, () => this.#scenario());
+    this.#stage = new DraftStage(playground.store, direct, () => this.#fork());
     const exercise = { startUs: this.run.openedUs, showsStage: false };
     setUiState(playground.store, { lesson: this.lesson.id, exercise, level: 'simple' });
     const unsubscribe = playground.store.subscribe((state) => {
@@ -170,6 +171,23 @@ export class ExerciseSession {
     if (await this.#restart(result)) this.#playground.session.play();
   }
 
+  /** Returns the steps that have led to a violation in the page's run, up to the displayed time. */
+  async explain(violation: Violation): Promise<readonly FailureStep[]> {
+    this.#searchers ??= this.#options.spawnSearchers();
+    try {
+      return await required(this.#searchers[0], 'a searcher').call('explainRun', {
+        scenario: this.#scenario(),
+        spec: applicationWith(this.exercise, this.state.code),
+        violation,
+        untilUs: this.#playground.store.getState().view.nowUs,
+      });
+    } catch (error) {
+      // A running check reports the failure of its Worker, and replaces it.
+      if (this.state.check.phase !== 'running') this.#stopSearchers();
+      throw error;
+    }
+  }
+
   /** Closes the exercise and leaves the cluster unchanged. */
   leave(): void {
     this.#playground.intercept(null);
@@ -208,13 +226,16 @@ export class ExerciseSession {
   }
 
   /** Returns the run to replay. As on a branch, it omits the learner's commands after the displayed time. */
-  #scenario(): Scenario | null {
+  #fork(): Scenario | null {
     if (this.#isClosed) return null;
-    const { code, playedCase } = this.state;
     const forkUs = this.#playground.session.forkUs() ?? Infinity;
-    const { ofCase } = this.#commands;
-    const own = this.#commands.own.filter(({ atUs }) => atUs < forkUs);
-    this.#commands = { ofCase, own };
+    this.#commands = { ...this.#commands, own: this.#commands.own.filter(({ atUs }) => atUs < forkUs) };
+    return this.#scenario();
+  }
+
+  #scenario(): Scenario {
+    const { code, playedCase } = this.state;
+    const { ofCase, own } = this.#commands;
     const { scenario } = runWithCode(this.run, this.exercise, code);
     const added = [...ofCase, ...own].map(({ atUs, command }) => ({ atMs: atUs / 1000, command }));
     return {

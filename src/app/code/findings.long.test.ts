@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { exerciseRun, type ExerciseRun } from '../../testing/exercise-run.ts';
-import { findingsOf } from './findings.ts';
+import { findingsOf, orderCount } from './findings.ts';
 
 function findings(run: ExerciseRun, logs = run.logs()): readonly string[] {
   const { orders = [], newOrders = [] } = run.resolved.scenario.cluster.database ?? {};
@@ -70,4 +70,20 @@ test('misses a stored order after a crash only if the outbox does not have it', 
   const withOutbox = exerciseRun('code-outbox', ({ solution }) => solution);
   crashBefore(withOutbox, withOutbox.exercise.solution.program.indexOf('sendAndWait') + 1);
   expect(findingsWithin(withOutbox, 10)).toEqual([]);
+});
+
+test('misses every blocked order once the check has stopped waiting', () => {
+  const run = exerciseRun('code-dead-letter');
+  run.playToEvent('ExceptionThrown');
+  expect(findings(run)).toEqual([]);
+  const judgedPlace = { table: 'bills' } as const;
+  const found = findingsOf({
+    exercise: run.exercise,
+    view: run.view(),
+    logs: run.logs(),
+    initialOrders: [],
+    judgedPlace,
+  });
+  expect(found.map(({ order }) => order)).toEqual(['order #1037', 'order #1038']);
+  expect(orderCount(['order #1035'], found, judgedPlace)).toBe(3);
 });

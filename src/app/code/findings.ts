@@ -2,6 +2,7 @@ import { hasConsumer } from '../../engine/client/application/application-spec.ts
 import type { Offset } from '../../engine/kernel/units.ts';
 import { isValidOrder, orderIdOf } from '../../engine/protocol/database-messages.ts';
 import type { Violation } from '../../lessons/code/check-result.ts';
+import { isOvertaken } from '../../lessons/code/guarantee.ts';
 import type { CodeExercise, Place, Rule } from '../../lessons/format/code-exercise.ts';
 import type { ApplicationsView, ExecutionView } from '../../projection/applications-view.ts';
 import type { LaneLog, LaneRecord } from '../../projection/focus/lanes-view.ts';
@@ -20,6 +21,8 @@ export interface Scene {
   readonly logs: readonly LaneLog[];
   /** The orders of the table `orders` and of the shop at the start. */
   readonly initialOrders: readonly string[];
+  /** The place that the check has stopped waiting for. Every order that is not there is missing. */
+  readonly judgedPlace?: Place;
 }
 
 /** The orders in a place. */
@@ -46,6 +49,12 @@ export function findingsOf(scene: Scene): readonly Finding[] {
 
 export function isSamePlace(a: Place, b: Place): boolean {
   return 'table' in a ? 'table' in b && a.table === b.table : 'topic' in b && a.topic === b.topic;
+}
+
+/** Counts the different orders that a place holds or is missing. */
+export function orderCount(stored: readonly string[], findings: readonly Finding[], place: Place): number {
+  const missing = findings.filter((one) => one.kind === 'missing' && isSamePlace(one.place, place));
+  return new Set([...stored, ...missing.map(({ order }) => order)].map(orderIdOf)).size;
 }
 
 function findingsOfRule(scene: Scene, rule: Rule): readonly Finding[] {
@@ -88,7 +97,7 @@ function belongs({ orders }: Rule, order: string): boolean {
 function reorderedIn(stored: readonly string[], input: readonly string[]): readonly string[] {
   const inputIds = input.map(orderIdOf);
   const ranks = stored.map((order) => inputIds.indexOf(orderIdOf(order)));
-  return stored.filter((_, i) => ranks[i] !== -1 && (ranks[i] ?? 0) < (ranks[i - 1] ?? 0));
+  return stored.filter((_, i) => ranks[i] !== -1 && isOvertaken(ranks, i));
 }
 
 function inputOf(scene: Scene): readonly string[] {
@@ -136,16 +145,17 @@ function valuesOf(records: readonly LaneRecord[]): readonly string[] {
 
 /** Returns the orders that the application has left behind: it does not hold them, and will not get them again. */
 function dueOrders(scene: Scene, rule: Rule): readonly string[] {
-  const { exercise, view, initialOrders } = scene;
+  const { exercise, view, judgedPlace } = scene;
   const { instances, tables } = view.applications ?? NO_APPLICATIONS;
+  const all = rule.orders === 'stored' ? tables.orders.map(({ order }) => order) : inputOf(scene);
+  if (judgedPlace !== undefined && isSamePlace(rule, judgedPlace)) return all;
   if (instances.length === 0 || hasOrphanedRequest(view)) return [];
   const isLeft = (order: string): boolean => !isHeld(view, order);
   if (hasConsumer(exercise.application)) return passedOrders(scene).filter(isLeft);
-  if (instances.every(({ status }) => status === 'finished'))
-    return rule.orders === 'stored' ? tables.orders.map(({ order }) => order) : initialOrders;
+  if (instances.every(({ status }) => status === 'finished')) return all;
   // A program that reads the table can send its orders at any later time.
   if (rule.orders !== 'stored' || instances.some(({ spec }) => spec.program.includes('forStoredOrders'))) return [];
-  return tables.orders.map(({ order }) => order).filter(isLeft);
+  return all.filter(isLeft);
 }
 
 /** Returns the committed offset of the application's group in a partition, or null before its first commit. */

@@ -15,6 +15,7 @@ import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { usePanelStrings } from '../context/playground-context.tsx';
 import { AddStatement } from './AddStatement.tsx';
+import { AllConfigs } from './AllConfigs.tsx';
 import { EditorHead } from './EditorHead.tsx';
 import { EditorLine, LineActions } from './EditorLine.tsx';
 import { useEdits, type Edits, type Feedback } from './use-edits.ts';
@@ -181,6 +182,7 @@ function EditorFoot({
       <AddStatement afterLine={afterLine} onAdd={(name) => edits.add(name, afterLine)} />
       <IconButton icon="undo" className="ghost" label={strings.undoEdit} onPress={edits.undo} />
       <IconButton icon="restart" className="ghost" label={strings.reset} onPress={edits.reset} />
+      <AllConfigs />
       <span className="code-tip">
         <Icon name="bolt" size={12} />
         {hint}

@@ -1,5 +1,5 @@
 import { activityOf } from '../../app/code/activity.ts';
-import { contentsOf } from '../../app/code/findings.ts';
+import { contentsOf, orderCount } from '../../app/code/findings.ts';
 import { isTimeAdvancing } from '../../app/store/selectors.ts';
 import { javaListing, orderIdOf } from '../../projection/application-code.ts';
 import type { InstanceView } from '../../projection/applications-view.ts';
@@ -11,6 +11,7 @@ import { placesOf } from '../../app/code/exercise-places.ts';
 import { javaTokens } from '../components/java-tokens.ts';
 import { useCheckTexts, useExercise, useExerciseState } from './use-exercise.ts';
 import { sceneOf, useFindings } from './use-findings.ts';
+import { WhyFinding } from './WhyFinding.tsx';
 
 const MAX_LARGE_LETTERS = 66;
 
@@ -50,6 +51,7 @@ export function Headline() {
           </span>
         ) : null}
       </p>
+      {finding === undefined ? null : <WhyFinding finding={finding} />}
       <span className="sr-only" role="status">
         {found}
       </span>
@@ -74,6 +76,7 @@ export function Summary() {
   const { code, stage } = usePanelStrings();
   const session = useExercise();
   const { inputTopic, outputTopics, tables } = placesOf(session.exercise);
+  const findings = useFindings();
   const text = usePlayground((state) => {
     const scene = sceneOf(session, state);
     const instances = state.view.applications?.instances ?? [];
@@ -86,7 +89,7 @@ export function Summary() {
       ...tables.map((table) => {
         const { stored } = contentsOf(scene, { table });
         return table === 'bills'
-          ? code.results.billCount(stored.length, new Set(stored).size)
+          ? code.results.billCount(stored.length, orderCount(stored, findings, { table }))
           : code.results.rowCount(table, stored.length);
       }),
       ...outputTopics.map((topic) => code.results.recordCount(topic, contentsOf(scene, { topic }).stored.length)),

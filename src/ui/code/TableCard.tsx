@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { isSamePlace, type Finding } from '../../app/code/findings.ts';
+import { isSamePlace, orderCount, type Finding } from '../../app/code/findings.ts';
 import { hasUniqueIndex, orderIdOf, type TableName } from '../../projection/application-code.ts';
 import type { Row } from '../../engine/client/database/database-state.ts';
 import { Icon } from '../components/Icon.tsx';
@@ -72,7 +72,14 @@ export function TableCard({ table, findings }: { readonly table: TableName; read
       <MissingOrders findings={own} />
       {table === 'bills' ? (
         <p className="code-aside">
-          {strings.billCount(rows.length, new Set(rows.map(({ order }) => order)).size)}
+          {strings.billCount(
+            rows.length,
+            orderCount(
+              rows.map(({ order }) => order),
+              findings,
+              { table },
+            ),
+          )}
           {isUnique ? ` · ${strings.hasUniqueIndex}` : ''}
         </p>
       ) : rowCount === 0 ? (

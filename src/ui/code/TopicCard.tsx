@@ -6,6 +6,7 @@ import type { LaneRecord } from '../../projection/focus/lanes-view.ts';
 import type { Lane } from '../../projection/lanes/lane.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../context/playground-context.tsx';
+import { KeyShape } from '../stage/partitions/KeyShape.tsx';
 import { lookOf } from '../stage/partitions/LaneCells.tsx';
 import { isrText, leaderText } from '../stage/partitions/lane-text.ts';
 import { MissingOrders, OrderBadge } from './OrderMarks.tsx';
@@ -82,7 +83,14 @@ function TopicHead({ lane, title }: { readonly lane: ShownLane; readonly title: 
   return (
     <header>
       <h3>{title}</h3>
-      <span className={lane.problem === null ? 'code-aside' : 'code-aside bad'}>{leaderText(whole, partitions)}</span>
+      <span className={lane.problem === null ? 'code-aside lane-leader' : 'code-aside bad'}>
+        {lane.problem === null ? (
+          <i>
+            <Icon name="crown" size={11} />
+          </i>
+        ) : null}
+        {leaderText(whole, partitions)}
+      </span>
       <span className="code-aside code-isr">{isrText(whole, partitions)}</span>
       <button
         type="button"
@@ -132,7 +140,16 @@ function Record({
         title={[value, state].filter(Boolean).join(' · ')}
       >
         {control === null ? <b>{shortOrder(value ?? '')}</b> : control}
-        {(state ?? label) === null ? null : <small>{state ?? label}</small>}
+        {(state ?? label) === null ? null : (
+          <small>
+            {key !== null && (state ?? label) === key ? (
+              <svg width={9} height={9} viewBox="0 0 12 12" aria-hidden="true">
+                <KeyShape name={key} />
+              </svg>
+            ) : null}
+            {state ?? label}
+          </small>
+        )}
         {finding === undefined ? null : <OrderBadge finding={finding} count={count} isPassed={isPassed} />}
       </div>
     </div>

@@ -13,9 +13,10 @@ export function useFindings(): readonly Finding[] {
   const session = useExercise();
   const playedCase = useExerciseState((state) => (state.isRestarting ? null : state.playedCase));
   return useDerived((state) => {
-    const findings = findingsOf(sceneOf(session, state));
+    const scene = sceneOf(session, state);
     const violation = playedCase?.endUs === state.view.nowUs ? playedCase.violation : null;
-    if (violation === null) return findings;
+    if (violation === null) return findingsOf(scene);
+    const findings = findingsOf(violation.kind === 'missing' ? { ...scene, judgedPlace: violation.place } : scene);
     const isOther = ({ kind, order, place }: Finding): boolean =>
       kind !== violation.kind || order !== violation.order || !isSamePlace(place, violation.place);
     return [{ ...violation, isAllowed: false }, ...findings.filter(isOther)];

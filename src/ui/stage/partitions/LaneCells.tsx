@@ -3,9 +3,10 @@ import type { LaneRecord } from '../../../projection/focus/lanes-view.ts';
 import { offsetRange } from '../../../projection/narration/format.ts';
 import type { OffsetRange } from '../../../projection/view.ts';
 import { Glyph } from '../../components/Icon.tsx';
-import { usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { useStrings } from '../../context/playground-context.tsx';
 import { measure } from '../../interactions/measure.ts';
 import { fitName, fitText } from '../../layout/text-measure.ts';
+import { KeyShape } from './KeyShape.tsx';
 import { LANE_ROWS } from './lane-sizes.ts';
 import type { ShareRecords } from '../../../projection/share-groups-view.ts';
 
@@ -20,14 +21,6 @@ interface CellProps {
 }
 
 const HEIGHT = LANE_ROWS.track - 8;
-const KEY_SHAPES = [
-  'M6 1a5 5 0 1 0 .01 0z',
-  'M1.5 1.5h9v9h-9z',
-  'M6 0l6 6-6 6-6-6z',
-  'M4 .5h4V4h3.5v4H8v3.5H4V8H.5V4H4z',
-  'M6 0l1.9 3.7 4.1.7-2.9 3 .6 4.1L6 9.6l-3.7 1.9.6-4.1L0 4.4l4.1-.7z',
-  'M0 9.5V8.5a6 6 0 0 1 12 0v1z',
-] as const;
 const HATCHING = Array.from({ length: 6 }, (_, i) => `M${6 + 8 * i} ${HEIGHT + 3}l20 ${2 - HEIGHT}`).join('');
 
 /** Shortens a sample value to its number, and any other value to the width. */
@@ -104,19 +97,10 @@ export const RecordCell = memo(function RecordCell({
   );
 });
 
-/** The sample keys take the shapes in order, so that the first six all differ. */
 function KeyLabel({ name, width }: { readonly name: string; readonly width: number }) {
-  const sample = usePlayground(({ focus }) => focus?.lanes?.samples[0]?.keys.indexOf(name) ?? -1);
-  const shape =
-    (sample >= 0 ? sample : [...name].reduce((sum, letter) => sum + letter.charCodeAt(0), 0)) % KEY_SHAPES.length;
   return (
     <>
-      <path
-        className="key-shape"
-        d={KEY_SHAPES[shape]}
-        transform="translate(7 10) scale(0.84)"
-        fill={`var(--key-${shape})`}
-      />
+      <KeyShape name={name} transform="translate(7 10) scale(0.84)" />
       <text className="key-name" x={20} y={19}>
         {fitName(name, { size: 12, bold: true }, { width, measure })}
       </text>
