@@ -79,7 +79,11 @@ export function codeExerciseErrors(lesson: Lesson, exercise: CodeExercise): read
   }
   for (const [i, choice] of exercise.configs.entries()) {
     const value = configValue(exercise, startingCode(exercise), choice);
-    check(choice.values.includes(value), `code.configs[${i}].values`, `must include the starting value "${value}"`);
+    check(
+      choice.values.includes(value),
+      `code.configs[${i}].values`,
+      `must include the starting value "${value}" of ${JSON.stringify(choice.name)}`,
+    );
     check(
       exercise.configs.findIndex((one) => one.name === choice.name) === i,
       `code.configs[${i}].name`,

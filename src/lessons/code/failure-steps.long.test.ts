@@ -22,10 +22,10 @@ test.each([
   ['a seek', 'code-dead-letter', deadLetters('seekToRecord'), /For order #1036, line 9 throws.*seek\(\) moves/],
   ['a break', 'code-dead-letter', deadLetters('sendDeadLetterAndWait break'), /throws.*The break in line 13/],
   [
-    'an abort after a crash',
+    'a transaction that a crash ends',
     'code-read-process-write',
     invoices('commitSync commitTransaction'),
-    /crashes.*is aborted/,
+    /crashes.*is (aborted|not committed)/,
   ],
   ['a misuse', 'code-read-process-write', invoices('sendOffsets commitTransaction', ''), /non-transactional producer/],
   [

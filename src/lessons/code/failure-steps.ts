@@ -181,9 +181,13 @@ function sendStep({ spec, order, lines, transactions, openTransactions }: Reader
   return { type: 'sent', client, line: last.line, topic: completeSpec(spec)[effect.to] };
 }
 
-/** Follows Kafka's transactions, and returns the step for the abort of one that has the order. */
+/** Follows Kafka's transactions, and returns the step for one that has the order and ends without a commit. */
 function transactionStep({ transactions, openTransactions }: Reader, { event, host }: TraceRecord): FailureStep | null {
-  if (event.type === 'TransactionBegun') transactions.set(host, event.transactionalId);
+  if (event.type === 'TransactionBegun') {
+    transactions.set(host, event.transactionalId);
+    // The coordinator has nothing to abort if a crash came before any of the transaction's sends was accepted.
+    return openTransactions.delete(event.transactionalId) ? { type: 'notCommitted' } : null;
+  }
   if (event.type === 'TransactionCommitted' || event.type === 'TransactionAborted') transactions.delete(host);
   if (event.type !== 'TransactionStateChanged' && event.type !== 'TransactionAborted') return null;
   const state = event.type === 'TransactionAborted' ? 'PrepareAbort' : event.state;
