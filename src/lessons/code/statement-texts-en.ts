@@ -44,7 +44,7 @@ export const statementTextsInEnglish: Readonly<Record<StatementName, string>> = 
 
   newPool: 'Creates a pool of two threads with an unbounded queue.',
   submit: 'Queues a task that checks the order and bills it unless it has a bill, without waiting.',
-  newTasks: 'Creates an empty list for the Futures of tasks.',
+  newTasks: 'Creates an empty list to hold each task’s Future.',
   submitAndKeep: 'Queues a task that checks the order and bills it unless it has a bill, and keeps its Future.',
   awaitTasks: 'Waits for every task in the list, and throws if one of them failed.',
 

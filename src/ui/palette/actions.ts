@@ -13,6 +13,7 @@ import { panelText } from '../panels/frame/panel-text.ts';
 import { SHORTCUTS, type ShortcutId } from '../shortcuts/shortcuts.ts';
 import { timingChoice } from '../context/timing-choice.ts';
 import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
+import { applicationActions } from './application-actions.ts';
 import { clientActions } from './client-actions.ts';
 import { actionsInPanels } from './panel-actions.ts';
 import { viewActions } from './view-actions.ts';
@@ -79,6 +80,7 @@ export function paletteActions(
     ...withSubject(strings.header.scenarios, scenarioActions(playground, strings)),
     ...linkActions(playground, strings, view),
     ...clientActions(playground, strings),
+    ...applicationActions(playground, strings),
     ...stageActions(playground, strings),
     ...actionsInPanels(playground, strings),
     ...viewActions(playground, strings, ports),

@@ -7,6 +7,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type Command, COMMANDS } from '../../engine/world/command.ts';
 import { slowLinkCommand } from '../../projection/configs/link-speed.ts';
 import { fixtureFiles } from '../../testing/fixtures/fixture-files.ts';
+import { exerciseRun } from '../../testing/exercise-run.ts';
 import { fixtureControllers } from '../../testing/fixtures/fixture-znodes.ts';
 import { showClient, showFiles, showPanel, showView } from '../../app/store/panels.ts';
 import { setUiState, type UiState, type PlaygroundState } from '../../app/store/playground-store.ts';
@@ -80,7 +81,8 @@ test('every command that the page can issue is reachable from the palette', () =
   // The fixture answers no command, so the queue would wait for ever.
   const playground = { ...openFixture(sent), enqueue: (issue: () => void) => issue() };
   const zones = [{ rack: 'a', hosts: ['b1'], isOff: false, isIsolated: false, latencyUs: 0 }];
-  const view = { ...playground.store.getState().view, zones };
+  const { applications } = exerciseRun('code-exit-early').view();
+  const view = { ...playground.store.getState().view, zones, applications };
   playground.store.setState({ view });
   for (const action of paletteActions(playground, en).filter(({ text }) => text !== en.files.download)) {
     playground.store.setState({ view });

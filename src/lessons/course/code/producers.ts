@@ -10,7 +10,7 @@ export const exitEarly = exercise({
   run: producingRun({ orders: ORDERS }),
   code: {
     symptom: {
-      en: 'A nightly job copies the table orders to Kafka. It reports success, but orders are missing from the topic.',
+      en: 'A nightly job exports the table orders to Kafka. It reports success, but orders are missing from the topic.',
       ko: '야간 작업이 orders 테이블을 카프카로 옮깁니다. 작업은 성공했다고 하는데 토픽에는 빠진 주문이 있습니다.',
     },
     goal: { en: 'Every order reaches the topic orders.', ko: '모든 주문이 orders 토픽에 도착해야 합니다.' },
