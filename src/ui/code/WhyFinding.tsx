@@ -1,6 +1,5 @@
 import { Popover } from '@base-ui/react/popover';
 import { useEffect, useState } from 'react';
-import { errorMessage } from '../../engine/kernel/error-message.ts';
 import type { FailureStep, Violation } from '../../lessons/code/check-result.ts';
 import { orderIdOf } from '../../projection/application-code.ts';
 import { Icon } from '../components/Icon.tsx';
@@ -35,7 +34,7 @@ function Explanation({ finding }: { readonly finding: Violation }) {
   useEffect(() => {
     session.explain(finding).then(
       (steps) => setAnswer({ steps }),
-      (error: unknown) => setAnswer({ error: errorMessage(error) }),
+      (error: unknown) => setAnswer({ error: String(error) }),
     );
   }, [session, finding]);
   if (answer === null) return <p className="code-aside">{strings.explaining}</p>;
