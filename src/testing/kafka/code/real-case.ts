@@ -32,6 +32,7 @@ export class RealCase {
   readonly #errors: unknown[] = [];
   #writtenCount = 0;
   #hasFault = false;
+  #releasePausedLine: (() => void) | null = null;
 
   /** `failLeader` resolves once the broker has been killed, for which it waits until all its cases are ready. */
   constructor(site: RealSite, simulated: SimulatedCase, application: RealApplication, failLeader: () => Promise<void>) {
@@ -56,6 +57,7 @@ export class RealCase {
         const second = this.#addInstance('second');
         await this.#superviseUntil('the takeover', () => this.#areAtRest([second]));
         first.instance.signal('SIGCONT');
+        this.#releasePausedLine?.();
       }
       await this.#superviseUntil(
         'its end',
@@ -101,6 +103,8 @@ export class RealCase {
       if (fault.kind === 'leaderFailure') await this.#failLeader();
       else instance.signal(fault.kind === 'crash' ? 'SIGKILL' : 'SIGSTOP');
       this.#hasFault = true;
+      // SIGSTOP takes a while to reach every thread, in which the line could still run.
+      if (fault.kind === 'pause') await new Promise<void>((resolve) => void (this.#releasePausedLine = resolve));
     } else if (fault.kind === 'none') this.#hasFault = point.received > 0;
     else if (spec.program[point.line - 1] === 'poll' && point.received === this.#writtenCount) {
       // Up to the fault, the later orders arrive in the batches in which the simulated consumer has polled them.
