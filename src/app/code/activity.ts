@@ -26,7 +26,7 @@ export function activityOf(view: View, { status, execution, spec, host }: Instan
   return assigned.some(({ key, position }) => (position ?? -1) < highWatermarkOf(view, key)) ? 'fetching' : 'idle';
 }
 
-/** Returns whether the group still has a member that no running process stands behind. */
+/** Returns whether the group still has a member whose process is not running. */
 function awaitsStoppedMember({ groups, consumers }: View, groupId: string, joiner: string): boolean {
   return (groups.find((group) => group.groupId === groupId)?.members ?? []).some(({ memberId, host, waitsFor }) => {
     const consumer = consumers.find((one) => one.host === host);

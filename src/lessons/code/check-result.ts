@@ -47,7 +47,7 @@ export type FailureStep =
           readonly isCaught: boolean;
           /** The order that the line was handling, if it is another one. */
           readonly otherOrder: string | null;
-          /** The exception's message, if its class does not tell the cause. */
+          /** The exception's message, if its class does not identify the cause. */
           readonly message: string | null;
         }
       | { readonly type: 'crashed' | 'killed' | 'paused'; readonly line: number; readonly committed: Offset | null }
