@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { checkLesson } from './check-lesson.ts';
-import { rollingUpgrade } from './course/at-work/rolling-upgrade.ts';
-import { highWatermark } from './course/commits/high-watermark.ts';
+import { rollingUpgrade } from './course/operations/rolling-upgrade.ts';
+import { highWatermark } from './course/first-steps/high-watermark.ts';
 import type { Lesson } from './format/lesson.ts';
 import { OUTAGES } from './outages.ts';
 

@@ -15,6 +15,7 @@ import { hasPrediction } from './format/lesson-json.ts';
 import { LANGUAGES } from '../engine/kernel/language.ts';
 import { checkExercise } from './check-exercise.ts';
 import { checkOnCall } from './check-on-call.ts';
+import { replaySpan } from './replay-span.ts';
 
 /** An error in a lesson and its location. */
 export interface LessonError {
@@ -66,7 +67,12 @@ export function checkLesson(
   const missed = missedGoals(solve(lesson, player));
   problems.push(...rejectionErrors(player, 'solution'), ...checkRules(lesson), ...missed);
   if (missed.length > 0) return { problems, solvedS: null };
-  problems.push(...checkTexts(texts, player, 'end'), ...checkAnswers(lesson, player), ...checkAnchor(lesson, player));
+  problems.push(
+    ...checkTexts(texts, player, 'end'),
+    ...checkReplays(texts, player),
+    ...checkAnswers(lesson, player),
+    ...checkAnchor(lesson, player),
+  );
   // A task with rules is an assignment, in which a learner may well try waiting.
   const minIdleUs = lesson.task.allowed === undefined ? 1 : MAX_SOLUTION_S * 1_000_000;
   problems.push(
@@ -183,6 +189,17 @@ function checkText(text: LessonText, values: Readonly<Record<string, Value>>, vi
     }),
     ...(target === null || isOnStage(target, view) ? [] : [{ place: `${place}.at`, reason: `there is no ${target}` }]),
   ];
+}
+
+/** Returns errors for the replays that stop at a moment that does not show what they claim. */
+function checkReplays(texts: readonly LessonText[], player: EvaluatedRun): readonly LessonError[] {
+  return texts.flatMap(({ place, replay }) => {
+    if (replay?.shows === undefined) return [];
+    const span = replaySpan(replay, player.read([replay.until]), { fromUs: player.openedUs, untilUs: player.nowUs });
+    return span !== null && player.fork(span.untilUs).read([replay.shows])[replay.shows] === true
+      ? []
+      : [{ place: `${place}.replay.shows`, reason: `does not hold where the replay stops: ${replay.shows}` }];
+  });
 }
 
 /** Returns the indexes of the answers that hold. */

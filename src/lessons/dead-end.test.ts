@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { paymentsTopic } from './course/at-work/payments-topic.ts';
-import { highWatermark } from './course/commits/high-watermark.ts';
-import { lastReplicaStanding } from './course/kraft/last-replica-standing.ts';
+import { paymentsTopic } from './course/operations/payments-topic.ts';
+import { highWatermark } from './course/first-steps/high-watermark.ts';
+import { lastReplicaStanding } from './course/operations/last-replica-standing.ts';
 import { Learner } from './detours.test-support.ts';
 import { inMode } from './modes.ts';
 import { groupMemberOf } from '../scenario/format/building-blocks.ts';
-import { twoGroups } from './course/applications/two-groups.ts';
+import { twoGroups } from './course/first-steps/two-groups.ts';
 
 test('a crash in place of the graceful shutdown is explained, and rewinding keeps the goals before it', () => {
   const learner = new Learner(lastReplicaStanding);

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { ALL_LESSONS } from './course/course.ts';
+import { PREDICTION_LESSONS } from './course/course.ts';
 import { playWithDetours } from './detours.test-support.ts';
 import { inMode } from './modes.ts';
 
 /** Odd seeds run in KRaft mode and even ones with ZooKeeper, where the lesson has both. */
 const SEEDS = Array.from({ length: Number(process.env['HIGHWATER_DETOUR_SEEDS'] ?? 1) }, (_, i) => i + 1);
 
-test.each(ALL_LESSONS.flatMap((lesson) => SEEDS.map((seed) => [lesson.id, seed, lesson] as const)))(
+test.each(PREDICTION_LESSONS.flatMap((lesson) => SEEDS.map((seed) => [lesson.id, seed, lesson] as const)))(
   '%s can be finished after the detours of seed %i, or offers a rewind after which it can',
   (_, seed, lesson) => {
     expect(playWithDetours(inMode(lesson, seed % 2 === 1 ? 'kraft' : 'zookeeper'), seed)).toEqual([]);

@@ -5,7 +5,7 @@ import type { Session, SessionListener } from '../runtime/api/session.ts';
 import { fixtureSession } from '../testing/fixtures/fixture-session.ts';
 import type { SharedRun } from '../scenario/links/shared-run.ts';
 import type { ReadingsWatch } from '../runtime/expressions/readings.ts';
-import { highWatermark } from './course/commits/high-watermark.ts';
+import { highWatermark } from './course/first-steps/high-watermark.ts';
 import { runOfLesson, scriptOfLesson } from './lesson-run.ts';
 import { lessonGuide, replyAt, textsAt } from '../app/lessons/lesson-guide.ts';
 import { currentPhase, expressionsOf, type OpenLesson } from './open-lesson.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { inSyncReplicas } from './course/commits/in-sync-replicas.ts';
-import { ALL_LESSONS } from './course/course.ts';
+import { inSyncReplicas } from './course/first-steps/in-sync-replicas.ts';
+import { PREDICTION_LESSONS } from './course/course.ts';
 import { decodeLessonLink, encodeLessonLink } from './lesson-link.ts';
 import { inEachMode, inMode } from './modes.ts';
 import { parseLesson } from './parse-lesson.ts';
@@ -14,7 +14,7 @@ test('a lesson keeps its session timeout in the other mode, and returns to its o
 });
 
 test('no lesson mentions ZooKeeper in KRaft mode without also naming KRaft, outside the KRaft chapter', () => {
-  const texts = ALL_LESSONS.filter(({ run }) => run.cluster.mode === 'zookeeper')
+  const texts = PREDICTION_LESSONS.filter(({ run }) => run.cluster.mode === 'zookeeper')
     .flatMap((lesson) => inEachMode(lesson).slice(1))
     .flatMap(textsOf)
     .flatMap(({ words }) => [words.en, words.ko]);

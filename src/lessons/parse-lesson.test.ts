@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { Ajv } from 'ajv';
 import { expect, test } from 'vitest';
-import { highWatermark } from './course/commits/high-watermark.ts';
-import { ALL_LESSONS } from './course/course.ts';
+import { highWatermark } from './course/first-steps/high-watermark.ts';
+import { PREDICTION_LESSONS } from './course/course.ts';
 import { decodeLessonLink, encodeLessonLink } from './lesson-link.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { lessonSchema } from './lesson-schema.ts';
@@ -16,7 +16,7 @@ test('the published schema matches the parser (run `npm run lessons` to update i
 });
 
 test('the schema and parser accept every course lesson with a $schema field', () => {
-  const files = ALL_LESSONS.map((lesson) => ({ $schema: './lesson.schema.json', ...lesson }));
+  const files = PREDICTION_LESSONS.map((lesson) => ({ $schema: './lesson.schema.json', ...lesson }));
   expect(files.filter((file) => !parseLesson(file).ok || !fitsSchema(file))).toEqual([]);
 });
 

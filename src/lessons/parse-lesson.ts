@@ -33,6 +33,7 @@ import {
   type Prediction,
   type Statement,
   type Task,
+  type Replay,
 } from './format/lesson.ts';
 import {
   cueParser,
@@ -54,6 +55,8 @@ import { templateOfTyped } from './format/typed-text.ts';
 import type { LocalizedText } from '../engine/kernel/language.ts';
 import { codeExerciseErrors, codeExerciseParser } from './parse-exercise.ts';
 import { onCallErrors } from './parse-on-call.ts';
+import { CONFIG_OWNERS, KAFKA_SITE, type Production } from './format/production.ts';
+import { SENSES } from './format/senses.ts';
 
 /** A text that may contain expressions. */
 const templateText: Parser<string> = refine(text({ min: 1, max: LESSON_LIMITS.textChars }), (source) =>
@@ -74,7 +77,37 @@ const replyFields = {
   general: optional(flag),
   at: optional(templateText),
 };
-const statement: Parser<Statement> = localized(templateText, { ...replyFields, mode: optional(mode), reveals });
+const statementFields = { ...replyFields, mode: optional(mode), reveals };
+const statement: Parser<Statement> = localized(templateText, statementFields);
+const replay: Parser<Replay> = object({
+  from: optional(expressionParser),
+  until: expressionParser,
+  shows: optional(expressionParser),
+});
+const explanation: Parser<Statement> = localized(templateText, { ...statementFields, replay: optional(replay) });
+
+const shortText = text({ min: 1, max: 200 });
+const production: Parser<Production> = localized(plain, {
+  configs: optional(
+    list(
+      object({
+        of: oneOf(...CONFIG_OWNERS),
+        name: shortText,
+        value: optional(shortText),
+        default: optional(shortText),
+      }),
+      8,
+    ),
+  ),
+  code: optional(list(text({ max: 200 }), 20)),
+  commands: optional(list(text({ min: 1, max: LESSON_LIMITS.textChars }), 4)),
+  metrics: optional(list(shortText, 4)),
+  logs: optional(list(shortText, 4)),
+  link: refine(shortText, (path) =>
+    rootError(/^\w[\w./#()-]*$/.test(path) ? null : `must be the part of an address that follows ${KAFKA_SITE}`),
+  ),
+});
+
 const answer: Parser<Answer> = localized(templateText, {
   holds: expressionParser,
   reply: localized(templateText, replyFields),
@@ -132,6 +165,8 @@ export const LESSON_FIELDS: {
   look: optional(uiStateParser),
   search: optional(flag),
   reveals,
+  showsCode: optional(list(shortText, 4, 1)),
+  senses: optional(list(oneOf(...SENSES), SENSES.length)),
   script: optional(stepsParser),
   code: optional(codeExerciseParser),
   onCall: optional(oneOf(...ALERT_NAMES)),
@@ -139,10 +174,11 @@ export const LESSON_FIELDS: {
   prediction: optional(prediction),
   task: optional(task),
   solution: optional(list(move, LESSON_LIMITS.moves)),
-  explanation: optional(list(statement, 8)),
+  explanation: optional(list(explanation, 8)),
   remember: optional(plainLocalized),
+  production: optional(production),
   simplified: optional(plainLocalized),
-  documentation: optional(list(text({ min: 1, max: 200 }), 20)),
+  documentation: optional(list(shortText, 20)),
   recorded: optional(oneOf(...RECORDED_NAMES)),
   anchor: optional(anchor),
   alsoRecorded: optional(object({ title: plainLocalized, recorded: oneOf(...RECORDED_NAMES), anchor })),

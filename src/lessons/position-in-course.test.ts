@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { highWatermark } from './course/commits/high-watermark.ts';
-import { growing } from './course/partitions/growing.ts';
-import { idleConsumer } from './course/partitions/idle-consumer.ts';
+import { highWatermark } from './course/first-steps/high-watermark.ts';
+import { growing } from './course/applications/growing-moves-keys.ts';
+import { idleConsumer } from './course/first-steps/idle-consumer.ts';
 import { FIRST_STEPS, PATHS } from './course/paths.ts';
 import { lessonsOn, positionInCourse } from './position-in-course.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ALL_LESSONS, lessonOf } from './course/course.ts';
+import { PREDICTION_LESSONS, lessonOf } from './course/course.ts';
 import type { Lesson, Statement } from './format/lesson.ts';
 import { revealedBy } from './revealed.ts';
 
@@ -16,7 +16,8 @@ const undeclared = (one: Lesson): Lesson =>
 
 test('every built-in lesson declares what it reveals, so that its wording does not change the stage', () => {
   const text = { words: { en: 'A producer, a consumer, an epoch, a flush and the controller.', ko: '' } };
-  for (const one of ALL_LESSONS) expect(revealedBy(one, [text], false), one.id).toEqual(revealedBy(one, [], false));
+  for (const one of PREDICTION_LESSONS)
+    expect(revealedBy(one, [text], false), one.id).toEqual(revealedBy(one, [], false));
 });
 
 test.each([

@@ -1,4 +1,4 @@
-import type { Lesson, Statement } from './format/lesson.ts';
+import type { Lesson, Statement, Replay } from './format/lesson.ts';
 import { expressionsIn, renderTemplate } from '../runtime/expressions/template.ts';
 import { isList, type Value } from '../runtime/expressions/value.ts';
 import type { Subject } from './format/subjects.ts';
@@ -18,6 +18,7 @@ export interface LessonText {
   readonly holds?: string;
   readonly at?: string;
   readonly reveals?: readonly Subject[];
+  readonly replay?: Replay;
 }
 
 /** Returns the texts of a lesson in its cluster's mode, in reading order. */
@@ -41,13 +42,14 @@ export function textsOf(lesson: Lesson): readonly LessonText[] {
     ...task.hints.map((words, i): LessonText => ({ place: `task.hints[${i}]`, words, refersTo: 'opening' })),
     ...statements('explanation', 'end'),
     { place: 'remember', words: lesson.remember, refersTo: 'never' },
-    ...(lesson.simplified === undefined
-      ? []
-      : [{ place: 'simplified', words: lesson.simplified, refersTo: 'never' as const }]),
+    ...(['production', 'simplified'] as const).flatMap((place): LessonText[] => {
+      const words = lesson[place];
+      return words === undefined ? [] : [{ place, words, refersTo: 'never' }];
+    }),
   ];
 }
 
-function statement(place: string, { holds, at, reveals, ...text }: Statement, refersTo: TextTime): LessonText {
+function statement(place: string, { holds, at, reveals, replay, ...text }: Statement, refersTo: TextTime): LessonText {
   return {
     place,
     words: inEachLanguage((language) => text[language]),
@@ -55,6 +57,7 @@ function statement(place: string, { holds, at, reveals, ...text }: Statement, re
     ...(holds === undefined ? {} : { holds }),
     ...(at === undefined ? {} : { at }),
     ...(reveals === undefined ? {} : { reveals }),
+    ...(replay === undefined ? {} : { replay }),
   };
 }
 
@@ -64,12 +67,12 @@ function expressionAt(source: string, refersTo: TextTime): string {
 }
 
 /** Returns the expressions needed to render a text. */
-export function textExpressions({ words, refersTo, holds, at }: LessonText): readonly string[] {
+export function textExpressions({ words, refersTo, holds, at, replay }: LessonText): readonly string[] {
   if (refersTo === 'never') return [];
   const sources = [
     ...LANGUAGES.flatMap((language) => expressionsIn(words[language])),
     ...expressionsIn(at ?? ''),
-    ...(holds === undefined ? [] : [holds]),
+    ...[holds, replay?.from, replay?.until].filter((source) => source !== undefined),
   ];
   return sources.map((source) => expressionAt(source, refersTo));
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { inEachMode } from '../../lessons/modes.ts';
-import { paymentsTopic } from '../../lessons/course/at-work/payments-topic.ts';
+import { paymentsTopic } from '../../lessons/course/operations/payments-topic.ts';
 import { lessonRun } from '../../lessons/play-lesson.test-support.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { type Counterexample, violationIn } from '../../simulation/counterexample.ts';

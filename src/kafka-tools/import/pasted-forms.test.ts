@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isImportFormat, parseImport } from '../../app/files/parse-import.ts';
 import { reportCluster } from '../../cli/cluster-report.ts';
-import { ALL_LESSONS } from '../../lessons/course/course.ts';
+import { PREDICTION_LESSONS } from '../../lessons/course/course.ts';
 import { parseLessonText } from '../../lessons/parse-lesson.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { decodeText } from '../../scenario/format/saved-text.ts';
@@ -50,9 +50,9 @@ test.each(Object.entries(SAVED))('tool output, a scenario and a lesson read the 
     expect(plain.ok).toBe(true);
     expect(parseImport(reread(text), { withProducers: true })).toEqual(plain);
   }
-  expect(parseLessonText(reread(JSON.stringify(ALL_LESSONS[0], null, 2)))).toEqual({
+  expect(parseLessonText(reread(JSON.stringify(PREDICTION_LESSONS[0], null, 2)))).toEqual({
     ok: true,
-    lesson: ALL_LESSONS[0],
+    lesson: PREDICTION_LESSONS[0],
   });
 });
 

@@ -7,18 +7,18 @@ import { expressionsOf } from '../open-lesson.ts';
 import { playToOpening } from '../play-lesson.test-support.ts';
 import { alignTimelines } from '../recorded/aligned-timelines.ts';
 import { renderLessonText, textsOf } from '../texts.ts';
-import { newBroker } from './at-work/new-broker.ts';
-import { inSyncReplicas } from './commits/in-sync-replicas.ts';
-import { pullNotPush } from './commits/pull-not-push.ts';
-import { acks } from './crashes/acks.ts';
-import { pageCache } from './crashes/page-cache.ts';
-import { controllerFailover } from './zookeeper/controller-failover.ts';
-import { zookeeperMajority } from './zookeeper/zookeeper-majority.ts';
+import { newBroker } from './operations/new-broker.ts';
+import { inSyncReplicas } from './first-steps/in-sync-replicas.ts';
+import { pullNotPush } from './further/pull-not-push.ts';
+import { acks } from './first-steps/acks.ts';
+import { pageCache } from './operations/page-cache.ts';
+import { controllerFailover } from './further/controller-failover.ts';
+import { zookeeperMajority } from './further/zookeeper-majority.ts';
 import { lostWithAcks1 } from './incidents/lost-with-acks-1.ts';
 import { notEnoughReplicas } from './incidents/not-enough-replicas.ts';
 import { rebalanceStorm } from './incidents/rebalance-storm.ts';
-import { oneReplica } from './replicas/one-replica.ts';
-import { threeReplicas } from './replicas/three-replicas.ts';
+import { oneReplica } from './first-steps/one-replica.ts';
+import { threeReplicas } from './first-steps/three-replicas.ts';
 import { servers } from '../../testing/servers.ts';
 
 /** Plays a lesson with the given moves and returns its outcome. */

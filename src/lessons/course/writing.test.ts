@@ -6,18 +6,18 @@ import { inEachMode } from '../modes.ts';
 import { RECORDED_NAMES } from '../recorded/recorded.ts';
 import { revealedBy } from '../revealed.ts';
 import { textsOf } from '../texts.ts';
-import { ALL_LESSONS } from './course.ts';
+import { PREDICTION_LESSONS } from './course.ts';
 
 const MAX_WORDS = 30;
 const sentencesOf = (text: string): readonly string[] =>
   renderTemplate(text, 'en', () => 0).split(/(?<=[.?])\s+|(?<=”) (?=[A-Z])/);
 
 test('every recorded timeline is used by a lesson', () => {
-  const shown = ALL_LESSONS.flatMap(({ recorded, alsoRecorded }) => [recorded, alsoRecorded?.recorded]);
+  const shown = PREDICTION_LESSONS.flatMap(({ recorded, alsoRecorded }) => [recorded, alsoRecorded?.recorded]);
   expect(RECORDED_NAMES.filter((name) => !shown.includes(name))).toEqual([]);
 });
 
-describe.each(ALL_LESSONS.flatMap(inEachMode))('$id in $run.cluster.mode mode', (lesson) => {
+describe.each(PREDICTION_LESSONS.flatMap(inEachMode))('$id in $run.cluster.mode mode', (lesson) => {
   test('gives each answer a distinct two-sentence reply that points at the stage', () => {
     const replies = lesson.prediction.answers.map(({ reply }) => reply);
     expect(replies.length).toBeGreaterThanOrEqual(3);

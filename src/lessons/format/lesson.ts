@@ -7,6 +7,8 @@ import type { Subject } from './subjects.ts';
 import type { ActionKind } from './action-kinds.ts';
 import type { LocalizedText } from '../../engine/kernel/language.ts';
 import type { CodeExercise } from './code-exercise.ts';
+import type { Production } from './production.ts';
+import type { Sense } from './senses.ts';
 
 /**
  * A lesson in format 1: a situation on a running cluster, a prediction, a task and an explanation, all as data.
@@ -18,7 +20,7 @@ export interface Lesson {
   /** Lower-case letters, digits and single hyphens. Links contain the id, so it must not change. */
   readonly id: string;
   readonly title: LocalizedText;
-  /** The question that this lesson answers. The lesson map can also be browsed by question. */
+  /** The question that this lesson answers. The course map lists the lesson by it. */
   readonly question: LocalizedText;
   readonly run: LessonRun;
   /** The modes that the learner can choose from. They include the cluster's own, which is the default. */
@@ -29,6 +31,10 @@ export interface Lesson {
   readonly search?: boolean;
   /** What Simple shows from the first page on. Statements and the task can reveal more. */
   readonly reveals?: readonly Subject[];
+  /** The clients whose Java code the Code panel shows. */
+  readonly showsCode?: readonly string[];
+  /** The meanings that this lesson gives to words with several, which decide the definition that a word opens. */
+  readonly senses?: readonly Sense[];
   /** What the learner watches first. It starts at the run's `open`, and the lesson's opening is its end. */
   readonly script?: readonly ScriptStep[];
   /** Makes the lesson a code exercise, which has no script, situation, prediction, task, solution or explanation. */
@@ -47,6 +53,7 @@ export interface Lesson {
   readonly explanation: readonly Statement[];
   /** The key takeaway in one sentence. */
   readonly remember: LocalizedText;
+  readonly production?: Production;
   /** The relevant simplifications compared with a real cluster, if any. */
   readonly simplified?: LocalizedText;
   /** The names of related sections, configs or KIPs in Kafka's documentation. */
@@ -122,6 +129,18 @@ export interface Statement extends LocalizedText {
   readonly at?: Target;
   /** What Simple shows from this statement of the situation or the explanation on. */
   readonly reveals?: readonly Subject[];
+  /** The part of the learner's run that the stage replays with this statement of the explanation. */
+  readonly replay?: Replay;
+}
+
+/** Its times are expressions for seconds since the opening, which are evaluated when the goals have been reached. */
+export interface Replay {
+  /** Defaults to a few seconds before `until`. */
+  readonly from?: string;
+  /** The moment that the statement describes, at which the stage stops. */
+  readonly until: string;
+  /** What must be true at that moment. The lesson's check verifies it. */
+  readonly shows?: string;
 }
 
 /**
@@ -183,4 +202,6 @@ export interface Chapter {
   readonly id: string;
   readonly title: LocalizedText;
   readonly lessons: readonly Lesson[];
+  /** The challenge, code exercise or on-call case that ends the chapter. It states only a goal. */
+  readonly taskId?: string;
 }

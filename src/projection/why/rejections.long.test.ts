@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { uncleanElection } from '../../lessons/course/commits/unclean-election.ts';
+import { uncleanElection } from '../../lessons/course/operations/unclean-election.ts';
 import { lessonOf } from '../../lessons/course/course.ts';
 import { lessonRun } from '../../lessons/play-lesson.test-support.ts';
 import { addABroker } from '../../scenario/built-in/add-a-broker.ts';

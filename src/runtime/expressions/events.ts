@@ -44,6 +44,19 @@ export const EVENT_FUNCTIONS = {
     read: (evidence, [event]) =>
       secondsBetween(eventsOf(evidence, event).at(-1)?.id.atUs ?? evidence.openedUs, evidence.view.nowUs),
   },
+  firstAt: {
+    min: 1,
+    max: 2,
+    pattern: 1,
+    read: (evidence, [event, from = 0]) => timesOf(evidence, event).find((atS) => atS >= Number(from)) ?? null,
+  },
+  latestAt: {
+    min: 1,
+    max: 2,
+    pattern: 1,
+    read: (evidence, [event, until = Infinity]) =>
+      timesOf(evidence, event).findLast((atS) => atS <= Number(until)) ?? null,
+  },
   seconds: {
     min: 2,
     max: 2,
@@ -75,6 +88,11 @@ export function eventsOf(
   const pattern = parseEventPattern(String(source));
   if (typeof pattern === 'string') throw new Error(pattern);
   return evidence.happened(pattern.event).filter((record) => matches(record, pattern));
+}
+
+/** Returns the exact seconds from the opening to each matching event. */
+function timesOf(evidence: EvaluationContext, source: Scalar | readonly Scalar[] | undefined): readonly number[] {
+  return eventsOf(evidence, source).map(({ id }) => (id.atUs - evidence.openedUs) / 1_000_000);
 }
 
 function fieldOf(record: TraceRecord | undefined, field: Scalar | readonly Scalar[] | undefined): Value {

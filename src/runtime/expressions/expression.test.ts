@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { highWatermark } from '../../lessons/course/commits/high-watermark.ts';
+import { highWatermark } from '../../lessons/course/first-steps/high-watermark.ts';
 import { playToOpening } from '../../lessons/play-lesson.test-support.ts';
 import { parseExpression } from './expression.ts';
 import { renderTemplate, validateTemplate } from './template.ts';

@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import { issueCommand, newWorld, runUntil } from '../../engine/world/world.ts';
 import { codecs } from '../../runtime/compression/loaded-codecs.ts';
-import { highWatermark } from '../../lessons/course/commits/high-watermark.ts';
-import { ALL_LESSONS } from '../../lessons/course/course.ts';
+import { highWatermark } from '../../lessons/course/first-steps/high-watermark.ts';
+import { PREDICTION_LESSONS } from '../../lessons/course/course.ts';
 import { decodeLessonLink, encodeLessonLink } from '../../lessons/lesson-link.ts';
 import { resolveLesson } from '../../lessons/resolve-lesson.ts';
 import { builtInScenarios } from '../built-in/built-in-scenarios.ts';
@@ -189,7 +189,7 @@ describe('arbitrary links', () => {
 
   test('handles mutated lesson links, and plays 8 accepted ones', () => {
     const own = { ...highWatermark, id: 'mine' };
-    const texts = fc.sample(fc.tuple(fc.constantFrom(...ALL_LESSONS), fc.nat(9), changes), {
+    const texts = fc.sample(fc.tuple(fc.constantFrom(...PREDICTION_LESSONS), fc.nat(9), changes), {
       numRuns: 1000,
       seed: SEED,
     });

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { startPlayground, type Playground } from '../../app/playground.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { pageHost } from '../../app/terminal/page-host.ts';
-import { activeController } from '../../lessons/course/kraft/active-controller.ts';
+import { activeController } from '../../lessons/course/operations/active-controller.ts';
 import { playToOpening } from '../../lessons/play-lesson.test-support.ts';
 import { revealedBy } from '../../lessons/revealed.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';

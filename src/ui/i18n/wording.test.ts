@@ -42,7 +42,7 @@ const TEXTS = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
 
 test.each([
   ['a dictionary', 'ui/i18n/config-meanings-en.ts'],
-  ['a lesson', 'lessons/course/pieces/the-cast.ts'],
+  ['a lesson', 'lessons/course/first-steps/the-cast.ts'],
   ['a scenario', 'scenario/built-in/kill-the-leader.ts'],
   ['a claim result', 'scenario/claims/findings-en.ts'],
 ])('reads the text of %s', (_, file) => {

@@ -1,6 +1,6 @@
 import { useMachine } from '@xstate/react';
 import { useDeferredValue, useEffect, useMemo, useState } from 'react';
-import { theCast } from '../../lessons/course/pieces/the-cast.ts';
+import { theCast } from '../../lessons/course/first-steps/the-cast.ts';
 import { parseLessonOrLink } from '../../lessons/lesson-link.ts';
 import { usePage, useStrings, usePanelStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ALL_LESSONS } from '../../lessons/course/course.ts';
+import { PREDICTION_LESSONS } from '../../lessons/course/course.ts';
 import { en } from '../i18n/en.ts';
 import { ko } from '../i18n/ko.ts';
 import { panelStringsEn } from '../i18n/panel-strings-en.ts';
@@ -15,7 +15,7 @@ test.each([
   ['ko', [ko, panelStringsKo]],
 ] as const)('every label that a concrete hint quotes exists on the page in %s', (language, dictionaries) => {
   const labels = new Set(labelsIn(dictionaries));
-  const quoted = ALL_LESSONS.flatMap(({ id, task, solution }) =>
+  const quoted = PREDICTION_LESSONS.flatMap(({ id, task, solution }) =>
     // An add button has a plus icon before its label.
     Array.from((task.hints[1]?.[language] ?? '').matchAll(/[“‘](?:\+ )?([^”’]+)[”’]/g), ([, label = '']) => ({
       id,

@@ -2,7 +2,7 @@ import type { Lesson } from '../../format/lesson.ts';
 import { isDown } from '../../format/conditions.ts';
 import { kill, start } from '../../format/moves.ts';
 import { cityOrders } from '../../format/city-orders.ts';
-import { APPLICATION_LESSON, member, ordersCluster } from './cluster.ts';
+import { APPLICATION_LESSON, member, ordersCluster } from '../clusters/orders.ts';
 
 const COMMITS_FIRST = 'commitTime("consumer-1") == "beforeProcessing"';
 const COMMITS_LAST = 'commitTime("consumer-1") == "afterProcessing"';

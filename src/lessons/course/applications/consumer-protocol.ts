@@ -1,7 +1,7 @@
 import type { Lesson } from '../../format/lesson.ts';
 import { keptRunning } from '../../format/conditions.ts';
 import { cityOrders } from '../../format/city-orders.ts';
-import { APPLICATION_LESSON, member, ordersCluster } from './cluster.ts';
+import { APPLICATION_LESSON, member, ordersCluster } from '../clusters/orders.ts';
 import { addConsumer } from '../../format/moves.ts';
 
 const MEMBER = member({}, { configs: { 'group.protocol': 'consumer', 'auto.offset.reset': 'earliest' } });

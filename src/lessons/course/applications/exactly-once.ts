@@ -1,7 +1,7 @@
 import type { Lesson } from '../../format/lesson.ts';
 import { isDown } from '../../format/conditions.ts';
 import { cityOrders } from '../../format/city-orders.ts';
-import { APPLICATION_LESSON, member, ordersCluster } from './cluster.ts';
+import { APPLICATION_LESSON, member, ordersCluster } from '../clusters/orders.ts';
 import type { ProcessorSpec } from '../../../engine/client/processor/processor-state.ts';
 
 const PROCESSOR: ProcessorSpec = {

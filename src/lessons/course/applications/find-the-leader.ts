@@ -2,7 +2,7 @@ import type { Command } from '../../../engine/world/command.ts';
 import { steadyProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import { isDown, isRunning } from '../../format/conditions.ts';
 import type { Lesson } from '../../format/lesson.ts';
-import { NETWORK_LESSON } from './cluster.ts';
+import { NETWORK_LESSON } from '../clusters/orders.ts';
 
 const IS_CONNECTED = 'connection("producer") == "connected"';
 const HAS_FAILED = `${isDown('b1')} && connection("producer") == "failed" && leaderAddress("producer") == ""`;

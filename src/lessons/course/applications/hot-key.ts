@@ -1,6 +1,6 @@
 import type { Lesson } from '../../format/lesson.ts';
 import { cityOrders } from '../../format/city-orders.ts';
-import { APPLICATION_LESSON, member, ordersCluster } from './cluster.ts';
+import { APPLICATION_LESSON, member, ordersCluster } from '../clusters/orders.ts';
 import { addConsumer } from '../../format/moves.ts';
 
 const MEMBER = member({ 'max.poll.records': '1', 'auto.commit.interval.ms': '1000' }, { processingMs: 2000 });

@@ -1,6 +1,6 @@
 import type { Lesson, Move } from '../../format/lesson.ts';
 import { cityOrders } from '../../format/city-orders.ts';
-import { APPLICATION_LESSON, member, ordersCluster } from './cluster.ts';
+import { APPLICATION_LESSON, member, ordersCluster } from '../clusters/orders.ts';
 
 const IS_IDEMPOTENT = 'setting("producer-1", "enable.idempotence") == "true"';
 const IS_IDLE = 'waiting("producer-1") == 0 && inFlight("producer-1") == 0';

@@ -1,6 +1,6 @@
 import { oneBroker, steadyProducer } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
-import { NETWORK_LESSON } from './cluster.ts';
+import { NETWORK_LESSON } from '../clusters/orders.ts';
 
 const PRODUCER_ADDRESS = 'leaderAddress("producer")';
 const CONSUMER_ADDRESS = 'leaderAddress("consumer")';

@@ -2,7 +2,7 @@ import type { Lesson } from '../../format/lesson.ts';
 import { isDown } from '../../format/conditions.ts';
 import { start, stop } from '../../format/moves.ts';
 import { cityOrders } from '../../format/city-orders.ts';
-import { APPLICATION_LESSON, member, ordersCluster } from './cluster.ts';
+import { APPLICATION_LESSON, member, ordersCluster } from '../clusters/orders.ts';
 
 const COMMITTED = 'committed("billing", "orders-0")';
 const STARTED_AT = 'first("PositionReset topic=orders", "offset")';

@@ -1,7 +1,7 @@
 import type { Lesson } from '../../format/lesson.ts';
 import { start, stop } from '../../format/moves.ts';
 import { cityOrders } from '../../format/city-orders.ts';
-import { APPLICATION_LESSON, member, ordersCluster } from './cluster.ts';
+import { APPLICATION_LESSON, member, ordersCluster } from '../clusters/orders.ts';
 import type { Command } from '../../../engine/world/command.ts';
 
 const POISON = 'not JSON';

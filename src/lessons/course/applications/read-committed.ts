@@ -1,6 +1,6 @@
 import type { Lesson } from '../../format/lesson.ts';
 import { manualProducer } from '../../../scenario/format/building-blocks.ts';
-import { APPLICATION_LESSON, member, ordersCluster } from './cluster.ts';
+import { APPLICATION_LESSON, member, ordersCluster } from '../clusters/orders.ts';
 import type { Command } from '../../../engine/world/command.ts';
 
 const IS_READY = 'transactionState("producer-1") == "READY"';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { assert } from '../../../engine/kernel/assert.ts';
 import type { Lesson, Move } from '../../format/lesson.ts';
-import { ALL_LESSONS, lessonOf } from '../course.ts';
+import { PREDICTION_LESSONS, lessonOf } from '../course.ts';
 import { playVariant } from './play-variant.test-support.ts';
 
 /** The time that a slow learner lets the cluster run before the first action. */
@@ -102,7 +102,7 @@ function lessonToPlay(id: string): Lesson {
 }
 
 describe('a slow learner', () => {
-  test.each(ALL_LESSONS.map(({ id }) => id))(
+  test.each(PREDICTION_LESSONS.map(({ id }) => id))(
     '%s has the same correct answer, and all its statements hold',
     (id) => {
       const lesson = lessonToPlay(id);

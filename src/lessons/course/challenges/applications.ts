@@ -1,0 +1,3 @@
+import type { Lesson } from '../../format/lesson.ts';
+
+export const applicationChallenges: readonly Lesson[] = [];

@@ -1,0 +1,3 @@
+import type { Lesson } from '../../format/lesson.ts';
+
+export const operationsChallenges: readonly Lesson[] = [];

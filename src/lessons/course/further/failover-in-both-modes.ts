@@ -1,0 +1,184 @@
+import type { Lesson } from '../../format/lesson.ts';
+import { kraftCluster } from '../clusters/kraft.ts';
+
+const FEW = 10;
+const MANY = 500;
+/** The limit allows for a small topic that the learner may have created. */
+const STILL_FEW = 100;
+const FEW_WRITES = `failoverWrites(0, ${STILL_FEW})`;
+const MANY_WRITES = `failoverWrites(${MANY})`;
+const FEW_MS = `failoverMs(0, ${STILL_FEW})`;
+const MANY_MS = `failoverMs(${MANY})`;
+const PARTITIONS = `failoverPartitions(${MANY})`;
+const FIRST_KILLED = 'first("ProcessKilled", "host")';
+
+export const failoverCost: Lesson = {
+  format: 1,
+  id: 'failover-in-both-modes',
+  title: { en: 'Controller failover in both modes', ko: '두 모드의 컨트롤러 페일오버' },
+  question: {
+    en: 'Does controller failover get slower with more partitions?',
+    ko: '파티션이 많으면 컨트롤러 페일오버가 느려질까요?',
+  },
+  run: {
+    seed: 46,
+    // Real timing shows the real cost of many partitions.
+    cluster: kraftCluster({
+      timing: 'kafka',
+      topics: [{ topic: 'orders', partitionCount: FEW, replicationFactor: 3 }],
+      producers: [],
+    }),
+    commands: [],
+    open: { when: 'partitions() == 10 && unavailable() == 0', afterMs: 3000 },
+    speed: 2,
+  },
+  modes: ['zookeeper', 'kraft'],
+  reveals: ['controlPlane'],
+  situation: [
+    {
+      en: 'The cluster has {partitions()} partitions. This lesson runs in both modes, and the answer depends on the mode, which the stage shows.',
+      ko: '클러스터에 파티션이 {partitions()}개 있습니다. 이 레슨은 두 모드에서 모두 실행되고, 정답은 화면에 표시된 모드에 따라 다릅니다.',
+      holds: `partitions() == ${FEW} && unavailable() == 0`,
+    },
+    {
+      en: 'Controller {controller()} is active. The standbys replay each record of the metadata log as soon as it is committed.',
+      ko: '액티브 컨트롤러는 {controller()}입니다. 스탠바이는 메타데이터 로그의 레코드가 커밋되는 대로 적용합니다.',
+      mode: 'kraft',
+      holds: 'inQuorum() == 3',
+      at: 'quorum',
+      reveals: ['quorum'],
+    },
+    {
+      en: 'Broker {controller()} is the controller. The state of each partition is stored in its own znode in ZooKeeper.',
+      ko: '컨트롤러는 브로커 {controller()}입니다. 파티션마다 상태가 주키퍼의 znode 하나에 담겨 있습니다.',
+      mode: 'zookeeper',
+      holds: 'controller() > 0',
+      at: 'b{controller()}',
+    },
+  ],
+  prediction: {
+    question: {
+      en: `You will kill the controller twice: now, and again with ${MANY} partitions. How much must the new controller write the second time?`,
+      ko: `컨트롤러를 두 번 강제 종료합니다. 지금 한 번, 파티션이 ${MANY}개일 때 또 한 번입니다. 두 번째에는 새 컨트롤러가 얼마나 많이 써야 할까요?`,
+    },
+    answers: [
+      {
+        en: 'As much as the first time',
+        ko: '첫 번째와 같다',
+        holds: `${MANY_WRITES} > 0 && ${MANY_WRITES} <= 2 * ${FEW_WRITES}`,
+        reply: {
+          en: `That is true with KRaft, but not with ZooKeeper. In this run, the number of writes was {${FEW_WRITES}} and then {${MANY_WRITES}}.`,
+          ko: `KRaft에서는 그렇지만 주키퍼에서는 아닙니다. 이번 실행의 쓰기 횟수는 처음에 {${FEW_WRITES}}번, 다음에 {${MANY_WRITES}}번이었습니다.`,
+          holds: `${MANY_WRITES} > 0`,
+          at: 'quorum',
+        },
+      },
+      {
+        en: 'Much more: the work grows with the partition count',
+        ko: '훨씬 많다. 파티션 수만큼 일이 늘어나니까',
+        holds: `${MANY_WRITES} > 2 * ${FEW_WRITES}`,
+        reply: {
+          en: `That is true with ZooKeeper, but not with KRaft. In this run, the number of writes was {${FEW_WRITES}} and then {${MANY_WRITES}}.`,
+          ko: `주키퍼에서는 그렇지만 KRaft에서는 아닙니다. 이번 실행의 쓰기 횟수는 처음에 {${FEW_WRITES}}번, 다음에 {${MANY_WRITES}}번이었습니다.`,
+          holds: `${MANY_WRITES} > 0`,
+          at: 'quorum',
+        },
+      },
+      {
+        en: 'Nothing: it only takes over the role',
+        ko: '아무것도 쓰지 않는다. 역할만 이어받으니까',
+        holds: `${MANY_WRITES} == 0`,
+        reply: {
+          en: `A new controller always records its new epoch, which shuts out its predecessor. In this run, the number of writes was {${MANY_WRITES}}.`,
+          ko: `새 컨트롤러는 이전 컨트롤러를 막기 위해 언제나 새 에포크를 기록합니다. 이번 실행의 쓰기 횟수는 {${MANY_WRITES}}번이었습니다.`,
+          holds: `${MANY_WRITES} > 0`,
+          at: 'quorum',
+        },
+      },
+    ],
+  },
+  task: {
+    en: `Kill the controller, and restart it once another has taken over. Then create a topic that brings the cluster to at least ${MANY} partitions, and kill the new controller.`,
+    ko: `컨트롤러를 강제 종료하고, 다른 컨트롤러가 이어받으면 재시작하세요. 그다음 토픽을 만들어 파티션을 모두 ${MANY}개 이상으로 늘리고, 새 컨트롤러도 강제 종료하세요.`,
+    goals: [
+      {
+        en: `A new controller has taken over fewer than ${STILL_FEW} partitions`,
+        ko: `새 컨트롤러가 ${STILL_FEW}개 미만의 파티션을 이어받았다`,
+        when: `${FEW_WRITES} >= 0`,
+      },
+      {
+        en: `The cluster has at least ${MANY} partitions`,
+        ko: `파티션이 ${MANY}개 이상이다`,
+        when: `partitions() >= ${MANY}`,
+      },
+      {
+        en: 'A new controller has taken over those partitions',
+        ko: '새 컨트롤러가 그 파티션들을 이어받았다',
+        when: `${MANY_WRITES} >= 0`,
+      },
+    ],
+    hints: [
+      {
+        en: 'Restart the first controller before you kill the second, so that enough machines remain.',
+        ko: '머신이 모자라지 않도록, 두 번째 컨트롤러를 강제 종료하기 전에 첫 번째를 재시작하세요.',
+      },
+      {
+        en: `Press “Kill” on the active controller’s card, and “Restart” after the first goal. Click “+ topic” and enter ${MANY - FEW} partitions with replication factor 2. Then kill the new controller.`,
+        ko: `액티브 컨트롤러의 카드에서 ‘강제 종료’를 누르고, 첫 목표를 이루면 ‘재시작’을 누르세요. ‘+ 토픽’을 눌러 파티션 ${MANY - FEW}개, 복제 계수 2로 만드세요. 그다음 새 컨트롤러를 강제 종료하세요.`,
+      },
+    ],
+  },
+  solution: [
+    { command: { type: 'killProcess', machine: '{controllerHost()}' } },
+    { when: `${FEW_WRITES} >= 0`, command: { type: 'start', machine: `{${FIRST_KILLED}}` } },
+    {
+      when: `process(${FIRST_KILLED}) == "running" && size(brokers()) == 3`,
+      afterMs: 2000,
+      command: { type: 'createTopic', topic: 'clicks', partitionCount: MANY - FEW, replicationFactor: 2 },
+    },
+    {
+      when: `partitions() >= ${MANY} && unavailable() == 0`,
+      afterMs: 2000,
+      command: { type: 'killProcess', machine: '{controllerHost()}' },
+    },
+  ],
+  explanation: [
+    {
+      en: `After its election, the new controller took {${FEW_MS}} milliseconds with few partitions and {${MANY_MS}} milliseconds with {${PARTITIONS}}.`,
+      ko: `새 컨트롤러가 선출된 뒤 일을 마치기까지 파티션이 적을 때는 {${FEW_MS}}밀리초, {${PARTITIONS}}개일 때는 {${MANY_MS}}밀리초가 걸렸습니다.`,
+      holds: `${MANY_MS} >= 0`,
+      at: 'quorum',
+    },
+    {
+      en: 'The standby already had all the metadata in memory. It only had to commit the start of its epoch, and no partition needed a new leader.',
+      ko: '스탠바이는 메타데이터를 이미 모두 메모리에 갖고 있었습니다. 자기 에포크의 시작만 커밋하면 되었고, 새 리더가 필요한 파티션도 없었습니다.',
+      mode: 'kraft',
+      holds: `failoverLeaders(${MANY}) == 0`,
+      at: 'quorum',
+    },
+    {
+      en: `The new controller first read the state of all {${PARTITIONS}} partitions from ZooKeeper. Its predecessor was also a broker, so it then elected {failoverLeaders(${MANY})} leaders.`,
+      ko: `새 컨트롤러는 먼저 파티션 {${PARTITIONS}}개의 상태를 모두 주키퍼에서 읽었습니다. 이전 컨트롤러가 브로커이기도 했으므로 이어서 리더 {failoverLeaders(${MANY})}개를 선출했습니다.`,
+      mode: 'zookeeper',
+      holds: `failoverLeaders(${MANY}) > 0`,
+      at: 'b{controller()}',
+    },
+    {
+      en: 'A failed broker needs a change for each of its partitions in both modes. To compare the numbers, repeat the lesson in the other mode from its last page.',
+      ko: '브로커에 장애가 나면 어느 모드에서나 그 브로커의 파티션마다 변경이 필요합니다. 숫자를 비교하려면 마지막 페이지에서 다른 모드로 다시 해 보세요.',
+      general: true,
+    },
+  ],
+  remember: {
+    en: 'With ZooKeeper, the work of a new controller grows with the number of partitions. A KRaft standby is already up to date, so its work does not.',
+    ko: '주키퍼 모드에서는 새 컨트롤러의 일이 파티션 수만큼 늘어납니다. KRaft의 스탠바이는 이미 최신 상태여서 일이 늘지 않습니다.',
+  },
+  simplified: {
+    en: 'Network and disk latencies here match a data center, but computation takes no time. The times leave out the wait until the failure is detected.',
+    ko: '여기서는 네트워크와 디스크에 드는 시간만 데이터센터와 같고, 계산에는 시간이 들지 않습니다. 장애를 감지하기까지의 시간은 빠져 있습니다.',
+  },
+  documentation: [
+    'KIP-500: Replace ZooKeeper with a Self-Managed Metadata Quorum',
+    'KIP-631: The Quorum-based Kafka Controller',
+  ],
+};

@@ -1,0 +1,140 @@
+import type { Lesson } from '../../format/lesson.ts';
+import { ACKNOWLEDGED, kraftCluster, SLOW_MOTION_TIMEOUTS } from '../clusters/kraft.ts';
+import { WRITING } from '../../format/openings.ts';
+
+/** The ids of the two standbys at the opening, among the controllers 101 to 103. */
+const LOW_STANDBY = '{max(101, 203 - opening(controller()))}';
+const HIGH_STANDBY = '{min(103, 205 - opening(controller()))}';
+const RESIGNED = '"RaftRoleChanged reason=checkQuorum"';
+const NEXT_RECORD_S = `seconds(${RESIGNED}, ${ACKNOWLEDGED})`;
+
+export const losingTheQuorum: Lesson = {
+  format: 1,
+  id: 'losing-the-quorum',
+  title: { en: 'Losing the controller quorum', ko: '컨트롤러 쿼럼을 잃으면' },
+  question: {
+    en: 'What still works without a majority of the controllers?',
+    ko: '컨트롤러의 과반수가 없어도 되는 일은 무엇일까요?',
+  },
+  run: { seed: 43, cluster: kraftCluster(), commands: [], open: WRITING, speed: 2 },
+  reveals: ['controlPlane', 'quorum'],
+  situation: [
+    {
+      en: 'Every metadata change needs a quorum: two of the three controllers. Controller {controller()} is active.',
+      ko: '메타데이터를 바꾸려면 쿼럼, 즉 컨트롤러 세 대 중 두 대가 필요합니다. 액티브 컨트롤러는 {controller()}입니다.',
+      holds: 'inQuorum() == 3',
+      at: 'quorum',
+    },
+    {
+      en: 'Broker 1 is the leader of orders-0 and is accepting writes.',
+      ko: '브로커 1이 orders-0의 리더로서 쓰기를 받고 있습니다.',
+      holds: 'leader("orders-0") == 1 && acknowledged("producer-1") > 0',
+      at: 'orders-0@b1',
+    },
+  ],
+  prediction: {
+    question: {
+      en: 'Both standbys fail, but the active controller keeps running. What still works?',
+      ko: '스탠바이 두 대에 장애가 나고 액티브 컨트롤러만 남습니다. 무엇이 계속 동작할까요?',
+    },
+    answers: [
+      {
+        en: 'Everything: the active controller is still there',
+        ko: '전부. 액티브 컨트롤러가 살아 있으니까',
+        holds: `count(${RESIGNED}) == 0`,
+        reply: {
+          en: 'Alone, it cannot commit a record, so it resigned. It cannot know whether the other two are down or have elected a new leader.',
+          ko: '혼자서는 레코드를 커밋할 수 없어 사임했습니다. 나머지 두 대가 다운되었는지, 새 리더를 뽑았는지 알 수 없기 때문입니다.',
+          holds: `count(${RESIGNED}) > 0`,
+          at: 'quorum',
+        },
+      },
+      {
+        en: 'Writes continue, but no leader can be elected',
+        ko: '쓰기는 계속되지만 리더를 선출할 수 없다',
+        holds: `${NEXT_RECORD_S} < 4`,
+        reply: {
+          en: 'Correct. Broker 1 kept accepting writes, but when it failed, it was not replaced until the quorum was restored.',
+          ko: '맞습니다. 브로커 1은 계속 쓰기를 받았지만, 장애가 난 뒤에는 쿼럼이 복구될 때까지 교체되지 않았습니다.',
+          holds: `${NEXT_RECORD_S} < 4`,
+          at: 'orders-0',
+        },
+      },
+      {
+        en: 'Nothing: brokers stop without a controller',
+        ko: '아무것도. 컨트롤러가 없으면 브로커도 멈추니까',
+        holds: `${NEXT_RECORD_S} >= 4`,
+        reply: {
+          en: `Brokers keep serving with the metadata that they have. The next acknowledgment arrived {${NEXT_RECORD_S}} seconds after the controller resigned.`,
+          ko: `브로커는 이미 가진 메타데이터로 계속 동작합니다. 컨트롤러가 사임하고 {${NEXT_RECORD_S}}초 뒤에 다음 ack가 도착했습니다.`,
+          holds: `${NEXT_RECORD_S} < 4`,
+          at: 'producer-1',
+        },
+      },
+    ],
+  },
+  task: {
+    en: `Kill controllers ${LOW_STANDBY} and ${HIGH_STANDBY}. Once the active controller has resigned, kill broker 1. Finally, restart one controller.`,
+    ko: `컨트롤러 ${LOW_STANDBY}(과)와 ${HIGH_STANDBY}(을)를 강제 종료하세요. 액티브 컨트롤러가 사임하면 브로커 1을 강제 종료하세요. 마지막으로 컨트롤러 한 대를 재시작하세요.`,
+    inOrder: true,
+    goals: [
+      {
+        en: 'The active controller has resigned, and writes continue',
+        ko: '액티브 컨트롤러가 사임했고 쓰기는 계속된다',
+        when: `!quorum() && ${NEXT_RECORD_S} < 4`,
+      },
+      {
+        en: 'Broker 1 has been down for ten seconds and is not replaced',
+        ko: '브로커 1이 10초째 다운되었는데 교체되지 않는다',
+        when: `!quorum() && leader("orders-0") == 1 && process("b1") != "running" && quiet(${ACKNOWLEDGED}) > 10`,
+      },
+      {
+        en: 'The quorum is restored, and a new leader is elected',
+        ko: '쿼럼이 복구되고 새 리더가 선출되었다',
+        when: 'quorum() && leader("orders-0") > 1',
+      },
+    ],
+    hints: [
+      {
+        en: 'The active controller resigns a few seconds after the last standby stops fetching from it.',
+        ko: '마지막 스탠바이가 Fetch 요청을 멈추고 몇 초가 지나면 액티브 컨트롤러가 사임합니다.',
+      },
+      {
+        en: `Press “Kill” on controllers ${LOW_STANDBY} and ${HIGH_STANDBY}. After the first goal, kill broker 1. After the second, press “Restart” on either controller.`,
+        ko: `컨트롤러 ${LOW_STANDBY}, ${HIGH_STANDBY}의 카드에서 ‘강제 종료’를 누르세요. 첫 목표를 이루면 브로커 1을 강제 종료하고, 둘째 목표를 이루면 컨트롤러 한 대에서 ‘재시작’을 누르세요.`,
+      },
+    ],
+  },
+  solution: [
+    { command: { type: 'killProcess', machine: `c${LOW_STANDBY}` } },
+    { command: { type: 'killProcess', machine: `c${HIGH_STANDBY}` } },
+    { when: `since(${RESIGNED}) > 4`, command: { type: 'killProcess', machine: 'b1' } },
+    { when: `quiet(${ACKNOWLEDGED}) > 11`, command: { type: 'start', machine: `c${LOW_STANDBY}` } },
+  ],
+  explanation: [
+    {
+      en: 'The active controller resigned because no majority was fetching from it. This rule is called check quorum.',
+      ko: '과반수가 Fetch 요청을 보내지 않자 액티브 컨트롤러가 사임했습니다. 이 규칙을 check quorum이라고 합니다.',
+      holds: `count(${RESIGNED}) > 0`,
+      at: 'quorum',
+    },
+    {
+      en: 'Electing a partition leader means committing a metadata record. Without a quorum, broker 1 therefore stayed the leader although it was down.',
+      ko: '파티션 리더를 선출하려면 메타데이터 레코드를 커밋해야 합니다. 그래서 쿼럼이 없는 동안에는 다운된 브로커 1이 리더로 남았습니다.',
+      holds: 'leader("orders-0") > 1',
+      at: 'b1',
+    },
+    {
+      en: 'The new active controller gave every broker a full session to send a heartbeat. It elected broker {leader("orders-0")} as the leader {round(since("ControllerActivated") - since("LeaderElected topic=orders"), 1)} seconds after taking over.',
+      ko: '새 액티브 컨트롤러는 모든 브로커의 하트비트를 세션 시간만큼 새로 기다렸습니다. 이어받고 {round(since("ControllerActivated") - since("LeaderElected topic=orders"), 1)}초 뒤에 브로커 {leader("orders-0")}(을)를 선출했습니다.',
+      holds: 'since("ControllerActivated") > since("BrokerSessionExpired brokerId=1")',
+      at: 'orders-0@b{leader("orders-0")}',
+    },
+  ],
+  remember: {
+    en: 'Without a majority of the controllers, writes continue only as long as nothing else fails. Three controllers tolerate one failure, and five tolerate two.',
+    ko: '컨트롤러의 과반수가 없으면 다른 장애가 없는 동안에만 쓰기가 계속됩니다. 컨트롤러 세 대는 한 대, 다섯 대는 두 대의 장애를 허용합니다.',
+  },
+  simplified: SLOW_MOTION_TIMEOUTS,
+  documentation: ['Operations: KRaft', 'KIP-595: A Raft Protocol for the Metadata Quorum'],
+};
