@@ -27,7 +27,7 @@ export const configNotesKo: typeof configNotesEn = {
     `입력에 컨트롤러가 없어 KRaft 모드의 Kafka 4.4와 다음 컨트롤러를 가정했습니다: ${list(ids)}.`,
   zookeepersAssumed: () => '입력에 KRaft의 흔적이 없어 ZooKeeper 서버 3대와 Kafka 3.9를 가정했습니다.',
   springCommits: () => 'Spring 리스너의 기본 동작대로 컨슈머는 enable.auto.commit=false이고 처리한 뒤에 커밋합니다.',
-  nodesAssumed: (ids) => `쿼럼이나 복제 계수에 필요해서 다음 노드가 있다고 가정했습니다: ${list(ids)}.`,
+  nodesAssumed: (ids) => `쿼럼이나 리플리케이션 팩터에 필요해서 다음 노드가 있다고 가정했습니다: ${list(ids)}.`,
   idsAssumed: (ids) => `고정 ID가 없는 노드에 다음 ID를 붙였습니다: ${list(ids)}.`,
   controllerRenumbered: (from, to) =>
     `노드 ID는 1000 이하이고 겹칠 수 없어 ${from}번 컨트롤러를 ${to}번으로 바꿨습니다.`,
@@ -38,7 +38,7 @@ export const configNotesKo: typeof configNotesEn = {
   internalTopicsLowered: (names, count) =>
     `카프카 기본값에는 브로커가 더 필요해서 다음 설정을 브로커 수(${count})에 맞췄습니다: ${list(names)}.`,
   topicAssumed: (topic, partitions, factor) =>
-    `${topic} 토픽(파티션 ${partitions}개, 복제 계수 ${factor})이 있다고 가정했습니다.`,
+    `${topic} 토픽(파티션 ${partitions}개, 리플리케이션 팩터 ${factor})이 있다고 가정했습니다.`,
   consumerAssumed: (group) => `${group} 그룹에 컨슈머를 하나 추가했습니다.`,
   topicsAssumed: () => '설정에 토픽이 없는 프로듀서는 모든 토픽에 쓴다고 가정했습니다.',
   settingsAssumed: (entries) => `입력에 없는 곳에는 다음 설정을 가정했습니다: ${list(entries)}.`,

@@ -41,7 +41,7 @@ export const verdictNotesKo: typeof verdictNotesEn = {
   clusterIdsDiffer: (nodes) => `다음 서버는 클러스터 ID가 서로 달라 한 클러스터를 이루지 못합니다: ${list(nodes)}.`,
   invalidTopic: (topic, reason) => `${topic} 토픽을 만들 수 없습니다: ${reason}`,
   minIsrAboveFactor: (topic, factor, minIsr) =>
-    `${topic} 토픽은 복제 계수 ${factor}, 최소 ISR ${minIsr}입니다. Kafka 3.7 전에는 커밋에도 필요한 acks=all 쓰기를 전혀 받지 못합니다.`,
+    `${topic} 토픽은 리플리케이션 팩터 ${factor}, 최소 ISR ${minIsr}입니다. Kafka 3.7 전에는 커밋에도 필요한 acks=all 쓰기를 전혀 받지 못합니다.`,
   ignoredVariables: (image, names) => `${image} 이미지는 다음 변수를 무시하므로 효과가 없습니다: ${list(names)}.`,
   wrongRole: (name, reader) =>
     `${name} 설정이 ${reader === 'broker' ? '컨트롤러' : '브로커'}에만 있지만 적용되는 것은 ${OWNERS[reader]}의 값, 곧 카프카 기본값입니다.`,

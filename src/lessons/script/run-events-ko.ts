@@ -12,7 +12,7 @@ export const runEventsKo: typeof runEventsEn = {
   newController: '새 컨트롤러가 이어받을 때',
   segmentsDeleted: (key) => `${key}의 세그먼트가 삭제될 때`,
   compacted: (key) => `${key}의 컴팩션이 끝날 때`,
-  rebalances: (group) => `그룹 ${group}의 리밸런스가 시작될 때`,
+  rebalances: (group) => `그룹 ${group}의 리밸런싱이 시작될 때`,
   assigned: (group) => `그룹 ${group}에 파티션이 새로 할당될 때`,
   commits: (group) => `그룹 ${group}의 오프셋이 커밋될 때`,
   acknowledged: (key) => `${key}에 쓴 레코드가 ack를 받을 때`,

@@ -29,8 +29,8 @@ function assignedTo({ clientId, partitions }: AssignedMember): string {
 export const groupsInKorean = {
   GroupRebalanceStarted: (event) =>
     event.reason === 'overCapacity'
-      ? koreanSentence`그룹 ${event.groupId}의 ${span('control', '리밸런스')}를 시작합니다. 멤버가 group.max.size보다 많습니다.`
-      : koreanSentence`그룹 ${event.groupId}의 ${span('control', '리밸런스')}를 시작합니다. ${event.clientId}(이)가 ${REBALANCE_REASONS[event.reason]}.`,
+      ? koreanSentence`그룹 ${event.groupId}의 ${span('control', '리밸런싱')}을 시작합니다. 멤버가 group.max.size보다 많습니다.`
+      : koreanSentence`그룹 ${event.groupId}의 ${span('control', '리밸런싱')}을 시작합니다. ${event.clientId}(이)가 ${REBALANCE_REASONS[event.reason]}.`,
   GroupMemberAdded: (event) => koreanSentence`${event.clientId}(이)가 그룹 ${event.groupId}에 들어옵니다.`,
   GroupMemberRemoved: (event) => {
     const member = event.clientId;

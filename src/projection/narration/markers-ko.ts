@@ -62,7 +62,7 @@ export const markersKo: typeof markersEn = {
   topicDeleted: (topic) => `${topic} 삭제됨`,
   reassigning: (key) => `${key} 재할당`,
   reassigned: (key, ids) => `${key}: ${ids}`,
-  rebalancing: (group) => `${group} 리밸런스`,
+  rebalancing: (group) => `${group} 리밸런싱`,
   aborted: '트랜잭션 중단',
   rejected: '거부됨',
   leftIsr: (ids) => `브로커 ${ids} ISR 제외`,

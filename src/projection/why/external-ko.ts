@@ -8,13 +8,13 @@ const MEANINGS: Readonly<Record<ExplainedError, string>> = {
   UNKNOWN_TOPIC_OR_PARTITION:
     '브로커에 그런 토픽이나 파티션이 없었습니다. 자동 생성되는 토픽은 준비에 잠시 시간이 걸립니다.',
   TOPIC_ALREADY_EXISTS: '같은 이름의 토픽이 이미 있었습니다.',
-  INVALID_REPLICATION_FACTOR: '복제 계수가 1보다 작거나 사용 가능한 브로커 수보다 컸습니다.',
+  INVALID_REPLICATION_FACTOR: '리플리케이션 팩터가 1보다 작거나 사용 가능한 브로커 수보다 컸습니다.',
   COORDINATOR_NOT_AVAILABLE:
     '내부 토픽을 생성하는 중이었거나 그 토픽의 리더나 ISR이 부족해 코디네이터가 준비되지 않았습니다.',
   COORDINATOR_LOAD_IN_PROGRESS: '코디네이터가 상태를 불러오거나 프로듀서 ID 블록을 기다리는 중이었습니다.',
   NOT_COORDINATOR: '그 브로커는 코디네이터가 아니었으므로 클라이언트가 코디네이터를 다시 찾아야 합니다.',
   NOT_CONTROLLER: '그 브로커는 컨트롤러가 아니었으므로 클라이언트가 컨트롤러를 다시 찾아야 합니다.',
-  REBALANCE_IN_PROGRESS: '그룹이 리밸런스 중이었으므로 클라이언트가 다시 참여해야 합니다.',
+  REBALANCE_IN_PROGRESS: '그룹이 리밸런싱 중이었으므로 클라이언트가 다시 참여해야 합니다.',
   ILLEGAL_GENERATION: '그룹이 새 세대로 넘어갔으므로 클라이언트가 다시 참여해야 합니다.',
   UNKNOWN_MEMBER_ID: '클라이언트가 더 이상 그룹의 멤버가 아니었으므로 다시 참여해야 합니다.',
   CONCURRENT_TRANSACTIONS: '이전 트랜잭션이 아직 마무리되는 중이었으므로 클라이언트가 재시도해야 합니다.',

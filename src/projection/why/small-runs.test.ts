@@ -111,7 +111,7 @@ test('reports that members keep consuming in a cooperative rebalance but not in 
     'Group cooperative is rebalancing. Its members keep reading, and revoke only the partitions that move.',
   );
   expect(waits('coop-3', 'ko')).toBe(
-    '그룹 cooperative가 리밸런스 중이지만, 멤버는 계속 읽고 옮길 파티션만 내놓습니다.',
+    '그룹 cooperative가 리밸런싱 중이지만, 멤버는 계속 읽고 옮길 파티션만 내놓습니다.',
   );
   expect(waits('eager-3', 'en')).toBe('Group eager is rebalancing, and no member has partitions until it finishes.');
 });

@@ -250,8 +250,8 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
       koreanSentence`오프셋 ${fact.offset}부터 트랜잭션이 열려 있고, read_committed는 끝나기를 기다립니다.`,
     rebalancing: (fact) =>
       fact.keepsConsuming
-        ? koreanSentence`그룹 ${fact.group}(이)가 리밸런스 중이지만, 멤버는 계속 읽고 옮길 파티션만 내놓습니다.`
-        : koreanSentence`그룹 ${fact.group}(이)가 리밸런스 중이라, 끝날 때까지 아무도 파티션을 맡지 않습니다.`,
+        ? koreanSentence`그룹 ${fact.group}(이)가 리밸런싱 중이지만, 멤버는 계속 읽고 옮길 파티션만 내놓습니다.`
+        : koreanSentence`그룹 ${fact.group}(이)가 리밸런싱 중이라, 끝날 때까지 아무도 파티션을 맡지 않습니다.`,
     looksUp: () => koreanSentence`막 시작해서 자기 토픽을 찾는 중입니다.`,
     processorStep: ({ step }) =>
       ({
@@ -355,7 +355,7 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
         ? koreanSentence`zk${event.server}(이)가 혼자 리더가 되었습니다.`
         : koreanSentence`zk${event.server}(이)가 ${event.followers.map((id) => `zk${id}`).join(', ')}의 지지로 리더가 되었습니다.`,
     GroupRebalanceStarted: (event) =>
-      koreanSentence`${event.clientId}(이)가 ${REBALANCE_REASONS[event.reason]} 그룹 ${event.groupId}의 리밸런스가 시작되었습니다.`,
+      koreanSentence`${event.clientId}(이)가 ${REBALANCE_REASONS[event.reason]} 그룹 ${event.groupId}의 리밸런싱이 시작되었습니다.`,
     GroupMemberRemoved: (event) =>
       event.reason === 'left'
         ? koreanSentence`${event.clientId}(이)가 그룹 ${event.groupId}(을)를 떠났습니다.`

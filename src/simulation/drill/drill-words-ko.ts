@@ -33,7 +33,7 @@ export const drillKo: DrillWords = {
   noVerdict: '읽지 못한 입력에 대해서는 판정하지 않습니다.',
   headings: { warnings: '경고', assumptions: '가정', links: '링크' },
   cluster: (factor, isAssumed, seconds) =>
-    `오프셋 토픽: ${factor === null ? '만들 수 없음' : `복제 계수 ${factor}`}${isAssumed ? '(가정. 카프카 기본값인 3이면 어느 그룹도 커밋할 수 없음)' : ''}. 브로커 세션 타임아웃: ${seconds}초`,
+    `오프셋 토픽: ${factor === null ? '만들 수 없음' : `리플리케이션 팩터 ${factor}`}${isAssumed ? '(가정. 카프카 기본값인 3이면 어느 그룹도 커밋할 수 없음)' : ''}. 브로커 세션 타임아웃: ${seconds}초`,
   method:
     '장애가 이어지는 동안 쓰기, 읽기, 커밋이 재개되고, 애플리케이션에 전송 실패나 다른 오류가 없고, ack를 받은 레코드가 유실되지 않으면 견딘 것으로 봅니다. 장애가 난 영역의 클라이언트는 따지지 않습니다. 멈춘 시간은 브로커에서 잽니다. 정전 뒤에는 클라이언트가 알아차리기까지 request.timeout.ms만큼 더 걸릴 수 있습니다.',
   weakAcks: '각 장애는 한 번씩 실행했습니다. acks=all이 아니면 같은 장애라도 시점에 따라 레코드가 유실될 수 있습니다.',
@@ -47,7 +47,7 @@ export const drillKo: DrillWords = {
     noTransactionLog: (factor) =>
       `transaction.state.log.replication.factor=${factor} 설정이 브로커 수보다 커서 트랜잭션 프로듀서가 시작할 수 없습니다.`,
     weakTransactionLog: (factor, minIsr) =>
-      `트랜잭션 로그가 복제 계수 ${factor}, 최소 ISR ${minIsr}이므로 브로커 한 대의 장애로 트랜잭션 프로듀서가 멈출 수 있습니다.`,
+      `트랜잭션 로그가 리플리케이션 팩터 ${factor}, 최소 ISR ${minIsr}이므로 브로커 한 대의 장애로 트랜잭션 프로듀서가 멈출 수 있습니다.`,
     timeout: (setting, seconds) =>
       `${setting}인 클라이언트가 있습니다. 실제 페일오버는 ${seconds}초까지 걸릴 수 있어, 여기서 성공한 호출도 실제로는 시간을 넘길 수 있습니다.`,
   },
@@ -66,7 +66,7 @@ export const drillKo: DrillWords = {
     works: () => '서버가 시작하고, 프로듀서가 쓰고, 그룹이 참여해 읽습니다.',
     notPlayed: () => '장애가 없는 실행부터 실패하므로 실행하지 않았습니다.',
     tooFewBrokers: (topic, factor, brokerCount) =>
-      `${topic} 토픽은 복제 계수가 ${factor}인데 브로커가 ${brokerCount}대뿐이라 만들 수 없습니다.`,
+      `${topic} 토픽은 리플리케이션 팩터가 ${factor}인데 브로커가 ${brokerCount}대뿐이라 만들 수 없습니다.`,
     unwritable: (topic) => `토픽을 만들 수 없거나 프로듀서가 ack를 받지 못해 토픽 ${topic}에 쓸 수 없습니다.`,
     unaffected: () => '장애가 난 서버에 의존하는 파티션이 없습니다.',
     quorumKept: (servers) => `남은 ${servers}가 여전히 과반수입니다.`,

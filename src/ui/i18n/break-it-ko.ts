@@ -58,7 +58,7 @@ export const breakItKo: BreakItStrings = {
     withDefaultProducer: (topics) =>
       `카프카 기본 설정(acks=all)의 프로듀서를 추가한 토픽: ${topics.join(', ')}. 프로듀서 설정이 다르면 결과도 달라질 수 있습니다.`,
     similar: (count) =>
-      `탐색하지 않음: 프로듀서가 있는 토픽과 복제 계수, 최소 ISR, 언클린 리더 선출 설정이 같은 토픽 ${count}개.`,
+      `탐색하지 않음: 프로듀서가 있는 토픽과 리플리케이션 팩터, 최소 ISR, 언클린 리더 선출 설정이 같은 토픽 ${count}개.`,
     unacknowledged: (topics) =>
       `탐색하지 않음: 장애가 없어도 프로듀서가 ack를 받지 못하는 토픽 ${topics.length}개(${topics.join(', ')}).`,
     groups: (groups) => `탐색한 그룹: ${groups.join(', ')}.`,
@@ -79,7 +79,7 @@ export const breakItKo: BreakItStrings = {
   errors: {
     'no-topic': '이 클러스터에는 레코드를 쓸 토픽이 없습니다. 토픽을 추가한 뒤 다시 탐색하세요.',
     'not-ready':
-      '장애가 없는데도 이 클러스터가 쓰기를 받을 수 있는 상태가 되지 않았습니다. 브로커, 복제 계수, 설정을 확인하세요.',
+      '장애가 없는데도 이 클러스터가 쓰기를 받을 수 있는 상태가 되지 않았습니다. 브로커, 리플리케이션 팩터, 설정을 확인하세요.',
     'not-read': '읽지 못한 입력에 대해서는 판정하지 않습니다.',
     crash: '예상하지 못한 오류로 중단되었습니다.',
     'no-group':
@@ -102,7 +102,7 @@ export const breakItKo: BreakItStrings = {
   },
   shrunkFrom: (count) => `${count}단계에서 줄임`,
   settings: (brokers, replicationFactor, minIsr) =>
-    `브로커 ${brokers}대, 복제 계수 ${replicationFactor}, 최소 ISR ${minIsr}`,
+    `브로커 ${brokers}대, 리플리케이션 팩터 ${replicationFactor}, 최소 ISR ${minIsr}`,
   tabs: { search: '무작위 장애', drill: '장애 훈련' },
   drill: {
     intro: '클러스터의 브로커, 컨트롤러, 영역에 하나씩 장애를 일으키고 롤링 재시작도 해 봅니다.',

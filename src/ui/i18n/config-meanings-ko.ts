@@ -107,7 +107,7 @@ export const configMeaningsKo: Meanings = {
     'log.cleaner.io.buffer.load.factor': '키를 담는 메모리를 어디까지 채우는지 정합니다.',
     'offsets.topic.num.partitions':
       '__consumer_offsets의 파티션 수입니다. 컨슈머 그룹이 이 파티션을 따라 여러 브로커에 분산됩니다.',
-    'offsets.topic.replication.factor': '커밋된 오프셋을 저장하는 토픽인 __consumer_offsets의 복제 계수입니다.',
+    'offsets.topic.replication.factor': '커밋된 오프셋을 저장하는 토픽인 __consumer_offsets의 리플리케이션 팩터입니다.',
     'offsets.topic.segment.bytes': '__consumer_offsets의 세그먼트 크기입니다. 작아야 빨리 컴팩션되고 빨리 읽습니다.',
     'offsets.retention.minutes': '멤버가 없는 그룹의 오프셋은 이 시간이 지나면 지웁니다.',
     'offsets.retention.check.interval.ms': '필요 없어진 오프셋이 있는지 코디네이터가 살펴보는 주기입니다.',
@@ -124,7 +124,7 @@ export const configMeaningsKo: Meanings = {
     'transaction.state.log.num.partitions':
       '__transaction_state의 파티션 수입니다. 트랜잭션 ID가 이 파티션을 따라 여러 브로커에 분산됩니다.',
     'transaction.state.log.replication.factor':
-      '트랜잭션 상태를 저장하는 토픽인 __transaction_state의 복제 계수입니다.',
+      '트랜잭션 상태를 저장하는 토픽인 __transaction_state의 리플리케이션 팩터입니다.',
     'transaction.state.log.min.isr': '__transaction_state의 min.insync.replicas입니다.',
     'transaction.state.log.segment.bytes':
       '__transaction_state의 세그먼트 크기입니다. 작아야 빨리 컴팩션되고 빨리 읽습니다.',
@@ -175,7 +175,7 @@ export const configMeaningsKo: Meanings = {
     'group.share.partition.max.record.locks': '공유 그룹이 시작 오프셋부터 동시에 처리할 수 있는 레코드 수입니다.',
     'group.share.max.share.sessions': '브로커 하나의 최대 공유 세션 수입니다.',
     'share.coordinator.state.topic.num.partitions': '__share_group_state의 파티션 수입니다.',
-    'share.coordinator.state.topic.replication.factor': '__share_group_state의 복제 계수입니다.',
+    'share.coordinator.state.topic.replication.factor': '__share_group_state의 리플리케이션 팩터입니다.',
     'share.coordinator.state.topic.min.isr': '__share_group_state의 min.insync.replicas입니다.',
     'share.coordinator.state.topic.segment.bytes': '__share_group_state의 세그먼트 크기입니다.',
     'share.coordinator.state.topic.prune.interval.ms':
@@ -218,16 +218,16 @@ export const configMeaningsKo: Meanings = {
     'auto.offset.reset':
       '읽을 위치가 없거나 그 레코드가 이미 없을 때 어디서 시작할지 정합니다. earliest, latest, 또는 none(오류)입니다.',
     'group.instance.id':
-      '재시작해도 유지되는 이름입니다. 세션이 끝나기 전에 돌아오면 리밸런스 없이 같은 파티션을 다시 받습니다.',
+      '재시작해도 유지되는 이름입니다. 세션이 끝나기 전에 돌아오면 리밸런싱 없이 같은 파티션을 다시 받습니다.',
     'group.protocol':
       'classic이면 멤버 하나가 파티션을 할당하고, consumer(KIP-848)면 코디네이터가 할당합니다. consumer는 시나리오에서 켜야 쓸 수 있습니다.',
     'group.remote.assignor': 'group.protocol=consumer일 때 코디네이터가 할당하는 방식입니다. uniform 또는 range입니다.',
     'partition.assignment.strategy': '파티션을 나누는 방식입니다. 쓸 수 있는 할당자를 원하는 순서대로 적습니다.',
     'session.timeout.ms':
       '이 시간 동안 하트비트를 보내지 않은 컨슈머는 그룹에서 제외되고, 그 파티션은 다른 멤버에게 할당됩니다.',
-    'heartbeat.interval.ms': '코디네이터에 하트비트를 보내는 주기입니다. 리밸런스도 이때 알게 됩니다.',
+    'heartbeat.interval.ms': '코디네이터에 하트비트를 보내는 주기입니다. 리밸런싱도 이때 알게 됩니다.',
     'max.poll.interval.ms':
-      'poll 사이가 이보다 길어지면 컨슈머가 그룹을 떠납니다. 리밸런스도 멤버를 이만큼 기다립니다.',
+      'poll 사이가 이보다 길어지면 컨슈머가 그룹을 떠납니다. 리밸런싱도 멤버를 이만큼 기다립니다.',
     'share.acknowledgement.mode':
       'implicit이면 다음 poll이 직전 poll의 레코드를 모두 수락하고, explicit이면 애플리케이션이 레코드마다 확인 응답을 보냅니다.',
     'share.acquire.mode':

@@ -17,7 +17,7 @@ export const dialogsKo: Dictionary['dialog'] = {
     `아직 등록되지 않은 브로커가 있습니다(브로커 ${brokerIds}). 지금 토픽을 만들면 이 브로커에는 복제본이 배치되지 않고, 나중에 자동으로 옮겨지지도 않습니다.`,
   topicName: '이름',
   partitions: '파티션 수',
-  replicationFactor: '복제 계수',
+  replicationFactor: '리플리케이션 팩터',
   minInsync: 'min.insync.replicas',
   addProducer: '프로듀서 추가',
   addConsumer: '컨슈머 추가',

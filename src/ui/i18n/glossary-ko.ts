@@ -164,12 +164,12 @@ export const glossaryKo: Explanations = {
     text: '컨슈머 그룹이나 트랜잭션을 맡아 관리하는 브로커입니다. 그 상태가 저장된 __consumer_offsets 또는 __transaction_state 파티션의 리더가 맡습니다.',
   },
   rebalance: {
-    name: '리밸런스',
+    name: '리밸런싱',
     text: '멤버가 들어오거나 나가거나 응답이 없을 때 파티션을 다시 나누는 일입니다. 클래식 프로토콜에서는 모두 다시 참여하고, 멤버 하나가 할당을 정합니다.',
   },
   generation: {
     name: '세대(generation)',
-    text: '그룹이 리밸런스할 때마다 1씩 커집니다. 이전 세대의 멤버는 더는 오프셋을 커밋할 수 없습니다.',
+    text: '그룹이 리밸런싱할 때마다 1씩 커집니다. 이전 세대의 멤버는 더는 오프셋을 커밋할 수 없습니다.',
   },
   assignor: {
     name: '할당자(assignor)',
@@ -181,7 +181,7 @@ export const glossaryKo: Explanations = {
   },
   heartbeat: {
     name: '하트비트',
-    text: '멤버가 코디네이터에 보내는 짧은 생존 신호입니다. session.timeout.ms 동안 없으면 멤버는 그룹에서 빠지고 리밸런스가 일어납니다.',
+    text: '멤버가 코디네이터에 보내는 짧은 생존 신호입니다. session.timeout.ms 동안 없으면 멤버는 그룹에서 빠지고 리밸런싱이 일어납니다.',
   },
   idempotence: {
     name: '멱등성',
@@ -205,7 +205,7 @@ export const glossaryKo: Explanations = {
   },
   committedOffset: {
     name: '커밋된 오프셋',
-    text: '재시작이나 리밸런스 뒤에 그룹이 파티션을 이어 읽을 오프셋입니다. 컨슈머가 커밋해서 카프카에 저장합니다.',
+    text: '재시작이나 리밸런싱 뒤에 그룹이 파티션을 이어 읽을 오프셋입니다. 컨슈머가 커밋해서 카프카에 저장합니다.',
   },
   position: {
     name: '현재 위치(position)',
@@ -225,7 +225,7 @@ export const glossaryKo: Explanations = {
   },
   staticMember: {
     name: '정적 멤버',
-    text: 'group.instance.id가 고정된 컨슈머입니다. 세션 타임아웃 안에 재시작하면 리밸런스 없이 파티션을 돌려받습니다.',
+    text: 'group.instance.id가 고정된 컨슈머입니다. 세션 타임아웃 안에 재시작하면 리밸런싱 없이 파티션을 돌려받습니다.',
   },
   hotKey: {
     name: '핫 키',

@@ -52,7 +52,7 @@ export const metricsKo: PanelStrings['metrics'] = {
     'records-lag': '이 파티션에서 아직 읽지 않은 레코드',
     'records-lead': '로그 시작점과의 거리. 0이면 읽지 않은 레코드가 보존 기간 때문에 지워집니다',
     'offset-commit-rate': '맡고 있는 그룹들이 커밋한 오프셋',
-    'group-completed-rebalance-rate': '할당까지 마친 리밸런스',
+    'group-completed-rebalance-rate': '할당까지 마친 리밸런싱',
     NumGroups: '맡고 있는 그룹',
     NumOffsets: '보관 중인 커밋 오프셋',
   },

@@ -11,7 +11,7 @@ export const newClusterKo: typeof newClusterEn = {
     brokers: '브로커',
     topic: '토픽',
     partitions: '파티션',
-    replicationFactor: '복제 계수',
+    replicationFactor: '리플리케이션 팩터',
     minIsr: '최소 ISR',
     acks: '프로듀서 acks',
     consumers: '그룹의 컨슈머',
@@ -41,9 +41,9 @@ export const newClusterKo: typeof newClusterEn = {
     noTie: '타이브레이커를 두려면 쿼럼이 3대나 5대여야 합니다.',
     internalTopic: '밑줄 두 개로 시작하는 이름은 카프카 내부 토픽용입니다.',
     tooFewBrokers: (replicas, brokers) =>
-      `복제 계수 ${replicas}에는 브로커 ${replicas}대가 필요하지만 ${brokers}대뿐입니다. 브로커를 늘리거나 복제 계수를 낮추세요.`,
+      `리플리케이션 팩터 ${replicas}에는 브로커 ${replicas}대가 필요하지만 ${brokers}대뿐입니다. 브로커를 늘리거나 리플리케이션 팩터를 낮추세요.`,
     tooFewReplicas: (minIsr, replicas) =>
-      `최소 ISR(${minIsr})이 복제 계수(${replicas})보다 커서 acks=all 쓰기가 모두 거부됩니다. 최소 ISR을 낮추세요.`,
+      `최소 ISR(${minIsr})이 리플리케이션 팩터(${replicas})보다 커서 acks=all 쓰기가 모두 거부됩니다. 최소 ISR을 낮추세요.`,
   },
   defaultTitle: '내 클러스터',
   footnote: '현재 실행은 최근 실행에 남습니다.',

@@ -29,7 +29,7 @@ export const operatorKo: OperatorStrings = {
   oneRack: (rack: string) =>
     `복제본이 모두 rack ${rack}에 있습니다. 그 rack에 장애가 나면 파티션을 사용할 수 없습니다.`,
   factorChanges: (before: number, after: number) =>
-    `복제 계수가 ${before}에서 ${withParticle(String(after), '(으)로')} 바뀝니다.`,
+    `리플리케이션 팩터가 ${before}에서 ${withParticle(String(after), '(으)로')} 바뀝니다.`,
 
   moving: '재할당 진행 중',
   takenBack: '재할당 취소됨',

@@ -58,14 +58,14 @@ export const applicationKo: typeof applicationEn = {
   stillMember: '아직 그룹의 멤버로 남아 있습니다.',
   notRead: (numbers) => koreanText`${partitions(numbers)}(은)는 아직 할당된 채입니다.`,
   awaitsSession: (config) =>
-    `코디네이터는 ${config} 동안 하트비트가 없어야 멤버를 제거합니다. 그다음 그룹이 리밸런스합니다.`,
-  awaitsStaticMember: (config) => `정적 멤버는 ${config} 안에 돌아오면 리밸런스 없이 파티션을 유지합니다.`,
+    `코디네이터는 ${config} 동안 하트비트가 없어야 멤버를 제거합니다. 그다음 그룹이 리밸런싱합니다.`,
+  awaitsStaticMember: (config) => `정적 멤버는 ${config} 안에 돌아오면 리밸런싱 없이 파티션을 유지합니다.`,
   triggers: {
     joined: (host) => koreanText`${host}(이)가 참여했습니다.`,
     left: (host) => koreanText`${host}(이)가 나갔습니다.`,
     expired: (host) => `${host}의 세션이 만료되었습니다.`,
   },
-  rebalancing: (group) => koreanText`그룹 ${group}(이)가 리밸런스 중입니다.`,
+  rebalancing: (group) => koreanText`그룹 ${group}(이)가 리밸런싱 중입니다.`,
   joining: (host, group) => koreanText`${host}(이)가 그룹 ${group}에 참여하는 중입니다.`,
   joiningDetail: '그룹의 코디네이터인 브로커를 찾아 멤버로 받아 달라고 요청합니다.',
   restarting: (host) => koreanText`${host}(이)가 새 설정으로 재시작합니다.`,
@@ -80,7 +80,7 @@ export const applicationKo: typeof applicationEn = {
   abortedDetail: '중단된 레코드는 로그에 남지만 read_committed 컨슈머는 건너뜁니다.',
   rebalancingDetail: {
     untold: '멤버는 다음 하트비트의 응답을 받고서야 이를 알게 됩니다.',
-    first: '리밸런스는 그룹의 현재 멤버에게 파티션을 나누는 과정입니다.',
+    first: '리밸런싱은 그룹의 현재 멤버에게 파티션을 나누는 과정입니다.',
     eager: '모든 멤버가 파티션을 반납하고 다시 참여합니다. 그다음 파티션을 다시 나눕니다.',
     incremental: '멤버는 계속 읽으면서 옮겨야 하는 파티션만 반납합니다.',
   },
@@ -88,7 +88,7 @@ export const applicationKo: typeof applicationEn = {
     `코디네이터는 모든 멤버의 재참여를 기다립니다. ${host}의 기존 세션도 만료될 때까지 기다립니다.`,
   assigned: (group) => `그룹 ${group}의 새 할당이 정해졌습니다.`,
   assigning: '코디네이터의 응답이 멤버에게 파티션을 전달하고 있습니다.',
-  rebalanced: (group) => `그룹 ${group}의 리밸런스가 끝났습니다.`,
+  rebalanced: (group) => `그룹 ${group}의 리밸런싱이 끝났습니다.`,
   owns: (host, numbers) => koreanText`${host}(은)는 ${partitions(numbers)}(을)를 맡습니다.`,
   shared: (memberCount, count) => `멤버 ${memberCount}개가 파티션 ${count}개를 나누어 맡습니다.`,
   idle: (hosts, memberCount, count) =>
