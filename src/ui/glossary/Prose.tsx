@@ -1,5 +1,6 @@
 import {
   useCallback,
+  useContext,
   useEffect,
   useId,
   useMemo,
@@ -14,6 +15,7 @@ import {
 import { usePlayground } from '../context/playground-context.tsx';
 import { NoWrapNames } from '../components/NoWrapNames.tsx';
 import { markTerms, type MarkedPart } from './mark-terms.ts';
+import { SensesContext } from './senses-context.ts';
 import { TERM_IDS, type TermId } from '../i18n/terms.ts';
 import { lazyComponent } from '../components/lazy-component.tsx';
 
@@ -29,7 +31,8 @@ interface ProseProps {
 /** Renders text in which the first use of each Kafka term shows its definition on hover, focus, click or long press. */
 export function Prose({ text, within = 'paragraph' }: ProseProps) {
   const language = usePlayground((state) => state.preferences.language);
-  const parts = useMemo(() => markTerms(language, text), [language, text]);
+  const senses = useContext(SensesContext);
+  const parts = useMemo(() => markTerms(language, text, { senses }), [language, text, senses]);
   return <Marked parts={parts} within={within} />;
 }
 

@@ -4,7 +4,7 @@ import { showPanel, hasPanel } from '../../app/store/panels.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import type { PanelTab } from '../../scenario/links/view-state.ts';
 import { usePage, usePlayground, useStrings, usePanelStrings } from '../context/playground-context.tsx';
-import { TERM_INFO } from './term-info.ts';
+import { kafkaNames, TERM_INFO } from './term-info.ts';
 import type { TermId } from '../i18n/terms.ts';
 
 interface TermCardProps {
@@ -79,7 +79,7 @@ export function Definition({
 }) {
   const { playground } = usePage();
   const strings = useStrings();
-  const { kafka, tab } = TERM_INFO[term];
+  const { tab } = TERM_INFO[term];
   const mode = usePlayground((state) => state.view.run.mode);
   const show = (opened: PanelTab): void => {
     onLeave();
@@ -90,7 +90,7 @@ export function Definition({
     <>
       <p>{text}</p>
       <p className="term-kafka">
-        {strings.glossary.inKafka} <code>{kafka}</code>
+        {strings.glossary.inKafka} <code>{kafkaNames(term, mode)}</code>
       </p>
       {tab === null || !hasPanel(mode, tab) ? null : (
         <button type="button" className="link" onClick={() => show(tab)}>

@@ -7,7 +7,9 @@ export function findTerms(explanations: Explanations, language: Language, query:
   const part = normalize(query);
   const byName = TERM_IDS.toSorted((a, b) => explanations[a].name.localeCompare(explanations[b].name, language));
   const isNamed = (id: TermId): boolean =>
-    normalize(`${explanations[id].name} ${TERM_INFO[id].kafka} ${id}`).includes(part);
+    normalize(`${explanations[id].name} ${TERM_INFO[id].kafka} ${TERM_INFO[id].withZooKeeper ?? ''} ${id}`).includes(
+      part,
+    );
   return [
     ...byName.filter(isNamed),
     ...byName.filter((id) => !isNamed(id) && normalize(explanations[id].text).includes(part)),

@@ -2,6 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { glossaryEn } from '../i18n/glossary-en.ts';
 import { glossaryKo } from '../i18n/glossary-ko.ts';
 import { findTerms } from './find-terms.ts';
+import { kafkaNames } from './term-info.ts';
+import { SENSES } from '../../lessons/format/senses.ts';
 import { markTerms } from './mark-terms.ts';
 import { TERM_IDS, type TermId } from '../i18n/terms.ts';
 
@@ -45,6 +47,42 @@ describe('marking terms', () => {
     ]);
   });
 
+  test.each([
+    ['en', 'Broker 2 is fenced.', 'fenced: brokerFencing'],
+    ['en', 'The broker fenced the old producer.', 'fenced: fencing'],
+    ['en', 'The controller has had no heartbeat from broker 2.', 'heartbeat: brokerHeartbeat'],
+    ['en', 'The controller is down. A member sends a heartbeat to broker 2.', 'heartbeat: heartbeat'],
+    ['en', 'ZooKeeper received no heartbeat from broker 2.', 'heartbeat: session'],
+    ['en', 'The transaction coordinator waits.', 'transaction coordinator: transactionCoordinator'],
+    ['ko', '브로커 2의 펜싱이 해제되었습니다.', '펜싱: brokerFencing'],
+  ] as const)('chooses the sense from the %s sentence "%s"', (language, text, expected) => {
+    expect(marked(language, text)).toContain(expected);
+  });
+
+  test.each([
+    ['Heartbeats stop.', 'brokerHeartbeat'],
+    ['Make it idempotent.', 'idempotentProcessing'],
+    ['An idempotent producer retries.', 'idempotence'],
+    ['The group coordinator waits.', 'coordinator'],
+  ])('applies the senses of a lesson unless "%s" names another', (text, expected) => {
+    expect(markTerms('en', text, { senses: SENSES }).find(({ term }) => term !== null)?.term).toBe(expected);
+  });
+
+  test('ignores the ordinary uses of words', () => {
+    expect(marked('en', 'A sequence of files is reassigned. Kafka records the change in a log line.')).toEqual([]);
+  });
+
+  test('takes the sense of a piece of narration from its sentence', () => {
+    expect(markTerms('en', 'fenced', { sentence: 'Broker 2 is fenced.' })[0]?.term).toBe('brokerFencing');
+  });
+
+  test('names the classes of ZooKeeper mode only in that mode', () => {
+    expect(TERM_IDS.map((id) => kafkaNames(id, 'kraft')).join()).not.toMatch(
+      /UpdateMetadata|QuorumPeer|KafkaController|\/controller/,
+    );
+    expect(kafkaNames('quorum', 'zookeeper')).toBe('QuorumPeer');
+  });
+
   test('ignores terms inside names, paths and configs', () => {
     expect(marked('en', 'leader-epoch-checkpoint, /controller, broker.rack, log.dirs, topic-0, session_1')).toEqual([]);
     expect(marked('en', 'A broker’s log.')).toEqual(['broker: broker', 'log: log']);
@@ -71,6 +109,9 @@ describe('marking terms', () => {
   test.each([
     ['en', 'water', 'highWatermark'],
     ['ko', '하이 워터', 'highWatermark'],
+    ['ko', '복제 계수', 'replicationFactor'],
+    ['ko', '리밸런스', 'rebalance'],
+    ['ko', '레플리카', 'replica'],
     ['ko', 'group.id', 'consumerGroup'],
     ['en', 'kept alive by pings', 'session'],
   ] as const)('searches the %s glossary for %s', (language, wanted, id) => {

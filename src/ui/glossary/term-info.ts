@@ -1,17 +1,24 @@
+import type { ClusterMode } from '../../engine/world/scenario.ts';
 import type { PanelTab } from '../../scenario/links/view-state.ts';
 import type { TermId } from '../i18n/terms.ts';
 
 interface TermInfo {
   /** The name used in Kafka's documentation, configs or classes. */
   readonly kafka: string;
+  /** Replaces `kafka` in ZooKeeper mode. */
+  readonly withZooKeeper?: string;
   /** The panel that shows the concept. */
   readonly tab: PanelTab | null;
 }
 
 export const TERM_INFO: Readonly<Record<TermId, TermInfo>> = {
-  broker: { kafka: 'broker.id', tab: null },
-  controller: { kafka: 'KafkaController, /controller', tab: 'controller' },
-  controllerEpoch: { kafka: '/controller_epoch', tab: 'controller' },
+  broker: { kafka: 'node.id', withZooKeeper: 'broker.id', tab: null },
+  controller: {
+    kafka: 'QuorumController, process.roles=controller',
+    withZooKeeper: 'KafkaController, /controller',
+    tab: 'controller',
+  },
+  controllerEpoch: { kafka: 'LeaderEpoch, quorum-state', withZooKeeper: '/controller_epoch', tab: 'controller' },
   topic: { kafka: 'topic', tab: null },
   partition: { kafka: 'TopicPartition', tab: null },
   replica: { kafka: 'Replicas', tab: 'lens' },
@@ -40,11 +47,15 @@ export const TERM_INFO: Readonly<Record<TermId, TermInfo>> = {
   znode: { kafka: 'znode, KafkaZkClient', tab: 'znodes' },
   ephemeral: { kafka: 'EPHEMERAL', tab: 'znodes' },
   watch: { kafka: 'Watcher', tab: 'znodes' },
-  session: { kafka: 'session.timeout.ms, broker.session.timeout.ms, zookeeper.session.timeout.ms', tab: null },
+  session: {
+    kafka: 'session.timeout.ms, broker.session.timeout.ms',
+    withZooKeeper: 'session.timeout.ms, zookeeper.session.timeout.ms',
+    tab: null,
+  },
   kraft: { kafka: '__cluster_metadata, process.roles', tab: null },
   elr: { kafka: 'KIP-966', tab: 'lens' },
-  quorum: { kafka: 'QuorumPeer', tab: null },
-  zombie: { kafka: 'zombie, StaleControllerEpochException', tab: null },
+  quorum: { kafka: 'controller.quorum.bootstrap.servers', withZooKeeper: 'QuorumPeer', tab: null },
+  zombie: { kafka: 'zombie', withZooKeeper: 'zombie, StaleControllerEpochException', tab: null },
   fencing: { kafka: 'FencedLeaderEpochException, ProducerFencedException', tab: null },
   producer: { kafka: 'KafkaProducer', tab: 'clients' },
   consumer: { kafka: 'KafkaConsumer', tab: 'clients' },
@@ -74,6 +85,26 @@ export const TERM_INFO: Readonly<Record<TermId, TermInfo>> = {
   purgatory: { kafka: 'DelayedOperationPurgatory', tab: null },
   reassignment: { kafka: 'AlterPartitionReassignments', tab: 'lens' },
   rack: { kafka: 'broker.rack', tab: null },
-  metadata: { kafka: 'UpdateMetadata, MetadataCache', tab: null },
+  metadata: { kafka: '__cluster_metadata, MetadataCache', withZooKeeper: 'UpdateMetadata, MetadataCache', tab: null },
   linger: { kafka: 'linger.ms', tab: 'clients' },
+  record: { kafka: 'ProducerRecord, ConsumerRecord, message', tab: null },
+  key: { kafka: 'ProducerRecord.key', tab: null },
+  cluster: { kafka: 'cluster.id', tab: null },
+  replicationFactor: { kafka: '--replication-factor, default.replication.factor', tab: null },
+  committedRecord: { kafka: 'committed message', tab: null },
+  commit: { kafka: 'commitSync, committed message, commitTransaction', tab: null },
+  bootstrapServer: { kafka: 'bootstrap.servers', tab: null },
+  listener: { kafka: 'listeners, advertised.listeners', tab: null },
+  poll: { kafka: 'KafkaConsumer.poll', tab: null },
+  controlPlane: { kafka: 'process.roles=controller', withZooKeeper: 'zookeeper.connect', tab: null },
+  brokerHeartbeat: { kafka: 'BrokerHeartbeat, broker.heartbeat.interval.ms', tab: null },
+  brokerFencing: { kafka: 'FencedBrokerCount', tab: null },
+  idempotentProcessing: { kafka: 'Message Delivery Semantics', tab: null },
+  transactionCoordinator: { kafka: 'TransactionCoordinator, __transaction_state', tab: null },
 };
+
+/** Returns the names that a term has in the Kafka version that a mode models. */
+export function kafkaNames(term: TermId, mode: ClusterMode): string {
+  const { kafka, withZooKeeper = kafka } = TERM_INFO[term];
+  return mode === 'kraft' ? kafka : withZooKeeper;
+}

@@ -4,7 +4,7 @@ import type { Explanations } from './terms.ts';
 export const glossaryEn: Explanations = {
   broker: {
     name: 'Broker',
-    text: 'A Kafka server. It stores replicas on disk, serves producers and consumers, and replicates from other brokers.',
+    text: 'A Kafka server. It stores the records that producers send, and hands them to consumers on request.',
   },
   controller: {
     name: 'Controller',
@@ -12,15 +12,15 @@ export const glossaryEn: Explanations = {
   },
   controllerEpoch: {
     name: 'Controller epoch',
-    text: 'A number that increases with each new controller. Brokers reject requests with an older one, so a former controller cannot change anything.',
+    text: 'A number that is higher for each new controller, so that a former controller cannot change anything. In KRaft, an election without a winner raises it too.',
   },
   topic: {
     name: 'Topic',
-    text: 'A named stream of records. It is split into partitions, so that several brokers share its load.',
+    text: 'A name under which Kafka stores records of one kind, such as orders. Producers write to a topic, and consumers read from it.',
   },
   partition: {
     name: 'Partition',
-    text: 'One part of a topic: an append-only log of records. Order is guaranteed within a partition, not across partitions.',
+    text: 'One of the logs that a topic is split into, so that brokers and consumers can share the work. Records keep their order within a partition, but not across partitions.',
   },
   replica: {
     name: 'Replica',
@@ -28,7 +28,7 @@ export const glossaryEn: Explanations = {
   },
   leader: {
     name: 'Leader',
-    text: 'The replica that handles all writes to a partition, and usually all reads. If its broker fails, the controller elects a new leader from the ISR.',
+    text: 'The replica that handles all writes to a partition, and usually all reads. If its broker fails, the controller elects another replica, preferring one that is in sync.',
   },
   follower: {
     name: 'Follower',
@@ -40,11 +40,11 @@ export const glossaryEn: Explanations = {
   },
   uncleanElection: {
     name: 'Unclean election',
-    text: 'A replica outside the ISR becomes the leader because every in-sync replica is down. The partition is available again, but committed records that this replica is missing are lost.',
+    text: 'Electing a leader that is neither in the ISR nor, in KRaft, an eligible leader replica (ELR). The partition is available again, but committed records that this replica is missing are lost.',
   },
   isr: {
     name: 'ISR, the in-sync replicas',
-    text: 'The replicas that are caught up with the leader, including the leader. A record is committed when all of them have it, and a new leader is elected from them.',
+    text: 'The replicas that are caught up with the leader, including the leader. A record is committed only once all of them have it, so they are the first choice for a new leader.',
   },
   highWatermark: {
     name: 'High watermark',
@@ -56,7 +56,7 @@ export const glossaryEn: Explanations = {
   },
   leaderEpoch: {
     name: 'Leader epoch',
-    text: 'A number that increases when the controller elects or removes a leader, or changes the ISR or the replicas; a new controller removes failed brokers before it elects, so it can jump by two or more. Every batch carries it, so replicas can find where their logs diverge.',
+    text: 'A number that rises when a partition’s leader changes or a replica is removed, and with ZooKeeper also when the controller changes the ISR. Every batch carries it, so replicas can find where their logs diverge.',
   },
   truncation: {
     name: 'Truncation',
@@ -64,7 +64,7 @@ export const glossaryEn: Explanations = {
   },
   log: {
     name: 'Log',
-    text: 'A replica’s records in offset order. New records are appended to the end, and existing ones never change.',
+    text: 'A list of records in the order in which they were written. New records are added at the end, and existing ones are never edited.',
   },
   segment: {
     name: 'Segment',
@@ -72,7 +72,7 @@ export const glossaryEn: Explanations = {
   },
   offset: {
     name: 'Offset',
-    text: 'The position of a record in its partition, starting at 0. It never changes, so consumers use it to track their progress.',
+    text: 'A record’s number in its log, starting at 0. It never changes, so consumers use it to remember how far they have read.',
   },
   batch: {
     name: 'Record batch',
@@ -88,7 +88,7 @@ export const glossaryEn: Explanations = {
   },
   pageCache: {
     name: 'Page cache',
-    text: 'Memory in which the operating system caches file data. It survives a killed process, but not a power cut.',
+    text: 'Memory in which the operating system caches file data, so that writes and recent reads need not wait for the disk. It survives a killed process, but not a power cut.',
   },
   flush: {
     name: 'Flush',
@@ -144,7 +144,7 @@ export const glossaryEn: Explanations = {
   },
   zombie: {
     name: 'Zombie',
-    text: 'A process that was replaced but has not noticed, for example after a long pause. Epochs fence it, but a Produce request has no leader epoch: a zombie leader still accepts records with acks=0 or 1, which are then lost.',
+    text: 'A process that was replaced but has not noticed, for example after a long pause. A zombie leader still accepts records with acks=0 or 1, and they are lost when it starts to follow the new leader.',
   },
   fencing: {
     name: 'Fencing',
@@ -152,19 +152,19 @@ export const glossaryEn: Explanations = {
   },
   producer: {
     name: 'Producer',
-    text: 'A client that writes records. It gathers them in batches and sends each batch to the leader of its partition.',
+    text: 'A program that writes records to Kafka, such as a shop that reports each order. It does not need to know who will read them.',
   },
   consumer: {
     name: 'Consumer',
-    text: 'A client that reads records in offset order. It fetches them; the broker never pushes.',
+    text: 'A program that reads records from Kafka at its own pace, such as a billing service. Reading a record does not remove it.',
   },
   consumerGroup: {
     name: 'Consumer group',
     text: 'Consumers that share the work of reading topics. Each partition is read by one member at a time.',
   },
   coordinator: {
-    name: 'Coordinator',
-    text: 'The broker that manages a consumer group or a transaction. It is the leader of the __consumer_offsets or __transaction_state partition that stores their state.',
+    name: 'Group coordinator',
+    text: 'The broker that tracks a group’s members and stores its committed offsets. It leads the __consumer_offsets partition for that group.',
   },
   rebalance: {
     name: 'Rebalance',
@@ -264,10 +264,66 @@ export const glossaryEn: Explanations = {
   },
   metadata: {
     name: 'Metadata',
-    text: 'The cluster’s brokers and partition leaders. The controller sends it to the brokers, and clients request it from any broker when theirs is stale.',
+    text: 'The cluster’s brokers, topics and partition leaders, which clients request from any broker. In KRaft, brokers fetch it from the active controller; with ZooKeeper, the controller sends it to them.',
   },
   linger: {
     name: 'linger.ms',
     text: 'How long a producer waits for more records before it sends a batch that is not full. Higher values give larger batches and higher latency.',
+  },
+  record: {
+    name: 'Record',
+    text: 'One piece of data in Kafka, such as an order, with a value and an optional key. It is also called a message or an event.',
+  },
+  key: {
+    name: 'Key',
+    text: 'An optional label on a record, such as a customer’s id. Records with the same key go to the same partition, as long as the number of partitions stays the same.',
+  },
+  cluster: {
+    name: 'Cluster',
+    text: 'Kafka servers that work together as one system. They share the work of storing its topics.',
+  },
+  replicationFactor: {
+    name: 'Replication factor',
+    text: 'How many brokers store each partition of a topic. It includes the leader, so 3 means a leader and two followers.',
+  },
+  committedRecord: {
+    name: 'Committed record',
+    text: 'A record below the high watermark: every in-sync replica has it, so consumers may read it. This says nothing about whether a consumer has read it.',
+  },
+  commit: {
+    name: 'Commit (three meanings)',
+    text: 'A consumer commits an offset to save how far it has read. Separately, a record is committed once it has been replicated, and a producer commits a transaction to make all of its writes count.',
+  },
+  bootstrapServer: {
+    name: 'Bootstrap server',
+    text: 'A broker that a client contacts first, to learn the addresses of all brokers. The client then connects to those addresses, so it must be able to reach them too.',
+  },
+  listener: {
+    name: 'Listener',
+    text: 'A named address and port on which a broker accepts connections. Its advertised address is the one that the broker tells clients to use.',
+  },
+  poll: {
+    name: 'poll()',
+    text: 'The call with which an application takes the next records from its consumer. If it is not called again within max.poll.interval.ms, the consumer loses its place in the group.',
+  },
+  controlPlane: {
+    name: 'Control plane',
+    text: 'The part of a cluster that tracks brokers and elects leaders: the KRaft controllers, or ZooKeeper and the controller. Producers and consumers do not send records through it.',
+  },
+  brokerHeartbeat: {
+    name: 'Broker heartbeat',
+    text: 'A periodic request that tells the active KRaft controller a broker is alive. After broker.session.timeout.ms without one, the controller fences the broker.',
+  },
+  brokerFencing: {
+    name: 'Fenced broker',
+    text: 'A broker that the KRaft controller treats as unavailable, for example because its heartbeats stopped. It cannot be elected leader or join an ISR until it is unfenced.',
+  },
+  idempotentProcessing: {
+    name: 'Idempotent processing',
+    text: 'Processing a record twice has the same effect as once, for example because the database rejects a second bill for an order. Your application must ensure this; enable.idempotence does not.',
+  },
+  transactionCoordinator: {
+    name: 'Transaction coordinator',
+    text: 'The broker that tracks a producer’s transaction and has its commit or abort markers written. It leads the __transaction_state partition for that transactional.id.',
   },
 };

@@ -34,8 +34,10 @@ const TONES: Readonly<Record<Tone, string | undefined>> = {
 export function NarratedSentence({ sentence }: { readonly sentence: Sentence }) {
   const language = usePlayground((state) => state.preferences.language);
   const marked = useMemo(() => {
-    const seen = new Set<TermId>();
-    return sentence.map(({ text, term }) => (term === undefined ? markTerms(language, text, seen) : [{ text, term }]));
+    const context = { seen: new Set<TermId>(), sentence: sentence.map(({ text }) => text).join('') };
+    return sentence.map(({ text, term }) =>
+      term === undefined ? markTerms(language, text, context) : [{ text, term }],
+    );
   }, [language, sentence]);
   return (
     <>
