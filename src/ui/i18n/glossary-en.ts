@@ -164,7 +164,7 @@ export const glossaryEn: Explanations = {
   },
   coordinator: {
     name: 'Group coordinator',
-    text: 'The broker that tracks a group’s members and stores its committed offsets. It leads the __consumer_offsets partition for that group.',
+    text: 'The broker that tracks a group’s members and stores its committed offsets. It is the leader of the __consumer_offsets partition for that group.',
   },
   rebalance: {
     name: 'Rebalance',
@@ -324,6 +324,6 @@ export const glossaryEn: Explanations = {
   },
   transactionCoordinator: {
     name: 'Transaction coordinator',
-    text: 'The broker that tracks a producer’s transaction and has its commit or abort markers written. It leads the __transaction_state partition for that transactional.id.',
+    text: 'The broker that tracks a producer’s transaction and has its commit or abort markers written. It is the leader of the __transaction_state partition for that transactional.id.',
   },
 };

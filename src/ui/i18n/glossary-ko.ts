@@ -300,7 +300,7 @@ export const glossaryKo: Explanations = {
     text: '브로커가 연결을 받는 주소와 포트에 이름을 붙인 것입니다. 클라이언트에 알려 줄 주소는 advertised.listeners로 정합니다.',
   },
   poll: {
-    name: 'poll()',
+    name: 'poll() 호출',
     text: '애플리케이션이 컨슈머에서 다음 레코드들을 받아 오는 호출입니다. max.poll.interval.ms 안에 다시 호출하지 않으면 컨슈머는 그룹에서 빠지게 됩니다.',
   },
   controlPlane: {
