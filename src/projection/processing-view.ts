@@ -1,8 +1,8 @@
 import type { HostName, InstantUs, Offset } from '../engine/kernel/units.ts';
 
 /**
- * What a group's applications did with each record, from the group's first position on. A transactional processor's
- * work counts when its transaction commits.
+ * What a group's applications did with each record, from the group's first position on, and from the start of
+ * a partition that was added later. A transactional processor's work counts when its transaction commits.
  */
 export interface GroupProcessingView {
   readonly groupId: string;

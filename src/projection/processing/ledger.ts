@@ -22,7 +22,7 @@ export interface Ledger extends ProcessingCounts {
   readonly skipped: readonly SkippedRange[];
   /** The offsets from `startOffset` on that are neither processed nor skipped. */
   readonly pending: readonly PendingRange[];
-  /** The lowest position so far. */
+  /** The lowest position so far, or 0 in a partition that was added after the group began to read the topic. */
   readonly startOffset: Offset;
   /** The member that set its position last, and the offset from which it last read. */
   readonly owner: HostName;
@@ -99,6 +99,9 @@ const NEW_READER: Omit<Reader, 'move'> = {
 
 /** Only a commit by an application outside the simulation can pass records that no member received. */
 const UNREAD = { cause: 'offsetReset', previousClient: null } as const;
+
+/** The ledger of a partition that was added to a topic that the group already reads. All its records are due. */
+export const ADDED_PARTITION_LEDGER: Ledger = withPosition(NEW_LEDGER, 0);
 
 export function changeReader(ledger: Ledger, client: HostName, change: (reader: Reader) => Partial<Reader>): Ledger {
   const reader = ledger.readers.get(client);

@@ -13,6 +13,7 @@ import type { ConsumedRange } from '../../engine/client/trace.ts';
 import { commonEnd } from '../commit-history.ts';
 import type { PartitionKey } from '../view.ts';
 import {
+  ADDED_PARTITION_LEDGER,
   changeReader,
   commitOffset,
   countProcessed,
@@ -30,7 +31,7 @@ import {
 import { NEW_OUTLINE, truncateOutline, withBatch, type LogOutline } from './log-outline.ts';
 import type { LogInput, ProcessingInput, ReadInput } from './processing-inputs.ts';
 import { overwrite, within } from './ranges.ts';
-import { parsePartitionName } from '../../engine/kernel/partition-name.ts';
+import { parsePartitionName, partitionName } from '../../engine/kernel/partition-name.ts';
 
 /** The ledgers of all groups. The state is immutable, so a checkpoint is a reference. */
 export interface ProcessingState {
@@ -111,7 +112,11 @@ export function applyInput(state: ProcessingState, input: TimedInput): Processin
     case 'compacted':
       return {
         ...state,
-        partitions: mapSet(partitions, input.key, onLogChange(mapGet(partitions, input.key) ?? NEW_PARTITION, input)),
+        partitions: mapSet(
+          partitions,
+          input.key,
+          onLogChange(mapGet(partitions, input.key) ?? newPartition(state, input.key), input),
+        ),
       };
     case 'topicDeleted': {
       const deleted = mapKeys(partitions).filter((key) => parsePartitionName(key).topic === input.topic);
@@ -185,6 +190,13 @@ function onTransactionEnded(
     const counted = ranges.reduce((next, range) => countProcessed(next, at, range), ledger);
     return changeReader(counted, client, () => ({ committing: [], uncommitted: null }));
   });
+}
+
+/** Returns a new partition, with a ledger for each group that has had a position in the topic's first partition. */
+function newPartition({ partitions }: ProcessingState, key: PartitionKey): PartitionLedgers {
+  const { groups } = mapGet(partitions, partitionName(parsePartitionName(key).topic, 0)) ?? NEW_PARTITION;
+  const reading = [...groups].filter(([, { readers }]) => readers.size > 0);
+  return { ...NEW_PARTITION, groups: new Map(reading.map(([groupId]) => [groupId, ADDED_PARTITION_LEDGER])) };
 }
 
 function onLogChange(partition: PartitionLedgers, input: LogInput): PartitionLedgers {

@@ -164,3 +164,37 @@ test('starts again for a recreated topic', () => {
     skippedCount: 0,
   });
 });
+
+test.each([
+  ['latest', [{ from: 0, end: 3, cause: 'autoOffsetReset' }], 3],
+  ['earliest', [], 0],
+])(
+  'counts what a group passes over in an added partition with auto.offset.reset=%s',
+  (reset, skipped, skippedCount) => {
+    const run = start({ configs: { 'auto.offset.reset': reset } });
+    stopAfterCommit(run);
+    run.issue({ type: 'createPartitions', topic: 'orders', totalCount: 2 });
+    wait(run, 5000);
+    run.issue({ type: 'addProducer', name: 'late', config: orderProducer(0) });
+    wait(run, 5000);
+    for (const value of ['a', 'b', 'c'])
+      run.issue({ type: 'produce', client: 'late', ...ORDERS, partition: 1, key: null, value });
+    wait(run, 5000);
+    restart(run);
+    expect(run.view().processing[0]?.partitions[1]).toMatchObject({ skipped, skippedCount });
+  },
+);
+
+test('a new group that starts at the end of every partition has skipped nothing', () => {
+  const run = start({}, { topics: [{ ...TOPIC, partitionCount: 2 }], consumers: [] });
+  wait(run, 40_000);
+  run.issue({
+    type: 'addConsumer',
+    name: machine,
+    config: billingConsumer({ configs: { 'auto.offset.reset': 'latest' } }),
+  });
+  wait(run, 30_000);
+  const rows = run.view().processing[0]?.partitions;
+  expect(rows?.[1]?.recent[0]?.from).toBeGreaterThan(0);
+  expect(rows?.map(({ skippedCount }) => skippedCount)).toEqual([0, 0]);
+});
