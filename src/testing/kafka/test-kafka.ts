@@ -22,6 +22,7 @@ import { checkTools } from './tools/tools-check.ts';
 import { checkCodeExercises } from './code/code-check.ts';
 import { checkConstructors } from './java-clients/constructors-check.ts';
 import { checkJavaClients } from './java-clients/java-clients-check.ts';
+import { checkProductionAdvice } from './lessons/production-check.ts';
 import { checkListeners } from './listeners/listeners-check.ts';
 import { checkOnCall } from './on-call/on-call-check.ts';
 
@@ -38,6 +39,7 @@ import { checkOnCall } from './on-call/on-call-check.ts';
  * `-- --code` runs only the comparison of the code exercises with Java, and `--only PATTERN` selects its parts.
  * `-- --on-call` runs only the comparison of the on-call causes with a real cluster.
  * `-- --listeners` runs only the comparison of listeners and advertised addresses.
+ * `-- --lessons` runs only the check of the lessons' metric names, log phrases and command options.
  * `-- --kraft` runs only the checks against Kafka 4.4.
  */
 process.exitCode = await testKafka();
@@ -56,6 +58,8 @@ async function testKafka(): Promise<number> {
     const plays = process.argv.indexOf('--plays');
     if (plays > 0) checkRandomLogOperations(kafkaClassPath(), folder, checks, Number(process.argv[plays + 1]));
     else if (process.argv.includes('--java-clients')) await compareClients(folder, checks);
+    else if (process.argv.includes('--lessons'))
+      checkProductionAdvice({ records: process.argv.includes('--record') }, checks);
     else if (process.argv.includes('--drill')) await compareDrill(folder, checks);
     else if (process.argv.includes('--code')) await compareCode(folder, checks);
     else if (process.argv.includes('--on-call')) await compareOnCall(folder, checks);
@@ -122,6 +126,7 @@ async function checkKafka4(folder: string, checks: Checks): Promise<void> {
   printLine(`Kafka ${version}: its tools and our docker-compose file`);
   checkComposeCommands(classPath, '4.4', checks);
   checkComposeFormatting(classPath, folder, checks);
+  checkProductionAdvice({ records: process.argv.includes('--record') }, checks);
   printLine(`Kafka ${version}: the names of its metrics`);
   await checkMetrics({ classPath, release: '4.4', folder, records: process.argv.includes('--record') }, checks);
   for (const logDirs of [['data'], ['data-1', 'data-2']]) {
