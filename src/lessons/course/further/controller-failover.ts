@@ -40,8 +40,8 @@ export const controllerFailover: Lesson = {
       at: 'b{controller()}',
     },
     {
-      en: 'The state of each partition is stored in its own znode in ZooKeeper. A new controller has to read them all.',
-      ko: '파티션마다 상태가 주키퍼의 znode 하나에 담겨 있습니다. 새로 컨트롤러가 된 브로커는 그것을 모두 읽습니다.',
+      en: 'The state of each partition is stored in ZooKeeper, in an entry called a znode.',
+      ko: '파티션의 상태는 주키퍼의 znode라는 항목에 저장됩니다.',
       general: true,
       at: 'zookeeper',
     },
@@ -53,8 +53,8 @@ export const controllerFailover: Lesson = {
     },
     answers: [
       {
-        en: 'As long as the first: only the role changes hands',
-        ko: '첫 번째와 같다. 역할만 이어받으니까',
+        en: 'As long as the first, because just the role moves',
+        ko: '역할만 이어받으므로 첫 번째와 같다',
         holds: `${MANY_MS} < 2 * ${FEW_MS}`,
         reply: {
           en: `The role changes hands quickly, but the work comes afterwards. It took {${MANY_MS}} milliseconds instead of {${FEW_MS}}.`,
@@ -64,8 +64,8 @@ export const controllerFailover: Lesson = {
         },
       },
       {
-        en: 'Much longer: the time grows with the partition count',
-        ko: '훨씬 오래 걸린다. 파티션이 많을수록 늘어나니까',
+        en: 'Much longer, because each partition adds work',
+        ko: '파티션마다 일이 늘어 훨씬 오래 걸린다',
         holds: `${MANY_MS} >= 2 * ${FEW_MS}`,
         reply: {
           en: `Correct. It took {${MANY_MS}} milliseconds instead of {${FEW_MS}}.`,
@@ -75,8 +75,8 @@ export const controllerFailover: Lesson = {
         },
       },
       {
-        en: 'No time at all: brokers elect leaders among themselves',
-        ko: '시간이 들지 않는다. 브로커끼리 리더를 뽑으니까',
+        en: 'No time, because brokers elect their own leaders',
+        ko: '브로커끼리 리더를 뽑으므로 시간이 들지 않는다',
         holds: `${LEADERS} == 0`,
         reply: {
           en: `Brokers do not vote on partition leaders. The controller elected {${LEADERS}} leaders and wrote each one to ZooKeeper.`,
@@ -89,7 +89,7 @@ export const controllerFailover: Lesson = {
   },
   task: {
     en: `Kill the controller. Then create a topic with replication factor 2 that brings the cluster to at least ${MANY} partitions, and kill the new controller.`,
-    ko: `컨트롤러를 강제 종료하세요. 그다음 복제 계수가 2인 토픽을 만들어 파티션을 모두 ${MANY}개 이상으로 늘리고, 새 컨트롤러도 강제 종료하세요.`,
+    ko: `컨트롤러를 강제 종료하세요. 그다음 리플리케이션 팩터가 2인 토픽을 만들어 파티션을 모두 ${MANY}개 이상으로 늘리고, 새 컨트롤러도 강제 종료하세요.`,
     goals: [
       {
         en: `A new controller has elected leaders with fewer than ${STILL_FEW} partitions`,
@@ -110,11 +110,11 @@ export const controllerFailover: Lesson = {
     hints: [
       {
         en: 'The new topic needs two replicas so that one survives the kill. If you created it first, restart all brokers and delete it to measure the small cluster.',
-        ko: '컨트롤러가 다운되어도 복제본이 남도록 새 토픽은 복제 계수가 2여야 합니다. 순서는 바꿔도 됩니다. 브로커를 모두 켜고 큰 토픽을 삭제하면 파티션이 다시 적어집니다.',
+        ko: '컨트롤러가 다운되어도 복제본이 남도록 새 토픽은 리플리케이션 팩터가 2여야 합니다. 순서는 바꿔도 됩니다. 브로커를 모두 켜고 큰 토픽을 삭제하면 파티션이 다시 적어집니다.',
       },
       {
         en: `Click the controller and choose “Kill”. Click “+ topic” above the brokers and enter any name, ${MANY - FEW} partitions and replication factor 2. Once the topic exists, kill the new controller.`,
-        ko: `컨트롤러를 누르고 ‘강제 종료’를 고르세요. 위쪽의 ‘+ 토픽’을 눌러 이름은 아무거나, 파티션 ${MANY - FEW}개, 복제 계수 2로 만드세요. 만들어지면 새 컨트롤러를 강제 종료하세요.`,
+        ko: `컨트롤러를 누르고 ‘강제 종료’를 고르세요. 위쪽의 ‘+ 토픽’을 눌러 이름은 아무거나, 파티션 ${MANY - FEW}개, 리플리케이션 팩터 2로 만드세요. 만들어지면 새 컨트롤러를 강제 종료하세요.`,
       },
     ],
   },

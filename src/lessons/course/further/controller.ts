@@ -9,8 +9,11 @@ const FLOWED = 'acknowledged("producer-1") - opening(acknowledged("producer-1"))
 export const controller: Lesson = {
   format: 1,
   id: 'controller',
-  title: { en: 'The controller is one of the brokers', ko: '컨트롤러도 브로커 가운데 하나다' },
-  question: { en: 'What happens when the controller fails?', ko: '컨트롤러가 다운되면 어떻게 될까요?' },
+  title: { en: 'The controller in ZooKeeper mode', ko: '주키퍼 모드의 컨트롤러' },
+  question: {
+    en: 'What happens when a ZooKeeper-mode controller fails?',
+    ko: '주키퍼 모드에서 컨트롤러가 다운되면 어떻게 될까요?',
+  },
   run: {
     seed: 21,
     cluster: threeBrokers({
@@ -58,8 +61,8 @@ export const controller: Lesson = {
     },
     answers: [
       {
-        en: 'They stop: every write goes through the controller',
-        ko: '멈춘다. 모든 쓰기가 컨트롤러를 거치니까',
+        en: 'They stop until another broker takes over',
+        ko: '다른 브로커가 이어받을 때까지 멈춘다',
         holds: `controller() >= 0 && !(${FLOWED})`,
         reply: {
           en: 'Records never go through the controller. The producer writes to broker {leader("orders-0")}, which remained the leader.',
@@ -69,8 +72,8 @@ export const controller: Lesson = {
         },
       },
       {
-        en: 'They continue, and another broker becomes the controller',
-        ko: '계속되고, 다른 브로커가 컨트롤러가 된다',
+        en: 'They continue, and another broker takes over',
+        ko: '계속되고, 다른 브로커가 역할을 이어받는다',
         holds: `controller() >= 0 && ${FLOWED}`,
         reply: {
           en: 'Correct. Broker {controller()} is now the controller.',
@@ -80,8 +83,8 @@ export const controller: Lesson = {
         },
       },
       {
-        en: 'They continue, and ZooKeeper takes over the controller’s work',
-        ko: '계속되고, 주키퍼가 컨트롤러의 일을 맡는다',
+        en: 'They continue, and ZooKeeper takes over',
+        ko: '계속되고, 주키퍼가 역할을 이어받는다',
         holds: 'controller() == -1',
         reply: {
           en: 'ZooKeeper does not elect partition leaders. It only stores the /controller znode, and the broker that creates it becomes the controller: now broker {controller()}.',
@@ -117,12 +120,17 @@ export const controller: Lesson = {
       ko: '주키퍼는 데이터를 znode라는 항목에 저장하는데, 브로커 1의 세션이 만료되자 /controller znode를 삭제했습니다. 강제 종료 {seconds("ProcessKilled host=b1", "ControllerElected")}초 뒤에 새 컨트롤러가 선출되었습니다.',
       holds: 'seconds("ProcessKilled host=b1", "ControllerElected") > 0',
       at: 'zookeeper',
+      replay: {
+        until: 'firstAt("ControllerElected") - 0.1',
+        shows: 'count("ControllerElected") == 0 && process("b1") != "running"',
+      },
     },
     {
       en: 'The other brokers raced to recreate /controller, and broker {controller()} won. It raised the controller epoch to {controllerEpoch()}, so brokers now reject requests from the old controller.',
       ko: '남은 브로커들이 /controller를 다시 만들려 했고 브로커 {controller()}(이)가 먼저 만들었습니다. 컨트롤러 에포크를 {controllerEpoch()}(으)로 올렸으므로 이제 브로커들은 이전 컨트롤러의 요청을 거부합니다.',
       holds: 'controllerEpoch() > opening(controllerEpoch())',
       at: 'b{controller()}',
+      replay: { until: 'now()', shows: 'controller() > 1' },
     },
     {
       en: 'Writes never stopped: {acknowledged("producer-1") - opening(acknowledged("producer-1"))} records have been acknowledged since the lesson began. The controller is needed for metadata changes, not for each write.',
@@ -132,8 +140,8 @@ export const controller: Lesson = {
     },
   ],
   remember: {
-    en: 'The controller is an ordinary broker with an extra role. If it fails, another broker takes over.',
-    ko: '컨트롤러는 역할을 하나 더 맡은 평범한 브로커입니다. 다운되면 남은 브로커 가운데 가장 빠른 쪽이 역할을 이어받습니다.',
+    en: 'In ZooKeeper mode, the controller is an ordinary broker with an extra role. If it fails, another broker takes over.',
+    ko: '주키퍼 모드의 컨트롤러는 역할을 하나 더 맡은 평범한 브로커입니다. 다운되면 남은 브로커 가운데 가장 빠른 쪽이 역할을 이어받습니다.',
   },
   simplified: {
     en: 'ZooKeeper sessions expire after 6 seconds here; the default is 18. Kafka 4 replaces ZooKeeper with its own controller quorum (KRaft).',

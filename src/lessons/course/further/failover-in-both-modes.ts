@@ -10,6 +10,8 @@ const MANY_WRITES = `failoverWrites(${MANY})`;
 const FEW_MS = `failoverMs(0, ${STILL_FEW})`;
 const MANY_MS = `failoverMs(${MANY})`;
 const PARTITIONS = `failoverPartitions(${MANY})`;
+const IS_STANDBY_ELECTED = 'count("ControllerActivated") > 0';
+const SNAPSHOTS = 'count("MetadataSnapshotFetched")';
 const FIRST_KILLED = 'first("ProcessKilled", "host")';
 
 export const failoverCost: Lesson = {
@@ -41,8 +43,8 @@ export const failoverCost: Lesson = {
       holds: `partitions() == ${FEW} && unavailable() == 0`,
     },
     {
-      en: 'Controller {controller()} is active. The standbys replay each record of the metadata log as soon as it is committed.',
-      ko: '액티브 컨트롤러는 {controller()}입니다. 스탠바이는 메타데이터 로그의 레코드가 커밋되는 대로 적용합니다.',
+      en: 'Controller {controller()} is active, and the other two are standbys. The state of each partition is stored in the metadata log.',
+      ko: '액티브 컨트롤러는 {controller()}이고 나머지 두 대는 스탠바이입니다. 파티션의 상태는 메타데이터 로그에 저장됩니다.',
       mode: 'kraft',
       holds: 'inQuorum() == 3',
       at: 'quorum',
@@ -58,39 +60,39 @@ export const failoverCost: Lesson = {
   ],
   prediction: {
     question: {
-      en: `You will kill the controller twice: now, and again with ${MANY} partitions. How much must the new controller write the second time?`,
-      ko: `컨트롤러를 두 번 강제 종료합니다. 지금 한 번, 파티션이 ${MANY}개일 때 또 한 번입니다. 두 번째에는 새 컨트롤러가 얼마나 많이 써야 할까요?`,
+      en: `You will kill the controller twice: now, and again with ${MANY} partitions. What must the new controller read before it can work?`,
+      ko: `컨트롤러를 두 번 강제 종료합니다. 지금 한 번, 파티션이 ${MANY}개일 때 또 한 번입니다. 새 컨트롤러는 일을 시작하기 전에 무엇을 읽어야 할까요?`,
     },
     answers: [
       {
-        en: 'As much as the first time',
-        ko: '첫 번째와 같다',
-        holds: `${MANY_WRITES} > 0 && ${MANY_WRITES} <= 2 * ${FEW_WRITES}`,
+        en: 'The last few changes to the metadata',
+        ko: '메타데이터의 마지막 변경 몇 건',
+        holds: `${IS_STANDBY_ELECTED} && ${SNAPSHOTS} == 0`,
         reply: {
-          en: `That is true with KRaft, but not with ZooKeeper. In this run, the number of writes was {${FEW_WRITES}} and then {${MANY_WRITES}}.`,
-          ko: `KRaft에서는 그렇지만 주키퍼에서는 아닙니다. 이번 실행의 쓰기 횟수는 처음에 {${FEW_WRITES}}번, 다음에 {${MANY_WRITES}}번이었습니다.`,
+          en: `That is true with KRaft, where a standby has already applied the rest. With ZooKeeper, the new controller must load the state of all {${PARTITIONS}} partitions.`,
+          ko: `스탠바이가 나머지를 이미 적용해 둔 KRaft에서는 그렇습니다. 주키퍼 모드에서는 새 컨트롤러가 파티션 {${PARTITIONS}}개의 상태를 모두 읽어야 합니다.`,
           holds: `${MANY_WRITES} > 0`,
           at: 'quorum',
         },
       },
       {
-        en: 'Much more: the work grows with the partition count',
-        ko: '훨씬 많다. 파티션 수만큼 일이 늘어나니까',
-        holds: `${MANY_WRITES} > 2 * ${FEW_WRITES}`,
+        en: 'The stored state of each partition',
+        ko: '저장된 파티션별 상태 전체',
+        holds: `!(${IS_STANDBY_ELECTED}) && ${MANY_MS} > ${FEW_MS}`,
         reply: {
-          en: `That is true with ZooKeeper, but not with KRaft. In this run, the number of writes was {${FEW_WRITES}} and then {${MANY_WRITES}}.`,
-          ko: `주키퍼에서는 그렇지만 KRaft에서는 아닙니다. 이번 실행의 쓰기 횟수는 처음에 {${FEW_WRITES}}번, 다음에 {${MANY_WRITES}}번이었습니다.`,
+          en: `That is true with ZooKeeper, which has a znode for each of the {${PARTITIONS}} partitions. A KRaft standby already has their state in memory.`,
+          ko: `파티션 {${PARTITIONS}}개마다 znode가 하나씩 있는 주키퍼 모드에서는 그렇습니다. KRaft의 스탠바이는 그 상태를 이미 메모리에 갖고 있습니다.`,
           holds: `${MANY_WRITES} > 0`,
           at: 'quorum',
         },
       },
       {
-        en: 'Nothing: it only takes over the role',
-        ko: '아무것도 쓰지 않는다. 역할만 이어받으니까',
-        holds: `${MANY_WRITES} == 0`,
+        en: 'A snapshot sent by another controller',
+        ko: '다른 컨트롤러가 보내 주는 스냅샷',
+        holds: `${SNAPSHOTS} > 0`,
         reply: {
-          en: `A new controller always records its new epoch, which shuts out its predecessor. In this run, the number of writes was {${MANY_WRITES}}.`,
-          ko: `새 컨트롤러는 이전 컨트롤러를 막기 위해 언제나 새 에포크를 기록합니다. 이번 실행의 쓰기 횟수는 {${MANY_WRITES}}번이었습니다.`,
+          en: 'No controller hands its state over in a failover. The new one reads ZooKeeper or, with KRaft, continues from its own replica of the metadata log.',
+          ko: '페일오버 때 상태를 넘겨주는 컨트롤러는 없습니다. 새 컨트롤러는 주키퍼를 읽거나, KRaft라면 자기가 복제해 둔 메타데이터 로그에서 이어 갑니다.',
           holds: `${MANY_WRITES} > 0`,
           at: 'quorum',
         },
@@ -124,7 +126,7 @@ export const failoverCost: Lesson = {
       },
       {
         en: `Press “Kill” on the active controller’s card, and “Restart” after the first goal. Click “+ topic” and enter ${MANY - FEW} partitions with replication factor 2. Then kill the new controller.`,
-        ko: `액티브 컨트롤러의 카드에서 ‘강제 종료’를 누르고, 첫 목표를 이루면 ‘재시작’을 누르세요. ‘+ 토픽’을 눌러 파티션 ${MANY - FEW}개, 복제 계수 2로 만드세요. 그다음 새 컨트롤러를 강제 종료하세요.`,
+        ko: `액티브 컨트롤러의 카드에서 ‘강제 종료’를 누르고, 첫 목표를 이루면 ‘재시작’을 누르세요. ‘+ 토픽’을 눌러 파티션 ${MANY - FEW}개, 리플리케이션 팩터 2로 만드세요. 그다음 새 컨트롤러를 강제 종료하세요.`,
       },
     ],
   },
@@ -155,6 +157,7 @@ export const failoverCost: Lesson = {
       mode: 'kraft',
       holds: `failoverLeaders(${MANY}) == 0`,
       at: 'quorum',
+      replay: { until: 'latestAt("ControllerActivated") + 0.5', shows: 'quorum() && unavailable() == 0' },
     },
     {
       en: `The new controller first read the state of all {${PARTITIONS}} partitions from ZooKeeper. Its predecessor was also a broker, so it then elected {failoverLeaders(${MANY})} leaders.`,
@@ -162,10 +165,11 @@ export const failoverCost: Lesson = {
       mode: 'zookeeper',
       holds: `failoverLeaders(${MANY}) > 0`,
       at: 'b{controller()}',
+      replay: { until: 'latestAt("LeaderElected") + 0.5', shows: 'unavailable() == 0' },
     },
     {
-      en: 'A failed broker needs a change for each of its partitions in both modes. To compare the numbers, repeat the lesson in the other mode from its last page.',
-      ko: '브로커에 장애가 나면 어느 모드에서나 그 브로커의 파티션마다 변경이 필요합니다. 숫자를 비교하려면 마지막 페이지에서 다른 모드로 다시 해 보세요.',
+      en: 'The two modes’ times are not directly comparable, because only the ZooKeeper-mode controller is also a broker here. A failed broker’s partitions need new leaders in both modes. What KRaft saves is the reading.',
+      ko: '여기서는 주키퍼 모드의 컨트롤러만 브로커를 겸하므로 두 모드의 시간을 그대로 비교할 수는 없습니다. 브로커에 장애가 나면 어느 모드에서나 새 리더를 뽑아야 합니다. KRaft가 아끼는 것은 읽는 시간입니다.',
       general: true,
     },
   ],

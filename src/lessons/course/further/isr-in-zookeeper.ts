@@ -4,10 +4,10 @@ import type { Lesson } from '../../format/lesson.ts';
 export const isrInZookeeper: Lesson = {
   format: 1,
   id: 'isr-in-zookeeper',
-  title: { en: 'Why the ISR is stored in ZooKeeper', ko: 'ISR을 주키퍼에 저장하는 이유' },
+  title: { en: 'The leader and the controller fail together', ko: '리더와 컨트롤러가 함께 다운되면' },
   question: {
-    en: 'When the leader fails, how does Kafka know which replicas were in sync?',
-    ko: '리더가 다운되면 어느 복제본이 동기화되어 있었는지 어떻게 알까요?',
+    en: 'What if the controller fails with the leader?',
+    ko: '리더와 컨트롤러를 함께 잃으면 다음 리더는 누구일까요?',
   },
   run: {
     seed: 22,
@@ -61,8 +61,8 @@ export const isrInZookeeper: Lesson = {
     },
     answers: [
       {
-        en: 'Broker 3: it is next in the list',
-        ko: '브로커 3. 목록에서 다음 차례니까',
+        en: 'Broker 3, because it is next in the list',
+        ko: '목록의 다음 차례이므로 브로커 3이다',
         holds: 'leader("orders-0") == 3',
         reply: {
           en: 'The replica list sets the order of preference, but only ISR members are eligible. Broker 3 was not in the ISR.',
@@ -72,8 +72,8 @@ export const isrInZookeeper: Lesson = {
         },
       },
       {
-        en: 'Broker 2: it is in the ISR',
-        ko: '브로커 2. ISR에 있으니까',
+        en: 'Broker 2, because it was in the ISR',
+        ko: 'ISR에 있었으므로 브로커 2다',
         holds: 'leader("orders-0") == 2',
         reply: {
           en: 'Correct. The new controller read the ISR from ZooKeeper.',
@@ -83,8 +83,8 @@ export const isrInZookeeper: Lesson = {
         },
       },
       {
-        en: 'Neither: only broker 1 knew which replicas were in sync',
-        ko: '리더가 없다. 누가 동기화되어 있었는지는 브로커 1만 알았으니까',
+        en: 'Neither, because the ISR was lost too',
+        ko: 'ISR 정보도 사라졌으므로 아무도 아니다',
         holds: 'leader("orders-0") == -1',
         reply: {
           en: 'Every ISR change is written to ZooKeeper. Any broker that becomes the controller can read it there.',
@@ -123,12 +123,14 @@ export const isrInZookeeper: Lesson = {
       ko: '리더와 컨트롤러가 한꺼번에 다운되었고, 메모리에 있던 상태도 함께 사라졌습니다.',
       holds: 'controller() != 1 && leader("orders-0") != 1',
       at: 'b1',
+      replay: { until: 'firstAt("ControllerElected") - 2', shows: '!isAvailable("orders-0")' },
     },
     {
       en: 'Broker {controller()} became the controller. It read the state of orders-0 from ZooKeeper and elected a leader from the stored ISR.',
       ko: '브로커 {controller()}(이)가 컨트롤러가 되었습니다. 주키퍼에서 orders-0의 상태를 읽고, 거기 적힌 ISR에서 리더를 골랐습니다.',
       holds: 'latest("LeaderElected topic=orders", "controllerEpoch") == controllerEpoch() && leader("orders-0") == 2',
       at: 'zookeeper',
+      replay: { until: 'firstAt("BecameLeader topic=orders")', shows: 'leader("orders-0") == 2' },
     },
     {
       en: 'If broker 3 had been elected, it would have been missing {first("BecameLeader topic=orders brokerId=2", "logEndOffset") - opening(logEndOffset("orders-0", 3))} records.',

@@ -91,20 +91,20 @@ function answersWith(replies: readonly [Statement, Statement, Statement]): reado
   const [nothing, something, nobody] = replies;
   return [
     {
-      en: 'Nothing is lost: the producer uses acks=all, and only ISR members are elected',
-      ko: '아무것도 잃지 않는다. acks=all이고 ISR에 있는 복제본만 리더가 되니까',
+      en: 'They are kept, because broker 2 still has them',
+      ko: '브로커 2가 그대로 갖고 있으므로 남는다',
       holds: NOTHING_LOST,
       reply: nothing,
     },
     {
-      en: 'A record that all three brokers had is lost',
-      ko: '세 브로커 모두 갖고 있던 레코드를 잃는다',
+      en: 'One is lost, because broker 2 has truncated its log',
+      ko: '브로커 2가 로그를 잘라 내므로 하나를 잃는다',
       holds: LOST,
       reply: something,
     },
     {
-      en: 'No leader is elected: one of three replicas is not a majority',
-      ko: '리더가 없어진다. 복제본 셋 가운데 둘이 다운되면 과반수가 아니니까',
+      en: 'They are offline, because one of three is no majority',
+      ko: '셋 중 하나는 과반수가 아니므로 읽을 수 없게 된다',
       holds: 'leader("payments-0") == -1',
       reply: nobody,
     },
@@ -121,7 +121,7 @@ const NO_MAJORITY: Statement = {
 export const beforeLeaderEpochs: Lesson = {
   format: 1,
   id: 'before-leader-epochs',
-  title: { en: 'Data loss before leader epochs', ko: '리더 에포크 도입 전의 데이터 유실' },
+  title: { en: 'Two failovers in Kafka 0.10', ko: 'Kafka 0.10에서 페일오버가 두 번 일어나면' },
   question: { en: 'Why do records carry a leader epoch?', ko: '레코드에는 왜 리더 에포크가 붙어 있을까요?' },
   run: runBy({ truncation: 'highWatermark', fencesLeaderEpochs: false, holdsBelowMinIsr: false }),
   reveals: ['offsets'],
@@ -143,8 +143,8 @@ export const beforeLeaderEpochs: Lesson = {
   ],
   prediction: {
     question: {
-      en: 'Broker 3 fails, then broker 1. Broker 2 is in the ISR and becomes the leader. What happens to the records acknowledged with acks=all?',
-      ko: '브로커 3이 다운되고, 이어서 브로커 1도 다운됩니다. ISR에 있던 브로커 2가 리더가 됩니다. acks=all로 ack를 받은 레코드는 어떻게 될까요?',
+      en: 'Broker 3 fails, then broker 1. Broker 2 is still in the ISR. What happens to the records acknowledged with acks=all?',
+      ko: '브로커 3이 다운되고, 이어서 브로커 1도 다운됩니다. 브로커 2는 아직 ISR에 있습니다. acks=all로 ack를 받은 레코드는 어떻게 될까요?',
     },
     answers: answersWith([
       {
@@ -181,12 +181,20 @@ export const beforeLeaderEpochs: Lesson = {
       ko: '브로커 2는 자기 로그와 브로커 1의 로그가 어디서 갈라지는지 물어볼 수 없었습니다. 그래서 커밋되었는지 모르는 레코드를 모두 잘라 내고 다시 가져오려 했습니다.',
       holds: `${CUT_AT} >= 0`,
       at: 'payments-0@b2',
+      replay: {
+        until: 'firstAt("LogTruncated topic=payments brokerId=2 reason=highWatermark")',
+        shows: `logEndOffset("payments-0", 2) == ${CUT_AT}`,
+      },
     },
     {
       en: 'Broker 1 failed before broker 2 could fetch the record again. Broker 2 became the leader without it and wrote a different record at that offset.',
       ko: '브로커 2가 그 레코드를 다시 가져오기 전에 브로커 1이 다운되었습니다. 브로커 2는 그 레코드 없이 리더가 되었고, 같은 오프셋에 다른 레코드를 썼습니다.',
       holds: LOST,
       at: 'payments-0@b2',
+      replay: {
+        until: 'firstAt("RecordsAppended topic=payments brokerId=2 role=leader")',
+        shows: `leader("payments-0") == 2 && logEndOffset("payments-0", 2) > ${CUT_AT}`,
+      },
     },
     {
       en: `At offset {${CUT_AT}}, broker 3 still has the old record and broker 2 has the new one. The logs have diverged, and neither broker detects it.`,
@@ -275,10 +283,14 @@ export const leaderEpochs: Lesson = {
       at: 'payments-0',
     },
     {
-      en: 'Broker 2 is the leader in leader epoch {leaderEpoch("payments-0")} and has every acknowledged record.',
-      ko: '브로커 2는 ack를 받은 레코드를 모두 가진 채 리더 에포크 {leaderEpoch("payments-0")}의 리더가 되었습니다.',
-      holds: NOTHING_LOST,
+      en: 'Broker 2 became the leader without having truncated anything, so it had every acknowledged record.',
+      ko: '브로커 2는 아무것도 잘라 내지 않은 채 리더가 되었으므로 ack를 받은 레코드를 모두 갖고 있었습니다.',
+      holds: `${NOTHING_LOST} && count("LogTruncated topic=payments brokerId=2") == 0`,
       at: 'payments-0@b2',
+      replay: {
+        until: 'firstAt("BecameLeader topic=payments brokerId=2")',
+        shows: 'leader("payments-0") == 2 && lost() == 0',
+      },
     },
   ],
   remember: {

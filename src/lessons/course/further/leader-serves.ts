@@ -9,7 +9,7 @@ export const leaderServes: Lesson = {
   format: 1,
   id: 'leader-serves',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'Clients use the leader, and followers replicate it', ko: '읽기와 쓰기는 리더가, 복제는 팔로워가' },
+  title: { en: 'Clients lose their link to a follower', ko: '클라이언트와 팔로워의 연결이 끊기면' },
   question: { en: 'What do followers do for clients?', ko: '팔로워는 클라이언트를 위해 무엇을 할까요?' },
   run: {
     seed: 12,
@@ -45,8 +45,8 @@ export const leaderServes: Lesson = {
     },
     answers: [
       {
-        en: 'Writing: acks=all sends each record to every replica',
-        ko: '쓰기. acks=all은 모든 복제본에 레코드를 보내니까',
+        en: 'Writing, because acks=all sends to each replica',
+        ko: 'acks=all은 복제본마다 보내므로 쓰기가 멈춘다',
         holds: `${READ} && !(${WRITTEN})`,
         reply: {
           en: 'The producer sends each record only to the leader. Broker 2 fetches it from there, as the traffic between the brokers shows.',
@@ -56,19 +56,19 @@ export const leaderServes: Lesson = {
         },
       },
       {
-        en: 'Reading: consumers read from followers',
-        ko: '읽기. 컨슈머는 팔로워에게서 읽으니까',
+        en: 'Reading, because consumers use followers',
+        ko: '컨슈머는 팔로워에서 읽으므로 읽기가 멈춘다',
         holds: `!(${READ})`,
         reply: {
           en: 'Consumers also read from the leader. They can read from a follower only if rack-aware fetching is configured (replica.selector.class).',
-          ko: '컨슈머도 리더에게서 읽습니다. 같은 rack의 복제본을 고르도록 설정했을 때만(replica.selector.class) 팔로워에게서 읽을 수 있습니다.',
+          ko: '컨슈머도 리더에게서 읽습니다. 같은 랙(rack)의 복제본을 고르도록 설정했을 때만(replica.selector.class) 팔로워에게서 읽을 수 있습니다.',
           holds: READ,
           at: 'consumer-1',
         },
       },
       {
-        en: 'Nothing',
-        ko: '아무것도 멈추지 않는다',
+        en: 'Neither, because both clients talk to the leader alone',
+        ko: '두 클라이언트 모두 리더와 통신하므로 멈추는 것이 없다',
         holds: `${READ} && ${WRITTEN}`,
         reply: {
           en: 'Correct. Both clients exchange records only with the leader.',
@@ -119,10 +119,14 @@ export const leaderServes: Lesson = {
       at: 'orders-0@b{leader("orders-0")}',
     },
     {
-      en: 'Broker 2 has replicated {count("RecordsAppended topic=orders brokerId=2 role=follower")} batches of records since the lesson began. The leader did not push them: a follower sends Fetch requests, just as a consumer does.',
-      ko: '그동안 브로커 2는 배치 {count("RecordsAppended topic=orders brokerId=2 role=follower")}개를 받았습니다. 리더가 먼저 보낸 것이 아니라, 컨슈머처럼 Fetch 요청으로 직접 가져간 것입니다.',
+      en: 'Broker 2 kept receiving records. The leader did not push them: a follower sends Fetch requests, just as a consumer does.',
+      ko: '브로커 2에는 레코드가 계속 들어왔습니다. 리더가 먼저 보낸 것이 아니라, 컨슈머처럼 Fetch 요청으로 직접 가져간 것입니다.',
       holds: 'count("RecordsAppended topic=orders brokerId=2 role=follower") > 0',
       at: 'orders-0@b2',
+      replay: {
+        until: 'latestAt("RecordsAppended topic=orders brokerId=2 role=follower")',
+        shows: 'isCut("b2", "producer-1") && has(isr("orders-0"), 2)',
+      },
     },
     {
       en: 'A follower exists so that it can take over if the leader fails.',

@@ -15,7 +15,7 @@ export const nextFetchTells: Lesson = {
   format: 1,
   id: 'next-fetch-tells',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'The next Fetch request is the acknowledgment', ko: '다음 Fetch 요청이 곧 ack다' },
+  title: { en: 'Replication, one request at a time', ko: '요청 하나씩 따라가 보는 복제' },
   question: {
     en: 'How does the leader learn that a follower has a record?',
     ko: '팔로워가 레코드를 받았다는 것을 리더는 어떻게 알까요?',
@@ -60,8 +60,8 @@ export const nextFetchTells: Lesson = {
     },
     answers: [
       {
-        en: 'The follower: it receives the record and confirms it to the leader',
-        ko: '팔로워. 레코드를 받고 나서 리더에게 확인해 주니까',
+        en: 'On the follower, when it gets the record',
+        ko: '레코드를 받는 순간 팔로워에서',
         holds: 'highWatermark("orders-0", 2) > highWatermark("orders-0", 1)',
         reply: {
           en: 'A follower cannot tell what is committed, because other replicas might still lack the record. It sends no confirmation and simply fetches the next offset.',
@@ -71,8 +71,8 @@ export const nextFetchTells: Lesson = {
         },
       },
       {
-        en: 'Both at the same time',
-        ko: '둘이 동시에',
+        en: 'On both, when the record is replicated',
+        ko: '복제가 끝나는 순간 양쪽에서 함께',
         holds: `seconds("${LEADER_RISES}", "${FOLLOWER_RISES}") == 0`,
         reply: {
           en: `The follower learns the high watermark from the leader. Its high watermark advanced {seconds("${LEADER_RISES}", "${FOLLOWER_RISES}")} seconds after the leader’s.`,
@@ -82,8 +82,8 @@ export const nextFetchTells: Lesson = {
         },
       },
       {
-        en: 'The leader, when the follower fetches again',
-        ko: '리더. 팔로워가 다시 Fetch를 보낼 때',
+        en: 'On the leader, when the follower fetches again',
+        ko: '팔로워가 다시 요청하는 순간 리더에서',
         holds: `highWatermark("orders-0", 2) <= highWatermark("orders-0", 1) && seconds("${LEADER_RISES}", "${FOLLOWER_RISES}") > 0`,
         reply: {
           en: 'Correct. A request for the next offset tells the leader that the follower has every record before it.',
@@ -126,18 +126,39 @@ export const nextFetchTells: Lesson = {
       ko: `기다리던 Fetch의 응답이 레코드를 브로커 2로 가져왔습니다. 리더가 받은 지 {seconds("${LEADER_HAS_IT}", "${FOLLOWER_HAS_IT}")}초 뒤였고, 아직 양쪽 다 커밋 전이었습니다.`,
       holds: `seconds("${LEADER_HAS_IT}", "${FOLLOWER_HAS_IT}") > 0 && seconds("${FOLLOWER_HAS_IT}", "${LEADER_RISES}") > 0`,
       at: 'orders-0@b2',
+      replay: {
+        from: `firstAt("${LEADER_HAS_IT}")`,
+        until: `firstAt("${FOLLOWER_HAS_IT}")`,
+        shows: 'logEndOffset("orders-0", 2) > highWatermark("orders-0", 1)',
+      },
     },
     {
       en: `Broker 2 then requested offset {first("${FOLLOWER_HAS_IT}", "logEndOffset")}. When that request arrived {seconds("${FOLLOWER_HAS_IT}", "${LEADER_RISES}")} seconds later, the leader knew that the record was replicated and advanced its high watermark.`,
       ko: `이어서 브로커 2는 오프셋 {first("${FOLLOWER_HAS_IT}", "logEndOffset")}(을)를 요청했습니다. {seconds("${FOLLOWER_HAS_IT}", "${LEADER_RISES}")}초 뒤 그 요청이 도착하자 리더는 복제가 끝난 것을 알고 하이워터마크를 올렸습니다.`,
       holds: `seconds("${FOLLOWER_HAS_IT}", "${LEADER_RISES}") > 0`,
       at: 'orders-0@b{leader("orders-0")}',
+      replay: {
+        from: `firstAt("${FOLLOWER_HAS_IT}")`,
+        until: `firstAt("${LEADER_RISES}")`,
+        shows: 'highWatermark("orders-0", 1) > highWatermark("orders-0", 2)',
+      },
     },
     {
       en: `The leader held that Fetch request while it waited for new records. Its response gave broker 2 the new high watermark {seconds("${LEADER_RISES}", "${FOLLOWER_RISES}")} seconds later.`,
       ko: `그 Fetch의 응답은 새 레코드를 기다리다가 나갔습니다. 브로커 2는 이 응답을 받고서야, 리더보다 {seconds("${LEADER_RISES}", "${FOLLOWER_RISES}")}초 늦게 커밋된 것을 알았습니다.`,
       holds: `seconds("${LEADER_RISES}", "${FOLLOWER_RISES}") > 0`,
       at: 'orders-0@b2',
+      replay: {
+        from: `firstAt("${LEADER_RISES}")`,
+        until: `firstAt("${FOLLOWER_RISES}")`,
+        shows: 'highWatermark("orders-0", 2) == logEndOffset("orders-0", 1)',
+      },
+    },
+    {
+      en: 'Followers pull, and send no separate acknowledgment. This spares the leader, which already serves the clients: one request both confirms the last records and asks for the next.',
+      ko: '팔로워는 레코드를 직접 가져가고 ack를 따로 보내지 않습니다. 클라이언트를 상대하느라 바쁜 리더의 부담을 덜기 위해서입니다. 요청 하나가 앞 레코드의 수신 확인과 다음 레코드의 요청을 겸합니다.',
+      general: true,
+      at: 'orders-0',
     },
   ],
   remember: {

@@ -2,6 +2,7 @@ import { consumerOf, controllerFirst, orderProducer, threeBrokers } from '../../
 import type { Lesson } from '../../format/lesson.ts';
 import { READING } from '../../format/openings.ts';
 
+const RETURNED_AT = 'now() - min(quiet("ProcessResumed host=consumer-2"), quiet("ProcessStarting host=consumer-2"))';
 const END = 'logEndOffset("orders-0")';
 const WRITTEN = 'sum("RecordsAcknowledged client=producer-1", "recordCount")';
 const WENT_ON = `${WRITTEN} > 5`;
@@ -17,7 +18,7 @@ export const pullNotPush: Lesson = {
   format: 1,
   id: 'pull-not-push',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'Consumers pull at their own pace', ko: '컨슈머는 자기 속도로 가져간다' },
+  title: { en: 'One consumer falls behind', ko: '컨슈머 하나가 뒤처지면' },
   question: { en: 'Does a slow consumer slow down anything else?', ko: '느린 컨슈머가 다른 곳에도 영향을 줄까요?' },
   run: {
     seed: 17,
@@ -55,8 +56,8 @@ export const pullNotPush: Lesson = {
     },
     answers: [
       {
-        en: 'The leader: it queues the records that consumer-2 has not received',
-        ko: '리더. consumer-2가 못 받은 레코드를 큐에 쌓아 두니까',
+        en: 'The leader, because it queues the missed records',
+        ko: '못 받은 레코드를 큐에 쌓아야 하는 리더',
         holds: `${WENT_ON} && bytes("orders-0", 1) > 2 * bytes("orders-0", 2)`,
         reply: {
           en: 'There is no queue per consumer. The leader has one log for all of them, about the same size as broker 2’s.',
@@ -66,8 +67,8 @@ export const pullNotPush: Lesson = {
         },
       },
       {
-        en: 'The producer: it has to wait for the slowest consumer',
-        ko: '프로듀서. 가장 느린 컨슈머를 기다려야 하니까',
+        en: 'The producer, because it has to wait',
+        ko: '컨슈머를 기다려야 하는 프로듀서',
         holds: `!(${WENT_ON})`,
         reply: {
           en: `The producer kept writing, and {${WRITTEN}} records have been acknowledged since the lesson began. Producers never wait for consumers.`,
@@ -77,8 +78,8 @@ export const pullNotPush: Lesson = {
         },
       },
       {
-        en: 'Only consumer-2, when it resumes',
-        ko: 'consumer-2만, 나중에',
+        en: 'consumer-2, because it has to catch up',
+        ko: '따라잡아야 하는 consumer-2',
         holds: `${WENT_ON} && bytes("orders-0", 1) <= 2 * bytes("orders-0", 2)`,
         reply: {
           en: 'Correct. consumer-2 fetched everything it had missed, starting from its own position.',
@@ -127,12 +128,14 @@ export const pullNotPush: Lesson = {
       ko: 'consumer-2가 Fetch 요청을 보내지 않는 동안 리더는 레코드를 먼저 보내지 않았습니다. 브로커는 요청에 응답할 뿐입니다.',
       holds: 'count("RecordsConsumed client=consumer-2") < count("RecordsConsumed client=consumer-1")',
       at: 'orders-0@b{leader("orders-0")}',
+      replay: { until: `${RETURNED_AT} - 0.2`, shows: 'process("consumer-2") != "running"' },
     },
     {
       en: 'consumer-2 needed {count("RecordsConsumed client=consumer-2")} responses for the records that consumer-1 received in {count("RecordsConsumed client=consumer-1")}. A consumer that is behind gets more records per response.',
       ko: 'consumer-1이 응답 {count("RecordsConsumed client=consumer-1")}번에 나누어 받은 레코드를 consumer-2는 {count("RecordsConsumed client=consumer-2")}번에 받았습니다. 뒤처진 쪽은 한꺼번에 더 많이 받습니다.',
       holds: 'count("RecordsConsumed client=consumer-2") < count("RecordsConsumed client=consumer-1")',
       at: 'consumer-2',
+      replay: { until: 'now()', shows: 'position("consumer-2", "orders-0") + 2 >= position("consumer-1", "orders-0")' },
     },
     {
       en: 'Followers pull in the same way. To push records, the leader would have to know how much each one can handle.',

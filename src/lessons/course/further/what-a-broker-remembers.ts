@@ -63,8 +63,8 @@ export const whatABrokerRemembers: Lesson = {
     },
     answers: [
       {
-        en: 'From 0: after a crash, it replicates everything again',
-        ko: '0부터. 비정상 종료 뒤에는 전부 다시 복제하니까',
+        en: 'From 0, the start of the leader’s log',
+        ko: '리더 로그의 시작 오프셋인 0부터',
         holds: `${FETCHED_FROM} == 0`,
         reply: {
           en: `A crash does not invalidate the log. Broker 2 verified its log, kept it and fetched from offset {${FETCHED_FROM}}.`,
@@ -74,8 +74,8 @@ export const whatABrokerRemembers: Lesson = {
         },
       },
       {
-        en: `From {${HIGH_WATERMARK}}: it truncates to its high watermark`,
-        ko: `{${HIGH_WATERMARK}}부터. 하이워터마크 위는 잘라 내니까`,
+        en: `From {${HIGH_WATERMARK}}, its saved high watermark`,
+        ko: `저장해 둔 하이워터마크인 {${HIGH_WATERMARK}}부터`,
         holds: `${FETCHED_FROM} > 0 && ${FETCHED_FROM} <= opening(${HIGH_WATERMARK})`,
         reply: {
           en: 'Kafka did that before version 0.11, and it could lose records. Today, a follower truncates only where its log diverges from the leader’s.',
@@ -85,8 +85,8 @@ export const whatABrokerRemembers: Lesson = {
         },
       },
       {
-        en: 'From {logEndOffset("orders-0", 2)}: its log end offset',
-        ko: '{logEndOffset("orders-0", 2)}부터. 자기 로그의 끝이니까',
+        en: 'From {logEndOffset("orders-0", 2)}, its log end offset',
+        ko: '자기 로그의 끝인 {logEndOffset("orders-0", 2)}부터',
         holds: `${FETCHED_FROM} > opening(${HIGH_WATERMARK})`,
         reply: {
           en: 'Correct. The broker finds its log end offset in the log itself, so it needs no checkpoint for that.',
@@ -112,10 +112,14 @@ export const whatABrokerRemembers: Lesson = {
   solution: [{ command: { type: 'start', machine: 'b2' } }],
   explanation: [
     {
-      en: `The checkpoint only set the initial high watermark, {first("${RISES}", "previous")}. The leader’s first response advanced it.`,
-      ko: `체크포인트는 하이워터마크의 초깃값인 {first("${RISES}", "previous")}만 알려 주었습니다. 하이워터마크는 리더의 첫 응답을 받고 올랐습니다.`,
+      en: `The checkpoint only set the initial high watermark, {first("${RISES}", "previous")}. The records above it stayed in the log.`,
+      ko: `체크포인트는 하이워터마크의 초깃값인 {first("${RISES}", "previous")}만 알려 주었습니다. 그 위의 레코드도 로그에 그대로 남았습니다.`,
       holds: `first("${RISES}", "previous") == opening(${HIGH_WATERMARK})`,
       at: 'orders-0@b2',
+      replay: {
+        until: `firstAt("${RISES}") - 0.01`,
+        shows: `highWatermark("orders-0", 2) == opening(${HIGH_WATERMARK})`,
+      },
     },
     {
       en: 'A second file, recovery-point-offset-checkpoint, contained {opening(checkpoint("orders-0", 2, "recovery-point-offset-checkpoint"))}. Records from that offset on might not have been flushed, so the broker verified them after the crash.',

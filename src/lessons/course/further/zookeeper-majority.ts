@@ -10,8 +10,8 @@ const LEADER_IS_GONE = [1, 2].map((id) => `(leader("orders-0") == ${id} && ${isG
 export const zookeeperMajority: Lesson = {
   format: 1,
   id: 'zookeeper-majority',
-  title: { en: 'Losing ZooKeeper quorum', ko: '주키퍼 쿼럼을 잃으면' },
-  question: { en: 'What still works without ZooKeeper?', ko: '주키퍼가 없어도 되는 일은 무엇일까요?' },
+  title: { en: 'Two of three ZooKeeper servers fail', ko: '주키퍼 서버 세 대 중 두 대가 다운되면' },
+  question: { en: 'How many ZooKeeper servers does a cluster need?', ko: '주키퍼 서버는 몇 대가 필요할까요?' },
   run: {
     seed: 23,
     cluster: threeBrokers({
@@ -58,8 +58,8 @@ export const zookeeperMajority: Lesson = {
     },
     answers: [
       {
-        en: 'Everything: the last server takes over',
-        ko: '전부 된다. 남은 서버가 이어받으니까',
+        en: 'Both writes and metadata changes',
+        ko: '쓰기도 되고 메타데이터 변경도 된다',
         holds: 'count("ZooKeeperQuorumLost") == 0',
         reply: {
           en: 'One of three is not a quorum, so the last server stops serving requests. Otherwise, the two sides of a network partition could make conflicting changes.',
@@ -69,8 +69,8 @@ export const zookeeperMajority: Lesson = {
         },
       },
       {
-        en: 'Writes continue, but metadata cannot change',
-        ko: '쓰기는 계속되지만 메타데이터는 바꿀 수 없다',
+        en: 'Writes, but no changes to the metadata',
+        ko: '쓰기는 되지만 메타데이터 변경은 안 된다',
         holds: `${NEXT_RECORD_S} < 4`,
         reply: {
           en: 'Correct. The leader kept accepting writes, but when it failed, no new leader could be elected.',
@@ -80,8 +80,8 @@ export const zookeeperMajority: Lesson = {
         },
       },
       {
-        en: 'Nothing: every write needs ZooKeeper',
-        ko: '아무것도 안 된다. 레코드마다 주키퍼가 필요하니까',
+        en: 'Neither writes nor metadata changes',
+        ko: '쓰기도 메타데이터 변경도 안 된다',
         holds: `${NEXT_RECORD_S} >= 4`,
         reply: {
           en: `The next acknowledgment arrived {${NEXT_RECORD_S}} seconds after the quorum was lost. Records pass between producers, brokers and consumers, never through ZooKeeper.`,
@@ -147,12 +147,17 @@ export const zookeeperMajority: Lesson = {
       ko: '쿼럼이 없으면 세션도 만료되지 않습니다. 그래서 브로커 1은 연결할 수 없는데도 주키퍼에는 살아 있는 리더로 남아 있었습니다.',
       holds: `${isGone('b1')} && count("ZooKeeperQuorumLost") > 0`,
       at: 'b1',
+      replay: {
+        until: 'latestAt("RecordsAcknowledged topic=orders", latestAt("LeaderElected topic=orders")) + 9',
+        shows: '!quorum() && leader("orders-0") == 1 && !isAvailable("orders-0")',
+      },
     },
     {
       en: 'Once the quorum was restored, broker 1’s session expired and broker {leader("orders-0")} was elected.',
       ko: '쿼럼이 복구되자 브로커 1의 세션이 만료되었고, 브로커 {leader("orders-0")}(이)가 리더로 뽑혔습니다.',
       holds: 'quorum() && leader("orders-0") == 2',
       at: 'orders-0@b{leader("orders-0")}',
+      replay: { until: 'latestAt("BecameLeader topic=orders")', shows: 'quorum() && leader("orders-0") == 2' },
     },
     {
       en: 'Four servers are no safer than three: the quorum is then three, so they also tolerate only one failure. Five servers tolerate two.',

@@ -11,8 +11,8 @@ export const diskFull: Lesson = {
   modes: ['zookeeper', 'kraft'],
   title: { en: 'Disk full on one broker', ko: '브로커 한 대의 디스크가 가득 찼다' },
   question: {
-    en: 'A broker fails to start with “No space left on device”. What should I do?',
-    ko: 'No space left on device가 뜨고 브로커가 올라오지 않습니다. 어떻게 할까요?',
+    en: 'What do I do about “No space left on device”?',
+    ko: 'No space left on device가 뜨면 어떻게 할까요?',
   },
   run: {
     seed: 31,
@@ -56,8 +56,8 @@ export const diskFull: Lesson = {
     },
     answers: [
       {
-        en: 'Only a restart: Kafka deletes old segments when the disk is full',
-        ko: '재시작만 하면 된다. 디스크가 차면 카프카가 오래된 세그먼트를 지운다',
+        en: 'A restart, because it then deletes old segments',
+        ko: '시작할 때 오래된 세그먼트를 지우므로 재시작',
         holds: 'isDiskFull("b3") && has(isr("orders-0"), 3)',
         reply: {
           en: 'Retention depends on a partition’s age and size, never on free disk space. Broker 3 started only after space was freed.',
@@ -67,8 +67,8 @@ export const diskFull: Lesson = {
         },
       },
       {
-        en: 'Only free disk space: the broker is waiting for it',
-        ko: '디스크에 여유 공간만 생기면 된다. 브로커는 기다리고 있다',
+        en: 'Free space, because it is waiting to write again',
+        ko: '다시 쓸 수 있기를 기다리고 있으므로 여유 공간',
         holds: `!isDiskFull("b3") && !(${STARTED})`,
         reply: {
           en: 'A broker does not wait for free space. It halted when its only log directory went offline, so it had to be restarted.',
@@ -78,8 +78,8 @@ export const diskFull: Lesson = {
         },
       },
       {
-        en: 'Free disk space, then a restart',
-        ko: '디스크 공간을 확보하고 나서 재시작해야 한다',
+        en: 'Space and a restart, because it has exited',
+        ko: '프로세스가 끝났으므로 공간과 재시작',
         holds: `!isDiskFull("b3") && ${STARTED}`,
         reply: {
           en: 'Correct. Once it had free space, broker 3 started, replicated the records it had missed and rejoined the ISR.',
@@ -121,6 +121,11 @@ export const diskFull: Lesson = {
       ko: `로그는 그대로 남아 있었습니다. 레슨을 시작할 때 브로커 3에는 레코드 {${MISSED}}개가 모자랐고, 브로커 {leader("orders-0")}에서 복제해 왔습니다.`,
       holds: `${MISSED} > 0 && has(isr("orders-0"), 3)`,
       at: 'orders-0@b3',
+      replay: {
+        from: 'latestAt("BecameFollower topic=orders brokerId=3")',
+        until: 'now()',
+        shows: 'has(isr("orders-0"), 3)',
+      },
     },
     {
       en: 'In production, free up space by enlarging the volume or by reassigning partitions early. Never delete .log files by hand, because they contain the records.',
@@ -130,7 +135,7 @@ export const diskFull: Lesson = {
   ],
   remember: {
     en: 'A broker with a full disk halts and cannot start until space is freed. Monitor free disk space as well as lag.',
-    ko: '디스크가 가득 찬 브로커는 멈추고, 여유 공간이 생길 때까지 올라오지 못합니다. 랙뿐 아니라 남은 공간도 지켜보세요.',
+    ko: '디스크가 가득 찬 브로커는 멈추고, 여유 공간이 생길 때까지 올라오지 못합니다. 컨슈머 랙(lag)뿐 아니라 남은 공간도 지켜보세요.',
   },
   simplified: {
     en: 'All of a broker’s log directories share one disk here. A production broker can have several disks and keeps running on those that still work.',

@@ -24,7 +24,10 @@ export const lagAfterDeploy: Lesson = {
   id: 'consumers-lag-after-deploy',
   modes: ['zookeeper', 'kraft'],
   title: { en: 'Consumer lag grows after a deploy', ko: '배포 후 컨슈머 랙이 늘어난다' },
-  question: { en: 'Why has the lag been growing since the last deploy?', ko: '배포한 뒤로 왜 랙이 계속 늘어날까요?' },
+  question: {
+    en: 'Why has the lag been growing since the last deploy?',
+    ko: '배포한 뒤로 왜 컨슈머 랙이 계속 늘어날까요?',
+  },
   run: {
     seed: 31,
     cluster: oneBroker({
@@ -53,7 +56,7 @@ export const lagAfterDeploy: Lesson = {
   situation: [
     {
       en: 'A new version of billing was deployed. Its lag has been growing ever since and now adds up to {positionLag("billing")} records.',
-      ko: 'billing의 새 버전을 배포했습니다. 그 뒤로 랙이 늘어 레코드 {positionLag("billing")}개가 밀려 있습니다.',
+      ko: 'billing의 새 버전을 배포했습니다. 그 뒤로 컨슈머 랙(lag)이 늘어 레코드 {positionLag("billing")}개가 밀려 있습니다.',
       holds: 'lag("billing") > 20',
       at: 'group:billing',
     },
@@ -68,8 +71,8 @@ export const lagAfterDeploy: Lesson = {
     question: { en: 'What is wrong?', ko: '무엇이 문제일까요?' },
     answers: [
       {
-        en: 'A partition has had no consumer since the deploy',
-        ko: '배포한 뒤로 읽는 컨슈머가 없는 파티션이 있다',
+        en: 'A partition has been left without a consumer',
+        ko: '읽는 컨슈머가 없는 파티션이 생겼다',
         holds: 'opening(members("billing") < 2 || idle("billing") > 0 || groupState("billing") != "Stable")',
         reply: {
           en: 'The group was stable, and each member had a partition. Both consumers were busy the whole time.',
@@ -79,8 +82,8 @@ export const lagAfterDeploy: Lesson = {
         },
       },
       {
-        en: 'There are too few consumers: a third would help',
-        ko: '컨슈머가 모자란다. 하나 더 띄우면 된다',
+        en: 'The group needs a third consumer',
+        ko: '그룹에 세 번째 컨슈머를 추가해야 한다',
         holds: 'opening(partitions("orders") > members("billing"))',
         reply: {
           en: 'orders had {opening(partitions("orders"))} partitions and as many consumers, so a third would have been idle. The same number was enough before the deploy.',
@@ -90,8 +93,8 @@ export const lagAfterDeploy: Lesson = {
         },
       },
       {
-        en: 'The new version takes too long to process each record',
-        ko: '새 버전이 레코드 하나를 너무 오래 처리한다',
+        en: 'Each record takes too long to process',
+        ko: '레코드 처리가 너무 느리다',
         holds: `opening(${MANAGED}) < opening(${COME}) && opening(idle("billing")) == 0`,
         reply: {
           en: `Correct. Each record took {opening(work("consumer-1"))} ms, so the two consumers processed {opening(round(${MANAGED}, 1))} records per second while {opening(round(${COME}))} arrived.`,
@@ -130,12 +133,14 @@ export const lagAfterDeploy: Lesson = {
       ko: `랙은 그룹이 처리하는 것보다 레코드가 빨리 올 때 늘어납니다. 하나에 {opening(work("consumer-1"))}ms씩 걸려 초당 {opening(round(${COME}))}개 가운데 {opening(round(${MANAGED}, 1))}개만 처리했습니다.`,
       holds: `opening(${MANAGED}) < opening(${COME})`,
       at: 'group:billing',
+      replay: { until: '0', shows: 'lag("billing") > 20' },
     },
     {
       en: `A record now takes {work("consumer-1")} ms, so the same consumers can process {round(${MANAGED})} per second. Nothing was lost, because the records waited in the log.`,
       ko: `이제 레코드 하나에 {work("consumer-1")}ms가 걸려 같은 컨슈머들이 초당 {round(${MANAGED})}개를 처리합니다. 그동안 잃은 것은 없습니다. 레코드는 로그에서 기다렸습니다.`,
       holds: 'work("consumer-1") < opening(work("consumer-1")) && lost() == 0',
       at: 'consumer-1',
+      replay: { from: 'now() - 6', until: 'now()', shows: 'lag("billing") < 10' },
     },
   ],
   remember: {

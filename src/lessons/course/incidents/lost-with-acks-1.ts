@@ -6,7 +6,7 @@ export const lostWithAcks1: Lesson = {
   format: 1,
   id: 'lost-with-acks-1',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'Records lost with acks=1', ko: 'acks=1에서 레코드 유실' },
+  title: { en: 'Acknowledged orders are missing', ko: 'ack를 받은 주문이 사라졌다' },
   question: {
     en: 'The producer logged success. Why are records missing?',
     ko: '프로듀서 로그에는 성공이라고 나오는데 왜 레코드가 없을까요?',
@@ -73,8 +73,8 @@ export const lostWithAcks1: Lesson = {
     },
     answers: [
       {
-        en: 'Records are lost again: a failed leader always loses its latest records',
-        ko: '또 유실된다. 리더가 다운되면 마지막 레코드는 함께 사라지니까',
+        en: 'The latest acknowledged records are lost again',
+        ko: 'ack를 받은 마지막 레코드가 또 유실된다',
         holds: 'missing("producer-1") > 0',
         reply: {
           en: 'With acks=all, a record that only the leader has is not acknowledged. producer-1 retries each record until it is, so none were lost.',
@@ -84,8 +84,8 @@ export const lostWithAcks1: Lesson = {
         },
       },
       {
-        en: 'Nothing is lost, but some acknowledgments are delayed',
-        ko: '유실되지 않는다. 일부 ack가 늦어질 뿐이다',
+        en: 'The acknowledgments of some records arrive late',
+        ko: '일부 레코드의 ack가 평소보다 늦게 도착한다',
         holds: 'missing("producer-1") == 0 && failed("producer-1") == 0',
         reply: {
           en: 'Correct. producer-1 waited for the new leader, and the application saw only a delay.',
@@ -95,8 +95,8 @@ export const lostWithAcks1: Lesson = {
         },
       },
       {
-        en: 'Nothing is lost, but the application gets errors and must resend',
-        ko: '유실되지는 않지만 애플리케이션이 오류를 받고 직접 다시 보내야 한다',
+        en: 'The application gets errors and must resend',
+        ko: '애플리케이션이 오류를 받고 다시 보낸다',
         holds: 'missing("producer-1") == 0 && failed("producer-1") > 0',
         reply: {
           en: 'The producer retries automatically until delivery.timeout.ms expires. It reported {failed("producer-1")} errors to the application.',
@@ -156,6 +156,10 @@ export const lostWithAcks1: Lesson = {
       ko: 'acks=all에서는 ack를 받은 레코드가 모두 브로커 {leader("orders-0")}에도 있었습니다.',
       holds: 'missing("producer-1") == 0',
       at: 'orders-0@b{leader("orders-0")}',
+      replay: {
+        until: 'latestAt("BecameLeader topic=orders")',
+        shows: 'leader("orders-0") != 2 && missing("producer-1") == 0',
+      },
     },
     {
       en: 'Also keep min.insync.replicas at {config("orders", "min.insync.replicas")}. Otherwise, the ISR can shrink to just the leader, and acks=all is then no safer than acks=1.',
@@ -166,7 +170,7 @@ export const lostWithAcks1: Lesson = {
   ],
   remember: {
     en: 'For records that must not be lost, use acks=all, replication factor 3 and min.insync.replicas=2.',
-    ko: '잃으면 안 되는 레코드에는 acks=all, 복제 계수 3, min.insync.replicas=2가 필요합니다.',
+    ko: '잃으면 안 되는 레코드에는 acks=all, 리플리케이션 팩터 3, min.insync.replicas=2가 필요합니다.',
   },
   simplified: {
     en: 'A broker failure is detected after 6 seconds here. The default is 18 with ZooKeeper (zookeeper.session.timeout.ms) and 9 with KRaft (broker.session.timeout.ms).',

@@ -71,8 +71,8 @@ export const notEnoughReplicas: Lesson = {
     },
     answers: [
       {
-        en: 'The leader stores them and commits them after the fix',
-        ko: '리더가 가지고 있다가 그때 커밋한다',
+        en: 'The leader stores them and commits them later',
+        ko: '리더가 저장해 두었다가 나중에 커밋한다',
         holds: `${NONE_FAILED} && !${IS_RETRYING}`,
         reply: {
           en: 'The leader rejects these records before appending them. Its log end offset was still {opening(logEndOffset("orders-0"))} when the lesson began.',
@@ -82,8 +82,8 @@ export const notEnoughReplicas: Lesson = {
         },
       },
       {
-        en: 'They are lost: the application has already received an error',
-        ko: '잃는다. 애플리케이션이 이미 오류를 받았으니까',
+        en: 'The application has already lost them',
+        ko: '애플리케이션이 이미 잃어버렸다',
         holds: `!(${NONE_FAILED}) && !${IS_RETRYING}`,
         reply: {
           en: 'The application does not see the error right away. The producer retries until delivery.timeout.ms expires.',
@@ -93,8 +93,8 @@ export const notEnoughReplicas: Lesson = {
         },
       },
       {
-        en: 'The producer retries until they are accepted or time out',
-        ko: '받아들여지거나 제한 시간이 지날 때까지 프로듀서가 다시 보낸다',
+        en: 'The producer keeps them and tries again',
+        ko: '프로듀서가 갖고 있다가 다시 보낸다',
         holds: IS_RETRYING,
         reply: {
           en: 'Correct. The producer kept the rejected records in its buffer and retried them.',
@@ -138,6 +138,7 @@ export const notEnoughReplicas: Lesson = {
       ko: 'acks=all이면 리더는 동기화된 복제본 수가 min.insync.replicas 이상일 때만 레코드를 받습니다. 지금은 브로커 {isr("orders-0")}(이)가 동기화되어 있습니다.',
       holds: 'size(isr("orders-0")) >= 2',
       at: 'orders-0',
+      replay: { from: 'latestAt("IsrExpanded topic=orders") - 2', until: 'now()', shows: 'acceptsWrites("orders-0")' },
     },
     {
       en: `The producer gives up on a record after {${TIMEOUT_S}} seconds (delivery.timeout.ms). In this run, that happened to {failed("producer-1")} records.`,

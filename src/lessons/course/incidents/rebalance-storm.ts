@@ -68,8 +68,8 @@ export const rebalanceStorm: Lesson = {
         },
       },
       {
-        en: 'There are more members than partitions, so they push each other out',
-        ko: '멤버가 파티션보다 많아 서로 밀어낸다',
+        en: 'They outnumber the partitions',
+        ko: '멤버가 파티션보다 많아 밀려난다',
         holds: 'opening(partitions("orders")) < 2',
         reply: {
           en: 'orders has {partitions("orders")} partitions, enough for both members. An extra member would stay in the group, idle, without displacing another.',
@@ -80,7 +80,7 @@ export const rebalanceStorm: Lesson = {
       },
       {
         en: 'They take too long between calls to poll()',
-        ko: 'poll과 poll 사이가 너무 길다',
+        ko: 'poll() 호출 사이의 간격이 너무 길다',
         holds: `opening(${POLL_S} > ${ALLOWED_S})`,
         reply: {
           en: `Correct. Processing one poll takes {opening(${POLL_S})} seconds, but max.poll.interval.ms allows only {opening(${ALLOWED_S})}.`,
@@ -131,6 +131,7 @@ export const rebalanceStorm: Lesson = {
       ko: `이제 poll 한 번 분량을 {${POLL_S}}초에 처리하고, 허용 시간은 {${ALLOWED_S}}초입니다. 처리를 빠르게 해도, max.poll.records를 줄여도, max.poll.interval.ms를 늘려도 됩니다.`,
       holds: `${POLL_S} < ${ALLOWED_S}`,
       at: 'consumer-1',
+      replay: { from: 'now() - 6', until: 'now()', shows: 'groupState("billing") == "Stable"' },
     },
   ],
   remember: {

@@ -11,8 +11,8 @@ export const underReplicated: Lesson = {
   modes: ['zookeeper', 'kraft'],
   title: { en: 'Under-replicated partitions after a restart', ko: '재시작한 뒤 복제 부족 파티션이 남는다' },
   question: {
-    en: 'The broker is back. Why is UnderReplicatedPartitions still above 0?',
-    ko: '브로커가 돌아왔는데 왜 UnderReplicatedPartitions가 0이 되지 않을까요?',
+    en: 'Why does UnderReplicatedPartitions stay above 0?',
+    ko: 'UnderReplicatedPartitions가 왜 0이 되지 않을까요?',
   },
   run: {
     seed: 32,
@@ -29,6 +29,7 @@ export const underReplicated: Lesson = {
     ],
     open: { event: 'IsrExpanded partition=1 added=3', when: 'size(isr("orders-1")) == 3', afterMs: 4000 },
   },
+  senses: ['brokerHeartbeat', 'brokerFencing'],
   reveals: ['controlPlane'],
   situation: [
     {
@@ -62,8 +63,8 @@ export const underReplicated: Lesson = {
     question: { en: 'What is wrong with orders-0 on broker 3?', ko: '브로커 3의 orders-0은 무엇이 문제일까요?' },
     answers: [
       {
-        en: 'Broker 3 did not start properly and needs another restart',
-        ko: '브로커 3이 제대로 시작하지 않았다. 한 번 더 재시작해야 한다',
+        en: 'It did not load, and needs another restart',
+        ko: '제대로 열리지 않아 다시 시작해야 한다',
         holds: `${STILL_APART} && count("ProcessStarting host=b3") > 0`,
         reply: {
           en: 'Broker 3 was healthy and kept replicating orders-1. Another restart would have changed nothing.',
@@ -73,8 +74,8 @@ export const underReplicated: Lesson = {
         },
       },
       {
-        en: 'It cannot fetch from the leader of orders-0',
-        ko: 'orders-0의 리더에게서 가져오지 못한다',
+        en: 'It cannot reach its leader to fetch',
+        ko: '리더에 닿지 못해 복제할 수 없다',
         holds: `!(${STILL_APART})`,
         reply: {
           en: 'Correct. The two partitions have different leaders, and broker 3 could reach only one of them.',
@@ -84,8 +85,8 @@ export const underReplicated: Lesson = {
         },
       },
       {
-        en: 'Its replica is too far behind and must be recreated',
-        ko: '복제본이 너무 오래되었다. 지우고 새로 만들어야 한다',
+        en: 'It is too far behind, and must be recreated',
+        ko: '너무 뒤처져서 지우고 새로 만들어야 한다',
         holds: `${STILL_APART} && count("ProcessStarting host=b3") == 0`,
         reply: {
           en: 'A replica can catch up however far behind it is. Broker 3 kept its log and fetched the rest as soon as it could.',
@@ -124,6 +125,7 @@ export const underReplicated: Lesson = {
       ko: '팔로워는 파티션마다 그 리더에게서 가져갑니다. 브로커 3은 브로커 {opening(leader("orders-1"))}에는 연결했지만 브로커 {opening(leader("orders-0"))}에는 연결하지 못했습니다.',
       holds: 'opening(isCut("b1", "b3")) && opening(leader("orders-0")) == 1',
       at: 'b3',
+      replay: { until: '0', shows: '!has(isr("orders-0"), 3) && has(isr("orders-1"), 3)' },
     },
     {
       en: 'ZooKeeper showed no problem, because broker 3’s session was still active.',

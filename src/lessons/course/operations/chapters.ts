@@ -5,7 +5,11 @@ import { compaction } from './compaction.ts';
 import { metadataLog } from './metadata-is-a-log.ts';
 import { activeController } from './active-controller.ts';
 import { losingTheQuorum } from './losing-the-quorum.ts';
+import { emptyingATopic } from './emptying-a-topic.ts';
+import { expiredRecordsRemain } from './expired-records-remain.ts';
 import { fencing } from './heartbeats-and-fencing.ts';
+import { offsetsTopicUnavailable } from './offsets-topic-unavailable.ts';
+import { preferredLeaders } from './preferred-leaders.ts';
 import { pageCache } from './page-cache.ts';
 import { uncleanElection } from './unclean-election.ts';
 import { lastReplicaStanding } from './last-replica-standing.ts';
@@ -21,12 +25,14 @@ export const OPERATIONS_CHAPTERS: readonly Chapter[] = [
   {
     id: 'retention',
     title: { en: 'Retention and compaction', ko: '보존 기간과 컴팩션' },
-    lessons: [segments, retentionOvertakes, compaction],
+    lessons: [segments, expiredRecordsRemain, retentionOvertakes, emptyingATopic, compaction],
+    taskId: 'erase-an-address',
   },
   {
     id: 'kraft',
     title: { en: 'KRaft controllers', ko: 'KRaft 컨트롤러' },
     lessons: [metadataLog, activeController, losingTheQuorum, fencing],
+    taskId: 'fence-a-running-broker',
   },
   {
     id: 'data-loss',
@@ -37,12 +43,13 @@ export const OPERATIONS_CHAPTERS: readonly Chapter[] = [
   {
     id: 'maintenance',
     title: { en: 'Maintenance', ko: '유지 보수' },
-    lessons: [newBroker, rollingUpgrade, replacingADisk],
+    lessons: [newBroker, rollingUpgrade, preferredLeaders, replacingADisk, offsetsTopicUnavailable],
     taskId: 'on-call-under-replicated',
   },
   {
     id: 'zones',
     title: { en: 'Racks and zones', ko: '랙(rack)과 가용 영역' },
     lessons: [acrossRacks, twoDataCentres, nearestFollower],
+    taskId: 'survive-a-zone',
   },
 ];

@@ -23,8 +23,8 @@ export const compaction: Lesson = {
   id: 'compaction',
   title: { en: 'Compaction and tombstones', ko: '컴팩션과 툼스톤' },
   question: {
-    en: 'How do I keep only the latest value of a key, or delete it?',
-    ko: '키의 최신 값만 남기거나 키를 삭제하려면 어떻게 할까요?',
+    en: 'How do I keep only the latest value of each key?',
+    ko: '키마다 최신 값만 남기려면 어떻게 할까요?',
   },
   run: {
     seed: 59,
@@ -53,8 +53,8 @@ export const compaction: Lesson = {
   reveals: ['producers'],
   situation: [
     {
-      en: 'prices has cleanup.policy=compact, so Kafka may remove a record once its key has a newer one. The delivery price for seoul was $10 and is now $12.',
-      ko: 'prices는 cleanup.policy=compact라서 같은 키의 새 레코드가 있으면 이전 레코드를 지울 수 있습니다. seoul의 배송비는 $10에서 $12로 바뀌었습니다.',
+      en: 'Checkout needs each city’s current delivery price, however old it is. So prices uses compaction, which removes a record only once its key has a newer one. The price for seoul went from $10 to $12.',
+      ko: '결제 화면에는 아무리 오래전에 정했더라도 도시별 현재 배송비가 필요합니다. 그래서 prices는 같은 키의 새 레코드가 있을 때만 이전 것을 지우는 컴팩션을 씁니다. seoul의 배송비는 $10에서 $12로 바뀌었습니다.',
       holds: 'values("prices-0") == ["$10", "$20", "$12"]',
       at: 'prices-0',
     },
@@ -72,8 +72,8 @@ export const compaction: Lesson = {
     },
     answers: [
       {
-        en: 'At offset 0: it overwrites the old price',
-        ko: '오프셋 0. 예전 가격을 덮어쓴다',
+        en: 'At offset 0, because it overwrites the old price',
+        ko: '예전 가격을 덮어쓰므로 오프셋 0',
         holds: `${NEWEST_AT} == 0`,
         reply: {
           en: 'Kafka never updates a record in place. It removed the old price and left offset 0 empty.',
@@ -83,8 +83,8 @@ export const compaction: Lesson = {
         },
       },
       {
-        en: 'At offset 1: the records close the gap',
-        ko: '오프셋 1. 빈자리만큼 당겨진다',
+        en: 'At offset 1, because the records close the gap',
+        ko: '빈자리만큼 당겨지므로 오프셋 1',
         holds: `${NEWEST_AT} == 1`,
         reply: {
           en: 'Renumbering would make every committed offset wrong. The gaps remain, and consumers pass over them.',
@@ -94,8 +94,8 @@ export const compaction: Lesson = {
         },
       },
       {
-        en: `Still at offset {${NEWEST_AT}}`,
-        ko: `그대로 오프셋 {${NEWEST_AT}}`,
+        en: `At offset {${NEWEST_AT}}, because the gap stays`,
+        ko: `빈자리가 남으므로 오프셋 {${NEWEST_AT}}`,
         holds: `${NEWEST_AT} == opening(${NEWEST_AT})`,
         reply: {
           en: 'Correct. Compaction removes records, but never changes the offsets or order of the others.',
@@ -107,8 +107,8 @@ export const compaction: Lesson = {
     ],
   },
   task: {
-    en: 'Delete tokyo by sending a tombstone, a record with a null value. Then send another price, which closes the tombstone’s segment.',
-    ko: '값이 null인 레코드, 즉 툼스톤을 보내 tokyo를 삭제하세요. 그다음 다른 가격을 보내 툼스톤이 든 세그먼트를 닫으세요.',
+    en: 'The shop stops delivering to tokyo. Get its price, and the old one for seoul, out of the log. A record with a null value, called a tombstone, deletes its key.',
+    ko: 'tokyo 배송을 중단합니다. tokyo의 가격과 seoul의 예전 가격을 로그에서 없애세요. 값이 null인 레코드, 곧 툼스톤을 보내면 그 키가 삭제됩니다.',
     showsActions: true,
     goals: [
       { en: 'The old price for seoul is removed', ko: 'seoul의 예전 가격이 지워진다', when: IS_COMPACTED },
@@ -150,21 +150,39 @@ export const compaction: Lesson = {
   ],
   explanation: [
     {
+      en: 'Your record closed the first segment, and compaction removed $10 from it. Offset 0 is now a gap, and $12 has not moved.',
+      ko: '새 레코드가 들어와 첫 세그먼트가 닫히자 컴팩션이 $10을 지웠습니다. 오프셋 0은 빈자리가 되었고 $12는 제자리에 있습니다.',
+      holds: IS_COMPACTED,
+      at: 'prices-0',
+      replay: { until: 'firstAt("LogCleaned topic=prices") + 0.1', shows: `${IS_COMPACTED} && ${NEWEST_AT} == 2` },
+    },
+    {
+      en: 'Once the tombstone’s own segment was closed, compaction removed the price for tokyo. The tombstone stays for delete.retention.ms, so that consumers learn of the deletion. A later compaction removes it too.',
+      ko: '툼스톤이 든 세그먼트까지 닫히자 컴팩션이 tokyo의 가격을 지웠습니다. 툼스톤은 컨슈머가 삭제 사실을 알 수 있도록 delete.retention.ms 동안 남았다가 그 뒤의 컴팩션에서 지워집니다.',
+      holds: HAS_TOMBSTONE,
+      at: 'prices-0',
+      replay: { until: 'now()', shows: `${HAS_TOMBSTONE} && !${hasValue('$20')}` },
+    },
+    {
       en: 'A consumer that reads from the start still ends up with the latest price for each key. It may see older ones first, because compaction runs in the background.',
       ko: '처음부터 읽는 컨슈머는 결국 키마다 최신 가격을 얻습니다. 컴팩션은 백그라운드에서 돌기 때문에 그 전에 예전 가격을 볼 수도 있습니다.',
       general: true,
-      at: 'prices-0',
-    },
-    {
-      en: 'The tombstone stays for delete.retention.ms, one day by default, so that consumers learn of the deletion. A later compaction removes it too.',
-      ko: '툼스톤은 컨슈머가 삭제 사실을 알 수 있도록 delete.retention.ms(기본값 하루) 동안 남습니다. 그 뒤의 컴팩션에서 툼스톤도 지워집니다.',
-      holds: HAS_TOMBSTONE,
       at: 'prices-0',
     },
   ],
   remember: {
     en: 'A compacted topic keeps at least the latest value of each key. To delete a key, send it with a null value.',
     ko: '컴팩션 토픽은 키마다 적어도 최신 값을 보존합니다. 키를 삭제하려면 값을 null로 보내세요.',
+  },
+  production: {
+    en: 'Compact topics that hold current state, such as prices or addresses, and give every record a key. A consumer that rebuilds that state must reach the end within delete.retention.ms, or it can miss a deletion.',
+    ko: '가격이나 주소처럼 현재 상태를 담는 토픽에 컴팩션을 쓰고 모든 레코드에 키를 붙이세요. 상태를 처음부터 다시 만드는 컨슈머는 delete.retention.ms 안에 끝까지 읽어야 삭제를 놓치지 않습니다.',
+    configs: [
+      { of: 'topic', name: 'cleanup.policy', value: 'compact', default: 'delete' },
+      { of: 'topic', name: 'delete.retention.ms', default: '86400000' },
+    ],
+    code: ['producer.send(new ProducerRecord<>("prices", "tokyo", null));'],
+    link: '41/configuration/topic-configs/#topicconfigs_cleanup.policy',
   },
   simplified: {
     en: 'Segments close almost at once here. By default that takes 7 days or 1 GiB, and compaction waits until half of the log is uncompacted.',

@@ -9,17 +9,18 @@ const IS_ELECTED = 'count("LeaderElected topic=orders") > 0';
 export const fencing: Lesson = {
   format: 1,
   id: 'heartbeats-and-fencing',
-  title: { en: 'Heartbeats and fencing', ko: '하트비트와 펜싱' },
+  title: { en: 'Noticing a failed broker', ko: '브로커 장애 알아채기' },
   question: {
-    en: 'How does a KRaft controller notice that a broker has failed?',
-    ko: 'KRaft 컨트롤러는 브로커의 장애를 어떻게 알아챌까요?',
+    en: 'How does the controller notice that a broker has failed?',
+    ko: '컨트롤러는 브로커의 장애를 어떻게 알아챌까요?',
   },
   run: { seed: 44, cluster: kraftCluster(), commands: [], open: WRITING },
+  senses: ['brokerHeartbeat', 'brokerFencing'],
   reveals: ['controlPlane'],
   situation: [
     {
-      en: 'Each broker registers with the active controller and then sends it heartbeats.',
-      ko: '브로커는 액티브 컨트롤러에 등록한 뒤 계속 하트비트를 보냅니다.',
+      en: 'The checkout team asks how long orders will wait if a broker crashes. Each broker keeps a connection to the active controller, and sends a short request, a heartbeat, at regular intervals.',
+      ko: '결제 팀에서 브로커가 다운되면 주문이 얼마나 지연되는지 묻습니다. 브로커는 액티브 컨트롤러와 연결을 유지하면서 하트비트라는 짧은 요청을 주기적으로 보냅니다.',
       holds: 'brokers() == [1, 2, 3]',
       at: 'quorum',
     },
@@ -37,8 +38,8 @@ export const fencing: Lesson = {
     },
     answers: [
       {
-        en: 'At once: the controller sees the connection close',
-        ko: '즉시. 컨트롤러가 연결이 닫힌 것을 보니까',
+        en: 'When the controller sees the connection close',
+        ko: '컨트롤러가 연결이 닫힌 것을 보았을 때',
         holds: `${IS_ELECTED} && count(${EXPIRED}) == 0`,
         reply: {
           en: `A closed connection does not prove that a broker is down. The controller waited until it had received no heartbeat for {${SESSION_S}} seconds.`,
@@ -48,8 +49,8 @@ export const fencing: Lesson = {
         },
       },
       {
-        en: 'After several seconds without a heartbeat',
-        ko: '하트비트 없이 몇 초가 지난 뒤',
+        en: 'When several heartbeats are missing',
+        ko: '하트비트가 여러 번 빠졌을 때',
         holds: `${IS_ELECTED} && count(${EXPIRED}) > 0`,
         reply: {
           en: `Correct. After {${SESSION_S}} seconds without a heartbeat, the controller fenced broker 1 and elected a new leader.`,
@@ -59,8 +60,8 @@ export const fencing: Lesson = {
         },
       },
       {
-        en: 'Only when an operator removes broker 1',
-        ko: '운영자가 브로커 1을 제거한 뒤에야',
+        en: 'When an operator removes the broker’s registration',
+        ko: '운영자가 브로커의 등록을 지웠을 때',
         holds: `!(${IS_ELECTED})`,
         reply: {
           en: 'No operator is needed. Broker 1 stayed registered, and fencing alone moved its leadership.',
@@ -72,8 +73,8 @@ export const fencing: Lesson = {
     ],
   },
   task: {
-    en: 'Kill broker 1 and wait until it is fenced. Then restart it.',
-    ko: '브로커 1을 강제 종료하고 펜싱될 때까지 기다리세요. 그런 다음 재시작하세요.',
+    en: 'Find out how long a crash of broker 1 goes unnoticed. Then bring the broker back into the ISR.',
+    ko: '브로커 1의 비정상 종료가 얼마 만에 감지되는지 알아보세요. 그다음 브로커 1을 ISR로 되돌리세요.',
     inOrder: true,
     goals: [
       {
@@ -101,10 +102,11 @@ export const fencing: Lesson = {
   ],
   explanation: [
     {
-      en: 'Broker 1 was fenced {seconds("ProcessKilled host=b1", "BrokerFenced brokerId=1")} seconds after the kill. Until then, orders-0 was unavailable.',
-      ko: '브로커 1은 강제 종료 {seconds("ProcessKilled host=b1", "BrokerFenced brokerId=1")}초 뒤에 펜싱되었습니다. 그때까지 orders-0을 쓸 수 없었습니다.',
+      en: 'For {seconds("ProcessKilled host=b1", "BrokerFenced brokerId=1")} seconds after the kill, broker 1 was still the leader, so orders-0 was unavailable. The controller was waiting for its session, the time allowed between heartbeats, to expire.',
+      ko: '강제 종료 뒤에도 {seconds("ProcessKilled host=b1", "BrokerFenced brokerId=1")}초 동안은 브로커 1이 리더여서 orders-0을 쓸 수 없었습니다. 컨트롤러는 다음 하트비트를 기다려 주는 시간, 곧 세션이 만료되기를 기다리고 있었습니다.',
       holds: 'seconds("ProcessKilled host=b1", "BrokerFenced brokerId=1") > 0',
       at: 'b1',
+      replay: { until: `firstAt(${EXPIRED}) - 0.5`, shows: 'leader("orders-0") == 1 && !isAvailable("orders-0")' },
     },
     {
       en: 'The controller committed the fencing, the smaller ISR and the new leader, broker {first("LeaderElected topic=orders", "leader")}, together.',
@@ -112,17 +114,30 @@ export const fencing: Lesson = {
       holds:
         'first("LeaderElected topic=orders", "leader") > 1 && seconds("LeaderElected topic=orders", "BrokerFenced brokerId=1") == 0',
       at: 'orders-0',
+      replay: {
+        until: 'firstAt("BecameLeader topic=orders") + 0.2',
+        shows: 'leader("orders-0") > 1 && !has(brokers(), 1)',
+      },
     },
     {
       en: 'A restarted broker registers as fenced. It is unfenced only when its heartbeat shows that it has replayed the metadata log up to its own registration.',
       ko: '재시작한 브로커는 펜싱된 상태로 등록됩니다. 메타데이터 로그를 자신의 등록 레코드까지 적용했다고 하트비트로 알려야 펜싱이 해제됩니다.',
       general: true,
       at: 'b1',
+      replay: { until: 'latestAt("BrokerUnfenced brokerId=1") + 0.2', shows: 'has(brokers(), 1)' },
     },
   ],
   remember: {
     en: 'A broker that sends no heartbeat for broker.session.timeout.ms is fenced, and its partitions get new leaders. It must catch up on metadata to return.',
     ko: 'broker.session.timeout.ms 동안 하트비트를 보내지 않은 브로커는 펜싱되고, 그 파티션에는 새 리더가 선출됩니다. 돌아오려면 메타데이터를 따라잡아야 합니다.',
+  },
+  production: {
+    en: 'Expect a crashed broker’s partitions to be unavailable for about broker.session.timeout.ms, and keep the producers’ delivery.timeout.ms well above that. A shorter session detects a crash sooner, but also fences brokers that only pause.',
+    ko: '브로커가 비정상 종료되면 그 파티션을 broker.session.timeout.ms쯤 쓸 수 없으므로 프로듀서의 delivery.timeout.ms는 그보다 넉넉히 잡으세요. 세션을 줄이면 장애를 빨리 감지하지만 잠깐 멈춘 브로커까지 펜싱됩니다.',
+    configs: [{ of: 'broker', name: 'broker.session.timeout.ms', default: '9000' }],
+    metrics: ['FencedBrokerCount'],
+    logs: ['because its session has timed out'],
+    link: '41/configuration/broker-configs/#brokerconfigs_broker.session.timeout.ms',
   },
   simplified: SLOW_MOTION_TIMEOUTS,
   documentation: [

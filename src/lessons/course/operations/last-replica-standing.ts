@@ -42,20 +42,20 @@ export const lastReplicaStanding: Lesson = {
   reveals: ['elr'],
   situation: [
     {
-      en: 'orders-0 has two replicas and min.insync.replicas=2. Broker 2 shut down and left the ISR, and then broker 1, the last in-sync replica, was killed.',
-      ko: 'orders-0은 복제본이 두 개이고 min.insync.replicas=2입니다. 브로커 2가 종료되어 ISR에서 빠진 뒤, 마지막으로 남은 브로커 1이 강제 종료되었습니다.',
+      en: 'Orders have stopped during maintenance. Broker 2 was shut down and left the ISR, and then broker 1, the last in-sync replica, crashed.',
+      ko: '점검 도중에 주문이 멈췄습니다. 브로커 2를 종료해 ISR에서 빠진 사이, 마지막으로 남은 브로커 1이 비정상 종료되었습니다.',
       holds: 'isr("orders-0") == [1] && process("b1") == "killed"',
       at: 'b1',
     },
     {
-      en: 'Nothing is committed while the ISR is below min.insync.replicas. Broker 2, which is back, therefore has every committed record.',
-      ko: 'ISR이 min.insync.replicas보다 작은 동안에는 아무것도 커밋되지 않습니다. 그래서 다시 켜진 브로커 2에는 커밋된 레코드가 모두 있습니다.',
+      en: 'Broker 2 is back, but it cannot rejoin the ISR without a leader to fetch from. The topic has two replicas and min.insync.replicas=2.',
+      ko: '브로커 2는 돌아왔지만 복제해 올 리더가 없어 ISR에 다시 들어가지 못합니다. 이 토픽은 복제본이 두 개이고 min.insync.replicas=2입니다.',
       holds: 'has(brokers(), 2)',
       at: 'b2',
     },
     {
-      en: 'The partition still has no leader, because the controller knows only the ISR. The feature that tracks eligible leader replicas (ELR) is disabled here.',
-      ko: '그런데도 컨트롤러는 ISR만 알기 때문에 파티션에 리더가 없습니다. 리더 자격 복제본(ELR)을 기록하는 기능이 여기서는 꺼져 있습니다.',
+      en: 'Kafka 4 can keep a second list, the eligible leader replicas (ELR). It holds replicas whose departure left the ISR below that minimum. The feature is disabled here.',
+      ko: 'Kafka 4는 리더 자격 복제본(ELR)이라는 목록을 하나 더 둘 수 있습니다. 어떤 복제본이 빠져 ISR이 이 최솟값에 못 미치면 그 복제본을 적어 둡니다. 여기서는 이 기능이 꺼져 있습니다.',
       holds: `leader("orders-0") == -1 && featureLevel("${FEATURE}") == 0`,
       at: 'orders-0',
       reveals: ['controlPlane'],
@@ -68,8 +68,8 @@ export const lastReplicaStanding: Lesson = {
     },
     answers: [
       {
-        en: 'The partition waits for broker 1 again',
-        ko: '이번에도 브로커 1을 기다린다',
+        en: 'It waits for broker 1, and committed records are kept',
+        ko: '브로커 1을 기다리고, 커밋된 레코드는 남는다',
         holds: 'leader("orders-0") == -1',
         reply: {
           en: 'This time the controller had recorded broker 2 in the ELR. It elected broker 2 without waiting for broker 1.',
@@ -79,8 +79,8 @@ export const lastReplicaStanding: Lesson = {
         },
       },
       {
-        en: 'Broker 2 is elected, but committed records are lost',
-        ko: '브로커 2가 선출되지만 커밋된 레코드를 잃는다',
+        en: 'It is elected, and committed records are lost',
+        ko: '리더가 되고, 커밋된 레코드를 잃는다',
         holds: 'leader("orders-0") == 2 && missing("producer-1") > 0',
         reply: {
           en: 'That is the risk of an unclean election. An eligible leader replica has every committed record, so none was lost.',
@@ -90,8 +90,8 @@ export const lastReplicaStanding: Lesson = {
         },
       },
       {
-        en: 'Broker 2 is elected, and no committed record is lost',
-        ko: '브로커 2가 선출되고 커밋된 레코드도 잃지 않는다',
+        en: 'It is elected, and committed records are intact',
+        ko: '리더가 되고, 커밋된 레코드는 온전하다',
         holds: 'leader("orders-0") == 2 && missing("producer-1") == 0',
         reply: {
           en: 'Correct. Broker 2 was elected from the ELR, and it has every acknowledged record.',
@@ -103,8 +103,8 @@ export const lastReplicaStanding: Lesson = {
     ],
   },
   task: {
-    en: `Restart broker 1 and enable ELR: \`kafka-features upgrade --feature ${FEATURE}=1\` Then stop broker 2, kill broker 1 and restart broker 2.`,
-    ko: `브로커 1을 재시작하고 ELR을 켜세요. \`kafka-features upgrade --feature ${FEATURE}=1\` 그런 다음 브로커 2를 정상 종료하고, 브로커 1을 강제 종료하고, 브로커 2를 재시작하세요.`,
+    en: `Repair the partition, and enable ELR with this command. \`kafka-features upgrade --feature ${FEATURE}=1\` Then repeat the shutdown and the crash, and find out whether broker 2 can lead.`,
+    ko: `파티션을 복구하고 다음 명령으로 ELR을 켜세요. \`kafka-features upgrade --feature ${FEATURE}=1\` 그다음 같은 정상 종료와 장애를 되풀이해 브로커 2가 리더가 될 수 있는지 알아보세요.`,
     inOrder: true,
     showsActions: true,
     goals: [
@@ -156,6 +156,17 @@ export const lastReplicaStanding: Lesson = {
       ko: 'ISR이 min.insync.replicas보다 작아지자 컨트롤러가 브로커 2를 ELR에 넣었습니다. 하이워터마크가 멈추므로 브로커 2가 커밋된 레코드를 놓칠 수 없습니다.',
       holds: IS_ELECTED,
       at: 'orders-0@b2',
+      replay: {
+        until: 'latestAt("BrokerFenced brokerId=2") + 0.1',
+        shows: 'has(elr("orders-0"), 2) && isr("orders-0") == [1]',
+      },
+    },
+    {
+      en: 'With the ISR empty, the controller elected broker 2 from the ELR. Consumers can read again, but writes with acks=all still need a second in-sync replica.',
+      ko: 'ISR이 비자 컨트롤러는 ELR에 있던 브로커 2를 선출했습니다. 이제 읽을 수는 있지만 acks=all로 쓰려면 동기화된 복제본이 하나 더 있어야 합니다.',
+      holds: `${IS_ELECTED} && size(isr("orders-0")) == 1`,
+      at: 'orders-0@b2',
+      replay: { until: `latestAt(${FROM_ELR}) + 1`, shows: 'leader("orders-0") == 2' },
     },
     {
       en: 'Without ELR, the last replica standing is always elected again. If a power failure erased its page cache, the other replicas then truncate committed records to match it.',
@@ -164,14 +175,23 @@ export const lastReplicaStanding: Lesson = {
       at: 'b1',
     },
     {
-      en: 'With ELR, a broker that did not shut down cleanly is removed from the ELR when it registers. The controller prefers the replicas that remain.',
-      ko: 'ELR이 있으면 정상 종료되지 않은 브로커는 등록할 때 ELR에서 빠집니다. 컨트롤러는 ELR에 남은 복제본을 먼저 선출합니다.',
+      en: 'With ELR, a broker that crashed is removed from that list when it returns. The controller elects from the ISR first, then from the ELR. If both are empty, it takes the last known leader.',
+      ko: 'ELR을 쓰면 비정상 종료된 브로커는 돌아올 때 이 목록에서 빠집니다. 컨트롤러는 ISR, ELR 순서로 리더를 찾고, 둘 다 비어 있으면 마지막 리더였던 복제본을 뽑습니다.',
       general: true,
     },
   ],
   remember: {
     en: 'Eligible leader replicas are outside the ISR but have every committed record. The controller can elect one safely when the ISR is empty.',
     ko: '리더 자격 복제본(ELR)은 ISR 밖에 있지만 커밋된 레코드를 모두 갖고 있습니다. ISR이 비면 컨트롤러가 그중 하나를 안전하게 선출할 수 있습니다.',
+  },
+  production: {
+    en: 'Clusters created with Kafka 4.1 or later have ELR enabled. After an upgrade, check the feature and enable it yourself. It helps only topics whose min.insync.replicas is at least 2.',
+    ko: 'Kafka 4.1 이상으로 새로 만든 클러스터에는 ELR이 켜져 있습니다. 업그레이드한 클러스터라면 확인해 보고 직접 켜세요. min.insync.replicas가 2 이상인 토픽에서만 도움이 됩니다.',
+    commands: [
+      'kafka-features.sh --bootstrap-server localhost:9092 describe',
+      'kafka-topics.sh --bootstrap-server localhost:9092 --describe --topic orders',
+    ],
+    link: '41/operations/eligible-leader-replicas/',
   },
   simplified: {
     en: `ELR is enabled by default in a new Kafka 4.4 cluster; this lesson’s script disables it. ${SLOW_MOTION_TIMEOUTS.en}`,

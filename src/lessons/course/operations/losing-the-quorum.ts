@@ -11,17 +11,18 @@ const NEXT_RECORD_S = `seconds(${RESIGNED}, ${ACKNOWLEDGED})`;
 export const losingTheQuorum: Lesson = {
   format: 1,
   id: 'losing-the-quorum',
-  title: { en: 'Losing the controller quorum', ko: '컨트롤러 쿼럼을 잃으면' },
+  title: { en: 'Two of three controllers fail', ko: '컨트롤러 세 대 중 두 대가 다운되면' },
   question: {
-    en: 'What still works without a majority of the controllers?',
-    ko: '컨트롤러의 과반수가 없어도 되는 일은 무엇일까요?',
+    en: 'How many controllers does a cluster need?',
+    ko: '컨트롤러는 몇 대가 필요할까요?',
   },
   run: { seed: 43, cluster: kraftCluster(), commands: [], open: WRITING, speed: 2 },
+  senses: ['brokerHeartbeat'],
   reveals: ['controlPlane', 'quorum'],
   situation: [
     {
-      en: 'Every metadata change needs a quorum: two of the three controllers. Controller {controller()} is active.',
-      ko: '메타데이터를 바꾸려면 쿼럼, 즉 컨트롤러 세 대 중 두 대가 필요합니다. 액티브 컨트롤러는 {controller()}입니다.',
+      en: 'A faulty update is about to take down two of your three controllers at night. Only the active one, {controller()}, will be spared. Can the repair wait until morning?',
+      ko: '한밤중에 잘못된 업데이트가 컨트롤러 세 대 중 두 대를 다운시키려 합니다. 액티브 컨트롤러인 {controller()}만 무사합니다. 복구를 아침까지 미뤄도 될까요?',
       holds: 'inQuorum() == 3',
       at: 'quorum',
     },
@@ -39,8 +40,8 @@ export const losingTheQuorum: Lesson = {
     },
     answers: [
       {
-        en: 'Everything: the active controller is still there',
-        ko: '전부. 액티브 컨트롤러가 살아 있으니까',
+        en: 'Both writes and leader elections',
+        ko: '쓰기도 되고 리더 선출도 된다',
         holds: `count(${RESIGNED}) == 0`,
         reply: {
           en: 'Alone, it cannot commit a record, so it resigned. It cannot know whether the other two are down or have elected a new leader.',
@@ -50,8 +51,8 @@ export const losingTheQuorum: Lesson = {
         },
       },
       {
-        en: 'Writes continue, but no leader can be elected',
-        ko: '쓰기는 계속되지만 리더를 선출할 수 없다',
+        en: 'Writes, but no leader elections',
+        ko: '쓰기는 되고 리더 선출은 안 된다',
         holds: `${NEXT_RECORD_S} < 4`,
         reply: {
           en: 'Correct. Broker 1 kept accepting writes, but when it failed, it was not replaced until the quorum was restored.',
@@ -61,8 +62,8 @@ export const losingTheQuorum: Lesson = {
         },
       },
       {
-        en: 'Nothing: brokers stop without a controller',
-        ko: '아무것도. 컨트롤러가 없으면 브로커도 멈추니까',
+        en: 'Neither writes nor leader elections',
+        ko: '쓰기도 안 되고 리더 선출도 안 된다',
         holds: `${NEXT_RECORD_S} >= 4`,
         reply: {
           en: `Brokers keep serving with the metadata that they have. The next acknowledgment arrived {${NEXT_RECORD_S}} seconds after the controller resigned.`,
@@ -74,8 +75,8 @@ export const losingTheQuorum: Lesson = {
     ],
   },
   task: {
-    en: `Kill controllers ${LOW_STANDBY} and ${HIGH_STANDBY}. Once the active controller has resigned, kill broker 1. Finally, restart one controller.`,
-    ko: `컨트롤러 ${LOW_STANDBY}(과)와 ${HIGH_STANDBY}(을)를 강제 종료하세요. 액티브 컨트롤러가 사임하면 브로커 1을 강제 종료하세요. 마지막으로 컨트롤러 한 대를 재시작하세요.`,
+    en: 'Leave the active controller without its standbys, and find out whether the cluster still survives the failure of broker 1. Then get a new leader elected.',
+    ko: '스탠바이 없이 액티브 컨트롤러만 남긴 뒤, 클러스터가 브로커 1의 장애를 견디는지 알아보세요. 그다음 새 리더가 선출되게 하세요.',
     inOrder: true,
     goals: [
       {
@@ -113,27 +114,42 @@ export const losingTheQuorum: Lesson = {
   ],
   explanation: [
     {
-      en: 'The active controller resigned because no majority was fetching from it. This rule is called check quorum.',
-      ko: '과반수가 Fetch 요청을 보내지 않자 액티브 컨트롤러가 사임했습니다. 이 규칙을 check quorum이라고 합니다.',
+      en: 'The active controller resigned, because one controller of three is no quorum. Broker 1 remained the leader, and needed no controller to accept orders.',
+      ko: '세 대 중 한 대로는 쿼럼이 되지 않아 액티브 컨트롤러가 사임했습니다. 브로커 1은 리더로 남아 컨트롤러 없이도 주문을 받았습니다.',
       holds: `count(${RESIGNED}) > 0`,
       at: 'quorum',
+      replay: {
+        until: `firstAt(${ACKNOWLEDGED}, firstAt(${RESIGNED}))`,
+        shows: '!quorum() && leader("orders-0") == 1',
+      },
     },
     {
       en: 'Electing a partition leader means committing a metadata record. Without a quorum, broker 1 therefore stayed the leader although it was down.',
       ko: '파티션 리더를 선출하려면 메타데이터 레코드를 커밋해야 합니다. 그래서 쿼럼이 없는 동안에는 다운된 브로커 1이 리더로 남았습니다.',
       holds: 'leader("orders-0") > 1',
       at: 'b1',
+      replay: {
+        until: `latestAt(${ACKNOWLEDGED}, latestAt("ControllerActivated")) + 9`,
+        shows: '!quorum() && leader("orders-0") == 1 && !isAvailable("orders-0")',
+      },
     },
     {
-      en: 'The new active controller gave every broker a full session to send a heartbeat. It elected broker {leader("orders-0")} as the leader {round(since("ControllerActivated") - since("LeaderElected topic=orders"), 1)} seconds after taking over.',
-      ko: '새 액티브 컨트롤러는 모든 브로커의 하트비트를 세션 시간만큼 새로 기다렸습니다. 이어받고 {round(since("ControllerActivated") - since("LeaderElected topic=orders"), 1)}초 뒤에 브로커 {leader("orders-0")}(을)를 선출했습니다.',
+      en: 'With a quorum again, the active controller first waited for each broker’s heartbeat, its regular sign of life. It elected broker {leader("orders-0")} as the leader {round(since("ControllerActivated") - since("LeaderElected topic=orders"), 1)} seconds after taking over.',
+      ko: '쿼럼이 돌아오자 액티브 컨트롤러는 브로커가 살아 있다고 알리는 신호인 하트비트부터 기다렸습니다. 이어받고 {round(since("ControllerActivated") - since("LeaderElected topic=orders"), 1)}초 뒤에 브로커 {leader("orders-0")}(을)를 선출했습니다.',
       holds: 'since("ControllerActivated") > since("BrokerSessionExpired brokerId=1")',
       at: 'orders-0@b{leader("orders-0")}',
+      replay: { until: 'latestAt("LeaderElected topic=orders") + 1', shows: 'quorum() && leader("orders-0") > 1' },
     },
   ],
   remember: {
     en: 'Without a majority of the controllers, writes continue only as long as nothing else fails. Three controllers tolerate one failure, and five tolerate two.',
     ko: '컨트롤러의 과반수가 없으면 다른 장애가 없는 동안에만 쓰기가 계속됩니다. 컨트롤러 세 대는 한 대, 다섯 대는 두 대의 장애를 허용합니다.',
+  },
+  production: {
+    en: 'Run three controllers, or five to survive a failure during maintenance. Restart them one at a time. Treat a lost quorum as an emergency even while orders still flow, and restart no broker until it is back.',
+    ko: '컨트롤러는 세 대를 두고, 점검 중의 장애까지 견디려면 다섯 대를 두세요. 재시작은 한 대씩 하세요. 쿼럼을 잃었다면 주문이 들어오고 있어도 긴급 상황이며, 복구될 때까지 브로커를 재시작하면 안 됩니다.',
+    metrics: ['ActiveControllerCount'],
+    link: '41/operations/kraft/#deploying-considerations',
   },
   simplified: SLOW_MOTION_TIMEOUTS,
   documentation: ['Operations: KRaft', 'KIP-595: A Raft Protocol for the Metadata Quorum'],

@@ -8,10 +8,10 @@ const FETCHED = `metadataOffset(3) >= ${OFFSET} && count("MetadataSnapshotFetche
 export const metadataLog: Lesson = {
   format: 1,
   id: 'metadata-is-a-log',
-  title: { en: 'Metadata is a log', ko: '메타데이터는 로그입니다' },
+  title: { en: 'A broker misses a change', ko: '변경을 놓친 브로커' },
   question: {
-    en: 'Where does Kafka store its metadata without ZooKeeper?',
-    ko: '주키퍼가 없으면 메타데이터는 어디에 저장될까요?',
+    en: 'How do brokers learn about a new topic?',
+    ko: '브로커는 새 토픽을 어떻게 알게 될까요?',
   },
   run: {
     seed: 41,
@@ -22,33 +22,33 @@ export const metadataLog: Lesson = {
   reveals: ['controlPlane', 'quorum', 'metadata'],
   situation: [
     {
-      en: 'This cluster runs in KRaft mode. Three controllers store its metadata as records in a replicated log, __cluster_metadata.',
-      ko: '이 클러스터는 KRaft 모드입니다. 컨트롤러 세 대가 메타데이터를 복제되는 로그인 __cluster_metadata에 레코드로 저장합니다.',
+      en: 'Your team creates a topic just as one broker freezes. Every broker needs the cluster’s metadata: its topics, leaders and ISRs. Three controllers, together called the control plane, keep that metadata.',
+      ko: '팀에서 토픽을 만드는 순간 브로커 한 대가 멈춰 버렸습니다. 토픽, 리더, ISR 같은 메타데이터는 모든 브로커가 알아야 합니다. 메타데이터는 컨트롤러 세 대가 관리하며, 이들을 묶어 컨트롤 플레인이라고 합니다.',
       holds: 'inQuorum() == 3',
       at: 'quorum',
     },
     {
-      en: 'Only the active controller, {controller()}, appends to that log. A record is committed once a majority of the controllers has it.',
-      ko: '이 로그에는 액티브 컨트롤러인 {controller()}만 씁니다. 레코드는 컨트롤러의 과반수가 받으면 커밋됩니다.',
+      en: 'The active controller, {controller()}, writes each change as a record in the metadata log. The record is committed once a quorum, a majority of the controllers, has it. This protocol is called KRaft.',
+      ko: '액티브 컨트롤러인 {controller()}(이)가 변경 하나하나를 메타데이터 로그에 레코드로 씁니다. 레코드는 쿼럼, 곧 컨트롤러의 과반수가 받으면 커밋됩니다. 이 프로토콜이 KRaft입니다.',
       holds: 'controller() > 0',
       at: 'quorum',
     },
     {
-      en: 'Each broker builds its metadata by replaying those records. Broker 3 has reached offset {metadataOffset(3)}.',
-      ko: '브로커는 저마다 이 레코드를 차례로 적용해 메타데이터를 만듭니다. 브로커 3은 오프셋 {metadataOffset(3)}까지 적용했습니다.',
+      en: 'Each broker keeps the metadata in memory to answer its clients. Broker 3 knows the changes up to offset {metadataOffset(3)}.',
+      ko: '브로커는 클라이언트에 응답하려고 저마다 메타데이터를 메모리에 둡니다. 브로커 3은 오프셋 {metadataOffset(3)}까지의 변경을 알고 있습니다.',
       holds: 'metadataOffset(3) > 0',
       at: 'b3',
     },
   ],
   prediction: {
     question: {
-      en: 'A topic is created while broker 3 is paused. How does broker 3 learn about it after it resumes?',
-      ko: '브로커 3이 일시 정지된 동안 토픽이 만들어집니다. 재개된 브로커 3은 이 토픽을 어떻게 알게 될까요?',
+      en: 'A topic is created while broker 3 is paused. What happens when broker 3 resumes?',
+      ko: '브로커 3이 일시 정지된 동안 토픽이 만들어집니다. 브로커 3이 재개되면 어떻게 될까요?',
     },
     answers: [
       {
-        en: 'It fetches the records that it missed',
-        ko: '놓친 레코드를 직접 가져온다',
+        en: 'It fetches the changes that it has missed',
+        ko: '그동안 놓친 변경 내용을 직접 가져온다',
         holds: FETCHED,
         reply: {
           en: 'Correct. Broker 3 fetched from where it had stopped, and has now replayed the log through offset {metadataOffset(3)}.',
@@ -58,19 +58,19 @@ export const metadataLog: Lesson = {
         },
       },
       {
-        en: 'The controller sends it all the metadata again',
-        ko: '컨트롤러가 메타데이터 전체를 다시 보낸다',
+        en: 'It is sent the whole metadata again',
+        ko: '메타데이터 전체를 다시 받는다',
         holds: 'count("MetadataSnapshotFetched nodeId=3") > 0',
         reply: {
-          en: 'That is how a controller updates a restarted broker in ZooKeeper mode. Here, broker 3 fetched only the records that it lacked.',
-          ko: '주키퍼 모드에서는 재시작한 브로커에 그렇게 합니다. 여기서는 브로커 3이 자신에게 없는 레코드만 가져왔습니다.',
+          en: 'A KRaft controller does not push metadata to brokers. Broker 3 fetched only the records that it lacked.',
+          ko: 'KRaft 컨트롤러는 브로커에 메타데이터를 먼저 보내지 않습니다. 브로커 3이 자신에게 없는 레코드만 가져왔습니다.',
           holds: FETCHED,
           at: 'b3',
         },
       },
       {
-        en: 'It does not: it missed the announcement',
-        ko: '알 수 없다. 알림을 놓쳤으니까',
+        en: 'It stays unaware of the new topic',
+        ko: '새 토픽을 모르는 채로 남는다',
         holds: `metadataOffset(3) < ${OFFSET}`,
         reply: {
           en: `A change is not an announcement that can be missed. The record stayed in the log at offset {${OFFSET}} until broker 3 fetched it.`,
@@ -82,8 +82,8 @@ export const metadataLog: Lesson = {
     ],
   },
   task: {
-    en: 'Pause broker 3 and create a topic. Then resume broker 3.',
-    ko: '브로커 3을 일시 정지하고 토픽을 만드세요. 그런 다음 브로커 3을 재개하세요.',
+    en: 'Make broker 3 miss the creation of a topic, and find out whether it catches up.',
+    ko: '브로커 3이 모르는 사이에 토픽을 만들고, 브로커 3이 나중에 따라잡는지 알아보세요.',
     inOrder: true,
     showsActions: true,
     goals: [
@@ -119,16 +119,18 @@ export const metadataLog: Lesson = {
   ],
   explanation: [
     {
-      en: `The active controller created {${TOPIC}} by appending a TopicRecord at offset {${OFFSET}}, followed by a PartitionRecord for each partition.`,
-      ko: `액티브 컨트롤러는 오프셋 {${OFFSET}}에 TopicRecord를 쓰고 이어서 파티션마다 PartitionRecord를 써서 {${TOPIC}} 토픽을 만들었습니다.`,
+      en: `The active controller created {${TOPIC}} by appending records to the metadata log, from offset {${OFFSET}} on. They were committed without broker 3, because brokers are not part of the quorum.`,
+      ko: `액티브 컨트롤러는 메타데이터 로그의 오프셋 {${OFFSET}}부터 레코드를 써서 {${TOPIC}} 토픽을 만들었습니다. 브로커는 쿼럼에 속하지 않으므로 이 레코드는 브로커 3 없이 커밋되었습니다.`,
       holds: 'count("TopicCreated") > 0',
       at: 'quorum',
+      replay: { until: 'latestAt("TopicCreated") + 1', shows: `metadataOffset(3) < ${OFFSET}` },
     },
     {
-      en: 'Brokers fetch this log just as followers fetch a partition. They are observers: they do not vote, and commits do not wait for them.',
-      ko: '브로커는 팔로워가 파티션을 복제하듯 이 로그를 가져옵니다. 브로커는 옵저버여서 투표하지 않고, 커밋도 브로커를 기다리지 않습니다.',
-      general: true,
+      en: 'When broker 3 returned, it fetched the records after its own offset and applied them. Brokers fetch this log just as followers fetch a partition.',
+      ko: '돌아온 브로커 3은 자기 오프셋 뒤의 레코드를 가져와 적용했습니다. 브로커는 팔로워가 파티션을 복제하듯 이 로그를 가져옵니다.',
       at: 'b3',
+      holds: FETCHED,
+      replay: { until: 'now()', shows: `metadataOffset(3) >= ${OFFSET}` },
     },
     {
       en: 'Every node applies the same records in the same order. One offset therefore says exactly how stale a broker’s metadata is.',
@@ -139,6 +141,13 @@ export const metadataLog: Lesson = {
   remember: {
     en: 'In KRaft mode, every metadata change is a record in one replicated log. Brokers fetch that log and replay it.',
     ko: 'KRaft 모드에서는 모든 메타데이터 변경이 복제되는 로그 하나의 레코드입니다. 브로커는 그 로그를 가져와 차례로 적용합니다.',
+  },
+  production: {
+    en: 'If a broker gives clients stale leaders or does not know a topic, check how far it is behind the metadata log. This command lists the brokers as observers, each with its lag.',
+    ko: '브로커가 예전 리더를 알려 주거나 토픽을 모른다면 메타데이터 로그에서 얼마나 뒤처졌는지 확인하세요. 아래 명령은 브로커를 옵저버(Observer)로 표시하고 뒤처진 정도를 보여 줍니다.',
+    commands: ['kafka-metadata-quorum.sh --bootstrap-server localhost:9092 describe --replication'],
+    metrics: ['last-applied-record-lag-ms'],
+    link: '41/operations/kraft/#metadata-quorum-tool',
   },
   simplified: {
     en: 'In slow motion, an idle controller writes a NoOpRecord every 5 seconds. The default is 500 milliseconds (metadata.max.idle.interval.ms).',

@@ -6,7 +6,7 @@ export const nearestFollower: Lesson = {
   format: 1,
   id: 'nearest-follower',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'Fetching from the nearest follower', ko: '가까운 팔로워에서 읽기' },
+  title: { en: 'The bill for traffic between zones', ko: '영역 간 트래픽 요금' },
   question: { en: 'How do I cut the traffic between zones?', ko: '영역 간 트래픽은 어떻게 줄일까요?' },
   run: {
     seed: 1,
@@ -26,14 +26,14 @@ export const nearestFollower: Lesson = {
   reveals: ['producers', 'consumers'],
   situation: [
     {
-      en: 'The consumer runs in zone c, and fetches from the leader in zone a. Cloud providers usually charge for the bytes that cross zones.',
-      ko: '컨슈머는 영역 c에서 실행되며 영역 a의 리더에서 읽습니다. 클라우드에서는 보통 영역을 넘는 바이트에 요금이 붙습니다.',
+      en: 'The cloud bill has arrived, and traffic between zones costs more than the brokers. consumer-1 runs in zone c, and fetches every order from the leader in zone a.',
+      ko: '클라우드 청구서를 보니 영역 간 트래픽 요금이 브로커 비용보다 많습니다. 영역 c의 consumer-1은 모든 주문을 영역 a의 리더에서 읽고 있습니다.',
       holds: 'leader("orders-0") == 1 && crossZone("orders-0", "consumers") > 0',
       at: 'consumer-1',
     },
     {
-      en: 'Broker 3, in zone c, has the same records. The brokers use RackAwareReplicaSelector, but the consumer has not said where it is.',
-      ko: '영역 c의 브로커 3에도 같은 레코드가 있습니다. 브로커는 RackAwareReplicaSelector를 쓰지만 컨슈머가 자기 위치를 알리지 않았습니다.',
+      en: 'Broker 3 is a follower in zone c. The brokers are set up to consider a client’s zone (replica.selector.class), but consumer-1 has not said where it is.',
+      ko: '영역 c에는 팔로워인 브로커 3이 있습니다. 브로커는 클라이언트의 영역을 고려하도록 설정되어 있지만(replica.selector.class), consumer-1은 자기 위치를 알리지 않았습니다.',
       holds: 'has(isr("orders-0"), 3)',
       at: 'orders-0@b3',
     },
@@ -45,8 +45,8 @@ export const nearestFollower: Lesson = {
     },
     answers: [
       {
-        en: 'Only replication',
-        ko: '복제 트래픽만',
+        en: 'Replication, but not reads',
+        ko: '읽기를 뺀 복제만 넘는다',
         holds: 'crossZone("orders-0", "consumers") == 0 && crossZone("orders-0", "replication") > 0',
         reply: {
           en: 'Correct. Each record reaches zone c once, and the consumer reads it there.',
@@ -56,8 +56,8 @@ export const nearestFollower: Lesson = {
         },
       },
       {
-        en: 'None at all',
-        ko: '아무것도 없다',
+        en: 'Neither replication nor reads',
+        ko: '복제도 읽기도 넘지 않는다',
         holds: 'crossZone("orders-0", "consumers") == 0 && crossZone("orders-0", "replication") == 0',
         reply: {
           en: 'The followers still fetch every record from the leader. That traffic is the price of surviving a zone.',
@@ -67,8 +67,8 @@ export const nearestFollower: Lesson = {
         },
       },
       {
-        en: 'The same as before, because only a leader serves reads',
-        ko: '리더만 읽기를 처리하므로 전과 같다',
+        en: 'Both replication and the reads',
+        ko: '복제와 읽기가 둘 다 넘는다',
         holds: 'crossZone("orders-0", "consumers") > 0',
         reply: {
           en: 'That is only the default. Here the leader has sent the consumer to broker 3.',
@@ -80,8 +80,8 @@ export const nearestFollower: Lesson = {
     ],
   },
   task: {
-    en: 'Give the consumer client.rack=c, and watch the cross-zone traffic below the brokers.',
-    ko: '컨슈머에 client.rack=c를 설정하고, 브로커 아래의 영역 간 트래픽을 지켜보세요.',
+    en: 'Lower the cross-zone traffic, which is shown below the brokers, without moving the consumer.',
+    ko: '컨슈머를 옮기지 않고, 브로커 아래에 표시된 영역 간 트래픽을 줄이세요.',
     showsActions: true,
     goals: [
       {
@@ -98,7 +98,7 @@ export const nearestFollower: Lesson = {
     hints: [
       {
         en: 'The consumer sends its rack in every Fetch request.',
-        ko: '컨슈머는 Fetch 요청마다 자기 rack을 보냅니다.',
+        ko: '컨슈머는 Fetch 요청마다 자기 랙(rack)을 보냅니다.',
       },
       {
         en: 'Press “Set client.rack=c”. The consumer restarts with it.',
@@ -118,6 +118,7 @@ export const nearestFollower: Lesson = {
       ko: '컨슈머는 먼저 리더에게 요청했습니다. 응답에는 레코드 대신 브로커 3에서 읽으라는 안내가 있었습니다.',
       holds: 'latest("ReadReplicaChanged", "replica") == 3',
       at: 'consumer-1',
+      replay: { until: 'latestAt("ReadReplicaChanged") + 0.1', shows: 'latest("ReadReplicaChanged", "replica") == 3' },
     },
     {
       en: 'A follower serves only the records below its own high watermark, which it learns from the leader. So records can arrive a little later.',
@@ -135,6 +136,20 @@ export const nearestFollower: Lesson = {
   remember: {
     en: 'Reading within a zone takes three settings: broker.rack, replica.selector.class and client.rack.',
     ko: '같은 영역에서 읽으려면 broker.rack, replica.selector.class, client.rack 세 가지를 설정합니다.',
+  },
+  production: {
+    en: 'Set the selector on every broker. Give each consumer a client.rack that matches the broker.rack of its zone exactly. Take it from the machine at startup, because the next deployment may land in another zone.',
+    ko: '모든 브로커에 셀렉터를 설정하세요. 컨슈머의 client.rack은 그 영역의 broker.rack과 정확히 같아야 합니다. 다음 배포 때는 다른 영역에 뜰 수 있으니 시작할 때 머신에서 읽어 오게 하세요.',
+    configs: [
+      {
+        of: 'broker',
+        name: 'replica.selector.class',
+        value: 'org.apache.kafka.common.replica.RackAwareReplicaSelector',
+      },
+      { of: 'consumer', name: 'client.rack', value: 'c' },
+    ],
+    metrics: ['preferred-read-replica'],
+    link: '41/configuration/consumer-configs/#consumerconfigs_client.rack',
   },
   simplified: {
     en: 'The traffic figure counts the record batches of this partition, without request headers.',

@@ -15,7 +15,7 @@ export const newBroker: Lesson = {
   id: 'new-broker',
   modes: ['zookeeper', 'kraft'],
   title: { en: 'Adding a broker without downtime', ko: '중단 없이 브로커 추가하기' },
-  question: { en: 'I added a broker. Why is it idle?', ko: '브로커를 추가했는데 왜 놀고 있을까요?' },
+  question: { en: 'What happens when I add a broker?', ko: '브로커를 추가하면 어떻게 될까요?' },
   run: {
     seed: 24,
     cluster: threeBrokers({
@@ -37,14 +37,14 @@ export const newBroker: Lesson = {
   reveals: [],
   situation: [
     {
-      en: 'Brokers {brokers()} host two partitions. Each broker has a replica of both.',
-      ko: '브로커 {brokers()}(이)가 파티션 두 개를 맡고 있습니다. 두 브로커 모두 두 파티션의 복제본을 가지고 있습니다.',
+      en: 'The holiday sale will double the orders, and brokers {brokers()} are already busy. Each has a replica of both partitions.',
+      ko: '연말 행사 때는 주문이 두 배가 될 텐데 브로커 {brokers()}(은)는 벌써 바쁩니다. 두 대 모두 두 파티션의 복제본을 갖고 있습니다.',
       holds: 'brokers() == [1, 2] && size(replicas("orders-0")) == 2 && size(replicas("orders-1")) == 2',
       at: 'b1',
     },
     {
-      en: 'Traffic is about to grow. You want a third broker to share the load, with no downtime.',
-      ko: '곧 레코드가 더 많이 들어옵니다. 서비스를 멈추지 않고 세 번째 브로커를 넣어 일을 나누려 합니다.',
+      en: 'You want a third broker to share the load, while producer-1 keeps sending orders.',
+      ko: 'producer-1이 주문을 계속 보내는 동안 세 번째 브로커를 넣어 부하를 나누려 합니다.',
       general: true,
       at: 'producer-1',
       reveals: ['producers'],
@@ -57,8 +57,8 @@ export const newBroker: Lesson = {
     },
     answers: [
       {
-        en: 'Its share of the partitions: Kafka redistributes them',
-        ko: '자기 몫의 파티션. 카프카가 파티션을 다시 나눈다',
+        en: 'Its share, because Kafka moves partitions',
+        ko: '카프카가 파티션을 옮겨 주므로 자기 몫을 저장한다',
         holds: `!${ONLY_BY_ORDER} && ${FIRST_OFFSET} == 0`,
         reply: {
           en: 'Kafka does not move partitions on its own. Broker 3 got a replica only after you requested a reassignment.',
@@ -68,8 +68,8 @@ export const newBroker: Lesson = {
         },
       },
       {
-        en: 'Nothing, until a partition is reassigned to it',
-        ko: '파티션을 재할당할 때까지 아무것도 저장되지 않는다',
+        en: 'No orders, because replicas stay where they are',
+        ko: '복제본은 있던 곳에 남으므로 주문을 저장하지 않는다',
         holds: ONLY_BY_ORDER,
         reply: {
           en: 'Correct. A new broker stays empty until you reassign partitions to it or create new ones.',
@@ -79,8 +79,8 @@ export const newBroker: Lesson = {
         },
       },
       {
-        en: 'Only new records: old ones stay where they are',
-        ko: '새 레코드만. 예전 레코드는 있던 곳에 남는다',
+        en: 'New orders, because old ones are not moved',
+        ko: '예전 주문은 옮기지 않으므로 새 주문을 저장한다',
         holds: `!${ONLY_BY_ORDER} && ${FIRST_OFFSET} > 0`,
         reply: {
           en: `A replica contains the whole log, not part of it. Broker 3 replicated ${MOVED} starting at offset {${FIRST_OFFSET}}.`,
@@ -92,8 +92,8 @@ export const newBroker: Lesson = {
     ],
   },
   task: {
-    en: 'Add broker 3 and reassign a partition to it.',
-    ko: '브로커 3을 추가하고 파티션 하나를 재할당하세요.',
+    en: 'Get a third broker to take over a replica of orders.',
+    ko: '세 번째 브로커가 orders의 복제본 하나를 넘겨받게 하세요.',
     showsActions: true,
     goals: [
       { en: 'Broker 3 is registered', ko: '브로커 3이 등록된다', when: 'has(brokers(), 3)' },
@@ -124,16 +124,24 @@ export const newBroker: Lesson = {
   ],
   explanation: [
     {
-      en: `Broker 3 registered and stayed empty until the reassignment started {${TO_ORDER}} seconds later.`,
-      ko: `브로커 3은 등록된 뒤, 재할당이 시작될 때까지 {${TO_ORDER}}초 동안 할 일이 없었습니다.`,
+      en: `Broker 3 joined the cluster and stayed empty for {${TO_ORDER}} seconds. It got work only from your reassignment, a change to a partition’s list of replicas.`,
+      ko: `브로커 3은 클러스터에 들어온 뒤 {${TO_ORDER}}초 동안 비어 있었습니다. 파티션의 복제본 목록을 바꾸는 재할당을 요청하고 나서야 일을 맡았습니다.`,
       holds: ONLY_BY_ORDER,
       at: 'b3',
+      replay: {
+        until: 'firstAt("ReassignmentStarted topic=orders") - 1',
+        shows: 'has(brokers(), 3) && !has(replicas("orders-0"), 3)',
+      },
     },
     {
-      en: `It then replicated all of ${MOVED}, starting at offset {${FIRST_OFFSET}}, and joined the ISR.`,
-      ko: `그다음 ${MOVED} 전체를 오프셋 {${FIRST_OFFSET}}부터 복제하고 ISR에 들어갔습니다.`,
+      en: `It became an extra follower of ${MOVED}, and fetched the whole log from offset {${FIRST_OFFSET}} in order to join the ISR.`,
+      ko: `브로커 3은 ${MOVED}의 팔로워로 추가되어, ISR에 들어가려고 로그 전체를 오프셋 {${FIRST_OFFSET}}부터 복제했습니다.`,
       holds: `${FIRST_OFFSET} == 0`,
       at: `${MOVED}@b3`,
+      replay: {
+        until: 'firstAt("RecordsAppended brokerId=3 topic=orders") + 0.1',
+        shows: 'logEndOffset("orders-0", 3) > 0 && size(replicas("orders-0")) == 3',
+      },
     },
     {
       en: 'Only then was the replica on broker {latest("ReassignmentStarted topic=orders", "removing")} removed. The number of in-sync replicas never dropped below the original count.',
@@ -142,6 +150,10 @@ export const newBroker: Lesson = {
         'seconds("ReassignmentStarted topic=orders", "IsrExpanded topic=orders") <= seconds("ReassignmentStarted topic=orders", "IsrChanged topic=orders by=controller")',
       at: MOVED,
       mode: 'zookeeper',
+      replay: {
+        until: 'latestAt("ReassignmentCompleted topic=orders") + 1.5',
+        shows: 'replicas("orders-0") == [2, 3]',
+      },
     },
     {
       en: 'Only then was the replica on broker {latest("ReassignmentStarted topic=orders", "removing")} removed. The number of in-sync replicas never dropped below the original count.',
@@ -149,6 +161,10 @@ export const newBroker: Lesson = {
       holds: 'count("ReassignmentCompleted topic=orders") > 0 && count("IsrShrunk topic=orders") == 0',
       at: MOVED,
       mode: 'kraft',
+      replay: {
+        until: 'latestAt("ReassignmentCompleted topic=orders") + 1.5',
+        shows: 'replicas("orders-0") == [2, 3]',
+      },
     },
     {
       en: 'The cluster has acknowledged {acknowledged("producer-1") - opening(acknowledged("producer-1"))} records since the lesson began, and no write has failed.',
@@ -161,9 +177,19 @@ export const newBroker: Lesson = {
     en: 'A new broker stays empty until you reassign partitions to it. The cluster keeps serving clients during the reassignment.',
     ko: '새 브로커는 파티션을 옮겨 주기 전까지 비어 있고, 옮기는 동안에도 클러스터는 계속 일합니다.',
   },
+  production: {
+    en: 'Move a few partitions at a time, well before the brokers are overloaded. Pass --throttle with --execute, so that clients keep some bandwidth. Repeat --verify until the move is complete, because only then does it remove the throttle.',
+    ko: '브로커가 과부하에 이르기 전에 파티션을 몇 개씩 나누어 옮기세요. --execute에 --throttle을 함께 주어 클라이언트가 쓸 대역폭을 남기세요. 끝나면 --verify를 실행해야 속도 제한이 풀립니다.',
+    commands: [
+      'echo \'{"version":1,"partitions":[{"topic":"orders","partition":1,"replicas":[3,1]}]}\' > move.json',
+      'kafka-reassign-partitions.sh --bootstrap-server localhost:9092 --reassignment-json-file move.json --execute --throttle 50000000',
+      'kafka-reassign-partitions.sh --bootstrap-server localhost:9092 --reassignment-json-file move.json --verify',
+    ],
+    link: '41/operations/basic-kafka-operations/#expanding-your-cluster',
+  },
   simplified: {
-    en: 'The logs here are small, so replication is quick. Large logs can take hours. Throttle the reassignment (--throttle) so that it leaves bandwidth for clients.',
-    ko: '여기서는 로그가 작아 복제가 금방 끝납니다. 실제 로그는 몇 시간이 걸리기도 합니다. 클라이언트가 쓸 네트워크까지 차지하지 않도록 --throttle로 속도를 제한하세요.',
+    en: 'The logs here are small, so replication is quick. Large logs can take hours.',
+    ko: '여기서는 로그가 작아 복제가 금방 끝납니다. 실제 로그는 몇 시간이 걸리기도 합니다.',
   },
   documentation: ['Operations: Expanding your cluster', 'kafka-reassign-partitions.sh', 'KIP-455'],
   recorded: 'reassign',

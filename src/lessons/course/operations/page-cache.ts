@@ -13,8 +13,11 @@ export const pageCache: Lesson = {
   format: 1,
   id: 'page-cache',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'kill -9 versus a power failure', ko: 'kill -9와 정전의 차이' },
-  question: { en: 'Is an acknowledged record on disk?', ko: 'ack를 받은 레코드는 디스크에 있을까요?' },
+  title: { en: 'The page cache', ko: '페이지 캐시' },
+  question: {
+    en: 'Why is Kafka fast, and is an acknowledged record on disk?',
+    ko: '카프카는 왜 빠르고, ack를 받은 레코드는 디스크에 있을까요?',
+  },
   run: {
     seed: 25,
     cluster: threeBrokers({
@@ -43,14 +46,14 @@ export const pageCache: Lesson = {
   reveals: ['producers'],
   situation: [
     {
-      en: 'There is one broker with one replica, and the producer uses acks=all. Broker 1 has acknowledged {acknowledged("producer-1")} records.',
-      ko: '브로커 하나, 복제본 하나, acks=all입니다. 브로커 1은 레코드 {acknowledged("producer-1")}개에 ack를 보냈습니다.',
+      en: 'A small shop runs one broker, and trusts acks=all to keep its orders safe. Broker 1 has acknowledged {acknowledged("producer-1")} of them, and those customers have their confirmations.',
+      ko: '작은 쇼핑몰이 브로커 한 대를 운영하면서 acks=all이니 주문은 안전하다고 믿습니다. 브로커 1은 주문 {acknowledged("producer-1")}개에 ack를 보냈고, 고객들은 주문 확인까지 받았습니다.',
       holds: 'acknowledged("producer-1") > 0 && replicas("orders-0") == [1]',
       at: 'orders-0@b1',
     },
     {
-      en: 'Only the first {flushedOffset("orders-0", 1)} are on disk. The rest are in the page cache, memory that the operating system flushes to disk later.',
-      ko: '그 가운데 디스크에 있는 것은 처음 {flushedOffset("orders-0", 1)}개뿐입니다. 나머지는 페이지 캐시, 곧 운영체제의 메모리에 있고 나중에 디스크로 플러시됩니다.',
+      en: 'Whatever a program writes to a file goes first to the page cache, which is in memory. Copying it from there to the disk is called flushing.',
+      ko: '프로그램이 파일에 쓴 내용은 먼저 메모리에 있는 페이지 캐시로 들어갑니다. 이것을 디스크에 옮겨 쓰는 일을 플러시라고 합니다.',
       holds: 'flushedOffset("orders-0", 1) < acknowledged("producer-1")',
       at: 'b1',
       reveals: ['disk'],
@@ -63,8 +66,8 @@ export const pageCache: Lesson = {
     },
     answers: [
       {
-        en: 'Both times: anything that is not on disk is lost',
-        ko: '두 번 모두. 디스크에 없는 것은 사라지니까',
+        en: 'After both of the failures',
+        ko: '두 장애에서 모두 사라진다',
         holds: `lost() > 0 && !${KILL_TOOK_NONE}`,
         reply: {
           en: 'kill -9 ends the process, not the operating system. The page cache survived, so the broker still had its records.',
@@ -74,8 +77,8 @@ export const pageCache: Lesson = {
         },
       },
       {
-        en: 'Only when it loses power',
-        ko: '전원이 나갔을 때만',
+        en: 'After the power failure alone',
+        ko: '전원이 나갔을 때만 사라진다',
         holds: `lost() > 0 && ${KILL_TOOK_NONE}`,
         reply: {
           en: 'Correct. The page cache survives a process crash but not a power failure.',
@@ -85,8 +88,8 @@ export const pageCache: Lesson = {
         },
       },
       {
-        en: 'Never: acknowledged records are on disk',
-        ko: '사라지지 않는다. ack를 받은 레코드는 디스크에 있으니까',
+        en: 'After neither failure',
+        ko: '어느 때도 안 사라진다',
         holds: 'lost() == 0',
         reply: {
           en: 'Kafka does not wait for a flush before it acknowledges a record. {lost()} acknowledged records were only in memory.',
@@ -98,8 +101,8 @@ export const pageCache: Lesson = {
     ],
   },
   task: {
-    en: 'Kill broker 1 and restart it. Once it has accepted new records, power it off and restart it again.',
-    ko: '브로커 1을 강제 종료하고 다시 시작하세요. 새 레코드를 받기 시작하면 전원을 끄고 다시 시작하세요.',
+    en: 'Put broker 1 through a crash and a power failure, and find out which orders it still has after each.',
+    ko: '브로커 1에 강제 종료와 정전을 차례로 일으키고, 그때마다 어떤 주문이 남는지 알아보세요.',
     showsActions: true,
     goals: [
       {
@@ -138,16 +141,28 @@ export const pageCache: Lesson = {
   ],
   explanation: [
     {
-      en: 'A broker writes records to the page cache and acknowledges them. The operating system decides when to flush them to disk.',
-      ko: '브로커는 레코드를 페이지 캐시에 쓰고 ack를 보냅니다. 언제 디스크로 플러시할지는 운영체제가 정합니다.',
-      general: true,
-      at: 'b1',
+      en: 'kill -9 ended only the broker’s process. The page cache belongs to the operating system, so the records in it were still there for the restart.',
+      ko: 'kill -9로 끝난 것은 브로커 프로세스뿐입니다. 페이지 캐시는 운영체제의 것이므로 그 안의 레코드는 재시작할 때까지 그대로 남았습니다.',
+      holds: 'count("ProcessKilled host=b1") > 0',
+      at: 'orders-0@b1',
+      replay: { until: 'firstAt("ProcessKilled host=b1") + 0.3', shows: 'process("b1") == "killed" && lost() == 0' },
     },
     {
-      en: 'kill -9 lost no records. The power failure lost {lost()} acknowledged records that were only in the page cache.',
-      ko: 'kill -9로는 프로세스만 죽고 레코드는 그대로였습니다. 전원이 나가자 ack를 받은 레코드 {lost()}개가 페이지 캐시와 함께 사라졌습니다.',
+      en: 'The power failure erased the page cache. The broker came back without {lost()} records that it had acknowledged but that were not yet flushed.',
+      ko: '정전은 페이지 캐시를 지웠습니다. 돌아온 브로커에는 ack를 보냈지만 아직 플러시되지 않았던 레코드 {lost()}개가 없었습니다.',
       holds: 'count("ProcessKilled host=b1") > 0 && lost() > 0',
       at: 'orders-0@b1',
+      replay: {
+        from: 'latestAt("PoweredOff host=b1") - 1',
+        until: 'firstAt("BecameLeader topic=orders", latestAt("PoweredOff host=b1")) + 0.2',
+        shows: 'lost() > 0',
+      },
+    },
+    {
+      en: 'Why take that risk? Writing to memory is fast, and the operating system later flushes many appends in one sequential write. Consumers that keep up are served from the same memory, without reading the disk.',
+      ko: '왜 이런 위험을 감수할까요? 메모리에 쓰면 빠르고, 운영체제가 나중에 여러 레코드를 모아 디스크에 순차적으로 쓰기 때문입니다. 잘 따라오는 컨슈머에게도 디스크를 읽지 않고 같은 메모리에서 바로 보냅니다.',
+      general: true,
+      at: 'b1',
     },
     {
       en: 'Kafka relies on replication for durability, not on flushing. With three in-sync replicas, the other two would still have the records.',
@@ -156,8 +171,14 @@ export const pageCache: Lesson = {
     },
   ],
   remember: {
-    en: 'The page cache survives a process crash but not a power failure. Replication is what protects records from that.',
-    ko: '페이지 캐시는 프로세스가 강제 종료되어도 남지만 전원이 나가면 사라집니다. 그때 레코드를 지켜 주는 것은 복제입니다.',
+    en: 'The page cache makes Kafka fast, and survives a crash but not a power failure. Replication protects records from that.',
+    ko: '페이지 캐시는 카프카를 빠르게 하고 프로세스가 죽어도 남지만 정전에는 사라집니다. 그때 레코드를 지켜 주는 것은 복제입니다.',
+  },
+  production: {
+    en: 'Give the broker a heap of a few gigabytes, and leave the rest of the memory to the page cache. Do not force flushes with flush.messages. Put three replicas on machines that do not share a power supply.',
+    ko: '브로커의 힙은 몇 GB만 잡고 나머지 메모리는 페이지 캐시 몫으로 남기세요. flush.messages로 플러시를 강제하지 마세요. 대신 전원을 공유하지 않는 머신에 복제본 세 개를 두세요.',
+    configs: [{ of: 'topic', name: 'flush.messages', default: '9223372036854775807' }],
+    link: '41/configuration/topic-configs/#topicconfigs_flush.messages',
   },
   simplified: {
     en: 'Records stay unflushed for about 6 seconds here. The Linux default is 30.',

@@ -13,8 +13,8 @@ export const paymentsTopic: Lesson = {
   modes: ['zookeeper', 'kraft'],
   title: { en: 'Choose settings, then try to break them', ko: '설정을 고르고 깨뜨려 보기' },
   question: {
-    en: 'Which settings does a payments topic need, and how do I test them?',
-    ko: '결제 토픽에는 어떤 설정이 필요하고, 어떻게 검증할까요?',
+    en: 'Which settings does a payments topic need?',
+    ko: '결제 토픽에는 어떤 설정이 필요할까요?',
   },
   run: {
     seed: 1,
@@ -68,13 +68,13 @@ export const paymentsTopic: Lesson = {
   ],
   prediction: {
     question: {
-      en: 'You choose acks=all and min.insync.replicas=2, and disable unclean election. What happens if two of the three brokers then fail?',
-      ko: 'acks=all과 min.insync.replicas=2를 고르고 언클린 선출을 끕니다. 그 뒤 브로커 세 대 중 두 대에 장애가 나면 어떻게 될까요?',
+      en: 'You choose the safest settings that still accept payments with one broker down. What happens if two of the three brokers then fail?',
+      ko: '브로커 한 대가 다운되어도 결제를 받을 수 있는 범위에서 가장 안전한 설정을 고릅니다. 그 뒤 세 대 중 두 대에 장애가 나면 어떻게 될까요?',
     },
     answers: [
       {
-        en: 'The last broker keeps acknowledging payments',
-        ko: '남은 브로커가 계속 결제에 ack를 보낸다',
+        en: 'New payments are acknowledged by the last broker',
+        ko: '남은 브로커가 새 결제에 계속 ack를 보낸다',
         holds: 'quiet("RecordsAcknowledged client=producer-1") < 3',
         reply: {
           en: 'One in-sync replica is fewer than min.insync.replicas. The leader rejects new payments instead of storing them on one broker only.',
@@ -84,8 +84,8 @@ export const paymentsTopic: Lesson = {
         },
       },
       {
-        en: 'Writes stop, but no acknowledged payment is lost',
-        ko: '쓰기는 멈추지만 ack를 받은 결제는 유실되지 않는다',
+        en: 'New payments are rejected by the last broker',
+        ko: '남은 브로커가 새 결제를 거부한다',
         holds: `${NOTHING_LOST} && quiet("RecordsAcknowledged client=producer-1") >= 3`,
         reply: {
           en: 'Correct. These settings give up availability before they give up data.',
@@ -95,7 +95,7 @@ export const paymentsTopic: Lesson = {
         },
       },
       {
-        en: 'The latest acknowledged payments are lost',
+        en: 'The latest of the acknowledged payments are lost',
         ko: 'ack를 받은 마지막 결제 몇 건이 유실된다',
         holds: 'lost() > 0',
         reply: {
@@ -108,23 +108,23 @@ export const paymentsTopic: Lesson = {
     ],
   },
   task: {
-    en: 'Use “Try to break it” to see how these settings lose a payment, and close it to come back. Then choose safe settings and kill two brokers.',
-    ko: '‘깨뜨려 보기’로 이 설정에서 결제가 어떻게 유실되는지 보고, 닫아서 돌아오세요. 그다음 안전한 설정을 고르고 브로커 두 대를 강제 종료하세요.',
+    en: 'Choose settings that keep every acknowledged payment, and still accept payments with one broker down. Then test them with two brokers down. “Try to break it” shows how the current ones fail.',
+    ko: 'ack를 받은 결제를 잃지 않고, 브로커 한 대가 다운되어도 결제를 받는 설정을 고르세요. 그다음 두 대를 다운시켜 시험하세요. 지금 설정의 약점은 ‘깨뜨려 보기’로 볼 수 있습니다.',
     showsActions: true,
     goals: [
       {
-        en: 'producer-1 sends with acks=all',
-        ko: 'producer-1이 acks=all로 보낸다',
+        en: 'The producer waits until a payment is replicated',
+        ko: '프로듀서가 결제가 복제될 때까지 기다린다',
         when: usesAcksAll('producer-1'),
       },
       {
-        en: 'The topic has min.insync.replicas=2',
-        ko: '토픽의 min.insync.replicas가 2다',
+        en: 'Writes tolerate one failure, but never rely on one replica',
+        ko: '쓰기가 한 대의 장애는 견디되 복제본 하나에만 기대지 않는다',
         when: 'config("payments", "min.insync.replicas") == "2"',
       },
       {
-        en: 'Unclean leader election is disabled',
-        ko: '언클린 리더 선출이 꺼져 있다',
+        en: 'A replica that lacks payments cannot become the leader',
+        ko: '결제가 빠진 복제본은 리더가 될 수 없다',
         when: 'config("payments", "unclean.leader.election.enable") != "true"',
       },
       {
@@ -139,8 +139,8 @@ export const paymentsTopic: Lesson = {
         ko: 'acks는 프로듀서 설정이고 나머지 둘은 토픽 설정입니다. 장애를 일으키기 전에 셋을 모두 바꾸세요.',
       },
       {
-        en: 'Use the buttons below to set acks to all on producer-1, and to change the other two on payments; unclean election is under “Other settings”. Then kill brokers 1 and 2.',
-        ko: '아래 버튼으로 producer-1의 acks를 all로 바꾸고, payments에서 나머지 둘을 바꾸세요. 언클린 선출은 ‘그 밖의 설정’에 있습니다. 그다음 브로커 1과 2를 강제 종료하세요.',
+        en: 'Use the buttons below to set acks to all on producer-1, and min.insync.replicas to 2 on payments. Disable unclean election under “Other settings”. Then kill brokers 1 and 2.',
+        ko: '아래 버튼으로 producer-1의 acks를 all로, payments의 min.insync.replicas를 2로 바꾸세요. 언클린 선출은 ‘그 밖의 설정’에서 끄세요. 그다음 브로커 1과 2를 강제 종료하세요.',
       },
     ],
   },
@@ -162,14 +162,24 @@ export const paymentsTopic: Lesson = {
   ],
   explanation: [
     {
+      en: 'With one replica left in the ISR, the leader rejected new payments with NOT_ENOUGH_REPLICAS. The producer kept them to try again.',
+      ko: 'ISR에 복제본이 하나만 남자 리더는 새 결제를 NOT_ENOUGH_REPLICAS로 거부했습니다. 프로듀서는 다시 보내려고 그 결제를 갖고 있습니다.',
+      holds: 'count("ProduceRetried error=NOT_ENOUGH_REPLICAS") > 0',
+      at: 'producer-1',
+      replay: {
+        until: 'latestAt("ProduceRetried error=NOT_ENOUGH_REPLICAS")',
+        shows: 'size(isr("payments-0")) == 1 && waiting("producer-1") > 0',
+      },
+    },
+    {
       en: 'With acks=all and min.insync.replicas=2, an acknowledged payment is on at least two brokers. Without unclean election, only a replica that has it can become the leader.',
       ko: 'acks=all과 min.insync.replicas=2에서는 ack를 받은 결제가 브로커 두 대 이상에 있습니다. 언클린 선출을 끄면 그 결제를 가진 복제본만 리더가 됩니다.',
       holds: `${IS_SAFE} && ${NOTHING_LOST}`,
       at: 'payments-0',
     },
     {
-      en: 'You tested one failure. Now open “Try to break it” again: kills, pauses and cut links lost a payment with the old settings, but do not with yours.',
-      ko: '방금 시험한 장애는 한 가지뿐입니다. ‘깨뜨려 보기’를 다시 열어 보세요. 강제 종료, 일시 정지, 연결 끊기는 이전 설정에서는 결제를 유실시켰지만 지금 설정에서는 그러지 못합니다.',
+      en: 'You tested one failure. Now open “Try to break it”: kills, pauses and cut links can lose a payment with the old settings, but do not with yours.',
+      ko: '방금 시험한 장애는 한 가지뿐입니다. ‘깨뜨려 보기’를 열어 보세요. 강제 종료, 일시 정지, 연결 끊기는 이전 설정에서는 결제를 유실시키지만 지금 설정에서는 그러지 못합니다.',
       holds: IS_SAFE,
     },
     {
@@ -180,7 +190,17 @@ export const paymentsTopic: Lesson = {
   ],
   remember: {
     en: 'For payments, use replication factor 3, min.insync.replicas=2, acks=all and no unclean election, then test them against the faults that you expect.',
-    ko: '결제에는 복제 계수 3, min.insync.replicas=2, acks=all을 쓰고 언클린 선출을 끈 뒤, 예상되는 장애로 검증하세요.',
+    ko: '결제에는 리플리케이션 팩터 3, min.insync.replicas=2, acks=all을 쓰고 언클린 선출을 끈 뒤, 예상되는 장애로 검증하세요.',
+  },
+  production: {
+    en: 'Set min.insync.replicas when you create the topic, because the default accepts a single replica. Check acks in every producer, and decide what checkout tells the customer when a payment is rejected.',
+    ko: '기본값으로는 복제본 하나만 있어도 쓰기를 받으므로 토픽을 만들 때 min.insync.replicas를 지정하세요. 모든 프로듀서의 acks를 확인하고, 결제가 거부되면 고객에게 어떻게 안내할지 정해 두세요.',
+    configs: [
+      { of: 'topic', name: 'min.insync.replicas', value: '2', default: '1' },
+      { of: 'producer', name: 'acks', value: 'all', default: 'all' },
+    ],
+    metrics: ['UnderMinIsrPartitionCount'],
+    link: '41/configuration/topic-configs/#topicconfigs_min.insync.replicas',
   },
   simplified: {
     en: 'The search tests a simulation with shortened timeouts. It does not cover your application’s own retries, hardware or operations.',

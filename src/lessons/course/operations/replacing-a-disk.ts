@@ -26,8 +26,8 @@ export const replacingADisk: Lesson = {
   reveals: ['producers', 'controlPlane'],
   situation: [
     {
-      en: 'Broker 2 is an in-sync follower, with {logEndOffset("orders-0", 2)} records of orders-0 in its log.',
-      ko: '브로커 2는 ISR에 있는 팔로워이고, 로그에 orders-0의 레코드가 {logEndOffset("orders-0", 2)}개 있습니다.',
+      en: 'The disk of broker 2 is failing, and you have no backup of it. It holds an in-sync replica of orders-0, with {logEndOffset("orders-0", 2)} orders.',
+      ko: '브로커 2의 디스크가 고장 나기 직전인데 백업이 없습니다. 이 디스크에는 주문 {logEndOffset("orders-0", 2)}개가 담긴 orders-0의 동기화된 복제본이 있습니다.',
       holds: 'has(isr("orders-0"), 2) && leader("orders-0") != 2',
       at: 'orders-0@b2',
     },
@@ -45,7 +45,7 @@ export const replacingADisk: Lesson = {
     },
     answers: [
       {
-        en: 'It stays empty until an operator restores it',
+        en: 'It stays empty until you restore it',
         ko: '운영자가 복원할 때까지 비어 있다',
         holds: 'logEndOffset("orders-0", 2) == 0',
         reply: {
@@ -56,8 +56,8 @@ export const replacingADisk: Lesson = {
         },
       },
       {
-        en: 'It fetches the whole log from the leader',
-        ko: '리더에게서 로그 전체를 가져온다',
+        en: 'It fetches the old orders and the new ones',
+        ko: '예전 주문과 새 주문을 함께 가져온다',
         holds: 'value("orders-0", 0, 2) == opening(value("orders-0", 0))',
         reply: {
           en: 'Correct. It started at offset 0, and joined the ISR once it had caught up.',
@@ -67,8 +67,8 @@ export const replacingADisk: Lesson = {
         },
       },
       {
-        en: 'It gets only the records written from now on',
-        ko: '지금부터 쓰이는 레코드만 받는다',
+        en: 'It fetches the orders from now on',
+        ko: '지금부터 오는 주문을 가져온다',
         holds: 'logStartOffset("orders-0", 2) > 0',
         reply: {
           en: 'Broker 2 has the record at offset 0 again. An in-sync replica must have every committed record that the leader retains.',
@@ -80,8 +80,8 @@ export const replacingADisk: Lesson = {
     ],
   },
   task: {
-    en: 'Replace the disk of broker 2. When it has left the ISR, restart it.',
-    ko: '브로커 2의 디스크를 교체하세요. ISR에서 빠지면 재시작하세요.',
+    en: 'Give broker 2 an empty disk, and let it drop out of the ISR. Then get it in sync again.',
+    ko: '브로커 2의 디스크를 빈 것으로 바꾸고 ISR에서 빠지게 두세요. 그다음 다시 동기화시키세요.',
     inOrder: true,
     showsActions: true,
     goals: [
@@ -102,8 +102,8 @@ export const replacingADisk: Lesson = {
         ko: '디스크를 교체하면 프로세스도 강제 종료됩니다.',
       },
       {
-        en: 'Click broker 2 and choose “Replace the disk”. Then press “Restart”.',
-        ko: '브로커 2를 누르고 ‘디스크 교체’를 고르세요. 그다음 ‘재시작’을 누르세요.',
+        en: 'Click broker 2 and choose “Replace the disk”. After the first goal, press “Restart”.',
+        ko: '브로커 2를 누르고 ‘디스크 교체’를 고르세요. 첫 목표를 이루면 ‘재시작’을 누르세요.',
       },
     ],
   },
@@ -113,24 +113,44 @@ export const replacingADisk: Lesson = {
   ],
   explanation: [
     {
-      en: 'Broker 2 has {logEndOffset("orders-0", 2)} records again, and no acknowledged record was lost. The other replicas were its backup.',
-      ko: '브로커 2에는 다시 레코드 {logEndOffset("orders-0", 2)}개가 있고, ack를 받은 레코드는 유실되지 않았습니다. 다른 복제본이 백업 역할을 했습니다.',
-      holds: 'value("orders-0", 0, 2) == opening(value("orders-0", 0)) && lost() == 0',
-      at: 'orders-0@b2',
-    },
-    {
       en: 'Until a replaced broker has caught up, its partitions tolerate one failure less. A partition with only one replica would have lost everything.',
       ko: '교체한 브로커가 따라잡을 때까지 그 파티션이 견디는 장애는 하나 줄어듭니다. 복제본이 하나뿐인 파티션이었다면 전부 잃었을 것입니다.',
       general: true,
+      replay: { until: 'latestAt("ProcessStarting host=b2")', shows: 'size(isr("orders-0")) == 2' },
+      at: 'b2',
+    },
+    {
+      en: 'Broker 2 fetched the log from the leader, starting at offset 0, and rejoined the ISR. No acknowledged record was lost.',
+      ko: '브로커 2는 리더의 로그를 오프셋 0부터 가져와 ISR에 돌아왔습니다. ack를 받은 레코드는 하나도 유실되지 않았습니다.',
+      holds: 'value("orders-0", 0, 2) == opening(value("orders-0", 0)) && lost() == 0',
+      at: 'orders-0@b2',
+      replay: {
+        from: 'latestAt("BecameFollower topic=orders brokerId=2")',
+        until: 'now()',
+        shows: 'has(isr("orders-0"), 2)',
+      },
+    },
+    {
+      en: 'Replicas protect against a lost disk, but they are not a backup. They also repeat a deletion or a bad write, within moments.',
+      ko: '복제본은 디스크 고장을 막아 주지만 백업은 아닙니다. 실수로 한 삭제나 잘못된 쓰기도 곧바로 똑같이 따라 하기 때문입니다.',
+      general: true,
+      at: 'orders-0',
     },
   ],
   remember: {
     en: 'Replace one disk at a time, keep the broker’s id, and wait until no partition is under-replicated.',
     ko: '디스크는 한 번에 하나씩 교체하고, 브로커 id를 유지하며, 복제 부족 파티션이 없어질 때까지 기다리세요.',
   },
+  production: {
+    en: 'Format the new disk with kafka-storage.sh and the existing cluster id, and keep the broker’s node.id. To recover from mistakes as well, copy important topics to storage outside the cluster.',
+    ko: '새 디스크는 kafka-storage.sh에 기존 클러스터 id를 주어 포맷하고 브로커의 node.id는 그대로 두세요. 사람의 실수까지 복구하려면 중요한 토픽을 클러스터 밖의 저장소에 복사해 두세요.',
+    commands: ['kafka-cluster.sh cluster-id --bootstrap-server localhost:9092'],
+    metrics: ['UnderReplicatedPartitions'],
+    link: '41/operations/kraft/#provisioning-nodes',
+  },
   simplified: {
-    en: 'This log is replicated in seconds, while a full disk can take hours. With KRaft, you must first run kafka-storage format on the new disk.',
-    ko: '이 로그는 몇 초 만에 복제되지만 가득 찬 디스크는 몇 시간이 걸릴 수 있습니다. KRaft에서는 새 디스크에 먼저 kafka-storage format을 실행해야 합니다.',
+    en: 'This log is replicated in seconds, while a full disk can take hours. The new disk is formatted for you here.',
+    ko: '이 로그는 몇 초 만에 복제되지만 가득 찬 디스크는 몇 시간이 걸릴 수 있습니다. 여기서는 새 디스크가 자동으로 포맷됩니다.',
   },
   documentation: ['Design: Replication', 'UnderReplicatedPartitions', 'KIP-858'],
 };

@@ -6,7 +6,7 @@ export const acrossRacks: Lesson = {
   format: 1,
   id: 'replicas-across-racks',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'Replicas across racks survive a zone', ko: 'rack에 나눈 복제본은 영역 장애를 견딘다' },
+  title: { en: 'A zone loses power', ko: '가용 영역에 정전이 나면' },
   question: { en: 'What happens when an availability zone fails?', ko: '가용 영역 하나에 장애가 나면 어떻게 될까요?' },
   run: {
     seed: 1,
@@ -25,8 +25,8 @@ export const acrossRacks: Lesson = {
   reveals: ['producers', 'controlPlane'],
   situation: [
     {
-      en: 'A zone is a group of machines that can fail together. Each of these six brokers names its zone in broker.rack.',
-      ko: '영역은 함께 장애가 날 수 있는 머신의 묶음입니다. 브로커 여섯 대는 저마다 broker.rack에 자기 영역을 적어 두었습니다.',
+      en: 'Your cloud provider warns that a whole zone, a group of machines that share power and network, can fail at once. The shop has six brokers, and each names its zone in broker.rack.',
+      ko: '클라우드에서는 전원과 네트워크를 함께 쓰는 머신의 묶음인 가용 영역이 통째로 멈출 수 있습니다. 쇼핑몰의 브로커 여섯 대는 저마다 자기 영역을 랙(rack) 설정인 broker.rack에 적어 두었습니다.',
       holds: 'size(brokers()) == 6',
     },
     {
@@ -43,8 +43,8 @@ export const acrossRacks: Lesson = {
     },
     answers: [
       {
-        en: 'They stop until zone b returns',
-        ko: '영역 b가 돌아올 때까지 멈춘다',
+        en: 'They wait until zone b returns',
+        ko: '영역 b가 돌아올 때까지 기다린다',
         holds: '!acceptsWrites("orders-0")',
         reply: {
           en: 'Two brokers failed, but only one of them had a replica. The other two replicas are enough for min.insync.replicas=2.',
@@ -54,8 +54,8 @@ export const acrossRacks: Lesson = {
         },
       },
       {
-        en: 'They pause, then continue on two replicas',
-        ko: '잠시 멈췄다가 복제본 두 개로 계속된다',
+        en: 'They wait until the ISR has shrunk',
+        ko: 'ISR이 두 개로 줄 때까지 기다린다',
         holds: 'acceptsWrites("orders-0") && replicas("orders-0") == opening(replicas("orders-0"))',
         reply: {
           en: 'Correct. Writes waited until the replica in zone b had left the ISR.',
@@ -65,8 +65,8 @@ export const acrossRacks: Lesson = {
         },
       },
       {
-        en: 'They continue once Kafka has made a new third replica',
-        ko: '카프카가 세 번째 복제본을 새로 만든 뒤 계속된다',
+        en: 'They wait until Kafka makes a new replica',
+        ko: '카프카가 새 복제본을 만들 때까지 기다린다',
         holds: '!(replicas("orders-0") == opening(replicas("orders-0")))',
         reply: {
           en: 'The brokers without a replica still have none. Kafka moves a replica only when an operator reassigns it.',
@@ -78,8 +78,8 @@ export const acrossRacks: Lesson = {
     ],
   },
   task: {
-    en: 'Power off zone b, and watch the producer.',
-    ko: '영역 b의 전원을 끄고 프로듀서를 지켜보세요.',
+    en: 'Find out whether the shop can take orders while zone b has no power.',
+    ko: '영역 b에 전원이 없는 동안에도 주문을 받을 수 있는지 알아보세요.',
     goals: [
       {
         en: 'Zone b is off, and its replica has left the ISR',
@@ -106,10 +106,22 @@ export const acrossRacks: Lesson = {
   solution: [{ command: { type: 'zone', rack: 'b', action: 'powerOff' } }],
   explanation: [
     {
+      en: 'At first, the replica in zone b was still in the ISR. New orders could not be committed without it, so the producer waited.',
+      ko: '처음에는 영역 b의 복제본이 아직 ISR에 있었습니다. 이 복제본 없이는 새 주문을 커밋할 수 없어 프로듀서가 기다렸습니다.',
+      holds: 'count("PoweredOff") > 0',
+      at: 'producer-1',
+      replay: {
+        from: 'latestAt("PoweredOff")',
+        until: 'latestAt("PoweredOff") + 3.5',
+        shows: 'size(isr("orders-0")) == 3 && quiet("RecordsAcknowledged topic=orders") > 2',
+      },
+    },
+    {
       en: 'The ISR is now {isr("orders-0")}, and no acknowledged record was lost. One more failed replica would stop writes with acks=all.',
       ko: '지금 ISR은 {isr("orders-0")}(이)고, ack를 받은 레코드는 유실되지 않았습니다. 복제본이 하나 더 멈추면 acks=all 쓰기가 멈춥니다.',
       holds: 'size(isr("orders-0")) == 2 && lost() == 0',
       at: 'orders-0',
+      replay: { until: 'now()', shows: 'size(isr("orders-0")) == 2 && acceptsWrites("orders-0")' },
     },
     {
       en: 'The control plane is spread over the zones too. Two of its three servers are left, so it could record the new ISR.',
@@ -124,8 +136,15 @@ export const acrossRacks: Lesson = {
     },
   ],
   remember: {
-    en: 'Set broker.rack before you create topics, so that a failed zone takes only one replica of each partition.',
-    ko: '토픽을 만들기 전에 broker.rack을 설정하면, 영역 장애 때 파티션마다 복제본을 하나만 잃습니다.',
+    en: 'With broker.rack and at least as many zones as replicas, a failed zone takes at most one replica of each partition.',
+    ko: 'broker.rack을 설정했고 영역 수가 복제본 수 이상이면, 영역 하나에 장애가 나도 파티션마다 복제본을 많아야 하나 잃습니다.',
+  },
+  production: {
+    en: 'Use three zones with the same number of brokers, and set broker.rack before you create topics. Check where the replicas of older topics are, and reassign those that share a zone.',
+    ko: '영역 세 곳에 브로커를 같은 수로 두고, 토픽을 만들기 전에 broker.rack을 설정하세요. 그 전에 만든 토픽은 복제본 위치를 확인해 한 영역에 몰린 것을 재할당하세요.',
+    configs: [{ of: 'broker', name: 'broker.rack' }],
+    commands: ['kafka-topics.sh --bootstrap-server localhost:9092 --describe --topic orders'],
+    link: '41/operations/basic-kafka-operations/#balancing-replicas-across-racks',
   },
   simplified: {
     en: 'All machines of a zone fail at the same instant here. Real zone failures are often partial or gradual.',

@@ -34,10 +34,10 @@ export const rollingUpgrade: Lesson = {
   format: 1,
   id: 'rolling-upgrade',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'A rolling restart without downtime', ko: '중단 없는 롤링 재시작' },
+  title: { en: 'A rolling restart', ko: '롤링 재시작' },
   question: {
-    en: 'How do I upgrade brokers without an outage?',
-    ko: '서비스를 멈추지 않고 브로커를 업그레이드하려면?',
+    en: 'How do I upgrade the brokers of a running cluster?',
+    ko: '운영 중인 브로커는 어떻게 업그레이드할까요?',
   },
   run: {
     seed: 28,
@@ -54,14 +54,14 @@ export const rollingUpgrade: Lesson = {
   reveals: [],
   situation: [
     {
-      en: 'Broker {leader("orders-0")} is the leader of orders-0, and brokers {isr("orders-0")} are in sync.',
-      ko: 'orders-0의 리더는 브로커 {leader("orders-0")}이고, {isr("orders-0")}(이)가 동기화되어 있습니다.',
+      en: 'A security fix must be on every broker tonight. Broker {leader("orders-0")} is the leader of orders-0, and brokers {isr("orders-0")} are in sync.',
+      ko: '오늘 밤 안에 모든 브로커에 보안 패치를 적용해야 합니다. orders-0의 리더는 브로커 {leader("orders-0")}이고, {isr("orders-0")}(이)가 동기화되어 있습니다.',
       holds: `leader("orders-0") == 1 && ${ALL_IN_SYNC}`,
       at: 'orders-0@b1',
     },
     {
-      en: 'Every broker must be restarted for an upgrade, while records keep arriving.',
-      ko: '오늘 밤 모든 브로커를 새 버전으로 바꿉니다. 그러려면 브로커를 재시작해야 하는데, 레코드는 계속 들어옵니다.',
+      en: 'Each broker needs a restart, but the shop never closes. Restarting them in turn while orders keep arriving is called a rolling restart.',
+      ko: '브로커마다 재시작해야 하지만 쇼핑몰을 닫을 수는 없습니다. 주문을 계속 받으면서 차례로 재시작하는 것을 롤링 재시작이라고 합니다.',
       holds: 'metric("producer-1", "record-send-rate") > 0',
       at: 'producer-1',
       reveals: ['producers'],
@@ -75,13 +75,13 @@ export const rollingUpgrade: Lesson = {
   ],
   prediction: {
     question: {
-      en: 'You shut down the leader, broker 1, gracefully (SIGTERM). When does orders-0 get a new leader?',
+      en: 'You shut down the leader, broker 1, gracefully (SIGTERM). When does orders-0 get its next leader?',
       ko: '리더인 브로커 1을 정상 종료합니다. orders-0의 새 리더는 언제 정해질까요?',
     },
     answers: [
       {
-        en: 'After a few seconds, when broker 1’s session expires',
-        ko: '몇 초 뒤, 브로커 1의 세션이 만료될 때',
+        en: 'When broker 1’s session has expired',
+        ko: '브로커 1의 세션이 만료되고 나서',
         holds: `first("${ELECTED}", "strategy") == "offline"`,
         reply: {
           en: `That is what happens after a crash. In a graceful shutdown, the broker notifies the controller first, so the new leader was elected {${STILL_RAN}} seconds before broker 1 exited.`,
@@ -91,8 +91,8 @@ export const rollingUpgrade: Lesson = {
         },
       },
       {
-        en: 'Before broker 1 exits',
-        ko: '브로커 1이 내려가기 전에',
+        en: 'While broker 1 is still running',
+        ko: '브로커 1이 아직 실행 중일 때',
         holds: `first("${ELECTED}", "strategy") != "offline"`,
         reply: {
           en: 'Correct. The controller moved the leadership while broker 1 was still running.',
@@ -102,8 +102,8 @@ export const rollingUpgrade: Lesson = {
         },
       },
       {
-        en: 'Never: orders-0 waits for broker 1',
-        ko: '정해지지 않는다. orders-0은 브로커 1을 기다린다',
+        en: 'Once broker 1 is back',
+        ko: '브로커 1이 돌아온 뒤에',
         holds: `count("${ELECTED}") == 0`,
         reply: {
           en: `Any replica in the ISR can become the leader. Leadership moved {count("${ELECTED}")} times during the restarts.`,
@@ -156,18 +156,20 @@ export const rollingUpgrade: Lesson = {
       ko: `브로커 1은 내려가기 전에 컨트롤러에 알렸습니다. orders-0의 새 리더가 정해지고 {${STILL_RAN}}초 뒤에야 브로커 1이 내려갔습니다.`,
       holds: HANDED_OVER,
       at: 'orders-0',
-    },
-    {
-      en: 'The producer automatically retried {count("ProduceRetried client=producer-1")} batches. The application saw no errors.',
-      ko: '프로듀서는 배치 {count("ProduceRetried client=producer-1")}개를 스스로 다시 보냈습니다. 애플리케이션에는 오류가 하나도 전해지지 않았습니다.',
-      holds: 'failed("producer-1") == 0',
-      at: 'producer-1',
+      replay: { until: `firstAt("${ELECTED}") + 0.1`, shows: 'leader("orders-0") != 1 && process("b1") == "stopping"' },
     },
     {
       en: 'Writes needed only two in-sync replicas, so one broker at a time could be down. Two at once would have stopped writes.',
       ko: '쓰기에는 복제본 둘이면 되므로 한 번에 한 대씩은 내릴 수 있었습니다. 둘이 함께 빠졌다면 쓰기가 멈췄을 것입니다.',
       holds: 'config("orders", "min.insync.replicas") == "2"',
       at: 'orders-0',
+      replay: { until: 'latestAt("ProcessExited")', shows: 'size(isr("orders-0")) == 2 && acceptsWrites("orders-0")' },
+    },
+    {
+      en: 'The producer automatically retried {count("ProduceRetried client=producer-1")} batches. The application saw no errors.',
+      ko: '프로듀서는 배치 {count("ProduceRetried client=producer-1")}개를 스스로 다시 보냈습니다. 애플리케이션에는 오류가 하나도 전해지지 않았습니다.',
+      holds: 'failed("producer-1") == 0',
+      at: 'producer-1',
     },
     {
       en: 'An upgrade takes two rolling restarts. The first installs the new software and keeps inter.broker.protocol.version at the old version. The second raises it.',
@@ -185,6 +187,12 @@ export const rollingUpgrade: Lesson = {
   remember: {
     en: 'Shut down one broker gracefully, restart it and wait for it to rejoin the ISR before you move on to the next.',
     ko: '브로커 하나를 정상 종료하고 재시작한 뒤, ISR에 돌아오면 다음 브로커로 넘어갑니다.',
+  },
+  production: {
+    en: 'Stop brokers with SIGTERM, and give them enough time that your service manager does not kill them. Before each next broker, wait until this command prints nothing. An open port does not mean that a broker is in sync.',
+    ko: '브로커는 SIGTERM으로 종료하고, 서비스 관리자가 도중에 강제 종료하지 않도록 시간을 넉넉히 주세요. 아래 명령에 아무것도 나오지 않을 때 다음 브로커로 넘어가세요. 포트가 열렸다고 동기화까지 끝난 것은 아닙니다.',
+    commands: ['kafka-topics.sh --bootstrap-server localhost:9092 --describe --under-replicated-partitions'],
+    link: '41/operations/basic-kafka-operations/#graceful-shutdown',
   },
   simplified: {
     en: 'The network is slowed down here; in production, moving leadership takes a fraction of a second. However, a broker with thousands of partitions can take minutes to restart.',

@@ -38,25 +38,16 @@ export const segments: Lesson = {
   reveals: [],
   situation: [
     {
-      en: 'orders-0 contains {logEndOffset("orders-0")} records, each with an offset, a size, a timestamp, a key and a value. The record at offset {logEndOffset("orders-0") - 1} has the key {key("orders-0", logEndOffset("orders-0") - 1)} and the value {value("orders-0", logEndOffset("orders-0") - 1)}.',
-      ko: 'orders-0에는 레코드가 {logEndOffset("orders-0")}개 있습니다. 레코드마다 오프셋, 크기, 타임스탬프, 키, 값이 담깁니다. 오프셋 {logEndOffset("orders-0") - 1}의 키는 {key("orders-0", logEndOffset("orders-0") - 1)}, 값은 {value("orders-0", logEndOffset("orders-0") - 1)}입니다.',
+      en: 'Orders arrive all year, and the broker’s disk will not hold them forever. Before you decide what to delete, see how they are stored. So far, orders-0 has {logEndOffset("orders-0")} records.',
+      ko: '주문은 일 년 내내 들어오는데 브로커의 디스크에는 한계가 있습니다. 무엇을 지울지 정하기 전에 주문이 어떻게 저장되는지부터 살펴봅시다. 지금 orders-0에는 레코드가 {logEndOffset("orders-0")}개 있습니다.',
       holds: 'logEndOffset("orders-0") > 0',
       at: 'orders-0',
     },
     {
-      en: 'On disk, a log is split into files called segments. This log has one segment of {bytes("orders-0", 1)} bytes. The limit is {config("orders", "segment.bytes")} bytes (segment.bytes), so the next record will not fit.',
-      ko: '디스크에서 로그는 세그먼트라는 파일로 나뉩니다. 이 로그에는 {bytes("orders-0", 1)}바이트짜리 세그먼트가 하나 있습니다. 한도(segment.bytes)가 {config("orders", "segment.bytes")}바이트라 다음 레코드는 들어가지 못합니다.',
+      en: `The broker writes them to a file called a segment. This one has {bytes("orders-0", 1)} bytes and may grow to ${SEGMENT_BYTES}, so the next record will not fit.`,
+      ko: `브로커는 레코드를 세그먼트라는 파일에 씁니다. 이 세그먼트는 지금 {bytes("orders-0", 1)}바이트이고 한도가 ${SEGMENT_BYTES}바이트라서 다음 레코드가 들어갈 자리가 없습니다.`,
       holds: `segments("orders-0", 1) == 1 && bytes("orders-0", 1) > ${SEGMENT_BYTES} - 68 && bytes("orders-0", 1) <= ${SEGMENT_BYTES}`,
       at: 'b1',
-      mode: 'zookeeper',
-      reveals: ['disk'],
-    },
-    {
-      en: 'On disk, a log is split into files called segments. This log has one segment of {bytes("orders-0", 1)} bytes. The limit is {config("orders", "internal.segment.bytes")} bytes (internal.segment.bytes, because Kafka 4 requires a segment.bytes of at least 1 MiB). The next record will not fit.',
-      ko: '디스크에서 로그는 세그먼트라는 파일로 나뉩니다. 이 로그에는 {bytes("orders-0", 1)}바이트짜리 세그먼트가 하나 있습니다. Kafka 4의 segment.bytes는 1 MiB 이상이어야 해서 internal.segment.bytes를 썼습니다. 한도가 {config("orders", "internal.segment.bytes")}바이트라 다음 레코드는 들어가지 못합니다.',
-      holds: `segments("orders-0", 1) == 1 && bytes("orders-0", 1) > ${SEGMENT_BYTES} - 68 && bytes("orders-0", 1) <= ${SEGMENT_BYTES}`,
-      at: 'b1',
-      mode: 'kraft',
       reveals: ['disk'],
     },
   ],
@@ -64,8 +55,8 @@ export const segments: Lesson = {
     question: { en: 'You send one more record. Where does it go?', ko: '레코드를 하나 더 보냅니다. 어디로 갈까요?' },
     answers: [
       {
-        en: 'It overwrites the oldest record',
-        ko: '가장 오래된 레코드를 덮어쓴다',
+        en: 'Into the same segment, over the oldest record',
+        ko: '같은 세그먼트의 가장 오래된 레코드를 덮어쓴다',
         holds: 'logStartOffset("orders-0") > 0',
         reply: {
           en: 'Kafka only appends to the end of a log. Offset 0 is still there, with the value {value("orders-0", 0)}.',
@@ -75,8 +66,8 @@ export const segments: Lesson = {
         },
       },
       {
-        en: 'Into a new segment, where offsets start again at 0',
-        ko: '새 세그먼트로. 오프셋은 다시 0부터 시작한다',
+        en: 'Into a new segment, at offset 0',
+        ko: '새 세그먼트에 오프셋 0으로 들어간다',
         holds: `${NEW_FILE} == 0`,
         reply: {
           en: `There is a new segment, but offsets continue across the whole partition. The first offset in the new file is {${NEW_FILE}}.`,
@@ -86,8 +77,8 @@ export const segments: Lesson = {
         },
       },
       {
-        en: 'Into a new segment, with the next offset',
-        ko: '새 세그먼트로. 오프셋은 이어진다',
+        en: 'Into a new segment, at the next offset',
+        ko: '새 세그먼트에 그다음 오프셋으로 들어간다',
         holds: `${NEW_FILE} > 0 && logStartOffset("orders-0") == 0`,
         reply: {
           en: `Correct. The new file is named after its first offset, {${NEW_FILE}}.`,
@@ -99,8 +90,8 @@ export const segments: Lesson = {
     ],
   },
   task: {
-    en: 'Send a record and see what happens to the full segment.',
-    ko: '레코드를 하나 보내고, 가득 찬 세그먼트가 어떻게 되는지 보세요.',
+    en: 'Find out what the broker does with an order that does not fit.',
+    ko: '세그먼트에 자리가 없을 때 브로커가 새 주문을 어떻게 하는지 알아보세요.',
     goals: [
       {
         en: 'orders-0 has a new segment',
@@ -124,25 +115,33 @@ export const segments: Lesson = {
   ],
   explanation: [
     {
-      en: 'The broker closed the full segment and started a new one, which is called rolling. orders-0 now has {segments("orders-0", 1)} segments, each a .log file with two index files. To see them, click broker 1 and choose “Files”.',
-      ko: '브로커는 가득 찬 세그먼트를 닫고 새 세그먼트를 시작했습니다(롤링). 이제 orders-0의 세그먼트는 {segments("orders-0", 1)}개입니다. 세그먼트마다 .log 파일이 있고, 그 옆에 인덱스 파일이 두 개 있습니다. 브로커 1을 누르고 ‘파일’을 고르면 보입니다.',
+      en: 'The broker closed the full segment and started a new one, which is called rolling. Only this newest one, the active segment, is written to. To see the files, click broker 1 and choose “Files”.',
+      ko: '브로커는 가득 찬 세그먼트를 닫고 새 세그먼트를 열었습니다(롤링). 쓰기는 가장 새로운 세그먼트, 곧 액티브 세그먼트에만 합니다. 브로커 1을 누르고 ‘파일’을 고르면 파일을 볼 수 있습니다.',
       holds: 'segments("orders-0", 1) > 1',
       at: 'b1',
+      replay: { until: 'firstAt("SegmentRolled topic=orders") + 0.1', shows: 'segments("orders-0", 1) == 2' },
     },
     {
-      en: 'Nothing is appended to a closed segment. When records expire, Kafka deletes whole segments, not individual records.',
-      ko: '닫힌 세그먼트에는 더 쓰지 않습니다. 레코드가 너무 오래되면 카프카는 레코드 하나가 아니라 세그먼트를 통째로 지웁니다.',
+      en: 'Segments make old orders cheap to remove. A topic’s retention says how long to keep records. After that time, the broker deletes a whole file and rewrites nothing.',
+      ko: '세그먼트 덕분에 오래된 주문을 쉽게 지울 수 있습니다. 토픽마다 레코드를 얼마나 둘지 정한 보존 기간이 있고, 그 기간이 지나면 브로커는 파일을 고쳐 쓰지 않고 통째로 삭제합니다.',
       general: true,
       at: 'orders-0',
     },
   ],
   remember: {
-    en: 'A partition is stored as a sequence of segments. Only the last one is written to, and offsets continue from one to the next.',
+    en: 'A partition is stored in files called segments. Only the last one is written to, and offsets continue from one to the next.',
     ko: '파티션은 세그먼트로 나뉘어 저장됩니다. 마지막 세그먼트에만 쓰고, 오프셋은 세그먼트가 바뀌어도 이어집니다.',
   },
+  production: {
+    en: 'Plan disk space as the bytes written per day, times the days of retention, times the replication factor, plus a reserve. Keep segments large, because each one is an open file. Never delete them by hand.',
+    ko: '디스크 용량은 하루 유입량에 보존 일수와 리플리케이션 팩터를 곱하고 여유분을 더해 잡으세요. 세그먼트마다 파일을 열어 두므로 너무 잘게 나누지 마세요. 세그먼트 파일을 직접 지워서는 안 됩니다.',
+    configs: [{ of: 'topic', name: 'segment.bytes', default: '1073741824' }],
+    commands: ['kafka-log-dirs.sh --bootstrap-server localhost:9092 --describe --topic-list orders'],
+    link: '41/configuration/topic-configs/#topicconfigs_segment.bytes',
+  },
   simplified: {
-    en: 'Segments are tiny here. By default, a segment rolls at 1 GiB or when its first record is 7 days old.',
-    ko: '여기서는 세그먼트가 아주 작습니다. 기본값으로는 1GiB가 되거나 첫 레코드가 7일 지날 때 새 세그먼트로 넘어갑니다.',
+    en: 'Segments are tiny here. Kafka 4 does not accept a segment.bytes below 1 MiB.',
+    ko: '여기서는 세그먼트가 아주 작습니다. Kafka 4에서는 segment.bytes를 1 MiB보다 작게 설정할 수 없습니다.',
   },
   documentation: ['segment.bytes', 'segment.ms', 'Implementation: Log'],
 };

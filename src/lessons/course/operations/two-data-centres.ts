@@ -6,7 +6,7 @@ export const twoDataCentres: Lesson = {
   format: 1,
   id: 'two-data-centres',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'Two data centres are not enough', ko: '데이터 센터 두 곳으로는 부족하다' },
+  title: { en: 'One cluster in two data centres', ko: '데이터 센터 두 곳에 걸친 클러스터' },
   question: {
     en: 'Can a cluster in two zones survive the loss of either?',
     ko: '두 영역에 걸친 클러스터는 어느 쪽을 잃어도 버틸까요?',
@@ -28,8 +28,8 @@ export const twoDataCentres: Lesson = {
   reveals: ['producers', 'controlPlane'],
   situation: [
     {
-      en: 'orders-0 has two replicas in each data centre, and min.insync.replicas=2. Its leader is broker 1, in zone a.',
-      ko: 'orders-0의 복제본은 데이터 센터마다 두 개이고 min.insync.replicas는 2입니다. 리더는 영역 a의 브로커 1입니다.',
+      en: 'The shop rents a second data centre, so that either one may fail. orders-0 has two replicas in each data centre, and min.insync.replicas=2. Its leader is broker 1, in zone a.',
+      ko: '어느 한쪽이 멈춰도 버티려고 데이터 센터를 하나 더 빌렸습니다. orders-0의 복제본은 데이터 센터마다 두 개이고 min.insync.replicas는 2입니다. 리더는 영역 a의 브로커 1입니다.',
       holds: 'leader("orders-0") == 1 && size(isr("orders-0")) == 4',
       at: 'orders-0@b1',
     },
@@ -47,8 +47,8 @@ export const twoDataCentres: Lesson = {
     },
     answers: [
       {
-        en: 'A broker in zone b takes over',
-        ko: '영역 b의 브로커가 이어받는다',
+        en: 'It gets a new leader in zone b',
+        ko: '영역 b의 브로커가 리더를 이어받는다',
         holds: 'isAvailable("orders-0")',
         reply: {
           en: 'Zone b has the records, but replicas do not elect their own leader. That takes a majority of the control plane.',
@@ -58,8 +58,8 @@ export const twoDataCentres: Lesson = {
         },
       },
       {
-        en: 'Its acknowledged records are lost',
-        ko: 'ack를 받은 레코드가 유실된다',
+        en: 'It loses acknowledged records',
+        ko: 'ack를 받은 레코드를 잃게 된다',
         holds: '!isAvailable("orders-0") && lost() > 0',
         reply: {
           en: 'No acknowledged record was lost. Broker 3 still stores them, but it has not been made the leader.',
@@ -69,8 +69,8 @@ export const twoDataCentres: Lesson = {
         },
       },
       {
-        en: 'It stays unavailable, although zone b has its records',
-        ko: '영역 b에 레코드가 있는데도 계속 사용할 수 없다',
+        en: 'It waits for zone a',
+        ko: '영역 a가 돌아오기를 기다린다',
         holds: '!isAvailable("orders-0") && lost() == 0',
         reply: {
           en: 'Correct. One server of three is no majority, so no new leader can be recorded.',
@@ -82,8 +82,8 @@ export const twoDataCentres: Lesson = {
     ],
   },
   task: {
-    en: 'Power off zone a, and give Kafka 20 seconds to fail over.',
-    ko: '영역 a의 전원을 끄고, 카프카가 장애를 조치하도록 20초 기다리세요.',
+    en: 'Test the plan: find out whether zone b takes over within 20 seconds when zone a loses power.',
+    ko: '계획대로 되는지 시험해 봅시다. 영역 a의 전원이 나가면 20초 안에 영역 b로 페일오버하는지 알아보세요.',
     goals: [
       {
         en: 'Zone a is off',
@@ -99,7 +99,7 @@ export const twoDataCentres: Lesson = {
     hints: [
       {
         en: 'A failover normally takes about 7 seconds here.',
-        ko: '여기서 장애 조치는 보통 7초쯤 걸립니다.',
+        ko: '여기서 페일오버는 보통 7초쯤 걸립니다.',
       },
       {
         en: 'Press “Power off” in zone a, and wait.',
@@ -110,10 +110,15 @@ export const twoDataCentres: Lesson = {
   solution: [{ command: { type: 'zone', rack: 'a', action: 'powerOff' } }],
   explanation: [
     {
-      en: 'The control plane has lost its quorum. The producer in zone b is running, but has no leader to write to.',
-      ko: '컨트롤 플레인이 쿼럼을 잃었습니다. 영역 b의 프로듀서는 실행 중이지만 쓸 리더가 없습니다.',
+      en: 'Zone a took two of the control plane’s three servers with it, so there was no quorum to elect a leader. The producer in zone b could only wait.',
+      ko: '영역 a와 함께 컨트롤 플레인의 서버 세 대 중 두 대가 꺼져, 리더를 선출할 쿼럼이 없어졌습니다. 영역 b의 프로듀서는 기다릴 수밖에 없었습니다.',
       holds: '!quorum() && !isAvailable("orders-0") && process("producer-1") == "running"',
       at: 'producer-1',
+      replay: {
+        from: 'latestAt("PoweredOff")',
+        until: 'latestAt("PoweredOff") + 10',
+        shows: '!quorum() && !isAvailable("orders-0")',
+      },
     },
     {
       en: 'More servers do not help. However you divide them between two zones, one zone has at least half, and the other cannot continue without it.',
@@ -121,8 +126,8 @@ export const twoDataCentres: Lesson = {
       general: true,
     },
     {
-      en: 'One server in a third place breaks the tie, and needs no broker beside it. New cluster offers that layout.',
-      ko: '세 번째 장소에 서버 한 대를 두면 해결되며, 그곳에 브로커는 필요 없습니다. 새 클러스터에서 이 구성을 고를 수 있습니다.',
+      en: 'Move one of zone a’s two servers to a third site, which needs no brokers. Whichever site then fails, two of the three servers remain.',
+      ko: '영역 a의 서버 두 대 중 한 대를 제3의 장소로 옮기면 됩니다. 그곳에 브로커는 없어도 됩니다. 그러면 어느 곳이 멈춰도 세 대 중 두 대가 남습니다.',
       general: true,
     },
   ],
@@ -130,9 +135,15 @@ export const twoDataCentres: Lesson = {
     en: 'To survive the loss of any one site, the quorum needs three sites, even if the brokers are in two.',
     ko: '어느 한 곳을 잃어도 버티려면, 브로커는 두 곳에 있더라도 쿼럼은 세 곳에 있어야 합니다.',
   },
+  production: {
+    en: 'Put one controller in each of three sites, and rehearse the loss of each site. With only two sites, or distant ones, run a cluster in each and copy topics between them with MirrorMaker.',
+    ko: '컨트롤러는 세 곳에 한 대씩 두고 한 곳씩 꺼 보는 훈련을 하세요. 장소가 두 곳뿐이거나 서로 멀다면 클러스터를 따로 두고 MirrorMaker로 토픽을 복제하세요.',
+    metrics: ['ActiveControllerCount'],
+    link: '41/operations/kraft/#controllers',
+  },
   simplified: {
-    en: 'The data centres are close together here. Distant ones usually run separate clusters, with mirroring between them.',
-    ko: '여기서는 데이터 센터가 서로 가깝습니다. 멀리 떨어져 있으면 보통 클러스터를 따로 두고 미러링합니다.',
+    en: 'The data centres are close together here, so replication between them is quick.',
+    ko: '여기서는 데이터 센터가 서로 가까워 그 사이의 복제가 빠릅니다.',
   },
   documentation: ['Operations: Datacenters', 'Operations: KRaft'],
 };

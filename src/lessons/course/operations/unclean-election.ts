@@ -11,7 +11,10 @@ export const uncleanElection: Lesson = {
   id: 'unclean-election',
   modes: ['zookeeper', 'kraft'],
   title: { en: 'Unclean leader election', ko: '언클린 리더 선출' },
-  question: { en: 'What does an unclean leader election cost?', ko: '언클린 리더 선출을 하면 무엇을 잃을까요?' },
+  question: {
+    en: 'Should I force a replica that is behind to lead?',
+    ko: '뒤처진 복제본을 강제로 리더로 세워도 될까요?',
+  },
   run: {
     seed: 14,
     cluster: threeBrokers({
@@ -34,21 +37,21 @@ export const uncleanElection: Lesson = {
   reveals: [],
   situation: [
     {
-      en: 'Broker 2 was down for a while. Broker 1 accepted writes alone, and then it failed too.',
-      ko: '브로커 2가 한동안 꺼져 있었습니다. 브로커 1이 혼자 쓰기를 받다가 역시 다운되었습니다.',
+      en: 'The shop cannot take orders, and you are asked to fix it now. Broker 2 was down for a while. Broker 1 accepted writes alone, and then it failed too.',
+      ko: '주문이 들어가지 않으니 당장 해결해 달라는 연락이 왔습니다. 브로커 2가 한동안 꺼져 있었습니다. 브로커 1이 혼자 쓰기를 받다가 역시 다운되었습니다.',
       holds: 'process("b1") == "killed" && !has(isr("orders-0"), 2)',
       at: 'orders-0@b1',
     },
     {
-      en: 'Broker 2 is running again. Its log end offset is {logEndOffset("orders-0", 2)}, while broker 1’s is {logEndOffset("orders-0", 1)}.',
-      ko: '브로커 2는 다시 실행 중입니다. 브로커 2의 로그는 {logEndOffset("orders-0", 2)}에서, 브로커 1의 로그는 {logEndOffset("orders-0", 1)}에서 끝납니다.',
+      en: 'Broker 2 is running again, but it is behind. Its log end offset, the next offset to write, is {logEndOffset("orders-0", 2)}, while broker 1’s is {logEndOffset("orders-0", 1)}.',
+      ko: '브로커 2는 다시 실행 중이지만 뒤처져 있습니다. 다음에 쓸 오프셋인 로그 끝 오프셋이 브로커 2는 {logEndOffset("orders-0", 2)}, 브로커 1은 {logEndOffset("orders-0", 1)}입니다.',
       holds: 'process("b2") == "running" && logEndOffset("orders-0", 2) < logEndOffset("orders-0", 1)',
       at: 'orders-0@b2',
       reveals: ['offsets'],
     },
     {
-      en: 'orders-0 has no leader: broker 1 was the last member of the ISR, and it is down. Electing a leader from outside the ISR is called an unclean election.',
-      ko: 'orders-0에는 리더가 없습니다. ISR에 마지막까지 남아 있던 브로커 1이 다운되었기 때문입니다. ISR 밖의 복제본을 리더로 뽑는 것을 언클린 선출이라고 합니다.',
+      en: 'orders-0 has no leader, because the controller is waiting for broker 1. You can make it elect a replica that may lack committed records, which is called an unclean election.',
+      ko: '컨트롤러가 브로커 1을 기다리고 있어서 orders-0에는 리더가 없습니다. 커밋된 레코드가 빠졌을 수 있는 복제본이라도 뽑게 할 수 있는데, 이것을 언클린 선출이라고 합니다.',
       holds: 'leader("orders-0") == -1 && (isr("orders-0") == [1] || elr("orders-0") == [1])',
       at: 'quorum',
       reveals: ['controlPlane'],
@@ -61,8 +64,8 @@ export const uncleanElection: Lesson = {
     },
     answers: [
       {
-        en: 'They are available again when broker 1 restarts',
-        ko: '브로커 1이 돌아오면 함께 돌아온다',
+        en: 'Broker 1 makes them available again',
+        ko: '브로커 1이 다시 읽을 수 있게 해 준다',
         holds: 'lost() == 0',
         reply: {
           en: 'A returning follower must match its leader’s log. It truncates, or deletes, the records that the leader does not have.',
@@ -72,19 +75,19 @@ export const uncleanElection: Lesson = {
         },
       },
       {
-        en: 'They are lost',
-        ko: '사라진다',
+        en: 'Broker 1 deletes them from its log',
+        ko: '브로커 1이 자기 로그에서 지운다',
         holds: `lost() > 0 && ${SAME_THERE}`,
         reply: {
           en: 'Correct. Those {lost()} records had already been acknowledged to the producer.',
-          ko: '사라졌습니다. 프로듀서가 이미 ack를 받은 레코드 {lost()}개입니다.',
+          ko: '맞습니다. 프로듀서가 이미 ack를 받은 레코드 {lost()}개가 사라졌습니다.',
           holds: 'lost() > 0',
           at: 'orders-0@b1',
         },
       },
       {
-        en: 'Broker 1 keeps them, and the two logs diverge',
-        ko: '브로커 1에는 남고, 두 로그가 서로 달라진다',
+        en: 'Broker 1 keeps them, and the logs differ',
+        ko: '브로커 1에만 남아 두 로그가 달라진다',
         holds: `lost() > 0 && !(${SAME_THERE})`,
         reply: {
           en: `Both logs now have the same record at offset {${MISSING}}. A returning follower finds where its log diverges from the leader’s and truncates it there.`,
@@ -96,8 +99,8 @@ export const uncleanElection: Lesson = {
     ],
   },
   task: {
-    en: 'Elect broker 2 with an unclean election. Once it has accepted new records, restart broker 1.',
-    ko: '브로커 2를 언클린 선출로 리더로 만드세요. 새 레코드를 받으면 브로커 1을 재시작하세요.',
+    en: 'Get orders flowing without broker 1. Then bring it back, and find out what became of its records.',
+    ko: '브로커 1 없이 주문을 다시 받게 하세요. 그다음 브로커 1을 되살려 그 레코드가 어떻게 되는지 알아보세요.',
     inOrder: true,
     showsActions: true,
     goals: [
@@ -121,8 +124,8 @@ export const uncleanElection: Lesson = {
     ],
     hints: [
       {
-        en: 'By default, Kafka does not elect a replica outside the ISR (unclean.leader.election.enable=false). An operator can force it.',
-        ko: '기본 설정에서는 카프카가 알아서 브로커 2를 선출하지 않습니다(unclean.leader.election.enable=false). 운영자가 요청할 수는 있습니다.',
+        en: 'By default, Kafka does not elect broker 2, which has missed committed records. An operator can force the election.',
+        ko: '기본 설정의 카프카는 커밋된 레코드를 놓친 브로커 2를 선출하지 않습니다. 운영자가 강제로 선출할 수는 있습니다.',
       },
       {
         en: 'Click ⋯ beside the partition’s name, choose “Elect a leader…” and pick the unclean election. Then click broker 1 and choose “Restart”.',
@@ -139,22 +142,31 @@ export const uncleanElection: Lesson = {
   ],
   explanation: [
     {
-      en: 'Only replicas in the ISR are guaranteed to have every committed record. That is why Kafka was waiting for broker 1.',
-      ko: '커밋된 레코드를 모두 가졌다고 믿을 수 있는 것은 ISR에 있는 복제본뿐입니다. 그래서 카프카는 브로커 1을 기다렸습니다.',
+      en: 'Broker 1 had committed records alone, so it was the only replica known to have them all. That is why the controller left orders-0 without a leader.',
+      ko: '브로커 1이 혼자 커밋한 레코드가 있어서, 커밋된 레코드를 모두 가졌다고 볼 수 있는 복제본은 브로커 1뿐이었습니다. 그래서 컨트롤러는 orders-0을 리더 없이 두었습니다.',
       holds: '!has(opening(isr("orders-0")), 2)',
       at: 'quorum',
+      replay: { until: '0', shows: 'leader("orders-0") == -1' },
     },
     {
       en: 'Broker 2 wrote new records starting at offset {opening(logEndOffset("orders-0", 2))}. Broker 1 had different records at those offsets.',
       ko: '브로커 2는 오프셋 {opening(logEndOffset("orders-0", 2))}부터 새 레코드를 썼습니다. 브로커 1의 그 자리에는 다른 레코드가 있었습니다.',
       holds: 'count("LeaderElected topic=orders strategy=unclean") > 0',
       at: 'orders-0@b2',
+      replay: {
+        until: 'firstAt("RecordsAppended topic=orders brokerId=2 role=leader")',
+        shows: `leader("orders-0") == 2 && !(${SAME_THERE})`,
+      },
     },
     {
-      en: 'Broker 1 truncated its log from offset {first("LogTruncated topic=orders brokerId=1", "from")} back to {first("LogTruncated topic=orders brokerId=1", "to")} and fetched the new records. {lost()} acknowledged records were lost.',
-      ko: '{first("LogTruncated topic=orders brokerId=1", "from")}에서 끝나던 브로커 1의 로그는 오프셋 {first("LogTruncated topic=orders brokerId=1", "to")}부터 잘려 나갔습니다. 브로커 1은 그 자리에 새 레코드를 받아 왔고, ack를 받은 레코드 {lost()}개가 사라졌습니다.',
+      en: 'Broker 1 truncated its log from offset {first("LogTruncated topic=orders brokerId=1", "from")} back to {first("LogTruncated topic=orders brokerId=1", "to")}, to match its new leader. {lost()} acknowledged records were lost.',
+      ko: '{first("LogTruncated topic=orders brokerId=1", "from")}에서 끝나던 브로커 1의 로그는 오프셋 {first("LogTruncated topic=orders brokerId=1", "to")}부터 잘려 나갔습니다. 새 리더의 로그에 맞추느라 ack를 받은 레코드 {lost()}개가 사라졌습니다.',
       holds: 'count("LogTruncated topic=orders brokerId=1") > 0 && lost() > 0',
       at: 'orders-0@b1',
+      replay: {
+        until: 'firstAt("LogTruncated topic=orders brokerId=1")',
+        shows: `logEndOffset("orders-0", 1) == ${MISSING}`,
+      },
     },
     {
       en: 'If you had restarted broker 1 instead, it would have become the leader and nothing would have been lost.',
@@ -164,8 +176,16 @@ export const uncleanElection: Lesson = {
     },
   ],
   remember: {
-    en: 'An unclean election restores availability but can lose acknowledged records. By default, Kafka waits for a member of the ISR.',
-    ko: '언클린 선출은 가용성을 되찾는 대신 ack를 받은 레코드를 잃을 수 있습니다. 기본 설정에서 카프카는 ISR의 복제본을 기다립니다.',
+    en: 'An unclean election restores availability but can lose acknowledged records. By default, Kafka waits for a replica that had every committed record.',
+    ko: '언클린 선출은 가용성을 되찾는 대신 ack를 받은 레코드를 잃을 수 있습니다. 기본 설정의 카프카는 커밋된 레코드를 모두 갖고 있던 복제본을 기다립니다.',
+  },
+  production: {
+    en: 'Leave unclean elections disabled, and try to bring the last leader back first. If you must force one, do it for a single partition, and save the old leader’s files before it restarts.',
+    ko: '언클린 선출은 꺼 두고 마지막 리더부터 되살려 보세요. 꼭 해야 한다면 파티션 하나씩만 하고, 이전 리더를 재시작하기 전에 그 파일을 따로 복사해 두세요.',
+    configs: [{ of: 'topic', name: 'unclean.leader.election.enable', value: 'false', default: 'false' }],
+    commands: ['kafka-topics.sh --bootstrap-server localhost:9092 --describe --unavailable-partitions'],
+    metrics: ['UncleanLeaderElectionsPerSec'],
+    link: '41/configuration/topic-configs/#topicconfigs_unclean.leader.election.enable',
   },
   simplified: {
     en: 'A broker failure is detected after 6 seconds here. The default is 18 with ZooKeeper (zookeeper.session.timeout.ms) and 9 with KRaft (broker.session.timeout.ms).',
