@@ -11,8 +11,8 @@ export const acquisitionLock: Lesson = {
   ...SHARE_LESSON,
   id: 'acquisition-lock',
   title: {
-    en: 'A crash and an expiring lock',
-    ko: '장애와 잠금 만료',
+    en: 'A packing station loses power',
+    ko: '포장 작업대의 전원이 나가면',
   },
   question: {
     en: 'What happens to a record whose consumer disappears?',
@@ -23,10 +23,12 @@ export const acquisitionLock: Lesson = {
     ...packingRun(cityOrders(0.3), [packer(6000), packer(6000)]),
     open: { when: `size(${HOLDERS}) == 2 && ${IS_WORKING} && processed("consumer-1") > 0` },
   },
+  senses: ['idempotentProcessing'],
+  showsCode: ['consumer-1'],
   situation: [
     {
-      en: 'Both members of the share group packing have acquired a record. The leader has locked each one for 15 seconds.',
-      ko: '공유 그룹 packing의 두 멤버가 레코드를 하나씩 획득했습니다. 리더는 각 레코드를 15초 동안 잠갔습니다.',
+      en: 'The warehouse has had power cuts, and you must know what they do to half-packed orders. Both members of packing have acquired one, with a lock of 15 seconds.',
+      ko: '창고에 정전이 잦아, 포장하던 주문이 어떻게 되는지 알아야 합니다. packing의 두 멤버가 주문을 하나씩 획득했고 잠금 시간은 15초입니다.',
       holds: `size(${HOLDERS}) == 2`,
       at: 'orders-0',
     },
@@ -44,7 +46,7 @@ export const acquisitionLock: Lesson = {
     },
     answers: [
       {
-        en: 'consumer-2 gets it at once',
+        en: 'It goes to consumer-2 right away',
         ko: 'consumer-2가 곧바로 받는다',
         holds: `!(${HAS_EXPIRED})`,
         reply: {
@@ -55,8 +57,8 @@ export const acquisitionLock: Lesson = {
         },
       },
       {
-        en: 'It is never processed, because it was already delivered',
-        ko: '이미 전달되었으므로 끝내 처리되지 않는다',
+        en: 'It counts as delivered and stays unpacked',
+        ko: '이미 전달된 것으로 간주되어 포장되지 않고 남는다',
         holds: `!(${IS_PROCESSED})`,
         reply: {
           en: 'A delivery does not finish a record. No acknowledgment came, so it became available again.',
@@ -66,8 +68,8 @@ export const acquisitionLock: Lesson = {
         },
       },
       {
-        en: 'It is delivered again after its lock expires',
-        ko: '잠금이 만료된 뒤 다시 전달된다',
+        en: 'It goes to consumer-2 after a delay',
+        ko: 'consumer-2가 얼마 뒤에 받는다',
         holds: IS_PROCESSED,
         reply: {
           en: 'Correct. The leader took it back when the lock expired, and its second delivery succeeded.',
@@ -79,8 +81,8 @@ export const acquisitionLock: Lesson = {
     ],
   },
   task: {
-    en: 'Power off consumer-1 while it processes a record.',
-    ko: 'consumer-1이 레코드를 처리하는 동안 전원을 끄세요.',
+    en: 'Make consumer-1 disappear in the middle of an order, without closing its connection. Find out whether that order gets packed.',
+    ko: '주문을 처리하던 consumer-1이 연결도 닫지 못하고 사라지게 하세요. 그 주문이 포장되는지 확인하세요.',
     showsActions: true,
     goals: [
       {
@@ -124,10 +126,22 @@ export const acquisitionLock: Lesson = {
   ],
   explanation: [
     {
-      en: 'Only the locked record waits, and no rebalance is needed. If just the process is killed, its connection closes and the leader releases its records at once.',
-      ko: '잠긴 레코드만 기다리며 리밸런스는 필요 없습니다. 프로세스만 강제 종료되면 연결이 닫히므로 리더가 레코드를 곧바로 회수합니다.',
-      general: true,
+      en: 'The leader heard nothing from consumer-1, so its record stayed locked. Only that record had to wait. Had just the process been killed, its connection would have closed and released the record at once.',
+      ko: '리더는 consumer-1에게서 아무 소식도 받지 못해 그 레코드를 계속 잠가 두었습니다. 기다린 것은 그 레코드뿐입니다. 프로세스만 강제 종료됐다면 연결이 닫히면서 레코드가 곧바로 반환됐을 것입니다.',
+      holds: `${HAS_EXPIRED} && process("consumer-1") != "running"`,
       at: 'orders-0',
+      replay: { until: `firstAt(${EXPIRY}) - 1`, shows: `has(${HOLDERS}, "consumer-1")` },
+    },
+    {
+      en: 'When the lock expired, the record became available again. The next fetch acquired it for a second delivery, without any rebalance.',
+      ko: '잠금이 만료되자 레코드는 다시 전달 가능해졌습니다. 리밸런싱 없이 다음 Fetch 요청이 이를 획득해 두 번째로 전달됐습니다.',
+      holds: IS_PROCESSED,
+      at: 'orders-0',
+      replay: {
+        from: `firstAt(${EXPIRY}) - 1`,
+        until: `firstAt("ShareRecordsChanged cause=fetch deliveryCount=2", firstAt(${EXPIRY})) + 1`,
+        shows: `deliveryCount("packing", "orders-0", first(${EXPIRY}, "firstOffset")) == 2`,
+      },
     },
     {
       en: 'A lock also expires on a consumer that is merely slow, unless it renews the lock. Two members can then process the same record.',
@@ -139,6 +153,15 @@ export const acquisitionLock: Lesson = {
   remember: {
     en: 'A share group can deliver a record more than once. Make processing idempotent, and shorter than the lock.',
     ko: '공유 그룹은 레코드를 여러 번 전달할 수 있습니다. 처리는 멱등하게 만들고 잠금 시간 안에 끝내세요.',
+  },
+  production: {
+    en: 'Make the lock longer than the work on all the records of one poll(). A longer lock also delays the recovery from a power cut. Store the id of each finished order, so that a second delivery packs no second parcel.',
+    ko: '잠금 시간은 poll() 한 번으로 받은 레코드를 모두 처리하는 시간보다 길게 잡으세요. 다만 길수록 정전 뒤의 복구도 늦어집니다. 끝낸 주문의 ID를 저장해 두어 다시 전달돼도 두 번 포장하지 않게 하세요.',
+    configs: [{ of: 'group', name: 'share.record.lock.duration.ms', default: '30000' }],
+    commands: [
+      'kafka-configs.sh --bootstrap-server localhost:9092 --alter --entity-type groups --entity-name packing --add-config share.record.lock.duration.ms=45000',
+    ],
+    link: '42/configuration/group-configs/#groupconfigs_share.record.lock.duration.ms',
   },
   simplified: {
     en: 'The lock lasts 15 seconds here. Kafka’s default is 30 seconds.',

@@ -27,16 +27,17 @@ export const atLeastOnce: Lesson = {
     commands: [],
     open: { when: `${UNPROCESSED} == 3 && ${IS_COMMITTED}`, afterMs: 500 },
   },
+  showsCode: ['consumer-1'],
   situation: [
     {
-      en: `consumer-1 takes {${UNPROCESSED}} orders from each poll(), and needs {work("consumer-1") / 1000} seconds to bill each one.`,
-      ko: `consumer-1은 poll() 한 번에 주문 {${UNPROCESSED}}개를 받고, 하나를 청구하는 데 {work("consumer-1") / 1000}초가 걸립니다.`,
+      en: `The billing service crashed last night, and accounting asks whether the bills are right. It calls poll() in a loop to get the next orders, {${UNPROCESSED}} at a time. Each takes {work("consumer-1") / 1000} seconds to bill.`,
+      ko: `어젯밤 청구 서비스가 비정상 종료되자 회계 팀이 청구서에 문제가 없는지 묻습니다. 이 서비스는 poll()을 반복 호출해 다음 주문을 {${UNPROCESSED}}건씩 받아 옵니다. 한 건을 청구하는 데는 {work("consumer-1") / 1000}초가 걸립니다.`,
       holds: `${UNPROCESSED} == 3`,
       at: 'consumer-1',
     },
     {
-      en: 'It commits before it processes them. The committed offset is already {committed("billing", "orders-0")}, although these orders are not billed yet.',
-      ko: '이 컨슈머는 처리하기 전에 커밋합니다. 아직 청구하지 않았는데도 커밋된 오프셋은 벌써 {committed("billing", "orders-0")}입니다.',
+      en: 'Its code calls commitSync() before it processes them. The committed offset is already {committed("billing", "orders-0")}, although these orders are not billed yet.',
+      ko: '코드를 보면 처리하기 전에 commitSync()를 호출합니다. 아직 청구하지 않았는데도 커밋된 오프셋은 벌써 {committed("billing", "orders-0")}입니다.',
       holds: `${COMMITS_FIRST} && ${IS_COMMITTED}`,
       at: 'orders-0',
     },
@@ -48,8 +49,8 @@ export const atLeastOnce: Lesson = {
     },
     answers: [
       {
-        en: 'They stay in the log, but are never billed',
-        ko: '로그에는 남지만 청구되지 않는다',
+        en: 'They stay in the log and go unbilled',
+        ko: '로그에 남지만 청구되지 않는다',
         holds: `${HAS_SKIPPED} && logStartOffset("orders-0") == 0`,
         reply: {
           en: 'Correct. The group resumed at its committed offset and skipped {skipped("billing")} of the orders.',
@@ -59,8 +60,8 @@ export const atLeastOnce: Lesson = {
         },
       },
       {
-        en: 'Kafka delivers them again',
-        ko: '카프카가 다시 전달한다',
+        en: 'They are delivered again and get billed',
+        ko: '다시 전달되어 정상적으로 청구된다',
         holds: 'skipped("billing") == 0',
         reply: {
           en: 'Kafka knows only the committed offset, not what the application has done. The group skipped {skipped("billing")} of the orders.',
@@ -70,8 +71,8 @@ export const atLeastOnce: Lesson = {
         },
       },
       {
-        en: 'They are gone: the commit deleted them',
-        ko: '커밋할 때 삭제되어 이미 없다',
+        en: 'They were deleted by the commit',
+        ko: '커밋할 때 이미 삭제되었다',
         holds: 'logStartOffset("orders-0") > 0',
         reply: {
           en: 'A commit deletes nothing. The skipped orders are still in the log, behind the committed offset.',
@@ -83,8 +84,8 @@ export const atLeastOnce: Lesson = {
     ],
   },
   task: {
-    en: 'Kill consumer-1 while it works. Make it commit after processing and start it. Once it has billed an order, kill and start it again.',
-    ko: '처리 중인 consumer-1을 강제 종료하세요. 처리 후에 커밋하도록 바꾸고 시작하세요. 주문 하나를 청구하고 나면 다시 강제 종료했다가 시작하세요.',
+    en: 'Crash the service so that an order is never billed. Then move the commit so that this cannot happen, and crash it again. What will customers complain about now?',
+    ko: '주문 하나가 끝내 청구되지 않도록 서비스를 강제 종료해 보세요. 그런 일이 없게 커밋 위치를 옮긴 뒤 다시 강제 종료하세요. 이번에는 고객이 무엇을 항의할까요?',
     showsActions: true,
     goals: [
       { en: 'Commit first: an order is skipped', ko: '처리 전 커밋: 주문을 건너뛴다', when: HAS_SKIPPED },
@@ -125,16 +126,22 @@ export const atLeastOnce: Lesson = {
   ],
   explanation: [
     {
-      en: 'Committing first is at-most-once delivery. A crash repeats nothing, but here it left {skipped("billing")} of the orders unbilled.',
-      ko: '먼저 커밋하는 방식이 최대 한 번(at-most-once)입니다. 장애가 나도 중복은 없지만, 여기서는 주문 {skipped("billing")}개가 청구되지 않았습니다.',
+      en: 'The commit was ahead of the work, so the new process resumed past orders that had no bill. Committing first is at-most-once delivery: a crash repeats nothing, but can skip records.',
+      ko: '커밋이 작업보다 앞서 있었기 때문에 새 프로세스는 청구하지 않은 주문을 지나쳐서 시작했습니다. 먼저 커밋하는 방식이 최대 한 번(at-most-once)입니다. 장애가 나도 중복은 없지만 누락이 생길 수 있습니다.',
       holds: HAS_SKIPPED,
-      at: 'group:billing',
+      at: 'orders-0',
+      replay: { until: 'firstAt("RecordsConsumed", firstAt("PositionReset"))', shows: HAS_SKIPPED },
     },
     {
-      en: 'Committing last is at-least-once delivery. A crash skips nothing, but the work since the last commit is done again.',
-      ko: '나중에 커밋하는 방식이 최소 한 번(at-least-once)입니다. 장애가 나도 누락은 없지만, 마지막 커밋 이후의 작업을 다시 합니다.',
+      en: 'This time the work was ahead of the commit, so an order was billed again. Committing last is at-least-once delivery: a crash skips nothing, but repeats the work since the last commit.',
+      ko: '이번에는 작업이 커밋보다 앞서 있어서 주문이 다시 청구됐습니다. 나중에 커밋하는 방식이 최소 한 번(at-least-once)입니다. 장애가 나도 누락은 없지만 마지막 커밋 이후의 작업을 반복합니다.',
       holds: 'repeated("billing") > 0',
       at: 'orders-0',
+      replay: {
+        from: 'latestAt("PositionReset")',
+        until: 'latestAt("RecordProcessed")',
+        shows: 'repeated("billing") > 0',
+      },
     },
     {
       en: 'Automatic commits are at-least-once too, provided that you finish all records before the next poll() or close().',
@@ -144,8 +151,15 @@ export const atLeastOnce: Lesson = {
     },
   ],
   remember: {
-    en: 'Commit after processing, and make the work safe to repeat, for example by storing the id of each billed order.',
-    ko: '처리한 뒤에 커밋하고, 청구한 주문 ID를 저장하는 식으로 같은 작업을 반복해도 안전하게 만드세요.',
+    en: 'A crash between the commit and the work either skips records or repeats them. The order of those two lines decides which.',
+    ko: '커밋과 작업 사이에서 장애가 나면 레코드가 누락되거나 중복됩니다. 어느 쪽인지는 그 두 줄의 순서가 정합니다.',
+  },
+  production: {
+    en: 'Turn automatic commits off, and commit after the loop. Give the bills table a unique order id, so that a repeated order adds no second bill.',
+    ko: '자동 커밋을 끄고 반복문이 끝난 뒤에 커밋하세요. 청구서 테이블의 주문 ID에 유니크 제약을 걸어, 같은 주문이 다시 와도 청구서가 늘지 않게 하세요.',
+    configs: [{ of: 'consumer', name: 'enable.auto.commit', value: 'false', default: 'true' }],
+    code: ['for (var record : records)', '  db.insertBillIfAbsent(record.value());', 'consumer.commitSync();'],
+    link: '41/design/design/#message-delivery-semantics',
   },
   simplified: {
     en: 'Processing is slow here, so that you can interrupt it. The session expires after 6 seconds instead of 45.',

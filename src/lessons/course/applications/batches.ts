@@ -45,18 +45,19 @@ export const batches: Lesson = {
     },
     speed: 2,
   },
+  showsCode: ['producer-1'],
   look: { selected: { kind: 'machine', host: 'producer-1' } },
   reveals: ['producers'],
   situation: [
     {
-      en: `The application produces {round(${RATE})} records per second.`,
-      ko: `애플리케이션은 1초에 레코드 {round(${RATE})}개를 만듭니다.`,
+      en: `A sale is coming, and the operators ask you to go easy on the broker. The checkout service sends {round(${RATE})} orders per second, each in a request of its own.`,
+      ko: `할인 행사를 앞두고 운영 팀이 브로커 부하를 줄여 달라고 합니다. 결제 서비스는 초당 주문 {round(${RATE})}건을 보내는데, 주문마다 요청이 하나씩 나갑니다.`,
       holds: `round(${RATE}) > 1`,
       at: 'producer-1',
     },
     {
-      en: 'A producer sends records in groups called batches, and linger.ms sets how long a batch waits for more. It is 0 here, so each request carries {metric("producer-1", "records-per-request-avg")} record.',
-      ko: '프로듀서는 레코드를 배치로 묶어 보내고, linger.ms는 배치가 레코드를 더 기다리는 시간입니다. 지금은 0이라 요청 하나에 레코드가 {metric("producer-1", "records-per-request-avg")}개씩 실립니다.',
+      en: 'A producer collects a partition’s records in a batch, and linger.ms lets the batch wait for more. It is 0 here, and traffic is so light that each batch leaves before the next order arrives.',
+      ko: '프로듀서는 한 파티션으로 갈 레코드를 배치로 모으며, linger.ms는 배치가 레코드를 더 기다리는 시간입니다. 지금은 이 값이 0인 데다 트래픽도 적어서, 다음 주문이 오기 전에 배치가 떠납니다.',
       holds: 'metric("producer-1", "records-per-request-avg") == 1',
       at: 'orders-0@b1',
     },
@@ -68,8 +69,8 @@ export const batches: Lesson = {
     },
     answers: [
       {
-        en: 'Fewer records arrive, because the producer waits',
-        ko: '프로듀서가 기다리므로 도착하는 레코드가 줄어든다',
+        en: 'Fewer records arrive in each minute',
+        ko: '1분 동안 도착하는 레코드가 줄어든다',
         holds: `${ANSWERED} > 0 && !(${KEEPS_UP})`,
         reply: {
           en: `Records wait in the producer, but the application does not. Broker 1 received {${RECORDS}} records in {now()} seconds.`,
@@ -79,8 +80,8 @@ export const batches: Lesson = {
         },
       },
       {
-        en: 'Nothing is sent until a 16 KiB batch is full',
-        ko: '16KiB짜리 배치가 찰 때까지 아무것도 나가지 않는다',
+        en: 'Records wait until a 16 KiB batch is full',
+        ko: '16KiB가 찰 때까지 전송을 미룬다',
         holds: `${ANSWERED} == 0`,
         reply: {
           en: `A batch is sent when it is full or when linger.ms expires, whichever comes first. The last one was sent with {${IN_LAST}} records.`,
@@ -90,8 +91,8 @@ export const batches: Lesson = {
         },
       },
       {
-        en: 'The same records arrive in fewer requests',
-        ko: '레코드는 그대로 도착하고 요청 수만 줄어든다',
+        en: 'The same records take fewer requests',
+        ko: '같은 레코드가 더 적은 요청으로 도착한다',
         holds: `${ANSWERED} > 0 && ${KEEPS_UP}`,
         reply: {
           en: `Correct. The last request carried {${IN_LAST}} records.`,
@@ -103,8 +104,8 @@ export const batches: Lesson = {
     ],
   },
   task: {
-    en: 'Make the producer batch its records, and wait for 20 of them to arrive.',
-    ko: '프로듀서가 레코드를 배치로 묶어 보내게 하고, 스무 개가 도착할 때까지 지켜보세요.',
+    en: 'Get five or more orders into one request, without changing how often the application sends. What does it cost?',
+    ko: '애플리케이션이 보내는 빈도는 그대로 두고, 요청 하나에 주문이 다섯 건 이상 실리게 하세요. 그 대가는 무엇일까요?',
     showsActions: true,
     goals: [
       {
@@ -136,6 +137,7 @@ export const batches: Lesson = {
       ko: `요청 하나에 레코드 {${IN_LAST}}개가 실렸습니다. 배치 헤더도, 로그 쓰기도, 응답도 한 번이면 됩니다.`,
       holds: `${IN_LAST} >= 5`,
       at: 'orders-0@b1',
+      replay: { until: 'latestAt("RecordsAcknowledged client=producer-1")', shows: `${IN_LAST} >= 5` },
     },
     {
       en: 'The cost is latency. A batch waited an average of {round(metric("producer-1", "record-queue-time-avg") / 1000, 1)} seconds in the producer before it was sent.',
@@ -144,14 +146,25 @@ export const batches: Lesson = {
       at: 'producer-1',
     },
     {
-      en: `{${LINGER_MS}} milliseconds is long enough for you to watch. At thousands of records per second, a few milliseconds is enough. The default is 0 in Kafka 3.9 and 5 in Kafka 4.`,
-      ko: `{${LINGER_MS}}밀리초는 지켜보기 위해 길게 잡은 값입니다. 1초에 수천 개를 보내는 프로듀서라면 몇 밀리초로도 충분합니다. 기본값은 카프카 3.9에서 0, 카프카 4에서 5입니다.`,
+      en: `{${LINGER_MS}} milliseconds is long enough for you to watch. A busy producer needs only a few. It even batches at 0, because records pile up while earlier requests are being sent.`,
+      ko: `{${LINGER_MS}}밀리초는 눈으로 보기 위한 값이고, 바쁜 프로듀서라면 몇 밀리초로 충분합니다. 앞선 요청을 보내는 동안 레코드가 쌓이므로 0이어도 배치가 만들어집니다.`,
       holds: `${LINGER_MS} >= 1000`,
+      at: 'producer-1',
     },
   ],
   remember: {
     en: 'A producer sends records in batches. linger.ms trades a little latency for far fewer requests.',
     ko: '프로듀서는 레코드가 아니라 배치를 보냅니다. linger.ms는 약간의 시간을 들여 요청 수를 크게 줄입니다.',
+  },
+  production: {
+    en: 'Raise linger.ms by as much latency as you can spare, and batch.size if batches fill up first. Do not wait for each send() in a loop, because that leaves one record in every batch.',
+    ko: '감당할 수 있는 지연만큼 linger.ms를 늘리고, 배치가 그보다 먼저 찬다면 batch.size도 늘리세요. 반복문에서 send()마다 결과를 기다리면 배치에 레코드가 하나씩만 담기니 피하세요.',
+    configs: [
+      { of: 'producer', name: 'linger.ms', default: '5' },
+      { of: 'producer', name: 'batch.size', default: '16384' },
+    ],
+    metrics: ['records-per-request-avg'],
+    link: '41/configuration/producer-configs/#producerconfigs_linger.ms',
   },
   simplified: {
     en: 'Traffic is light and the network is slow here, so linger.ms has to be long. A busy producer fills its batches within milliseconds.',

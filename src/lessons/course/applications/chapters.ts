@@ -18,12 +18,16 @@ import { exactlyOnce } from './exactly-once.ts';
 import { shareGroup } from './share-group.ts';
 import { acquisitionLock } from './acquisition-lock.ts';
 import { deliveryLimit } from './delivery-limit.ts';
+import { whatSendPromises } from './what-send-promises.ts';
+import { recordTooLarge } from './record-too-large.ts';
+import { recordsWithoutAKey } from './records-without-a-key.ts';
+import { offsetsAreNotACount } from './offsets-are-not-a-count.ts';
 
 export const APPLICATION_CHAPTERS: readonly Chapter[] = [
   {
     id: 'producing',
     title: { en: 'Connecting and producing', ko: '연결하고 보내기' },
-    lessons: [findTheLeader, kafkaInDocker, batches, codecs, idempotentProducer],
+    lessons: [findTheLeader, kafkaInDocker, whatSendPromises, batches, codecs, recordTooLarge, idempotentProducer],
     taskId: 'code-ignored-error',
   },
   {
@@ -35,7 +39,8 @@ export const APPLICATION_CHAPTERS: readonly Chapter[] = [
   {
     id: 'keys',
     title: { en: 'Choosing keys and partitions', ko: '키와 파티션 정하기' },
-    lessons: [growing, howMany, hotKey],
+    lessons: [recordsWithoutAKey, growing, howMany, hotKey],
+    taskId: 'grow-without-skipping',
   },
   {
     id: 'rebalancing',
@@ -46,12 +51,13 @@ export const APPLICATION_CHAPTERS: readonly Chapter[] = [
   {
     id: 'transactions',
     title: { en: 'Transactions', ko: '트랜잭션' },
-    lessons: [readCommitted, exactlyOnce],
+    lessons: [readCommitted, offsetsAreNotACount, exactlyOnce],
     taskId: 'code-read-process-write',
   },
   {
     id: 'share-groups',
     title: { en: 'Share groups', ko: '공유 그룹' },
     lessons: [shareGroup, acquisitionLock, deliveryLimit],
+    taskId: 'pack-once',
   },
 ];

@@ -60,11 +60,12 @@ export const codecs: Lesson = {
     open: { when: 'count("BecameLeader") >= 4', afterMs: 6000 },
     speed: 5,
   },
+  showsCode: ['gzip', 'zstd', 'lz4', 'snappy'],
   reveals: ['producers'],
   situation: [
     {
-      en: 'Four producers are waiting for text. Each is named after its compression codec and writes to its own topic.',
-      ko: '프로듀서 넷이 텍스트를 기다립니다. 이름이 곧 압축 코덱이고, 토픽도 하나씩 따로 있습니다.',
+      en: 'The shop’s access logs are filling the broker’s disk, so you want to compress them. Kafka offers four algorithms, called codecs. Each of these producers is named after the one that it uses.',
+      ko: '쇼핑몰의 접속 로그가 브로커 디스크를 채우고 있어 압축하려고 합니다. 카프카가 지원하는 압축 알고리즘, 즉 코덱은 네 가지입니다. 여기 있는 프로듀서의 이름이 각자 쓰는 코덱입니다.',
       holds: 'acknowledged("gzip") + acknowledged("zstd") + acknowledged("lz4") + acknowledged("snappy") == 0',
       at: 'gzip',
     },
@@ -77,13 +78,13 @@ export const codecs: Lesson = {
   ],
   prediction: {
     question: {
-      en: 'You send the same text through gzip or zstd, and through lz4 or snappy. How large is the output?',
-      ko: '같은 텍스트를 gzip이나 zstd 프로듀서에도, lz4나 snappy 프로듀서에도 줍니다. 크기가 어떻게 될까요?',
+      en: 'You give all four producers the same text. How do the batches that they send compare?',
+      ko: '네 프로듀서에 같은 텍스트를 줍니다. 각자 보내는 배치의 크기는 어떨까요?',
     },
     answers: [
       {
-        en: 'Unchanged: only the broker compresses',
-        ko: '그대로다. 압축은 브로커가 한다',
+        en: 'They keep their size until the broker',
+        ko: '브로커에 닿기 전에는 줄지 않는다',
         holds: `!${SHRUNK}`,
         reply: {
           en: 'The producer compresses, and the broker stores the batches as they arrive. Click a producer to see its compression ratio in the details.',
@@ -93,8 +94,8 @@ export const codecs: Lesson = {
         },
       },
       {
-        en: 'About the same: all codecs find the same repetitions',
-        ko: '모두 비슷하다. 찾아내는 반복이 같으니까',
+        en: 'They shrink by about the same amount',
+        ko: '어느 코덱이든 비슷하게 줄어든다',
         holds: `${SHRUNK} && !${DIFFERS}`,
         reply: {
           en: 'gzip and zstd also encode frequent bytes in fewer bits, a step that lz4 and snappy skip. Compare the compression ratios of the producers.',
@@ -104,12 +105,12 @@ export const codecs: Lesson = {
         },
       },
       {
-        en: 'Smaller with gzip or zstd, which use more CPU',
-        ko: 'gzip이나 zstd가 더 작다. 대신 CPU를 더 쓴다',
+        en: 'They shrink further with gzip and zstd',
+        ko: 'gzip과 zstd 쪽이 더 많이 줄어든다',
         holds: `${SHRUNK} && ${DIFFERS}`,
         reply: {
-          en: 'Correct. Whether the smaller size is worth the CPU time depends on your bottleneck.',
-          ko: '맞습니다. 바이트를 아낄지 CPU를 아낄지는 무엇이 모자란지에 달려 있습니다.',
+          en: 'Correct. They pay for it with CPU time, so the better choice depends on your bottleneck.',
+          ko: '맞습니다. 대신 CPU 시간을 더 쓰므로 어느 쪽이 나은지는 병목이 어디냐에 달려 있습니다.',
           holds: DIFFERS,
           at: 'gzip',
         },
@@ -117,8 +118,8 @@ export const codecs: Lesson = {
     ],
   },
   task: {
-    en: `Send at least ${ENOUGH} lines of your own text through gzip or zstd, and the same text through lz4 or snappy.`,
-    ko: `${ENOUGH}줄 이상인 내 텍스트를 gzip과 zstd 중 하나, lz4와 snappy 중 하나에 주세요.`,
+    en: `Find out which codec suits your own text. Compare gzip or zstd with lz4 or snappy, on at least ${ENOUGH} lines.`,
+    ko: `내 텍스트에는 어느 코덱이 맞는지 알아보세요. ${ENOUGH}줄 이상으로 gzip이나 zstd를 lz4나 snappy와 비교하세요.`,
     showsActions: true,
     goals: [
       {
@@ -145,6 +146,13 @@ export const codecs: Lesson = {
   },
   solution: CODECS.map(replay),
   explanation: [
+    {
+      en: 'This first batch was already compressed when it reached the broker. A codec looks for repetition within one batch, so larger batches usually compress better.',
+      ko: '이 첫 배치는 브로커에 도착했을 때 이미 압축되어 있었습니다. 코덱은 배치 하나 안에서 반복을 찾으므로 대개 배치가 클수록 잘 압축됩니다.',
+      holds: SHRUNK,
+      at: 'b1',
+      replay: { until: 'firstAt("RecordsAcknowledged")', shows: SHRUNK },
+    },
     ...CODECS.map(resultOf),
     {
       en: 'Compressing once in the producer saves space on every network link and disk, because followers and consumers receive the same compressed batch.',
@@ -156,6 +164,16 @@ export const codecs: Lesson = {
   remember: {
     en: 'gzip and zstd favor size, while lz4 and snappy favor speed. Measure with your own data before you choose.',
     ko: '크기는 gzip과 zstd, 속도는 lz4와 snappy입니다. 어느 쪽이 이득인지는 내 데이터로 재 봐야 압니다.',
+  },
+  production: {
+    en: 'Start with lz4, or with zstd if disk and network cost you more than CPU. Leave the topic’s compression.type at producer, because a different codec there makes the broker compress each batch again.',
+    ko: 'lz4로 시작하되, CPU보다 디스크와 네트워크가 비싸다면 zstd를 쓰세요. 토픽의 compression.type은 producer로 두세요. 다른 코덱을 지정하면 브로커가 배치마다 다시 압축합니다.',
+    configs: [
+      { of: 'producer', name: 'compression.type', value: 'lz4', default: 'none' },
+      { of: 'topic', name: 'compression.type', default: 'producer' },
+    ],
+    metrics: ['compression-rate-avg'],
+    link: '41/configuration/producer-configs/#producerconfigs_compression.type',
   },
   simplified: {
     en: 'The sizes come from actually compressing your text. CPU time is estimated from typical codec speeds and does not depend on the text.',

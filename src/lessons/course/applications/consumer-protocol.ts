@@ -23,16 +23,17 @@ export const consumerProtocol: Lesson = {
     commands: [],
     open: { when: 'size(assigned("consumer-1")) * size(assigned("consumer-2")) == 2', afterMs: 4000 },
   },
+  showsCode: ['consumer-1'],
   situation: [
     {
-      en: 'In the classic protocol, a rebalance waits for every member to rejoin, and one of them computes the assignment. By default, all give up their partitions first.',
-      ko: '클래식 프로토콜의 리밸런싱은 모든 멤버가 다시 참여하기를 기다린 뒤 멤버 하나가 할당을 계산합니다. 기본 설정에서는 그 전에 모두가 파티션을 반납합니다.',
+      en: 'Billing scales up every evening, and one slow instance used to hold up each rebalance. The classic protocol, which you have seen so far, waits for every member to rejoin. Then one of them computes the assignment.',
+      ko: '청구 서비스는 저녁마다 인스턴스를 늘리는데, 느린 인스턴스 하나 때문에 리밸런싱이 늦어지곤 했습니다. 지금까지 본 클래식 프로토콜은 모든 멤버가 다시 참여하기를 기다린 뒤 그중 하나가 할당을 계산하기 때문입니다.',
       general: true,
       at: 'group:billing',
     },
     {
-      en: 'These two members use group.protocol=consumer. The group coordinator, a broker, computes the assignment and sends each member its part in a heartbeat response.',
-      ko: '이 두 멤버는 group.protocol=consumer를 씁니다. 그룹 코디네이터인 브로커가 할당을 계산해 하트비트 응답으로 각 멤버에게 알려 줍니다.',
+      en: 'So the team has switched to Kafka 4’s group.protocol=consumer. The coordinator now computes the assignment, and sends each member its part in the response to a heartbeat.',
+      ko: '그래서 카프카 4의 group.protocol=consumer로 전환했습니다. 이제 코디네이터가 할당을 계산하고, 하트비트 응답에 각 멤버의 몫을 실어 보냅니다.',
       holds: 'members("billing") == 2 && setting("consumer-1", "group.protocol") == "consumer"',
       at: 'consumer-1',
     },
@@ -44,8 +45,8 @@ export const consumerProtocol: Lesson = {
     },
     answers: [
       {
-        en: 'None: the old and new consumer overlap',
-        ko: '없다. 이전 컨슈머와 새 컨슈머가 잠시 함께 읽는다',
+        en: 'None, because the old and new owners overlap',
+        ko: '기존 멤버와 새 멤버가 잠시 함께 읽으므로 0개',
         holds: `${REVOCATIONS} == 0`,
         reply: {
           en: `Two members never own a partition at the same time. {${OLD_OWNER}} had to release {${MOVED}} before the new member got it.`,
@@ -55,8 +56,8 @@ export const consumerProtocol: Lesson = {
         },
       },
       {
-        en: 'One: the partition that moves',
-        ko: '하나. 옮겨지는 파티션만',
+        en: 'One, because its owner releases it first',
+        ko: '옮길 파티션을 먼저 반납하므로 1개',
         holds: ONE_MOVED,
         reply: {
           en: `Correct. Only {${MOVED}} changed hands, and the other two were read throughout.`,
@@ -66,8 +67,8 @@ export const consumerProtocol: Lesson = {
         },
       },
       {
-        en: 'All three, until every member has rejoined',
-        ko: '셋 모두. 모든 멤버가 다시 참여할 때까지',
+        en: 'Three, because the members must rejoin',
+        ko: '멤버들이 다시 참여하므로 3개',
         holds: `${REVOCATIONS} > 1`,
         reply: {
           en: `That is the classic eager rebalance. Here no member had to rejoin, and only {${OLD_OWNER}} gave up a partition.`,
@@ -79,8 +80,8 @@ export const consumerProtocol: Lesson = {
     ],
   },
   task: {
-    en: 'Add a third consumer, and watch which partitions keep their consumer.',
-    ko: '세 번째 컨슈머를 추가하고, 어느 파티션의 컨슈머가 그대로인지 보세요.',
+    en: 'Grow the group to three members, and find out which partitions are read without a break.',
+    ko: '그룹의 멤버를 셋으로 늘리고, 어느 파티션이 끊김 없이 읽히는지 확인하세요.',
     showsActions: true,
     goals: [
       {
@@ -112,21 +113,35 @@ export const consumerProtocol: Lesson = {
   solution: [addConsumer('consumer-3', MEMBER)],
   explanation: [
     {
-      en: `The coordinator asked {${OLD_OWNER}} to release {${MOVED}}. Once that was confirmed, it gave the partition to consumer-3, without waiting for the remaining member.`,
-      ko: `코디네이터는 {${OLD_OWNER}}에 {${MOVED}} 반납을 요청했습니다. 반납이 확인되자 나머지 멤버를 기다리지 않고 consumer-3에 넘겼습니다.`,
+      en: `The coordinator asked {${OLD_OWNER}} to release {${MOVED}}. The other two partitions kept their consumers.`,
+      ko: `코디네이터는 {${OLD_OWNER}}에 {${MOVED}} 반납을 요청했습니다. 나머지 두 파티션의 컨슈머는 그대로입니다.`,
       holds: ONE_MOVED,
-      at: 'consumer-3',
+      at: `{${MOVED}}`,
+      replay: {
+        until: 'firstAt("PartitionsRevoked") + 0.1',
+        shows: 'size(assigned("consumer-1")) + size(assigned("consumer-2")) == 2 && size(assigned("consumer-3")) == 0',
+      },
     },
     {
-      en: 'The assignor now runs on the broker, which also sets the session timeout. Remove partition.assignment.strategy, session.timeout.ms and heartbeat.interval.ms from a consumer when you switch.',
-      ko: '할당자는 이제 브로커에서 실행되고 세션 타임아웃도 브로커가 정합니다. 전환할 때는 컨슈머에서 partition.assignment.strategy, session.timeout.ms, heartbeat.interval.ms를 빼세요.',
-      general: true,
-      at: 'group:billing',
+      en: 'Once the release was confirmed, consumer-3 got the partition with its next heartbeat. Nothing had to wait for the remaining member.',
+      ko: '반납이 확인되자 consumer-3은 다음 하트비트에서 그 파티션을 받았습니다. 나머지 멤버를 기다릴 필요는 없었습니다.',
+      holds: ONE_MOVED,
+      at: 'consumer-3',
+      replay: { until: 'firstAt("PositionReset client=consumer-3")', shows: 'size(assigned("consumer-3")) == 1' },
     },
   ],
   remember: {
     en: 'With group.protocol=consumer, the coordinator moves partitions member by member. A slow member delays only the partitions that it gives up or receives.',
     ko: 'group.protocol=consumer에서는 코디네이터가 멤버별로 파티션을 옮깁니다. 느린 멤버는 자신이 주고받는 파티션만 지연시킵니다.',
+  },
+  production: {
+    en: 'With Kafka 4 brokers and clients, switch the members one at a time. Remove partition.assignment.strategy, session.timeout.ms and heartbeat.interval.ms from each. The broker now decides those, and a Java consumer that sets them does not start.',
+    ko: '브로커와 클라이언트가 카프카 4라면 멤버를 하나씩 전환하세요. 이때 partition.assignment.strategy, session.timeout.ms, heartbeat.interval.ms는 빼야 합니다. 이제 브로커가 정하는 값이라, 남겨 두면 Java 컨슈머가 시작되지 않습니다.',
+    configs: [
+      { of: 'consumer', name: 'group.protocol', value: 'consumer', default: 'classic' },
+      { of: 'broker', name: 'group.consumer.session.timeout.ms', default: '45000' },
+    ],
+    link: '41/operations/consumer-rebalance-protocol/',
   },
   simplified: {
     en: 'Here the coordinator computes each new assignment at once. By default, Kafka leaves at least a second between two assignments.',

@@ -21,7 +21,7 @@ const IS_PAUSED = 'process("processor-1") == "paused"';
 export const exactlyOnce: Lesson = {
   ...APPLICATION_LESSON,
   id: 'exactly-once',
-  title: { en: 'Exactly-once processing and zombies', ko: '정확히 한 번 처리와 좀비' },
+  title: { en: 'A frozen instance wakes up', ko: '멈췄던 인스턴스가 깨어날 때' },
   question: {
     en: 'What if an instance that was replaced wakes up?',
     ko: '이미 교체된 인스턴스가 깨어나면 어떻게 될까요?',
@@ -45,10 +45,11 @@ export const exactlyOnce: Lesson = {
     ],
     open: { event: 'ProcessPaused', afterMs: 1000 },
   },
+  showsCode: ['processor-1', 'consumer-1'],
   situation: [
     {
-      en: 'processor-1 turns orders into invoices. One transaction commits the invoice and the order’s offset together, or neither.',
-      ko: 'processor-1은 주문을 읽어 청구서를 만듭니다. 트랜잭션 하나로 청구서와 주문의 오프셋을 함께 커밋하거나, 둘 다 커밋하지 않습니다.',
+      en: 'Invoices have stopped coming, and Kubernetes is about to replace processor-1, which makes them from orders. It commits each invoice and its order’s offset in one transaction, under a fixed name, its transactional.id.',
+      ko: '청구서 발행이 멈추자 Kubernetes가 주문으로 청구서를 만드는 processor-1을 교체하려 합니다. 이 인스턴스는 transactional.id라는 고정된 이름으로, 청구서와 주문의 오프셋을 한 트랜잭션에 커밋합니다.',
       holds: 'step("processor-1") == "committing"',
       at: 'processor-1',
     },
@@ -66,8 +67,8 @@ export const exactlyOnce: Lesson = {
     },
     answers: [
       {
-        en: 'Twice: both instances commit it',
-        ko: '두 번. 두 인스턴스가 모두 커밋한다',
+        en: 'Twice, because both instances commit it',
+        ko: '두 인스턴스가 각각 커밋하므로 두 번 받는다',
         holds: `duplicates(${DELIVERED}) > 0`,
         reply: {
           en: 'Both wrote it, but only processor-2 could commit. Kafka had already aborted the transaction of processor-1.',
@@ -77,8 +78,8 @@ export const exactlyOnce: Lesson = {
         },
       },
       {
-        en: 'Once, from the new instance',
-        ko: '새 인스턴스에게서 한 번',
+        en: 'Once, because one commit is rejected',
+        ko: '한쪽 커밋이 거부되므로 한 번 받는다',
         holds: IS_ONCE,
         reply: {
           en: 'Correct. The invoice is in the log twice, but the first one is aborted.',
@@ -88,8 +89,8 @@ export const exactlyOnce: Lesson = {
         },
       },
       {
-        en: 'Never: the order has already been read',
-        ko: '받지 못한다. 주문을 이미 읽었기 때문이다',
+        en: 'Never, because the order was already read',
+        ko: '주문을 이미 읽어 버렸으므로 받지 못한다',
         holds: `!has(${DELIVERED}, "invoice #1035")`,
         reply: {
           en: 'The order’s offset is committed only with its invoice. That had not happened, so processor-2 read the order again.',
@@ -101,8 +102,8 @@ export const exactlyOnce: Lesson = {
     ],
   },
   task: {
-    en: 'Start a second instance. When it has committed the invoice, resume the first.',
-    ko: '두 번째 인스턴스를 시작하세요. 청구서를 커밋하고 나면 첫 인스턴스를 재개하세요.',
+    en: 'Get the invoice delivered while processor-1 is still frozen. Then find out what processor-1 can do when it wakes up.',
+    ko: 'processor-1이 멈춰 있는 동안 청구서가 전달되게 하세요. 그다음 깨어난 processor-1이 무엇을 할 수 있는지 확인하세요.',
     showsActions: true,
     goals: [
       { en: 'processor-2 commits the invoice', ko: 'processor-2가 청구서를 커밋한다', when: HAS_TAKEN_OVER },
@@ -145,20 +146,25 @@ export const exactlyOnce: Lesson = {
   ],
   explanation: [
     {
-      en: 'When processor-2 started, Kafka aborted the open transaction and raised the producer epoch of their transactional.id.',
-      ko: 'processor-2가 시작하자 카프카는 열려 있던 트랜잭션을 중단하고 그 transactional.id의 프로듀서 에포크를 올렸습니다.',
+      en: 'When processor-2 called initTransactions(), Kafka aborted the open transaction. It also raised the producer epoch, a number that tells the newest user of a transactional.id from older ones.',
+      ko: 'processor-2가 initTransactions()를 호출하자 카프카는 열려 있던 트랜잭션을 중단했습니다. 같은 transactional.id를 쓰는 인스턴스 중 최신 것을 가리는 번호인 프로듀서 에포크도 올렸습니다.',
       holds: 'count("TransactionStateChanged state=CompleteAbort") > 0',
-      at: 'processor-2',
+      at: 'invoices-0',
+      replay: {
+        until: 'firstAt("TransactionStateChanged state=CompleteAbort")',
+        shows: `${IS_PAUSED} && lastStableOffset("invoices-0") == 2`,
+      },
     },
     {
       en: 'processor-1 woke up as a zombie, unaware that it had been replaced. Kafka rejected its old epoch, which is called fencing.',
       ko: 'processor-1은 교체된 줄 모르는 좀비로 깨어났습니다. 카프카는 예전 에포크의 요청을 거부했는데, 이것을 펜싱이라고 합니다.',
       holds: IS_FENCED,
       at: 'processor-1',
+      replay: { until: 'firstAt("ProcessorStepChanged client=processor-1 step=fenced")', shows: IS_FENCED },
     },
     {
-      en: 'The code ran twice, and exactly-once covers only its result in Kafka. An email or a database write would have happened twice.',
-      ko: '코드는 두 번 실행되었고, 정확히 한 번(exactly-once)은 카프카 안의 결과에만 해당합니다. 이메일 발송이나 데이터베이스 쓰기였다면 두 번 일어났을 것입니다.',
+      en: 'The invoice counts once, which is called exactly-once processing. But the code ran twice, and the guarantee covers only its result in Kafka. An email or a database write would have happened twice.',
+      ko: '유효한 청구서는 하나뿐이며, 이를 정확히 한 번(exactly-once) 처리라고 합니다. 하지만 코드는 두 번 실행됐고 보장되는 것은 카프카 안의 결과뿐입니다. 이메일 발송이나 데이터베이스 쓰기였다면 두 번 일어났을 것입니다.',
       holds: 'duplicates(values("invoices-0")) == 1',
       at: 'invoices-0',
     },
@@ -166,6 +172,16 @@ export const exactlyOnce: Lesson = {
   remember: {
     en: 'For exactly-once, commit the output and the input offsets in one transaction, and read the output with read_committed.',
     ko: '정확히 한 번 처리하려면 출력과 입력 오프셋을 한 트랜잭션으로 커밋하고, 출력은 read_committed로 읽으세요.',
+  },
+  production: {
+    en: 'Give each running instance its own transactional.id, and let its replacement reuse it. Commit offsets through the producer, with the consumer’s automatic commits off. After a ProducerFencedException, close the producer instead of retrying.',
+    ko: '실행 중인 인스턴스마다 transactional.id를 따로 주고, 교체된 인스턴스는 그 값을 물려받게 하세요. 컨슈머의 자동 커밋은 끄고 오프셋은 프로듀서로 커밋하세요. ProducerFencedException이 나면 재시도하지 말고 프로듀서를 닫으세요.',
+    configs: [
+      { of: 'producer', name: 'transactional.id', value: 'billing-0' },
+      { of: 'consumer', name: 'enable.auto.commit', value: 'false', default: 'true' },
+      { of: 'consumer', name: 'isolation.level', value: 'read_committed', default: 'read_uncommitted' },
+    ],
+    link: '41/design/design/#using-transactions',
   },
   simplified: {
     en: 'The transaction timeout is 15 minutes instead of one. Instances with different transactional ids are fenced through their consumer group instead (KIP-447).',

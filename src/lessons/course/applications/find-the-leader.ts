@@ -18,7 +18,7 @@ function restartWith(servers: string): Command {
 export const findTheLeader: Lesson = {
   ...NETWORK_LESSON,
   id: 'find-the-leader',
-  title: { en: 'How a client finds the leader', ko: '클라이언트가 리더를 찾는 방법' },
+  title: { en: 'A client’s first connection', ko: '클라이언트의 첫 연결' },
   question: {
     en: 'Which brokers belong in bootstrap.servers?',
     ko: 'bootstrap.servers에는 어느 브로커를 적어야 할까요?',
@@ -44,16 +44,17 @@ export const findTheLeader: Lesson = {
     commands: [{ atMs: 1, command: { type: 'stopProcess', machine: 'producer' } }],
     open: { when: 'leader("orders-0") == 3', afterMs: 4000 },
   },
+  showsCode: ['producer'],
   situation: [
     {
-      en: 'Your producer knows one address: its bootstrap.servers names kafka-1, which is broker 1.',
-      ko: '프로듀서가 아는 주소는 하나뿐입니다. bootstrap.servers에 브로커 1인 kafka-1만 적혀 있습니다.',
+      en: 'You are deploying the shop’s checkout service, and were given one address for Kafka: kafka-1, which is broker 1. It goes into bootstrap.servers, the list that a client tries when it starts.',
+      ko: '쇼핑몰의 결제 서비스를 배포하려는데, 받은 카프카 주소는 브로커 1인 kafka-1 하나뿐입니다. 이 주소를 클라이언트가 시작할 때 접속해 보는 목록인 bootstrap.servers에 넣었습니다.',
       holds: 'connection("producer") == "down"',
       at: 'producer',
     },
     {
-      en: 'It has to write to orders. Only a partition’s leader accepts records, and that is broker 3.',
-      ko: '프로듀서는 orders에 써야 합니다. 레코드는 파티션의 리더만 받는데, 리더는 브로커 3입니다.',
+      en: 'The service has to write to orders, but the leader of that partition is broker 3.',
+      ko: '이 서비스는 orders에 써야 하는데, 그 파티션의 리더는 브로커 3입니다.',
       holds: 'leader("orders-0") == 3',
       at: 'b3',
     },
@@ -65,8 +66,8 @@ export const findTheLeader: Lesson = {
     },
     answers: [
       {
-        en: 'Broker 1 passes them on to the leader',
-        ko: '브로커 1이 받아서 리더에 전달한다',
+        en: 'Broker 1 passes them on to broker 3',
+        ko: '브로커 1이 브로커 3에 전달해 준다',
         holds: `${FIRST_ADDRESS} == "kafka-1:9092"`,
         reply: {
           en: `A broker does not forward a producer’s records. The producer asked for the leader’s address, and sent them to {${FIRST_ADDRESS}} itself.`,
@@ -76,19 +77,19 @@ export const findTheLeader: Lesson = {
         },
       },
       {
-        en: 'The producer sends them to the leader',
-        ko: '프로듀서가 리더에 직접 보낸다',
+        en: 'The producer sends them straight to broker 3',
+        ko: '프로듀서가 브로커 3에 곧바로 보낸다',
         holds: WENT_DIRECTLY,
         reply: {
-          en: `Correct. The metadata named {${FIRST_ADDRESS}}, and the producer opened a second connection to that address.`,
-          ko: `맞습니다. 메타데이터에 적힌 {${FIRST_ADDRESS}}에 프로듀서가 연결을 하나 더 열었습니다.`,
+          en: `Correct. The producer learned the address {${FIRST_ADDRESS}}, and opened a second connection to it.`,
+          ko: `맞습니다. 프로듀서는 리더의 주소가 {${FIRST_ADDRESS}}임을 알아내고 그곳에 따로 연결했습니다.`,
           holds: WENT_DIRECTLY,
           at: 'producer',
         },
       },
       {
-        en: 'They fail, because the leader is not listed',
-        ko: '리더가 목록에 없어서 실패한다',
+        en: 'They fail until you list broker 3',
+        ko: '브로커 3을 적기 전에는 실패한다',
         holds: `count("${LEADER_STEP}") == 0`,
         reply: {
           en: `The leader need not be in bootstrap.servers. Every broker knows where it is, so the producer found {${FIRST_ADDRESS}}.`,
@@ -100,8 +101,8 @@ export const findTheLeader: Lesson = {
     ],
   },
   task: {
-    en: 'Start the producer and follow its three steps. Then kill broker 1, and restart the producer with “Apply and restart”. Get it to connect again.',
-    ko: '프로듀서를 시작해 세 단계를 따라가 보세요. 그다음 브로커 1을 강제 종료하고, ‘적용하고 재시작’으로 프로듀서를 재시작하세요. 그런 뒤 다시 연결되게 만드세요.',
+    en: 'Get the first orders through. Then find out whether the producer can restart while broker 1 is down, and make sure that it can.',
+    ko: '먼저 주문이 전송되게 하세요. 그다음 브로커 1이 다운된 동안에도 프로듀서를 재시작할 수 있는지 확인하고, 안 된다면 고치세요.',
     showsActions: true,
     goals: [
       { en: 'The producer writes to the leader', ko: '프로듀서가 리더에 쓴다', when: IS_CONNECTED },
@@ -118,12 +119,12 @@ export const findTheLeader: Lesson = {
     ],
     hints: [
       {
-        en: 'A new client needs one address that answers, and any broker can give it the metadata.',
-        ko: '새 클라이언트에는 응답하는 주소가 하나 필요하고, 메타데이터는 어느 브로커나 줄 수 있습니다.',
+        en: 'A new client needs one address that answers, and any broker can name the leader.',
+        ko: '새로 시작한 클라이언트에는 응답하는 주소가 하나만 있으면 됩니다. 리더가 어디인지는 어느 브로커나 알려 줍니다.',
       },
       {
-        en: 'Once the restarted producer has failed, choose all three brokers in its bootstrap.servers menu and press “Apply and restart”.',
-        ko: '재시작한 프로듀서가 실패하면, bootstrap.servers 메뉴에서 브로커 세 개가 모두 있는 항목을 고르고 ‘적용하고 재시작’을 누르세요.',
+        en: 'Start the producer, kill broker 1 and press “Apply and restart”. Once that has failed, choose all three brokers in the bootstrap.servers menu and press it again.',
+        ko: '프로듀서를 시작하고 브로커 1을 강제 종료한 뒤 ‘적용하고 재시작’을 누르세요. 연결에 실패하면 bootstrap.servers 메뉴에서 브로커 셋을 모두 고르고 다시 누르세요.',
       },
     ],
   },
@@ -143,10 +144,11 @@ export const findTheLeader: Lesson = {
   ],
   explanation: [
     {
-      en: 'A client uses bootstrap.servers to get its first metadata. That lists the brokers’ addresses and each partition’s leader, and the client connects to the leaders itself.',
-      ko: '클라이언트는 첫 메타데이터를 받는 데 bootstrap.servers를 씁니다. 메타데이터에는 브로커들의 주소와 파티션별 리더가 있고, 클라이언트는 리더에 직접 연결합니다.',
-      general: true,
+      en: 'The producer first asked its bootstrap server for metadata, which lists the brokers’ addresses and each partition’s leader. Then it connected to the leader itself.',
+      ko: '프로듀서는 먼저 부트스트랩 서버에 메타데이터를 요청했습니다. 여기에는 브로커들의 주소와 각 파티션의 리더가 들어 있습니다. 그다음 리더에 직접 연결했습니다.',
+      holds: WENT_DIRECTLY,
       at: 'producer',
+      replay: { from: `firstAt("${BOOTSTRAP_STEP}")`, until: `firstAt("${LEADER_STEP}")`, shows: IS_CONNECTED },
     },
     {
       en: 'A running client does not miss its bootstrap server, because it knows the other brokers. A list with one address therefore fails only at the next restart.',
@@ -156,8 +158,15 @@ export const findTheLeader: Lesson = {
     },
   ],
   remember: {
-    en: 'List two or three brokers in bootstrap.servers, and make sure that the client can reach every broker.',
-    ko: 'bootstrap.servers에는 브로커를 두세 개 적고, 클라이언트가 모든 브로커에 접속할 수 있게 하세요.',
+    en: 'bootstrap.servers is only the way in. A client learns the leaders from any broker, and then connects to them directly.',
+    ko: 'bootstrap.servers는 입구일 뿐입니다. 클라이언트는 아무 브로커에서나 리더를 알아낸 뒤 직접 연결합니다.',
+  },
+  production: {
+    en: 'List two or three brokers, in different zones if you can. Open the firewall to every broker, because any of them can become a leader. If a client keeps logging the line below, check the address in it.',
+    ko: '브로커를 두세 개, 가능하면 서로 다른 영역에서 골라 적으세요. 어느 브로커든 리더가 될 수 있으므로 방화벽은 모든 브로커에 열어야 합니다. 아래 로그가 반복되면 거기에 찍힌 주소부터 확인하세요.',
+    configs: [{ of: 'producer', name: 'bootstrap.servers', value: 'kafka-1:9092,kafka-2:9092,kafka-3:9092' }],
+    logs: ['could not be established. Node may not be available.'],
+    link: '41/configuration/producer-configs/#producerconfigs_bootstrap.servers',
   },
   simplified: {
     en: 'The picture leaves out the controller, replication, the TCP handshake and the request for a producer id.',

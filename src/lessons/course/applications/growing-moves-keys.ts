@@ -10,10 +10,10 @@ export const growing: Lesson = {
   format: 1,
   id: 'growing-moves-keys',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'Adding partitions remaps keys', ko: '파티션을 늘리면 키의 파티션이 바뀐다' },
+  title: { en: 'Adding partitions to a live topic', ko: '운영 중인 토픽에 파티션 추가하기' },
   question: {
-    en: 'What happens to my keys when I add partitions to a topic?',
-    ko: '토픽의 파티션을 늘리면 키는 어떻게 될까요?',
+    en: 'What happens to my keys when I add partitions?',
+    ko: '파티션을 늘리면 키는 어떻게 될까요?',
   },
   run: {
     seed: 7,
@@ -35,12 +35,13 @@ export const growing: Lesson = {
     commands: [],
     open: WRITING,
   },
+  showsCode: ['producer-1'],
   look: { stage: 'partitions' },
   reveals: ['producers'],
   situation: [
     {
-      en: 'Every record from producer-1 has the same key, {key("orders-0", 0)}. The records are related and must be read in order.',
-      ko: 'producer-1의 레코드는 키가 모두 {key("orders-0", 0)}입니다. 서로 이어지는 기록이라 순서대로 읽어야 합니다.',
+      en: 'The shop is growing, and a colleague wants to add partitions to orders. But the Cairo warehouse must get its orders in sequence, which is why they all have the key {key("orders-0", 0)}.',
+      ko: '쇼핑몰이 커지자 동료가 orders의 파티션을 늘리자고 합니다. 그런데 카이로 창고는 주문을 순서대로 받아야 해서, 그 주문에는 모두 {key("orders-0", 0)} 키를 붙이고 있습니다.',
       holds: 'key("orders-0", 0) == key("orders-0", logEndOffset("orders-0") - 1)',
       at: 'producer-1',
     },
@@ -58,8 +59,8 @@ export const growing: Lesson = {
     },
     answers: [
       {
-        en: 'All in orders-0: a key never changes partition',
-        ko: '모두 orders-0에. 키의 파티션은 바뀌지 않으니까',
+        en: 'The old and the new ones in orders-0',
+        ko: '기존 것도 새것도 orders-0에 남는다',
         holds: `${NOW_IN} == 0`,
         reply: {
           en: `A key maps to the same partition only while the partition count stays the same. New records now go to orders-{${NOW_IN}}.`,
@@ -69,8 +70,8 @@ export const growing: Lesson = {
         },
       },
       {
-        en: 'All in the new partition: Kafka moves the old records',
-        ko: '모두 새 파티션에. 카프카가 예전 레코드도 옮기니까',
+        en: 'The old and the new ones in the added partition',
+        ko: '기존 것도 새것도 추가한 파티션인 orders-1로 옮겨 간다',
         holds: `${NOW_IN} != 0 && logStartOffset("orders-0") > 0`,
         reply: {
           en: 'Kafka never moves a record to another partition. orders-0 still has its {logEndOffset("orders-0")} records.',
@@ -80,8 +81,8 @@ export const growing: Lesson = {
         },
       },
       {
-        en: 'Old records in orders-0, new records in the new partition',
-        ko: '예전 것은 orders-0에, 새것은 다른 파티션에',
+        en: 'Old ones in orders-0, new ones in orders-1',
+        ko: '기존 것은 orders-0, 새것은 orders-1에 있다',
         holds: `${NOW_IN} != 0 && logStartOffset("orders-0") == 0`,
         reply: {
           en: 'Correct. The records with this key are now in two partitions, with no order guaranteed between them.',
@@ -93,8 +94,8 @@ export const growing: Lesson = {
     ],
   },
   task: {
-    en: 'Add a second partition to orders. Once new records go there, ask Kafka to remove it with the button below.',
-    ko: 'orders에 두 번째 파티션을 만드세요. 새 레코드가 그쪽으로 가면 아래 버튼으로 파티션을 다시 줄여 보세요.',
+    en: 'Find out where this key goes when orders has two partitions. Then find out whether you can undo the change.',
+    ko: 'orders의 파티션이 둘이 되면 이 키가 어디로 가는지 확인하세요. 그다음 변경을 되돌릴 수 있는지도 알아보세요.',
     showsActions: true,
     goals: [
       {
@@ -133,10 +134,14 @@ export const growing: Lesson = {
   ],
   explanation: [
     {
-      en: `The producer hashes the key and takes the remainder after dividing by the partition count. With {partitions("orders")} partitions, the result is partition {${NOW_IN}}.`,
-      ko: `프로듀서는 키의 해시를 파티션 수로 나눈 나머지를 파티션으로 삼습니다. 파티션이 {partitions("orders")}개일 때 나머지는 {${NOW_IN}}입니다.`,
+      en: `The producer divides the key’s hash by the partition count and takes the remainder. With the new count, that is partition {${NOW_IN}}. A consumer can now get this order before older ones in orders-0.`,
+      ko: `프로듀서는 키의 해시를 파티션 수로 나눈 나머지로 파티션을 고릅니다. 파티션 수가 바뀌자 그 값이 {${NOW_IN}}(이)가 됐습니다. 이제 컨슈머는 orders-0의 예전 주문보다 이 주문을 먼저 받을 수 있습니다.`,
       holds: `${NOW_IN} != 0`,
-      at: 'producer-1',
+      at: `orders-{${NOW_IN}}`,
+      replay: {
+        until: 'latestAt("RecordsAppended topic=orders role=leader")',
+        shows: `${NOW_IN} != 0 && logStartOffset("orders-0") == 0`,
+      },
     },
     {
       en: `Kafka never removes a partition, because its records would be lost. It responded: “{latest("${REFUSAL}", "message")}”`,
@@ -148,6 +153,13 @@ export const growing: Lesson = {
   remember: {
     en: 'You can add partitions but never remove them, and adding them changes which partition a key maps to.',
     ko: '파티션은 늘릴 수만 있고, 늘리면 키가 가는 곳이 바뀝니다.',
+  },
+  production: {
+    en: 'If order matters, pause the producers and let the consumers catch up before you add partitions. Also set auto.offset.reset=earliest first. With latest, a group skips the records that reach a new partition before it starts reading there.',
+    ko: '순서가 중요하다면 프로듀서를 멈추고 컨슈머가 다 따라잡은 뒤에 파티션을 늘리세요. auto.offset.reset=earliest도 미리 설정하세요. latest이면 그룹이 새 파티션을 읽기 시작하기 전에 들어온 레코드를 건너뜁니다.',
+    configs: [{ of: 'consumer', name: 'auto.offset.reset', value: 'earliest', default: 'latest' }],
+    commands: ['kafka-topics.sh --bootstrap-server localhost:9092 --alter --topic orders --partitions 6'],
+    link: '41/operations/basic-kafka-operations/#modifying-topics',
   },
   simplified: {
     en: 'This producer refreshes its metadata every 4 seconds to find new partitions. The default is 5 minutes (metadata.max.age.ms).',

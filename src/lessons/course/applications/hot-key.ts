@@ -17,7 +17,7 @@ const HAS_FALLEN = 'lag("billing") <= peakLag("billing") - 4';
 export const hotKey: Lesson = {
   ...APPLICATION_LESSON,
   id: 'hot-key',
-  title: { en: 'A hot key overloads one partition', ko: '핫 키는 파티션 하나에 부하를 몰아준다' },
+  title: { en: 'A hot key', ko: '핫 키' },
   question: { en: 'Why does only one partition lag?', ko: '왜 파티션 하나에만 랙이 쌓일까요?' },
   run: {
     seed: 60,
@@ -31,17 +31,18 @@ export const hotKey: Lesson = {
     },
     speed: 2,
   },
+  showsCode: ['producer-1'],
   situation: [
     {
-      en: 'The key of each order is its city, and about nine in ten come from seoul. All of those go to partition 0.',
-      ko: '주문의 키는 도시인데 열에 아홉쯤은 seoul입니다. 이 주문은 모두 파티션 0으로 갑니다.',
+      en: 'Customers in Seoul wait for their bills, while other cities get theirs quickly. The key of each order is its city. About nine in ten have the key seoul, which goes to partition 0.',
+      ko: '다른 도시는 청구서가 금방 나가는데 서울 고객만 한참을 기다립니다. 주문의 키는 도시입니다. 열에 아홉쯤은 키가 seoul이고, 이 키는 파티션 0으로 갑니다.',
       holds:
         'key("orders-0", 0) == "seoul" && logEndOffset("orders-0") > 2 * (logEndOffset("orders-1") + logEndOffset("orders-2"))',
       at: 'orders-0',
     },
     {
       en: '54 orders arrive per minute, and each of the two consumers can process {60000 / work("consumer-1")}. That should be enough, but the lag is {positionLag("billing")} and growing.',
-      ko: '주문은 1분에 54개 들어오고, 두 컨슈머는 각각 {60000 / work("consumer-1")}개를 처리할 수 있습니다. 충분해 보이지만 랙은 {positionLag("billing")}이며 계속 늘어납니다.',
+      ko: '주문은 1분에 54개 들어오고, 두 컨슈머는 각각 {60000 / work("consumer-1")}개를 처리할 수 있습니다. 충분해 보이지만 컨슈머 랙(lag)은 {positionLag("billing")}이며 계속 늘어납니다.',
       holds: `members("billing") == 2 && ${HOT_LAG} > 5`,
       at: 'group:billing',
     },
@@ -53,8 +54,8 @@ export const hotKey: Lesson = {
     },
     answers: [
       {
-        en: 'It keeps growing',
-        ko: '계속 늘어난다',
+        en: 'It grows, because one consumer reads it',
+        ko: '한 컨슈머가 읽으므로 늘어난다',
         holds: HAS_GROWN,
         reply: {
           en: 'Correct. One consumer still had to process every order from seoul, until you changed the key.',
@@ -64,8 +65,8 @@ export const hotKey: Lesson = {
         },
       },
       {
-        en: 'It falls: two consumers share that partition',
-        ko: '줄어든다. 컨슈머 둘이 그 파티션을 나눠 읽는다',
+        en: 'It halves, because two consumers share it',
+        ko: '두 컨슈머가 나눠 읽으므로 반이 된다',
         holds: 'has(assigned("consumer-1"), "orders-0") && has(assigned("consumer-3"), "orders-0")',
         reply: {
           en: 'A partition has only one consumer in a group, whatever its lag. The other two had almost nothing to do.',
@@ -75,8 +76,8 @@ export const hotKey: Lesson = {
         },
       },
       {
-        en: 'It falls: Kafka sends some of seoul elsewhere',
-        ko: '줄어든다. 카프카가 seoul의 일부를 다른 곳으로 보낸다',
+        en: 'It falls, because Kafka reroutes some orders',
+        ko: '카프카가 주문을 분산하므로 줄어든다',
         holds: `!(${HAS_GROWN})`,
         reply: {
           en: 'The partition depends only on the key’s hash and the partition count. The producer knows nothing about consumers or their lag.',
@@ -88,8 +89,8 @@ export const hotKey: Lesson = {
     ],
   },
   task: {
-    en: 'Add a third consumer and watch partition 0 for a while. Then use the customer as the key.',
-    ko: '세 번째 컨슈머를 추가하고 파티션 0을 잠시 지켜보세요. 그다음 고객을 키로 쓰세요.',
+    en: 'Find out whether a third consumer helps partition 0. Then make the lag fall without adding any more.',
+    ko: '세 번째 컨슈머가 파티션 0에 도움이 되는지 확인하세요. 그다음 컨슈머를 더 늘리지 않고 랙을 줄여 보세요.',
     showsActions: true,
     goals: [
       {
@@ -129,10 +130,11 @@ export const hotKey: Lesson = {
   ],
   explanation: [
     {
-      en: 'A key with a large share of the records is a hot key. More partitions would not help either, because one key still goes to one partition.',
-      ko: '레코드가 유난히 많이 몰리는 키를 핫 키라고 합니다. 키 하나는 파티션 하나로만 가므로 파티션을 늘려도 소용없습니다.',
-      general: true,
+      en: 'Each partition had its own consumer, and partition 0 still fell behind. A key with such a large share of the records is a hot key. More partitions would not help, because one key goes to one partition.',
+      ko: '파티션마다 컨슈머가 하나씩 있는데도 파티션 0은 계속 밀렸습니다. 이렇게 레코드가 몰리는 키를 핫 키라고 합니다. 키 하나는 파티션 하나로만 가므로 파티션을 늘려도 소용없습니다.',
+      holds: HAS_GROWN,
       at: 'orders-0',
+      replay: { until: 'latestAt("GroupAssigned") + 10', shows: `${ALL_READ} && ${IS_BY_CITY} && ${HOT_LAG} > 5` },
     },
     {
       en: 'The new keys spread over all partitions, so the lag is falling. During the change, a customer’s new order can overtake an old one in partition 0.',
@@ -142,8 +144,15 @@ export const hotKey: Lesson = {
     },
   ],
   remember: {
-    en: 'Choose the narrowest key that keeps the order you need, and watch the lag of each partition.',
-    ko: '필요한 순서를 지킬 수 있는 가장 작은 단위를 키로 고르고, 랙은 파티션별로 살펴보세요.',
+    en: 'Use as the key the thing whose records must stay in order, such as one customer. A whole city puts too many records in one partition.',
+    ko: '고객 한 명처럼 순서를 지켜야 하는 대상을 키로 쓰세요. 도시 전체를 키로 쓰면 파티션 하나에 레코드가 너무 많이 몰립니다.',
+  },
+  production: {
+    en: 'Look at the lag of each partition before you add consumers, because the total hides a hot key. If one partition also grows much faster than the others, count the keys in it.',
+    ko: '합계만 봐서는 핫 키를 알 수 없으니, 컨슈머를 늘리기 전에 파티션별 랙을 보세요. 한 파티션만 유독 빨리 커진다면 그 안의 키를 세어 보세요.',
+    commands: ['kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --group billing'],
+    metrics: ['records-lag-max'],
+    link: '41/design/design/#load-balancing',
   },
   simplified: {
     en: 'These six customers divide evenly among the partitions. In practice, an even spread needs many more keys than partitions.',

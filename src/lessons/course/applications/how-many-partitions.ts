@@ -53,18 +53,19 @@ export const howMany: Lesson = {
     open: { when: 'round(metric("producer-1", "record-send-rate")) == 4 && lag("billing") > 10', afterMs: 2000 },
     speed: 5,
   },
+  showsCode: ['consumer-1'],
   look: { stage: 'partitions' },
   reveals: [],
   situation: [
     {
-      en: `Traffic has grown. The producer now sends {round(${COME})} records per second to orders-0, the only partition.`,
-      ko: `주문이 늘었습니다. 프로듀서는 이제 하나뿐인 파티션 orders-0에 레코드를 초당 {round(${COME})}개 보냅니다.`,
+      en: `Since the sale began, bills have been going out later and later. The shop now sends {round(${COME})} orders per second to orders-0, the only partition.`,
+      ko: `할인 행사가 시작된 뒤로 청구서가 점점 늦게 나갑니다. 하나뿐인 파티션 orders-0에 이제 주문이 초당 {round(${COME})}건씩 들어옵니다.`,
       holds: `round(${COME}) == 4 && partitions("orders") == 1`,
       at: 'orders-0',
     },
     {
-      en: `A consumer takes {work("consumer-1")} ms per record, so it can process {round(${ONE_MANAGES}, 1)} per second. The lag, the number of records that the group has yet to process, is already {positionLag("billing")}.`,
-      ko: `컨슈머는 레코드 하나를 {work("consumer-1")}ms 동안 처리하므로 초당 {round(${ONE_MANAGES}, 1)}개를 소화합니다. 그룹이 아직 처리하지 못한 레코드 수를 랙이라고 하는데, 벌써 {positionLag("billing")}입니다.`,
+      en: `A consumer takes {work("consumer-1")} ms per order, so it can process {round(${ONE_MANAGES}, 1)} per second. The lag is already {positionLag("billing")}.`,
+      ko: `컨슈머는 주문 하나에 {work("consumer-1")}ms가 걸리므로 초당 {round(${ONE_MANAGES}, 1)}건을 처리합니다. 컨슈머 랙(lag)은 벌써 {positionLag("billing")}입니다.`,
       holds: 'lag("billing") > 10',
       at: 'orders-0',
       reveals: ['consumers'],
@@ -83,8 +84,8 @@ export const howMany: Lesson = {
     },
     answers: [
       {
-        en: 'One: there are already enough consumers',
-        ko: '하나. 컨슈머는 충분하니까',
+        en: 'One, because there are enough consumers',
+        ko: '컨슈머가 이미 충분하므로 1개',
         holds: 'partitions("orders") == 1',
         reply: {
           en: 'Consumers without a partition do not help. The idle members started reading only after you added partitions.',
@@ -95,8 +96,8 @@ export const howMany: Lesson = {
         },
       },
       {
-        en: 'Two: two consumers share each partition',
-        ko: '둘. 컨슈머가 둘씩 나누어 읽으니까',
+        en: 'Two, because two consumers share each',
+        ko: '컨슈머 둘이 하나를 나눠 읽으므로 2개',
         holds: 'partitions("orders") == 2',
         reply: {
           en: `Only one member of a group reads each partition, so just two would be active. They can process {round(2 * ${ONE_MANAGES}, 1)} records per second, but {round(${COME})} arrive.`,
@@ -106,8 +107,8 @@ export const howMany: Lesson = {
         },
       },
       {
-        en: 'Three: each keeps one consumer busy',
-        ko: '셋. 파티션마다 컨슈머 하나가 읽으니까',
+        en: 'Three, because each keeps one consumer busy',
+        ko: '파티션 하나마다 컨슈머 하나가 일하므로 3개',
         holds: 'partitions("orders") >= 3',
         reply: {
           en: `Correct: three consumers can process {round(3 * ${ONE_MANAGES}, 1)} records per second, and {round(${COME})} arrive. Counted from the committed offsets, the lag fell from {${PEAK}} to {lag("billing")}.`,
@@ -119,8 +120,8 @@ export const howMany: Lesson = {
     ],
   },
   task: {
-    en: 'Add as many partitions as orders needs, and let the group catch up.',
-    ko: 'orders에 필요한 만큼 파티션을 만들고, 그룹이 따라잡게 하세요.',
+    en: 'Give orders enough partitions for billing to start catching up.',
+    ko: 'billing이 따라잡기 시작할 만큼 orders의 파티션을 늘리세요.',
     showsActions: true,
     goals: [
       {
@@ -145,15 +146,25 @@ export const howMany: Lesson = {
   solution: [{ command: { type: 'createPartitions', topic: 'orders', totalCount: 3 } }],
   explanation: [
     {
-      en: `{round(${COME})} records arrive per second, and one consumer can process {round(${ONE_MANAGES}, 1)} of them. The ratio {round(${COME})} / {round(${ONE_MANAGES}, 1)} is {round(round(${COME}) / (${ONE_MANAGES}), 1)}, so the topic needs three partitions.`,
-      ko: `레코드는 초당 {round(${COME})}개 오고 컨슈머 하나는 {round(${ONE_MANAGES}, 1)}개를 처리합니다. {round(${COME})} / {round(${ONE_MANAGES}, 1)}(은)는 {round(round(${COME}) / (${ONE_MANAGES}), 1)}이므로 셋이 필요했습니다.`,
+      en: 'The new partitions started empty. The backlog stayed in orders-0, where a single consumer has to process it, so add partitions before the lag gets large.',
+      ko: '새 파티션은 빈 채로 시작했습니다. 밀린 주문은 orders-0에 그대로 남아 컨슈머 하나가 처리해야 하므로, 랙이 커지기 전에 늘리세요.',
+      holds: 'opening(lag("billing", "orders-0")) > 0',
+      at: 'orders-0',
+      replay: {
+        until: 'firstAt("BecameLeader topic=orders partition=1")',
+        shows: 'logEndOffset("orders-1") == 0 && lag("billing", "orders-0") > 10',
+      },
+    },
+    {
+      en: `Now the lag is falling. {round(${COME})} orders arrive per second, and one consumer can process {round(${ONE_MANAGES}, 1)}. The ratio is {round(round(${COME}) / (${ONE_MANAGES}), 1)}, so the topic needs at least three partitions.`,
+      ko: `이제 랙이 줄어듭니다. 주문은 초당 {round(${COME})}건 들어오고 컨슈머 하나는 {round(${ONE_MANAGES}, 1)}건을 처리합니다. 나누면 {round(round(${COME}) / (${ONE_MANAGES}), 1)}이므로 파티션이 적어도 세 개 필요합니다.`,
       holds: `round(${COME}) / (${ONE_MANAGES}) > 2 && round(${COME}) / (${ONE_MANAGES}) <= 3`,
       at: 'group:billing',
     },
     {
-      en: 'The existing backlog stays in orders-0, where a single consumer has to process it. Add partitions before the lag gets large.',
-      ko: '전에 밀린 레코드는 orders-0에 그대로 남아 컨슈머 하나가 처리해야 합니다. 그러니 랙이 커지기 전에 늘리세요.',
-      holds: 'opening(lag("billing", "orders-0")) > 0',
+      en: 'Size matters too, because one broker takes all of a partition’s writes. At 1,000 records per second, records of 1 KB make 1 MB/s, and records of 50 KB make 50 MB/s. If you measure 10 MB/s per partition, those need five.',
+      ko: '파티션 하나의 쓰기는 브로커 하나가 다 받으므로 레코드 크기도 중요합니다. 초당 1,000건일 때 1KB 레코드는 1MB/s이지만 50KB 레코드는 50MB/s입니다. 측정해 본 파티션당 처리량이 10MB/s라면 후자에는 다섯 개가 필요합니다.',
+      general: true,
       at: 'orders-0',
     },
     {
@@ -164,12 +175,19 @@ export const howMany: Lesson = {
     },
   ],
   remember: {
-    en: 'Divide the incoming record rate by one consumer’s throughput to get the minimum partition count. Measure before you add partitions.',
-    ko: '필요한 파티션 수는 초당 들어오는 레코드를 컨슈머 하나의 처리량으로 나눈 값입니다. 먼저 측정하고, 그다음에 늘리세요.',
+    en: 'Divide the record rate by what one consumer handles, and the byte rate by what one partition takes. The larger result is the minimum partition count.',
+    ko: '초당 레코드 수는 컨슈머 하나의 처리량으로, 초당 바이트 수는 파티션 하나의 처리량으로 나누세요. 둘 중 큰 값이 필요한 최소 파티션 수입니다.',
+  },
+  production: {
+    en: 'Measure at peak traffic and leave room to grow, because adding partitions remaps keys. Before you add any, set auto.offset.reset=earliest, as these consumers do. With latest, the group skips the records that reach a new partition before it starts reading there.',
+    ko: '파티션을 늘리면 키의 파티션이 바뀌므로, 가장 바쁠 때를 기준으로 측정하고 여유를 두세요. 늘리기 전에는 여기의 컨슈머처럼 auto.offset.reset=earliest를 설정하세요. latest이면 그룹이 새 파티션을 읽기 시작하기 전에 들어온 레코드를 건너뜁니다.',
+    configs: [{ of: 'consumer', name: 'auto.offset.reset', value: 'earliest', default: 'latest' }],
+    metrics: ['MessagesInPerSec', 'BytesInPerSec'],
+    link: '41/configuration/consumer-configs/#consumerconfigs_auto.offset.reset',
   },
   simplified: {
-    en: 'Clients refresh their metadata every 4 seconds here; the default is 5 minutes. Plan for peak traffic, and remember that adding partitions remaps keys.',
-    ko: '여기서는 클라이언트가 새 파티션을 4초마다 확인합니다. 기본값은 5분입니다. 실제로는 가장 바쁜 때를 기준으로 잡고, 늘리면 키의 파티션이 바뀐다는 점도 잊지 마세요.',
+    en: 'Clients refresh their metadata every 4 seconds here. The default is 5 minutes.',
+    ko: '여기서는 클라이언트가 메타데이터를 4초마다 갱신합니다. 기본값은 5분입니다.',
   },
   documentation: [
     'record-send-rate',

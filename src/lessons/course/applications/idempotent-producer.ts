@@ -33,7 +33,7 @@ export const idempotentProducer: Lesson = {
   ...APPLICATION_LESSON,
   id: 'idempotent-producer',
   title: { en: 'Retries and idempotence', ko: '재시도와 멱등성' },
-  question: { en: 'Can one send() write a record twice?', ko: 'send() 한 번에 레코드가 두 번 기록될 수 있을까요?' },
+  question: { en: 'What happens when an acknowledgment is lost?', ko: 'ack가 유실되면 어떻게 될까요?' },
   run: {
     seed: 55,
     cluster: ordersCluster(
@@ -47,17 +47,18 @@ export const idempotentProducer: Lesson = {
     commands: [],
     open: { when: 'committed("billing", "orders-0") == 1' },
   },
+  showsCode: ['producer-1'],
   reveals: ['producers', 'consumers'],
   situation: [
     {
-      en: 'A connection can break before an acknowledgment arrives. The producer then cannot tell whether the broker has stored the record.',
-      ko: 'ack가 도착하기 전에 연결이 끊길 수 있습니다. 그러면 프로듀서는 브로커가 레코드를 저장했는지 알 수 없습니다.',
+      en: 'The checkout service has an unreliable network. Now and then a connection breaks before the acknowledgment arrives, and the producer cannot tell whether the order was stored.',
+      ko: '결제 서비스의 네트워크가 불안정합니다. 가끔 ack가 오기 전에 연결이 끊기는데, 그러면 프로듀서는 주문이 저장됐는지 알 수 없습니다.',
       general: true,
       at: 'producer-1',
     },
     {
-      en: 'producer-1 has acks=all and enable.idempotence=false.',
-      ko: 'producer-1의 설정은 acks=all, enable.idempotence=false입니다.',
+      en: 'producer-1 has acks=all. Its configuration was copied from an old project, and also says enable.idempotence=false.',
+      ko: 'producer-1은 acks=all을 씁니다. 오래된 프로젝트에서 복사해 온 설정이라 enable.idempotence=false도 들어 있습니다.',
       holds: 'setting("producer-1", "enable.idempotence") == "false"',
       at: 'producer-1',
     },
@@ -69,8 +70,8 @@ export const idempotentProducer: Lesson = {
     },
     answers: [
       {
-        en: 'Not at all: the broker undoes the write',
-        ko: '0번. 브로커가 쓰기를 취소한다',
+        en: 'Zero times, because the broker undoes it',
+        ko: '브로커가 쓰기를 취소하므로 남지 않는다',
         holds: `${EXTRA} < 0`,
         reply: {
           en: 'The broker does not know that its response was lost. It kept the order, and then stored the retry as well.',
@@ -80,8 +81,8 @@ export const idempotentProducer: Lesson = {
         },
       },
       {
-        en: 'Once: the broker recognizes the key and value',
-        ko: '한 번. 브로커가 같은 키와 값을 알아본다',
+        en: 'Once, because the broker compares values',
+        ko: '브로커가 값을 비교하므로 한 번 남는다',
         holds: `${EXTRA} == 0`,
         reply: {
           en: 'A broker does not compare keys or values when it appends. Without idempotence, a retry looks like a new record.',
@@ -91,8 +92,8 @@ export const idempotentProducer: Lesson = {
         },
       },
       {
-        en: 'Twice: the producer sends it again',
-        ko: '두 번. 프로듀서가 다시 보낸다',
+        en: 'Twice, because the producer retries',
+        ko: '프로듀서가 재시도해서 두 번 남는다',
         holds: `${EXTRA} > 0`,
         reply: {
           en: 'Correct. The application sent the order once and saw no error, but the log has it at two offsets.',
@@ -104,8 +105,8 @@ export const idempotentProducer: Lesson = {
     ],
   },
   task: {
-    en: 'Lose an acknowledgment and send an order. Then enable idempotence and do both again.',
-    ko: 'ack가 유실되게 하고 주문을 보내세요. 그다음 멱등성을 켜고 똑같이 해 보세요.',
+    en: 'Find out what a lost acknowledgment does to an order. Then make the same fault harmless, and prove it with another order.',
+    ko: 'ack가 유실되면 주문이 어떻게 되는지 확인하세요. 그다음 같은 장애가 나도 문제가 없게 고치고, 새 주문으로 증명하세요.',
     showsActions: true,
     goals: [
       { en: 'A retry writes a duplicate', ko: '재시도로 중복이 기록된다', when: HAS_DUPLICATE },
@@ -147,15 +148,27 @@ export const idempotentProducer: Lesson = {
   ],
   explanation: [
     {
-      en: 'The duplicate has its own offset, so the group counts it as another record. It processed no offset twice, and still billed one order twice.',
-      ko: '중복된 주문은 오프셋이 따로 있어서 그룹에는 별개의 레코드입니다. 두 번 처리한 오프셋은 없지만 같은 주문이 두 번 청구되었습니다.',
+      en: 'The retry was stored at an offset of its own. To the consumer that is another record, so the customer is billed twice although no offset is read twice.',
+      ko: '재시도한 주문은 별도의 오프셋에 저장됐습니다. 컨슈머에게는 다른 레코드이므로, 같은 오프셋을 두 번 읽지 않아도 고객에게는 두 번 청구됩니다.',
       holds: 'repeated("billing") == 0 && duplicates(received("consumer-1")) == 1',
-      at: 'consumer-1',
+      at: 'orders-0',
+      replay: {
+        from: 'firstAt("ProduceRetried")',
+        until: 'firstAt("RecordsAcknowledged", firstAt("ProduceRetried"))',
+        shows: 'duplicates(values("orders-0")) == 1',
+      },
     },
     {
-      en: 'An idempotent producer puts its producer id and a sequence number on each batch. The broker recognized the retry and acknowledged the original offset, {latest("RecordsAcknowledged", "baseOffset")}.',
-      ko: '멱등 프로듀서는 배치마다 프로듀서 ID와 시퀀스 번호를 붙입니다. 브로커는 재시도를 알아보고 원래 오프셋인 {latest("RecordsAcknowledged", "baseOffset")}(으)로 응답했습니다.',
+      en: 'Idempotent means that repeating something changes nothing. Such a producer puts its id and a sequence number on each batch. The broker recognized this retry, and acknowledged the original offset, {latest("RecordsAcknowledged", "baseOffset")}.',
+      ko: '멱등성이란 반복해도 결과가 달라지지 않는 성질입니다. 멱등 프로듀서는 배치마다 자신의 ID와 시퀀스 번호를 붙입니다. 브로커는 이번 재시도를 알아보고 원래 오프셋 {latest("RecordsAcknowledged", "baseOffset")}(으)로 응답했습니다.',
       holds: WAS_DEDUPLICATED,
+      at: 'orders-0',
+      replay: { from: 'latestAt("ProduceRetried")', until: 'latestAt("RecordsAcknowledged")', shows: WAS_DEDUPLICATED },
+    },
+    {
+      en: 'The numbers also protect order. Several requests can be in flight, so without idempotence a retried batch can land behind a later one, even with the same key. With it, the broker rejects a batch that skips a number.',
+      ko: '이 번호는 순서도 지켜 줍니다. 요청은 여러 개가 동시에 전송되므로, 멱등성이 없으면 키가 같아도 재시도한 배치가 나중 배치보다 뒤에 저장될 수 있습니다. 멱등성을 켜면 브로커가 번호를 건너뛴 배치를 거부합니다.',
+      general: true,
       at: 'orders-0',
     },
     {
@@ -169,9 +182,18 @@ export const idempotentProducer: Lesson = {
     en: 'Keep idempotence enabled, and leave retries to the producer.',
     ko: '멱등성을 켜 두고, 재시도는 프로듀서에 맡기세요.',
   },
+  production: {
+    en: 'Set enable.idempotence=true explicitly. Otherwise acks=1 turns it off in Java without an error, and clients built on librdkafka start with it off. Without idempotence, retries keep their order only with one request in flight.',
+    ko: 'enable.idempotence=true를 명시하세요. 명시하지 않으면 Java에서는 acks=1만으로 오류 없이 꺼지고, librdkafka 기반 클라이언트는 처음부터 꺼져 있습니다. 멱등성 없이 재시도 순서를 지키려면 요청을 한 번에 하나만 보내야 합니다.',
+    configs: [
+      { of: 'producer', name: 'enable.idempotence', value: 'true', default: 'true' },
+      { of: 'producer', name: 'max.in.flight.requests.per.connection', default: '5' },
+    ],
+    link: '41/configuration/producer-configs/#producerconfigs_enable.idempotence',
+  },
   simplified: {
-    en: 'Idempotence was turned off for this lesson. The current Java producer enables idempotence by default, but librdkafka does not.',
-    ko: '이 레슨에서는 일부러 멱등성을 껐습니다. 최신 자바 프로듀서는 멱등성이 기본으로 켜져 있지만 librdkafka는 그렇지 않습니다.',
+    en: 'The connection closes at once here. If it only goes silent, the producer waits for request.timeout.ms before it retries.',
+    ko: '여기서는 연결이 곧바로 닫힙니다. 닫히지 않고 응답만 없다면 프로듀서는 request.timeout.ms만큼 기다린 뒤 재시도합니다.',
   },
   documentation: ['enable.idempotence', 'retries', 'KIP-98: Exactly Once Delivery and Transactional Messaging'],
 };

@@ -39,10 +39,11 @@ export const kafkaInDocker: Lesson = {
     ],
     open: { when: READS, afterMs: 500 },
   },
+  showsCode: ['producer', 'consumer'],
   situation: [
     {
-      en: 'Kafka runs in Docker, and its port is published. Yet the producer on your laptop cannot send a record.',
-      ko: '카프카를 Docker에서 실행했고 포트도 게시했습니다. 그런데도 노트북의 프로듀서는 레코드를 보내지 못합니다.',
+      en: 'To test the checkout service, you run Kafka in Docker and publish its port. Yet the producer on your laptop cannot send a single order.',
+      ko: '결제 서비스를 테스트하려고 Docker로 카프카를 띄우고 포트도 게시했습니다. 그런데 노트북의 프로듀서는 주문을 하나도 보내지 못합니다.',
       holds: 'connection("producer") == "failed"',
       at: 'producer',
     },
@@ -67,7 +68,7 @@ export const kafkaInDocker: Lesson = {
     answers: [
       {
         en: 'Advertising a different address to each',
-        ko: '각자에게 다른 주소를 알린다',
+        ko: '둘에게 서로 다른 주소를 알린다',
         holds: HAS_TWO_ADDRESSES,
         reply: {
           en: `Correct. The producer is now told {${PRODUCER_ADDRESS}}, and the consumer {${CONSUMER_ADDRESS}}.`,
@@ -78,7 +79,7 @@ export const kafkaInDocker: Lesson = {
       },
       {
         en: 'Advertising localhost:9092 to both',
-        ko: '둘 모두에게 localhost:9092를 알린다',
+        ko: '둘 다에게 localhost:9092를 알린다',
         holds: `${PRODUCER_ADDRESS} == "localhost:9092" && ${CONSUMER_ADDRESS} == "localhost:9092"`,
         reply: {
           en: `That repairs the producer, but in the consumer’s container localhost is that container itself. The consumer needs {${CONSUMER_ADDRESS}}.`,
@@ -88,8 +89,8 @@ export const kafkaInDocker: Lesson = {
         },
       },
       {
-        en: 'Changing only the producer’s bootstrap.servers',
-        ko: '프로듀서의 bootstrap.servers만 바꾼다',
+        en: 'Changing the producer’s bootstrap.servers',
+        ko: '프로듀서의 bootstrap.servers를 바꾼다',
         holds: `${PRODUCER_ADDRESS} == "kafka:9092" && ${CONSUMER_ADDRESS} == "kafka:9092"`,
         reply: {
           en: `The bootstrap already worked, and the address that failed came from the broker. It now tells the producer {${PRODUCER_ADDRESS}}.`,
@@ -101,8 +102,8 @@ export const kafkaInDocker: Lesson = {
     ],
   },
   task: {
-    en: 'Connect both clients at once. Change the hosts and ports in the menus, and press “Apply and restart” to try them.',
-    ko: '두 클라이언트를 동시에 연결하세요. 메뉴에서 호스트와 포트를 바꾸고 ‘적용하고 재시작’을 눌러 확인하세요.',
+    en: 'Find hosts and ports with which both clients are connected at once. “Apply and restart” tries what you have chosen.',
+    ko: '두 클라이언트가 동시에 연결되는 호스트와 포트를 찾으세요. 고른 값은 ‘적용하고 재시작’으로 시험해 볼 수 있습니다.',
     goals: [
       {
         en: 'The producer on your laptop has sent a record',
@@ -145,6 +146,17 @@ export const kafkaInDocker: Lesson = {
   ],
   explanation: [
     {
+      en: `Before, the producer reached the broker but was told to use kafka:9092, a name that exists only inside Docker. This time the metadata said {${PRODUCER_ADDRESS}}, which works on your laptop.`,
+      ko: `전에는 프로듀서가 브로커에 닿고도 Docker 안에서만 통하는 kafka:9092를 안내받았습니다. 이번에 메타데이터가 알려 준 주소는 노트북에서도 통하는 {${PRODUCER_ADDRESS}}입니다.`,
+      holds: HAS_TWO_ADDRESSES,
+      at: 'producer',
+      replay: {
+        from: 'latestAt("ConnectionStep host=producer step=bootstrap outcome=ok")',
+        until: 'latestAt("ConnectionStep host=producer step=leader outcome=ok")',
+        shows: SENDS,
+      },
+    },
+    {
       en: 'The broker does not look at where a client runs. It answers with the advertised address of the listener that the client used, so each network needs its own.',
       ko: '브로커는 클라이언트가 어디서 실행되는지 따지지 않습니다. 클라이언트가 접속한 리스너의 주소를 알려 줄 뿐이므로, 네트워크마다 리스너가 따로 필요합니다.',
       holds: HAS_TWO_ADDRESSES,
@@ -167,9 +179,22 @@ export const kafkaInDocker: Lesson = {
     en: 'If a client fails on an address that you never gave it, look at the broker’s advertised.listeners.',
     ko: '설정한 적 없는 주소에서 클라이언트가 실패한다면 브로커의 advertised.listeners를 확인하세요.',
   },
+  production: {
+    en: 'Give the broker one listener for each network that clients come from, and advertise an address that works there. Test by sending a record, because an open port proves only that the bootstrap works.',
+    ko: '클라이언트가 있는 네트워크마다 리스너를 하나씩 두고, 그 네트워크에서 통하는 주소를 알리세요. 포트가 열려 있어도 부트스트랩만 되는 것일 수 있으니 레코드를 실제로 보내서 확인하세요.',
+    configs: [{ of: 'broker', name: 'advertised.listeners', value: 'PLAINTEXT://kafka:9092,HOST://localhost:9092' }],
+    logs: ['Error connecting to node'],
+    link: '41/configuration/broker-configs/#brokerconfigs_advertised.listeners',
+  },
   simplified: {
     en: 'The controller and its listener are not shown. The page adds a new listener to listener.security.protocol.map for you. The terminal’s tools bypass the listeners, and call the broker b1.',
     ko: '컨트롤러와 그 리스너는 그리지 않았습니다. 새 리스너는 페이지가 listener.security.protocol.map에 대신 등록합니다. 터미널의 도구는 리스너를 거치지 않고, 브로커를 b1로 표시합니다.',
   },
-  documentation: ['listeners', 'advertised.listeners', 'listener.security.protocol.map', 'inter.broker.listener.name'],
+  documentation: [
+    'bootstrap.servers',
+    'listeners',
+    'advertised.listeners',
+    'listener.security.protocol.map',
+    'inter.broker.listener.name',
+  ],
 };

@@ -12,7 +12,7 @@ const HAS_REPLAYED = 'count("RecordsConsumed topic=orders baseOffset=0") > 0';
 export const offsetReset: Lesson = {
   ...APPLICATION_LESSON,
   id: 'offset-reset',
-  title: { en: 'Resetting offsets to replay a topic', ko: '오프셋을 재설정해 다시 읽기' },
+  title: { en: 'Replaying a topic', ko: '토픽을 처음부터 다시 읽기' },
   question: { en: 'How do I process old records again?', ko: '지난 레코드를 다시 처리하려면 어떻게 할까요?' },
   run: {
     seed: 53,
@@ -20,6 +20,7 @@ export const offsetReset: Lesson = {
     commands: [{ at: { when: `${COMMITTED} == 4` }, command: { type: 'stopProcess', machine: 'consumer-1' } }],
     open: { event: 'ProcessExited host=consumer-1', afterMs: 1000 },
   },
+  showsCode: ['consumer-1'],
   situation: [
     {
       en: `The group billing has processed all {${COMMITTED}} orders, but with the wrong tax rate. You have fixed the bug and want to bill them again.`,
@@ -41,8 +42,8 @@ export const offsetReset: Lesson = {
     },
     answers: [
       {
-        en: 'All of them, because of earliest',
-        ko: 'earliest이므로 전부 읽는다',
+        en: 'All of the orders',
+        ko: '주문을 모두 읽는다',
         holds: `${STARTED_AT} == 0`,
         reply: {
           en: `auto.offset.reset applies only if the group has no valid committed offset. This group had one, so it started at offset {${STARTED_AT}}.`,
@@ -52,8 +53,8 @@ export const offsetReset: Lesson = {
         },
       },
       {
-        en: 'Only the last one',
-        ko: '마지막 하나만 읽는다',
+        en: 'The last order',
+        ko: '마지막 것만 읽는다',
         holds: `${STARTED_AT} == opening(${COMMITTED}) - 1`,
         reply: {
           en: `The committed offset names the next record to read. Offset {${STARTED_AT}} comes after the last of those orders.`,
@@ -63,8 +64,8 @@ export const offsetReset: Lesson = {
         },
       },
       {
-        en: 'None of them',
-        ko: '하나도 읽지 않는다',
+        en: 'None of the orders',
+        ko: '주문을 하나도 읽지 않는다',
         holds: HAS_RESUMED,
         reply: {
           en: 'Correct. A valid committed offset takes precedence over auto.offset.reset, so you had to move it.',
@@ -76,8 +77,8 @@ export const offsetReset: Lesson = {
     ],
   },
   task: {
-    en: 'Start consumer-1 and see what it reads. Then stop it, reset the group’s offset and start it again.',
-    ko: 'consumer-1을 시작해 무엇을 읽는지 보세요. 그다음 정상 종료하고, 그룹의 오프셋을 재설정한 뒤 다시 시작하세요.',
+    en: 'First find out where consumer-1 starts as it is. Then get all the orders billed again.',
+    ko: '먼저 지금 상태에서 consumer-1이 어디부터 읽는지 확인하세요. 그다음 모든 주문이 다시 청구되게 하세요.',
     showsActions: true,
     goals: [
       {
@@ -118,10 +119,24 @@ export const offsetReset: Lesson = {
   ],
   explanation: [
     {
-      en: 'Reading does not remove records, so a replay only needs an earlier offset. You can go back as far as the topic’s retention allows.',
-      ko: '읽어도 레코드는 사라지지 않으므로 오프셋만 앞으로 옮기면 다시 읽을 수 있습니다. 토픽의 보존 기간 안이라면 어디로든 돌아갈 수 있습니다.',
+      en: `consumer-1 found the committed offset {${STARTED_AT}} and started there, after the last order. It had no reason to consult auto.offset.reset, which says where to start without a valid offset.`,
+      ko: `consumer-1은 커밋된 오프셋 {${STARTED_AT}}(을)를 찾아 마지막 주문 다음에서 시작했습니다. auto.offset.reset은 유효한 오프셋이 없을 때 시작할 곳을 정하므로 쓰일 일이 없었습니다.`,
+      holds: HAS_RESUMED,
+      at: 'consumer-1',
+      replay: {
+        until: 'firstAt("PositionReset topic=orders")',
+        shows: `position("consumer-1", "orders-0") == opening(${COMMITTED})`,
+      },
+    },
+    {
+      en: 'From offset 0, it got the orders again. Reading removes nothing, so you can go back as far as the topic’s retention, the time for which it stores records.',
+      ko: '오프셋 0에서 시작하자 주문을 다시 받았습니다. 읽어도 레코드는 사라지지 않으므로 오프셋만 이전 위치로 되돌리면 됩니다. 토픽이 레코드를 저장해 두는 보존 기간 안이라면 어디로든 돌아갈 수 있습니다.',
       holds: HAS_REPLAYED,
       at: 'orders-0',
+      replay: {
+        until: 'firstAt("RecordsConsumed topic=orders baseOffset=0")',
+        shows: 'has(received("consumer-1"), value("orders-0", 0))',
+      },
     },
     {
       en: 'A reset needs an empty group. A running member would keep its position and overwrite the reset with its next commit.',
@@ -134,9 +149,16 @@ export const offsetReset: Lesson = {
     en: 'To replay, stop the group and reset its offsets. auto.offset.reset matters only when there is no valid offset.',
     ko: '다시 읽으려면 그룹을 멈추고 오프셋을 재설정하세요. auto.offset.reset은 유효한 오프셋이 없을 때만 쓰입니다.',
   },
+  production: {
+    en: 'A replay repeats every side effect, including emails and payments, so make those safe first. Stop the group, and note its offsets with the command below. Then run it with --topic orders --reset-offsets --to-earliest --execute in place of --describe.',
+    ko: '다시 읽으면 이메일과 결제 같은 부수 효과도 모두 반복되니 먼저 대비하세요. 그룹을 멈추고 아래 명령으로 현재 오프셋을 적어 두세요. 그다음 --describe 대신 --topic orders --reset-offsets --to-earliest --execute를 넣어 실행하세요.',
+    configs: [{ of: 'consumer', name: 'auto.offset.reset', default: 'latest' }],
+    commands: ['kafka-consumer-groups.sh --bootstrap-server localhost:9092 --group billing --describe'],
+    link: '41/operations/basic-kafka-operations/#managing-consumer-groups',
+  },
   simplified: {
-    en: 'This consumer has no side effects. A real replay repeats them all, including emails and payments.',
-    ko: '이 컨슈머에는 부수 효과가 없습니다. 실제로 다시 읽으면 이메일 발송이나 결제도 모두 반복됩니다.',
+    en: 'This consumer only counts the records, and has no side effects.',
+    ko: '이 컨슈머는 레코드를 세기만 하고 부수 효과는 일으키지 않습니다.',
   },
   documentation: ['auto.offset.reset', 'kafka-consumer-groups --reset-offsets'],
 };

@@ -22,7 +22,7 @@ const send = (value: string): Command => ({
 export const poisonRecord: Lesson = {
   ...APPLICATION_LESSON,
   id: 'poison-record',
-  title: { en: 'A poison record blocks its partition', ko: '포이즌 레코드는 파티션을 막는다' },
+  title: { en: 'A poison record', ko: '포이즌 레코드' },
   question: { en: 'What happens to a record that always fails?', ko: '처리할 때마다 실패하는 레코드는 어떻게 될까요?' },
   run: {
     seed: 63,
@@ -39,16 +39,17 @@ export const poisonRecord: Lesson = {
     ],
     open: { when: 'count("ProcessingFailed") >= 3 && committed("billing", "orders-1") > 0' },
   },
+  showsCode: ['consumer-1'],
   situation: [
     {
-      en: 'The record at offset {blockedAt("consumer-1")} of partition 0 cannot be parsed. A record that fails every time is called a poison record.',
-      ko: '파티션 0의 오프셋 {blockedAt("consumer-1")}에 있는 레코드는 파싱할 수 없습니다. 이렇게 매번 실패하는 레코드를 포이즌 레코드라고 합니다.',
+      en: 'Customers in Seoul have stopped getting bills. A faulty release wrote a record that cannot be parsed, at offset {blockedAt("consumer-1")} of partition 0. A record that fails every time is called a poison record.',
+      ko: '서울 고객들에게 청구서가 나가지 않습니다. 잘못된 배포가 파티션 0의 오프셋 {blockedAt("consumer-1")}에 파싱할 수 없는 레코드를 쓴 탓입니다. 이렇게 매번 실패하는 레코드를 포이즌 레코드라고 합니다.',
       holds: IS_BLOCKED,
       at: 'orders-0',
     },
     {
-      en: 'consumer-1 must not lose orders, so it seeks back and tries again. The orders behind that record wait, while partition 1 goes on.',
-      ko: 'consumer-1은 주문을 놓치지 않으려고 그 위치로 돌아가 다시 시도합니다. 뒤에 있는 주문은 기다리고, 파티션 1은 계속 처리됩니다.',
+      en: 'consumer-1 must not lose orders, so it moves its position back with seek() and tries again. The orders behind that record wait, while partition 1 continues.',
+      ko: 'consumer-1은 주문을 잃으면 안 되므로 seek()로 읽을 위치를 되돌려 다시 시도합니다. 파티션 1은 계속 처리되지만 그 레코드 뒤의 주문은 기다립니다.',
       holds: `${IS_BLOCKED} && committed("billing", "orders-1") > 0`,
       at: 'consumer-1',
     },
@@ -60,8 +61,8 @@ export const poisonRecord: Lesson = {
     },
     answers: [
       {
-        en: 'It is read again, and fails again',
-        ko: '다시 읽히고 다시 실패한다',
+        en: 'The consumer fails on it again',
+        ko: '컨슈머가 다시 읽고 또 실패한다',
         holds: `${FAILED_AGAIN} && ${IS_IN_LOG}`,
         reply: {
           en: 'Correct. The committed offset still pointed at it, so any member would have started there.',
@@ -71,8 +72,8 @@ export const poisonRecord: Lesson = {
         },
       },
       {
-        en: 'It is skipped, because it was already delivered',
-        ko: '이미 전달되었으므로 건너뛴다',
+        en: 'The consumer skips it as delivered',
+        ko: '컨슈머가 이미 받은 것으로 보고 건너뛴다',
         holds: 'first("PositionReset partition=0", "offset") > 1',
         reply: {
           en: 'A delivery does not move the committed offset. The new process started at the same record and failed too.',
@@ -82,12 +83,12 @@ export const poisonRecord: Lesson = {
         },
       },
       {
-        en: 'The broker moves it to a dead letter topic',
-        ko: '브로커가 데드 레터 토픽으로 옮긴다',
+        en: 'The broker moves it to an error topic',
+        ko: '브로커가 오류 전용 토픽으로 옮긴다',
         holds: `!${IS_IN_LOG}`,
         reply: {
-          en: 'In a consumer group, the broker never learns that processing failed. Your application or its framework has to write to a dead letter topic.',
-          ko: '컨슈머 그룹에서는 처리가 실패해도 브로커가 알지 못합니다. 데드 레터 토픽에는 애플리케이션이나 프레임워크가 직접 기록해야 합니다.',
+          en: 'In a consumer group, the broker never learns that processing failed. Setting a record aside is up to your application or its framework.',
+          ko: '컨슈머 그룹에서는 처리가 실패해도 브로커가 알지 못합니다. 레코드를 따로 빼 두는 일은 애플리케이션이나 프레임워크의 몫입니다.',
           holds: IS_IN_LOG,
           at: 'orders-0',
         },
@@ -95,8 +96,8 @@ export const poisonRecord: Lesson = {
     ],
   },
   task: {
-    en: 'Stop and start consumer-1. If that does not help, make it seek past the poison record.',
-    ko: 'consumer-1을 멈췄다가 다시 시작하세요. 그래도 안 되면 포이즌 레코드를 건너뛰게 하세요.',
+    en: 'Find out whether a restart helps. Then get the orders that wait in partition 0 billed.',
+    ko: '재시작이 도움이 되는지 확인하세요. 그다음 파티션 0에서 기다리는 주문이 청구되게 하세요.',
     showsActions: true,
     goals: [
       { en: 'After a restart, the record fails again', ko: '재시작해도 그 레코드는 실패한다', when: FAILED_AGAIN },
@@ -132,21 +133,35 @@ export const poisonRecord: Lesson = {
   ],
   explanation: [
     {
-      en: 'A group has one committed offset for each partition. It cannot mark later records as done and leave an earlier one open.',
-      ko: '그룹의 커밋된 오프셋은 파티션마다 하나뿐입니다. 앞의 레코드를 남겨 둔 채 뒤의 레코드만 완료로 표시할 수는 없습니다.',
-      general: true,
-      at: 'group:billing',
+      en: 'After the restart, the same record failed again. A group has just one committed offset for each partition, so it cannot mark later records as done and leave this one open.',
+      ko: '재시작한 뒤에도 같은 레코드가 실패했습니다. 그룹의 커밋된 오프셋은 파티션마다 하나뿐이라, 이 레코드만 남겨 두고 뒤의 레코드를 완료로 표시할 수 없습니다.',
+      holds: FAILED_AGAIN,
+      at: 'orders-0',
+      replay: { until: 'firstAt("ProcessingFailed", firstAt("PartitionsAssigned"))', shows: IS_BLOCKED },
     },
     {
       en: 'Skipping unblocked the partition, but that record was never processed. It is still in the log, where a replay or another group will meet it.',
       ko: '건너뛰자 파티션은 풀렸지만 그 레코드는 처리되지 않았습니다. 로그에는 그대로 있으므로 다시 읽거나 다른 그룹이 읽으면 또 만나게 됩니다.',
       holds: `skipped("billing") > 0 && ${IS_IN_LOG}`,
       at: 'orders-0',
+      replay: { until: 'latestAt("RecordProcessed partition=0")', shows: 'skipped("billing") > 0' },
     },
   ],
   remember: {
-    en: 'Limit your retries. Then write the record to a dead letter topic for inspection, and commit past it.',
-    ko: '재시도 횟수를 제한하세요. 그래도 실패하면 나중에 살펴볼 수 있게 데드 레터 토픽에 기록하고 다음 오프셋을 커밋하세요.',
+    en: 'A record that always fails blocks its partition until your application moves past it.',
+    ko: '항상 실패하는 레코드는 애플리케이션이 건너뛸 때까지 파티션을 막습니다.',
+  },
+  production: {
+    en: 'Retry only failures that can pass, and limit the attempts. Write the other records to a dead letter topic, an ordinary topic where they await inspection. Wait for that write before you commit past the record.',
+    ko: '일시적인 실패만 횟수를 정해 재시도하세요. 나머지 레코드는 나중에 살펴보려고 모아 두는 일반 토픽인 데드 레터 토픽에 쓰세요. 그 쓰기가 끝난 뒤에 다음 오프셋을 커밋해야 합니다.',
+    code: [
+      'try {',
+      '  process(record);',
+      '} catch (InvalidOrderException e) {',
+      '  producer.send(new ProducerRecord<>("orders.dlq", record.key(), record.value())).get();',
+      '}',
+    ],
+    link: '41/design/design/#consumer-position',
   },
   simplified: {
     en: 'This application retries each partition separately. One that crashes on the record, or retries in a loop, blocks all of its partitions.',

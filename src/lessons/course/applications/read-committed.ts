@@ -40,10 +40,12 @@ export const readCommitted: Lesson = {
     ],
     open: { when: 'position("consumer-2", "orders-0") == 1 && position("consumer-1", "orders-0") == 0', afterMs: 1000 },
   },
+  senses: ['transactionCoordinator'],
+  showsCode: ['consumer-1', 'consumer-2', 'producer-1'],
   situation: [
     {
-      en: 'The records of a transaction take effect together or not at all. A producer has written {value("orders-0", 0)} in a transaction that is still open.',
-      ko: '한 트랜잭션의 레코드는 모두 반영되거나 하나도 반영되지 않습니다. 프로듀서가 아직 열려 있는 트랜잭션에서 {value("orders-0", 0)}(을)를 기록했습니다.',
+      en: 'Checkout has written {value("orders-0", 0)}, and now the customer’s card is declined. Luckily it used a transaction, which is still open. A producer commits a transaction to make all its records count, or aborts it to cancel them.',
+      ko: '결제 서비스가 {value("orders-0", 0)}(을)를 쓴 직후 고객의 카드가 거절됐습니다. 다행히 아직 열려 있는 트랜잭션 안에서 썼습니다. 프로듀서가 트랜잭션을 커밋하면 그 레코드가 모두 유효해지고, 중단(abort)하면 모두 취소됩니다.',
       holds: IS_OPEN,
       at: 'orders-0',
     },
@@ -68,7 +70,7 @@ export const readCommitted: Lesson = {
     answers: [
       {
         en: 'The broker removes it from the log',
-        ko: '브로커가 로그에서 지운다',
+        ko: '브로커가 그 주문을 로그에서 지운다',
         holds: '!has(values("orders-0"), "order #1035")',
         reply: {
           en: 'The order is still at offset 0. The broker only appended an ABORT marker after it.',
@@ -78,8 +80,8 @@ export const readCommitted: Lesson = {
         },
       },
       {
-        en: 'It stays in the log, and consumer-1 leaves it out',
-        ko: '로그에 남고, consumer-1은 걸러 낸다',
+        en: 'It stays stored, and consumer-1 leaves it out',
+        ko: '로그에 남고 consumer-1은 빼고 읽는다',
         holds: `${IS_IN_LOG} && !${WAS_DELIVERED}`,
         reply: {
           en: 'Correct. The application of consumer-1 got only {received("consumer-1")}.',
@@ -89,8 +91,8 @@ export const readCommitted: Lesson = {
         },
       },
       {
-        en: 'It stays in the log, and consumer-1 now processes it',
-        ko: '로그에 남고, 이제 consumer-1도 처리한다',
+        en: 'It stays stored, and consumer-1 gets it',
+        ko: '로그에 남고 consumer-1도 받는다',
         holds: WAS_DELIVERED,
         reply: {
           en: 'A fetch response lists the aborted transactions. A read_committed consumer drops their records before poll() returns.',
@@ -102,8 +104,8 @@ export const readCommitted: Lesson = {
     ],
   },
   task: {
-    en: 'Abort the transaction. Then begin another, send an order and commit. Compare what the two consumers read.',
-    ko: '트랜잭션을 중단하세요. 그다음 새 트랜잭션을 시작해 주문을 보내고 커밋하세요. 두 컨슈머가 읽은 것을 비교해 보세요.',
+    en: 'Cancel the declined order, and then get a new order through to consumer-1. Compare what the two consumers read.',
+    ko: '카드가 거절된 주문을 취소한 뒤, 새 주문이 consumer-1에 전달되게 하세요. 두 컨슈머가 읽은 내용을 비교하세요.',
     showsActions: true,
     goals: [
       {
@@ -156,27 +158,39 @@ export const readCommitted: Lesson = {
   ],
   explanation: [
     {
-      en: 'Each transaction ends with a COMMIT or ABORT marker in every partition that it wrote to. Markers take offsets, but applications never see them.',
-      ko: '트랜잭션이 끝나면 기록했던 파티션마다 COMMIT 또는 ABORT 마커가 붙습니다. 마커도 오프셋을 차지하지만 애플리케이션에는 보이지 않습니다.',
+      en: 'The abort removed nothing. It appended an ABORT marker, an entry that records how the transaction ended. consumer-2 had already processed the order, and its application never hears of the abort.',
+      ko: '중단해도 지워지는 것은 없습니다. 트랜잭션이 어떻게 끝났는지 적은 ABORT 마커가 덧붙었을 뿐입니다. consumer-2는 그 주문을 이미 처리했고, 그 애플리케이션은 중단된 사실을 끝내 모릅니다.',
       holds: 'logEndOffset("orders-0") > size(values("orders-0"))',
       at: 'orders-0',
+      replay: {
+        until: 'firstAt("TransactionStateChanged state=CompleteAbort")',
+        shows: `${IS_IN_LOG} && lastStableOffset("orders-0") == 2`,
+      },
     },
     {
-      en: 'consumer-2 processed the aborted order, and is never told about the abort.',
-      ko: 'consumer-2는 중단된 주문을 처리했고, 중단되었다는 사실도 통보받지 못합니다.',
-      holds: 'opening(position("consumer-2", "orders-0")) > 0',
-      at: 'consumer-2',
-    },
-    {
-      en: 'read_committed costs latency. One open transaction holds back all later records of its partition, even those of other producers.',
-      ko: 'read_committed에는 지연이 따릅니다. 트랜잭션 하나가 열려 있으면 그 파티션의 이후 레코드는 다른 프로듀서의 것까지 모두 기다려야 합니다.',
-      general: true,
+      en: 'consumer-1 got the new order only once a COMMIT marker followed it. That wait is the cost of read_committed. An open transaction holds back all later records of its partition, even those of other producers.',
+      ko: 'consumer-1은 COMMIT 마커가 붙은 뒤에야 새 주문을 받았습니다. 이 기다림이 read_committed의 대가입니다. 열린 트랜잭션이 있으면 그 파티션의 뒤쪽 레코드는 다른 프로듀서의 것까지 모두 기다립니다.',
+      holds: 'count("TransactionStateChanged state=PrepareCommit") > 0',
       at: 'consumer-1',
+      replay: { until: 'latestAt("RecordsConsumed client=consumer-1")', shows: 'size(received("consumer-1")) > 0' },
+    },
+    {
+      en: 'Commit now has three meanings. A record is committed when all in-sync replicas have it. A consumer commits an offset to save its place. A producer commits a transaction to make its records count, and read_committed refers to this one.',
+      ko: '이제 커밋의 뜻이 세 가지가 됐습니다. 레코드는 ISR의 모든 복제본에 저장되면 커밋됩니다. 컨슈머는 읽은 위치를 남기려고 오프셋을 커밋합니다. 프로듀서는 레코드를 확정하려고 트랜잭션을 커밋하며, read_committed는 이 뜻입니다.',
+      general: true,
+      at: 'orders-0',
     },
   ],
   remember: {
     en: 'Transactions protect only the consumers that set isolation.level=read_committed.',
     ko: '트랜잭션은 isolation.level=read_committed로 설정한 컨슈머만 보호합니다.',
+  },
+  production: {
+    en: 'Set read_committed on every consumer of a topic that is written in transactions. Keep transactions short. If such a consumer stalls while the log grows, look for a transaction that stays Ongoing.',
+    ko: '트랜잭션으로 쓰는 토픽의 컨슈머에는 모두 read_committed를 설정하세요. 트랜잭션은 짧게 끝내세요. 로그는 늘어나는데 컨슈머가 멈춰 있다면 Ongoing 상태에 머무는 트랜잭션을 찾아보세요.',
+    configs: [{ of: 'consumer', name: 'isolation.level', value: 'read_committed', default: 'read_uncommitted' }],
+    commands: ['kafka-transactions.sh --bootstrap-server localhost:9092 list'],
+    link: '41/configuration/consumer-configs/#consumerconfigs_isolation.level',
   },
   simplified: {
     en: 'A transaction may stay open for 15 minutes here. By default, the coordinator aborts it after one minute (transaction.timeout.ms).',

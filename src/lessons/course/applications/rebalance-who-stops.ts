@@ -38,7 +38,7 @@ export const whoStops: Lesson = {
   id: 'rebalance-who-stops',
   modes: ['zookeeper', 'kraft'],
   title: { en: 'Eager and cooperative rebalancing', ko: 'eager 리밸런싱과 cooperative 리밸런싱' },
-  question: { en: 'Does a rebalance stop all consumers?', ko: '리밸런싱이 일어나면 모든 컨슈머가 멈출까요?' },
+  question: { en: 'Who stops reading during a rebalance?', ko: '리밸런싱 중에는 누가 읽기를 멈출까요?' },
   run: {
     seed: 29,
     cluster: oneBroker({
@@ -49,42 +49,43 @@ export const whoStops: Lesson = {
     commands: [],
     open: { when: 'processed("eager-2") > 0 && processed("coop-2") > 0', afterMs: 9000 },
   },
+  showsCode: ['eager-1', 'coop-1'],
   look: { stage: 'partitions' },
   reveals: ['consumers'],
   situation: [
     {
-      en: 'Two groups read the {partitions("orders")} partitions of orders. Each has {members("eager")} members, and the second member is slow, taking {work("eager-2")} ms per record.',
-      ko: '두 그룹이 orders의 파티션 {partitions("orders")}개를 읽습니다. 멤버는 {members("eager")}개씩이고, 두 번째 멤버는 레코드 하나에 {work("eager-2")}ms가 걸려 느립니다.',
+      en: 'You need to add a consumer in the middle of a sale, and fear a pause. So you try it on two test groups first. Each has {members("eager")} members, and the second is slow, taking {work("eager-2")} ms per order.',
+      ko: '할인 행사 도중에 컨슈머를 추가해야 하는데 처리가 멈출까 걱정입니다. 그래서 테스트 그룹 두 개로 먼저 시험합니다. 그룹마다 멤버가 {members("eager")}개이고, 두 번째 멤버는 주문 하나에 {work("eager-2")}ms가 걸릴 만큼 느립니다.',
       holds: 'members("eager") == 2 && members("coop") == 2 && work("eager-2") == work("coop-2")',
       at: 'group:eager',
     },
     {
-      en: 'The groups differ only in their assignor, which divides the partitions among members (partition.assignment.strategy). eager uses RangeAssignor, and coop uses CooperativeStickyAssignor.',
-      ko: '두 그룹의 차이는 파티션 할당 방식을 정하는 partition.assignment.strategy 하나입니다. eager는 RangeAssignor, coop은 CooperativeStickyAssignor를 씁니다.',
+      en: 'The groups differ only in their assignor, the rule that divides the partitions among the members. The group named eager uses RangeAssignor, and the group named coop uses CooperativeStickyAssignor.',
+      ko: '두 그룹은 파티션을 멤버에게 나누는 규칙인 할당자만 다릅니다. eager 그룹은 RangeAssignor를, coop 그룹은 CooperativeStickyAssignor를 씁니다.',
       holds: `${usesAssignor('eager')} && ${usesAssignor('coop')}`,
       at: 'group:coop',
     },
   ],
   prediction: {
     question: {
-      en: 'A third member joins each group. Which members stop reading during the rebalance?',
-      ko: '그룹마다 세 번째 멤버가 들어옵니다. 리밸런싱하는 동안 누가 읽기를 멈출까요?',
+      en: 'A third member joins each group. In which group do all the existing members stop reading?',
+      ko: '각 그룹에 세 번째 멤버가 들어옵니다. 기존 멤버가 모두 읽기를 멈추는 그룹은 어디일까요?',
     },
     answers: [
       {
-        en: 'All members of both groups',
-        ko: '두 그룹의 모든 멤버',
+        en: 'In both of the groups',
+        ko: '두 그룹에서 모두 멈춘다',
         holds: `${gaveUp('eager-1')} && ${gaveUp('coop-1')}`,
         reply: {
-          en: 'That was true before KIP-429. coop-1 kept its partitions and continued reading.',
-          ko: 'KIP-429 이전에는 그랬습니다. coop-1은 파티션을 그대로 유지하며 계속 읽었습니다.',
+          en: 'That was true before Kafka 2.4. Here coop-1 kept its partitions and continued reading.',
+          ko: '카프카 2.4 이전에는 그랬습니다. 여기서 coop-1은 파티션을 그대로 맡은 채 계속 읽었습니다.',
           holds: `!(${gaveUp('coop-1')})`,
           at: 'coop-1',
         },
       },
       {
-        en: 'None: only the new member waits',
-        ko: '아무도 멈추지 않는다. 새 멤버만 기다린다',
+        en: 'In neither of the two groups',
+        ko: '두 그룹 어디에서도 멈추지 않는다',
         holds: `!(${gaveUp('eager-1')}) && !(${gaveUp('coop-1')})`,
         reply: {
           en: `That is nearly true for coop. In eager, every member gives up its partitions first, and eager-1 had none for ${STALLED_S} seconds.`,
@@ -94,8 +95,8 @@ export const whoStops: Lesson = {
         },
       },
       {
-        en: 'All members of eager, but almost none of coop',
-        ko: 'eager는 모든 멤버가 멈추고, coop은 거의 멈추지 않는다',
+        en: 'In the group named eager',
+        ko: 'eager 그룹에서 멈춘다',
         holds: `${gaveUp('eager-1')} && !(${gaveUp('coop-1')})`,
         reply: {
           en: `Correct. eager-1 stopped for ${STALLED_S} seconds, and coop-1 did not stop at all.`,
@@ -107,8 +108,8 @@ export const whoStops: Lesson = {
     ],
   },
   task: {
-    en: 'Add a third member to eager, and watch which members keep their partitions. When it has settled, do the same for coop.',
-    ko: 'eager에 세 번째 멤버를 추가하고 어느 멤버가 파티션을 유지하는지 보세요. 리밸런싱이 끝나면 coop에도 똑같이 하세요.',
+    en: 'Grow each group to three members, one group at a time. Find out which members keep their partitions meanwhile.',
+    ko: '한 그룹씩 차례로 멤버를 셋으로 늘리세요. 그동안 어느 멤버가 파티션을 계속 맡고 있는지 확인하세요.',
     showsActions: true,
     goals: [
       {
@@ -129,32 +130,50 @@ export const whoStops: Lesson = {
       },
       {
         en: 'Press “Add eager-3” and watch its group. Then press “Add coop-3”.',
-        ko: '‘eager-3 추가’을 누르고 그 그룹을 지켜보세요. 그다음 ‘coop-3 추가’을 누르세요.',
+        ko: '‘eager-3 추가’를 누르고 그 그룹을 지켜보세요. 그다음 ‘coop-3 추가’를 누르세요.',
       },
     ],
   },
   solution: [addConsumer('eager-3', member('eager', 0)), addConsumer('coop-3', member('coop', 0))],
   explanation: [
     {
-      en: `An eager assignor revokes all partitions before it reassigns them. eager-1 was ready immediately but waited ${STALLED_S} seconds for the slow eager-2.`,
-      ko: `eager 방식에서는 모두가 파티션을 다 내놓고 처음부터 다시 나눕니다. eager-1은 바로 준비됐지만 느린 eager-2를 ${STALLED_S}초 동안 기다렸습니다.`,
+      en: `In an eager rebalance, each member gives up all its partitions and rejoins the group. eager-1 did so promptly, then had nothing to read for ${STALLED_S} seconds. The group had to wait for every member’s next poll().`,
+      ko: `eager 리밸런싱에서는 멤버마다 파티션을 모두 반납하고 그룹에 다시 참여합니다. eager-1은 금방 반납했지만 ${STALLED_S}초 동안 읽을 것이 없었습니다. 모든 멤버의 다음 poll()을 기다려야 하기 때문입니다.`,
       holds: 'seconds("PartitionsRevoked client=eager-1", "PartitionsAssigned client=eager-1") > 1',
       at: 'group:eager',
+      replay: { until: 'firstAt("PartitionsRevoked client=eager-1") + 0.5', shows: 'size(assigned("eager-1")) == 0' },
     },
     {
       en: 'A cooperative assignor revokes only the partitions that must move, so just {count("PartitionsRevoked group=coop")} member gave one up. This takes an extra round, but the others keep reading.',
       ko: 'cooperative 방식은 옮겨야 할 것만 거둡니다. 파티션을 내놓은 멤버는 {count("PartitionsRevoked group=coop")}개뿐입니다. 한 차례를 더 거치지만 나머지는 계속 읽습니다.',
       holds: 'count("PartitionsRevoked group=coop") == 1',
       at: 'group:coop',
+      replay: {
+        until: 'firstAt("PartitionsRevoked group=coop") + 0.1',
+        shows: 'size(assigned("coop-1")) + size(assigned("coop-2")) == 3',
+      },
     },
   ],
   remember: {
     en: 'In an eager rebalance, every member stops until the slowest one is ready. A cooperative rebalance pauses only the partitions that move.',
     ko: 'eager 방식에서는 가장 느린 멤버가 준비될 때까지 모두 멈추고, cooperative 방식에서는 옮겨 가는 파티션만 멈춥니다.',
   },
+  production: {
+    en: 'The default list of assignors starts with RangeAssignor, so a group rebalances eagerly until you change it. From that default, set the value below and restart the members one at a time. Keep the work between two polls short.',
+    ko: '기본 할당자 목록은 RangeAssignor로 시작하므로 바꾸기 전에는 eager 방식입니다. 기본값을 쓰고 있었다면 아래 값으로 바꾸고 멤버를 하나씩 재시작하세요. poll() 사이의 작업은 짧게 유지하세요.',
+    configs: [
+      {
+        of: 'consumer',
+        name: 'partition.assignment.strategy',
+        value: strategyOf('coop'),
+        default: `${strategyOf('eager')},${strategyOf('coop')}`,
+      },
+    ],
+    link: '41/configuration/consumer-configs/#consumerconfigs_partition.assignment.strategy',
+  },
   simplified: {
-    en: 'The default assignor list is RangeAssignor, CooperativeStickyAssignor. Rebalances stay eager until you remove RangeAssignor from it.',
-    ko: '기본 목록은 Range, CooperativeSticky입니다. 목록에서 Range를 빼기 전까지는 eager 방식으로 돕니다.',
+    en: 'The network and one member of each group are slow here, so that you can see the pause.',
+    ko: '멈추는 모습을 볼 수 있도록 네트워크와 각 그룹의 멤버 하나를 느리게 했습니다.',
   },
   documentation: [
     'partition.assignment.strategy',

@@ -12,12 +12,12 @@ export const shareGroup: Lesson = {
   ...SHARE_LESSON,
   id: 'share-group',
   title: {
-    en: 'Several consumers share one partition',
-    ko: '여러 컨슈머가 파티션 하나를 공유하기',
+    en: 'A second kind of group',
+    ko: '또 다른 종류의 그룹',
   },
   question: {
-    en: 'Can several consumers share one partition?',
-    ko: '여러 컨슈머가 파티션 하나를 나눠 읽을 수 있을까요?',
+    en: 'How does a share group differ from a consumer group?',
+    ko: '공유 그룹은 컨슈머 그룹과 무엇이 다를까요?',
   },
   run: {
     seed: 71,
@@ -26,10 +26,11 @@ export const shareGroup: Lesson = {
       when: 'idle("billing") == 1 && shareLag("packing", "orders-0") >= 3 && shareStartOffset("packing", "orders-0") > 0 && unprocessed("consumer-3") > 0',
     },
   },
+  showsCode: ['consumer-3', 'consumer-1'],
   situation: [
     {
-      en: 'Orders arrive faster than one consumer can process them. The consumer group billing has two members, but only one can own the partition.',
-      ko: '주문이 컨슈머 하나가 처리할 수 있는 것보다 빨리 들어옵니다. 컨슈머 그룹 billing에는 멤버가 둘 있지만 파티션은 하나만 맡을 수 있습니다.',
+      en: 'The shop takes orders faster than it can bill or pack them. A second member did not help the consumer group billing, because only one member can own this partition.',
+      ko: '주문이 청구하고 포장하는 속도보다 빨리 들어옵니다. 컨슈머 그룹 billing에 멤버를 하나 더 넣어 봤지만 소용없었습니다. 이 파티션은 한 멤버만 맡을 수 있습니다.',
       holds: 'members("billing") == 2 && idle("billing") == 1',
       at: 'group:billing',
     },
@@ -47,8 +48,8 @@ export const shareGroup: Lesson = {
     },
     answers: [
       {
-        en: 'None, because the partition is taken',
-        ko: '파티션에 주인이 있으므로 아무것도 받지 못한다',
+        en: 'None until the other member leaves',
+        ko: '기존 멤버가 나가야 받는다',
         holds: `!(${NEW_MEMBER_WORKS})`,
         reply: {
           en: 'That is the rule of a consumer group. The share group assigned the partition to both members.',
@@ -58,8 +59,8 @@ export const shareGroup: Lesson = {
         },
       },
       {
-        en: 'Available records that no other member holds',
-        ko: '다른 멤버가 잡고 있지 않은 전달 가능한 레코드',
+        en: 'Waiting ones that no other member holds',
+        ko: '다른 멤버가 잡지 않은 대기 레코드를 받는다',
         holds: `${NEW_MEMBER_WORKS} && ${ITS_FIRST} > 0`,
         reply: {
           en: 'Correct. The leader locked the next available record for whichever member fetched.',
@@ -69,8 +70,8 @@ export const shareGroup: Lesson = {
         },
       },
       {
-        en: 'All records, from offset 0',
-        ko: '오프셋 0부터 모든 레코드',
+        en: 'All of them, starting at offset 0',
+        ko: '오프셋 0부터 레코드를 모두 받는다',
         holds: `${ITS_FIRST} == 0`,
         reply: {
           en: 'The members divide the work. A record that one has acknowledged is not delivered to the others.',
@@ -82,8 +83,8 @@ export const shareGroup: Lesson = {
     ],
   },
   task: {
-    en: 'Add consumer-4 to the share group, and watch the states under the records.',
-    ko: '공유 그룹에 consumer-4를 추가하고 레코드 아래의 상태를 지켜보세요.',
+    en: 'Get two orders of this one partition packed at the same time. Watch the states under the records.',
+    ko: '이 파티션 하나에서 주문 두 건이 동시에 포장되게 하세요. 레코드 아래의 상태를 지켜보세요.',
     showsActions: true,
     goals: [
       {
@@ -127,14 +128,18 @@ export const shareGroup: Lesson = {
   ],
   explanation: [
     {
-      en: 'A fetch acquires records: the leader locks them for that member. The member acknowledges each one, instead of committing an offset.',
-      ko: '멤버가 레코드를 가져가면 리더가 그 멤버 몫으로 잠급니다. 멤버는 오프셋을 커밋하는 대신 레코드마다 확인 응답을 보냅니다.',
-      general: true,
-      at: 'group:packing',
+      en: `consumer-4 fetched, and acquired offset {${ITS_FIRST}}: the leader locked that record for it. While the lock lasts, other members get other records.`,
+      ko: `consumer-4는 Fetch 요청으로 오프셋 {${ITS_FIRST}}(을)를 획득했습니다. 리더가 그 레코드를 이 멤버 몫으로 잠갔다는 뜻입니다. 잠겨 있는 동안 다른 멤버는 다른 레코드를 받습니다.`,
+      holds: NEW_MEMBER_WORKS,
+      at: 'orders-0',
+      replay: {
+        until: 'firstAt("ShareRecordsChanged cause=fetch clientId=consumer-4") + 1',
+        shows: `has(${HOLDERS}, "consumer-4")`,
+      },
     },
     {
-      en: 'The start offset moves past the records that are finished. They stay in the log, so other groups can still read them.',
-      ko: '시작 오프셋은 처리가 끝난 레코드를 지나 이동합니다. 레코드는 로그에 남으므로 다른 그룹도 읽을 수 있습니다.',
+      en: 'A member acknowledges each finished record, instead of committing an offset. The group’s start offset marks the oldest unfinished one. Finished records stay in the log, so other groups can still read them.',
+      ko: '멤버는 오프셋을 커밋하는 대신 끝낸 레코드마다 확인 응답을 보냅니다. 그룹의 시작 오프셋은 아직 끝나지 않은 가장 오래된 레코드를 가리킵니다. 끝난 레코드도 로그에 남으므로 다른 그룹이 읽을 수 있습니다.',
       general: true,
       at: 'orders-0',
     },
@@ -142,6 +147,13 @@ export const shareGroup: Lesson = {
   remember: {
     en: 'A share group can use more consumers than partitions. Choose it for jobs that do not depend on each other.',
     ko: '공유 그룹은 파티션보다 많은 컨슈머를 쓸 수 있습니다. 서로 독립적인 작업에 사용하세요.',
+  },
+  production: {
+    en: 'Use KafkaShareConsumer with Kafka 4.2 or later. A new share group starts at the end of the log. If it must process older records, set the group config below before its first member joins.',
+    ko: '카프카 4.2 이상에서 KafkaShareConsumer를 쓰세요. 새 공유 그룹은 로그 끝에서 시작합니다. 이전 레코드도 처리해야 한다면 첫 멤버가 들어오기 전에 아래 그룹 설정을 바꾸세요.',
+    configs: [{ of: 'group', name: 'share.auto.offset.reset', value: 'earliest', default: 'latest' }],
+    commands: ['kafka-share-groups.sh --bootstrap-server localhost:9092 --describe --group packing'],
+    link: '42/configuration/group-configs/#groupconfigs_share.auto.offset.reset',
   },
   simplified: {
     en: 'These consumers take one record at a time. By default, a fetch acquires whole batches.',

@@ -13,7 +13,7 @@ export const staticMembership: Lesson = {
   ...APPLICATION_LESSON,
   id: 'static-membership',
   title: { en: 'Static membership', ko: '정적 멤버십' },
-  question: { en: 'Can I restart a consumer without a rebalance?', ko: '리밸런싱 없이 컨슈머를 재시작할 수 있을까요?' },
+  question: { en: 'What does a deploy do to a consumer group?', ko: '배포할 때 컨슈머 그룹에는 무슨 일이 생길까요?' },
   run: {
     seed: 61,
     cluster: ordersCluster(2, cityOrders(0.7, { keyCount: 4 }), [
@@ -23,16 +23,17 @@ export const staticMembership: Lesson = {
     commands: [],
     open: { when: 'position("consumer-1", "orders-0") > 1 && position("consumer-2", "orders-1") > 0' },
   },
+  showsCode: ['consumer-1', 'consumer-2'],
   situation: [
     {
-      en: 'consumer-2 is an ordinary member. It leaves the group when it stops and joins as a new member when it starts, which makes two rebalances.',
-      ko: 'consumer-2는 일반 멤버입니다. 종료할 때 그룹을 떠나고 시작할 때 새 멤버로 들어오므로 리밸런싱이 두 번 일어납니다.',
+      en: 'Every deploy of the billing service interrupts it twice for each instance. An ordinary member such as consumer-2 causes one rebalance when it leaves, and another when it joins again.',
+      ko: '청구 서비스는 배포할 때마다 인스턴스당 두 번씩 멈춥니다. consumer-2 같은 일반 멤버는 나갈 때 한 번, 다시 들어올 때 또 한 번 리밸런싱을 일으키기 때문입니다.',
       holds: 'size(assigned("consumer-2")) == 1',
       at: 'consumer-2',
     },
     {
-      en: 'consumer-1 is a static member: it has a fixed group.instance.id, {setting("consumer-1", "group.instance.id")}. Its session timeout is {setting("consumer-1", "session.timeout.ms") / 1000} seconds.',
-      ko: 'consumer-1은 group.instance.id가 {setting("consumer-1", "group.instance.id")}(으)로 고정된 정적 멤버입니다. 세션 타임아웃은 {setting("consumer-1", "session.timeout.ms") / 1000}초입니다.',
+      en: 'consumer-1 is a static member, with a fixed group.instance.id. Like any member, it sends heartbeats, regular signs of life, to the coordinator, the broker that manages the group. Its session expires after {setting("consumer-1", "session.timeout.ms") / 1000} seconds without one.',
+      ko: 'consumer-1은 고정된 group.instance.id가 있는 정적 멤버입니다. 다른 멤버처럼 그룹을 관리하는 브로커인 코디네이터에 살아 있다는 신호인 하트비트를 보냅니다. 하트비트가 {setting("consumer-1", "session.timeout.ms") / 1000}초 동안 없으면 세션이 만료됩니다.',
       holds: 'size(assigned("consumer-1")) == 1',
       at: 'consumer-1',
     },
@@ -44,8 +45,8 @@ export const staticMembership: Lesson = {
     },
     answers: [
       {
-        en: 'consumer-2 takes it over',
-        ko: 'consumer-2가 넘겨받는다',
+        en: 'It moves to consumer-2 in the meantime',
+        ko: '그동안 consumer-2가 넘겨받는다',
         holds: `size(first("PartitionsAssigned client=consumer-2", "partitions")) == 2 && !(${HAS_RETURNED})`,
         reply: {
           en: 'A static member does not leave the group when it closes. The coordinator keeps its partitions for it until its session expires.',
@@ -55,8 +56,8 @@ export const staticMembership: Lesson = {
         },
       },
       {
-        en: 'It is not read until consumer-1 returns',
-        ko: 'consumer-1이 돌아올 때까지 아무도 읽지 않는다',
+        en: 'It is not read in the meantime',
+        ko: '그동안 읽히지 않는다',
         holds: HAS_RETURNED,
         reply: {
           en: 'Correct. consumer-1 got {opening(assigned("consumer-1"))} back without a rebalance.',
@@ -66,8 +67,8 @@ export const staticMembership: Lesson = {
         },
       },
       {
-        en: 'It rejects writes until consumer-1 returns',
-        ko: 'consumer-1이 돌아올 때까지 쓰기를 거부한다',
+        en: 'It rejects writes in the meantime',
+        ko: '그동안 새 쓰기를 거부한다',
         holds: `failed("producer-1") > 0 && !(${HAS_RETURNED})`,
         reply: {
           en: 'Writes never depend on consumers. New orders wait in the log until the member returns.',
@@ -79,8 +80,8 @@ export const staticMembership: Lesson = {
     ],
   },
   task: {
-    en: 'Stop consumer-1, watch its partition, and start it again. Then stop consumer-2 to compare.',
-    ko: 'consumer-1을 멈추고 파티션을 지켜본 뒤 다시 시작하세요. 그다음 consumer-2를 멈춰 비교해 보세요.',
+    en: 'Restart consumer-1 without causing a rebalance. Then find out how the group reacts when consumer-2 stops.',
+    ko: '리밸런싱을 일으키지 않고 consumer-1을 재시작하세요. 그다음 consumer-2가 멈추면 그룹이 어떻게 반응하는지 확인하세요.',
     showsActions: true,
     goals: [
       { en: 'consumer-1 returns without a rebalance', ko: 'consumer-1이 리밸런싱 없이 돌아온다', when: HAS_RETURNED },
@@ -116,21 +117,39 @@ export const staticMembership: Lesson = {
   ],
   explanation: [
     {
-      en: 'The restart of consumer-1 did not interrupt consumer-2 and moved no partition. That matters most when members keep caches or local state for their partitions.',
-      ko: 'consumer-1이 재시작하는 동안 consumer-2는 멈추지 않았고 파티션도 옮겨지지 않았습니다. 멤버가 파티션별 캐시나 로컬 상태를 가질 때 특히 유용합니다.',
+      en: 'While consumer-1 was down, the coordinator reserved its partition, and consumer-2 read on undisturbed. That matters most when members keep caches or local state for their partitions.',
+      ko: 'consumer-1이 다운된 동안 코디네이터는 그 파티션을 남겨 두었고, consumer-2는 방해받지 않고 계속 읽었습니다. 멤버가 파티션별 캐시나 로컬 상태를 갖고 있을 때 특히 유용합니다.',
       holds: HAS_RETURNED,
       at: 'consumer-1',
+      replay: {
+        until: 'firstAt("ProcessStarting host=consumer-1") - 0.01',
+        shows: `${isDown('consumer-1')} && ${REBALANCES} == 0 && members("billing") == 2`,
+      },
     },
     {
       en: 'When consumer-2 stopped, its partition had a new consumer within seconds. If a static member never returns, its partitions wait for the whole session timeout.',
       ko: 'consumer-2가 멈추자 그 파티션은 몇 초 만에 새 컨슈머에게 넘어갔습니다. 반면 정적 멤버가 돌아오지 않으면 그 파티션은 세션 타임아웃 내내 기다립니다.',
       holds: HAS_TAKEN_OVER,
       at: 'consumer-2',
+      replay: {
+        from: 'latestAt("GroupRebalanceStarted")',
+        until: `latestAt(${ASSIGNED})`,
+        shows: 'size(assigned("consumer-1")) == 2',
+      },
     },
   ],
   remember: {
-    en: 'Give each instance its own group.instance.id, and a session timeout that is a little longer than a restart.',
-    ko: '인스턴스마다 고유한 group.instance.id를 주고, 세션 타임아웃은 재시작 시간보다 조금 길게 잡으세요.',
+    en: 'A static member can restart without a rebalance. The price is that its partitions wait for it.',
+    ko: '정적 멤버는 리밸런싱 없이 재시작할 수 있습니다. 대신 그동안 그 멤버의 파티션은 기다려야 합니다.',
+  },
+  production: {
+    en: 'Give each instance an id that is unique and survives a restart, such as its pod name in a StatefulSet. Make the session timeout a little longer than a restart takes.',
+    ko: 'StatefulSet의 파드 이름처럼, 겹치지 않고 재시작해도 그대로인 ID를 인스턴스마다 주세요. 세션 타임아웃은 재시작에 걸리는 시간보다 조금 길게 잡으세요.',
+    configs: [
+      { of: 'consumer', name: 'group.instance.id', value: 'billing-0' },
+      { of: 'consumer', name: 'session.timeout.ms', default: '45000' },
+    ],
+    link: '41/design/design/#static-membership',
   },
   simplified: {
     en: 'This group mixes both kinds of member for comparison. Usually all members are static, or none.',

@@ -19,7 +19,7 @@ export const commitFirst = exercise({
   code: {
     symptom: {
       en: 'The billing service ran out of memory and restarted. Its lag is 0, yet some orders have no bill.',
-      ko: '청구 서비스가 메모리 부족으로 재시작했습니다. 랙은 0인데 청구서가 없는 주문이 있습니다.',
+      ko: '청구 서비스가 메모리 부족으로 재시작했습니다. 컨슈머 랙(lag)은 0인데 청구서가 없는 주문이 있습니다.',
     },
     goal: {
       en: 'Every order is billed at least once, and the lag returns to 0. A second bill is acceptable here.',
@@ -66,11 +66,11 @@ export const billOnce = exercise({
   code: {
     symptom: {
       en: 'Customers complained about double bills, so the commit was moved up. Now some orders are not billed at all.',
-      ko: '고객이 이중 청구를 항의해서 커밋을 앞으로 옮겼습니다. 이제는 아예 청구되지 않는 주문이 있습니다.',
+      ko: '고객이 이중 청구를 항의해서 커밋을 처리 전으로 옮겼습니다. 이제는 아예 청구되지 않는 주문이 있습니다.',
     },
     goal: {
       en: 'The table bills has exactly one row for each order, and the lag returns to 0.',
-      ko: 'bills 테이블에 주문마다 행이 정확히 하나 있고, 랙이 0으로 돌아와야 합니다.',
+      ko: 'bills 테이블에 주문마다 행이 정확히 하나 있고, 컨슈머 랙(lag)이 0으로 돌아와야 합니다.',
     },
     hints: [
       {
@@ -117,7 +117,7 @@ export const threadPool = exercise({
     },
     goal: {
       en: 'The table bills has exactly one row for each order, and the lag returns to 0.',
-      ko: 'bills 테이블에 주문마다 행이 정확히 하나 있고, 랙이 0으로 돌아와야 합니다.',
+      ko: 'bills 테이블에 주문마다 행이 정확히 하나 있고, 컨슈머 랙(lag)이 0으로 돌아와야 합니다.',
     },
     hints: [
       {
@@ -173,7 +173,7 @@ export const pollInterval = exercise({
   code: {
     symptom: {
       en: 'The service worked until a backlog built up. Now it bills the same orders again and again, and its lag never falls.',
-      ko: '주문이 밀리기 전까지는 잘 돌던 서비스입니다. 지금은 같은 주문을 계속 다시 청구하고 랙이 줄지 않습니다.',
+      ko: '주문이 밀리기 전까지는 잘 돌던 서비스입니다. 지금은 같은 주문을 계속 다시 청구하고 컨슈머 랙(lag)이 줄지 않습니다.',
     },
     goal: {
       en: 'Each order is billed once, and the lag returns to 0. Only a crash may repeat a bill, and nothing may lose one.',

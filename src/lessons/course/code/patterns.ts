@@ -12,7 +12,7 @@ export const deadLetter = exercise({
     },
     goal: {
       en: 'Each valid order has exactly one bill. Each invalid one has none, and reaches the topic orders.dlq. The lag returns to 0.',
-      ko: '올바른 주문은 정확히 한 번 청구되어야 합니다. 잘못된 주문은 청구하지 않고 orders.dlq 토픽으로 보내야 합니다. 랙은 0으로 돌아와야 합니다.',
+      ko: '올바른 주문은 정확히 한 번 청구되어야 합니다. 잘못된 주문은 청구하지 않고 orders.dlq 토픽으로 보내야 합니다. 컨슈머 랙(lag)은 0으로 돌아와야 합니다.',
     },
     hints: [
       {
@@ -85,7 +85,7 @@ export const readProcessWrite = exercise({
     },
     goal: {
       en: 'A read_committed consumer of the topic invoices gets each order exactly once, and the service’s lag returns to 0.',
-      ko: 'invoices 토픽을 read_committed로 읽는 컨슈머가 각 주문을 정확히 한 번 받고, 서비스의 랙이 0으로 돌아와야 합니다.',
+      ko: 'invoices 토픽을 read_committed로 읽는 컨슈머가 각 주문을 정확히 한 번 받고, 서비스의 컨슈머 랙(lag)이 0으로 돌아와야 합니다.',
     },
     hints: [
       {

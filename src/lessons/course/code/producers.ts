@@ -62,7 +62,7 @@ export const ignoredError = exercise({
     },
     goal: {
       en: 'Every order reaches the topic shipments at least once, even if a send times out, and the lag returns to 0.',
-      ko: '전송이 타임아웃되더라도 모든 주문이 shipments 토픽에 한 번 이상 도착하고, 랙이 0으로 돌아와야 합니다.',
+      ko: '전송이 타임아웃되더라도 모든 주문이 shipments 토픽에 한 번 이상 도착하고, 컨슈머 랙(lag)이 0으로 돌아와야 합니다.',
     },
     hints: [
       {
