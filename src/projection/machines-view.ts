@@ -18,6 +18,8 @@ export interface ProducerView {
   readonly acks: -1 | 0 | 1;
   readonly idempotent: boolean;
   readonly topic: string;
+  /** The workload's first few keys, which is empty if its records have none. It is absent if the keys have no names. */
+  readonly sampleKeys?: readonly string[];
   readonly inFlightCount: number;
   readonly maxInFlightPerConnection: number;
   /** The codec and its statistics so far, or null without compression. */

@@ -44,7 +44,7 @@ function forRecords(...body: readonly Line[]): readonly Line[] {
 }
 
 function consumerLines(consumer: ConsumerView): readonly Line[] {
-  const { status, commit } = consumer.application;
+  const { status, commit, poisonValue } = consumer.application;
   const commitAt = (time: typeof commit): readonly Line[] =>
     commit === time && consumer.group !== null ? [[1, COMMIT, status === 'committing']] : [];
   return [
@@ -55,9 +55,25 @@ function consumerLines(consumer: ConsumerView): readonly Line[] {
         ? [[1, STATEMENTS.skipIfEmpty.java()] as const]
         : []),
       ...commitAt('beforeProcessing'),
-      ...forRecords([2, 'process(record);', status === 'processing']),
+      ...(poisonValue === undefined
+        ? forRecords([2, 'process(record);', status === 'processing'])
+        : retryingLines(consumer)),
       ...commitAt('afterProcessing'),
     ]),
+  ];
+}
+
+/** Returns the loop of a consumer that retries a poison record, and meanwhile continues with its other partitions. */
+function retryingLines({ application }: ConsumerView): readonly Line[] {
+  return [
+    [1, 'for (var p : records.partitions()) {'],
+    [2, 'for (var r : records.records(p)) {'],
+    [3, 'if (tryProcess(r)) continue;', application.status === 'processing'],
+    [3, 'consumer.seek(p, r.offset());'],
+    [3, 'pauseForOneSecond(p);'],
+    [3, STATEMENTS.break.java()],
+    [2, '}'],
+    [1, '}'],
   ];
 }
 

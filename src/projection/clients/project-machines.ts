@@ -30,6 +30,8 @@ import {
 } from '../../engine/machine/process-kinds.ts';
 import { processorOf } from './project-processor.ts';
 
+const SAMPLE_KEY_COUNT = 3;
+
 /** Returns the `startFailure` of a client's view, or no field if its process has not exited for that reason. */
 export function startFailureOf(runner: Runner): Pick<ProducerView, 'startFailure'> {
   const startError = startErrorOf(programOf(runner));
@@ -59,6 +61,7 @@ export function producerOf(runner: Runner, process: ProcessView, killed: readonl
             leaderEpoch: part.leaderEpoch,
           })),
         );
+  const { keys, keyCount } = config.workload;
   const acks = config.configs['acks'] === '0' ? 0 : config.configs['acks'] === '1' ? 1 : -1;
   return [
     {
@@ -69,6 +72,7 @@ export function producerOf(runner: Runner, process: ProcessView, killed: readonl
       acks,
       idempotent: manager !== null,
       topic: config.workload.topic,
+      ...(keys === undefined ? {} : { sampleKeys: keys.slice(0, Math.min(keyCount, SAMPLE_KEY_COUNT)) }),
       inFlightCount: state?.requests.size ?? 0,
       maxInFlightPerConnection: settings?.maxInFlight ?? 5,
       compression: compressionOf(state),

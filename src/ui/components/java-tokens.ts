@@ -4,7 +4,7 @@ export interface JavaToken {
 }
 
 const STRING = String.raw`"(?:[^"\\]|\\.)*"`;
-const KEYWORD = String.raw`\b(?:var|new|while|true|for|if|continue|break|try|catch)\b`;
+const KEYWORD = String.raw`\b(?:var|new|while|true|for|if|else|continue|break|try|catch)\b`;
 /** The methods that act on Kafka, the database or the pool. */
 const CALL = String.raw`(?<=\b(?:consumer|producer|db|pool|shop|fraud)\.)\w+`;
 const TOKEN = new RegExp(`(${STRING})|(${KEYWORD})|(${CALL})`);

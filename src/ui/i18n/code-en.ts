@@ -5,7 +5,6 @@ import { pluralize } from '../../projection/words-en.ts';
 /** The strings of a code exercise. Those of its check are in `CHECK_TEXTS`. */
 export const codeEn = {
   exercise: 'Code exercise',
-  exerciseNumber: (number: number, all: number) => `Code exercise ${number} of ${all}`,
   symptom: 'Symptom',
   goal: 'Goal',
   hint: 'Hint',
@@ -16,6 +15,7 @@ export const codeEn = {
   handInHint: 'Send this link to your teacher. It contains your name, your code and the number of hints that you used.',
   notPassed: 'This code has not passed the check yet.',
   backToResults: 'Back to the exercise',
+  excerptOf: (client: string) => `Code of ${client}`,
   orderNumber: (id: string) => `order #${id}`,
   editor: {
     label: 'Code',

@@ -20,7 +20,6 @@ function reasonOf(error: CompileError): string {
 
 export const codeKo: typeof codeEn = {
   exercise: '코드 연습',
-  exerciseNumber: (number, all) => `코드 연습 ${number}/${all}`,
   symptom: '증상',
   goal: '목표',
   hint: '힌트',
@@ -31,6 +30,7 @@ export const codeKo: typeof codeEn = {
   handInHint: '이 링크를 선생님에게 보내세요. 이름, 코드, 사용한 힌트 수가 들어 있습니다.',
   notPassed: '이 코드는 아직 검사를 통과하지 않았습니다.',
   backToResults: '연습으로 돌아가기',
+  excerptOf: (client: string) => `${client}의 코드`,
   orderNumber: (id) => `주문 #${id}`,
   editor: {
     label: '코드',

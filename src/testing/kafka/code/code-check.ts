@@ -5,7 +5,12 @@ import { difference, type Checks } from '../report.ts';
 import { Brokers, STABLE_REPLICAS } from './brokers.ts';
 import { TIMED_CASES } from './cases.ts';
 import { compareCase, titleOf, verdictOf } from './compare-cases.ts';
-import { checkDownloadsCompile, checkHostileText, checkRandomPrograms } from './compile-check.ts';
+import {
+  checkDownloadsCompile,
+  checkHostileText,
+  checkLessonCodeCompiles,
+  checkRandomPrograms,
+} from './compile-check.ts';
 import { Operator } from './operator.ts';
 import { addClass, compileProjects, describeJavacErrors, outputOf, SMALL_JVM, unpackProject } from './projects.ts';
 import { ReadmeProject } from './readme-check.ts';
@@ -145,6 +150,7 @@ async function checkJavac(
   checks: Checks,
 ): Promise<void> {
   await checkDownloadsCompile(site, checks);
+  await checkLessonCodeCompiles(site, checks);
   await checkHostileText(site, checks);
   await checkRandomPrograms(site.folder, site.helpers, checks);
 }

@@ -8,6 +8,8 @@ import { isValidOrder, orderIdOf } from '../../../engine/protocol/database-messa
 import { javaProjectFiles } from '../../../kafka-tools/java-project/java-project.ts';
 import { codeExercises } from '../../../lessons/course/code/chapter.ts';
 import { applicationWith, startingCode } from '../../../lessons/code/exercise-code.ts';
+import { BUILT_IN_LESSONS } from '../../../lessons/course/course.ts';
+import { lessonExcerpts } from '../../lesson-excerpts.ts';
 import { userText } from '../../user-text.ts';
 import { difference, printLine, type Checks } from '../report.ts';
 import {
@@ -69,6 +71,59 @@ export async function checkDownloadsCompile({ folder, libraries }: Site, checks:
     libraries,
   );
   for (const [i, { title }] of projects.entries()) checks.check(title, describeJavacErrors(results[i] ?? []) || null);
+}
+
+/** Compiles what lessons show of Java: the Code panel before and after the solution, and "In production". */
+export async function checkLessonCodeCompiles({ folder, libraries }: Site, checks: Checks): Promise<void> {
+  const projects = BUILT_IN_LESSONS.flatMap((lesson) => {
+    const listings = lesson.showsCode === undefined ? [] : [...lessonExcerpts(lesson)].flat();
+    const snippets = [...listings.map(({ lines }) => lines.map(({ text }) => text)), lesson.production?.code ?? []]
+      .map((lines) => lines.join('\n'))
+      .filter((text) => text !== '');
+    const path = join(folder, `lesson ${lesson.id}`);
+    for (const [i, snippet] of [...new Set(snippets)].entries())
+      writeInto(path, `Snippet${i}.java`, classAround(snippet, i));
+    return snippets.length === 0 ? [] : { id: lesson.id, path };
+  });
+  const results = await compileProjects(
+    projects.map(({ path }) => path),
+    libraries,
+  );
+  for (const [i, { id }] of projects.entries())
+    checks.check(`${id}: its Java compiles`, describeJavacErrors(results[i] ?? []) || null);
+}
+
+/** Returns a class that declares the variables and helpers that a lesson's Java may take for granted. */
+function classAround(snippet: string, index: number): string {
+  return `import java.time.*;
+import java.util.*;
+import org.apache.kafka.clients.consumer.*;
+import org.apache.kafka.clients.producer.*;
+import org.apache.kafka.common.*;
+
+abstract class Snippet${index} {
+    static class InvalidOrderException extends RuntimeException {}
+    interface Database { void insertBillIfAbsent(String order); }
+    Database db;
+    Properties props, producerProps;
+    KafkaProducer<String, String> producer;
+    ${snippet.includes('KafkaShareConsumer') ? 'KafkaShareConsumer' : 'KafkaConsumer'}<String, String> consumer;
+    ConsumerRecords<String, String> records;
+    ConsumerRecord<String, String> record;
+    List<String> orders;
+    String key, value, order, customerId;
+    boolean ok;
+    abstract AcknowledgeType process(ConsumerRecord<String, String> record);
+    abstract List<String> process(ConsumerRecords<String, String> records);
+    abstract boolean tryProcess(ConsumerRecord<String, String> record);
+    abstract void pauseForOneSecond(TopicPartition partition);
+    abstract void sendAllAndWait(String topic, List<String> values);
+    abstract void log(Exception error);
+
+    void run() throws Exception {
+${snippet}
+    }
+}`;
 }
 
 /** Compiles a project that has hostile text everywhere, and compares the texts that it has at run time. */
