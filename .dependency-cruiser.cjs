@@ -40,6 +40,7 @@ const PAGE_LIBRARIES = [
   'idb',
   'jsep',
   'jsonc-parser',
+  'minisearch',
   'react',
   'react-dom',
   'snappyjs',

@@ -279,7 +279,7 @@ async function pasteLink(browser: Browser, url: string): Promise<number[]> {
     const page = await (await browser.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
     await openPage(page, url);
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
-    await page.getByRole('button', { name: 'Scenarios' }).click();
+    await page.getByRole('button', { name: 'Course', exact: true }).click();
     await page.getByRole('button', { name: /cluster description/ }).click();
     await page
       .getByRole('dialog')

@@ -56,6 +56,7 @@ async function measureResults(page: Page): Promise<Measurement[]> {
     return encodeResultLink({ ...solvedResult, name: `learner ${i}`, commands, endUs: atUs + 20_000_000 });
   });
   await page.getByRole('button', { name: 'Course', exact: true }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'For teachers' }).click();
   await page.getByRole('button', { name: /^Teach/ }).click();
   await page.getByRole('radio', { name: 'Results' }).click();
   await page.getByLabel('Result links').fill(links.join('\n'));

@@ -206,7 +206,11 @@ test('stops the run with an error if the history Worker crashes, and can still o
     await waitUntilRunning(page);
     await arm(page);
     await expect(page.getByRole('alert')).toContainText('no memory left');
-    await page.getByRole('button', { name: 'Scenarios' }).click();
+    await page.getByRole('button', { name: 'Course', exact: true }).click();
+    await page
+      .getByRole('dialog')
+      .getByRole('button', { name: /^Replication/ })
+      .click();
     await page
       .getByRole('dialog')
       .getByRole('button', { name: /Kill the leader/ })

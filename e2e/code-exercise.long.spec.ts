@@ -2,7 +2,16 @@ import { readFileSync } from 'node:fs';
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
 import { billOnce, decodeResultLink, lessonJson, packJson } from './bundled.ts';
-import { button, loadPage, openCourse, pause, play, playhead, waitForMachines } from './page-actions.ts';
+import {
+  button,
+  loadPage,
+  openCourse,
+  unfoldInCourse,
+  pause,
+  play,
+  playhead,
+  waitForMachines,
+} from './page-actions.ts';
 
 /** Solves a code exercise through the UI. */
 
@@ -102,6 +111,7 @@ test('finds a missing bill, then a double bill, and passes with an idempotent in
     await button(page, 'Next exercise').click();
     await expect(page.getByText('Code exercise 6 of 10')).toBeVisible();
     await openCourse(page);
+    await unfoldInCourse(page, 'Code exercises');
     await expect(page.getByRole('button', { name: /^Bill every order exactly once.*done$/ })).toBeVisible();
   });
 });

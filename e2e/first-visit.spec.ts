@@ -6,6 +6,7 @@ import {
   lessonPanel,
   loadPage,
   openCourse,
+  openFromCourse,
   setSpeed,
   toPrediction,
   waitForMachines,
@@ -67,8 +68,7 @@ test('a lesson from the course takes a prediction and a task, shows the outcome 
   page,
 }) => {
   await loadPage(page, '/');
-  await openCourse(page);
-  await page.getByRole('dialog').getByRole('button', { name: highWatermark.title.en }).click();
+  await openFromCourse(page, highWatermark.question.en);
   const lesson = lessonPanel(page);
   await toPrediction(page);
   await expect(button(lesson, 'Try it')).toBeDisabled();
@@ -88,7 +88,7 @@ test('a lesson from the course takes a prediction and a task, shows the outcome 
   await expect(lesson).toBeHidden();
   await page.reload();
   await openCourse(page);
-  await expect(page.getByRole('dialog').getByRole('button', { name: /^All lessons/ })).toContainText(
-    /\D1 of \d+ done$/,
+  await expect(page.getByRole('dialog').getByRole('region', { name: 'First steps' })).toContainText(
+    /\D1 of \d+ lessons/,
   );
 });

@@ -1,7 +1,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
 import { decodeResultLink } from './bundled.ts';
-import { button, loadPage, openCourse } from './page-actions.ts';
+import { button, loadPage, openCourse, unfoldInCourse } from './page-actions.ts';
 
 /** Solves on-call cases through the UI. */
 
@@ -76,6 +76,7 @@ test('finds a cut link after a harmful restart, and reads the debrief', async ({
     await expect(page.getByText('On call, case 2')).toBeVisible();
     await expect(page).toHaveURL(/on-call-under-replicated\?seed=2$/);
     await openCourse(page);
+    await unfoldInCourse(page, 'On call');
     await expect(page.getByRole('dialog').getByText('1 of 4 causes solved')).toBeVisible();
   });
 });

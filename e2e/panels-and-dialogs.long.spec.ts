@@ -57,7 +57,6 @@ const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette' | 'breakIt' | 'hand
   addProducer: 'Add a producer',
   addConsumer: 'Add a consumer',
   addBroker: 'Add a broker',
-  scenarios: 'Scenarios',
   newCluster: en.runs.newCluster,
   recentRuns: en.runs.title,
   lessons: 'Lessons',

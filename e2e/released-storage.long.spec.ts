@@ -125,7 +125,10 @@ for (const release of RELEASES) {
     await expect(page.getByRole('dialog')).toContainText(expected.branch);
     await page.keyboard.press('Escape');
     await openCourse(page);
-    await expect(page.getByRole('dialog')).toContainText(new RegExp(`${expected.lessonsDone} of \\d+ done`));
+    const progress = page.getByRole('dialog').getByText(/^\d+ of \d+ lessons$/);
+    await expect(progress).toHaveCount(3);
+    const counts = (await progress.allInnerTexts()).map((text) => Number.parseInt(text, 10));
+    expect(counts.reduce((sum, count) => sum + count)).toBe(expected.lessonsDone);
     await page.keyboard.press('Escape');
 
     for (const name of expected.runs ?? []) {

@@ -20,8 +20,7 @@ import { failover, healthy } from './scenes.ts';
 const killedBroker = (page: Page): Locator => page.getByRole('button', { name: /^Broker 3, killed/ });
 
 async function openScenario(page: Page, title: string): Promise<void> {
-  await runPaletteAction(page, 'Scenarios');
-  await page.getByRole('dialog').getByRole('button', { name: title }).click();
+  await runPaletteAction(page, `Scenarios ${title}`);
   await expect(page).toHaveTitle(new RegExp(title));
 }
 

@@ -94,7 +94,7 @@ test('a course of a challenge and a copied lesson is shared, and its progress mo
   const learner = await browser.newPage();
   const lesson = lessonPanel(learner);
   await loadPage(learner, link);
-  await button(learner, 'Start lesson 1').click();
+  await button(learner.getByRole('dialog'), 'Start').click();
   await button(lesson, 'Try it').click();
   await learner.getByRole('main').getByRole('textbox').fill('twice');
   await button(learner, 'Send').click();
@@ -109,6 +109,7 @@ test('a course of a challenge and a copied lesson is shared, and its progress mo
   await expect(learner.getByRole('textbox', { name: 'Link' })).toHaveValue(/#\/1\/lesson\/~/);
   await learner.keyboard.press('Escape');
   await openCourse(learner);
+  await button(learner, 'My progress').click();
   const [download] = await Promise.all([
     learner.waitForEvent('download'),
     button(learner, 'Export my progress').click(),
@@ -116,6 +117,7 @@ test('a course of a challenge and a copied lesson is shared, and its progress mo
 
   await page.keyboard.press('Escape');
   await openCourse(page);
+  await button(page, 'My progress').click();
   await page
     .getByRole('dialog')
     .locator('input[type=file]')

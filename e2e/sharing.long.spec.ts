@@ -111,7 +111,7 @@ test('a run can be printed, exported and imported', async ({ page }) => {
   });
 
   await test.step('builds a cluster from pasted kafka-topics.sh --describe output', async () => {
-    await page.getByRole('button', { name: 'Scenarios' }).click();
+    await page.getByRole('button', { name: 'Course', exact: true }).click();
     await page.getByRole('button', { name: /cluster description/ }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('textbox').fill('Topic: pay\tPartition: 0\tLeader: 2\tReplicas: x\tIsr: 2');

@@ -58,6 +58,8 @@ export function pathOfCourse({ title, lessons }: OwnCourse): CoursePath {
   return {
     id: `own:${title}`,
     title: inOneLanguage(title),
+    kind: 'lesson',
+    chapters: [],
     summary: NO_TEXT,
     lessonIds: lessons.map(idOf),
     own: lessons.filter((one) => typeof one !== 'string'),

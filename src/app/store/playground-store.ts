@@ -261,7 +261,6 @@ export type DialogName =
   | 'addProducer'
   | 'addConsumer'
   | 'addBroker'
-  | 'scenarios'
   | 'newCluster'
   /** This one takes the place of the stage instead of covering it. */
   | 'breakIt'

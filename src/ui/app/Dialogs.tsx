@@ -1,7 +1,9 @@
 import { lazy, Suspense } from 'react';
 import { usePlayground } from '../context/playground-context.tsx';
 import { loadStrings } from '../i18n/dictionary.ts';
-import { LessonMap, WriteLesson } from '../lessons/lazy-chunks.ts';
+import { unreachable } from '../../engine/kernel/assert.ts';
+import { CourseMap } from '../course/lazy-chunks.ts';
+import { WriteLesson } from '../lessons/lazy-chunks.ts';
 import { BranchesDialog } from '../dialogs/BranchesDialog.tsx';
 import { AddBrokerDialog, AddConsumerDialog, AddProducerDialog } from '../dialogs/ClientDialogs.tsx';
 import { CompareCodecsDialog } from '../dialogs/CompareCodecsDialog.tsx';
@@ -12,7 +14,6 @@ import { OpenDialog } from '../dialogs/OpenDialog.tsx';
 import { ReassignDialog } from '../dialogs/ReassignDialog.tsx';
 import { ResetOffsetsDialog } from '../dialogs/ResetOffsetsDialog.tsx';
 import { SaveDialog } from '../dialogs/SaveDialog.tsx';
-import { ScenariosDialog } from '../dialogs/ScenariosDialog.tsx';
 import { ShareDialog } from '../dialogs/ShareDialog.tsx';
 import { AddPartitionsDialog, DeleteTopicDialog } from '../dialogs/TopicDialogs.tsx';
 import { DeleteRecordsDialog, TopicSettingsDialog } from '../dialogs/TopicSettingsDialog.tsx';
@@ -78,7 +79,7 @@ export function Dialogs() {
       );
     }
     case 'lessons':
-      return <LessonMap />;
+      return <CourseMap />;
     case 'writeLesson':
       return <WriteLesson />;
     case 'share':
@@ -96,6 +97,6 @@ export function Dialogs() {
     case 'open':
       return <OpenDialog />;
     default:
-      return <ScenariosDialog />;
+      return unreachable(dialog);
   }
 }

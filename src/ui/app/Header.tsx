@@ -34,7 +34,6 @@ export function Header() {
         {manageRun ? (
           <>
             <DialogLink dialog="lessons" text={strings.header.course} />
-            <DialogLink dialog="scenarios" text={strings.header.scenarios} />
             <DialogLink dialog="newCluster" text={strings.runs.newCluster} />
           </>
         ) : null}

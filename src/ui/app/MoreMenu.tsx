@@ -47,7 +47,6 @@ export function MoreMenu({ isPhone = false, showLegend }: MoreMenuProps) {
           [
             ...ifManaged(
               { icon: 'cap', text: header.course, press: opens('lessons') },
-              { icon: 'book', text: header.scenarios, press: opens('scenarios') },
               { icon: 'plus', text: runs.newCluster, press: opens('newCluster') },
             ),
             { icon: 'bolt', text: header.breakIt, press: opens('breakIt') },

@@ -1,5 +1,6 @@
 import { loadStrings } from '../i18n/dictionary.ts';
-import { LessonMap, LessonPanel, WriteLesson } from '../lessons/lazy-chunks.ts';
+import { CourseMap } from '../course/lazy-chunks.ts';
+import { LessonPanel, WriteLesson } from '../lessons/lazy-chunks.ts';
 import {
   Flow,
   WhyPanel,
@@ -41,7 +42,7 @@ const PRELOAD_ORDER = [
   MetricsPanel,
   ZnodesPanel,
   ControllerPanel,
-  LessonMap,
+  CourseMap,
   LessonPanel,
   WriteLesson,
   StatesPanel,

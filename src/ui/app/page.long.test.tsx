@@ -498,12 +498,12 @@ test('reports in Share that the time is too late for a link', async () => {
 
 test("handles a shortcut right after Escape, before the dialog's close event", async () => {
   const { store } = (await show('failover')).playground;
-  await act(async () => setUiState(store, { dialog: 'scenarios' }));
+  await act(async () => setUiState(store, { dialog: 'recentRuns' }));
   const cancel = (selector: string): void =>
     act(() => void document.querySelector(selector)?.dispatchEvent(new Event('cancel', { bubbles: true })));
   // A file chooser inside the dialog fires this event.
   cancel('dialog form');
-  expect(store.getState().uiState.dialog).toBe('scenarios');
+  expect(store.getState().uiState.dialog).toBe('recentRuns');
   const dialog = document.querySelector('dialog');
   // The test DOM would fire the close event synchronously.
   if (dialog !== null) dialog.close = () => dialog.removeAttribute('open');

@@ -1,12 +1,12 @@
 import { setUiState } from '../../app/store/playground-store.ts';
 import { applicationWith } from '../../lessons/code/exercise-code.ts';
+import { positionInCourse } from '../../lessons/position-in-course.ts';
 import { Icon } from '../components/Icon.tsx';
 import { showNotice } from '../components/notices.ts';
 import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { saveFile } from '../interactions/save-file.ts';
 import { useChosenPath } from '../lessons/chosen-path.ts';
 import { startCourseLesson } from '../lessons/start-lesson.ts';
-import { exercisePosition } from './exercise-position.ts';
 import { useExercise, useExerciseState } from './use-exercise.ts';
 
 export function HintButton() {
@@ -49,7 +49,7 @@ export function MainButton() {
   const { playground } = usePage();
   const session = useExercise();
   const phase = useExerciseState(({ check }) => check.phase);
-  const place = exercisePosition(session.lesson, useChosenPath());
+  const place = positionInCourse(session.lesson, useChosenPath());
   const next = place?.next ?? null;
   const actionOf = (): readonly [string, () => void] => {
     if (phase === 'running') return [code.check.cancel, () => session.clearCheck()];

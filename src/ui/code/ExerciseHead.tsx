@@ -2,24 +2,20 @@ import { useEffect, useRef } from 'react';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { usePanelStrings } from '../context/playground-context.tsx';
-import { useChosenPath } from '../lessons/chosen-path.ts';
 import { HeadAction } from '../lessons/HeadAction.tsx';
 import { useLocalize } from '../lessons/use-lesson.ts';
-import { exercisePosition } from './exercise-position.ts';
+import { usePlaceLabel } from '../lessons/use-place-label.ts';
 import { useExercise, useExerciseState } from './use-exercise.ts';
 
 export function ExerciseHead() {
-  const { code, lessons } = usePanelStrings();
+  const { lessons } = usePanelStrings();
   const session = useExercise();
   const inLanguage = useLocalize();
-  const place = exercisePosition(session.lesson, useChosenPath());
-  const numbered = place?.isOnPath === true ? lessons.number : code.exerciseNumber;
+  const place = usePlaceLabel(session.lesson);
   return (
     <header className="code-head">
       <div>
-        <span>
-          {place === null ? code.exercise : `${inLanguage(place.title)} · ${numbered(place.number, place.all)}`}
-        </span>
+        <span>{place}</span>
         <HeadAction lesson={session.lesson} canHandIn />
         <IconButton icon="cross" className="ghost" label={lessons.close} onPress={() => session.leave()} />
       </div>

@@ -43,9 +43,6 @@ export const dialogsEn = {
     afterProcessing: 'after processing (at-least-once)',
   },
   offsetReset: 'auto.offset.reset',
-  scenarios: 'Scenarios',
-  scenariosHint: 'Each scenario starts a new run. The current one stays in Recent runs.',
-  current: 'current',
   settingsOf: (topic: string) => `Settings of topic ${topic}`,
   settingsNote: 'Empty fields use the broker’s or Kafka’s default, shown in grey. Changes apply immediately.',
   settingHints: {

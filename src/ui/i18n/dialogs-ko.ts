@@ -45,9 +45,6 @@ export const dialogsKo: Dictionary['dialog'] = {
     afterProcessing: '처리 후: 중복될 수 있음',
   },
   offsetReset: 'auto.offset.reset',
-  scenarios: '시나리오',
-  scenariosHint: '시나리오를 고르면 새 실행이 시작됩니다. 현재 실행은 최근 실행에 남습니다.',
-  current: '현재',
   settingsOf: (topic) => `토픽 ${topic} 설정`,
   settingsNote: '빈 칸은 브로커 설정이나 회색으로 보이는 카프카 기본값을 따릅니다. 바꾸면 브로커가 바로 적용합니다.',
   settingHints: {

@@ -1,6 +1,7 @@
-import { useState } from 'react';
+import { Fragment, useState } from 'react';
 import { CLASS_PLAN } from '../../lessons/class-plan.ts';
-import { ALL_CHAPTERS, lessonOf } from '../../lessons/course/course.ts';
+import { lessonOf } from '../../lessons/course/course.ts';
+import { FURTHER_PATHS, PATHS } from '../../lessons/course/paths.ts';
 import { encodeLessonLink } from '../../lessons/lesson-link.ts';
 import type { Chapter, Lesson } from '../../lessons/format/lesson.ts';
 import { positionInCourse } from '../../lessons/position-in-course.ts';
@@ -9,6 +10,8 @@ import type { Dictionary } from '../i18n/en.ts';
 import { SeedChoice } from './SeedChoice.tsx';
 import { inMode } from '../../lessons/modes.ts';
 import type { Language } from '../../engine/kernel/language.ts';
+
+const PRINTED_PATHS = [...PATHS, ...PATHS.flatMap(({ practice }) => practice ?? []), ...FURTHER_PATHS];
 
 interface HandoutProps {
   readonly language: Language;
@@ -50,9 +53,16 @@ export function Handout({ language, strings }: HandoutProps) {
           })}
         </tbody>
       </table>
-      <h2>{paper.all}</h2>
-      {ALL_CHAPTERS.map((chapter) => (
-        <HandoutChapter key={chapter.id} chapter={chapter} language={language} seed={seed} />
+      {PRINTED_PATHS.map((path) => (
+        <Fragment key={path.id}>
+          <h2>{path.title[language]}</h2>
+          {path.chapters.map((chapter) => (
+            <section key={chapter.id}>
+              {path.chapters.length > 1 ? <h3>{chapter.title[language]}</h3> : null}
+              <HandoutChapter chapter={chapter} language={language} seed={seed} />
+            </section>
+          ))}
+        </Fragment>
       ))}
     </main>
   );
@@ -68,21 +78,18 @@ function HandoutChapter({ chapter, language, seed }: HandoutChapterProps) {
   const address = (lesson: Lesson): string =>
     pageAddress() + encodeLessonLink(inMode(lesson, 'kraft'), seed ?? lesson.run.seed);
   return (
-    <section>
-      <h3>{chapter.title[language]}</h3>
-      <ul>
-        {chapter.lessons.map((lesson) => (
-          <li key={lesson.id}>
-            <span className="handout-number">{positionInCourse(lesson)?.number ?? '·'}</span>
-            <div>
-              <b>{lesson.title[language]}</b>
-              <p>{lesson.question[language]}</p>
-              <p>{lesson.remember[language]}</p>
-              <a href={address(lesson)}>{address(lesson)}</a>
-            </div>
-          </li>
-        ))}
-      </ul>
-    </section>
+    <ul>
+      {chapter.lessons.map((lesson) => (
+        <li key={lesson.id}>
+          <span className="handout-number">{positionInCourse(lesson)?.number ?? '·'}</span>
+          <div>
+            <b>{lesson.title[language]}</b>
+            <p>{lesson.question[language]}</p>
+            <p>{lesson.remember[language]}</p>
+            <a href={address(lesson)}>{address(lesson)}</a>
+          </div>
+        </li>
+      ))}
+    </ul>
   );
 }

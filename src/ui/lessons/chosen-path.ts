@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { PATHS, type CoursePath } from '../../lessons/course/paths.ts';
+import { BUILT_IN_PATHS, type CoursePath } from '../../lessons/course/paths.ts';
 import { decodeCourseLink, encodeCourseLink, pathOfCourse, type OwnCourse } from '../../lessons/own-course.ts';
 import { readStored, readStoredList, writeStored } from './local-storage.ts';
 
@@ -21,14 +21,22 @@ export function usePaths(): Paths {
   return useStore(store);
 }
 
-/** Returns the path that the learner follows, or null for the whole course. */
+/** Returns the path that the learner follows, or null before the first lesson. */
 export function useChosenPath(): CoursePath | null {
   return useStore(store, ({ paths, chosenId }) => paths.find(({ id }) => id === chosenId) ?? null);
 }
 
-export function choosePath(path: CoursePath | null): void {
-  store.setState({ chosenId: path?.id ?? null });
-  writeStored(KEY, path?.id ?? '');
+export function choosePath(path: CoursePath): void {
+  store.setState({ chosenId: path.id });
+  writeStored(KEY, path.id);
+}
+
+/** Follows the path of a lesson that has opened. A teacher's course stays the choice for the next visit. */
+export function followPath(path: CoursePath): void {
+  const storedId = readStored(KEY);
+  const isInClass = store.getState().paths.some(({ id, own }) => id === storedId && own !== undefined);
+  if (isInClass) store.setState({ chosenId: path.id });
+  else choosePath(path);
 }
 
 /** Adds a teacher's course to the paths, and chooses it. */
@@ -48,7 +56,7 @@ function replaceCourse(title: string, added: readonly OwnCourse[]): void {
 }
 
 function withPaths(courses: readonly OwnCourse[]): Omit<Paths, 'chosenId'> {
-  return { courses, paths: [...courses.map(pathOfCourse), ...PATHS] };
+  return { courses, paths: [...courses.map(pathOfCourse), ...BUILT_IN_PATHS] };
 }
 
 function storedCourses(): readonly OwnCourse[] {

@@ -3,9 +3,10 @@ import { NEW_ATTEMPT } from '../../lessons/on-call/attempt.ts';
 import { isSameDiagnosis } from '../../lessons/on-call/diagnoses.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePanelStrings } from '../context/playground-context.tsx';
-import { SolvedCauses } from '../lessons/LessonMap.tsx';
+import { SolvedCauses } from '../lessons/SolvedCauses.tsx';
+import { usePosition } from '../lessons/use-place-label.ts';
 import { anotherCaseSeed, saveCase } from '../lessons/saved-case.ts';
-import { startLesson } from '../lessons/start-lesson.ts';
+import { startCourseLesson, startLesson } from '../lessons/start-lesson.ts';
 import { useLessons, useLocalize } from '../lessons/use-lesson.ts';
 import { useCase, useCaseState } from './use-case.ts';
 import { repairText } from './case-text.ts';
@@ -14,10 +15,11 @@ import { EvidenceList } from './EvidenceList.tsx';
 
 /** Shows the cause, the learner's result, the evidence and the prevention. */
 export function DebriefReport() {
-  const { debrief: strings, onCall } = usePanelStrings();
+  const { debrief: strings, onCall, lessons } = usePanelStrings();
   const inLanguage = useLocalize();
   const { playground } = usePage();
   const { lesson, session } = useCase();
+  const next = usePosition(lesson)?.next ?? null;
   const { plan } = session;
   const { cause, alert, seed } = plan;
   const finished = useLessons((state) => state.finished);
@@ -65,6 +67,11 @@ export function DebriefReport() {
           </p>
         ))}
       </div>
+      {next === null ? null : (
+        <button type="button" className="btn case-next" onClick={() => startCourseLesson(playground, next)}>
+          {lessons.nextLesson(inLanguage(next.title))}
+        </button>
+      )}
       <footer className="case-foot">
         <button type="button" className="btn" onClick={tryAgain}>
           {strings.tryAgain}

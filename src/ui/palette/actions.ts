@@ -26,7 +26,7 @@ import { ZONE_ICONS, zoneActionsOf } from '../menus/zone-actions.ts';
 import { nextLanguage } from '../../engine/kernel/language.ts';
 import { withPanelStrings } from '../i18n/dictionary.ts';
 
-const ON_CALL_PAGE_ACTIONS = new Set(['lessons', 'scenarios', 'newCluster', 'glossary', 'theme', 'language', 'share']);
+const ON_CALL_PAGE_ACTIONS = new Set(['lessons', 'newCluster', 'glossary', 'theme', 'language', 'share']);
 
 /** Returns all currently available actions, most common first. */
 export function paletteActions(
@@ -200,7 +200,6 @@ function pageActions(playground: Playground, strings: PanelDictionary): readonly
       { ...dialogAction(playground, 'lessons', 'cap', strings.lessons.title), hint: strings.lessons.all },
       dialogAction(playground, 'newCluster', 'plus', strings.runs.newCluster),
       dialogAction(playground, 'recentRuns', 'clock', strings.runs.title),
-      dialogAction(playground, 'scenarios', 'book', strings.header.scenarios),
     ),
     dialogAction(playground, 'breakIt', 'bolt', strings.header.breakIt),
     dialogAction(playground, 'glossary', 'book', strings.glossary.title, 'glossary'),

@@ -1,0 +1,21 @@
+/** The built-in scenario that a lesson offers as "Watch", by the lesson's id. The others are listed under Internals. */
+export const WATCHED_SCENARIOS: ReadonlyMap<string, string> = new Map([
+  ['one-record', 'first-look'],
+  ['two-replicas', 'kill-the-leader'],
+  ['acks', 'acks1-loses-data'],
+  ['three-replicas', 'min-isr-refusal'],
+  ['idle-consumer', 'one-consumer-too-many'],
+  ['batches', 'batching'],
+  ['codecs', 'compression-race'],
+  ['idempotent-producer', 'duplicates-and-idempotence'],
+  ['rebalance-who-stops', 'rebalance'],
+  ['read-committed', 'transactions'],
+  ['exactly-once', 'exactly-once'],
+  ['compaction', 'compaction'],
+  ['new-broker', 'add-a-broker'],
+  ['rolling-upgrade', 'rolling-restart'],
+  ['replacing-a-disk', 'one-disk-of-two'],
+  ['before-leader-epochs', 'before-leader-epochs'],
+  ['controller', 'zombie-controller'],
+  ['zookeeper-majority', 'zookeeper-majority'],
+]);
