@@ -82,8 +82,8 @@ export const offsetsTopicUnavailable: Lesson = {
     },
   ],
   task: {
-    en: 'Get billing reading again, and give its committed offsets as many replicas as the orders have.',
-    ko: 'billing이 다시 읽게 하고, 커밋된 오프셋에도 주문만큼 복제본을 두세요.',
+    en: 'Get billing reading again, and give its committed offsets as many replicas as the orders have. The stage shows only orders, so inspect the internal topic with this command. `kafka-topics.sh --bootstrap-server localhost:9092 --describe --topic __consumer_offsets`',
+    ko: 'billing이 다시 읽게 하고, 커밋된 오프셋에도 주문만큼 복제본을 두세요. 화면에는 orders만 나오므로 내부 토픽은 다음 명령으로 확인하세요. `kafka-topics.sh --bootstrap-server localhost:9092 --describe --topic __consumer_offsets`',
     goals: [
       {
         en: 'consumer-1 reads again',

@@ -12,7 +12,8 @@ export const preferredLeaders: Lesson = {
   title: { en: 'Leaders after a restart', ko: '재시작한 뒤의 리더' },
   question: { en: 'Does a restarted broker lead its partitions again?', ko: '재시작한 브로커는 다시 리더가 될까요?' },
   run: { seed: 1, cluster: kraftCluster({ topics: [ordersTopic(3)] }), commands: [], open: WRITING, speed: 2 },
-  reveals: ['producers'],
+  look: { stage: 'partitions' },
+  reveals: ['producers', 'brokers'],
   script: [
     {
       kind: 'caption',
