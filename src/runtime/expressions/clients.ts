@@ -8,7 +8,8 @@ import type { EvaluationContext } from './evaluation-context.ts';
 import type { ExpressionFunction } from './functions.ts';
 import { countMissingRecords } from './partitions.ts';
 import type { Value } from './value.ts';
-import { consumerLagOf } from '../../projection/leading-replica.ts';
+import { consumerLagOf, nextOffsetsOf } from '../../projection/leading-replica.ts';
+import { highWatermarkOf } from '../../projection/committed.ts';
 
 /** Expression functions for producers, consumers, groups and their metrics. */
 export const CLIENT_FUNCTIONS = {
@@ -77,8 +78,17 @@ export const CLIENT_FUNCTIONS = {
     min: 1,
     max: 1,
     read: ({ view }, [group]) => {
-      const lags = view.consumers.filter((one) => one.group === group).map((one) => consumerLagOf(view, one));
-      return lags.length === 0 ? null : lags.reduce((sum, lag) => sum + lag);
+      const members = view.consumers.filter((one) => one.group === group);
+      const placed = members.flatMap((one) => nextOffsetsOf(view, one)).filter(({ position }) => position !== null);
+      // A partition has no position while its consumer joins, but its records are still unread.
+      const waiting = (view.groups.find(({ groupId }) => groupId === group)?.offsets ?? []).flatMap(
+        ({ key, committedOffset }) =>
+          committedOffset === null || placed.some((one) => one.key === key)
+            ? []
+            : Math.max(0, highWatermarkOf(view, key) - committedOffset),
+      );
+      const lags = [...members.map((one) => consumerLagOf(view, one)), ...waiting];
+      return members.length === 0 ? null : lags.reduce((sum, lag) => sum + lag);
     },
   },
   peakLag: {
