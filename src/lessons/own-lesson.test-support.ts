@@ -3,7 +3,8 @@ import { defaultCluster } from '../scenario/built-in/default-cluster.ts';
 import { ENGINE_VERSION } from '../scenario/engine-version.ts';
 import type { Lesson } from './format/lesson.ts';
 import { parseLesson } from './parse-lesson.ts';
-import { fingerprintOf, type LessonResult } from './results/result-link.ts';
+import { type LessonResult } from './results/result-link.ts';
+import { fingerprintOf } from './results/fingerprint.ts';
 
 /** A teacher's lesson in Korean alone: a question, a kill, a caption and a goal. */
 export const OWN_LESSON_FILE = {

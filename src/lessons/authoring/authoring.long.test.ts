@@ -13,12 +13,12 @@ import { OWN_LESSON_FILE, ownLesson } from '../own-lesson.test-support.ts';
 import { parseLesson } from '../parse-lesson.ts';
 import { playToOpening } from '../play-lesson.test-support.ts';
 import { parseProgressText, progressJson } from '../progress-file.ts';
-import { fingerprintOf } from '../results/result-link.ts';
 import { CONDITION_KINDS, conditionsOf, goalOf } from '../script/goal-conditions.ts';
 import { commandOfMove } from '../solution.ts';
 import { finishedLesson, withGoals, withPar, withSolution } from './edit-task.ts';
 import { copyOfLesson } from './new-lesson.ts';
 import { templateOfTyped, typedOfTemplate } from '../format/typed-text.ts';
+import { fingerprintOf } from '../results/fingerprint.ts';
 
 test('one language is enough for a lesson and a scenario, and is written once', () => {
   expect(ownLesson.title.en).toBe('리더가 멈추면');

@@ -1,4 +1,3 @@
-import { hashString } from '../../engine/kernel/hash.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
 import { commandParser } from '../../scenario/format/parse-command.ts';
@@ -18,12 +17,13 @@ import {
 } from '../../scenario/format/schema.ts';
 import { packJson, parsePacked } from '../../scenario/links/packed-link.ts';
 import { indexOutOfOrder, LINK_LIMITS } from '../../scenario/links/shared-run.ts';
-import { hasPrediction, sortedJson } from '../format/lesson-json.ts';
+import { hasPrediction } from '../format/lesson-json.ts';
 import type { Lesson } from '../format/lesson.ts';
 import type { OpenLesson } from '../open-lesson.ts';
 import { LESSON_LIMITS } from '../script/parse-script.ts';
 import { codeParser } from '../parse-exercise.ts';
 import { attemptParser } from '../on-call/attempt.ts';
+import { fingerprintOf } from './fingerprint.ts';
 
 export const RESULT_HEAD = '#/1/result/';
 export const MAX_NAME_CHARS = 80;
@@ -104,18 +104,6 @@ export function practiceResultOf(
     ...(work.code === undefined ? {} : { code: work.code }),
     ...(work.attempt === undefined ? {} : { attempt: work.attempt }),
   };
-}
-
-/** Hashes what a result depends on, whatever the order of the fields. A new title or takeaway changes nothing. */
-export function fingerprintOf({ run, script = [], prediction, task, code, onCall }: Lesson): number {
-  const exercise =
-    code === undefined
-      ? []
-      : [code.application, code.statements, code.configs, code.guarantee, code.endsWithoutLag, code.faults];
-  return (
-    hashString(sortedJson([run, script, prediction, task, ...exercise, ...(onCall === undefined ? [] : [onCall])])) >>>
-    0
-  );
 }
 
 export function encodeResultLink(result: LessonResult): string {

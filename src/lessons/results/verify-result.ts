@@ -11,7 +11,7 @@ import { runOfLesson, type ResolvedLesson } from '../lesson-run.ts';
 import { inMode } from '../modes.ts';
 import { resolveLesson } from '../resolve-lesson.ts';
 import { textExpressions, textsOf } from '../texts.ts';
-import { fingerprintOf, type LessonResult } from './result-link.ts';
+import { type LessonResult } from './result-link.ts';
 import { lessonOf } from '../course/course.ts';
 import { CLASS_SEEDS } from '../lesson-link.ts';
 import { errorMessage } from '../../engine/kernel/error-message.ts';
@@ -22,6 +22,7 @@ import { isSameDiagnosis } from '../on-call/diagnoses.ts';
 import { OnCallRun } from '../on-call/on-call-run.ts';
 import { concludeRun } from '../on-call/outcome.ts';
 import { planCase } from '../on-call/plan-case.ts';
+import { isFingerprintOf } from './fingerprint.ts';
 
 /** What a teacher should know about a result, besides its goals. */
 export type Remark =
@@ -160,7 +161,7 @@ function remarksOnOrigin(
   result: LessonResult,
 ): Record<'changedLesson' | 'otherEngine' | 'otherSeed', boolean> {
   return {
-    changedLesson: result.fingerprint !== fingerprintOf(lesson),
+    changedLesson: !isFingerprintOf(lesson, result.fingerprint),
     otherEngine: result.engineVersion !== ENGINE_VERSION,
     // The link chooses the seed, and on an unchecked one a goal may be reached by doing nothing.
     otherSeed: ![lesson.run.seed, ...(lessonOf(lesson.id) === undefined ? [] : CLASS_SEEDS)].includes(result.seed),
