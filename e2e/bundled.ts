@@ -22,12 +22,14 @@ if (process.env['TEST_WORKER_INDEX'] === undefined) {
 
 export const {
   billOnce,
+  CONCEPTS,
   consumerOf,
   decodeLink,
   decodeResultLink,
   describeHostDivergence,
   en,
   encodeLink,
+  FIRST_STEPS_CHAPTERS,
   firstLook,
   highWatermark,
   HOST_SEEDS,
@@ -36,6 +38,7 @@ export const {
   ko,
   lessonJson,
   lessonsKo,
+  markTerms,
   packJson,
   panelText,
   playHostRun,

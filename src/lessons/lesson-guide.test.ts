@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { assert } from '../engine/kernel/assert.ts';
 import { startPlayground } from '../app/playground.ts';
 import type { Session, SessionListener } from '../runtime/api/session.ts';
@@ -38,7 +38,8 @@ function opened({ hasReadings = true, forkUs = null as number | null } = {}) {
     pause: () => asked.push('pause'),
     seekTo: (atUs) => asked.push(atUs),
     forkUs: () => forkUs,
-    replayHistory: () => asked.push('replay'),
+    replayHistory: (untilUs) => asked.push('replay', ...(untilUs === undefined ? [] : [untilUs])),
+    openBranch: (id) => asked.push(`branch ${id}`),
     openRun: (run) => runs.push(run),
   };
   const playground = startPlayground(session, { language: 'en', theme: 'dark' });
@@ -118,12 +119,12 @@ test('does not pass the prediction before the first readings, which would reset 
   expect(step()).toBe('task');
 });
 
-test('rejects a command with a reason until the task begins, and stays on the page', async () => {
-  const { playground, guide, open, predict } = opened();
+test('rejects a command with a reason until the task begins, and turns to the prediction', async () => {
+  const { playground, guide, step, predict } = opened();
   const send = () => playground.session.send({ type: 'killProcess', machine: 'b2' });
   const rejection = { ok: false, reason: expect.stringContaining('prediction') as string };
   expect(await send()).toEqual(rejection);
-  expect(open().at).toBe(0);
+  expect(step()).toBe('prediction');
   predict();
   expect(await send()).not.toEqual(rejection);
   guide.previous();
@@ -208,4 +209,36 @@ test('a lesson that plays a script takes the readings that arrive together with 
     readings: { values, commands: [], isPast: false, atUs: run.openedUs },
   }));
   expect(open().values).toEqual(values);
+});
+
+test('a first move after the prediction starts the task, and is made once the run has left its opening', async () => {
+  const { playground, guide, step, asked } = opened();
+  const showTime = (nowUs: number) => playground.store.setState(({ view }) => ({ view: { ...view, nowUs } }));
+  showTime(OPENED_US);
+  guide.choose(0);
+  const outcome = playground.session.send({ type: 'killProcess', machine: 'b2' });
+  await vi.waitFor(() => expect([step(), asked]).toEqual(['task', ['play']]));
+  expect(playground.store.getState().lastEventBeforeCommand).toBeNull();
+  showTime(OPENED_US + 1);
+  expect(await outcome).toMatchObject({ ok: true });
+});
+
+test('a paragraph replays its moment, on the branch on which the task was solved', async () => {
+  const { playground, guide, asked, predict } = opened();
+  predict();
+  const values = {
+    ...Object.fromEntries(expressionsOf(highWatermark).map((source) => [source, true])),
+    ...Object.fromEntries(highWatermark.explanation.map(({ replay }, i) => [replay?.until ?? '', 5 + i])),
+  };
+  playground.store.setState({ readings: { values, commands: [], isPast: false, atUs: OPENED_US + 9e6 } });
+  guide.next();
+  expect(asked.slice(-3)).toEqual([OPENED_US + 3e6 + 1, 'replay', OPENED_US + 5e6 + 1]);
+
+  const showBranch = (openBranch: number) =>
+    playground.store.setState(({ time }) => ({ time: { ...time, openBranch } }));
+  showBranch(1);
+  guide.next();
+  expect(asked.at(-1)).toBe('branch 0');
+  showBranch(0);
+  await vi.waitFor(() => expect(asked.at(-1)).toBe(OPENED_US + 6e6 + 1));
 });

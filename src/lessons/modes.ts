@@ -30,3 +30,9 @@ export function inMode(lesson: Lesson, mode: ClusterMode): Lesson {
 export function inEachMode(lesson: Lesson): readonly Lesson[] {
   return [...new Set([lesson.run.cluster.mode, ...modesOf(lesson)])].map((mode) => inMode(lesson, mode));
 }
+
+/** Returns the lesson in its other mode if it has something else to say there, unless it is for beginners. */
+export function otherModesWorthPlaying(lesson: Lesson): readonly Lesson[] {
+  const differs = [...lesson.situation, ...lesson.explanation].some(({ mode }) => mode !== undefined);
+  return differs && lesson.assumes === undefined ? inEachMode(lesson).slice(1) : [];
+}

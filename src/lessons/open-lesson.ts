@@ -7,12 +7,13 @@ import type { SharedCommand } from '../scenario/links/shared-run.ts';
 import type { Value } from '../runtime/expressions/value.ts';
 import { solutionExpressions, nextMove, NO_PROGRESS, type Progress } from './solution.ts';
 import { phaseOfStep, stepsOf, type LessonPhase, type Step } from './steps.ts';
-import { textExpressions, textsOf } from './texts.ts';
+import { textExpressions, textsOf, type LessonText } from './texts.ts';
 import { includesCommand, toSharedCommand } from '../runtime/api/script.ts';
 import { actionsOf, countMoves, type LearnerAction } from './actions.ts';
 import { changesNothing } from './format/action-kinds.ts';
 import { hasTask } from './format/lesson-json.ts';
 import type { ResolvedLesson } from './lesson-run.ts';
+import { replaySpan, type TimeSpan } from './replay-span.ts';
 
 /** A lesson in progress. */
 export interface OpenLesson {
@@ -39,6 +40,8 @@ export interface OpenLesson {
   readonly actions: readonly LearnerAction[];
   /** The values when the last goal was reached, so that the explanation stays true while the run continues. */
   readonly end: Readonly<Record<string, Value>> | null;
+  /** The branch on which the goals were reached, whose moments the explanation replays. */
+  readonly solvedBranch?: number;
   /** The number of hints shown, from 0 to 2. */
   readonly hints: number;
   /** How often the learner has asked for the next move. */
@@ -187,4 +190,17 @@ export function countVisibleSteps({ lesson, stepsUs, watched }: OpenLesson, nowU
 export function openQuestionOf(open: OpenLesson, nowUs: InstantUs): number | null {
   const last = countVisibleSteps(open, nowUs) - 1;
   return last >= open.watched && open.lesson.script?.[last]?.kind === 'question' ? last : null;
+}
+
+/** Returns the part of the learner's run that a text replays, or null if it has none. */
+export function replayOf({ end, openedUs, reached }: OpenLesson, { replay }: LessonText): TimeSpan | null {
+  if (replay === undefined || end === null) return null;
+  return replaySpan(replay, end, { fromUs: openedUs, untilUs: Math.max(...reached.map((atUs) => atUs ?? 0)) });
+}
+
+/** Returns whether the page is the last, and leaves out the outcome to make room for "In production". */
+export function showsOnlyTakeaway(open: OpenLesson): boolean {
+  return (
+    open.at === open.steps.length - 1 && open.lesson.production !== undefined && firstStepOf(open, 'after') < open.at
+  );
 }

@@ -57,6 +57,8 @@ import { codeExerciseErrors, codeExerciseParser } from './parse-exercise.ts';
 import { onCallErrors } from './parse-on-call.ts';
 import { CONFIG_OWNERS, KAFKA_SITE, type Production } from './format/production.ts';
 import { SENSES } from './format/senses.ts';
+import { CONCEPTS } from './format/concepts.ts';
+import { showsCodeErrors } from './shown-code.ts';
 
 /** A text that may contain expressions. */
 const templateText: Parser<string> = refine(text({ min: 1, max: LESSON_LIMITS.textChars }), (source) =>
@@ -72,12 +74,14 @@ const plainLocalized: Parser<LocalizedText> = localized(plain, {});
 const words: Parser<LocalizedText> = localized(templateText, {});
 const mode = oneOf('zookeeper', 'kraft');
 const reveals = optional(list(oneOf(...SUBJECTS), SUBJECTS.length));
+const concepts = optional(list(oneOf(...CONCEPTS), CONCEPTS.length));
+
 const replyFields = {
   holds: optional(expressionParser),
   general: optional(flag),
   at: optional(templateText),
 };
-const statementFields = { ...replyFields, mode: optional(mode), reveals };
+const statementFields = { ...replyFields, mode: optional(mode), reveals, teaches: concepts };
 const statement: Parser<Statement> = localized(templateText, statementFields);
 const replay: Parser<Replay> = object({
   from: optional(expressionParser),
@@ -165,6 +169,7 @@ export const LESSON_FIELDS: {
   look: optional(uiStateParser),
   search: optional(flag),
   reveals,
+  assumes: concepts,
   showsCode: optional(list(shortText, 4, 1)),
   senses: optional(list(oneOf(...SENSES), SENSES.length)),
   script: optional(stepsParser),
@@ -207,7 +212,7 @@ export function parseLesson(value: unknown): ParsedLesson {
     else problems.push({ place: parsed.path, reason: parsed.reason });
   }
   const lesson = Object.fromEntries(entries) as unknown as Lesson;
-  if (problems.length === 0) problems.push(...taskErrors(lesson), ...modeErrors(lesson));
+  if (problems.length === 0) problems.push(...taskErrors(lesson), ...modeErrors(lesson), ...showsCodeErrors(lesson));
   return problems.length === 0 ? { ok: true, lesson } : { ok: false, problems };
 }
 

@@ -23,7 +23,7 @@ test('every built-in lesson declares what it reveals, so that its wording does n
 test.each([
   ['declarations', lesson('the-cast')],
   ['English text alone', undeclared(lesson('the-cast'))],
-])('by its %s, the first lesson introduces the producer, then the consumer, and nothing else', (_, first) => {
+])('by its %s, the-cast introduces the producer, then the consumer, and nothing else', (_, first) => {
   const after = (count: number) => revealedBy(first, textsOf(first.situation.slice(0, count)), false);
   expect(after(1)).toMatchObject({ producers: true, consumers: false });
   expect(after(3)).toMatchObject({ producers: true, consumers: true });
@@ -38,4 +38,13 @@ test.each([
 test('a button for adding something appears with the task that needs it', () => {
   expect(revealedBy(lesson('new-broker'), [], false).dialogs).toEqual([]);
   expect(revealedBy(lesson('new-broker'), [], true).dialogs).toEqual(['addBroker']);
+});
+
+test.each([
+  ['compaction', false, false],
+  ['growing-moves-keys', true, false],
+  ['idle-consumer', false, true],
+  ['process-twice', false, false],
+])('%s has only the buttons for partitions and consumers that its task uses', (id, addsPartitions, addsReaders) => {
+  expect(revealedBy(lesson(id), [], true)).toMatchObject({ addsPartitions, addsReaders });
 });

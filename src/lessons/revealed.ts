@@ -2,6 +2,9 @@ import type { Command } from '../engine/world/command.ts';
 import type { Lesson } from './format/lesson.ts';
 import type { LessonText } from './texts.ts';
 import { SUBJECTS, type Subject } from './format/subjects.ts';
+import type { Concept } from './format/concepts.ts';
+import type { ActionKind } from './format/action-kinds.ts';
+import { hasPrediction } from './format/lesson-json.ts';
 
 /** The parts of the Simple stage that a lesson has introduced. */
 export interface Revealed extends Readonly<Record<Subject, boolean>> {
@@ -9,6 +12,11 @@ export interface Revealed extends Readonly<Record<Subject, boolean>> {
   readonly dialogs: readonly AddDialog[];
   /** Whether the lesson uses the Partitions view. */
   readonly hasLanes: boolean;
+  /** Whether the task has a use for more partitions, and for more consumers. */
+  readonly addsPartitions: boolean;
+  readonly addsReaders: boolean;
+  /** The concepts that a beginner has met so far, or null if the lesson assumes all. */
+  readonly taught: readonly Concept[] | null;
 }
 
 const ADD_DIALOGS = [
@@ -30,7 +38,7 @@ const MENTIONS: Readonly<Partial<Record<Subject, RegExp>>> = {
   elr: /\bELR\b|eligible/i,
 };
 
-type SeenText = Pick<LessonText, 'words' | 'at' | 'reveals'>;
+type SeenText = Pick<LessonText, 'words' | 'at' | 'reveals' | 'teaches'>;
 
 /**
  * Returns what the lesson reveals up to the given texts. Once the task has begun, all clients are shown, because their
@@ -53,8 +61,20 @@ export function revealedBy(lesson: Lesson, texts: readonly SeenText[], hasTaskBe
     ...(Object.fromEntries(SUBJECTS.map((subject) => [subject, subjects.has(subject)])) as Record<Subject, boolean>),
     // A task with rules leaves it to the learner where to look.
     hasLanes: hasLanes || task.allowed !== undefined,
+    addsPartitions: hasUseFor(lesson, 'admin', ['createPartitions']),
+    addsReaders: hasUseFor(lesson, 'clients', ['addConsumer', 'addShareConsumer', 'addProcessor']),
+    taught: lesson.assumes?.concat(texts.flatMap(({ teaches = [] }) => teaches)) ?? null,
     dialogs: hasTaskBegun ? ADD_DIALOGS.filter((type) => solution.some(({ command }) => command.type === type)) : [],
   };
+}
+
+/** A guided lesson needs only the controls of its solution. Any other task gets all that it allows. */
+function hasUseFor(lesson: Lesson, kind: ActionKind, types: readonly Command['type'][]): boolean {
+  const isGuided = hasPrediction(lesson) || lesson.production !== undefined;
+  return (
+    lesson.solution.some(({ command }) => types.includes(command.type)) ||
+    (lesson.task.allowed?.includes(kind) ?? !isGuided)
+  );
 }
 
 /** Returns the subjects that the texts mention, for a lesson file that declares none. */

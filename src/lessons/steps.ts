@@ -22,6 +22,8 @@ export function stepsOf(lesson: Lesson): readonly Step[] {
     ...((lesson.script ?? []).length > 0 ? [{ kind: 'script' } as const] : []),
     ...statements('situation'),
     ...(hasTask(lesson) ? aroundTask.map((kind) => ({ kind })) : []),
+    // The outcome gets a page of its own before a replay takes it off the stage.
+    ...(!hasPrediction(lesson) && lesson.explanation[0]?.replay !== undefined ? [{ kind: 'reply' } as const] : []),
     ...statements('explanation'),
     { kind: 'remember' },
   ];

@@ -1,7 +1,6 @@
-import type { Lesson, Statement, Replay } from './format/lesson.ts';
+import type { Lesson, Statement } from './format/lesson.ts';
 import { expressionsIn, renderTemplate } from '../runtime/expressions/template.ts';
 import { isList, type Value } from '../runtime/expressions/value.ts';
-import type { Subject } from './format/subjects.ts';
 import { LANGUAGES, inEachLanguage, type Language, type LocalizedText } from '../engine/kernel/language.ts';
 
 /**
@@ -10,15 +9,11 @@ import { LANGUAGES, inEachLanguage, type Language, type LocalizedText } from '..
  */
 export type TextTime = 'opening' | 'end' | 'never';
 
-export interface LessonText {
+export interface LessonText extends Pick<Statement, 'holds' | 'at' | 'reveals' | 'teaches' | 'replay'> {
   /** A path such as `explanation[1]`. */
   readonly place: string;
   readonly words: LocalizedText;
   readonly refersTo: TextTime;
-  readonly holds?: string;
-  readonly at?: string;
-  readonly reveals?: readonly Subject[];
-  readonly replay?: Replay;
 }
 
 /** Returns the texts of a lesson in its cluster's mode, in reading order. */
@@ -49,16 +44,8 @@ export function textsOf(lesson: Lesson): readonly LessonText[] {
   ];
 }
 
-function statement(place: string, { holds, at, reveals, replay, ...text }: Statement, refersTo: TextTime): LessonText {
-  return {
-    place,
-    words: inEachLanguage((language) => text[language]),
-    refersTo,
-    ...(holds === undefined ? {} : { holds }),
-    ...(at === undefined ? {} : { at }),
-    ...(reveals === undefined ? {} : { reveals }),
-    ...(replay === undefined ? {} : { replay }),
-  };
+function statement(place: string, text: Statement, refersTo: TextTime): LessonText {
+  return { ...text, place, words: inEachLanguage((language) => text[language]), refersTo };
 }
 
 /** Wraps an expression in `opening()` if its text refers to the opening, so that the value does not change later. */

@@ -1,9 +1,18 @@
 import { isAllowed } from '../../lessons/format/action-kinds.ts';
-import { countVisibleSteps, currentPhase, openQuestionOf, type OpenLesson } from '../../lessons/open-lesson.ts';
+import {
+  countVisibleSteps,
+  currentPhase,
+  openQuestionOf,
+  type OpenLesson,
+  atPrediction,
+} from '../../lessons/open-lesson.ts';
 import type { Session } from '../../runtime/api/session.ts';
 import type { InterceptedCalls, Playground } from '../playground.ts';
 import { rejectionText } from '../store/rejections.ts';
 import type { LocalizedText } from '../../engine/kernel/language.ts';
+import { waitForState } from './wait-for-state.ts';
+import { isTaught } from '../store/selectors.ts';
+import { hasTask } from '../../lessons/format/lesson-json.ts';
 
 /** The part of the guide that playing a script needs. */
 export interface ScriptGuide {
@@ -19,14 +28,34 @@ const NOT_ALLOWED: LocalizedText = rejectionText('notInTask');
 export function lessonRules(
   { store }: Playground,
   session: Session,
-  { current, change }: ScriptGuide,
+  { current, change, next }: ScriptGuide & { readonly next: () => void },
 ): InterceptedCalls {
   const isBeforeOpening = ({ openedUs }: OpenLesson): boolean => (session.forkUs() ?? Infinity) < openedUs;
   const rejection = (reason: LocalizedText) =>
     ({ ok: false, reason: reason[store.getState().preferences.language] }) as const;
+  /** Pending while the task starts. A command at the opening itself would count as a restart of the task. */
+  let starting: Promise<void> | null = null;
+  const isAtOpening = (): boolean => {
+    const open = current();
+    return open !== null && currentPhase(open) === 'doing' && store.getState().view.nowUs <= open.openedUs;
+  };
+  /** A first move starts the task, or else turns to the prediction that the task waits for. */
+  const prepareMove = (open: OpenLesson): void => {
+    if (currentPhase(open) === 'before' && hasTask(open.lesson)) {
+      change(atPrediction(open));
+      next();
+      if (isAtOpening()) starting = waitForState(store, () => !isAtOpening()).finally(() => (starting = null));
+    }
+    // Without the timeline, the learner has no Play button.
+    else if (!isTaught(store.getState(), 'timeline') && session.forkUs() === null) session.play();
+  };
   return {
     send: async (command) => {
+      const before = current();
+      if (before !== null) prepareMove(before);
+      if (starting !== null) await starting;
       const open = current();
+      if (open?.lesson !== before?.lesson) return rejection(NOT_ALLOWED);
       if (open === null || currentPhase(open) !== 'doing' || open.end !== null) return session.send(command);
       if (isBeforeOpening(open)) return rejection(STILL_WATCHING);
       return isAllowed(open.lesson.task, command) ? session.send(command) : rejection(NOT_ALLOWED);
@@ -41,7 +70,9 @@ export function lessonRules(
         change(afterScript(continued, nowUs));
         if (nowUs >= open.openedUs || openQuestionOf(continued, nowUs) !== null) return;
       }
-      return open !== null && isBeforeOpening(open) ? session.replayHistory() : session.play();
+      const isReplay =
+        open !== null && (currentPhase(open) === 'after' ? session.forkUs() !== null : isBeforeOpening(open));
+      return isReplay ? session.replayHistory() : session.play();
     },
   };
 }

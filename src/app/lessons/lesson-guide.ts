@@ -14,6 +14,7 @@ import {
   withNextMove,
   withReadings,
   type OpenLesson,
+  showsOnlyTakeaway,
 } from '../../lessons/open-lesson.ts';
 import { expandTarget, resolveTarget } from '../../lessons/target.ts';
 import { renderTarget, isShowable, textsOf, type LessonText } from '../../lessons/texts.ts';
@@ -25,6 +26,7 @@ import { followScript, lessonRules, STILL_WATCHING, type ScriptGuide } from './f
 import { rejectionText } from '../store/rejections.ts';
 import type { LocalizedText } from '../../engine/kernel/language.ts';
 import { isReady } from '../../lessons/solution.ts';
+import { showMoment } from './show-moment.ts';
 
 const NOT_YET: LocalizedText = rejectionText('notYet');
 
@@ -50,6 +52,8 @@ export interface LessonGuide {
    */
   next(): void;
   previous(): void;
+  /** Turns back to a statement of the explanation, and replays its moment. */
+  replay(text: LessonText): void;
   hint(): void;
   /** Issues the next move of the solution. */
   showMove(): void;
@@ -82,6 +86,10 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
     if (currentPhase(to) === 'after') markFinished([to.lesson.id]);
     updateStage(playground, to);
   };
+  const turnTo = (to: OpenLesson): void => {
+    change(to);
+    if (currentPhase(to) === 'after') void showMoment(playground, current);
+  };
   const again = (): void => {
     const { open } = store.getState();
     if (open !== null) session.seekTo(open.openedUs);
@@ -90,7 +98,7 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
     const { open } = store.getState();
     if (open === null || !canAdvance(open)) return;
     if (currentPhase(open) === 'watching') return session.play();
-    change(moveStep(open, 1));
+    turnTo(moveStep(open, 1));
     if (open.steps[open.at + 1]?.kind !== 'task') return;
     playground.store.setState({ baseSpeed: open.lesson.run.speed ?? 1 });
     session.play();
@@ -99,7 +107,7 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
   const begin = (open: OpenLesson): void => {
     setUiState(playground.store, { lesson: open.lesson.id, level: 'simple' });
     change(open);
-    playground.intercept((inner) => lessonRules(playground, inner, { current, change }));
+    playground.intercept((inner) => lessonRules(playground, inner, { current, change, next }));
     playground.watchReadings({ expressions: expressionsOf(open.lesson), openedUs: open.openedUs });
   };
   return {
@@ -126,7 +134,12 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
       const { open } = store.getState();
       if (open === null || open.at === 0) return;
       if (currentPhase(open) === 'doing') again();
-      change(moveStep(open, -1));
+      turnTo(moveStep(open, -1));
+    },
+    replay: ({ place }) => {
+      const open = current();
+      if (open !== null)
+        turnTo({ ...open, at: open.steps.findIndex((step) => 'text' in step && step.text.place === place) });
     },
     hint: () => {
       const { open } = store.getState();
@@ -168,7 +181,7 @@ function followRun(playground: Playground, { store, change, current, next, again
     if (canAdvance(atPrediction(open))) next();
     else session.pause();
   };
-  playground.store.subscribe(({ readings, view, uiState, phase }, before) => {
+  playground.store.subscribe(({ readings, view, uiState, phase, time }, before) => {
     // Opening another run closes the lesson, because its goals do not apply there.
     if (uiState.lesson === null && before.uiState.lesson !== null) {
       playground.watchReadings(null);
@@ -189,13 +202,14 @@ function followRun(playground: Playground, { store, change, current, next, again
     const isDue = open?.isShowing === true && view.nowUs !== before.view.nowUs;
     if (open === null || (!hasNewReadings && !isDue)) return;
     const { open: now, command } = hasNewReadings ? withReadings(open, readings) : withNextMove(open, view.nowUs);
-    change(now);
+    const isSolved = open.end === null && now.end !== null;
+    change(isSolved ? { ...now, solvedBranch: time.openBranch } : now);
     if (hasNewReadings && currentPhase(open) === 'before' && readings.atUs > open.openedUs) {
       session.pause();
       again();
     }
     if (command !== null) void session.send(command);
-    if (open.end === null && now.end !== null) session.pause();
+    if (isSolved) session.pause();
   });
 }
 
@@ -220,6 +234,7 @@ export function canAdvance(open: OpenLesson): boolean {
 
 /** Returns the numbered statements of the current part, up to the current step, that apply to this run. */
 export function textsAt(open: OpenLesson): readonly LessonText[] {
+  if (showsOnlyTakeaway(open)) return [];
   return open.steps
     .slice(firstStepOf(open, currentPhase(open)), open.at + 1)
     .flatMap((step) => ('text' in step && appliesToRun(open, step.text) ? [step.text] : []));
@@ -245,7 +260,9 @@ function updateStage(playground: Playground, open: OpenLesson): void {
   const values = valuesAt(open);
   // The feedback on the answer is not a step, so its marker has the number 0, which is drawn as a plain dot.
   const reply = open.steps[open.at]?.kind === 'reply' ? replyAt(open) : undefined;
-  const marks = [reply, ...textsAt(open)].flatMap((text, number): readonly StageMark[] => {
+  const marks = [reply, ...textsAt(open)].flatMap((text, number, all): readonly StageMark[] => {
+    // The earlier paragraphs of an explanation are about other moments.
+    if (currentPhase(open) === 'after' && number < all.length - 1) return [];
     const pointed = text === undefined ? null : renderTarget(text, values);
     const target = pointed === null ? null : resolveTarget(pointed, view);
     return target === null ? [] : expandTarget(target, view).map((one) => ({ number, target: one }));

@@ -74,7 +74,14 @@ export class ScriptEditor {
       };
     });
     // The teacher works on the learner's stage, with every client and both views.
-    const revealed = { ...revealedBy(draft, textsOf(draft), true), producers: true, hasLanes: true };
+    const revealed = {
+      ...revealedBy(draft, textsOf(draft), true),
+      producers: true,
+      hasLanes: true,
+      addsPartitions: true,
+      addsReaders: true,
+      taught: null,
+    };
     setUiState(playground.store, { draftStartUs: run.momentUs, level: 'simple', revealed });
     const unwatch = options.watch(draft.id, (stored) => this.adopt(stored));
     const unsubscribe = playground.store.subscribe((state, before) => {

@@ -155,6 +155,6 @@ function timeControls({ calls, timeTravel }: LiveTime, presentUs: () => number, 
     stepToPreviousEvent: (of) => (isConnected() ? calls.stepToPreviousEvent(of) : undefined),
     stepToNextEvent: (of) => (isLive() ? undefined : calls.stepToNextEvent(of)),
     returnToLive: () => calls.returnToLive(),
-    replayHistory: () => calls.replayHistory(),
+    replayHistory: (untilUs) => calls.replayHistory(untilUs),
   } satisfies Partial<Session>;
 }

@@ -115,9 +115,9 @@ export function liveTime({ post, showTime, wake, presentUs, findNextStep, listen
         search = null;
         timeTravel.returnToLive(true);
       },
-      replayHistory: () => {
+      replayHistory: (untilUs) => {
         search = null;
-        timeTravel.replayHistory(pastUs());
+        timeTravel.replayHistory(pastUs(), untilUs);
       },
       forkUs,
       openBranch: (id) => travel({ type: 'openBranch', id }),

@@ -129,3 +129,13 @@ export function clockStartUs({ uiState: { exercise, level } }: PlaygroundState):
 export function isInvestigating({ uiState }: PlaygroundState): boolean {
   return uiState.onCall === 'investigation';
 }
+
+/** Returns whether the page may show a concept. Only Simple hides any, in a lesson for beginners. */
+export function isTaught({ uiState }: PlaygroundState, concept: string): boolean {
+  return uiState.level !== 'simple' || (uiState.revealed?.taught?.some((one) => one === concept) ?? true);
+}
+
+/** Returns whether Simple draws plain logs in place of Partitions and Replicas, as it does until groups are taught. */
+export function showsPlainLogs(state: PlaygroundState): boolean {
+  return !isTaught(state, 'consumerGroup');
+}

@@ -40,9 +40,12 @@ export function lessonOfRun(id: string, run: SharedRun): Lesson {
   };
 }
 
-/** Returns a copy to edit. It keeps only its current mode, because edits are made and checked in that mode alone. */
+/**
+ * Returns a copy to edit. It keeps only its current mode, because edits are made and checked in that mode alone. It
+ * hides nothing from beginners, because a new goal may need any control.
+ */
 export function copyOfLesson(id: string, original: Lesson): Lesson {
-  const { modes: _modes, ...lesson } = original;
+  const { modes: _modes, assumes: _assumes, ...lesson } = original;
   const isInMode = ({ mode = lesson.run.cluster.mode }): boolean => mode === lesson.run.cluster.mode;
   return {
     ...lesson,

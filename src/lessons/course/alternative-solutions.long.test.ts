@@ -86,7 +86,7 @@ test.each([
 test('one-replica: reports the records lost in a power cut', () => {
   const { end, renderedText } = playWith(oneReplica, [move('powerOff', 'b1'), move('start', 'b1', 10_000)]);
   expect(end).toEqual(solvedWith(1));
-  expect(renderedText).toMatch(/ [1-9]\d* acknowledged records were lost/);
+  expect(renderedText).toMatch(/ [1-9]\d* stored records were lost/);
 });
 
 test('lost-with-acks-1: a graceful shutdown is not described as a crash', () => {

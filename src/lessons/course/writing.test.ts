@@ -6,7 +6,7 @@ import { inEachMode } from '../modes.ts';
 import { RECORDED_NAMES } from '../recorded/recorded.ts';
 import { revealedBy } from '../revealed.ts';
 import { textsOf } from '../texts.ts';
-import { PREDICTION_LESSONS } from './course.ts';
+import { PREDICTION_LESSONS, BUILT_IN_LESSONS, COURSE } from './course.ts';
 
 const MAX_WORDS = 30;
 const sentencesOf = (text: string): readonly string[] =>
@@ -16,6 +16,20 @@ test('every recorded timeline is used by a lesson', () => {
   const shown = PREDICTION_LESSONS.flatMap(({ recorded, alsoRecorded }) => [recorded, alsoRecorded?.recorded]);
   expect(RECORDED_NAMES.filter((name) => !shown.includes(name))).toEqual([]);
 });
+
+test('no two lessons have the same title', () => {
+  const titles = BUILT_IN_LESSONS.flatMap(({ title }) => [...new Set([title.en, title.ko])]);
+  expect(titles.filter((one, i) => titles.indexOf(one) < i)).toEqual([]);
+});
+
+test.each(COURSE.flatMap(({ lessons }) => lessons))(
+  '$id shows the moments that it explains',
+  ({ script = [], explanation }) => {
+    const replays = explanation.flatMap(({ replay }) => replay ?? []);
+    expect([...replays, ...script.filter(({ kind }) => kind === 'caption')]).not.toEqual([]);
+    expect(replays.filter(({ shows }) => shows === undefined)).toEqual([]);
+  },
+);
 
 describe.each(PREDICTION_LESSONS.flatMap(inEachMode))('$id in $run.cluster.mode mode', (lesson) => {
   test('gives each answer a distinct two-sentence reply that points at the stage', () => {

@@ -9,6 +9,7 @@ import type { LocalizedText } from '../../engine/kernel/language.ts';
 import type { CodeExercise } from './code-exercise.ts';
 import type { Production } from './production.ts';
 import type { Sense } from './senses.ts';
+import type { Concept } from './concepts.ts';
 
 /**
  * A lesson in format 1: a situation on a running cluster, a prediction, a task and an explanation, all as data.
@@ -31,6 +32,8 @@ export interface Lesson {
   readonly search?: boolean;
   /** What Simple shows from the first page on. Statements and the task can reveal more. */
   readonly reveals?: readonly Subject[];
+  /** What a beginner knows at the start. With it, Simple hides every other concept until a statement teaches it. */
+  readonly assumes?: readonly Concept[];
   /** The clients whose Java code the Code panel shows. */
   readonly showsCode?: readonly string[];
   /** The meanings that this lesson gives to words with several, which decide the definition that a word opens. */
@@ -129,6 +132,8 @@ export interface Statement extends LocalizedText {
   readonly at?: Target;
   /** What Simple shows from this statement of the situation or the explanation on. */
   readonly reveals?: readonly Subject[];
+  /** The concepts that this statement introduces, in a lesson with `assumes`. */
+  readonly teaches?: readonly Concept[];
   /** The part of the learner's run that the stage replays with this statement of the explanation. */
   readonly replay?: Replay;
 }

@@ -43,3 +43,8 @@ export function speedUp(client: string, processingMs: number): Move {
     command: { type: 'alterConsumer', client, processingMs },
   };
 }
+
+/** Returns a move that sends a message from producer-1 to orders, as the send box does. */
+export function send(value: string): Move {
+  return { command: { type: 'produce', client: 'producer-1', topic: 'orders', partition: null, key: null, value } };
+}

@@ -90,8 +90,8 @@ export interface TimeTravel {
   stepToNextLine(): void;
   /** Returns to the head, and resumes playback if the run was playing before the seek. */
   returnToLive(): void;
-  /** Replays history from the displayed time to the head at the selected speed. */
-  replayHistory(): void;
+  /** Replays history from the displayed time at the selected speed, to the head or to a pause at `untilUs`. */
+  replayHistory(untilUs?: InstantUs): void;
   /**
    * Returns the time at which Play or a command would fork, or null at the head. After a seek this is its target, which
    * the view may not show yet.

@@ -10,7 +10,7 @@ export function Notices() {
     <div className="notices" role="status" aria-live="polite">
       {shown.map((notice) => (
         <div key={notice.id} className={`notice ${notice.kind}`}>
-          <Icon name={notice.kind === 'done' ? 'check' : 'warning'} size={14} />
+          <Icon name={notice.kind === 'done' ? 'check' : notice.kind === 'hint' ? 'info' : 'warning'} size={14} />
           <span>{notice.kind === 'refused' ? `${strings.states.refusedCommand}: ${notice.text}` : notice.text}</span>
           <button
             type="button"

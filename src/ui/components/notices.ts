@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 /** A toast that disappears automatically. */
 export interface Notice {
   readonly id: number;
-  readonly kind: 'refused' | 'done' | 'warning';
+  readonly kind: 'refused' | 'done' | 'warning' | 'hint';
   readonly text: string;
 }
 

@@ -2,6 +2,7 @@ import { clientsEn } from './clients-en.ts';
 import { codeEn } from './code-en.ts';
 import { configsEn } from './configs-en.ts';
 import { controllerEn } from './controller-en.ts';
+import { courseEn } from './course-en.ts';
 import { fieldsEn } from './fields-en.ts';
 import { metricsEn } from './metrics-en.ts';
 import { znodesEn } from './znodes-en.ts';
@@ -18,6 +19,8 @@ import { listingEn } from './listing-en.ts';
 import { logsEn } from './logs-en.ts';
 import { debriefEn, onCallEn } from './on-call-en.ts';
 import { networkEn } from './network-en.ts';
+import { plainLogEn } from './plain-log-en.ts';
+import { lessonEndEn } from './lesson-end-en.ts';
 
 /** The English strings that only lazily loaded panels use. */
 export const panelStringsEn = {
@@ -30,6 +33,7 @@ export const panelStringsEn = {
   code: codeEn,
   configs: configsEn,
   controller: controllerEn,
+  course: courseEn,
   fields: fieldsEn,
   metadata: metadataEn,
   metrics: metricsEn,
@@ -37,6 +41,8 @@ export const panelStringsEn = {
   script: scriptEn,
   znodes: znodesEn,
   logs: logsEn,
+  plainLog: plainLogEn,
+  lessonEnd: lessonEndEn,
   network: networkEn,
   onCall: onCallEn,
   debrief: debriefEn,

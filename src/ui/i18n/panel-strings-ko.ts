@@ -2,6 +2,7 @@ import { clientsKo } from './clients-ko.ts';
 import { codeKo } from './code-ko.ts';
 import { configsKo } from './configs-ko.ts';
 import { controllerKo } from './controller-ko.ts';
+import { courseKo } from './course-ko.ts';
 import { fieldsKo } from './fields-ko.ts';
 import { metricsKo } from './metrics-ko.ts';
 import { znodesKo } from './znodes-ko.ts';
@@ -18,6 +19,8 @@ import { listingKo } from './listing-ko.ts';
 import { logsKo } from './logs-ko.ts';
 import { debriefKo, onCallKo } from './on-call-ko.ts';
 import { networkKo } from './network-ko.ts';
+import { plainLogKo } from './plain-log-ko.ts';
+import { lessonEndKo } from './lesson-end-ko.ts';
 
 /** The Korean translation of the English strings of the same name. */
 export const panelStringsKo: PanelStrings = {
@@ -30,6 +33,7 @@ export const panelStringsKo: PanelStrings = {
   code: codeKo,
   configs: configsKo,
   controller: controllerKo,
+  course: courseKo,
   fields: fieldsKo,
   metadata: metadataKo,
   metrics: metricsKo,
@@ -37,6 +41,8 @@ export const panelStringsKo: PanelStrings = {
   script: scriptKo,
   znodes: znodesKo,
   logs: logsKo,
+  plainLog: plainLogKo,
+  lessonEnd: lessonEndKo,
   network: networkKo,
   onCall: onCallKo,
   debrief: debriefKo,

@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react';
 import { canAdvance, textsAt } from '../../app/lessons/lesson-guide.ts';
-import { firstStepOf, currentPhase, type OpenLesson } from '../../lessons/open-lesson.ts';
+import { firstStepOf, currentPhase, type OpenLesson, replayOf } from '../../lessons/open-lesson.ts';
 import { positionInCourse } from '../../lessons/position-in-course.ts';
-import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings, usePanelStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { LessonProse } from './LessonProse.tsx';
 import { LeftDock } from '../panels/frame/LeftDock.tsx';
@@ -16,16 +16,28 @@ import { setUiState } from '../../app/store/playground-store.ts';
 import { useChosenPath } from './chosen-path.ts';
 import { ContinueButton, Watching } from './Watching.tsx';
 import { HeadAction } from './HeadAction.tsx';
+import { useUntaught } from './use-untaught.ts';
+import { SensesContext } from '../glossary/senses-context.ts';
+import type { Sense } from '../../lessons/format/senses.ts';
+import { LessonCode } from '../client-code/LessonCode.tsx';
+import type { LessonText } from '../../lessons/texts.ts';
+import { clockText } from '../layout/timeline-layout.ts';
+import { usePlaceLabel } from './use-place-label.ts';
+
+const NO_SENSES: readonly Sense[] = [];
 
 /** Shows the open lesson to the left of the cluster. */
 export function LessonPanel() {
   const strings = useStrings().lessons;
   const open = useLessons((state) => state.open);
   useArrowKeys();
+  useUntaught();
   return open === null ? null : (
     <LeftDock label={strings.lesson}>
       <LessonHead open={open} />
-      <LessonBody open={open} />
+      <SensesContext value={open.lesson.senses ?? NO_SENSES}>
+        <LessonBody open={open} />
+      </SensesContext>
       <LessonFoot open={open} />
     </LeftDock>
   );
@@ -35,15 +47,11 @@ function LessonHead({ open }: { readonly open: OpenLesson }) {
   const strings = useStrings().lessons;
   const guide = useGuide();
   const inLanguage = useLocalize();
-  const place = positionInCourse(open.lesson, useChosenPath());
-  const path = place?.path ?? null;
+  const place = usePlaceLabel(open.lesson);
   return (
     <header className="lesson-head">
       <div className="lesson-place">
-        <span>
-          {path === null ? '' : `${inLanguage(path.title)} · `}
-          {place === null ? strings.lesson : strings.number(place.number, place.all)}
-        </span>
+        <span>{place}</span>
         <HeadAction lesson={open.lesson} canHandIn={currentPhase(open) === 'doing'} />
         <button
           type="button"
@@ -73,12 +81,12 @@ function LessonBody({ open }: { readonly open: OpenLesson }) {
   // Scroll to the newest text, or to the verdict when it first appears.
   useEffect(() => {
     const newest = body.current?.querySelectorAll('[data-newest]') ?? [];
-    if (isVerdictNew) body.current?.scrollTo({ top: 0 });
+    if (isVerdictNew || kind === 'remember') body.current?.scrollTo({ top: 0 });
     // If the page scrolls instead of the panel, the verdict may be above the viewport.
     (isVerdictNew ? body.current?.querySelector('.lesson-verdict') : Array.from(newest).at(-1))?.scrollIntoView({
       block: 'nearest',
     });
-  }, [open.at, isVerdictNew]);
+  }, [open.at, isVerdictNew, kind]);
   return (
     <div ref={body} className={isVerdictNew ? 'lesson-body with-verdict' : 'lesson-body'} aria-live="polite">
       {part === 'watching' ? (
@@ -95,6 +103,7 @@ function LessonBody({ open }: { readonly open: OpenLesson }) {
           <Statements open={open} />
         </Outcome>
       )}
+      {kind === 'remember' ? null : <LessonCode lesson={open.lesson} />}
     </div>
   );
 }
@@ -119,11 +128,32 @@ function Statements({ open }: { readonly open: OpenLesson }) {
             </span>
             <p>
               <LessonProse text={sentence} />
+              <ReplayButton open={open} text={text} isCurrent={i === texts.length - 1} />
             </p>
           </li>
         );
       })}
     </ol>
+  );
+}
+
+function ReplayButton({
+  open,
+  text,
+  isCurrent,
+}: {
+  readonly open: OpenLesson;
+  readonly text: LessonText;
+  readonly isCurrent: boolean;
+}) {
+  const { lessonEnd } = usePanelStrings();
+  const guide = useGuide();
+  const span = replayOf(open, text);
+  return span === null ? null : (
+    <button type="button" className="btn lesson-replay" aria-current={isCurrent} onClick={() => guide.replay(text)}>
+      <Icon name="undo" size={12} />
+      {lessonEnd.replay(clockText(span.untilUs, 'seconds'))}
+    </button>
   );
 }
 

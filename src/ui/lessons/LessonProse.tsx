@@ -13,7 +13,7 @@ export function LessonProse({ text }: { readonly text: string }) {
     .map((part, i) => (i % 2 === 0 ? <Prose key={i} text={part} /> : <CommandLine key={i} line={part} />));
 }
 
-function CommandLine({ line }: { readonly line: string }) {
+export function CommandLine({ line }: { readonly line: string }) {
   const { playground } = usePage();
   const strings = useStrings().lessons.command;
   const run = async (): Promise<void> => {
@@ -27,7 +27,7 @@ function CommandLine({ line }: { readonly line: string }) {
     );
   return (
     <span className="lesson-command">
-      <code>{line}</code>
+      <code>{line.split(/( )/).map((word, i) => (word === ' ' ? word : <span key={i}>{word}</span>))}</code>
       <button
         type="button"
         className="btn"

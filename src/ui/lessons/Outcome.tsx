@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from 'react';
 import { replyAt, textsAt } from '../../app/lessons/lesson-guide.ts';
 import { encodeLessonLink } from '../../lessons/lesson-link.ts';
-import { correctAnswerIndex, type OpenLesson } from '../../lessons/open-lesson.ts';
+import { correctAnswerIndex, type OpenLesson, showsOnlyTakeaway } from '../../lessons/open-lesson.ts';
 import { textsOf } from '../../lessons/texts.ts';
 import { usePage, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
@@ -14,15 +14,24 @@ import { RecordedComparison } from './RecordedComparison.tsx';
 import { SeedChoice } from './SeedChoice.tsx';
 import { useGuide, useLocalize, useLessonText } from './use-lesson.ts';
 import { SearchButton } from './SearchButton.tsx';
-import { inEachMode } from '../../lessons/modes.ts';
+import { otherModesWorthPlaying } from '../../lessons/modes.ts';
 import { startLesson } from './start-lesson.ts';
 import { Score } from './Score.tsx';
 import { HandInButton } from './HandIn.tsx';
+import { useIsInClass } from './use-is-in-class.ts';
+import { InProduction } from './InProduction.tsx';
+import '../theme/lesson-end.css';
 
 /** Compares the outcome with the learner's prediction. The last step adds the takeaway and next steps. */
 export function Outcome({ open, children }: { readonly open: OpenLesson; readonly children: ReactNode }) {
   const strings = useStrings().lessons;
   const isLast = open.at === open.steps.length - 1;
+  if (showsOnlyTakeaway(open))
+    return (
+      <section className="lesson-outcome">
+        <Takeaway open={open} />
+      </section>
+    );
   return (
     <section className="lesson-outcome">
       <Verdict open={open} />
@@ -93,6 +102,7 @@ function Takeaway({ open }: { readonly open: OpenLesson }) {
   const inLanguage = useLocalize();
   const { lesson, seed } = open;
   const [classSeed, setClassSeed] = useState<number | null>(null);
+  const isInClass = useIsInClass(lesson);
   const copy = async (): Promise<void> => {
     if (await copyText(pageAddress() + encodeLessonLink(lesson, classSeed ?? seed)))
       showNotice({ kind: 'done', text: strings.copied });
@@ -107,7 +117,8 @@ function Takeaway({ open }: { readonly open: OpenLesson }) {
           </p>
         </div>
       )}
-      <HandInButton className="btn lesson-search" />
+      {lesson.production === undefined ? null : <InProduction production={lesson.production} />}
+      {isInClass ? <HandInButton className="btn lesson-search" /> : null}
       <RecordedComparison lesson={lesson} openedUs={open.openedUs} />
       {lesson.simplified === undefined ? null : (
         <details className="lesson-more">
@@ -128,6 +139,7 @@ function Takeaway({ open }: { readonly open: OpenLesson }) {
       <details className="lesson-more">
         <summary>{strings.shareWithClass}</summary>
         <div className="lesson-ways">
+          {isInClass ? null : <HandInButton className="btn" />}
           <SeedChoice strings={strings} unchanged={strings.sameSeed(seed)} seed={classSeed} onChange={setClassSeed} />
           <button type="button" className="btn ghost" onClick={() => void copy()}>
             <Icon name="share" size={14} />
@@ -139,18 +151,16 @@ function Takeaway({ open }: { readonly open: OpenLesson }) {
         <button type="button" className="btn" onClick={guide.leave}>
           {strings.freePlay}
         </button>
-        {inEachMode(lesson)
-          .slice(1)
-          .map((other) => (
-            <button
-              key={other.run.cluster.mode}
-              type="button"
-              className="btn ghost"
-              onClick={() => void startLesson(playground, other, seed)}
-            >
-              {strings.repeatIn(strings.modes[other.run.cluster.mode])}
-            </button>
-          ))}
+        {otherModesWorthPlaying(lesson).map((other) => (
+          <button
+            key={other.run.cluster.mode}
+            type="button"
+            className="btn ghost"
+            onClick={() => void startLesson(playground, other, seed)}
+          >
+            {strings.repeatIn(strings.modes[other.run.cluster.mode])}
+          </button>
+        ))}
       </div>
     </>
   );

@@ -3,6 +3,7 @@ import { textsOf } from '../../lessons/texts.ts';
 import { useStrings } from '../context/playground-context.tsx';
 import { Prose } from '../glossary/Prose.tsx';
 import { useGuide, useLessonText } from './use-lesson.ts';
+import { answerOrder } from '../../lessons/answer-order.ts';
 
 /** Asks for the learner's prediction before the cluster runs. */
 export function Prediction({ open }: { readonly open: OpenLesson }) {
@@ -17,7 +18,7 @@ export function Prediction({ open }: { readonly open: OpenLesson }) {
         <small>{strings.predict}</small>
         {question === undefined ? null : <Prose text={say(question) ?? ''} within="control" />}
       </legend>
-      {open.lesson.prediction.answers.map((_, i) => {
+      {answerOrder(open, open.lesson.prediction.answers.length).map((i) => {
         const text = texts.find(({ place }) => place === `prediction.answers[${i}]`);
         return (
           <label key={i} className={open.chosen === i ? 'chosen' : ''}>

@@ -6,6 +6,7 @@ import { usePage, usePlayground, usePanelStrings } from '../context/playground-c
 import { describeAction } from './describe-action.ts';
 import { LessonProse } from './LessonProse.tsx';
 import { useGuide, useLocalize } from './use-lesson.ts';
+import { answerOrder } from '../../lessons/answer-order.ts';
 
 /** Lists the steps of the lesson's script as they happen. */
 export function Watching({ open }: { readonly open: OpenLesson }) {
@@ -51,11 +52,12 @@ function Question({
   const guide = useGuide();
   const inLanguage = useLocalize();
   const chosen = open.answers[index];
+  const answers = step.answers.map(inLanguage);
   const isFinal = index < open.watched;
   return (
     <fieldset className="lesson-answers" disabled={isFinal}>
       <legend>{inLanguage(step.text)}</legend>
-      {step.answers.map((answer, i) =>
+      {answerOrder(open, answers.length).map((i) =>
         isFinal && i !== chosen ? null : (
           <label key={i} className={chosen === i ? 'chosen' : ''}>
             <input
@@ -64,7 +66,7 @@ function Question({
               checked={chosen === i}
               onChange={() => guide.choose(i)}
             />
-            <span>{inLanguage(answer)}</span>
+            <span>{answers[i]}</span>
           </label>
         ),
       )}

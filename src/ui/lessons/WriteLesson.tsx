@@ -66,7 +66,7 @@ export function WriteLesson() {
         <button
           type="button"
           className="btn"
-          onClick={() => setText(lessonText({ ...inMode(theCast, 'kraft'), id: newLessonId() }))}
+          onClick={() => setText(lessonText(copyOfLesson(newLessonId(), inMode(theCast, 'kraft'))))}
         >
           {strings.template}
         </button>

@@ -52,8 +52,8 @@ function actionOf({ key, repeat, target }: KeyboardEvent, guide: LessonGuide, no
   const isToAnswers = (key === 'ArrowDown' || key === 'ArrowUp') && !(target instanceof HTMLInputElement);
   if ((kind !== 'prediction' && question === null) || !(isOn || isToAnswers)) return null;
   return () => {
-    const answer = chosen ?? 0;
-    guide.choose(answer);
-    document.getElementsByName('prediction')[answer]?.focus();
+    const answer = document.querySelector<HTMLElement>(`[name="prediction"]${chosen === null ? '' : ':checked'}`);
+    answer?.click();
+    answer?.focus();
   };
 }

@@ -5,6 +5,7 @@ import { findCommandResult } from '../../app/store/selectors.ts';
 import { usePage } from '../context/playground-context.tsx';
 import { showNotice } from '../components/notices.ts';
 import type { SentCommands } from '../components/sent.ts';
+import { showRejection } from '../components/show-rejection.ts';
 
 export function useSend(): (commands: readonly Command[]) => void {
   const { playground } = usePage();
@@ -27,7 +28,7 @@ async function issueAll({ store, session }: Playground, commands: readonly Comma
   const outcomes = await Promise.all(commands.map((command) => session.send(command)));
   for (const [i, outcome] of outcomes.entries()) {
     if (!outcome.ok) {
-      showNotice({ kind: 'refused', text: outcome.reason });
+      showRejection(store, outcome.reason);
       return false;
     }
     const command = commands[i];

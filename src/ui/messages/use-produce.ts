@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import { setUiState } from '../../app/store/playground-store.ts';
 import type { Command } from '../../engine/world/command.ts';
-import { showNotice } from '../components/notices.ts';
 import { usePage, usePlayground } from '../context/playground-context.tsx';
+import { showRejection } from '../components/show-rejection.ts';
 
 type Produce = Extract<Command, { type: 'produce' }>;
 
@@ -25,7 +25,7 @@ export function useProduce(): (command: Produce) => Promise<boolean> {
     const sinceUs = store.getState().view.nowUs;
     const outcome = await session.send(command);
     if (outcome.ok) setFollowed({ sinceUs, key: command.key });
-    else showNotice({ kind: 'refused', text: outcome.reason });
+    else showRejection(store, outcome.reason);
     return outcome.ok;
   };
 }

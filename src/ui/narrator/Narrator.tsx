@@ -2,7 +2,7 @@ import { useLayoutEffect, useMemo, type ReactNode } from 'react';
 import type { ReportText } from '../../projection/story/narration/report.ts';
 import { span, plainText, type Sentence, type Tone, say } from '../../projection/narration/sentence.ts';
 import { showPanel } from '../../app/store/panels.ts';
-import { showsPartitions, showsNetwork } from '../../app/store/selectors.ts';
+import { showsPartitions, showsNetwork, showsPlainLogs } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { usePreservedFocus } from '../interactions/use-preserved-focus.ts';
 import { markTerms } from '../glossary/mark-terms.ts';
@@ -16,7 +16,9 @@ import { NarratorButtons } from './NarratorButtons.tsx';
 import { NoWrapNames } from '../components/NoWrapNames.tsx';
 import { progressOf } from './suggestion.ts';
 import { lazyComponent } from '../components/lazy-component.tsx';
+import { useIsUnderstood } from '../glossary/use-is-understood.ts';
 
+const LogNarrator = lazyComponent(async () => (await import('./LogNarrator.tsx')).LogNarrator);
 const NetworkNarrator = lazyComponent(async () => (await import('./NetworkNarrator.tsx')).NetworkNarrator);
 
 const TONES: Readonly<Record<Tone, string | undefined>> = {
@@ -96,7 +98,9 @@ interface NarratorProps {
 /** Reports what matters most now, as a headline in Simple and as one line in Detailed. */
 export function Narrator(props: NarratorProps) {
   const level = usePlayground((state) => state.uiState.level);
+  const hasPlainLogs = usePlayground(showsPlainLogs);
   if (usePlayground(showsNetwork)) return <NetworkNarrator isEmbedded={props.isEmbedded === true} />;
+  if (hasPlainLogs && props.isEmbedded !== true) return <LogNarrator />;
   if (level === 'detailed') return <DetailedNarrator {...props} />;
   return props.isEmbedded === true ? <EmbeddedNarrator /> : <SimpleNarrator {...props} />;
 }
@@ -109,7 +113,13 @@ function SimpleNarrator({ onStartCourse, children }: NarratorProps) {
   // A message has its own story, after which the welcome returns.
   const showsWelcome = progress === 'untouched' || (progress === 'sent' && report.priority === 'background');
   const welcome = usePlayground(showsPartitions) ? strings.application.welcome : strings.welcome;
-  const { headline, detail } = showsWelcome ? welcome : report;
+  const isUnderstood = useIsUnderstood();
+  const texts = showsWelcome ? welcome : report;
+  const headline = texts.headline
+    .split(/(?<=\.) /)
+    .filter(isUnderstood)
+    .join(' ');
+  const detail = isUnderstood(`${texts.headline} ${texts.detail}`) ? texts.detail : '';
   return (
     <div className={showsWelcome ? 'narrator large welcome' : 'narrator large'}>
       <div className="narrator-line">

@@ -8,6 +8,7 @@ import { SvgText } from '../stage/shared/SvgText.tsx';
 import { mergeMarkers, type PlacedMarker, eventsForSimple, eventsForNetwork } from './merge-markers.ts';
 import { LABEL_Y, labelSize, LINE_Y, type Span, xAtTime } from './span.ts';
 import { clockStartUs, isSimple } from '../../app/store/selectors.ts';
+import { useIsUnderstood } from '../glossary/use-is-understood.ts';
 
 const TONES: Readonly<Record<MarkerTone, string>> = {
   out: 'var(--out)',
@@ -41,11 +42,14 @@ export const Markers = memo(function Markers({ window, x0, x1 }: Span) {
   const { yourMessage } = useStrings().timeline;
   const { lessons } = useStrings();
   const captions = usePlayground(({ story, uiState }) => (uiState.draftStartUs === null ? undefined : story?.captions));
+  const isUnderstood = useIsUnderstood();
   const marks = useMemo(() => {
     const span = { window, x0, x1 };
     const simple = (): typeof events =>
       client === undefined ? eventsForSimple(events) : eventsForNetwork(events, servers, client);
-    const ofEvents = mergeMarkers(servers, hasAll ? events : simple(), language, span);
+    const ofEvents = mergeMarkers(servers, hasAll ? events : simple(), language, span).filter(({ label }) =>
+      isUnderstood(label),
+    );
     const own = [
       ...commands
         .filter(({ type }) => type === 'produce')
@@ -60,7 +64,22 @@ export const Markers = memo(function Markers({ window, x0, x1 }: Span) {
         })),
     ];
     return [...ownMarkers(own, span), ...ofEvents.map((one) => eventMarker(one, startUs))];
-  }, [servers, events, commands, hasAll, client, language, yourMessage, captions, lessons, startUs, window, x0, x1]);
+  }, [
+    isUnderstood,
+    servers,
+    events,
+    commands,
+    hasAll,
+    client,
+    language,
+    yourMessage,
+    captions,
+    lessons,
+    startUs,
+    window,
+    x0,
+    x1,
+  ]);
   const { labels, partings } = useMemo(() => {
     const preferredPositions = marks.map(({ x, label, weight }) => ({
       x,

@@ -106,8 +106,8 @@ export const breakingClients: readonly Lesson[] = [
         },
       ],
       remember: {
-        en: 'A retry can store a record twice. With enable.idempotence=true, the default, the leader recognises the repeated batch.',
-        ko: '재시도는 레코드를 두 번 저장할 수 있습니다. 기본값인 enable.idempotence=true에서는 리더가 중복 배치를 알아봅니다.',
+        en: 'A retry can store a record twice. With enable.idempotence=true, the leader recognises the repeated batch. That is the default in Java, but not in librdkafka.',
+        ko: '재시도는 레코드를 두 번 저장할 수 있습니다. enable.idempotence=true이면 리더가 중복 배치를 알아봅니다. 자바에서는 기본값이지만 librdkafka에서는 아닙니다.',
       },
     },
     { producerConfigs: { acks: 'all', 'enable.idempotence': 'false' } },

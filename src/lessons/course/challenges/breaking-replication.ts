@@ -1,6 +1,7 @@
 import type { Lesson } from '../../format/lesson.ts';
 import { goalOf } from '../../script/goal-conditions.ts';
 import { challenge, partition } from './challenge.ts';
+import { CONCEPTS, conceptsBefore } from '../../format/concepts.ts';
 
 /** With this, the ISR can shrink to the leader alone, and writes go on. */
 const TWO_REPLICAS = { replicationFactor: 2, assignment: { 0: [1, 2] }, configs: { 'min.insync.replicas': '1' } };
@@ -8,6 +9,7 @@ const TWO_REPLICAS = { replicationFactor: 2, assignment: { 0: [1, 2] }, configs:
 export const breakingReplication: readonly Lesson[] = [
   challenge({
     id: 'stop-writes',
+    assumes: CONCEPTS,
     title: { en: 'Stop writes without killing a broker', ko: '브로커를 종료하지 않고 쓰기 막기' },
     question: { en: 'Can a running leader refuse writes?', ko: '실행 중인 리더가 쓰기를 거부할 수 있을까요?' },
     task: {
@@ -38,12 +40,19 @@ export const breakingReplication: readonly Lesson[] = [
   }),
   challenge({
     id: 'choose-the-leader',
+    assumes: conceptsBefore('highWatermark'),
     title: { en: 'Make broker 3 the leader', ko: '브로커 3을 리더로 만들기' },
     question: { en: 'Which replica does the controller elect?', ko: '컨트롤러는 어느 복제본을 선출할까요?' },
     task: {
-      en: 'Use only shutdowns, kills and restarts. Broker 3 must end up as a leader that accepts writes.',
-      ko: '종료와 재시작만으로 브로커 3을 쓰기를 받는 리더로 만드세요.',
-      goals: [goalOf({ kind: 'leader', partition, broker: 3 }, { kind: 'writable', partition }, { kind: 'noneLost' })],
+      en: 'Use only shutdowns, kills and restarts. Broker 3 must end up as a leader that accepts writes, for which this topic needs two in-sync replicas.',
+      ko: '종료와 재시작만으로 브로커 3을 쓰기를 받는 리더로 만드세요. 이 토픽은 ISR에 복제본이 둘 이상이어야 쓰기를 받습니다.',
+      goals: [
+        {
+          ...goalOf({ kind: 'leader', partition, broker: 3 }, { kind: 'writable', partition }, { kind: 'noneLost' }),
+          en: 'Broker 3 is the leader and accepts writes, and no record is lost',
+          ko: '브로커 3이 리더로서 쓰기를 받고, 잃은 레코드가 없다',
+        },
+      ],
       allowed: ['kill', 'stop', 'start'],
       par: 3,
       hints: [
@@ -63,8 +72,8 @@ export const breakingReplication: readonly Lesson[] = [
       { afterMs: 8000, command: { type: 'start', machine: 'b2' } },
     ],
     remember: {
-      en: 'The order of the replicas decides an election. In production, reassign the partition and elect its preferred leader instead.',
-      ko: '선출은 복제본 순서로 정해집니다. 운영 환경에서는 파티션을 재할당한 뒤 선호 리더 선출을 실행하세요.',
+      en: 'The controller elects the first replica in the partition’s list that is in sync. In production, you change that list instead of stopping brokers.',
+      ko: '컨트롤러는 파티션의 복제본 목록에서 동기화된 첫 복제본을 선출합니다. 운영 환경에서는 브로커를 내리지 않고 이 목록을 바꿉니다.',
     },
   }),
   challenge(

@@ -17,7 +17,7 @@ export const group = 'billing';
 
 /** Returns a challenge on three brokers. It has only parts that the Script panel edits, so a copy is a good start. */
 export function challenge(
-  parts: Pick<Lesson, 'id' | 'title' | 'question' | 'task' | 'solution' | 'remember' | 'look'>,
+  parts: Pick<Lesson, 'id' | 'title' | 'question' | 'task' | 'solution' | 'remember' | 'look' | 'assumes'>,
   { topic = {}, producerConfigs = { acks: 'all' }, consumer = {} }: Setting = {},
 ): Lesson {
   const cluster = threeBrokers({

@@ -1,6 +1,8 @@
 import type { ClusterSpec } from '../../../engine/world/scenario.ts';
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { conceptsBefore } from '../../format/concepts.ts';
+import { SHORT_SESSION } from './short-session.ts';
 
 function topic(name: string): ClusterSpec['topics'][number] {
   return { topic: name, partitionCount: 1, replicationFactor: 2, assignment: { 0: [1, 2] } };
@@ -17,10 +19,13 @@ export const acks: Lesson = {
   format: 1,
   id: 'acks',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'What acks=0, acks=1 and acks=all can lose', ko: 'acks=0, 1, all은 각각 무엇을 잃을까' },
+  title: {
+    en: 'Three producers, one failure',
+    ko: '프로듀서 셋, 장애 하나',
+  },
   question: {
-    en: 'Which acks settings lose records when a broker fails?',
-    ko: '브로커 장애 때 레코드를 잃는 acks 설정은 무엇일까요?',
+    en: 'When may a producer call a record sent?',
+    ko: '프로듀서는 언제 전송이 끝났다고 볼까요?',
   },
   run: {
     seed: 19,
@@ -45,23 +50,25 @@ export const acks: Lesson = {
   },
   look: { partition: 'clicks-0' },
   reveals: ['producers'],
+  assumes: conceptsBefore('acks'),
   situation: [
     {
-      en: 'Broker 1 is the leader of three partitions, and broker 2 replicates them. Each partition has its own producer.',
-      ko: '브로커 1이 파티션 세 개의 리더이고 브로커 2가 그것을 복제합니다. 파티션마다 프로듀서가 하나씩 있습니다.',
+      en: 'Three teams disagree on how long a producer should wait, which the setting acks decides. Each has its own topic, with the leader on broker 1 and a follower on broker 2.',
+      ko: '프로듀서가 얼마나 기다려야 하는지를 두고 세 팀의 의견이 갈립니다. 이를 정하는 설정이 acks입니다. 팀마다 토픽이 하나씩 있고, 리더는 브로커 1에, 팔로워는 브로커 2에 있습니다.',
       holds:
         'leader("logs-0") == 1 && leader("clicks-0") == 1 && leader("payments-0") == 1 && isr("clicks-0") == [1, 2]',
       at: 'clicks-0@b1',
+      teaches: ['acks'],
     },
     {
-      en: 'producer-0 does not wait for an acknowledgment (acks=0). producer-1 waits only for the leader’s acknowledgment (acks=1).',
-      ko: 'producer-0은 응답을 기다리지 않습니다(acks=0). producer-1은 리더의 응답만 기다립니다(acks=1).',
+      en: 'producer-0 waits for no acknowledgment (acks=0). producer-1 waits until the leader has the record (acks=1).',
+      ko: 'producer-0은 ack를 기다리지 않습니다(acks=0). producer-1은 리더가 레코드를 기록할 때까지 기다립니다(acks=1).',
       holds: 'setting("producer-0", "acks") == 0 && setting("producer-1", "acks") == 1',
       at: 'producer-1',
     },
     {
       en: 'producer-all waits until every replica in the ISR has the record (acks=all).',
-      ko: 'producer-all은 ISR의 모든 복제본이 레코드를 가질 때까지 기다립니다(acks=all).',
+      ko: 'producer-all은 ISR의 모든 복제본이 레코드를 받을 때까지 기다립니다(acks=all).',
       holds: 'setting("producer-all", "acks") == "all"',
       at: 'producer-all',
     },
@@ -73,8 +80,8 @@ export const acks: Lesson = {
     },
     answers: [
       {
-        en: 'Only producer-0: the others received acknowledgments',
-        ko: 'producer-0만. 나머지는 응답을 받았으니까',
+        en: 'Just producer-0, because the others were acknowledged',
+        ko: '나머지는 ack를 받았으므로 producer-0',
         holds: 'missing("producer-1") == 0 && missing("producer-all") == 0',
         reply: {
           en: 'With acks=1, the leader acknowledges without waiting for its followers. Broker 1 acknowledged {missing("producer-1")} records that no other broker had.',
@@ -84,8 +91,8 @@ export const acks: Lesson = {
         },
       },
       {
-        en: 'producer-0 and producer-1',
-        ko: 'producer-0과 producer-1',
+        en: 'producer-0 and producer-1, because they ignore the follower',
+        ko: '팔로워를 기다리지 않으므로 producer-0과 producer-1',
         holds: 'missing("producer-1") > 0 && missing("producer-all") == 0',
         reply: {
           en: 'Correct. Broker 1 had records in clicks-0 that broker 2 never received.',
@@ -95,8 +102,8 @@ export const acks: Lesson = {
         },
       },
       {
-        en: 'All three: records that only broker 1 had are lost',
-        ko: '셋 모두. 브로커 1에만 있던 레코드는 사라지니까',
+        en: 'All three, because broker 2 lacks records of each',
+        ko: '브로커 2가 셋 모두의 레코드를 놓쳤으므로 전부',
         holds: 'missing("producer-all") > 0',
         reply: {
           en: 'Those records were never acknowledged to producer-all. It retried them and sent them to broker 2.',
@@ -108,8 +115,8 @@ export const acks: Lesson = {
     ],
   },
   task: {
-    en: 'Cut the network link between brokers 1 and 2. After a few more records, kill broker 1.',
-    ko: '브로커 1과 2 사이의 네트워크 연결을 끊고, 레코드가 몇 개 쌓이면 브로커 1을 강제 종료하세요.',
+    en: 'Make broker 2 miss a few records, and then make it the leader by crashing broker 1.',
+    ko: '브로커 2가 레코드 몇 개를 놓치게 한 다음, 브로커 1을 강제 종료해서 브로커 2를 리더로 만드세요.',
     showsActions: true,
     goals: [
       {
@@ -140,38 +147,50 @@ export const acks: Lesson = {
   ],
   explanation: [
     {
-      en: 'Broker 2 was still in the ISR, so its election was clean. Its log was shorter, and new records reuse the offsets of the lost ones.',
-      ko: '브로커 2는 아직 ISR에 있었으므로 정상적인 선출로 리더가 되었습니다. 그때는 로그가 더 짧았고, 잃은 레코드의 오프셋은 새 레코드가 차지합니다.',
+      en: 'Just before it failed, broker 1 had records that broker 2 lacked. With acks=1, it acknowledged them anyway.',
+      ko: '장애 직전에 브로커 1에는 브로커 2에 없는 레코드가 있었습니다. acks=1이므로 그래도 ack를 보냈습니다.',
+      holds: 'missing("producer-1") > 0',
+      at: 'clicks-0@b1',
+      replay: {
+        until: 'latestAt("RecordsAppended topic=clicks role=leader host=b1")',
+        shows: 'logEndOffset("clicks-0", 1) > logEndOffset("clicks-0", 2)',
+      },
+    },
+    {
+      en: 'Broker 2 was still in the ISR, and became the leader with its shorter log. producer-1 lost {missing("producer-1")} of its acknowledged records, and got no error.',
+      ko: '아직 ISR에 있던 브로커 2가 더 짧은 로그를 가진 채 리더가 되었습니다. producer-1은 ack를 받은 레코드 {missing("producer-1")}개를 잃었지만 오류는 받지 못했습니다.',
       holds: 'leader("clicks-0") == 2 && count("LeaderElected strategy=unclean") == 0',
       at: 'clicks-0@b2',
+      replay: {
+        until: 'firstAt("BecameLeader topic=clicks host=b2")',
+        shows: 'leader("clicks-0") == 2 && logEndOffset("clicks-0", 1) > logEndOffset("clicks-0", 2)',
+      },
     },
     {
-      en: 'acks=1: {missing("producer-1")} acknowledged records were lost, and producer-1 received no error.',
-      ko: 'acks=1: ack를 받은 레코드 {missing("producer-1")}개가 사라졌습니다. producer-1은 오류를 받지 못했습니다.',
-      holds: 'missing("producer-1") > 0',
-      at: 'producer-1',
-    },
-    {
-      en: 'acks=0: {missing("producer-0")} records were lost. producer-0 receives no responses, so it treats every record as sent.',
-      ko: 'acks=0: 레코드 {missing("producer-0")}개가 사라졌습니다. producer-0은 응답을 받지 않으므로 모든 레코드를 보낸 것으로 칩니다.',
+      en: 'producer-0 lost {missing("producer-0")}. With acks=0 it gets no responses, so it treats every record as sent.',
+      ko: 'producer-0은 {missing("producer-0")}개를 잃었습니다. acks=0에서는 응답을 받지 않으므로 모든 레코드를 전송된 것으로 봅니다.',
       holds: 'missing("producer-0") > 0',
-      at: 'producer-0',
+      at: 'logs-0@b2',
     },
     {
-      en: 'acks=all: nothing was lost. Broker 1 did not acknowledge records that broker 2 could not replicate.',
-      ko: 'acks=all: 잃은 레코드가 없습니다. 브로커 2가 복제하지 못하는 동안 브로커 1은 ack를 보내지 않았습니다.',
+      en: 'producer-all lost nothing. It had no acknowledgment for the records that broker 2 lacked, so it sent them again, to the new leader.',
+      ko: 'producer-all은 아무것도 잃지 않았습니다. 브로커 2에 없던 레코드는 ack를 받지 못했으므로 새 리더에게 다시 보냈습니다.',
       holds: 'missing("producer-all") == 0',
-      at: 'producer-all',
+      at: 'payments-0@b2',
+      replay: { until: 'latestAt("RecordsAcknowledged client=producer-all")', shows: 'leader("payments-0") == 2' },
     },
   ],
   remember: {
     en: 'With acks=all, a record is acknowledged only when every replica in the ISR has it. With acks=1, it can be lost if the leader fails.',
     ko: 'acks=all은 ISR의 모든 복제본에 들어간 레코드만 보낸 것으로 칩니다. acks=1로 보낸 레코드는 리더와 함께 사라질 수 있습니다.',
   },
-  simplified: {
-    en: 'A broker failure is detected after 6 seconds here. The default is 18 with ZooKeeper (zookeeper.session.timeout.ms) and 9 with KRaft (broker.session.timeout.ms).',
-    ko: '여기서는 브로커 장애를 6초 뒤에 감지합니다. 기본값은 주키퍼 모드에서 18초(zookeeper.session.timeout.ms), KRaft 모드에서 9초(broker.session.timeout.ms)입니다.',
+  production: {
+    en: 'Keep acks=all unless you can afford to lose records without being told. It has been the Java producer’s default since Kafka 3.0. Set it anyway, because older clients and some other libraries use 1.',
+    ko: '레코드를 모르는 사이에 잃어도 되는 경우가 아니라면 acks=all을 쓰세요. Kafka 3.0부터 자바 프로듀서의 기본값입니다. 예전 클라이언트와 일부 라이브러리는 1을 쓰므로 명시해 두세요.',
+    configs: [{ of: 'producer', name: 'acks', value: 'all', default: 'all' }],
+    link: '41/configuration/producer-configs/#producerconfigs_acks',
   },
+  simplified: SHORT_SESSION,
   documentation: ['Producer Configs: acks', 'Design: Availability and Durability Guarantees', 'min.insync.replicas'],
   recorded: 'acks1-divergence',
   anchor: { real: 'KILL b1', here: ['ProcessKilled host=b1', 'PoweredOff host=b1'] },

@@ -12,18 +12,20 @@ import { inSyncReplicas } from './in-sync-replicas.ts';
 import { highWatermark } from './high-watermark.ts';
 import { acks } from './acks.ts';
 import { threeReplicas } from './three-replicas.ts';
+import { firstRecord } from './first-record.ts';
 
 export const FIRST_STEPS_CHAPTERS: readonly Chapter[] = [
   {
     id: 'topics',
     title: { en: 'Topics and records', ko: '토픽과 레코드' },
-    lessons: [theCast, topicNames],
+    lessons: [firstRecord, theCast, topicNames],
+    taskId: 'build-a-backlog',
   },
   {
     id: 'groups',
     title: { en: 'Keys and consumer groups', ko: '키와 컨슈머 그룹' },
     lessons: [order, idleConsumer, committedOffset, twoGroups],
-    taskId: 'process-twice',
+    taskId: 'share-the-work',
   },
   {
     id: 'replication',

@@ -7,6 +7,7 @@ import {
 } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import { READING } from '../../format/openings.ts';
+import { conceptsBefore } from '../../format/concepts.ts';
 
 /** Broker 3 has left the ISR, and the consumer has since read records written after the opening. */
 const WITHOUT_B3 =
@@ -17,7 +18,10 @@ export const highWatermark: Lesson = {
   format: 1,
   id: 'high-watermark',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'Consumers read only committed records', ko: '커밋된 레코드만 읽는다' },
+  title: {
+    en: 'Written, but can it be read?',
+    ko: '쓰기는 됐는데, 읽을 수 있을까요?',
+  },
   question: { en: 'When can a consumer read a record?', ko: '컨슈머는 언제부터 레코드를 읽을 수 있을까요?' },
   run: {
     seed: 15,
@@ -32,22 +36,24 @@ export const highWatermark: Lesson = {
     open: READING,
   },
   reveals: ['samples'],
+  assumes: conceptsBefore('highWatermark'),
   situation: [
     {
-      en: 'Broker {leader("orders-0")} is the leader of orders-0, so every write goes to it first.',
-      ko: 'orders-0의 리더는 브로커 {leader("orders-0")}입니다. 모든 쓰기는 먼저 리더로 갑니다.',
+      en: 'Billing must never charge for an order that a broker failure could still erase. Every order reaches the leader, broker {leader("orders-0")}, before any follower has it.',
+      ko: '브로커 장애로 사라질 수도 있는 주문에 요금을 청구해서는 안 됩니다. 주문은 언제나 팔로워보다 리더인 브로커 {leader("orders-0")}에 먼저 도착합니다.',
       holds: 'leader("orders-0") == 1',
       at: 'orders-0@b{leader("orders-0")}',
     },
     {
-      en: 'A record is committed once all {size(isr("orders-0"))} in-sync replicas have it. The high watermark is the offset that separates committed records, shown in blue, from the rest.',
-      ko: '동기화된 복제본 {size(isr("orders-0"))}개에 모두 들어간 레코드는 커밋되어 파란색으로 표시됩니다. 커밋된 레코드와 커밋 전 레코드의 경계가 되는 오프셋이 하이워터마크(HW)입니다.',
+      en: 'The offset that a replica will write next is its log end offset. The lowest one that the leader knows of in the ISR is the high watermark, and the records below it are committed.',
+      ko: '복제본이 다음에 쓸 오프셋을 로그 끝 오프셋이라고 합니다. 리더가 아는 ISR의 로그 끝 오프셋 중 가장 작은 값이 하이워터마크이고, 그 아래가 커밋된 레코드입니다.',
       holds: 'size(isr("orders-0")) == 3',
       at: 'orders-0@b2',
+      teaches: ['highWatermark', 'logEndOffset'],
     },
     {
-      en: 'The consumer can read only up to the high watermark.',
-      ko: '컨슈머는 하이워터마크까지만 읽습니다.',
+      en: 'consumer-1 fetches from the leader, not from the followers.',
+      ko: 'consumer-1은 팔로워가 아니라 리더에게서 레코드를 가져옵니다.',
       holds: 'position("consumer-1", "orders-0") <= highWatermark("orders-0")',
       at: 'consumer-1',
       reveals: ['consumers'],
@@ -61,7 +67,7 @@ export const highWatermark: Lesson = {
     answers: [
       {
         en: 'Nothing at first, then everything',
-        ko: '한동안 아무것도 못 읽다가 모두 읽는다',
+        ko: '한동안 못 읽다가 나중에 모두 읽는다',
         holds: WITHOUT_B3,
         reply: {
           en: 'Correct. The high watermark could not advance until broker 3 was removed from the ISR.',
@@ -71,8 +77,8 @@ export const highWatermark: Lesson = {
         },
       },
       {
-        en: 'Everything, with no delay: the leader has the records',
-        ko: '전과 똑같이 모두 읽는다. 레코드는 리더에 있으니까',
+        en: 'Everything, without any delay',
+        ko: '지연 없이 계속 모두 읽는다',
         holds: 'has(isr("orders-0"), 3) && position("consumer-1", "orders-0") > opening(logEndOffset("orders-0")) + 1',
         reply: {
           en: 'The leader had the records, but they were not committed while broker 3 was still in the ISR. Consumers cannot read above the high watermark.',
@@ -82,8 +88,8 @@ export const highWatermark: Lesson = {
         },
       },
       {
-        en: 'Nothing until broker 3 reconnects',
-        ko: '브로커 3이 돌아올 때까지 아무것도 못 읽는다',
+        en: 'Nothing, until broker 3 reconnects',
+        ko: '브로커 3이 다시 연결될 때까지 못 읽는다',
         holds: 'position("consumer-1", "orders-0") <= opening(logEndOffset("orders-0")) + 1',
         reply: {
           en: 'Kafka waits only for members of the ISR. Once broker 3 was removed, the high watermark advanced without it.',
@@ -95,8 +101,8 @@ export const highWatermark: Lesson = {
     ],
   },
   task: {
-    en: 'Cut the network link between brokers 1 and 3, and watch the high watermark.',
-    ko: '브로커 1과 3 사이의 네트워크 연결을 끊고 하이워터마크(HW)를 지켜보세요.',
+    en: 'Keep broker 3 from reaching the leader, and watch the high watermark and the consumer.',
+    ko: '브로커 3이 리더에 닿지 못하게 하고, 하이워터마크와 컨슈머를 지켜보세요.',
     inOrder: true,
     showsActions: true,
     goals: [
@@ -125,29 +131,47 @@ export const highWatermark: Lesson = {
   solution: [{ command: { type: 'cutLink', from: 'b1', to: 'b3' } }],
   explanation: [
     {
-      en: 'The leader kept appending records, but the high watermark is the lowest log end offset in the ISR, so it stopped advancing.',
-      ko: '리더는 새 레코드를 계속 받았지만, 하이워터마크는 ISR에서 가장 낮은 로그 끝 오프셋이므로 오르지 못했습니다.',
+      en: 'The leader kept appending records, but broker 3 held the high watermark down. The consumer got none of the records above it.',
+      ko: '리더는 계속 레코드를 기록했지만 브로커 3 때문에 하이워터마크가 오르지 못했습니다. 그 위의 레코드는 컨슈머에게 하나도 가지 않았습니다.',
       holds:
         'logEndOffset("orders-0") > logEndOffset("orders-0", 3) && count("IsrChanged topic=orders partition=0") > 0',
       at: 'orders-0@b{leader("orders-0")}',
-      reveals: ['offsets'],
+      replay: {
+        until: 'firstAt("IsrChanged topic=orders") - 1',
+        shows: 'logEndOffset("orders-0") > highWatermark("orders-0") + 3',
+      },
     },
     {
-      en: `After ${SILENT_S} seconds without a Fetch request from broker 3, the leader removed it from the ISR. Brokers {isr("orders-0")} remain.`,
-      ko: `브로커 3이 ${SILENT_S}초 동안 Fetch 요청을 보내지 않자 리더가 ISR에서 뺐습니다. ISR에는 {isr("orders-0")}(이)가 남았습니다.`,
+      en: `After ${SILENT_S} seconds without a Fetch request, broker 3 was removed from the ISR. The remaining replicas had the waiting records, so the high watermark jumped.`,
+      ko: `Fetch 요청 없이 ${SILENT_S}초가 지나자 브로커 3이 ISR에서 빠졌습니다. 남은 복제본에는 기다리던 레코드가 있었으므로 하이워터마크가 단번에 올랐습니다.`,
       holds: 'seconds("LinkCut", "IsrShrunk topic=orders partition=0") > 0',
-      at: 'zookeeper',
+      at: 'orders-0@b{leader("orders-0")}',
+      replay: {
+        until: 'firstAt("HighWatermarkAdvanced topic=orders role=leader", firstAt("IsrChanged topic=orders")) + 0.3',
+        shows: 'highWatermark("orders-0") > logEndOffset("orders-0", 3)',
+      },
     },
     {
-      en: 'Since Kafka 3.7, the high watermark advances only while the ISR has at least min.insync.replicas members, which is {config("orders", "min.insync.replicas")} here.',
-      ko: '하이워터마크는 ISR에 복제본이 min.insync.replicas개, 여기서는 {config("orders", "min.insync.replicas")}개 이상 있을 때만 오릅니다. 카프카 3.7부터 그렇습니다.',
-      holds: 'size(isr("orders-0")) >= 2 && config("orders", "min.insync.replicas") == "2"',
-      at: 'orders-0',
+      en: 'The consumer then got them all. It was late, but it saw only records that every replica in the ISR has.',
+      ko: '그러자 컨슈머가 그 레코드를 모두 받았습니다. 늦기는 했지만 ISR의 모든 복제본에 있는 레코드만 읽었습니다.',
+      holds: WITHOUT_B3,
+      at: 'consumer-1',
+      replay: {
+        until: 'latestAt("RecordsConsumed topic=orders")',
+        shows: 'position("consumer-1", "orders-0") > logEndOffset("orders-0", 3)',
+      },
     },
   ],
   remember: {
     en: 'A record is committed once every replica in the ISR has it. Only then can consumers read it.',
     ko: 'ISR의 모든 복제본에 들어간 레코드만 커밋되고, 컨슈머는 그때부터 볼 수 있습니다.',
+  },
+  production: {
+    en: 'When consumers get nothing for half a minute and show no lag, look for a follower that has stopped fetching. Lag counts only up to the high watermark, which this command prints.',
+    ko: '컨슈머 랙은 없는데 30초쯤 아무것도 읽지 못한다면 Fetch 요청을 멈춘 팔로워를 찾아보세요. 컨슈머 랙은 하이워터마크까지만 셉니다. 하이워터마크는 다음 명령으로 볼 수 있습니다.',
+    configs: [{ of: 'broker', name: 'replica.lag.time.max.ms', default: '30000' }],
+    commands: ['kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic orders'],
+    link: '41/design/design/#replication',
   },
   simplified: {
     en: 'A follower may lag for 6 seconds here. The default is 30 (replica.lag.time.max.ms).',

@@ -4,6 +4,7 @@ import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 import { READING } from '../../format/openings.ts';
 import { addConsumer } from '../../format/moves.ts';
 import { cityOrders } from '../../format/city-orders.ts';
+import { conceptsBefore } from '../../format/concepts.ts';
 
 const MEMBER: ConsumerSpec = { ...consumerOf('orders'), group: 'billing' };
 /** The stage shows an assignment only after the members have received it from the coordinator. */
@@ -14,8 +15,14 @@ export const idleConsumer: Lesson = {
   format: 1,
   id: 'idle-consumer',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'More consumers than partitions', ko: '파티션보다 컨슈머가 많을 때' },
-  question: { en: 'How many consumers can share a topic?', ko: '한 토픽을 컨슈머 몇 개가 나누어 읽을 수 있을까요?' },
+  title: {
+    en: 'Three consumers, two partitions',
+    ko: '컨슈머 셋, 파티션 둘',
+  },
+  question: {
+    en: 'Do more consumers get more work done?',
+    ko: '컨슈머를 늘리면 더 많이 처리할까요?',
+  },
   run: {
     seed: 6,
     cluster: oneBroker({
@@ -27,20 +34,22 @@ export const idleConsumer: Lesson = {
     open: READING,
   },
   look: { stage: 'partitions' },
-  reveals: [],
+  reveals: ['consumers'],
+  assumes: conceptsBefore('consumerGroup'),
   situation: [
     {
-      en: 'orders has {partitions("orders")} partitions, and both are receiving records.',
-      ko: 'orders에는 파티션이 {partitions("orders")}개 있고, 양쪽에 레코드가 옵니다.',
-      holds: 'partitions("orders") == 2 && logEndOffset("orders-0") > 0 && logEndOffset("orders-1") > 0',
-      at: 'orders-0',
-    },
-    {
-      en: 'Consumers in a consumer group share the work of reading a topic. consumer-1 is the only member of the group billing, so it reads {assigned("consumer-1")}.',
-      ko: '한 컨슈머 그룹의 컨슈머들은 토픽을 나누어 읽습니다. 그룹 billing에는 consumer-1뿐이라 혼자서 {assigned("consumer-1")}(을)를 읽습니다.',
+      en: 'A sale is coming, and one consumer may not keep up with billing. Consumers that share a job form a consumer group. So far consumer-1 is the only member of the group billing, and reads both partitions.',
+      ko: '할인 행사가 다가오는데 컨슈머 하나로는 청구가 밀릴 것 같습니다. 한 가지 일을 나눠 맡는 컨슈머들을 컨슈머 그룹이라고 합니다. 지금은 billing 그룹의 유일한 멤버인 consumer-1이 두 파티션을 모두 읽습니다.',
       holds: 'members("billing") == 1 && size(assigned("consumer-1")) == 2',
       at: 'group:billing',
-      reveals: ['consumers'],
+      teaches: ['consumerGroup'],
+    },
+    {
+      en: 'One broker, the group coordinator, keeps the list of members. When one joins or leaves, the group divides its work anew. This is called a rebalance.',
+      ko: '멤버 명단은 그룹 코디네이터를 맡은 브로커가 관리합니다. 멤버가 들어오거나 나가면 그룹이 일을 다시 나누는데, 이것이 리밸런싱입니다.',
+      general: true,
+      at: 'group:billing',
+      teaches: ['coordinator', 'rebalance'],
     },
   ],
   prediction: {
@@ -50,8 +59,8 @@ export const idleConsumer: Lesson = {
     },
     answers: [
       {
-        en: 'All three: each gets a third of the records',
-        ko: '셋 모두. 레코드를 3분의 1씩 나눈다',
+        en: 'Three, because the records are dealt out in turn',
+        ko: '레코드를 돌아가며 나눠 주므로 셋',
         holds: 'idle("billing") == 0',
         reply: {
           en: 'A group divides up partitions, not records. That leaves {idle("billing")} of its members with no partition, shown as “idle”.',
@@ -61,8 +70,8 @@ export const idleConsumer: Lesson = {
         },
       },
       {
-        en: 'One: the others are on standby in case it fails',
-        ko: '하나. 나머지는 장애에 대비해 기다린다',
+        en: 'One, because the others wait for it to fail',
+        ko: '나머지는 장애에 대비해 기다리므로 하나',
         holds: `${AT_WORK} == 1`,
         reply: {
           en: `Members read in parallel as long as there are enough partitions. Here, {${AT_WORK}} of them are reading.`,
@@ -72,8 +81,8 @@ export const idleConsumer: Lesson = {
         },
       },
       {
-        en: 'Two: one for each partition',
-        ko: '둘. 파티션마다 하나씩',
+        en: 'Two, because partitions are dealt out whole',
+        ko: '파티션을 통째로 나누므로 둘',
         holds: `idle("billing") > 0 && ${AT_WORK} == partitions("orders") && partitions("orders") > 1`,
         reply: {
           en: 'Correct. Each partition is assigned to only one member of a group, so the third has nothing to read.',
@@ -85,9 +94,8 @@ export const idleConsumer: Lesson = {
     ],
   },
   task: {
-    en: 'Add consumers until one is idle.',
-    ko: '유휴 멤버가 생길 때까지 컨슈머를 추가하세요.',
-    showsActions: true,
+    en: 'Grow the group to three members, and see what each one gets.',
+    ko: '그룹의 멤버를 셋으로 늘리고, 각자 무엇을 맡는지 보세요.',
     goals: [
       {
         en: 'Two members are reading in parallel',
@@ -111,21 +119,30 @@ export const idleConsumer: Lesson = {
   solution: [addConsumer('consumer-2', MEMBER), { ...addConsumer('consumer-3', MEMBER), afterMs: 1000 }],
   explanation: [
     {
-      en: 'The group reassigned its partitions, which is called a rebalance. With {members("billing")} members and {partitions("orders")} partitions, {idle("billing")} got none. Two members reading one partition would break its order.',
-      ko: '그룹이 파티션을 다시 할당했는데, 이것을 리밸런싱이라고 합니다. 멤버는 {members("billing")}개, 파티션은 {partitions("orders")}개라 {idle("billing")}개는 할당받지 못했습니다. 한 파티션을 둘이 읽으면 순서가 깨지기 때문입니다.',
-      holds: 'idle("billing") == members("billing") - partitions("orders")',
+      en: 'When a new member asked to join, the coordinator began a rebalance. It waited until the members had joined again.',
+      ko: '새 멤버가 참여를 요청하자 코디네이터가 리밸런싱을 시작했습니다. 코디네이터는 멤버들이 다시 참여할 때까지 기다렸습니다.',
+      holds: 'count("GroupRebalanceStarted") > 0',
       at: 'group:billing',
+      replay: { until: 'firstAt("GroupRebalanceStarted")', shows: 'groupState("billing") != "Stable"' },
     },
     {
-      en: 'An idle member acts as a standby. If another member stops, it takes over that partition.',
-      ko: '유휴 멤버는 예비 역할을 합니다. 다른 멤버가 멈추면 그 파티션을 이어받습니다.',
-      holds: 'idle("billing") > 0',
+      en: 'Each partition then went to one member, which keeps its records in order. That left {idle("billing")} of the {members("billing")} members idle, ready to take over if another stops.',
+      ko: '그다음 레코드의 순서를 지킬 수 있도록 파티션마다 멤버가 하나씩 정해졌습니다. 멤버 {members("billing")}개 중 {idle("billing")}개는 맡은 일 없이, 다른 멤버가 멈출 때를 대비합니다.',
+      holds: 'idle("billing") == members("billing") - partitions("orders")',
       at: 'group:billing',
+      replay: { until: 'latestAt("GroupAssigned groupId=billing") + 2', shows: 'idle("billing") > 0' },
     },
   ],
   remember: {
     en: 'A group can use at most one consumer per partition. Any extra consumers are idle.',
     ko: '한 그룹에서 일할 수 있는 컨슈머는 파티션 수까지입니다. 나머지는 유휴 상태가 됩니다.',
+  },
+  production: {
+    en: 'Give every instance of a service the same group.id. Create the topic with at least as many partitions as you will ever run instances. This command shows how many partitions each member has.',
+    ko: '한 서비스의 모든 인스턴스에 같은 group.id를 주세요. 파티션은 앞으로 띄울 인스턴스 수 이상으로 만드세요. 다음 명령은 멤버마다 파티션을 몇 개 맡았는지 보여 줍니다.',
+    configs: [{ of: 'consumer', name: 'group.id', value: 'billing' }],
+    commands: ['kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --group billing --members'],
+    link: '41/operations/basic-kafka-operations/#managing-consumer-groups',
   },
   simplified: {
     en: 'The network is slowed down here, so a rebalance takes longer. A failed member is detected after 10 seconds; the default is 45 (session.timeout.ms).',

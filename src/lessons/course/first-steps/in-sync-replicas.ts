@@ -1,6 +1,7 @@
 import { controllerFirst, ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import { WRITING } from '../../format/openings.ts';
+import { conceptsBefore } from '../../format/concepts.ts';
 
 const IN_AND_UP_TO_DATE = 'has(isr("orders-0"), 3) && logEndOffset("orders-0", 3) >= highWatermark("orders-0")';
 
@@ -8,7 +9,10 @@ export const inSyncReplicas: Lesson = {
   format: 1,
   id: 'in-sync-replicas',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'Leaving and rejoining the ISR', ko: 'ISR에서 빠졌다가 돌아오기' },
+  title: {
+    en: 'A follower freezes',
+    ko: '팔로워가 멈칫하면',
+  },
   question: { en: 'What happens to a follower that falls behind?', ko: '뒤처진 팔로워는 어떻게 될까요?' },
   run: {
     seed: 13,
@@ -24,26 +28,21 @@ export const inSyncReplicas: Lesson = {
     open: WRITING,
   },
   reveals: ['controlPlane'],
+  assumes: conceptsBefore('isr'),
   situation: [
     {
-      en: 'The ISR of orders-0 lists the replicas that keep up with the leader: brokers {isr("orders-0")}. It is stored in ZooKeeper.',
-      ko: 'orders-0의 ISR은 {isr("orders-0")}입니다. 리더를 잘 따라가고 있는 복제본들이며, 이 목록은 주키퍼에 저장됩니다.',
+      en: 'A broker can freeze without crashing, and its replica then goes stale. It must not become the leader. So Kafka keeps a list of the in-sync replicas, the ISR, outlined in green.',
+      ko: '브로커는 죽지 않고도 한동안 멈출 수 있고, 그러면 복제본이 뒤처집니다. 이런 복제본이 리더가 되면 안 됩니다. 그래서 카프카는 동기화된 복제본의 목록인 ISR을 관리합니다. 초록색 테두리가 ISR입니다.',
       holds: 'size(isr("orders-0")) == 3',
-      at: 'zookeeper',
-      mode: 'zookeeper',
-    },
-    {
-      en: 'The ISR of orders-0 lists the replicas that keep up with the leader: brokers {isr("orders-0")}. The controllers store it in the metadata log.',
-      ko: 'orders-0의 ISR은 {isr("orders-0")}입니다. 리더를 잘 따라가고 있는 복제본들이며, 이 목록은 컨트롤러의 메타데이터 로그에 저장됩니다.',
-      holds: 'size(isr("orders-0")) == 3',
-      at: 'quorum',
-      mode: 'kraft',
-    },
-    {
-      en: 'The leader, broker {leader("orders-0")}, tracks each follower’s progress from its Fetch requests.',
-      ko: '리더인 브로커 {leader("orders-0")}(은)는 팔로워의 Fetch 요청을 보고 어디까지 따라왔는지 압니다.',
-      holds: 'leader("orders-0") == 1',
       at: 'orders-0@b{leader("orders-0")}',
+      teaches: ['isr'],
+    },
+    {
+      en: 'From now on, a broker’s name opens a menu with more faults, such as a pause or a broken network link. On a wide screen, the Why? button explains the headline, and Detailed shows every machine.',
+      ko: '이제부터 브로커의 이름을 누르면 메뉴가 열립니다. 일시 정지나 네트워크 단절 같은 장애도 낼 수 있습니다. 넓은 화면에서는 ‘왜?’로 원인을, ‘자세히’로 모든 서버를 볼 수도 있습니다.',
+      general: true,
+      at: 'b3',
+      teaches: ['menus'],
     },
   ],
   prediction: {
@@ -53,8 +52,8 @@ export const inSyncReplicas: Lesson = {
     },
     answers: [
       {
-        en: 'An operator has to add it back',
-        ko: '운영자가 다시 넣어 주어야 한다',
+        en: 'By hand, once an operator adds it back',
+        ko: '운영자가 다시 넣어 주면 돌아온다',
         holds: '!has(isr("orders-0"), 3)',
         reply: {
           en: 'No operator is needed. A follower outside the ISR keeps fetching, and the leader adds it back once it has caught up.',
@@ -64,8 +63,8 @@ export const inSyncReplicas: Lesson = {
         },
       },
       {
-        en: 'Immediately, and it catches up afterwards',
-        ko: '곧바로 들어오고, 밀린 것은 나중에 따라잡는다',
+        en: 'By itself, once it is running again',
+        ko: '다시 움직이기만 하면 돌아온다',
         holds: 'has(isr("orders-0"), 3) && logEndOffset("orders-0", 3) < highWatermark("orders-0")',
         reply: {
           en: 'It first had to fetch every committed record. Otherwise, a member of the ISR would be missing committed data.',
@@ -75,8 +74,8 @@ export const inSyncReplicas: Lesson = {
         },
       },
       {
-        en: 'Automatically, once it has caught up',
-        ko: '다 따라잡으면 저절로 돌아온다',
+        en: 'By itself, once it has caught up',
+        ko: '밀린 레코드를 다 받고 나면 돌아온다',
         holds: IN_AND_UP_TO_DATE,
         reply: {
           en: 'Correct. It fetched the records it had missed, and the leader added it back to the ISR.',
@@ -91,7 +90,6 @@ export const inSyncReplicas: Lesson = {
     en: 'Make broker 3 fall behind until it leaves the ISR. Then let it catch up.',
     ko: '브로커 3이 ISR에서 빠질 때까지 뒤처지게 한 다음, 돌아오게 하세요.',
     inOrder: true,
-    showsActions: true,
     goals: [
       {
         en: 'Broker 3 has left the ISR',
@@ -121,32 +119,45 @@ export const inSyncReplicas: Lesson = {
   ],
   explanation: [
     {
-      en: 'The leader waited {seconds("ProcessPaused host=b3", "IsrShrunk topic=orders partition=0")} seconds for broker 3, then removed it from the ISR and continued without it.',
-      ko: '리더는 브로커 3을 {seconds("ProcessPaused host=b3", "IsrShrunk topic=orders partition=0")}초 동안 기다린 뒤 ISR에서 빼고 계속 진행했습니다.',
-      holds: 'seconds("ProcessPaused host=b3", "IsrShrunk topic=orders partition=0") > 0',
-      at: 'orders-0@b{leader("orders-0")}',
-    },
-    {
-      en: 'The limit is a time, not a record count. A follower is removed if it has not caught up to the leader’s log end offset within replica.lag.time.max.ms.',
-      ko: '기준은 레코드 수가 아니라 시간입니다. replica.lag.time.max.ms 동안 리더의 로그 끝을 한 번도 따라잡지 못한 팔로워를 뺍니다.',
-      general: true,
+      en: 'Broker 3 stopped fetching, and the leader’s log grew past it. It was still in the ISR, because the limit is a time, not a number of records.',
+      ko: '브로커 3이 Fetch 요청을 멈추자 리더의 로그가 앞서 나갔습니다. 기준은 레코드 수가 아니라 시간이어서 브로커 3은 아직 ISR에 남아 있었습니다.',
+      holds: 'count("IsrShrunk topic=orders") > 0',
       at: 'orders-0@b3',
-      reveals: ['offsets'],
+      replay: {
+        until: 'firstAt("IsrChanged topic=orders") - 1',
+        shows: 'has(isr("orders-0"), 3) && logEndOffset("orders-0") > logEndOffset("orders-0", 3)',
+      },
     },
     {
-      en: 'Broker 3 caught up and rejoined, so the ISR contains brokers {isr("orders-0")} again.',
-      ko: '브로커 3이 따라잡고 돌아와 ISR은 다시 {isr("orders-0")}입니다.',
+      en: 'When that time was up, the leader had the controller remove broker 3 from the ISR, and went on without it.',
+      ko: '그 시간이 지나자 리더는 컨트롤러에 요청해 브로커 3을 ISR에서 빼고, 나머지끼리 일을 이어 갔습니다.',
+      holds: 'count("IsrShrunk topic=orders") > 0',
+      at: 'orders-0@b3',
+      replay: { until: 'firstAt("IsrChanged topic=orders") + 0.8', shows: '!has(isr("orders-0"), 3)' },
+    },
+    {
+      en: 'Later broker 3 fetched what it had missed. Only then did the leader ask for it to be added again.',
+      ko: '나중에 브로커 3은 밀린 레코드를 가져왔습니다. 리더는 그제야 브로커 3을 ISR에 다시 넣어 달라고 요청했습니다.',
       holds: 'size(isr("orders-0")) == 3',
-      at: 'zookeeper',
+      at: 'orders-0@b3',
+      replay: { until: 'latestAt("IsrExpanded topic=orders")', shows: IN_AND_UP_TO_DATE },
     },
   ],
   remember: {
     en: 'The ISR lists the replicas that keep up with the leader. A follower that falls behind is removed and rejoins when it catches up.',
     ko: 'ISR은 리더를 잘 따라가는 복제본의 목록입니다. 늦으면 빠지고, 따라잡으면 저절로 돌아옵니다.',
   },
+  production: {
+    en: 'An ISR shrinks whenever a broker restarts. If it keeps shrinking without a restart, check that broker’s disk, network and garbage collection before you raise the limit.',
+    ko: '브로커를 재시작하면 ISR은 으레 줄어듭니다. 재시작이 없는데도 자꾸 줄어든다면 제한 시간을 늘리기 전에 그 브로커의 디스크, 네트워크, GC부터 살펴보세요.',
+    configs: [{ of: 'broker', name: 'replica.lag.time.max.ms', default: '30000' }],
+    metrics: ['IsrShrinksPerSec'],
+    logs: ['Shrinking ISR from'],
+    link: '41/design/design/#replication',
+  },
   simplified: {
-    en: 'A follower may lag for 6 seconds here; the default is 30. With the defaults, a paused broker is removed sooner, because its session expires after 18 seconds with ZooKeeper and 9 with KRaft.',
-    ko: '여기서는 팔로워가 6초까지 늦어도 됩니다. 기본값은 30초입니다. 다만 기본 설정에서는 완전히 멈춘 브로커가 더 일찍 빠집니다. 세션이 주키퍼 모드에서는 18초, KRaft 모드에서는 9초 만에 만료되기 때문입니다.',
+    en: 'A follower may fall behind for 6 seconds here. With Kafka’s defaults, a paused broker is removed when its session expires, which comes before the limit of 30.',
+    ko: '여기서는 팔로워가 6초까지 뒤처질 수 있습니다. 기본 설정에서는 제한 시간 30초가 되기 전에 세션이 먼저 만료되어 멈춘 브로커가 빠집니다.',
   },
   documentation: ['Design: Replication', 'replica.lag.time.max.ms', 'KIP-497'],
   recorded: 'isr-shrink-expand',

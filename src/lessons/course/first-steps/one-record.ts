@@ -1,10 +1,10 @@
 import { consumerOf, ordersTopic, manualProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { conceptsBefore } from '../../format/concepts.ts';
+import { send } from '../../format/moves.ts';
 
 const APPENDED = 'RecordsAppended topic=orders baseOffset=0';
 const READ = 'RecordsConsumed topic=orders baseOffset=0';
-const COPIED_S = `{seconds("${APPENDED} role=leader", "${APPENDED} role=follower")}`;
-const READ_S = `{seconds("${APPENDED} role=leader", "${READ}")}`;
 
 export const oneRecord: Lesson = {
   format: 1,
@@ -12,8 +12,8 @@ export const oneRecord: Lesson = {
   modes: ['zookeeper', 'kraft'],
   title: { en: 'Follow one record', ko: '레코드 하나 따라가기' },
   question: {
-    en: 'What happens to a record between the producer and the consumer?',
-    ko: '레코드는 프로듀서에서 컨슈머까지 어디를 거칠까요?',
+    en: 'How does a record reach three brokers?',
+    ko: '레코드는 어떻게 브로커 세 대에 저장될까요?',
   },
   run: {
     seed: 3,
@@ -27,19 +27,21 @@ export const oneRecord: Lesson = {
     open: { when: 'position("consumer-1", "orders-0") == 0', afterMs: 3000 },
   },
   reveals: [],
+  assumes: conceptsBefore('committedRecord'),
   situation: [
     {
-      en: 'Each of the {size(replicas("orders-0"))} brokers stores a replica of orders-0, which is still empty. The replica on broker {leader("orders-0")} is the leader, and the others are followers.',
-      ko: '브로커 {size(replicas("orders-0"))}대가 아직 비어 있는 orders-0의 복제본을 하나씩 저장합니다. 브로커 {leader("orders-0")}의 복제본이 리더이고 나머지는 팔로워입니다.',
+      en: 'After that outage, you give orders three replicas. Broker {leader("orders-0")} has the leader, and the others are followers. A follower that keeps up with the leader is in sync.',
+      ko: '장애를 겪고 나서 orders의 복제본을 셋으로 늘렸습니다. 브로커 {leader("orders-0")}에 리더가 있고 나머지는 팔로워입니다. 리더를 잘 따라가는 팔로워를 동기화되었다고 합니다.',
       holds: 'logEndOffset("orders-0") == 0 && size(isr("orders-0")) == 3',
-      at: 'orders-0@b{leader("orders-0")}',
+      at: 'orders-0@b2',
     },
     {
-      en: 'producer-1 sends only the records that you type, and consumer-1 is waiting for them. Time is slowed down here: on a production cluster, the whole trip takes a few milliseconds.',
-      ko: 'producer-1은 직접 입력한 레코드만 보내고, consumer-1은 레코드를 기다립니다. 여기서는 시간을 느리게 했습니다. 운영 클러스터에서는 전 과정이 몇 밀리초면 끝납니다.',
-      holds: 'acknowledged("producer-1") == 0 && has(assigned("consumer-1"), "orders-0")',
-      at: 'producer-1',
+      en: 'The leader’s bars show how far each replica has got. A record that all replicas in sync have is a committed record, and the blue level rises over it. This has nothing to do with a group’s committed offset.',
+      ko: '리더 옆의 막대는 각 복제본이 어디까지 받았는지 보여 줍니다. 동기화된 복제본 모두에 저장된 레코드가 커밋된 레코드이고, 파란 영역에 들어갑니다. 그룹의 커밋된 오프셋과는 이름만 같을 뿐 다른 개념입니다.',
+      general: true,
+      at: 'orders-0@b{leader("orders-0")}',
       reveals: ['producers', 'consumers'],
+      teaches: ['committedRecord'],
     },
   ],
   prediction: {
@@ -49,8 +51,8 @@ export const oneRecord: Lesson = {
     },
     answers: [
       {
-        en: 'To all brokers at once, then to the consumer',
-        ko: '모든 브로커로 한꺼번에 간 다음 컨슈머로',
+        en: 'To all three brokers at once, then to the consumer',
+        ko: '브로커 세 대에 동시에, 그다음 컨슈머로',
         holds: `count("${APPENDED} role=leader") > 1`,
         reply: {
           en: 'The producer sends a record only to the leader. The followers fetch it from there.',
@@ -60,8 +62,8 @@ export const oneRecord: Lesson = {
         },
       },
       {
-        en: 'To the leader, then to the consumer, and later to the followers',
-        ko: '리더로, 컨슈머로, 그리고 나중에 팔로워로',
+        en: 'To the leader, then the consumer, then the followers',
+        ko: '리더, 컨슈머, 팔로워의 순서로',
         holds: `seconds("${READ}", "${APPENDED} role=follower") > 0`,
         reply: {
           en: 'Replication comes first. The consumer could not read the record until the followers had it.',
@@ -71,8 +73,8 @@ export const oneRecord: Lesson = {
         },
       },
       {
-        en: 'To the leader, then to the followers, then to the consumer',
-        ko: '리더로, 팔로워로, 그다음 컨슈머로',
+        en: 'To the leader, then the followers, then the consumer',
+        ko: '리더, 팔로워, 컨슈머의 순서로',
         holds: `seconds("${APPENDED} role=follower", "${READ}") > 0 && count("${APPENDED} role=leader") == 1`,
         reply: {
           en: 'Correct. The consumer received the record only after it had been replicated.',
@@ -110,41 +112,64 @@ export const oneRecord: Lesson = {
       },
     ],
   },
-  solution: [
-    {
-      command: {
-        type: 'produce',
-        client: 'producer-1',
-        topic: 'orders',
-        partition: null,
-        key: null,
-        value: 'one coffee',
-      },
-    },
-  ],
+  solution: [send('one coffee')],
   explanation: [
     {
-      en: 'First, the record “{value("orders-0", 0)}” went to the leader, broker {leader("orders-0")}, which appended it to its log at offset 0.',
-      ko: '먼저 값이 “{value("orders-0", 0)}”인 레코드가 리더인 브로커 {leader("orders-0")}(으)로 가서 로그의 오프셋 0에 기록되었습니다.',
+      en: 'The producer sent your record to the leader alone, which appended it at offset 0. It was not committed yet.',
+      ko: '프로듀서는 레코드를 리더에게만 보냈고, 리더는 오프셋 0에 기록했습니다. 아직 커밋되지 않은 상태입니다.',
       holds: `count("${APPENDED} role=leader host=b1") == 1 && leader("orders-0") == 1`,
       at: 'orders-0@b{leader("orders-0")}',
+      replay: {
+        from: `firstAt("${APPENDED} role=leader") - 0.5`,
+        until: `firstAt("${APPENDED} role=leader")`,
+        shows: 'logEndOffset("orders-0") == 1 && highWatermark("orders-0") == 0',
+      },
     },
     {
-      en: `Next, the followers fetched it, the first after ${COPIED_S} seconds in slow motion. Once all in-sync replicas (those that keep up with the leader) had it, the record was committed and turned blue.`,
-      ko: `이어서 팔로워들이 레코드를 가져갔고, 첫 팔로워는 슬로 모션으로 ${COPIED_S}초가 걸렸습니다. 리더를 잘 따라가는 복제본, 곧 동기화된 복제본이 모두 받자 레코드가 커밋되어 파란색으로 바뀌었습니다.`,
-      holds: `highWatermark("orders-0") > 0 && count("${APPENDED} role=follower") > 0`,
+      en: 'Followers pull records, just as consumers do. Each had a Fetch request waiting at the leader, and the answer carried your record.',
+      ko: '팔로워도 컨슈머처럼 레코드를 직접 가져갑니다. 저마다 리더에 Fetch 요청을 걸어 두고 있었고, 그 응답에 레코드가 실려 왔습니다.',
+      holds: `count("${APPENDED} role=follower") > 0`,
       at: 'orders-0@b2',
+      replay: {
+        from: `firstAt("${APPENDED} role=leader")`,
+        until: `latestAt("${APPENDED} role=follower")`,
+        shows: 'logEndOffset("orders-0", 2) == 1 && logEndOffset("orders-0", 3) == 1',
+      },
     },
     {
-      en: `Finally, the leader acknowledged the record to the producer and returned it to the consumer. It was read ${READ_S} seconds after the append; in production that takes milliseconds.`,
-      ko: `끝으로 리더는 프로듀서에 저장을 확인하는 응답(ack)을 보내고 컨슈머에 레코드를 전달했습니다. 기록된 뒤 읽히기까지 ${READ_S}초가 걸렸지만 운영 환경에서는 몇 밀리초면 됩니다.`,
-      holds: `acknowledged("producer-1") > 0 && seconds("${APPENDED} role=leader", "${READ}") > 0`,
+      en: 'They sent no separate acknowledgment. Asking for the next offset told the leader that they had this one, so the record was committed. That spares a busy leader an extra message from every follower.',
+      ko: '팔로워는 받았다는 응답(ack)을 따로 보내지 않았습니다. 다음 오프셋을 요청한 것이 곧 받았다는 뜻이어서 레코드가 커밋되었습니다. 바쁜 리더가 팔로워마다 메시지를 하나씩 더 처리하지 않아도 되는 방식입니다.',
+      holds: 'highWatermark("orders-0") > 0',
+      at: 'orders-0@b{leader("orders-0")}',
+      replay: {
+        from: `latestAt("${APPENDED} role=follower")`,
+        until: 'firstAt("HighWatermarkAdvanced topic=orders role=leader")',
+        shows: 'highWatermark("orders-0") == 1',
+      },
+    },
+    {
+      en: 'Only then did the leader hand the record to the consumer. It also sent the producer an acknowledgment, which says that the write succeeded.',
+      ko: '리더는 그제야 레코드를 컨슈머에게 내주었습니다. 프로듀서에게는 쓰기에 성공했다는 응답인 ack를 보냈습니다.',
+      holds: `seconds("${APPENDED} role=leader", "${READ}") > 0`,
       at: 'consumer-1',
+      replay: {
+        from: 'firstAt("HighWatermarkAdvanced topic=orders role=leader")',
+        until: `firstAt("${READ}")`,
+        shows: 'position("consumer-1", "orders-0") == 1',
+      },
     },
   ],
   remember: {
     en: 'A record is written to the leader and replicated to the followers. Consumers can read it once it is committed.',
     ko: '레코드는 리더로 갔다가 팔로워로 복제되고, 커밋된 뒤에 읽힙니다.',
+  },
+  production: {
+    en: 'Set the replication factor when you create a topic, because changing it later means moving data. With three replicas, plan for three times the disk space.',
+    ko: '리플리케이션 팩터는 나중에 바꾸려면 데이터를 옮겨야 하므로 토픽을 만들 때 정하세요. 복제본이 셋이면 디스크도 세 배가 필요합니다.',
+    commands: [
+      'kafka-topics.sh --bootstrap-server localhost:9092 --create --topic payments --partitions 3 --replication-factor 3',
+    ],
+    link: '41/design/design/#replication',
   },
   simplified: {
     en: 'Each network message takes about a third of a second here. In production, the whole trip takes a few milliseconds.',

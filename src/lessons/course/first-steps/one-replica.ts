@@ -1,6 +1,8 @@
 import { consumerOf, controllerFirst, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import { READING } from '../../format/openings.ts';
+import { conceptsBefore } from '../../format/concepts.ts';
+import { SHORT_SESSION } from './short-session.ts';
 
 const FIRST_IS_THERE = 'value("orders-0", 0) == opening(value("orders-0", 0))';
 const WENT_ON = `leader("orders-0") == 1 && ${FIRST_IS_THERE}`;
@@ -9,8 +11,14 @@ export const oneReplica: Lesson = {
   format: 1,
   id: 'one-replica',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'Replication factor 1 survives no failures', ko: '복제 계수 1: 장애를 견디지 못한다' },
-  question: { en: 'Is replication factor 1 enough?', ko: '복제 계수 1로 충분할까요?' },
+  title: {
+    en: 'A broker fails',
+    ko: '브로커가 죽으면',
+  },
+  question: {
+    en: 'What happens to my records when a broker fails?',
+    ko: '브로커가 죽으면 레코드는 어떻게 될까요?',
+  },
   run: {
     seed: 9,
     cluster: threeBrokers({
@@ -24,29 +32,41 @@ export const oneReplica: Lesson = {
     speed: 2,
   },
   reveals: [],
+  senses: ['brokerHeartbeat'],
+  assumes: conceptsBefore('replica'),
   situation: [
     {
-      en: 'The replication factor is the number of replicas of each partition. For orders it is 1, so the only replica of orders-0 is on broker {leader("orders-0")}.',
-      ko: '복제 계수는 파티션마다 두는 복제본의 수입니다. 토픽 orders의 복제 계수는 1이라 orders-0은 브로커 {leader("orders-0")}에만 있습니다.',
-      holds: 'size(replicas("orders-0")) == 1 && leader("orders-0") == 1',
+      en: 'Brokers crash too, so Kafka can store a partition on several. Each stored log is a replica. The one that clients use is the leader, and any others are followers. From now on, logs stand upright in their brokers.',
+      ko: '브로커도 죽을 수 있으므로 카프카는 한 파티션을 여러 브로커에 저장할 수 있습니다. 저장된 로그 하나하나가 복제본(레플리카)이고, 그중 클라이언트가 쓰는 것이 리더, 나머지가 팔로워입니다. 이제부터는 로그를 브로커 안에 세워서 그립니다.',
+      holds: 'leader("orders-0") == 1',
       at: 'orders-0@b{leader("orders-0")}',
+      teaches: ['replica', 'leader', 'follower'],
     },
     {
-      en: 'Broker 2 is also running, but it has no replica of orders-0.',
-      ko: '브로커 2도 실행 중이지만 orders-0의 복제본은 없습니다.',
-      holds: 'has(brokers(), 2) && !has(replicas("orders-0"), 2)',
+      en: 'The number of replicas is the replication factor. Nobody chose one for orders, so it is 1. Broker 2 is running, with plenty of room.',
+      ko: '복제본의 수를 리플리케이션 팩터라고 합니다. orders는 따로 정하지 않아서 1입니다. 브로커 2도 실행 중이고 공간이 넉넉합니다.',
+      holds: 'size(replicas("orders-0")) == 1 && has(brokers(), 2)',
       at: 'b2',
+      teaches: ['replicationFactor'],
+    },
+    {
+      en: 'Like consumers, brokers keep a session alive with heartbeats. When one expires, the cluster’s controller decides who is the leader from then on.',
+      ko: '브로커도 컨슈머처럼 하트비트로 세션을 유지합니다. 세션이 만료되면 클러스터를 관리하는 컨트롤러가 누가 리더를 맡을지 정합니다.',
+      general: true,
+      at: 'quorum',
+      reveals: ['controlPlane'],
+      teaches: ['controller', 'brokerHeartbeat'],
     },
   ],
   prediction: {
     question: {
-      en: 'Broker 1 is killed (SIGKILL). What happens to orders-0?',
+      en: 'The process of broker 1 is killed. What happens to orders-0?',
       ko: '브로커 1의 프로세스가 강제 종료됩니다. orders-0은 어떻게 될까요?',
     },
     answers: [
       {
-        en: 'Broker 2 takes over',
-        ko: '브로커 2가 이어받는다',
+        en: 'It moves to broker 2, which becomes the leader',
+        ko: '브로커 2로 옮겨 가서 계속 동작한다',
         holds: 'leader("orders-0") == 2',
         reply: {
           en: 'Broker 2 was running the whole time, but it had no replica that could become the leader. Kafka never creates a replacement replica on its own.',
@@ -57,7 +77,7 @@ export const oneReplica: Lesson = {
       },
       {
         en: 'It is unavailable until broker 1 restarts',
-        ko: '브로커 1이 돌아올 때까지 사용할 수 없다',
+        ko: '브로커 1이 돌아올 때까지 멈춘다',
         holds: WENT_ON,
         reply: {
           en: 'Correct. Clients could not write or read until broker 1 restarted and loaded its log from disk.',
@@ -67,8 +87,8 @@ export const oneReplica: Lesson = {
         },
       },
       {
-        en: 'Its records are lost with the process',
-        ko: '레코드가 프로세스와 함께 사라진다',
+        en: 'It loses its records along with the process',
+        ko: '프로세스와 함께 레코드가 사라진다',
         holds: `leader("orders-0") != 2 && !(${FIRST_IS_THERE})`,
         reply: {
           en: 'Files outlive the process, so broker 1 still has the record at offset {logStartOffset("orders-0")}. If the disk had failed, there would have been no other replica.',
@@ -80,8 +100,8 @@ export const oneReplica: Lesson = {
     ],
   },
   task: {
-    en: 'Kill broker 1. Once orders-0 has no leader, make it available again.',
-    ko: '브로커 1을 강제 종료하세요. orders-0의 리더가 없어지면 orders-0을 복구하세요.',
+    en: 'Crash broker 1, and wait for the controller’s decision. Then get the orders flowing again.',
+    ko: '브로커 1을 강제 종료하고 컨트롤러의 결정을 기다리세요. 그다음 주문이 다시 흐르게 만드세요.',
     inOrder: true,
     goals: [
       { en: 'orders-0 has no leader', ko: 'orders-0의 리더가 없다', when: 'leader("orders-0") == -1' },
@@ -97,8 +117,8 @@ export const oneReplica: Lesson = {
         ko: '레코드는 브로커 1에만 있으니, 브로커 1이 돌아와야 합니다.',
       },
       {
-        en: 'Click broker 1 and choose “Kill”. When the partition has no leader, click broker 1 again and choose “Restart”.',
-        ko: '브로커 1을 누르고 ‘강제 종료’를 고르세요. 파티션에 리더가 없다고 나오면 다시 눌러 ‘재시작’을 고르세요.',
+        en: 'Press “Kill” on broker 1. When the partition has no leader, press “Restart”.',
+        ko: '브로커 1의 ‘강제 종료’를 누르세요. 파티션에 리더가 없어지면 ‘재시작’을 누르세요.',
       },
     ],
   },
@@ -108,31 +128,40 @@ export const oneReplica: Lesson = {
   ],
   explanation: [
     {
-      en: 'While broker 1 was down, no replica could become the leader. New records had to wait in the producer.',
-      ko: '브로커 1이 없으면 리더가 될 복제본도 없습니다. 그동안 새 레코드는 프로듀서에서 기다려야 했습니다.',
+      en: 'Without broker 1, the controller had no replica to make the leader. Nobody could read, and new orders had to wait in the producer.',
+      ko: '브로커 1이 빠지자 컨트롤러에게는 리더로 뽑을 복제본이 없었습니다. 아무도 읽을 수 없었고 새 주문은 프로듀서에서 기다려야 했습니다.',
       holds: 'size(replicas("orders-0")) == 1',
-      at: 'producer-1',
+      at: 'b1',
+      replay: {
+        until: 'firstAt("LeaderElected topic=orders leader=-1")',
+        shows: 'leader("orders-0") == -1 && waiting("producer-1") > 0',
+      },
     },
     {
-      en: 'Broker 1 is back, and {lost()} acknowledged records were lost. Killing the process loses none, but a power failure loses those not yet flushed to disk.',
-      ko: '브로커 1이 돌아왔고, ack를 받은 레코드 가운데 잃은 것은 {lost()}개입니다. 프로세스만 강제 종료되면 잃지 않지만, 전원이 나가면 아직 디스크에 쓰이지 않은 레코드는 사라집니다.',
+      en: 'Broker 1 came back with its files, and {lost()} stored records were lost. Killing the process loses none, but a power failure can lose the newest.',
+      ko: '브로커 1은 파일과 함께 돌아왔고, 저장된 레코드 중 {lost()}개를 잃었습니다. 프로세스만 죽으면 잃지 않지만, 전원이 나가면 최근 레코드를 잃을 수 있습니다.',
       holds: 'lost() == 0 || count("PoweredOff host=b1") > 0',
       at: 'b1',
+      replay: { until: 'latestAt("RecordsConsumed topic=orders")', shows: 'leader("orders-0") == 1' },
     },
     {
-      en: 'If the disk had failed instead, the entire log would have been lost, because no other broker has a replica.',
-      ko: '디스크가 고장 났다면 다른 브로커에 복제본이 없으므로 로그 전체를 잃었을 것입니다.',
+      en: 'If the disk had failed instead, the entire log would be gone.',
+      ko: '디스크가 고장 났다면 로그 전체가 사라졌을 것입니다.',
       holds: 'size(replicas("orders-0")) == 1',
       at: 'orders-0@b1',
     },
   ],
   remember: {
-    en: 'Use replication factor 1 only for development: when the broker is down, the partition is unavailable.',
-    ko: '복제 계수 1은 개발용입니다. 하나뿐인 브로커가 멈추면 파티션도 멈춥니다.',
+    en: 'With replication factor 1, a partition is unavailable whenever its broker is.',
+    ko: '리플리케이션 팩터가 1이면 브로커가 멈출 때마다 파티션도 멈춥니다.',
   },
-  simplified: {
-    en: 'A broker failure is detected after 6 seconds here. The default is 18 with ZooKeeper (zookeeper.session.timeout.ms) and 9 with KRaft (broker.session.timeout.ms).',
-    ko: '여기서는 브로커 장애를 6초 뒤에 감지합니다. 기본값은 주키퍼 모드에서 18초(zookeeper.session.timeout.ms), KRaft 모드에서 9초(broker.session.timeout.ms)입니다.',
+  production: {
+    en: 'Use replication factor 1 only for tests and on your laptop. It is the default, so look for it in topics that nobody configured.',
+    ko: '리플리케이션 팩터 1은 테스트와 개발용 PC에서만 쓰세요. 이 값이 기본값이므로, 아무도 설정하지 않은 토픽이 없는지 살펴보세요.',
+    configs: [{ of: 'broker', name: 'default.replication.factor', value: '3', default: '1' }],
+    commands: ['kafka-topics.sh --bootstrap-server localhost:9092 --describe --topic orders'],
+    link: '41/design/design/#replication',
   },
+  simplified: SHORT_SESSION,
   documentation: ['Design: Replication', 'default.replication.factor'],
 };

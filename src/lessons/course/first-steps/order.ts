@@ -3,6 +3,7 @@ import { consumerOf, manualProducer, threeBrokers } from '../../../scenario/form
 import type { Lesson } from '../../format/lesson.ts';
 import type { Cued } from '../../../scenario/format/cue.ts';
 import { start } from '../../format/moves.ts';
+import { conceptsBefore } from '../../format/concepts.ts';
 
 /** The records are named A to F, because numbers would be mistaken for offsets. */
 const written: readonly Cued<TimedCommand>[] = ['seoul', 'seoul', 'tokyo', 'tokyo', 'seoul', 'tokyo'].map((key, i) => ({
@@ -19,8 +20,14 @@ export const order: Lesson = {
   format: 1,
   id: 'order',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'Order is guaranteed only within a partition', ko: '순서는 파티션 안에서만 보장된다' },
-  question: { en: 'Are records read in the order they were sent?', ko: '레코드는 보낸 순서대로 읽힐까요?' },
+  title: {
+    en: 'Six records in two partitions',
+    ko: '두 파티션에 나뉜 레코드 여섯 개',
+  },
+  question: {
+    en: 'In what order are records read?',
+    ko: '레코드는 어떤 순서로 읽힐까요?',
+  },
   run: {
     seed: 5,
     cluster: threeBrokers({
@@ -35,18 +42,20 @@ export const order: Lesson = {
   },
   look: { stage: 'partitions' },
   reveals: [],
+  assumes: conceptsBefore('key'),
   situation: [
     {
-      en: `Six records, A to F, were sent in that order. A record’s key decides its partition, so partition 0 (orders-0) contains ${listOf('orders-0')}.`,
-      ko: `레코드 여섯 개를 A부터 F까지 차례로 보냈습니다. 레코드의 키가 파티션을 정하므로 파티션 0(orders-0)에는 ${listOf('orders-0')}(이)가 있습니다.`,
+      en: 'A warehouse must not see a cancellation before its order. Six such events, A to F, were sent in that order. Each has a key, here its warehouse, and the same key leads to the same partition.',
+      ko: '창고가 주문보다 취소를 먼저 받으면 곤란합니다. 이런 이벤트 여섯 개를 A부터 F까지 차례로 보냈습니다. 레코드마다 창고 이름이 키로 붙어 있고, 키가 같으면 같은 파티션으로 갑니다.',
       holds: 'logEndOffset("orders-0") == 3 && logEndOffset("orders-1") == 3',
       at: 'orders-0',
+      teaches: ['key'],
     },
     {
-      en: `Partition 1 (orders-1) contains ${listOf('orders-1')}. consumer-1 is stopped and has not read any of them.`,
-      ko: `파티션 1(orders-1)에는 ${listOf('orders-1')}(이)가 있습니다. consumer-1은 멈춰 있어서 아직 하나도 읽지 않았습니다.`,
+      en: `So orders-0 has ${listOf('orders-0')}, and orders-1 has ${listOf('orders-1')}. consumer-1 is stopped, and has not read any of them.`,
+      ko: `그래서 orders-0에는 ${listOf('orders-0')}, orders-1에는 ${listOf('orders-1')} 레코드가 있습니다. consumer-1은 멈춰 있고 아직 아무것도 읽지 않았습니다.`,
       holds: 'logEndOffset("orders-1") == 3 && process("consumer-1") == "stopped"',
-      at: 'orders-1',
+      at: 'consumer-1',
       reveals: ['consumers'],
     },
   ],
@@ -57,8 +66,8 @@ export const order: Lesson = {
     },
     answers: [
       {
-        en: 'In the order they were sent: A, B, C, D, E, F',
-        ko: 'A, B, C, D, E, F: 보낸 순서대로',
+        en: 'In the order of sending, from A to F',
+        ko: 'A부터 F까지 보낸 순서대로',
         holds: `${FIRST_RUN} == 2`,
         reply: {
           en: 'Kafka does not track order across a topic. Each partition stores only the order of its own records.',
@@ -68,8 +77,8 @@ export const order: Lesson = {
         },
       },
       {
-        en: 'By offset: both records at offset 0, then both at offset 1',
-        ko: '오프셋 순서대로: 오프셋 0 두 개, 그다음 오프셋 1 두 개',
+        en: 'In the order of offsets, across both partitions',
+        ko: '두 파티션을 통틀어 오프셋 순서대로',
         holds: `${FIRST_RUN} == 1`,
         reply: {
           en: 'Each partition has its own offsets, so both {value("orders-0", 0)} and {value("orders-1", 0)} are at offset 0. Offsets from different partitions cannot be compared.',
@@ -79,8 +88,8 @@ export const order: Lesson = {
         },
       },
       {
-        en: 'In order within each partition, but either partition may come first',
-        ko: '파티션 안에서는 순서대로. 어느 파티션이 먼저일지는 모른다',
+        en: 'In order within a partition, with either one first',
+        ko: '어느 파티션이 먼저든 그 안에서는 순서대로',
         holds: `${FIRST_RUN} >= 3`,
         reply: {
           en: 'Correct. This time, orders-{first("RecordsConsumed topic=orders", "partition")} came first.',
@@ -92,9 +101,8 @@ export const order: Lesson = {
     ],
   },
   task: {
-    en: 'Start the consumer and see what it reads first.',
-    ko: '컨슈머를 시작하고, 무엇부터 읽는지 보세요.',
-    showsActions: true,
+    en: 'Have all six records read, and compare the order with the one in which they were sent.',
+    ko: '레코드 여섯 개를 모두 읽게 하고, 읽은 순서를 보낸 순서와 비교해 보세요.',
     goals: [
       { en: 'All records in orders-0 have been read', ko: 'orders-0을 모두 읽었다', when: allOf(0) },
       { en: 'All records in orders-1 have been read', ko: 'orders-1을 모두 읽었다', when: allOf(1) },
@@ -110,21 +118,30 @@ export const order: Lesson = {
   solution: [start('consumer-1')],
   explanation: [
     {
-      en: 'The consumer read {first("RecordsConsumed topic=orders", "values")} first, then {latest("RecordsConsumed topic=orders", "values")}. The partitions are on different brokers, and the first response to arrive is read first.',
-      ko: '컨슈머는 먼저 값 {first("RecordsConsumed topic=orders", "values")}, 그다음 {latest("RecordsConsumed topic=orders", "values")}(을)를 읽었습니다. 두 파티션은 서로 다른 브로커에 있고, 먼저 답한 쪽을 먼저 읽습니다.',
+      en: 'The consumer asked both brokers, and read the answer that arrived first: {first("RecordsConsumed topic=orders", "values")}. Nothing makes it wait for an older record in another partition.',
+      ko: '컨슈머는 두 브로커에 요청하고 먼저 도착한 응답부터 읽었습니다({first("RecordsConsumed topic=orders", "values")}). 다른 파티션에 더 오래된 레코드가 있어도 기다리지 않습니다.',
       holds: 'count("RecordsConsumed topic=orders") == 2',
       at: 'consumer-1',
+      replay: { until: 'firstAt("RecordsConsumed topic=orders")', shows: 'count("RecordsConsumed topic=orders") == 1' },
     },
     {
-      en: 'Within a partition, records are always read in offset order.',
-      ko: '한 파티션 안에서는 오프셋이 곧 순서입니다. 오프셋이 작은 레코드보다 먼저 읽히는 일은 없습니다.',
-      general: true,
-      at: 'orders-0',
+      en: 'Then came {latest("RecordsConsumed topic=orders", "values")}. The topic’s order is gone, but each warehouse got its own events in order, because a partition is read by rising offset.',
+      ko: '나머지는 그 뒤에 왔습니다({latest("RecordsConsumed topic=orders", "values")}). 토픽 전체의 순서는 깨졌지만, 파티션은 오프셋 순서로 읽으므로 창고별 순서는 지켜졌습니다.',
+      holds: 'count("RecordsConsumed topic=orders") == 2',
+      at: 'consumer-1',
+      replay: { until: 'latestAt("RecordsConsumed topic=orders")', shows: 'size(received("consumer-1")) == 6' },
     },
   ],
   remember: {
-    en: 'Records that must stay in order belong in one partition, so give them the same key.',
-    ko: '순서를 지켜야 하는 레코드는 같은 파티션에 있어야 합니다. 같은 키를 주세요.',
+    en: 'Kafka keeps order only within a partition. Records that must stay in order need the same key.',
+    ko: '카프카는 파티션 안에서만 순서를 지킵니다. 순서가 중요한 레코드에는 같은 키를 붙여야 합니다.',
+  },
+  production: {
+    en: 'As the key, use the id of the thing whose events must stay in order. Keep the setting below on, and check it in clients other than Java’s. Without it, a record that is sent again can land behind a later one.',
+    ko: '순서를 지켜야 하는 대상의 ID를 키로 쓰세요. 아래 설정은 켜 두고, 자바가 아닌 클라이언트에서는 켜져 있는지 확인하세요. 꺼져 있으면 재전송된 레코드가 나중 레코드보다 뒤에 저장될 수 있습니다.',
+    configs: [{ of: 'producer', name: 'enable.idempotence', value: 'true', default: 'true' }],
+    code: ['producer.send(new ProducerRecord<>(', '    "orders", "seoul", "cancel"));'],
+    link: '41/getting-started/introduction/#main-concepts-and-terminology',
   },
   simplified: {
     en: 'Each key has a partition to itself here. Usually many keys share a partition.',

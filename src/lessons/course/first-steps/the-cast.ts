@@ -1,6 +1,7 @@
 import { consumerOf, ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import { READING } from '../../format/openings.ts';
+import { conceptsBefore } from '../../format/concepts.ts';
 
 const WRITTEN = 'logEndOffset("orders-0") - opening(logEndOffset("orders-0"))';
 
@@ -8,10 +9,13 @@ export const theCast: Lesson = {
   format: 1,
   id: 'the-cast',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'Producers, brokers and consumers', ko: '프로듀서, 브로커, 컨슈머' },
+  title: {
+    en: 'When the reader is away',
+    ko: '읽는 쪽이 자리를 비우면',
+  },
   question: {
-    en: 'How does Kafka pass data from one application to another?',
-    ko: '카프카는 애플리케이션 사이에서 데이터를 어떻게 전달할까요?',
+    en: 'What if the service that reads is down?',
+    ko: '읽는 서비스가 멈추면 어떻게 될까요?',
   },
   run: {
     seed: 1,
@@ -25,47 +29,50 @@ export const theCast: Lesson = {
     open: READING,
   },
   reveals: ['producers'],
+  look: { stage: 'partitions' },
+  assumes: conceptsBefore('consumer'),
   situation: [
     {
-      en: 'Kafka passes data between applications as records, such as one record for each order. An application that sends records is a producer, like producer-1.',
-      ko: '카프카는 애플리케이션 사이에서 데이터를 레코드 단위로 전달합니다. 주문 한 건이 레코드 하나가 되는 식입니다. producer-1처럼 레코드를 보내는 애플리케이션을 프로듀서라고 합니다.',
+      en: 'The billing service must go down for an update, and customers will keep ordering. The producer writes two orders a second to the log.',
+      ko: '업데이트 때문에 청구 서비스를 잠시 내려야 하는데 고객은 계속 주문합니다. 프로듀서는 1초에 두 건씩 주문을 로그에 씁니다.',
       holds: 'acknowledged("producer-1") > 0',
       at: 'producer-1',
     },
     {
-      en: 'Kafka servers, called brokers, store the records in a topic named orders. Its one partition, orders-0, is a log: each record is appended at the end and gets the next number, its offset.',
-      ko: '카프카 서버인 브로커는 레코드를 orders라는 토픽에 저장합니다. 이 토픽의 하나뿐인 파티션 orders-0은 로그입니다. 레코드는 로그 끝에 추가되면서 차례로 번호를 받는데, 이 번호가 오프셋입니다.',
-      holds: 'partitions("orders") == 1',
-      at: 'orders-0',
-    },
-    {
-      en: 'An application that reads records is a consumer. consumer-1 reads the log in offset order.',
-      ko: '레코드를 읽는 애플리케이션은 컨슈머라고 합니다. consumer-1은 로그를 오프셋 순서대로 읽습니다.',
+      en: 'A program that reads records is a consumer, like billing’s consumer-1. Its position is the next offset that it will read. Its lag is the number of records that are ready for it but unread.',
+      ko: '청구 서비스의 consumer-1처럼 레코드를 읽는 프로그램을 컨슈머라고 합니다. 다음에 읽을 오프셋이 현재 위치이고, 읽을 수 있는데 아직 읽지 않은 레코드 수가 컨슈머 랙(lag)입니다.',
       holds: 'position("consumer-1", "orders-0") > 0',
       at: 'consumer-1',
       reveals: ['consumers'],
+      teaches: ['consumer', 'position', 'lag'],
+    },
+    {
+      en: 'Time stands still until you have made a prediction. After that, you can pause and play with the bar at the bottom.',
+      ko: '예측을 고를 때까지는 시간이 멈춰 있습니다. 그 뒤로는 맨 아래 막대에서 일시 정지하고 재생할 수 있습니다.',
+      general: true,
+      teaches: ['timeline'],
     },
   ],
   prediction: {
     question: {
-      en: 'consumer-1 stops for a while. What happens to the records sent during that time?',
-      ko: 'consumer-1이 한동안 멈춥니다. 그동안 보낸 레코드는 어떻게 될까요?',
+      en: 'consumer-1 stops for a while. What happens to the orders that customers place meanwhile?',
+      ko: 'consumer-1이 한동안 멈춥니다. 그동안 들어온 주문은 어떻게 될까요?',
     },
     answers: [
       {
-        en: 'They are lost, because no consumer receives them',
-        ko: '사라진다. 받을 컨슈머가 없었으니까',
+        en: 'They are dropped, because nobody receives them',
+        ko: '받을 쪽이 없으므로 버려진다',
         holds: 'logStartOffset("orders-0") > 0',
         reply: {
-          en: 'Records go to the log, not directly to a consumer. The log of orders-0 kept growing while consumer-1 was not reading.',
-          ko: '레코드는 컨슈머가 아니라 로그로 가므로 받을 쪽이 없어도 됩니다. consumer-1이 읽지 않는 동안에도 orders-0의 로그는 계속 늘어났습니다.',
+          en: 'Records go to the log, not directly to a consumer. The log kept growing while consumer-1 was not reading.',
+          ko: '레코드는 컨슈머가 아니라 로그로 갑니다. consumer-1이 읽지 않는 동안에도 로그는 계속 늘어났습니다.',
           holds: `${WRITTEN} >= now()`,
           at: 'orders-0',
         },
       },
       {
-        en: 'None are sent, because the producer waits for the consumer',
-        ko: '보내지 않는다. 프로듀서가 컨슈머를 기다리니까',
+        en: 'They stay unsent, because the producer has to wait',
+        ko: '프로듀서가 기다려야 하므로 전송되지 않는다',
         holds: `${WRITTEN} < now()`,
         reply: {
           en: `A producer knows nothing about consumers. It has written {${WRITTEN}} records since this lesson began.`,
@@ -75,8 +82,8 @@ export const theCast: Lesson = {
         },
       },
       {
-        en: 'The brokers store them, and the consumer reads them later',
-        ko: '브로커가 저장하고, 컨슈머는 나중에 읽는다',
+        en: 'They are read later, because the log keeps them',
+        ko: '로그에 남아 있으므로 나중에 읽힌다',
         holds: `logStartOffset("orders-0") == 0 && ${WRITTEN} >= now()`,
         reply: {
           en: 'Correct. consumer-1 continued from where it had stopped and missed no records.',
@@ -88,10 +95,9 @@ export const theCast: Lesson = {
     ],
   },
   task: {
-    en: 'Stop the consumer, wait for a few records to arrive, then restart it.',
-    ko: '컨슈머를 멈추고, 레코드가 좀 쌓이면 다시 시작하세요.',
+    en: 'Take billing down for its update. Bring it back once unread orders have piled up.',
+    ko: '청구 서비스를 내리세요. 읽지 않은 주문이 쌓이고 나면 다시 올리세요.',
     inOrder: true,
-    showsActions: true,
     goals: [
       {
         en: 'Records arrive but are not read',
@@ -110,8 +116,8 @@ export const theCast: Lesson = {
         ko: '프로듀서는 그대로 두고 컨슈머만 멈추면 됩니다.',
       },
       {
-        en: 'Click consumer-1 and choose “Stop”. After about five seconds, click it again and choose “Restart”.',
-        ko: 'consumer-1을 눌러 ‘정상 종료’를 고르고, 5초쯤 뒤 다시 눌러 ‘재시작’을 고르세요.',
+        en: 'Press “Stop” on consumer-1. After about five seconds, press “Restart”.',
+        ko: 'consumer-1의 ‘정상 종료’를 누르고, 5초쯤 뒤 ‘재시작’을 누르세요.',
       },
     ],
   },
@@ -124,31 +130,51 @@ export const theCast: Lesson = {
   ],
   explanation: [
     {
-      en: 'Producers and consumers never talk to each other. One writes to the log and the other reads from it, each at its own pace.',
-      ko: '프로듀서와 컨슈머는 서로 직접 통신하지 않습니다. 한쪽은 로그에 쓰고 다른 쪽은 로그에서 읽으며, 저마다 제 속도로 일합니다.',
-      general: true,
-      at: 'orders-0',
+      en: 'While consumer-1 was down, the producer kept writing and the lag grew. No customer had to wait, because the two programs never talk to each other.',
+      ko: 'consumer-1이 멈춘 동안에도 프로듀서는 계속 썼고 컨슈머 랙이 늘었습니다. 두 프로그램은 서로 직접 통신하지 않으므로 고객은 기다리지 않았습니다.',
+      holds: 'count("ProcessStarting host=consumer-1") > 0',
+      at: 'consumer-1',
+      replay: {
+        until: 'latestAt("ProcessStarting host=consumer-1") - 0.01',
+        shows: 'process("consumer-1") == "stopped" && lag("billing") > 3',
+      },
     },
     {
-      en: 'Reading does not remove records. The log still starts at offset {logStartOffset("orders-0")}, so other consumers can read the same records.',
-      ko: '읽는다고 레코드가 없어지지 않습니다. 로그는 여전히 오프셋 {logStartOffset("orders-0")}부터 시작하고, 다른 컨슈머도 같은 레코드를 읽을 수 있습니다.',
+      en: 'Then consumer-1 returned, asked for the records that it had missed, and caught up. Kafka pushes nothing: each consumer sends Fetch requests at its own pace.',
+      ko: '다시 시작한 consumer-1은 못 읽은 레코드를 요청해서 따라잡았습니다. 카프카가 밀어 넣는 것이 아니라 컨슈머가 제 속도로 Fetch 요청을 보내 가져갑니다.',
+      holds: 'count("ProcessStarting host=consumer-1") > 0',
+      at: 'consumer-1',
+      replay: { until: 'latestAt("RecordsConsumed topic=orders")', shows: 'positionLag("billing") <= 3' },
+    },
+    {
+      en: 'Reading removes nothing: the log still starts at offset 0. Kafka deletes records when they get old, read or not. How long it keeps them is called retention.',
+      ko: '읽어도 레코드는 없어지지 않아서 로그는 여전히 오프셋 0부터 시작합니다. 카프카는 읽었든 아니든 오래된 레코드를 지웁니다. 레코드를 남겨 두는 시간을 보존 기간이라고 합니다.',
       holds: 'logStartOffset("orders-0") == 0',
-      at: 'orders-0@b{leader("orders-0")}',
+      at: 'orders-0',
+      teaches: ['retention'],
     },
     {
-      en: 'Kafka deletes records when they get old, whether or not they have been read. The default retention is 7 days (log.retention.hours).',
-      ko: '레코드는 누가 읽었는지와 상관없이 오래되면 지워집니다. 기본값으로는 7일 동안 남습니다(log.retention.hours).',
+      en: 'Kafka comes with command-line tools. They also work here, in the terminal, and the next page has one for you to run.',
+      ko: '카프카에는 명령줄 도구가 딸려 있습니다. 이곳의 터미널에서도 쓸 수 있으니 다음 쪽에서 하나 실행해 보세요.',
       general: true,
-      at: 'orders-0',
+      teaches: ['terminal'],
     },
   ],
   remember: {
-    en: 'Producers write records to a log, brokers store it, and consumers read it at their own pace.',
-    ko: '프로듀서는 로그에 레코드를 쓰고, 브로커는 로그를 저장하고, 컨슈머는 자기 속도에 맞춰 읽습니다.',
+    en: 'Producers write to the log, and consumers read it at their own pace. Neither waits for the other.',
+    ko: '프로듀서는 로그에 쓰고, 컨슈머는 제 속도로 읽습니다. 어느 쪽도 상대를 기다리지 않습니다.',
+  },
+  production: {
+    en: 'Watch each consumer’s lag, and raise an alert when it keeps growing. To see what is in a log, read it with the console consumer. That takes nothing away from billing.',
+    ko: '컨슈머 랙을 지켜보다가 계속 늘어나면 알림이 오게 하세요. 로그에 무엇이 들어 있는지는 콘솔 컨슈머로 읽어 보면 됩니다. 그렇게 읽어도 청구 서비스가 받을 레코드는 줄지 않습니다.',
+    commands: [
+      'kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --from-beginning --max-messages 3',
+    ],
+    link: '41/design/design/#the-consumer',
   },
   simplified: {
-    en: 'The network is slowed down so that you can watch it. Later lessons explain why three brokers store the same log and how they coordinate.',
-    ko: '눈으로 볼 수 있도록 네트워크를 느리게 했습니다. 브로커 세 대가 같은 로그를 저장하는 이유와 서로 협력하는 방법은 뒤의 레슨에서 다룹니다.',
+    en: 'The network is slowed down so that you can watch it. Three servers store this log, and a later chapter shows why.',
+    ko: '눈으로 볼 수 있도록 네트워크를 느리게 했습니다. 이 로그는 서버 세 대가 저장하고 있으며, 그 이유는 뒤에서 다룹니다.',
   },
   documentation: ['Introduction: Main Concepts and Terminology', 'Design: The Consumer'],
 };

@@ -1,17 +1,19 @@
 import { controllerFirst, ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import { WRITING } from '../../format/openings.ts';
-
-const BYTES = 'bytes("orders-0", leader("orders-0"))';
+import { conceptsBefore } from '../../format/concepts.ts';
 
 export const threeReplicas: Lesson = {
   format: 1,
   id: 'three-replicas',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'Replication factor 3 with min.insync.replicas=2', ko: '복제 계수 3과 min.insync.replicas=2' },
+  title: {
+    en: 'Two power failures',
+    ko: '정전이 두 번 나면',
+  },
   question: {
-    en: 'Why use three replicas and min.insync.replicas=2?',
-    ko: '왜 복제 계수 3에 min.insync.replicas=2일까요?',
+    en: 'What is min.insync.replicas for?',
+    ko: 'min.insync.replicas는 왜 필요할까요?',
   },
   run: {
     seed: 11,
@@ -27,19 +29,22 @@ export const threeReplicas: Lesson = {
     speed: 2,
   },
   reveals: ['producers'],
+  assumes: conceptsBefore('minIsr'),
   situation: [
     {
-      en: 'All {size(replicas("orders-0"))} replicas of orders-0 are in the ISR, the set of in-sync replicas. The producer uses acks=all, so each write waits for the whole ISR, which must have at least {config("orders", "min.insync.replicas")} members.',
-      ko: 'orders-0의 복제본 {size(replicas("orders-0"))}개가 모두 ISR, 곧 동기화된 복제본 목록에 있습니다. 프로듀서가 acks=all이라 쓰기는 ISR 전체를 기다리며, ISR에 복제본이 {config("orders", "min.insync.replicas")}개 이상 있어야 합니다.',
+      en: 'Your manager asks whether a paid order can ever vanish. The producer uses acks=all, but the ISR can shrink. So the topic also sets min.insync.replicas=2, the smallest ISR that an acks=all write may rely on.',
+      ko: '결제가 끝난 주문이 사라질 수도 있느냐고 팀장이 묻습니다. 프로듀서는 acks=all을 쓰지만 ISR은 줄어들 수 있습니다. 그래서 토픽에 min.insync.replicas=2도 설정했습니다. acks=all 쓰기에 필요한 ISR의 최소 크기입니다.',
       holds: 'size(isr("orders-0")) == 3 && config("orders", "min.insync.replicas") == "2"',
-      at: 'orders-0',
+      at: 'orders-0@b{leader("orders-0")}',
+      teaches: ['minIsr'],
     },
     {
-      en: 'A broker writes records to the page cache, which is in memory. The operating system flushes them to disk a few seconds later.',
-      ko: '브로커는 레코드를 먼저 메모리에 있는 페이지 캐시에 씁니다. 운영체제가 몇 초 뒤에 디스크로 플러시합니다.',
+      en: 'A broker does not wait for its disk. It writes records to the page cache, which is in memory, and the operating system flushes them to disk later.',
+      ko: '브로커는 디스크를 기다리지 않습니다. 레코드는 메모리에 있는 페이지 캐시에 쓰이고, 운영체제가 나중에 디스크로 내보냅니다(플러시).',
       holds: 'flushedOffset("orders-0", 1) < logEndOffset("orders-0", 1)',
       at: 'b1',
       reveals: ['disk'],
+      teaches: ['pageCache', 'flush'],
     },
   ],
   prediction: {
@@ -49,8 +54,8 @@ export const threeReplicas: Lesson = {
     },
     answers: [
       {
-        en: 'The latest ones, which were not yet flushed to disk',
-        ko: '아직 디스크에 쓰이지 않은 마지막 레코드들',
+        en: 'The newest, because they were not flushed yet',
+        ko: '아직 플러시되지 않았으므로 최근 것을 잃는다',
         holds: 'lost() > 0 && count("LeaderElected strategy=unclean") == 0',
         reply: {
           en: 'Every acknowledged record was also on another broker. The two brokers fetched what they had lost from there.',
@@ -60,8 +65,8 @@ export const threeReplicas: Lesson = {
         },
       },
       {
-        en: 'None',
-        ko: '하나도 잃지 않는다',
+        en: 'None, because the third broker has them as well',
+        ko: '남은 브로커에도 있으므로 잃지 않는다',
         holds: 'lost() == 0',
         reply: {
           en: 'Correct. Every acknowledged record was on at least two brokers.',
@@ -71,8 +76,8 @@ export const threeReplicas: Lesson = {
         },
       },
       {
-        en: 'Those that the last broker accepted alone',
-        ko: '마지막 남은 브로커가 혼자 받은 레코드들',
+        en: 'Some, because the last broker accepted them alone',
+        ko: '마지막 브로커가 혼자 받았으므로 일부를 잃는다',
         holds: 'lost() > 0 && count("LeaderElected strategy=unclean") > 0',
         reply: {
           en: 'The last broker acknowledged nothing alone. With only one in-sync replica, it returned NOT_ENOUGH_REPLICAS, and the producer kept retrying.',
@@ -84,8 +89,8 @@ export const threeReplicas: Lesson = {
     ],
   },
   task: {
-    en: 'Power off one broker, then a second one. Once writes are rejected, restart both.',
-    ko: '브로커 한 대의 전원을 끄고, 이어서 또 한 대의 전원을 끄세요. 쓰기가 거부되면 둘 다 재시작하세요.',
+    en: 'Find out how many power failures it takes to stop writes. Then restore the cluster.',
+    ko: '브로커 몇 대의 전원이 나가야 쓰기가 멈추는지 알아보세요. 그다음 클러스터를 복구하세요.',
     showsActions: true,
     goals: [
       {
@@ -130,34 +135,38 @@ export const threeReplicas: Lesson = {
   ],
   explanation: [
     {
-      en: 'A power failure can lose what is only in the page cache: {sum("PoweredOff", "lostBytes")} bytes this time. The brokers fetched what they lacked from the one that stayed up.',
-      ko: '정전이 나면 페이지 캐시에만 있던 데이터는 사라질 수 있고, 이번에는 {sum("PoweredOff", "lostBytes")}바이트였습니다. 두 브로커는 남아 있던 브로커에서 모자란 레코드를 가져왔습니다.',
-      holds: 'count("PoweredOff") > 0 && lost() == 0',
-      at: 'orders-0@b{leader("orders-0")}',
-    },
-    {
-      en: 'With one in-sync replica, the partition could be read but rejected acks=all writes. Kafka gave up availability to avoid losing data.',
-      ko: '동기화된 복제본이 하나뿐일 때는 읽을 수는 있어도 acks=all 쓰기는 받지 않았습니다. 유실을 막으려고 가용성을 포기한 것입니다.',
+      en: 'With one in-sync replica, the leader rejected acks=all writes, and the producer kept them. An acks=1 write would be accepted, but stay unreadable until the ISR has two members again.',
+      ko: 'ISR에 복제본이 하나만 남자 리더는 acks=all 쓰기를 거부했고, 레코드는 프로듀서에 남았습니다. acks=1 쓰기라면 받아 주지만 ISR이 다시 둘이 될 때까지 읽을 수 없습니다.',
       holds: 'count("ProduceRetried error=NOT_ENOUGH_REPLICAS") > 0',
       at: 'producer-1',
+      replay: { until: 'firstAt("ProduceRetried error=NOT_ENOUGH_REPLICAS")', shows: 'size(isr("orders-0")) == 1' },
     },
     {
-      en: `One replica of orders-0 uses {${BYTES}} bytes. Three use {3 * ${BYTES}}, four would use {4 * ${BYTES}} and five {5 * ${BYTES}}. Each extra replica lets writes survive one more failure.`,
-      ko: `orders-0 복제본 하나는 {${BYTES}}바이트입니다. 셋이면 {3 * ${BYTES}}, 넷이면 {4 * ${BYTES}}, 다섯이면 {5 * ${BYTES}}바이트가 듭니다. 복제본이 하나 늘 때마다 브로커가 한 대 더 다운되어도 계속 쓸 수 있습니다.`,
-      holds: 'bytes("orders-0", leader("orders-0")) > 0',
+      en: 'A power failure loses what is only in the page cache. The brokers came back, and fetched what they lacked from the leader. That lets them rejoin the ISR.',
+      ko: '전원이 나가면 페이지 캐시에만 있던 내용은 사라집니다. 돌아온 브로커들은 부족한 레코드를 리더에게서 가져왔습니다. 이제 ISR에 다시 들어올 수 있습니다.',
+      holds: 'count("PoweredOff") > 0 && lost() == 0',
       at: 'orders-0',
+      replay: { until: 'latestAt("IsrChanged topic=orders") + 0.5', shows: 'size(isr("orders-0")) == 3' },
     },
     {
-      en: 'If the last broker in the ISR also loses power, acknowledged records can be lost. It returns as the leader with a shorter log, and the followers truncate theirs to match. Spread replicas across racks (broker.rack) to make this unlikely.',
-      ko: 'ISR에 마지막으로 남은 브로커마저 전원이 나가면 ack를 받은 레코드도 잃을 수 있습니다. 그 브로커가 짧아진 로그로 다시 리더가 되고, 나머지도 거기에 맞춰 로그를 자르기 때문입니다. 그래서 복제본은 서로 다른 rack에 둡니다(broker.rack).',
+      en: 'This relied on one broker keeping its power. If all lose it together, acknowledged records can be lost, so run them in separate places.',
+      ko: '브로커 한 대의 전원은 살아 있었기에 가능한 일입니다. 모두 한꺼번에 정전되면 ack를 받은 레코드도 잃을 수 있으니 서로 떨어진 곳에 두세요.',
       general: true,
-      at: 'orders-0',
-      mode: 'zookeeper',
+      at: 'orders-0@b{leader("orders-0")}',
     },
   ],
   remember: {
     en: 'With replication factor 3, min.insync.replicas=2 and acks=all, one broker failure only delays writes. Every acknowledged record is on at least two brokers.',
-    ko: '복제 계수 3, min.insync.replicas=2, acks=all이면 한 대가 다운되어도 쓰기는 잠시 늦어질 뿐이고, 레코드는 두 대 이상에 있을 때만 ack를 받습니다.',
+    ko: '리플리케이션 팩터 3, min.insync.replicas=2, acks=all이면 한 대가 다운되어도 쓰기는 잠시 늦어질 뿐이고, 레코드는 두 대 이상에 있을 때만 ack를 받습니다.',
+  },
+  production: {
+    en: 'For orders and payments, combine replication factor 3, min.insync.replicas=2 and acks=all. Do not raise the minimum to 3, or every restart of a broker stops writes.',
+    ko: '주문과 결제에는 리플리케이션 팩터 3, min.insync.replicas=2, acks=all을 함께 쓰세요. 최솟값을 3으로 올리면 브로커를 재시작할 때마다 쓰기가 멈춥니다.',
+    configs: [{ of: 'topic', name: 'min.insync.replicas', value: '2', default: '1' }],
+    commands: [
+      'kafka-configs.sh --bootstrap-server localhost:9092 --alter --entity-type topics --entity-name orders --add-config min.insync.replicas=2',
+    ],
+    link: '41/design/design/#availability-and-durability-guarantees',
   },
   simplified: {
     en: 'The page cache is flushed after 6 seconds here. The Linux default is 30.',

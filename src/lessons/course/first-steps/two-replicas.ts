@@ -1,6 +1,8 @@
 import { controllerFirst, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import { WRITING } from '../../format/openings.ts';
+import { conceptsBefore } from '../../format/concepts.ts';
+import { SHORT_SESSION } from './short-session.ts';
 
 /** The last in-sync replica stays in the ISR with ZooKeeper, and moves to the ELR with KRaft. */
 const LAST_COUNT = 'size(isr("orders-0")) + size(elr("orders-0"))';
@@ -9,10 +11,13 @@ export const twoReplicas: Lesson = {
   format: 1,
   id: 'two-replicas',
   modes: ['zookeeper', 'kraft'],
-  title: { en: 'Replication factor 2 survives one failure', ko: '복제 계수 2: 장애 한 번은 견딘다' },
+  title: {
+    en: 'Are two replicas enough?',
+    ko: '복제본 둘이면 충분할까요?',
+  },
   question: {
-    en: 'How many broker failures can replication factor 2 tolerate?',
-    ko: '복제 계수가 2이면 브로커 장애를 몇 대까지 견딜까요?',
+    en: 'How many failures do two replicas survive?',
+    ko: '복제본 둘은 장애를 몇 번 견딜까요?',
   },
   run: {
     seed: 10,
@@ -27,40 +32,41 @@ export const twoReplicas: Lesson = {
     speed: 2,
   },
   reveals: [],
+  assumes: conceptsBefore('isr'),
   situation: [
     {
-      en: 'orders-0 has replicas on brokers {replicas("orders-0")}, and both are in sync. A write needs at least min.insync.replicas in-sync replicas, which is 1 by default.',
-      ko: 'orders-0의 복제본은 브로커 {replicas("orders-0")}에 있고 둘 다 동기화되어 있습니다. min.insync.replicas가 기본값인 1이라, 동기화된 복제본이 하나만 있어도 쓸 수 있습니다.',
+      en: 'Your team wants to save disk space by keeping two replicas of each order. They are on brokers {replicas("orders-0")}, and both are in sync.',
+      ko: '팀에서 디스크를 아끼려고 주문의 복제본을 둘만 두자고 합니다. 복제본은 브로커 {replicas("orders-0")}에 있고 둘 다 동기화되어 있습니다.',
       holds: 'size(replicas("orders-0")) == 2 && size(isr("orders-0")) == 2',
       at: 'orders-0',
     },
     {
-      en: 'Broker 3 is part of the cluster but has no replica of orders-0.',
-      ko: '브로커 3도 클러스터에 있지만 orders-0의 복제본은 없습니다.',
+      en: 'Broker 3 is part of the cluster, and has no replica of orders-0.',
+      ko: '브로커 3도 클러스터에 속해 있지만 orders-0의 복제본은 없습니다.',
       holds: 'has(brokers(), 3) && !has(replicas("orders-0"), 3)',
       at: 'b3',
     },
   ],
   prediction: {
     question: {
-      en: 'Brokers 1 and 2 fail, one after the other. How many failures can the partition tolerate and still accept writes?',
-      ko: '브로커 1과 2가 차례로 다운됩니다. 몇 대가 다운될 때까지 계속 쓸 수 있을까요?',
+      en: 'Tonight broker 1 fails, and an hour later broker 2. When does the partition go offline?',
+      ko: '오늘 밤 브로커 1이 죽고, 한 시간 뒤 브로커 2도 죽습니다. 파티션은 언제 멈출까요?',
     },
     answers: [
       {
-        en: 'None: a majority of the replicas must be running',
-        ko: '한 대도 안 된다. 둘 중 과반이 살아 있어야 하니까',
+        en: 'At the first failure, because over half must be up',
+        ko: '절반 넘게 살아 있어야 하므로 첫 장애 때 멈춘다',
         holds: `leader("orders-0") == -1 && ${LAST_COUNT} == 2`,
         reply: {
-          en: 'A ZooKeeper or KRaft quorum needs a majority, but a partition does not. After the first failure, the remaining in-sync replica kept accepting writes.',
-          ko: '과반수는 주키퍼나 KRaft의 쿼럼에 필요하고 파티션에는 필요 없습니다. 첫 번째 장애 뒤에는 동기화된 복제본 하나가 혼자 쓰기를 받았습니다.',
+          en: 'A partition’s replicas do not vote. After the first failure, the remaining one kept accepting writes.',
+          ko: '파티션의 복제본은 투표를 하지 않습니다. 첫 장애 뒤에도 남은 복제본이 계속 쓰기를 받았습니다.',
           holds: `${LAST_COUNT} == 1`,
           at: 'orders-0',
         },
       },
       {
-        en: 'One',
-        ko: '한 대',
+        en: 'At the second failure, because one replica can work alone',
+        ko: '하나로도 동작하므로 두 번째 장애 때 멈춘다',
         holds: `leader("orders-0") == -1 && ${LAST_COUNT} == 1`,
         reply: {
           en: 'Correct. After the second failure, no replica was left to become the leader.',
@@ -70,8 +76,8 @@ export const twoReplicas: Lesson = {
         },
       },
       {
-        en: 'Two: Kafka creates a new replica on broker 3',
-        ko: '두 대 다. 그사이 브로커 3에 새 복제본이 생기니까',
+        en: 'At neither failure, because broker 3 gets a new replica',
+        ko: '브로커 3에 복제본이 새로 생기므로 멈추지 않는다',
         holds: 'leader("orders-0") != -1',
         reply: {
           en: 'Kafka does not replace a lost replica on its own. Broker 3 was available the whole time and still has no replica.',
@@ -83,8 +89,8 @@ export const twoReplicas: Lesson = {
     ],
   },
   task: {
-    en: 'Kill broker 1 or 2. When records are acknowledged again, kill the other one.',
-    ko: '둘 중 하나를 강제 종료하세요. 프로듀서가 다시 ack를 받으면 나머지 하나도 강제 종료하세요.',
+    en: 'Play that night through. Give the cluster time to react to the first failure before you cause the second.',
+    ko: '그날 밤을 재현해 보세요. 클러스터가 첫 장애에 대응할 시간을 준 뒤에 두 번째 장애를 내세요.',
     inOrder: true,
     goals: [
       {
@@ -100,8 +106,8 @@ export const twoReplicas: Lesson = {
         ko: '브로커 장애를 감지하기까지 몇 초 걸립니다. 새 리더를 기다리세요.',
       },
       {
-        en: 'Click broker 1 and choose “Kill”. When broker 2 is the leader and records are acknowledged again, kill broker 2 as well.',
-        ko: '브로커 1을 누르고 ‘강제 종료’를 고르세요. 브로커 2가 리더가 되고 프로듀서가 다시 ack를 받으면, 브로커 2도 강제 종료하세요.',
+        en: 'Press “Kill” on broker 1. When the first goal is reached, kill broker 2 as well.',
+        ko: '브로커 1의 ‘강제 종료’를 누르세요. 첫 목표를 이루면 브로커 2도 강제 종료하세요.',
       },
     ],
   },
@@ -115,47 +121,34 @@ export const twoReplicas: Lesson = {
   ],
   explanation: [
     {
-      en: 'After the first failure, broker {isr("orders-0")} had the only in-sync replica and accepted writes alone.',
-      ko: '첫 번째 장애 뒤에는 브로커 {isr("orders-0")}만 동기화되어 있었고, 혼자 쓰기를 받았습니다.',
-      holds: 'size(isr("orders-0")) == 1',
-      at: 'orders-0@b{isr("orders-0")}',
-      mode: 'zookeeper',
-    },
-    {
-      en: 'After the first failure, broker {elr("orders-0")} had the only in-sync replica and accepted writes alone.',
-      ko: '첫 번째 장애 뒤에는 브로커 {elr("orders-0")}만 동기화되어 있었고, 혼자 쓰기를 받았습니다.',
-      holds: 'size(elr("orders-0")) == 1',
-      at: 'orders-0@b{elr("orders-0")}',
-      mode: 'kraft',
-    },
-    {
-      en: 'Those records exist nowhere else. Its log end offset, the offset of the next record, is {max(logEndOffset("orders-0", 1), logEndOffset("orders-0", 2))}, while the other replica’s is {min(logEndOffset("orders-0", 1), logEndOffset("orders-0", 2))}.',
-      ko: '혼자 받은 레코드는 다른 곳에 없습니다. 다음 레코드가 받을 오프셋인 로그 끝 오프셋이 이 복제본은 {max(logEndOffset("orders-0", 1), logEndOffset("orders-0", 2))}, 다른 복제본은 {min(logEndOffset("orders-0", 1), logEndOffset("orders-0", 2))}입니다.',
-      holds: 'logEndOffset("orders-0", 1) != logEndOffset("orders-0", 2)',
-      at: 'orders-0@b{isr("orders-0")}',
-      mode: 'zookeeper',
-    },
-    {
-      en: 'Those records exist nowhere else. Its log end offset, the offset of the next record, is {max(logEndOffset("orders-0", 1), logEndOffset("orders-0", 2))}, while the other replica’s is {min(logEndOffset("orders-0", 1), logEndOffset("orders-0", 2))}.',
-      ko: '혼자 받은 레코드는 다른 곳에 없습니다. 다음 레코드가 받을 오프셋인 로그 끝 오프셋이 이 복제본은 {max(logEndOffset("orders-0", 1), logEndOffset("orders-0", 2))}, 다른 복제본은 {min(logEndOffset("orders-0", 1), logEndOffset("orders-0", 2))}입니다.',
-      holds: 'logEndOffset("orders-0", 1) != logEndOffset("orders-0", 2)',
-      at: 'orders-0@b{elr("orders-0")}',
-      mode: 'kraft',
-    },
-    {
-      en: 'That broker is the one that must come back, because the other is missing acknowledged records.',
-      ko: '그래서 바로 그 브로커가 돌아와야 합니다. 다른 브로커에는 이미 ack를 받은 레코드 일부가 없습니다.',
+      en: 'After the first failure, the remaining replica was the leader and accepted writes alone. Those records were on one broker only.',
+      ko: '첫 장애 뒤에는 남은 복제본이 리더로서 혼자 쓰기를 받았습니다. 이때의 레코드는 브로커 한 대에만 있습니다.',
       holds: 'logEndOffset("orders-0", 1) != logEndOffset("orders-0", 2)',
       at: 'orders-0',
+      replay: {
+        until: 'latestAt("RecordsAppended topic=orders role=leader")',
+        shows: 'size(isr("orders-0")) == 1 && leader("orders-0") > 0',
+      },
+    },
+    {
+      en: 'The second failure left no leader. The broker that failed last is the one that must come back, because the other lacks acknowledged records.',
+      ko: '두 번째 장애로 리더가 없어졌습니다. 먼저 죽은 브로커에는 ack를 받은 레코드 일부가 없으므로, 나중에 죽은 브로커가 돌아와야 합니다.',
+      holds: 'logEndOffset("orders-0", 1) != logEndOffset("orders-0", 2)',
+      at: 'orders-0',
+      replay: { until: 'firstAt("LeaderElected topic=orders leader=-1")', shows: 'leader("orders-0") == -1' },
     },
   ],
   remember: {
-    en: 'Replication factor 2 survives one broker failure, leaving a single replica. With min.insync.replicas=2, writes that wait for all in-sync replicas (acks=all) stop until the broker returns.',
-    ko: '복제 계수가 2이면 브로커 한 대가 다운되어도 버티지만, 남는 복제본은 하나뿐입니다. min.insync.replicas가 2이면 그 브로커가 돌아올 때까지 acks=all로 쓸 수 없습니다.',
+    en: 'Two replicas survive one failure. Until that is repaired, every new record is on a single broker.',
+    ko: '복제본 둘은 장애 한 번을 견딥니다. 복구할 때까지 새 레코드는 브로커 한 대에만 저장됩니다.',
   },
-  simplified: {
-    en: 'A broker failure is detected after 6 seconds here. The default is 18 with ZooKeeper (zookeeper.session.timeout.ms) and 9 with KRaft (broker.session.timeout.ms).',
-    ko: '여기서는 브로커 장애를 6초 뒤에 감지합니다. 기본값은 주키퍼 모드에서 18초(zookeeper.session.timeout.ms), KRaft 모드에서 9초(broker.session.timeout.ms)입니다.',
+  production: {
+    en: 'Use one replica for tests, two for data that you can afford to lose, such as access logs, and three for orders. Alert when this metric stays above 0, and find the partitions with the command.',
+    ko: '복제본은 테스트에는 하나, 접속 로그처럼 잃어도 되는 데이터에는 둘, 주문에는 셋을 두세요. 아래 메트릭이 0보다 큰 채로 이어지면 알림이 오게 하고, 해당 파티션은 명령으로 찾으세요.',
+    metrics: ['UnderReplicatedPartitions'],
+    commands: ['kafka-topics.sh --bootstrap-server localhost:9094 --describe --under-replicated-partitions'],
+    link: '41/operations/monitoring/',
   },
+  simplified: SHORT_SESSION,
   documentation: ['Design: Replication', 'min.insync.replicas', 'Replicated Logs: Quorums, ISRs, and State Machines'],
 };

@@ -3,80 +3,11 @@ import { assert } from '../../../engine/kernel/assert.ts';
 import type { Lesson, Move } from '../../format/lesson.ts';
 import { PREDICTION_LESSONS, lessonOf } from '../course.ts';
 import { playVariant } from './play-variant.test-support.ts';
+import { CORRECT_ANSWERS } from './correct-answers.test-support.ts';
 
 /** The time that a slow learner lets the cluster run before the first action. */
 const WAIT_S = 100;
 const TIMEOUT_MS = 60_000;
-
-/** The index of each lesson's correct answer, which must not depend on the learner's pace or order of actions. */
-const CORRECT_ANSWERS: Readonly<Record<string, number>> = {
-  'replicas-across-racks': 1,
-  'two-data-centres': 2,
-  'nearest-follower': 0,
-  'replacing-a-disk': 1,
-  'the-cast': 2,
-  'topic-names': 2,
-  'one-record': 2,
-  segments: 2,
-  order: 2,
-  'idle-consumer': 2,
-  'growing-moves-keys': 2,
-  'how-many-partitions': 2,
-  'one-replica': 1,
-  'two-replicas': 1,
-  'three-replicas': 1,
-  'leader-serves': 2,
-  'in-sync-replicas': 2,
-  'unclean-election': 1,
-  'high-watermark': 0,
-  'next-fetch-tells': 2,
-  'pull-not-push': 2,
-  'what-a-broker-remembers': 2,
-  acks: 1,
-  'before-leader-epochs': 1,
-  'leader-epochs': 0,
-  'page-cache': 1,
-  controller: 1,
-  'isr-in-zookeeper': 1,
-  'zookeeper-majority': 1,
-  'controller-failover': 1,
-  'metadata-is-a-log': 0,
-  'active-controller': 2,
-  'losing-the-quorum': 1,
-  'heartbeats-and-fencing': 1,
-  'last-replica-standing': 2,
-  'failover-in-both-modes': 0,
-  'new-broker': 1,
-  batches: 2,
-  codecs: 2,
-  'rolling-upgrade': 1,
-  'rebalance-who-stops': 2,
-  'consumers-lag-after-deploy': 2,
-  'not-enough-replicas': 2,
-  'under-replicated-after-restart': 1,
-  'lost-with-acks-1': 1,
-  'rebalance-storm': 2,
-  'disk-full': 2,
-  'payments-topic': 1,
-  'find-the-leader': 1,
-  'kafka-in-docker': 0,
-  'committed-offset': 1,
-  'at-least-once': 0,
-  'offset-reset': 2,
-  'two-groups': 0,
-  'idempotent-producer': 2,
-  'read-committed': 1,
-  'exactly-once': 1,
-  'retention-overtakes': 2,
-  compaction: 2,
-  'hot-key': 0,
-  'static-membership': 1,
-  'consumer-protocol': 1,
-  'poison-record': 0,
-  'share-group': 1,
-  'acquisition-lock': 2,
-  'delivery-limit': 0,
-};
 
 function solvedOutcome(id: string) {
   return {

@@ -1,7 +1,7 @@
 import { usePage, useStrings } from '../../context/playground-context.tsx';
 import { Glyph } from '../../components/Icon.tsx';
 import { pressable, type PressPoint } from '../../interactions/press.ts';
-import { showNotice } from '../../components/notices.ts';
+import { showRejection } from '../../components/show-rejection.ts';
 
 interface CardButtonProps {
   readonly broker: { readonly host: string; readonly brokerId: number };
@@ -18,7 +18,7 @@ export function CardButton({ broker, isDead, x, y, openMenu }: CardButtonProps) 
   const name = stage.broker(broker.brokerId);
   const start = (): void =>
     void playground.session.send({ type: 'start', machine: broker.host }).then((outcome) => {
-      if (!outcome.ok) showNotice({ kind: 'refused', text: outcome.reason });
+      if (!outcome.ok) showRejection(playground.store, outcome.reason);
     });
   return (
     <g

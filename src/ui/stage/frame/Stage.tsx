@@ -1,13 +1,19 @@
 import { useRef } from 'react';
 import { useSize } from '../../interactions/use-size.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
-import { focusPartition, isAwaitingFirstView, showsPartitions, showsNetwork } from '../../../app/store/selectors.ts';
+import {
+  focusPartition,
+  isAwaitingFirstView,
+  showsPartitions,
+  showsNetwork,
+  showsPlainLogs,
+} from '../../../app/store/selectors.ts';
 import { useFocusSubscription } from './use-focus-view.ts';
 import { StageAnnouncer } from './StageAnnouncer.tsx';
 import { StageSkeleton } from './StageSkeleton.tsx';
 import { SimpleStage } from '../simple/SimpleStage.tsx';
 import { simpleFormOf } from '../../layout/simple-layout.ts';
-import { DetailedStage, PartitionsStage, NetworkStage } from './lazy-chunks.ts';
+import { DetailedStage, PartitionsStage, NetworkStage, LogStage } from './lazy-chunks.ts';
 import { useStorySubscription } from './use-story.ts';
 import { currentPaceSegment } from '../../../app/store/auto-pace.ts';
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
@@ -23,6 +29,7 @@ export function Stage({ isEmbedded = false }: { readonly isEmbedded?: boolean })
   const level = usePlayground((state) => state.uiState.level);
   const topic = usePlayground((state) => (showsPartitions(state) ? focusPartition(state)?.topic : undefined));
   const hasNetwork = usePlayground(showsNetwork);
+  const hasPlainLogs = usePlayground(showsPlainLogs);
   const isHurrying = usePlayground((state) => currentPaceSegment(state)?.isWait === true);
   const isBusy = usePlayground(awaitsRecords);
   useFocusSubscription();
@@ -34,6 +41,8 @@ export function Stage({ isEmbedded = false }: { readonly isEmbedded?: boolean })
         <StageSkeleton size={size} />
       ) : hasNetwork ? (
         <NetworkStage width={size.width} />
+      ) : hasPlainLogs ? (
+        <LogStage />
       ) : topic !== undefined ? (
         <PartitionsStage topic={topic} size={size} isEmbedded={isEmbedded} />
       ) : level === 'simple' ? (

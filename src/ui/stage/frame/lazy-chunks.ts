@@ -14,3 +14,5 @@ export async function loadShownStage(state: PlaygroundState): Promise<void> {
 }
 
 export const NetworkStage = lazyComponent(async () => (await import('../network/NetworkStage.tsx')).NetworkStage);
+
+export const LogStage = lazyComponent(async () => (await import('../log/LogStage.tsx')).LogStage);

@@ -17,6 +17,7 @@ import { LaneTrack } from './LaneTrack.tsx';
 import { logText, progressText, slotsText } from './lane-text.ts';
 import { duplicatesIn } from '../../../projection/lanes/duplicates.ts';
 import { ShareStates } from './lazy-share-parts.ts';
+import { isTaught } from '../../../app/store/selectors.ts';
 
 /** An older part of a log that the user has unfolded. */
 export interface Browsed {
@@ -57,7 +58,8 @@ export const LaneCard = memo(function LaneCard({
     () => slots.map((slot) => ({ ...slot, x: slot.x * scale, width: slot.width * scale })),
     [slots, scale],
   );
-  const progress = showsProgress ? lane.progress : [];
+  const hasCommits = usePlayground((state) => isTaught(state, 'committedOffset'));
+  const progress = (showsProgress ? lane.progress : []).map((one) => (hasCommits ? one : { ...one, committed: null }));
   const press = (slot: Slot | undefined, at: PressPoint): void => {
     if (slot?.kind === 'fold') onBrowse({ key, offset: slot.from > (browsed ?? Infinity) ? slot.from : slot.end - 1 });
     if (slot?.kind !== 'record' || log === undefined || source === null) return;

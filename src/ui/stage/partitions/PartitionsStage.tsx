@@ -1,9 +1,8 @@
-import { memo, useEffect, useRef, useState } from 'react';
+import { memo, useRef, useState } from 'react';
 import { focusKey, isQuorumShown } from '../../../app/store/selectors.ts';
-import type { LaneWatch } from '../../../projection/focus/lanes-view.ts';
 import { watchOf } from '../../../projection/lanes/lane.ts';
 import { topicSectionsOf, type TopicSection } from '../../../projection/lanes/topic-sections.ts';
-import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { useNearbyFocus } from '../../interactions/use-nearby-focus.ts';
 import { useSize, type Size } from '../../interactions/use-size.ts';
 import { CurrentMessage } from '../motion/CurrentMessage.tsx';
@@ -22,6 +21,7 @@ import { TopicBar } from './TopicBar.tsx';
 import { TopicLinks } from './TopicLinks.tsx';
 import { useStorySubject } from './use-story-subject.ts';
 import { letterCount } from '../../i18n/letter-count.ts';
+import { useLaneRecords } from './use-lane-records.ts';
 
 /** A member's Stop and Kill buttons need a wider card if their labels are longer than this. */
 const MAX_CONTROL_LETTERS = 10;
@@ -193,15 +193,5 @@ function Readers({ sections, isDense }: { readonly sections: readonly TopicSecti
         }),
       )}
     </div>
-  );
-}
-
-/** Keeps the records of the open lanes in the store. */
-function useLaneRecords(focus: string | null, watches: readonly LaneWatch[]): void {
-  const { playground } = usePage();
-  const text = JSON.stringify(watches);
-  useEffect(
-    () => (focus === null ? undefined : playground.watchFocus(focus, JSON.parse(text) as LaneWatch[])),
-    [playground, focus, text],
   );
 }

@@ -10,6 +10,7 @@ import { ControlPlanePill } from '../simple/TopicLine.tsx';
 import { LegendButton } from './LaneLegend.tsx';
 import { addMember, addPartition, addProcessor, addShareGroup, requestedPartitionCount } from './topic-commands.ts';
 import { sendAddition } from './send-addition.ts';
+import { isTaught } from '../../../app/store/selectors.ts';
 
 interface TopicBarProps extends AddReadersProps {
   /** The legend that a button opens, or null if the stage has a row for it. */
@@ -24,7 +25,7 @@ export const TopicBar = memo(function TopicBar({ topic, legend, offersReaders, .
   const topics = usePlayground(({ view }) => view.topics).filter((row) => !row.internal || row.topic === topic);
   const count = topics.find((row) => row.topic === topic)?.partitionCount ?? 0;
   const addedCount = usePlayground((state) => requestedPartitionCount(state, topic)) - count;
-  const showsControlPlane = usePlayground(({ uiState }) => uiState.revealed?.controlPlane !== false);
+  const revealed = usePlayground(({ uiState }) => uiState.revealed);
   return (
     <div className="simple-topic">
       <StageViewSwitch />
@@ -46,22 +47,26 @@ export const TopicBar = memo(function TopicBar({ topic, legend, offersReaders, .
         {' · '}
         <span className="partition-count">{partitions.count(count)}</span>
       </span>
-      <AddButton what={partitions.add.partition} commandOf={(state) => addPartition(state, topic)} />
-      <button
-        type="button"
-        className="btn icon add-button"
-        aria-label={partitions.remove}
-        title={partitions.remove}
-        onClick={() => showNotice({ kind: 'refused', text: partitions.cannotRemove })}
-      >
-        <Icon name="minus" size={12} />
-      </button>
+      {revealed?.addsPartitions === false ? null : (
+        <>
+          <AddButton what={partitions.add.partition} commandOf={(state) => addPartition(state, topic)} />
+          <button
+            type="button"
+            className="btn icon add-button"
+            aria-label={partitions.remove}
+            title={partitions.remove}
+            onClick={() => showNotice({ kind: 'refused', text: partitions.cannotRemove })}
+          >
+            <Icon name="minus" size={12} />
+          </button>
+        </>
+      )}
       <span className="spacer" role="status">
         {addedCount > 0 ? partitions.adding(addedCount) : ''}
       </span>
       {legend === null ? null : <LegendButton hasShareGroup={legend === 'withShareGroup'} />}
-      {offersReaders ? <AddReaders topic={topic} {...readers} /> : null}
-      {showsControlPlane ? <ControlPlanePill /> : null}
+      {offersReaders && revealed?.addsReaders !== false ? <AddReaders topic={topic} {...readers} /> : null}
+      {revealed?.controlPlane !== false ? <ControlPlanePill /> : null}
     </div>
   );
 });
@@ -100,6 +105,7 @@ const AddReaders = memo(function AddReaders({ topic, groupId, offersProcessor }:
     ({ view }) => view.consumers.find(({ group }) => group === groupId)?.processor !== undefined,
   );
   const isKRaft = usePlayground(({ view }) => view.run.mode === 'kraft');
+  const hasShareGroups = usePlayground((state) => isTaught(state, 'shareGroup'));
   const groups = [
     { text: add.consumerGroup, press: () => sendAddition(playground, ({ view }) => [addMember(view, topic, null)]) },
     {
@@ -121,7 +127,11 @@ const AddReaders = memo(function AddReaders({ topic, groupId, offersProcessor }:
         what={isProcessor ? add.instance : add.consumer}
         commandOf={({ view }) => addMember(view, topic, groupId)}
       />
-      <ActionMenu className="btn add-button" label={addLabel(add.group)} actions={groups}>
+      <ActionMenu
+        className="btn add-button"
+        label={addLabel(add.group)}
+        actions={hasShareGroups ? groups : groups.slice(0, 1)}
+      >
         <Icon name="plus" size={12} />
         {add.group}
       </ActionMenu>

@@ -7,6 +7,7 @@ import { Icon } from '../../components/Icon.tsx';
 import type { ProcessView } from '../../../projection/view.ts';
 import { useSend } from '../../menus/use-send.ts';
 import { isDown } from '../../../projection/leading-replica.ts';
+import { isTaught } from '../../../app/store/selectors.ts';
 
 /** Returns the point below a clicked button, where its menu opens. */
 export function below({ currentTarget }: MouseEvent): PressPoint {
@@ -41,6 +42,7 @@ export function LessonMarks({ isAt }: { readonly isAt: (target: ResolvedTarget) 
 /** A machine's name as a button that opens its menu. */
 export function MachineButton({ host, name }: { readonly host: string; readonly name: string }) {
   const { store } = usePage().playground;
+  if (!usePlayground((state) => isTaught(state, 'menus'))) return <span className="machine-button">{name}</span>;
   const open = (event: MouseEvent): void =>
     setUiState(store, {
       menu: { kind: 'machine', host, peer: null, at: below(event) },

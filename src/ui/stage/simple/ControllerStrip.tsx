@@ -1,5 +1,5 @@
 import { memo, useRef } from 'react';
-import { brokerByHost } from '../../../app/store/selectors.ts';
+import { brokerByHost, isTaught } from '../../../app/store/selectors.ts';
 import type { SessionView } from '../../../projection/focus/focus-view.ts';
 import { hasQuorum, type EventView, type PartitionView } from '../../../projection/view.ts';
 import { Icon } from '../../components/Icon.tsx';
@@ -102,6 +102,8 @@ function Session({ card, layout }: { readonly card: SimpleCard; readonly layout:
       ? null
       : Math.max(0, Math.ceil((session.atUs - view.nowUs) / SECOND_US)),
   );
+  // The texts of ZooKeeper mode say the same without the word "fenced".
+  const wording = usePlayground((state) => (isTaught(state, 'brokerFencing') ? mode : 'zookeeper'));
   if (status === null || brokerId === undefined) return null;
   const { strip } = stage.simple;
   const isNarrow = layout.form === 'narrow';
@@ -117,7 +119,9 @@ function Session({ card, layout }: { readonly card: SimpleCard; readonly layout:
       <SessionRing session={status === 'healthy' || status === 'silent' ? session : undefined} />
       {secondsLeft === null ? (
         <span className="session-text">
-          {status === 'healthy' || status === 'silent' || status === 'starting' ? strip[status] : texts[status][mode]}
+          {status === 'healthy' || status === 'silent' || status === 'starting'
+            ? strip[status]
+            : texts[status][wording]}
         </span>
       ) : (
         <span role="timer">{texts.expiresIn(secondsLeft)}</span>

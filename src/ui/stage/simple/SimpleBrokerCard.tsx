@@ -17,6 +17,7 @@ import { BrokerTank } from './BrokerTank.tsx';
 import { LeaderSeats } from './LeaderSeats.tsx';
 import type { ReplicaScene } from './use-replica-scene.ts';
 import { shownIsrOf } from './shown-leadership.ts';
+import { useIsUnderstood } from '../../glossary/use-is-understood.ts';
 
 interface CardProps {
   readonly card: SimpleCard;
@@ -54,10 +55,15 @@ function Card({
   const isInElr = revealed?.elr === true && partition?.elr?.includes(broker.brokerId) === true;
   const fenced = broker.registration?.state === 'fenced' ? controlPlane.registrations.fenced : undefined;
   const problem = useFaultChips(broker, appearance)[0]?.text ?? fenced;
+  const isUnderstood = useIsUnderstood();
   const secondsLeft = useSessionSecondsLeft(broker);
   // On a narrow stage the controller strip can be out of view, so the card repeats its countdown.
   const status =
-    layout.form === 'narrow' && secondsLeft !== null ? stage.simple.strip.long.expiresIn(secondsLeft) : problem;
+    layout.form === 'narrow' && secondsLeft !== null
+      ? stage.simple.strip.long.expiresIn(secondsLeft)
+      : isUnderstood(problem ?? '')
+        ? problem
+        : undefined;
   const fault = isInElr
     ? [appearance === 'dead' ? stage.processes[broker.process] : status, controlPlane.inElr].filter(Boolean).join(' · ')
     : status;
@@ -132,6 +138,7 @@ function ReplicaTexts({ partition, broker, replica, fault }: ReplicaProps) {
     replica.divergedFrom === null
       ? simple.statuses[isJoining ? 'joiningIsr' : status.activity]
       : simple.statuses.diverged(replica.divergedFrom);
+  const isUnderstood = useIsUnderstood();
   const hasOwnWatermark = replica.role !== 'leader' || replica.committedOffset !== undefined;
   return (
     <>
@@ -140,7 +147,7 @@ function ReplicaTexts({ partition, broker, replica, fault }: ReplicaProps) {
           <Icon name={role.icon} size={12} />
           {simple.roles[role.name]}
         </span>
-        <span>{fault ?? activity}</span>
+        <span>{fault ?? (isUnderstood(activity) ? activity : '')}</span>
       </p>
       {revealed === null ? null : (
         <p className="replica-details">

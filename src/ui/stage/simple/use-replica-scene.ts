@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { brokerByHost, brokerOutlines } from '../../../app/store/selectors.ts';
+import { brokerByHost, brokerOutlines, isTaught } from '../../../app/store/selectors.ts';
 import { isDown, isServing } from '../../../projection/leading-replica.ts';
 import { replicaOn } from '../../../projection/lookup.ts';
 import type { PartitionView, View } from '../../../projection/view.ts';
@@ -46,8 +46,9 @@ export function useReplicaScene({ size, form, partition, hasProducer, hasConsume
   const leader = usePlayground(({ view }) =>
     partition === null ? null : (shownLeaderOf(view, partition)?.host ?? null),
   );
-  const hasPosts = usePlayground(({ view }) => {
-    const broker = brokerByHost(view, leader ?? '');
+  const hasPosts = usePlayground((state) => {
+    if (!isTaught(state, 'committedRecord')) return false;
+    const broker = brokerByHost(state.view, leader ?? '');
     return broker !== null && !isDown(broker) && replicaOn(broker, partition?.key ?? '')?.role === 'leader';
   });
   const slowest = usePlayground(({ view }) => (partition === null ? undefined : slowestFollower(view, partition)));

@@ -1,0 +1,23 @@
+import { replayOf, type OpenLesson } from '../../lessons/open-lesson.ts';
+import type { Playground } from '../playground.ts';
+import { waitForState } from './wait-for-state.ts';
+
+/** Replays the moment that the page of a solved lesson describes. Any other page shows the present. */
+export async function showMoment({ session, store }: Playground, current: () => OpenLesson | null): Promise<void> {
+  const open = current();
+  if (open === null || open.end === null) return;
+  const step = open.steps[open.at];
+  const span = step?.kind === 'explanation' ? replayOf(open, step.text) : null;
+  if (span === null) return session.returnToLive();
+  const { openBranch, branches } = store.getState().time;
+  const { solvedBranch = openBranch } = open;
+  if (solvedBranch !== openBranch) {
+    if (!branches.some(({ id }) => id === solvedBranch)) return;
+    session.openBranch(solvedBranch);
+    await waitForState(store, ({ time }) => time.standing !== 'branching');
+    if (current()?.lesson !== open.lesson || current()?.at !== open.at) return;
+  }
+  session.pause();
+  session.seekTo(span.fromUs);
+  session.replayHistory(span.untilUs);
+}

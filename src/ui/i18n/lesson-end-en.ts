@@ -1,0 +1,16 @@
+/** English strings for the pages that follow a lesson's task. */
+export const lessonEndEn = {
+  replay: (time: string) => `Replay ${time}`,
+  production: 'In production',
+  owners: {
+    broker: 'Broker config',
+    topic: 'Topic config',
+    producer: 'Producer config',
+    consumer: 'Consumer config',
+    group: 'Group config',
+  },
+  defaultIs: (value: string) => `default: ${value}`,
+  metrics: 'Metric',
+  logs: 'Search for this message',
+  link: 'Read more in Kafka’s documentation',
+};

@@ -1,0 +1,83 @@
+import { useRef } from 'react';
+import { isTaught } from '../../../app/store/selectors.ts';
+import type { Lane } from '../../../projection/lanes/lane.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
+import { useSize } from '../../interactions/use-size.ts';
+import { KeyShape } from '../partitions/KeyShape.tsx';
+import { LessonMarks } from '../simple/CardParts.tsx';
+
+const MIN_SLOTS = 4;
+
+/** Draws the newest readable records of a log, the free slot at its end, and the consumer's position. */
+export function LogCard({ lane, slotWidth }: { readonly lane: Lane; readonly slotWidth: number }) {
+  const { plainLog, stage } = usePanelStrings();
+  const list = useRef<HTMLOListElement>(null);
+  const slotCount = Math.max(MIN_SLOTS, Math.floor((useSize(list)?.width ?? 0) / slotWidth));
+  const all = usePlayground(({ focus }) => focus?.lanes?.logs.find(({ key }) => key === lane.key)?.records) ?? [];
+  const isNamed = usePlayground((state) => isTaught(state, 'partition'));
+  const hasBroker = usePlayground((state) => isTaught(state, 'broker'));
+  const hasKeys = usePlayground((state) => isTaught(state, 'key'));
+  const { logStartOffset, highWatermark } = lane;
+  const from = highWatermark - logStartOffset < slotCount ? logStartOffset : highWatermark - (slotCount - 2);
+  const name = isNamed ? `${stage.simple.pick} ${lane.key}` : plainLog.log;
+  return (
+    <section className="simple-card plain-log" aria-label={name} data-log={lane.key}>
+      <LessonMarks isAt={(target) => target.kind === 'partition' && target.key === lane.key} />
+      <h2>
+        {name} <span>{hasBroker && lane.leader !== null ? plainLog.onBroker(lane.leader) : plainLog.inKafka}</span>
+      </h2>
+      <ol ref={list} style={{ gridTemplateColumns: `repeat(${slotCount}, minmax(0, 1fr))` }}>
+        {from === logStartOffset ? null : (
+          <li>
+            <p className="plain-cell older">{plainLog.older(from - logStartOffset)}</p>
+            <code>{`${logStartOffset}–${from - 1}`}</code>
+            <Position lane={lane} from={0} end={from} />
+          </li>
+        )}
+        {all
+          .filter(({ offset }) => offset >= from && offset < highWatermark)
+          .map(({ offset, key, value, isMine }, i) => (
+            <li key={offset}>
+              <p className={isMine ? 'plain-cell mine' : 'plain-cell'} title={value ?? ''}>
+                {hasKeys && key !== null ? (
+                  <small>
+                    <svg width={12} height={12} aria-hidden="true">
+                      <KeyShape name={key} />
+                    </svg>{' '}
+                    {key}
+                  </small>
+                ) : null}
+                <b>{value}</b>
+                {isMine ? <small>{plainLog.yours}</small> : null}
+              </p>
+              <code>
+                <span className={i === 0 ? undefined : 'sr-only'}>{plainLog.offset} </span>
+                {offset}
+              </code>
+              <Position lane={lane} from={offset} end={offset + 1} />
+            </li>
+          ))}
+        <li>
+          <p className="plain-cell free">{plainLog.end}</p>
+          <code />
+          <Position lane={lane} from={highWatermark} end={Infinity} />
+        </li>
+      </ol>
+    </section>
+  );
+}
+
+/** Marks the next offset that the consumer will read, if that is in a slot's range. */
+function Position({ lane, from, end }: { readonly lane: Lane; readonly from: number; readonly end: number }) {
+  const { plainLog } = usePanelStrings();
+  const isShown = usePlayground((state) => isTaught(state, 'position'));
+  const { position = null, committed = null } = lane.progress[0] ?? {};
+  const next = position ?? committed;
+  return !isShown || next === null || next < from || next >= end ? null : (
+    <span className="plain-position">
+      <Icon name="triangle" size={12} />
+      {position === null ? plainLog.stoppedAt(next) : plainLog.position(next)}
+    </span>
+  );
+}

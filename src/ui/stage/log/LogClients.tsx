@@ -1,0 +1,98 @@
+import { useState, type FormEvent } from 'react';
+import { focusPartition, isTaught } from '../../../app/store/selectors.ts';
+import type { ShownReader } from '../../../projection/lanes/topic-sections.ts';
+import type { ProducerView } from '../../../projection/machines-view.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
+import { useSend } from '../../menus/use-send.ts';
+import { SendBox } from '../../messages/SendBox.tsx';
+import { LessonMarks, ProcessButton } from '../simple/CardParts.tsx';
+
+const MAX_READS = 6;
+const MAX_NEW_PARTITIONS = 12;
+
+export function LogProducer({ producer }: { readonly producer: ProducerView }) {
+  const { simple } = usePanelStrings().stage;
+  const partition = usePlayground(focusPartition);
+  return (
+    <section className="simple-card plain-client plain-producer" aria-label={simple.producer}>
+      <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === producer.host} />
+      <h2>
+        <Icon name="antenna" size={18} />
+        {simple.producer}
+      </h2>
+      <SendBox producer={producer} partition={partition} />
+    </section>
+  );
+}
+
+export function LogConsumer({ reader }: { readonly reader: ShownReader }) {
+  const { stage, plainLog } = usePanelStrings();
+  const [member] = reader.members;
+  const reads =
+    usePlayground(({ focus }) => focus?.lanes?.reads.find(({ host }) => host === member?.host)?.records) ?? [];
+  const hasLag = usePlayground((state) => isTaught(state, 'lag'));
+  if (member === undefined || member.process === null) return null;
+  const { host, name, process, status } = member;
+  const { statuses } = stage.partitions.member;
+  // The other statuses speak of the group, which is taught later.
+  const running = status === 'reading' ? '' : status === 'stopping' ? statuses.stopping : plainLog.connecting;
+  const state = process === 'running' ? running : statuses[process];
+  return (
+    <section className="simple-card plain-client plain-consumer" aria-label={name}>
+      <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === host} />
+      <h2>
+        <Icon name="drop" size={16} />
+        {name}
+      </h2>
+      <ProcessButton machine={{ host, process }} name={name} ends="stop" />
+      {hasLag && reader.lag !== null ? <b>{`${stage.simple.lag} ${reader.lag}`}</b> : null}
+      <p className="plain-reads">
+        <span>{state === '' ? stage.simple.lastRead : state}</span>
+        {(state === '' ? reads : []).slice(-MAX_READS).map(({ value }, i) => (
+          <b key={i}>{value}</b>
+        ))}
+      </p>
+    </section>
+  );
+}
+
+/** Creates a topic from its name and partition count alone. */
+export function NewTopicForm() {
+  const { plainLog } = usePanelStrings();
+  const send = useSend();
+  const [name, setName] = useState('');
+  const [count, setCount] = useState('');
+  const create = (event: FormEvent): void => {
+    event.preventDefault();
+    send([{ type: 'createTopic', topic: name.trim(), partitionCount: Number(count), replicationFactor: 1 }]);
+  };
+  return (
+    <form className="simple-card plain-client plain-new-topic" onSubmit={create}>
+      <label className="field">
+        <span>{plainLog.newTopic}</span>
+        <input
+          required
+          autoCapitalize="none"
+          spellCheck={false}
+          value={name}
+          onChange={({ target }) => setName(target.value)}
+        />
+      </label>
+      <label className="field">
+        <span>{plainLog.partitionCount}</span>
+        <input
+          required
+          type="number"
+          min={1}
+          max={MAX_NEW_PARTITIONS}
+          value={count}
+          onChange={({ target }) => setCount(target.value)}
+        />
+      </label>
+      <button type="submit" className="btn pri">
+        {plainLog.create}
+      </button>
+    </form>
+  );
+}
