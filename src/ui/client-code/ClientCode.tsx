@@ -26,7 +26,7 @@ export function ClientCode({ lesson }: { readonly lesson: Lesson }) {
   if (host === undefined || listing === null) return null;
   const step = consumers.find((one) => one.host === host)?.processor?.step;
   return (
-    <details className="client-code" open={!isPhone}>
+    <details className="client-code" open={!isPhone} aria-live="off">
       <summary>{code.excerptOf(host)}</summary>
       {hosts.length > 1 ? (
         <select aria-label={strings.client} value={host} onChange={(event) => setChosen(event.currentTarget.value)}>
@@ -35,7 +35,7 @@ export function ClientCode({ lesson }: { readonly lesson: Lesson }) {
           ))}
         </select>
       ) : null}
-      <ScrollingListing key={host} label={strings.codeOf(host)} {...listing} />
+      <ScrollingListing key={host} label={code.excerptOf(host)} {...listing} />
       {step === 'aborting' || step === 'fenced' ? <p className="note bad">{strings[step]}</p> : null}
     </details>
   );

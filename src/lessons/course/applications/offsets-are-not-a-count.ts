@@ -83,7 +83,7 @@ export const offsetsAreNotACount: Lesson = {
       },
       pauses: true,
       text: {
-        en: 'The log ends at 4, but holds two orders, at offsets 0 and 2. The COMMIT markers took 1 and 3. poll() never returns a marker, so the application sees gaps although nothing is lost.',
+        en: 'The log ends at 4, but holds two orders, at offsets 0 and 2. The COMMIT markers took 1 and 3. Since poll() never returns a marker, the application sees gaps although nothing is lost.',
         ko: '로그는 4에서 끝나지만 주문은 오프셋 0과 2의 두 건뿐입니다. 1과 3은 COMMIT 마커가 차지했습니다. poll()은 마커를 반환하지 않으므로, 유실이 없어도 애플리케이션에는 오프셋이 빠진 것처럼 보입니다.',
       },
     },

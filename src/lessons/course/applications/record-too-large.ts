@@ -42,8 +42,8 @@ export const recordTooLarge: Lesson = {
       at: { event: 'RecordsFailed', when: 'count("RequestRefused") == 0' },
       pauses: true,
       text: {
-        en: 'The order failed with a RecordTooLargeException before it left the producer. It exceeds the producer’s max.request.size, here 2,000 bytes.',
-        ko: '주문이 프로듀서를 떠나기도 전에 RecordTooLargeException으로 실패했습니다. 프로듀서의 max.request.size인 2,000바이트를 넘기 때문입니다.',
+        en: 'The order never left the producer, because it exceeds max.request.size, here 2,000 bytes. The error MESSAGE_TOO_LARGE reaches your Java code as a RecordTooLargeException.',
+        ko: '주문이 max.request.size인 2,000바이트를 넘어 프로듀서를 떠나지도 못했습니다. 화면의 MESSAGE_TOO_LARGE 오류는 Java 코드에 RecordTooLargeException으로 전달됩니다.',
       },
     },
     {

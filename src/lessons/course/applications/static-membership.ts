@@ -82,7 +82,6 @@ export const staticMembership: Lesson = {
   task: {
     en: 'Restart consumer-1 without causing a rebalance. Then find out how the group reacts when consumer-2 stops.',
     ko: '리밸런싱을 일으키지 않고 consumer-1을 재시작하세요. 그다음 consumer-2가 멈추면 그룹이 어떻게 반응하는지 확인하세요.',
-    showsActions: true,
     goals: [
       { en: 'consumer-1 returns without a rebalance', ko: 'consumer-1이 리밸런싱 없이 돌아온다', when: HAS_RETURNED },
       {
