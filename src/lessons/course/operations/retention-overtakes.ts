@@ -124,7 +124,7 @@ export const retentionOvertakes: Lesson = {
       ko: '브로커는 billing이 아직 읽지 않은 주문을 삭제했습니다. 보존 정책은 컨슈머를 기다리지 않으므로 로그의 시작이 그룹의 커밋된 오프셋을 지나쳤습니다.',
       holds: 'count("SegmentsDeleted topic=orders") > 0',
       at: 'orders-0',
-      replay: { until: `latestAt("SegmentsDeleted topic=orders", firstAt(${RESET}))`, shows: `${IS_OVERTAKEN}` },
+      replay: { until: `latestAt("SegmentsDeleted topic=orders", firstAt(${RESET}))`, shows: IS_OVERTAKEN },
     },
     {
       en: 'The broker rejected the old offset with OFFSET_OUT_OF_RANGE, so the consumer applied auto.offset.reset. The application got no exception.',
