@@ -48,7 +48,7 @@ export const emptyingATopic: Lesson = {
     {
       kind: 'action',
       at: { afterMs: 500 },
-      commands: [{ type: 'deleteRecords', topic: 'orders', partition: 0, beforeOffset: -1 }],
+      commands: [{ type: 'deleteRecords', topic: 'orders', partition: 0, beforeOffset: 4 }],
     },
     {
       kind: 'caption',

@@ -1,4 +1,5 @@
 import { ordersTopic } from '../../../scenario/format/building-blocks.ts';
+import { cityOrders } from '../../format/city-orders.ts';
 import { EMPTY_PARTS } from '../../format/lesson-json.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import { WRITING } from '../../format/openings.ts';
@@ -11,7 +12,13 @@ export const preferredLeaders: Lesson = {
   id: 'preferred-leaders',
   title: { en: 'Leaders after a restart', ko: '재시작한 뒤의 리더' },
   question: { en: 'Does a restarted broker lead its partitions again?', ko: '재시작한 브로커는 다시 리더가 될까요?' },
-  run: { seed: 1, cluster: kraftCluster({ topics: [ordersTopic(3)] }), commands: [], open: WRITING, speed: 2 },
+  run: {
+    seed: 1,
+    cluster: kraftCluster({ topics: [ordersTopic(3)], producers: [{ name: 'producer-1', config: cityOrders(1) }] }),
+    commands: [],
+    open: WRITING,
+    speed: 2,
+  },
   look: { stage: 'partitions' },
   reveals: ['producers', 'brokers'],
   script: [
