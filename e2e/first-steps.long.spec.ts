@@ -1,17 +1,23 @@
 import { expect, test, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
 import { CONCEPTS, FIRST_STEPS_CHAPTERS, markTerms } from './bundled.ts';
-import { button, lessonPanel, openPaused, setSpeed } from './page-actions.ts';
+import { button, lessonPanel, loadPage, openPaused, setSpeed } from './page-actions.ts';
 
 /** Plays the path for beginners. */
 
 test('lesson 1 starts with the first message, and replays it in the explanation', async ({ page }) => {
-  await openPaused(page, 'lesson/first-record');
+  await loadPage(page, '/');
+  await button(page, 'Start the course').click();
   const lesson = lessonPanel(page);
   const records = page.locator('.plain-cell b');
   await expect(page.getByRole('heading', { name: 'The log is empty.' })).toBeVisible();
   for (const name of ['Play', 'Terminal', 'Why?', 'Send']) await expect(button(page, name)).toBeHidden();
   await button(lesson, 'Next').click();
+  await page.getByRole('textbox', { name: 'Message' }).fill('undone');
+  await button(page, 'Send').click();
+  await expect(records).toHaveText(['undone']);
+  await button(lesson, 'Back').click();
+  await expect(records).toHaveCount(0);
   for (const [i, text] of ['<b>one</b>', 'two'].entries()) {
     await page.getByRole('textbox', { name: 'Message' }).fill(text);
     await button(page, 'Send').click();

@@ -41,7 +41,8 @@ test('a link to a mode that the lesson lacks is rejected', () => {
 test.each([
   [['kraft'], 'modes'],
   [['zookeeper', 'zookeeper'], 'modes'],
-  [['zookeeper'], 'situation[1].mode'],
+  [['zookeeper'], 'situation[0].mode'],
 ])('a lesson file with the modes %j is rejected at %s', (modes, place) => {
-  expect(parseLesson({ ...inSyncReplicas, modes })).toMatchObject({ ok: false, problems: [{ place }] });
+  const situation = [{ en: 'Only with KRaft.', mode: 'kraft' }];
+  expect(parseLesson({ ...inSyncReplicas, situation, modes })).toMatchObject({ ok: false, problems: [{ place }] });
 });

@@ -35,30 +35,35 @@ export function lessonRules(
     ({ ok: false, reason: reason[store.getState().preferences.language] }) as const;
   /** Pending while the task starts. A command at the opening itself would count as a restart of the task. */
   let starting: Promise<void> | null = null;
-  const isAtOpening = (): boolean => {
-    const open = current();
-    return open !== null && currentPhase(open) === 'doing' && store.getState().view.nowUs <= open.openedUs;
+  const isTaskOn = (open: OpenLesson | null): boolean => open !== null && currentPhase(open) === 'doing';
+  /** After a rewind, the lesson turns back once more while the new branch starts. */
+  const hasStarted = ({ lesson, openedUs }: OpenLesson): boolean => {
+    const { view, time } = store.getState();
+    return current()?.lesson !== lesson || (isTaskOn(current()) && time.standing === 'live' && view.nowUs > openedUs);
   };
   /** A first move starts the task, or else turns to the prediction that the task waits for. */
   const prepareMove = (open: OpenLesson): void => {
     if (currentPhase(open) === 'before' && hasTask(open.lesson)) {
       change(atPrediction(open));
       next();
-      if (isAtOpening()) starting = waitForState(store, () => !isAtOpening()).finally(() => (starting = null));
+      if (isTaskOn(current())) starting = waitForState(store, () => hasStarted(open)).finally(() => (starting = null));
     }
-    // Without the timeline, the learner has no Play button.
-    else if (!isTaught(store.getState(), 'timeline') && session.forkUs() === null) session.play();
   };
   return {
     send: async (command) => {
       const before = current();
-      if (before !== null) prepareMove(before);
+      if (before !== null && starting === null) prepareMove(before);
       if (starting !== null) await starting;
       const open = current();
       if (open?.lesson !== before?.lesson) return rejection(NOT_ALLOWED);
-      if (open === null || currentPhase(open) !== 'doing' || open.end !== null) return session.send(command);
-      if (isBeforeOpening(open)) return rejection(STILL_WATCHING);
-      return isAllowed(open.lesson.task, command) ? session.send(command) : rejection(NOT_ALLOWED);
+      if (open !== null && isTaskOn(open) && open.end === null) {
+        if (isBeforeOpening(open)) return rejection(STILL_WATCHING);
+        if (!isAllowed(open.lesson.task, command)) return rejection(NOT_ALLOWED);
+      }
+      const outcome = await session.send(command);
+      // Without the timeline, the learner has no Play button.
+      if (outcome.ok && !isTaught(store.getState(), 'timeline') && session.forkUs() === null) session.play();
+      return outcome;
     },
     play: () => {
       const open = current();

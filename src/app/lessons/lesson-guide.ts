@@ -120,6 +120,7 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
       applySharedUiState(playground.store, left.lesson.look ?? {});
       playground.store.setState({ baseSpeed: left.lesson.run.speed ?? 1 });
       begin(left);
+      if (left.steps[left.at]?.kind === 'explanation') void showMoment(playground, current);
     },
     choose: (answer) => {
       const { open } = store.getState();

@@ -56,8 +56,8 @@ export const COMMON_ERRORS: readonly CommonError[] = [
     name: 'TimeoutException: Expiring records',
     letters: /expiringrecord|sincebatchcreation|(message|msg)timedout|timeoutexception$/,
     lessonIds: ['what-send-promises', 'code-ignored-error'],
-    en: 'The producer got no acknowledgment within delivery.timeout.ms. If it had already sent the record, Kafka may still have stored it.',
-    ko: 'delivery.timeout.ms 안에 ack를 받지 못했습니다. 이미 전송한 레코드라면 카프카에 저장되었을 수도 있습니다.',
+    en: 'The producer got no acknowledgment within delivery.timeout.ms. If it had already sent the record, Kafka may still have stored it. Other calls throw TimeoutException too, so check its message.',
+    ko: 'delivery.timeout.ms 안에 ack를 받지 못했습니다. 이미 전송한 레코드라면 카프카에 저장되었을 수도 있습니다. 다른 호출도 이 예외를 던지므로 메시지를 확인하세요.',
   },
   {
     name: 'REQUEST_TIMED_OUT',

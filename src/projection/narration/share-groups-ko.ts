@@ -8,7 +8,7 @@ export const shareStatesInKorean = {
   available: '전달 가능',
   acquired: '획득됨',
   acknowledged: '확인됨',
-  archived: '보관됨',
+  archived: '전달 종료',
 };
 
 const CAUSES: Readonly<Record<RecordStateCause, string>> = {

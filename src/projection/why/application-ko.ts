@@ -12,7 +12,7 @@ export const applicationFactsKorean: Pick<WhyTemplates['facts'], ApplicationFact
       acquired: koreanSentence`${client}(이)가 가져가서 리더가 이 레코드를 잠갔습니다. 반환되거나 잠금이 만료되기 전에는 다른 멤버가 받지 못합니다.`,
       storing: koreanSentence`${client}에 대한 전달은 끝났습니다. 공유 코디네이터가 다음 상태를 저장할 때까지 획득된 상태로 남습니다.`,
       acknowledged: koreanSentence`${client || '멤버'}(이)가 처리를 마쳤다고 알렸고 공유 코디네이터가 이를 저장했습니다.`,
-      archived: koreanSentence`거부되었거나 너무 자주 실패했거나 전달할 내용이 없는 레코드는 보관 처리됩니다. 이 그룹에는 다시 전달되지 않습니다.`,
+      archived: koreanSentence`거부되었거나 너무 자주 실패했거나 전달할 내용이 없는 레코드는 전달 종료됩니다. 이 그룹에는 다시 전달되지 않습니다.`,
       atLimit: koreanSentence`전달 횟수가 share.delivery.count.limit에 도달해 이 그룹에는 다시 전달되지 않습니다.`,
     })[state],
   shareWork: ({ key, offset, processingMs }) =>

@@ -6,17 +6,19 @@ import { HeadAction } from '../lessons/HeadAction.tsx';
 import { useLocalize } from '../lessons/use-lesson.ts';
 import { usePlaceLabel } from '../lessons/use-place-label.ts';
 import { useExercise, useExerciseState } from './use-exercise.ts';
+import { useIsInClass } from '../lessons/use-is-in-class.ts';
 
 export function ExerciseHead() {
   const { lessons } = usePanelStrings();
   const session = useExercise();
   const inLanguage = useLocalize();
   const place = usePlaceLabel(session.lesson);
+  const isInClass = useIsInClass(session.lesson);
   return (
     <header className="code-head">
       <div>
         <span>{place}</span>
-        <HeadAction lesson={session.lesson} canHandIn />
+        <HeadAction lesson={session.lesson} canHandIn={isInClass} />
         <IconButton icon="cross" className="ghost" label={lessons.close} onPress={() => session.leave()} />
       </div>
       <h2>

@@ -170,7 +170,7 @@ export const configMeaningsKo: Meanings = {
     'group.share.max.size': '공유 그룹의 최대 멤버 수입니다.',
     'group.share.assignment.interval.ms': '공유 그룹의 할당을 다시 계산하는 최소 간격입니다.',
     'group.share.initialize.retry.interval.ms': '끝나지 않은 공유 상태 초기화를 다시 시도하기까지의 시간입니다.',
-    'group.share.delivery.count.limit': '전달이 이 횟수만큼 실패하면 레코드를 보관 처리합니다.',
+    'group.share.delivery.count.limit': '전달이 이 횟수만큼 실패하면 그 레코드의 전달을 종료합니다(archived).',
     'group.share.record.lock.duration.ms': '레코드가 공유 컨슈머 하나에 잠겨 있는 시간입니다.',
     'group.share.partition.max.record.locks': '공유 그룹이 시작 오프셋부터 동시에 처리할 수 있는 레코드 수입니다.',
     'group.share.max.share.sessions': '브로커 하나의 최대 공유 세션 수입니다.',

@@ -136,7 +136,7 @@ export const glossaryEn: Explanations = {
   },
   elr: {
     name: 'Eligible leader replicas (ELR)',
-    text: 'Replicas that left the ISR while it was below min.insync.replicas. They still have every committed record, so one of them can be elected without data loss.',
+    text: 'Replicas whose departure left the ISR below min.insync.replicas. They still have every committed record, so one of them can be elected without data loss.',
   },
   quorum: {
     name: 'Quorum',
@@ -180,7 +180,7 @@ export const glossaryEn: Explanations = {
   },
   lag: {
     name: 'Lag',
-    text: 'How many records a group has yet to read: the high watermark (LOG-END-OFFSET in Kafka’s tool) minus the committed offset. It grows when consumers are slower than producers.',
+    text: 'How many records a consumer has yet to read. The stage counts from its position, and Kafka’s tool from the committed offset, both up to the high watermark.',
   },
   heartbeat: {
     name: 'Heartbeat',
@@ -212,7 +212,7 @@ export const glossaryEn: Explanations = {
   },
   position: {
     name: 'Consumer position',
-    text: 'The next offset that poll() will return. It exists only in the consumer’s memory until it is committed.',
+    text: 'The next offset that a consumer will read. It exists only in the consumer’s memory until it is committed.',
   },
   atLeastOnce: {
     name: 'At-least-once',

@@ -177,7 +177,7 @@ export const glossaryKo: Explanations = {
   },
   lag: {
     name: '컨슈머 랙(lag)',
-    text: '그룹이 아직 읽어야 할 레코드 수로, 하이워터마크(카프카 도구의 LOG-END-OFFSET)에서 커밋된 오프셋을 뺀 값입니다. 컨슈머가 프로듀서보다 느리면 늘어납니다.',
+    text: '컨슈머가 아직 읽지 않은 레코드 수입니다. 화면에서는 현재 위치부터, 카프카 도구에서는 커밋된 오프셋부터 하이워터마크까지 셉니다.',
   },
   heartbeat: {
     name: '하트비트',
@@ -209,7 +209,7 @@ export const glossaryKo: Explanations = {
   },
   position: {
     name: '현재 위치(position)',
-    text: 'poll()이 다음에 돌려줄 오프셋입니다. 커밋하기 전에는 컨슈머의 메모리에만 있습니다.',
+    text: '컨슈머가 다음에 읽을 오프셋입니다. 커밋하기 전에는 컨슈머의 메모리에만 있습니다.',
   },
   atLeastOnce: {
     name: '최소 한 번(at-least-once)',

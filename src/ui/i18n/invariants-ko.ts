@@ -15,7 +15,7 @@ export const invariantsKo: typeof invariantsEn = {
   'consumed-in-order': '컨슈머는 로그의 순서대로, 빠뜨리지 않고 읽습니다.',
   'one-holder-a-record': '리더는 한 레코드를 한 번에 공유 그룹의 한 멤버에게만 줍니다.',
   'acknowledged-not-redelivered': '확인 응답이 확정된 레코드는 공유 그룹에 다시 전달되지 않습니다.',
-  'share-start-skips-nothing': '공유 그룹의 시작 오프셋은 확인되었거나 보관 처리된 레코드만 지나갑니다.',
+  'share-start-skips-nothing': '공유 그룹의 시작 오프셋은 확인되었거나 전달 종료된 레코드만 지나갑니다.',
   'zookeeper-agreement': '주키퍼 서버들은 커밋된 내용이 모두 같습니다.',
   'znodes-keep-their-rules': '임시 znode는 세션과 함께 사라지고, 버전은 바뀐 횟수와 같습니다.',
   'one-quorum-leader-an-epoch': '컨트롤러 쿼럼의 한 에포크에는 리더가 많아야 하나입니다.',

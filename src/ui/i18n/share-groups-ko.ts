@@ -39,7 +39,7 @@ export const shareGroupsKo: typeof shareGroupsEn = {
   waiting: '레코드를 기다리는 중',
   slowHint: '처리 시간을 잠금 시간보다 길게 또는 짧게 바꿔 컨슈머를 재시작합니다',
   sendPoison: '포이즌 레코드 보내기',
-  tally: { acknowledged: '확인됨', archived: '보관됨', lag: '남음' },
+  tally: { acknowledged: '확인됨', archived: '전달 종료', lag: '남음' },
   partialTally: '이 페이지가 연결된 뒤부터 센 값',
   hideDeliveries: '전달 내역 숨기기',
   deliveries: (offset) => `오프셋 ${offset}의 전달 내역`,

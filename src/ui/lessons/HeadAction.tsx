@@ -5,15 +5,13 @@ import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { readDraft } from './drafts.ts';
 import { HandInButton } from './HandIn.tsx';
 import { openDraft } from './open-draft.ts';
-import { useIsInClass } from './use-is-in-class.ts';
 
 /** Leads a teacher from the preview back to the draft, and lets a learner hand in an unfinished task. */
 export function HeadAction({ lesson, canHandIn }: { readonly lesson: Lesson; readonly canHandIn: boolean }) {
   const { playground } = usePage();
   const { script } = usePanelStrings();
   const draft = useMemo(() => readDraft(lesson.id), [lesson]);
-  const isInClass = useIsInClass(lesson);
-  if (draft === null) return canHandIn && isInClass ? <HandInButton className="btn ghost lesson-aside" /> : null;
+  if (draft === null) return canHandIn ? <HandInButton className="btn ghost lesson-aside" /> : null;
   return (
     <button
       type="button"

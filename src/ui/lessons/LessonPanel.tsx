@@ -23,6 +23,7 @@ import { LessonCode } from '../client-code/LessonCode.tsx';
 import type { LessonText } from '../../lessons/texts.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { usePlaceLabel } from './use-place-label.ts';
+import { useIsInClass } from './use-is-in-class.ts';
 
 const NO_SENSES: readonly Sense[] = [];
 
@@ -47,12 +48,13 @@ function LessonHead({ open }: { readonly open: OpenLesson }) {
   const strings = useStrings().lessons;
   const guide = useGuide();
   const inLanguage = useLocalize();
+  const isInClass = useIsInClass(open.lesson);
   const place = usePlaceLabel(open.lesson);
   return (
     <header className="lesson-head">
       <div className="lesson-place">
         <span>{place}</span>
-        <HeadAction lesson={open.lesson} canHandIn={currentPhase(open) === 'doing'} />
+        <HeadAction lesson={open.lesson} canHandIn={isInClass && currentPhase(open) === 'doing'} />
         <button
           type="button"
           className="btn icon ghost"

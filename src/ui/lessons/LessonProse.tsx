@@ -20,6 +20,8 @@ export function CommandLine({ line }: { readonly line: string }) {
     const { terminalOf } = await import('../../app/terminal/terminal.ts');
     setUiState(playground.store, { isTerminalOpen: true });
     terminalOf(playground).run(line);
+    // A solved lesson is paused, and a tool gets its response only while time passes.
+    if (playground.store.getState().uiState.commandsRejected === null) playground.session.play();
   };
   const copy = async (): Promise<void> =>
     showNotice(

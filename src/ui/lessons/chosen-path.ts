@@ -12,10 +12,16 @@ interface Paths {
   readonly courses: readonly OwnCourse[];
   readonly paths: readonly CoursePath[];
   readonly chosenId: string | null;
+  /** Whether the learner has picked one of the built-in paths since the page was loaded. */
+  readonly isSelfStudy: boolean;
 }
 
 /** Without localStorage, the choices last only for this page. */
-const store = createStore<Paths>(() => ({ ...withPaths(storedCourses()), chosenId: readStored(KEY) }));
+const store = createStore<Paths>(() => ({
+  ...withPaths(storedCourses()),
+  chosenId: readStored(KEY),
+  isSelfStudy: false,
+}));
 
 export function usePaths(): Paths {
   return useStore(store);
@@ -27,7 +33,7 @@ export function useChosenPath(): CoursePath | null {
 }
 
 export function choosePath(path: CoursePath): void {
-  store.setState({ chosenId: path.id });
+  store.setState({ chosenId: path.id, isSelfStudy: path.own === undefined });
   writeStored(KEY, path.id);
 }
 
@@ -35,8 +41,8 @@ export function choosePath(path: CoursePath): void {
 export function followPath(path: CoursePath): void {
   const storedId = readStored(KEY);
   const isInClass = store.getState().paths.some(({ id, own }) => id === storedId && own !== undefined);
-  if (isInClass) store.setState({ chosenId: path.id });
-  else choosePath(path);
+  store.setState({ chosenId: path.id });
+  if (!isInClass) writeStored(KEY, path.id);
 }
 
 /** Adds a teacher's course to the paths, and chooses it. */
@@ -55,7 +61,7 @@ function replaceCourse(title: string, added: readonly OwnCourse[]): void {
   writeStored(COURSES_KEY, JSON.stringify(courses.map(encodeCourseLink)));
 }
 
-function withPaths(courses: readonly OwnCourse[]): Omit<Paths, 'chosenId'> {
+function withPaths(courses: readonly OwnCourse[]): Pick<Paths, 'courses' | 'paths'> {
   return { courses, paths: [...courses.map(pathOfCourse), ...BUILT_IN_PATHS] };
 }
 

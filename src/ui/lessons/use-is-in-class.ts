@@ -1,9 +1,8 @@
-import { lessonOf } from '../../lessons/course/course.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
-import { useChosenPath } from './chosen-path.ts';
+import { useChosenPath, usePaths } from './chosen-path.ts';
 
-/** Returns whether a teacher wrote the lesson or put it in the learner's course, and so may expect a result. */
+/** Returns whether a teacher may expect a result, because the learner did not come by one of the map's own paths. */
 export function useIsInClass({ id }: Lesson): boolean {
   const path = useChosenPath();
-  return lessonOf(id) === undefined || (path?.own !== undefined && path.lessonIds.includes(id));
+  return !usePaths().isSelfStudy || path?.lessonIds.includes(id) !== true;
 }

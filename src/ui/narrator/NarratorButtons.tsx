@@ -23,7 +23,10 @@ export function NarratorButtons({ report, isWelcome = false, onStartCourse }: Na
   const strings = useStrings().narrator;
   const last = useRef<HTMLButtonElement>(null);
   const partition = usePlayground(narratedPartition);
-  const canElect = usePlayground(({ view }) => partition !== null && offersPreferredElection(view, partition));
+  const canElect = usePlayground(
+    ({ view, uiState }) =>
+      uiState.commandsRejected === null && partition !== null && offersPreferredElection(view, partition),
+  );
   const offersCourse = usePlayground(isDefaultCluster) && onStartCourse !== undefined && !isWelcome;
   const hasOutcome = report.role === 'outcome' || report.role === 'state';
   const suggestion = usePlayground(

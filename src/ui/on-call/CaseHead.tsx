@@ -6,6 +6,7 @@ import { HeadAction } from '../lessons/HeadAction.tsx';
 import { useLocalize } from '../lessons/use-lesson.ts';
 import { useCase, useCaseState } from './use-case.ts';
 import { placeText } from './case-text.ts';
+import { useIsInClass } from '../lessons/use-is-in-class.ts';
 
 /** Names the case, and offers to hand it in or to close it. */
 export function CaseHead() {
@@ -20,11 +21,12 @@ export function CaseHead() {
     setUiState(playground.store, { lesson: null, onCall: null });
     playground.session.clearLink();
   };
+  const isInClass = useIsInClass(lesson);
   return (
     <>
       <header className="case-head">
         <span>{onCall.caseNumber(session.plan.seed) + (stage === null ? '' : ` · ${debrief.title}`)}</span>
-        <HeadAction lesson={lesson} canHandIn />
+        <HeadAction lesson={lesson} canHandIn={isInClass || stage !== null} />
         <IconButton icon="cross" className="ghost" label={lessons.close} onPress={close} />
       </header>
       {error === null ? null : (

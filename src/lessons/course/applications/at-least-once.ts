@@ -76,7 +76,7 @@ export const atLeastOnce: Lesson = {
         holds: 'logStartOffset("orders-0") > 0',
         reply: {
           en: 'A commit deletes nothing. The skipped orders are still in the log, behind the committed offset.',
-          ko: '커밋은 아무것도 삭제하지 않습니다. 건너뛴 주문은 커밋된 오프셋 앞쪽의 로그에 그대로 있습니다.',
+          ko: '커밋은 아무것도 삭제하지 않습니다. 건너뛴 주문은 커밋된 오프셋 이전의 로그에 그대로 있습니다.',
           holds: 'logStartOffset("orders-0") == 0',
           at: 'orders-0',
         },

@@ -51,7 +51,7 @@ export const batches: Lesson = {
   situation: [
     {
       en: `A sale is coming, and the operators ask you to go easy on the broker. The checkout service sends {round(${RATE})} orders per second, each in a request of its own.`,
-      ko: `할인 행사를 앞두고 운영 팀이 브로커 부하를 줄여 달라고 합니다. 결제 서비스는 초당 주문 {round(${RATE})}건을 보내는데, 주문마다 요청이 하나씩 나갑니다.`,
+      ko: `할인 행사를 앞두고 운영 팀이 브로커 부하를 줄여 달라고 합니다. 주문 서비스는 초당 주문 {round(${RATE})}건을 보내는데, 주문마다 요청이 하나씩 나갑니다.`,
       holds: `round(${RATE}) > 1`,
       at: 'producer-1',
     },
@@ -80,8 +80,8 @@ export const batches: Lesson = {
         },
       },
       {
-        en: 'Records wait until a 16 KiB batch is full',
-        ko: '16KiB가 찰 때까지 전송을 미룬다',
+        en: 'Records wait until their batch is full',
+        ko: '배치가 가득 찰 때까지 전송을 미룬다',
         holds: `${ANSWERED} == 0`,
         reply: {
           en: `A batch is sent when it is full or when linger.ms expires, whichever comes first. The last one was sent with {${IN_LAST}} records.`,

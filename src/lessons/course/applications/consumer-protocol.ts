@@ -33,7 +33,7 @@ export const consumerProtocol: Lesson = {
     },
     {
       en: 'So the team has switched to Kafka 4’s group.protocol=consumer. The coordinator now computes the assignment, and sends each member its part in the response to a heartbeat.',
-      ko: '그래서 카프카 4의 group.protocol=consumer로 전환했습니다. 이제 코디네이터가 할당을 계산하고, 하트비트 응답에 각 멤버의 몫을 실어 보냅니다.',
+      ko: '그래서 Kafka 4의 group.protocol=consumer로 전환했습니다. 이제 코디네이터가 할당을 계산하고, 하트비트 응답에 각 멤버의 몫을 실어 보냅니다.',
       holds: 'members("billing") == 2 && setting("consumer-1", "group.protocol") == "consumer"',
       at: 'consumer-1',
     },
@@ -136,7 +136,7 @@ export const consumerProtocol: Lesson = {
   },
   production: {
     en: 'With Kafka 4 brokers and clients, switch the members one at a time. Remove partition.assignment.strategy, session.timeout.ms and heartbeat.interval.ms from each. The broker now decides those, and a Java consumer that sets them does not start.',
-    ko: '브로커와 클라이언트가 카프카 4라면 멤버를 하나씩 전환하세요. 이때 partition.assignment.strategy, session.timeout.ms, heartbeat.interval.ms는 빼야 합니다. 이제 브로커가 정하는 값이라, 남겨 두면 Java 컨슈머가 시작되지 않습니다.',
+    ko: '브로커와 클라이언트가 Kafka 4라면 멤버를 하나씩 전환하세요. 이때 partition.assignment.strategy, session.timeout.ms, heartbeat.interval.ms는 빼야 합니다. 이제 브로커가 정하는 값이라, 남겨 두면 자바 컨슈머가 시작되지 않습니다.',
     configs: [
       { of: 'consumer', name: 'group.protocol', value: 'consumer', default: 'classic' },
       { of: 'broker', name: 'group.consumer.session.timeout.ms', default: '45000' },

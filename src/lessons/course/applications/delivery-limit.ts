@@ -140,6 +140,10 @@ export const deliveryLimit: Lesson = {
       ko: '다섯 번 실패하자 레코드는 전달 종료(archived) 상태가 되어 이 그룹에 다시 전달되지 않습니다. 시작 오프셋도 그 뒤로 넘어갔습니다. 레코드는 로그에 남아 있지만 끝내 처리되지 않았습니다.',
       holds: `deliveryCount("packing", "orders-0", ${POISON_OFFSET}) == 5 && recordState("packing", "orders-0", ${POISON_OFFSET}) == "archived" && shareStartOffset("packing", "orders-0") > ${POISON_OFFSET}`,
       at: 'orders-0',
+      replay: {
+        until: 'firstAt("ShareRecordsChanged state=archived") + 1',
+        shows: `recordState("packing", "orders-0", ${POISON_OFFSET}) == "archived"`,
+      },
     },
     {
       en: 'A consumer that knows that a record can never succeed need not wait for the limit. It can reject the record, which archives it at once.',

@@ -48,7 +48,7 @@ export const findTheLeader: Lesson = {
   situation: [
     {
       en: 'You are deploying the shop’s checkout service, and were given one address for Kafka: kafka-1, which is broker 1. It goes into bootstrap.servers, the list that a client tries when it starts.',
-      ko: '쇼핑몰의 결제 서비스를 배포하려는데, 받은 카프카 주소는 브로커 1인 kafka-1 하나뿐입니다. 이 주소를 클라이언트가 시작할 때 접속해 보는 목록인 bootstrap.servers에 넣었습니다.',
+      ko: '쇼핑몰의 주문 서비스를 배포하려는데, 받은 카프카 주소는 브로커 1인 kafka-1 하나뿐입니다. 이 주소를 클라이언트가 시작할 때 접속해 보는 목록인 bootstrap.servers에 넣었습니다.',
       holds: 'connection("producer") == "down"',
       at: 'producer',
     },

@@ -63,8 +63,8 @@ export const growing: Lesson = {
         ko: '기존 것도 새것도 orders-0에 남는다',
         holds: `${NOW_IN} == 0`,
         reply: {
-          en: `A key maps to the same partition only while the partition count stays the same. New records now go to orders-{${NOW_IN}}.`,
-          ko: `키의 파티션은 파티션 수가 그대로일 때만 그대로입니다. orders-{${NOW_IN}}에 새 레코드가 들어온 것을 보세요.`,
+          en: `Some keys do stay when the partition count changes, but this one did not. New records now go to orders-{${NOW_IN}}.`,
+          ko: `파티션 수가 바뀌어도 그대로인 키가 있지만 이 키는 옮겨 갔습니다. orders-{${NOW_IN}}에 새 레코드가 들어온 것을 보세요.`,
           holds: `${NOW_IN} != 0`,
           at: `orders-{${NOW_IN}}`,
         },
@@ -147,12 +147,13 @@ export const growing: Lesson = {
       en: `Kafka never removes a partition, because its records would be lost. It responded: “{latest("${REFUSAL}", "message")}”`,
       ko: `파티션을 없애면 그 안의 레코드도 사라지므로 카프카는 줄이지 않습니다. 카프카의 답은 “{latest("${REFUSAL}", "message")}”입니다.`,
       holds: `count("${REFUSAL}") > 0`,
+      replay: { until: `latestAt("${REFUSAL}")`, shows: 'partitions("orders") > 1' },
       at: 'orders-0',
     },
   ],
   remember: {
-    en: 'You can add partitions but never remove them, and adding them changes which partition a key maps to.',
-    ko: '파티션은 늘릴 수만 있고, 늘리면 키가 가는 곳이 바뀝니다.',
+    en: 'You can add partitions but never remove them, and adding them can change which partition a key maps to.',
+    ko: '파티션은 늘릴 수만 있고, 늘리면 키가 가는 곳이 바뀔 수 있습니다.',
   },
   production: {
     en: 'If order matters, pause the producers and let the consumers catch up before you add partitions. Also set auto.offset.reset=earliest first. With latest, a group skips the records that reach a new partition before it starts reading there.',

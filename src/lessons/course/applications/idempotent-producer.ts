@@ -52,7 +52,7 @@ export const idempotentProducer: Lesson = {
   situation: [
     {
       en: 'The checkout service has an unreliable network. Now and then a connection breaks before the acknowledgment arrives, and the producer cannot tell whether the order was stored.',
-      ko: '결제 서비스의 네트워크가 불안정합니다. 가끔 ack가 오기 전에 연결이 끊기는데, 그러면 프로듀서는 주문이 저장됐는지 알 수 없습니다.',
+      ko: '주문 서비스의 네트워크가 불안정합니다. 가끔 ack가 오기 전에 연결이 끊기는데, 그러면 프로듀서는 주문이 저장됐는지 알 수 없습니다.',
       general: true,
       at: 'producer-1',
     },
@@ -183,8 +183,8 @@ export const idempotentProducer: Lesson = {
     ko: '멱등성을 켜 두고, 재시도는 프로듀서에 맡기세요.',
   },
   production: {
-    en: 'Set enable.idempotence=true explicitly. Otherwise acks=1 turns it off in Java without an error, and clients built on librdkafka start with it off. Without idempotence, retries keep their order only with one request in flight.',
-    ko: 'enable.idempotence=true를 명시하세요. 명시하지 않으면 Java에서는 acks=1만으로 오류 없이 꺼지고, librdkafka 기반 클라이언트는 처음부터 꺼져 있습니다. 멱등성 없이 재시도 순서를 지키려면 요청을 한 번에 하나만 보내야 합니다.',
+    en: 'Set enable.idempotence=true explicitly. Otherwise acks=1 turns it off in Java without an error. Clients built on librdkafka, such as Confluent’s for Python and Go, start with it off. Without idempotence, retries keep their order only with one request in flight.',
+    ko: 'enable.idempotence=true를 명시하세요. 명시하지 않으면 자바에서는 acks=1만으로 오류 없이 꺼지고, librdkafka 기반 클라이언트(Confluent의 파이썬, Go 클라이언트 등)는 처음부터 꺼져 있습니다. 멱등성 없이 재시도 순서를 지키려면 요청을 한 번에 하나만 보내야 합니다.',
     configs: [
       { of: 'producer', name: 'enable.idempotence', value: 'true', default: 'true' },
       { of: 'producer', name: 'max.in.flight.requests.per.connection', default: '5' },

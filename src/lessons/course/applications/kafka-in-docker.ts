@@ -43,7 +43,7 @@ export const kafkaInDocker: Lesson = {
   situation: [
     {
       en: 'To test the checkout service, you run Kafka in Docker and publish its port. Yet the producer on your laptop cannot send a single order.',
-      ko: '결제 서비스를 테스트하려고 Docker로 카프카를 띄우고 포트도 게시했습니다. 그런데 노트북의 프로듀서는 주문을 하나도 보내지 못합니다.',
+      ko: '주문 서비스를 테스트하려고 Docker로 카프카를 띄우고 포트도 게시했습니다. 그런데 노트북의 프로듀서는 주문을 하나도 보내지 못합니다.',
       holds: 'connection("producer") == "failed"',
       at: 'producer',
     },

@@ -150,10 +150,13 @@ export const offsetReset: Lesson = {
     ko: '다시 읽으려면 그룹을 멈추고 오프셋을 재설정하세요. auto.offset.reset은 유효한 오프셋이 없을 때만 쓰입니다.',
   },
   production: {
-    en: 'A replay repeats every side effect, including emails and payments, so make those safe first. Stop the group, and note its offsets with the command below. Then run it with --topic orders --reset-offsets --to-earliest --execute in place of --describe.',
-    ko: '다시 읽으면 이메일과 결제 같은 부수 효과도 모두 반복되니 먼저 대비하세요. 그룹을 멈추고 아래 명령으로 현재 오프셋을 적어 두세요. 그다음 --describe 대신 --topic orders --reset-offsets --to-earliest --execute를 넣어 실행하세요.',
+    en: 'A replay repeats every side effect, including emails and payments, so make those safe first. Stop the group, and note its offsets with the first command. The second resets a group; here it names a spare one, because billing is running.',
+    ko: '다시 읽으면 이메일과 결제 같은 부수 효과도 모두 반복되니 먼저 대비하세요. 그룹을 멈추고 첫 명령으로 현재 오프셋을 적어 두세요. 두 번째 명령이 오프셋을 되돌립니다. 지금은 billing이 실행 중이어서 연습용 그룹을 지정했습니다.',
     configs: [{ of: 'consumer', name: 'auto.offset.reset', default: 'latest' }],
-    commands: ['kafka-consumer-groups.sh --bootstrap-server localhost:9092 --group billing --describe'],
+    commands: [
+      'kafka-consumer-groups.sh --bootstrap-server localhost:9092 --group billing --describe',
+      'kafka-consumer-groups.sh --bootstrap-server localhost:9092 --group billing-test --topic orders --reset-offsets --to-earliest --execute',
+    ],
     link: '41/operations/basic-kafka-operations/#managing-consumer-groups',
   },
   simplified: {

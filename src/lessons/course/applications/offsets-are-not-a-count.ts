@@ -65,7 +65,7 @@ export const offsetsAreNotACount: Lesson = {
       at: { afterMs: 100 },
       text: {
         en: 'Checkout commits two orders, each in its own transaction. What is the log end offset afterwards?',
-        ko: '결제 서비스가 주문 두 건을 각각의 트랜잭션으로 커밋합니다. 그러면 로그 끝 오프셋은 얼마일까요?',
+        ko: '주문 서비스가 주문 두 건을 각각의 트랜잭션으로 커밋합니다. 그러면 로그 끝 오프셋은 얼마일까요?',
       },
       answers: [
         { en: '2, because offsets go to records', ko: '레코드만 오프셋을 받으므로 2' },
@@ -128,8 +128,8 @@ export const offsetsAreNotACount: Lesson = {
     ko: '오프셋은 위치이지 개수가 아닙니다. 마커도, 중단된 레코드도, 이미 삭제된 레코드도 오프셋을 차지합니다.',
   },
   production: {
-    en: 'The latest offset minus the earliest is only an upper limit, and so is lag. For an exact count, read the records with read_committed. To find missing orders, compare order ids instead of looking for gaps in the offsets.',
-    ko: '끝 오프셋에서 시작 오프셋을 뺀 값은 상한일 뿐이고 컨슈머 랙(lag)도 마찬가지입니다. 정확한 개수는 read_committed로 직접 읽어서 세세요. 빠진 주문은 오프셋의 빈틈이 아니라 주문 ID를 대조해서 찾으세요.',
+    en: 'The latest offset minus the earliest is only an upper limit. Lag also counts offsets, not records. For an exact count, read the records with read_committed. To find missing orders, compare order ids instead of looking for gaps in the offsets.',
+    ko: '끝 오프셋에서 시작 오프셋을 뺀 값은 상한일 뿐이고 컨슈머 랙(lag)도 레코드가 아니라 오프셋을 셉니다. 정확한 개수는 read_committed로 직접 읽어서 세세요. 빠진 주문은 오프셋의 빈틈이 아니라 주문 ID를 대조해서 찾으세요.',
     commands: [
       'kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic orders --time earliest',
       'kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic orders --time latest',

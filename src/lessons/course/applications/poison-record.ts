@@ -152,7 +152,7 @@ export const poisonRecord: Lesson = {
     ko: '항상 실패하는 레코드는 애플리케이션이 건너뛸 때까지 파티션을 막습니다.',
   },
   production: {
-    en: 'Retry only failures that can pass, and limit the attempts. Write the other records to a dead letter topic, an ordinary topic where they await inspection. Wait for that write before you commit past the record.',
+    en: 'Retry only temporary failures, and limit the attempts. Write the other records to a dead letter topic, an ordinary topic where they await inspection. Wait for that write before you commit past the record.',
     ko: '일시적인 실패만 횟수를 정해 재시도하세요. 나머지 레코드는 나중에 살펴보려고 모아 두는 일반 토픽인 데드 레터 토픽에 쓰세요. 그 쓰기가 끝난 뒤에 다음 오프셋을 커밋해야 합니다.',
     code: [
       'try {',

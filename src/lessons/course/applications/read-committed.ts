@@ -45,7 +45,7 @@ export const readCommitted: Lesson = {
   situation: [
     {
       en: 'Checkout has written {value("orders-0", 0)}, and now the customer’s card is declined. Luckily it used a transaction, which is still open. A producer commits a transaction to make all its records count, or aborts it to cancel them.',
-      ko: '결제 서비스가 {value("orders-0", 0)}(을)를 쓴 직후 고객의 카드가 거절됐습니다. 다행히 아직 열려 있는 트랜잭션 안에서 썼습니다. 프로듀서가 트랜잭션을 커밋하면 그 레코드가 모두 유효해지고, 중단(abort)하면 모두 취소됩니다.',
+      ko: '주문 서비스가 {value("orders-0", 0)}(을)를 쓴 직후 고객의 카드가 거절됐습니다. 다행히 아직 열려 있는 트랜잭션 안에서 썼습니다. 프로듀서가 트랜잭션을 커밋하면 그 레코드가 모두 유효해지고, 중단(abort)하면 모두 취소됩니다.',
       holds: IS_OPEN,
       at: 'orders-0',
     },

@@ -88,7 +88,7 @@ export const whoStops: Lesson = {
         ko: '두 그룹 어디에서도 멈추지 않는다',
         holds: `!(${gaveUp('eager-1')}) && !(${gaveUp('coop-1')})`,
         reply: {
-          en: `That is nearly true for coop. In eager, every member gives up its partitions first, and eager-1 had none for ${STALLED_S} seconds.`,
+          en: `That is true for coop. In eager, every member gives up its partitions first, and eager-1 had none for ${STALLED_S} seconds.`,
           ko: `coop과 달리 eager에서는 모두 파티션부터 내놓습니다. eager-1은 ${STALLED_S}초 동안 파티션이 하나도 없었습니다.`,
           holds: gaveUp('eager-1'),
           at: 'eager-1',

@@ -40,8 +40,8 @@ export const recordsWithoutAKey: Lesson = {
       kind: 'question',
       at: { afterMs: 100 },
       text: {
-        en: 'It sends one small order per second. Where do the first five go?',
-        ko: '작은 주문을 1초에 하나씩 보냅니다. 처음 다섯 건은 어디로 갈까요?',
+        en: 'Its Java producer sends one small order per second. Where do the first five go?',
+        ko: '자바 프로듀서가 작은 주문을 1초에 하나씩 보냅니다. 처음 다섯 건은 어디로 갈까요?',
       },
       answers: [
         { en: 'To each partition in turn', ko: '파티션마다 번갈아 간다' },
@@ -109,14 +109,14 @@ export const recordsWithoutAKey: Lesson = {
   },
   production: {
     en: 'Leave the key null if order does not matter, as with access logs. Do not use an empty string, which Java hashes like any other key. Judge the spread only after many times batch.size has been sent.',
-    ko: '접속 로그처럼 순서가 상관없다면 키를 null로 두세요. 빈 문자열은 Java에서 여느 키처럼 해시되므로 쓰지 마세요. 고르게 퍼지는지는 batch.size보다 훨씬 많이 보낸 뒤에 판단하세요.',
+    ko: '접속 로그처럼 순서가 상관없다면 키를 null로 두세요. 빈 문자열은 자바에서 여느 키처럼 해시되므로 쓰지 마세요. 고르게 퍼지는지는 batch.size보다 훨씬 많이 보낸 뒤에 판단하세요.',
     configs: [{ of: 'producer', name: 'batch.size', default: '16384' }],
     commands: ['kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic orders'],
     link: '41/configuration/producer-configs/#producerconfigs_partitioner.class',
   },
   simplified: {
     en: 'batch.size is 500 bytes here, so that the producer moves on soon. This is the Java producer’s rule, and other clients have their own.',
-    ko: '금방 다른 파티션으로 옮기도록 batch.size를 500바이트로 줄였습니다. 이것은 Java 프로듀서의 규칙이며 다른 클라이언트는 다를 수 있습니다.',
+    ko: '금방 다른 파티션으로 옮기도록 batch.size를 500바이트로 줄였습니다. 이것은 자바 프로듀서의 규칙이며 다른 클라이언트는 다를 수 있습니다.',
   },
   documentation: ['partitioner.class', 'batch.size', 'KIP-794: Strictly Uniform Sticky Partitioner'],
 };

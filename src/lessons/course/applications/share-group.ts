@@ -150,7 +150,7 @@ export const shareGroup: Lesson = {
   },
   production: {
     en: 'Use KafkaShareConsumer with Kafka 4.2 or later. A new share group starts at the end of the log. If it must process older records, set the group config below before its first member joins.',
-    ko: '카프카 4.2 이상에서 KafkaShareConsumer를 쓰세요. 새 공유 그룹은 로그 끝에서 시작합니다. 이전 레코드도 처리해야 한다면 첫 멤버가 들어오기 전에 아래 그룹 설정을 바꾸세요.',
+    ko: 'Kafka 4.2 이상에서 KafkaShareConsumer를 쓰세요. 새 공유 그룹은 로그 끝에서 시작합니다. 이전 레코드도 처리해야 한다면 첫 멤버가 들어오기 전에 아래 그룹 설정을 바꾸세요.',
     configs: [{ of: 'group', name: 'share.auto.offset.reset', value: 'earliest', default: 'latest' }],
     commands: ['kafka-share-groups.sh --bootstrap-server localhost:9092 --describe --group packing'],
     link: '42/configuration/group-configs/#groupconfigs_share.auto.offset.reset',

@@ -42,7 +42,7 @@ export const whatSendPromises: Lesson = {
       pauses: true,
       text: {
         en: 'Checkout shows “Order placed” as soon as send() returns. Is that safe? The only replica of orders is on broker 2, which is about to fail.',
-        ko: '결제 서비스는 send()가 반환되자마자 ‘주문 완료’를 띄웁니다. 그래도 괜찮을까요? orders의 하나뿐인 복제본이 있는 브로커 2에 곧 장애가 납니다.',
+        ko: '주문 서비스는 send()가 반환되자마자 ‘주문 완료’를 띄웁니다. 그래도 괜찮을까요? orders의 하나뿐인 복제본이 있는 브로커 2에 곧 장애가 납니다.',
       },
     },
     { kind: 'action', at: { afterMs: 500 }, commands: [{ type: 'killProcess', machine: 'b2' }] },
@@ -57,7 +57,7 @@ export const whatSendPromises: Lesson = {
       answers: [
         { en: 'Broker 1 stores it for now', ko: '브로커 1이 대신 저장한다' },
         { en: 'The producer drops it after a while', ko: '프로듀서가 얼마 뒤에 포기한다' },
-        { en: 'The producer holds it until broker 2 is back', ko: '프로듀서가 복구될 때까지 갖고 있는다' },
+        { en: 'The producer holds it until broker 2 is back', ko: '브로커가 복구될 때까지 보관된다' },
       ],
       correct: 1,
     },

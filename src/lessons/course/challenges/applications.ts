@@ -4,6 +4,7 @@ import type { Lesson } from '../../format/lesson.ts';
 import { start, stop } from '../../format/moves.ts';
 import { member, ordersCluster } from '../clusters/orders.ts';
 import { packer, packingRun } from '../clusters/share-group.ts';
+import { keptRunning } from '../../format/conditions.ts';
 
 const READS_FROM_START = 'count("RecordsConsumed client=consumer-1 topic=orders partition=1 baseOffset=0") > 0';
 const SET_OFFSET =
@@ -39,10 +40,15 @@ const growWithoutSkipping: Lesson = {
       {
         en: 'The new partition is billed, with no order missed or repeated',
         ko: '누락도 중복도 없이 새 파티션의 주문이 청구된다',
-        when: `${READS_FROM_START} && committed("billing", "orders-1") > 0 && skipped("billing") == 0 && repeated("billing") == 0`,
+        when: `${READS_FROM_START} && ${keptRunning('producer-1')} && committed("billing", "orders-1") > 0 && skipped("billing") == 0 && repeated("billing") == 0`,
       },
     ],
     deadEnds: [
+      {
+        en: 'The shop must stay open. Leave the producer running.',
+        ko: '주문은 계속 받아야 합니다. 프로듀서는 멈추지 마세요.',
+        when: `!(${keptRunning('producer-1')})`,
+      },
       {
         en: 'The group has passed over some orders. Consider where it starts in a partition that it has never read.',
         ko: '그룹이 주문을 건너뛰었습니다. 읽은 적 없는 파티션에서 어디부터 시작하는지 생각해 보세요.',

@@ -9,6 +9,8 @@ import { member, ordersCluster } from '../clusters/orders.ts';
 import { group } from './challenge.ts';
 
 const SLOW_MEMBER = member({ 'max.poll.records': '1' }, { processingMs: 1000 });
+const AT_FULL_SPEED =
+  'groupState("billing") == "Stable" && members("billing") == partitions("orders") && idle("billing") == 0 && quiet("GroupAssigned groupId=billing") > 2';
 const COMMON = { format: 1, ...EMPTY_PARTS, look: { stage: 'partitions' } } as const;
 
 /** The tasks that end the first two chapters. */
@@ -33,8 +35,8 @@ export const firstStepsChallenges: readonly Lesson[] = [
     reveals: ['producers', 'consumers'],
     assumes: conceptsBefore('key'),
     task: {
-      en: 'Billing’s new alert should fire at a lag of 3, and you want to test it. Cause that lag, and then get rid of it.',
-      ko: '컨슈머 랙이 3이 되면 울리는 알림을 새로 만들어서 시험해 보려고 합니다. 컨슈머 랙을 그만큼 만들었다가 다시 없애세요.',
+      en: 'Billing’s new alert should fire at a lag of 3, and you want to test it. Cause that lag, and then get rid of it. Par is the number of moves that a good solution takes.',
+      ko: '컨슈머 랙이 3이 되면 울리는 알림을 새로 만들어서 시험해 보려고 합니다. 컨슈머 랙을 그만큼 만들었다가 다시 없애세요. 기준은 모범 풀이에 드는 동작 수입니다.',
       inOrder: true,
       goals: [
         {
@@ -93,15 +95,15 @@ export const firstStepsChallenges: readonly Lesson[] = [
         {
           en: 'billing works at full speed, with nobody idle',
           ko: 'billing이 노는 멤버 없이 최대 속도로 일한다',
-          when: 'groupState("billing") == "Stable" && members("billing") == partitions("orders") && idle("billing") == 0 && quiet("GroupAssigned groupId=billing") > 2',
+          when: AT_FULL_SPEED,
         },
         {
-          en: 'shipping has caught up with the orders',
-          ko: 'shipping이 주문을 따라잡았다',
-          when: 'committed("shipping", "orders-0") > 0 && positionLag("shipping") <= 3',
+          en: 'At the same time, shipping has caught up with the orders',
+          ko: '그 상태에서 shipping도 주문을 따라잡았다',
+          when: `${AT_FULL_SPEED} && committed("shipping", "orders-0") > 0 && positionLag("shipping") <= 3`,
         },
       ],
-      allowed: ['clients', 'stop', 'start'],
+      allowed: ['clients', 'kill', 'stop', 'start'],
       par: 3,
       hints: [
         {

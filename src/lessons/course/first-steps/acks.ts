@@ -92,7 +92,7 @@ export const acks: Lesson = {
       },
       {
         en: 'producer-0 and producer-1, because they ignore the follower',
-        ko: '팔로워를 기다리지 않으므로 producer-0과 producer-1',
+        ko: '복제를 안 기다리므로 producer-0과 1',
         holds: 'missing("producer-1") > 0 && missing("producer-all") == 0',
         reply: {
           en: 'Correct. Broker 1 had records in clicks-0 that broker 2 never received.',

@@ -156,8 +156,8 @@ export const committedOffset: Lesson = {
     ko: '컨슈머는 커밋된 오프셋부터 다시 읽습니다. 마지막 커밋 뒤에 읽은 레코드는 한 번 더 읽게 됩니다.',
   },
   production: {
-    en: 'Expect to process some records twice, and make that harmless, for example with a unique order id in the database. Call close() when your service shuts down. This command lists the committed offset as CURRENT-OFFSET.',
-    ko: '일부 레코드는 두 번 처리된다고 보고, 데이터베이스의 주문 ID에 유니크 제약을 거는 식으로 대비하세요. 서비스를 내릴 때는 close()를 호출하세요. 다음 명령의 CURRENT-OFFSET이 커밋된 오프셋입니다.',
+    en: 'Expect to process some records twice, and make that harmless, for example with a unique order id in the database. Call close() when your service shuts down. This command lists the committed offset as CURRENT-OFFSET, and counts its LAG from there.',
+    ko: '일부 레코드는 두 번 처리된다고 보고, 데이터베이스의 주문 ID에 유니크 제약을 거는 식으로 대비하세요. 서비스를 내릴 때는 close()를 호출하세요. 다음 명령의 CURRENT-OFFSET이 커밋된 오프셋이고, LAG도 이 값부터 셉니다.',
     configs: [{ of: 'consumer', name: 'auto.commit.interval.ms', default: '5000' }],
     commands: ['kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --group billing'],
     link: '41/design/design/#consumer-position',

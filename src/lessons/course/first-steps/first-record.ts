@@ -32,7 +32,7 @@ export const firstRecord: Lesson = {
   situation: [
     {
       en: 'A shop’s checkout calls billing and shipping for every order. When either is down, nobody can order. Kafka solves this: checkout writes each order to a log, a list that grows at its end, and the others read it when they can.',
-      ko: '쇼핑몰의 주문 서비스는 주문마다 청구 서비스와 배송 서비스를 호출합니다. 둘 중 하나만 멈춰도 주문을 받을 수 없습니다. 카프카를 쓰면 주문을 로그, 곧 뒤로만 늘어나는 목록에 적어 두고 다른 서비스가 형편이 될 때 읽습니다.',
+      ko: '쇼핑몰의 주문 서비스는 주문마다 청구 서비스와 배송 서비스를 호출합니다. 둘 중 하나만 멈춰도 주문을 받을 수 없습니다. 카프카를 쓰면 주문을 로그에 적어 두고, 다른 서비스는 여유가 될 때 읽어 갑니다. 로그는 끝에만 덧붙이는 목록입니다.',
       general: true,
       at: 'orders-0',
       teaches: ['log'],
@@ -58,7 +58,7 @@ export const firstRecord: Lesson = {
       {
         en: 'The log has a second record',
         ko: '로그에 두 번째 레코드가 있다',
-        when: 'logEndOffset("orders-0") >= 2',
+        when: 'logEndOffset("orders-0") >= 2 && waiting("producer-1") == 0',
       },
     ],
     hints: [
@@ -86,7 +86,7 @@ export const firstRecord: Lesson = {
       },
     },
     {
-      en: 'The next one went behind it, to offset 1. A new record always goes to the end, and never replaces an earlier one. Both now wait for whoever wants to read them.',
+      en: 'The next one went behind it, to offset 1. A new record always goes to the end, and never replaces an earlier one. Both now wait to be read.',
       ko: '다음 메시지는 그 뒤의 오프셋 1에 놓였습니다. 새 레코드는 언제나 맨 뒤에 붙고, 앞의 레코드를 덮어쓰지 않습니다. 이제 두 레코드 모두 누군가 읽어 가기를 기다립니다.',
       holds: 'logEndOffset("orders-0") >= 2',
       at: 'orders-0',

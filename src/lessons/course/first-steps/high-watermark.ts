@@ -45,8 +45,8 @@ export const highWatermark: Lesson = {
       at: 'orders-0@b{leader("orders-0")}',
     },
     {
-      en: 'The offset that a replica will write next is its log end offset. The lowest one that the leader knows of in the ISR is the high watermark, and the records below it are committed.',
-      ko: '복제본이 다음에 쓸 오프셋을 로그 끝 오프셋이라고 합니다. 리더가 아는 ISR의 로그 끝 오프셋 중 가장 작은 값이 하이워터마크이고, 그 아래가 커밋된 레코드입니다.',
+      en: 'The offset that a replica will write next is its log end offset. The lowest one that the leader knows of in the ISR is the high watermark. It is the top of the blue area, which holds the committed records.',
+      ko: '복제본이 다음에 쓸 오프셋을 로그 끝 오프셋이라고 합니다. 리더가 아는 ISR의 로그 끝 오프셋 중 가장 작은 값이 하이워터마크입니다. 커밋된 레코드가 담긴 파란 영역의 윗선입니다.',
       holds: 'size(isr("orders-0")) == 3',
       at: 'orders-0@b2',
       teaches: ['highWatermark', 'logEndOffset'],
@@ -167,8 +167,8 @@ export const highWatermark: Lesson = {
     ko: 'ISR의 모든 복제본에 들어간 레코드만 커밋되고, 컨슈머는 그때부터 볼 수 있습니다.',
   },
   production: {
-    en: 'When consumers get nothing for half a minute and show no lag, look for a follower that has stopped fetching. Lag counts only up to the high watermark, which this command prints.',
-    ko: '컨슈머 랙은 없는데 30초쯤 아무것도 읽지 못한다면 Fetch 요청을 멈춘 팔로워를 찾아보세요. 컨슈머 랙은 하이워터마크까지만 셉니다. 하이워터마크는 다음 명령으로 볼 수 있습니다.',
+    en: 'When consumers get nothing for many seconds and show no lag, look for a follower that has stopped fetching. Lag counts only up to the high watermark, which this command prints.',
+    ko: '컨슈머 랙은 없는데 한참 동안 아무것도 읽지 못한다면 Fetch 요청을 멈춘 팔로워를 찾아보세요. 컨슈머 랙은 하이워터마크까지만 셉니다. 하이워터마크는 다음 명령으로 볼 수 있습니다.',
     configs: [{ of: 'broker', name: 'replica.lag.time.max.ms', default: '30000' }],
     commands: ['kafka-get-offsets.sh --bootstrap-server localhost:9092 --topic orders'],
     link: '41/design/design/#replication',

@@ -45,7 +45,7 @@ export const idleConsumer: Lesson = {
       teaches: ['consumerGroup'],
     },
     {
-      en: 'One broker, the group coordinator, keeps the list of members. When one joins or leaves, the group divides its work anew. This is called a rebalance.',
+      en: 'One broker, the group coordinator, keeps the list of members. When one joins or leaves, the group divides its work again. This is called a rebalance.',
       ko: '멤버 명단은 그룹 코디네이터를 맡은 브로커가 관리합니다. 멤버가 들어오거나 나가면 그룹이 일을 다시 나누는데, 이것이 리밸런싱입니다.',
       general: true,
       at: 'group:billing',
@@ -96,6 +96,7 @@ export const idleConsumer: Lesson = {
   task: {
     en: 'Grow the group to three members, and see what each one gets.',
     ko: '그룹의 멤버를 셋으로 늘리고, 각자 무엇을 맡는지 보세요.',
+    showsActions: true,
     goals: [
       {
         en: 'Two members are reading in parallel',

@@ -63,8 +63,8 @@ export const inSyncReplicas: Lesson = {
         },
       },
       {
-        en: 'By itself, once it is running again',
-        ko: '다시 움직이기만 하면 돌아온다',
+        en: 'By itself, before it has caught up',
+        ko: '밀린 레코드를 받기 전에 돌아온다',
         holds: 'has(isr("orders-0"), 3) && logEndOffset("orders-0", 3) < highWatermark("orders-0")',
         reply: {
           en: 'It first had to fetch every committed record. Otherwise, a member of the ISR would be missing committed data.',

@@ -31,7 +31,7 @@ export const oneRecord: Lesson = {
   situation: [
     {
       en: 'After that outage, you give orders three replicas. Broker {leader("orders-0")} has the leader, and the others are followers. A follower that keeps up with the leader is in sync.',
-      ko: '장애를 겪고 나서 orders의 복제본을 셋으로 늘렸습니다. 브로커 {leader("orders-0")}에 리더가 있고 나머지는 팔로워입니다. 리더를 잘 따라가는 팔로워를 동기화되었다고 합니다.',
+      ko: '장애를 겪고 나서 orders의 복제본을 셋으로 늘렸습니다. 브로커 {leader("orders-0")}에 리더가 있고 나머지는 팔로워입니다. 리더를 잘 따라가는 팔로워를 동기화된 팔로워라고 합니다.',
       holds: 'logEndOffset("orders-0") == 0 && size(isr("orders-0")) == 3',
       at: 'orders-0@b2',
     },

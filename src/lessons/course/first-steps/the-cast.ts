@@ -39,7 +39,7 @@ export const theCast: Lesson = {
       at: 'producer-1',
     },
     {
-      en: 'A program that reads records is a consumer, like billing’s consumer-1. Its position is the next offset that it will read. Its lag is the number of records that are ready for it but unread.',
+      en: 'A program that reads records is a consumer, like billing’s consumer-1. Its position is the next offset that it will read. Its lag is the number of records that it has yet to read.',
       ko: '청구 서비스의 consumer-1처럼 레코드를 읽는 프로그램을 컨슈머라고 합니다. 다음에 읽을 오프셋이 현재 위치이고, 읽을 수 있는데 아직 읽지 않은 레코드 수가 컨슈머 랙(lag)입니다.',
       holds: 'position("consumer-1", "orders-0") > 0',
       at: 'consumer-1',
@@ -95,7 +95,7 @@ export const theCast: Lesson = {
     ],
   },
   task: {
-    en: 'Take billing down for its update. Bring it back once unread orders have piled up.',
+    en: 'Take billing down for its update. Bring it back once orders have piled up.',
     ko: '청구 서비스를 내리세요. 읽지 않은 주문이 쌓이고 나면 다시 올리세요.',
     inOrder: true,
     goals: [
@@ -147,15 +147,15 @@ export const theCast: Lesson = {
       replay: { until: 'latestAt("RecordsConsumed topic=orders")', shows: 'positionLag("billing") <= 3' },
     },
     {
-      en: 'Reading removes nothing: the log still starts at offset 0. Kafka deletes records when they get old, read or not. How long it keeps them is called retention.',
-      ko: '읽어도 레코드는 없어지지 않아서 로그는 여전히 오프셋 0부터 시작합니다. 카프카는 읽었든 아니든 오래된 레코드를 지웁니다. 레코드를 남겨 두는 시간을 보존 기간이라고 합니다.',
+      en: 'Reading removes nothing: the log still starts at offset 0. By default, Kafka deletes records after a week or so, read or not. How long it keeps them is called retention.',
+      ko: '읽어도 레코드는 없어지지 않아서 로그는 여전히 오프셋 0부터 시작합니다. 기본 설정에서는 읽었든 아니든 일주일이 지난 레코드를 지웁니다. 레코드를 남겨 두는 시간을 보존 기간이라고 합니다.',
       holds: 'logStartOffset("orders-0") == 0',
       at: 'orders-0',
       teaches: ['retention'],
     },
     {
       en: 'Kafka comes with command-line tools. They also work here, in the terminal, and the next page has one for you to run.',
-      ko: '카프카에는 명령줄 도구가 딸려 있습니다. 이곳의 터미널에서도 쓸 수 있으니 다음 쪽에서 하나 실행해 보세요.',
+      ko: '카프카에는 명령줄 도구가 딸려 있습니다. 이곳의 터미널에서도 쓸 수 있으니 다음 페이지에서 하나 실행해 보세요.',
       general: true,
       teaches: ['terminal'],
     },

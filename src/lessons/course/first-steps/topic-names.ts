@@ -122,8 +122,8 @@ export const topicNames: Lesson = {
   ],
   explanation: [
     {
-      en: 'Kafka rejected the second orders, and left your records alone. Clients find a topic by its name, so a cluster has only one topic of each name.',
-      ko: '카프카는 두 번째 orders를 거부했고 기존 레코드는 건드리지 않았습니다. 클라이언트는 이름으로 토픽을 찾으므로 한 클러스터에 같은 이름은 하나뿐입니다.',
+      en: 'Kafka rejected the second orders, and left your records alone. Clients, meaning producers and consumers, find a topic by its name, so a cluster has only one topic of each name.',
+      ko: '카프카는 두 번째 orders를 거부했고 기존 레코드는 건드리지 않았습니다. 클라이언트(프로듀서와 컨슈머)는 이름으로 토픽을 찾으므로 한 클러스터에 같은 이름은 하나뿐입니다.',
       holds: REFUSED,
       at: 'orders-0',
       replay: { until: 'firstAt("CommandRefused error=TopicExistsException")', shows: 'partitions("orders") == 2' },

@@ -143,8 +143,8 @@ export const twoReplicas: Lesson = {
     ko: '복제본 둘은 장애 한 번을 견딥니다. 복구할 때까지 새 레코드는 브로커 한 대에만 저장됩니다.',
   },
   production: {
-    en: 'Use one replica for tests, two for data that you can afford to lose, such as access logs, and three for orders. Alert when this metric stays above 0, and find the partitions with the command.',
-    ko: '복제본은 테스트에는 하나, 접속 로그처럼 잃어도 되는 데이터에는 둘, 주문에는 셋을 두세요. 아래 메트릭이 0보다 큰 채로 이어지면 알림이 오게 하고, 해당 파티션은 명령으로 찾으세요.',
+    en: 'Use one replica for tests, two for data that you can afford to lose, such as access logs, and three for orders. Alert when this metric stays above 0, and find the partitions with the command. It asks broker 3, which is still up.',
+    ko: '복제본은 테스트에는 하나, 접속 로그처럼 잃어도 되는 데이터에는 둘, 주문에는 셋을 두세요. 아래 메트릭이 0보다 큰 채로 이어지면 알림이 오게 하고, 해당 파티션은 명령으로 찾으세요. 살아 있는 브로커 3에 묻는 명령입니다.',
     metrics: ['UnderReplicatedPartitions'],
     commands: ['kafka-topics.sh --bootstrap-server localhost:9094 --describe --under-replicated-partitions'],
     link: '41/operations/monitoring/',

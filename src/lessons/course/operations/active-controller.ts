@@ -90,8 +90,8 @@ export const activeController: Lesson = {
         ko: '컨트롤러는 브로커와 별개의 머신입니다. 브로커는 그대로 두세요.',
       },
       {
-        en: `Press “Kill” on the card of controller {${OLD}}, above the brokers.`,
-        ko: `브로커 위쪽에 있는 컨트롤러 {${OLD}}의 카드에서 ‘강제 종료’를 누르세요.`,
+        en: `Press “Kill” on the card of controller {${OLD}}, below the brokers.`,
+        ko: `브로커 아래쪽에 있는 컨트롤러 {${OLD}}의 카드에서 ‘강제 종료’를 누르세요.`,
       },
     ],
   },

@@ -65,7 +65,14 @@ export const expiredRecordsRemain: Lesson = {
       {
         en: 'Retention deletes the first segment, and newer orders remain',
         ko: '보존 정책이 첫 세그먼트를 지우고 새 주문은 남는다',
-        when: 'count("SegmentsDeleted topic=orders reason=retention.ms") > 0 && size(values("orders-0")) > 0 && config("orders", "retention.ms") == "10000"',
+        when: 'count("SegmentsDeleted topic=orders reason=retention.ms") > 0 && size(values("orders-0")) > 0 && config("orders", "retention.ms") == "10000" && firstAt("SegmentsDeleted topic=orders") - firstAt("SegmentRolled topic=orders") > 1',
+      },
+    ],
+    deadEnds: [
+      {
+        en: 'The retention is the shop’s promise, so leave it as it is.',
+        ko: '보존 기간은 고객과의 약속이므로 그대로 두세요.',
+        when: 'config("orders", "retention.ms") != "10000"',
       },
     ],
     allowed: ['admin'],

@@ -175,8 +175,8 @@ export const lastReplicaStanding: Lesson = {
       at: 'b1',
     },
     {
-      en: 'With ELR, a broker that crashed is removed from that list when it returns. The controller elects from the ISR first, then from the ELR. If both are empty, it takes the last known leader.',
-      ko: 'ELR을 쓰면 비정상 종료된 브로커는 돌아올 때 이 목록에서 빠집니다. 컨트롤러는 ISR, ELR 순서로 리더를 찾고, 둘 다 비어 있으면 마지막 리더였던 복제본을 뽑습니다.',
+      en: 'With ELR, a broker that crashed is removed from that list when it returns. The controller elects from the ISR first, then from the ELR. If both are empty, it takes the last known leader, which may have lost records.',
+      ko: 'ELR을 쓰면 비정상 종료된 브로커는 돌아올 때 이 목록에서 빠집니다. 컨트롤러는 ISR, ELR 순서로 리더를 찾고, 둘 다 비어 있으면 마지막 리더였던 복제본을 뽑습니다. 이때는 레코드가 유실될 수 있습니다.',
       general: true,
     },
   ],
@@ -185,8 +185,8 @@ export const lastReplicaStanding: Lesson = {
     ko: '리더 자격 복제본(ELR)은 ISR 밖에 있지만 커밋된 레코드를 모두 갖고 있습니다. ISR이 비면 컨트롤러가 그중 하나를 안전하게 선출할 수 있습니다.',
   },
   production: {
-    en: 'Clusters created with Kafka 4.1 or later have ELR enabled. After an upgrade, check the feature and enable it yourself. It helps only topics whose min.insync.replicas is at least 2.',
-    ko: 'Kafka 4.1 이상으로 새로 만든 클러스터에는 ELR이 켜져 있습니다. 업그레이드한 클러스터라면 확인해 보고 직접 켜세요. min.insync.replicas가 2 이상인 토픽에서만 도움이 됩니다.',
+    en: 'Clusters created with Kafka 4.1 or later have ELR enabled. After an upgrade, check the feature and enable it yourself. Set min.insync.replicas to at least 2, or the list holds only the last leader.',
+    ko: 'Kafka 4.1 이상으로 새로 만든 클러스터에는 ELR이 켜져 있습니다. 업그레이드한 클러스터라면 확인해 보고 직접 켜세요. min.insync.replicas는 2 이상으로 두세요. 1이면 이 목록에는 마지막 리더만 들어갑니다.',
     commands: [
       'kafka-features.sh --bootstrap-server localhost:9092 describe',
       'kafka-topics.sh --bootstrap-server localhost:9092 --describe --topic orders',

@@ -22,7 +22,7 @@ export const losingTheQuorum: Lesson = {
   situation: [
     {
       en: 'A faulty update is about to take down two of your three controllers at night. Only the active one, {controller()}, will be spared. Can the repair wait until morning?',
-      ko: '한밤중에 잘못된 업데이트가 컨트롤러 세 대 중 두 대를 다운시키려 합니다. 액티브 컨트롤러인 {controller()}만 무사합니다. 복구를 아침까지 미뤄도 될까요?',
+      ko: '한밤중에 잘못된 업데이트로 컨트롤러 세 대 중 두 대가 곧 다운됩니다. 액티브 컨트롤러인 {controller()}만 무사합니다. 복구를 아침까지 미뤄도 될까요?',
       holds: 'inQuorum() == 3',
       at: 'quorum',
     },

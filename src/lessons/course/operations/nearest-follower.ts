@@ -46,7 +46,7 @@ export const nearestFollower: Lesson = {
     answers: [
       {
         en: 'Replication, but not reads',
-        ko: '읽기를 뺀 복제만 넘는다',
+        ko: '복제는 넘고 읽기는 안 넘는다',
         holds: 'crossZone("orders-0", "consumers") == 0 && crossZone("orders-0", "replication") > 0',
         reply: {
           en: 'Correct. Each record reaches zone c once, and the consumer reads it there.',

@@ -10,7 +10,7 @@ export const offsetsTopicUnavailable: Lesson = {
   format: 1,
   ...EMPTY_PARTS,
   id: 'offsets-topic-unavailable',
-  title: { en: 'The topic behind every group', ko: '모든 그룹이 기대는 토픽' },
+  title: { en: 'Maintenance on broker 3', ko: '브로커 3을 점검하는 날' },
   question: {
     en: 'What happens when __consumer_offsets is unavailable?',
     ko: '__consumer_offsets를 쓸 수 없으면 어떻게 될까요?',
@@ -31,7 +31,8 @@ export const offsetsTopicUnavailable: Lesson = {
     open: { event: 'OffsetsCommitted', when: `replicas("${OFFSETS}") == [3]`, afterMs: 15_000 },
     speed: 2,
   },
-  reveals: ['producers', 'consumers'],
+  look: { stage: 'partitions' },
+  reveals: ['consumers', 'brokers'],
   script: [
     {
       kind: 'caption',
@@ -99,7 +100,7 @@ export const offsetsTopicUnavailable: Lesson = {
         ko: '오프셋은 브로커 3에만 있습니다. 이미 있는 토픽의 복제본은 설정이 아니라 재할당으로 늘립니다.',
       },
       {
-        en: 'Press “Restart” on broker 3. When it is back, press “Reassign the offsets to three brokers”.',
+        en: 'Restart broker 3. When it is back, press “Reassign the offsets to three brokers”.',
         ko: '브로커 3의 ‘재시작’을 누르세요. 돌아오면 ‘오프셋을 브로커 세 대에 재할당’을 누르세요.',
       },
     ],

@@ -132,7 +132,7 @@ export const replacingADisk: Lesson = {
     },
     {
       en: 'Replicas protect against a lost disk, but they are not a backup. They also repeat a deletion or a bad write, within moments.',
-      ko: '복제본은 디스크 고장을 막아 주지만 백업은 아닙니다. 실수로 한 삭제나 잘못된 쓰기도 곧바로 똑같이 따라 하기 때문입니다.',
+      ko: '복제본은 디스크가 고장 나도 데이터를 지켜 주지만 백업은 아닙니다. 실수로 한 삭제나 잘못된 쓰기도 곧바로 똑같이 따라 하기 때문입니다.',
       general: true,
       at: 'orders-0',
     },

@@ -122,8 +122,8 @@ export const segments: Lesson = {
       replay: { until: 'firstAt("SegmentRolled topic=orders") + 0.1', shows: 'segments("orders-0", 1) == 2' },
     },
     {
-      en: 'Segments make old orders cheap to remove. A topic’s retention says how long to keep records. After that time, the broker deletes a whole file and rewrites nothing.',
-      ko: '세그먼트 덕분에 오래된 주문을 쉽게 지울 수 있습니다. 토픽마다 레코드를 얼마나 둘지 정한 보존 기간이 있고, 그 기간이 지나면 브로커는 파일을 고쳐 쓰지 않고 통째로 삭제합니다.',
+      en: 'Segments make old orders cheap to remove. A topic’s retention says how long to keep records. Once all records of a file are that old, the broker deletes it whole and rewrites nothing.',
+      ko: '세그먼트 덕분에 오래된 주문을 쉽게 지울 수 있습니다. 토픽마다 레코드를 얼마나 둘지 정한 보존 기간이 있고, 파일의 레코드가 모두 그 기간을 넘기면 브로커는 파일을 고쳐 쓰지 않고 통째로 삭제합니다.',
       general: true,
       at: 'orders-0',
     },

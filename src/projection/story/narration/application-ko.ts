@@ -41,10 +41,10 @@ export const applicationKo: typeof applicationEn = {
       sessionClosed: (record, client) => `${client}의 세션이 끝나 ${record}의 레코드를 회수했습니다.`,
     },
     retryDetail: (limit) =>
-      `뒤의 레코드는 기다리지 않아도 되지만 시작 오프셋은 멈춥니다. 전달이 ${limit}번 실패하면 보관 처리됩니다.`,
+      `뒤의 레코드는 기다리지 않아도 되지만 시작 오프셋은 멈춥니다. ${limit}번 실패하면 전달 종료됩니다.`,
     accepted: (count) => `그 뒤 ${count}차 전달에서 처리가 확인되었습니다.`,
-    archived: (record, count) => `${record}의 레코드가 ${count}번 전달된 뒤 보관 처리되었습니다.`,
-    archivedDetail: '이 공유 그룹에는 다시 전달되지 않습니다. 보관 처리해도 로그에서 지워지지는 않습니다.',
+    archived: (record, count) => `${record}의 레코드가 ${count}번 시도 끝에 전달 종료되었습니다.`,
+    archivedDetail: '이 공유 그룹에는 다시 전달되지 않습니다. 전달이 종료되어도 로그에서 지워지지는 않습니다.',
   },
   memberIs: {
     killedByUser: (host) => killed(host, true),

@@ -1,6 +1,6 @@
 import { useEffect, useState, type RefObject } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { focusKey, isTimeAdvancing } from '../../../app/store/selectors.ts';
+import { focusKey } from '../../../app/store/selectors.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
 import { NO_SUBJECT, storySubjectOf, type StorySubject } from './story-subject.ts';
 
@@ -21,10 +21,8 @@ export function useStorySubject(area: RefObject<HTMLElement | null>): StorySubje
     const showsMember = !isInLesson || area.current?.classList.contains('narrow') !== true;
     for (const name of [partition, showsMember ? member : null]) reveal(area.current, name);
   }, [area, commandId, partition, member, isInLesson]);
-  // A lesson's marks scroll to other cards, so the stage returns to the lesson's partition when there is something to watch.
-  const watched = usePlayground((state) =>
-    isInLesson && (state.uiState.marks.length === 0 || isTimeAdvancing(state)) ? focusKey(state) : null,
-  );
+  // A lesson's marks scroll to other cards, so the stage returns to the lesson's partition once they are gone.
+  const watched = usePlayground((state) => (isInLesson && state.uiState.marks.length === 0 ? focusKey(state) : null));
   useEffect(() => reveal(area.current, watched), [area, watched]);
   return subject;
 }

@@ -7,7 +7,7 @@ import { Icon } from '../../components/Icon.tsx';
 import type { ProcessView } from '../../../projection/view.ts';
 import { useSend } from '../../menus/use-send.ts';
 import { isDown } from '../../../projection/leading-replica.ts';
-import { isTaught } from '../../../app/store/selectors.ts';
+import { isTaught, isTimeAdvancing } from '../../../app/store/selectors.ts';
 
 /** Returns the point below a clicked button, where its menu opens. */
 export function below({ currentTarget }: MouseEvent): PressPoint {
@@ -22,10 +22,11 @@ export function LessonMarks({ isAt }: { readonly isAt: (target: ResolvedTarget) 
   const element = useRef<HTMLSpanElement>(null);
   const newest = marks.at(-1)?.number;
   const hasNewest = newest !== undefined && numbers.includes(newest);
-  // A small stage scrolls, so bring the part that the newest text talks about into view.
+  const isAdvancing = usePlayground(isTimeAdvancing);
+  // A small stage scrolls, so bring the part that the newest text talks about into view. A replay may scroll it away.
   useEffect(() => {
     if (hasNewest) element.current?.parentElement?.scrollIntoView({ block: 'nearest' });
-  }, [hasNewest, newest]);
+  }, [hasNewest, newest, isAdvancing]);
   return numbers.length === 0 ? null : (
     <span ref={element} className="lesson-marks" aria-hidden="true">
       {numbers.map((number) => (

@@ -1,5 +1,5 @@
 import { useShallow } from 'zustand/react/shallow';
-import { brokerByHost, isTaught } from '../../../app/store/selectors.ts';
+import { brokerByHost } from '../../../app/store/selectors.ts';
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 import { diagnosisOf } from '../../../projection/diagnosis/diagnose.ts';
 import { isDown } from '../../../projection/leading-replica.ts';

@@ -8,12 +8,15 @@ const MARGIN = 70;
 
 /**
  * Scrolls a narrow stage to where the current message of an action's story is going. It leaves the stage alone during
- * the stories of sample records, and while the run is paused.
+ * the stories of sample records, while the run is paused, and while a lesson points at something.
  */
 export function useDestinationInView(scene: RefObject<HTMLElement | null>, route: MessageRouter): void {
   const { store } = usePage().playground;
   const id = usePlayground((state) =>
-    state.stageStory !== null && state.stageStory.cause !== null && isTimeAdvancing(state)
+    state.stageStory !== null &&
+    state.stageStory.cause !== null &&
+    isTimeAdvancing(state) &&
+    state.uiState.marks.length === 0
       ? state.stageStory.messages.find((one) => one.isLabelled && one.state === 'travelling')?.id
       : undefined,
   );
