@@ -20,3 +20,6 @@ export { panelText } from '../src/ui/panels/frame/panel-text.ts';
 export { FIRST_STEPS_CHAPTERS } from '../src/lessons/course/first-steps/chapters.ts';
 export { CONCEPTS } from '../src/lessons/format/concepts.ts';
 export { markTerms } from '../src/ui/glossary/mark-terms.ts';
+export { hotKey } from '../src/lessons/course/applications/hot-key.ts';
+export { FURTHER_PATHS, PATHS } from '../src/lessons/course/paths.ts';
+export { builtInScenarios } from '../src/scenario/built-in/built-in-scenarios.ts';

@@ -22,6 +22,7 @@ if (process.env['TEST_WORKER_INDEX'] === undefined) {
 
 export const {
   billOnce,
+  builtInScenarios,
   CONCEPTS,
   consumerOf,
   decodeLink,
@@ -31,9 +32,11 @@ export const {
   encodeLink,
   FIRST_STEPS_CHAPTERS,
   firstLook,
+  FURTHER_PATHS,
   highWatermark,
   HOST_SEEDS,
   hostRunOf,
+  hotKey,
   inSyncReplicas,
   ko,
   lessonJson,
@@ -41,6 +44,7 @@ export const {
   markTerms,
   packJson,
   panelText,
+  PATHS,
   playHostRun,
   scenarioAsChosen,
   sceneLink,

@@ -36,7 +36,7 @@ function report(page: Page): Locator {
 
 test('finds a missing bill, then a double bill, and passes with an idempotent insert', async ({ page }) => {
   await openExercise(page);
-  await expect(page.getByText('Writing applications · Code exercise 5 of 10')).toBeVisible();
+  await expect(page.getByText('Code exercise 5 of 10')).toBeVisible();
 
   await test.step('Step passes over the empty polls', async () => {
     for (const number of [1, 2, 3, 4]) {

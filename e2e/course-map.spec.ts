@@ -1,7 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { hotKey } from '../src/lessons/course/applications/hot-key.ts';
-import { FURTHER_PATHS, PATHS } from '../src/lessons/course/paths.ts';
-import { builtInScenarios } from '../src/scenario/built-in/built-in-scenarios.ts';
+import { builtInScenarios, FURTHER_PATHS, hotKey, PATHS } from './bundled.ts';
 import { button, lessonPanel, loadPage, openCourse } from './page-actions.ts';
 
 test('the course map keeps the learner’s path, holds the scenarios, and finds a pasted error', async ({ page }) => {

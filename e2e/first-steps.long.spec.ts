@@ -7,6 +7,7 @@ import { button, lessonPanel, loadPage, openPaused, setSpeed } from './page-acti
 
 test('lesson 1 starts with the first message, and replays it in the explanation', async ({ page }) => {
   await loadPage(page, '/');
+  await page.getByRole('radio', { name: 'Simple' }).click();
   await button(page, 'Start the course').click();
   const lesson = lessonPanel(page);
   const records = page.locator('.plain-cell b');

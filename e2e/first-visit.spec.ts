@@ -72,14 +72,14 @@ test('a lesson from the course takes a prediction and a task, shows the outcome 
   const lesson = lessonPanel(page);
   await toPrediction(page);
   await expect(button(lesson, 'Try it')).toBeDisabled();
-  await lesson.getByLabel(/Nothing until broker 3/).check();
+  await lesson.getByLabel(/Nothing, until broker 3/).check();
   await button(lesson, 'Try it').click();
   await button(page, 'Broker 3').click();
   for (const name of [/^Network/, /Broker 1/i]) await page.getByRole('menuitem', { name }).click();
   await setSpeed(page, 10);
   await expect(lesson.locator('.lesson-verdict.wrong')).toBeVisible();
   await expect(lesson.locator('.lesson-question')).toContainText(highWatermark.prediction.question.en.slice(0, 20));
-  await expect(lesson.locator('dd', { hasText: /Nothing until broker 3/ }).locator('.lesson-reply')).toBeVisible();
+  await expect(lesson.locator('dd', { hasText: /Nothing, until broker 3/ }).locator('.lesson-reply')).toBeVisible();
   await button(lesson, 'Next').click();
   // The run pauses at the time that the text describes.
   await expect(button(page, 'Play')).toBeVisible();

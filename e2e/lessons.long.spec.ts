@@ -53,6 +53,7 @@ test('opens a custom lesson from a link, completes it by keyboard, and shares it
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const own = {
     ...inSyncReplicas,
+    id: 'for-my-class',
     title: { en: 'For my class', ko: '우리 반 레슨' },
   };
   // The recordings from Apache Kafka are shown only in ZooKeeper mode.
@@ -79,7 +80,9 @@ test('opens a custom lesson from a link, completes it by keyboard, and shares it
     /SIGSTOP/,
   ]);
   await expect(lessonPanel(page).getByLabel(/^Seed/)).toBeHidden();
-  await lessonPanel(page).getByText('For teachers').click();
+  await lessonPanel(page)
+    .getByText(/^For a class/)
+    .click();
   await lessonPanel(page).getByLabel(/^Seed/).selectOption('3');
   await lessonPanel(page).getByRole('button', { name: 'Copy a link to this lesson' }).click();
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/#\/1\/lesson\/~.+\?seed=3/);
@@ -130,13 +133,13 @@ test('includes every lesson with its link and a 50-minute plan in the handout', 
   await expect(page.getByText(twoReplicas.title.en)).toHaveCount(0);
 });
 
-test('solves a lesson with its task buttons, and follows the chosen path after a reload', async ({ page }) => {
+test('solves a lesson with its task buttons, and runs its command for production', async ({ page }) => {
   await openPaused(page, healthy());
   await openFromCourse(page, twoGroups.question.en);
   const lesson = lessonPanel(page);
   await expect(lesson).toContainText(/First steps · Lesson \d+ of/);
   await toPrediction(page);
-  await lesson.getByLabel(/^All of them/).check();
+  await lesson.getByLabel(/^All, because/).check();
   await lesson.getByRole('button', { name: 'Try it' }).click();
   await setSpeed(page, 10);
   await expect(lesson.getByRole('button', { name: 'Stop consumer-1' })).toBeDisabled();
@@ -144,13 +147,15 @@ test('solves a lesson with its task buttons, and follows the chosen path after a
   await expect(lesson.getByText('As you predicted')).toBeVisible();
   for (let step = 0; step < 4; step++) await page.keyboard.press('PageDown');
   await expect(lesson.getByRole('button', { name: /^Next: / })).toBeVisible();
+  await button(lesson, 'Run').click();
+  await expect(page.locator('.terminal-log')).toContainText('shipping');
 });
 
 test('a consumer’s menu opens its code, with the running line marked', async ({ page }) => {
   await openPaused(page, 'lesson/at-least-once');
   await button(page, 'consumer-1').click();
   await page.getByRole('menuitem', { name: 'Show code' }).click();
-  const listing = page.getByRole('list', { name: 'The code of consumer-1' });
+  const listing = page.getByRole('tabpanel').getByRole('list', { name: 'The code of consumer-1' });
   await expect(listing).toContainText(/commitSync.*process\(record\)/);
   await expect(listing.locator('[aria-current]')).toContainText('process(record);');
 });

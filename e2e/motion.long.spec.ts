@@ -66,7 +66,7 @@ test('a lesson opens on what its text describes, and not on the start of its clu
     await open(`next-fetch-tells?mode=${mode}`);
     await expect(page.getByRole('img', { name: /^Fetch request, waiting.*offset 2/ })).toBeVisible();
   }
-  for (const lesson of ['the-cast', 'one-record', 'nearest-follower']) {
+  for (const lesson of ['two-replicas', 'one-record', 'nearest-follower']) {
     await open(lesson);
     await expect(page.locator('.narrator h1')).toContainText('is the leader of orders-0');
     await expect.poll(() => page.evaluate(storyProblems)).toEqual([]);

@@ -26,6 +26,7 @@ test('a teacher builds a lesson in Korean, a learner hands it in, and the table 
   await loadPage(page, '/?lang=ko');
   await waitForMachines(page);
   await button(page, '강좌').click();
+  await button(page, '선생님용').click();
   await page.getByRole('button', { name: /^가르치기/ }).click();
   await button(page, '이 실행으로 레슨 만들기').click();
   await script.getByLabel('레슨 제목').fill('리더가 멈추면');
@@ -94,6 +95,7 @@ test('a teacher builds a lesson in Korean, a learner hands it in, and the table 
   await learner.close();
 
   await button(page, '강좌').click();
+  await button(page, '선생님용').click();
   await page.getByRole('button', { name: /^가르치기/ }).click();
   await dialog.getByRole('radio', { name: '결과' }).click();
   const emptied = withChanges(result, { name: '빈 실행', commands: [] });

@@ -73,7 +73,7 @@ function hasUseFor(lesson: Lesson, kind: ActionKind, types: readonly Command['ty
   const isGuided = hasPrediction(lesson) || lesson.production !== undefined;
   return (
     lesson.solution.some(({ command }) => types.includes(command.type)) ||
-    (lesson.task.allowed?.includes(kind) ?? !isGuided)
+    (!isGuided && (lesson.task.allowed?.includes(kind) ?? true))
   );
 }
 

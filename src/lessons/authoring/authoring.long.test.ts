@@ -15,10 +15,12 @@ import { playToOpening } from '../play-lesson.test-support.ts';
 import { parseProgressText, progressJson } from '../progress-file.ts';
 import { CONDITION_KINDS, conditionsOf, goalOf } from '../script/goal-conditions.ts';
 import { commandOfMove } from '../solution.ts';
-import { finishedLesson, withGoals, withPar, withSolution } from './edit-task.ts';
+import { finishedLesson, withPar, withSolution } from './edit-task.ts';
 import { copyOfLesson } from './new-lesson.ts';
 import { templateOfTyped, typedOfTemplate } from '../format/typed-text.ts';
 import { fingerprintOf } from '../results/fingerprint.ts';
+import { breakingClients } from '../course/challenges/breaking-clients.ts';
+import { breakingReplication } from '../course/challenges/breaking-replication.ts';
 
 test('one language is enough for a lesson and a scenario, and is written once', () => {
   expect(ownLesson.title.en).toBe('리더가 멈추면');
@@ -78,18 +80,13 @@ test('every condition of the menus is read back, and has the right value after a
   expect(conditionsOf({ en: '', ko: '', when: 'leader("orders-0") == 1 || quorum()' })).toBeNull();
 });
 
-test('the eight challenges have goals from the menus, and the par of their solution', () => {
-  const rebuilt = challenges.lessons.map((one) =>
-    withPar(
-      withGoals(
-        one,
-        one.task.goals.map((goal) => goalOf(...(conditionsOf(goal) ?? []))),
-      ),
-      true,
-    ),
-  );
-  expect(rebuilt).toHaveLength(8);
-  expect(rebuilt).toEqual(challenges.lessons);
+test('the challenges about breaking things have goals from the menus', () => {
+  const goals = [...breakingReplication, ...breakingClients].flatMap(({ task }) => task.goals);
+  expect(goals.map((goal) => goalOf(...(conditionsOf(goal) ?? [])).when)).toEqual(goals.map(({ when }) => when));
+});
+
+test('every challenge has the par of its solution', () => {
+  expect(challenges.lessons.map((one) => withPar(one, true))).toEqual(challenges.lessons);
 });
 
 test('a recorded solution keeps its pauses and its messages, however long it took', () => {

@@ -107,7 +107,7 @@ export const lessonsEn = {
   documentation: 'In Kafka’s documentation',
   freePlay: 'Continue in the sandbox',
   nextLesson: (title: string) => `Next: ${title}`,
-  shareWithClass: 'For a class: hand in or share',
+  shareWithClass: 'For a class',
   copyLink: 'Copy a link to this lesson',
   classSeed: 'Seed (a different seed gives a different run)',
   sameSeed: (seed: number) => `as in this run (${seed})`,

@@ -107,7 +107,7 @@ export const lessonsKo: typeof lessonsEn = {
   documentation: '카프카 문서에서 찾을 이름',
   freePlay: '여기서부터 자유롭게 해 보기',
   nextLesson: (title) => `다음: ${title}`,
-  shareWithClass: '수업용: 제출과 공유',
+  shareWithClass: '수업용',
   copyLink: '이 레슨의 링크 복사',
   classSeed: '시드 (시드가 다르면 실행도 달라집니다)',
   sameSeed: (seed) => `지금과 같게 (${seed})`,

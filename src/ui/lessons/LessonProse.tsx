@@ -3,6 +3,8 @@ import { showNotice } from '../components/notices.ts';
 import { usePage, useStrings } from '../context/playground-context.tsx';
 import { Prose } from '../glossary/Prose.tsx';
 import { copyText } from '../interactions/copy-text.ts';
+import { useLessons } from './use-lesson.ts';
+import { currentPhase } from '../../lessons/open-lesson.ts';
 
 const COMMAND = /`((?:kafka-|zookeeper-shell|kcat)[^`\n]*)`/;
 
@@ -16,12 +18,13 @@ export function LessonProse({ text }: { readonly text: string }) {
 export function CommandLine({ line }: { readonly line: string }) {
   const { playground } = usePage();
   const strings = useStrings().lessons.command;
+  const isSolved = useLessons(({ open }) => open !== null && currentPhase(open) === 'after');
   const run = async (): Promise<void> => {
     const { terminalOf } = await import('../../app/terminal/terminal.ts');
     setUiState(playground.store, { isTerminalOpen: true });
     terminalOf(playground).run(line);
     // A solved lesson is paused, and a tool gets its response only while time passes.
-    if (playground.store.getState().uiState.commandsRejected === null) playground.session.play();
+    if (isSolved) playground.session.play();
   };
   const copy = async (): Promise<void> =>
     showNotice(

@@ -119,7 +119,11 @@ export const firstStepsChallenges: readonly Lesson[] = [
     solution: [
       addConsumer('consumer-2', SLOW_MEMBER),
       { ...addConsumer('consumer-3', SLOW_MEMBER), afterMs: 500 },
-      { ...addConsumer('consumer-4', member({}, { group: 'shipping' })), afterMs: 500 },
+      {
+        ...addConsumer('consumer-4', member({}, { group: 'shipping' })),
+        button: { en: 'Add the group shipping', ko: '그룹 shipping 추가' },
+        afterMs: 500,
+      },
     ],
     remember: {
       en: 'To share one job, add members, up to one for each partition. For another job, add a group.',

@@ -91,8 +91,8 @@ export const firstRecord: Lesson = {
       holds: 'logEndOffset("orders-0") >= 2',
       at: 'orders-0',
       replay: {
-        from: 'latestAt("RecordsAppended topic=orders") - 0.5',
-        until: 'latestAt("RecordsAppended topic=orders")',
+        from: 'firstAt("RecordsAppended topic=orders baseOffset=1") - 0.5',
+        until: 'firstAt("RecordsAppended topic=orders baseOffset=1")',
         shows: 'logEndOffset("orders-0") == 2',
       },
     },

@@ -5,6 +5,7 @@ import { READING } from '../../format/openings.ts';
 import { addConsumer } from '../../format/moves.ts';
 import { cityOrders } from '../../format/city-orders.ts';
 import { conceptsBefore } from '../../format/concepts.ts';
+import { keptRunning } from '../../format/conditions.ts';
 
 const MEMBER: ConsumerSpec = { ...consumerOf('orders'), group: 'billing' };
 /** The stage shows an assignment only after the members have received it from the coordinator. */
@@ -94,8 +95,8 @@ export const idleConsumer: Lesson = {
     ],
   },
   task: {
-    en: 'Grow the group to three members, and see what each one gets.',
-    ko: '그룹의 멤버를 셋으로 늘리고, 각자 무엇을 맡는지 보세요.',
+    en: 'Grow the group to three members.',
+    ko: '그룹의 멤버를 셋으로 늘려 보세요.',
     showsActions: true,
     goals: [
       {
@@ -120,9 +121,9 @@ export const idleConsumer: Lesson = {
   solution: [addConsumer('consumer-2', MEMBER), { ...addConsumer('consumer-3', MEMBER), afterMs: 1000 }],
   explanation: [
     {
-      en: 'When a new member asked to join, the coordinator began a rebalance. It waited until the members had joined again.',
-      ko: '새 멤버가 참여를 요청하자 코디네이터가 리밸런싱을 시작했습니다. 코디네이터는 멤버들이 다시 참여할 때까지 기다렸습니다.',
-      holds: 'count("GroupRebalanceStarted") > 0',
+      en: 'When a new member asked to join, the group began a rebalance. The newcomer had to wait until consumer-1 had joined again.',
+      ko: '새 멤버가 참여를 요청하자 그룹의 리밸런싱이 시작되었습니다. 새 멤버는 consumer-1이 다시 참여할 때까지 기다려야 했습니다.',
+      holds: `count("GroupRebalanceStarted") > 0 && ${keptRunning('consumer-1')}`,
       at: 'group:billing',
       replay: { until: 'firstAt("GroupRebalanceStarted")', shows: 'groupState("billing") != "Stable"' },
     },

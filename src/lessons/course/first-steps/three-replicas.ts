@@ -146,7 +146,7 @@ export const threeReplicas: Lesson = {
       ko: '전원이 나가면 페이지 캐시에만 있던 내용은 사라집니다. 돌아온 브로커들은 부족한 레코드를 리더에게서 가져왔습니다. 이제 ISR에 다시 들어올 수 있습니다.',
       holds: 'count("PoweredOff") > 0 && lost() == 0',
       at: 'orders-0',
-      replay: { until: 'latestAt("IsrChanged topic=orders") + 0.5', shows: 'size(isr("orders-0")) == 3' },
+      replay: { until: 'now() + 0.1', shows: 'size(isr("orders-0")) == 3' },
     },
     {
       en: 'This relied on one broker keeping its power. If all lose it together, acknowledged records can be lost, so run them in separate places.',

@@ -135,7 +135,7 @@ export const twoReplicas: Lesson = {
       ko: '두 번째 장애로 리더가 없어졌습니다. 먼저 죽은 브로커에는 ack를 받은 레코드 일부가 없으므로, 나중에 죽은 브로커가 돌아와야 합니다.',
       holds: 'logEndOffset("orders-0", 1) != logEndOffset("orders-0", 2)',
       at: 'orders-0',
-      replay: { until: 'firstAt("LeaderElected topic=orders leader=-1")', shows: 'leader("orders-0") == -1' },
+      replay: { until: 'now() + 0.1', shows: 'leader("orders-0") == -1' },
     },
   ],
   remember: {
