@@ -36,7 +36,7 @@ function report(page: Page): Locator {
 
 test('finds a missing bill, then a double bill, and passes with an idempotent insert', async ({ page }) => {
   await openExercise(page);
-  await expect(page.getByText('Code exercise 5 of 10')).toBeVisible();
+  await expect(page.getByText('Exercise 5 of 10')).toBeVisible();
 
   await test.step('Step passes over the empty polls', async () => {
     for (const number of [1, 2, 3, 4]) {
@@ -109,7 +109,7 @@ test('finds a missing bill, then a double bill, and passes with an idempotent in
 
   await test.step('the exercise is finished, and leads to the next one', async () => {
     await button(page, 'Next exercise').click();
-    await expect(page.getByText('Code exercise 6 of 10')).toBeVisible();
+    await expect(page.getByText('Exercise 6 of 10')).toBeVisible();
     await openCourse(page);
     await unfoldInCourse(page, 'Code exercises');
     await expect(page.getByRole('button', { name: /^Bill every order exactly once.*done$/ })).toBeVisible();

@@ -6,7 +6,7 @@ import { inEachMode } from '../modes.ts';
 import { RECORDED_NAMES } from '../recorded/recorded.ts';
 import { revealedBy } from '../revealed.ts';
 import { textsOf } from '../texts.ts';
-import { PREDICTION_LESSONS, BUILT_IN_LESSONS, COURSE } from './course.ts';
+import { PREDICTION_LESSONS, BUILT_IN_LESSONS, COURSE, lessonOf } from './course.ts';
 
 const MAX_WORDS = 30;
 const sentencesOf = (text: string): readonly string[] =>
@@ -30,6 +30,11 @@ test.each(COURSE.flatMap(({ lessons }) => lessons))(
     expect(replays.filter(({ shows }) => shows === undefined)).toEqual([]);
   },
 );
+
+test.each(COURSE)('the chapter $id ends with a task that states only a goal', ({ taskId = '' }) => {
+  expect(lessonOf(taskId)).toMatchObject({ situation: [], prediction: { answers: [] } });
+  expect(lessonOf(taskId)?.task.showsActions).toBeUndefined();
+});
 
 describe.each(PREDICTION_LESSONS.flatMap(inEachMode))('$id in $run.cluster.mode mode', (lesson) => {
   test('gives each answer a distinct two-sentence reply that points at the stage', () => {
