@@ -130,9 +130,13 @@ export function isInvestigating({ uiState }: PlaygroundState): boolean {
   return uiState.onCall === 'investigation';
 }
 
-/** Returns whether the page may show a concept. Only Simple hides any, in a lesson for beginners. */
-export function isTaught({ uiState }: PlaygroundState, concept: string): boolean {
-  return uiState.level !== 'simple' || (uiState.revealed?.taught?.some((one) => one === concept) ?? true);
+/** Returns the concepts that the page may show, or null for all. Only Simple hides any, in a lesson for beginners. */
+export function taughtConcepts(state: PlaygroundState): readonly string[] | null {
+  return isSimple(state) ? (state.uiState.revealed?.taught ?? null) : null;
+}
+
+export function isTaught(state: PlaygroundState, concept: string): boolean {
+  return taughtConcepts(state)?.includes(concept) ?? true;
 }
 
 /** Returns whether Simple draws plain logs in place of Partitions and Replicas, as it does until groups are taught. */

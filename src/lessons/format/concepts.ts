@@ -40,7 +40,7 @@ export const CONCEPTS = [
 ] as const;
 export type Concept = (typeof CONCEPTS)[number];
 
-/** `menus` stands for all that lead to more detail: a machine's menu, Why? and Detailed. */
+/** The concepts that are controls. `menus` covers a machine's menu, Why? and the switch to Detailed. */
 export const CONTROLS: readonly Concept[] = ['terminal', 'timeline', 'menus'];
 
 export function conceptsBefore(concept: Concept): readonly Concept[] {

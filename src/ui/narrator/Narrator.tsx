@@ -16,7 +16,7 @@ import { NarratorButtons } from './NarratorButtons.tsx';
 import { NoWrapNames } from '../components/NoWrapNames.tsx';
 import { progressOf } from './suggestion.ts';
 import { lazyComponent } from '../components/lazy-component.tsx';
-import { useIsUnderstood } from '../glossary/use-is-understood.ts';
+import { useHasOnlyTaughtTerms } from '../glossary/use-has-only-taught-terms.ts';
 
 const LogNarrator = lazyComponent(async () => (await import('./LogNarrator.tsx')).LogNarrator);
 const NetworkNarrator = lazyComponent(async () => (await import('./NetworkNarrator.tsx')).NetworkNarrator);
@@ -113,13 +113,13 @@ function SimpleNarrator({ onStartCourse, children }: NarratorProps) {
   // A message has its own story, after which the welcome returns.
   const showsWelcome = progress === 'untouched' || (progress === 'sent' && report.priority === 'background');
   const welcome = usePlayground(showsPartitions) ? strings.application.welcome : strings.welcome;
-  const isUnderstood = useIsUnderstood();
+  const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
   const texts = showsWelcome ? welcome : report;
   const headline = texts.headline
     .split(/(?<=\.) /)
-    .filter(isUnderstood)
+    .filter(hasOnlyTaughtTerms)
     .join(' ');
-  const detail = isUnderstood(`${texts.headline} ${texts.detail}`) ? texts.detail : '';
+  const detail = hasOnlyTaughtTerms(`${texts.headline} ${texts.detail}`) ? texts.detail : '';
   return (
     <div className={showsWelcome ? 'narrator large welcome' : 'narrator large'}>
       <div className="narrator-line">

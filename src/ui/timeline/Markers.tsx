@@ -8,7 +8,7 @@ import { SvgText } from '../stage/shared/SvgText.tsx';
 import { mergeMarkers, type PlacedMarker, eventsForSimple, eventsForNetwork } from './merge-markers.ts';
 import { LABEL_Y, labelSize, LINE_Y, type Span, xAtTime } from './span.ts';
 import { clockStartUs, isSimple } from '../../app/store/selectors.ts';
-import { useIsUnderstood } from '../glossary/use-is-understood.ts';
+import { useHasOnlyTaughtTerms } from '../glossary/use-has-only-taught-terms.ts';
 
 const TONES: Readonly<Record<MarkerTone, string>> = {
   out: 'var(--out)',
@@ -42,13 +42,13 @@ export const Markers = memo(function Markers({ window, x0, x1 }: Span) {
   const { yourMessage } = useStrings().timeline;
   const { lessons } = useStrings();
   const captions = usePlayground(({ story, uiState }) => (uiState.draftStartUs === null ? undefined : story?.captions));
-  const isUnderstood = useIsUnderstood();
+  const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
   const marks = useMemo(() => {
     const span = { window, x0, x1 };
     const simple = (): typeof events =>
       client === undefined ? eventsForSimple(events) : eventsForNetwork(events, servers, client);
     const ofEvents = mergeMarkers(servers, hasAll ? events : simple(), language, span).filter(({ label }) =>
-      isUnderstood(label),
+      hasOnlyTaughtTerms(label),
     );
     const own = [
       ...commands
@@ -65,7 +65,7 @@ export const Markers = memo(function Markers({ window, x0, x1 }: Span) {
     ];
     return [...ownMarkers(own, span), ...ofEvents.map((one) => eventMarker(one, startUs))];
   }, [
-    isUnderstood,
+    hasOnlyTaughtTerms,
     servers,
     events,
     commands,

@@ -5,7 +5,7 @@ import { Icon } from '../components/Icon.tsx';
 import { ActionMenu } from '../components/MenuButton.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { awaitedText } from './awaited-text.ts';
-import { useIsUnderstood } from '../glossary/use-is-understood.ts';
+import { useHasOnlyTaughtTerms } from '../glossary/use-has-only-taught-terms.ts';
 
 /** Selects Auto or a fixed speed. It changes only playback. */
 export function PaceMenu() {
@@ -44,14 +44,14 @@ export function PaceNote() {
     if (state.uiState.commandsRejected !== null) return story.pace.until.nextStep;
     return awaitedText(segment.step, state.view.run.servers, story.pace.until);
   });
-  const isUnderstood = useIsUnderstood();
+  const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
   const isStretched = usePlayground(({ view }) => view.run.timing === 'classroom');
   const isSlowed = usePlayground((state) => isTimeAdvancing(state) && (currentPaceSegment(state)?.speed ?? 1) < 1);
   if (awaited !== null)
     return (
       <p className="timing-note hurrying">
         <Icon name="hurry" size={16} />
-        <span>{isUnderstood(awaited) ? awaited : story.pace.until.nextStep}</span>
+        <span>{hasOnlyTaughtTerms(awaited) ? awaited : story.pace.until.nextStep}</span>
       </p>
     );
   // A note that came and went with every message would flicker.

@@ -47,7 +47,7 @@ export const theCast: Lesson = {
       teaches: ['consumer', 'position', 'lag'],
     },
     {
-      en: 'Time stands still until you have made a prediction. After that, you can pause and play with the bar at the bottom.',
+      en: 'The simulation is paused until you have made a prediction. After that, you can pause and play with the bar at the bottom.',
       ko: '예측을 고를 때까지는 시간이 멈춰 있습니다. 그 뒤로는 맨 아래 막대에서 일시 정지하고 재생할 수 있습니다.',
       general: true,
       teaches: ['timeline'],

@@ -5,7 +5,7 @@ import { usePlayground, useStrings } from '../../context/playground-context.tsx'
 import type { Dictionary } from '../../i18n/en.ts';
 import { LabelParts } from './LabelParts.tsx';
 import { labelOf, toneOf } from './message-label.ts';
-import { useIsUnderstood } from '../../glossary/use-is-understood.ts';
+import { useHasOnlyTaughtTerms } from '../../glossary/use-has-only-taught-terms.ts';
 
 /** Names the labelled message that is on its way, for a stage that draws messages as small tokens. */
 export function CurrentMessage() {
@@ -14,8 +14,9 @@ export function CurrentMessage() {
   const message = usePlayground(({ stageStory }) =>
     stageStory?.messages.find(({ isLabelled, state }) => isLabelled && state !== 'waiting'),
   );
-  const isUnderstood = useIsUnderstood();
-  if (message === undefined || !isUnderstood(labelOf(message, strings).text)) return <p className="current-message" />;
+  const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
+  if (message === undefined || !hasOnlyTaughtTerms(labelOf(message, strings).text))
+    return <p className="current-message" />;
   const [client, server] = endsOf(message, servers, strings);
   return (
     <p className="current-message">

@@ -10,7 +10,7 @@ import { labelOf, labelText, toneOf } from './message-label.ts';
 import { pathOf } from './message-place.ts';
 import type { MessageRoute, MessageRouter } from './message-route.ts';
 import { moveMessages, type DrawnMessage } from './move-messages.ts';
-import { useIsUnderstood } from '../../glossary/use-is-understood.ts';
+import { useHasOnlyTaughtTerms } from '../../glossary/use-has-only-taught-terms.ts';
 
 const NO_MESSAGES: StoryView['messages'] = [];
 const NO_LINKS: StoryView['busyLinks'] = [];
@@ -86,8 +86,8 @@ function Message({ message, route, drawn, isPaused }: MessageProps) {
   const isMoving = state === 'travelling' && isLabelled;
   const label = labelOf(message, strings);
   const text = labelText(label);
-  const isUnderstood = useIsUnderstood();
-  const hasText = !isDot && route.isCompact !== true && isUnderstood(label.text);
+  const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
+  const hasText = !isDot && route.isCompact !== true && hasOnlyTaughtTerms(label.text);
   const carried = hasText ? label.cargo : undefined;
   useLayoutEffect(() => {
     const element = body.current;

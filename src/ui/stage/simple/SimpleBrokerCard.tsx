@@ -17,7 +17,7 @@ import { BrokerTank } from './BrokerTank.tsx';
 import { LeaderSeats } from './LeaderSeats.tsx';
 import type { ReplicaScene } from './use-replica-scene.ts';
 import { shownIsrOf } from './shown-leadership.ts';
-import { useIsUnderstood } from '../../glossary/use-is-understood.ts';
+import { useHasOnlyTaughtTerms } from '../../glossary/use-has-only-taught-terms.ts';
 
 interface CardProps {
   readonly card: SimpleCard;
@@ -55,13 +55,13 @@ function Card({
   const isInElr = revealed?.elr === true && partition?.elr?.includes(broker.brokerId) === true;
   const fenced = broker.registration?.state === 'fenced' ? controlPlane.registrations.fenced : undefined;
   const problem = useFaultChips(broker, appearance)[0]?.text ?? fenced;
-  const isUnderstood = useIsUnderstood();
+  const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
   const secondsLeft = useSessionSecondsLeft(broker);
   // On a narrow stage the controller strip can be out of view, so the card repeats its countdown.
   const status =
     layout.form === 'narrow' && secondsLeft !== null
       ? stage.simple.strip.long.expiresIn(secondsLeft)
-      : isUnderstood(problem ?? '')
+      : hasOnlyTaughtTerms(problem ?? '')
         ? problem
         : undefined;
   const fault = isInElr
@@ -138,7 +138,7 @@ function ReplicaTexts({ partition, broker, replica, fault }: ReplicaProps) {
     replica.divergedFrom === null
       ? simple.statuses[isJoining ? 'joiningIsr' : status.activity]
       : simple.statuses.diverged(replica.divergedFrom);
-  const isUnderstood = useIsUnderstood();
+  const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
   const hasOwnWatermark = replica.role !== 'leader' || replica.committedOffset !== undefined;
   return (
     <>
@@ -147,7 +147,7 @@ function ReplicaTexts({ partition, broker, replica, fault }: ReplicaProps) {
           <Icon name={role.icon} size={12} />
           {simple.roles[role.name]}
         </span>
-        <span>{fault ?? (isUnderstood(activity) ? activity : '')}</span>
+        <span>{fault ?? (hasOnlyTaughtTerms(activity) ? activity : '')}</span>
       </p>
       {revealed === null ? null : (
         <p className="replica-details">
