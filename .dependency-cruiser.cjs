@@ -44,6 +44,7 @@ const PAGE_LIBRARIES = [
   'react',
   'react-dom',
   'snappyjs',
+  'uqr',
   'valibot',
   'xstate',
   'yaml',

@@ -179,6 +179,7 @@ export const LESSON_FIELDS: {
   prediction: optional(prediction),
   task: optional(task),
   solution: optional(list(move, LESSON_LIMITS.moves)),
+  hidesSolution: optional(flag),
   explanation: optional(list(explanation, 8)),
   remember: optional(plainLocalized),
   production: optional(production),

@@ -50,6 +50,8 @@ export interface Lesson {
   readonly task: Task;
   /** One way to reach the goals, used for demonstrations and tests. */
   readonly solution: readonly Move[];
+  /** Keeps the page from showing or performing the solution. The file and the link still contain it. */
+  readonly hidesSolution?: boolean;
   /**
    * Two to five sentences shown after the goals are reached. Those that do not hold in the learner's run are skipped.
    */
@@ -118,6 +120,8 @@ export interface QuestionStep {
   readonly answers: readonly LocalizedText[];
   /** The index of the correct answer. */
   readonly correct: number;
+  /** Why that answer is correct. The learner reads it together with the mark. */
+  readonly explanation?: LocalizedText;
 }
 
 /** One or two sentences of a lesson. */

@@ -26,6 +26,7 @@ const question = object({
   text: words,
   answers: list(words, LESSON_LIMITS.answers, 2),
   correct: integer({ min: 0, max: LESSON_LIMITS.answers - 1 }),
+  explanation: optional(words),
 });
 
 const STEPS = {
