@@ -39,6 +39,6 @@ function practiceParts({ code, onCall }: Lesson): readonly unknown[] {
   return [code.application, code.statements, code.configs, code.guarantee, code.endsWithoutLag, code.faults];
 }
 
-function hashOf(parts: readonly unknown[]): number {
+export function hashOf(parts: readonly unknown[]): number {
   return hashString(sortedJson(parts)) >>> 0;
 }

@@ -19,11 +19,12 @@ import { packJson, parsePacked } from '../../scenario/links/packed-link.ts';
 import { indexOutOfOrder, LINK_LIMITS } from '../../scenario/links/shared-run.ts';
 import { hasPrediction } from '../format/lesson-json.ts';
 import type { Lesson } from '../format/lesson.ts';
-import type { OpenLesson } from '../open-lesson.ts';
+import { type OpenLesson, correctAnswerIndex } from '../open-lesson.ts';
 import { LESSON_LIMITS } from '../script/parse-script.ts';
 import { codeParser } from '../parse-exercise.ts';
 import { attemptParser } from '../on-call/attempt.ts';
 import { fingerprintOf } from './fingerprint.ts';
+import { questionsOf } from './marked-parts.ts';
 
 export const RESULT_HEAD = '#/1/result/';
 export const MAX_NAME_CHARS = 80;
@@ -33,8 +34,12 @@ const unsigned = integer({ min: 0, max: 4_294_967_295 });
 /** Times count from the lesson's opening, which another engine version may reach at another time. */
 const elapsedUs = integer({ min: 0, max: LINK_LIMITS.momentUs });
 
-const resultParser = refine(
+const answer = nullable(integer({ min: 0, max: LESSON_LIMITS.answers - 1 }));
+
+export const resultParser = refine(
   object({
+    /** The first results had no format. They also lack `questions`, `truePrediction` and `shownMoves`. */
+    format: optional(oneOf(1)),
     lesson: text({ min: 1, max: 60 }),
     fingerprint: unsigned,
     engineVersion: unsigned,
@@ -42,8 +47,14 @@ const resultParser = refine(
     mode: oneOf('zookeeper', 'kraft'),
     name: text({ max: MAX_NAME_CHARS }),
     /** The script's questions, then the prediction. */
-    answers: list(nullable(integer({ min: 0, max: LESSON_LIMITS.answers - 1 })), LESSON_LIMITS.steps + 1),
+    answers: list(answer, LESSON_LIMITS.steps + 1),
+    /** The hash of each question, by which another version of the lesson recognizes it. */
+    questions: optional(list(unsigned, LESSON_LIMITS.steps + 1)),
+    /** The answer to the prediction that the learner saw come true. */
+    truePrediction: optional(answer),
+    /** This includes the shown moves. */
     hints: unsigned,
+    shownMoves: optional(unsigned),
     commands: list(object({ atUs: elapsedUs, command: commandParser }), MAX_COMMANDS),
     /** The replay also looks at these times, because a goal may hold for an instant only. They prove nothing. */
     goalsUs: list(elapsedUs, LESSON_LIMITS.goals),
@@ -56,7 +67,7 @@ const resultParser = refine(
   ({ commands }) => (indexOutOfOrder(commands) < 0 ? null : { path: 'commands', reason: 'are not in order' }),
 );
 
-/** What a learner hands in. */
+/** One attempt at a lesson. */
 export type LessonResult = ParsedBy<typeof resultParser>;
 
 /** Returns the learner's work so far. `headUs` is how far the run has been played. */
@@ -66,6 +77,7 @@ export function resultOf(open: OpenLesson, name: string, headUs: InstantUs): Les
   const commands = open.commands.map(({ atUs, command }) => ({ atUs: atUs - openedUs, command }));
   const playedUs = goalsUs.length === reached.length ? 0 : Math.min(headUs - openedUs, LINK_LIMITS.momentUs);
   return {
+    format: 1,
     lesson: lesson.id,
     fingerprint: fingerprintOf(lesson),
     engineVersion: ENGINE_VERSION,
@@ -76,7 +88,10 @@ export function resultOf(open: OpenLesson, name: string, headUs: InstantUs): Les
       ...(lesson.script ?? []).flatMap(({ kind }, i) => (kind === 'question' ? [open.answers[i] ?? null] : [])),
       ...(hasPrediction(lesson) ? [open.chosen] : []),
     ],
+    questions: questionsOf(lesson).map(({ hash }) => hash),
+    ...(hasPrediction(lesson) ? { truePrediction: correctAnswerIndex(open) } : {}),
     hints: open.hints + open.shownMoves,
+    shownMoves: open.shownMoves,
     commands,
     goalsUs,
     endUs: Math.max(playedUs, commands.at(-1)?.atUs ?? 0, ...goalsUs),
@@ -90,6 +105,7 @@ export function practiceResultOf(
   name: string,
 ): LessonResult {
   return {
+    format: 1,
     lesson: lesson.id,
     fingerprint: fingerprintOf(lesson),
     engineVersion: ENGINE_VERSION,
@@ -98,6 +114,7 @@ export function practiceResultOf(
     name: name.trim(),
     answers: [],
     hints: work.hints,
+    shownMoves: 0,
     commands: [],
     goalsUs: [],
     endUs: 0,

@@ -93,6 +93,7 @@ export const lessonsKo: typeof lessonsEn = {
   codeNotRestored: '저장된 코드가 이 연습 문제와 맞지 않아 처음 코드로 엽니다.',
   caseNotRestored: '저장된 풀이를 읽을 수 없어 사례를 처음부터 엽니다.',
   caseFromOtherEngine: '다른 버전의 Highwater가 저장한 풀이입니다. 조치는 그대로지만 결과는 다를 수 있습니다.',
+  resultNotSaved: '이 브라우저에 결과를 저장할 수 없습니다. 페이지를 닫기 전에 제출하세요.',
   caseNotSaved: '이 브라우저에는 풀이가 저장되지 않아 새로 고치면 사라집니다.',
   solvedCauses: (count, all) => `원인 ${all}개 중 ${count}개 해결`,
   codeNotSaved: '이 브라우저에는 코드가 저장되지 않아 새로 고치면 사라집니다.',

@@ -2,6 +2,7 @@ import { lessonGuide, type ProgressStorage, type LessonGuide } from '../../app/l
 import type { Playground } from '../../app/playground.ts';
 import { saveOpenLesson } from './saved-lesson.ts';
 import { readStoredList, writeStored } from './local-storage.ts';
+import { recordLessons } from './record-results.ts';
 
 const KEY = 'highwater.lessons';
 const guides = new WeakMap<Playground, LessonGuide>();
@@ -12,6 +13,7 @@ export function guideOf(playground: Playground): LessonGuide {
   if (known !== undefined) return known;
   const guide = lessonGuide(playground, PROGRESS_STORAGE);
   guides.set(playground, guide);
+  recordLessons(playground, guide);
   addEventListener('pagehide', () => saveOpenLesson(guide.store.getState().open));
   return guide;
 }

@@ -11,6 +11,8 @@ import { stringsOf } from '../i18n/dictionary.ts';
 import { cases } from './case-store.ts';
 import { guideOf } from './guide.ts';
 import { saveCase } from './saved-case.ts';
+import { recordResult } from './record-results.ts';
+import { practiceResultOf } from '../../lessons/results/result-link.ts';
 
 export interface PlayedCase {
   readonly lesson: Lesson;
@@ -44,6 +46,8 @@ export function beginCase(playground: Playground, { lesson, warning, ...played }
     const stage = new DebriefStage(playground, session.plan, state.outcome.scenario);
     cases.setState({ open: { ...open, stage } });
     void stage.show(state.outcome.alertMs);
+    // A finished case is played to its end again whenever it is opened.
+    if (!played.work.attempt.isOver) recordResult(playground, practiceResultOf(lesson, session.work, ''));
     if (session.isSolved) markSolved(playground, lesson, session);
   });
   const unsubscribe = playground.store.subscribe(({ uiState }) => {

@@ -12,6 +12,8 @@ import { showNotice } from '../components/notices.ts';
 import { stringsOf } from '../i18n/dictionary.ts';
 import { guideOf } from './guide.ts';
 import { readWork, saveWork } from './saved-code.ts';
+import { recordResult } from './record-results.ts';
+import { practiceResultOf } from '../../lessons/results/result-link.ts';
 
 /** The open code exercise. */
 export const exercises = createStore<{ readonly session: ExerciseSession | null }>(() => ({ session: null }));
@@ -43,7 +45,10 @@ export function prepareExercise(lesson: Lesson, exercise: CodeExercise, resolved
       work,
       spawnSearchers,
       save: (changed) => (saveWork(lesson.id, changed) ? undefined : warnOnce('codeNotSaved')),
-      onPassed: () => guideOf(playground).markFinished([lesson.id]),
+      onPassed: () => {
+        recordResult(playground, practiceResultOf(lesson, { ...session.state, seed: run.seed }, ''));
+        guideOf(playground).markFinished([lesson.id]);
+      },
       onClosed: () => exercises.setState({ session: null }),
     });
     exercises.setState({ session });

@@ -1,0 +1,41 @@
+import { createStore } from 'zustand/vanilla';
+import type { LessonGuide } from '../../app/lessons/lesson-guide.ts';
+import type { Playground } from '../../app/playground.ts';
+import { currentPhase, type OpenLesson } from '../../lessons/open-lesson.ts';
+import { encodeResultLink, resultOf, type LessonResult } from '../../lessons/results/result-link.ts';
+import { showNotice } from '../components/notices.ts';
+import { stringsOf } from '../i18n/dictionary.ts';
+import { storeResults } from './stored-results.ts';
+
+interface Completion {
+  readonly lesson: string;
+  /** The fragment of the result's link. */
+  readonly link: string;
+}
+
+const latest = createStore<{ readonly playground: Playground; readonly completion: Completion } | null>(() => null);
+
+/** Reports each finished lesson, exercise and case, until the returned function is called. */
+export function onResult(playground: Playground, listener: (completion: Completion) => void): () => void {
+  return latest.subscribe((state) => (state?.playground === playground ? listener(state.completion) : undefined));
+}
+
+/** Stores a finished attempt, and reports it. */
+export function recordResult(playground: Playground, result: LessonResult): void {
+  const link = encodeResultLink(result);
+  const text = stringsOf(playground.store.getState().preferences.language)?.lessons.resultNotSaved;
+  if (!storeResults([link]) && text !== undefined) showNotice({ kind: 'warning', text });
+  latest.setState({ playground, completion: { lesson: result.lesson, link } });
+}
+
+/** Records each lesson at the moment when it is finished. Resuming a finished one is no new attempt. */
+export function recordLessons(playground: Playground, guide: LessonGuide): void {
+  guide.store.subscribe(({ open }, { open: before }) => {
+    if (open !== null && before !== null && isFinished(open) && !isFinished(before))
+      recordResult(playground, resultOf(open, '', open.openedUs));
+  });
+}
+
+export function isFinished(open: OpenLesson): boolean {
+  return open.end !== null || currentPhase(open) === 'after';
+}

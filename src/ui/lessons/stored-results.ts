@@ -1,0 +1,29 @@
+import { decodeResultLink, type LessonResult } from '../../lessons/results/result-link.ts';
+import { readLines, writeLines } from './stored-lines.ts';
+
+/** Results are stored as their links, which every later version opens. */
+const KEY = 'highwater.results';
+
+/** Returns the links of all finished attempts, oldest first, including any that cannot be read. */
+export function storedResultLinks(): readonly string[] {
+  return readLines(KEY);
+}
+
+export function storedResults(): readonly LessonResult[] {
+  return storedResultLinks()
+    .map(decodeResultLink)
+    .flatMap((result) => (result.ok ? [result.value] : []));
+}
+
+/** Returns false if the results last only as long as the page. */
+export function storeResults(links: readonly string[]): boolean {
+  return writeLines(KEY, [...storedResultLinks(), ...links]);
+}
+
+export function deleteResults(lessonIds: readonly string[]): void {
+  const isKept = (link: string): boolean => {
+    const result = decodeResultLink(link);
+    return !result.ok || !lessonIds.includes(result.value.lesson);
+  };
+  writeLines(KEY, storedResultLinks().filter(isKept));
+}
