@@ -1,11 +1,15 @@
+import { readFileSync } from 'node:fs';
 import type { Browser, Page } from '@playwright/test';
-import { ownLesson, solvedResult } from '../src/lessons/own-lesson.test-support.ts';
-import { encodeResultLink } from '../src/lessons/results/result-link.ts';
+import { ownLesson } from '../src/lessons/own-lesson.test-support.ts';
+import { findResults } from '../src/lessons/results/find-results.ts';
+import { encodeHandIn } from '../src/lessons/results/hand-in.ts';
 import { median, type Measurement } from './measure.ts';
 import { inBrowser, withBuiltPage } from './page.ts';
 import { billOnce } from '../src/lessons/course/code/consumers.ts';
 import { readProcessWrite } from '../src/lessons/course/code/patterns.ts';
 import type { Lesson } from '../src/lessons/format/lesson.ts';
+
+const RELEASED = 'src/testing/released/cb820da6';
 
 /** Measures the teacher's waits, on a lesson about a failover of the default cluster, and the wait for a code check. */
 export function measureTeaching(): Promise<Measurement[]> {
@@ -48,34 +52,54 @@ async function measureEdits(page: Page): Promise<Measurement[]> {
   ];
 }
 
-/** Each learner acts after a different time, of 10 to 110 seconds. */
+/**
+ * Verifies the released course of four lessons for 30 learners. Each repeats a released result, but thinks for a
+ * different time first, of 0 to 58 seconds.
+ */
 async function measureResults(page: Page): Promise<Measurement[]> {
-  const links = Array.from({ length: 100 }, (_, i) => {
-    const atUs = (10 + i) * 1_000_000;
-    const commands = solvedResult.commands.map(({ command }) => ({ atUs, command }));
-    return encodeResultLink({ ...solvedResult, name: `learner ${i}`, commands, endUs: atUs + 20_000_000 });
+  const released = findResults(readFileSync(`${RELEASED}/results.txt`, 'utf8')).submissions.flatMap(({ handIn }) =>
+    handIn?.ok === true ? handIn.value.results : [],
+  );
+  const solved = released.filter((one) => released.find(({ lesson }) => lesson === one.lesson) === one);
+  const links = Array.from({ length: 30 }, (_, i) => {
+    const later = (us: number): number => us + i * 2_000_000;
+    const results = solved.map((one) => ({
+      ...one,
+      commands: one.commands.map(({ atUs, command }) => ({ atUs: later(atUs), command })),
+      goalsUs: one.goalsUs.map(later),
+      endUs: later(one.endUs),
+    }));
+    return encodeHandIn({ format: 1, name: `learner ${i}`, studentNumber: '', results });
   });
   await page.getByRole('button', { name: 'Course', exact: true }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'For teachers' }).click();
   await page.getByRole('button', { name: /^Teach/ }).click();
   await page.getByRole('radio', { name: 'Results' }).click();
   await page.getByLabel('Result links').fill(links.join('\n'));
-  const framesMs = await page
-    .getByRole('button', { name: 'Verify 100 links' })
-    .evaluate(async (button: HTMLElement) => {
-      const frames: number[] = [];
-      button.click();
-      do {
-        const startMs = performance.now();
-        await new Promise(requestAnimationFrame);
-        frames.push(performance.now() - startMs);
-      } while (document.querySelector('dialog progress') !== null);
-      return frames;
-    });
+  await page.locator('dialog input[type=file]').first().setInputFiles(`${RELEASED}/course.json`);
+  await page.locator('option:checked', { hasText: 'Course:' }).waitFor({ state: 'attached' });
+  const framesMs = await page.getByRole('button', { name: 'Verify 30 links' }).evaluate(async (button: HTMLElement) => {
+    const frames: number[] = [];
+    button.click();
+    do {
+      const startMs = performance.now();
+      await new Promise(requestAnimationFrame);
+      frames.push(performance.now() - startMs);
+    } while (document.querySelector('dialog progress') !== null);
+    return frames;
+  });
   return [
-    { name: 'results: verifying 100', value: framesMs.reduce((sum, ms) => sum + ms) / 1000, unit: 's' },
+    {
+      name: 'results: verifying 4 lessons from 30 learners',
+      value: framesMs.reduce((sum, ms) => sum + ms) / 1000,
+      unit: 's',
+    },
     { name: 'results: the longest frame meanwhile', value: Math.max(...framesMs), unit: 'ms' },
-    { name: 'results: goals reached', value: await page.locator('.is-reached').count(), unit: '' },
+    {
+      name: 'results: learners with a verified score',
+      value: await page.locator('tbody td:nth-child(4)', { hasText: /^\d/ }).count(),
+      unit: '',
+    },
   ];
 }
 

@@ -23,3 +23,4 @@ export { markTerms } from '../src/ui/glossary/mark-terms.ts';
 export { hotKey } from '../src/lessons/course/applications/hot-key.ts';
 export { FURTHER_PATHS, PATHS } from '../src/lessons/course/paths.ts';
 export { builtInScenarios } from '../src/scenario/built-in/built-in-scenarios.ts';
+export { ownLesson } from '../src/lessons/own-lesson.test-support.ts';

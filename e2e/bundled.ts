@@ -42,6 +42,7 @@ export const {
   lessonJson,
   lessonsKo,
   markTerms,
+  ownLesson,
   packJson,
   panelText,
   PATHS,

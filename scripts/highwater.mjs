@@ -5,11 +5,12 @@ import { quietly, root } from './run-step.mjs';
 import { setup } from './setup.mjs';
 
 /** `npm run highwater` and `npm start`: run the built command, after installing and building whatever is out of date. */
-const servesPage = process.argv.slice(2).every((arg) => /^(--no-open|--port(=.*)?|\d+)$/.test(arg));
+const needsPage =
+  process.argv[2] === 'site' || process.argv.slice(2).every((arg) => /^(--no-open|--port(=.*)?|\d+)$/.test(arg));
 await quietly(setup);
-const stale = staleOf(servesPage ? [PAGE, COMMAND] : [COMMAND]);
+const stale = staleOf(needsPage ? [PAGE, COMMAND] : [COMMAND]);
 if (stale.length > 0) {
-  if (servesPage) console.error('Building the page ...');
+  if (needsPage) console.error('Building the page ...');
   await quietly((options) => build(stale, options));
 }
 await import(pathToFileURL(join(root, COMMAND.entry)).href);

@@ -396,3 +396,12 @@ test('results prints the verified table, and rejects a file without links', asyn
     err: [expect.stringContaining('no result link')],
   });
 });
+
+test('results marks a course from several files on the shared version, and reports lines without a link', async () => {
+  const changed = { ...OWN_LESSON_FILE, script: OWN_LESSON_FILE.script.slice(0, 1) };
+  const course = file('term.json', { format: 1, title: 'Term', lessons: [changed, 'acks'] });
+  const files = [file('s1001.txt', encodeResultLink(solvedResult)), file('late.txt', 'Mine comes tomorrow')];
+  const { out, err } = await run('results', course, ...files, '--csv', '--shared', file('old.json', OWN_LESSON_FILE));
+  expect(out.slice(1)).toEqual(['"1","learner 1","s1001","2","2","","1","2","","s1001",""']);
+  expect(err).toEqual(['Lines without a link: 1', '  2: Mine comes tomorrow']);
+});

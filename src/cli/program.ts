@@ -187,7 +187,7 @@ export function createProgram(io: Io, finish: (status: number) => void): Command
       finish(runLessons({ lessons, what, seedCount: seeds, language: lang }, io));
     });
 
-  addResults(program, io, finish);
+  addTeaching(program, io, finish);
 
   // Set last, so that the commands do not inherit it.
   program.allowExcessArguments();
@@ -209,18 +209,28 @@ function addDrill(program: Command, io: Io, finish: (status: number) => void): v
     );
 }
 
-function addResults(program: Command, io: Io, finish: (status: number) => void): void {
+function addTeaching(program: Command, io: Io, finish: (status: number) => void): void {
   program
     .command('results')
     .description("verify learners' result links by replay, and print a table")
-    .argument('<lesson>', "your lesson's file or link, or the id of a built-in lesson")
-    .argument('<file>', 'a text that contains the result links, or - for standard input')
+    .argument('<lesson>', 'the file or link of your lesson or course, or the id of a built-in lesson')
+    .argument('<file...>', 'texts that contain the result links, or - for standard input')
     .option('--csv', 'print the table as CSV')
+    .option('--scores', 'print a row with a score for each learner, as for a course')
+    .option('--shared <version...>', 'the files or links of earlier versions that you shared')
     .addOption(languageOption())
-    .action(async (lesson: string, file: string, options: ResultsOptions) => {
+    .action(async (lesson: string, files: readonly string[], options: ResultsOptions) => {
       const { runResults } = await import('./results.ts');
-      finish(runResults(lesson, file, options, io));
+      finish(runResults(lesson, files, options, io));
     });
+  program
+    .command('site')
+    .description('write the page with your lessons and courses, ready for any static host')
+    .argument('<folder>', 'where to write; a page that is already there is kept')
+    .argument('[file...]', 'lesson and course files, each of which gets a short link')
+    .action(async (folder: string, files: readonly string[]) =>
+      finish((await import('./site.ts')).writeSite(folder, files, io)),
+    );
 }
 
 function addShell(program: Command, io: Io, finish: (status: ExitStatus) => void): void {

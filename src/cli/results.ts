@@ -1,46 +1,47 @@
-import { existsSync } from 'node:fs';
-import { printable, UsageError, type ExitStatus, type Io } from '../kafka-tools/output.ts';
-import { lessonOf } from '../lessons/course/course.ts';
-import type { Lesson } from '../lessons/format/lesson.ts';
-import { parseLessonOrLink } from '../lessons/lesson-link.ts';
-import { findResults } from '../lessons/results/find-results.ts';
-import { csvLines, resultsTable } from '../lessons/results/results-table.ts';
-import { TABLE_WORDS } from '../lessons/results/table-words.ts';
-import { resultVerifier } from '../lessons/results/verify-result.ts';
-import { readTextFile } from './text-file.ts';
-import { aligned } from './aligned.ts';
+import { basename } from 'node:path';
 import type { Language } from '../engine/kernel/language.ts';
+import { printable, UsageError, type ExitStatus, type Io } from '../kafka-tools/output.ts';
+import { isCourse, lessonsIn } from '../lessons/assignment.ts';
+import { classResults } from '../lessons/results/class-results.ts';
+import { findResults, joinResultFiles } from '../lessons/results/find-results.ts';
+import { lessonTable } from '../lessons/results/lesson-table.ts';
+import { quoteOtherLines } from '../lessons/results/remarks.ts';
+import { csvLines, type ResultsTable } from '../lessons/results/results-table.ts';
+import { scoreTable } from '../lessons/results/score-table.ts';
+import { TABLE_WORDS } from '../lessons/results/table-words.ts';
+import { verifyAll } from '../lessons/results/verify-all.ts';
+import { aligned } from './aligned.ts';
+import { loadAssignment } from './load-assignment.ts';
+import { readTextFile } from './text-file.ts';
 
 export interface ResultsOptions {
   readonly csv?: boolean;
+  readonly scores?: boolean;
+  /** Earlier versions of the lesson or course. */
+  readonly shared?: readonly string[];
   readonly lang: Language;
 }
 
-/** Verifies the result links in a file, and prints the table that the page shows. */
-export function runResults(name: string, path: string, { csv = false, lang }: ResultsOptions, io: Io): ExitStatus {
-  const lesson = loadLesson(name);
-  const submissions = findResults(readTextFile(path));
-  if (submissions.length === 0) throw new UsageError(`${path} contains no result link`);
-  const verify = resultVerifier(lesson);
-  const rows = submissions.map((one) => ({
-    ...one,
-    verdict: one.result?.ok === true ? verify(one.result.value) : undefined,
-  }));
-  const table = resultsTable(lesson, rows, lang);
-  const summary = table.summary.flatMap(({ heading, lines }) => ['', heading, ...lines.map((line) => `  ${line}`)]);
-  const text = [...aligned([table.header, ...table.rows]), ...summary.map(printable), '', TABLE_WORDS[lang].caveat];
+/** Verifies the result links in some files, and prints the table that the page shows. */
+export function runResults(name: string, paths: readonly string[], options: ResultsOptions, io: Io): ExitStatus {
+  const { csv = false, scores = false, shared = [], lang } = options;
+  const assignment = loadAssignment(name);
+  const files = paths.map((path) => ({ name: paths.length === 1 ? '' : basename(path), text: readTextFile(path) }));
+  const pasted = findResults(joinResultFiles(files));
+  if (pasted.submissions.length === 0) throw new UsageError(`there is no result link in ${paths.join(', ')}`);
+  const results = verifyAll(classResults(lessonsIn(assignment), shared.map(loadAssignment).flatMap(lessonsIn), pasted));
+  const [lesson] = scores || isCourse(assignment) ? [] : results.lessons;
+  const table = lesson === undefined ? scoreTable(results, lang) : lessonTable(results, lesson, lang);
+  const words = TABLE_WORDS[lang];
+  const lines = quoteOtherLines(results);
+  const skipped = sections(lines.length === 0 ? [] : [{ heading: words.otherLines(lines.length), lines }]);
+  const notes = ['', ...(lesson === undefined ? [words.scoring] : []), words.caveat];
+  const text = [...aligned([table.header, ...table.rows]), ...sections(table.summary), ...skipped, ...notes];
   for (const line of csv ? csvLines(table) : text) io.out(line);
+  for (const line of csv ? skipped.slice(1) : []) io.err(line);
   return 0;
 }
 
-function loadLesson(name: string): Lesson {
-  const builtIn = lessonOf(name);
-  if (builtIn !== undefined) return builtIn;
-  const isLink = name.includes('#/1/lesson/');
-  if (!isLink && !existsSync(name))
-    throw new UsageError(`${name} is not a built-in lesson, a lesson link or a readable file`);
-  const parsed = parseLessonOrLink(isLink ? name : readTextFile(name));
-  if (parsed.ok) return parsed.lesson;
-  const problems = parsed.problems.map(({ place, reason }) => `${place} ${reason}`.trim());
-  throw new UsageError(`${isLink ? 'the lesson link' : name}: ${problems.join('; ')}`);
+function sections(summary: ResultsTable['summary']): readonly string[] {
+  return summary.flatMap(({ heading, lines }) => ['', heading, ...lines.map((line) => `  ${line}`)]).map(printable);
 }

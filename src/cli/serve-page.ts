@@ -6,9 +6,11 @@ import { fileURLToPath } from 'node:url';
 import sirv from 'sirv';
 import { UsageError, type Io } from '../kafka-tools/output.ts';
 import { DEFAULT_PORT } from './arguments.ts';
+import { join } from 'node:path';
 
 /** This module is two folders below the package root, both as source and compiled. */
 const PAGE_PATH = '../../dist/';
+export const PAGE_FOLDER: string = fileURLToPath(new URL(PAGE_PATH, import.meta.url));
 
 export const NOT_BUILT = 'the page has not been built; run `npm run build`';
 
@@ -39,9 +41,8 @@ export async function servePage({ port, opensBrowser }: ServeOptions, io: Io): P
 
 /** Returns the handler that serves the built page, or null if it has not been built. */
 export function pageFiles(): RequestListener | null {
-  const page = new URL(PAGE_PATH, import.meta.url);
   // `dev` looks files up on each request, so that a rebuilt page is served at once.
-  return existsSync(new URL('index.html', page)) ? sirv(fileURLToPath(page), { dev: true, etag: true }) : null;
+  return existsSync(join(PAGE_FOLDER, 'index.html')) ? sirv(PAGE_FOLDER, { dev: true, etag: true }) : null;
 }
 
 /** Starts listening on loopback, and returns the error code if that fails. */

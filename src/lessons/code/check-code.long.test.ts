@@ -6,7 +6,6 @@ import { issueCommandNow, newPlayer, playUntil } from '../../runtime/in-process/
 import { codeExercises } from '../course/code/chapter.ts';
 import { findResults } from '../results/find-results.ts';
 import { practiceResultOf, encodeResultLink } from '../results/result-link.ts';
-import { resultsTable } from '../results/results-table.ts';
 import { resultVerifier } from '../results/verify-result.ts';
 import { checkCode, prepareCheck } from './check-code.ts';
 import { reportOf } from './check-result.ts';
@@ -15,6 +14,9 @@ import { runWithCode, startingCode } from './exercise-code.ts';
 import { codeOf, openExercise } from './exercise.test-support.ts';
 import { findViolation } from './guarantee.ts';
 import { readResults } from './read-results.ts';
+import { lessonTable } from '../results/lesson-table.ts';
+import { verifyAll } from '../results/verify-all.ts';
+import { classResults } from '../results/class-results.ts';
 
 const CHECK_THEN_INSERT = codeOf(
   'newConsumer subscribe whileTrue poll forRecords readOrder skipIfBilled insertBill end commitSync end',
@@ -103,12 +105,7 @@ test('a teacher’s table checks each handed-in program again', () => {
   const links = [exercise.solution, startingCode(exercise), forbidden].map((code, hints) =>
     encodeResultLink(practiceResultOf(lesson, { seed: lesson.run.seed, code, hints }, `learner ${hints}`)),
   );
-  const verify = resultVerifier(lesson);
-  const rows = findResults(links.join('\n')).map((one) => ({
-    ...one,
-    verdict: one.result?.ok === true ? verify(one.result.value) : undefined,
-  }));
-  const table = resultsTable(lesson, rows, 'en');
+  const table = lessonTable(verifyAll(classResults([lesson], [], findResults(links.join('\n')))), lesson, 'en');
   expect([table.header, ...table.rows]).toEqual([
     ['Line', 'Name', 'Goal 1', 'Hints', 'Remarks'],
     ['1', 'learner 0', 'reached', '0', ''],

@@ -1,51 +1,105 @@
 import { splitLines } from '../../scenario/format/saved-text.ts';
 import type { Parsed } from '../../scenario/format/schema.ts';
-import { decodeResultLink, RESULT_HEAD, type LessonResult } from './result-link.ts';
+import { decodeHandIn, type HandIn } from './hand-in.ts';
+import { RESULT_HEAD } from './result-link.ts';
+import { senderOf, type Sender } from './sender.ts';
 
 /** A link in pasted text. */
 export interface Submission {
   /** The line of the link, counting from 1. */
   readonly line: number;
-  /** The text before the link on its line, or else the cells after it, which often name the sender. */
-  readonly sender: string;
+  readonly sender: Sender;
   /** Null for a link to a lesson or a run, which a learner may have sent by mistake. */
-  readonly result: Parsed<LessonResult> | null;
+  readonly handIn: Parsed<HandIn> | null;
+  /** The earlier line with the same link, if the link names its learner. */
+  readonly repeatsLine: number | null;
+}
+
+export interface PastedResults {
+  readonly submissions: readonly Submission[];
+  /** The lines with text that are no part of any link. */
+  readonly otherLines: readonly { readonly line: number; readonly text: string }[];
+}
+
+interface FoundLink extends Omit<Submission, 'repeatsLine'> {
+  readonly path: string;
+  readonly lineCount: number;
 }
 
 /** An email program may wrap a line anywhere, and quote the rest. */
 const WRAP = String.raw`(?:=?\n[>\s]*)?`;
 const LINK = new RegExp(['#', '/', '1', '/([\\w/~-]*)'].join(WRAP), 'g');
 const RESULT_PATH = RESULT_HEAD.slice('#/1/'.length);
-const MAX_SENDER_CHARS = 60;
 
-/** Finds the links in a chat log, an email or a spreadsheet column. A link that is repeated counts once. */
-export function findResults(pasted: string): readonly Submission[] {
-  const text = splitLines(pasted).map(unescapeLinks).join('\n');
+/** Finds the links in a chat log, an email or a spreadsheet column, and accounts for every line. */
+export function findResults(pasted: string): PastedResults {
+  const lines = splitLines(pasted);
+  const links = withoutLabels(findLinks(lines.map(unescapeLinks).join('\n')));
+  const taken = new Set(links.flatMap(({ line, lineCount }) => Array.from({ length: lineCount }, (_, i) => line + i)));
+  // Two learners who give no name can have the same result.
+  const keys = links.map(({ handIn }, i) =>
+    handIn?.ok === true && handIn.value.name + handIn.value.studentNumber !== '' ? JSON.stringify(handIn) : i,
+  );
+  return {
+    submissions: links.map(({ line, sender, handIn }, i) => {
+      const first = links.find((_, earlier) => earlier < i && keys[earlier] === keys[i]);
+      return { line, sender, handIn, repeatsLine: first?.line ?? null };
+    }),
+    otherLines: lines.flatMap((text, i) =>
+      taken.has(i + 1) || text.trim() === '' ? [] : [{ line: i + 1, text: text.trim() }],
+    ),
+  };
+}
+
+/** Joins files to one text. A file with only a link gets its name as the sender, because that often has a student number. */
+export function joinResultFiles(files: readonly { readonly name: string; readonly text: string }[]): string {
+  return files
+    .map(({ name, text }) =>
+      /^((https?:|#)\S*)?\s*$/.test(text) ? `${name.replace(/\.\w+$/, '')}\t${text.trim()}` : text.trimEnd(),
+    )
+    .join('\n');
+}
+
+function findLinks(text: string): readonly FoundLink[] {
   const links = [...text.matchAll(LINK)];
-  const found = new Map<string, Submission & { readonly path: string }>();
   let line = 1;
   let end = 0;
-  for (const [i, { 0: link, 1: path = '', index }] of links.entries()) {
+  return links.map(({ 0: link, 1: path = '', index }, i) => {
     line += text.slice(links[i - 1]?.index ?? 0, index).split('\n').length - 1;
     const before = text.slice(end, index);
     end = index + link.length;
     const after = text.slice(end, links[i + 1]?.index);
-    const result = path.startsWith(RESULT_PATH) || RESULT_PATH.startsWith(path) ? decodeStart(path + after) : null;
-    // Two learners who give no name can have the same result.
-    const key = result?.ok === true && result.value.name !== '' ? JSON.stringify(result) : `${line} ${path}`;
-    const sender = wordsOf(before.slice(before.lastIndexOf('\n') + 1)) || wordsOf(/^"?[\t,;].*/.exec(after)?.[0] ?? '');
-    if (!found.has(key)) found.set(key, { line, sender, result, path });
-  }
-  const all = [...found.values()];
-  // A chat labels a long link with its beginning.
-  const isLabel = (one: (typeof all)[number], i: number): boolean =>
-    one.result?.ok === false &&
-    [all[i - 1], all[i + 1]].some((other) => other?.line === one.line && other.path.startsWith(one.path));
-  return all.flatMap((one, i) => {
-    const previous = all[i - 1];
-    const label = previous?.line === one.line && isLabel(previous, i - 1) ? previous : one;
-    return isLabel(one, i) ? [] : [{ line: one.line, sender: label.sender, result: one.result }];
+    const handIn = path.startsWith(RESULT_PATH) || RESULT_PATH.startsWith(path) ? decodeStart(path + after) : null;
+    const sender = senderOf(before.slice(before.lastIndexOf('\n') + 1), /^.*/.exec(after)?.[0] ?? '');
+    const lineCount = link.split('\n').length + (handIn?.ok === true ? countWraps(path + after) : 0);
+    return { line, sender, handIn, path, lineCount };
   });
+}
+
+/** A chat labels a link with the link itself, or with its beginning. */
+function withoutLabels(links: readonly FoundLink[]): readonly FoundLink[] {
+  const kept: FoundLink[] = [];
+  for (const link of links) {
+    const last = kept.at(-1);
+    if (last?.line !== link.line) kept.push(link);
+    else if (link.path.startsWith(last.path)) kept.splice(-1, 1, { ...link, sender: last.sender });
+    // The cells of one spreadsheet row have one sender.
+    else if (!last.path.startsWith(link.path))
+      kept.push(link.sender.text === '' ? { ...link, sender: last.sender } : link);
+  }
+  return kept;
+}
+
+/** Returns the number of line breaks within the valid link that a text starts with, by binary search. */
+function countWraps(text: string): number {
+  const lines = text.split('\n');
+  let [low, high] = [0, lines.length - 1];
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (decodeStart(lines.slice(0, middle + 1).join('')).ok) high = middle;
+    else low = middle + 1;
+  }
+  return low;
 }
 
 /** Undoes what Markdown, link scanners and word processors do to a link, and separates links that touch. */
@@ -56,22 +110,14 @@ function unescapeLinks(line: string): string {
     .replaceAll(/https?:\/\//g, ' $&');
 }
 
-function wordsOf(text: string): string {
-  const [words = ''] = text.split(/https?:\/\//);
-  return words
-    .replaceAll(/(?:[\s",;:|<>()[\]*`]|\B'|'\B|\b_|_\b)+/g, ' ')
-    .trim()
-    .slice(0, MAX_SENDER_CHARS);
-}
-
 /**
  * Decodes the result at the start of a text, across any line breaks. Compressed data marks its own end and has a
  * checksum, so the words that follow the link do no harm.
  */
-function decodeStart(text: string): Parsed<LessonResult> {
+function decodeStart(text: string): Parsed<HandIn> {
   const [packed = ''] = text
     .replaceAll(/[\s>=]/g, '')
     .slice(RESULT_PATH.length)
     .split(/[^\w-]/, 1);
-  return decodeResultLink(RESULT_HEAD + packed.padEnd(Math.ceil(packed.length / 4) * 4, 'A'));
+  return decodeHandIn(RESULT_HEAD + packed.padEnd(Math.ceil(packed.length / 4) * 4, 'A'));
 }

@@ -1,7 +1,7 @@
 import { inEachLanguage, type LocalizedText } from '../../engine/kernel/language.ts';
 import { hasPrediction } from '../format/lesson-json.ts';
 import type { Lesson } from '../format/lesson.ts';
-import { templateOfTyped } from '../format/typed-text.ts';
+import { escapeBraces } from '../../runtime/expressions/template.ts';
 import { CASE_GOALS } from '../on-call/diagnoses.ts';
 import { hashOf } from './fingerprint.ts';
 
@@ -44,5 +44,5 @@ export function positionsIn<Key>(keys: readonly Key[], wanted: readonly Key[]): 
 }
 
 function asTemplate(text: LocalizedText): LocalizedText {
-  return inEachLanguage((language) => templateOfTyped(text[language]));
+  return inEachLanguage((language) => escapeBraces(text[language]));
 }

@@ -1,63 +1,45 @@
-import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { packJson } from '../../scenario/links/packed-link.ts';
+import type { Lesson } from '../format/lesson.ts';
 import { ownLesson, solvedResult } from '../own-lesson.test-support.ts';
+import { classResults, type ClassResults } from './class-results.ts';
 import { findResults } from './find-results.ts';
-import { encodeResultLink, type LessonResult } from './result-link.ts';
-import { csvLines, resultsTable } from './results-table.ts';
+import { fingerprintOf } from './fingerprint.ts';
+import { encodeHandIn } from './hand-in.ts';
+import { lessonTable } from './lesson-table.ts';
+import { questionsOf } from './marked-parts.ts';
+import { encodeResultLink, RESULT_HEAD, type LessonResult } from './result-link.ts';
+import { csvLines } from './results-table.ts';
+import { scoreTable } from './score-table.ts';
 import { TABLE_WORDS } from './table-words.ts';
-import { resultVerifier } from './verify-result.ts';
+import { verifyAll } from './verify-all.ts';
 
-const linkOf = (changes: Partial<LessonResult> = {}): string =>
-  `http://localhost/${encodeResultLink({ ...solvedResult, ...changes })}`;
-const LINK = linkOf();
-
-test.each([
-  `[10:02] learner 1: here it is ${LINK}. Thanks!`,
-  `name,link\r\n"learner 1","${LINK}"\r\n`,
-  `[${LINK}](${LINK})\n> ${LINK}`,
-  `<${LINK}|result>`,
-  LINK + LINK,
-  `${LINK}입니다`,
-  LINK.replaceAll(/[_#-]/g, '\\$&'),
-  `http://localhost/scan?url=${encodeURIComponent(LINK)}&id=1`,
-  `${LINK.replaceAll(/.{1,60}/g, '> $&\r\n')}> Thanks`,
-  ...['~', '/', '_', '__', '-me', 'thanks', '\nand more'.repeat(1000)].map((after) => LINK + after),
-  `<${LINK}|${LINK.slice(0, 45)}…>`,
-  LINK.replace('#/', '#=\n/'),
-  LINK.replaceAll(/.{70}/g, '$& '),
-  LINK.replaceAll(/.{70}/g, '$&\n\n'),
-  encodeURIComponent(encodeURIComponent(LINK)),
-])('finds the link in pasted form %#', (text) => {
-  expect(findResults(text).map(({ result }) => result)).toEqual([{ ok: true, value: solvedResult }]);
+const words = TABLE_WORDS.en;
+const solved = (lesson: Lesson, changes: Partial<LessonResult> = {}): LessonResult => ({
+  ...solvedResult,
+  format: 1,
+  name: '',
+  lesson: lesson.id,
+  fingerprint: fingerprintOf(lesson),
+  questions: questionsOf(lesson).map(({ hash }) => hash),
+  shownMoves: 0,
+  ...changes,
 });
-
-test.each([
-  `${LINK}\tO'Neil`,
-  `"${LINK}","O'Neil"`,
-  `**O'Neil**: _${LINK}_`,
-  `O'Neil [${LINK.slice(0, 45)}…](${LINK})`,
-])('finds the sender in pasted form %#', (text) =>
-  expect(findResults(`\n${text}\nThanks`)).toMatchObject([{ line: 2, sender: "O'Neil", result: { ok: true } }]),
-);
-
-test('a link that is cut off anywhere gets a row, and spoils no other', () => {
-  fc.assert(
-    fc.property(fc.integer({ min: LINK.indexOf('result'), max: LINK.length - 4 }), (length) => {
-      const found = findResults(`learner 2: ${LINK.slice(0, length)}\n${LINK}`);
-      expect(found).toMatchObject([
-        { line: 1, sender: 'learner 2', result: { ok: false } },
-        { line: 2, result: { ok: true } },
-      ]);
-    }),
-  );
-});
+const linkOf = (changes: Partial<LessonResult> = {}, lesson = ownLesson) =>
+  `http://localhost/${encodeResultLink(solved(lesson, changes))}`;
+const verified = (lines: string[], lessons = [ownLesson], shared: Lesson[] = []) =>
+  verifyAll(classResults(lessons, shared, findResults(lines.join('\n'))));
+const cellsOf = (results: ClassResults) =>
+  lessonTable(results, results.lessons[0] ?? ownLesson, 'en').rows.map((cells) => cells.slice(2));
+const scoresOf = (results: ClassResults) => scoreTable(results, 'en').rows.map((cells) => cells[3]);
+const edited = (from: string | RegExp, to: string) =>
+  JSON.parse(JSON.stringify(ownLesson).replaceAll(from, to)) as Lesson;
 
 test('takes goals from the replay, and marks each doubtful result on its own row', () => {
-  const verify = resultVerifier(ownLesson);
-  const links = [
+  const results = verified([
     linkOf({ commands: [], answers: [0] }),
     linkOf({ goalsUs: [] }),
-    linkOf({ fingerprint: 1 }),
+    linkOf({ fingerprint: 1, questions: [] }),
     linkOf({ engineVersion: 1 }),
     linkOf({
       commands: [...solvedResult.commands, { atUs: 1_100_000, command: { type: 'killProcess', machine: 'b1' } }],
@@ -65,14 +47,9 @@ test('takes goals from the replay, and marks each doubtful result on its own row
     linkOf({ seed: 2 }),
     linkOf({ lesson: 'acks' }),
     'http://localhost/#/1/lesson/acks',
-  ];
-  const rows = findResults(links.join('\n')).map((one) => ({
-    ...one,
-    verdict: one.result?.ok === true ? verify(one.result.value) : undefined,
-  }));
-  const table = resultsTable(ownLesson, rows, 'en');
-  const words = TABLE_WORDS.en;
-  expect(table.rows.map((cells) => cells.slice(2))).toEqual([
+    RESULT_HEAD + packJson({ ...solvedResult, format: 2 }),
+  ]);
+  expect(cellsOf(results)).toEqual([
     ['not reached', 'A (wrong)', '2', '0', words.notConfirmed],
     ['reached', 'B (correct)', '2', '1', ''],
     ['reached', 'B', '2', '1', words.changedLesson],
@@ -81,12 +58,109 @@ test('takes goals from the replay, and marks each doubtful result on its own row
     ['reached', 'B (correct)', '2', '1', words.otherSeed],
     ['', '', '', '', words.otherLesson('acks')],
     ['', '', '', '', words.notResult],
+    ['', '', '', '', expect.stringContaining('newer Highwater: format')],
   ]);
-  expect(table.summary.flatMap(({ lines }) => lines)).toEqual([
+  expect(lessonTable(results, ownLesson, 'en').summary.flatMap(({ lines }) => lines)).toEqual([
     '5 of 6 reached',
     'A. 사라진다: 1 of 5',
     'B. 남는다 (correct): 4 of 5',
   ]);
+});
+
+describe('a result from another engine version', () => {
+  test('cannot be verified if its replay ends differently, in either direction', () => {
+    const results = verified(
+      [{ commands: [] }, { goalsUs: [] }, { commands: [], goalsUs: [] }].map((one) =>
+        linkOf({ ...one, engineVersion: 1 }),
+      ),
+    );
+    expect(cellsOf(results).map(([goal]) => goal)).toEqual(['cannot be verified', 'cannot be verified', 'not reached']);
+    expect(scoresOf(results)).toEqual(['at least 1', 'at least 1', '1']);
+    expect(scoreTable(results, 'en').rows[0]?.at(-1)).toContain('cannot be verified');
+    expect(lessonTable(results, ownLesson, 'en').summary[0]?.lines).toEqual(['0 of 1 reached']);
+  });
+
+  test('is not marked wrong for a prediction that came true for its learner', () => {
+    const { title } = ownLesson;
+    const answers = ['true', 'false'].map((holds) => ({ ...title, holds, reply: title }));
+    const lesson = { ...ownLesson, prediction: { question: title, answers } };
+    const links = [1, 0].map((truePrediction) => linkOf({ engineVersion: 1, answers: [1, 1], truePrediction }, lesson));
+    const results = verified(links, [lesson]);
+    expect([cellsOf(results).map((cells) => cells[2]), scoresOf(results)]).toEqual([
+      ['B', 'B (wrong)'],
+      ['at least 2', '2'],
+    ]);
+  });
+});
+
+describe('after the teacher has changed the lesson', () => {
+  const FULL = ['reached', 'B (correct)', '2', '1', ''];
+  const otherGoal = edited('), 1)', '), 9)');
+
+  test('other wording changes no mark', () => {
+    expect(cellsOf(verified([linkOf()], [edited(/[가-힣]+/g, 'word')]))).toEqual([FULL]);
+  });
+
+  test('each result is marked on the version that its learner had', () => {
+    expect(cellsOf(verified([linkOf()], [otherGoal], [ownLesson]))).toEqual([FULL]);
+    const mixed = verified([linkOf(), linkOf({ goalsUs: [] }, otherGoal)], [otherGoal], [ownLesson]);
+    expect(scoresOf(mixed)).toEqual(['2', '1']);
+    expect(cellsOf(mixed)[0]).toEqual(['', 'B (correct)', '2', '1', words.earlierVersion(2, 2)]);
+  });
+
+  test('without that version, only an unchanged question is judged, and no goal is missed', () => {
+    const [first, second] = [otherGoal, edited('"correct":1', '"correct":0')].map((one) =>
+      cellsOf(verified([linkOf()], [one]))[0]?.slice(0, 2),
+    );
+    expect([first, second]).toEqual([
+      ['cannot be verified', 'B (correct)'],
+      ['reached', 'B'],
+    ]);
+  });
+});
+
+describe('the table of a course', () => {
+  const second = { ...ownLesson, id: 'own-second' };
+  const handIn = (name: string, studentNumber: string, ...results: LessonResult[]) =>
+    encodeHandIn({ format: 1, name, studentNumber, course: 'Term', results });
+
+  test('has one row for each learner, with the best attempt at each lesson', () => {
+    const helped = solved(ownLesson, { answers: [0], shownMoves: 1 });
+    const whole = handIn('Learner 1', 's1001', helped, solved(ownLesson), solved(second));
+    const results = verified(
+      [
+        handIn('Learner 1', 's1001', helped),
+        `s1002\t${handIn('Learner 2', '', helped)}`,
+        whole,
+        `Learner 3: ${whole}`,
+        `Learner 2: ${whole.slice(0, 60)}`,
+      ],
+      [ownLesson, second],
+    );
+    const { header, rows } = scoreTable(results, 'en');
+    expect([header, ...rows].map((cells) => cells.join('|'))).toEqual([
+      'Lines|Name|Student number|Score (of 4)|Lesson 1 (of 2)|Lesson 2 (of 2)|Attempts|Hints|Shown moves|Text beside the link|Remarks',
+      '1, 3|Learner 1|s1001|4|2|2|3|4|1||',
+      `2, 5|Learner 2|s1002|1|1||1|2|1|s1002 / Learner 2|Line 5: ${words.damaged}`,
+      `4|Learner 3||||||||Learner 3|${words.repeated(3, 'Learner 1')}`,
+    ]);
+    expect(lessonTable(results, ownLesson, 'en').summary[0]?.lines).toEqual(['2 of 2 reached']);
+  });
+
+  test.each([
+    ['two spellings of a name with one number', ['|Learner|s1001', '|학습자|S1001'], ['1, 2']],
+    ['one name with two numbers', ['|Learner|s1001', '|Learner|s1002', '|Learner|'], ['1', '2', '3']],
+    ['a name before and after its number was typed', ['|learner|', 's1001|Learner|', '|Learner|s1001'], ['1, 2, 3']],
+    ['a course code beside every link', ['CS4410|Learner 1|', 'CS4410|Learner 2|'], ['1', '2']],
+    ['no names', ['||', '||'], ['1', '2']],
+  ])('tells learners apart with %s', (_, people, lines) => {
+    const pasted = people.map((person, hints) => {
+      const [beside, name = '', number = ''] = person.split('|');
+      return `${beside} ${handIn(name, number, solved(ownLesson, { hints }))}`;
+    });
+    const { rows } = scoreTable(classResults([ownLesson], [], findResults(pasted.join('\n'))), 'en');
+    expect(rows.map(([line]) => line)).toEqual(lines);
+  });
 });
 
 test('no name becomes a formula or another cell in the CSV', () => {

@@ -32,20 +32,21 @@ export type Remark =
   | 'notAllowed'
   | 'rejected'
   | 'notConfirmed'
+  | 'replaysDifferently'
   | 'undecided';
 
 export type Verdict =
   | Replayed
-  | { readonly kind: 'otherLesson' }
   /** The code was written for another version of the exercise, and does not fit this one. */
   | { readonly kind: 'otherVersion' }
   | { readonly kind: 'failed'; readonly message: string };
 
 export interface Replayed {
   readonly kind: 'replayed';
-  readonly goals: readonly boolean[];
+  /** Whether each goal was reached, or null if that cannot be verified. */
+  readonly goals: readonly (boolean | null)[];
   readonly moves: number;
-  /** The answer to the prediction that came true in this run, if the goals were reached. */
+  /** The answer to the prediction that came true in this run, if the goals were reached and it can be verified. */
   readonly truePrediction: number | null;
   readonly remarks: readonly Remark[];
   /** The values that the lesson's goals and answers mention. */
@@ -58,6 +59,8 @@ const POLL_US = 1_000_000;
 /** On another engine or lesson, the same commands may take longer to reach a goal. */
 const EXTRA_US = 10_000_000;
 
+type Origin = Readonly<Record<'changedLesson' | 'otherEngine' | 'otherSeed', boolean>>;
+
 interface Opening {
   readonly resolved: ResolvedLesson;
   readonly run: EvaluatedRun;
@@ -68,7 +71,6 @@ interface Opening {
 export function resultVerifier(original: Lesson): (result: LessonResult) => Verdict {
   const openings = new Map<string, Opening>();
   return (result) => {
-    if (result.lesson !== original.id) return { kind: 'otherLesson' };
     const lesson = inMode(original, result.mode);
     const key = `${result.mode} ${result.seed}`;
     try {
@@ -97,21 +99,29 @@ function verify(lesson: Lesson, opening: Opening, result: LessonResult): Replaye
   const run = opening.run.fork();
   const origin = remarksOnOrigin(lesson, result);
   const allowed = result.commands.filter(({ command }) => isAllowed(lesson.task, command));
-  const endUs = result.endUs + (origin.changedLesson || origin.otherEngine ? EXTRA_US : 0);
-  const reached = replay(lesson, run, { ...result, commands: allowed, endUs });
-  const goals = reached.map((atUs) => atUs !== null);
+  const mayDiffer = origin.changedLesson || origin.otherEngine;
+  const reached = replay(lesson, run, { ...result, commands: allowed }, mayDiffer ? EXTRA_US : 0);
+  const surplus = reached.filter((atUs) => atUs !== null).length - result.goalsUs.length;
+  // A run that may not be the learner's own proves neither that they failed, nor that they did better than they say.
+  const doubts = { reached: mayDiffer && surplus > 0, missed: origin.changedLesson || (mayDiffer && surplus < 0) };
+  const goals = reached.map((atUs) => (doubts[atUs === null ? 'missed' : 'reached'] ? null : atUs !== null));
+  const cameTrue = goals.every(Boolean) ? (trueAnswers(lesson, run)[0] ?? null) : null;
+  const hasOtherOutcome = mayDiffer && result.truePrediction !== undefined && result.truePrediction !== cameTrue;
+  const replaysDifferently = goals.includes(null) || hasOtherOutcome;
   const commands = allowed.map(({ atUs, command }): SharedCommand => ({ atUs: run.openedUs + atUs, command }));
   const remarks = listRemarks({
     ...origin,
     notAllowed: allowed.length < result.commands.length,
-    rejected: run.rejections.some(({ command }) => allowed.some((one) => one.command === command)),
-    notConfirmed: goals.filter(Boolean).length < result.goalsUs.length,
+    replaysDifferently,
+    rejected:
+      !replaysDifferently && run.rejections.some(({ command }) => allowed.some((one) => one.command === command)),
+    notConfirmed: !mayDiffer && surplus < 0,
   });
   return {
     kind: 'replayed',
     goals,
     moves: clicksOf(result.commands).length,
-    truePrediction: isAllReached(reached) ? (trueAnswers(lesson, run)[0] ?? null) : null,
+    truePrediction: hasOtherOutcome ? null : cameTrue,
     remarks,
     values: opening.values,
     run: { ...opening.resolved, commands, momentUs: run.nowUs },
@@ -127,12 +137,13 @@ function verifyCode(lesson: Lesson, exercise: CodeExercise, { resolved }: Openin
   if (invalid !== null) return { kind: 'failed', message: `${invalid.path}: ${invalid.reason}` };
   const { outcome, example } = checkCode({ exercise, code, run: resolved });
   const run = runWithCode(resolved, exercise, code);
+  const origin = remarksOnOrigin(lesson, result);
   return {
     kind: 'replayed',
-    goals: [outcome === 'passed'],
+    goals: outcome === 'unknown' ? [null] : practiceGoals([outcome === 'passed'], origin),
     moves: 0,
     truePrediction: null,
-    remarks: listRemarks({ ...remarksOnOrigin(lesson, result), undecided: outcome === 'unknown' }),
+    remarks: listRemarks({ ...origin, undecided: outcome === 'unknown' }),
     values: {},
     run: example === null ? run : { ...run, commands: example.commands, momentUs: example.endUs },
   };
@@ -145,21 +156,24 @@ function verifyCase(lesson: Lesson, alert: AlertName, result: LessonResult): Ver
   const run = new OnCallRun(planCase({ alert, seed }));
   const rejectedCount = run.open(attempt);
   const { recoveryMs, changes, scenario, endMs } = concludeRun(run);
+  const origin = remarksOnOrigin(lesson, result);
   return {
     kind: 'replayed',
-    goals: [isSameDiagnosis(attempt.diagnosis, run.plan.cause.diagnosis), recoveryMs !== null],
+    goals: practiceGoals([isSameDiagnosis(attempt.diagnosis, run.plan.cause.diagnosis), recoveryMs !== null], origin),
     moves: changes.length,
     truePrediction: null,
-    remarks: listRemarks({ ...remarksOnOrigin(lesson, result), otherSeed: false, rejected: rejectedCount > 0 }),
+    remarks: listRemarks({ ...origin, otherSeed: false, rejected: rejectedCount > 0 }),
     values: {},
     run: runOfLesson(lesson, seed, { ...scenario, openMs: endMs }),
   };
 }
 
-function remarksOnOrigin(
-  lesson: Lesson,
-  result: LessonResult,
-): Record<'changedLesson' | 'otherEngine' | 'otherSeed', boolean> {
+/** The result of an exercise or a case claims no goals, so on another version no missed goal is certain. */
+function practiceGoals(goals: readonly boolean[], { changedLesson, otherEngine }: Origin): Replayed['goals'] {
+  return goals.map((isReached) => (!isReached && (changedLesson || otherEngine) ? null : isReached));
+}
+
+function remarksOnOrigin(lesson: Lesson, result: LessonResult): Origin {
   return {
     changedLesson: !isFingerprintOf(lesson, result.fingerprint),
     otherEngine: result.engineVersion !== ENGINE_VERSION,
@@ -172,12 +186,18 @@ function listRemarks(applies: Readonly<Partial<Record<Remark, boolean>>>): reado
   return (Object.keys(applies) as Remark[]).filter((remark) => applies[remark] === true);
 }
 
-function replay({ task }: Lesson, run: EvaluatedRun, { commands, goalsUs, endUs }: LessonResult): Reached {
-  const polls = Array.from({ length: Math.floor(endUs / POLL_US) }, (_, i) => (i + 1) * POLL_US);
+function replay(
+  { task }: Lesson,
+  run: EvaluatedRun,
+  { commands, goalsUs, endUs }: LessonResult,
+  extraUs: number,
+): Reached {
+  const polls = Array.from({ length: Math.floor((endUs + extraUs) / POLL_US) }, (_, i) => (i + 1) * POLL_US);
   const looks = [...polls, ...goalsUs, endUs].map((atUs) => ({ atUs, command: null }));
   let reached = noneReached(task);
   for (const { atUs, command } of [...commands, ...looks].sort((a, b) => a.atUs - b.atUs)) {
-    if (isAllReached(reached)) break;
+    const isConfirmed = reached.filter((one) => one !== null).length >= goalsUs.length;
+    if (isAllReached(reached) || (atUs > endUs && isConfirmed)) break;
     run.runTo(run.openedUs + atUs);
     if (command !== null) run.give(command);
     else reached = reachedAfter(reached, task, run.read(task.goals.map(({ when }) => when)), run.nowUs);

@@ -15,6 +15,12 @@ import stored from './cb820da6/local-storage.json';
 import progress from './cb820da6/progress.json';
 import teaching from './cb820da6/teaching.json';
 import { cli, pathOf, read } from './releases.ts';
+import { scoreTable } from '../../lessons/results/score-table.ts';
+import { verifyAll } from '../../lessons/results/verify-all.ts';
+import { classResults } from '../../lessons/results/class-results.ts';
+import { keepFirstVersion, sharedVersions } from '../../ui/lessons/shared-versions.ts';
+import { listCourseDrafts, saveCourseDraft } from '../../ui/teaching/course-drafts.ts';
+import { courseOfDraft } from '../../ui/teaching/known-assignments.ts';
 
 /** The lessons, courses, drafts and results that teachers and learners made with release cb820da6. */
 
@@ -57,18 +63,38 @@ test.each(teaching.results)('the results for $lesson give the released rows', as
   expect(table.filter((row) => row['Hints'] !== '')).toMatchObject(rows);
 });
 
-test('the stored drafts give the released course again', () => {
-  const drafts = storedDrafts();
-  const ids = JSON.parse(stored.localStorage['highwater.course-draft.lessons']) as string[];
-  const lessons = ids.map((id) => drafts.find((draft) => draft.id === id) ?? id);
-  expect(courseJson({ title: course.title, lessons })).toEqual(course);
-});
-
 test('the results verify against the stored drafts, which count as unchanged', () => {
-  const results = findResults(read('cb820da6/results.txt')).flatMap(({ result }) => (result?.ok ? [result.value] : []));
+  const results = findResults(read('cb820da6/results.txt')).submissions.flatMap(({ handIn, repeatsLine }) =>
+    handIn?.ok && repeatsLine === null ? handIn.value.results : [],
+  );
   const verdicts = storedDrafts().flatMap((draft) =>
     results.filter(({ lesson }) => lesson === draft.id).map(resultVerifier(draft)),
   );
   const unchanged = { kind: 'replayed', remarks: expect.not.arrayContaining(['changedLesson']) };
   expect(verdicts).toMatchObject(Array.from({ length: 6 }, () => unchanged));
+});
+
+test('the results stay marked when the typo in a stored draft is corrected', () => {
+  const drafts = storedDrafts();
+  for (const draft of drafts) keepFirstVersion(draft);
+  const corrected = drafts
+    .map((draft) => JSON.stringify(draft))
+    .filter((text) => text.includes('snyc'))
+    .map((text) => JSON.parse(text.replaceAll('snyc', 'sync')) as Lesson);
+  const shared = sharedVersions().map(({ lesson }) => lesson);
+  const results = verifyAll(classResults(corrected, shared, findResults(read('cb820da6/results.txt'))));
+  expect(
+    scoreTable(results, 'en')
+      .rows.map((cells) => cells[3])
+      .filter(Boolean),
+  ).toEqual(['2', '1', '2']);
+});
+
+test('the stored drafts give the released course again, also after another has been added', () => {
+  const drafts = storedDrafts();
+  saveCourseDraft('next', { format: 1, id: 'next', title: 'Next term', lessonIds: ['acks'] });
+  expect(listCourseDrafts().map((draft) => courseJson(courseOfDraft(draft, drafts, '')))).toEqual([
+    { format: 1, title: 'Next term', lessons: ['acks'] },
+    course,
+  ]);
 });

@@ -24,6 +24,10 @@ export async function addImportFiles(
   });
   const [first] = added;
   if (first === undefined) return;
+  if (added.length > 1 && added.some(({ text }) => teachingDialogFor(text) === 'teaching')) {
+    const { joinResultFiles } = await import('../../lessons/results/find-results.ts');
+    return setUiState(store, { menu: null, dialog: 'teaching', given: joinResultFiles(added), givenFiles: [] });
+  }
   const teachingDialog = added.length === 1 ? teachingDialogFor(first.text) : null;
   const { dialog, given, givenFiles } = store.getState().uiState;
   const before = dialog === 'open' && !isWholeRun(given) ? { given, givenFiles } : { given: '', givenFiles: [] };

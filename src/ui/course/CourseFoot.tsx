@@ -15,6 +15,7 @@ import { useGivenText } from '../lessons/use-given-text.ts';
 import { useLessons } from '../lessons/use-lesson.ts';
 import { Entries, OtherScenarios } from './Entries.tsx';
 import { foldButton, type Fold } from './fold.ts';
+import { storedResultLinks } from '../lessons/stored-results.ts';
 
 /** Offers the further chapters, the glossary, the learner's progress file and the tools for teachers. */
 export function CourseFoot({ fold, next }: { readonly fold: Fold; readonly next: Lesson | undefined }) {
@@ -31,7 +32,10 @@ export function CourseFoot({ fold, next }: { readonly fold: Fold; readonly next:
   };
   useGivenText(load);
   const save = (): void =>
-    saveFile('highwater-progress.json', new Blob([JSON.stringify(progressJson({ finished, courses }))]));
+    saveFile(
+      'highwater-progress.json',
+      new Blob([JSON.stringify(progressJson({ finished, courses, results: storedResultLinks() }))]),
+    );
   const further = FURTHER_PATHS.find(({ id }) => id === fold.openId);
   return (
     <>

@@ -17,6 +17,7 @@ import { durationText, entryName } from './entry-text.ts';
 import { openEntry } from './open-entry.ts';
 import { JoinedCourse, PathCard } from './PathCard.tsx';
 import '../theme/course.css';
+import { ProjectedLink } from '../lessons/ProjectedLink.tsx';
 
 interface NextEntry {
   readonly path: CoursePath;
@@ -71,6 +72,7 @@ export function CourseMap() {
             <Icon name="cross" size={15} />
           </button>
         </div>
+        {chosen === null ? null : <ProjectedLink id={chosen.id} />}
         <div className="course-card course-continue">
           {next === null ? <b>{strings.course.allDone}</b> : <Continue {...next} />}
         </div>

@@ -10,6 +10,7 @@ import { useLessons, useLocalize } from '../lessons/use-lesson.ts';
 import { Entries, ProgressMark } from './Entries.tsx';
 import { durationText } from './entry-text.ts';
 import { foldButton, type Fold } from './fold.ts';
+import { HandInButton } from '../lessons/HandIn.tsx';
 
 interface PathProps {
   readonly path: CoursePath;
@@ -64,19 +65,29 @@ export function PathCard({ path, fold, next, isCurrent }: PathProps & { readonly
 /** Shows a teacher's course that the learner has joined. */
 export function JoinedCourse({ path, fold, next }: PathProps) {
   const { teaching } = usePanelStrings();
+  const finished = useLessons((state) => state.finished);
   const title = path.title.en;
   return (
-    <Toolbar.Root className="course-card" orientation="vertical" aria-label={title}>
-      <FlatList path={path} fold={fold} next={next} />
-      {fold.openId === path.id ? (
-        <Toolbar.Button
-          className="btn ghost"
-          onClick={() => (confirm(teaching.reallyDelete(title)) ? removeCourse(title) : undefined)}
-        >
-          {teaching.removeCourse}
-        </Toolbar.Button>
-      ) : null}
-    </Toolbar.Root>
+    <div className="course-card">
+      <Toolbar.Root orientation="vertical" aria-label={title}>
+        <FlatList path={path} fold={fold} next={next} />
+      </Toolbar.Root>
+      <div className="course-actions">
+        {fold.openId === path.id ? (
+          <button
+            type="button"
+            className="btn ghost"
+            onClick={() => (confirm(teaching.reallyDelete(title)) ? removeCourse(title) : undefined)}
+          >
+            {teaching.removeCourse}
+          </button>
+        ) : null}
+        <HandInButton
+          className={path.lessonIds.every((id) => finished.includes(id)) ? 'btn pri' : 'btn'}
+          courseId={path.id}
+        />
+      </div>
+    </div>
   );
 }
 

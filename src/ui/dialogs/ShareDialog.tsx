@@ -11,6 +11,8 @@ import { clockText } from '../layout/timeline-layout.ts';
 import { Modal } from '../components/Modal.tsx';
 import { ExportError } from './ExportError.tsx';
 import { ChoiceField, IntroFields } from './FormFields.tsx';
+import { embedCode } from '../interactions/embed-code.ts';
+import { LocalLinkWarning } from '../components/LocalLinkWarning.tsx';
 
 type Form = 'link' | 'embed';
 
@@ -21,6 +23,9 @@ export function ShareDialog() {
   const { playground } = usePage();
   const strings = useStrings().sharing;
   const defaultTitle = usePlayground(({ view, preferences }) => view.run.title[preferences.language]);
+  const level = usePlayground(({ uiState }) => uiState.level);
+  const theme = usePlayground(({ preferences }) => preferences.theme);
+  const embedding = (link: string): string => embedCode(link, level === 'simple' ? 'large' : 'small', { level, theme });
   const { run, error } = useSharedRun();
   const [start, setStart] = useState<'beginning' | 'moment'>('moment');
   const [form, setForm] = useState<Form>('link');
@@ -75,6 +80,7 @@ export function ShareDialog() {
             value={text === '' ? strings.preparing : text}
             onFocus={(event) => event.currentTarget.select()}
           />
+          <LocalLinkWarning />
         </>
       )}
       {isCopied === false ? <p role="status">{strings.notCopied}</p> : null}
@@ -99,8 +105,4 @@ function useSharedRun(): { readonly run: SharedRun | null; readonly error: unkno
     };
   }, [playground]);
   return { run, error };
-}
-
-function embedding(link: string): string {
-  return `<iframe src="${pageAddress()}?embed=minimal${link.replaceAll('&', '&amp;')}" width="600" height="400" title="Highwater" style="border:0"></iframe>`;
 }

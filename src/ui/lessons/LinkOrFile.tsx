@@ -5,9 +5,13 @@ import { copyText } from '../interactions/copy-text.ts';
 import { pageAddress } from '../interactions/page-address.ts';
 import { saveFile } from '../interactions/save-file.ts';
 import { usePanelStrings } from '../context/playground-context.tsx';
+import { embedCode } from '../interactions/embed-code.ts';
 
 interface LinkOrFileProps {
-  readonly fragment: string;
+  /** Null while there is no link to offer. */
+  readonly fragment: string | null;
+  /** Offers the HTML of a frame instead of the link. */
+  readonly isEmbedded?: boolean;
   readonly fileName: string;
   /** Returns the file's text. By default the file holds the link. */
   readonly content?: () => string;
@@ -19,11 +23,11 @@ interface LinkOrFileProps {
 const SAFE_CHARS = 2000;
 
 /** Offers something as a link, unless that would be too long, and as a file. */
-export function LinkOrFile({ fragment, fileName, content, children }: LinkOrFileProps) {
+export function LinkOrFile({ fragment, isEmbedded = false, fileName, content, children }: LinkOrFileProps) {
   const { sharing, lessons, teaching } = usePanelStrings();
   const [lastCopy, setLastCopy] = useState<{ readonly link: string; readonly succeeded: boolean } | null>(null);
-  const link = pageAddress() + fragment;
-  const fits = link.length <= LINK_LIMITS.chars;
+  const link = fragment === null ? '' : isEmbedded ? embedCode(fragment, 'large', {}) : pageAddress() + fragment;
+  const fits = link !== '' && link.length <= LINK_LIMITS.chars;
   const isCopied = lastCopy?.link === link ? lastCopy.succeeded : null;
   const copy = async (): Promise<void> => setLastCopy({ link, succeeded: await copyText(link) });
   return (
@@ -31,20 +35,20 @@ export function LinkOrFile({ fragment, fileName, content, children }: LinkOrFile
       {fits ? (
         <textarea
           className="shared-text mono"
-          aria-label={sharing.link}
+          aria-label={isEmbedded ? sharing.embed : sharing.link}
           rows={2}
           readOnly
           value={link}
           onFocus={(event) => event.currentTarget.select()}
         />
       ) : null}
-      {link.length > SAFE_CHARS ? (
+      {link.length > (isEmbedded ? LINK_LIMITS.chars : SAFE_CHARS) ? (
         <p className="note">{fits ? teaching.longLink(link.length) : teaching.tooLong}</p>
       ) : null}
       {isCopied === false ? <p role="status">{sharing.notCopied}</p> : null}
       <div className="lesson-map-foot">
         <button type="button" className="btn pri" disabled={!fits} onClick={() => void copy()}>
-          {isCopied === true ? sharing.copied : sharing.copyLink}
+          {isCopied === true ? sharing.copied : isEmbedded ? sharing.copyEmbed : sharing.copyLink}
         </button>
         <button
           type="button"

@@ -18,6 +18,8 @@ import { readStored, writeStored } from './local-storage.ts';
 import { openDraft } from './open-draft.ts';
 import { useGivenText } from './use-given-text.ts';
 import { readDraft } from './drafts.ts';
+import { keepVersions } from './shared-versions.ts';
+import { fileNameOf } from '../../lessons/file-name.ts';
 
 const KEY = 'highwater.lesson-json';
 
@@ -36,6 +38,10 @@ export function WriteLesson() {
   const play = (): void => {
     if (parsed?.ok !== true) return;
     void startLesson(playground, parsed.lesson);
+  };
+  const save = (lesson: Lesson): void => {
+    keepVersions([lesson]);
+    saveFile(fileNameOf(lesson.title.en, 'json'), new Blob([text], { type: 'application/json' }));
   };
   const edit = (lesson: Lesson): void => {
     const draft = readDraft(lesson.id);
@@ -62,7 +68,7 @@ export function WriteLesson() {
         onChange={(event) => setText(event.currentTarget.value)}
       />
       <div className="lesson-map-foot">
-        <TextFileButton onText={setText} />
+        <TextFileButton onText={(loaded) => setText(loaded)} />
         <button
           type="button"
           className="btn"
@@ -83,7 +89,7 @@ export function WriteLesson() {
           type="button"
           className="btn"
           disabled={parsed?.ok !== true}
-          onClick={() => saveFile('lesson.json', new Blob([text], { type: 'application/json' }))}
+          onClick={() => (parsed?.ok === true ? save(parsed.lesson) : undefined)}
         >
           <Icon name="save" size={14} />
           {strings.save}

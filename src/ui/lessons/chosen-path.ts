@@ -58,7 +58,9 @@ export function removeCourse(title: string): void {
 function replaceCourse(title: string, added: readonly OwnCourse[]): void {
   const courses = [...added, ...storedCourses().filter((one) => one.title !== title)];
   store.setState(withPaths(courses));
-  writeStored(COURSES_KEY, JSON.stringify(courses.map(encodeCourseLink)));
+  // A newer copy of the page on the same host may have stored a course that this one cannot read.
+  const unreadable = readStoredList(COURSES_KEY).filter((link) => !decodeCourseLink(link).ok);
+  writeStored(COURSES_KEY, JSON.stringify([...courses.map(encodeCourseLink), ...unreadable]));
 }
 
 function withPaths(courses: readonly OwnCourse[]): Pick<Paths, 'courses' | 'paths'> {

@@ -23,9 +23,14 @@ export function onResult(playground: Playground, listener: (completion: Completi
 /** Stores a finished attempt, and reports it. */
 export function recordResult(playground: Playground, result: LessonResult): void {
   const link = encodeResultLink(result);
-  const text = stringsOf(playground.store.getState().preferences.language)?.lessons.resultNotSaved;
-  if (!storeResults([link]) && text !== undefined) showNotice({ kind: 'warning', text });
+  keepResults(playground, [link]);
   latest.setState({ playground, completion: { lesson: result.lesson, link } });
+}
+
+/** Stores results, or warns that they will not last. */
+export function keepResults(playground: Playground, links: readonly string[]): void {
+  const text = stringsOf(playground.store.getState().preferences.language)?.lessons.resultNotSaved;
+  if (!storeResults(links) && text !== undefined) showNotice({ kind: 'warning', text });
 }
 
 /** Records each lesson at the moment when it is finished. Resuming a finished one is no new attempt. */

@@ -9,10 +9,10 @@ export function storedResultLinks(): readonly string[] {
   return readLines(KEY);
 }
 
-export function storedResults(): readonly LessonResult[] {
-  return storedResultLinks()
-    .map(decodeResultLink)
-    .flatMap((result) => (result.ok ? [result.value] : []));
+export function storedResults(): { readonly results: readonly LessonResult[]; readonly unreadableCount: number } {
+  const decoded = storedResultLinks().map(decodeResultLink);
+  const results = decoded.flatMap((result) => (result.ok ? [result.value] : []));
+  return { results, unreadableCount: decoded.length - results.length };
 }
 
 /** Returns false if the results last only as long as the page. */

@@ -1,22 +1,46 @@
-import type { Lesson } from '../../lessons/format/lesson.ts';
-import { resultsTable, csvLines, type ResultRow } from '../../lessons/results/results-table.ts';
 import { TABLE_WORDS } from '../../lessons/results/table-words.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePlayground, usePanelStrings } from '../context/playground-context.tsx';
 import { pageAddress } from '../interactions/page-address.ts';
 import { saveFile } from '../interactions/save-file.ts';
+import { useState } from 'react';
+import { isCourse, titleOf, type Assignment } from '../../lessons/assignment.ts';
+import type { ClassResults } from '../../lessons/results/class-results.ts';
+import { lessonTable } from '../../lessons/results/lesson-table.ts';
+import { scoreTable } from '../../lessons/results/score-table.ts';
+import { quoteOtherLines } from '../../lessons/results/remarks.ts';
+import { csvLines } from '../../lessons/results/results-table.ts';
+import { fileNameOf } from '../../lessons/file-name.ts';
+import type { SharedRun } from '../../scenario/links/shared-run.ts';
 
-/** Shows who reached which goal, and how the class answered. */
-export function ClassTable({ lesson, rows }: { readonly lesson: Lesson; readonly rows: readonly ResultRow[] }) {
+/** Shows the learners' scores, or every attempt at one lesson. */
+export function ClassTable({
+  assignment,
+  results,
+}: {
+  readonly assignment: Assignment;
+  readonly results: ClassResults;
+}) {
   const { playground } = usePage();
   const { teaching } = usePanelStrings();
   const language = usePlayground((state) => state.preferences.language);
-  const table = resultsTable(lesson, rows, language);
-  const { caveat, reached, notReached } = TABLE_WORDS[language];
-  const open = ({ verdict }: ResultRow, name: string): void => {
-    if (verdict?.kind !== 'replayed') return;
-    const run = { ...verdict.run, intro: { title: name, note: lesson.title[language] } };
+  const [lessonId, setLessonId] = useState(isCourse(assignment) ? '' : assignment.id);
+  const lesson = results.lessons.find(({ id }) => id === lessonId);
+  const table = lesson === undefined ? scoreTable(results, language) : lessonTable(results, lesson, language);
+  const title = titleOf(lesson ?? assignment, language);
+  const { caveat, scoring, reached, notReached, otherLines } = TABLE_WORDS[language];
+  const skipped = quoteOtherLines(results);
+  const save = (): void =>
+    saveFile(
+      fileNameOf(title, 'csv'),
+      new Blob(
+        csvLines(table).map((line) => `${line}\r\n`),
+        { type: 'text/csv' },
+      ),
+    );
+  const open = (played: SharedRun, name: string): void => {
+    const run = { ...played, intro: { title: name, note: title } };
     const encoded = encodeLink(run);
     // Another tab leaves the table in view. A run that does not fit in a link opens in this one.
     if (encoded.ok) window.open(pageAddress() + encoded.link, '_blank', 'noopener');
@@ -24,73 +48,89 @@ export function ClassTable({ lesson, rows }: { readonly lesson: Lesson; readonly
   };
   return (
     <>
-      <p className="note">{caveat}</p>
-      <div className="results-table" role="group" aria-label={teaching.tabs.results} tabIndex={0}>
-        <table>
-          <thead>
-            <tr>
-              {table.header.map((name) => (
-                <th key={name} scope="col">
-                  {name}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {rows.map((row, i) => {
-              const [line, name = '', ...cells] = table.rows[i] ?? [];
-              return (
-                <tr key={i}>
-                  <td className="dim">{line}</td>
-                  <th scope="row">
-                    {row.verdict?.kind === 'replayed' ? (
-                      <button type="button" title={teaching.openRun(name)} onClick={() => open(row, name)}>
-                        {name}
-                      </button>
-                    ) : (
-                      name
-                    )}
-                  </th>
-                  {cells.map((cell, column) => (
-                    <td
-                      key={column}
-                      className={cell === reached ? 'is-reached' : cell === notReached ? 'is-missed' : undefined}
-                    >
-                      {cell}
-                    </td>
-                  ))}
-                </tr>
-              );
-            })}
-          </tbody>
-        </table>
-      </div>
-      <dl className="results-summary">
-        {table.summary.map(({ heading, lines }) => (
-          <div key={heading}>
-            <dt>{heading}</dt>
-            {lines.map((line) => (
-              <dd key={line}>{line}</dd>
+      <div className="teaching-row">
+        <div className="field">
+          <select
+            aria-label={teaching.table}
+            value={lesson?.id ?? ''}
+            onChange={(event) => setLessonId(event.currentTarget.value)}
+          >
+            <option value="">{teaching.scores}</option>
+            {results.lessons.map((one) => (
+              <option key={one.id} value={one.id}>
+                {teaching.attemptsAt(one.title[language])}
+              </option>
             ))}
-          </div>
-        ))}
-      </dl>
-      <button
-        type="button"
-        className="btn"
-        onClick={() =>
-          saveFile(
-            'results.csv',
-            new Blob(
-              csvLines(table).map((line) => `${line}\r\n`),
-              { type: 'text/csv' },
-            ),
-          )
-        }
-      >
-        <Icon name="save" size={14} />
-        {teaching.exportCsv}
-      </button>
+          </select>
+        </div>
+        <button type="button" className="btn" onClick={save}>
+          <Icon name="save" size={14} />
+          {teaching.exportCsv}
+        </button>
+      </div>
+      <div className="results-columns">
+        <div className="results-table" role="group" aria-label={teaching.tabs.results} tabIndex={0}>
+          <table>
+            <thead>
+              <tr>
+                {table.header.map((name) => (
+                  <th key={name} scope="col">
+                    {name}
+                  </th>
+                ))}
+              </tr>
+            </thead>
+            <tbody>
+              {table.rows.map(([line, name = '', ...cells], i) => {
+                const run = table.runs?.[i];
+                return (
+                  <tr key={i}>
+                    <td className="dim">{line}</td>
+                    <th scope="row">
+                      {run !== undefined ? (
+                        <button type="button" title={teaching.openRun(name)} onClick={() => open(run, name)}>
+                          {name}
+                        </button>
+                      ) : (
+                        name
+                      )}
+                    </th>
+                    {cells.map((cell, column) => (
+                      <td
+                        key={column}
+                        className={cell === reached ? 'is-reached' : cell === notReached ? 'is-missed' : undefined}
+                      >
+                        {cell}
+                      </td>
+                    ))}
+                  </tr>
+                );
+              })}
+            </tbody>
+          </table>
+        </div>
+        <div className="results-notes" role="group" aria-label={teaching.totals} tabIndex={0}>
+          {skipped.length === 0 ? null : (
+            <details>
+              <summary>{otherLines(skipped.length)}</summary>
+              {skipped.map((line) => (
+                <p key={line}>{line}</p>
+              ))}
+            </details>
+          )}
+          <dl className="results-summary">
+            {table.summary.map(({ heading, lines }) => (
+              <div key={heading}>
+                <dt>{heading}</dt>
+                {lines.map((line) => (
+                  <dd key={line}>{line}</dd>
+                ))}
+              </div>
+            ))}
+          </dl>
+        </div>
+      </div>
+      <p className="note">{lesson === undefined ? `${scoring} ${caveat}` : caveat}</p>
     </>
   );
 }

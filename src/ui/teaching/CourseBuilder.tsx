@@ -1,43 +1,40 @@
-import { useState, useEffect, useMemo } from 'react';
-import { finishedLesson } from '../../lessons/authoring/edit-task.ts';
+import { useState, useMemo } from 'react';
 import { lessonOf } from '../../lessons/course/course.ts';
 import { NO_TEXT } from '../../lessons/format/lesson-json.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
-import { COURSE_LIMITS, courseJson, encodeCourseLink } from '../../lessons/own-course.ts';
+import { COURSE_LIMITS } from '../../lessons/own-course.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { Field } from '../components/Modal.tsx';
-import { listDrafts } from '../lessons/drafts.ts';
-import { LinkOrFile } from '../lessons/LinkOrFile.tsx';
-import { readStored, writeStored, readStoredList } from '../lessons/local-storage.ts';
 import { useLocalize } from '../lessons/use-lesson.ts';
 import { useDraftChecks } from '../script/check-draft.ts';
 import { LessonSelect } from './LessonSelect.tsx';
 import { usePanelStrings } from '../context/playground-context.tsx';
+import { ShareAssignment } from '../lessons/ShareAssignment.tsx';
+import { courseOfDraft, ownLessons } from './known-assignments.ts';
+import type { CourseDraft } from './course-drafts.ts';
 
-const TITLE_KEY = 'highwater.course-draft.title';
-const LESSONS_KEY = 'highwater.course-draft.lessons';
+interface CourseBuilderProps {
+  readonly draft: CourseDraft;
+  readonly onChange: (draft: CourseDraft) => void;
+}
 
 /** Puts built-in and own lessons in order, and offers them as one link or file. */
-export function CourseBuilder() {
+export function CourseBuilder({ draft, onChange }: CourseBuilderProps) {
   const { teaching, script } = usePanelStrings();
   const inLanguage = useLocalize();
-  const [drafts] = useState(listDrafts);
-  const [title, setTitle] = useState(() => readStored(TITLE_KEY) ?? '');
-  const find = (id: string): Lesson | undefined => drafts.find((draft) => draft.id === id) ?? lessonOf(id);
-  const [lessons, setLessons] = useState<readonly Lesson[]>(() =>
-    readStoredList(LESSONS_KEY).flatMap((id) => find(id) ?? []),
-  );
+  const [drafts] = useState(ownLessons);
+  const { title, lessonIds } = draft;
+  const find = (id: string): Lesson | undefined => drafts.find((one) => one.id === id) ?? lessonOf(id);
+  const lessons = lessonIds.flatMap((id) => find(id) ?? []);
+  const setLessons = (changed: readonly Lesson[]): void =>
+    onChange({ ...draft, lessonIds: changed.map(({ id }) => id) });
   const [next, setNext] = useState<Lesson | undefined>(undefined);
-  useEffect(() => {
-    writeStored(TITLE_KEY, title);
-    writeStored(LESSONS_KEY, JSON.stringify(lessons.map(({ id }) => id)));
-  }, [title, lessons]);
-  const own = useMemo(() => lessons.filter((lesson) => drafts.includes(lesson)), [lessons, drafts]);
+  // A code exercise or a case is written and checked as JSON.
+  const own = useMemo(
+    () => drafts.filter(({ id, code, onCall }) => lessonIds.includes(id) && (code ?? onCall) === undefined),
+    [lessonIds, drafts],
+  );
   const checks = useDraftChecks(own);
-  const course = {
-    title: title.trim() || teaching.untitledCourse,
-    lessons: lessons.map((lesson) => (own.includes(lesson) ? finishedLesson(lesson) : lesson.id)),
-  };
   const swap = (i: number): void => setLessons(lessons.toSpliced(i, 2, ...lessons.slice(i, i + 2).reverse()));
   const canAdd = next !== undefined && !lessons.includes(next) && lessons.length < COURSE_LIMITS.lessons;
   return (
@@ -47,7 +44,7 @@ export function CourseBuilder() {
           value={title}
           placeholder={teaching.untitledCourse}
           maxLength={COURSE_LIMITS.titleChars}
-          onChange={(event) => setTitle(event.currentTarget.value)}
+          onChange={(event) => onChange({ ...draft, title: event.currentTarget.value })}
         />
       </Field>
       <div className="teaching-row">
@@ -93,11 +90,7 @@ export function CourseBuilder() {
         )),
       ) ?? <p role="status">{script.checking}</p>}
       {lessons.length > 0 && checks?.every(({ errors }) => errors.length === 0) === true ? (
-        <LinkOrFile
-          fragment={encodeCourseLink(course)}
-          fileName="course.json"
-          content={() => JSON.stringify(courseJson(course), null, 2)}
-        />
+        <ShareAssignment assignment={courseOfDraft(draft, drafts, teaching.untitledCourse)} />
       ) : null}
     </>
   );

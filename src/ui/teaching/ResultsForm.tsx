@@ -2,39 +2,51 @@ import { useState, useMemo, useDeferredValue } from 'react';
 import { useStore } from 'zustand';
 import { finishedLesson } from '../../lessons/authoring/edit-task.ts';
 import { lessonOf } from '../../lessons/course/course.ts';
-import { parseLessonOrLink } from '../../lessons/lesson-link.ts';
-import { findResults } from '../../lessons/results/find-results.ts';
+import { findResults, joinResultFiles } from '../../lessons/results/find-results.ts';
 import { TextFileButton } from '../components/TextFileButton.tsx';
-import { listDrafts } from '../lessons/drafts.ts';
 import { ClassTable } from './ClassTable.tsx';
 import { LessonSelect } from './LessonSelect.tsx';
 import { resultsStore, addLinks, cancelVerification, verifyResults } from './results-store.ts';
-import { mode } from 'd3-array';
 import { usePanelStrings } from '../context/playground-context.tsx';
+import { assignmentId, isCourse, lessonsIn, parseAssignment, type Assignment } from '../../lessons/assignment.ts';
+import { classResults } from '../../lessons/results/class-results.ts';
+import { usePaths } from '../lessons/chosen-path.ts';
+import { sharedVersions } from '../lessons/shared-versions.ts';
+import { listCourseDrafts } from './course-drafts.ts';
+import { courseOfDraft, likelyAssignment, ownLessons } from './known-assignments.ts';
 
-/** Takes pasted result links and the teacher's lesson, and verifies them. */
+/** Takes pasted result links and the teacher's lesson or course, and verifies them. */
 export function ResultsForm() {
   const { teaching, dialog } = usePanelStrings();
-  const { text, table, controller } = useStore(resultsStore);
-  const [own, setOwn] = useState(() => listDrafts().map(finishedLesson));
+  const { text, files, table, controller } = useStore(resultsStore);
+  const [own] = useState(ownLessons);
+  const joined = usePaths().courses;
   const [chosenId, setChosenId] = useState('');
   const [error, setError] = useState<string | null>(null);
   const read = useDeferredValue(text);
-  const submissions = useMemo(() => findResults(read), [read]);
-  const ids = submissions.flatMap(({ result }) => (result?.ok === true ? [result.value.lesson] : []));
-  // Until the teacher chooses, the lesson is the one that most results name.
-  const id = chosenId || (ids[mode(ids.map((one) => ids.indexOf(one)))] ?? '');
-  const lesson = [...own, ...(table === null ? [] : [table.lesson])].find((one) => one.id === id) ?? lessonOf(id);
-  const loadLesson = (source: string): void => {
-    const parsed = parseLessonOrLink(source);
-    setError(parsed.ok ? null : parsed.problems.map(({ place, reason }) => `${place} ${reason}`).join('; '));
+  const pasted = useMemo(() => findResults(read), [read]);
+  const { submissions } = pasted;
+  const handIns = submissions.flatMap(({ handIn }) => (handIn?.ok === true ? [handIn.value] : []));
+  const drafted = listCourseDrafts().map((draft) => courseOfDraft(draft, own, teaching.untitledCourse));
+  const all = [...files, ...drafted, ...joined, ...own.map(finishedLesson)].filter((one) => lessonsIn(one).length > 0);
+  const known = all.filter((one, i) => all.map(assignmentId).indexOf(assignmentId(one)) === i);
+  const assignment =
+    known.find((one) => assignmentId(one) === chosenId) ?? lessonOf(chosenId) ?? likelyAssignment(known, handIns);
+  const addFile = (source: string, name: string): void => {
+    const parsed = parseAssignment(source);
+    setError(parsed.ok ? null : `${name}: ${parsed.path} ${parsed.reason}`);
     if (!parsed.ok) return;
-    setOwn([parsed.lesson, ...own.filter((one) => one.id !== parsed.lesson.id)]);
-    setChosenId(parsed.lesson.id);
+    resultsStore.setState((state) => ({ files: [parsed.value, ...state.files] }));
+    const id = assignmentId(parsed.value);
+    // Another version of one of its lessons leaves a course selected.
+    if (assignment === undefined || !lessonsIn(assignment).some((lesson) => lesson.id === id)) setChosenId(id);
   };
-  const problem = error ?? (lesson === undefined && id !== '' ? teaching.unknownLesson : null);
-  const readable = table?.rows.filter(({ result }) => result?.ok === true) ?? [];
-  const doneCount = readable.filter(({ verdict }) => verdict !== undefined).length;
+  const verify = (chosen: Assignment): void => {
+    const versions = [...sharedVersions().map(({ lesson }) => lesson), ...all.flatMap(lessonsIn)];
+    void verifyResults(chosen, classResults(lessonsIn(chosen), versions, pasted));
+  };
+  const problem = error ?? (assignment === undefined && handIns.length > 0 ? teaching.unknownLesson : null);
+  const [doneCount, count] = [table?.results.verdicts.size ?? 0, table?.results.attempts.length ?? 0];
   return (
     <>
       <textarea
@@ -48,15 +60,25 @@ export function ResultsForm() {
         onChange={(event) => resultsStore.setState({ text: event.currentTarget.value })}
       />
       <div className="teaching-row">
-        <LessonSelect label={teaching.against} own={own} id={lesson?.id ?? ''} onChange={setChosenId} />
-        <TextFileButton label={teaching.lessonFile} onText={loadLesson} />
-        <TextFileButton label={teaching.linksFile} onText={addLinks} />
+        <LessonSelect
+          label={teaching.against}
+          own={known.flatMap((one) => (isCourse(one) ? [] : [one]))}
+          courses={known.filter(isCourse)}
+          id={assignment === undefined ? '' : assignmentId(assignment)}
+          onChange={setChosenId}
+        />
+        <TextFileButton label={teaching.lessonFile} onText={addFile} />
+        <TextFileButton
+          label={teaching.linksFile}
+          multiple
+          onText={(links, name) => addLinks(joinResultFiles([{ name, text: links }]))}
+        />
         {controller === null ? (
           <button
             type="button"
             className="btn pri"
-            disabled={lesson === undefined || submissions.length === 0}
-            onClick={() => (lesson === undefined ? undefined : void verifyResults(lesson, submissions))}
+            disabled={assignment === undefined || submissions.length === 0}
+            onClick={() => (assignment === undefined ? undefined : verify(assignment))}
           >
             {teaching.verify(submissions.length)}
           </button>
@@ -73,10 +95,10 @@ export function ResultsForm() {
       )}
       {controller === null ? null : (
         <label className="note">
-          <progress value={doneCount} max={readable.length} /> {teaching.verifying(doneCount, readable.length)}
+          <progress value={doneCount} max={count} /> {teaching.verifying(doneCount, count)}
         </label>
       )}
-      {table === null ? null : <ClassTable lesson={table.lesson} rows={table.rows} />}
+      {table === null ? null : <ClassTable key={assignmentId(table.assignment)} {...table} />}
     </>
   );
 }

@@ -1,11 +1,11 @@
 import { useState } from 'react';
-import { lessonText } from '../../lessons/format/lesson-json.ts';
-import { encodeLessonLink } from '../../lessons/lesson-link.ts';
 import { Modal } from '../components/Modal.tsx';
 import { ShareDialog } from '../dialogs/ShareDialog.tsx';
-import { LinkOrFile } from '../lessons/LinkOrFile.tsx';
 import { useLessons, useOpenCase, useOpenExercise } from '../lessons/use-lesson.ts';
 import { usePanelStrings } from '../context/playground-context.tsx';
+import { readDraft } from '../lessons/drafts.ts';
+import { ShareAssignment } from '../lessons/ShareAssignment.tsx';
+import { CheckedShare } from '../script/CheckedShare.tsx';
 
 /** Shares the open lesson, or on request only its run. */
 export function ShareLesson() {
@@ -16,16 +16,24 @@ export function ShareLesson() {
   const seed = useLessons(({ open }) => open?.seed) ?? exercise?.run.seed ?? openCase?.session.plan.seed ?? 0;
   const [isRunOnly, setIsRunOnly] = useState(false);
   if (lesson === undefined || isRunOnly) return <ShareDialog />;
+  const runButton =
+    openCase?.stage === null ? null : (
+      <button type="button" className="btn ghost" onClick={() => setIsRunOnly(true)}>
+        {teaching.shareRun}
+      </button>
+    );
+  // A teacher's preview gets the same check as the editor's Share.
+  const isPreview = exercise === null && openCase === null && readDraft(lesson.id) !== null;
   return (
     <Modal title={teaching.shareLesson}>
       <p className="note">{teaching.shareHint}</p>
-      <LinkOrFile fragment={encodeLessonLink(lesson, seed)} fileName="lesson.json" content={() => lessonText(lesson)}>
-        {openCase?.stage === null ? null : (
-          <button type="button" className="btn ghost" onClick={() => setIsRunOnly(true)}>
-            {teaching.shareRun}
-          </button>
-        )}
-      </LinkOrFile>
+      {isPreview ? (
+        <CheckedShare draft={lesson}>{runButton}</CheckedShare>
+      ) : (
+        <ShareAssignment assignment={lesson} seed={seed}>
+          {runButton}
+        </ShareAssignment>
+      )}
     </Modal>
   );
 }

@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import { Modal } from '../components/Modal.tsx';
 import { RadioSwitch } from '../components/RadioSwitch.tsx';
 import { useGivenText } from '../lessons/use-given-text.ts';
-import { CourseBuilder } from './CourseBuilder.tsx';
+import { OwnCourses } from './OwnCourses.tsx';
 import { OwnLessons } from './OwnLessons.tsx';
 import { addLinks } from './results-store.ts';
 import { ResultsForm } from './ResultsForm.tsx';
@@ -33,7 +33,7 @@ export function TeachingDialog() {
         chosen={tab}
         onChoose={(name) => tabs.setState(name)}
       />
-      {tab === 'lessons' ? <OwnLessons /> : tab === 'course' ? <CourseBuilder /> : <ResultsForm />}
+      {tab === 'lessons' ? <OwnLessons /> : tab === 'course' ? <OwnCourses /> : <ResultsForm />}
     </Modal>
   );
 }

@@ -4,4 +4,4 @@ export const ScriptPanel = lazyComponent(async () => (await import('../script/Sc
 export const ShareDraft = lazyComponent(async () => (await import('../script/ShareDraft.tsx')).ShareDraft);
 export const ShareLesson = lazyComponent(async () => (await import('./ShareLesson.tsx')).ShareLesson);
 export const TeachingDialog = lazyComponent(async () => (await import('./TeachingDialog.tsx')).TeachingDialog);
-export const HandInDialog = lazyComponent(async () => (await import('../lessons/HandIn.tsx')).HandInDialog);
+export const HandInDialog = lazyComponent(async () => (await import('./HandInDialog.tsx')).HandInDialog);

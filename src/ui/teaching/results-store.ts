@@ -1,20 +1,21 @@
 import { createStore } from 'zustand/vanilla';
 import { withLessonWorker, failureOf, type LessonWorker } from '../../app/lessons/resolve-in-worker.ts';
 import { workerCountFor } from '../../app/workers/service-client.ts';
-import type { Lesson } from '../../lessons/format/lesson.ts';
-import type { Submission } from '../../lessons/results/find-results.ts';
-import type { ResultRow } from '../../lessons/results/results-table.ts';
+import type { Assignment } from '../../lessons/assignment.ts';
+import type { ClassResults } from '../../lessons/results/class-results.ts';
 
 interface ResultsState {
   /** The pasted text. It names learners, so it is not stored. */
   readonly text: string;
-  readonly table: { readonly lesson: Lesson; readonly rows: readonly ResultRow[] } | null;
+  /** The lesson and course files that the teacher has added, newest first. */
+  readonly files: readonly Assignment[];
+  readonly table: { readonly assignment: Assignment; readonly results: ClassResults } | null;
   /** Cancels the verification, while one is running. */
   readonly controller: AbortController | null;
 }
 
 /** The results outlive their dialog. */
-export const resultsStore = createStore<ResultsState>(() => ({ text: '', table: null, controller: null }));
+export const resultsStore = createStore<ResultsState>(() => ({ text: '', files: [], table: null, controller: null }));
 
 export function addLinks(added: string): void {
   resultsStore.setState(({ text }) => ({ text: text === '' ? added : `${text}\n${added}` }));
@@ -26,25 +27,24 @@ export function cancelVerification(): void {
 }
 
 /** Replays the results in a pool of Workers, and fills in the table row by row. */
-export async function verifyResults(lesson: Lesson, submissions: readonly Submission[]): Promise<void> {
+export async function verifyResults(assignment: Assignment, results: ClassResults): Promise<void> {
   cancelVerification();
   const controller = new AbortController();
-  let rows: readonly ResultRow[] = submissions.map((one) => ({ ...one, verdict: undefined }));
-  resultsStore.setState({ table: { lesson, rows }, controller });
+  let { verdicts } = results;
+  resultsStore.setState({ table: { assignment, results }, controller });
   // The Workers share this iterator.
-  const queue = submissions.entries();
+  const queue = results.attempts.values();
   const work = async (worker: LessonWorker): Promise<void> => {
-    for (const [i, submission] of queue) {
-      if (submission.result?.ok !== true) continue;
+    for (const attempt of queue) {
       const verdict = await worker
-        .call('verify', { lesson, result: submission.result.value })
+        .call('verify', attempt)
         .catch((error: unknown) => ({ kind: 'failed', message: failureOf(error).reason }) as const);
       if (controller.signal.aborted) return;
-      rows = rows.with(i, { ...submission, verdict });
-      resultsStore.setState({ table: { lesson, rows } });
+      verdicts = new Map(verdicts).set(attempt, verdict);
+      resultsStore.setState({ table: { assignment, results: { ...results, verdicts } } });
     }
   };
-  const length = Math.min(submissions.length, workerCountFor(navigator.hardwareConcurrency));
+  const length = Math.min(results.attempts.length, workerCountFor(navigator.hardwareConcurrency));
   await Promise.all(Array.from({ length }, () => withLessonWorker(work, controller.signal)));
   if (!controller.signal.aborted) cancelVerification();
 }

@@ -1,0 +1,39 @@
+/** What the text beside a link says about who sent it. */
+export interface Sender {
+  /** The text before the link, or else the cells after it, without dates and times. */
+  readonly text: string;
+  /** The word with the most digits, if one looks like a student number. */
+  readonly studentNumber: string;
+}
+
+const MAX_SENDER_CHARS = 60;
+const TIME = /(?:오[전후] ?)?\b\d{1,2}:\d\d(?::\d\d(?:\.\d+)?)?(?:\s?[AP]M\b|Z\b)?(?: (?:GMT|UTC)[+\d:-]*)?/gi;
+const DATES = [
+  /\b\d{4}(?:[-/.] ?\d{1,2}){2}(?:T|\b\.?)/g,
+  /\b\d{1,2}[-/.]\d{1,2}[-/.]\d{2,4}\b/g,
+  /\d{4}년 ?\d+월 ?\d+일/g,
+  /\b(?:\d{1,2} )?(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]*(?: \d{1,2},?)? 20\d\d\b(?!-)/g,
+];
+const STUDENT_NUMBER = /(?<![a-z\d-])[a-z]{0,4}\d{4,}(?:-\d+)*[a-z]?(?![a-z\d-])/gi;
+
+/** Reads the sender from the text before and after a link on its line. */
+export function senderOf(before: string, after: string): Sender {
+  const numbers = `${wordsOf(before)} ${wordsOf(after)}`.match(STUDENT_NUMBER) ?? [];
+  const text = wordsOf(before) || (/^"?[\t,;]/.test(after) ? wordsOf(after) : '');
+  return {
+    text: text.slice(0, MAX_SENDER_CHARS),
+    studentNumber: numbers.toSorted((a, b) => countDigits(b) - countDigits(a))[0] ?? '',
+  };
+}
+
+function countDigits(text: string): number {
+  return text.replaceAll(/\D/g, '').length;
+}
+
+function wordsOf(text: string): string {
+  const [words = ''] = text.split(/https?:\/\//);
+  return [...DATES, TIME]
+    .reduce((rest, pattern) => rest.replaceAll(pattern, ' '), words)
+    .replaceAll(/(?:[\s",;:|<>()[\]*`]|\B'|'\B|\b_|_\b|(?<= )-(?= ))+/g, ' ')
+    .trim();
+}

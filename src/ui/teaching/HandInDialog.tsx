@@ -1,0 +1,122 @@
+import { useState } from 'react';
+import { assignmentId, isCourse, lessonsIn, titleOf, type Assignment } from '../../lessons/assignment.ts';
+import { fileNameOf } from '../../lessons/file-name.ts';
+import { decodeHandIn, encodeHandIn } from '../../lessons/results/hand-in.ts';
+import { MAX_NAME_CHARS } from '../../lessons/results/result-link.ts';
+import { Field, Modal } from '../components/Modal.tsx';
+import { usePanelStrings, usePlayground } from '../context/playground-context.tsx';
+import { usePaths } from '../lessons/chosen-path.ts';
+import { handInCourseId } from '../lessons/HandIn.tsx';
+import { LinkOrFile } from '../lessons/LinkOrFile.tsx';
+import { readStored, writeStored } from '../lessons/local-storage.ts';
+import { deleteResults, storedResults } from '../lessons/stored-results.ts';
+import { useOpenWork, type OpenWork } from './use-open-work.ts';
+import '../theme/teaching.css';
+
+/** Makes the one link that a learner sends to the teacher, for a course or for the open lesson alone. */
+export function HandInDialog() {
+  const { teaching } = usePanelStrings();
+  const language = usePlayground(({ preferences }) => preferences.language);
+  const { courses, chosenId } = usePaths();
+  const work = useOpenWork();
+  const courseId = handInCourseId.getState();
+  const [id, setId] = useState(chosenId);
+  const choices: readonly Assignment[] =
+    courseId !== null || work === null
+      ? courses.filter((course) => assignmentId(course) === courseId)
+      : [...courses.filter((course) => lessonsIn(course).some((lesson) => lesson.id === work.lesson.id)), work.lesson];
+  const assignment = choices.find((one) => assignmentId(one) === id) ?? choices[0];
+  return assignment === undefined ? null : (
+    <Modal title={teaching.handIn}>
+      {choices.length > 1 ? (
+        <Field label={teaching.handInWhat}>
+          <select value={assignmentId(assignment)} onChange={(event) => setId(event.currentTarget.value)}>
+            {choices.map((one) => (
+              <option key={assignmentId(one)} value={assignmentId(one)}>
+                {teaching[isCourse(one) ? 'wholeCourse' : 'onlyLesson'](titleOf(one, language))}
+              </option>
+            ))}
+          </select>
+        </Field>
+      ) : null}
+      {/* A lesson that ends behind the dialog adds a stored result. */}
+      <HandInForm key={work?.warning} assignment={assignment} work={work} />
+    </Modal>
+  );
+}
+
+function HandInForm({ assignment, work }: { readonly assignment: Assignment; readonly work: OpenWork | null }) {
+  const { teaching } = usePanelStrings();
+  const language = usePlayground(({ preferences }) => preferences.language);
+  const [name, setName] = useStoredText('highwater.learner.name');
+  const [number, setNumber] = useStoredText('highwater.learner.student-number');
+  const [{ results: stored, unreadableCount }, setStored] = useState(storedResults);
+  const lessons = lessonsIn(assignment);
+  const ids = lessons.map(({ id }) => id);
+  const finished = stored.filter(({ lesson }) => ids.includes(lesson));
+  // Merely reopening a finished lesson is no further attempt.
+  const current = [work?.result ?? []]
+    .flat()
+    .filter(({ lesson }) => ids.includes(lesson) && !finished.some((one) => one.lesson === lesson));
+  const results = [...finished, ...current];
+  const course = isCourse(assignment) ? { course: assignment.title } : {};
+  const link = encodeHandIn({ format: 1, name: name.trim(), studentNumber: number.trim(), ...course, results });
+  const title = titleOf(assignment, language);
+  const forget = (): void => {
+    if (!confirm(teaching.reallyDeleteResults(title))) return;
+    deleteResults(ids);
+    setStored(storedResults());
+    setName('');
+    setNumber('');
+  };
+  return (
+    <>
+      <p className="note">{isCourse(assignment) ? teaching.handInHint : work?.hint}</p>
+      <ul className="teaching-list hand-in-list" tabIndex={0} aria-label={title}>
+        {lessons.map((lesson) => {
+          const count = results.filter((result) => result.lesson === lesson.id).length;
+          return (
+            <li key={lesson.id}>
+              <span>{lesson.title[language]}</span>
+              {count === 0 ? <b>{teaching.noResult}</b> : <span className="dim">{teaching.attempts(count)}</span>}
+            </li>
+          );
+        })}
+      </ul>
+      {current.length === 0 || work?.warning === null ? null : <p>{work?.warning}</p>}
+      {unreadableCount === 0 ? null : <p className="note">{teaching.unreadableResults(unreadableCount)}</p>}
+      <div className="teaching-row hand-in-names">
+        <Field label={teaching.yourName}>
+          <input
+            value={name}
+            maxLength={MAX_NAME_CHARS}
+            autoComplete="name"
+            onChange={(event) => setName(event.currentTarget.value)}
+          />
+        </Field>
+        <Field label={teaching.yourNumber}>
+          <input value={number} maxLength={MAX_NAME_CHARS} onChange={(event) => setNumber(event.currentTarget.value)} />
+        </Field>
+      </div>
+      {decodeHandIn(link).ok ? (
+        <LinkOrFile fragment={link} fileName={fileNameOf(`${number} ${name} ${title}`, 'txt')} />
+      ) : (
+        <p role="alert">{results.length === 0 ? teaching.nothingToHandIn : teaching.runTooLong}</p>
+      )}
+      {finished.length === 0 ? null : (
+        <button type="button" className="btn ghost" onClick={forget}>
+          {teaching.deleteResults}
+        </button>
+      )}
+    </>
+  );
+}
+
+function useStoredText(key: string): readonly [string, (text: string) => void] {
+  const [text, setText] = useState(() => readStored(key) ?? '');
+  const change = (typed: string): void => {
+    setText(typed);
+    writeStored(key, typed);
+  };
+  return [text, change];
+}
