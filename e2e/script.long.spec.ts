@@ -28,10 +28,13 @@ test('steps are retimed, changed, moved and deleted, and one that cannot happen 
   const script = scriptPanel(page);
   const steps = script.locator('.script-steps > li');
   const stage = page.getByRole('main');
-  for (const name of ['Kill broker 1', 'Start broker 1']) {
+  for (const [name, sentence] of [
+    ['Kill broker 1', 'Broker 1 is killed'],
+    ['Start broker 1', 'Broker 1 is started'],
+  ] as const) {
     await button(script, 'Add: Action').click();
     await page.getByRole('menuitem', { name }).click();
-    await expect(steps.last()).toContainText(name);
+    await expect(steps.last()).toContainText(sentence);
     await replayed(page);
   }
   await button(steps.last(), 'Edit').click();
@@ -49,7 +52,7 @@ test('steps are retimed, changed, moved and deleted, and one that cannot happen 
   await button(steps.nth(1), 'Delete').click();
   await expect(steps.last()).toContainText('This cannot happen here');
   await page.keyboard.press('Control+z');
-  await expect(steps).toHaveText([/starts$/, /Kill broker 1$/, /^01:05Start broker 1$/]);
+  await expect(steps).toHaveText([/starts$/, /Broker 1 is killed$/, /^01:05Broker 1 is started$/]);
 
   // An action in the past is inserted, and the later steps stay.
   await replayed(page);
@@ -59,16 +62,16 @@ test('steps are retimed, changed, moved and deleted, and one that cannot happen 
   await button(stage, 'Send').click();
   await expect(steps).toHaveText([
     /starts$/,
-    /Kill broker 1$/,
-    /Send “\{"id": 1\}” to orders$/,
-    /^01:05Start broker 1$/,
+    /Broker 1 is killed$/,
+    /“\{"id": 1\}” is sent to orders$/,
+    /^01:05Broker 1 is started$/,
   ]);
 
   await button(script, 'Preview').click();
   await button(lessonPanel(page), 'Continue').click();
-  await expect(lessonPanel(page)).toContainText('Send “{"id": 1}”');
+  await expect(lessonPanel(page)).toContainText('“{"id": 1}” is sent');
   await button(lessonPanel(page), 'Skip to the next step').click();
-  await expect(lessonPanel(page)).toContainText('Start broker 1');
+  await expect(lessonPanel(page)).toContainText('Broker 1 is started');
   await button(lessonPanel(page), 'Continue').click();
   await expect(lessonPanel(page)).toContainText('End of the lesson');
   await button(page, 'Back to the script').click();
@@ -80,7 +83,7 @@ test('a course of a challenge and a copied lesson is shared, and its progress mo
   browser,
 }) => {
   await copy(page, 'one-replica');
-  await expect(scriptPanel(page)).toContainText('quiet("RecordsConsumed topic=orders") < 1');
+  await expect(scriptPanel(page)).not.toContainText(/\w\("/);
   await scriptPanel(page).getByLabel('Lesson title').fill('Homework 3');
   await chooseFromMore(page, /^Teach/);
   await page.getByRole('radio', { name: 'Course link' }).click();
@@ -96,8 +99,8 @@ test('a course of a challenge and a copied lesson is shared, and its progress mo
   await loadPage(learner, link);
   await button(learner.getByRole('dialog'), 'Start').click();
   await button(lesson, 'Try it').click();
-  await learner.getByRole('main').getByRole('textbox').fill('twice');
-  await button(learner, 'Send').click();
+  await expect(button(learner, 'Send')).toBeDisabled();
+  await button(learner, 'Send').click({ force: true });
   await expect(learner.getByText('This task does not allow that action.')).toBeVisible();
   for (const name of ['Give me a hint', 'Tell me what to press', 'Show me the next step'])
     await button(lesson, name).click();
@@ -140,4 +143,49 @@ test('typing goes to the step that was just added, and a second tab discards no 
   await other.getByLabel('Lesson title').fill('From the other tab');
   await expect(page.getByLabel('Lesson title')).toHaveValue('From the other tab');
   await expect(page.locator('.script-steps > li')).toHaveText(steps);
+});
+
+test('an action settles before the next step, which can follow an event after a delay', async ({ page }) => {
+  await copy(page, 'scenario:default-cluster');
+  const script = scriptPanel(page);
+  const steps = script.locator('.script-steps > li');
+  await button(script, 'Add: Action').click();
+  await page.getByRole('menuitem', { name: /^Send/ }).click();
+  await expect(steps).toHaveCount(2);
+  await button(script, 'Add: Question').click();
+  await script.getByRole('textbox', { name: 'Question' }).fill('Is it safe?');
+  await button(script, 'Add: Action').click();
+  await page.getByRole('menuitem', { name: 'Kill broker 1' }).click();
+  await expect(steps).toHaveCount(4);
+  await button(steps.nth(2), 'Edit').click();
+  await script
+    .getByLabel('When')
+    .selectOption(await script.locator('option', { hasText: 'reads “hello”' }).getAttribute('value'));
+  await script.getByLabel('Delay (seconds)').fill('0.5');
+  await page.keyboard.press('Enter');
+  await expect(steps).toHaveText([/starts$/, /is sent/, /reads “hello” \(0.5 s later\)/, /is killed$/]);
+
+  await button(script, 'Close the script').click();
+  await chooseFromMore(page, /^Recent runs/);
+  await expect(page.locator('.recent-runs li')).toHaveCount(1);
+});
+
+test('a copy shows its right answer, asks a new question after its introduction, and is duplicated', async ({
+  page,
+}) => {
+  await copy(page, 'high-watermark');
+  const script = scriptPanel(page);
+  await expect(script.getByLabel('Answer 1 is correct')).toBeChecked();
+  await button(script, 'Add: Question').click();
+  await expect(script.locator('.script-steps > li')).toHaveText([
+    /starts$/,
+    /the leader, broker 1,/,
+    /log end offset/,
+    /fetches/,
+    /Question/,
+  ]);
+  await script.getByLabel('Lesson title').fill('Monday');
+  await chooseFromMore(page, /^Teach/);
+  await button(page, 'Duplicate: Monday').click();
+  await expect(button(page, 'Monday (2)')).toBeVisible();
 });

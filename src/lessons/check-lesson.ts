@@ -16,6 +16,7 @@ import { LANGUAGES } from '../engine/kernel/language.ts';
 import { checkExercise } from './check-exercise.ts';
 import { checkOnCall } from './check-on-call.ts';
 import { replaySpan } from './replay-span.ts';
+import type { Command } from '../engine/world/command.ts';
 
 /** An error in a lesson and its location. */
 export interface LessonError {
@@ -29,6 +30,8 @@ export interface CheckedLesson {
   /** The virtual seconds from the opening to the last goal, or null if it was not reached. */
   readonly solvedS: number | null;
 }
+
+export const NOT_REACHED = `the solution does not reach it within ${MAX_SOLUTION_S} seconds of playback`;
 
 /** The interval in the learner's time at which goals are checked and the solution's commands are issued. */
 const STEP_US = 100_000;
@@ -62,9 +65,28 @@ export function checkLesson(
   const idle = player.fork();
   const slow = depth === 'full' ? player.fork() : null;
   const shaken = depth === 'full' ? player.fork() : null;
+  const solved = checkSolution(lesson, player);
+  if (solved.solvedS === null) return solved;
+  const problems = [...solved.problems, ...checkIdleRun(lesson, idle, player.nowUs)];
+  // Skip the variants after an error, since they would only repeat it.
+  if (slow !== null && problems.length === 0)
+    problems.push(...checkSlowLearner(lesson, slow, trueAnswers(lesson, player)));
+  if (shaken !== null && hasPrediction(lesson) && problems.length === 0)
+    problems.push(...checkOutages(lesson, shaken, trueAnswers(lesson, player)));
+  return { ...solved, problems };
+}
+
+interface SolveOptions {
+  /** The time at which to give up. */
+  readonly untilUs?: InstantUs;
+  readonly onMove?: (command: Command) => void;
+}
+
+/** Plays the solution on a run that is at the lesson's opening, and verifies the lesson's statements against it. */
+export function checkSolution(lesson: Lesson, player: EvaluatedRun, options: SolveOptions = {}): CheckedLesson {
   const texts = textsOf(lesson);
   const problems = [...rejectionErrors(player, 'run.commands'), ...checkTexts(texts, player, 'opening')];
-  const missed = missedGoals(solve(lesson, player));
+  const missed = missedGoals(solve(lesson, player, 0, options));
   problems.push(...rejectionErrors(player, 'solution'), ...checkRules(lesson), ...missed);
   if (missed.length > 0) return { problems, solvedS: null };
   problems.push(
@@ -73,26 +95,21 @@ export function checkLesson(
     ...checkAnswers(lesson, player),
     ...checkAnchor(lesson, player),
   );
-  // A task with rules is an assignment, in which a learner may well try waiting.
-  const minIdleUs = lesson.task.allowed === undefined ? 1 : MAX_SOLUTION_S * 1_000_000;
-  problems.push(
-    ...checkIdleRun(lesson, idle, player.openedUs + Math.max(minIdleUs, 2 * (player.nowUs - player.openedUs))),
-  );
-  // Skip the variants after an error, since they would only repeat it.
-  if (slow !== null && problems.length === 0)
-    problems.push(...checkSlowLearner(lesson, slow, trueAnswers(lesson, player)));
-  if (shaken !== null && hasPrediction(lesson) && problems.length === 0)
-    problems.push(...checkOutages(lesson, shaken, trueAnswers(lesson, player)));
   return { problems, solvedS: (player.nowUs - player.openedUs) / 1_000_000 };
 }
 
 /** Plays the solution until the last goal is reached, starting after `lateS` real seconds. */
-export function solve(lesson: Lesson, player: EvaluatedRun, lateS = 0): Reached {
+export function solve(
+  lesson: Lesson,
+  player: EvaluatedRun,
+  lateS = 0,
+  { untilUs = Infinity, onMove }: SolveOptions = {},
+): Reached {
   const secondUs = 1_000_000 * (lesson.run.speed ?? 1);
   const beginUs = player.openedUs + lateS * secondUs;
   // A recorded solution also takes the time that its author spent between the moves.
   const pausesMs = lesson.solution.reduce((sum, { when, afterMs = 0 }) => sum + (when === undefined ? afterMs : 0), 0);
-  const deadlineUs = beginUs + pausesMs * 1000 + MAX_SOLUTION_S * secondUs;
+  const deadlineUs = Math.min(untilUs, beginUs + pausesMs * 1000 + MAX_SOLUTION_S * secondUs);
   const asked = [...lesson.task.goals.map(({ when }) => when), ...solutionExpressions(lesson)];
   let reached = noneReached(lesson.task);
   let progress = NO_PROGRESS;
@@ -104,7 +121,10 @@ export function solve(lesson: Lesson, player: EvaluatedRun, lateS = 0): Reached 
       player.nowUs < beginUs ? { progress, command: null } : nextMove(lesson, progress, values, player.nowUs);
     progress = next.progress;
     if (next.command === null) player.runTo(player.nowUs + stepUsOf(lesson));
-    else player.give(next.command);
+    else {
+      player.give(next.command);
+      onMove?.(next.command);
+    }
   }
 }
 
@@ -123,8 +143,7 @@ function checkRules({ task, solution }: Lesson): readonly LessonError[] {
 }
 
 function missedGoals(reached: Reached): readonly LessonError[] {
-  const reason = `the solution does not reach it within ${MAX_SOLUTION_S} seconds of playback`;
-  return reached.flatMap((one, i) => (one === null ? [{ place: `task.goals[${i}]`, reason }] : []));
+  return reached.flatMap((one, i) => (one === null ? [{ place: `task.goals[${i}]`, reason: NOT_REACHED }] : []));
 }
 
 function checkSlowLearner(lesson: Lesson, player: EvaluatedRun, expected: readonly number[]): readonly LessonError[] {
@@ -209,6 +228,9 @@ export function trueAnswers({ prediction: { answers } }: Lesson, player: Evaluat
 }
 
 function checkAnswers(lesson: Lesson, player: EvaluatedRun): readonly LessonError[] {
+  const { expects } = lesson.prediction;
+  if (expects !== undefined && player.read([expects])[expects] !== true)
+    return [{ place: 'prediction.expects', reason: `does not hold: ${expects}` }];
   const came = trueAnswers(lesson, player);
   if (came.length === 1 || !hasPrediction(lesson)) return [];
   return [
@@ -236,8 +258,12 @@ function checkAnchor(lesson: Lesson, player: EvaluatedRun): readonly LessonError
   return [...loose('anchor', lesson), ...(second === null ? [] : loose('alsoRecorded.anchor', second))];
 }
 
-function checkIdleRun(lesson: Lesson, player: EvaluatedRun, untilUs: InstantUs): readonly LessonError[] {
+/** Returns errors for the goals that doing nothing reaches in twice the time of a solution that ends at `solvedUs`. */
+export function checkIdleRun(lesson: Lesson, player: EvaluatedRun, solvedUs: InstantUs): readonly LessonError[] {
   const { task } = lesson;
+  // A task with rules is an assignment, in which a learner may well try waiting.
+  const minIdleUs = task.allowed === undefined ? 1 : MAX_SOLUTION_S * 1_000_000;
+  const untilUs = player.openedUs + Math.max(minIdleUs, 2 * (solvedUs - player.openedUs));
   let reached = noneReached(task);
   while (player.nowUs < untilUs) {
     player.runTo(player.nowUs + stepUsOf(lesson));

@@ -134,7 +134,11 @@ const run: Parser<LessonRun> = refine(
   }),
   (value) => validateTimeFields(value, 'open'),
 );
-const prediction: Parser<Prediction> = object({ question: words, answers: list(answer, LESSON_LIMITS.answers, 2) });
+const prediction: Parser<Prediction> = object({
+  question: words,
+  answers: list(answer, LESSON_LIMITS.answers, 2),
+  expects: optional(expressionParser),
+});
 
 const task: Parser<Task> = localized(templateText, {
   goals: list(goal, LESSON_LIMITS.goals, 1),
@@ -196,6 +200,15 @@ export type ParsedLesson =
 
 /** Parses an untrusted lesson without playing it, and reports the first error in each field. */
 export function parseLesson(value: unknown): ParsedLesson {
+  const parsed = parseLessonFields(value);
+  if (!parsed.ok) return parsed;
+  const { lesson } = parsed;
+  const problems = [...taskErrors(lesson), ...modeErrors(lesson), ...showsCodeErrors(lesson)];
+  return problems.length === 0 ? parsed : { ok: false, problems };
+}
+
+/** Parses each field of a lesson, without the rules that relate one field to another. */
+export function parseLessonFields(value: unknown): ParsedLesson {
   if (!isObject(value)) return { ok: false, problems: [{ place: '', reason: 'a lesson must be a JSON object' }] };
   const problems: LessonError[] = Object.keys(value)
     .filter((name) => name !== '$schema' && !Object.hasOwn(LESSON_FIELDS, name))
@@ -213,7 +226,6 @@ export function parseLesson(value: unknown): ParsedLesson {
     else problems.push({ place: parsed.path, reason: parsed.reason });
   }
   const lesson = Object.fromEntries(entries) as unknown as Lesson;
-  if (problems.length === 0) problems.push(...taskErrors(lesson), ...modeErrors(lesson), ...showsCodeErrors(lesson));
   return problems.length === 0 ? { ok: true, lesson } : { ok: false, problems };
 }
 

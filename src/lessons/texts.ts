@@ -82,8 +82,11 @@ export function renderLessonText(
   values: Readonly<Record<string, Value>>,
 ): string | null {
   const read = (source: string): Value => values[expressionAt(source, text.refersTo)] ?? null;
+  // A text that was written in one language lists its values in that language.
+  const { en, ko } = text.words;
+  const written = en !== ko || !/[가-힣]/.test(ko) ? language : 'ko';
   return text.holds === undefined || read(text.holds) === true
-    ? renderTemplate(text.words[language], language, read)
+    ? renderTemplate(text.words[language], written, read)
     : null;
 }
 

@@ -16,6 +16,8 @@ import type { Variant } from '../../scenario/built-in/built-in.ts';
 import { caseService, type CaseService } from '../on-call/case-service.ts';
 import { checkConnections } from '../../simulation/connections/check-connections.ts';
 import type { ConnectionReport } from '../../simulation/connections/connection-report.ts';
+import { reviewDraft, type Review } from '../../lessons/authoring/review-draft.ts';
+import { shortenSolution } from '../../lessons/authoring/shorten-solution.ts';
 
 /** What the page needs played for lessons and imports, which a Worker does for it. */
 export interface LessonService extends CaseService {
@@ -26,6 +28,8 @@ export interface LessonService extends CaseService {
   check(request: { lesson: Lesson; seed: number; depth?: 'basic' }): CheckedLesson;
   /** Unlike `resolve`, this leaves out the steps that cannot happen. */
   playDraft(draft: Lesson): { readonly outcomes: readonly StepOutcome[]; readonly run: ResolvedLesson };
+  review(request: { draft: Lesson; purpose: 'editing' | 'sharing' }): Review;
+  shortenSolution(draft: Lesson): Lesson['solution'];
   survey(draft: Lesson): Survey;
   attachCues(request: { lesson: Lesson; source: Variant }): Lesson;
   verify(request: { lesson: Lesson; result: LessonResult }): Verdict;
@@ -34,6 +38,11 @@ export interface LessonService extends CaseService {
 export function lessonService(): LessonService {
   const playerOf = keepLast(({ run }) => run, newPlayer);
   const verifierOf = keepLast((lesson) => lesson, resultVerifier);
+  const playDraft: LessonService['playDraft'] = (draft) => {
+    const player = playerOf(draft);
+    const outcomes = player.play(draft.script ?? []);
+    return { outcomes, run: runOfLesson(draft, draft.run.seed, player.scenario, outcomes.map(timeOf)) };
+  };
   return {
     ...caseService(),
     checkConnections,
@@ -41,11 +50,9 @@ export function lessonService(): LessonService {
     resolve: ({ lesson, seed }) => resolveLesson(lesson, seed),
     seeds: ({ lesson, count }) => seedsOf(lesson, count),
     check: ({ lesson, seed, depth }) => checkLesson(lesson, seed, depth),
-    playDraft: (draft) => {
-      const player = playerOf(draft);
-      const outcomes = player.play(draft.script ?? []);
-      return { outcomes, run: runOfLesson(draft, draft.run.seed, player.scenario, outcomes.map(timeOf)) };
-    },
+    playDraft,
+    review: ({ draft, purpose }) => reviewDraft(draft, playDraft(draft).run, purpose),
+    shortenSolution: (draft) => shortenSolution(draft, playDraft(draft).run),
     survey: keepLast(
       ({ run, script = [] }) => [run, script.map((step) => (step.kind === 'action' ? step : step.at))],
       (draft) => surveyScript(playerOf(draft), draft.script ?? []),

@@ -62,7 +62,7 @@ export class DraftStage {
   }
 
   /** Returns the time to check a command against. After a replay, the head is reported before the view shows it. */
-  private commandTimeUs(): InstantUs {
+  commandTimeUs(): InstantUs {
     const { view, time } = this.store.getState();
     return this.session.forkUs() ?? Math.max(view.nowUs, ...time.branches.map(({ headUs }) => headUs));
   }

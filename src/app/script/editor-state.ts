@@ -7,6 +7,11 @@ import type { TimedStep } from '../../lessons/script/edit-script.ts';
 import { timeOf, type StepOutcome } from '../../lessons/script/step-outcome.ts';
 import type { Survey } from '../../lessons/script/survey-script.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
+import { keyOfPlay } from '../../lessons/authoring/edit-prediction.ts';
+import type { Review } from '../../lessons/authoring/review-draft.ts';
+import { solutionExpressions } from '../../lessons/solution.ts';
+import { textExpressions, textsOf } from '../../lessons/texts.ts';
+import type { LessonWorker } from '../lessons/resolve-in-worker.ts';
 
 /** A draft in the Script panel. */
 export interface EditorState {
@@ -24,6 +29,7 @@ export interface EditorState {
   /** The key is a step's `at`, so that an outcome stays with its step while an edit is being played. */
   readonly outcomes: ReadonlyMap<StepTime, StepOutcome>;
   readonly survey: Survey;
+  readonly review: Review;
   /** True from an edit until the stage shows its result. */
   readonly isReplaying: boolean;
   /** Why the draft cannot be played at all. */
@@ -46,4 +52,26 @@ export function scenarioOnStage({ run: { scenario }, recording }: Pick<EditorSta
     commands: [...scenario.commands, ...moves],
     captions: recording === null ? (scenario.captions?.slice(0, -1) ?? []) : [],
   };
+}
+
+export const NO_REVIEW: Review = { findings: [], values: {}, moves: [], trueAnswer: null };
+
+/** Returns a key for all that the panel shows of a review, or null if the draft reads nothing from its run. */
+export function keyOfReview(draft: Lesson): string | null {
+  const { answers, expects = [] } = draft.prediction;
+  const sources = [
+    textsOf(draft).flatMap((text) =>
+      [...textExpressions(text), text.at ?? []].flat().map((one) => `${text.place} ${one}`),
+    ),
+    answers.map(({ holds }) => holds),
+    expects,
+    solutionExpressions(draft),
+  ].flat();
+  return sources.length === 0 ? null : JSON.stringify([keyOfPlay(draft), [...new Set(sources)]]);
+}
+
+export function requestReview(worker: LessonWorker, draft: Lesson): Promise<Review> {
+  return keyOfReview(draft) === null
+    ? Promise.resolve(NO_REVIEW)
+    : worker.call('review', { draft, purpose: 'editing' });
 }

@@ -12,6 +12,8 @@ import type { LessonWorker } from '../lessons/resolve-in-worker.ts';
 import { startPlayground } from '../playground.ts';
 import { rejectionsEn } from '../store/rejections-en.ts';
 import { ScriptEditor } from './script-editor.ts';
+import { NO_REVIEW } from './editor-state.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
 
 const DRAFT = { ...ownLesson, solution: [] };
 const RUN = runOfLesson(
@@ -24,8 +26,14 @@ const RESTART: Command = { type: 'start', machine: 'b1' };
 const GOALS_REACHED = Object.fromEntries(DRAFT.task.goals.map(({ when }) => [when, true]));
 
 const worker = {
-  call: (method: string) =>
-    Promise.resolve(method === 'playDraft' ? { run: RUN, outcomes: [] } : { events: [], errors: [] }),
+  call: (method: string, draft: Lesson) =>
+    Promise.resolve(
+      method === 'shortenSolution'
+        ? draft.solution
+        : method === 'playDraft'
+          ? { run: RUN, outcomes: [] }
+          : { events: [], errors: [] },
+    ),
   terminate: () => undefined,
 } as LessonWorker;
 
@@ -34,6 +42,7 @@ const settle = (): Promise<void> => new Promise((resolve) => setTimeout(resolve)
 /** Opens the draft on a run whose replays finish only with `arrive`, and whose view changes only with `showAt`. */
 async function openEditor(onCommand?: (listener: SessionListener) => void) {
   const issued: SharedCommand[] = [];
+  const rejections: string[] = [];
   let listener: SessionListener | null = null;
   let headUs = RUN.momentUs;
   let targetUs: number | null = null;
@@ -70,6 +79,8 @@ async function openEditor(onCommand?: (listener: SessionListener) => void) {
     draft: DRAFT,
     run: RUN,
     worker,
+    review: NO_REVIEW,
+    reject: (reason) => rejections.push(reason),
     save: () => true,
     watch: () => () => undefined,
   });
@@ -84,7 +95,7 @@ async function openEditor(onCommand?: (listener: SessionListener) => void) {
     report('history');
   };
   await arrive();
-  return { editor, send: playground.session.send, issued, arrive, showAt, seekTo };
+  return { editor, rejections, send: playground.session.send, issued, arrive, showAt, seekTo };
 }
 
 test('a move made before the run reaches the end of the script is recorded there', async () => {
@@ -136,4 +147,10 @@ test('the recording ends when a move reaches the goals before the run has confir
   await arrive();
   expect(editor.state.recording).toBeNull();
   expect(editor.state.draft.solution).toMatchObject([{ command: RESTART }]);
+});
+
+test('an edit that could not be read back is rejected with a reason', async () => {
+  const { editor, rejections } = await openEditor();
+  editor.edit({ ...DRAFT, solution: Array.from({ length: 51 }, () => ({ command: RESTART })) });
+  expect([editor.state.draft, rejections]).toEqual([DRAFT, [rejectionsEn.full]]);
 });

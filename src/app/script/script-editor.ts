@@ -6,7 +6,7 @@ import { changesNothing, isAllowed } from '../../lessons/format/action-kinds.ts'
 import type { Lesson, ScriptStep } from '../../lessons/format/lesson.ts';
 import { isAllReached, noneReached, reachedAfter } from '../../lessons/goals.ts';
 import type { ResolvedLesson } from '../../lessons/lesson-run.ts';
-import { actionOf, insertCommand, insertStep, type TimedStep } from '../../lessons/script/edit-script.ts';
+import { actionOf, atTime, insertCommand, insertStep, type TimedStep } from '../../lessons/script/edit-script.ts';
 import { LESSON_LIMITS } from '../../lessons/script/parse-script.ts';
 import type { CommandOutcome } from '../../runtime/api/session.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
@@ -14,16 +14,24 @@ import { failureOf, type LessonWorker } from '../lessons/resolve-in-worker.ts';
 import type { Playground } from '../playground.ts';
 import { setUiState, type PlaygroundState } from '../store/playground-store.ts';
 import { DraftStage } from './draft-stage.ts';
-import { scenarioOnStage, timedSteps, type EditorState } from './editor-state.ts';
+import { keyOfReview, requestReview, scenarioOnStage, timedSteps, type EditorState } from './editor-state.ts';
 import { revealedBy } from '../../lessons/revealed.ts';
 import { textsOf } from '../../lessons/texts.ts';
 import { rejectionText } from '../store/rejections.ts';
 import type { LocalizedText } from '../../engine/kernel/language.ts';
+import { keepingAnswer, keyOfPlay } from '../../lessons/authoring/edit-prediction.ts';
+import { withIntroductionFirst } from '../../lessons/authoring/edit-texts.ts';
+import { parseDraft } from '../../lessons/authoring/parse-draft.ts';
+import { settledTime } from '../../lessons/script/settled-time.ts';
+import { Settling } from './settling.ts';
 
 interface EditorOptions {
   readonly draft: Lesson;
   readonly run: ResolvedLesson;
+  readonly review: EditorState['review'];
   readonly worker: LessonWorker;
+  /** Shows why an edit was not made. */
+  readonly reject: (reason: string) => void;
   /** Stores the draft, and returns whether that worked. */
   readonly save: (draft: Lesson) => boolean;
   /** Reports each version that another tab stores, until the returned function is called. */
@@ -38,18 +46,22 @@ export class ScriptEditor {
   private readonly playground: Playground;
   private readonly options: EditorOptions;
   private stage: DraftStage | null = null;
+  private settling: Settling | null = null;
+  private reviewKey: string | null;
   private lastField: string | undefined;
   /** The step to move the run to after the next replay. */
   private wanted: number | null = null;
   private version = 0;
 
   constructor(playground: Playground, options: EditorOptions) {
-    const { draft, run, save, worker } = options;
+    const { draft, run, review, save, worker } = options;
+    this.reviewKey = keyOfReview(draft);
     this.playground = playground;
     this.options = options;
     this.store = createStore<EditorState>(() => ({
       draft,
       run,
+      review,
       past: [],
       future: [],
       isSaved: save(draft),
@@ -66,9 +78,13 @@ export class ScriptEditor {
         this.stage === null ? null : scenarioOnStage(this.state),
       );
       this.stage = stage;
+      this.settling = new Settling(stage, session);
       return {
         send: (command) => this.send(stage, command),
-        play: () => void stage.play(),
+        play: () => {
+          this.settling?.stop();
+          void stage.play();
+        },
         undo: this.undo,
         redo: this.redo,
       };
@@ -88,6 +104,7 @@ export class ScriptEditor {
       if (state.uiState.draftStartUs !== null) return this.follow(state, before);
       unsubscribe();
       unwatch();
+      this.settling?.stop();
       this.stage = null;
       worker.terminate();
       playground.watchReadings(null);
@@ -100,18 +117,40 @@ export class ScriptEditor {
   }
 
   /** Changes the draft. Successive changes of one `field` are undone together. */
-  edit(draft: Lesson, field?: string): void {
-    const { past, draft: before } = this.state;
+  edit(edited: Lesson, field?: string): void {
+    const { past, review, draft: before } = this.state;
+    const isDoubtful = review.findings.some(({ kind }) => kind === 'doubtfulAnswer');
+    const draft = keepingAnswer(before, edited, isDoubtful ? null : review.trueAnswer);
+    // A draft beyond the format's limits would not open again.
+    if (!parseDraft(JSON.stringify(draft)).ok) {
+      this.options.reject(rejectionText('full')[this.playground.store.getState().preferences.language]);
+      return this.replay();
+    }
     const isSameField = field !== undefined && field === this.lastField;
     this.apply({ draft, past: isSameField ? past : [...past, before].slice(-MAX_UNDO), future: [] }, field);
   }
 
   /** Changes the steps. `edited` stays open for editing, and the run moves to it. */
   editSteps(steps: readonly TimedStep[], edited?: ScriptStep, field?: string): void {
-    const script = steps.map(({ step }) => step);
-    this.wanted = edited === undefined ? null : script.indexOf(edited);
-    this.openForm(this.wanted, script.length === this.state.draft.script?.length);
-    this.edit({ ...this.state.draft, script }, field);
+    const { draft, review, run } = this.state;
+    const before = draft.script ?? [];
+    const changed = { ...draft, script: steps.map(({ step }) => step) };
+    const isAppended = steps.length > before.length && before.every((step, i) => step === changed.script[i]);
+    const ordered = isAppended ? withIntroductionFirst(changed, review.values, run.openedUs) : changed;
+    this.wanted = edited === undefined ? null : (ordered.script ?? []).indexOf(edited);
+    this.openForm(this.wanted, steps.length === before.length);
+    this.edit(ordered, field);
+  }
+
+  /** Adds a caption or a question at the displayed time, once the last action has settled. */
+  async addStep(untimed: ScriptStep): Promise<void> {
+    const skipping = this.settling?.skip() ?? null;
+    if (skipping !== null) await skipping;
+    if (this.stage === null) return;
+    this.playground.session.pause();
+    const atUs = Math.max(this.state.run.momentUs, this.stage.commandTimeUs());
+    const step = { ...untimed, at: atTime(atUs) };
+    this.editSteps(insertStep(timedSteps(this.state), step, atUs), step);
   }
 
   /** Moves the run to a step, or to the start for -1. */
@@ -137,6 +176,7 @@ export class ScriptEditor {
 
   /** Plays from the end of the script, and takes the teacher's commands as the solution until the goals are reached. */
   async startRecording(): Promise<void> {
+    this.settling?.stop();
     const { draft, run } = this.state;
     this.store.setState({ recording: { commands: [], reached: noneReached(draft.task) }, editing: null });
     await this.stage?.show(run.openedUs);
@@ -150,7 +190,7 @@ export class ScriptEditor {
     if (recording === null) return;
     this.store.setState({ recording: null });
     this.playground.watchReadings(null);
-    if (isKept) this.edit(withSolution(draft, recording.commands, run.openedUs));
+    if (isKept) this.keepSolution(withSolution(draft, recording.commands, run.openedUs)).catch(this.fail);
     void this.stage?.show(run.openedUs);
   }
 
@@ -159,6 +199,28 @@ export class ScriptEditor {
     this.playground.session.clearLink();
     setUiState(this.playground.store, { draftStartUs: null, revealed: null });
   };
+
+  private async keepSolution(solved: Lesson): Promise<void> {
+    this.edit(solved);
+    const recorded = this.state.draft;
+    const solution = await this.options.worker.call('shortenSolution', recorded);
+    const { draft } = this.state;
+    if (keyOfPlay(draft) === keyOfPlay(recorded)) this.apply({ draft: { ...draft, solution } });
+  }
+
+  private readonly fail = (error: unknown): null => {
+    this.store.setState({ failure: failureOf(error).reason, isReplaying: false });
+    return null;
+  };
+
+  private async review(): Promise<void> {
+    const { draft } = this.state;
+    const key = keyOfReview(draft);
+    if (key === this.reviewKey) return;
+    this.reviewKey = key;
+    const review = await requestReview(this.options.worker, draft);
+    if (key === this.reviewKey) this.store.setState({ review });
+  }
 
   private openForm(editing: number | null, isSameStep: boolean): void {
     this.store.setState(({ formId }) => ({ editing, formId: isSameStep ? formId : formId + 1 }));
@@ -178,13 +240,15 @@ export class ScriptEditor {
     this.lastField = field;
     this.store.setState({ ...change, isSaved: this.options.save(change.draft) });
     if (script !== change.draft.script || run !== change.draft.run) this.replay();
+    else this.review().catch(this.fail);
   }
 
   private replay(): void {
+    this.settling?.stop();
     const version = ++this.version;
     this.store.setState({ isReplaying: true });
     this.play(() => version === this.version && this.stage?.pendingCommandCount === 0).catch((error: unknown) => {
-      if (version === this.version) this.store.setState({ failure: failureOf(error).reason, isReplaying: false });
+      if (version === this.version) this.fail(error);
     });
   }
 
@@ -205,11 +269,16 @@ export class ScriptEditor {
     this.wanted = null;
     this.store.setState({ isReplaying: false });
     this.store.setState({ survey: await worker.call('survey', draft) });
+    if (isLatest()) await this.review();
   }
 
   private async send(stage: DraftStage, command: Command): Promise<CommandOutcome> {
     const { language } = this.playground.store.getState().preferences;
     const isMove = this.state.recording !== null;
+    const skipping = changesNothing(command) ? null : (this.settling?.skip() ?? null);
+    if (skipping !== null) await skipping;
+    const wasPaused = skipping !== null || this.playground.store.getState().phase !== 'playing';
+    const { script: before = [] } = this.state.draft;
     const outcome = await stage.send(command, {
       rejectionAt: (nowUs) => this.rejectionOf(command, nowUs)?.[language],
       // If the recording ended while this move was in flight, replay to remove the move from the run.
@@ -218,7 +287,18 @@ export class ScriptEditor {
     this.stopIfSolved();
     // A replay gives up if it finds a command in flight.
     if (this.state.isReplaying) this.replay();
+    const added = (this.state.draft.script ?? []).findIndex((step) => step.kind === 'action' && !before.includes(step));
+    if (wasPaused && added >= 0 && stage.pendingCommandCount === 0) {
+      this.wanted = added;
+      void this.settling?.start(this.settledTimeOf(added).catch(this.fail));
+    }
     return outcome;
+  }
+
+  private async settledTimeOf(index: number): Promise<InstantUs | null> {
+    // The Worker responds in order, so the steps have their times by then.
+    const { events } = await this.options.worker.call('survey', this.state.draft);
+    return settledTime(timedSteps(this.state), index, events);
   }
 
   private rejectionOf(command: Command, nowUs: InstantUs): LocalizedText | null {
@@ -247,7 +327,9 @@ export class ScriptEditor {
     });
   }
 
-  private follow({ readings, uiState }: PlaygroundState, before: PlaygroundState): void {
+  private follow(now: PlaygroundState, before: PlaygroundState): void {
+    this.settling?.follow(now, before);
+    const { readings, uiState } = now;
     const { draft, recording } = this.state;
     // The learner starts in the view that the teacher works in.
     if (uiState.stageView !== before.uiState.stageView && recording === null)

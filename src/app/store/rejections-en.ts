@@ -6,5 +6,5 @@ export const rejectionsEn = {
   beforeStart: 'The script starts later than this. Select a step first.',
   beforeTask: 'A solution starts after the last step.',
   notAllowed: 'Your task does not allow that action.',
-  full: 'The lesson has no room for another action.',
+  full: 'The lesson has no room for this change.',
 };

@@ -7,5 +7,5 @@ export const rejectionsKo: typeof rejectionsEn = {
   beforeStart: '스크립트가 시작되기 전입니다. 먼저 단계를 선택하세요.',
   beforeTask: '풀이는 마지막 단계 뒤에 시작합니다.',
   notAllowed: '이 과제에서 허용하지 않은 동작입니다.',
-  full: '레슨에 동작을 더 넣을 수 없습니다.',
+  full: '레슨에 내용을 더 넣을 수 없습니다.',
 };

@@ -17,7 +17,7 @@ import { CONDITION_KINDS, conditionsOf, goalOf } from '../script/goal-conditions
 import { commandOfMove } from '../solution.ts';
 import { finishedLesson, withPar, withSolution } from './edit-task.ts';
 import { copyOfLesson } from './new-lesson.ts';
-import { templateOfTyped, typedOfTemplate } from '../format/typed-text.ts';
+import { templateOfTyped } from '../format/typed-text.ts';
 import { fingerprintOf } from '../results/fingerprint.ts';
 import { breakingClients } from '../course/challenges/breaking-clients.ts';
 import { breakingReplication } from '../course/challenges/breaking-replication.ts';
@@ -42,11 +42,7 @@ test('typed text stays text, whatever its braces', () => {
   fc.assert(
     fc.property(fc.string({ unit: fc.constantFrom('{', '}', '"a"', ':', '1', ' ', '(이)가') }), (typed) => {
       const template = templateOfTyped(typed);
-      expect([validateTemplate(template), typedOfTemplate(template), renderTemplate(template, 'ko', () => 7)]).toEqual([
-        null,
-        typed,
-        typed,
-      ]);
+      expect([validateTemplate(template), renderTemplate(template, 'ko', () => 7)]).toEqual([null, typed]);
     }),
   );
   expect(renderTemplate(templateOfTyped('{{leader("orders-0")}}'), 'en', () => 7)).toBe('{7}');
@@ -58,6 +54,7 @@ test('every condition of the menus is read back, and has the right value after a
     topic: 'orders',
     broker: 1,
     machine: 'b1',
+    peer: 'b2',
     group: 'billing',
     client: 'producer-1',
     count: 2,
@@ -75,9 +72,9 @@ test('every condition of the menus is read back, and has the right value after a
     return run.read([goal.when])[goal.when] !== false;
   });
   expect(holding.join(' ')).toBe(
-    'otherLeader outOfIsr isrSize available writable lagAtLeast topicSetting clientSetting noneLost noneRepeated',
+    'otherLeader outOfIsr isrSize available writable hasLeader isrAtLeast logEnd down unregistered notCut quorum stable lagAtLeast topicSetting clientSetting noneLost noneRepeated',
   );
-  expect(conditionsOf({ en: '', ko: '', when: 'leader("orders-0") == 1 || quorum()' })).toBeNull();
+  expect(conditionsOf({ when: 'leader("orders-0") == 1 || quorum()' })).toBeNull();
 });
 
 test('the challenges about breaking things have goals from the menus', () => {
@@ -123,11 +120,11 @@ test('the check finds a goal that holds from the start, and a solution that brea
 
 test('a course keeps its order in a link, a file and a progress file, and an error names its entry', () => {
   const course = { title: '2주차', lessons: ['acks', ownLesson, 'stop-writes'] };
-  const progress = { finished: ['acks', ownLesson.id], courses: [course] };
+  const progress = { results: ['#/1/result/unreadable'], finished: ['acks', ownLesson.id], courses: [course] };
   expect(decodeCourseLink(encodeCourseLink(course))).toEqual({ ok: true, value: course });
   expect(parseProgressText(JSON.stringify(courseJson(course)))).toEqual({
     ok: true,
-    value: { ...progress, finished: [] },
+    value: { ...progress, finished: [], results: [] },
   });
   expect(parseProgressText(JSON.stringify(progressJson(progress)))).toEqual({ ok: true, value: progress });
   for (const entry of ['acks', 'ack', {}])

@@ -13,7 +13,8 @@ export function isUnwritten({ en }: LocalizedText): boolean {
 
 /** Formats a draft as a file that opens again, even if texts are missing. */
 export function draftText(draft: Lesson): string {
+  const lesson = finishedLesson(draft);
   const filled = (_: string, value: unknown): unknown =>
     isObject(value) && value['en'] === '' ? { ...value, en: PLACEHOLDER } : value;
-  return `${JSON.stringify(lessonJson({ ...finishedLesson(draft), script: draft.script ?? [] }), filled, 2)}\n`;
+  return `${JSON.stringify(lessonJson({ ...lesson, script: lesson.script ?? [] }), filled, 2)}\n`;
 }

@@ -162,6 +162,8 @@ export interface Prediction {
   readonly question: LocalizedText;
   /** Usually three answers. Each wrong one is a common misconception. */
   readonly answers: readonly Answer[];
+  /** The condition of the answer that was right before the lesson was changed. Only the lesson's check reads it. */
+  readonly expects?: string;
 }
 
 export interface Answer extends LocalizedText {

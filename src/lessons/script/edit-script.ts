@@ -72,9 +72,10 @@ export function swapSteps(steps: readonly TimedStep[], index: number): readonly 
     if (!areDelayed && waitsForEvent(own.step.at)) return own;
     if (areDelayed || !waitsForEvent(other.step.at))
       return { step: { ...own.step, at: other.step.at }, atUs: other.atUs };
+    // The event may come much sooner without this step before it, so its old time says nothing.
+    if (own === first) return { step: { ...own.step, at: { afterMs: 1000 } }, atUs: other.atUs };
     // A step that moves ahead of an event must come before it, or the event would be missed.
-    const atUs =
-      other.atUs === null ? null : Math.max(steps[index - 1]?.atUs ?? 0, other.atUs - (own === second ? 2_000_000 : 0));
+    const atUs = other.atUs === null ? null : Math.max(steps[index - 1]?.atUs ?? 0, other.atUs - 2_000_000);
     return atUs === null ? own : { step: { ...own.step, at: atTime(atUs) }, atUs };
   };
   return steps.toSpliced(index, 2, inPlaceOf(second, first), inPlaceOf(first, second));

@@ -8,7 +8,7 @@ import { runOfLesson } from '../lesson-run.ts';
 import { ownLesson } from '../own-lesson.test-support.ts';
 import { lessonRun } from '../play-lesson.test-support.ts';
 import { resolveLesson } from '../resolve-lesson.ts';
-import { insertStep, type TimedStep, atTime, removeStep } from './edit-script.ts';
+import { insertStep, type TimedStep, atTime, removeStep, swapSteps } from './edit-script.ts';
 import { ScriptPlayer } from './play-script.ts';
 import { timeOf } from './step-outcome.ts';
 import { surveyScript } from './survey-script.ts';
@@ -143,4 +143,12 @@ test('adding or removing a caption moves no step that follows after a delay', ()
   );
   for (const edited of [...insertions, ...insertions.map(removeStep), removeStep(timed, 1)])
     expect(timesOf(edited)).toEqual(edited.map(({ atUs }) => atUs));
+});
+
+test('an action that moves behind an event follows it closely, however late that event came before', () => {
+  const read: ScriptStep = { ...elected, at: { event: 'RecordsConsumed' } };
+  const script = [action('killProcess', 'b1'), read];
+  const timed = player.play(script).map((outcome, i) => ({ step: script[i] ?? read, atUs: timeOf(outcome) }));
+  const [readUs, killUs] = player.play(swapSteps(timed, 0).map(({ step }) => step)).map(timeOf);
+  expect(killUs).toBe((readUs ?? 0) + 1_000_000);
 });

@@ -29,7 +29,10 @@ export function firstAfterEachStep(
   });
 }
 
-/** Returns what a trace event offers to attach a step to. `messages` are the values that the script sends. */
+/**
+ * Returns what a trace event offers to attach a step to. If the stage shows an event only once another machine has
+ * learned of it, a condition waits for that. `messages` are the values that the script sends.
+ */
 export function awaitedEventsOf({ event }: TraceRecord, messages: ReadonlySet<string>): readonly StepTime[] {
   if ('topic' in event && event.topic.startsWith('__')) return [];
   const [key, fields] =
@@ -45,8 +48,8 @@ export function awaitedEventsOf({ event }: TraceRecord, messages: ReadonlySet<st
   switch (event.type) {
     case 'LeaderElected':
       return event.leader < 0
-        ? [on('leader=-1', (words) => words.leaderless(key))]
-        : [on('', (words) => words.elected(key), `isAvailable("${key}")`)];
+        ? [on('leader=-1', (words) => words.leaderless(key), `leader("${key}") == -1`)]
+        : [on('', (words) => words.elected(key), `isAvailable("${key}") && leaderKnows("${key}")`)];
     case 'IsrChanged':
       return event.replicas.flatMap((id) => {
         const isIn = event.isr.includes(id);
@@ -55,28 +58,38 @@ export function awaitedEventsOf({ event }: TraceRecord, messages: ReadonlySet<st
           on(
             '',
             (words) => (isIn ? words.joinsIsr : words.leavesIsr)(id, key),
-            `${isIn ? '' : '!'}has(isr("${key}"), ${id})`,
+            `${isIn ? '' : '!'}has(isr("${key}"), ${id}) && leaderKnows("${key}")`,
           ),
         ];
       });
     case 'BrokerFenced':
-      return [on(`brokerId=${event.brokerId}`, (words) => words.fenced(event.brokerId))];
+      return [
+        on(`brokerId=${event.brokerId}`, (words) => words.fenced(event.brokerId), `!has(brokers(), ${event.brokerId})`),
+      ];
     case 'BrokerRegistered':
-      return [on(`brokerId=${event.brokerId}`, (words) => words.registers(event.brokerId))];
+      return [
+        on(`brokerId=${event.brokerId}`, (words) => words.registers(event.brokerId), `isRegistered(${event.brokerId})`),
+      ];
     case 'LogTruncated':
       return [on(`brokerId=${event.brokerId}`, (words) => words.truncates(event.brokerId, key))];
     case 'ControllerElected':
     case 'ControllerActivated':
-      return [on('', (words) => words.newController)];
+      return [on('', (words) => words.newController, `controllerHost() == latest("${event.type}", "host")`)];
     case 'SegmentsDeleted':
-      return [on('', (words) => words.segmentsDeleted(key))];
+      return [on(`brokerId=${event.brokerId}`, (words) => words.segmentsDeleted(event.brokerId, key))];
     case 'LogCleaned':
-      return [on('', (words) => words.compacted(key))];
+      return [on(`brokerId=${event.brokerId}`, (words) => words.compacted(event.brokerId, key))];
     case 'GroupRebalanceStarted':
       return [on(`groupId=${event.groupId}`, (words) => words.rebalances(event.groupId))];
     case 'GroupAssigned':
     case 'GroupTargetAssigned':
-      return [on(`groupId=${event.groupId}`, (words) => words.assigned(event.groupId))];
+      return [
+        on(
+          `groupId=${event.groupId}`,
+          (words) => words.assigned(event.groupId),
+          `isAssigned(${JSON.stringify(event.groupId)})`,
+        ),
+      ];
     case 'OffsetsCommitted':
       return [on(`groupId=${event.groupId}`, (words) => words.commits(event.groupId))];
     case 'RecordsAcknowledged':
@@ -93,10 +106,10 @@ export function awaitedEventsOf({ event }: TraceRecord, messages: ReadonlySet<st
             `has(received(${JSON.stringify(event.client)}), ${JSON.stringify(value)})`,
           ),
         );
-    case 'TransactionCommitted':
-      return [on('', (words) => words.committed)];
-    case 'TransactionAborted':
-      return [on('', (words) => words.aborted)];
+    case 'TransactionStateChanged':
+      // The producer gets its response before the markers are in the logs.
+      if (event.state === 'CompleteCommit') return [on('state=CompleteCommit', (words) => words.committed)];
+      return event.state === 'CompleteAbort' ? [on('state=CompleteAbort', (words) => words.aborted)] : [];
     default:
       return [];
   }

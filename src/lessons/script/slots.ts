@@ -1,5 +1,15 @@
 /** The blanks that a menu can fill. */
-export type SlotName = 'partition' | 'topic' | 'broker' | 'machine' | 'group' | 'client' | 'count' | 'config' | 'value';
+export type SlotName =
+  | 'partition'
+  | 'topic'
+  | 'broker'
+  | 'machine'
+  | 'peer'
+  | 'group'
+  | 'client'
+  | 'count'
+  | 'config'
+  | 'value';
 export type Slots = Readonly<Partial<Record<SlotName, string | number>>>;
 
 const SLOT = /\$([a-z]+)/g;

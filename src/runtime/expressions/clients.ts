@@ -63,6 +63,7 @@ export const CLIENT_FUNCTIONS = {
   members: groupFunction((one) => one.members.length),
   idle: groupFunction((one) => one.members.filter(({ assignment }) => assignment.length === 0).length),
   generation: groupFunction((one) => one.generationId),
+  isAssigned: { min: 1, max: 1, read: ({ view }, [id]) => isAssigned(view, id) },
   groupState: groupFunction((one) => one.state),
   repeated: tallyFunction('repeatedCount'),
   skipped: tallyFunction('skippedCount'),
@@ -196,4 +197,21 @@ function tallyFunction(count: 'repeatedCount' | 'skippedCount'): ExpressionFunct
 
 function orNull<T>(found: T | undefined, read: (found: T) => Value): Value {
   return found === undefined ? null : read(found);
+}
+
+/** Returns whether a group is stable, and each of its running members has received its assignment. */
+function isAssigned({ groups, consumers }: EvaluationContext['view'], id: Value | undefined): boolean | null {
+  const group = groups.find(({ groupId }) => groupId === id);
+  if (group === undefined) return null;
+  const hasReceived = ({ host, assignment }: GroupView['members'][number]): boolean => {
+    const consumer = consumers.find((one) => one.host === host);
+    if (consumer?.process !== 'running') return true;
+    const { member, positions } = consumer;
+    return (
+      member?.state === 'STABLE' &&
+      positions.length === assignment.length &&
+      positions.every(({ key }) => assignment.includes(key))
+    );
+  };
+  return ['Stable', 'Empty'].includes(group.state) && group.members.every(hasReceived);
 }

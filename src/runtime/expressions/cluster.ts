@@ -47,6 +47,15 @@ export const CLUSTER_FUNCTIONS = {
     read: ({ view }) => (view.metadata.known ? view.metadata.controllerEpoch : null),
   },
   brokers: { min: 0, max: 0, read: ({ view }) => (view.metadata.known ? view.metadata.liveBrokers : null) },
+  isRegistered: {
+    min: 1,
+    max: 1,
+    read: ({ view }, [id]) =>
+      view.brokers.some(
+        ({ brokerId, session }) =>
+          brokerId === id && session === 'connected' && view.metadata.liveBrokers.includes(brokerId),
+      ),
+  },
   quorum: { min: 0, max: 0, read: ({ view }) => hasQuorum(view.quorum) },
   inQuorum: { min: 0, max: 0, read: ({ view }) => view.quorum.inQuorumCount },
   process: { min: 1, max: 1, read: ({ view }, [host]) => processOf(view, host) },

@@ -7,6 +7,8 @@ import type { EvaluationContext } from './evaluation-context.ts';
 import type { ExpressionFunction } from './functions.ts';
 import type { Value } from './value.ts';
 import { diagnose } from '../../projection/diagnosis/diagnose.ts';
+import { isDown } from '../../projection/leading-replica.ts';
+import { brokerById, replicaOn } from '../../projection/lookup.ts';
 
 /** Expression functions for a partition, which is named like `orders-0`. */
 export const PARTITION_FUNCTIONS = {
@@ -19,6 +21,12 @@ export const PARTITION_FUNCTIONS = {
     ...new Set(brokers.flatMap(({ brokerId, rack }) => (replicas.includes(brokerId) ? (rack ?? []) : []))),
   ]),
   isAvailable: partitionFunction((one, view) => diagnose(one, view).kind !== 'unavailable'),
+  leaderKnows: partitionFunction(({ key, leader, isr }, view) => {
+    const broker = brokerById(view, leader);
+    if (broker === undefined || isDown(broker)) return true;
+    const own = replicaOn(broker, key);
+    return own?.role === 'leader' && own.isr.length === isr.length && isr.every((id) => own.isr.includes(id));
+  }),
   acceptsWrites: partitionFunction((one, view) => {
     const diagnosis = diagnose(one, view);
     return diagnosis.kind !== 'unavailable' && diagnosis.acceptsWrites;

@@ -10,8 +10,8 @@ export function expressionsIn(text: string): readonly string[] {
 }
 
 /** A doubled brace stands for the brace itself. */
-export const BRACES = /\{\{|\}\}|\{([^{}]*)\}/g;
-const WITH_PARTICLE = /\{\{|\}\}|\{([^{}]*)\}(\([가-힣]+\)[가-힣])?/g;
+const BRACES = /\{\{|\}\}|\{([^{}]*)\}/g;
+export const WITH_PARTICLE = /\{\{|\}\}|\{([^{}]*)\}(\([가-힣]+\)[가-힣])?/g;
 
 /** Validates the braces and expressions in a template. Returns an error message or null. */
 export function validateTemplate(text: string): string | null {

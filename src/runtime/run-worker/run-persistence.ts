@@ -1,7 +1,7 @@
 import type { RunJournal } from '../workers/conductor.ts';
 import type { MachineStorage } from '../workers/messages.ts';
 import { StorageError, type StorageFailure } from '../storage/contract.ts';
-import { destroyOtherDisks } from '../storage/open-runs.ts';
+import { destroyOtherDisks, openRuns } from '../storage/open-runs.ts';
 import { machineDatabaseName, type BranchOfRun, type RunId, type RunsStore } from '../storage/runs-contract.ts';
 import type { BranchState } from './branches.ts';
 import type { RunStatus } from '../api/messages.ts';
@@ -31,6 +31,7 @@ export class RunPersistence {
   private branch: number;
   private disks: number;
   private isClosed = false;
+  private borrowing: Promise<readonly RecentRun[] | null> = Promise.resolve(null);
   /** Continues the run in memory from its current time. */
   private readonly moveToMemory: () => void;
 
@@ -98,10 +99,25 @@ export class RunPersistence {
 
   /** Returns null if the runs are not stored, as in a second tab. */
   async recentRuns(action: RecentRunsAction): Promise<readonly RecentRun[] | null> {
-    const { store, runId } = this.kept;
-    if (store === null) return null;
+    const { store, problem } = this.kept;
+    if (store !== null) return this.serveFrom(store, action);
+    if (problem !== null) return null;
+    // A draft, an exercise or a case is in memory by choice, so it opens the store for one request at a time.
+    this.borrowing = this.borrowing.then(async () => {
+      const opened = await openRuns({ locks: navigator.locks });
+      if (!opened.ok) return null;
+      try {
+        return await this.serveFrom(opened.store, action);
+      } finally {
+        await opened.store.close();
+      }
+    });
+    return this.borrowing;
+  }
+
+  private async serveFrom(store: RunsStore, action: RecentRunsAction): Promise<readonly RecentRun[] | null> {
     try {
-      return await serveRecentRuns(store, runId, action);
+      return await serveRecentRuns(store, this.runId, action);
     } catch (error) {
       if (!(error instanceof StorageError)) throw error;
       this.toMemory(error.problem.kind);
@@ -112,6 +128,7 @@ export class RunPersistence {
   /** Finishes the pending writes and releases the store for the next run. Later writes are ignored. */
   async close(): Promise<void> {
     this.isClosed = true;
+    await this.borrowing;
     await this.kept.store?.close();
   }
 

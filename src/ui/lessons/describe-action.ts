@@ -1,34 +1,54 @@
 import type { Servers } from '../../engine/metadata/hosts.ts';
 import type { Command } from '../../engine/world/command.ts';
-import { leavesOf } from '../../lessons/authoring/paths.ts';
+import { changesNothing } from '../../lessons/format/action-kinds.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
-import { actionLabel, machineLabel } from './task-actions.ts';
+import { machineLabel } from './task-actions.ts';
 
-/** The fields that `actionLabel` says already, or that are too long to say. */
-const UNSAID = ['type', 'machine', 'from', 'client', 'topic', 'config', 'flushSequences'];
+type Words = PanelDictionary['script']['actions'];
+type NameOf = (host: string) => string;
 
-/** Says in a sentence what the commands of one click do. */
-export function describeAction(servers: Servers, strings: PanelDictionary, commands: readonly Command[]): string {
+/** Says what the commands of one click do, as narration that a learner cannot mistake for an order. */
+export function narrateAction(servers: Servers, strings: PanelDictionary, commands: readonly Command[]): string {
+  const words = strings.script.actions;
+  const nameOf: NameOf = (host) => machineLabel(servers, strings, host);
   const [first] = commands;
   if (commands.length > 2 && (first?.type === 'cutLink' || first?.type === 'healLink')) {
     const host = [first.from, first.to].find((one) =>
-      commands.every((link) => 'from' in link && [link.from, link.to].includes(one)),
+      commands.every((link) => link.type === first.type && 'from' in link && [link.from, link.to].includes(one)),
     );
-    if (host !== undefined)
-      return strings.script.links[first.type](machineLabel(servers, strings, host), commands.length);
+    if (host !== undefined) return words.links[first.type](nameOf(host), commands.length);
   }
-  return commands.map((command) => describeCommand(servers, strings, command)).join('; ');
+  return commands.map((command) => narrateCommand(words, command, nameOf)).join('. ');
 }
 
-function describeCommand(servers: Servers, strings: PanelDictionary, command: Command): string {
-  if (command.type === 'produce') return strings.script.send(command.value ?? 'null', command.topic);
-  if (command.type === 'zone') return actionLabel(servers, strings, command);
-  const details = leavesOf(command)
-    .filter(({ path: [field = ''] }) => !UNSAID.includes(field) && !(field === 'to' && 'from' in command))
-    .map(({ path, value }) => {
-      const name = path.at(-1) ?? '';
-      if (Number.isNaN(Number(name))) return `${name}=${value}`;
-      return name === '0' ? `${path.at(-2)}=${value}` : value;
-    });
-  return actionLabel(servers, strings, command) + (details.length === 0 ? '' : `: ${details.join(', ')}`);
+function narrateCommand(words: Words, command: Command, nameOf: NameOf): string {
+  if (changesNothing(command)) return words.query;
+  const narrate = words.sentences[command.type as keyof Words['sentences']] as (
+    command: Command,
+    nameOf: NameOf,
+  ) => string;
+  // Any other name that starts a sentence keeps its spelling.
+  const sentence = narrate(command, nameOf).replace(/^broker /, 'Broker ');
+  const details = detailsOf(words, command);
+  return details.length === 0 ? sentence : `${sentence} (${details.join(', ')})`;
+}
+
+/** Returns the optional values of a command. Configs keep Kafka's spelling. */
+function detailsOf(words: Words, command: Command): readonly string[] {
+  const fields: Readonly<Record<string, unknown>> = { ...command, ...('workload' in command ? command.workload : {}) };
+  const entriesOf = (name: string) => Object.entries((fields[name] ?? {}) as Readonly<Record<string, string | null>>);
+  return [
+    ...Object.entries(words.details).flatMap(([name, label]) => {
+      const value = fields[name];
+      return typeof value === 'string' || typeof value === 'number' ? `${label}: ${value}` : [];
+    }),
+    ...['configs', 'set', 'levels']
+      .flatMap(entriesOf)
+      .map(([name, value]) => (value === null ? words.toDefault(name) : `${name}=${value}`)),
+    ...entriesOf('append').map(([name, items]) => words.appended(name, items ?? '')),
+    ...entriesOf('subtract').map(([name, items]) => words.subtracted(name, items ?? '')),
+    ...('remove' in command ? command.remove.map(words.toDefault) : []),
+    ...('commit' in command ? [words.commits[command.commit]] : []),
+    ...('partitions' in command ? command.partitions.map(({ topic, partition }) => `${topic}-${partition}`) : []),
+  ];
 }

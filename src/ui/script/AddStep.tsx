@@ -2,14 +2,12 @@ import { useState } from 'react';
 import { timedSteps } from '../../app/script/editor-state.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { NO_TEXT } from '../../lessons/format/lesson-json.ts';
-import type { ScriptStep } from '../../lessons/format/lesson.ts';
-import { atTime, insertStep } from '../../lessons/script/edit-script.ts';
 import { LESSON_LIMITS } from '../../lessons/script/parse-script.ts';
 import type { View } from '../../projection/view.ts';
 import { Icon } from '../components/Icon.tsx';
 import { ActionMenu } from '../components/MenuButton.tsx';
 import { usePage, usePanelStrings } from '../context/playground-context.tsx';
-import { describeAction } from '../lessons/describe-action.ts';
+import { actionLabel } from '../lessons/task-actions.ts';
 import { machineActions } from '../menus/machine-actions.ts';
 import { sendCommands } from '../menus/use-send.ts';
 import { PlusButton } from './Inputs.tsx';
@@ -26,19 +24,22 @@ export function AddStep() {
   const steps = timedSteps(state);
   const isFull = steps.length >= LESSON_LIMITS.steps;
   const add = (kind: 'caption' | 'question'): void => {
-    playground.session.pause();
-    const atUs = Math.max(state.run.momentUs, playground.store.getState().view.nowUs);
-    const common = { at: atTime(atUs), text: NO_TEXT };
-    const step: ScriptStep =
+    const common = { at: {}, text: NO_TEXT };
+    void state.editor.addStep(
       kind === 'caption'
         ? { kind, ...common, pauses: true }
-        : { kind, ...common, answers: [NO_TEXT, NO_TEXT], correct: 0 };
-    state.editor.editSteps(insertStep(steps, step, atUs), step);
+        : { kind, ...common, answers: [NO_TEXT, NO_TEXT], correct: 0 },
+    );
   };
-  const actions = commonActions(view).map((commands) => ({
-    text: describeAction(view.run.servers, strings, commands),
-    press: () => sendCommands(playground, commands),
-  }));
+  const actions = commonActions(view)
+    .flat()
+    .map((command) => ({
+      text:
+        command.type === 'produce'
+          ? script.send(command.value ?? '', command.topic)
+          : actionLabel(view.run.servers, strings, command),
+      press: () => sendCommands(playground, [command]),
+    }));
   return (
     <div className="script-row script-adds">
       <ActionMenu

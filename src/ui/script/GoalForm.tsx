@@ -2,7 +2,7 @@ import type { Goal } from '../../lessons/format/lesson.ts';
 import {
   CONDITIONS,
   CONDITION_KINDS,
-  goalOf,
+  ownGoalOf,
   conditionsOf,
   type Condition,
   clauseOf,
@@ -12,8 +12,9 @@ import { slotNamesIn, type SlotName } from '../../lessons/script/slots.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { usePage, usePlayground, usePanelStrings } from '../context/playground-context.tsx';
 import { useLocalize } from '../lessons/use-lesson.ts';
-import { TextInput, ValueInput, PlusButton } from './Inputs.tsx';
+import { ValueInput, PlusButton } from './Inputs.tsx';
 import { hostsOf, optionsOf, completed } from './slot-options.ts';
+import { LessonTextInput } from './LessonTextInput.tsx';
 
 const MAX_CONDITIONS = 4;
 
@@ -25,34 +26,28 @@ export function GoalForm({
 }: {
   readonly goal: Goal;
   readonly number: number;
-  readonly onChange: (goal: Goal | null, field?: string) => void;
+  readonly onChange: (goal: Goal | null) => void;
 }) {
   const { script } = usePanelStrings();
+  const language = usePlayground(({ preferences }) => preferences.language);
   const conditions = conditionsOf(goal);
   const label = `${script.goal} ${number}`;
-  const change = (changed: readonly Condition[]): void => onChange(changed.length === 0 ? null : goalOf(...changed));
+  const change = (changed: readonly Condition[]): void =>
+    onChange(changed.length === 0 ? null : ownGoalOf(changed, language));
   return (
     <div className="script-goal" role="group" aria-label={label}>
+      <LessonTextInput place={`task.goals[${number - 1}]`} />
       {conditions === null ? (
-        <>
-          <div className="script-row">
-            <TextInput
-              label={label}
-              text={goal}
-              isTemplate
-              onChange={(text) => onChange({ ...goal, ...text }, label)}
-            />
-            <IconButton
-              icon="trash"
-              size="small"
-              className="ghost"
-              label={script.remove}
-              onPress={() => onChange(null)}
-            />
-          </div>
-          <code>{goal.when}</code>
-          <small className="dim">{script.keptAsText}</small>
-        </>
+        <div className="script-row">
+          <small className="dim spacer">{script.keptAsText}</small>
+          <IconButton
+            icon="trash"
+            size="small"
+            className="ghost"
+            label={script.remove}
+            onPress={() => onChange(null)}
+          />
+        </div>
       ) : (
         <>
           {conditions.map((condition, i) => (

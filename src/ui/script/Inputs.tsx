@@ -1,6 +1,5 @@
 import { useState } from 'react';
 import { LESSON_LIMITS } from '../../lessons/script/parse-script.ts';
-import { templateOfTyped, typedOfTemplate } from '../../lessons/format/typed-text.ts';
 import { Icon } from '../components/Icon.tsx';
 import { useLocalize } from '../lessons/use-lesson.ts';
 import { type LocalizedText, inOneLanguage } from '../../engine/kernel/language.ts';
@@ -11,20 +10,11 @@ interface TextInputProps {
   readonly placeholder?: string | undefined;
   /** Makes the input one line with this limit. */
   readonly maxChars?: number;
-  /** Whether the text may contain expressions. */
-  readonly isTemplate?: boolean;
   readonly onChange: (text: LocalizedText) => void;
 }
 
 /** Edits a text in the page's language. The edit replaces the translation, which would no longer say the same. */
-export function TextInput({
-  label,
-  text,
-  placeholder = label,
-  maxChars,
-  isTemplate = false,
-  onChange,
-}: TextInputProps) {
+export function TextInput({ label, text, placeholder = label, maxChars, onChange }: TextInputProps) {
   const shown = useLocalize()(text);
   const Element = maxChars === undefined ? 'textarea' : 'input';
   return (
@@ -33,8 +23,8 @@ export function TextInput({
       aria-label={label}
       placeholder={placeholder}
       maxLength={maxChars ?? LESSON_LIMITS.textChars}
-      value={isTemplate ? typedOfTemplate(shown) : shown}
-      onChange={({ currentTarget: { value } }) => onChange(inOneLanguage(isTemplate ? templateOfTyped(value) : value))}
+      value={shown}
+      onChange={({ currentTarget: { value } }) => onChange(inOneLanguage(value))}
     />
   );
 }

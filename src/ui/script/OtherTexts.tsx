@@ -1,64 +1,60 @@
 import { setUiState } from '../../app/store/playground-store.ts';
-import { DEFAULT_INSTRUCTIONS } from '../../lessons/authoring/edit-task.ts';
-import { updateAt, pathOf } from '../../lessons/authoring/paths.ts';
-import { NO_TEXT, hasTask, hasPrediction } from '../../lessons/format/lesson-json.ts';
+import { mixesLanguages, onlyIn } from '../../lessons/authoring/languages.ts';
 import { textsOf } from '../../lessons/texts.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { usePage, usePlayground, usePanelStrings } from '../context/playground-context.tsx';
-import { describeAction } from '../lessons/describe-action.ts';
-import { useLocalize } from '../lessons/use-lesson.ts';
-import { TextInput } from './Inputs.tsx';
+import { narrateAction } from '../lessons/describe-action.ts';
+import { LessonTextInput } from './LessonTextInput.tsx';
 import { useEditor } from './use-editor.ts';
 import { draftText } from '../../lessons/authoring/draft-text.ts';
 
-/** Edits the texts around the task, with their conditions as they are written. A text that is left blank is not shown. */
+const PARTS = { introduction: /^situation/, ending: /^(explanation|remember|production|simplified)/ };
+
+/** Edits the texts before or after the task. The learner does not see one that is left blank. */
+export function TextSection({ part }: { readonly part: keyof typeof PARTS }) {
+  const { script } = usePanelStrings();
+  const texts = textsOf(useEditor().draft).filter(({ place }) => PARTS[part].test(place));
+  return texts.length === 0 ? null : (
+    <section className="script-section" aria-label={script[part]}>
+      <h3>{script[part]}</h3>
+      {texts.map(({ place }) => (
+        <LessonTextInput key={place} place={place} />
+      ))}
+    </section>
+  );
+}
+
+/** Offers to drop the translations of a draft in which only some texts have one. */
+export function LanguageNotice() {
+  const { script } = usePanelStrings();
+  const language = usePlayground(({ preferences }) => preferences.language);
+  const { editor, draft } = useEditor();
+  return mixesLanguages(draft) ? (
+    <section className="script-section">
+      <small>{script.mixedLanguages}</small>
+      <button type="button" className="btn" onClick={() => editor.edit(onlyIn(language, draft))}>
+        {script.dropTranslations}
+      </button>
+    </section>
+  ) : null;
+}
+
+/** Edits what the learner does not see in the lesson itself. */
 export function OtherTexts() {
   const { store } = usePage().playground;
   const strings = usePanelStrings();
   const { script } = strings;
-  const inLanguage = useLocalize();
   const servers = usePlayground(({ view }) => view.run.servers);
   const { editor, draft } = useEditor();
-  const { task, run } = draft;
-  const withBlanks = hasTask(draft)
-    ? { ...draft, task: { ...task, hints: [...task.hints, NO_TEXT, NO_TEXT].slice(0, 2) } }
-    : draft;
-  const texts = textsOf(withBlanks).filter(({ place }) =>
-    place.startsWith('prediction')
-      ? hasPrediction(draft)
-      : place.startsWith('task')
-        ? hasTask(draft) && !place.includes('goals')
-        : place !== 'title',
-  );
+  const { run } = draft;
   return (
     <details className="script-section">
       <summary>{script.texts}</summary>
-      {texts.map(({ place, words, refersTo, holds }) => {
-        const label = labelOf(place, script.places);
-        const condition = holds ?? ('holds' in words ? String(words.holds) : null);
-        return (
-          <div key={place} className="script-value">
-            <span>{label}</span>
-            <TextInput
-              label={label}
-              placeholder={place === 'task' ? inLanguage(DEFAULT_INSTRUCTIONS) : ''}
-              text={words}
-              isTemplate={refersTo !== 'never'}
-              onChange={(text) =>
-                editor.edit(
-                  updateAt(withBlanks, pathOf(place), (before) => ({ ...(before as object), ...text })),
-                  place,
-                )
-              }
-            />
-            {condition === null ? null : <code title={script.keptAsText}>{condition}</code>}
-          </div>
-        );
-      })}
+      <LessonTextInput place="question" />
       {run.commands.length === 0 ? null : <h3>{script.setUp}</h3>}
       {run.commands.map(({ command }, i) => (
         <div key={i} className="script-row">
-          <span className="spacer">{describeAction(servers, strings, [command])}</span>
+          <span className="spacer">{narrateAction(servers, strings, [command])}</span>
           <IconButton
             icon="trash"
             size="small"
@@ -82,11 +78,4 @@ export function OtherTexts() {
       </button>
     </details>
   );
-}
-
-/** Names a place such as `task.hints[0]` as "Hint 1". */
-function labelOf(place: string, names: Readonly<Record<string, string>>): string {
-  const path = pathOf(place.replace('.question', ''));
-  const number = path.map(Number).find((one) => !Number.isNaN(one));
-  return `${names[path.findLast((key) => key in names) ?? '']} ${number === undefined ? '' : number + 1}`.trim();
 }

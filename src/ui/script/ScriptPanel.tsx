@@ -7,9 +7,10 @@ import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { startLesson } from '../lessons/start-lesson.ts';
 import { LeftDock } from '../panels/frame/LeftDock.tsx';
 import { AddStep } from './AddStep.tsx';
-import { problemsOfForm } from './check-draft.ts';
+import { problemsOfForm } from './explain-findings.ts';
 import { TextInput } from './Inputs.tsx';
-import { OtherTexts } from './OtherTexts.tsx';
+import { LanguageNotice, OtherTexts, TextSection } from './OtherTexts.tsx';
+import { PredictionForm } from './PredictionForm.tsx';
 import { SolutionRecorder } from './Solution.tsx';
 import { StepList } from './StepList.tsx';
 import { TaskForm } from './TaskForm.tsx';
@@ -58,8 +59,12 @@ export function ScriptPanel() {
               </p>
             )}
             <StepList />
+            <TextSection part="introduction" />
             <AddStep />
+            <PredictionForm />
             <TaskForm />
+            <TextSection part="ending" />
+            <LanguageNotice />
             <OtherTexts />
           </div>
           <ScriptFoot />

@@ -1,19 +1,21 @@
 import { useEffect, useRef } from 'react';
 import type { Command } from '../../engine/world/command.ts';
 import { clicksOf } from '../../lessons/actions.ts';
-import { typedOfTemplate } from '../../lessons/format/typed-text.ts';
+import { readableText } from '../../lessons/authoring/edit-texts.ts';
+import { commandOfMove, solutionExpressions } from '../../lessons/solution.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePlayground, usePanelStrings } from '../context/playground-context.tsx';
-import { describeAction } from '../lessons/describe-action.ts';
-import { useLocalize } from '../lessons/use-lesson.ts';
+import { narrateAction } from '../lessons/describe-action.ts';
 import { useEditor } from './use-editor.ts';
 
 export function RecordedSolution() {
   const { script } = usePanelStrings();
-  const { editor, draft, isReplaying } = useEditor();
+  const { editor, draft, review, isReplaying } = useEditor();
   const clicks: Command[][] = [];
-  for (const { afterMs, command } of draft.solution)
-    clicks.push([...((afterMs === 0 ? clicks.pop() : null) ?? []), command]);
+  // A copied move may choose its machine from the run.
+  const issued = solutionExpressions(draft).length === 0 ? [] : review.moves;
+  for (const [i, move] of draft.solution.entries())
+    clicks.push([...((move.afterMs === 0 ? clicks.pop() : null) ?? []), issued[i] ?? commandOfMove(move, {})]);
   return (
     <>
       <h3>{script.solution}</h3>
@@ -29,8 +31,8 @@ export function RecordedSolution() {
 /** Takes the panel's place while the teacher plays the solution. */
 export function SolutionRecorder() {
   const { script, dialog, lessons } = usePanelStrings();
-  const inLanguage = useLocalize();
-  const { editor, draft, recording } = useEditor();
+  const language = usePlayground(({ preferences }) => preferences.language);
+  const { editor, draft, recording, review } = useEditor();
   const clicks = clicksOf(recording?.commands ?? []).map((click) => click.map(({ command }) => command));
   return (
     <>
@@ -41,7 +43,7 @@ export function SolutionRecorder() {
           {draft.task.goals.map((goal, i) => (
             <li key={i} className={recording?.reached[i] === null ? '' : 'goal-reached'}>
               <Icon name={recording?.reached[i] === null ? 'clock' : 'check'} size={13} />
-              {typedOfTemplate(inLanguage(goal))}
+              {readableText({ place: '', words: goal, refersTo: 'opening' }, language, review.values)}
             </li>
           ))}
         </ul>
@@ -75,7 +77,7 @@ function Moves({ clicks }: { readonly clicks: readonly (readonly Command[])[] })
   return clicks.length === 0 ? null : (
     <ol ref={list} className="script-moves" aria-label={strings.script.solution}>
       {clicks.map((commands, i) => (
-        <li key={i}>{typedOfTemplate(describeAction(servers, strings, commands))}</li>
+        <li key={i}>{narrateAction(servers, strings, commands)}</li>
       ))}
     </ol>
   );

@@ -13,6 +13,7 @@ import { TextInput, ValueInput, CheckInput, PlusButton } from './Inputs.tsx';
 import { useEditor } from './use-editor.ts';
 import { useEventText } from './use-event-text.ts';
 import { usePanelStrings } from '../context/playground-context.tsx';
+import { MAX_WAIT_S } from '../../scenario/format/cue.ts';
 
 interface StepFormProps {
   readonly step: ScriptStep;
@@ -97,19 +98,29 @@ function TimeForm({ step, index }: StepFormProps) {
     if (atUs <= state.run.momentUs - 1_000_000 || atUs >= LINK_LIMITS.momentUs) return script.badTime;
     return moveTo(atTime(atUs), atUs);
   };
+  const { afterMs = 0, ...undelayed } = step.at;
+  const delay = (typed: string): string | void => {
+    const ms = Math.round(Number(typed.replace(',', '.')) * 1000);
+    if (!(ms >= 0 && ms <= MAX_WAIT_S * 1000)) return script.badDelay(MAX_WAIT_S);
+    // The step keeps its place, because behind a later step it would miss its event.
+    const delayed = { ...step, at: ms === 0 ? undelayed : { ...undelayed, afterMs: ms } };
+    return state.editor.editSteps(steps.with(index, { step: delayed, atUs: ownUs }), delayed);
+  };
   const chosen = events.findLastIndex(({ at, atUs }) => keyOfEvent(at) === keyOfEvent(step.at) && atUs <= ownUs);
   return (
     <div className="script-row">
       <ValueInput
         label={script.when}
-        value={chosen < 0 ? (textOf(step.at) ?? (isDelay(step.at) ? script.afterPrevious : 'fixed')) : String(chosen)}
+        value={chosen < 0 ? (textOf(undelayed) ?? (isDelay(step.at) ? script.afterPrevious : 'fixed')) : String(chosen)}
         options={[
           ['fixed', script.fixedTime],
           ...events.map(({ at, atUs }, i) => [String(i), `${clockText(atUs, 'seconds')} ${textOf(at)}`] as const),
         ]}
         onCommit={choose}
       />
-      {waitsForEvent(step.at) ? null : (
+      {waitsForEvent(step.at) || isDelay(step.at) ? (
+        <ValueInput key="delay" label={script.delay} value={String(Math.round(afterMs) / 1000)} onCommit={delay} />
+      ) : (
         <ValueInput label={script.clock} value={clockText(ownUs, 'tenths')} onCommit={retime} />
       )}
     </div>
@@ -163,6 +174,11 @@ function AnswersForm({
         text={script.addAnswer}
         isOff={answers.length >= LESSON_LIMITS.answers}
         onPress={() => onChange({ ...step, answers: [...answers, NO_TEXT] })}
+      />
+      <TextInput
+        label={script.explanation}
+        text={step.explanation ?? NO_TEXT}
+        onChange={(explanation) => onChange({ ...step, explanation }, 'explanation')}
       />
     </>
   );

@@ -6,9 +6,9 @@ import { IconButton } from '../components/IconButton.tsx';
 import { usePlayground, usePanelStrings } from '../context/playground-context.tsx';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { clockText } from '../layout/timeline-layout.ts';
-import { describeAction } from '../lessons/describe-action.ts';
+import { narrateAction } from '../lessons/describe-action.ts';
 import { useLocalize } from '../lessons/use-lesson.ts';
-import { hasBlankText } from './check-draft.ts';
+import { hasBlankText } from './explain-findings.ts';
 import { StepForm } from './StepForm.tsx';
 import { useEditor } from './use-editor.ts';
 import { useEventText } from './use-event-text.ts';
@@ -77,7 +77,7 @@ function StepRow({
         <span>
           {when === null ? null : <b>{script.whenEvent(when)}</b>}
           {step.kind === 'action' ? (
-            <b>{describeAction(servers, strings, step.commands)}</b>
+            <b>{narrateAction(servers, strings, step.commands)}</b>
           ) : isEditing ? (
             when === null ? (
               <b>{strings.lessons[step.kind]}</b>

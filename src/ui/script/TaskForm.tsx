@@ -1,15 +1,17 @@
-import { withGoals, withPar } from '../../lessons/authoring/edit-task.ts';
+import { DEFAULT_INSTRUCTIONS, withGoals, withPar } from '../../lessons/authoring/edit-task.ts';
 import { ACTION_KINDS } from '../../lessons/format/action-kinds.ts';
-import { hasTask } from '../../lessons/format/lesson-json.ts';
-import { goalOf } from '../../lessons/script/goal-conditions.ts';
+import { NO_TEXT, hasTask } from '../../lessons/format/lesson-json.ts';
+import { ownGoalOf } from '../../lessons/script/goal-conditions.ts';
 import { LESSON_LIMITS } from '../../lessons/script/parse-script.ts';
 import { Icon } from '../components/Icon.tsx';
-import { usePage, usePanelStrings } from '../context/playground-context.tsx';
+import { usePage, usePlayground, usePanelStrings } from '../context/playground-context.tsx';
 import { GoalForm } from './GoalForm.tsx';
 import { CheckInput, PlusButton } from './Inputs.tsx';
 import { completed } from './slot-options.ts';
 import { RecordedSolution } from './Solution.tsx';
 import { useEditor } from './use-editor.ts';
+import { inOneLanguage } from '../../engine/kernel/language.ts';
+import { LessonTextInput } from './LessonTextInput.tsx';
 
 /** Edits the goals and rules of the learner's task, and shows its solution. */
 export function TaskForm() {
@@ -18,22 +20,25 @@ export function TaskForm() {
   const { editor, draft } = useEditor();
   const { task } = draft;
   const { goals, allowed = ACTION_KINDS } = task;
-  const addGoal = (): void =>
-    editor.edit(
-      withGoals(draft, [...goals, goalOf(completed(store.getState().view, { kind: 'leader' }) ?? { kind: 'lost' })]),
-    );
+  const language = usePlayground(({ preferences }) => preferences.language);
+  const addGoal = (): void => {
+    const goal = ownGoalOf([completed(store.getState().view, { kind: 'leader' }) ?? { kind: 'lost' }], language);
+    editor.edit(withGoals(draft, [...goals, goal], inOneLanguage(script.firstInstructions)));
+  };
+  const withHints = { ...draft, task: { ...task, hints: [...task.hints, NO_TEXT, NO_TEXT].slice(0, 2) } };
   return (
     <section className="script-section" aria-label={script.goal}>
       <h3>
         <Icon name="flag" size={14} /> {script.goal} <small className="dim">{script.goalHint}</small>
       </h3>
+      {hasTask(draft) ? <LessonTextInput place="task" placeholder={DEFAULT_INSTRUCTIONS[language]} /> : null}
       {goals.map((goal, i) => (
         <GoalForm
           key={i}
           goal={goal}
           number={i + 1}
-          onChange={(changed, field) =>
-            editor.edit(withGoals(draft, changed === null ? goals.toSpliced(i, 1) : goals.with(i, changed)), field)
+          onChange={(changed) =>
+            editor.edit(withGoals(draft, changed === null ? goals.toSpliced(i, 1) : goals.with(i, changed)))
           }
         />
       ))}
@@ -66,7 +71,16 @@ export function TaskForm() {
               />
             ))}
           </details>
+          {withHints.task.hints.map((_, i) => (
+            <LessonTextInput key={i} place={`task.hints[${i}]`} within={withHints} />
+          ))}
           <RecordedSolution />
+          <CheckInput
+            label={script.hidesSolution}
+            isOn={draft.hidesSolution === true}
+            onChange={(hidesSolution) => editor.edit({ ...draft, hidesSolution })}
+          />
+          <small className="dim">{script.solutionIsReadable}</small>
           <CheckInput
             label={script.countsMoves}
             isOn={task.par !== undefined}

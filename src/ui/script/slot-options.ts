@@ -19,6 +19,8 @@ export function optionsOf(view: View, condition: Condition, slot: SlotName): rea
       return view.brokers.map(({ brokerId }) => brokerId);
     case 'machine':
       return hostsOf(view);
+    case 'peer':
+      return hostsOf(view).filter((host) => host !== condition.machine);
     case 'group':
       return [...new Set(view.consumers.flatMap(({ group }) => group ?? []))];
     case 'client':
