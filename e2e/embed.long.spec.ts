@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { scenarioAsChosen, firstLook, timeOf } from './bundled.ts';
+import { scenarioAsChosen, firstLook, timeOf, packJson } from './bundled.ts';
 import { startPageServer, type PageServer } from './page-server.ts';
 import { healthy } from './scenes.ts';
 
@@ -67,6 +67,95 @@ test('exchanges no messages with an embedding page that is not the configured or
     await expect(frame.getByRole('button', { name: 'Play' })).toHaveCount(0);
     await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
     expect(await page.evaluate('received')).toEqual([]);
+  } finally {
+    await page.goto('about:blank');
+    server.close();
+  }
+});
+
+const LESSON = {
+  format: 1,
+  id: 'own-embedded',
+  title: { en: 'Embedded' },
+  run: {
+    seed: 1,
+    cluster: scenarioAsChosen(firstLook, { mode: 'kraft' }).cluster,
+    commands: [],
+    open: { event: 'RecordsConsumed' },
+  },
+  script: [
+    {
+      kind: 'action',
+      at: {},
+      commands: [{ type: 'produce', client: 'producer-1', topic: 'orders', partition: 0, key: null, value: 'hello' }],
+    },
+    {
+      kind: 'question',
+      at: { afterMs: 1000 },
+      text: { en: 'Is it safe?' },
+      answers: [{ en: 'No' }, { en: 'Yes' }],
+      correct: 1,
+      explanation: { en: 'Three machines have it.' },
+    },
+    { kind: 'caption', at: { afterMs: 200 }, text: { en: 'Now try it.' }, pauses: true },
+  ],
+  task: {
+    en: 'Kill broker 1.',
+    goals: [{ en: 'It is down', when: '!isAvailable("orders-0")' }],
+    hints: [],
+    allowed: ['kill'],
+  },
+  solution: [{ command: { type: 'killProcess', machine: 'b1' } }],
+  hidesSolution: true,
+};
+
+test('a remote leads through a lesson at 900 by 600 pixels, whose result reaches the embedding page', async ({
+  page,
+}) => {
+  const server = await startPageServer({ beside: 'e2e/embedding.html' });
+  try {
+    server.change('/embedding.html', (html) =>
+      html.replace('width="600" height="400"', 'width="900" height="600"').replace('<p>', '<p><input />'),
+    );
+    await page.goto(embeddingUrl(server, `?embed&lang=en#/1/lesson/~${packJson(LESSON)}`));
+    const frame = page.frameLocator('#highwater');
+    const button = (name: string) => frame.getByRole('button', { name, exact: true });
+    const press = async (key: string, shown: string): Promise<void> => {
+      await page.keyboard.press(key);
+      await expect(frame.getByText(shown)).toBeVisible();
+    };
+    await button('Continue').click();
+    await frame.getByText('Is it safe?').click();
+    await expect(frame.locator('.record.mine').first()).toContainText('hello');
+    await expect(frame.locator('.last-read')).toBeInViewport();
+    const kill = frame.getByRole('button', { name: /^Kill broker 1/i });
+    await expect(kill).toBeDisabled();
+    await press('PageDown', 'press the key again');
+    await press('PageDown', 'Now try it.');
+    await press('PageDown', 'Your turn');
+    await press('PageUp', 'Now try it.');
+    await page.keyboard.press('PageUp');
+    await expect(frame.getByText('Now try it.')).toBeHidden();
+    await expect(frame.getByRole('radio', { name: 'Yes' })).toBeDisabled();
+    await press('PageDown', 'Now try it.');
+    await press('PageDown', 'Your turn');
+    await page.keyboard.press('PageDown');
+    await expect(button('Hand in')).toBeVisible();
+    await expect(frame.locator('.lesson-help')).toHaveCount(0);
+    await expect(button('Send')).toBeDisabled();
+    await kill.click();
+    await expect(frame.locator('.lesson-verdict.wrong')).toContainText(/Not answered.*Three machines have it/);
+
+    const result = expect.stringContaining(`${server.address}#/1/result/`);
+    await expect
+      .poll(() => page.evaluate('received.filter(({ type }) => type === "completed")'))
+      .toEqual([{ highwater: 1, type: 'completed', lesson: LESSON.id, result }]);
+    await button('Hand in').click();
+    await button('Copy the link').click();
+    await expect(button('Copy the link')).toBeHidden();
+    await page.getByRole('textbox').click();
+    await page.keyboard.press('ControlOrMeta+V');
+    await expect(page.getByRole('textbox')).toHaveValue(/#\/1\/result\//);
   } finally {
     await page.goto('about:blank');
     server.close();

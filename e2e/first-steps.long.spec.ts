@@ -61,7 +61,7 @@ for (const { title, lessons, taskId } of FIRST_STEPS_CHAPTERS)
       if (await page.locator('.timing-menu').isVisible()) await setSpeed(page, 5);
       const turnPage = async (): Promise<boolean> => {
         for (const text of await untaughtTexts(page)) early.add(`${id}: ${text}`);
-        // This key reads on, answers the prediction and makes the task's next move.
+        // This key reads on, passes the prediction and makes the task's next move.
         await page.keyboard.press('PageDown');
         return lesson.locator('.lesson-remember').isVisible();
       };

@@ -25,7 +25,7 @@ test('a teacher builds a lesson in Korean, a learner hands it in, and the table 
   const dialog = page.getByRole('dialog');
   await loadPage(page, '/?lang=ko');
   await waitForMachines(page);
-  await button(page, '강좌').click();
+  await button(page, '코스').click();
   await button(page, '선생님용').click();
   await page.getByRole('button', { name: /^가르치기/ }).click();
   await button(page, '이 실행으로 레슨 만들기').click();
@@ -94,7 +94,7 @@ test('a teacher builds a lesson in Korean, a learner hands it in, and the table 
   const result = await learner.getByRole('textbox', { name: 'Link' }).inputValue();
   await learner.close();
 
-  await button(page, '강좌').click();
+  await button(page, '코스').click();
   await button(page, '선생님용').click();
   await page.getByRole('button', { name: /^가르치기/ }).click();
   await dialog.getByRole('radio', { name: '결과' }).click();

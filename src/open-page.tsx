@@ -7,7 +7,7 @@ import type { DecodedLink } from './scenario/links/shared-run.ts';
 import { watchForCrash } from './app/session/crash-marker.ts';
 import { browserFrames } from './app/session/frame-scheduler.ts';
 import { pageWorkers } from './app/session/page-workers.ts';
-import { mountPage } from './ui/app/mount.tsx';
+import { EmbedPage, mountPage, type EmbedKind } from './ui/app/mount.tsx';
 import { registerServiceWorker } from './ui/app/offline.ts';
 import { preloadChunks } from './ui/app/lazy-chunks.ts';
 import { showNotice } from './ui/components/notices.ts';
@@ -51,23 +51,36 @@ import { readPreferences } from './ui/app/preferences.ts';
 import { persistStageView } from './ui/app/persist-stage-view.ts';
 import { Investigation } from './ui/on-call/lazy-chunks.ts';
 
+function embedKindOf(query: URLSearchParams): EmbedKind | null {
+  if (!query.has('embed')) return null;
+  if (/^#\/1\/(lesson|course|file|result|draft)\//.test(window.location.hash)) return 'lesson';
+  return query.get('embed') === 'minimal' ? 'minimal' : 'none';
+}
+
 function sessionOf(query: URLSearchParams, link: DecodedLink | null, address: Address): Session {
   return liveSession({
     persistsRuns: !query.has('embed'),
+    playsThroughCaptions: query.has('embed') && embedKindOf(query) !== 'lesson',
     hasCrashed: !query.has('embed') && watchForCrash(window),
     link,
     loadScenarios: async () => (await import('./scenario/built-in/built-in-scenarios.ts')).builtInScenarios,
     preferredMode: () => preferredMode(readPreferences(query.toString())),
     ...address,
-    // An embedded page must not add entries to the history of the page around it.
-    ...(query.has('embed') ? { pushAddress: () => undefined } : {}),
+    // An embedded page must not add entries to the history of the page around it, and a reload needs its link.
+    ...(query.has('embed') ? { pushAddress: () => undefined, clearLink: () => undefined } : {}),
     takeWorkers: pageWorkers().take,
     frames: browserFrames(),
   });
 }
 
 /** Decodes the link in the URL, which points to a run or a lesson. */
-async function openAddress({ hash }: Location, query: URLSearchParams): Promise<OpenedAddress> {
+async function openAddress({ hash }: Pick<Location, 'hash'>, query: URLSearchParams): Promise<OpenedAddress> {
+  if (hash.startsWith('#/1/file/')) {
+    const link = await (await import('./ui/teaching/resolve-short-link.ts')).resolveShortLink(hash);
+    return typeof link === 'string'
+      ? openAddress({ hash: link }, query)
+      : { link, opensAnew: true, begin: () => undefined };
+  }
   if (hash.startsWith('#/1/lesson/'))
     return (await import('./ui/lessons/open-address.ts')).openLessonAddress(hash, Investigation.load);
   if (/^#\/1\/(course|result|draft)\//.test(hash))
@@ -125,19 +138,22 @@ async function openServedCluster(page: HTMLElement, preferences: Preferences): P
 
 /** Opens the playground, either standalone or embedded. */
 async function openPlayground(page: HTMLElement, { query, preferences }: Opening): Promise<void> {
+  const embedded = embedKindOf(query);
   const words = loadStrings(preferences.language);
   const address = await openAddress(window.location, query);
   await words;
   // Going back to a lesson that was left starts it again, because only the open lesson's progress is saved.
-  const runId = address.opensAnew === true ? null : entry.runId;
+  const runId = address.opensAnew === true || embedded !== null ? null : entry.runId;
   const playground = startPlayground(sessionOf(query, address.link, { ...entry, runId }), preferences);
-  if (query.has('embed') && query.get('pace') !== 'auto') playground.store.setState({ offersAutoPace: false });
+  if (embedded !== null && embedded !== 'lesson' && query.get('pace') !== 'auto')
+    playground.store.setState({ offersAutoPace: false });
   if (runId === null) address.begin(playground);
   if (!query.has('embed')) persistStageView(playground.store, runId !== null || address.link === null);
   if ((runId !== null || address.link === null) && hasSavedLesson())
     (await import('./ui/lessons/resume-lesson.ts')).resumeLesson(playground);
   await loadShownStage(playground.store.getState());
-  const embedded = query.has('embed') ? (query.get('embed') === 'minimal' ? 'minimal' : 'none') : null;
+  // Autoplay must begin before the host can send a message.
+  if (embedded === 'none' || embedded === 'minimal') await EmbedPage.load();
   mountPage(page, playground, embedded);
   if (embedded === null) {
     const announceNewVersion = (): void => {
@@ -153,5 +169,5 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
         .catch(() => undefined)
         .then(() => registerServiceWorker(announceNewVersion));
     });
-  } else (await import('./app/embed/serve-embedding.ts')).serveEmbedding(playground, window, query.get('origin'));
+  } else await (await import('./ui/app/serve-host.ts')).serveHost(playground, embedded, query.get('origin'));
 }

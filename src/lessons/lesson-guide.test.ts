@@ -211,6 +211,69 @@ test('a lesson that plays a script takes the readings that arrive together with 
   expect(open().values).toEqual(values);
 });
 
+/** Opens a script with a question at 30 s, a kill at 31 s and a pausing caption at 38 s. */
+function watching(options: Parameters<typeof opened>[0] = {}) {
+  const page = opened({ ...options, hasReadings: false });
+  const scenario = replaceCues(scriptOfLesson(ownLesson), () => 30_000);
+  page.guide.open(ownLesson, runOfLesson(ownLesson, 1, scenario, [30e6, 31e6, 38e6]));
+  const showTime = (nowUs: number) =>
+    page.playground.store.setState(({ view }) => ({ view: { ...view, nowUs }, phase: 'paused' }));
+  showTime(30e6);
+  return { ...page, showTime };
+}
+
+test.each([{ answer: 0 }, { answer: undefined }])(
+  'Back returns to a question, whose answer $answer is final',
+  ({ answer }) => {
+    const { guide, asked, open, showTime } = watching();
+    if (answer === undefined) guide.skipAnswer();
+    else guide.choose(answer);
+    guide.next();
+    showTime(31e6);
+    guide.previous();
+    expect(asked.at(-1)).toBe(30e6);
+    showTime(30e6);
+    guide.choose(1);
+    expect(open().answers[0]).toBe(answer);
+    guide.next();
+    expect(asked.at(-1)).toBe('play');
+  },
+);
+
+test('a script that is played again pauses at its caption', () => {
+  const { playground, guide, asked } = watching({ forkUs: 30e6 });
+  playground.store.setState(({ time }) => ({ time: { ...time, headUs: 50e6 } }));
+  guide.skipAnswer();
+  expect(asked.slice(-2)).toEqual(['replay', 38e6]);
+});
+
+test('a script forbids every control, and its task only those that it does not allow', () => {
+  const { playground, guide, showTime } = watching();
+  const forbidden = () =>
+    (['kill', 'start'] as const).filter(
+      (kind) => (playground.store.getState().uiState.whyForbidden?.(kind) ?? null) !== null,
+    );
+  expect(forbidden()).toEqual(['kill', 'start']);
+  guide.skipAnswer();
+  showTime(38e6 + 1);
+  guide.next();
+  expect(forbidden()).toEqual(['kill']);
+  guide.leave();
+  expect(forbidden()).toEqual([]);
+});
+
+test.each([
+  { hidesSolution: false, shownMoves: 1 },
+  { hidesSolution: true, shownMoves: 0 },
+])('shows a move unless the solution is hidden: %j', ({ hidesSolution, shownMoves }) => {
+  const { guide, readAtOpening, predict, open } = opened();
+  guide.open({ ...highWatermark, hidesSolution }, RUN);
+  readAtOpening();
+  predict();
+  guide.showMove();
+  expect(open()).toMatchObject({ shownMoves, isShowing: !hidesSolution });
+});
+
 test('a first move after the prediction starts the task, and is made once the run has left its opening', async () => {
   const { playground, guide, step, asked } = opened();
   const showTime = (nowUs: number) => playground.store.setState(({ view }) => ({ view: { ...view, nowUs } }));

@@ -19,6 +19,8 @@ import { replaySpan, type TimeSpan } from './replay-span.ts';
 export interface OpenLesson {
   readonly lesson: Lesson;
   readonly seed: number;
+  /** The time at which the script starts. */
+  readonly startUs: InstantUs;
   readonly openedUs: InstantUs;
   readonly stepsUs: ResolvedLesson['stepsUs'];
   /** The learner's answers to the script's questions, by the index of the step. */
@@ -52,10 +54,14 @@ export interface OpenLesson {
   readonly isShowing: boolean;
 }
 
-export function openLesson(lesson: Lesson, { scenario, seed, openedUs, stepsUs }: ResolvedLesson): OpenLesson {
+export function openLesson(
+  lesson: Lesson,
+  { scenario, seed, momentUs, openedUs, stepsUs }: ResolvedLesson,
+): OpenLesson {
   return {
     lesson,
     seed,
+    startUs: momentUs,
     openedUs,
     stepsUs,
     answers: {},
@@ -113,7 +119,9 @@ export function withReadings(
 ): { readonly open: OpenLesson; readonly command: Command | null } {
   const { lesson } = open;
   const { values, atUs } = readings;
-  if (!hasTask(lesson) || currentPhase(open) === 'watching') return { open: { ...open, values }, command: null };
+  if (currentPhase(open) === 'watching')
+    return { open: { ...resetProgress(open), at: open.at, values }, command: null };
+  if (!hasTask(lesson)) return { open: { ...open, values }, command: null };
   if (atUs === open.openedUs) return { open: { ...resetProgress(open), values }, command: null };
   if (currentPhase(open) === 'before') return { open: { ...atPrediction(open), values }, command: null };
   if (open.end !== null) return { open: { ...open, values }, command: null };
@@ -181,7 +189,7 @@ export function correctAnswerIndex({ lesson, end }: OpenLesson): number | null {
 
 /** Returns the number of the script's steps that the learner can see at a time. An open question hides those after it. */
 export function countVisibleSteps({ lesson, stepsUs, watched }: OpenLesson, nowUs: InstantUs): number {
-  const due = Math.max(watched, stepsUs.filter((atUs) => (atUs ?? 0) <= nowUs).length);
+  const due = stepsUs.filter((atUs) => (atUs ?? 0) <= nowUs).length;
   const question = (lesson.script ?? []).findIndex(({ kind }, i) => kind === 'question' && i >= watched);
   return question < 0 ? due : Math.min(due, question + 1);
 }
@@ -190,6 +198,20 @@ export function countVisibleSteps({ lesson, stepsUs, watched }: OpenLesson, nowU
 export function openQuestionOf(open: OpenLesson, nowUs: InstantUs): number | null {
   const last = countVisibleSteps(open, nowUs) - 1;
   return last >= open.watched && open.lesson.script?.[last]?.kind === 'question' ? last : null;
+}
+
+/** Returns whether the page shows a question or a prediction for which no answer is chosen. */
+export function awaitsAnswer(open: OpenLesson, nowUs: InstantUs): boolean {
+  const question = openQuestionOf(open, nowUs);
+  if (question !== null) return open.answers[question] === undefined;
+  return open.steps[open.at]?.kind === 'prediction' && open.chosen === null;
+}
+
+/** Returns the time to which Back leads in the script, or null at its start. */
+export function previousStepUs({ startUs, stepsUs, openedUs }: OpenLesson, nowUs: InstantUs): InstantUs | null {
+  // The opening is a microsecond after the last step, and looks the same.
+  const beforeUs = Math.min(nowUs, openedUs - 1);
+  return [startUs, ...stepsUs].findLast((atUs) => atUs !== null && atUs < beforeUs) ?? null;
 }
 
 /** Returns the part of the learner's run that a text replays, or null if it has none. */

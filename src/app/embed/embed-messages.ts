@@ -32,5 +32,7 @@ export type FromEmbedded = { readonly highwater: 1 } & (
       | { readonly ok: true }
       | { readonly ok: false; readonly reason: string }
     ))
+  /** `result` is the URL of the learner's result. */
+  | { readonly type: 'completed'; readonly lesson: string; readonly result: string }
   | { readonly type: 'refused'; readonly reason: string }
 );

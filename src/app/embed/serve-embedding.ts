@@ -13,9 +13,13 @@ export interface EmbeddedWindow {
 
 /**
  * Lets the host page control and observe the embedded page. A null `origin` accepts any parent; otherwise only that
- * origin is accepted.
+ * origin is accepted. Returns a function that posts further messages.
  */
-export function serveEmbedding(playground: Playground, window: EmbeddedWindow, origin: string | null): void {
+export function serveEmbedding(
+  playground: Playground,
+  window: EmbeddedWindow,
+  origin: string | null,
+): (message: FromEmbedded) => void {
   const { store, session } = playground;
   const post = (message: FromEmbedded): void => window.parent.postMessage(message, origin ?? '*');
   let lastPosted = '';
@@ -64,4 +68,5 @@ export function serveEmbedding(playground: Playground, window: EmbeddedWindow, o
     if (parsed.ok) execute(parsed.value);
     else post({ highwater: 1, type: 'refused', reason: `${parsed.path} ${parsed.reason}`.trim() });
   });
+  return post;
 }

@@ -5,13 +5,15 @@ import {
   openQuestionOf,
   type OpenLesson,
   atPrediction,
+  awaitsAnswer,
+  previousStepUs,
 } from '../../lessons/open-lesson.ts';
 import type { Session } from '../../runtime/api/session.ts';
 import type { InterceptedCalls, Playground } from '../playground.ts';
 import { rejectionText } from '../store/rejections.ts';
 import type { LocalizedText } from '../../engine/kernel/language.ts';
 import { waitForState } from './wait-for-state.ts';
-import { isTaught } from '../store/selectors.ts';
+import { isTaught, isTimeAdvancing } from '../store/selectors.ts';
 import { hasTask } from '../../lessons/format/lesson-json.ts';
 
 /** The part of the guide that playing a script needs. */
@@ -22,7 +24,7 @@ export interface ScriptGuide {
 
 export const STILL_WATCHING: LocalizedText = rejectionText('stillWatching');
 
-const NOT_ALLOWED: LocalizedText = rejectionText('notInTask');
+export const NOT_ALLOWED: LocalizedText = rejectionText('notInTask');
 
 /** Keeps the learner from branching off before the opening, passing a question, or breaking the task's rules. */
 export function lessonRules(
@@ -69,11 +71,18 @@ export function lessonRules(
       const open = current();
       if (open !== null && currentPhase(open) === 'watching') {
         const { nowUs } = store.getState().view;
-        const question = openQuestionOf(open, nowUs);
-        if (question !== null && open.answers[question] === undefined) return;
-        const continued = { ...open, watched: countVisibleSteps(open, nowUs) };
+        if (awaitsAnswer(open, nowUs)) return;
+        const continued = { ...open, watched: Math.max(open.watched, countVisibleSteps(open, nowUs)) };
         change(afterScript(continued, nowUs));
         if (nowUs >= open.openedUs || openQuestionOf(continued, nowUs) !== null) return;
+        const pastUs = session.forkUs();
+        if (pastUs !== null) {
+          // Beyond the head, the run itself pauses.
+          const pauseUs = nextPauseUs(open, pastUs);
+          return session.replayHistory(
+            pauseUs <= Math.max(store.getState().time.headUs, pastUs + 1) ? pauseUs : undefined,
+          );
+        }
       }
       const isReplay =
         open !== null && (currentPhase(open) === 'after' ? session.forkUs() !== null : isBeforeOpening(open));
@@ -82,9 +91,35 @@ export function lessonRules(
   };
 }
 
-/** Reacts to a new time while the script plays. Fast-forwarding and an embedded page pass the script's pauses. */
+function nextPauseUs({ lesson, stepsUs, openedUs }: OpenLesson, nowUs: number): number {
+  const pauses = (lesson.script ?? []).map((step) =>
+    step.kind === 'caption' ? step.pauses : step.kind === 'question',
+  );
+  return stepsUs.find((atUs, i) => pauses[i] === true && (atUs ?? 0) > nowUs) ?? openedUs;
+}
+
+/** Continues a paused script, or fast-forwards a playing one to its next step. */
+export function stepForward({ session, store }: Playground, open: OpenLesson): void {
+  const state = store.getState();
+  const { nowUs } = state.view;
+  if (!isTimeAdvancing(state) || openQuestionOf(open, nowUs) !== null) session.play();
+  else session.reach(open.stepsUs.find((atUs) => (atUs ?? 0) > nowUs) ?? open.openedUs);
+}
+
+/** Pauses the script at its previous step. */
+export function stepBack({ session, store }: Playground, open: OpenLesson): void {
+  const atUs = previousStepUs(open, session.forkUs() ?? store.getState().view.nowUs);
+  if (atUs !== null) session.seekTo(atUs);
+}
+
+/** Reacts to a new time while the script plays. Fast-forwarding passes the script's pauses. */
 export function followScript({ session, store }: Playground, open: OpenLesson, { change }: ScriptGuide): void {
-  const { nowUs } = store.getState().view;
+  const {
+    view: { nowUs },
+    time,
+  } = store.getState();
+  // This view is out of date if the learner has gone further back meanwhile.
+  if (time.standing === 'history' && (session.forkUs() ?? nowUs) < nowUs) return;
   if (nowUs > open.openedUs || openQuestionOf(open, nowUs) !== null) session.pause();
   if (nowUs > open.openedUs) session.seekTo(open.openedUs);
   else if (nowUs === open.openedUs) change(afterScript(open, nowUs));

@@ -22,11 +22,12 @@ import { encodeLessonLink } from '../../lessons/lesson-link.ts';
 import { applySharedUiState } from '../sharing/shared-ui-state.ts';
 import { share } from '../../projection/share.ts';
 import { revealedBy } from '../../lessons/revealed.ts';
-import { followScript, lessonRules, STILL_WATCHING, type ScriptGuide } from './follow-script.ts';
+import { followScript, lessonRules, STILL_WATCHING, type ScriptGuide, stepBack, stepForward } from './follow-script.ts';
 import { rejectionText } from '../store/rejections.ts';
 import type { LocalizedText } from '../../engine/kernel/language.ts';
 import { isReady } from '../../lessons/solution.ts';
 import { showMoment } from './show-moment.ts';
+import { updateTimedUiState } from './timed-ui-state.ts';
 
 const NOT_YET: LocalizedText = rejectionText('notYet');
 
@@ -52,6 +53,8 @@ export interface LessonGuide {
    */
   next(): void;
   previous(): void;
+  /** Passes the open question or the prediction without an answer. A question cannot be answered afterwards. */
+  skipAnswer(): void;
   /** Turns back to a statement of the explanation, and replays its moment. */
   replay(text: LessonText): void;
   hint(): void;
@@ -85,6 +88,7 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
     store.setState({ open: to });
     if (currentPhase(to) === 'after') markFinished([to.lesson.id]);
     updateStage(playground, to);
+    updateTimedUiState(playground.store, to);
   };
   const turnTo = (to: OpenLesson): void => {
     change(to);
@@ -97,7 +101,10 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
   const next = (): void => {
     const { open } = store.getState();
     if (open === null || !canAdvance(open)) return;
-    if (currentPhase(open) === 'watching') return session.play();
+    if (currentPhase(open) === 'watching') return stepForward(playground, open);
+    turnPage(open);
+  };
+  const turnPage = (open: OpenLesson): void => {
     turnTo(moveStep(open, 1));
     if (open.steps[open.at + 1]?.kind !== 'task') return;
     playground.store.setState({ baseSpeed: open.lesson.run.speed ?? 1 });
@@ -133,9 +140,22 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
     next,
     previous: () => {
       const { open } = store.getState();
+      if (open !== null && currentPhase(open) === 'watching') return stepBack(playground, open);
       if (open === null || open.at === 0) return;
+      const earlier = moveStep(open, -1);
       if (currentPhase(open) === 'doing') again();
-      turnTo(moveStep(open, -1));
+      else if (currentPhase(earlier) === 'watching') session.seekTo(open.openedUs - 1);
+      turnTo(earlier);
+    },
+    skipAnswer: () => {
+      const open = current();
+      if (open === null) return;
+      const { nowUs } = playground.store.getState().view;
+      const question = openQuestionOf(open, nowUs);
+      if (question !== null) {
+        change({ ...open, watched: question + 1 });
+        session.play();
+      } else if (open.steps[open.at]?.kind === 'prediction' && hasReadings(open)) turnPage(open);
     },
     replay: ({ place }) => {
       const open = current();
@@ -149,8 +169,7 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
     showMove: () => {
       const { open } = store.getState();
       if (open === null || open.end !== null) return;
-      if (!open.isShowing && open.progress.given < open.lesson.solution.length)
-        change({ ...open, isShowing: true, shownMoves: open.shownMoves + 1 });
+      if (canShowMove(open)) change({ ...open, isShowing: true, shownMoves: open.shownMoves + 1 });
       session.play();
     },
     again,
@@ -164,6 +183,8 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
         marks: [],
         revealed: null,
         commandsRejected: null,
+        whyForbidden: null,
+        scriptedMessage: null,
         awaitsLearner: false,
       });
       session.clearLink();
@@ -196,6 +217,7 @@ function followRun(playground: Playground, { store, change, current, next, again
       followScript(playground, earlier, { current, change });
     // While a run plays, a view and its readings arrive in one update.
     const { open } = store.getState();
+    if (open !== null && view.nowUs !== before.view.nowUs) updateTimedUiState(playground.store, open);
     // The first readings of a run can precede its first view, in which the marks find their machines.
     if (open !== null && before.view.brokers.length === 0 && view.brokers.length > 0) updateStage(playground, open);
     const hasNewReadings = readings !== null && readings !== before.readings;
@@ -228,9 +250,17 @@ function moveStep(open: OpenLesson, by: 1 | -1): OpenLesson {
 export function canAdvance(open: OpenLesson): boolean {
   const step = open.steps[open.at];
   if (step?.kind === 'prediction' || step?.kind === 'briefing')
-    return (step.kind === 'briefing' || open.chosen !== null) && Object.keys(open.values).length > 0;
+    return (step.kind === 'briefing' || open.chosen !== null) && hasReadings(open);
   if (step?.kind === 'task') return open.end !== null;
   return open.at < open.steps.length - 1;
+}
+
+function hasReadings({ values }: OpenLesson): boolean {
+  return Object.keys(values).length > 0;
+}
+
+export function canShowMove({ lesson, isShowing, progress }: OpenLesson): boolean {
+  return lesson.hidesSolution !== true && !isShowing && progress.given < lesson.solution.length;
 }
 
 /** Returns the numbered statements of the current part, up to the current step, that apply to this run. */

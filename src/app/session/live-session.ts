@@ -27,6 +27,8 @@ import { builtInForMode } from '../../scenario/built-in/built-in.ts';
 
 /** The browser facilities that the session depends on. */
 export interface BrowserEnvironment {
+  /** True in an embedded story, which has no Continue button. */
+  readonly playsThroughCaptions?: boolean;
   /** False when embedded. The run then stays in memory and no persisted run is resumed. */
   readonly persistsRuns: boolean;
   /** Whether the previous page crashed. Its run then opens paused, so that it cannot crash this one too. */
@@ -138,7 +140,7 @@ export function liveSession(environment: BrowserEnvironment): Session {
       choice: run,
       historyPort: workers.conductor,
       inMemory,
-      isEmbedded: !environment.persistsRuns,
+      playsThroughCaptions: environment.playsThroughCaptions === true,
     });
     time.timeTravel.forget();
     frames.wake();

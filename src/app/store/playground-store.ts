@@ -3,7 +3,7 @@ import { applyDelta } from '../../projection/apply-delta.ts';
 import type { ClientsView, RecordWatch } from '../../projection/clients/panel-view.ts';
 import type { Difference } from '../../projection/compare/differences.ts';
 import type { ControllersView } from '../../projection/controller/controller-view.ts';
-import type { FlowGroup, FlowView } from '../../projection/flow/flow-view.ts';
+import type { FlowView } from '../../projection/flow/flow-view.ts';
 import type { FilesView } from '../../projection/disk/files-view.ts';
 import type { MetricsView } from '../../projection/metrics/metrics-view.ts';
 import { EMPTY_VIEW, type EventView, type View, type ViewDelta } from '../../projection/view.ts';
@@ -17,7 +17,14 @@ import type {
   SessionStatus,
   RunStory,
 } from '../../runtime/api/session.ts';
-import type { Selected, PanelTab, MainView, ShownClient, StageView } from '../../scenario/links/view-state.ts';
+import type {
+  Selected,
+  PanelTab,
+  FlowUiState,
+  MainView,
+  ShownClient,
+  StageView,
+} from '../../scenario/links/view-state.ts';
 import type { Phase } from '../session/lifecycle.ts';
 import type { Readings } from '../../runtime/expressions/readings.ts';
 import { INITIAL_TIME_STATUS, type TimeStatus } from '../../runtime/api/time.ts';
@@ -26,10 +33,12 @@ import type { RecordView } from '../../projection/focus/record-view.ts';
 import type { Revealed } from '../../lessons/revealed.ts';
 import type { MetadataLogView } from '../../projection/metadata-log/metadata-log-view.ts';
 import type { ClusterMode } from '../../engine/world/scenario.ts';
-import type { Language } from '../../engine/kernel/language.ts';
+import type { Language, LocalizedText } from '../../engine/kernel/language.ts';
 import type { StoryView } from '../../projection/story/story-view.ts';
 import type { PacePlan } from '../../projection/story/pace-plan.ts';
 import type { Speed } from '../../runtime/api/session.ts';
+import type { Command } from '../../engine/world/command.ts';
+import type { ActionKind } from '../../lessons/format/action-kinds.ts';
 
 /** The displayed run and the user's UI state. */
 export interface PlaygroundState {
@@ -182,9 +191,16 @@ export interface UiState {
   readonly showsQuorum: boolean | null;
   /** Why the open lesson accepts no commands yet, or null if it does. */
   readonly commandsRejected: Readonly<Record<Preferences['language'], string>> | null;
+  /** Returns why the open lesson forbids an action, or null if it allows it. */
+  readonly whyForbidden: ((action: ControlAction) => LocalizedText | null) | null;
+  /** The latest message that the open lesson's script has sent, which the stage highlights. */
+  readonly scriptedMessage: Pick<RecordView, 'key' | 'value'> | null;
   /** Whether a lesson's task needs an action now, so that Auto must not hurry. */
   readonly awaitsLearner: boolean;
 }
+
+/** What a control does: its command, or the kind of the commands that it leads to. */
+export type ControlAction = Command | ActionKind;
 
 export interface ExerciseUiState {
   /** The time at which the application starts. */
@@ -196,21 +212,6 @@ export interface ExerciseUiState {
 export interface StageMark {
   readonly number: number;
   readonly target: ResolvedTarget;
-}
-
-/** The display options of the message flow. */
-export interface FlowUiState {
-  /** The hosts whose columns are hidden. */
-  readonly hidden: readonly string[];
-  /** The hidden message groups. */
-  readonly without: readonly FlowGroup[];
-  readonly separatesServers: boolean;
-  /** Includes messages about partitions other than the focused one. */
-  readonly allPartitions: boolean;
-  /** The zoom factor of the time axis. */
-  readonly zoom: number;
-  /** Times within the collapsed intervals that the user expanded. */
-  readonly unfolded: readonly number[];
 }
 
 /** The selection in the Clients panel. */
@@ -285,6 +286,7 @@ export type DialogName =
   | 'shortcuts'
   | 'share'
   | 'save'
+  | 'gif'
   | 'open';
 
 /** A partition menu always refers to the focused partition. */
@@ -320,6 +322,15 @@ export interface ViewportPoint {
 
 export type PlaygroundStore = StoreApi<PlaygroundState>;
 
+export const DEFAULT_FLOW: FlowUiState = {
+  hidden: [],
+  without: ['pulse'],
+  separatesServers: false,
+  allPartitions: false,
+  zoom: 1,
+  unfolded: [],
+};
+
 const INITIAL_UI_STATE: UiState = {
   level: 'simple',
   stageView: 'replicas',
@@ -328,7 +339,7 @@ const INITIAL_UI_STATE: UiState = {
   selected: null,
   tab: 'lens',
   view: 'stage',
-  flow: { hidden: [], without: ['pulse'], separatesServers: false, allPartitions: false, zoom: 1, unfolded: [] },
+  flow: DEFAULT_FLOW,
   menu: null,
   dialog: null,
   given: '',
@@ -354,6 +365,8 @@ const INITIAL_UI_STATE: UiState = {
   revealed: null,
   showsQuorum: null,
   commandsRejected: null,
+  whyForbidden: null,
+  scriptedMessage: null,
   awaitsLearner: false,
 };
 

@@ -84,7 +84,9 @@ export function projectFocus(
 /** Returns the last `produce` command that is not part of the scenario's script. */
 function latestMessage(world: World, history: ClientsHistory, commits: CommitLookup): SentMessage | null {
   const isScripted = ({ atUs }: IssuedCommand): boolean =>
-    world.scenario.commands.some(({ atMs, command }) => command.type === 'produce' && atMs * US_PER_MS === atUs);
+    world.scenario.commands.some(
+      ({ atMs, command }) => command.type === 'produce' && Math.round(atMs * US_PER_MS) === atUs,
+    );
   const issued = world.commands.findLast(
     (one) => one.command.type === 'produce' && one.atUs <= world.nowUs && !isScripted(one),
   );

@@ -86,6 +86,6 @@ function sentRecordOf({ scenario }: World, { id, atUs, command }: IssuedCommand)
     key: key === null ? null : shortened(key),
     value: value === null ? null : shortened(value),
     timestampMs: timestampMs ?? scenario.cluster.epochMs + Math.floor(atUs / 1000),
-    isMine: !scenario.commands.some((one) => one.command.type === 'produce' && one.atMs * 1000 === atUs),
+    isMine: !scenario.commands.some((one) => one.command.type === 'produce' && Math.round(one.atMs * 1000) === atUs),
   };
 }

@@ -63,8 +63,8 @@ export type ToRunWorker =
       /** The conductor's end of its channel to the history Worker. */
       readonly historyPort: MessagePort;
       readonly inMemory: boolean;
-      /** An embedded page shows no captions, so playback does not pause at them. */
-      readonly isEmbedded?: boolean;
+      /** An embedded story has no Continue button, so it does not pause at a caption. */
+      readonly playsThroughCaptions?: boolean;
     }
   | { readonly type: 'historyDied'; readonly message: string }
   | { readonly type: 'frame'; readonly wallMs: number }

@@ -75,7 +75,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
     const { live: run, hash, startsPaused, skipped, workersReady } = opened;
     live = run;
     viewedUs = opened.viewedUs;
-    pausesAtCaptions = message.isEmbedded !== true;
+    pausesAtCaptions = message.playsThroughCaptions !== true;
     pace.begin(earlyPlay ?? !startsPaused);
     port.post({
       type: 'opened',

@@ -31,7 +31,7 @@ export function EmbedPage({ controls }: { readonly controls: EmbedControls }) {
         <main className="main">{view === 'flow' ? <Flow /> : <Stage isEmbedded />}</main>
         <footer className="embed-foot">
           {controls === 'minimal' ? <PlayButton /> : null}
-          <Narrator isEmbedded />
+          <CaptionOrNarrator />
           {controls === 'minimal' ? <OpenFullPage /> : null}
         </footer>
       </div>
@@ -39,6 +39,21 @@ export function EmbedPage({ controls }: { readonly controls: EmbedControls }) {
       {linkError === null ? null : <InvalidLink refusal={linkError} />}
       {failure === null ? null : <Failed failure={failure} />}
     </>
+  );
+}
+
+/** A story's caption takes the narrator's place, because a small frame has no height for both. */
+function CaptionOrNarrator() {
+  const caption = usePlayground(
+    ({ story, view, preferences }) =>
+      story?.captions.findLast(({ atMs }) => Math.round(atMs * 1000) <= view.nowUs)?.text[preferences.language] ?? '',
+  );
+  return caption === '' ? (
+    <Narrator isEmbedded />
+  ) : (
+    <p className="embed-caption" role="status" tabIndex={0}>
+      {caption}
+    </p>
   );
 }
 

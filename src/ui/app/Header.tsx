@@ -17,6 +17,7 @@ import { LegacyPill } from '../panels/LegacyBehaviours.tsx';
 import { MoreMenu } from './MoreMenu.tsx';
 import { BootstrapServers } from './ServedStatus.tsx';
 import { RadioSwitch } from '../components/RadioSwitch.tsx';
+import { useGuard } from '../components/use-guard.ts';
 
 /** Shows the product's name, the main navigation and the global actions. */
 export function Header() {
@@ -153,10 +154,11 @@ export function InvariantsPill() {
 }
 
 function AddButtons() {
+  const guard = useGuard();
   const { playground } = usePage();
   const strings = useStrings();
   return (
-    <div className="seg add-buttons">
+    <div {...guard('admin')} className="seg add-buttons">
       <button
         type="button"
         onClick={() => setUiState(playground.store, { dialog: 'createTopic' })}

@@ -83,9 +83,11 @@ function WidePage() {
         <LeftPanel />
         <main className="main">
           <MemoryBanner />
-          <StoryBanner />
-          {hasExercise && !hasResults ? <BackToResults /> : null}
-          {hasResults ? null : <Narrator onStartCourse={startCourse} />}
+          <div className="narration">
+            <StoryBanner />
+            {hasExercise && !hasResults ? <BackToResults /> : null}
+            {hasResults ? null : <Narrator onStartCourse={startCourse} />}
+          </div>
           {hasStage && !hasResults ? <StageZones /> : null}
           {hasStage ? (
             <div className="futures">

@@ -9,6 +9,8 @@ import { sendCommands } from '../menus/use-send.ts';
 import { byteSize } from '../../projection/narration/format.ts';
 import { DisconnectedBanner } from './ServedStatus.tsx';
 import { setUiState } from '../../app/store/playground-store.ts';
+import { copyText } from '../interactions/copy-text.ts';
+import { useGuard } from '../components/use-guard.ts';
 
 export function Loading() {
   const strings = useStrings();
@@ -38,10 +40,7 @@ export function Failed({ failure }: { readonly failure: SessionFailure }) {
   const first = usePlayground((state) => state.status?.scenarios[0]?.name ?? '');
   const [copied, setCopied] = useState(false);
   const copy = (link: string): void => {
-    navigator.clipboard.writeText(new URL(link, window.location.href).href).then(
-      () => setCopied(true),
-      () => setCopied(false),
-    );
+    void copyText(new URL(link, window.location.href).href).then(setCopied);
   };
   return (
     <div className="overlay" role="alert">
@@ -162,6 +161,7 @@ export function MemoryBanner() {
 
 /** Says that the memory budget has paused the run, and offers ways to go on. */
 function MemoryBudgetBanner() {
+  const guard = useGuard();
   const { playground } = usePage();
   const { states, sharing } = useStrings();
   const bytes = usePlayground(({ phase, pausedAtBytes }) => (phase === 'paused' ? pausedAtBytes : null));
@@ -177,7 +177,7 @@ function MemoryBudgetBanner() {
   return (
     <Banner key={bytes}>
       {states.memoryBudget(byteSize(bytes))}{' '}
-      <button type="button" className="btn" onClick={stopProducers}>
+      <button type="button" className="btn" {...guard('clients')} onClick={stopProducers}>
         {states.stopProducers}
       </button>{' '}
       <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'save' })}>

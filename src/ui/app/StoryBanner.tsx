@@ -9,8 +9,10 @@ import { commandText } from '../../scenario/links/write-command.ts';
 /** Shows a link's title and note, any warning about its replay, and the scenario's caption for the displayed time. */
 export function StoryBanner() {
   const story = usePlayground((state) => state.story);
+  // A lesson's panel shows its captions.
+  const isInLesson = usePlayground(({ uiState }) => uiState.revealed !== null && uiState.lesson !== null);
   // The story is null between runs, which resets what the user dismissed.
-  return story === null ? null : <OpenStory story={story} />;
+  return story === null ? null : <OpenStory story={isInLesson ? { ...story, captions: [] } : story} />;
 }
 
 function OpenStory({ story: { intro, captions } }: { readonly story: RunStory }) {

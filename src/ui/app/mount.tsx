@@ -3,7 +3,7 @@ import { createRoot } from 'react-dom/client';
 import type { Playground } from '../../app/playground.ts';
 import { isTimeAdvancing } from '../../app/store/selectors.ts';
 import { createFrameLoop } from '../context/frame-loop.ts';
-import { EmbedPage, type EmbedControls } from './EmbedPage.tsx';
+import type { EmbedControls } from './EmbedPage.tsx';
 import { browserFrames } from '../../app/session/frame-scheduler.ts';
 import { Page } from './Page.tsx';
 import { saveMemoryNote, takeMemoryNote } from './memory-note.ts';
@@ -11,12 +11,18 @@ import { StringsProvider, emptyStagePainter, PageContext } from '../context/play
 import { savePreferences } from './preferences.ts';
 import { watchEnvironment } from './environment-notices.ts';
 import { persistDocking } from '../panels/frame/persist-docking.ts';
+import { lazyComponent } from '../components/lazy-component.tsx';
+
+/** A lesson needs the full page's panels and dialogs, so its embed is that page without its stored settings. */
+export type EmbedKind = EmbedControls | 'lesson';
+
+export const EmbedPage = lazyComponent(async () => (await import('./EmbedPage.tsx')).EmbedPage);
 
 /** Mounts the full or embedded page and returns a function that unmounts it. */
 export function mountPage(
   container: HTMLElement,
   playground: Playground,
-  embedded: EmbedControls | null = null,
+  embedded: EmbedKind | null = null,
 ): () => void {
   const frames = createFrameLoop({
     nowUs: () => playground.session.presentUs(),
@@ -29,7 +35,7 @@ export function mountPage(
   });
   const unsubscribeDocking = embedded === null ? persistDocking(playground.store) : () => undefined;
   const unsubscribeEnvironment = embedded === null ? watchEnvironment(playground) : () => undefined;
-  const memoryOnlySinceUs = takeMemoryNote();
+  const memoryOnlySinceUs = embedded === null ? takeMemoryNote() : null;
   const unsubscribeStorage = playground.store.subscribe((state, before) => {
     if (before.status?.storage === 'indexeddb' && state.status?.storage === 'memory') saveMemoryNote(state.view.nowUs);
   });
@@ -44,11 +50,14 @@ export function mountPage(
       () => undefined,
     );
   });
+  container.classList.toggle('embedded', embedded !== null);
   const root = createRoot(container);
   root.render(
     <StrictMode>
       <PageContext value={{ playground, frames, memoryOnlySinceUs, packets }}>
-        <StringsProvider>{embedded === null ? <Page /> : <EmbedPage controls={embedded} />}</StringsProvider>
+        <StringsProvider>
+          {embedded === null || embedded === 'lesson' ? <Page /> : <EmbedPage controls={embedded} />}
+        </StringsProvider>
       </PageContext>
     </StrictMode>,
   );

@@ -12,7 +12,9 @@ export function readPreferences(search: string): Preferences {
     query.get('theme') ??
     saved.theme ??
     (window.matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark');
-  const projector = query.has('projector') ? query.get('projector') !== '0' : saved.projector === true;
+  const projector = query.has('projector')
+    ? query.get('projector') !== '0'
+    : saved.projector === true && !query.has('embed');
   // An embedded stage is for watching, and Simple's cards need more space than a small frame has.
   // Only Simple has Auto's pace.
   const embedded = query.get('pace') === 'auto' ? 'simple' : 'detailed';

@@ -2,6 +2,8 @@ import { Menu } from '@base-ui/react/menu';
 import type { ReactNode } from 'react';
 import { Icon } from './Icon.tsx';
 import type { IconName } from './icons.ts';
+import { useGuard } from './use-guard.ts';
+import type { ControlAction } from '../../app/store/playground-store.ts';
 
 export interface MenuChoice<Id extends string> {
   readonly id: Id;
@@ -10,6 +12,8 @@ export interface MenuChoice<Id extends string> {
   /** Set for radio items and absent for actions. */
   readonly isChosen?: boolean;
   readonly isOff?: boolean;
+  /** What the item does to the cluster, which a lesson may forbid. */
+  readonly does?: ControlAction | undefined;
   /** Starts a new group of items under this heading. An empty heading draws only a separator. */
   readonly heading?: string;
   /** The language of the text, if it differs from the page's. */
@@ -38,9 +42,16 @@ export function MenuButton<Id extends string>({
   onOpen,
   children,
 }: MenuButtonProps<Id>) {
+  const guard = useGuard();
+  const isForbidden = choices.every(({ does }) => 'title' in guard(does));
   return (
     <Menu.Root modal={false} onOpenChange={(isOpen) => (isOpen ? onOpen?.() : undefined)}>
-      <Menu.Trigger className={className} aria-label={label} title={label}>
+      <Menu.Trigger
+        className={className}
+        aria-label={label}
+        title={label}
+        {...guard(isForbidden ? choices[0]?.does : undefined)}
+      >
         {children}
       </Menu.Trigger>
       <Menu.Portal>
@@ -62,6 +73,7 @@ function groupsOf<Id extends string>(choices: readonly MenuChoice<Id>[]): readon
 }
 
 function MenuGroup<Id extends string>({ choices, onChoose }: Pick<MenuButtonProps<Id>, 'choices' | 'onChoose'>) {
+  const guard = useGuard();
   const chosen = choices.find(({ isChosen }) => isChosen === true)?.id ?? null;
   const heading = choices[0]?.heading ?? '';
   return (
@@ -71,10 +83,18 @@ function MenuGroup<Id extends string>({ choices, onChoose }: Pick<MenuButtonProp
           {heading}
         </div>
       )}
-      {choices.map(({ id, text, icon, isChosen, isOff = false, lang }) => {
+      {choices.map(({ id, text, icon, isChosen, isOff = false, lang, does }) => {
         const Item = isChosen === undefined ? Menu.Item : Menu.RadioItem;
         return (
-          <Item key={id} value={id} className="menu-item" disabled={isOff} closeOnClick onClick={() => onChoose(id)}>
+          <Item
+            key={id}
+            value={id}
+            className="menu-item"
+            disabled={isOff}
+            closeOnClick
+            {...guard(does)}
+            onClick={() => onChoose(id)}
+          >
             {icon === undefined ? null : <Icon name={icon} size={15} />}
             <span lang={lang}>{text}</span>
           </Item>

@@ -10,6 +10,7 @@ import { PausedNote, Progress } from '../commands/Progress.tsx';
 import { useCommand } from '../commands/use-command.ts';
 import { shownGroup } from '../panels/clients/shown-client.ts';
 import type { View } from '../../projection/view.ts';
+import { useGuard } from '../components/use-guard.ts';
 
 type Target = 'earliest' | 'latest' | 'offset';
 
@@ -17,6 +18,7 @@ type Target = 'earliest' | 'latest' | 'offset';
  * Resets the selected group's offsets. Like Kafka's tool, it works partition by partition and requires an empty group.
  */
 export function ResetOffsetsDialog() {
+  const guard = useGuard();
   const { playground } = usePage();
   const strings = usePanelStrings();
   const send = useSend();
@@ -52,7 +54,7 @@ export function ResetOffsetsDialog() {
     >
       <p className="note">{clients.resetNote}</p>
       {running === 0 ? null : (
-        <button type="button" className="btn" onClick={stopAll}>
+        <button type="button" className="btn" {...guard('stop')} onClick={stopAll}>
           <Icon name="power" size={13} />
           {clients.stopMembers(running)}
         </button>

@@ -4,7 +4,7 @@ export const courseKo: typeof courseEn = {
   title: '카프카 배우기',
   start: '시작하기',
   resume: '이어서 하기',
-  allDone: '강좌를 모두 마쳤습니다.',
+  allDone: '코스를 모두 마쳤습니다.',
   chapterTask: '마무리 과제',
   numbered: {
     lesson: (number, all) => `레슨 ${number} / ${all}`,
@@ -25,7 +25,7 @@ export const courseKo: typeof courseEn = {
   progress: '내 진도',
   forTeachers: '선생님용',
   handout: '인쇄용 수업 자료',
-  search: '강좌 검색',
+  search: '코스 검색',
   searchHint: '질문, 설정 이름, 오류 메시지로 검색',
   searching: '검색 중…',
   searchFailed: (reason) => `검색을 불러오지 못했습니다. 페이지를 새로 고치세요. (${reason})`,

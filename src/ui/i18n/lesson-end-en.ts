@@ -1,6 +1,8 @@
-/** English strings for the pages that follow a lesson's task. */
+/** English strings for unanswered questions, and for the pages that follow a lesson's task. */
 export const lessonEndEn = {
   replay: (time: string) => `Replay ${time}`,
+  pressAgain: 'Choose an answer, or press the key again to continue without one.',
+  unanswered: 'Not answered',
   production: 'In production',
   owners: {
     broker: 'Broker config',

@@ -2,6 +2,8 @@ import type { lessonEndEn } from './lesson-end-en.ts';
 
 export const lessonEndKo: typeof lessonEndEn = {
   replay: (time) => `${time} 다시 보기`,
+  pressAgain: '답을 고르세요. 키를 한 번 더 누르면 답하지 않고 넘어갑니다.',
+  unanswered: '답하지 않음',
   production: '실무에서는',
   owners: {
     broker: '브로커 설정',

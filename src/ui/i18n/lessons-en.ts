@@ -142,6 +142,6 @@ export const lessonsEn = {
     minutes: (from: number, to: number) => `${from}–${to} min`,
     incidents: 'Incidents',
     print: 'Print',
-    keys: 'On a projector: the left and right arrow keys step through a lesson, and up and down choose an answer. During the task, the right arrow performs the next action. Space plays and pauses.',
+    keys: 'On a projector: the left and right arrow keys step through a lesson, and up and down choose an answer. Pressing the right arrow twice passes a question. During the task, the right arrow performs the next action. Space plays and pauses.',
   },
 };

@@ -1,7 +1,7 @@
 import type { lessonsEn } from './lessons-en.ts';
 
 export const lessonsKo: typeof lessonsEn = {
-  title: '강좌',
+  title: '코스',
   all: '모든 레슨',
   lesson: '레슨',
   own: '가르치기: 레슨, 코스, 결과',
@@ -142,6 +142,6 @@ export const lessonsKo: typeof lessonsEn = {
     minutes: (from, to) => `${from}–${to}분`,
     incidents: '장애 사례',
     print: '인쇄',
-    keys: '프로젝터에서: 좌우 화살표 키로 넘기고 위아래 키로 답을 고릅니다. 과제에서는 오른쪽 키가 다음 동작을 대신 해 줍니다. 스페이스로 재생하거나 멈춥니다.',
+    keys: '프로젝터에서: 좌우 화살표 키로 넘기고 위아래 키로 답을 고릅니다. 오른쪽 키를 두 번 누르면 답하지 않고 넘어갑니다. 과제에서는 오른쪽 키가 다음 동작을 대신 해 줍니다. 스페이스로 재생하거나 멈춥니다.',
   },
 };

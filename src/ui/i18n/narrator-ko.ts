@@ -11,8 +11,8 @@ export const narratorKo: Dictionary['narrator'] = {
     headline: '아파치 카프카의 동작을 보고, 직접 깨뜨려 보세요',
     detail: '이 탭에서 카프카 클러스터 모델이 실행 중입니다. 메시지를 보낸 다음 리더를 강제 종료해 보세요.',
   },
-  startCourse: '강좌 시작',
-  courseFailed: '강좌를 불러오지 못했습니다. 연결을 확인하고 다시 시도하세요.',
+  startCourse: '코스 시작',
+  courseFailed: '코스를 불러오지 못했습니다. 연결을 확인하고 다시 시도하세요.',
   electPreferred: '선호 리더 선출 실행',
   experiments: {
     restoreZone: (rack) => `다음: 영역 ${rack} 복구`,

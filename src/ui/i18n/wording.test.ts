@@ -65,6 +65,7 @@ test.each([
   ['Slow motion', /\bclassroom\b/i],
   ['Restart run', /\bstart over\b/i],
   ['Fetch 요청', /페치/],
+  ['코스', /강좌/],
   ['카프카 or 주키퍼 before a particle', /(Kafka|ZooKeeper)[가-힣]/],
   ['the standard term', /\b(anew|under way|whoever|to spare|next generation)\b/i],
   ['Apache Kafka or model', /\ba real Kafka\b/i],

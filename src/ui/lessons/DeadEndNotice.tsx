@@ -4,10 +4,9 @@ import { Icon } from '../components/Icon.tsx';
 import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { actionLabel } from './task-actions.ts';
 import { useGuide, useLocalize } from './use-lesson.ts';
+import { scrollToText } from './scroll-to-text.ts';
 
 const MAX_NAMED_DETOURS = 2;
-
-const scrollTo = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
 
 /** Says why the task makes no progress, and offers to rewind to before the cause. */
 export function DeadEndNotice({ open }: { readonly open: OpenLesson }) {
@@ -25,11 +24,12 @@ export function DeadEndNotice({ open }: { readonly open: OpenLesson }) {
     .map(({ kind, command }) =>
       (kind === 'early' ? strings.early : strings.other)(actionLabel(servers, dictionary, command)),
     );
+  const comparison = named.length === 0 ? [strings.timing] : named;
   return (
-    <div ref={scrollTo} className="lesson-dead-end" role="status">
+    <div ref={scrollToText} className="lesson-dead-end" role="status">
       <p>
         {reason === null
-          ? [strings.stalled, ...(named.length === 0 ? [strings.timing] : named)].join(' ')
+          ? [strings.stalled, ...(open.lesson.hidesSolution === true ? [] : comparison)].join(' ')
           : inLanguage(reason)}
       </p>
       <button type="button" className="btn pri" onClick={() => guide.rewind(rewindUs)}>

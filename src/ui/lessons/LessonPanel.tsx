@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { canAdvance, textsAt } from '../../app/lessons/lesson-guide.ts';
-import { firstStepOf, currentPhase, type OpenLesson, replayOf } from '../../lessons/open-lesson.ts';
+import { firstStepOf, currentPhase, type OpenLesson, replayOf, previousStepUs } from '../../lessons/open-lesson.ts';
 import { positionInCourse } from '../../lessons/position-in-course.ts';
 import { usePage, usePlayground, useStrings, usePanelStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
@@ -24,6 +24,7 @@ import type { LessonText } from '../../lessons/texts.ts';
 import { clockText } from '../layout/timeline-layout.ts';
 import { usePlaceLabel } from './use-place-label.ts';
 import { useIsInClass } from './use-is-in-class.ts';
+import { scrollToText } from './scroll-to-text.ts';
 
 const NO_SENSES: readonly Sense[] = [];
 
@@ -31,7 +32,8 @@ const NO_SENSES: readonly Sense[] = [];
 export function LessonPanel() {
   const strings = useStrings().lessons;
   const open = useLessons((state) => state.open);
-  useArrowKeys();
+  const { pressAgain } = usePanelStrings().lessonEnd;
+  const offersSkip = useArrowKeys();
   useUntaught();
   return open === null ? null : (
     <LeftDock label={strings.lesson}>
@@ -39,6 +41,11 @@ export function LessonPanel() {
       <SensesContext value={open.lesson.senses ?? NO_SENSES}>
         <LessonBody open={open} />
       </SensesContext>
+      {offersSkip ? (
+        <p className="lesson-skip" role="alert">
+          {pressAgain}
+        </p>
+      ) : null}
       <LessonFoot open={open} />
     </LeftDock>
   );
@@ -85,9 +92,7 @@ function LessonBody({ open }: { readonly open: OpenLesson }) {
     const newest = body.current?.querySelectorAll('[data-newest]') ?? [];
     if (isVerdictNew || kind === 'remember') body.current?.scrollTo({ top: 0 });
     // If the page scrolls instead of the panel, the verdict may be above the viewport.
-    (isVerdictNew ? body.current?.querySelector('.lesson-verdict') : Array.from(newest).at(-1))?.scrollIntoView({
-      block: 'nearest',
-    });
+    scrollToText(isVerdictNew ? body.current?.querySelector('.lesson-verdict') : Array.from(newest).at(-1));
   }, [open.at, isVerdictNew, kind]);
   return (
     <div ref={body} className={isVerdictNew ? 'lesson-body with-verdict' : 'lesson-body'} aria-live="polite">
@@ -165,6 +170,9 @@ function LessonFoot({ open }: { readonly open: OpenLesson }) {
   const { playground } = usePage();
   const isPrediction = open.steps[open.at + 1]?.kind === 'task';
   const isLast = open.at === open.steps.length - 1;
+  const canGoBack = usePlayground(({ view }) =>
+    currentPhase(open) === 'watching' ? previousStepUs(open, view.nowUs) !== null : open.at > 0,
+  );
   const may = canAdvance(open);
   const isWorking = currentPhase(open) === 'doing' && !may;
   const path = useChosenPath();
@@ -172,7 +180,7 @@ function LessonFoot({ open }: { readonly open: OpenLesson }) {
   const inLanguage = useLocalize();
   return (
     <footer className="lesson-foot">
-      <button type="button" className="btn" onClick={guide.previous} disabled={open.at === 0}>
+      <button type="button" className="btn" onClick={guide.previous} disabled={!canGoBack}>
         {strings.back}
       </button>
       {following === null ? null : (

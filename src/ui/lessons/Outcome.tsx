@@ -3,7 +3,7 @@ import { replyAt, textsAt } from '../../app/lessons/lesson-guide.ts';
 import { encodeLessonLink } from '../../lessons/lesson-link.ts';
 import { correctAnswerIndex, type OpenLesson, showsOnlyTakeaway } from '../../lessons/open-lesson.ts';
 import { textsOf } from '../../lessons/texts.ts';
-import { usePage, useStrings } from '../context/playground-context.tsx';
+import { usePage, useStrings, usePanelStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { showNotice } from '../components/notices.ts';
 import { NoWrapNames } from '../components/NoWrapNames.tsx';
@@ -21,6 +21,8 @@ import { HandInButton } from './HandIn.tsx';
 import { useIsInClass } from './use-is-in-class.ts';
 import { InProduction } from './InProduction.tsx';
 import '../theme/lesson-end.css';
+import { LinkOrFile } from './LinkOrFile.tsx';
+import { fileNameOf } from '../../lessons/file-name.ts';
 
 /** Compares the outcome with the learner's prediction. The last step adds the takeaway and next steps. */
 export function Outcome({ open, children }: { readonly open: OpenLesson; readonly children: ReactNode }) {
@@ -46,6 +48,7 @@ export function Outcome({ open, children }: { readonly open: OpenLesson; readonl
 
 function Verdict({ open }: { readonly open: OpenLesson }) {
   const strings = useStrings().lessons;
+  const { unanswered } = usePanelStrings().lessonEnd;
   const say = useLessonText(open);
   const correct = correctAnswerIndex(open);
   const textAt = (place: string): string => {
@@ -53,7 +56,7 @@ function Verdict({ open }: { readonly open: OpenLesson }) {
     return text === undefined ? '' : (say(text) ?? '');
   };
   const answer = (index: number): string => textAt(`prediction.answers[${index}]`);
-  if (open.chosen === null || correct === null) return null;
+  if (correct === null) return null;
   const isRight = correct === open.chosen;
   const replyText = replyAt(open);
   const reply =
@@ -66,7 +69,7 @@ function Verdict({ open }: { readonly open: OpenLesson }) {
     <div className={`lesson-verdict ${isRight ? 'right' : 'wrong'}`}>
       <Icon name={isRight ? 'check' : 'info'} size={15} />
       <div>
-        <b>{isRight ? strings.right : strings.wrong}</b>
+        <b>{isRight ? strings.right : open.chosen === null ? unanswered : strings.wrong}</b>
         <p className="lesson-question">
           <NoWrapNames text={textAt('prediction.question')} />
         </p>
@@ -79,11 +82,15 @@ function Verdict({ open }: { readonly open: OpenLesson }) {
           </>
         ) : (
           <dl>
-            <dt>{strings.predicted}</dt>
-            <dd>
-              <NoWrapNames text={answer(open.chosen)} />
-              {reply}
-            </dd>
+            {open.chosen === null ? null : (
+              <>
+                <dt>{strings.predicted}</dt>
+                <dd>
+                  <NoWrapNames text={answer(open.chosen)} />
+                  {reply}
+                </dd>
+              </>
+            )}
             <dt>{strings.happened}</dt>
             <dd>
               <NoWrapNames text={answer(correct)} />
@@ -103,9 +110,13 @@ function Takeaway({ open }: { readonly open: OpenLesson }) {
   const { lesson, seed } = open;
   const [classSeed, setClassSeed] = useState<number | null>(null);
   const isInClass = useIsInClass(lesson);
+  const fragment = encodeLessonLink(lesson, classSeed ?? seed);
+  // A link contains any lesson that is not built in. Such a lesson was checked only on its own seed.
+  const offersSeeds = !fragment.includes('/~');
+  const [isCopyDenied, setCopyDenied] = useState(false);
   const copy = async (): Promise<void> => {
-    if (await copyText(pageAddress() + encodeLessonLink(lesson, classSeed ?? seed)))
-      showNotice({ kind: 'done', text: strings.copied });
+    if (await copyText(pageAddress() + fragment)) showNotice({ kind: 'done', text: strings.copied });
+    else setCopyDenied(true);
   };
   return (
     <>
@@ -140,12 +151,17 @@ function Takeaway({ open }: { readonly open: OpenLesson }) {
         <summary>{strings.shareWithClass}</summary>
         <div className="lesson-ways">
           {isInClass ? null : <HandInButton className="btn" />}
-          <SeedChoice strings={strings} unchanged={strings.sameSeed(seed)} seed={classSeed} onChange={setClassSeed} />
+          {offersSeeds ? (
+            <SeedChoice strings={strings} unchanged={strings.sameSeed(seed)} seed={classSeed} onChange={setClassSeed} />
+          ) : null}
           <button type="button" className="btn ghost" onClick={() => void copy()}>
             <Icon name="share" size={14} />
             {strings.copyLink}
           </button>
         </div>
+        {isCopyDenied ? (
+          <LinkOrFile fragment={fragment} fileName={fileNameOf(inLanguage(lesson.title), 'txt')} />
+        ) : null}
       </details>
       <div className="lesson-ways">
         <button type="button" className="btn" onClick={guide.leave}>

@@ -5,6 +5,7 @@ import type { OpenLesson } from '../../lessons/open-lesson.ts';
 import { Icon } from '../components/Icon.tsx';
 import { useLocalize } from './use-lesson.ts';
 import { usePanelStrings } from '../context/playground-context.tsx';
+import { LessonProse } from './LessonProse.tsx';
 
 /** Names the actions that a task allows, if it does not allow all. */
 export function AllowedActions({ open }: { readonly open: OpenLesson }) {
@@ -25,7 +26,7 @@ export function MoveCount({ open }: { readonly open: OpenLesson }) {
 
 /** Shows how the learner did in the task and on the script's questions. */
 export function Score({ open }: { readonly open: OpenLesson }) {
-  const { teaching, lessons } = usePanelStrings();
+  const { teaching, lessons, lessonEnd } = usePanelStrings();
   const inLanguage = useLocalize();
   const { lesson } = open;
   return (
@@ -44,15 +45,21 @@ export function Score({ open }: { readonly open: OpenLesson }) {
       {lesson.script?.map((step, i) => {
         if (step.kind !== 'question') return null;
         const answers = step.answers.map(inLanguage);
+        const given = answers[open.answers[i] ?? -1];
         const isRight = open.answers[i] === step.correct;
         return (
           <div key={i} className={`lesson-verdict ${isRight ? 'right' : 'wrong'}`}>
             <Icon name={isRight ? 'check' : 'info'} size={15} />
             <div>
-              <b>{isRight ? teaching.rightAnswer : lessons.wrong}</b>
+              <b>{isRight ? teaching.rightAnswer : given === undefined ? lessonEnd.unanswered : lessons.wrong}</b>
               <p>{inLanguage(step.text)}</p>
-              {isRight ? null : <p className="dim">{teaching.yourAnswer(answers[open.answers[i] ?? -1] ?? '')}</p>}
+              {isRight || given === undefined ? null : <p className="dim">{teaching.yourAnswer(given)}</p>}
               <p className="dim">{teaching.correctAnswer(answers[step.correct] ?? '')}</p>
+              {step.explanation === undefined ? null : (
+                <p className="lesson-reply">
+                  <LessonProse text={inLanguage(step.explanation)} />
+                </p>
+              )}
             </div>
           </div>
         );

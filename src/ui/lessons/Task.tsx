@@ -11,6 +11,8 @@ import { taskActions } from './task-actions.ts';
 import { useGuide, useLessonText } from './use-lesson.ts';
 import { useTaskControl } from './use-task-control.ts';
 import { AllowedActions, MoveCount } from './Score.tsx';
+import { canShowMove } from '../../app/lessons/lesson-guide.ts';
+import { scrollToText } from './scroll-to-text.ts';
 
 /** Shows the task and its hints, which scroll, above its buttons and goals, which stay in view. */
 export function Task({ open }: { readonly open: OpenLesson }) {
@@ -23,7 +25,7 @@ export function Task({ open }: { readonly open: OpenLesson }) {
   const task = useRef<HTMLElement>(null);
   useEffect(() => {
     const newest = Array.from(task.current?.querySelectorAll('.lesson-turn, .lesson-hint') ?? []).at(-1);
-    newest?.scrollIntoView({ block: 'nearest' });
+    scrollToText(newest);
   }, [open.hints]);
   return (
     <section ref={task} className="lesson-task">
@@ -59,8 +61,8 @@ export function Task({ open }: { readonly open: OpenLesson }) {
 function Actions({ open }: { readonly open: OpenLesson }) {
   const { playground } = usePage();
   const strings = useStrings();
-  const { task } = open.lesson;
-  const isGivenAway = task.showsActions === true || open.hints === 2;
+  const { task, hidesSolution = false } = open.lesson;
+  const isGivenAway = task.showsActions === true || (open.hints === 2 && !hidesSolution);
   return (
     <div className="lesson-actions">
       <SearchButton lesson={open.lesson} />
@@ -84,18 +86,18 @@ export function TaskHelp({ open }: { readonly open: OpenLesson }) {
   const strings = useStrings().lessons;
   const guide = useGuide();
   const hint = [strings.hint1, strings.hint2].slice(0, open.lesson.task.hints.length)[open.hints];
-  const canShow = open.progress.given < open.lesson.solution.length && !open.isShowing;
+  const hasHelp = hint !== undefined || open.lesson.hidesSolution !== true;
   return (
     <>
       <button type="button" className="btn icon" onClick={guide.again} aria-label={strings.again} title={strings.again}>
         <Icon name="undo" size={14} />
       </button>
-      {open.end === null ? (
+      {open.end === null && hasHelp ? (
         <button
           type="button"
           className="btn lesson-help"
           onClick={hint === undefined ? guide.showMove : guide.hint}
-          disabled={hint === undefined && !canShow}
+          disabled={hint === undefined && !canShowMove(open)}
         >
           {open.isShowing ? strings.showing : (hint ?? strings.show)}
         </button>

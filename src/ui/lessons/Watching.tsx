@@ -2,11 +2,13 @@ import { useEffect, useRef } from 'react';
 import type { QuestionStep } from '../../lessons/format/lesson.ts';
 import { countVisibleSteps, openQuestionOf, type OpenLesson } from '../../lessons/open-lesson.ts';
 import { Icon } from '../components/Icon.tsx';
-import { usePage, usePlayground, usePanelStrings } from '../context/playground-context.tsx';
-import { describeAction } from './describe-action.ts';
+import { usePlayground, usePanelStrings } from '../context/playground-context.tsx';
+import { narrateAction } from './describe-action.ts';
 import { LessonProse } from './LessonProse.tsx';
 import { useGuide, useLocalize } from './use-lesson.ts';
 import { answerOrder } from '../../lessons/answer-order.ts';
+import { isTimeAdvancing } from '../../app/store/selectors.ts';
+import { scrollToText } from './scroll-to-text.ts';
 
 /** Lists the steps of the lesson's script as they happen. */
 export function Watching({ open }: { readonly open: OpenLesson }) {
@@ -16,7 +18,7 @@ export function Watching({ open }: { readonly open: OpenLesson }) {
   const count = usePlayground(({ view }) => countVisibleSteps(open, view.nowUs));
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
-    list.current?.children[count - 1]?.scrollIntoView({ block: 'nearest' });
+    scrollToText(list.current?.children[count - 1]);
   }, [count]);
   return (
     <>
@@ -26,7 +28,7 @@ export function Watching({ open }: { readonly open: OpenLesson }) {
           <li key={i} className={`is-${step.kind}`}>
             {step.kind === 'action' ? (
               <>
-                <Icon name="bolt" size={13} /> {describeAction(servers, strings, step.commands)}
+                <Icon name="bolt" size={13} /> {narrateAction(servers, strings, step.commands)}
               </>
             ) : step.kind === 'caption' ? (
               <LessonProse text={inLanguage(step.text)} />
@@ -58,7 +60,7 @@ function Question({
     <fieldset className="lesson-answers" disabled={isFinal}>
       <legend>{inLanguage(step.text)}</legend>
       {answerOrder(open, answers.length).map((i) =>
-        isFinal && i !== chosen ? null : (
+        isFinal && chosen !== undefined && i !== chosen ? null : (
           <label key={i} className={chosen === i ? 'chosen' : ''}>
             <input
               type="radio"
@@ -77,13 +79,13 @@ function Question({
 /** Continues the script, or fast-forwards to its next step while it plays. */
 export function ContinueButton({ open }: { readonly open: OpenLesson }) {
   const { teaching, lessons, states } = usePanelStrings();
-  const { session } = usePage().playground;
+  const guide = useGuide();
+  const isPlaying = usePlayground(isTimeAdvancing);
   const phase = usePlayground((state) => state.phase);
   const question = usePlayground(({ view }) => openQuestionOf(open, view.nowUs));
-  const nextUs = usePlayground(({ view }) => open.stepsUs.find((atUs) => (atUs ?? 0) > view.nowUs) ?? open.openedUs);
   const needsAnswer = question !== null && open.answers[question] === undefined;
-  return phase === 'playing' && question === null ? (
-    <button type="button" className="btn" onClick={() => session.reach(nextUs)}>
+  return isPlaying && question === null ? (
+    <button type="button" className="btn" onClick={guide.next}>
       {teaching.skipAhead}
     </button>
   ) : (
@@ -92,7 +94,7 @@ export function ContinueButton({ open }: { readonly open: OpenLesson }) {
       className="btn pri"
       disabled={needsAnswer || phase === 'loading'}
       title={needsAnswer ? lessons.chooseFirst : undefined}
-      onClick={() => session.play()}
+      onClick={guide.next}
     >
       {states.continue}
     </button>

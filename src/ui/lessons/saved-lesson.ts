@@ -1,4 +1,5 @@
 import type { OpenLesson } from '../../lessons/open-lesson.ts';
+import { isEmbeddedPage } from '../interactions/page-address.ts';
 
 /**
  * The sessionStorage key for the lesson that is open when the page unloads. Change it whenever `OpenLesson` changes,
@@ -6,7 +7,9 @@ import type { OpenLesson } from '../../lessons/open-lesson.ts';
  */
 const KEY = 'highwater.left-lesson.1';
 
+/** An embed neither saves nor resumes, because all frames of a tab share its sessionStorage. */
 export function saveOpenLesson(open: OpenLesson | null): void {
+  if (isEmbeddedPage()) return;
   try {
     if (open === null) sessionStorage.removeItem(KEY);
     else sessionStorage.setItem(KEY, JSON.stringify(open));
@@ -17,7 +20,7 @@ export function saveOpenLesson(open: OpenLesson | null): void {
 
 export function hasSavedLesson(): boolean {
   try {
-    return sessionStorage.getItem(KEY) !== null;
+    return !isEmbeddedPage() && sessionStorage.getItem(KEY) !== null;
   } catch {
     return false;
   }

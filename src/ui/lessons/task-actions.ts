@@ -64,7 +64,10 @@ interface TaskAction {
   readonly press: () => void;
 }
 
-/** Returns the solution's own buttons, and one for each other action that the stage has no button for. */
+/**
+ * Returns the solution's own buttons, and one for each other action that the stage has no button for. A hidden solution
+ * keeps only its own, because the task names them and may have no other control for their commands.
+ */
 export function taskActions(
   playground: Playground,
   strings: Dictionary,
@@ -83,7 +86,7 @@ export function taskActions(
         },
       ];
     const isOnCard = (command.type === 'killProcess' || command.type === 'start') && !clients.includes(command.machine);
-    const press = isOnCard ? null : pressOf(playground, command);
+    const press = isOnCard || lesson.hidesSolution === true ? null : pressOf(playground, command);
     return press === null ? [] : [{ label: actionLabel(view.run.servers, strings, command), isEnabled: true, press }];
   });
   // Moves with the same label share a button, which performs the first of them that is possible.

@@ -1,59 +1,62 @@
-import { useEffect } from 'react';
-import { canAdvance, type LessonGuide } from '../../app/lessons/lesson-guide.ts';
-import { usePage } from '../context/playground-context.tsx';
-import { useGuide } from './use-lesson.ts';
-import { openQuestionOf } from '../../lessons/open-lesson.ts';
+import { useEffect, useEffectEvent, useState } from 'react';
+import { canAdvance } from '../../app/lessons/lesson-guide.ts';
+import { usePage, usePlayground } from '../context/playground-context.tsx';
+import { useGuide, useLessons } from './use-lesson.ts';
+import { awaitsAnswer, currentPhase, type OpenLesson } from '../../lessons/open-lesson.ts';
 
-const HAS_OWN_KEYS =
-  'input:not([name="prediction"]), select, textarea, dialog, [role="menu"], [role="slider"], [role="radiogroup"], [role="tablist"]';
+const USES_PAGE_KEYS = 'input:not([type="radio"]), select, textarea, dialog, [role="menu"], [role="slider"]';
+const USES_ARROW_KEYS = `${USES_PAGE_KEYS}, input:not([name="prediction"]), [role="radiogroup"], [role="tablist"]`;
 
 /**
  * Lets the arrow and page keys of a presenter's remote drive a lesson. Focused controls and a zoomed stage take
- * priority.
+ * priority. A remote cannot choose an answer, so its second press passes a question. Returns true after the first.
  */
-export function useArrowKeys(): void {
-  const { playground } = usePage();
+export function useArrowKeys(): boolean {
+  const { store } = usePage().playground;
   const guide = useGuide();
+  const shown = useLessons((state) => state.open);
+  const isAsking = usePlayground(({ view }) => shown !== null && awaitsAnswer(shown, view.nowUs));
+  const [offersSkip, setOffersSkip] = useState(false);
+  if (offersSkip && !isAsking) setOffersSkip(false);
+  const forward = (open: OpenLesson, { repeat }: KeyboardEvent): void => {
+    const needsAnswer = awaitsAnswer(open, store.getState().view.nowUs);
+    if (canAdvance(open) && !needsAnswer) return guide.next();
+    // Key repeat must not pass a question or solve the task.
+    if (repeat) return;
+    if (needsAnswer) {
+      setOffersSkip(!offersSkip);
+      if (offersSkip) guide.skipAnswer();
+    } else if (currentPhase(open) === 'doing') guide.showMove();
+  };
+  const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
+    const { open } = guide.store.getState();
+    if (open === null || isTaken(event) || store.getState().uiState.dialog !== null) return;
+    if (event.key === 'ArrowLeft' || event.key === 'PageUp') guide.previous();
+    else if (event.key === 'ArrowRight' || event.key === 'PageDown') forward(open, event);
+    else if (!enterAnswers(event)) return;
+    event.preventDefault();
+  });
   useEffect(() => {
-    const onKeyDown = (event: KeyboardEvent): void => {
-      const isBusy = event.target instanceof Element && event.target.closest(HAS_OWN_KEYS) !== null;
-      if (
-        isBusy ||
-        event.defaultPrevented ||
-        event.ctrlKey ||
-        event.metaKey ||
-        event.altKey ||
-        playground.store.getState().uiState.dialog !== null
-      )
-        return;
-      const action = actionOf(event, guide, playground.store.getState().view.nowUs);
-      if (action === null) return;
-      event.preventDefault();
-      action();
-    };
-    window.addEventListener('keydown', onKeyDown);
-    return () => window.removeEventListener('keydown', onKeyDown);
-  }, [guide, playground]);
+    const listener = (event: KeyboardEvent): void => onKeyDown(event);
+    window.addEventListener('keydown', listener);
+    return () => window.removeEventListener('keydown', listener);
+  }, []);
+  return offersSkip;
 }
 
-function actionOf({ key, repeat, target }: KeyboardEvent, guide: LessonGuide, nowUs: number): (() => void) | null {
-  const { open } = guide.store.getState();
-  if (open === null) return null;
-  if (key === 'ArrowLeft' || key === 'PageUp') return guide.previous;
-  const isOn = key === 'ArrowRight' || key === 'PageDown';
-  const question = openQuestionOf(open, nowUs);
-  const chosen = question === null ? open.chosen : (open.answers[question] ?? null);
-  if (isOn && canAdvance(open) && (question === null || chosen !== null)) return guide.next;
-  // Key repeat must not answer the prediction or solve the task.
-  if (repeat) return null;
-  const kind = open.steps[open.at]?.kind;
-  if (kind === 'task' && isOn) return guide.showMove;
-  // Once an answer has focus, the browser handles up and down.
-  const isToAnswers = (key === 'ArrowDown' || key === 'ArrowUp') && !(target instanceof HTMLInputElement);
-  if ((kind !== 'prediction' && question === null) || !(isOn || isToAnswers)) return null;
-  return () => {
-    const answer = document.querySelector<HTMLElement>(`[name="prediction"]${chosen === null ? '' : ':checked'}`);
-    answer?.click();
-    answer?.focus();
-  };
+function isTaken({ key, target, defaultPrevented, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
+  if (defaultPrevented || ctrlKey || metaKey || altKey) return true;
+  return (
+    target instanceof Element && target.closest(key.startsWith('Page') ? USES_PAGE_KEYS : USES_ARROW_KEYS) !== null
+  );
+}
+
+/** Moves to the answers on up or down, and returns whether it did. From there, the browser handles these keys. */
+function enterAnswers({ key, repeat, target }: KeyboardEvent): boolean {
+  if (repeat || (key !== 'ArrowDown' && key !== 'ArrowUp') || target instanceof HTMLInputElement) return false;
+  const answers = [...document.querySelectorAll<HTMLInputElement>('[name="prediction"]')];
+  const answer = answers.find(({ checked }) => checked) ?? answers[0];
+  answer?.click();
+  answer?.focus();
+  return answer !== undefined;
 }

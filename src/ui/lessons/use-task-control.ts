@@ -4,10 +4,11 @@ import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { focusControl } from '../interactions/focus-control.ts';
 
 /** Scrolls the Clients panel to the control that the task needs, whenever the learner inspects a client. */
-export function useTaskControl({ solution }: Lesson): void {
+export function useTaskControl({ solution, hidesSolution }: Lesson): void {
   const { store } = usePage().playground;
   const { clients, dialog } = usePanelStrings();
   useEffect(() => {
+    if (hidesSolution === true) return undefined;
     const names = solution.flatMap(({ command }) => {
       if (command.type !== 'alterProducer' && command.type !== 'alterConsumer') return [];
       if (command.configs !== undefined) return Object.keys(command.configs);
@@ -17,5 +18,5 @@ export function useTaskControl({ solution }: Lesson): void {
     return store.subscribe(({ uiState: { clients: now } }, before) => {
       if (names.length > 0 && now.record === null && now.shown !== before.uiState.clients.shown) focusControl(names);
     });
-  }, [store, solution, clients, dialog]);
+  }, [store, solution, hidesSolution, clients, dialog]);
 }

@@ -6,6 +6,7 @@ import { Icon } from '../components/Icon.tsx';
 import { usePreservedFocus } from '../interactions/use-preserved-focus.ts';
 import { actionText, storesFiles, machineActions, type MachineActionId } from './machine-actions.ts';
 import { useSend } from './use-send.ts';
+import { useGuard } from '../components/use-guard.ts';
 
 export const ACTION_ICONS: Readonly<Record<MachineActionId, IconName>> = {
   stop: 'power',
@@ -36,6 +37,7 @@ export function hintOf({ menu }: Dictionary, action: MachineActionId, isClient: 
 
 /** Shows a machine's menu actions as buttons. */
 export function MachineActions({ host }: { readonly host: string }) {
+  const guard = useGuard();
   const { playground } = usePage();
   const strings = useStrings();
   const send = useSend();
@@ -60,6 +62,7 @@ export function MachineActions({ host }: { readonly host: string }) {
           type="button"
           className="btn"
           title={hintOf(strings, action.id, isClient)}
+          {...guard(action.commands[0])}
           onClick={() => send(action.commands)}
         >
           <Icon name={ACTION_ICONS[action.id]} size={13} />

@@ -27,13 +27,13 @@ export function PartitionMenu({ at }: { readonly at: ViewportPoint }) {
         />
       )}
       {partitionItems(playground, strings, partition).map((item) => (
-        <Item key={item.id} icon={item.icon} text={item.text} hint={item.hint} onPress={item.press} />
+        <Item key={item.id} icon={item.icon} text={item.text} hint={item.hint} does={item.does} onPress={item.press} />
       ))}
       <p className="menu-head" role="presentation">
         {strings.operator.topicHead(partition.topic)}
       </p>
       {topicItems(playground, strings, partition).map((item) => (
-        <Item key={item.id} icon={item.icon} text={item.text} hint={item.hint} onPress={item.press} />
+        <Item key={item.id} icon={item.icon} text={item.text} hint={item.hint} does={item.does} onPress={item.press} />
       ))}
     </Popover>
   );

@@ -1,27 +1,32 @@
 import { Menu } from '@base-ui/react/menu';
 import { useEffect, useMemo, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
-import { setUiState } from '../../app/store/playground-store.ts';
+import { setUiState, type ControlAction } from '../../app/store/playground-store.ts';
 import { usePage, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import type { IconName } from '../components/icons.ts';
 import type { PressPoint } from '../interactions/press.ts';
+import { useGuard } from '../components/use-guard.ts';
 
 interface ItemProps {
   readonly icon: IconName;
   readonly text: string;
   readonly hint: string;
   readonly onPress: () => void;
+  /** What the item does to the cluster, which a lesson may forbid. */
+  readonly does?: ControlAction | undefined;
   /** The name of the submenu that this item opens. */
   readonly opens?: string;
 }
 
-export function Item({ icon, text, hint, onPress, opens }: ItemProps) {
+export function Item({ icon, text, hint, onPress, opens, does }: ItemProps) {
+  const guard = useGuard();
   return (
     <Menu.Item
       closeOnClick={false}
       className="menu-item"
       aria-haspopup={opens === undefined ? undefined : 'menu'}
       data-opens={opens}
+      {...guard(does)}
       onClick={onPress}
     >
       <Icon name={icon} size={15} />

@@ -15,6 +15,7 @@ import { RecordDetails } from './RecordDetails.tsx';
 import { modeSwitchAction } from './mode-switch.ts';
 import { serverRoleText } from '../i18n/quorum-status.ts';
 import { isQuorumShown, isSimple } from '../../app/store/selectors.ts';
+import { useGuard } from '../components/use-guard.ts';
 
 /** Shows the menu of the item that was clicked on the stage. */
 export function StageMenu() {
@@ -52,7 +53,7 @@ function MachineMenu({ menu }: { readonly menu: MachineMenuTarget }) {
       ? SUBMENUS.filter(({ name }) => name === 'cables' || all.some((item) => item.under === name))
       : [];
   const line = (item: MenuItem) => (
-    <Item key={item.id} icon={item.icon} text={item.text} hint={item.hint} onPress={item.press} />
+    <Item key={item.id} icon={item.icon} text={item.text} hint={item.hint} does={item.does} onPress={item.press} />
   );
   return (
     <Popover
@@ -94,6 +95,7 @@ function MachineMenu({ menu }: { readonly menu: MachineMenuTarget }) {
 
 /** Shows a chip per peer that cuts or restores the network link to it. */
 function LinkChips({ host }: { readonly host: string }) {
+  const guard = useGuard();
   const strings = useStrings();
   const send = useSend();
   const view = usePlayground((state) => state.view);
@@ -112,6 +114,7 @@ function LinkChips({ host }: { readonly host: string }) {
           <Menu.Item
             key={peer}
             className={cut ? 'cable-chip cut' : 'cable-chip'}
+            {...guard('network')}
             onClick={() => send([{ type: cut ? 'healLink' : 'cutLink', from: host, to: peer }])}
           >
             <Icon name={cut ? 'cable' : 'cut'} size={12} />
@@ -183,7 +186,7 @@ function LinkMenu({ menu }: { readonly menu: MachineMenuTarget }) {
   return (
     <Popover at={menu.at} title={`${menu.host} – ${peer}`}>
       {linkItems(playground, strings, view, { from: menu.host, to: peer }).map((item) => (
-        <Item key={item.id} icon={item.icon} text={item.text} hint={item.hint} onPress={item.press} />
+        <Item key={item.id} icon={item.icon} text={item.text} hint={item.hint} does={item.does} onPress={item.press} />
       ))}
     </Popover>
   );

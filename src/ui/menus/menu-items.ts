@@ -1,6 +1,6 @@
 import type { Playground } from '../../app/playground.ts';
 import { showClient, showFiles, showPanel, showZnode } from '../../app/store/panels.ts';
-import { setUiState, type DialogName } from '../../app/store/playground-store.ts';
+import { setUiState, type DialogName, type ControlAction } from '../../app/store/playground-store.ts';
 import type { PartitionView, View } from '../../projection/view.ts';
 import type { IconName } from '../components/icons.ts';
 import type { Dictionary } from '../i18n/en.ts';
@@ -19,6 +19,8 @@ export interface MenuItem {
   readonly text: string;
   readonly hint: string;
   readonly press: () => void;
+  /** What the item does to the cluster, which a lesson may forbid. */
+  readonly does?: ControlAction | undefined;
   /** The item's submenu. Main actions and repairs have none. */
   readonly under?: Submenu;
 }
@@ -57,6 +59,7 @@ export function machineItems(
     },
     ...only(isProducer, {
       id: 'send',
+      does: 'send',
       icon: 'antenna',
       text: strings.menu.send,
       hint: '',
@@ -77,6 +80,7 @@ export function machineItems(
       icon: ACTION_ICONS[action.id],
       text: actionText(strings, action),
       hint: hintOf(strings, action.id, !hasFiles),
+      does: action.commands[0],
       press: () => sendCommands(playground, action.commands),
       ...(isDiskFault(action) ? ({ under: 'disk' } as const) : {}),
     })),
@@ -85,6 +89,7 @@ export function machineItems(
       icon: 'warning',
       text: strings.menu.corrupt,
       hint: strings.menu.corruptHint,
+      does: 'disk',
       press: corrupt,
       under: 'disk',
     }),
@@ -119,7 +124,14 @@ export function linkItems(
   const cut = isCut(view.links, cable.from, cable.to);
   const press = (): void => sendCommands(playground, [{ type: cut ? 'healLink' : 'cutLink', ...cable }]);
   return [
-    { id: 'cable', icon: cut ? 'cable' : 'cut', text: cut ? strings.menu.heal : strings.menu.cut, hint: '', press },
+    {
+      id: 'cable',
+      icon: cut ? 'cable' : 'cut',
+      text: cut ? strings.menu.heal : strings.menu.cut,
+      hint: '',
+      does: 'network',
+      press,
+    },
     ...speedItems(playground, strings, view, [cable]),
   ];
 }
@@ -138,6 +150,7 @@ function speedItems(
   return [
     ...only(slow.length > 0, {
       id: 'slow',
+      does: 'network',
       icon: 'clock',
       text: slowText,
       hint: menu.slowCableHint,
@@ -145,6 +158,7 @@ function speedItems(
     }),
     ...only(speed.length > 0, {
       id: 'speed',
+      does: 'network',
       icon: 'clock',
       text: speedText,
       hint: '',
@@ -195,13 +209,14 @@ export function partitionItems(playground: Playground, strings: Dictionary, row:
       icon: 'move',
       text: operator.reassign,
       hint: operator.reassignHint,
-      press: dialogOpener(playground, 'reassign', key),
+      ...dialogOpener(playground, 'reassign', key),
     },
     ...only(isMoving, {
       id: 'cancelMove',
       icon: 'cross',
       text: operator.cancelMove,
       hint: operator.cancelMoveHint,
+      does: 'admin',
       press: takeBack,
     }),
     {
@@ -209,7 +224,7 @@ export function partitionItems(playground: Playground, strings: Dictionary, row:
       icon: 'crown',
       text: operator.elect,
       hint: operator.electHint,
-      press: dialogOpener(playground, 'electLeader', key),
+      ...dialogOpener(playground, 'electLeader', key),
     },
     { id: 'znode', icon: 'tree', text: showMetadata, hint: showMetadataHint, press: znode },
     {
@@ -217,7 +232,7 @@ export function partitionItems(playground: Playground, strings: Dictionary, row:
       icon: 'cut',
       text: panel.deleteRecords,
       hint: '',
-      press: dialogOpener(playground, 'deleteRecords', key),
+      ...dialogOpener(playground, 'deleteRecords', key),
     },
   ];
 }
@@ -234,25 +249,29 @@ export function topicItems(
       icon: 'plus',
       text: operator.addPartitions,
       hint: '',
-      press: dialogOpener(playground, 'addPartitions', key),
+      ...dialogOpener(playground, 'addPartitions', key),
     },
     {
       id: 'settings',
       icon: 'gear',
       text: panel.topicSettings,
       hint: '',
-      press: dialogOpener(playground, 'topicSettings', key),
+      ...dialogOpener(playground, 'topicSettings', key),
     },
     {
       id: 'delete',
       icon: 'cross',
       text: operator.deleteTopic,
       hint: operator.deleteTopicHint,
-      press: dialogOpener(playground, 'deleteTopic', key),
+      ...dialogOpener(playground, 'deleteTopic', key),
     },
   ];
 }
 
-function dialogOpener({ store }: Playground, dialog: DialogName, chosenPartition: string): () => void {
-  return () => setUiState(store, { menu: null, dialog, chosenPartition });
+function dialogOpener(
+  { store }: Playground,
+  dialog: DialogName,
+  chosenPartition: string,
+): Pick<MenuItem, 'does' | 'press'> {
+  return { does: 'admin', press: () => setUiState(store, { menu: null, dialog, chosenPartition }) };
 }

@@ -1,6 +1,7 @@
 import { memo, useState, type FormEvent } from 'react';
 import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { useProduce } from './use-produce.ts';
+import { useGuard } from '../components/use-guard.ts';
 
 /** Sends a key and a value, and leaves the partition to the producer's partitioner. */
 export const KeyedSendBox = memo(function KeyedSendBox({
@@ -10,6 +11,7 @@ export const KeyedSendBox = memo(function KeyedSendBox({
   readonly host: string;
   readonly topic: string;
 }) {
+  const guard = useGuard();
   const { messages, partitions } = useStrings().stage;
   const produce = useProduce();
   const [key, setKey] = useState('');
@@ -26,7 +28,12 @@ export const KeyedSendBox = memo(function KeyedSendBox({
     if (await send(text)) setText((now) => (now === text ? '' : now));
   };
   return (
-    <form className="keyed-send" data-control={messages.sendBox} onSubmit={(event) => void submit(event)}>
+    <form
+      className="keyed-send"
+      data-control={messages.sendBox}
+      {...guard('send')}
+      onSubmit={(event) => void submit(event)}
+    >
       <label>
         <span>{messages.fields.key}</span>
         <input

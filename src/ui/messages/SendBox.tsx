@@ -3,6 +3,7 @@ import type { ProducerView } from '../../projection/machines-view.ts';
 import type { PartitionView } from '../../projection/view.ts';
 import { usePage, useStrings, usePlayground } from '../context/playground-context.tsx';
 import { useProduce } from './use-produce.ts';
+import { useGuard } from '../components/use-guard.ts';
 
 interface SendBoxProps {
   readonly producer: ProducerView;
@@ -15,6 +16,7 @@ interface SendBoxProps {
 
 /** The form that sends the user's message through a producer. */
 export function SendBox({ producer: { host, topic }, partition, hasOptions = false, onSent }: SendBoxProps) {
+  const guard = useGuard();
   const { playground } = usePage();
   const { messages } = useStrings().stage;
   const produce = useProduce();
@@ -51,7 +53,12 @@ export function SendBox({ producer: { host, topic }, partition, hasOptions = fal
     onSent?.(isTombstone ? '' : text, atUs);
   };
   return (
-    <form className="send-box" data-control={messages.sendBox} onSubmit={(event) => void submit(event)}>
+    <form
+      className="send-box"
+      data-control={messages.sendBox}
+      {...guard('send')}
+      onSubmit={(event) => void submit(event)}
+    >
       <div className="send-row">
         <input
           required

@@ -9,6 +9,7 @@ import { sendCommands } from '../menus/use-send.ts';
 import { narratedPartition } from './narration-input.ts';
 import { commandOf, progressOf, suggestionOf } from './suggestion.ts';
 import type { ShownReport } from './use-report.ts';
+import { useGuard } from '../components/use-guard.ts';
 
 interface NarratorButtonsProps {
   readonly report: ShownReport;
@@ -19,6 +20,7 @@ interface NarratorButtonsProps {
 
 /** The one suggested next action, if there is one, the start of the course, and Why?. */
 export function NarratorButtons({ report, isWelcome = false, onStartCourse }: NarratorButtonsProps) {
+  const guard = useGuard();
   const { playground } = usePage();
   const strings = useStrings().narrator;
   const last = useRef<HTMLButtonElement>(null);
@@ -57,6 +59,7 @@ export function NarratorButtons({ report, isWelcome = false, onStartCourse }: Na
       {canElect && partition !== null ? (
         <button
           type="button"
+          {...guard('admin')}
           className="btn elect-preferred"
           onClick={(event) =>
             send(event, {

@@ -4,6 +4,7 @@ import { Icon } from '../components/Icon.tsx';
 import { isMac, keyText } from '../shortcuts/shortcuts.ts';
 import type { PaletteAction } from './action.ts';
 import { MAX_RESULTS } from './find-actions.ts';
+import { useGuard } from '../components/use-guard.ts';
 
 interface ActionListProps {
   readonly id: string;
@@ -21,6 +22,7 @@ export function optionId(id: string, at: number): string {
  * columns that the wheel scrolls.
  */
 export function ActionList({ id, actions, chosen, onPress }: ActionListProps) {
+  const guard = useGuard();
   const strings = useStrings();
   const onMac = isMac();
   const list = useRef<HTMLDivElement>(null);
@@ -46,12 +48,13 @@ export function ActionList({ id, actions, chosen, onPress }: ActionListProps) {
             role="option"
             aria-selected={i === chosen}
             tabIndex={-1}
+            {...guard(action.does)}
             onClick={() => onPress(action)}
           >
             <Icon name={action.icon} size={15} />
             <span className="palette-about">{action.about}</span>
             <span>{action.text}</span>
-            <small>{action.hint}</small>
+            <small>{guard(action.does).title ?? action.hint}</small>
             {action.keys.map((key) => (
               <kbd key={key}>{keyText(key, onMac)}</kbd>
             ))}

@@ -25,6 +25,7 @@ import { stageActions } from './stage-actions.ts';
 import { ZONE_ICONS, zoneActionsOf } from '../menus/zone-actions.ts';
 import { nextLanguage } from '../../engine/kernel/language.ts';
 import { withPanelStrings } from '../i18n/dictionary.ts';
+import { actionOfDialog } from '../components/use-guard.ts';
 
 const ON_CALL_PAGE_ACTIONS = new Set(['lessons', 'newCluster', 'glossary', 'theme', 'language', 'share']);
 
@@ -68,6 +69,7 @@ export function paletteActions(
           id: action,
           icon: ZONE_ICONS[action],
           text: strings.zones.actions[action],
+          does: { type: 'zone', rack: zone.rack, action },
           press: () => sendCommands(playground, [{ type: 'zone', rack: zone.rack, action }]),
         })),
       ),
@@ -109,6 +111,7 @@ function dialogAction(
 ): ActionDraft {
   return {
     id: dialog,
+    does: actionOfDialog(dialog),
     icon,
     text,
     press: () => setUiState(store, { dialog, given: '', givenFiles: [] }),
@@ -178,6 +181,7 @@ function clusterActions(playground: Playground, strings: PanelDictionary): reado
       id: 'cutPower',
       icon: 'power',
       text: strings.runs.cutPower,
+      does: 'power',
       press: () => sendCommands(playground, [{ type: 'siteReload', flushSequences: {} }]),
     },
     {
@@ -232,6 +236,7 @@ function pageActions(playground: Playground, strings: PanelDictionary): readonly
     ...ifManaged(
       dialogAction(playground, 'share', 'share', strings.header.share),
       dialogAction(playground, 'save', 'save', strings.sharing.saveInstead),
+      { ...dialogAction(playground, 'gif', 'play', strings.header.gif), hint: strings.gif.hint },
       dialogAction(playground, 'open', 'open', strings.sharing.openOwn),
       dialogAction(playground, 'branches', 'branch', strings.time.branches),
     ),
@@ -289,6 +294,7 @@ function machineActionsOf(playground: Playground, strings: PanelDictionary, view
 function groupAction({ store }: Playground, strings: PanelDictionary, group: string): ActionDraft {
   return {
     id: 'reset',
+    does: 'admin',
     icon: 'undo',
     text: strings.palette.resetOffsets,
     press: () =>

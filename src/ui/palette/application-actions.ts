@@ -12,6 +12,7 @@ export function applicationActions(playground: Playground, { code }: PanelDictio
       id: `crashAtLine ${line}`,
       icon: 'bolt',
       text: line === null ? code.editor.clearCrash : code.editor.crashBefore(line),
+      does: 'kill' as const,
       press: () => sendCommands(playground, [{ type: 'crashAtLine', client: host, line }]),
     });
     const lines = spec.program.flatMap((name, i) => (isExecutable(name) ? i + 1 : []));

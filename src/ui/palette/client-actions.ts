@@ -54,14 +54,16 @@ function controlsOf(
   playground: Playground,
   host: string,
 ): (hint: string, label: string, otherwise?: string) => ActionDraft {
-  return (hint, label, otherwise = label) =>
-    controlAction(playground, {
+  return (hint, label, otherwise = label) => ({
+    ...controlAction(playground, {
       icon: 'gear',
       label,
       hint,
       instead: [otherwise],
       open: () => showClient(playground.store, host),
-    });
+    }),
+    does: 'clients',
+  });
 }
 
 function producerActions(playground: Playground, { clients }: PanelDictionary, host: string): readonly ActionDraft[] {
@@ -91,7 +93,7 @@ function transactionActions(
       showClient(playground.store, host);
       sendCommands(playground, [{ type: `${call}Transaction`, client: host }]);
     };
-    return { id: call, icon: 'layers', text: clients[call], hint: clients.transaction, press };
+    return { id: call, icon: 'layers', text: clients[call], hint: clients.transaction, does: 'clients', press };
   });
   const hasOffsets =
     state === 'IN_TRANSACTION' && playground.store.getState().view.consumers.some((row) => row.group !== null);
@@ -110,8 +112,8 @@ function pauseActions(
   const hint = share === undefined ? clients[isPaused ? 'resumeHint' : 'pauseHint'] : '';
   return [
     isPaused
-      ? { id: 'resumeConsumer', icon: 'play', text: clients.resume, hint, press }
-      : { id: 'pauseConsumer', icon: 'pause', text: clients.pause, hint, press },
+      ? { id: 'resumeConsumer', icon: 'play', text: clients.resume, hint, does: 'clients', press }
+      : { id: 'pauseConsumer', icon: 'pause', text: clients.pause, hint, does: 'clients', press },
   ];
 }
 

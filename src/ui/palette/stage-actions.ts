@@ -21,7 +21,7 @@ export function stageActions(
   if (topic === undefined) return [];
   if (store.getState().view.network !== null) {
     const press = (): void => sendCommands(playground, [{ type: 'configureNetwork', changes: [] }]);
-    return withSubject(topic, [{ id: 'reconnect', icon: 'undo', text: partitions.reconnect, press }]);
+    return withSubject(topic, [{ id: 'reconnect', icon: 'undo', text: partitions.reconnect, does: 'network', press }]);
   }
   const views = STAGE_VIEWS.map((stageView): ActionDraft => ({
     id: stageView,
@@ -31,6 +31,7 @@ export function stageActions(
   }));
   const processors = (['plain', 'transactional'] as const).map((kind): ActionDraft => ({
     id: kind,
+    does: 'clients',
     icon: 'plus',
     text: `${partitions.addLabel(partitions.add.processor)}: ${partitions.add[kind]}`,
     press: () => sendAddition(playground, ({ view }) => addProcessor(view, topic, kind === 'transactional')),
@@ -38,6 +39,7 @@ export function stageActions(
   // In ZooKeeper mode, the rejection says that share groups need Kafka 4.
   const shareGroup: ActionDraft = {
     id: 'shareGroup',
+    does: 'clients',
     icon: 'plus',
     text: `${partitions.addLabel(partitions.add.group)}: ${partitions.add.shareGroup}`,
     press: () => sendAddition(playground, ({ view }) => addShareGroup(view, topic)),

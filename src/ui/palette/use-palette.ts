@@ -6,6 +6,7 @@ import { stringsOf } from '../i18n/dictionary.ts';
 import type { PaletteAction } from './action.ts';
 import { paletteActions } from './actions.ts';
 import { findActions } from './find-actions.ts';
+import { useGuard } from '../components/use-guard.ts';
 
 export interface PaletteState {
   readonly text: string;
@@ -22,6 +23,7 @@ export interface PaletteState {
 export function usePalette(): PaletteState {
   const { playground } = usePage();
   const strings = useStrings();
+  const guard = useGuard();
   const ports = use(PaletteHandlesContext) ?? {};
   const [text, setText] = useState('');
   const [chosen, setChosen] = useState(0);
@@ -36,6 +38,7 @@ export function usePalette(): PaletteState {
     setChosen(0);
   };
   const press = (action: PaletteAction): void => {
+    if ('title' in guard(action.does)) return;
     close();
     action.press();
   };

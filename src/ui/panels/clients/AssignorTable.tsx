@@ -3,12 +3,14 @@ import type { GroupView } from '../../../projection/groups-view.ts';
 import { compareAssignors } from '../../../projection/groups/compare-assignors.ts';
 import { usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { useAlterGroup } from './use-alter-group.ts';
+import { useGuard } from '../../components/use-guard.ts';
 
 /**
  * Compares the four assignors on this group by balance and by movement when a member joins or leaves. Clicking one
  * applies it to all members.
  */
 export function AssignorTable({ group }: { readonly group: GroupView }) {
+  const guard = useGuard();
   const strings = usePanelStrings();
   const alter = useAlterGroup(group.groupId);
   const topics = usePlayground((state) => state.view.topics);
@@ -39,6 +41,7 @@ export function AssignorTable({ group }: { readonly group: GroupView }) {
                   type="button"
                   className="link mono"
                   aria-pressed={row.name === group.protocolName}
+                  {...guard('clients')}
                   onClick={() => alter({ configs: { 'partition.assignment.strategy': row.strategy } })}
                 >
                   {row.name}

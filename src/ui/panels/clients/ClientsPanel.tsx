@@ -10,6 +10,7 @@ import { GroupSection } from './GroupSection.tsx';
 import { JourneySection } from './JourneySection.tsx';
 import { ProducerSection } from './ProducerSection.tsx';
 import { clientNames, shownClient } from './shown-client.ts';
+import { useGuard } from '../../components/use-guard.ts';
 
 /** Shows one producer or consumer group at a time, and subscribes only while it is mounted. */
 export function ClientsPanel() {
@@ -17,6 +18,7 @@ export function ClientsPanel() {
 }
 
 function Clients() {
+  const guard = useGuard();
   const { playground } = usePage();
   const strings = usePanelStrings();
   const names = usePlayground(clientNames);
@@ -57,6 +59,7 @@ function Clients() {
           className="btn small icon"
           aria-label={strings.stage.add(strings.stage.producer)}
           title={strings.stage.add(strings.stage.producer)}
+          {...guard('clients')}
           onClick={() => setUiState(playground.store, { dialog: 'addProducer' })}
         >
           <Icon name="plus" size={12} />

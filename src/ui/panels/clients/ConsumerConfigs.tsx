@@ -8,6 +8,7 @@ import { Choice } from './Choice.tsx';
 import { useAlterGroup } from './use-alter-group.ts';
 import { releaseOfCluster } from '../../../projection/configs/config-rows.ts';
 import type { Release } from '../../../engine/kernel/release.ts';
+import { useGuard } from '../../components/use-guard.ts';
 
 const inMs = (ms: number): string => `${ms} ms`;
 const SLIDERS = [
@@ -19,6 +20,7 @@ const SLIDERS = [
 
 /** Controls the fetch and poll configs of a group. Each change is a command to every member. */
 export function ConsumerConfigs({ groupId }: { readonly groupId: string }) {
+  const guard = useGuard();
   const { clients } = usePanelStrings();
   const alter = useAlterGroup(groupId);
   const first = usePlayground(({ view }) => view.consumers.find((row) => row.group === groupId)?.host);
@@ -27,7 +29,7 @@ export function ConsumerConfigs({ groupId }: { readonly groupId: string }) {
   const mixed = usePlayground(({ view }) => mixedIn(view.configs.clients, view.consumers, groupId, release));
   if (texts === undefined) return null;
   return (
-    <section className="sec controls">
+    <section {...guard('clients')} className="sec controls">
       <h3>{clients.consumerConfigs}</h3>
       {SLIDERS.map(({ name, steps, format }) => (
         <StepSlider

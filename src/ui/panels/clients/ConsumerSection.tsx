@@ -7,9 +7,11 @@ import { WhyButton } from '../why/WhyButton.tsx';
 import { LastReadSection } from './LastReadSection.tsx';
 import { highWatermarkOf } from '../../../projection/committed.ts';
 import { StartFailure } from '../../components/StartFailure.tsx';
+import { useGuard } from '../../components/use-guard.ts';
 
 /** Shows a consumer that assigns its own partitions, or a share consumer. */
 export function ConsumerSection({ host }: { readonly host: string }) {
+  const guard = useGuard();
   const { playground } = usePage();
   const strings = usePanelStrings();
   const consumer = usePlayground((state) => state.view.consumers.find((row) => row.host === host));
@@ -75,7 +77,12 @@ export function ConsumerSection({ host }: { readonly host: string }) {
           </tbody>
         </table>
         <div className="actions">
-          <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'addConsumer' })}>
+          <button
+            type="button"
+            className="btn"
+            {...guard('clients')}
+            onClick={() => setUiState(playground.store, { dialog: 'addConsumer' })}
+          >
             <Icon name="plus" size={12} />
             {stage.consumer}
           </button>

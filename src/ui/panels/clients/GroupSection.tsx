@@ -18,9 +18,11 @@ import { ProtocolSection } from './ProtocolSection.tsx';
 import { RebalanceSection } from './RebalanceSection.tsx';
 import { LastReadSection } from './LastReadSection.tsx';
 import { StartFailure } from '../../components/StartFailure.tsx';
+import { useGuard } from '../../components/use-guard.ts';
 
 /** Shows a consumer group's assignments, idle members, lag and last rebalance. */
 export function GroupSection({ groupId }: { readonly groupId: string }) {
+  const guard = useGuard();
   const { playground } = usePage();
   const strings = usePanelStrings();
   const group = usePlayground((state) => state.view.groups.find((row) => row.groupId === groupId) ?? null);
@@ -37,7 +39,12 @@ export function GroupSection({ groupId }: { readonly groupId: string }) {
         <Members groupId={groupId} group={group} />
         <FailedMembers groupId={groupId} />
         <div className="actions">
-          <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'addConsumer' })}>
+          <button
+            type="button"
+            className="btn"
+            {...guard('clients')}
+            onClick={() => setUiState(playground.store, { dialog: 'addConsumer' })}
+          >
             <Icon name="plus" size={12} />
             {clients.addMember}
           </button>
@@ -45,6 +52,7 @@ export function GroupSection({ groupId }: { readonly groupId: string }) {
             type="button"
             className="btn"
             disabled={group === null}
+            {...guard('admin')}
             onClick={() => setUiState(playground.store, { dialog: 'resetOffsets' })}
           >
             <Icon name="previous" size={12} />

@@ -3,6 +3,7 @@ import { StepSlider } from '../../components/StepSlider.tsx';
 import { Choice } from './Choice.tsx';
 import { useAlterGroup } from './use-alter-group.ts';
 import { tallyOf } from '../../../projection/processing-view.ts';
+import { useGuard } from '../../components/use-guard.ts';
 
 const WORK_MS = [0, 20, 100, 300, 1000, 3000, 10_000];
 /** Percentages are used so that values increase to the right, as on the other sliders. */
@@ -11,6 +12,7 @@ const COMMITS = ['auto', 'beforeProcessing', 'afterProcessing', 'never'] as cons
 
 /** Controls the members' processing time, failure rate and commit strategy. */
 export function MemberControls({ groupId }: { readonly groupId: string }) {
+  const guard = useGuard();
   const strings = usePanelStrings();
   const alter = useAlterGroup(groupId);
   const consumers = usePlayground((state) => state.view.consumers);
@@ -25,7 +27,7 @@ export function MemberControls({ groupId }: { readonly groupId: string }) {
   const [min, max] = [Math.min(...works), Math.max(...works)];
   const failedCount = own.reduce((sum, row) => sum + row.application.failedCount, 0);
   return (
-    <section className="sec controls">
+    <section {...guard('clients')} className="sec controls">
       <h3>{clients.memberControls}</h3>
       <StepSlider
         label={strings.dialog.processing}

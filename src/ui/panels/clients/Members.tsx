@@ -5,6 +5,7 @@ import { Icon } from '../../components/Icon.tsx';
 import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
 import { useSend } from '../../menus/use-send.ts';
+import { useGuard } from '../../components/use-guard.ts';
 
 /** Lists the group's consumers with their assignments according to the coordinator. */
 export function Members({ groupId, group }: { readonly groupId: string; readonly group: GroupView | null }) {
@@ -39,6 +40,7 @@ function unassignedReason(
 }
 
 function Member({ consumer, group }: { readonly consumer: ConsumerView; readonly group: GroupView | null }) {
+  const guard = useGuard();
   const strings = usePanelStrings();
   const send = useSend();
   const { clients, menu, stage } = strings;
@@ -71,6 +73,7 @@ function Member({ consumer, group }: { readonly consumer: ConsumerView; readonly
           disabled={!runs}
           aria-label={`${application.isPaused ? clients.resume : clients.pause} ${host}`}
           title={application.isPaused ? clients.resumeHint : clients.pauseHint}
+          {...guard('clients')}
           onClick={() => send([{ type: application.isPaused ? 'resumeConsumer' : 'pauseConsumer', client: host }])}
         >
           <Icon name={application.isPaused ? 'play' : 'pause'} size={11} />
@@ -80,6 +83,7 @@ function Member({ consumer, group }: { readonly consumer: ConsumerView; readonly
           className="btn icon small"
           aria-label={`${runs ? menu.kill : menu.start} ${host}`}
           title={runs ? clients.killHint : menu.startHint}
+          {...guard(runs ? 'kill' : 'start')}
           onClick={() => send([{ type: runs ? 'killProcess' : 'start', machine: host }])}
         >
           <Icon name={runs ? 'cross' : 'power'} size={11} />

@@ -9,6 +9,7 @@ import { LinesControls } from './LinesControls.tsx';
 import { ArrivalControls } from './ArrivalControls.tsx';
 import { effectiveClientConfig } from '../../../projection/configs/effective-config.ts';
 import { releaseOfCluster } from '../../../projection/configs/config-rows.ts';
+import { useGuard } from '../../components/use-guard.ts';
 
 const RATES = [0, 0.5, 1, 2, 5, 10, 20, 50, 100, 200];
 const KEYS = [0, 1, 2, 6, 20, 100, 1000];
@@ -33,12 +34,13 @@ export function ProducerControls({ host }: { readonly host: string }) {
 }
 
 function WorkloadControls({ host, workload }: { readonly host: string; readonly workload: Workload }) {
+  const guard = useGuard();
   const { clients } = usePanelStrings();
   const { playground } = usePage();
   const make = (change: Partial<Workload>): SentCommands =>
     sendWithOutcome(playground, [{ type: 'alterProducer', client: host, workload: change }]);
   return (
-    <section className="sec controls">
+    <section {...guard('clients')} className="sec controls">
       <h3>{clients.workload}</h3>
       <StepSlider
         label={clients.rate}
@@ -79,6 +81,7 @@ function WorkloadControls({ host, workload }: { readonly host: string; readonly 
 }
 
 function ConfigControls({ host }: { readonly host: string }) {
+  const guard = useGuard();
   const { clients } = usePanelStrings();
   const { playground } = usePage();
   const texts = usePlayground((state) => state.view.configs.clients.find((row) => row.name === host)?.configs);
@@ -89,7 +92,7 @@ function ConfigControls({ host }: { readonly host: string }) {
     sendWithOutcome(playground, [{ type: 'alterProducer', client: host, configs }]);
   const inFlight = number('max.in.flight.requests.per.connection');
   return (
-    <section className="sec controls">
+    <section {...guard('clients')} className="sec controls">
       <h3>{clients.configs}</h3>
       <StepSlider
         label="linger.ms"

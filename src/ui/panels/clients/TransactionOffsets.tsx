@@ -4,6 +4,7 @@ import type { ConsumerView } from '../../../projection/machines-view.ts';
 import { usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { useSend } from '../../menus/use-send.ts';
 import { parsePartitionName } from '../../../engine/kernel/partition-name.ts';
+import { useGuard } from '../../components/use-guard.ts';
 
 type SendOffsets = Extract<Command, { type: 'sendOffsetsToTransaction' }>;
 
@@ -21,6 +22,7 @@ function offsetsOf(consumers: readonly ConsumerView[], client: string, group: st
 
 /** Adds a group's consumed offsets to the open transaction, as in consume-transform-produce. */
 export function TransactionOffsets({ host, isOpen }: { readonly host: string; readonly isOpen: boolean }) {
+  const guard = useGuard();
   const { clients } = usePanelStrings();
   const send = useSend();
   const consumers = usePlayground((state) => state.view.consumers);
@@ -40,7 +42,13 @@ export function TransactionOffsets({ host, isOpen }: { readonly host: string; re
           ))}
         </select>
       </label>
-      <button type="button" className="btn" disabled={!isOpen || commands.length === 0} onClick={() => send(commands)}>
+      <button
+        type="button"
+        className="btn"
+        disabled={!isOpen || commands.length === 0}
+        {...guard('clients')}
+        onClick={() => send(commands)}
+      >
         {clients.sendOffsets}
       </button>
       <p className="note">{clients.offsetsNote}</p>
@@ -50,6 +58,7 @@ export function TransactionOffsets({ host, isOpen }: { readonly host: string; re
           <button
             type="button"
             className="link"
+            {...guard('clients')}
             onClick={() =>
               send(committing.map((row) => ({ type: 'alterConsumer', client: row.host, commit: 'never' })))
             }

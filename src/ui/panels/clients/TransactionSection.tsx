@@ -5,6 +5,7 @@ import { mayCall, TRANSACTION_CALLS } from './transaction-calls.ts';
 import { TransactionCharts } from './TransactionCharts.tsx';
 import { TransactionOffsets } from './TransactionOffsets.tsx';
 import { usePanelStrings } from '../../context/playground-context.tsx';
+import { useGuard } from '../../components/use-guard.ts';
 
 /** Shows a transactional producer's state and partitions, with controls to begin and end a transaction. */
 export function TransactionSection({
@@ -14,6 +15,7 @@ export function TransactionSection({
   readonly host: string;
   readonly transaction: TransactionView;
 }) {
+  const guard = useGuard();
   const strings = usePanelStrings();
   const send = useSend();
   const { clients, stage } = strings;
@@ -43,6 +45,7 @@ export function TransactionSection({
             type="button"
             className="btn"
             disabled={!mayCall(state, call)}
+            {...guard('clients')}
             onClick={() => send([{ type: `${call}Transaction`, client: host }])}
           >
             {clients[call]}

@@ -9,6 +9,7 @@ import {
 import { Progress } from '../../commands/Progress.tsx';
 import { useCommand } from '../../commands/use-command.ts';
 import { usePanelStrings } from '../../context/playground-context.tsx';
+import { useGuard } from '../../components/use-guard.ts';
 
 interface ConfigFormProps {
   readonly row: ConfigRow;
@@ -18,6 +19,7 @@ interface ConfigFormProps {
 
 /** Edits one config. Kafka validates the value and errors are shown inline. */
 export function ConfigForm({ row, subject, onClose }: ConfigFormProps) {
+  const guard = useGuard();
   const strings = usePanelStrings();
   const [value, setValue] = useState(row.value ?? '');
   const { progress, give } = useCommand('byKafka', () => {
@@ -61,7 +63,12 @@ export function ConfigForm({ row, subject, onClose }: ConfigFormProps) {
         </select>
       )}
       <div className="config-buttons">
-        <button type="submit" className="btn pri low" disabled={isWaiting}>
+        <button
+          type="submit"
+          {...guard(alterConfigCommand(subject, row.name, value))}
+          className="btn pri low"
+          disabled={isWaiting}
+        >
           {strings.configs.apply}
         </button>
         {isSetHere(row, subject) ? (
@@ -69,6 +76,7 @@ export function ConfigForm({ row, subject, onClose }: ConfigFormProps) {
             type="button"
             className="btn low"
             disabled={isWaiting}
+            {...guard(alterConfigCommand(subject, row.name, null))}
             onClick={() => give(alterConfigCommand(subject, row.name, null))}
           >
             {strings.configs.takeBack}

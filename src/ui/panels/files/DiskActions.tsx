@@ -4,12 +4,14 @@ import { useSend } from '../../menus/use-send.ts';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { usePreservedFocus } from '../../interactions/use-preserved-focus.ts';
+import { useGuard } from '../../components/use-guard.ts';
 
 /** The actions that affect the disk. */
 const SHOWN: readonly MachineActionId[] = ['kill', 'powerOff', 'tearPages', 'start', 'stop'];
 
 /** Buttons that stop or restart a machine in ways that can lose unflushed data. */
 export function DiskActions({ host }: { readonly host: string }) {
+  const guard = useGuard();
   const strings = useStrings();
   const send = useSend();
   const preservedFocus = usePreservedFocus();
@@ -23,6 +25,7 @@ export function DiskActions({ host }: { readonly host: string }) {
           type="button"
           className="btn slim"
           title={hintOf(strings, action.id, !storesFiles(view, host))}
+          {...guard(action.commands[0])}
           onClick={() => send(action.commands)}
         >
           <Icon name={ACTION_ICONS[action.id]} size={12} />

@@ -8,6 +8,7 @@ import { hintOf } from './FileTree.tsx';
 import { PAGE_BYTES } from './pages.ts';
 import { PageStrip } from './PageStrip.tsx';
 import { useDownload } from './use-download.ts';
+import { useGuard } from '../../components/use-guard.ts';
 
 /** Shows a file's name, purpose, page state and unflushed bytes. */
 export function FileHeader(props: {
@@ -17,6 +18,7 @@ export function FileHeader(props: {
   readonly totalBytes: number;
   readonly picked: number | null;
 }) {
+  const guard = useGuard();
   const { look, status, name, totalBytes, picked } = props;
   const strings = useStrings();
   const download = useDownload();
@@ -44,6 +46,7 @@ export function FileHeader(props: {
             type="button"
             className="btn slim"
             title={strings.files.rotHint}
+            {...guard('disk')}
             onClick={() =>
               send([{ type: 'corruptPage', machine: look.host, path: status.path, page, byte: picked % PAGE_BYTES }])
             }

@@ -7,6 +7,7 @@ import { outlineOf, type Rect } from '../../layout/geometry.ts';
 import { MIN_WIDTH_FOR_NAME } from '../shared/client-sizes.ts';
 import { Pressable } from '../shared/Pressable.tsx';
 import { SvgText } from '../shared/SvgText.tsx';
+import { useGuard, actionOfDialog } from '../../components/use-guard.ts';
 
 /** A dashed add button below a column, which also shows the number of hidden clients. */
 export const AddButton = memo(function AddButton({
@@ -20,6 +21,7 @@ export const AddButton = memo(function AddButton({
   readonly text: string;
   readonly more: number;
 }) {
+  const guard = useGuard();
   const { playground } = usePage();
   const strings = useStrings();
   // The button already has a plus icon.
@@ -36,6 +38,7 @@ export const AddButton = memo(function AddButton({
   return (
     <Pressable
       data-button
+      {...guard(actionOfDialog(dialog))}
       press={() => setUiState(playground.store, { dialog })}
       label={more > 0 ? `${strings.stage.add(text)}, ${strings.stage.more(more)}` : strings.stage.add(text)}
       hit={

@@ -2,6 +2,7 @@ import { usePage, useStrings } from '../../context/playground-context.tsx';
 import { Glyph } from '../../components/Icon.tsx';
 import { pressable, type PressPoint } from '../../interactions/press.ts';
 import { showRejection } from '../../components/show-rejection.ts';
+import { useGuard } from '../../components/use-guard.ts';
 
 interface CardButtonProps {
   readonly broker: { readonly host: string; readonly brokerId: number };
@@ -13,6 +14,7 @@ interface CardButtonProps {
 
 /** Opens a broker's menu, or starts the broker if it is down. */
 export function CardButton({ broker, isDead, x, y, openMenu }: CardButtonProps) {
+  const guard = useGuard();
   const { playground } = usePage();
   const { stage } = useStrings();
   const name = stage.broker(broker.brokerId);
@@ -25,6 +27,7 @@ export function CardButton({ broker, isDead, x, y, openMenu }: CardButtonProps) 
       data-button
       {...pressable(isDead ? start : openMenu)}
       aria-label={isDead ? stage.startOf(name) : stage.menuOf(name)}
+      {...guard(isDead ? 'start' : undefined)}
       className="pressable"
     >
       <rect

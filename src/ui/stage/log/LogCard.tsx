@@ -6,11 +6,13 @@ import { usePanelStrings, usePlayground } from '../../context/playground-context
 import { useSize } from '../../interactions/use-size.ts';
 import { KeyShape } from '../partitions/KeyShape.tsx';
 import { LessonMarks } from '../simple/CardParts.tsx';
+import { useIsScripted } from '../../messages/use-is-scripted.ts';
 
 const MIN_SLOTS = 4;
 
 /** Draws the newest readable records of a log, the free slot at its end, and the consumer's position. */
 export function LogCard({ lane, slotWidth }: { readonly lane: Lane; readonly slotWidth: number }) {
+  const isScripted = useIsScripted();
   const { plainLog, stage } = usePanelStrings();
   const list = useRef<HTMLOListElement>(null);
   const slotCount = Math.max(MIN_SLOTS, Math.floor((useSize(list)?.width ?? 0) / slotWidth));
@@ -39,7 +41,10 @@ export function LogCard({ lane, slotWidth }: { readonly lane: Lane; readonly slo
           .filter(({ offset }) => offset >= from && offset < highWatermark)
           .map(({ offset, key, value, isMine }, i) => (
             <li key={offset}>
-              <p className={isMine ? 'plain-cell mine' : 'plain-cell'} title={value ?? ''}>
+              <p
+                className={isMine || isScripted({ key, value }) ? 'plain-cell mine' : 'plain-cell'}
+                title={value ?? ''}
+              >
                 {hasKeys && key !== null ? (
                   <small>
                     <svg width={12} height={12} aria-hidden="true">

@@ -7,6 +7,7 @@ import { usePanelStrings, usePlayground } from '../../context/playground-context
 import { useSend } from '../../menus/use-send.ts';
 import { SendBox } from '../../messages/SendBox.tsx';
 import { LessonMarks, ProcessButton } from '../simple/CardParts.tsx';
+import { useGuard } from '../../components/use-guard.ts';
 
 const MAX_READS = 6;
 const MAX_NEW_PARTITIONS = 12;
@@ -59,6 +60,7 @@ export function LogConsumer({ reader }: { readonly reader: ShownReader }) {
 
 /** Creates a topic from its name and partition count alone. */
 export function NewTopicForm() {
+  const guard = useGuard();
   const { plainLog } = usePanelStrings();
   const send = useSend();
   const [name, setName] = useState('');
@@ -68,7 +70,7 @@ export function NewTopicForm() {
     send([{ type: 'createTopic', topic: name.trim(), partitionCount: Number(count), replicationFactor: 1 }]);
   };
   return (
-    <form className="simple-card plain-client plain-new-topic" onSubmit={create}>
+    <form className="simple-card plain-client plain-new-topic" {...guard('admin')} onSubmit={create}>
       <label className="field">
         <span>{plainLog.newTopic}</span>
         <input

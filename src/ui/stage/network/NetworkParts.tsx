@@ -1,6 +1,7 @@
 import { Icon } from '../../components/Icon.tsx';
 import { usePanelStrings } from '../../context/playground-context.tsx';
 import type { NetworkDraft } from './use-network-draft.ts';
+import { useGuard } from '../../components/use-guard.ts';
 
 interface ChoiceProps {
   readonly label: string;
@@ -32,12 +33,13 @@ export function Choice({ label, value, options, empty, onChoose }: ChoiceProps) 
 }
 
 export function ApplyButton({ draft }: { readonly draft: NetworkDraft }) {
+  const guard = useGuard();
   const strings = usePanelStrings().network;
   const isChanged = draft.changed.length > 0;
   return (
     <span className="network-apply">
       {isChanged ? <small>{strings.notApplied}</small> : null}
-      <button type="button" className={isChanged ? 'btn pri' : 'btn'} onClick={draft.apply}>
+      <button type="button" className={isChanged ? 'btn pri' : 'btn'} {...guard('network')} onClick={draft.apply}>
         <Icon name="undo" size={13} />
         {strings.apply}
       </button>

@@ -162,6 +162,7 @@ function ResetMenu({
       (['earliest', 'latest', ...offered] as const).map((to) => ({
         ...(to === 'earliest' ? { heading: lane.resetGroup(group) } : {}),
         text: typeof to === 'number' ? lane.toOffset(to) : lane[to],
+        does: 'admin' as const,
         press: () => send([{ type: 'resetOffsets', group, topic, partition, to }]),
       })),
     );

@@ -9,6 +9,7 @@ import { fitName, fitText } from '../../layout/text-measure.ts';
 import { KeyShape } from './KeyShape.tsx';
 import { LANE_ROWS } from './lane-sizes.ts';
 import type { ShareRecords } from '../../../projection/share-groups-view.ts';
+import { useIsScripted } from '../../messages/use-is-scripted.ts';
 
 /** A sample value such as `order #1042` is shortened to its number, and one such as `v-29abcde` loses its padding. */
 const SERIAL_VALUE = /^\p{L}+ (#[\d-]+) *$|^(v\d*-\d+)abc[a-z…]*$/u;
@@ -52,7 +53,8 @@ export const RecordCell = memo(function RecordCell({
 }) {
   const { lane } = useStrings().stage.partitions;
   const { offset, key, value, control } = record;
-  const look = lookOf(record, isCommitted);
+  const isScripted = useIsScripted();
+  const look = lookOf(isScripted(record) ? { ...record, isMine: true } : record, isCommitted);
   const isFault = warning !== null || (times !== 1 && control === null);
   return (
     <>

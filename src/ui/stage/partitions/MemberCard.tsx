@@ -16,6 +16,7 @@ import { toggleSlow } from './topic-commands.ts';
 import type { Command } from '../../../engine/world/command.ts';
 import { parsePartitionName } from '../../../engine/kernel/partition-name.ts';
 import { StartFailure } from '../../components/StartFailure.tsx';
+import { useGuard } from '../../components/use-guard.ts';
 
 interface MemberCardProps {
   readonly member: Member;
@@ -85,6 +86,7 @@ export const MemberHeader = memo(function MemberHeader({
   /** Replaces what Slow does in a consumer group. */
   readonly slowing?: { readonly hint: string; readonly command: Command };
 }) {
+  const guard = useGuard();
   const { simple, partitions } = useStrings().stage;
   const send = useSend();
   const isInLesson = usePlayground(({ uiState }) => uiState.revealed !== null);
@@ -99,6 +101,7 @@ export const MemberHeader = memo(function MemberHeader({
             type="button"
             className="btn mini"
             aria-label={simple.actionOn(partitions.producer.pause, name)}
+            {...guard('pause')}
             onClick={() => send([{ type: 'pauseProcess', machine: host }])}
           >
             {partitions.producer.pause}
@@ -112,6 +115,7 @@ export const MemberHeader = memo(function MemberHeader({
                 aria-pressed={isSlow}
                 aria-label={simple.actionOn(partitions.member.slow, name)}
                 title={slowing?.hint ?? partitions.member.slowHint}
+                {...guard('clients')}
                 onClick={() => send([slowing?.command ?? toggleSlow({ host, isSlow })])}
               >
                 {partitions.member.slow}

@@ -12,6 +12,7 @@ import { writerOf } from '../simple/partition-clients.ts';
 import { ProducerCard, ProducerProgress } from '../simple/ProducerCard.tsx';
 import { latestFailureOf, type ShareGroupView } from '../../../projection/share-groups-view.ts';
 import { Deliveries } from './lazy-share-parts.ts';
+import { useGuard } from '../../components/use-guard.ts';
 
 /** Shows the producer with its send box, and what became of the user's message. */
 export const ProducerColumn = memo(function ProducerColumn({
@@ -39,6 +40,7 @@ export const ProducerColumn = memo(function ProducerColumn({
 });
 
 function ProducerNotes({ topic }: { readonly topic: string }) {
+  const guard = useGuard();
   const { simple, partitions } = useStrings().stage;
   const { producer } = partitions;
   const send = useSend();
@@ -63,7 +65,12 @@ function ProducerNotes({ topic }: { readonly topic: string }) {
           <span className="when-tall">
             {samples.isPaused ? producer.samplesPaused : simple.alsoSends(samples.recordsPerSecond)}
           </span>
-          <button type="button" className="btn mini" onClick={() => send([toggleSamples(samples)])}>
+          <button
+            type="button"
+            className="btn mini"
+            {...guard('clients')}
+            onClick={() => send([toggleSamples(samples)])}
+          >
             {samples.isPaused ? producer.resumeSamples : producer.pauseSamples}
           </button>
         </p>

@@ -116,6 +116,7 @@ const CommitMenu = memo(function CommitMenu({ groupId }: { readonly groupId: str
     ...(i === 0 ? { heading: group.restarts } : {}),
     text: textOf(policy),
     isChosen: policy === current,
+    does: 'clients' as const,
     press: () => send(policy === current ? [] : setCommitPolicy(store.getState().view, groupId, policy)),
   }));
   return (

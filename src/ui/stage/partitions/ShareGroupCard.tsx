@@ -18,6 +18,7 @@ import { ReaderMarks } from './ReaderCard.tsx';
 import { useSecondsLeft } from './ShareStates.tsx';
 import { parsePartitionName } from '../../../engine/kernel/partition-name.ts';
 import { StartFailure } from '../../components/StartFailure.tsx';
+import { useGuard } from '../../components/use-guard.ts';
 
 interface GroupProps {
   readonly group: ShareGroupView;
@@ -81,6 +82,7 @@ export function ShareGroupCard({ reader, group, topic }: GroupProps & { readonly
 
 /** Sends the value on which the group's consumers fail. A group that has not started would begin after it. */
 function PoisonButton({ group: { groupId, partitions }, topic }: GroupProps) {
+  const guard = useGuard();
   const strings = usePanelStrings().shareGroups;
   const send = useSend();
   const value = usePlayground(({ view, uiState }) =>
@@ -95,6 +97,7 @@ function PoisonButton({ group: { groupId, partitions }, topic }: GroupProps) {
       type="button"
       className="btn mini"
       disabled={producer.process !== 'running' || partitions.some(({ startOffset }) => startOffset === null)}
+      {...guard('send')}
       onClick={() => send([{ type: 'produce', client: producer.host, topic, partition: null, key: null, value }])}
     >
       {strings.sendPoison}

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { setUiState, type PlaygroundState } from '../../../app/store/playground-store.ts';
+import { setUiState, type PlaygroundState, type ControlAction } from '../../../app/store/playground-store.ts';
 import type { Command } from '../../../engine/world/command.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { ActionMenu } from '../../components/MenuButton.tsx';
@@ -11,6 +11,7 @@ import { LegendButton } from './LaneLegend.tsx';
 import { addMember, addPartition, addProcessor, addShareGroup, requestedPartitionCount } from './topic-commands.ts';
 import { sendAddition } from './send-addition.ts';
 import { isTaught } from '../../../app/store/selectors.ts';
+import { useGuard } from '../../components/use-guard.ts';
 
 interface TopicBarProps extends AddReadersProps {
   /** The legend that a button opens, or null if the stage has a row for it. */
@@ -49,7 +50,7 @@ export const TopicBar = memo(function TopicBar({ topic, legend, offersReaders, .
       </span>
       {revealed?.addsPartitions === false ? null : (
         <>
-          <AddButton what={partitions.add.partition} commandOf={(state) => addPartition(state, topic)} />
+          <AddButton what={partitions.add.partition} does="admin" commandOf={(state) => addPartition(state, topic)} />
           <button
             type="button"
             className="btn icon add-button"
@@ -73,16 +74,25 @@ export const TopicBar = memo(function TopicBar({ topic, legend, offersReaders, .
 
 function AddButton({
   what,
+  does,
   commandOf,
 }: {
   readonly what: string;
+  readonly does: ControlAction;
   readonly commandOf: (state: PlaygroundState) => Command;
 }) {
+  const guard = useGuard();
   const { partitions } = useStrings().stage;
   const { playground } = usePage();
   const add = (): void => sendAddition(playground, (state) => [commandOf(state)]);
   return (
-    <button type="button" className="btn add-button" aria-label={partitions.addLabel(what)} onClick={add}>
+    <button
+      type="button"
+      className="btn add-button"
+      aria-label={partitions.addLabel(what)}
+      {...guard(does)}
+      onClick={add}
+    >
       <Icon name="plus" size={12} />
       {what}
     </button>
@@ -106,15 +116,22 @@ const AddReaders = memo(function AddReaders({ topic, groupId, offersProcessor }:
   );
   const isKRaft = usePlayground(({ view }) => view.run.mode === 'kraft');
   const hasShareGroups = usePlayground((state) => isTaught(state, 'shareGroup'));
+  const does: ControlAction = 'clients';
   const groups = [
-    { text: add.consumerGroup, press: () => sendAddition(playground, ({ view }) => [addMember(view, topic, null)]) },
+    {
+      does,
+      text: add.consumerGroup,
+      press: () => sendAddition(playground, ({ view }) => [addMember(view, topic, null)]),
+    },
     {
       text: isKRaft ? add.shareGroup : add.noShareGroup,
       isOff: !isKRaft,
+      does,
       press: () => sendAddition(playground, ({ view }) => addShareGroup(view, topic)),
     },
   ];
   const processors = [false, true].map((isTransactional) => ({
+    does,
     text: isTransactional ? add.transactional : add.plain,
     press: () => {
       setUiState(store, { chosenGroup: null });
@@ -124,6 +141,7 @@ const AddReaders = memo(function AddReaders({ topic, groupId, offersProcessor }:
   return (
     <div className="add-readers">
       <AddButton
+        does="clients"
         what={isProcessor ? add.instance : add.consumer}
         commandOf={({ view }) => addMember(view, topic, groupId)}
       />

@@ -23,17 +23,24 @@ export const AcksMenu = memo(function AcksMenu({
   const actions = [
     ...ACKS_VALUES.map((value) => {
       const isChosen = acksSetting({ acks }) === `acks=${value}`;
-      return { text: producer.acks[value], isChosen, press: () => send(isChosen ? [] : [setAcks(host, value)]) };
+      return {
+        text: producer.acks[value],
+        isChosen,
+        does: 'clients' as const,
+        press: () => send(isChosen ? [] : [setAcks(host, value)]),
+      };
     }),
     {
       heading: '',
       text: producer.idempotence(!idempotent),
       isOff: process !== 'running',
+      does: 'clients' as const,
       press: () => send([setIdempotence(host, !idempotent)]),
     },
     {
       text: producer.loseAcknowledgment,
       isOff: acks === 0,
+      does: 'network' as const,
       press: () => send(loseAcknowledgment(host).commands),
     },
   ];

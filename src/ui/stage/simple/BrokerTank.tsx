@@ -16,6 +16,7 @@ import { below } from './CardParts.tsx';
 import { Posts } from './Posts.tsx';
 import { FollowedRows, OwnWatermark, RemovedRow } from './TankMarks.tsx';
 import { useSharedWindow } from './use-shared-window.ts';
+import { useIsScripted } from '../../messages/use-is-scripted.ts';
 
 interface BrokerTankProps {
   readonly card: SimpleCard;
@@ -44,14 +45,19 @@ export function BrokerTank({ card, layout, partition, broker, replica }: BrokerT
         ),
     ),
   );
+  const isScripted = useIsScripted();
   const contents = useMemo(() => {
     const mine = records?.filter(({ isMine }) => isMine) ?? [];
     return (
       records?.map((record) =>
-        record.isMine ? { ...record, note: messages[notes[mine.indexOf(record)] ?? 'yours'] } : record,
+        record.isMine
+          ? { ...record, note: messages[notes[mine.indexOf(record)] ?? 'yours'] }
+          : isScripted(record)
+            ? { ...record, isMine: true, note: '' }
+            : record,
       ) ?? null
     );
-  }, [records, notes, messages]);
+  }, [records, notes, messages, isScripted]);
   const { window, rise } = useSharedWindow(key, rows);
   const showsDisk = revealed?.disk === true;
   const shown = useMemo(

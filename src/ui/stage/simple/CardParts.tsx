@@ -8,6 +8,7 @@ import type { ProcessView } from '../../../projection/view.ts';
 import { useSend } from '../../menus/use-send.ts';
 import { isDown } from '../../../projection/leading-replica.ts';
 import { isTaught, isTimeAdvancing } from '../../../app/store/selectors.ts';
+import { useGuard } from '../../components/use-guard.ts';
 
 /** Returns the point below a clicked button, where its menu opens. */
 export function below({ currentTarget }: MouseEvent): PressPoint {
@@ -68,6 +69,7 @@ const COMMAND_TYPES = { kill: 'killProcess', stop: 'stopProcess', start: 'start'
 
 /** Ends a running process, restarts one that is down, or resumes a paused one. */
 export function ProcessButton({ machine, name, ends }: ProcessButtonProps) {
+  const guard = useGuard();
   const { simple } = useStrings().stage;
   const send = useSend();
   const action = isDown(machine) ? 'start' : machine.process === 'paused' ? 'resume' : ends;
@@ -76,6 +78,7 @@ export function ProcessButton({ machine, name, ends }: ProcessButtonProps) {
       type="button"
       className={action === ends ? 'btn process-button' : 'btn process-button go'}
       aria-label={simple.actionOn(simple.actions[action], name)}
+      {...guard(action === 'resume' ? 'pause' : action)}
       onClick={() => send([{ type: COMMAND_TYPES[action], machine: machine.host }])}
     >
       <Icon name={action === ends ? 'power' : action === 'start' ? 'undo' : 'play'} size={13} />

@@ -8,6 +8,7 @@ import { quorumStatusOf } from '../../i18n/quorum-status.ts';
 import { shownPartitions } from '../../../projection/lookup.ts';
 import { isQuorumShown } from '../../../app/store/selectors.ts';
 import { StageViewSwitch } from './StageViewSwitch.tsx';
+import { useGuard, actionOfDialog } from '../../components/use-guard.ts';
 
 const ADD_LABELS = {
   createTopic: 'topic',
@@ -25,6 +26,7 @@ export function TopicLine({
   /** Where the line may begin if it is in the top right corner of the scene, after the leader's card. */
   readonly left: number | undefined;
 }) {
+  const guard = useGuard();
   const { store } = usePage().playground;
   const { stage } = useStrings();
   const revealed = usePlayground((state) => state.uiState.revealed);
@@ -50,6 +52,7 @@ export function TopicLine({
           type="button"
           className="btn"
           aria-label={stage.add(stage[ADD_LABELS[dialog]])}
+          {...guard(actionOfDialog(dialog))}
           onClick={() => setUiState(store, { dialog })}
         >
           <Icon name="plus" size={12} />

@@ -14,6 +14,7 @@ import { LessonMarks, MachineButton } from './CardParts.tsx';
 import { bottomOf, rightOf } from '../../layout/geometry.ts';
 import { readerOf, writerOf } from './partition-clients.ts';
 import { ZONE_ICONS, zoneActionsOf } from '../../menus/zone-actions.ts';
+import { useGuard } from '../../components/use-guard.ts';
 
 /** The space between a zone's outline and its cards. */
 const ZONE_MARGIN = 9;
@@ -70,6 +71,7 @@ function classOf({ isOff, isIsolated }: ZoneView): string {
 }
 
 function ZoneHeader({ zone }: { readonly zone: ZoneView }) {
+  const guard = useGuard();
   const { rack } = zone;
   const { zones } = useStrings();
   const send = useSend();
@@ -83,6 +85,7 @@ function ZoneHeader({ zone }: { readonly zone: ZoneView }) {
           className={action === 'start' || action === 'reconnect' ? 'btn process-button go' : 'btn process-button'}
           aria-label={zones.command[action](rack)}
           title={zones.command[action](rack)}
+          {...guard({ type: 'zone', rack, action })}
           onClick={() => send([{ type: 'zone', rack, action }])}
         >
           <Icon name={ZONE_ICONS[action]} size={12} />

@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import type { RecordView } from '../../../projection/focus/record-view.ts';
-import { useStrings } from '../../context/playground-context.tsx';
+import { useStrings, usePlayground } from '../../context/playground-context.tsx';
 import { measure } from '../../interactions/measure.ts';
 import { LARGE_ROW_HEIGHT, MIN_WIDTH_FOR_VALUES, recordBox } from '../../layout/record-box.ts';
 import { fitValue } from '../../layout/text-measure.ts';
@@ -24,6 +24,7 @@ interface RecordLabelProps {
 /** No tank is wide enough for more characters, and measuring a long text is slow. */
 const MAX_VALUE_CHARS = 48;
 const MIN_WIDTH_FOR_BODY_TEXT = 150;
+const MIN_WIDTH_FOR_PROJECTED_TEXT = 124;
 const MIN_WIDTH_FOR_YOURS = 170;
 const MIN_WIDTH_FOR_NOTE = 118;
 
@@ -68,11 +69,13 @@ function OffsetAndValue({
 }: Omit<RecordLabelProps, 'ink' | 'isOutlined'> & { readonly fill: string }) {
   const { messages } = useStrings().stage;
   const box = recordBox(offset, width, rowHeight);
-  const size = rowHeight < LARGE_ROW_HEIGHT ? 10 : width < MIN_WIDTH_FOR_BODY_TEXT ? 11 : 13;
+  const isProjected = usePlayground(({ preferences }) => preferences.projector === true);
+  const usualSize = rowHeight < LARGE_ROW_HEIGHT ? 10 : width < MIN_WIDTH_FOR_BODY_TEXT ? 11 : 13;
+  const size = isProjected && usualSize > 10 ? (width < MIN_WIDTH_FOR_PROJECTED_TEXT ? 13 : 15) : usualSize;
   const y = box.y + box.height / 2 + size * 0.36;
-  const pad = size > 11 ? 8 : size > 10 ? 3 : 6;
+  const pad = usualSize > 11 ? 8 : usualSize > 10 ? 3 : 6;
   const offsetEnd = box.x + pad + measure(String(Math.max(10, offset)), { size, mono: true });
-  const valueX = offsetEnd + (size > 11 ? 9 : 4);
+  const valueX = offsetEnd + (usualSize > 11 ? 9 : 4);
   const bold = record?.isMine === true;
   const note = width >= MIN_WIDTH_FOR_NOTE ? record?.note : undefined;
   const yours = note ?? (bold && width >= MIN_WIDTH_FOR_YOURS ? messages.yours : '');
