@@ -3,7 +3,7 @@ import type { Lesson, Prediction } from '../format/lesson.ts';
 
 /** Returns the answer that the lesson states to be right, or null if only its run decides. */
 export function statedAnswer({ answers, expects }: Prediction): number | null {
-  const index = answers.findIndex(({ holds }) => holds === 'true' || holds === expects);
+  const index = answers.findIndex(({ holds }) => holds === 'true' || (holds === expects && holds !== 'false'));
   return index < 0 ? null : index;
 }
 
@@ -31,7 +31,9 @@ export function keepingAnswer(before: Lesson, edited: Lesson, right: number | nu
   const { prediction } = edited;
   const index = statedAnswer(prediction) ?? right ?? -1;
   const expects = prediction.answers[index]?.holds;
-  if (expects === undefined || expects === 'true' || keyOfPlay(before) === keyOfPlay(edited)) return edited;
+  if (expects === undefined || keyOfPlay(before) === keyOfPlay(edited)) return edited;
+  // No run can confirm an answer that the teacher chose, so the teacher has to confirm it again.
+  if (expects === 'true') return { ...edited, prediction: { expects: 'false', ...prediction } };
   const answers = keyOfGoals(before) === keyOfGoals(edited) ? prediction.answers : withFixedAnswer(prediction, index);
   return { ...edited, prediction: { ...prediction, answers, expects } };
 }

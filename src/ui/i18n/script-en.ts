@@ -134,7 +134,7 @@ export const scriptEn = {
     moveRejected: 'A move of your solution is no longer possible when its turn comes. Record the solution again.',
     setUpRejected: 'A set-up command cannot happen, and is skipped. Check the list under “More”.',
     falseAnswer:
-      'The prediction’s right answer no longer matches the cluster at the end of your solution. Under “Prediction”, keep this answer if it is still right, choose another, or remove the prediction.',
+      'The lesson has changed, and the end of your solution no longer confirms the prediction’s right answer. Under “Prediction”, keep this answer if it is still right, choose another, or remove the prediction.',
     doubtfulAnswer:
       'This answer would be marked right, but the replies were written for another outcome. Under “Prediction”, choose the right answer, or remove the prediction.',
     noAnswer:

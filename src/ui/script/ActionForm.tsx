@@ -20,7 +20,10 @@ export function ActionForm({
   const { view } = usePage().playground.store.getState();
   const { servers } = view.run;
   const machines = hostsOf(view).map((host) => [host, machineLabel(servers, strings, host)] as const);
-  const labels: Readonly<Record<string, string>> = { ...strings.script.actions.details, ...strings.script.slots };
+  const details = Object.entries(strings.script.actions.details).map(
+    ([name, label]) => [name, label.replace(/^(?!ms )./, (first) => first.toUpperCase())] as const,
+  );
+  const labels: Readonly<Record<string, string>> = { ...Object.fromEntries(details), ...strings.script.slots };
   const replace = (index: number, command: unknown): string | void => {
     const parsed = parseCommand(command);
     return parsed.ok

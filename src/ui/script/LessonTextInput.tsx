@@ -44,7 +44,7 @@ export function LessonTextInput({ place, within, placeholder = '', children }: L
       {kinds.includes('falseText') ? (
         <div className="script-row">
           <small className="script-problem spacer">{script.mayBeFalse}</small>
-          <button type="button" className="btn small" onClick={() => editor.edit(withConfirmedText(draft, place))}>
+          <button type="button" className="btn" onClick={() => editor.edit(withConfirmedText(draft, place))}>
             {script.confirmText}
           </button>
         </div>

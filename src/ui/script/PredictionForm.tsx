@@ -29,7 +29,7 @@ export function PredictionForm() {
         <div className="script-row" role="status">
           <small className="script-problem spacer">{script.chooseAnswer}</small>
           {right === null ? null : (
-            <button type="button" className="btn small" onClick={() => choose(right)}>
+            <button type="button" className="btn" onClick={() => choose(right)}>
               {script.confirmAnswer}
             </button>
           )}

@@ -140,7 +140,7 @@ function DraftList() {
               </button>
               <button
                 type="button"
-                className="btn small"
+                className="btn"
                 aria-label={`${script.duplicate}: ${title}`}
                 onClick={() => duplicate(latest(), title)}
               >
