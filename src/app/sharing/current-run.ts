@@ -5,6 +5,8 @@ import type { PlaygroundStore } from '../store/playground-store.ts';
 import { branchOf, toSharedUiState } from './shared-ui-state.ts';
 import { validateFork, type SharedRun, type RunIntro } from '../../scenario/links/shared-run.ts';
 
+const TIMELESS_UI_STATE = new Set(['language', 'partition', 'view', 'stage', 'group', 'quorum', 'flow']);
+
 /** Returns the run up to the displayed time, with its branch and UI state, for a link. */
 export async function requestCurrentRun({
   session,
@@ -32,8 +34,7 @@ export function omitScriptedCommands(run: SharedRun): SharedRun {
 /** Returns the same run opened at its beginning, from where its commands are issued at their original times. */
 export function fromBeginning(run: SharedRun): SharedRun {
   // A selection or a question may refer to something that has not happened yet.
-  const { language, partition } = run.look;
-  const look = { ...(language === undefined ? {} : { language }), ...(partition === undefined ? {} : { partition }) };
+  const look = Object.fromEntries(Object.entries(run.look).filter(([name]) => TIMELESS_UI_STATE.has(name)));
   return { ...run, momentUs: Math.min(run.momentUs, openingTimeOf(run.scenario)), traceHash: null, branch: null, look };
 }
 

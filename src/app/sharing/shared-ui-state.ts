@@ -2,6 +2,7 @@ import { openPanels, withPanel } from '../store/panels.ts';
 import {
   setUiState,
   changePreferences,
+  DEFAULT_FLOW,
   type UiState,
   type PlaygroundState,
   type PlaygroundStore,
@@ -13,7 +14,10 @@ import { showsPartitions } from '../store/selectors.ts';
 /** Returns the UI state that a link carries. Dropped files are excluded. */
 export function toSharedUiState(state: PlaygroundState): SharedUiState {
   const { uiState, preferences, why } = state;
-  const { chosenPartition, selected, view, files, znodes, clients } = uiState;
+  const { chosenPartition, selected, files, znodes, clients } = uiState;
+  const { lower, isFull } = openPanels(uiState);
+  // In a short viewport, the Flow panel takes the place of the stage.
+  const view = lower === 'flow' && isFull ? 'flow' : uiState.view;
   // A link holds one panel. The lower one is preferred, because the side panel is always open.
   const panel = uiState.lower ?? uiState.tab;
   return {
@@ -21,6 +25,10 @@ export function toSharedUiState(state: PlaygroundState): SharedUiState {
     ...(chosenPartition === null ? {} : { partition: chosenPartition }),
     ...(showsPartitions(state) ? { stage: 'partitions' } : {}),
     ...(showsPartitions(state) && uiState.chosenGroup !== null ? { group: uiState.chosenGroup } : {}),
+    ...(uiState.showsQuorum === true ? { quorum: true } : {}),
+    ...(lower === 'flow' && JSON.stringify(uiState.flow) !== JSON.stringify(DEFAULT_FLOW)
+      ? { flow: uiState.flow }
+      : {}),
     ...(selected === null ? {} : { selected }),
     // The Partition panel is the default.
     ...(panel === 'lens' ? {} : { panel }),
@@ -38,7 +46,7 @@ export function toSharedUiState(state: PlaygroundState): SharedUiState {
 
 /** Applies a link's UI state and leaves other settings unchanged. A question is sent later, once the run is open. */
 export function applySharedUiState(store: PlaygroundStore, shared: SharedUiState): void {
-  const { language, partition, selected, panel, view, stage, group, client, znode, why, file } = shared;
+  const { language, partition, selected, panel, view, stage, group, quorum, flow, client, znode, why, file } = shared;
   if (language !== undefined) changePreferences(store, { language });
   if (why !== undefined) store.setState({ why: { question: why, isAnswered: false, answer: null } });
   const { uiState } = store.getState();
@@ -49,6 +57,8 @@ export function applySharedUiState(store: PlaygroundStore, shared: SharedUiState
     ...(view === undefined ? {} : { view, phonePart: view }),
     ...(stage === undefined ? {} : { level: 'simple', stageView: stage }),
     ...(group === undefined ? {} : { chosenGroup: group }),
+    ...(quorum === undefined ? {} : { showsQuorum: quorum }),
+    ...(flow === undefined ? {} : { flow }),
     ...(client === undefined ? {} : { clients: { shown: client, record: null } }),
     ...(znode === undefined ? {} : { znodes: znode }),
     ...(file === undefined ? {} : { phonePart: 'files', files: { ...file, dropped: null } }),

@@ -23,7 +23,10 @@ interface FieldCodec<Name extends keyof SharedUiState> {
   read(value: string, position: number): unknown;
 }
 
-const FIELD_CODECS: { readonly [Name in keyof SharedUiState]-?: FieldCodec<Name> } = {
+/** The other parts of the UI state need a compressed link. */
+type ReadableName = Exclude<keyof SharedUiState, 'quorum' | 'flow'>;
+
+const FIELD_CODECS: { readonly [Name in ReadableName]: FieldCodec<Name> } = {
   partition: { field: 'focus', write: escapeText, read: unescapeText },
   selected: {
     field: 'select',
@@ -68,11 +71,12 @@ const FIELD_CODECS: { readonly [Name in keyof SharedUiState]-?: FieldCodec<Name>
   language: { field: 'lang', write: escapeText, read: unescapeText },
 };
 
-const NAMES = Object.keys(FIELD_CODECS) as readonly (keyof SharedUiState)[];
+const NAMES = Object.keys(FIELD_CODECS) as readonly ReadableName[];
 export const UI_STATE_FIELDS: readonly string[] = NAMES.map((name) => FIELD_CODECS[name].field);
 
 /** Returns the UI state as readable link fields, or null if it has no readable form. */
 export function writeUiState(look: SharedUiState): readonly string[] | null {
+  if (look.quorum !== undefined || look.flow !== undefined) return null;
   const fields: string[] = [];
   for (const name of NAMES) {
     const value = look[name];

@@ -2,7 +2,7 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
-import type { MainView, StageView, PanelTab, Selected, ShownClient } from './view-state.ts';
+import type { FlowUiState, MainView, StageView, PanelTab, Selected, ShownClient } from './view-state.ts';
 import type { Language } from '../../engine/kernel/language.ts';
 
 /** The content of a link: a run, a time in it and the UI state. */
@@ -55,6 +55,9 @@ export interface SharedUiState {
   readonly stage?: StageView;
   /** The open group in the Partitions view. */
   readonly group?: string;
+  /** Whether Simple shows the controllers or ZooKeeper servers as cards. */
+  readonly quorum?: boolean;
+  readonly flow?: FlowUiState;
   /** The selection in the Clients panel. */
   readonly client?: ShownClient;
   /** The selection in the Znodes panel. A null host means the first server. */

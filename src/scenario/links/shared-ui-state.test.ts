@@ -3,7 +3,7 @@ import { requestPendingExplanation } from '../../app/request-explanation.ts';
 import type { Session } from '../../runtime/api/session.ts';
 import { INITIAL_TIME_STATUS } from '../../runtime/api/time.ts';
 import { showPanel, showView } from '../../app/store/panels.ts';
-import { setUiState, createPlaygroundStore } from '../../app/store/playground-store.ts';
+import { setUiState, createPlaygroundStore, DEFAULT_FLOW } from '../../app/store/playground-store.ts';
 import { killTheLeader } from '../built-in/kill-the-leader.ts';
 import { encodeLink, decodeLink } from './link.ts';
 import { toSharedUiState, applySharedUiState } from '../../app/sharing/shared-ui-state.ts';
@@ -141,4 +141,22 @@ test('a link from the beginning keeps the commands, and nothing that describes a
     ok: true,
     link: '#/1/kill-the-leader?seed=2&do=30s:start(b1)&lang=ko&t=22s&v=40',
   });
+});
+
+const FILTERED = { ...DEFAULT_FLOW, hidden: ['b3'], without: [], zoom: 2 };
+
+test.each([
+  ['Partitions', { stageView: 'partitions', chosenGroup: 'billing' }, {}],
+  ['the controllers’ cards', { showsQuorum: true }, {}],
+  ['a filtered flow', { view: 'flow', flow: FILTERED }, {}],
+  ['a flow that fills a short window', { view: 'flow' }, { view: 'stage', lower: 'flow', isShortViewport: true }],
+] as const)('a link from the beginning opens %s', (_, shown, layout) => {
+  const sender = createPlaygroundStore({ language: 'en', theme: 'dark' });
+  setUiState(sender, { ...shown, ...layout });
+  const encoded = encodeLink(fromBeginning({ ...SHARED, look: toSharedUiState(sender.getState()) }));
+  const decoded = encoded.ok ? decodeLink(encoded.link) : encoded;
+  if (!decoded.ok) throw new Error(decoded.reason);
+  const recipient = createPlaygroundStore({ language: 'en', theme: 'dark' });
+  applySharedUiState(recipient, decoded.run.look);
+  expect(recipient.getState().uiState).toMatchObject(shown);
 });

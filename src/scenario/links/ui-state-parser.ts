@@ -1,4 +1,17 @@
-import { integer, nullable, object, oneOf, optional, tagged, text, type Parser } from '../format/schema.ts';
+import { FLOW_GROUPS } from '../../projection/flow/flow-view.ts';
+import {
+  flag,
+  integer,
+  list,
+  nullable,
+  object,
+  oneOf,
+  optional,
+  real,
+  tagged,
+  text,
+  type Parser,
+} from '../format/schema.ts';
 import type { SharedUiState } from './shared-run.ts';
 import { MAIN_VIEWS, PANEL_TABS, STAGE_VIEWS } from './view-state.ts';
 import { LANGUAGES } from '../../engine/kernel/language.ts';
@@ -55,6 +68,15 @@ const why = tagged(
   'kind',
 );
 
+const flow = object({
+  hidden: list(name, 1000),
+  without: list(oneOf(...FLOW_GROUPS), FLOW_GROUPS.length),
+  separatesServers: flag,
+  allPartitions: flag,
+  zoom: real({ min: 0.25, max: 8 }),
+  unfolded: list(real({ min: 0, max: Number.MAX_SAFE_INTEGER }), 1000),
+});
+
 /** Parses the UI state in a compressed link. */
 export const uiStateParser: Parser<SharedUiState> = object({
   language: optional(oneOf(...LANGUAGES)),
@@ -64,6 +86,8 @@ export const uiStateParser: Parser<SharedUiState> = object({
   view: optional(oneOf(...MAIN_VIEWS)),
   stage: optional(oneOf(...STAGE_VIEWS)),
   group: optional(name),
+  quorum: optional(flag),
+  flow: optional(flow),
   client: optional(client),
   znode: optional(object({ host: nullable(name), path: nullable(path) })),
   why: optional(why),

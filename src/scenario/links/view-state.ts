@@ -1,3 +1,5 @@
+import type { FlowGroup } from '../../projection/flow/flow-view.ts';
+
 /** Links contain these names, so they must not change. */
 export const MAIN_VIEWS = ['stage', 'flow'] as const;
 
@@ -36,3 +38,18 @@ export type Selected =
   | { readonly kind: 'machine'; readonly host: string }
   | { readonly kind: 'link'; readonly a: string; readonly b: string }
   | { readonly kind: 'message'; readonly id: number };
+
+/** The display options of the message flow. */
+export interface FlowUiState {
+  /** The hosts whose columns are hidden. */
+  readonly hidden: readonly string[];
+  /** The hidden message groups. */
+  readonly without: readonly FlowGroup[];
+  readonly separatesServers: boolean;
+  /** Includes messages about partitions other than the focused one. */
+  readonly allPartitions: boolean;
+  /** The zoom factor of the time axis. */
+  readonly zoom: number;
+  /** Times within the collapsed intervals that the user expanded. */
+  readonly unfolded: readonly number[];
+}

@@ -1,5 +1,6 @@
 import { type FlowGroup, flowGroupsOf } from '../../projection/flow/flow-view.ts';
-import { setUiState, type FlowUiState } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import type { FlowUiState } from '../../scenario/links/view-state.ts';
 import { focusKey } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings, useModeStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';

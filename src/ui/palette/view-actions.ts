@@ -1,6 +1,7 @@
 import type { Playground } from '../../app/playground.ts';
 import { openPanels, showPanel, hasPanel } from '../../app/store/panels.ts';
-import { setUiState, type FlowUiState } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import type { FlowUiState } from '../../scenario/links/view-state.ts';
 import type { PanelTab } from '../../scenario/links/view-state.ts';
 import type { CollapseAll, PaletteHandles, Switch } from '../context/palette-handles.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
