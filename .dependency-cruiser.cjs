@@ -37,6 +37,7 @@ const PAGE_LIBRARIES = [
   '@xstate',
   'd3-[a-z]+',
   'fflate',
+  'gifenc',
   'idb',
   'jsep',
   'jsonc-parser',

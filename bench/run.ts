@@ -4,17 +4,19 @@ import { tableOf, type Measurement } from './measure.ts';
 import { measurePage, soakPage, measureFirstScreen } from './page.ts';
 import { compareServers, soakServer, compareShareGroups } from './serve.ts';
 import { measureStorageInBrowser } from './storage-in-browser.ts';
+import { measureGif } from './gif.ts';
 import { measureTeaching } from './teaching.ts';
 import { measureDrill } from './drill.ts';
 import { churnTopics } from './topic-churn.ts';
 import { measureAgainst } from './against-commit.ts';
 import { measureOnCall } from './on-call.ts';
 
-const USAGE = `npm run bench [-- --engine | --page | --log | --soak | --first-screen | --teaching | --on-call | --drill | --serve | --serve-soak | --serve-topics | --share | --against=COMMIT]
+const USAGE = `npm run bench [-- --engine | --page | --log | --soak | --first-screen | --teaching | --gif | --on-call | --drill | --serve | --serve-soak | --serve-topics | --share | --against=COMMIT]
   --engine   only what runs in Node
   --page     only the page and its Workers in the browser
   --log      only the log and the disk that keeps it
   --first-screen  only the load time and frames of a first visit, and the frames of the Partitions view
+  --gif       exporting a ten-second failover as a GIF; done only when asked for
   --teaching  an edit in the Script panel, verifying 100 results, and a code check; done only when asked for
   --on-call  opening each on-call cause, and Wait 1 min; done only when asked for
   --drill    highwater drill with 100 and 1,000 partitions; done only when asked for
@@ -39,6 +41,7 @@ async function main(options: readonly string[]): Promise<number> {
         '--soak',
         '--first-screen',
         '--teaching',
+        '--gif',
         '--on-call',
         '--drill',
         '--serve',
@@ -64,6 +67,7 @@ async function main(options: readonly string[]): Promise<number> {
   }
   if (isSelected('--log')) lines.push(...(await measureStorageInBrowser(print)));
   if (options.includes('--first-screen')) lines.push(...(await measureFirstScreen()));
+  if (options.includes('--gif')) lines.push(...(await measureGif()));
   if (options.includes('--teaching')) lines.push(...(await measureTeaching()));
   if (options.includes('--on-call')) lines.push(...(await measureOnCall()));
   if (options.includes('--drill')) lines.push(...measureDrill());

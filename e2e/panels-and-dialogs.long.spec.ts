@@ -75,6 +75,7 @@ const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette' | 'breakIt' | 'hand
   shortcuts: 'Keyboard',
   share: 'Share',
   save: 'Save as a file',
+  gif: 'Export an animated GIF',
   open: 'Open a file',
   corruptPage: 'Corrupt a page',
 };

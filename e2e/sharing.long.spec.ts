@@ -1,13 +1,16 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test, type Locator, type Page } from '@playwright/test';
+import sharp from 'sharp';
 import { findings } from './axe-findings.ts';
 import {
   button,
+  chooseFromMore,
   chooseMenuItem,
   openPaused,
   openPlaying,
   pause,
   play,
+  playhead,
   readPartitionState,
   setSpeed,
   switchLanguage,
@@ -207,4 +210,44 @@ test("a scenario's captions pause at its key event, continue, and end when the u
   await expect(banner(page)).toBeVisible();
   await chooseMenuItem(page, 'Menu of Broker 3', /^Kill/);
   await expect(banner(page)).toHaveCount(0);
+});
+
+test('a range exports as a GIF with its caption and moving messages, and leaves the run as it was', async ({
+  page,
+}) => {
+  await openPaused(page, 'kill-the-leader?mode=kraft', 'level=simple&theme=dark');
+  await waitForMachines(page);
+  const pageState = async () => [page.url(), page.workers().length, await playhead(page).innerText()];
+  const before = await pageState();
+  await chooseFromMore(page, /GIF/);
+  const dialog = page.getByRole('dialog');
+
+  await test.step('Cancel stops the export of the story', async () => {
+    await button(dialog, 'Save as GIF').click();
+    await expect(dialog.getByRole('progressbar')).not.toHaveAttribute('value', '0');
+    await button(dialog, 'Cancel').click();
+    await expect(page.locator('.gif-scene')).toHaveCount(0);
+    await expect(dialog.getByRole('alert')).toHaveCount(0);
+  });
+
+  await dialog.getByLabel('To', { exact: true }).fill('21');
+  await expect(button(dialog, 'Save as GIF')).toBeDisabled();
+  await dialog.getByLabel('To', { exact: true }).fill('00:23');
+  for (const name of ['1×', 'Light']) await dialog.getByRole('radio', { name }).click();
+  const { name, bytes } = await saved(page, 'GIF');
+  expect(name).toBe('kill-the-leader.gif');
+  const delay = [...Array.from({ length: 10 }, () => 100), 2100];
+  expect(await sharp(bytes).metadata()).toMatchObject({ width: 1280, height: 720, loop: 0, delay });
+  const strips = (top: number, height: number): Promise<Buffer[]> =>
+    Promise.all(
+      delay.map((_, i) => sharp(bytes, { page: i }).extract({ left: 0, top, width: 1280, height }).raw().toBuffer()),
+    );
+  for (const caption of await strips(0, 80)) {
+    expect(caption.toString('hex', 0, 3)).toBe('f7fafd');
+    expect(caption.filter((channel) => channel < 100).length).toBeGreaterThan(3000);
+  }
+  // Messages travel above the tanks, although this browser prefers reduced motion.
+  expect(new Set((await strips(100, 130)).map((strip) => strip.toString('base64'))).size).toBeGreaterThan(8);
+  await page.keyboard.press('Escape');
+  await expect.poll(pageState).toEqual(before);
 });

@@ -35,7 +35,8 @@ test('Simple shows records, panels and images on request, and switches to Detail
     const download = page.waitForEvent('download');
     await page.getByRole('dialog').getByRole('button', { name: 'SVG' }).click();
     const text = Buffer.concat(await (await (await download).createReadStream()).toArray()).toString();
-    expect(text).toContain('Broker 1');
+    expect(text).toContain('Requests waiting at the leader');
+    expect(text).not.toMatch(/foreignObject|var\(|>LEO|>Kill</);
     await page.keyboard.press('Escape');
     await expect(page.locator('.simple-stage')).toBeAttached();
   });

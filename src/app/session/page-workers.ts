@@ -70,14 +70,14 @@ export function pageWorkers(
   return { take };
 }
 
-function spawnRunWorker(): Worker {
+export function spawnRunWorker(): Worker {
   return new Worker(new URL('../../runtime/run-worker/run-worker.ts', import.meta.url), {
     type: 'module',
     name: 'run',
   });
 }
 
-function spawnHistoryWorker(): Worker {
+export function spawnHistoryWorker(): Worker {
   return new Worker(new URL('../../runtime/history-worker/history-worker.ts', import.meta.url), {
     type: 'module',
     name: 'history',

@@ -37,7 +37,8 @@ export function followPace(store: PlaygroundStore, session: Session): () => void
   });
 }
 
-function paceOf(state: PlaygroundState): Pace | null {
+/** Returns Auto's plan with its speed limit, or null at a fixed speed. */
+export function paceOf(state: PlaygroundState): Pace | null {
   const { pacePlan, stageStory } = state;
   return pacePlan === null || stageStory === null || !isAutoPace(state)
     ? null

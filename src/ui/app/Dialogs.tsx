@@ -2,6 +2,7 @@ import { lazy, Suspense } from 'react';
 import { usePlayground } from '../context/playground-context.tsx';
 import { loadStrings } from '../i18n/dictionary.ts';
 import { unreachable } from '../../engine/kernel/assert.ts';
+import { lazyComponent } from '../components/lazy-component.tsx';
 import { CourseMap } from '../course/lazy-chunks.ts';
 import { WriteLesson } from '../lessons/lazy-chunks.ts';
 import { BranchesDialog } from '../dialogs/BranchesDialog.tsx';
@@ -21,6 +22,7 @@ import { RecentRunsDialog } from '../dialogs/RecentRunsDialog.tsx';
 import { NewClusterDialog } from '../dialogs/NewClusterDialog.tsx';
 import { HandInDialog, ShareDraft, ShareLesson, TeachingDialog } from '../teaching/lazy-chunks.ts';
 
+const GifDialog = lazyComponent(async () => (await import('../gif/GifDialog.tsx')).GifDialog);
 const GlossaryDialog = lazy(async () => ({ default: (await import('../glossary/GlossaryDialog.tsx')).GlossaryDialog }));
 /** The palette also searches the actions' English names. */
 const PaletteDialog = lazy(async () => {
@@ -94,6 +96,8 @@ export function Dialogs() {
       return <RecentRunsDialog />;
     case 'save':
       return <SaveDialog />;
+    case 'gif':
+      return <GifDialog />;
     case 'open':
       return <OpenDialog />;
     default:

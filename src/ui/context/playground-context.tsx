@@ -48,7 +48,7 @@ export function usePlayground<T>(selector: (state: PlaygroundState) => T): T {
   return useStore(usePage().playground.store, selector);
 }
 
-const StringsContext = createContext<Dictionary | null>(null);
+export const StringsContext = createContext<Dictionary | null>(null);
 
 /** Provides the translations, also to the error boundary. The language switches once its dictionary has loaded. */
 export function StringsProvider({ children }: { readonly children: ReactNode }) {

@@ -3,7 +3,8 @@ import { composeFile } from '../../kafka-tools/export/compose-file.ts';
 import { scenarioOfRun, scenarioText } from '../../scenario/links/exported-scenario.ts';
 import { realClusterOf } from '../../kafka-tools/export/real-cluster.ts';
 import { requestCurrentRun } from '../../app/sharing/current-run.ts';
-import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { usePage, usePanelStrings, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { saveFile } from '../interactions/save-file.ts';
 import { clockText } from '../layout/timeline-layout.ts';
@@ -18,7 +19,7 @@ const ReportErrorContext = createContext<(error: unknown) => void>(() => undefin
 /** Exports the run as a scenario, a trace, an image or a Compose file. */
 export function SaveDialog() {
   const { playground } = usePage();
-  const strings = useStrings().sharing;
+  const { sharing: strings, gif } = usePanelStrings();
   const scenario = usePlayground((state) => state.view.run.scenario);
   const name = scenario === '' ? 'highwater' : scenario;
   const [error, setProblem] = useState<unknown>(null);
@@ -40,6 +41,12 @@ export function SaveDialog() {
           </ExportOption>
           <TraceExport name={name} />
           <ImageExport name={name} />
+          <ExportOption title={gif.title} hint={gif.hint}>
+            <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'gif' })}>
+              <Icon name="play" size={13} />
+              {gif.open}
+            </button>
+          </ExportOption>
           <ExportOption title={strings.compose} hint={strings.composeHint}>
             <SaveButton onPress={saveCompose}>YAML</SaveButton>
           </ExportOption>
@@ -125,7 +132,7 @@ function ImageExport({ name }: { readonly name: string }) {
   const shown = usePlayground((state) => state.preferences.theme);
   const [theme, setTheme] = useState(shown);
   const draw = (): ExportedImage => {
-    const picture = exportStageImage(playground.store, {
+    const picture = exportStageImage({
       theme,
       caption: captionOf(playground.store.getState()),
       packets,

@@ -42,6 +42,7 @@ export const en = {
     levels: { simple: 'Simple', detailed: 'Detailed' },
     open: 'Open a file or link',
     save: 'Save or export',
+    gif: 'Export an animated GIF',
     addTopic: 'Add a topic',
     addBroker: 'Add a broker',
     addProducer: 'Add a producer',

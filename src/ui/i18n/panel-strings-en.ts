@@ -13,6 +13,7 @@ import { scriptEn } from './script-en.ts';
 import { allowedLossEn, invariantsEn, oldBugLossEn } from './invariants-en.ts';
 import { breakItEn } from './break-it-en.ts';
 import { configMeaningsEn } from './config-meanings-en.ts';
+import { gifEn } from './gif-en.ts';
 import { glossaryEn } from './glossary-en.ts';
 import { shareGroupsEn } from './share-groups-en.ts';
 import { listingEn } from './listing-en.ts';
@@ -35,6 +36,7 @@ export const panelStringsEn = {
   controller: controllerEn,
   course: courseEn,
   fields: fieldsEn,
+  gif: gifEn,
   metadata: metadataEn,
   metrics: metricsEn,
   teaching: teachingEn,

@@ -13,6 +13,7 @@ import { scriptKo } from './script-ko.ts';
 import { allowedLossKo, invariantsKo, oldBugLossKo } from './invariants-ko.ts';
 import { breakItKo } from './break-it-ko.ts';
 import { configMeaningsKo } from './config-meanings-ko.ts';
+import { gifKo } from './gif-ko.ts';
 import { glossaryKo } from './glossary-ko.ts';
 import { shareGroupsKo } from './share-groups-ko.ts';
 import { listingKo } from './listing-ko.ts';
@@ -35,6 +36,7 @@ export const panelStringsKo: PanelStrings = {
   controller: controllerKo,
   course: courseKo,
   fields: fieldsKo,
+  gif: gifKo,
   metadata: metadataKo,
   metrics: metricsKo,
   teaching: teachingKo,

@@ -62,7 +62,7 @@ export const sharingEn = {
   traceHint: 'Every engine event so far, one per line. The run is replayed to produce it.',
   traceReached: (at: string, end: string) => `Replayed ${at} of ${end}…`,
   picture: 'Image',
-  pictureHint: 'The stage as it looks now.',
+  pictureHint: 'The view on screen, without its buttons.',
   pictureTheme: 'Image theme',
   themes: { dark: 'Dark', light: 'Light' },
   noStage: 'The stage is hidden. Switch to it first.',

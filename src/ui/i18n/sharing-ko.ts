@@ -62,7 +62,7 @@ export const sharingKo: Dictionary['sharing'] = {
   traceHint: '지금까지 엔진에서 일어난 모든 이벤트를 한 줄에 하나씩 담습니다. 처음부터 다시 실행해서 만듭니다.',
   traceReached: (at, end) => `다시 실행하는 중: ${end} 중 ${at}…`,
   picture: '이미지',
-  pictureHint: '지금 보이는 클러스터 화면 그대로입니다.',
+  pictureHint: '지금 보고 있는 화면을 버튼 없이 저장합니다.',
   pictureTheme: '이미지 테마',
   themes: { dark: '어둡게', light: '밝게' },
   noStage: '지금은 클러스터 화면이 보이지 않습니다. 먼저 클러스터 화면으로 돌아가세요.',

@@ -1,7 +1,11 @@
-import { useCallback, useMemo, useSyncExternalStore } from 'react';
+import { createContext, useCallback, useContext, useMemo, useSyncExternalStore } from 'react';
+
+/** The media queries that have a fixed result in a part of the page. */
+export const FixedMediaContext = createContext<Readonly<Record<string, boolean>>>({});
 
 /** Whether a media query holds now. */
 export function useMedia(query: string): boolean {
+  const fixed = useContext(FixedMediaContext)[query];
   const list = useMemo(() => window.matchMedia(query), [query]);
   const subscribe = useCallback(
     (changed: () => void) => {
@@ -10,5 +14,5 @@ export function useMedia(query: string): boolean {
     },
     [list],
   );
-  return useSyncExternalStore(subscribe, () => list.matches);
+  return useSyncExternalStore(subscribe, () => fixed ?? list.matches);
 }

@@ -8,7 +8,7 @@ import { captionOf, exportStageImage } from './stage-image.ts';
 export function printAsSheet({ playground, packets }: Pick<PageTools, 'playground' | 'packets'>): () => void {
   const sheet = Object.assign(document.createElement('div'), { className: 'print-sheet' });
   const before = (): void => {
-    const picture = exportStageImage(playground.store, {
+    const picture = exportStageImage({
       theme: 'light',
       caption: captionOf(playground.store.getState()),
       packets,

@@ -1,5 +1,4 @@
-import { flushSync } from 'react-dom';
-import { type PlaygroundState, type PlaygroundStore, setUiState } from '../../app/store/playground-store.ts';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import type { StagePainter } from '../context/playground-context.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { plainAttributes, plainStyle } from './plain-style.ts';
@@ -20,90 +19,70 @@ export interface ImageOptions {
 }
 
 const CAPTION_HEIGHT = 34;
+const CARD_MARGIN = 12;
 /** The attributes that only the interactive page needs. Buttons (`data-button`) are removed entirely. */
 const INTERACTIVE_ATTRIBUTES = /^(class|style|role|tabindex|focusable|aria-.*|data-.*)$/;
 
+/** The views that are laid out as HTML: Simple's stages, and the results of a code exercise. */
+const CARD_VIEWS = '.simple-stage, .topic-grid, .network-scene, .plain-stage, .code-results';
+
 /**
- * Exports the main view as a standalone SVG with all styles inlined as attributes. Returns null if neither the stage
- * nor the flow is shown.
+ * Exports the view on screen as a standalone SVG with all styles inlined as attributes. Returns null if neither the
+ * stage nor the flow is shown. The page is not painted while it has the image's theme.
  */
-export function exportStageImage(store: PlaygroundStore, options: ImageOptions): ExportedImage | null {
-  const cards = document.querySelector<HTMLElement>('.topic-grid, .network-scene');
-  if (cards !== null) return exportCards(cards, options);
-  const { level } = store.getState().uiState;
-  // The image of Replicas is drawn by Detailed, which shows the same tanks. The page is not painted in between.
-  flushSync(() => setUiState(store, { level: 'detailed' }));
+export function exportStageImage({ theme, caption, packets }: ImageOptions): ExportedImage | null {
+  const page = document.documentElement;
+  const pageTheme = page.dataset['theme'];
+  page.classList.add('in-picture');
+  page.dataset['theme'] = theme;
   try {
-    return exportShownImage(options);
+    const cards = document.querySelector<HTMLElement>(CARD_VIEWS);
+    const view = cards === null ? copyDrawings(packets) : copyCards(cards);
+    const patterns = document.querySelector('svg defs')?.closest('svg') ?? null;
+    return view === null || patterns === null ? null : withCaption(plainContent(patterns) + view.svg, view, caption);
   } finally {
-    flushSync(() => setUiState(store, { level }));
+    page.dataset['theme'] = pageTheme;
+    // Apply the page's own colours while transitions are still off.
+    page.getBoundingClientRect();
+    page.classList.remove('in-picture');
   }
 }
 
-function exportShownImage({ theme, caption, packets }: ImageOptions): ExportedImage | null {
-  const marks = document.querySelector('svg defs')?.closest('svg') ?? null;
+function copyCards(cards: HTMLElement): ExportedImage {
+  return {
+    svg: `<g transform="translate(${CARD_MARGIN} ${CARD_MARGIN})">${cardsToSvg(cards, plainContent)}</g>`,
+    width: cards.scrollWidth + 2 * CARD_MARGIN,
+    height: cards.scrollHeight + CARD_MARGIN,
+  };
+}
+
+/** Returns the content and size of the Detailed stage or the flow. */
+function copyDrawings(packets: StagePainter): ExportedImage | null {
   const parts = shownParts();
-  const first = parts[0];
-  if (first === undefined || marks === null) return null;
-  const holder = offscreenContainer(first.drawing, theme);
-  document.body.append(holder.outer);
-  try {
-    const copy = (svg: SVGSVGElement): string => {
-      const copied = svg.cloneNode(true) as SVGSVGElement;
-      holder.inner.append(copied);
-      return plainContent(copied);
-    };
-    const width = Math.max(...parts.map((part) => part.width));
-    const height = parts.reduce((sum, part) => sum + part.height, 0);
-    const moving = svgTextOf((drawing) => {
-      if (!first.drawing.matches('.stage')) return;
-      packets.paintFields(drawing, holder.inner);
-      packets.paint(drawing, holder.inner);
-    });
-    let y = 0;
-    const content = parts.map((part) => {
-      const { left, top } = part;
-      const window = `y="${y}" width="${part.width}" height="${part.height}" viewBox="${left} ${top} ${part.width} ${part.height}"`;
-      y += part.height;
-      return parts.length === 1 ? copy(part.drawing) : `<svg ${window}>${copy(part.drawing)}</svg>`;
-    });
-    const labels = first.drawing.parentElement?.querySelector<SVGSVGElement>('.cable-labels') ?? null;
-    return withCaption(
-      [copy(marks), ...content, moving, labels === null ? '' : copy(labels)].join(''),
-      { width, height },
-      caption,
-      holder.inner,
-    );
-  } finally {
-    holder.outer.remove();
-  }
+  const first = parts[0]?.drawing;
+  if (first === undefined) return null;
+  const moving = svgTextOf((drawing) => {
+    if (!first.matches('.stage')) return;
+    packets.paintFields(drawing, first);
+    packets.paint(drawing, first);
+  });
+  let y = 0;
+  const content = parts.map(({ drawing, left, top, width, height }) => {
+    const window = `y="${y}" width="${width}" height="${height}" viewBox="${left} ${top} ${width} ${height}"`;
+    y += height;
+    return `<svg ${window}>${plainContent(drawing)}</svg>`;
+  });
+  const labels = first.parentElement?.querySelector<SVGSVGElement>('.cable-labels') ?? null;
+  return {
+    svg: [...content, moving, labels === null ? '' : plainContent(labels)].join(''),
+    width: Math.max(...parts.map(({ width }) => width)),
+    height: y,
+  };
 }
 
-/** Exports the Partitions view as it is laid out. The page is not painted while it has the image's theme. */
-function exportCards(cards: HTMLElement, { theme, caption }: ImageOptions): ExportedImage {
-  cards.dataset['theme'] = theme;
-  try {
-    const content = cardsToSvg(cards, (svg) => {
-      const copied = svg.cloneNode(true) as SVGSVGElement;
-      svg.replaceWith(copied);
-      const plain = plainContent(copied);
-      copied.replaceWith(svg);
-      return plain;
-    });
-    return withCaption(content, { width: cards.offsetWidth, height: cards.scrollHeight }, caption, cards);
-  } finally {
-    delete cards.dataset['theme'];
-  }
-}
-
-/** Completes an image with a background and a caption in the colours of an element's theme. */
-function withCaption(
-  content: string,
-  { width, height }: Omit<ExportedImage, 'svg'>,
-  caption: string,
-  themed: Element,
-): ExportedImage {
-  const style = getComputedStyle(themed);
+/** Completes an image with a background and a caption. */
+function withCaption(content: string, { width, height }: Omit<ExportedImage, 'svg'>, caption: string): ExportedImage {
+  const style = getComputedStyle(document.body);
   const ground = style.getPropertyValue('--bg').trim();
   const ink = style.getPropertyValue('--ink-2').trim();
   const font = escapeXml(style.fontFamily);
@@ -123,7 +102,9 @@ function withCaption(
 
 /** Returns the caption with the run's title and time. */
 export function captionOf({ view, preferences }: Pick<PlaygroundState, 'view' | 'preferences'>): string {
-  return `${view.run.title[preferences.language]} · ${clockText(view.nowUs, 'millis')} · Highwater`;
+  return [view.run.title[preferences.language], clockText(view.nowUs, 'millis'), 'Highwater']
+    .filter(Boolean)
+    .join(' · ');
 }
 
 /** An SVG element and its visible area. */
@@ -150,29 +131,12 @@ function shownParts(): readonly ShownPart[] {
   });
 }
 
-/** Creates an off-screen container that matches the same CSS rules in another theme. */
-function offscreenContainer(
-  stage: Element,
-  theme: string,
-): { readonly outer: HTMLElement; readonly inner: HTMLElement } {
-  const inner = document.createElement('div');
-  let outer: HTMLElement = inner;
-  for (let above = stage.parentElement; above !== null && above !== document.body; above = above.parentElement) {
-    const like = above.cloneNode(false) as HTMLElement;
-    like.removeAttribute('id');
-    like.append(outer);
-    outer = like;
-  }
-  outer.dataset['theme'] = theme;
-  outer.style.cssText = 'position: fixed; left: -30000px; top: 0; width: 1px; height: 1px;';
-  return { outer, inner };
-}
-
-function plainContent(svg: SVGSVGElement): string {
-  // Read all styles before changing anything, because changes affect descendants.
+function plainContent(original: SVGSVGElement): string {
+  const svg = original.cloneNode(true) as SVGSVGElement;
+  const originals = original.querySelectorAll('*');
   const looks = new Map<Element, ReturnType<typeof plainStyle>>();
-  const plain = [...svg.querySelectorAll<SVGElement>('*')].map((element) => {
-    const style = getComputedStyle(element);
+  const plain = [...svg.querySelectorAll<SVGElement>('*')].map((element, i) => {
+    const style = getComputedStyle(originals.item(i));
     looks.set(element, plainStyle(style));
     const isShown =
       element.dataset['button'] === undefined &&

@@ -28,6 +28,6 @@ export function svgTextOfNode(node: Node): string {
 }
 
 /** Replaces the characters that XML 1.0 forbids, even as references, with U+FFFD. */
-function toXmlCharacters(text: string): string {
+export function toXmlCharacters(text: string): string {
   return text.replaceAll(/[^\t\n\r -\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu, '\uFFFD');
 }
