@@ -108,7 +108,7 @@ test('two learners hand in a hosted course, and stay fully marked after a captio
   await page.getByLabel('Short link').check();
   const link = `${site}#/1/file/spring-term`;
   await expect(dialog.getByRole('textbox', { name: 'Link', exact: true })).toHaveValue(link);
-  await expect(dialog).toContainText(/The hosted file is this version.*will not open for other people/);
+  await expect(dialog).toContainText(/will not open for other people.*The hosted file is this version/);
 
   const first = await browser.newPage();
   await finishCourse(first, link, '남는다');

@@ -18,6 +18,9 @@ import { openEntry } from './open-entry.ts';
 import { JoinedCourse, PathCard } from './PathCard.tsx';
 import '../theme/course.css';
 import { ProjectedLink } from '../lessons/ProjectedLink.tsx';
+import { knownHostedFile } from '../lessons/hosted-files.ts';
+import { encodeShortLink } from '../../lessons/short-link.ts';
+import { LocalLinkWarning } from '../components/LocalLinkWarning.tsx';
 
 interface NextEntry {
   readonly path: CoursePath;
@@ -37,6 +40,7 @@ export function CourseMap() {
     open === null || finished.includes(open.lesson.id) ? null : open.lesson,
   );
   const next = whereToContinue(chosen, finished, unfinished);
+  const hostedFile = chosen?.own === undefined ? null : knownHostedFile(chosen.id);
   const joined = usePaths().paths.filter(({ own }) => own !== undefined);
   // Until the learner chooses, the list with the next lesson is unfolded.
   const [chosenId, setOpenId] = useState<string | null>();
@@ -72,7 +76,11 @@ export function CourseMap() {
             <Icon name="cross" size={15} />
           </button>
         </div>
-        {chosen === null ? null : <ProjectedLink id={chosen.id} />}
+        {hostedFile === null ? null : (
+          <ProjectedLink fragment={encodeShortLink(hostedFile)}>
+            <LocalLinkWarning />
+          </ProjectedLink>
+        )}
         <div className="course-card course-continue">
           {next === null ? <b>{strings.course.allDone}</b> : <Continue {...next} />}
         </div>

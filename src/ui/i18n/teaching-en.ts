@@ -111,7 +111,7 @@ export const teachingEn = {
     `Delete your name and your results for “${title}” from this browser? Hand them in first.`,
   table: 'Table',
   totals: 'Totals',
-  scores: 'Scores by learner',
+  scores: (title: string) => `Scores by learner: ${title}`,
   attemptsAt: (title: string) => `Every attempt: ${title}`,
   exportCsv: 'Export as CSV',
   openRun: (name: string) => `Open the run of ${name}`,

@@ -108,7 +108,7 @@ export const teachingKo: typeof teachingEn = {
     `내 이름과 ‘${title}’의 결과를 이 브라우저에서 삭제할까요? 삭제하기 전에 먼저 제출하세요.`,
   table: '표',
   totals: '집계',
-  scores: '학습자별 점수',
+  scores: (title) => `학습자별 점수: ${title}`,
   attemptsAt: (title) => `모든 시도: ${title}`,
   exportCsv: 'CSV로 내보내기',
   openRun: (name) => `${name}의 실행 열기`,

@@ -1,24 +1,24 @@
-import { encodeShortLink } from '../../lessons/short-link.ts';
-import { LocalLinkWarning } from '../components/LocalLinkWarning.tsx';
+import type { ReactNode } from 'react';
 import { QrCode } from '../components/QrCode.tsx';
 import { usePanelStrings, usePlayground } from '../context/playground-context.tsx';
 import { pageAddress } from '../interactions/page-address.ts';
-import { knownHostedFile } from './hosted-files.ts';
 import '../theme/short-link.css';
 
-/** In projector mode, shows the class the short link of a hosted lesson or course, to scan or to type. */
-export function ProjectedLink({ id }: { readonly id: string }) {
+/** A QR code of a longer link is too fine to scan across a room. */
+const MAX_FRAGMENT_CHARS = 120;
+
+/** In projector mode, shows the class a link that is short enough to scan or to type. */
+export function ProjectedLink({ fragment, children }: { readonly fragment: string; readonly children?: ReactNode }) {
   const { teaching } = usePanelStrings();
   const isProjected = usePlayground(({ preferences }) => preferences.projector === true);
-  const file = isProjected ? knownHostedFile(id) : null;
-  if (file === null) return null;
-  const link = pageAddress() + encodeShortLink(file);
+  if (!isProjected || fragment.length > MAX_FRAGMENT_CHARS) return null;
+  const link = pageAddress() + fragment;
   return (
     <figure className="projected-link">
       <QrCode link={link} label={teaching.qrCode} />
       <figcaption>
         <b className="mono">{link}</b>
-        <LocalLinkWarning />
+        {children}
       </figcaption>
     </figure>
   );

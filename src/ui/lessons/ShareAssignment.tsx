@@ -13,17 +13,13 @@ import { encodeCourseLink } from '../../lessons/own-course.ts';
 import { encodeShortLink, hostedFileOf } from '../../lessons/short-link.ts';
 import { LocalLinkWarning } from '../components/LocalLinkWarning.tsx';
 import { Field } from '../components/Modal.tsx';
-import { QrCode } from '../components/QrCode.tsx';
 import { usePanelStrings, usePlayground } from '../context/playground-context.tsx';
-import { pageAddress } from '../interactions/page-address.ts';
 import { knownHostedFile } from './hosted-files.ts';
 import { LinkOrFile } from './LinkOrFile.tsx';
 import { keepVersions } from './shared-versions.ts';
 import { useHostedFile } from './use-hosted-file.ts';
 import '../theme/short-link.css';
-
-/** A QR code of a longer link is too fine to scan across a room. */
-const MAX_QR_FRAGMENT_CHARS = 120;
+import { ProjectedLink } from './ProjectedLink.tsx';
 
 interface ShareAssignmentProps {
   readonly assignment: Assignment;
@@ -35,7 +31,7 @@ interface ShareAssignmentProps {
 /** Offers a lesson or a course as a link, a short link, embed code or a file, and keeps that version for marking. */
 export function ShareAssignment({ assignment, seed, children }: ShareAssignmentProps) {
   const { teaching } = usePanelStrings();
-  const { language, projector } = usePlayground(({ preferences }) => preferences);
+  const { language } = usePlayground(({ preferences }) => preferences);
   const known = knownHostedFile(assignmentId(assignment));
   const [isShort, setIsShort] = useState(known !== null);
   const [isEmbedded, setIsEmbedded] = useState(false);
@@ -53,9 +49,8 @@ export function ShareAssignment({ assignment, seed, children }: ShareAssignmentP
   useEffect(() => keep(), [full]);
   return (
     <>
-      {projector === true && !isEmbedded && fragment !== null && fragment.length <= MAX_QR_FRAGMENT_CHARS ? (
-        <QrCode link={pageAddress() + fragment} label={teaching.qrCode} />
-      ) : null}
+      {isEmbedded || fragment === null ? null : <ProjectedLink fragment={fragment} />}
+      <LocalLinkWarning />
       <div className="share-options">
         <label className="field check">
           <input type="checkbox" checked={isShort} onChange={() => setIsShort(!isShort)} />
@@ -80,7 +75,6 @@ export function ShareAssignment({ assignment, seed, children }: ShareAssignmentP
           </p>
         </>
       ) : null}
-      <LocalLinkWarning />
       {isKept ? null : <p className="refusal">{teaching.versionNotKept}</p>}
       <LinkOrFile
         fragment={fragment}

@@ -55,7 +55,7 @@ export function ClassTable({
             value={lesson?.id ?? ''}
             onChange={(event) => setLessonId(event.currentTarget.value)}
           >
-            <option value="">{teaching.scores}</option>
+            <option value="">{teaching.scores(titleOf(assignment, language))}</option>
             {results.lessons.map((one) => (
               <option key={one.id} value={one.id}>
                 {teaching.attemptsAt(one.title[language])}
@@ -98,6 +98,7 @@ export function ClassTable({
                     {cells.map((cell, column) => (
                       <td
                         key={column}
+                        title={cell}
                         className={cell === reached ? 'is-reached' : cell === notReached ? 'is-missed' : undefined}
                       >
                         {cell}

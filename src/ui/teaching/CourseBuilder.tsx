@@ -38,60 +38,64 @@ export function CourseBuilder({ draft, onChange }: CourseBuilderProps) {
   const swap = (i: number): void => setLessons(lessons.toSpliced(i, 2, ...lessons.slice(i, i + 2).reverse()));
   const canAdd = next !== undefined && !lessons.includes(next) && lessons.length < COURSE_LIMITS.lessons;
   return (
-    <>
-      <Field label={teaching.courseTitle} hint={teaching.courseHint}>
-        <input
-          value={title}
-          placeholder={teaching.untitledCourse}
-          maxLength={COURSE_LIMITS.titleChars}
-          onChange={(event) => onChange({ ...draft, title: event.currentTarget.value })}
-        />
-      </Field>
-      <div className="teaching-row">
-        <LessonSelect
-          label={teaching.addLesson}
-          own={drafts}
-          id={next?.id ?? ''}
-          onChange={(id) => setNext(find(id))}
-        />
-        <button
-          type="button"
-          className="btn"
-          disabled={!canAdd}
-          onClick={() => (canAdd ? setLessons([...lessons, next]) : undefined)}
-        >
-          {teaching.add}
-        </button>
+    <div className="course-builder">
+      <div>
+        <Field label={teaching.courseTitle} hint={teaching.courseHint}>
+          <input
+            value={title}
+            placeholder={teaching.untitledCourse}
+            maxLength={COURSE_LIMITS.titleChars}
+            onChange={(event) => onChange({ ...draft, title: event.currentTarget.value })}
+          />
+        </Field>
+        <div className="teaching-row">
+          <LessonSelect
+            label={teaching.addLesson}
+            own={drafts}
+            id={next?.id ?? ''}
+            onChange={(id) => setNext(find(id))}
+          />
+          <button
+            type="button"
+            className="btn"
+            disabled={!canAdd}
+            onClick={() => (canAdd ? setLessons([...lessons, next]) : undefined)}
+          >
+            {teaching.add}
+          </button>
+        </div>
+        <ol className="teaching-list">
+          {lessons.map((lesson, i) => (
+            <li key={lesson.id}>
+              <span>{`${i + 1}. ${inLanguage(lesson.title)}`}</span>
+              <IconButton icon="up" className="ghost" label={script.up} isOff={i === 0} onPress={() => swap(i - 1)} />
+              <IconButton
+                icon="down"
+                className="ghost"
+                label={script.down}
+                isOff={i === lessons.length - 1}
+                onPress={() => swap(i)}
+              />
+              <IconButton
+                icon="cross"
+                className="ghost"
+                label={script.remove}
+                onPress={() => setLessons(lessons.toSpliced(i, 1))}
+              />
+            </li>
+          ))}
+        </ol>
       </div>
-      <ol className="teaching-list">
-        {lessons.map((lesson, i) => (
-          <li key={lesson.id}>
-            <span>{`${i + 1}. ${inLanguage(lesson.title)}`}</span>
-            <IconButton icon="up" className="ghost" label={script.up} isOff={i === 0} onPress={() => swap(i - 1)} />
-            <IconButton
-              icon="down"
-              className="ghost"
-              label={script.down}
-              isOff={i === lessons.length - 1}
-              onPress={() => swap(i)}
-            />
-            <IconButton
-              icon="cross"
-              className="ghost"
-              label={script.remove}
-              onPress={() => setLessons(lessons.toSpliced(i, 1))}
-            />
-          </li>
-        ))}
-      </ol>
-      {checks?.flatMap(({ errors, warnings }, i) =>
-        [...errors, ...warnings].map((text) => (
-          <p key={`${i} ${text}`} className="refusal">{`${inLanguage(own[i]?.title ?? NO_TEXT)}: ${text}`}</p>
-        )),
-      ) ?? <p role="status">{script.checking}</p>}
-      {lessons.length > 0 && checks?.every(({ errors }) => errors.length === 0) === true ? (
-        <ShareAssignment assignment={courseOfDraft(draft, drafts, teaching.untitledCourse)} />
-      ) : null}
-    </>
+      <div>
+        {checks?.flatMap(({ errors, warnings }, i) =>
+          [...errors, ...warnings].map((text) => (
+            <p key={`${i} ${text}`} className="refusal">{`${inLanguage(own[i]?.title ?? NO_TEXT)}: ${text}`}</p>
+          )),
+        ) ?? <p role="status">{script.checking}</p>}
+        {lessons.length > 0 && checks?.every(({ errors }) => errors.length === 0) === true ? (
+          <ShareAssignment assignment={courseOfDraft(draft, drafts, teaching.untitledCourse)} />
+        ) : null}
+      </div>
+    </div>
   );
 }

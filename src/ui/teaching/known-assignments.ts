@@ -24,7 +24,7 @@ export function courseOfDraft({ title, lessonIds }: CourseDraft, own: readonly L
   return { title: title.trim() || untitled, lessons: lessonIds.flatMap((id) => entryOf(id) ?? []) };
 }
 
-/** Returns the course that the links name, or else the lesson that most of their results are for. */
+/** Returns the course that the links name, or else the lesson or course that has the most of their results. */
 export function likelyAssignment(known: readonly Assignment[], handIns: readonly HandIn[]): Assignment | undefined {
   const ids = handIns.flatMap(({ results }) => results.map(({ lesson }) => lesson));
   const titles = handIns.flatMap(({ course }) => course ?? []);
@@ -36,9 +36,9 @@ export function likelyAssignment(known: readonly Assignment[], handIns: readonly
     );
   };
   const all = [...known, ...[...new Set(ids)].flatMap((id) => lessonOf(id) ?? [])];
-  const wantsCourse = titles.length > 0;
+  const lessons = titles.length > 0 ? [] : all.filter((one) => !isCourse(one));
   return greatest(
-    all.filter((one) => isCourse(one) === wantsCourse && fit(one) > 0),
+    [...lessons, ...all.filter(isCourse)].filter((one) => fit(one) > 0),
     fit,
   );
 }
