@@ -46,7 +46,7 @@ test('gives three hints, the last of which does the task, survives a reload, and
   await expect(cutLink).toBeHidden();
 });
 
-test('opens a custom lesson from a link, completes it by keyboard, and shares it with another seed', async ({
+test('opens a custom lesson from a link, completes it by keyboard, and shares it on its own seed', async ({
   page,
   context,
 }) => {
@@ -79,13 +79,12 @@ test('opens a custom lesson from a link, completes it by keyboard, and shares it
     /Broker 3 paused/,
     /SIGSTOP/,
   ]);
-  await expect(lessonPanel(page).getByLabel(/^Seed/)).toBeHidden();
   await lessonPanel(page)
     .getByText(/^For a class/)
     .click();
-  await lessonPanel(page).getByLabel(/^Seed/).selectOption('3');
+  await expect(lessonPanel(page).getByLabel(/^Seed/)).toHaveCount(0);
   await lessonPanel(page).getByRole('button', { name: 'Copy a link to this lesson' }).click();
-  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/#\/1\/lesson\/~.+\?seed=3/);
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/#\/1\/lesson\/~[^?]+$/);
 });
 
 test("lists a custom lesson's errors by location, and opens a lesson from a file", async ({ page }) => {
@@ -133,7 +132,7 @@ test('includes every lesson with its link and a 50-minute plan in the handout', 
   await expect(page.getByText(twoReplicas.title.en)).toHaveCount(0);
 });
 
-test('solves a lesson with its task buttons, and runs its command for production', async ({ page }) => {
+test('solves a lesson with its task buttons, and runs its command for production', async ({ page, context }) => {
   await openPaused(page, healthy());
   await openFromCourse(page, twoGroups.question.en);
   const lesson = lessonPanel(page);
@@ -149,6 +148,12 @@ test('solves a lesson with its task buttons, and runs its command for production
   await expect(lesson.getByRole('button', { name: /^Next: / })).toBeVisible();
   await button(lesson, 'Run').click();
   await expect(page.locator('.terminal-log')).toContainText('shipping');
+
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await lesson.getByText(/^For a class/).click();
+  await lesson.getByLabel(/^Seed/).selectOption('3');
+  await button(lesson, 'Copy a link to this lesson').click();
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain(`${twoGroups.id}?seed=3`);
 });
 
 test('a consumer’s menu opens its code, with the running line marked', async ({ page }) => {
