@@ -47,12 +47,22 @@ export function reviewDraft(draft: Lesson, run: ResolvedLesson, purpose: 'editin
   const [answer = null, ...others] = solvedS === null ? [] : trueAnswers(draft, player);
   const trueAnswer = others.length === 0 ? answer : null;
   const idleErrors = idle === null || solvedS === null ? [] : checkIdleRun(draft, idle, player.nowUs);
-  const findings = [...problems, ...idleErrors].map(findingOf);
+  const texts = textsOf(draft);
+  const values = player.read(texts.flatMap(textExpressions));
+  // A value that only a replay or a mark needs cannot be typed over, so its text has to be confirmed instead.
+  const showsGap = (at: string): boolean =>
+    texts.some(
+      ({ place, words, refersTo }) =>
+        place === at && textExpressions({ place, words, refersTo }).some((source) => values[source] === null),
+    );
+  const findings = [...problems, ...idleErrors]
+    .map(findingOf)
+    .map((one): Finding => (one.kind === 'noValue' && !showsGap(one.place) ? { ...one, kind: 'falseText' } : one));
   // A copy that an earlier release changed states no answer, but its replies still describe the original one.
   const hasFalseReply = findings.some(({ kind, place }) => kind === 'falseText' && place.endsWith('.reply'));
   if (hasFalseReply && trueAnswer !== null && statedAnswer(draft.prediction) === null)
     findings.push({ kind: 'doubtfulAnswer', place: 'prediction' });
-  return { findings, moves, trueAnswer, values: player.read(textsOf(draft).flatMap(textExpressions)) };
+  return { findings, moves, trueAnswer, values };
 }
 
 function findingOf({ place, reason }: LessonError): Finding {

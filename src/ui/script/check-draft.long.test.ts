@@ -63,6 +63,7 @@ test('a copy with a further goal keeps its right answer, and is approved only on
 test.each<[keyof typeof findings, Lesson, string]>([
   ['doubtfulAnswer', repaired, '지연 없이'],
   ['falseAnswer', keepingAnswer(repaired, withRightAnswer(copy, 2), null), '다시 연결될 때까지'],
+  ['falseText', { ...copy, explanation: [{ ...copy.title, replay: { until: 'firstAt("DiskHealed")' } }] }, '쓰기는'],
   ['noAnswer', withRightAnswer(copy, -1), '무엇을 읽을까요'],
   ['unwritten', withoutReplies(copy, [1]), '해설 2'],
   ['badText', withText(copy, 'remember', '{now()}'), '핵심 정리'],

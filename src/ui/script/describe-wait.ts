@@ -10,8 +10,10 @@ export function describeWait(
   language: Language,
 ): string {
   if (label !== undefined) return label[language];
-  const conditions = when === undefined ? null : conditionsOf({ when });
-  const state = conditions === null ? null : waits.state(clausesOf(conditions, language));
+  const parts = (when?.includes('||') === false ? when.split(' && ') : []).map((one) => conditionsOf({ when: one }));
+  const conditions = parts.flatMap((part) => part ?? []);
+  const rest = parts.includes(null) ? ` (${waits.furtherCondition})` : '';
+  const state = conditions.length === 0 ? null : waits.state(clausesOf(conditions, language)) + rest;
   const [type = '', ...fields] = (
     event ??
     /^count\(['"]([^'"]+)['"]\) (?:>=|>|== (?!0))/.exec(when ?? '')?.[1] ??
