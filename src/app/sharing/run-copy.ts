@@ -29,8 +29,9 @@ export function openRunCopy(run: SharedRun, preferences: Preferences): Playgroun
   return {
     ...playground,
     close: () => {
-      playground.close();
+      // In this order, because Chromium can keep a Worker that is terminated while it ends its own Workers.
       for (const worker of workers) worker.terminate();
+      playground.close();
     },
   };
 }
