@@ -1,5 +1,5 @@
 import { waitForState } from '../../app/lessons/wait-for-state.ts';
-import { openRunCopy } from '../../app/sharing/run-copy.ts';
+import { openRunCopy } from '../../app/run-copy.ts';
 import { currentPaceSegment, paceOf } from '../../app/store/auto-pace.ts';
 import { setUiState, type PlaygroundState } from '../../app/store/playground-store.ts';
 import { waitForInvariants } from '../../app/store/selectors.ts';

@@ -1,9 +1,9 @@
-import type { SharedRun } from '../../scenario/links/shared-run.ts';
-import { startPlayground, type Playground } from '../playground.ts';
-import { browserFrames } from '../session/frame-scheduler.ts';
-import { liveSession } from '../session/live-session.ts';
-import { pageWorkers, spawnHistoryWorker, spawnRunWorker } from '../session/page-workers.ts';
-import type { Preferences } from '../store/playground-store.ts';
+import type { SharedRun } from '../scenario/links/shared-run.ts';
+import { startPlayground, type Playground } from './playground.ts';
+import { browserFrames } from './session/frame-scheduler.ts';
+import { liveSession } from './session/live-session.ts';
+import { pageWorkers, spawnHistoryWorker, spawnRunWorker } from './session/page-workers.ts';
+import type { Preferences } from './store/playground-store.ts';
 
 /** Opens a run paused, in Workers of its own. The copy touches neither storage nor the address bar. */
 export function openRunCopy(run: SharedRun, preferences: Preferences): Playground {
