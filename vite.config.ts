@@ -10,13 +10,19 @@ const CONSTANTS_STAY = { output: { topLevelVar: false } } as const;
 /** The bundler would warn that Vite's plugin is slow, when it only waits for a Worker's bundle. */
 const CHECKS = { bundlerTimings: false } as const;
 
+/**
+ * The modules that every visit needs share one chunk, which compresses better than a hundred small ones. These stay out
+ * of it, so that the page never runs the service worker, and the styles keep their order.
+ */
+const ENTRY_MODULES = /index\.html|src[\\/](main\.|open-page|offline[\\/])|\.css$/;
+
 export default defineConfig(({ mode }) => ({
   base: './',
   plugins: [react(), precache()],
   worker: { format: 'es', rolldownOptions: { ...CONSTANTS_STAY, checks: CHECKS } },
   build: {
     target: 'es2022',
-    chunkSizeWarningLimit: 1000,
+    chunkSizeWarningLimit: 1200,
     license: { fileName: 'third-party-licenses.md' },
     // Read by scripts/check-size.mjs.
     manifest: true,
@@ -25,6 +31,7 @@ export default defineConfig(({ mode }) => ({
       input: { index: 'index.html', sw: SERVICE_WORKER },
       output: {
         ...CONSTANTS_STAY.output,
+        codeSplitting: { groups: [{ name: 'first', tags: ['$initial'], test: (id) => !ENTRY_MODULES.test(id) }] },
         entryFileNames: (chunk) => (chunk.name === 'sw' ? 'sw.js' : 'assets/[name]-[hash].js'),
       },
     },

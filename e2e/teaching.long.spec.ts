@@ -42,7 +42,7 @@ test('a teacher builds a lesson in Korean, a learner hands it in, and the table 
     .getByRole('button', { name: /강제 종료/ })
     .first()
     .click();
-  await expect(script).toContainText('브로커 1 강제 종료');
+  await expect(script).toContainText('브로커 1이 강제 종료됩니다');
   await button(script, '자막 추가').click();
   await script.getByRole('textbox', { name: '자막' }).fill('브로커 2가 {"id": 1} <b>까지</b> 갖고 있습니다.');
   await script

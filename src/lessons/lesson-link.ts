@@ -22,12 +22,18 @@ export type DecodedLessonLink =
 export function encodeLessonLink(lesson: Lesson, seed: number): string {
   const { mode } = lesson.run.cluster;
   const shipped = lessonOf(lesson.id);
-  const isShipped = shipped !== undefined && JSON.stringify(inMode(shipped, mode)) === JSON.stringify(lesson);
+  const isShipped = shipped !== undefined && isBuiltIn(lesson);
   const query = [
     ...(seed === lesson.run.seed ? [] : [`seed=${seed}`]),
     ...(isShipped && mode !== shipped.run.cluster.mode ? [`mode=${mode}`] : []),
   ].join('&');
   return `${HEAD}${isShipped ? lesson.id : `~${packJson(lessonJson(lesson))}`}${query === '' ? '' : `?${query}`}`;
+}
+
+/** Returns whether a lesson is one of the course, unchanged but for its mode. */
+export function isBuiltIn(lesson: Lesson): boolean {
+  const shipped = lessonOf(lesson.id);
+  return shipped !== undefined && JSON.stringify(inMode(shipped, lesson.run.cluster.mode)) === JSON.stringify(lesson);
 }
 
 /** Decodes a lesson link, or returns an error with its position. */

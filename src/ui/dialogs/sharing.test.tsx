@@ -130,7 +130,10 @@ test('Share produces a 600 by 400 iframe for the same link', async () => {
   );
   const [, address = ''] = /^<iframe src="([^"]+)" width="600" height="400"/.exec(written()) ?? [];
   expect(decodeLink(link).ok).toBe(true);
-  expect(new URL(address.replaceAll('&amp;', '&'))).toMatchObject({ search: '?embed=minimal', hash: link });
+  expect(new URL(address.replaceAll('&amp;', '&'))).toMatchObject({
+    search: '?embed=minimal&level=detailed&theme=dark',
+    hash: link,
+  });
 });
 
 test('previews an imported cluster with its omissions and opens it on request', async () => {

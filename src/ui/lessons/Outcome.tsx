@@ -1,17 +1,12 @@
-import { useState, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { replyAt, textsAt } from '../../app/lessons/lesson-guide.ts';
-import { encodeLessonLink } from '../../lessons/lesson-link.ts';
 import { correctAnswerIndex, type OpenLesson, showsOnlyTakeaway } from '../../lessons/open-lesson.ts';
 import { textsOf } from '../../lessons/texts.ts';
 import { usePage, useStrings, usePanelStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { showNotice } from '../components/notices.ts';
 import { NoWrapNames } from '../components/NoWrapNames.tsx';
 import { LessonProse } from './LessonProse.tsx';
-import { copyText } from '../interactions/copy-text.ts';
-import { pageAddress } from '../interactions/page-address.ts';
 import { RecordedComparison } from './RecordedComparison.tsx';
-import { SeedChoice } from './SeedChoice.tsx';
 import { useGuide, useLocalize, useLessonText } from './use-lesson.ts';
 import { SearchButton } from './SearchButton.tsx';
 import { otherModesWorthPlaying } from '../../lessons/modes.ts';
@@ -21,8 +16,7 @@ import { HandInButton } from './HandIn.tsx';
 import { useIsInClass } from './use-is-in-class.ts';
 import { InProduction } from './InProduction.tsx';
 import '../theme/lesson-end.css';
-import { LinkOrFile } from './LinkOrFile.tsx';
-import { fileNameOf } from '../../lessons/file-name.ts';
+import { ForClass } from './ForClass.tsx';
 
 /** Compares the outcome with the learner's prediction. The last step adds the takeaway and next steps. */
 export function Outcome({ open, children }: { readonly open: OpenLesson; readonly children: ReactNode }) {
@@ -108,16 +102,7 @@ function Takeaway({ open }: { readonly open: OpenLesson }) {
   const guide = useGuide();
   const inLanguage = useLocalize();
   const { lesson, seed } = open;
-  const [classSeed, setClassSeed] = useState<number | null>(null);
   const isInClass = useIsInClass(lesson);
-  const fragment = encodeLessonLink(lesson, classSeed ?? seed);
-  // A link contains any lesson that is not built in. Such a lesson was checked only on its own seed.
-  const offersSeeds = !fragment.includes('/~');
-  const [isCopyDenied, setCopyDenied] = useState(false);
-  const copy = async (): Promise<void> => {
-    if (await copyText(pageAddress() + fragment)) showNotice({ kind: 'done', text: strings.copied });
-    else setCopyDenied(true);
-  };
   return (
     <>
       {lesson.remember.en === '' ? null : (
@@ -147,22 +132,7 @@ function Takeaway({ open }: { readonly open: OpenLesson }) {
           ))}
         </ul>
       </details>
-      <details className="lesson-more">
-        <summary>{strings.shareWithClass}</summary>
-        <div className="lesson-ways">
-          {isInClass ? null : <HandInButton className="btn" />}
-          {offersSeeds ? (
-            <SeedChoice strings={strings} unchanged={strings.sameSeed(seed)} seed={classSeed} onChange={setClassSeed} />
-          ) : null}
-          <button type="button" className="btn ghost" onClick={() => void copy()}>
-            <Icon name="share" size={14} />
-            {strings.copyLink}
-          </button>
-        </div>
-        {isCopyDenied ? (
-          <LinkOrFile fragment={fragment} fileName={fileNameOf(inLanguage(lesson.title), 'txt')} />
-        ) : null}
-      </details>
+      <ForClass open={open} />
       <div className="lesson-ways">
         <button type="button" className="btn" onClick={guide.leave}>
           {strings.freePlay}

@@ -1,4 +1,4 @@
-import { errorMessage } from '../../engine/kernel/error-message.ts';
+import { failureOf } from '../../app/lessons/resolve-in-worker.ts';
 import { readImportText } from '../../app/files/parse-import.ts';
 import { assignmentId, parseAssignment, type Assignment } from '../../lessons/assignment.ts';
 import { parseFailure, type Parsed } from '../../scenario/format/schema.ts';
@@ -27,7 +27,7 @@ export async function fetchHosted(file: string): Promise<Parsed<Assignment>> {
   } catch (error) {
     return parseFailure(
       file,
-      `cannot be loaded, because the host is unreachable or redirects it: ${errorMessage(error)}`,
+      `cannot be loaded, because the host is unreachable or redirects it: ${failureOf(error).reason}`,
     );
   }
 }

@@ -1,6 +1,6 @@
 import { finishedLesson } from '../../lessons/authoring/edit-task.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
-import { decodeLessonLink, encodeLessonLink } from '../../lessons/lesson-link.ts';
+import { decodeLessonLink, encodeLessonLink, isBuiltIn } from '../../lessons/lesson-link.ts';
 import { integer, nullable, object, oneOf, text, type ParsedBy } from '../../scenario/format/schema.ts';
 import { parseLine, readLines, writeLines } from './stored-lines.ts';
 
@@ -34,8 +34,9 @@ export function sharedVersions(id?: string): readonly SharedVersion[] {
 export function keepVersions(lessons: readonly Lesson[], sharedMs: number | null = Date.now()): boolean {
   const kept = new Set(entriesOf().flatMap((entry) => (entry.sharedMs === null ? [] : [entry.link])));
   const own = lessons
+    .filter((lesson) => !isBuiltIn(lesson))
     .map((lesson) => ({ format: 1, id: lesson.id, sharedMs, link: encodeLessonLink(lesson, lesson.run.seed) }))
-    .filter(({ link }) => link.includes('~') && decodeLessonLink(link).ok);
+    .filter(({ link }) => decodeLessonLink(link).ok);
   const added = own.filter(({ link }) => !kept.has(link)).map((entry) => JSON.stringify(entry));
   return own.length === 0 || writeLines(KEY, [...readLines(KEY), ...added]);
 }

@@ -3,7 +3,7 @@ import { setUiState } from '../../app/store/playground-store.ts';
 import { COURSE_HEAD, decodeCourseLink } from '../../lessons/own-course.ts';
 import type { DecodedLink } from '../../scenario/links/shared-run.ts';
 import { joinCourse } from '../lessons/chosen-path.ts';
-import { readDraft } from '../lessons/drafts.ts';
+import { readDraft, listUnreadableDrafts } from '../lessons/drafts.ts';
 import { DRAFT_HEAD, openDraft } from '../lessons/open-draft.ts';
 
 interface TeachingAddress {
@@ -16,6 +16,9 @@ interface TeachingAddress {
 export function openTeachingAddress(hash: string): TeachingAddress {
   if (hash.startsWith(DRAFT_HEAD)) {
     const draft = readDraft(hash.slice(DRAFT_HEAD.length));
+    // The list of drafts says why one cannot be read, and offers its file.
+    if (draft === null && listUnreadableDrafts().some(({ id }) => DRAFT_HEAD + id === hash))
+      return accepted(({ store }) => setUiState(store, { dialog: 'teaching' }));
     return draft === null
       ? rejected(
           DRAFT_HEAD,
