@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
 import { precache, SERVICE_WORKER } from './src/offline/precache.ts';
+import { workerLicenses } from './scripts/worker-licenses.ts';
 import { testProjects } from './src/testing/test-projects.ts';
 
 /** Keep top-level constants as `const`, so that the JIT compiler can inline the engine's tables. */
@@ -18,7 +19,7 @@ const ENTRY_MODULES = /index\.html|src[\\/](main\.|open-page|offline[\\/])|\.css
 
 export default defineConfig(({ mode }) => ({
   base: './',
-  plugins: [react(), precache()],
+  plugins: [react(), precache(), workerLicenses()],
   worker: { format: 'es', rolldownOptions: { ...CONSTANTS_STAY, checks: CHECKS } },
   build: {
     target: 'es2022',
