@@ -83,7 +83,8 @@ test('opens a custom lesson from a link, completes it by keyboard, and shares it
     .getByText(/^For a class/)
     .click();
   await expect(lessonPanel(page).getByLabel(/^Seed/)).toHaveCount(0);
-  await lessonPanel(page).getByRole('button', { name: 'Copy a link to this lesson' }).click();
+  await lessonPanel(page).getByRole('button', { name: 'Share this lesson' }).click();
+  await button(page, 'Copy the link').click();
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/#\/1\/lesson\/~[^?]+$/);
 });
 

@@ -1,6 +1,6 @@
 import type { ResultRow } from './class-results.ts';
 
-export interface Identity {
+interface Identity {
   readonly name: string;
   readonly studentNumber: string;
 }
@@ -14,7 +14,7 @@ export interface Learner {
 }
 
 /** Returns who a row is from: as its link says, or else as the text beside it does. */
-export function identityOf(row: ResultRow): Identity {
+function identityOf(row: ResultRow): Identity {
   const { text, studentNumber } = row.sender;
   const typed = typedIdentityOf(row);
   return {
