@@ -79,6 +79,8 @@ async function handIn(page: Page, number: number): Promise<string> {
   await page.getByLabel('Student number').fill(`s100${number}`);
   expect(await findings(page, 'dialog')).toEqual([]);
   const path = await download(page, 'Save as a file');
+  await page.getByLabel('Student number').fill('s2000');
+  await expect(page.getByRole('dialog').getByText('No result', { exact: true })).toHaveCount(2);
   await page.close();
   return path;
 }

@@ -401,7 +401,25 @@ test('results marks a course from several files on the shared version, and repor
   const changed = { ...OWN_LESSON_FILE, script: OWN_LESSON_FILE.script.slice(0, 1) };
   const course = file('term.json', { format: 1, title: 'Term', lessons: [changed, 'acks'] });
   const files = [file('s1001.txt', encodeResultLink(solvedResult)), file('late.txt', 'Mine comes tomorrow')];
-  const { out, err } = await run('results', course, ...files, '--csv', '--shared', file('old.json', OWN_LESSON_FILE));
-  expect(out.slice(1)).toEqual(['"1","learner 1","s1001","2","2","","1","2","","s1001",""']);
+  const { out, err } = await run(
+    'results',
+    course,
+    ...files,
+    '--csv',
+    '--shared',
+    file('old.json', OWN_LESSON_FILE),
+    course,
+  );
+  expect(out.slice(1)).toEqual([
+    expect.stringContaining('"1","learner 1","s1001","2","2","","1","2","","s1001","Lesson 1: Marked on'),
+  ]);
   expect(err).toEqual(['Lines without a link: 1', '  2: Mine comes tomorrow']);
+});
+
+test('lessons takes the lessons of a course file', async () => {
+  const { status, out } = await run(
+    'lessons',
+    file('term.json', { format: 1, title: 'Term', lessons: [OWN_LESSON_FILE, 'acks'] }),
+  );
+  expect([status, out.flatMap((line) => /^[\w-]+/.exec(line) ?? [])]).toEqual([0, ['own-failover', 'acks']]);
 });

@@ -9,6 +9,8 @@ import type { LessonsArguments } from './arguments.ts';
 import { readTextFile } from './text-file.ts';
 import { printable, UsageError, type ExitStatus, type Io } from '../kafka-tools/output.ts';
 import type { Language } from '../engine/kernel/language.ts';
+import { parseCourseText } from '../lessons/own-course.ts';
+import { lessonsIn } from '../lessons/assignment.ts';
 
 /** Lists lessons or their claims, or runs them and reports false claims. Returns 0 if all claims hold. */
 export function runLessons(args: LessonsArguments, io: Io): ExitStatus {
@@ -62,19 +64,24 @@ function loadLessons(args: LessonsArguments, io: Io): readonly Lesson[] | null {
   const found: Lesson[] = [];
   for (const name of args.lessons) {
     const shipped = lessonOf(name);
-    const parsed =
-      shipped === undefined ? parseLessonText(readLessonFile(name)) : { ok: true as const, lesson: shipped };
-    if (!parsed.ok) {
-      for (const { place, reason } of parsed.problems)
-        io.out(printable(`${name}: ${place === '' ? '' : `${place}: `}${reason}`));
-      return null;
-    }
-    found.push(parsed.lesson);
+    const lessons = shipped === undefined ? lessonsInFile(name, io) : [shipped];
+    if (lessons === null) return null;
+    found.push(...lessons);
   }
   return found;
 }
 
-function readLessonFile(path: string): string {
+function lessonsInFile(path: string, io: Io): readonly Lesson[] | null {
   if (!existsSync(path)) throw new UsageError(`${path} is not a built-in lesson or a readable file`);
-  return readTextFile(path);
+  const source = readTextFile(path);
+  const course = parseCourseText(source);
+  if (course?.ok === true) return lessonsIn(course.value);
+  const parsed =
+    course === null
+      ? parseLessonText(source)
+      : { ok: false as const, problems: [{ place: course.path, reason: course.reason }] };
+  if (parsed.ok) return [parsed.lesson];
+  for (const { place, reason } of parsed.problems)
+    io.out(printable(`${path}: ${place === '' ? '' : `${place}: `}${reason}`));
+  return null;
 }

@@ -217,7 +217,7 @@ function addTeaching(program: Command, io: Io, finish: (status: number) => void)
     .argument('<file...>', 'texts that contain the result links, or - for standard input')
     .option('--csv', 'print the table as CSV')
     .option('--scores', 'print a row with a score for each learner, as for a course')
-    .option('--shared <version...>', 'the files or links of earlier versions that you shared')
+    .addOption(new RepeatableOption('--shared <version...>', 'the files or links of earlier versions, oldest first'))
     .addOption(languageOption())
     .action(async (lesson: string, files: readonly string[], options: ResultsOptions) => {
       const { runResults } = await import('./results.ts');

@@ -17,7 +17,7 @@ import { readTextFile } from './text-file.ts';
 export interface ResultsOptions {
   readonly csv?: boolean;
   readonly scores?: boolean;
-  /** Earlier versions of the lesson or course. */
+  /** Earlier versions of the lesson or course, oldest first. */
   readonly shared?: readonly string[];
   readonly lang: Language;
 }
@@ -29,7 +29,9 @@ export function runResults(name: string, paths: readonly string[], options: Resu
   const files = paths.map((path) => ({ name: paths.length === 1 ? '' : basename(path), text: readTextFile(path) }));
   const pasted = findResults(joinResultFiles(files));
   if (pasted.submissions.length === 0) throw new UsageError(`there is no result link in ${paths.join(', ')}`);
-  const results = verifyAll(classResults(lessonsIn(assignment), shared.map(loadAssignment).flatMap(lessonsIn), pasted));
+  const results = verifyAll(
+    classResults(lessonsIn(assignment), shared.toReversed().map(loadAssignment).flatMap(lessonsIn), pasted),
+  );
   const [lesson] = scores || isCourse(assignment) ? [] : results.lessons;
   const table = lesson === undefined ? scoreTable(results, lang) : lessonTable(results, lesson, lang);
   const words = TABLE_WORDS[lang];

@@ -32,7 +32,7 @@ beforeEach(() => {
 test('a correction keeps the version of the page, and the file that it replaces', () => {
   expect(site(course('Week 1.json', 'acks'))).toContain('#/1/file/week-1 ');
   write('page/assets/a.js', 'second');
-  site(course('Week 1.json', 'order'));
+  site(course('Week 1 (1).json', 'order'));
   expect(['assets/a.js', 'week-1.json', 'week-1.1.json'].map((name) => read(`site/${name}`))).toEqual([
     'first',
     expect.stringContaining('order'),

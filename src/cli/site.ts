@@ -10,12 +10,13 @@ import {
 } from 'node:fs';
 import { join, parse } from 'node:path';
 import { printable, UsageError, type ExitStatus, type Io } from '../kafka-tools/output.ts';
-import { assignmentText } from '../lessons/assignment.ts';
+import { assignmentText, assignmentId, parseAssignment, type Assignment } from '../lessons/assignment.ts';
 import { fileNameOf } from '../lessons/file-name.ts';
 import { encodeShortLink } from '../lessons/short-link.ts';
 import { ENGINE_VERSION } from '../scenario/engine-version.ts';
 import { readAssignment } from './load-assignment.ts';
 import { NOT_BUILT, PAGE_FOLDER } from './serve-page.ts';
+import { readTextFile } from './text-file.ts';
 
 /** A folder with all of these already has the page. */
 const PAGE_FILES = ['index.html', 'sw.js', 'lesson.schema.json', 'assets'];
@@ -28,7 +29,7 @@ interface SiteFile {
 
 /** Writes the page and some lesson or course files to a folder. Nothing is written unless every file is valid. */
 export function writeSite(folder: string, paths: readonly string[], io: Io, page: string = PAGE_FOLDER): ExitStatus {
-  const files = readFiles(paths);
+  const files = readFiles(paths, folder);
   try {
     if (hasPage(folder))
       io.out(`Kept the page in ${folder}, so that its version stays the same. Use a new folder to update it.`);
@@ -53,16 +54,26 @@ function hasPage(folder: string): boolean {
   return PAGE_FILES.every((name) => existsSync(join(folder, name)));
 }
 
-function readFiles(paths: readonly string[]): readonly SiteFile[] {
+function readFiles(paths: readonly string[], folder: string): readonly SiteFile[] {
   const files: SiteFile[] = [];
   for (const source of new Set(paths)) {
-    const name = fileNameOf(parse(source).name, 'json');
+    const assignment = readAssignment(source);
+    const name = hostedNameOf(parse(source).name, assignment, folder);
     const other = files.find((file) => file.name === name);
     if (other !== undefined)
       throw new UsageError(`${other.source} and ${source} would both be hosted as ${name}; rename one`);
-    files.push({ source, name, text: assignmentText(readAssignment(source)) });
+    files.push({ source, name, text: assignmentText(assignment) });
   }
   return files;
+}
+
+/** A browser numbers a repeated download, as in "week-1 (1).json". Such a correction must keep its link. */
+function hostedNameOf(stem: string, assignment: Assignment, folder: string): string {
+  const first = fileNameOf(stem.replace(/\(\d+\)$/, ''), 'json');
+  const hosted = existsSync(join(folder, first)) ? parseAssignment(readTextFile(join(folder, first))) : null;
+  return hosted?.ok === true && assignmentId(hosted.value) === assignmentId(assignment)
+    ? first
+    : fileNameOf(stem, 'json');
 }
 
 function copyPage(page: string, folder: string): void {

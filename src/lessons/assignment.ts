@@ -1,10 +1,9 @@
 import type { Language } from '../engine/kernel/language.ts';
-import { parseScenarioJson } from '../scenario/format/parse-scenario.ts';
-import { isObject, parseFailure, type Parsed } from '../scenario/format/schema.ts';
+import { parseFailure, type Parsed } from '../scenario/format/schema.ts';
 import { lessonText } from './format/lesson-json.ts';
 import type { Lesson } from './format/lesson.ts';
 import { parseLessonOrLink } from './lesson-link.ts';
-import { courseJson, decodeCourseLink, parseCourse, pathOfCourse, type OwnCourse } from './own-course.ts';
+import { courseJson, decodeCourseLink, parseCourseText, pathOfCourse, type OwnCourse } from './own-course.ts';
 import { lessonsOn } from './position-in-course.ts';
 
 /** What a teacher shares with a class, and collects results for. */
@@ -36,8 +35,8 @@ export function assignmentText(assignment: Assignment): string {
 export function parseAssignment(source: string): Parsed<Assignment> {
   const [link] = source.includes('{') ? [] : (/#\/1\/course\/[\w-]*/.exec(source) ?? []);
   if (link !== undefined) return decodeCourseLink(link);
-  const json = parseScenarioJson(source);
-  if (json.ok && isObject(json.value) && 'lessons' in json.value) return parseCourse(json.value);
+  const course = parseCourseText(source);
+  if (course !== null) return course;
   const parsed = parseLessonOrLink(source);
   if (parsed.ok) return { ok: true, value: parsed.lesson };
   return parseFailure('', parsed.problems.map(({ place, reason }) => `${place} ${reason}`.trim()).join('; '));

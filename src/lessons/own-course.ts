@@ -1,5 +1,14 @@
 import * as v from 'valibot';
-import { list, object, oneOf, parseFailure, parseWith, text, type Parsed } from '../scenario/format/schema.ts';
+import {
+  list,
+  object,
+  oneOf,
+  parseFailure,
+  parseWith,
+  text,
+  type Parsed,
+  isObject,
+} from '../scenario/format/schema.ts';
 import { packJson, parsePacked } from '../scenario/links/packed-link.ts';
 import { lessonOf } from './course/course.ts';
 import type { CoursePath } from './course/paths.ts';
@@ -7,6 +16,7 @@ import { lessonJson, NO_TEXT } from './format/lesson-json.ts';
 import type { Lesson } from './format/lesson.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { inOneLanguage } from '../engine/kernel/language.ts';
+import { parseScenarioJson } from '../scenario/format/parse-scenario.ts';
 
 /** A teacher's ordered list of lessons. A string is the id of a built-in one. */
 export interface OwnCourse {
@@ -42,6 +52,12 @@ export function parseCourse(value: unknown): Parsed<OwnCourse> {
     lessons.push(parsed.lesson);
   }
   return { ok: true, value: { title: course.value.title, lessons } };
+}
+
+/** Parses a course file, or returns null for a text that is not meant as one. */
+export function parseCourseText(source: string): Parsed<OwnCourse> | null {
+  const json = parseScenarioJson(source);
+  return json.ok && isObject(json.value) && 'lessons' in json.value ? parseCourse(json.value) : null;
 }
 
 export function encodeCourseLink(course: OwnCourse): string {

@@ -2,7 +2,7 @@ import { sortedJson } from '../format/lesson-json.ts';
 import type { Lesson } from '../format/lesson.ts';
 import { inMode } from '../modes.ts';
 import type { PastedResults, Submission } from './find-results.ts';
-import { isFingerprintOf } from './fingerprint.ts';
+import { fingerprintOf, isFingerprintOf, isSameButForRightAnswers, isSameVersion } from './fingerprint.ts';
 import type { LessonResult } from './result-link.ts';
 import type { Verdict } from './verify-result.ts';
 
@@ -10,6 +10,8 @@ import type { Verdict } from './verify-result.ts';
 export interface Attempt {
   readonly result: LessonResult;
   readonly lesson: Lesson;
+  /** `corrected` is the assigned version, for a learner whose version only called other answers right. */
+  readonly version: 'assigned' | 'corrected' | 'other';
 }
 
 export interface ResultRow extends Submission {
@@ -35,16 +37,12 @@ export function classResults(
   { submissions, otherLines }: PastedResults,
 ): ClassResults {
   const versions = assigned.flatMap((lesson) => [lesson, ...shared.filter(({ id }) => id === lesson.id)]);
-  const used = new Set<Lesson>();
   const attempts = new Map<string, Attempt>();
   const attemptsOf = (result: LessonResult): readonly Attempt[] => {
-    const candidates = versions.filter(({ id }) => id === result.lesson);
-    const exact = candidates.find((one) => isFingerprintOf(inMode(one, result.mode), result.fingerprint));
-    const lesson = exact ?? candidates[0];
+    const [lesson, ...others] = versions.filter(({ id }) => id === result.lesson);
     if (lesson === undefined) return [];
-    used.add(lesson);
     const key = sortedJson(result);
-    const attempt = attempts.get(key) ?? { result, lesson };
+    const attempt = attempts.get(key) ?? attemptOf(result, lesson, others);
     attempts.set(key, attempt);
     return [attempt];
   };
@@ -52,6 +50,7 @@ export function classResults(
     ...one,
     attempts: one.handIn?.ok === true && one.repeatsLine === null ? one.handIn.value.results.flatMap(attemptsOf) : [],
   }));
+  const used = new Set([...attempts.values()].map(({ lesson }) => lesson));
   return {
     lessons: assigned.map((lesson) => versions.find((one) => one.id === lesson.id && used.has(one)) ?? lesson),
     rows,
@@ -59,4 +58,14 @@ export function classResults(
     attempts: [...attempts.values()].sort((a, b) => versions.indexOf(a.lesson) - versions.indexOf(b.lesson)),
     verdicts: new Map(),
   };
+}
+
+function attemptOf(result: LessonResult, assigned: Lesson, others: readonly Lesson[]): Attempt {
+  const lesson =
+    [assigned, ...others].find((one) => isFingerprintOf(inMode(one, result.mode), result.fingerprint)) ?? assigned;
+  if (isSameVersion(lesson, assigned)) return { result, lesson, version: 'assigned' };
+  if (!isSameButForRightAnswers(lesson, assigned)) return { result, lesson, version: 'other' };
+  const { truePrediction: _, ...played } = result;
+  const fingerprint = fingerprintOf(inMode(assigned, result.mode));
+  return { result: { ...played, fingerprint }, lesson: assigned, version: 'corrected' };
 }

@@ -2,7 +2,7 @@ import { splitLines } from '../../scenario/format/saved-text.ts';
 import type { Parsed } from '../../scenario/format/schema.ts';
 import { decodeHandIn, type HandIn } from './hand-in.ts';
 import { RESULT_HEAD } from './result-link.ts';
-import { senderOf, type Sender } from './sender.ts';
+import { mentions, senderOf, type Sender } from './sender.ts';
 
 /** A link in pasted text. */
 export interface Submission {
@@ -11,8 +11,10 @@ export interface Submission {
   readonly sender: Sender;
   /** Null for a link to a lesson or a run, which a learner may have sent by mistake. */
   readonly handIn: Parsed<HandIn> | null;
-  /** The earlier line with the same link, if the link names its learner. */
+  /** The line on which the same link counts, if the link names its learner. */
   readonly repeatsLine: number | null;
+  /** Whether that link seems to come from somebody else this time. */
+  readonly isCopy: boolean;
 }
 
 export interface PastedResults {
@@ -21,7 +23,7 @@ export interface PastedResults {
   readonly otherLines: readonly { readonly line: number; readonly text: string }[];
 }
 
-interface FoundLink extends Omit<Submission, 'repeatsLine'> {
+interface FoundLink extends Omit<Submission, 'repeatsLine' | 'isCopy'> {
   readonly path: string;
   readonly lineCount: number;
 }
@@ -41,9 +43,12 @@ export function findResults(pasted: string): PastedResults {
     handIn?.ok === true && handIn.value.name + handIn.value.studentNumber !== '' ? JSON.stringify(handIn) : i,
   );
   return {
-    submissions: links.map(({ line, sender, handIn }, i) => {
-      const first = links.find((_, earlier) => earlier < i && keys[earlier] === keys[i]);
-      return { line, sender, handIn, repeatsLine: first?.line ?? null };
+    submissions: links.map((link, i) => {
+      const { line, sender, handIn } = link;
+      const same = links.filter((_, other) => keys[other] === keys[i]);
+      const counted = same.find(isFromOwner) ?? same[0] ?? link;
+      const isCopy = !isFromOwner(link) && !['', counted.sender.text].includes(sender.text);
+      return { line, sender, handIn, repeatsLine: counted === link ? null : counted.line, isCopy };
     }),
     otherLines: lines.flatMap((text, i) =>
       taken.has(i + 1) || text.trim() === '' ? [] : [{ line: i + 1, text: text.trim() }],
@@ -58,6 +63,10 @@ export function joinResultFiles(files: readonly { readonly name: string; readonl
       /^((https?:|#)\S*)?\s*$/.test(text) ? `${name.replace(/\.\w+$/, '')}\t${text.trim()}` : text.trimEnd(),
     )
     .join('\n');
+}
+
+function isFromOwner({ handIn, sender }: FoundLink): boolean {
+  return handIn?.ok === true && [handIn.value.name, handIn.value.studentNumber].some((part) => mentions(sender, part));
 }
 
 function findLinks(text: string): readonly FoundLink[] {

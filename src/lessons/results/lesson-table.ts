@@ -5,9 +5,10 @@ import type { ClassResults, ResultRow } from './class-results.ts';
 import { learnersOf } from './learners.ts';
 import { goalsOf, positionsIn, questionsOf } from './marked-parts.ts';
 import { marksOf, rankedMarks, type MarkedAnswer, type Marks } from './marks.ts';
-import { isSameVersion, remarksOnAttempt, remarksOnLink } from './remarks.ts';
+import { remarksOnAttempt, remarksOnLink } from './remarks.ts';
 import type { ResultsTable } from './results-table.ts';
 import { TABLE_WORDS, type TableWords } from './table-words.ts';
+import { isSameVersion } from './fingerprint.ts';
 
 /** An attempt's marks in the table's columns. A goal or question that its version did not have is undefined. */
 interface Columns {
@@ -35,8 +36,7 @@ export function lessonTable(results: ClassResults, lesson: Lesson, language: Lan
     header: [words.line, words.name, ...scores, words.remarks],
     rows: rows.map(({ row, marks }) => {
       const cells = marks === null ? [] : cellsOf(marks, lesson, words);
-      const remarks =
-        marks === null ? remarksOnLink(row, [lesson], words) : remarksOnAttempt(marks, lesson, results, words);
+      const remarks = marks === null ? remarksOnLink(row, [lesson], words) : remarksOnAttempt(marks, results, words);
       return [
         String(row.line),
         nameOf(row) || words.noName,
@@ -49,9 +49,9 @@ export function lessonTable(results: ClassResults, lesson: Lesson, language: Lan
   };
 }
 
-function nameOf({ handIn, sender, repeatsLine }: ResultRow): string {
+function nameOf({ handIn, sender, isCopy }: ResultRow): string {
   const typed = handIn?.ok === true ? handIn.value.name || handIn.value.studentNumber : '';
-  return repeatsLine === null ? typed || sender.text : sender.text || typed;
+  return isCopy ? sender.text : typed || sender.text;
 }
 
 /** Gives each goal and question in full, and counts the best attempt of each learner. */

@@ -1,6 +1,5 @@
 import type { Lesson } from '../format/lesson.ts';
 import type { ClassResults, ResultRow } from './class-results.ts';
-import { fingerprintOf } from './fingerprint.ts';
 import type { Marks } from './marks.ts';
 import type { TableWords } from './table-words.ts';
 
@@ -23,10 +22,9 @@ export function remarksOnLink(
   return [course === undefined ? words.otherLesson(others.join(', ')) : words.onlyOtherLessons(course)];
 }
 
-/** Returns what a teacher should know about an attempt. `shown` is the version of the lesson that the table describes. */
+/** Returns what a teacher should know about an attempt. */
 export function remarksOnAttempt(
   { attempt, points, maxPoints }: Marks,
-  shown: Lesson,
   { verdicts }: ClassResults,
   words: TableWords,
 ): readonly string[] {
@@ -35,13 +33,11 @@ export function remarksOnAttempt(
   if (verdict.kind !== 'replayed')
     return [verdict.kind === 'failed' ? words.failed(verdict.message) : words.changedLesson];
   return [
-    ...(isSameVersion(attempt.lesson, shown) ? [] : [words.earlierVersion(points, maxPoints)]),
+    ...{ assigned: [], corrected: [words.correctedAnswers], other: [words.otherVersion(points, maxPoints)] }[
+      attempt.version
+    ],
     ...verdict.remarks.map((remark) => words[remark]),
   ];
-}
-
-export function isSameVersion(a: Lesson, b: Lesson): boolean {
-  return a === b || fingerprintOf(a) === fingerprintOf(b);
 }
 
 export function quoteOtherLines({ otherLines }: ClassResults): readonly string[] {

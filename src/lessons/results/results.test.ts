@@ -102,10 +102,15 @@ describe('after the teacher has changed the lesson', () => {
   });
 
   test('each result is marked on the version that its learner had', () => {
-    expect(cellsOf(verified([linkOf()], [otherGoal], [ownLesson]))).toEqual([FULL]);
+    expect(cellsOf(verified([linkOf()], [otherGoal], [ownLesson]))).toEqual([FULL.with(4, words.otherVersion(2, 2))]);
     const mixed = verified([linkOf(), linkOf({ goalsUs: [] }, otherGoal)], [otherGoal], [ownLesson]);
     expect(scoresOf(mixed)).toEqual(['2', '1']);
-    expect(cellsOf(mixed)[0]).toEqual(['', 'B (correct)', '2', '1', words.earlierVersion(2, 2)]);
+    expect(cellsOf(mixed)[0]).toEqual(['', 'B (correct)', '2', '1', words.otherVersion(2, 2)]);
+  });
+
+  test('a corrected right answer counts for earlier results too', () => {
+    const results = verified([linkOf({ answers: [0] })], [edited('"correct":1', '"correct":0')], [ownLesson]);
+    expect(cellsOf(results)).toEqual([['reached', 'A (correct)', '2', '1', words.correctedAnswers]]);
   });
 
   test('without that version, only an unchanged question is judged, and no goal is missed', () => {
@@ -140,11 +145,20 @@ describe('the table of a course', () => {
     const { header, rows } = scoreTable(results, 'en');
     expect([header, ...rows].map((cells) => cells.join('|'))).toEqual([
       'Lines|Name|Student number|Score (of 4)|Lesson 1 (of 2)|Lesson 2 (of 2)|Attempts|Hints|Shown moves|Text beside the link|Remarks',
-      '1, 3|Learner 1|s1001|4|2|2|3|4|1||',
+      `1, 3|Learner 1|s1001|4|2|2|3|4|1||${words.sentByOthers}`,
       `2, 5|Learner 2|s1002|1|1||1|2|1|s1002 / Learner 2|Line 5: ${words.damaged}`,
       `4|Learner 3||||||||Learner 3|${words.repeated(3, 'Learner 1')}`,
     ]);
     expect(lessonTable(results, ownLesson, 'en').summary[0]?.lines).toEqual(['2 of 2 reached']);
+  });
+
+  test('a copied link counts for its owner, whoever sends it first', () => {
+    const link = handIn('Learner 1', '', solved(ownLesson));
+    const pasted = ['s1002 Learner 2', 's1001 Learner 1', 'learner-1-term'].map((sender) => `${sender} ${link}`);
+    expect(scoreTable(verified(pasted), 'en').rows.map((cells) => cells.slice(0, 4).join('|'))).toEqual([
+      '1|Learner 2|s1002|',
+      '2, 3|Learner 1|s1001|2',
+    ]);
   });
 
   test.each([
@@ -152,6 +166,9 @@ describe('the table of a course', () => {
     ['one name with two numbers', ['|Learner|s1001', '|Learner|s1002', '|Learner|'], ['1', '2', '3']],
     ['a name before and after its number was typed', ['|learner|', 's1001|Learner|', '|Learner|s1001'], ['1, 2, 3']],
     ['a course code beside every link', ['CS4410|Learner 1|', 'CS4410|Learner 2|'], ['1', '2']],
+    ['the same words beside unnamed links', ['Here is mine||', 'Here is mine||'], ['1', '2']],
+    ['a placeholder as the number', ['|Learner 1|N/A', '|Learner 2|N/A'], ['1', '2']],
+    ['a number that was left in the form', ['s1001|Learner|s1001', 's1002|Learner|s1001'], ['1', '2']],
     ['no names', ['||', '||'], ['1', '2']],
   ])('tells learners apart with %s', (_, people, lines) => {
     const pasted = people.map((person, hints) => {

@@ -86,13 +86,13 @@ function cellsOf(scores: readonly Score[], words: TableWords): readonly string[]
 }
 
 function remarksOf(
-  { names, rows }: Learner,
+  { names, rows, doubts }: Learner,
   scores: readonly Score[],
   results: ClassResults,
   words: TableWords,
 ): readonly string[] {
-  const ofLessons = scores.map(({ lesson, attempts, doubtful }) => [
-    ...[...attempts.slice(0, 1), ...doubtful].flatMap((marks) => remarksOnAttempt(marks, lesson, results, words)),
+  const ofLessons = scores.map(({ attempts, doubtful }) => [
+    ...[...attempts.slice(0, 1), ...doubtful].flatMap((marks) => remarksOnAttempt(marks, results, words)),
     ...(doubtful.some(({ attempt }) => results.verdicts.has(attempt)) ? [words.partlyUnverified] : []),
   ]);
   const withLessons = (remark: string): string =>
@@ -101,6 +101,7 @@ function remarksOf(
       : `${words.lessonList(ofLessons.flatMap((remarks, i) => (remarks.includes(remark) ? [i + 1] : [])))}: ${remark}`;
   return [
     ...(names.length > 1 ? [words.otherNames(names.slice(1).join(', '))] : []),
+    ...doubts.map((doubt) => words[doubt]),
     ...rows.flatMap((row) =>
       remarksOnLink(row, results.lessons, words).map((remark) =>
         rows.length === 1 ? remark : `${words.lineNumber(row.line)}: ${remark}`,

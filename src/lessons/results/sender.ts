@@ -26,6 +26,12 @@ export function senderOf(before: string, after: string): Sender {
   };
 }
 
+/** Returns whether a sender has a name or a number as whole words, in any case and with any punctuation. */
+export function mentions(sender: Sender, words: string): boolean {
+  const spaced = (text: string): string => ` ${text.normalize().toLowerCase()} `.replaceAll(/[^\p{L}\p{N}]+/gu, ' ');
+  return spaced(words) !== ' ' && spaced(`${sender.text} ${sender.studentNumber}`).includes(spaced(words));
+}
+
 function countDigits(text: string): number {
   return text.replaceAll(/\D/g, '').length;
 }

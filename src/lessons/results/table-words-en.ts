@@ -36,11 +36,16 @@ export const tableWordsEn = {
   failed: (message: string) => `The result cannot be verified, because its replay stopped with an error: ${message}`,
   changedLesson:
     'The learner had a version of this lesson that is missing here, so only unchanged questions are judged. Add the file that you shared.',
-  earlierVersion: (points: number, max: number) =>
-    `Marked on the earlier version that the learner had: ${points} of ${max}.`,
+  otherVersion: (points: number, max: number) =>
+    `Marked on the learner’s version, which differs from yours: ${points} of ${max}.`,
   replaysDifferently: 'The replay ends differently here, so the run cannot be verified.',
   partlyUnverified: 'The score leaves out what cannot be verified.',
   repeated: (line: number, name: string) => `This is the link of ${name} from line ${line}, and does not count again.`,
+  correctedAnswers: 'Marked with your right answers, which differ from those that the learner was shown.',
+  joinedByName: 'These links were joined by name alone.',
+  otherNumberBeside: 'The student number beside the link differs from the one in it.',
+  sameInOtherRow: 'Another row has the same name or student number.',
+  sentByOthers: 'The same link also came from another sender.',
   otherNames: (names: string) => `This student number also came with another name: ${names}.`,
   someOtherLessons: (count: number) => `Lessons in the link that are not in this table: ${count}.`,
   onlyOtherLessons: (course: string) => `This link has only other lessons, from the course “${course}”.`,

@@ -107,7 +107,8 @@ export const scriptEn = {
   ending: 'Ending',
   firstInstructions: 'Use the controls of the brokers and clients to reach each goal below.',
   hidesSolution: 'Do not show learners the solution',
-  solutionIsReadable: 'A determined learner can still read the solution from the file or link.',
+  solutionIsReadable:
+    'A determined learner can still read the solution from the file or link. Hints stay, and so do the buttons that a copied task needs.',
   removePrediction: 'Remove the prediction',
   chooseAnswer: 'Your solution does not confirm the right answer. Choose it yourself.',
   confirmAnswer: 'Keep this answer',

@@ -107,14 +107,15 @@ export const scriptKo: typeof scriptEn = {
   ending: '마무리',
   firstInstructions: '브로커와 클라이언트를 조작해 아래 목표를 달성하세요.',
   hidesSolution: '학습자에게 풀이를 보여 주지 않기',
-  solutionIsReadable: '학습자가 마음먹으면 파일이나 링크에서 풀이를 읽을 수는 있습니다.',
+  solutionIsReadable:
+    '학습자가 마음먹으면 파일이나 링크에서 풀이를 읽을 수는 있습니다. 힌트와 복사한 과제에 필요한 버튼은 그대로 남습니다.',
   removePrediction: '예측 삭제',
   chooseAnswer: '풀이로는 정답을 확인할 수 없습니다. 정답을 직접 고르세요.',
   confirmAnswer: '이 정답 유지',
   mayBeFalse: '다른 실행에 맞춰 쓴 글입니다. 필요하면 고친 뒤 확인하세요.',
-  confirmText: '맞는 내용임',
+  confirmText: '내용이 맞습니다',
   mixedLanguages: '일부 글에만 번역이 있어 학습자에게 두 언어가 섞여 보일 수 있습니다.',
-  dropTranslations: '모두에게 지금 보이는 글로 보여 주기',
+  dropTranslations: '현재 언어로 통일',
   duplicate: '복제',
   unreadable: {
     notJson: () => '저장된 내용이 잘렸거나 손상되어 이 초안을 열 수 없습니다.',
@@ -138,7 +139,7 @@ export const scriptKo: typeof scriptEn = {
       '다음 답이 정답으로 처리되지만 해설은 다른 결과에 맞춰 쓰여 있습니다. ‘예측’에서 정답을 고르거나 예측을 삭제하세요.',
     noAnswer: '풀이가 끝났을 때 맞는 답이 없거나 둘 이상입니다. ‘예측’에서 정답을 고르거나 예측을 삭제하세요.',
     falseText:
-      '다음 글은 다른 실행에 맞춰 쓴 것이라 이제 틀릴 수 있습니다. 패널에서 필요한 곳을 고친 뒤 ‘맞는 내용임’을 누르세요.',
+      '다음 글은 다른 실행에 맞춰 쓴 것이라 이제 틀릴 수 있습니다. 패널에서 필요한 곳을 고친 뒤 ‘내용이 맞습니다’를 누르세요.',
     noValue: '이 실행에 없는 값을 쓰는 글이 있습니다. ‘–’ 부분을 직접 고쳐 쓰세요.',
     unfilled: '잘못된 숫자나 두 형태를 함께 적은 조사가 글에 있습니다. 그 부분을 고쳐 쓰세요.',
     noAnchor:

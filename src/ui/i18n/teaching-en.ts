@@ -102,8 +102,11 @@ export const teachingEn = {
   onlyLesson: (title: string) => `Only this lesson: ${title}`,
   yourNumber: 'Student number (optional)',
   attempts: (count: number) => pluralize(count, 'attempt'),
+  notFinished: 'Unfinished',
+  includeOthers: (names: string) => `The results that were handed in as “${names}” are mine too`,
   noResult: 'No result',
-  nothingToHandIn: 'This browser has no result yet. Finish a lesson, or import your progress from another browser.',
+  nothingToHandIn:
+    'This browser has no result of yours yet. Finish a lesson, or import your progress from another browser.',
   unreadableResults: (count: number) =>
     `The link leaves out ${pluralize(count, 'stored result')} that this version cannot read. Your progress file keeps every result.`,
   deleteResults: 'Delete these results from this browser',

@@ -99,8 +99,10 @@ export const teachingKo: typeof teachingEn = {
   onlyLesson: (title) => `이 레슨만: ${title}`,
   yourNumber: '학번 (선택)',
   attempts: (count) => `시도 ${count}번`,
+  notFinished: '미완료',
+  includeOthers: (names) => `‘${names}’ 이름으로 제출한 결과도 내 결과입니다`,
   noResult: '결과 없음',
-  nothingToHandIn: '이 브라우저에는 아직 결과가 없습니다. 레슨을 마치거나 다른 브라우저의 진도를 가져오세요.',
+  nothingToHandIn: '이 브라우저에는 아직 내 결과가 없습니다. 레슨을 마치거나 다른 브라우저의 진도를 가져오세요.',
   unreadableResults: (count) =>
     `이 버전에서 읽을 수 없는 결과 ${count}개는 링크에서 빠집니다. 진도 파일에는 모든 결과가 남습니다.`,
   deleteResults: '이 브라우저에서 이 결과 삭제',

@@ -15,6 +15,8 @@ interface LinkOrFileProps {
   readonly fileName: string;
   /** Returns the file's text. By default the file holds the link. */
   readonly content?: () => string;
+  /** Called when the link is copied or the file is saved. */
+  readonly onTaken?: () => void;
   /** Further buttons. */
   readonly children?: ReactNode;
 }
@@ -23,13 +25,20 @@ interface LinkOrFileProps {
 const SAFE_CHARS = 2000;
 
 /** Offers something as a link, unless that would be too long, and as a file. */
-export function LinkOrFile({ fragment, isEmbedded = false, fileName, content, children }: LinkOrFileProps) {
+export function LinkOrFile({ fragment, isEmbedded = false, fileName, content, onTaken, children }: LinkOrFileProps) {
   const { sharing, lessons, teaching } = usePanelStrings();
   const [lastCopy, setLastCopy] = useState<{ readonly link: string; readonly succeeded: boolean } | null>(null);
   const link = fragment === null ? '' : isEmbedded ? embedCode(fragment, 'large', {}) : pageAddress() + fragment;
   const fits = link !== '' && link.length <= LINK_LIMITS.chars;
   const isCopied = lastCopy?.link === link ? lastCopy.succeeded : null;
-  const copy = async (): Promise<void> => setLastCopy({ link, succeeded: await copyText(link) });
+  const copy = async (): Promise<void> => {
+    onTaken?.();
+    setLastCopy({ link, succeeded: await copyText(link) });
+  };
+  const save = (): void => {
+    onTaken?.();
+    saveFile(fileName, new Blob([content?.() ?? `${link}\n`]));
+  };
   return (
     <>
       {fits ? (
@@ -39,6 +48,7 @@ export function LinkOrFile({ fragment, isEmbedded = false, fileName, content, ch
           rows={2}
           readOnly
           value={link}
+          onCopy={onTaken}
           onFocus={(event) => event.currentTarget.select()}
         />
       ) : null}
@@ -50,11 +60,7 @@ export function LinkOrFile({ fragment, isEmbedded = false, fileName, content, ch
         <button type="button" className="btn pri" disabled={!fits} onClick={() => void copy()}>
           {isCopied === true ? sharing.copied : isEmbedded ? sharing.copyEmbed : sharing.copyLink}
         </button>
-        <button
-          type="button"
-          className="btn"
-          onClick={() => saveFile(fileName, new Blob([content?.() ?? `${link}\n`]))}
-        >
+        <button type="button" className="btn" onClick={save}>
           <Icon name="save" size={14} />
           {lessons.save}
         </button>

@@ -5,7 +5,8 @@ import { currentPhase, type OpenLesson } from '../../lessons/open-lesson.ts';
 import { encodeResultLink, resultOf, type LessonResult } from '../../lessons/results/result-link.ts';
 import { showNotice } from '../components/notices.ts';
 import { stringsOf } from '../i18n/dictionary.ts';
-import { storeResults } from './stored-results.ts';
+import { storeResults, storeUnfinished } from './stored-results.ts';
+import { setOwner } from './result-owners.ts';
 
 interface Completion {
   readonly lesson: string;
@@ -24,6 +25,8 @@ export function onResult(playground: Playground, listener: (completion: Completi
 export function recordResult(playground: Playground, result: LessonResult): void {
   const link = encodeResultLink(result);
   keepResults(playground, [link]);
+  // Two learners can give the same answers to a lesson without a task.
+  setOwner(result, null);
   latest.setState({ playground, completion: { lesson: result.lesson, link } });
 }
 
@@ -33,14 +36,20 @@ export function keepResults(playground: Playground, links: readonly string[]): v
   if (!storeResults(links) && text !== undefined) showNotice({ kind: 'warning', text });
 }
 
-/** Records each lesson at the moment when it is finished. Resuming a finished one is no new attempt. */
+/** Records each lesson when it is finished, and each goal on the way. Resuming a finished one is no new attempt. */
 export function recordLessons(playground: Playground, guide: LessonGuide): void {
   guide.store.subscribe(({ open }, { open: before }) => {
-    if (open !== null && before !== null && isFinished(open) && !isFinished(before))
-      recordResult(playground, resultOf(open, '', open.openedUs));
+    if (open === null || before === null || isFinished(before)) return;
+    if (isFinished(open)) recordResult(playground, resultOf(open, '', open.openedUs));
+    else if (currentPhase(open) === 'doing' && progressOf(open) !== progressOf(before))
+      storeUnfinished(resultOf(open, '', open.openedUs));
   });
 }
 
 export function isFinished(open: OpenLesson): boolean {
   return open.end !== null || currentPhase(open) === 'after';
+}
+
+function progressOf({ at, reached, hints, shownMoves }: OpenLesson): string {
+  return JSON.stringify([at, reached, hints, shownMoves]);
 }

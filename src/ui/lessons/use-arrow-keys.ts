@@ -9,7 +9,8 @@ const USES_ARROW_KEYS = `${USES_PAGE_KEYS}, input:not([name="prediction"]), [rol
 
 /**
  * Lets the arrow and page keys of a presenter's remote drive a lesson. Focused controls and a zoomed stage take
- * priority. A remote cannot choose an answer, so its second press passes a question. Returns true after the first.
+ * priority. A remote cannot choose an answer, so in projector mode its second press passes a question. Returns true
+ * after the first.
  */
 export function useArrowKeys(): boolean {
   const { store } = usePage().playground;
@@ -23,7 +24,7 @@ export function useArrowKeys(): boolean {
     if (canAdvance(open) && !needsAnswer) return guide.next();
     // Key repeat must not pass a question or solve the task.
     if (repeat) return;
-    if (needsAnswer) {
+    if (needsAnswer && store.getState().preferences.projector === true) {
       setOffersSkip(!offersSkip);
       if (offersSkip) guide.skipAnswer();
     } else if (currentPhase(open) === 'doing') guide.showMove();

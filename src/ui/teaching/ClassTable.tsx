@@ -33,7 +33,7 @@ export function ClassTable({
   const skipped = quoteOtherLines(results);
   const save = (): void =>
     saveFile(
-      fileNameOf(title, 'csv'),
+      fileNameOf(teaching[lesson === undefined ? 'scores' : 'attemptsAt'](title), 'csv'),
       new Blob(
         csvLines(table).map((line) => `${line}\r\n`),
         { type: 'text/csv' },

@@ -12,6 +12,8 @@ import { readStored, writeStored } from '../lessons/local-storage.ts';
 import { deleteResults, storedResults } from '../lessons/stored-results.ts';
 import { useOpenWork, type OpenWork } from './use-open-work.ts';
 import '../theme/teaching.css';
+import { otherOwnerOf, setOwner } from '../lessons/result-owners.ts';
+import { resultsToSend } from './results-to-send.ts';
 
 /** Makes the one link that a learner sends to the teacher, for a course or for the open lesson alone. */
 export function HandInDialog() {
@@ -53,14 +55,17 @@ function HandInForm({ assignment, work }: { readonly assignment: Assignment; rea
   const [{ results: stored, unreadableCount }, setStored] = useState(storedResults);
   const lessons = lessonsIn(assignment);
   const ids = lessons.map(({ id }) => id);
-  const finished = stored.filter(({ lesson }) => ids.includes(lesson));
-  // Merely reopening a finished lesson is no further attempt.
-  const current = [work?.result ?? []]
-    .flat()
-    .filter(({ lesson }) => ids.includes(lesson) && !finished.some((one) => one.lesson === lesson));
-  const results = [...finished, ...current];
+  const learner = { name: name.trim(), studentNumber: number.trim() };
+  const [includesOthers, setIncludesOthers] = useState(false);
+  const open = work?.result ?? null;
+  const all = resultsToSend(ids, stored, open, () => true);
+  const others = [...new Set(all.flatMap((result) => otherOwnerOf(result, learner) ?? []))];
+  const results = includesOthers ? all : resultsToSend(ids, stored, open, (one) => otherOwnerOf(one, learner) === null);
+  const sign = (): void => {
+    for (const result of results) setOwner(result, learner);
+  };
   const course = isCourse(assignment) ? { course: assignment.title } : {};
-  const link = encodeHandIn({ format: 1, name: name.trim(), studentNumber: number.trim(), ...course, results });
+  const link = encodeHandIn({ format: 1, ...learner, ...course, results });
   const title = titleOf(assignment, language);
   const forget = (): void => {
     if (!confirm(teaching.reallyDeleteResults(title))) return;
@@ -74,16 +79,21 @@ function HandInForm({ assignment, work }: { readonly assignment: Assignment; rea
       <p className="note">{isCourse(assignment) ? teaching.handInHint : work?.hint}</p>
       <ul className="teaching-list hand-in-list" tabIndex={0} aria-label={title}>
         {lessons.map((lesson) => {
-          const count = results.filter((result) => result.lesson === lesson.id).length;
+          const attempts = results.filter((result) => result.lesson === lesson.id);
+          const isFinished = attempts.every((one) => stored.includes(one) || (one === open && work?.warning === null));
           return (
             <li key={lesson.id}>
               <span>{lesson.title[language]}</span>
-              {count === 0 ? <b>{teaching.noResult}</b> : <span className="dim">{teaching.attempts(count)}</span>}
+              {attempts.length === 0 ? (
+                <b>{teaching.noResult}</b>
+              ) : (
+                <span className="dim">{isFinished ? teaching.attempts(attempts.length) : teaching.notFinished}</span>
+              )}
             </li>
           );
         })}
       </ul>
-      {current.length === 0 || work?.warning === null ? null : <p>{work?.warning}</p>}
+      {!results.some((one) => one === open) || work?.warning === null ? null : <p>{work?.warning}</p>}
       {unreadableCount === 0 ? null : <p className="note">{teaching.unreadableResults(unreadableCount)}</p>}
       <div className="teaching-row hand-in-names">
         <Field label={teaching.yourName}>
@@ -98,12 +108,18 @@ function HandInForm({ assignment, work }: { readonly assignment: Assignment; rea
           <input value={number} maxLength={MAX_NAME_CHARS} onChange={(event) => setNumber(event.currentTarget.value)} />
         </Field>
       </div>
+      {others.length === 0 ? null : (
+        <label className="field check">
+          <input type="checkbox" checked={includesOthers} onChange={() => setIncludesOthers(!includesOthers)} />
+          {teaching.includeOthers(others.join(', '))}
+        </label>
+      )}
       {decodeHandIn(link).ok ? (
-        <LinkOrFile fragment={link} fileName={fileNameOf(`${number} ${name} ${title}`, 'txt')} />
+        <LinkOrFile fragment={link} fileName={fileNameOf(`${number} ${name} ${title}`, 'txt')} onTaken={sign} />
       ) : (
         <p role="alert">{results.length === 0 ? teaching.nothingToHandIn : teaching.runTooLong}</p>
       )}
-      {finished.length === 0 ? null : (
+      {all.every((one) => one === open) ? null : (
         <button type="button" className="btn ghost" onClick={forget}>
           {teaching.deleteResults}
         </button>
