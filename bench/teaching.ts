@@ -96,7 +96,7 @@ async function measureResults(page: Page): Promise<Measurement[]> {
     },
     { name: 'results: the longest frame meanwhile', value: Math.max(...framesMs), unit: 'ms' },
     {
-      name: 'results: learners with a verified score',
+      name: 'results: learners whose later moves still reach every goal',
       value: await page.locator('tbody td:nth-child(4)', { hasText: /^\d/ }).count(),
       unit: '',
     },

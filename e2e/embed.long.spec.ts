@@ -130,8 +130,17 @@ test('a remote leads through a lesson at 900 by 600 pixels, whose result reaches
     await expect(frame.locator('.last-read')).toBeInViewport();
     const kill = frame.getByRole('button', { name: /^Kill broker 1/i });
     await expect(kill).toBeDisabled();
+    const toggleProjector = async (): Promise<void> => {
+      await frame.locator('.more-menu').click();
+      await frame.getByRole('menu').getByText('Projector mode').click();
+      await expect(frame.getByRole('menu')).toBeHidden();
+    };
+    // A learner who turns the pages quickly must not lose a question.
+    for (let i = 0; i < 2; i++) await page.keyboard.press('PageDown');
+    await toggleProjector();
     await press('PageDown', 'press the key again');
     await press('PageDown', 'Now try it.');
+    await toggleProjector();
     await press('PageDown', 'Your turn');
     await press('PageUp', 'Now try it.');
     await page.keyboard.press('PageUp');

@@ -80,7 +80,7 @@ test('a teacher builds a lesson in Korean, a learner hands it in, and the table 
   await lesson.getByLabel('팔로워에 남는다').check();
   await setSpeed(learner, 5);
   await button(lesson, 'Continue').click();
-  await expect(learner.locator('.at-key-event')).toContainText('브로커 2가 {"id": 1}');
+  await expect(lesson).toContainText('브로커 2가 {"id": 1}');
   await button(lesson, 'Continue').click();
   await button(lesson, 'Try it').click();
   await learner

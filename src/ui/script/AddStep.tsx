@@ -1,4 +1,3 @@
-import { useState } from 'react';
 import { timedSteps } from '../../app/script/editor-state.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { NO_TEXT } from '../../lessons/format/lesson-json.ts';
@@ -6,7 +5,7 @@ import { LESSON_LIMITS } from '../../lessons/script/parse-script.ts';
 import type { View } from '../../projection/view.ts';
 import { Icon } from '../components/Icon.tsx';
 import { ActionMenu } from '../components/MenuButton.tsx';
-import { usePage, usePanelStrings } from '../context/playground-context.tsx';
+import { usePage, usePanelStrings, usePlayground } from '../context/playground-context.tsx';
 import { actionLabel } from '../lessons/task-actions.ts';
 import { machineActions } from '../menus/machine-actions.ts';
 import { sendCommands } from '../menus/use-send.ts';
@@ -20,7 +19,9 @@ export function AddStep() {
   const strings = usePanelStrings();
   const { script, lessons } = strings;
   const state = useEditor();
-  const [view, setView] = useState(() => playground.store.getState().view);
+  // The run plays on behind the open menu, which renders again only when its actions change.
+  usePlayground((now) => JSON.stringify(commonActions(now.view)));
+  const { view } = playground.store.getState();
   const steps = timedSteps(state);
   const isFull = steps.length >= LESSON_LIMITS.steps;
   const add = (kind: 'caption' | 'question'): void => {
@@ -42,12 +43,7 @@ export function AddStep() {
     }));
   return (
     <div className="script-row script-adds">
-      <ActionMenu
-        className="btn script-add"
-        label={script.addStep(script.action)}
-        actions={actions}
-        onOpen={() => setView(playground.store.getState().view)}
-      >
+      <ActionMenu className="btn script-add" label={script.addStep(script.action)} actions={actions}>
         <Icon name="plus" size={11} />
         {script.action}
       </ActionMenu>

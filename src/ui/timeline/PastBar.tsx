@@ -11,10 +11,11 @@ export function PastBar() {
   const headUs = usePlayground((state) => Math.max(0, state.time.headUs - clockStartUs(state)));
   // An exercise restarts its run after each edit, which makes no branch.
   const isExercise = usePlayground((state) => state.uiState.exercise !== null);
+  const isDraft = usePlayground((state) => state.uiState.draftStartUs !== null);
   // A debrief has its own timeline, and always shows the past.
   const isDebrief = usePlayground((state) => state.uiState.onCall !== null);
   if (isDebrief) return null;
-  if (phase === 'branching' && !isExercise)
+  if (phase === 'branching' && !isExercise && !isDraft)
     return (
       <div className="past-bar">
         <Icon name="branch" size={15} />
