@@ -118,7 +118,7 @@ test('explains that a link from another engine version cannot be played', async 
   );
 });
 
-test('Share produces a 600 by 400 iframe for the same link', async () => {
+test('Share produces an iframe for the same link and view', async () => {
   const { playground } = await pageWith({});
   await show(() => setUiState(playground.store, { dialog: 'share' }));
   const written = (): string => document.querySelector<HTMLTextAreaElement>('.shared-text')?.value ?? '';
@@ -128,10 +128,10 @@ test('Share produces a 600 by 400 iframe for the same link', async () => {
       .find(({ textContent }) => textContent === 'Embed')
       ?.click(),
   );
-  const [, address = ''] = /^<iframe src="([^"]+)" width="600" height="400"/.exec(written()) ?? [];
+  const [, address = ''] = /^<iframe src="([^"]+)" width="900" height="600"/.exec(written()) ?? [];
   expect(decodeLink(link).ok).toBe(true);
   expect(new URL(address.replaceAll('&amp;', '&'))).toMatchObject({
-    search: '?embed=minimal&level=detailed&theme=dark',
+    search: '?embed=minimal&level=simple&theme=dark',
     hash: link,
   });
 });
