@@ -2,6 +2,7 @@ import type { Lesson, Statement } from './format/lesson.ts';
 import { expressionsIn, renderTemplate } from '../runtime/expressions/template.ts';
 import { isList, type Value } from '../runtime/expressions/value.ts';
 import { LANGUAGES, inEachLanguage, type Language, type LocalizedText } from '../engine/kernel/language.ts';
+import { languageByAlphabet } from './format/lesson-json.ts';
 
 /**
  * The time that a text refers to: the opening, or when the goals are reached. `never` means that it does not refer to
@@ -83,8 +84,7 @@ export function renderLessonText(
 ): string | null {
   const read = (source: string): Value => values[expressionAt(source, text.refersTo)] ?? null;
   // A text that was written in one language lists its values in that language.
-  const { en, ko } = text.words;
-  const written = en !== ko || !/[가-힣]/.test(ko) ? language : 'ko';
+  const written = languageByAlphabet(text.words[language]) ?? language;
   return text.holds === undefined || read(text.holds) === true
     ? renderTemplate(text.words[language], written, read)
     : null;

@@ -1,6 +1,12 @@
 import { isObject } from '../../scenario/format/schema.ts';
 import type { Lesson } from './lesson.ts';
-import { LANGUAGES, LANGUAGE_NAMES, type LocalizedText, inOneLanguage } from '../../engine/kernel/language.ts';
+import {
+  LANGUAGES,
+  LANGUAGE_NAMES,
+  type Language,
+  type LocalizedText,
+  inOneLanguage,
+} from '../../engine/kernel/language.ts';
 
 export const NO_TEXT: LocalizedText = inOneLanguage('');
 
@@ -36,7 +42,12 @@ function withoutRepeatedText(_: string, value: unknown): unknown {
   const text = value['en'];
   if (typeof text !== 'string' || LANGUAGES.some((language) => value[language] !== text)) return value;
   const rest = Object.entries(value).filter(([key]) => !Object.hasOwn(LANGUAGE_NAMES, key));
-  return Object.fromEntries([[/[가-힣]/.test(text) ? 'ko' : 'en', text], ...rest]);
+  return Object.fromEntries([[languageByAlphabet(text) ?? 'en', text], ...rest]);
+}
+
+/** Returns the language of a text, or null if its letters do not tell. */
+export function languageByAlphabet(text: string): Language | null {
+  return /[가-힣]/.test(text) ? 'ko' : null;
 }
 
 /** Formats a lesson as the text of a file. */
