@@ -61,7 +61,9 @@ for (const { title, lessons, taskId } of FIRST_STEPS_CHAPTERS)
       if (await page.locator('.timing-menu').isVisible()) await setSpeed(page, 5);
       const turnPage = async (): Promise<boolean> => {
         for (const text of await untaughtTexts(page)) early.add(`${id}: ${text}`);
-        // This key reads on, passes the prediction and makes the task's next move.
+        const answer = lesson.locator('.lesson-answers:not(:has(:checked)) input').first();
+        if (await answer.isVisible()) await answer.check();
+        // This key reads on and makes the task's next move.
         await page.keyboard.press('PageDown');
         return lesson.locator('.lesson-remember').isVisible();
       };
