@@ -25,16 +25,16 @@ export function parseDraft(source: string): { readonly ok: true; readonly lesson
   if (typeof format === 'number' && format !== 1) return { ok: false, kind: 'otherFormat', detail: String(format) };
   const empty: Readonly<Record<string, unknown>> = EMPTY_PARTS;
   const parts = Object.entries(fields).filter(([name, part]) => sortedJson(part) !== sortedJson(empty[name]));
-  // The lesson's parser sees a valid stand-in for each text.
+  // The lesson's parser sees a valid placeholder for each text.
   const texts = new Map<string, LocalizedText>();
   const parsed = parseLessonFields(
     mapLocalized(Object.fromEntries(parts), (text) => {
-      const standIn = `\0${texts.size}`;
+      const placeholder = `\0${texts.size}`;
       texts.set(
-        standIn,
+        placeholder,
         inEachLanguage((language) => text[language]),
       );
-      return inOneLanguage(standIn);
+      return inOneLanguage(placeholder);
     }),
   );
   return parsed.ok

@@ -13,7 +13,7 @@ export interface Submission {
   readonly handIn: Parsed<HandIn> | null;
   /** The line on which the same link counts, if the link names its learner. */
   readonly repeatsLine: number | null;
-  /** Whether that link seems to come from somebody else this time. */
+  /** Whether that link seems to come from a different sender on this line. */
   readonly isCopy: boolean;
 }
 

@@ -152,7 +152,7 @@ describe('the table of a course', () => {
     expect(lessonTable(results, ownLesson, 'en').summary[0]?.lines).toEqual(['2 of 2 reached']);
   });
 
-  test('a copied link counts for its owner, whoever sends it first', () => {
+  test('a copied link counts for its owner, even if another learner sends it first', () => {
     const link = handIn('Learner 1', '', solved(ownLesson));
     const pasted = ['s1002 Learner 2', 's1001 Learner 1', 'learner-1-term'].map((sender) => `${sender} ${link}`);
     expect(scoreTable(verified(pasted), 'en').rows.map((cells) => cells.slice(0, 4).join('|'))).toEqual([
@@ -170,7 +170,7 @@ describe('the table of a course', () => {
     ['a placeholder as the number', ['|Learner 1|N/A', '|Learner 2|N/A'], ['1', '2']],
     ['a number that was left in the form', ['s1001|Learner|s1001', 's1002|Learner|s1001'], ['1', '2']],
     ['no names', ['||', '||'], ['1', '2']],
-  ])('tells learners apart with %s', (_, people, lines) => {
+  ])('groups links by learner with %s', (_, people, lines) => {
     const pasted = people.map((person, hints) => {
       const [beside, name = '', number = ''] = person.split('|');
       return `${beside} ${handIn(name, number, solved(ownLesson, { hints }))}`;

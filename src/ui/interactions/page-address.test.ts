@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isLocalHost } from './page-address.ts';
 
-test('tells the names of this computer from those that others can open', () => {
+test('recognizes only local host names', () => {
   const local = ['localhost', 'class.localhost', '127.0.0.1', '0.0.0.0', '[::1]'];
   expect([...local, 'example.org', 'localhost.example.org', '192.0.2.1'].filter(isLocalHost)).toEqual(local);
 });
