@@ -24,8 +24,8 @@ export class PendingFaults {
     this.waiting.clear();
   }
 
-  /** Injects the first matching fault for a request that a machine is about to send. */
-  applyTo(request: RequestFrame, machine: string, connection: number): void {
+  /** Injects the first matching fault for a request that a machine is about to send. Returns whether there was one. */
+  applyTo(request: RequestFrame, machine: string, connection: number): boolean {
     for (const entry of this.waiting) {
       const { topic, clientId = request.clientId, ...fault } = entry.fault;
       if (fault.api !== request.api || clientId !== request.clientId) continue;
@@ -34,8 +34,9 @@ export class PendingFaults {
         continue;
       if (--entry.left === 0) this.waiting.delete(entry);
       this.run.issue({ ...fault, count: 1, clientId: machine, connection, correlationId: request.correlationId });
-      return;
+      return true;
     }
+    return false;
   }
 }
 
