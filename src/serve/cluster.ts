@@ -4,7 +4,7 @@ import { loadCodecs } from '../runtime/compression/load-codecs.ts';
 import { ClusterError, type Cluster, type ClusterOptions } from './run/api.ts';
 import { Gateway } from './gateway/gateway.ts';
 import { GATEWAY_LIMITS, type GatewayLimits } from './gateway/limits.ts';
-import { hasLeaders, isServing } from './inspect.ts';
+import { hasLeaders, isServing } from './inspect/leaders.ts';
 import { parseClusterOptions, servedScenario, DEFAULT_MEMORY_MIB } from './options.ts';
 import { recordRun } from './recording/recorder.ts';
 import { RunningCluster } from './running-cluster.ts';
@@ -30,6 +30,7 @@ export interface ServeSettings {
 export interface ServedCluster {
   readonly cluster: Cluster;
   readonly run: ServedRun;
+  readonly gateway: Gateway;
 }
 
 /** Starts a cluster in this thread and opens its ports. It resolves once the cluster accepts writes. */
@@ -71,7 +72,7 @@ export async function serveCluster(given: ClusterOptions, settings: ServeSetting
     stopped: (error) => error !== null && log(`The cluster has stopped after an internal error: ${error.stack}`),
   });
   run.startClock();
-  return { cluster: new RunningCluster(run, gateway), run };
+  return { cluster: new RunningCluster(run, gateway), run, gateway };
 }
 
 /** Warns about the configs without effect that the cluster starts with, and about those of later commands. */

@@ -1,3 +1,4 @@
+import { setTimeout } from 'node:timers/promises';
 import { violationsOf } from '../engine/invariants/checker.ts';
 import { arrayGet } from '../engine/kernel/persistent-array.ts';
 import type { LogState } from '../engine/log/log-state.ts';
@@ -24,15 +25,18 @@ import {
   type WaitOptions,
 } from './run/api.ts';
 import type { Gateway } from './gateway/gateway.ts';
+import { committedRecords } from './inspect/committed-records.ts';
+import { describeCluster } from './inspect/describe-cluster.ts';
+import { describeGroups, UNKNOWN_STATE } from './inspect/describe-groups.ts';
 import {
-  committedRecords,
   coordinatorFor,
-  describeCluster,
-  describeGroups,
+  coordinatorsOf,
+  currentLeader,
   hasLeaders,
   isServing,
-  leaderLog,
-} from './inspect.ts';
+  readableLog,
+  type Leader,
+} from './inspect/leaders.ts';
 import { parseFault, parseTopicOptions, topicSpec } from './options.ts';
 import type { ServedRun } from './run/served-run.ts';
 import { waitUntil } from './wait.ts';
@@ -40,6 +44,10 @@ import { GROUP_METADATA_TOPIC, TRANSACTION_STATE_TOPIC } from '../engine/broker/
 import type { ZoneAction } from '../engine/world/zone-spec.ts';
 import { isIsolated, zonesOf } from '../engine/world/zones.ts';
 import { formatAddress } from '../engine/kernel/address.ts';
+import type { PartitionImage } from '../engine/metadata/cluster-image.ts';
+
+/** The time that `readRecords` gives the followers to copy what a leader has acknowledged with acks=1. */
+const REPLICATION_WAIT_MS = 150;
 
 /** The library's API over a served run. Every fault is an ordinary command, so it is part of a recording. */
 export class RunningCluster implements Cluster {
@@ -149,7 +157,11 @@ export class RunningCluster implements Cluster {
   }
 
   async leaderOf(topic: string, partition: number, options?: WaitOptions): Promise<number> {
-    return (await this.#awaitLeader(topic, partition, options)).brokerId;
+    const find = (): Leader | null => {
+      const image = this.#partition(topic, partition);
+      return image && currentLeader(this.#run.world, image);
+    };
+    return (await waitUntil(this.#run, find, { ...options, what: `a leader of ${topic}-${partition}` })).brokerId;
   }
 
   async coordinatorOf(
@@ -160,14 +172,17 @@ export class RunningCluster implements Cluster {
     if (type !== 'group' && type !== 'transaction') throw new ClusterError('type: expected "group" or "transaction"');
     const topic = type === 'group' ? GROUP_METADATA_TOPIC : TRANSACTION_STATE_TOPIC;
     const what = `a coordinator of ${id}. There is none until a client has used a ${type}`;
-    return (await waitUntil(this.#run, () => coordinatorFor(this.#run.world, topic, id), { ...options, what }))
-      .brokerId;
+    const find = (): Leader | null => coordinatorFor(coordinatorsOf(this.#run.world, topic), id);
+    return (await waitUntil(this.#run, find, { ...options, what })).brokerId;
   }
 
   describeGroup(groupId: string, options?: WaitOptions): Promise<GroupDescription> {
     const find = (): GroupDescription | undefined =>
-      describeGroups(this.#run.world).find((group) => group.groupId === groupId && group.coordinator !== null);
-    return waitUntil(this.#run, find, { ...options, what: `the group ${groupId} to exist and have a coordinator` });
+      describeGroups(this.#run).find((group) => group.groupId === groupId && group.state !== UNKNOWN_STATE);
+    return waitUntil(this.#run, find, {
+      ...options,
+      what: `the group ${groupId} to exist and have a coordinator that knows its offsets`,
+    });
   }
 
   describe(): Promise<ClusterDescription> {
@@ -177,16 +192,31 @@ export class RunningCluster implements Cluster {
   async readRecords(
     topic: string,
     partition: number,
-    { fromOffset = 0, ...options }: { readonly fromOffset?: number } & WaitOptions = {},
+    {
+      fromOffset = 0,
+      limit = Infinity,
+      ...options
+    }: { readonly fromOffset?: number; readonly limit?: number } & WaitOptions = {},
   ): Promise<StoredRecord[]> {
-    return committedRecords(this.#run.world, (await this.#awaitLeader(topic, partition, options)).log, fromOffset);
+    if (!(limit >= 0)) throw new ClusterError(`limit: expected 0 or more, got ${limit}`);
+    const find = (): LogState | null => {
+      const image = this.#partition(topic, partition);
+      return image && readableLog(this.#run, image);
+    };
+    const what = `a leader of ${topic}-${partition} that knows the high watermark, which needs min.insync.replicas replicas`;
+    let log = await waitUntil(this.#run, find, { ...options, what });
+    if (log.highWatermark < Math.min(log.logEndOffset, Math.max(fromOffset, log.logStartOffset) + limit)) {
+      await setTimeout(REPLICATION_WAIT_MS);
+      log = await waitUntil(this.#run, find, { ...options, what });
+    }
+    return committedRecords(this.#run.world, log, { fromOffset, limit: Math.floor(limit) });
   }
 
   waitFor<T>(
     condition: (cluster: ClusterDescription) => T | Promise<T>,
     options?: WaitOptions,
   ): Promise<NonNullable<Exclude<T, false>>> {
-    const check = (): T | Promise<T> => condition(describeCluster(this.#run.world, this.#gateway));
+    const check = (): T | Promise<T> => condition(describeCluster(this.#run, this.#gateway));
     return waitUntil(this.#run, check, { ...options, what: `the condition ${String(condition)}` });
   }
 
@@ -228,16 +258,13 @@ export class RunningCluster implements Cluster {
     if (brokerId !== null) await this.#gateway.open(brokerId);
   }
 
-  #awaitLeader(topic: string, partition: number, options?: WaitOptions): Promise<{ brokerId: number; log: LogState }> {
-    const { world } = this.#run;
-    const find = (): { brokerId: number; log: LogState } | null => {
-      const { partitions, known } = clusterImage(world);
-      const image = partitions.find((one) => one.topic === topic && one.partition === partition);
-      if (image === undefined && known) throw new ClusterError(`There is no partition ${topic}-${partition}.`);
-      const log = image === undefined ? null : leaderLog(world, image);
-      return log === null ? null : { brokerId: image?.leader ?? -1, log };
-    };
-    return waitUntil(this.#run, find, { ...options, what: `a leader of ${topic}-${partition}` });
+  /** Returns a partition's metadata, or null if it is missing and no controller can confirm that. */
+  #partition(topic: string, partition: number): PartitionImage | null {
+    const { partitions, controller } = clusterImage(this.#run.world);
+    const image = partitions.find((one) => one.topic === topic && one.partition === partition);
+    if (image === undefined && controller !== null)
+      throw new ClusterError(`There is no partition ${topic}-${partition}.`);
+    return image ?? null;
   }
 
   #isDown(machine: string): boolean {

@@ -40,7 +40,7 @@ export function toleratedFault(
   return { kind, machine, ...faultOf(world, kind, machine) };
 }
 
-function faultOf(world: World, kind: ToleratedKind, machine: string): Fault {
+export function faultOf(world: World, kind: ToleratedKind, machine: string): Fault {
   const start: Command = { type: 'start', machine };
   switch (kind) {
     case 'kill':
@@ -106,12 +106,12 @@ export function hasFailedOver(world: World, machine: string): boolean {
   );
 }
 
-function controllerHostOf(world: World, { controller }: ClusterImage): string | undefined {
+export function controllerHostOf(world: World, { controller }: ClusterImage): string | undefined {
   const id = world.scenario.cluster.mode === 'kraft' ? 'quorumId' : 'brokerId';
   return serversOf(world).find((server) => controller !== null && server[id] === controller)?.host;
 }
 
-function minIsrOf(world: World, image: ClusterImage, topic: string): number {
+export function minIsrOf(world: World, image: ClusterImage, topic: string): number {
   const name = 'min.insync.replicas';
   const own = image.topics.find((one) => one.topic === topic)?.configs[name];
   const fallback = image.brokerConfigs(null)[name] ?? world.scenario.cluster.brokerConfigs[name] ?? 1;

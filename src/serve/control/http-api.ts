@@ -80,11 +80,15 @@ function conditionOf(pattern: unknown): (description: ClusterDescription) => Clu
   return Object.assign(condition, { toString: () => JSON.stringify(pattern) });
 }
 
-/** Returns whether a value has the pattern's fields and, in any order, its items. */
+/** Returns whether a value has the pattern's fields and, in any order, its items. An empty list matches only itself. */
 function contains(value: unknown, pattern: unknown): boolean {
   if (typeof value !== 'object' || value === null) return value === pattern;
   if (Array.isArray(pattern))
-    return Array.isArray(value) && pattern.every((wanted) => value.some((item) => contains(item, wanted)));
+    return (
+      Array.isArray(value) &&
+      (pattern.length > 0 || value.length === 0) &&
+      pattern.every((wanted) => value.some((item) => contains(item, wanted)))
+    );
   return (
     isObject(pattern) &&
     Object.entries(pattern).every(([field, wanted]) => {

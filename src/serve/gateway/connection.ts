@@ -14,6 +14,7 @@ import type { SaslUsers } from '../security/sasl-users.ts';
 import { hasResponse, type PendingFaults } from './pending-faults.ts';
 import { withAcceptedVersions } from '../../engine/protocol/advertised-apis.ts';
 import { apiVersionsResponse } from '../../engine/protocol/generated/api-versions-response.ts';
+import type { ReceivedRequest, TrafficObserver } from './traffic.ts';
 
 /** What the connections of one gateway share. */
 export interface ConnectionContext {
@@ -23,6 +24,7 @@ export interface ConnectionContext {
   readonly clients: ClientMachines;
   readonly budget: MemoryBudget;
   readonly faults: PendingFaults;
+  readonly observers: readonly TrafficObserver[];
   readonly users: SaslUsers | null;
   readonly checkSettings: (request: RequestFrame) => void;
   readonly totals: { pendingBytes: number; incompleteBytes: number };
@@ -36,6 +38,7 @@ export interface ConnectionContext {
 
 /** A request that has been read and is not complete yet. */
 interface Pending {
+  readonly request: ReceivedRequest;
   readonly sizeBytes: number;
   /** A Produce with acks=0 has no response, and is complete once it has reached the broker. */
   readonly hasResponse: boolean;
@@ -108,7 +111,7 @@ export class Connection {
   respond(response: ResponseFrame): void {
     while (this.isAwaitingDelivery()) this.complete();
     this.write(encodeFrame(withSaslApis(response)));
-    this.complete();
+    this.complete(response);
   }
 
   /** Ends the connection from the broker's side, after the responses so far. */
@@ -175,7 +178,7 @@ export class Connection {
   }
 
   private send(bytes: Uint8Array): void {
-    const { run, clients, features, totals, budget } = this.context;
+    const { run, clients, features, totals, budget, faults, observers } = this.context;
     const request = decodeClientRequest(bytes, features);
     if (!request.ok) return this.reject(request.reason);
     const { frame } = request;
@@ -186,15 +189,19 @@ export class Connection {
       );
     for (const { en } of requestWarnings(frame, features.release)) this.context.log(en);
     this.context.checkSettings(frame);
-    if (frame.api === 'Produce' && budget.isExhausted()) return this.failWrite(frame);
+    const received = { frame, connection: this.id, brokerId: this.brokerId };
+    for (const observer of observers) observer.received?.(received);
+    if (frame.api === 'Produce' && budget.isExhausted()) return this.notifyCompleted(received, this.failWrite(frame));
     if (this.client === null) {
       this.client = clients.machineOf(frame.clientId);
       clients.ips.set(this.client, this.socket.remoteAddress);
       run.issue({ type: 'externalConnect', client: this.client, connection: this.id, brokerId: this.brokerId });
     }
-    if (!this.isClosed) this.context.faults.applyTo(frame, this.client, this.id);
-    if (this.isClosed) return;
+    if (!this.isClosed && !faults.applyTo(frame, this.client, this.id))
+      for (const observer of observers) observer.sending?.(received, this.client);
+    if (this.isClosed) return this.notifyCompleted(received, null);
     this.pending.push({
+      request: received,
       sizeBytes: bytes.length,
       hasResponse: hasResponse(frame),
       replies: [],
@@ -206,9 +213,16 @@ export class Connection {
   }
 
   /** Fails a write at the memory budget. With acks=0, Kafka reports an error by closing the connection. */
-  private failWrite(request: RequestFrameOf<'Produce'>): void {
-    if (request.body.acks === 0) return this.close();
-    this.reply(encodeFrame(this.context.budget.rejection(request)));
+  private failWrite(request: RequestFrameOf<'Produce'>): ResponseFrame | null {
+    const response = hasResponse(request) ? this.context.budget.rejection(request) : null;
+    if (response === null) this.close();
+    else this.reply(encodeFrame(response));
+    return response;
+  }
+
+  private notifyCompleted(request: ReceivedRequest, response: ResponseFrame | null): void {
+    for (const observer of this.context.observers)
+      observer.completed?.(request, this.socket.writable ? response : null);
   }
 
   /** Writes the gateway's own response, after those to the earlier requests. */
@@ -223,8 +237,9 @@ export class Connection {
     if (this.socket.writable && !this.isClosed) this.socket.write(response);
   }
 
-  private complete(): void {
-    const { sizeBytes = 0, replies = [] } = this.pending.shift() ?? {};
+  private complete(response: ResponseFrame | null = null): void {
+    const { request, sizeBytes = 0, replies = [] } = this.pending.shift() ?? {};
+    if (request !== undefined) this.notifyCompleted(request, response);
     for (const reply of replies) this.write(reply);
     this.pendingBytes -= sizeBytes;
     this.context.totals.pendingBytes -= sizeBytes;

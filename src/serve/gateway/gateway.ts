@@ -17,6 +17,7 @@ import { lenientSettingsCheck } from './lenient-settings.ts';
 import { PendingFaults } from './pending-faults.ts';
 import type { SaslUsers } from '../security/sasl-users.ts';
 import type { Address } from '../../engine/kernel/address.ts';
+import type { TrafficObserver } from './traffic.ts';
 
 export interface GatewayOptions {
   readonly host: string;
@@ -42,6 +43,7 @@ const MAX_PORT = 65_535;
 export class Gateway {
   readonly clients: ClientMachines;
   readonly faults: PendingFaults;
+  readonly observers: TrafficObserver[] = [];
   private readonly run: ServedRun;
   private readonly options: GatewayOptions;
   private readonly context: ConnectionContext;
@@ -63,6 +65,7 @@ export class Gateway {
       run,
       budget,
       faults: this.faults,
+      observers: this.observers,
       users: options.users,
       checkSettings: lenientSettingsCheck(run.world, options.log),
       features: scenarioFeatures(run.scenario),

@@ -114,17 +114,18 @@ export interface Cluster extends AsyncDisposable {
   leaderOf(topic: string, partition: number, options?: WaitOptions): Promise<number>;
   /** Resolves to the id of the broker that coordinates a group or a transactional id. It waits until there is one. */
   coordinatorOf(id: string, options?: { readonly type?: 'group' | 'transaction' } & WaitOptions): Promise<number>;
-  /** Resolves to a group's members, offsets and lag. It waits until the group exists and has a coordinator. */
+  /** Resolves to a group's members, offsets and lag. It waits until the group exists and its state is not `Unknown`. */
   describeGroup(groupId: string, options?: WaitOptions): Promise<GroupDescription>;
   describe(): Promise<ClusterDescription>;
   /**
    * Reads a partition's committed records from its leader, without transaction markers. Records of open and aborted
-   * transactions are included, as for a `read_uncommitted` consumer.
+   * transactions are included, as for a `read_uncommitted` consumer. After a failover, it waits until the new leader
+   * knows the high watermark. `limit` is the most records to return, and by default there is none.
    */
   readRecords(
     topic: string,
     partition: number,
-    options?: { readonly fromOffset?: number } & WaitOptions,
+    options?: { readonly fromOffset?: number; readonly limit?: number } & WaitOptions,
   ): Promise<StoredRecord[]>;
   /** Resolves to the condition's first truthy result. The condition is checked again whenever the cluster has advanced. */
   waitFor<T>(
@@ -139,12 +140,14 @@ export interface Cluster extends AsyncDisposable {
 
 export interface ClusterDescription {
   readonly mode: 'kraft' | 'zookeeper';
-  /** The node id of KRaft's active controller or of the controller broker, or null during an election. */
+  /** The node id of KRaft's active controller or of the controller broker, or null while none is running. */
   readonly controller: number | null;
+  /** False while the controller or a group coordinator is missing. `topics` and `groups` may then lack entries. */
+  readonly isComplete: boolean;
   readonly brokers: readonly BrokerDescription[];
   /** The topics, without Kafka's internal ones. */
   readonly topics: readonly TopicDescription[];
-  /** The ids of the real clients so far. */
+  /** The ids of the real clients that have sent a request. */
   readonly clientIds: readonly string[];
   readonly groups: readonly GroupDescription[];
 }
@@ -154,7 +157,10 @@ export interface GroupDescription {
   /** The coordinator's broker id, or null during a failover. */
   readonly coordinator: number | null;
   readonly protocol: 'classic' | 'consumer' | 'share';
-  /** Kafka's name of the state, such as `Stable` or `Empty`. */
+  /**
+   * Kafka's name of the state, such as `Stable` or `Empty`. It is `Unknown` during a failover and while a transaction's
+   * offsets are taking effect. `members` may then be out of date, and a consumer group's offsets are null.
+   */
   readonly state: string;
   readonly members: readonly {
     readonly memberId: string;
@@ -170,10 +176,13 @@ export interface GroupDescription {
     readonly topic: string;
     readonly partition: number;
     readonly committedOffset: number | null;
-    /** The high watermark minus the committed offset, or null without a committed offset or a leader. */
+    /** The high watermark minus the committed offset, or null if either is unknown. */
     readonly lag: number | null;
   }[];
-  /** The sum of the known lags, or null if none is known. */
+  /**
+   * The lag over all partitions of the group's topics, so 0 means that nothing is left to read. It is null if any part is
+   * unknown, as for a partition that has records but no committed offset.
+   */
   readonly lag: number | null;
 }
 
@@ -182,8 +191,8 @@ export interface BrokerDescription {
   /** The broker's `host:port`. */
   readonly address: string;
   readonly status: 'starting' | 'running' | 'paused' | 'stopped' | 'killed' | 'poweredOff';
-  /** Whether the controller considers the broker alive. This stays true until a dead broker's session expires. */
-  readonly isRegistered: boolean;
+  /** Whether the controller considers the broker alive, as it does until a session expires. Null if no server knows. */
+  readonly isRegistered: boolean | null;
 }
 
 export interface TopicDescription {
@@ -198,7 +207,7 @@ export interface PartitionDescription {
   readonly leaderEpoch: number;
   readonly replicas: readonly number[];
   readonly isr: readonly number[];
-  /** The offsets in the leader's log, or null while the leader is down. */
+  /** The offsets in the leader's log, or null while the leader is down or a new one does not know them yet. */
   readonly logStartOffset: number | null;
   readonly highWatermark: number | null;
   readonly logEndOffset: number | null;

@@ -112,9 +112,9 @@ export const METHODS: Readonly<Record<MethodName, Method>> = {
     options: WAIT,
   },
   readRecords: {
-    summary: "return a partition's committed records",
+    summary: "wait for a partition's high watermark, and return the records below it",
     positional: PARTITION,
-    options: { fromOffset: optional(natural), ...WAIT },
+    options: { fromOffset: optional(natural), limit: optional(natural), ...WAIT },
   },
   waitFor: {
     summary: 'wait until the result of describe meets a condition',

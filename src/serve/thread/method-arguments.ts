@@ -7,7 +7,7 @@ import { parseOptions, plainData } from '../run/parse-options.ts';
 export type OnIgnored = (part: string, expected: string) => void;
 
 /** These options often arrive as text: from the environment, or as the offsets of KafkaJS. */
-const NUMERIC_OPTIONS = ['timeoutMs', 'fromOffset'];
+const NUMERIC_OPTIONS = ['timeoutMs', 'fromOffset', 'limit'];
 
 /**
  * Returns the arguments of a library call as data for the cluster's thread. Unlike the HTTP API, it drops the options and

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { shareConsumerSpec } from '../scenario/format/building-blocks.ts';
-import { serveCluster } from './cluster.ts';
-import { connectProducer, kafkaOf, sendEach } from './kafkajs.test-support.ts';
+import { shareConsumerSpec } from '../../scenario/format/building-blocks.ts';
+import { serveCluster } from '../cluster.ts';
+import { connectProducer, kafkaOf, sendEach } from '../kafkajs.test-support.ts';
 
 test('a share group is described with its members, start offset and lag', async () => {
   const { cluster, run } = await serveCluster({ brokers: 1, topics: [{ name: 'orders' }] });

@@ -1,0 +1,17 @@
+import type { RequestFrame, ResponseFrame } from '../../engine/protocol/wire.ts';
+
+/** A request that the gateway has read from a real client's connection. */
+export interface ReceivedRequest {
+  readonly frame: RequestFrame;
+  readonly connection: number;
+  readonly brokerId: number;
+}
+
+/** A subscriber to what real clients send and receive. Unlike the run's observers, it sees the gateway's own responses. */
+export interface TrafficObserver {
+  received?(request: ReceivedRequest): void;
+  /** Is called just before a machine sends a request that has no injected fault. Only this method may issue commands. */
+  sending?(request: ReceivedRequest, machine: string): void;
+  /** Is called when a request is complete. The response is null if it has none, or its connection closed first. */
+  completed?(request: ReceivedRequest, response: ResponseFrame | null): void;
+}
