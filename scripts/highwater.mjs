@@ -7,6 +7,8 @@ import { setup } from './setup.mjs';
 /** `npm run highwater` and `npm start`: run the built command, after installing and building whatever is out of date. */
 const needsPage =
   process.argv[2] === 'site' || process.argv.slice(2).every((arg) => /^(--no-open|--port(=.*)?|\d+)$/.test(arg));
+// A closed standard error must not stop the build, and leaves no place to report that.
+process.stderr.on('error', () => undefined);
 await quietly(setup);
 const stale = staleOf(needsPage ? [PAGE, COMMAND] : [COMMAND]);
 if (stale.length > 0) {

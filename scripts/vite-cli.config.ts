@@ -11,7 +11,7 @@ export default defineConfig({
     minify: true,
     license: { fileName: 'third-party-licenses.md' },
     rolldownOptions: {
-      input: ['src/cli/highwater.ts', 'src/cli/simulate-worker.ts'],
+      input: ['src/cli/highwater.ts', 'src/cli/simulate-worker.ts', 'src/cli/kill-command.ts'],
       output: {
         chunkFileNames: '[name]-[hash].js',
         banner: ({ isEntry }) => (isEntry ? '#!/usr/bin/env node' : ''),

@@ -1,13 +1,39 @@
 import { runCli } from './cli.ts';
 
-// Exit quietly when the reader closes the pipe, as `| head` does.
-process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-  if (error.code !== 'EPIPE') throw error;
-  process.exit();
-});
+/** The errors of a pipe or socket whose reader has gone, as after `| head`. */
+const READER_GONE = new Set(['EPIPE', 'ECONNRESET', 'ENOTCONN', 'EOF']);
+/** The scripts with which `npm start`, `npm run highwater` and `npx highwater` run nothing but this program. */
+const NPM_SCRIPT = /^(node scripts\/highwater\.mjs|"?highwater"?)$/;
+const PARENT_POLL_MS = 200;
 
-process.exitCode = await runCli(process.argv.slice(2), {
-  out: (line) => process.stdout.write(`${line}\n`),
-  err: (line) => process.stderr.write(`${line}\n`),
-  isTerminal: process.stdout.isTTY,
+/** Returns a function that prints lines until the stream fails. The command runs on, so that its status is still true. */
+function printerOf(stream: NodeJS.WriteStream): (line: string) => void {
+  let hasFailed = false;
+  stream.on('error', () => (hasFailed = true));
+  return (line) => void (hasFailed || stream.write(`${line}\n`));
+}
+
+/** npm passes SIGTERM on only to its shell. Some shells then end without passing it on, so their end stands for it. */
+function endWithParent(): void {
+  const parent = process.ppid;
+  const timer = setInterval(() => {
+    if (process.ppid === parent) return;
+    clearInterval(timer);
+    // `serve` takes the event instead, because it knows whether the signal has reached this process too.
+    if (!(process as NodeJS.EventEmitter).emit('orphaned')) process.kill(process.pid, 'SIGTERM');
+  }, PARENT_POLL_MS).unref();
+}
+
+const [out, err] = [printerOf(process.stdout), printerOf(process.stderr)];
+process.stdout.once('error', ({ code = '', message }: NodeJS.ErrnoException) => {
+  if (READER_GONE.has(code)) return;
+  err(`highwater: cannot write to standard output: ${message}`);
+  process.once('exit', (status) => (process.exitCode = status || 1));
 });
+if (NPM_SCRIPT.test(process.env['npm_lifecycle_script'] ?? '')) {
+  // A `highwater` that the `--run` command starts in the background may outlive its own parent.
+  delete process.env['npm_lifecycle_script'];
+  endWithParent();
+}
+
+process.exitCode = await runCli(process.argv.slice(2), { out, err, isTerminal: process.stdout.isTTY });

@@ -16,6 +16,7 @@ export interface ServeArguments extends Pick<
   readonly topic?: readonly TopicOptions[];
   readonly pagePort?: number;
   readonly json?: true;
+  readonly exitOnStdinClose?: true;
   readonly tlsCert?: string;
   readonly tlsKey?: string;
   readonly saslUser?: readonly string[];
@@ -75,6 +76,7 @@ export function declareServe(program: Command, scenarioHelp: string): Command {
     )
     .option('--record <file>', "save the run with the clients' requests, for 'highwater run' or the page", parseName)
     .option('--json', 'print the addresses and the token as one line of JSON, and open no browser')
+    .option('--exit-on-stdin-close', 'stop when standard input closes, as when the test runner that holds it is killed')
     .option('--no-open', 'do not open a browser');
 }
 

@@ -7,8 +7,7 @@ import { runCommand } from './run-command.ts';
 import type { ServeArguments } from './serve-options.ts';
 import { openBrowser } from './serve-page.ts';
 import { readTextFile } from './text-file.ts';
-
-const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+import { onStopRequest } from './stop-requests.ts';
 
 type Output = Io & { readonly log: (line: string) => void };
 
@@ -33,8 +32,7 @@ async function serveUntilEnd(served: ServedCluster, args: ServeArguments, io: Ou
     run.subscribe({ stopped: (error) => resolve(error === null ? 0 : 1) }),
   );
   let onSignal: (signal: NodeJS.Signals) => void = () => run.stop();
-  const handleSignal = (signal: NodeJS.Signals): void => onSignal(signal);
-  for (const signal of SIGNALS) process.on(signal, handleSignal);
+  const stopListening = onStopRequest(args, (signal) => onSignal(signal));
   try {
     const variables = await announce(served, args, io);
     if (args.run === undefined) {
@@ -53,7 +51,7 @@ async function serveUntilEnd(served: ServedCluster, args: ServeArguments, io: Ou
       io.err(`To see what happened, start highwater and drop ${printable(args.record)} on its page.`);
     return status || (report?.hasFailed === true ? 1 : await stopped);
   } finally {
-    for (const signal of SIGNALS) process.off(signal, handleSignal);
+    stopListening();
   }
 }
 
@@ -73,7 +71,7 @@ async function announce(served: ServedCluster, args: ServeArguments, io: Output)
 
 function clusterOptionsOf(args: ServeArguments): ClusterOptions {
   const { open: _open, run: _run, json: _json, chaos: _chaos, pagePort: _pagePort, ...ofCluster } = args;
-  const { memory, config = [], topic = [], tlsCert, tlsKey, saslUser, ...options } = ofCluster;
+  const { memory, config = [], topic = [], tlsCert, tlsKey, saslUser, exitOnStdinClose: _exit, ...options } = ofCluster;
   if ((tlsCert === undefined) !== (tlsKey === undefined))
     throw new UsageError('--tls-cert and --tls-key must be given together');
   return {

@@ -64,9 +64,18 @@ export async function runShell(
     else shell.endInput();
   });
   if (isInteractive) io.out('Type help to list the commands, and exit to leave.');
+  // The input may be endless, so lines that arrive after the output has closed do not run. That is not a success.
+  let isCutShort = false;
+  const cutShort = (): void => {
+    isCutShort = true;
+    shell.close();
+  };
+  const onOutputClosed = (): void => void lines.prependOnceListener('line', cutShort);
+  process.stdout.once('error', onOutputClosed);
   try {
-    return await shell.run();
+    return (await shell.run()) || (isCutShort ? 1 : 0);
   } finally {
+    process.stdout.off('error', onOutputClosed);
     lines.close();
     // After `exit`, a pipe that is still open must not keep the process alive.
     if (!isInteractive) process.stdin.destroy();
