@@ -69,6 +69,10 @@ export async function serveCluster(given: ClusterOptions, settings: ServeSetting
       log(
         `The cluster is ${(lagMs / 1000).toFixed(1)} s behind the clock, because it is short of CPU or was suspended. Clients may time out until it has caught up.`,
       ),
+    clockStepped: (byMs) =>
+      log(
+        `The brokers' clocks were stepped ${byMs > 0 ? 'forward' : 'back'} by ${Math.round(Math.abs(byMs) / 1000)} s, because this computer's clock was set${byMs > 0 ? ', or the cluster could not run, as during sleep' : ''}.`,
+      ),
     stopped: (error) => error !== null && log(`The cluster has stopped after an internal error: ${error.stack}`),
   });
   run.startClock();

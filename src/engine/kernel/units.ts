@@ -7,7 +7,7 @@ export type Flavour<Base, Name extends string> = Base & { readonly [flavour]?: N
 
 /** Virtual time since the start of the run, integer microseconds. */
 export type InstantUs = Flavour<number, 'InstantUs'>;
-/** Epoch milliseconds as Kafka sees them: the scenario's start time plus virtual time, rounded down. */
+/** Epoch milliseconds as Kafka sees them: the scenario's start time plus virtual time, rounded down, and any clock step. */
 export type EpochMs = Flavour<number, 'EpochMs'>;
 /** Position of a record in a partition, 0-based, below 2^53. Ends are exclusive. */
 export type Offset = Flavour<number, 'Offset'>;
@@ -39,6 +39,11 @@ export const US_PER_MS = 1000;
 /** Milliseconds to integer microseconds. */
 export function msToUs(milliseconds: number): number {
   return Math.floor(milliseconds * US_PER_MS);
+}
+
+/** Returns the time since a reading of the clock. A step back counts like a step forward, so that it prolongs no wait. */
+export function elapsedMs(sinceMs: EpochMs, nowMs: EpochMs): number {
+  return Math.abs(nowMs - sinceMs);
 }
 
 /**

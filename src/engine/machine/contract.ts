@@ -289,6 +289,12 @@ export type JournalEntry =
    */
   | { readonly op: 'rename'; readonly from: string; readonly to: string; readonly image: FileImage | null };
 
+/** From `atUs` on, a machine's date is this far ahead of the scenario's start time plus virtual time. */
+export interface ClockStep {
+  readonly atUs: InstantUs;
+  readonly offsetMs: number;
+}
+
 export interface MachineState {
   /** The program installed since the machine was created, or null to use its spec. */
   readonly program: ProcessSpec | null;
@@ -309,6 +315,8 @@ export interface MachineState {
   readonly crashLine: number | null;
   /** Whether slow motion is lifted for a performance test, so that its low dirty limit throttles no writer. */
   readonly isRealTime: boolean;
+  /** The steps of the clock, oldest first, or null if there was none. */
+  readonly clockSteps: readonly ClockStep[] | null;
   readonly disk: DiskState;
   readonly draws: PersistentMap<number>;
   /** The packets that arrived while the machine was powered off. Their retransmissions get a reset once it is back. */
@@ -385,6 +393,7 @@ export type MachineCommand =
     }
   | DiskCommand
   | { readonly type: 'setNetwork'; readonly network: Network }
+  | { readonly type: 'stepClock'; readonly offsetMs: number }
   | { readonly type: 'replaceDisk' }
   | { readonly type: 'injectFault'; readonly fault: RequestFault }
   | { readonly type: 'crashAtLine'; readonly line: number | null }

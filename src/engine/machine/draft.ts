@@ -97,6 +97,7 @@ export function copyState(state: MachineState): DraftState {
     network: state.network,
     crashLine: state.crashLine,
     isRealTime: state.isRealTime,
+    clockSteps: state.clockSteps,
     disk: state.disk,
     draws: state.draws,
     unanswered: state.unanswered,
@@ -176,7 +177,7 @@ export function processContext(draft: Draft): StepContext {
 
 /** Returns the machine's wall-clock time, which is used for file timestamps. */
 export function clockMs(draft: Draft): EpochMs {
-  return draft.environment.epochMs + Math.floor(draft.nowUs / 1000);
+  return draft.environment.epochMs + Math.floor(draft.nowUs / 1000) + (draft.state.clockSteps?.at(-1)?.offsetMs ?? 0);
 }
 
 /** Returns the machine's next sequence number, which orders the events that it schedules and sends. */

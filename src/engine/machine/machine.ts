@@ -47,6 +47,7 @@ export function newMachine(files: FileTree = emptyTree()): MachineState {
     network: null,
     crashLine: null,
     isRealTime: false,
+    clockSteps: null,
     disk: emptyDisk(files),
     draws: emptyMap(),
     unanswered: [],
@@ -185,6 +186,9 @@ function onCommand(draft: Draft, command: MachineCommand): void {
       return injectFault(draft, command.fault);
     case 'setNetwork':
       draft.state.network = command.network;
+      return;
+    case 'stepClock':
+      draft.state.clockSteps = [...(draft.state.clockSteps ?? []), { atUs: draft.nowUs, offsetMs: command.offsetMs }];
       return;
     case 'crashAtLine':
       draft.state.crashLine = command.line;

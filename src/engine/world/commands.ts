@@ -266,6 +266,9 @@ export function machineEventsOf(world: World, issued: IssuedCommand): MachineEve
     case 'configureNetwork':
       for (const one of networkInputs(world, command)) add(one.rank, one.command);
       break;
+    case 'stepClock':
+      for (const rank of world.runners.keys()) add(rank, command, 1);
+      break;
     case 'externalConnect':
     case 'externalSend':
     case 'externalClose':

@@ -5,7 +5,7 @@ import { field } from './fields.ts';
 const { described, text, integer, bytes } = field;
 const connection = described(integer(1, 2_147_483_647), 'The number that identifies the connection.');
 
-/** The commands through which real clients reach a served cluster. */
+/** The commands through which real clients and the real clock reach a served cluster. */
 export const EXTERNAL_CLIENT_COMMANDS = {
   addExternalClient: {
     target: 'external',
@@ -23,4 +23,15 @@ export const EXTERNAL_CLIENT_COMMANDS = {
     fields: { client, connection, frame: described(bytes(LIMITS.requestBytes), 'The bytes of the request.') },
   },
   externalClose: { target: 'external', summary: "Closes a real client's connection.", fields: { client, connection } },
+  stepClock: {
+    target: 'external',
+    summary:
+      "Steps every machine's date, as a served cluster does after its computer has slept. Timers are not affected.",
+    fields: {
+      offsetMs: described(
+        integer(-LIMITS.timestampMs, LIMITS.timestampMs),
+        "How far the date is ahead of the scenario's `epochMs` plus the run's time from now on.",
+      ),
+    },
+  },
 } as const;

@@ -132,6 +132,8 @@ function addMachine(world: World, roles: MachineRoles, spec: MachineSpec, rack: 
     topology: world.topology,
     codecs: world.codecs,
   });
+  const clockSteps = world.runners[0]?.state.clockSteps ?? null;
+  if (clockSteps !== null) runner.state = { ...runner.state, clockSteps };
   world.runners.push(runner);
   for (const other of world.runners) other.environment.topology = world.topology;
   return runner;

@@ -10,6 +10,7 @@ import { runnerOf, type World } from '../../engine/world/world-state.ts';
 import { leaderOf, runningBrokers } from '../leaders.ts';
 import type { JourneyStep, JourneyView, RecordWatch } from './panel-view.ts';
 import type { ClientsHistory, SentBatch } from './clients-history.ts';
+import { dateAt, instantOfDate } from '../../engine/world/clock.ts';
 
 const US_PER_MS = 1000;
 
@@ -161,8 +162,7 @@ function queuedBatch(
   const find = (batches: readonly ProducerBatch[], isInFlight: boolean): ReturnType<typeof queuedBatch> => {
     for (const batch of batches) {
       const index = arrayToList(batch.records).findIndex(
-        (one) =>
-          one.value === value && one.record.timestamp >= world.scenario.cluster.epochMs + Math.floor(atUs / US_PER_MS),
+        (one) => one.value === value && one.record.timestamp >= Math.floor(dateAt(world, atUs)),
       );
       if (index >= 0) return { batch, index, isInFlight };
     }
@@ -177,7 +177,7 @@ function queuedBatch(
   );
 }
 
-function batchedSteps({ scenario }: World, first: SentBatch | undefined): JourneyStep[] {
+function batchedSteps(world: World, first: SentBatch | undefined): JourneyStep[] {
   if (first === undefined) return [];
   const { client, recordCount, baseTimestampMs, sentUs } = first;
   return [
@@ -185,7 +185,7 @@ function batchedSteps({ scenario }: World, first: SentBatch | undefined): Journe
       type: 'batched',
       client,
       recordCount,
-      atUs: Math.min(sentUs, (baseTimestampMs - scenario.cluster.epochMs) * US_PER_MS),
+      atUs: Math.min(sentUs, instantOfDate(world, baseTimestampMs)),
     },
   ];
 }

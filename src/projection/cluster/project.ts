@@ -45,6 +45,7 @@ import type { ShareLedgers } from '../share-groups/share-history.ts';
 import { issuedCommandsOf } from '../issued-commands.ts';
 import { inOneLanguage } from '../../engine/kernel/language.ts';
 import { projectNetwork } from './project-network.ts';
+import { clockOffsetMs, dateAt } from '../../engine/world/clock.ts';
 
 export interface ProjectionInput {
   readonly world: World;
@@ -72,9 +73,7 @@ export function projectView(input: ProjectionInput): View {
     world.runners
       .flatMap((runner) =>
         brokerRows(runner, runner.state, partitions, world.codecs).map((broker) =>
-          isKRaft
-            ? withRegistration(broker, runner, loader, world.scenario.cluster.epochMs + world.nowUs / 1000)
-            : broker,
+          isKRaft ? withRegistration(broker, runner, loader, dateAt(world, world.nowUs)) : broker,
         ),
       )
       .map((broker) => withSessionExpiry(world, broker)),
@@ -173,7 +172,7 @@ function runOf(world: World, cluster: Pick<View, 'topics' | 'partitions' | 'conf
       ...(features.consumerGroupProtocol === true ? { consumerGroupProtocol: true } : {}),
     },
     seed: world.seed,
-    epochMs: scenario.cluster.epochMs,
+    epochMs: scenario.cluster.epochMs + clockOffsetMs(world, world.nowUs),
     servers: serversOf(world),
     ...(scenario.nodeNames === undefined ? {} : { nodeNames: scenario.nodeNames }),
     text: scenario.text ?? inOneLanguage(''),

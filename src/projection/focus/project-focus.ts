@@ -35,6 +35,7 @@ import { sessionExpiryOf } from '../../engine/world/cluster-image.ts';
 import { deliveryOf } from './message-delivery.ts';
 import { projectLanes } from './project-lanes.ts';
 import { brokerRunner, logParts, logSource } from './replica-log.ts';
+import { dateAt } from '../../engine/world/clock.ts';
 
 /** No tank has more rows than this. */
 const TANK_ROWS = 24;
@@ -106,7 +107,7 @@ function latestMessage(world: World, history: ClientsHistory, commits: CommitLoo
     partition,
     value: value === null ? null : shortened(value),
     atUs,
-    timestampMs: timestampMs ?? world.scenario.cluster.epochMs + Math.floor(atUs / US_PER_MS),
+    timestampMs: timestampMs ?? Math.floor(dateAt(world, atUs)),
     journey: journeyOf(history, world, watch),
     delivery: deliveryOf(history, world, watch, commits),
   };

@@ -19,6 +19,8 @@ export interface LogLine extends LogMessage {
   /** The line's number in the run, over all processes. */
   readonly id: number;
   readonly atUs: InstantUs;
+  /** How far the machine's clock had been stepped. */
+  readonly offsetMs?: number;
   readonly host: string;
 }
 
@@ -70,6 +72,9 @@ export function timeOfDay(epochMs: number): string {
 }
 
 /** Returns the lines of text that Kafka's default log4j pattern prints. */
-export function formatLogLine({ atUs, level, text, logger, details }: LogLine, epochMs: number): string[] {
-  return [`[${logTimestamp(epochMs + atUs / 1000)}] ${level} ${text} (${logger})`, ...details];
+export function formatLogLine(
+  { atUs, offsetMs = 0, level, text, logger, details }: LogLine,
+  epochMs: number,
+): string[] {
+  return [`[${logTimestamp(epochMs + offsetMs + atUs / 1000)}] ${level} ${text} (${logger})`, ...details];
 }

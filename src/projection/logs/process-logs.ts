@@ -3,6 +3,7 @@ import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { logMessagesOf } from './log-table.ts';
 import { LOG_LEVELS, MAX_LOG_LINES, type LogLine, type LogPage, type LogQuery, type LogRow } from './log-view.ts';
+import { clockOffsetMs } from '../../engine/world/clock.ts';
 
 interface StoredLine {
   readonly line: LogLine;
@@ -31,7 +32,11 @@ export class ProcessLogs {
   traced(record: TraceRecord, world: World): void {
     for (const message of logMessagesOf(record, world)) {
       const id = (this.#lines.at(-1)?.line.id ?? -1) + 1;
-      this.#lines.push({ line: { ...message, id, atUs: record.id.atUs, host: record.host }, record });
+      const { atUs } = record.id;
+      this.#lines.push({
+        line: { ...message, id, atUs, offsetMs: clockOffsetMs(world, atUs), host: record.host },
+        record,
+      });
     }
     if (this.#lines.length > this.#maxLines) this.#trim();
   }

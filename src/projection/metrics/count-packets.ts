@@ -5,6 +5,7 @@ import type { World } from '../../engine/world/world-state.ts';
 import { joinedNames } from './joined-names.ts';
 import { count, countsOf, type Counts, type Tally } from './tally.ts';
 import { METADATA_TOPIC_ID } from '../../engine/control-plane/kraft/raft/raft-state.ts';
+import { dateAt } from '../../engine/world/clock.ts';
 
 const US_PER_MS = 1000;
 /**
@@ -50,7 +51,7 @@ function countRequest(
   if (frame.api !== 'Produce') return;
   for (const topic of frame.body.topicData) {
     for (const part of topic.partitionData)
-      for (const batch of part.records ?? []) countBatch(sender, { batch, sentMs: msOf(world, packet.sentUs) });
+      for (const batch of part.records ?? []) countBatch(sender, { batch, sentMs: dateAt(world, packet.sentUs) });
   }
 }
 
@@ -97,8 +98,4 @@ function countResponse(
 /** Returns the RequestMetrics name, which distinguishes consumer fetches from follower fetches. */
 function requestName(api: string, byBroker: boolean): string {
   return api === 'Fetch' ? (byBroker ? 'FetchFollower' : 'FetchConsumer') : api;
-}
-
-function msOf(world: World, atUs: number): number {
-  return world.scenario.cluster.epochMs + atUs / US_PER_MS;
 }

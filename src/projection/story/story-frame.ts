@@ -4,6 +4,7 @@ import type { IssuedCommand, World } from '../../engine/world/world-state.ts';
 import { shortened } from '../focus/log-records.ts';
 import { READ_ONLY_COMMANDS } from '../read-only-commands.ts';
 import type { StoryCause } from './story-view.ts';
+import { dateAt } from '../../engine/world/clock.ts';
 
 /** How long after its cause a story can last. This covers the default timeouts of a session and of a transaction. */
 export const STORY_US = 75_000_000;
@@ -76,7 +77,7 @@ function hostOf(command: Command): string | null {
   return hasTarget(command, 'topology') && 'name' in command ? command.name : null;
 }
 
-function sentRecordOf({ scenario }: World, { id, atUs, command }: IssuedCommand): SentRecord | null {
+function sentRecordOf(world: World, { id, atUs, command }: IssuedCommand): SentRecord | null {
   if (command.type !== 'produce') return null;
   const { client, key, value, timestampMs } = command;
   return {
@@ -85,7 +86,9 @@ function sentRecordOf({ scenario }: World, { id, atUs, command }: IssuedCommand)
     client,
     key: key === null ? null : shortened(key),
     value: value === null ? null : shortened(value),
-    timestampMs: timestampMs ?? scenario.cluster.epochMs + Math.floor(atUs / 1000),
-    isMine: !scenario.commands.some((one) => one.command.type === 'produce' && Math.round(one.atMs * 1000) === atUs),
+    timestampMs: timestampMs ?? Math.floor(dateAt(world, atUs)),
+    isMine: !world.scenario.commands.some(
+      (one) => one.command.type === 'produce' && Math.round(one.atMs * 1000) === atUs,
+    ),
   };
 }

@@ -11,6 +11,7 @@ import { downtimeCause, unreachabilityCause } from './unreachability.ts';
 import { brokerConfig, unreachabilityChain, causalChainOf } from './causal-chain.ts';
 import { highWatermarkFacts } from './high-watermark-facts.ts';
 import type { Explanation, HighWatermarkFact, WhyFact, WhyStep, WhySubject } from './why-view.ts';
+import { instantOfDate } from '../../engine/world/clock.ts';
 
 const US_PER_MS = 1000;
 
@@ -149,7 +150,7 @@ function allowedLagSteps(
   const host = hostOfBroker(context, brokerId);
   if (caughtUpMs === null || maxLagMs === undefined || host === null) return [];
   if (replicaOn(context, leader, key)?.isr.includes(brokerId) !== true) return [];
-  const untilUs = (Math.max(0, caughtUpMs - world.scenario.cluster.epochMs) + maxLagMs) * US_PER_MS;
+  const untilUs = Math.max(0, instantOfDate(world, caughtUpMs)) + maxLagMs * US_PER_MS;
   const isSilent = unreachabilityCause(entry, host, world.nowUs, [hostOfBroker(context, leader ?? -1)]) !== null;
   const fenced = fencingSteps(context, brokerId, key, untilUs);
   if (fenced.length > 0) return fenced;

@@ -7,6 +7,7 @@ import type { World } from '../../engine/world/world-state.ts';
 import { share } from '../share.ts';
 import { clientNames, sessionsOf, transactionsOf, type ClientNames } from './session-rows.ts';
 import type { Watcher, ZnodeRow, ZnodesDelta, ZnodesHead } from './znodes-view.ts';
+import { instantOfDate } from '../../engine/world/clock.ts';
 
 /** How long a deleted znode stays visible. */
 const DELETED_VISIBLE_US = 4_000_000;
@@ -50,7 +51,7 @@ export function projectZnodes(
   const tree = chosen.state?.tree ?? null;
   const leaderTree = leader === null || leader === chosen ? null : (leader.state?.tree ?? null);
   const names = clientNames(servers, { names: image?.names ?? new Map(), zxid: image === null ? -1 : seenZxid(image) });
-  const trees: TreeState = { tree, leaderTree, servers, epochMs: world.scenario.cluster.epochMs };
+  const trees: TreeState = { tree, leaderTree, servers, world };
   const gone = new Map(image?.gone);
   const rows: ZnodeRow[] = [];
   const removed: string[] = [];
@@ -66,7 +67,7 @@ export function projectZnodes(
     if (row === null) removed.push(path);
     else rows.push(row);
   }
-  const head = share(image?.head, headOf({ chosen, leader, names, epochMs: trees.epochMs, before: image }));
+  const head = share(image?.head, headOf({ chosen, leader, names, world, before: image }));
   const next: ZnodesSnapshot = { host, servers, tree, leaderTree, head, names, gone };
   const isFirstReport = image === null || head !== image.head || rows.length > 0 || removed.length > 0;
   return { image: next, delta: isFirstReport ? { whole: image === null, head, rows, removed } : null };
@@ -96,7 +97,7 @@ interface TreeState {
   /** Null if there is no leader, or if the selected server is the leader. */
   readonly leaderTree: ZnodeTree | null;
   readonly servers: readonly Server[];
-  readonly epochMs: number;
+  readonly world: World;
 }
 
 type Watches = PersistentMap<readonly ConnectionId[]>;
@@ -135,7 +136,7 @@ function rowOf(trees: TreeState, path: string): ZnodeRow | null {
     presence: own === undefined ? 'ahead' : 'here',
     data: node.data,
     stat: statOf(node),
-    changedAtUs: (node.mtimeMs - trees.epochMs) * 1000,
+    changedAtUs: instantOfDate(trees.world, node.mtimeMs),
     leaderHas: own === undefined || trees.leaderTree === null ? null : differenceOf(own, theirs),
     watchers,
   };
@@ -178,11 +179,11 @@ interface HeadInput {
   readonly chosen: Server;
   readonly leader: Server | null;
   readonly names: ClientNames;
-  readonly epochMs: number;
+  readonly world: World;
   readonly before: ZnodesSnapshot | null;
 }
 
-function headOf({ chosen, leader, names, epochMs, before }: HeadInput): ZnodesHead {
+function headOf({ chosen, leader, names, world, before }: HeadInput): ZnodesHead {
   const { state } = chosen;
   const lastZxid = state?.tree.lastZxid ?? 0;
   const isSame = before !== null && before.head.isUp === (state !== null) && before.head.lastZxid === lastZxid;
@@ -193,6 +194,6 @@ function headOf({ chosen, leader, names, epochMs, before }: HeadInput): ZnodesHe
     lastZxid,
     leader: leader === null ? null : { host: leader.host, lastZxid: leader.state?.tree.lastZxid ?? 0 },
     sessions: state === null ? [] : sessionsOf(state.tree, leader?.state?.leading?.sessions ?? null, names),
-    transactions: isSame ? before.head.transactions : state === null ? [] : transactionsOf(state, { names, epochMs }),
+    transactions: isSame ? before.head.transactions : state === null ? [] : transactionsOf(state, { names, world }),
   };
 }

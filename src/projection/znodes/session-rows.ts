@@ -6,6 +6,8 @@ import type { TrackedSession, ZooKeeperState } from '../../engine/control-plane/
 import type { ZnodeTree } from '../../engine/control-plane/zookeeper/ensemble/znode-tree.ts';
 import type { SessionRow, TransactionRow, TransactionStep } from './znodes-view.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
+import { instantOfDate } from '../../engine/world/clock.ts';
+import type { World } from '../../engine/world/world-state.ts';
 
 /** Maps session ids to their clients, including sessions that have ended. */
 export type ClientNames = ReadonlyMap<string, HostName>;
@@ -61,7 +63,7 @@ const SHOWN_STEPS = 8;
 /** Returns the most recent applied transactions, newest first. */
 export function transactionsOf(
   { log, tree }: ZooKeeperState,
-  facts: { readonly names: ClientNames; readonly epochMs: number },
+  facts: { readonly names: ClientNames; readonly world: World },
 ): readonly TransactionRow[] {
   const rows: TransactionRow[] = [];
   for (let i = log.transactions.length - 1; i >= 0 && rows.length < SHOWN_TRANSACTIONS; i--) {
@@ -70,7 +72,7 @@ export function transactionsOf(
     const { zxid, timeMs, sessionId, xid, body } = entry.transaction;
     rows.push({
       zxid,
-      atUs: (timeMs - facts.epochMs) * 1000,
+      atUs: instantOfDate(facts.world, timeMs),
       client: facts.names.get(sessionId) ?? null,
       steps: stepsOf(body, xid).slice(0, SHOWN_STEPS),
     });

@@ -14,6 +14,7 @@ import {
   type WorldSink,
 } from '../../engine/world/world.ts';
 import { trimChecker } from '../../engine/invariants/trim.ts';
+import { AwakeClock, READ_INTERVAL_MS } from './awake-clock.ts';
 
 /** A subscriber of a served run. Only `advanced` may issue commands, because the others are called within a step. */
 export interface RunObserver {
@@ -26,6 +27,8 @@ export interface RunObserver {
   advanced?(nowUs: InstantUs): void;
   /** Is called when the run is far behind the wall clock, and not again until it has caught up. */
   fellBehind?(lagMs: number): void;
+  /** Is called when the machines' dates have been stepped to follow the computer's. */
+  clockStepped?(byMs: number): void;
   /** Is called once when the run ends. The error is that of the engine, or null after `stop`. */
   stopped?(error: Error | null): void;
 }
@@ -36,6 +39,8 @@ const RUN_AHEAD_US = 1000;
 const MAX_TURN_MS = 10;
 const REPORTED_LAG_US = 2_000_000;
 const TRIM_INTERVAL_US = 2_000_000;
+/** The machines' dates follow the computer's once they are this far from it. */
+const MIN_CLOCK_STEP_MS = 2000;
 /** The longest that Node's `setTimeout` can wait. */
 const MAX_SLEEP_MS = 2 ** 31 - 1;
 
@@ -51,8 +56,9 @@ export class ServedRun {
   private readonly scripted: TimedCommand[];
   private observers: readonly RunObserver[] = [];
   private readonly sink: WorldSink;
-  /** The value of `performance.now()` at virtual time zero, or null until the clock starts. */
-  private originMs: number | null = null;
+  /** This is null until the clock starts. */
+  private clock: AwakeClock | null = null;
+  private clockOffsetMs = 0;
   private lastCommandUs = -1;
   private nextTrimUs = 0;
   /** Whether the last turn ended before the world had reached the present. */
@@ -108,7 +114,7 @@ export class ServedRun {
   /** Ties virtual time to the wall clock. If the brokers' clock is behind the present, the world first catches up. */
   startClock(): void {
     const elapsedMs = Math.max(this.world.nowUs / 1000, Date.now() - this.scenario.cluster.epochMs);
-    this.originMs = performance.now() - elapsedMs;
+    this.clock = new AwakeClock(elapsedMs);
     this.guard(() => this.runTo(this.wallUs()));
     this.tick();
   }
@@ -117,6 +123,7 @@ export class ServedRun {
   issue(command: Command): CommandOutcome {
     if (this.end === null)
       this.guard(() => {
+        this.followDate();
         if (!this.isBehind) this.catchUp(0);
         this.runTo(this.lastCommandUs + 1);
       });
@@ -133,6 +140,16 @@ export class ServedRun {
       this.immediate = null;
       this.tick();
     });
+  }
+
+  /** Works like `setTimeout`, but does not count the computer's sleep. Returns the function that cancels it. */
+  setTimeout(action: () => void, delayMs: number): () => void {
+    const dueUs = this.wallUs() + delayMs * 1000;
+    const arm = (): NodeJS.Timeout =>
+      setTimeout(onTimer, Math.max(0, Math.min(MAX_SLEEP_MS, (dueUs - this.wallUs()) / 1000)));
+    const onTimer = (): void => (this.wallUs() < dueUs ? void (handle = arm()) : action());
+    let handle = arm();
+    return () => clearTimeout(handle);
   }
 
   stop(): void {
@@ -152,6 +169,7 @@ export class ServedRun {
   private tick(): void {
     this.guard(() => {
       const wallUs = this.wallUs();
+      this.followDate();
       this.catchUp(RUN_AHEAD_US);
       for (const observer of this.observers) observer.advanced?.(this.world.nowUs);
       if (wallUs >= this.nextTrimUs) {
@@ -161,6 +179,17 @@ export class ServedRun {
       if (this.isBehind) this.wake();
       else if (this.end === null) this.sleepUntil(this.nextUs());
     });
+  }
+
+  /** Steps the machines' dates if the computer's has jumped. The step is a command, so every replay has it too. */
+  private followDate(): void {
+    const offsetMs = this.clock?.dateOffsetMs() ?? 0;
+    const byMs = offsetMs - this.clockOffsetMs;
+    if (Math.abs(byMs) < MIN_CLOCK_STEP_MS) return;
+    this.runTo(this.lastCommandUs + 1);
+    if (!this.apply({ type: 'stepClock', offsetMs }).ok) return;
+    this.clockOffsetMs = offsetMs;
+    for (const observer of this.observers) observer.clockStepped?.(byMs);
   }
 
   /** Runs the events that are due, or will be within `aheadUs`, for at most one turn. */
@@ -185,7 +214,7 @@ export class ServedRun {
   private sleepUntil(atUs: InstantUs): void {
     if (this.timer !== null && this.timer.atUs <= atUs) return;
     clearTimeout(this.timer?.handle);
-    const delayMs = Math.min(MAX_SLEEP_MS, Math.ceil((atUs - this.wallUs()) / 1000));
+    const delayMs = Math.min(READ_INTERVAL_MS, Math.ceil((atUs - this.wallUs()) / 1000));
     const handle = setTimeout(
       () => {
         this.timer = null;
@@ -196,9 +225,9 @@ export class ServedRun {
     this.timer = { handle, atUs };
   }
 
-  /** Returns the virtual time that the wall clock has reached. */
+  /** Returns the virtual time that the wall clock has reached. It leaves out the computer's sleep. */
   wallUs(): InstantUs {
-    return this.originMs === null ? this.world.nowUs : Math.floor((performance.now() - this.originMs) * 1000);
+    return this.clock === null ? this.world.nowUs : Math.floor(this.clock.nowMs() * 1000);
   }
 
   private nextUs(): InstantUs {

@@ -88,6 +88,7 @@ const sentences: Sentences = {
   addExternalClient: ({ name }) => `The real client ${name} is added`,
   externalConnect: ({ client, brokerId }) => `${client} connects to broker ${brokerId}`,
   externalSend: ({ client }) => `${client} sends a request`,
+  stepClock: () => 'The clocks of all machines are adjusted',
   externalClose: ({ client }) => `${client} closes a connection`,
   zone: ({ rack, action }) =>
     `Zone ${rack} ${{ powerOff: 'loses power', start: 'is powered on', isolate: 'is isolated', reconnect: 'is reconnected' }[action]}`,

@@ -89,6 +89,7 @@ export const scriptActionsKo: typeof scriptActionsEn = {
     addExternalClient: ({ name }) => koreanText`실제 클라이언트 ${name}(이)가 추가됩니다`,
     externalConnect: ({ client, brokerId }) => koreanText`${client}(이)가 브로커 ${brokerId}에 연결합니다`,
     externalSend: ({ client }) => koreanText`${client}(이)가 요청을 보냅니다`,
+    stepClock: () => '모든 머신의 시계가 조정됩니다',
     externalClose: ({ client }) => koreanText`${client}(이)가 연결을 닫습니다`,
     zone: ({ rack, action }) =>
       `영역 ${rack}의 ${{ powerOff: '전원이 차단됩니다', start: '전원이 켜집니다', isolate: '네트워크가 격리됩니다', reconnect: '네트워크가 복구됩니다' }[action]}`,

@@ -1,4 +1,4 @@
-import type { BrokerEpoch, BrokerId, EpochMs, Offset } from '../../kernel/units.ts';
+import { elapsedMs, type BrokerEpoch, type BrokerId, type EpochMs, type Offset } from '../../kernel/units.ts';
 import { NO_SESSION } from '../../protocol/fetch-metadata.ts';
 import { findSession, type FetchSessionCache } from '../fetch-sessions/session-cache.ts';
 
@@ -109,7 +109,8 @@ export function updateFetchState(replica: FollowerReplica, fetch: FollowerFetch)
     logStartOffset: fetch.logStartOffset,
     lastFetchTimeMs: fetch.timeMs,
     lastFetchLeaderLogEndOffset: Math.max(fetch.leaderEndOffset, replica.lastFetchLeaderLogEndOffset),
-    lastCaughtUpTimeMs,
+    // The clock may have been stepped back.
+    lastCaughtUpTimeMs: Math.min(lastCaughtUpTimeMs, fetch.timeMs),
     brokerEpoch: fetch.brokerEpoch,
     fetchSessionId: fetch.fetchOffset === fetch.leaderEndOffset ? fetch.fetchSessionId : NO_SESSION,
   };
@@ -123,5 +124,8 @@ export interface CaughtUpParams {
 }
 
 export function isCaughtUp(replica: FollowerReplica, at: CaughtUpParams): boolean {
-  return replica.logEndOffset === at.leaderEndOffset || at.nowMs - lastCaughtUpMs(replica, at.sessions) <= at.maxLagMs;
+  return (
+    replica.logEndOffset === at.leaderEndOffset ||
+    elapsedMs(lastCaughtUpMs(replica, at.sessions), at.nowMs) <= at.maxLagMs
+  );
 }

@@ -60,8 +60,10 @@ function isPrefetchTarget(block: ProducerIdBlock | null, producerId: number): bo
 }
 
 function requestBlock(manager: ProducerIdManager, state: BrokerState, scope: BrokerScope): ProducerIdManager {
-  if (manager.next !== null || manager.channel.request !== null || scope.context.nowMs < manager.retryAtMs)
-    return manager;
+  const waitMs = manager.retryAtMs - scope.context.nowMs;
+  // A wait beyond the backoff means that the clock has been stepped back.
+  const isBackingOff = waitMs > 0 && waitMs <= RETRY_BACKOFF_MS;
+  if (manager.next !== null || manager.channel.request !== null || isBackingOff) return manager;
   const body = { brokerId: state.identity.brokerId, brokerEpoch: state.brokerEpoch };
   return {
     ...manager,

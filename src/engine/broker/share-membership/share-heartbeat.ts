@@ -4,7 +4,7 @@ import type { Mutable } from '../../kernel/mutable.ts';
 import { compareStrings, sameElements } from '../../kernel/order.ts';
 import { partitionName } from '../../kernel/partition-name.ts';
 import { mapGet, mapSet, mapHas, mapValues, mapFrom, mapDelete } from '../../kernel/persistent-map.ts';
-import type { PartitionId } from '../../kernel/units.ts';
+import { elapsedMs, type PartitionId } from '../../kernel/units.ts';
 import { errorName } from '../../protocol/errors.ts';
 import type { ShareGroupHeartbeatRequest } from '../../protocol/generated/share-group-heartbeat-request.ts';
 import { shareGroupHeartbeatResponse } from '../../protocol/generated/share-group-heartbeat-response.ts';
@@ -195,7 +195,7 @@ function maybeAssign({ state, scope }: ShareWork, group: Mutable<ShareGroup>, as
   const { nowMs } = scope.context;
   if (
     group.assignmentEpoch >= group.groupEpoch ||
-    nowMs < group.assignedMs + shareGroupConfig(state, group.groupId, 'share.assignment.interval.ms')
+    elapsedMs(group.assignedMs, nowMs) < shareGroupConfig(state, group.groupId, 'share.assignment.interval.ms')
   )
     return;
   const members = mapValues(group.members);
@@ -228,7 +228,8 @@ function initializations(
   topics: readonly TopicMetadata[],
 ): readonly PersisterCall[] {
   const isOverdue =
-    scope.context.nowMs - group.initializingSinceMs >= brokerNumber(state, 'group.share.initialize.retry.interval.ms');
+    elapsedMs(group.initializingSinceMs, scope.context.nowMs) >=
+    brokerNumber(state, 'group.share.initialize.retry.interval.ms');
   const covered = new Set([...group.initialized, ...(isOverdue ? [] : group.initializing)]);
   const known = byTopicId([...covered]).map(({ topicId }) => topicId);
   return topics

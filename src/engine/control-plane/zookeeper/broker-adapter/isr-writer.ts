@@ -1,4 +1,4 @@
-import type { BrokerId, ControllerEpoch, EpochMs } from '../../../kernel/units.ts';
+import { elapsedMs, type BrokerId, type ControllerEpoch, type EpochMs } from '../../../kernel/units.ts';
 import { alterPartitionResponsePartitionData } from '../../../protocol/generated/alter-partition-response.ts';
 import { isrChangeZnode, partitionStateZnode } from '../../../protocol/znode-json.ts';
 import { ISR_CHANGES_PATH, statePath } from '../../../protocol/znodes.ts';
@@ -113,7 +113,7 @@ function union(some: readonly TopicPartition[], others: readonly TopicPartition[
 export function propagateIsrChanges(writer: IsrWriter, scope: AdapterScope): IsrWriter {
   const { unannounced, notifying, lastChangeMs, lastReportedMs } = writer;
   const { nowMs } = scope.context;
-  const isTime = lastChangeMs + LINGER_MS < nowMs || lastReportedMs + MAX_DELAY_MS < nowMs;
+  const isTime = elapsedMs(lastChangeMs, nowMs) > LINGER_MS || elapsedMs(lastReportedMs, nowMs) > MAX_DELAY_MS;
   if (unannounced.length === 0 || notifying.length > 0 || !isTime) return writer;
   const path = `${ISR_CHANGES_PATH}/isr_change_`;
   const operation = {
