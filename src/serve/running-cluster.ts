@@ -16,6 +16,7 @@ import {
   type Cluster,
   type ClusterDescription,
   type Fault,
+  type FaultStatus,
   type GroupDescription,
   type LinkEnd,
   type Server,
@@ -130,6 +131,10 @@ export class RunningCluster implements Cluster {
   async clearFaults(): Promise<void> {
     this.#gateway.faults.clear();
     await waitUntil(this.#run, () => true, { what: 'clearFaults' });
+  }
+
+  faults(): Promise<FaultStatus[]> {
+    return waitUntil(this.#run, () => this.#gateway.faults.list(), { what: 'faults' });
   }
 
   async addBroker({ rack, ...options }: { readonly rack?: string } & WaitOptions = {}): Promise<number> {

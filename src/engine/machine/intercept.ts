@@ -6,6 +6,7 @@ import { schedule, trace, type Draft } from './draft.ts';
 import { hostOf, removeSocket, sendOnSocket } from './network.ts';
 import type { AcknowledgedBatch, RequestFault, RequestFaults } from './request-fault.ts';
 import { mapGet, mapHas } from '../kernel/persistent-map.ts';
+import { failableTopics } from '../protocol/injected-error.ts';
 
 type Frame = RequestFrame | ResponseFrame;
 
@@ -26,13 +27,17 @@ export function interceptRequest(draft: Draft, socket: Socket, request: RequestF
   else {
     const { stallUs } = draft;
     draft.stallUs += msToUs(fault.delayMs);
-    sendOnSocket(draft, socket, {
-      kind: 'data',
-      message: fault.error === null ? request : { ...request, injectedError: fault.error },
-    });
+    sendOnSocket(draft, socket, { kind: 'data', message: markedWithError(request, fault) });
     draft.stallUs = stallUs;
   }
   return true;
+}
+
+function markedWithError(request: RequestFrame, { error, topic }: RequestFault): RequestFrame {
+  if (error === null) return request;
+  const injectedTopicIndex =
+    topic === null ? -1 : failableTopics(asOnWire(request) as RequestFrame).findIndex((one) => namesTopic(one, topic));
+  return { ...request, injectedError: error, injectedTopicIndex };
 }
 
 /** Drops or delays an incoming packet. Returns false if it is to be received now. */

@@ -12,7 +12,7 @@ interface FaultEffect {
 /** A fault that waits on a client's machine for the next `count` matching messages. */
 export interface RequestFault extends FaultEffect {
   readonly error: ErrorName | null;
-  readonly topic: { readonly name: string; readonly id: Uuid } | null;
+  readonly topic: { readonly name: string; readonly id: Uuid | undefined } | null;
   readonly count: number;
   readonly connection: number | null;
   readonly correlationId: number | null;

@@ -8,6 +8,7 @@ import { errorResponseTo } from '../protocol/error-responses.ts';
 import type { Listeners } from '../networks/listeners.ts';
 import { forListener } from '../broker/metadata/for-listener.ts';
 import type { BrokerState } from '../broker/state/broker-state.ts';
+import { handledPart, withInjectedError } from '../protocol/injected-error.ts';
 
 /** An accepted connection. It is muted while a request is handled, so later requests wait and responses stay in order. */
 export interface AcceptedConnection {
@@ -96,16 +97,24 @@ export function createSocketServer<Work extends ServerWork>(host: SocketServerHo
 
   function route(work: Work, accepted: AcceptedConnection, frame: RequestFrame): void {
     if (frame.injectedError === undefined) return host.route(work, accepted, frame);
+    const part = handledPart(frame, frame.injectedError);
+    if (part !== null) return host.route(work, accepted, part);
     const body = errorResponseTo<ApiName>(frame, frame.injectedError);
     // Kafka reports an error to a producer with acks=0 by closing the connection.
     if (body === null) close(work, accepted.connection);
-    else respond(work, accepted.connection, body);
+    else send(work, find(work, accepted.connection) ?? accepted, frame, body);
   }
 
   function respond(work: Work, requestId: number, body: ResponseBodies[ApiName]): void {
     const accepted = find(work, requestId);
     if (accepted === undefined || accepted.current === null) return;
-    const { api, version, correlationId } = accepted.current;
+    const { current } = accepted;
+    const error = current.injectedError;
+    send(work, accepted, current, error === undefined ? body : withInjectedError(current, error, body));
+  }
+
+  function send(work: Work, accepted: AcceptedConnection, request: RequestFrame, body: ResponseBodies[ApiName]): void {
+    const { api, version, correlationId } = request;
     // The cast is safe because a component responds with the body for the request's API.
     const message = makeResponse<ApiName>(
       { api, version, correlationId },
@@ -134,7 +143,8 @@ export function createSocketServer<Work extends ServerWork>(host: SocketServerHo
     respond,
     finishRequest(work, requestId) {
       const accepted = find(work, requestId);
-      if (accepted !== undefined) beginNext(work, accepted);
+      if (accepted?.current?.injectedError !== undefined) close(work, requestId);
+      else if (accepted !== undefined) beginNext(work, accepted);
     },
     close,
     closeAll(work, port) {

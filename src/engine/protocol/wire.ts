@@ -13,8 +13,10 @@ export interface RequestFrameOf<Api extends ApiName> {
   readonly clientId: string;
   readonly body: RequestBodies[Api];
   readonly sizeBytes: number;
-  /** Makes the server fail the request without handling it. It is set by `injectFault` and is not part of the bytes. */
+  /** Makes the server fail the request. It is set by `injectFault` and is not part of the bytes. */
   readonly injectedError?: ErrorName;
+  /** The position of the topic that the injected error is aimed at, or -1 for all topics. */
+  readonly injectedTopicIndex?: number;
 }
 
 /** A Kafka response. Responses arrive in request order on each connection. */

@@ -33,10 +33,12 @@ export function resolveFault(
   const invalid = checkFault(command);
   if (invalid !== null) return invalid;
   const id = name === undefined ? undefined : topicIdOf(world, name);
-  if (name !== undefined && id === undefined) return `No running broker has a topic named ${name}.`;
+  // A real client's request can name a topic that does not exist.
+  if (name !== undefined && id === undefined && connection === null)
+    return `No running broker has a topic named ${name}.`;
   const sender = senderOf(world, command);
   if (typeof sender === 'string') return sender;
-  const topic = name === undefined || id === undefined ? null : { name, id };
+  const topic = name === undefined ? null : { name, id };
   return {
     rank: sender.environment.spec.rank,
     fault: { api, action, delayMs, error, topic, count, connection, correlationId },

@@ -35,10 +35,10 @@ const DATABASE = 4;
 
 const COUNT_BYTES = 4;
 /**
- * The header holds the packet kind, message kind, seven int32s, three float64s, API key, version, injected error and
- * message length.
+ * The header holds the packet kind, message kind, seven int32s, three float64s, API key, version, injected error, its
+ * topic and the message length.
  */
-const HEADER_BYTES = 1 + 1 + 7 * 4 + 3 * 8 + 3 * 2 + 4;
+const HEADER_BYTES = 1 + 1 + 7 * 4 + 3 * 8 + 3 * 2 + 2 * 4;
 
 const API_OF_KEY: ReadonlyMap<number, ApiName> = new Map(
   (Object.keys(API_KEYS) as ApiName[]).map((api) => [API_KEYS[api], api]),
@@ -92,6 +92,7 @@ function writePacket(writer: Writer, packet: Packet, message: Uint8Array): void 
   writeInt16(writer, kafka === null ? -1 : API_KEYS[kafka.api]);
   writeInt16(writer, kafka === null ? -1 : kafka.version);
   writeInt16(writer, kafka?.kind === 'request' ? errorCode(kafka.injectedError ?? 'NONE') : 0);
+  writeInt32(writer, kafka?.kind === 'request' ? (kafka.injectedTopicIndex ?? -1) : -1);
   writeInt32(writer, message.length);
   writer.bytes.set(message, writer.at);
   writer.at += message.length;
@@ -142,6 +143,7 @@ function readMessage(reader: Reader, messageKind: number): WireMessage | null {
   const apiKey = readInt16(reader);
   const version = readInt16(reader);
   const injectedCode = readInt16(reader);
+  const injectedTopicIndex = readInt32(reader);
   const length = readInt32(reader);
   if (length < 0 || length > reader.bytes.length - reader.at)
     throw new DecodeError(`a message of ${length} bytes with ${reader.bytes.length - reader.at} left`);
@@ -160,7 +162,7 @@ function readMessage(reader: Reader, messageKind: number): WireMessage | null {
       if (api === undefined) throw new DecodeError(`no API with key ${apiKey}`);
       const frame = decodeFrame(bytes, { kind: messageKind === KAFKA_REQUEST ? 'request' : 'response', api, version });
       return frame.kind === 'request' && injectedCode !== 0
-        ? { ...frame, injectedError: errorName(injectedCode) }
+        ? { ...frame, injectedError: errorName(injectedCode), injectedTopicIndex }
         : frame;
     }
     default:

@@ -59,7 +59,7 @@ export class Gateway {
     this.run = run;
     this.options = options;
     this.clients = new ClientMachines(run, options.limits.clientIds);
-    this.faults = new PendingFaults(run);
+    this.faults = new PendingFaults(run, options.log);
     const budget = new MemoryBudget(run.world, options);
     this.context = {
       run,

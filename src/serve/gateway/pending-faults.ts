@@ -3,6 +3,14 @@ import type { RequestFrame } from '../../engine/protocol/wire.ts';
 import type { CommandFor } from '../../engine/world/command.ts';
 import { topicIdOf } from '../../engine/world/request-commands.ts';
 import type { ServedRun } from '../run/served-run.ts';
+import type { Fault, FaultStatus } from '../run/api.ts';
+import { faultWarnings } from './fault-warnings.ts';
+
+interface Entry {
+  readonly fault: Fault;
+  readonly count: number;
+  fired: number;
+}
 
 /**
  * The injected faults that wait for a real client's request. Machines cannot share a count, and a client has none until
@@ -10,18 +18,32 @@ import type { ServedRun } from '../run/served-run.ts';
  */
 export class PendingFaults {
   private readonly run: ServedRun;
-  private readonly waiting = new Set<{ readonly fault: CommandFor<'request'>; left: number }>();
+  private readonly log: (line: string) => void;
+  private readonly all: Entry[] = [];
+  private readonly waiting = new Set<Entry>();
 
-  constructor(run: ServedRun) {
+  constructor(run: ServedRun, log: (line: string) => void) {
     this.run = run;
+    this.log = log;
   }
 
-  add(fault: CommandFor<'request'>): void {
-    this.waiting.add({ fault, left: fault.count ?? 1 });
+  add({ type: _type, count = 1, ...fault }: CommandFor<'request'>): void {
+    for (const warning of faultWarnings(fault, this.run)) this.log(warning);
+    const entry = { fault, count, fired: 0 };
+    this.all.push(entry);
+    this.waiting.add(entry);
   }
 
   clear(): void {
     this.waiting.clear();
+  }
+
+  /** Returns every fault that has been added, oldest first. */
+  list(): FaultStatus[] {
+    return this.all.map((entry) => {
+      const { fault, count, fired } = entry;
+      return { ...fault, count, fired, remaining: this.waiting.has(entry) ? count - fired : 0 };
+    });
   }
 
   /** Injects the first matching fault for a request that a machine is about to send. Returns whether there was one. */
@@ -32,9 +54,18 @@ export class PendingFaults {
       if (fault.action.endsWith('Response') && !hasResponse(request)) continue;
       if (topic !== undefined && !namesTopic(request.body, { name: topic, id: topicIdOf(this.run.world, topic) }))
         continue;
-      if (--entry.left === 0) this.waiting.delete(entry);
-      this.run.issue({ ...fault, count: 1, clientId: machine, connection, correlationId: request.correlationId });
-      return true;
+      const { ok } = this.run.issue({
+        ...fault,
+        // Only an error can be confined to a topic. A response need not name the topics of its request.
+        ...(fault.action === 'error' && topic !== undefined && { topic }),
+        type: 'injectFault',
+        count: 1,
+        clientId: machine,
+        connection,
+        correlationId: request.correlationId,
+      });
+      if (ok && ++entry.fired === entry.count) this.waiting.delete(entry);
+      return ok;
     }
     return false;
   }

@@ -60,7 +60,7 @@ export interface WaitOptions {
 export interface Fault {
   /** The Kafka API, such as `Produce` or `OffsetCommit`. */
   readonly api: string;
-  /** A drop closes the connection. With `dropResponse` the broker has handled the request, and with `error` it has not. */
+  /** A drop closes the connection, with `dropResponse` after the request is handled. docs/control.md says what an `error` stores. */
   readonly action: 'dropRequest' | 'dropResponse' | 'delayRequest' | 'delayResponse' | 'error';
   /** Matches only this `client.id`, which need not have connected yet. By default, every real client matches. */
   readonly clientId?: string;
@@ -72,6 +72,14 @@ export interface Fault {
   readonly delayMs?: number;
   /** The Kafka error for the action `error`, such as `NOT_ENOUGH_REPLICAS`. */
   readonly error?: string;
+}
+
+export interface FaultStatus extends Fault {
+  readonly count: number;
+  /** The number of requests that the fault has been applied to. A request counts as soon as its client has sent it. */
+  readonly fired: number;
+  /** The number of requests that the fault still waits for. It is 0 after `clearFaults`. */
+  readonly remaining: number;
 }
 
 /** A running cluster. A method that cannot do what it is asked to rejects with a `ClusterError`. */
@@ -106,6 +114,8 @@ export interface Cluster extends AsyncDisposable {
   injectFault(fault: Fault): Promise<void>;
   /** Removes the injected faults that no request has matched yet. */
   clearFaults(): Promise<void>;
+  /** Resolves to every fault of `injectFault`, oldest first, with how often it has fired. */
+  faults(): Promise<FaultStatus[]>;
   /** Adds a broker, and resolves to its id once it accepts connections. */
   addBroker(options?: { readonly rack?: string } & WaitOptions): Promise<number>;
   /** Creates a topic, and resolves once its partitions have leaders. */

@@ -97,6 +97,7 @@ export const METHODS: Readonly<Record<MethodName, Method>> = {
     subject: FAULT_FIELDS,
   },
   clearFaults: { summary: 'remove the injected faults that no request has matched yet' },
+  faults: { summary: 'return every injected fault, and how often it has fired' },
   addBroker: { summary: 'add a broker, and return its id', options: { rack: optional(name), ...WAIT } },
   createTopic: { summary: 'create a topic, and wait for its leaders', subject: TOPIC_FIELDS, options: WAIT },
   leaderOf: { summary: "wait for a partition's leader, and return its id", positional: PARTITION, options: WAIT },

@@ -14,6 +14,7 @@ import {
   NO_EPOCH,
   prepareComplete,
   prepareEnd,
+  prepareFence,
   type Transaction,
   nextProducer,
   isEpochExhausted,
@@ -22,6 +23,7 @@ import {
   MAX_EPOCH,
 } from '../transactions/transaction.ts';
 import { generateProducerId } from '../requests/producer-id-manager.ts';
+import { errorEffect } from '../../protocol/error-effects.ts';
 
 /** Older clients expect INVALID_PRODUCER_EPOCH instead of PRODUCER_FENCED. */
 const FIRST_VERSION_WITH_PRODUCER_FENCED = { EndTxn: 2, InitProducerId: 4 } as const;
@@ -34,15 +36,34 @@ const FIRST_VERSION_WITH_EPOCH_BUMP = 5;
 export function onEndTxn(
   state: BrokerState,
   requestId: number,
-  { version, body }: RequestFrameOf<'EndTxn'>,
+  { version, body, injectedError }: RequestFrameOf<'EndTxn'>,
   scope: BrokerScope,
 ): BrokerState {
   const { transactionalId, producerId, producerEpoch, committed } = body;
   const reply = { to: 'EndTxn', requestId, version } as const;
   const end: End = { transactionalId, producerId, producerEpoch, result: committed ? 'COMMIT' : 'ABORT', reply };
+  if (injectedError !== undefined && errorEffect('EndTxn', injectedError) === 'fences') {
+    const owned = ownedTransaction(state, transactionalId);
+    const transaction = typeof owned === 'string' ? null : owned.transaction;
+    if (transaction !== null && validateEnd(transaction, end) === null)
+      return fenceProducer(state, transaction, reply, scope);
+  }
   return version >= FIRST_VERSION_WITH_EPOCH_BUMP
     ? endWithEpochBump(state, end, scope)
     : endTransaction(state, end, scope);
+}
+
+/** Aborts an open transaction with a new epoch, which fences its producer. */
+export function fenceProducer(
+  state: BrokerState,
+  transaction: Transaction,
+  reply: EndReply,
+  scope: BrokerScope,
+): BrokerState {
+  const fence = prepareFence(transaction);
+  const { producerId, producerEpoch } = fence.transit;
+  const end: End = { transactionalId: transaction.transactionalId, producerId, producerEpoch, result: 'ABORT', reply };
+  return endTransaction(putTransaction(state, fence.transaction), end, scope);
 }
 
 export interface End {
@@ -90,10 +111,9 @@ export function endTransaction(state: BrokerState, end: End, scope: BrokerScope)
 function validateEnd(transaction: Transaction | null, end: End): ErrorName | null {
   if (transaction === null || transaction.producerId !== end.producerId) return 'INVALID_PRODUCER_ID_MAPPING';
   const isStale = end.producerEpoch < transaction.producerEpoch;
-  if (isStale || (end.reply.to === 'EndTxn' && end.producerEpoch !== transaction.producerEpoch))
-    return 'PRODUCER_FENCED';
-  if (transaction.pendingState !== null && transaction.pendingState !== 'PrepareEpochFence')
-    return 'CONCURRENT_TRANSACTIONS';
+  const isEpochFence = transaction.pendingState === 'PrepareEpochFence';
+  if (isStale || (!isEpochFence && end.producerEpoch !== transaction.producerEpoch)) return 'PRODUCER_FENCED';
+  if (transaction.pendingState !== null && !isEpochFence) return 'CONCURRENT_TRANSACTIONS';
   switch (transaction.state) {
     case 'Ongoing':
       return null;

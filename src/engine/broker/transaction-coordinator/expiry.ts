@@ -8,10 +8,10 @@ import type { CoordinatorAppendResult } from '../state/inbox.ts';
 import { TRANSACTION_STATE_TOPIC } from '../metadata/internal-topics.ts';
 import { TRANSACTION_COORDINATOR } from '../contract/owners.ts';
 import { ownedTransaction, putTransaction, removeTransaction, withTransactions } from './coordinator-state.ts';
-import { endTransaction } from './end-txn.ts';
+import { fenceProducer } from './end-txn.ts';
 import { transactionTombstone } from './transaction-records.ts';
 import type { TransactionWrite } from '../transactions/transaction-writes.ts';
-import { prepareDead, prepareFence, type Transaction } from '../transactions/transaction.ts';
+import { prepareDead, type Transaction } from '../transactions/transaction.ts';
 
 const ABORT_TIMED_OUT = 'transaction-abort';
 const REMOVE_EXPIRED = 'transactionalId-expiration';
@@ -62,10 +62,7 @@ function abortTimedOut(state: BrokerState, scope: BrokerScope): BrokerState {
       type: 'trace',
       event: { type: 'TransactionTimedOut', brokerId, transactionalId, openMs: nowMs - startMs, timeoutMs },
     });
-    const fence = prepareFence(transaction);
-    const { producerId, producerEpoch } = fence.transit;
-    const end = { transactionalId, producerId, producerEpoch, result: 'ABORT', reply: { to: 'nobody' } } as const;
-    next = endTransaction(putTransaction(next, fence.transaction), end, scope);
+    next = fenceProducer(next, transaction, { to: 'nobody' }, scope);
   }
   return next;
 }
