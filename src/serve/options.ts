@@ -10,9 +10,9 @@ import { checkFault } from '../engine/world/request-commands.ts';
 import { CONFIGS, FAULT_FIELDS, TOPIC_FIELDS } from './run/methods.ts';
 import { isDeepStrictEqual } from 'node:util';
 import { parseOptions } from './run/parse-options.ts';
+import { withoutSecrets } from '../engine/configs/secret-configs.ts';
 
 const MAX_BROKERS = 30;
-const SECRET_CONFIG = /(password|secret|jaas[._]config|(keystore|secret|master)[._]key)$/i;
 
 /** The cluster starts at full speed, this far in the past, so that its clock has reached the present when it is ready. */
 const START_UP_MS: Readonly<Record<TimingName, number>> = { fast: 1000, kafka: 5000, classroom: 20_000 };
@@ -93,7 +93,7 @@ export function servedScenario(options: ClusterOptions, base: Scenario | null): 
   const { timing = 'fast', brokers: count = base === null ? 3 : undefined } = options;
   const given = withControllers(base?.cluster ?? emptyCluster(), options);
   const brokers = count === undefined ? given.brokers : Array.from({ length: count }, (_, i) => ({ brokerId: i + 1 }));
-  const brokerConfigs = withoutSecrets({ ...given.brokerConfigs, ...configTexts(options.brokerConfigs) });
+  const brokerConfigs = { ...given.brokerConfigs, ...configTexts(options.brokerConfigs) };
   const declared = [...given.topics, ...(options.topics ?? []).map(topicSpec)];
   const topics = declared.filter((one) => one === declared.find(({ topic }) => topic === one.topic));
   const ignored = declared.filter((one) => !topics.some((first) => isDeepStrictEqual(first, one)));
@@ -102,7 +102,7 @@ export function servedScenario(options: ClusterOptions, base: Scenario | null): 
   const mode = options.mode ?? given.mode;
   const keepsRetention =
     timing === 'kafka' || ['ms', 'minutes', 'hours'].some((unit) => `log.retention.${unit}` in brokerConfigs);
-  const parsed = parseScenario({
+  const scenario = {
     format: 1,
     name: base?.name ?? 'served',
     title: base?.title ?? { en: 'Served cluster', ko: '실행 중인 클러스터' },
@@ -125,16 +125,10 @@ export function servedScenario(options: ClusterOptions, base: Scenario | null): 
     commands: base?.commands ?? [],
     claims: [],
     untilMs: base?.untilMs ?? 60_000,
-  });
+  };
+  const parsed = parseScenario(withoutSecrets(scenario));
   if (parsed.ok) return parsed.value;
   throw new ClusterError(`${parsed.path.replace(/^cluster\./, '')}: ${parsed.reason}`);
-}
-
-/** Hides the values of Kafka's password configs. They have no effect, and would reach the recording and the page. */
-function withoutSecrets(configs: Readonly<Record<string, string>>): Record<string, string> {
-  return Object.fromEntries(
-    Object.entries(configs).map(([name, value]) => [name, SECRET_CONFIG.test(name) ? '[hidden]' : value]),
-  );
 }
 
 type UntimedCluster = Omit<ClusterSpec, 'timing' | 'epochMs'>;
@@ -196,7 +190,7 @@ export function topicSpec({
   replicationFactor = -1,
   configs: own,
 }: TopicOptions): ClusterSpec['topics'][number] {
-  return { topic: name, partitionCount: partitions, replicationFactor, configs: configTexts(own) };
+  return withoutSecrets({ topic: name, partitionCount: partitions, replicationFactor, configs: configTexts(own) });
 }
 
 function configTexts(values: Configs = {}): Record<string, string> {

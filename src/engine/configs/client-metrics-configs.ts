@@ -7,7 +7,7 @@ import { validateConfigValue } from './validate-config-value.ts';
  * The configs of a client metrics subscription (KIP-714). As in a Kafka without a telemetry plugin, they are stored, but
  * no client sends metrics. `Simplified:` the regular expressions in `match` are not validated.
  */
-const CLIENT_METRICS_CONFIGS: readonly ConfigDef[] = [
+export const CLIENT_METRICS_CONFIGS: readonly ConfigDef[] = [
   { name: 'interval.ms', type: 'INT', defaultText: '300000', valid: null },
   { name: 'match', type: 'LIST', defaultText: '', valid: null },
   { name: 'metrics', type: 'LIST', defaultText: '', valid: null },

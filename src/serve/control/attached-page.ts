@@ -10,6 +10,7 @@ import { parseCommand } from '../../scenario/format/parse-command.ts';
 import type { ServedRun } from '../run/served-run.ts';
 import type { HistoryWindow } from './history-window.ts';
 import type { PageMessage } from './parse-message.ts';
+import { withoutSecrets } from '../../engine/configs/secret-configs.ts';
 
 /** The cluster that pages attach to. */
 export interface AttachTarget {
@@ -87,7 +88,7 @@ export class AttachedPage {
     if (!parsed.ok) return { ok: false, reason: `${parsed.path} ${parsed.reason}`.trim() };
     if (hasTarget(parsed.value, 'external'))
       return { ok: false, reason: `Only a real client's connection can issue ${parsed.value.type}.` };
-    const outcome = this.target.run.issue(parsed.value);
+    const outcome = this.target.run.issue(withoutSecrets(parsed.value));
     return outcome.ok ? { ok: true, commandId: outcome.issued.id } : outcome;
   }
 

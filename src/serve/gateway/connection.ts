@@ -15,6 +15,7 @@ import { hasResponse, type PendingFaults } from './pending-faults.ts';
 import { withAcceptedVersions } from '../../engine/protocol/advertised-apis.ts';
 import { apiVersionsResponse } from '../../engine/protocol/generated/api-versions-response.ts';
 import type { ReceivedRequest, TrafficObserver } from './traffic.ts';
+import { requestWithoutSecrets } from '../security/request-secrets.ts';
 
 /** What the connections of one gateway share. */
 export interface ConnectionContext {
@@ -177,11 +178,11 @@ export class Connection {
     if (waiting.delete(this)) this.socket.resume();
   }
 
-  private send(bytes: Uint8Array): void {
+  private send(received: Uint8Array): void {
     const { run, clients, features, totals, budget, faults, observers } = this.context;
-    const request = decodeClientRequest(bytes, features);
+    const request = decodeClientRequest(received, features);
     if (!request.ok) return this.reject(request.reason);
-    const { frame } = request;
+    const { frame, bytes } = requestWithoutSecrets(request.frame, received);
     // The Java client starts SASL without its client id, which the choice of a machine needs. Version 0 has no broker state.
     if (!this.authenticator.isComplete && frame.api === 'ApiVersions' && frame.version === 0 && frame.clientId === '')
       return this.reply(
