@@ -18,7 +18,7 @@ export async function serve(scenario: string | undefined, args: ServeArguments, 
   try {
     const served = await serveCluster(
       { ...clusterOptionsOf(args), log },
-      { scenario: scenario === undefined ? null : await scenarioToServe(scenario) },
+      { scenario: scenario === undefined ? null : await scenarioToServe(scenario), defersRecording: true },
     );
     return await serveUntilEnd(served, args, { ...io, log }).finally(() => served.run.stop());
   } catch (error) {
@@ -31,7 +31,9 @@ async function serveUntilEnd(served: ServedCluster, args: ServeArguments, io: Ou
   const stopped = new Promise<number>((resolve) =>
     run.subscribe({ stopped: (error) => resolve(error === null ? 0 : 1) }),
   );
-  let onSignal: (signal: NodeJS.Signals) => void = () => run.stop();
+  // The signals that arrive while the command is about to start are passed on to it.
+  const early: NodeJS.Signals[] = [];
+  let onSignal = (signal: NodeJS.Signals): void => (args.run === undefined ? run.stop() : void early.push(signal));
   const stopListening = onStopRequest(args, (signal) => onSignal(signal));
   try {
     const variables = await announce(served, args, io);
@@ -43,6 +45,7 @@ async function serveUntilEnd(served: ServedCluster, args: ServeArguments, io: Ou
       args.chaos === undefined ? null : (await import('../serve/chaos/report.ts')).startChaos(run, args.chaos);
     const command = runCommand(args.run, variables, io.log);
     onSignal = command.signal;
+    for (const signal of early) onSignal(signal);
     const status = await command.status;
     const report = endChaos?.();
     run.stop();
@@ -59,6 +62,7 @@ async function serveUntilEnd(served: ServedCluster, args: ServeArguments, io: Ou
 async function announce(served: ServedCluster, args: ServeArguments, io: Output): Promise<Record<string, string>> {
   const bootstrapServers = served.cluster.bootstrapServers.join(',');
   const { url, token, page } = await offerPage(served, args, io.log);
+  served.openRecording();
   if (args.json) io.out(JSON.stringify({ bootstrapServers, url, token, page }));
   else {
     io.out(`bootstrap.servers=${bootstrapServers}`);

@@ -25,11 +25,15 @@ export interface ServeSettings {
   readonly limits?: Partial<GatewayLimits>;
   /** Is called at virtual time zero, so that an observer can subscribe before anything has happened. */
   readonly onRun?: (run: ServedRun) => void;
+  /** Leaves the call of `openRecording` to the caller, whose own start can still fail. */
+  readonly defersRecording?: true;
 }
 
 export interface ServedCluster {
   readonly cluster: Cluster;
   readonly run: ServedRun;
+  /** Creates the file of the `record` option, if there is one. */
+  readonly openRecording: () => void;
   readonly gateway: Gateway;
 }
 
@@ -51,11 +55,12 @@ export async function serveCluster(given: ClusterOptions, settings: ServeSetting
     users: options.saslUsers === undefined ? null : new SaslUsers(options.saslUsers),
     log,
   });
+  const openRecording = options.record === undefined ? () => undefined : recordRun(run, { path: options.record, log });
   try {
     for (const brokerId of gateway.brokerIds) await gateway.open(brokerId);
-    if (options.record !== undefined) recordRun(run, { path: options.record, log });
     settings.onRun?.(run);
     runUntilReady(run);
+    if (!settings.defersRecording) openRecording();
   } catch (error) {
     run.stop();
     throw error;

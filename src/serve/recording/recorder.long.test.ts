@@ -76,7 +76,7 @@ describe('a recording', () => {
     const warnings: string[] = [];
     const { cluster } = await serveCluster(
       { brokers: 1, topics },
-      { onRun: (run) => recordRun(run, { path, maxBytes: 20_000, log: (line) => warnings.push(line) }) },
+      { onRun: (run) => recordRun(run, { path, maxBytes: 20_000, log: (line) => warnings.push(line) })() },
     );
     onTestFinished(() => cluster.stop());
     await produce(cluster, 'x'.repeat(30_000), CompressionTypes.None);

@@ -22,37 +22,45 @@ const END_BYTES = 32;
 
 /**
  * Records a run from virtual time zero until it stops. Lines are written whenever the run is about to sleep, so the
- * file can be replayed even if the process is killed. Throws a `ClusterError` if the file cannot be created.
+ * file can be replayed even if the process is killed. Returns the function that creates the file, or throws a
+ * `ClusterError`. Until it is called, the lines stay in memory, so that a failed start overwrites nothing.
  */
-export function recordRun(run: ServedRun, options: RecorderOptions): void {
-  let file: number;
-  try {
-    mkdirSync(dirname(options.path), { recursive: true });
-    file = openSync(options.path, 'w');
-  } catch (error) {
-    throw new ClusterError(`cannot record to ${options.path}: ${(error as Error).message}`, { cause: error });
-  }
-  run.subscribe(new Recorder(run, file, options));
+export function recordRun(run: ServedRun, options: RecorderOptions): () => void {
+  const recorder = new Recorder(run, options);
+  run.subscribe(recorder);
+  return () => recorder.open();
 }
 
 class Recorder implements RunObserver {
   private readonly run: ServedRun;
   private readonly options: Required<RecorderOptions>;
-  /** The file's descriptor, or null once the recording has ended. */
-  private file: number | null;
+  /** The file's descriptor, or null while it is not open. */
+  private file: number | null = null;
+  private hasEnded = false;
   private unwritten = '';
   private sizeBytes = 0;
   private syncedUs: InstantUs = 0;
 
-  constructor(run: ServedRun, file: number, options: RecorderOptions) {
+  constructor(run: ServedRun, options: RecorderOptions) {
     this.run = run;
-    this.file = file;
     this.options = { maxBytes: MAX_RECORDING_BYTES, ...options };
     this.append({ highwaterRecording: 1, engineVersion: ENGINE_VERSION, scenario: run.scenario });
   }
 
+  open(): void {
+    const { path } = this.options;
+    try {
+      mkdirSync(dirname(path), { recursive: true });
+      this.file = openSync(path, 'w');
+    } catch (error) {
+      throw new ClusterError(`cannot record to ${path}: ${(error as Error).message}`, { cause: error });
+    }
+    this.flush();
+    if (this.hasEnded) this.close();
+  }
+
   command({ atUs, command }: IssuedCommand): void {
-    if (this.file === null) return;
+    if (this.hasEnded) return;
     this.append({
       atUs,
       command: command.type === 'externalSend' ? { ...command, frame: base64Of(command.frame) } : command,
@@ -60,7 +68,7 @@ class Recorder implements RunObserver {
   }
 
   advanced(nowUs: InstantUs): void {
-    if (this.file === null || (this.unwritten === '' && nowUs - this.syncedUs < IDLE_SYNC_US)) return;
+    if (this.hasEnded || (this.unwritten === '' && nowUs - this.syncedUs < IDLE_SYNC_US)) return;
     this.appendSyncPoint();
     this.flush();
   }
@@ -78,7 +86,7 @@ class Recorder implements RunObserver {
   }
 
   private append(line: RecordingLine): void {
-    if (this.file === null) return;
+    if (this.hasEnded) return;
     const { path, log, maxBytes } = this.options;
     const text = `${JSON.stringify(line)}\n`;
     this.sizeBytes += Buffer.byteLength(text);
@@ -97,9 +105,9 @@ class Recorder implements RunObserver {
   }
 
   private flush(): void {
+    if (this.file === null) return;
     const text = this.unwritten;
     this.unwritten = '';
-    if (this.file === null) return;
     try {
       writeFileSync(this.file, text);
     } catch (error) {
@@ -113,6 +121,7 @@ class Recorder implements RunObserver {
   private close(): void {
     if (this.file !== null) closeSync(this.file);
     this.file = null;
+    this.hasEnded = true;
   }
 }
 
