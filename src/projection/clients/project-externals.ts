@@ -7,6 +7,7 @@ import type { ExternalClientView, TopicTraffic } from '../machines-view.ts';
 import { topicNameIn } from '../topic-names.ts';
 import type { ExternalConnection } from '../../engine/client/external/external-client.ts';
 import { roleOf, type ClientRole } from '../../engine/client/external/roles.ts';
+import type { OpenError } from '../../engine/client/external/open-errors.ts';
 
 /** An error stays on a client's card for this long, which is enough to read it and ask why. */
 const RECENT_ERROR_US = 10_000_000;
@@ -21,7 +22,10 @@ export function externalsOf(world: World): ExternalClientView[] {
     const { host, process } = runner.environment.spec;
     if (process.kind !== 'external') continue;
     const state = externalStateOf(runner);
-    const { requestCount, lastRequestUs, produced, fetched, lastError } = state?.activity ?? NO_ACTIVITY;
+    const { requestCount, lastRequestUs, produced, fetched, openErrors } = state?.activity ?? NO_ACTIVITY;
+    const errors = openErrors.filter(
+      (one) => one.shownFromUs <= world.nowUs && world.nowUs - one.atUs < RECENT_ERROR_US,
+    );
     const open = state === null ? [] : mapValues(state.client.connections).filter(({ status }) => status === 'open');
     const isGone = open.length === 0 && requestCount > 0 && world.nowUs - lastRequestUs > GONE_US;
     const { producer, consumer } = state?.roles ?? {};
@@ -33,11 +37,13 @@ export function externalsOf(world: World): ExternalClientView[] {
       requestCount,
       produced: trafficOf(world, produced),
       fetched: trafficOf(world, fetched),
-      recentError: lastError !== null && world.nowUs - lastError.atUs < RECENT_ERROR_US ? lastError.error : null,
+      recentError: errors.at(-1)?.error ?? null,
     };
     const isBoth = state !== null && producer !== undefined && consumer !== undefined;
     (isGone ? gone : present).push(
-      isBoth ? { ...client, parts: [partOf(client, state, 'producer'), partOf(client, state, 'consumer')] } : client,
+      isBoth
+        ? { ...client, parts: [partOf(client, state, 'producer', errors), partOf(client, state, 'consumer', errors)] }
+        : client,
     );
   }
   return [...present, ...gone];
@@ -46,19 +52,20 @@ export function externalsOf(world: World): ExternalClientView[] {
 /** Returns one role's share of a client. An error of an API that both roles use belongs to its connection's role. */
 function partOf(
   whole: ExternalClientView,
-  { client, activity, roles }: TrackedExternalState,
+  { client, roles }: TrackedExternalState,
   side: ClientRole,
+  errors: readonly OpenError[],
 ): ExternalClientView {
   const { requestCount = 0, connections = [] } = roles[side] ?? {};
-  const errorRole = roleOf(activity.lastError?.api ?? '');
-  const isOwnError = errorRole === null ? connections.includes(activity.lastErrorConnection ?? -1) : errorRole === side;
+  const isOwn = ({ api, connection }: OpenError): boolean =>
+    roleOf(api) === null ? connections.includes(connection) : roleOf(api) === side;
   return {
     ...whole,
     ...connectionsView(connections.flatMap((id) => mapGet(client.connections, String(id)) ?? [])),
     ...(side === 'producer' ? { fetched: null } : { produced: null }),
     side,
     requestCount,
-    recentError: isOwnError ? whole.recentError : null,
+    recentError: errors.findLast(isOwn)?.error ?? null,
   };
 }
 

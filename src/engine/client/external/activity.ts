@@ -3,6 +3,7 @@ import { errorName } from '../../protocol/errors.ts';
 import { BATCH_OVERHEAD_BYTES, isControlBatch, recordCount } from '../../protocol/record-batch.ts';
 import type { RequestFrame, ResponseFrame } from '../../protocol/wire.ts';
 import { totalSize } from '../../protocol/offset-ranges.ts';
+import { withOutcome, type OpenError } from './open-errors.ts';
 
 /** What a real client has done, as far as its connections show it. It has no effect on the run. */
 export interface ExternalActivity {
@@ -13,7 +14,7 @@ export interface ExternalActivity {
   /** The records in Fetch responses, and the offsets that ShareFetch acquired. */
   readonly fetched: RecordTraffic | null;
   readonly lastError: ResponseError | null;
-  readonly lastErrorConnection: ConnectionId | null;
+  readonly openErrors: readonly OpenError[];
   /** The latest connection that was refused, or ended from the broker's side. */
   readonly lastDisconnect: BrokerContact | null;
 }
@@ -41,7 +42,7 @@ export const NO_ACTIVITY: ExternalActivity = {
   produced: null,
   fetched: null,
   lastError: null,
-  lastErrorConnection: null,
+  openErrors: [],
   lastDisconnect: null,
 };
 
@@ -63,6 +64,7 @@ export function withResponse(
   activity: ExternalActivity,
   response: ResponseFrame,
   from: BrokerContact,
+  connection: ConnectionId,
 ): ExternalActivity {
   let { fetched, lastError } = activity;
   const { api } = response;
@@ -76,9 +78,10 @@ export function withResponse(
     }
   const error = errorIn(response);
   if (error !== null) lastError = { ...from, api, error };
-  return fetched === activity.fetched && lastError === activity.lastError
+  const openErrors = withOutcome(activity.openErrors, response, { error, connection, atUs: from.atUs });
+  return fetched === activity.fetched && lastError === activity.lastError && openErrors === activity.openErrors
     ? activity
-    : { ...activity, fetched, lastError };
+    : { ...activity, fetched, lastError, openErrors };
 }
 
 /** Returns a response's first error, or null if it has none or the error is an ordinary step. */

@@ -29,9 +29,8 @@ export const trackedExternalClient: Machine<Start, TrackedExternalState, Input, 
     if (known !== undefined) {
       const from = { brokerId: known.brokerId, atUs: context.nowUs };
       if (input.type !== 'received') activity = { ...activity, lastDisconnect: from };
-      else if (input.message.kind === 'response') activity = withResponse(activity, input.message, from);
-      if (input.type === 'received' && activity.lastError !== before.activity.lastError)
-        activity = { ...activity, lastErrorConnection: input.connection };
+      else if (input.message.kind === 'response')
+        activity = withResponse(activity, input.message, from, input.connection);
     }
     for (const effect of effects)
       if (effect.type === 'send' && effect.message.kind === 'request') {
