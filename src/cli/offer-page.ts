@@ -20,7 +20,7 @@ export interface ControlAddress {
 
 /** Serves the page and the HTTP API of a served cluster. */
 export async function offerPage(
-  { cluster, run }: ServedCluster,
+  { cluster, run, securityProtocol }: ServedCluster,
   options: PageOptions,
   log: (line: string) => void,
 ): Promise<ControlAddress> {
@@ -28,7 +28,7 @@ export async function offerPage(
   if (files === null) log(NOT_BUILT);
   const { host = LOOPBACK, advertisedHost = host, pagePort = options.port === 0 ? 0 : null } = options;
   const page = await startPageServer(
-    { run, window: new HistoryWindow(run), bootstrapServers: () => cluster.bootstrapServers },
+    { run, securityProtocol, window: new HistoryWindow(run), bootstrapServers: () => cluster.bootstrapServers },
     {
       cluster,
       host,

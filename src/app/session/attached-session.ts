@@ -68,7 +68,12 @@ export function attachedSession({ openSocket, frames: frameSource }: AttachEnvir
   };
   const received = (message: FromControl): void => {
     if (message.type === 'status')
-      report({ isConnected: true, bootstrapServers: message.bootstrapServers, historyStartUs: message.historyStartUs });
+      report({
+        isConnected: true,
+        bootstrapServers: message.bootstrapServers,
+        securityProtocol: message.securityProtocol,
+        historyStartUs: message.historyStartUs,
+      });
     else if (message.type === 'commandDone') commands.answer(message.request, message.outcome);
     else if (message.type === 'failed') fail('assertion', message.message);
     else port.onmessage?.(new MessageEvent('message', { data: message }));

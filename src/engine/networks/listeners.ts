@@ -14,6 +14,8 @@ export const LISTENER_CONFIGS = [
 
 const PROTOCOL_MAP = 'listener.security.protocol.map';
 const EMPTY_NAME = 'The provided listener name is null or empty string';
+export type SecurityProtocol = 'PLAINTEXT' | 'SSL' | 'SASL_PLAINTEXT' | 'SASL_SSL';
+
 const SECURE_PROTOCOLS = ['SSL', 'SASL_PLAINTEXT', 'SASL_SSL'];
 const PROTOCOLS = ['PLAINTEXT', ...SECURE_PROTOCOLS];
 

@@ -2,6 +2,7 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { FromViewPort, ToViewPort } from './messages.ts';
 import type { CommandOutcome } from './session.ts';
+import type { SecurityProtocol } from '../../engine/networks/listeners.ts';
 
 /** The path of a served cluster's WebSocket. The token is its `token` query parameter. */
 export const CONTROL_PATH = '/control';
@@ -21,7 +22,12 @@ export type ToControl =
 export type FromControl =
   | FromViewPort
   /** It is the first message, and is sent again whenever the start of the history moves. */
-  | { readonly type: 'status'; readonly bootstrapServers: readonly string[]; readonly historyStartUs: InstantUs }
+  | {
+      readonly type: 'status';
+      readonly bootstrapServers: readonly string[];
+      readonly securityProtocol: SecurityProtocol;
+      readonly historyStartUs: InstantUs;
+    }
   | { readonly type: 'commandDone'; readonly request: number; readonly outcome: CommandOutcome }
   /** Computing this page's data threw an error. The connection then closes, and the cluster is not affected. */
   | { readonly type: 'failed'; readonly message: string };

@@ -30,6 +30,7 @@ import type { StoryView, StoryWatch } from '../../projection/story/story-view.ts
 import type { PacePlan } from '../../projection/story/pace-plan.ts';
 import type { Pace } from '../../projection/story/play-plan.ts';
 import type { LogPage, LogQuery } from '../../projection/logs/log-view.ts';
+import type { SecurityProtocol } from '../../engine/networks/listeners.ts';
 
 /**
  * The page's interface to a run: it controls playback, sends commands and receives view deltas. One implementation runs
@@ -260,6 +261,7 @@ export interface ServedStatus {
   /** This is false while the page is trying to attach again. */
   readonly isConnected: boolean;
   readonly bootstrapServers: readonly string[];
+  readonly securityProtocol: SecurityProtocol;
   /** The earliest time that can be inspected. */
   readonly historyStartUs: InstantUs;
 }

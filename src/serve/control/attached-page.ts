@@ -11,11 +11,13 @@ import type { ServedRun } from '../run/served-run.ts';
 import type { HistoryWindow } from './history-window.ts';
 import type { PageMessage } from './parse-message.ts';
 import { withoutSecrets } from '../../engine/configs/secret-configs.ts';
+import type { SecurityProtocol } from '../../engine/networks/listeners.ts';
 
 /** The cluster that pages attach to. */
 export interface AttachTarget {
   readonly run: ServedRun;
   readonly window: HistoryWindow;
+  readonly securityProtocol: SecurityProtocol;
   readonly bootstrapServers: () => readonly string[];
 }
 
@@ -123,7 +125,8 @@ export class AttachedPage {
     const key = `${historyStartUs} ${this.target.run.world.runners.length}`;
     if (key === this.lastStatus) return;
     this.lastStatus = key;
-    this.connection.send({ type: 'status', bootstrapServers: this.target.bootstrapServers(), historyStartUs });
+    const { bootstrapServers, securityProtocol } = this.target;
+    this.connection.send({ type: 'status', bootstrapServers: bootstrapServers(), securityProtocol, historyStartUs });
   }
 
   /** Confines an error to this page. One that reached the run would end the cluster. */

@@ -33,7 +33,7 @@ export async function clusterWithPage(
   onTestFinished(() => served.cluster.stop());
   const window = windows[0] as HistoryWindow;
   const address = await startPageServer(
-    { run: served.run, window, bootstrapServers: () => served.cluster.bootstrapServers },
+    { ...served, window, bootstrapServers: () => served.cluster.bootstrapServers },
     {
       cluster: served.cluster,
       host: '127.0.0.1',

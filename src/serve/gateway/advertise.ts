@@ -6,6 +6,8 @@ import { CONFIG_SOURCES } from '../../engine/configs/describe-configs.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
 import type { DescribeConfigsResponseDescribeConfigsResult as DescribedResource } from '../../engine/protocol/generated/describe-configs-response.ts';
 import { formatAddress, type Address } from '../../engine/kernel/address.ts';
+import type { SecurityProtocol } from '../../engine/networks/listeners.ts';
+import { MECHANISMS } from '../security/sasl-users.ts';
 
 /**
  * Returns a response as a real client gets it. The simulated addresses of brokers and clients, such as `b1:9092`, are
@@ -16,6 +18,7 @@ export function forRealClient(
   features: Features,
   addressOf: (host: string) => Address | undefined,
   ipOfClient: (machine: string) => string | undefined = () => undefined,
+  protocol: SecurityProtocol = 'PLAINTEXT',
 ): ResponseFrame {
   const rewrite = <Node extends Address>(node: Node): Node => ({ ...node, ...addressOf(node.host) });
   const withIp = <Member extends { readonly clientHost: string }>(member: Member): Member => {
@@ -35,7 +38,7 @@ export function forRealClient(
     case 'DescribeConfigs':
       return {
         ...frame,
-        body: { ...frame.body, results: frame.body.results.map((one) => withListeners(one, addressOf)) },
+        body: { ...frame.body, results: frame.body.results.map((one) => withListeners(one, addressOf, protocol)) },
       };
     case 'ApiVersions':
       return { ...frame, body: withAcceptedVersions(frame.body, features) };
@@ -65,16 +68,33 @@ function withEndpoints<Frame extends { readonly body: { readonly nodeEndpoints: 
     : { ...frame, body: { ...frame.body, nodeEndpoints: nodeEndpoints.map(rewrite) } };
 }
 
-/** Describes a broker as if its `advertised.listeners` were set to the address that Metadata gives. */
-function withListeners(result: DescribedResource, addressOf: (host: string) => Address | undefined): DescribedResource {
+/** Describes a broker as if it were configured with the address that Metadata gives, and with the gateway's protocol. */
+function withListeners(
+  result: DescribedResource,
+  addressOf: (host: string) => Address | undefined,
+  protocol: SecurityProtocol,
+): DescribedResource {
   const address =
     result.resourceType === BROKER_RESOURCE ? addressOf(brokerHost(Number(result.resourceName))) : undefined;
   if (address === undefined) return result;
-  const [name, value] = ['advertised.listeners', `PLAINTEXT://${formatAddress(address)}`];
+  const values = new Map([['advertised.listeners', `${protocol}://${formatAddress(address)}`]]);
+  if (protocol !== 'PLAINTEXT') {
+    const listeners = result.configs.find(({ name }) => name === 'listeners')?.value ?? '';
+    values.set('listeners', listeners.replace(/\bPLAINTEXT:/, `${protocol}:`));
+    values.set('security.inter.broker.protocol', protocol);
+  }
+  if (protocol.startsWith('SASL_')) values.set('sasl.enabled.mechanisms', MECHANISMS.join(','));
   const source = CONFIG_SOURCES.indexOf('STATIC_BROKER_CONFIG');
-  const synonyms = result.configs.some((config) => config.synonyms.length > 0) ? [{ name, value, source }] : [];
-  const configs = result.configs.map((config) =>
-    config.name === name ? { ...config, value, configSource: source, synonyms } : config,
-  );
+  const hasSynonyms = result.configs.some((config) => config.synonyms.length > 0);
+  const configs = result.configs.map((config) => {
+    const value = values.get(config.name);
+    if (value === undefined) return config;
+    return {
+      ...config,
+      value,
+      configSource: source,
+      synonyms: hasSynonyms ? [{ name: config.name, value, source }] : [],
+    };
+  });
   return { ...result, configs };
 }

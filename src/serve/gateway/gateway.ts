@@ -18,6 +18,7 @@ import { PendingFaults } from './pending-faults.ts';
 import type { SaslUsers } from '../security/sasl-users.ts';
 import type { Address } from '../../engine/kernel/address.ts';
 import type { TrafficObserver } from './traffic.ts';
+import type { SecurityProtocol } from '../../engine/networks/listeners.ts';
 
 export interface GatewayOptions {
   readonly host: string;
@@ -67,7 +68,7 @@ export class Gateway {
       faults: this.faults,
       observers: this.observers,
       users: options.users,
-      checkSettings: lenientSettingsCheck(run.world, options.log),
+      checkSettings: lenientSettingsCheck(run, options.log),
       features: scenarioFeatures(run.scenario),
       limits: options.limits,
       clients: this.clients,
@@ -91,6 +92,11 @@ export class Gateway {
 
   get brokerIds(): number[] {
     return [...this.endpoints.keys()];
+  }
+
+  get securityProtocol(): SecurityProtocol {
+    const transport = this.options.wrapInTls === null ? 'PLAINTEXT' : 'SSL';
+    return this.options.users === null ? transport : `SASL_${transport}`;
   }
 
   /** Returns the address that clients use for a broker. */
@@ -145,6 +151,7 @@ export class Gateway {
           this.context.features,
           (host) => this.addressOfHost(host),
           (machine) => this.clients.ips.get(machine),
+          this.securityProtocol,
         ),
       );
     else if (this.brokerOf(connection.brokerId)?.state.process.status === 'killed') connection.reset();

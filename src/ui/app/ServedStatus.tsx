@@ -5,8 +5,9 @@ import { usePlayground, useStrings } from '../context/playground-context.tsx';
 export function BootstrapServers() {
   const { bootstrapHint } = useStrings().served;
   const servers = usePlayground(({ status }) => status?.served?.bootstrapServers.join(','));
+  const protocol = usePlayground(({ status }) => status?.served?.securityProtocol);
   return servers === undefined ? null : (
-    <code className="bootstrap-servers" title={`${bootstrapHint}\n${servers}`}>
+    <code className="bootstrap-servers" title={`${bootstrapHint}\n${servers}\nsecurity.protocol=${protocol}`}>
       bootstrap.servers={servers}
     </code>
   );

@@ -8,6 +8,7 @@ import { connectionStatus, externalCards, externalCounts, externalName } from '.
 import { MachineButton } from './CardParts.tsx';
 import { useState } from 'react';
 import { copyText } from '../../interactions/copy-text.ts';
+import { kcatExample } from '../shared/kcat-example.ts';
 
 /** Shows a card for each real client on one side of the brokers. */
 export function ExternalCards({ side }: Pick<ExternalClientView, 'side'>) {
@@ -60,14 +61,13 @@ function ExternalCard({ client }: { readonly client: ExternalClientView }) {
 /** Takes the place of the clients until the first one connects to a served cluster. */
 export function NoClientsCard() {
   const { external } = useStrings().served;
-  const servers = usePlayground(({ status }) => status?.served?.bootstrapServers.join(','));
-  const command = `echo hello | kcat -P -t orders -b ${servers}`;
+  const command = usePlayground(({ status }) => (status?.served ? kcatExample(status.served) : ''));
   const [label, setLabel] = useState<'copy' | 'copied' | 'notCopied'>('copy');
   const copy = async (): Promise<void> => setLabel((await copyText(command)) ? 'copied' : 'notCopied');
   return (
     <section className="simple-card simple-client external" aria-label={external.title}>
       <p className="note">{external.none}</p>
-      <code>{command.split(/(?<=,)/).flatMap((part) => [part, <wbr key={part} />])}</code>
+      <code>{command.split(/(?<=[,=])/).flatMap((part) => [part, <wbr key={part} />])}</code>
       <button type="button" className="btn" onClick={() => void copy()}>
         {external[label]}
       </button>
