@@ -70,14 +70,21 @@ export class RunningCluster implements Cluster {
 
   async shutdown(server: Server, options?: WaitOptions): Promise<void> {
     const machine = this.#hostOf(server);
-    await this.#apply({ type: 'stopProcess', machine });
-    await waitUntil(this.#run, () => this.#isDown(machine), { ...options, what: `${machine} to shut down` });
+    const { status, incarnation } = this.#runner(machine).state.process;
+    const hasExited = (): boolean =>
+      this.#isDown(machine) || this.#runner(machine).state.process.incarnation !== incarnation;
+    // A paused process handles SIGTERM only after SIGCONT, and may then exit by itself.
+    if (status === 'paused') await this.resume(machine);
+    if (status !== 'paused' || !hasExited()) await this.#apply({ type: 'stopProcess', machine });
+    await waitUntil(this.#run, hasExited, { ...options, what: `${machine} to shut down` });
   }
 
   async restart(server: Server, options?: WaitOptions): Promise<void> {
     const machine = this.#hostOf(server);
     if (!this.#isDown(machine)) await this.shutdown(machine, options);
-    await this.#apply({ type: 'start', machine });
+    // Another call or the supervisor may have started the process already.
+    const outcome = this.#run.issue({ type: 'start', machine });
+    if (!outcome.ok && this.#isDown(machine)) throw new ClusterError(outcome.reason);
     await this.#awaitStart(machine, options);
   }
 

@@ -88,10 +88,10 @@ export interface Cluster extends AsyncDisposable {
   readonly bootstrapServers: string[];
   /** Sends SIGKILL. The broker's connections are reset and its port refuses new ones. */
   kill(server: Server): Promise<void>;
-  /** Sends SIGTERM, and resolves once the server has handed over its leaderships and exited. */
+  /** Sends SIGTERM, after SIGCONT if the server is paused. It resolves once the server has handed over its leaderships and exited. */
   shutdown(server: Server, options?: WaitOptions): Promise<void>;
   /**
-   * Starts a server that is down, after shutting it down if it is running. A broker is registered and accepts
+   * Starts a server that is down, after shutting it down if it is running or paused. A broker is registered and accepts
    * connections when this resolves, but it may not be back in every ISR yet.
    */
   restart(server: Server, options?: WaitOptions): Promise<void>;
