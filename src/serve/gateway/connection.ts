@@ -178,11 +178,11 @@ export class Connection {
     if (waiting.delete(this)) this.socket.resume();
   }
 
-  private send(received: Uint8Array): void {
+  private send(input: Uint8Array): void {
     const { run, clients, features, totals, budget, faults, observers } = this.context;
-    const request = decodeClientRequest(received, features);
+    const request = decodeClientRequest(input, features);
     if (!request.ok) return this.reject(request.reason);
-    const { frame, bytes } = requestWithoutSecrets(request.frame, received);
+    const { frame, bytes } = requestWithoutSecrets(request.frame, input);
     // The Java client starts SASL without its client id, which the choice of a machine needs. Version 0 has no broker state.
     if (!this.authenticator.isComplete && frame.api === 'ApiVersions' && frame.version === 0 && frame.clientId === '')
       return this.reply(
