@@ -2,7 +2,6 @@ import { ClusterError, type WaitOptions } from './run/api.ts';
 import type { ServedRun } from './run/served-run.ts';
 
 const DEFAULT_TIMEOUT_MS = 60_000;
-const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
 /**
  * Resolves to the first truthy result of `check`, which is called whenever the run has advanced. Rejects if `check`
@@ -33,13 +32,13 @@ export function waitUntil<T>(
       },
       stopped: () => reject(new ClusterError(run.stopReason ?? undefined)),
     });
-    const timer = setTimeout(
+    const cancelTimeout = run.setTimeout(
       () => reject(new ClusterError(`Timed out after ${timeoutMs} ms waiting for ${what}.`)),
-      Math.min(timeoutMs, MAX_TIMEOUT_MS),
+      timeoutMs,
     );
     cleanUp = () => {
       unsubscribe();
-      clearTimeout(timer);
+      cancelTimeout();
     };
     run.wake();
   }).finally(() => cleanUp());
