@@ -74,8 +74,10 @@ export class RunningCluster implements Cluster {
     const hasExited = (): boolean =>
       this.#isDown(machine) || this.#runner(machine).state.process.incarnation !== incarnation;
     // A paused process handles SIGTERM only after SIGCONT, and may then exit by itself.
-    if (status === 'paused') await this.resume(machine);
-    if (status !== 'paused' || !hasExited()) await this.#apply({ type: 'stopProcess', machine });
+    if (status === 'paused') this.#run.issue({ type: 'resumeProcess', machine });
+    const wasDown = this.#isDown(machine);
+    const outcome = this.#run.issue({ type: 'stopProcess', machine });
+    if (!outcome.ok && (wasDown || !hasExited())) throw new ClusterError(outcome.reason);
     await waitUntil(this.#run, hasExited, { ...options, what: `${machine} to shut down` });
   }
 
