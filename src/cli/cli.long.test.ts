@@ -169,7 +169,7 @@ describe('run', () => {
     [
       'a wrong command',
       { ...short, commands: [{ atMs: 1, command: { type: 'killProcess', machine: 7 } }] },
-      /commands\[0\]\.command\.machine expected text, got 7/,
+      /commands\[0\]\.command\.machine expected text, got a number/,
     ],
     [
       'an event that is none',
@@ -199,7 +199,7 @@ describe('invalid usage', () => {
     [['run', 'first-look', '--seed', '4294967296'], /an integer from 0/],
     [['run', 'first-look', '--seed', '1', '--seed', '2'], /--seed was specified more than once/],
     [['run', 'first-look', '--lang', 'de'], /choices are en, ko/],
-    [['run', 'first-look', '--trace=yes'], /unknown option '--trace=yes'/],
+    [['run', 'first-look', '--trace=yes'], /unknown option '--trace=\[hidden\]'/],
     [['conformance'], /missing required argument 'folder'/],
     [['conformance', 'a', 'b'], /too many arguments/],
     [['seed'], /missing required argument 'seeds'/],

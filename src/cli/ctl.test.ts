@@ -43,6 +43,7 @@ test('ctl kills a leader of the cluster that the options of serve describe', asy
     expect(await cli(`ctl ${line}`)).toBe('0');
   expect(await cli('ctl wait-for {"topics":[{"partitions":[{"isr":{"length":2}}]}]}')).toContain('"killed"');
   expect(await cli('ctl leader-of orders 1')).toMatch(new RegExp(`^0 [^${leader}]$`));
+  expect(await cli('ctl faults')).toMatch(/^0 .*"Fetch".*"fired": 0/s);
   expect(await cli('ctl kill 9')).toMatch(/^1 highwater: There is no server 9/);
   expect(await cli('ctl leader-of orders first')).toMatch(/^2 .*'partition'/);
   expect(await cli('ctl wait-for {"topic":[]}')).toMatch(/^1 .*unknown field topic/);

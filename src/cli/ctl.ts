@@ -6,6 +6,7 @@ import * as v from 'valibot';
 import { printable, UsageError, type Io } from '../kafka-tools/output.ts';
 import { isObject } from '../scenario/format/schema.ts';
 import { API_PATH, fieldsOf, METHOD_NAMES, METHODS, type MethodName } from '../serve/run/methods.ts';
+import { describeJsonSyntaxError } from '../scenario/format/json-syntax-error.ts';
 
 type Field = v.ObjectEntries[string];
 
@@ -50,8 +51,8 @@ function parseValue(field: Field, text: string): unknown {
   let value: unknown = /^-?\d+(\.\d+)?$/.test(text) ? Number(text) : text;
   try {
     if (text.startsWith('{')) value = JSON.parse(text);
-  } catch (error) {
-    if (!v.is(field, text)) throw new InvalidArgumentError(`Expected JSON: ${(error as Error).message}`);
+  } catch {
+    if (!v.is(field, text)) throw new InvalidArgumentError(`Expected JSON: ${describeJsonSyntaxError(text)}`);
   }
   const { issues } = v.safeParse(field, value);
   if (issues === undefined) return value;
@@ -66,6 +67,8 @@ async function call(name: MethodName, fields: object, io: Io): Promise<number> {
     throw new UsageError(
       "set HIGHWATER_URL and HIGHWATER_TOKEN as 'highwater serve' prints them, or use 'highwater serve --run'",
     );
+  // The variable may hold the token by mistake, or the page's address, which contains it.
+  const origin = URL.canParse(url) ? new URL(url).origin : 'not a URL';
   let reply: unknown;
   try {
     // `fetch` would give up after five minutes, whatever the timeout of the call.
@@ -77,11 +80,11 @@ async function call(name: MethodName, fields: object, io: Io): Promise<number> {
     const [response] = (await once(sent.end(JSON.stringify(fields)), 'response')) as [IncomingMessage];
     reply = await json(response);
   } catch (error) {
-    reply = { error: `no cluster responds at HIGHWATER_URL (${url}): ${(error as Error).message}` };
+    reply = { error: `no cluster responds at HIGHWATER_URL (${origin}): ${(error as Error).message}` };
   }
   const { result, error } = isObject(reply) ? reply : {};
   if (result === undefined)
-    io.err(`highwater: ${printable(typeof error === 'string' ? error : `${url} is not a served cluster`)}`);
+    io.err(`highwater: ${printable(typeof error === 'string' ? error : `${origin} is not a served cluster`)}`);
   else if (result !== null) io.out(JSON.stringify(result, null, 2));
   return result === undefined ? 1 : 0;
 }

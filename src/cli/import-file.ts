@@ -8,6 +8,7 @@ import type { Language } from '../engine/kernel/language.ts';
 import { noteStrings } from '../kafka-tools/import/note-strings.ts';
 import { errorMessage } from '../engine/kernel/error-message.ts';
 import { kindOfNote, type NoteKind } from '../kafka-tools/import/import-notes.ts';
+import { withoutSecrets } from '../engine/configs/secret-configs.ts';
 
 const WARNINGS: readonly NoteKind[] = ['unread', 'broken', 'warning'];
 
@@ -20,7 +21,7 @@ export interface ImportOptions {
 
 /** Converts files to a scenario as the page's import dialog does, and writes, prints or plays that scenario. */
 export function importFiles(paths: readonly string[], { output, json, lang }: ImportOptions, io: Io): ExitStatus {
-  const { scenario, notes } = importPaths(paths);
+  const { scenario, notes } = withoutSecrets(importPaths(paths));
   const texts = notes.map((note) => noteStrings(note)[lang]);
   if (output !== undefined) {
     if (paths.some((path) => resolve(output) === resolve(path)))

@@ -63,7 +63,11 @@ interface LessonsOptions {
  * Declares the commands and options of `highwater`. The command that runs passes its exit status to `finish`. Each one
  * loads its own code, so that `--help` does not wait for the engine.
  */
-export function createProgram(io: Io, finish: (status: number) => void): Command {
+export function createProgram(
+  io: Io,
+  finish: (status: number) => void,
+  hideSecrets: (error: string) => string,
+): Command {
   const program = new Command('highwater')
     .description('Highwater is an independent model of Apache Kafka. Without a command, it serves the playground.')
     .version(manifest.version)
@@ -79,7 +83,7 @@ export function createProgram(io: Io, finish: (status: number) => void): Command
     .configureOutput({
       writeOut: (text) => io.out(text.trimEnd()),
       writeErr: (text) => io.err(text.trimEnd().split('\n').map(printable).join('\n')),
-      outputError: (text, write) => write(text.replace(/^error:/, 'highwater:')),
+      outputError: (text, write) => write(hideSecrets(text).replace(/^error:/, 'highwater:')),
     });
 
   program.action(async ({ port, open }: { readonly port?: number; readonly open: boolean }) => {

@@ -1,6 +1,9 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { onTestFinished } from 'vitest';
+import { decodeFrame, encodeFrame, makeRequest } from '../engine/protocol/frames.ts';
+import type { ApiName, RequestBodies, ResponseBodies } from '../engine/protocol/generated/apis.ts';
+import type { RequestFrame } from '../engine/protocol/wire.ts';
 
 /** Builds a request frame with a null client id. */
 export function rawRequest(
@@ -24,6 +27,24 @@ export async function connectTo(address: string): Promise<Socket> {
   onTestFinished(() => void socket.destroy());
   await once(socket, 'connect');
   return socket;
+}
+
+/** Sends a request on a connection of its own. Resolves to the response, or to null if the broker closes the connection. */
+export async function exchange<Api extends ApiName>(
+  address: string,
+  api: Api,
+  version: number,
+  body: RequestBodies[Api],
+): Promise<ResponseBodies[Api] | null> {
+  const socket = await connectTo(address);
+  socket.write(encodeFrame(makeRequest({ api, version, body, correlationId: 1, clientId: 'raw' }) as RequestFrame));
+  let bytes = Buffer.alloc(0);
+  for await (const chunk of socket) {
+    bytes = Buffer.concat([bytes, chunk as Buffer]);
+    if (bytes.length >= 4 && bytes.length === 4 + bytes.readInt32BE())
+      return decodeFrame(bytes, { kind: 'response', api, version }).body as ResponseBodies[Api];
+  }
+  return null;
 }
 
 /** Resolves once the broker has closed or reset the connection. */

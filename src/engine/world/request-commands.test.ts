@@ -12,6 +12,7 @@ import type { Command, CommandFor } from './command.ts';
 import { checkCommand } from './commands.ts';
 import type { ClusterMode } from './scenario.ts';
 import { runUntil } from './world.ts';
+import { violationsOf } from '../invariants/checker.ts';
 
 function fault(fields: Partial<CommandFor<'request'>> = {}): Command {
   return { type: 'injectFault', api: 'Produce', action: 'dropResponse', ...fields };
@@ -57,6 +58,45 @@ describe.each(['kraft', 'zookeeper'] as const)('injectFault in %s mode', (mode) 
     const run = sendWith(mode, fault(), PLAIN);
     expect(valuesRead(run)).toBe('ABB');
     expect(run.view().lostAcknowledgment).toMatchObject({ offset: 1, retry: { offset: 2 } });
+  });
+
+  test.each([
+    ['true', 'AB'],
+    ['false', 'ABB'],
+  ])('with enable.idempotence=%s, a retry after REQUEST_TIMED_OUT stores %s', (idempotence, values) => {
+    const timeout = fault({ action: 'error', error: 'REQUEST_TIMED_OUT', topic: 'orders' });
+    expect(valuesRead(sendWith(mode, timeout, { 'enable.idempotence': idempotence }))).toBe(values);
+  });
+
+  // With KRaft, every end of a transaction bumps the epoch.
+  const usualBump = mode === 'kraft' ? 1 : 0;
+  test.each([
+    ['PRODUCER_FENCED', { state: 'CompleteAbort', producerEpoch: 1 }],
+    ['INVALID_PRODUCER_EPOCH', { state: 'CompleteAbort', producerEpoch: 1 }],
+    ['INVALID_TXN_STATE', { state: 'CompleteAbort', producerEpoch: usualBump }],
+    ['INVALID_PRODUCER_ID_MAPPING', { state: 'CompleteAbort', producerEpoch: usualBump }],
+    ['COORDINATOR_NOT_AVAILABLE', { state: 'CompleteCommit', producerEpoch: usualBump }],
+    ['TRANSACTIONAL_ID_AUTHORIZATION_FAILED', { state: 'Ongoing', producerEpoch: 0 }],
+  ])('a commit that fails with %s leaves the transaction as %o', (error, expected) => {
+    const configs = { 'transactional.id': 'pay', 'transaction.timeout.ms': '600000' };
+    const config = {
+      ...manualProducer('orders', configs),
+      recordsPerSecond: 1,
+      recordCount: 2,
+      transaction: { recordCount: 2 },
+    };
+    const changes: { readonly state: string }[] = [];
+    const player = bootedPlayer(
+      applicationScenario({ mode, producers: [{ name: 'p', config }], consumers: [] }),
+      5000,
+      {
+        onTrace: ({ event }) => event.type === 'TransactionStateChanged' && changes.push(event),
+      },
+    );
+    issueCommandNow(player, fault({ api: 'EndTxn', action: 'error', error }));
+    playUntil(player, 90_000);
+    expect(changes.findLast(({ state }) => state !== 'Empty')).toMatchObject(expected);
+    expect(violationsOf(player.checker)).toEqual([]);
   });
 
   test.each([

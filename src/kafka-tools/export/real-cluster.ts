@@ -13,6 +13,7 @@ import {
 import { uuidToBase64 } from '../../engine/log/partition-metadata.ts';
 import type { Release } from '../../engine/kernel/release.ts';
 import { releaseOfMode } from '../../engine/world/scenario-features.ts';
+import { HIDDEN, withoutSecrets } from '../../engine/configs/secret-configs.ts';
 
 /** Everything needed to recreate a cluster with real Kafka. */
 export interface RealCluster {
@@ -79,7 +80,7 @@ const EXPORTED_COMMANDS: ReadonlySet<Command['type']> = new Set([
 export function realClusterOf(run: SharedRun, view: View): RealCluster {
   const { cluster, title } = run.scenario;
   const { producers, consumers } = currentClients(run);
-  return {
+  const real = {
     title: title.en,
     zookeeperServers: zooKeeperHostsOf(cluster).length,
     zookeeperRacks: cluster.zookeeperRacks,
@@ -94,6 +95,9 @@ export function realClusterOf(run: SharedRun, view: View): RealCluster {
     consumers,
     omissions: omissionsOf(run, view),
   };
+  const shown = withoutSecrets(real);
+  const note = `The values of passwords and unknown configs were replaced with ${HIDDEN}.`;
+  return shown === real ? real : { ...shown, omissions: [...real.omissions, note] };
 }
 
 export function realQuorumOf(scenario: Pick<Scenario, 'cluster' | 'seed'>): RealQuorum {

@@ -1,5 +1,4 @@
 import { partitionName } from '../narration/format.ts';
-import { findConfig } from '../../engine/configs/config-tables.ts';
 import {
   debug,
   error,
@@ -47,7 +46,7 @@ function isrUpdated(
   return ofPartition(event, `ISR updated to ${event.isr.join(',')} and version updated to ${event.partitionEpoch}`);
 }
 
-/** Lists changed configs. As in Kafka, the value of a password or of an unknown config is hidden. */
+/** Lists changed configs. The trace has already hidden their secret values. */
 function configUpdated(
   { isKafka4 }: LoggingProcess,
   owner: 'broker' | 'topic',
@@ -56,8 +55,7 @@ function configUpdated(
 ): LogMessage {
   const listed = changes.map((change) => {
     const [name = '', value] = change.replace(/^-/, '').split(/=(.*)/s);
-    const type = findConfig(owner, name, isKafka4 ? '4.4' : '3.9')?.type ?? 'PASSWORD';
-    return `${name} -> ${value === undefined ? '(default)' : type === 'PASSWORD' ? '[hidden]' : value}`;
+    return `${name} -> ${value ?? '(default)'}`;
   });
   const kind = owner === 'broker' ? 'node' : owner;
   const subject = entity === '<default>' ? 'cluster configuration' : `${kind} ${entity} with new configuration`;

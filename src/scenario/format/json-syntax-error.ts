@@ -53,6 +53,12 @@ export function findJsonSyntaxError(text: string, dialect: Dialect = 'json'): Js
   }
 }
 
+/** Says why `JSON.parse` rejected a text. Its own message would quote the text, which could contain a password. */
+export function describeJsonSyntaxError(text: string): string {
+  const issue = findJsonSyntaxError(text);
+  return issue === null ? 'invalid text' : `line ${issue.line}, column ${issue.column}: ${issue.reason}`;
+}
+
 function checkSyntax(text: string, dialect: Dialect): void {
   const keysByDepth: Set<string>[] = [];
   const open = (offset: number): void => {
@@ -74,9 +80,10 @@ function checkSyntax(text: string, dialect: Dialect): void {
         keys?.add(key);
       },
       onError(code, offset, length) {
-        const found =
-          offset >= text.length ? 'the end' : JSON.stringify(text.slice(offset, offset + Math.min(length, 20)));
-        throw new JsonSyntaxError(offset, `${REASONS[printParseErrorCode(code)] ?? 'invalid syntax'}, got ${found}`);
+        // A longer token is not quoted, because it could be a password.
+        const token = length === 1 ? `, got ${JSON.stringify(text[offset])}` : '';
+        const found = offset >= text.length ? ', got the end' : token;
+        throw new JsonSyntaxError(offset, `${REASONS[printParseErrorCode(code)] ?? 'invalid syntax'}${found}`);
       },
     },
     { disallowComments: dialect === 'json', allowTrailingComma: dialect === 'jsonc' },

@@ -51,7 +51,7 @@ describe('parsing commands', () => {
     [{ type: 'killProcess' }, 'machine', /missing/],
     [{ type: 'killProcess', machine: '' }, 'machine', /empty/],
     [{ type: 'killProcess', machine: 'b1', hard: true }, 'hard', /not a valid field/],
-    [{ type: 'killProcess', machine: 7 }, 'machine', /expected text, got 7/],
+    [{ type: 'killProcess', machine: 7 }, 'machine', /expected text, got a number/],
     [{ type: 'cutLink', from: 'b1', to: 'b2', oneWay: 'yes' }, 'oneWay', /true or false, got "yes"/],
     [{ type: 'slowLink', from: 'b1', to: 'b2', latencyMs: 0 }, 'latencyMs', /0.001 to 60000, got 0/],
     [{ type: 'slowLink', from: 'b1', to: 'b2', latencyMs: NaN }, 'latencyMs', /expected a number/],

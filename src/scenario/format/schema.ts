@@ -16,6 +16,8 @@ export interface ParseFailure {
   readonly reason: string;
 }
 
+const UNQUOTED_TYPES: Readonly<Record<string, string>> = { string: 'text', number: 'a number' };
+
 export function parseFailure(path: string, reason: string): ParseFailure {
   return { ok: false, path, reason };
 }
@@ -39,9 +41,14 @@ export function expected(what: string): (issue: { readonly input: unknown }) => 
   return ({ input }) => `expected ${what}, got ${kindOf(input)}`;
 }
 
+/** Like `expected`, but names only the type of a text or number, for places in which it could be a password. */
+function expectedType(what: string): (issue: { readonly input: unknown }) => string {
+  return ({ input }) => `expected ${what}, got ${UNQUOTED_TYPES[typeof input] ?? kindOf(input)}`;
+}
+
 export function text({ min = 0, max }: { readonly min?: number; readonly max: number }): Parser<string> {
   return v.pipe(
-    v.string(expected('text')),
+    v.string(expectedType('text')),
     v.minLength(min, 'must not be empty'),
     v.maxLength(max, ({ input }) => `is ${input.length} characters long; at most ${max} are allowed`),
   );
@@ -92,14 +99,14 @@ export function optional<T>(parser: Parser<T>): Optional<T> {
 
 export function list<T>(parser: Parser<T>, maxItems: number, minItems = 0): Parser<readonly T[]> {
   return v.pipe(
-    v.array(parser, expected('a list')),
+    v.array(parser, expectedType('a list')),
     v.minLength(minItems, ({ input }) => `has ${input.length} items; at least ${minItems} are needed`),
     v.maxLength(maxItems, ({ input }) => `has ${input.length} items; at most ${maxItems} are allowed`),
   );
 }
 
 /** Unlike Valibot's object schemas, this one rejects arrays. */
-const anyObject = v.custom<Readonly<Record<string, unknown>>>(isObject, expected('an object'));
+const anyObject = v.custom<Readonly<Record<string, unknown>>>(isObject, expectedType('an object'));
 
 /** An object with arbitrary keys. It is validated as a map, because `v.record` drops keys such as `constructor`. */
 export function record<T>(parser: Parser<T>, maxEntries: number): Parser<Readonly<Record<string, T>>> {
@@ -139,7 +146,7 @@ export function tagged<Parsers extends Readonly<Record<string, Parser<unknown>>>
   tag: 'type' | 'kind' = 'type',
 ): Parser<ParsedBy<Parsers[keyof Parsers]>> {
   const unknownTag = refine(
-    v.custom<Readonly<Record<string, unknown>>>(isObject, expected(what)),
+    v.custom<Readonly<Record<string, unknown>>>(isObject, expectedType(what)),
     ({ [tag]: name }) => ({
       path: tag,
       reason:
@@ -206,7 +213,7 @@ function kindOf(value: unknown): string {
 }
 
 /** Formats a primitive for an error message. Objects are excluded, because untrusted ones can be arbitrarily deep. */
-function shown(value: string | number | boolean): string {
+export function shown(value: string | number | boolean): string {
   const json = JSON.stringify(value);
   return json.length <= 60 ? json : `${json.slice(0, 57)}...`;
 }

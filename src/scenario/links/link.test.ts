@@ -69,8 +69,13 @@ describe('readable links', () => {
   test('writes configs as name:value pairs', () => {
     const commands: readonly (readonly [Command, string])[] = [
       [
-        { type: 'alterConfig', broker: 1, set: { 'log.retention.ms': '1000', a: 'b,c:d' }, remove: ['x.y', 'z'] },
-        'broker=1;set=log.retention.ms:1000,a:b%2Cc%3Ad;remove=x.y,z',
+        {
+          type: 'alterConfig',
+          broker: 1,
+          set: { 'log.retention.ms': '1000', 'log.dirs': 'b,c:d' },
+          remove: ['x.y', 'z'],
+        },
+        'broker=1;set=log.retention.ms:1000,log.dirs:b%2Cc%3Ad;remove=x.y,z',
       ],
       [
         { type: 'alterConfig', broker: 'default', append: { 'log.cleanup.policy': 'compact' }, validateOnly: true },

@@ -15,14 +15,18 @@ import {
 import { modeSwitchError } from '../../projection/other-mode.ts';
 import { scenarioAsChosen } from '../built-in/chosen-scenario.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
+import { withoutSecrets } from '../../engine/configs/secret-configs.ts';
 
 export const LINK_VERSION = 1;
 
 /**
  * Encodes a run as a URL fragment including `#`, readable if short and compressed otherwise. Built-in scenarios are
- * referenced by name and others are embedded.
+ * referenced by name and others are embedded. Secret configs are hidden.
  */
-export function encodeLink(run: SharedRun): EncodedLink {
+export function encodeLink(input: SharedRun): EncodedLink {
+  const hidden = withoutSecrets(input);
+  // A hidden value has another size, which can change the trace.
+  const run = hidden === input ? input : { ...hidden, traceHash: null };
   assert(indexOutOfOrder(run.commands) < 0, 'commands in the order of their times');
   if (run.commands.some(({ command }) => command.type === 'externalSend'))
     return { ok: false, reason: 'A link cannot hold the requests of real clients. Share the recording instead.' };

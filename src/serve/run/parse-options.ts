@@ -11,6 +11,8 @@ export function parseOptions<T>(parser: Parser<T>, options: unknown): T {
 
 /** Copies a value without the properties that are `undefined`, which mean the default. A Map or a Proxy becomes an object. */
 export function plainData(value: unknown): unknown {
+  // The error for a function that cannot be sent to a thread quotes its source, which a bound function does not have.
+  if (typeof value === 'function') return value.bind(undefined);
   if (Array.isArray(value)) return value.map(plainData);
   if (types.isMap(value)) return plainData(Object.fromEntries(value));
   if (!isObject(value) || types.isUint8Array(value)) return value;

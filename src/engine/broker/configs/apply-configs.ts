@@ -9,6 +9,7 @@ import { resizeFetchers } from '../fetcher/resize-fetchers.ts';
 import { topicOverrides, withTopicConfig } from '../metadata/topic-configs.ts';
 import { withLog } from '../partition/partition.ts';
 import type { ConfigChange } from '../../metadata/metadata-delta.ts';
+import { HIDDEN, isSecretConfig } from '../../configs/secret-configs.ts';
 
 /** Applies the dynamic configs of a topic or broker without a restart (ConfigHandler.processConfigChanges). */
 export function applyConfigs(state: BrokerState, change: ConfigChange, scope: BrokerScope): BrokerState {
@@ -111,5 +112,8 @@ function withLogConfigs(state: BrokerState, topic: string | null): BrokerState {
 function changesBetween(before: ConfigTexts, after: ConfigTexts): readonly string[] {
   const set = Object.keys(after).filter((name) => after[name] !== before[name]);
   const removed = Object.keys(before).filter((name) => after[name] === undefined);
-  return [...set.map((name) => `${name}=${after[name]}`), ...removed.map((name) => `-${name}`)];
+  return [
+    ...set.map((name) => `${name}=${isSecretConfig(name) ? HIDDEN : after[name]}`),
+    ...removed.map((name) => `-${name}`),
+  ];
 }
