@@ -12,6 +12,8 @@ export interface ServeArguments extends Pick<
   /** The shell command to run against the cluster. */
   readonly run?: string;
   readonly chaos?: number;
+  readonly chaosRestarts?: number;
+  readonly check?: true;
   readonly config?: readonly string[];
   readonly topic?: readonly TopicOptions[];
   readonly pagePort?: number;
@@ -74,6 +76,8 @@ export function declareServe(program: Command, scenarioHelp: string): Command {
       'during --run, apply random faults that the settings should tolerate, then report',
       parseSeed,
     )
+    .option('--chaos-restarts <n>', 'with --chaos, also kill the command and start it again, up to n times', parseCount)
+    .option('--check', 'with --chaos, exit with 1 after any finding, or if the run was inconclusive')
     .option('--record <file>', "save the run with the clients' requests, for 'highwater run' or the page", parseName)
     .option('--json', 'print the addresses and the token as one line of JSON, and open no browser')
     .option('--exit-on-stdin-close', 'stop when standard input closes, as when the test runner that holds it is killed')

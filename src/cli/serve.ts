@@ -15,6 +15,8 @@ type Output = Io & { readonly log: (line: string) => void };
 export async function serve(scenario: string | undefined, args: ServeArguments, io: Io): Promise<number> {
   const log = (line: string): void => io.err(`highwater: ${printable(line)}`);
   if (args.chaos !== undefined && args.run === undefined) throw new UsageError('--chaos needs --run');
+  if (args.chaos === undefined && (args.check ?? args.chaosRestarts) !== undefined)
+    throw new UsageError(`${args.check ? '--check' : '--chaos-restarts'} needs --chaos`);
   try {
     const served = await serveCluster(
       { ...clusterOptionsOf(args), log },
@@ -41,18 +43,17 @@ async function serveUntilEnd(served: ServedCluster, args: ServeArguments, io: Ou
       io.err('Data lives in memory and is lost when the cluster stops. Ctrl+C stops it.');
       return await stopped;
     }
-    const endChaos =
-      args.chaos === undefined ? null : (await import('../serve/chaos/report.ts')).startChaos(run, args.chaos);
-    const command = runCommand(args.run, variables, io.log);
+    const { run: line, chaos } = args;
+    const start = (): ReturnType<typeof runCommand> => runCommand(line, variables, io.log);
+    const command =
+      chaos === undefined
+        ? start()
+        : (await import('./run-under-chaos.ts')).runUnderChaos(served, start, { ...args, chaos }, io);
     onSignal = command.signal;
     for (const signal of early) onSignal(signal);
     const status = await command.status;
-    const report = endChaos?.();
     run.stop();
-    for (const line of report?.lines ?? []) io.err(printable(line));
-    if (report !== undefined && args.record !== undefined)
-      io.err(`To see what happened, start highwater and drop ${printable(args.record)} on its page.`);
-    return status || (report?.hasFailed === true ? 1 : await stopped);
+    return status || (await stopped);
   } finally {
     stopListening();
   }
@@ -74,7 +75,8 @@ async function announce(served: ServedCluster, args: ServeArguments, io: Output)
 }
 
 function clusterOptionsOf(args: ServeArguments): ClusterOptions {
-  const { open: _open, run: _run, json: _json, chaos: _chaos, pagePort: _pagePort, ...ofCluster } = args;
+  const { chaos: _chaos, chaosRestarts: _restarts, check: _check, ...withoutChaos } = args;
+  const { open: _open, run: _run, json: _json, pagePort: _pagePort, ...ofCluster } = withoutChaos;
   const { memory, config = [], topic = [], tlsCert, tlsKey, saslUser, exitOnStdinClose: _exit, ...options } = ofCluster;
   if ((tlsCert === undefined) !== (tlsKey === undefined))
     throw new UsageError('--tls-cert and --tls-key must be given together');

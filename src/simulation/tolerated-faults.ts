@@ -32,12 +32,20 @@ export function toleratedFault(
   if (machines.length === 0) return null;
   const controller = controllerHostOf(world, clusterImage(world));
   const machine = machines.find((one) => one === controller && oneIn(prng, 3)) ?? pick(prng, machines);
-  // A voter with an empty disk has forgotten its votes, or needs an operator to become a voter again.
-  const isVoter = serversOf(world).some(({ host, quorumId }) => host === machine && quorumId !== null);
-  const possible = kinds.filter((kind) => kind !== 'replaceDisk' || !isVoter);
+  const possible = toleratedKindsOf(world, machine, kinds);
   if (possible.length === 0) return null;
   const kind = pick(prng, possible);
   return { kind, machine, ...faultOf(world, kind, machine) };
+}
+
+export function toleratedKindsOf(
+  world: World,
+  machine: string,
+  kinds: readonly ToleratedKind[] = TOLERATED_KINDS,
+): ToleratedKind[] {
+  // A voter with an empty disk has forgotten its votes, or needs an operator to become a voter again.
+  const isVoter = serversOf(world).some(({ host, quorumId }) => host === machine && quorumId !== null);
+  return kinds.filter((kind) => kind !== 'replaceDisk' || !isVoter);
 }
 
 export function faultOf(world: World, kind: ToleratedKind, machine: string): Fault {

@@ -1,81 +1,111 @@
+import { violationsOf } from '../../engine/invariants/checker.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import { runnerOf } from '../../engine/world/world-state.ts';
-import { sessionTimeoutMs } from '../../simulation/fault-schedule.ts';
-import { createPrng } from '../../simulation/prng.ts';
-import { hasFailedOver, toleratedFault, type ToleratedKind } from '../../simulation/tolerated-faults.ts';
+import type { Gateway } from '../gateway/gateway.ts';
 import type { ServedRun } from '../run/served-run.ts';
+import { ClientFaults, type ClientFaultOptions } from './client-faults.ts';
+import { ClientOutcomes } from './client-outcomes.ts';
+import { findAnomalies } from './delivery-anomalies.ts';
+import { collectFindings } from './findings.ts';
+import { describeObstacle } from './obstacles.ts';
+import { SentBatches } from './sent-batches.ts';
+import { ServerFaults } from './server-faults.ts';
+import type { ChaosResult } from './verdict.ts';
 
-export interface AppliedFault {
-  readonly kind: ToleratedKind;
-  readonly machine: string;
-  readonly fromUs: InstantUs;
-  /** Null while the fault lasts. */
-  untilUs: InstantUs | null;
+export interface ChaosOptions extends ClientFaultOptions {
+  readonly log: (line: string) => void;
 }
 
-const FINISH_STEP_US = 100_000;
-/** A failover that takes more session timeouts than this is not waited for. */
-const MAX_FAILOVER_SESSIONS = 10;
+const OBSTACLE_CHECK_US = 500_000;
+const NO_TRAFFIC_NOTICE_US = 10_000_000;
 
-/** Applies and undoes one tolerated fault after another, from the first time that a real client produces or fetches. */
+/** Applies faults that a correct application tolerates, and observes what becomes of its records. */
 export class Chaos {
-  readonly faults: AppliedFault[] = [];
   private readonly run: ServedRun;
-  /** Each step is taken when the run has advanced. */
-  private readonly steps: Generator<void>;
-  private hasTraffic = false;
-  private isFinishing = false;
+  private readonly options: ChaosOptions;
+  private readonly servers: ServerFaults;
+  private readonly clients: ClientFaults;
+  private readonly outcomes: ClientOutcomes;
+  private readonly sent: SentBatches;
+  private readonly startUs: InstantUs;
+  private readonly logged = new Set<string>();
+  private nextCheckUs = 0;
+  /** The latest obstacle. It stays when a test deletes its topics at the end. */
+  private obstacle: string | null = null;
+  private isApplyingFaults = true;
 
-  constructor(run: ServedRun, seed: number) {
+  constructor({ run, gateway }: { readonly run: ServedRun; readonly gateway: Gateway }, options: ChaosOptions) {
     this.run = run;
-    this.steps = this.play(seed);
-    run.subscribe({
-      external: ({ message }) => {
-        this.hasTraffic ||= message?.kind === 'response' && ['Produce', 'Fetch', 'ShareFetch'].includes(message.api);
+    this.options = options;
+    this.startUs = run.world.nowUs;
+    this.servers = new ServerFaults(run, options.seed);
+    this.clients = new ClientFaults(run, options);
+    this.outcomes = new ClientOutcomes(run);
+    this.sent = new SentBatches(run);
+    gateway.observers.push(this.outcomes, this.sent, {
+      sending: (request, machine) => {
+        if (!this.isApplyingFaults) return;
+        this.servers.sending(request);
+        if (!this.servers.isFailing(request.brokerId)) this.clients.sending(request, machine);
       },
-      advanced: () => void (this.hasTraffic && this.steps.next()),
+      completed: (request, response) => this.clients.completed(request, response),
     });
+    run.subscribe({ advanced: (nowUs) => nowUs >= this.nextCheckUs && this.logObstacles() });
+    this.logObstacles();
   }
 
-  /** Plays the current fault to its end at full speed, because a loss shows only once there is a new leader. */
-  finish(): void {
-    this.isFinishing = true;
-    while (this.run.stopReason === null && this.steps.next().done !== true)
-      this.run.runTo(this.run.world.nowUs + FINISH_STEP_US);
+  commandRestarted(): void {
+    this.isApplyingFaults = true;
+    this.sent.restartCount += 1;
+    this.clients.commandRestarted();
   }
 
-  private *play(seed: number): Generator<void> {
-    const { run } = this;
-    const { world } = run;
-    const prng = createPrng(seed, 'chaos');
-    const between = (from: number, to: number): number => from + ((to - from) * prng.below(101)) / 100;
-    yield* this.wait(between(0, 0.3));
-    while (!this.isFinishing) {
-      const fault = toleratedFault(world, prng);
-      if (fault === null) {
-        yield* this.wait(0.1);
-        continue;
-      }
-      const { kind, machine, commands, undo } = fault;
-      const applied: AppliedFault = { kind, machine, fromUs: world.nowUs, untilUs: null };
-      this.faults.push(applied);
-      for (const command of commands) run.issue(command);
-      yield* this.wait(between(0.3, 3));
-      if (kind === 'power' || kind === 'replaceDisk')
-        yield* this.wait(MAX_FAILOVER_SESSIONS, () => hasFailedOver(world, machine));
-      if (kind === 'stop')
-        yield* this.wait(MAX_FAILOVER_SESSIONS, () => runnerOf(world, machine)?.state.process.status !== 'running');
-      for (const command of undo) run.issue(command);
-      applied.untilUs = world.nowUs;
-      // This outlasts the old session of a restarted server, which the controller trusts until then.
-      yield* this.wait(between(1.5, 2.5));
-    }
+  /** Starts no further fault until the command is restarted. */
+  stopFaults(): void {
+    this.isApplyingFaults = false;
   }
 
-  /** Waits for a number of the brokers' session timeouts, or until `isDone`. */
-  private *wait(sessionCount: number, isDone = (): boolean => false): Generator<void> {
+  /** Ends the current fault and returns the result. The command's status is null if a signal interrupted it. */
+  finish(status: number | null): ChaosResult {
+    const { run, servers, sent } = this;
+    this.stopFaults();
+    const endUs = run.world.nowUs;
+    servers.finish();
+    const isObservedToEnd = status !== null && !sent.isTruncated && run.stopReason === null;
+    const faults = [...servers.applied, ...this.clients.applied].sort((a, b) => a.fromUs - b.fromUs);
+    const clients = [...this.outcomes.clients.values()];
+    return {
+      seed: this.options.seed,
+      restarts: this.options.restarts,
+      status,
+      endUs,
+      stopReason: run.stopReason,
+      faults,
+      clients,
+      batches: sent.batches,
+      checkedRecordLimit: sent.isTruncated ? sent.recordCount : null,
+      findings: collectFindings(
+        clients,
+        findAnomalies(sent.batches, isObservedToEnd ? sent.restartCount : null),
+        faults,
+      ),
+      violations: violationsOf(run.checker),
+      untested: [...servers.targets.values()].filter(({ faultCount }) => faultCount === 0),
+      obstacle: describeObstacle(run.world) ?? this.obstacle,
+    };
+  }
+
+  private logObstacles(): void {
     const { world } = this.run;
-    const untilUs = world.nowUs + sessionCount * sessionTimeoutMs(world) * 1000;
-    while (world.nowUs < untilUs && !isDone()) yield;
+    this.nextCheckUs = world.nowUs + OBSTACLE_CHECK_US;
+    this.obstacle = describeObstacle(world) ?? this.obstacle;
+    const isIdle = this.servers.targets.size === 0 && world.nowUs - this.startUs > NO_TRAFFIC_NOTICE_US;
+    for (const notice of [
+      this.obstacle,
+      isIdle ? 'No client has produced or fetched yet. The faults start when one does.' : null,
+    ]) {
+      if (notice === null || this.logged.has(notice)) continue;
+      this.logged.add(notice);
+      this.options.log(`Chaos: ${notice}`);
+    }
   }
 }

@@ -1,18 +1,37 @@
 import { errorIn } from '../../engine/client/external/activity.ts';
 import { partitionKey, type EventOf, type PermittedLoss } from '../../engine/invariants/invariant.ts';
 import { currentPartitionKey } from '../../engine/invariants/topic-identities.ts';
-import type { ExternalOutput, TraceRecord } from '../../engine/machine/contract.ts';
+import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
 import type { RunObserver, ServedRun } from '../run/served-run.ts';
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { ReceivedRequest, TrafficObserver } from '../gateway/traffic.ts';
+import type { ResponseFrame } from '../../engine/protocol/wire.ts';
 
 export interface ClientOutcome {
   readonly clientId: string;
   acknowledgedCount: number;
-  /** The number of responses by API and error, and that of the connections which a broker ended. */
+  hasFetched: boolean;
+  hasTransactions: boolean;
+  /** The number of error responses by API and error, without the routine ones. */
   readonly errors: Map<string, number>;
-  /** The runs of acknowledged records that a later leader lacks. */
-  readonly lost: { readonly partition: string; readonly acks: number; readonly fromOffset: number; count: number }[];
+  readonly lost: LostRange[];
 }
+
+/** Consecutive records that a broker acknowledged, and that a later leader lacks. */
+export interface LostRange {
+  readonly partition: string;
+  readonly acks: number;
+  readonly brokerId: number;
+  /** The time at which the loss showed. */
+  readonly atUs: InstantUs;
+  readonly fromOffset: number;
+  count: number;
+}
+
+/** A client gets these errors while it looks for a new topic or a coordinator, and retries by itself. */
+const ROUTINE_ERROR =
+  /^Metadata: (LEADER_NOT_AVAILABLE|UNKNOWN_TOPIC_OR_PARTITION)$|: (COORDINATOR_NOT_AVAILABLE|COORDINATOR_LOAD_IN_PROGRESS|NOT_COORDINATOR|CONCURRENT_TRANSACTIONS)$/;
 
 type Acknowledgement = EventOf<'RecordsAcknowledged'>;
 
@@ -20,11 +39,11 @@ type Acknowledgement = EventOf<'RecordsAcknowledged'>;
 const KEPT_BATCHES = 50_000;
 
 /** Counts each real client's errors, and attributes to it the losses that the invariants find. */
-export class ClientOutcomes implements RunObserver {
-  /** The outcomes by the name of the client's machine. */
+export class ClientOutcomes implements RunObserver, TrafficObserver {
+  /** The outcomes by client id. */
   readonly clients = new Map<string, ClientOutcome>();
   private readonly run: ServedRun;
-  private readonly machineOfConnection = new Map<number, string>();
+  private readonly clientIdOfMachine = new Map<string, string>();
   private readonly acknowledged = new Map<string, Acknowledgement[]>();
   private readonly seen = { losses: 0, permittedLosses: 0 };
 
@@ -34,22 +53,21 @@ export class ClientOutcomes implements RunObserver {
   }
 
   command({ command }: IssuedCommand): void {
-    if (command.type === 'addExternalClient')
-      this.clients.set(command.name, { clientId: command.clientId, acknowledgedCount: 0, errors: new Map(), lost: [] });
-    else if (command.type === 'externalConnect') this.machineOfConnection.set(command.connection, command.client);
-    else if (command.type === 'externalClose') this.machineOfConnection.delete(command.connection);
+    if (command.type === 'addExternalClient') this.clientIdOfMachine.set(command.name, command.clientId);
   }
 
-  external({ connection, message }: ExternalOutput): void {
-    const errors = this.clients.get(this.machineOfConnection.get(connection) ?? '')?.errors;
-    const count = (what: string): void => void errors?.set(what, (errors.get(what) ?? 0) + 1);
-    if (message?.kind === 'response') {
-      const error = errorIn(message);
-      if (error !== null) count(`${message.api}: ${error}`);
-    } else {
-      count('connection lost');
-      this.machineOfConnection.delete(connection);
-    }
+  received({ frame }: ReceivedRequest): void {
+    const client = this.outcomeOf(frame.clientId);
+    client.hasFetched ||= frame.api === 'Fetch' || frame.api === 'ShareFetch';
+    client.hasTransactions ||= frame.api === 'Produce' && Boolean(frame.body.transactionalId);
+  }
+
+  completed({ frame }: ReceivedRequest, response: ResponseFrame | null): void {
+    const error = response === null ? null : errorIn(response);
+    const what = `${frame.api}: ${error}`;
+    if (error === null || ROUTINE_ERROR.test(what)) return;
+    const { errors } = this.outcomeOf(frame.clientId);
+    errors.set(what, (errors.get(what) ?? 0) + 1);
   }
 
   trace({ event }: TraceRecord): void {
@@ -64,8 +82,27 @@ export class ClientOutcomes implements RunObserver {
     }
   }
 
+  private outcomeOf(clientId: string): ClientOutcome {
+    const outcome = this.clients.get(clientId) ?? {
+      clientId,
+      acknowledgedCount: 0,
+      hasFetched: false,
+      hasTransactions: false,
+      errors: new Map(),
+      lost: [],
+    };
+    this.clients.set(clientId, outcome);
+    return outcome;
+  }
+
+  /** Returns the outcome of a batch's client, or undefined for a scenario's simulated client. */
+  private senderOf({ client }: Acknowledgement): ClientOutcome | undefined {
+    const clientId = this.clientIdOfMachine.get(client);
+    return clientId === undefined ? undefined : this.outcomeOf(clientId);
+  }
+
   private remember(batch: Acknowledgement): void {
-    const client = this.clients.get(batch.client);
+    const client = this.senderOf(batch);
     if (client !== undefined) client.acknowledgedCount += batch.recordCount;
     const key = currentPartitionKey(this.run.checker.checkerState, batch);
     const batches = this.acknowledged.get(key) ?? [];
@@ -83,11 +120,21 @@ export class ClientOutcomes implements RunObserver {
         continue;
       }
       left -= recordCount;
-      const lost = this.clients.get(batch.client)?.lost ?? [];
+      const lost = this.senderOf(batch)?.lost ?? [];
       const partition = partitionKey(batch);
-      const last = lost.findLast((one) => one.partition === partition && one.acks === acks);
+      const last = lost.findLast(
+        (one) => one.partition === partition && one.acks === acks && one.brokerId === batch.nodeId,
+      );
       if (last !== undefined && last.fromOffset + last.count === baseOffset) last.count += recordCount;
-      else lost.push({ partition, acks, fromOffset: baseOffset, count: recordCount });
+      else
+        lost.push({
+          partition,
+          acks,
+          brokerId: batch.nodeId,
+          atUs: loss.at.atUs,
+          fromOffset: baseOffset,
+          count: recordCount,
+        });
     }
     this.acknowledged.set(loss.partition, kept);
   }

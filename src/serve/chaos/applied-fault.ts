@@ -1,0 +1,56 @@
+import type { InstantUs } from '../../engine/kernel/units.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import { sessionTimeoutMs } from '../../simulation/fault-schedule.ts';
+import type { Prng } from '../../simulation/prng.ts';
+import type { ToleratedKind } from '../../simulation/tolerated-faults.ts';
+import type { FragileTopic } from './obstacles.ts';
+
+export type ServerFaultKind = ToleratedKind | 'isolateThenKill';
+
+/** What a client uses a broker for. `name` is a client id, a group id or a transactional id. */
+export interface BrokerUse {
+  readonly role: 'writeLeader' | 'readLeader' | 'groupCoordinator' | 'transactionCoordinator';
+  readonly name: string;
+}
+
+export interface ServerFault {
+  readonly type: 'server';
+  readonly kind: ServerFaultKind;
+  readonly machine: string;
+  readonly brokerId: number | null;
+  /** The use at which the fault was aimed, or null if it was aimed at the controller. */
+  readonly use: BrokerUse | null;
+  readonly fromUs: InstantUs;
+  /** Null while the fault lasts. */
+  untilUs: InstantUs | null;
+  /** The topics that were created or changed during the fault, and that do not tolerate it. */
+  fragileTopics: readonly FragileTopic[];
+}
+
+export type ClientFaultKind = 'dropResponse' | 'dropRequest' | 'reject' | 'rebalance' | 'killAfter' | 'killBefore';
+
+/** A fault that began with one request of a client. */
+export interface ClientFault {
+  readonly type: 'client';
+  readonly kind: ClientFaultKind;
+  readonly api: string;
+  readonly clientId: string;
+  readonly connection: number;
+  readonly correlationId: number;
+  readonly fromUs: InstantUs;
+}
+
+export type AppliedFault = ServerFault | ClientFault;
+
+/** Returns a random time between two multiples of the brokers' session timeout, which sets the pace of chaos. */
+export function drawDurationUs(world: World, prng: Prng, [from, to]: readonly [number, number]): number {
+  return (from + ((to - from) * prng.below(101)) / 100) * sessionTimeoutMs(world) * 1000;
+}
+
+export function isKill({ kind }: AppliedFault): boolean {
+  return kind === 'killAfter' || kind === 'killBefore';
+}
+
+export function isLeaderUse(use: BrokerUse | null): boolean {
+  return use?.role === 'writeLeader' || use?.role === 'readLeader';
+}

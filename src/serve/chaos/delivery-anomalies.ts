@@ -1,0 +1,146 @@
+import { listIn, storedOffset, type SentBatch } from './sent-batches.ts';
+
+/**
+ * What went wrong with a record. An `interrupted` record was not stored when the command was killed or the observation
+ * ended. An `ambiguous` one failed, and a later record with equal contents may or may not be its retry.
+ */
+export type AnomalyKind = 'neverStored' | 'duplicated' | 'reordered' | 'interrupted' | 'ambiguous';
+
+/** An anomaly of some records, with the attempt whose failure led to it. */
+export interface Anomaly {
+  readonly kind: AnomalyKind;
+  readonly batch: SentBatch;
+  readonly count: number;
+}
+
+/** One record, as the batches in which it was sent. */
+interface SentRecord {
+  readonly attempts: SentBatch[];
+  readonly first: SentBatch;
+  last: SentBatch;
+}
+
+/**
+ * Compares what producers sent with what the logs kept. Acknowledged records that were lost are left to the invariants.
+ * `finalRestartCount` names the run of the command that was observed to its own end, and is null if there is none.
+ */
+export function findAnomalies(batches: readonly SentBatch[], finalRestartCount: number | null): Anomaly[] {
+  const found = new Map<string, Anomaly>();
+  const add = (kind: AnomalyKind, batch: SentBatch, count = 1): void => {
+    const key = `${kind} ${batch.index}`;
+    found.set(key, { kind, batch, count: count + (found.get(key)?.count ?? 0) });
+  };
+  for (const batch of batches)
+    if (batch.acks === 0 && !isStored(batch)) add('neverStored', batch, batch.contents.length);
+
+  const lastAcknowledged = new Map(batches.filter(isAcknowledged).map((batch) => [writerOf(batch), batch]));
+  const wasGivenUp = (batch: SentBatch): boolean =>
+    batch.restartCount === finalRestartCount || (lastAcknowledged.get(writerOf(batch))?.sentUs ?? 0) > batch.endedUs;
+  const groups = recordsByContent(batches.filter(({ acks }) => acks !== 0)).map(joinResends);
+  const isOvertaken = overtakingCheck(batches, groups.flat());
+  for (const records of groups) {
+    const lastStored = records.findLast(({ attempts }) => attempts.some(isStored))?.first;
+    for (const [i, record] of records.entries()) {
+      const { attempts, first, last } = record;
+      const [stored, again] = attempts.filter(isStored);
+      if (stored !== undefined && again !== undefined) add('duplicated', stored);
+      if (stored !== undefined && stored !== first && isOvertaken(record, stored)) add('reordered', first);
+      if (attempts.some(isAcknowledged)) continue;
+      const mayBeResent = lastStored !== undefined && lastStored.sentUs >= last.endedUs && lastStored !== first;
+      if (mayBeResent && records[i + 1]?.first.restartCount === last.restartCount && wasGivenUp(last))
+        add('ambiguous', last);
+      else if (stored === undefined && !mayBeResent) add(wasGivenUp(last) ? 'neverStored' : 'interrupted', last);
+    }
+  }
+  return [...found.values()].sort((a, b) => a.batch.index - b.batch.index);
+}
+
+function isStored(batch: SentBatch): boolean {
+  return storedOffset(batch) !== null;
+}
+
+function isAcknowledged({ error }: SentBatch): boolean {
+  return error === 'NONE';
+}
+
+function writerOf({ restartCount, partition, producer, clientId }: SentBatch): string {
+  return `${restartCount} ${partition} ${producer} ${clientId}`;
+}
+
+/** Returns whether a client may have considered a batch failed by the time at which it sent another. */
+function mayRetry(failed: SentBatch, next: SentBatch): boolean {
+  return (
+    failed !== next &&
+    !isAcknowledged(failed) &&
+    failed.restartCount === next.restartCount &&
+    (failed.endedUs <= next.sentUs || (failed.error === null && failed.connection !== next.connection))
+  );
+}
+
+/**
+ * Returns the records whose contents were in a failed batch, grouped by those contents. A client library's retry is
+ * recognized by its sequence number or, without idempotence, by its timestamp.
+ */
+function recordsByContent(batches: readonly SentBatch[]): SentRecord[][] {
+  const failed = batches.filter((batch) => !isAcknowledged(batch));
+  const groups = new Map<number, SentRecord[]>(failed.flatMap(({ contents }) => contents.map((one) => [one, []])));
+  const unacknowledged = new Map<string, SentRecord[]>();
+  for (const batch of batches)
+    for (const [i, content] of batch.contents.entries()) {
+      const group = groups.get(content);
+      if (group === undefined) continue;
+      const key = `${content} ${batch.producer === null ? batch.timestamps[i] : batch.baseSequence + i} ${writerOf(batch)}`;
+      const queue = unacknowledged.get(key) ?? [];
+      const isRetry = queue[0] !== undefined && (batch.producer !== null || mayRetry(queue[0].last, batch));
+      const record = (isRetry ? queue.shift() : undefined) ?? { attempts: [], first: batch, last: batch };
+      if (!isRetry) group.push(record);
+      record.attempts.push(batch);
+      record.last = batch;
+      if (!isAcknowledged(batch)) listIn(unacknowledged, key).push(record);
+    }
+  return [...groups.values()];
+}
+
+/** Joins records with equal contents if each was sent only after the one before had failed, as an application's retry is. */
+function joinResends(records: readonly SentRecord[]): SentRecord[] {
+  const byRun = new Map<number, SentRecord[]>();
+  for (const record of records) listIn(byRun, record.first.restartCount).push(record);
+  return [...byRun.values()].flatMap((ofRun) => {
+    const [joined, ...later] = ofRun;
+    if (joined === undefined || !later.every(({ first }, i) => mayRetry(ofRun[i]?.last ?? first, first))) return ofRun;
+    return {
+      attempts: ofRun.flatMap(({ attempts }) => attempts),
+      first: joined.first,
+      last: (later.at(-1) ?? joined).last,
+    };
+  });
+}
+
+/**
+ * Returns a check of whether a newer record of the same producer is stored before a retried one. Producers can share a
+ * client id, so only the connections that carried the retried record count.
+ */
+function overtakingCheck(
+  batches: readonly SentBatch[],
+  records: readonly SentRecord[],
+): (record: SentRecord, stored: SentBatch) => boolean {
+  const firstAttempts = new Map<SentBatch, number[]>();
+  for (const { attempts, first } of records)
+    for (const batch of attempts) listIn(firstAttempts, batch).push(first.index);
+  const hasNewerRecord = (batch: SentBatch, than: SentBatch): boolean => {
+    const indexes = firstAttempts.get(batch) ?? [];
+    return indexes.length < batch.contents.length || indexes.some((index) => index > than.index);
+  };
+  const results = new Map<string, boolean>();
+  return ({ attempts, first }, stored) => {
+    const key = `${first.index} ${stored.index}`;
+    const overtakes = (other: SentBatch): boolean =>
+      other.partition === stored.partition &&
+      attempts.some(({ connection }) => connection === other.connection) &&
+      (storedOffset(other) ?? Infinity) < (storedOffset(stored) ?? 0) &&
+      hasNewerRecord(other, first);
+    const result = results.get(key) ?? batches.slice(first.index + 1, stored.index).some(overtakes);
+    results.set(key, result);
+    return result;
+  };
+}
