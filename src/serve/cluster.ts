@@ -83,7 +83,7 @@ export async function serveCluster(given: ClusterOptions, settings: ServeSetting
     stopped: (error) => error !== null && log(`The cluster has stopped after an internal error: ${error.stack}`),
   });
   run.startClock();
-  return { cluster: new RunningCluster(run, gateway), run, gateway };
+  return { cluster: new RunningCluster(run, gateway), run, gateway, openRecording };
 }
 
 /** Warns about the configs without effect that the cluster starts with, and about those of later commands. */
