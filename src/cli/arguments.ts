@@ -10,6 +10,8 @@ export interface RunArguments {
   readonly untilMs: number | null;
   readonly seed: number | null;
   readonly trace: boolean;
+  /** Whether the loss of an acknowledged record fails the run, even if Kafka allows it. */
+  readonly check: boolean;
   readonly language: Language;
   /** The directory to create for the final contents of the disks. */
   readonly diskOut: string | null;

@@ -46,6 +46,8 @@ test('ctl kills a leader of the cluster that the options of serve describe', asy
   expect(await cli('ctl faults')).toMatch(/^0 .*"Fetch".*"fired": 0/s);
   expect(await cli('ctl kill 9')).toMatch(/^1 highwater: There is no server 9/);
   expect(await cli('ctl leader-of orders first')).toMatch(/^2 .*'partition'/);
+  expect(await cli('ctl wait-for {"topics":[]} --timeout-ms 50')).toMatch(/^1 .*Timed out/);
+  expect(await cli('ctl wait-for {"groups":[]}')).toMatch(/^0 /);
   expect(await cli('ctl wait-for {"topic":[]}')).toMatch(/^1 .*unknown field topic/);
   expect(await cli('ctl wait-for {"controller":1} --timeout-ms 1')).toMatch(/^1 .*Timed out.*"controller":1/);
 });
@@ -79,6 +81,8 @@ test('the HTTP API checks the token, Origin, Host, size and fields of a request'
 test.each([
   ['--sasl-user sesame', '2 highwater: expected --sasl-user NAME:PASSWORD. See --help for usage.'],
   ['--tls-key broker.key', 'must be given together'],
+  ['--check --run true', '--check needs --chaos'],
+  ['--chaos-restarts 1', '--chaos-restarts needs --chaos'],
   ['--chaos 1', '--chaos needs --run'],
   ['--topic orders:many', 'Expected a topic'],
   ['--controllers 2', 'controllers: '],

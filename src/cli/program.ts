@@ -46,6 +46,7 @@ interface RunOptions {
   readonly seed?: number;
   readonly trace?: true;
   readonly requests?: true;
+  readonly check?: true;
   readonly lang: Language;
   readonly diskOut?: string;
   readonly traceOut?: string;
@@ -61,13 +62,9 @@ interface LessonsOptions {
 
 /**
  * Declares the commands and options of `highwater`. The command that runs passes its exit status to `finish`. Each one
- * loads its own code, so that `--help` does not wait for the engine.
+ * loads its own code, so that `--help` does not wait for the engine. `hide` removes the secrets from a usage error.
  */
-export function createProgram(
-  io: Io,
-  finish: (status: number) => void,
-  hideSecrets: (error: string) => string,
-): Command {
+export function createProgram(io: Io, finish: (status: number) => void, hide: (error: string) => string): Command {
   const program = new Command('highwater')
     .description('Highwater is an independent model of Apache Kafka. Without a command, it serves the playground.')
     .version(manifest.version)
@@ -83,7 +80,7 @@ export function createProgram(
     .configureOutput({
       writeOut: (text) => io.out(text.trimEnd()),
       writeErr: (text) => io.err(text.trimEnd().split('\n').map(printable).join('\n')),
-      outputError: (text, write) => write(hideSecrets(text).replace(/^error:/, 'highwater:')),
+      outputError: (text, write) => write(hide(text).replace(/^error:/, 'highwater:')),
     });
 
   program.action(async ({ port, open }: { readonly port?: number; readonly open: boolean }) => {
@@ -101,6 +98,7 @@ export function createProgram(
     .option('--until <time>', 'stop at this simulated time, such as 60s; later claims count as failed', parseDuration)
     .option('--seed <n>', "use another random seed; claims may hold only with the scenario's own", parseSeed)
     .option('--trace', 'also print every trace event')
+    .option('--check', 'exit with 1 if an acknowledged record was lost, even where Kafka allows that')
     .option('--requests', "list a recording's requests and records instead of replaying it")
     .addOption(languageOption())
     .option(
@@ -121,13 +119,17 @@ export function createProgram(
         until = null,
         seed = null,
         trace = false,
+        check = false,
         lang,
         diskOut = null,
         traceOut = null,
         describeGroup = null,
       } = options;
       finish(
-        runScenario({ scenario, untilMs: until, seed, trace, language: lang, diskOut, traceOut, describeGroup }, io),
+        runScenario(
+          { scenario, untilMs: until, seed, trace, check, language: lang, diskOut, traceOut, describeGroup },
+          io,
+        ),
       );
     });
 

@@ -45,13 +45,14 @@ export function runScenario(args: RunArguments, io: Io): ExitStatus {
   if (args.describeGroup !== null)
     for (const line of describeGroupOf(run.world, args.describeGroup)) io.out(printable(line));
   printVerdict(run, language, io);
+  const failsCheck = args.check && run.losses.length + run.permittedLosses.length > 0;
   if (recording === null) {
     printTotal(run, language, io);
-    return passed(run) ? 0 : 1;
+    return passed(run) && !failsCheck ? 0 : 1;
   }
   const { text, isFailure } = replayVerdict(recording, run, RUN_STRINGS[language]);
   io.out(text);
-  return isFailure || run.violations.length > 0 ? 1 : 0;
+  return isFailure || failsCheck || run.violations.length > 0 ? 1 : 0;
 }
 
 function printHeader(
@@ -82,6 +83,8 @@ function printVerdict(run: ScenarioRun, language: Language, io: Io): void {
   for (const { atUs, command, reason } of run.unexpected)
     io.out(`${formatTime(atUs)}  ${printable(args.refused(command, reason))}`);
   for (const loss of run.losses) io.out(`${formatTime(loss.at.atUs)}  ${printable(args.lost(loss))}`);
+  for (const loss of run.permittedLosses)
+    io.out(`${formatTime(loss.at.atUs)}  ${printable(args.lostWithAcksOne(loss))}`);
   for (const violation of run.violations)
     io.out(`${formatTime(violation.at.atUs)}  ${printable(args.broken(violation.invariant, violation.detail))}`);
   if (run.violations.length === 0) io.out(args.invariantsHold);

@@ -1,5 +1,6 @@
 import { LOSS_CAUSES_EN, type LossCause } from '../scenario/claims/describe-claim-en.ts';
 import type { Recording } from '../scenario/recording/recording.ts';
+import { pluralize } from '../projection/words-en.ts';
 
 /** The strings that `run` prints besides the narration and the claims. */
 export interface RunStrings {
@@ -13,6 +14,11 @@ export interface RunStrings {
   readonly invariantsHold: string;
   broken(invariant: string, detail: string): string;
   lost(loss: { readonly kind: LossCause; readonly partition: string; readonly fromOffset: number }): string;
+  lostWithAcksOne(loss: {
+    readonly recordCount: number;
+    readonly partition: string;
+    readonly fromOffset: number;
+  }): string;
   refused(command: string, reason: string): string;
   hash(run: { readonly hash: string; readonly engineVersion: number; readonly stepCount: number }): string;
   total(count: { readonly holding: number; readonly failing: number; readonly later: number }): string;
@@ -37,6 +43,8 @@ export const runStringsEn: RunStrings = {
   broken: (invariant, detail) => `VIOLATED invariant ${invariant}: ${detail}`,
   lost: ({ kind, partition, fromOffset }) =>
     `Data loss (expected after ${LOSS_CAUSES_EN[kind]}): ${partition} from offset ${fromOffset}`,
+  lostWithAcksOne: ({ recordCount, partition, fromOffset }) =>
+    `Data loss with acks=1: ${pluralize(recordCount, 'record')} of ${partition} from offset ${fromOffset}`,
   refused: (command, reason) => `REJECTED ${command}: ${reason}`,
   hash: ({ hash, engineVersion, stepCount }) =>
     `trace hash ${hash} (engine version ${engineVersion}, ${stepCount} steps)`,

@@ -13,6 +13,8 @@ export const runStringsKo: RunStrings = {
   broken: (invariant, detail) => `불변식 위반 ${invariant}: ${detail}`,
   lost: ({ kind, partition, fromOffset }) =>
     `예상된 데이터 유실(${LOSS_CAUSES_KO[kind]}): ${partition}, 오프셋 ${fromOffset}부터`,
+  lostWithAcksOne: ({ recordCount, partition, fromOffset }) =>
+    `acks=1 데이터 유실: ${partition}, 오프셋 ${fromOffset}부터 레코드 ${recordCount}개`,
   refused: (command, reason) => `거부된 명령 ${command}: ${reason}`,
   hash: ({ hash, engineVersion, stepCount }) => `트레이스 해시 ${hash} (엔진 버전 ${engineVersion}, ${stepCount}단계)`,
   total: ({ holding, failing, later }) =>

@@ -1,58 +1,148 @@
-import { expect, onTestFinished, test } from 'vitest';
 import { Partitioners } from 'kafkajs';
-import { startChaos } from './chaos/report.ts';
-import { ClientOutcomes } from './chaos/client-outcomes.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { runCli } from '../cli/cli.ts';
+import { makeRequest } from '../engine/protocol/frames.ts';
+import { fetchRequest } from '../engine/protocol/generated/fetch-request.ts';
+import { groupsOf } from '../projection/groups/project-groups.ts';
+import { temporaryPath } from '../testing/temporary-path.ts';
+import { isLeaderUse } from './chaos/applied-fault.ts';
+import { Chaos } from './chaos/chaos.ts';
+import { reportOf } from './chaos/report.ts';
+import { exitStatusOf } from './chaos/verdict.ts';
 import { serveCluster } from './cluster.ts';
 import { connectProducer, kafkaOf, MODES, sendEach, storedValues } from './kafkajs.test-support.ts';
-import type { ClusterOptions } from './run/api.ts';
+import type { Cluster, ClusterOptions } from './run/api.ts';
 
-/** Writes a record, and plays a minute of chaos at full speed. */
-async function playChaos(options: ClusterOptions) {
-  const { cluster, run } = await serveCluster({ topics: [{ name: 'orders' }], ...options });
-  onTestFinished(() => cluster.stop());
-  const end = startChaos(run, 1);
-  await sendEach(await connectProducer(kafkaOf(cluster)), ['a']);
-  for (let step = 0; step < 300; step++) {
-    run.runTo(run.world.nowUs + 200_000);
-    await cluster.describe();
-  }
-  return { cluster, ...end() };
+async function startChaos(options: ClusterOptions = {}) {
+  const served = await serveCluster({ topics: [{ name: 'orders' }], log: () => undefined, ...options });
+  onTestFinished(() => served.cluster.stop());
+  const notices: string[] = [];
+  const chaos = new Chaos(served, {
+    seed: 1,
+    restarts: 0,
+    killCommand: () => undefined,
+    log: (line) => void notices.push(line),
+  });
+  /** Plays some time at full speed, in which a client keeps fetching from the leader of orders-0. */
+  const fetchFor = async (steps: number, isDone = () => false) => {
+    const frame = makeRequest({
+      api: 'Fetch',
+      version: 12,
+      correlationId: 1,
+      clientId: 'reader',
+      body: fetchRequest(),
+    });
+    for (let step = 0; step < steps && !isDone(); step++) {
+      served.run.runTo(served.run.world.nowUs + 100_000);
+      const brokerId = (await served.cluster.describe()).topics[0]?.partitions[0]?.leader ?? 1;
+      for (const observer of served.gateway.observers) {
+        observer.received?.({ frame, connection: 0, brokerId });
+        observer.sending?.({ frame, connection: 0, brokerId }, 'reader');
+      }
+    }
+  };
+  return { ...served, chaos, notices, fetchFor };
 }
 
-test.each(MODES)('chaos loses no acks=all record, and ends with all brokers running (%s)', async (mode) => {
-  const { cluster, lines, hasFailed } = await playChaos({ mode, controllers: 3 });
-  expect(lines.filter((line) => / s to .* s: /.test(line)).length).toBeGreaterThan(5);
-  expect(lines.join()).toContain('Client "shop": 0 of 1 acknowledged records lost');
-  expect(hasFailed).toBe(false);
+async function plainProducer(cluster: Cluster) {
+  const producer = kafkaOf(cluster, 'hasty', { retry: { retries: 0 } }).producer({
+    createPartitioner: Partitioners.DefaultPartitioner,
+  });
+  await producer.connect();
+  onTestFinished(() => producer.disconnect());
+  return producer;
+}
+
+test.each(MODES)('chaos aims at the leader in use, and loses no acks=all record (%s)', async (mode) => {
+  const { cluster, chaos, fetchFor } = await startChaos({ mode, controllers: 3 });
+  await sendEach(await connectProducer(kafkaOf(cluster)), ['a']);
+  await fetchFor(600);
+  const result = chaos.finish(0);
+  const uses = result.faults.flatMap((fault) => (fault.type === 'server' ? [isLeaderUse(fault.use)] : []));
+  expect(uses.slice(0, 6)).toEqual([true, true, true, true, false, true]);
+  expect(reportOf(result)[0]).toContain('Chaos verdict: PASSED.');
+  expect(exitStatusOf(result, { check: true })).toBe(0);
+  expect(reportOf({ ...result, status: null })[0]).toContain('INCONCLUSIVE. The command was interrupted.');
   expect(await storedValues(cluster)).toEqual(['a']);
   expect((await cluster.describe()).brokers.map(({ status }) => status)).toEqual(['running', 'running', 'running']);
 });
 
-test('chaos applies no fault that the min ISR does not tolerate', async () => {
-  const { lines } = await playChaos({ brokerConfigs: { 'min.insync.replicas': 3 } });
-  expect(lines[0]).toContain('No fault was applied');
+test.each<[ClusterOptions, string]>([
+  [{ brokerConfigs: { 'min.insync.replicas': 3 } }, 'topic orders has 3 replicas with min.insync.replicas=3'],
+  [{ controllers: 3, topics: [{ name: 'other', partitions: 3, replicationFactor: 1 }] }, 'topic other has 1 replica'],
+  [{ brokers: 1 }, 'there is only one'],
+])('chaos says at once why it can test nothing with %j', async (options, reason) => {
+  const { chaos, notices, fetchFor } = await startChaos(options);
+  expect(notices.join()).toContain(`No broker can be failed, because ${reason}`);
+  await fetchFor(50);
+  const result = chaos.finish(0);
+  expect(result.faults).toEqual([]);
+  expect(reportOf(result)[0]).toMatch(new RegExp(`INCONCLUSIVE.*${reason}`));
+  expect([exitStatusOf(result, {}), exitStatusOf(result, { check: true })]).toEqual([0, 1]);
 });
 
-test('lost records and errors are attributed to their client', async () => {
-  const { cluster, run } = await serveCluster({
-    topics: [{ name: 'orders' }],
-    brokerConfigs: { 'replica.lag.time.max.ms': 60_000 },
+test('the report says that a topic created during a fault does not tolerate it', async () => {
+  const { run, chaos, fetchFor } = await startChaos();
+  const command = vi.fn<() => void>();
+  run.subscribe({ command });
+  await fetchFor(50, () => command.mock.calls.length > 0);
+  const assignment = { 0: [1], 1: [2], 2: [3] };
+  run.issue({
+    type: 'createTopic',
+    topic: 'changelog',
+    partitionCount: 3,
+    replicationFactor: 1,
+    configs: {},
+    assignment,
   });
-  onTestFinished(() => cluster.stop());
-  const { clients } = new ClientOutcomes(run);
-  await cluster.injectFault({ api: 'Produce', action: 'error', error: 'NOT_ENOUGH_REPLICAS' });
+  expect(reportOf(chaos.finish(1)).join('\n')).toMatch(
+    /exceeded what the settings tolerate.*topic changelog has 1 replica/,
+  );
+});
+
+test('chaos makes a stable group rebalance', async () => {
+  const { cluster, run, chaos } = await startChaos({ brokers: 1 });
+  const consumer = kafkaOf(cluster).consumer({ groupId: 'billing', heartbeatInterval: 100, maxWaitTimeInMs: 50 });
+  await consumer.connect();
+  onTestFinished(() => consumer.disconnect());
+  await consumer.subscribe({ topic: 'orders' });
+  await consumer.run({ eachMessage: () => Promise.resolve() });
+  await cluster.waitFor(() => groupsOf(run.world).some(({ generationId }) => generationId > 1));
+  expect(chaos.finish(0).faults[0]).toMatchObject({ kind: 'rebalance', clientId: 'shop' });
+});
+
+test('writes that the memory budget rejects are a finding, which changes the status only with --check', async () => {
+  const { cluster, chaos } = await startChaos({ memoryMiB: 1 });
+  chaos.stopFaults();
+  const values = ['a', 'b', 'c'].map((letter) => letter.repeat(600_000));
+  await expect(sendEach(await plainProducer(cluster), values)).rejects.toThrow(/Disk error/);
+  const result = chaos.finish(0);
+  expect(reportOf(result).join('\n')).toMatch(
+    /FAILED. At least 1 record was never stored[^]*not because of a chaos fault[^]*1 x Produce: KAFKA_STORAGE_ERROR/,
+  );
+  expect([exitStatusOf(result, {}), exitStatusOf(result, { check: true })]).toEqual([0, 1]);
+});
+
+test('lost records are attributed to their client, and the replay of the recording reports them', async () => {
+  const record = temporaryPath('run.jsonl');
+  const { cluster, chaos } = await startChaos({ record, brokerConfigs: { 'replica.lag.time.max.ms': 60_000 } });
+  chaos.stopFaults();
   await sendEach(await connectProducer(kafkaOf(cluster)), ['safe']);
   const leader = await cluster.leaderOf('orders', 0);
   for (const other of [1, 2, 3].filter((id) => id !== leader)) await cluster.cutLink(leader, other);
-  const hasty = kafkaOf(cluster, 'hasty').producer({ createPartitioner: Partitioners.DefaultPartitioner });
-  await hasty.connect();
+  const hasty = await plainProducer(cluster);
   for (const value of ['a', 'b']) await hasty.send({ topic: 'orders', acks: 1, messages: [{ value }] });
-  await hasty.disconnect();
   await cluster.kill(leader);
-  // The new leader learns the high watermark only from its follower's first fetch.
-  await cluster.waitFor(({ topics }) => topics[0]?.partitions[0]?.highWatermark === 1);
   expect(await storedValues(cluster)).toEqual(['safe']);
-  expect(clients.get('hasty')?.lost).toEqual([{ partition: 'orders-0', acks: 1, fromOffset: 1, count: 2 }]);
-  expect(clients.get('shop')?.lost).toEqual([]);
-  expect(clients.get('shop')?.errors.get('Produce: NOT_ENOUGH_REPLICAS')).toBe(1);
+  const result = chaos.finish(0);
+  expect(result.findings).toMatchObject([
+    { kind: 'lost', clientId: 'hasty', cases: [{ partition: 'orders-0', fromOffset: 1, count: 2, fault: null }] },
+  ]);
+  expect(exitStatusOf(result, {})).toBe(1);
+
+  await cluster.stop();
+  const lines: string[] = [];
+  const io = { out: (line: string) => void lines.push(line), err: () => undefined };
+  expect([await runCli(['run', record], io), await runCli(['run', record, '--check'], io)]).toEqual([0, 1]);
+  expect(lines.join()).toContain('Data loss with acks=1: 2 records of orders-0 from offset 1');
 });

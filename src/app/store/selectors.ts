@@ -16,8 +16,9 @@ import type { PlaygroundState } from './playground-store.ts';
  */
 
 export function focusKey(state: PlaygroundState): string | null {
-  const { partitions } = state.view;
-  const chosen = state.uiState.chosenPartition;
+  const { partitions, externals, losses } = state.view;
+  // Real clients use many topics, and the one that lost their records matters most.
+  const chosen = state.uiState.chosenPartition ?? (externals.length > 0 ? (losses[0]?.key ?? null) : null);
   if (chosen !== null && partitions.some((partition) => partition.key === chosen)) return chosen;
   return partitions.find((partition) => !partition.topic.startsWith('__'))?.key ?? null;
 }

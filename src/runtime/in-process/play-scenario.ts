@@ -1,4 +1,4 @@
-import type { InvariantViolation, Loss } from '../../engine/invariants/invariant.ts';
+import type { InvariantViolation, Loss, PermittedLoss } from '../../engine/invariants/invariant.ts';
 import type { Claim } from '../../engine/world/claim.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { World } from '../../engine/world/world-state.ts';
@@ -35,6 +35,8 @@ export interface ScenarioRun {
   readonly violations: readonly InvariantViolation[];
   /** Records lost because faults exceeded the durability guarantee. They are reported but do not fail the run. */
   readonly losses: readonly Loss[];
+  /** Records that a leader acknowledged with acks=1, and that a later leader lacks. */
+  readonly permittedLosses: readonly PermittedLoss[];
   readonly traceHash: string;
   readonly stepCount: number;
   /** The final state. */
@@ -83,6 +85,7 @@ export function playScenario(scenario: Scenario, options: PlayOptions = {}): Sce
     ),
     violations: player.checker.checkerState.violations,
     losses: player.checker.checkerState.losses,
+    permittedLosses: player.checker.checkerState.permittedLosses,
     traceHash: hashOf(player),
     stepCount: player.world.stepCount,
     world: player.world,

@@ -133,9 +133,11 @@ export function InvariantsPill() {
   const failing = usePlayground(({ view }) => view.invariants.filter((row) => !row.holds).length);
   const hasLoss = usePlayground((state) => state.view.lostRecordCount > 0);
   const isOldBug = usePlayground((state) => state.view.hasLostToOldBug);
+  const hasRealClients = usePlayground((state) => state.view.externals.length > 0);
   const preservedFocus = usePreservedFocus();
   if (failing === 0 && !hasLoss) return null;
-  const loss = isOldBug ? strings.lossByOldBug : strings.lossAllowed;
+  const allowedLoss = hasRealClients ? strings.loss : strings.lossAllowed;
+  const loss = isOldBug ? strings.lossByOldBug : allowedLoss;
   const text = failing > 0 ? strings.invariantsShort(all - failing, all) : loss;
   return (
     <button

@@ -13,7 +13,8 @@ import { StageAnnouncer } from '../stage/frame/StageAnnouncer.tsx';
 import { ConfigsPanel } from '../panels/ConfigsPanel.tsx';
 import { InvariantsPill } from './Header.tsx';
 import { createFrameLoop } from '../context/frame-loop.ts';
-import { StringsProvider, emptyStagePainter, PageContext } from '../context/playground-context.tsx';
+import { StringsProvider, emptyStagePainter, PageContext, usePlayground } from '../context/playground-context.tsx';
+import { focusKey } from '../../app/store/selectors.ts';
 
 /** These tests update the view under components with a fake clock. */
 
@@ -126,6 +127,24 @@ test('the skipped events button keeps focus when it grows, passes it to Why? whe
   expect(document.activeElement?.textContent).toBe('Why?');
   expect(happen(3)).not.toBeNull();
   expect(document.activeElement?.textContent).toBe('Why?');
+});
+
+test("does not call a real client's data loss expected, and focuses on its partition", async () => {
+  const Focus = () => <output>{usePlayground(focusKey)}</output>;
+  const { change } = await show(
+    <>
+      <InvariantsPill />
+      <Focus />
+    </>,
+  );
+  change(({ partitions }) => ({
+    partitions: [...partitions, { ...partitions[0], key: 'sales-0', topic: 'sales' } as never],
+    externals: [{ host: 'shop' } as never],
+    lostRecordCount: 2,
+    losses: [{ key: 'sales-0', fromOffset: 0, recordCount: 2, atUs: 0 }],
+  }));
+  expect(document.querySelector('.pill')?.textContent).toBe('Data loss');
+  expect(document.querySelector('output')?.textContent).toBe('sales-0');
 });
 
 test('shows an expected data loss in the header and explains it in the checks', async () => {

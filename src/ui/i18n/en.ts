@@ -55,6 +55,7 @@ export const en = {
     invariantsHold: (holding: number, all: number) => `${holding} of ${all} invariants hold`,
     invariantsShort: (holding: number, all: number) =>
       holding === all ? `${all} checks pass` : all - holding === 1 ? '1 check fails' : `${all - holding} checks fail`,
+    loss: 'Data loss',
     lossAllowed: 'Data loss (expected)',
     lossByOldBug: 'Data loss (old bug)',
     invariantsHint: 'Conditions that must always hold, checked while the cluster runs.',

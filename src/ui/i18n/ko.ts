@@ -55,6 +55,7 @@ export const ko: Dictionary = {
     invariantsHold: (holding, all) =>
       holding === all ? `불변식 ${all}개 모두 성립` : `불변식 ${all}개 중 ${holding}개 성립`,
     invariantsShort: (holding, all) => (holding === all ? `검사 ${all}개 통과` : `검사 ${all - holding}개 실패`),
+    loss: '데이터 유실',
     lossAllowed: '보장 범위 밖의 유실',
     lossByOldBug: '옛 카프카의 버그로 유실',
     invariantsHint: '클러스터가 언제나 지켜야 하는 조건을 실행 내내 검사합니다.',

@@ -1,0 +1,22 @@
+import { dirname } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { highwater } from '../testing/built-command.ts';
+import { CHAOS_REPORTS, chaosArguments } from '../testing/clients/chaos-applications.ts';
+import { temporaryPath } from '../testing/temporary-path.ts';
+
+const APPLICATION = fileURLToPath(new URL('../testing/clients/chaos-application.mjs', import.meta.url));
+
+test.each(Object.entries(CHAOS_REPORTS))('chaos judges the KafkaJS application %s', (name, report) => {
+  const program = `"${process.execPath}" "${APPLICATION}"`;
+  const { status, err } = highwater(chaosArguments(name, { program, folder: dirname(temporaryPath('state')) }));
+  expect(err).toMatch(report);
+  expect(status).toBe(name === 'correct' ? 0 : 1);
+});
+
+test('a command without a client fails only with --check', () => {
+  const serve = (...flags: string[]) =>
+    highwater(['serve', '--port', '0', '--no-open', '--chaos', '1', '--run', 'exit 0', ...flags]);
+  expect(serve()).toMatchObject({ status: 0, err: expect.stringContaining('INCONCLUSIVE. Nothing was tested') });
+  expect(serve('--check').status).toBe(1);
+});
