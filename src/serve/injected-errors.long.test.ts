@@ -1,5 +1,4 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { ZERO_UUID } from '../engine/kernel/units.ts';
 import { errorName } from '../engine/protocol/errors.ts';
 import {
   offsetCommitRequest,
@@ -9,7 +8,7 @@ import { produceRequest } from '../engine/protocol/generated/produce-request.ts'
 import { buildBatch } from '../engine/protocol/record-batch.ts';
 import { topicIdOf } from '../engine/world/request-commands.ts';
 import { serveCluster } from './cluster.ts';
-import { connectProducer, kafkaOf, MODES, sendEach, startTestCluster } from './kafkajs.test-support.ts';
+import { connectProducer, consumeValues, kafkaOf, MODES, sendEach, startTestCluster } from './kafkajs.test-support.ts';
 import { exchange } from './raw-socket.test-support.ts';
 
 const NAMES = ['t', 'u'];
@@ -21,7 +20,7 @@ async function start(mode: (typeof MODES)[number]) {
   const admin = kafkaOf(cluster).admin();
   onTestFinished(() => admin.disconnect());
   const address = cluster.bootstrapServers.join();
-  const topicOf = (name: string) => ({ name, topicId: topicIdOf(run.world, name) ?? ZERO_UUID });
+  const topicOf = (name: string) => ({ name, topicId: topicIdOf(run.world, name) ?? '' });
   const nameOf = (topic: { name: string; topicId: string }) =>
     topic.name || NAMES.find((name) => topicOf(name).topicId === topic.topicId);
   const produce = async (value: string, acks: number, names = NAMES, version = mode === 'kraft' ? 13 : 7) => {
@@ -114,6 +113,16 @@ test('a TxnOffsetCommit error for one topic leaves the offsets of the other in t
   await expect(transaction.sendOffsets({ consumerGroupId: 'g', topics })).rejects.toThrow(/Not authorized/);
   await transaction.commit();
   await expect.poll(() => topicsAtOffset(5), { timeout: 30_000 }).toBe('u');
+});
+
+test('a commit that is fenced fails, and read_committed consumers move past its records', async () => {
+  const cluster = await startTestCluster({ brokers: 1 });
+  const transaction = await (await connectProducer(kafkaOf(cluster), 'pay')).transaction();
+  await sendEach(transaction, ['aborted']);
+  await cluster.injectFault({ api: 'EndTxn', action: 'error', error: 'INVALID_PRODUCER_EPOCH' });
+  await expect(transaction.commit()).rejects.toThrow(/old epoch/);
+  await sendEach(await connectProducer(kafkaOf(cluster)), ['later']);
+  expect(await consumeValues(kafkaOf(cluster), 'orders', 1)).toEqual(['later']);
 });
 
 test("an error after the append gives way to the broker's own rejection", async () => {

@@ -78,7 +78,7 @@ test.each(MODES)(
     const address = cluster.bootstrapServers.join();
     const window = new HistoryWindow(run, WINDOW_LIMITS);
     const page = new AttachedPage(
-      { run, window, bootstrapServers: () => [] },
+      { run, window, bootstrapServers: () => [], securityProtocol: 'PLAINTEXT' },
       { send: log, fail: (error) => expect.fail(String(error)) },
     );
     const resource = fc.constantFrom([4, '1'], [4, ''], [2, 'orders'], [8, '1'], [16, 'metrics'], [32, 'group']);
