@@ -89,49 +89,7 @@ export function createProgram(io: Io, finish: (status: number) => void, hide: (e
     await (await import('./serve-page.ts')).servePage({ port: port ?? null, opensBrowser: open }, io);
   });
 
-  program
-    .command('run')
-    .description(
-      'run a scenario or a recording, then print its events, the results of its claims (checks) and the trace hash',
-    )
-    .argument('<scenario>', SCENARIO_HELP)
-    .option('--until <time>', 'stop at this simulated time, such as 60s; later claims count as failed', parseDuration)
-    .option('--seed <n>', "use another random seed; claims may hold only with the scenario's own", parseSeed)
-    .option('--trace', 'also print every trace event')
-    .option('--check', 'exit with 1 if an acknowledged record was lost, even where Kafka allows that')
-    .option('--requests', "list a recording's requests and records instead of replaying it")
-    .addOption(languageOption())
-    .option(
-      '--disk-out <dir>',
-      "write each machine's files, unflushed data included, to a new or empty folder",
-      parseName,
-    )
-    .option('--trace-out <file>', 'write every trace event as JSON Lines', parseName)
-    .option(
-      '--describe-group <name>',
-      'describe a consumer group at the end, as kafka-consumer-groups.sh does',
-      parseName,
-    )
-    .action(async (scenario: string, options: RunOptions) => {
-      if (options.requests === true) return finish((await import('./list-requests.ts')).listRequests(scenario, io));
-      const { runScenario } = await import('./run-scenario.ts');
-      const {
-        until = null,
-        seed = null,
-        trace = false,
-        check = false,
-        lang,
-        diskOut = null,
-        traceOut = null,
-        describeGroup = null,
-      } = options;
-      finish(
-        runScenario(
-          { scenario, untilMs: until, seed, trace, check, language: lang, diskOut, traceOut, describeGroup },
-          io,
-        ),
-      );
-    });
+  addRun(program, io, finish);
 
   declareServe(program, SCENARIO_HELP).action(async (scenario: string | undefined, options: ServeArguments) =>
     finish(await (await import('./serve.ts')).serve(scenario, options, io)),
@@ -298,4 +256,50 @@ function rejectRepeatedOptions(command: Command): void {
       if (++count > 1) command.error(`error: --${option.name()} was specified more than once`);
     });
   }
+}
+
+function addRun(program: Command, io: Io, finish: (status: ExitStatus) => void): void {
+  program
+    .command('run')
+    .description(
+      'run a scenario or a recording, then print its events, the results of its claims (checks) and the trace hash',
+    )
+    .argument('<scenario>', SCENARIO_HELP)
+    .option('--until <time>', 'stop at this simulated time, such as 60s; later claims count as failed', parseDuration)
+    .option('--seed <n>', "use another random seed; claims may hold only with the scenario's own", parseSeed)
+    .option('--trace', 'also print every trace event')
+    .option('--check', 'exit with 1 if an acknowledged record was lost, even where Kafka allows that')
+    .option('--requests', "list a recording's requests and records instead of replaying it")
+    .addOption(languageOption())
+    .option(
+      '--disk-out <dir>',
+      "write each machine's files, unflushed data included, to a new or empty folder",
+      parseName,
+    )
+    .option('--trace-out <file>', 'write every trace event as JSON Lines', parseName)
+    .option(
+      '--describe-group <name>',
+      'describe a consumer group at the end, as kafka-consumer-groups.sh does',
+      parseName,
+    )
+    .action(async (scenario: string, options: RunOptions) => {
+      if (options.requests === true) return finish((await import('./list-requests.ts')).listRequests(scenario, io));
+      const { runScenario } = await import('./run-scenario.ts');
+      const {
+        until = null,
+        seed = null,
+        trace = false,
+        check = false,
+        lang,
+        diskOut = null,
+        traceOut = null,
+        describeGroup = null,
+      } = options;
+      finish(
+        runScenario(
+          { scenario, untilMs: until, seed, trace, check, language: lang, diskOut, traceOut, describeGroup },
+          io,
+        ),
+      );
+    });
 }

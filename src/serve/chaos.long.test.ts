@@ -5,13 +5,13 @@ import { makeRequest } from '../engine/protocol/frames.ts';
 import { fetchRequest } from '../engine/protocol/generated/fetch-request.ts';
 import { groupsOf } from '../projection/groups/project-groups.ts';
 import { temporaryPath } from '../testing/temporary-path.ts';
-import { isLeaderUse } from './chaos/applied-fault.ts';
 import { Chaos } from './chaos/chaos.ts';
 import { reportOf } from './chaos/report.ts';
 import { exitStatusOf } from './chaos/verdict.ts';
 import { serveCluster } from './cluster.ts';
 import { connectProducer, kafkaOf, MODES, sendEach, storedValues } from './kafkajs.test-support.ts';
 import type { Cluster, ClusterOptions } from './run/api.ts';
+import { isLeaderUse } from './chaos/broker-use.ts';
 
 async function startChaos(options: ClusterOptions = {}) {
   const served = await serveCluster({ topics: [{ name: 'orders' }], log: () => undefined, ...options });

@@ -4,14 +4,9 @@ import { sessionTimeoutMs } from '../../simulation/fault-schedule.ts';
 import type { Prng } from '../../simulation/prng.ts';
 import type { ToleratedKind } from '../../simulation/tolerated-faults.ts';
 import type { FragileTopic } from './obstacles.ts';
+import type { BrokerUse } from './broker-use.ts';
 
 export type ServerFaultKind = ToleratedKind | 'isolateThenKill';
-
-/** What a client uses a broker for. `name` is a client id, a group id or a transactional id. */
-export interface BrokerUse {
-  readonly role: 'writeLeader' | 'readLeader' | 'groupCoordinator' | 'transactionCoordinator';
-  readonly name: string;
-}
 
 export interface ServerFault {
   readonly type: 'server';
@@ -49,8 +44,4 @@ export function drawDurationUs(world: World, prng: Prng, [from, to]: readonly [n
 
 export function isKill({ kind }: AppliedFault): boolean {
   return kind === 'killAfter' || kind === 'killBefore';
-}
-
-export function isLeaderUse(use: BrokerUse | null): boolean {
-  return use?.role === 'writeLeader' || use?.role === 'readLeader';
 }

@@ -15,7 +15,7 @@ import { drawDurationUs, isKill, type ClientFault, type ClientFaultKind } from '
 
 export interface ClientFaultOptions {
   readonly seed: number;
-  /** The most times that the command is killed and started again. */
+  /** How often to kill the command. If all those kills precede its first commit, it is killed once more there. */
   readonly restarts: number;
   readonly killCommand: () => void;
 }
@@ -45,6 +45,7 @@ export class ClientFaults implements TrafficObserver {
   private readonly prng: Prng;
   private readonly schedules = new Map<string, Schedule>();
   private killCount = 0;
+  private commitKillCount = 0;
   /** The earliest time of the next kill. It is null until the command has traffic, and Infinity while it is down. */
   private nextKillUs: InstantUs | null = null;
   private hasFetched = false;
@@ -90,13 +91,18 @@ export class ClientFaults implements TrafficObserver {
     const { world } = this.run;
     const isCommit = COMMIT_APIS.has(frame.api);
     const isFetch = FETCH_APIS.has(frame.api);
-    if (this.killCount >= this.options.restarts || !(isCommit || isFetch || frame.api === 'Produce')) return null;
+    const { restarts } = this.options;
+    const isFirstCommit = isCommit && this.commitKillCount === 0 && restarts > 0;
+    if ((this.killCount >= restarts && !isFirstCommit) || !(isCommit || isFetch || frame.api === 'Produce'))
+      return null;
     this.hasFetched ||= isFetch;
     this.nextKillUs ??= world.nowUs + drawDurationUs(world, this.prng, GAP_AFTER_RESTART);
     const dueUs = this.nextKillUs + (this.hasFetched && !isCommit ? COMMIT_WAIT_US : 0);
-    if (world.nowUs < dueUs && !(isCommit && this.killCount === 0)) return null;
+    if (world.nowUs < dueUs && !isFirstCommit) return null;
     this.nextKillUs = Infinity;
-    return this.killCount++ % 2 === 0 && hasResponse(frame) ? 'killAfter' : 'killBefore';
+    const turn = isCommit ? this.commitKillCount++ : this.killCount;
+    this.killCount += 1;
+    return turn % 2 === 0 && hasResponse(frame) ? 'killAfter' : 'killBefore';
   }
 
   private nextFault(frame: RequestFrame): ClientFaultKind | null {

@@ -13,7 +13,7 @@ export interface ClientOutcome {
   acknowledgedCount: number;
   hasFetched: boolean;
   hasTransactions: boolean;
-  /** The number of error responses by API and error, without the routine ones. */
+  /** The number of error responses by API and error. */
   readonly errors: Map<string, number>;
   readonly lost: LostRange[];
 }
@@ -28,10 +28,6 @@ export interface LostRange {
   readonly fromOffset: number;
   count: number;
 }
-
-/** A client gets these errors while it looks for a new topic or a coordinator, and retries by itself. */
-const ROUTINE_ERROR =
-  /^Metadata: (LEADER_NOT_AVAILABLE|UNKNOWN_TOPIC_OR_PARTITION)$|: (COORDINATOR_NOT_AVAILABLE|COORDINATOR_LOAD_IN_PROGRESS|NOT_COORDINATOR|CONCURRENT_TRANSACTIONS)$/;
 
 type Acknowledgement = EventOf<'RecordsAcknowledged'>;
 
@@ -65,7 +61,7 @@ export class ClientOutcomes implements RunObserver, TrafficObserver {
   completed({ frame }: ReceivedRequest, response: ResponseFrame | null): void {
     const error = response === null ? null : errorIn(response);
     const what = `${frame.api}: ${error}`;
-    if (error === null || ROUTINE_ERROR.test(what)) return;
+    if (error === null) return;
     const { errors } = this.outcomeOf(frame.clientId);
     errors.set(what, (errors.get(what) ?? 0) + 1);
   }

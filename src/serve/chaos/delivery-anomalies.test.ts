@@ -3,7 +3,10 @@ import { expect, test } from 'vitest';
 import { findAnomalies } from './delivery-anomalies.ts';
 import type { SentBatch } from './sent-batches.ts';
 
-type Attempt = Partial<SentBatch> & { contents: number[]; outcome: 'acknowledged' | 'responseLost' | 'rejected' };
+type Attempt = Partial<SentBatch> & {
+  contents: readonly number[];
+  outcome: 'acknowledged' | 'responseLost' | 'rejected';
+};
 
 /** Plays attempts one after another on one partition, and returns the number of records by anomaly. */
 function anomaliesOf(attempts: Attempt[], finalRestartCount = 0) {
@@ -88,6 +91,14 @@ test('another producer with the same client id reorders nothing', () => {
     anomaliesOf([attempt('rejected', 1), attempt('acknowledged', 2, { connection: 2 }), attempt('acknowledged', 1)]),
   ).toEqual({});
 });
+
+test.each([null, '7:0'])(
+  'a request that is read after its own retry is no missing record (producer %s)',
+  (producer) => {
+    const late = attempt('rejected', 1, { producer, error: 'NOT_LEADER_OR_FOLLOWER' });
+    expect(anomaliesOf([attempt('acknowledged', 1, { producer, connection: 2 }), late])).toEqual({});
+  },
+);
 
 test('a killed command is not blamed for the records that it had in flight', () => {
   expect(

@@ -49,7 +49,8 @@ export function findAnomalies(batches: readonly SentBatch[], finalRestartCount: 
       const mayBeResent = lastStored !== undefined && lastStored.sentUs >= last.endedUs && lastStored !== first;
       if (mayBeResent && records[i + 1]?.first.restartCount === last.restartCount && wasGivenUp(last))
         add('ambiguous', last);
-      else if (stored === undefined && !mayBeResent) add(wasGivenUp(last) ? 'neverStored' : 'interrupted', last);
+      else if (stored === undefined && !mayBeResent && !isLateOriginal(last, lastStored))
+        add(wasGivenUp(last) ? 'neverStored' : 'interrupted', last);
     }
   }
   return [...found.values()].sort((a, b) => a.batch.index - b.batch.index);
@@ -61,6 +62,13 @@ function isStored(batch: SentBatch): boolean {
 
 function isAcknowledged({ error }: SentBatch): boolean {
   return error === 'NONE';
+}
+
+/** A request to a silent broker can wait in its socket, and be read only after its retry on another connection. */
+function isLateOriginal({ error, connection }: SentBatch, retry: SentBatch | undefined): boolean {
+  return (
+    retry !== undefined && retry.connection !== connection && (error === null || error === 'NOT_LEADER_OR_FOLLOWER')
+  );
 }
 
 function writerOf({ restartCount, partition, producer, clientId }: SentBatch): string {
@@ -84,19 +92,19 @@ function mayRetry(failed: SentBatch, next: SentBatch): boolean {
 function recordsByContent(batches: readonly SentBatch[]): SentRecord[][] {
   const failed = batches.filter((batch) => !isAcknowledged(batch));
   const groups = new Map<number, SentRecord[]>(failed.flatMap(({ contents }) => contents.map((one) => [one, []])));
-  const unacknowledged = new Map<string, SentRecord[]>();
+  const retriable = new Map<string, SentRecord[]>();
   for (const batch of batches)
     for (const [i, content] of batch.contents.entries()) {
       const group = groups.get(content);
       if (group === undefined) continue;
       const key = `${content} ${batch.producer === null ? batch.timestamps[i] : batch.baseSequence + i} ${writerOf(batch)}`;
-      const queue = unacknowledged.get(key) ?? [];
+      const queue = retriable.get(key) ?? [];
       const isRetry = queue[0] !== undefined && (batch.producer !== null || mayRetry(queue[0].last, batch));
       const record = (isRetry ? queue.shift() : undefined) ?? { attempts: [], first: batch, last: batch };
       if (!isRetry) group.push(record);
       record.attempts.push(batch);
       record.last = batch;
-      if (!isAcknowledged(batch)) listIn(unacknowledged, key).push(record);
+      if (!isAcknowledged(batch) || batch.producer !== null) listIn(retriable, key).push(record);
     }
   return [...groups.values()];
 }

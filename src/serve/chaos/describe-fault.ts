@@ -1,5 +1,6 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import type { AppliedFault, BrokerUse, ServerFaultKind } from './applied-fault.ts';
+import type { AppliedFault, ServerFaultKind } from './applied-fault.ts';
+import type { BrokerUse } from './broker-use.ts';
 
 const SERVER_FAULTS: Readonly<Record<ServerFaultKind, string>> = {
   kill: 'was killed',

@@ -8,6 +8,11 @@ import { describeFailures, isFailure, recordCountOf, verdictOf, type ChaosResult
 
 const MAX_LISTED = 20;
 const MAX_CASES = 5;
+/** A client gets these errors while it looks for a new topic or a coordinator, and retries by itself. */
+const ROUTINE_ERROR =
+  /^Metadata: (LEADER_NOT_AVAILABLE|UNKNOWN_TOPIC_OR_PARTITION)$|: (COORDINATOR_NOT_AVAILABLE|COORDINATOR_LOAD_IN_PROGRESS|NOT_COORDINATOR|CONCURRENT_TRANSACTIONS)$/;
+/** More routine errors than this suggest a client that is stuck. */
+const MAX_ROUTINE_ERRORS = 50;
 const SAFE_SETTINGS = 'Set acks=all and enable.idempotence=true';
 
 /** Returns the lines of the report, of which the first is the verdict. */
@@ -21,7 +26,7 @@ export function reportOf(result: ChaosResult): string[] {
     ...section('Warnings', [...coverageWarnings(result, reason), ...limited(settingWarnings(result))]),
     ...section('Only the application can check', applicationChecks(result)),
     ...section(`Faults of seed ${seed}`, limited(faults.map(faultLine), 2 * MAX_LISTED)),
-    ...section('Clients, with the errors other than routine lookups', limited(clients.flatMap(clientLine))),
+    ...section('Clients and their errors, apart from routine ones', limited(clients.flatMap(clientLine))),
   ];
 }
 
@@ -160,7 +165,9 @@ function applicationChecks({ clients, batches, faults }: ChaosResult): string[] 
 function clientLine({ clientId, acknowledgedCount, errors }: ClientOutcome): string[] {
   const parts = [
     ...(acknowledgedCount === 0 ? [] : [`${pluralize(acknowledgedCount, 'record')} acknowledged`]),
-    ...[...errors].map(([what, count]) => `${count} x ${what}`),
+    ...[...errors]
+      .filter(([what, count]) => count > MAX_ROUTINE_ERRORS || !ROUTINE_ERROR.test(what))
+      .map(([what, count]) => `${count} x ${what}`),
   ];
   return parts.length === 0 ? [] : [`${JSON.stringify(clientId)}: ${parts.join('; ')}`];
 }

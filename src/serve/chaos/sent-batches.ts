@@ -1,5 +1,4 @@
 import { createHash } from 'node:crypto';
-import { topicNameOf } from '../../engine/broker/metadata/metadata-cache.ts';
 import type { EventOf } from '../../engine/invariants/invariant.ts';
 import { currentPartitionKey } from '../../engine/invariants/topic-identities.ts';
 import { partitionName } from '../../engine/kernel/partition-name.ts';
@@ -18,10 +17,9 @@ import {
   type BatchRecord,
 } from '../../engine/protocol/record-batch.ts';
 import type { ResponseFrame } from '../../engine/protocol/wire.ts';
-import type { World } from '../../engine/world/world-state.ts';
-import { runningBrokers } from '../../projection/leaders.ts';
 import type { ReceivedRequest, TrafficObserver } from '../gateway/traffic.ts';
 import type { RunObserver, ServedRun } from '../run/served-run.ts';
+import { topicNamed } from './broker-use.ts';
 
 /** One attempt of a producer to write a batch. */
 export interface SentBatch {
@@ -91,7 +89,7 @@ export class SentBatches implements TrafficObserver, RunObserver {
     const ofRequest = new Map<string, SentBatch>();
     this.ofRequest.set(request, ofRequest);
     for (const { name, topicId, partitionData } of frame.body.topicData) {
-      const topic = usesTopicIds(frame) ? topicNamed(world, topicId) : name;
+      const topic = topicNamed(world, { name, topicId });
       const prefix = Buffer.from(`${topic} ${clientId}`);
       for (const { index, records } of partitionData) {
         const bytes = records?.[0];
@@ -159,10 +157,6 @@ export function listIn<Key, Item>(lists: Map<Key, Item[]>, key: Key): Item[] {
   const list = lists.get(key) ?? [];
   lists.set(key, list);
   return list;
-}
-
-function topicNamed(world: World, topicId: string): string {
-  return runningBrokers(world).flatMap(({ metadata }) => topicNameOf(metadata, topicId) ?? [])[0] ?? topicId;
 }
 
 function hashOf(prefix: Uint8Array, { key, value, headers }: BatchRecord): number {

@@ -15,14 +15,9 @@ import {
 } from '../../simulation/tolerated-faults.ts';
 import type { ReceivedRequest, TrafficObserver } from '../gateway/traffic.ts';
 import type { ServedRun } from '../run/served-run.ts';
-import {
-  drawDurationUs,
-  isLeaderUse,
-  type BrokerUse,
-  type ServerFault,
-  type ServerFaultKind,
-} from './applied-fault.ts';
+import { drawDurationUs, type ServerFault, type ServerFaultKind } from './applied-fault.ts';
 import { fragileTopics } from './obstacles.ts';
+import { type BrokerUse, isLeaderUse, brokerUseOf, hasRole } from './broker-use.ts';
 
 interface Target extends BrokerUse {
   /** Whether the client writes with acks=0 or acks=1, so that a leader can hold the only copy of its records. */
@@ -33,7 +28,7 @@ interface Target extends BrokerUse {
 
 const STEP_US = 100_000;
 // These times are multiples of the brokers' session timeout.
-const FIRST_DELAY = [0.05, 0.3] as const;
+const FIRST_DELAY = [0.02, 0.05] as const;
 const DURATION = [0.3, 3] as const;
 const ISOLATION_BEFORE_KILL = [0.2, 0.5] as const;
 const MAX_FAILOVER = [10, 10] as const;
@@ -67,11 +62,12 @@ export class ServerFaults implements TrafficObserver {
     return last?.brokerId === brokerId && last.untilUs === null;
   }
 
-  sending({ frame, brokerId }: ReceivedRequest): void {
-    const target = this.targetOf(frame);
-    const machine = brokerHost(brokerId);
+  sending(request: ReceivedRequest): void {
+    const target = this.targetOf(request.frame);
+    const machine = brokerHost(request.brokerId);
     if (target === null || this.steps !== null || !this.isNext(target) || !this.isExpendable(machine)) return;
     const { world } = this.run;
+    if (!hasRole(world, request, target)) return;
     const controller = controllerHostOf(world, clusterImage(world)) ?? '';
     const isControllersTurn = (this.applied.length + 1) % CONTROLLER_PERIOD === 0;
     this.steps =
@@ -189,24 +185,4 @@ export class ServerFaults implements TrafficObserver {
 /** Orders the targets by their number of faults, and then producers with weak acks, other leaders and coordinators. */
 function rankOf(target: Target): number {
   return 3 * target.faultCount + Number(!target.hasWeakAcks) + Number(!isLeaderUse(target));
-}
-
-function brokerUseOf(frame: RequestFrame): BrokerUse | null {
-  switch (frame.api) {
-    case 'Produce':
-      return { role: 'writeLeader', name: frame.clientId };
-    case 'Fetch':
-    case 'ShareFetch':
-      return { role: 'readLeader', name: frame.clientId };
-    case 'Heartbeat':
-    case 'OffsetCommit':
-      return { role: 'groupCoordinator', name: frame.body.groupId };
-    case 'ConsumerGroupHeartbeat':
-    case 'ShareGroupHeartbeat':
-      return frame.body.memberEpoch > 0 ? { role: 'groupCoordinator', name: frame.body.groupId } : null;
-    case 'EndTxn':
-      return { role: 'transactionCoordinator', name: frame.body.transactionalId };
-    default:
-      return null;
-  }
 }

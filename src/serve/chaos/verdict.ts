@@ -1,10 +1,11 @@
 import type { InvariantViolation } from '../../engine/invariants/invariant.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import { listWithAnd, pluralize } from '../../projection/words-en.ts';
-import { isLeaderUse, type AppliedFault, type BrokerUse } from './applied-fault.ts';
+import { type AppliedFault } from './applied-fault.ts';
 import type { ClientOutcome } from './client-outcomes.ts';
 import type { Finding } from './findings.ts';
 import type { SentBatch } from './sent-batches.ts';
+import { type BrokerUse, isLeaderUse } from './broker-use.ts';
 
 export interface ChaosResult {
   readonly seed: number;

@@ -13,8 +13,9 @@ test.each(MODES)('readRecords returns every acknowledged record right after a le
 
 test('the total lag is null until every partition that has records has a commit within its log', async () => {
   const cluster = await startTestCluster({ topics: [{ name: 'orders', partitions: 3 }] });
-  const producer = await connectProducer(kafkaOf(cluster), 'billing');
+  let count = 0;
   const commit = async (partition: number, offset: number) => {
+    const producer = await connectProducer(kafkaOf(cluster), `biller-${count++}`);
     const transaction = await producer.transaction();
     const topics = [{ topic: 'orders', partitions: [{ partition, offset: String(offset) }] }];
     await transaction.sendOffsets({ consumerGroupId: 'billing', topics });

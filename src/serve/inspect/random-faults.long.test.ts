@@ -22,7 +22,10 @@ const FAULT_COUNT = 6;
 
 async function startWithoutClock(mode: 'kraft' | 'zookeeper', seed: number) {
   const topics = [{ name: 'orders', partitions: PARTITIONS.length, configs: { 'min.insync.replicas': 2 } }];
-  const served = servedScenario({ mode, seed, controllers: 3, topics }, null);
+  const served = servedScenario(
+    { mode, seed, controllers: 3, topics, brokerConfigs: { 'auto.create.topics.enable': false } },
+    null,
+  );
   const member = groupMemberOf('orders', 'billing');
   const configs = { ...member.configs, 'auto.commit.interval.ms': '200', 'request.timeout.ms': '1000' };
   const clients = {

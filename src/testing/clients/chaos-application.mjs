@@ -35,7 +35,8 @@ async function consume() {
     sessionTimeout: 2000,
     heartbeatInterval: 200,
     maxWaitTimeInMs: 100,
-    retry,
+    // KafkaJS retries a commit at the old coordinator, and looks for the new one only when it restarts the consumer.
+    retry: { ...retry, retries: 3 },
   });
   await consumer.connect();
   await consumer.subscribe({ topic: 'orders', fromBeginning: true });

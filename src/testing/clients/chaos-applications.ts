@@ -14,7 +14,7 @@ export function chaosArguments(
   name: string,
   { program, folder }: { readonly program: string; readonly folder: string },
 ): string[] {
-  const restarts = name === 'correct' || name === 'commits-first' ? ' --chaos-restarts 2' : '';
+  const restarts = name === 'correct' || name === 'commits-first' ? ' --chaos-restarts 1' : '';
   const options = `--port 0 --page-port 0 --no-open --topic orders:3 --config min.insync.replicas=2 --chaos 1 --check${restarts}`;
   return ['serve', ...options.split(' '), '--run', `${program} ${name} "${folder}"`];
 }
