@@ -20,7 +20,7 @@ export interface ControlAddress {
 
 /** Serves the page and the HTTP API of a served cluster. */
 export async function offerPage(
-  { cluster, run, securityProtocol }: ServedCluster,
+  { cluster, run, gateway: { securityProtocol } }: ServedCluster,
   options: PageOptions,
   log: (line: string) => void,
 ): Promise<ControlAddress> {

@@ -14,7 +14,6 @@ import { releaseOfMode } from '../engine/world/scenario-features.ts';
 import { logToStandardError } from './run/log.ts';
 import { SaslUsers } from './security/sasl-users.ts';
 import { tlsWrapper } from './security/tls.ts';
-import type { SecurityProtocol } from '../engine/networks/listeners.ts';
 
 const LOOPBACK = '127.0.0.1';
 const START_STEP_US = 50_000;
@@ -33,7 +32,6 @@ export interface ServeSettings {
 export interface ServedCluster {
   readonly cluster: Cluster;
   readonly run: ServedRun;
-  readonly securityProtocol: SecurityProtocol;
   /** Creates the file of the `record` option, if there is one. */
   readonly openRecording: () => void;
   readonly gateway: Gateway;

@@ -33,7 +33,12 @@ export async function clusterWithPage(
   onTestFinished(() => served.cluster.stop());
   const window = windows[0] as HistoryWindow;
   const address = await startPageServer(
-    { ...served, window, bootstrapServers: () => served.cluster.bootstrapServers },
+    {
+      run: served.run,
+      securityProtocol: served.gateway.securityProtocol,
+      window,
+      bootstrapServers: () => served.cluster.bootstrapServers,
+    },
     {
       cluster: served.cluster,
       host: '127.0.0.1',
