@@ -39,7 +39,7 @@ export class Chaos {
     this.startUs = run.world.nowUs;
     this.servers = new ServerFaults(run, options.seed);
     this.clients = new ClientFaults(run, options);
-    this.outcomes = new ClientOutcomes(run);
+    this.outcomes = new ClientOutcomes(run, ({ acks }) => acks === 1 && !this.sent.isTruncated);
     this.sent = new SentBatches(run);
     gateway.observers.push(this.outcomes, this.sent, {
       sending: (request, machine) => {

@@ -23,7 +23,8 @@ export interface ClientFaultOptions {
 /** The requests of one API from one client or group, which get their kinds of fault in turn. */
 interface Schedule {
   faultCount: number;
-  nextUs: InstantUs;
+  /** Null until the client is back, because its first requests after a backoff carry all that has queued up. */
+  nextUs: InstantUs | null;
   /** Whether a request has succeeded since the last fault. Faults in a row would use up a correct client's retries. */
   hasRecovered: boolean;
 }
@@ -108,17 +109,17 @@ export class ClientFaults implements TrafficObserver {
   private nextFault(frame: RequestFrame): ClientFaultKind | null {
     const { world } = this.run;
     const key = scheduleKeyOf(frame);
-    const { faultCount, nextUs, hasRecovered } = this.schedules.get(key) ?? {
-      faultCount: 0,
-      nextUs: 0,
-      hasRecovered: true,
-    };
-    if (!hasRecovered || world.nowUs < nextUs) return null;
+    const schedule = this.schedules.get(key) ?? { faultCount: 0, nextUs: 0, hasRecovered: true };
+    if (!schedule.hasRecovered) return null;
+    schedule.nextUs ??= world.nowUs + drawDurationUs(world, this.prng, GAP);
+    if (world.nowUs < schedule.nextUs) return null;
     const kinds = faultKindsFor(world, frame);
-    const kind = kinds[faultCount % kinds.length];
+    const kind = kinds[schedule.faultCount % kinds.length];
     if (kind === undefined) return null;
-    const gapUs = drawDurationUs(world, this.prng, faultCount + 1 < kinds.length ? GAP_IN_FIRST_ROUND : GAP);
-    this.schedules.set(key, { faultCount: faultCount + 1, nextUs: world.nowUs + gapUs, hasRecovered: false });
+    const faultCount = schedule.faultCount + 1;
+    const nextUs =
+      faultCount < kinds.length ? world.nowUs + drawDurationUs(world, this.prng, GAP_IN_FIRST_ROUND) : null;
+    this.schedules.set(key, { faultCount, nextUs, hasRecovered: false });
     return kind;
   }
 }

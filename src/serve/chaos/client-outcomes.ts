@@ -42,8 +42,11 @@ export class ClientOutcomes implements RunObserver, TrafficObserver {
   private readonly clientIdOfMachine = new Map<string, string>();
   private readonly acknowledged = new Map<string, Acknowledgement[]>();
   private readonly seen = { losses: 0, permittedLosses: 0 };
+  private readonly isFollowed: (batch: Acknowledgement) => boolean;
 
-  constructor(run: ServedRun) {
+  /** The losses of the batches for which `isFollowed` holds when they are acknowledged are counted elsewhere. */
+  constructor(run: ServedRun, isFollowed: (batch: Acknowledgement) => boolean) {
+    this.isFollowed = isFollowed;
     this.run = run;
     run.subscribe(this);
   }
@@ -100,6 +103,7 @@ export class ClientOutcomes implements RunObserver, TrafficObserver {
   private remember(batch: Acknowledgement): void {
     const client = this.senderOf(batch);
     if (client !== undefined) client.acknowledgedCount += batch.recordCount;
+    if (this.isFollowed(batch)) return;
     const key = currentPartitionKey(this.run.checker.checkerState, batch);
     const batches = this.acknowledged.get(key) ?? [];
     if (batches.push(batch) > 2 * KEPT_BATCHES) batches.splice(0, KEPT_BATCHES);

@@ -100,6 +100,12 @@ test.each([null, '7:0'])(
   },
 );
 
+test('an acks=1 record that a deposed leader acknowledged is lost unless the client sent it again', () => {
+  const append = { offset: 4, leaderEpoch: 0, leaderships: [{ leaderEpoch: 1, logEndOffset: 4 }] };
+  const deposed = attempt('acknowledged', 1, { acks: 1, append, contents: [1, 2, 3] });
+  expect(anomaliesOf([attempt('acknowledged', 1, { acks: 1, connection: 2 }), deposed])).toEqual({ lost: 2 });
+});
+
 test('a killed command is not blamed for the records that it had in flight', () => {
   expect(
     anomaliesOf(

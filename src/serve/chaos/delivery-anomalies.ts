@@ -4,7 +4,7 @@ import { listIn, storedOffset, type SentBatch } from './sent-batches.ts';
  * What went wrong with a record. An `interrupted` record was not stored when the command was killed or the observation
  * ended. An `ambiguous` one failed, and a later record with equal contents may or may not be its retry.
  */
-export type AnomalyKind = 'neverStored' | 'duplicated' | 'reordered' | 'interrupted' | 'ambiguous';
+export type AnomalyKind = 'lost' | 'neverStored' | 'duplicated' | 'reordered' | 'interrupted' | 'ambiguous';
 
 /** An anomaly of some records, with the attempt whose failure led to it. */
 export interface Anomaly {
@@ -21,7 +21,7 @@ interface SentRecord {
 }
 
 /**
- * Compares what producers sent with what the logs kept. Acknowledged records that were lost are left to the invariants.
+ * Compares what producers sent with what the logs kept. Losses with acks=all are left to the invariants.
  * `finalRestartCount` names the run of the command that was observed to its own end, and is null if there is none.
  */
 export function findAnomalies(batches: readonly SentBatch[], finalRestartCount: number | null): Anomaly[] {
@@ -32,6 +32,8 @@ export function findAnomalies(batches: readonly SentBatch[], finalRestartCount: 
   };
   for (const batch of batches)
     if (batch.acks === 0 && !isStored(batch)) add('neverStored', batch, batch.contents.length);
+
+  for (const batch of lostWithAcksOne(batches)) add('lost', batch);
 
   const lastAcknowledged = new Map(batches.filter(isAcknowledged).map((batch) => [writerOf(batch), batch]));
   const wasGivenUp = (batch: SentBatch): boolean =>
@@ -54,6 +56,32 @@ export function findAnomalies(batches: readonly SentBatch[], finalRestartCount: 
     }
   }
   return [...found.values()].sort((a, b) => a.batch.index - b.batch.index);
+}
+
+/**
+ * Returns the batch of each acks=1 record that a later leader lacks. A client that has left a silent broker never reads
+ * its acknowledgements, so a record that it has also sent on another connection is not lost.
+ */
+function lostWithAcksOne(batches: readonly SentBatch[]): SentBatch[] {
+  const lost = batches.filter(
+    (batch) => batch.acks === 1 && isAcknowledged(batch) && batch.append !== null && !isStored(batch),
+  );
+  const contents = new Set(lost.flatMap((batch) => batch.contents));
+  const copies = new Map<string, SentBatch[]>();
+  const keysOf = (batch: SentBatch, i: number): [string, string] => {
+    const key = `${batch.restartCount} ${batch.contents[i]}`;
+    return [key, `${key} ${batch.timestamps[i]}`];
+  };
+  for (const batch of batches.filter(isStored))
+    for (const [i, content] of batch.contents.entries())
+      if (contents.has(content)) for (const key of keysOf(batch, i)) listIn(copies, key).push(batch);
+  return lost.flatMap((batch) =>
+    batch.contents.flatMap((_, i) => {
+      const [equal = [], identical = []] = keysOf(batch, i).map((key) => copies.get(key));
+      const retries = equal.length === 1 ? equal.filter(({ index }) => index > batch.index) : [];
+      return [...retries, ...identical].some(({ connection }) => connection !== batch.connection) ? [] : [batch];
+    }),
+  );
 }
 
 function isStored(batch: SentBatch): boolean {

@@ -5,7 +5,7 @@ import { storedOffset, type SentBatch } from './sent-batches.ts';
 
 /** Records of one producer that went wrong in one way. */
 export interface Finding {
-  readonly kind: AnomalyKind | 'lost';
+  readonly kind: AnomalyKind;
   readonly clientId: string;
   readonly acks: number;
   readonly isIdempotent: boolean;
@@ -55,11 +55,18 @@ export function collectFindings(
       );
     }
   for (const { kind, batch, count } of anomalies) {
-    const { clientId, acks, error, partition } = batch;
-    const fault = clientFaultOf(batch, faults) ?? serverFaultOf(batch, ofServers) ?? null;
+    const { clientId, acks, partition } = batch;
+    const error = kind === 'lost' ? null : batch.error;
+    const fault = clientFaultOf(batch, faults) ?? serverFaultOf({ ...batch, error }, ofServers) ?? null;
     add(
       { kind, clientId, acks, isIdempotent: batch.producer !== null },
-      { fault, error, partition, fromOffset: storedOffset(batch), count },
+      {
+        fault,
+        error,
+        partition,
+        fromOffset: kind === 'lost' ? (batch.append?.offset ?? null) : storedOffset(batch),
+        count,
+      },
     );
   }
   return [...findings.values()];

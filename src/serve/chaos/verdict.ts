@@ -52,8 +52,8 @@ export function recordCountOf(findings: readonly Finding[]): number {
 export function describeFailures(findings: readonly Finding[]): string[] {
   return Object.entries(FAILURES).flatMap(([kind, text]) => {
     const count = recordCountOf(findings.filter((finding) => finding.kind === kind));
-    // Records that a client gave up on before they arrived cannot be counted.
-    const bound = kind === 'neverStored' ? 'at least ' : '';
+    // A request that a closed connection kept from arriving cannot be counted.
+    const bound = kind === 'neverStored' || kind === 'reordered' ? 'at least ' : '';
     return count === 0 ? [] : [`${bound}${pluralize(count, 'record')} ${count === 1 ? 'was' : 'were'} ${text}`];
   });
 }
