@@ -73,6 +73,7 @@ test('the HTTP API checks the token, Origin, Host, size and fields of a request'
   expect(await call(valid, {}, { path: '/api/constructor' })).toMatch(/^404 .*leaderOf/);
   expect(await call('', {}, { method: 'GET' })).toMatch(/^405 .*POST/);
   expect(await call(valid.padEnd(70_000))).toMatch(/^413 .*65536/);
+  expect(await call('{"a":sesame}')).toMatch(/^400 (?!.*sesame).*column 6/);
   expect(await call('{')).toMatch(/^400 .*not valid JSON/);
   expect(await call('{"topic":"orders"}')).toMatch(/^400 .*partition/);
   expect(await call('{"topic":"orders","partition":0,"timeout":1}')).toMatch(/^400 .*timeout/);

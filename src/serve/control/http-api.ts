@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { describeJsonSyntaxError } from '../../scenario/format/json-syntax-error.ts';
 import { isObject, object, parseWith } from '../../scenario/format/schema.ts';
 import { ClusterError, type Cluster, type ClusterDescription } from '../run/api.ts';
 import { API_PATH, callMethod, fieldsOf, METHOD_NAMES, METHODS, type MethodName } from '../run/methods.ts';
@@ -31,7 +32,7 @@ export function sendReply(response: ServerResponse, reply: Reply): void {
 async function replyTo(cluster: Cluster, request: IncomingMessage): Promise<Reply> {
   const name = METHOD_NAMES.find((one) => request.url === API_PATH + one);
   if (name === undefined)
-    return { status: 404, reason: `There is no method at ${request.url}. The methods are ${METHOD_NAMES.join(', ')}.` };
+    return { status: 404, reason: `There is no such method. The methods are ${METHOD_NAMES.join(', ')}.` };
   if (request.method !== 'POST') return { status: 405, reason: 'Use POST, with the arguments as a JSON object.' };
   const body = await readBody(request);
   if (body === null) return { status: 413, reason: `The body exceeds the limit of ${MAX_BODY_BYTES} bytes.` };
@@ -56,8 +57,8 @@ function readBody(request: IncomingMessage): Promise<Buffer | null> {
 function parseJson(body: Buffer): unknown {
   try {
     return JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(body) || '{}');
-  } catch (error) {
-    throw new ClusterError(`The body is not valid JSON: ${(error as Error).message}`);
+  } catch {
+    throw new ClusterError(`The body is not valid JSON: ${describeJsonSyntaxError(String(body))}`);
   }
 }
 
