@@ -118,7 +118,7 @@ test('writes that the memory budget rejects are a finding, which changes the sta
   await expect(sendEach(await plainProducer(cluster), values)).rejects.toThrow(/Disk error/);
   const result = chaos.finish(0);
   expect(reportOf(result).join('\n')).toMatch(
-    /FAILED. At least 1 record was never stored[^]*not because of a chaos fault[^]*1 x Produce: KAFKA_STORAGE_ERROR/,
+    /FAILED. At least 1 record was never stored[^]*with no chaos fault as the direct cause[^]*1 x Produce: KAFKA_STORAGE_ERROR/,
   );
   expect([exitStatusOf(result, {}), exitStatusOf(result, { check: true })]).toEqual([0, 1]);
 });

@@ -63,9 +63,7 @@ export function findAnomalies(batches: readonly SentBatch[], finalRestartCount: 
  * its acknowledgements, so a record that it has also sent on another connection is not lost.
  */
 function lostWithAcksOne(batches: readonly SentBatch[]): SentBatch[] {
-  const lost = batches.filter(
-    (batch) => batch.acks === 1 && isAcknowledged(batch) && batch.append !== null && !isStored(batch),
-  );
+  const lost = batches.filter(isLost);
   const contents = new Set(lost.flatMap((batch) => batch.contents));
   const copies = new Map<string, SentBatch[]>();
   const keysOf = (batch: SentBatch, i: number): [string, string] => {
@@ -88,6 +86,14 @@ function isStored(batch: SentBatch): boolean {
   return storedOffset(batch) !== null;
 }
 
+function isLost(batch: SentBatch): boolean {
+  return batch.acks === 1 && isAcknowledged(batch) && batch.append !== null && !isStored(batch);
+}
+
+function hasFailed(batch: SentBatch): boolean {
+  return !isAcknowledged(batch) || isLost(batch);
+}
+
 function isAcknowledged({ error }: SentBatch): boolean {
   return error === 'NONE';
 }
@@ -107,9 +113,9 @@ function writerOf({ restartCount, partition, producer, clientId }: SentBatch): s
 function mayRetry(failed: SentBatch, next: SentBatch): boolean {
   return (
     failed !== next &&
-    !isAcknowledged(failed) &&
+    hasFailed(failed) &&
     failed.restartCount === next.restartCount &&
-    (failed.endedUs <= next.sentUs || (failed.error === null && failed.connection !== next.connection))
+    (failed.connection !== next.connection || (failed.endedUs <= next.sentUs && !isLost(failed)))
   );
 }
 
@@ -118,7 +124,7 @@ function mayRetry(failed: SentBatch, next: SentBatch): boolean {
  * recognized by its sequence number or, without idempotence, by its timestamp.
  */
 function recordsByContent(batches: readonly SentBatch[]): SentRecord[][] {
-  const failed = batches.filter((batch) => !isAcknowledged(batch));
+  const failed = batches.filter(hasFailed);
   const groups = new Map<number, SentRecord[]>(failed.flatMap(({ contents }) => contents.map((one) => [one, []])));
   const retriable = new Map<string, SentRecord[]>();
   for (const batch of batches)
@@ -132,7 +138,7 @@ function recordsByContent(batches: readonly SentBatch[]): SentRecord[][] {
       if (!isRetry) group.push(record);
       record.attempts.push(batch);
       record.last = batch;
-      if (!isAcknowledged(batch) || batch.producer !== null) listIn(retriable, key).push(record);
+      if (hasFailed(batch) || batch.producer !== null) listIn(retriable, key).push(record);
     }
   return [...groups.values()];
 }

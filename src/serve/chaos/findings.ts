@@ -56,7 +56,7 @@ export function collectFindings(
     }
   for (const { kind, batch, count } of anomalies) {
     const { clientId, acks, partition } = batch;
-    const error = kind === 'lost' ? null : batch.error;
+    const error = batch.error === 'NONE' ? null : batch.error;
     const fault = clientFaultOf(batch, faults) ?? serverFaultOf({ ...batch, error }, ofServers) ?? null;
     add(
       { kind, clientId, acks, isIdempotent: batch.producer !== null },

@@ -56,7 +56,7 @@ function findingLines(finding: Finding): string[] {
 
 function caseLine({ count, partition, fromOffset, fault, error }: FindingCase): string {
   const place = fromOffset === null ? partition : `${partition} from offset ${fromOffset}`;
-  const cause = fault === null ? 'not because of a chaos fault' : `after ${withTime(fault)}`;
+  const cause = fault === null ? 'with no chaos fault as the direct cause' : `after ${withTime(fault)}`;
   return `${count} for ${place}, ${cause}${error === null ? '' : ` (${error})`}`;
 }
 
