@@ -44,8 +44,11 @@ export function runCommand(command: string, variables: Readonly<Record<string, s
     isWindows || identity === null
       ? superviseShell(child, log)
       : superviseTree(child, new ProcessTree(identity, log), probe, log);
-  const stopHelpers = (): Promise<unknown> => Promise.all([watchdog?.stop(), probe?.stop()]);
-  return { status: status.finally(stopHelpers), signal };
+  const stopHelpers = async (code: number): Promise<number> => {
+    await Promise.all([watchdog?.stop(), probe?.stop()]);
+    return code;
+  };
+  return { status: status.then(stopHelpers), signal };
 }
 
 /** Supervises a command on Windows, where the console sends Ctrl+C to every process and there are no other signals. */

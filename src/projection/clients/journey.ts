@@ -10,9 +10,7 @@ import { runnerOf, type World } from '../../engine/world/world-state.ts';
 import { leaderOf, runningBrokers } from '../leaders.ts';
 import type { JourneyStep, JourneyView, RecordWatch } from './panel-view.ts';
 import type { ClientsHistory, SentBatch } from './clients-history.ts';
-import { dateAt, instantOfDate } from '../../engine/world/clock.ts';
-
-const US_PER_MS = 1000;
+import { dateAt, instantOfDate } from '../clock.ts';
 
 /** Returns what has happened to one record so far. */
 export function journeyOf(memory: ClientsHistory, world: World, watch: RecordWatch): JourneyView {

@@ -45,7 +45,7 @@ import type { ShareLedgers } from '../share-groups/share-history.ts';
 import { issuedCommandsOf } from '../issued-commands.ts';
 import { inOneLanguage } from '../../engine/kernel/language.ts';
 import { projectNetwork } from './project-network.ts';
-import { clockOffsetMs, dateAt } from '../../engine/world/clock.ts';
+import { clockOffsetMs, dateAt } from '../clock.ts';
 
 export interface ProjectionInput {
   readonly world: World;

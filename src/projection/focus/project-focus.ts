@@ -35,7 +35,7 @@ import { sessionExpiryOf } from '../../engine/world/cluster-image.ts';
 import { deliveryOf } from './message-delivery.ts';
 import { projectLanes } from './project-lanes.ts';
 import { brokerRunner, logParts, logSource } from './replica-log.ts';
-import { dateAt } from '../../engine/world/clock.ts';
+import { dateAt } from '../clock.ts';
 
 /** No tank has more rows than this. */
 const TANK_ROWS = 24;

@@ -3,7 +3,7 @@ import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { logMessagesOf } from './log-table.ts';
 import { LOG_LEVELS, MAX_LOG_LINES, type LogLine, type LogPage, type LogQuery, type LogRow } from './log-view.ts';
-import { clockOffsetMs } from '../../engine/world/clock.ts';
+import { clockOffsetMs } from '../clock.ts';
 
 interface StoredLine {
   readonly line: LogLine;

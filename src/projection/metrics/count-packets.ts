@@ -5,7 +5,7 @@ import type { World } from '../../engine/world/world-state.ts';
 import { joinedNames } from './joined-names.ts';
 import { count, countsOf, type Counts, type Tally } from './tally.ts';
 import { METADATA_TOPIC_ID } from '../../engine/control-plane/kraft/raft/raft-state.ts';
-import { dateAt } from '../../engine/world/clock.ts';
+import { dateAt } from '../clock.ts';
 
 const US_PER_MS = 1000;
 /**

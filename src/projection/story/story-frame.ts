@@ -4,7 +4,7 @@ import type { IssuedCommand, World } from '../../engine/world/world-state.ts';
 import { shortened } from '../focus/log-records.ts';
 import { READ_ONLY_COMMANDS } from '../read-only-commands.ts';
 import type { StoryCause } from './story-view.ts';
-import { dateAt } from '../../engine/world/clock.ts';
+import { dateAt } from '../clock.ts';
 
 /** How long after its cause a story can last. This covers the default timeouts of a session and of a transaction. */
 export const STORY_US = 75_000_000;

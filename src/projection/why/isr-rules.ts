@@ -11,7 +11,7 @@ import { downtimeCause, unreachabilityCause } from './unreachability.ts';
 import { brokerConfig, unreachabilityChain, causalChainOf } from './causal-chain.ts';
 import { highWatermarkFacts } from './high-watermark-facts.ts';
 import type { Explanation, HighWatermarkFact, WhyFact, WhyStep, WhySubject } from './why-view.ts';
-import { instantOfDate } from '../../engine/world/clock.ts';
+import { instantOfDate } from '../clock.ts';
 
 const US_PER_MS = 1000;
 

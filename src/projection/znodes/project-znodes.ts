@@ -7,7 +7,7 @@ import type { World } from '../../engine/world/world-state.ts';
 import { share } from '../share.ts';
 import { clientNames, sessionsOf, transactionsOf, type ClientNames } from './session-rows.ts';
 import type { Watcher, ZnodeRow, ZnodesDelta, ZnodesHead } from './znodes-view.ts';
-import { instantOfDate } from '../../engine/world/clock.ts';
+import { instantOfDate } from '../clock.ts';
 
 /** How long a deleted znode stays visible. */
 const DELETED_VISIBLE_US = 4_000_000;

@@ -6,7 +6,7 @@ import type { TrackedSession, ZooKeeperState } from '../../engine/control-plane/
 import type { ZnodeTree } from '../../engine/control-plane/zookeeper/ensemble/znode-tree.ts';
 import type { SessionRow, TransactionRow, TransactionStep } from './znodes-view.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
-import { instantOfDate } from '../../engine/world/clock.ts';
+import { instantOfDate } from '../clock.ts';
 import type { World } from '../../engine/world/world-state.ts';
 
 /** Maps session ids to their clients, including sessions that have ended. */

@@ -1,6 +1,6 @@
-import { US_PER_MS, type EpochMs, type InstantUs } from '../kernel/units.ts';
-import type { ClockStep } from '../machine/contract.ts';
-import type { World } from './world-state.ts';
+import { US_PER_MS, type EpochMs, type InstantUs } from '../engine/kernel/units.ts';
+import type { ClockStep } from '../engine/machine/contract.ts';
+import type { World } from '../engine/world/world-state.ts';
 
 /** Returns how far the machines' clocks had been stepped at a virtual time. */
 export function clockOffsetMs(world: World, atUs: InstantUs): number {
