@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
-const PROGRAM = fileURLToPath(new URL('../../lib/cli/highwater.js', import.meta.url));
+export const PROGRAM: string = fileURLToPath(new URL('../../lib/cli/highwater.js', import.meta.url));
 
 export interface ProcessResult {
   readonly status: number | null;
