@@ -139,29 +139,31 @@ export function withModifiedTime(file: FileImage, modifiedMs: EpochMs): FileImag
 
 /** Replaces a file's contents with `bytes`. */
 export function replaceFile(tree: FileTree, path: string, bytes: Uint8Array): FileTree {
-  const { generation, modifiedMs } = mapGet(tree, path) ?? EMPTY_FILE;
-  return mapSet(tree, path, {
+  return mapSet(tree, path, replacedFile(mapGet(tree, path) ?? EMPTY_FILE, bytes));
+}
+
+export function replacedFile({ generation, modifiedMs }: FileImage, bytes: Uint8Array): FileImage {
+  return {
     sizeBytes: bytes.length,
     dataEnd: bytes.length,
     extents: arrayFrom([bytes]),
     generation: generation + 1,
     origin: null,
     modifiedMs,
-  });
+  };
 }
 
 /** Truncates a file or extends it with zeros, creating it if needed. */
 export function resizeFile(tree: FileTree, path: string, sizeBytes: number): FileTree {
+  return mapSet(tree, path, resizedFile(mapGet(tree, path) ?? EMPTY_FILE, sizeBytes));
+}
+
+export function resizedFile(file: FileImage, sizeBytes: number): FileImage {
   assert(sizeBytes >= 0, 'a file size of 0 or more');
-  const file = mapGet(tree, path) ?? EMPTY_FILE;
   const { dataEnd, extents, generation, origin, modifiedMs } = file;
-  return mapSet(
-    tree,
-    path,
-    sizeBytes >= dataEnd
-      ? { sizeBytes, dataEnd, extents, generation, origin, modifiedMs }
-      : truncatedFile(file, sizeBytes),
-  );
+  return sizeBytes >= dataEnd
+    ? { sizeBytes, dataEnd, extents, generation, origin, modifiedMs }
+    : truncatedFile(file, sizeBytes);
 }
 
 /** Returns the file truncated to `sizeBytes`. */
@@ -198,7 +200,7 @@ export function writeIntoFile(tree: FileTree, path: string, write: WriteInPlace)
  * Overwrites bytes in place. The data after them is merged into one extent, so that sequential overwrites, as in an
  * index, stay cheap.
  */
-function overwrittenFile(file: FileImage, { position, bytes }: WriteInPlace): FileImage {
+export function overwrittenFile(file: FileImage, { position, bytes }: WriteInPlace): FileImage {
   const end = position + bytes.length;
   assert(position >= 0 && end <= file.dataEnd, `a write within ${file.dataEnd} bytes, got [${position}, ${end})`);
   const tail: Uint8Array[] = [];

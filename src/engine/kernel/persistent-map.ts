@@ -32,9 +32,12 @@ interface Leaf<V> {
 const BITS = 4;
 const WIDTH = 1 << BITS;
 const MASK = WIDTH - 1;
+/** A hash has 30 bits, which every browser stores as an unboxed integer. */
+const HASH_MASK = 0x3fffffff;
 const FLAT_SIZE = 16;
 /** A trie becomes flat again only at this smaller size, so that a map near the limit does not switch back and forth. */
 const FLATTEN_SIZE = 8;
+const NO_SLOTS: readonly null[] = Array.from({ length: WIDTH }, () => null);
 const NO_KEYS: readonly string[] = [];
 const EMPTY: PersistentMap<never> = { size: 0, root: null, keys: NO_KEYS, values: [] };
 
@@ -48,9 +51,20 @@ export function mapGet<V>(map: PersistentMap<V>, key: string): V | undefined {
   return at < 0 ? undefined : map.values[at];
 }
 
-/** Returns a 30-bit hash, which every browser stores as an unboxed integer. */
+/**
+ * Memoizes the hashes of the last two keys, because a disk operation looks the same one or two long paths up in several
+ * maps. The values are pure, so they can live outside the state.
+ */
+const recent = { key: '', hash: hashString('') & HASH_MASK, olderKey: '', olderHash: hashString('') & HASH_MASK };
+
 function hashOf(key: string): number {
-  return hashString(key) & 0x3fffffff;
+  if (key === recent.key) return recent.hash;
+  const hash = key === recent.olderKey ? recent.olderHash : hashString(key) & HASH_MASK;
+  recent.olderKey = recent.key;
+  recent.olderHash = recent.hash;
+  recent.key = key;
+  recent.hash = hash;
+  return hash;
 }
 
 function find<V>(root: Node<V>, key: string, hash: number): Leaf<V> | null {
@@ -139,25 +153,29 @@ function deleteInTrie<V>(
 
 /** Keys in ascending code-unit order. */
 export function mapKeys<V>(map: PersistentMap<V>): readonly string[] {
-  return map.root === null ? map.keys : mapEntries(map).map((entry) => entry[0]);
+  return map.root === null ? map.keys : sortedLeaves(map.root).map((leaf) => leaf.key);
 }
 
 /** Values in ascending order of their keys. */
 export function mapValues<V>(map: PersistentMap<V>): readonly V[] {
-  return map.root === null ? map.values : mapEntries(map).map((entry) => entry[1]);
+  return map.root === null ? map.values : sortedLeaves(map.root).map((leaf) => leaf.value);
 }
 
 /** Entries in ascending code-unit order of keys. */
 export function mapEntries<V>(map: PersistentMap<V>): (readonly [string, V])[] {
   if (map.root === null) return map.keys.map((key, i) => [key, map.values[i] as V] as const);
-  const entries: (readonly [string, V])[] = [];
-  collect(map.root, entries);
-  return entries.sort((a, b) => (a[0] < b[0] ? -1 : a[0] > b[0] ? 1 : 0));
+  return sortedLeaves(map.root).map((leaf) => [leaf.key, leaf.value]);
+}
+
+function sortedLeaves<V>(root: Node<V>): Leaf<V>[] {
+  const leaves: Leaf<V>[] = [];
+  collect(root, leaves);
+  return leaves.sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
 /** Calls `visit` for each entry in code-unit order of keys. It does not allocate for a flat map. */
 export function mapForEach<V>(map: PersistentMap<V>, visit: (value: V, key: string) => void): void {
-  if (map.root !== null) for (const [key, value] of mapEntries(map)) visit(value, key);
+  if (map.root !== null) for (const { key, value } of sortedLeaves(map.root)) visit(value, key);
   else for (let i = 0; i < map.values.length; i++) visit(map.values[i] as V, map.keys[i] as string);
 }
 
@@ -200,8 +218,7 @@ function insert<V>(node: Node<V> | null, pair: Pair<V>, shift: number): Node<V> 
   }
   if (node.hash === pair.hash)
     return { kind: 'leaf', hash: pair.hash, key: pair.key, value: pair.value, others: withoutKey(node, pair.key) };
-  const slots: (Node<V> | null)[] = [];
-  for (let i = 0; i < WIDTH; i++) slots.push(null);
+  const slots: (Node<V> | null)[] = NO_SLOTS.slice();
   slots[(node.hash >>> shift) & MASK] = node;
   return insert({ kind: 'branch', slots }, pair, shift);
 }
@@ -218,6 +235,7 @@ function remove<V>(node: Node<V> | null, target: { hash: number; key: string }, 
   const slot = (target.hash >>> shift) & MASK;
   const slots = node.slots.slice();
   slots[slot] = remove(slots[slot] ?? null, target, shift + BITS);
+  if (slots[slot]?.kind === 'branch') return { kind: 'branch', slots };
   let only: Node<V> | null = null;
   let left = 0;
   for (const child of slots) {
@@ -229,9 +247,7 @@ function remove<V>(node: Node<V> | null, target: { hash: number; key: string }, 
   return left === 1 && only?.kind === 'leaf' ? only : { kind: 'branch', slots };
 }
 
-function collect<V>(node: Node<V> | null, entries: (readonly [string, V])[]): void {
-  if (node === null) return;
-  if (node.kind === 'leaf')
-    for (let leaf: Leaf<V> | null = node; leaf !== null; leaf = leaf.others) entries.push([leaf.key, leaf.value]);
-  else for (const slot of node.slots) collect(slot, entries);
+function collect<V>(node: Node<V>, leaves: Leaf<V>[]): void {
+  if (node.kind === 'leaf') for (let leaf: Leaf<V> | null = node; leaf !== null; leaf = leaf.others) leaves.push(leaf);
+  else for (const slot of node.slots) if (slot !== null) collect(slot, leaves);
 }

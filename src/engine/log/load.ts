@@ -92,7 +92,7 @@ export function createLog(
   options: Pick<LoadOptions, 'topic' | 'partition' | 'parent' | 'logId' | 'config'>,
   scope: LogScope,
 ): LogState {
-  const loaded = loadLog(emptyTree(), { ...options, cleanShutdown: true, recoveryPoint: 0, logStartOffset: 0 }, scope);
+  const loaded = loadLog(emptyTree(), { cleanShutdown: true, recoveryPoint: 0, logStartOffset: 0, ...options }, scope);
   assert(loaded.ok, 'an empty folder to load');
   return loaded.log;
 }
@@ -111,7 +111,7 @@ export function loadLog(files: FileTree, options: LoadOptions, scope: LogScope):
   if (!epochs.ok) return epochs;
   const folder = cleanUpTemporaryFiles({ dir, files, names: namesInFolder(files, dir) }, scope);
   deleteOrphanedIndexes(folder, scope);
-  const loading = openSegments(folder, { ...options, leaderEpochs: epochs.entries }, scope);
+  const loading = openSegments(folder, { leaderEpochs: epochs.entries, ...options }, scope);
   if (typeof loading === 'string') return { ok: false, exception: 'KafkaException', message: loading };
   const recovered = options.cleanShutdown ? loading : recoverUnflushed(loading, folder.files, scope);
   return {
@@ -165,12 +165,13 @@ function openSegments(
 ): LoadState | string {
   const { dir, files } = folder;
   let loading: LoadState = {
-    ...options,
     dir,
     segments: [],
     snapshots: snapshotsOf(folder),
     recovered: NOTHING_RECOVERED,
     toDelete: [],
+    // In V8, fields that are added after a spread give each object a hidden class of its own, which is slow.
+    ...options,
   };
   const bases = segmentBases(folder);
   const recoverFrom = options.cleanShutdown ? Infinity : floorBase(bases, options.recoveryPoint);

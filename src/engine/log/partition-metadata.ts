@@ -6,7 +6,9 @@ import { base64Decode, base64UrlEncode } from '../kernel/base64.ts';
 
 /** A UUID (32 hex digits) as Kafka prints it: 22 characters of URL-safe base64 without padding. */
 export function uuidToBase64(uuid: Uuid): string {
-  return base64UrlEncode(Uint8Array.from(uuid.match(/../g) ?? [], (digits) => parseInt(digits, 16)));
+  const bytes = new Uint8Array(uuid.length >> 1);
+  for (let i = 0; i < bytes.length; i++) bytes[i] = parseInt(uuid.slice(2 * i, 2 * i + 2), 16);
+  return base64UrlEncode(bytes);
 }
 
 /** Reverses `uuidToBase64`, or returns null for invalid text. */

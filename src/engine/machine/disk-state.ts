@@ -108,7 +108,7 @@ export function missingBytes(file: FileImage | undefined, stored: Content | unde
 /** Returns the cached bytes of a file that the device would still lack after committing the journal. */
 export function unstoredBytes(disk: DiskState, path: string): number {
   const file = mapGet(disk.cache, path);
-  return file === undefined ? 0 : missingBytes(file, storedContent(disk, path));
+  return file === undefined || file.dataEnd === 0 ? 0 : missingBytes(file, storedContent(disk, path));
 }
 
 /**

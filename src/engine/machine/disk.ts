@@ -1,17 +1,16 @@
 import {
-  appendToFile,
+  EMPTY_FILE,
   deleteFile,
   fileExists,
   appendedFile,
   withModifiedTime,
   renameFile,
-  replaceFile,
-  resizeFile,
+  replacedFile,
+  resizedFile,
   touchFile,
   withGeneration,
-  writeIntoFile,
+  overwrittenFile,
   type FileImage,
-  type FileTree,
 } from '../kernel/files.ts';
 import { arrayGet } from '../kernel/persistent-array.ts';
 import { mapDelete, mapGet, mapKeys, mapSet } from '../kernel/persistent-map.ts';
@@ -24,7 +23,7 @@ import { firstFailure } from './disk-failures.ts';
 import { accountForFaults } from './disk-faults.ts';
 import { clockMs, trace, type Draft } from './draft.ts';
 import { armWriteBack, applyDirtyLimits } from './write-back.ts';
-import { indexFolders, withJournalEntry } from './journal.ts';
+import { addJournalEntry, indexFolders } from './journal.ts';
 
 /** Performs a disk operation on the page cache. A flush also occupies the device and completes later. */
 export function performDiskEffect(draft: Draft, effect: DiskEffect): void {
@@ -39,9 +38,14 @@ export function performDiskEffect(draft: Draft, effect: DiskEffect): void {
     case 'write':
       return writeInPlace(draft, effect);
     case 'replace':
-      return writeCache(draft, effect.path, replaceFile(disk.cache, effect.path, effect.bytes), effect.bytes.length);
+      return writeCache(
+        draft,
+        effect.path,
+        replacedFile(cachedFile(draft, effect.path), effect.bytes),
+        effect.bytes.length,
+      );
     case 'resize':
-      return writeCache(draft, effect.path, resizeFile(disk.cache, effect.path, effect.sizeBytes), 0);
+      return writeCache(draft, effect.path, resizedFile(cachedFile(draft, effect.path), effect.sizeBytes), 0);
     case 'rename':
       return renameInCache(draft, effect.from, effect.to);
     case 'delete':
@@ -53,6 +57,10 @@ export function performDiskEffect(draft: Draft, effect: DiskEffect): void {
     case 'read':
       return readPages(draft, effect);
   }
+}
+
+function cachedFile(draft: Draft, path: string): FileImage {
+  return mapGet(draft.state.disk.cache, path) ?? EMPTY_FILE;
 }
 
 /** Renames a directory atomically, so the journal never has its files under both names (`isOneRename`). */
@@ -89,7 +97,7 @@ function isAllowed(draft: Draft, faults: DiskFaults, effect: DiskEffect): boolea
 function appendToCache(draft: Draft, path: string, bytes: Uint8Array): void {
   const { disk } = draft.state;
   const file = mapGet(disk.cache, path);
-  if (file === undefined) return writeCache(draft, path, appendToFile(disk.cache, path, bytes), bytes.length);
+  if (file === undefined) return writeCache(draft, path, appendedFile(EMPTY_FILE, bytes), bytes.length);
   const next = copyDisk(disk);
   next.cache = mapSet(disk.cache, path, appendedFile(file, bytes, clockMs(draft)));
   next.dirtyBytes = disk.dirtyBytes + bytes.length;
@@ -107,49 +115,31 @@ function writeInPlace(draft: Draft, effect: Extract<DiskEffect, { type: 'write' 
     readPages(draft, { type: 'read', path, position, sizeBytes: bytes.length, by: 'read' });
   const { disk } = draft.state;
   const origin = mapGet(disk.cache, path)?.origin ?? null;
-  const cache = writeIntoFile(disk.cache, path, effect);
-  const written = mapGet(cache, path);
+  const written = overwrittenFile(cachedFile(draft, path), effect);
   // If an earlier overwrite has not reached the device, the device still has the content from before both.
   const isStored = origin !== null && storedContent(disk, path)?.generation === origin.generation;
   const sharedWithStored = isStored
     ? { generation: origin.generation, sharedBytes: Math.min(origin.sharedBytes, position) }
     : null;
-  const settled =
-    written === undefined || sharedWithStored === null
-      ? cache
-      : mapSet(cache, path, { ...written, origin: sharedWithStored });
-  writeCache(draft, path, settled, bytes.length);
+  writeCache(draft, path, sharedWithStored === null ? written : { ...written, origin: sharedWithStored }, bytes.length);
 }
 
-function writeCache(draft: Draft, path: string, cache: FileTree, writtenBytes: number): void {
+function writeCache(draft: Draft, path: string, written: FileImage, writtenBytes: number): void {
   const { disk } = draft.state;
   const before = mapGet(disk.cache, path);
-  const created = before === undefined;
-  let after = mapGet(cache, path);
-  let written = cache;
-  let nextGeneration = disk.nextGeneration;
-  if (
-    after !== undefined &&
-    (created || before.generation !== after.generation || before.sizeBytes !== after.sizeBytes)
-  ) {
-    const isNewContent = created || before.generation !== after.generation;
-    after = withModifiedTime(isNewContent ? withGeneration(after, nextGeneration) : after, clockMs(draft));
-    written = mapSet(cache, path, after);
-    if (isNewContent) nextGeneration += 1;
-  }
+  const isNewContent = before === undefined || before.generation !== written.generation;
+  let after = isNewContent ? withGeneration(written, disk.nextGeneration) : written;
+  if (isNewContent || before.sizeBytes !== after.sizeBytes) after = withModifiedTime(after, clockMs(draft));
   const entry = journalEntryOf(path, before, after);
-  const missingBefore = unstoredBytes(disk, path);
-  changeDisk(draft, {
-    cache: written,
-    nextGeneration,
-    dirtySinceUs:
-      mapGet(disk.dirtySinceUs, path) === undefined ? mapSet(disk.dirtySinceUs, path, draft.nowUs) : disk.dirtySinceUs,
-    writtenBytes: disk.writtenBytes + writtenBytes,
-  });
-  if (entry !== null) changeDisk(draft, withJournalEntry(disk, entry));
-  const missingAfter = unstoredBytes(draft.state.disk, path);
-  if (missingAfter !== missingBefore) changeDisk(draft, { dirtyBytes: disk.dirtyBytes + missingAfter - missingBefore });
-  if (before !== undefined && after !== undefined && after.generation !== before.generation)
+  const next = copyDisk(disk);
+  next.cache = mapSet(disk.cache, path, after);
+  if (isNewContent) next.nextGeneration += 1;
+  next.writtenBytes += writtenBytes;
+  if (mapGet(disk.dirtySinceUs, path) === undefined) next.dirtySinceUs = mapSet(disk.dirtySinceUs, path, draft.nowUs);
+  if (entry !== null) addJournalEntry(next, entry);
+  next.dirtyBytes += unstoredBytes(next, path) - unstoredBytes(disk, path);
+  draft.state.disk = next;
+  if (before !== undefined && after.generation !== before.generation)
     trimCold(draft, path, entry?.op === 'cut' ? entry.sizeBytes : isOverwrite(before, after) ? after.dataEnd : 0);
   armWriteBack(draft);
   applyDirtyLimits(draft);
@@ -161,17 +151,9 @@ function isOverwrite(before: FileImage, after: FileImage): boolean {
 }
 
 /** Returns the journal entry for a write that creates or truncates a file, or null. */
-function journalEntryOf(
-  path: string,
-  before: FileImage | undefined,
-  after: FileImage | undefined,
-): JournalEntry | null {
-  if (before === undefined) return { op: 'create', path, modifiedMs: after?.modifiedMs ?? 0 };
-  const cut =
-    after !== undefined &&
-    after.dataEnd < before.dataEnd &&
-    after.generation !== before.generation &&
-    isTruncationOf(after, before);
+function journalEntryOf(path: string, before: FileImage | undefined, after: FileImage): JournalEntry | null {
+  if (before === undefined) return { op: 'create', path, modifiedMs: after.modifiedMs };
+  const cut = after.dataEnd < before.dataEnd && after.generation !== before.generation && isTruncationOf(after, before);
   return cut
     ? {
         op: 'cut',
@@ -202,12 +184,12 @@ function renameInCache(draft: Draft, from: string, to: string): void {
   let dirtySinceUs = mapDelete(mapDelete(disk.dirtySinceUs, from), to);
   if (since !== undefined) dirtySinceUs = mapSet(dirtySinceUs, to, since);
   const missing = unstoredBytes(disk, from) + unstoredBytes(disk, to);
-  changeDisk(draft, {
-    cache: renameFile(disk.cache, from, to),
-    dirtySinceUs,
-    ...withJournalEntry(disk, { op: 'rename', from, to, image }),
-  });
-  changeDisk(draft, { dirtyBytes: disk.dirtyBytes - missing + unstoredBytes(draft.state.disk, to) });
+  const next = copyDisk(disk);
+  next.cache = renameFile(disk.cache, from, to);
+  next.dirtySinceUs = dirtySinceUs;
+  addJournalEntry(next, { op: 'rename', from, to, image });
+  next.dirtyBytes += unstoredBytes(next, to) - missing;
+  draft.state.disk = next;
   renameCold(draft, from, to);
   armWriteBack(draft);
 }
@@ -215,12 +197,12 @@ function renameInCache(draft: Draft, from: string, to: string): void {
 function deleteInCache(draft: Draft, path: string): void {
   const { disk } = draft.state;
   if (mapGet(disk.cache, path) === undefined) return;
-  changeDisk(draft, {
-    dirtyBytes: disk.dirtyBytes - unstoredBytes(draft.state.disk, path),
-    cache: deleteFile(disk.cache, path),
-    dirtySinceUs: mapDelete(disk.dirtySinceUs, path),
-    ...withJournalEntry(disk, { op: 'delete', path }),
-  });
+  const next = copyDisk(disk);
+  next.dirtyBytes -= unstoredBytes(disk, path);
+  next.cache = deleteFile(disk.cache, path);
+  next.dirtySinceUs = mapDelete(disk.dirtySinceUs, path);
+  addJournalEntry(next, { op: 'delete', path });
+  draft.state.disk = next;
   trimCold(draft, path, 0);
   armWriteBack(draft);
 }

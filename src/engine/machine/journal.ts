@@ -1,4 +1,5 @@
 import type { FileTree } from '../kernel/files.ts';
+import type { Mutable } from '../kernel/mutable.ts';
 import { arrayFrom, arrayPush } from '../kernel/persistent-array.ts';
 import { emptyMap, mapDelete, mapGet, mapKeys, mapSet } from '../kernel/persistent-map.ts';
 import type { DiskState, FolderIndex, JournalEntry, JournalledFile } from './contract.ts';
@@ -8,16 +9,11 @@ type Journalled = DiskState['journalled'];
 /** A file has no data on the device before its name is there. */
 const NOT_STORED: JournalledFile = { source: null, cuts: [] };
 
-/** Returns the fields of a disk after a file has been created, truncated, renamed or deleted. */
-export function withJournalEntry(
-  { journal, journalled, folders }: DiskState,
-  entry: JournalEntry,
-): Pick<DiskState, 'journal' | 'journalled' | 'folders'> {
-  return {
-    journal: arrayPush(journal, entry),
-    journalled: journalledAfter(journalled, entry),
-    folders: folders === null ? null : foldersAfter(folders, entry),
-  };
+/** Records in an unshared copy of a disk that a file has been created, truncated, renamed or deleted. */
+export function addJournalEntry(disk: Mutable<DiskState>, entry: JournalEntry): void {
+  disk.journal = arrayPush(disk.journal, entry);
+  disk.journalled = journalledAfter(disk.journalled, entry);
+  if (disk.folders !== null) disk.folders = foldersAfter(disk.folders, entry);
 }
 
 /** Returns the fields of a disk whose journal has only these entries. */

@@ -14,7 +14,12 @@ export function validateTopicName(name: string): string | null {
   return null;
 }
 
+/** Returns whether a topic name can collide with a different one (Topic.hasCollisionChars). */
+export function hasCollisionChars(name: string): boolean {
+  return /[._]/.test(name);
+}
+
 /** Returns whether two topic names collide in metrics, where '.' becomes '_'. */
 export function collides(a: string, b: string): boolean {
-  return a.replace(/\./g, '_') === b.replace(/\./g, '_');
+  return a.length === b.length && a.replace(/\./g, '_') === b.replace(/\./g, '_');
 }

@@ -1,5 +1,5 @@
 import { assignFields } from '../../kernel/mutable.ts';
-import type { BrokerId } from '../../kernel/units.ts';
+import { NO_EPOCH, type BrokerId } from '../../kernel/units.ts';
 import { putPartition, requirePartition, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { addToFetcher, removeFromFetchers } from '../fetcher/replica-fetcher.ts';
@@ -40,7 +40,9 @@ export function becomeFollower(
       logEndOffset,
     },
   });
-  const stopped = removeFromFetchers(putPartition(state, following), [partition.key]);
+  const updated = putPartition(state, following);
+  // A new replica is in no fetcher, and searching them for each replica of a new topic would take quadratic time.
+  const stopped = partition.leaderEpoch === NO_EPOCH ? updated : removeFromFetchers(updated, [partition.key]);
   const settled = completeAfterRoleChange(
     truncateForNewLeader(stopped, partition, partitionState.leader, scope),
     partition.key,

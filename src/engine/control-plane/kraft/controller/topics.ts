@@ -31,7 +31,7 @@ import { describeTopicConfigs, CONFIG_SOURCES } from '../../../configs/describe-
 import type { ConfigTexts } from '../../../configs/config-def.ts';
 import { METADATA_TOPIC } from '../../../log/file-names.ts';
 import { mapHas, mapKeys, mapGet } from '../../../kernel/persistent-map.ts';
-import { validateTopicName, collides } from '../../../broker/metadata/topic-name.ts';
+import { validateTopicName, collides, hasCollisionChars } from '../../../broker/metadata/topic-name.ts';
 import { validateTopicConfigs } from '../../../log/log-config.ts';
 import { placeStriped, manualAssignmentError } from './placement.ts';
 import { required } from '../../../kernel/assert.ts';
@@ -125,7 +125,7 @@ function newTopicError(
   if (mapHas(topicIds, name)) return apiError('TOPIC_ALREADY_EXISTS', `Topic '${name}' already exists.`);
   const invalidName = validateTopicName(name);
   if (invalidName !== null) return apiError('INVALID_TOPIC_EXCEPTION', invalidName);
-  const colliding = mapKeys(topicIds).find((other) => collides(other, name));
+  const colliding = hasCollisionChars(name) ? mapKeys(topicIds).find((other) => collides(other, name)) : undefined;
   if (colliding !== undefined)
     return apiError('INVALID_TOPIC_EXCEPTION', `Topic '${name}' collides with existing topic: ${colliding}`);
   const nulls = topic.configs.filter(({ value }) => value === null).map((config) => config.name);
