@@ -68,7 +68,7 @@ function ratiosOf(lines: readonly Measurement[]): Measurement[] {
   });
   return [
     ratio('throughput', 'Highwater', 'Kafka', 'at least 3'),
-    ratio('CPU time per record', 'Highwater', 'kfake', 'at most 3'),
+    ratio('CPU time per record', 'Highwater', 'kfake', 'at most 2.5'),
     ratio('CPU time until the first acknowledged record', 'Kafka', 'Highwater', 'at least 30'),
   ];
 }
