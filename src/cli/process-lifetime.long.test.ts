@@ -79,7 +79,7 @@ describe.runIf(process.platform === 'linux')('the lifetime of processes', () => 
   });
 
   test("the end of npm's shell terminates the application and the server", async () => {
-    const line = `npm_lifecycle_script=highwater ${SERVE} --run "$RUN"; exit`;
+    const line = `npm_lifecycle_script="'highwater'" ${SERVE} --run "$RUN"; exit`;
     const { child, server, events } = await serveApplication({ line });
     child.kill('SIGTERM');
     await vi.waitFor(() => expect(isAlive(server)).toBe(false), WAIT);
