@@ -4,10 +4,8 @@ import { Chaos } from '../serve/chaos/chaos.ts';
 import { reportOf } from '../serve/chaos/report.ts';
 import { exitStatusOf } from '../serve/chaos/verdict.ts';
 import type { ServedCluster } from '../serve/cluster.ts';
-import type { runCommand } from './run-command.ts';
+import type { RunningCommand } from './run-command.ts';
 import type { ServeArguments } from './serve-options.ts';
-
-type RunningCommand = ReturnType<typeof runCommand>;
 
 /** The gateway gets this time to read what a command wrote before it ended. */
 const SOCKET_DRAIN_MS = 100;

@@ -3,7 +3,7 @@ import { printable, UsageError, type Io } from '../kafka-tools/output.ts';
 import { ClusterError, type ClusterOptions } from '../serve/run/api.ts';
 import { serveCluster, type ServedCluster } from '../serve/cluster.ts';
 import { offerPage } from './offer-page.ts';
-import { runCommand } from './run-command.ts';
+import { runCommand, type RunningCommand } from './run-command.ts';
 import type { ServeArguments } from './serve-options.ts';
 import { openBrowser } from './serve-page.ts';
 import { readTextFile } from './text-file.ts';
@@ -44,7 +44,7 @@ async function serveUntilEnd(served: ServedCluster, args: ServeArguments, io: Ou
       return await stopped;
     }
     const { run: line, chaos } = args;
-    const start = (): ReturnType<typeof runCommand> => runCommand(line, variables, io.log);
+    const start = (): RunningCommand => runCommand(line, variables, io.log);
     const command =
       chaos === undefined
         ? start()
