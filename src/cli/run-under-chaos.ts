@@ -34,7 +34,7 @@ export function runUnderChaos(
     await setTimeout(SOCKET_DRAIN_MS);
     if (!state.wasKilled || state.isInterrupted) return status;
     state.wasKilled = false;
-    io.log('Chaos has killed the command, and starts it again.');
+    io.log('Chaos killed the command and is restarting it.');
     chaos.commandRestarted();
     return runToEnd();
   }

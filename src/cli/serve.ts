@@ -36,7 +36,7 @@ async function serveUntilEnd(served: ServedCluster, args: ServeArguments, io: Ou
   // The signals that arrive while the command is about to start are passed on to it.
   const early: NodeJS.Signals[] = [];
   let onSignal = (signal: NodeJS.Signals): void => (args.run === undefined ? run.stop() : void early.push(signal));
-  const stopListening = onStopRequest(args, (signal) => onSignal(signal));
+  const stopListening = onStopRequest(args, (signal) => onSignal(signal), io.log);
   try {
     const variables = await announce(served, args, io);
     if (args.run === undefined) {

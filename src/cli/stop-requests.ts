@@ -11,6 +11,7 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 export function onStopRequest(
   { exitOnStdinClose }: Pick<ServeArguments, 'exitOnStdinClose'>,
   listener: (signal: NodeJS.Signals) => void,
+  log: (line: string) => void,
 ): () => void {
   let isSignalled = false;
   let deadline: NodeJS.Timeout | undefined;
@@ -19,7 +20,10 @@ export function onStopRequest(
     listener(signal);
   };
   const onOrphaned = (): void => {
-    if (!isSignalled) onSignal('SIGTERM');
+    if (!isSignalled) {
+      log('Stopping, because standard input has closed or the parent process has ended.');
+      onSignal('SIGTERM');
+    }
     deadline ??= setTimeout(() => listener('SIGKILL'), CLEAN_UP_TIMEOUT_MS);
   };
   for (const signal of SIGNALS) process.on(signal, onSignal);

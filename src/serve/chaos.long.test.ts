@@ -1,7 +1,7 @@
 import { Partitioners } from 'kafkajs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { runCli } from '../cli/cli.ts';
-import { makeRequest } from '../engine/protocol/frames.ts';
+import { makeRequest, makeResponse } from '../engine/protocol/frames.ts';
 import { fetchRequest } from '../engine/protocol/generated/fetch-request.ts';
 import { groupsOf } from '../projection/groups/project-groups.ts';
 import { temporaryPath } from '../testing/temporary-path.ts';
@@ -12,6 +12,11 @@ import { serveCluster } from './cluster.ts';
 import { connectProducer, kafkaOf, MODES, sendEach, storedValues } from './kafkajs.test-support.ts';
 import type { Cluster, ClusterOptions } from './run/api.ts';
 import { isLeaderUse } from './chaos/broker-use.ts';
+import { fetchResponse, fetchResponsePartitionData } from '../engine/protocol/generated/fetch-response.ts';
+import { buildBatch } from '../engine/protocol/record-batch.ts';
+import { ZERO_UUID } from '../engine/protocol/codec.ts';
+
+const BATCH = buildBatch([{ timestamp: 0, key: null, value: null, headers: [] }], {}, (size) => new Uint8Array(size));
 
 async function startChaos(options: ClusterOptions = {}) {
   const served = await serveCluster({ topics: [{ name: 'orders' }], log: () => undefined, ...options });
@@ -24,7 +29,7 @@ async function startChaos(options: ClusterOptions = {}) {
     log: (line) => void notices.push(line),
   });
   /** Plays some time at full speed, in which a client keeps fetching from the leader of orders-0. */
-  const fetchFor = async (steps: number, isDone = () => false) => {
+  const fetchFor = async (steps: number, { isDone = (): boolean => false, records = [BATCH] } = {}) => {
     const frame = makeRequest({
       api: 'Fetch',
       version: 12,
@@ -32,12 +37,19 @@ async function startChaos(options: ClusterOptions = {}) {
       clientId: 'reader',
       body: fetchRequest(),
     });
+    const response = makeResponse(
+      frame,
+      fetchResponse({
+        responses: [{ topic: 'orders', topicId: ZERO_UUID, partitions: [fetchResponsePartitionData({ records })] }],
+      }),
+    );
     for (let step = 0; step < steps && !isDone(); step++) {
       served.run.runTo(served.run.world.nowUs + 100_000);
       const brokerId = (await served.cluster.describe()).topics[0]?.partitions[0]?.leader ?? 1;
       for (const observer of served.gateway.observers) {
         observer.received?.({ frame, connection: 0, brokerId });
         observer.sending?.({ frame, connection: 0, brokerId }, 'reader');
+        observer.completed?.({ frame, connection: 0, brokerId }, response);
       }
     }
   };
@@ -73,7 +85,7 @@ test.each<[ClusterOptions, string]>([
   [{ brokers: 1 }, 'there is only one'],
 ])('chaos says at once why it can test nothing with %j', async (options, reason) => {
   const { chaos, notices, fetchFor } = await startChaos(options);
-  expect(notices.join()).toContain(`No broker can be failed, because ${reason}`);
+  expect(notices.join()).toContain(`No broker can be taken down, because ${reason}`);
   await fetchFor(50);
   const result = chaos.finish(0);
   expect(result.faults).toEqual([]);
@@ -81,11 +93,23 @@ test.each<[ClusterOptions, string]>([
   expect([exitStatusOf(result, {}), exitStatusOf(result, { check: true })]).toEqual([0, 1]);
 });
 
+test('a consumer of an empty topic is not tested', async () => {
+  const { chaos, fetchFor } = await startChaos();
+  await fetchFor(50, { records: [] });
+  expect(reportOf(chaos.finish(0))[0]).toMatch(/INCONCLUSIVE.*no client wrote or read a record/);
+});
+
+test('the verdict names a client whose only leader the settings exempt', async () => {
+  const { chaos, fetchFor } = await startChaos({ topics: [{ name: 'orders', replicationFactor: 1 }] });
+  await fetchFor(50);
+  expect(reportOf(chaos.finish(0))[0]).toMatch(/INCONCLUSIVE.*the consumer "reader".*topic orders has 1 replica/);
+});
+
 test('the report says that a topic created during a fault does not tolerate it', async () => {
   const { run, chaos, fetchFor } = await startChaos();
   const command = vi.fn<() => void>();
   run.subscribe({ command });
-  await fetchFor(50, () => command.mock.calls.length > 0);
+  await fetchFor(50, { isDone: () => command.mock.calls.length > 0 });
   const assignment = { 0: [1], 1: [2], 2: [3] };
   run.issue({
     type: 'createTopic',

@@ -37,6 +37,7 @@ import {
   isServing,
   readableLog,
   type Leader,
+  replicationWaitMs,
 } from './inspect/leaders.ts';
 import { parseFault, parseTopicOptions, topicSpec } from './options.ts';
 import type { ServedRun } from './run/served-run.ts';
@@ -46,18 +47,20 @@ import type { ZoneAction } from '../engine/world/zone-spec.ts';
 import { isIsolated, zonesOf } from '../engine/world/zones.ts';
 import { formatAddress } from '../engine/kernel/address.ts';
 import type { PartitionImage } from '../engine/metadata/cluster-image.ts';
+import { FetchStarts } from './inspect/fetch-starts.ts';
 
-/** The time that `readRecords` gives the followers to copy what a leader has acknowledged with acks=1. */
-const REPLICATION_WAIT_MS = 150;
+const REPLICATION_POLL_MS = 50;
 
 /** The library's API over a served run. Every fault is an ordinary command, so it is part of a recording. */
 export class RunningCluster implements Cluster {
   readonly #run: ServedRun;
   readonly #gateway: Gateway;
+  readonly #starts = new FetchStarts();
 
   constructor(run: ServedRun, gateway: Gateway) {
     this.#run = run;
     this.#gateway = gateway;
+    gateway.observers.push(this.#starts);
   }
 
   get bootstrapServers(): string[] {
@@ -192,7 +195,9 @@ export class RunningCluster implements Cluster {
 
   describeGroup(groupId: string, options?: WaitOptions): Promise<GroupDescription> {
     const find = (): GroupDescription | undefined =>
-      describeGroups(this.#run).find((group) => group.groupId === groupId && group.state !== UNKNOWN_STATE);
+      describeGroups(this.#run, this.#starts).find(
+        (group) => group.groupId === groupId && group.state !== UNKNOWN_STATE,
+      );
     return waitUntil(this.#run, find, {
       ...options,
       what: `the group ${groupId} to exist and have a coordinator that knows its offsets`,
@@ -219,8 +224,10 @@ export class RunningCluster implements Cluster {
     };
     const what = `a leader of ${topic}-${partition} that knows the high watermark, which needs min.insync.replicas replicas`;
     let log = await waitUntil(this.#run, find, { ...options, what });
-    if (log.highWatermark < Math.min(log.logEndOffset, Math.max(fromOffset, log.logStartOffset) + limit)) {
-      await setTimeout(REPLICATION_WAIT_MS);
+    const endOffset = Math.min(log.logEndOffset, Math.max(fromOffset, log.logStartOffset) + limit);
+    for (let waitedMs = 0; log.highWatermark < Math.min(endOffset, log.logEndOffset); waitedMs += REPLICATION_POLL_MS) {
+      if (waitedMs >= Math.min(replicationWaitMs(this.#run, log), options.timeoutMs ?? Infinity)) break;
+      await setTimeout(REPLICATION_POLL_MS);
       log = await waitUntil(this.#run, find, { ...options, what });
     }
     return committedRecords(this.#run.world, log, { fromOffset, limit: Math.floor(limit) });
@@ -230,7 +237,7 @@ export class RunningCluster implements Cluster {
     condition: (cluster: ClusterDescription) => T | Promise<T>,
     options?: WaitOptions,
   ): Promise<NonNullable<Exclude<T, false>>> {
-    const check = (): T | Promise<T> => condition(describeCluster(this.#run, this.#gateway));
+    const check = (): T | Promise<T> => condition(describeCluster(this.#run, this.#gateway, this.#starts));
     return waitUntil(this.#run, check, { ...options, what: `the condition ${String(condition)}` });
   }
 

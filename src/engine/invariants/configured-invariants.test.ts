@@ -154,6 +154,16 @@ describe('acknowledgements', () => {
       violations([['p', { type: 'RecordsFailed', client: 'p', ...on(1), ...failure }], ...trace], settings),
     ).toEqual([]);
   });
+
+  test('of a real client may skip a batch, because its failures are not reported', () => {
+    const trace = writes([...Array(13).keys()], 1).map(([host, event]): HostEvent => [
+      host,
+      event.type === 'RecordsAcknowledged'
+        ? { ...event, sequence: { producerId: 7, baseSequence: event.baseOffset } }
+        : event,
+    ]);
+    expect(violations([...startsWith([1]), ...trace], { producer: { 'request.timeout.ms': '0' } })).toEqual([]);
+  });
 });
 
 test('reports a metadata record that only a minority of a static quorum has', () => {

@@ -96,6 +96,8 @@ function checkAccount(
   nowUs: number,
   checkerState: CheckerState,
 ): string | null {
+  // A real client does not report the records that it gave up on, so its account cannot be balanced.
+  if (event.sequence !== undefined) return null;
   const key = partitionKey(event);
   const log = checkerState.committed.get(key) ?? [];
   const at = firstWithin(log, event.baseOffset);

@@ -6,7 +6,7 @@ import { ClientFaults, type ClientFaultOptions } from './client-faults.ts';
 import { ClientOutcomes } from './client-outcomes.ts';
 import { findAnomalies } from './delivery-anomalies.ts';
 import { collectFindings } from './findings.ts';
-import { describeObstacle } from './obstacles.ts';
+import { describeObstacle, fragileTopics } from './obstacles.ts';
 import { SentBatches } from './sent-batches.ts';
 import { ServerFaults } from './server-faults.ts';
 import type { ChaosResult } from './verdict.ts';
@@ -31,13 +31,14 @@ export class Chaos {
   private nextCheckUs = 0;
   /** The latest obstacle. It stays when a test deletes its topics at the end. */
   private obstacle: string | null = null;
+  private readonly exemptBrokers = new Set<number>();
   private isApplyingFaults = true;
 
   constructor({ run, gateway }: { readonly run: ServedRun; readonly gateway: Gateway }, options: ChaosOptions) {
     this.run = run;
     this.options = options;
     this.startUs = run.world.nowUs;
-    this.servers = new ServerFaults(run, options.seed);
+    this.servers = new ServerFaults(run, gateway, options.seed);
     this.clients = new ClientFaults(run, options);
     this.outcomes = new ClientOutcomes(run, ({ acks }) => acks === 1 && !this.sent.isTruncated);
     this.sent = new SentBatches(run);
@@ -47,7 +48,11 @@ export class Chaos {
         this.servers.sending(request);
         if (!this.servers.isFailing(request.brokerId)) this.clients.sending(request, machine);
       },
-      completed: (request, response) => this.clients.completed(request, response),
+      completed: (request, response) => {
+        if (!this.isApplyingFaults) return;
+        this.servers.completed(request, response);
+        this.clients.completed(request, response);
+      },
     });
     run.subscribe({ advanced: (nowUs) => nowUs >= this.nextCheckUs && this.logObstacles() });
     this.logObstacles();
@@ -68,11 +73,13 @@ export class Chaos {
   finish(status: number | null): ChaosResult {
     const { run, servers, sent } = this;
     this.stopFaults();
+    this.logObstacles();
     const endUs = run.world.nowUs;
     servers.finish();
     const isObservedToEnd = status !== null && !sent.isTruncated && run.stopReason === null;
     const faults = [...servers.applied, ...this.clients.applied].sort((a, b) => a.fromUs - b.fromUs);
     const clients = [...this.outcomes.clients.values()];
+    const untested = [...servers.targets.values()].filter(({ faultCount }) => faultCount === 0);
     return {
       seed: this.options.seed,
       restarts: this.options.restarts,
@@ -89,8 +96,9 @@ export class Chaos {
         faults,
       ),
       violations: violationsOf(run.checker),
-      untested: [...servers.targets.values()].filter(({ faultCount }) => faultCount === 0),
-      obstacle: describeObstacle(run.world) ?? this.obstacle,
+      untested,
+      untestable: untested.filter(({ brokerIds }) => [...brokerIds].every((id) => this.exemptBrokers.has(id))),
+      obstacle: this.obstacle,
     };
   }
 
@@ -98,10 +106,11 @@ export class Chaos {
     const { world } = this.run;
     this.nextCheckUs = world.nowUs + OBSTACLE_CHECK_US;
     this.obstacle = describeObstacle(world) ?? this.obstacle;
+    for (const id of fragileTopics(world).flatMap(({ brokerIds }) => brokerIds)) this.exemptBrokers.add(id);
     const isIdle = this.servers.targets.size === 0 && world.nowUs - this.startUs > NO_TRAFFIC_NOTICE_US;
     for (const notice of [
       this.obstacle,
-      isIdle ? 'No client has produced or fetched yet. The faults start when one does.' : null,
+      isIdle ? 'No client has written or read a record yet. The faults start when one does.' : null,
     ]) {
       if (notice === null || this.logged.has(notice)) continue;
       this.logged.add(notice);

@@ -29,6 +29,8 @@ interface Schedule {
   hasRecovered: boolean;
 }
 
+type RequestFaultKind = Exclude<ClientFaultKind, 'killAfter'>;
+
 // These times are multiples of the brokers' session timeout. Clients back off from a broker that often disconnects.
 const GAP_IN_FIRST_ROUND = [0.1, 0.3] as const;
 const GAP = [3, 6] as const;
@@ -64,9 +66,23 @@ export class ClientFaults implements TrafficObserver {
   sending(request: ReceivedRequest, machine: string): void {
     if (this.nextKillUs === Infinity) return;
     const { frame, connection } = request;
-    const kind = this.nextKill(frame) ?? this.nextFault(frame);
+    const kind = this.dueKill(frame) === 'killBefore' ? 'killBefore' : this.nextFault(frame);
     if (kind === null) return;
-    const { api, clientId, correlationId } = frame;
+    const { api, correlationId } = frame;
+    this.apply(kind, request);
+    this.run.issue({ type: 'injectFault', api, ...actionOf(kind, api), clientId: machine, connection, correlationId });
+  }
+
+  completed(request: ReceivedRequest, response: ResponseFrame | null): void {
+    const { frame } = request;
+    const hasSucceeded = response !== null && errorIn(response) === null;
+    const schedule = this.schedules.get(scheduleKeyOf(frame));
+    if (schedule !== undefined) schedule.hasRecovered = hasSucceeded || !hasResponse(frame);
+    if (hasSucceeded && this.nextKillUs !== Infinity && this.dueKill(frame) === 'killAfter')
+      this.apply('killAfter', request);
+  }
+
+  private apply(kind: ClientFaultKind, { frame: { api, clientId, correlationId }, connection }: ReceivedRequest): void {
     const fault: ClientFault = {
       type: 'client',
       kind,
@@ -77,18 +93,15 @@ export class ClientFaults implements TrafficObserver {
       fromUs: this.run.world.nowUs,
     };
     this.applied.push(fault);
-    if (isKill(fault)) this.options.killCommand();
-    this.run.issue({ type: 'injectFault', api, ...actionOf(fault), clientId: machine, connection, correlationId });
-  }
-
-  completed({ frame }: ReceivedRequest, response: ResponseFrame | null): void {
-    const schedule = this.schedules.get(scheduleKeyOf(frame));
-    if (schedule !== undefined)
-      schedule.hasRecovered = response === null ? !hasResponse(frame) : errorIn(response) === null;
+    if (!isKill(fault)) return;
+    this.nextKillUs = Infinity;
+    this.killCount += 1;
+    this.commitKillCount += Number(COMMIT_APIS.has(api));
+    this.options.killCommand();
   }
 
   /** A kill after a commit exposes a commit that came too early. One before it makes the records arrive again. */
-  private nextKill(frame: RequestFrame): ClientFaultKind | null {
+  private dueKill(frame: RequestFrame): ClientFaultKind | null {
     const { world } = this.run;
     const isCommit = COMMIT_APIS.has(frame.api);
     const isFetch = FETCH_APIS.has(frame.api);
@@ -100,13 +113,11 @@ export class ClientFaults implements TrafficObserver {
     this.nextKillUs ??= world.nowUs + drawDurationUs(world, this.prng, GAP_AFTER_RESTART);
     const dueUs = this.nextKillUs + (this.hasFetched && !isCommit ? COMMIT_WAIT_US : 0);
     if (world.nowUs < dueUs && !isFirstCommit) return null;
-    this.nextKillUs = Infinity;
-    const turn = isCommit ? this.commitKillCount++ : this.killCount;
-    this.killCount += 1;
+    const turn = isCommit ? this.commitKillCount : this.killCount;
     return turn % 2 === 0 && hasResponse(frame) ? 'killAfter' : 'killBefore';
   }
 
-  private nextFault(frame: RequestFrame): ClientFaultKind | null {
+  private nextFault(frame: RequestFrame): RequestFaultKind | null {
     const { world } = this.run;
     const key = scheduleKeyOf(frame);
     const schedule = this.schedules.get(key) ?? { faultCount: 0, nextUs: 0, hasRecovered: true };
@@ -135,7 +146,7 @@ function isIdempotent({ body }: RequestFrameOf<'Produce'>): boolean {
   return batch !== undefined && producerId(batch) >= 0;
 }
 
-function faultKindsFor(world: World, frame: RequestFrame): readonly ClientFaultKind[] {
+function faultKindsFor(world: World, frame: RequestFrame): readonly RequestFaultKind[] {
   switch (frame.api) {
     case 'Produce':
       if (!hasResponse(frame)) return ['dropRequest'];
@@ -156,10 +167,9 @@ function faultKindsFor(world: World, frame: RequestFrame): readonly ClientFaultK
   }
 }
 
-function actionOf({ kind, api }: ClientFault): Pick<CommandFor<'request'>, 'action' | 'error'> {
+function actionOf(kind: RequestFaultKind, api: string): Pick<CommandFor<'request'>, 'action' | 'error'> {
   switch (kind) {
     case 'dropResponse':
-    case 'killAfter':
       return { action: 'dropResponse' };
     case 'dropRequest':
     case 'killBefore':

@@ -13,6 +13,7 @@ export interface ClientOutcome {
   acknowledgedCount: number;
   hasFetched: boolean;
   hasTransactions: boolean;
+  abortCount: number;
   /** The number of error responses by API and error. */
   readonly errors: Map<string, number>;
   readonly lost: LostRange[];
@@ -63,6 +64,8 @@ export class ClientOutcomes implements RunObserver, TrafficObserver {
 
   completed({ frame }: ReceivedRequest, response: ResponseFrame | null): void {
     const error = response === null ? null : errorIn(response);
+    if (frame.api === 'EndTxn' && !frame.body.committed && response !== null && error === null)
+      this.outcomeOf(frame.clientId).abortCount += 1;
     const what = `${frame.api}: ${error}`;
     if (error === null) return;
     const { errors } = this.outcomeOf(frame.clientId);
@@ -87,6 +90,7 @@ export class ClientOutcomes implements RunObserver, TrafficObserver {
       acknowledgedCount: 0,
       hasFetched: false,
       hasTransactions: false,
+      abortCount: 0,
       errors: new Map(),
       lost: [],
     };

@@ -104,6 +104,12 @@ test('an acks=1 record that a deposed leader acknowledged is lost unless the cli
   const append = { offset: 4, leaderEpoch: 0, leaderships: [{ leaderEpoch: 1, logEndOffset: 4 }] };
   const deposed = attempt('acknowledged', 1, { acks: 1, append, contents: [1, 2, 3] });
   expect(anomaliesOf([attempt('acknowledged', 1, { acks: 1, connection: 2 }), deposed])).toEqual({ lost: 2 });
+  const repeated = attempt('acknowledged', 1, { acks: 1, connection: 2 });
+  expect(anomaliesOf([repeated, deposed, repeated])).toEqual({ lost: 3 });
+});
+
+test('a record that is too large is invalid, and not missing', () => {
+  expect(anomaliesOf([attempt('rejected', 1, { error: 'MESSAGE_TOO_LARGE' })])).toEqual({ invalid: 1 });
 });
 
 test('a killed command is not blamed for the records that it had in flight', () => {

@@ -4,7 +4,10 @@ import { listIn, storedOffset, type SentBatch } from './sent-batches.ts';
  * What went wrong with a record. An `interrupted` record was not stored when the command was killed or the observation
  * ended. An `ambiguous` one failed, and a later record with equal contents may or may not be its retry.
  */
-export type AnomalyKind = 'lost' | 'neverStored' | 'duplicated' | 'reordered' | 'interrupted' | 'ambiguous';
+export type AnomalyKind = 'lost' | 'neverStored' | 'duplicated' | 'reordered' | 'interrupted' | 'ambiguous' | 'invalid';
+
+/** The broker rejects such a record whatever the faults and retries, and the application gets the error. */
+const INVALID_RECORD_ERROR = /^(MESSAGE_TOO_LARGE|RECORD_LIST_TOO_LARGE|INVALID_RECORD|INVALID_TIMESTAMP)$/;
 
 /** An anomaly of some records, with the attempt whose failure led to it. */
 export interface Anomaly {
@@ -49,7 +52,8 @@ export function findAnomalies(batches: readonly SentBatch[], finalRestartCount: 
       if (stored !== undefined && stored !== first && isOvertaken(record, stored)) add('reordered', first);
       if (attempts.some(isAcknowledged)) continue;
       const mayBeResent = lastStored !== undefined && lastStored.sentUs >= last.endedUs && lastStored !== first;
-      if (mayBeResent && records[i + 1]?.first.restartCount === last.restartCount && wasGivenUp(last))
+      if (stored === undefined && INVALID_RECORD_ERROR.test(last.error ?? '')) add('invalid', last);
+      else if (mayBeResent && records[i + 1]?.first.restartCount === last.restartCount && wasGivenUp(last))
         add('ambiguous', last);
       else if (stored === undefined && !mayBeResent && !isLateOriginal(last, lastStored))
         add(wasGivenUp(last) ? 'neverStored' : 'interrupted', last);
@@ -76,8 +80,14 @@ function lostWithAcksOne(batches: readonly SentBatch[]): SentBatch[] {
   return lost.flatMap((batch) =>
     batch.contents.flatMap((_, i) => {
       const [equal = [], identical = []] = keysOf(batch, i).map((key) => copies.get(key));
-      const retries = equal.length === 1 ? equal.filter(({ index }) => index > batch.index) : [];
-      return [...retries, ...identical].some(({ connection }) => connection !== batch.connection) ? [] : [batch];
+      // Several copies mean that the application repeats this record, so none of them proves a retry.
+      const [copy, another] = identical.length > 0 ? identical : equal;
+      const isRetry =
+        copy !== undefined &&
+        another === undefined &&
+        copy.connection !== batch.connection &&
+        (identical.length > 0 || copy.index > batch.index);
+      return isRetry ? [] : [batch];
     }),
   );
 }

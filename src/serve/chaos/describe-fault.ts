@@ -42,7 +42,7 @@ export function describeFault(fault: AppliedFault): string {
     case 'rebalance':
       return `${client} was made to rejoin its group, for a rebalance`;
     case 'killAfter':
-      return `the command was killed just after ${client} sent ${message} request`;
+      return `the command was killed just after ${message} request from ${client} took effect`;
     case 'killBefore':
       return `the command was killed just before ${message} request from ${client} could take effect`;
   }

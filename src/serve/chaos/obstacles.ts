@@ -37,11 +37,11 @@ export function describeFragileTopics(topics: readonly FragileTopic[]): string {
   return `${listWithAnd(named)}${more}. Give each topic more replicas than its min.insync.replicas.`;
 }
 
-/** Returns the sentences that say which brokers the settings keep chaos from failing, and why. Null if there is none. */
+/** Returns the sentences that say which brokers the settings keep chaos from taking down, and why. Null if there is none. */
 export function describeObstacle(world: World): string | null {
   const servers = serversOf(world);
   const brokers = servers.filter(({ brokerId }) => brokerId !== null);
-  if (brokers.length === 1) return 'No broker can be failed, because there is only one. Use --brokers 3.';
+  if (brokers.length === 1) return 'No broker can be taken down, because there is only one. Use --brokers 3.';
   const topics = fragileTopics(world);
   const voters = servers.filter(({ quorumId }) => quorumId !== null);
   const needed = brokers.filter((broker) =>
@@ -54,5 +54,5 @@ export function describeObstacle(world: World): string | null {
     needed.length === brokers.length ? 'No broker can' : `${listWithAnd(needed.map(({ host }) => host))} cannot`;
   const reason =
     topics.length > 0 ? describeFragileTopics(topics) : 'the quorum needs all its voters. Use --controllers 3.';
-  return `${subject} be failed, because ${reason}`;
+  return `${subject} be taken down, because ${reason}`;
 }

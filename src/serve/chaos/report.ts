@@ -13,17 +13,23 @@ const ROUTINE_ERROR =
   /^Metadata: (LEADER_NOT_AVAILABLE|UNKNOWN_TOPIC_OR_PARTITION)$|: (COORDINATOR_NOT_AVAILABLE|COORDINATOR_LOAD_IN_PROGRESS|NOT_COORDINATOR|CONCURRENT_TRANSACTIONS)$/;
 /** More routine errors than this suggest a client that is stuck. */
 const MAX_ROUTINE_ERRORS = 50;
+const DOUBTS: Partial<Record<Finding['kind'], string>> = {
+  ambiguous: 'may be missing or duplicated. Other records have equal contents, so retries cannot be recognized.',
+  interrupted: 'had been neither acknowledged nor stored when the command was killed or the check ended.',
+  invalid: 'could not be stored, being too large or invalid. Check that the application handles that error.',
+};
 const SAFE_SETTINGS = 'Set acks=all and enable.idempotence=true';
 
 /** Returns the lines of the report, of which the first is the verdict. */
 export function reportOf(result: ChaosResult): string[] {
   const { seed, findings, violations, faults, clients } = result;
   const { outcome, reason } = verdictOf(result);
+  const warnings = [...limited(coverageWarnings(result, reason)), ...limited(settingWarnings(result))];
   return [
-    `Chaos verdict: ${outcome.toUpperCase()}. ${reason}`,
+    `Chaos verdict: ${outcome.toUpperCase()}. ${reason}${outcome === 'passed' && warnings.length > 0 ? ' See the warnings.' : ''}`,
     ...section('Findings', [...findings.filter(isFailure).flatMap(findingLines), ...commandLines(result)]),
     ...section('Violated invariants', limited(violations.map(({ invariant, detail }) => `${invariant}: ${detail}`))),
-    ...section('Warnings', [...coverageWarnings(result, reason), ...limited(settingWarnings(result))]),
+    ...section('Warnings', warnings),
     ...section('Only the application can check', applicationChecks(result)),
     ...section(`Faults of seed ${seed}`, limited(faults.map(faultLine), 2 * MAX_LISTED)),
     ...section('Clients and their errors, apart from routine ones', limited(clients.flatMap(clientLine))),
@@ -57,7 +63,7 @@ function findingLines(finding: Finding): string[] {
 function caseLine({ count, partition, fromOffset, fault, error }: FindingCase): string {
   const place = fromOffset === null ? partition : `${partition} from offset ${fromOffset}`;
   const cause = fault === null ? 'with no chaos fault as the direct cause' : `after ${withTime(fault)}`;
-  return `${count} for ${place}, ${cause}${error === null ? '' : ` (${error})`}`;
+  return `${pluralize(count, 'record')} of ${place}, ${cause}${error === null ? '' : ` (${error})`}`;
 }
 
 function fixFor({ kind, acks, isIdempotent, cases }: Finding): string {
@@ -116,21 +122,19 @@ function coverageWarnings(result: ChaosResult, verdict: string): string[] {
   );
   if (obstacle !== null && !verdict.includes(obstacle)) warnings.push(obstacle);
   if (untested.length > 0)
-    warnings.push(
-      `The run ended before a server fault was aimed at: ${limited(untested.map(describeUse), MAX_CASES).join(', ')}.`,
-    );
+    warnings.push(`No server fault was aimed at ${limited(untested.map(describeUse), MAX_CASES).join(', ')}.`);
   const killCount = faults.filter(isKill).length;
   if (killCount < restarts) warnings.push(`The command ended after ${killCount} of ${pluralize(restarts, 'restart')}.`);
   if (checkedRecordLimit !== null)
     warnings.push(`Beyond the first ${checkedRecordLimit} records, only the loss of acknowledged ones was checked.`);
-  for (const finding of findings.filter(({ kind }) => kind === 'ambiguous' || kind === 'interrupted')) {
-    const records = `${pluralize(recordCountOf([finding]), 'record')} of ${JSON.stringify(finding.clientId)}`;
-    warnings.push(
-      finding.kind === 'ambiguous'
-        ? `${records} may be missing or duplicated. Other records have equal contents, so retries cannot be recognized.`
-        : `${records} had been neither acknowledged nor stored when the command was killed or the check ended.`,
-    );
+  for (const finding of findings) {
+    const doubt = DOUBTS[finding.kind];
+    if (doubt !== undefined)
+      warnings.push(`${pluralize(recordCountOf([finding]), 'record')} of ${JSON.stringify(finding.clientId)} ${doubt}`);
   }
+  for (const { clientId, abortCount } of result.clients)
+    if (abortCount > 0)
+      warnings.push(`Producer ${JSON.stringify(clientId)} aborted ${pluralize(abortCount, 'transaction')}.`);
   return warnings;
 }
 

@@ -1,6 +1,6 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import { brokerHost, brokerIdOf } from '../../engine/metadata/hosts.ts';
-import type { RequestFrame } from '../../engine/protocol/wire.ts';
+import type { RequestFrame, ResponseFrame } from '../../engine/protocol/wire.ts';
 import { clusterImage, serversOf } from '../../engine/world/cluster-image.ts';
 import { runnerOf } from '../../engine/world/world-state.ts';
 import { sessionTimeoutMs } from '../../simulation/fault-schedule.ts';
@@ -18,10 +18,13 @@ import type { ServedRun } from '../run/served-run.ts';
 import { drawDurationUs, type ServerFault, type ServerFaultKind } from './applied-fault.ts';
 import { fragileTopics } from './obstacles.ts';
 import { type BrokerUse, isLeaderUse, brokerUseOf, hasRole } from './broker-use.ts';
+import type { Gateway } from '../gateway/gateway.ts';
+import { withFetched } from '../../engine/client/external/activity.ts';
 
 interface Target extends BrokerUse {
   /** Whether the client writes with acks=0 or acks=1, so that a leader can hold the only copy of its records. */
   readonly hasWeakAcks: boolean;
+  readonly brokerIds: Set<number>;
   faultCount: number;
   lastRequestUs: InstantUs;
 }
@@ -44,6 +47,9 @@ export class ServerFaults implements TrafficObserver {
   readonly applied: ServerFault[] = [];
   readonly targets = new Map<string, Target>();
   private readonly run: ServedRun;
+  private readonly gateway: Gateway;
+  /** The ids of the clients that have received records. A fault tests nothing of a consumer that has none. */
+  private readonly readers = new Set<string>();
   private readonly prng: Prng;
   /** The remaining steps of the current fault or delay. One is taken whenever the run has advanced. */
   private steps: Generator<void> | null = null;
@@ -51,7 +57,8 @@ export class ServerFaults implements TrafficObserver {
   private nextCheckUs = 0;
   private expendable: readonly string[] = [];
 
-  constructor(run: ServedRun, seed: number) {
+  constructor(run: ServedRun, gateway: Gateway, seed: number) {
+    this.gateway = gateway;
     this.run = run;
     this.prng = createPrng(seed, 'chaos');
     run.subscribe({ advanced: () => this.step() });
@@ -64,6 +71,7 @@ export class ServerFaults implements TrafficObserver {
 
   sending(request: ReceivedRequest): void {
     const target = this.targetOf(request.frame);
+    target?.brokerIds.add(request.brokerId);
     const machine = brokerHost(request.brokerId);
     if (target === null || this.steps !== null || !this.isNext(target) || !this.isExpendable(machine)) return;
     const { world } = this.run;
@@ -73,6 +81,11 @@ export class ServerFaults implements TrafficObserver {
     this.steps =
       isControllersTurn && this.isExpendable(controller) ? this.play(controller, null) : this.play(machine, target);
     this.step();
+  }
+
+  completed({ frame: { clientId } }: ReceivedRequest, response: ResponseFrame | null): void {
+    if (response === null || this.readers.has(clientId)) return;
+    if (withFetched(null, response) !== null) this.readers.add(clientId);
   }
 
   /** Plays the current fault to its end at full speed, because a loss shows only once there is a new leader. */
@@ -90,11 +103,18 @@ export class ServerFaults implements TrafficObserver {
 
   private targetOf(frame: RequestFrame): Target | null {
     const use = brokerUseOf(frame);
-    if (use === null) return null;
+    if (use === null || (use.role === 'readLeader' && !this.readers.has(use.name))) return null;
+    if (this.targets.size === 0 && !isLeaderUse(use)) return null;
     if (this.targets.size === 0) this.steps = this.wait(FIRST_DELAY);
     const acks = frame.api === 'Produce' ? frame.body.acks : -1;
     const key = `${use.role} ${acks} ${use.name}`;
-    const target = this.targets.get(key) ?? { ...use, hasWeakAcks: acks !== -1, faultCount: 0, lastRequestUs: 0 };
+    const target = this.targets.get(key) ?? {
+      ...use,
+      hasWeakAcks: acks !== -1,
+      brokerIds: new Set(),
+      faultCount: 0,
+      lastRequestUs: 0,
+    };
     target.lastRequestUs = this.run.world.nowUs;
     this.targets.set(key, target);
     return target;
@@ -144,6 +164,8 @@ export class ServerFaults implements TrafficObserver {
     if (target !== null) target.faultCount += 1;
     if (kind === 'isolateThenKill') yield* this.isolateThenKill(machine);
     else yield* this.fail(machine, kind);
+    // As TCP keepalive would, this ends the half-open connections, on which a client could outwait its transaction.
+    if (brokerId !== null && (kind === 'power' || kind === 'replaceDisk')) this.gateway.disconnect(brokerId);
     fault.untilUs = world.nowUs;
     fault.fragileTopics = fragileTopics(world).filter(({ brokerIds }) => brokerIds.includes(brokerId ?? -1));
     yield* this.wait(RECOVERY);

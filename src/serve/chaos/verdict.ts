@@ -1,11 +1,12 @@
 import type { InvariantViolation } from '../../engine/invariants/invariant.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import { listWithAnd, pluralize } from '../../projection/words-en.ts';
+import { pluralize } from '../../projection/words-en.ts';
 import { type AppliedFault } from './applied-fault.ts';
 import type { ClientOutcome } from './client-outcomes.ts';
 import type { Finding } from './findings.ts';
 import type { SentBatch } from './sent-batches.ts';
 import { type BrokerUse, isLeaderUse } from './broker-use.ts';
+import { describeUse } from './describe-fault.ts';
 
 export interface ChaosResult {
   readonly seed: number;
@@ -25,6 +26,8 @@ export interface ChaosResult {
   readonly violations: readonly InvariantViolation[];
   /** The leaders and coordinators in use at which no fault was aimed. */
   readonly untested: readonly BrokerUse[];
+  /** Those of them whose brokers the settings exempt from faults. */
+  readonly untestable: readonly BrokerUse[];
   readonly obstacle: string | null;
 }
 
@@ -66,28 +69,33 @@ export function verdictOf(result: ChaosResult): Verdict {
     ...(status === null || status === 0 ? [] : [`the command exited with status ${status}`]),
   ];
   if (failures.length > 0)
-    return { outcome: 'failed', reason: `${listWithAnd(failures).replace(/^./, (first) => first.toUpperCase())}.` };
+    return {
+      outcome: 'failed',
+      reason: failures.map((one) => `${one.charAt(0).toUpperCase()}${one.slice(1)}.`).join(' '),
+    };
   const doubt = untestedReason(result) ?? uncheckedReason(result);
   if (doubt !== null) return { outcome: 'inconclusive', reason: doubt };
   return {
     outcome: 'passed',
-    reason: `The command succeeded through ${pluralize(faults.length, 'fault')}, and the brokers saw no record go wrong.`,
+    reason: `The command succeeded through ${pluralize(faults.length, 'fault')}, and no lost, duplicated or reordered record was found.`,
   };
 }
 
-/** Returns why no leader was failed while a client used it, or null if one was. */
-function untestedReason({ faults, clients, untested, obstacle }: ChaosResult): string | null {
+/** Returns why the faults missed the leaders in use, or null if they did not. */
+function untestedReason({ faults, clients, untested, untestable, obstacle }: ChaosResult): string | null {
+  const exempt = untestable.find(isLeaderUse);
+  if (exempt !== undefined) return `No fault could hit ${describeUse(exempt)}. ${obstacle}`;
   if (faults.some((fault) => fault.type === 'server' && isLeaderUse(fault.use))) return null;
   if (clients.length === 0)
     return 'Nothing was tested, because no client connected. The command must use KAFKA_BOOTSTRAP_SERVERS.';
-  if (!untested.some(isLeaderUse)) return 'No leader was tested, because no client produced or fetched.';
+  if (!untested.some(isLeaderUse)) return 'No leader was tested, because no client wrote or read a record.';
   if (obstacle !== null) return `No leader was tested. ${obstacle}`;
-  return 'No leader was tested, because the clients finished before one could be failed. Keep them busy for longer, with all brokers up.';
+  return 'No leader was tested, because the clients finished before a fault could hit one. Keep them busy for longer, with all brokers up.';
 }
 
 function uncheckedReason({ status, stopReason, findings }: ChaosResult): string | null {
   if (status === null) return 'The command was interrupted.';
-  if (stopReason !== null) return `The last fault could not be played to its end. ${stopReason}`;
+  if (stopReason !== null) return `${stopReason} Chaos needs it until after the command has ended.`;
   if (findings.some(({ kind }) => kind === 'ambiguous'))
     return 'Sends failed, and their retries cannot be distinguished from other records with equal contents. Give each record a unique key or value.';
   return null;

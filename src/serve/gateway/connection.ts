@@ -111,7 +111,6 @@ export class Connection {
   /** Writes the response to the oldest request that has one. */
   respond(response: ResponseFrame): void {
     while (this.isAwaitingDelivery()) this.complete();
-    this.write(encodeFrame(withSaslApis(response)));
     this.complete(response);
   }
 
@@ -241,6 +240,7 @@ export class Connection {
   private complete(response: ResponseFrame | null = null): void {
     const { request, sizeBytes = 0, replies = [] } = this.pending.shift() ?? {};
     if (request !== undefined) this.notifyCompleted(request, response);
+    if (response !== null) this.write(encodeFrame(withSaslApis(response)));
     for (const reply of replies) this.write(reply);
     this.pendingBytes -= sizeBytes;
     this.context.totals.pendingBytes -= sizeBytes;
@@ -257,7 +257,7 @@ export class Connection {
   }
 
   /** Closes both the socket and the simulated connection. */
-  private close(how: 'destroy' | 'destroySoon' = 'destroy'): void {
+  close(how: 'destroy' | 'destroySoon' = 'destroy'): void {
     this.release();
     this.socket[how]();
     if (this.client !== null)

@@ -20,7 +20,7 @@ export function faultWarnings({ api, clientId, error }: Fault, { scenario, world
     );
   if (error !== undefined && isForeignError(api, error))
     warnings.push(
-      `Warning: Kafka does not return ${error} for ${api}. It is injected anyway, and what it fails is not stored.`,
+      `Warning: Kafka does not return ${error} for ${api}. It is injected anyway, and the rejected data is not stored.`,
     );
   return warnings;
 }

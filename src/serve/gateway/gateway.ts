@@ -112,6 +112,11 @@ export class Gateway {
     await port.open();
   }
 
+  /** Closes every client's connection to a broker. */
+  disconnect(brokerId: number): void {
+    for (const connection of this.connections.values()) if (connection.brokerId === brokerId) connection.close();
+  }
+
   private endpointOf(brokerId: number): Endpoint {
     const known = this.endpoints.get(brokerId);
     if (known !== undefined) return known;

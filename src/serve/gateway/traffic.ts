@@ -12,6 +12,6 @@ export interface TrafficObserver {
   received?(request: ReceivedRequest): void;
   /** Is called just before a machine sends a request that has no injected fault. Only this method may issue commands. */
   sending?(request: ReceivedRequest, machine: string): void;
-  /** Is called when a request is complete. The response is null if it has none, or its connection closed first. */
+  /** Is called before a response is written. It is null if the request has none, or its connection closed first. */
   completed?(request: ReceivedRequest, response: ResponseFrame | null): void;
 }

@@ -10,8 +10,9 @@ import type { BrokerDescription, ClusterDescription } from '../run/api.ts';
 import type { ServedRun } from '../run/served-run.ts';
 import { describeGroups } from './describe-groups.ts';
 import { coordinatorsOf, currentLeader, readableLog } from './leaders.ts';
+import type { FetchStarts } from './fetch-starts.ts';
 
-export function describeCluster(run: ServedRun, gateway: Gateway): ClusterDescription {
+export function describeCluster(run: ServedRun, gateway: Gateway, starts: FetchStarts): ClusterDescription {
   const { world } = run;
   const image = clusterImage(world);
   const { names, ips } = gateway.clients;
@@ -48,7 +49,7 @@ export function describeCluster(run: ServedRun, gateway: Gateway): ClusterDescri
           }),
       })),
     clientIds: [...names].flatMap(([clientId, machine]) => (ips.has(machine) ? [clientId] : [])),
-    groups: describeGroups(run),
+    groups: describeGroups(run, starts),
   };
 }
 

@@ -13,6 +13,7 @@ import { shareGroupsOf } from '../../projection/share-groups/project-share-group
 import type { GroupDescription } from '../run/api.ts';
 import type { ServedRun } from '../run/served-run.ts';
 import { coordinatorFor, coordinatorsOf, readableLog, type Leader } from './leaders.ts';
+import type { FetchStarts } from './fetch-starts.ts';
 
 /** The state of a group whose coordinator cannot say what has been committed. */
 export const UNKNOWN_STATE = 'Unknown';
@@ -21,7 +22,7 @@ type Offsets = GroupDescription['offsets'];
 /** The logs by topic and partition, with null where the high watermark is not known. */
 type Logs = ReadonlyMap<string, readonly (LogState | null)[]>;
 
-export function describeGroups(run: ServedRun): GroupDescription[] {
+export function describeGroups(run: ServedRun, starts: FetchStarts): GroupDescription[] {
   const { world } = run;
   const coordinators = coordinatorsOf(world, GROUP_METADATA_TOPIC);
   const { partitions } = clusterImage(world);
@@ -33,7 +34,7 @@ export function describeGroups(run: ServedRun): GroupDescription[] {
   }
   return [
     ...groupsOf(world).map((view) =>
-      describeConsumerGroup(world, view, coordinatorFor(coordinators, view.groupId), logs),
+      describeConsumerGroup({ world, starts }, view, coordinatorFor(coordinators, view.groupId), logs),
     ),
     ...shareGroupsOf(world, { partitions, consumers: [] }).map((view) =>
       describeShareGroup(view, coordinatorFor(coordinators, view.groupId), logs),
@@ -42,7 +43,7 @@ export function describeGroups(run: ServedRun): GroupDescription[] {
 }
 
 function describeConsumerGroup(
-  world: World,
+  { world, starts }: { readonly world: World; readonly starts: FetchStarts },
   view: GroupView,
   coordinator: Leader | null,
   logs: Logs,
@@ -59,6 +60,11 @@ function describeConsumerGroup(
     const lag = log === null || committedOffset === null ? null : log.highWatermark - committedOffset;
     return { topic, partition, committedOffset, lag };
   });
+  const isSkipped = (log: LogState): boolean =>
+    view.members.some(
+      ({ clientId, assignment }) =>
+        assignment.includes(partitionName(log.topic, log.partition)) && starts.beganAtEnd(clientId, log),
+    );
   const topics = isKnown ? (group.consumer?.topics.map(({ topic }) => topic) ?? subscribedTopics(group) ?? []) : null;
   return {
     groupId,
@@ -67,7 +73,7 @@ function describeConsumerGroup(
     state: isKnown ? view.state : UNKNOWN_STATE,
     members: view.members.map(describeMember),
     offsets,
-    lag: topics === null ? null : totalLag(offsets, topics, logs),
+    lag: topics === null ? null : totalLag(offsets, topics, logs, isSkipped),
   };
 }
 
@@ -120,7 +126,12 @@ function describeMember({
 }
 
 /** Returns the lag over every partition of a group's topics, assigned or not, or null if any part of it is unknown. */
-function totalLag(offsets: Offsets, subscribed: readonly string[], logs: Logs): number | null {
+function totalLag(
+  offsets: Offsets,
+  subscribed: readonly string[],
+  logs: Logs,
+  isSkipped?: (log: LogState) => boolean,
+): number | null {
   if (offsets.every(({ lag }) => lag === null)) return null;
   const lags = new Map(offsets.map(({ topic, partition, lag }) => [partitionName(topic, partition), lag]));
   let total = 0;
@@ -128,7 +139,9 @@ function totalLag(offsets: Offsets, subscribed: readonly string[], logs: Logs): 
   for (const topic of new Set([...subscribed, ...offsets.map((one) => one.topic)]))
     for (const [partition, log] of (logs.get(topic) ?? []).entries()) {
       if (log === null) return null;
-      const lag = lags.get(partitionName(topic, partition)) ?? (log.highWatermark === log.logStartOffset ? 0 : null);
+      const lag =
+        lags.get(partitionName(topic, partition)) ??
+        (log.highWatermark === log.logStartOffset || isSkipped?.(log) === true ? 0 : null);
       // Without a commit, or with one beyond the log, the consumer's auto.offset.reset decides what it will read.
       if (lag === null || lag < 0) return null;
       total += lag;

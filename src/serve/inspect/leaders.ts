@@ -11,6 +11,11 @@ import { clusterImage } from '../../engine/world/cluster-image.ts';
 import { runnerOf, type World } from '../../engine/world/world-state.ts';
 import type { ServedRun } from '../run/served-run.ts';
 
+/** Working followers copy a record within this time, even after a fetch backoff. */
+const REPLICATION_WAIT_MS = 150;
+/** With the fast timing, a failed follower leaves the ISR within this time, which commits what acks=1 has acknowledged. */
+const ISR_SHRINK_WAIT_MS = 4000;
+
 /** A partition's leader, which is running and acts in the controller's latest leader epoch. */
 export interface Leader {
   readonly brokerId: number;
@@ -47,6 +52,14 @@ export function readableLog(
   if (log.highWatermark >= role.epochStartOffset) return log;
   const highest = checkerState.highWatermarks.get(currentPartitionKey(checkerState, partition)) ?? 0;
   return isUnderMinIsr(replica, role, broker.features) && log.highWatermark >= highest ? log : null;
+}
+
+/** Returns how long a read waits for the records above a log's high watermark to be committed. */
+export function replicationWaitMs({ checker: { checkerState } }: ServedRun, log: LogState): number {
+  const acknowledged = checkerState.leaderAcks.get(currentPartitionKey(checkerState, log))?.kept ?? [];
+  return [...acknowledged].some(({ endOffset }) => endOffset > log.highWatermark)
+    ? ISR_SHRINK_WAIT_MS
+    : REPLICATION_WAIT_MS;
 }
 
 /** Returns the coordinators of an internal topic by partition, with null where no leader has loaded the partition. */

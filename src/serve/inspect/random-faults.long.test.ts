@@ -40,6 +40,7 @@ async function startWithoutClock(mode: 'kraft' | 'zookeeper', seed: number) {
   vi.spyOn(run, 'wallUs').mockReturnValue(0);
   const gateway = {
     brokerIds: [1, 2, 3],
+    observers: [],
     addressOf: () => ({ host: 'localhost', port: 1 }),
     clients: new ClientMachines(run, 1),
   };

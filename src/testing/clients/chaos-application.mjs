@@ -5,8 +5,8 @@ import { setTimeout } from 'node:timers/promises';
 import kafkajs from 'kafkajs';
 
 const [name, folder] = process.argv.slice(2);
-const ORDERS = Array.from({ length: 60 }, (_, number) => `order ${number}`);
 const CONSUMES = name === 'correct' || name === 'commits-first';
+const ORDERS = Array.from({ length: CONSUMES ? 15 : 60 }, (_, number) => `order ${number}`);
 const retry = { initialRetryTime: 50, maxRetryTime: 300, retries: 200 };
 const kafka = new kafkajs.Kafka({
   clientId: name,
@@ -27,7 +27,7 @@ async function produce() {
   await producer.disconnect();
 }
 
-/** Appends each order to a file until the group has no lag, and then checks the file. */
+/** Appends each order's offset to a file until the group has no lag, and then checks the file. */
 async function consume() {
   const file = join(folder, 'processed');
   const consumer = kafka.consumer({
@@ -44,18 +44,22 @@ async function consume() {
     const commit = () => consumer.commitOffsets([{ topic, partition, offset: String(Number(message.offset) + 1) }]);
     if (name === 'commits-first') await commit();
     await setTimeout(10);
-    appendFileSync(file, `${message.value}\n`);
+    appendFileSync(file, `${partition}:${message.offset}\n`);
     if (name === 'correct') await commit();
   };
   await consumer.run({ autoCommit: false, eachMessage });
-  await fetch(`${process.env.HIGHWATER_URL}/api/waitFor`, {
+  const response = await fetch(`${process.env.HIGHWATER_URL}/api/waitFor`, {
     method: 'POST',
     headers: { Authorization: `Bearer ${process.env.HIGHWATER_TOKEN}` },
     body: JSON.stringify({ condition: { groups: [{ lag: 0 }] } }),
   });
+  const { partitions } = (await response.json()).result.topics[0];
   await consumer.stop();
   const processed = readFileSync(file, 'utf8').split('\n');
-  const missing = ORDERS.filter((order) => !processed.includes(order));
+  const stored = partitions.flatMap(({ partition, highWatermark }) =>
+    Array.from({ length: highWatermark }, (_, offset) => `${partition}:${offset}`),
+  );
+  const missing = stored.filter((order) => !processed.includes(order));
   if (missing.length > 0) process.stderr.write(`${missing.length} orders were never processed.\n`);
   process.exit(missing.length > 0 ? 1 : 0);
 }

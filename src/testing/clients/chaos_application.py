@@ -29,24 +29,25 @@ def commit(consumer: Consumer) -> None:
 
 
 def consume() -> None:
-    """Appends each order to a file until every partition has been read to its end, and then checks the file."""
+    """Appends each order's offset to a file until every partition has been read to its end, and then checks the file."""
     group = {"group.id": "billing", "group.instance.id": "only", "auto.offset.reset": "earliest"}
     consumer = Consumer({**CONFIG, **group, "enable.auto.commit": False, "enable.partition.eof": True})
     consumer.subscribe(["orders"])
-    finished: set[int] = set()
-    while len(finished) < 3:
+    ends: dict[int, int] = {}
+    while len(ends) < 3:
         messages = consumer.consume(10, timeout=0.2)
-        orders = [message.value() for message in messages if not message.error()]
-        finished |= {one.partition() for one in messages if one.error() and one.error().name() == "_PARTITION_EOF"}
+        orders = [f"{one.partition()}:{one.offset()}\n" for one in messages if not one.error()]
+        ends |= {one.partition(): one.offset() for one in messages if one.error() and one.error().name() == "_PARTITION_EOF"}
         if orders and name == "commits-first":
             commit(consumer)
         time.sleep(0.15)
-        with open(folder / "processed", "ab") as processed:
-            processed.write(b"".join(order + b"\n" for order in orders))
+        with open(folder / "processed", "a") as processed:
+            processed.write("".join(orders))
         if orders and name != "commits-first":
             commit(consumer)
     consumer.close()
-    missing = set(ORDERS) - set((folder / "processed").read_text().splitlines())
+    stored = {f"{partition}:{offset}" for partition, end in ends.items() for offset in range(end)}
+    missing = stored - set((folder / "processed").read_text().splitlines())
     if missing:
         sys.exit(f"{len(missing)} orders were never processed.")
 

@@ -66,22 +66,29 @@ export function withResponse(
   from: BrokerContact,
   connection: ConnectionId,
 ): ExternalActivity {
-  let { fetched, lastError } = activity;
+  let { lastError } = activity;
   const { api } = response;
-  if (api === 'Fetch')
-    for (const { topic, topicId, partitions } of response.body.responses)
-      fetched = withRecords(fetched, { topic, topicId }, partitions);
-  if (api === 'ShareFetch')
-    for (const { topicId, partitions } of response.body.responses) {
-      const count = totalSize(partitions.flatMap(({ acquiredRecords }) => acquiredRecords));
-      if (count > 0) fetched = { count: (fetched?.count ?? 0) + count, topic: '', topicId };
-    }
+  const fetched = withFetched(activity.fetched, response);
   const error = errorIn(response);
   if (error !== null) lastError = { ...from, api, error };
   const openErrors = withOutcome(activity.openErrors, response, { error, connection, atUs: from.atUs });
   return fetched === activity.fetched && lastError === activity.lastError && openErrors === activity.openErrors
     ? activity
     : { ...activity, fetched, lastError, openErrors };
+}
+
+/** Adds the records that a response delivers. The result is null until there have been any. */
+export function withFetched(before: RecordTraffic | null, response: ResponseFrame): RecordTraffic | null {
+  let fetched = before;
+  if (response.api === 'Fetch')
+    for (const { topic, topicId, partitions } of response.body.responses)
+      fetched = withRecords(fetched, { topic, topicId }, partitions);
+  if (response.api === 'ShareFetch')
+    for (const { topicId, partitions } of response.body.responses) {
+      const count = totalSize(partitions.flatMap(({ acquiredRecords }) => acquiredRecords));
+      if (count > 0) fetched = { count: (fetched?.count ?? 0) + count, topic: '', topicId };
+    }
+  return fetched;
 }
 
 /** Returns a response's first error, or null if it has none or the error is an ordinary step. */
