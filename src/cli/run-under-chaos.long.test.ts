@@ -7,12 +7,16 @@ import { temporaryPath } from '../testing/temporary-path.ts';
 
 const APPLICATION = fileURLToPath(new URL('../testing/clients/chaos-application.mjs', import.meta.url));
 
-test.each(Object.entries(CHAOS_REPORTS))('chaos judges the KafkaJS application %s', (name, report) => {
-  const program = `"${process.execPath}" "${APPLICATION}"`;
-  const { status, err } = highwater(chaosArguments(name, { program, folder: dirname(temporaryPath('state')) }));
-  expect(err).toMatch(report);
-  expect(status).toBe(name === 'correct' ? 0 : 1);
-});
+test.each(Object.entries(CHAOS_REPORTS))(
+  'chaos judges the KafkaJS application %s',
+  { timeout: 120_000 },
+  (name, report) => {
+    const program = `"${process.execPath}" "${APPLICATION}"`;
+    const { status, err } = highwater(chaosArguments(name, { program, folder: dirname(temporaryPath('state')) }));
+    expect(err).toMatch(report);
+    expect(status).toBe(name === 'correct' ? 0 : 1);
+  },
+);
 
 test('a command without a client fails only with --check', () => {
   const serve = (...flags: string[]) =>

@@ -76,7 +76,11 @@ export function declareServe(program: Command, scenarioHelp: string): Command {
       'during --run, apply random faults that the settings should tolerate, then report',
       parseSeed,
     )
-    .option('--chaos-restarts <n>', 'with --chaos, kill and restart the command n times, and in any case at its first commit', parseCount)
+    .option(
+      '--chaos-restarts <n>',
+      'with --chaos, kill and restart the command n times, and in any case at its first commit',
+      parseCount,
+    )
     .option('--check', 'with --chaos, exit with 1 after any finding, or if the run was inconclusive')
     .option('--record <file>', "save the run with the clients' requests, for 'highwater run' or the page", parseName)
     .option('--json', 'print the addresses and the token as one line of JSON, and open no browser')
