@@ -15,7 +15,7 @@ function printerOf(stream: NodeJS.WriteStream): (line: string) => void {
   return (line) => void (hasFailed || stream.write(`${line}\n`));
 }
 
-/** npm passes SIGTERM on only to its shell. Some shells then end without passing it on, so their end stands for it. */
+/** npm passes SIGTERM on only to its shell. Some shells then end without passing it on, so their exit counts as one. */
 function endWithParent(): void {
   const parent = process.ppid;
   const timer = setInterval(() => {
