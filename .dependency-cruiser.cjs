@@ -1,5 +1,5 @@
 /**
- * Imports run one way; docs/architecture.md shows the order. Tests may import anything. `scripts/check-imports.mjs` also
+ * Imports run one way; docs/contribute/architecture.md shows the order. Tests may import anything. `scripts/check-imports.mjs` also
  * checks that the folders within each folder form no cycle.
  */
 

@@ -1,4 +1,4 @@
-// Plays random learners from a bundle, which is several times faster than Vitest. See docs/simulation-testing.md.
+// Plays random learners from a bundle, which is several times faster than Vitest. See docs/contribute/simulation-testing.md.
 import { fileURLToPath } from 'node:url';
 import { Window } from 'happy-dom';
 import { build } from 'vite';

@@ -91,7 +91,7 @@ test.each([
   expect(await cli(`serve --port 0 ${options}`)).toContain(message);
 });
 
-test('docs/control.md lists the methods (update it with vitest -u)', async () => {
+test('docs/test/control.md lists the methods (update it with vitest -u)', async () => {
   const { commands } = addCtl(new Command(), { out: () => undefined, err: () => undefined }, () => undefined);
   const rows = METHOD_NAMES.map((name, i) => {
     const command = commands[i] as Command;
@@ -100,7 +100,7 @@ test('docs/control.md lists the methods (update it with vitest -u)', async () =>
     );
     return `| \`${name}\` | \`${command.name()}\` | ${fields.join(', ')} | ${METHODS[name].summary} |\n`;
   });
-  const path = '../../docs/control.md';
+  const path = '../../docs/test/control.md';
   const page = readFileSync(new URL(path, import.meta.url), 'utf8');
   await expect(page.replace(/(?<=\| Method \|.*\n.*\n)(\|.*\n)*/, rows.join(''))).toMatchFileSnapshot(path);
 });

@@ -77,8 +77,8 @@ test('an advertised IPv6 address may have brackets', async () => {
   expect((await serve({ advertisedHost: '[::1]' })).cluster.bootstrapServers[0]).toMatch(/^\[::1\]:\d+$/);
 });
 
-test.each(MODES)('docs/real-clients.md lists each config that the fast timing changes (%s)', (mode) => {
-  const page = readFileSync(new URL('../../docs/real-clients.md', import.meta.url), 'utf8');
+test.each(MODES)('docs/test/real-clients.md lists each config that the fast timing changes (%s)', (mode) => {
+  const page = readFileSync(new URL('../../docs/test/real-clients.md', import.meta.url), 'utf8');
   for (const [name, value] of Object.entries(timingProfile('fast', mode).brokerConfigs))
     expect(page).toMatch(new RegExp(`${name}[^|]*\\| ${value} `));
 });

@@ -132,10 +132,10 @@ describe('the engine', () => {
     expect(findingsIn(engine, engineFindings)).toEqual([]);
   });
 
-  test('lists exactly the sources and READMEs with simplifications in docs/fidelity.md', () => {
+  test('lists exactly the sources and READMEs with simplifications in docs/reference/fidelity.md', () => {
     const readmes = FILES.filter((path) => path.startsWith('src/engine/') && basename(path) === 'README.md');
     const simplified = [...engine, ...readmes].filter((path) => read(path).includes('`Simplified:`'));
-    const listed = [...read('docs/fidelity.md').matchAll(/`(src\/[^`]+(?:\.ts|\/README\.md))`/g)].map(
+    const listed = [...read('docs/reference/fidelity.md').matchAll(/`(src\/[^`]+(?:\.ts|\/README\.md))`/g)].map(
       (match) => match[1] ?? '',
     );
     expect(simplified.length).toBeGreaterThan(10);

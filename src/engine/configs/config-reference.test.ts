@@ -6,7 +6,7 @@ const INTRODUCTION = `# Configs that have an effect
 Highwater validates and describes all of Kafka's configs, but only these change what a run does.
 This page is generated from \`src/engine/configs/supported-configs.ts\`.`;
 
-test('docs/configs.md lists the supported configs (update it with vitest -u)', async () => {
+test('docs/reference/configs.md lists the supported configs (update it with vitest -u)', async () => {
   const sections = (['topic', 'broker', 'producer', 'consumer'] as const).map((owner) => {
     const kraft = supportedConfigs(owner, '4.4');
     const zooKeeper = supportedConfigs(owner, '3.9');
@@ -16,5 +16,5 @@ test('docs/configs.md lists the supported configs (update it with vitest -u)', a
     });
     return `## Configs of a ${owner}\n\n${lines.join('\n')}`;
   });
-  await expect(`${[INTRODUCTION, ...sections].join('\n\n')}\n`).toMatchFileSnapshot('../../../docs/configs.md');
+  await expect(`${[INTRODUCTION, ...sections].join('\n\n')}\n`).toMatchFileSnapshot('../../../docs/reference/configs.md');
 });

@@ -12,7 +12,7 @@ This page is generated from \`src/engine/protocol/advertised-apis.ts\`.
 | Key | API | KRaft mode | ZooKeeper mode |
 | --: | --- | --- | --- |`;
 
-test('docs/apis.md lists the served APIs (update it with vitest -u)', async () => {
+test('docs/reference/apis.md lists the served APIs (update it with vitest -u)', async () => {
   const rows = (Object.keys(API_KEYS) as ApiName[])
     .sort((a, b) => API_KEYS[a] - API_KEYS[b])
     .flatMap((api) => {
@@ -20,5 +20,5 @@ test('docs/apis.md lists the served APIs (update it with vitest -u)', async () =
       const cells = ranges.map((range) => (range === null ? 'None' : [...new Set(range)].join(' to ')));
       return ranges.every((range) => range === null) ? [] : `| ${[API_KEYS[api], api, ...cells].join(' | ')} |`;
     });
-  await expect(`${[INTRODUCTION, ...rows].join('\n')}\n`).toMatchFileSnapshot('../../../docs/apis.md');
+  await expect(`${[INTRODUCTION, ...rows].join('\n')}\n`).toMatchFileSnapshot('../../../docs/reference/apis.md');
 });

@@ -74,7 +74,7 @@ export interface CommandSpec {
 
 /**
  * Every command, declared once. Clicks, the terminal, scenarios, links, lessons and the fault search all use these.
- * The `Command` type, validation, the link syntax and `docs/commands.md` are derived from this table.
+ * The `Command` type, validation, the link syntax and `docs/reference/commands.md` are derived from this table.
  */
 export const COMMANDS = {
   siteReload: {

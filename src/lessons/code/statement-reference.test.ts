@@ -3,7 +3,7 @@ import { javaNames } from '../../engine/client/application/java-listing.ts';
 import { STATEMENT_NAMES, statementOf } from '../../engine/client/application/statements.ts';
 import { STATEMENT_TEXTS } from './statement-texts.ts';
 
-test('docs/statements.md matches the statement table (update it with vitest -u)', async () => {
+test('docs/reference/statements.md matches the statement table (update it with vitest -u)', async () => {
   const names = javaNames({ program: [], topic: 'orders', outputTopic: 'invoices' });
   const page = [
     '# Statements',
@@ -17,5 +17,5 @@ test('docs/statements.md matches the statement table (update it with vitest -u)'
       (name) => `| \`${name}\` | \`${statementOf(name).java(names)}\` | ${STATEMENT_TEXTS.en[name]} |`,
     ),
   ];
-  await expect(`${page.join('\n')}\n`).toMatchFileSnapshot('../../../docs/statements.md');
+  await expect(`${page.join('\n')}\n`).toMatchFileSnapshot('../../../docs/reference/statements.md');
 });

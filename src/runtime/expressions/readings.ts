@@ -5,7 +5,7 @@ import type { Value } from './value.ts';
 import type { BranchView } from '../history/branch-view.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
 
-/** A subscription to the values of expressions (see `docs/lesson-format.md`). */
+/** A subscription to the values of expressions (see `docs/reference/lesson-format.md`). */
 export interface ReadingsWatch {
   readonly expressions: readonly string[];
   /** Earlier events are ignored. */

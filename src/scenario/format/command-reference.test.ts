@@ -71,7 +71,7 @@ function fieldLines(fields: FieldSpecs, indent: string): string[] {
   ]);
 }
 
-test('docs/commands.md matches the command table (update it with vitest -u)', async () => {
+test('docs/reference/commands.md matches the command table (update it with vitest -u)', async () => {
   const sections = Object.entries(HEADINGS).flatMap(([target, heading]) => [
     `## ${heading}`,
     ...Object.entries<CommandSpec>(COMMANDS)
@@ -83,5 +83,5 @@ test('docs/commands.md matches the command table (update it with vitest -u)', as
     '[Scenarios](scenarios.md), lessons, [links and embedded pages](links-and-embedding.md) all accept the same commands.\n' +
     'This page is generated from the table in `src/engine/world/command.ts`.';
   const page = ['# Command reference', introduction, ...sections].filter((part) => part !== '').join('\n\n');
-  await expect(`${page}\n`).toMatchFileSnapshot('../../../docs/commands.md');
+  await expect(`${page}\n`).toMatchFileSnapshot('../../../docs/reference/commands.md');
 });

@@ -2,7 +2,7 @@ import { LIMITS } from '../../engine/kernel/limits.ts';
 
 const MIB = 1024 * 1024;
 
-/** The limits of one cluster's gateway. docs/cli.md states them. */
+/** The limits of one cluster's gateway. docs/reference/cli.md states them. */
 export const GATEWAY_LIMITS = {
   /** Further connections are closed at once. */
   connections: 1000,

@@ -60,7 +60,7 @@ export interface WaitOptions {
 export interface Fault {
   /** The Kafka API, such as `Produce` or `OffsetCommit`. */
   readonly api: string;
-  /** A drop closes the connection, with `dropResponse` after the request is handled. docs/control.md says what an `error` stores. */
+  /** A drop closes the connection, with `dropResponse` after the request is handled. docs/test/control.md says what an `error` stores. */
   readonly action: 'dropRequest' | 'dropResponse' | 'delayRequest' | 'delayResponse' | 'error';
   /** Matches only this `client.id`, which need not have connected yet. By default, every real client matches. */
   readonly clientId?: string;

@@ -64,7 +64,7 @@ export const FAULT_FIELDS = {
   error: optional(name),
 };
 
-/** The methods of a cluster. The library's object, the HTTP API, `highwater ctl` and docs/control.md derive from this. */
+/** The methods of a cluster. The library's object, the HTTP API, `highwater ctl` and docs/test/control.md derive from this. */
 export const METHODS: Readonly<Record<MethodName, Method>> = {
   kill: { summary: 'send SIGKILL to a server', positional: { server } },
   shutdown: {

@@ -45,7 +45,7 @@ if (options.draw !== undefined && (!/^[1-9]\d*$/.test(options.draw) || names.len
 
 const copy = mkdtempSync(join(tmpdir(), 'highwater-mutants-'));
 try {
-  for (const path of ['src', 'docs/fidelity.md', 'package.json', 'tsconfig.json', BUILD_CONFIG])
+  for (const path of ['src', 'docs/reference/fidelity.md', 'package.json', 'tsconfig.json', BUILD_CONFIG])
     cpSync(join(ROOT, path), join(copy, path), { recursive: true });
   symlinkSync(join(ROOT, 'node_modules'), join(copy, 'node_modules'), 'junction');
   if (options.draw === undefined) testPlantedBugs();

@@ -122,7 +122,7 @@ export const lessonsEn = {
   here: 'Highwater',
   write: 'Write a lesson as JSON',
   writeHint:
-    'A lesson is a JSON file. Errors are listed with their location as you type. The format is described in docs/lesson-format.md.',
+    'A lesson is a JSON file. Errors are listed with their location as you type. The format is described in docs/reference/lesson-format.md.',
   schema: 'JSON Schema for your editor',
   writeText: 'The lesson as JSON',
   template: 'Start from an example',

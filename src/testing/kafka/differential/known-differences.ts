@@ -2,7 +2,7 @@ import type { Difference } from './compare.ts';
 import { formatValue } from './transcript.ts';
 
 interface KnownDifference {
-  /** The entry in docs/fidelity.md. */
+  /** The entry in docs/reference/fidelity.md. */
   readonly description: string;
   /** Matches the text of a `Difference`. It is null if the generator avoids the case. */
   readonly pattern: RegExp | null;

@@ -4,7 +4,7 @@ import { compare, uncoveredVersions } from './compare.ts';
 import { isKnown, KNOWN_DIFFERENCES } from './known-differences.ts';
 import { readTranscripts } from './transcript.ts';
 
-const FIDELITY = '../../../../docs/fidelity.md';
+const FIDELITY = '../../../../docs/reference/fidelity.md';
 
 test.each(['4.4', '3.9'] as const)(
   'every advertised version responds as in the transcripts of Kafka %s, but for the known differences',
@@ -33,7 +33,7 @@ test('a response with another error code is a difference', () => {
   ]);
 });
 
-test('docs/fidelity.md has the known differences (update it with vitest -u)', async () => {
+test('docs/reference/fidelity.md has the known differences (update it with vitest -u)', async () => {
   const list = KNOWN_DIFFERENCES.map(({ description }) => `- ${description}\n`).join('');
   const [before, after] = readFileSync(new URL(FIDELITY, import.meta.url), 'utf8').split(
     /^### On purpose\n[^]*?(?=^## )/m,
