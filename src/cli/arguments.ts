@@ -9,6 +9,7 @@ export interface RunArguments {
   readonly scenario: string;
   readonly untilMs: number | null;
   readonly seed: number | null;
+  readonly mode: ClusterMode | null;
   readonly trace: boolean;
   /** Whether the loss of an acknowledged record fails the run, even if Kafka allows it. */
   readonly check: boolean;

@@ -60,6 +60,18 @@ describe('a share link', () => {
 });
 
 describe('run', () => {
+  test('--mode plays a built-in scenario with its claims for that control plane', async () => {
+    const { status, out, err } = await run('run', 'first-look', '--mode', 'kraft');
+    expect([status, err]).toEqual([0, []]);
+    expect(out.join('\n')).toMatch(/Controller 101[^]*\n[1-9]\d* claims hold/);
+  });
+
+  test('--mode warns that the claims of a file for the other control plane are not checked', async () => {
+    const path = file('mode.json', short);
+    expect((await run('run', path, '--mode', 'kraft')).err).toEqual([expect.stringContaining('not checked')]);
+    expect((await run('run', path, '--mode', 'zookeeper')).err).toEqual([]);
+  });
+
   test('gives the same hash for a seed in the file and on the command line', async () => {
     const kraft = { ...short, cluster: { ...short.cluster, mode: 'kraft' }, claims: [], untilMs: 15_000 };
     const chosen = await run('run', file('seed.json', kraft), '--seed', '33');

@@ -44,6 +44,7 @@ const SCENARIO_HELP = `a file, a share link, or one of: ${builtInScenarios.map((
 interface RunOptions {
   readonly until?: number;
   readonly seed?: number;
+  readonly mode?: ClusterMode;
   readonly trace?: true;
   readonly requests?: true;
   readonly check?: true;
@@ -204,9 +205,7 @@ function addShell(program: Command, io: Io, finish: (status: ExitStatus) => void
     .argument('[input...]', `${SCENARIO_HELP}, or files as for import; start a tutorial from empty-cluster`, [
       'default-cluster',
     ])
-    .addOption(
-      new Option('--mode <mode>', "the control plane (default: the scenario's)").choices(['kraft', 'zookeeper']),
-    )
+    .addOption(modeOption())
     .action(async (paths: readonly string[], { mode }: { readonly mode?: ClusterMode }) =>
       finish(await (await import('./shell.ts')).runShell(paths, mode, io)),
     );
@@ -242,6 +241,10 @@ function addImportAndExport(program: Command, io: Io, finish: (status: ExitStatu
     );
 }
 
+function modeOption(): Option {
+  return new Option('--mode <mode>', "the control plane (default: the scenario's)").choices(['kraft', 'zookeeper']);
+}
+
 function languageOption(): Option {
   return new Option('--lang <language>', 'the language of the output').choices(LANGUAGES).default('en');
 }
@@ -267,6 +270,7 @@ function addRun(program: Command, io: Io, finish: (status: ExitStatus) => void):
     .argument('<scenario>', SCENARIO_HELP)
     .option('--until <time>', 'stop at this simulated time, such as 60s; later claims count as failed', parseDuration)
     .option('--seed <n>', "use another random seed; claims may hold only with the scenario's own", parseSeed)
+    .addOption(modeOption())
     .option('--trace', 'also print every trace event')
     .option('--check', 'exit with 1 if an acknowledged record was lost, even where Kafka allows that')
     .option('--requests', "list a recording's requests and records instead of replaying it")
@@ -288,6 +292,7 @@ function addRun(program: Command, io: Io, finish: (status: ExitStatus) => void):
       const {
         until = null,
         seed = null,
+        mode = null,
         trace = false,
         check = false,
         lang,
@@ -297,7 +302,7 @@ function addRun(program: Command, io: Io, finish: (status: ExitStatus) => void):
       } = options;
       finish(
         runScenario(
-          { scenario, untilMs: until, seed, trace, check, language: lang, diskOut, traceOut, describeGroup },
+          { scenario, untilMs: until, seed, mode, trace, check, language: lang, diskOut, traceOut, describeGroup },
           io,
         ),
       );

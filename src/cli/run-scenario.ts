@@ -7,10 +7,10 @@ import type { RunArguments } from './arguments.ts';
 import { describeGroupOf } from './describe-group.ts';
 import { checkDiskOut, writeDisks } from './disk-out.ts';
 import { newNarrator } from './narrator.ts';
-import { formatTime, printable, type ExitStatus, type Io } from '../kafka-tools/output.ts';
+import { formatTime, printable, UsageError, type ExitStatus, type Io } from '../kafka-tools/output.ts';
 import { RUN_STRINGS } from './run-strings.ts';
 import { replayNotices, replayVerdict } from './replay-report.ts';
-import { findRun } from './scenario-file.ts';
+import { findRun, scenarioInMode, type FoundRun } from './scenario-file.ts';
 import { newTraceFile } from './trace-out.ts';
 import type { World } from '../engine/world/world-state.ts';
 import { scenarioWarnings } from '../scenario/config-warnings.ts';
@@ -21,7 +21,7 @@ import type { Language } from '../engine/kernel/language.ts';
  * everything holds.
  */
 export function runScenario(args: RunArguments, io: Io): ExitStatus {
-  const { scenario, recording } = findRun(args.scenario, args.seed ?? undefined);
+  const { scenario, recording } = findRunInMode(args, io);
   const { language } = args;
   for (const warning of scenarioWarnings(scenario)) io.err(warning[language]);
   if (args.diskOut !== null) checkDiskOut(args.diskOut);
@@ -53,6 +53,16 @@ export function runScenario(args: RunArguments, io: Io): ExitStatus {
   const { text, isFailure } = replayVerdict(recording, run, RUN_STRINGS[language]);
   io.out(text);
   return isFailure || failsCheck || run.violations.length > 0 ? 1 : 0;
+}
+
+/** Returns the run with the control plane that `--mode` names, and warns if its claims do not apply to that one. */
+function findRunInMode({ scenario: argument, seed, mode, language }: RunArguments, io: Io): FoundRun {
+  const found = findRun(argument, seed ?? undefined);
+  if (mode === null || mode === found.scenario.cluster.mode) return found;
+  if (found.recording !== null) throw new UsageError('a recording replays only in the mode in which it was recorded');
+  const scenario = scenarioInMode(found.scenario, mode);
+  if (scenario.claims.length === 0 && found.scenario.claims.length > 0) io.err(RUN_STRINGS[language].claimsOfOtherMode);
+  return { scenario, recording: null };
 }
 
 function printHeader(

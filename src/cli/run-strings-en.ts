@@ -7,6 +7,7 @@ export interface RunStrings {
   heading(run: { readonly seed: number; readonly timing: string; readonly untilMs: number }): string;
   readonly claims: string;
   readonly noClaims: string;
+  readonly claimsOfOtherMode: string;
   readonly holds: string;
   readonly fails: string;
   readonly later: string;
@@ -34,6 +35,7 @@ export interface RunStrings {
 export const runStringsEn: RunStrings = {
   heading: ({ seed, timing, untilMs }) => `seed ${seed}, ${timing} timing, until ${untilMs / 1000} s`,
   claims: 'Claims',
+  claimsOfOtherMode: 'The claims are not checked, because they were written for the other mode.',
   noClaims: 'This scenario has no claims.',
   holds: 'holds',
   fails: 'FAILS',

@@ -4,6 +4,7 @@ import type { RunStrings } from './run-strings-en.ts';
 export const runStringsKo: RunStrings = {
   heading: ({ seed, timing, untilMs }) => `시드 ${seed}, ${timing} 타이밍, ${untilMs / 1000}초까지`,
   claims: '검증 항목',
+  claimsOfOtherMode: '검증 항목은 다른 모드용으로 작성되었으므로 확인하지 않습니다.',
   noClaims: '이 시나리오에는 검증 항목이 없습니다.',
   holds: '통과',
   fails: '실패',

@@ -119,6 +119,13 @@ describe('a recording', () => {
     expect(status).toBe(0);
   });
 
+  test('cannot be replayed with another --mode', async () => {
+    expect(await cli('run', await editedRecording('mode.jsonl', String), '--mode', 'zookeeper')).toMatchObject({
+      status: 2,
+      text: expect.stringContaining('only in the mode in which it was recorded'),
+    });
+  });
+
   test('cannot be served, because its clients are gone', async () => {
     const { status, text } = await cli(
       'serve',
