@@ -3,8 +3,10 @@ import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { expect, test } from '@playwright/test';
 import manifest from '../package.json' with { type: 'json' };
+import { codeBlocksOf } from '../src/testing/manual-examples.ts';
 import { waitForMachines } from './page-actions.ts';
 
 const NOT_COPIED = ['.git', 'node_modules', 'test-results'];
@@ -22,6 +24,22 @@ function installTarball(folder: string): string {
     cwd: project,
   });
   return project;
+}
+
+/** Runs the scripts of docs/test/first-test.md in a project, and expects the output that the page shows. */
+function expectFirstTestOutput(project: string): void {
+  cpSync('node_modules/kafkajs', join(project, 'node_modules/kafkajs'), { recursive: true });
+  const [failover = '', lostResponse = ''] = codeBlocksOf('test/first-test.md', 'js');
+  const outputs = [failover, failover.replace(/.*cluster\.kill.*\n/, lostResponse)].map((script) => {
+    writeFileSync(join(project, 'failover.mjs'), script);
+    const output = execFileSync(process.execPath, ['failover.mjs'], {
+      cwd: project,
+      encoding: 'utf8',
+      timeout: 60_000,
+    });
+    return stripVTControlCharacters(output);
+  });
+  expect(outputs).toEqual(codeBlocksOf('test/first-test.md', 'text'));
 }
 
 test('the installed package runs scenarios, serves the page and starts clusters, without any dependency', async ({
@@ -62,6 +80,8 @@ test('the installed package runs scenarios, serves the page and starts clusters,
         stdout: expect.stringContaining('3'),
       });
     }
+
+    expectFirstTestOutput(project);
 
     const address = new URL(/http:\S+/.exec(greeting.toString())?.[0] ?? '');
     expect(run('--port', address.port)).toMatchObject({ status: 2, stderr: expect.stringContaining('EADDRINUSE') });

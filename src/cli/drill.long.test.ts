@@ -3,7 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
+import { required } from '../engine/kernel/assert.ts';
 import { compose, kraftNode, threeNodes } from '../testing/docker-questions/compose-files.ts';
+import { codeBlocksOf } from '../testing/manual-examples.ts';
 import { widthOf } from './aligned.ts';
 import { runCli } from './cli.ts';
 
@@ -110,4 +112,28 @@ test.each(['en', 'ko'])('the report in %s fits 100 columns, whatever the names',
   const { out } = await drill(path, '--lang', language);
   expect(out).toContain(zone);
   expect(out.split('\n').filter((line) => widthOf(line) > 100 && !line.startsWith('  http'))).toEqual([]);
+});
+
+/** Drills files with these names and contents, expects each part of an excerpt in the report, and returns the status. */
+async function drillExample(files: Readonly<Record<string, string>>, excerpt: string | undefined): Promise<number> {
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  const { status, out } = await drill(...Object.keys(files).map((name) => join(folder, name)));
+  for (const part of required(excerpt, 'the page to show output').split('…\n')) expect(`${out}\n`).toContain(part);
+  return status;
+}
+
+test('the example in docs/check/first-drill.md prints what the page shows, before and after its fix', async () => {
+  const page = 'check/first-drill.md';
+  const [server = '', fix = ''] = codeBlocksOf(page, 'properties');
+  const [application = ''] = codeBlocksOf(page, 'yaml');
+  const [failing, passing] = codeBlocksOf(page, 'text');
+  const files = { 'server.properties': server, 'application.yml': application };
+  expect(await drillExample(files, failing)).toBe(1);
+  expect(await drillExample({ ...files, 'server.properties': server.replace(/.*\n$/, fix) }, passing)).toBe(0);
+});
+
+test('the example in docs/check/listeners.md prints what the page shows', async () => {
+  const page = 'check/listeners.md';
+  const [file = ''] = codeBlocksOf(page, 'yaml');
+  expect(await drillExample({ 'compose.yml': file }, codeBlocksOf(page, 'text')[0])).toBe(1);
 });
