@@ -131,16 +131,15 @@ describe('the engine', () => {
     expect(engine.length).toBeGreaterThan(50);
     expect(findingsIn(engine, engineFindings)).toEqual([]);
   });
+});
 
-  test('lists exactly the sources and READMEs with simplifications in docs/reference/fidelity.md', () => {
-    const readmes = FILES.filter((path) => path.startsWith('src/engine/') && basename(path) === 'README.md');
-    const simplified = [...engine, ...readmes].filter((path) => read(path).includes('`Simplified:`'));
-    const listed = [...read('docs/reference/fidelity.md').matchAll(/`(src\/[^`]+(?:\.ts|\/README\.md))`/g)].map(
-      (match) => match[1] ?? '',
-    );
-    expect(simplified.length).toBeGreaterThan(10);
-    expect([...new Set(listed)].toSorted()).toEqual(simplified.toSorted());
-  });
+test('docs/reference/fidelity.md lists exactly the sources and READMEs that note a simplification', () => {
+  const simplified = TEXTS.filter((path) => path.startsWith('src/') && read(path).includes('Simplified:'));
+  const listed = [...read('docs/reference/fidelity.md').matchAll(/`(src\/[^`]+(?:\.tsx?|\/README\.md))`/g)].map(
+    (match) => match[1] ?? '',
+  );
+  expect(simplified.length).toBeGreaterThan(10);
+  expect([...new Set(listed)].toSorted()).toEqual(simplified.toSorted());
 });
 
 function findingsIn(
