@@ -28,6 +28,7 @@ const LAYERS = [
   ['simulation', 'lessons', 'kafka-tools'],
   ['conformance', 'app', 'serve'],
   ['ui', 'cli'],
+  ['manual'],
 ];
 
 /** The libraries that may be bundled into the page. */
@@ -53,7 +54,7 @@ const PAGE_LIBRARIES = [
   'zustand',
 ];
 /** The folders whose code can run in the page. */
-const IN_PAGE = '^src/(engine|projection|scenario|runtime|simulation|lessons|kafka-tools|app|ui)/';
+const IN_PAGE = '^src/(engine|projection|scenario|runtime|simulation|lessons|kafka-tools|app|ui|manual/browser)/';
 
 /** These read files or generate code, and run only in Node. */
 const NODE_ONLY = ['^src/engine/protocol/generate/', 'json-schema\\.ts$'];

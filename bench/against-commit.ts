@@ -14,16 +14,22 @@ const WARM_UP_MS = 300_000;
 const TURN_MS = 20_000;
 const TURNS = 60;
 
-/** Compares the engine's speed with that of an earlier commit. Both play the same cluster in one process, in turns. */
-export async function measureAgainst(commit: string): Promise<Measurement[]> {
+/** Runs `work` in a temporary copy of an earlier commit, which uses today's dependencies. */
+export async function withCommit<Result>(commit: string, work: (folder: string) => Promise<Result>): Promise<Result> {
   const folder = mkdtempSync(join(tmpdir(), 'highwater-bench-'));
   try {
-    const input = execFileSync('git', ['archive', commit, 'src', 'package.json', 'tsconfig.json'], {
-      cwd: ROOT,
-      maxBuffer: 1 << 30,
-    });
+    const input = execFileSync('git', ['archive', commit], { cwd: ROOT, maxBuffer: 1 << 30 });
     execFileSync('tar', ['-x'], { cwd: folder, input });
     symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction');
+    return await work(folder);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** Compares the engine's speed with that of an earlier commit. Both play the same cluster in one process, in turns. */
+export function measureAgainst(commit: string): Promise<Measurement[]> {
+  return withCommit(commit, async (folder) => {
     const [earlier, current] = [
       await engineIn(folder, join(folder, 'earlier')),
       await engineIn(ROOT, join(folder, 'current')),
@@ -36,9 +42,7 @@ export async function measureAgainst(commit: string): Promise<Measurement[]> {
       );
       return { name: `${mode}: speed relative to ${commit}`, value: 100 * median(ratios), unit: '%' };
     });
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  });
 }
 
 async function engineIn(root: string, outDir: string): Promise<typeof players> {

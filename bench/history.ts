@@ -5,6 +5,8 @@ import type { FromViewPort, SeekTarget, ToViewPort } from '../src/runtime/api/me
 import { RunPublisher } from '../src/runtime/history-worker/run-publisher.ts';
 import { firstLook } from '../src/scenario/built-in/first-look.ts';
 import { cpuMs, quantile, formatNumber, type Measurement } from './measure.ts';
+import { programsOf } from '../src/engine/world/new-world.ts';
+import { watchedPanels } from '../src/runtime/history-worker/watched-panels.ts';
 
 const HOUR_US = 3_600_000_000;
 const SEEKS = 200;
@@ -19,7 +21,7 @@ export function measureHistory(print: (text: string) => void): Measurement[] {
     if (message.type === 'looked') looked = message;
   });
   const conductor = fakePort<FromHistory, ToHistory>(() => undefined);
-  serveHistory(conductor.port, new RunPublisher(page.port), codecs);
+  serveHistory(conductor.port, new RunPublisher(page.port, watchedPanels), { codecs, programsOf });
   conductor.give({
     type: 'open',
     request: 1,

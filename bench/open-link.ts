@@ -1,5 +1,6 @@
 import { newChecker, observe } from '../src/engine/invariants/checker.ts';
-import { issueCommand, newWorld, runUntil } from '../src/engine/world/world.ts';
+import { issueCommand, runUntil } from '../src/engine/world/world.ts';
+import { newWorld } from '../src/engine/world/new-world.ts';
 import type { Command } from '../src/engine/world/command.ts';
 import { codecs } from '../src/runtime/compression/loaded-codecs.ts';
 import { firstLook } from '../src/scenario/built-in/first-look.ts';

@@ -9,7 +9,7 @@ import { newPlayer, playUntil } from '../src/runtime/in-process/player.ts';
 import { encodeLink } from '../src/scenario/links/link.ts';
 import type { SharedRun } from '../src/scenario/links/shared-run.ts';
 import { messagesOf } from '../src/projection/messages.ts';
-import { launchBare } from './bare-browser.ts';
+import { launchBare, type BareBrowser } from './bare-browser.ts';
 import { largeClusterScenario } from './bench-scenario.ts';
 import { median, quantile, formatNumber, type Measurement } from './measure.ts';
 import { runOfManyCommands } from './open-link.ts';
@@ -73,7 +73,7 @@ export function soakPage(print: (text: string) => void): Promise<Measurement[]> 
 }
 
 export async function withBuiltPage(
-  measure: (executablePath: string, url: string) => Promise<Measurement[]>,
+  measure: (executablePath: string, url: string, folder: string) => Promise<Measurement[]>,
 ): Promise<Measurement[]> {
   const executablePath = await findBrowser();
   if (executablePath === null) throw new Error('no browser to measure the page in');
@@ -84,7 +84,7 @@ export async function withBuiltPage(
     server = await preview({ logLevel: 'error', build: { outDir }, preview: { host: 'localhost', port: 0 } });
     const url = server.resolvedUrls?.local[0];
     if (url === undefined) throw new Error('the built page is not served');
-    return await measure(executablePath, url);
+    return await measure(executablePath, url, outDir);
   } finally {
     await server?.close();
     rmSync(outDir, { recursive: true, force: true });
@@ -201,16 +201,18 @@ const WHEN_LIVE = `(async () => {
   return window.seen;
 })()`;
 
+export function timeFirstVisit(browser: BareBrowser, address: string): Promise<LoadTimes> {
+  return browser.visit(address, { before: WATCH_START, asked: WHEN_LIVE });
+}
+
 /** Alternately opens the page and the long link, each time in a fresh profile with no cache or stored run. */
 async function measureColdLoads(executablePath: string, url: string): Promise<Pick<Round, 'first' | 'linked'>> {
   const browser = launchBare(executablePath);
-  const visit = (address: string): Promise<LoadTimes> =>
-    browser.visit(address, { before: WATCH_START, asked: WHEN_LIVE });
   const [first, linked]: [LoadTimes[], LoadTimes[]] = [[], []];
   try {
     for (let i = 0; i < LOADS_PER_ROUND; i++) {
-      first.push(await visit(url));
-      linked.push(await visit(url + linkOf(runOfManyCommands())));
+      first.push(await timeFirstVisit(browser, url));
+      linked.push(await timeFirstVisit(browser, url + linkOf(runOfManyCommands())));
     }
   } finally {
     await browser.close();

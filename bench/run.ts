@@ -10,8 +10,9 @@ import { measureDrill } from './drill.ts';
 import { churnTopics } from './topic-churn.ts';
 import { measureAgainst } from './against-commit.ts';
 import { measureOnCall } from './on-call.ts';
+import { measureDownload } from './download.ts';
 
-const USAGE = `npm run bench [-- --engine | --page | --log | --soak | --first-screen | --teaching | --gif | --on-call | --drill | --serve | --serve-soak | --serve-topics | --share | --against=COMMIT]
+const USAGE = `npm run bench [-- --engine | --page | --log | --soak | --first-screen | --teaching | --gif | --on-call | --drill | --serve | --serve-soak | --serve-topics | --share | --against=COMMIT | --download=COMMIT]
   --engine   only what runs in Node
   --page     only the page and its Workers in the browser
   --log      only the log and the disk that keeps it
@@ -24,6 +25,7 @@ const USAGE = `npm run bench [-- --engine | --page | --log | --soak | --first-sc
   --serve    highwater serve beside Kafka and kfake; done only when asked for
   --share    the Java share consumer with Highwater and with Kafka; done only when asked for
   --against=COMMIT  the engine's speed relative to an earlier commit
+  --download=COMMIT  a first visit over a slow link, beside that of an earlier commit
   --serve-soak  the memory of highwater serve over ten minutes; done only when asked for
   --serve-topics  its memory over 20 rounds of creating and deleting topics; done only when asked for`;
 
@@ -48,7 +50,7 @@ async function main(options: readonly string[]): Promise<number> {
         '--serve-soak',
         '--serve-topics',
         '--share',
-      ].includes(option) && !/^--against=\w/.test(option),
+      ].includes(option) && !/^--(against|download)=\w/.test(option),
   );
   if (unknown.length > 0) {
     print(`Unknown option ${unknown.join(' ')}\n${USAGE}`);
@@ -79,6 +81,8 @@ async function main(options: readonly string[]): Promise<number> {
   if (options.includes('--share')) lines.push(...(await compareShareGroups()));
   const commit = options.find((option) => option.startsWith('--against='))?.split('=')[1];
   if (commit !== undefined) lines.push(...(await measureAgainst(commit)));
+  const baseline = options.find((option) => option.startsWith('--download='))?.split('=')[1];
+  if (baseline !== undefined) lines.push(...(await measureDownload(baseline)));
   print(`\n${tableOf(lines)}\n`);
   return 0;
 }

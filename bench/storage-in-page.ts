@@ -1,7 +1,8 @@
 import { openDB } from 'idb';
 import { emptyTree } from '../src/engine/kernel/files.ts';
 import type { DeviceChange } from '../src/engine/machine/runner.ts';
-import { newWorld, runUntil } from '../src/engine/world/world.ts';
+import { runUntil } from '../src/engine/world/world.ts';
+import { newWorld } from '../src/engine/world/new-world.ts';
 import { openDiskWriter } from '../src/runtime/storage/disk-writer.ts';
 import { deviceWritesOf } from '../src/runtime/storage/device-writes.ts';
 import { destroyDatabase } from '../src/runtime/storage/indexed-db-disk.ts';

@@ -7,6 +7,7 @@ export async function manualPicture(subject: Locator, name: string): Promise<voi
   await expect(subject).toBeVisible();
   if (process.env['HIGHWATER_RETAKE'] === undefined) return;
   await sharp(await subject.screenshot({ animations: 'disabled' }))
-    .webp({ quality: 65, effort: 6 })
+    .resize({ width: 1000, withoutEnlargement: true })
+    .webp({ quality: 50, effort: 6 })
     .toFile(fileURLToPath(new URL(`../docs/images/${name}.webp`, import.meta.url)));
 }

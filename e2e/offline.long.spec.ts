@@ -23,7 +23,14 @@ test('opens offline after one visit, from any folder, without requests to other 
   await page.goto(`${server.address}?level=detailed`);
   await waitUntilRunning(page);
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+  await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
   server.close();
+  // The history Worker started before the service worker, and has not loaded the code of Why? yet.
+  await page
+    .getByRole('button', { name: /^Why\?/ })
+    .first()
+    .click();
+  await expect(page.locator('.why-step').first()).toBeVisible();
   await page.goto(`${server.address}?level=detailed&lang=ko#/1/${healthy()}&panel=metadata`);
   await expect(page.getByRole('button', { name: /^브로커 1, / })).toBeVisible();
   // Lazy chunks are cached too.
@@ -34,16 +41,33 @@ test('opens offline after one visit, from any folder, without requests to other 
   expect(manifest.display).toBe('standalone');
   for (const { src } of manifest.icons)
     expect(await page.evaluate(async (address) => (await fetch(address)).ok, src)).toBe(true);
+  await test.step('Help, its search, its pictures and its figures', async () => {
+    await page.goto(`${server.address}help/ko/`);
+    await page.getByRole('searchbox').fill('리더에포크');
+    await page
+      .getByRole('search')
+      .getByRole('link', { name: /복제하는가 › 리더에포크/ })
+      .click();
+    await page.getByRole('button', { name: '처음부터 재생' }).last().click();
+    await expect(page.frameLocator('iframe').locator('.record').first()).toBeVisible();
+    await page.goto(`${server.address}help/teach/first-lesson`);
+    await expect(page.getByRole('img').last()).not.toHaveJSProperty('naturalWidth', 0);
+  });
   expect(elsewhere).toEqual([]);
 });
 
 test('announces a new version while a run is open and keeps the run on the old one', async ({ page, context }) => {
-  const server = await startPageServer({});
+  const server = await startPageServer({ headers: { 'cache-control': 'max-age=600' } });
   try {
     await page.goto(`${server.address}?level=detailed`);
     await waitUntilRunning(page);
     await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
     await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
+    const assets = server.served.map(({ path }) => path).filter((path) => path.startsWith('/assets/'));
+    expect(
+      assets.filter((path, i) => assets.indexOf(path) !== i),
+      'assets that were downloaded twice',
+    ).toEqual([]);
     const version = (): Promise<string> => page.evaluate(async () => (await caches.keys()).join());
     const first = await version();
     server.change('/sw.js', (code) => code.replace(/"[0-9a-f]{16}"/, '"0123456789abcdef"'));

@@ -1,17 +1,23 @@
 import { readFile } from 'node:fs/promises';
-import { createServer } from 'node:http';
+import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join, normalize } from 'node:path';
 
 /** A server for the built page. */
 export interface PageServer {
   readonly address: string;
+  /** The content of each file that was served, in order. */
+  readonly served: readonly { readonly path: string; readonly body: string | Buffer }[];
   /** Serves a modified file from now on, as after a new deployment. */
   change(path: string, how: (text: string) => string): void;
   close(): void;
 }
 
 export interface PageServerOptions {
+  /** The folder of the built page. */
+  readonly root?: string;
+  /** Sends a file's content, for example slowly. */
+  readonly send?: (response: ServerResponse, body: string | Buffer) => void;
   /** The path that the page is served under, with a slash at both ends. Other paths are not found. */
   readonly folder?: string;
   /** Code to prepend to Worker scripts, keyed by file name (`machine-worker`). */
@@ -34,12 +40,14 @@ const TYPES: Readonly<Record<string, string>> = {
 
 export async function startPageServer(options: PageServerOptions): Promise<PageServer> {
   const { folder = '/', spoil = {}, beside, redirectsIndex = false, headers = {} } = options;
+  const { root = 'dist', send = (response, body) => void response.end(body) } = options;
+  const served: PageServer['served'][number][] = [];
   const injected = new Set<string>();
   const changes = new Map<string, (text: string) => string>();
   const respond = async (path: string): Promise<{ readonly type: string; readonly body: string | Buffer }> => {
     if (!path.startsWith(folder)) throw new Error(`no file at ${path}`);
-    const file = normalize(path === folder ? '/index.html' : `/${path.slice(folder.length)}`);
-    const read = await readFile(beside?.endsWith(file) === true ? beside : join('dist', file));
+    const file = normalize(`/${path.slice(folder.length)}`.replace(/\/$/, '/index.html'));
+    const read = await readFile(beside?.endsWith(file) === true ? beside : join(root, file));
     const body = changes.get(file)?.(read.toString('utf8')) ?? read;
     const name = Object.keys(spoil).find((worker) => file.startsWith(`/assets/${worker}-`) && file.endsWith('.js'));
     if (name !== undefined) injected.add(name);
@@ -53,13 +61,17 @@ export async function startPageServer(options: PageServerOptions): Promise<PageS
     if (redirectsIndex && pathname === `${folder}index.html`)
       return void response.writeHead(308, { location: folder }).end();
     respond(pathname).then(
-      ({ type, body }) => response.writeHead(200, { 'content-type': type, ...headers }).end(body),
+      ({ type, body }) => {
+        served.push({ path: pathname, body });
+        send(response.writeHead(200, { 'content-type': type, ...headers }), body);
+      },
       () => response.writeHead(404).end(),
     );
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   return {
     address: `http://localhost:${(server.address() as AddressInfo).port}${folder}`,
+    served,
     change: (path, how) => void changes.set(path, how),
     close: () => {
       server.close();

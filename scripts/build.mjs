@@ -18,7 +18,7 @@ export const LIBRARY = [
   { config: 'scripts/vite-worker.config.ts', entry: 'lib/api/cluster-worker.js' },
 ];
 
-const SOURCE_FOLDERS = ['src', 'public', 'scripts'];
+const SOURCE_FOLDERS = ['src', 'public', 'docs', 'scripts'];
 const SOURCE_FILES = ['index.html', 'package.json', 'package-lock.json', 'tsconfig.json', 'vite.config.ts'];
 
 /**

@@ -46,7 +46,6 @@ async function staticChecks() {
     ['types of the generated code', 'long', `node_modules/${programs.tsc}`, '-p', 'src/engine/tsconfig.json'],
     ['unused code', 'long', `node_modules/${programs.knip}`, '--no-gitignore', '--no-progress'],
     ['format', 'quick', `node_modules/${programs.oxfmt}`, '--check'],
-    ['size of the first scripts', 'quick', 'scripts/check-size.mjs'],
   ];
   const queue = checks.filter(([, own]) => tier === 'all' || tier === own);
   const runQueue = async () => {

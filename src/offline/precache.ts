@@ -3,14 +3,17 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
 
-/** The files in `public/` that the page needs. The README's images are excluded. */
+/** The files in `public/` that the page needs. */
 const PUBLIC = /^(icon.*\.(svg|png)|manifest\.webmanifest)$/;
+
+/** Source maps, and the still pictures of the manual's figures, which run without them. */
+export const NOT_CACHED = /\.map$|^help[\\/]images[\\/]figures/;
 
 /**
  * The content security policy allows only same-origin requests and no inline scripts. Inline styles are allowed,
  * because elements set them.
  */
-const POLICY = [
+export const CONTENT_SECURITY_POLICY = [
   "default-src 'self'",
   "script-src 'self' 'wasm-unsafe-eval'",
   "style-src 'self' 'unsafe-inline'",
@@ -31,13 +34,17 @@ export function precache(): Plugin {
     apply: 'build',
     enforce: 'post',
     transformIndexHtml: () => [
-      { tag: 'meta', attrs: { 'http-equiv': 'Content-Security-Policy', content: POLICY }, injectTo: 'head-prepend' },
+      {
+        tag: 'meta',
+        attrs: { 'http-equiv': 'Content-Security-Policy', content: CONTENT_SECURITY_POLICY },
+        injectTo: 'head-prepend',
+      },
     ],
     generateBundle: (_, bundle) => {
       const worker = Object.values(bundle).find((file) => file.type === 'chunk' && file.fileName === 'sw.js');
       if (worker?.type !== 'chunk') throw new Error('expected the build to make sw.js');
       const shown = readdirSync('public').filter((name) => PUBLIC.test(name));
-      const built = Object.values(bundle).filter((file) => file !== worker && !/^\.vite\/|\.map$/.test(file.fileName));
+      const built = Object.values(bundle).filter((file) => file !== worker && !NOT_CACHED.test(file.fileName));
       const files = [...built.map((file) => file.fileName), ...shown].toSorted();
       const sum = createHash('sha256').update(worker.code);
       for (const file of built.toSorted((a, b) => (a.fileName < b.fileName ? -1 : 1)))

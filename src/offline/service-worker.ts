@@ -17,8 +17,10 @@ worker.addEventListener('fetch', (event) => {
 
 async function cacheFiles(): Promise<void> {
   const cache = await caches.open(CACHE_NAME);
-  // Bypass the HTTP cache, which may hold an older version.
-  await cache.addAll(PRECACHED_FILES.map((file) => new Request(file, { cache: 'reload' })));
+  // The page has just downloaded many assets, whose names have a hash. The HTTP cache may hold an old version of the rest.
+  await cache.addAll(
+    PRECACHED_FILES.map((file) => new Request(file, { cache: file.startsWith('assets/') ? 'force-cache' : 'reload' })),
+  );
 }
 
 /** Deletes older caches. It runs once no tab of an older version is open. */
@@ -34,8 +36,10 @@ async function deleteOldCaches(): Promise<void> {
  */
 async function respond(request: Request): Promise<Response> {
   const cache = await caches.open(CACHE_NAME);
-  const isFolder = request.url.split(/[?#]/)[0] === worker.registration.scope;
-  const cached = await cache.match(isFolder ? 'index.html' : request, { ignoreSearch: true, ignoreVary: true });
+  const file = request.url.replace(/[?#].*/, '').replace(/\/$/, '/index.html');
+  // Some hosts redirect a page to its name without `.html`, which is then what the user bookmarks.
+  const cached =
+    (await cache.match(file, { ignoreVary: true })) ?? (await cache.match(`${file}.html`, { ignoreVary: true }));
   if (cached === undefined) return fetch(request);
   // Many hosts redirect `index.html` to its folder, and browsers reject a redirected response for a navigation.
   return cached.redirected ? new Response(cached.body, cached) : cached;

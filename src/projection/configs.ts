@@ -1,7 +1,7 @@
 import { shareConsumerConfigs } from '../engine/client/share-consumer/acknowledgement-mode.ts';
 import type { BrokerConfigSources } from '../engine/configs/broker-sources.ts';
 import { programOf, type Runner } from '../engine/machine/runner.ts';
-import { serverProperties } from '../engine/process/kafka-server.ts';
+import { serverProperties } from '../engine/process/server-properties.ts';
 import type { World } from '../engine/world/world-state.ts';
 import type { ConfigsView } from './view.ts';
 import type { ClusterImage } from '../engine/metadata/cluster-image.ts';

@@ -4,14 +4,8 @@ import { drawAt, streamKey } from '../engine/kernel/random.ts';
 import type { InstantUs } from '../engine/kernel/units.ts';
 import type { Command } from '../engine/world/command.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
-import {
-  checkpointWorld,
-  issueCommand,
-  newWorld,
-  restoreWorld,
-  runUntil,
-  type WorldSink,
-} from '../engine/world/world.ts';
+import { checkpointWorld, issueCommand, restoreWorld, runUntil, type WorldSink } from '../engine/world/world.ts';
+import { newWorld } from '../engine/world/new-world.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 import { STABLE_TOPIC } from '../simulation/operator.ts';
 import { SWARM_SOURCES } from '../simulation/swarm-faults.ts';

@@ -1,6 +1,7 @@
 import type { Command } from '../engine/world/command.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
-import { issueCommand, newWorld } from '../engine/world/world.ts';
+import { issueCommand } from '../engine/world/world.ts';
+import { newWorld } from '../engine/world/new-world.ts';
 import type { PacePlan } from '../projection/story/pace-plan.ts';
 import type { StoryView, StoryWatch } from '../projection/story/story-view.ts';
 import { BranchHistory } from '../runtime/history/branch-history.ts';

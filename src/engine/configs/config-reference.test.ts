@@ -16,5 +16,7 @@ test('docs/reference/configs.md lists the supported configs (update it with vite
     });
     return `## Configs of a ${owner}\n\n${lines.join('\n')}`;
   });
-  await expect(`${[INTRODUCTION, ...sections].join('\n\n')}\n`).toMatchFileSnapshot('../../../docs/reference/configs.md');
+  await expect(`${[INTRODUCTION, ...sections].join('\n\n')}\n`).toMatchFileSnapshot(
+    '../../../docs/reference/configs.md',
+  );
 });

@@ -3,7 +3,8 @@ import { smallCluster } from '../../testing/small-cluster.ts';
 import type { TraceRecord } from '../machine/contract.ts';
 import type { Command } from '../world/command.ts';
 import type { Scenario } from '../world/scenario.ts';
-import { issueCommand, newWorld, runUntil } from '../world/world.ts';
+import { issueCommand, runUntil } from '../world/world.ts';
+import { newWorld } from '../world/new-world.ts';
 import { newTraceChecker, observe } from './checker.ts';
 
 type Event = TraceRecord['event'];

@@ -135,3 +135,11 @@ export function consumerOfProgram(program: ProcessSpec | null): ConsumerConfig |
   if (program?.kind === 'application') return hasConsumer(program.config.spec) ? program.config.consumer : null;
   return program?.kind === 'consumer' ? program.config : null;
 }
+
+/** The programs are grouped, so that a host can load only those that it runs. */
+export type ProgramGroup = 'kraft' | 'zookeeper' | 'clients';
+
+export function programGroupOf({ kind }: ProcessSpec): ProgramGroup {
+  if (kind === 'kraft') return 'kraft';
+  return kind === 'kafka' || kind === 'zooKeeper' ? 'zookeeper' : 'clients';
+}

@@ -9,7 +9,6 @@ import { resolveBrokerConfig } from '../broker/contract/broker-config.ts';
 import { findPartition } from '../broker/metadata/metadata-cache.ts';
 import { duplicateLogDir } from '../broker/contract/log-dirs.ts';
 import { isBrokerOwner } from '../broker/contract/owners.ts';
-import type { ConfigTexts } from '../configs/config-def.ts';
 import type { ControllerEffect, ControllerInput } from '../control-plane/zookeeper/controller/contract.ts';
 import { newController, stepController } from '../control-plane/zookeeper/controller/controller.ts';
 import { readMetaProperties } from '../log/meta-properties.ts';
@@ -61,11 +60,11 @@ import { newAdapter } from '../control-plane/zookeeper/broker-adapter/adapter-st
 import type { AdapterInput, AdapterScope, AdapterEffect } from '../control-plane/zookeeper/broker-adapter/contract.ts';
 import { stepZkBroker } from '../control-plane/zookeeper/broker-adapter/adapter.ts';
 import { openLogDirs, type DirFailure } from './load-broker-logs.ts';
+import { serverProperties, ZOOKEEPER_PORT } from './server-properties.ts';
 
 export type { KafkaServerConfig, KafkaServerState };
 
 type Input = SystemInput<WireMessage, never>;
-const ZOOKEEPER_PORT = 2181;
 const CONTROLLER = 'controller';
 
 /**
@@ -165,27 +164,6 @@ function initialState(start: ProcessStart<KafkaServerConfig>, context: StepConte
     topicAdmin: NEW_TOPIC_ADMIN,
   };
   return { state, failures: opened.failures, problem: duplicateLogDir(brokerConfig.logDirs) ?? unusable ?? unreadable };
-}
-
-/** Returns the configs plus the identity and address entries that a server.properties file would have. */
-export function serverProperties({
-  brokerId,
-  rack,
-  host,
-  port,
-  listeners,
-  zookeeperServers,
-  configs,
-}: KafkaServerConfig): ConfigTexts {
-  return {
-    ...configs,
-    'broker.id': String(brokerId),
-    'node.id': String(brokerId),
-    ...(rack === null ? {} : { 'broker.rack': rack }),
-    listeners: `PLAINTEXT://${host}:${port}`,
-    ...listeners?.configs,
-    'zookeeper.connect': zookeeperServers.map((server) => `${server}:${ZOOKEEPER_PORT}`).join(','),
-  };
 }
 
 function onInput(work: Work, input: Input): void {

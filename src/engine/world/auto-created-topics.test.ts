@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { TraceRecord } from '../machine/contract.ts';
 import type { Scenario } from './scenario.ts';
-import { newWorld, runUntil } from './world.ts';
+import { runUntil } from './world.ts';
+import { newWorld } from './new-world.ts';
 
 function scenario(
   topics: Scenario['cluster']['topics'],

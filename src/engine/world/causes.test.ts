@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import type { TraceRecord } from '../machine/contract.ts';
 import { causesOf, type CausedStep, type Causes, type Replay } from './causes.ts';
 import type { Scenario } from './scenario.ts';
-import { applyIssued, issueCommand, newWorld, runUntil, type WorldSink } from './world.ts';
+import { applyIssued, issueCommand, runUntil, type WorldSink } from './world.ts';
+import { newWorld } from './new-world.ts';
 import type { World } from './world-state.ts';
 
 const SCENARIO: Scenario = {

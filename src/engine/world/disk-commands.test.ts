@@ -4,7 +4,8 @@ import { mapGet } from '../kernel/persistent-map.ts';
 import type { TraceRecord } from '../machine/contract.ts';
 import type { Command } from './command.ts';
 import type { Scenario } from './scenario.ts';
-import { issueCommand, newWorld, runUntil } from './world.ts';
+import { issueCommand, runUntil } from './world.ts';
+import { newWorld } from './new-world.ts';
 import { runnerOf, type World } from './world-state.ts';
 
 const LOG = 'orders-0/00000000000000000000.log';

@@ -9,7 +9,7 @@ const { choice, described, integer, optional, text } = field;
 export const INJECT_FAULT = {
   target: 'request',
   summary:
-    "Drops, delays or fails one client's next matching requests or responses. A drop closes the connection, and with `dropResponse` the request has been handled. An `error` leaves the logs [as it does in Kafka](control.md#injected-errors).",
+    "Drops, delays or fails one client's next matching requests or responses. A drop closes the connection, and with `dropResponse` the request has been handled. An `error` leaves the logs [as it does in Kafka](../test/control.md#injected-errors).",
   fields: {
     api: described(text(1, 60), 'The Kafka API, such as `Produce` or `OffsetCommit`.'),
     action: described(choice(...FAULT_ACTIONS), 'What happens to each matching message.'),

@@ -6,7 +6,8 @@ import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
 import { parseScenarioText } from '../../scenario/format/parse-scenario.ts';
 import { LIMITS } from '../kernel/limits.ts';
 import { acceptEvent } from '../machine/runner.ts';
-import { newWorld, runUntil } from './world.ts';
+import { runUntil } from './world.ts';
+import { newWorld } from './new-world.ts';
 
 /** Plays a scenario file to its end and returns its trace events. */
 function eventsOf(name: string) {

@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import type { TraceRecord } from '../machine/contract.ts';
 import type { Command } from './command.ts';
 import type { Scenario } from './scenario.ts';
-import { issueCommand, newWorld, runUntil } from './world.ts';
+import { issueCommand, runUntil } from './world.ts';
+import { newWorld } from './new-world.ts';
 
 const SCENARIO: Scenario = {
   format: 1,

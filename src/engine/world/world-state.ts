@@ -6,18 +6,24 @@ import type { Command } from './command.ts';
 import type { Scenario } from './scenario.ts';
 import type { TimingProfile } from './timing-profile.ts';
 import { arrayGet } from '../kernel/persistent-array.ts';
+import type { ProgramGroup, Programs } from '../machine/process-kinds.ts';
+
+/** The code that a host provides to a world. */
+export interface WorldCode {
+  readonly codecs: Codecs;
+  readonly programsOf: (group: ProgramGroup) => Programs;
+}
 
 /**
  * The state of one run: its machines by rank and the commands issued so far. The top level is mutable and each
  * machine's state is immutable, so a checkpoint needs only references and copied heaps. Tests, the history Worker and
  * the per-machine live Workers all use it.
  */
-export interface World {
+export interface World extends WorldCode {
   readonly scenario: Scenario;
   readonly seed: number;
   readonly profile: TimingProfile;
   readonly runners: Runner[];
-  readonly codecs: Codecs;
   topology: Topology;
   nowUs: InstantUs;
   /** The minimum latency of any link, before which one machine cannot affect another. */

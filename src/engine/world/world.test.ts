@@ -4,7 +4,8 @@ import { digestOf } from '../../testing/world-digest.ts';
 import type { Command } from './command.ts';
 import type { Scenario } from './scenario.ts';
 import { validateProfile, timingProfile } from './timing-profile.ts';
-import { checkpointWorld, issueCommand, newWorld, restoreWorld, runUntil, traceHash } from './world.ts';
+import { checkpointWorld, issueCommand, restoreWorld, runUntil, traceHash } from './world.ts';
+import { newWorld } from './new-world.ts';
 import { runnerOf, type World } from './world-state.ts';
 
 const SCENARIO: Scenario = {

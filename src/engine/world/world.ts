@@ -1,5 +1,4 @@
 import { lowestLatencyUs } from './real-time-clients.ts';
-import { NO_CODECS, type Codecs } from '../kernel/codecs.ts';
 import { assert } from '../kernel/assert.ts';
 import { emptyMap, mapSet } from '../kernel/persistent-map.ts';
 import { combinedHash } from '../kernel/hash.ts';
@@ -14,12 +13,11 @@ import type {
   ExternalOutput,
 } from '../machine/contract.ts';
 import { peekEvent } from '../machine/event-heap.ts';
-import { PROGRAMS } from '../machine/programs/all.ts';
+import { programGroupOf } from '../machine/process-kinds.ts';
 import {
   acceptEvent,
   acceptPacket,
   checkpointRunner,
-  rolesOf,
   newOutput,
   newRunner,
   nextEventUs,
@@ -36,7 +34,7 @@ import type { Command } from './command.ts';
 import { checkCommand, machineEventsOf, type MachineEventFor } from './commands.ts';
 import type { Scenario } from './scenario.ts';
 import type { TimingProfile } from './timing-profile.ts';
-import { commandSequence, type IssuedCommand, type World, nextCommandId } from './world-state.ts';
+import { commandSequence, type IssuedCommand, type World, type WorldCode, nextCommandId } from './world-state.ts';
 import { isFirstReport } from './committed-once.ts';
 import { racksOf, withRack } from './zones.ts';
 
@@ -63,20 +61,12 @@ export interface WorldSink {
   external?(output: ExternalOutput): void;
 }
 
-export interface WorldOptions {
-  /** The compression codecs. Without them, nothing can be compressed or decompressed. */
-  readonly codecs?: Codecs;
-}
-
 /** Creates a world at time zero with each machine's start scheduled. */
-export function newWorld(given: Scenario, seed: number = given.seed, options: WorldOptions = {}): World {
+export function newWorldWith(code: WorldCode, given: Scenario, seed: number): World {
   // Cluster and directory ids follow the run's seed, as they do once the run is exported as a scenario.
   const scenario = seed === given.seed ? given : { ...given, seed };
   const cluster = buildCluster(scenario);
-  const world = emptyWorld(scenario, cluster, {
-    seed,
-    codecs: options.codecs ?? NO_CODECS,
-  });
+  const world = emptyWorld(scenario, cluster, { seed, ...code });
   const racks = racksOf(scenario.cluster);
   for (const spec of cluster.machines) addMachine(world, spec.roles, spec.machine, racks.get(spec.machine.host));
   cluster.machines.forEach(({ startUs }, rank) =>
@@ -85,7 +75,7 @@ export function newWorld(given: Scenario, seed: number = given.seed, options: Wo
   return world;
 }
 
-function emptyWorld(scenario: Scenario, cluster: BuiltCluster, options: { seed: number; codecs: Codecs }): World {
+function emptyWorld(scenario: Scenario, cluster: BuiltCluster, options: WorldCode & { seed: number }): World {
   return {
     scenario,
     ...options,
@@ -126,7 +116,7 @@ function addMachine(world: World, roles: MachineRoles, spec: MachineSpec, rack: 
   const { idSeed } = world.scenario.cluster;
   const runner = newRunner({
     spec: idSeed === undefined ? spec : { ...spec, idSeed },
-    programs: PROGRAMS[roles[0]],
+    programs: world.programsOf(programGroupOf(spec.process)),
     seed: world.seed,
     epochMs: world.scenario.cluster.epochMs,
     topology: world.topology,
@@ -313,9 +303,10 @@ export function restoreWorld(world: World, checkpoint: WorldCheckpoint): World {
     scenario: world.scenario,
     seed: world.seed,
     codecs: world.codecs,
+    programsOf: world.programsOf,
     profile: world.profile,
     runners: checkpoint.runners.map((runner) =>
-      restoreRunner({ ...options, programs: PROGRAMS[rolesOf(topology, runner.spec.rank)[0]] }, runner),
+      restoreRunner({ ...options, programs: world.programsOf(programGroupOf(runner.spec.process)) }, runner),
     ),
     topology,
     nowUs: checkpoint.atUs,

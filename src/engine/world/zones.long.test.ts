@@ -7,9 +7,10 @@ import { readCommand } from '../../scenario/links/readable-command.ts';
 import { writeCommand } from '../../scenario/links/write-command.ts';
 import { defaultLink } from '../machine/network.ts';
 import type { Command } from './command.ts';
-import { newWorld } from './world.ts';
+import { newWorld } from './new-world.ts';
 import type { ZoneAction } from './zone-spec.ts';
 import { linksOf } from '../../projection/links.ts';
+import { explain } from '../../projection/why/explain.ts';
 
 const scenarioWith = (settings: Partial<ClusterSettings>) =>
   newClusterScenario({ ...DEFAULT_SETTINGS, partitions: 1, ...settings }, { title: 'Zones', note: '' });
@@ -70,7 +71,9 @@ test('a zone’s failure is one event, which Why? traces to its command', () => 
   const run = after(booted, 0.001, zone('powerOff', 'a'));
   const [entry, ...others] = run.view().events.filter(({ atUs }) => atUs === booted.nowUs);
   expect([entry?.event, others]).toEqual([{ type: 'ZoneFailed', rack: 'a', action: 'powerOff' }, []]);
-  expect(JSON.stringify(run.shown.explain({ kind: 'event', id: entry?.id ?? -1 }))).toContain('"type":"zone"');
+  expect(JSON.stringify(explain(run.shown.explanationContext(), { kind: 'event', id: entry?.id ?? -1 }))).toContain(
+    '"type":"zone"',
+  );
 });
 
 test('each record crosses zones twice for replication, and once for a client outside the leader’s zone', () => {

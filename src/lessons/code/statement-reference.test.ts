@@ -8,7 +8,7 @@ test('docs/reference/statements.md matches the statement table (update it with v
   const page = [
     '# Statements',
     '',
-    'The programs of [code exercises](code-exercises.md) consist of these statements. The topics here are examples.',
+    'The programs of [code exercises](../learn/code-exercises.md) consist of these statements. The topics here are examples.',
     'This page is generated from the table in `src/engine/client/application/statements.ts`.',
     '',
     '| Name | Java | Effect |',

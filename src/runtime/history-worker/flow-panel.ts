@@ -1,14 +1,10 @@
 import type { World } from '../../engine/world/world-state.ts';
 import { FlowService } from '../../projection/flow/flow-service.ts';
-import type { RunReplayer, SentMessage } from '../../projection/flow/recording.ts';
+import type { SentMessage } from '../../projection/flow/recording.ts';
 import type { WhyStep } from '../../projection/why/why-view.ts';
 import type { FromViewPort, ToViewPort } from '../api/messages.ts';
-
-/** Gives access to the history of the displayed run. */
-export interface HistoryAccess {
-  readonly again: (world: World) => RunReplayer;
-  readonly because: (sent: SentMessage, world: World) => readonly WhyStep[];
-}
+import type { BranchView } from '../history/branch-view.ts';
+import { explainMessage } from '../../projection/why/message-rule.ts';
 
 export interface FlowPanel {
   readonly take: (message: Extract<ToViewPort, { type: 'watchFlow' | 'openMessage' }>, world: World | null) => void;
@@ -17,10 +13,10 @@ export interface FlowPanel {
 }
 
 /** Serves the message flow panel and requests to inspect a message. */
-export function flowPanel(post: (message: FromViewPort) => void, past: HistoryAccess): FlowPanel {
+export function flowPanel(post: (message: FromViewPort) => void, branch: () => BranchView): FlowPanel {
   const service = new FlowService();
   const show = (world: World): void => {
-    const view = service.show(past.again(world), world.nowUs);
+    const view = service.show(branch().line.again(), world.nowUs);
     if (view !== null) post({ type: 'flow', view });
   };
   return {
@@ -30,9 +26,10 @@ export function flowPanel(post: (message: FromViewPort) => void, past: HistoryAc
         if (world !== null) show(world);
         return;
       }
-      const because = (sent: SentMessage): readonly WhyStep[] => (world === null ? [] : past.because(sent, world));
+      const because = ({ id }: SentMessage): readonly WhyStep[] =>
+        explainMessage(branch().explanationContext(), id)?.steps ?? [];
       const opened =
-        world === null ? null : service.open(past.again(world), message.id, { nowUs: world.nowUs, because });
+        world === null ? null : service.open(branch().line.again(), message.id, { nowUs: world.nowUs, because });
       post({ type: 'messageOpened', request: message.request, opened });
     },
     show,

@@ -15,16 +15,28 @@ import type { FromViewPort, SeekTarget, ToViewPort } from '../api/messages.ts';
 import { WatchedReadings } from '../expressions/readings.ts';
 import { RecordedRun } from '../history/recorded-run.ts';
 import { BranchView, ViewDiffer } from '../history/branch-view.ts';
-import { watchedPanels, type WatchedPanels } from './watched-panels.ts';
+import type { watchedPanels, WatchedPanels } from './watched-panels.ts';
 import { isStop } from '../../projection/event-classes.ts';
 import { StoryPublisher } from './story-publisher.ts';
 import { NO_LOGS } from '../../projection/logs/log-view.ts';
+import type { FocusView } from '../../projection/focus/focus-view.ts';
+import type { LaneWatch } from '../../projection/focus/lanes-view.ts';
+import { projectFocus } from '../../projection/focus/project-focus.ts';
+
+interface WatchedFocus {
+  readonly key: string;
+  readonly lanes?: readonly LaneWatch[];
+  readonly view: FocusView | null;
+}
 
 /** Publishes a run to the page: the view at the head or at a past time, the open panels and the compared branch. */
 export class RunPublisher implements HistoryObserver {
   readonly samples = { everyUs: SAMPLE_US, take: (world: World): void => this.open().recorded.sample(world) };
   private readonly port: Port<FromViewPort, ToViewPort>;
-  private readonly panels: WatchedPanels;
+  private readonly createPanels: typeof watchedPanels;
+  /** This is null until a panel sends its first message. */
+  private panels: WatchedPanels | null = null;
+  private focus: WatchedFocus | null = null;
   private readonly story: StoryPublisher;
   private readonly recordings = new WeakMap<BranchHistory, RecordedRun>();
   private shown: BranchView | null = null;
@@ -43,13 +55,9 @@ export class RunPublisher implements HistoryObserver {
   /** The messages of the view that is being published. */
   private batch: FromViewPort[] | null = null;
 
-  constructor(port: Port<FromViewPort, ToViewPort>) {
+  constructor(port: Port<FromViewPort, ToViewPort>, createPanels: typeof watchedPanels) {
     this.port = port;
-    this.panels = watchedPanels(
-      (message) => this.post(message),
-      () => this.open().written(),
-      { again: () => this.open().line.again(), because: (sent) => this.open().because(sent) },
-    );
+    this.createPanels = createPanels;
     this.story = new StoryPublisher((message) => this.post(message));
     port.onMessage((message) => this.take(message));
   }
@@ -68,7 +76,8 @@ export class RunPublisher implements HistoryObserver {
     this.left = this.shown;
     this.shown = back ?? new BranchView(line, recorded);
     this.course = null;
-    this.panels.forget();
+    this.panels?.forget();
+    if (this.focus !== null) this.focus = { ...this.focus, view: null };
     this.story.reset();
   }
 
@@ -114,8 +123,8 @@ export class RunPublisher implements HistoryObserver {
         this.wanted = true;
         if (shown?.recorded.catchUp() === true) this.isDirty = true;
         if (shown?.recorded.catchUpMetrics() === true) {
-          this.panels.resetSamples();
-          this.panels.show(shown.world());
+          this.panels?.resetSamples();
+          this.panels?.show(shown.world());
         }
         this.requestPolling();
         this.publishChanges();
@@ -129,12 +138,10 @@ export class RunPublisher implements HistoryObserver {
       case 'watchPace':
       case 'findNextStep':
         return this.story.take(message, shown);
-      case 'askWhy':
-        return this.post({
-          type: 'whyAnswered',
-          request: message.request,
-          answer: shown?.explain(message.question) ?? null,
-        });
+      case 'watchFocus':
+        this.focus = message.key === null ? null : { ...message, key: message.key, view: null };
+        if (shown !== null) this.publishFocus(shown);
+        return this.requestPolling();
       case 'readLogs': {
         const page = shown?.recorded.logs.read(message.query, shown.world()) ?? NO_LOGS;
         return this.post({ type: 'logs', request: message.request, page });
@@ -149,6 +156,10 @@ export class RunPublisher implements HistoryObserver {
         this.readings = message.watch === null ? null : new WatchedReadings(message.watch);
         return shown === null || this.readings === null ? undefined : this.read(shown, shown.project());
       default:
+        this.panels ??= this.createPanels(
+          (update) => this.post(update),
+          () => this.open(),
+        );
         this.panels.take(message, shown?.world() ?? null);
         return this.requestPolling();
     }
@@ -184,7 +195,8 @@ export class RunPublisher implements HistoryObserver {
     const messages: FromViewPort[] = [];
     this.batch = messages;
     try {
-      this.panels.show(shown.world());
+      this.panels?.show(shown.world());
+      this.publishFocus(shown);
       this.story.show(shown);
       const view = shown.project();
       this.publishView(shown, view);
@@ -199,6 +211,14 @@ export class RunPublisher implements HistoryObserver {
   private publishView({ recorded }: BranchView, view: View): void {
     const delta = this.differ.next(this.messages === 'all' ? view : withAdminMessagesOnly(view));
     this.post({ type: 'delta', delta, sent: recorded.sentCounts.takeDelta() });
+  }
+
+  private publishFocus(shown: BranchView): void {
+    const { focus } = this;
+    if (focus === null) return;
+    const view = projectFocus(shown.world(), shown.written(), focus.key, focus.view, focus.lanes);
+    if (view !== focus.view) this.post({ type: 'focus', view });
+    this.focus = { ...focus, view };
   }
 
   private read(shown: BranchView, view: View): void {
@@ -222,7 +242,7 @@ export class RunPublisher implements HistoryObserver {
     shown.lookAt(resolveSeekTarget(at, shown.seekUs ?? line.world.nowUs, shown.recorded.events));
     if (shown.seekUs === null) this.course = null;
     else this.publishEventHistory(shown);
-    this.panels.resetSamples();
+    this.panels?.resetSamples();
     this.show(shown);
     const { checkpoints } = line;
     const retained = {

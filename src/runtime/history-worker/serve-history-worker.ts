@@ -1,10 +1,19 @@
 import { codecsFor, loadCodecs } from '../compression/load-codecs.ts';
 import { mentionsZstd } from '../compression/mentions-zstd.ts';
 import { serveHistory } from '../workers/history.ts';
-import type { FromHistory, Port, ToHistory } from '../workers/messages.ts';
+import type { FromHistory, ToHistory } from '../workers/messages.ts';
 import type { FromViewPort, ToHistoryWorker, ToViewPort } from '../api/messages.ts';
 import { RunPublisher } from './run-publisher.ts';
 import { portOf } from '../workers/worker-port.ts';
+import { lazyCode, withLazyCode, type LazyCode } from '../workers/lazy-code.ts';
+import { LAZY_PROGRAMS } from '../workers/load-programs.ts';
+import { isPanelMessage } from './panel-messages.ts';
+import { KRAFT_PROGRAMS } from '../../engine/machine/programs/kraft.ts';
+import { CLIENT_PROGRAMS } from '../../engine/machine/programs/clients.ts';
+import type { ProgramGroup, Programs } from '../../engine/machine/process-kinds.ts';
+
+const ZSTD = lazyCode(loadCodecs);
+const PANELS = lazyCode(async () => (await import('./watched-panels.ts')).watchedPanels);
 
 /** The parts of the Worker scope that the history Worker uses. */
 export interface HistoryScope {
@@ -30,30 +39,26 @@ export function serveHistoryWorker({ answer, die }: HistoryScope): (message: ToH
     }
     channels = [message.conductor, message.view];
     const conductor = portOf<FromHistory, ToHistory>(message.conductor, () => message.conductor.close());
-    const show = new RunPublisher(portOf<FromViewPort, ToViewPort>(message.view, () => message.view.close()));
+    const view = portOf<FromViewPort, ToViewPort>(message.view, () => message.view.close());
+    const show = new RunPublisher(
+      withLazyCode(view, (request) => (isPanelMessage(request) ? [PANELS] : []), die),
+      (...args) => PANELS.get()(...args),
+    );
     // The channel buffers messages until a listener is attached.
     codecsFor({ usesZstd: false })
-      .then((codecs) => serveHistory(withLazyZstd(conductor, die), show, codecs))
+      .then((codecs) => serveHistory(withLazyCode(conductor, neededByRun, die), show, { codecs, programsOf }))
       .catch(die);
   };
 }
 
-/** Wraps a port so that a message that mentions zstd, and all later messages, wait until zstd is loaded. */
-function withLazyZstd(port: Port<FromHistory, ToHistory>, die: HistoryScope['die']): Port<FromHistory, ToHistory> {
-  let queue: Promise<void> | null = null;
-  return {
-    ...port,
-    onMessage: (handle) =>
-      port.onMessage((message) => {
-        const isNamed = message.type !== 'advance' && message.type !== 'mark' && mentionsZstd(message);
-        if (queue === null && !isNamed) return handle(message);
-        const last = (queue ?? Promise.resolve()).then(async () => {
-          if (isNamed) await loadCodecs();
-          handle(message);
-          if (queue === last) queue = null;
-        });
-        queue = last;
-        last.catch(die);
-      }),
-  };
+function neededByRun(message: ToHistory): LazyCode<unknown>[] {
+  if (message.type === 'advance' || message.type === 'mark') return [];
+  const usesZooKeeper = message.type === 'open' && message.scenario.cluster.mode === 'zookeeper';
+  return [...(usesZooKeeper ? [LAZY_PROGRAMS.zookeeper] : []), ...(mentionsZstd(message) ? [ZSTD] : [])];
+}
+
+/** The programs of a first visit come with this Worker, so that their download does not wait for the run to open. */
+function programsOf(group: ProgramGroup): Programs {
+  if (group === 'zookeeper') return LAZY_PROGRAMS.zookeeper.get();
+  return group === 'kraft' ? KRAFT_PROGRAMS : CLIENT_PROGRAMS;
 }

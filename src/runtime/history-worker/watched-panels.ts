@@ -6,37 +6,19 @@ import { projectControllers, type ControllersSnapshot } from '../../projection/c
 import { filesSignature, projectFiles, readFilesOf, type FilesWatch } from '../../projection/disk/files-view.ts';
 import { metricsSince } from '../../projection/metrics/metrics-since.ts';
 import { projectZnodes, type ZnodesSnapshot } from '../../projection/znodes/project-znodes.ts';
-import { flowPanel, type HistoryAccess } from './flow-panel.ts';
-import type { FromViewPort, ToViewPort } from '../api/messages.ts';
-import type { Recorded } from '../history/recorded-run.ts';
-import type { FocusView } from '../../projection/focus/focus-view.ts';
-import { projectFocus } from '../../projection/focus/project-focus.ts';
+import { flowPanel } from './flow-panel.ts';
+import type { FromViewPort } from '../api/messages.ts';
 import type { MetadataLogWatch, MetadataLogView } from '../../projection/metadata-log/metadata-log-view.ts';
 import { projectMetadataLog } from '../../projection/metadata-log/project-metadata-log.ts';
-import type { LaneWatch } from '../../projection/focus/lanes-view.ts';
+import type { Recorded } from '../history/recorded-run.ts';
+import type { BranchView } from '../history/branch-view.ts';
+import { explain } from '../../projection/why/explain.ts';
+import type { PanelMessage } from './panel-messages.ts';
 
 /** Sends updates to the open panels when their content changes. Closed panels cost nothing. */
 export interface WatchedPanels {
   /** Handles a panel's message. */
-  readonly take: (
-    message: Exclude<
-      ToViewPort,
-      {
-        type:
-          | 'want'
-          | 'look'
-          | 'askWhy'
-          | 'readClientTrace'
-          | 'readLogs'
-          | 'watchReadings'
-          | 'watchMessages'
-          | 'watchStory'
-          | 'watchPace'
-          | 'findNextStep';
-      }
-    >,
-    world: World | null,
-  ) => void;
+  readonly take: (message: PanelMessage, world: World | null) => void;
   readonly show: (world: World) => void;
   /** Resets the state last sent to the panels, for use when the run changes. */
   readonly forget: () => void;
@@ -44,23 +26,13 @@ export interface WatchedPanels {
   readonly resetSamples: () => void;
 }
 
-interface WatchedFocus {
-  readonly key: string;
-  readonly lanes?: readonly LaneWatch[];
-  readonly view: FocusView | null;
-}
-
-export function watchedPanels(
-  post: (message: FromViewPort) => void,
-  recorded: () => Recorded,
-  past: HistoryAccess,
-): WatchedPanels {
-  const flow = flowPanel(post, past);
+export function watchedPanels(post: (message: FromViewPort) => void, branch: () => BranchView): WatchedPanels {
+  const flow = flowPanel(post, branch);
+  const recorded = (): Recorded => branch().written();
   let files: { readonly watch: FilesWatch; readonly shown: string | null } | null = null;
   let znodes: { readonly host: string; readonly image: ZnodesSnapshot | null } | null = null;
   let controllers: { readonly watch: ControllersWatch; readonly image: ControllersSnapshot | null } | null = null;
   let metadataLog: { readonly watch: MetadataLogWatch; readonly view?: MetadataLogView | null } | null = null;
-  let focus: WatchedFocus | null = null;
   let clients: { readonly watch: ClientsWatch; readonly image: ClientsSnapshot | null } | null = null;
   let metrics: { readonly series: readonly string[]; readonly known: number } | null = null;
 
@@ -97,12 +69,6 @@ export function watchedPanels(
     if (image.view !== clients.image?.view) post({ type: 'clients', view: image.view });
     clients = { ...clients, image };
   };
-  const showFocus = (world: World): void => {
-    if (focus === null) return;
-    const view = projectFocus(world, recorded(), focus.key, focus.view, focus.lanes);
-    if (view !== focus.view) post({ type: 'focus', view });
-    focus = { ...focus, view };
-  };
   const showMetrics = (): void => {
     const delta =
       metrics === null
@@ -133,15 +99,18 @@ export function watchedPanels(
         case 'watchClients':
           clients = message.watch === null ? null : { watch: message.watch, image: null };
           return world === null ? undefined : showClients(world);
-        case 'watchFocus':
-          focus = message.key === null ? null : { ...message, key: message.key, view: null };
-          return world === null ? undefined : showFocus(world);
         case 'watchMetrics':
           metrics = message.series === null ? null : { series: message.series, known: 0 };
           return world === null ? undefined : showMetrics();
         case 'watchFlow':
         case 'openMessage':
           return flow.take(message, world);
+        case 'askWhy':
+          return post({
+            type: 'whyAnswered',
+            request: message.request,
+            answer: world === null ? null : explain(branch().explanationContext(), message.question),
+          });
         case 'readFiles': {
           const contents = world === null ? [] : readFilesOf(world, message.host, message.prefix);
           return post({ type: 'fileContents', request: message.request, contents });
@@ -154,7 +123,6 @@ export function watchedPanels(
       showControllers(world);
       showMetadataLog(world);
       showClients(world);
-      showFocus(world);
       showMetrics();
       flow.show(world);
     },
@@ -165,7 +133,6 @@ export function watchedPanels(
       if (controllers !== null) controllers = { ...controllers, image: null };
       if (metadataLog !== null) metadataLog = { watch: metadataLog.watch };
       if (clients !== null) clients = { ...clients, image: null };
-      if (focus !== null) focus = { ...focus, view: null };
       resetSamples();
     },
     resetSamples,

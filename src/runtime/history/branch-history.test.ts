@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
-import { checkpointWorld, issueCommand, newWorld, traceHash } from '../../engine/world/world.ts';
+import { checkpointWorld, issueCommand, traceHash } from '../../engine/world/world.ts';
+import { newWorld } from '../../engine/world/new-world.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { codecs } from '../compression/loaded-codecs.ts';
 import { BranchHistory } from './branch-history.ts';

@@ -6,11 +6,7 @@ import { diffViews } from '../../projection/diff-view.ts';
 import { projectView } from '../../projection/cluster/project.ts';
 import { fullViewDelta } from '../../projection/apply-delta.ts';
 import { type View, type ViewDelta } from '../../projection/view.ts';
-import type { SentMessage } from '../../projection/flow/recording.ts';
-import { explain } from '../../projection/why/explain.ts';
-import { explainMessage } from '../../projection/why/message-rule.ts';
 import { newExplanationContext, type ExplanationContext } from '../../projection/why/explanation-context.ts';
-import type { WhyAnswer, WhyQuestion, WhyStep } from '../../projection/why/why-view.ts';
 import type { Recorded, RecordedRun } from './recorded-run.ts';
 
 /** A branch as it is displayed, either at its head or at a past time. */
@@ -63,21 +59,13 @@ export class BranchView {
     });
   }
 
-  explain(question: WhyQuestion): WhyAnswer | null {
-    return explain(this.explanationContext(), question);
-  }
-
-  /** Returns the causal chain that led to a message. */
-  because({ id }: SentMessage): readonly WhyStep[] {
-    return explainMessage(this.explanationContext(), id)?.steps ?? [];
-  }
-
   private permittedLosses(): PermittedLoss[] {
     const { nowUs } = this.world();
     return this.recorded.permittedLosses().filter(({ at }) => at.atUs < nowUs);
   }
 
-  private explanationContext(): ExplanationContext {
+  /** Returns what Why? needs to explain the displayed time. */
+  explanationContext(): ExplanationContext {
     const world = this.world();
     const notableEvents = this.recorded.visibleRecordsBefore(world.nowUs);
     const lost = [...this.losses(), ...this.permittedLosses()];

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { newWorld } from '../../engine/world/world.ts';
+import { newWorld } from '../../engine/world/new-world.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import {

@@ -8,6 +8,7 @@ import { newPlayer } from '../in-process/player.ts';
 import { BranchHistory } from './branch-history.ts';
 import { BranchView } from './branch-view.ts';
 import { RecordedRun } from './recorded-run.ts';
+import { explain } from '../../projection/why/explain.ts';
 
 const FAULT_US = 40_000_000;
 const SMALL_LIMIT = 300;
@@ -65,7 +66,9 @@ describe.each(['kraft', 'zookeeper'] as const)('the logs in %s mode', { timeout:
     const { read, shown } = play([{ type: 'cutLink', from: 'b1', to: 'b3' }], 70);
     const row = read({ hosts: ['b3'], level: 'WARN', find: 'FETCH request' }).rows.at(-1);
     expect(row).toMatchObject({ logger: 'kafka.server.ReplicaFetcherThread', count: 3 });
-    expect(shown.explain({ kind: 'logLine', id: row?.id ?? -1 })?.steps.at(-1)?.fact).toMatchObject({
+    expect(
+      explain(shown.explanationContext(), { kind: 'logLine', id: row?.id ?? -1 })?.steps.at(-1)?.fact,
+    ).toMatchObject({
       event: { type: 'LinkCut' },
     });
   });
@@ -84,7 +87,7 @@ describe.each(['kraft', 'zookeeper'] as const)('the logs in %s mode', { timeout:
     expect(text).not.toMatch(/undefined|NaN|\[object|hunter2/);
     const kinds = new Map(rows.map((row) => [row.text.replaceAll(/[\d,]+/g, ''), row]));
     for (const [kind, { id }] of kinds)
-      expect(shown.explain({ kind: 'logLine', id })?.steps.length, kind).toBeGreaterThan(0);
+      expect(explain(shown.explanationContext(), { kind: 'logLine', id })?.steps.length, kind).toBeGreaterThan(0);
   });
 
   test('end at the displayed time, and a branch has none of the later lines', () => {
@@ -93,11 +96,11 @@ describe.each(['kraft', 'zookeeper'] as const)('the logs in %s mode', { timeout:
     const branch = new RecordedRun(shown.line.fork(FAULT_US), shown.recorded);
     const inBranch = read({}, branch.logs).rows;
     shown.lookAt(FAULT_US);
-    expect([row?.host, read({ find: 'SIGTERM' }).rows, shown.explain({ kind: 'logLine', id: row?.id ?? 0 })]).toEqual([
-      'b1',
-      [],
-      null,
-    ]);
+    expect([
+      row?.host,
+      read({ find: 'SIGTERM' }).rows,
+      explain(shown.explanationContext(), { kind: 'logLine', id: row?.id ?? 0 }),
+    ]).toEqual(['b1', [], null]);
     expect(inBranch).toEqual(read({}).rows);
   });
 

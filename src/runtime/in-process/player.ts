@@ -7,13 +7,13 @@ import type { Command } from '../../engine/world/command.ts';
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import {
   issueCommand,
-  newWorld,
   runUntil,
   traceHash,
   type WorldSink,
   type WorldCheckpoint,
   restoreWorld,
 } from '../../engine/world/world.ts';
+import { newWorld } from '../../engine/world/new-world.ts';
 import type { World } from '../../engine/world/world-state.ts';
 
 /** A scenario that is played in this thread with invariant checking. */

@@ -1,6 +1,7 @@
 import type { Codecs } from '../../engine/kernel/codecs.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
-import { issueCommand, newWorld, runUntil } from '../../engine/world/world.ts';
+import { issueCommand, runUntil } from '../../engine/world/world.ts';
+import { newWorld } from '../../engine/world/new-world.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import { commandsOfRun } from '../../scenario/links/exported-scenario.ts';
 

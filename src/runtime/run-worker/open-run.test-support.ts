@@ -17,6 +17,7 @@ import type { FromRunWorker, RunRequest, RunChoice, ToRunWorker } from '../api/m
 import { serveRun } from './serve-run.ts';
 import { spawnMachine } from './spawn-workers.ts';
 import type { RecentRunsAction, RecentRun } from '../api/recent-runs.ts';
+import { programsOf } from '../../engine/world/new-world.ts';
 
 /** Gives each test an empty IndexedDB, and a lock that is always granted, as it is after a reload. */
 export function stubBrowserStorage(): void {
@@ -79,7 +80,7 @@ export async function opened(choice: RunChoice, slow: (host: string) => boolean 
   serveHistory(
     historyEnd,
     { opened: () => undefined, traced: () => undefined, advanced: () => undefined, failed: () => undefined },
-    codecs,
+    { codecs, programsOf },
   );
   vi.mocked(historyPort).mockReturnValue({ over: () => history, died: () => undefined });
   const [page, worker] = portPair<ToRunWorker, FromRunWorker>();

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
-import { issueCommand, newWorld } from '../../engine/world/world.ts';
+import { issueCommand } from '../../engine/world/world.ts';
+import { newWorld } from '../../engine/world/new-world.ts';
 import { BranchHistory } from '../history/branch-history.ts';
 import { newClientsHistory, recordClientPackets, recordClientTrace } from '../../projection/clients/clients-history.ts';
 import { valuesOf, type MetricsHistory } from '../../projection/metrics/history.ts';

@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { issueCommand, newWorld } from '../../engine/world/world.ts';
+import { issueCommand } from '../../engine/world/world.ts';
+import { newWorld } from '../../engine/world/new-world.ts';
 import { BranchHistory } from '../history/branch-history.ts';
 import { applyDelta } from '../../projection/apply-delta.ts';
 import { messagesOf } from '../../projection/messages.ts';
@@ -8,6 +9,7 @@ import { createTraffic } from '../../app/store/traffic.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import type { FromViewPort, ToViewPort } from '../api/messages.ts';
 import { RunPublisher } from '../history-worker/run-publisher.ts';
+import { watchedPanels } from '../history-worker/watched-panels.ts';
 
 test('clears the previous compared branch when another is selected', () => {
   let beside = EMPTY_VIEW;
@@ -16,7 +18,7 @@ test('clears the previous compared branch when another is selected', () => {
     if (message.type === 'compared')
       beside = message.compared === null ? EMPTY_VIEW : applyDelta(beside, message.compared.delta);
   };
-  const show = new RunPublisher({ post, onMessage: () => undefined, close: () => undefined });
+  const show = new RunPublisher({ post, onMessage: () => undefined, close: () => undefined }, watchedPanels);
   const [cut, whole, open] = [
     new BranchHistory(newWorld(firstLook)),
     new BranchHistory(newWorld(firstLook)),
@@ -43,11 +45,14 @@ function watchedShow() {
     page.view = applyDelta(page.view, message.delta);
     page.traffic.take(message.sent);
   };
-  const show = new RunPublisher({
-    post,
-    onMessage: (listener) => void page.ask.mockImplementation(listener),
-    close: () => undefined,
-  });
+  const show = new RunPublisher(
+    {
+      post,
+      onMessage: (listener) => void page.ask.mockImplementation(listener),
+      close: () => undefined,
+    },
+    watchedPanels,
+  );
   const play = (line: BranchHistory, untilUs: number): void => {
     line.run(untilUs, { packets: (packets) => show.sent(line.world, packets) });
     page.ask({ type: 'want' });

@@ -1,4 +1,3 @@
-import type { Codecs } from '../../engine/kernel/codecs.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { checkpointRunner, type RunnerCheckpoint } from '../../engine/machine/runner.ts';
@@ -9,13 +8,13 @@ import {
   applyIssued,
   checkpointWorld,
   issueCommand,
-  newWorld,
+  newWorldWith,
   restoreWorld,
   runUntil,
   traceHash,
   type WorldSink,
 } from '../../engine/world/world.ts';
-import type { IssuedCommand, World } from '../../engine/world/world-state.ts';
+import type { IssuedCommand, World, WorldCode } from '../../engine/world/world-state.ts';
 import { BranchHistory } from '../history/branch-history.ts';
 import { CHECKPOINT_LIMITS, newCheckpoints, evictToFit } from '../history/checkpoints.ts';
 import type { CommandChecked, FromHistory, Port, ToHistory } from './messages.ts';
@@ -52,7 +51,7 @@ const FIND_STEP_US = 250_000;
  * Implements the history Worker, which reruns the entire simulation in one thread up to the time that the conductor
  * committed. It validates commands, and at each sync point compares every machine's hash with that of its Worker.
  */
-export function serveHistory(port: Port<FromHistory, ToHistory>, observer: HistoryObserver, codecs: Codecs): void {
+export function serveHistory(port: Port<FromHistory, ToHistory>, observer: HistoryObserver, code: WorldCode): void {
   let line: BranchHistory | null = null;
   /** The branches that can be resumed, by number. */
   let lines = new Map<number, BranchHistory>();
@@ -97,7 +96,7 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
     try {
       switch (message.type) {
         case 'open':
-          line = newBranchHistory(message, codecs);
+          line = newBranchHistory(message, code);
           lines = new Map([[message.line, line]]);
           observer.opened(line, null, message.atUs);
           for (const { atUs, command } of message.commands) {
@@ -158,9 +157,9 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
 
 function newBranchHistory(
   { scenario, seed, atUs }: Extract<ToHistory, { type: 'open' }>,
-  codecs: Codecs,
+  code: WorldCode,
 ): BranchHistory {
-  const world = newWorld(scenario, seed, { codecs });
+  const world = newWorldWith(code, scenario, seed);
   return new BranchHistory(world, newCheckpoints(world, CHECKPOINT_LIMITS, atUs));
 }
 

@@ -1,13 +1,12 @@
 import type { Codecs } from '../../engine/kernel/codecs.ts';
 import { AssertionError } from '../../engine/kernel/assert.ts';
 import type { InstantUs, MachineRank } from '../../engine/kernel/units.ts';
-import type { DiskState, MachineRole, Packet, MachineEvent } from '../../engine/machine/contract.ts';
-import type { Programs } from '../../engine/machine/process-kinds.ts';
+import type { DiskState, Packet, MachineEvent } from '../../engine/machine/contract.ts';
+import { programGroupOf, type ProgramGroup, type Programs } from '../../engine/machine/process-kinds.ts';
 import {
   acceptEvent,
   acceptPacket,
   checkpointRunner,
-  rolesOf,
   newOutput,
   nextEventUs,
   restoreRunner,
@@ -43,7 +42,7 @@ export type OpenDevice = (boot: Extract<ToMachine, { type: 'boot' }>) => Promise
 export interface MachineDependencies {
   readonly openDevice: OpenDevice;
   readonly codecsFor: CodecsFor;
-  readonly programsOf: (role: MachineRole) => Promise<Programs>;
+  readonly programsOf: (group: ProgramGroup) => Promise<Programs>;
 }
 
 /**
@@ -69,10 +68,7 @@ export function serveMachine(
         const { seed, epochMs, topology } = message;
         const { spec, state, events } = message.checkpoint;
         await device?.close();
-        const [opened, programs] = await Promise.all([
-          openDevice(message),
-          programsOf(rolesOf(topology, spec.rank)[0]),
-        ]);
+        const [opened, programs] = await Promise.all([openDevice(message), programsOf(programGroupOf(spec.process))]);
         runner = restoreRunner(
           { programs, seed, epochMs, topology, codecs: await codecsFor(message) },
           { spec, state: { ...state, disk: opened.disk }, events },

@@ -16,6 +16,7 @@ import { serveMachine } from './machine-host.ts';
 import type { FromHistory, FromMachine, ToHistory, ToMachine } from './messages.ts';
 import { openDevice } from './open-device.ts';
 import { portPair } from './ports.test-support.ts';
+import { programsOf } from '../../engine/world/new-world.ts';
 
 const scenario: Scenario = { ...(builtInScenario('first-look') as Scenario), commands: [] };
 
@@ -60,7 +61,7 @@ function unopened({ corrupt, journalling, booting }: Faults = {}): Live {
       advanced: () => undefined,
       failed: () => undefined,
     },
-    codecs,
+    { codecs, programsOf },
   );
   const conductor = new Conductor({
     history: historyPort,

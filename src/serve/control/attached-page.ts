@@ -12,6 +12,7 @@ import type { HistoryWindow } from './history-window.ts';
 import type { PageMessage } from './parse-message.ts';
 import { withoutSecrets } from '../../engine/configs/secret-configs.ts';
 import type { SecurityProtocol } from '../../engine/networks/listeners.ts';
+import { watchedPanels } from '../../runtime/history-worker/watched-panels.ts';
 
 /** The cluster that pages attach to. */
 export interface AttachTarget {
@@ -51,11 +52,14 @@ export class AttachedPage {
     const { live } = target.window;
     this.recorded = target.window.newRecording();
     this.nextSampleUs = (Math.floor(live.world.nowUs / SAMPLE_US) + 1) * SAMPLE_US;
-    this.publisher = new RunPublisher({
-      post: (message) => this.publish(message),
-      onMessage: (handle) => (this.toPublisher = handle),
-      close: () => undefined,
-    });
+    this.publisher = new RunPublisher(
+      {
+        post: (message) => this.publish(message),
+        onMessage: (handle) => (this.toPublisher = handle),
+        close: () => undefined,
+      },
+      watchedPanels,
+    );
     this.publisher.switchTo(live, this.recorded);
     this.sendStatus();
     // The publisher also feeds its story, which must not hear of the present while it shows a frozen history.

@@ -7,12 +7,12 @@ import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
 import { dropCommands, type IssuedCommand, type World } from '../../engine/world/world-state.ts';
 import {
   issueCommand,
-  newWorld,
   nextWorldEventUs,
   runUntil,
   type CommandOutcome,
   type WorldSink,
 } from '../../engine/world/world.ts';
+import { newWorld } from '../../engine/world/new-world.ts';
 import { trimChecker } from '../../engine/invariants/trim.ts';
 import { AwakeClock, READ_INTERVAL_MS } from './awake-clock.ts';
 

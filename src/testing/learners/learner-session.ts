@@ -11,6 +11,7 @@ import type { StoryWatch } from '../../projection/story/story-view.ts';
 import { BranchStory } from '../../runtime/history/branch-story.ts';
 import type { Packet } from '../../engine/machine/contract.ts';
 import { messageId } from '../../projection/messages.ts';
+import { explain } from '../../projection/why/explain.ts';
 
 /** This is longer than any request waits in the clusters of the learners. */
 const RECENT_US = 4_000_000;
@@ -50,7 +51,7 @@ export class LearnerSession {
       this.publishStory();
     },
     send: (command) => Promise.resolve(this.issue(command)),
-    requestExplanation: (question) => Promise.resolve(this.shown.explain(question)),
+    requestExplanation: (question) => Promise.resolve(explain(this.shown.explanationContext(), question)),
   };
 
   constructor(booted: BranchView) {

@@ -18,6 +18,7 @@ import { MoreMenu } from './MoreMenu.tsx';
 import { BootstrapServers } from './ServedStatus.tsx';
 import { RadioSwitch } from '../components/RadioSwitch.tsx';
 import { useGuard } from '../components/use-guard.ts';
+import { HelpLink } from '../components/HelpLink.tsx';
 
 /** Shows the product's name, the main navigation and the global actions. */
 export function Header() {
@@ -49,6 +50,7 @@ export function Header() {
       {isDetailed ? <AddButtons /> : null}
       {isDetailed ? <PanelButton /> : null}
       {showsRun ? <LevelSwitch /> : null}
+      <HelpLink page="index" />
       <ShareButton />
       <MoreMenu />
     </header>

@@ -9,6 +9,7 @@ import type { Dictionary } from '../i18n/en.ts';
 import { sendCommands } from '../menus/use-send.ts';
 import { isTransportOff, restartRun, useTimingActions } from '../timeline/playback-actions.ts';
 import { LANGUAGE_NAMES, nextLanguage } from '../../engine/kernel/language.ts';
+import { openHelp } from '../components/HelpLink.tsx';
 
 interface MoreMenuProps {
   /** Adds the actions that have their own buttons in the wide layout. */
@@ -35,6 +36,7 @@ export function MoreMenu({ isPhone = false, showLegend }: MoreMenuProps) {
   const searches: readonly MenuAction[] = [
     { icon: 'search', text: strings.palette.title, press: opens('palette') },
     { icon: 'book', text: strings.glossary.title, press: opens('glossary') },
+    { icon: 'help', text: header.help, press: () => openHelp(preferences.language) },
   ];
   const groups: readonly (readonly MenuAction[])[] = [
     ...(isPhone

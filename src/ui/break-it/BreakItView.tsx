@@ -12,6 +12,7 @@ import { SCHEDULE_COUNT, TABS } from '../../app/break-it/break-it.ts';
 import { Replay } from './Replay.tsx';
 import { DrillResult } from './DrillResult.tsx';
 import { RadioSwitch } from '../components/RadioSwitch.tsx';
+import { HelpLink } from '../components/HelpLink.tsx';
 
 /** The view that searches for faults that violate a guarantee. It takes the place of the stage. */
 export function BreakItView() {
@@ -44,6 +45,7 @@ export function BreakItView() {
           <h2 ref={heading} id={id} tabIndex={-1}>
             {header.breakIt}
           </h2>
+          <HelpLink page={tab === 'drill' ? 'check/drill' : 'check/search'} />
           <IconButton icon="cross" className="ghost" label={dialog.close} onPress={close} />
         </header>
         <RadioSwitch

@@ -3,9 +3,12 @@ import { setUiState } from '../../app/store/playground-store.ts';
 import { usePage, useStrings } from '../context/playground-context.tsx';
 import { Icon } from './Icon.tsx';
 import { useOpenDialog, dismissHandlers } from './open-dialog.ts';
+import { HelpLink, type HelpPage } from './HelpLink.tsx';
 
 interface ModalProps {
   readonly title: string;
+  /** The page of the manual that explains the dialog. */
+  readonly help: HelpPage;
   readonly children: ReactNode;
   /** The submit button's label. Without it there is no submit button. */
   readonly submit?: string;
@@ -24,6 +27,7 @@ interface ModalProps {
 /** A native modal dialog, which traps focus and closes on Escape. */
 export function Modal({
   title,
+  help,
   children,
   submit,
   dismiss,
@@ -51,6 +55,7 @@ export function Modal({
       <form onSubmit={onFormSubmit}>
         <header>
           <h2>{title}</h2>
+          <HelpLink page={help} />
           <button type="button" className="btn icon ghost" onClick={close} aria-label={strings.dialog.close}>
             <Icon name="cross" size={15} />
           </button>

@@ -78,6 +78,10 @@ export const ICONS = {
   list: { stroke: 'M5.4 4h8M5.4 8h8M5.4 12h8M2.6 4h.2M2.6 8h.2M2.6 12h.2' },
   layers: { stroke: 'M8 2.4 14 5.6 8 8.8 2 5.6zM2.6 8.4 8 11.3l5.4-2.9M2.6 11 8 13.9l5.4-2.9' },
   info: { stroke: 'M8 2.2a5.8 5.8 0 1 0 0 11.6A5.8 5.8 0 0 0 8 2.2zM8 7.4v3.6M8 5v.2' },
+  help: {
+    stroke:
+      'M8 1.8a6.2 6.2 0 1 0 0 12.4A6.2 6.2 0 0 0 8 1.8zM6.2 6.5a1.8 1.8 0 1 1 2.7 1.5c-.6.3-.9.6-.9 1.1M8 11.2v.2',
+  },
   panel: { stroke: 'M2.4 3h11.2v10H2.4zM10 3v10' },
   panelBelow: { stroke: 'M2.4 3h11.2v10H2.4zM2.4 9.4h11.2' },
   panelFull: { stroke: 'M2.4 3h11.2v10H2.4zM5 5.6h6v4.8H5z' },

@@ -8,6 +8,8 @@ export function useOpenDialog(): RefObject<HTMLDialogElement | null> {
     opener.current ??= document.activeElement;
     const before = opener.current;
     if (dialog.current?.open === false) dialog.current.showModal();
+    // The browser focuses the first control, but Enter must not leave for the manual.
+    dialog.current?.querySelector<HTMLElement>('.help-link:focus + button')?.focus();
     return () => {
       if (document.activeElement === document.body && (before instanceof HTMLElement || before instanceof SVGElement))
         before.focus();

@@ -21,6 +21,7 @@ import { ProjectedLink } from '../lessons/ProjectedLink.tsx';
 import { knownHostedFile } from '../lessons/hosted-files.ts';
 import { encodeShortLink } from '../../lessons/short-link.ts';
 import { LocalLinkWarning } from '../components/LocalLinkWarning.tsx';
+import { HelpLink } from '../components/HelpLink.tsx';
 
 interface NextEntry {
   readonly path: CoursePath;
@@ -72,6 +73,7 @@ export function CourseMap() {
         <div className="course-head">
           <h2>{strings.course.title}</h2>
           <CourseSearch input={search} />
+          <HelpLink page="learn/course" />
           <button type="button" className="btn icon ghost" onClick={close} aria-label={strings.dialog.close}>
             <Icon name="cross" size={15} />
           </button>

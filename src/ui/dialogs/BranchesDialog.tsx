@@ -16,7 +16,7 @@ export function BranchesDialog() {
   const close = (): void => setUiState(playground.store, { dialog: null });
   const ordered = flattenTree(branches, null, 0);
   return (
-    <Modal title={strings.time.branches}>
+    <Modal help="learn/runs" title={strings.time.branches}>
       <p className="note">{strings.time.branchesHint}</p>
       <ul className="branch-list">
         {ordered.map(({ branch, depth }) => (

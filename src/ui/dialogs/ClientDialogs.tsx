@@ -53,6 +53,7 @@ export function AddProducerDialog() {
     });
   return (
     <Modal
+      help="learn/faults"
       title={strings.dialog.addProducer}
       submit={strings.dialog.add}
       disabled={topic === '' || name === ''}
@@ -171,6 +172,7 @@ export function AddConsumerDialog() {
   };
   return (
     <Modal
+      help="learn/faults"
       title={strings.dialog.addConsumer}
       submit={strings.dialog.add}
       disabled={topic === '' || name === ''}
@@ -240,6 +242,7 @@ export function AddBrokerDialog() {
   const rack = typedRack ?? rackForNewBroker(brokers);
   return (
     <Modal
+      help="learn/faults"
       title={strings.dialog.addBroker}
       submit={strings.dialog.add}
       disabled={brokerId === ''}

@@ -33,6 +33,7 @@ export function CompareCodecsDialog() {
   };
   return (
     <Modal
+      help="learn/faults"
       title={strings.codecs.title}
       submit={strings.codecs.compare}
       dismiss={strings.dialog.close}

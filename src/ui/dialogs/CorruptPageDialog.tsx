@@ -44,6 +44,7 @@ export function CorruptPageDialog() {
   };
   return (
     <Modal
+      help="learn/faults"
       title={corrupt.title(strings.stage.broker(broker.brokerId))}
       submit={corrupt.submit}
       disabled={isAsked || !(cutsPower ? isWritten : isClean)}

@@ -33,6 +33,7 @@ export function CreateTopicDialog() {
   const set = (change: Partial<TopicForm>): void => setForm((before) => ({ ...before, ...change }));
   return (
     <Modal
+      help="learn/faults"
       title={strings.dialog.createTopic}
       submit={strings.dialog.create}
       disabled={progress.step === 'waiting' || form.topic === ''}

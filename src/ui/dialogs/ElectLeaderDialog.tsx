@@ -39,6 +39,7 @@ export function ElectLeaderDialog() {
   ];
   return (
     <Modal
+      help="learn/faults"
       title={strings.operator.electOf(partition.key)}
       submit={strings.operator.electNow}
       disabled={progress.step === 'waiting'}

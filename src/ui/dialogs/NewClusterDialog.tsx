@@ -68,6 +68,7 @@ export function NewClusterDialog() {
   );
   return (
     <Modal
+      help="learn/faults"
       title={runs.newCluster}
       submit={strings.create}
       disabled={error !== null}

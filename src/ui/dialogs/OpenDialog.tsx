@@ -39,7 +39,13 @@ export function OpenDialog() {
     openRun({ ...given.run, intro: { title, note: `${hint} ${ends[given.end]}`.trim() } });
   };
   return (
-    <Modal title={strings.open} submit={strings.openIt} disabled={given?.ok !== true} onSubmit={open}>
+    <Modal
+      help="check/import"
+      title={strings.open}
+      submit={strings.openIt}
+      disabled={given?.ok !== true}
+      onSubmit={open}
+    >
       <p className="note">{strings.openHint}</p>
       <textarea
         className="shared-text mono"

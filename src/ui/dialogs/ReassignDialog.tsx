@@ -26,6 +26,7 @@ export function ReassignDialog() {
     setTarget(target.includes(id) ? target.filter((one) => one !== id) : [...target, id]);
   return (
     <Modal
+      help="learn/faults"
       title={strings.operator.reassignOf(partition.key)}
       submit={strings.operator.move}
       disabled={progress.step === 'waiting'}

@@ -12,7 +12,7 @@ import { NameField } from './NameField.tsx';
 
 export function RecentRunsDialog() {
   return (
-    <Modal title={useStrings().runs.title}>
+    <Modal help="learn/runs" title={useStrings().runs.title}>
       <RecentRuns />
     </Modal>
   );

@@ -42,6 +42,7 @@ export function ResetOffsetsDialog() {
   };
   return (
     <Modal
+      help="learn/faults"
       title={clients.resetOf(group)}
       submit={clients.reset}
       disabled={partitionCount === 0 || progress.step === 'waiting'}

@@ -32,7 +32,7 @@ export function SaveDialog() {
     saveFile('docker-compose.yml', new Blob([composeFile(cluster)], { type: 'application/yaml' }));
   };
   return (
-    <Modal title={strings.saveAs}>
+    <Modal help="learn/runs" title={strings.saveAs}>
       {error === null ? null : <ExportError problem={error} />}
       <ReportErrorContext value={setProblem}>
         <ul className="ways">

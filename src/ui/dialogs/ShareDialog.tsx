@@ -45,6 +45,7 @@ export function ShareDialog() {
   const copy = async (): Promise<void> => setLastCopy({ text, succeeded: await copyText(text) });
   return (
     <Modal
+      help="learn/runs"
       title={strings.title}
       submit={isCopied === true ? strings.copied : form === 'link' ? strings.copyLink : strings.copyEmbed}
       disabled={text === ''}

@@ -15,6 +15,7 @@ export function AddPartitionsDialog() {
   const { progress, give } = useCommand('byKafka');
   return (
     <Modal
+      help="learn/faults"
       title={strings.operator.addPartitionsOf(topic)}
       submit={strings.operator.grow}
       disabled={progress.step === 'waiting' || topic === '' || total === ''}
@@ -43,6 +44,7 @@ export function DeleteTopicDialog() {
     .toSorted((a, b) => a - b);
   return (
     <Modal
+      help="learn/faults"
       title={strings.operator.deleteTopicOf(topic)}
       submit={strings.operator.deleteNow}
       disabled={progress.step === 'waiting' || topic === ''}

@@ -36,6 +36,7 @@ export function TopicSettingsDialog() {
   };
   return (
     <Modal
+      help="learn/faults"
       title={strings.dialog.settingsOf(topic)}
       submit={strings.dialog.apply}
       disabled={progress.step === 'waiting' || topic === ''}
@@ -116,6 +117,7 @@ export function DeleteRecordsDialog() {
   };
   return (
     <Modal
+      help="learn/faults"
       title={strings.dialog.deleteRecordsOf(partition?.key ?? '')}
       submit={strings.dialog.deleteRecords}
       disabled={progress.step === 'waiting' || partition === null || beforeOffset === ''}

@@ -32,7 +32,7 @@ export function GifDialog() {
   if (loaded === null) return null;
   if (loaded.source !== null) return <GifForm source={loaded.source} />;
   return (
-    <Modal title={gif.title}>
+    <Modal help="learn/runs" title={gif.title}>
       <ExportError problem={loaded.error ?? sharing.noStage} />
     </Modal>
   );
@@ -98,6 +98,7 @@ function GifForm({ source }: { readonly source: GifSource }) {
   );
   return (
     <Modal
+      help="learn/runs"
       title={gif.title}
       submit={sharing.saveAsKind('GIF')}
       dismiss={dialog.close}

@@ -12,7 +12,7 @@ export function GlossaryDialog() {
   const explanations = usePanelStrings().definitions;
   const found = useMemo(() => findTerms(explanations, language, wanted), [explanations, language, wanted]);
   return (
-    <Modal title={strings.glossary.title}>
+    <Modal help="learn/stage" title={strings.glossary.title}>
       <Field label={strings.glossary.find}>
         <input type="search" value={wanted} onChange={(event) => setWanted(event.currentTarget.value)} />
       </Field>

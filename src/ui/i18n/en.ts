@@ -47,6 +47,7 @@ export const en = {
     addBroker: 'Add a broker',
     addProducer: 'Add a producer',
     addConsumer: 'Add a consumer',
+    help: 'Help',
     eventLog: 'Event log',
     closePanel: 'Close the side panel',
     scenarios: 'Scenarios',

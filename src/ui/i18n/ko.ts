@@ -47,6 +47,7 @@ export const ko: Dictionary = {
     addBroker: '브로커 추가',
     addProducer: '프로듀서 추가',
     addConsumer: '컨슈머 추가',
+    help: '도움말',
     eventLog: '이벤트 로그',
     closePanel: '사이드 패널 닫기',
     scenarios: '시나리오',

@@ -121,8 +121,7 @@ export const lessonsEn = {
   real: 'Kafka',
   here: 'Highwater',
   write: 'Write a lesson as JSON',
-  writeHint:
-    'A lesson is a JSON file. Errors are listed with their location as you type. The format is described in docs/reference/lesson-format.md.',
+  writeHint: 'A lesson is a JSON file. Errors are listed with their location as you type. Help describes the format.',
   schema: 'JSON Schema for your editor',
   writeText: 'The lesson as JSON',
   template: 'Start from an example',

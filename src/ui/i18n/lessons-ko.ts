@@ -121,8 +121,7 @@ export const lessonsKo: typeof lessonsEn = {
   real: 'Kafka',
   here: 'Highwater',
   write: 'JSON으로 레슨 쓰기',
-  writeHint:
-    '레슨은 JSON 파일입니다. 쓰는 동안 잘못된 곳을 위치와 함께 보여 줍니다. 형식은 docs/reference/lesson-format.md에 있습니다.',
+  writeHint: '레슨은 JSON 파일입니다. 쓰는 동안 잘못된 곳을 위치와 함께 보여 줍니다. 형식은 도움말에 있습니다.',
   schema: '편집기용 JSON 스키마',
   writeText: '레슨 JSON',
   template: '예제로 시작하기',

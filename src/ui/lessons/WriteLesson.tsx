@@ -49,7 +49,13 @@ export function WriteLesson() {
       void openDraft(playground, copyOfLesson(lessonOf(lesson.id) === undefined ? lesson.id : newLessonId(), lesson));
   };
   return (
-    <Modal title={strings.write} submit={strings.play} disabled={parsed?.ok !== true} onSubmit={play}>
+    <Modal
+      help="reference/lesson-format"
+      title={strings.write}
+      submit={strings.play}
+      disabled={parsed?.ok !== true}
+      onSubmit={play}
+    >
       <p className="note">
         <span>
           {strings.writeHint}{' '}

@@ -47,6 +47,7 @@ export function ActionDialog({ name, onDone }: { readonly name: ActionName; read
   };
   return (
     <Modal
+      help="learn/on-call"
       title={strings.actions[name]}
       submit={strings.submit[name]}
       footnote={strings.takes(ACTION_MS[name] / 1000)}

@@ -49,7 +49,7 @@ export function AllMetricsDialog() {
   const [metrics, setMetrics] = useState(ALERTS[useCase().session.plan.alert].charts.slice(0, 1));
   const { charts, marksMs } = useCharts(metrics);
   return (
-    <Modal title={strings.allMetrics}>
+    <Modal help="learn/on-call" title={strings.allMetrics}>
       <Field label={strings.metric} hint={strings.gapNote}>
         <select value={metrics[0]} onChange={({ currentTarget }) => setMetrics([currentTarget.value])}>
           {METRIC_OWNERS.map((owner) => (

@@ -22,6 +22,7 @@ export function CauseDialog({ onDone }: { readonly onDone: () => void }) {
   };
   return (
     <Modal
+      help="learn/on-call"
       title={strings.whatCaused}
       submit={strings.submitAnswer}
       footnote={strings.whenDebrief}

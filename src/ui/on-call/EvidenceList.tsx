@@ -42,7 +42,10 @@ export function EvidenceList() {
         </li>
       </ul>
       {opened === null ? null : (
-        <Modal title={strings.sourceAt(strings.sources[opened.shown.source], clockOf(opened.atMs))}>
+        <Modal
+          help="learn/on-call"
+          title={strings.sourceAt(strings.sources[opened.shown.source], clockOf(opened.atMs))}
+        >
           <p className="note">{inLanguage(opened.text)}</p>
           <div className="case-source case-wide">
             <Source shown={opened.shown} />

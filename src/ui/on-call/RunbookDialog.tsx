@@ -22,7 +22,7 @@ const CHANGES = [
 export function RunbookDialog({ onRun }: { readonly onRun: (command: string) => void }) {
   const strings = usePanelStrings().onCall;
   return (
-    <Modal title={strings.runbook}>
+    <Modal help="learn/on-call" title={strings.runbook}>
       <div className="case-runbook case-wide">
         <p>{strings.runbookIntro}</p>
         {QUERIES.map((command) => (

@@ -26,8 +26,9 @@ import { ZONE_ICONS, zoneActionsOf } from '../menus/zone-actions.ts';
 import { nextLanguage } from '../../engine/kernel/language.ts';
 import { withPanelStrings } from '../i18n/dictionary.ts';
 import { actionOfDialog } from '../components/use-guard.ts';
+import { openHelp } from '../components/HelpLink.tsx';
 
-const ON_CALL_PAGE_ACTIONS = new Set(['lessons', 'newCluster', 'glossary', 'theme', 'language', 'share']);
+const ON_CALL_PAGE_ACTIONS = new Set(['lessons', 'newCluster', 'glossary', 'help', 'theme', 'language', 'share']);
 
 /** Returns all currently available actions, most common first. */
 export function paletteActions(
@@ -207,6 +208,12 @@ function pageActions(playground: Playground, strings: PanelDictionary): readonly
     ),
     dialogAction(playground, 'breakIt', 'bolt', strings.header.breakIt),
     dialogAction(playground, 'glossary', 'book', strings.glossary.title, 'glossary'),
+    {
+      id: 'help',
+      icon: 'help',
+      text: strings.header.help,
+      press: () => openHelp(store.getState().preferences.language),
+    },
     dialogAction(playground, 'shortcuts', 'info', strings.shortcuts.title, 'sheet'),
     {
       id: 'level',

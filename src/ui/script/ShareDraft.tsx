@@ -23,7 +23,7 @@ export function ShareDraft() {
     saveFile(fileNameOf(inLanguage(draft.title), 'scenario.json'), new Blob([scenarioText(scenario)]));
   };
   return (
-    <Modal title={teaching.shareLesson}>
+    <Modal help="teach/lessons" title={teaching.shareLesson}>
       <CheckedShare draft={draft}>
         <button type="button" className="btn ghost" onClick={saveScenario}>
           {script.asScenario}

@@ -8,7 +8,7 @@ export function ShortcutsDialog() {
   const { manageRun } = usePage().playground.session.can;
   const onMac = isMac();
   return (
-    <Modal title={strings.title}>
+    <Modal help="learn/stage" title={strings.title}>
       <dl className="shortcuts" tabIndex={0}>
         {SHORTCUTS.filter(({ needsOwnRun }) => manageRun || needsOwnRun !== true).map(({ id, keys }) => (
           <div key={id}>

@@ -29,7 +29,7 @@ export function HandInDialog() {
       : [...courses.filter((course) => lessonsIn(course).some((lesson) => lesson.id === work.lesson.id)), work.lesson];
   const assignment = choices.find((one) => assignmentId(one) === id) ?? choices[0];
   return assignment === undefined ? null : (
-    <Modal title={teaching.handIn}>
+    <Modal help="learn/course" title={teaching.handIn}>
       {choices.length > 1 ? (
         <Field label={teaching.handInWhat}>
           <select value={assignmentId(assignment)} onChange={(event) => setId(event.currentTarget.value)}>

@@ -25,7 +25,7 @@ export function ShareLesson() {
   // A teacher's preview gets the same check as the editor's Share.
   const isPreview = exercise === null && openCase === null && readDraft(lesson.id) !== null;
   return (
-    <Modal title={teaching.shareLesson}>
+    <Modal help="teach/lessons" title={teaching.shareLesson}>
       <p className="note">{teaching.shareHint}</p>
       {isPreview ? (
         <CheckedShare draft={lesson}>{runButton}</CheckedShare>

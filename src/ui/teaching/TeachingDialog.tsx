@@ -24,7 +24,7 @@ export function TeachingDialog() {
     tabs.setState('results');
   });
   return (
-    <Modal title={teaching.title}>
+    <Modal help={tab === 'results' ? 'teach/results' : 'teach/lessons'} title={teaching.title}>
       <RadioSwitch
         className="teaching-tabs"
         label={teaching.title}

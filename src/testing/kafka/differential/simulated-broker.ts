@@ -3,7 +3,8 @@ import { decodeClientRequest } from '../../../engine/protocol/client-request.ts'
 import { encodeFrame } from '../../../engine/protocol/frames.ts';
 import type { Command } from '../../../engine/world/command.ts';
 import type { World } from '../../../engine/world/world-state.ts';
-import { checkpointWorld, issueCommand, newWorld, restoreWorld, runUntil } from '../../../engine/world/world.ts';
+import { checkpointWorld, issueCommand, restoreWorld, runUntil } from '../../../engine/world/world.ts';
+import { newWorld } from '../../../engine/world/new-world.ts';
 import { codecs } from '../../../runtime/compression/loaded-codecs.ts';
 import { forRealClient } from '../../../serve/gateway/advertise.ts';
 import { brokerConfigs, mayBlock, RELEASE_FEATURES, WARM_UP } from './cluster-setup.ts';

@@ -1,0 +1,46 @@
+import { required } from '../../engine/kernel/assert.ts';
+import type { Port } from './messages.ts';
+import { NOT_STARTED } from './not-started.ts';
+
+/** Code that a Worker downloads when it first needs it. */
+export interface LazyCode<Code> {
+  readonly load: () => Promise<Code>;
+  readonly isLoaded: () => boolean;
+  /** Returns the code, which must have been loaded. */
+  readonly get: () => Code;
+}
+
+export function lazyCode<Code>(importCode: () => Promise<Code>): LazyCode<Code> {
+  let code: Code | undefined;
+  return {
+    load: async () =>
+      (code ??= await importCode().catch((cause: unknown) => {
+        throw new Error(NOT_STARTED, { cause });
+      })),
+    isLoaded: () => code !== undefined,
+    get: () => required(code, 'code to be loaded before its use'),
+  };
+}
+
+/** Wraps a port so that a message, and all later ones, wait until the code that it needs is loaded. */
+export function withLazyCode<Out, In>(
+  port: Port<Out, In>,
+  neededBy: (message: In) => readonly LazyCode<unknown>[],
+  onError: (error: unknown) => void,
+): Port<Out, In> {
+  let queue: Promise<void> | null = null;
+  return {
+    ...port,
+    onMessage: (handle) =>
+      port.onMessage((message) => {
+        const missing = neededBy(message).filter((code) => !code.isLoaded());
+        if (queue === null && missing.length === 0) return handle(message);
+        const last = Promise.all([queue, ...missing.map((code) => code.load())]).then(() => {
+          handle(message);
+          if (queue === last) queue = null;
+        });
+        queue = last;
+        last.catch(onError);
+      }),
+  };
+}
