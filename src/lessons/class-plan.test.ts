@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { CLASS_MINUTES, CLASS_PLAN } from './class-plan.ts';
+import { CLASS_PLAN } from './class-plan.ts';
 import { FIRST_STEPS } from './course/paths.ts';
 
-test('the class plan lists unique lessons of First steps in order and fills the class time', () => {
+test('the class plan lists unique lessons of First steps in order and takes 50 minutes', () => {
   const places = CLASS_PLAN.map(({ lesson }) => FIRST_STEPS.lessonIds.indexOf(lesson));
   expect(places).not.toContain(-1);
   expect(places).toEqual([...new Set(places)].toSorted((a, b) => a - b));
-  expect(CLASS_PLAN.reduce((sum, { minutes }) => sum + minutes, 0)).toBe(CLASS_MINUTES);
+  expect(CLASS_PLAN.reduce((sum, { minutes }) => sum + minutes, 0)).toBe(50);
 });

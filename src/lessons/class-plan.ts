@@ -8,9 +8,6 @@ export interface ClassStep {
   readonly does: LocalizedText;
 }
 
-/** The duration of a class. */
-export const CLASS_MINUTES = 50;
-
 /** A single class for people who are new to Kafka. Each step depends only on earlier ones. */
 export const CLASS_PLAN: readonly ClassStep[] = [
   {

@@ -7,7 +7,6 @@ export const lessonsEn = {
   ownCaption: 'Your caption, as the learner sees it',
   caption: 'Caption',
   question: 'Question',
-  number: (number: number, all: number) => `Lesson ${number} of ${all}`,
   modes: { zookeeper: 'ZooKeeper', kraft: 'KRaft' },
   close: 'Leave the lesson',
   back: 'Back',
@@ -113,7 +112,6 @@ export const lessonsEn = {
   classSeed: 'Seed (a different seed gives a different run)',
   sameSeed: (seed: number) => `as in this run (${seed})`,
   copied: 'Link copied',
-  refused: 'This lesson cannot be opened',
   recorded: 'Compare with a recording of Apache Kafka 3.9.1',
   recordedHint:
     'The same kind of experiment on an Apache Kafka cluster, with its own topic names and broker ids. Time 0 is the matching action. The recorded brokers used Kafka’s default timeouts, except replica.lag.time.max.ms (10 seconds).',
@@ -139,7 +137,6 @@ export const lessonsEn = {
     ownSeeds: 'lesson default',
     plan: 'A 50-minute class',
     minutes: (from: number, to: number) => `${from}–${to} min`,
-    incidents: 'Incidents',
     print: 'Print',
     keys: 'On a projector: the left and right arrow keys step through a lesson, and up and down choose an answer. Pressing the right arrow twice passes a question. During the task, the right arrow performs the next action. Space plays and pauses.',
   },

@@ -8,7 +8,6 @@ export const lessonsKo: typeof lessonsEn = {
   ownCaption: '학습자에게 보이는 자막',
   caption: '자막',
   question: '질문',
-  number: (number, all) => `레슨 ${number} / ${all}`,
   modes: { zookeeper: 'ZooKeeper', kraft: 'KRaft' },
   close: '레슨 나가기',
   back: '이전',
@@ -113,7 +112,6 @@ export const lessonsKo: typeof lessonsEn = {
   classSeed: '시드 (시드가 다르면 실행도 달라집니다)',
   sameSeed: (seed) => `지금과 같게 (${seed})`,
   copied: '링크를 복사했습니다',
-  refused: '이 레슨을 열 수 없습니다',
   recorded: 'Apache Kafka 3.9.1에서 기록한 결과와 비교',
   recordedHint:
     '아파치 카프카 클러스터에서 같은 종류의 실험을 한 기록이며, 토픽 이름과 브로커 번호는 이 레슨과 다를 수 있습니다. 서로 대응하는 동작을 0초로 잡았습니다. 기록된 브로커의 타임아웃은 카프카 기본값이고, replica.lag.time.max.ms만 10초입니다.',
@@ -139,7 +137,6 @@ export const lessonsKo: typeof lessonsEn = {
     ownSeeds: '레슨별 기본 시드',
     plan: '50분 수업 한 번',
     minutes: (from, to) => `${from}–${to}분`,
-    incidents: '장애 사례',
     print: '인쇄',
     keys: '프로젝터에서: 좌우 화살표 키로 넘기고 위아래 키로 답을 고릅니다. 오른쪽 키를 두 번 누르면 답하지 않고 넘어갑니다. 과제에서는 오른쪽 키가 다음 동작을 대신 해 줍니다. 스페이스로 재생하거나 멈춥니다.',
   },
