@@ -57,7 +57,7 @@ test('only the figure in view runs', async ({ page }) => {
     figures.nth(5).frameLocator('iframe').getByRole('region', { name: 'Broker 2', exact: true }),
   ).toContainText('Leader');
   await figures.nth(1).scrollIntoViewIfNeeded();
-  await expect(figures.nth(1).locator('iframe')).toBeVisible();
+  await expect(figures.nth(1).locator('iframe:not([inert])')).toBeVisible();
   await expect(page.locator('iframe')).toHaveCount(1);
   await page.setViewportSize({ width: 1440, height: 300 });
   await page.getByRole('heading', { level: 1 }).scrollIntoViewIfNeeded();

@@ -41,8 +41,14 @@ export async function servePage({ port, opensBrowser }: ServeOptions, io: Io): P
 
 /** Returns the handler that serves the built page, or null if it has not been built. */
 export function pageFiles(): RequestListener | null {
+  if (!existsSync(join(PAGE_FOLDER, 'index.html'))) return null;
   // `dev` looks files up on each request, so that a rebuilt page is served at once.
-  return existsSync(join(PAGE_FOLDER, 'index.html')) ? sirv(PAGE_FOLDER, { dev: true, etag: true }) : null;
+  const files = sirv(PAGE_FOLDER, { dev: true, etag: true });
+  return (request, response) => {
+    // The manual's links are relative to its folder, so a typed address needs the final slash.
+    if (/^\/help(\/\w\w)?$/.test(request.url ?? '')) response.writeHead(302, { location: `${request.url}/` }).end();
+    else files(request, response);
+  };
 }
 
 /** Starts listening on loopback, and returns the error code if that fails. */

@@ -20,7 +20,11 @@ const STATEMENTS = [
     "highWatermark('orders-0') > 0 && highWatermark('orders-1') > 0 && highWatermark('orders-2') > 0",
     "highWatermark('orders-0') > 25",
   ],
-  ['fetch', "logEndOffset('orders-0', 1) == 19 && highWatermark('orders-0') == 19", "highWatermark('orders-0') > 20"],
+  [
+    'fetch',
+    "logEndOffset('orders-0', 1) == 19 && highWatermark('orders-0') == 19",
+    "highWatermark('orders-0') == 20 && value('orders-0', 19) == 'hello'",
+  ],
   [
     'isr',
     "size(isr('orders-0')) == 2 && logEndOffset('orders-0', 3) < highWatermark('orders-0')",
@@ -34,7 +38,7 @@ const STATEMENTS = [
   ['failover', "leader('orders-0') == 1", "leader('orders-0') == 2 && highWatermark('orders-0') > 25"],
   [
     'epochs',
-    "leader('payments-0') == 2 && logEndOffset('payments-0', 2) == 5 && size(isr('payments-0')) == 1",
+    "leader('payments-0') == 2 && value('payments-0', 4, 2) == 'b0' && logEndOffset('payments-0', 2) == 5 && size(isr('payments-0')) == 1",
     "logEndOffset('payments-0', 1) == 4",
   ],
 ];
@@ -51,6 +55,5 @@ test.each(STATEMENTS)('the figure %s opens with %s, and then reaches %s', (name,
   const waitMs = (when: string) =>
     timeOf(scenarioOfRun(decoded.run), { when: `now() >= ${notBeforeMs / 1000} && ${when}` }) - notBeforeMs;
   expect(waitMs(opening)).toBe(0);
-  expect(waitMs(later)).toBeGreaterThan(0);
-  expect(waitMs(later)).toBeLessThan(20_000);
+  expect(waitMs(later)).toSatisfy((ms: number) => ms > 0 && ms < 20_000);
 });

@@ -82,7 +82,10 @@ describe('renderMarkdown', () => {
     ['[a](../README.md)', '<a href="../index.html">'],
     ['[a](../../../public/lesson.schema.json)', '<a href="../../../lesson.schema.json">'],
     ['[a](../../../src/main.ts)', '<a title="src/main.ts">'],
-    ['[a](http://localhost:4173/#/1/x?do=1s:start(b1))', '<a href="../../../?lang=ko#/1/x?do=1s:start(b1)">'],
+    [
+      '[a](http://localhost:4173/#/1/x?do=1s:start(b1))',
+      '<a href="../../../?lang=ko#/1/x?do=1s:start(b1)" target="_blank">',
+    ],
     ['<script>', '&lt;script&gt;'],
   ])('renders %s as %s', (text, html) => {
     expect(renderMarkdown('ko/learn/page.md', `\uFEFF# Title\r\n\r\n${text}`).html).toContain(html);

@@ -3,7 +3,7 @@ import { LANGUAGE_NAMES, LANGUAGES } from '../engine/kernel/language.ts';
 import { CONTENT_SECURITY_POLICY } from '../offline/precache.ts';
 import { MANUAL_STRINGS } from './browser/strings.ts';
 import { escapeHtml, type ManualPage } from './render-markdown.ts';
-import { helpPathOf, languageOfSource, translationOf, urlFrom } from './site-paths.ts';
+import { helpPathOf, languageOfSource, productUrl, translationOf, urlFrom } from './site-paths.ts';
 
 /** The paths, within the site, of what every page loads. */
 export interface ManualAssets {
@@ -39,7 +39,7 @@ ${linkTo(page, contents.source, strings.title, ' class="brand"')}
 <div role="search"></div>
 <a class="to-contents" href="#manual-contents">${strings.contents}</a>
 ${translationLinks(page, pages)}
-<a class="button" href="${url('')}">${strings.open}</a>
+<a class="button" href="${productUrl(page.source)}">${strings.open}</a>
 </header>
 <main>
 <article>

@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import GithubSlugger from 'github-slugger';
 import MarkdownIt, { type Token } from 'markdown-it';
-import { LOCAL_SITE, languageOfSource, sitePathOf, urlFrom } from './site-paths.ts';
+import { LOCAL_SITE, productUrl, sitePathOf, urlFrom } from './site-paths.ts';
 
 export interface Section {
   readonly id: string;
@@ -52,7 +52,11 @@ function resolveLinks(source: string, tokens: readonly Token[]): Section['links'
     if (token.type !== 'link_open' && token.type !== 'image') return [];
     const attribute = token.type === 'image' ? 'src' : 'href';
     const address = String(token.attrGet(attribute));
-    if (address.startsWith(LOCAL_SITE)) token.attrSet(attribute, productUrl(source, address));
+    if (address.startsWith(LOCAL_SITE))
+      token.attrs = [
+        [attribute, productUrl(source, address)],
+        ['target', '_blank'],
+      ];
     if (/^(#|[a-z]+:)/.test(address)) return [];
     const [path = '', anchor = ''] = address.split(/(?=#)/);
     const target = posix.join(posix.dirname(source), path);
@@ -62,10 +66,4 @@ function resolveLinks(source: string, tokens: readonly Token[]): Section['links'
     else token.attrSet(attribute, urlFrom(source, sitePath) + anchor);
     return sitePath?.endsWith('.html') === true ? [{ source: target, text: tokens[i + 1]?.content ?? '' }] : [];
   });
-}
-
-function productUrl(source: string, address: string): string {
-  const url = new URL(address);
-  url.searchParams.set('lang', languageOfSource(source));
-  return urlFrom(source, '') + url.href.slice(LOCAL_SITE.length);
 }

@@ -28,3 +28,11 @@ export function translationOf(source: string, language: Language): string {
   const english = languageOfSource(source) === 'en' ? source : source.slice(source.indexOf('/') + 1);
   return language === 'en' ? english : `${language}/${english}`;
 }
+
+/** Makes a link into the product relative. A translated page chooses its language, but the English ones serve all readers. */
+export function productUrl(source: string, address: string = LOCAL_SITE): string {
+  const url = new URL(address);
+  const language = languageOfSource(source);
+  if (language !== 'en') url.searchParams.set('lang', language);
+  return urlFrom(source, '') + url.href.slice(LOCAL_SITE.length);
+}

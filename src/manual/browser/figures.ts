@@ -16,17 +16,29 @@ interface Figure {
 /** Turns each picture that links to an embedded page into a live figure. Only the most visible one has a frame. */
 export function startFigures(strings: typeof manualEn, theme: string): void {
   let running: { readonly figure: Figure; readonly frame: HTMLIFrameElement } | null = null;
-  const run = (figure: Figure | null): void => {
+  const run = (figure: Figure | null, parameter = ''): void => {
     running?.frame.remove();
-    running =
-      figure === null ? null : { figure, frame: element('iframe', { src: figure.address, title: figure.title }) };
-    running?.figure.box.append(running.frame);
+    running = null;
+    if (figure === null) return;
+    // The picture shows through the inert frame until its run has opened.
+    const frame = element('iframe', {
+      src: figure.address.replace('?', `?${parameter}`),
+      title: figure.title,
+      inert: true,
+    });
+    figure.box.append(frame);
+    running = { figure, frame };
   };
+  window.addEventListener('message', ({ source, data }: MessageEvent<{ type?: string }>) => {
+    if (running !== null && source === running.frame.contentWindow && data.type === 'ready')
+      running.frame.inert = false;
+  });
   const figures = [...document.querySelectorAll<HTMLAnchorElement>('p > a[href*="?embed"]')].flatMap((link) => {
     const picture = link.querySelector('img');
     if (picture === null) return [];
     const embed = new URL(link.href);
     embed.searchParams.set('theme', theme);
+    embed.searchParams.set('lang', document.documentElement.lang);
     const figure: Figure = {
       box: element('div', {}, picture),
       address: embed.href,
@@ -47,8 +59,9 @@ export function startFigures(strings: typeof manualEn, theme: string): void {
   watchFigures(figures, () => {
     const [best] = figures.toSorted((a, b) => b.visibleShare - a.visibleShare);
     const runningShare = running?.figure.visibleShare ?? 0;
-    const mayStart = !window.matchMedia('(prefers-reduced-motion: reduce)').matches;
-    if (mayStart && best !== undefined && best.visibleShare > Math.max(runningShare, MIN_VISIBLE)) run(best);
+    const prefersStill = window.matchMedia('(prefers-reduced-motion: reduce)').matches;
+    if (best !== undefined && best.visibleShare > Math.max(runningShare, MIN_VISIBLE))
+      run(best, prefersStill ? 'paused&' : '');
     else if (runningShare === 0) run(null);
   });
 }
@@ -66,7 +79,7 @@ function watchFigures(figures: readonly Figure[], onSettled: () => void): void {
       clearTimeout(timer);
       timer = setTimeout(onSettled, SETTLE_MS);
     };
-    new IntersectionObserver(onScroll, { threshold }).observe(box);
+    new IntersectionObserver(onScroll, { threshold }).observe(box.parentElement ?? box);
     new ResizeObserver(() => box.style.setProperty('--shown-width', String(box.clientWidth))).observe(box);
   }
 }

@@ -22,7 +22,12 @@ export async function loadSearch(urls: readonly string[]): Promise<Search> {
   const index = new MiniSearch<Passage>({
     fields: ['page', 'heading', 'text'],
     tokenize: searchTokens,
-    searchOptions: { boost: { heading: 4, page: 1.5 }, prefix: true, fuzzy: ({ length }) => (length > 5 ? 1 : false) },
+    searchOptions: {
+      boost: { heading: 4, page: 1.5 },
+      prefix: true,
+      weights: { prefix: 0.1, fuzzy: 0.1 },
+      fuzzy: ({ length }) => (length > 5 ? 1 : false),
+    },
   });
   await index.addAllAsync(passages, { chunkSize: 50 });
   return (query) => {

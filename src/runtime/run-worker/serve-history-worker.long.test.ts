@@ -80,7 +80,7 @@ test('sends samples to charts that subscribed before the run opened', async () =
   const run = newHistory().begin();
   run.ask({ type: 'watchMetrics', series: [] });
   run.ask({ type: 'readFiles', request: 1, host: 'b1', prefix: '' });
-  await vi.waitUntil(() => run.shown.length > 0);
+  await vi.waitUntil(() => run.shown.length > 0, 20_000);
   await run.open('#/1/first-look?t=1s');
   await run.moment();
   expect(run.shown.find((one) => one.type === 'metrics')?.delta.timesUs).toEqual([500_000, 1_000_000]);

@@ -12,11 +12,15 @@ export interface LazyCode<Code> {
 
 export function lazyCode<Code>(importCode: () => Promise<Code>): LazyCode<Code> {
   let code: Code | undefined;
+  let loading: Promise<Code> | undefined;
   return {
-    load: async () =>
-      (code ??= await importCode().catch((cause: unknown) => {
-        throw new Error(NOT_STARTED, { cause });
-      })),
+    load: () =>
+      (loading ??= importCode().then(
+        (loaded) => (code = loaded),
+        (cause: unknown) => {
+          throw new Error(NOT_STARTED, { cause });
+        },
+      )),
     isLoaded: () => code !== undefined,
     get: () => required(code, 'code to be loaded before its use'),
   };

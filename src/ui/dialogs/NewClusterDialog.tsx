@@ -74,12 +74,7 @@ export function NewClusterDialog() {
       disabled={error !== null}
       onSubmit={create}
       footnote={isStored ? strings.footnote : runs.notStored}
-      aside={
-        <>
-          <h2>{runs.title}</h2>
-          <RecentRuns />
-        </>
-      }
+      aside={<RecentRunsAside />}
     >
       <div className="cluster-form">
         <div className="two-columns">
@@ -217,4 +212,13 @@ function errorText(error: SettingsError, settings: ClusterSettings, { errors, fi
     default:
       return errors[error.kind];
   }
+}
+
+function RecentRunsAside() {
+  return (
+    <>
+      <h2>{useStrings().runs.title}</h2>
+      <RecentRuns />
+    </>
+  );
 }

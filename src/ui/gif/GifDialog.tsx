@@ -56,7 +56,7 @@ function GifForm({ source }: { readonly source: GifSource }) {
   const [theme, setTheme] = useState(page.preferences.theme);
   const [job, setJob] = useState<AbortController | null>(null);
   const [reachedUs, setReachedUs] = useState(0);
-  const [outcome, setOutcome] = useState<{ readonly saved?: ExportedGif; readonly error?: unknown }>({});
+  const [{ saved, error }, setOutcome] = useState<{ readonly saved?: ExportedGif; readonly error?: unknown }>({});
   const preview = useRef<HTMLCanvasElement>(null);
   useEffect(() => () => job?.abort(), [job]);
 
@@ -78,19 +78,18 @@ function GifForm({ source }: { readonly source: GifSource }) {
     setReachedUs(fromUs);
     try {
       const look = { uiState: page.uiState, preferences: { ...page.preferences, theme } };
-      const saved = await exportGif(
+      const exported = await exportGif(
         { ...source, ...look, fromUs, untilUs, chosenSpeed: pace === 'auto' ? null : pace },
         { signal: controller.signal, onProgress },
       );
-      saveFile(fileNameOf(source.title, 'gif'), saved.file);
-      setOutcome({ saved });
-    } catch (error) {
-      if (!controller.signal.aborted) setOutcome({ error });
+      saveFile(fileNameOf(source.title, 'gif'), exported.file);
+      setOutcome({ saved: exported });
+    } catch (cause) {
+      if (!controller.signal.aborted) setOutcome({ error: cause });
     } finally {
       setJob(null);
     }
   };
-  const { saved, error } = outcome;
   const cancel = (
     <button type="button" className="btn" onClick={() => job?.abort()}>
       {dialog.cancel}
