@@ -233,6 +233,12 @@ test('reports blocked or missing Workers without blaming the engine', async ({ p
   await other.context().close();
 });
 
+test('reports code that a Worker cannot download later without blaming the engine', async ({ page, context }) => {
+  await context.route(/assets\/zookeeper-/, (route) => route.abort());
+  await page.goto('/?mode=zookeeper');
+  await expect(page.getByRole('alert')).toContainText('Part of Highwater failed to load');
+});
+
 test('shows a skeleton while loading, and a message in an unsupported browser', async ({ page }) => {
   await openLoading(page);
   await expect(page.locator('.skeleton rect').nth(4)).toBeVisible();

@@ -88,6 +88,9 @@ test('the installed package runs scenarios, serves the page and starts clusters,
     await page.goto(address.href);
     await waitForMachines(page);
     await expect(page.getByRole('button', { name: 'Kill the leader' })).toBeVisible();
+    await page.goto(`${address.href}help`);
+    await page.getByRole('main').getByRole('link', { name: 'Your first test' }).click();
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Your first test');
   } finally {
     server.kill();
     rmSync(folder, { recursive: true });

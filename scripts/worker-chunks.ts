@@ -12,6 +12,8 @@ const FIRST_VISIT: Readonly<Record<string, string>> = {
   machine: 'src/runtime/workers/machine-worker.ts',
   kraft: 'src/engine/machine/programs/kraft.ts',
   clients: 'src/engine/machine/programs/clients.ts',
+  scenarios: 'src/scenario/built-in/built-in-scenarios.ts',
+  link: 'src/scenario/links/link.ts',
 };
 
 /** These stay out of shared chunks, so that no thread runs the entry of another, and the styles keep their order. */

@@ -252,7 +252,7 @@ function ownFailure(details: Pick<SessionFailure, 'where' | 'message' | 'atUs'>)
 
 /** Reclassifies failures that are not engine bugs. `opening` is the link that was being opened. */
 function withCause(failure: SessionFailure, opening: LinkMetadata | null): SessionFailure {
-  if (failure.message === NOT_STARTED) return { ...failure, kind: 'worker' };
+  if (failure.message.endsWith(NOT_STARTED)) return { ...failure, kind: 'worker' };
   return opening !== null && isOtherEngine(opening) ? { ...failure, kind: 'otherEngine' } : failure;
 }
 
