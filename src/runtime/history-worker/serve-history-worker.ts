@@ -41,7 +41,7 @@ export function serveHistoryWorker({ answer, die }: HistoryScope): (message: ToH
     const conductor = portOf<FromHistory, ToHistory>(message.conductor, () => message.conductor.close());
     const view = portOf<FromViewPort, ToViewPort>(message.view, () => message.view.close());
     const show = new RunPublisher(
-      withLazyCode(view, (request) => (isPanelMessage(request) ? [PANELS] : []), die),
+      withLazyCode(view, (request) => (isPanelMessage(request) ? [PANELS] : null), die),
       (...args) => PANELS.get()(...args),
     );
     // The channel buffers messages until a listener is attached.

@@ -25,3 +25,18 @@ test('messages keep their order and find their code loaded, whenever the downloa
     }),
   );
 });
+
+test('an independent message does not wait for the download of an earlier one', () => {
+  const slow = lazyCode(() => new Promise(() => undefined));
+  const handled: unknown[] = [];
+  withLazyCode<never, string>(
+    {
+      post: () => undefined,
+      close: () => undefined,
+      onMessage: (handle) => ['panel', 'stage'].forEach((message) => handle(message)),
+    },
+    (message) => (message === 'panel' ? [slow] : null),
+    (error) => handled.push(error),
+  ).onMessage((message) => handled.push(message));
+  expect(handled).toEqual(['stage']);
+});

@@ -26,10 +26,13 @@ export function lazyCode<Code>(importCode: () => Promise<Code>): LazyCode<Code> 
   };
 }
 
-/** Wraps a port so that a message, and all later ones, wait until the code that it needs is loaded. */
+/**
+ * Wraps a port so that a message, and all later ones, wait until the code that it needs is loaded. A message for which
+ * `neededBy` returns null is independent of the others, and never waits.
+ */
 export function withLazyCode<Out, In>(
   port: Port<Out, In>,
-  neededBy: (message: In) => readonly LazyCode<unknown>[],
+  neededBy: (message: In) => readonly LazyCode<unknown>[] | null,
   onError: (error: unknown) => void,
 ): Port<Out, In> {
   let queue: Promise<void> | null = null;
@@ -37,8 +40,8 @@ export function withLazyCode<Out, In>(
     ...port,
     onMessage: (handle) =>
       port.onMessage((message) => {
-        const missing = neededBy(message).filter((code) => !code.isLoaded());
-        if (queue === null && missing.length === 0) return handle(message);
+        const missing = neededBy(message)?.filter((code) => !code.isLoaded());
+        if (missing === undefined || (queue === null && missing.length === 0)) return handle(message);
         const last = Promise.all([queue, ...missing.map((code) => code.load())]).then(() => {
           handle(message);
           if (queue === last) queue = null;
