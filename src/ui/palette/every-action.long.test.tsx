@@ -84,7 +84,8 @@ test('every command that the page can issue is reachable from the palette', () =
   const { applications } = exerciseRun('code-exit-early').view();
   const view = { ...playground.store.getState().view, zones, applications };
   playground.store.setState({ view });
-  for (const action of paletteActions(playground, en).filter(({ text }) => text !== en.files.download)) {
+  const leavesPage = [en.files.download, en.header.help];
+  for (const action of paletteActions(playground, en).filter(({ text }) => !leavesPage.includes(text))) {
     playground.store.setState({ view });
     action.press();
   }
