@@ -28,6 +28,7 @@ import { StoryBanner } from './StoryBanner.tsx';
 import { ScriptPanel } from '../teaching/lazy-chunks.ts';
 import { StageZones } from '../stage/frame/StageZones.tsx';
 import { DebriefPanel, DebriefTimeline, Investigation } from '../on-call/lazy-chunks.ts';
+import { languageOfTag } from '../../engine/kernel/language.ts';
 
 /** The media query for the phone layout. The style sheets use the same one. */
 const PHONE = '(max-width: 899px), (max-height: 559px)';
@@ -122,14 +123,16 @@ function LeftPanel() {
 export function usePageAttributes(): void {
   const { frames } = usePage();
   const preferences = usePlayground((state) => state.preferences);
-  const { pageTitle } = useStrings().header;
+  const strings = useStrings();
+  const { pageTitle } = strings.header;
   const run = usePlayground((state) =>
     isDefaultCluster(state) ? '' : state.view.run.title[state.preferences.language],
   );
   const title = run === '' ? pageTitle : `${run} · ${pageTitle}`;
   useEffect(() => {
-    applyPreferences(preferences);
+    // The page keeps its language until the strings of the chosen one have loaded.
+    applyPreferences({ ...preferences, language: languageOfTag(strings.language.code) });
     document.title = title;
     frames.wake();
-  }, [frames, preferences, title]);
+  }, [frames, preferences, strings, title]);
 }

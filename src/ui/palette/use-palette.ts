@@ -24,12 +24,17 @@ export function usePalette(): PaletteState {
   const { playground } = usePage();
   const strings = useStrings();
   const guard = useGuard();
-  const ports = use(PaletteHandlesContext) ?? {};
+  const [ports] = useState(use(PaletteHandlesContext) ?? {});
   const [text, setText] = useState('');
   const [chosen, setChosen] = useState(0);
-  // Compute the actions once on opening, so that the list does not change while it is read.
-  const [actions] = useState(() => paletteActions(playground, strings, ports));
-  const [inEnglish] = useState(() => paletteActions(playground, stringsOf('en') ?? strings, ports));
+  // The actions follow the language but not the run, so that the list does not change while it is read.
+  const { actions, inEnglish } = useMemo(
+    () => ({
+      actions: paletteActions(playground, strings, ports),
+      inEnglish: paletteActions(playground, stringsOf('en') ?? strings, ports),
+    }),
+    [playground, strings, ports],
+  );
   const found = useMemo(() => findActions(actions, inEnglish, text), [actions, inEnglish, text]);
 
   const close = (): void => setUiState(playground.store, { dialog: null });
