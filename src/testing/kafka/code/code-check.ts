@@ -59,17 +59,16 @@ export async function checkCodeExercises(folder: string, pattern: RegExp, checks
     await Promise.all(cases.filter(isTimed).map(play));
     await checkLeaderFailures(cases.filter(failsLeader), site, checks);
     const title = 'README: Maven builds a solution, whose two instances bill each order';
-    await Promise.all([
-      runJobs(CONCURRENT_CASES, [
-        ...(pattern.test(title) ? [() => record(checks, title, () => readme.run(brokers.bootstrap.direct))] : []),
-        ...cases
-          .filter((one) => !isTimed(one) && !failsLeader(one))
-          .toSorted((a, b) => b.simulated.result.endUs - a.simulated.result.endUs)
-          .map((one) => () => play(one)),
-        ...wrongJobs,
-      ]),
-      pattern.test('javac') && checkJavac({ folder, libraries, helpers }, checks),
+    await runJobs(CONCURRENT_CASES, [
+      ...(pattern.test(title) ? [() => record(checks, title, () => readme.run(brokers.bootstrap.direct))] : []),
+      ...cases
+        .filter((one) => !isTimed(one) && !failsLeader(one))
+        .toSorted((a, b) => b.simulated.result.endUs - a.simulated.result.endUs)
+        .map((one) => () => play(one)),
+      ...wrongJobs,
     ]);
+    // This plays lessons, which blocks the thread. A hook that waited for it would exceed max.poll.interval.ms.
+    if (pattern.test('javac')) await checkJavac({ folder, libraries, helpers }, checks);
   } finally {
     operator?.close();
     brokers.close();
