@@ -8,12 +8,9 @@ test.use({ viewport: { width: 1366, height: 650 }, colorScheme: 'light', storage
 /** Returns the English or the Korean wording of docs/teach/first-lesson.md. */
 type Localize = (en: string, ko: string) => string;
 
-for (const language of ['en', 'ko'] as const)
+// teaching.long.spec.ts takes these steps in Korean, so they are repeated here only for the pictures.
+for (const language of process.env['HIGHWATER_RETAKE'] === undefined ? ['en'] : ['en', 'ko'])
   test(`the teacher's tutorial ends with a verified result (${language})`, async ({ page }) => {
-    test.skip(
-      language === 'ko' && process.env['HIGHWATER_RETAKE'] === undefined,
-      'teaching.long.spec.ts takes these steps in Korean, so they are repeated only for the pictures.',
-    );
     const t: Localize = (en, ko) => (language === 'en' ? en : ko);
     const dialog = page.getByRole('dialog');
     await installTestFonts(page);

@@ -118,14 +118,14 @@ test('reports that members keep consuming in a cooperative rebalance but not in 
 
 test('traces an expired session to a static member whose member id does not contain its host name', () => {
   const configs = { 'auto.offset.reset': 'earliest', 'group.instance.id': 'seat-1' };
-  const workersReady = { configs, topic: 'orders', group: 'seats' };
-  const other = { ...workersReady, configs: { ...configs, 'group.instance.id': 'seat-2' } };
+  const member = { configs, topic: 'orders', group: 'seats' };
+  const other = { ...member, configs: { ...configs, 'group.instance.id': 'seat-2' } };
   const run = createWhyRun({
     ...SCENARIO,
     cluster: {
       ...SCENARIO.cluster,
       consumers: [
-        { name: 'first', config: workersReady },
+        { name: 'first', config: member },
         { name: 'second', config: other },
       ],
     },
