@@ -14,7 +14,9 @@ test(`a first visit fetches at most ${MAX_KB} kB before its first picture`, asyn
     await page.goto(`${server.address}?lang=ko`);
     await expect(page.locator('.record').first()).toBeVisible();
     const paths = (): string[] => server.served.map(({ path }) => path);
-    await expect.poll(() => paths().join()).toContain('machine-worker');
+    // These are requested as the run opens, so they may arrive just before or just after the picture.
+    for (const name of ['machine-worker', 'shared.scenarios', 'stage-image'])
+      await expect.poll(() => paths().join()).toContain(name);
     const bytes = server.served.reduce((sum, { body }) => sum + gzipSync(body).length, 0);
     process.stdout.write(`A first visit fetches ${Math.round(bytes / 1000)} kB gzipped.\n`);
     expect(bytes / 1000, paths().join('\n')).toBeLessThan(MAX_KB);

@@ -253,14 +253,14 @@ export async function toPrediction(page: Page): Promise<void> {
 }
 
 /** Opens the page while a script is held back, and returns a function that releases the script. */
-export async function openWithDelayedScript(page: Page, script: RegExp): Promise<() => void> {
+export async function openWithDelayedScript(page: Page, script: RegExp, address = '/'): Promise<() => void> {
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => (release = resolve));
   await page.route(script, async (route) => {
     await released;
     await route.continue();
   });
-  await page.goto('/');
+  await page.goto(address);
   return release;
 }
 

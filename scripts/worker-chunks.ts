@@ -3,18 +3,18 @@ import { normalizePath, type Plugin, type Rolldown } from 'vite';
 
 const WORKER_URL = /(?<=new Worker\(\s*)new URL\('([^']+)', import\.meta\.url\)/g;
 
-/** The modules that a first visit starts from, in the page, its Workers and the manual. */
-const FIRST_VISIT: Readonly<Record<string, string>> = {
-  page: 'index.html',
-  help: 'src/manual/browser/help.ts',
-  history: 'src/runtime/history-worker/history-worker.ts',
-  run: 'src/runtime/run-worker/run-worker.ts',
-  machine: 'src/runtime/workers/machine-worker.ts',
-  kraft: 'src/engine/machine/programs/kraft.ts',
-  clients: 'src/engine/machine/programs/clients.ts',
-  scenarios: 'src/scenario/built-in/built-in-scenarios.ts',
-  link: 'src/scenario/links/link.ts',
-};
+const PAGE = 'index.html';
+const UI = 'src/ui/app/mount.tsx';
+const HELP = 'src/manual/browser/help.ts';
+const RUN = 'src/runtime/run-worker/run-worker.ts';
+const HISTORY = 'src/runtime/history-worker/history-worker.ts';
+const MACHINE = 'src/runtime/workers/machine-worker.ts';
+const KRAFT = 'src/engine/machine/programs/kraft.ts';
+const CLIENTS = 'src/engine/machine/programs/clients.ts';
+const SCENARIOS = 'src/scenario/built-in/built-in-scenarios.ts';
+const LINK = 'src/scenario/links/link.ts';
+
+const PREFETCHED_CHUNKS = /^shared\.(machine|kraft|clients|history|run|ui)$/;
 
 /** These stay out of shared chunks, so that no thread runs the entry of another, and the styles keep their order. */
 const ENTRY_MODULES = /index\.html|src\/(main\.|open-page|manual\/)|\.css$/;
@@ -59,6 +59,11 @@ export function workerChunks(): Plugin {
         });
       },
     },
+    // The engine and the UI download from the start, instead of after the first script has asked for them.
+    transformIndexHtml: (_, { bundle = {} }) =>
+      Object.values(bundle)
+        .filter(({ name }) => PREFETCHED_CHUNKS.test(name ?? ''))
+        .map(({ fileName }) => ({ tag: 'link', attrs: { rel: 'prefetch', href: `./${fileName}` }, injectTo: 'head' })),
     buildEnd() {
       chunkNames = nameChunks(this, workers);
     },
@@ -78,7 +83,7 @@ export function workerChunks(): Plugin {
 
 /**
  * Groups the modules of a first visit by the threads that need them. A few large chunks compress better than the
- * hundreds that the bundler would make, and still no thread loads code that only another one runs.
+ * hundreds that the bundler would make. A module goes into the first group that has it, so the chunks have no cycles.
  */
 function nameChunks(context: Rolldown.PluginContext, workers: ReadonlySet<string>): Map<string, string> {
   const importsOf = (id: string): string[] => context.getModuleInfo(id)?.importedIds ?? [];
@@ -86,14 +91,32 @@ function nameChunks(context: Rolldown.PluginContext, workers: ReadonlySet<string
     ...importsOf(id),
     ...(context.getModuleInfo(id)?.dynamicallyImportedIds ?? []),
   ]);
+  const idOf = (path: string): string => normalizePath(resolve(context.environment.config.root, path));
+  const neededBy = (...paths: string[]): Set<string> => reachable(paths.map(idOf), importsOf);
+  const outsideEngine = neededBy(PAGE, UI, RUN, LINK);
+  const groups = {
+    basics: neededBy(HELP),
+    core: intersection(outsideEngine, neededBy(MACHINE, KRAFT, CLIENTS)),
+    common: [...intersection(outsideEngine, neededBy(HISTORY)), ...intersection(neededBy(PAGE, UI), inWorkers)],
+    machine: [...neededBy(MACHINE), ...intersection(neededBy(KRAFT), neededBy(CLIENTS))],
+    kraft: neededBy(KRAFT),
+    clients: neededBy(CLIENTS),
+    history: neededBy(HISTORY),
+    run: neededBy(RUN),
+    page: neededBy(PAGE),
+    ui: neededBy(UI),
+    scenarios: neededBy(SCENARIOS),
+    link: neededBy(LINK),
+  };
   const names = new Map<string, string>();
-  for (const [name, path] of Object.entries(FIRST_VISIT)) {
-    const entry = normalizePath(resolve(context.environment.config.root, path));
-    for (const id of reachable([entry], importsOf))
-      if (!workers.has(id) && !ENTRY_MODULES.test(id))
-        names.set(id, `${names.get(id) ?? (inWorkers.has(id) ? 'shared' : 'ui')}.${name}`);
-  }
+  for (const [name, ids] of Object.entries(groups))
+    for (const id of ids)
+      if (!names.has(id) && !workers.has(id) && !ENTRY_MODULES.test(id)) names.set(id, `shared.${name}`);
   return names;
+}
+
+function intersection(ids: ReadonlySet<string>, others: ReadonlySet<string>): string[] {
+  return [...ids].filter((id) => others.has(id));
 }
 
 function reachable(starts: Iterable<string>, next: (node: string) => readonly string[]): Set<string> {

@@ -7,7 +7,7 @@ import type { DecodedLink } from './scenario/links/shared-run.ts';
 import { watchForCrash } from './app/session/crash-marker.ts';
 import { browserFrames } from './app/session/frame-scheduler.ts';
 import { pageWorkers } from './app/session/page-workers.ts';
-import { EmbedPage, mountPage, type EmbedKind } from './ui/app/mount.tsx';
+import type { EmbedKind } from './ui/app/mount.tsx';
 import { registerServiceWorker } from './ui/app/offline.ts';
 import { preloadChunks } from './ui/app/lazy-chunks.ts';
 import { showNotice } from './ui/components/notices.ts';
@@ -57,7 +57,7 @@ function embedKindOf(query: URLSearchParams): EmbedKind | null {
   return query.get('embed') === 'minimal' ? 'minimal' : 'none';
 }
 
-function sessionOf(query: URLSearchParams, link: DecodedLink | null, address: Address): Session {
+function sessionOf(page: HTMLElement, query: URLSearchParams, link: DecodedLink | null, address: Address): Session {
   return liveSession({
     persistsRuns: !query.has('embed'),
     playsThroughCaptions: query.has('embed') && embedKindOf(query) !== 'lesson',
@@ -70,6 +70,7 @@ function sessionOf(query: URLSearchParams, link: DecodedLink | null, address: Ad
     ...(query.has('embed') ? { pushAddress: () => undefined, clearLink: () => undefined } : {}),
     takeWorkers: pageWorkers().take,
     frames: browserFrames(),
+    isMounted: () => page.hasChildNodes(),
   });
 }
 
@@ -127,8 +128,9 @@ export async function openPage(opening: Opening): Promise<void> {
 
 /** Attaches to the cluster of `highwater serve`. The page stores no run and does not work offline. */
 async function openServedCluster(page: HTMLElement, preferences: Preferences): Promise<void> {
-  const [{ sessionOfServedCluster }] = await Promise.all([
+  const [{ sessionOfServedCluster }, { mountPage }] = await Promise.all([
     import('./ui/app/attach.ts'),
+    import('./ui/app/mount.tsx'),
     loadStrings(preferences.language),
   ]);
   mountPage(page, startPlayground(sessionOfServedCluster(window.location), preferences));
@@ -144,14 +146,18 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
   await words;
   // Going back to a lesson that was left starts it again, because only the open lesson's progress is saved.
   const runId = address.opensAnew === true || embedded !== null ? null : entry.runId;
-  const playground = startPlayground(sessionOf(query, address.link, { ...entry, runId }), preferences);
+  const playground = startPlayground(sessionOf(page, query, address.link, { ...entry, runId }), preferences);
   if (embedded !== null && embedded !== 'lesson' && query.get('pace') !== 'auto')
     playground.store.setState({ offersAutoPace: false });
   if (runId === null) address.begin(playground);
   if (!query.has('embed')) persistStageView(playground.store, runId !== null || address.link === null);
   if ((runId !== null || address.link === null) && hasSavedLesson())
     (await import('./ui/lessons/resume-lesson.ts')).resumeLesson(playground);
-  await loadShownStage(playground.store.getState());
+  // The UI downloads while the history Worker replays the run.
+  const [{ EmbedPage, mountPage }] = await Promise.all([
+    import('./ui/app/mount.tsx'),
+    loadShownStage(playground.store.getState()),
+  ]);
   // Autoplay must begin before the host can send a message.
   if (embedded === 'none' || embedded === 'minimal') await EmbedPage.load();
   mountPage(page, playground, embedded);

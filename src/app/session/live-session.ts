@@ -51,6 +51,8 @@ export interface BrowserEnvironment {
   fillAddress(run: SharedRun): void;
   readonly takeWorkers: PageWorkers['take'];
   readonly frames: FrameSource;
+  /** Whether the page is there to show the run. Until then, no virtual time passes. The default is true. */
+  readonly isMounted?: () => boolean;
 }
 
 /** Creates the session that runs the engine, with a run Worker, a history Worker and one Worker per machine. */
@@ -64,12 +66,10 @@ export function liveSession(environment: BrowserEnvironment): Session {
   const catalog = createScenarioCatalog(environment.loadScenarios, () =>
     lastStatus === null ? undefined : listener?.status(toSessionStatus(lastStatus)),
   );
-  const worker = runChannel({
-    onMessage: (message) => onMessage(message),
-    died: (message) => failed('worker', message),
-  });
+  const worker = runChannel({ onMessage: (message) => onMessage(message), died: (cause) => failed('worker', cause) });
   const { post } = worker;
   const frames = createFrameScheduler(environment.frames, (wallMs) => {
+    if (environment.isMounted?.() === false) return true;
     const moves = isOpen && (lastStatus?.needsFrames === true || time.timeTravel.status.standing === 'replaying');
     time.frame(wallMs, lastStatus?.speed ?? 1);
     post({ type: 'frame', wallMs });
