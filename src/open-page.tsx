@@ -57,7 +57,12 @@ function embedKindOf(query: URLSearchParams): EmbedKind | null {
   return query.get('embed') === 'minimal' ? 'minimal' : 'none';
 }
 
-function sessionOf(page: HTMLElement, query: URLSearchParams, link: DecodedLink | null, address: Address): Session {
+function sessionOf(
+  query: URLSearchParams,
+  link: DecodedLink | null,
+  address: Address,
+  mounted: Promise<void>,
+): Session {
   return liveSession({
     persistsRuns: !query.has('embed'),
     playsThroughCaptions: query.has('embed') && embedKindOf(query) !== 'lesson',
@@ -70,7 +75,7 @@ function sessionOf(page: HTMLElement, query: URLSearchParams, link: DecodedLink 
     ...(query.has('embed') ? { pushAddress: () => undefined, clearLink: () => undefined } : {}),
     takeWorkers: pageWorkers().take,
     frames: browserFrames(),
-    isMounted: () => page.hasChildNodes(),
+    mounted,
   });
 }
 
@@ -146,7 +151,9 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
   await words;
   // Going back to a lesson that was left starts it again, because only the open lesson's progress is saved.
   const runId = address.opensAnew === true || embedded !== null ? null : entry.runId;
-  const playground = startPlayground(sessionOf(page, query, address.link, { ...entry, runId }), preferences);
+  let onMounted = (): void => undefined;
+  const mounted = new Promise<void>((resolve) => (onMounted = resolve));
+  const playground = startPlayground(sessionOf(query, address.link, { ...entry, runId }, mounted), preferences);
   if (embedded !== null && embedded !== 'lesson' && query.get('pace') !== 'auto')
     playground.store.setState({ offersAutoPace: false });
   if (runId === null) address.begin(playground);
@@ -161,6 +168,7 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
   // Autoplay must begin before the host can send a message.
   if (embedded === 'none' || embedded === 'minimal') await EmbedPage.load();
   mountPage(page, playground, embedded);
+  onMounted();
   if (embedded === null) {
     const announceNewVersion = (): void => {
       const text = stringsOf(playground.store.getState().preferences.language)?.states.newerVersion;

@@ -3,13 +3,14 @@ import type { Playground } from '../playground.ts';
 import { createPlaygroundStore } from '../store/playground-store.ts';
 import { serveEmbedding } from './serve-embedding.ts';
 
-function embedded(origin: string | null = null) {
+function embedded(origin: string | null = null, state = {}) {
   const notifications: unknown[] = [];
   const done: unknown[] = [];
   const waiting: (() => void)[] = [];
   const parent = { postMessage: (message: unknown, target: string) => notifications.push([message, target]) };
   let hear: (event: MessageEvent) => void = () => undefined;
   const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
+  store.setState(state);
   const session = {
     play: () => done.push('play'),
     pause: () => done.push('pause'),
@@ -88,5 +89,14 @@ test('sends ready once and coalesces state changes', () => {
   expect(notifications).toEqual([
     [{ highwater: 1, type: 'ready', scenario: '' }, '*'],
     [{ highwater: 1, type: 'state', atUs: 0, playing: false, standing: 'live' }, '*'],
+  ]);
+});
+
+test('announces a paused run that opened before the embedding was served', () => {
+  const { tick, notifications } = embedded(null, { phase: 'paused' });
+  tick();
+  expect(notifications).toMatchObject([
+    [{ type: 'ready' }, '*'],
+    [{ type: 'state', playing: false }, '*'],
   ]);
 });

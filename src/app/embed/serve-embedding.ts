@@ -35,14 +35,17 @@ export function serveEmbedding(
     if (text !== lastPosted) post({ highwater: 1, ...state });
     lastPosted = text;
   };
-  store.subscribe(() => {
+  const scheduleState = (): void => {
     if (isWaiting) return;
     isWaiting = true;
     window.setTimeout(() => {
       isWaiting = false;
       postState();
     }, MIN_STATE_INTERVAL_MS);
-  });
+  };
+  store.subscribe(scheduleState);
+  // A paused run may be open already, and then the store does not change again.
+  scheduleState();
   const execute = (message: ToEmbedded): void => {
     switch (message.type) {
       case 'play':

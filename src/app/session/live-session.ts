@@ -51,8 +51,8 @@ export interface BrowserEnvironment {
   fillAddress(run: SharedRun): void;
   readonly takeWorkers: PageWorkers['take'];
   readonly frames: FrameSource;
-  /** Whether the page is there to show the run. Until then, no virtual time passes. The default is true. */
-  readonly isMounted?: () => boolean;
+  /** Resolves when the UI is mounted. Until then the run counts as loading, and no virtual time passes. */
+  readonly mounted?: Promise<void>;
 }
 
 /** Creates the session that runs the engine, with a run Worker, a history Worker and one Worker per machine. */
@@ -66,13 +66,15 @@ export function liveSession(environment: BrowserEnvironment): Session {
   const catalog = createScenarioCatalog(environment.loadScenarios, () =>
     lastStatus === null ? undefined : listener?.status(toSessionStatus(lastStatus)),
   );
-  const worker = runChannel({ onMessage: (message) => onMessage(message), died: (cause) => failed('worker', cause) });
+  const worker = runChannel(
+    { onMessage: (message) => onMessage(message), died: (message) => failed('worker', message) },
+    environment.mounted,
+  );
   const { post } = worker;
   const frames = createFrameScheduler(environment.frames, (wallMs) => {
-    if (environment.isMounted?.() === false) return true;
     const moves = isOpen && (lastStatus?.needsFrames === true || time.timeTravel.status.standing === 'replaying');
     time.frame(wallMs, lastStatus?.speed ?? 1);
-    post({ type: 'frame', wallMs });
+    if (isOpen) post({ type: 'frame', wallMs });
     view.want();
     return moves;
   });

@@ -33,7 +33,8 @@ export interface RunChannel {
   readonly share: (past: () => PastPosition | null) => Promise<SharedRun>;
 }
 
-export function runChannel({ onMessage: notify, died }: RunChannelOptions): RunChannel {
+/** Creates the channel. If `mounted` is given, the Worker's messages wait for it, in order. */
+export function runChannel({ onMessage: notify, died }: RunChannelOptions, mounted?: Promise<void>): RunChannel {
   const commands = newRequests<CommandOutcome>();
   const shares = newRequests<SharedRun | UnavailableReason>();
   const runLists = newRequests<readonly RecentRun[] | null>();
@@ -74,7 +75,10 @@ export function runChannel({ onMessage: notify, died }: RunChannelOptions): RunC
       isOpen = false;
       gone = null;
       worker = next;
-      worker.onmessage = (event: MessageEvent) => onMessage(event.data as FromRunWorker);
+      worker.onmessage = ({ data }: MessageEvent<FromRunWorker>) => {
+        if (mounted === undefined) onMessage(data);
+        else mounted.then(() => (worker === next ? onMessage(data) : undefined)).catch(reportError);
+      };
       worker.onerror = (event) => {
         commands.end({ ok: false, reason: 'The cluster is no longer running.' });
         endShares('died');
