@@ -9,6 +9,7 @@ import type { Check } from './feature-checks.ts';
 import { highwater } from './highwater-process.ts';
 import { EXAMPLES, type Installed } from './install.ts';
 
+const WRITE_NUMBERS = fileURLToPath(new URL('write_numbers.py', import.meta.url));
 const CHAOS_APPLICATION = fileURLToPath(new URL('chaos_application.py', import.meta.url));
 
 /** Returns the checks of programs that run under `serve --run`. `folder` takes their recordings. */
@@ -29,7 +30,8 @@ export function applicationChecks({ python, kcat }: Installed, mode: string, fol
   async function checkChaos(): Promise<void> {
     const record = join(folder, `${mode}-chaos.jsonl`);
     const client = `${kcat} -b $KAFKA_BOOTSTRAP_SERVERS -t orders -q`;
-    const write = `for i in $(seq 100); do seq 1000; sleep 0.15; done | ${client} -P -E -X enable.idempotence=true`;
+    // Debian's kcat ignores leader epochs, so stale metadata from a paused leader can end its producer.
+    const write = `"${python}" "${WRITE_NUMBERS}"`;
     await prints(
       /^ *100000$/m,
       `${write} && ${client} -C -E -e | wc -l`,
@@ -66,7 +68,7 @@ export function applicationChecks({ python, kcat }: Installed, mode: string, fol
     ],
     ['JUnit: the example kills a leader', junit('FailoverTest')],
     ['Kafka Streams: counts exactly once through a leader kill', junit('StreamsTest')],
-    ['kcat: writes each record once under --chaos, and the recording replays', checkChaos],
+    ['python and kcat: each record arrives once under --chaos, and the recording replays', checkChaos],
     ...Object.entries(CHAOS_REPORTS).map(judges),
   ];
 }
