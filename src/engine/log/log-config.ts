@@ -16,7 +16,7 @@ export type { ConfigTexts };
 
 /**
  * A log's resolved configs (LogConfig). `Simplified:` `preallocate` and tiered storage are recognized but have no
- * effect.
+ * effect, except that `remote.storage.enable=true` is rejected.
  */
 export interface LogConfig {
   readonly segmentBytes: number;

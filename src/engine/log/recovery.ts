@@ -80,8 +80,8 @@ export interface RecoverySource {
 /**
  * Scans a segment's `.log`, truncates it at the first batch with a bad size or CRC, and rebuilds its indexes
  * (LogSegment.recover). Only epochs above the latest known one are recorded. `Simplified:` an offset that decreases,
- * overflows the index or reaches the next segment also invalidates a batch. Kafka checks offsets only when it indexes
- * them, and splits a segment that overflows.
+ * overflows the index or reaches the next segment also invalidates a batch. Kafka checks the order of offsets only
+ * when it indexes them, and splits a segment that overflows.
  */
 export function recoverSegment(segment: Segment, source: RecoverySource, scope: LogScope): RecoveredSegment {
   const { baseOffset, paths } = segment;

@@ -33,8 +33,8 @@ import { latestVersion } from '../../protocol/api-versions.ts';
 /**
  * Returns whether followers truncate in a separate phase before fetching, as before 2.7
  * (AbstractFetcherThread.truncateToEpochEndOffsets). They send OffsetsForLeaderEpoch for their latest epoch (KIP-101),
- * and again for an earlier one if the leader does not know it (KIP-279). `Simplified:` up to 2.0, a broker halted if it
- * had to truncate to the leader's end while unclean elections were disabled.
+ * and again for an earlier one if the leader does not know it (KIP-279). `Simplified:` up to 2.0.0, a broker halted if
+ * it had to truncate to the leader's end while unclean elections were disabled.
  */
 export function usesOffsetsForLeaderEpoch({ truncation }: Features): boolean {
   return truncation === 'epochEnd' || truncation === 'commonEpoch';

@@ -31,7 +31,7 @@ function quotaOf(config: BrokerConfig, side: ThrottledSide): number | null {
 
 /**
  * Returns whether the topic lists this replica, as `*` or as `0:1` for partition 0 on broker 1. `Simplified:` the list
- * applies from topic creation; Kafka reads it only on a config change and at startup.
+ * applies from topic creation; with ZooKeeper, Kafka reads it only on a config change and at startup.
  */
 export function isThrottled({ log }: Partition, side: ThrottledSide, brokerId: BrokerId): boolean {
   const replicas =

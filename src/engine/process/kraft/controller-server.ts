@@ -130,7 +130,7 @@ function isRaftRequest({ api }: { readonly api: ApiName }): boolean {
 
 /**
  * Routes a request on the controller's listener (ControllerApis). `Simplified:` the controller serves admin requests only in
- * envelopes, so tools cannot use `--bootstrap-controller`.
+ * envelopes, so tools send them through a broker even with `--bootstrap-controller`.
  */
 export function onControllerListenerRequest(work: KRaftWork, requestId: number, frame: RequestFrame): void {
   const active = work.state.activeController;
