@@ -31,7 +31,10 @@ export function configsByRole(
   { mode, version }: { readonly mode: ClusterMode; readonly version: KafkaVersion | undefined },
   note: AddNote,
 ): ServerConfigs {
-  const described = nodes.filter(({ configs, origin }) => origin !== undefined || Object.keys(configs).length > 1);
+  // A list of brokers states their racks, but none of their other configs.
+  const described = nodes.filter(
+    ({ configs, origin }) => origin !== undefined || Object.keys(configs).some((name) => name !== 'broker.rack'),
+  );
   const withRole = (role: Role): readonly DeclaredNode[] =>
     described.filter(({ configs }) => rolesOf(configs).includes(role));
   const [brokers, controllers] = [withRole('broker'), withRole('controller')];
@@ -65,8 +68,7 @@ export function configsByRole(
     const fallback = findConfig('broker', name, '4.4')?.defaultText ?? '';
     const effective = (text = fallback): unknown => (name === 'log.dirs' ? text.split(',').length : text.trim());
     if (TOPIC_DEFAULTS.includes(name)) {
-      if (effective(valueOn('broker', name)) !== effective(valueOn('controller', name)))
-        note(NOTES.topicDefaultDiffers(name));
+      if (effective(value) !== effective(valueOn('controller', name))) note(NOTES.topicDefaultDiffers(name));
     } else if (value === undefined && name !== 'log.dirs' && !QUORUM_CONFIG.test(name))
       note(NOTES.wrongRole(name, role));
     const group = readers[role];

@@ -254,6 +254,12 @@ describe('each config comes from the role that reads it', () => {
     expect(findings(files, 'warning')).toContain('offsets.topic.replication.factor is set only on the controllers');
   });
 
+  test('so a default factor that only the controller sets applies to all topics, without a warning', () => {
+    const files = filesWith('', 'default.replication.factor=2');
+    expect(topicsOf(files)).toEqual(['created 2', 'automatic 2']);
+    expect(findings(files, 'warning')).toBe('');
+  });
+
   test('so a client’s file sets no broker config, and a server’s file no client config', () => {
     const files = {
       'server.properties': `${node(9, 'broker,controller')}acks=0`,
@@ -262,4 +268,10 @@ describe('each config comes from the role that reads it', () => {
     expect(importTexts(files).cluster).toMatchObject({ producers: [{ config: { configs: { acks: 'all' } } }] });
     expect(findings(files, 'warning')).toMatch(/broker ignores.*: acks\.[^]*producer ignores.*: min.insync.replicas/);
   });
+});
+
+test('a broker’s config is imported when the output of kafka-configs.sh --all has no other', () => {
+  const text =
+    'All configs for broker 1 are:\n  min.insync.replicas=3 sensitive=false synonyms={STATIC_BROKER_CONFIG:min.insync.replicas=3}';
+  expect(importTexts(text).cluster.brokerConfigs).toEqual({ 'min.insync.replicas': '3' });
 });
