@@ -1,10 +1,17 @@
 import { expect, test } from 'vitest';
+import { LISTENER_CONFIGS } from '../networks/listeners.ts';
 import { supportedConfigs } from './supported-configs.ts';
 
 const INTRODUCTION = `# Configs that have an effect
 
 Highwater validates and describes all of Kafka's configs, but only these change what a run does.
-This page is generated from \`src/engine/configs/supported-configs.ts\`.`;
+This page is generated from \`src/engine/configs/supported-configs.ts\` and \`src/engine/networks/listeners.ts\`.`;
+
+const LISTENERS = `## Configs of a broker in a network
+
+In a cluster with a \`network\`, these have an effect in the broker's entry there.
+
+${LISTENER_CONFIGS.map((name) => `- \`${name}\``).join('\n')}`;
 
 test('docs/reference/configs.md lists the supported configs (update it with vitest -u)', async () => {
   const sections = (['topic', 'broker', 'producer', 'consumer'] as const).map((owner) => {
@@ -16,7 +23,7 @@ test('docs/reference/configs.md lists the supported configs (update it with vite
     });
     return `## Configs of a ${owner}\n\n${lines.join('\n')}`;
   });
-  await expect(`${[INTRODUCTION, ...sections].join('\n\n')}\n`).toMatchFileSnapshot(
+  await expect(`${[INTRODUCTION, ...sections, LISTENERS].join('\n\n')}\n`).toMatchFileSnapshot(
     '../../../docs/reference/configs.md',
   );
 });

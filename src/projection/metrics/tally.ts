@@ -1,6 +1,6 @@
 /**
- * The number of samples that a rate or an average covers. `Simplified:` Kafka's meters cover a minute and its clients'
- * sensors 60 to 90 seconds.
+ * The number of samples that a rate or an average covers. `Simplified:` in Kafka, `OneMinuteRate` is an exponential
+ * moving average, `Mean` covers the time since startup, and sensors cover 60 to 90 seconds.
  */
 export const WINDOW_SAMPLES = 8;
 

@@ -93,8 +93,8 @@ function assignUniformly({ members, topics }: AssignmentRequest): ServerAssignme
 /**
  * Assigns partitions to members with different subscriptions. `Simplified:` each partition keeps its owner or goes to
  * the least loaded subscriber, starting with the topics that have the fewest subscribers, and partitions then move
- * while that improves the balance. Kafka's UniformHeterogeneousAssignmentBuilder may choose a different, equally
- * balanced assignment.
+ * while that improves the balance. Kafka's UniformHeterogeneousAssignmentBuilder may choose a different assignment,
+ * which can be more or less balanced.
  */
 function assignHeterogeneous({ members, topics }: AssignmentRequest): ServerAssignment {
   const assignment = new Map<string, string[]>(members.map(({ memberId }) => [memberId, []]));
