@@ -9,6 +9,14 @@ test('the course map keeps the learner’s path, holds the scenarios, and finds 
   const map = page.getByRole('dialog');
   await expect(button(map, 'Continue')).toBeFocused();
 
+  await test.step('Help and Close are on one row', async () => {
+    for (const width of [320, 1366]) {
+      await page.setViewportSize({ width, height: 650 });
+      const help = await map.getByRole('link', { name: 'Help' }).boundingBox();
+      expect((await button(map, 'Close').boundingBox())?.y).toBeCloseTo(help?.y ?? NaN, -1);
+    }
+  });
+
   await test.step('each scenario has one place', async () => {
     const lists = [...PATHS, ...FURTHER_PATHS].flatMap(({ chapters }) => chapters);
     const names: string[] = [];
