@@ -48,6 +48,7 @@ test('opens offline after one visit, from any folder, without requests to other 
       .getByRole('search')
       .getByRole('link', { name: /복제하는가 › 리더에포크/ })
       .click();
+    await expect(page.locator('figure img').last()).not.toHaveJSProperty('naturalWidth', 0);
     await page.getByRole('button', { name: '처음부터 재생' }).last().click();
     await expect(page.frameLocator('iframe').locator('.record').first()).toBeVisible();
     await page.goto(`${server.address}help/teach/first-lesson`);

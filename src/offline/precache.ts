@@ -6,8 +6,8 @@ import type { Plugin } from 'vite';
 /** The files in `public/` that the page needs. */
 const PUBLIC = /^(icon.*\.(svg|png)|manifest\.webmanifest)$/;
 
-/** Source maps, and the still pictures of the manual's figures, which run without them. */
-export const NOT_CACHED = /\.map$|^help[\\/]images[\\/]figures/;
+/** Source maps are not needed offline. */
+export const NOT_CACHED = /\.map$/;
 
 /**
  * The content security policy allows only same-origin requests and no inline scripts. Inline styles are allowed,
