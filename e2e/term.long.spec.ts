@@ -158,6 +158,7 @@ test('a short link opens a hosted lesson, and only from the folder of the page',
   await expect(page.getByRole('alert')).toContainText('without a folder or a host');
   await page.goto(`${site}?projector#/1/file/퀴즈`);
   await expect(page.getByRole('alert')).toContainText('퀴즈.json is not in the folder of this page');
+  await expect(page.getByRole('alert')).not.toContainText('invalid');
   publish(file);
   await page.reload();
   await button(page, 'QR code').click();

@@ -80,7 +80,7 @@ export type EncodedLink =
 
 export type DecodedLink =
   | { readonly ok: true; readonly run: SharedRun }
-  /** `position` is the index of the first invalid character in the link. */
+  /** `position` is the index of the first invalid character in the link, or 0 if no one place is at fault. */
   | { readonly ok: false; readonly position: number; readonly reason: string };
 
 export const LINK_LIMITS = {

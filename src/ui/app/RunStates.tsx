@@ -116,7 +116,10 @@ export function InvalidLink({ refusal: rejection }: { readonly refusal: LinkErro
           <Icon name="warning" size={20} />
           {strings.states.linkRefused}
         </h2>
-        <p>{strings.states.linkRefusedAt(rejection.position + 1)}</p>
+        <p>
+          {rejection.position === 0 ? null : `${strings.states.linkRefusedAt(rejection.position + 1)} `}
+          {strings.states.runNotAffected}
+        </p>
         <pre lang="en">{rejection.reason}</pre>
         <div className="actions">
           <button type="button" className="btn pri" onClick={() => playground.dismissLink()}>

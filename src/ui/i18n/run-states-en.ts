@@ -46,8 +46,8 @@ export const runStatesEn = {
   failedWhere: 'where',
   failedWhen: 'when',
   linkRefused: 'This link cannot be opened',
-  linkRefusedAt: (place: number) =>
-    `The link is invalid from character ${place}. Your current run is not affected. Technical detail:`,
+  linkRefusedAt: (place: number) => `The link is invalid from character ${place}.`,
+  runNotAffected: 'Your current run is not affected. Technical detail:',
   runBehind: 'Back to the current run',
   replay: 'Replay this run',
   newRun: 'Start a new run',

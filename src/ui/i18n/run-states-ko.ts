@@ -45,8 +45,8 @@ export const runStatesKo: Dictionary['states'] = {
   failedWhere: '위치',
   failedWhen: '시각',
   linkRefused: '이 링크는 열 수 없습니다',
-  linkRefusedAt: (place) =>
-    `글자 위치 ${place}부터 읽을 수 없습니다. 현재 실행에는 영향이 없습니다. 기술적인 세부 내용(영문):`,
+  linkRefusedAt: (place) => `글자 위치 ${place}부터 읽을 수 없습니다.`,
+  runNotAffected: '현재 실행에는 영향이 없습니다. 기술적인 세부 내용(영문):',
   runBehind: '현재 실행으로 돌아가기',
   replay: '이 실행 다시 보기',
   newRun: '새로 시작',

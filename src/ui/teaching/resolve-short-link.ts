@@ -13,7 +13,7 @@ export async function resolveShortLink(link: string): Promise<string | DecodedLi
   if (file === null)
     return { ...rejected, reason: 'expected the name of a file beside this page, without a folder or a host' };
   const hosted = await fetchHosted(file);
-  if (!hosted.ok) return { ...rejected, reason: `${hosted.path} ${hosted.reason}` };
+  if (!hosted.ok) return { ok: false, position: 0, reason: `${hosted.path} ${hosted.reason}` };
   const assignment = hosted.value;
   rememberHostedFile(assignment, file);
   // A teacher can then mark in any browser that has opened the link.
