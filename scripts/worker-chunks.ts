@@ -95,8 +95,11 @@ function nameChunks(context: Rolldown.PluginContext, workers: ReadonlySet<string
   const neededBy = (...paths: string[]): Set<string> => reachable(paths.map(idOf), importsOf);
   const outsideEngine = neededBy(PAGE, UI, RUN, LINK);
   const groups = {
+    // The manual loads only this group.
     basics: neededBy(HELP),
+    // What the machines share with the page or the run Worker.
     core: intersection(outsideEngine, neededBy(MACHINE, KRAFT, CLIENTS)),
+    // What the page, the run Worker and the history Worker share with another thread.
     common: [...intersection(outsideEngine, neededBy(HISTORY)), ...intersection(neededBy(PAGE, UI), inWorkers)],
     machine: [...neededBy(MACHINE), ...intersection(neededBy(KRAFT), neededBy(CLIENTS))],
     kraft: neededBy(KRAFT),
