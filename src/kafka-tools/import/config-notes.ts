@@ -53,6 +53,7 @@ export const NOTES = {
   invalidTopic: note('broken', (words) => words.invalidTopic),
   minIsrAboveFactor: note('broken', (words) => words.minIsrAboveFactor),
   ignoredVariables: note('warning', (words) => words.ignoredVariables),
+  rolesDiffer: note('warning', (words) => words.rolesDiffer),
   wrongRole: note('warning', (words) => words.wrongRole),
   topicDefaultDiffers: note('warning', (words) => words.topicDefaultDiffers),
   wrongOwner: note('warning', (words) => words.wrongOwner),

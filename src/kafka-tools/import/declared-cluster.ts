@@ -23,6 +23,8 @@ export interface DeclaredCluster {
   compose?: ComposeCluster;
   readonly nodes: DeclaredNode[];
   voters?: readonly number[];
+  /** Whether the input lists the quorum's observers, which include every running broker that is not a voter. */
+  hasObservers?: true;
   isDynamicQuorum?: boolean;
   readonly zookeepers: { readonly rack?: string; readonly names?: readonly string[] }[];
   /** The dynamic configs of all brokers, which override their static ones. */

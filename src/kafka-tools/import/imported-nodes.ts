@@ -139,7 +139,8 @@ function neededBrokers(
   configs: ConfigTexts,
   isCombined: boolean,
 ): number {
-  const usual = isCombined || topics.length + groups.length > 0 ? 0 : 3;
+  // Tool output names the brokers that exist, so a default is no reason to add others.
+  const usual = isCombined || declared.hasObservers === true || topics.length + groups.length > 0 ? 0 : 3;
   const factors = [
     configs['offsets.topic.replication.factor'] ?? usual,
     configs['default.replication.factor'],

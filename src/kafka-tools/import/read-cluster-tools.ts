@@ -27,8 +27,10 @@ export function createClusterOutputParser(declared: DeclaredCluster): ClusterOut
   let wrapped = { text: '', line: 0 };
   const takeMembers = (role: string, ids: readonly number[]): void => {
     declared.mode = 'kraft';
-    if (role.startsWith('Observer')) for (const id of ids) declared.nodes.push({ id, isListed: false, configs: {} });
-    else declared.voters = [...new Set([...(declared.voters ?? []), ...ids])];
+    if (role.startsWith('Observer')) {
+      for (const id of ids) declared.nodes.push({ id, isListed: false, configs: {} });
+      if (ids.length > 0) declared.hasObservers = true;
+    } else declared.voters = [...new Set([...(declared.voters ?? []), ...ids])];
   };
   return {
     take: (line, number) => {

@@ -69,8 +69,12 @@ export function configsByRole(
     const effective = (text = fallback): unknown => (name === 'log.dirs' ? text.split(',').length : text.trim());
     if (TOPIC_DEFAULTS.includes(name)) {
       if (effective(value) !== effective(valueOn('controller', name))) note(NOTES.topicDefaultDiffers(name));
-    } else if (value === undefined && name !== 'log.dirs' && !QUORUM_CONFIG.test(name))
-      note(NOTES.wrongRole(name, role));
+    } else if (name !== 'log.dirs' && !QUORUM_CONFIG.test(name)) {
+      const ignored = described.filter((node) => !readers[role].includes(node) && name in node.configs);
+      if (value === undefined) note(NOTES.wrongRole(name, role));
+      else if (ignored.some((node) => effective(node.configs[name]) !== effective(value)))
+        note(NOTES.rolesDiffer(name, role));
+    }
     const group = readers[role];
     if (new Set(group.map((node) => effective(node.configs[name] ?? node.imageDefaults?.[name]))).size <= 1) continue;
     if (DECISIVE_CONFIG.test(name))

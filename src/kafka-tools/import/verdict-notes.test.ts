@@ -254,6 +254,13 @@ describe('each config comes from the role that reads it', () => {
     expect(findings(files, 'warning')).toContain('offsets.topic.replication.factor is set only on the controllers');
   });
 
+  test('so a value is reported if the reading role states another', () => {
+    const warnings = (minIsr: number) =>
+      findings(filesWith('min.insync.replicas=2', `min.insync.replicas=${minIsr}`), 'warning');
+    expect(warnings(1)).toMatch(/min.insync.replicas differs .* the controllers’ value applies/);
+    expect(warnings(2)).toBe('');
+  });
+
   test('so a default factor that only the controller sets applies to all topics, without a warning', () => {
     const files = filesWith('', 'default.replication.factor=2');
     expect(topicsOf(files)).toEqual(['created 2', 'automatic 2']);
@@ -274,4 +281,9 @@ test('a broker’s config is imported when the output of kafka-configs.sh --all 
   const text =
     'All configs for broker 1 are:\n  min.insync.replicas=3 sensitive=false synonyms={STATIC_BROKER_CONFIG:min.insync.replicas=3}';
   expect(importTexts(text).cluster.brokerConfigs).toEqual({ 'min.insync.replicas': '3' });
+});
+
+test.each([[[4]], [[4, 5]]])('no broker is added to the quorum’s observers %j', (ids) => {
+  const { cluster } = importTexts(`CurrentVoters: [1,2,3]\nCurrentObservers: [${ids.join()}]`);
+  expect(cluster.brokers.map(({ brokerId }) => brokerId)).toEqual(ids);
 });
