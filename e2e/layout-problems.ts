@@ -25,6 +25,8 @@ export function layoutProblems(part: Locator): Promise<readonly string[]> {
       const hit = document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2);
       if (!control.contains(hit) && !control.matches(':disabled')) lost.push(`${name} is out of reach`);
       if (control.matches('.btn') && control.scrollWidth > control.clientWidth + 1) lost.push(`${name} is cut off`);
+      const atEnd = document.elementFromPoint(box.right - 6, box.y + box.height / 2)?.closest('.btn');
+      if (control.matches('.btn') && (atEnd ?? control) !== control) lost.push(`${name} is under another button`);
     }
     for (const text of whole.querySelectorAll<HTMLElement>('p, li, dd, dt, th, td, h2, h3, h4, label, legend')) {
       const { overflowX, textOverflow } = getComputedStyle(text);
