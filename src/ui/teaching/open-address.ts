@@ -20,14 +20,11 @@ export function openTeachingAddress(hash: string): TeachingAddress {
     if (draft === null && listUnreadableDrafts().some(({ id }) => DRAFT_HEAD + id === hash))
       return accepted(({ store }) => setUiState(store, { dialog: 'teaching' }));
     return draft === null
-      ? rejected(
-          DRAFT_HEAD,
-          'this is the address of a draft in another browser; ask its author for the link from Share',
-        )
+      ? rejected(0, 'this is the address of a draft in another browser; ask its author for the link from Share')
       : accepted((playground) => void openDraft(playground, draft));
   }
   const course = hash.startsWith(COURSE_HEAD) ? decodeCourseLink(hash) : null;
-  if (course?.ok === false) return rejected(COURSE_HEAD, `${course.path} ${course.reason}`.trim());
+  if (course?.ok === false) return rejected(COURSE_HEAD.length, `${course.path} ${course.reason}`.trim());
   return accepted(({ store, session }) => {
     session.clearLink();
     if (course !== null) joinCourse(course.value);
@@ -39,6 +36,6 @@ function accepted(begin: TeachingAddress['begin']): TeachingAddress {
   return { link: null, opensAnew: true, begin };
 }
 
-function rejected(head: string, reason: string): TeachingAddress {
-  return { link: { ok: false, position: head.length, reason }, opensAnew: true, begin: () => undefined };
+function rejected(position: number, reason: string): TeachingAddress {
+  return { link: { ok: false, position, reason }, opensAnew: true, begin: () => undefined };
 }
