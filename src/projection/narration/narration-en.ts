@@ -111,7 +111,7 @@ export const english = (servers: Servers): Templates => ({
     say`${Machine(servers, host)} was ${span('out', 'killed')} (SIGKILL).${DETAIL} ${isServer(servers, host) ? 'Its sockets closed; its writes are still in the page cache.' : 'It had no chance to finish its work.'}`,
   ProcessStopping: (_, host) => say`${Machine(servers, host)} is shutting down (SIGTERM).`,
   ProcessExited: (event, host) =>
-    say`${Machine(servers, host)} exited with code ${event.code}${event.reason === '' ? '' : `: ${event.reason}`}.`,
+    say`${Machine(servers, host)} exited with code ${event.code}${event.reason === '' ? '' : `: ${event.reason.replace(/\.$/, '')}`}.`,
   ProcessPaused: (_, host) =>
     say`${Machine(servers, host)} was ${span('out', 'paused')} (SIGSTOP).${DETAIL} Its sockets stay open.`,
   ProcessResumed: (event, host) =>

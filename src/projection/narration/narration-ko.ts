@@ -108,7 +108,7 @@ export const korean = (servers: Servers): Templates => ({
     koreanSentence`${machine(servers, host)}(이)가 ${span('out', '강제 종료')}되었습니다(SIGKILL).${DETAIL} ${isServer(servers, host) ? '소켓은 닫히고, 쓴 내용은 페이지 캐시에 남습니다.' : '하던 작업을 마무리할 기회가 없었습니다.'}`,
   ProcessStopping: (_, host) => koreanSentence`${machine(servers, host)}에 종료를 요청했습니다(SIGTERM).`,
   ProcessExited: (event, host) =>
-    koreanSentence`${machine(servers, host)}의 프로세스가 코드 ${event.code}(으)로 끝났습니다${event.reason === '' ? '' : `: ${event.reason}`}.`,
+    koreanSentence`${machine(servers, host)}의 프로세스가 코드 ${event.code}(으)로 끝났습니다${event.reason === '' ? '' : `: ${event.reason.replace(/\.$/, '')}`}.`,
   ProcessPaused: (_, host) =>
     koreanSentence`${machine(servers, host)}(이)가 ${span('out', '일시 정지되었습니다')}(SIGSTOP).${DETAIL} 소켓은 열린 채 버퍼가 차오릅니다.`,
   ProcessResumed: (event, host) =>

@@ -275,3 +275,8 @@ describe('events that involve several machines', () => {
     ).toBe('Broker 1 rejected a Fetch request from broker-3 for an unknown topic: UNKNOWN_TOPIC_ID.');
   });
 });
+
+test.each(['en', 'ko'] as const)('the reason for an exit ends with one full stop in %s', (language) => {
+  const event = { type: 'ProcessExited', code: 1, reason: 'Use a routable IP address.' } as const;
+  expect(plainText(narrate(servers, language, { event, host: 'b1' }))).toMatch(/address\.$/);
+});
