@@ -25,6 +25,8 @@ export const configNotesEn = {
   zookeepersAssumed: () => 'Nothing in the input shows KRaft, so Kafka 3.9 with three ZooKeeper servers is assumed.',
   springCommits: () =>
     'The consumers have enable.auto.commit=false and commit after processing, as Spring’s listeners do by default.',
+  observersAssumed: () =>
+    'The quorum’s output is assumed to name every broker. It leaves out one that is down, and does not show whether a voter is also a broker.',
   nodesAssumed: (ids: Items) =>
     `These nodes were assumed, because the quorum or the replication factors need them: ${list(ids)}.`,
   idsAssumed: (ids: Items) => `Nodes without a fixed id were given these ids: ${list(ids)}.`,

@@ -21,12 +21,14 @@ export const configNotesKo: typeof configNotesEn = {
   configs: (owner, entries) => `읽은 ${NOUNS[owner]} 설정: ${list(entries)}.`,
   kraft: (brokers, controllers) =>
     `KRaft 모드의 Kafka 4.4로 실행합니다. 브로커: ${list(brokers)}. 컨트롤러: ${list(controllers)}.`,
-  zookeeper: (brokers, count) => `ZooKeeper 서버 ${count}대와 Kafka 3.9로 실행합니다. 브로커: ${list(brokers)}.`,
+  zookeeper: (brokers, count) => `주키퍼 서버 ${count}대와 Kafka 3.9로 실행합니다. 브로커: ${list(brokers)}.`,
   racks: (racks) => `브로커가 있는 rack: ${list(racks)}.`,
   controllersAssumed: (ids) =>
     `입력에 컨트롤러가 없어 KRaft 모드의 Kafka 4.4와 다음 컨트롤러를 가정했습니다: ${list(ids)}.`,
-  zookeepersAssumed: () => '입력에 KRaft의 흔적이 없어 ZooKeeper 서버 3대와 Kafka 3.9를 가정했습니다.',
+  zookeepersAssumed: () => '입력에 KRaft의 흔적이 없어 주키퍼 서버 3대와 Kafka 3.9를 가정했습니다.',
   springCommits: () => 'Spring 리스너의 기본 동작대로 컨슈머는 enable.auto.commit=false이고 처리한 뒤에 커밋합니다.',
+  observersAssumed: () =>
+    '쿼럼 출력에 모든 브로커가 있다고 가정했습니다. 이 출력에는 다운된 브로커가 빠지고, 컨트롤러가 브로커를 겸하는지도 나오지 않습니다.',
   nodesAssumed: (ids) => `쿼럼이나 리플리케이션 팩터에 필요해서 다음 노드가 있다고 가정했습니다: ${list(ids)}.`,
   idsAssumed: (ids) => `고정 ID가 없는 노드에 다음 ID를 붙였습니다: ${list(ids)}.`,
   controllerRenumbered: (from, to) =>

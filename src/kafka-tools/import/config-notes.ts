@@ -19,6 +19,7 @@ export const NOTES = {
   controllersAssumed: note('assumed', (words) => words.controllersAssumed),
   zookeepersAssumed: note('assumed', (words) => words.zookeepersAssumed),
   springCommits: note('assumed', (words) => words.springCommits),
+  observersAssumed: note('assumed', (words) => words.observersAssumed),
   nodesAssumed: note('assumed', (words) => words.nodesAssumed),
   idsAssumed: note('assumed', (words) => words.idsAssumed),
   controllerRenumbered: note('assumed', (words) => words.controllerRenumbered),

@@ -33,7 +33,7 @@ export const containerNotesKo: typeof containerNotesEn = {
   unreachableBrokers: (services, cause) =>
     `다음 서비스는 브로커 간 리스너로 접속하지 못합니다: ${list(services)}. ${cause}`,
   unreachableQuorum: (service, config, address) =>
-    `${service} 서비스의 ${config}에 있는 ${address} 주소는 그 컨테이너에서 ${config === 'zookeeper.connect' ? '주키퍼의 클라이언트 포트' : '해당 컨트롤러의 리스너'}로 이어지지 않습니다.`,
+    `${service} 서비스의 ${config}에 있는 ${address} 주소는 그 컨테이너에서 ${config === 'zookeeper.connect' ? '주키퍼의 클라이언트 포트로' : '해당 컨트롤러의 리스너로'} 이어지지 않습니다.`,
   undecidedQuorum: (service, config, address) =>
     `${service} 서비스의 ${config}에 있는 ${address} 주소가 어디로 이어지는지는 파일만으로 알 수 없습니다.`,
 };

@@ -111,6 +111,11 @@ export function applicationClients(
   );
 }
 
+/** Returns whether the input has a node's static configs. A list of brokers states only their racks. */
+export function statesConfigs({ configs, origin }: DeclaredNode): boolean {
+  return origin !== undefined || Object.keys(configs).some((name) => name !== 'broker.rack');
+}
+
 export function rolesOf(configs: ConfigTexts): readonly string[] {
   const roles = itemsOf(configs['process.roles']).filter((role) => !role.includes(UNSET));
   return roles.length === 0 ? ['broker'] : roles;

@@ -2,7 +2,7 @@ import type { ConfigTexts } from '../../engine/configs/config-def.ts';
 import { LIMITS } from '../../engine/kernel/limits.ts';
 import type { ClusterMode, ControllerSpec } from '../../engine/world/scenario.ts';
 import { NOTES } from './config-notes.ts';
-import { itemsOf, rackField, rolesOf, votersOf, type DeclaredNode } from './declared-cluster.ts';
+import { itemsOf, rackField, rolesOf, statesConfigs, votersOf, type DeclaredNode } from './declared-cluster.ts';
 import { brokerIdsOf, modeOf, type DescribedCluster } from './described-cluster.ts';
 import type { AddNote } from './import-notes.ts';
 import { isSecret } from './imported-configs.ts';
@@ -72,6 +72,8 @@ export function nodesOf(described: DescribedCluster, note: AddNote): Nodes {
   }
   const assumed = [...brokerIds, ...(declared.voters === undefined ? voters : [])].filter((id) => !known.has(id));
   if (assumed.length > 0) note(NOTES.nodesAssumed(assumed));
+  else if (declared.hasObservers === true && !isComplete && described.topics.length === 0)
+    note(NOTES.observersAssumed());
   const observers = isDynamicQuorum ? withRole('controller').filter((id) => !voters.has(id)) : [];
   const controllers = [...voters, ...observers].map((nodeId) => ({
     nodeId,
@@ -90,9 +92,7 @@ export function nodesOf(described: DescribedCluster, note: AddNote): Nodes {
     isDynamicQuorum,
     configs,
     adminDefaults: { ...byRole.adminDefaults, ...shared },
-    hasConfigs:
-      Object.keys(declared.serverConfigs).length > 0 ||
-      declared.nodes.some((node) => node.origin !== undefined || Object.keys(node.configs).length > 1),
+    hasConfigs: Object.keys(declared.serverConfigs).length > 0 || declared.nodes.some(statesConfigs),
   };
 }
 
@@ -107,9 +107,7 @@ export function firstFreeId(from: number, taken: readonly number[]): number {
 function mergedNodes(described: DescribedCluster, note: AddNote): ReadonlyMap<number, DeclaredNode> {
   const { nodes } = described.declared;
   const named = [...nodes.flatMap(({ id }) => id ?? []), ...brokerIdsOf(described)];
-  const claimed = new Set(
-    nodes.filter(({ configs }) => Object.keys(configs).length > 1).map(({ id, isListed }) => `${id} ${isListed}`),
-  );
+  const claimed = new Set(nodes.filter(statesConfigs).map(({ id, isListed }) => `${id} ${isListed}`));
   const merged = new Map<number, DeclaredNode>();
   const chosen: number[] = [];
   for (const node of nodes) {
@@ -139,7 +137,7 @@ function neededBrokers(
   configs: ConfigTexts,
   isCombined: boolean,
 ): number {
-  // Tool output names the brokers that exist, so a default is no reason to add others.
+  // Tool output names the brokers, so a default is no reason to add others.
   const usual = isCombined || declared.hasObservers === true || topics.length + groups.length > 0 ? 0 : 3;
   const factors = [
     configs['offsets.topic.replication.factor'] ?? usual,

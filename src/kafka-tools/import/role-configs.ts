@@ -3,7 +3,7 @@ import { findConfig } from '../../engine/configs/config-tables.ts';
 import { isSupportedConfig } from '../../engine/configs/supported-configs.ts';
 import type { ClusterMode } from '../../engine/world/scenario.ts';
 import { NOTES } from './config-notes.ts';
-import { rolesOf, type DeclaredNode } from './declared-cluster.ts';
+import { rolesOf, statesConfigs, type DeclaredNode } from './declared-cluster.ts';
 import type { AddNote } from './import-notes.ts';
 import { LAYOUT_CONFIG } from './imported-configs.ts';
 import { isBefore, type KafkaVersion } from './kafka-version.ts';
@@ -31,10 +31,7 @@ export function configsByRole(
   { mode, version }: { readonly mode: ClusterMode; readonly version: KafkaVersion | undefined },
   note: AddNote,
 ): ServerConfigs {
-  // A list of brokers states their racks, but none of their other configs.
-  const described = nodes.filter(
-    ({ configs, origin }) => origin !== undefined || Object.keys(configs).some((name) => name !== 'broker.rack'),
-  );
+  const described = nodes.filter(statesConfigs);
   const withRole = (role: Role): readonly DeclaredNode[] =>
     described.filter(({ configs }) => rolesOf(configs).includes(role));
   const [brokers, controllers] = [withRole('broker'), withRole('controller')];
@@ -66,14 +63,16 @@ export function configsByRole(
     if (LAYOUT_CONFIG.test(name) || !(isSupportedConfig('broker', name, '4.4') || isSupportedConfig('broker', name)))
       continue;
     const fallback = findConfig('broker', name, '4.4')?.defaultText ?? '';
-    const effective = (text = fallback): unknown => (name === 'log.dirs' ? text.split(',').length : text.trim());
+    const effective = (text = fallback): unknown =>
+      name === 'log.dirs' ? text.split(',').length : text.trim().toLowerCase();
     if (TOPIC_DEFAULTS.includes(name)) {
       if (effective(value) !== effective(valueOn('controller', name))) note(NOTES.topicDefaultDiffers(name));
     } else if (name !== 'log.dirs' && !QUORUM_CONFIG.test(name)) {
       const ignored = described.filter((node) => !readers[role].includes(node) && name in node.configs);
       if (value === undefined) note(NOTES.wrongRole(name, role));
-      else if (ignored.some((node) => effective(node.configs[name]) !== effective(value)))
-        note(NOTES.rolesDiffer(name, role));
+      // A controller's file often keeps the sample's values for brokers, which mislead nobody.
+      else if (role === 'controller' && ignored.some((node) => effective(node.configs[name]) !== effective(value)))
+        note(NOTES.rolesDiffer(name));
     }
     const group = readers[role];
     if (new Set(group.map((node) => effective(node.configs[name] ?? node.imageDefaults?.[name]))).size <= 1) continue;

@@ -52,8 +52,8 @@ export const verdictNotesEn = {
     `The image ${image} ignores these variables, so they have no effect: ${list(names)}.`,
   wrongRole: (name: string, reader: Role) =>
     `${name} is set only on the ${reader === 'broker' ? 'controllers' : 'brokers'}, but the ${reader}s’ value applies, which is Kafka’s default.`,
-  rolesDiffer: (name: string, reader: Role) =>
-    `${name} differs between the brokers and the controllers, and the ${reader}s’ value applies.`,
+  rolesDiffer: (name: string) =>
+    `${name} differs between the brokers and the controllers, and the controllers’ value applies.`,
   topicDefaultDiffers: (name: string) =>
     `${name} differs between the brokers and the controllers. A topic that an admin client creates gets the controllers’ value, and one that is created automatically gets the brokers’.`,
   wrongOwner: (owner: 'broker' | 'producer' | 'consumer', names: Items) =>

@@ -45,11 +45,11 @@ export const verdictNotesKo: typeof verdictNotesEn = {
   ignoredVariables: (image, names) => `${image} 이미지는 다음 변수를 무시하므로 효과가 없습니다: ${list(names)}.`,
   wrongRole: (name, reader) =>
     `${name} 설정이 ${reader === 'broker' ? '컨트롤러' : '브로커'}에만 있지만 적용되는 것은 ${OWNERS[reader]}의 값, 곧 카프카 기본값입니다.`,
-  rolesDiffer: (name, reader) =>
-    `${name} 설정이 브로커와 컨트롤러에서 서로 다르며, ${OWNERS[reader]}의 값이 적용됩니다.`,
+  rolesDiffer: (name) => `${name} 설정이 브로커와 컨트롤러에서 서로 다르며, 컨트롤러의 값이 적용됩니다.`,
   topicDefaultDiffers: (name) =>
     `${name} 값이 브로커와 컨트롤러에서 다릅니다. 어드민 클라이언트가 만드는 토픽에는 컨트롤러의 값이, 자동으로 만들어지는 토픽에는 브로커의 값이 적용됩니다.`,
-  wrongOwner: (owner, names) => `다음 설정은 다른 프로그램의 것이어서 ${OWNERS[owner]}가 무시합니다: ${list(names)}.`,
+  wrongOwner: (owner, names) =>
+    `다음 설정은 다른 프로그램의 것이어서 ${OWNERS[owner]}에서는 무시됩니다: ${list(names)}.`,
   zonesWithoutRack: () =>
     '브로커가 여러 영역에 있지만 spec.kafka.rack이 없어 카프카가 영역을 무시하고 복제본을 배치합니다. 실제 클러스터에서도 그럴 수 있으므로 여기서는 일부 파티션의 복제본 여러 개를 한 영역에 둡니다.',
   singleBootstrap: (clients) =>

@@ -259,6 +259,11 @@ describe('each config comes from the role that reads it', () => {
       findings(filesWith('min.insync.replicas=2', `min.insync.replicas=${minIsr}`), 'warning');
     expect(warnings(1)).toMatch(/min.insync.replicas differs .* the controllers’ value applies/);
     expect(warnings(2)).toBe('');
+    const harmless = filesWith(
+      'log.retention.hours=1\nauto.leader.rebalance.enable=FALSE',
+      'log.retention.hours=168\nauto.leader.rebalance.enable=false',
+    );
+    expect(findings(harmless, 'warning')).toBe('');
   });
 
   test('so a default factor that only the controller sets applies to all topics, without a warning', () => {
@@ -281,9 +286,11 @@ test('a broker’s config is imported when the output of kafka-configs.sh --all 
   const text =
     'All configs for broker 1 are:\n  min.insync.replicas=3 sensitive=false synonyms={STATIC_BROKER_CONFIG:min.insync.replicas=3}';
   expect(importTexts(text).cluster.brokerConfigs).toEqual({ 'min.insync.replicas': '3' });
+  expect(topicsOf({ 'configs.txt': text })).toEqual(['events 1']);
 });
 
 test.each([[[4]], [[4, 5]]])('no broker is added to the quorum’s observers %j', (ids) => {
-  const { cluster } = importTexts(`CurrentVoters: [1,2,3]\nCurrentObservers: [${ids.join()}]`);
+  const { cluster, notes } = importTexts(`CurrentVoters: [1,2,3]\nCurrentObservers: [${ids.join()}]`);
   expect(cluster.brokers.map(({ brokerId }) => brokerId)).toEqual(ids);
+  expect(notes).toContain('is assumed to name every broker');
 });

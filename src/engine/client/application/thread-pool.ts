@@ -4,7 +4,7 @@ import { sendQuery } from './database-calls.ts';
 import { executionException } from './exceptions.ts';
 import { POOL_THREADS, type PoolEffect } from './statements.ts';
 
-/** `Simplified:` the heap is full once this many tasks are running or waiting in the pool's unbounded queue. */
+/** `Simplified:` the heap is full once this many tasks are unfinished. The pool's queue is unbounded. */
 const MAX_TASKS = 1000;
 
 /** The calls of a fixed thread pool, whose tasks check an order for fraud and then bill it if it has no bill. */
