@@ -43,10 +43,10 @@ test('opens offline after one visit, from any folder, without requests to other 
     expect(await page.evaluate(async (address) => (await fetch(address)).ok, src)).toBe(true);
   await test.step('Help, its search, its pictures and its figures', async () => {
     await page.goto(`${server.address}help/ko/`);
-    await page.getByRole('searchbox').fill('리더에포크');
+    await page.getByRole('searchbox').fill('리더 에포크');
     await page
       .getByRole('search')
-      .getByRole('link', { name: /복제하는가 › 리더에포크/ })
+      .getByRole('link', { name: /복제하는가 › 리더 에포크/ })
       .click();
     await expect(page.locator('figure img').last()).not.toHaveJSProperty('naturalWidth', 0);
     await page.getByRole('button', { name: '처음부터 재생' }).last().click();

@@ -69,7 +69,7 @@ export const drillKo: DrillWords = {
       `${topic} 토픽은 리플리케이션 팩터가 ${factor}인데 브로커가 ${brokerCount}대뿐이라 만들 수 없습니다.`,
     unwritable: (topic) => `토픽을 만들 수 없거나 프로듀서가 ack를 받지 못해 토픽 ${topic}에 쓸 수 없습니다.`,
     unaffected: () => '장애가 난 서버에 의존하는 파티션이 없습니다.',
-    quorumKept: (servers) => `남은 ${servers}가 여전히 과반수입니다.`,
+    quorumKept: (servers) => `남은 ${servers}만으로도 과반수입니다.`,
     quorumLostHarmlessly: (servers) =>
       `${servers} 쿼럼이 없어도 리더는 계속 동작하지만, 이제 브로커에 장애가 나면 대체할 수 없습니다.`,
     failover: () => '세션이 만료되면 남은 동기화된 복제본이 이어받습니다.',

@@ -84,9 +84,9 @@ describe('translations', () => {
   });
 });
 
-/** All Korean text in the UI, narration, scenarios and lessons. */
+/** All Korean text in the source. */
 const KOREAN_TEXTS = sources(SRC)
-  .filter((file) => /\/(ui|projection|playground)\//.test(file) && !/\/glossary\/|particles\.ts$/.test(file))
+  .filter((file) => !/\/glossary\/|particles\.ts$/.test(file))
   .flatMap((file) =>
     readFileSync(file, 'utf8')
       .split('\n')
