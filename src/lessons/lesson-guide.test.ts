@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { assert } from '../engine/kernel/assert.ts';
 import { startPlayground } from '../app/playground.ts';
@@ -284,6 +285,27 @@ test('a first move after the prediction starts the task, and is made once the ru
   expect(playground.store.getState().lastEventBeforeCommand).toBeNull();
   showTime(OPENED_US + 1);
   expect(await outcome).toMatchObject({ ok: true });
+});
+
+test('a move just after Try it is also made once the run has left its opening', async () => {
+  const { playground, predict } = opened();
+  const showTime = (nowUs: number) => playground.store.setState(({ view }) => ({ view: { ...view, nowUs } }));
+  showTime(OPENED_US);
+  predict();
+  const outcome = playground.session.send({ type: 'killProcess', machine: 'b2' });
+  expect(await Promise.race([outcome, setImmediate('waiting')])).toBe('waiting');
+  showTime(OPENED_US + 1);
+  expect(await outcome).toMatchObject({ ok: true });
+});
+
+test('readings at the opening restart the task only if the run had left it', () => {
+  const { predict, readAtOpening, reachAll, step } = opened();
+  predict();
+  readAtOpening();
+  expect(step()).toBe('task');
+  reachAll(highWatermark.task.goals[0]?.when);
+  readAtOpening();
+  expect(step()).toBe('prediction');
 });
 
 test('a paragraph replays its moment, on the branch on which the task was solved', async () => {

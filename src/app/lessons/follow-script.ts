@@ -38,18 +38,21 @@ export function lessonRules(
   /** Pending while the task starts. A command at the opening itself would count as a restart of the task. */
   let starting: Promise<void> | null = null;
   const isTaskOn = (open: OpenLesson | null): boolean => open !== null && currentPhase(open) === 'doing';
-  /** After a rewind, the lesson turns back once more while the new branch starts. */
+  /** After a rewind, the lesson may turn back once more while the new branch starts. */
   const hasStarted = ({ lesson, openedUs }: OpenLesson): boolean => {
     const { view, time } = store.getState();
     return current()?.lesson !== lesson || (isTaskOn(current()) && time.standing === 'live' && view.nowUs > openedUs);
   };
   /** A first move starts the task, or else turns to the prediction that the task waits for. */
   const prepareMove = (open: OpenLesson): void => {
+    const { view, time } = store.getState();
+    const isAtOpening = view.nowUs === open.openedUs && (time.standing === 'live' || time.standing === 'branching');
     if (currentPhase(open) === 'before' && hasTask(open.lesson)) {
       change(atPrediction(open));
       next();
-      if (isTaskOn(current())) starting = waitForState(store, () => hasStarted(open)).finally(() => (starting = null));
-    }
+    } else if (isTaskOn(open) && isAtOpening) session.play();
+    else return;
+    if (isTaskOn(current())) starting = waitForState(store, () => hasStarted(open)).finally(() => (starting = null));
   };
   return {
     send: async (command) => {

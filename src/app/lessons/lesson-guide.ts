@@ -226,6 +226,9 @@ function followRun(playground: Playground, { store, change, current, next, again
     if (open === null || (!hasNewReadings && !isDue)) return;
     const { open: now, command } = hasNewReadings ? withReadings(open, readings) : withNextMove(open, view.nowUs);
     const isSolved = open.end === null && now.end !== null;
+    // A branch that starts at the opening reports it again, which is not a rewind.
+    const hasNotLeft = readings?.atUs === open.openedUs && before.readings?.atUs === open.openedUs;
+    if (hasNewReadings && hasNotLeft && currentPhase(open) === 'doing') return;
     change(isSolved ? { ...now, solvedBranch: time.openBranch } : now);
     if (hasNewReadings && currentPhase(open) === 'before' && readings.atUs > open.openedUs) {
       session.pause();
