@@ -2,10 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { freePort } from '../scripts/ports.mjs';
-import { RELEASE_VERSIONS } from '../src/engine/kernel/release.ts';
-import { kafkaClassPath } from '../src/testing/kafka/class-path.ts';
 import { Server } from '../src/testing/kafka/java-process.ts';
-import { writeProperties } from '../src/testing/kafka/server-properties.ts';
+import { KafkaLauncher } from '../src/testing/kafka/launcher.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const NODE_IDS = [1, 2, 3];
@@ -32,16 +30,16 @@ export async function startHighwater(folder: string): Promise<StartedCluster> {
   const words = [join(ROOT, 'lib', 'cli', 'highwater.js'), 'serve', '--port', '0', '--no-open', '--memory', '4096'];
   const server = Server.start('Highwater', { program: process.execPath, words }, join(folder, 'highwater.txt'));
   const addresses = /^bootstrap\.servers=(.+)\n/m;
-  await server.summary(addresses, START_TIMEOUT_MS);
+  await server.waitForLog(addresses, START_TIMEOUT_MS);
   return { bootstrap: addresses.exec(server.log)?.[1] ?? '', processes: [server] };
 }
 
 /** Formats and starts three Kafka nodes, each both a broker and a controller. */
 export async function startKafka(folder: string): Promise<StartedCluster> {
-  const classPath = kafkaClassPath(RELEASE_VERSIONS['4.4']);
+  const kafka = new KafkaLauncher('4.4', folder, JVM_OPTIONS);
   const [addresses, controllers] = [await freeAddresses(), await freeAddresses()];
-  const configs = NODE_IDS.map((id, i) =>
-    writeProperties(join(folder, `kafka-${id}.properties`), [
+  const nodes = NODE_IDS.map((id, i) =>
+    kafka.configure(`kafka-${id}`, [
       'process.roles=broker,controller',
       `node.id=${id}`,
       `listeners=PLAINTEXT://${addresses[i]},CONTROLLER://${controllers[i]}`,
@@ -50,18 +48,8 @@ export async function startKafka(folder: string): Promise<StartedCluster> {
       `log.dirs=${join(folder, `kafka-${id}`)}`,
     ]),
   );
-  for (const config of configs) {
-    const format = ['kafka.tools.StorageTool', 'format', '-t', 'HighwaterBenchmark000A', '-c', config];
-    execFileSync('java', ['-cp', classPath, ...format], { stdio: 'pipe' });
-  }
-  const processes = configs.map((config) =>
-    Server.start(
-      'Kafka',
-      { program: 'java', words: [...JVM_OPTIONS, '-cp', classPath, 'kafka.Kafka', config] },
-      `${config}.txt`,
-    ),
-  );
-  return { bootstrap: addresses.join(','), processes };
+  for (const node of nodes) await kafka.format(node);
+  return { bootstrap: addresses.join(','), processes: nodes.map((node) => kafka.spawn(node)) };
 }
 
 export async function startKfake(folder: string): Promise<StartedCluster> {

@@ -15,16 +15,14 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * Runs a server, a producer and a consumer in one process, then prints every attribute of their MBeans, one per line.
- * The arguments are the server's properties file and its address, followed by a port and a folder if it needs ZooKeeper.
+ * The arguments are the server's properties file and its address.
  */
 public class KafkaMetricNames {
     public static void main(String[] args) throws Exception {
         String bootstrap = args[1];
-        // Kafka 4 has no ZooKeeper on its class path, so the class is loaded by name.
-        if (args.length > 2)
-            background(() -> Class.forName("org.apache.zookeeper.server.ZooKeeperServerMain")
-                .getMethod("main", String[].class).invoke(null, (Object) new String[] {args[2], args[3]}));
-        background(() -> kafka.Kafka.main(new String[] {args[0]}));
+        Thread server = new Thread(() -> kafka.Kafka.main(new String[] {args[0]}));
+        server.setDaemon(true);
+        server.start();
         Properties producing = new Properties();
         producing.putAll(Map.of("bootstrap.servers", bootstrap, "client.id", "producer-1"));
         Properties consuming = new Properties();
@@ -50,21 +48,5 @@ public class KafkaMetricNames {
             for (MBeanAttributeInfo attribute : server.getMBeanInfo(name).getAttributes()) names.add(name + " " + attribute.getName());
         }
         names.forEach(System.out::println);
-    }
-
-    private interface Work {
-        void run() throws Exception;
-    }
-
-    private static void background(Work work) {
-        Thread thread = new Thread(() -> {
-            try {
-                work.run();
-            } catch (Exception error) {
-                error.printStackTrace();
-            }
-        });
-        thread.setDaemon(true);
-        thread.start();
     }
 }

@@ -1,7 +1,6 @@
 import { readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { freePort } from '../../../scripts/ports.mjs';
 import { GROUP_METADATA_TOPIC } from '../../engine/broker/metadata/internal-topics.ts';
 import { membersOf } from '../../engine/broker/groups/group.ts';
 import { readGroups } from '../../engine/broker/group-coordinator/load-groups.ts';
@@ -10,20 +9,18 @@ import { mapValues } from '../../engine/kernel/persistent-map.ts';
 import { parseLogDirName } from '../../engine/log/file-names.ts';
 import { runCli } from '../../cli/cli.ts';
 import { HANDOVER_GROUP, handoverScenario, topicOf } from './handover.ts';
-import { runProgram, Server } from './java-process.ts';
+import { runProgram, type Server } from './java-process.ts';
+import { STOP_MS, withLauncher } from './launcher.ts';
 import { batchesOf, loadRealLogs } from './real-logs.ts';
 import { difference, type Checks } from './report.ts';
 import { recordLines } from './record-lines.ts';
 import { ALL_CODECS, type AnyCodec } from './written-segments.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
-import { writeProperties, SINGLE_BROKER } from './server-properties.ts';
+import { SINGLE_BROKER } from './server-properties.ts';
 import { assignedPartitions } from '../../engine/protocol/consumer-assignment.ts';
 
 const CLIENT = fileURLToPath(new URL('KafkaClient.java', import.meta.url));
-/** A generous timeout for a busy machine. The wait ends as soon as the server is up. */
-export const START_MS = 300_000;
 const CLIENT_MS = 300_000;
-export const STOP_MS = 120_000;
 const WRITTEN_COUNT = 100;
 
 /** Matches the log lines with which a broker reports that it had to recover or reject a log. */
@@ -32,10 +29,8 @@ const LOG_WARNING =
 
 export interface BrokerSetup {
   readonly classPath: string;
-  readonly disks: string;
   /** Paths of the broker's log dirs. */
   readonly logDirs: readonly string[];
-  readonly folder: string;
   readonly address: string;
 }
 
@@ -58,27 +53,23 @@ export async function checkBroker(
   );
   for (const codec of ALL_CODECS)
     checks.check(`its producers compressed with ${codec}`, await codecError(logDirs, codec));
-  const zooKeeperPort = await freePort();
-  const brokerPort = await freePort();
-  const site: BrokerSetup = { classPath, disks, logDirs, folder, address: `127.0.0.1:${brokerPort}` };
-  const zooKeeper = Server.start(
-    'ZooKeeper',
-    { program: 'java', words: zooKeeperArgs(site, zooKeeperPort) },
-    join(folder, 'zookeeper.txt'),
-  );
-  let broker: Server | null = null;
-  try {
-    await zooKeeper.summary(/Snapshot loaded/, START_MS);
+  await withLauncher('3.9', folder, async (kafka) => {
+    const zooKeeperPort = await kafka.freePort();
+    const site: BrokerSetup = { classPath, logDirs, address: `127.0.0.1:${await kafka.freePort()}` };
+    const zooKeeper = await kafka.startZooKeeper(zooKeeperPort, join(disks, 'zk1'));
     checks.check(
       'the real ZooKeeper comes to the digests that our transactions name',
       linesWith(zooKeeper.log, /Digests? (are|is) not matching|mismatch/i),
     );
-    broker = Server.start(
-      'Kafka',
-      { program: 'java', words: brokerArgs(site, zooKeeperPort, brokerPort) },
-      join(folder, 'kafka.txt'),
+    const broker = await kafka.start(
+      kafka.configure('Kafka', [
+        'broker.id=1',
+        `zookeeper.connect=127.0.0.1:${zooKeeperPort}`,
+        `listeners=PLAINTEXT://${site.address}`,
+        `log.dirs=${logDirs.join(',')}`,
+        ...SINGLE_BROKER,
+      ]),
     );
-    await broker.summary(/\[KafkaServer id=1\] started/, START_MS);
     checkStart(broker, checks);
     checkGroup(site, checks);
     checkConsumed(site, checks, 'what we wrote');
@@ -88,10 +79,7 @@ export async function checkBroker(
       (await broker.stop(STOP_MS)) ? null : `it did not end in ${STOP_MS} ms`,
     );
     for (const dir of logDirs) for (const { title, problem: error } of loadRealLogs(dir)) checks.check(title, error);
-  } finally {
-    broker?.kill();
-    zooKeeper.kill();
-  }
+  });
 }
 
 /** Plays a scenario and writes its disks. Returns the error, or null. */
@@ -128,31 +116,6 @@ function logsOf(logDir: string, topic: string): readonly string[] {
         .sort()
         .map((name) => join(logDir, dir, name)),
     );
-}
-
-function zooKeeperArgs({ classPath, disks, folder }: BrokerSetup, port: number): readonly string[] {
-  const config = join(folder, 'zoo.cfg');
-  writeFileSync(
-    config,
-    `tickTime=2000\ndataDir=${join(disks, 'zk1')}\nclientPort=${port}\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\n`,
-  );
-  return ['-Xmx256m', '-cp', classPath, 'org.apache.zookeeper.server.quorum.QuorumPeerMain', config];
-}
-
-function brokerArgs(
-  { classPath, logDirs, folder, address }: BrokerSetup,
-  zooKeeperPort: number,
-  brokerPort: number,
-): readonly string[] {
-  const config = writeProperties(join(folder, 'server.properties'), [
-    'broker.id=1',
-    `zookeeper.connect=127.0.0.1:${zooKeeperPort}`,
-    `listeners=PLAINTEXT://${address}`,
-    `advertised.listeners=PLAINTEXT://127.0.0.1:${brokerPort}`,
-    `log.dirs=${logDirs.join(',')}`,
-    ...SINGLE_BROKER,
-  ]);
-  return ['-Xmx512m', '-cp', classPath, 'kafka.Kafka', config];
 }
 
 /** Returns the first log lines that match the pattern, or null. */

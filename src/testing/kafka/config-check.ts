@@ -1,16 +1,14 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { freePort } from '../../../scripts/ports.mjs';
 import { findConfig, type ConfigOwner } from '../../engine/configs/config-tables.ts';
 import { validateConfigValue } from '../../engine/configs/validate-config-value.ts';
-import { runProgram, Server } from './java-process.ts';
+import { runProgram } from './java-process.ts';
+import { withLauncher } from './launcher.ts';
+import { propertyLines } from './server-properties.ts';
 import { difference, type Checks } from './report.ts';
 
 const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
-/** A generous timeout for a busy machine. The wait ends as soon as the server is up. */
-const START_MS = 300_000;
-const STOP_MS = 120_000;
 const CALLS_MS = 180_000;
 
 /**
@@ -115,37 +113,17 @@ async function checkCalls(classPath: string, folder: string, checks: Checks): Pr
   const recorded = readFileSync(pathOf('../goldens/configs/calls.jsonl'), 'utf8');
   const [first = '{}', ...lines] = recorded.trim().split('\n');
   const { server } = JSON.parse(first) as { readonly server: Readonly<Record<string, string>> };
-  const [zooKeeperPort, brokerPort] = [await freePort(), await freePort()];
-  const logDir = join(folder, 'broker');
-  const site: Readonly<Record<string, string>> = {
-    'zookeeper.connect': `127.0.0.1:${zooKeeperPort}`,
-    listeners: `PLAINTEXT://127.0.0.1:${brokerPort}`,
-    'log.dirs': logDir,
-  };
-  mkdirSync(logDir, { recursive: true });
-  writeFileSync(
-    join(folder, 'zoo.cfg'),
-    `dataDir=${join(folder, 'zookeeper')}\nclientPort=${zooKeeperPort}\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\n`,
-  );
-  const { 'node.id': _, ...properties } = { ...server, ...site };
-  writeFileSync(
-    join(folder, 'server.properties'),
-    Object.entries(properties)
-      .map(([name, value]) => `${name}=${value}\n`)
-      .join(''),
-  );
-  const start = (name: string, args: readonly string[]): Server =>
-    Server.start(
-      name,
-      { program: 'java', words: ['-Xmx400m', '-cp', classPath, ...args] },
-      join(folder, `${name}.txt`),
-    );
-  const zooKeeper = start('ZooKeeper', ['org.apache.zookeeper.server.quorum.QuorumPeerMain', join(folder, 'zoo.cfg')]);
-  let broker: Server | null = null;
-  try {
-    await zooKeeper.summary(/binding to port|Snapshot loaded/, START_MS);
-    broker = start('Kafka', ['kafka.Kafka', join(folder, 'server.properties')]);
-    await broker.summary(/\[KafkaServer id=1\] started/, START_MS);
+  await withLauncher('3.9', folder, async (kafka) => {
+    const [zooKeeperPort, brokerPort] = [await kafka.freePort(), await kafka.freePort()];
+    const logDir = join(folder, 'broker');
+    const site: Readonly<Record<string, string>> = {
+      'zookeeper.connect': `127.0.0.1:${zooKeeperPort}`,
+      listeners: `PLAINTEXT://127.0.0.1:${brokerPort}`,
+      'log.dirs': logDir,
+    };
+    const { 'node.id': _, ...properties } = { ...server, ...site };
+    await kafka.startZooKeeper(zooKeeperPort);
+    await kafka.start(kafka.configure('Kafka', propertyLines(properties)));
     const calls = lines
       .map((line) => JSON.stringify({ ...(JSON.parse(line) as object), answer: undefined }))
       .join('\n');
@@ -158,9 +136,5 @@ async function checkCalls(classPath: string, folder: string, checks: Checks): Pr
       `${lines.length} calls about configs are answered as recorded`,
       out === '' ? err : difference(asRecorded.trim(), lines.join('\n')),
     );
-    await broker.stop(STOP_MS);
-  } finally {
-    broker?.kill();
-    zooKeeper.kill();
-  }
+  });
 }

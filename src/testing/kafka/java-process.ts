@@ -1,5 +1,11 @@
-import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
+import { execFile, spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
+
+/** These options keep a short-lived JVM small and quick to start. */
+export const SMALL_JVM: readonly string[] = ['-Xmx256m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'];
+const TIMEOUT_MS = 600_000;
 
 /** The exit status and output of a program. */
 export interface ProgramResult {
@@ -27,6 +33,22 @@ export function runProgram(
     out: ended.stdout ?? '',
     err: ended.error === undefined ? (ended.stderr ?? '') : `${ended.stderr ?? ''}\n${ended.error.message}`,
   };
+}
+
+/** Runs a program without blocking this thread, and returns its standard output. Throws if it fails. */
+export async function outputOf(
+  [program = '', ...args]: readonly string[],
+  { input = '', cwd }: { readonly input?: string; readonly cwd?: string } = {},
+): Promise<string> {
+  const running = promisify(execFile)(program, args, { cwd, timeout: TIMEOUT_MS, maxBuffer: 1 << 26 });
+  running.child.stdin?.end(input);
+  try {
+    return (await running).stdout;
+  } catch (error) {
+    // Maven reports its errors on the standard output.
+    const { stdout = '' } = error as { readonly stdout?: string };
+    throw new Error(`${String(error).slice(-2000)}\n${stdout.slice(-2000)}`, { cause: error });
+  }
 }
 
 /** A background process whose output goes to a log file. */
@@ -65,13 +87,13 @@ export class Server {
   }
 
   /** Waits until the log matches the pattern. Throws if the process exits or the timeout expires first. */
-  async summary(pattern: RegExp, timeoutMs: number): Promise<void> {
+  async waitForLog(pattern: RegExp, timeoutMs: number): Promise<void> {
     const untilMs = performance.now() + timeoutMs;
     while (!pattern.test(this.log)) {
       if (this.hasEnded)
-        throw new Error(`${this.name} ended before it said ${pattern.source}:\n${lastLines(this.log)}`);
+        throw new Error(`${this.name} ended before it logged ${pattern.source}:\n${lastLines(this.log)}`);
       if (performance.now() > untilMs)
-        throw new Error(`${this.name} did not say ${pattern.source} in ${timeoutMs} ms:\n${lastLines(this.log)}`);
+        throw new Error(`${this.name} did not log ${pattern.source} in ${timeoutMs} ms:\n${lastLines(this.log)}`);
       await sleep(100);
     }
   }
@@ -93,10 +115,4 @@ export class Server {
 
 function lastLines(text: string): string {
   return text.split('\n').slice(-15).join('\n');
-}
-
-function sleep(ms: number): Promise<void> {
-  return new Promise((resolve) => {
-    setTimeout(resolve, ms);
-  });
 }

@@ -1,23 +1,21 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePort } from '../../../scripts/ports.mjs';
 import { ALL_CODECS } from './written-segments.ts';
-import { Server, runProgram } from './java-process.ts';
+import { type Server, runProgram } from './java-process.ts';
+import { START_MS, STOP_MS, withLauncher } from './launcher.ts';
 import { difference, type Checks } from './report.ts';
 import { topicOf, kraftHandoverScenario, HANDOVER_RETENTION_MS, SHARE_STATE_CONFIGS } from './handover.ts';
 import { controllerHost } from '../../engine/metadata/hosts.ts';
 import {
   playHandover,
   type BrokerSetup,
-  START_MS,
   linesWith,
   checkStart,
   checkGroup,
   checkConsumed,
   checkWrites,
-  STOP_MS,
 } from './broker-check.ts';
-import { writeProperties, quorumProperties, SINGLE_BROKER } from './server-properties.ts';
+import { propertyLines, quorumProperties, SINGLE_BROKER } from './server-properties.ts';
 import { METADATA_TOPIC } from '../../engine/log/file-names.ts';
 import { compareDumps } from './dump-check.ts';
 import { checkShareDump, checkShareGroup } from './share-state-check.ts';
@@ -46,40 +44,28 @@ export async function checkKRaft(
   );
   checkMetadataDumps(classPath, { owner: "our controller's", logDir: metadataDir }, checks);
   checkMetadataDumps(classPath, { owner: "our broker's", logDir: logDirs[0] ?? '' }, checks);
-  const controllerPort = await freePort();
-  const setup: BrokerSetup = { classPath, disks, logDirs, folder, address: `127.0.0.1:${await freePort()}` };
-  checkShareDump(setup, 'our', checks);
-  const start = (role: string, lines: readonly string[]): Server => {
-    const config = writeProperties(join(folder, `${role}.properties`), [
-      `process.roles=${role}`,
-      ...quorumProperties(CONTROLLER_ID, controllerPort),
-      ...lines,
+  await withLauncher('4.4', folder, async (kafka) => {
+    const controllerPort = await kafka.freePort();
+    const setup: BrokerSetup = { classPath, logDirs, address: `127.0.0.1:${await kafka.freePort()}` };
+    checkShareDump(setup, 'our', checks);
+    const quorum = quorumProperties(CONTROLLER_ID, controllerPort);
+    const start = (role: string, lines: readonly string[]): Promise<Server> =>
+      kafka.start(kafka.configure(role, [`process.roles=${role}`, ...quorum, ...lines]));
+    const controller = await start('controller', [
+      `node.id=${CONTROLLER_ID}`,
+      `listeners=CONTROLLER://127.0.0.1:${controllerPort}`,
+      `log.dirs=${metadataDir}`,
     ]);
-    return Server.start(
-      `The ${role}`,
-      { program: 'java', words: ['-Xmx512m', '-cp', classPath, 'kafka.Kafka', config] },
-      join(folder, `${role}.txt`),
-    );
-  };
-  const controller = start('controller', [
-    `node.id=${CONTROLLER_ID}`,
-    `listeners=CONTROLLER://127.0.0.1:${controllerPort}`,
-    `log.dirs=${metadataDir}`,
-  ]);
-  let broker: Server | null = null;
-  try {
-    await controller.summary(/Kafka Server started/, START_MS);
-    broker = start('broker', [
+    const broker = await start('broker', [
       'node.id=1',
       `listeners=PLAINTEXT://${setup.address}`,
       `log.dirs=${logDirs.join(',')}`,
       ...SINGLE_BROKER,
-      ...Object.entries(SHARE_STATE_CONFIGS).map((entry) => entry.join('=')),
+      ...propertyLines(SHARE_STATE_CONFIGS),
     ]);
-    await broker.summary(/Kafka Server started/, START_MS);
     for (const server of [controller, broker])
       checks.check(
-        `${server.name} loads our snapshot and metadata log without a fault`,
+        `the ${server.name} loads our snapshot and metadata log without a fault`,
         /Loading snapshot|handleLoadSnapshot\(0*[1-9]/.test(server.log)
           ? linesWith(server.log, METADATA_FAULT)
           : 'it loaded no snapshot',
@@ -93,15 +79,12 @@ export async function checkKRaft(
     checkWrites(setup, checks);
     for (const server of [broker, controller])
       checks.check(
-        `${server.name} shuts down cleanly`,
+        `the ${server.name} shuts down cleanly`,
         (await server.stop(STOP_MS)) ? null : `it did not end in ${STOP_MS} ms`,
       );
     checkMetadataDumps(classPath, { owner: "the real controller's continuation of our", logDir: metadataDir }, checks);
     checkShareDump(setup, "the real broker's continuation of our", checks);
-  } finally {
-    broker?.kill();
-    controller.kill();
-  }
+  });
 }
 
 function checkMetadataDumps(

@@ -12,6 +12,10 @@ export function quorumProperties(controllerId: number, port: number): readonly s
   ];
 }
 
+export function propertyLines(configs: Readonly<Record<string, string>> = {}): readonly string[] {
+  return Object.entries(configs).map(([name, value]) => `${name}=${value}`);
+}
+
 /** Writes a properties file and returns its path. */
 export function writeProperties(path: string, lines: readonly string[]): string {
   writeFileSync(path, `${lines.join('\n')}\n`);

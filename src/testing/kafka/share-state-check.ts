@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { SHARE_STATE_TOPIC } from '../../engine/broker/metadata/internal-topics.ts';
-import { type BrokerSetup, START_MS } from './broker-check.ts';
+import type { BrokerSetup } from './broker-check.ts';
+import { START_MS } from './launcher.ts';
 import { compareDumps } from './dump-check.ts';
 import { HANDOVER_SHARE_GROUP, topicOf } from './handover.ts';
 import { runProgram } from './java-process.ts';

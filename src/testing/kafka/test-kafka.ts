@@ -112,9 +112,9 @@ async function checkClusters(classPath: string, folder: string, checks: Checks):
   }
   printLine(`Kafka ${KAFKA_VERSION}: the znodes of a cluster that starts on nothing`);
   const records = process.argv.includes('--record');
-  await checkZnodes({ classPath, folder: mkdtempSync(join(folder, 'znodes-')), records }, checks);
+  await checkZnodes({ folder: mkdtempSync(join(folder, 'znodes-')), records }, checks);
   printLine(`Kafka ${KAFKA_VERSION}: the names of its metrics`);
-  await checkMetrics({ classPath, release: '3.9', folder, records }, checks);
+  await checkMetrics({ release: '3.9', folder, records }, checks);
   await compareTools('3.9', folder, checks);
   await checkDifferential('3.9', folder, checks);
   await compareListeners('3.9', folder, checks);
@@ -128,7 +128,7 @@ async function checkKafka4(folder: string, checks: Checks): Promise<void> {
   checkComposeFormatting(classPath, folder, checks);
   checkProductionAdvice({ records: process.argv.includes('--record') }, checks);
   printLine(`Kafka ${version}: the names of its metrics`);
-  await checkMetrics({ classPath, release: '4.4', folder, records: process.argv.includes('--record') }, checks);
+  await checkMetrics({ release: '4.4', folder, records: process.argv.includes('--record') }, checks);
   for (const logDirs of [['data'], ['data-1', 'data-2']]) {
     printLine(`Kafka ${version} on the disks of a KRaft run, ${logDirs.length === 1 ? 'one log dir' : 'two log dirs'}`);
     await checkKRaft(classPath, { folder: mkdtempSync(join(folder, 'kraft-')), logDirs }, checks);

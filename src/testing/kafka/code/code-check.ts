@@ -12,7 +12,8 @@ import {
   checkRandomPrograms,
 } from './compile-check.ts';
 import { Operator } from './operator.ts';
-import { addClass, compileProjects, describeJavacErrors, outputOf, SMALL_JVM, unpackProject } from './projects.ts';
+import { outputOf, SMALL_JVM } from '../java-process.ts';
+import { addClass, compileProjects, describeJavacErrors, unpackProject } from './projects.ts';
 import { ReadmeProject } from './readme-check.ts';
 import { RealApplication, type RealSite } from './real-application.ts';
 import { RealCase } from './real-case.ts';
@@ -38,10 +39,10 @@ type Job = () => Promise<void>;
 
 /** Compares the download, the compiler and the interpreter with Java. `pattern` selects exercises and other parts. */
 export async function checkCodeExercises(folder: string, pattern: RegExp, checks: Checks): Promise<void> {
-  const brokers = new Brokers();
+  const brokers = new Brokers(folder);
   let operator: Operator | null = null;
   try {
-    const [prepared] = await Promise.all([prepare(folder, pattern), brokers.start(folder)]);
+    const [prepared] = await Promise.all([prepare(folder, pattern), brokers.start()]);
     const { readme, libraries, helpers, cases, wrong, warmUp } = prepared;
     operator = new Operator(helpers, brokers.bootstrap.direct);
     for (const topic of ['__consumer_offsets', '__transaction_state'])

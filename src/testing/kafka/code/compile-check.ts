@@ -12,12 +12,11 @@ import { BUILT_IN_LESSONS } from '../../../lessons/course/course.ts';
 import { lessonExcerpts } from '../../lesson-excerpts.ts';
 import { userText } from '../../user-text.ts';
 import { difference, printLine, type Checks } from '../report.ts';
+import { outputOf, SMALL_JVM } from '../java-process.ts';
 import {
   addClass,
   compileProjects,
   describeJavacErrors,
-  outputOf,
-  SMALL_JVM,
   SOURCE_FOLDER,
   unpackProject,
   writeInto,

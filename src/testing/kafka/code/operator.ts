@@ -1,6 +1,6 @@
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import { SMALL_JVM } from './projects.ts';
+import { SMALL_JVM } from '../java-process.ts';
 
 type Command = 'createTopic' | 'writeTopic' | 'readTopic' | 'createTables' | 'writeTable' | 'readTable';
 

@@ -1,15 +1,11 @@
-import { execFile } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { promisify } from 'node:util';
 import { unzipSync } from 'fflate';
 import type { ApplicationSpec } from '../../../engine/client/application/application-spec.ts';
 import { javaProjectZip, type JavaProjectOptions } from '../../../kafka-tools/java-project/java-project.ts';
+import { outputOf, SMALL_JVM } from '../java-process.ts';
 
-/** These options keep a short-lived JVM small and quick to start. */
-export const SMALL_JVM: readonly string[] = ['-Xmx256m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'];
 export const SOURCE_FOLDER = 'src/main/java/example';
-const TIMEOUT_MS = 600_000;
 
 export interface JavacError {
   readonly line: number;
@@ -50,20 +46,4 @@ export async function compileProjects(
 
 export function describeJavacErrors(errors: readonly JavacError[]): string {
   return errors.map(({ line, code }) => `${code} in line ${line}`).join(', ');
-}
-
-/** Runs a program without blocking this thread, and returns its standard output. Throws if it fails. */
-export async function outputOf(
-  [program = '', ...args]: readonly string[],
-  { input = '', cwd }: { readonly input?: string; readonly cwd?: string } = {},
-): Promise<string> {
-  const running = promisify(execFile)(program, args, { cwd, timeout: TIMEOUT_MS, maxBuffer: 1 << 26 });
-  running.child.stdin?.end(input);
-  try {
-    return (await running).stdout;
-  } catch (error) {
-    // Maven reports its errors on the standard output.
-    const { stdout = '' } = error as { readonly stdout?: string };
-    throw new Error(`${String(error).slice(-2000)}\n${stdout.slice(-2000)}`, { cause: error });
-  }
 }

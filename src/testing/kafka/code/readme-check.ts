@@ -8,7 +8,8 @@ import { billOnce } from '../../../lessons/course/code/consumers.ts';
 import { ORDERS } from '../../../lessons/course/code/exercise.ts';
 import { difference } from '../report.ts';
 import { writeProperties } from '../server-properties.ts';
-import { outputOf, unpackProject } from './projects.ts';
+import { outputOf } from '../java-process.ts';
+import { unpackProject } from './projects.ts';
 
 const TIMEOUT_MS = 120_000;
 

@@ -8,7 +8,8 @@ import { FAILING_REPLICAS, STABLE_REPLICAS, type Brokers } from './brokers.ts';
 import { Instance, type Launch } from './instance.ts';
 import { instrument } from './instrument.ts';
 import type { Operator } from './operator.ts';
-import { SMALL_JVM, unpackProject } from './projects.ts';
+import { SMALL_JVM } from '../java-process.ts';
+import { unpackProject } from './projects.ts';
 
 const TIMEOUT_MS = 300_000;
 

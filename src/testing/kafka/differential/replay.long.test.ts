@@ -33,7 +33,7 @@ test('a response with another error code is a difference', () => {
   ]);
 });
 
-test('docs/reference/fidelity.md has the known differences (update it with vitest -u)', async () => {
+test('docs/reference/fidelity.md has the known differences (npm run update rewrites it)', async () => {
   const list = KNOWN_DIFFERENCES.map(({ description }) => `- ${description}\n`).join('');
   const [before, after] = readFileSync(new URL(FIDELITY, import.meta.url), 'utf8').split(
     /^### On purpose\n[^]*?(?=^## )/m,

@@ -4,58 +4,54 @@ import { connect, createServer, type Server as Forwarder } from 'node:net';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { publishedPortsOf, type MemberSpec } from '../../../engine/networks/network.ts';
-import { kraftClusterId } from '../../../engine/world/control-plane-spec.ts';
-import { outputOf } from '../code/projects.ts';
-import { Server } from '../java-process.ts';
-import { writeProperties } from '../server-properties.ts';
-import { isolatedJvm } from './jvm.ts';
+import { outputOf } from '../java-process.ts';
+import { CLUSTER_ID, withLauncher, type KafkaLauncher } from '../launcher.ts';
+import { propertyLines, writeProperties } from '../server-properties.ts';
+import { hostsOption, isolatedJvm } from './jvm.ts';
 import type { Observed } from './observations.ts';
 import { BROKER_CONFIGS, containerAddress, type Setup } from './setups.ts';
 
-const START_MS = 180_000;
-const CLUSTER_ID = kraftClusterId({ seed: 1 });
 const CLIENTS = join(import.meta.dirname, 'ConnectClients.java');
 const SMALL_BROKER = { 'num.network.threads': '1', 'log.cleaner.dedupe.buffer.size': '2097152' };
 
 interface Run extends Setup {
   readonly folder: string;
   readonly zookeeperPort: number;
-  readonly servers: Server[];
+  readonly kafka: KafkaLauncher;
 }
 
 /** Plays a set-up with Kafka's brokers and clients, and returns what each has done. */
-export async function playReal(
-  setup: Setup,
-  folder: string,
-  zookeeperPort: number,
-): Promise<ReadonlyMap<string, Observed>> {
-  const run: Run = { ...setup, folder, zookeeperPort, servers: [] };
-  const forwarders = setup.brokers.flatMap((broker, i) => publishPorts(broker, i + 1));
+export function playReal(setup: Setup, folder: string, zookeeperPort: number): Promise<ReadonlyMap<string, Observed>> {
+  return withLauncher(setup.release, folder, (kafka) => play({ ...setup, folder, zookeeperPort, kafka }));
+}
+
+async function play(run: Run): Promise<ReadonlyMap<string, Observed>> {
+  const { kafka, folder } = run;
+  const forwarders = run.brokers.flatMap((broker, i) => publishPorts(broker, i + 1));
   try {
     await Promise.all(forwarders.map((forwarder) => once(forwarder, 'listening')));
-    if (setup.release === '3.9') await startZooKeeper(run);
-    const starts = setup.brokers.map((broker, i) => () => startBroker(run, broker, i + 1));
+    if (run.release === '3.9') await kafka.startZooKeeper(run.zookeeperPort);
+    const starts = run.brokers.map((broker, i) => () => startBroker(run, broker, i + 1));
     await starts[0]?.();
     await Promise.all(starts.slice(1).map((start) => start()));
+    const processes = [...kafka.processes.values()];
     // A broker refuses connections for a moment after it has registered, so the lines of a successful start are left out.
-    const skipped = run.servers.map(({ hasEnded, log }) => (hasEnded ? 0 : log.length));
-    if (setup.topic !== undefined)
+    const skipped = processes.map(({ hasEnded, log }) => (hasEnded ? 0 : log.length));
+    if (run.topic !== undefined)
       await outputOf([
         'java',
         ...isolatedJvm(run.release, folder, containerNames(run)),
         CLIENTS,
-        JSON.stringify(setup.topic),
+        JSON.stringify(run.topic),
       ]);
     const clients = await Promise.all([runClients(run, true), runClients(run, false)]);
-    const servers = run.servers.map(({ name, hasEnded, log }, i): [string, Observed] => [
+    const servers = processes.map(({ name, hasEnded, log }, i): [string, Observed] => [
       name,
       { outcome: [hasEnded ? 'exits' : 'runs'], log: entriesOf(log.slice(skipped[i])) },
     ]);
     return new Map([...servers, ...clients.flat()]);
   } finally {
-    for (const server of run.servers) server.kill();
     for (const forwarder of forwarders) forwarder.close();
-    await Promise.all(run.servers.map((server) => server.stop(START_MS)));
   }
 }
 
@@ -80,29 +76,11 @@ function hostsOf(setup: Setup, { networks, extraHosts = {} }: MemberSpec, id: nu
   return hosts;
 }
 
-function startServer({ folder, servers }: Run, name: string, words: readonly string[]): Server {
-  const server = Server.start(name, { program: 'java', words }, join(folder, `${name}.txt`));
-  servers.push(server);
-  return server;
-}
-
-async function startZooKeeper(run: Run): Promise<void> {
-  const config = writeProperties(join(run.folder, 'zoo.cfg'), [
-    `dataDir=${join(run.folder, 'zookeeper')}`,
-    `clientPort=${run.zookeeperPort}`,
-    'clientPortAddress=127.0.0.1',
-    'admin.enableServer=false',
-    'forceSync=no',
-  ]);
-  const words = [...isolatedJvm('3.9', run.folder), 'org.apache.zookeeper.server.quorum.QuorumPeerMain', config];
-  await startServer(run, 'ZooKeeper', words).summary(/Snapshot loaded/, START_MS);
-}
-
 /** Starts a broker, and waits until it runs or has exited. */
 async function startBroker(run: Run, broker: MemberSpec, id: number): Promise<void> {
-  const { release, folder } = run;
+  const { release, folder, kafka } = run;
   const data = join(folder, `data-${id}`);
-  const config = writeProperties(join(folder, `server-${id}.properties`), [
+  const configured = kafka.configure(broker.machine, [
     ...(release === '3.9'
       ? [`broker.id=${id}`, `zookeeper.connect=127.0.0.1:${run.zookeeperPort}`]
       : [
@@ -112,21 +90,19 @@ async function startBroker(run: Run, broker: MemberSpec, id: number): Promise<vo
           `controller.quorum.voters=1@${run.brokers[0]?.configs['listeners']?.split('CONTROLLER://')[1]}`,
         ]),
     `log.dirs=${data}`,
-    ...Object.entries({ ...SMALL_BROKER, ...BROKER_CONFIGS, ...broker.configs }).map((entry) => entry.join('=')),
+    ...propertyLines({ ...SMALL_BROKER, ...BROKER_CONFIGS, ...broker.configs }),
   ]);
-  const jvm = (): readonly string[] => isolatedJvm(release, folder, hostsOf(run, broker, id));
-  if (release === '4.4' && id === 1)
-    await outputOf(['java', ...jvm(), 'kafka.tools.StorageTool', 'format', '-t', CLUSTER_ID, '-c', config]);
+  const node = { ...configured, jvmOptions: [hostsOption(folder, hostsOf(run, broker, id))] };
+  if (release === '4.4' && id === 1) await kafka.format(node);
   else if (release === '4.4') {
     // The storage tool would reject invalid listeners before the broker could.
     mkdirSync(data);
     writeProperties(join(data, 'meta.properties'), ['version=1', `cluster.id=${CLUSTER_ID}`, `node.id=${id}`]);
   }
-  const server = startServer(run, broker.machine, [...jvm(), 'kafka.Kafka', config]);
   try {
-    await server.summary(/\[KafkaServer id=\d+\] started|Kafka Server started/, START_MS);
+    await kafka.start(node);
   } catch (error) {
-    if (!server.hasEnded || id === 1) throw error;
+    if (kafka.processes.get(node.name)?.hasEnded !== true || id === 1) throw error;
   }
 }
 

@@ -4,7 +4,7 @@ import type { ConfigTexts } from '../../../engine/configs/config-def.ts';
 import type { Release } from '../../../engine/kernel/release.ts';
 import { buildNetwork } from '../../../engine/networks/build-network.ts';
 import { resolveListeners } from '../../../engine/networks/listeners.ts';
-import { outputOf } from '../code/projects.ts';
+import { outputOf } from '../java-process.ts';
 import type { Checks } from '../report.ts';
 import { isolatedJvm } from './jvm.ts';
 

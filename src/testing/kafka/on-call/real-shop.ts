@@ -9,9 +9,8 @@ import { BOOTSTRAP, PLACES } from '../../../lessons/on-call/cause.ts';
 import { ORDERS_PER_SECOND, SHOP, type ClientName, type Release } from '../../../lessons/on-call/shop.ts';
 import { kafkaClassPath } from '../class-path.ts';
 import { Brokers } from '../code/brokers.ts';
-import { outputOf, SMALL_JVM } from '../code/projects.ts';
-import { Server } from '../java-process.ts';
-import { writeProperties } from '../server-properties.ts';
+import { Server, outputOf, SMALL_JVM } from '../java-process.ts';
+import { propertyLines, writeProperties } from '../server-properties.ts';
 import { runToolsArguments, toolRequest } from '../tools/real-tools.ts';
 
 const TIMEOUT_MS = 60_000;
@@ -34,7 +33,7 @@ export interface RealLogLine {
 export class RealShop {
   readonly #folder: string;
   readonly #classPath = kafkaClassPath(RELEASE_VERSIONS['4.4']);
-  readonly #brokers = new Brokers();
+  readonly #brokers: Brokers;
   readonly #clients = new Map<string, { readonly server: Server; readonly release: Release }>();
   readonly #logStarts = new Map<Server, number>();
   readonly #tools = spawn('java', runToolsArguments('4.4'), { stdio: ['pipe', 'pipe', 'inherit'] });
@@ -42,18 +41,19 @@ export class RealShop {
 
   constructor(folder: string) {
     this.#folder = folder;
+    this.#brokers = new Brokers(folder);
   }
 
   async start(): Promise<void> {
     this.#setRate(ORDERS_PER_SECOND);
     const source = join(import.meta.dirname, 'Application.java');
     await Promise.all([
-      this.#brokers.start(this.#folder, [...pairsOf(SHOP.brokerConfigs), ...TEST_CONFIGS]),
+      this.#brokers.start([...propertyLines(SHOP.brokerConfigs), ...TEST_CONFIGS]),
       outputOf(['javac', '-proc:none', '-cp', this.#classPath, '-d', this.#folder, source]),
     ]);
     for (const { topic, assignment, configs } of SHOP.topics) {
       const replicas = Object.values(assignment ?? {}).map((ids) => ids.join(':'));
-      const options = [`--replica-assignment ${replicas.join(',')}`, ...pairsOf(configs)].join(' --config ');
+      const options = [`--replica-assignment ${replicas.join(',')}`, ...propertyLines(configs)].join(' --config ');
       await this.runLine(`kafka-topics.sh ${BOOTSTRAP} --create --topic ${topic} ${options}`);
     }
   }
@@ -80,12 +80,12 @@ export class RealShop {
     await running?.server.stop(TIMEOUT_MS);
     if (this.#tools.killed) return;
     const configs = { ...release.configs, 'client.id': host, 'bootstrap.servers': this.#brokers.bootstrap.direct };
-    const file = writeProperties(join(this.#folder, `${host}.properties`), pairsOf(configs));
+    const file = writeProperties(join(this.#folder, `${host}.properties`), propertyLines(configs));
     const args = [file, release.topic, String(release.processingMs), join(this.#folder, 'rate')];
     const words = [...SMALL_JVM, '-cp', `${this.#folder}:${this.#classPath}`, 'com.example.Application', ...args];
     const server = Server.start(host, { program: 'java', words }, join(this.#folder, `${host}.txt`));
     this.#clients.set(host, { server, release });
-    await server.summary(/Application - Ready/, TIMEOUT_MS);
+    await server.waitForLog(/Application - Ready/, TIMEOUT_MS);
   }
 
   /** Carries out a command of a cause. */
@@ -93,7 +93,7 @@ export class RealShop {
     if (command.type === 'alterConfig') {
       const entity = command.topic === undefined ? `--broker ${command.broker}` : `--topic ${command.topic}`;
       await this.runLine(
-        `kafka-configs.sh ${BOOTSTRAP} --alter ${entity} --add-config ${pairsOf(command.set).join(',')}`,
+        `kafka-configs.sh ${BOOTSTRAP} --alter ${entity} --add-config ${propertyLines(command.set).join(',')}`,
       );
     } else if (command.type === 'alterProducer') this.#setRate(command.workload?.recordsPerSecond ?? ORDERS_PER_SECOND);
     else if (command.type === 'stopProcess')
@@ -140,8 +140,4 @@ export class RealShop {
     writeFileSync(`${file}.new`, String(ordersPerSecond));
     renameSync(`${file}.new`, file);
   }
-}
-
-function pairsOf(configs: Readonly<Record<string, string>> = {}): readonly string[] {
-  return Object.entries(configs).map(([name, value]) => `${name}=${value}`);
 }
