@@ -137,3 +137,44 @@ test('the example in docs/check/listeners.md prints what the page shows', async 
   const [file = ''] = codeBlocksOf(page, 'yaml');
   expect(await drillExample({ 'compose.yml': file }, codeBlocksOf(page, 'text')[0])).toBe(1);
 });
+
+test('a Compose file gets a verdict from the env_file beside it, and no command prints its secrets', async () => {
+  const path = join(folder, 'with-env-file.yml');
+  const topic = 'kafka-topics.sh --bootstrap-server kafka:9092 --create --topic orders';
+  const services = {
+    kafka: { image: 'apache/kafka:4.1.0', env_file: 'kafka.env', ports: ['9092:9092'] },
+    topics: { image: 'apache/kafka:4.1.0', env_file: 'kafka.env', command: topic },
+    shop: { image: 'example/shop', env_file: '.env' },
+  };
+  writeFileSync(path, JSON.stringify({ services }));
+  const secrets = [
+    'DATABASE_URL=postgres://shop:zqurl@db:5432/shop',
+    'KAFKA_SSL_KEYSTORE_PASSWORD=zqstore',
+    'KAFKA_LICENSE=zqlicense',
+    'KAFKA_OPTS=-Dkey=zqoption',
+    'KAFKA_SASL_JAAS_CONFIG=a.PlainLoginModule required password="zqjaas";',
+    'KAFKA_SSL_KEYSTORE_KEY="-----BEGIN PRIVATE KEY-----\nzqpem\nzqpadded==\n-----END PRIVATE KEY-----"',
+    'zqstray',
+  ];
+  const server = [
+    'KAFKA_NODE_ID=1',
+    'KAFKA_PROCESS_ROLES=broker,controller',
+    'KAFKA_CONTROLLER_QUORUM_VOTERS=1@kafka:9093',
+    'KAFKA_CONTROLLER_LISTENER_NAMES=CONTROLLER',
+    'KAFKA_LISTENERS=PLAINTEXT://:9092,CONTROLLER://:9093',
+    'KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://kafka:9092',
+    'KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1',
+  ];
+  const application = [
+    'SPRING_KAFKA_BOOTSTRAP_SERVERS=kafka:9092',
+    'SPRING_KAFKA_PROPERTIES_BASIC_AUTH_USER_INFO=shop:zqauth',
+    'SPRING_KAFKA_CONSUMER_GROUP_ID=${KAFKA_SSL_KEYSTORE_PASSWORD}',
+    'KAFKA_BROKERS=kafka://shop:zqbroker@kafka:9092',
+  ];
+  writeFileSync(join(folder, 'kafka.env'), [...secrets, ...server].join('\n'));
+  writeFileSync(join(folder, '.env'), [...secrets, ...application].join('\n'));
+  const result = await drill(path, '--json');
+  expect(result.status, result.err).toBe(1);
+  expect(JSON.parse(result.out)).toMatchObject({ baseline: { survived: true } });
+  expect(JSON.stringify([result, await drill(path), await run('import', path)])).not.toMatch(/zq[a-z]{3,8}\b/);
+});

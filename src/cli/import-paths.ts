@@ -7,6 +7,7 @@ import { toRunRequest } from '../runtime/api/run-request.ts';
 import { readScenarioText } from '../runtime/cues/read-scenario.ts';
 import { builtInScenario } from '../scenario/built-in/built-in-scenarios.ts';
 import { scenarioOfRun } from '../scenario/links/exported-scenario.ts';
+import { readEnvFile } from './env-files.ts';
 import { findScenario, isLink } from './scenario-file.ts';
 import { readTextFile } from './text-file.ts';
 
@@ -22,7 +23,11 @@ export function importPaths(paths: readonly string[]): ImportedScenario {
     ? first.includes('#/1/lesson/')
     : !existsSync(first) && builtInScenario(first) !== undefined;
   if (paths.length === 1 && isBuiltIn) return { scenario: findScenario(first), notes: [] };
-  const sources = paths.map((name) => ({ name, text: isLink(name) ? name : readTextFile(name) }));
+  const sources = paths.map((name) => ({
+    name,
+    text: isLink(name) ? name : readTextFile(name),
+    readEnvFile: (reference: string) => readEnvFile(name, reference),
+  }));
   const result = parseImport(sources, { withProducers: true, readScenario: readScenarioText });
   if (!result.ok)
     throw new InputError(`${result.file ?? paths.join(', ')}: ${describePlace(result.place)}${result.reason}`);

@@ -1,7 +1,8 @@
 import type { ConfigTexts } from '../../engine/configs/config-def.ts';
 import { shellQuote } from '../export/quoting.ts';
 import { networkingOf, type Networking } from './compose-networking.ts';
-import { propertiesOf, type GivenFiles } from './given-files.ts';
+import { envFileEntries, envFileVariables, interpolatedInOrder } from './env-files.ts';
+import type { GivenFiles } from './given-files.ts';
 import { parseNodeCount } from './read-topics.ts';
 import { flatten, listAt, mapAt, replacesEarlier, textAt, valueAt, type YamlDocument } from './read-yaml.ts';
 import { interpolate, UNSET, unsetVariablesIn, type Variables } from './variables.ts';
@@ -62,6 +63,15 @@ export function definitionsOf(value: unknown): readonly (readonly [string, unkno
   );
 }
 
+/** Returns the variables of `.env` if a service names it as an `env_file`. Compose also uses them in the file itself. */
+export function dotEnvVariables(documents: readonly YamlDocument[], files: GivenFiles): ConfigTexts {
+  const isNamed = documents
+    .flatMap(({ value }) => definitionsOf(value))
+    .flatMap(([, service]) => envFileEntries(valueAt(service, 'env_file')))
+    .some(({ path }) => path === '.env' || path === './.env');
+  return isNamed && !files.has('.env') ? (envFileVariables(files, '.env', documents[0]?.line ?? 1) ?? {}) : {};
+}
+
 export function servicesOf(
   documents: readonly YamlDocument[],
   { variables, files }: ComposeContext,
@@ -79,6 +89,9 @@ export function servicesOf(
     if (textAt(parent, 'file') !== '') templates.add(base);
     return [...layersOf(base, depth + 1), ...own];
   };
+  // The paths in a service and in its overrides are relative to the file that first defines it.
+  const firstLineOf = (layer: unknown): number =>
+    [...definitions.values()].find((all) => all.some(({ value }) => value === layer))?.[0]?.line ?? 1;
   const expand = (value: unknown): string => interpolate(textAt(value), variables, 'compose');
   const tableOf = (value: unknown): (readonly [string, string])[] =>
     entriesOf(value).map(([key, text]) => [key, expand(text)]);
@@ -86,16 +99,14 @@ export function servicesOf(
   const services = [...definitions].map(([name, [first]]): Service => {
     const [layers, line] = [layersOf(name, 0), first?.line ?? 1];
     const each = (...path: readonly string[]): readonly unknown[] => valuesInLayers(layers, path);
-    const envFiles = each('env_file')
-      .flat()
-      .map((entry) => ({
-        path: expand(textAt(entry) || textAt(entry, 'path')),
-        isOptional: textAt(entry, 'required') === 'false',
-      }));
-    const referred = [
-      ...envFiles.flatMap(({ path, isOptional }) => (isOptional ? [] : path)),
-      ...each('extends', 'file').map((path) => textAt(path)),
-    ];
+    const envFiles = each('env_file').flatMap((value) => {
+      const layer = layers.findLast((one) => valueAt(one, 'env_file') === value);
+      return envFileEntries(value).map((entry) => {
+        const path = expand(entry.path);
+        return { ...entry, path, values: envFileVariables(files, path, firstLineOf(layer)) };
+      });
+    });
+    const extended = each('extends', 'file').map((path) => textAt(path));
     const mounts = [...each('volumes'), ...each('configs')].flat().map((volume): Mount => {
       const [source = '', target = ''] = expand(volume).split(/:(?=\/)|:\w+$/);
       return {
@@ -111,8 +122,9 @@ export function servicesOf(
         : expand(part),
     );
     const environment = Object.fromEntries([
-      ...envFiles.flatMap(({ path }) =>
-        [files.find(path) ?? []].flat().flatMap((file) => Object.entries(propertiesOf(file))),
+      ...interpolatedInOrder(
+        envFiles.flatMap(({ values }) => Object.entries(values ?? {})),
+        variables,
       ),
       ...each('environment')
         .flatMap(tableOf)
@@ -158,7 +170,8 @@ export function servicesOf(
           .flat()
           .some((port) => /\b9092\b/.test(JSON.stringify(port))),
       missingFiles: [
-        ...referred.filter((path) => files.find(path) === undefined),
+        ...envFiles.flatMap(({ path, isOptional, values }) => (values === null && !isOptional ? path : [])),
+        ...extended.filter((path) => files.find(path) === undefined),
         ...clientFiles.filter((path) => !files.has(path)),
       ],
       scripts,

@@ -2,6 +2,9 @@ import type { ConfigTexts } from '../../engine/configs/config-def.ts';
 import type { YamlDocument } from './read-yaml.ts';
 import type { SplitInput } from './split-input.ts';
 
+/** Returns the text of an `env_file` by its path in a Compose file, or null if it cannot be read. */
+export type EnvFileReader = (reference: string) => string | null;
+
 /** A file, or pasted text with an empty path. */
 export interface GivenFile extends Omit<SplitInput, 'yaml'> {
   readonly path: string;
@@ -10,6 +13,7 @@ export interface GivenFile extends Omit<SplitInput, 'yaml'> {
   readonly firstLine: number;
   readonly documents: readonly YamlDocument[];
   readonly isScript: boolean;
+  readonly readEnvFile: EnvFileReader | undefined;
 }
 
 /** The files of one import, as a Compose file refers to them. */
@@ -42,17 +46,28 @@ export class GivenFiles {
     return this.all.some(({ path }) => baseName(path) === baseName(reference));
   }
 
+  /** Returns whether a given file's path ends with this whole path. */
+  hasPath(reference: string): boolean {
+    const wanted = segmentsOf(reference);
+    return this.all.some(({ path }) => commonLength(segmentsOf(path), wanted) === wanted.length);
+  }
+
   isReferredTo(file: GivenFile): boolean {
     return [...this.#byReference.values()].includes(file);
   }
 
+  /** Returns the file that has this line. */
+  at(line: number): GivenFile | undefined {
+    return this.all.findLast(({ firstLine }) => firstLine <= line);
+  }
+
   /** Returns the path of the file that has this line. */
   pathAt(line: number): string {
-    return this.all.findLast(({ firstLine }) => firstLine <= line)?.path ?? '';
+    return this.at(line)?.path ?? '';
   }
 }
 
-export function propertiesOf({ settings }: GivenFile): ConfigTexts {
+export function propertiesOf({ settings }: Pick<GivenFile, 'settings'>): ConfigTexts {
   return Object.fromEntries(settings.map(({ name, value }) => [name, value]));
 }
 

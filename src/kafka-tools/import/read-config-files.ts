@@ -12,7 +12,7 @@ import { isKafkaSetting, readSettings, type Setting } from './read-settings.ts';
 import { readStrimzi } from './read-strimzi.ts';
 import { flatten, type YamlDocument } from './read-yaml.ts';
 import { scriptCommands } from './script-commands.ts';
-import type { ComposeContext } from './compose-services.ts';
+import { dotEnvVariables, type ComposeContext } from './compose-services.ts';
 import { KAFKA_IMAGE } from './kafka-images.ts';
 import { withScripts } from './script-files.ts';
 
@@ -28,8 +28,10 @@ export function readConfigFiles(files: GivenFiles, declared: DeclaredCluster): r
       if (found.length > 0) noteForm(form, file);
       return found;
     });
-  const variables = new Map(files.all.flatMap((file) => Object.entries(propertiesOf(file))));
   const compose = ofForm('compose');
+  const variables = new Map(
+    [dotEnvVariables(compose, files), ...files.all.map(propertiesOf)].flatMap((values) => Object.entries(values)),
+  );
   const applications: SettingsSource[] = [...readCompose(compose, { variables, files }, declared)];
   readStrimzi(ofForm('strimzi'), files, declared);
   for (const file of files.all)

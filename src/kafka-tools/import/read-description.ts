@@ -3,7 +3,7 @@ import { NOTES } from './config-notes.ts';
 import { declaresAnything, emptyDeclaration, type DeclaredCluster } from './declared-cluster.ts';
 import { DescriptionError, type DescribedCluster } from './described-cluster.ts';
 import { foreignFormOf, isScript } from './file-forms.ts';
-import { baseName, GivenFiles, type GivenFile } from './given-files.ts';
+import { baseName, GivenFiles, type EnvFileReader, type GivenFile } from './given-files.ts';
 import { readConfigFiles } from './read-config-files.ts';
 import { readToolOutput } from './read-tool-output.ts';
 import { createYamlParser } from './read-yaml.ts';
@@ -19,6 +19,8 @@ export const NOT_A_DESCRIPTION =
 export interface ImportSource {
   readonly name: string;
   readonly text: string;
+  /** The page has no access to a file's folder, and leaves this out. */
+  readonly readEnvFile?: EnvFileReader;
 }
 
 interface Place {
@@ -43,10 +45,10 @@ export function readDescription(sources: readonly ImportSource[]): DescriptionRe
   if (sources.every(({ text }) => text.trim() === '')) return { ok: false, line: 1, reason: 'the text is empty' };
   // The readers number the lines of all sources in one sequence, with an empty line between two sources.
   let nextLine = 1;
-  const inputs = sources.map(({ name, text }) => {
+  const inputs = sources.map(({ name, text, readEnvFile }) => {
     const firstLine = nextLine;
     nextLine += splitLines(text).length + 1;
-    return { path: name, text, firstLine };
+    return { path: name, text, firstLine, readEnvFile };
   });
   const placeOf = (line: number): Place => {
     const { path = '', firstLine = 1 } = inputs.findLast((input) => input.firstLine <= line) ?? {};
