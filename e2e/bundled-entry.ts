@@ -2,6 +2,7 @@
 
 export { billOnce } from '../src/lessons/course/code/consumers.ts';
 export { lessonJson } from '../src/lessons/format/lesson-json.ts';
+export { decodeHandIn } from '../src/lessons/results/hand-in.ts';
 export { decodeResultLink } from '../src/lessons/results/result-link.ts';
 export { highWatermark } from '../src/lessons/course/first-steps/high-watermark.ts';
 export { inSyncReplicas } from '../src/lessons/course/first-steps/in-sync-replicas.ts';

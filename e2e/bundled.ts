@@ -25,6 +25,7 @@ export const {
   builtInScenarios,
   CONCEPTS,
   consumerOf,
+  decodeHandIn,
   decodeLink,
   decodeResultLink,
   describeHostDivergence,

@@ -36,14 +36,12 @@ test('seeds keep the causes and places that shared links and results depend on',
       .map(({ causeId, cause }) => [causeId, ...cause.diagnosis.place].join(' '))
       .join(', '),
   );
-  expect(chosen).toMatchInlineSnapshot(`
-    [
-      "broker-link b1 b2, dead-broker b1, broker-link b2 b3, throttle b3",
-      "producer-link checkout b2, wrong-topic checkout, size-limit b1, producer-link checkout b2",
-      "traffic, slow-release billing, traffic, slow-release billing",
-      "poll-interval billing, shared-group analytics, retries checkout b2, poll-interval billing",
-    ]
-  `);
+  expect(chosen).toEqual([
+    'broker-link b1 b2, dead-broker b1, broker-link b2 b3, throttle b3',
+    'producer-link checkout b2, wrong-topic checkout, size-limit b1, producer-link checkout b2',
+    'traffic, slow-release billing, traffic, slow-release billing',
+    'poll-interval billing, shared-group analytics, retries checkout b2, poll-interval billing',
+  ]);
 });
 
 test('Another case visits every cause of an alert before it repeats one', () => {

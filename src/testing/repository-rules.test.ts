@@ -17,6 +17,7 @@ const GENERATED = [
   'src/testing/released/c74dcc64',
   'src/testing/released/9c408ad2',
   'src/testing/released/cb820da6',
+  'src/testing/released/f7a3ddf0',
   'src/engine/protocol/spec',
 ];
 

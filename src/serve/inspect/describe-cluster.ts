@@ -25,7 +25,7 @@ export function describeCluster(run: ServedRun, gateway: Gateway, starts: FetchS
       id,
       address: formatAddress(gateway.addressOf(id)),
       status: statusOf(runnerOf(world, brokerHost(id))),
-      isRegistered: image.known ? image.liveBrokers.includes(id) : null,
+      isRegistered: image.known && image.liveBrokers.includes(id),
     })),
     topics: image.topics
       .filter(({ internal }) => !internal)

@@ -66,7 +66,7 @@ test('describe reports no dead controller, no unknown registration and no client
   await cluster.cutLink({ clientId: 'later' }, 1);
   await cluster.kill('zk1');
   const { brokers, ...rest } = await cluster.describe();
-  expect(brokers.map(({ isRegistered }) => isRegistered)).toEqual([null, null, null]);
+  expect(brokers.map(({ isRegistered }) => isRegistered)).toEqual([false, false, false]);
   expect(rest).toMatchObject({ controller: null, isComplete: false, clientIds: [] });
   const kraft = await startTestCluster();
   await kraft.pause('c101');

@@ -201,8 +201,11 @@ export interface BrokerDescription {
   /** The broker's `host:port`. */
   readonly address: string;
   readonly status: 'starting' | 'running' | 'paused' | 'stopped' | 'killed' | 'poweredOff';
-  /** Whether the controller considers the broker alive, as it does until a session expires. Null if no server knows. */
-  readonly isRegistered: boolean | null;
+  /**
+   * Whether the controller considers the broker alive, as it does until a session expires. If no server knows, it is
+   * false, and so is the description's `isComplete`.
+   */
+  readonly isRegistered: boolean;
 }
 
 export interface TopicDescription {

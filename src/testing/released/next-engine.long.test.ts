@@ -2,7 +2,9 @@ import 'fake-indexeddb/auto';
 import { expect, test, vi } from 'vitest';
 import type * as Timing from '../../engine/world/timing-profile.ts';
 import { opened, RELOAD, stubBrowserStorage } from '../../runtime/run-worker/open-run.test-support.ts';
-import { cli, LINKS, pathOf, read, RELEASES, runOf, SCENARIOS } from './releases.ts';
+import term from './f7a3ddf0/term.json';
+import { changedCells, parseCsv } from './score-tables.ts';
+import { argumentsOf, cli, LINKS, pathOf, read, RELEASES, runOf, SCENARIOS } from './releases.ts';
 import { restoreReleasedDatabases } from './released-storage.test-support.ts';
 import { readScenarioText } from '../../runtime/cues/read-scenario.ts';
 import { playScenario } from '../../runtime/in-process/play-scenario.ts';
@@ -78,6 +80,11 @@ test.each([
   const { status, output } = await cli('run', pathOf(name));
   expect(output).toContain(`made by engine version ${version}, and this is version 1000`);
   expect(status).toBe(0);
+});
+
+test.each(term.tables)('highwater $line changes no mark to another number', async ({ line, rows }) => {
+  const { output } = await cli(...argumentsOf('f7a3ddf0', line));
+  expect(changedCells(parseCsv(output), rows, { isSameEngine: false })).toEqual([]);
 });
 
 test('a siteReload whose flush numbers do not fit plays as a plain power cut', () => {

@@ -2,15 +2,40 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { runCli } from '../../cli/cli.ts';
 import { highwater } from '../built-command.ts';
 import additions from './cb820da6/additions.json';
-import { cli, missingPaths, pathOf } from './releases.ts';
+import laterAdditions from './f7a3ddf0/additions.json';
+import { argumentsOf, cli, missingPaths } from './releases.ts';
 
-/** The command lines and HTTP requests that release cb820da6 added. */
+/** The command lines and HTTP requests that the releases from cb820da6 on added. */
 
-test.each(additions.calls)(
-  'highwater $line works as it did',
-  ({ line, status = 0, prints, names, keys, has, failures }) => {
-    const args = line.split(' ').map((arg) => (/\.(jsonl?|txt)$/.test(arg) ? pathOf(`cb820da6/${arg}`) : arg));
-    const { status: actual, out, err } = highwater(args);
+interface Call {
+  line: string;
+  input?: string;
+  status?: number;
+  prints?: string;
+  names?: string[];
+  keys?: string[];
+  has?: object;
+  failures?: object[];
+}
+
+interface Step {
+  ctl: string;
+  method: string;
+  fields: object;
+  fails?: boolean;
+  prints?: string;
+  result?: unknown;
+}
+
+const ADDITIONS: { release: string; calls: Call[]; serve: { line: string; startLine: string[]; steps: Step[] } }[] = [
+  additions,
+  laterAdditions,
+];
+
+test.each(ADDITIONS.flatMap(({ release, calls }) => calls.map((call) => ({ release, ...call }))))(
+  'highwater $line works as it did in $release',
+  ({ release, line, input, status = 0, prints, names, keys, has, failures }) => {
+    const { status: actual, out, err } = highwater(argumentsOf(release, line), input);
     expect(actual, err).toBe(status);
     expect(out).toMatch(new RegExp(prints ?? ''));
     for (const name of names ?? []) expect(out).toContain(name);
@@ -26,7 +51,6 @@ test('serve passes the released variables to its command', () => {
   expect(out.split(/[\n,]/)).toEqual(expect.arrayContaining(additions.serve.environment));
 });
 
-type Step = (typeof additions.serve.steps)[number];
 type Caller = (step: Step, url: string, token: string) => Promise<{ fails: boolean; text: string; result: unknown }>;
 
 const overHttp: Caller = async ({ method, fields }, url, token) => {
@@ -45,14 +69,15 @@ const withCtl: Caller = async ({ ctl }, url, token) => {
   return { fails: status !== 0, text: output, result: output === '' ? null : JSON.parse(output) };
 };
 
-test.each([
-  ['over HTTP', overHttp],
-  ['with ctl', withCtl],
-])(
-  'every method of a served cluster works %s',
-  async (_, call) => {
+test.each(
+  ADDITIONS.flatMap(({ release, serve }) => [
+    [release, 'over HTTP', overHttp, serve] as const,
+    [release, 'with ctl', withCtl, serve] as const,
+  ]),
+)(
+  'every method that %s added to a served cluster works %s',
+  async (_release, _way, call, { line, startLine, steps }) => {
     onTestFinished(() => void vi.unstubAllEnvs());
-    const { line, startLine, steps } = additions.serve;
     let exited: Promise<number> | undefined;
     const printed = await new Promise<string>((out) => {
       exited = runCli(`serve ${line} --json --port 0`.split(' '), { out, err: () => undefined });

@@ -46,7 +46,7 @@ test.each(LESSON_FILES)('%s is accepted unchanged, and its statements are true',
   const { $schema: _, ...lesson } = JSON.parse(read(name)) as Record<string, unknown>;
   const parsed = parseLessonText(read(name));
   // A teacher's file leaves out the defaults, and a translation that equals the original.
-  expect(parsed.ok && (name.startsWith('cb820da6') ? lessonJson(parsed.lesson) : parsed.lesson)).toEqual(lesson);
+  expect(parsed.ok && (name.includes('/lessons/') ? lessonJson(parsed.lesson) : parsed.lesson)).toEqual(lesson);
   expect(await cli('lessons', '--check', pathOf(name), '--seeds', '1')).toMatchObject({ status: 0 });
 });
 

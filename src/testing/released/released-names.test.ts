@@ -9,6 +9,7 @@ import { FIELD_NAMES } from '../../scenario/links/readable-link.ts';
 import latest from './9c408ad2/interfaces.json';
 import first from './c74dcc64/interfaces.json';
 import additions from './cb820da6/additions.json';
+import laterAdditions from './f7a3ddf0/additions.json';
 import { cli, runOf } from './releases.ts';
 
 describe.each([
@@ -50,17 +51,17 @@ test('links accept every released field and panel', () => {
     expect(JSON.stringify(runOf(`#/1/first-look?panel=${panel}`))).toContain(`"panel":"${panel}"`);
 });
 
-describe('release cb820da6', () => {
-  test.each(additions.commands)('the command $type is accepted unchanged', (command) => {
+describe.each([additions, laterAdditions])('release $release', ({ commands, lessons, traceEvents }) => {
+  test.each<object>(commands)('the command $type is accepted unchanged', (command) => {
     expect(parseCommand(command)).toEqual({ ok: true, value: command });
   });
 
   test('every lesson id and trace event still exists', () => {
-    expect(BUILT_IN_LESSONS.map(({ id }) => id)).toEqual(expect.arrayContaining(additions.lessons));
-    expect(additions.traceEvents.filter((type) => traceFieldsOf(type) === null)).toEqual([]);
+    expect(BUILT_IN_LESSONS.map(({ id }) => id)).toEqual(expect.arrayContaining(lessons));
+    expect(traceEvents.filter((type) => traceFieldsOf(type) === null)).toEqual([]);
   });
+});
 
-  test('a link still chooses the stage and the group', () => {
-    expect(runOf(additions.address).look).toMatchObject({ stage: 'partitions', group: 'billing' });
-  });
+test('a link still chooses the stage and the group', () => {
+  expect(runOf(additions.address).look).toMatchObject({ stage: 'partitions', group: 'billing' });
 });

@@ -4,6 +4,7 @@ import { highwater, node } from '../built-command.ts';
 import { temporaryPath } from '../temporary-path.ts';
 import released from './9c408ad2/interfaces.json';
 import additions from './cb820da6/additions.json';
+import laterAdditions from './f7a3ddf0/additions.json';
 import { missingPaths, pathOf } from './releases.ts';
 
 const DESCRIBED_CLUSTER = `Topic: orders\tPartitionCount: 1\tReplicationFactor: 2\tConfigs:
@@ -18,6 +19,7 @@ billing  orders  0          1               1               0    reader-1     /1
 test.each([
   ['9c408ad2', 'every method works\n'],
   ['cb820da6', 'every new method works\n'],
+  ['f7a3ddf0', 'every new method works\n'],
 ])(
   'a program that uses every option and method of release %s still runs',
   (release, printed) => {
@@ -27,11 +29,20 @@ test.each([
   120_000,
 );
 
+test("a typed program of each release compiles with the package's declarations", () => {
+  const programs = ['9c408ad2', 'cb820da6', 'f7a3ddf0'].map((release) => pathOf(`typed/${release}.mts`));
+  const options = '--ignoreConfig --noEmit --strict --skipLibCheck --module nodenext --target es2022 --lib es2022';
+  const compiler = pathOf('../../../node_modules/typescript/bin/tsc');
+  expect(node([compiler, ...options.split(' '), ...programs])).toMatchObject({ out: '', status: 0 });
+});
+
 test('the library declares every released type', () => {
   const declared = readFileSync(pathOf('../../../lib/api/index.d.ts'), 'utf8').match(
     /(?<=export (type|interface) )\w+/g,
   );
-  expect(declared).toEqual(expect.arrayContaining([...released.library.types, ...additions.libraryTypes]));
+  expect(declared).toEqual(
+    expect.arrayContaining([...released.library.types, ...additions.libraryTypes, ...laterAdditions.libraryTypes]),
+  );
 });
 
 test.each([

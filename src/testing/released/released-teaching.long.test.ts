@@ -15,6 +15,7 @@ import stored from './cb820da6/local-storage.json';
 import progress from './cb820da6/progress.json';
 import teaching from './cb820da6/teaching.json';
 import { cli, pathOf, read } from './releases.ts';
+import { parseCsv } from './score-tables.ts';
 import { scoreTable } from '../../lessons/results/score-table.ts';
 import { verifyAll } from '../../lessons/results/verify-all.ts';
 import { classResults } from '../../lessons/results/class-results.ts';
@@ -58,9 +59,7 @@ test.each([
 test.each(teaching.results)('the results for $lesson give the released rows', async ({ lesson, rows }) => {
   const name = lessonOf(lesson)?.id ?? pathOf(`cb820da6/${lesson}`);
   const { output } = await cli('results', name, pathOf('cb820da6/results.txt'), '--csv');
-  const [header = [], ...lines] = output.split('\n').map((line) => line.match(/(?<=(^\uFEFF?|",)")[^"]*/g) ?? []);
-  const table = lines.map((cells) => Object.fromEntries(header.map((column, i) => [column, cells[i]])));
-  expect(table.filter((row) => row['Hints'] !== '')).toMatchObject(rows);
+  expect(parseCsv(output).filter((row) => row['Hints'] !== '')).toMatchObject(rows);
 });
 
 test('the results verify against the stored drafts, which count as unchanged', () => {

@@ -8,12 +8,14 @@ import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import additions from './cb820da6/additions.json';
 import teaching from './cb820da6/teaching.json';
 
-/** The releases that left links and browser storage. The folder of `cb820da6` holds only what that release added. */
+/** The releases that left links and browser storage. The folders of later ones hold only what they added. */
 export const RELEASES = ['c74dcc64', '9c408ad2'];
 
 export const LESSON_FILES = [
   ...RELEASES.map((release) => `${release}/lesson.json`),
   ...teaching.lessons.map(({ file }) => `cb820da6/${file}`),
+  'f7a3ddf0/lessons/failover.json',
+  'f7a3ddf0/lessons/exercise.json',
 ];
 
 interface Recorded {
@@ -39,7 +41,7 @@ export const LINKS = RELEASES.flatMap((release) =>
 );
 
 /** The scenario files and recordings, with the results that their release gave. */
-export const SCENARIOS = [...RELEASES, 'cb820da6'].flatMap((release) =>
+export const SCENARIOS = [...RELEASES, 'cb820da6', 'f7a3ddf0'].flatMap((release) =>
   Object.entries({
     ...(JSON.parse(read(`${release}/scenarios.json`)) as Record<string, Recorded & { exitStatus: number }>),
     ...(release === additions.release ? additions.cued : {}),
@@ -52,6 +54,14 @@ export function pathOf(name: string): string {
 
 export function read(name: string): string {
   return readFileSync(pathOf(name), 'utf8');
+}
+
+/** Splits a released command line. Its files are in the release's folder, and `$PORTS` stands for free ports. */
+export function argumentsOf(release: string, line: string): string[] {
+  return line
+    .replace('$PORTS', '--port 0')
+    .split(' ')
+    .map((arg) => (/\.(jsonl?|txt|yml)$/.test(arg) ? pathOf(`${release}/${arg}`) : arg));
 }
 
 export function runOf(link: string): SharedRun {
