@@ -1,5 +1,6 @@
 import { numberConfig } from '../engine/configs/effective-configs.ts';
 import { violationsOf } from '../engine/invariants/checker.ts';
+import { exempt } from '../engine/invariants/exemptions.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 import type { Command } from '../engine/world/command.ts';
 import { runnerOf, type World } from '../engine/world/world-state.ts';
@@ -14,57 +15,95 @@ import { isSwarmProcessor, PROCESSOR_GROUP, stopFencedProcessors } from './proce
 import { healProducers, TRANSACTIONAL_PRODUCER } from './producers.ts';
 import { hasFailedOver, toleratedFault } from './tolerated-faults.ts';
 import { isShareWorker } from './share-workers.ts';
+import { starvedClients } from './starved-clients.ts';
 
 const STEP_MS = 1000;
+
+/** The machines that stay failed while the others must recover. */
+interface FailedMachines {
+  readonly servers: readonly string[];
+  readonly client: string | null;
+}
 
 /**
  * Fails up to two servers that a healthy cluster can spare, and sometimes a client, and leaves them failed. Returns what
  * has not recovered within its bound. If everything has, it undoes the faults.
  */
 export function recoverWithoutRepair(host: ScheduleHost, progress: Progress, prng: Prng): readonly string[] {
-  const { world, checker } = host.player;
+  const { world } = host.player;
   const undos: Command[] = [];
+  const servers: string[] = [];
   // Only an expiring lock frees the records of a share consumer that stays paused.
   const client = oneIn(prng, 3)
     ? pick(prng, ['member-1', TRANSACTIONAL_PRODUCER])
     : (world.topology.hosts.find(isShareWorker) ?? null);
-  const issue = (commands: readonly Command[]): void => {
-    for (const command of commands) issueCommand(world, command);
-  };
-  const problemsAfter = (boundMs: () => number, problemsNow: () => readonly string[]): readonly string[] => {
-    for (const startMs = nowMs(world); violationsOf(checker).length === 0;) {
-      host.advance(nowMs(world) + STEP_MS);
-      const problems = problemsNow();
-      if (problems.length === 0 || nowMs(world) >= startMs + boundMs())
-        return problems.map((problem) => `${problem} within ${boundMs() / 1000} s`);
-      // An application restarts a client that a timeout has fenced.
-      const repairs = [...healProducers(world), ...healMembers(world), ...stopFencedProcessors(world)];
-      issue(repairs.filter((command) => 'machine' in command && command.machine !== client));
-    }
-    return [];
-  };
-  if (client !== null) issue(pick(prng, [kill, pause])(client).commands);
+  if (client !== null) issue(world, pick(prng, [kill, pause])(client).commands);
   for (let count = pick(prng, [1, 2]); count > 0; count--) {
     const fault = toleratedFault(world, prng);
     if (fault === null) break;
-    issue(fault.commands);
+    issue(world, fault.commands);
     undos.push(...fault.undo);
-    const problems = problemsAfter(failoverBound(world), () =>
+    servers.push(fault.machine);
+    const problems = problemsAfter(host, client, failoverBound(world), () =>
       hasFailedOver(world, fault.machine) ? [] : [`the cluster did not fail over from ${fault.machine}`],
     );
     if (problems.length > 0) return problems;
   }
+  const problems = waitForClients(host, progress, { servers, client });
+  if (problems.length === 0) issue(world, undos);
+  return problems;
+}
+
+/**
+ * Plays until the clients work again, and returns what has not resumed within the bound. Kafka has no bound for a client
+ * that is starved of metadata, so such a client is restarted, and then everything must resume within a second bound.
+ */
+export function waitForClients(host: ScheduleHost, progress: Progress, failed: FailedMachines): readonly string[] {
+  const { world, checker } = host.player;
   // Responses that were under way when the faults began are no progress.
   const sinceUs = world.nowUs + 1000 * STEP_MS;
-  const problems = problemsAfter(
-    () => clientBoundMs(world),
-    () =>
-      lastProgress(world, progress, client).flatMap(([what, atUs = 0]) =>
-        atUs < sinceUs ? [`${what} did not resume`] : [],
-      ),
-  );
-  if (problems.length === 0) issue(undos);
-  return problems;
+  const starved = new Set<string>();
+  const observe = (): readonly string[] => {
+    for (const client of starvedClients(world, failed.servers)) starved.add(client);
+    return lastProgress(world, progress, failed.client).flatMap(([what, atUs = 0]) =>
+      atUs < sinceUs ? [`${what} did not resume`] : [],
+    );
+  };
+  const wait = (): readonly string[] => problemsAfter(host, failed.client, () => clientBoundMs(world), observe);
+  const problems = wait();
+  if (problems.length === 0 || !exempt(checker.checkerState, { 'starved-metadata': starved.size > 0 })) return problems;
+  const restarts = [...starved].map((client) => kill(client));
+  for (const { commands } of restarts) issue(world, commands);
+  host.advance(nowMs(world) + STEP_MS);
+  for (const { undo } of restarts) issue(world, undo);
+  return wait();
+}
+
+/** Plays until there are no problems or the bound has passed, and returns those that are left. */
+function problemsAfter(
+  host: ScheduleHost,
+  failedClient: string | null,
+  boundMs: () => number,
+  problemsNow: () => readonly string[],
+): readonly string[] {
+  const { world, checker } = host.player;
+  for (const startMs = nowMs(world); violationsOf(checker).length === 0;) {
+    host.advance(nowMs(world) + STEP_MS);
+    const problems = problemsNow();
+    if (problems.length === 0 || nowMs(world) >= startMs + boundMs())
+      return problems.map((problem) => `${problem} within ${boundMs() / 1000} s`);
+    // An application restarts a client that a timeout has fenced.
+    const repairs = [...healProducers(world), ...healMembers(world), ...stopFencedProcessors(world)];
+    issue(
+      world,
+      repairs.filter((command) => 'machine' in command && command.machine !== failedClient),
+    );
+  }
+  return [];
+}
+
+function issue(world: World, commands: readonly Command[]): void {
+  for (const command of commands) issueCommand(world, command);
 }
 
 function lastProgress(

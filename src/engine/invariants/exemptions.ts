@@ -42,6 +42,8 @@ const OTHERS = [
   'late-commit',
   // A broker keeps the log of a deleted topic, and rejects its successor with INCONSISTENT_TOPIC_ID.
   'stale-topic-id',
+  // Two silent brokers kept a client from requesting metadata from a third (NetworkClient.leastLoadedNode).
+  'starved-metadata',
   // The cluster recovered only with an operator's restart or election, which Kafka needs too.
   'operator-needed',
 ] as const;
