@@ -10,7 +10,8 @@ export default defineConfig({
   testDir: 'e2e',
   projects: [
     { name: 'quick', testIgnore: '**/*.long.spec.ts' },
-    { name: 'long', testMatch: '**/*.long.spec.ts' },
+    { name: 'screenshots', testMatch: '**/screenshots.long.spec.ts' },
+    { name: 'long', testMatch: '**/*.long.spec.ts', testIgnore: '**/screenshots.long.spec.ts' },
   ],
   timeout: 240_000,
   expect: {

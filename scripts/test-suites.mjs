@@ -1,134 +1,127 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, relative } from 'node:path';
-import { stripVTControlCharacters } from 'node:util';
 import { findBrowser } from './browser.mjs';
 import { freePort } from './ports.mjs';
 import { programs, root, runPackage } from './run-step.mjs';
 
-/** @typedef {'quick' | 'long' | 'all'} Tier */
+/** @typedef {import('./test-run.mjs').PhaseResult} PhaseResult */
+/** @typedef {import('@playwright/test/reporter').JSONReportSuite} PlaywrightSuite */
+
+/** @type {PhaseResult} */
+const NO_TESTS = { passed: 0, skipped: 0, failures: [], files: [] };
 
 /**
- * @typedef {object} SuiteResult
- * @property {number} status The exit status of the test runner.
- * @property {number} passed
- * @property {number} failed
- * @property {number} skipped
- * @property {string[]} failedTests The file, title and start of the error of each failed test.
- * @property {{ name: string, ms: number }[]} files
+ * Runs Vitest on every core. By default it leaves one free, which is half of a small machine.
+ * @param {readonly string[]} args
+ * @param {Record<string, string>} env
  */
-
-/** @type {SuiteResult} */
-const NO_REPORT = { status: 1, passed: 0, failed: 0, skipped: 0, failedTests: [], files: [] };
-
-/**
- * Runs the `*.long.test.*` files in the long tier, and all others in the quick tier.
- * It uses every core. By default Vitest leaves one free, which is half of a small machine.
- * @param {Tier} tier
- * @param {string} shard Such as `2/3`, for the second third.
- * @returns {Promise<SuiteResult>}
- */
-export async function unitTests(tier, shard) {
-  const files = { quick: ['--exclude=**/*.long.test.*'], long: ['.long.test.'], all: [] }[tier];
-  const { status, report } = await withReport((file) =>
-    runPackage(programs.vitest, [
-      'run',
-      ...files,
-      `--shard=${shard}`,
-      '--maxWorkers=100%',
-      '--reporter=dot',
-      '--reporter=./scripts/hang-reporter.mjs',
-      '--reporter=json',
-      `--outputFile.json=${file}`,
-    ]),
+export function runVitest(args, env = {}) {
+  const reporters = ['dot', 'json', './scripts/failure-reporter.mjs'].map((name) => `--reporter=${name}`);
+  const words = ['run', ...args, '--maxWorkers=100%', ...reporters];
+  return withReport(
+    (file) => runPackage(programs.vitest, [...words, `--outputFile.json=${file}`], { env }),
+    resultOfVitest,
   );
-  if (report === null) return NO_REPORT;
-  return {
-    status,
-    passed: report.numPassedTests,
-    failed: report.numFailedTests,
-    skipped: report.numPendingTests + report.numTodoTests,
-    failedTests: report.testResults
-      .filter((file) => file.status === 'failed')
-      .map(({ name, assertionResults }) => {
-        const titles = assertionResults
-          .filter((test) => test.status === 'failed')
-          .map((test) => `${test.fullName} (${summaryOf(test.failureMessages[0])})`);
-        return `${relative(root, name)}: ${titles.join('; ') || 'outside its tests'}`;
-      }),
-    files: report.testResults.map(({ name, startTime, endTime }) => ({
-      name: relative(root, name),
-      ms: endTime - startTime,
-    })),
-  };
 }
 
-/**
- * Runs Playwright: the `*.long.spec.ts` files in the long tier, and all others in the quick tier.
- * @param {Tier} tier
- * @param {string} shard Such as `2/3`, for the second third.
- * @returns {Promise<SuiteResult>}
- */
-export async function browserTests(tier, shard) {
+/** @param {readonly string[]} args */
+export async function runPlaywright(args) {
   const browser = await findBrowser();
-  if (browser === null) return NO_REPORT;
-  const env = { HIGHWATER_BROWSER: browser, HIGHWATER_PORT: String(await freePort()) };
-  const args = ['test', '--reporter=list,json', `--project=${tier === 'all' ? '*' : tier}`, `--shard=${shard}`];
-  const { status, report } = await withReport((file) =>
-    runPackage(programs.playwright, args, { env: { ...env, PLAYWRIGHT_JSON_OUTPUT_FILE: file } }),
+  if (browser === null) return withRunnerFailure(NO_TESTS, 'No browser was found.');
+  const env = {
+    HIGHWATER_BROWSER: browser,
+    HIGHWATER_PORT: String(await freePort()),
+    PLAYWRIGHT_LIST_PRINT_FAILURES_INLINE: '1',
+  };
+  const words = ['test', '--reporter=list,json', ...args];
+  return withReport(
+    (file) => runPackage(programs.playwright, words, { env: { ...env, PLAYWRIGHT_JSON_OUTPUT_FILE: file } }),
+    resultOfPlaywright,
   );
-  if (report === null) return NO_REPORT;
-  const { expected, flaky, unexpected, skipped } = report.stats;
-  const files = report.suites.map((suite) => ({ name: `e2e/${suite.file}`, ms: durationOf(suite) }));
+}
+
+/**
+ * Returns the pattern with which either runner selects a title.
+ * @param {string} text
+ */
+export function escapeRegExp(text) {
+  return text.replaceAll(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
+}
+
+/**
+ * @param {import('vitest/node').JsonTestResults} report
+ * @returns {PhaseResult}
+ */
+function resultOfVitest(report) {
+  const files = report.testResults.map((file) => ({ ...file, name: relative(root, file.name).replaceAll('\\', '/') }));
+  const failures = files.flatMap(({ name: source, status, message, assertionResults }) => {
+    const failed = assertionResults.filter((test) => test.status === 'failed');
+    if (status === 'failed' && failed.length === 0) return [{ source, title: null, message }];
+    return failed.map((test) => ({ source, title: test.fullName, message: test.failureMessages?.[0] ?? '' }));
+  });
   return {
-    status,
-    passed: expected,
-    failed: unexpected + flaky,
-    skipped,
-    failedTests: report.suites.flatMap(failedSpecsOf),
-    files,
+    passed: report.numPassedTests,
+    skipped: report.numPendingTests + report.numTodoTests,
+    failures,
+    files: files.map(({ name, startTime, endTime }) => ({ name, ms: endTime - startTime })),
   };
 }
 
 /**
- * @param {import('@playwright/test/reporter').JSONReportSuite} suite
- * @returns {string[]}
+ * @param {import('@playwright/test/reporter').JSONReport} report
+ * @returns {PhaseResult}
  */
-function failedSpecsOf({ specs, suites = [] }) {
-  const own = specs
+function resultOfPlaywright({ stats, suites }) {
+  const failures = suites
+    .flatMap(specsOf)
     .filter(({ ok }) => !ok)
     .map(({ file, line, title, tests }) => {
-      const error = tests[0]?.results[0]?.error;
-      return `e2e/${file}: ${title} (${basename(error?.location?.file ?? file)}:${error?.location?.line ?? line}: ${summaryOf(error?.message)})`;
+      const { location = { file, line }, message = '' } = tests[0]?.results[0]?.error ?? {};
+      return { source: `e2e/${file}`, title, message: `${basename(location.file)}:${location.line}: ${message}` };
     });
-  return [...own, ...suites.flatMap(failedSpecsOf)];
+  const files = suites.map((suite) => {
+    const results = specsOf(suite).flatMap(({ tests }) => tests.flatMap((test) => test.results));
+    return { name: `e2e/${suite.file}`, ms: results.reduce((sum, { duration }) => sum + duration, 0) };
+  });
+  return { passed: stats.expected, skipped: stats.skipped, failures, files };
 }
 
 /**
- * @param {import('@playwright/test/reporter').JSONReportSuite} suite
- * @returns {number}
+ * @param {PlaywrightSuite} suite
+ * @returns {PlaywrightSuite['specs']}
  */
-function durationOf({ specs, suites = [] }) {
-  const own = specs.flatMap(({ tests }) => tests.flatMap(({ results }) => results.map(({ duration }) => duration)));
-  return [...own, ...suites.map(durationOf)].reduce((sum, ms) => sum + ms, 0);
-}
-
-/** Returns the start of an error on one line, for CI systems that keep only the end of the output. */
-function summaryOf(message = '') {
-  return stripVTControlCharacters(message).replaceAll(/\s+/g, ' ').slice(0, 400);
+function specsOf({ specs, suites = [] }) {
+  return [...specs, ...suites.flatMap(specsOf)];
 }
 
 /**
- * Runs a test runner that writes a JSON report to the given file. The report is null if the runner wrote none.
+ * Runs a test runner that writes a JSON report to the given file. If it fails without a failed test, as both do when they
+ * find none, that counts as one failure.
+ * @template Report
  * @param {(file: string) => Promise<number>} runTests
+ * @param {(report: Report) => PhaseResult} resultOf
+ * @returns {Promise<PhaseResult>}
  */
-async function withReport(runTests) {
+async function withReport(runTests, resultOf) {
   const folder = mkdtempSync(join(tmpdir(), 'highwater-'));
   try {
     const file = join(folder, 'report.json');
     const status = await runTests(file);
-    return { status, report: existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : null };
+    if (!existsSync(file)) return withRunnerFailure(NO_TESTS, `The test runner exited with ${status} and no report.`);
+    const result = resultOf(JSON.parse(readFileSync(file, 'utf8')));
+    if (status === 0 || result.failures.length > 0) return result;
+    return withRunnerFailure(result, `The test runner exited with ${status}, outside its tests.`);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
+}
+
+/**
+ * @param {PhaseResult} result
+ * @param {string} message
+ * @returns {PhaseResult}
+ */
+function withRunnerFailure(result, message) {
+  return { ...result, failures: [{ source: null, title: null, message }] };
 }

@@ -9,7 +9,7 @@ import { lessonSchema } from './lesson-schema.ts';
 
 const fitsSchema = new Ajv().compile({ ...lessonSchema() } as object);
 
-test('the published schema matches the parser (run `npm run lessons` to update it)', () => {
+test('the published schema matches the parser (npm run update rewrites it)', () => {
   expect(JSON.parse(readFileSync(new URL('../../public/lesson.schema.json', import.meta.url), 'utf8'))).toEqual(
     lessonSchema(),
   );

@@ -6,6 +6,7 @@ import { beforeLeaderEpochs } from '../scenario/built-in/before-leader-epochs.ts
 import type { Counterexample } from './counterexample.ts';
 import { DEFAULT_FAULT_KINDS, type FaultKind } from './fault-kinds.ts';
 import { clusterWith, firstCounterexample } from './search.test-support.ts';
+import { seedCount } from '../testing/sweep/seeds.ts';
 
 const SEED_COUNT = 300;
 /** Only one schedule in several hundred cuts the power of the last in-sync replica. The search stops at the first. */
@@ -76,7 +77,9 @@ test(
       cutsLastReplica,
     );
     expect(found).toMatchObject({ engineBug: null });
-    expect(firstCounterexample({ ...request, scenario: clusterWith('kraft') }, SEED_COUNT)).toBeNull();
+    expect(
+      firstCounterexample({ ...request, scenario: clusterWith('kraft') }, seedCount({ ci: 30, sweep: 300 })),
+    ).toBeNull();
   },
   TIMEOUT_MS,
 );
@@ -85,7 +88,7 @@ test.each(['kraft', 'zookeeper'] as const)(
   'acks=all, replication factor 3 and min ISR 2 keep every guarantee under the default faults in %s mode',
   (mode) => {
     const request = { scenario: clusterWith(mode), guarantees: LOG_GUARANTEES, faults: DEFAULT_FAULT_KINDS };
-    expect(firstCounterexample(request, SEED_COUNT / 2)).toBeNull();
+    expect(firstCounterexample(request, seedCount({ ci: 20, sweep: 150 }))).toBeNull();
   },
   TIMEOUT_MS,
 );

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { TraceRecord } from '../engine/machine/contract.ts';
 import { rarePathsOf } from './rare-paths.ts';
 import { playSwarmSeed } from './swarm.ts';
+import { firstSeeds, IS_SWEEP } from '../testing/sweep/seeds.ts';
 
 const SEED_COUNTS = { kraft: 50, zookeeper: 30 };
 const FAULTS = [
@@ -23,7 +24,7 @@ const FAULTS = [
 ];
 
 describe.each(['kraft', 'zookeeper'] as const)('the swarm in %s mode', (mode) => {
-  const seeds = Array.from({ length: SEED_COUNTS[mode] }, (_, i) => i + 1);
+  const seeds = firstSeeds({ ci: 8, sweep: SEED_COUNTS[mode] });
   const reached = new Set<string>();
   const lastOfType = new Map<string, TraceRecord>();
 
@@ -34,12 +35,13 @@ describe.each(['kraft', 'zookeeper'] as const)('the swarm in %s mode', (mode) =>
     expect(failure && `${failure.check}: ${failure.detail}`, replay).toBeNull();
   });
 
-  test('the seeds use the main faults and reach at least three quarters of the rare paths', () => {
-    expect(FAULTS.filter((type) => !reached.has(type))).toEqual([]);
-    const paths = rarePathsOf(mode).map(({ name }) => name);
-    const missed = paths.filter((name) => !reached.has(name));
-    expect(missed.length, missed.join(', ')).toBeLessThanOrEqual(paths.length / 4);
-  });
+  if (IS_SWEEP)
+    test('the seeds use the main faults and reach at least three quarters of the rare paths', () => {
+      expect(FAULTS.filter((type) => !reached.has(type))).toEqual([]);
+      const paths = rarePathsOf(mode).map(({ name }) => name);
+      const missed = paths.filter((name) => !reached.has(name));
+      expect(missed.length, missed.join(', ')).toBeLessThanOrEqual(paths.length / 4);
+    });
 
   test('the trace records survive JSON, which the history and saved traces use', () => {
     const records = [...lastOfType.values()];

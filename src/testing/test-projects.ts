@@ -1,8 +1,6 @@
-import { readdirSync, readFileSync } from 'node:fs';
 import type { TestProjectConfiguration } from 'vitest/config';
 import { bindImports } from './bind-imports.ts';
-
-const ROOT = new URL('../../', import.meta.url);
+import { testFiles } from './test-files.ts';
 
 /** A test file that mocks a module or installs IndexedDB would affect the files after it. */
 const NEEDS_ISOLATION = /\bvi\.mock\(|fake-indexeddb\/auto/;
@@ -18,7 +16,7 @@ const NODE_FLAGS = [
  * process and its modules where they can. A project does not inherit `--mode`.
  */
 export function testProjects(mode: string): TestProjectConfiguration[] {
-  const files = ['src', 'examples'].flatMap(testFilesIn).map((path) => ({ path, project: projectOf(path) }));
+  const files = testFiles().map(({ path, source }) => ({ path, project: projectOf(source) }));
   return ['node', 'dom', 'isolated', 'built'].map((name) => ({
     extends: true,
     mode,
@@ -27,20 +25,14 @@ export function testProjects(mode: string): TestProjectConfiguration[] {
       name,
       include: files.filter(({ project }) => project === name).map(({ path }) => path),
       globalSetup: name === 'built' ? ['scripts/build.mjs'] : [],
+      setupFiles: ['src/testing/sweep/property-seed.ts'],
       isolate: name === 'isolated',
       execArgv: NODE_FLAGS.filter((flag) => process.allowedNodeEnvironmentFlags.has(flag)),
     },
   }));
 }
 
-function testFilesIn(folder: string): string[] {
-  return readdirSync(new URL(folder, ROOT), { recursive: true, encoding: 'utf8' })
-    .filter((path) => /\.test\.tsx?$/.test(path))
-    .map((path) => `${folder}/${path.replaceAll('\\', '/')}`);
-}
-
-function projectOf(path: string): string {
-  const source = readFileSync(new URL(path, ROOT), 'utf8');
+function projectOf(source: string): string {
   if (source.includes('/built-command.ts') || /^import \{.*\bstartCluster\b/m.test(source)) return 'built';
   if (NEEDS_ISOLATION.test(source)) return 'isolated';
   return source.includes('@vitest-environment') ? 'dom' : 'node';

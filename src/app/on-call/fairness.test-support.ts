@@ -11,8 +11,9 @@ import { choose } from '../../lessons/on-call/seeds.ts';
 import { runLine } from './case-host.ts';
 import { caseWith, localCaseWorker } from './case.test-support.ts';
 import { readEvidence } from './read-evidence.ts';
+import { IS_SWEEP, seedCount } from '../../testing/sweep/seeds.ts';
 
-const SEED_COUNT = 10;
+const SEED_COUNT = seedCount({ ci: 1, sweep: 10 });
 /** The wait outlasts the controller's first check for preferred leaders, and every timeout of the clients. */
 const WAIT_UNTIL_MS = 360_000;
 const TIMEOUT_MS = 120_000;
@@ -42,7 +43,8 @@ export function testFairness(alert: AlertName): void {
     const others = CAUSE_IDS[alert].filter(
       (id) => id !== causeId && !(causeId === 'dead-broker' && id === 'failed-disk'),
     );
-    test.each(others)(
+    // CI tries one wrong repair for each cause.
+    test.each(IS_SWEEP ? others : others.slice(0, 1))(
       'is not solved by the repair of %s',
       (other) => {
         const run = new OnCallRun(caseWith(causeId));

@@ -13,7 +13,7 @@ In a cluster with a \`network\`, these have an effect in the broker's entry ther
 
 ${LISTENER_CONFIGS.map((name) => `- \`${name}\``).join('\n')}`;
 
-test('docs/reference/configs.md lists the supported configs (update it with vitest -u)', async () => {
+test('docs/reference/configs.md lists the supported configs (npm run update rewrites it)', async () => {
   const sections = (['topic', 'broker', 'producer', 'consumer'] as const).map((owner) => {
     const kraft = supportedConfigs(owner, '4.4');
     const zooKeeper = supportedConfigs(owner, '3.9');

@@ -12,7 +12,7 @@ This page is generated from \`src/engine/protocol/advertised-apis.ts\`.
 | Key | API | KRaft mode | ZooKeeper mode |
 | --: | --- | --- | --- |`;
 
-test('docs/reference/apis.md lists the served APIs (update it with vitest -u)', async () => {
+test('docs/reference/apis.md lists the served APIs (npm run update rewrites it)', async () => {
   const rows = (Object.keys(API_KEYS) as ApiName[])
     .sort((a, b) => API_KEYS[a] - API_KEYS[b])
     .flatMap((api) => {

@@ -3,7 +3,7 @@ import { javaNames } from '../../engine/client/application/java-listing.ts';
 import { STATEMENT_NAMES, statementOf } from '../../engine/client/application/statements.ts';
 import { STATEMENT_TEXTS } from './statement-texts.ts';
 
-test('docs/reference/statements.md matches the statement table (update it with vitest -u)', async () => {
+test('docs/reference/statements.md matches the statement table (npm run update rewrites it)', async () => {
   const names = javaNames({ program: [], topic: 'orders', outputTopic: 'invoices' });
   const page = [
     '# Statements',

@@ -4,6 +4,7 @@ import { checkLesson, seedsOf } from '../check-lesson.ts';
 import { inEachMode, inMode } from '../modes.ts';
 import { parseLesson } from '../parse-lesson.ts';
 import { lessonJson } from '../format/lesson-json.ts';
+import { seedCount } from '../../testing/sweep/seeds.ts';
 
 /** Defines tests that verify each lesson of a chapter against its run. */
 export function playChapter({ id, lessons }: Chapter): void {
@@ -14,7 +15,7 @@ export function playChapter({ id, lessons }: Chapter): void {
       );
     });
     for (const lesson of lessons.map((one) => inMode(one, 'kraft'))) {
-      test.each(seedsOf(lesson, 5))(
+      test.each(seedsOf(lesson, seedCount({ ci: 1, sweep: 5 })))(
         `${lesson.id}: what it says is true, its solution reaches its goals, and doing nothing reaches none, on seed %i`,
         (seed) => {
           expect(checkLesson(lesson, seed).problems).toEqual([]);

@@ -8,6 +8,7 @@ import { dockerScenario, type DockerBroker } from '../../testing/docker-cluster.
 import { logMessagesOf } from '../logs/log-table.ts';
 import { connectionOf } from '../network-view.ts';
 import { projectNetwork } from './project-network.ts';
+import { seedCount } from '../../testing/sweep/seeds.ts';
 
 const ONE = 'PLAINTEXT://:9092';
 const TWO = `${ONE},HOST://:29092`;
@@ -146,7 +147,7 @@ describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
           [2, 2],
         ]);
       }),
-      { seed: 60, numRuns: 20 },
+      { seed: 60, numRuns: seedCount({ ci: 6, sweep: 20 }) },
     );
   }, 180_000);
 });

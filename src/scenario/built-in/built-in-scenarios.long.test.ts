@@ -13,7 +13,7 @@ const GOLDEN = JSON.parse(readFileSync(new URL('../golden-hashes.json', import.m
   engineVersion: number;
   traceHashes: Record<string, string>;
 };
-const RENEW = 'After an intended change, run: npm run goldens';
+const RENEW = 'After an intended change, run: npm run update';
 
 const VARIANTS = builtInScenarios.flatMap(variantsOf);
 

@@ -10,7 +10,7 @@ export interface Variant {
   readonly scenario: Scenario;
 }
 
-/** `npm run goldens` computes these times, so that a link can be parsed without playing its scenario. */
+/** `npm run update` computes these times, so that a link can be parsed without playing its scenario. */
 const TIMES: Readonly<Record<string, readonly number[]>> = cueTimes;
 
 const VARIANTS = new Map<string, readonly Variant[]>();
@@ -32,7 +32,7 @@ function variantOf(written: CuedScenario, mode: ClusterMode): Variant {
   const key = `${written.name} (${mode})`;
   const source = { ...written, cluster: { ...written.cluster, mode } };
   const times = [...(TIMES[key] ?? [])];
-  // A new cue has no time until `npm run goldens` has run, which itself loads this module.
+  // A new cue has no time until `npm run update` has run, which itself loads this module.
   return { key, source, scenario: replaceCues(source, () => times.shift() ?? 0) };
 }
 

@@ -71,7 +71,7 @@ function fieldLines(fields: FieldSpecs, indent: string): string[] {
   ]);
 }
 
-test('docs/reference/commands.md matches the command table (update it with vitest -u)', async () => {
+test('docs/reference/commands.md matches the command table (npm run update rewrites it)', async () => {
   const sections = Object.entries(HEADINGS).flatMap(([target, heading]) => [
     `## ${heading}`,
     ...Object.entries<CommandSpec>(COMMANDS)

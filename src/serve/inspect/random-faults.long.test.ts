@@ -13,6 +13,7 @@ import { servedScenario } from '../options.ts';
 import type { Cluster, ClusterDescription, GroupDescription } from '../run/api.ts';
 import { ServedRun } from '../run/served-run.ts';
 import { RunningCluster } from '../running-cluster.ts';
+import { firstSeeds } from '../../testing/sweep/seeds.ts';
 
 // Only the test advances time, so a seed repeats exactly.
 vi.mock('node:timers/promises', () => ({ setTimeout: () => Promise.resolve() }));
@@ -90,7 +91,7 @@ function inspect({ run, cluster }: { run: ServedRun; cluster: Cluster }, before:
   ];
 }
 
-test.each(MODES.flatMap((mode) => [1, 2, 3].map((seed) => ({ mode, seed }))))(
+test.each(MODES.flatMap((mode) => firstSeeds({ ci: 1, sweep: 3 }).map((seed) => ({ mode, seed }))))(
   'inspection during random faults never contradicts an acknowledgement ($mode, seed $seed)',
   async ({ mode, seed }) => {
     const served = await startWithoutClock(mode, seed);

@@ -9,6 +9,7 @@ import { parseScenario } from '../../scenario/format/parse-scenario.ts';
 import { compose, kraftNode, threeNodes, ZOOKEEPER } from '../../testing/docker-questions/compose-files.ts';
 import { checkConnections } from './check-connections.ts';
 import type { ConnectionReport } from './connection-report.ts';
+import { seedCount } from '../../testing/sweep/seeds.ts';
 
 const read = (path: string): string => readFileSync(new URL(`../../testing/${path}`, import.meta.url), 'utf8');
 const check = (text: string): ConnectionReport =>
@@ -169,6 +170,6 @@ test('any file with one listener gets verdicts that the run confirms, and lines 
       expect(verdicts(report)).not.toContain(null);
       expectFixToWork(text, report);
     }),
-    { numRuns: 25 },
+    { numRuns: seedCount({ ci: 10, sweep: 25 }) },
   );
 });

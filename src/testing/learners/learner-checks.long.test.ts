@@ -2,8 +2,9 @@
 import { expect, test } from 'vitest';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { en } from '../../ui/i18n/en.ts';
-import { keptPromises, playVisit, type Visit } from './learner.ts';
+import { keptPromises, playVisit } from './learner.ts';
 import { failureReport, shrinkVisit } from './shrink-visit.ts';
+import type { Visit } from './visits.ts';
 
 /** A visit to the default cluster, in which each action is followed by a wait. */
 function visit(...steps: readonly (readonly [action: string, waitMs: number])[]): Visit {
@@ -29,6 +30,10 @@ test('committed records stay drawn after all brokers are killed, and the advice 
   const { count } = keptPromises;
   expect(await failureReport(outage)).toBeNull();
   expect(keptPromises.count).toBe(count + 1);
+});
+
+test('a stored visit fails if the page no longer offers one of its actions', async () => {
+  expect(await playVisit(visit(['Broker 9 kill', 0]))).toMatchObject({ property: 'a stored action is still offered' });
 });
 
 test('a false sentence fails, and shrinks to a link with the one action that shows it', async ({ onTestFinished }) => {

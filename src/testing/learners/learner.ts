@@ -1,12 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
-import { changePreferences, setUiState, type DetailLevel } from '../../app/store/playground-store.ts';
+import { changePreferences, setUiState } from '../../app/store/playground-store.ts';
 import { COMMANDS, type Command } from '../../engine/world/command.ts';
-import type { ClusterMode } from '../../engine/world/scenario.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
-import { createPrng, oneIn, pick, type Prng } from '../../simulation/prng.ts';
+import { createPrng, pick, type Prng } from '../../simulation/prng.ts';
 import { ACTION_WEIGHTS, offeredActions, type Action } from './actions.ts';
 import { adviceIn } from './advice.ts';
-import { bootedRun, type ClusterName } from './clusters.ts';
+import { bootedRun } from './clusters.ts';
 import { LearnerPage } from './learner-page.test-support.tsx';
 import { LearnerSession } from './learner-session.ts';
 import { Oracle } from './oracle.ts';
@@ -15,24 +14,7 @@ import { readScreen, type Screen } from './screen.ts';
 import { toSharedUiState } from '../../app/sharing/shared-ui-state.ts';
 import { SHARE_ACTION_WEIGHTS, TOPIC_ACTION_WEIGHTS } from './topic-actions.ts';
 import { checkStory, checkStoryIsPure } from './story-properties.ts';
-
-/** One learner's visit to the page. */
-export interface Visit {
-  readonly cluster: ClusterName;
-  readonly mode: ClusterMode;
-  readonly level: DetailLevel;
-  /** The view on which the visit starts. The default is Replicas. */
-  readonly stage?: 'partitions';
-  readonly steps: readonly Step[];
-}
-
-export interface Step {
-  /** The id of an action, `follow advice` or `read Korean`. Without it, `seed` chooses among the offered actions. */
-  readonly action?: string;
-  /** Decides the values that the learner enters. */
-  readonly seed?: number;
-  readonly waitMs: number;
-}
+import type { Step, Visit } from './visits.ts';
 
 export interface Failure {
   readonly property: string;
@@ -43,58 +25,11 @@ export interface Failure {
   readonly link: string;
 }
 
-/** Learners click at once, during a failover, or after it. */
-const MAX_WAITS_MS = [1, 1, 1000, 1000, 3000, 3000, 10_000, 16_000];
 /** This is enough for a session to expire, a broker to restart and catch up, and an admin call to time out. */
 const PROMISE_TIMEOUT_MS = 130_000;
 
 /** How often advice or a prediction was followed to its result. */
 export const keptPromises = { count: 0 };
-
-export function visitOf(seed: number): Visit {
-  const prng = createPrng(seed, 'learner');
-  const steps = Array.from({ length: 2 + prng.below(6) }, (): Step => ({
-    ...(oneIn(prng, 12) ? { action: 'follow advice' } : {}),
-    seed: prng.below(1e9),
-    waitMs: prng.below(oneIn(prng, 300) ? 150_000 : pick(prng, MAX_WAITS_MS)),
-  }));
-  return {
-    cluster: pick(prng, ['default', 'default', 'unclean', 'spareBroker']),
-    mode: seed % 2 === 1 ? 'kraft' : 'zookeeper',
-    level: oneIn(prng, 5) ? 'detailed' : 'simple',
-    steps: [
-      ...steps,
-      ...(oneIn(prng, 2) ? [{ action: 'read Korean', waitMs: 0 }] : []),
-      { action: 'follow advice', waitMs: 0 },
-    ],
-  };
-}
-
-export function zonesVisitOf(seed: number): Visit {
-  return { ...visitOf(seed), cluster: seed % 3 === 0 ? 'twoZones' : 'threeZones' };
-}
-
-/** Returns a visit that starts in the Partitions view. It is longer, because groups take time to react. */
-export function partitionsVisitOf(seed: number): Visit {
-  const prng = createPrng(seed, 'partitions learner');
-  const visit = visitOf(seed);
-  const opening = Array.from({ length: 3 }, (): Step => ({ seed: prng.below(1e9), waitMs: prng.below(20_000) }));
-  return {
-    ...visit,
-    cluster: pick(prng, ['default', 'unclean', 'group', 'group', 'processor', 'cleaned']),
-    level: 'simple',
-    stage: 'partitions',
-    steps: [...opening, ...visit.steps, { action: 'click Why?', waitMs: 0 }],
-  };
-}
-
-/** Returns a visit that begins by adding a share group beside a consumer group. */
-export function shareVisitOf(seed: number): Visit {
-  const prng = createPrng(seed, 'share learner');
-  const visit = partitionsVisitOf(seed);
-  const opening: Step = { action: 'add share group', waitMs: 8000 + prng.below(20_000) };
-  return { ...visit, mode: 'kraft', steps: [opening, ...visit.steps] };
-}
 
 /** Plays a visit, and returns the first property that the page breaks, or null. */
 export async function playVisit(visit: Visit, onLook: Learner['onLook'] = () => undefined): Promise<Failure | null> {
@@ -142,16 +77,19 @@ class Learner {
     this.screen = readScreen(this.page);
   }
 
-  async take(step: Step): Promise<void> {
-    const isReading = step.action === 'follow advice' || step.action === 'read Korean';
-    const offered = isReading ? [] : offeredActions(this.page, this.screen);
+  async take({ isOptional, ...step }: Step): Promise<void> {
+    const isPassive = ['wait', 'follow advice', 'read Korean'].includes(step.action ?? '');
+    const offered = isPassive ? [] : offeredActions(this.page, this.screen);
     const id = step.action ?? chooseAction(offered, this.screen, createPrng(step.seed ?? 0, 'action'));
-    this.taken.push({ ...step, action: id });
     const action = offered.find((one) => one.id === id);
+    if (action === undefined && isOptional === true) return this.take({ action: 'wait', waitMs: step.waitMs });
+    this.taken.push({ ...step, action: id });
     if (id === 'follow advice') await this.followAdvice();
     else if (id === 'read Korean') await this.readKorean();
-    // After shrinking, an action may no longer be offered.
-    else if (action !== undefined) await this.perform(action, createPrng(step.seed ?? 0, 'values'));
+    else if (id !== 'wait') {
+      check(action !== undefined, 'a stored action is still offered', id);
+      await this.perform(action, createPrng(step.seed ?? 0, 'values'));
+    }
     await this.wait(step.waitMs);
   }
 

@@ -1,31 +1,20 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { partitionsVisitOf, shareVisitOf, visitOf, zonesVisitOf } from './learner.ts';
+import { firstSeeds } from '../sweep/seeds.ts';
+import regressions from './regressions.json';
 import { failureReport } from './shrink-visit.ts';
+import { VISIT_KINDS, VISITS, type Visit } from './visits.ts';
 
-test.each([...Array.from({ length: 30 }, (_, i) => 1 + i), 181, 451, 802, 938, 1069, 1160])(
-  'the page shows and says only what is true to learner %i',
-  async (seed) => {
-    expect(await failureReport(visitOf(seed))).toBeNull();
-  },
-);
+for (const kind of VISIT_KINDS)
+  test.each(firstSeeds({ ci: 2, sweep: kind === 'replicas' ? 30 : 12 }))(
+    `the page shows and says only what is true during the ${kind} visit of learner %i`,
+    async (seed) => {
+      expect(await failureReport(VISITS[kind](seed))).toBeNull();
+    },
+  );
 
-test.each([1, 2, 3, 4, 5, 6, 7, 8, 11, 63, 71, 149, 166, 218, 264, 516])(
-  'the Partitions view shows and says only what is true to learner %i',
-  async (seed) => {
-    expect(await failureReport(partitionsVisitOf(seed))).toBeNull();
-  },
-);
-
-test.each([1, 2, 3, 4, 5, 6, 615])(
-  'a cluster in zones shows and says only what is true to learner %i',
-  async (seed) => {
-    expect(await failureReport(zonesVisitOf(seed))).toBeNull();
-  },
-);
-
-test.each([1, 3, 7, 94, 293, 390])('a share group shows and says only what is true to learner %i', async (seed) => {
-  expect(await failureReport(shareVisitOf(seed))).toBeNull();
+test.each(Object.entries(regressions))('%s', async (_, visit) => {
+  expect(await failureReport(visit as Visit)).toBeNull();
 });
 
 test.each<[string, readonly (readonly [action: string, waitMs: number])[]]>([

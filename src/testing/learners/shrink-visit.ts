@@ -1,9 +1,14 @@
-import { playVisit, type Failure, type Step, type Visit } from './learner.ts';
+import { playVisit, type Failure } from './learner.ts';
+import type { Step, Visit } from './visits.ts';
 
-/** Removes steps, and then waits, for as long as the same property fails. */
+/** Removes steps, then waits and then the seeds of values, for as long as the same property fails. */
 export async function shrinkVisit(failure: Failure): Promise<Failure> {
   let smallest = failure;
-  const replacements: readonly ((step: Step) => Step[])[] = [() => [], (step) => [{ ...step, waitMs: 0 }]];
+  const replacements: readonly ((step: Step) => Step[])[] = [
+    () => [],
+    (step) => [{ ...step, waitMs: 0 }],
+    ({ action = 'wait', waitMs }) => [{ action, waitMs }],
+  ];
   for (const replace of replacements) {
     for (let i = smallest.visit.steps.length - 1; i >= 0; i--) {
       const steps = smallest.visit.steps.flatMap((step, at) => (at === i ? replace(step) : [step]));
@@ -14,13 +19,9 @@ export async function shrinkVisit(failure: Failure): Promise<Failure> {
   return smallest;
 }
 
+/** Describes a failure, with its visit in the form that `regressions.json` takes. */
 export function describeFailure({ property, detail, visit, link }: Failure): string {
-  const steps = visit.steps.map(({ action, waitMs }) => (waitMs === 0 ? action : `${action}, wait ${waitMs} ms`));
-  return [
-    `Expected that ${property}: ${detail}`,
-    `${visit.cluster}, ${visit.mode}, ${visit.stage ?? visit.level}: ${steps.join('; ')}`,
-    link,
-  ].join('\n  ');
+  return [`Expected that ${property}: ${detail}`, JSON.stringify(visit), link].join('\n  ');
 }
 
 /** Plays a visit, and describes its shrunk failure. Returns null if it has none. */

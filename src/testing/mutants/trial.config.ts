@@ -24,8 +24,8 @@ export default defineConfig({
   test: {
     include: [
       'src/engine/{broker,control-plane,process,world}/**/*.test.ts',
-      'src/testing/{*-requests,kafka/differential/*}.test.ts',
-      'src/simulation/{regressions*,replaced-disk}.test.ts',
+      'src/testing/{*-requests,*-requests.long,kafka/differential/*}.test.ts',
+      'src/simulation/{regressions*,replaced-disk.long}.test.ts',
       'src/cli/conformance-{kraft,tools}.long.test.ts',
     ],
     setupFiles: 'src/testing/mutants/trial-setup.ts',

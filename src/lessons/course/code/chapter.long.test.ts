@@ -7,7 +7,9 @@ import { codeOf, openExercise } from '../../code/exercise.test-support.ts';
 import type { Code } from '../../format/code-exercise.ts';
 import { CLASS_SEEDS } from '../../lesson-link.ts';
 import { codeExercises } from './chapter.ts';
+import { IS_SWEEP } from '../../../testing/sweep/seeds.ts';
 
+const OTHER_SEEDS = IS_SWEEP ? CLASS_SEEDS : [];
 const CONSUMER = 'newConsumer subscribe';
 const BOTH = 'newConsumer newProducer subscribe';
 const loop = (before: string, perOrder: string, after: string): string =>
@@ -199,7 +201,7 @@ function firstFailure(id: string, code: Code, seed?: number): string {
 }
 
 describe.each(codeExercises.lessons.map((lesson) => [lesson.id, lesson] as const))('%s', (id, lesson) => {
-  test.each([lesson.run.seed, ...CLASS_SEEDS])('the starting code fails and the solution passes on seed %i', (seed) => {
+  test.each([lesson.run.seed, ...OTHER_SEEDS])('the starting code fails and the solution passes on seed %i', (seed) => {
     expect(checkLesson(lesson, seed).problems).toEqual([]);
   });
 
@@ -222,7 +224,7 @@ describe.each([
   ['code-commit-first', 'insertBill'],
   ['code-bill-once', 'insertBillIfAbsent'],
 ])('%s', (id, insert) => {
-  test.each([undefined, ...CLASS_SEEDS])('fails an early commitAsync() of single records on seed %s', (seed) => {
+  test.each([undefined, ...OTHER_SEEDS])('fails an early commitAsync() of single records on seed %s', (seed) => {
     const code = codeOf(`${CONSUMER} ${loop('commitAsync', insert, '')}`, { 'max.poll.records': '1' });
     expect(firstFailure(id, code, seed)).toBe('crash missing');
   });

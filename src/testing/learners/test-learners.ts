@@ -1,20 +1,14 @@
 import { parseArgs } from 'node:util';
-import {
-  busiestMomentOf,
-  keptPromises,
-  partitionsVisitOf,
-  playVisit,
-  shareVisitOf,
-  visitOf,
-  zonesVisitOf,
-} from './learner.ts';
+import { busiestMomentOf, keptPromises, playVisit } from './learner.ts';
 import { statementCounts } from './properties.ts';
 import { describeFailure, shrinkVisit } from './shrink-visit.ts';
+import { VISIT_KINDS, visitKindOf, VISITS } from './visits.ts';
 
 const { values, positionals } = parseArgs({
   options: {
     links: { type: 'boolean' },
     'no-shrink': { type: 'boolean' },
+    replicas: { type: 'boolean' },
     partitions: { type: 'boolean' },
     zones: { type: 'boolean' },
     share: { type: 'boolean' },
@@ -31,19 +25,9 @@ function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }
 
-const drawVisit =
-  values.partitions === true
-    ? partitionsVisitOf
-    : values.zones === true
-      ? zonesVisitOf
-      : values.share === true
-        ? shareVisitOf
-        : visitOf;
+const drawVisit = VISITS[VISIT_KINDS.find((kind) => values[kind] === true) ?? 'replicas'];
 if (values.links === true) {
-  for (const seed of seeds) {
-    const kinds = [visitOf, partitionsVisitOf, zonesVisitOf, partitionsVisitOf, shareVisitOf];
-    print(await busiestMomentOf((kinds[seed % kinds.length] ?? visitOf)(seed)));
-  }
+  for (const seed of seeds) print(await busiestMomentOf(VISITS[visitKindOf(seed)](seed)));
   process.exit(0);
 }
 let failedCount = 0;

@@ -91,7 +91,7 @@ test.each([
   expect(await cli(`serve --port 0 ${options}`)).toContain(message);
 });
 
-test('docs/test/control.md lists the methods (update it with vitest -u)', async () => {
+test('docs/test/control.md lists the methods (npm run update rewrites it)', async () => {
   const { commands } = addCtl(new Command(), { out: () => undefined, err: () => undefined }, () => undefined);
   const rows = METHOD_NAMES.map((name, i) => {
     const command = commands[i] as Command;

@@ -1,0 +1,91 @@
+import type { DetailLevel } from '../../app/store/playground-store.ts';
+import { required } from '../../engine/kernel/assert.ts';
+import type { ClusterMode } from '../../engine/world/scenario.ts';
+import { createPrng, oneIn, pick } from '../../simulation/prng.ts';
+import type { ClusterName } from './clusters.ts';
+
+/** One learner's visit to the page. */
+export interface Visit {
+  readonly cluster: ClusterName;
+  readonly mode: ClusterMode;
+  readonly level: DetailLevel;
+  /** The view on which the visit starts. The default is Replicas. */
+  readonly stage?: 'partitions';
+  readonly steps: readonly Step[];
+}
+
+export interface Step {
+  /** The id of an action, `wait`, `follow advice` or `read Korean`. Without it, `seed` chooses among the offered actions. */
+  readonly action?: string;
+  /** Whether the learner only waits if the page does not offer the action. Otherwise, that fails the visit. */
+  readonly isOptional?: true;
+  /** Decides the values that the learner enters. */
+  readonly seed?: number;
+  readonly waitMs: number;
+}
+
+export const VISIT_KINDS = ['replicas', 'partitions', 'zones', 'share'] as const;
+
+export type VisitKind = (typeof VISIT_KINDS)[number];
+
+/** Draws a visit of each kind from a seed. */
+export const VISITS: Readonly<Record<VisitKind, (seed: number) => Visit>> = {
+  replicas: visitOf,
+  partitions: partitionsVisitOf,
+  zones: zonesVisitOf,
+  share: shareVisitOf,
+};
+
+/** Learners click at once, during a failover, or after it. */
+const MAX_WAITS_MS = [1, 1, 1000, 1000, 3000, 3000, 10_000, 16_000];
+
+/** Returns the kind of a seed in a mixed sample. The cycle has an odd length, so that every kind meets both modes. */
+export function visitKindOf(seed: number): VisitKind {
+  const cycle = ['replicas', 'partitions', 'zones', 'partitions', 'share'] as const;
+  return required(cycle[seed % cycle.length], 'a kind of visit');
+}
+
+function visitOf(seed: number): Visit {
+  const prng = createPrng(seed, 'learner');
+  const steps = Array.from({ length: 2 + prng.below(6) }, (): Step => ({
+    ...(oneIn(prng, 12) ? { action: 'follow advice' } : {}),
+    seed: prng.below(1e9),
+    waitMs: prng.below(oneIn(prng, 300) ? 150_000 : pick(prng, MAX_WAITS_MS)),
+  }));
+  return {
+    cluster: pick(prng, ['default', 'default', 'unclean', 'spareBroker']),
+    mode: seed % 2 === 1 ? 'kraft' : 'zookeeper',
+    level: oneIn(prng, 5) ? 'detailed' : 'simple',
+    steps: [
+      ...steps,
+      ...(oneIn(prng, 2) ? [{ action: 'read Korean', waitMs: 0 }] : []),
+      { action: 'follow advice', waitMs: 0 },
+    ],
+  };
+}
+
+function zonesVisitOf(seed: number): Visit {
+  return { ...visitOf(seed), cluster: seed % 3 === 0 ? 'twoZones' : 'threeZones' };
+}
+
+/** Returns a visit that starts in the Partitions view. It is longer, because groups take time to react. */
+function partitionsVisitOf(seed: number): Visit {
+  const prng = createPrng(seed, 'partitions learner');
+  const visit = visitOf(seed);
+  const opening = Array.from({ length: 3 }, (): Step => ({ seed: prng.below(1e9), waitMs: prng.below(20_000) }));
+  return {
+    ...visit,
+    cluster: pick(prng, ['default', 'unclean', 'group', 'group', 'processor', 'cleaned']),
+    level: 'simple',
+    stage: 'partitions',
+    steps: [...opening, ...visit.steps, { action: 'click Why?', isOptional: true, waitMs: 0 }],
+  };
+}
+
+/** Returns a visit that begins by adding a share group beside a consumer group. */
+function shareVisitOf(seed: number): Visit {
+  const prng = createPrng(seed, 'share learner');
+  const visit = partitionsVisitOf(seed);
+  const opening: Step = { action: 'add share group', waitMs: 8000 + prng.below(20_000) };
+  return { ...visit, mode: 'kraft', steps: [opening, ...visit.steps] };
+}

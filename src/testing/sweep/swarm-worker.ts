@@ -1,0 +1,13 @@
+import { playSwarmSeed } from '../../simulation/swarm.ts';
+import { kindOfDetail } from './report.ts';
+import type { SeedResult } from './seed-pool.ts';
+
+process.on('message', (seed: number) => process.send?.(play(seed)));
+
+function play(seed: number): SeedResult {
+  const { failure, exemptions, player } = playSwarmSeed(seed, null);
+  return {
+    labels: [`mode ${player.world.scenario.cluster.mode}`, ...exemptions.map((name) => `exemption ${name}`)],
+    failure: failure && { kind: `${failure.check}: ${kindOfDetail(failure.detail)}`, detail: failure.detail },
+  };
+}

@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { resultOfStep, runPhases, summaryOf } from '../../scripts/test-run.mjs';
+
+async function runWithFailedTypes(keepsGoing: boolean) {
+  const started: string[] = [];
+  const phases = ['lint', 'types', 'tests'].map((name) => ({
+    name,
+    keepsGoing,
+    run: () => {
+      started.push(name);
+      return Promise.resolve(resultOfStep(name, name === 'types' ? 1 : 0));
+    },
+  }));
+  return { started, summary: summaryOf(await runPhases(phases, () => undefined)) };
+}
+
+test('a run stops after a failed phase, and names the phases that it left out', async () => {
+  const { started, summary } = await runWithFailedTypes(false);
+  expect(started).toEqual(['lint', 'types']);
+  expect(summary).toContain('  not run  tests');
+  expect(summary.slice(-2)).toEqual(['FAILED types: exit status 1', '1 passed, 1 failed']);
+});
+
+test('a run that keeps going still counts the failure', async () => {
+  expect((await runWithFailedTypes(true)).summary.at(-1)).toBe('2 passed, 1 failed');
+});
