@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { switchOn } from './server-switches.ts';
 
 /** Fonts from npm packages, so that screenshots do not depend on the fonts installed. */
 const FACES = [
@@ -11,32 +12,33 @@ const FACES = [
 const WEIGHTS = [400, 700] as const;
 const PACKAGES = new URL('../node_modules/@fontsource/', import.meta.url);
 const SCRIPT = /(<script type="module"[^>]*src=")([^"]+)(")/;
+const LOADER = '/own-fonts/first.js';
+
+export interface ServedFile {
+  readonly type: string;
+  readonly body: string | Buffer;
+}
+
+/** Makes the page use the test fonts. Call it before opening the page. */
+export function installTestFonts(page: Page): Promise<void> {
+  return switchOn(page, 'test-fonts');
+}
 
 /**
- * Serves the test fonts; call it before opening the page. It delays the page's script until they load, because the
- * first render measures text.
+ * Returns the file that the test fonts add or replace at a path, or null. The page's script waits until they have
+ * loaded, because the first render measures text.
  */
-export async function installTestFonts(page: Page): Promise<void> {
-  let script = '';
-  await page.route(
-    ({ pathname }) => pathname === '/',
-    async (route) => {
-      const html = await (await route.fetch()).text();
-      script = SCRIPT.exec(html)?.[2] ?? '';
-      await route.fulfill({ body: html.replace(SCRIPT, '$1/own-fonts/first.js$3'), contentType: 'text/html' });
-    },
-  );
-  await page.route('**/own-fonts/first.js', (route) =>
-    route.fulfill({ body: fontLoaderScript(script), contentType: 'text/javascript' }),
-  );
-  await page.route('**/own-fonts/*/*', (route) => {
-    const [face, weight] = new URL(route.request().url()).pathname.split('/').slice(-2).map(Number);
-    const { file } = FACES[face ?? 0] ?? FACES[0];
-    return route.fulfill({
-      body: readFileSync(new URL(file.replace('WEIGHT', String(weight)), PACKAGES)),
-      contentType: 'font/woff2',
-    });
-  });
+export function fileWithTestFonts(path: string): ServedFile | null {
+  if (path === '/') return { type: 'text/html', body: readPage().replace(SCRIPT, `$1${LOADER}$3`) };
+  if (path === LOADER) return { type: 'text/javascript', body: fontLoaderScript(SCRIPT.exec(readPage())?.[2] ?? '') };
+  const [, index, weight = ''] = /^\/own-fonts\/(\d)\/(\d+)$/.exec(path) ?? [];
+  const face = FACES[Number(index)];
+  if (face === undefined) return null;
+  return { type: 'font/woff2', body: readFileSync(new URL(face.file.replace('WEIGHT', weight), PACKAGES)) };
+}
+
+function readPage(): string {
+  return readFileSync('dist/index.html', 'utf8');
 }
 
 function fontLoaderScript(script: string): string {

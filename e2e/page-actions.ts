@@ -1,5 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { PanelName } from '../src/app/store/playground-store.ts';
+import { switchOn } from './server-switches.ts';
 import { waitForFrames } from './wait-for-frames.ts';
 
 /** Helpers that read and operate the page as a user would. */
@@ -70,7 +71,7 @@ export async function openPlaying(page: Page, link: string): Promise<void> {
 
 /** Keeps the machines' Workers from starting, which almost halves the cost of a page that is only looked at. */
 export async function holdMachines(page: Page): Promise<void> {
-  await page.route(/\/assets\/machine-worker-/, (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
+  await switchOn(page, 'hold-machines');
 }
 
 export function button(scope: Page | Locator, name: string): Locator {

@@ -102,6 +102,7 @@ for (const release of RELEASES) {
     const { expect: expected } = JSON.parse(saved) as SavedStorage;
     await page.route('**/empty', (route) => route.fulfill({ contentType: 'text/html', body: '' }));
     await page.goto('/empty');
+    await page.unrouteAll();
     await page.evaluate(restoreStorage, saved);
     await page.goto('/');
     await waitForMachines(page);

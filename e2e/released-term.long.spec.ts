@@ -35,6 +35,8 @@ test("the teacher's storage marks the hand-ins without another file", async ({ p
   const dialog = page.getByRole('dialog');
   await dialog.locator('textarea').fill(readFileSync(`${FOLDER}/results.txt`, 'utf8'));
   await button(dialog, 'Verify 2 links').click();
+  await expect(dialog.locator('tbody tr')).toHaveCount(2);
+  await expect(dialog.getByRole('progressbar')).toBeHidden();
   const [file] = await Promise.all([page.waitForEvent('download'), button(dialog, 'Export as CSV').click()]);
   const table = parseCsv(readFileSync(await file.path(), 'utf8'));
   const isSameEngine = term.engineVersion === ENGINE_VERSION;
