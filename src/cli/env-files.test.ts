@@ -58,7 +58,7 @@ test.each(['absent.env', 'env', 'env/binary'])('the import names %s, which is no
 });
 
 test('a file on the command line replaces the one in the folder, and may be outside it', () => {
-  const folder = project({ 'compose.yml': compose('k.env'), 'k.env': 'KAFKA_NUM_PARTITIONS=2', '../k.env': SEVEN });
+  const folder = project({ 'compose.yml': compose('a/k.env'), 'a/k.env': 'KAFKA_NUM_PARTITIONS=2', '../k.env': SEVEN });
   expect(importOf(folder, '../k.env').partitions).toBe('7');
 });
 
@@ -67,7 +67,7 @@ test.each([
   ['kafka.env', '2'],
 ])("only .env sets the Compose file's own variables: with %s the value is %s", (name, partitions) => {
   const environment = '    environment:\n      KAFKA_NUM_PARTITIONS: ${COUNT:-2}';
-  const folder = project({ 'compose.yml': compose(name, environment), [name]: 'COUNT=7' });
+  const folder = project({ 'compose.yml': compose(name, environment), [name]: 'N=7\nCOUNT=${N}' });
   expect(importOf(folder).partitions).toBe(partitions);
 });
 
@@ -79,4 +79,26 @@ test('the env_file of an extended service is beside the file of that service', (
     'base/k.env': SEVEN,
   });
   expect(importOf(folder, 'base/kafka.yml').partitions).toBe('7');
+});
+
+test('a given file belongs to the entry that names it, and not to another with the same name', () => {
+  const folder = project({ 'compose.yml': compose('[k.env, ../k.env]'), 'k.env': SEVEN, '../k.env': 'A=1' });
+  expect(importOf(folder, '../k.env')).toEqual({ partitions: '7', missing: [] });
+});
+
+test("a database that shares the broker's env_file is no broker", () => {
+  const folder = project({
+    'compose.yml': compose('.env', '  db: { image: postgres, env_file: .env }'),
+    '.env': 'KAFKA_NODE_ID=1\nKAFKA_PROCESS_ROLES=broker,controller',
+  });
+  expect(importPaths([join(folder, 'compose.yml')]).scenario.cluster.brokers).toHaveLength(1);
+});
+
+test('a value in single quotes reaches the application as it is', () => {
+  const folder = project({
+    'compose.yml': compose('[]', '  shop: { image: shop, env_file: shop.env, environment: { ACKS: 1 } }'),
+    'shop.env': "SPRING_KAFKA_PRODUCER_ACKS='${ACKS}'",
+  });
+  const { producers } = importPaths([join(folder, 'compose.yml')]).scenario.cluster;
+  expect(producers[0]?.config.configs['acks']).toBe('1');
 });

@@ -39,7 +39,7 @@ export interface ComposeCluster {
 
 /** Returns whether a service is a broker or a controller. Kafka's images also run one-off tools, with dummy settings. */
 export function isServer(service: Service): boolean {
-  const [{ configs }, words] = [environmentConfigs(service.environment, 'other'), service.commands.flat()];
+  const [{ configs }, words] = [environmentConfigs(identifyingEnvironment(service), 'other'), service.commands.flat()];
   if (isZooKeeper(service)) return false;
   if (words.some((word) => word.includes('kafka-server-start'))) return true;
   const starts = words.length === 0 || words.some((word) => START_SCRIPT.test(word));
@@ -49,7 +49,15 @@ export function isServer(service: Service): boolean {
   return 'process.roles' in configs || ('zookeeper.connect' in configs && (listens || nodeIdOf(configs) !== null));
 }
 
-export function isZooKeeper({ image, environment, commands }: Service): boolean {
+/** Returns the variables that show what a service runs. Applications and databases often share the servers' env file. */
+function identifyingEnvironment({ name, image, mayRunKafka, environment, statedVariables }: Service): ConfigTexts {
+  if (KAFKA_IMAGE.test(image) || mayRunKafka || /^(?:kafka|broker|controller|zookeeper)[-_]?\d*$/.test(name))
+    return environment;
+  return Object.fromEntries(Object.entries(environment).filter(([variable]) => statedVariables.includes(variable)));
+}
+
+export function isZooKeeper(service: Service): boolean {
+  const [{ image, commands }, environment] = [service, identifyingEnvironment(service)];
   return (
     /zookeeper(?:[:@]|$)/.test(image) ||
     'ZOO_MY_ID' in environment ||

@@ -21,6 +21,8 @@ export interface Service {
   readonly image: string;
   readonly replicas: number;
   readonly environment: ConfigTexts;
+  /** The names in its environment that the given files state, unlike those of an env file found in the folder. */
+  readonly statedVariables: readonly string[];
   /** For each entry of its environment, the variables without a value that it uses. */
   readonly unsetVariables: Readonly<Record<string, readonly string[]>>;
   /** The entries of its environment whose quotes reach the container. */
@@ -61,15 +63,6 @@ export function definitionsOf(value: unknown): readonly (readonly [string, unkno
       (key) => valueAt(service, key) !== undefined,
     ),
   );
-}
-
-/** Returns the variables of `.env` if a service names it as an `env_file`. Compose also uses them in the file itself. */
-export function dotEnvVariables(documents: readonly YamlDocument[], files: GivenFiles): ConfigTexts {
-  const isNamed = documents
-    .flatMap(({ value }) => definitionsOf(value))
-    .flatMap(([, service]) => envFileEntries(valueAt(service, 'env_file')))
-    .some(({ path }) => path === '.env' || path === './.env');
-  return isNamed && !files.has('.env') ? (envFileVariables(files, '.env', documents[0]?.line ?? 1) ?? {}) : {};
 }
 
 export function servicesOf(
@@ -152,6 +145,12 @@ export function servicesOf(
         line,
       ),
       environment,
+      statedVariables: [
+        ...envFiles.flatMap(({ path, values }) => (files.find(path) === undefined ? [] : Object.keys(values ?? {}))),
+        ...each('environment')
+          .flatMap(entriesOf)
+          .map(([key]) => key),
+      ],
       ...unusualVariables(each('environment').flatMap(entriesOf), variables),
       assignsListeners: /(?:LISTENER|ADVERTISED)\w*=/.test(script.join(' ')),
       isBuilt: each('build').length > 0,

@@ -1,6 +1,7 @@
 import type { ConfigTexts } from '../../engine/configs/config-def.ts';
-import { propertiesOf, type GivenFiles } from './given-files.ts';
-import { textAt } from './read-yaml.ts';
+import { splitLines } from '../../scenario/format/saved-text.ts';
+import type { GivenFiles } from './given-files.ts';
+import { textAt, valueAt, type YamlDocument } from './read-yaml.ts';
 import { splitInput } from './split-input.ts';
 import { interpolate, type Variables } from './variables.ts';
 
@@ -19,14 +20,36 @@ export function envFileEntries(value: unknown): readonly EnvFileEntry[] {
 
 /**
  * Returns the variables of an `env_file` that the Compose file with this line names, or null if it is missing. A given
- * file with that path comes first, then the file in the Compose file's folder, and then a given file with the same name.
+ * file of that name replaces the one in the Compose file's folder. The values are not yet interpolated.
  */
 export function envFileVariables(files: GivenFiles, path: string, line: number): ConfigTexts | null {
-  const given = files.hasPath(path) ? files.find(path) : undefined;
-  if (given !== undefined) return propertiesOf(given);
-  const text = files.at(line)?.readEnvFile?.(path) ?? null;
-  const file = text === null ? files.find(path) : splitInput(text, line);
-  return file === undefined ? null : propertiesOf(file);
+  const text = files.find(path)?.text ?? files.at(line)?.readEnvFile?.(path) ?? null;
+  if (text === null) return null;
+  const lines = splitLines(text);
+  return Object.fromEntries(
+    splitInput(text, 0).settings.map(({ name, value, line: index }) => {
+      const isLiteral = /^[^=]*=\s*'/.test(lines[index] ?? '');
+      return [name, isLiteral ? value.replaceAll('$', () => '$$') : value];
+    }),
+  );
+}
+
+/**
+ * Matches the given files to the `env_file` entries, and returns the variables of `.env` if it is one of them. Compose
+ * also uses those in the Compose file itself.
+ */
+export function prepareEnvFiles(services: readonly YamlDocument[], files: GivenFiles): Variables {
+  const entries = services.flatMap(({ value, line }) =>
+    envFileEntries(valueAt(value, 'env_file')).map(({ path }) => ({ path, line })),
+  );
+  for (const { path, line } of entries) {
+    const from = files.at(line);
+    // Only the command knows the folders of its files.
+    if (from?.readEnvFile !== undefined) files.reserve(path, from);
+  }
+  const dotEnv = entries.find(({ path }) => path === '.env' || path === './.env');
+  if (dotEnv === undefined || files.at(dotEnv.line)?.readEnvFile === undefined) return new Map();
+  return interpolatedInOrder(Object.entries(envFileVariables(files, dotEnv.path, dotEnv.line) ?? {}), new Map());
 }
 
 /** Replaces the variables in the entries of env files. An entry may use those before it. */

@@ -46,10 +46,11 @@ export class GivenFiles {
     return this.all.some(({ path }) => baseName(path) === baseName(reference));
   }
 
-  /** Returns whether a given file's path ends with this whole path. */
-  hasPath(reference: string): boolean {
-    const wanted = segmentsOf(reference);
-    return this.all.some(({ path }) => commonLength(segmentsOf(path), wanted) === wanted.length);
+  /** If the file that a Compose file means by this path was given, keeps `find` from handing it out for another path. */
+  reserve(reference: string, from: GivenFile): void {
+    const wanted = normalized(reference.startsWith('/') ? reference : `${from.path}/../${reference}`);
+    const file = this.all.find(({ path }) => normalized(path) === wanted);
+    if (file !== undefined) this.#byReference.set(segmentsOf(reference).join('/'), file);
   }
 
   isReferredTo(file: GivenFile): boolean {
@@ -67,7 +68,7 @@ export class GivenFiles {
   }
 }
 
-export function propertiesOf({ settings }: Pick<GivenFile, 'settings'>): ConfigTexts {
+export function propertiesOf({ settings }: GivenFile): ConfigTexts {
   return Object.fromEntries(settings.map(({ name, value }) => [name, value]));
 }
 
@@ -81,6 +82,15 @@ function segmentsOf(path: string): readonly string[] {
     .split(/[/\\]/)
     .filter((segment) => segment !== '' && segment !== '.')
     .toReversed();
+}
+
+function normalized(path: string): string {
+  const segments: string[] = [];
+  for (const segment of segmentsOf(path).toReversed()) {
+    if (segment === '..' && segments.length > 0 && segments.at(-1) !== '..') segments.pop();
+    else segments.push(segment);
+  }
+  return segments.join('/');
 }
 
 function commonLength(a: readonly string[], b: readonly string[]): number {

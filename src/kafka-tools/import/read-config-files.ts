@@ -3,6 +3,7 @@ import { isFrameworkSetting } from './application-settings.ts';
 import type { InputForm } from './config-notes-en.ts';
 import { NOTES } from './config-notes.ts';
 import type { DeclaredCluster } from './declared-cluster.ts';
+import { prepareEnvFiles } from './env-files.ts';
 import { formOf } from './file-forms.ts';
 import { baseName, propertiesOf, type GivenFile, type GivenFiles } from './given-files.ts';
 import { isApplicationSetting, readApplications, type SettingsSource } from './read-applications.ts';
@@ -12,7 +13,7 @@ import { isKafkaSetting, readSettings, type Setting } from './read-settings.ts';
 import { readStrimzi } from './read-strimzi.ts';
 import { flatten, type YamlDocument } from './read-yaml.ts';
 import { scriptCommands } from './script-commands.ts';
-import { dotEnvVariables, type ComposeContext } from './compose-services.ts';
+import { definitionsOf, type ComposeContext } from './compose-services.ts';
 import { KAFKA_IMAGE } from './kafka-images.ts';
 import { withScripts } from './script-files.ts';
 
@@ -29,9 +30,13 @@ export function readConfigFiles(files: GivenFiles, declared: DeclaredCluster): r
       return found;
     });
   const compose = ofForm('compose');
-  const variables = new Map(
-    [dotEnvVariables(compose, files), ...files.all.map(propertiesOf)].flatMap((values) => Object.entries(values)),
+  const services = compose.flatMap((document) =>
+    definitionsOf(document.value).map(([, value]) => ({ ...document, value })),
   );
+  const variables = new Map([
+    ...prepareEnvFiles(services, files),
+    ...files.all.flatMap((file) => Object.entries(propertiesOf(file))),
+  ]);
   const applications: SettingsSource[] = [...readCompose(compose, { variables, files }, declared)];
   readStrimzi(ofForm('strimzi'), files, declared);
   for (const file of files.all)
