@@ -9,7 +9,7 @@ import type { World } from '../engine/world/world-state.ts';
  * Kafka's client opens no connection for metadata while another is being set up (NetworkClient.leastLoadedNode). Suppose
  * that its cached leaders, brokers 1 and 3, both go silent, and that it has no connection to broker 2. It retries both
  * leaders, and whenever one attempt times out, the other is still pending. It therefore tries broker 2 only if both
- * happen to be in their reconnect backoff at once, for which there is no bound.
+ * happen to be in their reconnect backoff at once, or when it returns to its bootstrap servers (KIP-1102).
  */
 export function starvedClients({ runners }: World, failedHosts: readonly string[]): readonly string[] {
   return runners.flatMap(({ environment, state: { process } }) => {
@@ -28,5 +28,5 @@ function isStarved({ metadata, net }: MetadataAndNetwork, failedHosts: readonly 
     .filter(({ status }) => status !== 'disconnected');
   // The first failure is that of the old connection, so a second one means that a new attempt has timed out too.
   const areAllRetries = open.every(({ address, failures }) => failedHosts.includes(address.host) && failures >= 2);
-  return metadata.needsUpdate && open.length >= 2 && areAllRetries;
+  return metadata.needsUpdate && !metadata.recovery.usesBootstrap && open.length >= 2 && areAllRetries;
 }

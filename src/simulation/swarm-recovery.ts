@@ -18,6 +18,8 @@ import { isShareWorker } from './share-workers.ts';
 import { starvedClients } from './starved-clients.ts';
 
 const STEP_MS = 1000;
+/** A starved client is not recognized while one of its brokers is in reconnect backoff, which is over within this time. */
+const BACKOFF_MS = 5000;
 
 /** The machines that stay failed while the others must recover. */
 interface FailedMachines {
@@ -55,28 +57,32 @@ export function recoverWithoutRepair(host: ScheduleHost, progress: Progress, prn
 }
 
 /**
- * Plays until the clients work again, and returns what has not resumed within the bound. Kafka has no bound for a client
- * that is starved of metadata, so such a client is restarted, and then everything must resume within a second bound.
+ * Plays until the clients work again, and returns what has not resumed within the bound. If a client was starved of
+ * metadata, the bound counts from the end of that. A client that is still starved at the first bound is restarted.
  */
 export function waitForClients(host: ScheduleHost, progress: Progress, failed: FailedMachines): readonly string[] {
   const { world, checker } = host.player;
   // Responses that were under way when the faults began are no progress.
   const sinceUs = world.nowUs + 1000 * STEP_MS;
-  const starved = new Set<string>();
+  const lastStarvedMs = new Map<string, number>();
   const observe = (): readonly string[] => {
-    for (const client of starvedClients(world, failed.servers)) starved.add(client);
+    for (const client of starvedClients(world, failed.servers)) lastStarvedMs.set(client, nowMs(world));
     return lastProgress(world, progress, failed.client).flatMap(([what, atUs = 0]) =>
       atUs < sinceUs ? [`${what} did not resume`] : [],
     );
   };
-  const wait = (): readonly string[] => problemsAfter(host, failed.client, () => clientBoundMs(world), observe);
-  const problems = wait();
-  if (problems.length === 0 || !exempt(checker.checkerState, { 'starved-metadata': starved.size > 0 })) return problems;
-  const restarts = [...starved].map((client) => kill(client));
+  const boundMs = clientBoundMs(world);
+  const problems = problemsAfter(host, failed.client, () => boundMs, observe);
+  const wasStarved = lastStarvedMs.size > 0;
+  if (problems.length === 0 || !exempt(checker.checkerState, { 'starved-metadata': wasStarved })) return problems;
+  const restarts = [...lastStarvedMs].flatMap(([client, atMs]) =>
+    atMs > nowMs(world) - BACKOFF_MS ? kill(client) : [],
+  );
   for (const { commands } of restarts) issue(world, commands);
   host.advance(nowMs(world) + STEP_MS);
   for (const { undo } of restarts) issue(world, undo);
-  return wait();
+  const remainingMs = Math.max(...lastStarvedMs.values()) + boundMs - nowMs(world);
+  return problemsAfter(host, failed.client, () => remainingMs, observe);
 }
 
 /** Plays until there are no problems or the bound has passed, and returns those that are left. */
