@@ -1,6 +1,6 @@
 import { programs, run } from './run-step.mjs';
 import { resultOfStep } from './test-run.mjs';
-import { escapeRegExp, runPlaywright, runVitest } from './test-suites.mjs';
+import { runPlaywright, runVitest } from './test-suites.mjs';
 
 /**
  * @typedef {object} Selection
@@ -108,4 +108,12 @@ function browserTests(project) {
 /** @param {Selection['failed']} failures */
 function sourcesOf(failures) {
   return [...new Set(failures.map(({ source }) => source))];
+}
+
+/**
+ * Returns the pattern with which Playwright selects a title.
+ * @param {string} text
+ */
+function escapeRegExp(text) {
+  return text.replaceAll(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
 }

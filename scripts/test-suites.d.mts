@@ -2,4 +2,3 @@ import type { PhaseResult } from './test-run.mjs';
 
 export function runVitest(args: readonly string[], env?: Record<string, string>): Promise<PhaseResult>;
 export function runPlaywright(args: readonly string[]): Promise<PhaseResult>;
-export function escapeRegExp(text: string): string;

@@ -42,14 +42,6 @@ export async function runPlaywright(args) {
 }
 
 /**
- * Returns the pattern with which either runner selects a title.
- * @param {string} text
- */
-export function escapeRegExp(text) {
-  return text.replaceAll(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
-}
-
-/**
  * @param {import('vitest/node').JsonTestResults} report
  * @returns {PhaseResult}
  */

@@ -1,5 +1,5 @@
 import { build, COMMAND, LIBRARY, PAGE } from './build.mjs';
-import { forgetFailures, readFailures, saveFailures } from './last-failures.mjs';
+import { failuresToRepeat, readFailures, saveFailures, WHOLE_PHASE } from './last-failures.mjs';
 import { setup } from './setup.mjs';
 import { parseTestOptions } from './test-options.mjs';
 import { PHASES } from './test-phases.mjs';
@@ -12,10 +12,7 @@ const phases = PHASES.filter(
   ({ name, tier, part }) =>
     (options.failed ? name in last : [tier, 'all'].includes(options.tier)) && part === (options.only ?? part),
 );
-if (phases.length === 0) {
-  console.log('No failure of an earlier run is left to run again.');
-  process.exit(0);
-}
+if (phases.length === 0) console.log('No check or test is known to have failed, so this only builds.');
 
 const reports = await runPhases([
   { name: 'packages', run: async () => resultOfStep('packages', await setup()) },
@@ -29,8 +26,11 @@ process.exitCode = reports.every(({ result }) => result?.failures.length === 0) 
 /** @param {import('./test-phases.mjs').Phase} phase */
 async function runAndRemember({ name, run }) {
   const { shard, changedSince } = options;
-  const result = await run({ shard, changedSince, failed: options.failed ? last[name] : [] });
-  if (result.failures.length > 0) saveFailures(name, result.failures);
-  else if (changedSince === null && shard === null) forgetFailures(name);
+  const earlier = last[name] ?? null;
+  const isPartial = changedSince !== null || shard !== null;
+  // If the run is interrupted, `--failed` repeats the phase.
+  if (!options.failed) saveFailures(name, WHOLE_PHASE);
+  const result = await run({ shard, changedSince, failed: options.failed ? earlier : WHOLE_PHASE });
+  saveFailures(name, failuresToRepeat(isPartial ? earlier : null, result));
   return result;
 }

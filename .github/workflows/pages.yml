@@ -27,7 +27,7 @@ jobs:
       - uses: actions/checkout@v4
       - if: matrix.part == 'browser'
         run: apt-get update && apt-get install -y chromium fonts-noto-cjk
-      - run: npm test -- all --only ${{ matrix.part }} --shard ${{ matrix.shard }}
+      - run: npm test -- all --keep-going --only ${{ matrix.part }} --shard ${{ matrix.shard }}
       - if: matrix.part == 'static'
         uses: actions/upload-pages-artifact@v3
         with:

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { failuresToRepeat, WHOLE_PHASE } from '../../scripts/last-failures.mjs';
 import { resultOfStep, runPhases, summaryOf } from '../../scripts/test-run.mjs';
 
 async function runWithFailedTypes(keepsGoing: boolean) {
@@ -23,4 +24,11 @@ test('a run stops after a failed phase, and names the phases that it left out', 
 
 test('a run that keeps going still counts the failure', async () => {
   expect((await runWithFailedTypes(true)).summary.at(-1)).toBe('2 passed, 1 failed');
+});
+
+test('--failed keeps the failures that a partial run may have left out', () => {
+  const [lint, format] = [resultOfStep('lint', 1), resultOfStep('format', 1)];
+  expect(failuresToRepeat(lint.failures, format)?.map(({ source }) => source)).toEqual(['lint', 'format']);
+  expect(failuresToRepeat(WHOLE_PHASE, format)).toEqual(WHOLE_PHASE);
+  expect(failuresToRepeat(null, resultOfStep('lint', 0))).toBeNull();
 });

@@ -13,6 +13,7 @@ const FILES_PER_GUARD = 10;
 const CONFIG = ['--config', 'src/testing/mutants/trial.config.ts', '--configLoader', 'runner'];
 const SWARM = ['--max-semi-space-size=64', '--max-old-space-size=1024', '--single-threaded-gc', 'lib/trial-seeds.js'];
 const TESTS = ['node_modules/vitest/vitest.mjs', 'run', ...CONFIG];
+const SLOW_TESTS = /\/(regressions.*|conformance.*|replay|chaos|power-cuts|application|log-dirs|zones)\.long\./;
 const HANG_MS = 240_000;
 
 interface Verdict {
@@ -99,10 +100,10 @@ function verdictOf(copy: string, id: string, before: Readonly<Record<'seeds' | '
   };
 }
 
-/** Prefers the tests beside a guard, then those of requests, and puts the long ones last. */
+/** Prefers the tests beside a guard, then those of requests, and puts the slow ones last. */
 function distance(id: string, testFile: string): number {
   if (testFile.includes(dirname(id))) return 0;
-  return testFile.includes('.long.') ? 3 : testFile.startsWith('src/testing/') ? 1 : 2;
+  return SLOW_TESTS.test(testFile) ? 3 : testFile.startsWith('src/testing/') ? 1 : 2;
 }
 
 function run(

@@ -1,5 +1,4 @@
-import { escapeRegExp, runVitest } from '../../../scripts/test-suites.mjs';
-import { shellQuote } from '../../kafka-tools/export/quoting.ts';
+import { runVitest } from '../../../scripts/test-suites.mjs';
 import { printLine } from '../kafka/report.ts';
 import { testFilesWith } from '../test-files.ts';
 import type { SweepResult } from './report.ts';
@@ -27,9 +26,9 @@ async function sweepTests(
     summary: [`${name}: ${passed + failures.length} tests in ${files.length} files`],
     passed,
     failures: failures.map(({ source, title, message }) => {
-      const selection = title === null ? [] : ['-t', shellQuote(`${escapeRegExp(title)}$`)];
-      const replay = [...command, ...(source === null ? files : [source]), ...selection].join(' ');
-      return { kind: source ?? name, detail: message, replay };
+      // The tests of a file may build on each other, so the whole file is replayed.
+      const replay = [...command, ...(source === null ? files : [source])].join(' ');
+      return { kind: source ?? name, detail: title === null ? message : `${title}: ${message}`, replay };
     }),
   };
 }
