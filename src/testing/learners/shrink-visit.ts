@@ -3,6 +3,8 @@ import type { Step, Visit } from './visits.ts';
 
 /** Removes steps, then waits and then the seeds of values, for as long as the same property fails. */
 export async function shrinkVisit(failure: Failure): Promise<Failure> {
+  // Removing the earlier steps would only hide why an action is missing.
+  if (failure.property === 'a stored action is still offered') return failure;
   let smallest = failure;
   const replacements: readonly ((step: Step) => Step[])[] = [
     () => [],

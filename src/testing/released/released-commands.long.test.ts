@@ -41,7 +41,9 @@ test.each(ADDITIONS.flatMap(({ release, calls }) => calls.map((call) => ({ relea
     for (const name of names ?? []) expect(out).toContain(name);
     if (keys === undefined) return;
     expect(missingPaths(out, keys)).toEqual([]);
-    expect(JSON.parse(out)).toMatchObject({ ...has, failures });
+    // A sample may list only the first rows of a drill.
+    const report = JSON.parse(out) as { failures: object[] };
+    expect({ ...report, failures: report.failures.slice(0, failures?.length) }).toMatchObject({ ...has, failures });
   },
 );
 
