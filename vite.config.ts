@@ -26,8 +26,11 @@ export default defineConfig(({ mode }) => ({
   },
   test: {
     projects: testProjects(mode),
-    // The examples import the package by its name.
-    alias: { highwater: fileURLToPath(new URL('src/serve/index.ts', import.meta.url)) },
+    alias: {
+      // The examples import the package by its name.
+      highwater: fileURLToPath(new URL('src/serve/index.ts', import.meta.url)),
+      'vitest-environment-dom': fileURLToPath(new URL('src/testing/dom-environment.ts', import.meta.url)),
+    },
     environment: 'node',
     testTimeout: 60_000,
     // Keep transformed modules between runs, under the hash of their source.

@@ -1,18 +1,7 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { highWatermark } from './bundled.ts';
-import {
-  button,
-  expectAllInvariantsHold,
-  lessonPanel,
-  loadPage,
-  openCourse,
-  openFromCourse,
-  setSpeed,
-  toPrediction,
-  waitForMachines,
-} from './page-actions.ts';
+import { button, expectAllInvariantsHold, loadPage, setSpeed, waitForMachines } from './page-actions.ts';
 
-/** The journeys of a new user. */
+/** The first journey of a new user. */
 
 // A fresh profile opens in Simple.
 test.use({ storageState: { cookies: [], origins: [] }, contextOptions: { reducedMotion: 'no-preference' } });
@@ -62,33 +51,4 @@ test('a message is replicated and read, and no record is lost through a failover
   }
   await page.getByRole('radio', { name: 'Detailed' }).click();
   await expectAllInvariantsHold(page);
-});
-
-test('a lesson from the course takes a prediction and a task, shows the outcome and counts as done', async ({
-  page,
-}) => {
-  await loadPage(page, '/');
-  await openFromCourse(page, highWatermark.question.en);
-  const lesson = lessonPanel(page);
-  await toPrediction(page);
-  await expect(button(lesson, 'Try it')).toBeDisabled();
-  await lesson.getByLabel(/Nothing, until broker 3/).check();
-  await button(lesson, 'Try it').click();
-  await button(page, 'Broker 3').click();
-  for (const name of [/^Network/, /Broker 1/i]) await page.getByRole('menuitem', { name }).click();
-  await setSpeed(page, 10);
-  await expect(lesson.locator('.lesson-verdict.wrong')).toBeVisible();
-  await expect(lesson.locator('.lesson-question')).toContainText(highWatermark.prediction.question.en.slice(0, 20));
-  await expect(lesson.locator('dd', { hasText: /Nothing, until broker 3/ }).locator('.lesson-reply')).toBeVisible();
-  await button(lesson, 'Next').click();
-  // The run pauses at the time that the text describes.
-  await expect(button(page, 'Play')).toBeVisible();
-  for (let step = 0; step < 8; step++) await page.keyboard.press('ArrowRight');
-  await button(lesson, 'Continue in the sandbox').click();
-  await expect(lesson).toBeHidden();
-  await page.reload();
-  await openCourse(page);
-  await expect(page.getByRole('dialog').getByRole('region', { name: 'First steps' })).toContainText(
-    /\D1 of \d+ lessons/,
-  );
 });

@@ -3,6 +3,7 @@ import { describeHostDivergence, HOST_SEEDS, playHostRun, wideRun } from './bund
 import { playReference, validateInThreadRun, validateLiveRun } from './hosts-checks.ts';
 import { startHostsServer, type HostsServer } from './hosts-server.ts';
 import type * as HostsPage from './hosts-page.ts';
+import { IS_SWEEP } from './sweep.ts';
 
 /** A run must give the same hashes at every sync point in Node, in a page's thread, and in Workers with IndexedDB. */
 
@@ -20,9 +21,9 @@ async function open(page: Page): Promise<void> {
   await page.waitForFunction(() => typeof highwaterHosts !== 'undefined');
 }
 
-// Two neighbouring seeds have the same faults in the two modes. Node and Firefox play both, and Chromium one of them.
-for (const seed of HOST_SEEDS.filter((one) => one % 4 < 2))
-  test(`seed ${seed} has the same hashes in Node, in the page and in Workers`, async ({ page }) => {
+// CI's seeds cover both modes, both timings, and faults of processes, disks, links and clients.
+for (const seed of IS_SWEEP ? HOST_SEEDS : [8, 9, 12])
+  test(`seed ${seed} has the same hashes in Node, in the page and in Workers`, { tag: '@sweep' }, async ({ page }) => {
     await open(page);
     const reference = playReference(seed);
     const inPage = await page.evaluate(

@@ -1,10 +1,11 @@
 import { expect, test } from '@playwright/test';
 import { twoGroups } from '../src/lessons/course/first-steps/two-groups.ts';
-import { inSyncReplicas, twoReplicas, packJson, lessonsKo } from './bundled.ts';
+import { highWatermark, inSyncReplicas, twoReplicas, packJson, lessonsKo } from './bundled.ts';
 import { findings } from './axe-findings.ts';
 import {
   button,
   lessonPanel,
+  loadPage,
   openCourse,
   openFromCourse,
   runPaletteAction,
@@ -164,4 +165,37 @@ test('a consumer’s menu opens its code, with the running line marked', async (
   const listing = page.getByRole('tabpanel').getByRole('list', { name: 'The code of consumer-1' });
   await expect(listing).toContainText(/commitSync.*process\(record\)/);
   await expect(listing.locator('[aria-current]')).toContainText('process(record);');
+});
+
+test.describe('in a fresh profile', () => {
+  test.use({ storageState: { cookies: [], origins: [] }, contextOptions: { reducedMotion: 'no-preference' } });
+
+  test('a lesson from the course takes a prediction and a task, shows the outcome and counts as done', async ({
+    page,
+  }) => {
+    await loadPage(page, '/');
+    await openFromCourse(page, highWatermark.question.en);
+    const lesson = lessonPanel(page);
+    await toPrediction(page);
+    await expect(button(lesson, 'Try it')).toBeDisabled();
+    await lesson.getByLabel(/Nothing, until broker 3/).check();
+    await button(lesson, 'Try it').click();
+    await button(page, 'Broker 3').click();
+    for (const name of [/^Network/, /Broker 1/i]) await page.getByRole('menuitem', { name }).click();
+    await setSpeed(page, 10);
+    await expect(lesson.locator('.lesson-verdict.wrong')).toBeVisible();
+    await expect(lesson.locator('.lesson-question')).toContainText(highWatermark.prediction.question.en.slice(0, 20));
+    await expect(lesson.locator('dd', { hasText: /Nothing, until broker 3/ }).locator('.lesson-reply')).toBeVisible();
+    await button(lesson, 'Next').click();
+    // The run pauses at the time that the text describes.
+    await expect(button(page, 'Play')).toBeVisible();
+    for (let step = 0; step < 8; step++) await page.keyboard.press('ArrowRight');
+    await button(lesson, 'Continue in the sandbox').click();
+    await expect(lesson).toBeHidden();
+    await page.reload();
+    await openCourse(page);
+    await expect(page.getByRole('dialog').getByRole('region', { name: 'First steps' })).toContainText(
+      /\D1 of \d+ lessons/,
+    );
+  });
 });

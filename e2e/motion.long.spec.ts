@@ -5,6 +5,7 @@ import { findings } from './axe-findings.ts';
 import { button, holdMachines, loadPage, openPaused, play, playhead, toPrediction } from './page-actions.ts';
 import { DEFAULT_CLUSTER } from './scenes.ts';
 import { storyProblems } from './story-problems.ts';
+import { IS_SWEEP } from './sweep.ts';
 import { waitForFrames } from './wait-for-frames.ts';
 
 test.use({ viewport: { width: 1366, height: 650 }, storageState: { cookies: [], origins: [] } });
@@ -74,9 +75,9 @@ test('a lesson opens on what its text describes, and not on the start of its clu
 });
 
 /** Set `HIGHWATER_LEARNERS` to a range such as `1..200` for a larger sample, and pass `--timeout 0`. */
-test("the busiest moments of random learners' visits fit on a laptop's screen", async ({ page }) => {
+test("the busiest moments of random learners' visits fit on a laptop's screen", { tag: '@sweep' }, async ({ page }) => {
   test.slow();
-  const seeds = process.env['HIGHWATER_LEARNERS'] ?? '1..6';
+  const seeds = process.env['HIGHWATER_LEARNERS'] ?? (IS_SWEEP ? '1..8' : '1..4');
   const { stdout } = await promisify(execFile)(process.execPath, ['scripts/test-learners.mjs', '--links', seeds]);
   const links = stdout.trim().split('\n');
   expect(links.length).toBeGreaterThan(1);

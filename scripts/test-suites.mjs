@@ -25,11 +25,15 @@ export function runVitest(args, env = {}) {
   );
 }
 
-/** @param {readonly string[]} args */
-export async function runPlaywright(args) {
+/**
+ * @param {readonly string[]} args
+ * @param {Record<string, string>} moreEnv
+ */
+export async function runPlaywright(args, moreEnv = {}) {
   const browser = await findBrowser();
   if (browser === null) return withRunnerFailure(NO_TESTS, 'No browser was found.');
   const env = {
+    ...moreEnv,
     HIGHWATER_BROWSER: browser,
     HIGHWATER_PORT: String(await freePort()),
     PLAYWRIGHT_LIST_PRINT_FAILURES_INLINE: '1',

@@ -16,4 +16,5 @@ jobs:
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v4
+      - run: apt-get update && apt-get install -y chromium fonts-noto-cjk
       - run: npm run test:sweep -- --minutes 60

@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
+import { seedCount } from '../testing/sweep/seeds.ts';
 import { PREDICTION_LESSONS } from './course/course.ts';
 import { playWithDetours } from './detours.test-support.ts';
 import { inMode } from './modes.ts';
 
+const SEED_COUNT = Number(process.env['HIGHWATER_DETOUR_SEEDS'] ?? seedCount({ ci: 1, sweep: 2 }));
 /** Odd seeds run in KRaft mode and even ones with ZooKeeper, where the lesson has both. */
-const SEEDS = Array.from({ length: Number(process.env['HIGHWATER_DETOUR_SEEDS'] ?? 1) }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: SEED_COUNT }, (_, i) => i + 1);
 
 test.each(PREDICTION_LESSONS.flatMap((lesson) => SEEDS.map((seed) => [lesson.id, seed, lesson] as const)))(
   '%s can be finished after the detours of seed %i, or offers a rewind after which it can',

@@ -78,7 +78,7 @@ test(
     );
     expect(found).toMatchObject({ engineBug: null });
     expect(
-      firstCounterexample({ ...request, scenario: clusterWith('kraft') }, seedCount({ ci: 30, sweep: 300 })),
+      firstCounterexample({ ...request, scenario: clusterWith('kraft') }, seedCount({ ci: 10, sweep: 300 })),
     ).toBeNull();
   },
   TIMEOUT_MS,
@@ -88,7 +88,7 @@ test.each(['kraft', 'zookeeper'] as const)(
   'acks=all, replication factor 3 and min ISR 2 keep every guarantee under the default faults in %s mode',
   (mode) => {
     const request = { scenario: clusterWith(mode), guarantees: LOG_GUARANTEES, faults: DEFAULT_FAULT_KINDS };
-    expect(firstCounterexample(request, seedCount({ ci: 20, sweep: 150 }))).toBeNull();
+    expect(firstCounterexample(request, seedCount({ ci: 10, sweep: 150 }))).toBeNull();
   },
   TIMEOUT_MS,
 );

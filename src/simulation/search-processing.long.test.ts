@@ -7,6 +7,7 @@ import { playScenario } from '../runtime/in-process/play-scenario.ts';
 import { recordsOfReplica } from '../projection/world-queries.ts';
 import { findViolation } from '../scenario/claims/guarantees.ts';
 import { billingConsumer } from '../testing/application-run.ts';
+import { firstSeeds, seedCount } from '../testing/sweep/seeds.ts';
 import { DEFAULT_FAULT_KINDS, type FaultKind } from './fault-kinds.ts';
 import { describeChange, suggestFix } from './fixes.ts';
 import { firstCounterexample, producerSpec, scenarioWith, topicSpec } from './search.test-support.ts';
@@ -85,7 +86,7 @@ describe.each(['kraft', 'zookeeper'] as const)('a search for a processing guaran
     expect(
       firstCounterexample(
         { scenario: processors({}, {}), guarantees: [AT_LEAST_ONCE], faults: DEFAULT_FAULT_KINDS },
-        15,
+        seedCount({ ci: 4, sweep: 15 }),
       ),
     ).toBeNull();
   }, 120_000);
@@ -95,7 +96,7 @@ describe.each(['kraft', 'zookeeper'] as const)('a search for a processing guaran
     const search = prepareSearch({ scenario, guarantees: [EXACTLY_ONCE], faults: DEFAULT_FAULT_KINDS });
     expect(search.topics).toMatchObject({ groups: ['billing'], searched: ['invoices', 'orders'] });
     let abortedCount = 0;
-    for (let seed = 1; seed <= 25; seed++) {
+    for (const seed of firstSeeds({ ci: 10, sweep: 25 })) {
       const run = playSearchSchedule(search, seed);
       expect(findViolation(EXACTLY_ONCE, run)).toBeNull();
       const values = recordsOfReplica(run.world, 1, 'invoices-0')?.map(({ value }) => value) ?? [];

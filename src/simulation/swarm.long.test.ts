@@ -24,7 +24,7 @@ const FAULTS = [
 ];
 
 describe.each(['kraft', 'zookeeper'] as const)('the swarm in %s mode', (mode) => {
-  const seeds = firstSeeds({ ci: 8, sweep: SEED_COUNTS[mode] });
+  const seeds = firstSeeds({ ci: 3, sweep: SEED_COUNTS[mode] });
   const reached = new Set<string>();
   const lastOfType = new Map<string, TraceRecord>();
 

@@ -43,8 +43,9 @@ export function testFairness(alert: AlertName): void {
     const others = CAUSE_IDS[alert].filter(
       (id) => id !== causeId && !(causeId === 'dead-broker' && id === 'failed-disk'),
     );
-    // CI tries one wrong repair for each cause.
-    test.each(IS_SWEEP ? others : others.slice(0, 1))(
+    // CI tries one wrong repair for each alert.
+    const inCi = causeId === CAUSE_IDS[alert][0] ? others.slice(0, 1) : [];
+    test.each(IS_SWEEP ? others : inCi)(
       'is not solved by the repair of %s',
       (other) => {
         const run = new OnCallRun(caseWith(causeId));

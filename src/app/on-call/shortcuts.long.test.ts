@@ -6,6 +6,7 @@ import { concludeRun } from '../../lessons/on-call/outcome.ts';
 import { distractionsWith } from '../../lessons/on-call/plan-case.ts';
 import { CLIENTS, CONTROLLERS, SERVERS } from '../../lessons/on-call/shop.ts';
 import type { Command } from '../../engine/world/command.ts';
+import { IS_SWEEP } from '../../testing/sweep/seeds.ts';
 import { caseWith } from './case.test-support.ts';
 
 function isSolvedBy(cause: CauseId, actions: readonly Action[]): boolean {
@@ -19,17 +20,17 @@ function typed(command: Command): Action {
   return { type: 'terminal', line: command.type, command };
 }
 
-test('restarting everything solves only the killed broker, which is less than a quarter of the causes', () => {
-  const restarts = [
-    ...SERVERS.map((machine) => ({ type: 'restart', machine }) as const),
-    ...CLIENTS.map((client) => ({ type: 'redeploy', client, configs: {} }) as const),
-  ];
-  expect(
-    Object.values(CAUSE_IDS)
-      .flat()
-      .filter((cause) => isSolvedBy(cause, restarts)),
-  ).toEqual(['dead-broker']);
-}, 400_000);
+const RESTARTS: readonly Action[] = [
+  ...SERVERS.map((machine) => ({ type: 'restart', machine }) as const),
+  ...CLIENTS.map((client) => ({ type: 'redeploy', client, configs: {} }) as const),
+];
+
+// CI tries one cause of each alert.
+test.each<CauseId>(
+  IS_SWEEP ? Object.values(CAUSE_IDS).flat() : ['dead-broker', 'size-limit', 'poison-record', 'retries'],
+)('restarting everything solves a case only if its cause is the killed broker: %s', (cause) => {
+  expect(isSolvedBy(cause, RESTARTS)).toBe(cause === 'dead-broker');
+});
 
 test.each<[string, CauseId, Action[]]>([
   ['acks=0', 'size-limit', [{ type: 'redeploy', client: 'checkout', configs: { acks: '0' } }]],

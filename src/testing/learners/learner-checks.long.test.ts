@@ -1,4 +1,4 @@
-// @vitest-environment happy-dom
+// @vitest-environment dom
 import { expect, test } from 'vitest';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { en } from '../../ui/i18n/en.ts';

@@ -1,4 +1,4 @@
-// @vitest-environment happy-dom
+// @vitest-environment dom
 import { expect, test } from 'vitest';
 import { firstSeeds } from '../sweep/seeds.ts';
 import regressions from './regressions.json';
@@ -6,7 +6,7 @@ import { failureReport } from './shrink-visit.ts';
 import { VISIT_KINDS, VISITS, type Visit } from './visits.ts';
 
 for (const kind of VISIT_KINDS)
-  test.each(firstSeeds({ ci: 2, sweep: kind === 'replicas' ? 30 : 12 }))(
+  test.each(firstSeeds({ ci: 1, sweep: kind === 'replicas' ? 30 : 12 }))(
     `the page shows and says only what is true during the ${kind} visit of learner %i`,
     async (seed) => {
       expect(await failureReport(VISITS[kind](seed))).toBeNull();

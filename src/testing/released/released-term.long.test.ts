@@ -1,4 +1,4 @@
-// @vitest-environment happy-dom
+// @vitest-environment dom
 import { expect, onTestFinished, test } from 'vitest';
 import { required } from '../../engine/kernel/assert.ts';
 import { lessonOf } from '../../lessons/course/course.ts';

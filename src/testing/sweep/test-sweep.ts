@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { printLine } from '../kafka/report.ts';
+import { sweepBrowserTests } from './browser-tests.ts';
 import { sweepNewSeeds } from './new-seeds.ts';
 import { sweepReport, type SweepResult } from './report.ts';
 import { sweepProperties, sweepRepeatedSeeds } from './unit-tests.ts';
@@ -34,7 +35,7 @@ const suites = (['swarm', 'learners'] as const).filter((name) => parts.has(name)
 if (suites.length > 0 && !hasBudget) command.error(`error: --only ${suites.join(' ')} needs --minutes or --count`);
 
 const results: SweepResult[] = [];
-if (parts.has('repeated')) results.push(await sweepRepeatedSeeds());
+if (parts.has('repeated')) results.push(await sweepRepeatedSeeds(), await sweepBrowserTests());
 if (parts.has('properties')) results.push(await sweepProperties(firstSeed));
 for (const name of suites)
   results.push(await sweepNewSeeds(name, { firstSeed, count, minutes: minutes / suites.length }));

@@ -1,4 +1,4 @@
-// @vitest-environment happy-dom
+// @vitest-environment dom
 import { expect, test } from 'vitest';
 import { saveMemoryNote, takeMemoryNote } from './memory-note.ts';
 

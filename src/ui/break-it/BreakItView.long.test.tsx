@@ -1,4 +1,4 @@
-// @vitest-environment happy-dom
+// @vitest-environment dom
 // @vitest-environment-options { "width": 1440, "height": 900, "settings": { "enableIframePageLoading": true, "navigation": { "disableChildFrameNavigation": true } } }
 import { act } from 'react';
 import { afterEach, expect, test, vi } from 'vitest';

@@ -1,4 +1,4 @@
-// @vitest-environment happy-dom
+// @vitest-environment dom
 import fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
 import { inOneLanguage } from '../../engine/kernel/language.ts';

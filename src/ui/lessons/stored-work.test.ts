@@ -1,4 +1,4 @@
-// @vitest-environment happy-dom
+// @vitest-environment dom
 import { afterEach, expect, test, vi } from 'vitest';
 import { inOneLanguage } from '../../engine/kernel/language.ts';
 import { ownLesson, solvedResult } from '../../lessons/own-lesson.test-support.ts';

@@ -1,4 +1,4 @@
-// @vitest-environment happy-dom
+// @vitest-environment dom
 import { expect, onTestFinished, test } from 'vitest';
 import { setUiState } from '../../app/store/playground-store.ts';
 import type { Command } from '../../engine/world/command.ts';

@@ -1,4 +1,4 @@
-// @vitest-environment happy-dom
+// @vitest-environment dom
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import { startPlayground, type Playground } from '../../app/playground.ts';

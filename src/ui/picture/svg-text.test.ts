@@ -1,4 +1,4 @@
-// @vitest-environment happy-dom
+// @vitest-environment dom
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { plainPaint } from './plain-style.ts';

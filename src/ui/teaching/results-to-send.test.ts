@@ -1,4 +1,4 @@
-// @vitest-environment happy-dom
+// @vitest-environment dom
 import { afterEach, expect, test } from 'vitest';
 import { solvedResult } from '../../lessons/own-lesson.test-support.ts';
 import { otherOwnerOf, setOwner } from '../lessons/result-owners.ts';

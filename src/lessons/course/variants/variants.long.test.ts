@@ -4,9 +4,10 @@ import type { Lesson, Move } from '../../format/lesson.ts';
 import { PREDICTION_LESSONS, lessonOf } from '../course.ts';
 import { playVariant } from './play-variant.test-support.ts';
 import { CORRECT_ANSWERS } from './correct-answers.test-support.ts';
+import { IS_SWEEP } from '../../../testing/sweep/seeds.ts';
 
-/** The time that a slow learner lets the cluster run before the first action. */
-const WAIT_S = 100;
+/** How long the cluster runs before the first action. In CI, `checkLesson` plays the slow learner. */
+const WAIT_S = IS_SWEEP ? 100 : 0;
 const TIMEOUT_MS = 60_000;
 
 function solvedOutcome(id: string) {
@@ -32,7 +33,7 @@ function lessonToPlay(id: string): Lesson {
   ) as Lesson;
 }
 
-describe('a slow learner', () => {
+describe(`a learner who waits for ${WAIT_S} seconds`, () => {
   test.each(PREDICTION_LESSONS.map(({ id }) => id))(
     '%s has the same correct answer, and all its statements hold',
     (id) => {

@@ -1,4 +1,4 @@
-// @vitest-environment happy-dom
+// @vitest-environment dom
 import { expect, test } from 'vitest';
 import { startPlayground } from '../../../app/playground.ts';
 import { fixtureSession } from '../../../testing/fixtures/fixture-session.ts';

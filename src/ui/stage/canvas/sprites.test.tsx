@@ -1,4 +1,4 @@
-// @vitest-environment happy-dom
+// @vitest-environment dom
 import { beforeEach, expect, test, vi } from 'vitest';
 import { fixtureMessages } from '../../../testing/fixtures/fixture-messages.ts';
 import { FIXTURE_NOW_US } from '../../../testing/fixtures/fixture-view.ts';

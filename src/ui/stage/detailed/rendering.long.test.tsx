@@ -1,4 +1,4 @@
-// @vitest-environment happy-dom
+// @vitest-environment dom
 import type { ReactNode } from 'react';
 import { expect, test } from 'vitest';
 import type { GroupView } from '../../../projection/groups-view.ts';

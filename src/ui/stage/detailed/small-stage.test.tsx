@@ -1,4 +1,4 @@
-// @vitest-environment happy-dom
+// @vitest-environment dom
 import { act, type ReactNode } from 'react';
 import { expect, test } from 'vitest';
 import type { View } from '../../../projection/view.ts';

@@ -1,4 +1,4 @@
-// @vitest-environment happy-dom
+// @vitest-environment dom
 import { expect, onTestFinished, test } from 'vitest';
 import { bootedRun } from '../../../testing/learners/clusters.ts';
 import { LearnerPage } from '../../../testing/learners/learner-page.test-support.tsx';

@@ -1,4 +1,4 @@
-// @vitest-environment happy-dom
+// @vitest-environment dom
 import { expect, onTestFinished, test } from 'vitest';
 import type { Command } from '../../../engine/world/command.ts';
 import type { ClusterMode } from '../../../engine/world/scenario.ts';
