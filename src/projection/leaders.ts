@@ -1,5 +1,7 @@
 import type { BrokerState } from '../engine/broker/state/broker-state.ts';
 import type { Partition } from '../engine/broker/partition/partition.ts';
+import { partitionFor, TRANSACTION_STATE_TOPIC } from '../engine/broker/metadata/internal-topics.ts';
+import { partitionName } from '../engine/kernel/partition-name.ts';
 import { mapGet, mapValues } from '../engine/kernel/persistent-map.ts';
 import type { World } from '../engine/world/world-state.ts';
 import type { PartitionKey } from './view.ts';
@@ -27,6 +29,16 @@ export function leadersOf(brokers: readonly BrokerState[]): ReadonlyMap<Partitio
     }
   }
   return leaders;
+}
+
+/** Returns whether another broker has replaced this one as the coordinator of a transactional id. */
+export function isDeposedCoordinator(world: World, brokerId: number, transactionalId: string): boolean {
+  const brokers = runningBrokers(world);
+  const broker = brokers.find(({ identity }) => identity.brokerId === brokerId);
+  if (broker === undefined) return false;
+  const key = partitionName(TRANSACTION_STATE_TOPIC, partitionFor(transactionalId, TRANSACTION_STATE_TOPIC, broker));
+  const leader = leaderOf(brokers, key);
+  return leader !== null && leader !== mapGet(broker.partitions, key);
 }
 
 /** If several replicas consider themselves the leader, the one with the highest epoch wins. */

@@ -242,16 +242,23 @@ describe('read-committed', () => {
       state: 'CompleteCommit',
       partitions: [],
     };
+    const decided: Event = { ...complete, state: 'PrepareCommit' };
 
     test('requires them to take effect when the markers are written', () => {
-      expect(found(begun, sent, committed, counted, complete)).toBe(false);
-      expect(found(begun, sent, committed, complete)).toBe(true);
-      expect(found(begun, sent, committed, begun, complete)).toBe(true);
-      expect(found(begun, sent, aborted, begun, committed, complete)).toBe(false);
+      expect(found(begun, sent, decided, committed, counted, complete)).toBe(false);
+      expect(found(begun, sent, decided, committed, complete)).toBe(true);
+      expect(found(begun, sent, decided, committed, begun, complete)).toBe(true);
+      expect(found(begun, sent, aborted, begun, decided, committed, complete)).toBe(false);
+    });
+
+    test('does not require that when a deposed coordinator completes an earlier transaction', () => {
+      const late = [begun, sent, decided, committed, { ...complete, brokerId: 2 }];
+      expect(found(...late, counted, complete)).toBe(false);
+      expect(found(...late, complete)).toBe(true);
     });
 
     test('requires a new coordinator to load them before it accepts the next ones', () => {
-      const moved = [begun, sent, { ...leads, topic: '__consumer_offsets' }, committed, begun, complete];
+      const moved = [begun, sent, { ...leads, topic: '__consumer_offsets' }, decided, committed, begun, complete];
       const loaded = (offset: number): Event => ({
         type: 'GroupLoaded',
         ...ofGroup,

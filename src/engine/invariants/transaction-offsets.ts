@@ -15,6 +15,8 @@ interface SentOffset {
   readonly offset: number;
   /** Whether the application has seen the commit succeed. */
   isCommitted: boolean;
+  /** The broker that decided the commit. A deposed coordinator may report the end of an earlier transaction late. */
+  decidedBy: number | null;
 }
 
 /** The checker's state for transactional offsets. */
@@ -50,14 +52,19 @@ export function checkTransactionOffsets(
   if (offsets.sent.length === 0) return null;
   if (event.type === 'TransactionCommitted')
     for (const sent of offsets.sent) if (sent.client === event.client) sent.isCommitted = true;
-  if (
-    event.type === 'TransactionStateChanged' &&
-    event.state === 'CompleteCommit' &&
-    offsets.undisturbed.has(event.transactionalId)
-  )
-    return checkDueOffsets(offsets, (sent) => sent.transactionalId === event.transactionalId);
+  if (event.type === 'TransactionStateChanged') return onStateChanged(offsets, event);
   offsets.sent = losesGroups(checkerState, event) ? [] : offsets.sent.filter((sent) => !settles(event, sent));
   return null;
+}
+
+function onStateChanged(
+  offsets: TransactionOffsets,
+  { transactionalId, brokerId, state }: Extract<Event, { type: 'TransactionStateChanged' }>,
+): string | null {
+  const isOwn = (sent: SentOffset): boolean => sent.transactionalId === transactionalId;
+  if (state === 'PrepareCommit') for (const sent of offsets.sent.filter(isOwn)) sent.decidedBy = brokerId;
+  if (state !== 'CompleteCommit' || !offsets.undisturbed.has(transactionalId)) return null;
+  return checkDueOffsets(offsets, (sent) => isOwn(sent) && sent.decidedBy === brokerId);
 }
 
 function onSent(offsets: TransactionOffsets, event: Extract<Event, { type: 'TransactionOffsetsSent' }>): string | null {
@@ -71,6 +78,7 @@ function onSent(offsets: TransactionOffsets, event: Extract<Event, { type: 'Tran
     partition: partitionKey(one),
     offset: one.offset,
     isCommitted: false,
+    decidedBy: null,
   }));
   offsets.sent = [
     ...offsets.sent.filter((sent) => !isOwn(sent) || added.every(({ partition }) => partition !== sent.partition)),

@@ -7,7 +7,7 @@ import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { brokerInProcess, consumerInProcess } from '../../engine/machine/process-kinds.ts';
 import type { Partition } from '../../engine/broker/partition/partition.ts';
 import type { World } from '../../engine/world/world-state.ts';
-import { leaderOf, leadersOf, runningBrokers } from '../leaders.ts';
+import { isDeposedCoordinator, leaderOf, leadersOf, runningBrokers } from '../leaders.ts';
 import { listHoles } from '../log-holes.ts';
 import type { EpochSpan, OffsetRange, PartitionKey } from '../view.ts';
 import type { PositionChange } from './ledger.ts';
@@ -102,11 +102,11 @@ export function inputsOf(record: TraceRecord, world: World): readonly Processing
     case 'LogCleaned':
       return event.topic.startsWith('__') ? NONE : logInputsOf(record, world);
     default:
-      return transactionInputsOf(record);
+      return transactionInputsOf(record, world);
   }
 }
 
-function transactionInputsOf({ event, host: client }: TraceRecord): readonly ProcessingInput[] {
+function transactionInputsOf({ event, host: client }: TraceRecord, world: World): readonly ProcessingInput[] {
   switch (event.type) {
     case 'ProducerIdAssigned':
       return event.transactionalId === null
@@ -123,7 +123,8 @@ function transactionInputsOf({ event, host: client }: TraceRecord): readonly Pro
     case 'TransactionAborted':
       return [{ type: 'aborted', client }];
     case 'TransactionStateChanged':
-      return event.state === 'Ongoing'
+      // A coordinator that resumes after a pause may report the end of a transaction while a later one is open.
+      return event.state === 'Ongoing' || isDeposedCoordinator(world, event.brokerId, event.transactionalId)
         ? NONE
         : [
             {
