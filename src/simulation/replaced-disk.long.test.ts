@@ -54,6 +54,34 @@ describe.each(['kraft', 'zookeeper'] as const)('a replaced disk in %s mode', (mo
   });
 });
 
+test('a record of another history makes a controller exit, while a broker skips it', () => {
+  const run = replicatedCluster({});
+  const stale = `c${clusterImage(run.player.world).controller}`;
+  const [survivor = '', emptied = ''] = ['c101', 'c102', 'c103'].filter((host) => host !== stale);
+  run.each('killProcess', stale);
+  const { epoch } = run.next('RaftRoleChanged', { role: 'Leader' });
+  const forkOffset = run.next('MetadataReplayed', { host: 'b3', epoch }).endOffset;
+  const beyond = (host: string, count: number) =>
+    run.next('MetadataReplayed', (event) => event.host === host && event.endOffset > forkOffset + count);
+  beyond('b3', 30);
+  run.each('pauseProcess', survivor, 'b1', 'b2', 'b3');
+
+  // In the second history, broker 4 registers at an offset that the paused nodes already have.
+  replaceAndStart(run, emptied);
+  run.each('start', stale);
+  run.next('RaftRoleChanged', { role: 'Leader', epoch });
+  run.issue({ type: 'addBroker', brokerId: 4 });
+  beyond(stale, 40);
+  run.each('killProcess', 'b4');
+  run.next('BrokerFenced', { brokerId: 4 });
+  const { endOffset } = run.next('MetadataReplayed', { host: stale });
+  run.each('resumeProcess', survivor);
+  expect(run.next('ProcessExited', { host: survivor }).reason).toMatch(/^Error loading .*Broker 4 is not registered/);
+  run.each('resumeProcess', 'b3');
+  beyond('b3', endOffset - forkOffset);
+  expect(run.earlier('ProcessExited', { host: 'b3' })).toEqual([]);
+});
+
 test('ZooKeeper mode elects the last member of the ISR although it is empty, and a follower then truncates', () => {
   const run = replicatedCluster({ mode: 'zookeeper' });
   stopAllBrokers(run);

@@ -225,9 +225,9 @@ export const MUTANTS: readonly Mutant[] = [
     area: 'ZooKeeper',
     mode: 'zookeeper',
     bug: 'A closed session keeps its first ephemeral znode',
-    file: 'control-plane/zookeeper/ensemble/prepare.ts',
-    from: '?? []).slice().sort(compareStrings)',
-    to: '?? []).slice(1).sort(compareStrings)',
+    file: 'control-plane/zookeeper/ensemble/znode-tree.ts',
+    from: '[...body.paths, ...(mapGet(tree.ephemerals, transaction.sessionId) ?? [])]',
+    to: 'body.paths.slice(1)',
   },
   {
     name: 'duplicate-not-detected',

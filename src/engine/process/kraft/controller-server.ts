@@ -47,7 +47,11 @@ function changeRaft(work: KRaftWork, change: (raft: RaftState, scope: RaftScope)
   const raft = change(state.raft, scope);
   const loader = loadCommitted(
     state.loader,
-    { raft, hasLed: state.raft.leaderId === nodeId || raft.leaderId === nodeId },
+    {
+      raft,
+      hasLed: state.raft.leaderId === nodeId || raft.leaderId === nodeId,
+      isController: state.controllerRegistration !== null,
+    },
     scope,
   );
   const next =

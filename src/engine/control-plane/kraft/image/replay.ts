@@ -24,6 +24,7 @@ import {
 } from '../../../protocol/generated/partition-change-record.ts';
 import type { ConfigRecord } from '../../../protocol/generated/config-record.ts';
 import { compareStrings } from '../../../kernel/order.ts';
+import { replayError } from './replay-error.ts';
 
 /** Returns the image after one record. A record that changes nothing returns the same object (MetadataDelta.replay). */
 export function replayRecord(image: MetadataImage, { type, data }: MetadataRecord): MetadataImage {
@@ -86,9 +87,11 @@ export function replayRecord(image: MetadataImage, { type, data }: MetadataRecor
   }
 }
 
-/** Returns the image after all records of the encoded batches. */
+/** Returns the image after the records of the encoded batches. Like a broker, it skips those that do not fit. */
 export function replayBatches(image: MetadataImage, batches: readonly Uint8Array[]): MetadataImage {
-  return batches.flatMap((batch) => decodeMetadataBatch(batch).records).reduce(replayRecord, image);
+  return batches
+    .flatMap((batch) => decodeMetadataBatch(batch).records)
+    .reduce((before, record) => (replayError(before, record) === null ? replayRecord(before, record) : before), image);
 }
 
 function requireTopic(image: MetadataImage, topicId: Uuid): TopicRegistration {

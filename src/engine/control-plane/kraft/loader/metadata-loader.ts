@@ -4,8 +4,9 @@ import type { EpochMs } from '../../../kernel/units.ts';
 import { type Mutable, assignFields } from '../../../kernel/mutable.ts';
 import { latestMetadataSnapshot, storeMetadataSnapshot } from '../raft/raft-log.ts';
 import { replayBatches, replayRecord } from '../image/replay.ts';
+import { replayError } from '../image/replay-error.ts';
 import { batchesBetween } from '../../../log/read.ts';
-import { decodeMetadataBatch } from '../records/metadata-batch.ts';
+import { decodeMetadataBatch, type MetadataBatch } from '../records/metadata-batch.ts';
 import { commitEvents } from './commit-events.ts';
 import { updateChecksum } from '../image/image-changes.ts';
 import { recordsOfImage } from '../image/image-records.ts';
@@ -18,6 +19,14 @@ export interface MetadataLoader extends OffsetAndEpoch {
   readonly timestampMs: EpochMs;
   readonly bytesSinceSnapshot: number;
   readonly lastSnapshotMs: EpochMs;
+  /** Whether a record did not fit the image, after which this process takes no snapshot. */
+  readonly hasSkippedRecord: boolean;
+}
+
+interface LoadingNode {
+  readonly raft: RaftState;
+  readonly hasLed: boolean;
+  readonly isController: boolean;
 }
 
 export interface SnapshotPolicy {
@@ -35,6 +44,7 @@ export function newMetadataLoader(nowMs: EpochMs): MetadataLoader {
     timestampMs: 0,
     bytesSinceSnapshot: 0,
     lastSnapshotMs: nowMs,
+    hasSkippedRecord: false,
   };
 }
 
@@ -44,7 +54,7 @@ export function newMetadataLoader(nowMs: EpochMs): MetadataLoader {
  */
 export function loadCommitted(
   loader: MetadataLoader,
-  { raft, hasLed }: { readonly raft: RaftState; readonly hasLed: boolean },
+  { raft, hasLed, isController }: LoadingNode,
   scope: RaftScope,
 ): MetadataLoader {
   if (raft.highWatermark <= loader.endOffset) return loader;
@@ -60,17 +70,13 @@ export function loadCommitted(
   const nodeId = raft.config.local.id;
   for (const bytes of batchesBetween(raft.log, next.endOffset, raft.highWatermark)) {
     const batch = decodeMetadataBatch(bytes);
-    if (batch.baseOffset !== next.endOffset) {
-      scope.effects.push({
-        type: 'exit',
-        code: 1,
-        reason: `The metadata log has no record at offset ${next.endOffset}`,
-      });
+    const { image } = next;
+    const fatalError = loadBatch(next, batch, isController);
+    if (fatalError !== null) {
+      scope.effects.push({ type: 'exit', code: 1, reason: fatalError });
       return loader;
     }
-    if (hasLed)
-      for (const event of commitEvents(next.image, batch, nodeId)) scope.effects.push({ type: 'trace', event });
-    next.image = batch.records.reduce(replayRecord, next.image);
+    if (hasLed) for (const event of commitEvents(image, batch, nodeId)) scope.effects.push({ type: 'trace', event });
     next.endOffset = batch.endOffset;
     next.epoch = batch.epoch;
     next.timestampMs = batch.timestampMs;
@@ -90,6 +96,21 @@ export function loadCommitted(
   return next;
 }
 
+/**
+ * Replays a batch into the image, and returns the error that ends the process, or null. A record that does not fit is
+ * fatal for a controller, while a broker skips it (MetadataBatchLoader, SharedServer.metadataLoaderFaultHandler).
+ */
+function loadBatch(loader: Mutable<MetadataLoader>, batch: MetadataBatch, isController: boolean): string | null {
+  if (batch.baseOffset !== loader.endOffset) return `The metadata log has no record at offset ${loader.endOffset}`;
+  for (const [i, record] of batch.records.entries()) {
+    const error = replayError(loader.image, record);
+    if (error === null) loader.image = replayRecord(loader.image, record);
+    else if (isController) return `Error loading metadata log record from offset ${batch.baseOffset + i}: ${error}`;
+    else loader.hasSkippedRecord = true;
+  }
+  return null;
+}
+
 /** Writes a snapshot of the image if enough bytes or time have passed since the last one. */
 export function maybeTakeSnapshot(
   node: { readonly loader: MetadataLoader; readonly raft: RaftState },
@@ -101,7 +122,7 @@ export function maybeTakeSnapshot(
   const isDue =
     bytesSinceSnapshot >= maxBytesBetweenSnapshots ||
     (maxSnapshotIntervalMs > 0 && nowMs - lastSnapshotMs >= maxSnapshotIntervalMs);
-  if (!isDue || image.features.size === 0) return node;
+  if (!isDue || image.features.size === 0 || node.loader.hasSkippedRecord) return node;
   return {
     loader: { ...node.loader, bytesSinceSnapshot: 0, lastSnapshotMs: nowMs },
     raft: storeMetadataSnapshot(node.raft, { endOffset, epoch, timestampMs, records: recordsOfImage(image) }, scope),

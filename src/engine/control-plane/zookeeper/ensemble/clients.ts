@@ -227,11 +227,16 @@ function resultOf(tree: ZnodeTree, body: TransactionBody): WireResult {
     case 'create':
     case 'setData': {
       const node = mapGet(tree.nodes, body.path);
-      const stat = node === undefined ? {} : { stat: statOf(node) };
-      return body.type === 'create' ? { error: null, path: body.path, ...stat } : { error: null, ...stat };
+      // Only a tree that differs from the leader's can lack the znode.
+      if (node === undefined) return { error: 'NONODE' };
+      const stat = statOf(node);
+      return body.type === 'create' ? { error: null, path: body.path, stat } : { error: null, stat };
     }
-    case 'multi':
-      return { error: null, results: body.bodies.map((inner) => resultOf(tree, inner)) };
+    case 'multi': {
+      const results = body.bodies.map((inner) => resultOf(tree, inner));
+      const failedIndex = results.findIndex(({ error }) => error !== null);
+      return failedIndex < 0 ? { error: null, results } : { error: 'NONODE', failedIndex, results };
+    }
     case 'error':
       return { error: body.error };
     case 'failedMulti':

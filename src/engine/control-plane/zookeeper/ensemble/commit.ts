@@ -3,12 +3,12 @@ import type { TransactionBody, ZabTransaction } from '../../../protocol/zookeepe
 import { afterCommit } from './clients.ts';
 import { traceZooKeeper, update, type Work } from './state.ts';
 import { countCommit } from './snapshots.ts';
-import { replayTransaction } from './znode-tree.ts';
+import { applyTransaction } from './znode-tree.ts';
 
 /** Applies a committed transaction, fires watches and responds to a local client (FinalRequestProcessor). */
 export function applyCommitted(work: Work, transaction: ZabTransaction): void {
   const before = work.state.tree;
-  const { tree, changes } = replayTransaction(before, transaction);
+  const { tree, changes } = applyTransaction(before, transaction);
   update(work, { tree, committed: tree });
   const { body, zxid } = transaction;
   const server = work.state.config.myid;

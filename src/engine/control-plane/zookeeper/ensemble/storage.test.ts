@@ -84,6 +84,32 @@ function recorded(name: string): Uint8Array {
   return new Uint8Array(readFileSync(new URL(`../../../../testing/goldens/zookeeper/${name}`, import.meta.url)));
 }
 
+test('a tree that missed any transactions applies the others, and its snapshot can be read back', () => {
+  const path = fc.constantFrom('/a', '/a/b', '/a/b/c', '/d');
+  const body = fc.oneof(
+    fc.record({
+      type: fc.constant('create' as const),
+      path,
+      data: fc.constant(''),
+      ephemeral: fc.boolean(),
+      parentCVersion: fc.nat(9),
+    }),
+    fc.record({ type: fc.constant('setData' as const), path, data: fc.constant('new'), version: fc.nat(9) }),
+    fc.record({ type: fc.constant('delete' as const), path }),
+    fc.record({ type: fc.constant('closeSession' as const), paths: fc.array(path, { maxLength: 1 }) }),
+  );
+  fc.assert(
+    fc.property(fc.array(body, { minLength: 20 }), (bodies) => {
+      let tree = emptyZnodeTree();
+      for (const [i, one] of bodies.entries()) {
+        ({ tree } = after(tree, i + 1, one));
+        expect(decodeSnapshot(encodeSnapshot(tree), tree.lastZxid)?.digest).toBe(tree.digest);
+        expect(one.type === 'closeSession' && tree.ephemerals.size > 0).toBe(false);
+      }
+    }),
+  );
+});
+
 describe('recorded files', () => {
   const snapshot = decodeSnapshot(recorded('snapshot.0'), 0);
 

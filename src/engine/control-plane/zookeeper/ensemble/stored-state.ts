@@ -14,7 +14,7 @@ import {
 } from './log-file.ts';
 import { decodeSnapshot, FILE_HEADER_BYTES } from './snapshot-file.ts';
 import { epochOf, type LogFile, type TransactionLog } from './state.ts';
-import { emptyZnodeTree, replayTransaction, type ZnodeTree } from './znode-tree.ts';
+import { emptyZnodeTree, applyTransaction, type ZnodeTree } from './znode-tree.ts';
 
 /** The state that a server recovers from disk (FileTxnSnapLog.restore). */
 export interface StoredState {
@@ -104,7 +104,7 @@ function replayLogs(
     logFiles.push({ path, sizeBytes: mapGet(files, path)?.sizeBytes ?? 0, from: transactions.length, fromBytes });
     for (const entry of missing) {
       transactions.push(entry);
-      tree = replayTransaction(tree, entry.transaction).tree;
+      tree = applyTransaction(tree, entry.transaction).tree;
     }
   }
   const log: TransactionLog = {

@@ -31,7 +31,7 @@ import {
   type Work,
 } from './state.ts';
 import { NOT_FLUSHED } from './stored-state.ts';
-import { replayTransaction } from './znode-tree.ts';
+import { applyTransaction } from './znode-tree.ts';
 
 /**
  * The number of committed transactions retained for DIFF synchronisation: `zookeeper.commitLogCount` plus one
@@ -264,7 +264,7 @@ export function catchUpTree(work: Work): void {
   let { tree } = work.state;
   for (let i = indexAfter(log.transactions, tree.lastZxid); i < log.transactions.length; i++) {
     const logged = arrayGet(log.transactions, i);
-    if (logged !== undefined) tree = replayTransaction(tree, logged.transaction).tree;
+    if (logged !== undefined) tree = applyTransaction(tree, logged.transaction).tree;
   }
   update(work, { tree });
 }

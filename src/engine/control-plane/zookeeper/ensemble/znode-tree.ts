@@ -1,4 +1,4 @@
-import { assert, required } from '../../../kernel/assert.ts';
+import { required } from '../../../kernel/assert.ts';
 import { utf8Length } from '../../../kernel/bytes.ts';
 import {
   emptyMap,
@@ -156,7 +156,11 @@ export function childrenOf(node: Znode): readonly string[] {
 /** A transaction before its digest is known. */
 export type TransactionWithoutDigest = Omit<ZabTransaction, 'digest' | 'xid'>;
 
-/** Applies a prepared transaction and returns the new tree and the changes for watches. */
+/**
+ * Applies a prepared transaction and returns the new tree and the changes for watches (DataTree.processTxn). After a
+ * replaced disk, a server's tree can differ from its leader's. It then skips the operations that do not fit, and keeps
+ * serving although its digest differs (DataTree.compareDigest).
+ */
 export function applyTransaction(
   tree: ZnodeTree,
   transaction: TransactionWithoutDigest,
@@ -164,17 +168,6 @@ export function applyTransaction(
   const changes: TreeChange[] = [];
   const applied = applyBody({ ...tree, lastZxid: transaction.zxid }, transaction, { body: transaction.body, changes });
   return { tree: applied, changes };
-}
-
-/** Applies a transaction from the leader and asserts that the tree digest matches (DataTree.compareDigest). */
-export function replayTransaction(tree: ZnodeTree, transaction: ZabTransaction): ReturnType<typeof applyTransaction> {
-  const applied = applyTransaction(tree, transaction);
-  const { digest } = transaction;
-  assert(
-    digest === null || applied.tree.digest === digest,
-    `digest ${digest} after zxid ${transaction.zxid}, got ${applied.tree.digest}`,
-  );
-  return applied;
 }
 
 function applyBody(
@@ -188,17 +181,12 @@ function applyBody(
       return { ...tree, sessions: mapSet(tree.sessions, transaction.sessionId, body.timeoutMs) };
     case 'closeSession': {
       let after = tree;
-      for (const path of body.paths) {
-        changes.push(deletionOf(after, path));
-        after = deleteNode(after, transaction.zxid, path);
-      }
-      assert(
-        mapGet(after.ephemerals, transaction.sessionId) === undefined,
-        `no ephemerals of session ${transaction.sessionId} behind its end`,
-      );
+      for (const path of [...body.paths, ...(mapGet(tree.ephemerals, transaction.sessionId) ?? [])])
+        after = applyBody(after, transaction, { body: { type: 'delete', path }, changes });
       return { ...after, sessions: mapDelete(after.sessions, transaction.sessionId) };
     }
     case 'create':
+      if (mapHas(tree.nodes, body.path) || !mapHas(tree.nodes, parentOf(body.path))) return tree;
       changes.push({
         event: 'created',
         path: body.path,
@@ -206,12 +194,18 @@ function applyBody(
         owner: body.ephemeral ? transaction.sessionId : null,
       });
       return createNode(tree, transaction, body);
-    case 'delete':
-      changes.push(deletionOf(tree, body.path));
-      return deleteNode(tree, transaction.zxid, body.path);
+    case 'delete': {
+      const node = mapGet(tree.nodes, body.path);
+      if (node === undefined) return tree;
+      let after = tree;
+      for (const name of childrenOf(node))
+        after = applyBody(after, transaction, { body: { type: 'delete', path: `${body.path}/${name}` }, changes });
+      changes.push({ event: 'deleted', path: body.path, version: node.version, owner: node.ephemeralOwner });
+      return deleteNode(after, transaction.zxid, body.path);
+    }
     case 'setData': {
-      const node = required(mapGet(tree.nodes, body.path), `znode ${body.path} to set`);
-      assert(body.version === node.version + 1, `version ${node.version + 1} of ${body.path}, got ${body.version}`);
+      const node = mapGet(tree.nodes, body.path);
+      if (node === undefined) return tree;
       changes.push({ event: 'dataChanged', path: body.path, version: body.version, owner: node.ephemeralOwner });
       return withNode(tree, body.path, {
         ...node,
@@ -233,11 +227,6 @@ function applyBody(
   }
 }
 
-function deletionOf(tree: ZnodeTree, path: string): TreeChange {
-  const node = mapGet(tree.nodes, path);
-  return { event: 'deleted', path, version: node?.version ?? 0, owner: node?.ephemeralOwner ?? null };
-}
-
 /** Adds or replaces a znode and updates the tree digest. */
 function withNode(tree: ZnodeTree, path: string, node: Znode): ZnodeTree {
   const now = withDigest(path, node);
@@ -252,10 +241,8 @@ function createNode(
 ): ZnodeTree {
   const parentPath = parentOf(body.path);
   const parent = required(mapGet(tree.nodes, parentPath), `parent of ${body.path}`);
-  assert(mapGet(tree.nodes, body.path) === undefined, `no znode ${body.path} yet`);
   const { zxid, timeMs, sessionId } = transaction;
   const ephemeralOwner = body.ephemeral ? sessionId : null;
-  assert(!body.ephemeral || mapHas(tree.sessions, sessionId), `an open session ${sessionId} for ${body.path}`);
   const node: Znode = {
     ...EMPTY,
     data: body.data,
@@ -269,7 +256,7 @@ function createNode(
   const children = mapSet(parent.children, nameOf(body.path), true);
   const withParent = withNode(tree, parentPath, {
     ...parent,
-    createdChildren: body.parentCVersion,
+    createdChildren: Math.max(parent.createdChildren, body.parentCVersion),
     pzxid: zxid,
     children,
   });
