@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { lossesOf, violationsOf } from '../engine/invariants/checker.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
+import { runnerOf } from '../engine/world/world-state.ts';
 import { controllerQuorumOf } from '../projection/cluster/kraft-quorum.ts';
 import type { RegressionScript } from './regression-script.test-support.ts';
 import { replicatedCluster } from './replicated-cluster.test-support.ts';
@@ -80,6 +81,9 @@ test('a record of another history makes a controller exit, while a broker skips 
   run.each('resumeProcess', 'b3');
   beyond('b3', endOffset - forkOffset);
   expect(run.earlier('ProcessExited', { host: 'b3' })).toEqual([]);
+  expect(runnerOf(run.player.world, 'b3')?.state.process.state).toMatchObject({
+    state: { loader: { hasSkippedRecord: true } },
+  });
 });
 
 test('ZooKeeper mode elects the last member of the ISR although it is empty, and a follower then truncates', () => {

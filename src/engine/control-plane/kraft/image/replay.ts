@@ -40,16 +40,7 @@ export function replayRecord(image: MetadataImage, { type, data }: MetadataRecor
     case 'UnregisterControllerRecord':
       return { ...image, controllers: mapDelete(image.controllers, String(data.controllerId)) };
     case 'TopicRecord':
-      return {
-        ...image,
-        topics: mapSet(image.topics, data.topicId, {
-          name: data.name,
-          topicId: data.topicId,
-          partitions: emptyArray(),
-        }),
-        topicIds: mapSet(image.topicIds, data.name, data.topicId),
-        topicOrder: [...image.topicOrder, data.topicId],
-      };
+      return addTopic(image, data.name, data.topicId);
     case 'RemoveTopicRecord':
       return removeTopic(image, requireTopic(image, data.topicId));
     case 'PartitionRecord':
@@ -109,6 +100,18 @@ function changeRegistration(image: MetadataImage, change: BrokerRegistrationChan
     cordonedLogDirs: change.cordonedLogDirs ?? before.cordonedLogDirs,
   };
   return { ...image, brokers: mapSet(image.brokers, String(change.brokerId), after) };
+}
+
+/** `Simplified:` a topic from another history replaces its namesake, which Kafka's broker keeps under its id. */
+function addTopic(image: MetadataImage, name: string, topicId: Uuid): MetadataImage {
+  const namesakeId = mapGet(image.topicIds, name);
+  const before = namesakeId === undefined ? image : removeTopic(image, requireTopic(image, namesakeId));
+  return {
+    ...before,
+    topics: mapSet(before.topics, topicId, { name, topicId, partitions: emptyArray() }),
+    topicIds: mapSet(before.topicIds, name, topicId),
+    topicOrder: [...before.topicOrder, topicId],
+  };
 }
 
 function removeTopic(image: MetadataImage, { name, topicId }: TopicRegistration): MetadataImage {

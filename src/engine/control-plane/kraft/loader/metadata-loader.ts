@@ -4,7 +4,7 @@ import type { EpochMs } from '../../../kernel/units.ts';
 import { type Mutable, assignFields } from '../../../kernel/mutable.ts';
 import { latestMetadataSnapshot, storeMetadataSnapshot } from '../raft/raft-log.ts';
 import { replayBatches, replayRecord } from '../image/replay.ts';
-import { replayError } from '../image/replay-error.ts';
+import { controllerReplayError, replayError } from '../image/replay-error.ts';
 import { batchesBetween } from '../../../log/read.ts';
 import { decodeMetadataBatch, type MetadataBatch } from '../records/metadata-batch.ts';
 import { commitEvents } from './commit-events.ts';
@@ -103,7 +103,7 @@ export function loadCommitted(
 function loadBatch(loader: Mutable<MetadataLoader>, batch: MetadataBatch, isController: boolean): string | null {
   if (batch.baseOffset !== loader.endOffset) return `The metadata log has no record at offset ${loader.endOffset}`;
   for (const [i, record] of batch.records.entries()) {
-    const error = replayError(loader.image, record);
+    const error = isController ? controllerReplayError(loader.image, record) : replayError(loader.image, record);
     if (error === null) loader.image = replayRecord(loader.image, record);
     else if (isController) return `Error loading metadata log record from offset ${batch.baseOffset + i}: ${error}`;
     else loader.hasSkippedRecord = true;

@@ -2,7 +2,6 @@ import { mapGet, mapValues } from '../../../kernel/persistent-map.ts';
 import { msToUs, type ConnectionId, type HostName } from '../../../kernel/units.ts';
 import type {
   TransactionBody,
-  WireErrorName,
   WireOperation,
   WireResult,
   ZabTransaction,
@@ -13,7 +12,8 @@ import { bindSession, clientOf, clientOfSession, putClient, removeClient } from 
 import { revalidateSession, touchSession } from './sessions.ts';
 import { isServing, NO_SESSION, sendMessage, sendZab, update, type ClientConnection, type Work } from './state.ts';
 import { fireWatches, removeWatches, NO_WATCHES, setWatches, watch } from './watches.ts';
-import { childrenOf, statOf, type TreeChange, type ZnodeTree } from './znode-tree.ts';
+import { writeResult } from './write-result.ts';
+import { childrenOf, statOf, type TreeChange } from './znode-tree.ts';
 
 /** Serves this server's own clients: session handshakes, request ordering, local reads and responses to writes. */
 type ConnectMessage = Extract<ZkClientMessage, { kind: 'zkConnect' }>;
@@ -212,56 +212,13 @@ export function afterCommit(work: Work, transaction: ZabTransaction, changes: re
 function respondToWrite(work: Work, client: ClientConnection, transaction: ZabTransaction): void {
   if (isMoved(transaction.body)) return disconnectClient(work, client);
   putClient(work, { ...client, queue: client.queue.slice(1) });
-  reply(work, client.connection, transaction.xid, resultOf(work.state.tree, transaction.body));
+  reply(work, client.connection, transaction.xid, writeResult(work.state.tree, transaction.body));
   if (transaction.body.type !== 'closeSession') serveReads(work, client.connection);
 }
 
 /** Returns whether the write was rejected because its session has moved to another server. */
 function isMoved(body: TransactionBody): boolean {
   return body.type === 'error' && body.error === 'SESSIONMOVED';
-}
-
-/** Returns the result that the client receives for its write. */
-function resultOf(tree: ZnodeTree, body: TransactionBody): WireResult {
-  switch (body.type) {
-    case 'create':
-    case 'setData': {
-      const node = mapGet(tree.nodes, body.path);
-      // Only a tree that differs from the leader's can lack the znode.
-      if (node === undefined) return { error: 'NONODE' };
-      const stat = statOf(node);
-      return body.type === 'create' ? { error: null, path: body.path, stat } : { error: null, stat };
-    }
-    case 'multi': {
-      const results = body.bodies.map((inner) => resultOf(tree, inner));
-      const failedIndex = results.findIndex(({ error }) => error !== null);
-      return failedIndex < 0 ? { error: null, results } : { error: 'NONODE', failedIndex, results };
-    }
-    case 'error':
-      return { error: body.error };
-    case 'failedMulti':
-      return failedResult(body);
-    case 'delete':
-    case 'check':
-    case 'createSession':
-    case 'closeSession':
-      return { error: null };
-  }
-}
-
-/** Returns the result of a failed multi. Operations that were rolled back have no error. */
-function failedResult({
-  error,
-  prepared,
-  operationCount,
-}: Extract<TransactionBody, { type: 'failedMulti' }>): WireResult {
-  const errorAt = (i: number): WireErrorName | null =>
-    i < prepared.length ? null : i === prepared.length ? error : 'RUNTIMEINCONSISTENCY';
-  return {
-    error,
-    failedIndex: prepared.length,
-    results: Array.from({ length: operationCount }, (_, i) => ({ error: errorAt(i) })),
-  };
 }
 
 /** Responds to a `sync` once all earlier proposals have been applied here, and serves the reads behind it. */

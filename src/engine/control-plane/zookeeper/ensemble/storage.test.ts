@@ -12,6 +12,7 @@ import { encodeLogEntry, encodeLogHeader, logPath, readLogFile, snapshotPath } f
 import { prepareBody } from './prepare.ts';
 import { decodeSnapshot, encodeSnapshot } from './snapshot-file.ts';
 import { readStoredState } from './stored-state.ts';
+import { writeResult } from './write-result.ts';
 import { applyTransaction, emptyZnodeTree, statOf, type ZnodeTree } from './znode-tree.ts';
 
 const SESSION = '0100018bcfe56800';
@@ -108,6 +109,15 @@ test('a tree that missed any transactions applies the others, and its snapshot c
       }
     }),
   );
+});
+
+test('a server reports the error of a write that did not fit its tree', () => {
+  const first = create(emptyZnodeTree(), '/a');
+  const { tree } = after(emptyZnodeTree(), 1, first);
+  const resultOf = (body: TransactionBody) => writeResult(after(tree, 2, body).tree, body);
+  expect(resultOf(first)).toEqual({ error: 'NODEEXISTS' });
+  const bodies = [create(tree, '/b'), { type: 'setData', path: '/c', data: '', version: 1 } as const];
+  expect(resultOf({ type: 'multi', bodies })).toMatchObject({ error: 'NONODE', failedIndex: 1 });
 });
 
 describe('recorded files', () => {

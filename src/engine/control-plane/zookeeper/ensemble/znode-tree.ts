@@ -41,7 +41,7 @@ export interface ZnodeTree {
   /** Session id to the paths of its ephemerals. */
   readonly ephemerals: PersistentMap<readonly string[]>;
   readonly lastZxid: Zxid;
-  /** The sum of the znode digests (AdHash). Each transaction records the value that the tree must have after it. */
+  /** The sum of the znode digests (AdHash). Each transaction records the value of the leader's tree after it. */
   readonly digest: number;
 }
 
@@ -257,7 +257,7 @@ function createNode(
   const withParent = withNode(tree, parentPath, {
     ...parent,
     createdChildren: Math.max(parent.createdChildren, body.parentCVersion),
-    pzxid: zxid,
+    pzxid: body.parentCVersion > parent.createdChildren ? zxid : parent.pzxid,
     children,
   });
   const created = withNode(withParent, body.path, node);
