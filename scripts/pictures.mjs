@@ -1,14 +1,15 @@
 import { readFile, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { build, PAGE } from './build.mjs';
 import { findBrowser } from './browser.mjs';
 import { freePort } from './ports.mjs';
-import { generate, programs, root, runPackage } from './run-step.mjs';
+import { programs, root, runPackage } from './run-step.mjs';
 import { setup } from './setup.mjs';
 
 /** Updates the screenshots and text snapshots that no longer match. Arguments go to Playwright, such as `-g lesson`. */
 const folder = join(root, 'e2e/screenshots');
 
-const isReady = (await setup()) === 0 && (await generate()) === 0 && (await runPackage(programs.vite, ['build'])) === 0;
+const isReady = (await setup()) === 0 && (await build([PAGE])) === 0;
 process.exitCode = isReady ? await takePictures() : 1;
 
 async function takePictures() {
