@@ -1,9 +1,10 @@
-import { expect, test, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
 import {
   chooseMenuItem,
   expectAllInvariantsHold,
   expectProgress,
+  loadPage,
   openLoading,
   openPaused,
   openWithDelayedScript,
@@ -11,8 +12,10 @@ import {
   setSpeed,
   waitUntilRunning,
 } from './page-actions.ts';
-import { startPageServer } from './page-server.ts';
+import type { PageServer } from './page-server.ts';
 import { healthy } from './scenes.ts';
+import { lightenPage } from './lighter-page.ts';
+import { test } from './serve-page-fixture.ts';
 
 /** Browser failures: missing or full storage, a second tab, and errors in a Worker. */
 
@@ -24,19 +27,10 @@ async function expectMemoryNotice(page: Page, reason: string): Promise<void> {
   await expect(page.locator('.banner')).toHaveText(new RegExp(`This run is in memory only: ${reason}`));
 }
 
-async function withWorkerFaults(
-  spoil: Readonly<Record<string, string>>,
-  page: Page,
-  story: (address: string) => Promise<void>,
-): Promise<void> {
-  const server = await startPageServer({ spoil });
-  try {
-    await page.goto(`${server.address}?level=detailed`);
-    await story(server.address);
-  } finally {
-    await page.goto('about:blank');
-    server.close();
-  }
+/** Opens the page of a server that has added faults to the Workers' scripts. */
+async function openWithFaults(page: Page, { address }: PageServer): Promise<void> {
+  await lightenPage(page);
+  await page.goto(`${address}?level=detailed`);
 }
 
 const THROWING = `indexedDB.open = () => { throw new DOMException('no storage in this window', 'SecurityError'); }`;
@@ -58,64 +52,62 @@ async function arm(page: Page): Promise<void> {
   await page.evaluate(`new BroadcastChannel('fault').postMessage('now')`);
 }
 
-test('shows a notice and runs in memory if the browser blocks storage', async ({ page }) => {
-  await withWorkerFaults({ 'run-worker': THROWING }, page, async () => {
-    await waitUntilRunning(page);
-    await expectMemoryNotice(page, 'this browser blocks storage');
-    await expectProgress(page);
-  });
+test('shows a notice and runs in memory if the browser blocks storage', async ({ page, servePage }) => {
+  await openWithFaults(page, await servePage({ spoil: { 'run-worker': THROWING } }));
+  await waitUntilRunning(page);
+  await expectMemoryNotice(page, 'this browser blocks storage');
+  await expectProgress(page);
 });
 
-test('times out, shows a notice and runs in memory if storage never responds', async ({ page }) => {
-  await withWorkerFaults({ 'run-worker': SILENT }, page, async () => {
-    await waitUntilRunning(page);
-    await expectMemoryNotice(page, 'this browser blocks storage');
-    await expectProgress(page);
-  });
+test('times out, shows a notice and runs in memory if storage never responds', async ({ page, servePage }) => {
+  await openWithFaults(page, await servePage({ spoil: { 'run-worker': SILENT } }));
+  await waitUntilRunning(page);
+  await expectMemoryNotice(page, 'this browser blocks storage');
+  await expectProgress(page);
 });
 
-test('shows a notice and runs in memory if a disk cannot be opened', async ({ page }) => {
-  await withWorkerFaults({ 'machine-worker': THROWING }, page, async () => {
-    await waitUntilRunning(page);
-    await expectMemoryNotice(page, 'this browser blocks storage');
-    await expectProgress(page);
-  });
+test('shows a notice and runs in memory if a disk cannot be opened', async ({ page, servePage }) => {
+  await openWithFaults(page, await servePage({ spoil: { 'machine-worker': THROWING } }));
+  await waitUntilRunning(page);
+  await expectMemoryNotice(page, 'this browser blocks storage');
+  await expectProgress(page);
 });
 
-test('shows a notice and continues in memory without losing state if storage fills up mid-run', async ({ page }) => {
-  await withWorkerFaults({ 'machine-worker': whenArmed(fullAfter(0)) }, page, async () => {
-    await waitUntilRunning(page);
-    await expect(page.locator('.banner')).toHaveCount(0);
-    await page.getByRole('button', { name: 'Menu of Broker 3' }).click();
-    await page.getByRole('menuitem', { name: /^Kill/ }).click();
-    await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
-    const reached = await highWatermark(page);
-    await arm(page);
-    await expectMemoryNotice(page, 'the browser’s storage is full');
-    await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
-    expect(await highWatermark(page)).toBeGreaterThanOrEqual(reached);
-    // Nothing is committed until the dead broker has left the ISR.
-    await setSpeed(page, 10);
-    await expectProgress(page);
-  });
+test('shows a notice and continues in memory without losing state if storage fills up mid-run', async ({
+  page,
+  servePage,
+}) => {
+  await openWithFaults(page, await servePage({ spoil: { 'machine-worker': whenArmed(fullAfter(0)) } }));
+  await waitUntilRunning(page);
+  await expect(page.locator('.banner')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Menu of Broker 3' }).click();
+  await page.getByRole('menuitem', { name: /^Kill/ }).click();
+  await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
+  const reached = await highWatermark(page);
+  await arm(page);
+  await expectMemoryNotice(page, 'the browser’s storage is full');
+  await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
+  expect(await highWatermark(page)).toBeGreaterThanOrEqual(reached);
+  // Nothing is committed until the dead broker has left the ISR.
+  await setSpeed(page, 10);
+  await expectProgress(page);
 });
 
-test('accepts commands in memory if the run store is full', async ({ page }) => {
-  await withWorkerFaults({ 'run-worker': fullAfter(12) }, page, async () => {
-    await waitUntilRunning(page);
-    await expectMemoryNotice(page, 'the browser’s storage is full');
-    await page.getByRole('button', { name: 'Menu of Broker 3' }).click();
-    await page.getByRole('menuitem', { name: /^Kill/ }).click();
-    await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
-    await setSpeed(page, 10);
-    await expectProgress(page);
-  });
+test('accepts commands in memory if the run store is full', async ({ page, servePage }) => {
+  await openWithFaults(page, await servePage({ spoil: { 'run-worker': fullAfter(12) } }));
+  await waitUntilRunning(page);
+  await expectMemoryNotice(page, 'the browser’s storage is full');
+  await page.getByRole('button', { name: 'Menu of Broker 3' }).click();
+  await page.getByRole('menuitem', { name: /^Kill/ }).click();
+  await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
+  await setSpeed(page, 10);
+  await expectProgress(page);
 });
 
 test('runs a second tab in memory and says that another tab holds the run', async ({ context }) => {
   const [first, second] = [await context.newPage(), await context.newPage()];
   await openPaused(first, healthy());
-  await second.goto('/');
+  await loadPage(second, '/');
   await waitUntilRunning(second);
   await expectMemoryNotice(second, 'another tab is using the stored run');
   await expectProgress(second);
@@ -139,47 +131,46 @@ const CORRUPT_PACKET = `
 test('stops the run on an assertion in a Worker, shows the error and offers a replay link', async ({
   page,
   browser,
+  servePage,
 }) => {
-  await withWorkerFaults({ 'machine-worker': CORRUPT_PACKET }, page, async () => {
-    await waitUntilRunning(page);
-    await arm(page);
-    const alert = page.getByRole('alert');
-    await expect(alert).toContainText('This run has stopped');
-    await expect(alert).toContainText('b2');
-    await expect(alert).toContainText('time to go forward');
-    const href = (await alert.getByRole('link', { name: 'Replay this run' }).getAttribute('href')) ?? '';
-    expect(href).toMatch(/^#\/1\/default-cluster/);
-    // Without the injected fault, the link opens just before the failure and plays past it.
-    const context = await browser.newContext();
-    const other = await context.newPage();
-    await other.goto(`/${href}`);
-    await waitUntilRunning(other);
-    await expectProgress(other);
-    await context.close();
-  });
+  await openWithFaults(page, await servePage({ spoil: { 'machine-worker': CORRUPT_PACKET } }));
+  await waitUntilRunning(page);
+  await arm(page);
+  const alert = page.getByRole('alert');
+  await expect(alert).toContainText('This run has stopped');
+  await expect(alert).toContainText('b2');
+  await expect(alert).toContainText('time to go forward');
+  const href = (await alert.getByRole('link', { name: 'Replay this run' }).getAttribute('href')) ?? '';
+  expect(href).toMatch(/^#\/1\/default-cluster/);
+  // Without the injected fault, the link opens just before the failure and plays past it.
+  const context = await browser.newContext();
+  const other = await context.newPage();
+  await loadPage(other, `/${href}`);
+  await waitUntilRunning(other);
+  await expectProgress(other);
+  await context.close();
 });
 
-test('stops the run and names a Worker that fails to start', async ({ page }) => {
-  await withWorkerFaults(
-    { 'machine-worker': `if (self.name === 'machine c101') throw new Error('no such luck')` },
+test('stops the run and names a Worker that fails to start', async ({ page, servePage }) => {
+  await openWithFaults(
     page,
-    async () => {
-      await expect(page.getByRole('alert')).toContainText('c101');
-      await expect(page.getByRole('alert')).toContainText('no such luck');
-      await expect(page.getByRole('link', { name: 'Replay this run' })).toBeVisible();
-    },
+    await servePage({
+      spoil: { 'machine-worker': `if (self.name === 'machine c101') throw new Error('no such luck')` },
+    }),
   );
+  await expect(page.getByRole('alert')).toContainText('c101');
+  await expect(page.getByRole('alert')).toContainText('no such luck');
+  await expect(page.getByRole('link', { name: 'Replay this run' })).toBeVisible();
 });
 
-test('explains that a run that failed to open cannot be shared or saved', async ({ page }) => {
-  await withWorkerFaults({ 'history-worker': `throw new Error('no such luck')` }, page, async () => {
-    await expect(page.getByRole('alert')).toContainText('no such luck');
-    await page.getByRole('button', { name: 'Share' }).click();
-    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('The cluster did not start');
-    await page.getByRole('button', { name: 'Save as a file…' }).click();
-    await page.getByRole('button', { name: 'Save as YAML' }).click();
-    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('The cluster did not start');
-  });
+test('explains that a run that failed to open cannot be shared or saved', async ({ page, servePage }) => {
+  await openWithFaults(page, await servePage({ spoil: { 'history-worker': `throw new Error('no such luck')` } }));
+  await expect(page.getByRole('alert')).toContainText('no such luck');
+  await page.getByRole('button', { name: 'Share' }).click();
+  await expect(page.getByRole('dialog').getByRole('alert')).toContainText('The cluster did not start');
+  await page.getByRole('button', { name: 'Save as a file…' }).click();
+  await page.getByRole('button', { name: 'Save as YAML' }).click();
+  await expect(page.getByRole('dialog').getByRole('alert')).toContainText('The cluster did not start');
 });
 
 const WRONG_HASH = `
@@ -188,36 +179,38 @@ const WRONG_HASH = `
     self.postMessage = (message, ...rest) => post(message.lanes === undefined ? message : { ...message, lanes: { a: 1, b: 2 } }, ...rest);
   }`;
 
-test('reports a hash mismatch between a machine and its replay, with a link', async ({ page }) => {
-  await withWorkerFaults({ 'machine-worker': WRONG_HASH }, page, async () => {
-    const alert = page.getByRole('alert');
-    await expect(alert).toContainText(/A machine’s state differs from its replay.*b2/);
-    await expect(alert.getByRole('link', { name: 'Replay this run' })).toHaveAttribute(
-      'href',
-      /^#\/1\/default-cluster.*t=/,
-    );
-  });
+test('reports a hash mismatch between a machine and its replay, with a link', async ({ page, servePage }) => {
+  await openWithFaults(page, await servePage({ spoil: { 'machine-worker': WRONG_HASH } }));
+  const alert = page.getByRole('alert');
+  await expect(alert).toContainText(/A machine’s state differs from its replay.*b2/);
+  await expect(alert.getByRole('link', { name: 'Replay this run' })).toHaveAttribute(
+    'href',
+    /^#\/1\/default-cluster.*t=/,
+  );
 });
 
 test('stops the run with an error if the history Worker crashes, and can still open another scenario', async ({
   page,
+  servePage,
 }) => {
-  await withWorkerFaults({ 'history-worker': whenArmed(`throw new Error('no memory left')`) }, page, async () => {
-    await waitUntilRunning(page);
-    await arm(page);
-    await expect(page.getByRole('alert')).toContainText('no memory left');
-    await page.getByRole('button', { name: 'Course', exact: true }).click();
-    await page
-      .getByRole('dialog')
-      .getByRole('button', { name: /^Replication/ })
-      .click();
-    await page
-      .getByRole('dialog')
-      .getByRole('button', { name: /Kill the leader/ })
-      .click();
-    await waitUntilRunning(page);
-    await expectProgress(page);
-  });
+  await openWithFaults(
+    page,
+    await servePage({ spoil: { 'history-worker': whenArmed(`throw new Error('no memory left')`) } }),
+  );
+  await waitUntilRunning(page);
+  await arm(page);
+  await expect(page.getByRole('alert')).toContainText('no memory left');
+  await page.getByRole('button', { name: 'Course', exact: true }).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Replication/ })
+    .click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /Kill the leader/ })
+    .click();
+  await waitUntilRunning(page);
+  await expectProgress(page);
 });
 
 test('reports blocked or missing Workers without blaming the engine', async ({ page, browser }) => {

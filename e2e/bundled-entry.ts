@@ -12,7 +12,14 @@ export { firstLook } from '../src/scenario/built-in/first-look.ts';
 export { consumerOf, steadyProducer } from '../src/scenario/format/building-blocks.ts';
 export { decodeLink, encodeLink } from '../src/scenario/links/link.ts';
 export { packJson } from '../src/scenario/links/packed-link.ts';
-export { HOST_SEEDS, describeHostDivergence, hostRunOf, playHostRun, wideRun } from '../src/testing/host-runs.ts';
+export {
+  HOST_SEEDS,
+  CI_HOST_SEEDS,
+  describeHostDivergence,
+  hostRunOf,
+  playHostRun,
+  wideRun,
+} from '../src/testing/host-runs.ts';
 export { sceneLink, timeOf } from '../src/testing/scenes.ts';
 export { en } from '../src/ui/i18n/en.ts';
 export { ko } from '../src/ui/i18n/ko.ts';

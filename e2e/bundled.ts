@@ -23,6 +23,7 @@ if (process.env['TEST_WORKER_INDEX'] === undefined) {
 export const {
   billOnce,
   builtInScenarios,
+  CI_HOST_SEEDS,
   CONCEPTS,
   consumerOf,
   decodeHandIn,

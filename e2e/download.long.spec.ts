@@ -1,27 +1,23 @@
 import { gzipSync } from 'node:zlib';
-import { expect, test } from '@playwright/test';
-import { startPageServer } from './page-server.ts';
+import { expect } from '@playwright/test';
+import { test } from './serve-page-fixture.ts';
 
 /** The limit on everything that the page and its Workers fetch until the first picture, gzipped. */
 const MAX_KB = 940;
 
-test(`a first visit fetches at most ${MAX_KB} kB before its first picture`, async ({ page }) => {
+test(`a first visit fetches at most ${MAX_KB} kB before its first picture`, async ({ page, servePage }) => {
   // The machines load but never start, so the page does not begin to preload its panels.
   const spoil = { 'machine-worker': 'self.postMessage = () => undefined' };
-  const server = await startPageServer({ spoil, headers: { 'cache-control': 'max-age=600' } });
-  try {
-    // Korean has the larger strings.
-    await page.goto(`${server.address}?lang=ko`);
-    await expect(page.locator('.record').first()).toBeVisible();
-    const paths = (): string[] => server.served.map(({ path }) => path);
-    // These are requested as the run opens, so they may arrive just before or just after the picture.
-    for (const name of ['machine-worker', 'shared.scenarios', 'stage-image'])
-      await expect.poll(() => paths().join()).toContain(name);
-    const bytes = server.served.reduce((sum, { body }) => sum + gzipSync(body).length, 0);
-    process.stdout.write(`A first visit fetches ${Math.round(bytes / 1000)} kB gzipped.\n`);
-    expect(bytes / 1000, paths().join('\n')).toBeLessThan(MAX_KB);
-    expect(paths().filter((path) => /zookeeper|watched-panels/.test(path))).toEqual([]);
-  } finally {
-    server.close();
-  }
+  const server = await servePage({ spoil, headers: { 'cache-control': 'max-age=600' } });
+  // Korean has the larger strings.
+  await page.goto(`${server.address}?lang=ko`);
+  await expect(page.locator('.record').first()).toBeVisible();
+  const paths = (): string[] => server.served.map(({ path }) => path);
+  // These are requested as the run opens, so they may arrive just before or just after the picture.
+  for (const name of ['machine-worker', 'shared.scenarios', 'stage-image'])
+    await expect.poll(() => paths().join()).toContain(name);
+  const bytes = server.served.reduce((sum, { body }) => sum + gzipSync(body).length, 0);
+  process.stdout.write(`A first visit fetches ${Math.round(bytes / 1000)} kB gzipped.\n`);
+  expect(bytes / 1000, paths().join('\n')).toBeLessThan(MAX_KB);
+  expect(paths().filter((path) => /zookeeper|watched-panels/.test(path))).toEqual([]);
 });

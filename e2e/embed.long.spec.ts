@@ -1,7 +1,9 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { scenarioAsChosen, firstLook, timeOf, packJson } from './bundled.ts';
-import { startPageServer, type PageServer } from './page-server.ts';
+import type { PageServer } from './page-server.ts';
 import { healthy } from './scenes.ts';
+import { test } from './serve-page-fixture.ts';
+import { loadPage } from './page-actions.ts';
 
 /** Tests Highwater embedded at 600 by 400 pixels in a page of another origin (`embedding.html`). */
 
@@ -12,65 +14,56 @@ function embeddingUrl(server: PageServer, link: string): string {
 
 test('lets the embedding page play, receive the time, kill the leader, and seek backwards and past the head', async ({
   page,
+  servePage,
 }) => {
-  const server = await startPageServer({ beside: 'e2e/embedding.html' });
-  try {
-    await page.goto(embeddingUrl(server, `?embed=minimal&lang=en#/1/${healthy()}&select=b1`));
-    const frame = page.frameLocator('#highwater');
-    await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
-    await expect(page.locator('#clock')).toHaveText(/^\d\d\.\d s$/);
-    // The embed shows only the stage, the narrator and three controls.
-    await expect(frame.getByRole('button', { name: 'Share' })).toHaveCount(0);
-    const overflow = await frame
-      .locator('body')
-      .evaluate((body) => [body.scrollWidth - body.clientWidth, body.scrollHeight - body.clientHeight]);
-    expect(overflow).toEqual([0, 0]);
-    await page.getByRole('button', { name: 'Kill broker 1' }).click();
-    await expect(page.locator('#answer')).toHaveText('done');
-    await expect(frame.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible();
-    await frame.getByRole('button', { name: 'Pause' }).click();
-    await expect.poll(() => page.evaluate('received.at(-1).playing')).toBe(false);
+  const server = await servePage({ beside: 'e2e/embedding.html' });
+  await loadPage(page, embeddingUrl(server, `?embed=minimal&lang=en#/1/${healthy()}&select=b1`));
+  const frame = page.frameLocator('#highwater');
+  await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+  await expect(page.locator('#clock')).toHaveText(/^\d\d\.\d s$/);
+  // The embed shows only the stage, the narrator and three controls.
+  await expect(frame.getByRole('button', { name: 'Share' })).toHaveCount(0);
+  const overflow = await frame
+    .locator('body')
+    .evaluate((body) => [body.scrollWidth - body.clientWidth, body.scrollHeight - body.clientHeight]);
+  expect(overflow).toEqual([0, 0]);
+  await page.getByRole('button', { name: 'Kill broker 1' }).click();
+  await expect(page.locator('#answer')).toHaveText('done');
+  await expect(frame.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible();
+  await frame.getByRole('button', { name: 'Pause' }).click();
+  await expect.poll(() => page.evaluate('received.at(-1).playing')).toBe(false);
 
-    const seek = async (atUs: number, standing: string): Promise<void> => {
-      await page.evaluate(`say({ type: 'seek', atUs: ${atUs} })`);
-      await expect
-        .poll(() => page.evaluate('received.at(-1)'))
-        .toEqual({ highwater: 1, type: 'state', atUs, playing: false, standing });
-    };
-    const headUs = await page.evaluate<number>('received.at(-1).atUs');
-    await seek(timeOf(scenarioAsChosen(firstLook, { mode: 'kraft' }), { event: 'RecordsConsumed' }) * 1000, 'history');
-    await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
-    await seek(headUs + 15_000_000, 'live');
-    await expect(frame.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible();
-  } finally {
-    await page.goto('about:blank');
-    server.close();
-  }
+  const seek = async (atUs: number, standing: string): Promise<void> => {
+    await page.evaluate(`say({ type: 'seek', atUs: ${atUs} })`);
+    await expect
+      .poll(() => page.evaluate('received.at(-1)'))
+      .toEqual({ highwater: 1, type: 'state', atUs, playing: false, standing });
+  };
+  const headUs = await page.evaluate<number>('received.at(-1).atUs');
+  await seek(timeOf(scenarioAsChosen(firstLook, { mode: 'kraft' }), { event: 'RecordsConsumed' }) * 1000, 'history');
+  await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+  await seek(headUs + 15_000_000, 'live');
+  await expect(frame.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible();
 });
 
-test('exchanges no messages with an embedding page that is not the configured origin', async ({ page }) => {
-  const server = await startPageServer({ beside: 'e2e/embedding.html' });
-  try {
-    await page.goto(embeddingUrl(server, '?embed&lang=en&origin=https://lessons.example'));
-    const frame = page.frameLocator('#highwater');
-    await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
-    const tank = frame.getByRole('button', { name: /^orders-0: leader, high watermark/ });
-    const rises = async (): Promise<void> => {
-      const highWatermark = async (): Promise<number> =>
-        Number(/high watermark (\d+)/.exec((await tank.getAttribute('aria-label')) ?? '')?.[1]);
-      await expect.poll(highWatermark).toBeGreaterThan(await highWatermark());
-    };
-    // Check that the run is playing both before and after the message.
-    await rises();
-    await page.getByRole('button', { name: 'Kill broker 1' }).click();
-    await rises();
-    await expect(frame.getByRole('button', { name: 'Play' })).toHaveCount(0);
-    await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
-    expect(await page.evaluate('received')).toEqual([]);
-  } finally {
-    await page.goto('about:blank');
-    server.close();
-  }
+test('exchanges no messages with an embedding page that is not the configured origin', async ({ page, servePage }) => {
+  const server = await servePage({ beside: 'e2e/embedding.html' });
+  await loadPage(page, embeddingUrl(server, '?embed&lang=en&origin=https://lessons.example'));
+  const frame = page.frameLocator('#highwater');
+  await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+  const tank = frame.getByRole('button', { name: /^orders-0: leader, high watermark/ });
+  const rises = async (): Promise<void> => {
+    const highWatermark = async (): Promise<number> =>
+      Number(/high watermark (\d+)/.exec((await tank.getAttribute('aria-label')) ?? '')?.[1]);
+    await expect.poll(highWatermark).toBeGreaterThan(await highWatermark());
+  };
+  // Check that the run is playing both before and after the message.
+  await rises();
+  await page.getByRole('button', { name: 'Kill broker 1' }).click();
+  await rises();
+  await expect(frame.getByRole('button', { name: 'Play' })).toHaveCount(0);
+  await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+  expect(await page.evaluate('received')).toEqual([]);
 });
 
 const LESSON = {
@@ -111,62 +104,58 @@ const LESSON = {
 
 test('a remote leads through a lesson at 900 by 600 pixels, whose result reaches the embedding page', async ({
   page,
+  servePage,
 }) => {
-  const server = await startPageServer({ beside: 'e2e/embedding.html' });
-  try {
-    server.change('/embedding.html', (html) =>
-      html.replace('width="600" height="400"', 'width="900" height="600"').replace('<p>', '<p><input />'),
-    );
-    await page.goto(embeddingUrl(server, `?embed&lang=en#/1/lesson/~${packJson(LESSON)}`));
-    const frame = page.frameLocator('#highwater');
-    const button = (name: string) => frame.getByRole('button', { name, exact: true });
-    const press = async (key: string, shown: string): Promise<void> => {
-      await page.keyboard.press(key);
-      await expect(frame.getByText(shown)).toBeVisible();
-    };
-    await button('Continue').click();
-    await frame.getByText('Is it safe?').click();
-    await expect(frame.locator('.record.mine').first()).toContainText('hello');
-    await expect(frame.locator('.last-read')).toBeInViewport();
-    const kill = frame.getByRole('button', { name: /^Kill broker 1/i });
-    await expect(kill).toBeDisabled();
-    const toggleProjector = async (): Promise<void> => {
-      await frame.locator('.more-menu').click();
-      await frame.getByRole('menu').getByText('Projector mode').click();
-      await expect(frame.getByRole('menu')).toBeHidden();
-    };
-    // A learner who turns the pages quickly must not lose a question.
-    for (let i = 0; i < 2; i++) await page.keyboard.press('PageDown');
-    await toggleProjector();
-    await press('PageDown', 'press the key again');
-    await press('PageDown', 'Now try it.');
-    await toggleProjector();
-    await press('PageDown', 'Your turn');
-    await press('PageUp', 'Now try it.');
-    await page.keyboard.press('PageUp');
-    await expect(frame.getByText('Now try it.')).toBeHidden();
-    await expect(frame.getByRole('radio', { name: 'Yes' })).toBeDisabled();
-    await press('PageDown', 'Now try it.');
-    await press('PageDown', 'Your turn');
-    await page.keyboard.press('PageDown');
-    await expect(button('Hand in')).toBeVisible();
-    await expect(frame.locator('.lesson-help')).toHaveCount(0);
-    await expect(button('Send')).toBeDisabled();
-    await kill.click();
-    await expect(frame.locator('.lesson-verdict.wrong')).toContainText(/Not answered.*Three machines have it/);
+  const server = await servePage({ beside: 'e2e/embedding.html' });
+  server.change('/embedding.html', (html) =>
+    html.replace('width="600" height="400"', 'width="900" height="600"').replace('<p>', '<p><input />'),
+  );
+  await loadPage(page, embeddingUrl(server, `?embed&lang=en#/1/lesson/~${packJson(LESSON)}`));
+  const frame = page.frameLocator('#highwater');
+  const button = (name: string) => frame.getByRole('button', { name, exact: true });
+  const press = async (key: string, shown: string): Promise<void> => {
+    await page.keyboard.press(key);
+    await expect(frame.getByText(shown)).toBeVisible();
+  };
+  await button('Continue').click();
+  await frame.getByText('Is it safe?').click();
+  await expect(frame.locator('.record.mine').first()).toContainText('hello');
+  await expect(frame.locator('.last-read')).toBeInViewport();
+  const kill = frame.getByRole('button', { name: /^Kill broker 1/i });
+  await expect(kill).toBeDisabled();
+  const toggleProjector = async (): Promise<void> => {
+    await frame.locator('.more-menu').click();
+    await frame.getByRole('menu').getByText('Projector mode').click();
+    await expect(frame.getByRole('menu')).toBeHidden();
+  };
+  // A learner who turns the pages quickly must not lose a question.
+  for (let i = 0; i < 2; i++) await page.keyboard.press('PageDown');
+  await toggleProjector();
+  await press('PageDown', 'press the key again');
+  await press('PageDown', 'Now try it.');
+  await toggleProjector();
+  await press('PageDown', 'Your turn');
+  await press('PageUp', 'Now try it.');
+  await page.keyboard.press('PageUp');
+  await expect(frame.getByText('Now try it.')).toBeHidden();
+  await expect(frame.getByRole('radio', { name: 'Yes' })).toBeDisabled();
+  await press('PageDown', 'Now try it.');
+  await press('PageDown', 'Your turn');
+  await page.keyboard.press('PageDown');
+  await expect(button('Hand in')).toBeVisible();
+  await expect(frame.locator('.lesson-help')).toHaveCount(0);
+  await expect(button('Send')).toBeDisabled();
+  await kill.click();
+  await expect(frame.locator('.lesson-verdict.wrong')).toContainText(/Not answered.*Three machines have it/);
 
-    const result = expect.stringContaining(`${server.address}#/1/result/`);
-    await expect
-      .poll(() => page.evaluate('received.filter(({ type }) => type === "completed")'))
-      .toEqual([{ highwater: 1, type: 'completed', lesson: LESSON.id, result }]);
-    await button('Hand in').click();
-    await button('Copy the link').click();
-    await expect(button('Copy the link')).toBeHidden();
-    await page.getByRole('textbox').click();
-    await page.keyboard.press('ControlOrMeta+V');
-    await expect(page.getByRole('textbox')).toHaveValue(/#\/1\/result\//);
-  } finally {
-    await page.goto('about:blank');
-    server.close();
-  }
+  const result = expect.stringContaining(`${server.address}#/1/result/`);
+  await expect
+    .poll(() => page.evaluate('received.filter(({ type }) => type === "completed")'))
+    .toEqual([{ highwater: 1, type: 'completed', lesson: LESSON.id, result }]);
+  await button('Hand in').click();
+  await button('Copy the link').click();
+  await expect(button('Copy the link')).toBeHidden();
+  await page.getByRole('textbox').click();
+  await page.keyboard.press('ControlOrMeta+V');
+  await expect(page.getByRole('textbox')).toHaveValue(/#\/1\/result\//);
 });

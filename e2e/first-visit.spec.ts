@@ -1,10 +1,12 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { button, expectAllInvariantsHold, loadPage, setSpeed, waitForMachines } from './page-actions.ts';
+import { keepPageUnchanged } from './lighter-page.ts';
 
 /** The first journey of a new user. */
 
 // A fresh profile opens in Simple.
 test.use({ storageState: { cookies: [], origins: [] }, contextOptions: { reducedMotion: 'no-preference' } });
+test.beforeEach(({ page }) => keepPageUnchanged(page));
 
 const card = (page: Page, name: string): Locator => page.getByRole('region', { name, exact: true });
 

@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { findings } from './axe-findings.ts';
-import { button, holdMachines } from './page-actions.ts';
+import { button, holdMachines, loadPage } from './page-actions.ts';
 
 const ARTICLE = '/help/learn/replication.html';
 
@@ -9,7 +9,7 @@ test('Help opens the manual in the language of the page, and a dialog opens its 
   context,
 }) => {
   await holdMachines(page);
-  await page.goto('/?lang=ko');
+  await loadPage(page, '/?lang=ko');
   await expect(page.getByRole('link', { name: '도움말' })).toHaveAttribute('href', 'help/ko/index.html');
   await button(page, '공유').click();
   await expect(button(page, '닫기')).toBeFocused();

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { describeHostDivergence, HOST_SEEDS, playHostRun, wideRun } from './bundled.ts';
+import { CI_HOST_SEEDS, describeHostDivergence, HOST_SEEDS, playHostRun, wideRun } from './bundled.ts';
 import { playReference, validateInThreadRun, validateLiveRun } from './hosts-checks.ts';
 import { startHostsServer, type HostsServer } from './hosts-server.ts';
 import type * as HostsPage from './hosts-page.ts';
@@ -21,8 +21,7 @@ async function open(page: Page): Promise<void> {
   await page.waitForFunction(() => typeof highwaterHosts !== 'undefined');
 }
 
-// CI's seeds cover both modes, both timings, and faults of processes, disks, links and clients.
-for (const seed of IS_SWEEP ? HOST_SEEDS : [8, 9, 12])
+for (const seed of IS_SWEEP ? HOST_SEEDS : CI_HOST_SEEDS)
   test(`seed ${seed} has the same hashes in Node, in the page and in Workers`, { tag: '@sweep' }, async ({ page }) => {
     await open(page);
     const reference = playReference(seed);

@@ -10,8 +10,10 @@ import {
   waitUntilRunning,
 } from './page-actions.ts';
 import { healthy } from './scenes.ts';
+import { keepPageUnchanged } from './lighter-page.ts';
 
 test.use({ contextOptions: { reducedMotion: 'no-preference' } });
+test.beforeEach(({ page }) => keepPageUnchanged(page));
 
 /** Long enough for several frames and throttled updates. */
 const WATCHED_MS = 400;

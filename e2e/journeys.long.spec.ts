@@ -2,6 +2,7 @@ import { expect, test } from '@playwright/test';
 import {
   chooseMenuItem,
   expectProgress,
+  loadPage,
   openPanel,
   openPaused,
   openPlaying,
@@ -26,7 +27,7 @@ test('a shared link replays a failover in another profile and plays on', async (
   const link = await sharedLink(page);
   expect(link).toMatch(/mode=kraft.*killProcess\(b1\).*hash=/);
   const other = await browser.newPage();
-  await other.goto(link);
+  await loadPage(other, link);
   await waitForMachines(other);
   await expect.poll(() => readPartitionState(other)).toEqual(await readPartitionState(page));
   expect(await sharedLink(other)).toBe(link);

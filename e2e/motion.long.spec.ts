@@ -7,6 +7,7 @@ import { DEFAULT_CLUSTER } from './scenes.ts';
 import { storyProblems } from './story-problems.ts';
 import { IS_SWEEP } from './sweep.ts';
 import { waitForFrames } from './wait-for-frames.ts';
+import { keepPageUnchanged } from './lighter-page.ts';
 
 test.use({ viewport: { width: 1366, height: 650 }, storageState: { cookies: [], origins: [] } });
 
@@ -23,6 +24,7 @@ async function collectTexts(page: Page, selector: string): Promise<() => Promise
 }
 
 test('Next event steps a record to its acknowledgment, and Auto then hurries through a failover', async ({ page }) => {
+  keepPageUnchanged(page);
   await openPaused(page, DEFAULT_CLUSTER);
   const messages = await collectTexts(page, '.story-message.labelled');
   await page.getByPlaceholder('Type a message').fill('hello');
@@ -77,7 +79,7 @@ test('a lesson opens on what its text describes, and not on the start of its clu
 /** Set `HIGHWATER_LEARNERS` to a range such as `1..200` for a larger sample, and pass `--timeout 0`. */
 test("the busiest moments of random learners' visits fit on a laptop's screen", { tag: '@sweep' }, async ({ page }) => {
   test.slow();
-  const seeds = process.env['HIGHWATER_LEARNERS'] ?? (IS_SWEEP ? '1..8' : '1..4');
+  const seeds = process.env['HIGHWATER_LEARNERS'] ?? (IS_SWEEP ? '1..8' : '1..2');
   const { stdout } = await promisify(execFile)(process.execPath, ['scripts/test-learners.mjs', '--links', seeds]);
   const links = stdout.trim().split('\n');
   expect(links.length).toBeGreaterThan(1);

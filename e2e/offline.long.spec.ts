@@ -1,15 +1,19 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { waitUntilRunning } from './page-actions.ts';
-import { startPageServer } from './page-server.ts';
 import { healthy } from './scenes.ts';
+import { test } from './serve-page-fixture.ts';
 
 /** Tests offline use after the first visit, and updates while a run is open. */
 
 test.use({ serviceWorkers: 'allow' });
 
-test('opens offline after one visit, from any folder, without requests to other origins', async ({ page, context }) => {
+test('opens offline after one visit, from any folder, without requests to other origins', async ({
+  page,
+  context,
+  servePage,
+}) => {
   // Many static hosts redirect index.html or send this header, and either can defeat a cache.
-  const server = await startPageServer({
+  const server = await servePage({
     folder: '/some/deep%20folder/',
     redirectsIndex: true,
     headers: { vary: 'Origin' },
@@ -57,34 +61,33 @@ test('opens offline after one visit, from any folder, without requests to other 
   expect(elsewhere).toEqual([]);
 });
 
-test('announces a new version while a run is open and keeps the run on the old one', async ({ page, context }) => {
-  const server = await startPageServer({ headers: { 'cache-control': 'max-age=600' } });
-  try {
-    await page.goto(`${server.address}?level=detailed`);
-    await waitUntilRunning(page);
-    await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
-    await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
-    const assets = server.served.map(({ path }) => path).filter((path) => path.startsWith('/assets/'));
-    expect(
-      assets.filter((path, i) => assets.indexOf(path) !== i),
-      'assets that were downloaded twice',
-    ).toEqual([]);
-    const version = (): Promise<string> => page.evaluate(async () => (await caches.keys()).join());
-    const first = await version();
-    server.change('/sw.js', (code) => code.replace(/"[0-9a-f]{16}"/, '"0123456789abcdef"'));
-    // A busy tab delays the update check, so open an idle one to trigger it.
-    await (await context.newPage()).goto(`${server.address}?handout`);
-    await expect(page.getByText(/A new version of Highwater is available/)).toBeVisible();
-    // Both versions are cached, and the open page keeps using its own.
-    expect(await version()).toContain(first);
-    expect(await version()).toContain('0123456789abcdef');
-    expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.waiting?.state)).toBe(
-      'installed',
-    );
-  } finally {
-    await page.goto('about:blank');
-    server.close();
-  }
+test('announces a new version while a run is open and keeps the run on the old one', async ({
+  page,
+  context,
+  servePage,
+}) => {
+  const server = await servePage({ headers: { 'cache-control': 'max-age=600' } });
+  await page.goto(`${server.address}?level=detailed`);
+  await waitUntilRunning(page);
+  await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+  await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
+  const assets = server.served.map(({ path }) => path).filter((path) => path.startsWith('/assets/'));
+  expect(
+    assets.filter((path, i) => assets.indexOf(path) !== i),
+    'assets that were downloaded twice',
+  ).toEqual([]);
+  const version = (): Promise<string> => page.evaluate(async () => (await caches.keys()).join());
+  const first = await version();
+  server.change('/sw.js', (code) => code.replace(/"[0-9a-f]{16}"/, '"0123456789abcdef"'));
+  // A busy tab delays the update check, so open an idle one to trigger it.
+  await (await context.newPage()).goto(`${server.address}?handout`);
+  await expect(page.getByText(/A new version of Highwater is available/)).toBeVisible();
+  // Both versions are cached, and the open page keeps using its own.
+  expect(await version()).toContain(first);
+  expect(await version()).toContain('0123456789abcdef');
+  expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.waiting?.state)).toBe(
+    'installed',
+  );
 });
 
 test('has no installability errors in Chromium', async ({ page, context }) => {

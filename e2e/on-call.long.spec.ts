@@ -8,8 +8,7 @@ import { button, loadPage, openCourse, unfoldInCourse } from './page-actions.ts'
 test.use({ storageState: { cookies: [], origins: [] }, viewport: { width: 1366, height: 650 } });
 
 async function openCase(page: Page, address: string): Promise<void> {
-  await page.goto('about:blank');
-  await page.goto(`/#/1/lesson/on-call-${address}`);
+  await loadPage(page, `/#/1/lesson/on-call-${address}`);
   await expect(page.locator('.case-chart')).toHaveCount(4);
 }
 

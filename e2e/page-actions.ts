@@ -1,5 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { PanelName } from '../src/app/store/playground-store.ts';
+import { lightenPage, limitFrameRate } from './lighter-page.ts';
 import { switchOn } from './server-switches.ts';
 import { waitForFrames } from './wait-for-frames.ts';
 
@@ -48,10 +49,11 @@ function rethrow(error: Error): never {
   throw error;
 }
 
-/** Loads an address afresh. An uncaught error in the page fails the test. */
+/** Loads an address afresh in a lighter page. An uncaught error in the page fails the test. */
 export async function loadPage(page: Page, address: string): Promise<void> {
   page.off('pageerror', rethrow).on('pageerror', rethrow);
   if (page.url() !== 'about:blank') await page.goto('about:blank');
+  await lightenPage(page);
   await page.goto(address);
 }
 
@@ -108,27 +110,6 @@ export function lessonPanel(page: Page): Locator {
 /** Returns the clock, which shows `00:24`, or `00:24.000` while the run is paused in Detailed. */
 export function playhead(page: Page): Locator {
   return page.locator('.timeline .clock');
-}
-
-/** Runs in the page: skips animation frames, so that there are about ten a second. Virtual time passes just as fast. */
-function limitFrameRate(): void {
-  if ('hasLimitedFrameRate' in window) return;
-  const request = window.requestAnimationFrame.bind(window);
-  const cancel = window.cancelAnimationFrame.bind(window);
-  const waiting = new Set<number>();
-  Object.assign(window, {
-    hasLimitedFrameRate: true,
-    requestAnimationFrame: (callback: FrameRequestCallback): number => {
-      // A negative id cannot be confused with that of a frame that was requested earlier.
-      const id: number = -window.setTimeout(
-        () => request((nowMs) => waiting.delete(id) && callback(nowMs)),
-        100 - (performance.now() % 100),
-      );
-      waiting.add(id);
-      return id;
-    },
-    cancelAnimationFrame: (id: number) => (id < 0 ? waiting.delete(id) : cancel(id)),
-  });
 }
 
 /** Sets the playback speed and draws fewer frames, for tests that wait for virtual time to pass. */

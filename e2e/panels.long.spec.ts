@@ -2,6 +2,7 @@ import { expect, test, type Locator, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
 import {
   chooseFromMore,
+  loadPage,
   openPanel,
   openPaused,
   pause,
@@ -135,7 +136,7 @@ test('lists messages in the flow, opens one with Enter to show its fields and by
   expect(link).toContain('view=flow');
   const context = await browser.newContext({ storageState: await page.context().storageState() });
   const other = await context.newPage();
-  await other.goto(link);
+  await loadPage(other, link);
   await expect(other.getByRole('radio', { name: 'Flow' })).toBeChecked();
   await expect(other.getByRole('treeitem', { name: /CorrelationId/ })).toHaveText(fieldText.replace(/\s+/g, ' '), {
     useInnerText: true,

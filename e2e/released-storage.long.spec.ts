@@ -104,7 +104,7 @@ for (const release of RELEASES) {
     await page.goto('/empty');
     await page.unrouteAll();
     await page.evaluate(restoreStorage, saved);
-    await page.goto('/');
+    await loadPage(page, '/');
     await waitForMachines(page);
     if (expected.paused === true) await expect(playhead(page)).toHaveText(expected.notBefore);
     else await pause(page);

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { expect, test, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { ENGINE_VERSION } from '../src/scenario/engine-version.ts';
 import stored from '../src/testing/released/f7a3ddf0/local-storage.json' with { type: 'json' };
 import progress from '../src/testing/released/f7a3ddf0/progress.json' with { type: 'json' };
@@ -9,7 +9,7 @@ import { changedCells, parseCsv } from '../src/testing/released/score-tables.ts'
 import { decodeHandIn } from './bundled.ts';
 import { COMMAND } from './command.ts';
 import { button, holdMachines, loadPage, openCourse } from './page-actions.ts';
-import { startPageServer } from './page-server.ts';
+import { test } from './serve-page-fixture.ts';
 
 /** The page must open the term that a teacher and two learners left with release f7a3ddf0. */
 
@@ -52,22 +52,21 @@ test("the learner's storage gives the released hand-in, and nothing to another s
   await expect(page.getByRole('dialog').getByText('No result', { exact: true })).toHaveCount(term.course.size);
 });
 
-test('the hosted files open under their short links, and the progress file restores its results', async ({ page }) => {
+test('the hosted files open under their short links, and the progress file restores its results', async ({
+  page,
+  servePage,
+}) => {
   const root = test.info().outputPath('site');
   const files = Object.keys(term.site).map((name) => `${FOLDER}/${name}`);
   execFileSync(process.execPath, [COMMAND, 'site', root, ...files]);
-  const server = await startPageServer({ root });
-  try {
-    await loadPage(page, `${server.address}?paused${term.site['course.json']}`);
-    await button(page, 'My progress').click();
-    await page.locator('dialog input[type=file]').setInputFiles(`${FOLDER}/progress.json`);
-    await expect(page.getByRole('dialog')).toContainText(`${term.course.done} of ${term.course.size} done`);
-    expect(await handedInResults(page)).toEqual(progress.results.flatMap(resultsIn));
-    for (const { link, texts } of term.links) {
-      await loadPage(page, `${server.address}?paused${link}`);
-      for (const text of texts) await expect(page.getByText(text).first()).toBeVisible();
-    }
-  } finally {
-    server.close();
+  const server = await servePage({ root });
+  await loadPage(page, `${server.address}?paused${term.site['course.json']}`);
+  await button(page, 'My progress').click();
+  await page.locator('dialog input[type=file]').setInputFiles(`${FOLDER}/progress.json`);
+  await expect(page.getByRole('dialog')).toContainText(`${term.course.done} of ${term.course.size} done`);
+  expect(await handedInResults(page)).toEqual(progress.results.flatMap(resultsIn));
+  for (const { link, texts } of term.links) {
+    await loadPage(page, `${server.address}?paused${link}`);
+    for (const text of texts) await expect(page.getByText(text).first()).toBeVisible();
   }
 });

@@ -5,6 +5,7 @@ import {
   chooseMenuItem,
   expectProgress,
   lessonPanel,
+  loadPage,
   openPaused,
   readPartitionState,
   runPaletteAction,
@@ -69,7 +70,7 @@ test('a run that a scenario replaced stays in the history and in Recent runs', a
 });
 
 test('a reload keeps a playing run playing and issues no command', async ({ page }) => {
-  await page.goto('/');
+  await loadPage(page, '/');
   await waitUntilRunning(page);
   await page.reload();
   await waitUntilRunning(page);

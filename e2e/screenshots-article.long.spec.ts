@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { installTestFonts } from './fonts.ts';
 import { manualPicture } from './manual-picture.ts';
-import { holdMachines } from './page-actions.ts';
+import { holdMachines, loadPage } from './page-actions.ts';
 import { waitForFrames } from './wait-for-frames.ts';
 
 /** The pictures that stand in for the live figures of "How Kafka replicates a record". */
@@ -19,8 +19,7 @@ for (const language of process.env['HIGHWATER_RETAKE'] === undefined ? ['en'] : 
     const figures = [...readFileSync('docs/learn/replication.md', 'utf8').matchAll(FIGURE)];
     expect(figures).toHaveLength(7);
     for (const [, name, query] of figures) {
-      await page.goto('about:blank');
-      await page.goto(`/?paused&theme=light&lang=${language}&${query}`);
+      await loadPage(page, `/?paused&theme=light&lang=${language}&${query}`);
       await expect(page.locator('.record, .lane-cell').first()).toBeVisible();
       await waitForFrames(page, 10);
       await manualPicture(page.locator('.embed'), `${name}-${language}`);

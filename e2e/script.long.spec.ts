@@ -15,7 +15,7 @@ const scriptPanel = (page: Page) => page.getByRole('complementary', { name: 'Scr
 const replayed = (page: Page) => expect(page.locator('.script-body')).toHaveAttribute('aria-busy', 'false');
 
 async function copy(page: Page, original: string): Promise<void> {
-  await loadPage(page, '/');
+  await loadPage(page, '/?paused');
   await waitForMachines(page);
   await chooseFromMore(page, /^Teach/);
   await page.getByLabel('Or start from').selectOption(original);

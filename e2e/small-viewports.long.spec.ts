@@ -3,6 +3,7 @@ import {
   button,
   chooseFromMore,
   lessonPanel,
+  loadPage,
   openPaused,
   resize,
   switchLanguage,
@@ -173,7 +174,7 @@ test.describe('on a phone', () => {
   });
 
   test('a lesson keeps its answers, task and hints visible', async ({ page }) => {
-    await page.goto('/?paused&lang=en#/1/lesson/idle-consumer?mode=kraft');
+    await loadPage(page, '/?paused&lang=en#/1/lesson/idle-consumer?mode=kraft');
     await expect(page.locator('.transport .play')).toBeEnabled();
     await toPrediction(page);
     await expect(page.locator('.lesson-answers label').last()).toBeInViewport({ ratio: 1 });

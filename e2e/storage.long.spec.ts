@@ -1,6 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
 import { build } from 'vite';
-import { openPaused, sharedLink, waitForMachines } from './page-actions.ts';
+import { loadPage, openPaused, sharedLink, waitForMachines } from './page-actions.ts';
 import { failover } from './scenes.ts';
 import type * as StoragePage from './storage-page.ts';
 
@@ -111,7 +111,7 @@ test('resumes a run unchanged after the browser deleted one of its disks', async
     return names.length;
   });
   expect(deleted).toBe(1);
-  await page.goto('/');
+  await loadPage(page, '/');
   await waitForMachines(page);
   expect(await sharedLink(page)).toBe(before);
   await expect(page.locator('.banner')).toHaveCount(0);

@@ -46,6 +46,8 @@ export interface HostReport {
 
 /** Odd seeds run in KRaft mode and even seeds with ZooKeeper. The last two have Kafka's timing. */
 export const HOST_SEEDS: readonly number[] = Array.from({ length: 12 }, (_, i) => i + 1);
+/** These cover both modes, both timings, and faults of processes, disks, links and clients. */
+export const CI_HOST_SEEDS: readonly number[] = [8, 9, 12];
 const SYNC_INTERVAL_US = 4_000_000;
 const FAULTS_FROM_US = 12_000_000;
 const FAULTS_PER_RUN = 6;

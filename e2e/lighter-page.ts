@@ -1,0 +1,46 @@
+import type { Page } from '@playwright/test';
+
+/** Two changes to the browser that save much of a test's processor time, and change no run. */
+
+const decided = new WeakSet<Page>();
+
+/** Makes the following loads draw fewer frames, and fetch a lazy chunk only when it is shown. */
+export async function lightenPage(page: Page): Promise<void> {
+  if (decided.has(page)) return;
+  decided.add(page);
+  await page.addInitScript(limitFrameRate);
+  // The page waits for an idle moment before it preloads each chunk.
+  await page.addInitScript(() => Object.assign(window, { requestIdleCallback: () => 0 }));
+}
+
+/** Exempts a page from `lightenPage`, for a test of motion, of preloading, or of the page exactly as users get it. */
+export function keepPageUnchanged(page: Page): void {
+  decided.add(page);
+}
+
+/** Runs in the page: gives each animation loop at most ten frames a second. Virtual time passes just as fast. */
+export function limitFrameRate(): void {
+  if ('hasLimitedFrameRate' in window) return;
+  const intervalMs = 100;
+  const request = window.requestAnimationFrame.bind(window);
+  const cancel = window.cancelAnimationFrame.bind(window);
+  const nextMs = new WeakMap<FrameRequestCallback, number>();
+  const waiting = new Set<number>();
+  Object.assign(window, {
+    hasLimitedFrameRate: true,
+    requestAnimationFrame: (callback: FrameRequestCallback): number => {
+      const run = (nowMs: number): void => {
+        // All loops wait for the same moment, so that they share a frame.
+        nextMs.set(callback, (Math.round(nowMs / intervalMs) + 1) * intervalMs);
+        callback(nowMs);
+      };
+      const delayMs = (nextMs.get(callback) ?? 0) - performance.now();
+      if (delayMs <= 0) return request(run);
+      // A negative id cannot be confused with one of the browser's.
+      const id: number = -window.setTimeout(() => request((nowMs) => waiting.delete(id) && run(nowMs)), delayMs);
+      waiting.add(id);
+      return id;
+    },
+    cancelAnimationFrame: (id: number) => (id < 0 ? waiting.delete(id) : cancel(id)),
+  });
+}
