@@ -6,11 +6,13 @@ import { beforeLeaderEpochs } from '../scenario/built-in/before-leader-epochs.ts
 import type { Counterexample } from './counterexample.ts';
 import { DEFAULT_FAULT_KINDS, type FaultKind } from './fault-kinds.ts';
 import { clusterWith, firstCounterexample } from './search.test-support.ts';
-import { seedCount } from '../testing/sweep/seeds.ts';
+import { IS_SWEEP, seedCount } from '../testing/sweep/seeds.ts';
 
 const SEED_COUNT = 300;
 /** Only one schedule in several hundred cuts the power of the last in-sync replica. The search stops at the first. */
 const RARE_SEED_COUNT = 3000;
+/** CI starts at this schedule, which does so. After a change of the engine, the search may have to go on from here. */
+const RARE_SEED = 462;
 const TIMEOUT_MS = 300_000;
 const NOT_IDEMPOTENT = clusterWith('kraft', { producer: { 'enable.idempotence': 'false' } });
 /** A kill is an unclean shutdown too, and the ELR tolerates only one of those at min ISR 2. */
@@ -71,11 +73,10 @@ test(
   'at min ISR 2, the last replica standing loses records in Kafka 3.9 but not with ELR',
   () => {
     const request = { guarantees: ['no-loss'], faults: ONE_UNCLEAN_SHUTDOWN } as const;
-    const found = firstCounterexample(
-      { ...request, scenario: clusterWith('zookeeper') },
-      RARE_SEED_COUNT,
-      cutsLastReplica,
-    );
+    const found = firstCounterexample({ ...request, scenario: clusterWith('zookeeper') }, RARE_SEED_COUNT, {
+      firstSeed: IS_SWEEP ? 1 : RARE_SEED,
+      accepts: cutsLastReplica,
+    });
     expect(found).toMatchObject({ engineBug: null });
     expect(
       firstCounterexample({ ...request, scenario: clusterWith('kraft') }, seedCount({ ci: 10, sweep: 300 })),

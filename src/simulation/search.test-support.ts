@@ -40,14 +40,14 @@ export function producerSpec(topic: string, configs: Configs = {}): ClusterSpec[
   return { name: `to-${topic}`, config: { configs, topic, recordsPerSecond: 2, keyCount: 0, valueBytes: 0 } };
 }
 
-/** Returns the first counterexample of the first seeds for which `accepts` is true, or null. */
+/** Returns the first counterexample of `seedCount` seeds for which `accepts` is true, or null. */
 export function firstCounterexample(
   request: SearchRequest,
   seedCount: number,
-  accepts: (found: Counterexample) => boolean = () => true,
+  { firstSeed = 1, accepts = () => true }: { firstSeed?: number; accepts?: (found: Counterexample) => boolean } = {},
 ): Counterexample | null {
   const search = prepareSearch(request);
-  for (let seed = 1; seed <= seedCount; seed++) {
+  for (let seed = firstSeed; seed < firstSeed + seedCount; seed++) {
     const found = trySchedule(search, seed);
     if (found !== null && accepts(found)) return found;
   }

@@ -1,5 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { describeHostDivergence, HOST_SEEDS, hostRunOf, playHostRun, type HostReport } from './host-runs.ts';
+import {
+  CI_HOST_SEEDS,
+  describeHostDivergence,
+  HOST_SEEDS,
+  hostRunOf,
+  playHostRun,
+  type HostReport,
+} from './host-runs.ts';
+import { IS_SWEEP } from './sweep/seeds.ts';
 
 const runs = HOST_SEEDS.map(hostRunOf);
 
@@ -26,7 +34,7 @@ describe('trace hashes are the same on every host', () => {
       ).toBeGreaterThan(0);
   });
 
-  for (const run of runs) {
+  for (const run of IS_SWEEP ? runs : CI_HOST_SEEDS.map(hostRunOf)) {
     test(`seed ${run.seed}: gives equal hashes and states with random window boundaries, a checkpoint restore or single stepping`, () => {
       const reference = playHostRun(run, { digests: true });
       expect(reference.taken).toBe(run.commands.length);

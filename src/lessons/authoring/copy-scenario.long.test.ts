@@ -7,8 +7,13 @@ import { variantsOf } from '../../scenario/built-in/built-in.ts';
 import { commandsOfRun } from '../../scenario/links/exported-scenario.ts';
 import { changesNothing } from '../format/action-kinds.ts';
 import { lessonOfRun } from './new-lesson.ts';
+import { IS_SWEEP } from '../../testing/sweep/seeds.ts';
 
-test.each(builtInScenarios.flatMap((one) => variantsOf(one).slice(-1)))(
+/** These cover no script, faults, clients' commands, operators' commands and ZooKeeper mode. */
+const IN_CI = ['empty-cluster', 'kill-the-leader', 'transactions', 'add-a-broker', 'zombie-controller'];
+const SCENARIOS = builtInScenarios.filter(({ name }) => IS_SWEEP || IN_CI.includes(name));
+
+test.each(SCENARIOS.flatMap((one) => variantsOf(one).slice(-1)))(
   'a copy of $key has its commands and captions, and no cue has become a fixed time',
   (source) => {
     const { scenario } = source;

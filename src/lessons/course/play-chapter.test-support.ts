@@ -1,10 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import type { Chapter } from '../format/lesson.ts';
+import type { Chapter, Lesson } from '../format/lesson.ts';
 import { checkLesson, seedsOf } from '../check-lesson.ts';
 import { inEachMode, inMode } from '../modes.ts';
 import { parseLesson } from '../parse-lesson.ts';
 import { lessonJson } from '../format/lesson-json.ts';
 import { seedCount } from '../../testing/sweep/seeds.ts';
+import { CORRECT_ANSWERS } from './variants/correct-answers.test-support.ts';
+import { required } from '../../engine/kernel/assert.ts';
 
 /** Defines tests that verify each lesson of a chapter against its run. */
 export function playChapter({ id, lessons }: Chapter): void {
@@ -18,7 +20,9 @@ export function playChapter({ id, lessons }: Chapter): void {
       test.each(seedsOf(lesson, seedCount({ ci: 1, sweep: 5 })))(
         `${lesson.id}: what it says is true, its solution reaches its goals, and doing nothing reaches none, on seed %i`,
         (seed) => {
-          expect(checkLesson(lesson, seed).problems).toEqual([]);
+          expect(checkLesson(seed === lesson.run.seed ? expectingKnownAnswer(lesson) : lesson, seed).problems).toEqual(
+            [],
+          );
         },
         // A lesson is played twice on its own seed, and one has 2,000 partitions.
         180_000,
@@ -29,4 +33,12 @@ export function playChapter({ id, lessons }: Chapter): void {
         }, 180_000);
     }
   });
+}
+
+/** Returns a lesson whose check fails unless the answer in `CORRECT_ANSWERS` holds. */
+function expectingKnownAnswer(lesson: Lesson): Lesson {
+  const { answers, expects = 'true' } = lesson.prediction;
+  if (answers.length === 0) return lesson;
+  const { holds } = required(answers[CORRECT_ANSWERS[lesson.id] ?? -1], `a correct answer for ${lesson.id}`);
+  return { ...lesson, prediction: { ...lesson.prediction, expects: `(${expects}) && (${holds})` } };
 }

@@ -6,6 +6,7 @@ import { orderProducer } from '../../scenario/format/building-blocks.ts';
 import { applicationScenario, billingConsumer } from '../../testing/application-run.ts';
 import { ProcessingHistory } from './processing-history.ts';
 import type { OffsetRange, View } from '../view.ts';
+import { seedCount } from '../../testing/sweep/seeds.ts';
 
 const MEMBERS = ['slow', 'quick'] as const;
 const ORDERS = { topic: 'orders', partition: 0 } as const;
@@ -109,7 +110,7 @@ test('agrees with a count of values under random faults, and shows the same past
       seen.repeated += repeated.length;
       seen.skipped += skipped.length;
     }),
-    { seed: 1, numRuns: 60, endOnFailure: true },
+    { seed: 1, numRuns: seedCount({ ci: 25, sweep: 60 }), endOnFailure: true },
   );
   expect(Math.min(seen.repeated, seen.skipped)).toBeGreaterThan(50);
 }, 120_000);

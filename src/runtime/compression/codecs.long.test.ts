@@ -6,6 +6,7 @@ import { BATCH_OVERHEAD_BYTES, codecOf } from '../../engine/protocol/record-batc
 import rows from '../../testing/goldens/vectors/record-batches.json' with { type: 'json' };
 import { loadCodecs } from './load-codecs.ts';
 import { sameElements } from '../../engine/kernel/order.ts';
+import { seedCount } from '../../testing/sweep/seeds.ts';
 
 const codecs = await loadCodecs();
 const NAMES: readonly CompressedCodecName[] = ['gzip', 'snappy', 'lz4', 'zstd'];
@@ -33,7 +34,7 @@ describe.each(NAMES)('%s', (name) => {
         const opened = codecs.decompress(name, codecs.compress(name, bytes, null), MAX_BYTES);
         return opened !== null && sameElements(opened, bytes);
       }),
-      { numRuns: 300 },
+      { numRuns: seedCount({ ci: 100, sweep: 300 }) },
     );
     expect(codecs.compress(name, TEXT, null).length).toBeLessThan(TEXT.length / 3);
   });
@@ -61,14 +62,14 @@ describe.each(NAMES)('%s', (name) => {
         const opened = codecs.decompress(name, bad, MAX_BYTES);
         return opened === null || opened.length <= MAX_BYTES;
       }),
-      { numRuns: 1000 },
+      { numRuns: seedCount({ ci: 100, sweep: 1000 }) },
     );
     fc.assert(
       fc.property(
         fc.uint8Array({ maxLength: 200 }),
         (bytes) => (codecs.decompress(name, bytes, 4096)?.length ?? 0) <= 4096,
       ),
-      { numRuns: 500 },
+      { numRuns: seedCount({ ci: 100, sweep: 500 }) },
     );
     expect(codecs.decompress(name, codecs.compress(name, TEXT, null), TEXT.length)).toEqual(TEXT);
     expect(codecs.decompress(name, codecs.compress(name, TEXT, null), TEXT.length - 1)).toBeNull();
@@ -92,7 +93,7 @@ test('lz4 round-trips at every level', () => {
       const opened = codecs.decompress('lz4', codecs.compress('lz4', bytes, level), MAX_BYTES);
       expect(opened !== null && sameElements(opened, bytes)).toBe(true);
     }),
-    { numRuns: 300 },
+    { numRuns: seedCount({ ci: 100, sweep: 300 }) },
   );
 });
 

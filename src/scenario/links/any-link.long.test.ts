@@ -15,6 +15,7 @@ import { decodeLink, encodeLink } from './link.ts';
 import { packJson, unpackJson, writePacked } from './packed-link.ts';
 import type { SharedUiState, SharedRun } from './shared-run.ts';
 import { MAIN_VIEWS, PANEL_TABS } from './view-state.ts';
+import { seedCount } from '../../testing/sweep/seeds.ts';
 
 const LESSON = '#/1/lesson/';
 
@@ -153,18 +154,18 @@ describe('arbitrary links', () => {
         const encoded = encodeLink(run);
         expect(encoded.ok && decodeLink(encoded.link)).toEqual({ ok: true, run });
       }),
-      { numRuns: 1000 },
+      { numRuns: seedCount({ ci: 200, sweep: 1000 }) },
     );
   });
 
-  test('accepts 10,000 mutated links without markup or rejects them with a valid position', () => {
+  test('accepts mutated links without markup or rejects them with a valid position', () => {
     fc.assert(
       fc.property(runArbitrary, fc.array(changes, { minLength: 20, maxLength: 20 }), (run, damages) => {
         const encoded = encodeLink(run);
         if (!encoded.ok) throw new Error(encoded.reason);
         for (const damage of damages) expect(problemOf(changed(encoded.link, damage))).toBeNull();
       }),
-      { numRuns: 500 },
+      { numRuns: seedCount({ ci: 100, sweep: 500 }) },
     );
   });
 

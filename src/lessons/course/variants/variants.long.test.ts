@@ -7,7 +7,7 @@ import { CORRECT_ANSWERS } from './correct-answers.test-support.ts';
 import { IS_SWEEP } from '../../../testing/sweep/seeds.ts';
 
 /** How long the cluster runs before the first action. In CI, `checkLesson` plays the slow learner. */
-const WAIT_S = IS_SWEEP ? 100 : 0;
+const WAIT_S = 100;
 const TIMEOUT_MS = 60_000;
 
 function solvedOutcome(id: string) {
@@ -33,16 +33,17 @@ function lessonToPlay(id: string): Lesson {
   ) as Lesson;
 }
 
-describe(`a learner who waits for ${WAIT_S} seconds`, () => {
-  test.each(PREDICTION_LESSONS.map(({ id }) => id))(
-    '%s has the same correct answer, and all its statements hold',
-    (id) => {
-      const lesson = lessonToPlay(id);
-      expect(playVariant(lesson, lesson.solution, WAIT_S).outcome).toEqual(solvedOutcome(id));
-    },
-    TIMEOUT_MS,
-  );
-});
+if (IS_SWEEP)
+  describe(`a learner who waits for ${WAIT_S} seconds`, () => {
+    test.each(PREDICTION_LESSONS.map(({ id }) => id))(
+      '%s has the same correct answer, and all its statements hold',
+      (id) => {
+        const lesson = lessonToPlay(id);
+        expect(playVariant(lesson, lesson.solution, WAIT_S).outcome).toEqual(solvedOutcome(id));
+      },
+      TIMEOUT_MS,
+    );
+  });
 
 type Reorder = (solution: readonly Move[]) => readonly Move[];
 
