@@ -2,12 +2,12 @@ import type { Page } from '@playwright/test';
 
 /** Two changes to the browser that save much of a test's processor time, and change no run. */
 
-const decided = new WeakSet<Page>();
+const configuredPages = new WeakSet<Page>();
 
 /** Makes the following loads draw fewer frames, and fetch a lazy chunk only when it is shown. */
 export async function lightenPage(page: Page): Promise<void> {
-  if (decided.has(page)) return;
-  decided.add(page);
+  if (configuredPages.has(page)) return;
+  configuredPages.add(page);
   await page.addInitScript(limitFrameRate);
   // The page waits for an idle moment before it preloads each chunk.
   await page.addInitScript(() => Object.assign(window, { requestIdleCallback: () => 0 }));
@@ -15,7 +15,7 @@ export async function lightenPage(page: Page): Promise<void> {
 
 /** Exempts a page from `lightenPage`, for a test of motion, of preloading, or of the page exactly as users get it. */
 export function keepPageUnchanged(page: Page): void {
-  decided.add(page);
+  configuredPages.add(page);
 }
 
 /** Runs in the page: gives each animation loop at most ten frames a second. Virtual time passes just as fast. */

@@ -89,7 +89,7 @@ async function handIn(page: Page, number: number): Promise<string> {
   return path;
 }
 
-test('a hosted course is handed in from two browsers, and stays fully marked after a caption is corrected', async ({
+test('a hosted course is handed in from two browsers, and keeps its marks after a caption is corrected', async ({
   page,
   browser,
 }) => {

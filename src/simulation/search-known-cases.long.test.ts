@@ -11,7 +11,7 @@ import { IS_SWEEP, seedCount } from '../testing/sweep/seeds.ts';
 const SEED_COUNT = 300;
 /** Only one schedule in several hundred cuts the power of the last in-sync replica. The search stops at the first. */
 const RARE_SEED_COUNT = 3000;
-/** CI starts at this schedule, which does so. After a change of the engine, the search may have to go on from here. */
+/** The first seed with such a power cut. CI starts here, and searches on if an engine change has moved it. */
 const RARE_SEED = 462;
 const TIMEOUT_MS = 300_000;
 const NOT_IDEMPOTENT = clusterWith('kraft', { producer: { 'enable.idempotence': 'false' } });

@@ -9,7 +9,7 @@ import { changesNothing } from '../format/action-kinds.ts';
 import { lessonOfRun } from './new-lesson.ts';
 import { IS_SWEEP } from '../../testing/sweep/seeds.ts';
 
-/** These cover no script, faults, clients' commands, operators' commands and ZooKeeper mode. */
+/** These cover an empty script, faults, clients' commands, operators' commands and ZooKeeper mode. */
 const IN_CI = ['empty-cluster', 'kill-the-leader', 'transactions', 'add-a-broker', 'zombie-controller'];
 const SCENARIOS = builtInScenarios.filter(({ name }) => IS_SWEEP || IN_CI.includes(name));
 
