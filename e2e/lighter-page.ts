@@ -18,7 +18,10 @@ export function keepPageUnchanged(page: Page): void {
   configuredPages.add(page);
 }
 
-/** Runs in the page: gives each animation loop at most ten frames a second. Virtual time passes just as fast. */
+/**
+ * Runs in the page: gives each animation loop at most ten frames a second. Virtual time passes just as fast. The limit is
+ * lifted just after each input, because a menu needs frames to open, to take the focus and to close.
+ */
 export function limitFrameRate(): void {
   if ('hasLimitedFrameRate' in window) return;
   const intervalMs = 100;
@@ -26,6 +29,9 @@ export function limitFrameRate(): void {
   const cancel = window.cancelAnimationFrame.bind(window);
   const nextMs = new WeakMap<FrameRequestCallback, number>();
   const waiting = new Set<number>();
+  let lastInputMs = -Infinity;
+  for (const type of ['keydown', 'pointerdown'])
+    window.addEventListener(type, () => void (lastInputMs = performance.now()), { capture: true });
   Object.assign(window, {
     hasLimitedFrameRate: true,
     requestAnimationFrame: (callback: FrameRequestCallback): number => {
@@ -35,7 +41,7 @@ export function limitFrameRate(): void {
         callback(nowMs);
       };
       const delayMs = (nextMs.get(callback) ?? 0) - performance.now();
-      if (delayMs <= 0) return request(run);
+      if (delayMs <= 0 || performance.now() - lastInputMs < 2 * intervalMs) return request(run);
       // A negative id cannot be confused with one of the browser's.
       const id: number = -window.setTimeout(() => request((nowMs) => waiting.delete(id) && run(nowMs)), delayMs);
       waiting.add(id);

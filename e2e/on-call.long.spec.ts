@@ -82,6 +82,7 @@ test('finds a cut link after a harmful restart, and reads the debrief', async ({
 
 test('reads the same for different causes, apart from figures, charts and logs', async ({ page }) => {
   const readings = [];
+  const popup = page.locator('dialog, [role=menu]');
   for (const seed of [2, 3]) {
     await openCase(page, `failing-sends?seed=${seed}`);
     await page.getByRole('searchbox').fill('nothing has this');
@@ -92,8 +93,9 @@ test('reads the same for different causes, apart from figures, charts and logs',
       .locator('.case-buttons button, .case-foot .pri, .case-runbook-button, .share, .more-menu')
       .all()) {
       await opener.click();
-      texts.push(await page.locator('dialog, [role=menu]').ariaSnapshot());
+      texts.push(await popup.ariaSnapshot());
       await page.keyboard.press('Escape');
+      await expect(popup).toHaveCount(0);
     }
     await page.keyboard.press('Control+k');
     texts.push(await page.getByRole('dialog').ariaSnapshot());
