@@ -35,14 +35,11 @@ describe('trace hashes are the same on every host', () => {
   });
 
   for (const run of IS_SWEEP ? runs : CI_HOST_SEEDS.map(hostRunOf)) {
-    test(`seed ${run.seed}: gives equal hashes and states with random window boundaries, a checkpoint restore or single stepping`, () => {
+    test(`seed ${run.seed}: gives equal hashes and states with random window boundaries and a checkpoint restore`, () => {
       const reference = playHostRun(run, { digests: true });
       expect(reference.taken).toBe(run.commands.length);
       expect(
         describeHostDivergence(run, reference, playHostRun(run, { digests: true, cuts: 1, restored: true })),
-      ).toBeNull();
-      expect(
-        describeHostDivergence(run, reference, playHostRun(run, { digests: true, cuts: 2, eventByEvent: true })),
       ).toBeNull();
     });
   }

@@ -4,7 +4,7 @@ import { drawAt, streamKey } from '../engine/kernel/random.ts';
 import type { InstantUs } from '../engine/kernel/units.ts';
 import type { Command } from '../engine/world/command.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
-import { checkpointWorld, issueCommand, restoreWorld, runUntil, type WorldSink } from '../engine/world/world.ts';
+import { checkpointWorld, issueCommand, restoreWorld, runUntil } from '../engine/world/world.ts';
 import { newWorld } from '../engine/world/new-world.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
 import { STABLE_TOPIC } from '../simulation/operator.ts';
@@ -108,7 +108,6 @@ export function wideRun(): HostRun {
 export interface PlayHostRunOptions {
   /** Ends each window at a random time, using this number as the seed. */
   readonly cuts?: number;
-  readonly eventByEvent?: boolean;
   /** Takes a checkpoint at the middle sync point, clones it and continues from the clone. */
   readonly restored?: boolean;
   /** Also hashes the full state at each sync point. */
@@ -119,18 +118,17 @@ export interface PlayHostRunOptions {
 export function playHostRun(run: HostRun, options: PlayHostRunOptions = {}): HostReport {
   let world = newWorld(run.scenario, run.scenario.seed, { codecs });
   const pending = run.commands.slice();
-  const sink: WorldSink = options.eventByEvent === true ? { afterStep: () => undefined } : {};
   const cut = options.cuts === undefined ? undefined : randomWindowEnds(run.seed, options.cuts);
   const marks: SyncPointReport[] = [];
   let taken = 0;
   const middleUs = run.marksUs[run.marksUs.length >> 1];
   for (const markUs of run.marksUs) {
     for (let next = pending[0]; next !== undefined && next.atUs < markUs; next = pending[0]) {
-      runUntil(world, next.atUs, sink, cut);
+      runUntil(world, next.atUs, {}, cut);
       if (issueCommand(world, next.command).ok) taken += 1;
       pending.shift();
     }
-    runUntil(world, markUs, sink, cut);
+    runUntil(world, markUs, {}, cut);
     if (options.restored === true && markUs === middleUs)
       world = restoreWorld(world, structuredClone(checkpointWorld(world)));
     const lanes = world.runners.map((runner) => runner.state.lanes);

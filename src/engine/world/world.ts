@@ -23,9 +23,7 @@ import {
   nextEventUs,
   restoreRunner,
   runEvent,
-  runWindow,
   type DeviceChange,
-  type Output,
   type Runner,
   type RunnerCheckpoint,
 } from '../machine/runner.ts';
@@ -49,13 +47,14 @@ export interface WorldCheckpoint {
   readonly reportedMetadataOffset: Offset;
 }
 
-/** Receives a running world's output in global event order. */
+/**
+ * Receives a running world's output in global event order. During each call the world is at the step that produced the
+ * output, so what a sink reads from it does not depend on the frame rate.
+ */
 export interface WorldSink {
   trace?(record: TraceRecord): void;
   deviceChanged?(rank: MachineRank, change: DeviceChange): void;
-  /** Called after each event, at the cost of one call per step. */
   afterStep?(runner: Runner): void;
-  /** Called before each event, but only if `afterStep` is also set. */
   beforeStep?(runner: Runner, event: MachineEvent): void;
   packets?(packets: readonly Packet[]): void;
   external?(output: ExternalOutput): void;
@@ -197,79 +196,44 @@ export function runUntil(
   }
 }
 
+/** Runs a window in global order of time, rank and step. No packet can wake an idle machine within it. */
 function runOneWindow(world: World, endUs: InstantUs, sink: WorldSink): void {
-  if (sink.afterStep !== undefined) return runEventByEvent(world, endUs, sink);
-  const outputs: Output[] = [];
-  for (const runner of world.runners) {
-    if (nextEventUs(runner) >= endUs) continue;
-    const output = newOutput();
-    runWindow(runner, endUs, output);
-    world.stepCount += output.stepCount;
-    outputs.push(output);
-    for (const external of output.external) sink.external?.(external);
-    for (const change of output.deviceChanges) sink.deviceChanged?.(runner.environment.spec.rank, change);
-  }
-  for (const output of outputs) deliverPackets(world, output.packets, { endUs, sink });
-  for (const record of mergeTraces(outputs)) if (isFirstReport(world, record)) sink.trace?.(record);
+  const due = world.runners.filter((runner) => nextEventUs(runner) < endUs);
+  for (let runner = earliestBefore(due, endUs); runner !== null; runner = earliestBefore(due, endUs))
+    runStep(world, runner, endUs, sink);
   world.nowUs = endUs;
 }
 
-/** Runs a window in global order of time, rank and step, calling the sink around each event. */
-function runEventByEvent(world: World, endUs: InstantUs, sink: WorldSink): void {
-  for (;;) {
-    const runner = earliestRunner(world);
-    if (runner === null || nextEventUs(runner) >= endUs) break;
-    const output = newOutput();
-    if (sink.beforeStep !== undefined) sink.beforeStep(runner, peekEvent(runner.heap) as MachineEvent);
-    runEvent(runner, output);
-    world.stepCount += 1;
-    for (const external of output.external) sink.external?.(external);
-    for (const change of output.deviceChanges) sink.deviceChanged?.(runner.environment.spec.rank, change);
-    deliverPackets(world, output.packets, { endUs: runner.lastUs, sink });
-    for (const record of output.traces) if (isFirstReport(world, record)) sink.trace?.(record);
-    world.nowUs = runner.lastUs;
-    sink.afterStep?.(runner);
-  }
-  world.nowUs = endUs;
-}
-
-/** Returns the machine with the earliest event. Ties go to the lowest rank. */
-function earliestRunner(world: World): Runner | null {
+/** Returns the machine with the earliest event before `endUs`, if there is one. Ties go to the lowest rank. */
+function earliestBefore(runners: readonly Runner[], endUs: InstantUs): Runner | null {
   let earliest: Runner | null = null;
-  for (const runner of world.runners)
-    if (earliest === null || nextEventUs(runner) < nextEventUs(earliest)) earliest = runner;
+  let earliestUs = endUs;
+  for (const runner of runners) {
+    const atUs = nextEventUs(runner);
+    if (atUs >= earliestUs) continue;
+    earliest = runner;
+    earliestUs = atUs;
+  }
   return earliest;
 }
 
-function deliverPackets(world: World, packets: readonly Packet[], window: { endUs: InstantUs; sink: WorldSink }): void {
-  for (const packet of packets) {
-    assert(packet.arrivesUs >= window.endUs, 'no packet to arrive within the window it was sent in');
+function runStep(world: World, runner: Runner, windowEndUs: InstantUs, sink: WorldSink): void {
+  const output = newOutput();
+  world.nowUs = nextEventUs(runner);
+  sink.beforeStep?.(runner, peekEvent(runner.heap) as MachineEvent);
+  runEvent(runner, output);
+  world.stepCount += 1;
+  for (const external of output.external) sink.external?.(external);
+  for (const change of output.deviceChanges) sink.deviceChanged?.(runner.environment.spec.rank, change);
+  for (const packet of output.packets) {
+    assert(packet.arrivesUs >= windowEndUs, 'no packet to arrive within the window it was sent in');
     const receiver = world.runners[packet.to];
     assert(receiver !== undefined, 'a machine that the packet is for');
     acceptPacket(receiver, packet);
   }
-  if (packets.length > 0) window.sink.packets?.(packets);
-}
-
-/** Merges the traces of several machines by time, rank and step. The outputs must be in rank order. */
-function mergeTraces(outputs: readonly Output[]): readonly TraceRecord[] {
-  let merged: readonly TraceRecord[] = [];
-  for (const { traces } of outputs)
-    if (traces.length > 0) merged = merged.length === 0 ? traces : mergeByTime(merged, traces);
-  return merged;
-}
-
-/** Merges two traces that are sorted by time. At equal times, the records of `first` come first. */
-function mergeByTime(first: readonly TraceRecord[], second: readonly TraceRecord[]): TraceRecord[] {
-  const merged: TraceRecord[] = [];
-  let at = 0;
-  for (const record of second) {
-    while (at < first.length && (first[at] as TraceRecord).id.atUs <= record.id.atUs)
-      merged.push(first[at++] as TraceRecord);
-    merged.push(record);
-  }
-  while (at < first.length) merged.push(first[at++] as TraceRecord);
-  return merged;
+  if (output.packets.length > 0) sink.packets?.(output.packets);
+  for (const record of output.traces) if (isFirstReport(world, record)) sink.trace?.(record);
+  sink.afterStep?.(runner);
 }
 
 /** Returns the run's trace hash as 16 hex digits, combining the machines' hashes by rank. */

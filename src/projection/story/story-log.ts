@@ -39,7 +39,7 @@ export class StoryLog {
     this.add({ kind: 'trace', atUs: record.id.atUs, record });
   }
 
-  /** Takes the packets of the window that starts at `world.nowUs`. */
+  /** Takes the packets of the step at `world.nowUs`. */
   sent(world: World, packets: readonly Packet[]): void {
     for (const packet of packets) {
       const atUs = packet.sentUs < world.nowUs ? retransmittedUs(world, packet) : packet.sentUs;
@@ -73,7 +73,7 @@ export class StoryLog {
     return countBelow(this.entries, (entry) => entry.atUs, atUs);
   }
 
-  /** The engine reports a window machine by machine, and where windows end depends on the frame rate. */
+  /** A packet can leave later than the step that reports it, so entries do not arrive in order. */
   private add(entry: LogEntry): void {
     const { entries } = this;
     if (entries.length >= MAX_ENTRIES || this.bytes > MAX_BYTES) this.evict(Math.ceil(entries.length / 4));
