@@ -59,17 +59,20 @@ interface Transaction {
   readonly changes: readonly DeviceChange[];
 }
 
-/** Returns the broker's device changes grouped by instant, as the live host commits them. */
+/** Returns the broker's device changes grouped by window, as the live host commits them. */
 function transactionsOf(): Transaction[] {
   const world = newWorld(producerScenario());
   const transactions: { atUs: number; changes: DeviceChange[] }[] = [];
-  runUntil(world, SECONDS * 1_000_000, {
-    deviceChanged: (rank, change) => {
-      if (world.topology.hosts[rank] !== 'b1') return;
-      const last = transactions[transactions.length - 1];
-      if (last !== undefined && last.atUs === world.nowUs) last.changes.push(change);
-      else transactions.push({ atUs: world.nowUs, changes: [change] });
-    },
+  let windowStartUs = 0;
+  const deviceChanged = (rank: number, change: DeviceChange): void => {
+    if (world.topology.hosts[rank] !== 'b1') return;
+    const last = transactions.at(-1);
+    if (last?.atUs === windowStartUs) last.changes.push(change);
+    else transactions.push({ atUs: windowStartUs, changes: [change] });
+  };
+  runUntil(world, SECONDS * 1_000_000, { deviceChanged }, (fromUs, toUs) => {
+    windowStartUs = fromUs;
+    return toUs;
   });
   return transactions;
 }

@@ -20,7 +20,7 @@ import { GUARANTEE_WORDS } from '../scenario/claims/describe-guarantee.ts';
 import { localize } from '../engine/kernel/language.ts';
 import { errorMessage } from '../engine/kernel/error-message.ts';
 
-/** The clock stops at the start of the window in which the engine threw, and no machine is idle for this long. */
+/** A replay runs this long past the step that threw, because with fewer commands the crash can come later. */
 const CRASH_MARGIN_MS = 5000;
 /** `written-once` sees a duplicate only after a request timeout and ten more acknowledgements. */
 const INVARIANT_DELAY_MS = 45_000;

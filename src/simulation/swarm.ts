@@ -65,7 +65,7 @@ interface SwarmRun extends ScheduleHost {
 /** Faults begin when the first record has been read, or else after this time. */
 const MAX_BOOT_MS = 60_000;
 const RECENT_MS = 30_000;
-/** The clock stops at the start of the window in which the engine threw, and no machine is idle for this long. */
+/** A replay runs this long past the step that threw, because with fewer commands the crash can come later. */
 const CRASH_MARGIN_MS = 5000;
 
 /** Plays one seed: it draws a cluster, injects faults, heals them and checks that the cluster works again. */

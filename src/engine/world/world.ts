@@ -49,7 +49,7 @@ export interface WorldCheckpoint {
 
 /**
  * Receives a running world's output in global event order. During each call the world is at the step that produced the
- * output, so what a sink reads from it does not depend on the frame rate.
+ * output, so what a sink reads from it does not depend on the frame rate. A sink must not issue commands.
  */
 export interface WorldSink {
   trace?(record: TraceRecord): void;

@@ -29,7 +29,7 @@ export interface DescribedPacket {
   readonly parts: readonly MessagePart[];
 }
 
-/** Returns null if the stage does not draw the packet. `world` must be at the step that sent it. */
+/** Returns null if the stage does not draw the packet. `world` must be close to the time at which it was sent. */
 export function describePacket(
   world: World,
   watch: StoryWatch,
