@@ -80,7 +80,7 @@ export class ClientMonitor {
     const isStalled = (client: Client): boolean => {
       if (client.written.some((topic) => stoppedTopics.has(topic))) return false;
       const producer = producerInProcess(runnerOf(this.#world, client.host)?.state.process.state);
-      if (producer !== null && hasOpenSends(producer, sinceUs)) return true;
+      if (producer !== null && this.#hasOpenSends(client.host, producer, sinceUs)) return true;
       if (client.group === null) return client.progress.length > 0 && !hasProgressed(client);
       const members = clients.filter(({ group }) => group === client.group);
       return (
@@ -95,6 +95,15 @@ export class ClientMonitor {
   /** Returns the longest `delivery.timeout.ms`, after which every send has succeeded or failed. */
   deliveryTimeoutMs(): number {
     return Math.max(0, ...[...this.#clients.keys()].map((host) => deliveryTimeoutOf(this.#world, host)));
+  }
+
+  /** Returns whether a producer still waits for an older send. An overtaken batch can only expire, which is ignored. */
+  #hasOpenSends(host: string, { queues, requests, blocked }: ProducerState, beforeUs: number): boolean {
+    const batches = [...mapValues(queues).flat(), ...mapValues(requests).flatMap((request) => request.batches)];
+    return (
+      batches.some((batch) => batch.createdUs <= beforeUs && !this.#overtaken.has(keyOf(host, batch))) ||
+      blocked.some(({ sinceUs }) => sinceUs <= beforeUs)
+    );
   }
 }
 
@@ -151,11 +160,6 @@ function placeOf(
   service: Service,
 ): Pick<ClientFailure, 'client' | 'group' | 'service' | 'topics'> {
   return { client: host, group, service, topics: service === 'writes' ? written : read };
-}
-
-function hasOpenSends({ queues, requests, blocked }: ProducerState, beforeUs: number): boolean {
-  const batches = [...mapValues(queues).flat(), ...mapValues(requests).flatMap((request) => request.batches)];
-  return batches.some(({ createdUs }) => createdUs <= beforeUs) || blocked.some(({ sinceUs }) => sinceUs <= beforeUs);
 }
 
 function deliveryTimeoutOf(world: World, host: string): number {

@@ -116,11 +116,13 @@ describe('the set-up of a drill', () => {
     expect(failedOf(rowsOf(kraft(nodes)))).toEqual([]);
   });
 
-  test('does not blame a sound cluster for the first batches of its new producer', () => {
+  test('neither blames a sound cluster for the overtaken first batches of its new producer, nor waits for them', () => {
     const settings = { ...DEFAULT_SETTINGS, brokers: 6, zones: 'threeZones', partitions: 100 } as const;
     const scenario = newClusterScenario(settings, { title: 'Test', note: '' });
     const row = prepareDrill({ ...scenario, cluster: { ...scenario.cluster, timing: 'kafka' } }).play(10);
     expect(row).toMatchObject({ target: 'b', survived: true });
+    // Those batches expire after the default delivery.timeout.ms of two minutes.
+    expect(row.scenario.untilMs).toBeLessThan(120_000);
   });
 
   test('keeps a reassignment to an added broker', () => {
