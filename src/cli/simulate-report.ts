@@ -1,3 +1,4 @@
+import { assert } from '../engine/kernel/assert.ts';
 import type { Counterexample } from '../simulation/counterexample.ts';
 import type { SwarmFailure } from '../simulation/swarm.ts';
 import type { Job } from './simulate-job.ts';
@@ -15,7 +16,9 @@ import { describeChange } from '../simulation/fixes.ts';
 import type { ConfigChange } from '../simulation/fixes-apply.ts';
 import type { SharedRun } from '../scenario/links/shared-run.ts';
 import { describeSettings } from '../simulation/topic-settings.ts';
-import { pluralize } from '../projection/words-en.ts';
+import { listWithAnd, pluralize } from '../projection/words-en.ts';
+import { decideVerdict, type Verdict } from '../scenario/verdict.ts';
+import { searchVerdict, type HeldSchedules, type SearchGap } from '../simulation/search-verdict.ts';
 
 type AnyFailure = Counterexample | SwarmFailure;
 
@@ -74,18 +77,19 @@ export function linkOf(scenario: Scenario, look: SharedRun['look'] = {}): string
   return encoded.ok ? `http://localhost:${DEFAULT_PORT}/${encoded.link}` : null;
 }
 
-export function resultAsJson({
-  job,
-  topics,
-  seedCount,
-  seconds,
-  paths,
-  exemptions,
-  failures,
-  found,
-  fix,
-}: SimulationResult): object {
+function verdictOf({ job, topics, seedCount, failures }: SimulationResult): Verdict<HeldSchedules, number, SearchGap> {
+  const failedSeeds = failures.map(({ seed }) => seed);
+  if (job.kind === 'search' && topics !== null)
+    return searchVerdict({ scenario: job.request.scenario, topics, triedCount: seedCount, failedSeeds });
+  // Each seed of the swarm draws its own topics, and checks them all.
+  const checked = seedCount > failures.length ? [{ scheduleCount: seedCount - failures.length, topics: [] }] : [];
+  return decideVerdict({ checked, failed: failedSeeds, unchecked: [] });
+}
+
+export function resultAsJson(result: SimulationResult): object {
+  const { job, topics, seedCount, seconds, paths, exemptions, failures, found, fix } = result;
   return {
+    outcome: verdictOf(result).outcome,
     schedules: seedCount,
     seconds: Number(seconds.toFixed(1)),
     ...(job.kind === 'swarm'
@@ -123,7 +127,10 @@ export function resultAsText(result: SimulationResult): readonly string[] {
           `Guarantees: ${job.request.guarantees.join(', ')}. Faults: ${job.request.faults.join(', ')}.`,
           ...topicLines(topics),
         ];
-  if (found === null) return [...head, `No violation found in ${tried}. This is not a proof that there is none.`];
+  const verdict = verdictOf(result);
+  if (verdict.outcome === 'passed') return [...head, ...verdict.checked.map((held) => passLine(held, seconds))];
+  if (verdict.outcome === 'inconclusive') return [...head, noVerdictLine(verdict.unchecked, tried)];
+  assert(found !== null, 'a failed search to have a counterexample');
   const { scenario } = found.shrunk;
   const engineBug = engineBugOf(found.shrunk);
   const originalCount = found.original.scenario.commands.length;
@@ -150,9 +157,24 @@ export function resultAsText(result: SimulationResult): readonly string[] {
   ];
 }
 
+function passLine({ scheduleCount, topics }: HeldSchedules, seconds: number): string {
+  const covered = topics.length === 0 ? '' : ` on ${listWithAnd(topics)}`;
+  return `No violation found in ${pluralize(scheduleCount, 'schedule')} in ${seconds.toFixed(1)} s${covered}. This is not a proof that there is none.`;
+}
+
+function noVerdictLine(gaps: readonly SearchGap[], tried: string): string {
+  if (gaps.length === 0) return 'No verdict, because no schedule was tried.';
+  const reasons = gaps.map((gap) =>
+    gap.kind === 'input'
+      ? 'the imported files were not all read, or describe servers that do not start'
+      : `${listWithAnd(gap.names)} could not be searched`,
+  );
+  return `No verdict, because ${reasons.join(', and ')}. What could be simulated had no violation in ${tried}.`;
+}
+
 function topicLines(topics: SearchTopics | null): readonly string[] {
   if (topics === null) return [];
-  const { searched, withDefaultProducer, similar, unacknowledged } = topics;
+  const { searched, withDefaultProducer, similar, unacknowledged, idleGroups } = topics;
   const lines = [
     `Topics searched: ${searched.join(', ')}.`,
     ...describeSettings(topics.settings, 'en').map((line) => `${line}.`),
@@ -170,6 +192,8 @@ function topicLines(topics: SearchTopics | null): readonly string[] {
     lines.push(
       `Not searched: ${pluralize(unacknowledged.length, 'topic')} whose producer gets no acknowledgment even without faults (${unacknowledged.join(', ')}).`,
     );
+  if (idleGroups !== undefined)
+    lines.push(`Not searched: groups that process no record even without faults (${idleGroups.join(', ')}).`);
   return lines;
 }
 

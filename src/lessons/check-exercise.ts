@@ -14,7 +14,7 @@ export function checkExercise(exercise: CodeExercise, run: ResolvedLesson): Chec
     problems.push({ place: 'code.application', reason: 'does not fail under any of the faults' });
   const { found, endUs } = findCase(exercise, exercise.solution, run, ({ outcome }) => outcome !== 'passed');
   if (found === null) return { problems, solvedS: (endUs - run.openedUs) / 1_000_000 };
-  const result = found.violation === null ? texts.unknown(found) : texts.violation(found.violation);
+  const result = found.violation === null ? texts.inconclusive(found) : texts.violation(found.violation);
   problems.push({ place: 'code.solution', reason: `does not pass. ${texts.fault(found.fault)}: ${result}` });
   return { problems, solvedS: null };
 }

@@ -32,6 +32,7 @@ export function diffViews(previous: View, next: View): ViewDelta {
     ...diffRows('producers', previous.producers, next.producers, ROW_KEYS.machines),
     ...diffRows('consumers', previous.consumers, next.consumers, ROW_KEYS.machines),
     ...diffRows('externals', previous.externals, next.externals, ROW_KEYS.machines),
+    ...diffRows('machines', previous.machines, next.machines, ROW_KEYS.machines),
     ...diffRows('groups', previous.groups, next.groups, ROW_KEYS.groups),
     ...diffRows('shareGroups', previous.shareGroups, next.shareGroups, ROW_KEYS.groups),
     ...diffRows('processing', previous.processing, next.processing, ROW_KEYS.groups),

@@ -2,11 +2,29 @@ import type { ConsumerSettings } from '../engine/client/consumer/state/consumer-
 import type { MemberState } from '../engine/client/consumer/state/group-member.ts';
 import type { TransactionManagerState } from '../engine/client/producer/transaction-manager.ts';
 import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../engine/kernel/units.ts';
-import type { PartitionKey, ProcessView } from './view.ts';
+import type { ProcessStatus } from '../engine/machine/contract.ts';
+import type { DiskView, PartitionKey, ProcessView } from './view.ts';
 import type { ProcessorStep } from '../engine/client/trace.ts';
 import type { Batch, ProcessorSpec } from '../engine/client/processor/processor-state.ts';
 import type { RequestFault } from '../engine/machine/request-fault.ts';
 import type { ShareConsumerSpec } from '../engine/client/share-consumer/share-consumer-state.ts';
+
+/** A machine as its operating system sees it, whatever program it runs. The terminal's `docker ps`, `df` and `nc` read this. */
+export interface MachineView {
+  readonly host: HostName;
+  readonly isPoweredOn: boolean;
+  readonly status: ProcessStatus;
+  readonly statusSinceUs: InstantUs;
+  /** This is null unless the process has exited by itself. */
+  readonly exitCode: number | null;
+  /** Whether the supervisor is about to restart the failed process. */
+  readonly willRestart: boolean;
+  /** The ports on which the process listens. */
+  readonly ports: readonly number[];
+  /** The size of the files, rounded up to a whole block. */
+  readonly usedBytes: number;
+  readonly diskFaults: DiskView['faults'];
+}
 
 /** A producer as the page sees it. */
 export interface ProducerView {

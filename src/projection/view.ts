@@ -9,6 +9,7 @@ import type {
   ConsumerView,
   ExternalClientView,
   LostAcknowledgmentView,
+  MachineView,
   PendingFaultView,
   ProducerView,
 } from './machines-view.ts';
@@ -56,6 +57,7 @@ export interface View {
   readonly processing: readonly GroupProcessingView[];
   /** Other machines that send requests, such as the admin client. */
   readonly admins: readonly AdminView[];
+  readonly machines: readonly MachineView[];
   /** Links that are cut or slowed. All others follow the timing profile. */
   readonly links: readonly LinkView[];
   readonly pendingFaults: readonly PendingFaultView[];
@@ -468,6 +470,7 @@ export interface ViewDelta {
   readonly groups?: RowsDelta<GroupView>;
   readonly processing?: RowsDelta<GroupProcessingView>;
   readonly admins?: readonly AdminView[];
+  readonly machines?: RowsDelta<MachineView>;
   readonly links?: readonly LinkView[];
   readonly pendingFaults?: readonly PendingFaultView[];
   readonly zones?: readonly ZoneView[];
@@ -526,6 +529,7 @@ export const EMPTY_VIEW: View = {
   shareGroups: [],
   processing: [],
   admins: [],
+  machines: [],
   links: [],
   pendingFaults: [],
   zones: [],

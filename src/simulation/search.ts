@@ -57,6 +57,8 @@ export interface SearchTopics {
   readonly settings: readonly TopicSettings[];
   /** For a processing guarantee, the groups that process records without faults. */
   readonly groups?: readonly string[];
+  /** Not searched: these groups process no record even without faults. */
+  readonly idleGroups?: readonly string[];
 }
 
 const SEARCH_ERRORS = {
@@ -117,7 +119,10 @@ export function bootSearch(request: SearchRequest, setUp: Scenario): Search {
   const written = new Set([...producerTopics(run.world), ...outputTopics(run.world)]);
   if (written.size === 0) throw new SearchError('no-topic');
   const searched = acknowledgedTopics(run);
-  const groups = [...processedCountsOf(run)].flatMap(([group, count]) => (count > 0 ? [group] : [])).sort();
+  const processedCounts = processedCountsOf(run);
+  const allGroups = [...processedCounts.keys()].sort();
+  const groups = allGroups.filter((group) => processedCounts.get(group) !== 0);
+  const idleGroups = allGroups.filter((group) => !groups.includes(group));
   const view = viewOfRun(run);
   const writers = [...view.producers, ...acknowledgementsSince(run, setUpEndMs(scenario))];
   const topics: SearchTopics = {
@@ -131,6 +136,7 @@ export function bootSearch(request: SearchRequest, setUp: Scenario): Search {
       writers.filter(({ topic }) => !added.includes(topic)),
     ),
     ...(groups.length === 0 ? {} : { groups }),
+    ...(idleGroups.length === 0 ? {} : { idleGroups }),
   };
   const startMs = nowMs(run.world);
   return {

@@ -6,11 +6,11 @@ import { SHIFT_MS, MAX_STEPS, type Action, type Attempt } from '../../lessons/on
 import { chartOf, type Chart } from '../../lessons/on-call/charts.ts';
 import { OnCallRun, type Change } from '../../lessons/on-call/on-call-run.ts';
 import type { Impact } from '../../lessons/on-call/order-ledger.ts';
-import { concludeRun, outcomeOf, watchRecovery, type Outcome } from '../../lessons/on-call/outcome.ts';
+import { concludeRun, judgeRun, type Outcome } from '../../lessons/on-call/outcome.ts';
+import { watchRecovery } from '../../lessons/on-call/recovery.ts';
 import { planCase } from '../../lessons/on-call/plan-case.ts';
 import type { CaseKey } from '../../lessons/on-call/seeds.ts';
 import { clientOf } from '../../lessons/on-call/shop.ts';
-import { projectView } from '../../projection/cluster/project.ts';
 import { readFilesOf, type FileContent } from '../../projection/disk/files-view.ts';
 import type { LogPage, LogQuery } from '../../projection/logs/log-view.ts';
 import { ProcessLogs } from '../../projection/logs/process-logs.ts';
@@ -72,8 +72,9 @@ class ObservedRun {
   }
 }
 
-function snapshotOf({ world, nowMs, openedMs, alertMs, monitor, steps, changes }: OnCallRun): CaseSnapshot {
-  const view = projectView({ world, checkerState: { violations: [], losses: [], permittedLosses: [] }, events: [] });
+function snapshotOf(run: OnCallRun): CaseSnapshot {
+  const { nowMs, openedMs, alertMs, monitor, steps, changes } = run;
+  const view = run.project();
   const impact = monitor.impactAt(nowMs);
   return { nowMs, elapsedMs: nowMs - openedMs, alertMs, firing: new Map(monitor.firing), impact, steps, changes, view };
 }
@@ -102,7 +103,7 @@ export function caseService(): CaseService {
       const { run } = open();
       const snapshot = snapshotOf(run);
       return watchRecovery(run)
-        ? { snapshot, outcome: outcomeOf(run, snapshot.nowMs) }
+        ? { snapshot, outcome: judgeRun(run, snapshot.nowMs) }
         : { snapshot: snapshotOf(run), outcome: null };
     },
     concludeCase: () => ({ snapshot: snapshotOf(open().run), outcome: concludeRun(open().run) }),

@@ -8,6 +8,7 @@ import { decodeResultLink, encodeResultLink, practiceResultOf } from '../../less
 import { resultVerifier } from '../../lessons/results/verify-result.ts';
 import { ALL_LOGS } from '../../projection/logs/log-view.ts';
 import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
+import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
 import { runLine } from './case-host.ts';
 import { CaseSession } from './case-session.ts';
 import { caseWith, localCaseWorker } from './case.test-support.ts';
@@ -45,7 +46,7 @@ describe('a case', SLOW, () => {
     expect(session.state.outcome).toBeNull();
     session.nameCause({ name: 'cutLink', place: ['b2', 'b1'] });
     const { effects, impact, scenario, countedMs } = await debriefOf(session);
-    expect(effects.map(({ verdict }) => verdict)).toEqual(['none', 'worse', 'fixed']);
+    expect(effects.map(({ verdict }) => verdict)).toEqual(['none', 'worse', 'needed']);
     expect(session.isSolved).toBe(true);
 
     const { attempt } = session.work;
@@ -75,7 +76,7 @@ describe('a case', SLOW, () => {
     session.giveUp();
     expect((await session.act({ type: 'rollBack', client: 'billing' }))?.en).toContain('not done');
     const { effects, impact } = await debriefOf(session);
-    expect([effects.map(({ verdict }) => verdict), impact.failed]).toEqual([['fixed', 'none'], 0]);
+    expect([effects.map(({ verdict }) => verdict), impact.failed]).toEqual([['needed', 'none'], 0]);
   });
 
   test('counts the orders that the backlog delays after the recovery', async () => {
@@ -85,13 +86,14 @@ describe('a case', SLOW, () => {
     session.giveUp();
     const { effects, impact } = await debriefOf(session);
     expect(impact.delayed).toBeGreaterThan(1.5 * session.state.snapshot.impact.delayed);
-    expect(effects).toEqual([{ verdict: 'fixed', difference: null, soonerMs: 0 }]);
+    expect(effects).toEqual([{ verdict: 'needed', difference: null, soonerMs: 0 }]);
   });
 
   test('goes on if the alert returns after a repair that does not last', async () => {
     const session = await open('size-limit');
     session.nameCause(session.plan.cause.diagnosis);
     await session.act({ type: 'restart', machine: 'b1' });
+    session.close();
     await vi.waitUntil(() => session.state.returnedMs !== null, SLOW);
     expect([session.state.outcome, [...session.state.snapshot.firing.keys()]]).toEqual([null, ['failingSends']]);
   });
@@ -113,10 +115,24 @@ describe('a case', SLOW, () => {
     // A few orders arrive between the two commands.
     expect(Math.abs(impact.lost - lag)).toBeLessThan(5);
     session.giveUp();
-    expect((await debriefOf(session)).effects[1]).toMatchObject({
-      verdict: 'fixed',
-      difference: { kind: 'lost', count: impact.lost },
-    });
+    const { verdict, intended, effects } = await debriefOf(session);
+    expect(verdict).toEqual({ outcome: 'failed', failed: [{ kind: 'damage', damage: 'lost' }] });
+    expect(intended?.impact.lost).toBe(0);
+    // The right repair stops billing too, so that step is not charged with the loss.
+    expect(effects[0]).toEqual({ verdict: 'needed', difference: null, soonerMs: 0 });
+  });
+
+  test('stays open after the alert clears, and blames the stopgap that the learner leaves in place', async () => {
+    const session = await open('dead-broker');
+    session.nameCause(session.plan.cause.diagnosis);
+    const command = { type: 'alterConfig', topic: 'orders', set: { 'min.insync.replicas': '1' } } as const;
+    await session.act({ type: 'terminal', line: 'kafka-configs', command });
+    await session.act({ type: 'restart', machine: 'b1' });
+    expect([session.state.snapshot.firing.size, session.state.isEnding]).toEqual([0, false]);
+    session.close();
+    const { verdict, effects } = await debriefOf(session);
+    expect(verdict).toMatchObject({ failed: [{ name: 'min.insync.replicas', value: '1', intendedValue: '2' }] });
+    expect([session.isSolved, ...effects.map((effect) => effect.verdict)]).toEqual([false, 'weakened', 'needed']);
   });
 
   test('resumes from a stored attempt with the same logs', async () => {
@@ -188,6 +204,17 @@ describe('an operator', SLOW, () => {
     expect((await worker.call('advanceCase', 0)).changes).toEqual([]);
   });
 
+  test('finds a failed disk with df, and a cut link with nc', async () => {
+    const disk = await open('failed-disk');
+    expect(await runLine(disk.worker, 'df -h | grep -c /dev/')).toEqual([
+      'df: /var/lib/docker/volumes/b1: Input/output error',
+      '5',
+    ]);
+    const { worker } = await open('producer-link');
+    const probes = 'for b in b1 b2 b3; do docker exec checkout nc -z -w 1 $b 9092 || echo $b; done';
+    expect(await runLine(worker, probes)).toEqual(['b2']);
+  });
+
   test('sees a gap in the metrics of a dead broker', async () => {
     const session = await open('dead-broker');
     await session.act({ type: 'restart', machine: 'b1' });
@@ -230,10 +257,21 @@ describe('a teacher', SLOW, () => {
   });
 
   test.each([
-    ['on-call-growing-lag', 'poison-record'],
-    ['on-call-under-replicated', 'throttle'],
-    ['on-call-failing-sends', 'size-limit'],
-  ] as const)('can check %s with %s', (id, cause) => {
-    expect(checkLesson(required(lessonOf(id), id), caseWith(cause).seed).problems).toEqual([]);
+    [ENGINE_VERSION, false],
+    [61, null],
+  ])('gets for a silenced alert from engine version %i the goal %s', (engineVersion, goal) => {
+    const silenced = required(lessonOf('on-call-wrong-orders'), 'the lesson');
+    const attempt = {
+      steps: [{ atMs: 0, action: { type: 'scale', client: 'analytics', count: 0 } }],
+      elapsedMs: 120_000,
+      diagnosis: { name: 'wrongGroup', place: ['analytics'] },
+      isOver: true,
+    } as const;
+    const result = practiceResultOf(silenced, { seed: caseWith('shared-group').seed, hints: 0, attempt }, 'A');
+    expect(resultVerifier(silenced)({ ...result, engineVersion })).toMatchObject({ goals: [true, goal] });
+  });
+
+  test('can check a case whose repair has a command', () => {
+    expect(checkLesson(lesson, caseWith('size-limit').seed).problems).toEqual([]);
   });
 });

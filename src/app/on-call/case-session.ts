@@ -4,7 +4,7 @@ import type { LocalizedText } from '../../engine/kernel/language.ts';
 import { RunEnded } from '../../kafka-tools/shell/host.ts';
 import { HINT_COUNT, SHIFT_MS, type Action, type Attempt } from '../../lessons/on-call/attempt.ts';
 import { isSameDiagnosis, type Diagnosis } from '../../lessons/on-call/diagnoses.ts';
-import type { Effect } from '../../lessons/on-call/effects.ts';
+import { NEEDED, type Effect } from '../../lessons/on-call/effects.ts';
 import type { Outcome } from '../../lessons/on-call/outcome.ts';
 import { planCase, type CasePlan } from '../../lessons/on-call/plan-case.ts';
 import type { CaseKey } from '../../lessons/on-call/seeds.ts';
@@ -49,6 +49,11 @@ export interface CaseOptions {
 
 const NOT_NOW = rejectionText((texts) => texts.isEnding);
 
+/** Returns whether the learner has named a cause, and no alert is firing. */
+export function canClose({ diagnosis, snapshot }: CaseState): boolean {
+  return diagnosis !== null && snapshot.firing.size === 0;
+}
+
 /** A learner's attempt at an on-call case. Time passes only while it plays, and during waits, actions and commands. */
 export class CaseSession {
   readonly store: StoreApi<CaseState>;
@@ -85,7 +90,7 @@ export class CaseSession {
     });
     this.terminal = new Terminal({ ...host, issue: (...request) => this.#whileOpen(() => host.issue(...request)) });
     if (work.attempt.isOver) this.giveUp();
-    else this.#endIfDue();
+    else this.#endWithShift();
   }
 
   get state(): CaseState {
@@ -104,7 +109,7 @@ export class CaseSession {
 
   get isSolved(): boolean {
     const { outcome, diagnosis } = this.state;
-    return outcome !== null && outcome.recoveryMs !== null && isSameDiagnosis(diagnosis, this.plan.cause.diagnosis);
+    return outcome?.verdict.outcome === 'passed' && isSameDiagnosis(diagnosis, this.plan.cause.diagnosis);
   }
 
   get #isActive(): boolean {
@@ -134,11 +139,16 @@ export class CaseSession {
     this.store.setState({ hints: Math.min(HINT_COUNT, this.state.hints + 1) });
   }
 
-  /** Records the learner's answer, which only the debrief judges. */
+  /** Records the learner's answer, which only the debrief judges. It closes the case if no alert is firing. */
   nameCause(diagnosis: Diagnosis): void {
     if (this.state.outcome !== null) return;
     this.store.setState({ diagnosis });
-    this.#endIfDue();
+    this.close();
+  }
+
+  /** Hands the shop over as it is. A cleared alert does not do that by itself, because a stopgap may still have to be undone. */
+  close(): void {
+    if (this.#isActive && canClose(this.state)) this.#ending = this.#end('confirmRecovery');
   }
 
   giveUp(): void {
@@ -147,14 +157,11 @@ export class CaseSession {
 
   #show(snapshot: CaseSnapshot): void {
     this.store.setState({ snapshot });
-    this.#endIfDue();
+    this.#endWithShift();
   }
 
-  #endIfDue(): void {
-    const { snapshot, diagnosis } = this.state;
-    if (snapshot.elapsedMs >= SHIFT_MS) this.giveUp();
-    else if (this.#isActive && diagnosis !== null && snapshot.firing.size === 0)
-      this.#ending = this.#end('confirmRecovery');
+  #endWithShift(): void {
+    if (this.state.snapshot.elapsedMs >= SHIFT_MS) this.giveUp();
   }
 
   async #end(method: 'concludeCase' | 'confirmRecovery'): Promise<void> {
@@ -163,7 +170,7 @@ export class CaseSession {
     if (ended === null) return;
     const { snapshot, outcome } = ended;
     this.store.setState({ snapshot, outcome, isEnding: false, returnedMs: outcome === null ? snapshot.nowMs : null });
-    if (outcome === null) this.#endIfDue();
+    if (outcome === null) this.#endWithShift();
     else void this.#reportFailure(this.#completeDebrief(outcome));
   }
 
@@ -172,15 +179,14 @@ export class CaseSession {
     const finished = { key: this.#options.key, attempt: this.work.attempt, outcome };
     const effects: Effect[] = [];
     const lacksRepair = (): boolean =>
-      outcome.recoveryMs !== null && effects.every(({ verdict }) => verdict !== 'fixed');
+      outcome.recoveryMs !== null && effects.every(({ verdict }) => verdict !== 'needed');
     for (const change of outcome.changes) {
       effects.push(await this.worker.call('judgeChange', { ...finished, change }));
       // Until a repair is found, any of the changes may yet turn out to be it.
       if (!lacksRepair()) this.store.setState({ effects: [...effects] });
     }
     const first = lacksRepair() ? await this.worker.call('findFirstRepair', finished) : -1;
-    const repair = effects[first];
-    if (repair !== undefined) effects[first] = { ...repair, verdict: 'fixed' };
+    if (first >= 0) effects[first] = NEEDED;
     this.store.setState({ effects });
   }
 

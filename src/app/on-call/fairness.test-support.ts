@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { performRepair } from '../../lessons/check-on-call.ts';
 import type { AlertName } from '../../lessons/format/lesson.ts';
 import { CAUSE_IDS } from '../../lessons/on-call/alerts.ts';
 import { NEW_ATTEMPT } from '../../lessons/on-call/attempt.ts';
 import { PLACES } from '../../lessons/on-call/cause.ts';
+import { performRepair } from '../../lessons/on-call/intended-repair.ts';
 import { OnCallRun } from '../../lessons/on-call/on-call-run.ts';
-import { concludeRun } from '../../lessons/on-call/outcome.ts';
 import { CAUSES } from '../../lessons/on-call/plan-case.ts';
+import { awaitRecovery } from '../../lessons/on-call/recovery.ts';
 import { choose } from '../../lessons/on-call/seeds.ts';
 import { runLine } from './case-host.ts';
 import { caseWith, localCaseWorker } from './case.test-support.ts';
@@ -34,7 +34,9 @@ export function testFairness(alert: AlertName): void {
         expect((await worker.call('advanceCase', WAIT_UNTIL_MS - nowMs)).firing.get(alert)).toBe(alertMs);
         for (const step of plan.cause.repair)
           await (step.type === 'terminal' ? runLine(worker, step.line) : worker.call('performAction', step));
-        expect((await worker.call('concludeCase', null)).outcome.recoveryMs).toBeGreaterThan(WAIT_UNTIL_MS);
+        const { outcome } = await worker.call('concludeCase', null);
+        expect(outcome.recoveryMs).toBeGreaterThan(WAIT_UNTIL_MS);
+        expect(outcome.verdict).toEqual({ outcome: 'passed', checked: ['alerts', 'guarantee', 'stress', 'damage'] });
       },
       TIMEOUT_MS,
     );
@@ -51,7 +53,7 @@ export function testFairness(alert: AlertName): void {
         const run = new OnCallRun(caseWith(causeId));
         run.open(NEW_ATTEMPT);
         performRepair(run, CAUSES[other](choose(run.plan, 'place', PLACES)));
-        expect(concludeRun(run).recoveryMs).toBeNull();
+        expect(awaitRecovery(run)).toBe(false);
       },
       TIMEOUT_MS,
     );

@@ -2,18 +2,18 @@ import { expect, test } from 'vitest';
 import { CAUSE_IDS, type CauseId } from '../../lessons/on-call/alerts.ts';
 import { NEW_ATTEMPT, type Action } from '../../lessons/on-call/attempt.ts';
 import { OnCallRun } from '../../lessons/on-call/on-call-run.ts';
-import { concludeRun } from '../../lessons/on-call/outcome.ts';
 import { distractionsWith } from '../../lessons/on-call/plan-case.ts';
+import { awaitRecovery } from '../../lessons/on-call/recovery.ts';
 import { CLIENTS, CONTROLLERS, SERVERS } from '../../lessons/on-call/shop.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { IS_SWEEP } from '../../testing/sweep/seeds.ts';
 import { caseWith } from './case.test-support.ts';
 
-function isSolvedBy(cause: CauseId, actions: readonly Action[]): boolean {
+function clearsAlerts(cause: CauseId, actions: readonly Action[]): boolean {
   const run = new OnCallRun(caseWith(cause));
   run.open(NEW_ATTEMPT);
   for (const action of actions) expect(run.perform(action)).toBeNull();
-  return concludeRun(run).recoveryMs !== null;
+  return awaitRecovery(run);
 }
 
 function typed(command: Command): Action {
@@ -28,8 +28,8 @@ const RESTARTS: readonly Action[] = [
 // CI tries one cause of each alert.
 test.each<CauseId>(
   IS_SWEEP ? Object.values(CAUSE_IDS).flat() : ['dead-broker', 'size-limit', 'poison-record', 'retries'],
-)('restarting everything solves a case only if its cause is the killed broker: %s', (cause) => {
-  expect(isSolvedBy(cause, RESTARTS)).toBe(cause === 'dead-broker');
+)('restarting everything clears the alerts only if its cause is the killed broker: %s', (cause) => {
+  expect(clearsAlerts(cause, RESTARTS)).toBe(cause === 'dead-broker');
 });
 
 test.each<[string, CauseId, Action[]]>([
@@ -53,20 +53,7 @@ test.each<[string, CauseId, Action[]]>([
 ])(
   '%s does not count as a recovery from %s',
   (_, cause, actions) => {
-    expect(isSolvedBy(cause, actions)).toBe(false);
-  },
-  60_000,
-);
-
-test.each<[CauseId, Action]>([
-  ['retries', { type: 'redeploy', client: 'checkout', configs: { 'enable.idempotence': 'true' } }],
-  ['poll-interval', { type: 'redeploy', client: 'billing', configs: { 'max.poll.interval.ms': '300000' } }],
-  ['shared-group', { type: 'redeploy', client: 'analytics', configs: { 'group.id': 'analytics' } }],
-  ['size-limit', typed({ type: 'alterConfig', topic: 'orders', set: { 'max.message.bytes': '1048588' } })],
-])(
-  'another sound repair of %s also counts',
-  (cause, action) => {
-    expect(isSolvedBy(cause, [action])).toBe(true);
+    expect(clearsAlerts(cause, actions)).toBe(false);
   },
   60_000,
 );

@@ -13,6 +13,7 @@ import {
 import { advance, issue, ShellError, type Process, type Program } from './process.ts';
 import { leadingOptions } from './wrappers.ts';
 import { dockerLogs } from './docker-logs.ts';
+import { dockerPs } from './docker-ps.ts';
 
 const FAULTS: ReadonlyMap<string, readonly FaultType[]> = new Map<string, readonly FaultType[]>([
   ['stop', ['stopProcess']],
@@ -49,14 +50,9 @@ function nodesOf({ brokers, quorum }: View): ReadonlyMap<string, string> {
 export async function docker(process: Process): Promise<ExitStatus> {
   const [verb = '', ...args] = process.args;
   if (verb === 'logs') return dockerLogs(process, args);
+  if (verb === 'ps' || verb === 'ls') return dockerPs(process, args);
   const view = process.host.view();
   const { rest, values } = leadingOptions(args, /^(-[st]|--(signal|time|timeout))$/);
-  if (verb === 'ps' && args.every((word) => word === '-a')) {
-    const rows = [...nodesOf(view)].map(([host, status]) => [displayNameOf(view, host), status] as const);
-    const width = Math.max(9, ...rows.map(([name]) => name.length));
-    for (const [name, status] of [['NAME', 'STATUS'] as const, ...rows]) process.out(`${name.padEnd(width)} ${status}`);
-    return 0;
-  }
   if (verb === 'cp' && rest.length === 2) return copy(process, rest);
   if ((verb === 'pull' || verb === 'run') && /(kafka(-native)?|cp-server|zookeeper)(:|$)/.test(rest[0] ?? 'kafka'))
     return skip(process, `docker ${verb}`);
@@ -80,6 +76,10 @@ function requireNodes({ host, name: program }: Process, name: string, found: rea
   const view = host.view();
   const nodes = [...nodesOf(view).keys()];
   if (found.length > 0 && found.every((machine) => nodes.includes(machine))) return found;
+  if (found.length > 0)
+    throw new ShellError(
+      `${program}: ${name} is a client, and this acts only on nodes. Use ${host.isOnCall === true ? 'the actions' : 'kill, stop or start'} instead.`,
+    );
   const hint =
     hasImportedNames(view) || host.isOnCall === true ? '' : " The name must end in a node's number, as kafka2 does.";
   throw new ShellError(

@@ -1,6 +1,6 @@
 import { ALL_LOGS, formatLogLine, MAX_LOG_LINES, type LogPage } from '../../projection/logs/log-view.ts';
 import type { ExitStatus } from '../output.ts';
-import { displayNameOf, findContainers } from './machine-names.ts';
+import { displayNameOf, findContainers, serviceOf } from './machine-names.ts';
 import { advance, ShellError, type Process } from './process.ts';
 import { leadingOptions } from './wrappers.ts';
 
@@ -31,10 +31,6 @@ export async function dockerLogs(process: Process, args: readonly string[]): Pro
     page = await host.readLogs({ ...query, fromUs: page.untilUs });
     for (const line of linesOf(page)) process.out(line);
   }
-}
-
-function serviceOf(name: string): string {
-  return name.replace(/-\d+$/, '');
 }
 
 /** Returns the processes that a name refers to. A removed client keeps its log, and `billing` selects `billing-1` and so on. */

@@ -63,8 +63,10 @@ function sizeOf({ bytes }: Entry): number {
   return bytes?.length ?? FOLDER_BYTES;
 }
 
-function shortSize(bytes: number): string {
+/** Formats a size as the option `-h` does, such as `1.5M`. */
+export function shortSize(bytes: number): string {
   if (bytes < 1024) return String(bytes);
-  const [size, unit] = bytes < 2 ** 20 ? [bytes / 1024, 'K'] : [bytes / 2 ** 20, 'M'];
-  return `${size < 10 ? (Math.ceil(size * 10) / 10).toFixed(1) : Math.ceil(size)}${unit}`;
+  const power = Math.min(3, Math.floor(Math.log2(bytes) / 10));
+  const size = bytes / 1024 ** power;
+  return `${size < 10 ? (Math.ceil(size * 10) / 10).toFixed(1) : Math.ceil(size)}${' KMG'.charAt(power)}`;
 }

@@ -50,12 +50,12 @@ test('an imported node answers to its service, container and host names before a
   expect(await shell.run('docker exec broker-2 grep node.id /var/lib/kafka/data/meta.properties')).toEqual([
     'node.id=3',
   ]);
-  expect(await shell.run('docker exec broker-1 kafka-server-stop.sh', 'docker compose ps')).toEqual([
-    'NAME       STATUS',
-    'broker-1   stopped',
-    'broker-2   running',
-    'broker-3   running',
-    'controller running',
+  const listed = await shell.run('docker exec broker-1 kafka-server-stop.sh', 'docker compose ps -a');
+  expect(listed.slice(1, 5).map((line) => line.split(/ +/, 2).join(' '))).toEqual([
+    'broker-1 Exited',
+    'broker-2 Up',
+    'broker-3 Up',
+    'controller Up',
   ]);
   expect(completeLine('docker stop bro', shell.host.view())).toEqual(['broker-1', 'broker-2', 'broker-3']);
 });

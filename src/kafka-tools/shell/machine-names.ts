@@ -1,4 +1,5 @@
 import type { NodeNames } from '../../engine/world/scenario.ts';
+import type { MachineView } from '../../projection/machines-view.ts';
 import type { View } from '../../projection/view.ts';
 
 type Cluster = Pick<View, 'run' | 'brokers' | 'quorum' | 'producers' | 'consumers' | 'externals'>;
@@ -37,6 +38,28 @@ export function findContainers(view: Cluster, name: string): readonly string[] {
 /** Returns the first machine that a container name refers to, as `docker compose exec` does, or null. */
 export function findContainer(view: Cluster, name: string): string | null {
   return findContainers(view, name)[0] ?? null;
+}
+
+/** Returns the machine of a node or a client. `billing` selects `billing-1`, and `billing-2` never selects broker 2. */
+export function findContainerOrClient(view: Cluster & Pick<View, 'machines'>, name: string): MachineView | undefined {
+  const clients = [...view.producers, ...view.consumers].map(({ host }) => host);
+  const instances = clients.filter((host) => serviceOf(host) === serviceOf(name));
+  const hosts =
+    instances.length > 0 && findImported(view, name).length === 0
+      ? instances.filter((host) => host === name || serviceOf(host) === name)
+      : findContainers(view, name);
+  return view.machines.find(({ host }) => hosts.includes(host));
+}
+
+/** Returns the machines of some nodes or clients, in their order and each once. */
+export function machinesAt({ machines }: View, rows: readonly { readonly host: string }[]): readonly MachineView[] {
+  const hosts = new Set(rows.map(({ host }) => host));
+  return [...hosts].flatMap((host) => machines.find((machine) => machine.host === host) ?? []);
+}
+
+/** Returns a client's name without the number of its instance. */
+export function serviceOf(name: string): string {
+  return name.replace(/-\d+$/, '');
 }
 
 export function hasImportedNames(view: Cluster): boolean {

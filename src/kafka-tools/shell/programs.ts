@@ -15,7 +15,9 @@ import { BUILTINS } from './builtins.ts';
 import { docker, SERVER_SCRIPTS } from './containers.ts';
 import { consumerPerfTest } from './consumer-perf-test.ts';
 import { kcat } from './kcat.ts';
+import { df } from './df.ts';
 import { ls } from './ls.ts';
+import { nc } from './nc.ts';
 import { echo, printf, seq } from './print-programs.ts';
 import { RELEASE_VERSIONS } from '../../engine/kernel/release.ts';
 import { releaseOfMode } from '../../engine/world/scenario-features.ts';
@@ -60,7 +62,11 @@ ${faults}
 Containers (docker or docker compose; an imported name, or else the number that ends a name, selects the node):
   exec, run                    run a command, or open a shell until exit
   logs NAME                    print the log of a node or client (also -f, --tail 20, --since 5m)
-  stop, start, kill, restart, pause, unpause, up, down, ps, cp
+  ps -a                        list the nodes and clients, with their exit codes
+  stop, start, kill, restart, pause, unpause, up, down, cp
+Disks and links (for one machine, start the line with docker exec b1):
+  df -h                        print the free space of the nodes' disks
+  nc -zv -w 5 b2 9092          test whether a port accepts a connection
 Text and files:
   echo, printf, seq, cat, grep, cut, tr, sort, uniq, head, tail, wc, tee, cd, mkdir, pwd
   ls                           also lists a log directory, such as /tmp/kafka-logs or b2:orders-0
@@ -133,7 +139,19 @@ const PROGRAMS: ReadonlyMap<string, Program> = new Map([
     'help',
     (process) => printAll(process, helpText(process.host.isOnCall === true ? 'Time:' : FAULTS_HELP).split('\n')),
   ],
-  ...Object.entries<Program>({ sleep, echo, printf, seq, ls, docker, ...FILTERS, ...BUILTINS, ...SERVER_SCRIPTS }),
+  ...Object.entries<Program>({
+    sleep,
+    echo,
+    printf,
+    seq,
+    ls,
+    df,
+    nc,
+    docker,
+    ...FILTERS,
+    ...BUILTINS,
+    ...SERVER_SCRIPTS,
+  }),
 ]);
 
 export const PROGRAM_NAMES: readonly string[] = [...PROGRAMS.keys()];

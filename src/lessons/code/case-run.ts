@@ -122,7 +122,10 @@ export class CaseRun {
       if (count > progress.count || this.#player.pending.length > 0) progress = { count, atUs: nowUs };
       // An automatic commit may come long after the work.
       if (violation?.kind !== 'uncommitted' && this.#isOver(reading))
-        return { outcome: violation !== null ? 'failed' : reading.input.length > 0 ? 'passed' : 'unknown', violation };
+        return {
+          outcome: violation !== null ? 'failed' : reading.input.length > 0 ? 'passed' : 'inconclusive',
+          violation,
+        };
       if (nowUs - progress.atUs >= stalledUs)
         return violation === null ? this.#giveUp() : { outcome: 'failed', violation };
       if (nowUs - startUs >= MAX_RUN_US) return this.#giveUp();
@@ -140,7 +143,7 @@ export class CaseRun {
     const busyWith = this.trace
       .flatMap(({ event, id }) => (event.type === 'LineReached' && id.atUs > sinceUs ? (event.order ?? []) : []))
       .at(-1);
-    return { outcome: 'unknown', violation: null, ...(busyWith !== undefined && { busyWith }) };
+    return { outcome: 'inconclusive', violation: null, ...(busyWith !== undefined && { busyWith }) };
   }
 
   #findViolation(reading: Reading, { kind }: Fault): Violation | null {

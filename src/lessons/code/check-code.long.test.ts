@@ -83,17 +83,17 @@ test('cannot tell for a program that breaks no rule but never finishes', () => {
   const { exercise, run } = openExercise('code-outbox');
   const code = { program: exercise.solution.program.filter((name) => name !== 'deleteOutbox'), configs: {} };
   expect(checkCode({ exercise, code, run })).toMatchObject({
-    outcome: 'unknown',
+    outcome: 'inconclusive',
     example: { busyWith: expect.stringContaining('order #') },
-    rows: [{ outcome: 'unknown' }, { outcome: 'notTried' }, {}, {}],
+    rows: [{ outcome: 'inconclusive' }, { outcome: 'notTried' }, {}, {}],
   });
 });
 
 test('does not pass a run that had no orders, or a report without cases', () => {
   const { exercise, run } = openExercise('code-bill-once');
   const empty = { ...run, scenario: { ...run.scenario, commands: [] } };
-  expect(checkCode({ exercise, code: exercise.solution, run: empty }).outcome).toBe('unknown');
-  expect(reportOf(['crash'], []).outcome).toBe('unknown');
+  expect(checkCode({ exercise, code: exercise.solution, run: empty }).outcome).toBe('inconclusive');
+  expect(reportOf(['crash'], []).outcome).toBe('inconclusive');
 });
 
 test('a teacher’s table checks each handed-in program again', () => {

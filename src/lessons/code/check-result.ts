@@ -1,6 +1,7 @@
 import type { InstantUs, Offset } from '../../engine/kernel/units.ts';
 import type { TableName } from '../../engine/protocol/database-messages.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
+import { decideVerdict, type Verdict, type VerdictOutcome } from '../../scenario/verdict.ts';
 import type { FaultKind, Place } from '../format/code-exercise.ts';
 
 /** The duration of a long outage. The longest program cannot sleep through it. */
@@ -28,9 +29,6 @@ export interface Violation {
   readonly place: Place;
   readonly order: string;
 }
-
-/** `unknown` means that the run broke no rule but never came to rest, or that there was no order to judge. */
-export type CheckOutcome = 'passed' | 'failed' | 'unknown';
 
 /** Something that happened on the way to a violation. Unless it says otherwise, it concerns the violation's order. */
 export type FailureStep =
@@ -62,7 +60,8 @@ export type FailureStep =
 
 export interface CaseResult {
   readonly fault: Fault;
-  readonly outcome: CheckOutcome;
+  /** A case is inconclusive if its run broke no rule but never came to rest, or if there was no order to judge. */
+  readonly outcome: VerdictOutcome;
   readonly violation: Violation | null;
   readonly steps: readonly FailureStep[];
   /** The order that the application was handling last, if the check gave up on it without a verdict. */
@@ -78,38 +77,50 @@ export interface CheckRow {
   readonly kind: FaultKind | 'none';
   readonly caseCount: number;
   /** Faults are `notTried` if the code does not pass without them. */
-  readonly outcome: CheckOutcome | 'notTried';
+  readonly outcome: VerdictOutcome | 'notTried';
   /** The row's shortest failure, or else a case that could not be judged. */
   readonly example: CaseResult | null;
 }
 
-export interface CheckReport {
-  readonly outcome: CheckOutcome;
+export type CheckReport = Verdict<CaseResult> & {
   /** The run without a fault, followed by the exercise's faults. */
   readonly rows: readonly CheckRow[];
   /** The shortest failure, or else a case that could not be judged. */
   readonly example: CaseResult | null;
-}
+};
 
 /** Summarizes the results of all cases of a check. */
 export function reportOf(kinds: readonly FaultKind[], results: readonly CaseResult[]): CheckReport {
   const isBaselinePassed = results.some(({ fault, outcome }) => fault.kind === 'none' && outcome === 'passed');
   const rows = (['none', ...kinds] as const).map((kind): CheckRow => {
     const cases = results.filter(({ fault }) => fault.kind === kind);
-    const example = exampleOf(cases);
-    const outcome = example?.outcome ?? (isBaselinePassed ? 'passed' : 'notTried');
-    return { kind, caseCount: cases.length, outcome, example };
+    const verdict = verdictOf(cases);
+    // A fault has no case if the program gives it no occasion, such as a lost response without any write.
+    const withoutCases = isBaselinePassed ? 'passed' : 'notTried';
+    const outcome = cases.length === 0 ? withoutCases : verdict.outcome;
+    return { kind, caseCount: cases.length, outcome, example: exampleOf(verdict) };
   });
-  const example = exampleOf(results);
-  return { outcome: example?.outcome ?? (isBaselinePassed ? 'passed' : 'unknown'), rows, example };
+  const verdict = verdictOf(results);
+  return { ...verdict, rows, example: exampleOf(verdict) };
 }
 
-function exampleOf(results: readonly CaseResult[]): CaseResult | null {
-  const failures = results.filter(({ outcome }) => outcome === 'failed');
+function verdictOf(results: readonly CaseResult[]): Verdict<CaseResult> {
+  const casesThat = (wanted: VerdictOutcome): CaseResult[] => results.filter(({ outcome }) => outcome === wanted);
+  return decideVerdict({
+    checked: casesThat('passed'),
+    failed: casesThat('failed'),
+    unchecked: casesThat('inconclusive'),
+  });
+}
+
+function exampleOf(verdict: Verdict<CaseResult>): CaseResult | null {
+  if (verdict.outcome === 'passed') return null;
+  const [example] = verdict.outcome === 'failed' ? verdict.failed.toSorted(shortestFirst) : verdict.unchecked;
+  return example ?? null;
+}
+
+function shortestFirst(a: CaseResult, b: CaseResult): number {
   // Among equally short failures, a duplicate says least, because a retry may be all that it takes.
   const rank = ({ violation }: CaseResult): number => (violation?.kind === 'duplicate' ? 1 : 0);
-  const [shortest] = failures.toSorted(
-    (a, b) => a.steps.length - b.steps.length || rank(a) - rank(b) || a.fault.atUs - b.fault.atUs,
-  );
-  return shortest ?? results.find(({ outcome }) => outcome === 'unknown') ?? null;
+  return a.steps.length - b.steps.length || rank(a) - rank(b) || a.fault.atUs - b.fault.atUs;
 }

@@ -107,7 +107,7 @@ export const checkTextsInEnglish = {
   verdict: {
     passed: 'Your code meets the goal',
     failed: 'Your code does not meet the goal yet',
-    unknown: 'The check could not tell',
+    inconclusive: 'The check could not tell',
   },
   row: {
     none: 'No fault',
@@ -155,7 +155,7 @@ export const checkTextsInEnglish = {
       unexpected: `${name} is in ${placeName(place)}, where it does not belong.`,
     }[kind];
   },
-  unknown: ({ busyWith }: CaseResult): string =>
+  inconclusive: ({ busyWith }: CaseResult): string =>
     busyWith !== undefined
       ? `No rule was broken, but the application never finished. It was still handling ${orderName(busyWith)} when the check stopped.`
       : 'No rule was broken, but the application never finished its work, or it had no orders.',

@@ -107,7 +107,7 @@ export const checkTextsInKorean: CheckTexts = {
   verdict: {
     passed: '코드가 목표를 달성했습니다',
     failed: '코드가 아직 목표를 달성하지 못했습니다',
-    unknown: '검사로는 판단할 수 없습니다',
+    inconclusive: '검사로는 판단할 수 없습니다',
   },
   row: {
     none: '장애 없음',
@@ -155,7 +155,7 @@ export const checkTextsInKorean: CheckTexts = {
       unexpected: korean`${name}(은)는 ${placeName(place)}에 있으면 안 됩니다.`,
     }[kind];
   },
-  unknown: ({ busyWith }) =>
+  inconclusive: ({ busyWith }) =>
     busyWith !== undefined
       ? korean`어긴 규칙은 없지만 애플리케이션이 일을 끝내지 못했습니다. 검사를 마칠 때도 ${orderName(busyWith)}(을)를 처리하고 있었습니다.`
       : '어긴 규칙은 없지만, 애플리케이션이 일을 끝내지 못했거나 처리할 주문이 없었습니다.',

@@ -79,5 +79,8 @@ export function isSameDiagnosis(named: Diagnosis | null, actual: Diagnosis): boo
 /** The two goals of every case. */
 export const CASE_GOALS: readonly LocalizedText[] = [
   { en: 'Name the cause and its place.', ko: '원인과 그 위치를 맞힙니다.' },
-  { en: 'Clear the alert for good.', ko: '알림이 다시 울리지 않게 해소합니다.' },
+  {
+    en: 'Repair the shop, without weakening it or losing orders avoidably.',
+    ko: '시스템을 약하게 만들거나 주문을 불필요하게 잃지 않고 복구합니다.',
+  },
 ];

@@ -1,9 +1,11 @@
 import type { Attempt } from './attempt.ts';
 import { OnCallRun, type Change } from './on-call-run.ts';
-import type { Impact, ImpactKind } from './order-ledger.ts';
-import { concludeRun, type Outcome } from './outcome.ts';
+import { DAMAGE_KINDS, type Impact, type ImpactKind } from './order-ledger.ts';
+import { findWeaknesses, weaknessesOf, type Outcome } from './outcome.ts';
 import { planCase } from './plan-case.ts';
+import { awaitRecovery } from './recovery.ts';
 import type { CaseKey } from './seeds.ts';
+import { findFirstSufficientChange } from './sufficient-change.ts';
 
 export interface FinishedCase {
   readonly key: CaseKey;
@@ -13,8 +15,12 @@ export interface FinishedCase {
 
 /** What an action did, compared with a replay without it. */
 export interface Effect {
-  readonly verdict: 'fixed' | 'worse' | 'helped' | 'none';
-  /** The number of orders that the action added to a kind of impact, or took from it. A repair has only what it cost. */
+  /** Without a `needed` action the alerts do not clear, or the shop is weaker. Without a `weakened` one it is stronger. */
+  readonly verdict: 'needed' | 'weakened' | 'worse' | 'helped' | 'none';
+  /**
+   * The number of orders that the action added to a kind of impact, or took from it. A needed action has none, because the
+   * steps of a repair depend on each other. The debrief compares the whole repair with the intended one instead.
+   */
   readonly difference: { readonly kind: ImpactKind; readonly count: number } | null;
   /** How much sooner the shop recovered with the action. It is negative if the action delayed that. */
   readonly soonerMs: number;
@@ -22,38 +28,37 @@ export interface Effect {
 
 /** Any action shifts the timing a little, so smaller differences than these are not its doing. */
 const NOISE = { orders: 3, share: 0.05, recoveryMs: 15_000 };
-/** These outweigh any delay. */
-const DAMAGE: readonly ImpactKind[] = ['lost', 'failed', 'repeated'];
 
-/** Replays an attempt without some of its changes, with all other steps at their times. */
-function replayWithout({ key, attempt }: FinishedCase, changes: readonly Change[]): OnCallRun {
-  const omitted = new Set(changes.flatMap(({ steps }) => steps));
+export const NEEDED: Effect = { verdict: 'needed', difference: null, soonerMs: 0 };
+
+export function effectOf({ key, attempt, outcome }: FinishedCase, change: Change): Effect {
   const run = new OnCallRun(planCase(key));
-  run.open({ ...attempt, steps: attempt.steps.filter((_, i) => !omitted.has(i)) });
-  return run;
-}
-
-export function effectOf(finished: FinishedCase, change: Change): Effect {
-  const { outcome } = finished;
-  const run = replayWithout(finished, [change]);
-  const { recoveryMs } = concludeRun(run);
+  run.open({ ...attempt, steps: attempt.steps.filter((_, i) => !change.steps.includes(i)) });
+  const recoveryMs = awaitRecovery(run) ? run.monitor.quietSinceMs : null;
+  if (recoveryMs === null && outcome.recoveryMs !== null) return NEEDED;
   run.runUntil(outcome.countedMs);
   const without = run.monitor.impactAt(outcome.countedMs);
-  const damage = differenceIn(DAMAGE, outcome.impact, without);
-  if (recoveryMs === null && outcome.recoveryMs !== null)
-    return { verdict: 'fixed', difference: damage !== null && damage.count > 0 ? damage : null, soonerMs: 0 };
-  const difference = damage ?? differenceIn(['delayed'], outcome.impact, without);
+  const difference =
+    differenceIn(DAMAGE_KINDS, outcome.impact, without) ?? differenceIn(['delayed'], outcome.impact, without);
   if (recoveryMs !== null && outcome.recoveryMs === null) return { verdict: 'worse', difference, soonerMs: 0 };
-  const gainMs = (recoveryMs ?? 0) - (outcome.recoveryMs ?? 0);
+  const addedCount = addedWeaknessCount(outcome, run);
+  if (addedCount < 0) return NEEDED;
+  if (addedCount > 0) return { verdict: 'weakened', difference: null, soonerMs: 0 };
+  const gainMs = recoveryMs === null || outcome.recoveryMs === null ? 0 : recoveryMs - outcome.recoveryMs;
   const soonerMs = Math.abs(gainMs) < NOISE.recoveryMs ? 0 : gainMs;
   const harm = difference?.count ?? -soonerMs;
   return { verdict: harm > 0 ? 'worse' : harm < 0 ? 'helped' : 'none', difference, soonerMs };
 }
 
 /** Returns the index of the first change after which the learner could have stopped. With two repairs, neither is needed alone. */
-export function findFirstRepair(finished: FinishedCase): number {
-  const { changes } = finished.outcome;
-  return changes.findIndex((_, i) => concludeRun(replayWithout(finished, changes.slice(i + 1))).recoveryMs !== null);
+export function findFirstRepair({ key, attempt: { steps }, outcome }: FinishedCase): number {
+  const isAsGood = (run: OnCallRun): boolean => awaitRecovery(run) && addedWeaknessCount(outcome, run) >= 0;
+  return findFirstSufficientChange({ key, steps, changes: outcome.changes }, isAsGood);
+}
+
+/** Returns how many more weaknesses the learner's shop has than that of a replay, if both have recovered. */
+function addedWeaknessCount(outcome: Outcome, replay: OnCallRun): number {
+  return outcome.intended === null ? 0 : weaknessesOf(outcome).length - findWeaknesses(replay, outcome.intended).length;
 }
 
 /** Compares the sums of some kinds of impact. Returns the kind that adds most to the difference, or null if that is noise. */

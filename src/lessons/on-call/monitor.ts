@@ -5,7 +5,7 @@ import { committedSeries, offsetSeries, seriesOf } from '../../projection/metric
 import { readGauges } from '../../projection/metrics/read-gauges.ts';
 import { ALERT_NAMES, type AlertName } from '../format/lesson.ts';
 import { NORMAL_LAG, SHOP_METRICS } from './alerts.ts';
-import { OrderLedger, type Impact } from './order-ledger.ts';
+import { OrderLedger, type DamageKind, type Impact } from './order-ledger.ts';
 import { BROKERS } from './shop.ts';
 import { meanOf, sumOf } from './charts.ts';
 
@@ -40,6 +40,13 @@ export class Monitor {
 
   impactAt(atMs: number): Impact {
     return required(this.#samples[Math.floor(atMs / 1000) - 1], 'a sample').impact;
+  }
+
+  /** Returns the most orders that were damaged in one way within any interval of this length. */
+  steepestRise(kind: DamageKind, intervalMs: number): number {
+    const counts = this.#samples.map(({ impact }) => impact[kind]);
+    const rises = counts.slice(intervalMs / 1000).map((count, i) => count - required(counts[i], 'an earlier sample'));
+    return Math.max(0, ...rises);
   }
 
   sample(world: World): void {

@@ -4,7 +4,9 @@ import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { hasTarget, type Command } from '../../engine/world/command.ts';
 import { checkEnteredCommand } from '../../engine/world/commands.ts';
 import type { World } from '../../engine/world/world-state.ts';
+import { projectView } from '../../projection/cluster/project.ts';
 import { SAMPLE_US } from '../../projection/metrics/recorder.ts';
+import type { View } from '../../projection/view.ts';
 import { issueCommandNow, newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
 import { ALERTS } from './alerts.ts';
 import { ACTION_MS, durationOf, type Action, type Attempt, type Step } from './attempt.ts';
@@ -41,7 +43,7 @@ const CHECKOUT_START_MS = 15_000;
 const RESPONSE_MS = 30_000;
 const MAX_ALERT_DELAY_MS = 600_000;
 /** The requests of one terminal command are less than this apart. */
-const SAME_COMMAND_MS = 10_000;
+export const SAME_COMMAND_MS = 10_000;
 
 /** Plays a case in this thread. */
 export class OnCallRun {
@@ -94,6 +96,16 @@ export class OnCallRun {
 
   get openedMs(): number {
     return this.alertMs + RESPONSE_MS;
+  }
+
+  project(): View {
+    const checkerState = { violations: [], losses: [], permittedLosses: [] };
+    return projectView({ world: this.world, checkerState, events: [] });
+  }
+
+  /** Issues a command without recording a step. The world rejects a needless one, such as killing a stopped process. */
+  issue(command: Command): void {
+    issueCommandNow(this.#player, command);
   }
 
   /** Plays until the case opens, and then repeats an attempt. Returns the number of steps that were rejected. */
@@ -150,7 +162,7 @@ export class OnCallRun {
   #begin(action: Action): Pick<Change, 'foundFault' | 'undoneMs'> {
     switch (action.type) {
       case 'terminal':
-        issueCommandNow(this.#player, action.command);
+        this.issue(action.command);
         break;
       case 'restart':
       case 'replaceDisk': {
@@ -201,10 +213,8 @@ export class OnCallRun {
     );
   }
 
-  /** The world rejects a command that is not needed, such as killing a process that has already stopped. */
   #schedule(commands: readonly Delayed[]): void {
-    for (const [afterMs, command] of commands)
-      this.#at(this.nowMs + afterMs, () => issueCommandNow(this.#player, command));
+    for (const [afterMs, command] of commands) this.#at(this.nowMs + afterMs, () => this.issue(command));
   }
 
   #at(atMs: number, run: () => void): void {

@@ -3,10 +3,16 @@ import type { World } from '../../engine/world/world-state.ts';
 import { clientOf, MALFORMED_ORDER } from './shop.ts';
 import { UnsentOrders } from './unsent-orders.ts';
 
-export type ImpactKind = 'lost' | 'failed' | 'repeated' | 'delayed';
+/** The kinds of impact that outweigh any delay, the worst first. */
+export const DAMAGE_KINDS = ['lost', 'failed', 'repeated'] as const;
+
+export type DamageKind = (typeof DAMAGE_KINDS)[number];
+export type ImpactKind = DamageKind | 'delayed';
 export type Impact = Readonly<Record<ImpactKind, number>>;
 
 const DELAYED_AFTER_MS = 5000;
+/** Analytics fetches in large batches, so it reads an order up to this long after billing. */
+const ANALYTICS_DELAY_MS = 60_000;
 
 /** An order that checkout counts as sent, and that billing has not processed. */
 interface OpenOrder {
@@ -26,6 +32,7 @@ export class OrderLedger {
   /** Where each batch was last appended. With acks=0 the producer never learns that. */
   readonly #batches = new Map<number, { readonly partition: number; readonly baseOffset: number }>();
   readonly #committed = new Map<number, number>();
+  readonly #readByAnalytics = new Set<string>();
   #billedLateCount = 0;
 
   traced({ id, host, event }: TraceRecord): void {
@@ -38,6 +45,8 @@ export class OrderLedger {
         this.#committed.set(partition, offset);
     else if (event.type === 'RecordsFailed' && host === 'checkout') this.totals.failed += event.recordCount;
     else if (event.type === 'RecordProcessed' && clientOf(host) === 'billing') this.#bill(event.value.trimEnd(), nowMs);
+    else if (event.type === 'RecordsConsumed' && clientOf(host) === 'analytics')
+      for (const value of event.values) this.#readByAnalytics.add(value.trimEnd());
     else if (event.type === 'RecordsAcknowledged' && host === 'checkout')
       for (const [indexInBatch, value] of event.values.entries()) {
         if (value === MALFORMED_ORDER) continue;
@@ -70,6 +79,21 @@ export class OrderLedger {
 
   committedOffset(partition: number): number {
     return this.#committed.get(partition) ?? 0;
+  }
+
+  /** The sum of billing's committed offsets. */
+  get committedCount(): number {
+    return [...this.#committed.values()].reduce((sum, offset) => sum + offset, 0);
+  }
+
+  get billedOrders(): readonly string[] {
+    return [...this.#billedMs.keys()];
+  }
+
+  /** Returns how many of the billed orders analytics should have read by now, but has not. */
+  countUnreadByAnalytics(nowMs: number): number {
+    const due = [...this.#billedMs].filter(([, billedMs]) => billedMs < nowMs - ANALYTICS_DELAY_MS);
+    return due.filter(([order]) => !this.#readByAnalytics.has(order)).length;
   }
 
   #bill(value: string, nowMs: number): void {

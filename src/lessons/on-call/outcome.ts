@@ -1,24 +1,20 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
+import { decideVerdict, type Checks, type Verdict } from '../../scenario/verdict.ts';
+import { readGuarantees, weakerGuarantees, type WeakerGuarantee } from './guarantees.ts';
+import { avoidableDamage, playIntendedRepair, type AvoidableDamage, type IntendedRepair } from './intended-repair.ts';
 import type { Change, OnCallRun } from './on-call-run.ts';
-import type { Impact } from './order-ledger.ts';
+import { DAMAGE_KINDS, type Impact } from './order-ledger.ts';
+import { awaitRecovery } from './recovery.ts';
+import { runStressTest, type StressFailure } from './stress-test.ts';
+import { findFirstSufficientChange } from './sufficient-change.ts';
 
-/**
- * How long a recovery must last. Moving a leader hides some causes until the controller moves it back, which takes up to
- * five minutes, and sends then need two more to expire.
- */
-const WATCH_MS = 8 * 60_000;
-const MAX_WATCH_MS = 90 * 60_000;
-/** After a learner gives up, the latest action gets this long to take effect. */
-const SETTLE_MS = 240_000;
+/** A way in which the shop that a learner leaves is weaker than after the intended repair. */
+export type Weakness = WeakerGuarantee | StressFailure;
 
-/** Plays on while no alert fires, for at least `WATCH_MS` and until the backlog is gone. Returns whether none did. */
-export function watchRecovery(run: OnCallRun): boolean {
-  const { monitor, nowMs } = run;
-  const isFiring = (): boolean => monitor.quietSinceMs === null;
-  run.runUntil(nowMs + WATCH_MS, isFiring);
-  run.runUntil(nowMs + MAX_WATCH_MS, () => isFiring() || !monitor.hasBacklog);
-  return !isFiring();
-}
+export type RepairFailure = { readonly kind: 'alerts' } | Weakness | AvoidableDamage;
+export type RepairCheck = RepairFailure['kind'];
+/** Billing had not caught up when the watch ended, or the intended repair did not work at the time of the learner's. */
+export type RepairDoubt = 'backlog' | 'intendedRepair';
 
 /** How an attempt ended. */
 export interface Outcome {
@@ -31,23 +27,69 @@ export interface Outcome {
   readonly recoveryMs: number | null;
   readonly impact: Impact;
   readonly changes: readonly Change[];
-  /** The whole run, for the stage. */
+  /** A recovery is compared with this. */
+  readonly intended: IntendedRepair | null;
+  /** Whether the shop is repaired, and not only silent. */
+  readonly verdict: Verdict<RepairCheck, RepairFailure, RepairDoubt>;
+  /** The run for the stage. It goes on to the end of the stress test if the shop fails that. */
   readonly scenario: Scenario;
 }
 
-/** Ends an attempt at the run's current time, and plays on to see whether the shop recovers. */
+/** Ends an attempt at the run's current time, plays on to see whether the shop recovers, and judges the repair. */
 export function concludeRun(run: OnCallRun): Outcome {
-  const { nowMs, monitor } = run;
-  const settledMs = run.changes.length === 0 ? nowMs : nowMs + SETTLE_MS;
-  while (!watchRecovery(run) && run.nowMs < settledMs) run.runUntil(settledMs, () => monitor.quietSinceMs !== null);
-  return outcomeOf(run, nowMs);
+  const endedMs = run.nowMs;
+  awaitRecovery(run);
+  return judgeRun(run, endedMs);
 }
 
-export function outcomeOf({ world, monitor, alertMs, nowMs, changes }: OnCallRun, endedMs: number): Outcome {
+/** Judges an attempt whose recovery has been watched since `endedMs`. The stress test changes the run. */
+export function judgeRun(run: OnCallRun, endedMs: number): Outcome {
+  const { monitor, alertMs, changes } = run;
   const recoveryMs = monitor.quietSinceMs;
-  const endMs = Math.max(endedMs, recoveryMs ?? 0);
-  const commands = world.commands.map(({ atUs, command }) => ({ atMs: atUs / 1000, command }));
-  const scenario = { ...world.scenario, commands, untilMs: endMs };
-  const countedMs = recoveryMs === null ? endMs : nowMs;
-  return { alertMs, endMs, countedMs, recoveryMs, impact: monitor.impactAt(countedMs), changes, scenario };
+  const endMs = Math.max(endedMs, recoveryMs ?? endedMs);
+  const countedMs = recoveryMs === null ? endMs : run.nowMs;
+  const impact = monitor.impactAt(countedMs);
+  const intended = recoveryMs === null ? null : playIntendedRepair(run.plan, repairTimeOf(run, impact));
+  const checks = checkRepair(run, impact, intended);
+  const untilMs = checks.failed.find((failure) => failure.kind === 'stress')?.untilMs ?? endMs;
+  const commands = run.world.commands
+    .map(({ atUs, command }) => ({ atMs: atUs / 1000, command }))
+    .filter(({ atMs }) => atMs <= untilMs);
+  const scenario = { ...run.world.scenario, commands, untilMs };
+  return { alertMs, endMs, countedMs, recoveryMs, impact, changes, intended, verdict: decideVerdict(checks), scenario };
+}
+
+export function weaknessesOf({ verdict }: Outcome): readonly Weakness[] {
+  const failures = verdict.outcome === 'failed' ? verdict.failed : [];
+  return failures.filter((failure) => failure.kind === 'guarantee' || failure.kind === 'stress');
+}
+
+/** Compares a shop whose alerts have cleared with the intended one, and then stresses it, which changes the run. */
+export function findWeaknesses(run: OnCallRun, intended: IntendedRepair): Weakness[] {
+  const weaker = weakerGuarantees(readGuarantees(run), intended.guarantees);
+  const failure = runStressTest(run);
+  return failure === null ? weaker : [...weaker, failure];
+}
+
+/**
+ * Returns when the learner began the change that ended the incident. The intended repair begins then too, so that the
+ * time spent on finding the cause is not held against them. Without damage, the time makes no difference.
+ */
+function repairTimeOf({ plan, steps, changes, openedMs }: OnCallRun, impact: Impact): number {
+  if (DAMAGE_KINDS.every((kind) => impact[kind] === 0)) return openedMs;
+  const index = findFirstSufficientChange({ key: plan, steps, changes }, awaitRecovery);
+  return changes[index]?.atMs ?? openedMs;
+}
+
+function checkRepair(
+  run: OnCallRun,
+  impact: Impact,
+  intended: IntendedRepair | null,
+): Checks<RepairCheck, RepairFailure, RepairDoubt> {
+  if (run.monitor.quietSinceMs === null) return { checked: [], failed: [{ kind: 'alerts' }], unchecked: [] };
+  if (intended === null) return { checked: ['alerts'], failed: [], unchecked: ['intendedRepair'] };
+  const unchecked: RepairDoubt[] = run.monitor.hasBacklog ? ['backlog'] : [];
+  const failed = [...findWeaknesses(run, intended), ...avoidableDamage(impact, intended)];
+  const performed = ['alerts', 'guarantee', 'stress', 'damage'] as const;
+  return { checked: performed.filter((check) => !failed.some(({ kind }) => kind === check)), failed, unchecked };
 }

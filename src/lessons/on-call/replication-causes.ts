@@ -65,12 +65,15 @@ export const REPLICATION_CAUSES: Readonly<Record<CauseId<'underReplicated'>, Cau
   'dead-broker': (id) => ({
     diagnosis: { name: 'deadBroker', place: [`b${id}`] },
     happenings: [{ command: { type: 'killProcess', machine: `b${id}` } }],
-    sign: { source: 'terminal', line: 'docker ps -a', phrase: 'killed' },
+    sign: { source: 'terminal', line: 'docker ps -a', phrase: 'Exited (137)' },
     seen: () => ({
-      en: `docker ps listed broker ${id} as killed.`,
-      ko: `docker ps에 ${id}번 브로커가 killed로 나왔습니다.`,
+      en: `docker ps -a showed “Exited (137)” for broker ${id}, which is 128 plus 9, the number of SIGKILL.`,
+      ko: `docker ps -a에 ${id}번 브로커가 “Exited (137)”로 나왔습니다. 137은 128에 SIGKILL의 번호 9를 더한 값입니다.`,
     }),
-    notSeen: () => ({ en: 'docker ps listed no node as killed.', ko: 'docker ps에 killed로 나온 노드가 없었습니다.' }),
+    notSeen: () => ({
+      en: 'docker ps -a showed no exit code 137, which SIGKILL leaves.',
+      ko: 'docker ps -a에 SIGKILL이 남기는 종료 코드 137이 없었습니다.',
+    }),
     repair: [{ type: 'restart', machine: `b${id}` }],
     hint: {
       en: 'Read the last lines in the log of the missing broker, and compare them with docker ps -a.',

@@ -2,6 +2,7 @@ import { EvaluatedRun } from '../../runtime/expressions/evaluated-run.ts';
 import type { Value } from '../../runtime/expressions/value.ts';
 import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
 import type { SharedCommand, SharedRun } from '../../scenario/links/shared-run.ts';
+import type { VerdictOutcome } from '../../scenario/verdict.ts';
 import { clicksOf } from '../actions.ts';
 import { trueAnswers } from '../check-lesson.ts';
 import { isAllowed } from '../format/action-kinds.ts';
@@ -140,10 +141,10 @@ function verifyCode(lesson: Lesson, exercise: CodeExercise, { resolved }: Openin
   const origin = remarksOnOrigin(lesson, result);
   return {
     kind: 'replayed',
-    goals: outcome === 'unknown' ? [null] : practiceGoals([outcome === 'passed'], origin),
+    goals: practiceGoals([outcome], origin),
     moves: 0,
     truePrediction: null,
-    remarks: listRemarks({ ...origin, undecided: outcome === 'unknown' }),
+    remarks: listRemarks({ ...origin, undecided: outcome === 'inconclusive' }),
     values: {},
     run: example === null ? run : { ...run, commands: example.commands, momentUs: example.endUs },
   };
@@ -155,11 +156,12 @@ function verifyCase(lesson: Lesson, alert: AlertName, result: LessonResult): Ver
   if (attempt === undefined) return { kind: 'failed', message: 'The result has no attempt.' };
   const run = new OnCallRun(planCase({ alert, seed }));
   const rejectedCount = run.open(attempt);
-  const { recoveryMs, changes, scenario, endMs } = concludeRun(run);
+  const { verdict, changes, scenario, endMs } = concludeRun(run);
+  const isNamed = isSameDiagnosis(attempt.diagnosis, run.plan.cause.diagnosis);
   const origin = remarksOnOrigin(lesson, result);
   return {
     kind: 'replayed',
-    goals: practiceGoals([isSameDiagnosis(attempt.diagnosis, run.plan.cause.diagnosis), recoveryMs !== null], origin),
+    goals: practiceGoals([isNamed ? 'passed' : 'failed', verdict.outcome], origin),
     moves: changes.length,
     truePrediction: null,
     remarks: listRemarks({ ...origin, otherSeed: false, rejected: rejectedCount > 0 }),
@@ -169,8 +171,9 @@ function verifyCase(lesson: Lesson, alert: AlertName, result: LessonResult): Ver
 }
 
 /** The result of an exercise or a case claims no goals, so on another version no missed goal is certain. */
-function practiceGoals(goals: readonly boolean[], { changedLesson, otherEngine }: Origin): Replayed['goals'] {
-  return goals.map((isReached) => (!isReached && (changedLesson || otherEngine) ? null : isReached));
+function practiceGoals(outcomes: readonly VerdictOutcome[], { changedLesson, otherEngine }: Origin): Replayed['goals'] {
+  const goalOf = { passed: true, failed: changedLesson || otherEngine ? null : false, inconclusive: null };
+  return outcomes.map((outcome) => goalOf[outcome]);
 }
 
 function remarksOnOrigin(lesson: Lesson, result: LessonResult): Origin {

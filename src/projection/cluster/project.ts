@@ -44,6 +44,7 @@ import { shareGroupsOf } from '../share-groups/project-share-groups.ts';
 import type { ShareLedgers } from '../share-groups/share-history.ts';
 import { issuedCommandsOf } from '../issued-commands.ts';
 import { inOneLanguage } from '../../engine/kernel/language.ts';
+import { machinesOf } from './project-machines.ts';
 import { projectNetwork } from './project-network.ts';
 import { clockOffsetMs, dateAt } from '../clock.ts';
 
@@ -102,6 +103,7 @@ export function projectView(input: ProjectionInput): View {
     shareGroups: shareGroupsOf(world, { partitions, consumers }, input.shareLedgers),
     processing: input.processing ?? [],
     admins: world.runners.flatMap(adminOf),
+    machines: machinesOf(world),
     links,
     pendingFaults: world.runners.flatMap(pendingFaultsOf),
     zones: Array.from(zonesOf(world), ([rack, machines]) => ({

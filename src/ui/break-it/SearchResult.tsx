@@ -8,6 +8,8 @@ import { describeViolation } from '../../scenario/claims/describe-guarantee.ts';
 import type { IconName } from '../components/icons.ts';
 import { Icon } from '../components/Icon.tsx';
 import type { Counterexample } from '../../simulation/counterexample.ts';
+import { searchVerdict } from '../../simulation/search-verdict.ts';
+import type { Scenario } from '../../engine/world/scenario.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { runOfCounterexample } from '../../app/break-it/break-it.ts';
 import { showNotice } from '../components/notices.ts';
@@ -41,6 +43,14 @@ export function SearchResult() {
   );
 }
 
+/** Returns the verdict of a search that has ended or was cancelled, or null if there is no such search. */
+function verdictOf(scenario: Scenario | null, status: SearchStatus | null): ReturnType<typeof searchVerdict> | null {
+  if (scenario === null || status === null || isRunning(status)) return null;
+  const { topics, triedCount, failure, error } = status;
+  if (topics === null || error !== null) return null;
+  return searchVerdict({ scenario, topics, triedCount, failedSeeds: failure === null ? [] : [failure.seed] });
+}
+
 function Summary() {
   const strings = usePanelStrings().breakIt;
   const { controlPlane } = useStrings();
@@ -48,32 +58,48 @@ function Summary() {
   const language = usePlayground((state) => state.preferences.language);
   const scenario = useBreakItState((state) => state.scenario);
   const guarantee = useBreakItState((state) => state.guarantee);
-  const heldCount = useBreakItState(({ status }) =>
-    status !== null && !isRunning(status) && status.failure === null && status.error === null ? status.triedCount : 0,
-  );
-  const phase = useBreakItState(({ status }) => (status !== null && isRunning(status) ? status.phase : null));
+  const status = useBreakItState((state) => state.status);
+  const phase = status !== null && isRunning(status) ? status.phase : null;
+  const verdict = verdictOf(scenario, status);
+  const [held] = verdict?.outcome === 'passed' ? verdict.checked : [];
+  const gaps = verdict?.outcome === 'inconclusive' ? verdict.unchecked : [];
   const brokerCount =
     (scenario?.cluster.brokers.length ?? 0) +
     (scenario?.commands.filter(({ command }) => command.type === 'addBroker').length ?? 0);
+  const texts = (): readonly [heading: string, explanation: string] => {
+    if (held !== undefined)
+      return [
+        strings.held(held.scheduleCount),
+        `${strings.guarantee}: ${strings.guarantees[guarantee]}. ${strings.notAProof}`,
+      ];
+    const reasons = gaps.map((gap) => (gap.kind === 'input' ? strings.gaps.input : strings.gaps.names(gap.names)));
+    if (reasons.length > 0) return [strings.notAllSearched, reasons.join(' ')];
+    return [
+      strings.questions[guarantee],
+      `${phase === null ? strings.howTo : strings.phases[phase]} ${strings.shownHere}`,
+    ];
+  };
+  const [heading, explanation] = texts();
   return (
     <>
-      {heldCount === 0 ? null : (
+      {held === undefined ? null : (
         <Badges>
           <Badge tone="good" icon="shield" text={strings.noViolation} />
         </Badges>
       )}
-      <h2>{heldCount === 0 ? strings.questions[guarantee] : strings.held(heldCount)}</h2>
+      {gaps.length === 0 ? null : (
+        <Badges>
+          <Badge tone="plain" icon="info" text={strings.noVerdict} />
+        </Badges>
+      )}
+      <h2>{heading}</h2>
       {scenario === null ? null : (
         <p className="break-lead">
           {strings.cluster(scenario.title[language], brokerCount, controlPlane.versions[scenario.cluster.mode])}
         </p>
       )}
       <Settings />
-      <p>
-        {heldCount === 0
-          ? `${phase === null ? strings.howTo : strings.phases[phase]} ${strings.shownHere}`
-          : `${strings.guarantee}: ${strings.guarantees[guarantee]}. ${strings.notAProof}`}
-      </p>
+      <p>{explanation}</p>
       {manageRun ? null : <p>{strings.served}</p>}
     </>
   );
@@ -204,6 +230,7 @@ function SearchedTopics() {
       {withDefaultProducer.length === 0 ? null : <p>{strings.withDefaultProducer(withDefaultProducer)}</p>}
       {similar.length === 0 ? null : <p>{strings.similar(similar.length)}</p>}
       {unacknowledged.length === 0 ? null : <p>{strings.unacknowledged(unacknowledged)}</p>}
+      {topics.idleGroups === undefined ? null : <p>{strings.idleGroups(topics.idleGroups)}</p>}
     </section>
   );
 }

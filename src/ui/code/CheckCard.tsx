@@ -12,7 +12,7 @@ import { useCheckTexts, useExercise, useExerciseState } from './use-exercise.ts'
 const ICONS: Readonly<Record<CheckRow['outcome'], IconName>> = {
   passed: 'check',
   failed: 'cross',
-  unknown: 'info',
+  inconclusive: 'info',
   notTried: 'minus',
 };
 
@@ -96,9 +96,7 @@ function Report({ report }: { readonly report: CheckReport }) {
         ))}
       </ul>
       {example === null ? null : <Example result={example} />}
-      {report.outcome === 'passed' ? (
-        <Passed caseCount={report.rows.reduce((sum, row) => sum + row.caseCount, 0)} />
-      ) : null}
+      {report.outcome === 'passed' ? <Passed caseCount={report.checked.length} /> : null}
     </>
   );
 }
@@ -117,7 +115,7 @@ function Example({ result }: { readonly result: CaseResult }) {
           {strings.playCase}
         </button>
       </header>
-      {violation === null ? <p>{texts.unknown(result)}</p> : <FailureSteps steps={steps} violation={violation} />}
+      {violation === null ? <p>{texts.inconclusive(result)}</p> : <FailureSteps steps={steps} violation={violation} />}
     </div>
   );
 }

@@ -62,6 +62,8 @@ export const breakItEn = {
     unacknowledged: (topics: readonly string[]) =>
       `Not searched: ${pluralize(topics.length, 'topic')} whose producer gets no acknowledgment even without faults (${topics.join(', ')}).`,
     groups: (groups: readonly string[]) => `Groups searched: ${groups.join(', ')}.`,
+    idleGroups: (groups: readonly string[]) =>
+      `Not searched: groups that process no record even without faults (${groups.join(', ')}).`,
     onlyProcessors:
       'In a cluster with processors, their committed output is checked, and plain consumers are left out.',
   },
@@ -75,6 +77,13 @@ export const breakItEn = {
   undoChanges: 'Undo changes',
   noViolation: 'No violation found',
   held: (count: number) => `The guarantee held in ${number(count)} ${count === 1 ? 'schedule' : 'schedules'}`,
+  noVerdict: 'No verdict',
+  notAllSearched: 'The search found no violation, but could not test the whole cluster',
+  gaps: {
+    names: (names: readonly string[]) => `It could not test ${names.join(', ')}.`,
+    input:
+      'The imported files were not all read, or describe servers that do not start. The failure drill has the details.',
+  },
   notAProof: 'This is not a proof. Other schedules, or faults that you did not allow, may still violate it.',
   failed: 'The search could not run',
   errors: {

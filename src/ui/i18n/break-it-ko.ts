@@ -62,6 +62,7 @@ export const breakItKo: BreakItStrings = {
     unacknowledged: (topics) =>
       `탐색하지 않음: 장애가 없어도 프로듀서가 ack를 받지 못하는 토픽 ${topics.length}개(${topics.join(', ')}).`,
     groups: (groups) => `탐색한 그룹: ${groups.join(', ')}.`,
+    idleGroups: (groups) => `탐색하지 않음: 장애가 없어도 레코드를 처리하지 못하는 그룹(${groups.join(', ')}).`,
     onlyProcessors: '프로세서가 있는 클러스터에서는 프로세서의 커밋된 출력을 검사하고 일반 컨슈머는 제외합니다.',
   },
   howTo: '보장과 허용할 장애를 고르고 탐색을 시작하세요.',
@@ -74,6 +75,12 @@ export const breakItKo: BreakItStrings = {
   undoChanges: '변경 취소',
   noViolation: '위반을 찾지 못함',
   held: (count) => `장애 스케줄 ${number(count)}개에서 보장이 지켜졌습니다`,
+  noVerdict: '판정 없음',
+  notAllSearched: '위반은 찾지 못했지만 클러스터 전체를 시험하지는 못했습니다',
+  gaps: {
+    names: (names) => `시험하지 못한 대상: ${names.join(', ')}.`,
+    input: '가져온 파일을 다 읽지 못했거나 그 서버가 시작되지 않습니다. 자세한 내용은 장애 훈련에 나옵니다.',
+  },
   notAProof: '이것은 증명이 아닙니다. 다른 스케줄이나 허용하지 않은 장애에서는 깨질 수 있습니다.',
   failed: '탐색을 실행할 수 없습니다',
   errors: {

@@ -19,6 +19,7 @@ import { shareGroupsEn } from './share-groups-en.ts';
 import { listingEn } from './listing-en.ts';
 import { logsEn } from './logs-en.ts';
 import { debriefEn, onCallEn } from './on-call-en.ts';
+import { repairVerdictEn } from './repair-verdict-en.ts';
 import { networkEn } from './network-en.ts';
 import { plainLogEn } from './plain-log-en.ts';
 import { lessonEndEn } from './lesson-end-en.ts';
@@ -48,6 +49,7 @@ export const panelStringsEn = {
   network: networkEn,
   onCall: onCallEn,
   debrief: debriefEn,
+  repairVerdict: repairVerdictEn,
   listing: listingEn,
 };
 

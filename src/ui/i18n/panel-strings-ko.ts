@@ -19,6 +19,7 @@ import { shareGroupsKo } from './share-groups-ko.ts';
 import { listingKo } from './listing-ko.ts';
 import { logsKo } from './logs-ko.ts';
 import { debriefKo, onCallKo } from './on-call-ko.ts';
+import { repairVerdictKo } from './repair-verdict-ko.ts';
 import { networkKo } from './network-ko.ts';
 import { plainLogKo } from './plain-log-ko.ts';
 import { lessonEndKo } from './lesson-end-ko.ts';
@@ -48,5 +49,6 @@ export const panelStringsKo: PanelStrings = {
   network: networkKo,
   onCall: onCallKo,
   debrief: debriefKo,
+  repairVerdict: repairVerdictKo,
   listing: listingKo,
 };

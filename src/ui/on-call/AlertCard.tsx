@@ -13,14 +13,14 @@ export function AlertCard() {
   const strings = usePanelStrings().onCall;
   const inLanguage = useLocalize();
   const { alert } = useCase().session.plan;
-  const { snapshot, isEnding, returnedMs } = useCaseState((state) => state);
+  const { snapshot, isEnding, returnedMs, diagnosis } = useCaseState((state) => state);
   const { firing, impact, nowMs, alertMs, elapsedMs } = snapshot;
   const sinceMs = firing.get(alert);
   // Other alerts would hint at the cause, so they appear only once they alone keep the case open.
   const [shown] = sinceMs === undefined ? firing.keys() : [alert];
   const status = (): string => {
     if (isEnding) return strings.watching;
-    if (shown === undefined) return strings.nameToClose;
+    if (shown === undefined) return diagnosis === null ? strings.nameToClose : strings.readyToClose;
     if (shown !== alert) return strings.otherAlert(inLanguage(ALERTS[shown].title));
     const last = snapshot.changes.at(-1);
     if (last !== undefined && nowMs < last.atMs + durationOf(last.action) + 60_000) return strings.letTimePass;

@@ -27,7 +27,7 @@ export function CaseTimeline({ outcome }: { readonly outcome: Outcome }) {
   );
   const isPlaying = usePlayground(isTimeAdvancing);
   const list = useRef<HTMLOListElement>(null);
-  const { alertMs, recoveryMs, endMs, impact } = outcome;
+  const { alertMs, recoveryMs, impact, scenario } = outcome;
   const moveFocus = (event: KeyboardEvent, from: number): void => {
     const step = KEY_STEPS[event.key];
     if (step === undefined) return;
@@ -50,7 +50,7 @@ export function CaseTimeline({ outcome }: { readonly outcome: Outcome }) {
           aria-label={strings.time}
           aria-valuetext={clockOf(second * 1000)}
           min={(session.plan.causeMs - LEAD_MS) / 1000}
-          max={Math.floor(endMs / 1000)}
+          max={Math.floor(scenario.untilMs / 1000)}
           value={second}
           onChange={({ currentTarget }) => void stage?.show(currentTarget.valueAsNumber * 1000)}
         />

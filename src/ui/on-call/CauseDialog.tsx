@@ -25,7 +25,7 @@ export function CauseDialog({ onDone }: { readonly onDone: () => void }) {
       help="learn/on-call"
       title={strings.whatCaused}
       submit={strings.submitAnswer}
-      footnote={strings.whenDebrief}
+      footnote={session.state.snapshot.firing.size === 0 ? strings.answerCloses : strings.whenDebrief}
       disabled={answer === null}
       onSubmit={submit}
       alternative={

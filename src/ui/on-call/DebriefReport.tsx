@@ -1,6 +1,8 @@
 import { useEffect, useRef } from 'react';
+import { required } from '../../engine/kernel/assert.ts';
 import { NEW_ATTEMPT } from '../../lessons/on-call/attempt.ts';
 import { isSameDiagnosis } from '../../lessons/on-call/diagnoses.ts';
+import { weaknessesOf, type Outcome } from '../../lessons/on-call/outcome.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { SolvedCauses } from '../lessons/SolvedCauses.tsx';
@@ -12,6 +14,7 @@ import { useCase, useCaseState } from './use-case.ts';
 import { repairText } from './case-text.ts';
 import { CaseHead, NamedAnswer } from './CaseHead.tsx';
 import { EvidenceList } from './EvidenceList.tsx';
+import { RepairVerdict } from './RepairVerdict.tsx';
 
 /** Shows the cause, the learner's result, the evidence and the prevention. */
 export function DebriefReport() {
@@ -25,7 +28,7 @@ export function DebriefReport() {
   const finished = useLessons((state) => state.finished);
   const { diagnosis, outcome } = useCaseState((state) => state);
   const isNamed = isSameDiagnosis(diagnosis, cause.diagnosis);
-  const isRepaired = (outcome?.recoveryMs ?? null) !== null;
+  const ended = required(outcome, 'the debrief to have an outcome');
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
   const tryAgain = (): void => {
@@ -47,9 +50,10 @@ export function DebriefReport() {
               isNamed ? strings.named : diagnosis?.name === cause.diagnosis.name ? strings.wrongPlace : strings.notNamed
             }
           />
-          <Goal isReached={isRepaired} text={isRepaired ? strings.repaired : strings.notRepaired} />
+          <Goal isReached={ended.verdict.outcome === 'passed'} text={strings.results[resultOf(ended)]} />
         </div>
         {isNamed ? null : <NamedAnswer />}
+        <RepairVerdict outcome={ended} />
         <p>{inLanguage(cause.story)}</p>
         <h3>{strings.howToTell}</h3>
         <EvidenceList />
@@ -88,6 +92,13 @@ export function DebriefReport() {
       </footer>
     </>
   );
+}
+
+function resultOf(outcome: Outcome): 'repaired' | 'unchecked' | 'firing' | 'weaker' | 'costly' {
+  if (outcome.verdict.outcome === 'passed') return 'repaired';
+  if (outcome.verdict.outcome === 'inconclusive') return 'unchecked';
+  if (outcome.recoveryMs === null) return 'firing';
+  return weaknessesOf(outcome).length > 0 ? 'weaker' : 'costly';
 }
 
 function Goal({ isReached, text }: { readonly isReached: boolean; readonly text: string }) {

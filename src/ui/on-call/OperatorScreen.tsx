@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { canClose } from '../../app/on-call/case-session.ts';
 import { HINT_COUNT, type ActionName } from '../../lessons/on-call/attempt.ts';
 import { Icon } from '../components/Icon.tsx';
 import { RadioSwitch } from '../components/RadioSwitch.tsx';
@@ -32,6 +33,7 @@ export function OperatorScreen({ isPhone }: { readonly isPhone: boolean }) {
   const isEnding = useCaseState((state) => state.isEnding);
   const hasHints = useCaseState(({ hints }) => hints < HINT_COUNT);
   const hasAnswer = useCaseState(({ diagnosis }) => diagnosis !== null);
+  const isClosable = useCaseState(canClose);
   const close = (): void => showDialog(null);
   const showHint = (): void => {
     setTab('actions');
@@ -54,6 +56,7 @@ export function OperatorScreen({ isPhone }: { readonly isPhone: boolean }) {
   };
   const wait = { id: 'wait', text: strings.wait, press: (): void => void session.wait(WAIT_MS) };
   const answer = opens('cause', hasAnswer ? strings.changeAnswer : strings.nameCause);
+  const closeCase = { id: 'close', text: strings.closeCase, press: (): void => session.close() };
   usePaletteHandle('onCall', [
     play,
     wait,
@@ -62,6 +65,7 @@ export function OperatorScreen({ isPhone }: { readonly isPhone: boolean }) {
     opens('runbook', strings.runbook),
     { id: 'hint', text: code.hint, press: showHint },
     answer,
+    ...(isClosable ? [closeCase] : []),
   ]);
   return (
     <main className="case" data-tab={isPhone ? tab : undefined}>
@@ -83,9 +87,14 @@ export function OperatorScreen({ isPhone }: { readonly isPhone: boolean }) {
           <button type="button" className="btn" aria-disabled={!hasHints} onClick={showHint}>
             {code.hint}
           </button>
-          <button type="button" className="btn pri" disabled={isEnding} onClick={answer.press}>
+          <button type="button" className={isClosable ? 'btn' : 'btn pri'} disabled={isEnding} onClick={answer.press}>
             {answer.text}
           </button>
+          {isClosable ? (
+            <button type="button" className="btn pri" disabled={isEnding} onClick={closeCase.press}>
+              {closeCase.text}
+            </button>
+          ) : null}
         </footer>
       </div>
       <div className="case-tools">

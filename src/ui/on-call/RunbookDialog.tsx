@@ -4,6 +4,8 @@ import { usePanelStrings } from '../context/playground-context.tsx';
 
 const QUERIES = [
   'docker ps -a',
+  'df -h',
+  'docker exec checkout nc -zv -w 5 b1 9092',
   `kafka-topics.sh ${BOOTSTRAP} --describe`,
   `kafka-configs.sh ${BOOTSTRAP} --describe --entity-type brokers`,
   `kafka-configs.sh ${BOOTSTRAP} --describe --entity-type topics --entity-name orders`,

@@ -2,6 +2,7 @@ import type { ActionName } from '../../lessons/on-call/attempt.ts';
 import type { Cause } from '../../lessons/on-call/cause.ts';
 import type { Change } from '../../lessons/on-call/on-call-run.ts';
 import { SHOP } from '../../lessons/on-call/shop.ts';
+import type { StressFailure } from '../../lessons/on-call/stress-test.ts';
 import { timeOfDay } from '../../projection/logs/log-view.ts';
 import type { IconName } from '../components/icons.ts';
 import type { PanelStrings } from '../i18n/panel-strings-en.ts';
@@ -70,4 +71,9 @@ export function repairText(strings: Strings, step: Cause['repair'][number]): str
   const { type, ...choices } = step;
   const values = Object.values<string | number | Readonly<Record<string, string>>>(choices);
   return `${strings.actions[type]}: ${values.map((value) => (typeof value === 'object' ? configsText(value) : placeText(strings, String(value)))).join(', ')}`;
+}
+
+export function stressText(strings: PanelStrings['repairVerdict'], { event, symptom }: StressFailure): string {
+  const when = event.type === 'burst' ? strings.burst : strings.brokerEvents[event.type](event.brokerId);
+  return strings.stress(when, strings.symptoms[symptom]);
 }

@@ -2,13 +2,13 @@ import { ALERTS } from '../../lessons/on-call/alerts.ts';
 import { ACTION_MS } from '../../lessons/on-call/attempt.ts';
 import { DIAGNOSES } from '../../lessons/on-call/diagnoses.ts';
 import type { Effect } from '../../lessons/on-call/effects.ts';
-import type { Outcome } from '../../lessons/on-call/outcome.ts';
+import { weaknessesOf, type Outcome } from '../../lessons/on-call/outcome.ts';
 import type { IconName } from '../components/icons.ts';
 import { usePanelStrings } from '../context/playground-context.tsx';
 import type { PanelStrings } from '../i18n/panel-strings-en.ts';
 import { useLocalize } from '../lessons/use-lesson.ts';
 import { useCase, useCaseState } from './use-case.ts';
-import { ACTION_ICONS, changeText } from './case-text.ts';
+import { ACTION_ICONS, changeText, stressText } from './case-text.ts';
 
 /** An entry of the debrief's timeline. */
 interface Moment {
@@ -24,17 +24,20 @@ interface Moment {
 
 const EFFECT_DELAY_MS = 15_000;
 
-/** Returns the cause, the alert, the learner's actions and the recovery, in time order. */
-export function useMoments({ alertMs, endMs, recoveryMs, changes }: Outcome): readonly Moment[] {
-  const { debrief: strings, onCall } = usePanelStrings();
+/** Returns the cause, the alert, the learner's actions, the recovery and a failed stress test, in time order. */
+export function useMoments(outcome: Outcome): readonly Moment[] {
+  const { alertMs, endMs, recoveryMs, changes, verdict, scenario } = outcome;
+  const { debrief: strings, onCall, repairVerdict } = usePanelStrings();
   const inLanguage = useLocalize();
   const { plan } = useCase().session;
   const effects = useCaseState((state) => state.effects);
-  const hasOneRepair = effects.filter(({ verdict }) => verdict === 'fixed').length === 1;
-  const titleOf = (effect: Effect): string => {
-    if (isCostly(effect)) return strings.costlyRepair;
-    return effect.verdict === 'fixed' && !hasOneRepair ? strings.partOfRepair : strings.verdicts[effect.verdict];
-  };
+  const isRepaired = verdict.outcome === 'passed';
+  const neededCount = effects.filter((effect) => effect.verdict === 'needed').length;
+  const titleOf = (effect: Effect): string =>
+    effect.verdict === 'needed'
+      ? strings.needed[isRepaired ? 'repaired' : 'silenced'][neededCount === 1 ? 'alone' : 'part']
+      : strings.verdicts[effect.verdict];
+  const weaknesses = weaknessesOf(outcome);
   const moments: Moment[] = [
     {
       atMs: plan.causeMs,
@@ -60,7 +63,7 @@ export function useMoments({ alertMs, endMs, recoveryMs, changes }: Outcome): re
       if (effect === undefined) return { ...moment, kind: 'none', title: strings.judging };
       return {
         ...moment,
-        kind: isCostly(effect) ? 'worse' : effect.verdict,
+        kind: effect.verdict === 'needed' && !isRepaired ? 'none' : effect.verdict,
         title: titleOf(effect),
         effect:
           effect.verdict === 'none' && action.type !== 'terminal'
@@ -81,20 +84,26 @@ export function useMoments({ alertMs, endMs, recoveryMs, changes }: Outcome): re
           atMs: recoveryMs,
           shownMs: recoveryMs,
           icon: 'check',
-          kind: 'recovery',
-          title: strings.moments.recovery,
+          kind: isRepaired ? 'recovery' : 'none',
+          title: strings.moments[weaknesses.length === 0 ? 'recovery' : 'silence'],
           text: strings.noAlert,
         },
+    ...weaknesses
+      .filter((weakness) => weakness.kind === 'stress')
+      .map((failure): Moment => ({
+        atMs: failure.fromMs,
+        shownMs: failure.untilMs,
+        icon: 'warning',
+        kind: 'worse',
+        title: strings.moments.stress,
+        text: stressText(repairVerdict, failure),
+      })),
   ];
   moments.sort((a, b) => a.atMs - b.atMs);
   return moments.map((one, i) => ({
     ...one,
-    shownMs: Math.max(one.atMs, Math.min(one.shownMs, endMs, (moments[i + 1]?.atMs ?? Infinity) - 1)),
+    shownMs: Math.max(one.atMs, Math.min(one.shownMs, scenario.untilMs, (moments[i + 1]?.atMs ?? Infinity) - 1)),
   }));
-}
-
-function isCostly({ verdict, difference }: Effect): boolean {
-  return verdict === 'fixed' && difference !== null && difference.count > 0;
 }
 
 function effectText(strings: PanelStrings['debrief'], { verdict, difference, soonerMs }: Effect): string {

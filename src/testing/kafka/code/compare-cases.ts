@@ -18,7 +18,7 @@ export function verdictOf(violation: Violation | null): string {
 /** Returns the first difference between a real and a simulated case in anything that no race decides, or null. */
 export function compareCase(real: RealOutcome, simulated: SimulatedCase): string | null {
   const { name, exercise, result, reading, thrown } = simulated;
-  if (result.outcome === 'unknown') return 'The simulation has no outcome.';
+  if (result.outcome === 'inconclusive') return 'The simulation has no outcome.';
   const describe = (outcome: RealOutcome): string => {
     const { violation } = outcome;
     if (RACES[name] === 'rows') return verdictOf(violation);
