@@ -8,7 +8,10 @@ import { importTexts } from '../../kafka-tools/import/import.test-support.ts';
 import { parseScenario } from '../../scenario/format/parse-scenario.ts';
 import { compose, kraftNode, threeNodes, ZOOKEEPER } from '../../testing/docker-questions/compose-files.ts';
 import { checkConnections } from './check-connections.ts';
+import { clientOutcome, deploymentOf, HOST } from './client-routes.ts';
 import type { ConnectionReport } from './connection-report.ts';
+import { predictConnections } from './predict-connections.ts';
+import { suggestFix } from './suggest-fix.ts';
 import { seedCount } from '../../testing/sweep/seeds.ts';
 
 const read = (path: string): string => readFileSync(new URL(`../../testing/${path}`, import.meta.url), 'utf8');
@@ -108,6 +111,20 @@ test.each([
   expectFixToWork(compose(services), report);
 });
 
+test('a listener that no service is known to use keeps its address, and the host gets a new one', () => {
+  const text = read('cases/drill/harmful-fix.yml');
+  const report = check(text);
+  expect(report.fix?.summary.en).toContain('Add a listener for the host.');
+  expect(report.fix?.lines).toContain('PLAINTEXT://kafka:9092,TOOLS://kafka:9094,HOST://localhost:');
+  expectFixToWork(text, report);
+});
+
+test('an outside address is kept, although the file does not decide whether it works', () => {
+  const kafka = kraftNode({ KAFKA_ADVERTISED_LISTENERS: 'IN://kafka:19092,OUT://kafka.example.com:9092' });
+  const app = { image: 'app', environment: { BOOTSTRAP_SERVERS: 'localhost:9092' } };
+  expect(check(compose({ kafka, app })).fix?.lines).toContain('OUT://kafka.example.com:9092');
+});
+
 test('a broken control plane gets neither a run nor a fix', () => {
   const report = check(compose({ kafka: kraftNode({ KAFKA_CONTROLLER_QUORUM_VOTERS: '1@broker:9093' }) }));
   expect([verdicts(report), report.scenario, report.fix]).toEqual([[false, false], null, null]);
@@ -172,4 +189,67 @@ test('any file with one listener gets verdicts that the run confirms, and lines 
     }),
     { numRuns: seedCount({ ci: 10, sweep: 25 }) },
   );
+});
+
+const listener = fc.record({
+  host: fc.constantFrom('k#', 'k#', 'localhost', '', 'broker', 'kafka.example.com'),
+  advertisesHostPort: fc.boolean(),
+  isPublished: fc.boolean(),
+});
+
+/** Draws one or two brokers with up to three listeners, of which the first always works between the brokers. */
+const filesWithListeners = fc
+  .tuple(fc.constantFrom([1], [1, 2]), fc.array(listener, { minLength: 1, maxLength: 2 }))
+  .map(([ids, drawn]) => {
+    const listeners = [{ host: 'k#', advertisesHostPort: false, isPublished: false }, ...drawn].map((one, i) => ({
+      ...one,
+      name: `L${i}`,
+      port: 9000 + i,
+      hostPort: ids.length === 1 ? `900${i}` : `80#${i}`,
+    }));
+    const each = (textOf: (one: (typeof listeners)[number]) => string): string => listeners.map(textOf).join();
+    const node = kraftNode(
+      {
+        KAFKA_NODE_ID: '#',
+        KAFKA_CONTROLLER_QUORUM_VOTERS: ids.map((id) => `${id}@k${id}:9093`).join(),
+        KAFKA_LISTENERS: `${each(({ name, port }) => `${name}://:${port}`)},CONTROLLER://:9093`,
+        KAFKA_ADVERTISED_LISTENERS: each(
+          (one) => `${one.name}://${one.host}:${one.advertisesHostPort ? one.hostPort : one.port}`,
+        ),
+        KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: `${each(({ name }) => `${name}:PLAINTEXT`)},CONTROLLER:PLAINTEXT`,
+        KAFKA_INTER_BROKER_LISTENER_NAME: 'L0',
+      },
+      { ports: listeners.flatMap(({ isPublished, hostPort, port }) => (isPublished ? `${hostPort}:${port}` : [])) },
+    );
+    const broker = (id: number): unknown => JSON.parse(JSON.stringify(node).replaceAll('#', String(id)));
+    return compose(Object.fromEntries(ids.map((id) => [`k${id}`, broker(id)])));
+  });
+
+/** Returns each bootstrap address that works from the host or from a container, with that place. */
+function workingAddresses(files: Readonly<Record<string, string>>): readonly string[] {
+  const containers = required(importTexts(files).containers, 'containers');
+  const deployment = deploymentOf(containers);
+  const ports = [9000, 9001, 9002, 8011, 8012, 8021, 8022];
+  const addresses = ['localhost', 'k1', 'k2'].flatMap((host) => ports.map((port) => `${host}:${port}`));
+  return [HOST, containers.anyClient].flatMap((place) =>
+    addresses
+      .filter((address) => clientOutcome(deployment, place, address).works === true)
+      .map((address) => `${address} from ${place.machine}`),
+  );
+}
+
+test('every bootstrap address that works from some place still works from there after the fix', () => {
+  let fixCount = 0;
+  fc.assert(
+    fc.property(filesWithListeners, (text) => {
+      const fix = suggestFix(predictConnections(required(importTexts(text).containers, 'containers')));
+      if (fix === null) return;
+      fixCount++;
+      expect(workingAddresses({ 'compose.yml': text, 'override.yml': fix.lines })).toEqual(
+        expect.arrayContaining([...workingAddresses({ 'compose.yml': text })]),
+      );
+    }),
+    { numRuns: seedCount({ ci: 25, sweep: 300 }) },
+  );
+  expect(fixCount).toBeGreaterThan(5);
 });

@@ -9,6 +9,7 @@ import { releaseOfMode } from '../../engine/world/scenario-features.ts';
 import type { ConnectionProblem } from '../../projection/network-view.ts';
 import { PROBLEM_WORDS } from '../../projection/network/problem-words.ts';
 import { explainFailure, interBrokerProblem, nameOf } from '../../projection/network/problems.ts';
+import { decideVerdict } from '../../scenario/verdict.ts';
 import { sentences } from './connection-words.ts';
 
 /** The containers of a Compose file, and the network of its brokers in the same order. */
@@ -26,6 +27,12 @@ export interface Outcome {
   /** Whether a run would show a success or a failure where the file decides neither. */
   readonly isMisleading?: boolean;
 }
+
+/** The outcome of a connection that no run has shown. */
+export const UNCONFIRMED: Outcome = { works: null, reason: sentences((words) => words.unconfirmed) };
+
+/** A client on the host. */
+export const HOST: MemberSpec = { machine: 'producer', configs: {} };
 
 export function deploymentOf(containers: Containers): Deployment {
   const { brokers, mode } = containers;
@@ -58,7 +65,7 @@ export function clusterOutcome({ containers: { broken, undecided, brokers }, net
 export function replicationOutcome(deployment: Deployment): Outcome | null {
   const { network, containers } = deployment;
   const problems = network.flatMap((member) => interBrokerProblem(network, member, containers.mode) ?? []);
-  return worst(problems.map((problem) => outcomeOf(deployment, problem)));
+  return problems.length === 0 ? null : decidingOutcome(problems.map((problem) => outcomeOf(deployment, problem)));
 }
 
 /** Follows a client from its bootstrap servers to every broker. */
@@ -87,28 +94,6 @@ export function clientOutcome(deployment: Deployment, spec: MemberSpec, bootstra
 /** Follows a client that has the metadata of a listener to every broker. */
 export function listenerOutcome(deployment: Deployment, spec: MemberSpec, listener: string): Outcome {
   const { network } = deployment;
-  const client = asMember(spec);
-  const failures = network.flatMap((broker, i): Outcome | [] => {
-    const brokerId = required(broker.brokerId ?? undefined, 'a broker id');
-    const address = advertisedOn(broker, listener);
-    if (address === undefined) return outcomeOf(deployment, { kind: 'missingListener', listener, brokerId });
-    const route = routeTo(network, client, address, brokerId);
-    if (route.problem !== null) {
-      const failure = outcomeOf(deployment, explainFailure(network, client, address, brokerId));
-      const isId = address.host === broker.hostname && deployment.containers.brokers[i]?.member.hostname === undefined;
-      return { ...failure, reason: sentences(failure.reason, isId ? (words) => words.containerId(listener) : null) };
-    }
-    // The client's next metadata comes from the listener that this address leads to.
-    const next = advertisedOn(broker, route.listener ?? '');
-    if (next !== undefined && routeTo(network, client, next, brokerId).problem !== null) {
-      const { reason } = outcomeOf(deployment, explainFailure(network, client, next, brokerId));
-      return { works: null, reason, isMisleading: true };
-    }
-    const host = broker.listeners?.bound.find(({ name }) => name === route.listener)?.host ?? '';
-    return isWildcard(host) || (broker.networks ?? []).length < 2
-      ? []
-      : { works: null, reason: sentences((words) => words.severalNetworks(nameOf(broker), host)), isMisleading: true };
-  });
   const protocol = protocolOf(network, listener);
   const mechanisms = [protocol.includes('SASL') ? 'SASL' : [], protocol.endsWith('SSL') ? 'TLS' : []].flat();
   const reason = sentences(
@@ -116,7 +101,53 @@ export function listenerOutcome(deployment: Deployment, spec: MemberSpec, listen
     mechanisms.length === 0 ? null : (words) => words.needsSecurity(protocol, mechanisms),
     deployment.containers.assumption ?? null,
   );
-  return { ...(worst(failures) ?? { works: true, reason }), listener };
+  const outcomes = network.map((broker): Outcome => {
+    const address = advertisedOn(broker, listener);
+    if (address === undefined)
+      return outcomeOf(deployment, { kind: 'missingListener', listener, brokerId: brokerIdOf(broker) });
+    return addressProblem(deployment, { client: asMember(spec), broker, listener }, address) ?? { works: true, reason };
+  });
+  return { ...decidingOutcome(outcomes), listener };
+}
+
+/** Returns why a client does not, or may not, reach a broker at an address that it advertises. Returns null if it does. */
+export function addressProblem(
+  deployment: Deployment,
+  { client, broker, listener }: { readonly client: Member; readonly broker: Member; readonly listener: string },
+  address: Address,
+): Outcome | null {
+  const { network, containers } = deployment;
+  const brokerId = brokerIdOf(broker);
+  const route = routeTo(network, client, address, brokerId);
+  if (route.problem !== null) {
+    const failure = outcomeOf(deployment, explainFailure(network, client, address, brokerId));
+    const isId =
+      address.host === broker.hostname && containers.brokers[network.indexOf(broker)]?.member.hostname === undefined;
+    return { ...failure, reason: sentences(failure.reason, isId ? (words) => words.containerId(listener) : null) };
+  }
+  // The client's next metadata comes from the listener that this address leads to.
+  const next = advertisedOn(broker, route.listener ?? '');
+  if (next !== undefined && routeTo(network, client, next, brokerId).problem !== null) {
+    const { reason } = outcomeOf(deployment, explainFailure(network, client, next, brokerId));
+    return { works: null, reason, isMisleading: true };
+  }
+  const host = broker.listeners?.bound.find(({ name }) => name === route.listener)?.host ?? '';
+  return isWildcard(host) || (broker.networks ?? []).length < 2
+    ? null
+    : { works: null, reason: sentences((words) => words.severalNetworks(nameOf(broker), host)), isMisleading: true };
+}
+
+/** Returns the outcome that explains the verdict on the parts of one connection, which works only if they all do. */
+export function decidingOutcome(parts: readonly Outcome[]): Outcome {
+  const verdict = decideVerdict({
+    checked: parts.filter(({ works }) => works === true),
+    failed: parts.filter(({ works }) => works === false),
+    unchecked: parts.filter(({ works }) => works === null),
+  });
+  if (verdict.outcome === 'passed') return required(verdict.checked[0], 'a part that works');
+  return verdict.outcome === 'failed'
+    ? required(verdict.failed[0], 'a failure')
+    : (verdict.unchecked[0] ?? UNCONFIRMED);
 }
 
 /** Returns a listener's security protocol, which is PLAINTEXT only if it is that on every broker. */
@@ -133,12 +164,12 @@ export function listenerNames(network: Network): readonly string[] {
   return [...new Set(network.flatMap(({ listeners }) => listeners?.advertised ?? []).map(({ name }) => name))];
 }
 
-function asMember(spec: MemberSpec): Member {
+export function asMember(spec: MemberSpec): Member {
   return { ...spec, hostname: spec.machine, brokerId: null, listeners: null, bootstrap: [], startError: null };
 }
 
-function worst(failures: readonly Outcome[]): Outcome | null {
-  return failures.find(({ works }) => works === false) ?? failures[0] ?? null;
+function brokerIdOf({ brokerId }: Member): number {
+  return required(brokerId ?? undefined, 'a broker id');
 }
 
 function sentenceOf(problem: ConnectionProblem): LocalizedText {

@@ -6,6 +6,7 @@ import type { ClusterSpec, Scenario } from '../../engine/world/scenario.ts';
 import { projectNetwork } from '../../projection/cluster/project-network.ts';
 import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { EPOCH_MS } from '../../scenario/format/building-blocks.ts';
+import { decidingOutcome, UNCONFIRMED } from './client-routes.ts';
 import type { Connection } from './connection-report.ts';
 import { sentences } from './connection-words.ts';
 import type { Attempt, Prediction } from './predict-connections.ts';
@@ -52,10 +53,8 @@ export function playConnections(prediction: Prediction): Played {
     works !== null && works !== (run?.connected.includes(machine) ?? false);
   const connections = clients.map((client): Connection => {
     const { from, service, attempt } = client;
-    const { bootstrap, works, reason } = attempt;
-    return isContradicted(client)
-      ? { from, service, bootstrap, works: null, reason: sentences((words) => words.unconfirmed) }
-      : { from, service, bootstrap, works, reason };
+    const { works, reason } = decidingOutcome(isContradicted(client) ? [UNCONFIRMED] : [attempt]);
+    return { from, service, bootstrap: attempt.bootstrap, works, reason };
   });
   const isMisleading = clients
     .slice(0, 2)

@@ -9,6 +9,7 @@ import {
   clientOutcome,
   clusterOutcome,
   deploymentOf,
+  HOST,
   listenerNames,
   listenerOutcome,
   protocolOf,
@@ -18,7 +19,6 @@ import {
 } from './client-routes.ts';
 import { sentences } from './connection-words.ts';
 
-const HOST: MemberSpec = { machine: 'producer', configs: {} };
 const MAX_BOOTSTRAP_SERVERS = 5;
 
 export interface Attempt extends Outcome {

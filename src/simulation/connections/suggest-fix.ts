@@ -1,18 +1,18 @@
 import { listItems } from '../../engine/kernel/address.ts';
-import { isLoopback, isWildcard } from '../../engine/networks/route.ts';
 import type { BrokerContainer, ClientContainer, Containers } from '../../engine/world/containers.ts';
 import { clientOutcome, listenerNames, protocolOf } from './client-routes.ts';
 import type { ConnectionFix } from './connection-report.ts';
 import { sentences } from './connection-words.ts';
 import { editListeners, endpointsOf, type Change, type ListenerPlan } from './edit-listeners.ts';
 import { fixLines } from './fix-lines.ts';
+import { losesAddress } from './lost-addresses.ts';
 import { playConnections } from './play-connections.ts';
 import { predictConnections, sharesNetwork, type Prediction } from './predict-connections.ts';
 
 const MAX_LISTENERS = 4;
 const MAX_REPLAYS = 2;
-/** A fix costs its number of lines, and this much for each thing that it leaves failing or that may stop working. */
-const COSTS = { failingService: 1000, lostAddress: 100 };
+/** A fix costs its number of lines and changes, and this much for each service that it leaves failing. */
+const FAILING_SERVICE_COST = 1000;
 
 interface Candidate {
   readonly prediction: Prediction;
@@ -21,7 +21,10 @@ interface Candidate {
   readonly cost: number;
 }
 
-/** Returns the smallest change after which a replay works from both places, or null if nothing certainly fails. */
+/**
+ * Returns the smallest change that keeps every working address, and after which a replay works from both places. Returns
+ * null if nothing certainly fails.
+ */
 export function suggestFix(before: Prediction): ConnectionFix | null {
   const { containers, host, container, services, replicates } = before;
   if ((containers.broken ?? containers.undecided) !== undefined) return null;
@@ -64,7 +67,7 @@ function candidateOf(before: Prediction, plan: ListenerPlan): Candidate | null {
   if (!containers.brokers.every((broker, i) => canBeWritten(containers, broker, brokers[i] ?? broker))) return null;
   const edited = predictConnections({ ...containers, brokers });
   if (edited.host.works !== true || edited.container.works !== true || edited.replicates !== true) return null;
-  if (opensSecureCluster(containers, edited)) return null;
+  if (opensSecureCluster(containers, edited) || losesAddress(containers, edited)) return null;
   const clients = containers.clients.map((client, i) =>
     edited.services[i]?.works === false ? redirected(client, edited) : client,
   );
@@ -82,11 +85,7 @@ function candidateOf(before: Prediction, plan: ListenerPlan): Candidate | null {
     ...(differs('networks') ? ['join' as const] : []),
     ...(differs('configs') ? ['bootstrap' as const] : []),
   ];
-  const cost =
-    lines.length +
-    all.length +
-    COSTS.failingService * failing(prediction) +
-    COSTS.lostAddress * lostAddresses(before, prediction);
+  const cost = lines.length + all.length + FAILING_SERVICE_COST * failing(prediction);
   return { prediction, changes: all, lines, cost };
 }
 
@@ -111,18 +110,6 @@ function opensSecureCluster({ brokers }: Containers, { network }: Prediction): b
   return (
     isSecure && plain.length > 0 && !plain.some((name) => brokers.some((one) => endpointsOf(one).advertised.has(name)))
   );
-}
-
-/** Counts the working bootstrap addresses and the advertised outside hosts that a change gives up. */
-function lostAddresses(before: Prediction, after: Prediction): number {
-  const outsideHosts = ({ containers }: Prediction): number =>
-    containers.brokers
-      .flatMap((broker) => [...endpointsOf(broker).advertised.values()])
-      .filter(({ host }) => host.includes('.') && !isLoopback(host) && !isWildcard(host)).length;
-  const moved = (['host', 'container'] as const).filter(
-    (place) => before[place].works === true && before[place].bootstrap !== after[place].bootstrap,
-  );
-  return moved.length + outsideHosts(before) - outsideHosts(after);
 }
 
 /** Returns a service in the brokers' network and with their address, or as it is if that does not help. */
