@@ -42,7 +42,7 @@ test('the drill finds that a dropped Compose file stops commits, and its row pla
   await button(page, 'Try to break it').click();
   await page.getByRole('radio', { name: 'Failure drill' }).click();
   await button(page, 'Start drill').click();
-  const verdict = page.getByRole('heading', { name: 'The cluster survives none of 4 failures' });
+  const verdict = page.getByRole('heading', { name: /survives none of 4 failures, whether the assumed topic events/ });
   await expect(verdict).toBeVisible();
   await expect(page.getByText(/acks=all \(assumed\)/)).toBeVisible();
   expect(await findings(page, 'main')).toEqual([]);

@@ -1,4 +1,5 @@
 import type { Language } from '../engine/kernel/language.ts';
+import type { VerdictOutcome } from '../scenario/verdict.ts';
 import type { Connection, ConnectionReport } from '../simulation/connections/connection-report.ts';
 import { CONNECTION_WORDS } from '../simulation/connections/connection-words.ts';
 import type { DrillPlan } from '../simulation/drill/drill-result.ts';
@@ -11,25 +12,27 @@ const COLUMNS = 100;
 /** A longer name of a failure gets lines of its own, so that the other columns fit. */
 const NAME_COLUMNS = 28;
 
+interface DrillReport {
+  readonly plan: DrillPlan;
+  readonly table: DrillTable;
+  readonly outcome: VerdictOutcome;
+}
+
 /** Returns the output of `highwater drill --json`. */
-export function drillJson(
-  plan: DrillPlan,
-  { rows, verdict, warnings, assumptions }: DrillTable,
-  language: Language,
-): object {
+export function drillJson({ plan, table, outcome }: DrillReport, language: Language): object {
+  const { rows, verdict, warnings, assumptions } = table;
   const [baseline, ...failures] = rows.map(({ row, cause }) => {
     const { index: _index, isPlayed: _isPlayed, clientFailures: _clientFailures, scenario, look, ...facts } = row;
     return { ...facts, cause, link: linkOf(scenario, look) };
   });
   const { findings: _findings, connections: report, ...settings } = plan;
-  const survived = rows.every(({ row }) => row.survived);
   const { connections = [], fix = null } = report ?? {};
   const connectionFix =
     fix === null
       ? null
       : { summary: fix.summary[language], lines: fix.lines, ...connectionsJson(fix.connections, language) };
   return {
-    survived,
+    survived: outcome === 'passed',
     verdict,
     ...settings,
     baseline,

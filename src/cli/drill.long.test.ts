@@ -75,8 +75,9 @@ test('clients that cannot connect, or may not, are reported through a scenario a
     { from: 'container', bootstrap: 'k1:19092,k2:19092,k3:19092', works: true, reason: expect.any(String) },
   ]);
   expect(report).toMatchObject({
-    serviceConnections: [{ service: 'app', works: false }],
-    connectionFix: { lines: expect.stringContaining('KAFKA_BROKERS: "k1:19092') },
+    serviceConnections: [{ service: 'app', works: false, reason: expect.stringContaining('use k1:19092') }],
+    // Any listener for the host would have to replace the address with the variable, which may work.
+    connectionFix: null,
   });
 });
 
@@ -96,7 +97,7 @@ test('the verdict on client configs alone says that the cluster was assumed, and
   const { status, out } = await drill(...filesOf('quarkus.properties'), '--json');
   expect(status).toBe(0);
   expect(JSON.parse(out)).toMatchObject({
-    verdict: 'The cluster was assumed, and with these settings it survives all 7 failures',
+    verdict: expect.stringContaining('The cluster was assumed, and with these settings it survives all 7 failures'),
     isClusterAssumed: true,
     connections: [],
     baseline: { kind: 'none', survived: true },

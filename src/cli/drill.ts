@@ -1,12 +1,14 @@
 import { availableParallelism } from 'node:os';
 import { printable, UsageError, type ExitStatus, type Io } from '../kafka-tools/output.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
+import { decideVerdict, type VerdictOutcome } from '../scenario/verdict.ts';
+import { drillChecks, unreadFindingsOf, type DrillProgress } from '../simulation/drill/drill-checks.ts';
 import type { DrillRow } from '../simulation/drill/drill-result.ts';
 import { drillTable, noVerdictText } from '../simulation/drill/drill-table.ts';
 import { prepareDrill, type Drill } from '../simulation/drill/drill.ts';
 import { SearchError } from '../simulation/search.ts';
 import { drillJson, drillText } from './drill-report.ts';
-import { importPaths } from './import-paths.ts';
+import { importPaths, type ImportedScenario } from './import-paths.ts';
 import { playAll, PROGRESS_EVERY_MS } from './simulate-pool.ts';
 import { kindOfNote } from '../kafka-tools/import/import-notes.ts';
 import type { Language } from '../engine/kernel/language.ts';
@@ -19,15 +21,27 @@ export interface DrillOptions {
   readonly lang: Language;
 }
 
-/** Runs `highwater drill`. Returns 1 if the cluster does not survive a failure, and 2 if its input was not read. */
+const EXIT_STATUS: Readonly<Record<VerdictOutcome, ExitStatus>> = { passed: 0, failed: 1, inconclusive: 2 };
+
+/** Runs `highwater drill`. Returns 1 if the cluster does not survive a failure, and 2 if there is no verdict. */
 export async function drill(paths: readonly string[], options: DrillOptions, io: Io): Promise<ExitStatus> {
-  const { scenario, notes } = importPaths(paths);
-  const unread = scenario.findings?.filter(({ kind }) => kind === 'unread') ?? [];
-  if (unread.length > 0) {
+  const imported = importPaths(paths);
+  const unread = unreadFindingsOf(imported.scenario);
+  const progress = unread.length > 0 ? null : await playDrill(imported, options, io);
+  const { outcome } = decideVerdict(drillChecks(imported.scenario, progress));
+  if (progress === null) {
     for (const { text } of unread) io.err(`highwater: ${printable(text[options.lang])}`);
     io.err(`highwater: ${noVerdictText(options.lang)}`);
-    return 2;
+  } else {
+    const { plan, rows } = progress;
+    const table = drillTable(plan, rows, options.lang);
+    if (options.json) io.out(JSON.stringify(drillJson({ plan, table, outcome }, options.lang), null, 2));
+    else for (const line of drillText(plan, table, options)) io.out(printable(line));
   }
+  return EXIT_STATUS[outcome];
+}
+
+async function playDrill({ scenario, notes }: ImportedScenario, options: DrillOptions, io: Io): Promise<DrillProgress> {
   // The report has the import's other notes.
   for (const note of notes)
     if (scenario.findings === undefined || kindOfNote(note) === 'read')
@@ -35,7 +49,8 @@ export async function drill(paths: readonly string[], options: DrillOptions, io:
   const { plan, play } = boot(scenario);
   // The rolling restart is last in the plan and takes longest, so it starts first.
   const waiting = plan.failures.map((_, index) => index);
-  const processCount = plan.baseline.survived ? Math.min(waiting.length, options.jobs ?? availableParallelism()) : 1;
+  const playsFailures = plan.baseline.survived || plan.baseline.survivedIfReplicated === true;
+  const processCount = playsFailures ? Math.min(waiting.length, options.jobs ?? availableParallelism()) : 1;
   const rows: DrillRow[] = [];
   let reportedMs = performance.now();
   const onRow = (row: DrillRow): void => {
@@ -51,10 +66,7 @@ export async function drill(paths: readonly string[], options: DrillOptions, io:
     () => waiting.pop() ?? null,
     onRow,
   );
-  const table = drillTable(plan, rows, options.lang);
-  if (options.json) io.out(JSON.stringify(drillJson(plan, table, options.lang), null, 2));
-  else for (const line of drillText(plan, table, options)) io.out(printable(line));
-  return rows.every(({ survived }) => survived) ? 0 : 1;
+  return { plan, rows };
 }
 
 function boot(scenario: Scenario): Drill {

@@ -59,6 +59,8 @@ export const FINDING_KINDS = ['unread', 'broken', 'warning', 'assumed', 'leftOut
 export interface Finding {
   readonly kind: (typeof FINDING_KINDS)[number];
   readonly text: LocalizedText;
+  /** The topic that was assumed, or that is broken because it has too few replicas. */
+  readonly topic?: string;
 }
 
 /** A text that is shown from its time until the next caption's. */

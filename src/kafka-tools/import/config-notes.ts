@@ -27,7 +27,7 @@ export const NOTES = {
   racksAssumed: note('assumed', (words) => words.racksAssumed),
   imageDefaults: note('assumed', (words) => words.imageDefaults),
   internalTopicsLowered: note('assumed', (words) => words.internalTopicsLowered),
-  topicAssumed: note('assumed', (words) => words.topicAssumed),
+  topicAssumed: aboutTopic(note('assumed', (words) => words.topicAssumed)),
   consumerAssumed: note('assumed', (words) => words.consumerAssumed),
   topicsAssumed: note('assumed', (words) => words.topicsAssumed),
   settingsAssumed: note('assumed', (words) => words.settingsAssumed),
@@ -52,7 +52,7 @@ export const NOTES = {
   unset: note('unread', (words) => words.unset),
   clusterIdsDiffer: note('broken', (words) => words.clusterIdsDiffer),
   invalidTopic: note('broken', (words) => words.invalidTopic),
-  minIsrAboveFactor: note('broken', (words) => words.minIsrAboveFactor),
+  minIsrAboveFactor: aboutTopic(note('broken', (words) => words.minIsrAboveFactor)),
   ignoredVariables: note('warning', (words) => words.ignoredVariables),
   rolesDiffer: note('warning', (words) => words.rolesDiffer),
   wrongRole: note('warning', (words) => words.wrongRole),
@@ -101,4 +101,11 @@ function sentence<Args extends unknown[]>(select: Select<Args>): (...args: Args)
 
 function note<Args extends unknown[]>(kind: NoteKind, select: Select<Args>): (...args: Args) => ImportNote {
   return (...args) => ({ type: 'sentence', kind, text: sentence(select)(...args) });
+}
+
+/** Returns a function whose note also has its first argument as its `topic`. */
+function aboutTopic<Rest extends unknown[]>(
+  create: (topic: string, ...rest: Rest) => ImportNote,
+): (topic: string, ...rest: Rest) => ImportNote {
+  return (topic, ...rest) => ({ ...create(topic, ...rest), topic });
 }

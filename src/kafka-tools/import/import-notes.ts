@@ -36,7 +36,7 @@ export type ImportNote =
   | { readonly type: 'producersAdded'; readonly count: number }
   | { readonly type: 'planAsCommands'; readonly count: number; readonly atMs: number }
   | { readonly type: 'unread'; readonly line: number; readonly file?: string }
-  | { readonly type: 'sentence'; readonly kind: NoteKind; readonly text: LocalizedText };
+  | { readonly type: 'sentence'; readonly kind: NoteKind; readonly text: LocalizedText; readonly topic?: string };
 
 export const NOTE_KINDS = ['unread', 'broken', 'warning', 'read', 'assumed', 'leftOut'] as const;
 export type NoteKind = (typeof NOTE_KINDS)[number];

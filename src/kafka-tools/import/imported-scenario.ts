@@ -14,7 +14,7 @@ import { importContainers } from './imported-containers.ts';
 import { controlPlaneOf } from './imported-control-plane.ts';
 import { nodeNamesOf } from './imported-names.ts';
 import { nodesOf, type Nodes } from './imported-nodes.ts';
-import { allTopics, topicsFor, withDefaultSize, withImpliedMinIsr } from './imported-topics.ts';
+import { allTopics, topicsFor, withImpliedMinIsr } from './imported-topics.ts';
 import { inferFailures, type InferredFailures, type Row, rowsOf } from './infer-failures.ts';
 import { renumberNodes } from './renumber.ts';
 import { representativePart, type ClusterWithNodes } from './representative-part.ts';
@@ -167,7 +167,11 @@ function completeCluster(
     const implied = withImpliedMinIsr(one, note);
     if (implied !== one && !('min.insync.replicas' in configs))
       assumptions.push(['min.insync.replicas', implied.configs['min.insync.replicas'] ?? '']);
-    return withDefaultSize(implied, defaults, note);
+    if (one.partitions.length > 0) return implied;
+    const sized = { ...defaults, ...implied };
+    if (!created.has(one.topic) && one.replicationFactor === undefined)
+      note(NOTES.topicAssumed(one.topic, sized.partitionCount, sized.replicationFactor));
+    return sized;
   });
   return {
     ...renumberNodes(
@@ -223,7 +227,11 @@ function buildScenario(parts: {
       .join('\n')
       .slice(0, 20_000);
   const findings = notes
-    .map((note) => ({ kind: kindOfNote(note), text: noteStrings(note) }))
+    .map((note) => ({
+      kind: kindOfNote(note),
+      text: noteStrings(note),
+      ...(note.type === 'sentence' && note.topic !== undefined ? { topic: note.topic } : {}),
+    }))
     .filter(({ kind }) => kind !== 'read')
     .slice(0, MAX_FINDINGS);
   const parsed = parseScenario({

@@ -62,19 +62,6 @@ export function allTopics({ topics, groups, declared }: DescribedCluster): reado
   return [...all.values()];
 }
 
-/** Gives a topic the default for each size that it does not state. */
-export function withDefaultSize(
-  described: DescribedTopic,
-  defaults: Pick<TopicSpec, 'partitionCount' | 'replicationFactor'>,
-  note: (one: ImportNote) => void,
-): DescribedTopic {
-  const { topic, partitions, partitionCount, replicationFactor } = described;
-  if (partitions.length > 0 || isInternalTopic(topic)) return described;
-  if ((partitionCount ?? replicationFactor) === undefined)
-    note(NOTES.topicAssumed(topic, defaults.partitionCount, defaults.replicationFactor));
-  return { ...defaults, ...described };
-}
-
 export function partitionCountOf({ partitionCount = 0, partitions }: DescribedTopic): number {
   return Math.max(partitionCount, (partitions.at(-1)?.partition ?? 0) + 1);
 }

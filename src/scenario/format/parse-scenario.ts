@@ -237,7 +237,14 @@ export const scenarioParser: Parser<Scenario> = refine(
     containers: optional(containersParser),
     assumed: optional(list(oneOf(...ASSUMED_SETTINGS), ASSUMED_SETTINGS.length)),
     findings: optional(
-      list(object({ kind: oneOf(...FINDING_KINDS), text: localizedText(LIMITS.textChars) }), MAX_FINDINGS),
+      list(
+        object({
+          kind: oneOf(...FINDING_KINDS),
+          text: localizedText(LIMITS.textChars),
+          topic: optional(text({ max: LIMITS.nameChars })),
+        }),
+        MAX_FINDINGS,
+      ),
     ),
   }),
   validateClaims,

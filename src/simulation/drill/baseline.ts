@@ -52,6 +52,7 @@ export function playBaseline({ findings = [] }: Scenario, search: Search, view: 
     ...NO_FAILURE,
     index: -1,
     survived: cause.kind === 'works',
+    survivedIfReplicated: null,
     isPlayed: broken.length === 0,
     writes: stop([...unwritable, ...topicsOf('writes')]),
     reads: stop([...unwritable, ...stopsReads]),

@@ -34,7 +34,7 @@ describe('the run without a failure', () => {
     const { baseline, tableOf } = drillOf(files);
     expect(baseline?.cause).toMatch(reason);
     expect(tableOf(0).rows.map(({ row }) => row.survived)).toEqual([false, false]);
-    expect(tableOf(0).verdict).toBe('The cluster does not work even without a failure');
+    expect(tableOf(0).verdict).toMatch(/^The cluster does not work even without a failure/);
   });
 
   test('ignores the sends that time out while the servers boot', () => {
@@ -70,7 +70,10 @@ describe('a failure that the partitions survive', () => {
       producer: 'transactional.id=t',
       consumer: 'enable.auto.commit=false',
     }).tableOf(0, 1, 2, 3);
-    expect([verdict, warnings]).toEqual(['The cluster survives all 4 failures', []]);
+    expect([verdict, warnings]).toEqual([
+      'The cluster survives all 4 failures, given the assumed topic events with replication factor 3',
+      [],
+    ]);
   });
 });
 

@@ -25,6 +25,10 @@ export interface DrillPlan {
   readonly serversOutsideZones: readonly string[];
   /** Whether the input described no server, so that the verdict is only about its clients and topics. */
   readonly isClusterAssumed: boolean;
+  /** The topics that the input does not define, so that their replication factor is a guess. */
+  readonly assumedTopics: readonly string[];
+  /** If those topics have one replica, each row is also played with this many. Otherwise, it is null. */
+  readonly replicatedFactor: number | null;
   /** The run without a failure. The failures are played only if it works. */
   readonly baseline: DrillRow;
   readonly findings: readonly Finding[];
@@ -88,6 +92,8 @@ export type DrillRow = DrillFailure &
     /** The position in the plan, or -1 for the baseline. */
     readonly index: number;
     readonly survived: boolean;
+    /** The result with the plan's `replicatedFactor`, or null if that was not played. */
+    readonly survivedIfReplicated: boolean | null;
     /** False if no run can show the row, because the cluster would not work even without the failure. */
     readonly isPlayed: boolean;
     /** The cluster's groups whose commits did not resume. */

@@ -8,20 +8,19 @@ import {
   type DrillWarning,
   type Service,
 } from './drill-result.ts';
-import { drillEn } from './drill-words-en.ts';
-import { drillKo } from './drill-words-ko.ts';
+import type { DrillWords } from './drill-words-en.ts';
+import { DRILL_WORDS } from './drill-words.ts';
+import { verdictSentence } from './verdict-sentence.ts';
 import {
   GROUP_METADATA_TOPIC,
   SHARE_STATE_TOPIC,
   TRANSACTION_STATE_TOPIC,
 } from '../../engine/broker/metadata/internal-topics.ts';
-import { catalog, type Language } from '../../engine/kernel/language.ts';
+import type { Language } from '../../engine/kernel/language.ts';
 import { parsePartitionName } from '../../engine/kernel/partition-name.ts';
 import type { Finding } from '../../engine/world/scenario.ts';
 import { RELEASE_VERSIONS } from '../../engine/kernel/release.ts';
 import { releaseOfMode } from '../../engine/world/scenario-features.ts';
-
-const WORDS = catalog({ en: drillEn, ko: drillKo });
 
 interface Cell {
   readonly text: string;
@@ -36,7 +35,7 @@ export interface DrillTable {
   /** The settings of the cluster that the verdict depends on, beside those of its topics. */
   readonly cluster: string;
   readonly header: readonly string[];
-  readonly headings: (typeof drillEn)['headings'];
+  readonly headings: DrillWords['headings'];
   /** The baseline comes first. */
   readonly rows: readonly {
     readonly row: DrillRow;
@@ -51,16 +50,13 @@ export interface DrillTable {
 }
 
 export function drillTable(plan: DrillPlan, rows: readonly DrillRow[], language: Language): DrillTable {
-  const words = WORDS[language];
+  const words = DRILL_WORDS[language];
   const hasWeakAcks = plan.settings.some(({ acks }) => acks.some((one) => one !== 'all'));
   const outside = shortList(plan.serversOutsideZones, language);
   const found = (...kinds: readonly Finding['kind'][]): readonly string[] =>
     plan.findings.filter(({ kind }) => kinds.includes(kind)).map(({ text }) => text[language]);
-  const subject = plan.isClusterAssumed ? words.assumedCluster : words.ownCluster;
   return {
-    verdict: plan.baseline.survived
-      ? words.verdict(subject, rows.filter(({ survived }) => !survived).length, rows.length)
-      : words.doesNotWork(subject),
+    verdict: verdictSentence({ plan, rows }, language),
     cluster: words.cluster(plan.offsetsReplicationFactor, plan.isOffsetsFactorAssumed, plan.sessionTimeoutMs / 1000),
     header: words.header,
     headings: words.headings,
@@ -68,7 +64,7 @@ export function drillTable(plan: DrillPlan, rows: readonly DrillRow[], language:
       row,
       name: failureName(row, plan.mode, language),
       cells: cellsOf(row, plan, language),
-      cause: causeText(row, plan, language),
+      cause: causeText(row, plan, language) + assumedTopicText(row, plan, language),
     })),
     warnings: [...found('warning'), ...plan.warnings.map((warning) => warningText(warning, language))],
     assumptions: [
@@ -81,18 +77,18 @@ export function drillTable(plan: DrillPlan, rows: readonly DrillRow[], language:
 }
 
 export function noVerdictText(language: Language): string {
-  return WORDS[language].noVerdict;
+  return DRILL_WORDS[language].noVerdict;
 }
 
 export function failureName(failure: DrillFailure, mode: DrillPlan['mode'], language: Language): string {
-  const { failures } = WORDS[language];
+  const { failures } = DRILL_WORDS[language];
   if ('machine' in failure) return failures[failure.kind === 'broker' ? 'broker' : mode](failure.target);
   if (failure.kind === 'zone') return failures.zone(failure.target);
   return failure.kind === 'none' ? failures.none : failures.rollingRestart;
 }
 
 function cellsOf(row: DrillRow, plan: DrillPlan, language: Language): readonly Cell[] {
-  const words = WORDS[language];
+  const words = DRILL_WORDS[language];
   const plain = (text: string, isBad = false): Cell => ({ text, short: text, isBad });
   const survived = plain(row.survived ? words.yes : words.no, !row.survived);
   if (!row.isPlayed) return [survived, ...words.header.slice(2).map(() => plain(words.notPlayed))];
@@ -104,7 +100,7 @@ function cellsOf(row: DrillRow, plan: DrillPlan, language: Language): readonly C
 }
 
 function warningText(warning: DrillWarning, language: Language): string {
-  const { warnings } = WORDS[language];
+  const { warnings } = DRILL_WORDS[language];
   if (warning.kind === 'timeout')
     return warnings.timeout(`${warning.config}=${warning.timeoutMs}`, warning.pauseMs / 1000);
   const { factor, minIsr, brokerCount } = warning;
@@ -112,7 +108,7 @@ function warningText(warning: DrillWarning, language: Language): string {
 }
 
 function serviceCell(row: DrillRow, service: Service, plan: DrillPlan, language: Language): Cell {
-  const words = WORDS[language];
+  const words = DRILL_WORDS[language];
   const stopped = row[service].filter(({ resumed }) => !resumed);
   const paused = row[service].filter(({ resumed }) => resumed);
   const failed = row.clientFailures.filter((one) => one.service === service);
@@ -149,7 +145,7 @@ function longestPauseSeconds(pauses: DrillRow['writes']): number {
 
 function causeText(row: DrillRow, { mode }: DrillPlan, language: Language): string {
   const { cause } = row;
-  const { causes, servers } = WORDS[language];
+  const { causes, servers } = DRILL_WORDS[language];
   if ('client' in cause) return clientText(cause, row, language);
   if (cause.kind === 'broken') return cause.texts.map((text) => text[language]).join(' ');
   if (cause.kind === 'tooFewBrokers') return causes.tooFewBrokers(cause.topic, cause.factor, cause.brokerCount);
@@ -164,8 +160,16 @@ function causeText(row: DrillRow, { mode }: DrillPlan, language: Language): stri
     : causes.noFailover(partition);
 }
 
+/** Returns the sentence that follows the cause of a row which fails only because an assumed topic has one replica. */
+function assumedTopicText(row: DrillRow, { replicatedFactor }: DrillPlan, language: Language): string {
+  const isToBlame = !row.survived && row.survivedIfReplicated === true && row.cause.kind !== 'notPlayed';
+  return isToBlame && replicatedFactor !== null
+    ? ` ${DRILL_WORDS[language].survivedIfReplicated(replicatedFactor)}`
+    : '';
+}
+
 function clientText(failure: ClientFailure, { writes }: DrillRow, language: Language): string {
-  const { clients } = WORDS[language];
+  const { clients } = DRILL_WORDS[language];
   const { client, group } = failure;
   if (failure.kind === 'stalled') return group === null ? clients.producerStalled(client) : clients.groupStalled(group);
   if (failure.kind === 'commitTimedOut') return clients.commitTimedOut(client);
@@ -180,7 +184,7 @@ function clientText(failure: ClientFailure, { writes }: DrillRow, language: Lang
 
 /** Names a partition and, if it is internal, the clients that depend on it. */
 function partitionText(key: string, groups: readonly string[], language: Language): string {
-  const words = WORDS[language];
+  const words = DRILL_WORDS[language];
   const topic = parsePartitionName(key).topic;
   if (topic === GROUP_METADATA_TOPIC) return words.offsetsOf(key, shortList(groups, language) || null);
   if (topic === TRANSACTION_STATE_TOPIC) return words.transactionsOf(key);

@@ -1,5 +1,52 @@
 import { pluralize } from '../../projection/words-en.ts';
 
+/** How a cluster did in the failures that were played. A broken one does not work even without a failure. */
+export type Survival =
+  | { readonly kind: 'all'; readonly count: number }
+  | { readonly kind: 'broken' }
+  | {
+      readonly kind: 'some';
+      readonly survivedCount: number;
+      readonly playedCount: number;
+      readonly isComplete: boolean;
+    };
+
+export interface AssumedTopics {
+  readonly names: string;
+  readonly count: number;
+  /** A topic that cannot be created has no replication factor here. */
+  readonly factors: readonly number[];
+}
+
+interface Comparison {
+  readonly subject: string;
+  readonly topics: AssumedTopics;
+  readonly factor: number;
+}
+
+function survives(survival: Survival): string {
+  if (survival.kind === 'all') return `survives all ${survival.count} failures`;
+  if (survival.kind === 'broken') return 'does not work even without a failure';
+  const { survivedCount, playedCount, isComplete } = survival;
+  const share = survivedCount === 0 ? 'none' : `only ${survivedCount}`;
+  if (isComplete) return `survives ${share} of ${playedCount} failures`;
+  return playedCount === 1
+    ? 'does not survive the one failure that was played'
+    : `survives ${share} of the ${playedCount} failures that were played`;
+}
+
+function assumed({ names, count }: AssumedTopics): string {
+  return `the assumed ${count === 1 ? 'topic' : 'topics'} ${names}`;
+}
+
+function assumedHave(topics: AssumedTopics): string {
+  return `${assumed(topics)} ${topics.count === 1 ? 'has' : 'have'}`;
+}
+
+function factorsOf({ factors }: AssumedTopics): string {
+  return factors.length === 0 ? '' : ` with replication factor ${factors.join(' or ')}`;
+}
+
 /** English strings for the result of a drill. */
 export const drillEn = {
   header: ['Failure', 'Survived', 'Writes', 'Reads', 'Commits', 'Acked records'],
@@ -23,13 +70,20 @@ export const drillEn = {
   pause: (seconds: number) => `Pause ${seconds} s`,
   allGroups: 'all groups',
   someGroups: 'some groups',
-  ownCluster: 'The cluster',
-  assumedCluster: 'The cluster was assumed, and with these settings it',
-  verdict: (subject: string, failed: number, all: number) =>
-    failed === 0
-      ? `${subject} survives all ${all} failures`
-      : `${subject} survives ${failed === all ? 'none' : `only ${all - failed}`} of ${all} failures`,
-  doesNotWork: (subject: string) => `${subject} does not work even without a failure`,
+  verdict: {
+    ownCluster: 'The cluster',
+    assumedCluster: 'The cluster was assumed, and with these settings it',
+    sentence: (subject: string, survival: Survival, topics: AssumedTopics | null) =>
+      `${subject} ${survives(survival)}${topics === null ? '' : `, given ${assumed(topics)}${factorsOf(topics)}`}`,
+    sameIfReplicated: ({ subject, topics, factor }: Comparison, survival: Survival) =>
+      `${subject} ${survives(survival)}, whether ${assumedHave(topics)} ${factor} replicas or the default of one`,
+    otherIfReplicated: ({ subject, topics, factor }: Comparison, replicated: Survival, own: Survival) =>
+      `${subject} ${survives(replicated)} if ${assumedHave(topics)} ${factor} replicas, but it ${survives(own)} with the default of one replica`,
+    undecided: (unplayedCount: number, count: number) =>
+      `There is no verdict, because the drill did not play ${unplayedCount} of its ${count} failures`,
+  },
+  survivedIfReplicated: (factor: number) =>
+    `The cause is an assumed topic. With ${factor} replicas, the same run succeeds.`,
   noVerdict: 'The drill gives no verdict on input that it could not read.',
   headings: { warnings: 'Warnings', assumptions: 'Assumptions', links: 'Links' },
   cluster: (factor: number | null, isAssumed: boolean, seconds: number) =>

@@ -1,4 +1,21 @@
-import type { DrillWords } from './drill-words-en.ts';
+import type { AssumedTopics, DrillWords, Survival } from './drill-words-en.ts';
+
+const ENDINGS = {
+  final: { survives: '견딥니다', fails: '견디지 못합니다', isBroken: '동작하지 않습니다' },
+  contrast: { survives: '견디지만', fails: '견디지 못하고', isBroken: '동작하지 않고' },
+};
+
+function survives(survival: Survival, ending: keyof typeof ENDINGS): string {
+  const verbs = ENDINGS[ending];
+  if (survival.kind === 'all') return `장애 ${survival.count}가지를 모두 ${verbs.survives}`;
+  if (survival.kind === 'broken') return `장애가 없어도 ${verbs.isBroken}`;
+  const { survivedCount, playedCount, isComplete } = survival;
+  return `${isComplete ? '' : '실행한 '}장애 ${playedCount}가지 중 ${playedCount - survivedCount}가지를 ${verbs.fails}`;
+}
+
+function factorsOf({ factors }: AssumedTopics): string {
+  return factors.length === 0 ? '' : `(리플리케이션 팩터 ${factors.join(' 또는 ')})`;
+}
 
 /** Korean strings for the result of a drill. */
 export const drillKo: DrillWords = {
@@ -23,13 +40,18 @@ export const drillKo: DrillWords = {
   pause: (seconds) => `${seconds}초 멈춤`,
   allGroups: '모든 그룹',
   someGroups: '일부 그룹',
-  ownCluster: '클러스터가',
-  assumedCluster: '이 설정에서는 가정한 클러스터가',
-  verdict: (subject, failed, all) =>
-    failed === 0
-      ? `${subject} 장애 ${all}가지를 모두 견딥니다`
-      : `${subject} 장애 ${all}가지 중 ${failed}가지를 견디지 못합니다`,
-  doesNotWork: (subject) => `${subject} 장애가 없어도 동작하지 않습니다`,
+  verdict: {
+    ownCluster: '클러스터가',
+    assumedCluster: '이 설정에서는 가정한 클러스터가',
+    sentence: (subject, survival, topics) =>
+      `${topics === null ? '' : `가정한 토픽 ${topics.names}${factorsOf(topics)} 기준으로 `}${subject} ${survives(survival, 'final')}`,
+    sameIfReplicated: ({ subject, topics, factor }, survival) =>
+      `가정한 토픽 ${topics.names}의 복제본이 ${factor}개이든 기본값인 1개이든 ${subject} ${survives(survival, 'final')}`,
+    otherIfReplicated: ({ subject, topics, factor }, replicated, own) =>
+      `가정한 토픽 ${topics.names}의 복제본이 ${factor}개이면 ${subject} ${survives(replicated, 'contrast')}, 기본값인 1개이면 ${survives(own, 'final')}`,
+    undecided: (unplayedCount, count) => `장애 ${count}가지 중 ${unplayedCount}가지를 실행하지 않아 판정할 수 없습니다`,
+  },
+  survivedIfReplicated: (factor) => `원인은 가정한 토픽입니다. 복제본이 ${factor}개이면 같은 실행이 성공합니다.`,
   noVerdict: '읽지 못한 입력에 대해서는 판정하지 않습니다.',
   headings: { warnings: '경고', assumptions: '가정', links: '링크' },
   cluster: (factor, isAssumed, seconds) =>

@@ -9,7 +9,9 @@ import { newGuaranteeRun, viewOfRun } from '../counterexample.ts';
 import { nowMs, sessionTimeoutMs } from '../fault-schedule.ts';
 import { searchScenarioOf } from '../search-scenario.ts';
 import { bootSearch, recover, SearchError } from '../search.ts';
+import { assumedTopicsOf, withReplicatedTopics } from './assumed-topics.ts';
 import { playBaseline, unwritableTopicsOf } from './baseline.ts';
+import { unreadFindingsOf } from './drill-checks.ts';
 import type { Cause, DrillFailure, DrillPlan, DrillRow } from './drill-result.ts';
 import { warningsOf } from './drill-warnings.ts';
 import { DrillRun } from './drill-run.ts';
@@ -28,8 +30,24 @@ export interface Drill {
 
 /** Boots the cluster as a search does. Throws a `SearchError` if it has no topic, or its input was not read. */
 export function prepareDrill(scenario: Scenario): Drill {
+  if (unreadFindingsOf(scenario).length > 0) throw new SearchError('not-read');
+  const own = bootDrill(scenario);
+  const plan = { ...own.plan, connections: checkConnections(scenario) };
+  const replicated = withReplicatedTopics(scenario, plan.settings);
+  if (replicated === null) return { plan, play: own.play };
+  const other = bootDrill(replicated.scenario);
+  const compared = (row: DrillRow, { survived, isPlayed }: DrillRow): DrillRow => ({
+    ...row,
+    survivedIfReplicated: isPlayed ? survived : null,
+  });
+  return {
+    plan: { ...plan, replicatedFactor: replicated.factor, baseline: compared(plan.baseline, other.plan.baseline) },
+    play: (index) => compared(own.play(index), other.play(index)),
+  };
+}
+
+function bootDrill(scenario: Scenario): Drill {
   const { findings = [], assumed = [] } = scenario;
-  if (findings.some(({ kind }) => kind === 'unread')) throw new SearchError('not-read');
   const setUp = withGroup(searchScenarioOf(scenario, ['processed-at-least-once']));
   const search = bootSearch({ scenario, guarantees: ['no-loss'], faults: ['kill'] }, setUp);
   const booted = newGuaranteeRun(search.scenario, search.booted);
@@ -47,10 +65,12 @@ export function prepareDrill(scenario: Scenario): Drill {
     unwritableTopics: unwritableTopicsOf(search, view),
     serversOutsideZones: outside.length < servers.length ? outside : [],
     isClusterAssumed: assumed.includes('cluster'),
+    assumedTopics: assumedTopicsOf(scenario),
+    replicatedFactor: null,
     baseline: playBaseline(scenario, search, view),
     findings,
     warnings: warningsOf(scenario, booted.world, view),
-    connections: checkConnections(scenario),
+    connections: null,
   };
   return {
     plan,
@@ -121,6 +141,7 @@ function playFailure(drill: DrillRun, plan: DrillPlan, index: number, booted: Vi
     ...failure,
     index,
     survived: main === undefined && loss === null && clientFailures.length === 0,
+    survivedIfReplicated: null,
     isPlayed: true,
     writes,
     reads,

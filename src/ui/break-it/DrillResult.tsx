@@ -1,4 +1,5 @@
 import { runOfScenario } from '../../app/break-it/break-it.ts';
+import { isRunning } from '../../app/break-it/run-search.ts';
 import { drillTable, type DrillTable } from '../../simulation/drill/drill-table.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePlayground, usePanelStrings } from '../context/playground-context.tsx';
@@ -7,7 +8,7 @@ import { SearchFailure, Settings } from './ResultParts.tsx';
 import { useBreakItState, useOpenRun } from './use-break-it.ts';
 import { ConnectionResults } from '../connections/ConnectionResults.tsx';
 
-/** Shows the rows of a drill as they arrive, and the verdict once all have. */
+/** Shows the rows of a drill as they arrive, and the verdict once it has finished or was cancelled. */
 export function DrillResult() {
   const strings = usePanelStrings().breakIt;
   const { manageRun } = usePage().playground.session.can;
@@ -16,12 +17,12 @@ export function DrillResult() {
   const table = drill && drillTable(drill.plan, drill.rows, language);
   const connections = drill?.plan.connections ?? null;
   const openRun = useOpenRun();
-  const isComplete = drill !== null && drill.rows.length === drill.plan.failures.length;
+  const hasEnded = useBreakItState(({ status }) => status !== null && !isRunning(status));
   return (
     <div className="break-result">
       <div className="break-head">
         <div aria-live="polite">
-          <h2>{isComplete ? table?.verdict : strings.drill.question}</h2>
+          <h2>{hasEnded && table !== null ? table.verdict : strings.drill.question}</h2>
           <Settings />
           <p>{table?.cluster ?? strings.drill.howTo}</p>
           {manageRun ? null : <p>{strings.served}</p>}
