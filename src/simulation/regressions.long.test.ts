@@ -37,6 +37,13 @@ const PATHS: Readonly<Record<string, (run: RegressionScript) => void>> = {
     for (let i = 0; i < 10; i++) run.next('RecordsAcknowledged', { ...ORDERS, partition: 0 });
     expect(clusterImage(run.player.world).partitions.map(({ leader }) => leader)).toContain(-1);
   },
+  'cancelled-replica-is-proposed-for-isr'(run) {
+    const carts = { topic: 'carts', partition: 0 } as const;
+    run.next('ReplicaStopped', { ...carts, brokerId: 2, deleted: true });
+    expect(run.next('IsrChangeRequested', carts).replicas).toEqual([2]);
+    run.next('BecameLeader', { ...carts, brokerId: 1 });
+    expect(run.earlier('IsrExpanded', carts).flatMap(({ added }) => added)).not.toContain(2);
+  },
   'deposed-controller-reports-late'(run) {
     run.next('ProcessResumed');
     run.next('LeaderElected', ({ topic, partition, leaderEpoch }) =>

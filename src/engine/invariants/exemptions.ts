@@ -28,7 +28,8 @@ const OTHERS = [
   'cleaned-offsets',
   // A client's event may belong to an earlier topic of the same name.
   'recreated-topic',
-  // In ZooKeeper mode, a leader stops waiting for a replica that a reassignment removes before it leaves the ISR.
+  // In ZooKeeper mode, a leader stops waiting for a replica that a reassignment removes before it leaves the ISR, or
+  // proposes one that a cancellation has just deleted.
   'removed-replica',
   // A broker was deposed while it loaded a group.
   'deposed-coordinator',

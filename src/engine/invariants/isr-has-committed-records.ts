@@ -17,9 +17,18 @@ export function isrHasCommittedRecords(): Invariant {
   const deleted = new Set<string>();
   /** In ZooKeeper mode, a leader stops waiting for a replica that a reassignment removes before it leaves the ISR. */
   const removed = new Map<string, readonly number[]>();
+  /**
+   * The replicas of each partition's latest reassignment in ZooKeeper mode. A cancellation deletes the others before it bumps
+   * the leader epoch, so the leader can still propose one whose last fetch has just arrived.
+   */
+  const assigned = new Map<string, readonly number[]>();
+  const isRemoved = (event: IsrEvent, brokerId: number): boolean =>
+    event.type === 'HighWatermarkAdvanced'
+      ? removed.get(partitionKey(event))?.includes(brokerId) === true
+      : assigned.get(partitionKey(event))?.includes(brokerId) === false;
   return {
     id: 'isr-has-committed-records',
-    partitionTables: [removed],
+    partitionTables: [removed, assigned],
     trim({ topics }) {
       for (const topic of deleted) if (topics.forgotten.has(topic)) deleted.delete(topic);
     },
@@ -34,10 +43,11 @@ export function isrHasCommittedRecords(): Invariant {
     onTrace({ id, event }, checkerState) {
       if (event.type === 'TopicDeletionQueued' || event.type === 'TopicDeleted')
         deleted.add(currentTopicName(checkerState, event.topic));
-      if (event.type === 'ReassignmentStarted' && !checkerState.isKRaft)
-        removed.set(partitionKey(event), [
-          ...new Set([...(removed.get(partitionKey(event)) ?? []), ...event.removing]),
-        ]);
+      if (event.type === 'ReassignmentStarted' && !checkerState.isKRaft) {
+        const key = partitionKey(event);
+        removed.set(key, [...new Set([...(removed.get(key) ?? []), ...event.removing])]);
+        assigned.set(key, event.replicas);
+      }
       if (event.type !== 'IsrChangeRequested' && event.type !== 'IsrChanged' && event.type !== 'HighWatermarkAdvanced')
         return;
       if ((event.type === 'HighWatermarkAdvanced' && event.role !== 'leader') || deleted.has(event.topic)) return;
@@ -49,7 +59,7 @@ export function isrHasCommittedRecords(): Invariant {
         if (
           batch === null ||
           exempt(checkerState, {
-            'removed-replica': event.type === 'HighWatermarkAdvanced' && removed.get(key)?.includes(brokerId) === true,
+            'removed-replica': isRemoved(event, brokerId),
             'legacy-truncation': usesLegacyTruncation(checkerState.features),
           })
         )
