@@ -106,7 +106,15 @@ export function expressionsOf(lesson: Lesson): readonly string[] {
     ...prediction.answers.map(({ holds }) => holds),
     ...[...task.goals, ...(task.deadEnds ?? [])].map(({ when }) => when),
   ];
-  return [...new Set([...textsOf(lesson).flatMap(textExpressions), ...conditions, ...solutionExpressions(lesson)])];
+  const shown = [...textsOf(lesson).flatMap(textExpressions), ...[lesson.production?.recipe ?? []].flat()];
+  return [...new Set([...shown, ...conditions, ...solutionExpressions(lesson)])];
+}
+
+/** Returns the lines to copy that "In production" takes from the learner's solution. */
+export function recipeOf(open: OpenLesson): readonly string[] {
+  const source = open.lesson.production?.recipe;
+  const value = source === undefined ? null : (valuesAt(open)[source] ?? null);
+  return value === null ? [] : [value].flat().map(String);
 }
 
 /**

@@ -103,6 +103,7 @@ const production: Parser<Production> = localized(plain, {
       8,
     ),
   ),
+  recipe: optional(expressionParser),
   code: optional(list(text({ max: 200 }), 20)),
   commands: optional(list(text({ min: 1, max: LESSON_LIMITS.textChars }), 4)),
   metrics: optional(list(shortText, 4)),

@@ -29,10 +29,16 @@ const EXPECTED: Readonly<Record<string, readonly [RegExp, ...RegExp[]]>> = {
   'read-committed': [/"read_committed".*"checkout".*beginTransaction.*abortTransaction/],
   'offsets-are-not-a-count': [/beginTransaction.*send.*commitTransaction/],
   'exactly-once': [/producerProps.put."transactional.id".* >producer.sendOffsets/, / producer.sendOffsets/],
-  'share-group': [/KafkaShareConsumer.*acknowledge/],
+  'share-group': [/"share.acknowledgement.mode", "explicit".*KafkaShareConsumer.*acknowledge/],
   'acquisition-lock': [/ >AcknowledgeType/, / AcknowledgeType/],
   'delivery-limit': [/"explicit".*acknowledge/],
 };
+
+const NEEDED_CONFIGS = [
+  ['acknowledge(', '"share.acknowledgement.mode", "explicit"'],
+  ['Transaction(', '"transactional.id"'],
+  ['commitSync(', '"enable.auto.commit", "false"'],
+] as const;
 
 function textOf(listings: readonly Listing[]): string {
   return listings
@@ -44,8 +50,12 @@ test.each(APPLICATION_CHAPTERS.flatMap(({ lessons }) => lessons))(
   'the Code panel of $id follows its clients',
   (lesson) => {
     const excerpts = lessonExcerpts(lesson);
-    for (const pattern of required(EXPECTED[lesson.id], 'the expected code'))
-      expect(textOf(excerpts.next().value ?? [])).toMatch(pattern);
+    for (const pattern of required(EXPECTED[lesson.id], 'the expected code')) {
+      const listings = excerpts.next().value ?? [];
+      expect(textOf(listings)).toMatch(pattern);
+      for (const text of listings.map((listing) => textOf([listing])))
+        for (const [call, config] of NEEDED_CONFIGS) if (text.includes(call)) expect(text).toContain(config);
+    }
   },
 );
 

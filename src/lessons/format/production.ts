@@ -6,6 +6,8 @@ export const CONFIG_OWNERS = ['broker', 'topic', 'producer', 'consumer', 'group'
 /** "In production", the end of a lesson: a few sentences of advice without expressions, and what they refer to. */
 export interface Production extends LocalizedText {
   readonly configs?: readonly ProductionConfig[];
+  /** An expression for lines to copy. It is evaluated when the goals are reached, so they are the learner's own solution. */
+  readonly recipe?: string;
   /** Lines of Java. */
   readonly code?: readonly string[];
   /** Shell commands, which also run in the terminal on the lesson's cluster. */

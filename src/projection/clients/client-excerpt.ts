@@ -7,9 +7,16 @@ import { listingOf, type Listing } from './consumer-listing.ts';
 
 type Clients = Pick<View, 'producers' | 'consumers' | 'configs' | 'network'>;
 
+/** The config without which a call throws, or commits at other times than the code suggests. */
+const CONFIG_OF_CALL: Readonly<Record<string, string>> = {
+  'acknowledge(': 'share.acknowledgement.mode',
+  'initTransactions(': 'transactional.id',
+  'commitSync(': 'enable.auto.commit',
+};
+
 /**
- * Returns a short excerpt of a built-in client's Java: those of the named configs that it sets, and its send or poll
- * loop. Returns null if the view has no such client.
+ * Returns a short excerpt of a built-in client's Java: its send or poll loop, after the configs that are named or that
+ * its calls need. Returns null if the view has no such client.
  */
 export function excerptOf(view: Clients, host: string, configNames: readonly string[]): Listing | null {
   const producer = view.producers.find((one) => one.host === host);
@@ -17,8 +24,11 @@ export function excerptOf(view: Clients, host: string, configNames: readonly str
   const own = configsOf(view, host, consumer);
   const body = consumer === undefined ? producer && producerListing(producer, own) : listingOf(consumer);
   if (body === undefined) return null;
+  const needed = Object.entries(CONFIG_OF_CALL).flatMap(([call, name]) =>
+    body.lines.some(({ text }) => text.includes(call)) ? name : [],
+  );
   const puts = (variable: string, configs: ConfigTexts = {}): JavaLine[] =>
-    configNames.flatMap((name) => {
+    [...new Set([...configNames, ...needed])].flatMap((name) => {
       const value = configs[name];
       return value === undefined
         ? []

@@ -7,6 +7,7 @@ import { configRows } from '../../projection/configs/config-rows.ts';
 import { TRAFFIC_KINDS } from '../../projection/zones-view.ts';
 import { connectionOf } from '../../projection/network-view.ts';
 import { formatAddress } from '../../engine/kernel/address.ts';
+import { composeLines } from './compose-lines.ts';
 
 /** Expression functions for machines and the cluster. */
 export const CLUSTER_FUNCTIONS = {
@@ -88,6 +89,14 @@ export const CLUSTER_FUNCTIONS = {
     max: 1,
     read: ({ view }, [name]) =>
       view.network?.clients.find(({ host }) => host === name)?.leaders.map(formatAddress)[0] ?? '',
+  },
+  composeLines: {
+    min: 1,
+    max: 1,
+    read: ({ view }, [name]) => {
+      const broker = view.network?.brokers.find(({ host }) => host === name);
+      return broker === undefined ? null : composeLines(broker);
+    },
   },
   isCut: {
     min: 2,

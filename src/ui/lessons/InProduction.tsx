@@ -3,11 +3,16 @@ import { usePanelStrings } from '../context/playground-context.tsx';
 import { CommandLine, LessonProse } from './LessonProse.tsx';
 import { useLocalize } from './use-lesson.ts';
 
+interface InProductionProps {
+  readonly production: Production;
+  readonly recipe: readonly string[];
+}
+
 /** Ends a lesson with what to use at work, and a link to Kafka's documentation. */
-export function InProduction({ production }: { readonly production: Production }) {
+export function InProduction({ production, recipe }: InProductionProps) {
   const strings = usePanelStrings().lessonEnd;
   const inLanguage = useLocalize();
-  const { configs = [], code, commands = [], link } = production;
+  const { configs = [], code = [], commands = [], link } = production;
   const names = [
     ...configs.map((config) => ({
       name: config.value === undefined ? config.name : `${config.name}=${config.value}`,
@@ -26,17 +31,14 @@ export function InProduction({ production }: { readonly production: Production }
       <p>
         <LessonProse text={inLanguage(production)} />
       </p>
+      <Lines lines={recipe} />
       {names.map(({ name, note }, i) => (
         <p key={i} className="production-name">
           <code>{name}</code>
           <small>{note}</small>
         </p>
       ))}
-      {code === undefined ? null : (
-        <pre>
-          <code>{code.join('\n')}</code>
-        </pre>
-      )}
+      <Lines lines={code} />
       {commands.map((line, i) => (
         <CommandLine key={i} line={line} />
       ))}
@@ -44,5 +46,13 @@ export function InProduction({ production }: { readonly production: Production }
         {strings.link}
       </a>
     </section>
+  );
+}
+
+function Lines({ lines }: { readonly lines: readonly string[] }) {
+  return lines.length === 0 ? null : (
+    <pre>
+      <code>{lines.join('\n')}</code>
+    </pre>
   );
 }

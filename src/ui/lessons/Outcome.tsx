@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { replyAt, textsAt } from '../../app/lessons/lesson-guide.ts';
-import { correctAnswerIndex, type OpenLesson, showsOnlyTakeaway } from '../../lessons/open-lesson.ts';
+import { correctAnswerIndex, type OpenLesson, recipeOf, showsOnlyTakeaway } from '../../lessons/open-lesson.ts';
 import { textsOf } from '../../lessons/texts.ts';
 import { usePage, useStrings, usePanelStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
@@ -113,7 +113,7 @@ function Takeaway({ open }: { readonly open: OpenLesson }) {
           </p>
         </div>
       )}
-      {lesson.production === undefined ? null : <InProduction production={lesson.production} />}
+      {lesson.production === undefined ? null : <InProduction production={lesson.production} recipe={recipeOf(open)} />}
       {isInClass ? <HandInButton className="btn lesson-search" /> : null}
       <RecordedComparison lesson={lesson} openedUs={open.openedUs} />
       {lesson.simplified === undefined ? null : (

@@ -180,9 +180,9 @@ export const kafkaInDocker: Lesson = {
     ko: '설정한 적 없는 주소에서 클라이언트가 실패한다면 브로커의 advertised.listeners를 확인하세요.',
   },
   production: {
-    en: 'Give the broker one listener for each network that clients come from, and advertise an address that works there. Test by sending a record, because an open port proves only that the bootstrap works.',
-    ko: '클라이언트가 있는 네트워크마다 리스너를 하나씩 두고, 그 네트워크에서 통하는 주소를 알리세요. 포트가 열려 있어도 부트스트랩만 되는 것일 수 있으니 레코드를 실제로 보내서 확인하세요.',
-    configs: [{ of: 'broker', name: 'advertised.listeners', value: 'PLAINTEXT://kafka:9092,HOST://localhost:9092' }],
+    en: 'Give the broker one listener for each network that clients come from. The lines below are your solution, for a Compose service named kafka. If it is also the controller, keep its CONTROLLER listener in the list. Test by sending a record, because an open port proves only that the bootstrap works.',
+    ko: '클라이언트가 있는 네트워크마다 리스너를 하나씩 두세요. 아래는 내가 찾은 답을 kafka라는 Compose 서비스의 설정으로 옮긴 것입니다. 이 서비스가 컨트롤러도 겸한다면 CONTROLLER 리스너를 목록에 그대로 두세요. 포트가 열려 있어도 부트스트랩만 되는 것일 수 있으니 레코드를 실제로 보내서 확인하세요.',
+    recipe: 'composeLines("b1")',
     logs: ['Error connecting to node'],
     link: '41/configuration/broker-configs/#brokerconfigs_advertised.listeners',
   },
