@@ -51,6 +51,7 @@ test('finds a cut link after a harmful restart, and reads the debrief', async ({
   await test.step('the repair opens the debrief, whose entries move the stage', async () => {
     await page.getByRole('button', { name: 'Have a link checked' }).click();
     await submit(page, 'Broker 1', 'Broker 2');
+    await button(page, 'Finish').click();
     await expect(page.getByRole('heading', { name: 'The network link between brokers 1 and 2 was cut' })).toBeFocused();
     await page
       .getByRole('button', { name: /This made it worse Restarted broker 3\. \d+ more orders were delayed/ })
@@ -58,6 +59,7 @@ test('finds a cut link after a harmful restart, and reads the debrief', async ({
     await expect(page.locator('.case-clock')).toHaveText(/^14:03:1/);
     await expect(page.locator('.main')).toContainText('NOT_ENOUGH_REPLICAS');
     await expect(page.getByText('This fixed it')).toBeVisible();
+    await expect(page.locator('.debrief')).toContainText(/You repaired the shop.*Checked: no alert returned/);
     expect(await findings(page, '.app')).toEqual([]);
     await button(page, 'Logs').first().click();
     await expect(page.getByRole('dialog', { name: 'Logs at 14:03:01' })).toContainText('Disconnecting from node 2');

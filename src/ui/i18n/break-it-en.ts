@@ -237,7 +237,7 @@ export const breakItEn = {
     retries: 'Idempotence requires retries.',
     'max.in.flight.requests.per.connection': 'Idempotence allows at most five requests in flight.',
     'unclean.leader.election.enable':
-      'Only a replica with every committed record can become the leader. The cost is that the partition is unavailable until one returns.',
+      'A replica that has fallen behind cannot become the leader. The cost is that the partition is unavailable until one that was in sync returns.',
     'min.insync.replicas':
       'A write with acks=all needs two in-sync replicas. The cost is that writes are rejected while there is only one.',
     'replication.factor': 'More brokers store each record. The cost is more disk space and network traffic.',

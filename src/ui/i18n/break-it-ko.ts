@@ -224,7 +224,7 @@ export const breakItKo: BreakItStrings = {
     retries: '멱등성에는 재시도가 필요합니다.',
     'max.in.flight.requests.per.connection': '멱등성을 쓰면 동시에 보낼 수 있는 요청은 최대 다섯 개입니다.',
     'unclean.leader.election.enable':
-      '커밋된 레코드를 모두 가진 복제본만 리더가 됩니다. 대신 그런 복제본이 돌아올 때까지 파티션을 사용할 수 없습니다.',
+      '뒤처진 복제본은 리더가 되지 못합니다. 대신 동기화되어 있던 복제본이 돌아올 때까지 파티션을 사용할 수 없습니다.',
     'min.insync.replicas':
       'acks=all 쓰기에 동기화된 복제본 두 개가 필요해집니다. 대신 하나만 남은 동안에는 쓰기가 거부됩니다.',
     'replication.factor': '레코드를 더 많은 브로커에 저장합니다. 대신 디스크 공간과 네트워크 트래픽이 늘어납니다.',
