@@ -166,7 +166,7 @@ function noVerdictLine(gaps: readonly SearchGap[], tried: string): string {
   if (gaps.length === 0) return 'No verdict, because no schedule was tried.';
   const reasons = gaps.map((gap) =>
     gap.kind === 'input'
-      ? 'the imported files were not all read, or describe servers that do not start'
+      ? 'the imported files were not all read, or describe a cluster that does not work'
       : `${listWithAnd(gap.names)} could not be searched`,
   );
   return `No verdict, because ${reasons.join(', and ')}. What could be simulated had no violation in ${tried}.`;

@@ -74,9 +74,10 @@ test('the text and the JSON name the topics that were and were not searched', as
   const path = file('topics.json', scenarioWith({ topics, producers: [producerSpec('keyed')] }));
   const args = ['simulate', path, '--seeds', '1', ...ONE_PROCESS];
   expect((await run(...args)).out).toMatch(
-    /Topics searched: a\.\nTopics a, b: .* acks=all \(assumed\)\.\nTopic keyed: .* acks=all\.\n.*\(acks=all\) for: a\..*\nNot searched: 1 topic with the same.*\nNot searched: 1 topic .*\(keyed\)/,
+    /Topics searched: a\.\nTopics a, b: .* acks=all \(assumed\)\.\nTopic keyed: .* acks=all\.\n.*\(acks=all\) for: a\..*\nNot searched: 1 topic with the same.*\nNot searched: 1 topic .*\(keyed\)\.\nNo verdict, because keyed could not be searched/,
   );
   expect(JSON.parse((await run(...args, '--json')).out)).toMatchObject({
+    outcome: 'inconclusive',
     topics: { searched: ['a'], withDefaultProducer: ['a'], similar: ['b'], unacknowledged: ['keyed'] },
   });
 }, 60_000);
@@ -94,7 +95,7 @@ test('the report prints the arguments of every command, and does not call a long
 test('without a violation it counts the schedules and says that they prove nothing', async () => {
   const { status, out } = await run('simulate', 'default-cluster', '--seeds', '1..3', ...ONE_PROCESS);
   expect(status).toBe(0);
-  expect(out).toMatch(/No violation found in 3 schedules.*not a proof/);
+  expect(out).toMatch(/No violation found in 3 schedules .* on orders.*not a proof/);
 });
 
 test.each(['kraft', 'zookeeper'])('without a scenario it swarm-tests %s mode and reports rare paths', async (mode) => {

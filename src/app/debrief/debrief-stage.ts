@@ -48,9 +48,10 @@ export class DebriefStage {
     });
   }
 
-  /** Moves the stage to a time. The first call replays the whole case, so that later ones only seek. */
-  async show(atMs: number): Promise<void> {
+  /** Moves the stage to a time, and to a partition if one is given. The first call replays the whole case, so that later ones only seek. */
+  async show(atMs: number, partition?: string): Promise<void> {
     const { store, session } = this.#playground;
+    if (partition !== undefined) setUiState(store, { stageView: 'replicas', chosenPartition: partition });
     await this.#stage.show(this.#endUs, () =>
       store.getState().time.branches.every(({ headUs }) => headUs < this.#endUs),
     );

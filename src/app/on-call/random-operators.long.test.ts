@@ -72,7 +72,7 @@ function playRandomOperator(prng: Prng): OnCallRun {
  * Replays a finished case, cuts the power of one broker and then of a second, and returns what the trace shows. It uses
  * nothing of the code that judges a repair.
  */
-function failBrokers(scenario: Scenario, fromMs: number, [first, second]: readonly string[]) {
+function failBrokers(scenario: Scenario, fromMs: number, [first, second]: readonly [string, string]) {
   let events: { readonly host: string; readonly event: TraceEvent }[] = [];
   const player = newPlayer(scenario, { unchecked: true, onTrace: (record) => events.push(record) });
   const playFor = (seconds: number) => {
@@ -81,7 +81,7 @@ function failBrokers(scenario: Scenario, fromMs: number, [first, second]: readon
     return events;
   };
   playUntil(player, fromMs);
-  issueCommandNow(player, { type: 'powerOff', machine: first! });
+  issueCommandNow(player, { type: 'powerOff', machine: first });
   // After a power cut, a client notices only when its request times out.
   const failover = playFor(60);
   const degraded = playFor(20);
@@ -95,7 +95,7 @@ function failBrokers(scenario: Scenario, fromMs: number, [first, second]: readon
     return [...new Set(orders.map((order) => reads.filter((read) => read === order).length))];
   };
   const { partitions } = clusterImage(player.world);
-  issueCommandNow(player, { type: 'powerOff', machine: second! });
+  issueCommandNow(player, { type: 'powerOff', machine: second });
   playFor(1);
   return {
     writtenPartitionCount: new Set(acknowledged.map(({ partition }) => partition)).size,
@@ -120,7 +120,7 @@ test.each(SEEDS)(
     if (verdict.outcome !== 'passed') return;
     solvedSeeds.push(seed);
     const first = pick(prng, BROKERS);
-    expect(failBrokers(scenario, countedMs, [first, BROKERS.find((other) => other !== first)!]), story).toEqual({
+    expect(failBrokers(scenario, countedMs, [first, first === 'b1' ? 'b2' : 'b1']), story).toEqual({
       writtenPartitionCount: 3,
       failedCount: 0,
       readsOfEachOrder: { billing: [1], analytics: [1] },

@@ -18,7 +18,7 @@ async function verdictAfter(cause: CauseId, moves: readonly Move[]): Promise<str
   const worker = localCaseWorker();
   await worker.call('openCase', { key: plan, attempt: NEW_ATTEMPT });
   const repair = plan.cause.repair.map((step) => (step.type === 'terminal' ? step.line : step));
-  for (const move of moves.flatMap((move) => (move === INTENDED ? repair : move)))
+  for (const move of moves.flatMap((given) => (given === INTENDED ? repair : given)))
     if (typeof move === 'number') await worker.call('advanceCase', move * 1000);
     else if (typeof move === 'string') await runLine(worker, move);
     else expect((await worker.call('performAction', move)).rejection).toBeNull();

@@ -5,7 +5,7 @@ import { clusterImage } from '../../engine/world/cluster-image.ts';
 import type { PartitionImage } from '../../engine/metadata/cluster-image.ts';
 import type { OnCallRun } from './on-call-run.ts';
 import { DAMAGE_KINDS, type DamageKind } from './order-ledger.ts';
-import { SHOP } from './shop.ts';
+import { PARTITIONS, SHOP } from './shop.ts';
 
 /** An ordinary event, which the shop survives after the intended repair of every cause. */
 export type StressEvent =
@@ -19,6 +19,8 @@ export interface StressFailure {
   readonly kind: 'stress';
   readonly event: StressEvent;
   readonly symptom: Symptom;
+  /** The partition of orders with the smallest ISR at the end, which shows the failure best. */
+  readonly partition: string;
   readonly fromMs: number;
   readonly untilMs: number;
 }
@@ -46,7 +48,9 @@ export function runStressTest(run: OnCallRun): StressFailure | null {
   for (const event of EVENTS) {
     const fromMs = run.nowMs;
     const symptom = play(run, event);
-    if (symptom !== null) return { kind: 'stress', event, symptom, fromMs, untilMs: run.nowMs };
+    if (symptom === null) continue;
+    const [weakest] = partitionsOfOrders(run).toSorted((a, b) => a.isr.length - b.isr.length);
+    return { kind: 'stress', event, symptom, partition: weakest?.key ?? PARTITIONS[0], fromMs, untilMs: run.nowMs };
   }
   return null;
 }
@@ -93,10 +97,12 @@ function observeFailover(run: OnCallRun): Symptom | null {
   return ledger.committedCount > committedBefore ? null : 'commits';
 }
 
+function partitionsOfOrders({ world }: OnCallRun): readonly PartitionImage[] {
+  return clusterImage(world).partitions.filter(({ topic }) => topic === 'orders');
+}
+
 function moveLeadersTo(run: OnCallRun, brokerId: number): void {
-  const partitions = clusterImage(run.world).partitions.filter(
-    ({ topic, replicas }) => topic === 'orders' && replicas.includes(brokerId),
-  );
+  const partitions = partitionsOfOrders(run).filter(({ replicas }) => replicas.includes(brokerId));
   for (const one of partitions) {
     const { topic, partition } = one;
     run.issue({ type: 'alterPartitionReassignments', topic, partition, replicas: replicasLedBy(one, brokerId) });

@@ -82,7 +82,7 @@ export const breakItEn = {
   gaps: {
     names: (names: readonly string[]) => `It could not test ${names.join(', ')}.`,
     input:
-      'The imported files were not all read, or describe servers that do not start. The failure drill has the details.',
+      'The imported files were not all read, or describe a cluster that does not work. The failure drill has the details.',
   },
   notAProof: 'This is not a proof. Other schedules, or faults that you did not allow, may still violate it.',
   failed: 'The search could not run',

@@ -71,7 +71,7 @@ export const onCallEn = {
   linkRepaired: (from: string, to: string) => `The network team repaired the link between ${from} and ${to}.`,
   linkWorks: (from: string, to: string) => `The network team found no fault between ${from} and ${to}.`,
   nameCause: 'Name the cause',
-  changeAnswer: 'Change your answer',
+  changeAnswer: 'Change answer',
   yourAnswer: (answer: string) => `Your answer: ${answer}.`,
   whatCaused: 'What caused the alert?',
   groups: { machines: 'Machines and network', configs: 'Configs', clients: 'Traffic and processing' },
@@ -115,7 +115,7 @@ export const debriefEn = {
   timeline: 'What happened',
   time: 'Time',
   replaying: 'Replaying the case…',
-  toRecovery: 'from alert to recovery',
+  untilCleared: 'until the alert cleared',
   moments: {
     cause: 'Cause',
     alert: 'Alert',

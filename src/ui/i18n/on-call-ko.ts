@@ -118,7 +118,7 @@ export const debriefKo: Widened<typeof debriefEn> = {
   timeline: '일어난 일',
   time: '시각',
   replaying: '사례를 다시 실행하는 중…',
-  toRecovery: '알림부터 복구까지',
+  untilCleared: '알림 해소까지',
   moments: {
     cause: '원인',
     alert: '알림',

@@ -13,7 +13,7 @@ const guarantees: Readonly<Record<GuaranteeName, GuaranteeText>> = {
   running: ({ subject: [name] }) => `${name} is not in service.`,
   link: ({ subject: [from, to] }) => `The link between ${from?.toLowerCase()} and ${to?.toLowerCase()} is still cut.`,
   inSyncReplicas: ({ subject: [topic], value, intendedValue }) =>
-    `A partition of ${topic} has ${pluralize(Number(value), 'in-sync replica')} instead of ${intendedValue}.`,
+    `A partition of ${topic} has ${pluralize(Number(value), 'in-sync replica')} instead of ${intendedValue}, so it survives fewer failures.`,
   'min.insync.replicas': config('an acknowledged record may be on only one broker'),
   'unclean.leader.election.enable': config('a replica that lacks committed records may become the leader'),
   eligibleLeaderReplicas: () =>
@@ -62,6 +62,7 @@ export const repairVerdictEn = {
     replication: 'replicas were still out of sync two minutes later',
   },
   damage: {
+    heading: 'Damage',
     yours: 'Yours',
     intended: (time: string) => `Intended repair at ${time}`,
     kinds: { lost: 'Orders missing', failed: 'Orders failed', repeated: 'Billed again' },

@@ -24,7 +24,7 @@ export const repairVerdictKo: Widened<typeof repairVerdictEn> = {
     running: ({ subject: [name] }) => `${name}: 서비스 중이 아닙니다.`,
     link: ({ subject: [from, to] }) => `${from}, ${to} 사이의 연결이 여전히 끊겨 있습니다.`,
     inSyncReplicas: ({ subject: [topic], value, intendedValue }) =>
-      `${topic}에 동기화된 복제본이 ${intendedValue}개가 아니라 ${value}개인 파티션이 있습니다.`,
+      `${topic}에 동기화된 복제본이 ${intendedValue}개가 아니라 ${value}개인 파티션이 있어서, 견딜 수 있는 장애가 줄었습니다.`,
     'min.insync.replicas': config('ack를 받은 레코드가 브로커 한 대에만 있을 수 있습니다'),
     'unclean.leader.election.enable': config('커밋된 레코드가 없는 복제본이 리더가 될 수 있습니다'),
     eligibleLeaderReplicas: () => 'ELR이 꺼져 있어서, 장애가 겹치면 안전하게 리더가 될 수 있는 복제본이 줄어듭니다.',
@@ -55,6 +55,7 @@ export const repairVerdictKo: Widened<typeof repairVerdictEn> = {
     replication: '2분이 지나도 복제본이 동기화되지 않았습니다',
   },
   damage: {
+    heading: '피해',
     yours: '내 복구',
     intended: (time) => `${time}의 모범 복구`,
     kinds: { lost: '누락된 주문', failed: '실패한 주문', repeated: '중복 청구' },

@@ -57,7 +57,7 @@ export function CaseTimeline({ outcome }: { readonly outcome: Outcome }) {
         <p>
           {recoveryMs === null ? null : (
             <span>
-              <b>{minutesOf(recoveryMs - alertMs)}</b> {strings.toRecovery}
+              <b>{minutesOf(recoveryMs - alertMs)}</b> {strings.untilCleared}
             </span>
           )}
           {SHOWN_IMPACT.filter((kind) => kind === 'lost' || impact[kind] > 0).map((kind) => (
@@ -68,7 +68,7 @@ export function CaseTimeline({ outcome }: { readonly outcome: Outcome }) {
         </p>
       </div>
       <ol ref={list}>
-        {moments.map(({ atMs, shownMs, icon, kind, title, text, effect }, i) => (
+        {moments.map(({ atMs, shownMs, partition, icon, kind, title, text, effect }, i) => (
           <li key={i} data-kind={kind}>
             <button
               type="button"
@@ -76,7 +76,7 @@ export function CaseTimeline({ outcome }: { readonly outcome: Outcome }) {
               tabIndex={i === current ? 0 : -1}
               title={text}
               onKeyDown={(event) => moveFocus(event, i)}
-              onClick={() => void stage?.show(shownMs)}
+              onClick={() => void stage?.show(shownMs, partition)}
             >
               <time>
                 <i>

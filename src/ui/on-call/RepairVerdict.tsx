@@ -48,7 +48,7 @@ function DamageTable({ outcome, intended }: { readonly outcome: Outcome; readonl
     <table>
       <thead>
         <tr>
-          <td />
+          <th scope="col">{strings.heading}</th>
           <th scope="col">{strings.yours}</th>
           <th scope="col">{strings.intended(clockOf(intended.atMs))}</th>
         </tr>

@@ -15,6 +15,8 @@ interface Moment {
   readonly atMs: number;
   /** The time that the stage shows for it, which is late enough to see the effect. */
   readonly shownMs: number;
+  /** The partition that the stage switches to. */
+  readonly partition?: string;
   readonly icon: IconName;
   readonly kind: Effect['verdict'] | 'recovery';
   readonly title: string;
@@ -93,6 +95,7 @@ export function useMoments(outcome: Outcome): readonly Moment[] {
       .map((failure): Moment => ({
         atMs: failure.fromMs,
         shownMs: failure.untilMs,
+        partition: failure.partition,
         icon: 'warning',
         kind: 'worse',
         title: strings.moments.stress,
