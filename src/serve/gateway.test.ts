@@ -5,7 +5,7 @@ import { API_KEYS } from '../engine/protocol/generated/apis.ts';
 import { apiVersionsResponseCodec } from '../engine/protocol/generated/api-versions-response.ts';
 import { serveCluster, type ServeSettings } from './cluster.ts';
 import { FrameReader } from './gateway/frame-reader.ts';
-import { closed, connectTo, rawRequest } from './raw-socket.test-support.ts';
+import { closed, connectTo, howItEnds, rawRequest } from './raw-socket.test-support.ts';
 import type { ClusterOptions } from './run/api.ts';
 
 async function serveOneBroker(options: ClusterOptions = {}, settings: ServeSettings = {}) {
@@ -64,6 +64,17 @@ test('a killed broker refuses connections', async () => {
   const { cluster, address } = await serveOneBroker();
   await cluster.kill(1);
   await expect(connectTo(address)).rejects.toMatchObject({ code: 'ECONNREFUSED' });
+});
+
+test('a connection that a broker accepted without power is reset when the broker starts again', async () => {
+  const { cluster, address } = await serveOneBroker();
+  await cluster.powerOff(1);
+  const socket = await connectTo(address);
+  const end = howItEnds(socket);
+  socket.write(rawRequest(API_KEYS.ApiVersions, 0));
+  await cluster.waitFor(({ clientIds }) => clientIds.length > 0);
+  await cluster.restart(1);
+  expect(await end).toBe('ECONNRESET');
 });
 
 test('a port that is in use is named in the error', async () => {

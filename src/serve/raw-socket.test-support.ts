@@ -55,3 +55,12 @@ export function closed(socket: Socket): Promise<void> {
     socket.resume();
   });
 }
+
+/** Resolves to `closed` once the broker has closed the connection cleanly, or else to the error's code. */
+export function howItEnds(socket: Socket): Promise<string | undefined> {
+  return new Promise((resolve) => {
+    socket.on('error', ({ code }: NodeJS.ErrnoException) => resolve(code));
+    socket.on('end', () => resolve('closed'));
+    socket.resume();
+  });
+}

@@ -1,12 +1,14 @@
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
+import { connect } from 'node:tls';
 import type { KafkaConfig, SASLOptions } from 'kafkajs';
 import { expect, test } from 'vitest';
 import { API_KEYS } from '../engine/protocol/generated/apis.ts';
 import { generateCertificate } from '../testing/certificate.ts';
 import { temporaryPath } from '../testing/temporary-path.ts';
 import { connectProducer, kafkaOf, sendEach, startTestCluster, storedValues } from './kafkajs.test-support.ts';
-import { connectTo, rawRequest } from './raw-socket.test-support.ts';
+import { connectTo, howItEnds, rawRequest } from './raw-socket.test-support.ts';
 import type { ClusterOptions } from './run/api.ts';
 
 const [USER, PASSWORD] = ['al,ice=', 'open:sesame'];
@@ -106,4 +108,15 @@ test('the passwords in broker configs are not recorded', async () => {
   await cluster.stop();
   expect(lines[0]).toContain('ssl.key.password has no effect');
   expect(readFileSync(record, 'utf8')).not.toContain(PASSWORD);
+});
+
+test('a killed broker resets a TLS connection', async () => {
+  const tls = keyPair();
+  const { cluster } = await secured({ tls });
+  const socket = connect({ socket: await connectTo(cluster.bootstrapServers.join()), ca: tls.cert, host: '127.0.0.1' });
+  socket.write(METADATA);
+  await once(socket, 'data');
+  const end = howItEnds(socket);
+  await cluster.kill(1);
+  expect(await end).toBe('ECONNRESET');
 });

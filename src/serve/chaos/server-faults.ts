@@ -165,7 +165,7 @@ export class ServerFaults implements TrafficObserver {
     if (kind === 'isolateThenKill') yield* this.isolateThenKill(machine);
     else yield* this.fail(machine, kind);
     // As TCP keepalive would, this ends the half-open connections, on which a client could outwait its transaction.
-    if (brokerId !== null && (kind === 'power' || kind === 'replaceDisk')) this.gateway.disconnect(brokerId);
+    if (brokerId !== null && (kind === 'power' || kind === 'replaceDisk')) this.gateway.resetConnections(brokerId);
     fault.untilUs = world.nowUs;
     fault.fragileTopics = fragileTopics(world).filter(({ brokerIds }) => brokerIds.includes(brokerId ?? -1));
     yield* this.wait(RECOVERY);

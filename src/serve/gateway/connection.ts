@@ -47,11 +47,27 @@ interface Pending {
   readonly replies: Uint8Array[];
 }
 
+/** The TCP socket of a connection, and the stream that carries its frames. They are the same object without TLS. */
+export interface Transport {
+  readonly tcp: Socket;
+  readonly stream: Socket;
+}
+
+const HANDSHAKE_APIS = new Set(['ApiVersions', 'SaslHandshake', 'SaslAuthenticate']);
+
 /** A real client's TCP connection to one broker. It turns frames into commands, and stops reading while it is ahead. */
 export class Connection {
   readonly id: number;
   readonly brokerId: number;
+  /**
+   * Whether a fault has broken the connection, so that `end` resets it. A later response shows that it works after all.
+   * Some clients take a clean close before the first response for a sign of wrong security settings, and do not retry.
+   */
+  isBroken = false;
+  /** Whether the broker has responded to a request beyond the handshake. */
+  hasResponded = false;
   private readonly socket: Socket;
+  private readonly tcp: Socket;
   private readonly context: ConnectionContext;
   private readonly reader: FrameReader;
   private readonly pending: Pending[] = [];
@@ -60,15 +76,21 @@ export class Connection {
   private incompleteBytes = 0;
   /** The client's machine, which is known from the first request. */
   private client: string | null = null;
+  private clientId: string | null = null;
   private isClosed = false;
   private readonly authenticator: Authenticator;
   /** Whether nothing more is read, and the connection closes once the responses so far are written. */
   private isDraining = false;
 
-  constructor(socket: Socket, { id, brokerId }: Pick<Connection, 'id' | 'brokerId'>, context: ConnectionContext) {
+  constructor(
+    { tcp, stream: socket }: Transport,
+    { id, brokerId }: Pick<Connection, 'id' | 'brokerId'>,
+    context: ConnectionContext,
+  ) {
     this.id = id;
     this.brokerId = brokerId;
     this.socket = socket;
+    this.tcp = tcp;
     this.context = context;
     this.reader = new FrameReader(context.limits.requestBytes);
     this.authenticator = new Authenticator(context.users);
@@ -111,21 +133,38 @@ export class Connection {
   /** Writes the response to the oldest request that has one. */
   respond(response: ResponseFrame): void {
     while (this.isAwaitingDelivery()) this.complete();
+    if (!HANDSHAKE_APIS.has(response.api)) {
+      this.hasResponded = true;
+      this.isBroken = false;
+    }
     this.complete(response);
   }
 
   /** Ends the connection from the broker's side, after the responses so far. */
   end(): void {
-    this.release();
+    if (this.isBroken) return this.reset();
+    this.releaseFromBroker();
     this.socket.destroySoon();
   }
 
   /** Resets the connection from the broker's side. */
   reset(): void {
+    this.releaseFromBroker();
+    if (this.socket.writable) this.tcp.resetAndDestroy();
+    this.socket.destroy();
+  }
+
+  /** Resets the socket, and closes the simulated connection, which has not ended by itself. */
+  abort(): void {
+    this.reset();
+    this.closeSimulated();
+  }
+
+  private releaseFromBroker(): void {
+    const { id: connection, brokerId, clientId } = this;
+    if (!this.hasResponded && !this.hasClientEnded())
+      for (const observer of this.context.observers) observer.endedUnanswered?.({ connection, brokerId, clientId });
     this.release();
-    // Node can reset only a plain TCP socket.
-    if (this.socket.writable && !('encrypted' in this.socket)) this.socket.resetAndDestroy();
-    else this.socket.destroy();
   }
 
   private hasClientEnded(): boolean {
@@ -193,6 +232,7 @@ export class Connection {
     for (const observer of observers) observer.received?.(received);
     if (frame.api === 'Produce' && budget.isExhausted()) return this.notifyCompleted(received, this.failWrite(frame));
     if (this.client === null) {
+      this.clientId = frame.clientId;
       this.client = clients.machineOf(frame.clientId);
       clients.ips.set(this.client, this.socket.remoteAddress);
       run.issue({ type: 'externalConnect', client: this.client, connection: this.id, brokerId: this.brokerId });
@@ -257,9 +297,13 @@ export class Connection {
   }
 
   /** Closes both the socket and the simulated connection. */
-  close(how: 'destroy' | 'destroySoon' = 'destroy'): void {
+  private close(how: 'destroy' | 'destroySoon' = 'destroy'): void {
     this.release();
     this.socket[how]();
+    this.closeSimulated();
+  }
+
+  private closeSimulated(): void {
     if (this.client !== null)
       this.context.run.issue({ type: 'externalClose', client: this.client, connection: this.id });
   }

@@ -112,9 +112,24 @@ export class Gateway {
     await port.open();
   }
 
-  /** Closes every client's connection to a broker. */
-  disconnect(brokerId: number): void {
-    for (const connection of this.connections.values()) if (connection.brokerId === brokerId) connection.close();
+  /** Resets every client's connection to a broker. */
+  resetConnections(brokerId: number): void {
+    for (const connection of this.connectionsTo(brokerId)) connection.abort();
+  }
+
+  /** Makes a connection end with a reset instead of a clean close, if it ends before its first response. */
+  resetIfUnanswered(connectionId: number): void {
+    const connection = this.connections.get(connectionId);
+    if (connection?.hasResponded === false) connection.isBroken = true;
+  }
+
+  /** Returns an id that no other simulated connection of this run has. */
+  newConnectionId(): number {
+    return this.nextConnectionId++;
+  }
+
+  private connectionsTo(brokerId: number): Connection[] {
+    return [...this.connections.values()].filter((connection) => connection.brokerId === brokerId);
   }
 
   private endpointOf(brokerId: number): Endpoint {
@@ -142,8 +157,8 @@ export class Gateway {
     const socket = this.options.wrapInTls?.(accepted) ?? accepted;
     this.sockets.add(socket);
     socket.on('close', () => this.sockets.delete(socket));
-    const id = this.nextConnectionId++;
-    this.connections.set(id, new Connection(socket, { id, brokerId }, this.context));
+    const id = this.newConnectionId();
+    this.connections.set(id, new Connection({ tcp: accepted, stream: socket }, { id, brokerId }, this.context));
   }
 
   private onOutput({ connection: id, message }: ExternalOutput): void {
@@ -170,7 +185,11 @@ export class Gateway {
 
   private onAdvanced(): void {
     for (const [brokerId, endpoint] of this.endpoints) {
-      const accepts = acceptsConnections(this.brokerOf(brokerId));
+      const broker = this.brokerOf(brokerId);
+      // A machine that has lost power has forgotten its connections, so it can only reset them once it is back.
+      if (broker?.state.power === 'off')
+        for (const connection of this.connectionsTo(brokerId)) connection.isBroken = true;
+      const accepts = acceptsConnections(broker);
       if (accepts === endpoint.port.isOpen) continue;
       if (accepts) this.reopen(brokerId, endpoint);
       else this.refuse(brokerId, endpoint);
@@ -192,8 +211,7 @@ export class Gateway {
   /** Closes a port. The broker itself ends the connections that it knows of, which are those that sent a request. */
   private refuse(brokerId: number, endpoint: Endpoint): void {
     endpoint.port.close();
-    for (const connection of this.connections.values())
-      if (connection.brokerId === brokerId && !connection.hasSent) connection.reset();
+    for (const connection of this.connectionsTo(brokerId)) if (!connection.hasSent) connection.reset();
   }
 
   private hasDelivered(client: string, { id, brokerId }: Connection): boolean {

@@ -7,6 +7,14 @@ export interface ReceivedRequest {
   readonly brokerId: number;
 }
 
+/** A connection that the broker's side ended before the client had any response beyond the handshake. */
+export interface UnansweredConnection {
+  readonly connection: number;
+  readonly brokerId: number;
+  /** Null if the client had not sent a request yet. */
+  readonly clientId: string | null;
+}
+
 /** A subscriber to what real clients send and receive. Unlike the run's observers, it sees the gateway's own responses. */
 export interface TrafficObserver {
   received?(request: ReceivedRequest): void;
@@ -14,4 +22,5 @@ export interface TrafficObserver {
   sending?(request: ReceivedRequest, machine: string): void;
   /** Is called before a response is written. It is null if the request has none, or its connection closed first. */
   completed?(request: ReceivedRequest, response: ResponseFrame | null): void;
+  endedUnanswered?(connection: UnansweredConnection): void;
 }
