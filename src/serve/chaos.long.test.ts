@@ -3,17 +3,18 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { runCli } from '../cli/cli.ts';
 import { makeRequest, makeResponse } from '../engine/protocol/frames.ts';
 import { fetchRequest } from '../engine/protocol/generated/fetch-request.ts';
-import { groupsOf } from '../projection/groups/project-groups.ts';
 import { temporaryPath } from '../testing/temporary-path.ts';
 import { Chaos } from './chaos/chaos.ts';
 import { reportOf } from './chaos/report.ts';
 import { exitStatusOf } from './chaos/verdict.ts';
 import { serveCluster } from './cluster.ts';
 import { connectProducer, kafkaOf, MODES, sendEach, storedValues } from './kafkajs.test-support.ts';
-import type { Cluster, ClusterOptions } from './run/api.ts';
+import type { Cluster, ClusterDescription, ClusterOptions } from './run/api.ts';
 import { isLeaderUse } from './chaos/broker-use.ts';
 import { fetchResponse, fetchResponsePartitionData } from '../engine/protocol/generated/fetch-response.ts';
 import { buildBatch } from '../engine/protocol/record-batch.ts';
+import { produceRequest } from '../engine/protocol/generated/produce-request.ts';
+import { exchange } from './raw-socket.test-support.ts';
 import { ZERO_UUID } from '../engine/protocol/codec.ts';
 
 const BATCH = buildBatch([{ timestamp: 0, key: null, value: null, headers: [] }], {}, (size) => new Uint8Array(size));
@@ -65,6 +66,17 @@ async function plainProducer(cluster: Cluster) {
   return producer;
 }
 
+/** Sends a batch to orders-0 of a cluster with one broker, as the first request of a new connection. */
+function produce(cluster: Cluster, batch: Uint8Array): Promise<unknown> {
+  const topicData = [{ name: 'orders', topicId: ZERO_UUID, partitionData: [{ index: 0, records: [batch] }] }];
+  return exchange(
+    cluster.bootstrapServers.join(),
+    'Produce',
+    9,
+    produceRequest({ acks: -1, timeoutMs: 5000, topicData }),
+  );
+}
+
 test.each(MODES)('chaos aims at the leader in use, and loses no acks=all record (%s)', async (mode) => {
   const { cluster, chaos, fetchFor } = await startChaos({ mode, controllers: 3 });
   await sendEach(await connectProducer(kafkaOf(cluster)), ['a']);
@@ -72,7 +84,7 @@ test.each(MODES)('chaos aims at the leader in use, and loses no acks=all record 
   const result = chaos.finish(0);
   const uses = result.faults.flatMap((fault) => (fault.type === 'server' ? [isLeaderUse(fault.use)] : []));
   expect(uses.slice(0, 6)).toEqual([true, true, true, true, false, true]);
-  expect(reportOf(result)[0]).toContain('Chaos verdict: PASSED.');
+  expect(reportOf(result)[0]).toMatch(/^Chaos verdict: PASSED.*onsumer "reader" continued after a leader's failure/);
   expect(exitStatusOf(result, { check: true })).toBe(0);
   expect(reportOf({ ...result, status: null })[0]).toContain('INCONCLUSIVE. The command was interrupted.');
   expect(await storedValues(cluster)).toEqual(['a']);
@@ -124,15 +136,69 @@ test('the report says that a topic created during a fault does not tolerate it',
   );
 });
 
-test('chaos makes a stable group rebalance', async () => {
-  const { cluster, run, chaos } = await startChaos({ brokers: 1 });
+test('chaos moves the partition of a stable group, and the recording replays', async () => {
+  const record = temporaryPath('run.jsonl');
+  const { cluster, chaos } = await startChaos({ brokers: 1, record });
   const consumer = kafkaOf(cluster).consumer({ groupId: 'billing', heartbeatInterval: 100, maxWaitTimeInMs: 50 });
   await consumer.connect();
   onTestFinished(() => consumer.disconnect());
   await consumer.subscribe({ topic: 'orders' });
   await consumer.run({ eachMessage: () => Promise.resolve() });
-  await cluster.waitFor(() => groupsOf(run.world).some(({ generationId }) => generationId > 1));
-  expect(chaos.finish(0).faults[0]).toMatchObject({ kind: 'rebalance', clientId: 'shop' });
+  const hasOwner = (clientId: string) => (description: ClusterDescription) =>
+    description.groups[0]?.members.some((member) => member.clientId === clientId && member.assignment.length > 0) ===
+    true;
+  await cluster.waitFor(hasOwner('chaos-member'));
+  await cluster.waitFor(hasOwner('shop'));
+  await consumer.disconnect();
+  expect(reportOf(chaos.finish(0)).join('\n')).toContain(
+    '1 partition of group "billing" moved when an extra member joined',
+  );
+  await cluster.stop();
+  const lines: string[] = [];
+  await runCli(['run', record], { out: (line) => void lines.push(line), err: (line) => void lines.push(line) });
+  expect(lines.join()).toContain('The trace hash matches the recording');
+});
+
+test('a consumer that ends as soon as its leader fails has not been tested', async () => {
+  const { run, chaos, fetchFor } = await startChaos();
+  const command = vi.fn<() => void>();
+  run.subscribe({ command });
+  await fetchFor(50, { isDone: () => command.mock.calls.length > 0 });
+  expect(reportOf(chaos.finish(0))[0]).toContain('INCONCLUSIVE. A leader failed, but no client');
+});
+
+test("a connection whose first response chaos drops is reset, and a failed command's report says so", async () => {
+  const { cluster, chaos } = await startChaos({ brokers: 1 });
+  await expect(produce(cluster, BATCH)).rejects.toMatchObject({ code: 'ECONNRESET' });
+  expect(reportOf(chaos.finish(1)).join('\n')).toMatch(
+    /Faults ended 1 connection before the first response[^]*"raw" to broker 1, after a Produce response/,
+  );
+});
+
+test('a corrupt batch is reported as unchecked', async () => {
+  const { cluster, chaos } = await startChaos({ brokers: 1 });
+  chaos.stopFaults();
+  await produce(cluster, BATCH.with(BATCH.length - 1, 1));
+  expect(reportOf(chaos.finish(0))[0]).toContain('The records of 1 corrupt batch could not be checked.');
+});
+
+test('only the committed records of transactions count as repeats', async () => {
+  const { cluster, chaos } = await startChaos({ brokers: 1 });
+  chaos.stopFaults();
+  const producer = await connectProducer(kafkaOf(cluster), 'shop');
+  for (const [values, end] of [
+    [['a', 'b'], 'abort'],
+    [['a', 'b'], 'commit'],
+    [['b'], 'commit'],
+  ] as const) {
+    const transaction = await producer.transaction();
+    await sendEach(transaction, values);
+    await transaction[end]();
+  }
+  await sendEach(await producer.transaction(), ['a']);
+  expect(reportOf(chaos.finish(0)).join('\n')).toMatch(
+    /\n {2}1 record of "shop" repeated[^]*aborted 1 transaction[^]*left a transaction open/,
+  );
 });
 
 test('writes that the memory budget rejects are a finding, which changes the status only with --check', async () => {

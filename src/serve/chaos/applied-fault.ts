@@ -35,11 +35,34 @@ export interface ClientFault {
   readonly fromUs: InstantUs;
 }
 
-export type AppliedFault = ServerFault | ClientFault;
+/** An attempt to take partitions from the members of a consumer group. */
+export interface GroupFault {
+  readonly type: 'group';
+  readonly kind: 'movePartitions';
+  readonly groupId: string;
+  readonly fromUs: InstantUs;
+  /** Null while the fault lasts. */
+  untilUs: InstantUs | null;
+  hasAddedMember: boolean;
+  evictedClientId: string | null;
+  /** The partitions that the coordinator has assigned to another member than before. */
+  readonly movedPartitions: Set<string>;
+}
+
+export type AppliedFault = ServerFault | ClientFault | GroupFault;
 
 /** Returns a random time between two multiples of the brokers' session timeout, which sets the pace of chaos. */
 export function drawDurationUs(world: World, prng: Prng, [from, to]: readonly [number, number]): number {
   return (from + ((to - from) * prng.below(101)) / 100) * sessionTimeoutMs(world) * 1000;
+}
+
+/** Returns how often a partition was moved, for each group in which one was. */
+export function movedPartitionCounts(faults: readonly AppliedFault[]): Map<string, number> {
+  const moves = faults.filter((fault) => fault.type === 'group').filter((fault) => fault.movedPartitions.size > 0);
+  const counts = new Map<string, number>();
+  for (const { groupId, movedPartitions } of moves)
+    counts.set(groupId, (counts.get(groupId) ?? 0) + movedPartitions.size);
+  return counts;
 }
 
 export function isKill({ kind }: AppliedFault): boolean {

@@ -1,7 +1,7 @@
 import { GROUP_METADATA_TOPIC, TRANSACTION_STATE_TOPIC } from '../../engine/broker/metadata/internal-topics.ts';
 import { topicNameOf } from '../../engine/broker/metadata/metadata-cache.ts';
 import { partitionName } from '../../engine/kernel/partition-name.ts';
-import type { RequestFrame } from '../../engine/protocol/wire.ts';
+import type { RequestFrame, RequestFrameOf } from '../../engine/protocol/wire.ts';
 import { clusterImage } from '../../engine/world/cluster-image.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { runningBrokers } from '../../projection/leaders.ts';
@@ -12,6 +12,10 @@ import { coordinatorFor, coordinatorsOf } from '../inspect/leaders.ts';
 export interface BrokerUse {
   readonly role: 'writeLeader' | 'readLeader' | 'groupCoordinator' | 'transactionCoordinator';
   readonly name: string;
+}
+
+export function keyOfUse({ role, name }: BrokerUse): string {
+  return `${role} ${name}`;
 }
 
 export function isLeaderUse(use: BrokerUse | null): boolean {
@@ -47,10 +51,14 @@ export function hasRole(world: World, { frame, brokerId }: ReceivedRequest, { ro
   const led = clusterImage(world).partitions.filter(({ leader }) => leader === brokerId);
   // A fetch within a session need not name its partitions.
   if (frame.api !== 'Produce') return led.some(({ topic }) => !topic.startsWith('__'));
-  const written = frame.body.topicData.flatMap((topic) =>
+  const written = writtenPartitions(world, frame);
+  return led.some(({ key }) => written.includes(key));
+}
+
+export function writtenPartitions(world: World, { body }: RequestFrameOf<'Produce'>): string[] {
+  return body.topicData.flatMap((topic) =>
     topic.partitionData.map(({ index }) => partitionName(topicNamed(world, topic), index)),
   );
-  return led.some(({ key }) => written.includes(key));
 }
 
 /** Returns the name of a topic that a request gives by name or by id. An unknown id is returned as it is. */

@@ -2,14 +2,16 @@ import { violationsOf } from '../../engine/invariants/checker.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Gateway } from '../gateway/gateway.ts';
 import type { ServedRun } from '../run/served-run.ts';
+import type { ChaosResult } from './chaos-result.ts';
 import { ClientFaults, type ClientFaultOptions } from './client-faults.ts';
 import { ClientOutcomes } from './client-outcomes.ts';
-import { findAnomalies } from './delivery-anomalies.ts';
+import { findDeliveryAnomalies } from './delivery-anomalies.ts';
 import { collectFindings } from './findings.ts';
 import { describeObstacle, fragileTopics } from './obstacles.ts';
+import { findRepeatedRecords } from './repeated-records.ts';
 import { SentBatches } from './sent-batches.ts';
+import { groupSuspectRecords } from './sent-records.ts';
 import { ServerFaults } from './server-faults.ts';
-import type { ChaosResult } from './verdict.ts';
 
 export interface ChaosOptions extends ClientFaultOptions {
   readonly log: (line: string) => void;
@@ -39,7 +41,7 @@ export class Chaos {
     this.options = options;
     this.startUs = run.world.nowUs;
     this.servers = new ServerFaults(run, gateway, options.seed);
-    this.clients = new ClientFaults(run, options);
+    this.clients = new ClientFaults({ run, gateway }, options);
     this.outcomes = new ClientOutcomes(run, ({ acks }) => acks === 1 && !this.sent.isTruncated);
     this.sent = new SentBatches(run);
     gateway.observers.push(this.outcomes, this.sent, {
@@ -67,6 +69,7 @@ export class Chaos {
   /** Starts no further fault until the command is restarted. */
   stopFaults(): void {
     this.isApplyingFaults = false;
+    this.clients.cancelMoves();
   }
 
   /** Ends the current fault and returns the result. The command's status is null if a signal interrupted it. */
@@ -80,6 +83,13 @@ export class Chaos {
     const faults = [...servers.applied, ...this.clients.applied].sort((a, b) => a.fromUs - b.fromUs);
     const clients = [...this.outcomes.clients.values()];
     const untested = [...servers.targets.values()].filter(({ faultCount }) => faultCount === 0);
+    const { batches } = sent;
+    const { assignmentTimesUs, earlyDisconnects } = this.outcomes;
+    const groups = groupSuspectRecords(batches);
+    const anomalies = [
+      ...findDeliveryAnomalies({ batches, groups, finalRestartCount: isObservedToEnd ? sent.restartCount : null }),
+      ...findRepeatedRecords({ batches, groups, assignmentTimesUs }),
+    ];
     return {
       seed: this.options.seed,
       restarts: this.options.restarts,
@@ -88,14 +98,13 @@ export class Chaos {
       stopReason: run.stopReason,
       faults,
       clients,
-      batches: sent.batches,
+      earlyDisconnects,
+      batches,
       checkedRecordLimit: sent.isTruncated ? sent.recordCount : null,
-      findings: collectFindings(
-        clients,
-        findAnomalies(sent.batches, isObservedToEnd ? sent.restartCount : null),
-        faults,
-      ),
+      unreadableBatchCount: sent.unreadableCount,
+      findings: collectFindings(clients, anomalies, faults),
       violations: violationsOf(run.checker),
+      survivors: [...servers.failovers.survivors.values()],
       untested,
       untestable: untested.filter(({ brokerIds }) => [...brokerIds].every((id) => this.exemptBrokers.has(id))),
       obstacle: this.obstacle,

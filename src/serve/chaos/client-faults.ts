@@ -1,17 +1,18 @@
-import { GROUP_METADATA_TOPIC } from '../../engine/broker/metadata/internal-topics.ts';
 import { errorIn } from '../../engine/client/external/activity.ts';
-import { mapGet } from '../../engine/kernel/persistent-map.ts';
+import { required } from '../../engine/kernel/assert.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import { producerId } from '../../engine/protocol/record-batch.ts';
 import type { RequestFrame, RequestFrameOf, ResponseFrame } from '../../engine/protocol/wire.ts';
 import type { CommandFor } from '../../engine/world/command.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { createPrng, type Prng } from '../../simulation/prng.ts';
+import type { Gateway } from '../gateway/gateway.ts';
 import { hasResponse } from '../gateway/pending-faults.ts';
 import type { ReceivedRequest, TrafficObserver } from '../gateway/traffic.ts';
-import { coordinatorFor, coordinatorsOf } from '../inspect/leaders.ts';
 import type { ServedRun } from '../run/served-run.ts';
-import { drawDurationUs, isKill, type ClientFault, type ClientFaultKind } from './applied-fault.ts';
+import { drawDurationUs, isKill, type ClientFault, type ClientFaultKind, type GroupFault } from './applied-fault.ts';
+import { ownersOf, snapshotGroup, type GroupSnapshot } from './group-snapshot.ts';
+import { PartitionMove } from './partition-move.ts';
 
 export interface ClientFaultOptions {
   readonly seed: number;
@@ -29,7 +30,7 @@ interface Schedule {
   hasRecovered: boolean;
 }
 
-type RequestFaultKind = Exclude<ClientFaultKind, 'killAfter'>;
+type RequestFaultKind = Exclude<ClientFaultKind, 'killAfter'> | GroupFault['kind'];
 
 // These times are multiples of the brokers' session timeout. Clients back off from a broker that often disconnects.
 const GAP_IN_FIRST_ROUND = [0.1, 0.3] as const;
@@ -37,24 +38,30 @@ const GAP = [3, 6] as const;
 const GAP_AFTER_RESTART = [0.5, 2] as const;
 /** A consumer is killed at its commit, unless it takes longer than this. The default auto-commit interval is 5 s. */
 const COMMIT_WAIT_US = 6_000_000;
+/** A heartbeat that starts a partition move is held this long, so that its response already reports the rebalance. */
+const HEARTBEAT_DELAY_MS = 150;
 const COMMIT_APIS = new Set(['OffsetCommit', 'EndTxn', 'ShareAcknowledge']);
 const FETCH_APIS = new Set(['Fetch', 'ShareFetch']);
 
-/** Loses requests and responses, forces rebalances, and kills the command at the moments that expose a wrong commit. */
+/** Loses requests and responses, rebalances groups, and kills the command at the moments that expose a wrong commit. */
 export class ClientFaults implements TrafficObserver {
-  readonly applied: ClientFault[] = [];
+  readonly applied: (ClientFault | GroupFault)[] = [];
   private readonly run: ServedRun;
+  private readonly gateway: Gateway;
   private readonly options: ClientFaultOptions;
   private readonly prng: Prng;
   private readonly schedules = new Map<string, Schedule>();
+  /** The latest partition move of each group, by group id. */
+  private readonly moves = new Map<string, PartitionMove>();
   private killCount = 0;
   private commitKillCount = 0;
   /** The earliest time of the next kill. It is null until the command has traffic, and Infinity while it is down. */
   private nextKillUs: InstantUs | null = null;
   private hasFetched = false;
 
-  constructor(run: ServedRun, options: ClientFaultOptions) {
+  constructor({ run, gateway }: { readonly run: ServedRun; readonly gateway: Gateway }, options: ClientFaultOptions) {
     this.run = run;
+    this.gateway = gateway;
     this.options = options;
     this.prng = createPrng(options.seed, 'chaos-clients');
   }
@@ -63,14 +70,21 @@ export class ClientFaults implements TrafficObserver {
     this.nextKillUs = null;
   }
 
+  cancelMoves(): void {
+    for (const move of this.moves.values()) move.cancel();
+  }
+
   sending(request: ReceivedRequest, machine: string): void {
     if (this.nextKillUs === Infinity) return;
     const { frame, connection } = request;
     const kind = this.dueKill(frame) === 'killBefore' ? 'killBefore' : this.nextFault(frame);
     if (kind === null) return;
     const { api, correlationId } = frame;
-    this.apply(kind, request);
-    this.run.issue({ type: 'injectFault', api, ...actionOf(kind, api), clientId: machine, connection, correlationId });
+    if (kind === 'movePartitions') this.startMove(frame);
+    else this.apply(kind, request);
+    const action = actionOf(kind, api);
+    if (action.action.startsWith('drop')) this.gateway.resetIfUnanswered(connection);
+    this.run.issue({ type: 'injectFault', api, ...action, clientId: machine, connection, correlationId });
   }
 
   completed(request: ReceivedRequest, response: ResponseFrame | null): void {
@@ -80,6 +94,20 @@ export class ClientFaults implements TrafficObserver {
     if (schedule !== undefined) schedule.hasRecovered = hasSucceeded || !hasResponse(frame);
     if (hasSucceeded && this.nextKillUs !== Infinity && this.dueKill(frame) === 'killAfter')
       this.apply('killAfter', request);
+  }
+
+  private startMove(heartbeat: RequestFrame): void {
+    const { run, gateway } = this;
+    const groupId = required(groupIdOf(heartbeat), 'a heartbeat to name its group');
+    const move = new PartitionMove({ run, gateway }, required(snapshotGroup(run.world, groupId), 'a stable group'));
+    this.moves.set(groupId, move);
+    this.applied.push(move.fault);
+  }
+
+  /** Returns whether a request is a heartbeat of a group whose partitions are being moved. */
+  private isMoving(frame: RequestFrame): boolean {
+    if (frame.api !== 'Heartbeat' && frame.api !== 'ConsumerGroupHeartbeat') return false;
+    return this.moves.get(frame.body.groupId)?.fault.untilUs === null;
   }
 
   private apply(kind: ClientFaultKind, { frame: { api, clientId, correlationId }, connection }: ReceivedRequest): void {
@@ -121,7 +149,7 @@ export class ClientFaults implements TrafficObserver {
     const { world } = this.run;
     const key = scheduleKeyOf(frame);
     const schedule = this.schedules.get(key) ?? { faultCount: 0, nextUs: 0, hasRecovered: true };
-    if (!schedule.hasRecovered) return null;
+    if (!schedule.hasRecovered || this.isMoving(frame)) return null;
     schedule.nextUs ??= world.nowUs + drawDurationUs(world, this.prng, GAP);
     if (world.nowUs < schedule.nextUs) return null;
     const kinds = faultKindsFor(world, frame);
@@ -138,7 +166,11 @@ export class ClientFaults implements TrafficObserver {
 /** Clients often share a default client id, so their settings and groups keep them apart. */
 function scheduleKeyOf(frame: RequestFrame): string {
   if (frame.api === 'Produce') return `Produce ${frame.body.acks} ${isIdempotent(frame)} ${frame.clientId}`;
-  return `${frame.api} ${'groupId' in frame.body ? frame.body.groupId : frame.clientId}`;
+  return `${frame.api} ${groupIdOf(frame) ?? frame.clientId}`;
+}
+
+function groupIdOf({ body }: RequestFrame): string | null {
+  return 'groupId' in body ? body.groupId : null;
 }
 
 function isIdempotent({ body }: RequestFrameOf<'Produce'>): boolean {
@@ -152,14 +184,9 @@ function faultKindsFor(world: World, frame: RequestFrame): readonly RequestFault
       if (!hasResponse(frame)) return ['dropRequest'];
       // A rejection lets the next batch overtake, which tests nothing if the broker checks sequence numbers.
       return isIdempotent(frame) ? ['dropResponse', 'dropRequest'] : ['dropResponse', 'reject', 'dropRequest'];
-    case 'Heartbeat': {
-      // A classic group rebalances when its leader joins again.
-      const { groupId, memberId } = frame.body;
-      const coordinator = coordinatorFor(coordinatorsOf(world, GROUP_METADATA_TOPIC), groupId);
-      const group = coordinator === null ? undefined : mapGet(coordinator.broker.groupCoordinator.groups, groupId);
-      return group?.state === 'Stable' && group.leaderId === memberId ? ['rebalance'] : [];
-    }
+    case 'Heartbeat':
     case 'ConsumerGroupHeartbeat':
+      return groupFaultKindsFor(snapshotGroup(world, frame.body.groupId), frame.body.memberId);
     case 'ShareGroupHeartbeat':
       return frame.body.memberEpoch > 0 ? ['rebalance'] : [];
     default:
@@ -167,8 +194,23 @@ function faultKindsFor(world: World, frame: RequestFrame): readonly RequestFault
   }
 }
 
-function actionOf(kind: RequestFaultKind, api: string): Pick<CommandFor<'request'>, 'action' | 'error'> {
+/** Returns the faults that a member's heartbeat can start. */
+function groupFaultKindsFor(snapshot: GroupSnapshot | null, memberId: string): readonly RequestFaultKind[] {
+  const member = snapshot?.members.find((candidate) => candidate.memberId === memberId);
+  if (snapshot === null || !snapshot.isStable || member === undefined) return [];
+  const { consumer, leaderId } = snapshot.group;
+  const moves: RequestFaultKind[] = ownersOf(snapshot).size > 0 ? ['movePartitions'] : [];
+  // A static member cannot rejoin after a pretended fencing, because the coordinator still reserves its instance id.
+  if (consumer !== null) return member.isStatic ? moves : [...moves, 'rebalance'];
+  if (memberId !== leaderId) return [];
+  // A classic group without partitions, such as that of Kafka Connect's workers, rebalances when its leader joins again.
+  return moves.length > 0 ? moves : ['rebalance'];
+}
+
+function actionOf(kind: RequestFaultKind, api: string): Pick<CommandFor<'request'>, 'action' | 'error' | 'delayMs'> {
   switch (kind) {
+    case 'movePartitions':
+      return { action: 'delayRequest', delayMs: HEARTBEAT_DELAY_MS };
     case 'dropResponse':
       return { action: 'dropResponse' };
     case 'dropRequest':

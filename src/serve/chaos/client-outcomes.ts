@@ -1,3 +1,4 @@
+import { CONSUMER } from '../../engine/broker/group-coordinator/subscriptions.ts';
 import { errorIn } from '../../engine/client/external/activity.ts';
 import { partitionKey, type EventOf, type PermittedLoss } from '../../engine/invariants/invariant.ts';
 import { currentPartitionKey } from '../../engine/invariants/topic-identities.ts';
@@ -5,8 +6,8 @@ import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
 import type { RunObserver, ServedRun } from '../run/served-run.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import type { ReceivedRequest, TrafficObserver } from '../gateway/traffic.ts';
-import type { ResponseFrame } from '../../engine/protocol/wire.ts';
+import type { ReceivedRequest, TrafficObserver, UnansweredConnection } from '../gateway/traffic.ts';
+import type { RequestFrame, ResponseFrame } from '../../engine/protocol/wire.ts';
 
 export interface ClientOutcome {
   readonly clientId: string;
@@ -14,6 +15,8 @@ export interface ClientOutcome {
   hasFetched: boolean;
   hasTransactions: boolean;
   abortCount: number;
+  /** The consumer groups that the client has tried to join. */
+  readonly groupIds: Set<string>;
   /** The number of error responses by API and error. */
   readonly errors: Map<string, number>;
   readonly lost: LostRange[];
@@ -30,6 +33,10 @@ export interface LostRange {
   count: number;
 }
 
+export interface EarlyDisconnect extends UnansweredConnection {
+  readonly atUs: InstantUs;
+}
+
 type Acknowledgement = EventOf<'RecordsAcknowledged'>;
 
 /** A log loses only its tail, so at least this many of a partition's latest acknowledgements are kept, and not all. */
@@ -39,6 +46,9 @@ const KEPT_BATCHES = 50_000;
 export class ClientOutcomes implements RunObserver, TrafficObserver {
   /** The outcomes by client id. */
   readonly clients = new Map<string, ClientOutcome>();
+  readonly earlyDisconnects: EarlyDisconnect[] = [];
+  /** The times at which a consumer received an assignment. */
+  readonly assignmentTimesUs: InstantUs[] = [];
   private readonly run: ServedRun;
   private readonly clientIdOfMachine = new Map<string, string>();
   private readonly acknowledged = new Map<string, Acknowledgement[]>();
@@ -60,12 +70,20 @@ export class ClientOutcomes implements RunObserver, TrafficObserver {
     const client = this.outcomeOf(frame.clientId);
     client.hasFetched ||= frame.api === 'Fetch' || frame.api === 'ShareFetch';
     client.hasTransactions ||= frame.api === 'Produce' && Boolean(frame.body.transactionalId);
+    const groupId = joinedGroupOf(frame);
+    if (groupId !== null) client.groupIds.add(groupId);
+  }
+
+  endedUnanswered(connection: UnansweredConnection): void {
+    this.earlyDisconnects.push({ ...connection, atUs: this.run.world.nowUs });
   }
 
   completed({ frame }: ReceivedRequest, response: ResponseFrame | null): void {
     const error = response === null ? null : errorIn(response);
     if (frame.api === 'EndTxn' && !frame.body.committed && response !== null && error === null)
       this.outcomeOf(frame.clientId).abortCount += 1;
+    if (response !== null && error === null && hasAssignment(response))
+      this.assignmentTimesUs.push(this.run.world.nowUs);
     const what = `${frame.api}: ${error}`;
     if (error === null) return;
     const { errors } = this.outcomeOf(frame.clientId);
@@ -91,6 +109,7 @@ export class ClientOutcomes implements RunObserver, TrafficObserver {
       hasFetched: false,
       hasTransactions: false,
       abortCount: 0,
+      groupIds: new Set(),
       errors: new Map(),
       lost: [],
     };
@@ -142,4 +161,15 @@ export class ClientOutcomes implements RunObserver, TrafficObserver {
     }
     this.acknowledged.set(loss.partition, kept);
   }
+}
+
+function joinedGroupOf(frame: RequestFrame): string | null {
+  if (frame.api === 'JoinGroup') return frame.body.protocolType === CONSUMER ? frame.body.groupId : null;
+  return frame.api === 'ConsumerGroupHeartbeat' ? frame.body.groupId : null;
+}
+
+function hasAssignment(response: ResponseFrame): boolean {
+  return (
+    response.api === 'SyncGroup' || (response.api === 'ConsumerGroupHeartbeat' && response.body.assignment !== null)
+  );
 }

@@ -1,5 +1,6 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import type { AppliedFault, ServerFaultKind } from './applied-fault.ts';
+import { listWithAnd, pluralize } from '../../projection/words-en.ts';
+import type { AppliedFault, GroupFault, ServerFaultKind } from './applied-fault.ts';
 import type { BrokerUse } from './broker-use.ts';
 
 const SERVER_FAULTS: Readonly<Record<ServerFaultKind, string>> = {
@@ -30,6 +31,7 @@ export function describeUse({ role, name }: BrokerUse): string {
 /** Returns a fault as a clause without its time, such as `b1 was killed`. */
 export function describeFault(fault: AppliedFault): string {
   if (fault.type === 'server') return `${fault.machine} ${SERVER_FAULTS[fault.kind]}`;
+  if (fault.type === 'group') return describeMove(fault);
   const client = JSON.stringify(fault.clientId);
   const message = `${/^[AEIOU]/.test(fault.api) ? 'an' : 'a'} ${fault.api}`;
   switch (fault.kind) {
@@ -48,10 +50,20 @@ export function describeFault(fault: AppliedFault): string {
   }
 }
 
+function describeMove({ groupId, hasAddedMember, evictedClientId, movedPartitions: { size } }: GroupFault): string {
+  const changes = [
+    ...(hasAddedMember ? ['an extra member joined'] : []),
+    ...(evictedClientId === null ? [] : [`${JSON.stringify(evictedClientId)} was evicted`]),
+  ];
+  const moved = `${size === 0 ? 'no partition' : pluralize(size, 'partition')} of group ${JSON.stringify(groupId)} moved`;
+  return changes.length === 0 ? moved : `${moved} when ${listWithAnd(changes)}`;
+}
+
 /** Returns a fault's line in the timeline. */
 export function faultLine(fault: AppliedFault): string {
   if (fault.type === 'client') return `${formatSeconds(fault.fromUs)}: ${describeFault(fault)}`;
   const end = fault.untilUs === null ? 'the end' : formatSeconds(fault.untilUs);
+  if (fault.type === 'group') return `${formatSeconds(fault.fromUs)} to ${end}: ${describeFault(fault)}`;
   const use = fault.use === null ? 'the controller' : describeUse(fault.use);
   return `${formatSeconds(fault.fromUs)} to ${end}: ${describeFault(fault)} (${use})`;
 }

@@ -1,7 +1,7 @@
+import type { Anomaly, AnomalyKind } from './anomaly.ts';
 import type { AppliedFault, ServerFault } from './applied-fault.ts';
 import type { ClientOutcome } from './client-outcomes.ts';
-import type { Anomaly, AnomalyKind } from './delivery-anomalies.ts';
-import { storedOffset, type SentBatch } from './sent-batches.ts';
+import { storedOffset, type SentBatch } from './sent-batch.ts';
 
 /** Records of one producer that went wrong in one way. */
 export interface Finding {
@@ -54,14 +54,18 @@ export function collectFindings(
         { ...range, fault: fault?.brokerId === brokerId ? fault : null, error: null },
       );
     }
-  for (const { kind, batch, count } of anomalies) {
+  for (const { kind, batch, count, wait } of anomalies) {
     const { clientId, acks, partition } = batch;
-    const error = batch.error === 'NONE' ? null : batch.error;
-    const fault = clientFaultOf(batch, faults) ?? serverFaultOf({ ...batch, error }, ofServers) ?? null;
+    // A resent record was stored in the end, so an error of its first attempt explains nothing.
+    const error = batch.error === 'NONE' || kind === 'resent' ? null : batch.error;
+    const fault =
+      wait === undefined
+        ? (clientFaultOf(batch, faults) ?? serverFaultOf({ ...batch, error }, ofServers))
+        : faultDuring(wait, batch, faults);
     add(
       { kind, clientId, acks, isIdempotent: batch.producer !== null },
       {
-        fault,
+        fault: fault ?? null,
         error,
         partition,
         fromOffset: kind === 'lost' ? (batch.append?.offset ?? null) : storedOffset(batch),
@@ -70,6 +74,23 @@ export function collectFindings(
     );
   }
   return [...findings.values()];
+}
+
+export function recordCountOf(findings: readonly Finding[]): number {
+  return findings.flatMap(({ cases }) => cases).reduce((sum, { count }) => sum + count, 0);
+}
+
+/** Returns the fault that kept a producer waiting. Its record may have stayed in the client until that fault was over. */
+function faultDuring(
+  wait: NonNullable<Anomaly['wait']>,
+  { clientId }: SentBatch,
+  faults: readonly AppliedFault[],
+): AppliedFault | undefined {
+  const earlier = faults.filter(({ fromUs }) => fromUs <= wait.untilUs);
+  return (
+    earlier.findLast((fault) => fault.type === 'server' && (fault.untilUs === null || fault.untilUs >= wait.fromUs)) ??
+    earlier.findLast((fault) => fault.type === 'client' && fault.clientId === clientId && fault.fromUs >= wait.fromUs)
+  );
 }
 
 /** Returns the fault that rejected a batch or closed its connection. */

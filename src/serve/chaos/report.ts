@@ -1,10 +1,15 @@
 import { pluralize } from '../../projection/words-en.ts';
-import { isKill, type AppliedFault } from './applied-fault.ts';
-import type { ClientOutcome } from './client-outcomes.ts';
+import { decideVerdict } from '../../scenario/verdict.ts';
+import { FAILURE_KINDS, type AnomalyKind, type FailureKind } from './anomaly.ts';
+import { isKill, movedPartitionCounts, type AppliedFault } from './applied-fault.ts';
+import type { ChaosResult } from './chaos-result.ts';
+import type { ClientOutcome, EarlyDisconnect } from './client-outcomes.ts';
 import { describeFault, describeUse, faultLine, formatSeconds } from './describe-fault.ts';
-import type { Finding, FindingCase } from './findings.ts';
+import { describeFailedRecords, describeMissed, describeVerdict } from './describe-verdict.ts';
+import { recordCountOf, type Finding, type FindingCase } from './findings.ts';
 import { describeFragileTopics } from './obstacles.ts';
-import { describeFailures, isFailure, recordCountOf, verdictOf, type ChaosResult } from './verdict.ts';
+import { storedOffset } from './sent-batch.ts';
+import { checksOf, type MissedCheck } from './verdict.ts';
 
 const MAX_LISTED = 20;
 const MAX_CASES = 5;
@@ -13,22 +18,37 @@ const ROUTINE_ERROR =
   /^Metadata: (LEADER_NOT_AVAILABLE|UNKNOWN_TOPIC_OR_PARTITION)$|: (COORDINATOR_NOT_AVAILABLE|COORDINATOR_LOAD_IN_PROGRESS|NOT_COORDINATOR|CONCURRENT_TRANSACTIONS)$/;
 /** More routine errors than this suggest a client that is stuck. */
 const MAX_ROUTINE_ERRORS = 50;
-const DOUBTS: Partial<Record<Finding['kind'], string>> = {
+const DOUBTS: Readonly<Record<Exclude<AnomalyKind, FailureKind>, string>> = {
+  repeated:
+    'repeated the key and value of an earlier record in the log. Unless that is intended, the application sends records twice, for example after a timeout, a rebalance or a restart.',
   ambiguous: 'may be missing or duplicated. Other records have equal contents, so retries cannot be recognized.',
   interrupted: 'had been neither acknowledged nor stored when the command was killed or the check ended.',
   invalid: 'could not be stored, being too large or invalid. Check that the application handles that error.',
 };
+/** A restarted broker resets the connections from before its failure within this time. */
+const RESET_DELAY_US = 1_000_000;
 const SAFE_SETTINGS = 'Set acks=all and enable.idempotence=true';
 
 /** Returns the lines of the report, of which the first is the verdict. */
 export function reportOf(result: ChaosResult): string[] {
   const { seed, findings, violations, faults, clients } = result;
-  const { outcome, reason } = verdictOf(result);
-  const warnings = [...limited(coverageWarnings(result, reason)), ...limited(settingWarnings(result))];
+  const checks = checksOf(result);
+  const verdict = decideVerdict(checks);
+  const { outcome } = verdict;
+  const warnings = [
+    ...limited(recordWarnings(result)),
+    ...limited(coverageWarnings(result, checks.unchecked)),
+    ...limited(settingWarnings(result)),
+  ];
   return [
-    `Chaos verdict: ${outcome.toUpperCase()}. ${reason}${outcome === 'passed' && warnings.length > 0 ? ' See the warnings.' : ''}`,
-    ...section('Findings', [...findings.filter(isFailure).flatMap(findingLines), ...commandLines(result)]),
+    `Chaos verdict: ${outcome.toUpperCase()}. ${describeVerdict(verdict)}${outcome === 'passed' && warnings.length > 0 ? ' See the warnings.' : ''}`,
+    ...section('Findings', [
+      ...findings.flatMap(findingLines),
+      ...commandLines(result),
+      ...earlyDisconnectLines(result),
+    ]),
     ...section('Violated invariants', limited(violations.map(({ invariant, detail }) => `${invariant}: ${detail}`))),
+    ...section('Not checked', outcome === 'failed' ? limited(checks.unchecked.map(describeMissed)) : []),
     ...section('Warnings', warnings),
     ...section('Only the application can check', applicationChecks(result)),
     ...section(`Faults of seed ${seed}`, limited(faults.map(faultLine), 2 * MAX_LISTED)),
@@ -52,10 +72,15 @@ function withTime(fault: AppliedFault): string {
   return `${describeFault(fault)} at ${formatSeconds(fault.fromUs)}`;
 }
 
+function isFailure(kind: AnomalyKind): kind is FailureKind {
+  return FAILURE_KINDS.some((failure) => failure === kind);
+}
+
 function findingLines(finding: Finding): string[] {
-  const { clientId, acks, cases } = finding;
+  const { kind, clientId, acks, cases } = finding;
+  if (!isFailure(kind)) return [];
   return [
-    `Producer ${JSON.stringify(clientId)} (acks=${acks === -1 ? 'all' : acks}): ${describeFailures([finding]).join()}.`,
+    `Producer ${JSON.stringify(clientId)} (acks=${acks === -1 ? 'all' : acks}): ${describeFailedRecords(kind, recordCountOf([finding]))}.`,
     ...indented([...limited(cases.map(caseLine), MAX_CASES), `Fix: ${fixFor(finding)}`]),
   ];
 }
@@ -68,6 +93,8 @@ function caseLine({ count, partition, fromOffset, fault, error }: FindingCase): 
 
 function fixFor({ kind, acks, isIdempotent, cases }: Finding): string {
   if (acks === 0) return `${SAFE_SETTINGS}. With acks=0, a producer never learns that a write failed.`;
+  if (kind === 'resent')
+    return 'Do not send a record or a transaction again while the result of the first is unknown. Let the client library retry, and wait for its result, because a record with a new sequence number counts as a new one.';
   if (kind === 'lost')
     return acks === 1
       ? `${SAFE_SETTINGS}. With acks=1, a leader acknowledges records that no follower has.`
@@ -93,6 +120,7 @@ function commandLines({ status, endUs, faults, clients }: ChaosResult): string[]
   if (faults.length === 0) return [`${exit}, before any fault. Try it without --chaos.`];
   const suspects = new Set([
     faults.findLast((fault) => fault.type === 'server'),
+    faults.findLast((fault) => fault.type === 'group' && fault.movedPartitions.size > 0),
     faults.at(-1),
     ...faults.filter(isKill),
   ]);
@@ -107,34 +135,83 @@ function commandLines({ status, endUs, faults, clients }: ChaosResult): string[]
             'Fix, if records were processed twice: make processing idempotent, or use transactions.',
           ]
         : []),
+      ...(movedPartitionCounts(faults).size > 0
+        ? [
+            'Fix, if records were skipped when a partition moved: commit only processed records, or finish the queued ones when a partition is revoked.',
+          ]
+        : []),
       'Fix, if an error ended it: retry a send or a commit that fails during a failover or a rebalance.',
     ]),
   ];
 }
 
+/** Explains the failure of a client that takes a connection's early end for a sign of wrong security settings. */
+function earlyDisconnectLines({ status, earlyDisconnects, faults }: ChaosResult): string[] {
+  if (status === null || status === 0) return [];
+  const lines = earlyDisconnects.flatMap((disconnect) => {
+    const fault = faults.findLast((candidate) => hasCaused(candidate, disconnect));
+    const { clientId, brokerId, atUs } = disconnect;
+    const client = clientId === null ? 'a client' : JSON.stringify(clientId);
+    return fault === undefined
+      ? []
+      : `${formatSeconds(atUs)}: ${client} to broker ${brokerId}, after ${withTime(fault)}`;
+  });
+  if (lines.length === 0) return [];
+  return [
+    `Faults ended ${pluralize(lines.length, 'connection')} before the first response. A client may report that as missing TLS or SASL, and not retry:`,
+    ...indented([
+      ...limited(lines.toReversed(), MAX_CASES),
+      'Fix, if such an error ended the command: retry it. With franz-go, set kgo.AlwaysRetryEOF().',
+    ]),
+  ];
+}
+
+function hasCaused(fault: AppliedFault, { connection, brokerId, atUs }: EarlyDisconnect): boolean {
+  if (fault.type === 'group' || fault.fromUs > atUs) return false;
+  if (fault.type === 'client') return fault.connection === connection && fault.kind.startsWith('drop');
+  return fault.brokerId === brokerId && (fault.untilUs === null || atUs <= fault.untilUs + RESET_DELAY_US);
+}
+
+/** Warns about the records that may or may not be a bug, which only the application's author can know. */
+function recordWarnings({ findings, clients, batches, faults }: ChaosResult): string[] {
+  const warnings = findings.flatMap((finding) =>
+    isFailure(finding.kind)
+      ? []
+      : `${pluralize(recordCountOf([finding]), 'record')} of ${JSON.stringify(finding.clientId)} ${DOUBTS[finding.kind]}`,
+  );
+  for (const { clientId, abortCount } of clients)
+    if (abortCount > 0)
+      warnings.push(`Producer ${JSON.stringify(clientId)} aborted ${pluralize(abortCount, 'transaction')}.`);
+  const killCount = faults.filter(isKill).length;
+  const uncommitted = batches.filter(
+    (batch) =>
+      batch.transaction?.outcome === 'open' && batch.restartCount === killCount && storedOffset(batch) !== null,
+  );
+  for (const clientId of new Set(uncommitted.map((batch) => batch.clientId)))
+    warnings.push(`Producer ${JSON.stringify(clientId)} left a transaction open, so its records were not committed.`);
+  return warnings;
+}
+
 /** Warns about what was not tested, and about faults that went beyond what the settings tolerate. */
-function coverageWarnings(result: ChaosResult, verdict: string): string[] {
-  const { faults, obstacle, untested, restarts, checkedRecordLimit, findings } = result;
+function coverageWarnings(result: ChaosResult, unchecked: readonly MissedCheck[]): string[] {
+  const { faults, obstacle, untested, restarts, clients } = result;
   const warnings = faults.flatMap((fault) =>
     fault.type === 'server' && fault.fragileTopics.length > 0
       ? `A fault exceeded what the settings tolerate. After ${withTime(fault)}, a new or changed topic came to depend on it: ${describeFragileTopics(fault.fragileTopics)}`
       : [],
   );
-  if (obstacle !== null && !verdict.includes(obstacle)) warnings.push(obstacle);
+  if (obstacle !== null && !unchecked.some((check) => 'obstacle' in check)) warnings.push(obstacle);
   if (untested.length > 0)
     warnings.push(`No server fault was aimed at ${limited(untested.map(describeUse), MAX_CASES).join(', ')}.`);
   const killCount = faults.filter(isKill).length;
-  if (killCount < restarts) warnings.push(`The command ended after ${killCount} of ${pluralize(restarts, 'restart')}.`);
-  if (checkedRecordLimit !== null)
-    warnings.push(`Beyond the first ${checkedRecordLimit} records, only the loss of acknowledged ones was checked.`);
-  for (const finding of findings) {
-    const doubt = DOUBTS[finding.kind];
-    if (doubt !== undefined)
-      warnings.push(`${pluralize(recordCountOf([finding]), 'record')} of ${JSON.stringify(finding.clientId)} ${doubt}`);
-  }
-  for (const { clientId, abortCount } of result.clients)
-    if (abortCount > 0)
-      warnings.push(`Producer ${JSON.stringify(clientId)} aborted ${pluralize(abortCount, 'transaction')}.`);
+  if (killCount > 0 && killCount < restarts)
+    warnings.push(`The command ended after ${killCount} of ${pluralize(restarts, 'restart')}.`);
+  const moved = movedPartitionCounts(faults);
+  for (const groupId of new Set(clients.flatMap(({ groupIds }) => [...groupIds])))
+    if (!moved.has(groupId))
+      warnings.push(
+        `No partition of group ${JSON.stringify(groupId)} was moved, so work that is dropped in a rebalance would not show. Keep its members running for longer.`,
+      );
   return warnings;
 }
 
@@ -154,7 +231,7 @@ function applicationChecks({ clients, batches, faults }: ChaosResult): string[] 
   const checks: string[] = [];
   const hasTransactions = clients.some((client) => client.hasTransactions);
   const wasKilled = faults.some(isKill);
-  if (batches.length > 0 || hasTransactions)
+  if (batches.length > 0)
     checks.push('that every record was sent. A send that fails inside the client never reaches a broker.');
   if (batches.length > 0 && wasKilled) checks.push('whether it may send a record again after a restart.');
   if (hasTransactions)

@@ -16,6 +16,7 @@ import {
 import type { ReceivedRequest, TrafficObserver } from '../gateway/traffic.ts';
 import type { ServedRun } from '../run/served-run.ts';
 import { drawDurationUs, type ServerFault, type ServerFaultKind } from './applied-fault.ts';
+import { Failovers } from './failovers.ts';
 import { fragileTopics } from './obstacles.ts';
 import { type BrokerUse, isLeaderUse, brokerUseOf, hasRole } from './broker-use.ts';
 import type { Gateway } from '../gateway/gateway.ts';
@@ -46,6 +47,7 @@ const CONTROLLER_PERIOD = 5;
 export class ServerFaults implements TrafficObserver {
   readonly applied: ServerFault[] = [];
   readonly targets = new Map<string, Target>();
+  readonly failovers: Failovers;
   private readonly run: ServedRun;
   private readonly gateway: Gateway;
   /** The ids of the clients that have received records. A fault tests nothing of a consumer that has none. */
@@ -60,6 +62,7 @@ export class ServerFaults implements TrafficObserver {
   constructor(run: ServedRun, gateway: Gateway, seed: number) {
     this.gateway = gateway;
     this.run = run;
+    this.failovers = new Failovers(run.world);
     this.prng = createPrng(seed, 'chaos');
     run.subscribe({ advanced: () => this.step() });
   }
@@ -83,9 +86,12 @@ export class ServerFaults implements TrafficObserver {
     this.step();
   }
 
-  completed({ frame: { clientId } }: ReceivedRequest, response: ResponseFrame | null): void {
-    if (response === null || this.readers.has(clientId)) return;
-    if (withFetched(null, response) !== null) this.readers.add(clientId);
+  completed(request: ReceivedRequest, response: ResponseFrame | null): void {
+    const { clientId } = request.frame;
+    if (response !== null && !this.readers.has(clientId) && withFetched(null, response) !== null)
+      this.readers.add(clientId);
+    const use = this.testableUseOf(request.frame);
+    if (use !== null && isLeaderUse(use)) this.failovers.completed(use, request, response);
   }
 
   /** Plays the current fault to its end at full speed, because a loss shows only once there is a new leader. */
@@ -101,9 +107,14 @@ export class ServerFaults implements TrafficObserver {
     this.readySinceUs = this.run.world.nowUs;
   }
 
-  private targetOf(frame: RequestFrame): Target | null {
+  private testableUseOf(frame: RequestFrame): BrokerUse | null {
     const use = brokerUseOf(frame);
-    if (use === null || (use.role === 'readLeader' && !this.readers.has(use.name))) return null;
+    return use?.role === 'readLeader' && !this.readers.has(use.name) ? null : use;
+  }
+
+  private targetOf(frame: RequestFrame): Target | null {
+    const use = this.testableUseOf(frame);
+    if (use === null) return null;
     if (this.targets.size === 0 && !isLeaderUse(use)) return null;
     if (this.targets.size === 0) this.steps = this.wait(FIRST_DELAY);
     const acks = frame.api === 'Produce' ? frame.body.acks : -1;
@@ -161,6 +172,7 @@ export class ServerFaults implements TrafficObserver {
       fragileTopics: [],
     };
     this.applied.push(fault);
+    this.failovers.faultStarting(fault);
     if (target !== null) target.faultCount += 1;
     if (kind === 'isolateThenKill') yield* this.isolateThenKill(machine);
     else yield* this.fail(machine, kind);

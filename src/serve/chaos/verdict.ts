@@ -1,108 +1,140 @@
-import type { InvariantViolation } from '../../engine/invariants/invariant.ts';
-import type { InstantUs } from '../../engine/kernel/units.ts';
-import { pluralize } from '../../projection/words-en.ts';
-import { type AppliedFault } from './applied-fault.ts';
-import type { ClientOutcome } from './client-outcomes.ts';
-import type { Finding } from './findings.ts';
-import type { SentBatch } from './sent-batches.ts';
-import { type BrokerUse, isLeaderUse } from './broker-use.ts';
-import { describeUse } from './describe-fault.ts';
+import { required } from '../../engine/kernel/assert.ts';
+import { decideVerdict, type Checks, type Verdict } from '../../scenario/verdict.ts';
+import { FAILURE_KINDS, type AnomalyKind, type FailureKind } from './anomaly.ts';
+import { isKill, movedPartitionCounts } from './applied-fault.ts';
+import { isLeaderUse, type BrokerUse } from './broker-use.ts';
+import type { ChaosResult } from './chaos-result.ts';
+import { recordCountOf } from './findings.ts';
+import { isStored, type SentBatch } from './sent-batch.ts';
 
-export interface ChaosResult {
-  readonly seed: number;
-  /** The number of restarts that were requested. */
-  readonly restarts: number;
-  /** The command's exit status, or null if a signal interrupted it. */
-  readonly status: number | null;
-  readonly endUs: InstantUs;
-  /** Why the cluster stopped before the command ended, or null. */
-  readonly stopReason: string | null;
-  readonly faults: readonly AppliedFault[];
-  readonly clients: readonly ClientOutcome[];
-  readonly batches: readonly SentBatch[];
-  /** The number of records in `batches` if later ones were left out, or null. */
-  readonly checkedRecordLimit: number | null;
-  readonly findings: readonly Finding[];
-  readonly violations: readonly InvariantViolation[];
-  /** The leaders and coordinators in use at which no fault was aimed. */
-  readonly untested: readonly BrokerUse[];
-  /** Those of them whose brokers the settings exempt from faults. */
-  readonly untestable: readonly BrokerUse[];
-  readonly obstacle: string | null;
-}
+/** The way in which records were sent, which decides what can be checked about them. */
+export type RecordScope = 'acknowledged' | 'withoutAcks' | 'transactional';
 
-export interface Verdict {
-  readonly outcome: 'passed' | 'failed' | 'inconclusive';
-  readonly reason: string;
-}
+export type RecordCheck = 'lost' | 'missing' | 'duplicated' | 'reordered';
 
-const FAILURES = {
-  lost: 'acknowledged and then lost',
-  neverStored: 'never stored',
-  duplicated: 'duplicated',
-  reordered: 'reordered',
-} as const;
-
-export function isFailure(finding: Finding): boolean {
-  return finding.kind in FAILURES;
-}
-
-export function recordCountOf(findings: readonly Finding[]): number {
-  return findings.flatMap(({ cases }) => cases).reduce((sum, { count }) => sum + count, 0);
-}
-
-/** Returns a clause such as `3 records were duplicated` for each kind of failure among some findings. */
-export function describeFailures(findings: readonly Finding[]): string[] {
-  return Object.entries(FAILURES).flatMap(([kind, text]) => {
-    const count = recordCountOf(findings.filter((finding) => finding.kind === kind));
-    // A request that a closed connection kept from arriving cannot be counted.
-    const bound = kind === 'neverStored' || kind === 'reordered' ? 'at least ' : '';
-    return count === 0 ? [] : [`${bound}${pluralize(count, 'record')} ${count === 1 ? 'was' : 'were'} ${text}`];
-  });
-}
-
-export function verdictOf(result: ChaosResult): Verdict {
-  const { status, findings, violations, faults } = result;
-  const failures = [
-    ...describeFailures(findings),
-    ...(violations.length > 0 ? ["the cluster violated one of Kafka's guarantees"] : []),
-    ...(status === null || status === 0 ? [] : [`the command exited with status ${status}`]),
-  ];
-  if (failures.length > 0)
-    return {
-      outcome: 'failed',
-      reason: failures.map((one) => `${one.charAt(0).toUpperCase()}${one.slice(1)}.`).join(' '),
+export type PassedCheck =
+  | { readonly kind: 'command'; readonly faultCount: number }
+  | { readonly kind: 'failover'; readonly survivors: readonly BrokerUse[] }
+  | { readonly kind: 'partitionMoves'; readonly groupId: string; readonly count: number }
+  | { readonly kind: 'restarts'; readonly count: number }
+  | {
+      readonly kind: 'records';
+      readonly scope: RecordScope;
+      readonly count: number;
+      readonly checks: readonly RecordCheck[];
     };
-  const doubt = untestedReason(result) ?? uncheckedReason(result);
-  if (doubt !== null) return { outcome: 'inconclusive', reason: doubt };
+
+export type FailedCheck =
+  | { readonly kind: 'records'; readonly anomaly: FailureKind; readonly count: number }
+  | { readonly kind: 'invariants' }
+  | { readonly kind: 'command'; readonly status: number };
+
+export type MissedCheck =
+  | { readonly kind: 'noClient' | 'noRecords' | 'endedBeforeFault' | 'endedDuringFault' }
+  | { readonly kind: 'noExpendableLeader'; readonly obstacle: string }
+  | { readonly kind: 'exemptLeader'; readonly use: BrokerUse; readonly obstacle: string }
+  | { readonly kind: 'weakAcksUntested'; readonly clientId: string }
+  | { readonly kind: 'noRestart' | 'interrupted' | 'ambiguousRetries' }
+  | { readonly kind: 'clusterStopped'; readonly reason: string }
+  | { readonly kind: 'recordLimit' | 'unreadableBatches'; readonly count: number };
+
+export type ChaosVerdict = Verdict<PassedCheck, FailedCheck, MissedCheck>;
+
+/** With acks=0 there is no retry that could be overtaken, and an aborted transaction may be redone in any order. */
+const RECORD_CHECKS: Readonly<Record<RecordScope, readonly RecordCheck[]>> = {
+  acknowledged: ['lost', 'duplicated', 'reordered'],
+  withoutAcks: ['missing', 'duplicated'],
+  transactional: ['lost', 'duplicated'],
+};
+
+/** The anomalies that keep a check from holding. A repeat may be intended, but it is a duplicate in the log. */
+const CONTRADICTIONS: Readonly<Record<RecordCheck, readonly AnomalyKind[]>> = {
+  lost: ['lost', 'neverStored', 'ambiguous'],
+  missing: ['neverStored'],
+  duplicated: ['duplicated', 'resent', 'repeated', 'ambiguous'],
+  reordered: ['reordered'],
+};
+
+export function checksOf(result: ChaosResult): Checks<PassedCheck, FailedCheck, MissedCheck> {
   return {
-    outcome: 'passed',
-    reason: `The command succeeded through ${pluralize(faults.length, 'fault')}, and no lost, duplicated or reordered record was found.`,
+    checked: [...survivedFaults(result), ...recordChecks(result)],
+    failed: failedChecks(result),
+    unchecked: [...missedFailovers(result), ...missedObservations(result)],
   };
-}
-
-/** Returns why the faults missed the leaders in use, or null if they did not. */
-function untestedReason({ faults, clients, untested, untestable, obstacle }: ChaosResult): string | null {
-  const exempt = untestable.find(isLeaderUse);
-  if (exempt !== undefined) return `No fault could hit ${describeUse(exempt)}. ${obstacle}`;
-  if (faults.some((fault) => fault.type === 'server' && isLeaderUse(fault.use))) return null;
-  if (clients.length === 0)
-    return 'Nothing was tested, because no client connected. The command must use KAFKA_BOOTSTRAP_SERVERS.';
-  if (!untested.some(isLeaderUse)) return 'No leader was tested, because no client wrote or read a record.';
-  if (obstacle !== null) return `No leader was tested. ${obstacle}`;
-  return 'No leader was tested, because the clients finished before a fault could hit one. Keep them busy for longer, with all brokers up.';
-}
-
-function uncheckedReason({ status, stopReason, findings }: ChaosResult): string | null {
-  if (status === null) return 'The command was interrupted.';
-  if (stopReason !== null) return `${stopReason} Chaos needs it until after the command has ended.`;
-  if (findings.some(({ kind }) => kind === 'ambiguous'))
-    return 'Sends failed, and their retries cannot be distinguished from other records with equal contents. Give each record a unique key or value.';
-  return null;
 }
 
 /** Returns the exit status for a command that succeeded. Without `--check`, only a loss or a violation makes it 1. */
 export function exitStatusOf(result: ChaosResult, { check = false }: { readonly check?: boolean }): number {
-  if (check) return verdictOf(result).outcome === 'passed' ? 0 : 1;
+  if (check) return decideVerdict(checksOf(result)).outcome === 'passed' ? 0 : 1;
   return result.violations.length > 0 || result.findings.some(({ kind }) => kind === 'lost') ? 1 : 0;
+}
+
+function survivedFaults({ status, faults, survivors }: ChaosResult): PassedCheck[] {
+  if (status !== 0) return [];
+  const checks: PassedCheck[] = [{ kind: 'command', faultCount: faults.length }];
+  if (survivors.length > 0) checks.push({ kind: 'failover', survivors });
+  for (const [groupId, count] of movedPartitionCounts(faults)) checks.push({ kind: 'partitionMoves', groupId, count });
+  const killCount = faults.filter(isKill).length;
+  if (killCount > 0) checks.push({ kind: 'restarts', count: killCount });
+  return checks;
+}
+
+function recordChecks({ batches, findings }: ChaosResult): PassedCheck[] {
+  const stored = batches.filter(isStored);
+  const holds = (check: RecordCheck): boolean => !findings.some(({ kind }) => CONTRADICTIONS[check].includes(kind));
+  return (Object.keys(RECORD_CHECKS) as RecordScope[]).flatMap((scope): PassedCheck[] => {
+    const inScope = stored.filter((batch) => scopeOf(batch) === scope);
+    const count = inScope.reduce((sum, { contents }) => sum + contents.length, 0);
+    const checks = RECORD_CHECKS[scope].filter(holds);
+    return count > 0 && checks.length > 0 ? [{ kind: 'records', scope, count, checks }] : [];
+  });
+}
+
+function scopeOf({ transaction, acks }: SentBatch): RecordScope {
+  if (transaction !== null) return 'transactional';
+  return acks === 0 ? 'withoutAcks' : 'acknowledged';
+}
+
+function failedChecks({ findings, violations, status }: ChaosResult): FailedCheck[] {
+  const failed: FailedCheck[] = [];
+  for (const anomaly of FAILURE_KINDS) {
+    const count = recordCountOf(findings.filter(({ kind }) => kind === anomaly));
+    if (count > 0) failed.push({ kind: 'records', anomaly, count });
+  }
+  if (violations.length > 0) failed.push({ kind: 'invariants' });
+  if (status !== null && status !== 0) failed.push({ kind: 'command', status });
+  return failed;
+}
+
+/**
+ * Returns why the faults did not test the leaders in use. One client that gets through a leader's failure is enough,
+ * because tests often have others that only write their input or read their output.
+ */
+function missedFailovers(result: ChaosResult): MissedCheck[] {
+  const { survivors, untested, untestable, obstacle } = result;
+  const exempt = untestable.find(isLeaderUse);
+  if (exempt !== undefined)
+    return [{ kind: 'exemptLeader', use: exempt, obstacle: required(obstacle, 'an obstacle for an exempt broker') }];
+  if (survivors.length === 0) return [whyNoFailover(result)];
+  // Such a producer is known to be at risk, and only the failure of its own leader would show the loss.
+  return untested.filter((use) => use.hasWeakAcks).map(({ name }) => ({ kind: 'weakAcksUntested', clientId: name }));
+}
+
+function whyNoFailover({ faults, clients, untested, obstacle }: ChaosResult): MissedCheck {
+  if (faults.some((fault) => fault.type === 'server' && isLeaderUse(fault.use))) return { kind: 'endedDuringFault' };
+  if (clients.length === 0) return { kind: 'noClient' };
+  if (!untested.some(isLeaderUse)) return { kind: 'noRecords' };
+  return obstacle === null ? { kind: 'endedBeforeFault' } : { kind: 'noExpendableLeader', obstacle };
+}
+
+function missedObservations(result: ChaosResult): MissedCheck[] {
+  const { status, stopReason, findings, restarts, faults, checkedRecordLimit, unreadableBatchCount } = result;
+  const missed: MissedCheck[] = [];
+  if (status === null) missed.push({ kind: 'interrupted' });
+  if (stopReason !== null) missed.push({ kind: 'clusterStopped', reason: stopReason });
+  if (restarts > 0 && !faults.some(isKill)) missed.push({ kind: 'noRestart' });
+  if (checkedRecordLimit !== null) missed.push({ kind: 'recordLimit', count: checkedRecordLimit });
+  if (unreadableBatchCount > 0) missed.push({ kind: 'unreadableBatches', count: unreadableBatchCount });
+  if (findings.some(({ kind }) => kind === 'ambiguous')) missed.push({ kind: 'ambiguousRetries' });
+  return missed;
 }

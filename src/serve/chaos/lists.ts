@@ -1,0 +1,13 @@
+/** Returns a map's list for a key, and adds an empty one on first use. */
+export function listIn<Key, Item>(lists: Map<Key, Item[]>, key: Key): Item[] {
+  const list = lists.get(key) ?? [];
+  lists.set(key, list);
+  return list;
+}
+
+/** Returns the lists of the items that have equal keys, each in the order of `items`. */
+export function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string | number): Item[][] {
+  const groups = new Map<string | number, Item[]>();
+  for (const item of items) listIn(groups, keyOf(item)).push(item);
+  return [...groups.values()];
+}
