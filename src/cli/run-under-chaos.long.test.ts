@@ -2,21 +2,19 @@ import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { highwater } from '../testing/built-command.ts';
-import { CHAOS_REPORTS, chaosArguments } from '../testing/clients/chaos-applications.ts';
+import { CHAOS_APPLICATIONS, chaosArguments } from '../testing/clients/chaos-applications.ts';
 import { temporaryPath } from '../testing/temporary-path.ts';
 
 const APPLICATION = fileURLToPath(new URL('../testing/clients/chaos-application.mjs', import.meta.url));
 
-test.each(Object.entries(CHAOS_REPORTS))(
-  'chaos judges the KafkaJS application %s',
-  { timeout: 120_000 },
-  (name, report) => {
-    const program = `"${process.execPath}" "${APPLICATION}"`;
-    const { status, err } = highwater(chaosArguments(name, { program, folder: dirname(temporaryPath('state')) }));
-    expect(err).toMatch(report);
-    expect(status).toBe(name === 'correct' ? 0 : 1);
-  },
-);
+test.each(CHAOS_APPLICATIONS)('chaos judges the KafkaJS application $name', { timeout: 120_000 }, (application) => {
+  const program = `"${process.execPath}" "${APPLICATION}"`;
+  const { status, err } = highwater(
+    chaosArguments(application, { program, seed: 1, folder: dirname(temporaryPath('state')) }),
+  );
+  expect(err).toMatch(application.report);
+  expect(status).toBe(application.name === 'correct' ? 0 : 1);
+});
 
 test('a command without a client fails only with --check', () => {
   const serve = (...flags: string[]) =>

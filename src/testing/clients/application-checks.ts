@@ -1,16 +1,12 @@
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { CHAOS_REPORTS, chaosArguments } from './chaos-applications.ts';
 import { run } from './client.ts';
 import type { Check } from './feature-checks.ts';
 import { highwater } from './highwater-process.ts';
 import { EXAMPLES, type Installed } from './install.ts';
 
 const WRITE_NUMBERS = fileURLToPath(new URL('write_numbers.py', import.meta.url));
-const CHAOS_APPLICATION = fileURLToPath(new URL('chaos_application.py', import.meta.url));
 
 /** Returns the checks of programs that run under `serve --run`. `folder` takes their recordings. */
 export function applicationChecks({ python, kcat }: Installed, mode: string, folder: string): Check[] {
@@ -45,18 +41,6 @@ export function applicationChecks({ python, kcat }: Installed, mode: string, fol
     assert.match(await run(highwater('run', record, '--trace')), /IsrExpanded[^]*The trace hash matches the recording/);
   }
 
-  const judges = ([name, report]: readonly [string, RegExp]): Check => [
-    `python: chaos judges the application ${name}`,
-    () => {
-      const options = { program: `"${python}" "${CHAOS_APPLICATION}"`, folder: mkdtempSync(join(folder, name)) };
-      const [program, ...args] = highwater(...chaosArguments(name, options), '--mode', mode);
-      const { status, stderr } = spawnSync(program, args, { encoding: 'utf8', timeout: 180_000 });
-      assert.match(stderr, report);
-      assert.equal(status, name === 'correct' ? 0 : 1);
-      return Promise.resolve();
-    },
-  ];
-
   return [
     [
       'python: examples/orders.py runs under serve --run',
@@ -69,6 +53,5 @@ export function applicationChecks({ python, kcat }: Installed, mode: string, fol
     ['JUnit: the example kills a leader', junit('FailoverTest')],
     ['Kafka Streams: counts exactly once through a leader kill', junit('StreamsTest')],
     ['python and kcat: each record arrives once under --chaos, and the recording replays', checkChaos],
-    ...Object.entries(CHAOS_REPORTS).map(judges),
   ];
 }

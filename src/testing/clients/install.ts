@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { RELEASE_VERSIONS } from '../../engine/kernel/release.ts';
 import { kafkaClassPath, missingPrograms } from '../kafka/class-path.ts';
@@ -10,6 +10,8 @@ import { kafkaClassPath, missingPrograms } from '../kafka/class-path.ts';
 export interface Installed {
   readonly kcat: string;
   readonly franzGo: string;
+  /** The franz-go applications that run under chaos. */
+  readonly franzGoChaos: string;
   readonly classPath: string;
   readonly python: string;
 }
@@ -25,7 +27,8 @@ export function installClients(): Installed {
   mkdirSync(CACHE, { recursive: true });
   return {
     kcat: installKcat(),
-    franzGo: buildFranzGo(),
+    franzGo: buildGoProgram('franz-go/'),
+    franzGoChaos: buildGoProgram('franz-go/chaos/'),
     classPath: kafkaClassPath(RELEASE_VERSIONS['4.4']),
     python: installPythonClient(),
   };
@@ -44,9 +47,9 @@ function installKcat(): string {
   return 'kcat';
 }
 
-function buildFranzGo(): string {
-  const program = join(CACHE, 'franz-go');
-  const cwd = fileURLToPath(new URL('franz-go/', import.meta.url));
+function buildGoProgram(folder: string): string {
+  const program = join(CACHE, basename(folder));
+  const cwd = fileURLToPath(new URL(folder, import.meta.url));
   execFileSync('go', ['build', '-buildvcs=false', '-o', program, '.'], { cwd, stdio: 'inherit' });
   return program;
 }

@@ -13,6 +13,7 @@ import { javaTools } from './java-tools.ts';
 import { kcat } from './kcat.ts';
 import { operatorChecks } from './operator-checks.ts';
 import { applicationChecks } from './application-checks.ts';
+import { chaosChecks } from './chaos-checks.ts';
 import { securityChecks } from './security-checks.ts';
 import { testRunnerChecks } from './test-runner-checks.ts';
 import { shareChecks } from './share-checks.ts';
@@ -33,7 +34,8 @@ const CLIENTS: readonly ((bootstrap: string) => Client)[] = [
 
 for (const mode of ['kraft', 'zookeeper'] as const) {
   for (const clientOf of CLIENTS) await checkClient(clientOf, mode);
-  for (const check of applicationChecks(installed, mode, folder)) await runCheck(`${mode},`, check);
+  for (const check of [...applicationChecks(installed, mode, folder), ...chaosChecks(installed, mode, folder)])
+    await runCheck(`${mode},`, check);
 }
 for (const check of shareChecks(installed, folder, checkReplay)) await runCheck('share groups,', check);
 for (const check of securityChecks(installed, folder)) await runCheck('security,', check);

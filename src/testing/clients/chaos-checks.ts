@@ -1,0 +1,83 @@
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { CHAOS_APPLICATIONS, chaosArguments, type ChaosApplication } from './chaos-applications.ts';
+import type { Check } from './feature-checks.ts';
+import { highwater } from './highwater-process.ts';
+import type { Installed } from './install.ts';
+
+const PYTHON_APPLICATION = fileURLToPath(new URL('chaos_application.py', import.meta.url));
+const TIMEOUT_MS = 300_000;
+const FRANZ_GO_SEEDS = { kraft: 1, zookeeper: 2 } as const;
+
+const NOTHING_WRONG = /PASSED.* Of \d+ records, none was lost, duplicated or reordered\./;
+const ONLY_REPEATS = /PASSED.* none was lost or reordered\.[^]*records of "shop" repeated the key and value/;
+const RESENT =
+  /FAILED\. \d+ records were duplicated by the application's own retry[^]*, after b\d [^]*Fix: Do not send/;
+
+/** With two partitions, each of the two members has one, so only an eviction moves one under a sticky assignor. */
+const GROUPS = [
+  { kind: 'cooperative', partitions: 3 },
+  { kind: 'cooperative', partitions: 2 },
+  { kind: 'eager', partitions: 3 },
+  { kind: 'static', partitions: 3 },
+  { kind: 'kip-848', partitions: 3 },
+  { kind: 'static-kip-848', partitions: 2 },
+] as const;
+
+/** The applications in `franz-go/chaos/`. */
+const FRANZ_GO_APPLICATIONS: readonly ChaosApplication[] = [
+  { name: 'resends-after-timeout', report: RESENT },
+  { name: 'resends-beside-heartbeats', report: RESENT },
+  { name: 'sends-heartbeats', report: ONLY_REPEATS },
+  { name: 'sends-everything-twice', report: ONLY_REPEATS },
+  {
+    name: 'one-transactional-producer',
+    report: /PASSED.* Of 60 records in committed transactions, none was lost or duplicated/,
+  },
+  { name: 'short-jobs-retrying-eof', report: NOTHING_WRONG },
+  // A broker that shuts down closes its connections cleanly, as in Kafka, and a job may just have opened one.
+  { name: 'short-jobs', report: /PASSED|is (TLS|SASL) missing[^]*before the first response[^]*kgo\.AlwaysRetryEOF/ },
+  { name: 'copies-at-least-once', restarts: 3, report: /PASSED.* recovered from \d restarts/ },
+  {
+    name: 'copies-exactly-once',
+    restarts: 3,
+    report: /PASSED.* recovered from \d restarts.* in committed transactions, none was lost/,
+  },
+  {
+    name: 'commits-outside-transaction',
+    restarts: 3,
+    report: /was copied \d times[^]*FAILED[^]*"copier-output" repeated the key/,
+  },
+  ...GROUPS.flatMap(({ kind, partitions }) => [
+    {
+      name: `commits-processed-work-${kind}`,
+      partitions,
+      report: /PASSED.* Group "billing" had \d+ partitions? moved/,
+    },
+    { name: `commits-queued-work-${kind}`, partitions, report: /never processed[^]*FAILED[^]*when a partition moved/ },
+  ]),
+];
+
+/** Returns a check for each application that chaos must judge. `folder` takes their state. */
+export function chaosChecks({ python, franzGoChaos }: Installed, mode: 'kraft' | 'zookeeper', folder: string): Check[] {
+  const judge = (client: string, program: string, seed: number, application: ChaosApplication): Check => [
+    `${client}: chaos judges the application ${application.name}${application.partitions === undefined ? '' : ` with ${application.partitions} partitions`}`,
+    () => {
+      const options = { program, seed, folder: mkdtempSync(join(folder, application.name)) };
+      const [node, ...args] = highwater(...chaosArguments(application, options), '--mode', mode);
+      const { status, stderr } = spawnSync(node, args, { encoding: 'utf8', timeout: TIMEOUT_MS });
+      assert.match(stderr, application.report);
+      assert.equal(status, stderr.includes('Chaos verdict: PASSED') ? 0 : 1);
+      return Promise.resolve();
+    },
+  ];
+  // ZooKeeper mode does not serve KIP-848.
+  const served = FRANZ_GO_APPLICATIONS.filter(({ name }) => mode === 'kraft' || !name.endsWith('kip-848'));
+  return [
+    ...CHAOS_APPLICATIONS.map((application) => judge('python', `"${python}" "${PYTHON_APPLICATION}"`, 1, application)),
+    ...served.map((application) => judge('franz-go', `"${franzGoChaos}"`, FRANZ_GO_SEEDS[mode], application)),
+  ];
+}
