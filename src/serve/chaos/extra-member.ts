@@ -1,6 +1,6 @@
 import { CONSUMER, subscribedTopics } from '../../engine/broker/group-coordinator/subscriptions.ts';
 import type { ConsumerGroup } from '../../engine/broker/groups/consumer-group.ts';
-import { membersOf, type Group } from '../../engine/broker/groups/group.ts';
+import { membersOf, type Group, type MemberProtocol } from '../../engine/broker/groups/group.ts';
 import { required } from '../../engine/kernel/assert.ts';
 import { errorName } from '../../engine/protocol/errors.ts';
 import {
@@ -14,7 +14,7 @@ import {
 import { heartbeatRequest } from '../../engine/protocol/generated/heartbeat-request.ts';
 import { joinGroupRequest, type JoinGroupRequest } from '../../engine/protocol/generated/join-group-request.ts';
 import { syncGroupRequest } from '../../engine/protocol/generated/sync-group-request.ts';
-import { encodeStored } from '../../engine/protocol/stored-record.ts';
+import { encodeStored, storedVersion } from '../../engine/protocol/stored-record.ts';
 import { CHAOS_CLIENT_ID, type CoordinatorClient, type Steps } from './coordinator-client.ts';
 
 /** A consumer that chaos adds to a group. It accepts partitions, but neither reads nor commits. */
@@ -43,15 +43,23 @@ export function extraMemberFor(group: Group, client: CoordinatorClient): ExtraMe
   if (topics === null || !STANDARD_ASSIGNORS.has(group.protocolName)) return null;
   // The timeouts of an existing member are valid, and do not lengthen the group's rebalances.
   const { sessionTimeoutMs, rebalanceTimeoutMs, protocols } = required(membersOf(group)[0], 'a group with a member');
-  const metadata = encodeStored(consumerProtocolSubscriptionCodec, consumerProtocolSubscription({ topics }), 0);
   const join = joinGroupRequest({
     groupId: group.groupId,
     sessionTimeoutMs,
     rebalanceTimeoutMs,
     protocolType: CONSUMER,
-    protocols: protocols.filter(({ name }) => STANDARD_ASSIGNORS.has(name)).map(({ name }) => ({ name, metadata })),
+    protocols: protocols
+      .filter(({ name }) => STANDARD_ASSIGNORS.has(name))
+      .map((protocol) => subscriptionLike(protocol, topics)),
   });
   return new ClassicMember(join, client);
+}
+
+/** The version must match, because librdkafka's cooperative assignor crashes on one that has no owned partitions field. */
+function subscriptionLike({ name, metadata }: MemberProtocol, topics: readonly string[]): MemberProtocol {
+  const codec = consumerProtocolSubscriptionCodec;
+  const version = Math.min(storedVersion(metadata), codec.validVersions[1]);
+  return { name, metadata: encodeStored(codec, consumerProtocolSubscription({ topics }), version) };
 }
 
 class ClassicMember implements ExtraMember {

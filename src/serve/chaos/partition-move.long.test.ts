@@ -1,7 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
+import { membersOf, protocolMetadata } from '../../engine/broker/groups/group.ts';
 import { violationsOf } from '../../engine/invariants/checker.ts';
 import { required } from '../../engine/kernel/assert.ts';
+import { storedVersion } from '../../engine/protocol/stored-record.ts';
 import { serveCluster, type ServedCluster } from '../cluster.ts';
 import { CHAOS_CLIENT_ID } from './coordinator-client.ts';
 import { ownersOf, snapshotGroup, type GroupSnapshot } from './group-snapshot.ts';
@@ -89,6 +91,16 @@ test('a group whose assignor is unknown gets no extra member, but an eviction', 
   await playUntil(served, () => fault.untilUs !== null && isRestored(served, 3));
   expect(fault).toMatchObject({ hasAddedMember: false, evictedClientId: expect.stringMatching(/one|two/) });
   expect(fault.movedPartitions.size).toBeGreaterThan(0);
+});
+
+test("the extra member subscribes in the version of the group's own members", async () => {
+  const served = await startGroup(3, () => COOPERATIVE);
+  startMove(served);
+  await playUntil(served, () => billing(served)?.members.length === 3);
+  const { group } = required(billing(served), 'a group');
+  expect(membersOf(group).map((member) => storedVersion(protocolMetadata(member, group.protocolName)))).toEqual([
+    3, 3, 3,
+  ]);
 });
 
 test('the extra member is removed again if a new coordinator loads it after it has left', async () => {

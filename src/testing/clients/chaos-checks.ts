@@ -17,6 +17,13 @@ const ONLY_REPEATS = /PASSED.* none was lost or reordered\.[^]*records of "shop"
 const RESENT =
   /FAILED\. \d+ records were duplicated by the application's own retry[^]*, after b\d [^]*Fix: Do not send/;
 
+const MOVED = /PASSED.* Group "billing" had \d+ partitions? moved/;
+
+const PYTHON_APPLICATIONS: readonly ChaosApplication[] = [
+  ...CHAOS_APPLICATIONS,
+  { name: 'cooperative', report: MOVED },
+];
+
 /** With two partitions, each of the two members has one, so only an eviction moves one under a sticky assignor. */
 const GROUPS = [
   { kind: 'cooperative', partitions: 3 },
@@ -55,7 +62,7 @@ const FRANZ_GO_APPLICATIONS: readonly ChaosApplication[] = [
     {
       name: `commits-processed-work-${kind}`,
       partitions,
-      report: /PASSED.* Group "billing" had \d+ partitions? moved/,
+      report: MOVED,
     },
     { name: `commits-queued-work-${kind}`, partitions, report: /never processed[^]*FAILED[^]*when a partition moved/ },
   ]),
@@ -77,7 +84,7 @@ export function chaosChecks({ python, franzGoChaos }: Installed, mode: 'kraft' |
   // ZooKeeper mode does not serve KIP-848.
   const served = FRANZ_GO_APPLICATIONS.filter(({ name }) => mode === 'kraft' || !name.endsWith('kip-848'));
   return [
-    ...CHAOS_APPLICATIONS.map((application) => judge('python', `"${python}" "${PYTHON_APPLICATION}"`, 1, application)),
+    ...PYTHON_APPLICATIONS.map((application) => judge('python', `"${python}" "${PYTHON_APPLICATION}"`, 1, application)),
     ...served.map((application) => judge('franz-go', `"${franzGoChaos}"`, FRANZ_GO_SEEDS[mode], application)),
   ];
 }

@@ -1,9 +1,10 @@
-"""One correct and five buggy applications for the tests of `serve --chaos`. The arguments are a name and a folder."""
+"""Two correct and five buggy applications for the tests of `serve --chaos`. The arguments are a name and a folder."""
 
 import os
 import sys
 import time
 from pathlib import Path
+from threading import Thread
 
 from confluent_kafka import Consumer, KafkaException, Producer
 
@@ -52,7 +53,21 @@ def consume() -> None:
         sys.exit(f"{len(missing)} orders were never processed.")
 
 
-if name in SETTINGS:
+def consume_cooperatively() -> None:
+    """Reads the orders while they are written. librdkafka's own assignor then handles the member that chaos adds."""
+    group = {"group.id": "billing", "auto.offset.reset": "earliest", "partition.assignment.strategy": "cooperative-sticky"}
+    consumer = Consumer({**CONFIG, **group})
+    consumer.subscribe(["orders"])
+    Thread(target=produce, args=[0.03]).start()
+    keys: set[bytes | None] = set()
+    while len(keys) < len(ORDERS):
+        keys |= {message.key() for message in consumer.consume(100, timeout=0.2) if not message.error()}
+    consumer.close()
+
+
+if name == "cooperative":
+    consume_cooperatively()
+elif name in SETTINGS:
     produce(0.01)
 else:
     if not (folder / "produced").exists():
