@@ -44,6 +44,7 @@ test.each([
   ['two-brokers.yaml', 'No group can join or commit', 6],
   ['invalid-value.yml', 'do not start: kafka1, kafka2, kafka3. Invalid value 7d', 4],
   ['advertised-localhost.yml', 'advertises localhost:9092 on the inter-broker listener', 4],
+  ['listener-name', 'INTERNAL defined in inter.broker.listener.name not found', 4],
   ['old-version.yml', 'Before Kafka 3.7', 4],
   ['compose-profiles.yml', 'replication factor 3 and the cluster has 1 broker', 2],
 ])('%s fails in the baseline, and keeps its rows', async (name, cause, rowCount) => {
@@ -131,6 +132,16 @@ test('the example in docs/check/first-drill.md prints what the page shows, befor
   const files = { 'server.properties': server, 'application.yml': application };
   expect(await drillExample(files, failing)).toBe(1);
   expect(await drillExample({ ...files, 'server.properties': server.replace(/.*\n$/, fix) }, passing)).toBe(0);
+});
+
+test('servers with mounted files get a verdict, and an assumed topic the one that docs/check/drill.md shows', async () => {
+  const mounted = ['compose.yml', 'k1/server.properties', 'k2/server.properties', 'k3/server.properties'];
+  expect((await drill(...mounted.map((name) => join(CASES, 'mounted', name)))).status).toBe(0);
+  const [verdict = 'a verdict'] = codeBlocksOf('check/drill.md', 'text');
+  expect(await drill(...filesOf('assumed-topic.yml'))).toMatchObject({
+    status: 1,
+    out: expect.stringContaining(verdict.trim()),
+  });
 });
 
 test('the example in docs/check/listeners.md prints what the page shows', async () => {

@@ -14,6 +14,7 @@ export const LISTENER_CONFIGS = [
 
 const PROTOCOL_MAP = 'listener.security.protocol.map';
 const EMPTY_NAME = 'The provided listener name is null or empty string';
+const NONROUTABLE = 'advertised.listeners cannot use the nonroutable meta-address 0.0.0.0. Use a routable IP address.';
 export type SecurityProtocol = 'PLAINTEXT' | 'SSL' | 'SASL_PLAINTEXT' | 'SASL_SSL';
 
 const SECURE_PROTOCOLS = ['SSL', 'SASL_PLAINTEXT', 'SASL_SSL'];
@@ -90,7 +91,7 @@ export function resolveListeners(configs: ConfigTexts, server: ListeningServer):
     requirement(
       // A controller listener that `advertised.listeners` does not name may be bound to 0.0.0.0.
       ('advertised.listeners' in configs ? parsed.advertised : advertised).every(({ host }) => host !== '0.0.0.0'),
-      'advertised.listeners cannot use the nonroutable meta-address 0.0.0.0. Use a routable IP address.',
+      NONROUTABLE,
     );
   return (
     error ?? {
@@ -103,6 +104,28 @@ export function resolveListeners(configs: ConfigTexts, server: ListeningServer):
       advertised: advertised.map((one) => ({ ...one, host: one.host || server.hostname })),
       interBroker,
     }
+  );
+}
+
+/** Returns Kafka 4.4's exception if a node that is only a controller would not start with its listeners, or null. */
+export function dedicatedControllerError(configs: ConfigTexts): string | null {
+  const parsed = parseListeners(configs, '4.4');
+  if (typeof parsed === 'string') return parsed;
+  const { bound, advertised, controllers, protocols } = parsed;
+  const own = namesOf([...bound, ...advertised]).filter((name) => controllers.includes(name));
+  const interBroker = configs['inter.broker.listener.name']?.trim().toUpperCase() ?? '';
+  return (
+    requirement(
+      controllers.filter((name) => own.includes(name.toUpperCase())).length === bound.length,
+      'The listeners config must only contain KRaft controller listeners from controller.listener.names when process.roles=controller',
+    ) ??
+    validateInterBrokerName(configs, interBroker, protocols) ??
+    requirement(
+      !controllers.includes(interBroker),
+      'controller.listener.names must not contain an explicitly set inter.broker.listener.name configuration value when process.roles=controller',
+    ) ??
+    validateControllerListeners(parsed, { release: '4.4', isController: true, hostname: '' }) ??
+    requirement(!('advertised.listeners' in configs) || advertised.every(({ host }) => host !== '0.0.0.0'), NONROUTABLE)
   );
 }
 

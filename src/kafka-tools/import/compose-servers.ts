@@ -1,16 +1,19 @@
 import type { ConfigTexts } from '../../engine/configs/config-def.ts';
 import { LABELS } from '../export/labels.ts';
-import { splitSetting, type Service } from './compose-services.ts';
+import { CONFIG_FOLDER, splitSetting, type Service } from './compose-services.ts';
 import { NOTES } from './config-notes.ts';
 import { itemsOf, nodeIdOf } from './declared-cluster.ts';
 import { propertiesOf, type GivenFiles } from './given-files.ts';
 import type { ImportNote } from './import-notes.ts';
-import { environmentConfigs, imageOf, KAFKA_IMAGE, type KafkaImage } from './kafka-images.ts';
+import { environmentConfigs, imageOf, KAFKA_IMAGE, UNKNOWN_IMAGE, type KafkaImage } from './kafka-images.ts';
+import { isBefore } from './kafka-version.ts';
 import { optionConfigs } from './read-service-commands.ts';
+import type { Mount } from './script-files.ts';
+import type { ZooKeeperServer } from './zookeeper-images.ts';
 
 export const START_SCRIPT = /kafka-server-start|start-kafka|docker\/run|\/run\.sh/;
 const SERVER_FILE = /\/[\w.-]*(?:server|kafka|broker|controller)[\w.-]*\.properties$/;
-const CONFIG_FOLDER = /^(?:\/mnt\/shared|(?:\/opt)?(?:\/bitnami)?\/kafka)\/config(?:\/kraft)?\/?$/;
+const APACHE_MOUNTED_FILE = '/mnt/shared/config/server.properties';
 /** Matches the programs with which a start command edits its properties in ways that cannot be followed. */
 const EDITOR = /(?:^|\/)(?:sed|awk|envsubst|tee|configure|source|printenv)$/;
 
@@ -33,17 +36,25 @@ export interface Server {
 export interface ComposeCluster {
   readonly services: readonly Service[];
   readonly servers: readonly Server[];
+  readonly zooKeepers: readonly ZooKeeperServer[];
   /** The notes on servers that are missing, or whose configs were not read. */
   readonly unread: readonly ImportNote[];
 }
 
 /** Returns whether a service is a broker or a controller. Kafka's images also run one-off tools, with dummy settings. */
 export function isServer(service: Service): boolean {
-  const [{ configs }, words] = [environmentConfigs(identifyingEnvironment(service), 'other'), service.commands.flat()];
+  const [{ configs }, words] = [
+    environmentConfigs(identifyingEnvironment(service), UNKNOWN_IMAGE),
+    service.commands.flat(),
+  ];
   if (isZooKeeper(service)) return false;
   if (words.some((word) => word.includes('kafka-server-start'))) return true;
   const starts = words.length === 0 || words.some((word) => START_SCRIPT.test(word));
-  if (KAFKA_IMAGE.test(service.image) && starts) return true;
+  if (
+    starts &&
+    (KAFKA_IMAGE.test(service.image) || (service.mountsServerFile && mountedProperties(service) !== undefined))
+  )
+    return true;
   if (!starts && words.some((word) => /kafka-topics|topic.*\.sh$/.test(word))) return false;
   const listens = ['listeners', 'advertised.listeners', 'advertised.host.name'].some((name) => name in configs);
   return 'process.roles' in configs || ('zookeeper.connect' in configs && (listens || nodeIdOf(configs) !== null));
@@ -73,11 +84,11 @@ export function serverOf(service: Service, files: GivenFiles): Server {
   const { family } = image;
   const startsItself = words.some((word) => word.includes('kafka-server-start'));
   const mount = mountedProperties(service);
-  const mounted = mount === undefined ? undefined : files.find(mount);
-  // Confluent's entry point writes its own file, and Bitnami's takes either a file or the environment.
-  const readsFile = mount !== undefined && (startsItself || !family.startsWith('confluent'));
+  const mounted = mount === undefined ? undefined : files.find(mount.source);
+  const readsFile = mount !== undefined && (startsItself || entryPointReads(mount, service, image));
+  // Bitnami's entry point takes either a file or the environment.
   const readsEnvironment = !startsItself && !(readsFile && family === 'bitnami');
-  const fromEnvironment = environmentConfigs(environment, family);
+  const fromEnvironment = environmentConfigs(environment, image);
   const written = commands
     .filter(([program]) => program === 'cat')
     .flat()
@@ -91,7 +102,7 @@ export function serverOf(service: Service, files: GivenFiles): Server {
     ...optionConfigs(words, 'override'),
   };
   const unused = Object.keys(environment).filter((variable) =>
-    Object.keys(environmentConfigs({ [variable]: '' }, 'other').configs).some(
+    Object.keys(environmentConfigs({ [variable]: '' }, UNKNOWN_IMAGE).configs).some(
       (config) => /replica|min\.isr/.test(config) && !(config in configs),
     ),
   );
@@ -116,13 +127,22 @@ export function serverOf(service: Service, files: GivenFiles): Server {
     return family === 'confluent' ? 'nothing' : family === 'other' ? 'unknown' : 'sample';
   };
   const notes = [
-    ...(readsFile && mounted === undefined ? [NOTES.missingFile(file, mount)] : []),
+    ...(readsFile && mounted === undefined ? [NOTES.missingFile(file, mount.source)] : []),
+    ...(mount === undefined || readsFile ? [] : [unusedFileNote(mount, service, image)]),
     ...(isEdited || (isOpaque && !readsFile) ? [NOTES.unknownServer(file, name)] : []),
-    ...(family === 'other' && !startsItself ? [NOTES.unknownImage(service.image)] : []),
+    ...(family === 'other' && !startsItself
+      ? [NOTES.unknownImage(service.image, readsFile ? 'file' : 'variables')]
+      : []),
     ...(ignored.length === 0 ? [] : [NOTES.ignoredVariables(service.image, ignored)]),
   ];
   const source = startsItself ? 'command' : readsEnvironment ? 'environment' : 'file';
   return { service, image, configs, base: baseOf(), source, notes };
+}
+
+/** Returns whether a server gets its mode from nowhere else. Since 3.5, Bitnami's image removes that of the sample file. */
+export function mustStateMode({ base, source, image: { family, version, release } }: Server): boolean {
+  const isNewBitnami = family === 'bitnami' && release !== 'unknown' && !isBefore(version, [3, 5]);
+  return base === 'nothing' || (isNewBitnami && source === 'environment');
 }
 
 /** Apache's image keeps its sample file only if no variable sets a config, known or not (KafkaDockerWrapper). */
@@ -130,15 +150,32 @@ function isConfigVariable(variable: string): boolean {
   return variable.startsWith('KAFKA_') && !/_OPTS$|LOG4J|^KAFKA_(?:VERSION|JMX_HOSTNAME)$/.test(variable);
 }
 
-function mountedProperties({ mounts, commands }: Service): string | undefined {
+/** Confluent's entry point writes its own file. Apache's reads one from two places (KafkaDockerWrapper). */
+function entryPointReads({ target }: Mount, { environment }: Service, { family }: KafkaImage): boolean {
+  if (family !== 'apache') return !family.startsWith('confluent');
+  const isDefault =
+    target === '/etc/kafka/docker/server.properties' && !Object.keys(environment).some(isConfigVariable);
+  return isDefault || target === APACHE_MOUNTED_FILE;
+}
+
+/** Apache's entry point writes to its final file, which fails or destroys a file that is mounted there. */
+function unusedFileNote({ target }: Mount, service: Service, { family }: KafkaImage): ImportNote {
+  return family === 'apache' && target === '/opt/kafka/config/server.properties'
+    ? NOTES.overwrittenFile(service.image, { target, instead: APACHE_MOUNTED_FILE })
+    : NOTES.ignoredFile(service.image, target);
+}
+
+/** Returns the mount of a service's server.properties, with the paths of that file even if its folder is mounted. */
+function mountedProperties({ mounts, commands }: Service): Mount | undefined {
   const words = commands.flat();
   const started = words.slice(words.findIndex((word) => word.includes('kafka-server-start')) >>> 0);
   const own = started.find((word) => word.endsWith('.properties'));
   for (const { source, target } of mounts) {
     if (own !== undefined && `${own}/`.startsWith(target.replace(/\/?$/, '/')))
-      return source + own.slice(target.replace(/\/$/, '').length);
-    if (SERVER_FILE.test(target) && !/log4j|client|jaas/.test(target)) return source;
-    if (CONFIG_FOLDER.test(target) && /[./]/.test(source)) return `${source}/server.properties`;
+      return { source: source + own.slice(target.replace(/\/$/, '').length), target: own };
+    if (SERVER_FILE.test(target) && !/log4j|client|jaas/.test(target)) return { source, target };
+    if (CONFIG_FOLDER.test(target) && /[./]/.test(source))
+      return { source: `${source}/server.properties`, target: target.replace(/\/?$/, '/server.properties') };
   }
   return undefined;
 }

@@ -2,7 +2,8 @@ import type { ConfigTexts } from '../../engine/configs/config-def.ts';
 import { shellQuote } from '../export/quoting.ts';
 import { networkingOf, type Networking } from './compose-networking.ts';
 import { envFileEntries, envFileVariables, interpolatedInOrder } from './env-files.ts';
-import type { GivenFiles } from './given-files.ts';
+import { baseName, type GivenFiles } from './given-files.ts';
+import { imageOf, START_FILES } from './kafka-images.ts';
 import { parseNodeCount } from './read-topics.ts';
 import { flatten, listAt, mapAt, replacesEarlier, textAt, valueAt, type YamlDocument } from './read-yaml.ts';
 import { interpolate, UNSET, unsetVariablesIn, type Variables } from './variables.ts';
@@ -10,6 +11,8 @@ import { containerCommands } from './script-commands.ts';
 import { mountedPath, withScripts, type Mount, type Script } from './script-files.ts';
 
 const MAX_NESTING = 4;
+/** Matches the folders in which Kafka's images have their server.properties. */
+export const CONFIG_FOLDER = /^(?:\/mnt\/shared|(?:\/opt)?(?:\/bitnami)?\/kafka)\/config(?:\/kraft)?\/?$/;
 
 /** A Compose service after `extends`, override files and variables have been applied. */
 export interface Service {
@@ -27,8 +30,10 @@ export interface Service {
   readonly unsetVariables: Readonly<Record<string, readonly string[]>>;
   /** The entries of its environment whose quotes reach the container. */
   readonly quotedVariables: readonly string[];
-  /** Whether its command sets a variable for listeners. */
-  readonly assignsListeners: boolean;
+  /** The text of its command, and of the given scripts that it runs. */
+  readonly scriptText: string;
+  /** Whether it mounts a given file that has a server's mode, or a folder with such a file. */
+  readonly mountsServerFile: boolean;
   readonly isBuilt: boolean;
   readonly networking: Networking;
   readonly labels: ConfigTexts;
@@ -102,8 +107,9 @@ export function servicesOf(
     const extended = each('extends', 'file').map((path) => textAt(path));
     const mounts = [...each('volumes'), ...each('configs')].flat().map((volume): Mount => {
       const [source = '', target = ''] = expand(volume).split(/:(?=\/)|:\w+$/);
+      const named = [valueAt(volume, 'source'), valueAt(volume, 'volume', 'subpath')].map(expand);
       return {
-        source: source || expand(valueAt(volume, 'source')),
+        source: source || named.filter((part) => part !== '').join('/'),
         target: target || expand(valueAt(volume, 'target')),
       };
     });
@@ -128,7 +134,9 @@ export function servicesOf(
       .map((hook) => listAt(hook, 'command').map(expand).join(' '));
     const variablesInside = new Map(Object.entries(environment));
     const own = [script.join(' '), ...hooks].flatMap((command) => containerCommands(command, variablesInside));
-    const { commands, scripts } = withScripts(own, { mounts, environment: variablesInside, files });
+    const image = expand(each('image').at(-1));
+    const startFiles = START_FILES[imageOf(image).family];
+    const { commands, scripts } = withScripts(own, { mounts, environment: variablesInside, files, startFiles });
     const clientFiles = commands.flatMap((words) => {
       const option = words.findIndex((word) => /^--(?:producer|consumer)\.config$|^--command-config$/.test(word));
       const isClient = option >= 0 && words.some((word) => /kafka-(?:console|\w+-perf)/.test(word));
@@ -138,7 +146,7 @@ export function servicesOf(
       name,
       names: [name, expand(each('container_name').at(-1)), expand(each('hostname').at(-1))],
       line,
-      image: expand(each('image').at(-1)),
+      image,
       replicas: parseNodeCount(
         expand([...each('scale'), ...each('deploy', 'replicas')].at(-1)).replace(UNSET, '') || '1',
         `replicas of service ${name}`,
@@ -152,7 +160,8 @@ export function servicesOf(
           .map(([key]) => key),
       ],
       ...unusualVariables(each('environment').flatMap(entriesOf), variables),
-      assignsListeners: /(?:LISTENER|ADVERTISED)\w*=/.test(script.join(' ')),
+      scriptText: [script.join(' '), ...scripts.map(({ text }) => text)].join('\n'),
+      mountsServerFile: mounts.some((mount) => isServerFile(mount, files)),
       isBuilt: each('build').length > 0,
       networking: networkingOf({ each, expand, declared }),
       labels: Object.fromEntries(each('labels').flatMap(tableOf)),
@@ -177,6 +186,16 @@ export function servicesOf(
     };
   });
   return services.filter(({ name }) => !templates.has(name));
+}
+
+function isServerFile({ source, target }: Mount, files: GivenFiles): boolean {
+  const name = CONFIG_FOLDER.test(target) ? 'server.properties' : baseName(source);
+  return files.all.some(
+    (file) =>
+      baseName(file.path) === name &&
+      file.settings.some((one) => one.name === 'process.roles' || one.name === 'zookeeper.connect') &&
+      file.settings.some((one) => /^(?:node\.id|broker\.id|listeners|log\.dirs)$/.test(one.name)),
+  );
 }
 
 function valuesInLayers(layers: readonly unknown[], path: readonly string[]): readonly unknown[] {

@@ -1,8 +1,7 @@
 import type { ImportNote, NoteKind } from './import-notes.ts';
-import { catalog, inEachLanguage, localize, type LocalizedText } from '../../engine/kernel/language.ts';
+import { catalog, localize, type LocalizedText } from '../../engine/kernel/language.ts';
 import { configNotesEn } from './config-notes-en.ts';
 import { configNotesKo } from './config-notes-ko.ts';
-import type { Items } from './note-lists.ts';
 import { verdictNotesEn } from './verdict-notes-en.ts';
 import { verdictNotesKo } from './verdict-notes-ko.ts';
 import { UNSET } from './variables.ts';
@@ -50,23 +49,21 @@ export const NOTES = {
   nodesDisagree: note('unread', (words) => words.nodesDisagree),
   severalBinders: note('unread', (words) => words.severalBinders),
   unset: note('unread', (words) => words.unset),
-  clusterIdsDiffer: note('broken', (words) => words.clusterIdsDiffer),
   invalidTopic: note('broken', (words) => words.invalidTopic),
   minIsrAboveFactor: aboutTopic(note('broken', (words) => words.minIsrAboveFactor)),
   ignoredVariables: note('warning', (words) => words.ignoredVariables),
+  ignoredFile: note('warning', (words) => words.ignoredFile),
+  overwrittenFile: note('unread', (words) => words.overwrittenFile),
   rolesDiffer: note('warning', (words) => words.rolesDiffer),
   wrongRole: note('warning', (words) => words.wrongRole),
   topicDefaultDiffers: note('warning', (words) => words.topicDefaultDiffers),
   wrongOwner: note('warning', (words) => words.wrongOwner),
   zonesWithoutRack: note('warning', (words) => words.zonesWithoutRack),
   singleBootstrap: note('warning', (words) => words.singleBootstrap),
-  floatingTag: note('warning', (words) => words.floatingTag),
   customSettings: note('warning', (words) => words.customSettings),
   otherCluster: note('unread', (words) => words.otherCluster),
   sameResource: note('unread', (words) => words.sameResource),
   notCreated: note('warning', (words) => words.notCreated),
-  separateZooKeepers: note('broken', (words) => words.separateZooKeepers),
-  noZooKeeperMode: note('broken', (words) => words.noZooKeeperMode),
   composeProfiles: note('assumed', (words) => words.composeProfiles),
   version: note('assumed', (words) => words.version),
   unknownImage: note('assumed', (words) => words.unknownImage),
@@ -77,20 +74,6 @@ export const NOTES = {
   identityAssumed: note('assumed', (words) => words.identityAssumed),
   frameworkAcks: note('assumed', (words) => words.frameworkAcks),
   profile: note('leftOut', (words) => words.profile),
-  invalidServer: (nodes: Items, reason: LocalizedText): ImportNote => ({
-    type: 'sentence',
-    kind: 'broken',
-    text: inEachLanguage((language) => WORDS[language].invalidServer(nodes, reason[language])),
-  }),
-};
-
-/** The reasons why a server does not start. */
-export const REASONS = {
-  missingConfig: sentence((words) => words.missingConfig),
-  noZooKeeperSupport: sentence((words) => words.noZooKeeperSupport),
-  idsDiffer: sentence((words) => words.idsDiffer),
-  notAVoter: sentence((words) => words.notAVoter),
-  brokerIsVoter: sentence((words) => words.brokerIsVoter),
 };
 
 type Select<Args extends unknown[]> = (words: (typeof WORDS)['en']) => (...args: Args) => string;

@@ -30,8 +30,6 @@ export const containerNotesEn = {
   tooLarge: () => 'The Compose file’s names, networks or ports exceed the limits of a scenario.',
   requiredVariable: (variables: Items) => `The image exits unless ${variables.join(' or ')} is set.`,
   rejectedVariable: (variable: string) => `The image exits if ${variable} is set.`,
-  advertisesLocalhost: (nodes: Items) =>
-    `These brokers advertise localhost on the inter-broker listener, so followers in other containers cannot reach them: ${list(nodes)}.`,
   unreachableBrokers: (services: Items, cause: string) =>
     `Connections on the inter-broker listener fail from these services: ${list(services)}. ${cause}`,
   unreachableQuorum: (service: string, config: string, address: string) =>

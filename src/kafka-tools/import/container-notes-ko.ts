@@ -28,8 +28,6 @@ export const containerNotesKo: typeof containerNotesEn = {
   tooLarge: () => 'Compose 파일의 이름, 네트워크 또는 포트가 시나리오의 한도를 넘습니다.',
   requiredVariable: (variables) => `${variables.join(' 또는 ')} 변수가 없으면 이미지가 종료됩니다.`,
   rejectedVariable: (variable) => `${variable} 변수가 있으면 이미지가 종료됩니다.`,
-  advertisesLocalhost: (nodes) =>
-    `다음 브로커는 브로커 간 리스너의 주소를 localhost로 알려서 다른 컨테이너의 팔로워가 접속할 수 없습니다: ${list(nodes)}.`,
   unreachableBrokers: (services, cause) =>
     `다음 서비스는 브로커 간 리스너로 접속하지 못합니다: ${list(services)}. ${cause}`,
   unreachableQuorum: (service, config, address) =>

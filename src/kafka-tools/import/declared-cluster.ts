@@ -27,6 +27,8 @@ export interface DeclaredCluster {
   hasObservers?: true;
   isDynamicQuorum?: boolean;
   readonly zookeepers: { readonly rack?: string; readonly names?: readonly string[] }[];
+  /** The ZooKeeper configs that no service mounts, each with the number of servers that it lists. */
+  readonly zooKeeperFiles: { readonly path: string; readonly memberCount: number }[];
   /** The dynamic configs of all brokers, which override their static ones. */
   readonly clusterConfigs: Record<string, string>;
   /** The static configs that name no node, and so apply to all servers. */
@@ -61,6 +63,9 @@ export interface DeclaredNode {
   readonly isListed: boolean;
   /** The service, pool or file that holds all its static configs. A node from a tool's output has none. */
   readonly origin?: string;
+  readonly isService?: true;
+  /** Whether `configs` are a whole server.properties, so that any config which they lack is missing. */
+  readonly isWholeFile?: boolean;
   /** Its properties, which include its roles and rack. */
   readonly configs: ConfigTexts;
   /** The values that its image gives to configs which it does not state. */
@@ -82,6 +87,7 @@ export function emptyDeclaration(): DeclaredCluster {
   return {
     nodes: [],
     zookeepers: [],
+    zooKeeperFiles: [],
     clusterConfigs: {},
     serverConfigs: {},
     applications: [],

@@ -62,8 +62,11 @@ export function foreignFormOf(
   if (hasOutput) return null;
   if (unread.some((line) => !DOTTED_PROPERTY.test(line))) return /\.ya?ml$/.test(path) ? 'helm' : 'unknown';
   const isEnvironment = names.every((name) => /^[A-Z\d_]+$/.test(name)) && unread.length === 0;
-  const isZooKeeper = names.includes('clientPort') && names.includes('dataDir');
-  return isEnvironment || isZooKeeper || names.some(isKnownSetting) ? null : 'unknown';
+  return isEnvironment || isZooKeeperConfig(names) || names.some(isKnownSetting) ? null : 'unknown';
+}
+
+export function isZooKeeperConfig(names: readonly string[]): boolean {
+  return names.includes('dataDir') && (names.includes('clientPort') || names.includes('server.1'));
 }
 
 function isKnownSetting(name: string): boolean {

@@ -28,6 +28,9 @@ export const KRAFT_SAMPLE = {
   'share.coordinator.state.topic.min.isr': '1',
 };
 
+/** Since release 4.1, Bitnami's image has this default for `controller.quorum.bootstrap.servers`. */
+export const BITNAMI_BOOTSTRAP_SERVER = 'localhost:9093';
+
 const CONFLUENT_LOCAL = {
   ...KRAFT_SAMPLE,
   'controller.quorum.voters': '1@localhost:29093',
@@ -61,13 +64,17 @@ export function imageListeners(server: Server): ImageListeners {
     if (!statesAll && (image.family !== 'apache' || service.isBuilt)) return unknown;
     const isKRaft =
       'process.roles' in configs || service.commands.flat().some((word) => word.includes('kafka-storage'));
-    if ('zookeeper.connect' in configs || !isKRaft) return { defaults: {} };
+    if (!isKRaft) return { defaults: { 'broker.id': '0' } };
+    if ('zookeeper.connect' in configs) return { defaults: {} };
     return { defaults: { 'process.roles': 'broker,controller', ...KRAFT_LISTENERS } };
   }
   if (service.isBuilt) return unknown;
   switch (image.family) {
     case 'apache':
-      return { defaults: base === 'sample' ? KRAFT_SAMPLE : derivedListeners(server) };
+      return {
+        defaults: base === 'sample' ? KRAFT_SAMPLE : derivedListeners(server),
+        rejected: advertisingController(server),
+      };
     case 'confluent':
       return confluent(server);
     case 'confluent-local':
@@ -97,6 +104,12 @@ function legacyListeners({ configs, image }: Server): ConfigTexts {
   return { listeners: `PLAINTEXT://${host}:${port}`, ...((name ?? number) === undefined ? {} : advertised) };
 }
 
+/** Apache's and Confluent's entry points exit if a dedicated controller advertises listeners. */
+function advertisingController({ service: { environment } }: Server): string | undefined {
+  const isStated = (environment['KAFKA_ADVERTISED_LISTENERS'] ?? '').replaceAll(UNSET, '') !== '';
+  return isStated && environment['KAFKA_PROCESS_ROLES'] === 'controller' ? 'KAFKA_ADVERTISED_LISTENERS' : undefined;
+}
+
 function confluent(server: Server): ImageListeners {
   const { configs, service } = server;
   const rejected = ['KAFKA_ADVERTISED_PORT', 'KAFKA_ADVERTISED_HOST', 'KAFKA_HOST', 'KAFKA_PORT'].find(
@@ -105,13 +118,13 @@ function confluent(server: Server): ImageListeners {
   const isMissing = rolesOf(configs).includes('broker') && !('advertised.listeners' in configs);
   return {
     defaults: derivedListeners(server),
-    rejected,
+    rejected: rejected ?? advertisingController(server),
     ...(isMissing ? { required: ['KAFKA_ADVERTISED_LISTENERS'] } : {}),
   };
 }
 
 /** Bitnami changed its scripts and rebuilt its tags often, so only the defaults that all builds share count. */
-function bitnami({ configs, service, image: { version } }: Server): ImageListeners {
+function bitnami({ configs, service, image: { version, release } }: Server): ImageListeners {
   const { listeners = 'PLAINTEXT://:9092', 'advertised.listeners': advertised } = configs;
   const isKRaft = 'process.roles' in configs;
   const advertisesListeners =
@@ -132,9 +145,11 @@ function bitnami({ configs, service, image: { version } }: Server): ImageListene
       !('ALLOW_PLAINTEXT_LISTENER' in service.environment),
   };
   const [variable] = Object.entries(lacks).find(([, isMissing]) => isMissing) ?? [];
+  const hasBootstrapDefault = release === 'latest' || (version !== null && !isBefore(version, [4, 1]));
+  const defaults = hasBootstrapDefault ? { 'controller.quorum.bootstrap.servers': BITNAMI_BOOTSTRAP_SERVER } : {};
   return variable === undefined
-    ? { defaults: {} }
-    : { defaults: {}, undecided: containerNote((words) => words.imageDefault(service.image, variable)) };
+    ? { defaults }
+    : { defaults, undecided: containerNote((words) => words.imageDefault(service.image, variable)) };
 }
 
 /** Follows the image's start-kafka.sh, which can request its published port from Docker. */
@@ -168,6 +183,7 @@ function debezium({ service: { name, image, environment }, configs }: Server): I
   const host = stated('HOST_NAME') ?? ownAddress;
   const advertisedHost = stated('ADVERTISED_HOST_NAME') ?? environment['HOST_NAME'] ?? ownAddress;
   const own = {
+    'broker.id': configs['node.id'] ?? '1',
     listeners: `PLAINTEXT://${host}:${stated('PORT') ?? 9092}`,
     'advertised.listeners': `PLAINTEXT://${advertisedHost}:${stated('ADVERTISED_PORT') ?? 9092}`,
   };

@@ -91,7 +91,7 @@ function isMisplaced(owner: SettingOwner, name: string): boolean {
   return (['broker', 'producer', 'topic'] as const).some((other) => isSupportedConfig(other, name, '4.4'));
 }
 
-/** A scenario needs servers that start. `serverProblems` reports that the real ones would not. */
+/** A scenario needs servers that start. `checkStart` reports that the real ones would not. */
 function removeInvalid(configs: Map<string, string>, { release, note }: ConfigContext): void {
   for (;;) {
     const error = validateProgramConfigs('broker', Object.fromEntries(configs), {}, release);

@@ -1,9 +1,9 @@
 import { distinctBy } from '../../engine/kernel/duplicates.ts';
-import { localize, type LocalizedText } from '../../engine/kernel/language.ts';
+import type { LocalizedText } from '../../engine/kernel/language.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
 import { buildNetwork } from '../../engine/networks/build-network.ts';
 import { publishedPortsOf, type Member, type Network } from '../../engine/networks/network.ts';
-import { resolveName, isLoopback } from '../../engine/networks/route.ts';
+import { resolveName } from '../../engine/networks/route.ts';
 import type { BrokerContainer, Containers } from '../../engine/world/containers.ts';
 import { releaseOfMode } from '../../engine/world/scenario-features.ts';
 import { PROBLEM_WORDS } from '../../projection/network/problem-words.ts';
@@ -11,69 +11,34 @@ import { interBrokerProblem } from '../../projection/network/problems.ts';
 import { containersParser, MAX_CLIENT_CONTAINERS } from '../../scenario/format/parse-containers.ts';
 import { parseWith } from '../../scenario/format/schema.ts';
 import { clientContainerOf } from './client-containers.ts';
-import { hasFloatingTag } from './compose-problems.ts';
 import { isServer, isZooKeeper, type ComposeCluster } from './compose-servers.ts';
 import type { Service } from './compose-services.ts';
 import { NOTES } from './config-notes.ts';
 import { namesOf, placementOf, type NameScope } from './container-names.ts';
 import { containerNote } from './container-notes.ts';
 import { rolesOf } from './declared-cluster.ts';
-import { kindOfNote, type ImportNote } from './import-notes.ts';
+import type { ImportNote } from './import-notes.ts';
 import type { Nodes } from './imported-nodes.ts';
-import { isBefore } from './kafka-version.ts';
 import { noteStrings } from './note-strings.ts';
-import { quorumProblem } from './quorum-routes.ts';
+import { quorumProblem, type Deployment } from './quorum-routes.ts';
 import { endpointsOf, networkModeNote, variablesOf, withListeners, type ListeningServer } from './server-listeners.ts';
-import { startFailures } from './server-problems.ts';
+import type { ServerStart } from './start-check.ts';
+import { groupedProblems, kafkaError, noteOfProblem, stops, unknown, type ConnectionEffect } from './start-problems.ts';
 import { UNSET } from './variables.ts';
 
 const MAX_PORTS = 40;
-/** Matches the start errors that do not depend on the version of Kafka. */
-const ERROR_IN_ALL_VERSIONS =
-  /different (?:port|name)|on the same port|No security protocol|Unable to parse \S+ to|inter\.broker\.listener\.name must be a|subset of|nonroutable|failed to bind|already (?:allocated|registered)|Only one of|defined in inter\.broker\.listener\.name not found|Invalid security protocol|controller\.listener\.names must contain at least/;
 
 interface ImportedContainers {
   readonly containers: Containers;
   readonly notes: readonly ImportNote[];
 }
 
-interface Verdict extends Pick<Containers, 'broken' | 'undecided'> {
+interface NetworkCheck extends Pick<Containers, 'broken' | 'undecided'> {
   readonly notes: readonly ImportNote[];
 }
 
-/**
- * Returns the containers of a Compose file, and a note for each certain failure of their listeners and addresses.
- * `earlier` has the notes on the servers' other configs.
- */
-export function importContainers(
-  compose: ComposeCluster,
-  nodes: Nodes,
-  earlier: readonly ImportNote[],
-): ImportedContainers {
-  const { containers, notes } = readContainers(compose, nodes, earlier);
-  return {
-    containers,
-    notes: containers.undecided !== undefined && notes.length === 0 ? localhostFailures(compose) : notes,
-  };
-}
-
-/** Brokers that advertise localhost to each other fail, whatever else their file leaves undecided. */
-function localhostFailures({ servers }: ComposeCluster): readonly ImportNote[] {
-  const brokers = servers.filter(({ configs, service }) => service.replicas > 0 && rolesOf(configs).includes('broker'));
-  const names = brokers.flatMap(({ configs, service }) => {
-    const name = configs['inter.broker.listener.name'] ?? configs['security.inter.broker.protocol'] ?? 'PLAINTEXT';
-    const advertised = endpointsOf(configs['advertised.listeners']?.replaceAll(UNSET, '0')).find(
-      (one) => one.name === name.toUpperCase(),
-    );
-    return !service.sharesNetwork && isLoopback(advertised?.host ?? '') ? service.name : [];
-  });
-  const isShared = brokers.some(({ service }) => service.networking.mode.includes(':'));
-  return brokers.length < 2 || names.length === 0 || isShared
-    ? []
-    : [brokenNote(containerNote((words) => words.advertisesLocalhost(names)))];
-}
-
-function readContainers(compose: ComposeCluster, nodes: Nodes, earlier: readonly ImportNote[]): ImportedContainers {
+/** Returns the containers of a Compose file, and a note for each certain failure that only their networks reveal. */
+export function importContainers(compose: ComposeCluster, nodes: Nodes, start: ServerStart): ImportedContainers {
   const services = compose.services.filter(({ replicas }) => replicas > 0);
   const servers = compose.servers.filter(({ service }) => service.replicas > 0).map(withListeners);
   const own = servers.filter(({ effective }) => rolesOf(effective).includes('broker'));
@@ -93,7 +58,7 @@ function readContainers(compose: ComposeCluster, nodes: Nodes, earlier: readonly
     aliases: [],
   }));
   const anyService = { ...first, names: [], networking: { ...first.networking, networks, hosts: [] } };
-  const floating = own.find(hasFloatingTag);
+  const assumption = start.releaseAssumptions[0];
   const containers: Containers = {
     mode: own.some(({ effective }) => 'process.roles' in effective) ? 'kraft' : 'zookeeper',
     brokers,
@@ -107,15 +72,26 @@ function readContainers(compose: ComposeCluster, nodes: Nodes, earlier: readonly
       own.flatMap(({ placeholders }) => placeholders),
       ({ host }) => host,
     ),
-    ...(floating === undefined ? {} : { assumption: noteStrings(NOTES.floatingTag(floating.service.image)) }),
+    ...(assumption === undefined ? {} : { assumption: noteStrings(assumption) }),
   };
   if (!parseWith(containersParser, containers).ok)
     return { containers: undecidedContainers(containerNote((words) => words.tooLarge())), notes: [] };
-  const [broken] = earlier.filter((note) => kindOfNote(note) === 'broken').map(noteStrings);
+  const textOf = (effect: ConnectionEffect): LocalizedText | undefined =>
+    start.problems.filter(({ connections }) => connections === effect).map(({ note }) => noteStrings(note))[0];
+  const [broken, fixable] = [textOf('broken'), textOf('fixable')];
   if (broken !== undefined) return { containers: { ...containers, broken }, notes: [] };
-  const [undecided] = [...compose.unread.map(noteStrings), ...servers.flatMap((one) => one.undecided ?? [])];
-  if (undecided !== undefined) return { containers: { ...containers, undecided }, notes: [] };
-  const { notes, ...verdict } = checkServers(containers, servers, services);
+  const [undecided] = [
+    ...compose.unread.map(noteStrings),
+    ...servers.flatMap((one) => one.undecided ?? []),
+    ...[textOf('undecided') ?? []].flat(),
+  ];
+  const { notes, ...verdict }: NetworkCheck =
+    undecided === undefined
+      ? checkNetwork(containers, { servers, services }, fixable !== undefined)
+      : { notes: [], undecided };
+  // A server that does not start decides every connection, whatever else is open.
+  if (verdict.undecided !== undefined && fixable !== undefined)
+    return { containers: { ...containers, broken: fixable }, notes };
   // A service in a server's network namespace may listen on any of its ports.
   const [shared] = services
     .filter(
@@ -178,9 +154,11 @@ function brokerOf(server: ListeningServer, brokerId: number, scope: NameScope): 
       ? {}
       : {
           imageError: noteStrings(
-            NOTES.invalidServer(
-              [service.name],
-              containerNote((words) => words.requiredVariable(required)),
+            noteOfProblem(
+              stops(
+                service.name,
+                containerNote((words) => words.requiredVariable(required)),
+              ),
             ),
           ),
         }),
@@ -190,20 +168,10 @@ function brokerOf(server: ListeningServer, brokerId: number, scope: NameScope): 
   };
 }
 
-/** Checks that the servers start, that they reach their control plane, and that the brokers reach each other. */
-function checkServers(
-  containers: Containers,
-  servers: readonly ListeningServer[],
-  services: readonly Service[],
-): Verdict {
+/** Checks that the brokers can bind their listeners, and that they reach their control plane and each other. */
+function checkNetwork(containers: Containers, deployment: Deployment, hasInvalidListeners: boolean): NetworkCheck {
   const { brokers, mode } = containers;
-  const rejections = startFailures(
-    servers.map(({ service: { name }, rejected }) => ({
-      name,
-      reason: rejected === undefined ? null : containerNote((words) => words.rejectedVariable(rejected)),
-    })),
-  );
-  if (rejections[0] !== undefined) return { notes: rejections, broken: noteStrings(rejections[0]) };
+  const { servers, services } = deployment;
   const network = buildNetwork(
     brokers.map(({ member }) => member),
     brokers.map((broker) => ({ ...broker, machine: broker.member.machine })),
@@ -211,53 +179,50 @@ function checkServers(
   );
   const [uncertain] = network.flatMap((member, i) => {
     const server = servers.find(({ service }) => service.name === brokers[i]?.service);
-    return server === undefined || server.required !== undefined ? [] : (uncertainStart(network, member, server) ?? []);
+    return server === undefined || hasInvalidListeners ? [] : (uncertainStart(network, member, server) ?? []);
   });
-  if (uncertain !== undefined) return { notes: [], undecided: uncertain };
-  const problems = servers.flatMap((server) => quorumProblem(server, { servers, services }) ?? []);
-  const unreachable = problems.find(({ kind }) => kind === 'unreachable');
-  const certain = unreachable ?? problems.find(({ kind }) => kind === 'someVoters');
-  const notes = [...brokerFailures(containers, network), ...(certain === undefined ? [] : [brokenNote(certain.text)])];
-  if (unreachable !== undefined) return { notes, broken: unreachable.text };
-  const undecided = problems[0]?.text ?? sharedPortNote(containers, services);
+  if (uncertain !== undefined) return uncertain;
+  const notes = hasInvalidListeners ? [] : brokerFailures(containers, network);
+  const [route] = servers.flatMap((server) => quorumProblem(server, deployment) ?? []);
+  const sharedPort = sharedPortNote(containers, services);
+  const undecided = route?.text ?? sharedPort;
   if (undecided === undefined) return { notes };
   const stopped = network.some(({ startError }) => startError !== null) ? notes[0] : undefined;
-  return stopped === undefined ? { notes, undecided } : { notes, broken: noteStrings(stopped) };
+  if (stopped !== undefined) return { notes, broken: noteStrings(stopped) };
+  const mayNotStart = sharedPort !== undefined && notes.length === 0 && !hasInvalidListeners;
+  return { notes: mayNotStart ? [noteOfProblem(unknown([], sharedPort))] : notes, undecided };
 }
 
 /** Returns why a broker that the engine does not start may start in Docker. */
 function uncertainStart(
   network: Network,
   member: Member,
-  { service, image, effective, placeholders }: ListeningServer,
-): LocalizedText | null {
-  if (member.startError === null || member.startError.includes('already allocated')) return null;
-  const outside = member.listeners?.bound.find(({ host }) => resolveName(network, member, host) === 'outsideHost');
-  if (outside !== undefined) return containerNote((words) => words.outsideBind(service.name, outside.host));
-  const { startError } = member;
+  { service, placeholders }: ListeningServer,
+): NetworkCheck | null {
+  const { startError, listeners } = member;
+  if (startError === null || startError.includes('already allocated')) return null;
+  if (listeners === null) {
+    // The image's older Kafka accepts these listeners, but no run can show them.
+    const rule = PROBLEM_WORDS.en.cause({ kind: 'startFailed', brokerId: null, message: startError });
+    return { notes: [], undecided: containerNote((words) => words.versionRule(service.image, rule)) };
+  }
+  const outside = listeners.bound.find(({ host }) => resolveName(network, member, host) === 'outsideHost');
+  if (outside !== undefined) {
+    const undecided = containerNote((words) => words.outsideBind(service.name, outside.host));
+    return { notes: [noteOfProblem(unknown([service], undecided))], undecided };
+  }
   const placeholder = placeholders.find(
     ({ host }) => startError.includes('already registered') && startError.includes(host),
   );
-  if (placeholder !== undefined) return placeholder.text;
-  if (startError.includes('with just the broker role') && !isBefore(image.version, [3, 3])) return null;
-  const isSimulated = image.version?.join('.') === releaseOfMode('process.roles' in effective ? 'kraft' : 'zookeeper');
-  if (isSimulated || ERROR_IN_ALL_VERSIONS.test(member.startError)) return null;
-  const rule = PROBLEM_WORDS.en.cause({ kind: 'startFailed', brokerId: null, message: member.startError });
-  return containerNote((words) => words.versionRule(service.image, rule));
+  return placeholder === undefined ? null : { notes: [], undecided: placeholder.text };
 }
 
 function brokerFailures({ brokers, mode, otherPorts }: Containers, network: Network): readonly ImportNote[] {
-  const imageErrors = brokers.flatMap(({ imageError }) => imageError ?? []);
-  if (imageErrors.length > 0) return imageErrors.map(brokenNote);
-  const stopped = startFailures(
-    network.map(({ brokerId, startError: message }, i) => ({
-      name: brokers[i]?.service ?? '',
-      reason:
-        message === null
-          ? null
-          : localize(PROBLEM_WORDS, (words) => `${words.cause({ kind: 'startFailed', brokerId, message })}.`),
-    })),
-  );
+  const stopped = groupedProblems(
+    network.flatMap(({ startError }, i) =>
+      startError === null ? [] : stops(brokers[i]?.service ?? '', kafkaError(startError)),
+    ),
+  ).map(noteOfProblem);
   if (stopped.length > 0) return stopped;
   // Docker Desktop lets containers reach the ports that are published only on the host's loopback address.
   const mayBePublished = (port: number): boolean =>

@@ -22,7 +22,7 @@ import { setupCommands } from './setup-commands.ts';
 import { SHARE_STATE_TOPIC } from '../../engine/broker/metadata/internal-topics.ts';
 import { type Language, inEachLanguage } from '../../engine/kernel/language.ts';
 import { noteStrings } from './note-strings.ts';
-import { serverProblems } from './server-problems.ts';
+import { checkStart } from './start-check.ts';
 import { realReleaseOf, versionNotes } from './version-notes.ts';
 import { isBefore } from './kafka-version.ts';
 
@@ -43,8 +43,9 @@ export function importCluster(described: DescribedCluster, options: { readonly w
   const { mode } = nodes;
   const { declared } = cluster;
   const realRelease = realReleaseOf(declared, mode);
-  notes.push(...serverProblems(declared, realRelease));
-  const compose = declared.compose === undefined ? null : importContainers(declared.compose, nodes, notes);
+  const start = checkStart(declared, realRelease);
+  notes.push(...start.problems.map((problem) => problem.note), ...start.releaseAssumptions, ...start.otherNotes);
+  const compose = declared.compose === undefined ? null : importContainers(declared.compose, nodes, start);
   if (compose !== null) notes.push(...compose.notes, NOTES.securityAssumed());
   else if (declared.hasConfigFiles === true || declared.applications.length > 0) note(NOTES.workingAssumed());
   const context = { release: releaseOfMode(mode), note };

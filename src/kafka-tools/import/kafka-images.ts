@@ -1,13 +1,37 @@
 import type { ConfigTexts } from '../../engine/configs/config-def.ts';
 import { findConfig } from '../../engine/configs/config-tables.ts';
-import { parseVersion, type KafkaVersion } from './kafka-version.ts';
+import { isBefore, parseVersion, type KafkaVersion } from './kafka-version.ts';
+import { UNSET } from './variables.ts';
 
 /** How a container image turns its environment into a server's configs. */
 export interface KafkaImage {
   readonly family: 'apache' | 'confluent' | 'confluent-local' | 'bitnami' | 'wurstmeister' | 'debezium' | 'other';
-  /** Null if the tag does not tell. */
+  /** The version of its Kafka, or null if the tag does not tell. */
   readonly version: KafkaVersion | null;
+  /** The image's own version, which for Confluent and Debezium is not Kafka's. A variable or a digest leaves it unknown. */
+  readonly release: KafkaVersion | 'latest' | 'unknown';
 }
+
+/** An image that is assumed to take all `KAFKA_` and `KAFKA_CFG_` variables. */
+export const UNKNOWN_IMAGE: KafkaImage = { family: 'other', version: null, release: 'unknown' };
+
+/** These repositories get no new builds, so their tag `latest` stays at one release. */
+const FROZEN_REPOSITORIES: readonly (readonly [RegExp, KafkaImage['release']])[] = [
+  [/(?:^|\/)wurstmeister\/kafka$/, [2, 8]],
+  [/(?:^|\/)bitnamilegacy\/kafka$/, [4, 0]],
+  [/^(?:docker\.io\/)?debezium\/kafka$/, 'unknown'],
+];
+
+/** For each image, this matches the files that it runs before Kafka. A script that is mounted elsewhere is not run. */
+export const START_FILES: Readonly<Record<KafkaImage['family'], RegExp>> = {
+  apache: /^\/etc\/kafka\/docker(?!\/server\.properties)|^\/__cacert_entrypoint\.sh/,
+  confluent: /^\/etc\/confluent\/docker/,
+  'confluent-local': /^\/etc\/confluent\/docker/,
+  bitnami: /^\/docker-entrypoint-initdb\.d|^\/opt\/bitnami\/scripts|^\/(?:entrypoint|run|setup)\.sh/,
+  wurstmeister: /^\/usr\/bin\/start-kafka\.sh/,
+  debezium: /^\/docker-entrypoint\.sh/,
+  other: /initdb\.d|^\/etc\/(?:confluent|kafka)\/docker|start-kafka|entrypoint|bitnami\/scripts/,
+};
 
 export const KAFKA_IMAGE =
   /(?:^|\/)(?:kafka|kafka-native|cp-kafka|cp-server|cp-enterprise-kafka|confluent-local)(?:[:@]|$)/;
@@ -26,7 +50,6 @@ const BITNAMI_ALIASES = new Set([
   'advertised.listeners',
   'auto.create.topics.enable',
   'broker.id',
-  'controller.quorum.voters',
   'default.replication.factor',
   'delete.topic.enable',
   'inter.broker.listener.name',
@@ -63,11 +86,21 @@ const BARE_VARIABLE = /^(?=(?:BROKER_ID|NODE_ID|ZOOKEEPER_CONNECT)$)/;
 export function imageOf(reference: string): KafkaImage {
   const [, name = '', tag = ''] = /^(.*?)(?::([^/@]*))?(?:@.*)?$/.exec(reference) ?? [];
   const family = FAMILIES.find(([, pattern]) => pattern.test(name))?.[0] ?? 'other';
-  if (family.startsWith('confluent')) return { family, version: versionOfPlatform(parseVersion(tag)) };
   // The last tag of wurstmeister's image is 2.13-2.8.1, which starts with the version of Scala.
-  if (family === 'wurstmeister') return { family, version: parseVersion(tag.replace(/^2\.1[123]-/, '')) ?? [2, 8] };
+  const stated = parseVersion(family === 'wurstmeister' ? tag.replace(/^2\.1[123]-/, '') : tag);
+  const isLatest = /^(?:latest\b|$)/.test(tag) && !reference.includes('@') && !reference.includes(UNSET);
+  const frozen = FROZEN_REPOSITORIES.find(([pattern]) => pattern.test(name))?.[1];
+  const release = stated ?? (isLatest || family === 'wurstmeister' ? (frozen ?? 'latest') : 'unknown');
+  const own = typeof release === 'string' ? null : release;
+  if (family.startsWith('confluent')) return { family, release, version: versionOfPlatform(own) };
   const hasOwnVersions = family === 'debezium' || family === 'other';
-  return { family, version: parseVersion(hasOwnVersions ? (/-kafka-(.*)/.exec(tag)?.[1] ?? '') : tag) };
+  return { family, release, version: hasOwnVersions ? parseVersion(/-kafka-(.*)/.exec(tag)?.[1] ?? '') : own };
+}
+
+/** In release 4.1, the bootstrap servers took the place of the voters. The builds of 4.0 may have either. */
+function isBitnamiAlias(name: string, { release, version }: KafkaImage): boolean {
+  if (name === 'controller.quorum.voters') return release === 'unknown' || isBefore(version, [4, 1]);
+  return name === 'controller.quorum.bootstrap.servers' ? !isBefore(version, [4, 0]) : BITNAMI_ALIASES.has(name);
 }
 
 /** Returns the Kafka in a release of Confluent Platform. */
@@ -81,8 +114,9 @@ function versionOfPlatform(platform: KafkaVersion | null): KafkaVersion | null {
 /** Returns the configs that an image takes from its environment, and the variables for configs that it ignores. */
 export function environmentConfigs(
   environment: ConfigTexts,
-  family: KafkaImage['family'],
+  image: KafkaImage,
 ): { readonly configs: ConfigTexts; readonly ignored: readonly string[] } {
+  const { family } = image;
   const isLenient = family === 'other' || family === 'debezium';
   const variables = Object.entries(environment).flatMap(([variable, value]) => {
     const [, prefix, suffix] =
@@ -91,7 +125,7 @@ export function environmentConfigs(
     if (name === undefined || name === 'create.topics') return [];
     const isTaken =
       prefix === undefined
-        ? family !== 'bitnami' || BITNAMI_ALIASES.has(name)
+        ? family !== 'bitnami' || isBitnamiAlias(name, image)
         : family === 'bitnami' || family === 'other';
     return [{ variable, name, value, isTaken, hasPrefix: prefix !== undefined }];
   });

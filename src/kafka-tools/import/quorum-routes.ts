@@ -6,10 +6,11 @@ import type { Service } from './compose-services.ts';
 import { resolveService } from './container-names.ts';
 import { containerNote } from './container-notes.ts';
 import { itemsOf, nodeIdOf, rolesOf } from './declared-cluster.ts';
+import { isBefore } from './kafka-version.ts';
 import { controllerEndpoints, isAddressText, variableOf, type ListeningServer } from './server-listeners.ts';
 import { UNSET } from './variables.ts';
 
-interface Deployment {
+export interface Deployment {
   readonly servers: readonly ListeningServer[];
   readonly services: readonly Service[];
 }
@@ -23,11 +24,7 @@ export interface QuorumProblem {
 /** Returns why a server may not reach ZooKeeper or the controllers. The engine does not route that traffic. */
 export function quorumProblem(server: ListeningServer, deployment: Deployment): QuorumProblem | null {
   const { effective, service } = server;
-  const configs =
-    'process.roles' in effective
-      ? ['controller.quorum.voters', 'controller.quorum.bootstrap.servers']
-      : ['zookeeper.connect'];
-  const config = configs.find((name) => (effective[name] ?? '') !== '');
+  const config = quorumConfigsOf(server).find((name) => (effective[name] ?? '') !== '');
   if (config === undefined)
     return 'process.roles' in effective
       ? null
@@ -44,7 +41,9 @@ export function quorumProblem(server: ListeningServer, deployment: Deployment): 
   const needsAll = config === 'controller.quorum.voters';
   if (!needsAll && routes.some(({ works }) => works === true)) return null;
   const [failed, open] = [false, null].map((result) => routes.find(({ works }) => works === result));
-  if (failed !== undefined && (needsAll || (config === 'zookeeper.connect' && open === undefined)))
+  // A voter of a dynamic quorum knows the others from its storage, so it does not need its bootstrap servers.
+  const needsAny = !rolesOf(effective).includes('controller');
+  if (failed !== undefined && (needsAll || (needsAny && open === undefined)))
     return {
       kind: routes.filter(({ works }) => works === false).length * 2 >= routes.length ? 'unreachable' : 'someVoters',
       text: containerNote((words) => words.unreachableQuorum(service.name, config, failed.address)),
@@ -53,6 +52,13 @@ export function quorumProblem(server: ListeningServer, deployment: Deployment): 
   return address === undefined
     ? null
     : { kind: 'undecided', text: containerNote((words) => words.undecidedQuorum(service.name, config, address)) };
+}
+
+/** Returns the configs that lead a server to its control plane, in the order in which Kafka prefers them. */
+function quorumConfigsOf({ effective, image }: ListeningServer): readonly string[] {
+  if (!('process.roles' in effective)) return ['zookeeper.connect'];
+  const configs = ['controller.quorum.voters', 'controller.quorum.bootstrap.servers'];
+  return rolesOf(effective).includes('controller') || isBefore(image.version, [3, 9]) ? configs : configs.toReversed();
 }
 
 function reachesZooKeeper({ service }: ListeningServer, item: string, { services }: Deployment): boolean | null {
@@ -79,7 +85,12 @@ function reachesZooKeeper({ service }: ListeningServer, item: string, { services
   return mayListen ? null : false;
 }
 
-function reachesController(from: ListeningServer, item: string, { servers, services }: Deployment): boolean | null {
+/** Returns whether an address, with or without a node id, leads to that controller. It is null if the file does not decide. */
+export function reachesController(
+  from: ListeningServer,
+  item: string,
+  { servers, services }: Deployment,
+): boolean | null {
   const [, id, rest = ''] = /^(?:(\d+)@)?(.*)$/.exec(item) ?? [];
   // A controller connects to itself only for the broker in its process.
   if (Number(id) === nodeIdOf(from.effective) && !rolesOf(from.effective).includes('broker')) return true;
@@ -90,7 +101,8 @@ function reachesController(from: ListeningServer, item: string, { servers, servi
   if (server === undefined || server.listeners['listeners'] === undefined) return null;
   if (id !== undefined && (nodeIdOf(server.effective) ?? Number(id)) !== Number(id)) return false;
   const listener = controllerEndpoints(server, 'listeners').find(({ port }) => port === address?.port);
-  if (listener === undefined) return controllerEndpoints(server, 'listeners').length === 0 ? null : false;
+  const isKnown = controllerEndpoints(server, 'listeners').length > 0 || server.effective['process.roles'] === 'broker';
+  if (listener === undefined) return isKnown ? false : null;
   if (isWildcard(listener.host)) return true;
   const bound =
     listener.host === server.ownAddress ? server.service : resolveService(services, server.service, listener.host);

@@ -1,6 +1,5 @@
 import { LABELS } from '../export/labels.ts';
 import { isFrameworkSetting } from './application-settings.ts';
-import { composeProblems } from './compose-problems.ts';
 import { isServer, isZooKeeper, quorumOf, serverOf, type Server } from './compose-servers.ts';
 import { servicesOf, splitSetting, type ComposeContext, type Service } from './compose-services.ts';
 import { NOTES } from './config-notes.ts';
@@ -9,6 +8,7 @@ import { DescriptionError } from './described-cluster.ts';
 import { kindOfNote } from './import-notes.ts';
 import { INTERNAL_TOPIC_CONFIGS } from './imported-configs.ts';
 import { KAFKA_IMAGE } from './kafka-images.ts';
+import { missingServerNotes } from './missing-servers.ts';
 import type { SettingsSource } from './read-applications.ts';
 import { optionValues, readServiceCommands } from './read-service-commands.ts';
 import { validateNodeSetting } from './read-settings.ts';
@@ -16,6 +16,7 @@ import { MAX_NODES, parseCount, parseTopicName } from './read-topics.ts';
 import { listAt, textAt, type YamlDocument } from './read-yaml.ts';
 import { UNSET } from './variables.ts';
 import { baseName } from './given-files.ts';
+import { zooKeeperServerOf, type ZooKeeperServer } from './zookeeper-images.ts';
 
 /** Matches images that speak Kafka's protocol, but are configured in their own way. */
 const OTHER_SERVER = /redpanda(?:[:@]|$)|fast-data-dev|automq|warpstream/;
@@ -50,7 +51,8 @@ export function readCompose(
         others.map(({ name }) => name),
       ),
     );
-  readZooKeepers(services.filter(isZooKeeper), { quorum, isOnlyCluster: others.length === 0 }, declared);
+  const allZooKeepers = services.filter(isZooKeeper).map((service) => zooKeeperServerOf(service, files));
+  const zooKeepers = readZooKeepers(allZooKeepers, { quorum, isOnlyCluster: others.length === 0 }, declared);
   const ignored: string[] = [];
   const applications: SettingsSource[] = [];
   for (const service of services) {
@@ -67,34 +69,30 @@ export function readCompose(
     const role = server === undefined ? (isClient ? 'client' : 'ignored') : 'server';
     noteUnreadParts(service, { role, hasServers: servers.length > 0, file: files.pathAt(line) }, declared);
   }
-  const problems = composeProblems(own, { file, hasZooKeeper: declared.zookeepers.length > 0 });
+  const problems = missingServerNotes(own, { file, hasZooKeeper: declared.zookeepers.length > 0 });
   notes.push(...problems);
   const unread = [
     ...own.flatMap((one) => [...one.notes, ...one.service.missingFiles.map((path) => NOTES.missingFile(file, path))]),
     ...problems,
   ].filter((note) => kindOfNote(note) === 'unread');
-  if (own.length > 0) declared.compose = { services, servers: own, unread };
+  if (own.length > 0) declared.compose = { services, servers: own, zooKeepers, unread };
   if (ignored.length > 0) notes.push(NOTES.services(ignored));
   return applications;
 }
 
-/** Reads the ZooKeeper servers that the brokers use. Those that list no others each run alone. */
+/** Reads and returns the ZooKeeper servers that the brokers use. Of those that each run alone, they use the ones they name. */
 function readZooKeepers(
-  all: readonly Service[],
+  all: readonly ZooKeeperServer[],
   { quorum, isOnlyCluster }: { readonly quorum: ReadonlySet<string>; readonly isOnlyCluster: boolean },
   { zookeepers, notes }: DeclaredCluster,
-): void {
-  const isStandalone = ({ environment, commands, mounts }: Service): boolean =>
-    commands.length === 0 &&
-    !Object.keys(environment).some((variable) => /SERVERS|SERVER_\d/.test(variable)) &&
-    !mounts.some(({ target }) => /conf|\.cfg$|\.properties$/.test(target));
-  const named = all.filter(({ names }) => names.some((name) => quorum.has(name)));
-  const areSeparate = all.length > 1 && all.every(isStandalone);
+): readonly ZooKeeperServer[] {
+  const named = all.filter(({ service }) => service.names.some((name) => quorum.has(name)));
+  const areSeparate = all.length > 1 && all.every(({ members }) => members !== null && members.length < 2);
   const used = (isOnlyCluster && !areSeparate) || named.length === 0 ? all : named;
-  if (areSeparate && used.length > 1) notes.push(NOTES.separateZooKeepers(used.map(({ name }) => name)));
   if (used.length < all.length)
-    notes.push(NOTES.services(all.filter((one) => !used.includes(one)).map(({ name }) => name)));
-  for (const { labels, names } of used) zookeepers.push({ ...rackField(labels[LABELS.zone]), names });
+    notes.push(NOTES.services(all.filter((one) => !used.includes(one)).map(({ service }) => service.name)));
+  for (const { service } of used) zookeepers.push({ ...rackField(service.labels[LABELS.zone]), names: service.names });
+  return used;
 }
 
 /** Returns the services that `docker compose up` starts. If every server needs a profile, the first one's is assumed. */
@@ -169,7 +167,7 @@ function readServer({ service, image, configs, base, notes }: Server, declared: 
   declared.notes.push(...notes);
   if (image.version !== null) declared.version ??= image.version;
   for (let i = 0; i < replicas; i++)
-    declared.nodes.push({ id, isListed: true, origin: name, configs, imageDefaults, names });
+    declared.nodes.push({ id, isListed: true, origin: name, isService: true, configs, imageDefaults, names });
   const [voters = ''] = [
     ...optionValues(commands.flat(), 'initial-controllers'),
     environment['KAFKA_INITIAL_CONTROLLERS'],

@@ -4,7 +4,7 @@ import type { InputForm } from './config-notes-en.ts';
 import { NOTES } from './config-notes.ts';
 import type { DeclaredCluster } from './declared-cluster.ts';
 import { prepareEnvFiles } from './env-files.ts';
-import { formOf } from './file-forms.ts';
+import { formOf, isZooKeeperConfig } from './file-forms.ts';
 import { baseName, propertiesOf, type GivenFile, type GivenFiles } from './given-files.ts';
 import { isApplicationSetting, readApplications, type SettingsSource } from './read-applications.ts';
 import { readCompose } from './read-compose.ts';
@@ -50,6 +50,8 @@ export function readConfigFiles(files: GivenFiles, declared: DeclaredCluster): r
     const all = settingsOf(file).filter(
       ({ name }) => compose.length === 0 || !VARIABLE.test(name) || isFrameworkSetting(name) || name === '---',
     );
+    if (isZooKeeperConfig(all.map(({ name }) => name)))
+      declared.zooKeeperFiles.push({ path, memberCount: all.filter(({ name }) => /^server\.\d+$/.test(name)).length });
     const isApplication = all.some(isApplicationSetting);
     const isEnvironment = all.every(({ name }) => VARIABLE.test(name));
     if (isApplication) applications.push({ path, settings: all, ...(isEnvironment ? { service: '' } : {}) });

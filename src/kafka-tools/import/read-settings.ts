@@ -11,6 +11,8 @@ import type { ConfigTexts } from '../../engine/configs/config-def.ts';
 const OWNERS = ['producer', 'consumer', 'broker'] as const;
 /** Properties with one of these configs describe a node, and others a fragment for all nodes. */
 const NODE_CONFIGS = ['node.id', 'broker.id', 'process.roles', 'zookeeper.connect', 'controller.quorum.voters'];
+/** A node's properties with one of these configs are its whole file, and others an excerpt. */
+const WHOLE_FILE_CONFIGS = ['process.roles', 'zookeeper.connect', 'listeners'];
 
 /** A line of a properties file, or a value of a YAML document under its dotted path. The name `---` separates documents. */
 export interface Setting {
@@ -77,15 +79,24 @@ export function readSettings(
     .replace(/\.\w+$/, '')
     .replace(/^(?:producer|consumer|-)$/, '');
   if (clients.length > 0) declared.applications.push({ name, clients });
+  // An image adds to the variables of an env file.
+  const hasVariables = settings.some((one) => configOfVariable(one.name) !== undefined);
   for (const configs of serverFiles(plain.filter(({ owner }) => owner === 'broker'))) {
     const id = nodeIdOf(configs);
     const twin = declared.nodes.find(
       (node) => id !== null && node.id === id && node.origin !== undefined && !node.isListed,
     );
-    if (twin !== undefined && id !== null && JSON.stringify(twin.configs) !== JSON.stringify(configs))
-      declared.notes.push(NOTES.sameId([twin.origin ?? '', path], id));
+    // One file may be given twice.
+    if (twin?.origin === path && JSON.stringify(twin.configs) === JSON.stringify(configs)) continue;
+    if (twin !== undefined && id !== null) declared.notes.push(NOTES.sameId([twin.origin ?? '', path], id));
     if (NODE_CONFIGS.some((config) => config in configs))
-      declared.nodes.push({ id, isListed: false, origin: path, configs });
+      declared.nodes.push({
+        id,
+        isListed: false,
+        origin: path,
+        configs,
+        isWholeFile: !hasVariables && WHOLE_FILE_CONFIGS.some((config) => config in configs),
+      });
     else
       collect(
         'broker',

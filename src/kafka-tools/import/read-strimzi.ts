@@ -1,3 +1,4 @@
+import type { ConfigTexts } from '../../engine/configs/config-def.ts';
 import { distinctBy } from '../../engine/kernel/duplicates.ts';
 import { NOTES } from './config-notes.ts';
 import { rackField, type DeclaredCluster } from './declared-cluster.ts';
@@ -6,7 +7,7 @@ import { validateNodeSetting } from './read-settings.ts';
 import { MAX_NODES, parseCount, parseNodeCount, parseTopicName } from './read-topics.ts';
 import { flatten, listAt, textAt, valueAt, type YamlDocument } from './read-yaml.ts';
 import type { GivenFiles } from './given-files.ts';
-import { isBefore, parseVersion } from './kafka-version.ts';
+import { parseVersion } from './kafka-version.ts';
 
 const KINDS = new Set(['Kafka', 'KafkaNodePool', 'KafkaTopic']);
 const ZONES = ['zone-a', 'zone-b', 'zone-c'];
@@ -97,8 +98,6 @@ function readNodes(kafka: YamlDocument | undefined, pools: readonly YamlDocument
   declared.mode = zookeeperCount > 0 ? 'zookeeper' : 'kraft';
   const version = parseVersion(textAt(spec, 'kafka', 'version'));
   if (version !== null) declared.version = version;
-  if (version !== null && zookeeperCount > 0 && !isBefore(version, [4, 0]))
-    declared.notes.push(NOTES.noZooKeeperMode());
   Object.assign(declared.serverConfigs, Object.fromEntries(flatten(valueAt(spec, 'kafka', 'config'))));
   const zones = [...new Set([...pools.flatMap(({ value }) => pinnedZones(value)), ...ZONES])].slice(0, ZONES.length);
   const assumedZone = (index: number): string => {
@@ -132,6 +131,7 @@ function readNodes(kafka: YamlDocument | undefined, pools: readonly YamlDocument
     const dirs = listAt(pool.value, 'spec', 'storage', 'volumes')
       .map((_, i) => `/var/lib/kafka/data-${i}`)
       .join(',');
+    const listeners = listenerConfigs(spec, zookeeperCount > 0 ? null : roles);
     const count = parseNodeCount(textAt(pool.value, 'spec', 'replicas'), 'spec.replicas', pool.line);
     if (declared.nodes.length + count > MAX_NODES)
       throw new DescriptionError(pool.line, `at most ${MAX_NODES} nodes can be read`);
@@ -145,10 +145,27 @@ function readNodes(kafka: YamlDocument | undefined, pools: readonly YamlDocument
         names: [`${cluster}-${nameOf(pool) || 'kafka'}-${id}`],
         isListed: true,
         origin: nameOf(pool),
-        configs: { 'process.roles': roles, 'broker.rack': rack, 'log.dirs': dirs },
+        configs: { 'process.roles': roles, 'broker.rack': rack, 'log.dirs': dirs, ...listeners },
       });
     }
   }
+}
+
+/** Returns a broker's listeners, which are the stated ones and two of the operator's. `roles` is null with ZooKeeper. */
+function listenerConfigs(spec: unknown, roles: string | null): ConfigTexts {
+  if (roles === 'controller') return {};
+  const stated = listAt(spec, 'kafka', 'listeners').flatMap((one) =>
+    /^\d+$/.test(textAt(one, 'port')) ? `${textAt(one, 'name')}://:${textAt(one, 'port')}` : [],
+  );
+  const hasControlPlane = roles === null || roles.includes('controller');
+  return {
+    listeners: [
+      'REPLICATION-9091://:9091',
+      ...(hasControlPlane ? ['CONTROLPLANE-9090://:9090'] : []),
+      ...stated,
+    ].join(),
+    ...(roles === null ? {} : { 'controller.listener.names': 'CONTROLPLANE-9090' }),
+  };
 }
 
 /** Returns a pool's ids from its status, or from an annotation such as `[3, 10-12]`. */

@@ -17,6 +17,8 @@ export interface Script {
   readonly path: string;
   /** A Python script is never read, so it does not count as missing. */
   readonly isMissing: boolean;
+  /** It is empty if the script was not read. */
+  readonly text: string;
 }
 
 /** Returns the path outside a container of a file inside it, if that is mounted. */
@@ -27,23 +29,29 @@ export function mountedPath(path: string, mounts: readonly Mount[]): string | un
   return mounts.find(({ target }) => target !== '' && baseName(target) === baseName(path))?.source;
 }
 
+interface ScriptContext {
+  readonly mounts: readonly Mount[];
+  readonly environment: Variables;
+  readonly files: GivenFiles;
+  /** Matches the files that the container's image runs by itself. */
+  readonly startFiles?: RegExp;
+}
+
 /** Returns some commands followed by those of the given scripts that they run, directly or through others. */
 export function withScripts(
   own: Commands,
-  {
-    mounts,
-    environment,
-    files,
-  }: { readonly mounts: readonly Mount[]; readonly environment: Variables; readonly files: GivenFiles },
+  { mounts, environment, files, startFiles }: ScriptContext,
 ): { readonly commands: Commands; readonly scripts: readonly Script[] } {
   // Bitnami's entry point runs whatever is in this folder.
-  const automatic = mounts.filter(({ target }) => target.startsWith('/docker-entrypoint-initdb.d'));
+  const automatic = mounts.filter(
+    ({ target }) => target.startsWith('/docker-entrypoint-initdb.d') && startFiles?.test(target) === true,
+  );
   const paths = new Set([...scriptsOf(own, mounts), ...automatic.map(({ source }) => source)]);
   const [commands, scripts]: [Commands[number][], Script[]] = [[...own], []];
   for (const path of paths) {
     const isPython = path.endsWith('.py');
     const file = isPython ? undefined : files.find(path);
-    scripts.push({ path, isMissing: file === undefined && !isPython });
+    scripts.push({ path, isMissing: file === undefined && !isPython, text: file?.text ?? '' });
     if (file === undefined) continue;
     const inner = scriptCommands(file.text, environment);
     commands.push(...inner);

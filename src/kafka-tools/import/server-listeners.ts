@@ -6,15 +6,13 @@ import type { BrokerContainer, Containers } from '../../engine/world/containers.
 import { START_SCRIPT, type Server } from './compose-servers.ts';
 import type { Service } from './compose-services.ts';
 import { containerNote } from './container-notes.ts';
-import { itemsOf, rolesOf } from './declared-cluster.ts';
+import { itemsOf } from './declared-cluster.ts';
 import { imageListeners, KRAFT_SAMPLE, type ImageListeners } from './image-listeners.ts';
 import { isSecret } from './imported-configs.ts';
-import { environmentConfigs } from './kafka-images.ts';
-import { isBefore } from './kafka-version.ts';
+import { environmentConfigs, START_FILES } from './kafka-images.ts';
 import { UNSET } from './variables.ts';
 
 const HARMLESS_PROGRAM = /(?:^|\/)(?:sleep|wait|set|cub|nc|rm|mkdir|chown|chmod|tail|true|start|kafka-[\w.-]+)$/;
-const ENTRY_POINT_FILE = /initdb\.d|^\/etc\/(?:confluent|kafka)\/docker|start-kafka|entrypoint|bitnami\/scripts/;
 const COMMAND_OUTPUT = /_\{(\w+_COMMAND)\}/g;
 
 /** A server with the listeners that its image gives it. */
@@ -25,6 +23,10 @@ export interface ListeningServer extends Server, Omit<ImageListeners, 'defaults'
   readonly listeners: ConfigTexts;
   readonly placeholders: Containers['placeholders'];
   readonly undecided: LocalizedText | undefined;
+  /** Whether `effective` has all of the image's defaults for listeners. */
+  readonly hasKnownDefaults: boolean;
+  /** Whether a command or a mounted script may change its configs or its start. */
+  readonly hasOwnStart: boolean;
 }
 
 export function withListeners(server: Server): ListeningServer {
@@ -41,7 +43,9 @@ export function withListeners(server: Server): ListeningServer {
   const placeholders = [image.ownAddress ?? []]
     .flat()
     .map((host) => ({ host, text: containerNote((words) => words.containerIp(service.name)) }));
-  let undecided = networkModeNote(service) ?? image.undecided ?? commandNote(server) ?? unsimulatedNote(server);
+  const facts = { hasKnownDefaults: image.undecided === undefined, hasOwnStart: hasOwnStart(server) };
+  const commandNote = facts.hasOwnStart ? containerNote((words) => words.ownCommand(service.name)) : undefined;
+  let undecided = networkModeNote(service) ?? image.undecided ?? commandNote ?? unsimulatedNote(server);
   for (const config of LISTENER_CONFIGS) {
     const stated = effective[config];
     if (stated === undefined) continue;
@@ -64,8 +68,7 @@ export function withListeners(server: Server): ListeningServer {
       listeners[config] = value.replaceAll(/ *, */g, ',');
     else undecided ??= containerNote((words) => words.unreadableValue(service.name, config));
   }
-  const listening = { ...server, ...image, effective, listeners, placeholders, undecided };
-  return { ...listening, undecided: undecided ?? versionNote(listening) };
+  return { ...server, ...image, ...facts, effective, listeners, placeholders, undecided };
 }
 
 /** Returns whether a text has only the characters of addresses, so that it holds no credential. */
@@ -111,10 +114,10 @@ export function variablesOf(server: ListeningServer): Pick<BrokerContainer, 'var
 }
 
 /** Returns the variable that decides a config. In Bitnami's image, a stated one without `CFG_` may do so. */
-export function variableOf({ image: { family }, service }: Server, config: string): string {
+export function variableOf({ image, service }: Server, config: string): string {
   const plain = `KAFKA_${config.toUpperCase().replaceAll('.', '_')}`;
-  const isTaken = plain in service.environment && config in environmentConfigs({ [plain]: '' }, family).configs;
-  return family !== 'bitnami' || isTaken ? plain : plain.replace('_', '_CFG_');
+  const isTaken = plain in service.environment && config in environmentConfigs({ [plain]: '' }, image).configs;
+  return image.family !== 'bitnami' || isTaken ? plain : plain.replace('_', '_CFG_');
 }
 
 function unsimulatedNote({ service, configs }: Server): LocalizedText | undefined {
@@ -122,40 +125,18 @@ function unsimulatedNote({ service, configs }: Server): LocalizedText | undefine
   return config === undefined ? undefined : containerNote((words) => words.notSimulated(service.name, config));
 }
 
-function commandNote({ service, source }: Server): LocalizedText | undefined {
+/** Returns whether a server runs a command or a mounted script that may change its configs or its start. */
+function hasOwnStart({ service, source, image }: Server): boolean {
   const isHarmless = (words: readonly string[]): boolean => {
     const [program = '', ...args] = words.filter((word) => !/^(?:exec|(?:\/bin\/)?(?:ba)?sh)$/.test(word));
     if (program === 'echo') return !args.some((word) => word.includes('='));
     if (source === 'command') return !/^(?:cp|mv|perl|python\d?|eval)$/.test(program);
     return HARMLESS_PROGRAM.test(program) || START_SCRIPT.test(program);
   };
-  const mayEdit =
+  return (
     !service.commands.every(isHarmless) ||
-    service.assignsListeners ||
+    /(?:LISTENER|ADVERTISED)\w*=/.test(service.scriptText) ||
     'CUSTOM_INIT_SCRIPT' in service.environment ||
-    service.mounts.some(({ target }) => ENTRY_POINT_FILE.test(target));
-  return mayEdit ? containerNote((words) => words.ownCommand(service.name)) : undefined;
-}
-
-/** Returns the rule by which the image's Kafka may reject listeners that the simulated release accepts. */
-function versionNote(server: ListeningServer): LocalizedText | undefined {
-  const { service, image, effective, listeners } = server;
-  const isController = rolesOf(effective).includes('controller');
-  const advertisesController = controllerEndpoints(server, 'advertised.listeners').length > 0;
-  const ports = endpointsOf(listeners['advertised.listeners']).map(({ port }) => port);
-  const rules = {
-    'advertised.listeners must not contain KRaft controller listeners':
-      advertisesController && isBefore(image.version, [3, 9]),
-    'advertised.listeners cannot use the nonroutable meta-address 0.0.0.0 (KAFKA-18281)':
-      isController &&
-      !advertisesController &&
-      image.version?.join('.') === '3.9' &&
-      !/[37]\.9\.[1-9]/.test(service.image) &&
-      controllerEndpoints(server, 'listeners').some(({ host }) => host === '0.0.0.0'),
-    'No security protocol defined for listener CONTROLLER':
-      isController && isBefore(image.version, [3, 1]) && !('listener.security.protocol.map' in listeners),
-    'Each listener must have a different port': isBefore(image.version, [2, 7]) && new Set(ports).size < ports.length,
-  };
-  const [rule] = Object.entries(rules).find(([, applies]) => applies) ?? [];
-  return rule === undefined ? undefined : containerNote((words) => words.versionRule(service.image, rule));
+    service.mounts.some(({ target }) => START_FILES[image.family].test(target))
+  );
 }

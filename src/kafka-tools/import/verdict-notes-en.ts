@@ -36,20 +36,15 @@ export const verdictNotesEn = {
   severalBinders: () =>
     'A Spring Cloud Stream application has several binders, which are not read. Give the settings of the binder for this cluster alone.',
   unset: (name: string) => `${name} uses a variable that has no value. Add a .env file that sets the variable.`,
-  invalidServer: (nodes: Items, reason: string) =>
-    `${nodes.length === 0 ? 'No broker starts' : `These servers do not start: ${list(nodes)}`}. ${reason}`,
-  missingConfig: (name: string) => `${name} is required, and is not set.`,
-  noZooKeeperSupport: () => 'This image runs only with KRaft, and process.roles is not set.',
-  idsDiffer: () => 'node.id and broker.id differ.',
-  notAVoter: () => 'The id of a controller must be in controller.quorum.voters.',
-  brokerIsVoter: () => 'The id of a node that is only a broker must not be in controller.quorum.voters.',
-  clusterIdsDiffer: (nodes: Items) =>
-    `These servers do not share one cluster id, so they cannot join each other: ${list(nodes)}.`,
   invalidTopic: (topic: string, reason: string) => `Topic ${topic} cannot be created: ${reason}`,
   minIsrAboveFactor: (topic: string, factor: number, minIsr: number) =>
     `${topic} has replication factor ${factor} and min ISR ${minIsr}. Before Kafka 3.7, it takes no writes with acks=all, which commits also need.`,
   ignoredVariables: (image: string, names: Items) =>
     `The image ${image} ignores these variables, so they have no effect: ${list(names)}.`,
+  ignoredFile: (image: string, target: string) =>
+    `The image ${image} does not read ${target}, so that file has no effect.`,
+  overwrittenFile: (image: string, { target, instead }: { readonly target: string; readonly instead: string }) =>
+    `The image ${image} overwrites ${target}, and exits if it cannot. Mount the file at ${instead}.`,
   wrongRole: (name: string, reader: Role) =>
     `${name} is set only on the ${reader === 'broker' ? 'controllers' : 'brokers'}, but the ${reader}s’ value applies, which is Kafka’s default.`,
   rolesDiffer: (name: string) =>
@@ -62,8 +57,6 @@ export const verdictNotesEn = {
     'The brokers are in several zones, but spec.kafka.rack is not set, so Kafka ignores zones when it places replicas. Here some partitions have several replicas in one zone, as they may in your cluster.',
   singleBootstrap: (clients: Items) =>
     `These clients have a single bootstrap address: ${list(clients)}. Unless several brokers are behind it, they cannot start while that broker is down.`,
-  floatingTag: (image: string) =>
-    `The image ${image} has no version, and is assumed to be older than Kafka 4.0. Newer ones do not start with ZooKeeper.`,
   customSettings: (names: Items) =>
     `Only the application’s code knows what these settings do, so they were not applied: ${list(names)}.`,
   otherCluster: (file: string, names: Items) =>
@@ -72,20 +65,17 @@ export const verdictNotesEn = {
     `${list(files) || 'The input'} has several different resources named ${name}. Give one complete resource.`,
   notCreated: (topics: Items) =>
     `auto.create.topics.enable is false, and the input does not create these topics: ${list(topics)}. They are assumed to be created elsewhere, with the brokers’ defaults.`,
-  separateZooKeepers: (names: Items) =>
-    `These ZooKeeper servers do not list each other, so they are no ensemble: ${list(names)}.`,
-  noZooKeeperMode: () => 'Kafka 4.0 and newer do not run with ZooKeeper.',
   profile: (name: string) => `The settings of the profile ${name} were left out, because it is not active.`,
   composeProfiles: (active: Items, services: Items) =>
     `${active.length === 0 ? 'No Compose profile is' : `These Compose profiles are`} assumed to be active${active.length === 0 ? '' : `: ${list(active)}`}.${services.length === 0 ? '' : ` These services were left out: ${list(services)}.`} Set COMPOSE_PROFILES in a .env file to choose others.`,
   version: (stated: string, simulated: string) =>
     `The servers have Kafka ${stated}, but run here as Kafka ${simulated}.`,
-  unknownImage: (image: string) =>
-    `The image ${image || 'that is built'} is assumed to turn its KAFKA_ variables into configs, and to keep Kafka’s defaults.`,
+  unknownImage: (image: string, source: 'file' | 'variables') =>
+    `The image ${image || 'that is built'} is assumed to start Kafka with ${source === 'file' ? 'the mounted file and ' : ''}its KAFKA_ variables as configs, to keep Kafka’s defaults, and to format any storage with one cluster id.`,
   controllerConfigsAssumed: () =>
     'The controllers’ configs were not given, and are assumed to be the brokers’. Since Kafka 4.1, a new cluster takes min.insync.replicas from the controllers.',
   workingAssumed: () =>
-    'Listeners, addresses, security and serializers are assumed to work, and disks to keep their data across a restart.',
+    'Addresses, security and serializers are assumed to work, and disks to keep their data across a restart.',
   securityAssumed: () =>
     'The failures are played as if every address worked. Security and serializers are assumed to work, and disks to keep their data across a restart.',
   classAssumed: (name: string) => `The class in ${name} is not Kafka’s, so Kafka’s default is assumed in its place.`,

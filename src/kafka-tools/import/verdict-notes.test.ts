@@ -9,7 +9,7 @@ const withService = (service: string): string => `${SOUND}  ${service}\n`;
 const CREATE = 'kafka-topics.sh --bootstrap-server $BROKER --create';
 
 const zooKeeperCompose = (connect: string, more = ''): string =>
-  `services:\n${[1, 2].map((id) => `  k${id}: { image: confluentinc/cp-kafka:7.9.0, ${more} environment: { KAFKA_BROKER_ID: ${id}, KAFKA_ZOOKEEPER_CONNECT: '${connect}' } }\n`).join('')}  z1: { image: zookeeper }\n`;
+  `services:\n${[1, 2].map((id) => `  k${id}: { image: confluentinc/cp-kafka:7.9.0, ${more} environment: { KAFKA_BROKER_ID: ${id}, KAFKA_ZOOKEEPER_CONNECT: '${connect}', KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://k${id}:909${id}' } }\n`).join('')}  z1: { image: zookeeper }\n`;
 
 type Files = Record<string, string>;
 
@@ -125,8 +125,8 @@ test.each<[string, RegExp]>([
     SOUND.replace('KAFKA_NODE_ID: 2', 'KAFKA_NODE_ID: 2\n      KAFKA_NUM_IO_THREADS: many'),
     /do not start: kafka2\. Invalid value many/,
   ],
-  [SOUND.replaceAll(/KAFKA_(?=[A-Z])/g, 'KAFKA_CFG_'), /process.roles is not set/],
-  [`${zooKeeperCompose('z1,z2')}  z2: { image: zookeeper }`, /no ensemble: z1, z2/],
+  [SOUND.replaceAll(/KAFKA_(?=[A-Z])/g, 'KAFKA_CFG_'), /process.roles is required/],
+  [`${zooKeeperCompose('z1,z2')}  z2: { image: zookeeper }`, /z1, z2\. .*no ensemble/],
   [
     'kind: Kafka\nspec:\n  kafka: { version: 4.0.0, replicas: 3 }\n  zookeeper: { replicas: 3 }',
     /do not run with ZooKeeper/,
@@ -168,7 +168,7 @@ describe('an image', () => {
 
   test('adds its variables to the properties that are mounted for each service', () => {
     const service = (id: number): string =>
-      `  k${id}: { image: apache/kafka, volumes: ['./k${id}/server.properties:/opt/kafka/config/server.properties:ro'], environment: { KAFKA_NUM_PARTITIONS: 5 } }\n`;
+      `  k${id}: { image: apache/kafka, volumes: ['./k${id}/server.properties:/mnt/shared/config/server.properties:ro'], environment: { KAFKA_NUM_PARTITIONS: 5 } }\n`;
     const properties = (id: number): string => `${SERVER.replace('node.id=1', `node.id=${id}`)}\nbroker.rack=r${id}`;
     const { cluster, nodeNames } = importTexts({
       ...Object.fromEntries([3, 1, 2].map((id) => [`k${id}/server.properties`, properties(id)])),

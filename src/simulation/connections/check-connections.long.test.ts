@@ -226,8 +226,8 @@ const filesWithListeners = fc
   });
 
 /** Returns each bootstrap address that works from the host or from a container, with that place. */
-function workingAddresses(files: Readonly<Record<string, string>>): readonly string[] {
-  const containers = required(importTexts(files).containers, 'containers');
+function workingAddresses(texts: Readonly<Record<string, string>>): readonly string[] {
+  const containers = required(importTexts(texts).containers, 'containers');
   const deployment = deploymentOf(containers);
   const ports = [9000, 9001, 9002, 8011, 8012, 8021, 8022];
   const addresses = ['localhost', 'k1', 'k2'].flatMap((host) => ports.map((port) => `${host}:${port}`));

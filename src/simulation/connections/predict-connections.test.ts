@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { required } from '../../engine/kernel/assert.ts';
 import { importTexts } from '../../kafka-tools/import/import.test-support.ts';
@@ -76,8 +77,7 @@ test.each<[string, string, (boolean | null)[], string]>([
     'Another service',
   ],
   ['spaces', one({ [ADVERTISED]: 'IN://kafka:19092, OUT://localhost:9092\n' }), [true, true], 'OUT'],
-  ['quotes in a value', one({ [ADVERTISED]: '"IN://kafka:19092"' }), [null, null], 'quotes'],
-  ['a floating tag', withZooKeeper('confluentinc/cp-kafka', PLAIN), [false, true], 'assumed to be older'],
+  ['a variable as its tag', withZooKeeper('confluentinc/cp-kafka:${TAG}', PLAIN), [false, true], 'assumed to be one'],
   [
     'replicas with unknown hosts',
     withZooKeeper(WURSTMEISTER, { HOSTNAME_COMMAND: 'x' }, { ports: [9092], scale: 2 }),
@@ -99,7 +99,6 @@ test.each<[string, string, (boolean | null)[], string]>([
   ['an unset list', one({ KAFKA_LISTENERS: '${ALL}' }), [null, null], 'ALL'],
   ['an outside host', one(outside('kafka.example.com:9092')), [null, true], 'kafka.example.com'],
   ['a listener on localhost', one(bound('localhost')), [false, true], 'bound only to localhost'],
-  ['a listener on an outside address', one(bound('192.0.2.1')), [null, null], '192.0.2.1'],
   [
     'a listener in one of two networks',
     one(bound('kafka'), { networks: ['a', 'b'] }),
@@ -107,14 +106,13 @@ test.each<[string, string, (boolean | null)[], string]>([
     'several networks',
   ],
   ['the host’s network', one({}, { network_mode: 'host', ports: [] }), [null, null], 'network_mode'],
-  ['an unknown image', one(outside('0.0.0.0:9092'), { image: 'example/kafka' }), [null, null], 'example/kafka'],
+  ['an unknown image', one({}, { image: 'example/kafka' }), [null, null], 'example/kafka'],
   [
     'a command that sets listeners',
     one({}, { command: 'sh -c "KAFKA_LISTENERS=x /etc/kafka/docker/run"' }),
     [null, null],
     'command',
   ],
-  ['a rule of Kafka 3.9.0', one(bound('', '0.0.0.0'), { image: 'apache/kafka:3.9.0' }), [null, null], 'KAFKA-18281'],
   ['a trailing comma', one(outside('localhost:9092,')), [null, null], 'differs between Kafka versions'],
   [
     'SASL',
@@ -145,7 +143,11 @@ test.each<[string, string, (boolean | null)[], string]>([
   ],
   [
     'Confluent’s derived listeners',
-    withZooKeeper(CONFLUENT, { [ADVERTISED]: 'PLAINTEXT://kafka:7000', KAFKA_BROKER_ID: '1001' }),
+    withZooKeeper(CONFLUENT, {
+      [ADVERTISED]: 'PLAINTEXT://kafka:7000',
+      KAFKA_BROKER_ID: '1001',
+      KAFKA_RESERVED_BROKER_MAX_ID: '2000',
+    }),
     [false, true],
     'kafka:7000',
   ],
@@ -189,6 +191,29 @@ test.each<[string, string]>([
   ['unless KAFKA_LISTENERS', withZooKeeper(WURSTMEISTER, PLAIN)],
 ])('a cluster is broken by %s', (cause, file) => {
   expect(predict(file).faults).toEqual([expect.stringMatching(`^broken: .*${cause}`)]);
+});
+
+test.each<[string, string, (boolean | null)[]]>([
+  ['ZooKeeper with the tag latest', withZooKeeper('confluentinc/cp-kafka', PLAIN), [false, false]],
+  ['a rule of Kafka 3.9.0', one(bound('', '0.0.0.0'), { image: 'apache/kafka:3.9.0' }), [false, false]],
+  ['invalid listeners in an unknown image', one(outside('0.0.0.0:9092'), { image: 'example/kafka' }), [false, false]],
+  ['a listener on an outside address', one(bound('192.0.2.1')), [null, null]],
+  ['quotes in a value', one({ [ADVERTISED]: '"IN://kafka:19092"' }), [null, null]],
+])('no client is said to connect to a server that does not or may not start, because of %s', (_, file, works) => {
+  expect(predict(file).works).toEqual(works);
+});
+
+describe('a mounted script', () => {
+  const text = readFileSync(new URL('../../testing/cases/drill/unused-script.yml', import.meta.url), 'utf8');
+
+  test('that nothing runs leaves the verdicts as they are without it', () => {
+    expect(predict(text)).toEqual(predict(text.replaceAll(/.*entrypoint.*\n/g, '')));
+    expect(predict(text).works).toEqual([false, true]);
+  });
+
+  test('that replaces a file of the image’s entry point leaves the connections undecided', () => {
+    expect(predict(text.replaceAll(':/entrypoint.sh', ':/etc/kafka/docker/configure')).works).toEqual([null, null]);
+  });
 });
 
 test.each<[object, (boolean | null)[]]>([

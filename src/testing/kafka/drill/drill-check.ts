@@ -5,6 +5,7 @@ import { SERVICES, type DrillRow, type Service } from '../../../simulation/drill
 import { runProgram } from '../java-process.ts';
 import { difference, printLine, type Checks } from '../report.ts';
 import { NODE_IDS, RealCluster, type Roles } from './real-cluster.ts';
+import { checkServerStart } from './start-check.ts';
 
 /** A node to kill. Kafka places replicas and elects its controller at random, so the node is chosen by its role. */
 interface Victim {
@@ -48,6 +49,7 @@ interface DrillReport {
 
 /** Compares the drill's verdicts on each case with what happens to a real cluster that was started from the same files. */
 export async function checkDrill(folder: string, checks: Checks): Promise<void> {
+  for (const release of ['3.9', '4.4'] as const) await checkServerStart(release, folder, checks);
   for (const [name, victims] of Object.entries(VICTIMS)) {
     const caseFolder = join(import.meta.dirname, 'cases', name);
     const { baseline, failures } = runDrill(caseFolder);

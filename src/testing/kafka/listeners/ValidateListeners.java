@@ -23,6 +23,7 @@ public class ValidateListeners {
 
   private static String broker(Properties configs) {
     KafkaConfig config = KafkaConfig.fromProps(configs, false);
+    if (configs.getProperty("process.roles", "").trim().equals("controller")) return "starts";
     return "starts: " + config.listeners().size() + " bound, " + config.effectiveAdvertisedBrokerListeners().size()
         + " advertised, " + config.interBrokerListenerName().value() + " between brokers";
   }

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import type { ConfigTexts } from '../../../engine/configs/config-def.ts';
 import type { Release } from '../../../engine/kernel/release.ts';
 import { buildNetwork } from '../../../engine/networks/build-network.ts';
-import { resolveListeners } from '../../../engine/networks/listeners.ts';
+import { dedicatedControllerError, resolveListeners } from '../../../engine/networks/listeners.ts';
 import { outputOf } from '../java-process.ts';
 import type { Checks } from '../report.ts';
 import { isolatedJvm } from './jvm.ts';
@@ -15,6 +15,7 @@ const KRAFT = { 'node.id': '1', 'controller.listener.names': 'CONTROLLER' };
 const ROLES = {
   ZooKeeper: { 'broker.id': '1', 'zookeeper.connect': 'localhost:2181' },
   'broker-only': { ...KRAFT, 'process.roles': 'broker', 'controller.quorum.voters': '2@localhost:9093' },
+  'controller-only': { ...KRAFT, 'process.roles': 'controller', 'controller.quorum.voters': '1@localhost:9093' },
   combined: { ...KRAFT, 'process.roles': 'broker,controller', 'controller.quorum.voters': '1@localhost:9093' },
 };
 
@@ -32,13 +33,14 @@ interface Probe {
 
 /** Compares our validation of generated listener configs and bootstrap servers with Kafka's, in one JVM. */
 export async function checkValidation(release: Release, folder: string, checks: Checks): Promise<void> {
-  const roles = release === '3.9' ? (['ZooKeeper'] as const) : (['broker-only', 'combined'] as const);
+  const roles =
+    release === '3.9' ? (['ZooKeeper'] as const) : (['broker-only', 'controller-only', 'combined'] as const);
   const probes = [...roles.flatMap((role) => brokerProbes(release, role)), ...clientProbes(release)];
-  const output = await outputOf(
-    ['java', ...isolatedJvm(release, folder), '-Dorg.slf4j.simpleLogger.defaultLogLevel=off', PROGRAM],
-    { input: probes.map(({ configs }) => JSON.stringify(configs)).join('\n') },
+  const lines = await validateWithKafka(
+    release,
+    folder,
+    probes.map(({ configs }) => configs),
   );
-  const lines = output.split('\n');
   const results = probes.map((probe, i) => ({ ...probe, theirs: lines[i] ?? '' }));
   for (const kind of new Set(probes.map((probe) => probe.kind))) {
     const own = results.filter((result) => result.kind === kind);
@@ -57,6 +59,19 @@ export async function checkValidation(release: Release, folder: string, checks: 
   }
 }
 
+/** Returns a line for each set of configs, which starts with `starts` or is Kafka's exception. */
+export async function validateWithKafka(
+  release: Release,
+  folder: string,
+  all: readonly ConfigTexts[],
+): Promise<readonly string[]> {
+  const output = await outputOf(
+    ['java', ...isolatedJvm(release, folder), '-Dorg.slf4j.simpleLogger.defaultLogLevel=off', PROGRAM],
+    { input: all.map((configs) => JSON.stringify(configs)).join('\n') },
+  );
+  return output.split('\n');
+}
+
 /** Removes Scala's prefix, and the quoted list of listeners, whose spaces and empty items we do not reproduce. */
 function keyPhrase(message: string): string {
   return message
@@ -67,9 +82,15 @@ function keyPhrase(message: string): string {
 
 function brokerProbes(release: Release, role: keyof typeof ROLES): readonly Probe[] {
   const isController = role === 'combined';
-  const samples = fc.sample(listenerConfigs(isController), { seed: 1, numRuns: COMBINATIONS, unbiased: true });
+  const samples = fc.sample(listenerConfigs(role), { seed: 1, numRuns: COMBINATIONS, unbiased: true });
   return [...new Set(samples.map((sample) => JSON.stringify(sample)))].map((text) => {
     const configs = JSON.parse(text) as ConfigTexts;
+    if (role === 'controller-only')
+      return {
+        kind: role,
+        configs: { ...ROLES[role], ...configs },
+        ours: dedicatedControllerError(configs) ?? 'starts',
+      };
     const result = resolveListeners(configs, { release, isController, hostname: 'kafka1' });
     const ours =
       typeof result === 'string'
@@ -126,12 +147,14 @@ function listenerList(percentages: Readonly<Record<string, number>>): fc.Arbitra
   return fc.tuple(fc.tuple(...items), fc.constantFrom(',', ' , ')).map(([list, comma]) => list.flat().join(comma));
 }
 
-function listenerConfigs(isController: boolean): fc.Arbitrary<Record<string, string | undefined>> {
+function listenerConfigs(role: keyof typeof ROLES): fc.Arbitrary<Record<string, string | undefined>> {
+  const controller = role === 'combined' || role === 'controller-only' ? 90 : 10;
+  const bound = role === 'controller-only' ? { PLAINTEXT: 10, HOST: 10 } : { PLAINTEXT: 95, HOST: 70 };
   const absent = fc.constant<string | undefined>(undefined);
   const maps = ['', 'PLAINTEXT:PLAINTEXT,HOST:SSL', MAP.toLowerCase(), ` ${MAP} , SSL : SSL,`, `,${MAP}`];
   const entries = ['OTHER', 'OTHER:', ':SSL', 'OTHER:TLS', 'OTHER:SASL_SSL', 'HOST:SSL', 'host:PLAINTEXT'];
   return fc.record({
-    listeners: mostly(15, listenerList({ PLAINTEXT: 95, HOST: 70, CONTROLLER: isController ? 90 : 10 }), [undefined]),
+    listeners: mostly(15, listenerList({ ...bound, CONTROLLER: controller }), [undefined]),
     'advertised.listeners': mostly(2, listenerList({ PLAINTEXT: 92, HOST: 50, CONTROLLER: 15 }), [undefined]),
     'listener.security.protocol.map': mostly(4, fc.constantFrom<string | undefined>(MAP, MAP, MAP, undefined), [
       ...maps,
