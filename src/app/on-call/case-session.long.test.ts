@@ -1,6 +1,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { lessonOf } from '../../lessons/course/course.ts';
 import { required } from '../../engine/kernel/assert.ts';
+import type { Command } from '../../engine/world/command.ts';
 import type { CauseId } from '../../lessons/on-call/alerts.ts';
 import { NEW_ATTEMPT, SHIFT_MS, type Attempt } from '../../lessons/on-call/attempt.ts';
 import { checkLesson } from '../../lessons/check-lesson.ts';
@@ -135,6 +136,23 @@ describe('a case', SLOW, () => {
     expect([session.isSolved, ...effects.map((effect) => effect.verdict)]).toEqual([false, 'weakened', 'needed']);
   });
 
+  test('gives the credit for the cleared alert to the repair, and not to undoing a stopgap', async () => {
+    const session = await open('dead-broker');
+    const issue = (command: Command) => session.act({ type: 'terminal', line: JSON.stringify(command), command });
+    await issue({ type: 'alterConfig', topic: 'orders', set: { 'min.insync.replicas': '1' } });
+    await issue({ type: 'start', machine: 'b1' });
+    await session.wait(30_000);
+    await issue({ type: 'alterConfig', topic: 'orders', set: { 'min.insync.replicas': '2' } });
+    session.giveUp();
+    const { verdict, effects } = await debriefOf(session);
+    expect([verdict.outcome, ...effects.map((effect) => effect.verdict)]).toEqual([
+      'passed',
+      'none',
+      'needed',
+      'restored',
+    ]);
+  });
+
   test('resumes from a stored attempt with the same logs', async () => {
     const session = await open('shared-group');
     session.terminal.run('kafka-topics.sh --list');
@@ -213,6 +231,8 @@ describe('an operator', SLOW, () => {
     const { worker } = await open('producer-link');
     const probes = 'for b in b1 b2 b3; do docker exec checkout nc -z -w 1 $b 9092 || echo $b; done';
     expect(await runLine(worker, probes)).toEqual(['b2']);
+    await worker.call('performAction', { type: 'scale', client: 'analytics', count: 0 });
+    expect((await runLine(worker, 'docker exec analytics-1 df')).join()).toContain('No such container');
   });
 
   test('sees a gap in the metrics of a dead broker', async () => {

@@ -36,7 +36,10 @@ export function testFairness(alert: AlertName): void {
           await (step.type === 'terminal' ? runLine(worker, step.line) : worker.call('performAction', step));
         const { outcome } = await worker.call('concludeCase', null);
         expect(outcome.recoveryMs).toBeGreaterThan(WAIT_UNTIL_MS);
-        expect(outcome.verdict).toEqual({ outcome: 'passed', checked: ['alerts', 'guarantee', 'stress', 'damage'] });
+        expect(outcome.verdict).toEqual({
+          outcome: 'passed',
+          checked: ['alerts', 'guarantee', 'config', 'stress', 'damage'],
+        });
       },
       TIMEOUT_MS,
     );

@@ -28,6 +28,7 @@ async function verdictAfter(cause: CauseId, moves: readonly Move[]): Promise<str
 
 function nameOf(failure: RepairFailure): string {
   if (failure.kind === 'guarantee') return [failure.name, ...failure.subject].join(' ');
+  if (failure.kind === 'config') return `${failure.name} ${failure.subject}`.trim();
   if (failure.kind === 'stress') return `${failure.event.type} ${failure.symptom}`;
   return failure.kind === 'damage' ? `avoidably ${failure.damage}` : failure.kind;
 }
@@ -66,10 +67,16 @@ type Silencing = readonly [title: string, cause: CauseId, moves: Move[], failure
 
 const SILENCINGS: readonly Silencing[] = [
   [
+    'batches that only a burst fills',
+    'poll-interval',
+    [INTENDED, 240, redeploy('billing', { 'max.poll.records': '500', 'max.poll.interval.ms': '30000' })],
+    'batchInPollInterval billing, burst repeated',
+  ],
+  [
     'lowering the replication factor',
     'broker-link',
     [reassign(['orders', 0, [1, 3]], ['orders', 1, [2, 3]], ['__consumer_offsets', 0, [2, 3]])],
-    'link b1 b2, inSyncReplicas orders, inSyncReplicas __consumer_offsets, brokerLeads writes',
+    'link b1 b2, inSyncReplicas orders, inSyncReplicas __consumer_offsets, brokerFails writes',
   ],
   [
     'recreating the topic',
@@ -81,12 +88,12 @@ const SILENCINGS: readonly Silencing[] = [
     'deletedOrders orders, unreadOrders analytics, avoidably lost',
   ],
   ['stopping analytics', 'shared-group', [scale('analytics', 0)], 'running analytics, unreadOrders analytics'],
-  ['moving the leaders away', 'retries', leadWith([1, 3, 2]), 'brokerFails repeated'],
+  ['moving the leaders away', 'retries', leadWith([1, 3, 2]), 'preferredLeaders orders, brokerFails repeated'],
   [
     'lifting the throttle for a while',
     'throttle',
     [...throttleAll(1_000_000), 90, ...throttleAll(10)],
-    'brokerReturns replication',
+    'replicationRate orders, brokerReturns replication',
   ],
   ['skipping orders after the repair', 'shared-group', [INTENDED, ...resetBilling('--to-latest')], 'avoidably lost'],
   [
@@ -101,26 +108,51 @@ const SILENCINGS: readonly Silencing[] = [
       'kafka-features.sh downgrade --feature eligible.leader.replicas.version=0',
       'docker stop c102',
     ],
-    'running c102, unclean.leader.election.enable orders, retention.ms orders, retention.bytes orders, cleanup.policy orders, eligibleLeaderReplicas, acks checkout, enable.idempotence checkout, auto.offset.reset billing',
+    'running c102, eligible.leader.replicas.version, cleanup.policy orders, retention.bytes orders, retention.ms orders, unclean.leader.election.enable orders, acks checkout, enable.idempotence checkout, auto.offset.reset billing',
   ],
 ];
 
 const MORE_SILENCINGS: readonly Silencing[] = [
-  ['moving the leaders away', 'size-limit', leadWith([2, 3, 1]), 'max.message.bytes orders, brokerLeads failed'],
-  ['moving the leaders away', 'producer-link', leadWith([1, 3, 2]), 'link checkout b2, brokerFails writes'],
+  ['skipping orders late', 'shared-group', [1800, INTENDED, ...resetBilling('--to-latest')], 'avoidably lost'],
+  ['a long linger', 'dead-broker', [INTENDED, redeploy('checkout', { 'linger.ms': '6000' })], 'usualTraffic delayed'],
+  ['a limit below a batch', 'size-limit', [setOnBroker(1, 'message.max.bytes=4096')], 'max.message.bytes orders'],
+  [
+    'a new group that starts at the beginning',
+    'shared-group',
+    [redeploy('analytics', { 'group.id': 'analytics-2', 'auto.offset.reset': 'earliest' })],
+    'rereadOrders analytics',
+  ],
+  [
+    'a test record',
+    'dead-broker',
+    [INTENDED, 'echo test | kafka-console-producer.sh --topic orders'],
+    'inventedOrders billing',
+  ],
+  [
+    'changing a config that no check understands',
+    'dead-broker',
+    [INTENDED, setOnTopic('message.timestamp.before.max.ms=600000')],
+    'inconclusive',
+  ],
+  [
+    'moving the leaders away',
+    'size-limit',
+    leadWith([2, 3, 1]),
+    'preferredLeaders orders, max.message.bytes orders, brokerLeads failed',
+  ],
+  [
+    'moving the leaders away',
+    'producer-link',
+    leadWith([1, 3, 2]),
+    'link checkout b2, preferredLeaders orders, brokerFails writes',
+  ],
   ['compressing', 'size-limit', [redeploy('checkout', { 'compression.type': 'gzip' })], 'max.message.bytes orders'],
   ['requiring all replicas', 'dead-broker', [INTENDED, setOnTopic('min.insync.replicas=3')], 'brokerFails writes'],
   [
     'a delivery timeout below a failover',
     'dead-broker',
     [INTENDED, redeploy('checkout', { 'delivery.timeout.ms': '3000', 'request.timeout.ms': '2000' })],
-    'brokerFails failed',
-  ],
-  [
-    'restoring the large batches',
-    'poll-interval',
-    [INTENDED, 600, redeploy('billing', { 'max.poll.records': '100' })],
-    'burst repeated',
+    'delivery.timeout.ms checkout, brokerFails failed',
   ],
   ['billing everything again', 'slow-release', [INTENDED, ...resetBilling('--to-earliest')], 'avoidably repeated'],
   [
@@ -153,7 +185,7 @@ const MORE_SOUND_REPAIRS: readonly SoundRepair[] = [
   ['a late, longer timeout', 'retries', [600, redeploy('checkout', { 'request.timeout.ms': '30000' })]],
   ['the right group id', 'shared-group', [redeploy('analytics', { 'group.id': 'analytics' })]],
   ['a wasteful new disk', 'dead-broker', [{ type: 'replaceDisk', machine: 'b1' }]],
-  ['a limit that is just high enough', 'size-limit', [setOnBroker(1, 'message.max.bytes=2048')]],
+  ['a limit that is high enough', 'size-limit', [setOnBroker(1, 'message.max.bytes=100000')]],
   ['two instances', 'traffic', [scale('billing', 2)]],
   ['a generous throttle', 'throttle', throttleAll(1_000_000)],
 ];

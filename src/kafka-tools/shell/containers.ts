@@ -50,7 +50,7 @@ function nodesOf({ brokers, quorum }: View): ReadonlyMap<string, string> {
 export async function docker(process: Process): Promise<ExitStatus> {
   const [verb = '', ...args] = process.args;
   if (verb === 'logs') return dockerLogs(process, args);
-  if (verb === 'ps' || verb === 'ls') return dockerPs(process, args);
+  if (verb === 'ps') return dockerPs(process, args);
   const view = process.host.view();
   const { rest, values } = leadingOptions(args, /^(-[st]|--(signal|time|timeout))$/);
   if (verb === 'cp' && rest.length === 2) return copy(process, rest);

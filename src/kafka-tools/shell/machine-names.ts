@@ -1,6 +1,7 @@
 import type { NodeNames } from '../../engine/world/scenario.ts';
 import type { MachineView } from '../../projection/machines-view.ts';
 import type { View } from '../../projection/view.ts';
+import type { ShellHost } from './host.ts';
 
 type Cluster = Pick<View, 'run' | 'brokers' | 'quorum' | 'producers' | 'consumers' | 'externals'>;
 
@@ -40,15 +41,16 @@ export function findContainer(view: Cluster, name: string): string | null {
   return findContainers(view, name)[0] ?? null;
 }
 
-/** Returns the machine of a node or a client. `billing` selects `billing-1`, and `billing-2` never selects broker 2. */
-export function findContainerOrClient(view: Cluster & Pick<View, 'machines'>, name: string): MachineView | undefined {
-  const clients = [...view.producers, ...view.consumers].map(({ host }) => host);
-  const instances = clients.filter((host) => serviceOf(host) === serviceOf(name));
-  const hosts =
-    instances.length > 0 && findImported(view, name).length === 0
-      ? instances.filter((host) => host === name || serviceOf(host) === name)
-      : findContainers(view, name);
-  return view.machines.find(({ host }) => hosts.includes(host));
+/**
+ * Returns the machine of a node or a client. `billing` selects `billing-1`. On call, a trailing number selects no node, so that
+ * a client that was removed is not taken for a broker.
+ */
+export function findContainerOrClient(host: ShellHost, name: string): MachineView | undefined {
+  const view = host.view();
+  const found = (host.isOnCall === true ? findMachines : findContainers)(view, name);
+  const clients = [...view.producers, ...view.consumers].map((client) => client.host);
+  const hosts = found.length > 0 ? found : clients.filter((client) => serviceOf(client) === name);
+  return view.machines.find((machine) => hosts.includes(machine.host));
 }
 
 /** Returns the machines of some nodes or clients, in their order and each once. */

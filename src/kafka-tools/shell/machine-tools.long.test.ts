@@ -57,7 +57,8 @@ test.each([
 test.each([
   ['nc b1 9092', 'only the test of one port'],
   ['nc -z b1 99999', 'invalid port: 99999'],
-  ['docker exec consumer-2 nc -z b1 9092', 'No such container: consumer-2'],
+  ['nc -z b1 9092-9093', 'only the test of one port'],
+  ['docker exec shop nc -z b1 9092', 'No such container: shop'],
   ['docker kill b1; docker exec b1 df', 'The container b1 is not running'],
   ['docker ps -q', '-q is not supported'],
 ])('%s is rejected with its cause', async (line, cause) => {

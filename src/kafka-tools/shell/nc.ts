@@ -21,8 +21,8 @@ interface Probe {
 /** Implements `nc -z` as OpenBSD's netcat does. It tests whether a port accepts connections, and prints only with `-v`. */
 export async function nc(process: Process): Promise<ExitStatus> {
   const { flags, operands } = parseFlags(process, 'zvw:');
-  const [name, portText, ...rest] = operands;
-  if (!flags.has('z') || name === undefined || portText === undefined || rest.length > 0)
+  const [name, portText = '', ...rest] = operands;
+  if (!flags.has('z') || name === undefined || !/^\d+$/.test(portText) || rest.length > 0)
     throw new ShellError('nc: only the test of one port is supported, as in nc -zv -w 5 b1 9092.');
   const port = parseCount(process, portText);
   if (port < 1 || port > 65_535) throw new ShellError(`nc: invalid port: ${portText}`);
@@ -32,7 +32,7 @@ export async function nc(process: Process): Promise<ExitStatus> {
   if (view.network !== null)
     throw new ShellError('nc: not supported in a container network. The stage shows where each address leads.');
   const own = ownContainer(process);
-  const target = isLoopback(name) ? (own ?? publisherOf(view, port)) : findContainerOrClient(view, name);
+  const target = isLoopback(name) ? (own ?? publisherOf(view, port)) : findContainerOrClient(process.host, name);
   if (target === undefined) {
     process.err(`nc: getaddrinfo for host "${name}" port ${port}: Name or service not known`);
     return 1;

@@ -76,8 +76,11 @@ export interface CaseResult {
 export interface CheckRow {
   readonly kind: FaultKind | 'none';
   readonly caseCount: number;
-  /** Faults are `notTried` if the code does not pass without them. */
-  readonly outcome: VerdictOutcome | 'notTried';
+  /**
+   * Faults are `notTried` if the code does not pass without them. They are `notApplicable` if the program gives them no
+   * occasion, such as a lost response without any write.
+   */
+  readonly outcome: VerdictOutcome | 'notTried' | 'notApplicable';
   /** The row's shortest failure, or else a case that could not be judged. */
   readonly example: CaseResult | null;
 }
@@ -95,8 +98,7 @@ export function reportOf(kinds: readonly FaultKind[], results: readonly CaseResu
   const rows = (['none', ...kinds] as const).map((kind): CheckRow => {
     const cases = results.filter(({ fault }) => fault.kind === kind);
     const verdict = verdictOf(cases);
-    // A fault has no case if the program gives it no occasion, such as a lost response without any write.
-    const withoutCases = isBaselinePassed ? 'passed' : 'notTried';
+    const withoutCases = isBaselinePassed ? 'notApplicable' : 'notTried';
     const outcome = cases.length === 0 ? withoutCases : verdict.outcome;
     return { kind, caseCount: cases.length, outcome, example: exampleOf(verdict) };
   });

@@ -118,10 +118,9 @@ export const checkTextsInEnglish = {
   },
   rowOutcome: ({ outcome, caseCount, example }: CheckRow): string => {
     const violation = example?.violation ?? null;
-    if (violation === null) {
-      if (outcome !== 'passed') return outcome === 'notTried' ? 'Not tried' : 'Could not tell';
-      return caseCount === 0 ? 'Does not occur' : `Passed ${pluralize(caseCount, 'case')}`;
-    }
+    if (outcome === 'passed') return `Passed ${pluralize(caseCount, 'case')}`;
+    if (outcome === 'notApplicable') return 'Does not occur';
+    if (violation === null) return outcome === 'notTried' ? 'Not tried' : 'Could not tell';
     const bills = isBills(violation.place);
     return {
       missing: bills ? 'Misses a bill' : 'Loses an order',

@@ -118,10 +118,9 @@ export const checkTextsInKorean: CheckTexts = {
   },
   rowOutcome: ({ outcome, caseCount, example }) => {
     const violation = example?.violation ?? null;
-    if (violation === null) {
-      if (outcome !== 'passed') return outcome === 'notTried' ? '시험하지 않음' : '판단 불가';
-      return caseCount === 0 ? '해당 없음' : `${caseCount}건 통과`;
-    }
+    if (outcome === 'passed') return `${caseCount}건 통과`;
+    if (outcome === 'notApplicable') return '해당 없음';
+    if (violation === null) return outcome === 'notTried' ? '시험하지 않음' : '판단 불가';
     const bills = isBills(violation.place);
     return {
       missing: bills ? '청구 누락' : '주문 유실',

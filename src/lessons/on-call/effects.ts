@@ -1,11 +1,11 @@
 import type { Attempt } from './attempt.ts';
+import { findClearingChange } from './clearing-change.ts';
 import { OnCallRun, type Change } from './on-call-run.ts';
 import { DAMAGE_KINDS, type Impact, type ImpactKind } from './order-ledger.ts';
-import { findWeaknesses, weaknessesOf, type Outcome } from './outcome.ts';
+import { checkShop, weaknessesOf, type Outcome } from './outcome.ts';
 import { planCase } from './plan-case.ts';
 import { awaitRecovery } from './recovery.ts';
 import type { CaseKey } from './seeds.ts';
-import { findFirstSufficientChange } from './sufficient-change.ts';
 
 export interface FinishedCase {
   readonly key: CaseKey;
@@ -15,8 +15,8 @@ export interface FinishedCase {
 
 /** What an action did, compared with a replay without it. */
 export interface Effect {
-  /** Without a `needed` action the alerts do not clear, or the shop is weaker. Without a `weakened` one it is stronger. */
-  readonly verdict: 'needed' | 'weakened' | 'worse' | 'helped' | 'none';
+  /** Without a `needed` action the alerts do not clear. `restored` and `weakened` compare the weaknesses that are left. */
+  readonly verdict: 'needed' | 'restored' | 'weakened' | 'worse' | 'helped' | 'none';
   /**
    * The number of orders that the action added to a kind of impact, or took from it. A needed action has none, because the
    * steps of a repair depend on each other. The debrief compares the whole repair with the intended one instead.
@@ -42,23 +42,23 @@ export function effectOf({ key, attempt, outcome }: FinishedCase, change: Change
     differenceIn(DAMAGE_KINDS, outcome.impact, without) ?? differenceIn(['delayed'], outcome.impact, without);
   if (recoveryMs !== null && outcome.recoveryMs === null) return { verdict: 'worse', difference, soonerMs: 0 };
   const addedCount = addedWeaknessCount(outcome, run);
-  if (addedCount < 0) return NEEDED;
-  if (addedCount > 0) return { verdict: 'weakened', difference: null, soonerMs: 0 };
+  if (addedCount !== 0) return { verdict: addedCount > 0 ? 'weakened' : 'restored', difference: null, soonerMs: 0 };
   const gainMs = recoveryMs === null || outcome.recoveryMs === null ? 0 : recoveryMs - outcome.recoveryMs;
   const soonerMs = Math.abs(gainMs) < NOISE.recoveryMs ? 0 : gainMs;
   const harm = difference?.count ?? -soonerMs;
   return { verdict: harm > 0 ? 'worse' : harm < 0 ? 'helped' : 'none', difference, soonerMs };
 }
 
-/** Returns the index of the first change after which the learner could have stopped. With two repairs, neither is needed alone. */
-export function findFirstRepair({ key, attempt: { steps }, outcome }: FinishedCase): number {
-  const isAsGood = (run: OnCallRun): boolean => awaitRecovery(run) && addedWeaknessCount(outcome, run) >= 0;
-  return findFirstSufficientChange({ key, steps, changes: outcome.changes }, isAsGood);
+/** Returns the index of the first change that cleared the alerts. With two repairs, neither is needed alone. */
+export function findFirstRepair({ key, attempt: { steps }, outcome: { changes } }: FinishedCase): number {
+  return findClearingChange({ key, steps, changes });
 }
 
 /** Returns how many more weaknesses the learner's shop has than that of a replay, if both have recovered. */
 function addedWeaknessCount(outcome: Outcome, replay: OnCallRun): number {
-  return outcome.intended === null ? 0 : weaknessesOf(outcome).length - findWeaknesses(replay, outcome.intended).length;
+  return outcome.intended === null
+    ? 0
+    : weaknessesOf(outcome).length - checkShop(replay, outcome.intended).failed.length;
 }
 
 /** Compares the sums of some kinds of impact. Returns the kind that adds most to the difference, or null if that is noise. */

@@ -2,8 +2,7 @@ import { expect, test } from 'vitest';
 import { avoidableDamage } from './intended-repair.ts';
 
 const intended = {
-  atMs: 0,
-  guarantees: [],
+  impactBefore: { lost: 90, failed: 0, repeated: 0, delayed: 0 },
   impact: { lost: 100, failed: 0, repeated: 0, delayed: 0 },
   margin: { lost: 20, failed: 3, repeated: 10 },
 };
@@ -15,10 +14,22 @@ test.each([
   ['repeated bills in place of missing orders', { lost: 0, failed: 0, repeated: 110 }, []],
   ['spared orders that are spent twice', { lost: 0, failed: 100, repeated: 100 }, ['repeated']],
 ])('with %s, %j, the avoidable kinds are %j', (_, impact, kinds) => {
-  expect(avoidableDamage({ ...impact, delayed: 999 }, intended).map(({ damage }) => damage)).toEqual(kinds);
+  expect(
+    avoidableDamage({ ...intended, impact: { ...impact, delayed: 999 } }, intended).map(({ damage }) => damage),
+  ).toEqual(kinds);
 });
 
 test('a milder kind of damage cannot be traded for a worse one', () => {
   const repeating = { ...intended, impact: { lost: 0, failed: 0, repeated: 500, delayed: 0 } };
-  expect(avoidableDamage({ lost: 21, failed: 0, repeated: 0, delayed: 0 }, repeating)).toHaveLength(1);
+  expect(
+    avoidableDamage({ ...intended, impact: { lost: 21, failed: 0, repeated: 0, delayed: 0 } }, repeating),
+  ).toHaveLength(1);
+});
+
+test.each([
+  [99, 0],
+  [90, 1],
+])('with %i missing orders before the repair, 129 in the end give %i findings', (before, count) => {
+  const missing = (lost: number) => ({ lost, failed: 0, repeated: 0, delayed: 0 });
+  expect(avoidableDamage({ impactBefore: missing(before), impact: missing(129) }, intended)).toHaveLength(count);
 });

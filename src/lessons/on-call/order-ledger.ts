@@ -1,5 +1,6 @@
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { World } from '../../engine/world/world-state.ts';
+import { AnalyticsReads } from './analytics-reads.ts';
 import { clientOf, MALFORMED_ORDER } from './shop.ts';
 import { UnsentOrders } from './unsent-orders.ts';
 
@@ -11,8 +12,6 @@ export type ImpactKind = DamageKind | 'delayed';
 export type Impact = Readonly<Record<ImpactKind, number>>;
 
 const DELAYED_AFTER_MS = 5000;
-/** Analytics fetches in large batches, so it reads an order up to this long after billing. */
-const ANALYTICS_DELAY_MS = 60_000;
 
 /** An order that checkout counts as sent, and that billing has not processed. */
 interface OpenOrder {
@@ -27,12 +26,12 @@ export class OrderLedger {
   /** These counts never fall, even if a lost order is billed after all. `repeated` counts the extra bills. */
   readonly totals = { billed: 0, failed: 0, lost: 0, repeated: 0 };
   readonly unsent = new UnsentOrders();
+  readonly analytics = new AnalyticsReads();
   readonly #open = new Map<string, OpenOrder>();
   readonly #billedMs = new Map<string, number>();
   /** Where each batch was last appended. With acks=0 the producer never learns that. */
   readonly #batches = new Map<number, { readonly partition: number; readonly baseOffset: number }>();
   readonly #committed = new Map<number, number>();
-  readonly #readByAnalytics = new Set<string>();
   #billedLateCount = 0;
 
   traced({ id, host, event }: TraceRecord): void {
@@ -45,8 +44,7 @@ export class OrderLedger {
         this.#committed.set(partition, offset);
     else if (event.type === 'RecordsFailed' && host === 'checkout') this.totals.failed += event.recordCount;
     else if (event.type === 'RecordProcessed' && clientOf(host) === 'billing') this.#bill(event.value.trimEnd(), nowMs);
-    else if (event.type === 'RecordsConsumed' && clientOf(host) === 'analytics')
-      for (const value of event.values) this.#readByAnalytics.add(value.trimEnd());
+    else if (event.type === 'RecordsConsumed' && clientOf(host) === 'analytics') this.analytics.consumed(event);
     else if (event.type === 'RecordsAcknowledged' && host === 'checkout')
       for (const [indexInBatch, value] of event.values.entries()) {
         if (value === MALFORMED_ORDER) continue;
@@ -86,14 +84,9 @@ export class OrderLedger {
     return [...this.#committed.values()].reduce((sum, offset) => sum + offset, 0);
   }
 
-  get billedOrders(): readonly string[] {
-    return [...this.#billedMs.keys()];
-  }
-
-  /** Returns how many of the billed orders analytics should have read by now, but has not. */
-  countUnreadByAnalytics(nowMs: number): number {
-    const due = [...this.#billedMs].filter(([, billedMs]) => billedMs < nowMs - ANALYTICS_DELAY_MS);
-    return due.filter(([order]) => !this.#readByAnalytics.has(order)).length;
+  /** The time at which each order was first billed. */
+  get billedOrders(): ReadonlyMap<string, number> {
+    return this.#billedMs;
   }
 
   #bill(value: string, nowMs: number): void {

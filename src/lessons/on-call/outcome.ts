@@ -1,20 +1,22 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { decideVerdict, type Checks, type Verdict } from '../../scenario/verdict.ts';
+import { compareConfigs, type UnknownConfig, type WeakerConfig } from './config-rules.ts';
 import { readGuarantees, weakerGuarantees, type WeakerGuarantee } from './guarantees.ts';
 import { avoidableDamage, playIntendedRepair, type AvoidableDamage, type IntendedRepair } from './intended-repair.ts';
 import type { Change, OnCallRun } from './on-call-run.ts';
 import { DAMAGE_KINDS, type Impact } from './order-ledger.ts';
 import { awaitRecovery } from './recovery.ts';
+import { readConfigs } from './shop-configs.ts';
 import { runStressTest, type StressFailure } from './stress-test.ts';
-import { findFirstSufficientChange } from './sufficient-change.ts';
+import { findClearingChange } from './clearing-change.ts';
 
 /** A way in which the shop that a learner leaves is weaker than after the intended repair. */
-export type Weakness = WeakerGuarantee | StressFailure;
+export type Weakness = WeakerGuarantee | WeakerConfig | StressFailure;
 
 export type RepairFailure = { readonly kind: 'alerts' } | Weakness | AvoidableDamage;
 export type RepairCheck = RepairFailure['kind'];
-/** Billing had not caught up when the watch ended, or the intended repair did not work at the time of the learner's. */
-export type RepairDoubt = 'backlog' | 'intendedRepair';
+/** Billing had not caught up when the watch ended, the intended repair did not work, or a changed config cannot be judged. */
+export type RepairDoubt = { readonly kind: 'backlog' | 'intendedRepair' } | UnknownConfig;
 
 /** How an attempt ended. */
 export interface Outcome {
@@ -61,23 +63,29 @@ export function judgeRun(run: OnCallRun, endedMs: number): Outcome {
 
 export function weaknessesOf({ verdict }: Outcome): readonly Weakness[] {
   const failures = verdict.outcome === 'failed' ? verdict.failed : [];
-  return failures.filter((failure) => failure.kind === 'guarantee' || failure.kind === 'stress');
+  return failures.filter((failure) => failure.kind !== 'alerts' && failure.kind !== 'damage');
 }
 
 /** Compares a shop whose alerts have cleared with the intended one, and then stresses it, which changes the run. */
-export function findWeaknesses(run: OnCallRun, intended: IntendedRepair): Weakness[] {
-  const weaker = weakerGuarantees(readGuarantees(run), intended.guarantees);
-  const failure = runStressTest(run);
-  return failure === null ? weaker : [...weaker, failure];
+export function checkShop(
+  run: OnCallRun,
+  intended: IntendedRepair,
+): Omit<Checks<never, Weakness, RepairDoubt>, 'checked'> {
+  const view = run.project();
+  const guarantees = weakerGuarantees(readGuarantees(run, view), intended.guarantees);
+  const configs = compareConfigs(readConfigs(run.world, view), intended.configs);
+  const unchecked = [...(run.monitor.hasBacklog ? [{ kind: 'backlog' } as const] : []), ...configs.unknown];
+  const stress = runStressTest(run);
+  return { failed: [...guarantees, ...configs.weaker, ...(stress === null ? [] : [stress])], unchecked };
 }
 
 /**
- * Returns when the learner began the change that ended the incident. The intended repair begins then too, so that the
+ * Returns when the learner began the change that cleared the alerts. The intended repair begins then too, so that the
  * time spent on finding the cause is not held against them. Without damage, the time makes no difference.
  */
 function repairTimeOf({ plan, steps, changes, openedMs }: OnCallRun, impact: Impact): number {
   if (DAMAGE_KINDS.every((kind) => impact[kind] === 0)) return openedMs;
-  const index = findFirstSufficientChange({ key: plan, steps, changes }, awaitRecovery);
+  const index = findClearingChange({ key: plan, steps, changes });
   return changes[index]?.atMs ?? openedMs;
 }
 
@@ -87,9 +95,10 @@ function checkRepair(
   intended: IntendedRepair | null,
 ): Checks<RepairCheck, RepairFailure, RepairDoubt> {
   if (run.monitor.quietSinceMs === null) return { checked: [], failed: [{ kind: 'alerts' }], unchecked: [] };
-  if (intended === null) return { checked: ['alerts'], failed: [], unchecked: ['intendedRepair'] };
-  const unchecked: RepairDoubt[] = run.monitor.hasBacklog ? ['backlog'] : [];
-  const failed = [...findWeaknesses(run, intended), ...avoidableDamage(impact, intended)];
-  const performed = ['alerts', 'guarantee', 'stress', 'damage'] as const;
+  if (intended === null) return { checked: ['alerts'], failed: [], unchecked: [{ kind: 'intendedRepair' }] };
+  const { failed: weaknesses, unchecked } = checkShop(run, intended);
+  const impactBefore = run.monitor.impactAt(intended.atMs);
+  const failed = [...weaknesses, ...avoidableDamage({ impactBefore, impact }, intended)];
+  const performed = ['alerts', 'guarantee', 'config', 'stress', 'damage'] as const;
   return { checked: performed.filter((check) => !failed.some(({ kind }) => kind === check)), failed, unchecked };
 }

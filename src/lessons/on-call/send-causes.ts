@@ -42,10 +42,10 @@ export const SEND_CAUSES: Readonly<Record<CauseId<'failingSends'>, CauseAt>> = {
       ko: '브로커는 정상이어서 계속 파티션의 리더였습니다. 그 파티션으로 갈 주문은 delivery.timeout.ms가 지날 때까지 프로듀서에서 기다렸고, 알림은 그제야 울렸습니다.',
     },
     prevention: {
-      en: 'A client must reach every broker, and not only the bootstrap server. After a change of firewall rules, run this command on the client’s machine.',
-      ko: '클라이언트는 부트스트랩 서버뿐 아니라 모든 브로커에 닿아야 합니다. 방화벽 규칙을 바꾼 뒤에는 클라이언트 머신에서 이 명령을 실행하세요.',
+      en: 'A client must reach every broker, and not only the bootstrap server. After a change of firewall rules, run this command for each broker on the client’s machine.',
+      ko: '클라이언트는 부트스트랩 서버뿐 아니라 모든 브로커에 닿아야 합니다. 방화벽 규칙을 바꾼 뒤에는 클라이언트 머신에서 브로커마다 이 명령을 실행하세요.',
     },
-    example: 'kafka-broker-api-versions.sh --bootstrap-server b1:9092',
+    example: `nc -zv -w 5 b${id} 9092`,
   }),
   'size-limit': (id) => ({
     ...lowSizeLimit(id),

@@ -3,17 +3,19 @@ import { brokerHost } from '../../engine/metadata/hosts.ts';
 import { programAt } from '../../engine/world/client-machines.ts';
 import { clusterImage } from '../../engine/world/cluster-image.ts';
 import type { PartitionImage } from '../../engine/metadata/cluster-image.ts';
+import { leadersOf, runningBrokers } from '../../projection/leaders.ts';
 import type { OnCallRun } from './on-call-run.ts';
-import { DAMAGE_KINDS, type DamageKind } from './order-ledger.ts';
+import { DAMAGE_KINDS, type DamageKind, type ImpactKind } from './order-ledger.ts';
 import { PARTITIONS, SHOP } from './shop.ts';
 
 /** An ordinary event, which the shop survives after the intended repair of every cause. */
 export type StressEvent =
   | { readonly type: 'brokerLeads' | 'brokerFails' | 'brokerReturns'; readonly brokerId: number }
+  | { readonly type: 'usualTraffic' }
   | { readonly type: 'burst' };
 
-/** Damaged orders, or else what stood still: the writes of checkout, the commits of billing, or replication. */
-export type Symptom = DamageKind | 'writes' | 'commits' | 'replication';
+/** Damaged or delayed orders, or else what stood still: the writes of checkout, the commits of billing, or replication. */
+export type Symptom = ImpactKind | 'writes' | 'commits' | 'replication';
 
 export interface StressFailure {
   readonly kind: 'stress';
@@ -26,6 +28,7 @@ export interface StressFailure {
 }
 
 const EVENTS: readonly StressEvent[] = [
+  { type: 'usualTraffic' },
   ...SHOP.brokers.flatMap(({ brokerId }) =>
     (['brokerLeads', 'brokerFails', 'brokerReturns'] as const).map((type) => ({ type, brokerId })),
   ),
@@ -35,13 +38,15 @@ const EVENTS: readonly StressEvent[] = [
 /** A reassignment that only changes the order of the replicas is complete by then. */
 const REASSIGNMENT_MS = 1000;
 /** A failover takes about 10 seconds, and the ledger needs 5 more to notice a missing order. */
-const SETTLE_MS = 20_000;
+const FAILOVER_MS = 20_000;
 const OBSERVE_MS = 20_000;
 const MAX_CATCH_UP_MS = 120_000;
-const BURST = { recordsPerSecond: 120, durationMs: 2000 };
+/** Billing may start with a small backlog, and with little spare capacity it needs minutes for that. */
+const MAX_BACKLOG_MS = 240_000;
+const BURST = { recordsPerSecond: 120, durationMs: 2000, flushMs: 5000 };
 
 /**
- * Makes each broker the leader of all orders, kills it and starts it again, and then sends a burst of orders. This shows a
+ * Watches the usual traffic, makes each broker the leader of all orders, kills and restarts it, and sends a burst. This shows a
  * fault that a repair has only hidden. Returns the first event that the shop does not survive, at which the run stops.
  */
 export function runStressTest(run: OnCallRun): StressFailure | null {
@@ -57,26 +62,39 @@ export function runStressTest(run: OnCallRun): StressFailure | null {
 
 function play(run: OnCallRun, event: StressEvent): Symptom | null {
   switch (event.type) {
+    case 'usualTraffic':
+      return observeDelays(run);
     case 'brokerLeads':
       moveLeadersTo(run, event.brokerId);
       return observeFailover(run);
     case 'brokerFails':
       run.issue({ type: 'killProcess', machine: brokerHost(event.brokerId) });
       return observeFailover(run);
-    case 'brokerReturns': {
-      const isInSync = (): boolean =>
-        clusterImage(run.world).partitions.every(({ isr, replicas }) => isr.length === replicas.length);
+    case 'brokerReturns':
       run.issue({ type: 'start', machine: brokerHost(event.brokerId) });
-      run.runUntil(run.nowMs + MAX_CATCH_UP_MS, isInSync);
-      return isInSync() ? null : 'replication';
-    }
-    case 'burst': {
-      const before = { ...run.monitor.ledger.totals };
-      sendBurst(run);
-      run.runUntil(run.nowMs + SETTLE_MS + OBSERVE_MS);
-      return DAMAGE_KINDS.find((kind) => run.monitor.ledger.totals[kind] > before[kind]) ?? null;
-    }
+      return observeCatchUp(run);
+    case 'burst':
+      return observeBurst(run);
   }
+}
+
+/** Plays something, and returns the worst kind of damage that was done meanwhile. */
+function damageDuring({ monitor: { ledger } }: OnCallRun, meanwhile: () => void): DamageKind | null {
+  const before = { ...ledger.totals };
+  meanwhile();
+  return DAMAGE_KINDS.find((kind) => ledger.totals[kind] > before[kind]) ?? null;
+}
+
+/** Waits for an interval in which no order is delayed. */
+function observeDelays(run: OnCallRun): Symptom | null {
+  const delayedCount = (): number => run.monitor.impactAt(run.nowMs).delayed;
+  const untilMs = run.nowMs + MAX_BACKLOG_MS;
+  while (run.nowMs < untilMs) {
+    const before = delayedCount();
+    run.runUntil(run.nowMs + OBSERVE_MS);
+    if (delayedCount() <= before) return null;
+  }
+  return 'delayed';
 }
 
 /**
@@ -85,16 +103,35 @@ function play(run: OnCallRun, event: StressEvent): Symptom | null {
  */
 function observeFailover(run: OnCallRun): Symptom | null {
   const { ledger } = run.monitor;
-  const { failed } = ledger.totals;
-  run.runUntil(run.nowMs + SETTLE_MS);
-  const settledMs = run.nowMs;
-  const before = { ...ledger.totals, failed };
-  const committedBefore = ledger.committedCount;
-  run.runUntil(settledMs + OBSERVE_MS);
-  const damage = DAMAGE_KINDS.find((kind) => ledger.totals[kind] > before[kind]);
-  if (damage !== undefined) return damage;
+  const failedBefore = ledger.totals.failed;
+  run.runUntil(run.nowMs + FAILOVER_MS);
+  if (ledger.totals.failed > failedBefore) return 'failed';
+  const [settledMs, committedBefore] = [run.nowMs, ledger.committedCount];
+  const damage = damageDuring(run, () => run.runUntil(settledMs + OBSERVE_MS));
+  if (damage !== null) return damage;
   if (ledger.unsent.countBefore(settledMs) > 0) return 'writes';
   return ledger.committedCount > committedBefore ? null : 'commits';
+}
+
+function observeCatchUp(run: OnCallRun): Symptom | null {
+  const isInSync = (): boolean =>
+    clusterImage(run.world).partitions.every(({ isr, replicas }) => isr.length === replicas.length);
+  run.runUntil(run.nowMs + MAX_CATCH_UP_MS, isInSync);
+  return isInSync() ? null : 'replication';
+}
+
+/** Waits until billing has committed the burst. Until then, it may yet leave its group and bill a batch again. */
+function observeBurst(run: OnCallRun): Symptom | null {
+  const { ledger } = run.monitor;
+  const damageWhileSending = damageDuring(run, () => sendBurst(run));
+  const leaders = leadersOf(runningBrokers(run.world));
+  const ends = partitionsOfOrders(run).map(({ key, partition }) => ({
+    partition,
+    offset: required(leaders.get(key), `a leader of ${key}`).log.logEndOffset,
+  }));
+  const isCommitted = (): boolean => ends.every(({ partition, offset }) => ledger.committedOffset(partition) >= offset);
+  const damage = damageWhileSending ?? damageDuring(run, () => run.runUntil(run.nowMs + MAX_BACKLOG_MS, isCommitted));
+  return damage ?? (isCommitted() ? null : 'delayed');
 }
 
 function partitionsOfOrders({ world }: OnCallRun): readonly PartitionImage[] {
@@ -127,4 +164,5 @@ function sendBurst(run: OnCallRun): void {
   setRate(BURST);
   run.runUntil(run.nowMs + BURST.durationMs);
   setRate(usual);
+  run.runUntil(run.nowMs + BURST.flushMs);
 }

@@ -55,7 +55,7 @@ export const tableWordsEn = {
   notAllowed: 'Actions that the lesson does not allow were left out.',
   rejected: 'The replay rejected an action.',
   notConfirmed: 'The replay does not confirm a goal that the link claims.',
-  undecided: 'The check could not tell whether this code is correct.',
+  undecided: 'The check could not tell whether this solution is correct.',
   caveat:
     'Goals are verified by replaying each run on your lesson. This does not prove who did the work. Names, answers, attempts and hints are as the link states them.',
 };

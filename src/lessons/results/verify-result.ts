@@ -164,7 +164,12 @@ function verifyCase(lesson: Lesson, alert: AlertName, result: LessonResult): Ver
     goals: practiceGoals([isNamed ? 'passed' : 'failed', verdict.outcome], origin),
     moves: changes.length,
     truePrediction: null,
-    remarks: listRemarks({ ...origin, otherSeed: false, rejected: rejectedCount > 0 }),
+    remarks: listRemarks({
+      ...origin,
+      otherSeed: false,
+      rejected: rejectedCount > 0,
+      undecided: verdict.outcome === 'inconclusive',
+    }),
     values: {},
     run: runOfLesson(lesson, seed, { ...scenario, openMs: endMs }),
   };

@@ -14,6 +14,7 @@ const ICONS: Readonly<Record<CheckRow['outcome'], IconName>> = {
   failed: 'cross',
   inconclusive: 'info',
   notTried: 'minus',
+  notApplicable: 'minus',
 };
 
 /** Shows what the check will try, its progress, or its report. */

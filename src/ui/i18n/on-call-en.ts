@@ -128,6 +128,7 @@ export const debriefEn = {
   stillBroken: 'The case ends without a lasting recovery.',
   judging: 'Replaying without it…',
   verdicts: {
+    restored: 'This restored a guarantee',
     weakened: 'This left the shop weaker',
     worse: 'This made it worse',
     helped: 'This helped',

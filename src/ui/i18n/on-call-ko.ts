@@ -130,7 +130,13 @@ export const debriefKo: Widened<typeof debriefEn> = {
   noAlert: '더는 알림이 울리지 않습니다.',
   stillBroken: '완전히 복구되지 않은 채 끝났습니다.',
   judging: '이 조치를 빼고 실행하는 중…',
-  verdicts: { weakened: '이 조치로 약해짐', worse: '이 조치로 악화', helped: '도움이 된 조치', none: '거의 영향 없음' },
+  verdicts: {
+    restored: '이 조치로 보장 회복',
+    weakened: '이 조치로 약해짐',
+    worse: '이 조치로 악화',
+    helped: '도움이 된 조치',
+    none: '거의 영향 없음',
+  },
   needed: {
     repaired: { alone: '이 조치로 해결', part: '복구 과정의 일부' },
     silenced: { alone: '이 조치로 알림 해소', part: '시도한 복구의 일부' },

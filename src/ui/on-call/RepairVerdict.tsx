@@ -1,6 +1,6 @@
 import type { IntendedRepair } from '../../lessons/on-call/intended-repair.ts';
 import { DAMAGE_KINDS } from '../../lessons/on-call/order-ledger.ts';
-import { weaknessesOf, type Outcome, type Weakness } from '../../lessons/on-call/outcome.ts';
+import { weaknessesOf, type Outcome, type RepairDoubt, type Weakness } from '../../lessons/on-call/outcome.ts';
 import { usePanelStrings } from '../context/playground-context.tsx';
 import { clockOf, placeText, stressText } from './case-text.ts';
 
@@ -12,16 +12,19 @@ export function RepairVerdict({ outcome }: { readonly outcome: Outcome }) {
   const weaknesses = weaknessesOf(outcome);
   const textOf = (weakness: Weakness): string => {
     if (weakness.kind === 'stress') return stressText(strings, weakness);
+    if (weakness.kind === 'config') return strings.weakerConfig(weakness, strings.consequences[weakness.name]);
     const subject = weakness.subject.map((name) => placeText(onCall, name));
     return strings.guarantees[weakness.name]({ ...weakness, subject });
   };
+  const doubtText = (doubt: RepairDoubt): string =>
+    doubt.kind === 'config' ? strings.unknownConfig(doubt.name) : strings.doubts[doubt.kind];
   return (
     <section className="debrief-verdict">
       {verdict.outcome === 'passed' ? (
         <p>{strings.passed(verdict.checked.map((check) => strings.checks[check]))}</p>
       ) : null}
       {verdict.outcome === 'inconclusive'
-        ? verdict.unchecked.map((doubt) => <p key={doubt}>{strings.doubts[doubt]}</p>)
+        ? [...new Set(verdict.unchecked.map(doubtText))].map((text) => <p key={text}>{text}</p>)
         : null}
       {weaknesses.length === 0 ? null : (
         <>
@@ -46,6 +49,7 @@ function DamageTable({ outcome, intended }: { readonly outcome: Outcome; readonl
   if (DAMAGE_KINDS.every((kind) => impact[kind] === 0)) return null;
   return (
     <table>
+      {avoidable.length > 0 && impact.lost < intended.impact.lost ? <caption>{strings.trade}</caption> : null}
       <thead>
         <tr>
           <th scope="col">{strings.heading}</th>

@@ -74,6 +74,6 @@ export function repairText(strings: Strings, step: Cause['repair'][number]): str
 }
 
 export function stressText(strings: PanelStrings['repairVerdict'], { event, symptom }: StressFailure): string {
-  const when = event.type === 'burst' ? strings.burst : strings.brokerEvents[event.type](event.brokerId);
+  const when = 'brokerId' in event ? strings.brokerEvents[event.type](event.brokerId) : strings.traffic[event.type];
   return strings.stress(when, strings.symptoms[symptom]);
 }

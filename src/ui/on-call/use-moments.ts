@@ -35,11 +35,12 @@ export function useMoments(outcome: Outcome): readonly Moment[] {
   const effects = useCaseState((state) => state.effects);
   const isRepaired = verdict.outcome === 'passed';
   const neededCount = effects.filter((effect) => effect.verdict === 'needed').length;
+  // If another action had to restore a guarantee, the one that cleared the alerts was not the whole repair.
+  const isWhole = isRepaired && effects.every((effect) => effect.verdict !== 'restored');
   const titleOf = (effect: Effect): string =>
     effect.verdict === 'needed'
-      ? strings.needed[isRepaired ? 'repaired' : 'silenced'][neededCount === 1 ? 'alone' : 'part']
+      ? strings.needed[isWhole ? 'repaired' : 'silenced'][neededCount === 1 ? 'alone' : 'part']
       : strings.verdicts[effect.verdict];
-  const weaknesses = weaknessesOf(outcome);
   const moments: Moment[] = [
     {
       atMs: plan.causeMs,
@@ -87,10 +88,10 @@ export function useMoments(outcome: Outcome): readonly Moment[] {
           shownMs: recoveryMs,
           icon: 'check',
           kind: isRepaired ? 'recovery' : 'none',
-          title: strings.moments[weaknesses.length === 0 ? 'recovery' : 'silence'],
+          title: strings.moments[isRepaired ? 'recovery' : 'silence'],
           text: strings.noAlert,
         },
-    ...weaknesses
+    ...weaknessesOf(outcome)
       .filter((weakness) => weakness.kind === 'stress')
       .map((failure): Moment => ({
         atMs: failure.fromMs,

@@ -1,6 +1,7 @@
 import type { Step } from './attempt.ts';
 import { OnCallRun, SAME_COMMAND_MS, type Change } from './on-call-run.ts';
 import { planCase } from './plan-case.ts';
+import { awaitRecovery } from './recovery.ts';
 import type { CaseKey } from './seeds.ts';
 
 interface PlayedCase {
@@ -10,10 +11,10 @@ interface PlayedCase {
 }
 
 /**
- * Returns the index of the first change after which the learner could have stopped, or -1 without changes. `isEnough` judges
- * a replay that ends with that change, and must hold for the whole attempt. Changes in quick succession are tried together.
+ * Returns the index of the first change after which the alerts would have cleared for good, or -1 without changes. They must
+ * clear after the whole attempt. Each earlier change costs a replay, and changes in quick succession are tried together.
  */
-export function findFirstSufficientChange(played: PlayedCase, isEnough: (run: OnCallRun) => boolean): number {
+export function findClearingChange(played: PlayedCase): number {
   const { key, steps, changes } = played;
   return changes.findIndex((change, i) => {
     const next = changes[i + 1];
@@ -21,6 +22,6 @@ export function findFirstSufficientChange(played: PlayedCase, isEnough: (run: On
     if (next.atMs - change.atMs < SAME_COMMAND_MS) return false;
     const run = new OnCallRun(planCase(key));
     run.open({ steps: steps.slice(0, next.steps[0]), elapsedMs: 0 });
-    return isEnough(run);
+    return awaitRecovery(run);
   });
 }
