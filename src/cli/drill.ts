@@ -1,4 +1,5 @@
 import { availableParallelism } from 'node:os';
+import { setImmediate } from 'node:timers/promises';
 import { printable, UsageError, type ExitStatus, type Io } from '../kafka-tools/output.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
 import { decideVerdict, type VerdictOutcome } from '../scenario/verdict.ts';
@@ -9,7 +10,7 @@ import { prepareDrill, type Drill } from '../simulation/drill/drill.ts';
 import { SearchError } from '../simulation/search.ts';
 import { drillJson, drillText } from './drill-report.ts';
 import { importPaths, type ImportedScenario } from './import-paths.ts';
-import { playAll, PROGRESS_EVERY_MS } from './simulate-pool.ts';
+import { playInChildren, PROGRESS_EVERY_MS } from './simulate-pool.ts';
 import { kindOfNote } from '../kafka-tools/import/import-notes.ts';
 import type { Language } from '../engine/kernel/language.ts';
 import { noteStrings } from '../kafka-tools/import/note-strings.ts';
@@ -47,7 +48,7 @@ async function playDrill({ scenario, notes }: ImportedScenario, options: DrillOp
     if (scenario.findings === undefined || kindOfNote(note) === 'read')
       io.err(printable(noteStrings(note)[options.lang]));
   const { plan, play } = boot(scenario);
-  // The rolling restart is last in the plan and takes longest, so it starts first.
+  // The rolling restart is last in the plan and takes longest, so the first other process starts with it.
   const waiting = plan.failures.map((_, index) => index);
   const playsFailures = plan.baseline.survived || plan.baseline.survivedIfReplicated === true;
   const processCount = playsFailures ? Math.min(waiting.length, options.jobs ?? availableParallelism()) : 1;
@@ -61,11 +62,19 @@ async function playDrill({ scenario, notes }: ImportedScenario, options: DrillOp
   };
   // The other processes play only failures, so they need not check the connections again.
   const { containers: _containers, ...withoutContainers } = scenario;
-  await playAll(
-    { job: { kind: 'drill', scenario: withoutContainers }, play, processCount },
-    () => waiting.pop() ?? null,
-    onRow,
-  );
+  // This process has booted the cluster and compiled the engine, so it plays too. It takes the short runs, because
+  // the others get their next run only between two of its own.
+  const playHere = async (): Promise<void> => {
+    for (let index = waiting.shift(); index !== undefined; index = waiting.shift()) {
+      onRow(play(index));
+      await setImmediate();
+    }
+  };
+  const job = { kind: 'drill', scenario: withoutContainers } as const;
+  await Promise.all([
+    playInChildren({ job, processCount: processCount - 1 }, () => waiting.pop() ?? null, onRow),
+    playHere(),
+  ]);
   return { plan, rows };
 }
 

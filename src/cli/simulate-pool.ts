@@ -27,6 +27,16 @@ export async function playAll<Outcome extends object>(
   nextRun: () => number | null,
   onOutcome: (outcome: Outcome) => void,
 ): Promise<void> {
+  if (processCount > 1) await playInChildren({ job, processCount }, nextRun, onOutcome);
+  else for (let run = nextRun(); run !== null; run = nextRun()) onOutcome(play(run));
+}
+
+/** Plays runs in child processes until `nextRun` returns null. */
+export async function playInChildren<Outcome extends object>(
+  { job, processCount }: Omit<Work<Outcome>, 'play'>,
+  nextRun: () => number | null,
+  onOutcome: (outcome: Outcome) => void,
+): Promise<void> {
   const stop = new AbortController();
   const runWorker = (): Promise<void> => {
     const child = fork(fileURLToPath(new URL(WORKER_FILE, import.meta.url)), { signal: stop.signal });
@@ -49,6 +59,5 @@ export async function playAll<Outcome extends object>(
       child.send(job);
     });
   };
-  if (processCount > 1) await Promise.all(Array.from({ length: processCount }, runWorker)).finally(() => stop.abort());
-  else for (let run = nextRun(); run !== null; run = nextRun()) onOutcome(play(run));
+  await Promise.all(Array.from({ length: processCount }, runWorker)).finally(() => stop.abort());
 }
