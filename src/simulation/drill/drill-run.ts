@@ -1,4 +1,5 @@
 import { required } from '../../engine/kernel/assert.ts';
+import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { issueCommandNow } from '../../runtime/in-process/player.ts';
 import { isDown } from '../../projection/leading-replica.ts';
@@ -21,6 +22,24 @@ const CLIENT_WAIT_MS = 140_000;
 /** A send without an end after this long counts as stalled, whatever `delivery.timeout.ms` allows. */
 const MAX_CLIENT_WAIT_MS = 600_000;
 const CLIENT_STEP_MS = 500;
+
+/** These events occur all the time in a cluster in which nothing changes. Any other may begin or end an outage. */
+const ROUTINE_EVENTS: ReadonlySet<TraceRecord['event']['type']> = new Set([
+  'RecordsAppended',
+  'HighWatermarkAdvanced',
+  'HighWatermarksCheckpointed',
+  'RecordsAcknowledged',
+  'RecordsConsumed',
+  'OffsetsCommitted',
+  'PositionsCommitted',
+  'MetadataBatchAppended',
+  'MetadataRecordsCommitted',
+  'MetadataReplayed',
+  'MetadataUpdated',
+  'NodeDisconnected',
+  'FetchFailed',
+  'ReplicaFetchFailed',
+]);
 
 interface Sample {
   readonly view: View;
@@ -45,13 +64,18 @@ export class DrillRun {
     reads: new Map(),
     commits: new Map(),
   };
+  /** The time of the last event that was not routine. */
+  #changedUs = 0;
 
   constructor(search: Search, { groups }: View) {
     this.#groups = groups;
     this.#search = search;
     this.run = newGuaranteeRun(search.scenario, search.booted);
     this.#clients = new ClientMonitor(this.run.world, this.run.trace);
-    this.run.watcher = (record) => this.#clients.traced(record);
+    this.run.watcher = (record) => {
+      this.#clients.traced(record);
+      if (!ROUTINE_EVENTS.has(record.event.type)) this.#changedUs = record.id.atUs;
+    };
   }
 
   get commands(): readonly TimedCommand[] {
@@ -144,14 +168,21 @@ export class DrillRun {
       stable = isDone(sample) ? stable + 1 : 0
     ) {
       this.run.advance(nowMs(world) + stepMs);
-      const view = viewOfRun(this.run);
-      sample = { view, outages: outagesOf(view, this.#search.topics.settings, this.#groups) };
+      // A view is expensive. The last one is reused while nothing happens, but never for the sample that ends the wait.
+      const isQuiet = this.#changedUs < (nowMs(world) - STABLE_SAMPLES * stepMs) * 1000;
+      const mayBeLast = stable > 0 || nowMs(world) >= startMs + boundMs();
+      if (sample === undefined || !isQuiet || mayBeLast) sample = this.#sample();
       if (this.firstOutages.length === 0) this.firstOutages = sample.outages;
       for (const service of SERVICES)
         for (const topic of topicsWithout(service, sample.outages))
           this.#durationsMs[service].set(topic, (this.#durationsMs[service].get(topic) ?? 0) + stepMs);
     }
     return required(sample, 'a failover to take some time');
+  }
+
+  #sample(): Sample {
+    const view = viewOfRun(this.run);
+    return { view, outages: outagesOf(view, this.#search.topics.settings, this.#groups) };
   }
 }
 
