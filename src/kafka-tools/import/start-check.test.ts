@@ -60,6 +60,7 @@ describe.each(Object.entries(FORMS))('servers that are given as %s', (_, formOf)
       /must contain at least one value/,
     ],
     [{ 'controller.listener.names': undefined }, /controller.listener.names is required/],
+    [{ 'controller.listener.names': '' }, /controller.listener.names is required/],
     [{ 'advertised.listeners': 'PLAINTEXT://0.0.0.0:9092' }, /nonroutable/],
     [{ listeners: 'PLAINTEXT://:9093,CONTROLLER://:9093' }, /different port/],
     [{ 'process.roles': undefined }, /process.roles.* is required/],
@@ -96,6 +97,8 @@ describe.each(Object.entries(FORMS))('servers that are given as %s', (_, formOf)
     { 'controller.quorum.voters': '2@k2:9093,3@k3:9093' },
     { listeners: 'PLAINTEXT://:9092,CONTROLLER://:9094' },
     { 'zookeeper.metadata.migration.enable': 'true' },
+    { listeners: 'PLAINTEXT://:9092，CONTROLLER://:9093' },
+    { 'controller.listener.names': '컨트롤러' },
   ])('do not pass if one of them has %o', (ofLast) => {
     expect(startFindings(formOf(KRAFT, ofLast))).toMatch(/^(?:broken|unread): /);
   });

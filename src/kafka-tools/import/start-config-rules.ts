@@ -11,12 +11,10 @@ import { environmentConfigs } from './kafka-images.ts';
 import { isBefore } from './kafka-version.ts';
 import { zooKeeperImageFor } from './known-quorums.ts';
 import { startText, stops, unknown, unlessCustomized, type StartProblem } from './start-problems.ts';
-import { hasRole, knownValue, usesKRaft, type StartingServer } from './starting-servers.ts';
+import { hasPlaceholder, hasRole, knownValue, UNREADABLE, usesKRaft, type StartingServer } from './starting-servers.ts';
 import { UNSET } from './variables.ts';
 
 const DEFAULT_MAX_BROKER_ID = 1000;
-/** Matches a value with a placeholder of a template, such as `{{ host }}`, `<host>` or `%HOST%`. */
-const TEMPLATE = /[{<$%]/;
 
 /** Returns why one server does not start with its configs, apart from its listeners (KafkaConfig.validateValues). */
 export function configProblem(server: StartingServer, release: Release): StartProblem | null {
@@ -28,7 +26,7 @@ export function configProblem(server: StartingServer, release: Release): StartPr
     missingConfig(server) ??
     (rejected === undefined ? null : containerNote((words) => words.rejectedVariable(rejected)));
   if (lacking !== null) return isCustomized ? unlessCustomized(stops(name, lacking)) : stops(name, lacking);
-  const doubt = doubtAbout(server);
+  const doubt = doubtAbout(server) ?? unreadableValue(server);
   return doubt === null ? null : unknown([server], doubt);
 }
 
@@ -76,7 +74,7 @@ function kraftConflict(server: StartingServer): LocalizedText | null {
 function hasAddresses(server: StartingServer, config: string, prefix: RegExp): boolean {
   const value = knownValue(server, config) ?? '';
   return (
-    TEMPLATE.test(value) ||
+    hasPlaceholder(value) ||
     itemsOf(value).every((item) => prefix.test(item) && parseAddress(item.replace(prefix, '')) !== null)
   );
 }
@@ -105,6 +103,11 @@ function missingConfig(server: StartingServer): LocalizedText | null {
   if (lacks(...quorumConfigs)) return missing(...quorumConfigs);
   if (lacks('controller.listener.names')) return missing('controller.listener.names');
   return hasRole(server, 'controller') && lacks('listeners', 'advertised.listeners') ? missing('listeners') : null;
+}
+
+function unreadableValue({ configs }: StartingServer): LocalizedText | null {
+  const config = Object.keys(configs).find((name) => configs[name] === UNREADABLE);
+  return config === undefined ? null : startText((words) => words.unreadableValue(config));
 }
 
 /** Returns why a server's start cannot be checked, although none of its configs is known to be wrong. */

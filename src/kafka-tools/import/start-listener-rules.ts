@@ -46,7 +46,8 @@ function listenerConfigsOf(server: StartingServer): ConfigTexts | null {
     isBefore(version, limit) || (container !== null && version === null);
   const known: Record<string, string> = {};
   for (const name of LISTENER_CONFIGS) {
-    const value = knownValue(server, name);
+    // Images drop a variable that is empty, but a file's empty value reaches Kafka.
+    const value = container === null && configs[name] === '' ? '' : knownValue(server, name);
     // Before Kafka 4.2, a list may have empty items.
     const isLenientList = LIST_CONFIGS.includes(name) && mayBeBefore([4, 2]);
     if (value !== undefined) known[name] = isLenientList ? itemsOf(value).join() : value;

@@ -58,6 +58,7 @@ export const startWordsEn = {
     'Most builds of Bitnami’s image exit if both process.roles and zookeeper.connect are set. Remove one of them.',
   quotedVariable: (variable: string) =>
     `The quotes in ${variable} reach the container, where Kafka takes them as a part of the value. Remove them.`,
+  unreadableValue: (name: string) => `${name} has line breaks or other characters that no listener can have.`,
   advertisedController: 'Before Kafka 3.9, advertised.listeners must not contain a controller listener.',
   wildcardController:
     'Kafka 3.9.0 rejects a controller listener on 0.0.0.0 that is not advertised (KAFKA-18281). Leave its host empty, or use 3.9.1.',

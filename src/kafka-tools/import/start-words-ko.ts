@@ -50,6 +50,7 @@ export const startWordsKo: typeof startWordsEn = {
     'Bitnami 이미지의 빌드 대부분은 process.roles와 zookeeper.connect가 함께 있으면 종료됩니다. 하나를 지우세요.',
   quotedVariable: (variable) =>
     `${variable} 값의 따옴표가 컨테이너까지 전달되어 카프카가 값의 일부로 읽습니다. 따옴표를 지우세요.`,
+  unreadableValue: (name) => `${name} 값에 줄 바꿈처럼 리스너에 쓸 수 없는 문자가 있습니다.`,
   advertisedController: 'Kafka 3.9 전에는 advertised.listeners에 컨트롤러 리스너를 넣을 수 없습니다.',
   wildcardController:
     'Kafka 3.9.0은 0.0.0.0에 바인딩하고 주소를 알리지 않은 컨트롤러 리스너를 거부합니다(KAFKA-18281). 호스트를 비우거나 3.9.1을 쓰세요.',

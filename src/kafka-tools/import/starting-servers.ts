@@ -11,6 +11,9 @@ import { UNSET } from './variables.ts';
 /** The tag `latest` is judged as this release, which is the newest that Highwater knows. */
 const NEWEST_VERSION: KafkaVersion = [4, 4];
 
+/** This replaces a listener config that is neither plain text nor left to a variable or a template. */
+export const UNREADABLE = `${UNSET}?`;
+
 /** A server as Kafka would see it at its start, in the same form for every kind of file. */
 export interface StartingServer {
   /** Its service, pool or file. It is empty for configs that name no node. */
@@ -70,6 +73,11 @@ export function knownValue({ configs }: StartingServer, name: string): string | 
   return value === '' || value?.includes(UNSET) === true ? undefined : value;
 }
 
+/** Returns whether a value has an unset variable, or a template's placeholder such as `{{ host }}`, `<host>` or `%HOST%`. */
+export function hasPlaceholder(value: string): boolean {
+  return value.includes(UNSET) || /[{<$]|%\w+%/.test(value);
+}
+
 /** Returns whether a command or a script of a service sets a variable, whose value the input then does not decide. */
 export function isComputed({ service }: Server, variable: string): boolean {
   return computedVariables(service).includes(variable);
@@ -97,11 +105,12 @@ function fromService(server: Server): StartingServer {
   const { family, version, release } = image;
   const variables = computedVariables(service).map((variable) => [variable, UNSET] as const);
   const computed = environmentConfigs(Object.fromEntries(variables), UNKNOWN_IMAGE).configs;
-  const unreadable = LISTENER_CONFIGS.filter((name) => name in effective).map((name) => [name, UNSET] as const);
+  const stated = Object.entries(effective).filter(([name]) => isListenerConfig(name));
+  const unknownValues = stated.map(([name, value]) => [name, unknownValueFor(value)] as const);
   const followsKafka = release === 'latest' && family !== 'debezium' && family !== 'other';
   return {
     name: service.name,
-    configs: { ...effective, ...Object.fromEntries(unreadable), ...listeners, ...computed },
+    configs: { ...effective, ...Object.fromEntries(unknownValues), ...listeners, ...computed },
     isComplete: mustStateMode(server) || family === 'confluent-local',
     version: followsKafka ? NEWEST_VERSION : version,
     container,
@@ -117,15 +126,21 @@ function computedVariables({ scriptText, environment }: Server['service']): read
   ];
 }
 
-/** Replaces each listener config that is a template or may hold a secret, because messages quote these configs. */
+/** Replaces each listener config that is not plain text, because messages quote these configs and it may hold a secret. */
 function withReadableListeners(configs: ConfigTexts): ConfigTexts {
   const readable = (name: string, value: string): string => {
     if (!isListenerConfig(name)) return value;
     // Only its host is unknown in `PLAINTEXT://${HOST}:9092`. An empty host stands for the machine's own name.
-    const withHosts = value.replaceAll(/(?<=:\/\/)[^:,]+(?=:)/g, (host) => (isAddressText(host) ? host : ''));
-    return isAddressText(withHosts) ? withHosts : UNSET;
+    const withHosts = value.replaceAll(/(?<=:\/\/)[^:,]+(?=:)/g, (host) => (hasPlaceholder(host) ? '' : host));
+    return isAddressText(withHosts) ? withHosts : unknownValueFor(value);
   };
   return Object.fromEntries(Object.entries(configs).map(([name, value]) => [name, readable(name, value)]));
+}
+
+function unknownValueFor(text: string): string {
+  if (text.trim() === '') return '';
+  // A backslash continues a line of the properties that an image writes.
+  return hasPlaceholder(text) || text.includes('\\') ? UNSET : UNREADABLE;
 }
 
 function isListenerConfig(name: string): boolean {
