@@ -59,7 +59,7 @@ test('finds a cut link after a harmful restart, and reads the debrief', async ({
     await expect(page.locator('.case-clock')).toHaveText(/^14:03:1/);
     await expect(page.locator('.main')).toContainText('NOT_ENOUGH_REPLICAS');
     await expect(page.getByText('This fixed it')).toBeVisible();
-    await expect(page.locator('.debrief')).toContainText(/You repaired the shop.*Checked: no alert returned/);
+    await expect(page.locator('.debrief')).toContainText(/You repaired the shop.*No alert returned/);
     expect(await findings(page, '.app')).toEqual([]);
     await button(page, 'Logs').first().click();
     await expect(page.getByRole('dialog', { name: 'Logs at 14:03:01' })).toContainText('Disconnecting from node 2');

@@ -1,6 +1,6 @@
 import type { GuaranteeConfig, WeakerConfig } from '../../lessons/on-call/config-rules.ts';
 import type { GuaranteeName, WeakerGuarantee } from '../../lessons/on-call/guarantees.ts';
-import { listWithAnd, pluralize } from '../../projection/words-en.ts';
+import { pluralize } from '../../projection/words-en.ts';
 
 const guarantees: Readonly<Record<GuaranteeName, (guarantee: WeakerGuarantee) => string>> = {
   running: ({ subject: [name] }) => `${name} is not in service.`,
@@ -45,13 +45,12 @@ const consequences: Readonly<Record<GuaranteeConfig, string>> = {
 
 /** The comparison of a learner's repair with the intended one, in the debrief of an on-call case. */
 export const repairVerdictEn = {
-  passed: (checks: readonly string[]) => `Checked: ${listWithAnd(checks)}.`,
   checks: {
-    alerts: 'no alert returned',
-    guarantee: 'all machines, replicas and stored orders are there',
-    config: 'no config is weaker than after the intended repair',
-    stress: 'the shop survived each broker’s failure and a burst of orders',
-    damage: 'your repair cost no orders beyond the margin',
+    alerts: 'No alert returned.',
+    guarantee: 'All machines, replicas and stored orders are there.',
+    config: 'No config is weaker.',
+    stress: 'The shop survived each broker’s failure and a burst of orders.',
+    damage: 'The damage is within the margin of the intended repair.',
   },
   doubts: {
     backlog: 'billing had not caught up after 90 minutes, so its remaining orders were not checked.',

@@ -2,13 +2,12 @@ import type { Widened } from './en.ts';
 import type { repairVerdictEn } from './repair-verdict-en.ts';
 
 export const repairVerdictKo: Widened<typeof repairVerdictEn> = {
-  passed: (checks) => `확인한 내용: ${checks.join(', ')}.`,
   checks: {
-    alerts: '알림이 다시 울리지 않음',
-    guarantee: '머신, 복제본, 저장된 주문이 모두 있음',
-    config: '모범 복구보다 약해진 설정이 없음',
-    stress: '각 브로커의 장애와 주문 폭주를 견딤',
-    damage: '복구로 인한 주문 피해가 허용 범위 이내임',
+    alerts: '알림이 다시 울리지 않았습니다.',
+    guarantee: '머신, 복제본, 저장된 주문이 모두 있습니다.',
+    config: '약해진 설정이 없습니다.',
+    stress: '각 브로커의 장애와 주문 폭주를 견뎠습니다.',
+    damage: '피해는 모범 복구의 허용 범위 안입니다.',
   },
   doubts: {
     backlog: '90분이 지나도 billing이 따라잡지 못해서 남은 주문은 확인하지 못했습니다.',

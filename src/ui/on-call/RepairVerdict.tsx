@@ -20,9 +20,7 @@ export function RepairVerdict({ outcome }: { readonly outcome: Outcome }) {
     doubt.kind === 'config' ? strings.unknownConfig(doubt.name) : strings.doubts[doubt.kind];
   return (
     <section className="debrief-verdict">
-      {verdict.outcome === 'passed' ? (
-        <p>{strings.passed(verdict.checked.map((check) => strings.checks[check]))}</p>
-      ) : null}
+      {verdict.outcome === 'passed' ? <p>{verdict.checked.map((check) => strings.checks[check]).join(' ')}</p> : null}
       {verdict.outcome === 'inconclusive'
         ? [...new Set(verdict.unchecked.map(doubtText))].map((text) => <p key={text}>{text}</p>)
         : null}
