@@ -88,11 +88,12 @@ function failBrokers(scenario: Scenario, fromMs: number, [first, second]: readon
   const drained = [...degraded, ...playFor(120)];
   const acknowledged = degraded.flatMap(({ event }) => (event.type === 'RecordsAcknowledged' ? event : []));
   const orders = acknowledged.flatMap(({ values }) => values);
-  const countReadsBy = (client: string) => {
+  // The shop reads at least once. A member that asks the dead broker for its coordinator loses its session, and repeats orders.
+  const countUnreadBy = (client: string) => {
     const reads = drained.flatMap(({ host, event }) =>
       host.startsWith(client) && event.type === 'RecordsConsumed' ? event.values : [],
     );
-    return [...new Set(orders.map((order) => reads.filter((read) => read === order).length))];
+    return orders.filter((order) => !reads.includes(order)).length;
   };
   const { partitions } = clusterImage(player.world);
   issueCommandNow(player, { type: 'powerOff', machine: second });
@@ -100,7 +101,7 @@ function failBrokers(scenario: Scenario, fromMs: number, [first, second]: readon
   return {
     writtenPartitionCount: new Set(acknowledged.map(({ partition }) => partition)).size,
     failedCount: [...failover, ...drained].filter(({ event }) => event.type === 'RecordsFailed').length,
-    readsOfEachOrder: { billing: countReadsBy('billing'), analytics: countReadsBy('analytics') },
+    unreadCounts: { billing: countUnreadBy('billing'), analytics: countUnreadBy('analytics') },
     isrSizes: [...new Set(partitions.map(({ isr }) => isr.length))],
     acksFromOneBroker: playFor(60).filter(({ event }) => event.type === 'RecordsAcknowledged' && event.acks !== 0)
       .length,
@@ -123,7 +124,7 @@ test.each(SEEDS)(
     expect(failBrokers(scenario, countedMs, [first, first === 'b1' ? 'b2' : 'b1']), story).toEqual({
       writtenPartitionCount: 3,
       failedCount: 0,
-      readsOfEachOrder: { billing: [1], analytics: [1] },
+      unreadCounts: { billing: 0, analytics: 0 },
       isrSizes: [2],
       acksFromOneBroker: 0,
     });
