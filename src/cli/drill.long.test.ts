@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { required } from '../engine/kernel/assert.ts';
+import { highwater } from '../testing/built-command.ts';
 import { compose, kraftNode, threeNodes } from '../testing/docker-questions/compose-files.ts';
 import { codeBlocksOf } from '../testing/manual-examples.ts';
 import { widthOf } from './aligned.ts';
@@ -86,6 +87,14 @@ test.each(['en', 'ko'])('the report in %s has the bootstrap address and the line
   const path = join(folder, 'unpublished.yml');
   writeFileSync(path, compose({ kafka: kraftNode({}, { ports: [] }) }));
   expect((await drill(path, '--lang', language)).out).toMatch(/\(kafka:19092\)[^]*ports:\n +- "127.0.0.1:9092:9092"/);
+});
+
+test('two processes report the same as one', () => {
+  const reportWith = (jobs: string): string =>
+    highwater(['drill', ...filesOf('assumed-topic.yml'), '--json', '--jobs', jobs]).out;
+  const report = reportWith('2');
+  expect(JSON.parse(report)).toMatchObject({ replicatedFactor: 3, failures: { length: 4 } });
+  expect(report).toBe(reportWith('1'));
 });
 
 test('zones without a rack are not survived', async () => {

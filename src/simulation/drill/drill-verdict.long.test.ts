@@ -45,7 +45,7 @@ describe('three sound servers whose assumed topic has one replica', () => {
     const played = rows.filter(({ survived }) => survived);
     expect(outcomeOf(played)).toBe('inconclusive');
     expect(verdictSentence({ plan, rows: played }, 'en')).toBe(
-      'There is no verdict, because the drill did not play 2 of its 4 failures',
+      'There is no verdict, because the drill played only 2 of its 4 failures',
     );
   });
 

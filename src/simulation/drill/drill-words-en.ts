@@ -80,7 +80,7 @@ export const drillEn = {
     otherIfReplicated: ({ subject, topics, factor }: Comparison, replicated: Survival, own: Survival) =>
       `${subject} ${survives(replicated)} if ${assumedHave(topics)} ${factor} replicas, but it ${survives(own)} with the default of one replica`,
     undecided: (unplayedCount: number, count: number) =>
-      `There is no verdict, because the drill did not play ${unplayedCount} of its ${count} failures`,
+      `There is no verdict, because the drill played ${unplayedCount === count ? 'none' : `only ${count - unplayedCount}`} of its ${count} failures`,
   },
   survivedIfReplicated: (factor: number) =>
     `The cause is an assumed topic. With ${factor} replicas, the same run succeeds.`,
