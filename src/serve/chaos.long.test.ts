@@ -142,7 +142,8 @@ test('chaos moves the partition of a stable group, and the recording replays', a
   const consumer = kafkaOf(cluster).consumer({ groupId: 'billing', heartbeatInterval: 100, maxWaitTimeInMs: 50 });
   await consumer.connect();
   onTestFinished(() => consumer.disconnect());
-  await consumer.subscribe({ topic: 'orders' });
+  await sendEach(await connectProducer(kafkaOf(cluster)), ['a']);
+  await consumer.subscribe({ topic: 'orders', fromBeginning: true });
   await consumer.run({ eachMessage: () => Promise.resolve() });
   const hasOwner = (clientId: string) => (description: ClusterDescription) =>
     description.groups[0]?.members.some((member) => member.clientId === clientId && member.assignment.length > 0) ===

@@ -41,13 +41,15 @@ export class Chaos {
     this.options = options;
     this.startUs = run.world.nowUs;
     this.servers = new ServerFaults(run, gateway, options.seed);
-    this.clients = new ClientFaults({ run, gateway }, options);
+    this.clients = new ClientFaults({ run, gateway, servers: this.servers }, options);
     this.outcomes = new ClientOutcomes(run, ({ acks }) => acks === 1 && !this.sent.isTruncated);
     this.sent = new SentBatches(run);
     gateway.observers.push(this.outcomes, this.sent, {
       sending: (request, machine) => {
         if (!this.isApplyingFaults) return;
-        this.servers.sending(request);
+        // A server's failure would cut a partition move short. Only the first cannot wait, because a pass needs it.
+        if (this.clients.isTakingPartitions() && this.servers.applied.length > 0) this.servers.noteUse(request);
+        else this.servers.sending(request);
         if (!this.servers.isFailing(request.brokerId)) this.clients.sending(request, machine);
       },
       completed: (request, response) => {

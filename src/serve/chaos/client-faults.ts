@@ -12,7 +12,9 @@ import type { ReceivedRequest, TrafficObserver } from '../gateway/traffic.ts';
 import type { ServedRun } from '../run/served-run.ts';
 import { drawDurationUs, isKill, type ClientFault, type ClientFaultKind, type GroupFault } from './applied-fault.ts';
 import { ownersOf, snapshotGroup, type GroupSnapshot } from './group-snapshot.ts';
+import { MoveTiming } from './move-timing.ts';
 import { PartitionMove } from './partition-move.ts';
+import type { ServerFaults } from './server-faults.ts';
 
 export interface ClientFaultOptions {
   readonly seed: number;
@@ -48,6 +50,8 @@ export class ClientFaults implements TrafficObserver {
   readonly applied: (ClientFault | GroupFault)[] = [];
   private readonly run: ServedRun;
   private readonly gateway: Gateway;
+  private readonly servers: ServerFaults;
+  private readonly moveTiming = new MoveTiming();
   private readonly options: ClientFaultOptions;
   private readonly prng: Prng;
   private readonly schedules = new Map<string, Schedule>();
@@ -59,15 +63,23 @@ export class ClientFaults implements TrafficObserver {
   private nextKillUs: InstantUs | null = null;
   private hasFetched = false;
 
-  constructor({ run, gateway }: { readonly run: ServedRun; readonly gateway: Gateway }, options: ClientFaultOptions) {
+  constructor(
+    { run, gateway, servers }: { readonly run: ServedRun; readonly gateway: Gateway; readonly servers: ServerFaults },
+    options: ClientFaultOptions,
+  ) {
     this.run = run;
     this.gateway = gateway;
+    this.servers = servers;
     this.options = options;
     this.prng = createPrng(options.seed, 'chaos-clients');
   }
 
   commandRestarted(): void {
     this.nextKillUs = null;
+  }
+
+  isTakingPartitions(): boolean {
+    return [...this.moves.values()].some(({ phase }) => phase === 'taking');
   }
 
   cancelMoves(): void {
@@ -89,6 +101,7 @@ export class ClientFaults implements TrafficObserver {
 
   completed(request: ReceivedRequest, response: ResponseFrame | null): void {
     const { frame } = request;
+    if (response !== null) this.moveTiming.responded(frame.clientId, response, this.run.world.nowUs);
     const hasSucceeded = response !== null && errorIn(response) === null;
     const schedule = this.schedules.get(scheduleKeyOf(frame));
     if (schedule !== undefined) schedule.hasRecovered = hasSucceeded || !hasResponse(frame);
@@ -96,11 +109,21 @@ export class ClientFaults implements TrafficObserver {
       this.apply('killAfter', request);
   }
 
+  private groupOf(heartbeat: RequestFrame): GroupSnapshot {
+    const groupId = required(groupIdOf(heartbeat), 'a heartbeat to name its group');
+    return required(snapshotGroup(this.run.world, groupId), 'a stable group');
+  }
+
+  /** While a server is down, records do not flow and commits fail, so a move would find no committed work to drop. */
+  private isTimeToMove(heartbeat: RequestFrame): boolean {
+    const clientIds = this.groupOf(heartbeat).members.map(({ clientId }) => clientId);
+    return !this.servers.isAnyFailing() && this.moveTiming.mayHaveWork(clientIds, this.run.world.nowUs);
+  }
+
   private startMove(heartbeat: RequestFrame): void {
     const { run, gateway } = this;
-    const groupId = required(groupIdOf(heartbeat), 'a heartbeat to name its group');
-    const move = new PartitionMove({ run, gateway }, required(snapshotGroup(run.world, groupId), 'a stable group'));
-    this.moves.set(groupId, move);
+    const move = new PartitionMove({ run, gateway }, this.groupOf(heartbeat));
+    this.moves.set(move.fault.groupId, move);
     this.applied.push(move.fault);
   }
 
@@ -154,7 +177,7 @@ export class ClientFaults implements TrafficObserver {
     if (world.nowUs < schedule.nextUs) return null;
     const kinds = faultKindsFor(world, frame);
     const kind = kinds[schedule.faultCount % kinds.length];
-    if (kind === undefined) return null;
+    if (kind === undefined || (kind === 'movePartitions' && !this.isTimeToMove(frame))) return null;
     const faultCount = schedule.faultCount + 1;
     const nextUs =
       faultCount < kinds.length ? world.nowUs + drawDurationUs(world, this.prng, GAP_IN_FIRST_ROUND) : null;

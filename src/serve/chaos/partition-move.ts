@@ -20,6 +20,8 @@ const REBALANCE_TIMEOUT_US = 15_000_000;
  */
 export class PartitionMove {
   readonly fault: GroupFault;
+  /** The time for taking partitions is limited, but their return can wait for a member that was killed. */
+  phase: 'taking' | 'returning' = 'taking';
   private readonly run: ServedRun;
   private readonly client: CoordinatorClient;
   private readonly ownersBefore: ReadonlyMap<string, string>;
@@ -64,6 +66,7 @@ export class PartitionMove {
       yield* this.pollUntil(REBALANCE_TIMEOUT_US, (now) => hasMoved() || this.member === null || this.isSettled(now));
     if (!hasMoved() && (yield* this.evictOwner())) yield* this.pollUntil(REBALANCE_TIMEOUT_US, hasMoved);
     yield* this.pollUntil(HOLD_US, () => this.member === null);
+    this.phase = 'returning';
     yield* this.removeExtraMember();
     yield* this.awaitStableGroup();
     this.client.close();

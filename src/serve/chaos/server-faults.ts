@@ -72,9 +72,19 @@ export class ServerFaults implements TrafficObserver {
     return last?.brokerId === brokerId && last.untilUs === null;
   }
 
-  sending(request: ReceivedRequest): void {
+  isAnyFailing(): boolean {
+    return this.applied.at(-1)?.untilUs === null;
+  }
+
+  /** Notes what a request uses its broker for, and starts no fault. */
+  noteUse(request: ReceivedRequest): Target | null {
     const target = this.targetOf(request.frame);
     target?.brokerIds.add(request.brokerId);
+    return target;
+  }
+
+  sending(request: ReceivedRequest): void {
+    const target = this.noteUse(request);
     const machine = brokerHost(request.brokerId);
     if (target === null || this.steps !== null || !this.isNext(target) || !this.isExpendable(machine)) return;
     const { world } = this.run;
