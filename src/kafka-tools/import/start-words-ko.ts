@@ -1,3 +1,4 @@
+import { withParticle } from '../../projection/narration/particles.ts';
 import type { QuorumWay } from './known-quorums.ts';
 import { list, type Items } from './note-lists.ts';
 import type { startWordsEn, WayFacts } from './start-words-en.ts';
@@ -70,9 +71,10 @@ export const startWordsKo: typeof startWordsEn = {
   samePort: (port) => `한 머신에서 실행되므로 ${port}번 포트는 그중 하나만 열 수 있습니다.`,
   sharedDirectory: (directory) =>
     `모두 ${directory}에 데이터를 저장하는데, 먼저 시작한 서버만 쓸 수 있습니다. 서버마다 다른 디렉터리를 주세요.`,
-  wayFails: (facts) => `${subjectOf(facts)} ${WAYS[facts.way]}으로 쿼럼을 만들 수 없습니다. ${alternatives(facts)}`,
+  wayFails: (facts) =>
+    `${subjectOf(facts)} ${withParticle(WAYS[facts.way], '(으)로')} 쿼럼을 만들 수 없습니다. ${alternatives(facts)}`,
   wayUnknown: (facts) =>
-    `${subjectOf(facts)} ${WAYS[facts.way]}으로 쿼럼을 만드는지 확인되지 않았습니다. ${alternatives(facts)}`,
+    `${subjectOf(facts)} ${withParticle(WAYS[facts.way], '(으)로')} 쿼럼을 만드는지 확인되지 않았습니다. ${alternatives(facts)}`,
   notFormatted:
     'KRaft에 필요한 스토리지 포맷을 서비스 어디에서도 하지 않습니다. 명령에서 kafka-storage.sh format을 실행하세요.',
   invalidClusterId: 'Kafka 3.7 전에는 클러스터 ID가 kafka-storage.sh random-uuid의 출력처럼 22자 UUID여야 합니다.',
@@ -95,7 +97,7 @@ export const startWordsKo: typeof startWordsEn = {
   wrongMember: (id, host) =>
     `앙상블 목록에서 서버 ${id}의 주소는 ${host}인데, 다른 서버가 그 주소로는 접속할 수 없습니다.`,
   releaseAssumed: (image, way) =>
-    `${image} 이미지의 태그로는 릴리스를 알 수 없어 ${WAYS[way]}이 동작하는 릴리스라고 가정했습니다.`,
+    `${image} 이미지의 태그로는 릴리스를 알 수 없어 ${withParticle(WAYS[way], '(이)가')} 동작하는 릴리스라고 가정했습니다.`,
   buildAssumed: (image) =>
     `${image} 이미지를 그 릴리스의 초기 빌드로 가정했습니다. 이후 빌드는 KAFKA_INITIAL_CONTROLLERS가 없으면 컨트롤러마다 별도의 쿼럼으로 포맷할 수 있습니다.`,
   idAssumed: '클러스터 ID가 변수나 스크립트에서 나오며, 모든 서버에서 같다고 가정했습니다.',
