@@ -1,3 +1,4 @@
+import { STATIC_LEAVE_EPOCH } from '../../engine/broker/groups/consumer-group.ts';
 import type { AssignedMember, GroupTrace } from '../../engine/broker/groups/trace.ts';
 import { say, span } from './sentence.ts';
 import { MAX_NAMED_ITEMS, type CommittedOffset, type Templates } from './format.ts';
@@ -62,6 +63,8 @@ export const groupsInEnglish = {
       ? say`Group ${event.groupId} has a new ${event.assignor} assignment for ${pluralize(event.assignment.length, 'member')} in group epoch ${event.groupEpoch}. The members keep reading.`
       : say`Group ${event.groupId} has a new ${event.assignor} assignment in group epoch ${event.groupEpoch}: ${event.assignment.map(assignedTo).join('; ')}. The members keep reading.`,
   GroupMemberReconciled: (event) => {
+    if (event.memberEpoch === STATIC_LEAVE_EPOCH)
+      return say`${event.clientId} left group ${event.groupId} for now, and released the partitions that it was revoking.`;
     if (event.state === 'UNREVOKED_PARTITIONS')
       return say`${event.clientId} was asked to revoke ${event.revoking.join(', ')}.`;
     const has =

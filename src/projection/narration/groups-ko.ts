@@ -1,3 +1,4 @@
+import { STATIC_LEAVE_EPOCH } from '../../engine/broker/groups/consumer-group.ts';
 import type { AssignedMember, GroupTrace } from '../../engine/broker/groups/trace.ts';
 import { koreanSentence } from './particles.ts';
 import { span } from './sentence.ts';
@@ -60,6 +61,8 @@ export const groupsInKorean = {
       ? koreanSentence`그룹 ${event.groupId}(을)를 에포크 ${event.groupEpoch}에서 ${event.assignor} 방식으로 멤버 ${event.assignment.length}명에게 새로 할당했습니다. 아무도 멈추지 않습니다.`
       : koreanSentence`그룹 ${event.groupId}(을)를 에포크 ${event.groupEpoch}에서 ${event.assignor} 방식으로 새로 할당했습니다. ${event.assignment.map(assignedTo).join('; ')}. 아무도 멈추지 않습니다.`,
   GroupMemberReconciled: (event) => {
+    if (event.memberEpoch === STATIC_LEAVE_EPOCH)
+      return koreanSentence`${event.clientId}(이)가 그룹 ${event.groupId}(을)를 잠시 떠나면서, 내놓는 중이던 파티션을 반납했습니다.`;
     if (event.state === 'UNREVOKED_PARTITIONS')
       return koreanSentence`${event.clientId}에 ${event.revoking.join(', ')}(을)를 내놓으라고 합니다.`;
     const has =

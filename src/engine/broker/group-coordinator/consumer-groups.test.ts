@@ -88,6 +88,19 @@ describe('consumer protocol groups (KIP-848)', () => {
     );
   });
 
+  it('reports that a static member which leaves while it revokes has released those partitions', () => {
+    const members = new Members(2);
+    const a = members.join('a', { instanceId: 'i' });
+    members.join('b');
+    members.beat({ memberId: 'a', instanceId: 'i', ...owning(a) });
+    members.beat({ memberId: 'a', memberEpoch: -2, instanceId: 'i' });
+    const reports = members.calls.broker.traces.filter((event) => event.type === 'GroupMemberReconciled');
+    expect(reports.filter(({ memberId }) => memberId === 'a').slice(-2)).toMatchObject([
+      { partitions: ['orders-0'], revoking: ['orders-1'] },
+      { partitions: ['orders-0'], revoking: [], memberEpoch: -2 },
+    ]);
+  });
+
   it('lets a static member return with the same member id', () => {
     const members = new Members(4);
     members.join('a', { instanceId: 'i' });

@@ -4,7 +4,7 @@ import type { ConsumerGroupHeartbeatResponse } from '../../protocol/generated/co
 import type { BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import type { GroupTrace } from '../groups/trace.ts';
-import { STATIC_LEAVE_EPOCH, assignedInEpoch } from '../groups/consumer-group.ts';
+import { STATIC_LEAVE_EPOCH, assignedInEpoch, type ConsumerMember } from '../groups/consumer-group.ts';
 import { currentOf, memberTombstones } from './consumer-group-changes.ts';
 import { change, type ConsumerGroupWork } from './consumer-group-work.ts';
 import { bumpGroupEpoch, refreshTopics } from './target-assignment.ts';
@@ -12,6 +12,7 @@ import { type readTimerName, traceGroup } from './group-work.ts';
 import { canDowngrade } from './convert-group.ts';
 import { cancelMemberTimers } from './group-timers.ts';
 import { changeConsumerGroup } from './store-consumer-group.ts';
+import { traceReconciled } from './update-member.ts';
 
 /**
  * Handles a leaving member. Epoch -1 removes it, while epoch -2 keeps a static member's assignment until its session
@@ -23,17 +24,7 @@ export function leaveConsumerGroup(
 ): ConsumerGroupHeartbeatResponse {
   const member = mapGet(work.group.members, memberId);
   if (memberEpoch !== STATIC_LEAVE_EPOCH) fenceMembers(work, [memberId], 'left');
-  else if (member !== undefined)
-    change(work, {
-      type: 'current',
-      memberId,
-      current: {
-        ...currentOf(member),
-        memberEpoch: STATIC_LEAVE_EPOCH,
-        revoking: [],
-        assignmentEpochs: assignedInEpoch(member.assigned, 0),
-      },
-    });
+  else if (member !== undefined) leaveForNow(work, member);
   return {
     throttleTimeMs: 0,
     errorCode: 0,
@@ -43,6 +34,14 @@ export function leaveConsumerGroup(
     heartbeatIntervalMs: 0,
     assignment: null,
   };
+}
+
+/** A static member that leaves releases the partitions that it was revoking, so other members can receive them. */
+function leaveForNow(work: ConsumerGroupWork, member: ConsumerMember): void {
+  const assignmentEpochs = assignedInEpoch(member.assigned, 0);
+  const left: ConsumerMember = { ...member, memberEpoch: STATIC_LEAVE_EPOCH, revoking: [], assignmentEpochs };
+  change(work, { type: 'current', memberId: member.memberId, current: currentOf(left) });
+  if (member.revoking.length > 0) traceReconciled(work, left, work.state.identity.brokerId);
 }
 
 type RemovalReason = Extract<GroupTrace, { type: 'GroupMemberRemoved' }>['reason'];

@@ -136,7 +136,7 @@ function reconcile(
   return next;
 }
 
-function traceReconciled({ group, scope }: ConsumerGroupWork, member: ConsumerMember, brokerId: number): void {
+export function traceReconciled({ group, scope }: ConsumerGroupWork, member: ConsumerMember, brokerId: number): void {
   const { memberId, instanceId, clientId, memberEpoch, state } = member;
   const [partitions, revoking] = [namesOf(group, member.assigned), namesOf(group, member.revoking)];
   const event = {

@@ -84,7 +84,10 @@ export type GroupTrace =
       readonly assignor: string;
       readonly assignment: readonly AssignedMember[];
     })
-  /** A member moved towards its target. It owns `partitions` and must still revoke `revoking`. */
+  /**
+   * A member moved towards its target. It owns `partitions` and must still revoke `revoking`. With the member epoch -2,
+   * a static member has left, and thereby released what it was revoking.
+   */
   | (OnGroup & {
       readonly type: 'GroupMemberReconciled';
       readonly memberId: string;
