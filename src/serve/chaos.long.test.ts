@@ -172,7 +172,7 @@ test("a connection whose first response chaos drops is reset, and a failed comma
   const { cluster, chaos } = await startChaos({ brokers: 1 });
   await expect(produce(cluster, BATCH)).rejects.toMatchObject({ code: 'ECONNRESET' });
   expect(reportOf(chaos.finish(1)).join('\n')).toMatch(
-    /Faults ended 1 connection before the first response[^]*"raw" to broker 1, after a Produce response/,
+    /Faults ended 1 connection before the first response[^]*1 connection of "raw", after a Produce response/,
   );
 });
 

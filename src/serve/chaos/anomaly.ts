@@ -9,7 +9,7 @@ export const FAILURE_KINDS = ['lost', 'neverStored', 'duplicated', 'resent', 're
 export type FailureKind = (typeof FAILURE_KINDS)[number];
 
 /** What was wrong or doubtful about a record. `delivery-anomalies.ts` and `repeated-records.ts` define each kind. */
-export type AnomalyKind = FailureKind | 'interrupted' | 'ambiguous' | 'invalid' | 'repeated';
+export type AnomalyKind = FailureKind | 'interrupted' | 'ambiguous' | 'invalid' | 'repeated' | 'resentKey';
 
 /** An anomaly of some records of one batch. */
 export interface Anomaly {

@@ -4,7 +4,7 @@ import { recordStates, type DeliveryHistory, type RecordState } from './record-s
 import { isAcknowledgedThenTruncated, isStored } from './sent-batch.ts';
 import { firstAttempt, lastAttempt, type Attempt, type SentRecord } from './sent-records.ts';
 
-type DeliveryOutcome = Exclude<AnomalyKind, 'resent' | 'repeated'> | 'delivered';
+type DeliveryOutcome = Exclude<AnomalyKind, 'resent' | 'repeated' | 'resentKey'> | 'delivered';
 
 /**
  * The decision table for a record outside a transaction. The first row that matches decides, and a column that a row

@@ -40,6 +40,13 @@ export function describeFailedRecords(anomaly: FailureKind, count: number): stri
   return `${bound}${pluralize(count, 'record')} ${count === 1 ? 'was' : 'were'} ${FAILURES[anomaly]}`;
 }
 
+/** Returns the warning about producers and consumers that a pass says nothing about. */
+export function describeEndedClients(uses: readonly BrokerUse[]): string {
+  return capitalize(
+    `${listClients(uses)} did not write or read after a leader's failure. Unless that is intended, check that no error ends a client silently.`,
+  );
+}
+
 function describePassed(check: PassedCheck): string {
   switch (check.kind) {
     case 'command':
@@ -47,11 +54,11 @@ function describePassed(check: PassedCheck): string {
     case 'failover':
       return capitalize(`${listClients(check.survivors)} continued after a leader's failure.`);
     case 'partitionMoves':
-      return `Group ${JSON.stringify(check.groupId)} had ${pluralize(check.count, 'partition')} moved.`;
+      return `Group ${JSON.stringify(check.groupId)} had ${pluralize(check.count, 'partition move')}.`;
     case 'restarts':
       return `The command recovered from ${pluralize(check.count, 'restart')}.`;
     case 'records':
-      return `Of ${pluralize(check.count, 'record')}${SCOPES[check.scope]}, none was ${ALTERNATIVES.format(check.checks)}.`;
+      return `Of ${pluralize(check.count, 'record')}${SCOPES[check.scope]}, none was ${ALTERNATIVES.format(check.checks)} in the log.`;
   }
 }
 
@@ -94,6 +101,8 @@ export function describeMissed(check: MissedCheck): string {
       return 'The command ended before chaos could restart it.';
     case 'interrupted':
       return 'The command was interrupted.';
+    case 'nothingStored':
+      return 'No record could be checked, because none was stored or, in a transaction, committed.';
     case 'clusterStopped':
       return `${check.reason} Chaos needs it until after the command has ended.`;
     case 'recordLimit':

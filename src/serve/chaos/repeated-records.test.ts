@@ -79,6 +79,17 @@ test('a resend is recognized although it has other headers', () => {
   expect(repeatsIn(batchesOf([...ORDERS, ...resends]))).toEqual({ resent: 20 });
 });
 
+test.each<[application: string, sends: readonly Send[], expected: Record<string, number>]>([
+  ['sends an order again after waiting a second', again(TIMED_OUT, 1000), { resentKey: 20 }],
+  ['updates every order half a second later', again(ORDERS, 500), {}],
+])(
+  'a repeated key with another value warns only if delays caused it, in an application that %s',
+  (_, sends, expected) => {
+    const changed = sends.map(({ atMs, content }) => ({ atMs, content: 1000 + content, fields: { keys: [content] } }));
+    expect(repeatsIn(batchesOf([...ORDERS, ...changed]))).toEqual(expected);
+  },
+);
+
 test('a resend that keeps its timestamp is recognized by the newer records before it in its batch', () => {
   const contents = [...TIMED_OUT, ...TIMED_OUT.slice(0, 10)].map(({ content }) => content);
   const backlog = { atMs: FAULT.fromMs, content: 0, fields: { contents, timestamps: contents.map((n) => 100 * n) } };

@@ -2,7 +2,15 @@ import { required } from '../../engine/kernel/assert.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import { mergeAnomalies, type Anomaly } from './anomaly.ts';
 import { groupBy } from './lists.ts';
-import { collectSeries, indexRetriedRecords, isDelayed, MIN_DELAY_US, type Series, type Send } from './send-series.ts';
+import {
+  collectSeries,
+  indexRetriedRecords,
+  isDelayed,
+  MIN_DELAY_US,
+  type Series,
+  type Send,
+  type TopicSeries,
+} from './send-series.ts';
 import { isStored, type SentBatch } from './sent-batch.ts';
 import type { SentRecord } from './sent-records.ts';
 
@@ -34,23 +42,43 @@ const MIN_RESENT_COUNT = 2;
  * | does both with one producer                    |       | holds | orders resent, heartbeat repeated |
  * | sends every order twice, half a second apart   | holds | fails | repeated                          |
  * | sends an order again after a restart           | fails |       | repeated                          |
+ *
+ * A send time or an attempt number in the value makes a repeat differ from its original. The same two conditions are
+ * therefore applied to records with equal keys. Those that meet them are `resentKey`, which may be intended too.
  */
 export function findRepeatedRecords({ batches, groups, assignmentTimesUs }: RepeatHistory): Anomaly[] {
   const retried = indexRetriedRecords(groups);
   const anomalies = groupBy(batches.filter(isStored), ({ topic }) => topic).flatMap((stored) => {
-    const { allSeries, delayed, prompt } = collectSeries(stored, retried);
-    const afterWaiting = new Set(allSeries.filter((series) => followsWaiting(series, assignmentTimesUs)));
-    const isCausedByDelays = areDelaysTheCause({
-      delayed,
-      prompt,
-      repeatedAfterWaiting: afterWaiting.size,
-      repeatedThoughPrompt: allSeries.filter((series) => !isDelayed(originalOf(series))).length,
-    });
-    return allSeries.flatMap((series) =>
-      isCausedByDelays && afterWaiting.has(series) ? [resentAnomaly(series)] : repeatedAnomalies(series),
-    );
+    const equalRecords = collectSeries(stored, retried, 'keyValues');
+    const resent = resentSeries(equalRecords, assignmentTimesUs);
+    const resentKeys = [...resentSeries(collectSeries(stored, retried, 'keys'), assignmentTimesUs)];
+    return [
+      ...equalRecords.allSeries.flatMap((series) =>
+        resent.has(series) ? [resentAnomaly('resent', series)] : repeatedAnomalies(series),
+      ),
+      ...resentKeys.filter(hasSeveralValues).map((series) => resentAnomaly('resentKey', series)),
+    ];
   });
   return mergeAnomalies(anomalies);
+}
+
+/** Returns the series for which both conditions of `findRepeatedRecords` hold. */
+function resentSeries(
+  { allSeries, delayed, prompt }: TopicSeries,
+  assignmentTimesUs: readonly InstantUs[],
+): ReadonlySet<Series> {
+  const afterWaiting = allSeries.filter((series) => followsWaiting(series, assignmentTimesUs));
+  const isCausedByDelays = areDelaysTheCause({
+    delayed,
+    prompt,
+    repeatedAfterWaiting: afterWaiting.length,
+    repeatedThoughPrompt: allSeries.filter((series) => !isDelayed(originalOf(series))).length,
+  });
+  return new Set(isCausedByDelays ? afterWaiting : []);
+}
+
+function hasSeveralValues(series: Series): boolean {
+  return series.some(({ keyValue }) => keyValue !== originalOf(series).keyValue);
 }
 
 function originalOf(series: Series): Send {
@@ -88,10 +116,10 @@ function areDelaysTheCause(
   return repeatedAfterWaiting >= Math.max(MIN_RESENT_COUNT, MIN_RATE_RATIO * promptRate * delayed);
 }
 
-function resentAnomaly(series: Series): Anomaly {
+function resentAnomaly(kind: 'resent' | 'resentKey', series: Series): Anomaly {
   const { batch, createdUs } = originalOf(series);
   const repeat = required(series[1], 'a series with a repeat');
-  return { kind: 'resent', batch, count: 1, wait: { fromUs: createdUs, untilUs: repeat.createdUs } };
+  return { kind, batch, count: 1, wait: { fromUs: createdUs, untilUs: repeat.createdUs } };
 }
 
 function repeatedAnomalies(series: Series): Anomaly[] {

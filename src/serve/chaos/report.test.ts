@@ -87,19 +87,28 @@ const inTransaction = (index: number, outcome: 'open' | 'committed' | 'aborted')
   sentBatch(index, { ...IDEMPOTENT, transaction: { outcome, isConfirmed: outcome !== 'open' } });
 
 test.each<[run: string, changes: Partial<ChaosResult>, claims: string]>([
-  ['a producer', {}, ' Of 2 records, none was lost, duplicated or reordered.'],
+  ['a producer', {}, ' Of 2 records, none was lost, duplicated or reordered in the log.'],
   ['no producer', { batches: [] }, ''],
   [
     'only transactions',
     { batches: [inTransaction(0, 'committed'), inTransaction(1, 'aborted')] },
-    ' Of 1 record in committed transactions, none was lost or duplicated.',
+    ' Of 1 record in committed transactions, none was lost or duplicated in the log.',
   ],
   [
     'acks=0',
     { batches: [sentBatch(0, { acks: 0, error: null })] },
-    ' Of 1 record with acks=0, none was missing or duplicated. See the warnings.',
+    ' Of 1 record with acks=0, none was missing or duplicated in the log. See the warnings.',
   ],
-  ['repeats', { findings: [finding('repeated')] }, ' Of 2 records, none was lost or reordered. See the warnings.'],
+  [
+    'repeats',
+    { findings: [finding('repeated')] },
+    ' Of 2 records, none was lost or reordered in the log. See the warnings.',
+  ],
+  [
+    'resent keys',
+    { findings: [finding('resentKey')] },
+    ' Of 2 records, none was lost or reordered in the log. See the warnings.',
+  ],
 ])('the pass of a run with %s claims only the record checks that applied and held', (_, changes, claims) => {
   expect(reportOf(resultWith(changes))[0]).toBe(
     `Chaos verdict: PASSED. The command succeeded through 1 fault. Producer "shop" continued after a leader's failure.${claims}`,
@@ -110,6 +119,11 @@ test.each<[run: string, changes: Partial<ChaosResult>, claims: string]>([
 test.each<[run: string, changes: Partial<ChaosResult>, reason: string]>([
   ['passed the record limit', { checkedRecordLimit: 2_000_000 }, 'Beyond the first 2000000 records'],
   ['sent a corrupt batch', { unreadableBatchCount: 1 }, 'The records of 1 corrupt batch could not be checked.'],
+  [
+    'committed none of its records',
+    { batches: [inTransaction(0, 'aborted'), inTransaction(1, 'open')] },
+    'No record could be checked',
+  ],
   ['ended during its only fault', { survivors: [] }, 'A leader failed, but no client'],
   ['ended before a requested restart', { restarts: 2 }, 'The command ended before chaos could restart it.'],
   ['stopped the cluster', { stopReason: 'The cluster has been stopped.' }, 'The cluster has been stopped.'],
@@ -127,7 +141,11 @@ test.each<[run: string, changes: Partial<ChaosResult>, reason: string]>([
 
 test.each<[run: string, changes: Partial<ChaosResult>, report: RegExp]>([
   ['repeats', { findings: [finding('repeated')] }, /3 records of "shop" repeated the key and value/],
-  ['an open transaction', { batches: [inTransaction(0, 'open')] }, /"shop" left a transaction open/],
+  [
+    'an open transaction',
+    { batches: [inTransaction(0, 'committed'), inTransaction(1, 'open')] },
+    /"shop" left a transaction open/,
+  ],
   [
     'fewer restarts than requested',
     { restarts: 3, faults: [LEADER_KILL, COMMAND_KILL] },
@@ -136,7 +154,17 @@ test.each<[run: string, changes: Partial<ChaosResult>, report: RegExp]>([
   [
     'an untested producer with acks=all',
     { untested: [{ role: 'writeLeader', name: 'seed', hasWeakAcks: false }] },
-    /No server fault was aimed at a leader for the producer "seed"/,
+    /Producer "seed" did not write or read after a leader's failure/,
+  ],
+  [
+    'a producer that ended when its leader failed',
+    { survivors: [{ role: 'readLeader', name: 'billing-1' }] },
+    /Producer "shop" did not write or read after a leader's failure/,
+  ],
+  [
+    'an untested coordinator',
+    { untested: [{ role: 'groupCoordinator', name: 'billing', hasWeakAcks: false }] },
+    /No server fault was aimed at the coordinator of the group "billing"/,
   ],
   [
     'a group in which nothing moved',
@@ -151,7 +179,7 @@ test.each<[run: string, changes: Partial<ChaosResult>, report: RegExp]>([
 test('a pass counts the partitions of all moves, and does not warn about their group', () => {
   const faults = [LEADER_KILL, move(['orders-0']), move([]), move(['orders-0', 'orders-1'])];
   const text = textOf({ clients: [{ ...CLIENT, groupIds: new Set(['billing']) }], faults });
-  expect(text).toContain('Group "billing" had 3 partitions moved.');
+  expect(text).toContain('Group "billing" had 3 partition moves.');
   expect(text).not.toContain('Warnings');
 });
 
@@ -173,7 +201,16 @@ test("only a failed command's report explains the connections that a fault ended
   const byFault = { connection: 5, brokerId: 1, clientId: 'job', atUs: 2e6 };
   const earlyDisconnects = [byFault, { ...byFault, brokerId: 2 }, { ...byFault, atUs: 8e6 }];
   expect(textOf({ status: 1, earlyDisconnects })).toMatch(
-    /Faults ended 1 connection before[^]*2.0 s: "job" to broker 1, after b1 was killed[^]*kgo.AlwaysRetryEOF\(\)/,
+    /Faults ended 1 connection before[^]*1 connection of "job", after b1 was killed[^]*kgo.AlwaysRetryEOF\(\)/,
   );
   expect(textOf({ earlyDisconnects })).not.toContain('AlwaysRetryEOF');
+});
+
+test('many early disconnects of a later fault do not hide those of an earlier one', () => {
+  const first = { connection: 5, brokerId: 1, clientId: 'job', atUs: 2e6 };
+  const earlyDisconnects = [first, ...Array.from({ length: 100 }, () => ({ ...first, clientId: null, atUs: 7e6 }))];
+  const faults = [LEADER_KILL, { ...LEADER_KILL, fromUs: 6e6, untilUs: 8e6 }];
+  expect(textOf({ status: 1, earlyDisconnects, faults })).toMatch(
+    /1 connection of "job", after b1 was killed at 1.0 s\n +100 connections, after b1 was killed at 6.0 s/,
+  );
 });

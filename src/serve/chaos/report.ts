@@ -2,10 +2,11 @@ import { pluralize } from '../../projection/words-en.ts';
 import { decideVerdict } from '../../scenario/verdict.ts';
 import { FAILURE_KINDS, type AnomalyKind, type FailureKind } from './anomaly.ts';
 import { isKill, movedPartitionCounts, type AppliedFault } from './applied-fault.ts';
+import { isLeaderUse, keyOfUse, type BrokerUse } from './broker-use.ts';
 import type { ChaosResult } from './chaos-result.ts';
 import type { ClientOutcome, EarlyDisconnect } from './client-outcomes.ts';
 import { describeFault, describeUse, faultLine, formatSeconds } from './describe-fault.ts';
-import { describeFailedRecords, describeMissed, describeVerdict } from './describe-verdict.ts';
+import { describeEndedClients, describeFailedRecords, describeMissed, describeVerdict } from './describe-verdict.ts';
 import { recordCountOf, type Finding, type FindingCase } from './findings.ts';
 import { describeFragileTopics } from './obstacles.ts';
 import { storedOffset } from './sent-batch.ts';
@@ -21,6 +22,8 @@ const MAX_ROUTINE_ERRORS = 50;
 const DOUBTS: Readonly<Record<Exclude<AnomalyKind, FailureKind>, string>> = {
   repeated:
     'repeated the key and value of an earlier record in the log. Unless that is intended, the application sends records twice, for example after a timeout, a rebalance or a restart.',
+  resentKey:
+    'had a key that was sent again with another value, while the producer waited for the first result. Unless those are updates, the application sends records twice after a timeout.',
   ambiguous: 'may be missing or duplicated. Other records have equal contents, so retries cannot be recognized.',
   interrupted: 'had been neither acknowledged nor stored when the command was killed or the check ended.',
   invalid: 'could not be stored, being too large or invalid. Check that the application handles that error.',
@@ -148,19 +151,21 @@ function commandLines({ status, endUs, faults, clients }: ChaosResult): string[]
 /** Explains the failure of a client that takes a connection's early end for a sign of wrong security settings. */
 function earlyDisconnectLines({ status, earlyDisconnects, faults }: ChaosResult): string[] {
   if (status === null || status === 0) return [];
-  const lines = earlyDisconnects.flatMap((disconnect) => {
-    const fault = faults.findLast((candidate) => hasCaused(candidate, disconnect));
-    const { clientId, brokerId, atUs } = disconnect;
-    const client = clientId === null ? 'a client' : JSON.stringify(clientId);
-    return fault === undefined
-      ? []
-      : `${formatSeconds(atUs)}: ${client} to broker ${brokerId}, after ${withTime(fault)}`;
+  const causes = earlyDisconnects.map((disconnect) => faults.findLast((fault) => hasCaused(fault, disconnect)));
+  const lines = faults.flatMap((fault) => {
+    const ended = earlyDisconnects.filter((_, i) => causes[i] === fault);
+    const clientIds = [
+      ...new Set(ended.flatMap(({ clientId }) => (clientId === null ? [] : JSON.stringify(clientId)))),
+    ];
+    const owners = clientIds.length === 0 ? '' : ` of ${limited(clientIds, MAX_CASES).join(', ')}`;
+    return ended.length === 0 ? [] : `${pluralize(ended.length, 'connection')}${owners}, after ${withTime(fault)}`;
   });
   if (lines.length === 0) return [];
+  const count = causes.filter((fault) => fault !== undefined).length;
   return [
-    `Faults ended ${pluralize(lines.length, 'connection')} before the first response. A client may report that as missing TLS or SASL, and not retry:`,
+    `Faults ended ${pluralize(count, 'connection')} before the first response. A client may report that as missing TLS or SASL, and not retry:`,
     ...indented([
-      ...limited(lines.toReversed(), MAX_CASES),
+      ...limited(lines),
       'Fix, if such an error ended the command: retry it. With franz-go, set kgo.AlwaysRetryEOF().',
     ]),
   ];
@@ -201,8 +206,11 @@ function coverageWarnings(result: ChaosResult, unchecked: readonly MissedCheck[]
       : [],
   );
   if (obstacle !== null && !unchecked.some((check) => 'obstacle' in check)) warnings.push(obstacle);
-  if (untested.length > 0)
-    warnings.push(`No server fault was aimed at ${limited(untested.map(describeUse), MAX_CASES).join(', ')}.`);
+  const ended = endedClients(result);
+  if (ended.size > 0) warnings.push(describeEndedClients([...ended.values()]));
+  const spared = untested.filter((use) => !ended.has(keyOfUse(use)));
+  if (spared.length > 0)
+    warnings.push(`No server fault was aimed at ${limited(spared.map(describeUse), MAX_CASES).join(', ')}.`);
   const killCount = faults.filter(isKill).length;
   if (killCount > 0 && killCount < restarts)
     warnings.push(`The command ended after ${killCount} of ${pluralize(restarts, 'restart')}.`);
@@ -213,6 +221,18 @@ function coverageWarnings(result: ChaosResult, unchecked: readonly MissedCheck[]
         `No partition of group ${JSON.stringify(groupId)} was moved, so work that is dropped in a rebalance would not show. Keep its members running for longer.`,
       );
   return warnings;
+}
+
+/**
+ * Returns the producers and consumers that did not work on after a leader's failure although others did, by `keyOfUse`.
+ * One that only writes a test's input looks the same as one that an error has ended.
+ */
+function endedClients({ survivors, untested, faults }: ChaosResult): ReadonlyMap<string, BrokerUse> {
+  const aimedAt = faults.flatMap((fault) => (fault.type === 'server' ? (fault.use ?? []) : []));
+  const uses = survivors.length === 0 ? [] : [...untested, ...aimedAt].filter(isLeaderUse);
+  const ended = new Map(uses.map((use) => [keyOfUse(use), use]));
+  for (const survivor of survivors) ended.delete(keyOfUse(survivor));
+  return ended;
 }
 
 function settingWarnings({ batches }: ChaosResult): string[] {
@@ -232,13 +252,16 @@ function applicationChecks({ clients, batches, faults }: ChaosResult): string[] 
   const hasTransactions = clients.some((client) => client.hasTransactions);
   const wasKilled = faults.some(isKill);
   if (batches.length > 0)
-    checks.push('that every record was sent. A send that fails inside the client never reaches a broker.');
+    checks.push(
+      'that every record was sent. A send that fails inside the client never reaches a broker.',
+      'that no record was sent again with another value, such as a new send time. It counts as a new record.',
+    );
   if (batches.length > 0 && wasKilled) checks.push('whether it may send a record again after a restart.');
   if (hasTransactions)
     checks.push('that the work of an aborted transaction was done again, and that of a committed one was not.');
   if (clients.some(({ hasFetched }) => hasFetched)) {
     const hint = wasKilled ? '' : ' A commit before processing shows only after a crash: use --chaos-restarts 2.';
-    checks.push(`that each consumed record was processed, and a repeated one did no harm.${hint}`);
+    checks.push(`that every record was consumed and processed, and a repeated one did no harm.${hint}`);
   }
   return checks;
 }

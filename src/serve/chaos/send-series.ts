@@ -8,13 +8,24 @@ import { firstAttempt, type SentRecord } from './sent-records.ts';
 export interface Send {
   /** The batch of the first attempt. */
   readonly batch: SentBatch;
+  readonly keyValue: number;
   readonly createdUs: InstantUs;
   /** Infinity if the producer never learnt that the record was stored, or that its transaction was committed. */
   readonly confirmedUs: InstantUs;
 }
 
-/** Sends with equal topics, keys and values, in the order of their arrival. There are at least two. */
+/** Sends with one identity, in the order of their arrival. There are at least two. */
 export type Series = readonly Send[];
+
+/** A topic's series, and how many of all its sends were delayed and prompt. */
+export interface TopicSeries {
+  readonly allSeries: readonly Series[];
+  readonly delayed: number;
+  readonly prompt: number;
+}
+
+/** The hashes by which two sends count as the same record. */
+export type Identity = 'keyValues' | 'keys';
 
 /** The records that had several attempts, by the batch and the position of each attempt. */
 type RetriedRecords = ReadonlyMap<SentBatch, readonly (SentRecord | undefined)[]>;
@@ -33,12 +44,9 @@ export function indexRetriedRecords(groups: readonly (readonly SentRecord[])[]):
   return retried;
 }
 
-/** Returns the series in one topic's stored batches, and how many of all its sends were delayed and prompt. */
-export function collectSeries(
-  stored: readonly SentBatch[],
-  retried: RetriedRecords,
-): { readonly allSeries: readonly Series[]; readonly delayed: number; readonly prompt: number } {
-  const sendsByKeyValue = new Map([...repeatedKeyValues(stored)].map((keyValue) => [keyValue, [] as Send[]]));
+/** Returns the series in one topic's stored batches. */
+export function collectSeries(stored: readonly SentBatch[], retried: RetriedRecords, identity: Identity): TopicSeries {
+  const sendsByHash = new Map([...repeatedHashes(stored, identity)].map((hash) => [hash, [] as Send[]]));
   const creationTimes = new Map<SentBatch, readonly InstantUs[]>();
 
   function sendOf(record: SentRecord): Send {
@@ -47,6 +55,7 @@ export function collectSeries(
     creationTimes.set(batch, timesUs);
     return {
       batch,
+      keyValue: required(batch.keyValues[position], 'a hash for each record'),
       createdUs: required(timesUs[position], 'a creation time for each record'),
       confirmedUs: record.reduce(
         (earliestUs, attempt) => Math.min(earliestUs, confirmationUs(attempt.batch)),
@@ -57,23 +66,23 @@ export function collectSeries(
 
   const counts = { delayed: 0, prompt: 0 };
   for (const batch of stored)
-    for (const [position, keyValue] of batch.keyValues.entries()) {
+    for (const [position, hash] of batch[identity].entries()) {
       const record = retried.get(batch)?.[position] ?? [{ batch, position }];
       // A record that its retries have stored several times is still one send.
       if (record.find((attempt) => isStored(attempt.batch))?.batch !== batch) continue;
       const send = sendOf(record);
       counts[isDelayed(send) ? 'delayed' : 'prompt'] += 1;
-      sendsByKeyValue.get(keyValue)?.push(send);
+      sendsByHash.get(hash)?.push(send);
     }
-  const allSeries = [...sendsByKeyValue.values()].filter((sends) => sends.length > 1);
+  const allSeries = [...sendsByHash.values()].filter((sends) => sends.length > 1);
   for (const sends of allSeries) sends.sort((a, b) => a.batch.index - b.batch.index);
   return { allSeries, ...counts };
 }
 
 /** Returns the hashes that occur more than once. A sorted array needs a fraction of the memory of a map of all hashes. */
-function repeatedKeyValues(batches: readonly SentBatch[]): Set<number> {
-  const sorted = Float64Array.from(batches.flatMap(({ keyValues }) => keyValues)).sort();
-  return new Set(sorted.filter((keyValue, i) => keyValue === sorted[i + 1]));
+function repeatedHashes(batches: readonly SentBatch[], identity: Identity): Set<number> {
+  const sorted = Float64Array.from(batches.flatMap((batch) => batch[identity])).sort();
+  return new Set(sorted.filter((hash, i) => hash === sorted[i + 1]));
 }
 
 /**

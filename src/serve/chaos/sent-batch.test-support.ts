@@ -17,6 +17,7 @@ export function sentBatch(index: number, fields: Partial<SentBatch> = {}): SentB
     producer: null,
     baseSequence: -1,
     transaction: null,
+    keys: fields.keyValues ?? contents,
     keyValues: contents,
     contents,
     timestamps: contents,

@@ -20,6 +20,8 @@ export interface SentBatch {
   readonly baseSequence: number;
   /** Null outside a transaction. */
   readonly transaction: TransactionStatus | null;
+  /** For each record, a hash of its topic and key. A record without a key has that of `keyValues`. */
+  readonly keys: readonly number[];
   /** For each record, a hash of its topic, key and value. */
   readonly keyValues: readonly number[];
   /** For each record, a hash of its topic, key, value and headers. */

@@ -137,11 +137,17 @@ function hashOf(topic: string, parts: readonly (Uint8Array | string | null)[]): 
   return digest.readUIntBE(0, 6) * 32 + (digest.readUInt8(6) >> 3);
 }
 
-function hashRecords(topic: string, records: readonly BatchRecord[]): Pick<SentBatch, 'keyValues' | 'contents'> {
+function hashRecords(
+  topic: string,
+  records: readonly BatchRecord[],
+): Pick<SentBatch, 'keys' | 'keyValues' | 'contents'> {
   const keyValues = records.map(({ key, value }) => hashOf(topic, [key, value]));
-  if (records.every(({ headers }) => headers.length === 0)) return { keyValues, contents: keyValues };
+  const keys = records.every(({ key }) => key === null)
+    ? keyValues
+    : records.map(({ key, value }) => hashOf(topic, key === null ? [key, value] : [key]));
+  if (records.every(({ headers }) => headers.length === 0)) return { keys, keyValues, contents: keyValues };
   const contents = records.map(({ key, value, headers }) =>
     hashOf(topic, [key, value, ...headers.flatMap((header) => [header.key, header.value])]),
   );
-  return { keyValues, contents };
+  return { keys, keyValues, contents };
 }

@@ -34,7 +34,7 @@ export type MissedCheck =
   | { readonly kind: 'noExpendableLeader'; readonly obstacle: string }
   | { readonly kind: 'exemptLeader'; readonly use: BrokerUse; readonly obstacle: string }
   | { readonly kind: 'weakAcksUntested'; readonly clientId: string }
-  | { readonly kind: 'noRestart' | 'interrupted' | 'ambiguousRetries' }
+  | { readonly kind: 'noRestart' | 'interrupted' | 'nothingStored' | 'ambiguousRetries' }
   | { readonly kind: 'clusterStopped'; readonly reason: string }
   | { readonly kind: 'recordLimit' | 'unreadableBatches'; readonly count: number };
 
@@ -51,7 +51,7 @@ const RECORD_CHECKS: Readonly<Record<RecordScope, readonly RecordCheck[]>> = {
 const CONTRADICTIONS: Readonly<Record<RecordCheck, readonly AnomalyKind[]>> = {
   lost: ['lost', 'neverStored', 'ambiguous'],
   missing: ['neverStored'],
-  duplicated: ['duplicated', 'resent', 'repeated', 'ambiguous'],
+  duplicated: ['duplicated', 'resent', 'repeated', 'resentKey', 'ambiguous'],
   reordered: ['reordered'],
 };
 
@@ -128,11 +128,12 @@ function whyNoFailover({ faults, clients, untested, obstacle }: ChaosResult): Mi
 }
 
 function missedObservations(result: ChaosResult): MissedCheck[] {
-  const { status, stopReason, findings, restarts, faults, checkedRecordLimit, unreadableBatchCount } = result;
+  const { status, stopReason, findings, restarts, faults, batches, checkedRecordLimit, unreadableBatchCount } = result;
   const missed: MissedCheck[] = [];
   if (status === null) missed.push({ kind: 'interrupted' });
   if (stopReason !== null) missed.push({ kind: 'clusterStopped', reason: stopReason });
   if (restarts > 0 && !faults.some(isKill)) missed.push({ kind: 'noRestart' });
+  if (batches.length > 0 && !batches.some(isStored)) missed.push({ kind: 'nothingStored' });
   if (checkedRecordLimit !== null) missed.push({ kind: 'recordLimit', count: checkedRecordLimit });
   if (unreadableBatchCount > 0) missed.push({ kind: 'unreadableBatches', count: unreadableBatchCount });
   if (findings.some(({ kind }) => kind === 'ambiguous')) missed.push({ kind: 'ambiguousRetries' });

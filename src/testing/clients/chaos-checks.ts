@@ -12,12 +12,12 @@ const PYTHON_APPLICATION = fileURLToPath(new URL('chaos_application.py', import.
 const TIMEOUT_MS = 300_000;
 const FRANZ_GO_SEEDS = { kraft: 1, zookeeper: 2 } as const;
 
-const NOTHING_WRONG = /PASSED.* Of \d+ records, none was lost, duplicated or reordered\./;
-const ONLY_REPEATS = /PASSED.* none was lost or reordered\.[^]*records of "shop" repeated the key and value/;
+const NOTHING_WRONG = /PASSED.* Of \d+ records, none was lost, duplicated or reordered in the log\./;
+const ONLY_REPEATS = /PASSED.* none was lost or reordered in the log\.[^]*records of "shop" repeated the key and value/;
 const RESENT =
   /FAILED\. \d+ records were duplicated by the application's own retry[^]*, after b\d [^]*Fix: Do not send/;
 
-const MOVED = /PASSED.* Group "billing" had \d+ partitions? moved/;
+const MOVED = /PASSED.* Group "billing" had \d+ partition moves?/;
 
 const PYTHON_APPLICATIONS: readonly ChaosApplication[] = [
   ...CHAOS_APPLICATIONS,
