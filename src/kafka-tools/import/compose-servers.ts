@@ -8,6 +8,7 @@ import type { ImportNote } from './import-notes.ts';
 import { environmentConfigs, imageOf, KAFKA_IMAGE, UNKNOWN_IMAGE, type KafkaImage } from './kafka-images.ts';
 import { isBefore } from './kafka-version.ts';
 import { optionConfigs } from './read-service-commands.ts';
+import { decoratedNames } from './read-settings.ts';
 import type { Mount } from './script-files.ts';
 import type { ZooKeeperServer } from './zookeeper-images.ts';
 
@@ -22,6 +23,8 @@ export interface Server {
   readonly service: Service;
   readonly image: KafkaImage;
   readonly configs: ConfigTexts;
+  /** The configs that have a comment or quotes in its mounted file, which `configs` lack. */
+  readonly decoratedConfigs: readonly string[];
   /**
    * What its configs are added to: nothing, Kafka's sample server.properties, or defaults that are not known. Only in
    * the first case is a config that the service lacks known to be missing.
@@ -94,13 +97,18 @@ export function serverOf(service: Service, files: GivenFiles): Server {
     .flat()
     .filter((word) => /^[a-z.]+=/.test(word))
     .map(splitSetting);
-  const configs: ConfigTexts = {
-    'broker.rack': labels[LABELS.zone] ?? '',
-    ...(readsFile && mounted !== undefined ? propertiesOf(mounted) : {}),
+  const overrides: ConfigTexts = {
     ...(readsEnvironment ? fromEnvironment.configs : {}),
     ...Object.fromEntries(written),
     ...optionConfigs(words, 'override'),
   };
+  const read = readsFile ? mounted : undefined;
+  const configs: ConfigTexts = {
+    'broker.rack': labels[LABELS.zone] ?? '',
+    ...(read === undefined ? {} : propertiesOf(read)),
+    ...overrides,
+  };
+  const decoratedConfigs = decoratedNames(read?.settings ?? []).filter((config) => !(config in overrides));
   const unused = Object.keys(environment).filter((variable) =>
     Object.keys(environmentConfigs({ [variable]: '' }, UNKNOWN_IMAGE).configs).some(
       (config) => /replica|min\.isr/.test(config) && !(config in configs),
@@ -136,7 +144,7 @@ export function serverOf(service: Service, files: GivenFiles): Server {
     ...(ignored.length === 0 ? [] : [NOTES.ignoredVariables(service.image, ignored)]),
   ];
   const source = startsItself ? 'command' : readsEnvironment ? 'environment' : 'file';
-  return { service, image, configs, base: baseOf(), source, notes };
+  return { service, image, configs, decoratedConfigs, base: baseOf(), source, notes };
 }
 
 /** Returns whether a server gets its mode from nowhere else. Since 3.5, Bitnami's image removes that of the sample file. */

@@ -43,6 +43,8 @@ export interface Service {
   readonly profiles: readonly string[];
   /** The services that must be healthy before it starts. */
   readonly awaited: readonly string[];
+  /** The command of its health check as JSON, or an empty string. */
+  readonly healthCheck: string;
   /** Whether `localhost` in its container also reaches other services. */
   readonly sharesNetwork: boolean;
   /** Whether it is built from a folder named for Kafka, or publishes Kafka's port. */
@@ -170,6 +172,7 @@ export function servicesOf(
       awaited: each('depends_on').flatMap((one) =>
         Object.keys(mapAt(one)).filter((other) => textAt(one, other, 'condition') === 'service_healthy'),
       ),
+      healthCheck: JSON.stringify(each('healthcheck', 'test').at(-1)) ?? '',
       profiles: listAt(each('profiles').at(-1)).map(expand),
       sharesNetwork: /^(?:host|service:|container:)/.test(expand(each('network_mode').at(-1))),
       mayRunKafka:

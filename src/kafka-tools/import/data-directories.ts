@@ -28,7 +28,9 @@ export function logDirsOf(server: StartingServer): readonly string[] {
   const stated = configs['log.dirs'] ?? configs['log.dir'] ?? fallback ?? '';
   const paths = [...itemsOf(stated), ...itemsOf(knownValue(server, 'metadata.log.dir'))];
   const known = paths.filter((path) => !/[{$]/.test(path) && !path.includes(UNSET)).map(normalized);
-  return container === null ? known : known.flatMap((path) => volumePathOf(container.service, path) ?? []);
+  // A relative path depends on the folder in which each server is started.
+  if (container === null) return known.filter((path) => /^(?:[/\\]|[a-z]:)/i.test(path));
+  return known.flatMap((path) => volumePathOf(container.service, path) ?? []);
 }
 
 /** Returns the volume or the host's folder behind a path of a container, followed by the rest of the path. */

@@ -21,14 +21,16 @@ export interface DeclaredCluster {
   /** Whether the input has a file that sets up servers or topics. Such a file cannot show the groups. */
   hasConfigFiles?: boolean;
   compose?: ComposeCluster;
+  /** The names of Strimzi's route and ingress listeners that have no TLS. */
+  plainRoutes?: readonly string[];
   readonly nodes: DeclaredNode[];
   voters?: readonly number[];
   /** Whether the input lists the quorum's observers, which include every running broker that is not a voter. */
   hasObservers?: true;
   isDynamicQuorum?: boolean;
   readonly zookeepers: { readonly rack?: string; readonly names?: readonly string[] }[];
-  /** The ZooKeeper configs that no service mounts, each with the number of servers that it lists. */
-  readonly zooKeeperFiles: { readonly path: string; readonly memberCount: number }[];
+  /** The ZooKeeper configs that no service mounts, each with the names of its settings. */
+  readonly zooKeeperFiles: { readonly path: string; readonly names: readonly string[] }[];
   /** The dynamic configs of all brokers, which override their static ones. */
   readonly clusterConfigs: Record<string, string>;
   /** The static configs that name no node, and so apply to all servers. */
@@ -68,6 +70,8 @@ export interface DeclaredNode {
   readonly isWholeFile?: boolean;
   /** Its properties, which include its roles and rack. */
   readonly configs: ConfigTexts;
+  /** The configs that have a comment or quotes in its properties file, which `configs` lack. */
+  readonly decoratedConfigs?: readonly string[];
   /** The values that its image gives to configs which it does not state. */
   readonly imageDefaults?: ConfigTexts;
   readonly dynamicConfigs?: ConfigTexts;

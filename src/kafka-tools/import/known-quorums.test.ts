@@ -238,6 +238,7 @@ function withEnsemble(
   return compose({ ...servicesOf('z', image, settings, options), ...servicesOf('k', kafka, ZOOKEEPER_MODE) });
 }
 
+const ZOO_CFG = `dataDir=/data\n${OFFICIAL.ZOO_SERVERS.replaceAll(' ', '\n')}`;
 const MOUNTED_ENSEMBLE = withEnsemble(
   'zookeeper',
   { ZOO_MY_ID: '#' },
@@ -266,9 +267,14 @@ describe('a ZooKeeper ensemble', () => {
       }),
     ],
     ['a copy of a known image', withEnsemble('registry.example/zookeeper', OFFICIAL)],
+    ['a mounted file', { 'compose.yml': MOUNTED_ENSEMBLE, 'zoo.cfg': `initLimit=5\nsyncLimit=2\n${ZOO_CFG}` }],
     [
-      'a mounted file',
-      { 'compose.yml': MOUNTED_ENSEMBLE, 'zoo.cfg': `dataDir=/data\n${OFFICIAL.ZOO_SERVERS.replaceAll(' ', '\n')}` },
+      'another application’s ZooKeeper beside it',
+      compose({
+        ...servicesOf('z', 'zookeeper', OFFICIAL),
+        ...servicesOf('k', 'confluentinc/cp-kafka:7.6.0', ZOOKEEPER_MODE),
+        'solr-zookeeper': { image: 'zookeeper' },
+      }),
     ],
     ['wurstmeister’s latest Kafka', withEnsemble('zookeeper', OFFICIAL, {}, 'wurstmeister/kafka:latest')],
     [
@@ -291,6 +297,30 @@ describe('a ZooKeeper ensemble', () => {
       'Bitnami’s 2.8 without its consent to plaintext',
       withEnsemble('zookeeper', OFFICIAL, {}, 'bitnami/kafka:2.8.1'),
       /ALLOW_PLAINTEXT_LISTENER/,
+    ],
+    ['a mounted file without initLimit', { 'compose.yml': MOUNTED_ENSEMBLE, 'zoo.cfg': ZOO_CFG }, /initLimit/],
+    [
+      'commas in Confluent’s list',
+      withEnsemble(CP_ZOOKEEPER, { ...CONFLUENT, ZOOKEEPER_SERVERS: SERVERS.join() }),
+      /host:port:port/,
+    ],
+    [
+      'the clients’ addresses as the list',
+      withEnsemble(CP_ZOOKEEPER, { ...CONFLUENT, ZOOKEEPER_SERVERS: 'z1:2181;z2:2181;z3:2181' }),
+      /host:port:port/,
+    ],
+    [
+      'the official list in Bitnami’s image',
+      withEnsemble('bitnami/zookeeper', { ...BITNAMI_ZOO, ZOO_SERVERS: OFFICIAL.ZOO_SERVERS.replaceAll(';2181', '') }),
+      /host:port:port/,
+    ],
+    [
+      'the client port between the servers',
+      withEnsemble(CP_ZOOKEEPER, {
+        ...CONFLUENT,
+        ZOOKEEPER_SERVERS: CONFLUENT.ZOOKEEPER_SERVERS.replaceAll('2888', '2181'),
+      }),
+      /z1:2181 both/,
     ],
     ['another image’s variables', caseFiles('no-ensemble.yml'), /zk1, zk2, zk3\. .*in ZOO_SERVERS/],
     ['wurstmeister’s image', withEnsemble('wurstmeister/zookeeper', OFFICIAL), /no ensemble/],

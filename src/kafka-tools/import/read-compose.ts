@@ -3,6 +3,7 @@ import { isFrameworkSetting } from './application-settings.ts';
 import { isServer, isZooKeeper, quorumOf, serverOf, type Server } from './compose-servers.ts';
 import { servicesOf, splitSetting, type ComposeContext, type Service } from './compose-services.ts';
 import { NOTES } from './config-notes.ts';
+import { resolveService } from './container-names.ts';
 import { itemsOf, nodeIdOf, rackField, type DeclaredCluster } from './declared-cluster.ts';
 import { DescriptionError } from './described-cluster.ts';
 import { kindOfNote } from './import-notes.ts';
@@ -52,7 +53,7 @@ export function readCompose(
       ),
     );
   const allZooKeepers = services.filter(isZooKeeper).map((service) => zooKeeperServerOf(service, files));
-  const zooKeepers = readZooKeepers(allZooKeepers, { quorum, isOnlyCluster: others.length === 0 }, declared);
+  const zooKeepers = readZooKeepers(allZooKeepers, { services, quorum, isOnlyCluster: others.length === 0 }, declared);
   const ignored: string[] = [];
   const applications: SettingsSource[] = [];
   for (const service of services) {
@@ -80,15 +81,25 @@ export function readCompose(
   return applications;
 }
 
-/** Reads and returns the ZooKeeper servers that the brokers use. Of those that each run alone, they use the ones they name. */
+/** Reads and returns the ZooKeeper servers that the brokers name, and those that may form an ensemble with them. */
 function readZooKeepers(
   all: readonly ZooKeeperServer[],
-  { quorum, isOnlyCluster }: { readonly quorum: ReadonlySet<string>; readonly isOnlyCluster: boolean },
+  {
+    services,
+    quorum,
+    isOnlyCluster,
+  }: { readonly services: readonly Service[]; readonly quorum: ReadonlySet<string>; readonly isOnlyCluster: boolean },
   { zookeepers, notes }: DeclaredCluster,
 ): readonly ZooKeeperServer[] {
   const named = all.filter(({ service }) => service.names.some((name) => quorum.has(name)));
-  const areSeparate = all.length > 1 && all.every(({ members }) => members !== null && members.length < 2);
-  const used = (isOnlyCluster && !areSeparate) || named.length === 0 ? all : named;
+  const mayList = ({ service, members }: ZooKeeperServer, other: ZooKeeperServer): boolean =>
+    members?.some(({ host }) => {
+      const target = resolveService(services, service, host);
+      return typeof target === 'string' ? target !== 'loopback' || service.sharesNetwork : target === other.service;
+    }) ?? true;
+  const mayBelong = (one: ZooKeeperServer): boolean =>
+    isOnlyCluster && named.some((own) => mayList(own, one) || mayList(one, own));
+  const used = all.filter((one) => named.length === 0 || named.includes(one) || mayBelong(one));
   if (used.length < all.length)
     notes.push(NOTES.services(all.filter((one) => !used.includes(one)).map(({ service }) => service.name)));
   for (const { service } of used) zookeepers.push({ ...rackField(service.labels[LABELS.zone]), names: service.names });

@@ -50,8 +50,8 @@ export function readConfigFiles(files: GivenFiles, declared: DeclaredCluster): r
     const all = settingsOf(file).filter(
       ({ name }) => compose.length === 0 || !VARIABLE.test(name) || isFrameworkSetting(name) || name === '---',
     );
-    if (isZooKeeperConfig(all.map(({ name }) => name)))
-      declared.zooKeeperFiles.push({ path, memberCount: all.filter(({ name }) => /^server\.\d+$/.test(name)).length });
+    const names = all.map(({ name }) => name);
+    if (isZooKeeperConfig(names)) declared.zooKeeperFiles.push({ path, names });
     const isApplication = all.some(isApplicationSetting);
     const isEnvironment = all.every(({ name }) => VARIABLE.test(name));
     if (isApplication) applications.push({ path, settings: all, ...(isEnvironment ? { service: '' } : {}) });

@@ -19,6 +19,14 @@ export interface Setting {
   readonly name: string;
   readonly value: string;
   readonly line: number;
+  /** Whether a comment or quotes were removed from the value. Java's parser of properties files would keep them. */
+  readonly isDecorated?: true;
+}
+
+/** Returns the names whose last setting has a comment or quotes. */
+export function decoratedNames(settings: readonly Setting[]): readonly string[] {
+  const last = new Map(settings.map((setting) => [setting.name, setting]));
+  return [...last.values()].flatMap(({ name, isDecorated }) => (isDecorated === true ? name : []));
 }
 
 export function isKafkaSetting(name: string): boolean {
@@ -95,6 +103,7 @@ export function readSettings(
         isListed: false,
         origin: path,
         configs,
+        decoratedConfigs: path.endsWith('.properties') ? decoratedNames(settings) : [],
         isWholeFile: !hasVariables && WHOLE_FILE_CONFIGS.some((config) => config in configs),
       });
     else

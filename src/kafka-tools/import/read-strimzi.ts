@@ -8,6 +8,7 @@ import { MAX_NODES, parseCount, parseNodeCount, parseTopicName } from './read-to
 import { flatten, listAt, textAt, valueAt, type YamlDocument } from './read-yaml.ts';
 import type { GivenFiles } from './given-files.ts';
 import { parseVersion } from './kafka-version.ts';
+import { startNote } from './start-problems.ts';
 
 const KINDS = new Set(['Kafka', 'KafkaNodePool', 'KafkaTopic']);
 const ZONES = ['zone-a', 'zone-b', 'zone-c'];
@@ -66,6 +67,11 @@ export function readStrimzi(documents: readonly YamlDocument[], files: GivenFile
     );
   const [[kafka], pools] = [ofKind('Kafka'), ofKind('KafkaNodePool')];
   readNodes(kafka, pools, declared);
+  if (kafka !== undefined && isStrimziResource(kafka) && pools.some((pool) => clusterOf(pool) !== clusterOf(kafka)))
+    declared.notes.push(startNote('assumed', (words) => words.labelAssumed));
+  declared.plainRoutes = listAt(kafka?.value, 'spec', 'kafka', 'listeners')
+    .filter((one) => /^(?:route|ingress)$/.test(textAt(one, 'type')) && textAt(one, 'tls') === 'false')
+    .map((one) => textAt(one, 'name'));
   const missing = missingResource(kafka, pools);
   if (missing !== null && isStrimziResource(first))
     declared.notes.push(NOTES.missingResource(files.pathAt((kafka ?? first).line), missing));

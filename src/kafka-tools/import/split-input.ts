@@ -44,7 +44,7 @@ export function splitInput(source: string, firstLine: number): SplitInput {
     const isValue = separator.endsWith(':') ? value.trim() !== '' : /^\S+$/.test(value.trim());
     if (separator.endsWith('=') || (isValue && isKafkaSetting(name))) {
       while (/(?:^|[^\\])(?:\\\\)*\\$/.test(lines[end - 1]?.trimEnd().slice(-100) ?? '') && end < lines.length) end++;
-      settings.push({ name, value: propertyValue([value, ...lines.slice(i + 1, end)]), line: firstLine + i });
+      settings.push({ name, ...propertyValue([value, ...lines.slice(i + 1, end)]), line: firstLine + i });
     } else if (i >= scannedEnd && /^%?[a-z_]/.test(YAML_KEY.exec(text)?.[1] ?? '')) {
       scannedEnd = endOfDocument(lines, i);
       const block = lines.slice(i, scannedEnd);
@@ -78,14 +78,14 @@ function endOfDocument(lines: readonly string[], start: number): number {
 }
 
 /** Joins continued lines, and removes Java's escapes, and the quotes and remarks of a .env file or a YAML fragment. */
-function propertyValue(lines: readonly string[]): string {
-  return lines
-    .map((line, i) => (i < lines.length - 1 ? line.trim().slice(0, -1) : line.trim()))
-    .join('')
+function propertyValue(lines: readonly string[]): Pick<Setting, 'value' | 'isDecorated'> {
+  const text = lines.map((line, i) => (i < lines.length - 1 ? line.trim().slice(0, -1) : line.trim())).join('');
+  const value = text
     .replace(/\s#.*/, '')
     .trim()
     .replace(/^["'“‘[](.*)["'”’\]]$/, '$1')
     .replaceAll(/\\(?:u([\da-fA-F]{4})|(.))/g, (_, hex: string | undefined, character: string) =>
       hex === undefined ? character : String.fromCharCode(Number.parseInt(hex, 16)),
     );
+  return /\s#|^["'].*["']$/.test(text) ? { value, isDecorated: true } : { value };
 }

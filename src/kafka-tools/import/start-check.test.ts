@@ -19,6 +19,9 @@ import {
 
 const APACHE = 'apache/kafka:4.4.0';
 const MAP = 'listener.security.protocol.map';
+const SASL_MAP = 'PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT';
+const AUTHORIZER = { 'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer' };
+const REPORTER = { CLUSTER_ID, 'metric.reporters': 'io.confluent.metrics.reporter.ConfluentMetricsReporter' };
 
 /** Each form states the same three nodes, of which the last may have settings of its own. */
 const FORMS: Readonly<Record<string, (settings: Settings, ofLast?: Settings) => Input>> = {
@@ -48,8 +51,23 @@ const FORMS: Readonly<Record<string, (settings: Settings, ofLast?: Settings) => 
 };
 
 describe.each(Object.entries(FORMS))('servers that are given as %s', (_, formOf) => {
-  test('start if they are sound', () => {
-    expect(startFindings(formOf(KRAFT))).toBe('');
+  test.each<Settings>([
+    {},
+    { [MAP]: SASL_MAP, 'sasl.enabled.mechanisms': 'PLAIN', 'sasl.mechanism.inter.broker.protocol': 'PLAIN' },
+    { ...AUTHORIZER, 'super.users': 'User:admin;User:ANONYMOUS' },
+    { ...AUTHORIZER, 'allow.everyone.if.no.acl.found': 'true' },
+    { ...AUTHORIZER, [MAP]: 'PLAINTEXT:SSL,CONTROLLER:SSL' },
+  ])('start with %o', (settings) => {
+    expect(startFindings(formOf({ ...KRAFT, ...settings }))).toBe('');
+  });
+
+  test.each<Settings>([
+    { ...AUTHORIZER, 'super.users': 'User:admin' },
+    { listeners: 'PLAINTEXT://localhost:9092,CONTROLLER://:9093' },
+    { listeners: 'PLAINTEXT://:9092,CONTROLLER://localhost:9093' },
+    { 'controller.quorum.voters': '1@k2:9093,2@k3:9093,3@k1:9093' },
+  ])('do not pass if all of them have %o', (settings) => {
+    expect(startFindings(formOf({ ...KRAFT, ...settings }))).toMatch(/^(?:broken|unread): /);
   });
 
   test.each<[Settings, RegExp]>([
@@ -69,6 +87,8 @@ describe.each(Object.entries(FORMS))('servers that are given as %s', (_, formOf)
     [{ 'broker.id': '7' }, /node.id and broker.id differ/],
     [{ 'process.roles': 'controller', 'advertised.listeners': undefined }, /only contain KRaft controller listeners/],
     [{ 'num.io.threads': '0' }, /num.io.threads/],
+    [{ [MAP]: SASL_MAP, 'sasl.enabled.mechanisms': 'PLAIN' }, /must be one of sasl.enabled.mechanisms/],
+    [{ 'authorizer.class.name': 'kafka.security.authorizer.AclAuthorizer' }, /AclAuthorizer needs ZooKeeper/],
   ])('do not start with %o', (settings, reason) => {
     const broken = startFindings(formOf({ ...KRAFT, ...settings })).match(/^broken: These servers do not start.*/gm);
     expect(broken).toEqual([expect.stringMatching(reason)]);
@@ -95,6 +115,7 @@ describe.each(Object.entries(FORMS))('servers that are given as %s', (_, formOf)
 
   test.each<Settings>([
     { 'controller.quorum.voters': '2@k2:9093,3@k3:9093' },
+    { 'controller.quorum.voters': '1@k1:9092,2@k2:9092,3@k3:9093' },
     { listeners: 'PLAINTEXT://:9092,CONTROLLER://:9094' },
     { 'zookeeper.metadata.migration.enable': 'true' },
     { listeners: 'PLAINTEXT://:9092，CONTROLLER://:9093' },
@@ -113,6 +134,17 @@ const LOCAL: Settings = {
 };
 const LOCAL_ZOOKEEPER = { 'broker.id': '#', 'zookeeper.connect': 'localhost:2181', listeners: 'PLAINTEXT://:909#' };
 const ZOO = 'dataDir=/data\nclientPort=2181';
+const ZOO_MEMBERS = IDS.map((id) => `server.${id}=z${id}:2888:3888`).join('\n');
+const withLine = (line: string): Readonly<Record<string, string>> => ({
+  ...propertiesFiles(KRAFT),
+  'server3.properties': `${propertiesText({ ...KRAFT, [line.replace(/=.*/, '')]: undefined }, 3)}\n${line}`,
+});
+const awaitingFirst = (check: string): string =>
+  compose({
+    ...servicesOf('k', APACHE, KRAFT, { ids: [1], service: { healthcheck: { test: check } } }),
+    ...servicesOf('k', APACHE, KRAFT, { ids: [2], service: { depends_on: { k1: { condition: 'service_healthy' } } } }),
+    ...servicesOf('k', APACHE, KRAFT, { ids: [3], service: { depends_on: { k2: { condition: 'service_healthy' } } } }),
+  });
 const strimzi = (...ports: readonly number[]): string =>
   [
     `kind: Kafka\nspec: { kafka: { listeners: [${ports.map((port, i) => `{ name: l${i}, port: ${port} }`).join()}] } }`,
@@ -218,6 +250,33 @@ test.each<[string, Input, RegExp]>([
     propertiesText({ ...KRAFT, 'advertised.listeners': 'PLAINTEXT://localhost:9092' }, 1),
     /advertise localhost/,
   ],
+  ['a comment after a number', withLine('log.retention.hours=168 # one week'), /log.retention.hours has a comment/],
+  ['a comment after the node id', withLine('node.id=3 # unique'), /node.id has a comment/],
+  [
+    'quotes in a properties file',
+    withLine('process.roles="broker,controller"'),
+    /process.roles has a comment or quotes/,
+  ],
+  [
+    'a comment in a mounted file',
+    { ...(FORMS['mounted files']?.(KRAFT) as object), ...withLine('compression.type=lz4 # fast') },
+    /k3\. compression.type has a comment/,
+  ],
+  [
+    'an ensemble without initLimit',
+    { ...propertiesFiles(ZOOKEEPER_MODE), 'zookeeper.properties': `${ZOO}\n${ZOO_MEMBERS}` },
+    /initLimit is required/,
+  ],
+  [
+    'a reporter that the image lacks',
+    kafkaServices('confluentinc/cp-kafka:7.7.1', { ...KRAFT, ...REPORTER }),
+    /ConfluentMetricsReporter/,
+  ],
+  [
+    'a Strimzi route without TLS',
+    strimzi(9092).replace('port: 9092', 'port: 9092, type: route, tls: false'),
+    /listener l0 needs tls: true/,
+  ],
   ['two Strimzi listeners on one port', strimzi(9092, 9092), /different port/],
   ['a Strimzi listener on the operator’s port', strimzi(9091), /different port/],
 ])('%s fails', (_, input, reason) => {
@@ -228,6 +287,30 @@ test.each<[string, Input]>([
   ['three nodes on one machine', propertiesFiles(LOCAL)],
   ['three brokers with ZooKeeper on one machine', propertiesFiles({ ...LOCAL_ZOOKEEPER, 'log.dirs': '/tmp/#' })],
   ['one log directory on each of three machines', propertiesFiles({ ...KRAFT, 'log.dirs': '/data' })],
+  [
+    'three machines that each use their own ZooKeeper server as localhost',
+    propertiesFiles({ ...LOCAL_ZOOKEEPER, listeners: 'PLAINTEXT://:9092' }),
+  ],
+  [
+    'three machines that each use their own ZooKeeper server by name',
+    propertiesFiles({ ...ZOOKEEPER_MODE, 'zookeeper.connect': 'k#:2181' }),
+  ],
+  [
+    'three nodes on loopback addresses of their own',
+    propertiesFiles({
+      ...LOCAL,
+      'controller.quorum.voters': '1@127.0.0.1:9093,2@127.0.0.2:9093,3@127.0.0.3:9093',
+      listeners: 'PLAINTEXT://127.0.0.#:9092,CONTROLLER://127.0.0.#:9093',
+      'advertised.listeners': 'PLAINTEXT://127.0.0.#:9092',
+    }),
+  ],
+  ['a relative log directory on one machine', propertiesFiles({ ...LOCAL, 'log.dirs': './data' })],
+  ['a comment after free text', withLine('broker.rack=a # the first zone')],
+  ['a comment in pasted text', Object.values(withLine('log.retention.hours=168 # one week')).join('\n\n')],
+  ['a reporter that the image has', kafkaServices('confluentinc/cp-server:7.7.1', { ...KRAFT, ...REPORTER })],
+  ['a reporter in an image of one’s own', kafkaServices('example/kafka', { ...KRAFT, ...REPORTER })],
+  ['voters that wait for the first one’s controller port', awaitingFirst('nc -z localhost 9093')],
+  ['a Strimzi route with TLS', strimzi(9092).replace('port: 9092', 'port: 9092, type: route, tls: true')],
   ['a dynamic quorum in properties', propertiesFiles({ ...KRAFT, ...BOOTSTRAP })],
   ['a leftover zookeeper.connect with KRaft', kafkaServices(APACHE, { ...KRAFT, 'zookeeper.connect': 'z:2181' })],
   [
@@ -253,7 +336,7 @@ test.each<[string, Input]>([
     'a zookeeper.properties with an ensemble',
     {
       ...propertiesFiles(ZOOKEEPER_MODE),
-      'zookeeper.properties': [ZOO, ...IDS.map((id) => `server.${id}=z${id}:2888:3888`)].join('\n'),
+      'zookeeper.properties': `${ZOO}\ninitLimit=5\nsyncLimit=2\n${ZOO_MEMBERS}`,
     },
   ],
   ['one volume with a directory for each node', withVolume('data:/data', { 'log.dirs': '/data/#' })],
@@ -316,6 +399,21 @@ test.each<[string, Input]>([
   ],
   ['quotes that reach the container', kafkaServices(APACHE, { ...KRAFT, 'process.roles': '"broker,controller"' })],
   ['one file under three names', propertiesFiles({ ...KRAFT, 'node.id': '1', 'advertised.listeners': undefined })],
+  [
+    'a majority that waits for a voter to list topics',
+    awaitingFirst('kafka-topics.sh --bootstrap-server :9092 --list'),
+  ],
+  [
+    'a cluster id of its own in each env file',
+    Object.fromEntries(
+      IDS.map((id) => [
+        `k${id}.env`,
+        `CLUSTER_ID=id-${id}
+KAFKA_NODE_ID=${id}
+KAFKA_PROCESS_ROLES=broker,controller`,
+      ]),
+    ),
+  ],
   ['a broker with another ZooKeeper', propertiesFiles(ZOOKEEPER_MODE, { 'zookeeper.connect': 'other:2181' })],
 ])('%s gets no verdict', (_, input) => {
   expect(startFindings(input)).toMatch(/^unread: /);

@@ -7,10 +7,18 @@ import { clusterProblems } from './start-cluster-rules.ts';
 import { configProblem } from './start-config-rules.ts';
 import { ensembleProblems } from './start-ensemble-rules.ts';
 import { listenerProblem } from './start-listener-rules.ts';
-import { groupedProblems, noteOfProblem, type ConnectionEffect, type StartProblem } from './start-problems.ts';
+import {
+  groupedProblems,
+  noteOfProblem,
+  startNote,
+  type ConnectionEffect,
+  type StartProblem,
+} from './start-problems.ts';
 import { formatAssumptions, quorumProblems, releaseAssumptions } from './start-quorum-rules.ts';
 import { routeProblems } from './start-route-rules.ts';
-import { sharedConfigsOf, startingServersOf } from './starting-servers.ts';
+import { securityProblems } from './start-security-rules.ts';
+import { startOrderProblems } from './start-order-rules.ts';
+import { sharedConfigsOf, startingServersOf, usesKRaft, type StartingServer } from './starting-servers.ts';
 import { UNSET } from './variables.ts';
 
 /** These configs decide which servers there are, so they cannot be left to a variable without a value. */
@@ -40,6 +48,8 @@ export function checkStart(declared: DeclaredCluster, release: Release): ServerS
     () => ensembleProblems(servers, declared),
     () => clusterProblems(servers),
     () => routeProblems(servers, declared),
+    () => securityProblems(servers, declared),
+    () => startOrderProblems(servers),
   ]);
   const withListeners = declared.nodes.some(({ origin }) => origin !== undefined) ? servers : [shared];
   const problems = groupedProblems(
@@ -58,7 +68,7 @@ export function checkStart(declared: DeclaredCluster, release: Release): ServerS
     return {
       problems: [],
       releaseAssumptions: releaseAssumptions(servers),
-      otherNotes: [...unset, ...formatAssumptions(servers)],
+      otherNotes: [...unset, ...formatAssumptions(servers), ...fileAssumptions(servers, declared)],
     };
   const deciding = verdict.outcome === 'failed' ? verdict.failed : verdict.unchecked;
   return {
@@ -66,6 +76,17 @@ export function checkStart(declared: DeclaredCluster, release: Release): ServerS
     releaseAssumptions: [],
     otherNotes: unset,
   };
+}
+
+/** Returns what is assumed about the servers that only properties or env files describe. */
+function fileAssumptions(servers: readonly StartingServer[], { nodes }: DeclaredCluster): readonly ImportNote[] {
+  const hasFiles = nodes.some(({ origin, isListed }) => origin !== undefined && !isListed);
+  const inFiles = hasFiles ? servers.filter(({ container }) => container === null) : [];
+  return [
+    ...(inFiles.length > 1 ? [startNote('assumed', (words) => words.machinesAssumed)] : []),
+    ...(inFiles.some(({ isComplete }) => !isComplete) ? [startNote('assumed', (words) => words.restAssumed)] : []),
+    ...(inFiles.some(usesKRaft) ? [startNote('assumed', (words) => words.formatAssumed)] : []),
+  ];
 }
 
 /** Applies rules until one of them finds a failure, and returns the problems of all that were applied. */

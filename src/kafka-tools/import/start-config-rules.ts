@@ -23,6 +23,7 @@ export function configProblem(server: StartingServer, release: Release): StartPr
   if (conflict !== null) return stops(name, conflict);
   const rejected = container?.rejected;
   const lacking =
+    decoratedValue(server, release) ??
     missingConfig(server) ??
     (rejected === undefined ? null : containerNote((words) => words.rejectedVariable(rejected)));
   if (lacking !== null) return isCustomized ? unlessCustomized(stops(name, lacking)) : stops(name, lacking);
@@ -38,6 +39,20 @@ function invalidValue(stated: ConfigTexts, release: Release): LocalizedText | nu
     validateConfigValues(configTable('broker', release), configs) ??
     brokerConflict({ ...configs, ...minimalServerConfigs(release) });
   return error === null ? null : inOneLanguage(error.reason.slice(0, 300).replace(/\.?$/, '.'));
+}
+
+/** A comment or quotes stop a server unless the config is free text, which a value that ends in ` #` shows. */
+function decoratedValue({ configs, decoratedConfigs }: StartingServer, release: Release): LocalizedText | null {
+  const config = decoratedConfigs.find(
+    (name) =>
+      name in configs &&
+      (isParsedLayoutConfig(name) || invalidValue({ [name]: `${configs[name]} #` }, release) !== null),
+  );
+  return config === undefined ? null : startText((words) => words.decoratedValue(config));
+}
+
+function isParsedLayoutConfig(name: string): boolean {
+  return LAYOUT_CONFIG.test(name) && !/rack|log\.dir|^group|^bootstrap/.test(name);
 }
 
 function zooKeeperConflict(server: StartingServer): LocalizedText | null {
@@ -121,9 +136,7 @@ function doubtAbout(server: StartingServer): LocalizedText | null {
   if (isBitnami && usesKRaft(server) && 'zookeeper.connect' in configs && isBefore(version, [4, 0]))
     return startText((words) => words.bothModes);
   const quoted = service.quotedVariables.find((variable) =>
-    Object.keys(environmentConfigs({ [variable]: '' }, image).configs).some(
-      (config) => LAYOUT_CONFIG.test(config) && !/rack|log\.dir|^group|^bootstrap/.test(config),
-    ),
+    Object.keys(environmentConfigs({ [variable]: '' }, image).configs).some(isParsedLayoutConfig),
   );
   return quoted === undefined || source !== 'environment' ? null : startText((words) => words.quotedVariable(quoted));
 }

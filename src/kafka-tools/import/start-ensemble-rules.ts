@@ -1,12 +1,13 @@
+import type { LocalizedText } from '../../engine/kernel/language.ts';
 import { isWildcard } from '../../engine/networks/route.ts';
 import type { Service } from './compose-services.ts';
 import { resolveService } from './container-names.ts';
 import { containerNote } from './container-notes.ts';
 import { sharedDirectoryProblems, volumePathOf } from './data-directories.ts';
 import { itemsOf, type DeclaredCluster } from './declared-cluster.ts';
-import { noCluster, startText, stops, unknown, type StartProblem } from './start-problems.ts';
-import { knownValue, usesKRaft, type StartingServer } from './starting-servers.ts';
-import type { EnsembleMember, ZooKeeperServer } from './zookeeper-images.ts';
+import { noCluster, startText, stops, unknown, unlessCustomized, type StartProblem } from './start-problems.ts';
+import { hasPlaceholder, knownValue, usesKRaft, type StartingServer } from './starting-servers.ts';
+import { missingEnsembleConfig, type EnsembleMember, type ZooKeeperServer } from './zookeeper-images.ts';
 
 /** Returns why the brokers' ZooKeeper servers do not, or may not, form one ensemble. */
 export function ensembleProblems(
@@ -17,14 +18,14 @@ export function ensembleProblems(
   if (brokers.length === 0) return [];
   if (declared.compose === undefined) return fileProblems(brokers, declared);
   const { zooKeepers, services } = declared.compose;
-  const stopped = zooKeepers.flatMap(({ service, missingSettings }) =>
-    missingSettings.length === 0
-      ? []
-      : stops(
-          service.name,
-          containerNote((words) => words.requiredVariable(missingSettings)),
-        ),
+  const clientAddresses = brokers.flatMap((broker) =>
+    itemsOf(knownValue(broker, 'zookeeper.connect')?.replace(/\/.*/, '')),
   );
+  const stopped = zooKeepers.flatMap((one) => {
+    const reason = missingSetting(one) ?? (zooKeepers.length > 1 ? listProblem(one, clientAddresses) : null);
+    if (reason === null) return [];
+    return one.isPlain ? stops(one.service.name, reason) : unlessCustomized(stops(one.service.name, reason));
+  });
   if (stopped.length > 0) return stopped;
   const directories = zooKeepers.map(({ service, dataDirectory }) => ({
     name: service.name,
@@ -36,13 +37,34 @@ export function ensembleProblems(
   ];
 }
 
+function missingSetting({ missingSettings, missingConfig }: ZooKeeperServer): LocalizedText | null {
+  if (missingSettings.length > 0) return containerNote((words) => words.requiredVariable(missingSettings));
+  return missingConfig === undefined ? null : startText((words) => words.missingConfig([missingConfig]));
+}
+
+function listProblem({ members }: ZooKeeperServer, clientAddresses: readonly string[]): LocalizedText | null {
+  const plain = (members ?? []).filter(({ host }) => !hasPlaceholder(host));
+  if (plain.some(({ ports }) => ports.length === 0)) return startText((words) => words.malformedEnsemble);
+  const shared = plain
+    .flatMap(({ host, ports }) => ports.map((port) => `${host}:${port}`))
+    .find((address) => clientAddresses.includes(address));
+  return shared === undefined ? null : startText((words) => words.clientPortInEnsemble(shared));
+}
+
 /** Compares each given zookeeper.properties with the number of servers that the brokers name. */
 function fileProblems(
   brokers: readonly StartingServer[],
   { zooKeeperFiles }: DeclaredCluster,
 ): readonly StartProblem[] {
   const count = Math.max(...brokers.map((broker) => itemsOf(knownValue(broker, 'zookeeper.connect')).length));
-  return zooKeeperFiles.flatMap(({ path: name, memberCount }) => {
+  return zooKeeperFiles.flatMap(({ path: name, names }) => {
+    const missing = missingEnsembleConfig(names);
+    if (missing !== undefined)
+      return stops(
+        name,
+        startText((words) => words.missingConfig([missing])),
+      );
+    const memberCount = names.filter((one) => /^server\.\d+$/.test(one)).length;
     if (count < 2 || memberCount >= count) return [];
     return memberCount < 2
       ? noCluster(

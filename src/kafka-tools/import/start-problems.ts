@@ -75,3 +75,13 @@ export function startNote(kind: NoteKind, select: (words: typeof startWordsEn) =
 function namesOf(servers: readonly { readonly name: string }[]): readonly string[] {
   return servers.map(({ name }) => name).filter((name) => name !== '');
 }
+
+/** Returns each key that several items have, with those items. */
+export function groupsOf<Item>(
+  items: readonly Item[],
+  keysOf: (item: Item) => readonly string[],
+): readonly (readonly [string, readonly Item[]])[] {
+  const groups = new Map<string, Item[]>();
+  for (const item of items) for (const key of keysOf(item)) groups.set(key, [...(groups.get(key) ?? []), item]);
+  return [...groups].filter(([, group]) => group.length > 1);
+}

@@ -52,17 +52,13 @@ export function releaseAssumptions(servers: readonly StartingServer[]): readonly
   });
 }
 
-/** Returns what is assumed about storage whose formatting the input does not show. */
+/** Returns what is assumed about containers whose cluster id the input does not show. */
 export function formatAssumptions(servers: readonly StartingServer[]): readonly ImportNote[] {
   const formatted = formattedServers(servers).filter(usesKRaft);
   const hasAssumedId = formatted.some(
     ({ clusterId, container }) => clusterId === 'assumed' && container.image.family !== 'other',
   );
-  const hasFiles = servers.some((server) => server.container === null && server.isComplete && usesKRaft(server));
-  return [
-    ...(hasAssumedId && formatted.length > 1 ? [startNote('assumed', (words) => words.idAssumed)] : []),
-    ...(hasFiles ? [startNote('assumed', (words) => words.formatAssumed)] : []),
-  ];
+  return hasAssumedId && formatted.length > 1 ? [startNote('assumed', (words) => words.idAssumed)] : [];
 }
 
 function formattedServers(servers: readonly StartingServer[]): readonly FormattedServer[] {

@@ -1,7 +1,7 @@
 import { resolveService } from './container-names.ts';
 import type { DeclaredCluster } from './declared-cluster.ts';
 import { quorumProblem, type Deployment } from './quorum-routes.ts';
-import { interBrokerAddressOf } from './start-cluster-rules.ts';
+import { interBrokerAddressOf } from './server-addresses.ts';
 import { noCluster, startText, unlessCustomized, type StartProblem } from './start-problems.ts';
 import { areLeftToNetworks, hasRole, type StartingServer } from './starting-servers.ts';
 

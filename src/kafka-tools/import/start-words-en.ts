@@ -77,8 +77,28 @@ export const startWordsEn = {
   unknownHost: (host: string) =>
     `The inter-broker listener advertises ${host}, which the other containers do not know.`,
   sameVoterAddress: (address: string) => `controller.quorum.voters has ${address} for several voters.`,
-  voterPort: (address: string) =>
-    `controller.quorum.voters has ${address} for this controller, but its controller listener has another port.`,
+  wrongVoter: (id: number, address: string) =>
+    `controller.quorum.voters has ${address} for controller ${id}, whose controller listener has another host or port.`,
+  boundToLocalhost: (address: string) =>
+    `They listen on ${address}, which the servers on other machines cannot reach. Leave that listener’s host empty.`,
+  decoratedValue: (name: string) =>
+    `${name} has a comment or quotes, which are a part of the value in a properties file. Remove them.`,
+  mechanismNotEnabled:
+    'sasl.mechanism.inter.broker.protocol, which is GSSAPI by default, must be one of sasl.enabled.mechanisms.',
+  anonymousDenied:
+    'The controller listener is PLAINTEXT, so the authorizer sees every server as User:ANONYMOUS and denies its requests. Use authentication, or add that user to super.users.',
+  zooKeeperAuthorizer:
+    'AclAuthorizer needs ZooKeeper. With KRaft, use org.apache.kafka.metadata.authorizer.StandardAuthorizer.',
+  missingClass: (image: string, name: string) =>
+    `The image ${image} does not have the class ${name}. Remove that config.`,
+  plainRoute: (listener: string) =>
+    `Strimzi’s listener ${listener} needs tls: true, because it is a route or an ingress.`,
+  awaitedByVoters:
+    'Its health check needs a quorum, but too many voters start only once it is healthy. Remove their depends_on, or check only the controller’s port.',
+  malformedEnsemble:
+    'Each item in the list of the ensemble must be host:port:port, written and separated as its image expects.',
+  clientPortInEnsemble: (address: string) =>
+    `ZooKeeper would use ${address} both for clients and between its servers. List other ports, such as 2888 and 3888.`,
   samePort: (port: string) => `They run on one machine, and only one of them can have its port ${port}.`,
   sharedDirectory: (directory: string) =>
     `They all keep their data in ${directory}, which only the first of them can use. Give each its own directory.`,
@@ -115,6 +135,11 @@ export const startWordsEn = {
   buildAssumed: (image: string) =>
     `${image} is assumed to be an early build of that release. Later builds may format each controller as a quorum of its own, unless KAFKA_INITIAL_CONTROLLERS is set.`,
   idAssumed: 'The cluster id comes from a variable or a script, and is assumed to be the same for all servers.',
+  machinesAssumed:
+    'Unless their addresses show otherwise, the servers are assumed to have a machine each, and to use one quorum or ensemble.',
+  restAssumed: 'An excerpt or an env file has only some of a server’s configs. The others are assumed to let it start.',
+  labelAssumed:
+    'Each KafkaNodePool is assumed to get the label strimzi.io/cluster, without which the operator ignores it.',
   formatAssumed:
     'The storage of all servers is assumed to be formatted with one cluster id, and with every listed controller as a voter.',
 };

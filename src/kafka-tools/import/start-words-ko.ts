@@ -66,8 +66,26 @@ export const startWordsKo: typeof startWordsEn = {
   sameAddress: (address) => `모두 브로커 간 리스너로 ${address} 주소를 알리는데, 이 주소는 그중 하나로만 이어집니다.`,
   unknownHost: (host) => `브로커 간 리스너가 알리는 ${host} 이름을 다른 컨테이너가 알지 못합니다.`,
   sameVoterAddress: (address) => `controller.quorum.voters에서 여러 투표자의 주소가 ${address}입니다.`,
-  voterPort: (address) =>
-    `controller.quorum.voters에는 이 컨트롤러의 주소가 ${address}인데 컨트롤러 리스너의 포트는 다릅니다.`,
+  wrongVoter: (id, address) =>
+    `controller.quorum.voters에는 컨트롤러 ${id}의 주소가 ${address}인데, 그 컨트롤러 리스너의 호스트나 포트는 다릅니다.`,
+  boundToLocalhost: (address) =>
+    `리스너를 ${address} 주소에 열어서 다른 머신의 서버가 접속할 수 없습니다. 그 리스너의 호스트를 비워 두세요.`,
+  decoratedValue: (name) =>
+    `${name} 값에 주석이나 따옴표가 있는데, properties 파일에서는 이것도 값의 일부입니다. 지우세요.`,
+  mechanismNotEnabled:
+    'sasl.mechanism.inter.broker.protocol 값(기본값 GSSAPI)이 sasl.enabled.mechanisms에 있어야 합니다.',
+  anonymousDenied:
+    '컨트롤러 리스너가 PLAINTEXT라서 authorizer가 모든 서버를 User:ANONYMOUS로 보고 요청을 거부합니다. 인증을 쓰거나 그 사용자를 super.users에 추가하세요.',
+  zooKeeperAuthorizer:
+    'AclAuthorizer에는 주키퍼가 필요합니다. KRaft에서는 org.apache.kafka.metadata.authorizer.StandardAuthorizer를 쓰세요.',
+  missingClass: (image, name) => `${image} 이미지에는 ${name} 클래스가 없습니다. 그 설정을 지우세요.`,
+  plainRoute: (listener) => `Strimzi의 ${listener} 리스너는 route나 ingress 유형이라 tls: true 설정이 필요합니다.`,
+  awaitedByVoters:
+    '헬스 체크에는 쿼럼이 필요한데, 너무 많은 투표자가 이 서버의 헬스 체크가 성공한 뒤에야 시작합니다. depends_on을 지우거나 컨트롤러 포트만 검사하세요.',
+  malformedEnsemble:
+    '앙상블 목록의 각 항목은 host:port:port 형식이어야 하고, 표기와 구분자는 이미지가 요구하는 대로 써야 합니다.',
+  clientPortInEnsemble: (address) =>
+    `주키퍼가 ${address} 주소를 클라이언트용과 서버 간 통신용으로 함께 쓰게 됩니다. 목록에는 2888, 3888 같은 다른 포트를 쓰세요.`,
   samePort: (port) => `한 머신에서 실행되므로 ${port}번 포트는 그중 하나만 열 수 있습니다.`,
   sharedDirectory: (directory) =>
     `모두 ${directory}에 데이터를 저장하는데, 먼저 시작한 서버만 쓸 수 있습니다. 서버마다 다른 디렉터리를 주세요.`,
@@ -101,6 +119,12 @@ export const startWordsKo: typeof startWordsEn = {
   buildAssumed: (image) =>
     `${image} 이미지를 그 릴리스의 초기 빌드로 가정했습니다. 이후 빌드는 KAFKA_INITIAL_CONTROLLERS가 없으면 컨트롤러마다 별도의 쿼럼으로 포맷할 수 있습니다.`,
   idAssumed: '클러스터 ID가 변수나 스크립트에서 나오며, 모든 서버에서 같다고 가정했습니다.',
+  machinesAssumed:
+    '주소에서 달리 드러나지 않는 한, 서버마다 머신이 따로 있고 모두 하나의 쿼럼이나 앙상블을 쓴다고 가정했습니다.',
+  restAssumed:
+    '발췌한 설정이나 env 파일에는 서버 설정의 일부만 있습니다. 나머지 설정은 서버가 시작하는 데 문제가 없다고 가정했습니다.',
+  labelAssumed:
+    '모든 KafkaNodePool에 strimzi.io/cluster 레이블이 붙는다고 가정했습니다. 이 레이블이 없으면 오퍼레이터가 무시합니다.',
   formatAssumed:
     '모든 서버의 스토리지가 하나의 클러스터 ID로, 목록의 모든 컨트롤러를 투표자로 하여 포맷되었다고 가정했습니다.',
 };

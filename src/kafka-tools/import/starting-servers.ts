@@ -20,6 +20,8 @@ export interface StartingServer {
   readonly name: string;
   /** Its stated configs and its image's defaults. A value that the input does not decide contains `UNSET`. */
   readonly configs: ConfigTexts;
+  /** The configs whose value has a comment or quotes when Kafka reads it. */
+  readonly decoratedConfigs: readonly string[];
   /** Whether a config that it lacks is known to be missing. */
   readonly isComplete: boolean;
   readonly version: KafkaVersion | null;
@@ -51,7 +53,15 @@ export function startingServersOf(declared: DeclaredCluster): readonly StartingS
 export function sharedConfigsOf({ serverConfigs, mode, version }: DeclaredCluster): StartingServer {
   const stated = Object.entries(serverConfigs).filter(([name]) => mode === undefined || !isListenerConfig(name));
   const configs = withReadableListeners(Object.fromEntries(stated));
-  return { name: '', configs, isComplete: false, version: version ?? null, container: null, isCustomized: false };
+  return {
+    name: '',
+    configs,
+    decoratedConfigs: [],
+    isComplete: false,
+    version: version ?? null,
+    container: null,
+    isCustomized: false,
+  };
 }
 
 /** Returns whether the connection check follows every address of these servers, for which it can also suggest a fix. */
@@ -84,7 +94,7 @@ export function isComputed({ service }: Server, variable: string): boolean {
 }
 
 function fromNode(node: DeclaredNode, declared: DeclaredCluster): StartingServer {
-  const { origin = '', isListed, isWholeFile = false } = node;
+  const { origin = '', isListed, isWholeFile = false, decoratedConfigs = [] } = node;
   const shared = sharedConfigsOf(declared);
   const id = nodeIdOf(node.configs) ?? node.id;
   // Strimzi's nodes have roles in either mode.
@@ -95,6 +105,7 @@ function fromNode(node: DeclaredNode, declared: DeclaredCluster): StartingServer
     ...shared,
     name: origin === '' && id !== null ? String(id) : origin,
     configs: { ...(isListed ? {} : shared.configs), ...withReadableListeners(own) },
+    decoratedConfigs,
     isComplete: isWholeFile,
   };
 }
@@ -111,6 +122,7 @@ function fromService(server: Server): StartingServer {
   return {
     name: service.name,
     configs: { ...effective, ...Object.fromEntries(unknownValues), ...listeners, ...computed },
+    decoratedConfigs: server.decoratedConfigs,
     isComplete: mustStateMode(server) || family === 'confluent-local',
     version: followsKafka ? NEWEST_VERSION : version,
     container,

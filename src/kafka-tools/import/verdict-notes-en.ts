@@ -75,9 +75,9 @@ export const verdictNotesEn = {
   controllerConfigsAssumed: () =>
     'The controllers’ configs were not given, and are assumed to be the brokers’. Since Kafka 4.1, a new cluster takes min.insync.replicas from the controllers.',
   workingAssumed: () =>
-    'Addresses, security and serializers are assumed to work, and disks to keep their data across a restart.',
+    'Addresses, security, plug-ins and serializers are assumed to work, and disks to keep their data across a restart.',
   securityAssumed: () =>
-    'The failures are played as if every address worked. Security and serializers are assumed to work, and disks to keep their data across a restart.',
+    'The failures are played as if every address worked. Security, plug-ins and serializers are assumed to work, and disks to keep their data across a restart.',
   classAssumed: (name: string) => `The class in ${name} is not Kafka’s, so Kafka’s default is assumed in its place.`,
   identityAssumed: (name: string) => `${name} uses a variable that has no value, so a value was assumed.`,
   frameworkAcks: (framework: string) => `Where acks is not set it is 1, the default of ${framework}.`,

@@ -65,9 +65,10 @@ export const verdictNotesKo: typeof verdictNotesEn = {
     `${image || '직접 빌드하는'} 이미지가 ${source === 'file' ? '마운트한 파일과 ' : ''}KAFKA_ 변수를 설정으로 삼아 카프카를 시작하고, 나머지는 카프카 기본값을 쓰며, 스토리지를 하나의 클러스터 ID로 포맷한다고 가정했습니다.`,
   controllerConfigsAssumed: () =>
     '컨트롤러의 설정이 없어 브로커와 같다고 가정했습니다. Kafka 4.1부터 새 클러스터는 min.insync.replicas를 컨트롤러에서 가져옵니다.',
-  workingAssumed: () => '주소, 보안, 직렬 변환기는 잘 동작하고 디스크는 재시작해도 데이터를 유지한다고 가정합니다.',
+  workingAssumed: () =>
+    '주소, 보안, 플러그인, 직렬 변환기는 잘 동작하고 디스크는 재시작해도 데이터를 유지한다고 가정합니다.',
   securityAssumed: () =>
-    '장애는 모든 주소에 접속할 수 있다고 보고 재생합니다. 보안과 직렬 변환기는 잘 동작하고 디스크는 재시작해도 데이터를 유지한다고 가정합니다.',
+    '장애는 모든 주소에 접속할 수 있다고 보고 재생합니다. 보안, 플러그인, 직렬 변환기는 잘 동작하고 디스크는 재시작해도 데이터를 유지한다고 가정합니다.',
   classAssumed: (name) => `${name}의 클래스가 카프카의 것이 아니어서 카프카 기본값을 가정했습니다.`,
   identityAssumed: (name) => `${name} 항목이 값이 없는 변수를 써서 값을 가정했습니다.`,
   frameworkAcks: (framework) => `acks 설정이 없는 곳에는 ${framework}의 기본값인 1이 적용됩니다.`,

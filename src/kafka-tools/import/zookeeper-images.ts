@@ -8,6 +8,8 @@ import { UNSET } from './variables.ts';
 export interface EnsembleMember {
   readonly id: number;
   readonly host: string;
+  /** The ports for followers and for elections. There are none if the item is malformed. */
+  readonly ports: readonly number[];
   readonly isObserver: boolean;
 }
 
@@ -22,6 +24,10 @@ export interface ZooKeeperServer {
   readonly listVariable: string | undefined;
   /** Its image exits, or opens no port for clients, unless one of these is set. It is empty if nothing is missing. */
   readonly missingSettings: readonly string[];
+  /** The config that an ensemble needs, and that its mounted file lacks. */
+  readonly missingConfig: string | undefined;
+  /** Whether it runs only its image's entry point. */
+  readonly isPlain: boolean;
   readonly dataDirectory: string | undefined;
 }
 
@@ -114,12 +120,21 @@ export function zooKeeperServerOf(service: Service, files: GivenFiles): ZooKeepe
       : servers.map(([memberId, server]) => ({
           id: memberId,
           host: server.trim().replace(/:\d+:.*/, ''),
+          ports: /^[^\s=,;]+?:(\d+):(\d+)(?:$|[:;|])/.exec(server.trim())?.slice(1).map(Number) ?? [],
           isObserver: server.includes(':observer'),
         })),
     listVariable: own?.listVariable,
     missingSettings: isPlain && file === undefined ? (own?.missingSettings(service) ?? []) : [],
+    missingConfig: missingEnsembleConfig((file ?? []).map((line) => splitSetting(line)[0])),
+    isPlain,
     dataDirectory: file === undefined ? (environment['ZOO_DATA_DIR'] ?? own?.dataDirectory) : undefined,
   };
+}
+
+/** Returns the config that a whole file of an ensemble's server lacks, given its names (QuorumPeerConfig.checkValidity). */
+export function missingEnsembleConfig(names: readonly string[]): string | undefined {
+  const isOfEnsemble = names.includes('dataDir') && names.filter((name) => /^server\.\d+$/.test(name)).length > 1;
+  return isOfEnsemble ? ['initLimit', 'syncLimit'].find((name) => !names.includes(name)) : undefined;
 }
 
 /** Returns the lines of a service's mounted config. It is undefined if there is none, and null if it was not given. */

@@ -1,5 +1,4 @@
 import type { ClusterSpec, Scenario } from '../../engine/world/scenario.ts';
-import type { TopicSettings } from '../topic-settings.ts';
 
 const USUAL_REPLICATION_FACTOR = 3;
 
@@ -22,14 +21,11 @@ export function assumedTopicsOf({ findings = [], cluster }: Scenario): readonly 
  * Returns the scenario with replicated topics in place of assumed ones that have a single replica. Returns null if there
  * are none, or if the cluster would be broken anyway.
  */
-export function withReplicatedTopics(
-  scenario: Scenario,
-  settings: readonly TopicSettings[],
-): ReplicatedScenario | null {
+export function withReplicatedTopics(scenario: Scenario): ReplicatedScenario | null {
   const { cluster, findings = [] } = scenario;
   const factor = Math.min(USUAL_REPLICATION_FACTOR, cluster.brokers.length);
   const assumed = assumedTopicsOf(scenario);
-  const haveOneReplica = settings.every(
+  const haveOneReplica = cluster.topics.every(
     ({ topic, replicationFactor }) => !assumed.includes(topic) || replicationFactor === 1,
   );
   const remaining = findings.filter(({ kind, topic = '' }) => kind !== 'broken' || !assumed.includes(topic));

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { importTexts } from '../../kafka-tools/import/import.test-support.ts';
+import { KRAFT, propertiesFiles } from '../../kafka-tools/import/start.test-support.ts';
 import { decideVerdict } from '../../scenario/verdict.ts';
 import { assumedTopicsOf, withReplicatedTopics } from './assumed-topics.ts';
 import { drillChecks } from './drill-checks.ts';
@@ -61,6 +62,11 @@ test('an old release that rejects writes only because of the assumed topic is al
   expect(plan.baseline).toMatchObject({ survived: false, survivedIfReplicated: true });
 });
 
+test('an assumed topic that has more replicas than there are brokers is not said to have one', () => {
+  const { plan } = prepareDrill(importTexts(propertiesFiles({ ...KRAFT, 'default.replication.factor': '4' })));
+  expect([plan.baseline.survived, plan.replicatedFactor]).toEqual([false, null]);
+});
+
 test.each([
   ['nothing names a topic', {}, ['events']],
   ['only a client names it', { 'application.properties': 'spring.kafka.template.default-topic=orders' }, ['orders']],
@@ -73,6 +79,6 @@ test('the added replicas of an assumed topic share a zone if Kafka does not know
   const { cluster, ...scenario } = importTexts(COMPOSE);
   const brokers = ['a', 'b', 'a', 'b'].map((rack, i) => ({ brokerId: i + 1, rack }));
   const topics = [{ topic: 'events', partitionCount: 1, replicationFactor: 1, assignment: { 0: [1] } }];
-  const replicated = withReplicatedTopics({ ...scenario, cluster: { ...cluster, brokers, topics } }, []);
+  const replicated = withReplicatedTopics({ ...scenario, cluster: { ...cluster, brokers, topics } });
   expect(replicated?.scenario.cluster.topics[0]?.assignment).toEqual({ 0: [1, 3, 2] });
 });

@@ -33,7 +33,7 @@ export function prepareDrill(scenario: Scenario): Drill {
   if (unreadFindingsOf(scenario).length > 0) throw new SearchError('not-read');
   const own = bootDrill(scenario);
   const plan = { ...own.plan, connections: checkConnections(scenario) };
-  const replicated = withReplicatedTopics(scenario, plan.settings);
+  const replicated = withReplicatedTopics(scenario);
   if (replicated === null) return { plan, play: own.play };
   const other = bootDrill(replicated.scenario);
   const compared = (row: DrillRow, { survived, isPlayed }: DrillRow): DrillRow => ({

@@ -33,7 +33,10 @@ const COMMON_CHANGES = [
   ...changesOf('listener.security.protocol.map', [
     'PLAINTEXT:PLAINTEXT',
     'A:SSL,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT',
+    'PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT',
   ]),
+  ...changesOf('sasl.enabled.mechanisms', ['PLAIN', 'GSSAPI,PLAIN']),
+  ...changesOf('sasl.mechanism.inter.broker.protocol', ['PLAIN']),
 ];
 
 const CHANGES: Readonly<Record<Release, readonly Change[]>> = {
