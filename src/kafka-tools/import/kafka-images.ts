@@ -6,7 +6,7 @@ import { UNSET } from './variables.ts';
 /** How a container image turns its environment into a server's configs. */
 export interface KafkaImage {
   readonly family: 'apache' | 'confluent' | 'confluent-local' | 'bitnami' | 'wurstmeister' | 'debezium' | 'other';
-  /** The version of its Kafka, or null if the tag does not tell. */
+  /** The version of its Kafka, or null if the tag does not show it. */
   readonly version: KafkaVersion | null;
   /** The image's own version, which for Confluent and Debezium is not Kafka's. A variable or a digest leaves it unknown. */
   readonly release: KafkaVersion | 'latest' | 'unknown';

@@ -103,7 +103,7 @@ export function readSettings(
         isListed: false,
         origin: path,
         configs,
-        decoratedConfigs: path.endsWith('.properties') ? decoratedNames(settings) : [],
+        decoratedConfigs: /\.properties$/i.test(path) ? decoratedNames(settings) : [],
         isWholeFile: !hasVariables && WHOLE_FILE_CONFIGS.some((config) => config in configs),
       });
     else

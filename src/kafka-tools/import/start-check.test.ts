@@ -251,6 +251,7 @@ test.each<[string, Input, RegExp]>([
     /advertise localhost/,
   ],
   ['a comment after a number', withLine('log.retention.hours=168 # one week'), /log.retention.hours has a comment/],
+  ['a comment in a file with an upper-case name', { 'A.PROPERTIES': 'node.id=1 # unique' }, /node.id has a comment/],
   ['a comment after the node id', withLine('node.id=3 # unique'), /node.id has a comment/],
   [
     'quotes in a properties file',

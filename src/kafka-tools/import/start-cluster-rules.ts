@@ -56,7 +56,7 @@ function sameContainerNameProblems(servers: readonly StartingServer[]): readonly
 
 /**
  * Brokers may name different servers of one ensemble, such as the one on their own machine. Two other lists that have
- * no server in common may stand for different ensembles.
+ * no server in common may belong to different ensembles.
  */
 function separateEnsembleProblems(servers: readonly StartingServer[]): readonly StartProblem[] {
   const usesOwnMachine = (server: StartingServer): boolean =>
