@@ -42,8 +42,9 @@ const isTest = (path: string): boolean => /\.test(-support)?\.tsx?$/.test(path);
 
 /** Markers of unfinished work or disabled checks. */
 const UNFINISHED = /\b(TODO|FIXME|XXX|HACK)\b|@ts-(ignore|expect-error|nocheck)|(eslint|oxlint)-disable/;
-/** Machine-specific paths. `/tmp/kafka-logs` and `/tmp/zookeeper` are allowed because they are Kafka's defaults. */
-const MACHINE_PATH = /(?<![\w.*])\/(work|home|root|Users|mnt)\/[\w.-]|(?<![\w.])\/tmp\/(?!kafka-logs|zookeeper)/;
+/** Machine-specific paths. The exceptions are paths that Kafka and its Docker images define. */
+const MACHINE_PATH =
+  /(?<![\w.*])\/(work|home|root|Users|mnt(?!\/shared\/config))\/[\w.-]|(?<![\w.])\/tmp\/(?!kafka-logs|kraft-combined-logs|zookeeper)/;
 
 function linesMatching(paths: readonly string[], pattern: RegExp): string[] {
   return paths.flatMap((path) =>

@@ -130,7 +130,7 @@ const LOCAL: Settings = {
   'controller.quorum.voters': '1@localhost:9193,2@localhost:9293,3@localhost:9393',
   listeners: 'PLAINTEXT://:9#92,CONTROLLER://:9#93',
   'advertised.listeners': 'PLAINTEXT://localhost:9#92',
-  'log.dirs': '/tmp/kafka-#',
+  'log.dirs': '/data/kafka-#',
 };
 const LOCAL_ZOOKEEPER = { 'broker.id': '#', 'zookeeper.connect': 'localhost:2181', listeners: 'PLAINTEXT://:909#' };
 const ZOO = 'dataDir=/data\nclientPort=2181';
@@ -165,7 +165,7 @@ test.each<[string, Input, RegExp]>([
   ],
   ['shared-volume.yml', caseFiles('shared-volume.yml'), /kafka1, kafka2, kafka3\. They all keep their data in data,/],
   ['a volume above the image’s own log directory', withVolume('./data:/var/lib/kafka'), /in .\/data\/data,/],
-  ['one log directory on one machine', propertiesFiles({ ...LOCAL, 'log.dirs': '/tmp/logs/' }), /in \/tmp\/logs,/],
+  ['one log directory on one machine', propertiesFiles({ ...LOCAL, 'log.dirs': '/data/logs/' }), /in \/data\/logs,/],
   ['the default log directory on one machine', propertiesFiles(LOCAL_ZOOKEEPER), /in \/tmp\/kafka-logs,/],
   [
     'one port on one machine',
@@ -286,7 +286,7 @@ test.each<[string, Input, RegExp]>([
 
 test.each<[string, Input]>([
   ['three nodes on one machine', propertiesFiles(LOCAL)],
-  ['three brokers with ZooKeeper on one machine', propertiesFiles({ ...LOCAL_ZOOKEEPER, 'log.dirs': '/tmp/#' })],
+  ['three brokers with ZooKeeper on one machine', propertiesFiles({ ...LOCAL_ZOOKEEPER, 'log.dirs': '/data/#' })],
   ['one log directory on each of three machines', propertiesFiles({ ...KRAFT, 'log.dirs': '/data' })],
   [
     'three machines that each use their own ZooKeeper server as localhost',
