@@ -74,6 +74,8 @@ function play(run: OnCallRun, event: StressEvent): Symptom | null {
       run.issue({ type: 'start', machine: brokerHost(event.brokerId) });
       return observeCatchUp(run);
     case 'burst':
+      electPreferredLeaders(run);
+      run.runUntil(run.nowMs + FAILOVER_MS);
       return observeBurst(run);
   }
 }
@@ -145,8 +147,13 @@ function moveLeadersTo(run: OnCallRun, brokerId: number): void {
     run.issue({ type: 'alterPartitionReassignments', topic, partition, replicas: replicasLedBy(one, brokerId) });
   }
   run.runUntil(run.nowMs + REASSIGNMENT_MS);
-  for (const { topic, partition } of partitions)
-    run.issue({ type: 'electLeaders', electionType: 'PREFERRED', topic, partition });
+  electPreferredLeaders(run);
+}
+
+/** Otherwise, the controller's periodic check would change leaders at a time when no order may be lost or repeated. */
+function electPreferredLeaders(run: OnCallRun): void {
+  for (const { topic, partition, leader, replicas } of clusterImage(run.world).partitions)
+    if (leader !== replicas[0]) run.issue({ type: 'electLeaders', electionType: 'PREFERRED', topic, partition });
 }
 
 /** Rotates the replicas, so that the failure of each broker hands the partition to a different one. */
