@@ -39,6 +39,8 @@ const EVENTS: readonly StressEvent[] = [
 const REASSIGNMENT_MS = 1000;
 /** A failover takes about 10 seconds, and the ledger needs 5 more to notice a missing order. */
 const FAILOVER_MS = 20_000;
+/** Billing may reach an order that the failover has duplicated this much later. */
+const MAX_FAILOVER_BACKLOG_MS = 60_000;
 const OBSERVE_MS = 20_000;
 const MAX_CATCH_UP_MS = 120_000;
 /** Billing may start with a small backlog, and with little spare capacity it needs minutes for that. */
@@ -75,7 +77,7 @@ function play(run: OnCallRun, event: StressEvent): Symptom | null {
       return observeCatchUp(run);
     case 'burst':
       electPreferredLeaders(run);
-      run.runUntil(run.nowMs + FAILOVER_MS);
+      awaitFailover(run);
       return observeBurst(run);
   }
 }
@@ -100,19 +102,25 @@ function observeDelays(run: OnCallRun): Symptom | null {
 }
 
 /**
- * Returns what is wrong once the clients have had time to find the new leaders. Until then, only a failed order counts:
- * whether a change of leader loses or repeats one depends on acks and idempotence, which are compared separately.
+ * Returns what is wrong once the clients have found the new leaders, and billing has caught up. Until then, only a failed
+ * order counts: whether a change of leader loses or repeats one depends on acks and idempotence, which are
+ * compared separately.
  */
 function observeFailover(run: OnCallRun): Symptom | null {
   const { ledger } = run.monitor;
   const failedBefore = ledger.totals.failed;
-  run.runUntil(run.nowMs + FAILOVER_MS);
+  awaitFailover(run);
   if (ledger.totals.failed > failedBefore) return 'failed';
   const [settledMs, committedBefore] = [run.nowMs, ledger.committedCount];
   const damage = damageDuring(run, () => run.runUntil(settledMs + OBSERVE_MS));
   if (damage !== null) return damage;
   if (ledger.unsent.countBefore(settledMs) > 0) return 'writes';
   return ledger.committedCount > committedBefore ? null : 'commits';
+}
+
+function awaitFailover(run: OnCallRun): void {
+  run.runUntil(run.nowMs + FAILOVER_MS);
+  run.runUntil(run.nowMs + MAX_FAILOVER_BACKLOG_MS, commitOfCurrentOrders(run));
 }
 
 function observeCatchUp(run: OnCallRun): Symptom | null {
@@ -124,16 +132,20 @@ function observeCatchUp(run: OnCallRun): Symptom | null {
 
 /** Waits until billing has committed the burst. Until then, it may yet leave its group and bill a batch again. */
 function observeBurst(run: OnCallRun): Symptom | null {
-  const { ledger } = run.monitor;
   const damageWhileSending = damageDuring(run, () => sendBurst(run));
+  const isCommitted = commitOfCurrentOrders(run);
+  const damage = damageWhileSending ?? damageDuring(run, () => run.runUntil(run.nowMs + MAX_BACKLOG_MS, isCommitted));
+  return damage ?? (isCommitted() ? null : 'delayed');
+}
+
+/** Returns a test of whether billing has committed the orders that the leaders have now. */
+function commitOfCurrentOrders(run: OnCallRun): () => boolean {
   const leaders = leadersOf(runningBrokers(run.world));
   const ends = partitionsOfOrders(run).map(({ key, partition }) => ({
     partition,
-    offset: required(leaders.get(key), `a leader of ${key}`).log.logEndOffset,
+    offset: leaders.get(key)?.log.logEndOffset ?? 0,
   }));
-  const isCommitted = (): boolean => ends.every(({ partition, offset }) => ledger.committedOffset(partition) >= offset);
-  const damage = damageWhileSending ?? damageDuring(run, () => run.runUntil(run.nowMs + MAX_BACKLOG_MS, isCommitted));
-  return damage ?? (isCommitted() ? null : 'delayed');
+  return () => ends.every(({ partition, offset }) => run.monitor.ledger.committedOffset(partition) >= offset);
 }
 
 function partitionsOfOrders({ world }: OnCallRun): readonly PartitionImage[] {
