@@ -43,7 +43,7 @@ export function importCluster(described: DescribedCluster, options: { readonly w
   const { mode } = nodes;
   const { declared } = cluster;
   const realRelease = realReleaseOf(declared, mode);
-  const start = checkStart(declared, realRelease);
+  const start = checkStart(declared, realRelease, nodes.brokers.length);
   notes.push(...start.problems.map((problem) => problem.note), ...start.releaseAssumptions, ...start.otherNotes);
   const compose = declared.compose === undefined ? null : importContainers(declared.compose, nodes, start);
   if (compose !== null) notes.push(...compose.notes, NOTES.securityAssumed());

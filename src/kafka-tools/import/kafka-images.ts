@@ -121,7 +121,8 @@ export function environmentConfigs(
   const variables = Object.entries(environment).flatMap(([variable, value]) => {
     const [, prefix, suffix] =
       /^KAFKA_(CFG_)?(.+)/.exec(isLenient ? variable.replace(BARE_VARIABLE, 'KAFKA_') : variable) ?? [];
-    const name = suffix?.toLowerCase().replaceAll('_', '.');
+    // Two underscores stand for one, and three for a hyphen (KafkaDockerWrapper).
+    const name = suffix?.toLowerCase().replaceAll('_', '.').replaceAll('...', '-').replaceAll('..', '_');
     if (name === undefined || name === 'create.topics') return [];
     const isTaken =
       prefix === undefined

@@ -20,6 +20,23 @@ import {
 const APACHE = 'apache/kafka:4.4.0';
 const MAP = 'listener.security.protocol.map';
 const SASL_MAP = 'PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT';
+const NAMED = { 'inter.broker.listener.name': 'PLAINTEXT' };
+const MECHANISM = 'sasl.mechanism.inter.broker.protocol';
+const SASL = { ...NAMED, [MAP]: SASL_MAP, [MECHANISM]: 'PLAIN' };
+const ENABLED = 'sasl.enabled.mechanisms';
+const SASL_SSL = {
+  listeners: 'SASL_SSL://:9092,CONTROLLER://:9093',
+  'advertised.listeners': 'SASL_SSL://k#:9092',
+  'security.inter.broker.protocol': 'SASL_SSL',
+  [MAP]: 'SASL_SSL:SASL_SSL,CONTROLLER:SSL',
+  [MECHANISM]: 'PLAIN',
+};
+const CONTROLLER_SASL = {
+  [MAP]: 'PLAINTEXT:PLAINTEXT,CONTROLLER:SASL_PLAINTEXT',
+  [`listener.name.controller.${ENABLED}`]: 'PLAIN',
+  'sasl.mechanism.controller.protocol': 'PLAIN',
+};
+const TLS_MAP = { [MAP]: 'PLAINTEXT:SSL,CONTROLLER:SSL' };
 const AUTHORIZER = { 'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer' };
 const REPORTER = { CLUSTER_ID, 'metric.reporters': 'io.confluent.metrics.reporter.ConfluentMetricsReporter' };
 
@@ -53,10 +70,13 @@ const FORMS: Readonly<Record<string, (settings: Settings, ofLast?: Settings) => 
 describe.each(Object.entries(FORMS))('servers that are given as %s', (_, formOf) => {
   test.each<Settings>([
     {},
-    { [MAP]: SASL_MAP, 'sasl.enabled.mechanisms': 'PLAIN', 'sasl.mechanism.inter.broker.protocol': 'PLAIN' },
+    { ...SASL, [ENABLED]: 'PLAIN' },
+    { ...SASL, [`listener.name.plaintext.${ENABLED}`]: 'PLAIN' },
+    { ...SASL_SSL, [`listener.name.sasl_ssl.${ENABLED}`]: 'PLAIN' },
+    CONTROLLER_SASL,
     { ...AUTHORIZER, 'super.users': 'User:admin;User:ANONYMOUS' },
     { ...AUTHORIZER, 'allow.everyone.if.no.acl.found': 'true' },
-    { ...AUTHORIZER, [MAP]: 'PLAINTEXT:SSL,CONTROLLER:SSL' },
+    { ...AUTHORIZER, ...NAMED, ...TLS_MAP },
   ])('start with %o', (settings) => {
     expect(startFindings(formOf({ ...KRAFT, ...settings }))).toBe('');
   });
@@ -87,11 +107,34 @@ describe.each(Object.entries(FORMS))('servers that are given as %s', (_, formOf)
     [{ 'broker.id': '7' }, /node.id and broker.id differ/],
     [{ 'process.roles': 'controller', 'advertised.listeners': undefined }, /only contain KRaft controller listeners/],
     [{ 'num.io.threads': '0' }, /num.io.threads/],
-    [{ [MAP]: SASL_MAP, 'sasl.enabled.mechanisms': 'PLAIN' }, /must be one of sasl.enabled.mechanisms/],
+    [{ ...SASL, [ENABLED]: 'PLAIN', [MECHANISM]: undefined }, /must be one of sasl.enabled.mechanisms/],
+    [{ ...SASL, [ENABLED]: 'plain' }, /must be one of sasl.enabled.mechanisms/],
+    [{ ...SASL, [`listener.name.controller.${ENABLED}`]: 'PLAIN' }, /must be one of sasl.enabled.mechanisms/],
+    [
+      { ...SASL, [ENABLED]: 'PLAIN', [`listener.name.plaintext.${ENABLED}`]: 'GSSAPI' },
+      /must be one of listener.name.plaintext.sasl.enabled.mechanisms/,
+    ],
+    [{ ...SASL_SSL, [`listener.name.sasl.ssl.${ENABLED}`]: 'PLAIN' }, /must be one of sasl.enabled.mechanisms/],
     [{ 'authorizer.class.name': 'kafka.security.authorizer.AclAuthorizer' }, /AclAuthorizer needs ZooKeeper/],
   ])('do not start with %o', (settings, reason) => {
     const broken = startFindings(formOf({ ...KRAFT, ...settings })).match(/^broken: These servers do not start.*/gm);
     expect(broken).toEqual([expect.stringMatching(reason)]);
+  });
+
+  test.each([undefined, 'SCRAM-SHA-256'])('form no cluster if one has the controller mechanism %s', (mechanism) => {
+    const input = formOf({ ...KRAFT, ...CONTROLLER_SASL }, { 'sasl.mechanism.controller.protocol': mechanism });
+    expect(startFindings(input)).toMatch(/^broken: .*sasl.mechanism.controller.protocol.* listener.name.controller/);
+  });
+
+  test.each<Settings>([
+    TLS_MAP,
+    { ...TLS_MAP, 'security.inter.broker.protocol': 'PLAINTEXT' },
+    { [MAP]: SASL_MAP, [ENABLED]: 'PLAIN' },
+    { [MAP]: SASL_MAP, [ENABLED]: 'PLAIN', [MECHANISM]: 'PLAIN' },
+  ])('start, but connect with a protocol that their listener does not have, with %o', (settings) => {
+    expect(startFindings(formOf({ ...KRAFT, ...settings }))).toMatch(
+      /^broken: No working cluster .* Set inter.broker.listener.name=PLAINTEXT/,
+    );
   });
 
   test.each<[Settings, RegExp]>([
@@ -123,6 +166,36 @@ describe.each(Object.entries(FORMS))('servers that are given as %s', (_, formOf)
   ])('do not pass if one of them has %o', (ofLast) => {
     expect(startFindings(formOf(KRAFT, ofLast))).toMatch(/^(?:broken|unread): /);
   });
+});
+
+describe('one file whose inter-broker listener has another protocol than its name', () => {
+  const findingsOf = (settings: Settings): string =>
+    startFindings({ 'server.properties': propertiesText({ ...settings, ...TLS_MAP }, 1) });
+
+  test('passes for the only broker of a KRaft cluster', () => {
+    const alone = { 'controller.quorum.voters': '1@k1:9093', 'offsets.topic.replication.factor': '1' };
+    expect(findingsOf({ ...KRAFT, ...alone })).toBe('');
+  });
+
+  test('fails if its voters are further brokers', () => {
+    expect(findingsOf(KRAFT)).toMatch(/^broken: .* Set inter.broker.listener.name/);
+  });
+
+  test('fails with ZooKeeper, where the controller connects to its own broker', () => {
+    expect(findingsOf(ZOOKEEPER_MODE)).toMatch(/^broken: .* Set inter.broker.listener.name/);
+  });
+});
+
+test('the inter-broker protocol is also checked in an image that adds to the sample file', () => {
+  const findingsOf = (settings: Settings): string =>
+    startFindings(
+      compose({
+        z1: { image: 'wurstmeister/zookeeper' },
+        ...servicesOf('k', 'wurstmeister/kafka', { ...ZOOKEEPER_MODE, 'zookeeper.connect': 'z1:2181', ...settings }),
+      }),
+    );
+  expect(findingsOf(TLS_MAP)).toMatch(/^broken: .* Set inter.broker.listener.name/);
+  expect(findingsOf({ ...TLS_MAP, ...NAMED })).toBe('');
 });
 
 const LOCAL: Settings = {

@@ -34,9 +34,10 @@ export interface ServerStart {
 
 /**
  * Checks that the servers start and form one cluster, whatever files describe them. `release` has the valid values of
- * their configs. Only a Compose file's networks are left to `importContainers`.
+ * their configs, and `brokerCount` includes the brokers that have no file. Only a Compose file's networks are left to
+ * `importContainers`.
  */
-export function checkStart(declared: DeclaredCluster, release: Release): ServerStart {
+export function checkStart(declared: DeclaredCluster, release: Release, brokerCount: number): ServerStart {
   const servers = startingServersOf(declared);
   const shared = sharedConfigsOf(declared);
   const sharedProblem = configProblem(shared, release);
@@ -48,7 +49,7 @@ export function checkStart(declared: DeclaredCluster, release: Release): ServerS
     () => ensembleProblems(servers, declared),
     () => clusterProblems(servers),
     () => routeProblems(servers, declared),
-    () => securityProblems(servers, declared),
+    () => securityProblems(servers, declared, brokerCount),
     () => startOrderProblems(servers),
   ]);
   const withListeners = declared.nodes.some(({ origin }) => origin !== undefined) ? servers : [shared];

@@ -83,8 +83,10 @@ export const startWordsEn = {
     `They listen on ${address}, which the servers on other machines cannot reach. Leave that listener’s host empty.`,
   decoratedValue: (name: string) =>
     `${name} has a comment or quotes, which are a part of the value in a properties file. Remove them.`,
-  mechanismNotEnabled:
-    'sasl.mechanism.inter.broker.protocol, which is GSSAPI by default, must be one of sasl.enabled.mechanisms.',
+  mechanismNotEnabled: (config: string, enabledConfig: string) =>
+    `${config}, which is GSSAPI by default, must be one of ${enabledConfig}. The names are case-sensitive.`,
+  wrongInterBrokerProtocol: (used: string, expected: string) =>
+    `Brokers connect to the listener ${used} with the protocol ${used}, but listener.security.protocol.map makes it expect ${expected}. Set inter.broker.listener.name=${used}, and leave security.inter.broker.protocol unset.`,
   anonymousDenied:
     'The controller listener is PLAINTEXT, so the authorizer sees every server as User:ANONYMOUS and denies its requests. Use authentication, or add that user to super.users.',
   zooKeeperAuthorizer:

@@ -72,8 +72,10 @@ export const startWordsKo: typeof startWordsEn = {
     `리스너를 ${address} 주소에 열어서 다른 머신의 서버가 접속할 수 없습니다. 그 리스너의 호스트를 비워 두세요.`,
   decoratedValue: (name) =>
     `${name} 값에 주석이나 따옴표가 있는데, properties 파일에서는 이것도 값의 일부입니다. 지우세요.`,
-  mechanismNotEnabled:
-    'sasl.mechanism.inter.broker.protocol 값(기본값 GSSAPI)이 sasl.enabled.mechanisms에 있어야 합니다.',
+  mechanismNotEnabled: (config, enabledConfig) =>
+    `${config} 값(기본값 GSSAPI)이 ${enabledConfig} 목록에 있어야 합니다. 대소문자를 구분합니다.`,
+  wrongInterBrokerProtocol: (used, expected) =>
+    `브로커는 ${used} 리스너에 ${used} 프로토콜로 접속하는데, listener.security.protocol.map에서 그 리스너의 프로토콜은 ${expected}입니다. inter.broker.listener.name=${used} 설정을 추가하고 security.inter.broker.protocol 설정은 빼세요.`,
   anonymousDenied:
     '컨트롤러 리스너가 PLAINTEXT라서 authorizer가 모든 서버를 User:ANONYMOUS로 보고 요청을 거부합니다. 인증을 쓰거나 그 사용자를 super.users에 추가하세요.',
   zooKeeperAuthorizer:

@@ -74,7 +74,7 @@ export function servicesOf(letter: string, image: string, settings: Settings, op
   const { ids = IDS, ofLast = {}, service = {} } = options;
   const prefix = image.startsWith('bitnami') ? 'KAFKA_CFG_' : 'KAFKA_';
   const variableOf = (name: string): string =>
-    /^[a-z]/.test(name) ? prefix + name.toUpperCase().replaceAll('.', '_') : name;
+    /^[a-z]/.test(name) ? prefix + name.toUpperCase().replaceAll('_', '__').replaceAll('.', '_') : name;
   return Object.fromEntries(
     ids.map((id) => {
       const own = Object.entries({ ...settings, ...(id === ids.at(-1) ? ofLast : {}) });

@@ -4,6 +4,7 @@ import { required } from '../../../engine/kernel/assert.ts';
 import { SERVICES, type DrillRow, type Service } from '../../../simulation/drill/drill-result.ts';
 import { runProgram } from '../java-process.ts';
 import { difference, printLine, type Checks } from '../report.ts';
+import { checkInterBrokerProtocol } from './protocol-check.ts';
 import { NODE_IDS, RealCluster, type Roles } from './real-cluster.ts';
 import { checkServerStart } from './start-check.ts';
 
@@ -50,6 +51,7 @@ interface DrillReport {
 /** Compares the drill's verdicts on each case with what happens to a real cluster that was started from the same files. */
 export async function checkDrill(folder: string, checks: Checks): Promise<void> {
   for (const release of ['3.9', '4.4'] as const) await checkServerStart(release, folder, checks);
+  await checkInterBrokerProtocol(folder, checks);
   for (const [name, victims] of Object.entries(VICTIMS)) {
     const caseFolder = join(import.meta.dirname, 'cases', name);
     const { baseline, failures } = runDrill(caseFolder);

@@ -5,7 +5,7 @@ import { propertiesText, startFindings, type Settings } from '../../../kafka-too
 import { validateWithKafka } from '../listeners/validation-check.ts';
 import type { Checks } from '../report.ts';
 
-const FILE_COUNT = 1500;
+const FILE_COUNT = 3000;
 const BROKER = 'PLAINTEXT://:9092';
 const CONTROLLER = 'CONTROLLER://:9093';
 const QUORUM = { 'node.id': '1', 'controller.listener.names': 'CONTROLLER', 'controller.quorum.voters': '1@a:9093' };
@@ -35,9 +35,21 @@ const COMMON_CHANGES = [
     'A:SSL,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT',
     'PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT',
   ]),
-  ...changesOf('sasl.enabled.mechanisms', ['PLAIN', 'GSSAPI,PLAIN']),
-  ...changesOf('sasl.mechanism.inter.broker.protocol', ['PLAIN']),
 ];
+
+/** These matter only in combination, so they are drawn apart from the other changes. */
+const SASL_SETTINGS: fc.Arbitrary<Settings> = fc.record({
+  'listener.security.protocol.map': fc.constantFrom(
+    'PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT',
+    'PLAINTEXT:PLAINTEXT,CONTROLLER:SASL_PLAINTEXT',
+  ),
+  'inter.broker.listener.name': fc.constantFrom(undefined, 'PLAINTEXT', 'PLAINTEXT'),
+  'security.inter.broker.protocol': fc.constantFrom(undefined, undefined, undefined, 'PLAINTEXT', 'SASL_PLAINTEXT'),
+  'sasl.mechanism.inter.broker.protocol': fc.constantFrom(undefined, 'PLAIN', 'plain'),
+  'sasl.enabled.mechanisms': fc.constantFrom(undefined, 'PLAIN', 'GSSAPI, PLAIN'),
+  'listener.name.plaintext.sasl.enabled.mechanisms': fc.constantFrom(undefined, 'PLAIN', 'SCRAM-SHA-256'),
+  'listener.name.controller.sasl.enabled.mechanisms': fc.constantFrom(undefined, 'PLAIN'),
+});
 
 const CHANGES: Readonly<Record<Release, readonly Change[]>> = {
   '3.9': [
@@ -66,7 +78,10 @@ const CHANGES: Readonly<Record<Release, readonly Change[]>> = {
 export async function checkServerStart(release: Release, folder: string, checks: Checks): Promise<void> {
   const drawn = fc.tuple(
     fc.constantFrom(...SOUND[release]),
-    fc.array(fc.constantFrom(...CHANGES[release]), { maxLength: 3 }),
+    fc.oneof(
+      fc.array(fc.constantFrom(...CHANGES[release]), { maxLength: 3 }),
+      SASL_SETTINGS.map((settings) => Object.entries(settings)),
+    ),
   );
   const samples = fc.sample(drawn, { seed: 1, numRuns: FILE_COUNT, unbiased: true });
   const texts = [
