@@ -155,10 +155,9 @@ function memberOf(
     name,
     process,
     status,
-    partitions:
-      status === 'removed'
-        ? []
-        : partitions.toSorted((a, b) => parsePartitionName(a.key).partition - parsePartitionName(b.key).partition),
+    partitions: isRemoved(consumer, group)
+      ? []
+      : partitions.toSorted((a, b) => parsePartitionName(a.key).partition - parsePartitionName(b.key).partition),
     waitingCount: application.processingMs > 0 ? application.waitingCount : 0,
     isSlow: application.processingMs >= SLOW_MS,
     blockedAt: application.blockedAt,
@@ -175,15 +174,7 @@ function statusOf(consumer: ConsumerView, group: GroupView | undefined): MemberS
   if (isDown(consumer) && isListed) return 'missing';
   if (consumer.processor?.step === 'fenced') return 'fenced';
   if (process === 'running' && application.status === 'closing') return 'stopping';
-  const isSubscribed = member !== null && (member.memberId !== '' || member.rejoinReason !== null);
-  if (
-    process !== 'stopping' &&
-    isSubscribed &&
-    positions.length > 0 &&
-    !isListed &&
-    typeof group?.coordinator === 'number'
-  )
-    return 'removed';
+  if (isRemoved(consumer, group)) return 'removed';
   if (process !== 'running') return process;
   if (application.isPaused) return 'paused';
   if (positions.length > 0) return 'reading';
@@ -191,4 +182,11 @@ function statusOf(consumer: ConsumerView, group: GroupView | undefined): MemberS
   if (!isListed) return 'joining';
   const isAwaiting = group.members.some((one) => one.host === host && one.assignment.length > 0);
   return member.state !== 'STABLE' || isRebalancing(group) || isAwaiting ? 'rebalancing' : 'idle';
+}
+
+/** Returns whether a consumer still has positions although the coordinator no longer lists it, even while it closes. */
+function isRemoved({ host, member, positions }: ConsumerView, group: GroupView | undefined): boolean {
+  const isSubscribed = member !== null && (member.memberId !== '' || member.rejoinReason !== null);
+  const isUnlisted = typeof group?.coordinator === 'number' && group.members.every((one) => one.host !== host);
+  return isSubscribed && positions.length > 0 && isUnlisted;
 }

@@ -103,9 +103,9 @@ function transactionActions(
 function pauseActions(
   playground: Playground,
   { clients }: PanelDictionary,
-  { host, process, share, application: { isPaused } }: ConsumerView,
+  { host, process, share, application: { isPaused, status } }: ConsumerView,
 ): readonly ActionDraft[] {
-  if (process !== 'running') return [];
+  if (process !== 'running' || status === 'closing') return [];
   const press = (): void =>
     sendCommands(playground, [{ type: isPaused ? 'resumeConsumer' : 'pauseConsumer', client: host }]);
   // KafkaShareConsumer has no pause(): its application just stops polling.

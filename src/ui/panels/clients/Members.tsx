@@ -70,7 +70,7 @@ function Member({ consumer, group }: { readonly consumer: ConsumerView; readonly
         <button
           type="button"
           className="btn icon small"
-          disabled={!runs}
+          disabled={!runs || application.status === 'closing'}
           aria-label={`${application.isPaused ? clients.resume : clients.pause} ${host}`}
           title={application.isPaused ? clients.resumeHint : clients.pauseHint}
           {...guard('clients')}
