@@ -19,6 +19,8 @@ export interface MachineView {
   readonly exitCode: number | null;
   /** Whether the supervisor is about to restart the failed process. */
   readonly willRestart: boolean;
+  /** Whether a server was paused during its shutdown. */
+  readonly stopsWhenResumed: boolean;
   /** The ports on which the process listens. */
   readonly ports: readonly number[];
   /** The size of the files, rounded up to a whole block. */

@@ -1,3 +1,4 @@
+import type { ProcessSlot } from '../../engine/machine/contract.ts';
 import type { Runner } from '../../engine/machine/runner.ts';
 import type { ProcessView } from '../view.ts';
 import type { ProcessState } from '../../engine/machine/process-kinds.ts';
@@ -18,6 +19,11 @@ export function processOf(runner: Runner): ProcessView {
     case 'off':
       return 'stopped';
   }
+}
+
+/** Returns whether a server was paused during its shutdown. */
+export function stopsWhenResumed({ status, state }: ProcessSlot): boolean {
+  return status === 'paused' && isStopping(state);
 }
 
 function isStopping(state: ProcessState | null): boolean {

@@ -5,6 +5,7 @@ import type { World } from '../../engine/world/world-state.ts';
 import type { MachineView } from '../machines-view.ts';
 import { memoize } from '../memoize.ts';
 import { diskOf } from '../replica-rows.ts';
+import { stopsWhenResumed } from './process-view.ts';
 
 const BLOCK_BYTES = 4096;
 
@@ -23,6 +24,7 @@ const machineRow = memoize((runner: Runner, { power, process, disk }: MachineSta
     statusSinceUs,
     exitCode,
     willRestart: exitCode !== null && isFailure(exitCode) && restartsLeft > 0,
+    stopsWhenResumed: stopsWhenResumed(process),
     ports: listening,
     usedBytes: Math.ceil((flushedBytes + dirtyBytes) / BLOCK_BYTES) * BLOCK_BYTES,
     diskFaults: faults,

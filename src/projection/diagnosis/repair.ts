@@ -25,7 +25,7 @@ export interface Repair {
   readonly steps: readonly { readonly action: RepairAction; readonly hosts: readonly HostName[] }[];
   /** The brokers that the goal depends on. */
   readonly brokerIds: readonly BrokerId[];
-  /** The needed machines that are shutting down. The repair cannot begin until they have stopped. */
+  /** The needed machines that are shutting down, even if paused. The repair cannot begin until they have stopped. */
   readonly stopping: readonly HostName[];
   /** Whether the steps may end without a leader, because the controller passes over a broker with a new disk. */
   readonly mayNeedElection: boolean;
@@ -109,19 +109,24 @@ function planRepair(view: View, { key }: PartitionView, goal: Repair['goal'], id
     }),
     brokerIds: brokers.map(({ brokerId }) => brokerId),
     mayNeedElection: goal === 'leader' && brokers.some(({ registration }) => registration?.hasNewDisk === true),
-    stopping: machines.flatMap(({ process, host }) => (process === 'stopping' ? [host] : [])),
+    stopping: machines.filter((machine) => isStopping(view, machine)).map(({ host }) => host),
   };
 }
 
 /** Returns the majority of the voters that takes the fewest actions to bring together. */
-function serversForQuorum({ quorum, links }: View): readonly QuorumServerView[] {
+function serversForQuorum(view: View): readonly QuorumServerView[] {
+  const { quorum, links } = view;
   const voters = quorum.servers.filter(({ isObserver }) => isObserver !== true);
   const cutCount = ({ host }: Machine): number => voters.filter((other) => isCut(links, host, other.host)).length;
   return cheapest(
     voters.filter(({ hasLostVote }) => hasLostVote !== true),
     Math.floor(voters.length / 2) + 1,
-    (server) => (server.process === 'stopping' ? 3 : processSteps(server).length) + cutCount(server) / voters.length,
+    (server) => (isStopping(view, server) ? 3 : processSteps(server).length) + cutCount(server) / voters.length,
   );
+}
+
+function isStopping({ machines }: View, { host, process }: Machine): boolean {
+  return process === 'stopping' || machines.some((machine) => machine.host === host && machine.stopsWhenResumed);
 }
 
 function processSteps(machine: Machine): Step[] {

@@ -14,6 +14,8 @@ import { topicActions } from './topic-actions.ts';
 /** Something that a learner can do now. */
 export interface Action {
   readonly id: string;
+  /** Whether only a panel has its control, and so shows its result. */
+  readonly isInPanel?: boolean;
   perform(prng: Prng): void;
 }
 

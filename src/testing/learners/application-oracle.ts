@@ -63,6 +63,22 @@ export function duplicateCountOf(oracle: Oracle, topic: string): number | null {
   return values.length - new Set(values).size;
 }
 
+/**
+ * Returns how many records of a topic can be second copies: those with the value of an earlier record in their partition,
+ * and those that compaction or retention has removed since.
+ */
+export function maxDuplicateCount(oracle: Oracle, topic: string): number {
+  return oracle.image.partitions
+    .filter((row) => row.topic === topic)
+    .map(({ key }) => {
+      const records = [...(storedRecords(oracle, key) ?? [])];
+      const { highWatermark } = oracle.logs(key);
+      const removedCount = highWatermark - records.filter(([offset]) => offset < highWatermark).length;
+      return removedCount + records.length - new Set(records.map(([, { value }]) => value)).size;
+    })
+    .reduce((sum, count) => sum + count, 0);
+}
+
 /** One time that a member processed a record. */
 interface Processing {
   readonly group: string;

@@ -5,6 +5,7 @@ import {
   consumerOn,
   hasServerFault,
   lastCommit,
+  maxDuplicateCount,
   positionOf,
   processings,
   storedRecords,
@@ -50,22 +51,6 @@ function coversEveryPartition(oracle: Oracle, topic: string, groupId: string, la
   const total = lags.reduce((sum, one) => sum + one, 0);
   // A read_committed consumer counts up to the last stable offset, and only the learners' output topics have one.
   return topic === TOPIC ? lag === total : lag <= total;
-}
-
-/**
- * Returns how many records of a topic can be second copies: those with the value of an earlier record in their partition,
- * and those that compaction or retention has removed since.
- */
-function maxDuplicateCount(oracle: Oracle, topic: string): number {
-  return oracle.image.partitions
-    .filter((row) => row.topic === topic)
-    .map(({ key }) => {
-      const records = [...(storedRecords(oracle, key) ?? [])];
-      const { highWatermark } = oracle.logs(key);
-      const removedCount = highWatermark - records.filter(([offset]) => offset < highWatermark).length;
-      return removedCount + records.length - new Set(records.map(([, { value }]) => value)).size;
-    })
-    .reduce((sum, count) => sum + count, 0);
 }
 
 /** Statements about applications, anywhere on the page except in Why?. */

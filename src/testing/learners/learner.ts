@@ -134,6 +134,7 @@ class Learner {
     if (
       issued !== undefined &&
       !isDeepStrictEqual(issued.command, before.command?.command) &&
+      action.isInPanel !== true &&
       !hasOwnResult(issued.command)
     )
       check(

@@ -63,9 +63,14 @@ export class Oracle {
   /** Returns the elected leader if it is running and acts as the leader, otherwise null. */
   workingLeader(key: string): number | null {
     const leader = this.partition(key)?.leader ?? -1;
-    return leader >= 0 && this.status(leader) === 'running' && this.replica(key, leader)?.role.kind === 'leader'
-      ? leader
-      : null;
+    return leader >= 0 && this.hasStarted(leader) && this.replica(key, leader)?.role.kind === 'leader' ? leader : null;
+  }
+
+  /** A KRaft broker opens its port when a heartbeat response says that it is unfenced. It may be a leader just before that. */
+  private hasStarted(brokerId: number): boolean {
+    const process = this.runner(brokerId).state.process.state;
+    const awaitsResponse = process?.kind === 'kraft' && process.state.brokerServer?.lifecycle.state === 'RECOVERY';
+    return this.status(brokerId) === 'running' && !awaitsResponse;
   }
 
   acceptsWrites(key: string): boolean {

@@ -213,7 +213,7 @@ function waitsAreExplained({ narrator, status, level }: Screen, { oracle, key }:
     check(/waiting for|cannot|unavailable|acks=all/.test(text), 'stalled commits are reported', text);
   if (/^(?:All|You|Broker)[^.]*\. The partition is unavailable|^\S+ has no leader and/.test(narrator))
     check(
-      /To get a leader|To restore the quorum|unavailable until|(?:will|would) elect|are electing|Waiting for/.test(
+      /To get a leader|To restore the quorum|unavailable until|(?:will|would) elect|are electing|Waiting for|shutdown can finish/.test(
         narrator,
       ),
       'an outage says what it waits for',

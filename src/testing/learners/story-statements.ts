@@ -1,6 +1,6 @@
 import { mapGet } from '../../engine/kernel/persistent-map.ts';
 import { producerInProcess } from '../../engine/machine/process-kinds.ts';
-import { consumerOn, duplicateCountOf, hasServerFault, storedRecords } from './application-oracle.ts';
+import { consumerOn, hasServerFault, maxDuplicateCount, storedRecords } from './application-oracle.ts';
 import type { Oracle } from './oracle.ts';
 import { numbersIn, type Statement } from './statements.ts';
 
@@ -102,6 +102,6 @@ export const STORY_STATEMENTS: readonly Statement[] = [
   ],
   [
     /retried, and (\d+) records were stored twice/g,
-    ({ oracle }, count) => hasServerFault(oracle) || +count <= (duplicateCountOf(oracle, 'orders') ?? Infinity),
+    ({ oracle }, count) => hasServerFault(oracle) || +count <= maxDuplicateCount(oracle, 'orders'),
   ],
 ];

@@ -42,6 +42,7 @@ export const SHARE_ACTION_WEIGHTS: typeof TOPIC_ACTION_WEIGHTS = [
 
 interface TopicAction {
   readonly id: string;
+  readonly isInPanel?: boolean;
   perform(prng: Prng): void;
 }
 
@@ -84,7 +85,9 @@ export function topicActions(playground: Playground): readonly TopicAction[] {
       : []),
     ...readers.map(({ id }) => {
       const others = COMMIT_POLICIES.filter((policy) => policy !== commitPolicyOf(view, id));
-      return sending(`commit policy ${id}`, (prng) => setCommitPolicy(view, id, pick(prng, others)));
+      // The card of a group that reads a processor's output has no commit menu.
+      const isInPanel = sections.some((one) => one.role === 'output' && one.readers.some((reader) => reader.id === id));
+      return { ...sending(`commit policy ${id}`, (prng) => setCommitPolicy(view, id, pick(prng, others))), isInPanel };
     }),
     ...marks
       .filter(({ canReset }) => canReset)

@@ -191,3 +191,14 @@ test('compaction and retention are reported without byte counts', async () => {
   expect(headlines).toContain('The log cleaner compacted orders-0.');
   expect(headlines.join()).not.toMatch(/\d B|has 1 partition/);
 });
+
+test.each(['kraft', 'zookeeper'] as const)('the advice lets a paused broker finish its shutdown (%s)', async (mode) => {
+  const page = await visit('replicas', 'default', mode);
+  for (const type of ['stopProcess', 'pauseProcess'] as const)
+    await page.play(0.2, { type, machine: 'b2' }, { type, machine: 'b3' });
+  await page.play(35);
+  expect(page.detail()).toContain('First resume broker 2, so that the shutdown can finish.');
+  // With ZooKeeper, its ControlledShutdown request first has to time out.
+  await page.play(45, { type: 'resumeProcess', machine: 'b2' });
+  expect(page.detail()).toContain('To accept them again, restart broker 2.');
+});

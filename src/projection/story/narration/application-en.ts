@@ -167,5 +167,5 @@ export const applicationEn = {
   storedTwice: (host: string, count: number) =>
     `${host} retried, and ${count === 1 ? 'the record was' : `${count} records were`} stored twice.`,
   storedTwiceDetail: (partition: number, first: number, second: number) =>
-    `Without idempotence, a retry looks like a new batch. The batch is at offset ${first} of partition ${partition}, and again at ${second}.`,
+    `Without idempotence, a retry looks like a new batch. The batch was stored at offset ${first} of partition ${partition}, and again at ${second}.`,
 };

@@ -179,6 +179,8 @@ function describeSteps(repair: Repair, view: View, strings: Strings['repair']): 
       others.filter((host) => controllerIdOf(servers, host) === null),
     );
   };
+  const paused = view.machines.filter(({ host, status }) => status === 'paused' && repair.stopping.includes(host));
+  if (paused.length > 0) return strings.resumeShutdown(namesOf(paused.map(({ host }) => host)));
   if (repair.stopping.length > 0) return strings.awaitsShutdown(namesOf(repair.stopping));
   if (repair.steps.length > 0)
     return strings.advice(

@@ -83,6 +83,7 @@ export const situationEn = {
         ...(controllerIds.length === 0 ? [] : [brokers(controllerIds, 'controller')]),
         ...(brokerIds.length === 0 ? [] : [brokers(brokerIds)]),
       ]),
+    resumeShutdown: (names: string) => `First resume ${names}, so that the shutdown can finish.`,
     awaitsShutdown: (names: string) => `Waiting for ${names} to shut down.`,
     awaitsBrokers: (ids: readonly number[]) => `Waiting for ${brokers(ids)} to rejoin the cluster.`,
     newDisk: 'With a new disk, you may then have to run an election.',

@@ -77,6 +77,7 @@ export const situationKo: typeof situationEn = {
         ...controllerIds.map((id) => `컨트롤러 ${id}`),
         ...(brokerIds.length === 0 ? [] : [brokers(brokerIds)]),
       ].join(', '),
+    resumeShutdown: (names) => `종료를 마칠 수 있도록 먼저 ${names}의 실행을 재개하세요.`,
     awaitsShutdown: (names) => `${names}의 종료를 기다리는 중입니다.`,
     awaitsBrokers: (ids) => `${brokers(ids, '(이)가')} 클러스터에 다시 합류하기를 기다리는 중입니다.`,
     newDisk: '디스크가 바뀌어 그 뒤 선출을 직접 실행해야 할 수도 있습니다.',
