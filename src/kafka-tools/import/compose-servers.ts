@@ -10,7 +10,7 @@ import { isBefore } from './kafka-version.ts';
 import { optionConfigs } from './read-service-commands.ts';
 import { decoratedNames } from './read-settings.ts';
 import type { Mount } from './script-files.ts';
-import type { ZooKeeperServer } from './zookeeper-images.ts';
+import type { UsedZooKeepers } from './used-zookeepers.ts';
 
 export const START_SCRIPT = /kafka-server-start|start-kafka|docker\/run|\/run\.sh/;
 const SERVER_FILE = /\/[\w.-]*(?:server|kafka|broker|controller)[\w.-]*\.properties$/;
@@ -39,7 +39,7 @@ export interface Server {
 export interface ComposeCluster {
   readonly services: readonly Service[];
   readonly servers: readonly Server[];
-  readonly zooKeepers: readonly ZooKeeperServer[];
+  readonly zooKeepers: UsedZooKeepers;
   /** The notes on servers that are missing, or whose configs were not read. */
   readonly unread: readonly ImportNote[];
 }

@@ -1,5 +1,6 @@
 import type { MemberSpec } from '../../engine/networks/network.ts';
 import { isIpAddress, isLoopback, isWildcard } from '../../engine/networks/route.ts';
+import type { Networking } from './compose-networking.ts';
 import type { Service } from './compose-services.ts';
 import { UNSET } from './variables.ts';
 
@@ -14,21 +15,17 @@ export function resolveService(
   from: Service,
   host: string,
 ): Service | 'loopback' | 'gateway' | 'outside' | 'unknown' {
-  const { hosts, networks, knowsOtherNames } = from.networking;
-  const name = (hosts.findLast(([alias]) => alias === host.toLowerCase())?.[1] ?? host).toLowerCase();
+  const { knowsOtherNames } = from.networking;
+  const name = nameBehind(from, host);
   if (name === 'host-gateway') return 'gateway';
   if (isLoopback(name) || isWildcard(name)) return 'loopback';
-  const visibleNames = ({ names, networking }: Service): readonly string[] =>
-    networking.networks
-      .filter((one) => networks.some((own) => own.name === one.name))
-      .flatMap(({ aliases }) => [...names, ...aliases].map((one) => one.toLowerCase()));
-  const found = [from, ...services].find((one) => visibleNames(one).includes(name));
+  const [found] = servicesNamed([from, ...services], from, host);
   if (found !== undefined) return found.networking.mode === '' && !name.includes(UNSET) ? found : 'outside';
   // Compose also names a container after its project, which is usually the folder of the file.
   const stem = /^(.*)[-_]\d+$/.exec(name)?.[1]?.replaceAll('_', '-') ?? '';
   const mayBeNamed = (one: Service): boolean =>
     stem.endsWith(`-${one.name.toLowerCase().replaceAll('_', '-')}`) ||
-    visibleNames(one).some((own) => own.includes(UNSET)) ||
+    visibleNames(one, from.networking).some((own) => own.includes(UNSET)) ||
     (one.names.includes(name) &&
       (one.missingFiles.length > 0 || one.networking.networks.some((own) => own.name.includes(UNSET))));
   // Docker asks the host's DNS for any other name, so only one that was clearly meant for a container is unknown.
@@ -36,6 +33,23 @@ export function resolveService(
     SERVER_NAME.test(name) || services.flatMap(namesOf).some((one) => lettersOf(one) === lettersOf(name));
   const isOpen = !isForContainer || knowsOtherNames || isIpAddress(name) || name.includes('.') || name.includes(UNSET);
   return isOpen || services.some(mayBeNamed) ? 'outside' : 'unknown';
+}
+
+/** Returns the services that have a name on a network of one service. Docker's DNS returns the address of each. */
+export function servicesNamed(services: readonly Service[], from: Service, host: string): readonly Service[] {
+  const name = nameBehind(from, host);
+  return services.filter((one) => visibleNames(one, from.networking).includes(name));
+}
+
+/** Returns a host name in lower case, or what a service's `links` or `extra_hosts` replace it with. */
+function nameBehind({ networking: { hosts } }: Service, host: string): string {
+  return (hosts.findLast(([alias]) => alias === host.toLowerCase())?.[1] ?? host).toLowerCase();
+}
+
+function visibleNames({ names, networking }: Service, { networks }: Networking): readonly string[] {
+  return networking.networks
+    .filter((one) => networks.some((own) => own.name === one.name))
+    .flatMap(({ aliases }) => [...names, ...aliases].map((one) => one.toLowerCase()));
 }
 
 function lettersOf(name: string): string {

@@ -19,6 +19,7 @@ export const UNKNOWN_IMAGE: KafkaImage = { family: 'other', version: null, relea
 const FROZEN_REPOSITORIES: readonly (readonly [RegExp, KafkaImage['release']])[] = [
   [/(?:^|\/)wurstmeister\/kafka$/, [2, 8]],
   [/(?:^|\/)bitnamilegacy\/kafka$/, [4, 0]],
+  [/(?:^|\/)cp-enterprise-kafka$/, [7, 9]],
   [/^(?:docker\.io\/)?debezium\/kafka$/, 'unknown'],
 ];
 

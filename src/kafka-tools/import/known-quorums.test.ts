@@ -268,15 +268,11 @@ describe('a ZooKeeper ensemble', () => {
     ],
     ['a copy of a known image', withEnsemble('registry.example/zookeeper', OFFICIAL)],
     ['a mounted file', { 'compose.yml': MOUNTED_ENSEMBLE, 'zoo.cfg': `initLimit=5\nsyncLimit=2\n${ZOO_CFG}` }],
-    [
-      'another application’s ZooKeeper beside it',
-      compose({
-        ...servicesOf('z', 'zookeeper', OFFICIAL),
-        ...servicesOf('k', 'confluentinc/cp-kafka:7.6.0', ZOOKEEPER_MODE),
-        'solr-zookeeper': { image: 'zookeeper' },
-      }),
-    ],
     ['wurstmeister’s latest Kafka', withEnsemble('zookeeper', OFFICIAL, {}, 'wurstmeister/kafka:latest')],
+    [
+      'the latest build of an image that ended before Kafka 4',
+      withEnsemble('zookeeper', OFFICIAL, {}, 'confluentinc/cp-enterprise-kafka:latest'),
+    ],
     [
       'the tag that the failure of latest names',
       withEnsemble('zookeeper', OFFICIAL, {}, 'confluentinc/cp-kafka:7.9.0'),
@@ -381,5 +377,107 @@ describe('a ZooKeeper ensemble', () => {
     ['variables of an unknown image', withEnsemble('example/zookeeper', { ZK_SERVERS: SERVERS.join() })],
   ])('gets no verdict with %s', (_, input) => {
     expect(startFindings(input)).toMatch(/^unread: The start cannot be checked for these servers: z1, z2/);
+  });
+});
+
+const ON_HOST = { network_mode: 'host' };
+
+describe.each<[string, { readonly address: string; readonly zooKeeper?: object; readonly broker?: object }]>([
+  ['their service names', { address: 'z#:218#' }],
+  ['their aliases', { address: 'Keeper#:218#', zooKeeper: { networks: { default: { aliases: ['keeper#'] } } } }],
+  ['ports on the host’s network', { address: 'localhost:218#', zooKeeper: ON_HOST, broker: ON_HOST }],
+  ['published ports', { address: 'host.docker.internal:318#', zooKeeper: { ports: ['318#:218#'] } }],
+])('ZooKeeper servers that run alone, and that brokers find by %s,', (_, { address, zooKeeper = {}, broker = {} }) => {
+  const namedBy = (ids: readonly number[], chroot: string): string => {
+    const settings = {
+      ...ZOOKEEPER_MODE,
+      listeners: 'PLAINTEXT://:909#',
+      'advertised.listeners': `PLAINTEXT://${broker === ON_HOST ? 'localhost' : 'k#'}:909#`,
+      'zookeeper.connect': ids.map((id) => address.replaceAll('#', String(id))).join() + chroot,
+    };
+    return compose({
+      ...servicesOf('z', CP_ZOOKEEPER, { ZOOKEEPER_CLIENT_PORT: '218#' }, { service: zooKeeper }),
+      ...servicesOf('k', 'confluentinc/cp-kafka:7.6.0', settings, { service: broker }),
+    });
+  };
+
+  test.each(['', '/kafka'])('are left out unless a broker names them (chroot "%s")', (chroot) => {
+    expect(startFindings(namedBy([2], chroot))).toBe('');
+    expect(importTexts(namedBy([2], chroot)).notes).toMatch(/: z1, z3\b/);
+  });
+
+  test.each(['', '/kafka'])('fail if the brokers name several (chroot "%s")', (chroot) => {
+    expect(startFindings(namedBy([1, 3], chroot))).toMatch(/^broken: .*: z1, z3\. .*no ensemble/);
+  });
+});
+
+describe('brokers beside ZooKeeper servers that run alone', () => {
+  const findingsOf = (connect: string, zooKeepers: object): string =>
+    startFindings(
+      compose({
+        ...zooKeepers,
+        ...servicesOf('k', 'confluentinc/cp-kafka:7.6.0', { ...ZOOKEEPER_MODE, 'zookeeper.connect': connect }),
+      }),
+    );
+  const alone = (service: object): object =>
+    servicesOf('z', CP_ZOOKEEPER, { ZOOKEEPER_CLIENT_PORT: '2181' }, { service });
+
+  test.each([
+    'z1:2181,shop-z2-1:2181',
+    'z1:2181,${SECOND}:2181/kafka',
+    'z1:2181,proxy:2181',
+    'z1:2181,zk.example.com:3182',
+    'z1:2181,host.docker.internal:${PORT}',
+    'host.docker.internal:4181',
+  ])('get no verdict with an address that cannot be followed, as in %s', (connect) => {
+    const zooKeepers = { ...alone({ ports: ['318#:2181', '418#:2888'] }), proxy: { image: 'haproxy' } };
+    expect(findingsOf(connect, zooKeepers)).toMatch(/^unread: .*z1, z2, z3\. .*does not show which of them/);
+  });
+
+  test('fail if one alias leads to all of them', () => {
+    const zooKeepers = alone({ networks: { default: { aliases: ['zk'] } } });
+    expect(findingsOf('zk:2181', zooKeepers)).toMatch(/^broken: .*: z1, z2, z3\. .*no ensemble/);
+  });
+
+  test('use the one with that alias on their network, and not a service with that name on another', () => {
+    const zooKeepers = {
+      zookeeper: { image: 'zookeeper', networks: ['search'] },
+      zoo: { image: CP_ZOOKEEPER, networks: { default: { aliases: ['zookeeper'] } } },
+    };
+    expect(findingsOf('zookeeper:2181', zooKeepers)).toMatch(/^broken: .*: zoo\. .*ZOOKEEPER_CLIENT_PORT/);
+  });
+});
+
+const controllerRole = { ...KRAFT, 'process.roles': 'controller', listeners: 'CONTROLLER://:9093' };
+
+describe.each<[string, object]>([
+  ['combined nodes', servicesOf('k', 'apache/kafka:4.4.0', KRAFT)],
+  [
+    'separate controllers',
+    {
+      ...servicesOf('k', 'apache/kafka:4.4.0', { ...controllerRole, 'advertised.listeners': undefined }),
+      ...servicesOf(
+        'k',
+        'apache/kafka:4.4.0',
+        { ...KRAFT, 'process.roles': 'broker', listeners: 'PLAINTEXT://:9092' },
+        { ids: [4, 5] },
+      ),
+    },
+  ],
+  [
+    'ZooKeeper',
+    { ...servicesOf('z', CP_ZOOKEEPER, CONFLUENT), ...servicesOf('k', 'confluentinc/cp-kafka:7.6.0', ZOOKEEPER_MODE) },
+  ],
+])('a sound cluster with %s', (_, services) => {
+  test('does not fail, whichever of its services are in a file that was not given', () => {
+    const all = Object.entries(services);
+    let parts: (typeof all)[] = [[]];
+    for (const service of all) parts = parts.flatMap((part) => [part, [...part, service]]);
+    // Only a host name such as kafka-k1 is taken for a missing container, and not for a host outside Docker.
+    const failing = parts
+      .filter((part) => part.some(([name]) => name.startsWith('k')))
+      .map((part) => compose(Object.fromEntries(part)).replaceAll(/\b([kz]\d)\b/g, 'kafka-$1'))
+      .flatMap((text) => startFindings(text).match(/^broken: .*/gm) ?? []);
+    expect(failing).toEqual([]);
   });
 });

@@ -9,6 +9,7 @@ import { itemsOf, nodeIdOf, rolesOf } from './declared-cluster.ts';
 import { isBefore } from './kafka-version.ts';
 import { controllerEndpoints, isAddressText, variableOf, type ListeningServer } from './server-listeners.ts';
 import { UNSET } from './variables.ts';
+import { clientPortOf, DEFAULT_CLIENT_PORT } from './zookeeper-images.ts';
 
 export interface Deployment {
   readonly servers: readonly ListeningServer[];
@@ -62,16 +63,12 @@ function quorumConfigsOf({ effective, image }: ListeningServer): readonly string
 }
 
 function reachesZooKeeper({ service }: ListeningServer, item: string, { services }: Deployment): boolean | null {
-  const address = parseAddress(item.includes(':') ? item : `${item}:2181`);
+  const address = parseAddress(item.includes(':') ? item : `${item}:${DEFAULT_CLIENT_PORT}`);
   const target = address === null ? 'outside' : resolveService(services, service, address.host);
   if (target === 'unknown' || target === 'loopback') return false;
   if (address === null || typeof target === 'string' || !isZooKeeper(target)) return null;
-  const { environment, image, commands, mounts } = target;
-  const ownPort =
-    environment[
-      image.includes('cp-zookeeper') ? 'ZOOKEEPER_CLIENT_PORT' : image.includes('bitnami') ? 'ZOO_PORT_NUMBER' : ''
-    ];
-  if (String(address.port) === (ownPort ?? '2181')) return true;
+  const { environment, commands, mounts } = target;
+  if (String(address.port) === clientPortOf(target)) return true;
   const settings = Object.values(environment).join(' ');
   if (settings.includes(`;${address.port}`) || environment['ZOOKEEPER_SECURE_CLIENT_PORT'] === String(address.port))
     return true;

@@ -3,7 +3,6 @@ import { isFrameworkSetting } from './application-settings.ts';
 import { isServer, isZooKeeper, quorumOf, serverOf, type Server } from './compose-servers.ts';
 import { servicesOf, splitSetting, type ComposeContext, type Service } from './compose-services.ts';
 import { NOTES } from './config-notes.ts';
-import { resolveService } from './container-names.ts';
 import { itemsOf, nodeIdOf, rackField, type DeclaredCluster } from './declared-cluster.ts';
 import { DescriptionError } from './described-cluster.ts';
 import { kindOfNote } from './import-notes.ts';
@@ -17,7 +16,8 @@ import { MAX_NODES, parseCount, parseTopicName } from './read-topics.ts';
 import { listAt, textAt, type YamlDocument } from './read-yaml.ts';
 import { UNSET } from './variables.ts';
 import { baseName } from './given-files.ts';
-import { zooKeeperServerOf, type ZooKeeperServer } from './zookeeper-images.ts';
+import { usedZooKeepers } from './used-zookeepers.ts';
+import { zooKeeperServerOf } from './zookeeper-images.ts';
 
 /** Matches images that speak Kafka's protocol, but are configured in their own way. */
 const OTHER_SERVER = /redpanda(?:[:@]|$)|fast-data-dev|automq|warpstream/;
@@ -53,7 +53,11 @@ export function readCompose(
       ),
     );
   const allZooKeepers = services.filter(isZooKeeper).map((service) => zooKeeperServerOf(service, files));
-  const zooKeepers = readZooKeepers(allZooKeepers, { services, quorum, isOnlyCluster: others.length === 0 }, declared);
+  const zooKeepers = usedZooKeepers(allZooKeepers, { services, servers: own, isOnlyCluster: others.length === 0 });
+  const unused = allZooKeepers.filter((one) => !zooKeepers.servers.includes(one)).map(({ service }) => service.name);
+  if (unused.length > 0) notes.push(NOTES.services(unused));
+  for (const { service } of zooKeepers.servers)
+    declared.zookeepers.push({ ...rackField(service.labels[LABELS.zone]), names: service.names });
   const ignored: string[] = [];
   const applications: SettingsSource[] = [];
   for (const service of services) {
@@ -79,31 +83,6 @@ export function readCompose(
   if (own.length > 0) declared.compose = { services, servers: own, zooKeepers, unread };
   if (ignored.length > 0) notes.push(NOTES.services(ignored));
   return applications;
-}
-
-/** Reads and returns the ZooKeeper servers that the brokers name, and those that may form an ensemble with them. */
-function readZooKeepers(
-  all: readonly ZooKeeperServer[],
-  {
-    services,
-    quorum,
-    isOnlyCluster,
-  }: { readonly services: readonly Service[]; readonly quorum: ReadonlySet<string>; readonly isOnlyCluster: boolean },
-  { zookeepers, notes }: DeclaredCluster,
-): readonly ZooKeeperServer[] {
-  const named = all.filter(({ service }) => service.names.some((name) => quorum.has(name)));
-  const mayList = ({ service, members }: ZooKeeperServer, other: ZooKeeperServer): boolean =>
-    members?.some(({ host }) => {
-      const target = resolveService(services, service, host);
-      return typeof target === 'string' ? target !== 'loopback' || service.sharesNetwork : target === other.service;
-    }) ?? true;
-  const mayBelong = (one: ZooKeeperServer): boolean =>
-    isOnlyCluster && named.some((own) => mayList(own, one) || mayList(one, own));
-  const used = all.filter((one) => named.length === 0 || named.includes(one) || mayBelong(one));
-  if (used.length < all.length)
-    notes.push(NOTES.services(all.filter((one) => !used.includes(one)).map(({ service }) => service.name)));
-  for (const { service } of used) zookeepers.push({ ...rackField(service.labels[LABELS.zone]), names: service.names });
-  return used;
 }
 
 /** Returns the services that `docker compose up` starts. If every server needs a profile, the first one's is assumed. */

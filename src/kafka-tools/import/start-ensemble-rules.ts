@@ -18,6 +18,22 @@ export function ensembleProblems(
   if (brokers.length === 0) return [];
   if (declared.compose === undefined) return fileProblems(brokers, declared);
   const { zooKeepers, services } = declared.compose;
+  const problems = serviceProblems(brokers, zooKeepers.servers, services);
+  if (zooKeepers.areAllUsed || problems.length === 0) return problems;
+  const candidates = zooKeepers.servers.map(({ service }) => service);
+  return [
+    unknown(
+      candidates,
+      startText((words) => words.unknownZooKeepers),
+    ),
+  ];
+}
+
+function serviceProblems(
+  brokers: readonly StartingServer[],
+  zooKeepers: readonly ZooKeeperServer[],
+  services: readonly Service[],
+): readonly StartProblem[] {
   const clientAddresses = brokers.flatMap((broker) =>
     itemsOf(knownValue(broker, 'zookeeper.connect')?.replace(/\/.*/, '')),
   );

@@ -18,7 +18,8 @@ export function deploymentOf(servers: readonly StartingServer[], { compose }: De
 /** Returns the first container that cannot reach its controllers or ZooKeeper, or else a broker that the others cannot find. */
 export function routeProblems(servers: readonly StartingServer[], declared: DeclaredCluster): readonly StartProblem[] {
   const deployment = deploymentOf(servers, declared);
-  if (deployment === null) return [];
+  // An address may lead to a server in a file that was not given. There is no verdict without that file anyway.
+  if (deployment === null || (declared.compose?.unread.length ?? 0) > 0) return [];
   const problems = deployment.servers.flatMap((server) => {
     const route = quorumProblem(server, deployment);
     if (route === null || route.kind === 'undecided') return [];

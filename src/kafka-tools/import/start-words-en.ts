@@ -126,6 +126,8 @@ export const startWordsEn = {
     `The address of initial controller ${id} does not lead to that controller’s listener.`,
   noEnsemble: (variable: string | undefined) =>
     `These ZooKeeper servers do not list each other${variable === undefined ? '' : ` in ${variable}`}, so each runs alone and they are no ensemble.`,
+  unknownZooKeepers:
+    'They are not known to form one working ensemble, and zookeeper.connect does not show which of them the brokers use. Use service names in that config.',
   unknownMembers:
     'The list of the ZooKeeper ensemble is in a file, a variable or a command that was not read. Add that file.',
   notAMember: 'The id of a ZooKeeper server must be in its list of the ensemble.',

@@ -42,6 +42,7 @@ interface ZooKeeperImage {
   readonly dataDirectory: string;
 }
 
+export const DEFAULT_CLIENT_PORT = '2181';
 const MAX_SERVERS = 100;
 
 /** The ways of forming an ensemble that are known to work. docs/check/servers.md has this table too. */
@@ -129,6 +130,12 @@ export function zooKeeperServerOf(service: Service, files: GivenFiles): ZooKeepe
     isPlain,
     dataDirectory: file === undefined ? (environment['ZOO_DATA_DIR'] ?? own?.dataDirectory) : undefined,
   };
+}
+
+/** Returns the client port in the variable that a service's image reads, or else the default. */
+export function clientPortOf({ image, environment }: Service): string {
+  if (image.includes('cp-zookeeper')) return environment['ZOOKEEPER_CLIENT_PORT'] ?? DEFAULT_CLIENT_PORT;
+  return (image.includes('bitnami') ? environment['ZOO_PORT_NUMBER'] : undefined) ?? DEFAULT_CLIENT_PORT;
 }
 
 /** Returns the config that a whole file of an ensemble's server lacks, given its names (QuorumPeerConfig.checkValidity). */
