@@ -14,6 +14,7 @@ import {
   setCommitPolicy,
 } from '../../ui/stage/partitions/topic-commands.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
+import type { Action } from './actions.ts';
 
 /** The weights that are added to `ACTION_WEIGHTS` in the Partitions view. */
 export const TOPIC_ACTION_WEIGHTS: readonly (readonly [RegExp, number])[] = [
@@ -40,20 +41,14 @@ export const SHARE_ACTION_WEIGHTS: typeof TOPIC_ACTION_WEIGHTS = [
   [/^add share group$/, 5],
 ];
 
-interface TopicAction {
-  readonly id: string;
-  readonly isInPanel?: boolean;
-  perform(prng: Prng): void;
-}
-
 /** Returns the actions of the Partitions view that are in its forms and pop-up menus. */
-export function topicActions(playground: Playground): readonly TopicAction[] {
+export function topicActions(playground: Playground): readonly Action[] {
   const state = playground.store.getState();
   const { view, uiState } = state;
   const focus = focusPartition(state);
   if (focus === null || !showsPartitions(state)) return [];
   const sections = topicSectionsOf(view, focus.topic, uiState.chosenGroup);
-  const sending = (id: string, commands: (prng: Prng) => readonly Command[]): TopicAction => ({
+  const sending = (id: string, commands: (prng: Prng) => readonly Command[]): Action => ({
     id,
     perform: (prng) => sendCommands(playground, commands(prng)),
   });
@@ -62,7 +57,7 @@ export function topicActions(playground: Playground): readonly TopicAction[] {
   const marks = sections.flatMap(({ lanes }) =>
     lanes.flatMap((lane) => lane.progress.map((one) => ({ ...lane, ...one }))),
   );
-  const adding = (id: string, commands: readonly Command[]): TopicAction => ({
+  const adding = (id: string, commands: readonly Command[]): Action => ({
     id,
     perform: () => {
       const [command] = commands;

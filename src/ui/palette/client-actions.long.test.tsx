@@ -5,16 +5,24 @@ import { LearnerPage } from '../../testing/learners/learner-page.test-support.ts
 import { LearnerSession } from '../../testing/learners/learner-session.ts';
 import { en } from '../i18n/en.ts';
 import { sendCommands } from '../menus/use-send.ts';
+import { Members } from '../panels/clients/Members.tsx';
 import { paletteActions } from './actions.ts';
 
 test('a consumer that is shutting down offers no pause of its reading', async () => {
-  const page = new LearnerPage(new LearnerSession(bootedRun('default', 'kraft').shown), 'simple', <div />);
+  const page = new LearnerPage(
+    new LearnerSession(bootedRun('default', 'kraft').shown),
+    'simple',
+    <Members groupId="billing" group={null} />,
+  );
   onTestFinished(() => page.close());
   const offeredIds = (): string[] => paletteActions(page.playground, en).map(({ id }) => id);
+  const panelButton = () => page.container.querySelector<HTMLButtonElement>('[aria-label="Pause consumer-1"]');
   await page.draw();
   expect(offeredIds()).toContain('consumer-1 pauseConsumer');
+  expect(panelButton()?.disabled).toBe(false);
   sendCommands(page.playground, [{ type: 'stopProcess', machine: 'consumer-1' }]);
   page.session.advance(1);
   await page.draw();
   expect(offeredIds()).not.toContain('consumer-1 pauseConsumer');
+  expect(panelButton()?.disabled).toBe(true);
 });
