@@ -136,6 +136,18 @@ const PATHS: Readonly<Record<string, (run: RegressionScript) => void>> = {
     run.until(() => run.player.checker.checkerState.lostCommitted.size > 0);
     nextStaleHighWatermark(run);
   },
+  'unclean-leader-has-retry-at-another-offset'(run) {
+    const part = { ...ORDERS, partition: 1 };
+    const { leader } = run.next('LeaderElected', { ...part, strategy: 'unclean' });
+    const last = required(run.earlier('RecordsAppended', { ...part, brokerId: leader }).at(-1), 'a last batch');
+    const [retry] = run.earlier('RecordsAcknowledged', { ...part, sentCrc: last.sentCrc });
+    expect(retry?.baseOffset).toBeGreaterThan(last.baseOffset);
+    expect(retry?.baseOffset).toBeLessThan(last.logEndOffset);
+    expect(run.player.checker.checkerState.losses.find(({ partition }) => partition === 'orders-1')).toMatchObject({
+      kind: 'unclean election',
+      fromOffset: retry?.baseOffset,
+    });
+  },
 };
 
 /** Waits until a replica advances its high watermark in a leader epoch that has ended. */

@@ -5,7 +5,7 @@ import { lossCause, wasTruncated } from './lost-tails.ts';
 import { lostToLegacyTruncation, usesLegacyTruncation } from './legacy-truncation.ts';
 import { isRecreated } from './topic-identities.ts';
 import { trimOldest } from './trim.ts';
-import { batchAt, shadowLog, type ShadowBatch } from './shadow-logs.ts';
+import { batchAt, copyOfBatch, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 import { exempt } from './exemptions.ts';
 
 /**
@@ -160,10 +160,8 @@ function dropMissing(
   const key = partitionKey(leader);
   const log = shadowLog(checkerState.logs, leader.brokerId, leader.topic, leader.partition);
   const isHeld = (batch: ShadowBatch): boolean => {
-    const own = batchAt(log, batch.baseOffset);
-    return own?.crc === batch.crc
-      ? !checkerState.lostTails.inGaps.has(own)
-      : exemptCleaned(checkerState, key, batch.baseOffset);
+    const own = copyOfBatch(log, batch);
+    return own === null ? exemptCleaned(checkerState, key, batch.baseOffset) : !checkerState.lostTails.inGaps.has(own);
   };
   const expected = checkerState.acknowledged.get(key) ?? [];
   const missing = expected.filter((batch) => !isHeld(batch));
@@ -212,8 +210,7 @@ function explain(checkerState: CheckerState, leader: Replica, batch: ShadowBatch
   if (cause === 'corruption') return 'corruption on disk';
   const others = (checkerState.isr.get(key)?.isr ?? []).filter((id) => id !== leader.brokerId);
   const held = others.some(
-    (id) =>
-      batchAt(shadowLog(checkerState.logs, id, leader.topic, leader.partition), batch.baseOffset)?.crc === batch.crc,
+    (id) => copyOfBatch(shadowLog(checkerState.logs, id, leader.topic, leader.partition), batch) !== null,
   );
   return held ? 'power cut of a replica counted in sync' : 'power cut of every in-sync copy';
 }

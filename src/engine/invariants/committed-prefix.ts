@@ -1,6 +1,6 @@
 import { cleanedBelow } from './cleaned-below.ts';
 import { isRewritten, wasLostInRecovery } from './lost-tails.ts';
-import { batchAt, firstWithin, shadowLog, type ShadowBatch } from './shadow-logs.ts';
+import { batchAt, firstWithin, isSameBatch, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 import { partitionKey, type CheckerState, type Invariant } from './invariant.ts';
 import { exempt } from './exemptions.ts';
 
@@ -64,7 +64,7 @@ function firstDifference(
   while (offset < range.to) {
     const known = batchAt(committed, offset);
     const held = batchAt(log, offset);
-    const differs = known !== null && held !== null && (known.crc !== held.crc || known.baseOffset !== held.baseOffset);
+    const differs = known !== null && held !== null && !isSameBatch(known, held);
     if (differs && !range.mayDiffer(known) && !range.mayDiffer(held)) return offset;
     const next = held?.endOffset ?? known?.endOffset ?? range.to;
     if (next <= offset) return offset;

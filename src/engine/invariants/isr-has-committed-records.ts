@@ -2,7 +2,7 @@ import { exemptCleaned } from './cleaned-below.ts';
 import { partitionKey, type CheckerState, type EventOf, type Invariant } from './invariant.ts';
 import { usesLegacyTruncation } from './legacy-truncation.ts';
 import { lossCause } from './lost-tails.ts';
-import { batchAt, shadowLog, type ShadowBatch } from './shadow-logs.ts';
+import { copyOfBatch, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 import { currentTopicName } from './topic-identities.ts';
 import { exempt } from './exemptions.ts';
 
@@ -89,8 +89,7 @@ export function missingCommittedBatch(
   const batch = checkerState.committed.get(key)?.at(-1);
   if (batch === undefined) return null;
   const log = shadowLog(checkerState.logs, brokerId, part.topic, part.partition);
-  if (batchAt(log, batch.baseOffset)?.crc === batch.crc || exemptCleaned(checkerState, key, batch.baseOffset))
-    return null;
+  if (copyOfBatch(log, batch) !== null || exemptCleaned(checkerState, key, batch.baseOffset)) return null;
   return exempt(checkerState, { 'lost-on-disk': lossCause(checkerState.lostTails, key, brokerId, batch) !== null })
     ? null
     : batch;

@@ -3,7 +3,7 @@ import { cleanedBelow } from './cleaned-below.ts';
 import { partitionKey, type CheckerState, type Invariant } from './invariant.ts';
 import { isRewritten } from './lost-tails.ts';
 import { usesLegacyTruncation } from './legacy-truncation.ts';
-import { shadowLog, type ShadowBatch } from './shadow-logs.ts';
+import { isSameBatch, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 import { exempt } from './exemptions.ts';
 
 /**
@@ -44,7 +44,7 @@ export function logMatching(): Invariant {
       if (
         previous === undefined ||
         expected === undefined ||
-        isSame(previous, expected) ||
+        isSameBatch(previous, expected) ||
         mayDiffer(checkerState, key, [previous, expected])
       )
         return;
@@ -57,10 +57,6 @@ export function logMatching(): Invariant {
       });
     },
   };
-}
-
-function isSame(a: ShadowBatch, b: ShadowBatch): boolean {
-  return a.crc === b.crc && a.baseOffset === b.baseOffset;
 }
 
 /** Returns whether batches may differ because of compaction or an epoch that was written twice. */

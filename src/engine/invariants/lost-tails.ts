@@ -1,7 +1,7 @@
 import type { TraceRecord } from '../machine/contract.ts';
 import { partitionKey, type CheckerState } from './invariant.ts';
 import { plainName } from './topic-identities.ts';
-import { firstWithin, shadowLog, type ShadowBatch } from './shadow-logs.ts';
+import { firstWithin, isSameBatch, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 
 /**
  * Tracks the batches that each replica lost with its disk, or in recovery after a power cut or page corruption. Any
@@ -215,10 +215,7 @@ export function wasTruncated(tails: LostTails, key: string, brokerId: number, ba
 }
 
 function isIn(tail: Tail, brokerId: number, batch: ShadowBatch): boolean {
-  return (
-    tail.brokerId === brokerId &&
-    tail.batches.some((one) => one.crc === batch.crc && one.baseOffset === batch.baseOffset)
-  );
+  return tail.brokerId === brokerId && tail.batches.some((one) => isSameBatch(one, batch));
 }
 
 /** Returns whether the batch is in the part of an epoch that its leader wrote twice. */

@@ -2,7 +2,7 @@ import type { TraceRecord } from '../machine/contract.ts';
 import { cleanedBelow } from './cleaned-below.ts';
 import { partitionKey, type CheckerState, type EventOf, type LeaderAckState } from './invariant.ts';
 import { currentTopicName } from './topic-identities.ts';
-import { batchAt, firstWithin, shadowLog, type ShadowBatch } from './shadow-logs.ts';
+import { batchAt, copyOfBatch, firstWithin, isSameBatch, shadowLog, type ShadowBatch } from './shadow-logs.ts';
 import { parsePartitionName } from '../kernel/partition-name.ts';
 
 type Part = { readonly topic: string; readonly partition: number };
@@ -55,7 +55,7 @@ function onLeader(checkerState: CheckerState, event: EventOf<'BecameLeader'>, re
   const from = cleanedBelow(checkerState, key);
   let [recordCount, fromOffset] = [0, Infinity];
   for (const batch of before.kept) {
-    if (batch.baseOffset < from || batchAt(log, batch.baseOffset)?.crc === batch.crc) continue;
+    if (batch.baseOffset < from || copyOfBatch(log, batch) !== null) continue;
     before.kept.delete(batch);
     fromOffset = Math.min(fromOffset, batch.baseOffset);
     recordCount += sizeOf(batch);
@@ -120,7 +120,7 @@ function isMissing(
   batch: ShadowBatch,
 ): boolean {
   const there = batchAt(shadowLog(checkerState.logs, known.leader, part.topic, part.partition), batch.baseOffset);
-  if (there?.crc === batch.crc) return false;
+  if (there !== null && isSameBatch(there, batch)) return false;
   if (batch.baseOffset >= cleanedBelow(checkerState, partitionKey(part))) return true;
   if (there?.leaderEpoch === batch.leaderEpoch) return false;
   return Array.from(known.leaderships).some(

@@ -82,6 +82,17 @@ export function batchAt(log: readonly ShadowBatch[], offset: number): ShadowBatc
   return batch !== undefined && batch.baseOffset <= offset ? batch : null;
 }
 
+/** Returns whether two batches have the same records at the same offsets. A retry has the same CRC at other offsets. */
+export function isSameBatch(a: ShadowBatch, b: ShadowBatch): boolean {
+  return a.crc === b.crc && a.baseOffset === b.baseOffset;
+}
+
+/** Returns a log's own copy of a batch, or null if it has none at the same offsets. */
+export function copyOfBatch(log: readonly ShadowBatch[], batch: ShadowBatch): ShadowBatch | null {
+  const own = batchAt(log, batch.baseOffset);
+  return own !== null && isSameBatch(own, batch) ? own : null;
+}
+
 /**
  * Returns the index of the first batch that ends above `offset`. Most offsets are recent, so this is an exponential
  * search from the end.
