@@ -82,11 +82,12 @@ async function checkReplay(path: string): Promise<void> {
 async function runCheck(prefix: string, [subject, check]: Check): Promise<void> {
   const title = `${prefix} ${subject}`;
   if (!isSelected(title)) return;
-  const error = await check().then(
-    () => null,
-    (thrown: unknown) => (thrown instanceof Error ? thrown.message : String(thrown)).slice(0, 4000),
-  );
-  checks.check(title, error);
+  try {
+    await check();
+    checks.check(title, null);
+  } catch (thrown) {
+    checks.check(title, (thrown instanceof Error ? thrown.message : String(thrown)).slice(0, 4000));
+  }
 }
 
 function isSelected(title: string): boolean {
