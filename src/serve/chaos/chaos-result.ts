@@ -5,6 +5,7 @@ import type { BrokerUse } from './broker-use.ts';
 import type { ClientOutcome, EarlyDisconnect } from './client-outcomes.ts';
 import type { Finding } from './findings.ts';
 import type { SentBatch } from './sent-batch.ts';
+import type { FailedOffsetFetch } from './stalled-consumers.ts';
 
 /** What chaos did and observed in one run. */
 export interface ChaosResult {
@@ -19,6 +20,8 @@ export interface ChaosResult {
   readonly faults: readonly AppliedFault[];
   readonly clients: readonly ClientOutcome[];
   readonly earlyDisconnects: readonly EarlyDisconnect[];
+  /** The requests that a member of a group did not retry in time. */
+  readonly stalls: readonly FailedOffsetFetch[];
   readonly batches: readonly SentBatch[];
   /** The number of records in `batches` if later ones were left out, or null. */
   readonly checkedRecordLimit: number | null;

@@ -12,6 +12,7 @@ import { findRepeatedRecords } from './repeated-records.ts';
 import { SentBatches } from './sent-batches.ts';
 import { groupSuspectRecords } from './sent-records.ts';
 import { ServerFaults } from './server-faults.ts';
+import { describeStall, StalledConsumers } from './stalled-consumers.ts';
 
 export interface ChaosOptions extends ClientFaultOptions {
   readonly log: (line: string) => void;
@@ -28,6 +29,7 @@ export class Chaos {
   private readonly clients: ClientFaults;
   private readonly outcomes: ClientOutcomes;
   private readonly sent: SentBatches;
+  private readonly consumers = new StalledConsumers();
   private readonly startUs: InstantUs;
   private readonly logged = new Set<string>();
   private nextCheckUs = 0;
@@ -53,13 +55,14 @@ export class Chaos {
         if (!this.servers.isFailing(request.brokerId)) this.clients.sending(request, machine);
       },
       completed: (request, response) => {
+        if (response !== null) this.consumers.responded(request.frame, response, run.world.nowUs);
         if (!this.isApplyingFaults) return;
         this.servers.completed(request, response);
         this.clients.completed(request, response);
       },
     });
-    run.subscribe({ advanced: (nowUs) => nowUs >= this.nextCheckUs && this.logObstacles() });
-    this.logObstacles();
+    run.subscribe({ advanced: (nowUs) => nowUs >= this.nextCheckUs && this.logNotices() });
+    this.logNotices();
   }
 
   commandRestarted(): void {
@@ -78,7 +81,7 @@ export class Chaos {
   finish(status: number | null): ChaosResult {
     const { run, servers, sent } = this;
     this.stopFaults();
-    this.logObstacles();
+    this.logNotices();
     const endUs = run.world.nowUs;
     servers.finish();
     const isObservedToEnd = status !== null && !sent.isTruncated && run.stopReason === null;
@@ -101,6 +104,7 @@ export class Chaos {
       faults,
       clients,
       earlyDisconnects,
+      stalls: [...this.consumers.stalls.values()],
       batches,
       checkedRecordLimit: sent.isTruncated ? sent.recordCount : null,
       unreadableBatchCount: sent.unreadableCount,
@@ -113,7 +117,7 @@ export class Chaos {
     };
   }
 
-  private logObstacles(): void {
+  private logNotices(): void {
     const { world } = this.run;
     this.nextCheckUs = world.nowUs + OBSTACLE_CHECK_US;
     this.obstacle = describeObstacle(world) ?? this.obstacle;
@@ -122,6 +126,8 @@ export class Chaos {
     for (const notice of [
       this.obstacle,
       isIdle ? 'No client has written or read a record yet. The faults start when one does.' : null,
+      // A stalled consumer may keep the command from ending, so this cannot wait for the report.
+      ...[...this.consumers.stalls.values()].map(describeStall),
     ]) {
       if (notice === null || this.logged.has(notice)) continue;
       this.logged.add(notice);

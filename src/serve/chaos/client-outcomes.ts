@@ -168,7 +168,7 @@ function joinedGroupOf(frame: RequestFrame): string | null {
   return frame.api === 'ConsumerGroupHeartbeat' ? frame.body.groupId : null;
 }
 
-function hasAssignment(response: ResponseFrame): boolean {
+export function hasAssignment(response: ResponseFrame): boolean {
   return (
     response.api === 'SyncGroup' || (response.api === 'ConsumerGroupHeartbeat' && response.body.assignment !== null)
   );

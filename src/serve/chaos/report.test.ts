@@ -51,6 +51,7 @@ function resultWith(changes: Partial<ChaosResult>): ChaosResult {
     faults: [LEADER_KILL],
     clients: [CLIENT],
     earlyDisconnects: [],
+    stalls: [],
     batches: [sentBatch(0, IDEMPOTENT), sentBatch(1, IDEMPOTENT)],
     checkedRecordLimit: null,
     unreadableBatchCount: 0,
@@ -212,5 +213,12 @@ test('many early disconnects of a later fault do not hide those of an earlier on
   const faults = [LEADER_KILL, { ...LEADER_KILL, fromUs: 6e6, untilUs: 8e6 }];
   expect(textOf({ status: 1, earlyDisconnects, faults })).toMatch(
     /1 connection of "job", after b1 was killed at 1.0 s\n +100 connections, after b1 was killed at 6.0 s/,
+  );
+});
+
+test.each([0, 1, null])('a stalled consumer is named if the command ends with %s', (status) => {
+  const stalls = [{ clientId: 'reader', groupId: 'billing', error: 'NOT_COORDINATOR', atUs: 2e6 }];
+  expect(textOf({ status, stalls })).toMatch(
+    /Warnings:\n {2}Consumer "reader" of group "billing" got NOT_COORDINATOR .* at 2\.0 s.*subscribe again/,
   );
 });

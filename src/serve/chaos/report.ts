@@ -10,6 +10,7 @@ import { describeEndedClients, describeFailedRecords, describeMissed, describeVe
 import { recordCountOf, type Finding, type FindingCase } from './findings.ts';
 import { describeFragileTopics } from './obstacles.ts';
 import { storedOffset } from './sent-batch.ts';
+import { describeStall } from './stalled-consumers.ts';
 import { checksOf, type MissedCheck } from './verdict.ts';
 
 const MAX_LISTED = 20;
@@ -39,6 +40,7 @@ export function reportOf(result: ChaosResult): string[] {
   const verdict = decideVerdict(checks);
   const { outcome } = verdict;
   const warnings = [
+    ...limited(result.stalls.map(describeStall)),
     ...limited(recordWarnings(result)),
     ...limited(coverageWarnings(result, checks.unchecked)),
     ...limited(settingWarnings(result)),

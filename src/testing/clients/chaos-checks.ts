@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { CHAOS_APPLICATIONS, chaosArguments, type ChaosApplication } from './chaos-applications.ts';
 import type { Check } from './feature-checks.ts';
@@ -22,6 +24,11 @@ const MOVED = /PASSED.* Group "billing" had \d+ partition moves?/;
 const PYTHON_APPLICATIONS: readonly ChaosApplication[] = [
   ...CHAOS_APPLICATIONS,
   { name: 'cooperative', report: MOVED },
+  { name: 'handles-failed-offset-fetch', report: /Subscribing again[^]*Chaos verdict: PASSED/ },
+  {
+    name: 'ignores-failed-offset-fetch',
+    report: /Chaos: Consumer .* did not retry[^]*INCONCLUSIVE[^]*Warnings:[^]*did not retry/,
+  },
 ];
 
 /** With two partitions, each of the two members has one, so only an eviction moves one under a sticky assignor. */
@@ -72,13 +79,15 @@ const FRANZ_GO_APPLICATIONS: readonly ChaosApplication[] = [
 export function chaosChecks({ python, franzGoChaos }: Installed, mode: 'kraft' | 'zookeeper', folder: string): Check[] {
   const judge = (client: string, program: string, seed: number, application: ChaosApplication): Check => [
     `${client}: chaos judges the application ${application.name}${application.partitions === undefined ? '' : ` with ${application.partitions} partitions`}`,
-    () => {
+    async () => {
       const options = { program, seed, folder: mkdtempSync(join(folder, application.name)) };
       const [node, ...args] = highwater(...chaosArguments(application, options), '--mode', mode);
-      const { status, stderr } = spawnSync(node, args, { encoding: 'utf8', timeout: TIMEOUT_MS });
+      // Unlike `spawnSync`, this still reads the report of a run that the timeout has interrupted.
+      const child = spawn(node, args, { stdio: ['ignore', 'ignore', 'pipe'], timeout: TIMEOUT_MS });
+      const [stderr] = await Promise.all([text(child.stderr), once(child, 'close')]);
+      assert.ok(!child.killed, `The command did not end in time:\n${stderr}`);
       assert.match(stderr, application.report);
-      assert.equal(status, stderr.includes('Chaos verdict: PASSED') ? 0 : 1);
-      return Promise.resolve();
+      assert.equal(child.exitCode, stderr.includes('Chaos verdict: PASSED') ? 0 : 1);
     },
   ];
   // ZooKeeper mode does not serve KIP-848.
