@@ -2,11 +2,13 @@ import { violationsOf } from '../../engine/invariants/checker.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Gateway } from '../gateway/gateway.ts';
 import type { ServedRun } from '../run/served-run.ts';
+import { topicNamed } from './broker-use.ts';
 import type { ChaosResult } from './chaos-result.ts';
 import { ClientFaults, type ClientFaultOptions } from './client-faults.ts';
 import { ClientOutcomes } from './client-outcomes.ts';
 import { findDeliveryAnomalies } from './delivery-anomalies.ts';
 import { collectFindings } from './findings.ts';
+import { snapshotGroup } from './group-snapshot.ts';
 import { describeObstacle, fragileTopics } from './obstacles.ts';
 import { findRepeatedRecords } from './repeated-records.ts';
 import { SentBatches } from './sent-batches.ts';
@@ -29,7 +31,7 @@ export class Chaos {
   private readonly clients: ClientFaults;
   private readonly outcomes: ClientOutcomes;
   private readonly sent: SentBatches;
-  private readonly consumers = new StalledConsumers();
+  private readonly consumers: StalledConsumers;
   private readonly startUs: InstantUs;
   private readonly logged = new Set<string>();
   private nextCheckUs = 0;
@@ -46,6 +48,11 @@ export class Chaos {
     this.clients = new ClientFaults({ run, gateway, servers: this.servers }, options);
     this.outcomes = new ClientOutcomes(run, ({ acks }) => acks === 1 && !this.sent.isTruncated);
     this.sent = new SentBatches(run);
+    this.consumers = new StalledConsumers({
+      partitionsOf: (groupId, memberId) =>
+        snapshotGroup(run.world, groupId)?.members.find((member) => member.memberId === memberId)?.partitions ?? [],
+      topicNamed: (topic) => topicNamed(run.world, topic),
+    });
     gateway.observers.push(this.outcomes, this.sent, {
       sending: (request, machine) => {
         if (!this.isApplyingFaults) return;

@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
+import { ZERO_UUID } from '../../engine/protocol/codec.ts';
 import { errorCode, type ErrorName } from '../../engine/protocol/errors.ts';
 import { makeRequest, makeResponse } from '../../engine/protocol/frames.ts';
 import { consumerGroupHeartbeatRequest } from '../../engine/protocol/generated/consumer-group-heartbeat-request.ts';
 import { consumerGroupHeartbeatResponse } from '../../engine/protocol/generated/consumer-group-heartbeat-response.ts';
+import { fetchRequest, fetchRequestFetchPartition } from '../../engine/protocol/generated/fetch-request.ts';
+import { fetchResponse } from '../../engine/protocol/generated/fetch-response.ts';
 import { heartbeatRequest } from '../../engine/protocol/generated/heartbeat-request.ts';
 import { heartbeatResponse } from '../../engine/protocol/generated/heartbeat-response.ts';
 import {
@@ -21,8 +24,9 @@ const HEADER = { correlationId: 1, clientId: 'reader' };
 const groupId = 'billing';
 
 function offsetFetch(seconds: number, error: ErrorName, version = 9): Exchange {
-  const groups = [offsetFetchRequestOffsetFetchRequestGroup({ groupId })];
-  const body = offsetFetchRequest(version < 8 ? { groupId } : { groups });
+  const topics = [{ name: 'orders', topicId: ZERO_UUID, partitionIndexes: [0, 1] }];
+  const groups = [offsetFetchRequestOffsetFetchRequestGroup({ groupId, topics })];
+  const body = offsetFetchRequest(version < 8 ? { groupId, topics } : { groups });
   const frame = makeRequest({ ...HEADER, api: 'OffsetFetch', version, body });
   const result = { errorCode: errorCode(error) };
   const response = offsetFetchResponse(version < 8 ? result : { groups: [{ groupId, topics: [], ...result }] });
@@ -47,8 +51,15 @@ function syncGroup(seconds: number): Exchange {
   return [seconds, frame, makeResponse(frame, syncGroupResponse())];
 }
 
-function stallsOf(exchanges: readonly Exchange[]) {
-  const consumers = new StalledConsumers();
+function fetch(seconds: number, indexes: readonly number[], clientId = 'reader'): Exchange {
+  const partitions = indexes.map((partition) => fetchRequestFetchPartition({ partition }));
+  const body = fetchRequest({ topics: [{ topic: 'orders', topicId: ZERO_UUID, partitions }] });
+  const frame = makeRequest({ ...HEADER, clientId, api: 'Fetch', version: 12, body });
+  return [seconds, frame, makeResponse(frame, fetchResponse())];
+}
+
+function stallsOf(exchanges: readonly Exchange[], owned = ['orders-0', 'orders-1']) {
+  const consumers = new StalledConsumers({ partitionsOf: () => owned, topicNamed: ({ name }) => name });
   for (const [seconds, frame, response] of exchanges) consumers.responded(frame, response, seconds * 1e6);
   return [...consumers.stalls.values()];
 }
@@ -58,6 +69,8 @@ const FAILED = offsetFetch(1, 'NOT_COORDINATOR');
 test.each<[string, Exchange[]]>([
   ['only sends heartbeats', [FAILED, heartbeat(11), heartbeat(14)]],
   ['names its group as before version 8', [offsetFetch(1, 'NOT_COORDINATOR', 7), heartbeat(11)]],
+  ['keeps its partitions in a rebalance', [FAILED, syncGroup(2), heartbeat(12)]],
+  ['reads only some of its partitions', [FAILED, fetch(2, [0]), fetch(2, [1], 'other'), heartbeat(11)]],
   ['uses KIP-848', [FAILED, kip848Heartbeat(11)]],
   ['recovers late, and stalls again', [FAILED, heartbeat(11), offsetFetch(12, 'NOT_COORDINATOR'), heartbeat(30)]],
 ])('a consumer that %s after a failed OffsetFetch is reported once', (_, exchanges) => {
@@ -66,6 +79,7 @@ test.each<[string, Exchange[]]>([
 
 test.each<[string, Exchange[]]>([
   ['has retried', [FAILED, offsetFetch(2, 'NONE'), heartbeat(11)]],
+  ['reads its partitions anyway', [FAILED, fetch(2, [0, 1]), heartbeat(11)]],
   ['keeps retrying', [FAILED, offsetFetch(9, 'COORDINATOR_NOT_AVAILABLE'), heartbeat(11)]],
   ['has had no time to retry', [FAILED, heartbeat(10)]],
   ['has not found its coordinator', [FAILED, heartbeat(11, { error: 'NOT_COORDINATOR' })]],
@@ -75,4 +89,8 @@ test.each<[string, Exchange[]]>([
   ['got an error that no client retries', [offsetFetch(1, 'GROUP_AUTHORIZATION_FAILED'), heartbeat(11)]],
 ])('a consumer that %s has not stalled', (_, exchanges) => {
   expect(stallsOf(exchanges)).toEqual([]);
+});
+
+test('a consumer that no longer has the partitions of a failed OffsetFetch has not stalled', () => {
+  expect(stallsOf([FAILED, syncGroup(2), heartbeat(12)], ['orders-2'])).toEqual([]);
 });
