@@ -104,3 +104,8 @@ function rangeOf(text: string): readonly number[] {
   const isValid = first > 0 && last <= MAX_PORT && last - first < MAX_RANGE_PORTS;
   return isValid ? Array.from({ length: last - first + 1 }, (_, i) => first + i) : [];
 }
+
+/** Returns the fixed ports of the host that a service publishes. */
+export function hostPortsOf({ networking }: { readonly networking: Networking }): readonly number[] {
+  return networking.ports.flatMap((port) => (port.kind === 'fixed' ? port.published : []));
+}

@@ -35,6 +35,12 @@ export function resolveService(
   return isOpen || services.some(mayBeNamed) ? 'outside' : 'unknown';
 }
 
+/** Returns whether a name leads from a service's container to the Docker host, or to a network that it shares. */
+export function isDockerHost(services: readonly Service[], from: Service, host: string): boolean {
+  const target = resolveService(services, from, host);
+  return target === 'loopback' ? from.sharesNetwork : target === 'gateway' || host === 'host.docker.internal';
+}
+
 /** Returns the services that have a name on a network of one service. Docker's DNS returns the address of each. */
 export function servicesNamed(services: readonly Service[], from: Service, host: string): readonly Service[] {
   const name = nameBehind(from, host);

@@ -11,6 +11,7 @@ import { interBrokerProblem } from '../../projection/network/problems.ts';
 import { containersParser, MAX_CLIENT_CONTAINERS } from '../../scenario/format/parse-containers.ts';
 import { parseWith } from '../../scenario/format/schema.ts';
 import { clientContainerOf } from './client-containers.ts';
+import { hostPortsOf } from './compose-networking.ts';
 import { isServer, isZooKeeper, type ComposeCluster } from './compose-servers.ts';
 import type { Service } from './compose-services.ts';
 import { NOTES } from './config-notes.ts';
@@ -111,10 +112,6 @@ function undecidedContainers(undecided: LocalizedText): Containers {
 
 function hostsOf(listeners: string | undefined): readonly string[] {
   return endpointsOf(listeners).map(({ host }) => host);
-}
-
-function hostPortsOf({ networking }: Service): readonly number[] {
-  return networking.ports.flatMap((port) => (port.kind === 'fixed' ? port.published : []));
 }
 
 function brokerOf(server: ListeningServer, brokerId: number, scope: NameScope): BrokerContainer {

@@ -448,6 +448,96 @@ describe('brokers beside ZooKeeper servers that run alone', () => {
   });
 });
 
+describe('brokers that use one ZooKeeper service', () => {
+  const ZOO = { image: CP_ZOOKEEPER, environment: { ZOOKEEPER_CLIENT_PORT: '2181' } };
+  const findingsOf = (connect: string, broker: object, zoo: object, others: object = {}): string => {
+    const settings = {
+      ...ZOOKEEPER_MODE,
+      listeners: 'PLAINTEXT://:909#',
+      'advertised.listeners': `PLAINTEXT://${broker === ON_HOST ? 'localhost' : 'k#'}:909#`,
+      'zookeeper.connect': connect,
+    };
+    const brokers = servicesOf('k', 'confluentinc/cp-kafka:7.6.0', settings, { service: broker });
+    return startFindings(compose({ zoo: { ...ZOO, ...zoo }, ...others, ...brokers }));
+  };
+  const GATEWAY = { extra_hosts: ['zoo:host-gateway'] };
+
+  describe.each<[host: string, where: string, broker: object]>([
+    ['localhost', 'the host’s network', ON_HOST],
+    ['zoo', 'the host’s network', ON_HOST],
+    ['host.docker.internal', 'a Docker network', {}],
+    ['zoo', 'a Docker network with that name for the host', GATEWAY],
+  ])('at %s, from %s,', (host, _, broker) => {
+    test.each<[port: number, zoo: object]>([
+      [2181, ON_HOST],
+      [3181, { ports: ['3181:2181'] }],
+      [3181, { ports: ['${PORT}:2181'] }],
+      [2182, { ...ON_HOST, environment: { ZOOKEEPER_CLIENT_PORT: '2182' } }],
+    ])('pass with port %i of %j', (port, zoo) => {
+      expect(findingsOf(`${host}:${port}/kafka`, broker, zoo)).toBe('');
+    });
+
+    test.each<[port: number, zoo: object]>([
+      [2181, {}],
+      [2182, ON_HOST],
+      [2181, { ports: ['3181:2181'] }],
+      [2181, { ports: ['2181:2888'] }],
+    ])('get no verdict with port %i of %j', (port, zoo) => {
+      expect(findingsOf(`${host}:${port}/kafka`, broker, zoo)).toMatch(/^unread: .*k1, k2, k3\. .*not known to lead/);
+    });
+  });
+
+  test('pass if a proxy publishes the port, or another of their addresses works', () => {
+    expect(findingsOf('localhost:2181', ON_HOST, {}, { proxy: { image: 'haproxy', ports: ['2181:80'] } })).toBe('');
+    expect(findingsOf('localhost:2182,localhost:2181', ON_HOST, ON_HOST)).toBe('');
+  });
+
+  test('get no verdict if they use its name from a Docker network that it is not on', () => {
+    expect(findingsOf('zoo:2181', {}, ON_HOST)).toMatch(/^unread: .*not known to lead/);
+  });
+
+  test('get no verdict if another service publishes its port', () => {
+    const ports = ['2181:2181'];
+    expect(findingsOf('zoo:2181', {}, { ports }, { search: { image: 'zookeeper', ports } })).toMatch(
+      /^unread: .*publish port 2181.*zoo, search/,
+    );
+  });
+
+  test('fail if another ZooKeeper has its directory, but not if two others share one', () => {
+    const other = { image: 'zookeeper', volumes: ['zk:/data'] };
+    const volumes = ['zk:/var/lib/zookeeper/data'];
+    expect(findingsOf('zoo:2181', {}, { volumes }, { search: other })).toMatch(/^broken: .*zoo, search.*data in zk/);
+    expect(findingsOf('zoo:2181', {}, {}, { search: other, jobs: other })).toBe('');
+  });
+
+  test('fail if it has several replicas', () => {
+    expect(findingsOf('zoo:2181', {}, { deploy: { replicas: 3 } })).toMatch(/^broken: .*no ensemble/);
+  });
+
+  test.each([{ volumes: ['./zoo.cfg:/conf/zoo.cfg'] }, { command: 'zkServer.sh start-foreground' }])(
+    'pass beside another ZooKeeper whose list is not known: %j',
+    (search) => {
+      expect(findingsOf('zoo:2181', {}, {}, { search: { image: 'zookeeper', ...search } })).toBe('');
+    },
+  );
+});
+
+test('voters on the host’s network get no verdict unless they have their listeners’ ports', () => {
+  const withPorts = (prefix: number): string =>
+    kafkaServices(
+      'apache/kafka:4.4.0',
+      {
+        ...KRAFT,
+        'controller.quorum.voters': [1, 2, 3].map((id) => `${id}@localhost:${prefix}${id}`).join(),
+        listeners: 'PLAINTEXT://:909#,CONTROLLER://:919#',
+        'advertised.listeners': 'PLAINTEXT://localhost:909#',
+      },
+      { service: ON_HOST },
+    );
+  expect(startFindings(withPorts(919))).toBe('');
+  expect(startFindings(withPorts(929))).toMatch(/^unread: .*has localhost:9291 for controller 1/);
+});
+
 const controllerRole = { ...KRAFT, 'process.roles': 'controller', listeners: 'CONTROLLER://:9093' };
 
 describe.each<[string, object]>([

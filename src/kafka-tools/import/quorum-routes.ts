@@ -9,7 +9,7 @@ import { itemsOf, nodeIdOf, rolesOf } from './declared-cluster.ts';
 import { isBefore } from './kafka-version.ts';
 import { controllerEndpoints, isAddressText, variableOf, type ListeningServer } from './server-listeners.ts';
 import { UNSET } from './variables.ts';
-import { clientPortOf, DEFAULT_CLIENT_PORT } from './zookeeper-images.ts';
+import { DEFAULT_CLIENT_PORT, listensOn } from './zookeeper-images.ts';
 
 export interface Deployment {
   readonly servers: readonly ListeningServer[];
@@ -67,19 +67,7 @@ function reachesZooKeeper({ service }: ListeningServer, item: string, { services
   const target = address === null ? 'outside' : resolveService(services, service, address.host);
   if (target === 'unknown' || target === 'loopback') return false;
   if (address === null || typeof target === 'string' || !isZooKeeper(target)) return null;
-  const { environment, commands, mounts } = target;
-  if (String(address.port) === clientPortOf(target)) return true;
-  const settings = Object.values(environment).join(' ');
-  if (settings.includes(`;${address.port}`) || environment['ZOOKEEPER_SECURE_CLIENT_PORT'] === String(address.port))
-    return true;
-  const mayListen =
-    commands.length > 0 ||
-    target.isBuilt ||
-    target.missingFiles.length > 0 ||
-    mounts.some((mount) => /conf|\.cfg$|\.properties$/.test(mount.target)) ||
-    Object.keys(environment).some((variable) => variable.includes('TLS')) ||
-    [UNSET, String(address.port)].some((text) => settings.includes(text));
-  return mayListen ? null : false;
+  return listensOn(target, address.port);
 }
 
 /** Returns whether an address, with or without a node id, leads to that controller. It is null if the file does not decide. */

@@ -54,7 +54,7 @@ export function readCompose(
     );
   const allZooKeepers = services.filter(isZooKeeper).map((service) => zooKeeperServerOf(service, files));
   const zooKeepers = usedZooKeepers(allZooKeepers, { services, servers: own, isOnlyCluster: others.length === 0 });
-  const unused = allZooKeepers.filter((one) => !zooKeepers.servers.includes(one)).map(({ service }) => service.name);
+  const unused = zooKeepers.unused.map(({ service }) => service.name);
   if (unused.length > 0) notes.push(NOTES.services(unused));
   for (const { service } of zooKeepers.servers)
     declared.zookeepers.push({ ...rackField(service.labels[LABELS.zone]), names: service.names });

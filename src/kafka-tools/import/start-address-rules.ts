@@ -97,7 +97,9 @@ function mayLeadToVoter({ host, port }: Address, id: number, servers: readonly S
   if (isOthersHost) return false;
   const names = itemsOf(knownValue(voter, 'controller.listener.names'));
   const listeners = endpointsOf(knownValue(voter, 'listeners')).filter(({ name }) => names.includes(name));
-  const isDirect = voter.container?.service.names.includes(host) ?? true;
+  const service = voter.container?.service;
+  const isDirect =
+    service === undefined || service.names.includes(host) || (service.networking.mode === 'host' && isLoopback(host));
   return !isDirect || listeners.length === 0 || listeners.some((listener) => listener.port === port);
 }
 

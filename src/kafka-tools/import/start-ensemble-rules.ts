@@ -5,8 +5,10 @@ import { resolveService } from './container-names.ts';
 import { containerNote } from './container-notes.ts';
 import { sharedDirectoryProblems, volumePathOf } from './data-directories.ts';
 import { itemsOf, type DeclaredCluster } from './declared-cluster.ts';
+import { hostProblems } from './start-host-rules.ts';
 import { noCluster, startText, stops, unknown, unlessCustomized, type StartProblem } from './start-problems.ts';
 import { hasPlaceholder, knownValue, usesKRaft, type StartingServer } from './starting-servers.ts';
+import type { UsedZooKeepers } from './used-zookeepers.ts';
 import { missingEnsembleConfig, type EnsembleMember, type ZooKeeperServer } from './zookeeper-images.ts';
 
 /** Returns why the brokers' ZooKeeper servers do not, or may not, form one ensemble. */
@@ -18,9 +20,10 @@ export function ensembleProblems(
   if (brokers.length === 0) return [];
   if (declared.compose === undefined) return fileProblems(brokers, declared);
   const { zooKeepers, services } = declared.compose;
-  const problems = serviceProblems(brokers, zooKeepers.servers, services);
-  if (zooKeepers.areAllUsed || problems.length === 0) return problems;
   const candidates = zooKeepers.servers.map(({ service }) => service);
+  const problems = serviceProblems(brokers, zooKeepers, services);
+  if (problems.length === 0) return hostProblems(brokers, candidates, services);
+  if (zooKeepers.areAllUsed) return problems;
   return [
     unknown(
       candidates,
@@ -31,7 +34,7 @@ export function ensembleProblems(
 
 function serviceProblems(
   brokers: readonly StartingServer[],
-  zooKeepers: readonly ZooKeeperServer[],
+  { servers: zooKeepers, unused }: UsedZooKeepers,
   services: readonly Service[],
 ): readonly StartProblem[] {
   const clientAddresses = brokers.flatMap((broker) =>
@@ -43,13 +46,15 @@ function serviceProblems(
     return one.isPlain ? stops(one.service.name, reason) : unlessCustomized(stops(one.service.name, reason));
   });
   if (stopped.length > 0) return stopped;
-  const directories = zooKeepers.map(({ service, dataDirectory }) => ({
+  const directories = [...zooKeepers, ...unused].map(({ service, dataDirectory }) => ({
     name: service.name,
     directories: [(dataDirectory === undefined ? undefined : volumePathOf(service, dataDirectory)) ?? []].flat(),
   }));
   return [
     ...zooKeepers.flatMap((one) => memberProblem(one, zooKeepers, services) ?? []),
-    ...sharedDirectoryProblems(directories),
+    ...sharedDirectoryProblems(directories).filter(({ servers }) =>
+      zooKeepers.some(({ service }) => servers.includes(service.name)),
+    ),
   ];
 }
 
@@ -100,7 +105,8 @@ function memberProblem(
   services: readonly Service[],
 ): StartProblem | null {
   const { service, id, members, listVariable } = server;
-  if (all.length === 1 && (members?.length ?? 0) < 2) return null;
+  const isScaled = service.replicas > 1;
+  if (all.length === 1 && !isScaled && (members?.length ?? 0) < 2) return null;
   if (members === null)
     return unknown(
       [service],
@@ -111,7 +117,7 @@ function memberProblem(
       [service],
       startText((words) => words.noEnsemble(listVariable)),
     );
-  if (id !== null && all.some((other) => other !== server && other.id === id))
+  if (id !== null && (isScaled || all.some((other) => other !== server && other.id === id)))
     return noCluster(
       [service],
       startText((words) => words.sameId(String(id))),

@@ -128,6 +128,8 @@ export const startWordsEn = {
     `These ZooKeeper servers do not list each other${variable === undefined ? '' : ` in ${variable}`}, so each runs alone and they are no ensemble.`,
   unknownZooKeepers:
     'They are not known to form one working ensemble, and zookeeper.connect does not show which of them the brokers use. Use service names in that config.',
+  noZooKeeperAt: (addresses: string) =>
+    `zookeeper.connect has ${addresses}, which is not known to lead to a ZooKeeper server of the file. Use its service name on a Docker network that both have, or its client port on the host.`,
   unknownMembers:
     'The list of the ZooKeeper ensemble is in a file, a variable or a command that was not read. Add that file.',
   notAMember: 'The id of a ZooKeeper server must be in its list of the ensemble.',

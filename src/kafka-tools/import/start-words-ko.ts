@@ -113,6 +113,8 @@ export const startWordsKo: typeof startWordsEn = {
     `주키퍼 서버가 서로를 ${variable ?? '목록'}에 두지 않아 각자 따로 실행되므로 앙상블이 아닙니다.`,
   unknownZooKeepers:
     '이 서버들이 정상적인 앙상블 하나를 이루는지 확인되지 않았고, zookeeper.connect 값으로는 브로커가 어느 서버를 쓰는지도 알 수 없습니다. 그 값에 서비스 이름을 쓰세요.',
+  noZooKeeperAt: (addresses) =>
+    `zookeeper.connect에 있는 ${addresses} 주소가 파일의 주키퍼 서버로 이어지는지 확인되지 않습니다. 같은 도커 네트워크에서 그 서비스 이름을 쓰거나, 호스트에 열린 그 서버의 클라이언트 포트를 쓰세요.`,
   unknownMembers: '주키퍼 앙상블의 목록이 읽지 못한 파일, 변수 또는 명령에 있습니다. 그 파일을 추가하세요.',
   notAMember: '주키퍼 서버의 ID는 자신의 앙상블 목록에 있어야 합니다.',
   otherMembers: '앙상블 목록의 투표자가 입력의 주키퍼 서버와 일치하지 않습니다.',

@@ -1,6 +1,6 @@
 import type { Server } from './compose-servers.ts';
 import type { Service } from './compose-services.ts';
-import { resolveService, servicesNamed } from './container-names.ts';
+import { isDockerHost, resolveService, servicesNamed } from './container-names.ts';
 import { itemsOf } from './declared-cluster.ts';
 import { clientPortOf, DEFAULT_CLIENT_PORT, type ZooKeeperServer } from './zookeeper-images.ts';
 
@@ -13,6 +13,7 @@ interface ComposeServices {
 
 export interface UsedZooKeepers {
   readonly servers: readonly ZooKeeperServer[];
+  readonly unused: readonly ZooKeeperServer[];
   /** It is false if some of them may belong to another application. */
   readonly areAllUsed: boolean;
 }
@@ -32,13 +33,15 @@ export function usedZooKeepers(
     }),
   );
   const named = targets.flat();
-  const mayBelong = (one: ZooKeeperServer): boolean =>
-    isOnlyCluster && named.some((own) => mayList(own, one.service, services) || mayList(one, own.service, services));
+  // A server that the brokers' own do not list cannot join them, so its list matters only if it is known.
+  const mayBeWith = (own: ZooKeeperServer, one: ZooKeeperServer): boolean =>
+    mayList(own, one.service, services) || (one.members !== null && mayList(one, own.service, services));
+  const mayBelong = (one: ZooKeeperServer): boolean => isOnlyCluster && named.some((own) => mayBeWith(own, one));
   const used = all.filter((one) => named.includes(one) || mayBelong(one));
   const isFollowed = targets.length > 0 && targets.every(({ length }) => length > 0);
   return isFollowed
-    ? { servers: used, areAllUsed: true }
-    : { servers: all, areAllUsed: all.length === 1 || used.length === all.length };
+    ? { servers: used, unused: all.filter((one) => !used.includes(one)), areAllUsed: true }
+    : { servers: all, unused: [], areAllUsed: all.length === 1 || used.length === all.length };
 }
 
 /** Returns the services that an item of `zookeeper.connect` is meant for, or none if the file does not show that. */
@@ -46,9 +49,8 @@ function servicesAt(address: string, from: Service, services: readonly Service[]
   const [host = '', port = DEFAULT_CLIENT_PORT] = address.split(':');
   const target = resolveService(services, from, host);
   if (typeof target !== 'string') return servicesNamed(services, from, host);
-  const isHost = target === 'loopback' ? from.sharesNetwork : target === 'gateway' || host === 'host.docker.internal';
-  if (isHost) return services.filter((one) => clientPortsOnHost(one).includes(port));
-  // The name of a service on another network still shows what was meant. The route rules report that it fails.
+  if (isDockerHost(services, from, host)) return services.filter((one) => clientPortsOnHost(one).includes(port));
+  // The name of a service on another network still shows what was meant. The route and host rules report that it fails.
   return services.filter(({ names }) => names.includes(host));
 }
 

@@ -138,6 +138,22 @@ export function clientPortOf({ image, environment }: Service): string {
   return (image.includes('bitnami') ? environment['ZOO_PORT_NUMBER'] : undefined) ?? DEFAULT_CLIENT_PORT;
 }
 
+/** Returns whether a ZooKeeper service takes clients on a port of its container. It is null if the file does not decide. */
+export function listensOn(service: Service, port: number): boolean | null {
+  const { environment, commands, mounts } = service;
+  if (String(port) === clientPortOf(service)) return true;
+  const settings = Object.values(environment).join(' ');
+  if (settings.includes(`;${port}`) || environment['ZOOKEEPER_SECURE_CLIENT_PORT'] === String(port)) return true;
+  const mayListen =
+    commands.length > 0 ||
+    service.isBuilt ||
+    service.missingFiles.length > 0 ||
+    mounts.some((mount) => /conf|\.cfg$|\.properties$/.test(mount.target)) ||
+    Object.keys(environment).some((variable) => variable.includes('TLS')) ||
+    [UNSET, String(port)].some((text) => settings.includes(text));
+  return mayListen ? null : false;
+}
+
 /** Returns the config that a whole file of an ensemble's server lacks, given its names (QuorumPeerConfig.checkValidity). */
 export function missingEnsembleConfig(names: readonly string[]): string | undefined {
   const isOfEnsemble = names.includes('dataDir') && names.filter((name) => /^server\.\d+$/.test(name)).length > 1;
