@@ -9,7 +9,7 @@ const withService = (service: string): string => `${SOUND}  ${service}\n`;
 const CREATE = 'kafka-topics.sh --bootstrap-server $BROKER --create';
 
 const zooKeeperCompose = (connect: string, more = ''): string =>
-  `services:\n${[1, 2].map((id) => `  k${id}: { image: confluentinc/cp-kafka:7.9.0, ${more} environment: { KAFKA_BROKER_ID: ${id}, KAFKA_ZOOKEEPER_CONNECT: '${connect}', KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://k${id}:909${id}' } }\n`).join('')}  z1: { image: zookeeper }\n`;
+  `services:\n${[1, 2].map((id) => `  k${id}: { image: confluentinc/cp-kafka:7.9.0, ${more} environment: { KAFKA_BROKER_ID: ${id}, KAFKA_ZOOKEEPER_CONNECT: '${connect}', KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://k${id}:909${id}' } }\n`).join('')}  z1: { image: zookeeper, ports: ['2181:2181'] }\n`;
 
 type Files = Record<string, string>;
 
