@@ -159,3 +159,8 @@ export function itemsOf(text = ''): string[] {
 export function rackField(text = ''): { readonly rack?: string } {
   return text === '' ? {} : { rack: text.slice(-60) };
 }
+
+/** Returns the addresses in a value of `zookeeper.connect`, without its chroot. */
+export function zooKeeperAddressesIn(connect: string | undefined): readonly string[] {
+  return itemsOf(connect?.replace(/\/.*/, ''));
+}

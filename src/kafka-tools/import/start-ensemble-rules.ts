@@ -4,7 +4,7 @@ import type { Service } from './compose-services.ts';
 import { resolveService } from './container-names.ts';
 import { containerNote } from './container-notes.ts';
 import { sharedDirectoryProblems, volumePathOf } from './data-directories.ts';
-import { itemsOf, type DeclaredCluster } from './declared-cluster.ts';
+import { itemsOf, zooKeeperAddressesIn, type DeclaredCluster } from './declared-cluster.ts';
 import { hostProblems } from './start-host-rules.ts';
 import { noCluster, startText, stops, unknown, unlessCustomized, type StartProblem } from './start-problems.ts';
 import { hasPlaceholder, knownValue, usesKRaft, type StartingServer } from './starting-servers.ts';
@@ -37,9 +37,7 @@ function serviceProblems(
   { servers: zooKeepers, unused }: UsedZooKeepers,
   services: readonly Service[],
 ): readonly StartProblem[] {
-  const clientAddresses = brokers.flatMap((broker) =>
-    itemsOf(knownValue(broker, 'zookeeper.connect')?.replace(/\/.*/, '')),
-  );
+  const clientAddresses = brokers.flatMap((broker) => zooKeeperAddressesIn(knownValue(broker, 'zookeeper.connect')));
   const stopped = zooKeepers.flatMap((one) => {
     const reason = missingSetting(one) ?? (zooKeepers.length > 1 ? listProblem(one, clientAddresses) : null);
     if (reason === null) return [];

@@ -3,7 +3,7 @@ import { hostPortsOf } from './compose-networking.ts';
 import { isZooKeeper } from './compose-servers.ts';
 import { isDockerHost } from './container-names.ts';
 import { containerNote } from './container-notes.ts';
-import { itemsOf } from './declared-cluster.ts';
+import { zooKeeperAddressesIn } from './declared-cluster.ts';
 import { startText, unknown, type StartProblem } from './start-problems.ts';
 import { knownValue, type StartingServer } from './starting-servers.ts';
 import { DEFAULT_CLIENT_PORT, listensOn } from './zookeeper-images.ts';
@@ -22,7 +22,7 @@ export function hostProblems(
     ...zooKeepers.flatMap((zooKeeper) => sharedPortProblems(zooKeeper, services)),
     ...brokers.flatMap((broker) => {
       const from = broker.container?.service;
-      const addresses = itemsOf(knownValue(broker, 'zookeeper.connect')?.replace(/\/.*/, ''));
+      const addresses = zooKeeperAddressesIn(knownValue(broker, 'zookeeper.connect'));
       if (from === undefined || addresses.length === 0) return [];
       if (addresses.some((address) => mayLeadToZooKeeper(address, from, services))) return [];
       return unknown(

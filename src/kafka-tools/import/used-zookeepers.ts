@@ -1,7 +1,7 @@
 import type { Server } from './compose-servers.ts';
 import type { Service } from './compose-services.ts';
 import { isDockerHost, resolveService, servicesNamed } from './container-names.ts';
-import { itemsOf } from './declared-cluster.ts';
+import { zooKeeperAddressesIn } from './declared-cluster.ts';
 import { clientPortOf, DEFAULT_CLIENT_PORT, type ZooKeeperServer } from './zookeeper-images.ts';
 
 interface ComposeServices {
@@ -27,13 +27,13 @@ export function usedZooKeepers(
   { services, servers, isOnlyCluster }: ComposeServices,
 ): UsedZooKeepers {
   const targets = servers.flatMap(({ service, configs }) =>
-    itemsOf(configs['zookeeper.connect']?.replace(/\/.*/, '')).map((address) => {
+    zooKeeperAddressesIn(configs['zookeeper.connect']).map((address) => {
       const found = servicesAt(address, service, services);
       return all.filter((one) => found.includes(one.service));
     }),
   );
   const named = targets.flat();
-  // A server that the brokers' own do not list cannot join them, so its list matters only if it is known.
+  // Another server's unknown list does not count, because it can join the ensemble only if the members list it.
   const mayBeWith = (own: ZooKeeperServer, one: ZooKeeperServer): boolean =>
     mayList(own, one.service, services) || (one.members !== null && mayList(one, own.service, services));
   const mayBelong = (one: ZooKeeperServer): boolean => isOnlyCluster && named.some((own) => mayBeWith(own, one));
