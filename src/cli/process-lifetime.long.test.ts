@@ -22,6 +22,16 @@ const APPLICATION = `
   for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => (note(name), setTimeout(cleanUp, 200)));
   setTimeout(() => process.exit(4), 60_000);
   note(process.env.SERVER + ' ' + process.pid);`;
+/** Loaded into the server, this module notes the pid of the command's shell and kills the server before it can go on. */
+const KILL_AFTER_SPAWN = `
+  const { prototype } = require('node:child_process').ChildProcess;
+  const { spawn } = prototype;
+  prototype.spawn = function (options) {
+    const result = spawn.call(this, options);
+    if (!options.shell) return result;
+    require('node:fs').writeFileSync(process.env.NOTES, this.pid + ' started');
+    process.kill(process.pid, 'SIGKILL');
+  };`;
 
 const isAlive = (pid: number): boolean => listProcesses().some((row) => row.pid === pid);
 
@@ -67,6 +77,16 @@ describe.runIf(process.platform === 'linux')('the lifetime of processes', () => 
       const { server, application } = await serveApplication({ launcher, line: `${SERVE} --run "$RUN"; cat` });
       process.kill(server, 'SIGKILL');
       await vi.waitFor(() => expect(isAlive(application)).toBe(false), WAIT);
+    });
+
+    test('the command does not outlive a server that is killed just as it starts the command', async () => {
+      const [NOTES, PRELOAD] = [temporaryPath('notes'), temporaryPath('preload.cjs')];
+      writeFileSync(PRELOAD, KILL_AFTER_SPAWN);
+      const line = '"$NODE" --require "$PRELOAD" "$PROGRAM" serve --port 0 --brokers 1 --run "sleep 60"; cat';
+      start(line, { NOTES, PRELOAD }, launcher);
+      await vi.waitFor(() => expect(readFileSync(NOTES, 'utf8')).toMatch(/^\d+ started$/), WAIT);
+      const shell = Number.parseInt(readFileSync(NOTES, 'utf8'));
+      await vi.waitFor(() => expect(isAlive(shell)).toBe(false), WAIT);
     });
   });
 

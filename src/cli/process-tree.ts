@@ -10,6 +10,8 @@ export interface TreeIdentity {
   readonly marker: string;
 }
 
+/** The environment variable that holds a command's marker. */
+export const MARKER_VARIABLE = 'HIGHWATER_COMMAND_ID';
 const POLL_MS = 50;
 
 /** The processes of a shell command on a POSIX system. A daemon that has left both its parent and its group is not one. */

@@ -4,7 +4,7 @@ import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { listProcesses } from './process-table.ts';
-import { ProcessTree, type TreeIdentity } from './process-tree.ts';
+import { MARKER_VARIABLE, ProcessTree, type TreeIdentity } from './process-tree.ts';
 
 /** How long a command's processes may take to clean up before they are killed. */
 export const CLEAN_UP_TIMEOUT_MS = 30_000;
@@ -29,14 +29,14 @@ export function runCommand(command: string, variables: Readonly<Record<string, s
   const sharedGroup =
     !isWindows && process.stdin.isTTY ? listProcesses().find(({ pid }) => pid === process.pid)?.group : undefined;
   const marker = randomUUID();
-  const watchdog = isWindows ? null : startWatchdog(log);
+  const watchdog = isWindows ? null : startWatchdog(marker, log);
   const probe = sharedGroup === undefined ? null : startGroupProbe(log);
   const child = spawn(command, {
     detached: !isWindows && sharedGroup === undefined,
     shell: true,
     // Two readers would take each other's input.
     stdio: [process.stdin.readableFlowing === true ? 'ignore' : 'inherit', 'inherit', 'inherit'],
-    env: { ...process.env, ...variables, HIGHWATER_COMMAND_ID: marker },
+    env: { ...process.env, ...variables, [MARKER_VARIABLE]: marker },
   });
   const identity = child.pid === undefined ? null : { root: child.pid, group: sharedGroup ?? child.pid, marker };
   if (identity !== null) watchdog?.watch(identity);
@@ -97,9 +97,9 @@ async function awaitCleanUp(tree: ProcessTree, log: Log): Promise<void> {
 }
 
 /** Starts a shell in a session of its own, which kills the command when its pipe from this process closes. */
-function startWatchdog(log: Log): { watch(identity: TreeIdentity): void; stop(): Promise<unknown> } {
-  const script = 'read -r tree || exit; read -r _; exec "$NODE" "$KILL_SCRIPT" "$tree"';
-  const shell = spawn('/bin/sh', ['-c', script], {
+function startWatchdog(marker: string, log: Log): { watch(identity: TreeIdentity): void; stop(): Promise<unknown> } {
+  const script = 'read -r tree; read -r _; exec "$NODE" "$KILL_SCRIPT" "$1" "$tree"';
+  const shell = spawn('/bin/sh', ['-c', script, 'sh', marker], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
     env: { ...process.env, NODE: process.execPath, NODE_OPTIONS: '', KILL_SCRIPT },
