@@ -39,6 +39,8 @@ export interface Progress {
   groupCommittedUs: number;
   /** The last closed session that owned each ephemeral znode. */
   readonly lastOwners: Map<string, string>;
+  /** The log start offsets that any replica has had, each as `topic-partition@offset`. */
+  readonly logStarts: Set<string>;
 }
 
 export function newProgress(): Progress {
@@ -51,6 +53,7 @@ export function newProgress(): Progress {
     processedUs: 0,
     groupCommittedUs: 0,
     lastOwners: new Map(),
+    logStarts: new Set(),
   };
 }
 
@@ -64,6 +67,8 @@ export function trackProgress(last: Progress, record: TraceRecord): void {
     for (const path of event.ephemerals) last.lastOwners.set(path, event.sessionId);
   if (event.type === 'RecordsAcknowledged' && event.acks === -1)
     last.written.set(`${event.topic}-${event.partition}`, id.atUs);
+  if (event.type === 'LogStartOffsetIncremented')
+    last.logStarts.add(`${event.topic}-${event.partition}@${event.logStartOffset}`);
   if (event.type === 'TransactionCommitted') last.committedUs = id.atUs;
   if (event.type === 'RecordsConsumed')
     (event.client.startsWith('member-') ? last.readInGroup : last.read).set(
@@ -125,7 +130,11 @@ function partitionLivenessFailures(player: Player, last: Progress, part: Partiti
   if (leader === null || leader < 0) return [`${key} has no leader after healing`];
   const problems: string[] = [];
   const able = replicas.filter(
-    (id) => !exempt(checkerState, { 'stale-topic-id': hasLogOfDeletedTopic(player, id, part) }),
+    (id) =>
+      !exempt(checkerState, {
+        'stale-topic-id': hasLogOfDeletedTopic(player, id, part),
+        'hidden-divergence': hasHiddenDivergence(player, last, id, part),
+      }),
   );
   if (able.length === replicas.length && part.adding.length + part.removing.length > 0)
     problems.push(`${key} is still being reassigned after healing`);
@@ -164,6 +173,20 @@ function hasLogOfDeletedTopic(player: Player, brokerId: number, { key, topic }: 
   return (
     topicId !== null && uuidToBase64(topicId) !== player.checker.checkerState.topics.ids.get(topic)?.at(-1)?.topicId
   );
+}
+
+/**
+ * Returns whether a follower has failed because its log ends inside a committed batch, at a log start offset. The leader
+ * has forgotten the earlier epochs, so it sees no divergence below that offset and sends the whole batch. As in Kafka,
+ * only an empty log accepts that (Partition.appendRecordsToFollowerOrFutureReplica).
+ */
+function hasHiddenDivergence(player: Player, { logStarts }: Progress, brokerId: number, part: PartitionView): boolean {
+  const broker = brokerInProcess(runnerOf(player.world, brokerHost(brokerId))?.state.process.state);
+  const log = broker?.failedPartitions.includes(part.key) ? mapGet(broker.partitions, part.key)?.log : undefined;
+  if (log === undefined || log.logStartOffset === log.logEndOffset) return false;
+  const { checkerState } = player.checker;
+  const next = batchAt(checkerState.committed.get(currentPartitionKey(checkerState, part)) ?? [], log.logEndOffset);
+  return next !== null && next.baseOffset < log.logEndOffset && logStarts.has(`${part.key}@${log.logEndOffset}`);
 }
 
 /** Checks that in-sync replicas agree on their common committed range, except in a rewritten epoch. */

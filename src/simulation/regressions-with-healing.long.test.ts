@@ -157,6 +157,26 @@ function haveFollowersFailed(run: RegressionScript): boolean {
   return partitionOf(run).followers.every((host) => brokerOn(run, host).failedPartitions.includes('orders-0'));
 }
 
+/**
+ * Kills the leader with a batch that it alone has, and lets its successor write a longer batch over those offsets. The
+ * logs differ from offset `from`, and the old leader's ends at `end`.
+ */
+function divergeInsideBatch(run: RegressionScript): { oldLeader: string; from: number; end: number } {
+  const { leader, followers } = partitionOf(run);
+  const send = (name: string, recordCount: number, acks: string): number => {
+    const workload = { ...ORDERS, recordsPerSecond: 1000, recordCount, keyCount: 0, valueBytes: 100 };
+    run.issue({ type: 'addProducer', name, config: { ...workload, configs: { acks, ...ONE_BATCH } } });
+    return run.next('RecordsAcknowledged', { client: name, recordCount }).baseOffset;
+  };
+  run.each('pauseProcess', ...run.player.world.scenario.cluster.producers.map(({ name }) => name));
+  run.links('cutLink', leader, ...followers);
+  const end = send('short', 5, '1') + 5;
+  run.each('killProcess', leader);
+  run.next('BecameLeader', ORDERS);
+  run.links('healLink', leader, ...followers);
+  return { oldLeader: leader, from: send('long', 30, 'all'), end };
+}
+
 const CASES: Readonly<Record<string, readonly [Setup, (run: RegressionScript) => void]>> = {
   'a broker is still stopping when the healing begins': [
     { mode: 'zookeeper' },
@@ -594,6 +614,27 @@ describe('the checks of the swarm', () => {
         run.until(() => run.player.checker.checkerState.exemptions.has('injected-error'));
       }),
     ).toBeNull();
+  });
+
+  test.each([
+    ['rejoins if the log starts with a whole batch', 'from', 0, false],
+    ['fails if the log starts inside a batch and within its diverged records', 'end', -1, true],
+    ['fails if the log starts inside a batch and at the end of its diverged records', 'end', 0, true],
+    ['rejoins if the log starts inside a batch and after its diverged records', 'end', 1, false],
+  ] as const)('a follower %s, as in Kafka', (_, bound, distance, fails) => {
+    let exemptions: ReadonlyMap<string, number> = new Map();
+    const failure = failureAfter({}, (run) => {
+      ({ exemptions } = run.player.checker.checkerState);
+      const { oldLeader, ...offsets } = divergeInsideBatch(run);
+      run.issue({ type: 'deleteRecords', ...ORDERS, partition: 0, beforeOffset: offsets[bound] + distance });
+      run.next('LogStartOffsetIncremented', ORDERS);
+      run.each('start', oldLeader);
+      run.next('BecameFollower', { ...ORDERS, host: oldLeader });
+      if (fails) run.until(() => brokerOn(run, oldLeader).failedPartitions.includes('orders-0'));
+      else run.next('IsrExpanded', ORDERS);
+    });
+    expect(failure).toBeNull();
+    expect(exemptions.has('hidden-divergence')).toBe(fails);
   });
 
   test('the bound for a failover grows with each further election that the quorum needs', () => {

@@ -43,6 +43,8 @@ const OTHERS = [
   'late-commit',
   // A broker keeps the log of a deleted topic, and rejects its successor with INCONSISTENT_TOPIC_ID.
   'stale-topic-id',
+  // The log started inside a batch and within a follower's diverged records, so that follower cannot append the batch.
+  'hidden-divergence',
   // Two silent brokers kept a client from requesting metadata from a third (NetworkClient.leastLoadedNode).
   'starved-metadata',
   // The cluster recovered only with an operator's restart or election, which Kafka needs too.
