@@ -166,8 +166,8 @@ test('explains why a search cannot start', async () => {
   const scenario = cluster({});
   await openOn({ ...scenario, cluster: { ...scenario.cluster, topics: [], producers: [], consumers: [] } });
   await press('Start search');
-  await until(/Search finished/);
-  expect(text()).toContain('This cluster has no topic to write to.');
+  await until(/This cluster has no topic to write to\./);
+  expect(document.querySelector('.break-progress [role="status"]')?.textContent).toBe('The search could not run');
   for (const fault of ['Kill and restart brokers', 'Cut network links', 'Pause brokers']) await press(fault);
   expect(text()).toContain('Choose at least one fault.');
   expect(document.querySelector<HTMLButtonElement>('.break-progress button')?.disabled).toBe(true);

@@ -125,10 +125,14 @@ function SearchProgress() {
   const hasCluster = useBreakItState((state) => state.scenario !== null);
   const total = isDrill ? status?.drill?.plan.failures.length : SCHEDULE_COUNT;
   const isBusy = status !== null && isRunning(status);
+  const statusText = (): string => {
+    if (status === null) return hasFault ? '' : strings.needsFault;
+    return status.error === null ? strings.phases[status.phase] : strings.failed;
+  };
   return (
     <div className="break-card break-progress">
       <header>
-        <b role="status">{status !== null ? strings.phases[status.phase] : hasFault ? '' : strings.needsFault}</b>
+        <b role="status">{statusText()}</b>
         <button
           type="button"
           className={status === null ? 'btn pri' : 'btn'}
