@@ -48,6 +48,8 @@ export const resultParser = refine(
     name: text({ max: MAX_NAME_CHARS }),
     /** The script's questions, then the prediction. */
     answers: list(answer, LESSON_LIMITS.steps + 1),
+    /** What the learner first answered to each question, in any attempt. It is left out if it equals `answers`. */
+    firstAnswers: optional(list(answer, LESSON_LIMITS.steps + 1)),
     /** The hash of each question, by which another version of the lesson recognizes it. */
     questions: optional(list(unsigned, LESSON_LIMITS.steps + 1)),
     /** The answer to the prediction that the learner saw come true. */
