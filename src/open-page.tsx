@@ -8,7 +8,7 @@ import { watchForCrash } from './app/session/crash-marker.ts';
 import { browserFrames } from './app/session/frame-scheduler.ts';
 import { pageWorkers } from './app/session/page-workers.ts';
 import type { EmbedKind } from './ui/app/mount.tsx';
-import { registerServiceWorker } from './ui/app/offline.ts';
+import { isUpdateReady, registerServiceWorker } from './offline/updates.ts';
 import { preloadChunks } from './ui/app/lazy-chunks.ts';
 import { showNotice } from './ui/components/notices.ts';
 import { loadStrings, stringsOf } from './ui/i18n/dictionary.ts';
@@ -170,10 +170,10 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
   mountPage(page, playground, embedded);
   onMounted();
   if (embedded === null) {
-    const announceNewVersion = (): void => {
+    isUpdateReady.subscribe(() => {
       const text = stringsOf(playground.store.getState().preferences.language)?.states.newerVersion;
       if (text !== undefined) showNotice({ kind: 'done', text });
-    };
+    });
     const unsubscribe = playground.store.subscribe(({ phase, status }) => {
       // Wait until the machines are running, because starting them uses every core.
       if (phase === 'loading' || phase === 'failed' || status?.host === 'in-process') return;
@@ -181,7 +181,7 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
       // If preloading fails, each chunk is fetched when it is first shown.
       void preloadChunks(idle)
         .catch(() => undefined)
-        .then(() => registerServiceWorker(announceNewVersion));
+        .then(registerServiceWorker);
     });
   } else await (await import('./ui/app/serve-host.ts')).serveHost(playground, embedded, query.get('origin'));
 }

@@ -6,9 +6,13 @@ const worker = self as unknown as ServiceWorkerGlobalScope;
 /** The cache name includes the scope, because one host may serve several copies of Highwater. */
 const CACHE_PREFIX = `highwater ${worker.registration.scope} `;
 const CACHE_NAME = CACHE_PREFIX + PRECACHED_VERSION;
+const ASSETS = `${worker.registration.scope}assets/`;
 
 worker.addEventListener('install', (event) => event.waitUntil(cacheFiles()));
-worker.addEventListener('activate', (event) => event.waitUntil(deleteOldCaches()));
+worker.addEventListener('activate', (event) => event.waitUntil(takeOver()));
+worker.addEventListener('message', (event) => {
+  if (event.data === 'activate') event.waitUntil(worker.skipWaiting());
+});
 worker.addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method === 'GET' && new URL(request.url).origin === worker.location.origin)
@@ -23,10 +27,11 @@ async function cacheFiles(): Promise<void> {
   );
 }
 
-/** Deletes older caches. It runs once no tab of an older version is open. */
-async function deleteOldCaches(): Promise<void> {
-  for (const name of await caches.keys())
-    if (name.startsWith(CACHE_PREFIX) && name !== CACHE_NAME) await caches.delete(name);
+/** Deletes the older caches, unless the user activated this version while tabs of an older one are open. */
+async function takeOver(): Promise<void> {
+  if ((await worker.clients.matchAll()).length === 0)
+    for (const name of await caches.keys())
+      if (name.startsWith(CACHE_PREFIX) && name !== CACHE_NAME) await caches.delete(name);
   await worker.clients.claim();
 }
 
@@ -39,7 +44,10 @@ async function respond(request: Request): Promise<Response> {
   const file = request.url.replace(/[?#].*/, '').replace(/\/$/, '/index.html');
   // Some hosts redirect a page to its name without `.html`, which is then what the user bookmarks.
   const cached =
-    (await cache.match(file, { ignoreVary: true })) ?? (await cache.match(`${file}.html`, { ignoreVary: true }));
+    (await cache.match(file, { ignoreVary: true })) ??
+    (await cache.match(`${file}.html`, { ignoreVary: true })) ??
+    // A tab of an older version still loads its own assets, whose names have a hash.
+    (file.startsWith(ASSETS) ? await caches.match(file, { ignoreVary: true }) : undefined);
   if (cached === undefined) return fetch(request);
   // Many hosts redirect `index.html` to its folder, and browsers reject a redirected response for a navigation.
   return cached.redirected ? new Response(cached.body, cached) : cached;

@@ -11,6 +11,7 @@ import { DisconnectedBanner } from './ServedStatus.tsx';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { copyText } from '../interactions/copy-text.ts';
 import { useGuard } from '../components/use-guard.ts';
+import { UpdateOffer } from '../components/UpdateOffer.tsx';
 
 export function Loading() {
   const strings = useStrings();
@@ -121,6 +122,7 @@ export function InvalidLink({ refusal: rejection }: { readonly refusal: LinkErro
           {strings.states.runNotAffected}
         </p>
         <pre lang="en">{rejection.reason}</pre>
+        <UpdateOffer />
         <div className="actions">
           <button type="button" className="btn pri" onClick={() => playground.dismissLink()}>
             {strings.states.runBehind}

@@ -6,6 +6,7 @@ import { isRecording } from '../../scenario/recording/recording.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
+import { UpdateOffer } from '../components/UpdateOffer.tsx';
 import { ImportFiles } from './ImportFiles.tsx';
 import { useImport } from './use-import.ts';
 import { clockText } from '../layout/timeline-layout.ts';
@@ -79,6 +80,7 @@ export function OpenDialog() {
         </p>
       ) : null}
       {given === null ? null : given.ok ? <ImportPreview given={given} /> : <ImportError given={given} />}
+      {given?.ok === false ? <UpdateOffer /> : null}
     </Modal>
   );
 }
