@@ -1,14 +1,7 @@
 import type { Lesson } from './format/lesson.ts';
 import { expressionsIn } from '../runtime/expressions/template.ts';
 import { textsOf } from './texts.ts';
-import type { LocalizedText } from '../engine/kernel/language.ts';
-
-/** A lesson's statement about its run, and the expressions that must hold for it. */
-export interface LessonClaim {
-  readonly place: string;
-  readonly words: LocalizedText;
-  readonly holds: readonly string[];
-}
+import { kindOf, type LessonClaim } from './kind.ts';
 
 /** Returns all verifiable statements of a lesson. */
 export function claimsOfLesson(lesson: Lesson): readonly LessonClaim[] {
@@ -24,10 +17,5 @@ export function claimsOfLesson(lesson: Lesson): readonly LessonClaim[] {
     holds: [one.holds],
   }));
   const goals = task.goals.map((one, i) => ({ place: `task.goals[${i}].when`, words: one, holds: [one.when] }));
-  const { code } = lesson;
-  const rules =
-    code === undefined
-      ? []
-      : [{ place: 'code.guarantee', words: code.goal, holds: code.guarantee.map((rule) => JSON.stringify(rule)) }];
-  return [...said.filter(({ holds }) => holds.length > 0), ...answers, ...goals, ...rules];
+  return [...said.filter(({ holds }) => holds.length > 0), ...answers, ...goals, ...kindOf(lesson).ownClaims];
 }

@@ -4,7 +4,7 @@ import { importTexts } from '../kafka-tools/import/import.test-support.ts';
 import { EvaluatedRun } from '../runtime/expressions/evaluated-run.ts';
 import { checkConnections } from '../simulation/connections/check-connections.ts';
 import { compose, kraftNode } from '../testing/docker-questions/compose-files.ts';
-import { solve } from './check-lesson.ts';
+import { solve } from './check-guided.ts';
 import { kafkaInDocker } from './course/applications/kafka-in-docker.ts';
 import type { Lesson } from './format/lesson.ts';
 import { expressionsOf, firstStepOf, openLesson, recipeOf } from './open-lesson.ts';

@@ -1,5 +1,6 @@
 import type { LocalizedText } from '../engine/kernel/language.ts';
 import type { Lesson } from './format/lesson.ts';
+import { kindOf } from './kind.ts';
 import { textsOf } from './texts.ts';
 
 const WORDS_PER_MINUTE = 180;
@@ -9,7 +10,7 @@ export function estimateMinutes(lesson: Lesson): number {
   const text = mainTexts(lesson)
     .map(({ en }) => en)
     .join(' ');
-  return text.replaceAll(/\{[^{}]*\}/g, '0').split(/\s+/).length / WORDS_PER_MINUTE + taskMinutes(lesson);
+  return text.replaceAll(/\{[^{}]*\}/g, '0').split(/\s+/).length / WORDS_PER_MINUTE + kindOf(lesson).taskMinutes;
 }
 
 /** Returns the texts that every learner sees, which leaves out hints, replies to answers and folded notes. */
@@ -17,11 +18,6 @@ export function mainTexts(lesson: Lesson): readonly LocalizedText[] {
   return [
     ...textsOf(lesson).flatMap(({ place, words }) => (/hints|reply|simplified/.test(place) ? [] : [words])),
     ...(lesson.script ?? []).flatMap((step) => (step.kind === 'action' ? [] : [step.text])),
-    ...(lesson.code === undefined ? [] : [lesson.code.symptom, lesson.code.goal]),
+    ...kindOf(lesson).ownTexts,
   ];
-}
-
-function taskMinutes({ code, onCall, task }: Lesson): number {
-  if (code !== undefined || onCall !== undefined) return 8;
-  return task.par === undefined ? 1.5 : 3;
 }

@@ -58,6 +58,8 @@ import { onCallErrors } from './parse-on-call.ts';
 import { CONFIG_OWNERS, KAFKA_SITE, type Production } from './format/production.ts';
 import { SENSES } from './format/senses.ts';
 import { CONCEPTS } from './format/concepts.ts';
+import { unreachable } from '../engine/kernel/assert.ts';
+import { kindOf } from './kind.ts';
 import { showsCodeErrors } from './shown-code.ts';
 
 /** A text that may contain expressions. */
@@ -204,7 +206,7 @@ export function parseLesson(value: unknown): ParsedLesson {
   const parsed = parseLessonFields(value);
   if (!parsed.ok) return parsed;
   const { lesson } = parsed;
-  const problems = [...taskErrors(lesson), ...modeErrors(lesson), ...showsCodeErrors(lesson)];
+  const problems = [...kindErrors(lesson), ...modeErrors(lesson), ...showsCodeErrors(lesson)];
   return problems.length === 0 ? parsed : { ok: false, problems };
 }
 
@@ -230,9 +232,21 @@ export function parseLessonFields(value: unknown): ParsedLesson {
   return problems.length === 0 ? { ok: true, lesson } : { ok: false, problems };
 }
 
-function taskErrors(lesson: Lesson): readonly LessonError[] {
-  if (lesson.onCall !== undefined) return onCallErrors(lesson);
-  if (lesson.code !== undefined) return codeExerciseErrors(lesson, lesson.code);
+function kindErrors(lesson: Lesson): readonly LessonError[] {
+  const kind = kindOf(lesson);
+  switch (kind.name) {
+    case 'guided':
+      return guidedErrors(lesson);
+    case 'exercise':
+      return codeExerciseErrors(lesson, kind.exercise);
+    case 'case':
+      return onCallErrors(lesson);
+    default:
+      return unreachable(kind);
+  }
+}
+
+function guidedErrors(lesson: Lesson): readonly LessonError[] {
   if (hasTask(lesson)) return [];
   if (hasPrediction(lesson)) return [{ place: 'task', reason: 'is missing; a prediction is decided by its task' }];
   return (lesson.script ?? []).length > 0

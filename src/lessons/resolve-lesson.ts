@@ -21,3 +21,10 @@ export function resolveLesson(lesson: Lesson, seed: number): Parsed<ResolvedLess
       );
   return { ok: true, value: runOfLesson(lesson, seed, resolved.value, outcomes.map(timeOf)) };
 }
+
+/** Like `resolveLesson`, but throws the error. */
+export function resolveOrThrow(lesson: Lesson, seed: number): ResolvedLesson {
+  const resolved = resolveLesson(lesson, seed);
+  if (!resolved.ok) throw new Error(`${resolved.path} ${resolved.reason}`);
+  return resolved.value;
+}

@@ -1,5 +1,5 @@
 import { required } from '../engine/kernel/assert.ts';
-import { solve } from '../lessons/check-lesson.ts';
+import { solve } from '../lessons/check-guided.ts';
 import type { Lesson } from '../lessons/format/lesson.ts';
 import { resolveLesson } from '../lessons/resolve-lesson.ts';
 import { citedNames } from '../lessons/shown-code.ts';

@@ -1,7 +1,8 @@
 import type { Command } from '../../engine/world/command.ts';
 import { EvaluatedRun } from '../../runtime/expressions/evaluated-run.ts';
 import type { Value } from '../../runtime/expressions/value.ts';
-import { checkIdleRun, checkSolution, NOT_REACHED, trueAnswers, type LessonError } from '../check-lesson.ts';
+import { checkIdleRun, checkSolution, NOT_REACHED, trueAnswers } from '../check-guided.ts';
+import type { LessonError } from '../check-lesson.ts';
 import type { Lesson } from '../format/lesson.ts';
 import type { ResolvedLesson } from '../lesson-run.ts';
 import { textExpressions, textsOf } from '../texts.ts';

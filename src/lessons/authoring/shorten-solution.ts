@@ -1,5 +1,5 @@
 import { EvaluatedRun } from '../../runtime/expressions/evaluated-run.ts';
-import { checkSolution } from '../check-lesson.ts';
+import { checkSolution } from '../check-guided.ts';
 import type { Lesson, Move } from '../format/lesson.ts';
 import type { ResolvedLesson } from '../lesson-run.ts';
 

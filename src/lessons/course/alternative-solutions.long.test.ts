@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { assert } from '../../engine/kernel/assert.ts';
-import { solve, trueAnswers } from '../check-lesson.ts';
+import { solve, trueAnswers } from '../check-guided.ts';
 import { isAllReached } from '../goals.ts';
 import type { Lesson, Move } from '../format/lesson.ts';
 import { expressionsOf } from '../open-lesson.ts';

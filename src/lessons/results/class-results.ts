@@ -4,7 +4,7 @@ import { inMode } from '../modes.ts';
 import type { PastedResults, Submission } from './find-results.ts';
 import { fingerprintOf, isFingerprintOf, isSameButForRightAnswers, isSameVersion } from './fingerprint.ts';
 import type { LessonResult } from './result-link.ts';
-import type { Verdict } from './verify-result.ts';
+import type { Verdict } from '../verdict.ts';
 
 /** A result with the version of the lesson to replay it on. Equal results share one attempt, and so one replay. */
 export interface Attempt {

@@ -1,6 +1,7 @@
 import { hashString } from '../../engine/kernel/hash.ts';
 import { EMPTY_PARTS, sortedJson } from '../format/lesson-json.ts';
 import type { Lesson, ScriptStep } from '../format/lesson.ts';
+import { kindOf } from '../kind.ts';
 import { RELEASED_FINGERPRINTS } from './released-fingerprints.ts';
 
 /** Hashes what decides a mark: the run, the goals, the rules and what makes each answer right. No wording is part of it. */
@@ -12,7 +13,7 @@ export function fingerprintOf(lesson: Lesson): number {
     script.map(withoutWording),
     prediction.answers.map(({ holds }) => holds),
     [task.goals.map(({ when }) => when), task.inOrder === true, task.allowed?.toSorted(), task.par],
-    ...practiceParts(lesson),
+    ...kindOf(lesson).fingerprintParts,
   ]);
 }
 
@@ -41,18 +42,13 @@ export function isSameButForRightAnswers(a: Lesson, b: Lesson): boolean {
 
 /** Returns the hash that earlier releases wrote, which a teacher's unchanged lesson still has. */
 function wordedFingerprintOf(lesson: Lesson): number {
-  return hashOf([lesson.run, lesson.script ?? [], lesson.prediction, lesson.task, ...practiceParts(lesson)]);
+  return hashOf([lesson.run, lesson.script ?? [], lesson.prediction, lesson.task, ...kindOf(lesson).fingerprintParts]);
 }
 
 function withoutWording(step: ScriptStep): readonly unknown[] {
   const { label: _, ...wait } = step.at;
   if (step.kind === 'caption') return [wait];
   return step.kind === 'action' ? [wait, step.commands] : [wait, step.answers.length, step.correct];
-}
-
-function practiceParts({ code, onCall }: Lesson): readonly unknown[] {
-  if (code === undefined) return onCall === undefined ? [] : [onCall];
-  return [code.application, code.statements, code.configs, code.guarantee, code.endsWithoutLag, code.faults];
 }
 
 export function hashOf(parts: readonly unknown[]): number {

@@ -2,7 +2,7 @@ import { inEachLanguage, type LocalizedText } from '../../engine/kernel/language
 import { hasPrediction } from '../format/lesson-json.ts';
 import type { Lesson } from '../format/lesson.ts';
 import { escapeBraces } from '../../runtime/expressions/template.ts';
-import { CASE_GOALS } from '../on-call/diagnoses.ts';
+import { kindOf } from '../kind.ts';
 import { hashOf } from './fingerprint.ts';
 
 /** A question of the script, or the prediction. Its texts are templates. */
@@ -26,9 +26,9 @@ export function questionsOf(lesson: Lesson): readonly Question[] {
   ].map((one) => ({ ...one, hash: hashOf([one.text.en, one.answers.map(({ en }) => en), one.correct]) }));
 }
 
-export function goalsOf({ task, code, onCall }: Lesson): readonly LocalizedText[] {
-  if (code !== undefined) return [asTemplate(code.goal)];
-  return onCall === undefined ? task.goals : CASE_GOALS;
+/** Returns the text of each goal as a template. */
+export function goalsOf(lesson: Lesson): readonly LocalizedText[] {
+  return kindOf(lesson).goals.map(({ text, isTemplate }) => (isTemplate ? text : asTemplate(text)));
 }
 
 /** Each goal and each question is worth a point. */

@@ -1,7 +1,7 @@
 import type { Lesson } from '../format/lesson.ts';
 import type { Attempt, ClassResults, ResultRow } from './class-results.ts';
 import { maxPointsOf, positionsIn, questionsOf } from './marked-parts.ts';
-import type { Replayed } from './verify-result.ts';
+import type { Replayed } from '../verdict.ts';
 
 export interface MarkedAnswer {
   readonly chosen: number | null;

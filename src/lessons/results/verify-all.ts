@@ -1,5 +1,6 @@
+import type { Verdict } from '../verdict.ts';
 import type { Attempt, ClassResults } from './class-results.ts';
-import { resultVerifier, type Verdict } from './verify-result.ts';
+import { resultVerifier } from './verify-result.ts';
 
 /** Verifies every attempt in this thread. */
 export function verifyAll(results: ClassResults): ClassResults {

@@ -1,12 +1,12 @@
 import type { LocalizedText } from '../../engine/kernel/language.ts';
 import { estimateMinutes } from '../../lessons/estimate-minutes.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
+import { kindOf } from '../../lessons/kind.ts';
 import type { PanelStrings } from '../i18n/panel-strings-en.ts';
 
 /** Returns a lesson's question, or the title of a task, which states its goal or symptom. */
-export function entryName({ title, question, code, onCall, task }: Lesson): LocalizedText {
-  const isTask = code !== undefined || onCall !== undefined || task.par !== undefined;
-  return isTask || question.en === '' ? title : question;
+export function entryName(lesson: Lesson): LocalizedText {
+  return kindOf(lesson).statesOnlyGoal || lesson.question.en === '' ? lesson.title : lesson.question;
 }
 
 /** Returns the estimated time for some lessons. Longer times are rounded to five minutes. */

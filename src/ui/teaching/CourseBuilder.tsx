@@ -2,6 +2,7 @@ import { useState, useMemo } from 'react';
 import { lessonOf } from '../../lessons/course/course.ts';
 import { NO_TEXT } from '../../lessons/format/lesson-json.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
+import { kindOf } from '../../lessons/kind.ts';
 import { COURSE_LIMITS } from '../../lessons/own-course.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { Field } from '../components/Modal.tsx';
@@ -31,7 +32,7 @@ export function CourseBuilder({ draft, onChange }: CourseBuilderProps) {
   const [next, setNext] = useState<Lesson | undefined>(undefined);
   // A code exercise or a case is written and checked as JSON.
   const own = useMemo(
-    () => drafts.filter(({ id, code, onCall }) => lessonIds.includes(id) && (code ?? onCall) === undefined),
+    () => drafts.filter((lesson) => lessonIds.includes(lesson.id) && kindOf(lesson).name === 'guided'),
     [lessonIds, drafts],
   );
   const checks = useDraftChecks(own);

@@ -1,4 +1,4 @@
-import { solve, trueAnswers } from '../../check-lesson.ts';
+import { solve, trueAnswers } from '../../check-guided.ts';
 import type { Lesson, Move } from '../../format/lesson.ts';
 import { isAllReached } from '../../goals.ts';
 import { expressionsOf } from '../../open-lesson.ts';

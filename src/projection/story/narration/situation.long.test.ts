@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../../engine/world/command.ts';
-import { solve } from '../../../lessons/check-lesson.ts';
+import { solve } from '../../../lessons/check-guided.ts';
 import { lessonOf } from '../../../lessons/course/course.ts';
 import { playToOpening } from '../../../lessons/play-lesson.test-support.ts';
 import type { View } from '../../view.ts';

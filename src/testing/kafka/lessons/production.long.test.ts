@@ -5,7 +5,7 @@ import { findConfig } from '../../../engine/configs/config-tables.ts';
 import { GROUP_CONFIGS } from '../../../engine/configs/group-configs.ts';
 import { validateConfigValue } from '../../../engine/configs/validate-config-value.ts';
 import { shellOn, type TestShell } from '../../../kafka-tools/shell/shell.test-support.ts';
-import { solve } from '../../../lessons/check-lesson.ts';
+import { solve } from '../../../lessons/check-guided.ts';
 import { BUILT_IN_LESSONS, COURSE } from '../../../lessons/course/course.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { CONFIG_OWNERS, type Production, type ProductionConfig } from '../../../lessons/format/production.ts';

@@ -1,0 +1,10 @@
+/** Returns the value of a key, which is computed and stored the first time. */
+export function cached<Key, Value extends NonNullable<unknown>>(
+  cache: Map<Key, Value>,
+  key: Key,
+  compute: () => Value,
+): Value {
+  const value = cache.get(key) ?? compute();
+  cache.set(key, value);
+  return value;
+}
