@@ -5,7 +5,7 @@ import { isInvestigating } from '../../app/store/selectors.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import type { MainView } from '../../scenario/links/view-state.ts';
 import { guideOf } from '../lessons/guide.ts';
-import { captionsOf, storyRangeOf, type PlayedStep, type TimedCaption, type TimeRange } from './story.ts';
+import { captionsOf, stepsAsShown, storyRangeOf, type PlayedStep, type TimedCaption, type TimeRange } from './story.ts';
 
 /** What a GIF can be made of. */
 export interface GifSource {
@@ -43,5 +43,5 @@ export async function requestGifSource(playground: Playground): Promise<GifSourc
 function lessonSteps(playground: Playground): readonly PlayedStep[] {
   if (playground.store.getState().uiState.lesson === null) return [];
   const { open } = guideOf(playground).store.getState();
-  return open?.lesson.script?.map((step, i) => ({ step, atUs: open.stepsUs[i] ?? null })) ?? [];
+  return open === null ? [] : stepsAsShown(open);
 }

@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest';
 import { createPlaygroundStore, setUiState } from '../../app/store/playground-store.ts';
-import { captionsOf, parseClockUs, storyRangeOf, type PlayedStep } from './story.ts';
+import { required } from '../../engine/kernel/assert.ts';
+import { answerOrder } from '../../lessons/answer-order.ts';
+import { lessonOf } from '../../lessons/course/course.ts';
+import type { ScriptStep } from '../../lessons/format/lesson.ts';
+import { captionsOf, parseClockUs, stepsAsShown, storyRangeOf, type PlayedStep } from './story.ts';
 
 const text = (en: string) => ({ en, ko: en });
 const SCRIPT: readonly PlayedStep[] = [
@@ -11,10 +15,22 @@ const SCRIPT: readonly PlayedStep[] = [
   },
 ];
 
-test('a question appears with sorted choices, and then gives way to the narrator', () => {
+test('a question appears with its choices in their own order, and then gives way to the narrator', () => {
   const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
   store.setState({ story: { intro: null, captions: [{ atMs: 3000, text: text('') }] } });
-  expect(captionsOf(store.getState(), SCRIPT).map((one) => one.text)).toEqual(['Lost?\n○ No    ○ Yes', '']);
+  expect(captionsOf(store.getState(), SCRIPT).map((one) => one.text)).toEqual(['Lost?\n○ Yes    ○ No', '']);
+});
+
+test('the answers of a built-in lesson are shuffled as on its page, and those of a teacher are not', () => {
+  const lesson = required(lessonOf('preferred-leaders'), 'a lesson');
+  const answersOf = (steps: readonly ScriptStep[]) => steps.find((step) => step.kind === 'question')?.answers ?? [];
+  const shown = (id: string, seed: number) =>
+    answersOf(stepsAsShown({ lesson: { ...lesson, id }, seed, stepsUs: [] }).map(({ step }) => step));
+  const written = answersOf(lesson.script ?? []);
+  for (const seed of [1, 2, 3, 4]) {
+    expect(shown(lesson.id, seed)).toEqual(answerOrder({ lesson, seed }, 3).map((i) => written[i]));
+    expect(shown('own-copy', seed)).toEqual(written);
+  }
 });
 
 test('a story goes on after its last step, except in a lesson', () => {

@@ -1,5 +1,7 @@
 import type { PlaygroundState, UiState } from '../../app/store/playground-store.ts';
+import { answerOrder } from '../../lessons/answer-order.ts';
 import type { ScriptStep } from '../../lessons/format/lesson.ts';
+import type { OpenLesson } from '../../lessons/open-lesson.ts';
 import { openingTimeOf } from '../../scenario/built-in/opening-time.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 
@@ -23,6 +25,17 @@ export interface PlayedStep {
 /** How long a story goes on after its last step, to show what follows from it. */
 const AFTERMATH_US = 5_000_000;
 
+/** Returns a lesson's steps, with each question's answers in the order in which its learners see them. */
+export function stepsAsShown(open: Pick<OpenLesson, 'lesson' | 'seed' | 'stepsUs'>): readonly PlayedStep[] {
+  return (open.lesson.script ?? []).map((step, i) => {
+    const atUs = open.stepsUs[i] ?? null;
+    if (step.kind !== 'question') return { step, atUs };
+    const order = answerOrder(open, step.answers.length);
+    const answers = order.flatMap((index) => step.answers[index] ?? []);
+    return { step: { ...step, answers, correct: order.indexOf(step.correct) }, atUs };
+  });
+}
+
 /** Returns the captions of the open branch, and the script's questions without a sign of the correct answer. */
 export function captionsOf(
   { story, preferences: { language } }: PlaygroundState,
@@ -34,7 +47,7 @@ export function captionsOf(
     const caption = { atUs: Math.round(atMs * 1000), text: text[language] };
     const { step, atUs } = spoken[i] ?? {};
     if (step?.kind !== 'question' || atUs !== caption.atUs) return [caption];
-    const answers = step.answers.map((answer) => `○ ${answer[language]}`).toSorted();
+    const answers = step.answers.map((answer) => `○ ${answer[language]}`);
     return [{ atUs, text: `${step.text[language]}\n${answers.join('    ')}` }, caption];
   });
 }
