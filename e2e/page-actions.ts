@@ -264,3 +264,12 @@ export async function resize(page: Page, width: number, height: number): Promise
   await page.setViewportSize({ width, height });
   await waitForFrames(page, 3);
 }
+
+/** Answers "Not you?" in the open dialog, or else in the lesson, with a learner's name and student number. */
+export async function openOwnWork(page: Page, name: string, studentNumber: string): Promise<void> {
+  await button(page, 'Not you?').last().click();
+  const dialog = page.getByRole('dialog', { name: 'Open your own work' });
+  await dialog.getByLabel('Your name').fill(name);
+  await dialog.getByLabel('Student number').fill(studentNumber);
+  await button(dialog, 'Open my work').click();
+}

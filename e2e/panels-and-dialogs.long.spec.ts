@@ -52,33 +52,34 @@ function clicksToDock(
 }
 
 /** The palette query for each dialog. */
-const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette' | 'breakIt' | 'handIn' | 'onCall'>, string>> = {
-  createTopic: 'Add a topic',
-  addProducer: 'Add a producer',
-  addConsumer: 'Add a consumer',
-  addBroker: 'Add a broker',
-  newCluster: en.runs.newCluster,
-  recentRuns: en.runs.title,
-  lessons: 'Lessons',
-  teaching: en.lessons.own,
-  writeLesson: en.lessons.write,
-  topicSettings: 'Topic settings',
-  deleteRecords: 'Delete records',
-  compareCodecs: en.codecs.title,
-  reassign: 'Reassign replicas',
-  electLeader: 'Elect a leader',
-  addPartitions: 'Add partitions',
-  deleteTopic: 'Delete the topic',
-  resetOffsets: 'Reset offsets',
-  branches: en.time.branches,
-  glossary: 'Glossary',
-  shortcuts: 'Keyboard',
-  share: 'Share',
-  save: 'Save as a file',
-  gif: 'Export an animated GIF',
-  open: 'Open a file',
-  corruptPage: 'Corrupt a page',
-};
+const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette' | 'breakIt' | 'handIn' | 'learners' | 'onCall'>, string>> =
+  {
+    createTopic: 'Add a topic',
+    addProducer: 'Add a producer',
+    addConsumer: 'Add a consumer',
+    addBroker: 'Add a broker',
+    newCluster: en.runs.newCluster,
+    recentRuns: en.runs.title,
+    lessons: 'Lessons',
+    teaching: en.lessons.own,
+    writeLesson: en.lessons.write,
+    topicSettings: 'Topic settings',
+    deleteRecords: 'Delete records',
+    compareCodecs: en.codecs.title,
+    reassign: 'Reassign replicas',
+    electLeader: 'Elect a leader',
+    addPartitions: 'Add partitions',
+    deleteTopic: 'Delete the topic',
+    resetOffsets: 'Reset offsets',
+    branches: en.time.branches,
+    glossary: 'Glossary',
+    shortcuts: 'Keyboard',
+    share: 'Share',
+    save: 'Save as a file',
+    gif: 'Export an animated GIF',
+    open: 'Open a file',
+    corruptPage: 'Corrupt a page',
+  };
 
 /** The window sizes and dock positions, each with the panel's container. 720 by 450 is the desktop at 200% zoom. */
 const PLACES = [

@@ -8,7 +8,7 @@ import term from '../src/testing/released/f7a3ddf0/term.json' with { type: 'json
 import { changedCells, parseCsv } from '../src/testing/released/score-tables.ts';
 import { decodeHandIn } from './bundled.ts';
 import { COMMAND } from './command.ts';
-import { button, holdMachines, loadPage, openCourse } from './page-actions.ts';
+import { button, holdMachines, loadPage, openCourse, openOwnWork } from './page-actions.ts';
 import { test } from './serve-page-fixture.ts';
 
 /** The page must open the term that a teacher and two learners left with release f7a3ddf0. */
@@ -48,7 +48,7 @@ test("the learner's storage gives the released hand-in, and nothing to another s
   await loadPage(page, '/?paused');
   await openCourse(page);
   expect(await handedInResults(page)).toEqual(resultsIn(term.handIn));
-  await page.getByLabel('Student number').fill('7');
+  await openOwnWork(page, '', '7');
   await expect(page.getByRole('dialog').getByText('No result', { exact: true })).toHaveCount(term.course.size);
 });
 
@@ -63,7 +63,8 @@ test('the hosted files open under their short links, and the progress file resto
   await loadPage(page, `${server.address}?paused${term.site['course.json']}`);
   await button(page, 'My progress').click();
   await page.locator('dialog input[type=file]').setInputFiles(`${FOLDER}/progress.json`);
-  await expect(page.getByRole('dialog')).toContainText(`${term.course.done} of ${term.course.size} done`);
+  // That release did not count the solved case as done.
+  await expect(page.getByRole('dialog')).toContainText(`${term.course.done + 1} of ${term.course.size} done`);
   expect(await handedInResults(page)).toEqual(progress.results.flatMap(resultsIn));
   for (const { link, texts } of term.links) {
     await loadPage(page, `${server.address}?paused${link}`);

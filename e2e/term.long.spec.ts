@@ -8,7 +8,7 @@ import sirv from 'sirv';
 import { findings } from './axe-findings.ts';
 import { lessonJson, ownLesson } from './bundled.ts';
 import { COMMAND } from './command.ts';
-import { button, loadPage, openCourse, setSpeed, waitForMachines } from './page-actions.ts';
+import { button, loadPage, openCourse, openOwnWork, setSpeed, waitForMachines } from './page-actions.ts';
 
 const highwater = (...args: string[]) => execFileSync(process.execPath, [COMMAND, ...args], { encoding: 'utf8' });
 const publish = (...files: string[]) => highwater('site', test.info().outputPath('host', 'class'), ...files);
@@ -83,7 +83,7 @@ async function handIn(page: Page, number: number): Promise<string> {
   await page.getByLabel('Student number').fill(`s100${number}`);
   expect(await findings(page, 'dialog')).toEqual([]);
   const path = await download(page, 'Save as a file');
-  await page.getByLabel('Student number').fill('s2000');
+  await openOwnWork(page, '', 's2000');
   await expect(page.getByRole('dialog').getByText('No result', { exact: true })).toHaveCount(2);
   await page.close();
   return path;

@@ -1,17 +1,23 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { assert } from '../engine/kernel/assert.ts';
-import { startPlayground } from '../app/playground.ts';
+import { startPlayground, type Playground } from '../app/playground.ts';
 import type { Session, SessionListener } from '../runtime/api/session.ts';
 import { fixtureSession } from '../testing/fixtures/fixture-session.ts';
 import type { SharedRun } from '../scenario/links/shared-run.ts';
 import type { ReadingsWatch } from '../runtime/expressions/readings.ts';
 import { highWatermark } from './course/first-steps/high-watermark.ts';
-import { runOfLesson, scriptOfLesson } from './lesson-run.ts';
-import { lessonGuide, replyAt, textsAt } from '../app/lessons/lesson-guide.ts';
+import { runOfLesson, scriptOfLesson, type ResolvedLesson } from './lesson-run.ts';
+import { lessonGuide, replyAt, textsAt, type LessonGuide } from '../app/lessons/lesson-guide.ts';
 import { currentPhase, expressionsOf, type OpenLesson } from './open-lesson.ts';
 import { replaceCues } from '../scenario/format/cue.ts';
+import type { Lesson } from './format/lesson.ts';
 import { ownLesson } from './own-lesson.test-support.ts';
+
+function start(page: { playground: Playground; guide: LessonGuide }, lesson: Lesson, run: ResolvedLesson): void {
+  page.playground.openRun(run);
+  page.guide.open(lesson, run);
+}
 
 const RUN = runOfLesson(
   highWatermark,
@@ -22,7 +28,6 @@ const RUN = runOfLesson(
 /** Opens a lesson on a fake session whose readings the test controls. */
 function opened({ hasReadings = true, forkUs = null as number | null } = {}) {
   const watched: (ReadingsWatch | null)[] = [];
-  const finished: (readonly string[])[] = [];
   /** The playback calls. A number is a seek target. */
   const asked: (string | number)[] = [];
   const runs: SharedRun[] = [];
@@ -44,8 +49,8 @@ function opened({ hasReadings = true, forkUs = null as number | null } = {}) {
     openRun: (run) => runs.push(run),
   };
   const playground = startPlayground(session, { language: 'en', theme: 'dark' });
-  const guide = lessonGuide(playground, { read: () => [], write: (ids) => finished.push(ids) });
-  guide.open(highWatermark, RUN);
+  const guide = lessonGuide(playground);
+  start({ playground, guide }, highWatermark, RUN);
   const readAtOpening = (): void => {
     const values = Object.fromEntries(expressionsOf(highWatermark).map((source) => [source, false]));
     listener?.readings({ values, commands: [], isPast: false, atUs: RUN.momentUs });
@@ -71,30 +76,30 @@ function opened({ hasReadings = true, forkUs = null as number | null } = {}) {
     playground.store.setState({ phase: 'paused' });
     playground.store.setState({ phase: 'playing' });
   };
-  return { playground, guide, watched, finished, asked, runs, readAtOpening, reachAll, predict, open, step, pressPlay };
+  return { playground, guide, watched, asked, runs, readAtOpening, reachAll, predict, open, step, pressPlay };
 }
 
-test('finishes a lesson and saves the progress once its goals are reached', () => {
-  const { guide, finished, reachAll, predict } = opened();
+test('finishes a lesson once its goals are reached', () => {
+  const { guide, step, reachAll, predict } = opened();
   predict();
   reachAll();
   expect(guide.store.getState().open?.end).not.toBeNull();
-  expect(finished).toEqual([[highWatermark.id]]);
+  expect(step()).toBe('reply');
 });
 
 test('closes the lesson and stops evaluating it when another run is opened', () => {
-  const { playground, guide, watched, finished, reachAll } = opened();
+  const { playground, guide, watched, reachAll } = opened();
   playground.openScenario({ name: 'first-look' });
   expect(guide.store.getState().open).toBeNull();
   expect(watched.at(-1)).toBeNull();
   reachAll();
-  expect(finished).toEqual([]);
+  expect(guide.store.getState().open).toBeNull();
   expect(playground.store.getState().uiState.marks).toEqual([]);
 });
 
 test('opens one lesson directly after another', () => {
   const { playground, guide, watched } = opened();
-  guide.open({ ...highWatermark, id: 'next-one' }, RUN);
+  start({ playground, guide }, { ...highWatermark, id: 'next-one' }, RUN);
   expect(guide.store.getState().open?.lesson.id).toBe('next-one');
   expect(playground.store.getState().uiState.lesson).toBe('next-one');
   expect(watched.at(-1)).not.toBeNull();
@@ -136,10 +141,9 @@ test('rejects a command with a reason until the task begins, and turns to the pr
 const OPENED_US = RUN.momentUs;
 
 test('rewinds a run that advances before the prediction, and reaches no goal', () => {
-  const { finished, asked, reachAll, open, step } = opened();
+  const { asked, reachAll, open, step } = opened();
   reachAll();
   expect(open()).toMatchObject({ reached: [null, null], end: null });
-  expect(finished).toEqual([]);
   expect(step()).toBe('prediction');
   expect(asked).toEqual(['pause', OPENED_US]);
 });
@@ -202,7 +206,7 @@ test('a lesson that plays a script takes the readings that arrive together with 
     [30e6, 31e6, 38e6],
   );
   const { playground, guide, open } = opened({ hasReadings: false });
-  guide.open(ownLesson, run);
+  start({ playground, guide }, ownLesson, run);
   const values = Object.fromEntries(expressionsOf(ownLesson).map((source) => [source, false]));
   expect(currentPhase(open())).toBe('watching');
   playground.store.setState(({ view }) => ({
@@ -216,7 +220,7 @@ test('a lesson that plays a script takes the readings that arrive together with 
 function watching(options: Parameters<typeof opened>[0] = {}) {
   const page = opened({ ...options, hasReadings: false });
   const scenario = replaceCues(scriptOfLesson(ownLesson), () => 30_000);
-  page.guide.open(ownLesson, runOfLesson(ownLesson, 1, scenario, [30e6, 31e6, 38e6]));
+  start(page, ownLesson, runOfLesson(ownLesson, 1, scenario, [30e6, 31e6, 38e6]));
   const showTime = (nowUs: number) =>
     page.playground.store.setState(({ view }) => ({ view: { ...view, nowUs }, phase: 'paused' }));
   showTime(30e6);
@@ -267,8 +271,8 @@ test.each([
   { hidesSolution: false, shownMoves: 1 },
   { hidesSolution: true, shownMoves: 0 },
 ])('shows a move unless the solution is hidden: %j', ({ hidesSolution, shownMoves }) => {
-  const { guide, readAtOpening, predict, open } = opened();
-  guide.open({ ...highWatermark, hidesSolution }, RUN);
+  const { playground, guide, readAtOpening, predict, open } = opened();
+  start({ playground, guide }, { ...highWatermark, hidesSolution }, RUN);
   readAtOpening();
   predict();
   guide.showMove();

@@ -69,6 +69,11 @@ test('one solved cause completes an on-call case only as a chapter’s task', ()
   expect(doneOn.map(({ id }) => id)).toEqual(['running-a-cluster']);
 });
 
+test('one solved cause finishes an on-call case in a teacher’s course, and Continue moves on', () => {
+  const path = pathOfCourse({ title: 'Week 1', lessons: ['on-call-under-replicated', 'acks'] });
+  expect(whereToContinue(path, CAUSE_IDS.underReplicated.slice(0, 1).map(progressIdOf))?.lesson.id).toBe('acks');
+});
+
 test('First steps is estimated at about an hour', () => {
   const minutes = lessonsOn(FIRST_STEPS).reduce((sum, one) => sum + estimateMinutes(one), 0);
   expect(Math.abs(minutes - 60)).toBeLessThan(15);

@@ -1,6 +1,7 @@
 import { lessonOf } from './course/course.ts';
 import { BUILT_IN_PATHS, PATHS, type CoursePath } from './course/paths.ts';
-import type { Lesson } from './format/lesson.ts';
+import type { AlertName, Lesson } from './format/lesson.ts';
+import { kindOf } from './kind.ts';
 import { CAUSE_IDS } from './on-call/alerts.ts';
 import { progressIdOf } from './on-call/seeds.ts';
 
@@ -42,10 +43,19 @@ export function positionInCourse(lesson: Lesson, chosen: CoursePath | null = nul
   };
 }
 
-/** Returns whether an entry is done. As a chapter's task, an on-call case needs only one of its causes solved. */
+/** Returns the alert of an on-call lesson that this path counts as done only when all of its causes are solved. */
+export function alertToExhaust(lesson: Lesson, path: CoursePath): AlertName | null {
+  const kind = kindOf(lesson);
+  return kind.name === 'case' && path.own === undefined && !isChapterTask(lesson, path) ? kind.alert : null;
+}
+
+/** Returns whether an entry is done. As a chapter's task or in a teacher's course, a case needs only one cause solved. */
 export function isDone(lesson: Lesson, path: CoursePath, finished: readonly string[]): boolean {
-  const causes = lesson.onCall !== undefined && isChapterTask(lesson, path) ? CAUSE_IDS[lesson.onCall] : [];
-  return [lesson.id, ...causes.map(progressIdOf)].some((id) => finished.includes(id));
+  if (finished.includes(lesson.id)) return true;
+  const kind = kindOf(lesson);
+  // The solved causes are those of the built-in lessons.
+  if (kind.name !== 'case' || lessonOf(lesson.id) === undefined || alertToExhaust(lesson, path) !== null) return false;
+  return CAUSE_IDS[kind.alert].some((cause) => finished.includes(progressIdOf(cause)));
 }
 
 /** Returns the begun lesson, or the next unfinished one after the latest finished. The chosen path comes first. */

@@ -28,7 +28,7 @@ function open(playCase: (index: number) => Promise<CaseResult> = () => Promise.r
     { ...fixture, replaceScript: (scenario) => void replays.push(scenario) },
     { language: 'en', theme: 'dark' },
   );
-  const [terminate, onPassed, save] = [vi.fn<() => void>(), vi.fn<() => void>(), vi.fn<() => void>()];
+  const [terminate, onPassed, onEdited] = [vi.fn<() => void>(), vi.fn<() => void>(), vi.fn<() => void>()];
   const call = (method: string, index: number) =>
     method === 'prepareCheck' ? Promise.resolve(CASE_COUNT) : playCase(index);
   const searcher = { call, terminate } as Searcher;
@@ -40,15 +40,16 @@ function open(playCase: (index: number) => Promise<CaseResult> = () => Promise.r
     run,
     work,
     spawnSearchers,
-    save,
+    onEdited,
+    onHint: () => undefined,
     onPassed,
     onClosed: () => undefined,
   });
-  return { session, playground, exercise, replays, terminate, onPassed, save };
+  return { session, playground, exercise, replays, terminate, onPassed, onEdited };
 }
 
 test('replays only the last of several quick edits', async () => {
-  const { session, exercise, replays, save } = open();
+  const { session, exercise, replays, onEdited } = open();
   session.edit({ ...exercise.solution, configs: { 'max.poll.records': '1' } });
   session.edit(exercise.solution);
   await vi.waitFor(() => expect(session.state.isRestarting).toBe(false));
@@ -56,7 +57,17 @@ test('replays only the last of several quick edits', async () => {
   expect(replays[0]?.commands.map(({ command }) => command)).toContainEqual(
     expect.objectContaining({ config: expect.objectContaining({ program: exercise.solution.program }) }),
   );
-  expect(save).toHaveBeenLastCalledWith({ code: exercise.solution, hints: 0 });
+  expect(onEdited).toHaveBeenLastCalledWith(exercise.solution);
+});
+
+test('follows the work of another tab without saving it again, and Undo brings back the replaced code', () => {
+  const { session, exercise, onEdited } = open();
+  session.follow({ code: exercise.solution, hints: 1 });
+  session.showHint();
+  expect(session.state).toMatchObject({ code: exercise.solution, hints: 2 });
+  expect(onEdited).not.toHaveBeenCalled();
+  session.undoEdit();
+  expect(onEdited).toHaveBeenLastCalledWith(startingCode(exercise));
 });
 
 test('plays every case once, and reports a pass', async () => {

@@ -6,7 +6,7 @@ import type { CaseResult, CheckReport, FailureStep, Violation } from '../../less
 import { applicationWith, runWithCode } from '../../lessons/code/exercise-code.ts';
 import { changesNothing } from '../../lessons/format/action-kinds.ts';
 import type { Code, CodeExercise } from '../../lessons/format/code-exercise.ts';
-import { NO_TEXT } from '../../lessons/format/lesson-json.ts';
+import { NO_TEXT, sortedJson } from '../../lessons/format/lesson-json.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import type { ResolvedLesson } from '../../lessons/lesson-run.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
@@ -51,7 +51,9 @@ export interface ExerciseOptions {
   readonly run: ResolvedLesson;
   readonly work: ExerciseWork;
   readonly spawnSearchers: () => readonly Searcher[];
-  readonly save: (work: ExerciseWork) => void;
+  readonly onEdited: (code: Code) => void;
+  /** Receives the number of hints that the learner has now seen. */
+  readonly onHint: (count: number) => void;
   readonly onPassed: () => void;
   readonly onClosed: () => void;
 }
@@ -121,19 +123,26 @@ export class ExerciseSession {
 
   /** Replaces the code, which restarts the run and clears the check. */
   edit(code: Code): void {
-    if (JSON.stringify(code) === JSON.stringify(this.state.code)) return;
-    this.#setCode(code, [...this.state.earlier, this.state.code].slice(-MAX_UNDO_COUNT));
+    if (this.#replaceCode(code)) this.#options.onEdited(code);
+  }
+
+  /** Takes over the work that another tab or an import has saved. Undo brings back the code that it replaces. */
+  follow({ code, hints }: ExerciseWork): void {
+    this.#replaceCode(code);
+    if (hints !== this.state.hints) this.store.setState({ hints });
   }
 
   undoEdit(): void {
     const { earlier } = this.state;
     const code = earlier.at(-1);
-    if (code !== undefined) this.#setCode(code, earlier.slice(0, -1));
+    if (code === undefined) return;
+    this.#setCode(code, earlier.slice(0, -1));
+    this.#options.onEdited(code);
   }
 
   showHint(): void {
     this.store.setState({ hints: Math.min(this.state.hints + 1, this.exercise.hints.length) });
-    this.#save();
+    this.#options.onHint(this.state.hints);
   }
 
   async step(): Promise<void> {
@@ -196,16 +205,17 @@ export class ExerciseSession {
     this.#playground.session.clearLink();
   }
 
+  /** Returns false if the code is the same as before. */
+  #replaceCode(code: Code): boolean {
+    if (sortedJson(code) === sortedJson(this.state.code)) return false;
+    this.#setCode(code, [...this.state.earlier, this.state.code].slice(-MAX_UNDO_COUNT));
+    return true;
+  }
+
   #setCode(code: Code, earlier: readonly Code[]): void {
     this.clearCheck();
     this.store.setState({ code, earlier, isRestarting: true });
-    this.#save();
     void this.#restart(null);
-  }
-
-  #save(): void {
-    const { code, hints } = this.state;
-    this.#options.save({ code, hints });
   }
 
   /** Resolves to false if a later restart has taken its place. */

@@ -18,7 +18,6 @@ import {
 } from '../../lessons/open-lesson.ts';
 import { expandTarget, resolveTarget } from '../../lessons/target.ts';
 import { renderTarget, isShowable, textsOf, type LessonText } from '../../lessons/texts.ts';
-import { encodeLessonLink } from '../../lessons/lesson-link.ts';
 import { applySharedUiState } from '../sharing/shared-ui-state.ts';
 import { share } from '../../projection/share.ts';
 import { revealedBy } from '../../lessons/revealed.ts';
@@ -33,20 +32,17 @@ const NOT_YET: LocalizedText = rejectionText('notYet');
 
 export interface LessonsState {
   readonly open: OpenLesson | null;
-  /** The ids of the finished lessons. */
-  readonly finished: readonly string[];
 }
 
 /** Guides the user through lessons on the page's cluster. */
 export interface LessonGuide {
   readonly store: StoreApi<LessonsState>;
-  /** Opens a lesson on the run of `runOfLesson`. `hasRun` means that a link has already opened that run. */
-  open(lesson: Lesson, run: ResolvedLesson, hasRun?: boolean): void;
+  /** Opens a lesson on the run of `runOfLesson`, which the page must have begun to open. */
+  open(lesson: Lesson, run: ResolvedLesson): void;
   /** Resumes a saved lesson on the run that the page restored. */
   resume(left: OpenLesson): void;
   /** Answers the prediction, or the script's open question. */
   choose(answer: number): void;
-  markFinished(ids: readonly string[]): void;
   /**
    * Moves one step forward or back. Passing the prediction starts the cluster, and going back resets it to the lesson's
    * start.
@@ -68,25 +64,12 @@ export interface LessonGuide {
   leave(): void;
 }
 
-/** Persists the finished lessons between visits. */
-export interface ProgressStorage {
-  readonly read: () => readonly string[];
-  readonly write: (finished: readonly string[]) => void;
-}
-
-export function lessonGuide(playground: Playground, retained: ProgressStorage): LessonGuide {
-  const store = createStore<LessonsState>(() => ({ open: null, finished: retained.read() }));
+export function lessonGuide(playground: Playground): LessonGuide {
+  const store = createStore<LessonsState>(() => ({ open: null }));
   const { session } = playground;
   const current = (): OpenLesson | null => store.getState().open;
-  const markFinished = (ids: readonly string[]): void => {
-    const { finished } = store.getState();
-    if (ids.every((id) => finished.includes(id))) return;
-    store.setState({ finished: [...new Set([...retained.read(), ...finished, ...ids])] });
-    retained.write(store.getState().finished);
-  };
   const change = (to: OpenLesson): void => {
     store.setState({ open: to });
-    if (currentPhase(to) === 'after') markFinished([to.lesson.id]);
     updateStage(playground, to);
     updateTimedUiState(playground.store, to);
   };
@@ -119,10 +102,7 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
   };
   return {
     store,
-    open: (lesson, run, hasRun = false) => {
-      if (!hasRun) playground.openRun(run, encodeLessonLink(lesson, run.seed));
-      begin(openLesson(lesson, run));
-    },
+    open: (lesson, run) => begin(openLesson(lesson, run)),
     resume: (left) => {
       applySharedUiState(playground.store, left.lesson.look ?? {});
       playground.store.setState({ baseSpeed: left.lesson.run.speed ?? 1 });
@@ -136,7 +116,6 @@ export function lessonGuide(playground: Playground, retained: ProgressStorage): 
       if (question !== null) change({ ...open, answers: { ...open.answers, [question]: answer } });
       else if (currentPhase(open) === 'before') change({ ...open, chosen: answer });
     },
-    markFinished,
     next,
     previous: () => {
       const { open } = store.getState();

@@ -28,7 +28,11 @@ export function resolveInWorker(script: unknown, signal?: AbortSignal): Promise<
 }
 
 /** Returns the run at a lesson's start, as `resolveLesson` does, without blocking the page. */
-export function prepareLesson(lesson: Lesson, seed: number, signal?: AbortSignal): Promise<Parsed<ResolvedLesson>> {
+export function resolveLessonInWorker(
+  lesson: Lesson,
+  seed: number,
+  signal?: AbortSignal,
+): Promise<Parsed<ResolvedLesson>> {
   return withLessonWorker((worker) => worker.call('resolve', { lesson, seed }), signal).catch(failureOf);
 }
 

@@ -270,6 +270,7 @@ export type DialogName =
   | 'writeLesson'
   | 'teaching'
   | 'handIn'
+  | 'learners'
   | 'onCall'
   | 'topicSettings'
   | 'deleteRecords'

@@ -12,7 +12,8 @@ import { courseJson, decodeCourseLink, encodeCourseLink, parseCourse } from '../
 import { OWN_LESSON_FILE, ownLesson } from '../own-lesson.test-support.ts';
 import { parseLesson } from '../parse-lesson.ts';
 import { playToOpening } from '../play-lesson.test-support.ts';
-import { parseProgressText, progressJson } from '../progress-file.ts';
+import { parseProgressText, progressJson } from '../work/progress-file.ts';
+import { UNNAMED } from '../work/identity.ts';
 import { CONDITION_KINDS, conditionsOf, goalOf } from '../script/goal-conditions.ts';
 import { commandOfMove } from '../solution.ts';
 import { finishedLesson, withPar, withSolution } from './edit-task.ts';
@@ -120,13 +121,10 @@ test('the check finds a goal that holds from the start, and a solution that brea
 
 test('a course keeps its order in a link, a file and a progress file, and an error names its entry', () => {
   const course = { title: '2주차', lessons: ['acks', ownLesson, 'stop-writes'] };
-  const progress = { results: ['#/1/result/unreadable'], finished: ['acks', ownLesson.id], courses: [course] };
+  const progress = { learner: UNNAMED, courses: [course], work: [] };
   expect(decodeCourseLink(encodeCourseLink(course))).toEqual({ ok: true, value: course });
-  expect(parseProgressText(JSON.stringify(courseJson(course)))).toEqual({
-    ok: true,
-    value: { ...progress, finished: [], results: [] },
-  });
-  expect(parseProgressText(JSON.stringify(progressJson(progress)))).toEqual({ ok: true, value: progress });
+  for (const json of [courseJson(course), progressJson(progress)])
+    expect(parseProgressText(JSON.stringify(json), 0)).toEqual({ ok: true, value: progress });
   for (const entry of ['acks', 'ack', {}])
     expect(parseCourse({ format: 1, title: 'a', lessons: ['acks', entry] })).toMatchObject({ path: 'lessons[1]' });
 });

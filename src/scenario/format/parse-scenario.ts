@@ -64,6 +64,9 @@ export const MAX_COMMANDS = 10_000;
 /** The maximum length of a scenario file. */
 export const MAX_SCENARIO_CHARS = 2_000_000;
 
+/** A progress file may hold all that fits in localStorage, which is about five million characters. */
+export const MAX_PROGRESS_CHARS = 4 * MAX_SCENARIO_CHARS;
+
 const localizedText = (max: number): Parser<LocalizedText> => localized(text({ max }), {});
 const timedCommand: Parser<TimedCommand> = object({ atMs: instantMs, command: commandParser });
 
@@ -262,9 +265,9 @@ export function parseScenarioText(source: string): Parsed<Scenario> {
 }
 
 /** Returns the JSON value in the text of a scenario file. */
-export function parseScenarioJson(source: string): Parsed<unknown> {
-  if (source.length > MAX_SCENARIO_CHARS)
-    return parseFailure('', `the file has ${source.length} characters; at most ${MAX_SCENARIO_CHARS} are allowed`);
+export function parseScenarioJson(source: string, maxChars: number = MAX_SCENARIO_CHARS): Parsed<unknown> {
+  if (source.length > maxChars)
+    return parseFailure('', `the file has ${source.length} characters; at most ${maxChars} are allowed`);
   const json = unwrapJson(source);
   const problem = findJsonSyntaxError(json, 'jsonc');
   if (problem !== null)

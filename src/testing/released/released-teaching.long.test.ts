@@ -6,7 +6,10 @@ import { lessonJson } from '../../lessons/format/lesson-json.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { decodeLessonLink, encodeLessonLink } from '../../lessons/lesson-link.ts';
 import { courseJson, decodeCourseLink } from '../../lessons/own-course.ts';
-import { parseProgressText, progressJson } from '../../lessons/progress-file.ts';
+import { parseProgressText, progressJson } from '../../lessons/work/progress-file.ts';
+import { FakeBrowser } from '../../lessons/work/browser.test-support.ts';
+import { UNNAMED } from '../../lessons/work/identity.ts';
+import { finishedIds } from '../../lessons/work/work.ts';
 import { findResults } from '../../lessons/results/find-results.ts';
 import { resultVerifier } from '../../lessons/results/verify-result.ts';
 import { listDrafts } from '../../ui/lessons/drafts.ts';
@@ -52,7 +55,7 @@ test.each([
   ['course.json', { format: 1, finished: [], courses: [course] }],
   ['progress.json', progress],
 ])('%s is read whole', (name, expected) => {
-  const parsed = parseProgressText(read(`cb820da6/${name}`));
+  const parsed = parseProgressText(read(`cb820da6/${name}`), 0);
   expect(parsed.ok && progressJson(parsed.value)).toEqual(expected);
 });
 
@@ -60,6 +63,11 @@ test.each(teaching.results)('the results for $lesson give the released rows', as
   const name = lessonOf(lesson)?.id ?? pathOf(`cb820da6/${lesson}`);
   const { output } = await cli('results', name, pathOf('cb820da6/results.txt'), '--csv');
   expect(parseCsv(output).filter((row) => row['Hints'] !== '')).toMatchObject(rows);
+});
+
+test('the finished lessons are migrated to the unnamed learner', () => {
+  const { identity, work } = new FakeBrowser(stored.localStorage).openTab().state.open;
+  expect([identity, finishedIds(work)]).toEqual([UNNAMED, progress.finished]);
 });
 
 test('the results verify against the stored drafts, which count as unchanged', () => {

@@ -1,12 +1,14 @@
 // @vitest-environment dom
 import { expect, onTestFinished, test } from 'vitest';
-import { required } from '../../engine/kernel/assert.ts';
+import { assert, required } from '../../engine/kernel/assert.ts';
 import { lessonOf } from '../../lessons/course/course.ts';
-import { courseJson } from '../../lessons/own-course.ts';
-import { parseProgressText, progressJson } from '../../lessons/progress-file.ts';
+import { courseJson, parseCourse } from '../../lessons/own-course.ts';
+import { parseProgressText, progressJson } from '../../lessons/work/progress-file.ts';
 import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
-import { readSavedCase } from '../../ui/lessons/saved-case.ts';
-import { readWork } from '../../ui/lessons/saved-code.ts';
+import { decodeHandIn } from '../../lessons/results/hand-in.ts';
+import { attemptsToSend, handInOf } from '../../lessons/work/attempts-to-send.ts';
+import { FakeBrowser, TWO } from '../../lessons/work/browser.test-support.ts';
+import { finishedIds } from '../../lessons/work/work.ts';
 import { listCourseDrafts } from '../../ui/teaching/course-drafts.ts';
 import { courseOfDraft, ownLessons } from '../../ui/teaching/known-assignments.ts';
 import course from './f7a3ddf0/course.json';
@@ -29,8 +31,8 @@ test.each(term.tables)('highwater $line gives the released marks', async ({ line
 });
 
 test('the progress file is read whole', () => {
-  const parsed = parseProgressText(read('f7a3ddf0/progress.json'));
-  expect(parsed.ok && progressJson(parsed.value)).toEqual(progress);
+  const parsed = parseProgressText(read('f7a3ddf0/progress.json'), 0);
+  expect(parsed.ok && progressJson(parsed.value)).toEqual({ ...progress, work: expect.any(Array) });
 });
 
 test("the teacher's drafts give the released course again", () => {
@@ -38,9 +40,24 @@ test("the teacher's drafts give the released course again", () => {
   expect(listCourseDrafts().map((draft) => courseJson(courseOfDraft(draft, ownLessons(), '')))).toEqual([course]);
 });
 
-test.each(term.unfinished)('the $name is read whole', ({ result: { lesson: id, seed, ...work } }) => {
-  restore(stored.learner);
-  const lesson = required(lessonOf(id), id);
-  const saved = lesson.code === undefined ? readSavedCase(lesson, seed).saved : readWork(id, lesson.code).work;
-  expect(saved).toMatchObject(work);
+test.each(term.unfinished)('the $name is migrated whole', ({ result }) => {
+  const { work } = new FakeBrowser(stored.learner).openTab().state.open;
+  expect(attemptsToSend(work, required(lessonOf(result.lesson), 'the lesson')).results).toMatchObject([result]);
+});
+
+test("the learner's storage gives the released hand-in, and nothing of the course to another student number", () => {
+  const parsed = parseCourse(course);
+  const released = decodeHandIn(term.handIn);
+  assert(parsed.ok && released.ok, 'a course and a hand-in');
+  const tab = new FakeBrowser(stored.learner).openTab();
+  const handIn = () => handInOf(tab.state.open.work, tab.state.open.identity, parsed.value);
+  expect(handIn()).toEqual(released.value);
+  expect(finishedIds(tab.state.open.work)).toEqual(progress.finished);
+  tab.open(TWO);
+  expect(tab.state.open.work).toEqual([]);
+  // The code that passed, and the solved case, belong to the learner who handed them in.
+  tab.open({ name: '', studentNumber: '' });
+  expect(handIn().results).toEqual([]);
+  tab.open({ name: '', studentNumber: released.value.studentNumber });
+  expect(handIn()).toEqual(released.value);
 });

@@ -20,7 +20,7 @@ import { AddPartitionsDialog, DeleteTopicDialog } from '../dialogs/TopicDialogs.
 import { DeleteRecordsDialog, TopicSettingsDialog } from '../dialogs/TopicSettingsDialog.tsx';
 import { RecentRunsDialog } from '../dialogs/RecentRunsDialog.tsx';
 import { NewClusterDialog } from '../dialogs/NewClusterDialog.tsx';
-import { HandInDialog, ShareDraft, ShareLesson, TeachingDialog } from '../teaching/lazy-chunks.ts';
+import { HandInDialog, LearnersDialog, ShareDraft, ShareLesson, TeachingDialog } from '../teaching/lazy-chunks.ts';
 
 const GifDialog = lazyComponent(async () => (await import('../gif/GifDialog.tsx')).GifDialog);
 const GlossaryDialog = lazy(async () => ({ default: (await import('../glossary/GlossaryDialog.tsx')).GlossaryDialog }));
@@ -90,6 +90,8 @@ export function Dialogs() {
       return <TeachingDialog />;
     case 'handIn':
       return <HandInDialog />;
+    case 'learners':
+      return <LearnersDialog />;
     case 'newCluster':
       return <NewClusterDialog />;
     case 'recentRuns':

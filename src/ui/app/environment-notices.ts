@@ -7,12 +7,12 @@ import { stringsOf } from '../i18n/dictionary.ts';
 const LONG_HIDDEN_MS = 3000;
 
 /**
- * Shows notices when the run was paused by a hidden tab or continues offline, and when a link has ignored configs.
- * Returns a function that removes the listeners.
+ * Shows notices when the run was paused by a hidden tab, continues offline or is stored at last, and when a link has
+ * ignored configs. Returns a function that removes the listeners.
  */
 export function watchEnvironment({ store }: Pick<Playground, 'store'>): () => void {
   let hiddenSinceMs: number | null = null;
-  const notify = (what: 'wasHidden' | 'offline'): void => {
+  const notify = (what: 'wasHidden' | 'offline' | 'nowStored'): void => {
     const text = stringsOf(store.getState().preferences.language)?.states[what];
     // A served cluster runs on in its own process.
     if (text !== undefined && store.getState().status?.host !== 'served') showNotice({ kind: 'done', text });
@@ -42,6 +42,7 @@ export function watchEnvironment({ store }: Pick<Playground, 'store'>): () => vo
   checkLink();
   const unsubscribe = store.subscribe((state, before) => {
     if (state.linkVerification !== before.linkVerification) checkLink();
+    if (before.status?.storageReason === 'second-tab' && state.status?.storage === 'indexeddb') notify('nowStored');
   });
   document.addEventListener('visibilitychange', onVisibility);
   window.addEventListener('offline', onOffline);

@@ -7,7 +7,7 @@ import type { EmbedKind } from './mount.tsx';
 export async function serveHost(playground: Playground, kind: EmbedKind, origin: string | null): Promise<void> {
   const post = serveEmbedding(playground, window, origin);
   if (kind !== 'lesson') return;
-  const { onResult } = await import('../lessons/record-results.ts');
+  const { onResult } = await import('../lessons/completions.ts');
   onResult(playground, ({ lesson, link }) =>
     post({ highwater: 1, type: 'completed', lesson, result: pageAddress() + link }),
   );

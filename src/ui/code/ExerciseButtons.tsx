@@ -1,5 +1,6 @@
 import { setUiState } from '../../app/store/playground-store.ts';
 import { applicationWith } from '../../lessons/code/exercise-code.ts';
+import { kindOf } from '../../lessons/kind.ts';
 import { positionInCourse } from '../../lessons/position-in-course.ts';
 import { Icon } from '../components/Icon.tsx';
 import { showNotice } from '../components/notices.ts';
@@ -55,7 +56,10 @@ export function MainButton() {
     if (phase === 'running') return [code.check.cancel, () => session.clearCheck()];
     if (!session.hasPassed) return [code.check.start, () => void session.check()];
     if (next === null) return [lessons.toCourse, () => setUiState(playground.store, { dialog: 'lessons' })];
-    return [next.code === undefined ? lessons.next : code.nextExercise, () => startCourseLesson(playground, next)];
+    return [
+      kindOf(next).name === 'exercise' ? code.nextExercise : lessons.next,
+      () => startCourseLesson(playground, next),
+    ];
   };
   const [text, press] = actionOf();
   return (

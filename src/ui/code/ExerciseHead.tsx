@@ -3,6 +3,7 @@ import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { usePanelStrings } from '../context/playground-context.tsx';
 import { HeadAction } from '../lessons/HeadAction.tsx';
+import { LessonLearner } from '../lessons/LessonLearner.tsx';
 import { useLocalize } from '../lessons/use-lesson.ts';
 import { usePlaceLabel } from '../lessons/use-place-label.ts';
 import { useExercise, useExerciseState } from './use-exercise.ts';
@@ -25,6 +26,7 @@ export function ExerciseHead() {
         <Icon name="flag" size={18} />
         {inLanguage(session.lesson.title)}
       </h2>
+      <LessonLearner lesson={session.lesson} />
     </header>
   );
 }

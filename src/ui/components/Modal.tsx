@@ -1,5 +1,5 @@
 import type { FormEvent, ReactNode } from 'react';
-import { setUiState } from '../../app/store/playground-store.ts';
+import { setUiState, type DialogName } from '../../app/store/playground-store.ts';
 import { usePage, useStrings } from '../context/playground-context.tsx';
 import { Icon } from './Icon.tsx';
 import { useOpenDialog, dismissHandlers } from './open-dialog.ts';
@@ -16,6 +16,8 @@ interface ModalProps {
   readonly dismiss?: string;
   readonly disabled?: boolean;
   readonly onSubmit?: () => void;
+  /** The dialog to show when this one is closed. */
+  readonly returnsTo?: DialogName | null;
   /** A remark beside the buttons. */
   readonly footnote?: string;
   /** A second column beside the form. */
@@ -33,6 +35,7 @@ export function Modal({
   dismiss,
   disabled = false,
   onSubmit,
+  returnsTo = null,
   footnote,
   aside,
   alternative,
@@ -40,7 +43,7 @@ export function Modal({
   const { playground } = usePage();
   const strings = useStrings();
   const dialog = useOpenDialog();
-  const close = (): void => setUiState(playground.store, { dialog: null });
+  const close = (): void => setUiState(playground.store, { dialog: returnsTo });
   const onFormSubmit = (event: FormEvent): void => {
     event.preventDefault();
     onSubmit?.();

@@ -12,6 +12,11 @@ export function Notices() {
         <div key={notice.id} className={`notice ${notice.kind}`}>
           <Icon name={notice.kind === 'done' ? 'check' : notice.kind === 'hint' ? 'info' : 'warning'} size={14} />
           <span>{notice.kind === 'refused' ? `${strings.states.refusedCommand}: ${notice.text}` : notice.text}</span>
+          {notice.action === undefined ? null : (
+            <button type="button" className="btn" onClick={notice.action.run}>
+              {notice.action.label}
+            </button>
+          )}
           <button
             type="button"
             className="btn icon ghost small"

@@ -1,41 +1,19 @@
 import { Toolbar } from '@base-ui/react/toolbar';
-import { useState } from 'react';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { FURTHER_PATHS } from '../../lessons/course/paths.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { lessonsOn } from '../../lessons/position-in-course.ts';
-import { progressJson } from '../../lessons/progress-file.ts';
 import { Icon } from '../components/Icon.tsx';
-import { TextFileButton } from '../components/TextFileButton.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../context/playground-context.tsx';
-import { saveFile } from '../interactions/save-file.ts';
-import { usePaths } from '../lessons/chosen-path.ts';
-import { importProgress } from '../lessons/import-progress.ts';
-import { useGivenText } from '../lessons/use-given-text.ts';
-import { useLessons } from '../lessons/use-lesson.ts';
 import { Entries, OtherScenarios } from './Entries.tsx';
 import { foldButton, type Fold } from './fold.ts';
-import { storedResultLinks } from '../lessons/stored-results.ts';
+import { MyProgress } from './MyProgress.tsx';
 
 /** Offers the further chapters, the glossary, the learner's progress file and the tools for teachers. */
 export function CourseFoot({ fold, next }: { readonly fold: Fold; readonly next: Lesson | undefined }) {
-  const { playground } = usePage();
-  const { store } = playground;
-  const { course, glossary, lessons, sharing, teaching } = usePanelStrings();
+  const { store } = usePage().playground;
+  const { course, glossary, lessons, sharing } = usePanelStrings();
   const language = usePlayground((state) => state.preferences.language);
-  const finished = useLessons((state) => state.finished);
-  const { courses } = usePaths();
-  const [status, setStatus] = useState('');
-  const load = (text: string): void => {
-    setStatus(importProgress(playground, text) ?? teaching.imported);
-    fold.setOpenId('progress');
-  };
-  useGivenText(load);
-  const save = (): void =>
-    saveFile(
-      'highwater-progress.json',
-      new Blob([JSON.stringify(progressJson({ finished, courses, results: storedResultLinks() }))]),
-    );
   const further = FURTHER_PATHS.find(({ id }) => id === fold.openId);
   return (
     <>
@@ -76,16 +54,7 @@ export function CourseFoot({ fold, next }: { readonly fold: Fold; readonly next:
           {further.id === 'internals' ? <OtherScenarios /> : null}
         </Toolbar.Root>
       )}
-      {fold.openId === 'progress' ? (
-        <div className="course-tools">
-          <span role="status">{status}</span>
-          <button type="button" className="btn" onClick={save}>
-            <Icon name="save" size={14} />
-            {teaching.exportProgress}
-          </button>
-          <TextFileButton label={teaching.importProgress} onText={load} />
-        </div>
-      ) : null}
+      <MyProgress fold={fold} />
       {fold.openId === 'teachers' ? (
         <div className="course-tools">
           <button type="button" className="btn" onClick={() => setUiState(store, { dialog: 'teaching' })}>

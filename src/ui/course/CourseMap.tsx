@@ -9,8 +9,10 @@ import { Notices } from '../components/Notices.tsx';
 import { dismissHandlers, useOpenDialog } from '../components/open-dialog.ts';
 import { usePage, usePanelStrings, usePlayground } from '../context/playground-context.tsx';
 import { useChosenPath, usePaths } from '../lessons/chosen-path.ts';
+import { useFinished } from '../lessons/page-work.ts';
 import { useLessons } from '../lessons/use-lesson.ts';
 import { placeLabel } from '../lessons/use-place-label.ts';
+import { reportUnsavedWork } from '../lessons/unsaved-notice.ts';
 import { CourseFoot } from './CourseFoot.tsx';
 import { CourseSearch } from './CourseSearch.tsx';
 import { durationText, entryName } from './entry-text.ts';
@@ -30,11 +32,12 @@ interface NextEntry {
 
 /** Shows the three paths, their practice and the search. Only opening an entry changes the learner's path. */
 export function CourseMap() {
-  const { store } = usePage().playground;
+  const { playground } = usePage();
+  const { store } = playground;
   const strings = usePanelStrings();
   const dialog = useOpenDialog();
   const search = useRef<HTMLInputElement>(null);
-  const finished = useLessons((state) => state.finished);
+  const finished = useFinished();
   const isStored = usePlayground(isRunStored);
   const chosen = useChosenPath();
   const unfinished = useLessons(({ open }) =>
@@ -55,6 +58,7 @@ export function CourseMap() {
         ?.querySelector('.course-further, .course-entries, .course-tools')
         ?.scrollIntoView({ block: 'nearest' });
   }, [dialog, chosenId]);
+  useEffect(() => reportUnsavedWork(playground), [playground]);
   const close = (): void => setUiState(store, { dialog: null });
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== '/' || event.target === search.current) return;
@@ -120,7 +124,7 @@ function Continue({ path, lesson }: NextEntry) {
   const { playground } = usePage();
   const strings = usePanelStrings().course;
   const language = usePlayground((state) => state.preferences.language);
-  const hasStarted = useLessons(({ finished }) => finished.length > 0);
+  const hasStarted = useFinished().length > 0;
   const isOpen = useLessons(({ open }) => open !== null && isSameLesson(open.lesson, lesson));
   const position = positionInCourse(lesson, path);
   const id = useId();

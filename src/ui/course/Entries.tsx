@@ -2,12 +2,13 @@ import { Toolbar } from '@base-ui/react/toolbar';
 import type { CoursePath } from '../../lessons/course/paths.ts';
 import { WATCHED_SCENARIOS } from '../../lessons/course/scenario-places.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
-import { isChapterTask, isDone } from '../../lessons/position-in-course.ts';
+import { alertToExhaust, isChapterTask, isDone } from '../../lessons/position-in-course.ts';
 import { builtInScenarios } from '../../scenario/built-in/built-in-scenarios.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { SolvedCauses } from '../lessons/SolvedCauses.tsx';
-import { useLessons, useLocalize } from '../lessons/use-lesson.ts';
+import { useFinished } from '../lessons/page-work.ts';
+import { useLocalize } from '../lessons/use-lesson.ts';
 import { entryName } from './entry-text.ts';
 import { openEntry } from './open-entry.ts';
 
@@ -23,7 +24,7 @@ export function Entries({ path, lessons, next }: EntriesProps) {
   const { playground } = usePage();
   const strings = usePanelStrings().course;
   const inLanguage = useLocalize();
-  const finished = useLessons((state) => state.finished);
+  const finished = useFinished();
   const isBuiltIn = path.own === undefined;
   return (
     <ol className="course-entries">
@@ -32,6 +33,7 @@ export function Entries({ path, lessons, next }: EntriesProps) {
           ? builtInScenarios.find(({ name }) => name === WATCHED_SCENARIOS.get(lesson.id))
           : undefined;
         const isTask = isChapterTask(lesson, path);
+        const alert = alertToExhaust(lesson, path);
         return (
           <li key={lesson.id}>
             <Toolbar.Button
@@ -42,9 +44,9 @@ export function Entries({ path, lessons, next }: EntriesProps) {
             >
               <span className="course-name">{inLanguage(isBuiltIn ? entryName(lesson) : lesson.title)}</span>
               {isTask ? <small>{strings.chapterTask}</small> : null}
-              {isTask || lesson.onCall === undefined ? null : (
+              {alert === null ? null : (
                 <small>
-                  <SolvedCauses alert={lesson.onCall} />
+                  <SolvedCauses alert={alert} />
                 </small>
               )}
               {lesson === next ? (

@@ -6,11 +6,13 @@ import { isDone, lessonsOn } from '../../lessons/position-in-course.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePanelStrings } from '../context/playground-context.tsx';
 import { removeCourse } from '../lessons/chosen-path.ts';
-import { useLessons, useLocalize } from '../lessons/use-lesson.ts';
+import { useFinished } from '../lessons/page-work.ts';
+import { useLocalize } from '../lessons/use-lesson.ts';
 import { Entries, ProgressMark } from './Entries.tsx';
 import { durationText } from './entry-text.ts';
 import { foldButton, type Fold } from './fold.ts';
 import { HandInButton } from '../lessons/HandIn.tsx';
+import { WhoseWork } from '../lessons/WhoseWork.tsx';
 
 interface PathProps {
   readonly path: CoursePath;
@@ -24,7 +26,7 @@ const ICONS = { lesson: 'cap', challenge: 'flag', exercise: 'terminal', case: 'b
 export function PathCard({ path, fold, next, isCurrent }: PathProps & { readonly isCurrent: boolean }) {
   const strings = usePanelStrings().course;
   const inLanguage = useLocalize();
-  const finished = useLessons((state) => state.finished);
+  const finished = useFinished();
   const [isUnfolded, setUnfolded] = useState(isCurrent);
   const lessons = path.chapters.flatMap((chapter) => chapter.lessons);
   const doneCount = lessons.filter(({ id }) => finished.includes(id)).length;
@@ -65,7 +67,7 @@ export function PathCard({ path, fold, next, isCurrent }: PathProps & { readonly
 /** Shows a teacher's course that the learner has joined. */
 export function JoinedCourse({ path, fold, next }: PathProps) {
   const { teaching } = usePanelStrings();
-  const finished = useLessons((state) => state.finished);
+  const finished = useFinished();
   const title = path.title.en;
   return (
     <div className="course-card">
@@ -73,6 +75,7 @@ export function JoinedCourse({ path, fold, next }: PathProps) {
         <FlatList path={path} fold={fold} next={next} />
       </Toolbar.Root>
       <div className="course-actions">
+        <WhoseWork offersNaming />
         {fold.openId === path.id ? (
           <button
             type="button"
@@ -83,7 +86,7 @@ export function JoinedCourse({ path, fold, next }: PathProps) {
           </button>
         ) : null}
         <HandInButton
-          className={path.lessonIds.every((id) => finished.includes(id)) ? 'btn pri' : 'btn'}
+          className={lessonsOn(path).every((lesson) => isDone(lesson, path, finished)) ? 'btn pri' : 'btn'}
           courseId={path.id}
         />
       </div>
@@ -94,7 +97,7 @@ export function JoinedCourse({ path, fold, next }: PathProps) {
 function ChapterList({ chapter, path, fold, next }: PathProps & { readonly chapter: Chapter }) {
   const strings = usePanelStrings().course;
   const inLanguage = useLocalize();
-  const finished = useLessons((state) => state.finished);
+  const finished = useFinished();
   const entries = lessonsOn(path).filter(({ id }) => idsInChapter(chapter).includes(id));
   const share = entries.filter((lesson) => isDone(lesson, path, finished)).length / entries.length;
   const all = chapter.lessons.length;
@@ -116,7 +119,7 @@ function ChapterList({ chapter, path, fold, next }: PathProps & { readonly chapt
 function FlatList({ path, fold, next }: PathProps) {
   const strings = usePanelStrings().course;
   const inLanguage = useLocalize();
-  const finished = useLessons((state) => state.finished);
+  const finished = useFinished();
   const lessons = lessonsOn(path);
   return (
     <>
@@ -128,7 +131,9 @@ function FlatList({ path, fold, next }: PathProps) {
           <b>{inLanguage(path.title)}</b>
           <small>{inLanguage(path.summary)}</small>
         </span>
-        <small>{strings.someDone(lessons.filter(({ id }) => finished.includes(id)).length, lessons.length)}</small>
+        <small>
+          {strings.someDone(lessons.filter((lesson) => isDone(lesson, path, finished)).length, lessons.length)}
+        </small>
         <Icon name="chevronDown" size={12} />
       </Toolbar.Button>
       {fold.openId === path.id ? <Entries path={path} lessons={lessons} next={next} /> : null}

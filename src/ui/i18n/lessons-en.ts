@@ -92,10 +92,9 @@ export const lessonsEn = {
   caseNotRestored: 'Your saved attempt cannot be read, so the case opens from its start.',
   caseFromOtherEngine:
     'Another version of Highwater saved this attempt. Your actions are kept, but their results may differ.',
-  resultNotSaved: 'This browser cannot store your result. Hand it in before you close the page.',
-  caseNotSaved: 'This browser does not save your attempt, so a reload will lose it.',
+  workNotSaved: 'This browser cannot save your latest work, so closing or reloading the page will lose it.',
+  exportWork: 'Export my progress',
   solvedCauses: (count: number, all: number) => `${count} of ${all} causes solved`,
-  codeNotSaved: 'This browser does not save your code, so a reload will lose it.',
   toCourse: 'All lessons',
   right: 'As you predicted',
   wrong: 'Not quite',

@@ -8,6 +8,7 @@ import { metricsEn } from './metrics-en.ts';
 import { znodesEn } from './znodes-en.ts';
 import type { Dictionary, Widened } from './en.ts';
 import { metadataEn } from './metadata-en.ts';
+import { learnersEn } from './learners-en.ts';
 import { teachingEn } from './teaching-en.ts';
 import { scriptEn } from './script-en.ts';
 import { allowedLossEn, invariantsEn, oldBugLossEn } from './invariants-en.ts';
@@ -41,6 +42,7 @@ export const panelStringsEn = {
   metadata: metadataEn,
   metrics: metricsEn,
   teaching: teachingEn,
+  learners: learnersEn,
   script: scriptEn,
   znodes: znodesEn,
   logs: logsEn,

@@ -8,6 +8,7 @@ import { metricsKo } from './metrics-ko.ts';
 import { znodesKo } from './znodes-ko.ts';
 import type { PanelStrings } from './panel-strings-en.ts';
 import { metadataKo } from './metadata-ko.ts';
+import { learnersKo } from './learners-ko.ts';
 import { teachingKo } from './teaching-ko.ts';
 import { scriptKo } from './script-ko.ts';
 import { allowedLossKo, invariantsKo, oldBugLossKo } from './invariants-ko.ts';
@@ -41,6 +42,7 @@ export const panelStringsKo: PanelStrings = {
   metadata: metadataKo,
   metrics: metricsKo,
   teaching: teachingKo,
+  learners: learnersKo,
   script: scriptKo,
   znodes: znodesKo,
   logs: logsKo,

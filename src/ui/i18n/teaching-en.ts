@@ -59,7 +59,7 @@ export const teachingEn = {
   correctAnswer: (answer: string) => `Correct answer: ${answer}`,
   handIn: 'Hand in',
   handInHint:
-    'Send this link to your teacher. It holds your name and, for each attempt, your answers, hints and run. Nothing is uploaded.',
+    'Send this link to your teacher. It holds your name, your first answers, and each attempt’s answers, hints and run. Nothing is uploaded.',
   unfinished: 'You have not reached every goal yet.',
   yourName: 'Your name (optional)',
   runTooLong: 'This run is too long to hand in. Restart the task, and finish it within two hours of run time.',
@@ -103,15 +103,12 @@ export const teachingEn = {
   yourNumber: 'Student number (optional)',
   attempts: (count: number) => pluralize(count, 'attempt'),
   notFinished: 'Unfinished',
-  includeOthers: (names: string) => `The results that were handed in as “${names}” are mine too`,
   noResult: 'No result',
   nothingToHandIn:
     'This browser has no result of yours yet. Finish a lesson, or import your progress from another browser.',
-  unreadableResults: (count: number) =>
-    `The link leaves out ${pluralize(count, 'stored result')} that this version cannot read. Your progress file keeps every result.`,
-  deleteResults: 'Delete these results from this browser',
+  deleteResults: 'Delete this work from this browser',
   reallyDeleteResults: (title: string) =>
-    `Delete your name and your results for “${title}” from this browser? Hand them in first.`,
+    `Delete your results, code and cases for “${title}” from this browser? Hand them in first.`,
   table: 'Table',
   totals: 'Totals',
   scores: (title: string) => `Scores by learner: ${title}`,

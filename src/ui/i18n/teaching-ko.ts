@@ -58,7 +58,7 @@ export const teachingKo: typeof teachingEn = {
   correctAnswer: (answer) => `정답: ${answer}`,
   handIn: '제출',
   handInHint:
-    '이 링크를 선생님께 보내세요. 이름과 각 시도의 답, 힌트 수, 실행이 담겨 있습니다. 서버로 전송되는 것은 없습니다.',
+    '이 링크를 선생님께 보내세요. 이름, 처음 고른 답, 각 시도의 답, 힌트 수, 실행이 담겨 있습니다. 서버로 전송되는 것은 없습니다.',
   unfinished: '아직 달성하지 못한 목표가 있습니다.',
   yourName: '이름 (선택)',
   runTooLong: '실행이 너무 길어 제출할 수 없습니다. 과제를 다시 시작해 실행 시간 두 시간 안에 마치세요.',
@@ -100,14 +100,11 @@ export const teachingKo: typeof teachingEn = {
   yourNumber: '학번 (선택)',
   attempts: (count) => `시도 ${count}번`,
   notFinished: '미완료',
-  includeOthers: (names) => `‘${names}’ 이름으로 제출한 결과도 내 결과입니다`,
   noResult: '결과 없음',
   nothingToHandIn: '이 브라우저에는 아직 내 결과가 없습니다. 레슨을 마치거나 다른 브라우저의 진도를 가져오세요.',
-  unreadableResults: (count) =>
-    `이 버전에서 읽을 수 없는 결과 ${count}개는 링크에서 빠집니다. 진도 파일에는 모든 결과가 남습니다.`,
-  deleteResults: '이 브라우저에서 이 결과 삭제',
+  deleteResults: '이 브라우저에서 이 기록 삭제',
   reallyDeleteResults: (title) =>
-    `내 이름과 ‘${title}’의 결과를 이 브라우저에서 삭제할까요? 삭제하기 전에 먼저 제출하세요.`,
+    `‘${title}’의 내 결과, 코드, 사례를 이 브라우저에서 삭제할까요? 삭제하기 전에 먼저 제출하세요.`,
   table: '표',
   totals: '집계',
   scores: (title) => `학습자별 점수: ${title}`,

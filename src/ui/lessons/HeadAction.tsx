@@ -5,10 +5,11 @@ import { usePage, usePanelStrings, usePlayground } from '../context/playground-c
 import { readDraft } from './drafts.ts';
 import { HandInButton } from './HandIn.tsx';
 import { openDraft } from './open-draft.ts';
-import { storedResults } from './stored-results.ts';
+import { useLearners } from './page-work.ts';
 import { useIsInClass } from './use-is-in-class.ts';
 import { useLessons } from './use-lesson.ts';
-import { isFinished } from './record-results.ts';
+import { attemptsToSend } from '../../lessons/work/attempts-to-send.ts';
+import { isFinished } from '../../lessons/work/guided-work.ts';
 import { knownHostedFile } from './hosted-files.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 
@@ -18,7 +19,7 @@ export function HeadAction({ lesson, canHandIn }: { readonly lesson: Lesson; rea
   const { script, teaching } = usePanelStrings();
   const draft = useMemo(() => readDraft(lesson.id), [lesson]);
   const isProjected = usePlayground(({ preferences }) => preferences.projector === true);
-  const hasResult = useMemo(() => storedResults().results.some((result) => result.lesson === lesson.id), [lesson]);
+  const hasResult = useLearners(({ open }) => attemptsToSend(open.work, lesson).results.length > 0);
   const isInClass = useIsInClass(lesson);
   const isOver = useLessons(({ open }) => open !== null && isFinished(open));
   if (isProjected && knownHostedFile(lesson.id) !== null)

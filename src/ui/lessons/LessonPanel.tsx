@@ -4,6 +4,7 @@ import { firstStepOf, currentPhase, type OpenLesson, replayOf, previousStepUs } 
 import { positionInCourse } from '../../lessons/position-in-course.ts';
 import { usePage, usePlayground, useStrings, usePanelStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
+import { LessonLearner } from './LessonLearner.tsx';
 import { LessonProse } from './LessonProse.tsx';
 import { LeftDock } from '../panels/frame/LeftDock.tsx';
 import { Outcome } from './Outcome.tsx';
@@ -78,6 +79,7 @@ function LessonHead({ open }: { readonly open: OpenLesson }) {
         ))}
       </div>
       <h2>{inLanguage(open.lesson.title)}</h2>
+      <LessonLearner lesson={open.lesson} />
     </header>
   );
 }

@@ -16,6 +16,7 @@ import { HandInButton } from './HandIn.tsx';
 import { useIsInClass } from './use-is-in-class.ts';
 import { InProduction } from './InProduction.tsx';
 import '../theme/lesson-end.css';
+import { useFirstAnswers } from './use-first-answers.ts';
 import { ForClass } from './ForClass.tsx';
 
 /** Compares the outcome with the learner's prediction. The last step adds the takeaway and next steps. */
@@ -42,7 +43,8 @@ export function Outcome({ open, children }: { readonly open: OpenLesson; readonl
 
 function Verdict({ open }: { readonly open: OpenLesson }) {
   const strings = useStrings().lessons;
-  const { unanswered } = usePanelStrings().lessonEnd;
+  const { lessonEnd, learners } = usePanelStrings();
+  const first = useFirstAnswers(open).at(-1) ?? null;
   const say = useLessonText(open);
   const correct = correctAnswerIndex(open);
   const textAt = (place: string): string => {
@@ -52,6 +54,7 @@ function Verdict({ open }: { readonly open: OpenLesson }) {
   const answer = (index: number): string => textAt(`prediction.answers[${index}]`);
   if (correct === null) return null;
   const isRight = correct === open.chosen;
+  const rightText = first === correct ? strings.right : learners.rightThisTime;
   const replyText = replyAt(open);
   const reply =
     replyText === undefined ? null : (
@@ -63,7 +66,7 @@ function Verdict({ open }: { readonly open: OpenLesson }) {
     <div className={`lesson-verdict ${isRight ? 'right' : 'wrong'}`}>
       <Icon name={isRight ? 'check' : 'info'} size={15} />
       <div>
-        <b>{isRight ? strings.right : open.chosen === null ? unanswered : strings.wrong}</b>
+        <b>{isRight ? rightText : open.chosen === null ? lessonEnd.unanswered : strings.wrong}</b>
         <p className="lesson-question">
           <NoWrapNames text={textAt('prediction.question')} />
         </p>
@@ -91,6 +94,7 @@ function Verdict({ open }: { readonly open: OpenLesson }) {
             </dd>
           </dl>
         )}
+        {first === null || first === open.chosen ? null : <p className="dim">{learners.firstAnswer(answer(first))}</p>}
       </div>
     </div>
   );

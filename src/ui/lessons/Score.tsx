@@ -5,6 +5,7 @@ import type { OpenLesson } from '../../lessons/open-lesson.ts';
 import { Icon } from '../components/Icon.tsx';
 import { useLocalize } from './use-lesson.ts';
 import { usePanelStrings } from '../context/playground-context.tsx';
+import { useFirstAnswers } from './use-first-answers.ts';
 import { LessonProse } from './LessonProse.tsx';
 
 /** Names the actions that a task allows, if it does not allow all. */
@@ -26,7 +27,8 @@ export function MoveCount({ open }: { readonly open: OpenLesson }) {
 
 /** Shows how the learner did in the task and on the script's questions. */
 export function Score({ open }: { readonly open: OpenLesson }) {
-  const { teaching, lessons, lessonEnd } = usePanelStrings();
+  const { teaching, lessons, lessonEnd, learners } = usePanelStrings();
+  const firstAnswers = useFirstAnswers(open);
   const inLanguage = useLocalize();
   const { lesson } = open;
   return (
@@ -46,6 +48,8 @@ export function Score({ open }: { readonly open: OpenLesson }) {
         if (step.kind !== 'question') return null;
         const answers = step.answers.map(inLanguage);
         const given = answers[open.answers[i] ?? -1];
+        const position = lesson.script?.slice(0, i).filter(({ kind }) => kind === 'question').length ?? 0;
+        const first = answers[firstAnswers[position] ?? -1];
         const isRight = open.answers[i] === step.correct;
         return (
           <div key={i} className={`lesson-verdict ${isRight ? 'right' : 'wrong'}`}>
@@ -54,6 +58,7 @@ export function Score({ open }: { readonly open: OpenLesson }) {
               <b>{isRight ? teaching.rightAnswer : given === undefined ? lessonEnd.unanswered : lessons.wrong}</b>
               <p>{inLanguage(step.text)}</p>
               {isRight || given === undefined ? null : <p className="dim">{teaching.yourAnswer(given)}</p>}
+              {first === undefined || first === given ? null : <p className="dim">{learners.firstAnswer(first)}</p>}
               <p className="dim">{teaching.correctAnswer(answers[step.correct] ?? '')}</p>
               {step.explanation === undefined ? null : (
                 <p className="lesson-reply">

@@ -1,4 +1,5 @@
 import { useMachine } from '@xstate/react';
+import { kindOf } from '../../lessons/kind.ts';
 import { useDeferredValue, useEffect, useMemo, useState } from 'react';
 import { theCast } from '../../lessons/course/first-steps/the-cast.ts';
 import { parseLessonOrLink } from '../../lessons/lesson-link.ts';
@@ -103,7 +104,7 @@ export function WriteLesson() {
         <button
           type="button"
           className="btn"
-          disabled={parsed?.ok !== true || (parsed.lesson.code ?? parsed.lesson.onCall) !== undefined}
+          disabled={parsed?.ok !== true || kindOf(parsed.lesson).name !== 'guided'}
           onClick={() => (parsed?.ok === true ? edit(parsed.lesson) : undefined)}
         >
           <Icon name="pencil" size={14} />

@@ -27,6 +27,10 @@ export function usePaths(): Paths {
   return useStore(store);
 }
 
+export function joinedCourses(): readonly OwnCourse[] {
+  return store.getState().courses;
+}
+
 /** Returns the path that the learner follows, or null before the first lesson. */
 export function useChosenPath(): CoursePath | null {
   return useStore(store, ({ paths, chosenId }) => paths.find(({ id }) => id === chosenId) ?? null);

@@ -34,3 +34,13 @@ export function readStoredList(key: string): readonly string[] {
   const list = readStoredJson(key);
   return Array.isArray(list) ? list.filter((item) => typeof item === 'string') : [];
 }
+
+/** Returns all keys, or none if the browser denies storage. */
+export function storedKeys(): readonly string[] {
+  try {
+    return Object.keys(localStorage);
+  } catch {
+    // Without localStorage, nothing was stored.
+    return [];
+  }
+}

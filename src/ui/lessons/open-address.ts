@@ -1,11 +1,9 @@
-import { decodeLessonLink } from '../../lessons/lesson-link.ts';
-import { prepareLesson } from '../../app/lessons/resolve-in-worker.ts';
 import type { Playground } from '../../app/playground.ts';
+import { kindOf } from '../../lessons/kind.ts';
+import { decodeLessonLink } from '../../lessons/lesson-link.ts';
 import type { DecodedLink } from '../../scenario/links/shared-run.ts';
-import { guideOf } from './guide.ts';
-import { prepareExercise } from './open-exercise.ts';
-import { hasSavedLesson, readSavedLesson } from './saved-lesson.ts';
-import { prepareCase } from './prepare-case.ts';
+import { lessonToResume } from './resume-lesson.ts';
+import { prepareLesson } from './start-lesson.ts';
 
 /** Decodes a lesson link into the run to start and a callback that opens the lesson once the page exists. */
 export async function openLessonAddress(
@@ -19,26 +17,15 @@ export async function openLessonAddress(
   const decoded = decodeLessonLink(hash);
   if (!decoded.ok) return { link: decoded, begin: () => undefined };
   const { lesson, seed } = decoded;
-  if (lesson.onCall !== undefined) {
-    const [prepared] = await Promise.all([prepareCase(lesson, { alert: lesson.onCall, seed }), loadCaseScreen?.()]);
-    return prepared.ok
-      ? { link: { ok: true, run: prepared.value.run }, opensAnew: true, begin: prepared.value.begin }
-      : { link: { ok: false, position: 0, reason: prepared.reason }, begin: () => undefined };
+  const screen = kindOf(lesson).name === 'case' ? loadCaseScreen?.() : undefined;
+  const [prepared] = await Promise.all([prepareLesson(lesson, seed), screen]);
+  if (!prepared.ok) {
+    const reason = `${prepared.path} ${prepared.reason}`.trim();
+    return { link: { ok: false, position: 0, reason }, begin: () => undefined };
   }
-  const run = await prepareLesson(lesson, seed);
-  if (!run.ok)
-    return { link: { ok: false, position: 0, reason: `${run.path} ${run.reason}`.trim() }, begin: () => undefined };
-  if (lesson.code !== undefined) {
-    const { run: withCode, begin } = prepareExercise(lesson, lesson.code, run.value);
-    return { link: { ok: true, run: withCode }, opensAnew: true, begin };
-  }
-  const saved = hasSavedLesson() ? readSavedLesson() : null;
-  return {
-    link: { ok: true, run: run.value },
-    opensAnew:
-      saved?.lesson.id !== lesson.id ||
-      saved.seed !== seed ||
-      saved.lesson.run.cluster.mode !== lesson.run.cluster.mode,
-    begin: (playground) => guideOf(playground).open(lesson, run.value, true),
-  };
+  // Only a guided lesson is resumed on its stored run. The other kinds open with the learner's saved work.
+  const saved = lessonToResume();
+  const isResumed =
+    saved?.lesson.id === lesson.id && saved.seed === seed && saved.lesson.run.cluster.mode === lesson.run.cluster.mode;
+  return { link: { ok: true, run: prepared.value.run }, opensAnew: !isResumed, begin: prepared.value.begin };
 }

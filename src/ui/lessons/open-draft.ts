@@ -1,4 +1,5 @@
 import { createStore } from 'zustand/vanilla';
+import { kindOf } from '../../lessons/kind.ts';
 import { failureOf, newLessonWorker } from '../../app/lessons/resolve-in-worker.ts';
 import type { Playground } from '../../app/playground.ts';
 import { requestReview, scenarioOnStage } from '../../app/script/editor-state.ts';
@@ -23,7 +24,7 @@ let isOpening = false;
 /** Opens a lesson in the Script panel. `source` is the scenario that it was copied from, with its cues. */
 export async function openDraft(playground: Playground, lesson: Lesson, source?: Variant): Promise<void> {
   // A code exercise or a case has no script, so it is edited as JSON.
-  if ((lesson.code ?? lesson.onCall) !== undefined)
+  if (kindOf(lesson).name !== 'guided')
     return setUiState(playground.store, { dialog: 'writeLesson', given: lessonText(lesson) });
   if (isOpening) return;
   keepFirstVersion(readDraft(lesson.id) ?? lesson);

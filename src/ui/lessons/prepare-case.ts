@@ -1,27 +1,24 @@
 import { failureOf, newLessonWorker } from '../../app/lessons/resolve-in-worker.ts';
 import type { Playground } from '../../app/playground.ts';
-import type { Lesson } from '../../lessons/format/lesson.ts';
+import type { AlertName } from '../../lessons/format/lesson.ts';
 import { runOfLesson } from '../../lessons/lesson-run.ts';
 import { NEW_ATTEMPT } from '../../lessons/on-call/attempt.ts';
-import type { CaseKey } from '../../lessons/on-call/seeds.ts';
 import { SHOP_RUN } from '../../lessons/on-call/shop.ts';
+import { caseToResume } from '../../lessons/work/saved-cases.ts';
+import { hasUnreadable } from '../../lessons/work/work.ts';
 import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
 import type { Parsed } from '../../scenario/format/schema.ts';
-import type { SharedRun } from '../../scenario/links/shared-run.ts';
-import { readSavedCase } from './saved-case.ts';
+import type { Opening, PreparedLesson } from './prepared-lesson.ts';
 
-interface PreparedCase {
-  /** An idle cluster without the cause. The debrief replays the case on it. */
-  readonly run: SharedRun;
-  readonly begin: (playground: Playground) => void;
-  /** Stops the Worker of a case that will not begin. */
-  readonly discard: () => void;
-}
-
-/** Plays a case in a Worker, up to its opening or to the end of the learner's stored attempt. */
-export async function prepareCase(lesson: Lesson, key: CaseKey): Promise<Parsed<PreparedCase>> {
-  const { seed } = key;
-  const { saved, isDamaged } = readSavedCase(lesson, seed);
+/**
+ * Plays a case in a Worker, up to its opening or to the end of the learner's saved attempt. The page's run is an idle
+ * cluster without the cause, on which the debrief replays the case.
+ */
+export async function prepareCase(opening: Opening, alert: AlertName): Promise<Parsed<PreparedLesson>> {
+  const { lesson, seed } = opening;
+  const key = { alert, seed };
+  const saved = caseToResume(opening.work.read(), lesson.id, key);
+  const isDamaged = saved === null && hasUnreadable(opening.work.read(), lesson.id);
   const work = saved ?? { seed, hints: 0, attempt: NEW_ATTEMPT };
   const isOtherEngine = saved !== null && saved.engineVersion !== ENGINE_VERSION;
   const warning = isDamaged ? 'caseNotRestored' : isOtherEngine ? 'caseFromOtherEngine' : null;
@@ -42,7 +39,7 @@ export async function prepareCase(lesson: Lesson, key: CaseKey): Promise<Parsed<
       untilMs: 0,
     });
     const begin = (playground: Playground): void =>
-      beginCase(playground, { lesson, key, work, worker, snapshot, warning });
+      beginCase(playground, opening, { key, work, worker, snapshot, warning, saved });
     return { ok: true, value: { run: { ...idle, script: 'replaced', isDraft: true }, begin, discard } };
   } catch (error) {
     discard();

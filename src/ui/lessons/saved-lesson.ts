@@ -7,12 +7,15 @@ import { isEmbeddedPage } from '../interactions/page-address.ts';
  */
 const KEY = 'highwater.left-lesson.1';
 
+/** `learnerKey` is the `identityKey` of the learner whose attempt it is. */
+type SavedLesson = OpenLesson & { readonly learnerKey?: string };
+
 /** An embed neither saves nor resumes, because all frames of a tab share its sessionStorage. */
-export function saveOpenLesson(open: OpenLesson | null): void {
+export function saveOpenLesson(open: OpenLesson | null, learnerKey: string): void {
   if (isEmbeddedPage()) return;
   try {
     if (open === null) sessionStorage.removeItem(KEY);
-    else sessionStorage.setItem(KEY, JSON.stringify(open));
+    else sessionStorage.setItem(KEY, JSON.stringify({ ...open, learnerKey }));
   } catch {
     // Without sessionStorage, the lesson ends with the page.
   }
@@ -27,6 +30,6 @@ export function hasSavedLesson(): boolean {
 }
 
 /** Returns the saved lesson without validation, since only this page writes it. */
-export function readSavedLesson(): OpenLesson | null {
-  return JSON.parse(sessionStorage.getItem(KEY) ?? 'null') as OpenLesson | null;
+export function readSavedLesson(): SavedLesson | null {
+  return JSON.parse(sessionStorage.getItem(KEY) ?? 'null') as SavedLesson | null;
 }

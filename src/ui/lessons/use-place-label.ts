@@ -1,6 +1,7 @@
 import { useEffect, useEffectEvent, useMemo } from 'react';
 import type { Language } from '../../engine/kernel/language.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
+import { kindOf } from '../../lessons/kind.ts';
 import { positionInCourse, type Position } from '../../lessons/position-in-course.ts';
 import { usePanelStrings, usePlayground } from '../context/playground-context.tsx';
 import type { PanelStrings } from '../i18n/panel-strings-en.ts';
@@ -25,7 +26,7 @@ export function usePlaceLabel(lesson: Lesson): string {
   const language = usePlayground((state) => state.preferences.language);
   const position = usePosition(lesson);
   if (position !== null) return placeLabel(position, course, language);
-  return lesson.code === undefined ? lessons.lesson : code.exercise;
+  return kindOf(lesson).name === 'exercise' ? code.exercise : lessons.lesson;
 }
 
 export function placeLabel(

@@ -3,6 +3,7 @@ import { DIAGNOSES } from '../../lessons/on-call/diagnoses.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { HeadAction } from '../lessons/HeadAction.tsx';
+import { LessonLearner } from '../lessons/LessonLearner.tsx';
 import { useLocalize } from '../lessons/use-lesson.ts';
 import { useCase, useCaseState } from './use-case.ts';
 import { placeText } from './case-text.ts';
@@ -29,6 +30,7 @@ export function CaseHead() {
         <HeadAction lesson={lesson} canHandIn={isInClass || stage !== null} />
         <IconButton icon="cross" className="ghost" label={lessons.close} onPress={close} />
       </header>
+      <LessonLearner lesson={lesson} />
       {error === null ? null : (
         <p className="case-error" role="alert">
           {onCall.failed(error)}

@@ -7,9 +7,11 @@ import { Icon } from '../components/Icon.tsx';
 import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { SolvedCauses } from '../lessons/SolvedCauses.tsx';
 import { usePosition } from '../lessons/use-place-label.ts';
-import { anotherCaseSeed, saveCase } from '../lessons/saved-case.ts';
+import { anotherCaseSeed, caseEntry } from '../../lessons/work/saved-cases.ts';
+import { lessonOf } from '../../lessons/course/course.ts';
+import { pageWork } from '../lessons/page-work.ts';
 import { startCourseLesson, startLesson } from '../lessons/start-lesson.ts';
-import { useLessons, useLocalize } from '../lessons/use-lesson.ts';
+import { useLocalize } from '../lessons/use-lesson.ts';
 import { useCase, useCaseState } from './use-case.ts';
 import { repairText } from './case-text.ts';
 import { CaseHead, NamedAnswer } from './CaseHead.tsx';
@@ -25,15 +27,14 @@ export function DebriefReport() {
   const next = usePosition(lesson)?.next ?? null;
   const { plan } = session;
   const { cause, alert, seed } = plan;
-  const finished = useLessons((state) => state.finished);
   const { diagnosis, outcome } = useCaseState((state) => state);
   const isNamed = isSameDiagnosis(diagnosis, cause.diagnosis);
   const ended = required(outcome, 'the debrief to have an outcome');
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
   const tryAgain = (): void => {
-    // If the browser denies storage, there is no finished attempt to replace either.
-    saveCase(lesson.id, alert, { seed, hints: 0, attempt: NEW_ATTEMPT });
+    const attempt = caseEntry(lesson, alert, { seed, startedMs: Date.now(), hints: 0, attempt: NEW_ATTEMPT });
+    pageWork().openWork().save([attempt]);
     void startLesson(playground, lesson, seed);
   };
   return (
@@ -80,11 +81,13 @@ export function DebriefReport() {
         <button type="button" className="btn" onClick={tryAgain}>
           {strings.tryAgain}
         </button>
-        <SolvedCauses alert={alert} />
+        {lessonOf(lesson.id) === undefined ? null : <SolvedCauses alert={alert} />}
         <button
           type="button"
           className="btn pri"
-          onClick={() => void startLesson(playground, lesson, anotherCaseSeed(lesson, plan, finished))}
+          onClick={() =>
+            void startLesson(playground, lesson, anotherCaseSeed(pageWork().state.open.work, lesson.id, plan))
+          }
         >
           {strings.another}
           <Icon name="arrowRight" size={14} />

@@ -1,32 +1,36 @@
 import { useState } from 'react';
 import { assignmentId, isCourse, lessonsIn, titleOf, type Assignment } from '../../lessons/assignment.ts';
 import { fileNameOf } from '../../lessons/file-name.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
+import { kindOf } from '../../lessons/kind.ts';
 import { decodeHandIn, encodeHandIn } from '../../lessons/results/hand-in.ts';
-import { MAX_NAME_CHARS } from '../../lessons/results/result-link.ts';
+import { attemptsToSend, handInOf } from '../../lessons/work/attempts-to-send.ts';
+import { isUnnamed, UNNAMED } from '../../lessons/work/identity.ts';
+import { progressIdsOf } from '../../lessons/work/saved-cases.ts';
+import { countUnreadable, mergeEntries, type Work } from '../../lessons/work/work.ts';
 import { Field, Modal } from '../components/Modal.tsx';
 import { usePanelStrings, usePlayground } from '../context/playground-context.tsx';
 import { usePaths } from '../lessons/chosen-path.ts';
 import { handInCourseId } from '../lessons/HandIn.tsx';
 import { LinkOrFile } from '../lessons/LinkOrFile.tsx';
-import { readStored, writeStored } from '../lessons/local-storage.ts';
-import { deleteResults, storedResults } from '../lessons/stored-results.ts';
-import { useOpenWork, type OpenWork } from './use-open-work.ts';
+import { pageWork, useLearners } from '../lessons/page-work.ts';
+import { useLessons, useOpenCase, useOpenExercise } from '../lessons/use-lesson.ts';
+import { useLearnerLabel, WhoseWork } from '../lessons/WhoseWork.tsx';
+import { IdentityFields, trimmed, useOtherLearner } from './IdentityFields.tsx';
 import '../theme/teaching.css';
-import { otherOwnerOf, setOwner } from '../lessons/result-owners.ts';
-import { resultsToSend } from './results-to-send.ts';
 
 /** Makes the one link that a learner sends to the teacher, for a course or for the open lesson alone. */
 export function HandInDialog() {
   const { teaching } = usePanelStrings();
   const language = usePlayground(({ preferences }) => preferences.language);
   const { courses, chosenId } = usePaths();
-  const work = useOpenWork();
+  const open = useOpenLesson();
   const courseId = handInCourseId.getState();
   const [id, setId] = useState(chosenId);
   const choices: readonly Assignment[] =
-    courseId !== null || work === null
+    courseId !== null || open === null
       ? courses.filter((course) => assignmentId(course) === courseId)
-      : [...courses.filter((course) => lessonsIn(course).some((lesson) => lesson.id === work.lesson.id)), work.lesson];
+      : [...courses.filter((course) => lessonsIn(course).some((lesson) => lesson.id === open.id)), open];
   const assignment = choices.find((one) => assignmentId(one) === id) ?? choices[0];
   return assignment === undefined ? null : (
     <Modal help="learn/course" title={teaching.handIn}>
@@ -41,86 +45,65 @@ export function HandInDialog() {
           </select>
         </Field>
       ) : null}
-      {/* A lesson that ends behind the dialog adds a stored result. */}
-      <HandInForm key={work?.warning} assignment={assignment} work={work} />
+      <HandInForm assignment={assignment} />
     </Modal>
   );
 }
 
-function HandInForm({ assignment, work }: { readonly assignment: Assignment; readonly work: OpenWork | null }) {
-  const { teaching } = usePanelStrings();
+/** Returns the open lesson of any kind, or null. */
+function useOpenLesson(): Lesson | null {
+  const guided = useLessons((state) => state.open?.lesson);
+  const [exercise, openCase] = [useOpenExercise(), useOpenCase()];
+  return guided ?? exercise?.lesson ?? openCase?.lesson ?? null;
+}
+
+function HandInForm({ assignment }: { readonly assignment: Assignment }) {
+  const { teaching, learners: strings } = usePanelStrings();
   const language = usePlayground(({ preferences }) => preferences.language);
-  const [name, setName] = useStoredText('highwater.learner.name');
-  const [number, setNumber] = useStoredText('highwater.learner.student-number');
-  const [{ results: stored, unreadableCount }, setStored] = useState(storedResults);
-  const lessons = lessonsIn(assignment);
-  const ids = lessons.map(({ id }) => id);
-  const learner = { name: name.trim(), studentNumber: number.trim() };
-  const [includesOthers, setIncludesOthers] = useState(false);
-  const open = work?.result ?? null;
-  const all = resultsToSend(ids, stored, open, () => true);
-  const others = [...new Set(all.flatMap((result) => otherOwnerOf(result, learner) ?? []))];
-  const results = includesOthers ? all : resultsToSend(ids, stored, open, (one) => otherOwnerOf(one, learner) === null);
-  const sign = (): void => {
-    for (const result of results) setOwner(result, learner);
-  };
-  const course = isCourse(assignment) ? { course: assignment.title } : {};
-  const link = encodeHandIn({ format: 1, ...learner, ...course, results });
+  const labelOf = useLearnerLabel();
+  const { open, includesUnnamed } = useLearners((learners) => learners);
+  const [typed, setTyped] = useState(UNNAMED);
+  const asksForName = isUnnamed(open.identity);
+  const identity = asksForName ? trimmed(typed) : open.identity;
+  // Taking the link names the unnamed work, which joins it with any other work under that name.
+  const claimsUnnamed = includesUnnamed || (asksForName && !isUnnamed(identity));
+  const joined = useOtherLearner(identity);
+  const work = mergeEntries([...open.work, ...(joined?.work ?? [])]);
+  const handIn = handInOf(work, identity, assignment);
+  const link = encodeHandIn(handIn);
   const title = titleOf(assignment, language);
-  const forget = (): void => {
-    if (!confirm(teaching.reallyDeleteResults(title))) return;
-    deleteResults(ids);
-    setStored(storedResults());
-    setName('');
-    setNumber('');
+  const unreadableCount = countUnreadable(work);
+  const deleteWork = (): void => {
+    if (confirm(teaching.reallyDeleteResults(title))) pageWork().delete(lessonsIn(assignment).flatMap(progressIdsOf));
   };
   return (
     <>
-      <p className="note">{isCourse(assignment) ? teaching.handInHint : work?.hint}</p>
-      <ul className="teaching-list hand-in-list" tabIndex={0} aria-label={title}>
-        {lessons.map((lesson) => {
-          const attempts = results.filter((result) => result.lesson === lesson.id);
-          const isFinished = attempts.every((one) => stored.includes(one) || (one === open && work?.warning === null));
-          return (
-            <li key={lesson.id}>
-              <span>{lesson.title[language]}</span>
-              {attempts.length === 0 ? (
-                <b>{teaching.noResult}</b>
-              ) : (
-                <span className="dim">{isFinished ? teaching.attempts(attempts.length) : teaching.notFinished}</span>
-              )}
-            </li>
-          );
-        })}
-      </ul>
-      {!results.some((one) => one === open) || work?.warning === null ? null : <p>{work?.warning}</p>}
-      {unreadableCount === 0 ? null : <p className="note">{teaching.unreadableResults(unreadableCount)}</p>}
-      <div className="teaching-row hand-in-names">
-        <Field label={teaching.yourName}>
-          <input
-            value={name}
-            maxLength={MAX_NAME_CHARS}
-            autoComplete="name"
-            onChange={(event) => setName(event.currentTarget.value)}
-          />
-        </Field>
-        <Field label={teaching.yourNumber}>
-          <input value={number} maxLength={MAX_NAME_CHARS} onChange={(event) => setNumber(event.currentTarget.value)} />
-        </Field>
-      </div>
-      {others.length === 0 ? null : (
-        <label className="field check">
-          <input type="checkbox" checked={includesOthers} onChange={() => setIncludesOthers(!includesOthers)} />
-          {teaching.includeOthers(others.join(', '))}
-        </label>
-      )}
+      <WhoseWork offersNaming={!asksForName} />
+      <Contents assignment={assignment} work={work} />
+      {unreadableCount === 0 ? null : <p className="note">{strings.unreadable(unreadableCount)}</p>}
+      {asksForName ? (
+        <IdentityFields
+          labels={{ name: teaching.yourName, studentNumber: teaching.yourNumber }}
+          typed={typed}
+          onChange={setTyped}
+        />
+      ) : null}
+      {claimsUnnamed ? (
+        <p className="note" role="status">
+          {strings.claimsUnnamed} {joined === undefined ? '' : strings.joinsExisting(labelOf(joined.identity))}
+        </p>
+      ) : null}
       {decodeHandIn(link).ok ? (
-        <LinkOrFile fragment={link} fileName={fileNameOf(`${number} ${name} ${title}`, 'txt')} onTaken={sign} />
+        <LinkOrFile
+          fragment={link}
+          fileName={fileNameOf(`${identity.studentNumber} ${identity.name} ${title}`, 'txt')}
+          onTaken={() => (claimsUnnamed ? pageWork().nameOpenWork(identity) : undefined)}
+        />
       ) : (
-        <p role="alert">{results.length === 0 ? teaching.nothingToHandIn : teaching.runTooLong}</p>
+        <p role="alert">{handIn.results.length === 0 ? teaching.nothingToHandIn : teaching.runTooLong}</p>
       )}
-      {all.every((one) => one === open) ? null : (
-        <button type="button" className="btn ghost" onClick={forget}>
+      {handIn.results.length === 0 ? null : (
+        <button type="button" className="btn ghost" onClick={deleteWork}>
           {teaching.deleteResults}
         </button>
       )}
@@ -128,11 +111,36 @@ function HandInForm({ assignment, work }: { readonly assignment: Assignment; rea
   );
 }
 
-function useStoredText(key: string): readonly [string, (text: string) => void] {
-  const [text, setText] = useState(() => readStored(key) ?? '');
-  const change = (typed: string): void => {
-    setText(typed);
-    writeStored(key, typed);
+/** Says what the link holds, and lists the attempts at each lesson. */
+function Contents({ assignment, work }: { readonly assignment: Assignment; readonly work: Work }) {
+  const { teaching, code, onCall } = usePanelStrings();
+  const language = usePlayground(({ preferences }) => preferences.language);
+  const textsByKind = {
+    guided: { hint: teaching.handInHint, unfinished: teaching.unfinished },
+    exercise: { hint: code.handInHint, unfinished: code.notPassed },
+    case: { hint: onCall.handInHint, unfinished: onCall.notOver },
   };
-  return [text, change];
+  const texts = textsByKind[isCourse(assignment) ? 'guided' : kindOf(assignment).name];
+  const rows = lessonsIn(assignment).map((lesson) => ({ lesson, ...attemptsToSend(work, lesson) }));
+  const isUnfinished = rows.some(({ results, finishedCount }) => results.length > 0 && finishedCount === 0);
+  return (
+    <>
+      <p className="note">{texts.hint}</p>
+      <ul className="teaching-list hand-in-list" tabIndex={0} aria-label={titleOf(assignment, language)}>
+        {rows.map(({ lesson, results, finishedCount }) => (
+          <li key={lesson.id}>
+            <span>{lesson.title[language]}</span>
+            {results.length === 0 ? (
+              <b>{teaching.noResult}</b>
+            ) : (
+              <span className="dim">
+                {finishedCount > 0 ? teaching.attempts(results.length) : teaching.notFinished}
+              </span>
+            )}
+          </li>
+        ))}
+      </ul>
+      {isUnfinished && !isCourse(assignment) ? <p>{texts.unfinished}</p> : null}
+    </>
+  );
 }

@@ -5,3 +5,4 @@ export const ShareDraft = lazyComponent(async () => (await import('../script/Sha
 export const ShareLesson = lazyComponent(async () => (await import('./ShareLesson.tsx')).ShareLesson);
 export const TeachingDialog = lazyComponent(async () => (await import('./TeachingDialog.tsx')).TeachingDialog);
 export const HandInDialog = lazyComponent(async () => (await import('./HandInDialog.tsx')).HandInDialog);
+export const LearnersDialog = lazyComponent(async () => (await import('./LearnersDialog.tsx')).LearnersDialog);
