@@ -1,5 +1,5 @@
 /** Returns the value of a key, which is computed and stored the first time. */
-export function cached<Key, Value extends NonNullable<unknown>>(
+export function cached<Key, Value extends object | string>(
   cache: Map<Key, Value>,
   key: Key,
   compute: () => Value,

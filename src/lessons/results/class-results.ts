@@ -1,22 +1,43 @@
+import { cached } from '../cached.ts';
 import { sortedJson } from '../format/lesson-json.ts';
 import type { Lesson } from '../format/lesson.ts';
 import { inMode } from '../modes.ts';
-import type { PastedResults, Submission } from './find-results.ts';
-import { fingerprintOf, isFingerprintOf, isSameButForRightAnswers, isSameVersion } from './fingerprint.ts';
-import type { LessonResult } from './result-link.ts';
 import type { Verdict } from '../verdict.ts';
+import { isCorrected, withCorrectedKey, type KeyOutcome } from './answer-key.ts';
+import type { PastedResults, Submission } from './find-results.ts';
+import { fingerprintOf, isFingerprintOf, isSameVersion } from './fingerprint.ts';
+import { questionsOf } from './marked-parts.ts';
+import { matchQuestions } from './match-questions.ts';
+import type { LessonResult } from './result-link.ts';
 
-/** A result with the version of the lesson to replay it on. Equal results share one attempt, and so one replay. */
-export interface Attempt {
-  readonly result: LessonResult;
+/** The lesson on which a result is replayed and marked. */
+interface Marking {
+  /**
+   * | The learner's version, once its right answers are corrected | `version`  | `lesson`         |
+   * | ----------------------------------------------------------- | ---------- | ---------------- |
+   * | differs from the assigned one in wording at most            | `assigned` | the assigned one |
+   * | differs in more                                             | `other`    | the learner's    |
+   * | is not among those that the teacher has                     | `missing`  | the assigned one |
+   */
+  readonly version: 'assigned' | 'other' | 'missing';
   readonly lesson: Lesson;
-  /** `corrected` is the assigned version, for a learner whose version only called other answers right. */
-  readonly version: 'assigned' | 'corrected' | 'other';
+  /** For each question of the learner's version, whether its right answer was corrected. */
+  readonly keys: readonly KeyOutcome[];
+  /** This is 0 if `lesson` is the assigned one, and higher for each older version. */
+  readonly age: number;
+}
+
+/** Equal results share one attempt, and so one replay, even if they come from different learners. */
+export interface Attempt extends Marking {
+  /** It has no `firstAnswers`, which describe the learner's other attempts. */
+  readonly result: LessonResult;
 }
 
 export interface ResultRow extends Submission {
-  /** Only those at the assigned lessons. */
+  /** Only those at the assigned lessons, in the order of the link. */
   readonly attempts: readonly Attempt[];
+  /** The `firstAnswers` of the results that have them. */
+  readonly firstAnswers: ReadonlyMap<Attempt, LessonResult['answers']>;
 }
 
 /** Everything that a class has handed in for a lesson or a course. */
@@ -36,36 +57,70 @@ export function classResults(
   shared: readonly Lesson[],
   { submissions, otherLines }: PastedResults,
 ): ClassResults {
-  const versions = assigned.flatMap((lesson) => [lesson, ...shared.filter(({ id }) => id === lesson.id)]);
+  const markings = new Map<string, Marking>();
   const attempts = new Map<string, Attempt>();
-  const attemptsOf = (result: LessonResult): readonly Attempt[] => {
-    const [lesson, ...others] = versions.filter(({ id }) => id === result.lesson);
-    if (lesson === undefined) return [];
-    const key = sortedJson(result);
-    const attempt = attempts.get(key) ?? attemptOf(result, lesson, others);
-    attempts.set(key, attempt);
-    return [attempt];
+  const findAttempt = (result: LessonResult, lesson: Lesson): Attempt =>
+    cached(attempts, sortedJson(result), () => {
+      const version = JSON.stringify([result.lesson, result.mode, result.fingerprint, result.questions]);
+      const marking = cached(markings, version, () => markingOf(result, lesson, shared));
+      return attemptOf(result, marking);
+    });
+  const readRow = ({ handIn, repeatsLine }: Submission): Omit<ResultRow, keyof Submission> => {
+    const results = handIn?.ok === true && repeatsLine === null ? handIn.value.results : [];
+    const own = new Set<Attempt>();
+    const first = new Map<Attempt, LessonResult['answers']>();
+    for (const { firstAnswers, ...result } of results) {
+      const lesson = assigned.find(({ id }) => id === result.lesson);
+      if (lesson === undefined) continue;
+      const attempt = findAttempt(result, lesson);
+      own.add(attempt);
+      if (firstAnswers !== undefined && !first.has(attempt)) first.set(attempt, firstAnswers);
+    }
+    return { attempts: [...own], firstAnswers: first };
   };
-  const rows = submissions.map((one) => ({
-    ...one,
-    attempts: one.handIn?.ok === true && one.repeatsLine === null ? one.handIn.value.results.flatMap(attemptsOf) : [],
-  }));
-  const used = new Set([...attempts.values()].map(({ lesson }) => lesson));
+  const rows = submissions.map((submission) => ({ ...submission, ...readRow(submission) }));
+  const newestFirst = [...attempts.values()].sort((a, b) => a.age - b.age);
+  const attemptsAt = ({ id }: Lesson): readonly Attempt[] => newestFirst.filter(({ lesson }) => lesson.id === id);
   return {
-    lessons: assigned.map((lesson) => versions.find((one) => one.id === lesson.id && used.has(one)) ?? lesson),
+    lessons: assigned.map((lesson) => attemptsAt(lesson)[0]?.lesson ?? lesson),
     rows,
     otherLines,
-    attempts: [...attempts.values()].sort((a, b) => versions.indexOf(a.lesson) - versions.indexOf(b.lesson)),
+    attempts: [...new Set(assigned.flatMap(attemptsAt))],
     verdicts: new Map(),
   };
 }
 
-function attemptOf(result: LessonResult, assigned: Lesson, others: readonly Lesson[]): Attempt {
-  const lesson =
-    [assigned, ...others].find((one) => isFingerprintOf(inMode(one, result.mode), result.fingerprint)) ?? assigned;
-  if (isSameVersion(lesson, assigned)) return { result, lesson, version: 'assigned' };
-  if (!isSameButForRightAnswers(lesson, assigned)) return { result, lesson, version: 'other' };
-  const { truePrediction: _, ...played } = result;
-  const fingerprint = fingerprintOf(inMode(assigned, result.mode));
-  return { result: { ...played, fingerprint }, lesson: assigned, version: 'corrected' };
+function markingOf(result: LessonResult, assigned: Lesson, shared: readonly Lesson[]): Marking {
+  const { mode, fingerprint, questions } = result;
+  const versions = [assigned, ...shared.filter(({ id }) => id === assigned.id)];
+  const fitting = versions.filter((version) => isFingerprintOf(inMode(version, mode), fingerprint));
+  const [newest] = fitting;
+  if (newest === undefined) return { version: 'missing', lesson: assigned, keys: [], age: 0 };
+
+  // Versions that differ only in wording share a fingerprint, but the hashes of their questions tell them apart.
+  const hasSeenWording = (version: Lesson): boolean =>
+    questionsOf(version).every(({ hash }, i) => hash === questions?.[i]);
+  const learner = inMode(fitting.find(hasSeenWording) ?? newest, mode);
+  const teacher = inMode(assigned, mode);
+  const { lesson, keys } = withCorrectedKey({ learner, teacher }, questions);
+
+  const isAssigned =
+    isSameVersion(lesson, teacher) && matchQuestions(lesson, teacher).every((match, i) => match?.position === i);
+  if (!isAssigned) return { version: 'other', lesson, keys, age: 1 + versions.indexOf(newest) };
+  return {
+    version: 'assigned',
+    lesson: assigned,
+    keys: keys.map((key) => (key === 'kept' ? 'unchanged' : key)),
+    age: 0,
+  };
+}
+
+/** Returns an attempt whose result reads as if it had been made on the lesson that marks it. */
+function attemptOf(result: LessonResult, marking: Marking): Attempt {
+  const { version, lesson, keys } = marking;
+  if (version === 'missing') return { ...marking, result };
+  const marked = { ...result, fingerprint: fingerprintOf(inMode(lesson, result.mode)) };
+  // What the learner saw come true followed from the old conditions. The prediction is the last question.
+  const { truePrediction: _, ...withoutOutcome } = marked;
+  return { ...marking, result: isCorrected(keys.at(-1)) ? withoutOutcome : marked };
 }

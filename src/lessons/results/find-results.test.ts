@@ -58,10 +58,36 @@ test.each([
   ['12/30/26, 10:04 AM - Learner: ', 'Learner', ''],
   ['Learner, Dec 30, 2026 9:15 PM ', 'Learner', ''],
   ['[학습자] [오후 3:12] 20241234 ', '학습자 20241234', '20241234'],
+  ['학습자　２０２４１２３４：', '학습자 20241234', '20241234'],
   ['2026. 12. 30. 오전 9:01, 학습자 : ', '학습자', ''],
 ])('reads the sender of %j without the time', (before, text, studentNumber) =>
-  expect(findResults(before + LINK).submissions[0]?.sender).toEqual({ text, studentNumber }),
+  expect(findResults(before + LINK).submissions[0]?.sender).toEqual({ text, studentNumber, roundedNumber: '' }),
 );
+
+test.each(['2.02E+09', '2.02e+09', '2,02E+09', '2E+09', '2.0241E+09', '2.0241235E9', '20.2E+08', '２．０２Ｅ＋０９'])(
+  'does not take the rounded %s for a number or a name',
+  (number) => {
+    const files = joinResultFiles([{ name: `Kim_${number}.txt`, text: LINK }]);
+    for (const text of [`${number}\tKim\t${LINK}`, `"Kim","${number}",${LINK}`, `${LINK};${number};Kim`, files])
+      expect(findResults(text).submissions[0]?.sender).toEqual({
+        text: 'Kim',
+        studentNumber: '',
+        roundedNumber: number.normalize('NFKC'),
+      });
+  },
+);
+
+test('a student number with an E in it is not taken for a rounded one', () => {
+  const senders = ['2024E', 'E20241234', '21E1234'].map(
+    (number) => findResults(`${number} ${LINK}`).submissions[0]?.sender,
+  );
+  expect(senders.map((sender) => sender?.roundedNumber)).toEqual(['', '', '']);
+});
+
+test('reads full-width digits in the name of a file', () => {
+  const { submissions } = findResults(joinResultFiles([{ name: '과제＿２０２４１２３４.txt', text: LINK }]));
+  expect(submissions[0]?.sender.studentNumber).toBe('20241234');
+});
 
 test('takes the student number from the name of a file that holds only a link', () => {
   const { submissions, otherLines } = findResults(

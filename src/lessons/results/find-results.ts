@@ -1,7 +1,8 @@
 import { splitLines } from '../../scenario/format/saved-text.ts';
 import type { Parsed } from '../../scenario/format/schema.ts';
-import { decodeHandIn, type HandIn } from './hand-in.ts';
-import { RESULT_HEAD } from './result-link.ts';
+import { cached } from '../cached.ts';
+import type { HandIn } from './hand-in.ts';
+import { linkReader, RESULT_PATH } from './read-link.ts';
 import { mentions, senderOf, type Sender } from './sender.ts';
 
 /** A link in pasted text. */
@@ -11,6 +12,8 @@ export interface Submission {
   readonly sender: Sender;
   /** Null for a link to a lesson or a run, which a learner may have sent by mistake. */
   readonly handIn: Parsed<HandIn> | null;
+  /** A number that all the pastes of one link share. */
+  readonly linkId: number;
   /** The line on which the same link counts, if the link names its learner. */
   readonly repeatsLine: number | null;
   /** Whether that link seems to come from a different sender on this line. */
@@ -23,7 +26,7 @@ export interface PastedResults {
   readonly otherLines: readonly { readonly line: number; readonly text: string }[];
 }
 
-interface FoundLink extends Omit<Submission, 'repeatsLine' | 'isCopy'> {
+interface FoundLink extends Omit<Submission, 'linkId' | 'repeatsLine' | 'isCopy'> {
   readonly path: string;
   readonly lineCount: number;
 }
@@ -31,25 +34,14 @@ interface FoundLink extends Omit<Submission, 'repeatsLine' | 'isCopy'> {
 /** An email program may wrap a line anywhere, and quote the rest. */
 const WRAP = String.raw`(?:=?\n[>\s]*)?`;
 const LINK = new RegExp(['#', '/', '1', '/([\\w/~-]*)'].join(WRAP), 'g');
-const RESULT_PATH = RESULT_HEAD.slice('#/1/'.length);
 
 /** Finds the links in a chat log, an email or a spreadsheet column, and accounts for every line. */
 export function findResults(pasted: string): PastedResults {
   const lines = splitLines(pasted);
   const links = withoutLabels(findLinks(lines.map(unescapeLinks).join('\n')));
   const taken = new Set(links.flatMap(({ line, lineCount }) => Array.from({ length: lineCount }, (_, i) => line + i)));
-  // Two learners who give no name can have the same result.
-  const keys = links.map(({ handIn }, i) =>
-    handIn?.ok === true && handIn.value.name + handIn.value.studentNumber !== '' ? JSON.stringify(handIn) : i,
-  );
   return {
-    submissions: links.map((link, i) => {
-      const { line, sender, handIn } = link;
-      const same = links.filter((_, other) => keys[other] === keys[i]);
-      const counted = same.find(isFromOwner) ?? same[0] ?? link;
-      const isCopy = !isFromOwner(link) && !['', counted.sender.text].includes(sender.text);
-      return { line, sender, handIn, repeatsLine: counted === link ? null : counted.line, isCopy };
-    }),
+    submissions: submissionsOf(links),
     otherLines: lines.flatMap((text, i) =>
       taken.has(i + 1) || text.trim() === '' ? [] : [{ line: i + 1, text: text.trim() }],
     ),
@@ -65,12 +57,37 @@ export function joinResultFiles(files: readonly { readonly name: string; readonl
     .join('\n');
 }
 
+/** Decides which paste of each link counts: the first one that its owner sent, or else the very first. */
+function submissionsOf(links: readonly FoundLink[]): readonly Submission[] {
+  const contents = new Map<HandIn, string>();
+  const contentOf = ({ handIn, path }: FoundLink): string =>
+    handIn?.ok === true ? cached(contents, handIn.value, () => JSON.stringify(handIn.value)) : path;
+  const originals = new Map<string, { readonly linkId: number; counted: FoundLink }>();
+  const pastes = links.map((link) => {
+    const original = cached(originals, contentOf(link), () => ({ linkId: originals.size, counted: link }));
+    if (isFromOwner(link) && !isFromOwner(original.counted)) original.counted = link;
+    return { link, original };
+  });
+  return pastes.map(({ link, original: { linkId, counted } }) => {
+    const { line, sender, handIn } = link;
+    // Two learners who give no name can have the same result.
+    const isRepeat = link !== counted && namesLearner(link);
+    const isCopy = isRepeat && !isFromOwner(link) && !['', counted.sender.text].includes(sender.text);
+    return { line, sender, handIn, linkId, repeatsLine: isRepeat ? counted.line : null, isCopy };
+  });
+}
+
+function namesLearner({ handIn }: FoundLink): boolean {
+  return handIn?.ok === true && handIn.value.name + handIn.value.studentNumber !== '';
+}
+
 function isFromOwner({ handIn, sender }: FoundLink): boolean {
   return handIn?.ok === true && [handIn.value.name, handIn.value.studentNumber].some((part) => mentions(sender, part));
 }
 
 function findLinks(text: string): readonly FoundLink[] {
   const links = [...text.matchAll(LINK)];
+  const readLink = linkReader();
   let line = 1;
   let end = 0;
   return links.map(({ 0: link, 1: path = '', index }, i) => {
@@ -78,9 +95,10 @@ function findLinks(text: string): readonly FoundLink[] {
     const before = text.slice(end, index);
     end = index + link.length;
     const after = text.slice(end, links[i + 1]?.index);
-    const handIn = path.startsWith(RESULT_PATH) || RESULT_PATH.startsWith(path) ? decodeStart(path + after) : null;
+    const isResult = path.startsWith(RESULT_PATH) || RESULT_PATH.startsWith(path);
+    const { handIn, wrapCount } = isResult ? readLink(path + after) : { handIn: null, wrapCount: 0 };
     const sender = senderOf(before.slice(before.lastIndexOf('\n') + 1), /^.*/.exec(after)?.[0] ?? '');
-    const lineCount = link.split('\n').length + (handIn?.ok === true ? countWraps(path + after) : 0);
+    const lineCount = link.split('\n').length + wrapCount;
     return { line, sender, handIn, path, lineCount };
   });
 }
@@ -99,34 +117,10 @@ function withoutLabels(links: readonly FoundLink[]): readonly FoundLink[] {
   return kept;
 }
 
-/** Returns the number of line breaks within the valid link that a text starts with, by binary search. */
-function countWraps(text: string): number {
-  const lines = text.split('\n');
-  let [low, high] = [0, lines.length - 1];
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    if (decodeStart(lines.slice(0, middle + 1).join('')).ok) high = middle;
-    else low = middle + 1;
-  }
-  return low;
-}
-
 /** Undoes what Markdown, link scanners and word processors do to a link, and separates links that touch. */
 function unescapeLinks(line: string): string {
   return line
     .replaceAll(/%(?:25)*(2[3F])/gi, (_, code: string) => decodeURIComponent(`%${code}`))
     .replaceAll(/\\(?=[_#/-])|[\u00AD\u200B\u2060\uFEFF]/g, '')
     .replaceAll(/https?:\/\//g, ' $&');
-}
-
-/**
- * Decodes the result at the start of a text, across any line breaks. Compressed data marks its own end and has a
- * checksum, so the words that follow the link do no harm.
- */
-function decodeStart(text: string): Parsed<HandIn> {
-  const [packed = ''] = text
-    .replaceAll(/[\s>=]/g, '')
-    .slice(RESULT_PATH.length)
-    .split(/[^\w-]/, 1);
-  return decodeHandIn(RESULT_HEAD + packed.padEnd(Math.ceil(packed.length / 4) * 4, 'A'));
 }

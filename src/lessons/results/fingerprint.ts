@@ -1,5 +1,5 @@
 import { hashString } from '../../engine/kernel/hash.ts';
-import { EMPTY_PARTS, sortedJson } from '../format/lesson-json.ts';
+import { sortedJson } from '../format/lesson-json.ts';
 import type { Lesson, ScriptStep } from '../format/lesson.ts';
 import { kindOf } from '../kind.ts';
 import { RELEASED_FINGERPRINTS } from './released-fingerprints.ts';
@@ -26,18 +26,6 @@ export function isFingerprintOf(lesson: Lesson, fingerprint: number): boolean {
 
 export function isSameVersion(a: Lesson, b: Lesson): boolean {
   return a === b || fingerprintOf(a) === fingerprintOf(b);
-}
-
-/** Returns whether two versions have the same run, task and answers, whichever answers they call right. */
-export function isSameButForRightAnswers(a: Lesson, b: Lesson): boolean {
-  const [first, second] = [a, b].map((lesson) => {
-    const script = (lesson.script ?? []).map((step) => (step.kind === 'question' ? { ...step, correct: 0 } : step));
-    const answers = [...script.filter((step) => step.kind === 'question'), lesson.prediction].map((one) =>
-      one.answers.map(({ en }) => en),
-    );
-    return hashOf([fingerprintOf({ ...lesson, script, prediction: EMPTY_PARTS.prediction }), answers]);
-  });
-  return first === second;
 }
 
 /** Returns the hash that earlier releases wrote, which a teacher's unchanged lesson still has. */

@@ -27,7 +27,7 @@ export function marksOf(attempt: Attempt, { verdicts }: ClassResults): Marks {
     return { attempt, replay: null, answers: [], points: 0, possiblePoints: maxPoints, maxPoints };
   const answers = markAnswers(attempt, replay);
   const count = (goal: boolean | null, answer: MarkedAnswer['mark']): number =>
-    replay.goals.filter((one) => one === goal).length + answers.filter(({ mark }) => mark === answer).length;
+    replay.goals.filter((mark) => mark === goal).length + answers.filter(({ mark }) => mark === answer).length;
   const points = count(true, 'correct');
   return { attempt, replay, answers, points, possiblePoints: points + count(null, 'unverified'), maxPoints };
 }
@@ -48,20 +48,54 @@ export function shareOf(marks: Marks, which: 'points' | 'possiblePoints'): numbe
   return marks.maxPoints === 0 ? 1 : marks[which] / marks.maxPoints;
 }
 
-/** Without the learner's version of the lesson, only the questions that have not changed are judged. */
-function markAnswers({ lesson, result }: Attempt, { remarks, truePrediction }: Replayed): readonly MarkedAnswer[] {
-  const questions = questionsOf(lesson);
-  const isChanged = remarks.includes('changedLesson');
-  const positions = positionsIn(
-    result.questions ?? [],
-    questions.map(({ hash }) => hash),
-  );
-  return questions.map((question, i) => {
-    const position = isChanged ? (positions[i] ?? -1) : i;
-    if (position < 0) return { chosen: positions.includes(i) ? null : (result.answers[i] ?? null), mark: 'unverified' };
-    const chosen = result.answers[position] ?? null;
-    const correct = question.correct ?? truePrediction;
-    if (correct !== null) return { chosen, mark: chosen === correct ? 'correct' : 'wrong' };
+/** What a learner answered the first time that they were asked. */
+export interface FirstAnswers {
+  /** Their earliest attempt. */
+  readonly attempt: Attempt;
+  /** For each question of its lesson: the answer, null if they skipped it, or undefined if their version lacked it. */
+  readonly chosen: readonly (number | null | undefined)[];
+}
+
+/** Returns the first answers in the rows of one learner, or null if those have no attempt at the lesson. */
+export function firstAnswersOf(rows: readonly ResultRow[], { id }: Lesson): FirstAnswers | null {
+  const attempt = rows.flatMap(({ attempts }) => attempts).find(({ lesson }) => lesson.id === id);
+  if (attempt === undefined) return null;
+  // The attempt may have been handed in several times, and not always with its first answers.
+  const stated = rows.find(({ firstAnswers }) => firstAnswers.has(attempt))?.firstAnswers.get(attempt);
+  const answers = stated ?? attempt.result.answers;
+  return { attempt, chosen: answerPositions(attempt).map((i) => (i < 0 ? undefined : (answers[i] ?? null))) };
+}
+
+/**
+ * Returns where a result has the answer to each question of the lesson that marks it, or -1. Without the learner's
+ * version, only a question that has not changed at all is found.
+ */
+function answerPositions({ version, lesson, result }: Attempt): readonly number[] {
+  const hashes = questionsOf(lesson).map(({ hash }) => hash);
+  return version === 'missing' ? positionsIn(result.questions ?? [], hashes) : [...hashes.keys()];
+}
+
+/**
+ * | The question              | Its right answer                                  | Mark                 |
+ * | ------------------------- | ------------------------------------------------- | -------------------- |
+ * | is not in the result      |                                                   | `unverified`         |
+ * | is in the result          | is given by the script, or came true in the replay | `correct` or `wrong` |
+ * | is the prediction         | is unknown, since the replay ends differently     | `unverified`         |
+ * | is the prediction         | is unknown, since the task was not finished       | `undecided`          |
+ */
+function markAnswers(attempt: Attempt, { remarks, truePrediction }: Replayed): readonly MarkedAnswer[] {
+  const { answers } = attempt.result;
+  const positions = answerPositions(attempt);
+  return questionsOf(attempt.lesson).map((question, i) => {
+    const position = positions[i] ?? -1;
+    if (position < 0) {
+      // The answer in the same place is shown without a mark, unless it belongs to another question.
+      const isTaken = positions.includes(i);
+      return { chosen: isTaken ? null : (answers[i] ?? null), mark: 'unverified' };
+    }
+    const chosen = answers[position] ?? null;
+    const rightAnswer = question.correct ?? truePrediction;
+    if (rightAnswer !== null) return { chosen, mark: chosen === rightAnswer ? 'correct' : 'wrong' };
     return { chosen, mark: remarks.includes('replaysDifferently') ? 'unverified' : 'undecided' };
   });
 }

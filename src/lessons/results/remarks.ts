@@ -1,6 +1,8 @@
 import type { Lesson } from '../format/lesson.ts';
+import { isCorrected, type KeyOutcome } from './answer-key.ts';
 import type { ClassResults, ResultRow } from './class-results.ts';
 import type { Marks } from './marks.ts';
+import { roundedNumberIn } from './student-number.ts';
 import type { TableWords } from './table-words.ts';
 
 const MAX_QUOTED_CHARS = 100;
@@ -22,6 +24,15 @@ export function remarksOnLink(
   return [course === undefined ? words.otherLesson(others.join(', ')) : words.onlyOtherLessons(course)];
 }
 
+/** Says which student numbers of a row were rounded by a spreadsheet. */
+export function remarksOnNumber({ handIn, sender }: ResultRow, words: TableWords): readonly string[] {
+  const inLink = handIn?.ok === true ? roundedNumberIn(handIn.value.studentNumber) : '';
+  return [
+    ...(sender.roundedNumber === '' ? [] : [words.roundedBeside(sender.roundedNumber)]),
+    ...(inLink === '' ? [] : [words.roundedInLink(inLink)]),
+  ];
+}
+
 /** Returns what a teacher should know about an attempt. */
 export function remarksOnAttempt(
   { attempt, points, maxPoints }: Marks,
@@ -33,10 +44,20 @@ export function remarksOnAttempt(
   if (verdict.kind !== 'replayed')
     return [verdict.kind === 'failed' ? words.failed(verdict.message) : words.changedLesson];
   return [
-    ...{ assigned: [], corrected: [words.correctedAnswers], other: [words.otherVersion(points, maxPoints)] }[
-      attempt.version
-    ],
+    ...(attempt.version === 'other' ? [words.otherVersion(points, maxPoints)] : []),
+    ...remarksOnKeys(attempt.keys, words),
     ...verdict.remarks.map((remark) => words[remark]),
+  ];
+}
+
+function remarksOnKeys(keys: readonly KeyOutcome[], words: TableWords): readonly string[] {
+  const numbersWith = (wanted: KeyOutcome): readonly number[] =>
+    keys.flatMap((key, i) => (key === wanted ? [i + 1] : []));
+  const [reworded, kept] = [numbersWith('correctedReworded'), numbersWith('kept')];
+  return [
+    ...(keys.some(isCorrected) ? [words.correctedAnswers] : []),
+    ...(reworded.length === 0 ? [] : [words.rewordedQuestions(reworded)]),
+    ...(kept.length === 0 ? [] : [words.keptAnswers(kept)]),
   ];
 }
 

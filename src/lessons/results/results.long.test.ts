@@ -62,8 +62,8 @@ test('takes goals from the replay, and marks each doubtful result on its own row
   ]);
   expect(lessonTable(results, ownLesson, 'en').summary.flatMap(({ lines }) => lines)).toEqual([
     '5 of 6 reached',
-    'A. 사라진다: 1 of 5',
-    'B. 남는다 (correct): 4 of 5',
+    'A. 사라진다: 1 of 5 (first answer: 1 of 5)',
+    'B. 남는다 (correct): 4 of 5 (first answer: 4 of 5)',
   ]);
 });
 
@@ -113,6 +113,41 @@ describe('after the teacher has changed the lesson', () => {
     expect(cellsOf(results)).toEqual([['reached', 'A (correct)', '2', '1', words.correctedAnswers]]);
   });
 
+  test('a corrected right answer counts although another answer was reworded and a caption added', () => {
+    const corrected = edited('"correct":1', '"correct":0');
+    const reworded = JSON.parse(JSON.stringify(corrected).replaceAll('남는다', '디스크에 그대로 있다.')) as Lesson;
+    const script = [...(reworded.script ?? []), { kind: 'caption', at: {}, text: ownLesson.title } as const];
+    const links = [linkOf({ answers: [0] }), linkOf()];
+    expect(cellsOf(verified(links, [reworded], [ownLesson])).map((cells) => cells[1])).toEqual([
+      'A (correct)',
+      'B (wrong)',
+    ]);
+    const results = verified(links, [{ ...reworded, script }], [ownLesson]);
+    expect(scoresOf(results)).toEqual(['2', '1']);
+    expect(cellsOf(results)[0]?.at(-1)).toBe(`${words.otherVersion(2, 2)} ${words.correctedAnswers}`);
+    expect(lessonTable(results, results.lessons[0] ?? ownLesson, 'en').summary[1]?.lines[0]).toContain('(correct)');
+  });
+
+  test('the corrected conditions of a prediction are evaluated on the learner’s run', () => {
+    const predicting = (...holds: string[]): Lesson => {
+      const answers = ['Back in the ISR', 'Still out'].map((en, i) => ({
+        en,
+        ko: en,
+        holds: holds[i] ?? '',
+        reply: ownLesson.title,
+      }));
+      return { ...ownLesson, prediction: { question: ownLesson.title, answers } };
+    };
+    const shared = predicting('false', 'true');
+    const current = { ...predicting('has(isr("orders-0"), 1)', 'false'), script: ownLesson.script?.slice(1) ?? [] };
+    const link = linkOf({ answers: [1, 0], truePrediction: 1, engineVersion: 1 }, shared);
+    expect(cellsOf(verified([link], [current], [shared]))[0]?.slice(0, 3)).toEqual([
+      'reached',
+      'B (correct)',
+      'A (correct)',
+    ]);
+  });
+
   test('without that version, only an unchanged question is judged, and no goal is missed', () => {
     const [first, second] = [otherGoal, edited('"correct":1', '"correct":0')].map((one) =>
       cellsOf(verified([linkOf()], [one]))[0]?.slice(0, 2),
@@ -159,24 +194,6 @@ describe('the table of a course', () => {
       '1|Learner 2|s1002|',
       '2, 3|Learner 1|s1001|2',
     ]);
-  });
-
-  test.each([
-    ['two spellings of a name with one number', ['|Learner|s1001', '|학습자|S1001'], ['1, 2']],
-    ['one name with two numbers', ['|Learner|s1001', '|Learner|s1002', '|Learner|'], ['1', '2', '3']],
-    ['a name before and after its number was typed', ['|learner|', 's1001|Learner|', '|Learner|s1001'], ['1, 2, 3']],
-    ['a course code beside every link', ['CS4410|Learner 1|', 'CS4410|Learner 2|'], ['1', '2']],
-    ['the same words beside unnamed links', ['Here is mine||', 'Here is mine||'], ['1', '2']],
-    ['a placeholder as the number', ['|Learner 1|N/A', '|Learner 2|N/A'], ['1', '2']],
-    ['a number that was left in the form', ['s1001|Learner|s1001', 's1002|Learner|s1001'], ['1', '2']],
-    ['no names', ['||', '||'], ['1', '2']],
-  ])('groups links by learner with %s', (_, people, lines) => {
-    const pasted = people.map((person, hints) => {
-      const [beside, name = '', number = ''] = person.split('|');
-      return `${beside} ${handIn(name, number, solved(ownLesson, { hints }))}`;
-    });
-    const { rows } = scoreTable(classResults([ownLesson], [], findResults(pasted.join('\n'))), 'en');
-    expect(rows.map(([line]) => line)).toEqual(lines);
   });
 });
 

@@ -2,9 +2,11 @@ import type { Language } from '../../engine/kernel/language.ts';
 import type { Lesson } from '../format/lesson.ts';
 import type { ClassResults } from './class-results.ts';
 import { learnersOf, type Learner } from './learners.ts';
+import { lessonTotals, type LessonTotals } from './lesson-totals.ts';
 import { maxPointsOf } from './marked-parts.ts';
 import { rankedMarks, shareOf, type Marks } from './marks.ts';
-import { remarksOnAttempt, remarksOnLink } from './remarks.ts';
+import { remarksOnAttempt, remarksOnLink, remarksOnNumber } from './remarks.ts';
+import { listedRows } from './repeated-rows.ts';
 import type { ResultsTable } from './results-table.ts';
 import { TABLE_WORDS, type TableWords } from './table-words.ts';
 
@@ -22,7 +24,8 @@ interface Score {
 export function scoreTable(results: ClassResults, language: Language): ResultsTable {
   const words = TABLE_WORDS[language];
   const { lessons } = results;
-  const learners = learnersOf(results.rows).map((learner) => ({
+  const everyone = learnersOf(results.rows);
+  const learners = everyone.map((learner) => ({
     learner,
     scores: lessons.map((lesson) => scoreOf(learner, lesson, results)),
   }));
@@ -35,14 +38,17 @@ export function scoreTable(results: ClassResults, language: Language): ResultsTa
   ];
   return {
     header: [words.lines, words.name, words.studentNumber, ...columns, words.sender, words.remarks],
-    rows: learners.map(({ learner, scores }) => [
-      distinct(learner.rows.map(({ line }) => String(line))).join(', '),
-      learner.names[0] ?? words.noName,
-      learner.studentNumber,
-      ...(scores.some(isHandedIn) ? cellsOf(scores, words) : columns.map(() => '')),
-      distinct(learner.rows.map(({ sender }) => sender.text)).join(' / '),
-      remarksOf(learner, scores, results, words).join(' '),
-    ]),
+    rows: learners.map(({ learner, scores }) => {
+      const listed = [...listedRows(learner.rows).keys()];
+      return [
+        distinct(listed.map(({ line }) => String(line))).join(', '),
+        learner.names[0] ?? words.noName,
+        learner.studentNumber,
+        ...(scores.some(isHandedIn) ? cellsOf(scores, words) : columns.map(() => '')),
+        distinct(listed.map(({ sender }) => sender.text)).join(' / '),
+        remarksOf(learner, scores, results, words).join(' '),
+      ];
+    }),
     summary: lessons.map((lesson, i) => {
       const handedIn = learners.flatMap(({ scores }) => scores[i] ?? []).filter(isHandedIn);
       const points = handedIn.filter(isCertain).map((score) => score.points);
@@ -50,10 +56,26 @@ export function scoreTable(results: ClassResults, language: Language): ResultsTa
         points.length === 0 ? [] : [words.average(rounded(total(points) / points.length), maxPointsOf(lesson))];
       return {
         heading: `${words.lesson(i + 1)}: ${lesson.title[language]}`,
-        lines: [[words.handedIn(handedIn.length), ...average].join(' ')],
+        lines: [
+          [words.handedIn(handedIn.length), ...average].join(' '),
+          ...firstAnswerLines(lessonTotals(lesson, everyone, results, language), words),
+        ],
       };
     }),
   };
+}
+
+/** Gives a line to each question that has been answered, with the answers that learners chose first. */
+function firstAnswerLines({ questions }: LessonTotals, words: TableWords): readonly string[] {
+  return questions.flatMap(({ text, answers }) => {
+    const chosen = answers
+      .filter(({ first }) => first.count > 0)
+      .map(
+        ({ text: answer, isCorrect, first }) =>
+          `${answer}${isCorrect ? ` (${words.correct})` : ''}: ${words.share(first.count, first.all)}`,
+      );
+    return chosen.length === 0 ? [] : [`${words.firstAnswers(text)} ${chosen.join('; ')}`];
+  });
 }
 
 function scoreOf({ rows }: Learner, lesson: Lesson, results: ClassResults): Score {
@@ -102,11 +124,13 @@ function remarksOf(
   return [
     ...(names.length > 1 ? [words.otherNames(names.slice(1).join(', '))] : []),
     ...doubts.map((doubt) => words[doubt]),
-    ...rows.flatMap((row) =>
-      remarksOnLink(row, results.lessons, words).map((remark) =>
+    ...distinct(rows.flatMap((row) => remarksOnNumber(row, words))),
+    ...[...listedRows(rows)].flatMap(([row, repeatCount]) => [
+      ...remarksOnLink(row, results.lessons, words).map((remark) =>
         rows.length === 1 ? remark : `${words.lineNumber(row.line)}: ${remark}`,
       ),
-    ),
+      ...(repeatCount === 0 ? [] : [words.moreRepeats(repeatCount)]),
+    ]),
     ...distinct(ofLessons.flat()).map(withLessons),
   ];
 }
@@ -124,7 +148,7 @@ function distinct(texts: readonly string[]): readonly string[] {
 }
 
 function total(numbers: readonly number[]): number {
-  return numbers.reduce((sum, one) => sum + one, 0);
+  return numbers.reduce((sum, number) => sum + number, 0);
 }
 
 function rounded(points: number): number {

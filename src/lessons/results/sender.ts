@@ -1,9 +1,13 @@
+import { ROUNDED_NUMBER, roundedNumberIn, toHalfWidth } from './student-number.ts';
+
 /** What the text beside a link says about who sent it. */
 export interface Sender {
-  /** The text before the link, or else the cells after it, without dates and times. */
+  /** The text before the link, or else the cells after it, without dates, times and rounded numbers. */
   readonly text: string;
   /** The word with the most digits, if one looks like a student number. */
   readonly studentNumber: string;
+  /** What is left of a number that a spreadsheet has rounded, such as `2.02E+09`, if there is one. */
+  readonly roundedNumber: string;
 }
 
 const MAX_SENDER_CHARS = 60;
@@ -23,12 +27,14 @@ export function senderOf(before: string, after: string): Sender {
   return {
     text: text.slice(0, MAX_SENDER_CHARS),
     studentNumber: numbers.toSorted((a, b) => countDigits(b) - countDigits(a))[0] ?? '',
+    roundedNumber: roundedNumberIn(`${withoutAddress(before)} ${withoutAddress(after)}`),
   };
 }
 
 /** Returns whether a sender has a name or a number as whole words, in any case and with any punctuation. */
 export function mentions(sender: Sender, words: string): boolean {
-  const spaced = (text: string): string => ` ${text.normalize().toLowerCase()} `.replaceAll(/[^\p{L}\p{N}]+/gu, ' ');
+  const spaced = (text: string): string =>
+    ` ${text.normalize('NFKC').toLowerCase()} `.replaceAll(/[^\p{L}\p{N}]+/gu, ' ');
   return spaced(words) !== ' ' && spaced(`${sender.text} ${sender.studentNumber}`).includes(spaced(words));
 }
 
@@ -36,10 +42,13 @@ function countDigits(text: string): number {
   return text.replaceAll(/\D/g, '').length;
 }
 
+function withoutAddress(text: string): string {
+  return text.split(/https?:\/\//, 1)[0] ?? '';
+}
+
 function wordsOf(text: string): string {
-  const [words = ''] = text.split(/https?:\/\//);
-  return [...DATES, TIME]
-    .reduce((rest, pattern) => rest.replaceAll(pattern, ' '), words)
+  return [ROUNDED_NUMBER, ...DATES, TIME]
+    .reduce((rest, pattern) => rest.replaceAll(pattern, ' '), toHalfWidth(withoutAddress(text)))
     .replaceAll(/(?:[\s",;:|<>()[\]*`]|\B'|'\B|\b_|_\b|(?<= )-(?= ))+/g, ' ')
     .trim();
 }

@@ -1,3 +1,6 @@
+const questionList = (numbers: readonly number[]): string =>
+  `${numbers.length === 1 ? 'question' : 'questions'} ${numbers.join(', ')}`;
+
 export const tableWordsEn = {
   line: 'Line',
   name: 'Name',
@@ -28,6 +31,9 @@ export const tableWordsEn = {
   correct: 'correct',
   wrong: 'wrong',
   share: (count: number, all: number) => `${count} of ${all}`,
+  atFirst: (share: string) => `first answer: ${share}`,
+  firstAnswers: (question: string) => `First answers to “${question}”:`,
+  showAllRows: (count: number) => `Show all ${count} rows`,
   notVerified: 'Not verified yet.',
   notResult: 'This link is not a result.',
   damaged: 'The link is incomplete or damaged.',
@@ -42,6 +48,15 @@ export const tableWordsEn = {
   partlyUnverified: 'The score leaves out what cannot be verified.',
   repeated: (line: number, name: string) => `This is the link of ${name} from line ${line}, and does not count again.`,
   correctedAnswers: 'Marked with your right answers, which differ from those that the learner was shown.',
+  rewordedQuestions: (numbers: readonly number[]) =>
+    `You also reworded the learner’s ${questionList(numbers)}, so check that the meaning is the same.`,
+  keptAnswers: (numbers: readonly number[]) =>
+    `Your right answer was not used for the learner’s ${questionList(numbers)}, because the question, its answers or the run may be different in your version.`,
+  moreRepeats: (count: number) => `Further lines with this link, which are not listed: ${count}.`,
+  roundedBeside: (number: string) =>
+    `A spreadsheet has rounded a number beside the link to ${number}, so it is not used as a student number. Format that column as text, fill in the full numbers, and paste again.`,
+  roundedInLink: (number: string) =>
+    `The student number in the link is ${number}, as a spreadsheet rounds it, so it is not used. Ask the learner to type the full number and hand in again.`,
   joinedByName: 'These links were joined by name alone.',
   otherNumberBeside: 'The student number beside the link differs from the one in it.',
   sameInOtherRow: 'Another row has the same name or student number.',

@@ -30,6 +30,9 @@ export const tableWordsKo: typeof tableWordsEn = {
   correct: '정답',
   wrong: '오답',
   share: (count, all) => `${all}명 중 ${count}명`,
+  atFirst: (share) => `첫 답: ${share}`,
+  firstAnswers: (question) => `‘${question}’의 첫 답:`,
+  showAllRows: (count) => `${count}개 행 모두 보기`,
   notVerified: '아직 검증하지 않았습니다.',
   notResult: '결과 링크가 아닙니다.',
   damaged: '링크가 잘렸거나 손상되었습니다.',
@@ -43,6 +46,14 @@ export const tableWordsKo: typeof tableWordsEn = {
   partlyUnverified: '검증할 수 없는 부분은 점수에 넣지 않았습니다.',
   repeated: (line, name) => `${line}행에 있는 ${name}의 링크와 같아서 다시 세지 않았습니다.`,
   correctedAnswers: '학습자가 본 정답과 다른, 선생님의 현재 정답으로 채점했습니다.',
+  rewordedQuestions: (numbers) => `학습자가 푼 질문 ${numbers.join(', ')}의 문구도 바뀌었으니 뜻이 같은지 확인하세요.`,
+  keptAnswers: (numbers) =>
+    `학습자가 푼 질문 ${numbers.join(', ')}에는 선생님의 현재 정답을 적용하지 않았습니다. 현재 버전에서는 질문, 답 또는 실행이 다를 수 있기 때문입니다.`,
+  moreRepeats: (count) => `같은 링크가 있는 나머지 ${count}줄은 생략했습니다.`,
+  roundedBeside: (number) =>
+    `링크 옆의 숫자(${number})는 스프레드시트가 반올림한 값이라 학번으로 쓰지 않았습니다. 그 열의 서식을 텍스트로 바꾸고 전체 학번을 채운 뒤 다시 붙여 넣으세요.`,
+  roundedInLink: (number) =>
+    `링크 안의 학번(${number})은 스프레드시트가 반올림한 값이라 쓰지 않았습니다. 학습자에게 전체 학번을 입력해 다시 제출하도록 요청하세요.`,
   joinedByName: '이름만 보고 같은 학습자의 링크로 묶었습니다.',
   otherNumberBeside: '링크 옆의 학번이 링크 안의 학번과 다릅니다.',
   sameInOtherRow: '이름이나 학번이 같은 행이 또 있습니다.',

@@ -1,0 +1,131 @@
+import { sortedJson } from '../format/lesson-json.ts';
+import type { ActionStep, Lesson } from '../format/lesson.ts';
+import { questionsOf, type Question } from './marked-parts.ts';
+import { compareAnswers, matchQuestions } from './match-questions.ts';
+import { isRewording, isSameText } from './rewording.ts';
+
+/**
+ * Which right answer marks a question of the learner's version.
+ *
+ * | The question in the teacher's version                     | Its right answer | Outcome             |
+ * | --------------------------------------------------------- | ---------------- | ------------------- |
+ * | is not found                                              |                  | `kept`              |
+ * | is found                                                  | is the same      | `unchanged`         |
+ * | is asked about another run, or at another point of it     | differs          | `kept`              |
+ * | has its text or its new right answer rewritten            | differs          | `kept`              |
+ * | has its text or its new right answer slightly reworded    | differs          | `correctedReworded` |
+ * | has the same text, and the learner saw that right answer  | differs          | `corrected`         |
+ *
+ * The third row is no correction. A teacher who changes `acks=1` to `acks=all` also changes the right answer to “Is the
+ * record lost?”, and those who saw the first run were right to say yes.
+ */
+export type KeyOutcome = 'unchanged' | 'corrected' | 'correctedReworded' | 'kept';
+
+export interface CorrectedLesson {
+  /** The learner's version, with the teacher's right answers wherever they apply. */
+  readonly lesson: Lesson;
+  /** One for each of its questions. */
+  readonly keys: readonly KeyOutcome[];
+}
+
+interface Versions {
+  readonly learner: Lesson;
+  readonly teacher: Lesson;
+}
+
+/** Corrects each question separately. `seenHashes` are those of the result, and prove which wording its learner saw. */
+export function withCorrectedKey(versions: Versions, seenHashes: readonly number[] | undefined): CorrectedLesson {
+  const { learner, teacher } = versions;
+  const matches = matchQuestions(learner, teacher);
+  const keys = questionsOf(learner).map((question, i): KeyOutcome => {
+    const match = matches[i];
+    if (match === undefined) return 'kept';
+    if (hasSameKey(question, match)) return 'unchanged';
+    const isWordingKnown = seenHashes === undefined || seenHashes[i] === question.hash;
+    if (!isWordingKnown || !isAboutSameRun(question, match, versions)) return 'kept';
+    if (readsAlike(question, match, isSameText)) return 'corrected';
+    return readsAlike(question, match, isRewording) ? 'correctedReworded' : 'kept';
+  });
+  const corrections = keys.map((key, i) => (isCorrected(key) ? matches[i] : undefined));
+  return { lesson: keys.some(isCorrected) ? withKeysOf(learner, corrections) : learner, keys };
+}
+
+export function isCorrected(key: KeyOutcome | undefined): boolean {
+  return key === 'corrected' || key === 'correctedReworded';
+}
+
+/** Returns the condition under which an answer is right. One that a question does not have is never right. */
+function conditionOf({ conditions }: Question, position: number): string {
+  return conditions[position] ?? 'false';
+}
+
+function hasSameKey(a: Question, b: Question): boolean {
+  return [...a.answers.keys(), ...b.answers.keys()].every((i) => conditionOf(a, i) === conditionOf(b, i));
+}
+
+/** Compares the question's text, and each answer that may have become right. The wording of the others decides no mark. */
+function readsAlike(earlier: Question, later: Question, compare: typeof isSameText): boolean {
+  const mayHaveBecomeRight = (i: number): boolean =>
+    !['false', conditionOf(earlier, i)].includes(conditionOf(later, i));
+  return (
+    compare(earlier.text, later.text) &&
+    [...later.answers.keys()].filter(mayHaveBecomeRight).every((i) => compareAnswers([earlier, later], i, compare))
+  );
+}
+
+/** A question of the script is about the script's run. The prediction is also about what the task makes of it. */
+function isAboutSameRun(earlier: Question, later: Question, { learner, teacher }: Versions): boolean {
+  const isSame = (partOf: (lesson: Lesson) => unknown): boolean =>
+    sortedJson(partOf(learner)) === sortedJson(partOf(teacher));
+  const isSameTask = isSame(({ task }) => [task.goals.map(({ when }) => when), task.inOrder === true]);
+  return (
+    earlier.askedAt === later.askedAt &&
+    isSame(({ run }) => ({ ...run, speed: null })) &&
+    hasSameActions(actionsOf(learner), actionsOf(teacher)) &&
+    (earlier.askedAt !== 'task' || isSameTask)
+  );
+}
+
+interface Action {
+  readonly commands: string;
+  readonly wait: string;
+  /** The number of captions and questions since the action before it. */
+  readonly stepsBefore: number;
+}
+
+function actionsOf({ script = [] }: Lesson): readonly Action[] {
+  const describe = ({ commands, at }: ActionStep, index: number): Action => ({
+    commands: sortedJson(commands),
+    wait: sortedJson({ ...at, label: null }),
+    stepsBefore: index - 1 - script.findLastIndex(({ kind }, i) => kind === 'action' && i < index),
+  });
+  return script.flatMap((step, i) => (step.kind === 'action' ? [describe(step, i)] : []));
+}
+
+/** When a step is added or removed before an action, the editor rewrites the action's wait to keep its time. */
+function hasSameActions(earlier: readonly Action[], later: readonly Action[]): boolean {
+  const isSame = (a: Action, b: Action | undefined): boolean =>
+    a.commands === b?.commands && (a.wait === b.wait || a.stepsBefore !== b.stepsBefore);
+  return earlier.length === later.length && earlier.every((action, i) => isSame(action, later[i]));
+}
+
+/** Returns a lesson whose questions have the right answers of `corrections`, which is in the order of `questionsOf`. */
+function withKeysOf(lesson: Lesson, corrections: readonly (Question | undefined)[]): Lesson {
+  const { script = [], prediction } = lesson;
+  const questionSteps = script.filter((step) => step.kind === 'question');
+  const ofPrediction = corrections[questionSteps.length];
+  return {
+    ...lesson,
+    script: script.map((step) =>
+      step.kind === 'question'
+        ? { ...step, correct: corrections[questionSteps.indexOf(step)]?.correct ?? step.correct }
+        : step,
+    ),
+    prediction: {
+      ...prediction,
+      answers: prediction.answers.map((answer, i) =>
+        ofPrediction === undefined ? answer : { ...answer, holds: conditionOf(ofPrediction, i) },
+      ),
+    },
+  };
+}
