@@ -4,15 +4,18 @@ import { Icon } from '../components/Icon.tsx';
 import { usePage, usePlayground, usePanelStrings } from '../context/playground-context.tsx';
 import { pageAddress } from '../interactions/page-address.ts';
 import { saveFile } from '../interactions/save-file.ts';
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { isCourse, titleOf, type Assignment } from '../../lessons/assignment.ts';
 import type { ClassResults } from '../../lessons/results/class-results.ts';
 import { lessonTable } from '../../lessons/results/lesson-table.ts';
 import { scoreTable } from '../../lessons/results/score-table.ts';
 import { quoteOtherLines } from '../../lessons/results/remarks.ts';
-import { csvLines } from '../../lessons/results/results-table.ts';
+import { csvLines, type ResultsTable } from '../../lessons/results/results-table.ts';
 import { fileNameOf } from '../../lessons/file-name.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
+
+/** Thousands of rows take seconds to lay out, so the rest is drawn on request. The CSV always has them all. */
+const FIRST_ROW_COUNT = 300;
 
 /** Shows the learners' scores, or every attempt at one lesson. */
 export function ClassTable({
@@ -27,10 +30,14 @@ export function ClassTable({
   const language = usePlayground((state) => state.preferences.language);
   const [lessonId, setLessonId] = useState(isCourse(assignment) ? '' : assignment.id);
   const lesson = results.lessons.find(({ id }) => id === lessonId);
-  const table = lesson === undefined ? scoreTable(results, language) : lessonTable(results, lesson, language);
+  const table = useMemo(
+    () => (lesson === undefined ? scoreTable(results, language) : lessonTable(results, lesson, language)),
+    [results, lesson, language],
+  );
+  const [showsAll, setShowsAll] = useState(false);
+  const rows = showsAll ? table.rows : table.rows.slice(0, FIRST_ROW_COUNT);
   const title = titleOf(lesson ?? assignment, language);
-  const { caveat, scoring, reached, notReached, otherLines } = TABLE_WORDS[language];
-  const skipped = quoteOtherLines(results);
+  const { caveat, scoring, reached, notReached, showAllRows } = TABLE_WORDS[language];
   const save = (): void =>
     saveFile(
       fileNameOf(teaching[lesson === undefined ? 'scores' : 'attemptsAt'](title), 'csv'),
@@ -56,9 +63,9 @@ export function ClassTable({
             onChange={(event) => setLessonId(event.currentTarget.value)}
           >
             <option value="">{teaching.scores(titleOf(assignment, language))}</option>
-            {results.lessons.map((one) => (
-              <option key={one.id} value={one.id}>
-                {teaching.attemptsAt(one.title[language])}
+            {results.lessons.map((listed) => (
+              <option key={listed.id} value={listed.id}>
+                {teaching.attemptsAt(listed.title[language])}
               </option>
             ))}
           </select>
@@ -67,6 +74,11 @@ export function ClassTable({
           <Icon name="save" size={14} />
           {teaching.exportCsv}
         </button>
+        {rows.length === table.rows.length ? null : (
+          <button type="button" className="btn" onClick={() => setShowsAll(true)}>
+            {showAllRows(table.rows.length)}
+          </button>
+        )}
       </div>
       <div className="results-columns">
         <div className="results-table" role="group" aria-label={teaching.tabs.results} tabIndex={0}>
@@ -81,7 +93,7 @@ export function ClassTable({
               </tr>
             </thead>
             <tbody>
-              {table.rows.map(([line, name = '', ...cells], i) => {
+              {rows.map(([line, name = '', ...cells], i) => {
                 const run = table.runs?.[i];
                 return (
                   <tr key={i}>
@@ -110,28 +122,37 @@ export function ClassTable({
             </tbody>
           </table>
         </div>
-        <div className="results-notes" role="group" aria-label={teaching.totals} tabIndex={0}>
-          {skipped.length === 0 ? null : (
-            <details>
-              <summary>{otherLines(skipped.length)}</summary>
-              {skipped.map((line) => (
-                <p key={line}>{line}</p>
-              ))}
-            </details>
-          )}
-          <dl className="results-summary">
-            {table.summary.map(({ heading, lines }) => (
-              <div key={heading}>
-                <dt>{heading}</dt>
-                {lines.map((line) => (
-                  <dd key={line}>{line}</dd>
-                ))}
-              </div>
-            ))}
-          </dl>
-        </div>
+        <Totals summary={table.summary} results={results} />
       </div>
       <p className="note">{lesson === undefined ? `${scoring} ${caveat}` : caveat}</p>
     </>
+  );
+}
+
+function Totals({ summary, results }: { readonly summary: ResultsTable['summary']; readonly results: ClassResults }) {
+  const { teaching } = usePanelStrings();
+  const { otherLines } = TABLE_WORDS[usePlayground((state) => state.preferences.language)];
+  const skipped = quoteOtherLines(results);
+  return (
+    <div className="results-notes" role="group" aria-label={teaching.totals} tabIndex={0}>
+      {skipped.length === 0 ? null : (
+        <details>
+          <summary>{otherLines(skipped.length)}</summary>
+          {skipped.map((line) => (
+            <p key={line}>{line}</p>
+          ))}
+        </details>
+      )}
+      <dl className="results-summary">
+        {summary.map(({ heading, lines }) => (
+          <div key={heading}>
+            <dt>{heading}</dt>
+            {lines.map((line, i) => (
+              <dd key={i}>{line}</dd>
+            ))}
+          </div>
+        ))}
+      </dl>
+    </div>
   );
 }

@@ -26,11 +26,22 @@ export function cancelVerification(): void {
   resultsStore.setState({ controller: null });
 }
 
-/** Replays the results in a pool of Workers, and fills in the table row by row. */
+/** Each update rebuilds the whole table, so verdicts that arrive within this time share one. */
+const UPDATE_INTERVAL_MS = 250;
+
+/** Replays the results in a pool of Workers, and fills in the table as the verdicts arrive. */
 export async function verifyResults(assignment: Assignment, results: ClassResults): Promise<void> {
   cancelVerification();
   const controller = new AbortController();
-  let { verdicts } = results;
+  const verdicts = new Map(results.verdicts);
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const update = (): void => {
+    clearTimeout(timer);
+    timer = undefined;
+    resultsStore.setState({ table: { assignment, results: { ...results, verdicts: new Map(verdicts) } } });
+  };
+  // Finishing aborts too, so the table always ends with every verdict that has arrived.
+  controller.signal.addEventListener('abort', update);
   resultsStore.setState({ table: { assignment, results }, controller });
   // The Workers share this iterator.
   const queue = results.attempts.values();
@@ -40,8 +51,8 @@ export async function verifyResults(assignment: Assignment, results: ClassResult
         .call('verify', attempt)
         .catch((error: unknown) => ({ kind: 'failed', message: failureOf(error).reason }) as const);
       if (controller.signal.aborted) return;
-      verdicts = new Map(verdicts).set(attempt, verdict);
-      resultsStore.setState({ table: { assignment, results: { ...results, verdicts } } });
+      verdicts.set(attempt, verdict);
+      timer ??= setTimeout(update, UPDATE_INTERVAL_MS);
     }
   };
   const length = Math.min(results.attempts.length, workerCountFor(navigator.hardwareConcurrency));
