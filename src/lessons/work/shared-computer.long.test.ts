@@ -27,6 +27,8 @@ const EXERCISE = required(lessonOf('code-bill-once'), 'the exercise');
 const CASE = required(lessonOf('on-call-growing-lag'), 'the case');
 const COURSE = { title: 'Term', lessons: [ownLesson, 'acks', EXERCISE.id, CASE.id] };
 const LEARNERS = [UNNAMED, ONE, TWO];
+/** Full storage refuses some writes and accepts others. The empty text matches every key. */
+const REFUSED_KEYS = ['', '.owner', '.owner', '.opened', '.result.', '.c'];
 const KINDS = ['result', 'unfinished', 'code', 'hint', 'case', 'prediction'] as const;
 
 interface Piece {
@@ -107,7 +109,7 @@ class Simulation {
       export: () => this.export(tab),
       import: () => this.import(tab, choice),
       handIn: () => this.handIn(tab, learner),
-      failWrites: () => (tab.browser.refuses = (key) => (key.length + choice) % (1 + (choice % 3)) === 0),
+      failWrites: () => (tab.browser.refuses = (key) => key.includes(itemOf(REFUSED_KEYS, choice))),
       allowWrites: () => (tab.browser.refuses = () => false),
     };
     actions[name]();
@@ -196,7 +198,7 @@ function importInto(store: WorkStore, text: string): void {
 
 const NAMES = ['openLesson', 'notYou', 'storageEvent', 'reload', 'export', 'import', 'handIn'] as const;
 const actionArbitrary = fc.record({
-  name: fc.constantFrom(...NAMES, 'failWrites', 'allowWrites', 'work', 'work', 'work', 'work', 'work'),
+  name: fc.constantFrom(...NAMES, 'notYou', 'failWrites', 'allowWrites', 'work', 'work', 'work', 'work', 'work'),
   tabIndex: fc.constantFrom(0, 0, 1, 1, 2),
   choice: fc.nat(59),
 });
