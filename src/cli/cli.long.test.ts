@@ -400,7 +400,9 @@ test('--disk-out keeps a log directory named ../../up inside the target folder',
 
 test('results prints the verified table, and rejects a file without links', async () => {
   const lesson = file('own.json', OWN_LESSON_FILE);
-  const { status, out } = await run('results', lesson, file('chat.txt', encodeResultLink(solvedResult)));
+  const link = encodeResultLink({ ...solvedResult, firstAnswers: [0] });
+  const { status, out } = await run('results', lesson, file('chat.txt', link));
+  expect(out).toContain('  A. 사라진다: 0 of 1 (first answer: 1 of 1)');
   expect([status, out[1]?.split(/ {2,}/)]).toEqual([0, ['1', 'learner 1', 'reached', 'B (correct)', '2', '1']]);
   expect(out.at(-1)).toContain('does not prove who did the work');
   expect(await run('results', lesson, lesson)).toMatchObject({

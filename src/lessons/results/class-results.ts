@@ -79,13 +79,13 @@ export function classResults(
     return { attempts: [...own], firstAnswers: first };
   };
   const rows = submissions.map((submission) => ({ ...submission, ...readRow(submission) }));
-  const newestFirst = [...attempts.values()].sort((a, b) => a.age - b.age);
-  const attemptsAt = ({ id }: Lesson): readonly Attempt[] => newestFirst.filter(({ lesson }) => lesson.id === id);
+  const all = [...attempts.values()];
+  const newestFirst = [...new Set(all.toSorted((a, b) => a.age - b.age).map(({ lesson }) => lesson))];
   return {
-    lessons: assigned.map((lesson) => attemptsAt(lesson)[0]?.lesson ?? lesson),
+    lessons: assigned.map((lesson) => newestFirst.find(({ id }) => id === lesson.id) ?? lesson),
     rows,
     otherLines,
-    attempts: [...new Set(assigned.flatMap(attemptsAt))],
+    attempts: newestFirst.flatMap((version) => all.filter(({ lesson }) => lesson === version)),
     verdicts: new Map(),
   };
 }
