@@ -1,15 +1,21 @@
-import { expect, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
 import {
+  button,
   chooseMenuItem,
   expectAllInvariantsHold,
   expectProgress,
+  lessonPanel,
   loadPage,
   openLoading,
   openPaused,
   openWithDelayedScript,
+  pause,
   readPartitionState,
+  runPaletteAction,
   setSpeed,
+  toPrediction,
+  waitForMachines,
   waitUntilRunning,
 } from './page-actions.ts';
 import type { PageServer } from './page-server.ts';
@@ -104,14 +110,64 @@ test('accepts commands in memory if the run store is full', async ({ page, serve
   await expectProgress(page);
 });
 
-test('runs a second tab in memory and says that another tab holds the run', async ({ context }) => {
-  const [first, second] = [await context.newPage(), await context.newPage()];
+test('runs a second tab in memory, and takes over the stored runs when they become free', async ({ context }) => {
+  const [first, second, third] = [await context.newPage(), await context.newPage(), await context.newPage()];
+  const killed = (page: Page, id: number): Locator => page.getByRole('button', { name: `Broker ${id}, killed` });
+  const expectWaiting = (page: Page): Promise<void> => expectMemoryNotice(page, 'another tab is using the stored run');
   await openPaused(first, healthy());
+  await chooseMenuItem(first, 'Menu of Broker 2', /^Kill/);
+  await expect(killed(first, 2)).toBeVisible();
   await loadPage(second, '/');
   await waitUntilRunning(second);
-  await expectMemoryNotice(second, 'another tab is using the stored run');
-  await expectProgress(second);
+  await expectWaiting(second);
   await expect(first.locator('.banner')).toHaveCount(0);
+  await test.step('a tab that was not touched gets the stored run', async () => {
+    await first.close();
+    await expect(killed(second, 2)).toBeVisible();
+    await expect(second.locator('.banner')).toHaveCount(0);
+  });
+  await test.step('a tab that was used stores its own run beside it', async () => {
+    await loadPage(third, '/');
+    await waitUntilRunning(third);
+    await expectWaiting(third);
+    await chooseMenuItem(third, 'Menu of Broker 3', /^Kill/);
+    await expect(killed(third, 3)).toBeVisible();
+    await second.close();
+    await expect(third.getByText('This run is now saved')).toBeVisible();
+    await expect(third.locator('.banner')).toHaveCount(0);
+    await third.reload();
+    await expect(killed(third, 3)).toBeVisible();
+    await waitForMachines(third);
+    await runPaletteAction(third, 'Recent runs');
+    await expect(third.locator('.recent-runs li')).toHaveText([/Open now.*1 action/, /1 action/]);
+  });
+  const lesson = await context.newPage();
+  await test.step('a lesson goes on through the takeover, which waits while the other tab changes its run', async () => {
+    await openPaused(lesson, 'lesson/high-watermark?seed=7&mode=kraft');
+    await expectWaiting(lesson);
+    await third.locator('.recent-runs .run-name').last().click();
+    await expect(killed(third, 2)).toBeVisible();
+    await expect(third.locator('.banner')).toHaveCount(0);
+    await toPrediction(lesson);
+    await lessonPanel(lesson).getByRole('radio').first().check();
+    await button(lessonPanel(lesson), 'Try it').click();
+    await button(lessonPanel(lesson), 'Give me a hint').click();
+    await third.close();
+    await expect(lesson.locator('.banner')).toHaveCount(0);
+    await expect(button(lessonPanel(lesson), 'Tell me what to press')).toBeVisible();
+  });
+  await test.step('a reloaded lesson gets its progress back once a slow previous page has let go', async () => {
+    await pause(lesson);
+    const slow = await context.newPage();
+    await slow.goto('/icon.svg');
+    await slow.evaluate(() => void navigator.locks.request('highwater-runs', () => new Promise(() => undefined)));
+    await lesson.reload();
+    await expectWaiting(lesson);
+    await slow.close();
+    await expect(lesson.locator('.banner')).toHaveCount(0);
+    await waitForMachines(lesson);
+    await expect(button(lessonPanel(lesson), 'Tell me what to press')).toBeVisible();
+  });
 });
 
 /** A corrupted packet triggers an assertion in the engine. */

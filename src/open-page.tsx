@@ -2,11 +2,12 @@ import { startPlayground, type Playground } from './app/playground.ts';
 import { type Preferences, preferredMode } from './app/store/playground-store.ts';
 import { ATTACH_FRAGMENT } from './runtime/api/control.ts';
 import type { Session } from './runtime/api/session.ts';
-import { liveSession } from './app/session/live-session.ts';
+import { type BrowserEnvironment, liveSession } from './app/session/live-session.ts';
 import type { DecodedLink } from './scenario/links/shared-run.ts';
 import { watchForCrash } from './app/session/crash-marker.ts';
 import { browserFrames } from './app/session/frame-scheduler.ts';
 import { pageWorkers } from './app/session/page-workers.ts';
+import { watchRunsLock } from './app/session/watch-runs-lock.ts';
 import type { EmbedKind } from './ui/app/mount.tsx';
 import { isUpdateReady, registerServiceWorker } from './offline/updates.ts';
 import { preloadChunks } from './ui/app/lazy-chunks.ts';
@@ -60,8 +61,7 @@ function embedKindOf(query: URLSearchParams): EmbedKind | null {
 function sessionOf(
   query: URLSearchParams,
   link: DecodedLink | null,
-  address: Address,
-  mounted: Promise<void>,
+  page: Address & Pick<BrowserEnvironment, 'mounted' | 'onRestoring'>,
 ): Session {
   return liveSession({
     persistsRuns: !query.has('embed'),
@@ -70,12 +70,12 @@ function sessionOf(
     link,
     loadScenarios: async () => (await import('./scenario/built-in/built-in-scenarios.ts')).builtInScenarios,
     preferredMode: () => preferredMode(readPreferences(query.toString())),
-    ...address,
+    ...page,
+    watchRunsLock: (onFree) => watchRunsLock(window, onFree),
     // An embedded page must not add entries to the history of the page around it, and a reload needs its link.
     ...(query.has('embed') ? { pushAddress: () => undefined, clearLink: () => undefined } : {}),
     takeWorkers: pageWorkers().take,
     frames: browserFrames(),
-    mounted,
   });
 }
 
@@ -153,13 +153,18 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
   const runId = address.opensAnew === true || embedded !== null ? null : entry.runId;
   let onMounted = (): void => undefined;
   const mounted = new Promise<void>((resolve) => (onMounted = resolve));
-  const playground = startPlayground(sessionOf(query, address.link, { ...entry, runId }, mounted), preferences);
+  const resumeSavedLesson = async (): Promise<void> => {
+    if ((runId !== null || address.link === null) && hasSavedLesson())
+      (await import('./ui/lessons/resume-lesson.ts')).resumeLesson(playground);
+  };
+  const onRestoring = (): void => void resumeSavedLesson().catch(reportError);
+  const session = sessionOf(query, address.link, { ...entry, runId, mounted, onRestoring });
+  const playground = startPlayground(session, preferences);
   if (embedded !== null && embedded !== 'lesson' && query.get('pace') !== 'auto')
     playground.store.setState({ offersAutoPace: false });
   if (runId === null) address.begin(playground);
   if (!query.has('embed')) persistStageView(playground.store, runId !== null || address.link === null);
-  if ((runId !== null || address.link === null) && hasSavedLesson())
-    (await import('./ui/lessons/resume-lesson.ts')).resumeLesson(playground);
+  await resumeSavedLesson();
   // The UI downloads while the history Worker replays the run.
   const [{ EmbedPage, mountPage }] = await Promise.all([
     import('./ui/app/mount.tsx'),

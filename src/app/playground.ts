@@ -154,6 +154,12 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     course: (course) => store.setState({ course }),
     linkUiState: (look) => applySharedUiState(store, look),
     linkRejected: (linkError) => store.setState({ linkError }),
+    restoring: () => {
+      // These came from the address, and do not depend on the run.
+      const { dialog, given, stageView } = store.getState().uiState;
+      forgetRun();
+      setUiState(store, { dialog, given, stageView });
+    },
   });
   const dismissLink = (): void => {
     if (store.getState().linkError === null) return;
@@ -163,13 +169,16 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
   const tracked = withCommandTracking(store, session);
   let intercepted: Session & InterceptedCalls = tracked;
   const queue = commandQueue(store, (command) => intercepted.send(command));
-  const resetForNewRun = (): void => {
+  const forgetRun = (): void => {
     queue.clear();
     intercepted = tracked;
-    dismissLink();
     traffic.forget();
     lifecycle.send({ type: 'reopen' });
     resetView(store);
+  };
+  const resetForNewRun = (): void => {
+    dismissLink();
+    forgetRun();
   };
   return {
     store,

@@ -7,6 +7,7 @@ import type { FromRunWorker, FromViewPort, ToRunWorker, ToViewPort } from '../..
 import type { RunWorkers } from './page-workers.ts';
 import type { SessionListener } from '../../runtime/api/session.ts';
 import { liveSession } from './live-session.ts';
+import type { WatchRunsLock } from './storage-wait.ts';
 import { INITIAL_TIME_STATUS } from '../../runtime/api/time.ts';
 
 const STATUS = {
@@ -26,6 +27,8 @@ function openedAt(hash: string, runId: number | null = null, hasCrashed = false)
   const workers: Worker[] = [];
   const views: MessagePort[] = [];
   const frames: ((wallMs: number) => void)[] = [];
+  const remembered: (number | null)[] = [];
+  const lockWatchers = new Set<Parameters<WatchRunsLock>[0]>();
   const takeWorkers = (): RunWorkers => {
     const worker = {
       onmessage: null,
@@ -47,7 +50,11 @@ function openedAt(hash: string, runId: number | null = null, hasCrashed = false)
     runId,
     pushAddress: () => undefined,
     fillAddress: () => undefined,
-    rememberRun: () => undefined,
+    rememberRun: (id) => remembered.push(id),
+    watchRunsLock: (onFree) => {
+      lockWatchers.add(onFree);
+      return () => lockWatchers.delete(onFree);
+    },
     takeWorkers,
     frames: { request: (callback) => frames.push(callback), cancel: () => undefined },
   });
@@ -72,7 +79,7 @@ function openedAt(hash: string, runId: number | null = null, hasCrashed = false)
       viewedUs: null,
       skipped: [],
     });
-  return { session, notifications, asked, workers, views, frames, say, open };
+  return { session, notifications, asked, workers, views, frames, say, open, remembered, lockWatchers };
 }
 
 describe('a link in the URL', () => {
@@ -133,6 +140,14 @@ describe('a link in the URL', () => {
       choice: { kind: 'resume', runId: 7, otherwise: { scenario: { name: 'kill-the-leader' } } },
     });
     expect(page.notifications).toEqual([]);
+  });
+
+  test('records no run for a rejected link until it is dismissed, so that a reload reads the link again', () => {
+    const page = openedAt('#/2/from-the-future');
+    page.open();
+    expect(page.remembered).toEqual([]);
+    page.session.clearLink();
+    expect(page.remembered).toEqual([7]);
   });
 
   test.each([7, null])('resumes stored run %s paused only after a crash', (runId) => {
@@ -340,4 +355,74 @@ test('throttles history replay without losing time', () => {
   session.throttleViews(110);
   const looks = pass(0, 13).ofHistory.flatMap((message) => (message.type === 'look' ? message.at : []));
   expect(looks).toEqual([0, 120_000, 240_000].map((atUs) => ({ kind: 'moment', atUs })));
+});
+
+describe('a run that another tab keeps in memory', () => {
+  const WAITING = { ...STATUS, storageReason: 'second-tab' } as const;
+  const STORED = { ...STATUS, storage: 'indexeddb' } as const;
+
+  function waitingAt(hash: string, runId: number | null = null) {
+    const page = openedAt(hash, runId);
+    page.say({ type: 'status', status: WAITING });
+    const free = (use: 'used' | 'untouched'): void => [...page.lockWatchers].forEach((onFree) => onFree(use));
+    return { ...page, free };
+  }
+
+  test.each([
+    ['an untouched link', '#/1/first-look', null, 'untouched'],
+    ['the used substitute of the latest run', '', null, 'used'],
+    ['the used substitute of its own run', '#/1/first-look', 7, 'used'],
+  ] as const)('is stored in place if it is %s', (_, hash, runId, use) => {
+    const page = waitingAt(hash, runId);
+    page.free(use);
+    expect(page.asked.map(({ type }) => type)).toEqual(['open', 'takeOver']);
+    page.say({ type: 'stored', runId: 8 });
+    page.say({ type: 'status', status: STORED });
+    expect(page.remembered).toEqual([8]);
+    expect(page.lockWatchers.size).toBe(0);
+  });
+
+  test.each([7, null])('gives way to stored run %s if the user has not touched it', (runId) => {
+    const page = waitingAt('', runId);
+    page.free('untouched');
+    expect(page.notifications.at(-1)?.[0]).toBe('restoring');
+    expect(page.asked.at(-1)).toMatchObject({
+      type: 'open',
+      choice: { kind: 'resume', ...(runId === null ? {} : { runId }) },
+    });
+    expect(page.lockWatchers.size).toBe(0);
+  });
+
+  test('keeps waiting if a third tab was quicker', () => {
+    const page = waitingAt('#/1/first-look');
+    page.free('used');
+    page.say({ type: 'status', status: WAITING });
+    expect(page.lockWatchers.size).toBe(1);
+  });
+
+  test('is not stored before its machines run', () => {
+    const page = waitingAt('#/1/first-look');
+    page.say({ type: 'status', status: { ...WAITING, host: 'in-process' } });
+    page.free('used');
+    expect(page.asked.map(({ type }) => type)).toEqual(['open']);
+  });
+
+  test('stops waiting when it closes, fails or is left for another run', () => {
+    const pages = [waitingAt(''), waitingAt(''), waitingAt('')] as const;
+    expect(pages.map(({ lockWatchers }) => lockWatchers.size)).toEqual([1, 1, 1]);
+    pages[0].session.close();
+    pages[1].say({ type: 'failed', failure: { kind: 'assertion', where: '', message: '', atUs: 0, replayLink: null } });
+    pages[2].session.continueInMemory();
+    expect(pages.map(({ lockWatchers }) => lockWatchers.size)).toEqual([0, 0, 0]);
+  });
+
+  test('waits longer for the lock if this tab had it before', () => {
+    const patient = { type: 'open', lockGraceMs: expect.any(Number) };
+    expect(openedAt('', 7).asked[0]).toMatchObject(patient);
+    const page = openedAt('');
+    expect(page.asked[0]).not.toMatchObject(patient);
+    page.say({ type: 'status', status: STORED });
+    page.session.continueInMemory();
+    expect(page.asked.at(-1)).toMatchObject(patient);
+  });
 });

@@ -12,6 +12,7 @@ import { runChannel, type RunChannel, type RunChannelOptions } from './run-chann
 import { liveTime, type LiveTime } from './live-time.ts';
 import { createFrameScheduler, type FrameSource } from './frame-scheduler.ts';
 import { createScenarioCatalog } from './scenario-catalog.ts';
+import { storageWait, type WatchRunsLock } from './storage-wait.ts';
 import { viewChannel } from './view-channel.ts';
 import type {
   LinkVerification,
@@ -49,14 +50,22 @@ export interface BrowserEnvironment {
   rememberRun(runId: RunId | null): void;
   /** Puts a link to the run into the URL if the page was opened without one. */
   fillAddress(run: SharedRun): void;
+  /** Without this, a run that another tab keeps in memory stays there. */
+  readonly watchRunsLock?: WatchRunsLock;
+  /** Called when the stored run starts to open in place of its substitute. */
+  readonly onRestoring?: () => void;
   readonly takeWorkers: PageWorkers['take'];
   readonly frames: FrameSource;
   /** Resolves when the UI is mounted. Until then the run counts as loading, and no virtual time passes. */
   readonly mounted?: Promise<void>;
 }
 
+/** The wait for a lock that this tab's previous page or run is known to release, however busy the computer is. */
+const OWN_LOCK_GRACE_MS = 3000;
+
 /** Creates the session that runs the engine, with a run Worker, a history Worker and one Worker per machine. */
-export function liveSession(environment: BrowserEnvironment): Session {
+export function liveSession(browser: BrowserEnvironment): Session {
+  const environment = keepingRejectedLink(browser);
   let listener: SessionListener | null = null;
   let choice: RunRequest | null = null;
   /** The metadata of the link that opened this run, if any. */
@@ -71,25 +80,18 @@ export function liveSession(environment: BrowserEnvironment): Session {
     environment.mounted,
   );
   const { post } = worker;
-  const frames = createFrameScheduler(environment.frames, (wallMs) => {
-    const moves = isOpen && (lastStatus?.needsFrames === true || time.timeTravel.status.standing === 'replaying');
-    time.frame(wallMs, lastStatus?.speed ?? 1);
-    if (isOpen) post({ type: 'frame', wallMs });
-    view.want();
-    return moves;
-  });
-  const time = liveTime({
+  const { frames, time, view } = displayOf(environment.frames, {
     post,
-    wake: frames.wake,
-    showTime: (at) => view.showTime(at),
-    presentUs: () => view.asking.presentUs(),
-    findNextStep: () => view.findNextStep(),
     listener: () => listener,
+    openStatus: () => (isOpen ? lastStatus : null),
   });
-  const view = viewChannel({
-    listener: () => listener,
-    onActivity: frames.wake,
-    looked: (answer) => time.timeTravel.looked(answer),
+  const wait = storageWait(environment.watchRunsLock, {
+    takeOver: () => post({ type: 'takeOver' }),
+    restore: (wanted) => {
+      listener?.restoring();
+      start(wanted, null);
+      environment.onRestoring?.();
+    },
   });
 
   const requestRun = (): Promise<SharedRun> => worker.share(() => time.timeTravel.past);
@@ -103,6 +105,7 @@ export function liveSession(environment: BrowserEnvironment): Session {
     (isOpen ? await requestRun().catch(() => choice) : null)?.scenario ?? defaultCluster;
   const onMessage = (message: Parameters<RunChannelOptions['onMessage']>[0]): void => {
     frames.wake();
+    wait.follow(message);
     switch (message.type) {
       case 'opened':
         isOpen = true;
@@ -110,6 +113,8 @@ export function liveSession(environment: BrowserEnvironment): Session {
         listener?.opened(toSessionStatus(message.status), verifyLink(linked, choice, message));
         if (message.viewedUs !== null) time.timeTravel.seekTo(message.viewedUs);
         return catalog.fill();
+      case 'stored':
+        return environment.rememberRun(message.runId);
       case 'story':
         return listener?.story(message.story);
       case 'status':
@@ -134,6 +139,7 @@ export function liveSession(environment: BrowserEnvironment): Session {
     linked = metadata;
     choice = run.kind === 'given' ? run : run.otherwise;
     isOpen = false;
+    wait.begin(run);
     const workers = workersFor(environment, post);
     if (workers === null) return worker.refuse();
     view.open(workers.view);
@@ -142,6 +148,7 @@ export function liveSession(environment: BrowserEnvironment): Session {
       choice: run,
       historyPort: workers.conductor,
       inMemory,
+      lockGraceMs: heldLock(environment, lastStatus) ? OWN_LOCK_GRACE_MS : undefined,
       playsThroughCaptions: environment.playsThroughCaptions === true,
     });
     time.timeTravel.forget();
@@ -177,9 +184,43 @@ export function liveSession(environment: BrowserEnvironment): Session {
       choice === null ? undefined : start({ kind: 'given', ...choice }, linked, { inMemory: true }),
     close: () => {
       frames.stop();
+      wait.stop();
       post({ type: 'close' });
     },
   };
+}
+
+interface DisplayOptions {
+  readonly post: RunChannel['post'];
+  readonly listener: () => SessionListener | null;
+  /** Returns null until the run is open. */
+  readonly openStatus: () => RunStatus | null;
+}
+
+/** Connects the frame loop, the time controls and the channel that delivers views. */
+function displayOf(source: FrameSource, { post, listener, openStatus }: DisplayOptions) {
+  const frames = createFrameScheduler(source, (wallMs) => {
+    const status = openStatus();
+    const moves = status !== null && (status.needsFrames || time.timeTravel.status.standing === 'replaying');
+    time.frame(wallMs, status?.speed ?? 1);
+    if (status !== null) post({ type: 'frame', wallMs });
+    view.want();
+    return moves;
+  });
+  const time = liveTime({
+    post,
+    wake: frames.wake,
+    showTime: (at) => view.showTime(at),
+    presentUs: () => view.asking.presentUs(),
+    findNextStep: () => view.findNextStep(),
+    listener,
+  });
+  const view = viewChannel({
+    listener,
+    onActivity: frames.wake,
+    looked: (answer) => time.timeTravel.looked(answer),
+  });
+  return { frames, time, view };
 }
 
 /** Returns the functions that start another run and give it an entry in the browser's history. */
@@ -207,6 +248,26 @@ function runOpeners(
     start({ kind: 'resume', runId: id, startsPaused: true, otherwise: toRunRequest(run) }, null);
   };
   return { begin, openRun, reopenRun };
+}
+
+/** Returns whether this tab had the stored runs, in its previous run or before the page was loaded. */
+function heldLock({ runId }: BrowserEnvironment, lastStatus: RunStatus | null): boolean {
+  return lastStatus === null ? runId !== null : lastStatus.storage === 'indexeddb';
+}
+
+/** Records no run in the history entry of a rejected link, so that a reload with a newer version opens the link. */
+function keepingRejectedLink(environment: BrowserEnvironment): BrowserEnvironment {
+  let isRejected = environment.link?.ok === false && environment.runId === null;
+  let shown: RunId | null = null;
+  return {
+    ...environment,
+    rememberRun: (runId) => (isRejected ? void (shown = runId) : environment.rememberRun(runId)),
+    clearLink: () => {
+      environment.clearLink();
+      if (isRejected) environment.rememberRun(shown);
+      isRejected = false;
+    },
+  };
 }
 
 function opensDraft({ link }: BrowserEnvironment): boolean {

@@ -63,6 +63,8 @@ export type ToRunWorker =
       /** The conductor's end of its channel to the history Worker. */
       readonly historyPort: MessagePort;
       readonly inMemory: boolean;
+      /** How long to wait for the lock on the stored runs before the run starts in memory. */
+      readonly lockGraceMs?: number | undefined;
       /** An embedded story has no Continue button, so it does not pause at a caption. */
       readonly playsThroughCaptions?: boolean;
     }
@@ -102,6 +104,8 @@ export type ToRunWorker =
   | { readonly type: 'replaceScript'; readonly scenario: Scenario; readonly atUs: InstantUs | null }
   | { readonly type: 'undo' }
   | { readonly type: 'redo' }
+  /** Stores a run that another tab kept in memory, if the lock is free now. The machines must be running. */
+  | { readonly type: 'takeOver' }
   | { readonly type: 'close' };
 
 export type FromRunWorker =
@@ -118,6 +122,8 @@ export type FromRunWorker =
       readonly skipped: readonly SharedCommand[];
     }
   | { readonly type: 'status'; readonly status: RunStatus }
+  /** The run opened in memory, and is now stored under this id. */
+  | { readonly type: 'stored'; readonly runId: RunId }
   | { readonly type: 'branches'; readonly status: BranchesStatus }
   | { readonly type: 'story'; readonly story: RunStory }
   /** The target time of a `runTo` has already passed. */

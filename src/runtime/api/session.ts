@@ -194,6 +194,8 @@ export interface SessionListener extends TimeListener {
   /** Reports a change of playback state, speed or storage. */
   status(status: SessionStatus): void;
   failed(failure: SessionFailure): void;
+  /** Reports that the stored run, which another tab had locked, is about to replace its substitute. `opened` follows. */
+  restoring(): void;
   /**
    * Reports that the link in the URL is invalid. The session opens the run that it would have opened without a link.
    */

@@ -56,7 +56,7 @@ export const RELOAD: RunChoice = { kind: 'resume', otherwise: given };
  * `full` storage.
  * The test file must mock `spawn-workers.ts` and `history-port.ts`.
  */
-export async function opened(choice: RunChoice, slow: (host: string) => boolean = () => true) {
+export async function opened(choice: RunChoice, slow: (host: string) => boolean = () => true, inMemory = false) {
   let letBoot: (storage?: 'full') => void = () => undefined;
   const booting = new Promise<'full' | undefined>((resolve) => (letBoot = resolve));
   const booted: string[] = [];
@@ -88,7 +88,7 @@ export async function opened(choice: RunChoice, slow: (host: string) => boolean 
   page.onMessage((message) => notifications.push(message));
   serveRun(worker);
   const unused = new MessageChannel().port1;
-  page.post({ type: 'open', choice, historyPort: unused, inMemory: false }, [unused]);
+  page.post({ type: 'open', choice, historyPort: unused, inMemory, lockGraceMs: 0 }, [unused]);
   const heard = (is: (message: FromRunWorker) => boolean): Promise<FromRunWorker> =>
     vi.waitUntil(() => notifications.findLast(is), 20_000);
   await heard(({ type }) => type === 'opened');

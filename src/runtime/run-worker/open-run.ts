@@ -2,6 +2,7 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 import { Conductor, type OpenedRun, type RunFailure } from '../workers/conductor.ts';
 import type { FromHistory, Port, ToHistory } from '../workers/messages.ts';
 import { StorageError, type StorageFailure } from '../storage/contract.ts';
+import { MemoryRuns } from '../storage/memory-runs.ts';
 import { openRuns } from '../storage/open-runs.ts';
 import type { SharedCommand } from '../../scenario/links/shared-run.ts';
 import { Branches } from './branches.ts';
@@ -11,6 +12,8 @@ import { newRun, planOf, type Plan } from './plan-run.ts';
 import { spawnMachine } from './spawn-workers.ts';
 
 const SYNC_POINT_INTERVAL_US = 250_000;
+
+type OpenMessage = Extract<ToRunWorker, { type: 'open' }>;
 
 /** A run that is open or being opened. */
 export interface LiveRun {
@@ -25,8 +28,10 @@ export interface LiveRun {
 export interface OpenEvents {
   /** Called when the run cannot continue. */
   failed(run: LiveRun, failure: RunFailure): void;
-  /** Called after a storage failure, once the run continues in memory. */
-  movedToMemory(run: LiveRun): void;
+  /** Called once the machines run again after their disks moved between IndexedDB and memory. */
+  disksMoved(run: LiveRun): void;
+  /** Aborts when the page leaves the run. The stored runs are then released, even if the run is still opening. */
+  readonly closed: AbortSignal;
 }
 
 export interface Opened {
@@ -42,19 +47,22 @@ export interface Opened {
 
 /** Opens the chosen run in IndexedDB if possible, otherwise in memory with a reason for the user. */
 export async function openRun(
-  message: Extract<ToRunWorker, { type: 'open' }>,
+  message: OpenMessage,
   history: Port<ToHistory, FromHistory>,
   events: OpenEvents,
 ): Promise<Opened> {
-  const retained = await prepareRun(message);
+  const retained = await prepareRun(message, events.closed);
+  if (events.closed.aborted) await retained.store?.close();
+  events.closed.throwIfAborted();
   const { plan } = retained;
-  /** The pending fallback to memory, if any. */
+  /** The latest move of the disks, if any. */
   let moving: Promise<void> | null = null;
   const persistence = new RunPersistence(retained, () => {
-    moving = conductor.restartWorkers().then(() => events.movedToMemory(live));
+    moving = conductor.restartWorkers().then(() => events.disksMoved(live));
     // The conductor reports any failure.
     moving.catch(() => undefined);
   });
+  events.closed.addEventListener('abort', () => void persistence.close());
   const conductor = new Conductor({
     history,
     spawn: spawnMachine,
@@ -141,25 +149,21 @@ function withoutIssued(request: readonly SharedCommand[], issued: readonly Share
   });
 }
 
-async function prepareRun(message: Extract<ToRunWorker, { type: 'open' }>): Promise<PersistedRun> {
-  const inMemory = async (problem: StorageFailure['kind'] | null): Promise<PersistedRun> => ({
-    store: null,
-    plan: await planOf(message.choice, null),
-    runId: null,
-    problem,
-  });
+async function prepareRun(message: OpenMessage, closed: AbortSignal): Promise<PersistedRun> {
+  const inMemory = async (problem: StorageFailure['kind'] | null): Promise<PersistedRun> => {
+    const plan = await planOf(message.choice, null);
+    const store = problem === 'otherTab' ? new MemoryRuns() : null;
+    return { store, plan, runId: store === null ? null : await newRun(store, plan.request), problem };
+  };
   if (message.inMemory) return inMemory(null);
-  const opened = await openRuns({ locks: navigator.locks });
+  const opened = await openRuns({ locks: navigator.locks, graceMs: message.lockGraceMs, signal: closed });
   if (!opened.ok) return inMemory(opened.problem.kind);
   try {
     const plan = await planOf(message.choice, opened.store);
-    return {
-      store: opened.store,
-      plan,
-      runId: plan.runId ?? (await newRun(opened.store, plan.request)),
-      problem: null,
-    };
+    const runId = plan.runId ?? (await newRun(opened.store, plan.request));
+    return { store: opened.store, plan, runId, problem: null };
   } catch (error) {
+    await opened.store.close();
     if (error instanceof StorageError) return inMemory(error.problem.kind);
     throw error;
   }

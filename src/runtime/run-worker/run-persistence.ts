@@ -1,3 +1,4 @@
+import { required } from '../../engine/kernel/assert.ts';
 import type { RunJournal } from '../workers/conductor.ts';
 import type { MachineStorage } from '../workers/messages.ts';
 import { StorageError, type StorageFailure } from '../storage/contract.ts';
@@ -8,10 +9,10 @@ import type { RunStatus } from '../api/messages.ts';
 import type { Plan } from './plan-run.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { RecentRunsAction, RecentRun } from '../api/recent-runs.ts';
-import { serveRecentRuns } from './recent-runs.ts';
+import { evictUnchangedRuns, serveRecentRuns } from './recent-runs.ts';
 
 export interface PersistedRun {
-  /** Null if the run is stored in memory. */
+  /** A store in memory while another tab has the stored runs. Null if the run is in memory for another reason. */
   readonly store: RunsStore | null;
   readonly plan: Plan;
   readonly runId: RunId | null;
@@ -22,29 +23,34 @@ export interface PersistedRun {
 /** The delay before obsolete disks are deleted, which lets their Workers close them. */
 const DISK_CLEANUP_DELAY_MS = 3000;
 
-/** Persists a run in IndexedDB, and falls back to memory if IndexedDB is unavailable or fails. */
+/**
+ * Persists a run in IndexedDB, and falls back to memory if IndexedDB is unavailable or fails. A run that another tab
+ * kept out of IndexedDB can move there later.
+ */
 export class RunPersistence {
   storage: 'indexeddb' | 'memory';
   reason: RunStatus['storageReason'];
   readonly journal: RunJournal;
-  private readonly kept: PersistedRun;
+  private kept: PersistedRun;
   private branch: number;
   private disks: number;
-  private isClosed = false;
+  private readonly closing = new AbortController();
+  private takingOver: Promise<void> | null = null;
+  /** Writes wait for this while the run is copied to IndexedDB. */
+  private copying: Promise<void> | null = null;
   private borrowing: Promise<readonly RecentRun[] | null> = Promise.resolve(null);
-  /** Continues the run in memory from its current time. */
-  private readonly moveToMemory: () => void;
+  /** Boots the machines again at the current time, with their disks where `storageOf` now says. */
+  private readonly moveDisks: () => void;
 
-  constructor(retained: PersistedRun, moveToMemory: () => void) {
+  constructor(retained: PersistedRun, moveDisks: () => void) {
     this.kept = retained;
-    this.moveToMemory = moveToMemory;
-    this.storage = retained.store === null ? 'memory' : 'indexeddb';
+    this.moveDisks = moveDisks;
+    this.storage = retained.store === null || retained.problem !== null ? 'memory' : 'indexeddb';
     this.reason = retained.problem !== null ? reasonOf(retained.problem) : retained.plan.warning;
     ({ branch: this.branch, disks: this.disks } = retained.plan.open);
     this.journal = {
-      appendCommands: (issued) =>
-        this.write((store, run) => store.appendCommands({ run, branch: this.branch }, issued)),
-      mark: (mark) => this.write((store, run) => store.putSyncPoint({ run, branch: this.branch }, mark)),
+      appendCommands: (issued) => this.write((store, at) => store.appendCommands(at, issued)),
+      mark: (mark) => this.write((store, at) => store.putSyncPoint(at, mark)),
     };
   }
 
@@ -52,7 +58,47 @@ export class RunPersistence {
     if (this.storage === 'memory') return;
     this.storage = 'memory';
     this.reason = reasonOf(kind);
-    this.moveToMemory();
+    this.moveDisks();
+  }
+
+  /**
+   * Moves a run that waits for another tab to IndexedDB. It keeps waiting if the lock is taken, and stays in memory for
+   * good after a storage error.
+   */
+  takeOver(): Promise<void> {
+    if (!this.isWaiting || this.closing.signal.aborted) return Promise.resolve();
+    this.takingOver ??= openRuns({ locks: navigator.locks, signal: this.closing.signal })
+      .then((opened) => (opened.ok ? (this.copying = this.copyTo(opened.store)) : this.stayInMemory(opened.problem)))
+      .finally(() => (this.takingOver = this.copying = null));
+    return this.takingOver;
+  }
+
+  private async copyTo(store: RunsStore): Promise<void> {
+    try {
+      const { store: memory, runId, plan } = this.kept;
+      const stored = required(runId === null ? null : await memory?.loadRun(runId), 'the run in memory');
+      const copyId = await store.copyRun({ ...stored, run: { ...stored.run, openedAtMs: Date.now() } });
+      await evictUnchangedRuns(store);
+      this.kept = { store, plan, runId: copyId, problem: null };
+      this.storage = 'indexeddb';
+      this.reason = null;
+      if (!this.closing.signal.aborted) this.moveDisks();
+      this.scheduleDiskCleanup();
+    } catch (error) {
+      await store.close();
+      if (!(error instanceof StorageError)) throw error;
+      this.stayInMemory(error.problem);
+    }
+  }
+
+  private stayInMemory({ kind }: StorageFailure): void {
+    if (kind === 'otherTab') return;
+    this.kept = { ...this.kept, store: null, runId: null, problem: kind };
+    this.reason = reasonOf(kind);
+  }
+
+  private get isWaiting(): boolean {
+    return this.kept.problem === 'otherTab';
   }
 
   storageOf(host: string): MachineStorage {
@@ -67,7 +113,7 @@ export class RunPersistence {
     if (isNew) {
       const { forkUs, name, scriptFromUs, parent, sharedCount } = line;
       await this.write(
-        async (store, run) =>
+        async (store, { run }) =>
           void (await store.fork({ run, branch: parent ?? 0 }, sharedCount, { forkUs, name, scriptFromUs })),
       );
     }
@@ -76,11 +122,16 @@ export class RunPersistence {
 
   /** Records the open branch, so that a reload resumes it, and schedules the deletion of all other disks. */
   async arrived(): Promise<void> {
-    const { disks, branch, runId } = this;
-    await this.write((store, run) => store.openBranch(run, { branch, disks }));
+    const { disks } = this;
+    await this.write((store, { run, branch }) => store.openBranch(run, { branch, disks }));
+    this.scheduleDiskCleanup();
+  }
+
+  private scheduleDiskCleanup(): void {
+    const { disks, runId } = this;
     if (runId === null || this.storage === 'memory') return;
     setTimeout(() => {
-      if (this.disks === disks) void destroyOtherDisks(runId, disks);
+      if (this.disks === disks && !this.closing.signal.aborted) void destroyOtherDisks(runId, disks);
     }, DISK_CLEANUP_DELAY_MS);
   }
 
@@ -89,22 +140,19 @@ export class RunPersistence {
     atUs: InstantUs,
     { isPaused, viewedUs }: { readonly isPaused: boolean; readonly viewedUs: InstantUs | null },
   ): Promise<void> {
-    return this.write((store, run) =>
-      store.putSyncPoint(
-        { run, branch: this.branch },
-        { atUs, flushSequences: {}, isPaused, ...(viewedUs === null ? {} : { viewedUs }) },
-      ),
+    return this.write((store, at) =>
+      store.putSyncPoint(at, { atUs, flushSequences: {}, isPaused, ...(viewedUs === null ? {} : { viewedUs }) }),
     );
   }
 
   /** Returns null if the runs are not stored, as in a second tab. */
   async recentRuns(action: RecentRunsAction): Promise<readonly RecentRun[] | null> {
     const { store, problem } = this.kept;
-    if (store !== null) return this.serveFrom(store, action);
     if (problem !== null) return null;
+    if (store !== null) return this.serveFrom(store, action);
     // A draft, an exercise or a case is in memory by choice, so it opens the store for one request at a time.
     this.borrowing = this.borrowing.then(async () => {
-      const opened = await openRuns({ locks: navigator.locks });
+      const opened = await openRuns({ locks: navigator.locks, signal: this.closing.signal });
       if (!opened.ok) return null;
       try {
         return await this.serveFrom(opened.store, action);
@@ -127,31 +175,34 @@ export class RunPersistence {
 
   /** Finishes the pending writes and releases the store for the next run. Later writes are ignored. */
   async close(): Promise<void> {
-    this.isClosed = true;
-    await this.borrowing;
+    this.closing.abort();
+    await Promise.all([this.borrowing, this.takingOver]);
     await this.kept.store?.close();
   }
 
   get runId(): RunId | null {
-    return this.kept.runId;
+    return this.isWaiting ? null : this.kept.runId;
   }
 
   rename(branch: number, name: string): Promise<void> {
-    return this.write((store, run) => store.renameBranch({ run, branch }, name));
+    return this.write((store, { run }) => store.renameBranch({ run, branch }, name));
   }
 
   async forget(branches: readonly number[]): Promise<void> {
     // Delete children before their parents.
     for (const branch of branches.slice().reverse())
-      await this.write((store, run) => store.deleteBranch({ run, branch }));
+      await this.write((store, { run }) => store.deleteBranch({ run, branch }));
   }
 
   /** Performs a write, and falls back to memory on a storage error. */
-  private async write(work: (store: RunsStore, run: BranchOfRun['run']) => Promise<void>): Promise<void> {
+  private async write(work: (store: RunsStore, open: BranchOfRun) => Promise<void>): Promise<void> {
+    const { branch } = this;
+    if (this.closing.signal.aborted) return;
+    if (this.copying !== null) await this.copying;
     const { store, runId } = this.kept;
-    if (store === null || runId === null || this.storage === 'memory' || this.isClosed) return;
+    if (store === null || runId === null || (this.storage === 'memory' && !this.isWaiting)) return;
     try {
-      await work(store, runId);
+      await work(store, { run: runId, branch });
     } catch (error) {
       if (!(error instanceof StorageError)) throw error;
       this.toMemory(error.problem.kind);

@@ -30,6 +30,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
   let viewedUs: InstantUs | null = null;
   let pausesAtCaptions = true;
   const history = historyPort();
+  const closing = new AbortController();
   const postStatus = (): void => {
     if (live !== null) port.post({ type: 'status', status: statusOf({ run: live, pace }, host) });
   };
@@ -59,7 +60,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
   const refuse = ({ request }: CommandMessage): void =>
     port.post({ type: 'commandDone', request, outcome: { ok: false, reason: 'The cluster did not start.' } });
   const notOpened = (error: unknown): void => {
-    if (!failureReported)
+    if (!failureReported && !closing.signal.aborted)
       port.post({
         type: 'failed',
         failure: { kind: 'assertion', where: 'start', message: errorMessage(error), atUs: 0, replayLink: null },
@@ -70,7 +71,8 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
   const open = async (message: Extract<ToRunWorker, { type: 'open' }>): Promise<void> => {
     const opened = await openRun(message, history.over(message.historyPort), {
       failed,
-      movedToMemory: postStatus,
+      disksMoved: postStatus,
+      closed: closing.signal,
     });
     const { live: run, hash, startsPaused, skipped, workersReady } = opened;
     live = run;
@@ -122,8 +124,7 @@ export function serveRun(port: Port<FromRunWorker, ToRunWorker>): void {
         return pace.setPace(message.pace);
       case 'close':
         savePosition();
-        void closeRun(live).then(() => port.post({ type: 'closed' }));
-        return;
+        return void closeRun(live, closing).then(() => port.post({ type: 'closed' }));
       case 'command':
         if (live === null) return failureReported ? refuse(message) : void early.push(message);
         void handleCommand(port, { run: live, pace }, message);
@@ -160,9 +161,10 @@ function statusOf({ run: { persistence }, pace }: RunContext, host: RunStatus['h
   };
 }
 
-async function closeRun(run: LiveRun | null): Promise<void> {
-  await run?.conductor.close();
-  await run?.persistence.close();
+/** Releases the store without waiting for the machines, because the tab's next run waits for it. */
+async function closeRun(run: LiveRun | null, closing: AbortController): Promise<void> {
+  closing.abort();
+  await Promise.all([run?.conductor.close(), run?.persistence.close()]);
 }
 
 function originOf({ request: { scenario, seed, intro } }: LiveRun): Pick<RunRequest, 'scenario' | 'seed' | 'intro'> {
@@ -225,6 +227,10 @@ async function serveOpen(
         request: message.request,
         runs: await run.persistence.recentRuns(message.action),
       });
+    case 'takeOver':
+      await run.persistence.takeOver();
+      if (run.persistence.runId !== null) port.post({ type: 'stored', runId: run.persistence.runId });
+      return port.post({ type: 'status', status: statusOf(driven, 'workers') });
     case 'branch':
       return switchBranch(port, driven, { resumePlayback: true, go: () => beginBranch(run, message.atUs, null) });
     case 'openBranch':

@@ -6,6 +6,7 @@ import { openDatabase, type WatchedDatabase } from './open-database.ts';
 import {
   FIRST_BRANCH,
   INITIAL_OPEN_BRANCH,
+  RUNS_DATABASE,
   assertConsecutiveIds,
   type BranchInfo,
   type BranchOfRun,
@@ -21,7 +22,6 @@ import {
 import { SerialQueue } from './serial-queue.ts';
 
 const SCHEMA_VERSION = 1;
-export const RUNS_DATABASE = 'highwater-runs';
 
 interface RunsSchema extends DBSchema {
   /** Keys are auto-incremented and never reused. */
@@ -73,6 +73,25 @@ class IndexedDbRuns implements RunsStore {
         .add({ run: id, branch: 0, parent: null, commandCount: 0, ...FIRST_BRANCH }, [id, 0]);
       await transaction.done;
       return { id, ...run };
+    });
+  }
+
+  copyRun({ run: { id: _id, ...record }, open, branches }: StoredRun): Promise<RunId> {
+    return this.serial.run(async () => {
+      const transaction = this.database.transaction(STORES, 'readwrite', { durability: 'strict' });
+      const addRows = async (): Promise<RunId> => {
+        const run = await transaction.objectStore('runs').add({ ...record, open });
+        for (const { commands, mark, ...row } of branches) {
+          const own = commands.slice(row.commandCount);
+          await Promise.all([
+            transaction.objectStore('branches').add({ ...row, run }, [run, row.branch]),
+            mark === null ? null : transaction.objectStore('marks').add(mark, [run, row.branch]),
+            ...own.map((one) => transaction.objectStore('commands').add(one, [run, row.branch, one.id])),
+          ]);
+        }
+        return run;
+      };
+      return (await Promise.all([addRows(), transaction.done]))[0];
     });
   }
 

@@ -41,7 +41,7 @@ export function newMemoryRunsContent(): MemoryRunsContent {
   return { runs: [], nextId: 1 };
 }
 
-/** An in-memory runs store for tests, second tabs and pages without storage. */
+/** An in-memory runs store for tests, and for a tab that waits for the stored runs. */
 export class MemoryRuns implements RunsStore {
   private readonly content: MemoryRunsContent;
   private open = true;
@@ -59,6 +59,22 @@ export class MemoryRuns implements RunsStore {
       open: INITIAL_OPEN_BRANCH,
     });
     return created;
+  }
+
+  async copyRun(stored: StoredRun): Promise<RunId> {
+    this.assertOpen();
+    const { run, open, branches } = structuredClone(stored);
+    const id = this.content.nextId++;
+    this.content.runs.push({
+      run: { ...run, id },
+      open,
+      branches: branches.map(({ forkUs, name, scriptFromUs, commands, ...branch }) => ({
+        ...branch,
+        facts: { forkUs, name, scriptFromUs },
+        commands: commands.slice(),
+      })),
+    });
+    return id;
   }
 
   async updateRun(id: RunId, change: RunChange): Promise<void> {

@@ -1,7 +1,14 @@
-import { openIndexedDbRuns, RUNS_DATABASE } from './indexed-db-runs.ts';
+import { openIndexedDbRuns } from './indexed-db-runs.ts';
 import { destroyDatabase } from './indexed-db-disk.ts';
-import type { OpenResult } from './contract.ts';
-import { type RunId, type RunsStore, machineDatabaseName, MACHINE_DATABASE_PREFIX } from './runs-contract.ts';
+import type { OpenResult, StorageFailure } from './contract.ts';
+import {
+  type RunId,
+  type RunsStore,
+  machineDatabaseName,
+  MACHINE_DATABASE_PREFIX,
+  RUNS_DATABASE,
+} from './runs-contract.ts';
+import { toStorageFailure } from './storage-failure.ts';
 
 /** The part of the Web Locks API that is used. */
 export interface Locks {
@@ -12,11 +19,18 @@ export interface OpenRunsOptions {
   /** `navigator.locks`, which is undefined outside a secure context. */
   readonly locks: Locks | undefined;
   /** How long to wait for the previous page to release the lock, in wall time. */
-  readonly graceMs?: number;
+  readonly graceMs?: number | undefined;
+  /** Ends the wait for the lock early. */
+  readonly signal?: AbortSignal;
   readonly database?: string;
 }
 
 const DEFAULT_GRACE_MS = 500;
+const OTHER_TAB: StorageFailure = { kind: 'otherTab', message: 'Another Highwater tab is using the stored runs.' };
+const NO_LOCKS: StorageFailure = {
+  kind: 'refused',
+  message: 'This page is not in a secure context, so it cannot lock its storage against other tabs.',
+};
 
 /**
  * Opens the runs store exclusively, holding a Web Lock until the store or page closes. Fails with `otherTab` if another
@@ -24,38 +38,34 @@ const DEFAULT_GRACE_MS = 500;
  */
 export async function openRuns(options: OpenRunsOptions): Promise<OpenResult<RunsStore>> {
   const database = options.database ?? RUNS_DATABASE;
-  if (options.locks === undefined)
-    return storageDenied('This page is not in a secure context, so it cannot lock its storage against other tabs.');
-  const release = await takeLock(options.locks, database, options.graceMs ?? DEFAULT_GRACE_MS);
-  if (release === null)
-    return {
-      ok: false,
-      problem: { kind: 'otherTab', message: 'Another Highwater tab is using the stored runs.' },
-    };
+  if (options.locks === undefined) return { ok: false, problem: NO_LOCKS };
+  const lock = await takeLock(options.locks, database, options);
+  if (typeof lock !== 'function') return { ok: false, problem: lock };
   const opened = await openIndexedDbRuns(database);
   if (!opened.ok) {
-    release();
+    lock();
     return opened;
   }
-  return { ok: true, store: releasingOnClose(opened.store, release) };
+  return { ok: true, store: releasingOnClose(opened.store, lock) };
 }
 
-function storageDenied(message: string): OpenResult<RunsStore> {
-  return { ok: false, problem: { kind: 'refused', message } };
-}
-
-/** Acquires the lock and returns its release function, or null if it is not available within `graceMs`. */
-function takeLock(locks: Locks, name: string, graceMs: number): Promise<(() => void) | null> {
+/** Acquires the lock and returns its release function, or why it is not available. */
+function takeLock(
+  locks: Locks,
+  name: string,
+  { graceMs = DEFAULT_GRACE_MS, signal }: OpenRunsOptions,
+): Promise<(() => void) | StorageFailure> {
   return new Promise((resolve) => {
     const controller = new AbortController();
     const timer = setTimeout(() => controller.abort(), graceMs);
+    signal?.addEventListener('abort', () => controller.abort());
     const held = (): Promise<void> => {
       clearTimeout(timer);
       return new Promise((release) => resolve(release));
     };
-    locks.request(name, { signal: controller.signal }, held).catch(() => {
+    locks.request(name, { signal: controller.signal }, held).catch((error: unknown) => {
       clearTimeout(timer);
-      resolve(null);
+      resolve(controller.signal.aborted ? OTHER_TAB : toStorageFailure(error));
     });
   });
 }
@@ -63,6 +73,7 @@ function takeLock(locks: Locks, name: string, graceMs: number): Promise<(() => v
 function releasingOnClose(store: RunsStore, release: () => void): RunsStore {
   return {
     createRun: (run) => store.createRun(run),
+    copyRun: (stored) => store.copyRun(stored),
     updateRun: (id, change) => store.updateRun(id, change),
     listRuns: () => store.listRuns(),
     loadRun: (id) => store.loadRun(id),

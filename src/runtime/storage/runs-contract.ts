@@ -78,6 +78,8 @@ export interface OpenBranch {
  */
 export interface RunsStore {
   createRun(run: Omit<RunRecord, 'id'>): Promise<RunRecord>;
+  /** Stores a run of another store under a new id, with all its branches, in one transaction. */
+  copyRun(stored: StoredRun): Promise<RunId>;
   updateRun(id: RunId, change: RunChange): Promise<void>;
   /** Lists the runs, newest first. */
   listRuns(): Promise<readonly RunRecord[]>;
@@ -141,4 +143,6 @@ export function machineDatabaseName(run: RunId, host: string, disks = 0): string
   return `${MACHINE_DATABASE_PREFIX}${run}-${disks === 0 ? '' : `${disks}/`}${host}`;
 }
 
+/** The name of the runs database, and of the Web Lock that gives it to one tab. */
+export const RUNS_DATABASE = 'highwater-runs';
 export const MACHINE_DATABASE_PREFIX = 'highwater-run-';

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { required } from '../../engine/kernel/assert.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { IssuedCommand } from '../../engine/world/world-state.ts';
@@ -53,6 +54,24 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
   const freshName = (): string => `${kind}-${++number}`;
 
   describe(`${kind} as a runs store`, () => {
+    test('copies a run under a new id, with the numbers that its branches have after a deletion', async () => {
+      const [from, to] = [await harness.open(freshName()), await harness.open(freshName())];
+      const { id: run } = await from.createRun(RUN);
+      await from.appendCommands({ run, branch: 0 }, [issuedCommand(0), issuedCommand(1)]);
+      const deleted = await from.fork({ run, branch: 0 }, 0, FIRST_BRANCH);
+      const kept = await from.fork({ run, branch: 0 }, 1, { forkUs: 5, name: 'Kept', scriptFromUs: 7 });
+      await from.deleteBranch(deleted);
+      await from.appendCommands(kept, [issuedCommand(1, 6)]);
+      await from.putSyncPoint(kept, { atUs: 8, flushSequences: {}, isPaused: true });
+      await from.openBranch(run, { branch: kept.branch, disks: 2 });
+      const stored = required(await from.loadRun(run), 'the run');
+      const other = await to.createRun(RUN);
+      const id = await to.copyRun(stored);
+      expect(id).not.toBe(other.id);
+      expect(await to.loadRun(id)).toEqual({ ...stored, run: { ...stored.run, id } });
+      await Promise.all([from.close(), to.close()]);
+    });
+
     test('restores a run, its commands and its latest sync point after reopening', async () => {
       const name = freshName();
       const store = await harness.open(name);

@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { openIndexedDbDisk } from './indexed-db-disk.ts';
 import { openIndexedDbRuns } from './indexed-db-runs.ts';
 import { MemoryRuns, newMemoryRunsContent, type MemoryRunsContent } from './memory-runs.ts';
-import { destroyOtherDisks, openRuns, type Locks } from './open-runs.ts';
+import { destroyOtherDisks, openRuns } from './open-runs.ts';
+import { sharedLocks } from './shared-locks.test-support.ts';
 import { machineDatabaseName } from './runs-contract.ts';
 import { describeRunsContract, EXAMPLE_SCENARIO } from './runs-suite.test-support.ts';
 
@@ -24,23 +25,6 @@ describeRunsContract('IndexedDbRuns', {
     return opened.store;
   },
 });
-
-/** Fakes the Web Locks that the tabs of one origin share. */
-function sharedLocks(): Locks {
-  const tails = new Map<string, Promise<void>>();
-  return {
-    async request(name, options, held) {
-      const before = tails.get(name) ?? Promise.resolve();
-      const aborted = new Promise<never>((_, reject) =>
-        options.signal.addEventListener('abort', () => reject(new DOMException('aborted', 'AbortError'))),
-      );
-      await Promise.race([before, aborted]);
-      const mine = held();
-      tails.set(name, mine);
-      await mine;
-    },
-  };
-}
 
 describe('one tab at a time', () => {
   test('reports the conflict to a second tab', async () => {
@@ -65,6 +49,11 @@ describe('one tab at a time', () => {
     if (!second.ok) throw new Error(second.problem.message);
     expect((await second.store.listRuns()).map((one) => one.id)).toEqual([run.id]);
     await second.store.close();
+  });
+
+  test('blames the browser, and not another tab, if it rejects the request for the lock', async () => {
+    const locks = { request: () => Promise.reject(new DOMException('denied', 'SecurityError')) };
+    expect(await openRuns({ locks })).toMatchObject({ ok: false, problem: { kind: 'refused' } });
   });
 
   test('reports that storage is denied without Web Locks', async () => {

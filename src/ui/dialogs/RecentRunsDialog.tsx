@@ -23,7 +23,9 @@ export function RecentRuns() {
   const { session } = usePage().playground;
   const strings = useStrings().runs;
   const [runs, setRuns] = useState<readonly RecentRun[] | null | 'loading'>('loading');
-  useEffect(() => void session.recentRuns({ type: 'list' }).then(setRuns), [session]);
+  // The list becomes available when this tab takes over from another.
+  const storage = usePlayground((state) => state.status?.storage);
+  useEffect(() => void session.recentRuns({ type: 'list' }).then(setRuns), [session, storage]);
   const act = (action: RecentRunsAction): void => void session.recentRuns(action).then(setRuns);
   if (runs === 'loading' || runs === null)
     return <p className="note">{runs === null ? strings.unavailable : strings.loading}</p>;

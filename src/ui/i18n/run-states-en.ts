@@ -11,6 +11,7 @@ export const runStatesEn = {
     full: 'the browser’s storage is full',
     failed: 'storage failed',
   },
+  nowStored: 'This run is now saved. Your other runs are under More ▸ Recent runs.',
   memoryLost: (since: string) =>
     `Storage failed at ${since}, so later events were not saved. The run continues from the last saved state.`,
   memoryBudget: (size: string) =>

@@ -13,6 +13,7 @@ export const runStatesKo: Dictionary['states'] = {
     full: '브라우저의 저장 공간이 다 찼습니다',
     failed: '저장에 실패했습니다',
   },
+  nowStored: '이제 이 실행이 저장됩니다. 다른 실행은 더 보기 ▸ 최근 실행에 있습니다.',
   memoryLost: (since) =>
     `${since}에 저장이 실패해 이후의 이벤트는 저장되지 않았습니다. 마지막으로 저장된 상태에서 계속합니다.`,
   memoryBudget: (size) =>
