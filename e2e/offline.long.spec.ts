@@ -1,5 +1,5 @@
-import { expect } from '@playwright/test';
-import { waitUntilRunning } from './page-actions.ts';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { button, pause, runPaletteAction, waitUntilRunning } from './page-actions.ts';
 import { healthy } from './scenes.ts';
 import { test } from './serve-page-fixture.ts';
 
@@ -61,7 +61,7 @@ test('opens offline after one visit, from any folder, without requests to other 
   expect(elsewhere).toEqual([]);
 });
 
-test('announces a new version while a run is open and keeps the run on the old one', async ({
+test('announces a new version, keeps the open run on the old one, and offers it for an unreadable link', async ({
   page,
   context,
   servePage,
@@ -78,7 +78,10 @@ test('announces a new version while a run is open and keeps the run on the old o
   ).toEqual([]);
   const version = (): Promise<string> => page.evaluate(async () => (await caches.keys()).join());
   const first = await version();
-  server.change('/sw.js', (code) => code.replace(/"[0-9a-f]{16}"/, '"0123456789abcdef"'));
+  const oldAsset = assets.find((path) => /ScriptPanel-.*js$/.test(path))?.slice(1) ?? '';
+  server.change('/sw.js', (code) => code.replace(/"[0-9a-f]{16}"/, '"0123456789abcdef"').replace(`"${oldAsset}",`, ''));
+  server.change('/index.html', (html) => html.replace('<head>', '<head><meta name="edition">'));
+  server.change(`/${oldAsset}`, () => 'gone');
   // A busy tab delays the update check, so open an idle one to trigger it.
   await (await context.newPage()).goto(`${server.address}?handout`);
   await expect(page.getByText(/A new version of Highwater is available/)).toBeVisible();
@@ -88,6 +91,57 @@ test('announces a new version while a run is open and keeps the run on the old o
   expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.waiting?.state)).toBe(
     'installed',
   );
+  await pause(page);
+  const offer = (scope: Page | Locator): Locator => button(scope, 'Update and reload');
+  await test.step('a dropped file of an unknown kind', async () => {
+    const dataTransfer = await page.evaluateHandle(() => {
+      const dropped = new DataTransfer();
+      dropped.items.add(new File(['of a later version'], 'term.future'));
+      return dropped;
+    });
+    await page.dispatchEvent('body', 'drop', { dataTransfer });
+    await expect(offer(page.locator('.banner', { hasText: 'term.future' }))).toBeVisible();
+  });
+  const learner = await context.newPage();
+  const address = `${server.address}?level=detailed#/1/from-the-future`;
+  await test.step('the offer reloads the link with the new version', async () => {
+    await learner.goto(address);
+    await waitUntilRunning(learner);
+    // Requests in flight would make Chromium put off `skipWaiting`.
+    const loading = page.evaluate(async () => {
+      while (!('isDone' in window)) await fetch('icon.svg');
+    });
+    await Promise.all([learner.waitForEvent('load'), offer(learner.getByRole('alert')).click()]);
+    await expect(learner.getByRole('alert')).toContainText('This link cannot be opened');
+    await page.evaluate(() => void Object.assign(window, { isDone: true }));
+    await loading;
+    expect(learner.url()).toBe(address);
+    await expect(learner.locator('meta[name=edition]')).toHaveCount(1);
+    await waitUntilRunning(learner);
+    await expect(offer(learner)).toHaveCount(0);
+    await learner.close();
+  });
+  await test.step('the old tab still gets an asset that the host and the new version no longer have', async () => {
+    expect(await page.evaluate(async (file) => (await fetch(file, { cache: 'no-store' })).text(), oldAsset)).not.toBe(
+      'gone',
+    );
+  });
+  await test.step('the old tab offers the update too, and keeps the pasted link', async () => {
+    await runPaletteAction(page, 'Open a file or link');
+    await page.getByRole('dialog').getByRole('textbox').fill(address);
+    await expect(offer(page.getByRole('dialog'))).toBeVisible();
+    await Promise.all([page.waitForEvent('load'), offer(page.getByRole('dialog')).click()]);
+    await expect(page.getByRole('dialog').getByRole('textbox')).toHaveValue(address);
+    await expect(page.locator('meta[name=edition]')).toHaveCount(1);
+  });
+  await test.step('an error looks for an update, which nothing has found yet', async () => {
+    await waitUntilRunning(page);
+    await page.getByRole('dialog').getByRole('textbox').fill('');
+    await expect(page.getByRole('dialog').getByRole('alert')).toHaveCount(0);
+    server.change('/sw.js', (code) => code.replace(/"[0-9a-f]{16}"/, '"fedcba9876543210"'));
+    await page.getByRole('dialog').getByRole('textbox').fill(address);
+    await expect(offer(page.getByRole('dialog'))).toBeVisible();
+  });
 });
 
 test('has no installability errors in Chromium', async ({ page, context }) => {

@@ -1,4 +1,4 @@
-/** The service worker serves requests from this version's cache. The build injects these two constants into `sw.js`. */
+/** The service worker serves requests from one version's cache. The build injects these two constants into `sw.js`. */
 declare const PRECACHED_FILES: readonly string[];
 declare const PRECACHED_VERSION: string;
 
@@ -7,12 +7,13 @@ const worker = self as unknown as ServiceWorkerGlobalScope;
 const CACHE_PREFIX = `highwater ${worker.registration.scope} `;
 const CACHE_NAME = CACHE_PREFIX + PRECACHED_VERSION;
 const ASSETS = `${worker.registration.scope}assets/`;
+/** This entry names the cache of a waiting version that the user chose. The active service worker then serves that. */
+const CHOICE_CACHE = `${CACHE_PREFIX}choice`;
+const CHOICE_FILE = 'chosen-version';
 
 worker.addEventListener('install', (event) => event.waitUntil(cacheFiles()));
-worker.addEventListener('activate', (event) => event.waitUntil(takeOver()));
-worker.addEventListener('message', (event) => {
-  if (event.data === 'activate') event.waitUntil(worker.skipWaiting());
-});
+worker.addEventListener('activate', (event) => event.waitUntil(deleteOldCaches()));
+worker.addEventListener('message', (event) => event.waitUntil(reply(event)));
 worker.addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method === 'GET' && new URL(request.url).origin === worker.location.origin)
@@ -27,12 +28,24 @@ async function cacheFiles(): Promise<void> {
   );
 }
 
-/** Deletes the older caches, unless the user activated this version while tabs of an older one are open. */
-async function takeOver(): Promise<void> {
-  if ((await worker.clients.matchAll()).length === 0)
-    for (const name of await caches.keys())
-      if (name.startsWith(CACHE_PREFIX) && name !== CACHE_NAME) await caches.delete(name);
+/** Deletes older caches and the user's choice. It runs once no tab of an older version is open. */
+async function deleteOldCaches(): Promise<void> {
+  for (const name of await caches.keys())
+    if (name.startsWith(CACHE_PREFIX) && name !== CACHE_NAME) await caches.delete(name);
   await worker.clients.claim();
+}
+
+/**
+ * Replies whether this version is the one that is served, after making it so for `choose`. This avoids `skipWaiting`,
+ * which Chromium can put off for minutes while any tab loads files.
+ */
+async function reply({ data, ports }: ExtendableMessageEvent): Promise<void> {
+  if (data === 'choose') await (await caches.open(CHOICE_CACHE)).put(CHOICE_FILE, new Response(CACHE_NAME));
+  ports[0]?.postMessage((await chosenCacheName()) === CACHE_NAME);
+}
+
+async function chosenCacheName(): Promise<string | undefined> {
+  return (await caches.match(CHOICE_FILE, { cacheName: CHOICE_CACHE }))?.text();
 }
 
 /**
@@ -40,7 +53,8 @@ async function takeOver(): Promise<void> {
  * match: the browser sends that header for module scripts, but not when the cache is filled.
  */
 async function respond(request: Request): Promise<Response> {
-  const cache = await caches.open(CACHE_NAME);
+  const chosen = worker.registration.waiting === null ? undefined : await chosenCacheName();
+  const cache = await caches.open(chosen ?? CACHE_NAME);
   const file = request.url.replace(/[?#].*/, '').replace(/\/$/, '/index.html');
   // Some hosts redirect a page to its name without `.html`, which is then what the user bookmarks.
   const cached =

@@ -18,22 +18,20 @@ export function checkForUpdate(): void {
       .catch(keepThisVersion);
 }
 
-/** Activates the newer version, unless another tab has done so, and reloads the page at its address. */
+/** Makes the newer version the one that is served, and reloads the page at its address. */
 export async function reloadWithUpdate(): Promise<void> {
   const { waiting } = await watchRegistration();
-  if (waiting !== null)
-    await new Promise((resolve) => {
-      waiting.addEventListener('statechange', resolve);
-      waiting.postMessage('activate');
-    });
+  if (waiting !== null) await ask(waiting, 'choose');
   location.reload();
 }
 
 async function watchRegistration(): Promise<ServiceWorkerRegistration> {
   const registration = await navigator.serviceWorker.register(SERVICE_WORKER);
-  watchWorker(registration.waiting);
-  watchWorker(registration.installing);
+  const { installing, waiting } = registration;
+  watchWorker(installing);
   registration.onupdatefound = () => watchWorker(registration.installing);
+  // A page that was loaded after the user chose the waiting version is already that version.
+  if (waiting !== null && !(await ask(waiting, 'isChosen'))) watchWorker(waiting);
   return registration;
 }
 
@@ -43,6 +41,15 @@ function watchWorker(next: ServiceWorker | null): void {
   const check = (): void => (next.state === 'installed' ? isUpdateReady.setState(true) : undefined);
   check();
   next.onstatechange = check;
+}
+
+/** Sends a message to a waiting service worker, and returns whether its version is the one that is served. */
+function ask(waiting: ServiceWorker, message: 'choose' | 'isChosen'): Promise<boolean> {
+  return new Promise((resolve) => {
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = ({ data }) => resolve(data === true);
+    waiting.postMessage(message, [port2]);
+  });
 }
 
 function hasServiceWorkers(): boolean {

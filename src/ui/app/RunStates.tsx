@@ -1,4 +1,6 @@
 import { useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { isUpdateReady } from '../../offline/updates.ts';
 import type { LinkError, SessionFailure } from '../../runtime/api/session.ts';
 import { isAwaitingFirstView } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
@@ -11,6 +13,7 @@ import { DisconnectedBanner } from './ServedStatus.tsx';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { copyText } from '../interactions/copy-text.ts';
 import { useGuard } from '../components/use-guard.ts';
+import { unreadableFile } from '../components/unreadable-file.ts';
 import { UpdateOffer } from '../components/UpdateOffer.tsx';
 
 export function Loading() {
@@ -146,6 +149,7 @@ export function MemoryBanner() {
     <>
       <DisconnectedBanner />
       <MemoryBudgetBanner />
+      <UnreadableFileBanner />
       {lost === null ? null : <Banner>{strings.states.memoryLost(lost)}</Banner>}
       {reason === null ? null : (
         <Banner key={reason}>
@@ -188,6 +192,19 @@ function MemoryBudgetBanner() {
       <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'save' })}>
         {sharing.saveInstead}
       </button>
+    </Banner>
+  );
+}
+
+/** Offers the update after a file was rejected, because the notice about the file is brief and has no buttons. */
+function UnreadableFileBanner() {
+  const file = useStore(unreadableFile);
+  const isReady = useStore(isUpdateReady);
+  if (file === null || !isReady) return null;
+  return (
+    <Banner key={file.id}>
+      <b className="mono">{file.name}</b>
+      <UpdateOffer />
     </Banner>
   );
 }

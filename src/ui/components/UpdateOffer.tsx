@@ -1,23 +1,29 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { checkForUpdate, isUpdateReady, reloadWithUpdate } from '../../offline/updates.ts';
-import { usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { saveTextForUpdate } from './text-across-update.ts';
 
 /** Looks for a newer version and offers it once it is installed. It belongs beside an unreadable link or file. */
 export function UpdateOffer() {
+  const { store } = usePage().playground;
   const { states } = useStrings();
   const isReady = useStore(isUpdateReady);
   const isRunUnsaved = usePlayground(({ status }) => status?.storage === 'memory' && status.storageReason !== null);
   useEffect(checkForUpdate, []);
   if (!isReady) return null;
+  const update = (): void => {
+    saveTextForUpdate(store.getState().uiState);
+    reloadWithUpdate().catch(reportError);
+  };
   return (
-    <div className="update-offer" role="status">
-      <p>
+    <span className="update-offer" role="status">
+      <span>
         {states.updateMayRead} {isRunUnsaved ? states.updateDiscardsRun : null}
-      </p>
-      <button type="button" className="btn pri" onClick={() => void reloadWithUpdate().catch(reportError)}>
+      </span>
+      <button type="button" className="btn pri" onClick={update}>
         {states.updateAndReload}
       </button>
-    </div>
+    </span>
   );
 }

@@ -79,8 +79,8 @@ export function OpenDialog() {
           {strings.openResolving}
         </p>
       ) : null}
-      {given === null ? null : given.ok ? <ImportPreview given={given} /> : <ImportError given={given} />}
       {given?.ok === false ? <UpdateOffer /> : null}
+      {given === null ? null : given.ok ? <ImportPreview given={given} /> : <ImportError given={given} />}
     </Modal>
   );
 }

@@ -7,6 +7,7 @@ import { teachingDialogFor } from '../../../app/files/teaching-files.ts';
 import { showNotice } from '../../components/notices.ts';
 import type { Dictionary } from '../../i18n/en.ts';
 import { fileKindOf } from '../../../projection/files/decode-file.ts';
+import { reportUnreadableFile } from '../../components/unreadable-file.ts';
 import { addImportFiles } from '../../components/add-import-files.ts';
 
 /** Opens dropped files. Several text files, and any that are dropped on the import dialog, describe one cluster. */
@@ -36,6 +37,7 @@ export async function openDroppedFile(given: InputFile, playground: Playground, 
   if (text !== null && hasDialog(given.name, text)) return addImportFiles([given], playground, strings);
   if (!read.ok) {
     showNotice({ kind: 'refused', text: strings.files.refusals[read.reason](read.name, byteSize(read.sizeBytes)) });
+    reportUnreadableFile(read.name);
     return;
   }
   showFiles(store, store.getState().uiState.files?.host ?? '', read.file);
