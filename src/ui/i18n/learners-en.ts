@@ -15,9 +15,10 @@ export const learnersEn = {
   openMine: 'Open my work',
   name: 'Your name',
   number: 'Student number',
-  addNameHint: 'All unnamed work in this browser gets your name. If some of it is not yours, use “Not you?” instead.',
+  addNameHint:
+    'All unnamed work in this browser gets your name. If some of it is not yours, cancel and press “Not you?”.',
   correctNameHint: (learner: string) =>
-    `All work of ${learner} gets this name and number. If you are someone else, use “Not you?” instead.`,
+    `All work of ${learner} gets this name and number. If you are someone else, cancel and press “Not you?”.`,
   saveName: 'Save',
   opensExisting: (learner: string) => `This opens the work of ${learner}.`,
   joinsExisting: (learner: string) => `This work will be joined with that of ${learner}, which cannot be undone.`,

@@ -16,9 +16,9 @@ export const learnersKo: typeof learnersEn = {
   name: '이름',
   number: '학번',
   addNameHint:
-    '이 브라우저의 이름 없는 기록에 모두 내 이름이 붙습니다. 다른 사람의 기록이 섞여 있다면 ‘본인이 아닌가요?’를 누르세요.',
+    '이 브라우저의 이름 없는 기록에 모두 내 이름이 붙습니다. 다른 사람의 기록이 섞여 있다면 취소하고 ‘본인이 아닌가요?’를 누르세요.',
   correctNameHint: (learner) =>
-    `${learner}의 모든 기록에 이 이름과 학번이 붙습니다. 다른 사람이라면 ‘본인이 아닌가요?’를 누르세요.`,
+    `${learner}의 모든 기록에 이 이름과 학번이 붙습니다. 다른 사람이라면 취소하고 ‘본인이 아닌가요?’를 누르세요.`,
   saveName: '저장',
   opensExisting: (learner) => `${learner}의 기록이 열립니다.`,
   joinsExisting: (learner) => `이 기록은 ${learner}의 기록과 합쳐지며, 되돌릴 수 없습니다.`,

@@ -92,7 +92,7 @@ export const lessonsEn = {
   caseNotRestored: 'Your saved attempt cannot be read, so the case opens from its start.',
   caseFromOtherEngine:
     'Another version of Highwater saved this attempt. Your actions are kept, but their results may differ.',
-  workNotSaved: 'This browser cannot save your latest work, so closing or reloading the page will lose it.',
+  workNotSaved: 'This browser cannot save your latest work. A reload will lose it.',
   exportWork: 'Export my progress',
   solvedCauses: (count: number, all: number) => `${count} of ${all} causes solved`,
   toCourse: 'All lessons',

@@ -92,7 +92,7 @@ export const lessonsKo: typeof lessonsEn = {
   codeNotRestored: '저장된 코드가 이 연습 문제와 맞지 않아 처음 코드로 엽니다.',
   caseNotRestored: '저장된 풀이를 읽을 수 없어 사례를 처음부터 엽니다.',
   caseFromOtherEngine: '다른 버전의 Highwater가 저장한 풀이입니다. 조치는 그대로지만 결과는 다를 수 있습니다.',
-  workNotSaved: '이 브라우저에 최근 학습 기록을 저장할 수 없습니다. 페이지를 닫거나 새로 고치면 사라집니다.',
+  workNotSaved: '최근 기록을 이 브라우저에 저장하지 못했습니다. 새로 고치면 사라집니다.',
   exportWork: '내 진도 내보내기',
   solvedCauses: (count, all) => `원인 ${all}개 중 ${count}개 해결`,
   toCourse: '전체 레슨',

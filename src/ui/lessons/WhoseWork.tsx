@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import { setUiState, type DialogName } from '../../app/store/playground-store.ts';
-import { isSameLearner, isUnnamed, type Identity } from '../../lessons/work/identity.ts';
+import { isUnnamed, type Identity } from '../../lessons/work/identity.ts';
 import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { useLearners } from './page-work.ts';
 import '../theme/learners.css';
@@ -43,7 +43,9 @@ export function WhoseWork({ offersNaming = false }: { readonly offersNaming?: bo
 
 /** Returns whether this browser has the work of somebody besides the open learner. */
 export function useHasOtherLearners(): boolean {
-  return useLearners(({ all, open }) => all.some(({ identity }) => !isSameLearner(identity, open.identity)));
+  return useLearners(({ all, open }) =>
+    all.some(({ recordIds }) => recordIds.some((id) => !open.recordIds.includes(id))),
+  );
 }
 
 /** Returns a function that names a learner, as in "Learner One (0012345)". */

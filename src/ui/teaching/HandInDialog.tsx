@@ -16,7 +16,7 @@ import { LinkOrFile } from '../lessons/LinkOrFile.tsx';
 import { pageWork, useLearners } from '../lessons/page-work.ts';
 import { useLessons, useOpenCase, useOpenExercise } from '../lessons/use-lesson.ts';
 import { useLearnerLabel, WhoseWork } from '../lessons/WhoseWork.tsx';
-import { IdentityFields, trimmed, useOtherLearner } from './IdentityFields.tsx';
+import { completed, IdentityFields, useOtherLearner } from './IdentityFields.tsx';
 import '../theme/teaching.css';
 
 /** Makes the one link that a learner sends to the teacher, for a course or for the open lesson alone. */
@@ -64,10 +64,10 @@ function HandInForm({ assignment }: { readonly assignment: Assignment }) {
   const { open, includesUnnamed } = useLearners((learners) => learners);
   const [typed, setTyped] = useState(UNNAMED);
   const asksForName = isUnnamed(open.identity);
-  const identity = asksForName ? trimmed(typed) : open.identity;
+  const joined = useOtherLearner(asksForName ? typed : UNNAMED);
+  const identity = asksForName ? completed(typed, joined) : open.identity;
   // Taking the link names the unnamed work, which joins it with any other work under that name.
   const claimsUnnamed = includesUnnamed || (asksForName && !isUnnamed(identity));
-  const joined = useOtherLearner(identity);
   const work = mergeEntries([...open.work, ...(joined?.work ?? [])]);
   const handIn = handInOf(work, identity, assignment);
   const link = encodeHandIn(handIn);
@@ -102,7 +102,7 @@ function HandInForm({ assignment }: { readonly assignment: Assignment }) {
       ) : (
         <p role="alert">{handIn.results.length === 0 ? teaching.nothingToHandIn : teaching.runTooLong}</p>
       )}
-      {handIn.results.length === 0 ? null : (
+      {handIn.results.length === 0 || joined !== undefined ? null : (
         <button type="button" className="btn ghost" onClick={deleteWork}>
           {teaching.deleteResults}
         </button>

@@ -28,8 +28,9 @@ export function IdentityFields({ labels, typed, onChange }: IdentityFieldsProps)
   );
 }
 
-export function trimmed({ name, studentNumber }: Identity): Identity {
-  return { name: name.trim(), studentNumber: studentNumber.trim() };
+/** Returns the typed identity. A student number alone keeps the name of the learner who already has it. */
+export function completed({ name, studentNumber }: Identity, existing: Learner | undefined): Identity {
+  return { name: name.trim() || (existing?.identity.name ?? ''), studentNumber: studentNumber.trim() };
 }
 
 /** Returns the named learner with this identity, unless there is none or it is the open one. */

@@ -5,7 +5,7 @@ import { Modal } from '../components/Modal.tsx';
 import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { pageWork, useLearners } from '../lessons/page-work.ts';
 import { learnersRequest, useLearnerLabel } from '../lessons/WhoseWork.tsx';
-import { IdentityFields, trimmed, useOtherLearner } from './IdentityFields.tsx';
+import { completed, IdentityFields, useOtherLearner } from './IdentityFields.tsx';
 import '../theme/teaching.css';
 
 /** Opens another learner's work, or names the open work. */
@@ -39,7 +39,7 @@ function SwitchLearner() {
       submit={strings.openMine}
       disabled={isUnnamed(typed)}
       returnsTo={learnersRequest.getState().returnsTo}
-      onSubmit={() => open(trimmed(typed))}
+      onSubmit={() => open(completed(typed, existing))}
     >
       <p className="note">{strings.switchHint}</p>
       <IdentityFields
@@ -73,7 +73,7 @@ function NameWork({ identity }: { readonly identity: Identity }) {
   const existing = useOtherLearner(typed);
   const save = (): void => {
     close();
-    pageWork().nameOpenWork(trimmed(typed));
+    pageWork().nameOpenWork(completed(typed, existing));
   };
   return (
     <Modal
