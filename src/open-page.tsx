@@ -13,7 +13,7 @@ import { isUpdateReady, registerServiceWorker } from './offline/updates.ts';
 import { preloadChunks } from './ui/app/lazy-chunks.ts';
 import { showNotice } from './ui/components/notices.ts';
 import { loadStrings, stringsOf } from './ui/i18n/dictionary.ts';
-import { hasSavedLesson } from './ui/lessons/saved-lesson.ts';
+import { hasSavedLesson, readSavedLesson, saveOpenLesson } from './ui/lessons/saved-lesson.ts';
 import { loadShownStage } from './ui/stage/frame/lazy-chunks.ts';
 import './ui/theme/tokens.css';
 import './ui/theme/page.css';
@@ -153,11 +153,15 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
   const runId = address.opensAnew === true || embedded !== null ? null : entry.runId;
   let onMounted = (): void => undefined;
   const mounted = new Promise<void>((resolve) => (onMounted = resolve));
+  const savedLesson = (runId !== null || address.link === null) && hasSavedLesson() ? readSavedLesson() : null;
   const resumeSavedLesson = async (): Promise<void> => {
-    if ((runId !== null || address.link === null) && hasSavedLesson())
-      (await import('./ui/lessons/resume-lesson.ts')).resumeLesson(playground);
+    if (savedLesson !== null) (await import('./ui/lessons/resume-lesson.ts')).resumeLesson(playground);
   };
-  const onRestoring = (): void => void resumeSavedLesson().catch(reportError);
+  const onRestoring = (): void => {
+    // The saved lesson belongs to the stored run, but it was removed when the substitute closed.
+    if (savedLesson !== null) saveOpenLesson(savedLesson, savedLesson.learnerKey ?? '');
+    resumeSavedLesson().catch(reportError);
+  };
   const session = sessionOf(query, address.link, { ...entry, runId, mounted, onRestoring });
   const playground = startPlayground(session, preferences);
   if (embedded !== null && embedded !== 'lesson' && query.get('pace') !== 'auto')

@@ -138,8 +138,9 @@ test('withdraws its request for the lock when it closes', async () => {
 test('never stores a run that is in memory by choice', async () => {
   const tab = await opened(linkWith(), () => false, true);
   await tab.workersReady();
+  const request = vi.spyOn(locks, 'request');
   expect(await takeOver(tab)).toMatchObject({ storage: 'memory', storageReason: null });
-  expect(locks.count()).toBe(0);
+  expect(request).not.toHaveBeenCalled();
 });
 
 test('releases the lock for the tab’s next run without waiting for machines that are still starting', async () => {
