@@ -1,5 +1,6 @@
 import { unreachable } from '../../engine/kernel/assert.ts';
 import { isCourse, lessonsIn, type Assignment } from '../assignment.ts';
+import type { CodeExercise } from '../format/code-exercise.ts';
 import type { AlertName, Lesson } from '../format/lesson.ts';
 import { kindOf } from '../kind.ts';
 import type { HandIn } from '../results/hand-in.ts';
@@ -38,7 +39,7 @@ function unfinishedAttempts(work: Work, lesson: Lesson, finished: readonly Lesso
     case 'guided':
       return finished.length > 0 ? [] : unfinishedTask(work, lesson);
     case 'exercise':
-      return finished.length > 0 ? [] : uncheckedCode(work, lesson);
+      return finished.length > 0 ? [] : uncheckedCode(work, lesson, kind.exercise);
     case 'case':
       return casesInProgress(work, lesson, kind.alert);
     default:
@@ -50,8 +51,8 @@ function unfinishedTask(work: Work, { id }: Lesson): readonly LessonResult[] {
   return contentsOf(work, 'unfinished').flatMap((saved) => (saved.lesson === id ? (resultIn(saved) ?? []) : []));
 }
 
-function uncheckedCode(work: Work, lesson: Lesson): readonly LessonResult[] {
-  const saved = codeEntries(work, lesson.id).at(-1);
+function uncheckedCode(work: Work, lesson: Lesson, exercise: CodeExercise): readonly LessonResult[] {
+  const saved = codeEntries(work, lesson.id, exercise).at(-1);
   if (saved === undefined) return [];
   const attempt = { seed: lesson.run.seed, hints: savedHints(work, lesson.id), code: saved.code };
   return [{ ...practiceResultOf(lesson, attempt, ''), ...saved.origin }];

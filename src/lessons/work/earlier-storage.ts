@@ -1,9 +1,7 @@
 import { integer, list, object, oneOf, parseWith, text, type Parser } from '../../scenario/format/schema.ts';
-import { lessonOf } from '../course/course.ts';
 import { sortedJson } from '../format/lesson-json.ts';
 import { ALERT_NAMES } from '../format/lesson.ts';
 import { attemptParser, HINT_COUNT } from '../on-call/attempt.ts';
-import { causeIdOf, progressIdOf } from '../on-call/seeds.ts';
 import { codeParser } from '../parse-exercise.ts';
 import { hashOf } from '../results/fingerprint.ts';
 import { decodeResultLink, MAX_NAME_CHARS, type LessonResult } from '../results/result-link.ts';
@@ -11,6 +9,7 @@ import { parseJsonOrNull, type Content, type ContentOf } from './entries.ts';
 import { answerEntries } from './first-answers.ts';
 import { unfinishedEntry } from './guided-work.ts';
 import { isUnnamed, UNNAMED, type Identity } from './identity.ts';
+import { casesWithCause, ownLessonThatSolved } from './saved-cases.ts';
 
 /** The part of localStorage that is read. */
 export interface StoredTexts {
@@ -124,7 +123,7 @@ function readCases(storage: StoredTexts, results: readonly OwnedResult[]): reado
     const saved = readJson(storage, key, caseWorkParser);
     if (saved === null) return unreadable(storage, key);
     const { format: _, ...attempt } = saved;
-    const content = { kind: 'case', lesson, startedMs: 0, ...attempt } as const;
+    const content = { kind: 'case', lesson, attemptId: hashOf([attempt.attempt]), ...attempt } as const;
     return forOwnersOf(resultsOfCase(results, content), content);
   });
 }
@@ -144,19 +143,13 @@ function readFinished(
   const key = 'highwater.lessons';
   const ids = readJson(storage, key, finishedParser);
   if (ids === null) return unreadable(storage, key);
+  const finishedCases = cases.flatMap(({ owner, content }) =>
+    content.kind === 'case' && content.attempt.isOver ? [{ ...content, owner }] : [],
+  );
   return ids.flatMap((id) => {
-    const casesWithCause = cases.flatMap(({ owner, content }) =>
-      content.kind === 'case' && content.attempt.isOver && progressIdOf(causeIdOf(content)) === id
-        ? [{ owner, lesson: content.lesson }]
-        : [],
-    );
-    const sources = [...results.filter(({ result }) => result.lesson === id), ...casesWithCause];
-    // One solved case now finishes a teacher's own lesson, which had no tick before all causes were solved.
-    const ownLessons = casesWithCause.filter(({ lesson }) => lessonOf(lesson) === undefined);
-    return [
-      ...forOwnersOf(sources, { kind: 'finished', id }),
-      ...ownLessons.flatMap((solved) => forOwnersOf([solved], { kind: 'finished', id: solved.lesson })),
-    ];
+    const sources = [...results.filter(({ result }) => result.lesson === id), ...casesWithCause(id, finishedCases)];
+    const finished = [id, ownLessonThatSolved(id, finishedCases)].filter((known) => known !== null);
+    return finished.flatMap((finishedId) => forOwnersOf(sources, { kind: 'finished', id: finishedId }));
   });
 }
 

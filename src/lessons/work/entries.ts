@@ -11,6 +11,7 @@ import {
   text,
   type ParsedBy,
 } from '../../scenario/format/schema.ts';
+import { sortedJson } from '../format/lesson-json.ts';
 import { ALERT_NAMES } from '../format/lesson.ts';
 import { attemptParser, HINT_COUNT } from '../on-call/attempt.ts';
 import { codeParser } from '../parse-exercise.ts';
@@ -19,6 +20,7 @@ import { identityParser } from './identity.ts';
 const unsigned = integer({ min: 0, max: 4_294_967_295 });
 const timeMs = integer({ min: 0, max: Number.MAX_SAFE_INTEGER });
 const lesson = text({ min: 1, max: 60 });
+const mode = oneOf('zookeeper', 'kraft');
 const anyText = text({ max: Infinity });
 
 const contentParser = tagged(
@@ -45,6 +47,7 @@ const contentParser = tagged(
       kind: oneOf('firstAnswer'),
       lesson,
       fingerprint: unsigned,
+      mode,
       /** The index in a result's `answers`. */
       position: unsigned,
       questionHash: optional(unsigned),
@@ -54,8 +57,8 @@ const contentParser = tagged(
       kind: oneOf('code'),
       lesson,
       code: codeParser,
-      /** The version and run of the exercise. Migrated code lacks it. */
-      origin: optional(object({ fingerprint: unsigned, seed: unsigned, mode: oneOf('zookeeper', 'kraft') })),
+      /** The version and run of the exercise. Migrated code lacks it, and has no true time, so none replaces another. */
+      origin: optional(object({ fingerprint: unsigned, seed: unsigned, mode })),
     }),
     /** The hints of an exercise are apart from its code, so that asking for one never replaces code. */
     hints: object({ kind: oneOf('hints'), lesson, count: unsigned }),
@@ -65,7 +68,7 @@ const contentParser = tagged(
       alert: oneOf(...ALERT_NAMES),
       seed: unsigned,
       /** Tells the attempts at one seed apart, so that one never replaces another. */
-      startedMs: timeMs,
+      attemptId: timeMs,
       engineVersion: unsigned,
       fingerprint: optional(unsigned),
       hints: integer({ min: 0, max: HINT_COUNT }),
@@ -126,9 +129,9 @@ export function slotOf(content: Content): string {
     case 'firstAnswer':
       return `firstAnswer.${content.lesson}.${content.fingerprint}.${content.position}`;
     case 'code':
-      return `code.${content.lesson}.${content.origin?.fingerprint ?? 'migrated'}`;
+      return `code.${content.lesson}.${content.origin?.fingerprint ?? digestOf(sortedJson(content.code))}`;
     case 'case':
-      return `case.${content.lesson}.${content.alert}.${content.seed}.${content.startedMs}`;
+      return `case.${content.lesson}.${content.alert}.${content.seed}.${content.attemptId}`;
     case 'unreadable':
       return `unreadable.${digestOf(content.source + content.text)}`;
     default:
@@ -149,8 +152,9 @@ function rankOf({ content, atMs }: Entry): readonly number[] {
     case 'owner':
     case 'opened':
     case 'code':
-    case 'case':
       return [atMs];
+    case 'case':
+      return [Number(content.attempt.isOver), content.attempt.steps.length, atMs];
     case 'finished':
     case 'result':
     case 'firstAnswer':

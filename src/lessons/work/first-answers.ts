@@ -4,19 +4,22 @@ import { contentsOf, type Work } from './work.ts';
 
 /** Returns an attempt's answers as entries. Of all the entries for a question, a record keeps the earliest. */
 export function answerEntries(result: LessonResult): readonly ContentOf<'firstAnswer'>[] {
-  const { lesson, fingerprint, questions = [] } = result;
+  const { lesson, fingerprint, mode, questions = [] } = result;
   return (result.firstAnswers ?? result.answers).map((answer, position) => {
     const questionHash = questions[position];
     const known = questionHash === undefined ? {} : { questionHash };
-    return { kind: 'firstAnswer', lesson, fingerprint, position, ...known, answer };
+    return { kind: 'firstAnswer', lesson, fingerprint, mode, position, ...known, answer };
   });
 }
 
 /** Returns what the learner first answered to each question of an attempt. */
 export function firstAnswersTo(work: Work, result: LessonResult): LessonResult['answers'] {
-  const given = contentsOf(work, 'firstAnswer').filter(({ lesson }) => lesson === result.lesson);
+  // The other mode may have another outcome, so a prediction for it is another prediction.
+  const given = contentsOf(work, 'firstAnswer').filter(
+    ({ lesson, mode }) => lesson === result.lesson && mode === result.mode,
+  );
   return result.answers.map((answer, position) => {
-    // In another mode or version of the lesson, a question is recognized by its hash.
+    // In another version of the lesson, a question is recognized by its hash.
     const first = given.find((entry) =>
       entry.fingerprint === result.fingerprint
         ? entry.position === position

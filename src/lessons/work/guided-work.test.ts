@@ -35,12 +35,13 @@ test('a wrong prediction stays the first answer after the learner goes back and 
   expect(sent).toMatchObject({ finishedCount: 1, results: [{ answers: [1], firstAnswers: [0] }] });
 });
 
-test('a first prediction in the other mode counts too', () => {
-  const sent = sentAfter(
-    at(inMode(highWatermark, 'zookeeper'), 'doing', { chosen: 0 }),
-    at(inMode(highWatermark, 'kraft'), 'after', { chosen: 1 }),
-  );
-  expect(sent.results).toMatchObject([{ firstAnswers: [0] }]);
+test('a first prediction counts for a later version of the lesson, but not for the other mode', () => {
+  const lesson = inMode(highWatermark, 'kraft');
+  const first = at(lesson, 'doing', { chosen: 0 });
+  const firstAnswersIn = (later: Lesson) =>
+    sentAfter(first, at(later, 'after', { chosen: 1 })).results[0]?.firstAnswers;
+  expect(firstAnswersIn({ ...lesson, task: { ...lesson.task, par: 3 } })).toEqual([0]);
+  expect(firstAnswersIn(inMode(highWatermark, 'zookeeper'))).toBeUndefined();
 });
 
 test('an attempt with the first answers does not repeat them', () => {

@@ -1,15 +1,18 @@
 import { expect, test } from 'vitest';
 import { required } from '../../engine/kernel/assert.ts';
 import { packJson } from '../../scenario/links/packed-link.ts';
+import { startingCode } from '../code/exercise-code.ts';
+import { lessonOf } from '../course/course.ts';
+import { courseJson } from '../own-course.ts';
 import { billOnce } from '../course/code/consumers.ts';
 import { NEW_ATTEMPT } from '../on-call/attempt.ts';
 import { causeIdOf, progressIdOf } from '../on-call/seeds.ts';
 import { ownLesson, solvedResult } from '../own-lesson.test-support.ts';
 import { hashOf } from '../results/fingerprint.ts';
-import { encodeResultLink, RESULT_HEAD, type LessonResult } from '../results/result-link.ts';
+import { encodeResultLink, practiceResultOf, RESULT_HEAD, type LessonResult } from '../results/result-link.ts';
 import { FakeBrowser, ONE, TWO } from './browser.test-support.ts';
 import { UNNAMED, type Identity } from './identity.ts';
-import { progressJson } from './progress-file.ts';
+import { parseProgressText, progressJson } from './progress-file.ts';
 import { savedCode } from './saved-code.ts';
 import type { WorkStore } from './work-store.ts';
 import { contentsOf, countUnreadable, finishedAttempts, finishedIds } from './work.ts';
@@ -51,12 +54,14 @@ test.each([
   expect(all.filter(({ work }) => contentsOf(work, 'unfinished').length > 0)).toMatchObject([{ identity: owner }]);
 });
 
-test('the last typed name is shown with the unnamed work until a learner is opened', () => {
+test('the last typed name is shown with the unnamed work until a learner is opened, who can then claim it', () => {
   const tab = new FakeBrowser(SHARED).openTab();
   const shown = () => finishedAttempts(tab.state.open.work, ownLesson.id).map(({ endUs }) => endUs);
   expect([tab.state.open.identity, tab.state.includesUnnamed, shown()]).toEqual([TWO, true, [2, 3]]);
   tab.open(TWO);
   expect([tab.state.includesUnnamed, shown()]).toEqual([false, [2]]);
+  tab.claimUnnamedWork();
+  expect(attemptsByName(tab)).toEqual({ [ONE.name]: [1], [TWO.name]: [2, 3] });
 });
 
 test('the earlier keys stay, and work that was claimed or deleted is not migrated again', () => {
@@ -103,12 +108,44 @@ test('what cannot be read is kept, and is in the progress file', () => {
   expect([countUnreadable(work), savedCode(work, billOnce.id, exercise).isRejected]).toEqual([5, true]);
 });
 
-test('a solved case ticks a teacher’s own on-call lesson', () => {
-  const key = { alert: 'growingLag', seed: 2 } as const;
-  const saved = { format: 1, engineVersion: 60, ...key, hints: 0, attempt: { ...NEW_ATTEMPT, isOver: true } };
-  const { work } = new FakeBrowser({
-    'highwater.on-call.own-case.2': JSON.stringify(saved),
-    'highwater.lessons': JSON.stringify([progressIdOf(causeIdOf(key))]),
-  }).openTab().state.open;
-  expect(finishedIds(work)).toContain('own-case');
+test.each([
+  ['the starting code', startingCode(exercise)],
+  ['other code', { ...exercise.solution, configs: { 'max.poll.records': '1' } }],
+])('migrated code is not replaced by %s that another browser has migrated', (_, code) => {
+  const key = `highwater.code.${billOnce.id}`;
+  const elsewhere = new FakeBrowser({ ...SHARED, [key]: JSON.stringify({ code, hints: 1 }) }).openTab();
+  const file = parseProgressText(
+    JSON.stringify(progressJson({ learner: UNNAMED, courses: [], work: elsewhere.state.open.work })),
+    0,
+  );
+  const tab = new FakeBrowser({ [key]: JSON.stringify({ code: exercise.solution, hints: 0 }) }).openTab();
+  tab.import(UNNAMED, file.ok ? file.value.work : []);
+  expect(savedCode(tab.state.open.work, billOnce.id, exercise)).toMatchObject({ code: exercise.solution, hints: 1 });
+});
+
+const CASE = { alert: 'growingLag', seed: 2 } as const;
+const CAUSE = progressIdOf(causeIdOf(CASE));
+const OVER = { ...NEW_ATTEMPT, isOver: true };
+
+test.each([
+  { played: ['own-case'], ticks: [CAUSE, 'own-case'] },
+  { played: ['own-case', 'on-call-growing-lag'], ticks: [CAUSE] },
+])(
+  'a solved cause ticks a teacher’s own case only if no other lesson can have solved it: $played',
+  ({ played, ticks }) => {
+    const saved = JSON.stringify({ format: 1, engineVersion: 60, ...CASE, hints: 0, attempt: OVER });
+    const { work } = new FakeBrowser({
+      ...Object.fromEntries(played.map((id) => [`highwater.on-call.${id}.2`, saved])),
+      'highwater.lessons': JSON.stringify([CAUSE]),
+    }).openTab().state.open;
+    expect(finishedIds(work)).toEqual(ticks);
+  },
+);
+
+test('an earlier progress file ticks a teacher’s own solved case too', () => {
+  const lesson = { ...required(lessonOf('on-call-growing-lag'), 'the lesson'), id: 'own-case' };
+  const results = [encodeResultLink(practiceResultOf(lesson, { seed: 2, hints: 0, attempt: OVER }, ''))];
+  const courses = [courseJson({ title: 'Term', lessons: [lesson] })];
+  const file = parseProgressText(JSON.stringify({ format: 1, finished: [CAUSE], courses, results }), 0);
+  expect(file.ok && finishedIds(file.value.work)).toEqual([CAUSE, 'own-case']);
 });

@@ -27,7 +27,7 @@ export function queueEarlierWork(storage: WorkStorage, records: StoredRecords, n
   const typed = lastTypedIdentity(storage);
   if (migratedText === null && !isUnnamed(typed)) recordOf(typed);
   // The first migration finds work that is older than all else. A later one finds work that was done since.
-  const startMs = migratedText === null ? 0 : nowMs;
+  const startMs = migratedText === null ? 1 : nowMs;
   for (const [i, { owner, content }] of added.entries()) records.add(recordOf(owner), [entryOf(content, startMs + i)]);
   return () => void storage.write(MIGRATED_KEY, [...migrated, ...added.map(({ digest }) => digest)].join(' '));
 }

@@ -11,10 +11,15 @@ import {
   text,
   type Parsed,
 } from '../../scenario/format/schema.ts';
+import { lessonsIn } from '../assignment.ts';
+import { lessonOf } from '../course/course.ts';
+import { kindOf } from '../kind.ts';
 import { courseJson, parseCourse, type OwnCourse } from '../own-course.ts';
+import type { LessonResult } from '../results/result-link.ts';
 import { entryOf, parseEntry, type Content, type Entry } from './entries.ts';
 import { answerEntries } from './first-answers.ts';
 import { identityParser, isUnnamed, UNNAMED, type Identity } from './identity.ts';
+import { ownLessonThatSolved } from './saved-cases.ts';
 import { contentsOf, finishedIds, isWork, resultIn, type Work } from './work.ts';
 
 /** What a learner takes to another browser. */
@@ -70,17 +75,34 @@ export function parseProgressText(source: string, nowMs: number): Parsed<Progres
   const { learner = UNNAMED, finished, results, work } = progress.value;
   const attempts = results.map((link) => ({ kind: 'result', link }) as const);
   const undated: readonly Content[] = [...finished.map((id) => ({ kind: 'finished', id }) as const), ...attempts];
-  // A file without `work` has no first answers, so those of its attempts stand in for them.
-  const answers = work.length > 0 ? [] : attempts.flatMap((attempt) => resultIn(attempt) ?? []).flatMap(answerEntries);
+  const readable = work.length > 0 ? [] : attempts.flatMap((attempt) => resultIn(attempt) ?? []);
   const entries = [
-    ...answers.map((answer, i) => entryOf(answer, i)),
     ...work.map(parseFileEntry).filter(isWork),
     ...undated.map((content, i) => entryOf(content, nowMs + i)),
+    ...impliedWork(readable, finished, courses).map((content, i) => entryOf(content, i)),
   ];
   return { ok: true, value: { learner, courses, work: entries } };
 }
 
+/** Returns what a file without `work` implies: the first answers, and the ticks of a teacher's own solved cases. */
+function impliedWork(
+  results: readonly LessonResult[],
+  finished: readonly string[],
+  courses: readonly OwnCourse[],
+): readonly Content[] {
+  const lessons = courses.flatMap(lessonsIn);
+  const finishedCases = results.flatMap(({ lesson: id, seed }) => {
+    const lesson = lessons.find((known) => known.id === id) ?? lessonOf(id);
+    const kind = lesson === undefined ? null : kindOf(lesson);
+    return kind?.name === 'case' ? [{ lesson: id, alert: kind.alert, seed }] : [];
+  });
+  const solved = finished.flatMap((id) => ownLessonThatSolved(id, finishedCases) ?? []);
+  return [...results.flatMap(answerEntries), ...solved.map((id) => ({ kind: 'finished', id }) as const)];
+}
+
 function parseFileEntry(value: unknown): Entry {
   const entry = parseEntry(JSON.stringify(value), 'progress file');
-  return { ...entry, atMs: Math.min(entry.atMs, MAX_TIME_MS) };
+  // The time of migrated code says nothing, so that from a file does not take the place of this browser's.
+  const isMigratedCode = entry.content.kind === 'code' && entry.content.origin === undefined;
+  return { ...entry, atMs: isMigratedCode ? 0 : Math.min(entry.atMs, MAX_TIME_MS) };
 }

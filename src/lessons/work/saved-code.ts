@@ -1,5 +1,6 @@
 import { startingCode, validateCode } from '../code/exercise-code.ts';
 import type { Code, CodeExercise } from '../format/code-exercise.ts';
+import { sortedJson } from '../format/lesson-json.ts';
 import type { Lesson } from '../format/lesson.ts';
 import { fingerprintOf } from '../results/fingerprint.ts';
 import type { ContentOf } from './entries.ts';
@@ -14,7 +15,7 @@ interface SavedCode {
 
 /** Returns the learner's newest code that fits an exercise, or else the starting code. */
 export function savedCode(work: Work, lessonId: string, exercise: CodeExercise): SavedCode {
-  const saved = codeEntries(work, lessonId);
+  const saved = codeEntries(work, lessonId, exercise);
   const fitting = saved.findLast(({ code }) => validateCode(exercise, code) === null);
   return {
     code: fitting?.code ?? startingCode(exercise),
@@ -24,8 +25,11 @@ export function savedCode(work: Work, lessonId: string, exercise: CodeExercise):
 }
 
 /** Returns the learner's code for each version of an exercise, oldest first. */
-export function codeEntries(work: Work, lessonId: string): readonly ContentOf<'code'>[] {
-  return contentsOf(work, 'code').filter(({ lesson }) => lesson === lessonId);
+export function codeEntries(work: Work, lessonId: string, exercise: CodeExercise): readonly ContentOf<'code'>[] {
+  // Earlier releases saved the starting code with a hint, and that must not hide code from another browser.
+  const isUntouched = ({ code, origin }: ContentOf<'code'>): boolean =>
+    origin === undefined && sortedJson(code) === sortedJson(startingCode(exercise));
+  return contentsOf(work, 'code').filter((saved) => saved.lesson === lessonId && !isUntouched(saved));
 }
 
 export function savedHints(work: Work, lessonId: string): number {

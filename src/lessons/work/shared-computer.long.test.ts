@@ -62,7 +62,7 @@ function contentsOf({ kind, serial }: Piece): readonly Content[] {
     unfinished: [unfinishedEntry({ ...solvedResult, lesson: 'acks', goalsUs, endUs: serial })],
     code: [codeEntry(EXERCISE, 1, { program: ['newConsumer'], configs: { serial: String(serial) } })],
     hint: [{ kind: 'hints', lesson: EXERCISE.id, count: hintCountOf(serial) }],
-    case: [caseEntry(CASE, 'growingLag', { seed: 1, startedMs: serial, hints: 0, attempt })],
+    case: [caseEntry(CASE, 'growingLag', { seed: 1, attemptId: serial, hints: 0, attempt })],
     prediction: answerEntries(predictionOf(serial)),
   };
   return contents[kind];

@@ -6,7 +6,13 @@ import { parseProgressText, progressJson } from './progress-file.ts';
 import { contentsOf, countUnreadable, finishedIds } from './work.ts';
 
 const tick = (id: string): Content => ({ kind: 'finished', id });
-const code = (value: string): Content => ({ kind: 'code', lesson: 'x', code: { program: [], configs: { value } } });
+const origin = { fingerprint: 1, seed: 1, mode: 'kraft' } as const;
+const code = (value: string): Content => ({
+  kind: 'code',
+  lesson: 'x',
+  code: { program: [], configs: { value } },
+  origin,
+});
 
 test('a lesson that was opened for one learner keeps saving to that learner', () => {
   const tab = new FakeBrowser().openTab();

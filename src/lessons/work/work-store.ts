@@ -1,9 +1,10 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { lastTypedIdentity } from './earlier-storage.ts';
 import { entryOf, type Content } from './entries.ts';
-import { isSameLearner, UNNAMED, type Identity } from './identity.ts';
+import { isSameLearner, isUnnamed, UNNAMED, type Identity } from './identity.ts';
 import { learnersOf, type Learners } from './learners.ts';
 import { queueEarlierWork } from './migration.ts';
+import { apartIfDiverged } from './saved-cases.ts';
 import { ownerEntry, StoredRecords, type WorkStorage } from './stored-records.ts';
 import { contentsOf, isWork, subjectOf, type Work } from './work.ts';
 
@@ -89,11 +90,24 @@ export class WorkStore {
     this.#save(first, [{ kind: 'owner', identity }, { kind: 'opened' }]);
   }
 
+  /** Gives the unnamed learner's work to the open learner. */
+  claimUnnamedWork(): void {
+    if (!this.#isStillOpen()) return;
+    const { all, open } = this.state;
+    for (const recordId of all.find(({ identity }) => isUnnamed(identity))?.recordIds ?? [])
+      this.#records.add(recordId, [ownerEntry(open.identity, this.#nextTimeMs())]);
+    this.sync();
+  }
+
   /** Merges entries from a file into a learner's work, and opens that learner. */
   import(identity: Identity, work: Work): void {
     this.sync();
     const recordId = this.#recordOf(identity);
-    this.#records.add(recordId, work);
+    const known = this.state.all.find((learner) => isSameLearner(learner.identity, identity))?.work ?? [];
+    this.#records.add(
+      recordId,
+      work.map((entry) => apartIfDiverged(known, entry)),
+    );
     this.#save(recordId, isSameLearner(identity, this.state.open.identity) ? [] : [{ kind: 'opened' }]);
   }
 

@@ -9,6 +9,7 @@ import { usePanelStrings } from '../context/playground-context.tsx';
 import { joinCourse } from '../lessons/chosen-path.ts';
 import { exportProgress } from '../lessons/export-progress.ts';
 import { pageWork, useLearners } from '../lessons/page-work.ts';
+import { UnnamedWorkOffer } from '../lessons/UnnamedWorkOffer.tsx';
 import { useGivenText } from '../lessons/use-given-text.ts';
 import { useHasOtherLearners, useLearnerLabel, WhoseWork } from '../lessons/WhoseWork.tsx';
 import type { Fold } from './fold.ts';
@@ -74,6 +75,7 @@ export function MyProgress({ fold }: { readonly fold: Fold }) {
             ? imported(state.switchedTo)
             : state.error}
       </span>
+      {state.phase === 'done' ? <UnnamedWorkOffer matters={(work) => work.length > 0} /> : null}
       {state.phase === 'failed' ? <UpdateOffer /> : null}
       <button type="button" className="btn" onClick={() => exportProgress(pageWork().state.open)}>
         <Icon name="save" size={14} />

@@ -22,13 +22,13 @@ export function recordCase(
     const shown = lastSaved;
     if (shown === null) return caseToResume(work.read(), lesson.id, session.plan) !== null;
     return !savedCases(work.read(), lesson.id, shown.alert).some(
-      (saved) => saved.startedMs === shown.startedMs && sortedJson(saved) === sortedJson(shown),
+      (saved) => saved.attemptId === shown.attemptId && sortedJson(saved) === sortedJson(shown),
     );
   };
   const save = (): void => {
     // An outdated attempt goes on as a new one, so that neither replaces the other.
-    const startedMs = lastSaved === null || isOutdated() ? Date.now() : lastSaved.startedMs;
-    lastSaved = caseEntry(lesson, session.plan.alert, { ...session.work, startedMs });
+    const attemptId = lastSaved === null || isOutdated() ? Date.now() : lastSaved.attemptId;
+    lastSaved = caseEntry(lesson, session.plan.alert, { ...session.work, attemptId });
     work.save([lastSaved]);
   };
   const unsubscribe = session.store.subscribe((state, before) => {

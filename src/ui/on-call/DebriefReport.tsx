@@ -33,7 +33,7 @@ export function DebriefReport() {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
   const tryAgain = (): void => {
-    const attempt = caseEntry(lesson, alert, { seed, startedMs: Date.now(), hints: 0, attempt: NEW_ATTEMPT });
+    const attempt = caseEntry(lesson, alert, { seed, attemptId: Date.now(), hints: 0, attempt: NEW_ATTEMPT });
     pageWork().openWork().save([attempt]);
     void startLesson(playground, lesson, seed);
   };

@@ -14,6 +14,7 @@ import { usePaths } from '../lessons/chosen-path.ts';
 import { handInCourseId } from '../lessons/HandIn.tsx';
 import { LinkOrFile } from '../lessons/LinkOrFile.tsx';
 import { pageWork, useLearners } from '../lessons/page-work.ts';
+import { UnnamedWorkOffer } from '../lessons/UnnamedWorkOffer.tsx';
 import { useLessons, useOpenCase, useOpenExercise } from '../lessons/use-lesson.ts';
 import { useLearnerLabel, WhoseWork } from '../lessons/WhoseWork.tsx';
 import { completed, IdentityFields, useOtherLearner } from './IdentityFields.tsx';
@@ -80,6 +81,7 @@ function HandInForm({ assignment }: { readonly assignment: Assignment }) {
     <>
       <WhoseWork offersNaming={!asksForName} />
       <Contents assignment={assignment} work={work} />
+      <UnnamedWorkOffer matters={(unnamed) => handInOf(unnamed, UNNAMED, assignment).results.length > 0} />
       {unreadableCount === 0 ? null : <p className="note">{strings.unreadable(unreadableCount)}</p>}
       {asksForName ? (
         <IdentityFields
@@ -102,7 +104,7 @@ function HandInForm({ assignment }: { readonly assignment: Assignment }) {
       ) : (
         <p role="alert">{handIn.results.length === 0 ? teaching.nothingToHandIn : teaching.runTooLong}</p>
       )}
-      {handIn.results.length === 0 || joined !== undefined ? null : (
+      {(handIn.results.length === 0 && asksForName) || joined !== undefined ? null : (
         <button type="button" className="btn ghost" onClick={deleteWork}>
           {teaching.deleteResults}
         </button>
