@@ -12,6 +12,7 @@ import type { EmbedKind } from './ui/app/mount.tsx';
 import { isUpdateReady, registerServiceWorker } from './offline/updates.ts';
 import { preloadChunks } from './ui/app/lazy-chunks.ts';
 import { showNotice } from './ui/components/notices.ts';
+import { openTextFromUpdate } from './ui/components/text-across-update.ts';
 import { loadStrings, stringsOf } from './ui/i18n/dictionary.ts';
 import { hasSavedLesson, readSavedLesson, saveOpenLesson } from './ui/lessons/saved-lesson.ts';
 import { loadShownStage } from './ui/stage/frame/lazy-chunks.ts';
@@ -192,5 +193,6 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
         .catch(() => undefined)
         .then(registerServiceWorker);
     });
+    await openTextFromUpdate(playground.store);
   } else await (await import('./ui/app/serve-host.ts')).serveHost(playground, embedded, query.get('origin'));
 }

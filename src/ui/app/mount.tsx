@@ -12,7 +12,6 @@ import { savePreferences } from './preferences.ts';
 import { watchEnvironment } from './environment-notices.ts';
 import { persistDocking } from '../panels/frame/persist-docking.ts';
 import { lazyComponent } from '../components/lazy-component.tsx';
-import { openTextFromUpdate } from '../components/text-across-update.ts';
 
 /** A lesson needs the full page's panels and dialogs, so its embed is that page without its stored settings. */
 export type EmbedKind = EmbedControls | 'lesson';
@@ -40,7 +39,6 @@ export function mountPage(
   const unsubscribeStorage = playground.store.subscribe((state, before) => {
     if (before.status?.storage === 'indexeddb' && state.status?.storage === 'memory') saveMemoryNote(state.view.nowUs);
   });
-  if (embedded === null) openTextFromUpdate(playground.store).catch(reportError);
   const packets = emptyStagePainter();
   let unsubscribePrint: (() => void) | null = null;
   const unsubscribeStart = playground.store.subscribe(({ phase }) => {
