@@ -128,8 +128,6 @@ const REPLACING: typeof HARMLESS = {
       answers: [b, a, ...rest],
       right: [1, 0, 2][right] ?? 0,
     })),
-  replaceRightAnswer: (draft, id, n) =>
-    change(draft, id, ({ answers }) => ({ id: 'other', answers: answers.with(n, 'Kafka decides'), right: n })),
   changeGoal: (draft) => change({ ...draft, goal: 'true' }, 'prediction', () => ({ id: 'other' })),
 };
 
@@ -167,10 +165,6 @@ const CORRECTED = change(SHARED, 'lost', () => ({ right: 1 }));
 test.each<[string, Draft]>([
   ['its answers were swapped', change(CORRECTED, 'lost', () => ({ answers: ['No', 'Yes', 'It depends'] }))],
   ['it was replaced', change(CORRECTED, 'lost', () => ({ text: 'Is the record kept?' }))],
-  [
-    'its new right answer was replaced',
-    change(CORRECTED, 'lost', () => ({ answers: ['Yes', 'Partly', 'It depends'] })),
-  ],
   ['its new right answer was added', change(SHARED, 'lost', () => ({ answers: [...YES_OR_NO, 'Partly'], right: 3 }))],
   [
     'it moved past an action',
@@ -196,10 +190,13 @@ test('a correction is not applied if the wording that the learner saw is missing
   expect(marking(current, [replaced]).right[0]).toBe(0);
 });
 
-test('a correction of a reworded question asks the teacher to check its meaning', () => {
-  const { right, remarks } = marking(change(CORRECTED, 'lost', () => ({ text: 'Is the record really lost?' })));
-  expect([right[0], remarks]).toEqual([1, [words.correctedAnswers, words.rewordedQuestions([1])]]);
-});
+test.each([{ text: 'Is the record really lost?' }, { answers: ['Yes', 'It survives', 'It depends'] }])(
+  'a correction applies after the rewording %j, and asks the teacher to check its meaning',
+  (edit) => {
+    const { right, remarks } = marking(change(CORRECTED, 'lost', () => edit));
+    expect([right[0], remarks]).toEqual([1, [words.correctedAnswers, words.rewordedQuestions([1])]]);
+  },
+);
 
 test('swapped answers are counted under the texts that the learner saw, although the fingerprint is the same', () => {
   const { results, remarks } = marking(change(SHARED, 'lost', () => ({ answers: ['No', 'Yes', 'It depends'] })));

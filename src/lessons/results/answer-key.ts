@@ -12,8 +12,8 @@ import { isRewording, isSameText } from './rewording.ts';
  * | is not found                                              |                  | `kept`              |
  * | is found                                                  | is the same      | `unchanged`         |
  * | is asked about another run, or at another point of it     | differs          | `kept`              |
- * | has its text or its new right answer rewritten            | differs          | `kept`              |
- * | has its text or its new right answer slightly reworded    | differs          | `correctedReworded` |
+ * | has its text rewritten, or a right answer that was added  | differs          | `kept`              |
+ * | has its text, or its new right answer, reworded           | differs          | `correctedReworded` |
  * | has the same text, and the learner saw that right answer  | differs          | `corrected`         |
  *
  * The third row is no correction. A teacher who changes `acks=1` to `acks=all` also changes the right answer to “Is the
@@ -43,8 +43,14 @@ export function withCorrectedKey(versions: Versions, seenHashes: readonly number
     if (hasSameKey(question, match)) return 'unchanged';
     const isWordingKnown = seenHashes === undefined || seenHashes[i] === question.hash;
     if (!isWordingKnown || !isAboutSameRun(question, match, versions)) return 'kept';
-    if (readsAlike(question, match, isSameText)) return 'corrected';
-    return readsAlike(question, match, isRewording) ? 'correctedReworded' : 'kept';
+    const newlyRight = newlyRightAnswers(question, match);
+    if (!isRewording(question.text, match.text) || newlyRight.some((at) => at >= question.answers.length))
+      return 'kept';
+    // Answers are stored by their position, so an answer with other words is still the one that the learner chose.
+    const hasSameWords =
+      isSameText(question.text, match.text) &&
+      newlyRight.every((at) => compareAnswers([question, match], at, isSameText));
+    return hasSameWords ? 'corrected' : 'correctedReworded';
   });
   const corrections = keys.map((key, i) => (isCorrected(key) ? matches[i] : undefined));
   return { lesson: keys.some(isCorrected) ? withKeysOf(learner, corrections) : learner, keys };
@@ -63,14 +69,9 @@ function hasSameKey(a: Question, b: Question): boolean {
   return [...a.answers.keys(), ...b.answers.keys()].every((i) => conditionOf(a, i) === conditionOf(b, i));
 }
 
-/** Compares the question's text, and each answer that may have become right. The wording of the others decides no mark. */
-function readsAlike(earlier: Question, later: Question, compare: typeof isSameText): boolean {
-  const mayHaveBecomeRight = (i: number): boolean =>
-    !['false', conditionOf(earlier, i)].includes(conditionOf(later, i));
-  return (
-    compare(earlier.text, later.text) &&
-    [...later.answers.keys()].filter(mayHaveBecomeRight).every((i) => compareAnswers([earlier, later], i, compare))
-  );
+/** Returns the position of each answer that may have become right. The wording of the others decides no mark. */
+function newlyRightAnswers(earlier: Question, later: Question): readonly number[] {
+  return [...later.answers.keys()].filter((i) => !['false', conditionOf(earlier, i)].includes(conditionOf(later, i)));
 }
 
 /** A question of the script is about the script's run. The prediction is also about what the task makes of it. */

@@ -223,7 +223,7 @@ test('no saved work is lost or changes its owner, whatever two learners do in tw
   expect(savedCount).toBeGreaterThan(100);
 });
 
-const step = (name: Action['name'], tabIndex: number, choice = 0) => ({ name, tabIndex, choice });
+const step = (name: Action['name'], tabIndex: Action['tabIndex'], choice = 0) => ({ name, tabIndex, choice });
 const UNNAMED_WORK = [step('work', 0), step('storageEvent', 1)];
 
 function workByName({ tabs }: Simulation) {

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { pathOfCourse } from '../../lessons/own-course.ts';
 import { isSameLearner, isUnnamed, UNNAMED, type Identity } from '../../lessons/work/identity.ts';
 import { parseProgressText, type ProgressFile } from '../../lessons/work/progress-file.ts';
+import { countUnreadable } from '../../lessons/work/work.ts';
 import { Icon } from '../components/Icon.tsx';
 import { TextFileButton } from '../components/TextFileButton.tsx';
 import { UpdateOffer } from '../components/UpdateOffer.tsx';
@@ -20,7 +21,7 @@ type ImportState =
   /** The file has work without a name, and a named learner is open. */
   | { readonly phase: 'needsOwner'; readonly file: ProgressFile }
   /** `switchedTo` is the file's learner, if another was open before. */
-  | { readonly phase: 'done'; readonly switchedTo: Identity | null };
+  | { readonly phase: 'done'; readonly switchedTo: Identity | null; readonly unreadableCount: number };
 
 /** Exports the open learner's work, and imports a progress file or a course file, also one that was dropped. */
 export function MyProgress({ fold }: { readonly fold: Fold }) {
@@ -33,7 +34,7 @@ export function MyProgress({ fold }: { readonly fold: Fold }) {
     const isSwitch = work.length > 0 && !isSameLearner(owner, identity);
     if (work.length > 0) pageWork().import(owner, work);
     for (const course of courses.toReversed()) joinCourse(course);
-    setState({ phase: 'done', switchedTo: isSwitch ? owner : null });
+    setState({ phase: 'done', switchedTo: isSwitch ? owner : null, unreadableCount: countUnreadable(work) });
     // A course file shows its lessons, which says best that it was imported.
     const [course] = work.length === 0 ? courses : [];
     fold.setOpenId(course === undefined ? 'progress' : pathOfCourse(course).id);
@@ -63,25 +64,39 @@ export function MyProgress({ fold }: { readonly fold: Fold }) {
         ))}
       </div>
     );
-  const imported = (switchedTo: Identity | null): string =>
-    switchedTo === null || isUnnamed(switchedTo) ? teaching.imported : strings.importedFor(labelOf(switchedTo));
   return (
     <div className="course-tools">
       {hasOtherLearners || !isUnnamed(identity) ? <WhoseWork offersNaming /> : null}
-      <span role="status">
-        {state.phase === 'none'
-          ? strings.exportHint
-          : state.phase === 'done'
-            ? imported(state.switchedTo)
-            : state.error}
-      </span>
-      {state.phase === 'done' ? <UnnamedWorkOffer matters={(work) => work.length > 0} /> : null}
-      {state.phase === 'failed' ? <UpdateOffer /> : null}
+      <ImportStatus state={state} />
       <button type="button" className="btn" onClick={() => exportProgress(pageWork().state.open)}>
         <Icon name="save" size={14} />
         {teaching.exportProgress}
       </button>
       <TextFileButton label={teaching.importProgress} onText={load} />
     </div>
+  );
+}
+
+function ImportStatus({ state }: { readonly state: Exclude<ImportState, { readonly phase: 'needsOwner' }> }) {
+  const { teaching, learners: strings } = usePanelStrings();
+  const labelOf = useLearnerLabel();
+  if (state.phase === 'none') return <span role="status">{strings.exportHint}</span>;
+  if (state.phase === 'failed')
+    return (
+      <>
+        <span role="status">{state.error}</span>
+        <UpdateOffer />
+      </>
+    );
+  const { switchedTo, unreadableCount } = state;
+  return (
+    <>
+      <span role="status">
+        {switchedTo === null || isUnnamed(switchedTo) ? teaching.imported : strings.importedFor(labelOf(switchedTo))}
+        {unreadableCount === 0 ? '' : ` ${strings.unreadable(unreadableCount)}`}
+      </span>
+      {unreadableCount === 0 ? null : <UpdateOffer />}
+      <UnnamedWorkOffer matters={(work) => work.length > 0} />
+    </>
   );
 }

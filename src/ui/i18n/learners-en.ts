@@ -30,7 +30,7 @@ export const learnersEn = {
   whoseFile: 'This file has no name in it. Whose work is it?',
   importedFor: (learner: string) => `Imported the work of ${learner}, which is now open.`,
   unreadable: (count: number) =>
-    `This version cannot read ${pluralize(count, 'piece')} of your saved work. The link leaves that out, but your progress file keeps it.`,
+    `This version cannot read ${pluralize(count, 'piece')} of your saved work. Hand in leaves that out, but your progress file keeps it.`,
   rightThisTime: 'Correct this time',
   firstAnswer: (answer: string) => `Your first answer: ${answer}`,
 };

@@ -30,7 +30,7 @@ export const learnersKo: typeof learnersEn = {
   whoseFile: '이 파일에는 이름이 없습니다. 누구의 기록인가요?',
   importedFor: (learner) => `${learner}의 기록을 가져와서 열었습니다.`,
   unreadable: (count) =>
-    `저장된 기록 ${count}개는 이 버전에서 읽을 수 없습니다. 링크에서는 빠지지만 진도 파일에는 남습니다.`,
+    `저장된 기록 ${count}개는 이 버전에서 읽을 수 없습니다. 제출 링크에서는 빠지지만 진도 파일에는 남습니다.`,
   rightThisTime: '이번에는 맞혔습니다',
   firstAnswer: (answer) => `처음 고른 답: ${answer}`,
 };
