@@ -160,7 +160,7 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
   };
   const onRestoring = (): void => {
     // The saved lesson belongs to the stored run, but it was removed when the substitute closed.
-    if (savedLesson !== null) saveOpenLesson(savedLesson, savedLesson.learnerKey ?? '');
+    if (savedLesson !== null) saveOpenLesson(savedLesson);
     resumeSavedLesson().catch(reportError);
   };
   const session = sessionOf(query, address.link, { ...entry, runId, mounted, onRestoring });

@@ -6,6 +6,7 @@ import { parseLessonOrLink } from '../../lessons/lesson-link.ts';
 import { usePage, useStrings, usePanelStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { Modal } from '../components/Modal.tsx';
+import { UpdateOffer } from '../components/UpdateOffer.tsx';
 import { TextFileButton } from '../components/TextFileButton.tsx';
 import { saveFile } from '../interactions/save-file.ts';
 import { lessonCheck, type SeedError } from './lesson-check.ts';
@@ -111,6 +112,7 @@ export function WriteLesson() {
           {teaching.openInScript}
         </button>
       </div>
+      {parsed?.ok === false ? <UpdateOffer /> : null}
       {parsed === null ? null : !parsed.ok ? (
         <LessonErrors problems={parsed.problems.map((error) => ({ ...error, seed: null }))} />
       ) : isPlaying ? (

@@ -24,7 +24,10 @@ export async function prepareGuided({ lesson, seed, work, signal }: Opening): Pr
 /** Saves each step of the lesson that has just opened, until it closes. Resuming a finished one is no new attempt. */
 export function recordGuided(playground: Playground, work: LearnerWork): void {
   const { store } = guideOf(playground);
-  const saveForReload = (): void => saveOpenLesson(store.getState().open, identityKey(work.identity()));
+  const saveForReload = (): void => {
+    const { open } = store.getState();
+    saveOpenLesson(open === null ? null : { ...open, learnerKey: identityKey(work.identity()) });
+  };
   addEventListener('pagehide', saveForReload);
   const unsubscribe = store.subscribe(({ open }, { open: before }) => {
     if (open === null) {

@@ -11,6 +11,6 @@ test.each([
   vi.stubGlobal('window', { location: { search } });
   vi.stubGlobal('sessionStorage', { getItem: () => saved, removeItem: () => (saved = null) });
   expect(hasSavedLesson()).toBe(isUsed);
-  saveOpenLesson(null, '');
+  saveOpenLesson(null);
   expect(saved).toBe(isUsed ? null : '{}');
 });

@@ -11,11 +11,11 @@ const KEY = 'highwater.left-lesson.1';
 type SavedLesson = OpenLesson & { readonly learnerKey?: string };
 
 /** An embed neither saves nor resumes, because all frames of a tab share its sessionStorage. */
-export function saveOpenLesson(open: OpenLesson | null, learnerKey: string): void {
+export function saveOpenLesson(open: SavedLesson | null): void {
   if (isEmbeddedPage()) return;
   try {
     if (open === null) sessionStorage.removeItem(KEY);
-    else sessionStorage.setItem(KEY, JSON.stringify({ ...open, learnerKey }));
+    else sessionStorage.setItem(KEY, JSON.stringify(open));
   } catch {
     // Without sessionStorage, the lesson ends with the page.
   }

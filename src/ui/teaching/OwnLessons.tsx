@@ -9,6 +9,7 @@ import { inMode } from '../../lessons/modes.ts';
 import { builtInScenarios } from '../../scenario/built-in/built-in-scenarios.ts';
 import { variantsOf } from '../../scenario/built-in/built-in.ts';
 import { Icon } from '../components/Icon.tsx';
+import { UpdateOffer } from '../components/UpdateOffer.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { listDrafts, readDraft, deleteDraft, listUnreadableDrafts, saveDraft } from '../lessons/drafts.ts';
@@ -170,6 +171,7 @@ function DraftList() {
           );
         })}
       </ul>
+      {unreadable.length === 0 ? null : <UpdateOffer />}
       {isSaved ? null : (
         <p className="refusal" role="alert">
           {script.notSaved}

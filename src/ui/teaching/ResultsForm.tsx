@@ -4,6 +4,7 @@ import { finishedLesson } from '../../lessons/authoring/edit-task.ts';
 import { lessonOf } from '../../lessons/course/course.ts';
 import { findResults, joinResultFiles } from '../../lessons/results/find-results.ts';
 import { TextFileButton } from '../components/TextFileButton.tsx';
+import { UpdateOffer } from '../components/UpdateOffer.tsx';
 import { ClassTable } from './ClassTable.tsx';
 import { LessonSelect } from './LessonSelect.tsx';
 import { resultsStore, addLinks, cancelVerification, verifyResults } from './results-store.ts';
@@ -88,6 +89,7 @@ export function ResultsForm() {
           </button>
         )}
       </div>
+      {error !== null || submissions.some(({ handIn }) => handIn?.ok === false) ? <UpdateOffer /> : null}
       {problem === null ? null : (
         <p className="refusal" role="alert">
           {problem}
