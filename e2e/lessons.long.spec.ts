@@ -22,6 +22,15 @@ import { healthy } from './scenes.ts';
 test('gives three hints, the last of which does the task, survives a reload, and can restart', async ({ page }) => {
   await openPaused(page, 'lesson/high-watermark?seed=7&mode=kraft');
   await toPrediction(page);
+  // A wrong prediction stays the first answer after it has been corrected.
+  await lessonPanel(page)
+    .locator('label')
+    .filter({ hasNotText: 'Nothing at first' })
+    .getByRole('radio')
+    .first()
+    .check();
+  await lessonPanel(page).getByRole('button', { name: 'Try it' }).click();
+  await lessonPanel(page).getByRole('button', { name: 'Back', exact: true }).click();
   await lessonPanel(page)
     .getByLabel(/Nothing at first/)
     .check();
@@ -39,7 +48,7 @@ test('gives three hints, the last of which does the task, survives a reload, and
   await expect(cutLink).toBeVisible();
   await setSpeed(page, 10);
   await play(page);
-  await expect(lessonPanel(page).getByText('As you predicted')).toBeVisible();
+  await expect(lessonPanel(page)).toContainText(/Correct this time.*Your first answer: /);
   expect(await findings(page, '.left-dock')).toEqual([]);
   await lessonPanel(page).getByRole('button', { name: 'Back', exact: true }).click();
   await lessonPanel(page).getByRole('button', { name: 'Restart the task' }).click();

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
-import { decodeHandIn, packJson } from './bundled.ts';
+import { decodeHandIn } from './bundled.ts';
 import { button, holdMachines, loadPage, openCourse, openOwnWork } from './page-actions.ts';
 
 /** Two learners use two tabs of one browser. `src/lessons/work/shared-computer.long.test.ts` tries random orders. */
@@ -29,6 +29,12 @@ async function download(page: Page, label: string): Promise<string> {
   return file.path();
 }
 
+function dropFile(text: string): void {
+  const dataTransfer = new DataTransfer();
+  dataTransfer.items.add(new File([text], 'course.json'));
+  window.dispatchEvent(new DragEvent('drop', { dataTransfer, cancelable: true }));
+}
+
 /** Fills localStorage, as other sites on the host might. */
 function fillStorage(): void {
   for (let size = 2 ** 22, count = 0; size >= 1;) {
@@ -46,7 +52,12 @@ test('two learners keep their own work through two tabs, a reload, a full disk, 
 }) => {
   const second = await context.newPage();
   for (const page of [first, second]) await holdMachines(page);
-  await loadPage(first, `/?paused#/1/course/${packJson(COURSE)}`);
+  await loadPage(first, '/?paused');
+  await openCourse(first);
+  await expect(first.getByRole('dialog')).toBeVisible();
+  await first.evaluate(dropFile, JSON.stringify(COURSE));
+  await expect(button(first, 'Under-replicated partitions')).toBeVisible();
+  await expect(button(first, 'My progress')).toHaveAttribute('aria-expanded', 'false');
   await expect(first.getByRole('dialog')).toContainText('Work of an unnamed learner');
   await first.locator('.course-continue button').click();
   const startingSize = await pollSize(first).inputValue();

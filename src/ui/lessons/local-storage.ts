@@ -20,7 +20,7 @@ export function writeStored(key: string, text: string | null): boolean {
 }
 
 /** Returns a stored JSON value, or null if there is none. Damaged data is reported, and left as it is. */
-export function readStoredJson(key: string): unknown {
+function readStoredJson(key: string): unknown {
   try {
     return JSON.parse(readStored(key) ?? 'null');
   } catch (error) {

@@ -49,7 +49,7 @@ function SwitchLearner() {
       />
       {existing === undefined ? null : <p role="status">{strings.opensExisting(labelOf(existing.identity))}</p>}
       {others.length === 0 ? null : <h3 className="teaching-heading">{strings.inThisBrowser}</h3>}
-      <ul className="teaching-list hand-in-list">
+      <ul className="teaching-list">
         {others
           .toSorted((a, b) => labelOf(a.identity).localeCompare(labelOf(b.identity)))
           .map(({ identity }) => (
