@@ -2,6 +2,9 @@ import { createStore } from 'zustand/vanilla';
 
 const SERVICE_WORKER = './sw.js';
 
+/** The service worker of an earlier release, to which a host may return, answers no messages. */
+const REPLY_TIMEOUT_MS = 10_000;
+
 /** Whether a newer version than this page's is installed. */
 export const isUpdateReady = createStore<boolean>(() => false);
 
@@ -48,6 +51,7 @@ function ask(waiting: ServiceWorker, message: 'choose' | 'isChosen'): Promise<bo
   return new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = ({ data }) => resolve(data === true);
+    setTimeout(() => resolve(false), REPLY_TIMEOUT_MS);
     waiting.postMessage(message, [port2]);
   });
 }

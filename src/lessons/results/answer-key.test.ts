@@ -6,6 +6,7 @@ import type { Lesson, ScriptStep } from '../format/lesson.ts';
 import { ownLesson } from '../own-lesson.test-support.ts';
 import { lessonTable } from './lesson-table.ts';
 import { marksOf } from './marks.ts';
+import { matchQuestions } from './match-questions.ts';
 import { remarksOnAttempt } from './remarks.ts';
 import { TABLE_WORDS } from './table-words.ts';
 import { assumeSolved, handInLink, resultAt } from './tables.test-support.ts';
@@ -165,16 +166,41 @@ const CORRECTED = change(SHARED, 'lost', () => ({ right: 1 }));
 test.each<[string, Draft]>([
   ['its answers were swapped', change(CORRECTED, 'lost', () => ({ answers: ['No', 'Yes', 'It depends'] }))],
   ['it was replaced', change(CORRECTED, 'lost', () => ({ text: 'Is the record kept?' }))],
+  [
+    'its new right answer lost its negation',
+    change(CORRECTED, 'lost', () => ({ answers: ['Yes', 'Partly', 'It depends'] })),
+  ],
   ['its new right answer was added', change(SHARED, 'lost', () => ({ answers: [...YES_OR_NO, 'Partly'], right: 3 }))],
   [
     'it moved past an action',
     { ...SHARED, before: SHARED.before.slice(1), after: [{ ...LOST, right: 1 }, ...SHARED.after] },
   ],
   ['the script kills another broker', { ...CORRECTED, killed: 'b2' }],
-  ['the script kills the broker later', { ...CORRECTED, delayMs: 30_000 }],
 ])('a question keeps its right answer, with a remark, if %s', (_, current) => {
   const { right, remarks } = marking(current);
   expect([right[0], remarks]).toEqual([0, [words.otherVersion(5, 6), words.keptAnswers([1])]]);
+});
+
+test('a question keeps its right answer if that answer now names another broker', () => {
+  const current = change(SHARED, 'leader', () => ({ answers: ['Broker 1', 'Broker 4', 'Broker 3'], right: 1 }));
+  expect(marking(current).keys[2]).toBe('kept');
+});
+
+test.each([
+  ['keeps its right answer', { delayMs: 30_000 }, 'kept'],
+  ['is corrected with a remark if a step was also added', { delayMs: 30_000, captionCount: 1 }, 'correctedInDoubt'],
+])('a question that is asked at another time %s', (_, changes, expected) => {
+  const current = change({ ...CORRECTED, ...changes }, 'new leader', () => ({ right: 2 }));
+  expect([marking(current).keys[0], marking(current).keys[3]]).toEqual(['corrected', expected]);
+});
+
+test('rewriting two questions with the same answers leaves each in its column', () => {
+  const rewritten = change(SHARED, 'lost', () => ({
+    text: 'Does it vanish?',
+    answers: ['It does', 'It stays', 'Maybe'],
+  }));
+  const current = change(rewritten, 'read', () => ({ text: 'Can anyone see it?' }));
+  expect(matchQuestions(lessonOf(SHARED), lessonOf(current)).map((match) => match?.position)).toEqual([0, 1, 2, 3, 4]);
 });
 
 test('a question keeps its right answer if the cluster has changed', () => {
@@ -190,11 +216,11 @@ test('a correction is not applied if the wording that the learner saw is missing
   expect(marking(current, [replaced]).right[0]).toBe(0);
 });
 
-test.each([{ text: 'Is the record really lost?' }, { answers: ['Yes', 'It survives', 'It depends'] }])(
+test.each([{ text: 'Is the record really lost?' }, { answers: ['Yes', 'It is never lost', 'It depends'] }])(
   'a correction applies after the rewording %j, and asks the teacher to check its meaning',
   (edit) => {
     const { right, remarks } = marking(change(CORRECTED, 'lost', () => edit));
-    expect([right[0], remarks]).toEqual([1, [words.correctedAnswers, words.rewordedQuestions([1])]]);
+    expect([right[0], remarks]).toEqual([1, [words.correctedAnswers, words.doubtfulCorrections([1])]]);
   },
 );
 

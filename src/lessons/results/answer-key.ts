@@ -1,25 +1,26 @@
 import { sortedJson } from '../format/lesson-json.ts';
-import type { ActionStep, Lesson } from '../format/lesson.ts';
+import type { Lesson } from '../format/lesson.ts';
 import { questionsOf, type Question } from './marked-parts.ts';
 import { compareAnswers, matchQuestions } from './match-questions.ts';
-import { isRewording, isSameText } from './rewording.ts';
+import { compareTiming } from './question-timing.ts';
+import { isRewording, isSameText, mayMeanTheSame } from './rewording.ts';
 
 /**
  * Which right answer marks a question of the learner's version.
  *
- * | The question in the teacher's version                     | Its right answer | Outcome             |
- * | --------------------------------------------------------- | ---------------- | ------------------- |
- * | is not found                                              |                  | `kept`              |
- * | is found                                                  | is the same      | `unchanged`         |
- * | is asked about another run, or at another point of it     | differs          | `kept`              |
- * | has its text rewritten, or a right answer that was added  | differs          | `kept`              |
- * | has its text, or its new right answer, reworded           | differs          | `correctedReworded` |
- * | has the same text, and the learner saw that right answer  | differs          | `corrected`         |
+ * | The question in the teacher's version                      | Its right answer | Outcome            |
+ * | ---------------------------------------------------------- | ---------------- | ------------------ |
+ * | is not found                                               |                  | `kept`             |
+ * | is found                                                   | is the same      | `unchanged`        |
+ * | is asked about another run, or at another point of it      | differs          | `kept`             |
+ * | has its text rewritten, or another answer as the right one | differs          | `kept`             |
+ * | is reworded, or may be asked at another moment             | differs          | `correctedInDoubt` |
+ * | has the same text, and the learner saw that right answer   | differs          | `corrected`        |
  *
  * The third row is no correction. A teacher who changes `acks=1` to `acks=all` also changes the right answer to “Is the
  * record lost?”, and those who saw the first run were right to say yes.
  */
-export type KeyOutcome = 'unchanged' | 'corrected' | 'correctedReworded' | 'kept';
+export type KeyOutcome = 'unchanged' | 'corrected' | 'correctedInDoubt' | 'kept';
 
 export interface CorrectedLesson {
   /** The learner's version, with the teacher's right answers wherever they apply. */
@@ -43,21 +44,21 @@ export function withCorrectedKey(versions: Versions, seenHashes: readonly number
     if (hasSameKey(question, match)) return 'unchanged';
     const isWordingKnown = seenHashes === undefined || seenHashes[i] === question.hash;
     if (!isWordingKnown || !isAboutSameRun(question, match, versions)) return 'kept';
-    const newlyRight = newlyRightAnswers(question, match);
-    if (!isRewording(question.text, match.text) || newlyRight.some((at) => at >= question.answers.length))
+    const timing = compareTiming({ lesson: learner, question }, { lesson: teacher, question: match });
+    const newlyRightPass = (compare: typeof isSameText): boolean =>
+      newlyRightAnswers(question, match).every((at) => compareAnswers([question, match], at, compare));
+    // Answers are stored by their position, so an answer in other words is still the one that the learner chose.
+    if (timing === 'different' || !isRewording(question.text, match.text) || !newlyRightPass(mayMeanTheSame))
       return 'kept';
-    // Answers are stored by their position, so an answer with other words is still the one that the learner chose.
-    const hasSameWords =
-      isSameText(question.text, match.text) &&
-      newlyRight.every((at) => compareAnswers([question, match], at, isSameText));
-    return hasSameWords ? 'corrected' : 'correctedReworded';
+    const isCertain = timing === 'same' && isSameText(question.text, match.text) && newlyRightPass(isSameText);
+    return isCertain ? 'corrected' : 'correctedInDoubt';
   });
   const corrections = keys.map((key, i) => (isCorrected(key) ? matches[i] : undefined));
   return { lesson: keys.some(isCorrected) ? withKeysOf(learner, corrections) : learner, keys };
 }
 
 export function isCorrected(key: KeyOutcome | undefined): boolean {
-  return key === 'corrected' || key === 'correctedReworded';
+  return key === 'corrected' || key === 'correctedInDoubt';
 }
 
 /** Returns the condition under which an answer is right. One that a question does not have is never right. */
@@ -82,32 +83,9 @@ function isAboutSameRun(earlier: Question, later: Question, { learner, teacher }
   return (
     earlier.askedAt === later.askedAt &&
     isSame(({ run }) => ({ ...run, speed: null })) &&
-    hasSameActions(actionsOf(learner), actionsOf(teacher)) &&
+    isSame(({ script = [] }) => script.flatMap((step) => (step.kind === 'action' ? [step.commands] : []))) &&
     (earlier.askedAt !== 'task' || isSameTask)
   );
-}
-
-interface Action {
-  readonly commands: string;
-  readonly wait: string;
-  /** The number of captions and questions since the action before it. */
-  readonly stepsBefore: number;
-}
-
-function actionsOf({ script = [] }: Lesson): readonly Action[] {
-  const describe = ({ commands, at }: ActionStep, index: number): Action => ({
-    commands: sortedJson(commands),
-    wait: sortedJson({ ...at, label: null }),
-    stepsBefore: index - 1 - script.findLastIndex(({ kind }, i) => kind === 'action' && i < index),
-  });
-  return script.flatMap((step, i) => (step.kind === 'action' ? [describe(step, i)] : []));
-}
-
-/** When a step is added or removed before an action, the editor rewrites the action's wait to keep its time. */
-function hasSameActions(earlier: readonly Action[], later: readonly Action[]): boolean {
-  const isSame = (a: Action, b: Action | undefined): boolean =>
-    a.commands === b?.commands && (a.wait === b.wait || a.stepsBefore !== b.stepsBefore);
-  return earlier.length === later.length && earlier.every((action, i) => isSame(action, later[i]));
 }
 
 /** Returns a lesson whose questions have the right answers of `corrections`, which is in the order of `questionsOf`. */

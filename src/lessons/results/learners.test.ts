@@ -44,6 +44,11 @@ test.each([
   ],
   ['a rounded number in the links', ['|Kim|2.02E+09', '|Lee|2.02E+09'], ['1', '2']],
   ['a rounded number beside a full one', ['2.02E+09|Kim|2024123456', '|Kim|2024123456'], ['1, 2']],
+  [
+    'a rounded phone number beside a full student number',
+    ['20241234 1.01E+09|Kim|', '20241234 1.01E+09|Kim|'],
+    ['1, 2'],
+  ],
 ])('groups links by learner with %s', (_, people, lines) => {
   expect(rowsOf(people).map(([line]) => line)).toEqual(lines);
 });
@@ -53,6 +58,12 @@ test('both learners get a score and a remark if their numbers differ only in hyp
     ['Kim', '2-1-11', '2', words.sameInOtherRow],
     ['Lee', '2-11-1', '2', words.sameInOtherRow],
   ]);
+});
+
+test('a link without a name that is pasted twice has two rows, which say so', () => {
+  const link = handInLink('', '', resultAt(ownLesson));
+  const { rows } = scoreTable(assumeSolved([link, link, `Kim ${link}`]), 'en');
+  expect(rows.map((cells) => cells.at(-1))).toEqual([words.sameUnnamedLink, words.sameUnnamedLink, '']);
 });
 
 test('a number in full-width digits is shown in ordinary ones', () => {

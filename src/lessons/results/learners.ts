@@ -3,7 +3,7 @@ import type { ResultRow } from './class-results.ts';
 import { roundedNumberIn, toHalfWidth } from './student-number.ts';
 
 /** Why a teacher should check who a learner is. */
-type Doubt = 'joinedByName' | 'otherNumberBeside' | 'sameInOtherRow' | 'sentByOthers';
+type Doubt = 'joinedByName' | 'otherNumberBeside' | 'sameInOtherRow' | 'sentByOthers' | 'sameUnnamedLink';
 
 /** The pasted links of one person. */
 export interface Learner {
@@ -21,7 +21,7 @@ export interface Learner {
  * | ---------------------------------------------------------- | --------------- | ----------------------------------------- |
  * | a number in its link, and a different one beside it        | `disputed`      | rows with the same two numbers            |
  * | a number in its link                                       | `typed`         | rows with that number                     |
- * | a number that a spreadsheet has rounded                     | `rounded`       | repeats of its link                       |
+ * | no number but one that a spreadsheet has rounded           | `rounded`       | repeats of its link                       |
  * | no name in its link, and no number beside it               | `unknown`       | no row                                    |
  * | a name, and a number beside its link, which is only a guess | `nameAndNumber` | the one typed learner with both, if any   |
  * | one of those two                                           | `nameOrNumber`  | the one learner with a number who has it  |
@@ -78,7 +78,7 @@ function identityOf(row: ResultRow): Identity {
     const isDisputed = numberBeside.length === number.length && numberBeside !== number;
     return withEvidence(isDisputed ? 'disputed' : 'typed');
   }
-  if (sender.roundedNumber !== '' || isRoundedInLink) return withEvidence('rounded');
+  if (numberBeside === '' && (sender.roundedNumber !== '' || isRoundedInLink)) return withEvidence('rounded');
   // The text beside a link may be "Here is mine", so it places only a row that has no score.
   const hasTrustedName = hasAttempts(row) ? inLink.name !== '' : name !== '';
   if (!hasTrustedName && numberBeside === '') return withEvidence('unknown');
@@ -138,10 +138,13 @@ function doubtFinder(groups: readonly Group[]): (group: Group) => readonly Doubt
   ];
   const scoredWith = new Map<string, Set<Group>>();
   const copiersOfLine = new Map<number | null, Set<Group>>();
+  const pasteOf = ({ linkId, sender }: ResultRow): string => `${linkId} ${sender.text}`;
+  const groupsWithPaste = new Map<string, Set<Group>>();
   for (const group of groups)
     for (const identity of group) {
       const { row } = identity;
       if (hasAttempts(row)) for (const part of partsOf(identity)) cached(scoredWith, part, () => new Set()).add(group);
+      cached(groupsWithPaste, pasteOf(row), () => new Set()).add(group);
       if (row.isCopy) cached(copiersOfLine, row.repeatsLine, () => new Set()).add(group);
     }
   return (group) => {
@@ -152,6 +155,9 @@ function doubtFinder(groups: readonly Group[]): (group: Group) => readonly Doubt
       otherNumberBeside: scored.some(({ evidence }) => evidence === 'disputed'),
       sameInOtherRow: scored.flatMap(partsOf).some((part) => hasOther(scoredWith.get(part))),
       sentByOthers: scored.some(({ row }) => hasOther(copiersOfLine.get(row.line))),
+      sameUnnamedLink: scored.some(
+        ({ evidence, row }) => evidence === 'unknown' && hasOther(groupsWithPaste.get(pasteOf(row))),
+      ),
     };
     return (Object.keys(applies) as Doubt[]).filter((doubt) => applies[doubt]);
   };

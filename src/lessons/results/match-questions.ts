@@ -17,8 +17,10 @@ const RULES: readonly Rule[] = [
   { fits: (a, b) => isSameText(a.text, b.text) && keepsAnswers(a, b) && a.askedAt === b.askedAt, ties: 'unpaired' },
   { fits: (a, b) => isRewording(a.text, b.text) && keepsAnswers(a, b) && a.askedAt === b.askedAt, ties: 'unpaired' },
   { fits: (a, b) => isRewording(a.text, b.text) && keepsAnswers(a, b), ties: 'unpaired' },
-  { fits: (a, b) => hasSameAnswers(a, b) && a.correct === b.correct, ties: 'inOrder' },
 ];
+
+/** This comes last, because many questions have the same answers, such as Yes and No. */
+const BY_ANSWERS: Rule = { fits: (a, b) => hasSameAnswers(a, b) && a.correct === b.correct, ties: 'inOrder' };
 
 /** Versions with one fingerprint differ only in wording, however much. */
 const BY_POSITION: Rule = { fits: (a, b) => a.position === b.position && !hasMovedAnswer(a, b), ties: 'inOrder' };
@@ -31,7 +33,7 @@ export function matchQuestions(earlier: Lesson, later: Lesson): readonly (Questi
   const questions = questionsOf(earlier);
   const free = new Set(questionsOf(later));
   const matches = new Map<Question, Question>();
-  for (const rule of isSameVersion(earlier, later) ? [...RULES, BY_POSITION] : RULES) {
+  for (const rule of [...RULES, ...(isSameVersion(earlier, later) ? [BY_POSITION] : []), BY_ANSWERS]) {
     const fits = (a: Question, b: Question): boolean => isPrediction(a) === isPrediction(b) && rule.fits(a, b);
     for (const question of questions) {
       if (matches.has(question)) continue;

@@ -53,10 +53,10 @@ export function remarksOnAttempt(
 function remarksOnKeys(keys: readonly KeyOutcome[], words: TableWords): readonly string[] {
   const numbersWith = (wanted: KeyOutcome): readonly number[] =>
     keys.flatMap((key, i) => (key === wanted ? [i + 1] : []));
-  const [reworded, kept] = [numbersWith('correctedReworded'), numbersWith('kept')];
+  const [doubtful, kept] = [numbersWith('correctedInDoubt'), numbersWith('kept')];
   return [
     ...(keys.some(isCorrected) ? [words.correctedAnswers] : []),
-    ...(reworded.length === 0 ? [] : [words.rewordedQuestions(reworded)]),
+    ...(doubtful.length === 0 ? [] : [words.doubtfulCorrections(doubtful)]),
     ...(kept.length === 0 ? [] : [words.keptAnswers(kept)]),
   ];
 }

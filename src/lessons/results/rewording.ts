@@ -3,13 +3,17 @@ import { LANGUAGES, type LocalizedText } from '../../engine/kernel/language.ts';
 /** A word, a number such as `1.5` or `-1`, or a symbol such as `<`. Punctuation and quotes are none of these. */
 const WORD = /-?\d+(?:[.,]\d+)*|[\p{L}\p{M}]+(?:'\p{L}+)?|[\p{S}%]/gu;
 
+const NUMBER_OR_SYMBOL = /[\d\p{S}%]/u;
+const NEGATION = /n't$|^(no|not|non|never|none|nothing|neither|nor|cannot|안|못)$|않|없|아[니닌닙]|못[하한합할]/;
+
 /** Words whose presence can make another answer right: numbers, symbols, negations, conditions and quantities. */
 const DECISIVE_WORDS = [
-  /[\d\p{S}%]|n't$/u,
-  /^(no|not|non|never|none|nothing|neither|nor|cannot|without|except|instead|false|wrong|incorrect|fails?)$/,
+  NUMBER_OR_SYMBOL,
+  NEGATION,
+  /^(without|except|instead|false|wrong|incorrect|fails?)$/,
   /^(if|unless|when|while|until|before|after|once|again|still|with|and|or|but)$/,
   /^(all|any|some|only|both|each|every|always|most|least|more|less|other|first|last|next|old|new|one|two|second|three)$/,
-  /^(안|못|전|후|뒤|때|다시|아직|모두|모든|일부|항상|다른|첫|마지막|다음|새|두|세)$|않|없|아[니닌닙]|못[하한합할]|(면|만|전에|후에|뒤에)$/,
+  /^(전|후|뒤|때|다시|아직|모두|모든|일부|항상|다른|첫|마지막|다음|새|두|세)$|(면|만|전에|후에|뒤에)$/,
 ];
 
 /** A shorter word is too often one letter away from another word. */
@@ -37,6 +41,13 @@ export function isRewording(a: LocalizedText, b: LocalizedText): boolean {
     b,
     (first, second) => hasSameLetters(first, second) || onlyAddsWords(first, second) || onlyAddsWords(second, first),
   );
+}
+
+/** Returns false if two answers plainly differ, because they have other numbers or only one of them is negated. */
+export function mayMeanTheSame(a: LocalizedText, b: LocalizedText): boolean {
+  const factsOf = (words: readonly string[]): string =>
+    [words.some((word) => NEGATION.test(word)), ...words.filter((word) => NUMBER_OR_SYMBOL.test(word))].join(' ');
+  return holdsInTranslations(a, b, (first, second) => factsOf(first) === factsOf(second));
 }
 
 /** A text without a translation is the same in every language, so it is compared with each of the other's. */

@@ -47,9 +47,10 @@ export const tableWordsEn = {
   replaysDifferently: 'The replay ends differently here, so the run cannot be verified.',
   partlyUnverified: 'The score leaves out what cannot be verified.',
   repeated: (line: number, name: string) => `This is the link of ${name} from line ${line}, and does not count again.`,
+  sameUnnamedLink: 'Another row has the same link without a name. It may have been pasted twice.',
   correctedAnswers: 'Marked with your right answers, which differ from those that the learner was shown.',
-  rewordedQuestions: (numbers: readonly number[]) =>
-    `You also reworded the learner’s ${questionList(numbers)}, so check that the meaning is the same.`,
+  doubtfulCorrections: (numbers: readonly number[]) =>
+    `You also changed the wording or timing of the learner’s ${questionList(numbers)}, so check that your right answer fits what the learner saw.`,
   keptAnswers: (numbers: readonly number[]) =>
     `Your right answer was not used for the learner’s ${questionList(numbers)}, because the question, its answers or the run may be different in your version.`,
   moreRepeats: (count: number) => `Further lines with this link, which are not listed: ${count}.`,

@@ -45,8 +45,10 @@ export const tableWordsKo: typeof tableWordsEn = {
   replaysDifferently: '여기서는 재실행 결과가 달라서 실행을 검증할 수 없습니다.',
   partlyUnverified: '검증할 수 없는 부분은 점수에 넣지 않았습니다.',
   repeated: (line, name) => `${line}행에 있는 ${name}의 링크와 같아서 다시 세지 않았습니다.`,
+  sameUnnamedLink: '이름 없는 같은 링크가 다른 행에도 있습니다. 두 번 붙여 넣었을 수 있습니다.',
   correctedAnswers: '학습자가 본 정답과 다른, 선생님의 현재 정답으로 채점했습니다.',
-  rewordedQuestions: (numbers) => `학습자가 푼 질문 ${numbers.join(', ')}의 문구도 바뀌었으니 뜻이 같은지 확인하세요.`,
+  doubtfulCorrections: (numbers) =>
+    `학습자가 푼 질문 ${numbers.join(', ')}의 문구나 시점도 바뀌었으니, 현재 정답이 학습자가 본 내용에 맞는지 확인하세요.`,
   keptAnswers: (numbers) =>
     `학습자가 푼 질문 ${numbers.join(', ')}에는 선생님의 현재 정답을 적용하지 않았습니다. 현재 버전에서는 질문, 답 또는 실행이 다를 수 있기 때문입니다.`,
   moreRepeats: (count) => `같은 링크가 있는 나머지 ${count}줄은 생략했습니다.`,

@@ -1,12 +1,11 @@
-import { setUiState, type PlaygroundStore, type UiState } from '../../app/store/playground-store.ts';
+import { setUiState, type PlaygroundStore } from '../../app/store/playground-store.ts';
 
 /** The value is plain text, because a later version reads it. */
 const KEY = 'highwater.textAcrossUpdate';
-const DIALOGS_WITH_TEXT: ReadonlySet<UiState['dialog']> = new Set(['open', 'teaching', 'writeLesson']);
 
 /** Saves the link or file that the open dialog could not read, for the page that the update loads. */
-export function saveTextForUpdate({ dialog, given }: UiState): void {
-  if (DIALOGS_WITH_TEXT.has(dialog) && given !== '') withSessionStorage((storage) => storage.setItem(KEY, given));
+export function saveTextForUpdate(given: string): void {
+  if (given !== '') withSessionStorage((storage) => storage.setItem(KEY, given));
 }
 
 /** Opens the text that the previous page saved, if any, in the dialog that reads it. */

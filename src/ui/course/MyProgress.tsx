@@ -17,7 +17,7 @@ import type { Fold } from './fold.ts';
 
 type ImportState =
   | { readonly phase: 'none' }
-  | { readonly phase: 'failed'; readonly error: string }
+  | { readonly phase: 'failed'; readonly error: string; readonly text: string }
   /** The file has work without a name, and a named learner is open. */
   | { readonly phase: 'needsOwner'; readonly file: ProgressFile }
   /** `switchedTo` is the file's learner, if another was open before. */
@@ -47,7 +47,7 @@ export function MyProgress({ fold }: { readonly fold: Fold }) {
     setState(
       parsed.ok
         ? { phase: 'needsOwner', file: parsed.value }
-        : { phase: 'failed', error: `${parsed.path} ${parsed.reason}`.trim() },
+        : { phase: 'failed', error: `${parsed.path} ${parsed.reason}`.trim(), text },
     );
     fold.setOpenId('progress');
   };
@@ -85,7 +85,7 @@ function ImportStatus({ state }: { readonly state: Exclude<ImportState, { readon
     return (
       <>
         <span role="status">{state.error}</span>
-        <UpdateOffer />
+        <UpdateOffer text={state.text} />
       </>
     );
   const { switchedTo, unreadableCount } = state;

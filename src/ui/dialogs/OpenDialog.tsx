@@ -79,7 +79,7 @@ export function OpenDialog() {
           {strings.openResolving}
         </p>
       ) : null}
-      {given?.ok === false ? <UpdateOffer /> : null}
+      {given?.ok === false ? <UpdateOffer text={text} /> : null}
       {given === null ? null : given.ok ? <ImportPreview given={given} /> : <ImportError given={given} />}
     </Modal>
   );

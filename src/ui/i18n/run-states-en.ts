@@ -60,7 +60,7 @@ export const runStatesEn = {
   refusedCommand: 'Rejected',
   dismiss: 'Dismiss',
   newerVersion:
-    'A new version of Highwater is available. It will be used after you close all Highwater tabs; your run is not affected until then.',
+    'A new version of Highwater is available. It will be used once you close all Highwater tabs, or update in one of them. Your open run is not affected.',
   updateMayRead: 'A newer version of Highwater is ready, and may be able to read this.',
   updateDiscardsRun: 'The current run is in memory only, so reloading discards it.',
   updateAndReload: 'Update and reload',

@@ -59,7 +59,7 @@ export const runStatesKo: Dictionary['states'] = {
   refusedCommand: '거부됨',
   dismiss: '닫기',
   newerVersion:
-    '새 버전의 Highwater가 준비됐습니다. 열려 있는 탭을 모두 닫은 뒤에 바뀌며, 그때까지 지금 실행은 그대로입니다.',
+    '새 버전의 Highwater가 준비됐습니다. 탭을 모두 닫거나 한 탭에서 업데이트하면 바뀝니다. 지금 열린 실행은 그대로입니다.',
   updateMayRead: '새 버전의 Highwater가 준비됐습니다. 새 버전에서는 읽을 수 있을지도 모릅니다.',
   updateDiscardsRun: '현재 실행은 메모리에만 있어서 새로 고치면 사라집니다.',
   updateAndReload: '업데이트하고 새로 고침',

@@ -112,7 +112,7 @@ export function WriteLesson() {
           {teaching.openInScript}
         </button>
       </div>
-      {parsed?.ok === false ? <UpdateOffer /> : null}
+      {parsed?.ok === false ? <UpdateOffer text={text} /> : null}
       {parsed === null ? null : !parsed.ok ? (
         <LessonErrors problems={parsed.problems.map((error) => ({ ...error, seed: null }))} />
       ) : isPlaying ? (

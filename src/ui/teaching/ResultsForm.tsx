@@ -89,7 +89,7 @@ export function ResultsForm() {
           </button>
         )}
       </div>
-      {error !== null || submissions.some(({ handIn }) => handIn?.ok === false) ? <UpdateOffer /> : null}
+      {error !== null || submissions.some(({ handIn }) => handIn?.ok === false) ? <UpdateOffer text={text} /> : null}
       {problem === null ? null : (
         <p className="refusal" role="alert">
           {problem}
