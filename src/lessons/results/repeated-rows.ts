@@ -4,7 +4,7 @@ import type { ResultRow } from './class-results.ts';
 /** How many of a learner's repeats of one link a table lists. */
 const MAX_LISTED_REPEATS = 3;
 
-/** Returns the rows of one learner that a table lists, each with the number of later repeats that it stands for. */
+/** Returns the rows of one learner that a table lists, each with the number of later repeats that are left out. */
 export function listedRows(rows: readonly ResultRow[]): ReadonlyMap<ResultRow, number> {
   const listed = new Map<ResultRow, number>();
   const listedByLink = new Map<string, ResultRow[]>();

@@ -122,7 +122,7 @@ export function ownerEntry(identity: Identity, atMs: number): Entry {
   return entryOf({ kind: 'owner', identity }, atMs);
 }
 
-/** A record whose owner cannot be read goes by its id, so that its work is not given to the unnamed learner. */
+/** A record whose owner cannot be read uses its id as the name, so that its work is not given to the unnamed learner. */
 function ownerOf(recordId: string, entries: Work): Identity {
   const isUnreadable = contentsOf(entries, 'unreadable').some(({ source }) => source === keyOf(recordId, 'owner'));
   return contentsOf(entries, 'owner')[0]?.identity ?? (isUnreadable ? { ...UNNAMED, name: recordId } : UNNAMED);

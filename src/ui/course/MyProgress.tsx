@@ -96,7 +96,7 @@ function ImportStatus({ state }: { readonly state: Exclude<ImportState, { readon
         {unreadableCount === 0 ? '' : ` ${strings.unreadable(unreadableCount)}`}
       </span>
       {unreadableCount === 0 ? null : <UpdateOffer />}
-      <UnnamedWorkOffer matters={(work) => work.length > 0} />
+      <UnnamedWorkOffer isRelevant={(work) => work.length > 0} />
     </>
   );
 }

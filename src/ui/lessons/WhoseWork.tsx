@@ -41,7 +41,7 @@ export function WhoseWork({ offersNaming = false }: { readonly offersNaming?: bo
   );
 }
 
-/** Returns whether this browser has the work of somebody besides the open learner. */
+/** Returns whether this browser has the work of a learner other than the open one. */
 export function useHasOtherLearners(): boolean {
   return useLearners(({ all, open }) =>
     all.some(({ recordIds }) => recordIds.some((id) => !open.recordIds.includes(id))),

@@ -81,7 +81,7 @@ function HandInForm({ assignment }: { readonly assignment: Assignment }) {
     <>
       <WhoseWork offersNaming={!asksForName} />
       <Contents assignment={assignment} work={work} />
-      <UnnamedWorkOffer matters={(unnamed) => handInOf(unnamed, UNNAMED, assignment).results.length > 0} />
+      <UnnamedWorkOffer isRelevant={(unnamed) => handInOf(unnamed, UNNAMED, assignment).results.length > 0} />
       {unreadableCount === 0 ? null : <p className="note">{strings.unreadable(unreadableCount)}</p>}
       {asksForName ? (
         <IdentityFields
