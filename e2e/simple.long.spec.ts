@@ -16,7 +16,8 @@ test('Simple shows records, panels and images on request, and switches to Detail
   const time = await playhead(page).innerText();
 
   await test.step('shows the fields of a record', async () => {
-    await page.locator('.record[data-offset="7"]').first().click();
+    // A row is drawn just before its record arrives, and has no details to show until then.
+    await page.locator('.record[data-offset="7"]', { hasText: 'order' }).first().click();
     await expect(page.getByRole('dialog', { name: 'Record at offset 7' })).toContainText(/Key.*Value.*Leader epoch0/);
     expect(await findings(page, 'body')).toEqual([]);
     await page.keyboard.press('Escape');
