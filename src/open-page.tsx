@@ -15,7 +15,7 @@ import { showNotice } from './ui/components/notices.ts';
 import { openTextFromUpdate } from './ui/components/text-across-update.ts';
 import { loadStrings, stringsOf } from './ui/i18n/dictionary.ts';
 import { hasSavedLesson, readSavedLesson, saveOpenLesson } from './ui/lessons/saved-lesson.ts';
-import { loadShownStage } from './ui/stage/frame/lazy-chunks.ts';
+import { loadShownLevel } from './ui/stage/levels.ts';
 import './ui/theme/tokens.css';
 import './ui/theme/page.css';
 import './ui/theme/panels.css';
@@ -46,11 +46,12 @@ import './ui/theme/lessons.css';
 import './ui/theme/glossary.css';
 import './ui/theme/low.css';
 import './ui/theme/narrator.css';
+import './ui/theme/levels.css';
 import './ui/theme/projector.css';
 import './ui/theme/states.css';
 import { type Address, browserAddress } from './app/session/address.ts';
 import { readPreferences } from './ui/app/preferences.ts';
-import { persistStageView } from './ui/app/persist-stage-view.ts';
+import { persistLevel } from './ui/app/persist-level.ts';
 import { Investigation } from './ui/on-call/lazy-chunks.ts';
 
 function embedKindOf(query: URLSearchParams): EmbedKind | null {
@@ -168,12 +169,12 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
   if (embedded !== null && embedded !== 'lesson' && query.get('pace') !== 'auto')
     playground.store.setState({ offersAutoPace: false });
   if (runId === null) address.begin(playground);
-  if (!query.has('embed')) persistStageView(playground.store, runId !== null || address.link === null);
+  if (!query.has('embed')) persistLevel(playground.store, runId !== null || address.link === null);
   await resumeSavedLesson();
   // The UI downloads while the history Worker replays the run.
   const [{ EmbedPage, mountPage }] = await Promise.all([
     import('./ui/app/mount.tsx'),
-    loadShownStage(playground.store.getState()),
+    loadShownLevel(playground.store.getState()),
   ]);
   // Autoplay must begin before the host can send a message.
   if (embedded === 'none' || embedded === 'minimal') await EmbedPage.load();

@@ -16,8 +16,8 @@ import type { SharedRun } from '../scenario/links/shared-run.ts';
 import { phaseOf, sessionLifecycle } from './session/lifecycle.ts';
 import type { ComparedDelta } from '../runtime/api/time.ts';
 import type { ReadingsWatch } from '../runtime/expressions/readings.ts';
-import { createTraffic, type Traffic } from './store/traffic.ts';
-import { throttleDenseStage } from './store/throttle-dense-stage.ts';
+import { throttleLargeCluster } from './store/large-cluster.ts';
+import { followDetailedSetting } from './store/levels.ts';
 import { sharedSubscription } from './store/shared-subscription.ts';
 import {
   applyView,
@@ -43,8 +43,6 @@ export interface Playground {
   readonly store: PlaygroundStore;
   readonly session: Session;
   readonly enqueue: CommandQueue['enqueue'];
-  /** The data for the traffic graph under the timeline. */
-  readonly traffic: Traffic;
   /** Publishes a ZooKeeper server's tree to the store. Null unsubscribes. */
   watchZnodes(host: string | null): void;
   /** Publishes the controller's activity to the store. Returns an unsubscribe function. */
@@ -53,7 +51,7 @@ export interface Playground {
   watchClients(watch: ClientsWatch | null): void;
   /** Publishes the records of the partition in focus, or of the lanes, to the store. Returns an unsubscribe function. */
   watchFocus(key: string, lanes?: readonly LaneWatch[]): () => void;
-  /** Publishes Simple's story to the store. Null unsubscribes. */
+  /** Publishes the stage's story to the store. Null unsubscribes. */
   watchStory(watch: StoryWatch | null): void;
   /** Adds these series to those published to the store. Returns an unsubscribe function. */
   watchMetrics(series: readonly string[]): () => void;
@@ -123,7 +121,6 @@ function viewListeners(store: PlaygroundStore) {
 /** Opens the session and keeps the store up to date with it. */
 export function startPlayground(session: Session, preferences: Preferences): Playground {
   const store = createPlaygroundStore(preferences);
-  const traffic = createTraffic();
   const lifecycle = createActor(sessionLifecycle);
   lifecycle.subscribe((snapshot) => {
     const phase = phaseOf(snapshot);
@@ -135,7 +132,14 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
   const unsubscribeBudget = watchMemoryBudget(store, session);
   const unsubscribePanels = keepPanelsInMode(store);
   const unsubscribePace = followPace(store, session);
-  const watchMessages = throttleDenseStage(store, session);
+  const unsubscribeThrottle = throttleLargeCluster(store, session);
+  const unsubscribeLevel = followDetailedSetting(store);
+  // The stage draws the messages of its story, so the view lists the others only for a panel that asks.
+  session.watchMessages('ofAdmins');
+  const watchMessages = sharedSubscription<true>(
+    (isWanted) => session.watchMessages(isWanted === null ? 'ofAdmins' : 'all'),
+    () => true,
+  );
   session.open({
     opened: (status, linkVerification) => {
       store.setState({ linkVerification });
@@ -144,7 +148,6 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     },
     story: (story) => store.setState({ story }),
     ...viewListeners(store),
-    sent: (counts) => traffic.take(counts),
     status: (status) => lifecycle.send({ type: 'status', status }),
     failed: (failure) => lifecycle.send({ type: 'failed', failure }),
     time: (time) => {
@@ -156,9 +159,9 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     linkRejected: (linkError) => store.setState({ linkError }),
     restoring: () => {
       // These came from the address, and do not depend on the run.
-      const { dialog, given, stageView } = store.getState().uiState;
+      const { dialog, given, level, isLevelChosen, showsDetails } = store.getState().uiState;
       forgetRun();
-      setUiState(store, { dialog, given, stageView });
+      setUiState(store, { dialog, given, level, isLevelChosen, showsDetails });
     },
   });
   const dismissLink = (): void => {
@@ -172,7 +175,6 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
   const forgetRun = (): void => {
     queue.clear();
     intercepted = tracked;
-    traffic.forget();
     lifecycle.send({ type: 'reopen' });
     resetView(store);
   };
@@ -195,15 +197,18 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
       intercepted.restart?.();
       return intercepted.restart !== undefined;
     },
-    traffic,
     ...panelsOf(store, session),
-    watchMessages,
+    watchMessages: () => watchMessages(true),
     dismissLink,
     openScenario: (choice) => {
       const { view, uiState, status } = store.getState();
       resetForNewRun();
       const suggested = status?.scenarios.find(({ name }) => name === choice.name)?.stage ?? 'replicas';
-      setUiState(store, { stageView: choice.name === view.run.scenario ? uiState.stageView : suggested });
+      const { level, isLevelChosen, showsDetails } = uiState;
+      setUiState(
+        store,
+        choice.name === view.run.scenario ? { level, isLevelChosen, showsDetails } : { level: suggested },
+      );
       session.openScenario(choice);
     },
     reopenRun: (recent) => {
@@ -224,6 +229,8 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
       unsubscribeBudget();
       unsubscribePanels();
       unsubscribePace();
+      unsubscribeThrottle();
+      unsubscribeLevel();
       session.close();
       lifecycle.stop();
     },

@@ -14,8 +14,6 @@ export function requestExplanation(
   const { uiState } = store.getState();
   setUiState(store, {
     menu: null,
-    // In Simple, the side panel is open only for as long as the explanation is.
-    panelOpen: uiState.level === 'simple' ? uiState.panelOpen : true,
     files: dockOf(uiState, 'files') === 'right' ? null : uiState.files,
   });
   void session.requestExplanation(question).then((answer) => {

@@ -100,6 +100,8 @@ export interface RunView {
   /** The legacy behaviours that are enabled. Empty if the run behaves like its Kafka release. */
   readonly features: FeatureSwitches;
   readonly seed: number;
+  /** The number of partitions in the scenario's own topics. */
+  readonly initialPartitionCount: number;
   /** The time on the machines' clocks when the run starts, in milliseconds since 1970. */
   readonly epochMs: number;
   /** The identities of the brokers and control-plane servers. */
@@ -490,9 +492,6 @@ export interface ViewDelta {
   readonly configs?: ConfigsView;
 }
 
-/** The bucket size of the message histogram on the timeline. */
-export const SENT_BUCKET_US = 250_000;
-
 /** Selects which in-flight messages a view lists. */
 export type MessagesWatch = 'all' | 'ofAdmins';
 
@@ -513,6 +512,7 @@ export const EMPTY_VIEW: View = {
     timing: 'classroom',
     features: {},
     seed: 0,
+    initialPartitionCount: 0,
     epochMs: 0,
     servers: [],
     text: inOneLanguage(''),

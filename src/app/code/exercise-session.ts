@@ -102,7 +102,7 @@ export class ExerciseSession {
     });
     this.#stage = new DraftStage(playground.store, direct, () => this.#fork());
     const exercise = { startUs: this.run.openedUs, showsStage: false };
-    setUiState(playground.store, { lesson: this.lesson.id, exercise, level: 'simple' });
+    setUiState(playground.store, { lesson: this.lesson.id, exercise });
     const unsubscribe = playground.store.subscribe((state) => {
       if (state.uiState.exercise !== null) return this.#followPace(state);
       unsubscribe();

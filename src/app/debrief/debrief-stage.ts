@@ -42,7 +42,7 @@ export class DebriefStage {
       onCall: 'debrief',
       dialog: null,
       isTerminalOpen: false,
-      stageView: brokerId === undefined ? 'partitions' : 'replicas',
+      level: brokerId === undefined ? 'partitions' : 'replicas',
       chosenPartition: `orders-${Number(brokerId ?? 1) - 1}`,
       chosenGroup: 'billing',
     });
@@ -51,7 +51,7 @@ export class DebriefStage {
   /** Moves the stage to a time, and to a partition if one is given. The first call replays the whole case, so that later ones only seek. */
   async show(atMs: number, partition?: string): Promise<void> {
     const { store, session } = this.#playground;
-    if (partition !== undefined) setUiState(store, { stageView: 'replicas', chosenPartition: partition });
+    if (partition !== undefined) setUiState(store, { level: 'replicas', chosenPartition: partition });
     await this.#stage.show(this.#endUs, () =>
       store.getState().time.branches.every(({ headUs }) => headUs < this.#endUs),
     );

@@ -95,7 +95,7 @@ export function lessonGuide(playground: Playground): LessonGuide {
   };
   followRun(playground, { store, change, current, next, again });
   const begin = (open: OpenLesson): void => {
-    setUiState(playground.store, { lesson: open.lesson.id, level: 'simple' });
+    setUiState(playground.store, { lesson: open.lesson.id });
     change(open);
     playground.intercept((inner) => lessonRules(playground, inner, { current, change, next }));
     playground.watchReadings({ expressions: expressionsOf(open.lesson), openedUs: open.openedUs });

@@ -98,7 +98,7 @@ export class ScriptEditor {
       addsReaders: true,
       taught: null,
     };
-    setUiState(playground.store, { draftStartUs: run.momentUs, level: 'simple', revealed });
+    setUiState(playground.store, { draftStartUs: run.momentUs, revealed });
     const unwatch = options.watch(draft.id, (stored) => this.adopt(stored));
     const unsubscribe = playground.store.subscribe((state, before) => {
       if (state.uiState.draftStartUs !== null) return this.follow(state, before);
@@ -332,8 +332,8 @@ export class ScriptEditor {
     const { readings, uiState } = now;
     const { draft, recording } = this.state;
     // The learner starts in the view that the teacher works in.
-    if (uiState.stageView !== before.uiState.stageView && recording === null)
-      this.apply({ draft: { ...draft, look: { ...draft.look, stage: uiState.stageView } } });
+    if (uiState.level !== before.uiState.level && recording === null)
+      this.apply({ draft: { ...draft, look: { ...draft.look, stage: uiState.level } } });
     if (recording === null || readings === null || readings === before.readings || readings.isPast) return;
     const reached = reachedAfter(recording.reached, draft.task, readings.values, readings.atUs);
     this.store.setState({ recording: { ...recording, reached } });

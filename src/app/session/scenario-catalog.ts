@@ -1,7 +1,7 @@
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
 import type { ScenarioTitle } from '../../runtime/api/session.ts';
-import type { StageView } from '../../scenario/links/view-state.ts';
+import type { Level } from '../../scenario/links/view-state.ts';
 import { inEachLanguage } from '../../engine/kernel/language.ts';
 
 /** The built-in scenarios. The default one is available immediately and the rest are loaded lazily. */
@@ -55,12 +55,12 @@ function titleOf({ name, title, text, cluster }: Scenario): ScenarioTitle {
     name,
     title,
     opening: inEachLanguage((language) => openingOf(text?.[language])),
-    stage: stageViewOf(cluster),
+    stage: levelOf(cluster),
   };
 }
 
 /** Replicas shows neither keys nor how consumers share a topic. */
-function stageViewOf({ consumers, processors = [], topics }: Scenario['cluster']): StageView {
+function levelOf({ consumers, processors = [], topics }: Scenario['cluster']): Level {
   const isCompacted = topics.some(({ configs }) => configs?.['cleanup.policy']?.includes('compact') === true);
   return isCompacted || consumers.length + processors.length > 1 ? 'partitions' : 'replicas';
 }

@@ -90,7 +90,6 @@ export function viewChannel({ listener, onActivity, looked }: ViewChannelOptions
       case 'readingOn':
         return;
       case 'delta':
-        listener()?.sent(message.sent);
         ({ nowUs } = message.delta);
         return listener()?.view(message.delta);
       case 'looked':

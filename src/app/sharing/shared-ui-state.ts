@@ -23,7 +23,9 @@ export function toSharedUiState(state: PlaygroundState): SharedUiState {
   return {
     language: preferences.language,
     ...(chosenPartition === null ? {} : { partition: chosenPartition }),
-    ...(showsPartitions(state) ? { stage: 'partitions' } : {}),
+    stage: uiState.level,
+    ...(uiState.showsDetails ? { details: true } : {}),
+    ...(uiState.level === 'cluster' && uiState.topicFilter !== null ? { topics: uiState.topicFilter } : {}),
     ...(showsPartitions(state) && uiState.chosenGroup !== null ? { group: uiState.chosenGroup } : {}),
     ...(uiState.showsQuorum === true ? { quorum: true } : {}),
     ...(lower === 'flow' && JSON.stringify(uiState.flow) !== JSON.stringify(DEFAULT_FLOW)
@@ -55,7 +57,9 @@ export function applySharedUiState(store: PlaygroundStore, shared: SharedUiState
     ...(partition === undefined ? {} : { chosenPartition: partition }),
     ...(selected === undefined ? {} : { selected }),
     ...(view === undefined ? {} : { view, phonePart: view }),
-    ...(stage === undefined ? {} : { level: 'simple', stageView: stage }),
+    ...(stage === undefined ? {} : { level: stage, isLevelChosen: true, showsDetails: false }),
+    ...(shared.details === undefined ? {} : { showsDetails: shared.details }),
+    ...(shared.topics === undefined ? {} : { topicFilter: shared.topics }),
     ...(group === undefined ? {} : { chosenGroup: group }),
     ...(quorum === undefined ? {} : { showsQuorum: quorum }),
     ...(flow === undefined ? {} : { flow }),

@@ -9,9 +9,9 @@ const MAX_SPEED = 30;
 const MAX_LESSON_SPEED = 5;
 const CAPTION_READING_US = 6_000_000;
 
-/** Returns whether Auto sets the pace. Detailed has no story, and a served cluster stays in real time. */
-export function isAutoPace({ chosenSpeed, offersAutoPace, uiState, status }: PlaygroundState): boolean {
-  return chosenSpeed === null && offersAutoPace && uiState.level === 'simple' && status?.host !== 'served';
+/** Returns whether Auto sets the pace. A served cluster stays in real time. */
+export function isAutoPace({ chosenSpeed, offersAutoPace, status }: PlaygroundState): boolean {
+  return chosenSpeed === null && offersAutoPace && status?.host !== 'served';
 }
 
 /** Returns the part of Auto's plan that changes the speed at the displayed time, if any. */

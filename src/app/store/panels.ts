@@ -1,8 +1,6 @@
 import { PANEL_TABS, type MainView, type PanelTab, type ShownClient } from '../../scenario/links/view-state.ts';
 import {
-  chooseLevel,
   setUiState,
-  type DetailLevel,
   type Dock,
   type FilesUiState,
   type UiState,
@@ -137,26 +135,15 @@ export function showClient(store: PlaygroundStore, host: string): void {
   setUiState(store, { clients: { shown, record: uiState.clients.record } });
 }
 
-/** Closes the side panel and whatever it shows. In Simple it also forgets the tab, so that links do not reopen it. */
+/** Closes the side panel and whatever it shows. It also forgets the tab, so that links do not reopen it. */
 export function closeSidePanel(store: PlaygroundStore): void {
   const { uiState } = store.getState();
   store.setState({ why: null });
   setUiState(store, {
     panelOpen: false,
     ...(openPanels(uiState).beside === 'files' ? { files: null } : {}),
-    ...(uiState.level === 'simple' ? { tab: 'lens' } : {}),
+    tab: 'lens',
   });
-}
-
-/** Switches the level and returns to its default layout, which in Simple is the stage alone. */
-export function switchLevel(store: PlaygroundStore, level: DetailLevel): void {
-  if (store.getState().uiState.level === level) return;
-  chooseLevel(store, level);
-  if (level === 'simple') {
-    closeSidePanel(store);
-    setUiState(store, { view: 'stage', phonePart: 'stage', lower: null, files: null });
-  }
-  setUiState(store, { panelOpen: null });
 }
 
 /** The panels that a mode does not have, each with the panel that replaces it. */

@@ -17,14 +17,7 @@ import type {
   SessionStatus,
   RunStory,
 } from '../../runtime/api/session.ts';
-import type {
-  Selected,
-  PanelTab,
-  FlowUiState,
-  MainView,
-  ShownClient,
-  StageView,
-} from '../../scenario/links/view-state.ts';
+import type { Selected, PanelTab, FlowUiState, MainView, ShownClient, Level } from '../../scenario/links/view-state.ts';
 import type { Phase } from '../session/lifecycle.ts';
 import type { Readings } from '../../runtime/expressions/readings.ts';
 import { INITIAL_TIME_STATUS, type TimeStatus } from '../../runtime/api/time.ts';
@@ -60,7 +53,7 @@ export interface PlaygroundState {
   readonly controllers: ControllersView | null;
   /** The Metadata panel's data. It is undefined before the first update, and null while the controller is down. */
   readonly metadataLog: MetadataLogView | null | undefined;
-  /** The story that Simple shows. It is null in Detailed. */
+  /** The story that the stage shows, or null before the first update. */
   readonly stageStory: StoryView | null;
   /** How Auto plays the coming steps of that story. */
   readonly pacePlan: PacePlan | null;
@@ -122,20 +115,22 @@ export interface Preferences {
   readonly theme: 'dark' | 'light';
   /** Uses larger text and higher contrast. */
   readonly projector?: boolean;
-  /** The level that the user last chose. The page starts with it. */
-  readonly level?: DetailLevel;
+  /** A setting of earlier releases. With `detailed`, each run opens at the level that shows most, until the user chooses one. */
+  readonly level?: 'simple' | 'detailed';
   /** The control plane that the user last chose. The default cluster and New cluster start with it. */
   readonly mode?: ClusterMode;
 }
 
-/** How much of the cluster the page shows. It never affects the run. */
-export type DetailLevel = 'simple' | 'detailed';
-
 /** The user's selections and the panel layout. */
 export interface UiState {
-  readonly level: DetailLevel;
-  /** What Simple draws: a whole topic, or the replicas of one partition. */
-  readonly stageView: StageView;
+  /** What the stage draws. It never affects the run. */
+  readonly level: Level;
+  /** Whether the user or a link chose the level of this run. */
+  readonly isLevelChosen: boolean;
+  /** Whether Replicas shows each replica's own offsets and leader epochs. */
+  readonly showsDetails: boolean;
+  /** The one topic that Cluster shows, `EVERY_TOPIC`, or null for all but the internal topics. */
+  readonly topicFilter: string | null;
   /** The group that the user opened in the Partitions view, or null for the first. */
   readonly chosenGroup: string | null;
   /** The partition that the user chose to focus, or null for the default. */
@@ -154,7 +149,6 @@ export interface UiState {
   readonly givenFiles: readonly { readonly name: string; readonly text: string }[];
   /** The single view or panel that a phone shows. */
   readonly phonePart: MainView | PanelName;
-  readonly timelineZoom: number;
   /** Whether the side panel is open. Null opens it if there is enough space. */
   readonly panelOpen: boolean | null;
   readonly isTerminalOpen: boolean;
@@ -162,10 +156,6 @@ export interface UiState {
   readonly hasLeft: boolean;
   /** Whether the viewport is too short for a panel below the stage. */
   readonly isShortViewport: boolean;
-  /**
-   * Whether the stage uses the dense layout, with bars for replicas and a table for packets. It disables animations.
-   */
-  readonly isDense: boolean;
   /** The panel below the stage or replacing it. The Files panel takes precedence there. */
   readonly lower: PanelTab | null;
   readonly docking: Docking;
@@ -187,7 +177,7 @@ export interface UiState {
   readonly marks: readonly StageMark[];
   /** What the open lesson has introduced so far, or null outside a lesson. */
   readonly revealed: Revealed | null;
-  /** Whether Simple shows the controllers or ZooKeeper servers as cards. Null leaves it to the lesson. */
+  /** Whether the stage shows the controllers or ZooKeeper servers as cards. Null leaves it to the lesson. */
   readonly showsQuorum: boolean | null;
   /** Why the open lesson accepts no commands yet, or null if it does. */
   readonly commandsRejected: Readonly<Record<Preferences['language'], string>> | null;
@@ -205,7 +195,7 @@ export type ControlAction = Command | ActionKind;
 export interface ExerciseUiState {
   /** The time at which the application starts. */
   readonly startUs: number;
-  /** Whether Simple shows the ordinary stage in place of the application's input and output. */
+  /** Whether the page shows the ordinary stage in place of the application's input and output. */
   readonly showsStage: boolean;
 }
 
@@ -295,6 +285,8 @@ export type OpenMenu =
   | MachineMenuTarget
   | RecordTarget
   | { readonly kind: 'partition'; readonly at: ViewportPoint }
+  | { readonly kind: 'topic'; readonly topic: string; readonly at: ViewportPoint }
+  | { readonly kind: 'group'; readonly group: string; readonly at: ViewportPoint }
   | { readonly kind: 'ensemble'; readonly at: ViewportPoint };
 
 /** The record whose details are open. It holds the replica's records as they were, because the log moves on. */
@@ -333,8 +325,10 @@ export const DEFAULT_FLOW: FlowUiState = {
 };
 
 const INITIAL_UI_STATE: UiState = {
-  level: 'simple',
-  stageView: 'replicas',
+  level: 'replicas',
+  isLevelChosen: false,
+  showsDetails: false,
+  topicFilter: null,
   chosenGroup: null,
   chosenPartition: null,
   selected: null,
@@ -346,12 +340,10 @@ const INITIAL_UI_STATE: UiState = {
   given: '',
   givenFiles: [],
   phonePart: 'stage',
-  timelineZoom: 1,
   panelOpen: null,
   isTerminalOpen: false,
   hasLeft: false,
   isShortViewport: false,
-  isDense: false,
   lower: null,
   docking: { places: {}, width: null, height: null },
   files: null,
@@ -407,7 +399,7 @@ export function createPlaygroundStore(preferences: Preferences): PlaygroundStore
     chosenSpeed: null,
     offersAutoPace: true,
     preferences,
-    uiState: { ...INITIAL_UI_STATE, level: preferences.level ?? 'simple' },
+    uiState: INITIAL_UI_STATE,
   }));
 }
 
@@ -432,29 +424,23 @@ export function resetView(store: PlaygroundStore): void {
 
 /** Returns the UI state that carries over to another run. */
 function uiStateAcrossRuns({
-  level,
   tab,
   lower,
   view,
-  timelineZoom,
   panelOpen,
   isTerminalOpen,
   hasLeft,
   isShortViewport,
-  isDense,
   docking,
 }: UiState): Partial<UiState> {
   return {
-    level,
     tab,
     lower,
     view,
-    timelineZoom,
     panelOpen,
     isTerminalOpen,
     hasLeft,
     isShortViewport,
-    isDense,
     docking,
   };
 }
@@ -465,12 +451,6 @@ export function setUiState(store: PlaygroundStore, change: Partial<UiState>): vo
 
 export function changePreferences(store: PlaygroundStore, change: Partial<Preferences>): void {
   store.setState((state) => ({ preferences: { ...state.preferences, ...change } }));
-}
-
-/** Switches between Simple and Detailed, and remembers the choice. */
-export function chooseLevel(store: PlaygroundStore, level: DetailLevel): void {
-  changePreferences(store, { level });
-  setUiState(store, { level });
 }
 
 /** Returns the mode of the clusters that the page creates. */

@@ -43,14 +43,6 @@ export function isTimeAdvancing({ phase }: Pick<PlaygroundState, 'phase'>): bool
   return phase === 'playing' || phase === 'replaying';
 }
 
-/**
- * Returns whether the clock and the Partition panel update only once per second, as they do in the dense layout at 1×
- * or faster.
- */
-export function updatesOncePerSecond(state: Pick<PlaygroundState, 'phase' | 'uiState' | 'status'>): boolean {
-  return state.uiState.isDense && isTimeAdvancing(state) && (state.status?.speed ?? 1) >= 1;
-}
-
 export function brokerByHost(view: View, host: string): BrokerView | null {
   return view.brokers.find((broker) => broker.host === host) ?? null;
 }
@@ -82,19 +74,20 @@ export function findCommandResult(events: readonly EventView[], commandId: numbe
   return null;
 }
 
-export const DETAIL_LEVELS = ['simple', 'detailed'] as const;
-
-export function isSimple({ uiState }: Pick<PlaygroundState, 'uiState'>): boolean {
-  return uiState.level === 'simple';
-}
-
 export function showsPartitions({ uiState }: Pick<PlaygroundState, 'uiState'>): boolean {
-  return uiState.level === 'simple' && uiState.stageView === 'partitions';
+  return uiState.level === 'partitions';
 }
 
-/** Returns whether Simple draws the cluster's container network, which takes the place of Partitions and Replicas. */
+/** Returns whether the stage draws the cluster's container network, which takes the place of Partitions and Replicas. */
 export function showsNetwork({ uiState, view }: PlaygroundState): boolean {
-  return uiState.level === 'simple' && view.network !== null;
+  return uiState.level !== 'cluster' && view.network !== null;
+}
+
+/** Returns whether this is the screen of a first visit, which keeps most controls back until the user has done something. */
+export function isFirstScreen(state: PlaygroundState): boolean {
+  const { uiState, time } = state;
+  const isUntouched = time.userCommands.length === 0 && time.branches.length <= 1;
+  return isDefaultCluster(state) && isUntouched && !uiState.isLevelChosen && !uiState.showsDetails;
 }
 
 /** Returns whether the run is the one that a first visit opens, outside a lesson. */
@@ -111,19 +104,19 @@ export function isBreakItOpen({ uiState }: PlaygroundState): boolean {
   return uiState.dialog === 'breakIt';
 }
 
-/** Returns whether Simple shows the controllers or ZooKeeper servers as cards. */
+/** Returns whether the stage shows the controllers or ZooKeeper servers as cards. */
 export function isQuorumShown({ uiState }: Pick<PlaygroundState, 'uiState'>): boolean {
   return uiState.showsQuorum ?? uiState.revealed?.quorum ?? false;
 }
 
 /** Returns whether a code exercise shows its input and output in place of the stage. */
-export function showsExerciseResults({ uiState: { exercise, level } }: PlaygroundState): boolean {
-  return exercise !== null && !exercise.showsStage && level === 'simple';
+export function showsExerciseResults({ uiState: { exercise } }: PlaygroundState): boolean {
+  return exercise !== null && !exercise.showsStage;
 }
 
-/** Returns the time from which the timeline counts. In Simple, a code exercise counts from its application's start. */
-export function clockStartUs({ uiState: { exercise, level } }: PlaygroundState): number {
-  return level === 'simple' ? (exercise?.startUs ?? 0) : 0;
+/** Returns the time from which the timeline counts. A code exercise counts from its application's start. */
+export function clockStartUs({ uiState: { exercise } }: PlaygroundState): number {
+  return exercise?.startUs ?? 0;
 }
 
 /** Returns whether an on-call case is open and unsolved, so that the page offers nothing of its own run. */
@@ -131,16 +124,16 @@ export function isInvestigating({ uiState }: PlaygroundState): boolean {
   return uiState.onCall === 'investigation';
 }
 
-/** Returns the concepts that the page may show, or null for all. Only Simple hides any, in a lesson for beginners. */
+/** Returns the concepts that the page may show, or null for all. Only a lesson for beginners hides any. */
 export function taughtConcepts(state: PlaygroundState): readonly string[] | null {
-  return isSimple(state) ? (state.uiState.revealed?.taught ?? null) : null;
+  return state.uiState.revealed?.taught ?? null;
 }
 
 export function isTaught(state: PlaygroundState, concept: string): boolean {
   return taughtConcepts(state)?.includes(concept) ?? true;
 }
 
-/** Returns whether Simple draws plain logs in place of Partitions and Replicas, as it does until groups are taught. */
+/** Returns whether the stage draws plain logs in place of its levels, as it does until groups are taught. */
 export function showsPlainLogs(state: PlaygroundState): boolean {
   return !isTaught(state, 'consumerGroup');
 }

@@ -174,6 +174,7 @@ function runOf(world: World, cluster: Pick<View, 'topics' | 'partitions' | 'conf
       ...(features.consumerGroupProtocol === true ? { consumerGroupProtocol: true } : {}),
     },
     seed: world.seed,
+    initialPartitionCount: scenario.cluster.topics.reduce((sum, topic) => sum + topic.partitionCount, 0),
     epochMs: scenario.cluster.epochMs + clockOffsetMs(world, world.nowUs),
     servers: serversOf(world),
     ...(scenario.nodeNames === undefined ? {} : { nodeNames: scenario.nodeNames }),

@@ -2,10 +2,10 @@ import type { BrokerId, HostName, InstantUs, Offset } from '../../engine/kernel/
 import type { Command } from '../../engine/world/command.ts';
 import type { PartitionKey, TraceEvent } from '../view.ts';
 
-/** What Simple draws, which decides the messages that a story includes. */
+/** What the stage draws, which decides the messages that a story includes. */
 export interface StoryWatch {
   /** Replicas draws replication and the controller. Partitions draws the coordinators, and a network its clients' steps. */
-  readonly stage: 'replicas' | 'partitions' | 'network';
+  readonly stage: 'cluster' | 'replicas' | 'partitions' | 'network';
   /** The partition in focus. Replicas draws only this one. */
   readonly focus: PartitionKey;
   /** The topics that Partitions draws. */
@@ -17,7 +17,7 @@ export interface StoryWatch {
 }
 
 /**
- * The one story that Simple shows at a time. It is a function of the run up to the displayed time, so it never contains
+ * The one story that the stage shows at a time. It is a function of the run up to the displayed time, so it never contains
  * an effect before its cause.
  */
 export interface StoryView {

@@ -12,7 +12,7 @@ import type { WhyAnswer, WhyQuestion } from '../../projection/why/why-view.ts';
 import type { ZnodesDelta } from '../../projection/znodes/znodes-view.ts';
 import type { SessionFailure, SessionStatus, Speed, RunStory, ClientTraceRange } from './session.ts';
 import type { SharedBranch, SharedCommand, SharedRun, RunIntro } from '../../scenario/links/shared-run.ts';
-import type { EventView, ListDelta, MessagesWatch, ViewDelta } from '../../projection/view.ts';
+import type { EventView, MessagesWatch, ViewDelta } from '../../projection/view.ts';
 import type { Readings, ReadingsWatch } from '../expressions/readings.ts';
 import type { BranchId, ComparedDelta, CheckpointStats, TimeStatus } from './time.ts';
 import type { RunId } from '../storage/runs-contract.ts';
@@ -191,7 +191,7 @@ export type SeekTarget =
 export type FromViewPort =
   /** The view, the story and the panels of one time. */
   | { readonly type: 'batch'; readonly messages: readonly FromViewPort[] }
-  | { readonly type: 'delta'; readonly delta: ViewDelta; readonly sent: ListDelta<number> }
+  | { readonly type: 'delta'; readonly delta: ViewDelta }
   /** The invariant checker is still catching up on the branch's history. It advances a little on each `want`. */
   | { readonly type: 'readingOn' }
   /** The response to a seek, sent after the delta that shows it. A time at or after the head resolves to the head. */

@@ -6,7 +6,7 @@ import type { OpenedMessage } from '../../projection/flow/open-message.ts';
 import type { FlowView, FlowWatch } from '../../projection/flow/flow-view.ts';
 import type { FileContent, FilesView, FilesWatch } from '../../projection/disk/files-view.ts';
 import type { MetricsDelta } from '../../projection/metrics/metrics-view.ts';
-import type { ListDelta, MessagesWatch, ViewDelta } from '../../projection/view.ts';
+import type { MessagesWatch, ViewDelta } from '../../projection/view.ts';
 import type { WhyAnswer, WhyQuestion } from '../../projection/why/why-view.ts';
 import type { ZnodesDelta } from '../../projection/znodes/znodes-view.ts';
 import type { Readings, ReadingsWatch } from '../expressions/readings.ts';
@@ -24,7 +24,7 @@ import type { Caption, ClusterMode } from '../../engine/world/scenario.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { MetadataLogWatch, MetadataLogView } from '../../projection/metadata-log/metadata-log-view.ts';
 import type { LaneWatch } from '../../projection/focus/lanes-view.ts';
-import type { StageView } from '../../scenario/links/view-state.ts';
+import type { Level } from '../../scenario/links/view-state.ts';
 import type { LocalizedText } from '../../engine/kernel/language.ts';
 import type { StoryView, StoryWatch } from '../../projection/story/story-view.ts';
 import type { PacePlan } from '../../projection/story/pace-plan.ts';
@@ -167,8 +167,6 @@ export interface SessionListener extends TimeListener {
   /** Runs `report`, whose calls all describe the same time and must be displayed together. */
   batch(report: () => void): void;
   view(delta: ViewDelta): void;
-  /** Reports the open branch's message count per fixed time bucket. It is called before each view. */
-  sent(counts: ListDelta<number>): void;
   /** Delivers updates for `watchFiles`. The view is null if the machine does not exist. */
   files(view: FilesView | null): void;
   /** Delivers updates for `watchZnodes`: the full tree first, then changes. */
@@ -270,7 +268,7 @@ export interface ServedStatus {
 
 export interface ScenarioTitle {
   /** The view of Simple that shows the scenario best. */
-  readonly stage?: StageView;
+  readonly stage?: Level;
   readonly name: string;
   readonly title: LocalizedText;
   /** A short introduction to the scenario, possibly empty. */

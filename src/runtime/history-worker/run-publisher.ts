@@ -71,7 +71,6 @@ export class RunPublisher implements HistoryObserver {
 
   /** Displays a history at its head. The caller feeds `recorded`, unless it came from `opened`. */
   switchTo(line: BranchHistory, recorded: RecordedRun): void {
-    recorded.sentCounts.resend();
     const back = this.left?.line === line ? this.left : null;
     this.left = this.shown;
     this.shown = back ?? new BranchView(line, recorded);
@@ -199,7 +198,7 @@ export class RunPublisher implements HistoryObserver {
       this.publishFocus(shown);
       this.story.show(shown);
       const view = shown.project();
-      this.publishView(shown, view);
+      this.publishView(view);
       this.read(shown, view);
       this.publishComparedBranch();
     } finally {
@@ -208,9 +207,9 @@ export class RunPublisher implements HistoryObserver {
     }
   }
 
-  private publishView({ recorded }: BranchView, view: View): void {
+  private publishView(view: View): void {
     const delta = this.differ.next(this.messages === 'all' ? view : withAdminMessagesOnly(view));
-    this.post({ type: 'delta', delta, sent: recorded.sentCounts.takeDelta() });
+    this.post({ type: 'delta', delta });
   }
 
   private publishFocus(shown: BranchView): void {

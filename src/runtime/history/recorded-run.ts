@@ -15,7 +15,6 @@ import { BackfillRecorder } from '../../projection/metrics/backfill-recorder.ts'
 import { appendToEventLog } from '../../projection/narration/event-log.ts';
 import { newEventDeduplicator } from '../../projection/narration/event-deduplicator.ts';
 import { countBelow, PackedList } from '../../projection/packed-list.ts';
-import { SentCounts } from '../../projection/sent-counts.ts';
 import type { EventView, View } from '../../projection/view.ts';
 import { CatchUpChecker } from './catch-up-checker.ts';
 import { isNotable } from '../../projection/event-classes.ts';
@@ -61,7 +60,6 @@ export interface LateStart {
  */
 export class RecordedRun {
   events: readonly EventView[] = [];
-  readonly sentCounts: SentCounts;
   readonly crossZone: CrossZoneMeter;
   readonly shares: ShareHistory;
   readonly logs: ProcessLogs;
@@ -96,7 +94,6 @@ export class RecordedRun {
     const isFork = from instanceof RecordedRun;
     this.maxRecords = isFork ? from.maxRecords : maxRecords;
     const { nowUs } = line.world;
-    this.sentCounts = isFork ? from.sentCounts.fork(nowUs) : new SentCounts();
     this.crossZone = new CrossZoneMeter(line.world, isFork ? from.crossZone : undefined);
     this.shares = new ShareHistory(nowUs, isFork ? from.shares : undefined);
     this.logs = isFork ? from.logs.fork(nowUs) : new ProcessLogs();
@@ -177,7 +174,6 @@ export class RecordedRun {
     this.checker.takePackets(packets);
     this.metrics.sent(world, packets);
     this.crossZone.sent(world, packets);
-    this.sentCounts.count(packets);
     for (const batch of sentBatches(world, packets)) this.batches.push(batch);
     this.dropOldest(this.batches, MAX_BATCHES);
   }

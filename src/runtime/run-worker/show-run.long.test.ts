@@ -4,8 +4,7 @@ import { newWorld } from '../../engine/world/new-world.ts';
 import { BranchHistory } from '../history/branch-history.ts';
 import { applyDelta } from '../../projection/apply-delta.ts';
 import { messagesOf } from '../../projection/messages.ts';
-import { EMPTY_VIEW, SENT_BUCKET_US } from '../../projection/view.ts';
-import { createTraffic } from '../../app/store/traffic.ts';
+import { EMPTY_VIEW } from '../../projection/view.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import type { FromViewPort, ToViewPort } from '../api/messages.ts';
 import { RunPublisher } from '../history-worker/run-publisher.ts';
@@ -38,12 +37,11 @@ test('clears the previous compared branch when another is selected', () => {
 
 /** Creates a fake page that accumulates the views it receives. */
 function watchedShow() {
-  const page = { view: EMPTY_VIEW, traffic: createTraffic(), ask: vi.fn<(message: ToViewPort) => void>() };
+  const page = { view: EMPTY_VIEW, ask: vi.fn<(message: ToViewPort) => void>() };
   const post = (message: FromViewPort): void => {
     if (message.type === 'batch') message.messages.forEach(post);
     if (message.type !== 'delta') return;
     page.view = applyDelta(page.view, message.delta);
-    page.traffic.take(message.sent);
   };
   const show = new RunPublisher(
     {
@@ -58,29 +56,8 @@ function watchedShow() {
     page.ask({ type: 'want' });
     show.advanced();
   };
-  const swell = (): number[] =>
-    Array.from({ length: 20_000_000 / SENT_BUCKET_US }, (_, i) => page.traffic.counts()[i] ?? 0);
-  return { page, show, play, swell };
+  return { page, show, play };
 }
-
-test("reports the open branch's message counts regardless of polling frequency", () => {
-  const [seldom, often] = [watchedShow(), watchedShow()];
-  const [line, twin] = [new BranchHistory(newWorld(firstLook)), new BranchHistory(newWorld(firstLook))];
-  seldom.show.opened(line, null);
-  seldom.play(line, 20_000_000);
-  often.show.opened(twin, null);
-  for (let atUs = 100_000; atUs <= 20_000_000; atUs += 100_000) often.play(twin, atUs);
-  const whole = seldom.swell();
-  expect(whole.filter((count) => count > 0).length).toBeGreaterThan(whole.length / 2);
-  expect(often.swell()).toEqual(whole);
-  const branch = line.fork(10_000_000);
-  seldom.show.opened(branch, line);
-  seldom.play(branch, 10_000_000);
-  expect(seldom.swell()).toEqual(whole.map((count, i) => (i < whole.length / 2 ? count : 0)));
-  seldom.show.opened(line, null);
-  seldom.play(line, 20_000_000);
-  expect(seldom.swell()).toEqual(whole);
-});
 
 test('sends omitted messages as soon as the page subscribes to them', () => {
   const { page, show, play } = watchedShow();

@@ -26,6 +26,11 @@ interface FieldCodec<Name extends keyof SharedUiState> {
 /** The other parts of the UI state need a compressed link. */
 type ReadableName = Exclude<keyof SharedUiState, 'quorum' | 'flow'>;
 
+const FLAGS: ReadonlyMap<string, boolean> = new Map([
+  ['true', true],
+  ['false', false],
+]);
+
 const FIELD_CODECS: { readonly [Name in ReadableName]: FieldCodec<Name> } = {
   partition: { field: 'focus', write: escapeText, read: unescapeText },
   selected: {
@@ -35,12 +40,16 @@ const FIELD_CODECS: { readonly [Name in ReadableName]: FieldCodec<Name> } = {
         ? escapeText(one.host)
         : one.kind === 'link'
           ? joined(',', one.a, one.b)
-          : `message:${one.id}`,
+          : one.kind === 'message'
+            ? `message:${one.id}`
+            : null,
     read: readSelected,
   },
   panel: { field: 'panel', write: escapeText, read: unescapeText },
   view: { field: 'view', write: escapeText, read: unescapeText },
   stage: { field: 'stage', write: escapeText, read: unescapeText },
+  details: { field: 'details', write: String, read: (value) => FLAGS.get(value) ?? value },
+  topics: { field: 'topics', write: escapeText, read: unescapeText },
   group: { field: 'group', write: escapeText, read: unescapeText },
   client: {
     field: 'client',

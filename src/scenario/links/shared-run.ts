@@ -2,7 +2,7 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
-import type { FlowUiState, MainView, StageView, PanelTab, Selected, ShownClient } from './view-state.ts';
+import type { FlowUiState, MainView, Level, PanelTab, Selected, ShownClient } from './view-state.ts';
 import type { Language } from '../../engine/kernel/language.ts';
 
 /** The content of a link: a run, a time in it and the UI state. */
@@ -51,11 +51,14 @@ export interface SharedUiState {
   readonly panel?: PanelTab;
   /** The main view. Defaults to the stage. */
   readonly view?: MainView;
-  /** The view of the Simple stage. Naming one also selects Simple. */
-  readonly stage?: StageView;
+  readonly stage?: Level;
+  /** Whether Replicas shows Details. A link that names a level and omits this shows none. */
+  readonly details?: boolean;
+  /** The one topic that Cluster shows, or `EVERY_TOPIC`. Without this, it shows all but the internal topics. */
+  readonly topics?: string;
   /** The open group in the Partitions view. */
   readonly group?: string;
-  /** Whether Simple shows the controllers or ZooKeeper servers as cards. */
+  /** Whether the stage shows the controllers or ZooKeeper servers as cards. */
   readonly quorum?: boolean;
   readonly flow?: FlowUiState;
   /** The selection in the Clients panel. */

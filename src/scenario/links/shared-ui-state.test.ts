@@ -146,7 +146,7 @@ test('a link from the beginning keeps the commands, and nothing that describes a
 const FILTERED = { ...DEFAULT_FLOW, hidden: ['b3'], without: [], zoom: 2 };
 
 test.each([
-  ['Partitions', { stageView: 'partitions', chosenGroup: 'billing' }, {}],
+  ['Partitions', { level: 'partitions', chosenGroup: 'billing' }, {}],
   ['the controllers’ cards', { showsQuorum: true }, {}],
   ['a filtered flow', { view: 'flow', flow: FILTERED }, {}],
   ['a flow that fills a short window', { view: 'flow' }, { view: 'stage', lower: 'flow', isShortViewport: true }],

@@ -13,7 +13,7 @@ import {
   type Parser,
 } from '../format/schema.ts';
 import type { SharedUiState } from './shared-run.ts';
-import { MAIN_VIEWS, PANEL_TABS, STAGE_VIEWS } from './view-state.ts';
+import { MAIN_VIEWS, PANEL_TABS, LEVELS } from './view-state.ts';
 import { LANGUAGES } from '../../engine/kernel/language.ts';
 
 /** Host names have at most 60 characters and topic names 300. A path contains several names. */
@@ -27,6 +27,10 @@ const selected = tagged(
     machine,
     link: object({ kind: oneOf('link'), a: name, b: name }),
     message: object({ kind: oneOf('message'), id: integer({ min: 0, max: Number.MAX_SAFE_INTEGER }) }),
+    partition: object({ kind: oneOf('partition'), key: name }),
+    topic: object({ kind: oneOf('topic'), topic: name }),
+    group: object({ kind: oneOf('group'), group: name }),
+    quorum: object({ kind: oneOf('quorum') }),
   },
   'kind',
 );
@@ -84,7 +88,9 @@ export const uiStateParser: Parser<SharedUiState> = object({
   selected: optional(selected),
   panel: optional(oneOf(...PANEL_TABS)),
   view: optional(oneOf(...MAIN_VIEWS)),
-  stage: optional(oneOf(...STAGE_VIEWS)),
+  stage: optional(oneOf(...LEVELS)),
+  details: optional(flag),
+  topics: optional(name),
   group: optional(name),
   quorum: optional(flag),
   flow: optional(flow),

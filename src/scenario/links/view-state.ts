@@ -5,10 +5,13 @@ export const MAIN_VIEWS = ['stage', 'flow'] as const;
 
 export type MainView = (typeof MAIN_VIEWS)[number];
 
-/** The two views of the Simple stage. Links contain these names, so they must not change. */
-export const STAGE_VIEWS = ['partitions', 'replicas'] as const;
+/** The levels of the stage, from the widest to the narrowest. Links contain these names, so they must not change. */
+export const LEVELS = ['cluster', 'partitions', 'replicas'] as const;
 
-export type StageView = (typeof STAGE_VIEWS)[number];
+export type Level = (typeof LEVELS)[number];
+
+/** The topic filter of Cluster that includes the internal topics. No topic can have this name. */
+export const EVERY_TOPIC = '*';
 
 /** Links contain these names, so they must not change. */
 export const PANEL_TABS = [
@@ -37,7 +40,12 @@ export type ShownClient =
 export type Selected =
   | { readonly kind: 'machine'; readonly host: string }
   | { readonly kind: 'link'; readonly a: string; readonly b: string }
-  | { readonly kind: 'message'; readonly id: number };
+  | { readonly kind: 'message'; readonly id: number }
+  | { readonly kind: 'partition'; readonly key: string }
+  | { readonly kind: 'topic'; readonly topic: string }
+  | { readonly kind: 'group'; readonly group: string }
+  /** The controllers, or ZooKeeper. */
+  | { readonly kind: 'quorum' };
 
 /** The display options of the message flow. */
 export interface FlowUiState {

@@ -11,7 +11,6 @@ function visit(...steps: readonly (readonly [action: string, waitMs: number])[])
   return {
     cluster: 'default',
     mode: 'kraft',
-    level: 'simple',
     steps: steps.map(([action, waitMs]) => ({ action, waitMs })),
   };
 }

@@ -2,20 +2,19 @@ import { setImmediate } from 'node:timers/promises';
 import type { ReactNode } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { startPlayground, type Playground } from '../../app/playground.ts';
-import type { DetailLevel } from '../../app/store/playground-store.ts';
 import { notices } from '../../ui/components/notices.ts';
 import { createFrameLoop } from '../../ui/context/frame-loop.ts';
-import { emptyStagePainter, PageContext, StringsProvider } from '../../ui/context/playground-context.tsx';
+import { PageContext, StringsProvider } from '../../ui/context/playground-context.tsx';
 import { loadStrings } from '../../ui/i18n/dictionary.ts';
 import { ClusterHealthStatus } from '../../ui/narrator/ClusterHealthStatus.tsx';
 import { Narrator } from '../../ui/narrator/Narrator.tsx';
 import { Stage } from '../../ui/stage/frame/Stage.tsx';
 import type { LearnerSession } from './learner-session.ts';
 import { installVirtualTimers } from './virtual-timers.ts';
-import { DetailedStage, PartitionsStage } from '../../ui/stage/frame/lazy-chunks.ts';
+import { ClusterStage, PartitionsStage } from '../../ui/stage/levels.ts';
 import * as shareParts from '../../ui/stage/partitions/lazy-share-parts.ts';
 
-const lazyChunks = [DetailedStage, PartitionsStage, ...Object.values(shareParts)];
+const lazyChunks = [ClusterStage, PartitionsStage, ...Object.values(shareParts)];
 await Promise.all([loadStrings('en'), loadStrings('ko'), ...lazyChunks.map((chunk) => chunk.load())]);
 
 /** The components whose output is checked. */
@@ -41,18 +40,16 @@ export class LearnerPage {
   private readonly errors: unknown[] = [];
   private readonly root: Root;
 
-  constructor(session: LearnerSession, level: DetailLevel, views: ReactNode = <CheckedViews />) {
+  constructor(session: LearnerSession, views: ReactNode = <CheckedViews />) {
     Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: false });
     Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, get: () => 1120 });
     Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => 480 });
     this.session = session;
-    this.playground = startPlayground(session.api, { language: 'en', theme: 'dark', level });
+    this.playground = startPlayground(session.api, { language: 'en', theme: 'dark' });
     const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
     this.root = createRoot(this.container, { onCaughtError: (error) => void this.errors.push(error) });
     this.root.render(
-      <PageContext
-        value={{ playground: this.playground, frames, memoryOnlySinceUs: null, packets: emptyStagePainter() }}
-      >
+      <PageContext value={{ playground: this.playground, frames, memoryOnlySinceUs: null }}>
         <StringsProvider>{views}</StringsProvider>
       </PageContext>,
     );

@@ -56,7 +56,7 @@ export async function playVisit(visit: Visit, onLook: Learner['onLook'] = () => 
 /** Returns a link to the last moment of a visit at which the most labelled messages are drawn. */
 export async function busiestMomentOf(visit: Visit): Promise<string> {
   let best = { count: -1, link: '' };
-  await playVisit({ ...visit, level: 'simple' }, (learner) => {
+  await playVisit(visit, (learner) => {
     const messages = learner.page.playground.store.getState().stageStory?.messages ?? [];
     const count = messages.filter(({ isLabelled, state }) => isLabelled || state === 'lost').length;
     if (count >= best.count) best = { count, link: learner.link() };
@@ -70,10 +70,10 @@ class Learner {
   readonly onLook: (learner: Learner) => void;
   screen: Screen;
 
-  constructor({ cluster, mode, level, stage }: Visit, onLook: Learner['onLook']) {
+  constructor({ cluster, mode, stage }: Visit, onLook: Learner['onLook']) {
     this.onLook = onLook;
-    this.page = new LearnerPage(new LearnerSession(bootedRun(cluster, mode).shown), level);
-    if (stage !== undefined) setUiState(this.page.playground.store, { stageView: stage });
+    this.page = new LearnerPage(new LearnerSession(bootedRun(cluster, mode).shown));
+    if (stage !== undefined) setUiState(this.page.playground.store, { level: stage });
     this.screen = readScreen(this.page);
   }
 

@@ -44,5 +44,5 @@ test.each<[string, readonly (readonly [action: string, waitMs: number])[]]>([
   ],
 ])('the narrator promises only what happens when %s', async (_, actions) => {
   const steps = [...actions, ['follow advice', 0] as const].map(([action, waitMs]) => ({ action, waitMs }));
-  expect(await failureReport({ cluster: 'default', mode: 'zookeeper', level: 'simple', steps })).toBeNull();
+  expect(await failureReport({ cluster: 'default', mode: 'zookeeper', steps })).toBeNull();
 });

@@ -204,9 +204,9 @@ function lossesAreReported({ narrator, status }: Screen, { oracle, logs: { lostA
   check(isSuperseded || /lost \d+ \w+ record|records? w\w+ lost/.test(narrator + status), 'a loss is reported', status);
 }
 
-function waitsAreExplained({ narrator, status, level }: Screen, { oracle, key }: Subject): void {
+function waitsAreExplained({ narrator, status }: Screen, { oracle, key }: Subject): void {
   // Simple has no status line on a wide screen. There, a loss takes the narrator's place for a while.
-  const text = level === 'simple' && !/ lost \d/.test(narrator) ? narrator : `${narrator} ${status}`;
+  const text = !/ lost \d/.test(narrator) ? narrator : `${narrator} ${status}`;
   if (text.includes('is being deleted')) return;
   if (oracle.workingLeader(key) === null) check(/unavailable|new leader/.test(text), 'an outage is reported', text);
   else if (oracle.stalledFollowers(key).length > 0)

@@ -3,14 +3,14 @@ import { plainText } from '../../projection/narration/sentence.ts';
 import { formatFact, formatSubject } from '../../projection/why/format-why.ts';
 import { notices } from '../../ui/components/notices.ts';
 import type { LearnerPage } from './learner-page.test-support.tsx';
-import type { DetailLevel } from '../../app/store/playground-store.ts';
+import type { Level } from '../../scenario/links/view-state.ts';
 import { narratedPartition } from '../../ui/narrator/narration-input.ts';
 
 /** What a learner sees. In its texts, `|` separates labels. */
 export interface Screen {
   /** The partition that the narrator reports on. */
   readonly key: string | null;
-  readonly level: DetailLevel;
+  readonly level: Level;
   readonly narrator: string;
   readonly status: string;
   /** The open explanation, or an empty string. */

@@ -1,4 +1,3 @@
-import type { DetailLevel } from '../../app/store/playground-store.ts';
 import { required } from '../../engine/kernel/assert.ts';
 import type { ClusterMode } from '../../engine/world/scenario.ts';
 import { createPrng, oneIn, pick } from '../../simulation/prng.ts';
@@ -8,9 +7,8 @@ import type { ClusterName } from './clusters.ts';
 export interface Visit {
   readonly cluster: ClusterName;
   readonly mode: ClusterMode;
-  readonly level: DetailLevel;
-  /** The view on which the visit starts. The default is Replicas. */
-  readonly stage?: 'partitions';
+  /** The level on which the visit starts. The default is Replicas. */
+  readonly stage?: 'cluster' | 'partitions';
   readonly steps: readonly Step[];
 }
 
@@ -55,7 +53,7 @@ function visitOf(seed: number): Visit {
   return {
     cluster: pick(prng, ['default', 'default', 'unclean', 'spareBroker']),
     mode: seed % 2 === 1 ? 'kraft' : 'zookeeper',
-    level: oneIn(prng, 5) ? 'detailed' : 'simple',
+    ...(oneIn(prng, 5) ? { stage: 'cluster' } : {}),
     steps: [
       ...steps,
       ...(oneIn(prng, 2) ? [{ action: 'read Korean', waitMs: 0 }] : []),
@@ -76,7 +74,6 @@ function partitionsVisitOf(seed: number): Visit {
   return {
     ...visit,
     cluster: pick(prng, ['default', 'unclean', 'group', 'group', 'processor', 'cleaned']),
-    level: 'simple',
     stage: 'partitions',
     steps: [...opening, ...visit.steps, { action: 'click Why?', isOptional: true, waitMs: 0 }],
   };

@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react';
 import { isTimeAdvancing } from '../../app/store/selectors.ts';
-import { Icon, Logo } from '../components/Icon.tsx';
+import { Icon } from '../components/Icon.tsx';
 import { pageAddress } from '../interactions/page-address.ts';
-import { clockText } from '../layout/timeline-layout.ts';
+import { Clock } from '../timeline/Timeline.tsx';
 import { Narrator } from '../narrator/Narrator.tsx';
 import { Stage } from '../stage/frame/Stage.tsx';
 import { StageDefs } from '../stage/shared/StageDefs.tsx';
@@ -28,12 +28,18 @@ export function EmbedPage({ controls }: { readonly controls: EmbedControls }) {
     <>
       <StageDefs />
       <div className="embed">
-        <main className="main">{view === 'flow' ? <Flow /> : <Stage isEmbedded />}</main>
-        <footer className="embed-foot">
-          {controls === 'minimal' ? <PlayButton /> : null}
+        <header className="embed-head">
           <CaptionOrNarrator />
-          {controls === 'minimal' ? <OpenFullPage /> : null}
-        </footer>
+        </header>
+        <main className="main">{view === 'flow' ? <Flow /> : <Stage isEmbedded />}</main>
+        {controls === 'minimal' ? (
+          <footer className="embed-foot">
+            <PlayButton />
+            <Clock />
+            <span className="spacer" />
+            <OpenFullPage />
+          </footer>
+        ) : null}
       </div>
       {isLoading && linkError === null ? <Loading /> : null}
       {linkError === null ? null : <InvalidLink refusal={linkError} />}
@@ -79,22 +85,22 @@ function PlayButton() {
   return (
     <button
       type="button"
-      className="btn pri play"
+      className="btn play"
       disabled={phase === 'loading' || phase === 'failed'}
       aria-label={label}
       title={label}
       onClick={press}
     >
-      <Icon name={isPlaying ? 'pause' : 'play'} size={16} />
+      <Icon name={isPlaying ? 'pause' : 'play'} size={14} />
+      {label}
     </button>
   );
 }
 
-/** Shows the time and a button that opens the same state in a new tab. */
+/** Opens the same state in a new tab. */
 function OpenFullPage() {
   const { playground } = usePage();
   const strings = useStrings();
-  const clock = usePlayground((state) => clockText(state.view.nowUs, 'seconds'));
   const open = async (): Promise<void> => {
     const [{ encodeLink }, { requestCurrentRun: runNow }] = await Promise.all([
       import('../../scenario/links/link.ts'),
@@ -106,13 +112,12 @@ function OpenFullPage() {
   return (
     <button
       type="button"
-      className="btn whole-page"
+      className="btn ghost whole-page"
       title={strings.sharing.openWhole}
-      aria-label={`${clock}: ${strings.sharing.openWhole}`}
       onClick={() => void open()}
     >
-      <span className="mono">{clock}</span>
-      <Logo />
+      {strings.levels.openInHighwater}
+      <Icon name="open" size={13} />
     </button>
   );
 }

@@ -1,23 +1,13 @@
-import { closeSidePanel, showPanel, switchLevel } from '../../app/store/panels.ts';
+import { showPanel } from '../../app/store/panels.ts';
 import { setUiState, type DialogName } from '../../app/store/playground-store.ts';
-import {
-  isInvestigating,
-  DETAIL_LEVELS,
-  isDefaultCluster,
-  isSimple,
-  isBreakItOpen,
-} from '../../app/store/selectors.ts';
+import { isInvestigating, isDefaultCluster, isBreakItOpen } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings, useModeStrings } from '../context/playground-context.tsx';
-import { usePaletteHandle } from '../context/palette-handles.ts';
 import { Icon, Logo } from '../components/Icon.tsx';
-import { ViewSwitch } from '../flow/ViewSwitch.tsx';
 import { usePreservedFocus } from '../interactions/use-preserved-focus.ts';
-import { useIsPanelOpen } from '../panels/frame/use-docking.ts';
 import { LegacyPill } from '../panels/LegacyBehaviours.tsx';
 import { MoreMenu } from './MoreMenu.tsx';
 import { BootstrapServers } from './ServedStatus.tsx';
-import { RadioSwitch } from '../components/RadioSwitch.tsx';
-import { useGuard } from '../components/use-guard.ts';
+import { LevelBar } from './LevelBar.tsx';
 import { HelpLink } from '../components/HelpLink.tsx';
 
 /** Shows the product's name, the main navigation and the global actions. */
@@ -25,10 +15,8 @@ export function Header() {
   const strings = useStrings();
   const { manageRun } = usePage().playground.session.can;
   const showsRun = !usePlayground(isInvestigating);
-  const isDetailed = usePlayground((state) => !isSimple(state) && !isBreakItOpen(state));
-  const hasTitle = !usePlayground(
-    (state) => (isSimple(state) && isDefaultCluster(state)) || state.uiState.onCall !== null,
-  );
+  const hasStage = !usePlayground(isBreakItOpen) && showsRun;
+  const hasTitle = !usePlayground((state) => isDefaultCluster(state) || state.uiState.onCall !== null);
   return (
     <header className="top">
       <Brand />
@@ -44,12 +32,9 @@ export function Header() {
       {hasTitle ? <RunTitle /> : null}
       <BootstrapServers />
       <span className="spacer" />
-      <InvariantsPill />
+      {hasStage ? <LevelBar /> : null}
+      <span className="spacer" />
       <LegacyPill />
-      {isDetailed ? <ViewSwitch /> : null}
-      {isDetailed ? <AddButtons /> : null}
-      {isDetailed ? <PanelButton /> : null}
-      {showsRun ? <LevelSwitch /> : null}
       <HelpLink page="index" />
       <ShareButton />
       <MoreMenu />
@@ -97,23 +82,6 @@ function BreakItLink() {
   );
 }
 
-/** Switches between Simple and Detailed. */
-function LevelSwitch() {
-  const { playground } = usePage();
-  const strings = useStrings().header;
-  const level = usePlayground((state) => state.uiState.level);
-  return (
-    <RadioSwitch
-      className="level-switch"
-      label={strings.level}
-      names={DETAIL_LEVELS}
-      texts={strings.levels}
-      chosen={level}
-      onChoose={(name) => switchLevel(playground.store, name)}
-    />
-  );
-}
-
 export function RunTitle() {
   const language = usePlayground((state) => state.preferences.language);
   const title = usePlayground((state) => state.view.run.title[state.preferences.language]);
@@ -153,53 +121,6 @@ export function InvariantsPill() {
     >
       <Icon name={failing > 0 ? 'shieldBroken' : 'warning'} size={14} />
       <span>{text}</span>
-    </button>
-  );
-}
-
-function AddButtons() {
-  const guard = useGuard();
-  const { playground } = usePage();
-  const strings = useStrings();
-  return (
-    <div {...guard('admin')} className="seg add-buttons">
-      <button
-        type="button"
-        onClick={() => setUiState(playground.store, { dialog: 'createTopic' })}
-        aria-label={strings.stage.add(strings.stage.topic)}
-      >
-        <Icon name="plus" size={12} />
-        {strings.stage.topic}
-      </button>
-      <button
-        type="button"
-        onClick={() => setUiState(playground.store, { dialog: 'addBroker' })}
-        aria-label={strings.stage.add(strings.stage.brokerWord)}
-      >
-        <Icon name="plus" size={12} />
-        {strings.stage.brokerWord}
-      </button>
-    </div>
-  );
-}
-
-/** Toggles the side panel. */
-function PanelButton() {
-  const { playground } = usePage();
-  const strings = useStrings();
-  const isOpen = useIsPanelOpen();
-  const turn = (): void =>
-    isOpen ? closeSidePanel(playground.store) : setUiState(playground.store, { panelOpen: true });
-  usePaletteHandle('panel', { isOn: isOpen, turn });
-  return (
-    <button
-      type="button"
-      className="btn icon panel-toggle"
-      aria-label={strings.panel.label}
-      aria-expanded={isOpen}
-      onClick={turn}
-    >
-      <Icon name="panel" size={16} />
     </button>
   );
 }

@@ -1,33 +1,32 @@
 import type { Playground } from '../../app/playground.ts';
-import { showPanel, switchLevel } from '../../app/store/panels.ts';
+import { showPanel } from '../../app/store/panels.ts';
 import { changePreferences, setUiState, type DialogName, type Preferences } from '../../app/store/playground-store.ts';
-import { isInvestigating, DETAIL_LEVELS, isSimple } from '../../app/store/selectors.ts';
+import { isInvestigating } from '../../app/store/selectors.ts';
+import { showLevel } from '../../app/store/levels.ts';
+import { offeredLevels } from './LevelBar.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { ActionMenu, type MenuAction } from '../components/MenuButton.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { sendCommands } from '../menus/use-send.ts';
-import { isTransportOff, restartRun, useTimingActions } from '../timeline/playback-actions.ts';
+import { isTransportOff, restartRun } from '../timeline/playback-actions.ts';
 import { LANGUAGE_NAMES, nextLanguage } from '../../engine/kernel/language.ts';
 import { openHelp } from '../components/HelpLink.tsx';
 
 interface MoreMenuProps {
   /** Adds the actions that have their own buttons in the wide layout. */
   readonly isPhone?: boolean;
-  /** Opens the stage's legend, if the page has no other control for it. */
-  readonly showLegend?: (() => void) | undefined;
 }
 
 /** The header's menu of all actions that have no button of their own. */
-export function MoreMenu({ isPhone = false, showLegend }: MoreMenuProps) {
+export function MoreMenu({ isPhone = false }: MoreMenuProps) {
   const { playground } = usePage();
   const strings = useStrings();
   const preferences = usePlayground((state) => state.preferences);
   const level = usePlayground((state) => state.uiState.level);
-  const isDetailed = !usePlayground(isSimple);
+  const levels = usePlayground(offeredLevels);
   const isOnCall = usePlayground(isInvestigating);
   const history = useHistoryActions();
-  const timing = useTimingActions();
   const checks = useChecksAction();
   const { store } = playground;
   const opens = (dialog: DialogName) => (): void => setUiState(store, { dialog });
@@ -41,10 +40,10 @@ export function MoreMenu({ isPhone = false, showLegend }: MoreMenuProps) {
   const groups: readonly (readonly MenuAction[])[] = [
     ...(isPhone
       ? [
-          DETAIL_LEVELS.map((name) => ({
-            text: header.levels[name],
+          levels.map((name) => ({
+            text: strings.levels.names[name],
             isChosen: name === level,
-            press: () => switchLevel(store, name),
+            press: () => showLevel(store, { level: name }),
           })),
           [
             ...ifManaged(
@@ -89,20 +88,14 @@ export function MoreMenu({ isPhone = false, showLegend }: MoreMenuProps) {
         press: () => sendCommands(playground, [{ type: 'siteReload', flushSequences: {} }]),
       },
     ],
-    isDetailed ? (isPhone ? history : []) : history.filter(({ isOff }) => isOff !== true),
+    isPhone ? history.filter(({ isOff }) => isOff !== true) : [],
     [
       { icon: 'list', text: header.eventLog, press: () => showPanel(store, 'events') },
       { icon: 'caption', text: strings.panel.tabs.logs, press: () => showPanel(store, 'logs') },
-      ...(isDetailed
-        ? [checks, { icon: 'layers', text: strings.codecs.title, press: opens('compareCodecs') } as const]
-        : []),
-      ...(showLegend === undefined
-        ? []
-        : [{ icon: 'info', text: strings.stage.legend.label, press: showLegend } as const]),
+      checks,
       ...searches,
       { icon: 'info', text: strings.shortcuts.title, press: opens('shortcuts') },
     ],
-    isPhone && isDetailed ? ifManaged(...timing) : [],
   ];
   const onCallGroups: typeof groups = [
     [{ icon: 'cap', text: header.course, press: opens('lessons') }],

@@ -1,17 +1,21 @@
 import { setUiState } from '../../app/store/playground-store.ts';
-import { isSimple } from '../../app/store/selectors.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { ClusterHealthStatus } from '../narrator/ClusterHealthStatus.tsx';
+import { InvariantsPill } from './Header.tsx';
 import { TerminalPanel } from './lazy-chunks.ts';
 
-/** The page's last row, with the terminal or its tab and, in Detailed, the cluster's health. */
+/** The page's last row, with the terminal or its tab and whatever is wrong with the cluster. */
 export function StatusBar() {
   const { store } = usePage().playground;
   const strings = useStrings().terminal;
-  const isDetailed = !usePlayground(isSimple);
   const isOpen = usePlayground((state) => state.uiState.isTerminalOpen);
-  if (isOpen) return <TerminalPanel>{isDetailed ? <ClusterHealthStatus /> : null}</TerminalPanel>;
+  if (isOpen)
+    return (
+      <TerminalPanel>
+        <Warnings />
+      </TerminalPanel>
+    );
   return (
     <div className="status-bar">
       <button
@@ -25,7 +29,16 @@ export function StatusBar() {
         <Icon name="chevronDown" size={10} />
       </button>
       <p className="terminal-hint">{strings.tabHint}</p>
-      {isDetailed ? <ClusterHealthStatus /> : null}
+      <Warnings />
     </div>
+  );
+}
+
+function Warnings() {
+  return (
+    <>
+      <ClusterHealthStatus />
+      <InvariantsPill />
+    </>
   );
 }

@@ -17,7 +17,7 @@ import {
 } from '../panels/frame/parts.ts';
 import { lazyComponent } from '../components/lazy-component.tsx';
 import { ShareLesson, TeachingDialog } from '../teaching/lazy-chunks.ts';
-import { DetailedStage, PartitionsStage } from '../stage/frame/lazy-chunks.ts';
+import { ClusterStage, PartitionsStage } from '../stage/levels.ts';
 import { CodePanel } from '../code/lazy-chunks.ts';
 import { LANGUAGES } from '../../engine/kernel/language.ts';
 import { Investigation } from '../on-call/lazy-chunks.ts';
@@ -29,7 +29,7 @@ export const TerminalPanel = lazyComponent(async () => (await import('../termina
 
 const PRELOAD_ORDER = [
   PartitionsStage,
-  DetailedStage,
+  ClusterStage,
   StageMenu,
   Flow,
   WhyPanel,

@@ -7,7 +7,7 @@ import type { EmbedControls } from './EmbedPage.tsx';
 import { browserFrames } from '../../app/session/frame-scheduler.ts';
 import { Page } from './Page.tsx';
 import { saveMemoryNote, takeMemoryNote } from './memory-note.ts';
-import { StringsProvider, emptyStagePainter, PageContext } from '../context/playground-context.tsx';
+import { StringsProvider, PageContext } from '../context/playground-context.tsx';
 import { savePreferences } from './preferences.ts';
 import { watchEnvironment } from './environment-notices.ts';
 import { persistDocking } from '../panels/frame/persist-docking.ts';
@@ -39,14 +39,13 @@ export function mountPage(
   const unsubscribeStorage = playground.store.subscribe((state, before) => {
     if (before.status?.storage === 'indexeddb' && state.status?.storage === 'memory') saveMemoryNote(state.view.nowUs);
   });
-  const packets = emptyStagePainter();
   let unsubscribePrint: (() => void) | null = null;
   const unsubscribeStart = playground.store.subscribe(({ phase }) => {
     if (phase === 'loading') return;
     unsubscribeStart();
     // If the module cannot be loaded, the page prints as it is.
     import('../picture/print-sheet.ts').then(
-      ({ printAsSheet }) => (unsubscribePrint = printAsSheet({ playground, packets })),
+      ({ printAsSheet }) => (unsubscribePrint = printAsSheet({ playground })),
       () => undefined,
     );
   });
@@ -54,7 +53,7 @@ export function mountPage(
   const root = createRoot(container);
   root.render(
     <StrictMode>
-      <PageContext value={{ playground, frames, memoryOnlySinceUs, packets }}>
+      <PageContext value={{ playground, frames, memoryOnlySinceUs }}>
         <StringsProvider>
           {embedded === null || embedded === 'lesson' ? <Page /> : <EmbedPage controls={embedded} />}
         </StringsProvider>

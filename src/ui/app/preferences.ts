@@ -15,8 +15,7 @@ export function readPreferences(search: string): Preferences {
   const projector = query.has('projector')
     ? query.get('projector') !== '0'
     : saved.projector === true && !query.has('embed');
-  // An embedded stage is for watching, and Simple's cards need more space than a small frame has.
-  // Only Simple has Auto's pace.
+  // An embed that names no level has always shown as much as it can, unless it plays at Auto's pace.
   const embedded = query.get('pace') === 'auto' ? 'simple' : 'detailed';
   const wanted = query.get('level') ?? (query.has('embed') ? embedded : saved.level);
   const level = wanted === 'detailed' ? 'detailed' : 'simple';

@@ -6,14 +6,12 @@ import { startPlayground } from '../../app/playground.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import type { View } from '../../projection/view.ts';
 import { loadPanelStrings, loadStrings } from '../i18n/dictionary.ts';
-import { Narrator } from '../narrator/Narrator.tsx';
-import { narratorInputOf, selectNarratedEvent } from '../narrator/select-event.ts';
 import { TruncatedName } from '../stage/shared/TruncatedName.tsx';
 import { StageAnnouncer } from '../stage/frame/StageAnnouncer.tsx';
 import { ConfigsPanel } from '../panels/ConfigsPanel.tsx';
 import { InvariantsPill } from './Header.tsx';
 import { createFrameLoop } from '../context/frame-loop.ts';
-import { StringsProvider, emptyStagePainter, PageContext, usePlayground } from '../context/playground-context.tsx';
+import { StringsProvider, PageContext, usePlayground } from '../context/playground-context.tsx';
 import { focusKey } from '../../app/store/selectors.ts';
 
 /** These tests update the view under components with a fake clock. */
@@ -43,7 +41,7 @@ async function show(part: ReactNode) {
   root = createRoot(document.body.appendChild(document.createElement('div')));
   act(() =>
     root?.render(
-      <PageContext value={{ playground, frames, memoryOnlySinceUs: null, packets: emptyStagePainter() }}>
+      <PageContext value={{ playground, frames, memoryOnlySinceUs: null }}>
         <StringsProvider>{part}</StringsProvider>
       </PageContext>,
     ),
@@ -95,38 +93,6 @@ test("throttles the stage's screen reader text and ends on the current state", a
   }));
   wait(2000);
   expect(lines[1]?.line.textContent).toContain('999');
-});
-
-test('the skipped events button keeps focus when it grows, passes it to Why? when removed, and does not take it back', async () => {
-  const { playground, change } = await show(<Narrator />);
-  act(() => playground.session.play());
-  const news = selectNarratedEvent(narratorInputOf(playground.store.getState()));
-  if (news === null) throw new Error('expected news in the picture');
-  const happen = (count: number): HTMLElement | null => {
-    change(({ events, nowUs }) => ({
-      nowUs: nowUs + count * 5e6,
-      events: [
-        ...events,
-        ...Array.from({ length: count }, (_, i) => ({
-          ...news,
-          id: (events.at(-1)?.id ?? 0) + i + 1,
-          atUs: nowUs + (i + 1) * 5e6,
-        })),
-      ],
-    }));
-    wait(30_000);
-    return document.querySelector('.passed-over');
-  };
-  happen(1);
-  happen(3)?.focus();
-  expect(document.activeElement?.textContent).toMatch(/^2 more/);
-  const wider = happen(13);
-  expect(wider?.textContent).toMatch(/^12 more/);
-  expect(document.activeElement).toBe(wider);
-  expect(happen(1)).toBeNull();
-  expect(document.activeElement?.textContent).toBe('Why?');
-  expect(happen(3)).not.toBeNull();
-  expect(document.activeElement?.textContent).toBe('Why?');
 });
 
 test("does not call a real client's data loss expected, and focuses on its partition", async () => {

@@ -10,7 +10,6 @@ export function Replay({ link }: { readonly link: string }) {
   const strings = usePanelStrings().breakIt;
   const { store } = useBreakIt();
   const { language, theme } = usePlayground((state) => state.preferences);
-  const level = usePlayground((state) => state.uiState.level);
   return (
     <main className="break-it break-replay">
       <button ref={focus} type="button" className="btn" onClick={() => store.setState({ replayLink: null })}>
@@ -19,7 +18,7 @@ export function Replay({ link }: { readonly link: string }) {
       </button>
       <iframe
         title={strings.replay}
-        src={`${pageAddress()}?embed=minimal&level=${level}&lang=${language}&theme=${theme}${link}`}
+        src={`${pageAddress()}?embed=minimal&level=simple&lang=${language}&theme=${theme}${link}`}
       />
     </main>
   );

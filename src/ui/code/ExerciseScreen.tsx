@@ -53,7 +53,7 @@ export function CodePanel() {
 export function ExerciseResults() {
   return (
     <WithExercise>
-      <section className="code-results" aria-label={usePanelStrings().code.results.label}>
+      <section className="code-results" data-drawing aria-label={usePanelStrings().code.results.label}>
         <Headline />
         <ResultCards />
       </section>
@@ -89,13 +89,12 @@ export function PhoneExercise() {
   );
 }
 
-/** Leads from the ordinary stage, in Simple or Detailed, back to the exercise's own view. */
+/** Leads from the ordinary stage back to the exercise's own view. */
 export function BackToResults() {
   const { store } = usePage().playground;
   const back = (): void => {
     const { exercise } = store.getState().uiState;
     setUiState(store, {
-      level: 'simple',
       phonePart: 'stage',
       exercise: exercise && { ...exercise, showsStage: false },
     });

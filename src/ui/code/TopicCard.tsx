@@ -1,6 +1,6 @@
 import { useEffect, useRef, type CSSProperties } from 'react';
 import { committedOffsetIn, contentsOf, isSamePlace, type Finding } from '../../app/code/findings.ts';
-import { setUiState } from '../../app/store/playground-store.ts';
+import { showLevel } from '../../app/store/levels.ts';
 import { isValidOrder, orderIdOf } from '../../projection/application-code.ts';
 import type { LaneRecord } from '../../projection/focus/lanes-view.ts';
 import type { Lane } from '../../projection/lanes/lane.ts';
@@ -71,14 +71,7 @@ export function TopicCard({ lane, side, findings }: TopicCardProps) {
 function TopicHead({ lane, title }: { readonly lane: ShownLane; readonly title: string }) {
   const { store } = usePage().playground;
   const { partitions } = usePanelStrings().stage;
-  const showReplicas = (): void => {
-    const { exercise } = store.getState().uiState;
-    setUiState(store, {
-      stageView: 'replicas',
-      chosenPartition: lane.key,
-      exercise: exercise && { ...exercise, showsStage: true },
-    });
-  };
+  const showReplicas = (): void => showLevel(store, { level: 'replicas', chosenPartition: lane.key });
   const whole = { ...lane, progress: [] };
   return (
     <header>

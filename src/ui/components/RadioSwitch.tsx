@@ -5,7 +5,7 @@ interface RadioSwitchProps<Name extends string> {
   readonly label: string;
   readonly names: readonly Name[];
   readonly texts: Readonly<Record<Name, string>>;
-  readonly chosen: Name;
+  readonly chosen: Name | null;
   readonly onChoose: (name: Name) => void;
 }
 
@@ -36,7 +36,7 @@ export function RadioSwitch<Name extends string>({
           type="button"
           role="radio"
           aria-checked={chosen === name}
-          tabIndex={chosen === name ? 0 : -1}
+          tabIndex={(chosen ?? names[0]) === name ? 0 : -1}
           onKeyDown={chooseOther}
           onClick={() => onChoose(name)}
         >

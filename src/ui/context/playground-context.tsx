@@ -7,7 +7,6 @@ import { loadStrings, stringsOf, withPanelStrings } from '../i18n/dictionary.ts'
 import type { Dictionary } from '../i18n/en.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import type { FrameLoop, FrameWork } from './frame-loop.ts';
-import type { DrawingContext } from '../layout/pen.ts';
 import type { ModeStrings } from '../i18n/mode-strings.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import type { Language } from '../../engine/kernel/language.ts';
@@ -17,22 +16,6 @@ export interface PageTools {
   readonly frames: FrameLoop;
   /** The time from which the run before a reload was memory-only, if it was. */
   readonly memoryOnlySinceUs: InstantUs | null;
-  readonly packets: StagePainter;
-}
-
-/**
- * Repaints the stage's canvas content for an exported image, using another drawing context and an element's colours.
- */
-export interface StagePainter {
-  /** Paints the replica grids of the dense layout. */
-  paintFields(drawing: DrawingContext, element: Element): void;
-  /** Paints the messages of the last frame. */
-  paint(drawing: DrawingContext, element: Element): void;
-}
-
-/** Returns an empty painter. Each stage has its own, so that an export shows the open branch during a comparison. */
-export function emptyStagePainter(): StagePainter {
-  return { paintFields: () => undefined, paint: () => undefined };
 }
 
 export const PageContext = createContext<PageTools | null>(null);

@@ -18,7 +18,7 @@ const RESTART: Command = {
 /** Adds the group `readers` beside `billing`, and plays until it has been assigned its partitions. */
 async function pageWithNewGroup() {
   const session = new LearnerSession(bootedRun('group', 'kraft').shown);
-  const page = new LearnerPage(session, 'detailed', <Dialogs />);
+  const page = new LearnerPage(session, <Dialogs />);
   document.body.append(page.container);
   onTestFinished(() => {
     page.close();

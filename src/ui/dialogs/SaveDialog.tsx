@@ -127,7 +127,7 @@ function TraceExport({ name }: { readonly name: string }) {
 }
 
 function ImageExport({ name }: { readonly name: string }) {
-  const { playground, packets } = usePage();
+  const { playground } = usePage();
   const strings = useStrings();
   const shown = usePlayground((state) => state.preferences.theme);
   const [theme, setTheme] = useState(shown);
@@ -135,7 +135,6 @@ function ImageExport({ name }: { readonly name: string }) {
     const picture = exportStageImage({
       theme,
       caption: captionOf(playground.store.getState()),
-      packets,
     });
     if (picture === null) throw new Error(strings.sharing.noStage);
     return picture;

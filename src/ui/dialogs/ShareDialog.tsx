@@ -23,9 +23,8 @@ export function ShareDialog() {
   const { playground } = usePage();
   const strings = useStrings().sharing;
   const defaultTitle = usePlayground(({ view, preferences }) => view.run.title[preferences.language]);
-  const level = usePlayground(({ uiState }) => uiState.level);
   const theme = usePlayground(({ preferences }) => preferences.theme);
-  const embedding = (link: string): string => embedCode(link, level === 'simple' ? 'large' : 'small', { level, theme });
+  const embedding = (link: string): string => embedCode(link, 'small', { pace: 'auto', theme });
   const { run, error } = useSharedRun();
   const [start, setStart] = useState<'beginning' | 'moment'>('moment');
   const [form, setForm] = useState<Form>('link');

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import { clockStartUs, isSimple } from '../../app/store/selectors.ts';
+import { clockStartUs } from '../../app/store/selectors.ts';
 import { fileNameOf } from '../../lessons/file-name.ts';
 import { Field, Modal } from '../components/Modal.tsx';
 import { usePage, usePanelStrings } from '../context/playground-context.tsx';
@@ -50,7 +50,7 @@ function GifForm({ source }: { readonly source: GifSource }) {
     from: clock(Math.min(run.momentUs, endUs - DEFAULT_RANGE_US)),
     until: clock(Math.min(run.momentUs + DEFAULT_RANGE_US, endUs)),
   });
-  const paces: readonly Pace[] = isSimple(page) && source.view === 'stage' ? ['auto', 1, 2, 5] : [1, 2, 5];
+  const paces: readonly Pace[] = source.view === 'stage' ? ['auto', 1, 2, 5] : [1, 2, 5];
   const pagePace = page.chosenSpeed ?? paces[0] ?? 1;
   const [pace, setPace] = useState<Pace>(pagePace);
   const [theme, setTheme] = useState(page.preferences.theme);

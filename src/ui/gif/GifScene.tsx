@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { isSimple, showsNetwork, showsPlainLogs } from '../../app/store/selectors.ts';
+import { showsNetwork, showsPlainLogs } from '../../app/store/selectors.ts';
 import type { MainView } from '../../scenario/links/view-state.ts';
 import { StringsContext, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Flow } from '../flow/Flow.tsx';
@@ -13,7 +13,7 @@ import type { TimedCaption } from './story.ts';
 
 /** Lays out a GIF's frame. The invisible captions make the space for the text as tall as the longest one. */
 export function GifScene({ view, captions }: { readonly view: MainView; readonly captions: readonly TimedCaption[] }) {
-  const hasHeadline = usePlayground((state) => isSimple(state) && !showsNetwork(state) && !showsPlainLogs(state));
+  const hasHeadline = usePlayground((state) => !showsNetwork(state) && !showsPlainLogs(state));
   const pageStrings = useStrings();
   // Each frame is drawn from a paused run, but a GIF has no Play button to point to.
   const strings = useMemo(() => {
@@ -38,9 +38,9 @@ export function GifScene({ view, captions }: { readonly view: MainView; readonly
   );
 }
 
-/** Simple's headline, without the welcome, which asks the user to act. */
+/** The headline, without the welcome, which asks the user to act. */
 function Headline() {
-  const sentences = useReport(null).headline.split(/(?<=\.) /);
+  const sentences = useReport().headline.split(/(?<=\.) /);
   return <p role="status">{sentences.filter(useHasOnlyTaughtTerms()).join(' ')}</p>;
 }
 

@@ -51,7 +51,6 @@ export async function exportGif(request: GifRequest, { signal, onProgress }: Gif
       files: null,
       selected: null,
       marks: [],
-      isDense: false,
       awaitsLearner: false,
       commandsRejected: null,
       whyForbidden: null,

@@ -3,7 +3,7 @@ import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import type { Playground } from '../../app/playground.ts';
 import { createFrameLoop } from '../context/frame-loop.ts';
-import { emptyStagePainter, PageContext, StringsProvider } from '../context/playground-context.tsx';
+import { PageContext, StringsProvider } from '../context/playground-context.tsx';
 import { FixedMediaContext } from '../interactions/use-media.ts';
 
 /** The GIF is for other people, so it moves even if this user prefers reduced motion. */
@@ -35,7 +35,7 @@ export function mountOffscreen(
   });
   const unsubscribe = store.subscribe(() => frames.wake());
   const root = createRoot(element, { onCaughtError: onError });
-  const tools = { playground, frames, memoryOnlySinceUs: null, packets: emptyStagePainter() };
+  const tools = { playground, frames, memoryOnlySinceUs: null };
   flushSync(() =>
     root.render(
       <PageContext value={tools}>

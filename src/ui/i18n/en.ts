@@ -1,3 +1,4 @@
+import { levelsEn } from './levels-en.ts';
 import { stageEn } from './stage-en.ts';
 import { narratorEn } from './narrator-en.ts';
 import { menuEn } from './menu-en.ts';
@@ -38,8 +39,6 @@ export const en = {
     navigation: 'Main',
     course: 'Course',
     breakIt: 'Try to break it',
-    level: 'Level of detail',
-    levels: { simple: 'Simple', detailed: 'Detailed' },
     open: 'Open a file or link',
     save: 'Save or export',
     gif: 'Export an animated GIF',
@@ -63,6 +62,7 @@ export const en = {
     more: 'More',
   },
   timing: { classroom: 'Slow motion', kafka: 'Real time' },
+  levels: levelsEn,
   stage: stageEn,
   story: storyEn,
   controlPlane: controlPlaneEn,

@@ -1,3 +1,4 @@
+import { levelsKo } from './levels-ko.ts';
 import { stageKo } from './stage-ko.ts';
 import { narratorKo } from './narrator-ko.ts';
 import { menuKo } from './menu-ko.ts';
@@ -38,8 +39,6 @@ export const ko: Dictionary = {
     navigation: '주 메뉴',
     course: '코스',
     breakIt: '깨뜨려 보기',
-    level: '표시 수준',
-    levels: { simple: '간단히', detailed: '자세히' },
     open: '파일 또는 링크 열기',
     save: '저장 및 내보내기',
     gif: 'GIF로 내보내기',
@@ -63,6 +62,7 @@ export const ko: Dictionary = {
     more: '더 보기',
   },
   timing: { classroom: '슬로 모션', kafka: '실시간' },
+  levels: levelsKo,
   stage: stageKo,
   story: storyKo,
   controlPlane: controlPlaneKo,

@@ -32,7 +32,7 @@ export function beginCase(playground: Playground, opening: Opening, { warning, s
   const session = new CaseSession({ ...played, sleep });
   const open = { id: ++openedCount, lesson, session, stage: null };
   cases.setState({ open });
-  setUiState(playground.store, { lesson: lesson.id, onCall: 'investigation', level: 'simple' });
+  setUiState(playground.store, { lesson: lesson.id, onCall: 'investigation' });
   const stopRecording = recordCase(playground, opening, { session, resumed: saved });
   const stopFollowing = session.store.subscribe((state, before) => {
     if (state.outcome === null || before.outcome !== null) return;

@@ -14,7 +14,7 @@ import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 import { RecordDetails } from './RecordDetails.tsx';
 import { modeSwitchAction } from './mode-switch.ts';
 import { serverRoleText } from '../i18n/quorum-status.ts';
-import { isQuorumShown, isSimple } from '../../app/store/selectors.ts';
+import { isQuorumShown } from '../../app/store/selectors.ts';
 import { useGuard } from '../components/use-guard.ts';
 
 /** Shows the menu of the item that was clicked on the stage. */
@@ -22,6 +22,7 @@ export function StageMenu() {
   const menu = usePlayground((state) => state.uiState.menu);
   if (menu === null) return null;
   if (menu.kind === 'partition') return <PartitionMenu at={menu.at} />;
+  if (menu.kind === 'topic' || menu.kind === 'group') return <PartitionMenu at={menu.at} />;
   if (menu.kind === 'record') return <RecordDetails key={`${menu.brokerId} ${menu.index}`} target={menu} />;
   if (menu.kind === 'ensemble') return <EnsembleMenu at={menu.at} />;
   return menu.kind === 'machine' ? (
@@ -99,7 +100,7 @@ function LinkChips({ host }: { readonly host: string }) {
   const strings = useStrings();
   const send = useSend();
   const view = usePlayground((state) => state.view);
-  const hidesServers = usePlayground((state) => isSimple(state) && state.uiState.revealed?.controlPlane === false);
+  const hidesServers = usePlayground((state) => state.uiState.revealed?.controlPlane === false);
   const hidden = hidesServers ? dedicatedServers(view).map((server) => server.host) : [];
   const peers = peersOf(view, host).filter((peer) => !hidden.includes(peer) || isCut(view.links, host, peer));
   const nameOf = (peer: string): string => {
@@ -133,7 +134,7 @@ function EnsembleMenu({ at }: { readonly at: ViewportPoint }) {
   const servers = usePlayground((state) => state.view.quorum.servers);
   const mode = usePlayground((state) => state.view.run.mode);
   const switchMode = modeSwitchAction(playground, strings);
-  const hasCards = usePlayground(isSimple);
+  const hasCards = usePlayground(({ uiState }) => uiState.level !== 'cluster');
   const isShown = usePlayground(isQuorumShown);
   const panel = mode === 'kraft' ? 'metadata' : 'znodes';
   return (

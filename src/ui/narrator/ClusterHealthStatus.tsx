@@ -19,14 +19,14 @@ const STYLES = {
 
 const healthOf = memoize((_run: View['run'], view: View, focus: string | null) => clusterHealthOf(view, focus));
 
-/** Shows the cluster's current health, since the narrated event may be old. */
+/** Says what is wrong with the cluster now, since the narrated event may be old. */
 export function ClusterHealthStatus() {
   const strings = useStrings().narrator.health;
   const modeStrings = useModeStrings();
   const lostRecordCount = usePlayground((state) => state.view.lostRecordCount);
   const health = usePlayground((state) => healthOf(state.view.run, state.view, focusKey(state)));
   const isKnown = usePlayground(waitForInvariants);
-  if (health.kind === 'empty' || !isKnown) return <span className="standing" />;
+  if (health.kind === 'empty' || !isKnown || (health.kind === 'whole' && lostRecordCount === 0)) return null;
   // Data loss is permanent, so it comes first but does not replace the current status.
   const isLost = lostRecordCount > 0;
   const text = (isLost ? `${strings.lost(lostRecordCount)}\n` : '') + healthText(health, strings, modeStrings);

@@ -3,7 +3,6 @@ import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, onTestFinished, test } from 'vitest';
 import { startPlayground } from '../../app/playground.ts';
-import type { DetailLevel } from '../../app/store/playground-store.ts';
 import type { DisplayEvent, View } from '../../projection/view.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import { PageContext, StringsProvider, type PageTools } from '../context/playground-context.tsx';
@@ -13,10 +12,10 @@ import { Narrator } from './Narrator.tsx';
 await loadStrings('en');
 
 /** Renders the narrator on a paused run that has had no events since the user arrived. */
-async function renderNarrator(level: DetailLevel) {
+async function renderNarrator() {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
   const session = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
-  const playground = startPlayground(session, { language: 'en', theme: 'dark', level });
+  const playground = startPlayground(session, { language: 'en', theme: 'dark' });
   const { store } = playground;
   const container = document.createElement('div');
   const root = createRoot(container);
@@ -39,18 +38,15 @@ async function renderNarrator(level: DetailLevel) {
 
 const STATUS = /^orders-0 is under-replicated: 2 of 3 replicas are in sync\./;
 
-test.each(['simple', 'detailed'] as const)(
-  'reports the current state instead of events from before the arrival (%s)',
-  async (level) => {
-    const { store, text } = await renderNarrator(level);
-    expect(text()).toMatch(STATUS);
-    act(() => store.setState({ arrivedUs: 0 }));
-    expect(text()).not.toMatch(STATUS);
-  },
-);
+test('reports the current state instead of events from before the arrival', async () => {
+  const { store, text } = await renderNarrator();
+  expect(text()).toMatch(STATUS);
+  act(() => store.setState({ arrivedUs: 0 }));
+  expect(text()).not.toMatch(STATUS);
+});
 
 test('returns to the current state once an event is ten seconds old', async () => {
-  const { change, happen, text } = await renderNarrator('detailed');
+  const { change, happen, text } = await renderNarrator();
   happen('b3', { type: 'DiskSlowed', factor: 10 });
   expect(text()).toContain('10 times slower');
   change(({ nowUs }) => ({ nowUs: nowUs + 10_000_001 }));
@@ -58,13 +54,13 @@ test('returns to the current state once an event is ten seconds old', async () =
 });
 
 test('does not report a pause of a broker that is running again', async () => {
-  const { happen, text } = await renderNarrator('detailed');
+  const { happen, text } = await renderNarrator();
   happen('b3', { type: 'ProcessPaused' });
   expect(text()).toMatch(STATUS);
 });
 
 test("does not show a tool's output", async () => {
-  const { happen, text } = await renderNarrator('detailed');
+  const { happen, text } = await renderNarrator();
   happen('admin', {
     type: 'CommandDone',
     result: { kind: 'report' },
@@ -76,7 +72,7 @@ test("does not show a tool's output", async () => {
 });
 
 test('shows the headline only in the default cluster, outside lessons, until the first fault', async () => {
-  const { store, change, happen, text } = await renderNarrator('simple');
+  const { store, change, happen, text } = await renderNarrator();
   const isWelcome = (): boolean | undefined => text()?.startsWith('See how Apache Kafka works');
   const setLesson = (lesson: string | null): void =>
     act(() => store.setState(({ uiState }) => ({ uiState: { ...uiState, lesson } })));

@@ -1,16 +1,11 @@
-import { useLayoutEffect, useMemo, type ReactNode } from 'react';
-import type { ReportText } from '../../projection/story/narration/report.ts';
-import { span, plainText, type Sentence, type Tone, say } from '../../projection/narration/sentence.ts';
-import { showPanel } from '../../app/store/panels.ts';
+import { useMemo } from 'react';
+import { span, type Sentence, type Tone } from '../../projection/narration/sentence.ts';
 import { showsPartitions, showsNetwork, showsPlainLogs } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
-import { usePreservedFocus } from '../interactions/use-preserved-focus.ts';
+import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { markTerms } from '../glossary/mark-terms.ts';
 import { Marked } from '../glossary/Prose.tsx';
 import type { TermId } from '../i18n/terms.ts';
-import { letterCount, isLongHeadline } from '../i18n/letter-count.ts';
-import { sentenceOf } from './narration-state.ts';
-import { useNarration } from './use-narration.ts';
+import { isLongHeadline } from '../i18n/letter-count.ts';
 import { useReport } from './use-report.ts';
 import { NarratorButtons } from './NarratorButtons.tsx';
 import { NoWrapNames } from '../components/NoWrapNames.tsx';
@@ -59,56 +54,25 @@ export function NarratedSentence({ sentence }: { readonly sentence: Sentence }) 
   );
 }
 
-/** Shows the number of events skipped while the previous sentence was displayed, and opens the event log. */
-function SkippedEvents({ count }: { readonly count: number }) {
-  const { store } = usePage().playground;
-  const strings = useStrings().narrator;
-  const preservedFocus = usePreservedFocus();
-  // On unmount, move focus to the Why? button.
-  useLayoutEffect(
-    () => () =>
-      document.querySelector<HTMLElement>('.passed-over:focus ~ * .why-button')?.focus({ preventScroll: true }),
-    [],
-  );
-  const text = strings.passedOver(count);
-  const name = `${text.replace('\n', ' ')} ${strings.passedOverHint}`;
-  return (
-    <button
-      key={text.length}
-      ref={preservedFocus}
-      type="button"
-      className="btn ghost passed-over"
-      title={name}
-      aria-label={name}
-      onClick={() => showPanel(store, 'events')}
-    >
-      {text}
-    </button>
-  );
-}
-
 interface NarratorProps {
-  /** Shows only the sentence, on one line in both levels. */
+  /** Shows only the headline. */
   readonly isEmbedded?: boolean;
   /** Opens the first lesson. */
   readonly onStartCourse?: () => void;
-  readonly children?: ReactNode;
 }
 
-/** Reports what matters most now, as a headline in Simple and as one line in Detailed. */
+/** Reports what matters most now. */
 export function Narrator(props: NarratorProps) {
-  const level = usePlayground((state) => state.uiState.level);
   const hasPlainLogs = usePlayground(showsPlainLogs);
   if (usePlayground(showsNetwork)) return <NetworkNarrator isEmbedded={props.isEmbedded === true} />;
   if (hasPlainLogs && props.isEmbedded !== true) return <LogNarrator />;
-  if (level === 'detailed') return <DetailedNarrator {...props} />;
-  return props.isEmbedded === true ? <EmbeddedNarrator /> : <SimpleNarrator {...props} />;
+  return props.isEmbedded === true ? <EmbeddedNarrator /> : <FullNarrator {...props} />;
 }
 
 /** Screen readers announce only the headline, so that they read one sentence for each event. */
-function SimpleNarrator({ onStartCourse, children }: NarratorProps) {
+function FullNarrator({ onStartCourse }: NarratorProps) {
   const strings = useStrings().narrator;
-  const report = useReport(null);
+  const report = useReport();
   const progress = usePlayground(progressOf);
   // A message has its own story, after which the welcome returns.
   const showsWelcome = progress === 'untouched' || (progress === 'sent' && report.priority === 'background');
@@ -135,56 +99,20 @@ function SimpleNarrator({ onStartCourse, children }: NarratorProps) {
           <NarratedSentence sentence={[span('plain', detail)]} />
         </p>
       </div>
-      {children}
       <NarratorButtons report={report} isWelcome={showsWelcome} onStartCourse={onStartCourse} />
     </div>
   );
 }
 
+/** A small frame has room only for the headline. */
 function EmbeddedNarrator() {
-  return (
-    <div className="narrator">
-      <Line sentence={sentenceOfReport(useReport(null))} />
-    </div>
-  );
-}
-
-function DetailedNarrator({ isEmbedded = false, children }: NarratorProps) {
-  const language = usePlayground((state) => state.preferences.language);
-  const servers = usePlayground((state) => state.view.run.servers);
-  const narration = useNarration();
-  const report = useReport(narration.entry);
-  const hasEvent = report.priority === 'event' || report.priority === 'action';
-  return (
-    <div className="narrator">
-      <Line sentence={hasEvent ? sentenceOf(servers, language, narration) : sentenceOfReport(report)} />
-      {hasEvent && narration.skipped > 0 ? <SkippedEvents count={narration.skipped} /> : null}
-      {children}
-      {isEmbedded ? null : <NarratorButtons report={report} />}
-    </div>
-  );
-}
-
-function sentenceOfReport({ headline, detail }: ReportText): Sentence {
-  return say`${span('strong', headline)} ${detail}`;
-}
-
-/** On a phone, a longer line gets a smaller font and a fourth row. */
-const MAX_PHONE_LETTERS = 135;
-
-function Line({ sentence }: { readonly sentence: Sentence }) {
   const { label } = useStrings().narrator;
-  const text = plainText(sentence);
+  const { headline } = useReport();
   return (
-    <div
-      className={letterCount(text) > MAX_PHONE_LETTERS ? 'narrator-line long' : 'narrator-line'}
-      role="status"
-      aria-live="polite"
-      aria-label={label}
-      title={text}
-    >
-      {/* Remount for each sentence to avoid layout shift. */}
-      <NarratedSentence key={text} sentence={sentence} />
+    <div className="narrator" role="status" aria-label={label}>
+      <h1 key={headline}>
+        <NoWrapNames text={headline} />
+      </h1>
     </div>
   );
 }

@@ -3,6 +3,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { isDefaultCluster } from '../../app/store/selectors.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { offersPreferredElection } from '../../projection/story/narration/situation.ts';
+import { StageButtons } from '../app/StageButtons.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { sendCommands } from '../menus/use-send.ts';
@@ -14,7 +15,7 @@ import { useGuard } from '../components/use-guard.ts';
 interface NarratorButtonsProps {
   readonly report: ShownReport;
   readonly isWelcome?: boolean;
-  /** Set in Simple, where the cluster of a first visit offers the course. */
+  /** Opens the course, which the cluster of a first visit offers. */
   readonly onStartCourse?: (() => void) | undefined;
 }
 
@@ -34,7 +35,7 @@ export function NarratorButtons({ report, isWelcome = false, onStartCourse }: Na
   const suggestion = usePlayground(
     useShallow((state) => {
       // Kill the leader stays while a first message travels, because killing the leader then is worth seeing.
-      const isInvited = state.uiState.stageView === 'replicas' && progressOf(state) !== 'changed';
+      const isInvited = state.uiState.level === 'replicas' && progressOf(state) !== 'changed';
       return !canElect && (hasOutcome || isInvited) ? suggestionOf(state) : null;
     }),
   );
@@ -80,6 +81,7 @@ export function NarratorButtons({ report, isWelcome = false, onStartCourse }: Na
           <span>{strings.startCourse}</span>
         </button>
       ) : null}
+      <StageButtons />
       <button
         ref={last}
         type="button"

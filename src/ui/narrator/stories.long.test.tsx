@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { setUiState } from '../../app/store/playground-store.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { ClusterMode } from '../../engine/world/scenario.ts';
-import type { StageView } from '../../scenario/links/view-state.ts';
+import type { Level } from '../../scenario/links/view-state.ts';
 import { duplicateCountOf } from '../../testing/learners/application-oracle.ts';
 import { Oracle } from '../../testing/learners/oracle.ts';
 import { bootedRun, type ClusterName } from '../../testing/learners/clusters.ts';
@@ -36,14 +36,10 @@ interface Visit {
   press(name: string): void;
 }
 
-async function visit(
-  stageView: StageView,
-  cluster: ClusterName = 'default',
-  mode: ClusterMode = 'kraft',
-): Promise<Visit> {
-  const page = new LearnerPage(new LearnerSession(bootedRun(cluster, mode).shown), 'simple', <NarratorWithoutStage />);
+async function visit(level: Level, cluster: ClusterName = 'default', mode: ClusterMode = 'kraft'): Promise<Visit> {
+  const page = new LearnerPage(new LearnerSession(bootedRun(cluster, mode).shown), <NarratorWithoutStage />);
   onTestFinished(() => page.close());
-  setUiState(page.playground.store, { stageView });
+  setUiState(page.playground.store, { level });
   await page.draw();
   const textOf = (selector: string): string => page.container.querySelector(`.narrator ${selector}`)?.textContent ?? '';
   const buttons = (): HTMLElement[] => Array.from(page.container.querySelectorAll('.narrator-buttons button'));

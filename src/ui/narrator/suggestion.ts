@@ -1,5 +1,5 @@
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import { isDefaultCluster, isSimple } from '../../app/store/selectors.ts';
+import { isDefaultCluster } from '../../app/store/selectors.ts';
 import { unreachable } from '../../engine/kernel/assert.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
 import type { Command } from '../../engine/world/command.ts';
@@ -25,12 +25,12 @@ export function progressOf(state: PlaygroundState): 'untouched' | 'sent' | 'chan
   return tried.length === 0 ? 'untouched' : 'sent';
 }
 
-/** Returns the experiment to suggest, if the user is exploring on their own in Simple. */
+/** Returns the experiment to suggest, if the user is exploring on their own. */
 export function suggestionOf(state: PlaygroundState): Experiment | null {
   const { view, uiState, status } = state;
-  const [partition, tried, stage] = [narratedPartition(state), commandsSoFar(state), uiState.stageView];
+  const [partition, tried, stage] = [narratedPartition(state), commandsSoFar(state), uiState.level];
   const isGuided = uiState.lesson !== null || uiState.draftStartUs !== null || status?.host === 'served';
-  if (partition === null || isGuided || !isSimple(state)) return null;
+  if (partition === null || isGuided) return null;
   // The first screen of Replicas suggests to kill the leader. Elsewhere, the user takes the first step.
   if (tried.length === 0 && (stage !== 'replicas' || progressOf(state) === 'changed')) return null;
   return nextExperiment({ view, stage, partition, tried });

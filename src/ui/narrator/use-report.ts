@@ -1,10 +1,8 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import { isSimple, isTimeAdvancing } from '../../app/store/selectors.ts';
 import type { Report } from '../../projection/story/narration/report.ts';
 import { selectReport } from '../../projection/story/narration/select-report.ts';
-import type { EventView } from '../../projection/view.ts';
 import { usePage, usePlayground, useStrings, useModeStrings } from '../context/playground-context.tsx';
 import { narrationInputOf } from './narration-input.ts';
 
@@ -15,8 +13,8 @@ export interface ShownReport extends Pick<Report, 'headline' | 'detail' | 'role'
 
 const LOADING = { headline: '', detail: '', role: 'wait', priority: 'background', canExplain: false } as const;
 
-/** Returns the report to show. `entry` is the event whose turn it is in Detailed. */
-export function useReport(entry: EventView | null): ShownReport {
+/** Returns the report to show. */
+export function useReport(): ShownReport {
   const { playground } = usePage();
   const { situation, application, steps } = useStrings().narrator;
   const modeStrings = useModeStrings();
@@ -27,7 +25,6 @@ export function useReport(entry: EventView | null): ShownReport {
   const reportOn = (state: PlaygroundState): Report =>
     selectReport({
       ...narrationInputOf(state),
-      queue: isSimple(state) ? null : { entry, isPlaying: isTimeAdvancing(state) },
       strings,
     });
   // The report is derived from every view, but the component renders only when its text changes.

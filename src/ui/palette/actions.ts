@@ -1,8 +1,8 @@
 import type { Playground } from '../../app/playground.ts';
 import { SPEEDS } from '../../runtime/api/session.ts';
-import { openPanels, showPanel, showView, switchLevel, hasPanel } from '../../app/store/panels.ts';
+import { openPanels, showPanel, showView, hasPanel } from '../../app/store/panels.ts';
 import { setUiState, changePreferences, type DialogName } from '../../app/store/playground-store.ts';
-import { isTimeAdvancing, isSimple } from '../../app/store/selectors.ts';
+import { isTimeAdvancing } from '../../app/store/selectors.ts';
 import type { View } from '../../projection/view.ts';
 import { PANEL_TABS, type PanelTab } from '../../scenario/links/view-state.ts';
 import type { PaletteHandles } from '../context/palette-handles.ts';
@@ -199,7 +199,6 @@ function pageActions(playground: Playground, strings: PanelDictionary): readonly
   const { theme, language, projector } = store.getState().preferences;
   const toLight = theme === 'dark';
   const ifManaged = (...actions: ActionDraft[]): ActionDraft[] => (playground.session.can.manageRun ? actions : []);
-  const otherLevel = isSimple(store.getState()) ? 'detailed' : 'simple';
   return [
     ...ifManaged(
       { ...dialogAction(playground, 'lessons', 'cap', strings.lessons.title), hint: strings.lessons.all },
@@ -215,13 +214,6 @@ function pageActions(playground: Playground, strings: PanelDictionary): readonly
       press: () => openHelp(store.getState().preferences.language),
     },
     dialogAction(playground, 'shortcuts', 'info', strings.shortcuts.title, 'sheet'),
-    {
-      id: 'level',
-      icon: 'layers',
-      text: strings.header.levels[otherLevel],
-      hint: strings.header.level,
-      press: () => switchLevel(store, otherLevel),
-    },
     {
       id: 'theme',
       icon: toLight ? 'sun' : 'moon',

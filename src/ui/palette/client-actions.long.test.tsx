@@ -11,7 +11,6 @@ import { paletteActions } from './actions.ts';
 test('a consumer that is shutting down offers no pause of its reading', async () => {
   const page = new LearnerPage(
     new LearnerSession(bootedRun('default', 'kraft').shown),
-    'simple',
     <Members groupId="billing" group={null} />,
   );
   onTestFinished(() => page.close());

@@ -14,7 +14,7 @@ import { setUiState, type UiState, type PlaygroundState } from '../../app/store/
 import type { View } from '../../projection/view.ts';
 import { createFrameLoop } from '../context/frame-loop.ts';
 import { preloadChunks } from '../app/lazy-chunks.ts';
-import { StringsProvider, emptyStagePainter, PageContext } from '../context/playground-context.tsx';
+import { StringsProvider, PageContext } from '../context/playground-context.tsx';
 import { PREPARED_FLOW } from '../../testing/fixtures/fixture-flow.ts';
 import { clientsEn } from '../i18n/clients-en.ts';
 import { configsEn } from '../i18n/configs-en.ts';
@@ -142,7 +142,7 @@ test.each(['producer-1', 'consumer-1'])(
     const root = createRoot(document.body.appendChild(document.createElement('div')));
     await act(async () =>
       root.render(
-        <PageContext value={{ playground, frames, memoryOnlySinceUs: null, packets: emptyStagePainter() }}>
+        <PageContext value={{ playground, frames, memoryOnlySinceUs: null }}>
           <StringsProvider>
             <ClientsPanel />
           </StringsProvider>
@@ -170,7 +170,7 @@ test.each(['producer-1', 'consumer-1'])(
   },
 );
 
-await Promise.all([preloadChunks(), import('./PaletteDialog.tsx'), import('../stage/gestures/d3-gestures.ts')]);
+await Promise.all([preloadChunks(), import('./PaletteDialog.tsx')]);
 
 describe('view actions', () => {
   test('toggles the side panel and labels the action accordingly', async () => {

@@ -1,7 +1,7 @@
 import type { Playground } from '../../app/playground.ts';
-import { setUiState } from '../../app/store/playground-store.ts';
+import { showLevel } from '../../app/store/levels.ts';
 import { focusPartition } from '../../app/store/selectors.ts';
-import { STAGE_VIEWS } from '../../scenario/links/view-state.ts';
+import { LEVELS } from '../../scenario/links/view-state.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { addProcessor, addShareGroup } from '../stage/partitions/topic-commands.ts';
 import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
@@ -9,12 +9,12 @@ import { sendAddition } from '../stage/partitions/send-addition.ts';
 import { sendCommands } from '../menus/use-send.ts';
 
 /**
- * Returns the actions that choose the view of Simple, and those that add a processor or a share group to the topic in focus.
+ * Returns the actions that choose the level, and those that add a processor or a share group to the topic in focus.
  * A container network has one view, whose action repeats the clients' steps.
  */
 export function stageActions(
   playground: Playground,
-  { stage: { partitions } }: Pick<Dictionary, 'stage'>,
+  { stage: { partitions }, levels }: Pick<Dictionary, 'stage' | 'levels'>,
 ): readonly PaletteAction[] {
   const { store } = playground;
   const topic = focusPartition(store.getState())?.topic;
@@ -23,11 +23,11 @@ export function stageActions(
     const press = (): void => sendCommands(playground, [{ type: 'configureNetwork', changes: [] }]);
     return withSubject(topic, [{ id: 'reconnect', icon: 'undo', text: partitions.reconnect, does: 'network', press }]);
   }
-  const views = STAGE_VIEWS.map((stageView): ActionDraft => ({
-    id: stageView,
+  const views = LEVELS.map((level): ActionDraft => ({
+    id: level,
     icon: 'layers',
-    text: `${partitions.view}: ${partitions.views[stageView]}`,
-    press: () => setUiState(store, { level: 'simple', stageView }),
+    text: `${levels.label}: ${levels.names[level]}`,
+    press: () => showLevel(store, { level }),
   }));
   const processors = (['plain', 'transactional'] as const).map((kind): ActionDraft => ({
     id: kind,

@@ -5,7 +5,6 @@ import type { FlowUiState } from '../../scenario/links/view-state.ts';
 import type { PanelTab } from '../../scenario/links/view-state.ts';
 import type { CollapseAll, PaletteHandles, Switch } from '../context/palette-handles.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
-import { TIMELINE_ZOOMS } from '../layout/timeline-layout.ts';
 import { panelText } from '../panels/frame/panel-text.ts';
 import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
 import { controlAction } from './focus-control.ts';
@@ -19,9 +18,7 @@ export function viewActions(
 ): readonly PaletteAction[] {
   return [
     ...withSubject(strings.palette.page, switchActions(playground, strings, ports)),
-    ...withSubject(strings.stage.zoom.label, zoomActions(strings, ports)),
     ...withSubject(strings.flow.label, shownFlowActions(playground, strings, ports)),
-    ...withSubject(strings.timeline.label, timelineActions(playground, strings)),
     ...filterActions(playground, strings),
     ...rowActions(strings, ports),
     ...withSubject(panelText(strings, 'znodes'), [
@@ -76,22 +73,6 @@ function switchActions(
         ]
       : []),
   ];
-}
-
-function zoomActions(
-  { stage: { zoom: texts }, palette }: PanelDictionary,
-  ports: PaletteHandles,
-): readonly ActionDraft[] {
-  if (ports.zoom === undefined) return [];
-  const icons = { in: 'plus', out: 'minus', whole: 'whole' } as const;
-  // Look up the handle on press, because the stage may have been laid out again since the palette opened.
-  return (['in', 'out', 'whole'] as const).map((way) => ({
-    id: way,
-    icon: icons[way],
-    text: texts[way],
-    also: way === 'whole' ? palette.also.whole : '',
-    press: () => ports.zoom?.(way),
-  }));
 }
 
 /** Returns the flow's actions while it is shown. */
@@ -153,16 +134,6 @@ function rowActions(strings: PanelDictionary, ports: PaletteHandles): readonly P
     ...folding(files.title, 'meaningRows', files.meaningLabel),
     ...folding(panelText(strings, 'details'), 'messageRows'),
   ];
-}
-
-function timelineActions({ store }: Playground, { timeline, stage }: PanelDictionary): readonly ActionDraft[] {
-  const texts = { in: timeline.zoomIn, out: timeline.zoomOut };
-  return zoomSteps(
-    TIMELINE_ZOOMS.toReversed(),
-    store.getState().uiState.timelineZoom,
-    { texts, also: stage.zoom },
-    (timelineZoom) => setUiState(store, { timelineZoom }),
-  );
 }
 
 /** Returns actions for filters that are local to a panel, which open the panel and focus the control. */

@@ -28,8 +28,10 @@ export function DetailsPanel() {
       return <MachineDetails host={selected.host} />;
     case 'link':
       return <LinkDetails a={selected.a} b={selected.b} />;
-    default:
+    case 'message':
       return <MessageDetails id={selected.id} strings={strings} />;
+    default:
+      return <NothingSelected />;
   }
 }
 

@@ -3,7 +3,7 @@ import { leadingReplica, type ReplicaRow } from '../../projection/leading-replic
 import { memoize } from '../../projection/memoize.ts';
 import type { BrokerView, LossView, PartitionView, ReplicaView, View } from '../../projection/view.ts';
 import { byteSize } from '../../projection/narration/format.ts';
-import { brokerOutlines, focusPartition, updatesOncePerSecond } from '../../app/store/selectors.ts';
+import { brokerOutlines, focusPartition } from '../../app/store/selectors.ts';
 import { showFiles } from '../../app/store/panels.ts';
 import { setUiState, type PlaygroundState } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
@@ -14,7 +14,7 @@ import { NoWrapNames } from '../components/NoWrapNames.tsx';
 import { Term } from '../glossary/Prose.tsx';
 import { HoleMark } from '../stage/tank/Holes.tsx';
 import { LostMark } from '../stage/tank/LostMark.tsx';
-import { TrafficSection } from '../stage/detailed/TrafficSection.tsx';
+import { showsLargeCluster } from '../../app/store/large-cluster.ts';
 import { EventSteps } from '../timeline/EventSteps.tsx';
 import { DeletionNotice } from './lens/DeletionNotice.tsx';
 import { ReassignmentSection } from './lens/ReassignmentSection.tsx';
@@ -41,7 +41,7 @@ function PartitionLens({ partition }: { readonly partition: PartitionView }) {
       <DeletionNotice topic={partition.topic} />
       <ReassignmentSection partition={partition} />
       <Lens partition={partition} />
-      <TrafficSection />
+
       <section className="sec">
         <EventSteps of={{ kind: 'partition', key: partition.key }} name={partition.key} />
       </section>
@@ -70,7 +70,7 @@ function rowsIn(state: PlaygroundState, { key }: PartitionView): readonly Replic
 
 /** Returns the replica rows. Record updates may be sampled, but leader, ISR and broker changes apply immediately. */
 function useReplicas(partition: PartitionView): readonly ReplicaRow[] {
-  const pace = usePlayground(updatesOncePerSecond) ? 'sampled' : 'exact';
+  const pace = usePlayground(showsLargeCluster) ? 'sampled' : 'exact';
   return useSampled((state) => rowsIn(state, partition), pace, [partition, usePlayground(brokerOutlines)]);
 }
 
@@ -169,7 +169,7 @@ function Lens({ partition }: { readonly partition: PartitionView }) {
   const rows = useReplicas(partition);
   const leading = leadingReplica(rows, partition);
   const loss = usePlayground((state) => state.view.losses.find(({ key }) => key === partition.key));
-  const isDense = usePlayground((state) => state.uiState.isDense);
+  const isDense = usePlayground(showsLargeCluster);
   const [chosen, setChosen] = useState<boolean | null>(null);
   const isOpen = chosen ?? isDense;
   return (

@@ -7,7 +7,7 @@ import type { Session } from '../../runtime/api/session.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import { createFrameLoop } from '../context/frame-loop.ts';
 import { preloadChunks } from '../app/lazy-chunks.ts';
-import { StringsProvider, emptyStagePainter, PageContext } from '../context/playground-context.tsx';
+import { StringsProvider, PageContext } from '../context/playground-context.tsx';
 import { ProtocolSection } from './clients/ProtocolSection.tsx';
 import { LegacyBehaviours } from './LegacyBehaviours.tsx';
 
@@ -49,7 +49,7 @@ test.each([
   const root = createRoot(container);
   await act(async () =>
     root.render(
-      <PageContext value={{ playground, frames, memoryOnlySinceUs: null, packets: emptyStagePainter() }}>
+      <PageContext value={{ playground, frames, memoryOnlySinceUs: null }}>
         <StringsProvider>{part}</StringsProvider>
       </PageContext>,
     ),

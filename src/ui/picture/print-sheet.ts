@@ -5,13 +5,12 @@ import { captionOf, exportStageImage } from './stage-image.ts';
  * Makes the page print as one sheet with a light-themed image and its narration. The live page prints badly, because
  * its layout needs scripts to run. Returns a function that removes the listeners.
  */
-export function printAsSheet({ playground, packets }: Pick<PageTools, 'playground' | 'packets'>): () => void {
+export function printAsSheet({ playground }: Pick<PageTools, 'playground'>): () => void {
   const sheet = Object.assign(document.createElement('div'), { className: 'print-sheet' });
   const before = (): void => {
     const picture = exportStageImage({
       theme: 'light',
       caption: captionOf(playground.store.getState()),
-      packets,
     });
     if (picture === null) return;
     const narration = Array.from(document.querySelectorAll('.narrator-line, .standing'), ({ textContent }) =>

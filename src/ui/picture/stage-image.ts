@@ -1,8 +1,7 @@
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import type { StagePainter } from '../context/playground-context.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { plainAttributes, plainStyle } from './plain-style.ts';
-import { escapeXml, svgTextOf, svgTextOfNode } from './svg-text.ts';
+import { escapeXml, svgTextOfNode } from './svg-text.ts';
 import { cardsToSvg } from './cards-to-svg.ts';
 
 export interface ExportedImage {
@@ -15,7 +14,6 @@ export interface ImageOptions {
   readonly theme: 'dark' | 'light';
   /** A line of text below the stage. */
   readonly caption: string;
-  readonly packets: StagePainter;
 }
 
 const CAPTION_HEIGHT = 34;
@@ -23,21 +21,18 @@ const CARD_MARGIN = 12;
 /** The attributes that only the interactive page needs. Buttons (`data-button`) are removed entirely. */
 const INTERACTIVE_ATTRIBUTES = /^(class|style|role|tabindex|focusable|aria-.*|data-.*)$/;
 
-/** The views that are laid out as HTML: Simple's stages, and the results of a code exercise. */
-const CARD_VIEWS = '.simple-stage, .topic-grid, .network-scene, .plain-stage, .code-results';
-
 /**
  * Exports the view on screen as a standalone SVG with all styles inlined as attributes. Returns null if neither the
  * stage nor the flow is shown. The page is not painted while it has the image's theme.
  */
-export function exportStageImage({ theme, caption, packets }: ImageOptions): ExportedImage | null {
+export function exportStageImage({ theme, caption }: ImageOptions): ExportedImage | null {
   const page = document.documentElement;
   const pageTheme = page.dataset['theme'];
   page.classList.add('in-picture');
   page.dataset['theme'] = theme;
   try {
-    const cards = document.querySelector<HTMLElement>(CARD_VIEWS);
-    const view = cards === null ? copyDrawings(packets) : copyCards(cards);
+    const cards = document.querySelector<HTMLElement>('[data-drawing]');
+    const view = cards === null ? copyFlow() : copyCards(cards);
     const patterns = document.querySelector('svg defs')?.closest('svg') ?? null;
     return view === null || patterns === null ? null : withCaption(plainContent(patterns) + view.svg, view, caption);
   } finally {
@@ -56,25 +51,18 @@ function copyCards(cards: HTMLElement): ExportedImage {
   };
 }
 
-/** Returns the content and size of the Detailed stage or the flow. */
-function copyDrawings(packets: StagePainter): ExportedImage | null {
+/** Returns the content and size of the flow. */
+function copyFlow(): ExportedImage | null {
   const parts = shownParts();
-  const first = parts[0]?.drawing;
-  if (first === undefined) return null;
-  const moving = svgTextOf((drawing) => {
-    if (!first.matches('.stage')) return;
-    packets.paintFields(drawing, first);
-    packets.paint(drawing, first);
-  });
+  if (parts.length === 0) return null;
   let y = 0;
   const content = parts.map(({ drawing, left, top, width, height }) => {
     const window = `y="${y}" width="${width}" height="${height}" viewBox="${left} ${top} ${width} ${height}"`;
     y += height;
     return `<svg ${window}>${plainContent(drawing)}</svg>`;
   });
-  const labels = first.parentElement?.querySelector<SVGSVGElement>('.cable-labels') ?? null;
   return {
-    svg: [...content, moving, labels === null ? '' : plainContent(labels)].join(''),
+    svg: content.join(''),
     width: Math.max(...parts.map(({ width }) => width)),
     height: y,
   };
@@ -116,11 +104,8 @@ interface ShownPart {
   readonly height: number;
 }
 
-/** Returns the stage, or the flow's headers and its visible part. */
+/** Returns the flow's headers and its visible part. */
 function shownParts(): readonly ShownPart[] {
-  const stage = document.querySelector<SVGSVGElement>('svg.stage');
-  if (stage !== null)
-    return [{ drawing: stage, left: 0, top: 0, width: stage.width.baseVal.value, height: stage.height.baseVal.value }];
   return [...document.querySelectorAll<SVGSVGElement>('svg[data-picture]')].map((drawing) => {
     const box = drawing.closest('.flow-scroll');
     const height = drawing.height.baseVal.value;

@@ -3,29 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { plainPaint } from './plain-style.ts';
 import { userText } from '../../testing/user-text.ts';
-import { escapeXml, svgTextOf, svgTextOfNode } from './svg-text.ts';
-
-test('converts canvas drawing to SVG paths, two-arc circles and escaped text', () => {
-  const text = svgTextOf((drawing) => {
-    drawing.beginPath();
-    drawing.arc(10, 10, 5, 0, Math.PI * 2);
-    drawing.fillStyle = '#123456';
-    drawing.fill();
-    drawing.beginPath();
-    drawing.moveTo(0, 0);
-    drawing.lineTo(1.234, 5);
-    drawing.strokeStyle = '#ffffff';
-    drawing.globalAlpha = 0.5;
-    drawing.stroke();
-    drawing.font = '600 11px Inter, "Noto Sans"';
-    drawing.fillText('<script>&', 1, 2);
-  });
-  expect(text).toBe(
-    '<path d="M15 10A5 5 0 0 1 5 10A5 5 0 0 1 15 10" fill="#123456"/>' +
-      '<path d="M0 0L1.23 5" fill="none" stroke="#ffffff" stroke-width="1" stroke-linecap="butt" opacity="0.5"/>' +
-      '<text x="1" y="2" fill="#123456" font-weight="600" font-size="11" font-family="Inter, &quot;Noto Sans&quot;" opacity="0.5">&lt;script&gt;&amp;</text>',
-  );
-});
+import { escapeXml, svgTextOfNode } from './svg-text.ts';
 
 test.each([
   ['rgb(18, 29, 49)', '#121d31', 1],
@@ -44,15 +22,10 @@ test('any text in an image parses back as text, with U+FFFD for the characters t
   fc.assert(
     fc.property(userText, (text) => {
       const element = Object.assign(document.createElementNS(SVG, 'text'), { textContent: text });
-      const parts = [
-        svgTextOfNode(element),
-        svgTextOf((drawing) => drawing.fillText(text, 0, 0)),
-        `<text>${escapeXml(text)}</text>`,
-      ];
+      const parts = [svgTextOfNode(element), `<text>${escapeXml(text)}</text>`];
       const image = new DOMParser().parseFromString(`<svg xmlns="${SVG}">${parts.join('')}</svg>`, 'image/svg+xml');
       const expected = text.replaceAll(/(?![\t\n\r\u007F-\u009F])[\p{Cc}\p{Cs}\uFFFF]/gu, '\uFFFD');
       expect(Array.from(image.documentElement.children, ({ textContent }) => textContent)).toEqual([
-        expected,
         expected,
         expected,
       ]);

@@ -1,18 +1,3 @@
-import { svgMarksOf } from '../stage/canvas/svg-marks.ts';
-import type { DrawingContext } from '../layout/pen.ts';
-
-/** Returns the SVG markup for what `paint` draws. */
-export function svgTextOf(paint: (drawing: DrawingContext) => void): string {
-  const elements = svgMarksOf(paint).map(({ tag, attributes, text }) => {
-    const start = [
-      tag,
-      ...Object.entries(attributes).map(([name, value]) => `${name}="${escapeXml(String(value))}"`),
-    ].join(' ');
-    return text === '' ? `<${start}/>` : `<${start}>${escapeXml(text)}</${tag}>`;
-  });
-  return elements.join('');
-}
-
 export function escapeXml(text: string): string {
   return toXmlCharacters(text)
     .replaceAll('&', '&amp;')

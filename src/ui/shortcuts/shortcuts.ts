@@ -3,7 +3,8 @@ import { SPEEDS } from '../../runtime/api/session.ts';
 import { ANY_EVENT } from '../../runtime/api/time.ts';
 import { openPanels, showPanel, showView } from '../../app/store/panels.ts';
 import { setUiState, type DialogName } from '../../app/store/playground-store.ts';
-import { isSimple, isTimeAdvancing } from '../../app/store/selectors.ts';
+import { nextEvent } from '../timeline/playback-actions.ts';
+import { isTimeAdvancing } from '../../app/store/selectors.ts';
 import { PANEL_TABS } from '../../scenario/links/view-state.ts';
 import type { Dictionary } from '../i18n/en.ts';
 
@@ -77,11 +78,6 @@ function dialogOpener(dialog: DialogName): (playground: Playground) => void {
 function playOrPause({ store, session }: Playground): void {
   if (isTimeAdvancing(store.getState())) session.pause();
   else session.play();
-}
-
-function nextEvent({ store, session }: Playground): void {
-  if (isSimple(store.getState())) session.playToNextStep();
-  else session.stepToNextEvent(ANY_EVENT);
 }
 
 function changeSpeed({ store, session }: Playground, by: 1 | -1): void {

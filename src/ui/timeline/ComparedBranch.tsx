@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { createStore } from 'zustand/vanilla';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import { emptyStagePainter, PageContext, usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { PageContext, usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { PaletteHandlesContext, usePaletteHandle } from '../context/palette-handles.ts';
 import { Icon } from '../components/Icon.tsx';
 import { Stage } from '../stage/frame/Stage.tsx';
@@ -31,10 +31,7 @@ function Comparison() {
   /** A read-only copy of the store that holds the compared branch's view. */
   const mirror = useMemo(() => createStore<PlaygroundState>(() => withComparedView(store.getState())), [store]);
   useEffect(() => store.subscribe((state) => mirror.setState(withComparedView(state))), [store, mirror]);
-  const context = useMemo(
-    () => ({ ...page, packets: emptyStagePainter(), playground: { ...page.playground, store: mirror } }),
-    [page, mirror],
-  );
+  const context = useMemo(() => ({ ...page, playground: { ...page.playground, store: mirror } }), [page, mirror]);
   return (
     <section
       className={showsCompared ? 'other-future seen' : 'other-future'}

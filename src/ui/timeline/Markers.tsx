@@ -7,7 +7,7 @@ import { clockText, separatorsOf, placeMarkLabels } from '../layout/timeline-lay
 import { SvgText } from '../stage/shared/SvgText.tsx';
 import { mergeMarkers, type PlacedMarker, eventsForSimple, eventsForNetwork } from './merge-markers.ts';
 import { LABEL_Y, labelSize, LINE_Y, type Span, xAtTime } from './span.ts';
-import { clockStartUs, isSimple } from '../../app/store/selectors.ts';
+import { clockStartUs } from '../../app/store/selectors.ts';
 import { useHasOnlyTaughtTerms } from '../glossary/use-has-only-taught-terms.ts';
 
 const TONES: Readonly<Record<MarkerTone, string>> = {
@@ -35,7 +35,6 @@ export const Markers = memo(function Markers({ window, x0, x1 }: Span) {
   const commands = usePlayground((state) => state.time.userCommands);
   const language = usePlayground((state) => state.preferences.language);
   const servers = usePlayground((state) => state.view.run.servers);
-  const hasAll = !usePlayground(isSimple);
   const client = usePlayground(({ view }) => view.network?.clients[0]?.host);
   const size = usePlayground(labelSize);
   const startUs = usePlayground(clockStartUs);
@@ -45,11 +44,8 @@ export const Markers = memo(function Markers({ window, x0, x1 }: Span) {
   const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
   const marks = useMemo(() => {
     const span = { window, x0, x1 };
-    const simple = (): typeof events =>
-      client === undefined ? eventsForSimple(events) : eventsForNetwork(events, servers, client);
-    const ofEvents = mergeMarkers(servers, hasAll ? events : simple(), language, span).filter(({ label }) =>
-      hasOnlyTaughtTerms(label),
-    );
+    const shown = client === undefined ? eventsForSimple(events) : eventsForNetwork(events, servers, client);
+    const ofEvents = mergeMarkers(servers, shown, language, span).filter(({ label }) => hasOnlyTaughtTerms(label));
     const own = [
       ...commands
         .filter(({ type }) => type === 'produce')
@@ -69,7 +65,6 @@ export const Markers = memo(function Markers({ window, x0, x1 }: Span) {
     servers,
     events,
     commands,
-    hasAll,
     client,
     language,
     yourMessage,

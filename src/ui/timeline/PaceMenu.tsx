@@ -4,15 +4,18 @@ import { SPEEDS } from '../../runtime/api/session.ts';
 import { Icon } from '../components/Icon.tsx';
 import { ActionMenu } from '../components/MenuButton.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { useTimingActions } from './playback-actions.ts';
 import { awaitedText } from './awaited-text.ts';
 import { useHasOnlyTaughtTerms } from '../glossary/use-has-only-taught-terms.ts';
 
-/** Selects Auto or a fixed speed. It changes only playback. */
+/** Selects Auto or a fixed speed, which change only playback, or the timing, which starts a new run. */
 export function PaceMenu() {
   const { session, store } = usePage().playground;
   const { story, timeline } = useStrings();
   const isAuto = usePlayground(isAutoPace);
   const current = usePlayground(({ chosenSpeed, baseSpeed }) => chosenSpeed ?? baseSpeed);
+  const timings = useTimingActions();
+  const hasTimings = usePlayground(({ uiState }) => uiState.lesson === null && uiState.draftStartUs === null);
   const text = story.pace.label(isAuto ? story.pace.auto : timeline.speedOf(String(current)));
   const speeds = SPEEDS.map((speed, i) => ({
     ...(i === 0 ? { heading: story.pace.fixed } : {}),
@@ -26,7 +29,12 @@ export function PaceMenu() {
     press: () => store.setState({ chosenSpeed: null, offersAutoPace: true }),
   };
   return (
-    <ActionMenu className="btn timing-menu" label={text} opens="up" actions={[auto, ...speeds]}>
+    <ActionMenu
+      className="btn timing-menu"
+      label={text}
+      opens="up"
+      actions={[auto, ...speeds, ...(hasTimings ? timings : [])]}
+    >
       <Icon name="clock" size={14} />
       <span className="btn-word">{text}</span>
       <Icon name="chevronDown" size={10} />
@@ -46,6 +54,8 @@ export function PaceNote() {
   });
   const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
   const isStretched = usePlayground(({ view }) => view.run.timing === 'classroom');
+  const askedSpeed = usePlayground(({ status }) => status?.speed ?? 1);
+  const reachedSpeed = usePlayground((state) => (isAutoPace(state) ? null : (state.status?.reachedSpeed ?? null)));
   const isSlowed = usePlayground((state) => isTimeAdvancing(state) && (currentPaceSegment(state)?.speed ?? 1) < 1);
   if (awaited !== null)
     return (
@@ -54,6 +64,8 @@ export function PaceNote() {
         <span>{hasOnlyTaughtTerms(awaited) ? awaited : story.pace.until.nextStep}</span>
       </p>
     );
+  if (reachedSpeed !== null)
+    return <p className="timing-note">{timeline.slowerHint(String(askedSpeed), String(reachedSpeed))}</p>;
   // A note that came and went with every message would flicker.
   return <p className="timing-note">{isStretched ? timeline.stretched : isSlowed ? story.pace.slowed : ''}</p>;
 }

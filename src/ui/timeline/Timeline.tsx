@@ -1,16 +1,11 @@
 import { useMemo, useRef } from 'react';
-import { setUiState } from '../../app/store/playground-store.ts';
-import { clockStartUs, isTimeAdvancing, isSimple } from '../../app/store/selectors.ts';
-import { useFrame, usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
-import { IconButton } from '../components/IconButton.tsx';
+import { clockStartUs } from '../../app/store/selectors.ts';
+import { useFrame, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { useSize } from '../interactions/use-size.ts';
-import { clockText, ticksOf, TIMELINE_ZOOMS } from '../layout/timeline-layout.ts';
-import { SvgText } from '../stage/shared/SvgText.tsx';
-import { BranchLines } from './BranchLines.tsx';
+import { clockText } from '../layout/timeline-layout.ts';
 import { Markers } from './Markers.tsx';
 import { Scrubber } from './Scrubber.tsx';
-import { labelSize, LINE_Y, PAD_X, xAtTime, type Span } from './span.ts';
-import { TrafficWave } from './TrafficWave.tsx';
+import { LINE_Y, PAD_X, xAtTime, type Span } from './span.ts';
 import { useTimeWindow } from './use-time-window.ts';
 
 /** Shows virtual time from left to right, with event markers and the playhead. */
@@ -18,77 +13,28 @@ export function Timeline() {
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   const strings = useStrings();
-  const isDetailed = !usePlayground(isSimple);
-  const hasBranches = usePlayground((state) => state.time.branches.length > 1);
   return (
     <div className="timeline" role="group" aria-label={strings.timeline.label}>
       <Clock />
-      <div ref={frame} className={isDetailed && hasBranches ? 'timeline-line with-branches' : 'timeline-line'}>
+      <div ref={frame} className="timeline-line">
         {size === null || size.width < 40 ? null : <TimelineTrack width={size.width} />}
       </div>
-      {isDetailed ? <ZoomButtons /> : null}
-    </div>
-  );
-}
-
-function ZoomButtons() {
-  const { playground } = usePage();
-  const strings = useStrings();
-  const zoom = usePlayground((state) => state.uiState.timelineZoom);
-  const at = TIMELINE_ZOOMS.findIndex((value) => value === zoom);
-  const turn = (by: number): void => {
-    const next = TIMELINE_ZOOMS[at + by];
-    if (next !== undefined) setUiState(playground.store, { timelineZoom: next });
-  };
-  return (
-    <div className="timeline-zoom">
-      <IconButton icon="plus" label={strings.timeline.zoomIn} isOff={at <= 0} onPress={() => turn(-1)} size="small" />
-      <IconButton
-        icon="minus"
-        label={strings.timeline.zoomOut}
-        isOff={at >= TIMELINE_ZOOMS.length - 1}
-        onPress={() => turn(1)}
-        size="small"
-      />
     </div>
   );
 }
 
 function TimelineTrack({ width }: { readonly width: number }) {
-  // Simple has no zoom buttons. A served cluster keeps only its recent past.
-  const window = useTimeWindow(usePlayground((state) => isSimple(state) && state.status?.host !== 'served'));
-  const size = usePlayground(labelSize);
+  // A served cluster keeps only its recent past.
+  const window = useTimeWindow(usePlayground(({ status }) => status?.host !== 'served'));
   const span = useMemo(() => ({ window, x0: PAD_X, x1: width - PAD_X }), [window, width]);
-  const isDetailed = !usePlayground(isSimple);
-  const ticks = useMemo(() => (isDetailed ? ticksOf(span.window, span.x0, span.x1) : []), [span, isDetailed]);
   return (
-    <>
-      <Scrubber span={span}>
-        <ProgressBar {...span} />
-        <svg width={width} height={80}>
-          {isDetailed ? <TrafficWave {...span} y={LINE_Y} /> : null}
-          {ticks.map((tick) => (
-            <g key={tick.atUs} className="tick">
-              <path d={`M${tick.x} ${LINE_Y + 4}v${tick.label === null ? 3 : 6}`} stroke="var(--line-2)" />
-              {tick.label === null ? null : (
-                <SvgText
-                  x={tick.x}
-                  y={LINE_Y + 21}
-                  text={tick.label}
-                  size={size}
-                  mono
-                  color="var(--ink-3)"
-                  anchor="middle"
-                />
-              )}
-            </g>
-          ))}
-          <Markers {...span} />
-        </svg>
-        <Playhead {...span} />
-      </Scrubber>
-      {isDetailed ? <BranchLines {...span} /> : null}
-    </>
+    <Scrubber span={span}>
+      <ProgressBar {...span} />
+      <svg width={width} height={80}>
+        <Markers {...span} />
+      </svg>
+      <Playhead {...span} />
+    </Scrubber>
   );
 }
 
@@ -129,13 +75,7 @@ function Playhead(span: Span) {
   return <div ref={head} className="playhead" style={{ top: LINE_Y }} />;
 }
 
-/** Shows the displayed time in seconds. A paused run in Detailed adds milliseconds, which tell its steps apart. */
-function Clock() {
-  const text = usePlayground((state) =>
-    clockText(
-      Math.max(0, state.view.nowUs - clockStartUs(state)),
-      isSimple(state) || isTimeAdvancing(state) ? 'seconds' : 'millis',
-    ),
-  );
+export function Clock() {
+  const text = usePlayground((state) => clockText(Math.max(0, state.view.nowUs - clockStartUs(state)), 'seconds'));
   return <span className="mono clock">{text}</span>;
 }

@@ -1,13 +1,10 @@
-import { ANY_EVENT } from '../../runtime/api/time.ts';
-import { SPEEDS, type Speed } from '../../runtime/api/session.ts';
-import { isTimeAdvancing, isSimple } from '../../app/store/selectors.ts';
+import { isTimeAdvancing, isFirstScreen } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
-import { BranchButtons } from './BranchButtons.tsx';
-import { isTransportOff, restartRun } from './playback-actions.ts';
+import { isTransportOff, nextEvent, previousEvent, restartRun } from './playback-actions.ts';
 
-/** The playback controls. Detailed adds stepping, speed, undo and branches. */
+/** The playback controls. */
 export function Transport() {
   const { playground } = usePage();
   const strings = useStrings();
@@ -15,7 +12,7 @@ export function Transport() {
   const host = usePlayground((state) => state.status?.host);
   const isPlaying = usePlayground(isTimeAdvancing);
   const isOff = usePlayground(isTransportOff);
-  const isDetailed = !usePlayground(isSimple);
+  const hasPrevious = !usePlayground(isFirstScreen) && playground.session.can.seek;
   const { session } = playground;
   const { manageRun } = session.can;
   const label = (manageRun ? strings.timeline : strings.served)[isPlaying ? 'pause' : 'play'];
@@ -34,20 +31,28 @@ export function Transport() {
         <Icon name={isPlaying ? 'pause' : 'play'} size={14} />
         <span className="btn-word">{label}</span>
       </button>
-      {manageRun && !isDetailed ? (
-        <button
-          type="button"
-          className="btn next-event"
-          disabled={isOff}
-          onClick={() => session.playToNextStep()}
-          aria-label={strings.story.pace.nextEvent}
-          title={strings.story.pace.nextEventHint}
-          aria-keyshortcuts="n"
-        >
-          <Icon name="next" size={14} />
-          <span className="btn-word">{strings.story.pace.nextEvent}</span>
-        </button>
+      {hasPrevious ? (
+        <IconButton
+          icon="previous"
+          className="previous-event"
+          label={strings.timeline.previous}
+          isOff={isOff}
+          onPress={() => previousEvent(playground)}
+          keys="p"
+        />
       ) : null}
+      <button
+        type="button"
+        className="btn next-event"
+        disabled={isOff || (!manageRun && phase === 'playing')}
+        onClick={() => nextEvent(playground)}
+        aria-label={strings.story.pace.nextEvent}
+        title={strings.story.pace.nextEventHint}
+        aria-keyshortcuts="n"
+      >
+        <Icon name="next" size={14} />
+        <span className="btn-word">{strings.story.pace.nextEvent}</span>
+      </button>
       {manageRun ? (
         <button
           type="button"
@@ -61,65 +66,6 @@ export function Transport() {
           <span className="btn-word">{strings.time.startOver}</span>
         </button>
       ) : null}
-      {isDetailed ? (
-        <>
-          <IconButton
-            icon="previous"
-            className="ghost"
-            label={strings.timeline.previous}
-            isOff={isOff || !session.can.seek}
-            onPress={() => session.stepToPreviousEvent(ANY_EVENT)}
-            keys="p"
-          />
-          <IconButton
-            icon="next"
-            className="ghost"
-            label={strings.timeline.next}
-            isOff={isOff || (!manageRun && phase === 'playing')}
-            onPress={() => session.stepToNextEvent(ANY_EVENT)}
-            keys="n"
-          />
-          {manageRun ? <SpeedSelect /> : null}
-          <BranchButtons />
-        </>
-      ) : null}
     </div>
   );
-}
-
-function SpeedSelect() {
-  const { session } = usePage().playground;
-  const strings = useStrings();
-  const status = usePlayground((state) => state.status);
-  const off = usePlayground(isTransportOff);
-  return (
-    <span className="pace">
-      <label className="speed">
-        <span className="sr-only">{strings.timeline.speed}</span>
-        <select
-          value={String(status?.speed ?? 1)}
-          disabled={off}
-          onChange={(event) => session.setSpeed(speedOf(event.currentTarget.value))}
-        >
-          {SPEEDS.map((speed) => (
-            <option key={speed} value={speed}>
-              {strings.timeline.speedOf(String(speed))}
-            </option>
-          ))}
-        </select>
-      </label>
-      {status === null || status.reachedSpeed === null ? null : (
-        <span
-          className="reached"
-          title={strings.timeline.slowerHint(String(status.speed), String(status.reachedSpeed))}
-        >
-          {strings.timeline.slower(String(status.reachedSpeed))}
-        </span>
-      )}
-    </span>
-  );
-}
-
-function speedOf(text: string): Speed {
-  return SPEEDS.find((speed) => String(speed) === text) ?? 1;
 }

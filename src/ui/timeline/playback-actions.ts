@@ -1,5 +1,6 @@
 import type { Playground } from '../../app/playground.ts';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
+import { ANY_EVENT } from '../../runtime/api/time.ts';
 import type { MenuAction } from '../components/MenuButton.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { isRunStored } from '../../app/store/selectors.ts';
@@ -10,6 +11,22 @@ import { sameChoice, timingChoice } from '../context/timing-choice.ts';
 /** Returns whether the run cannot take playback commands at the moment. */
 export function isTransportOff({ phase, status }: PlaygroundState): boolean {
   return phase === 'loading' || phase === 'failed' || phase === 'branching' || status?.served?.isConnected === false;
+}
+
+/** Plays to the story's next step. A served cluster cannot be played ahead, so it steps through its past events. */
+export function nextEvent({ session }: Playground): void {
+  if (session.can.manageRun) session.playToNextStep();
+  else session.stepToNextEvent(ANY_EVENT);
+}
+
+/** Returns to the story's previous step or the previous event, whichever is later. */
+export function previousEvent({ session, store }: Playground): void {
+  const { stageStory, view } = store.getState();
+  const [stepUs = 0, eventUs = 0] = [stageStory?.steps ?? [], view.events].map(
+    (list: readonly { readonly atUs: number }[]) => list.findLast(({ atUs }) => atUs < view.nowUs - 1)?.atUs,
+  );
+  if (stepUs > eventUs) session.seekTo(stepUs + 1);
+  else session.stepToPreviousEvent(ANY_EVENT);
 }
 
 /** Starts the current scenario from the beginning. */

@@ -14,7 +14,7 @@ export function useTimeWindow(showsWholeRun = false): TimeWindow {
   const spanUs = usePlayground((state) =>
     showsWholeRun
       ? wholeRunSpan(headOf(state) - startUs, spanOf(state.view.run.timing, 1))
-      : spanOf(state.view.run.timing, state.uiState.timelineZoom),
+      : spanOf(state.view.run.timing, 1),
   );
   const fromUs = usePlayground(
     (state) =>

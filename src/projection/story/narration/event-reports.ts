@@ -22,7 +22,7 @@ import {
 import type { Situation } from './situation.ts';
 import { isStillTrue } from './still-true.ts';
 
-/** The reactions of the cluster that Simple reports. The others are details, or another source reports them better. */
+/** The reactions of the cluster that the narrator reports. The others are details, or another source reports them better. */
 const REACTIONS: Readonly<Partial<Record<DisplayEvent['type'], 'reaction' | 'routine'>>> = {
   ControllerActivated: 'reaction',
   ControllerElected: 'reaction',
@@ -53,20 +53,12 @@ const REACTIONS: Readonly<Partial<Record<DisplayEvent['type'], 'reaction' | 'rou
   TransactionCommitted: 'routine',
 };
 
-/** Reports Detailed's queued event, or for Simple the latest action and the latest reaction of each priority. */
+/** Reports the latest action and the latest reaction of each priority. */
 export function eventReports(input: NarrationInput, situation: Situation, ofPartition: Report): readonly Report[] {
-  const { view, queue, language, strings } = input;
+  const { view, language, strings } = input;
   const { events, nowUs } = view;
   const isNewAction = (entry: EventView): boolean =>
     isIntervention(entry) && !isExplainedBy(situation, entry, view.run.servers);
-  if (queue !== null) {
-    const { entry } = queue;
-    // A new partition's first leader is part of the setup, and the partition's report names it too.
-    const isSetup = entry?.event.type === 'LeaderElected' && entry.event.strategy === 'newPartition';
-    if (entry === null || isSetup || !isStillTrue(entry, view)) return [];
-    const priority = ofPartition.priority === 'loss' && isNewAction(entry) ? 'action' : 'event';
-    return [{ role: 'cause', priority, ...since(entry), headline: '', detail: '' }];
-  }
   const latest = new Map<'cause' | 'reaction' | 'routine', EventView>();
   for (let i = events.length - 1; i >= 0; i--) {
     const entry = events[i];

@@ -16,7 +16,6 @@ export function reportOn(view: View, input: Partial<NarrationInput> = {}, langua
     openedUs: 0,
     userKillsUs: [],
     lesson: null,
-    queue: null,
     language,
     strings: { ...narrator, situation: { ...narrator.situation, ...modes[view.run.mode] } },
     ...input,

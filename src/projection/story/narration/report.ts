@@ -30,8 +30,6 @@ export const PRIORITIES = [
   /** Records were repeated, skipped or aborted, which is what an experiment is meant to show. */
   'result',
   'outage',
-  /** Detailed is showing this event for its reading time. */
-  'event',
   'loss',
   /** The user has just acted during an outage or after a loss. */
   'action',
@@ -73,7 +71,7 @@ export interface NarrationStrings {
 export interface NarrationInput {
   readonly view: View;
   readonly story: StoryView | null;
-  readonly stage: StoryWatch['stage'] | 'detailed';
+  readonly stage: StoryWatch['stage'];
   /** The partition to report on, from `narratedPartitionOf`. */
   readonly partition: PartitionView | null;
   /** What happened before this time was never on the screen, and is not reported. */
@@ -82,8 +80,6 @@ export interface NarrationInput {
   readonly userKillsUs: readonly InstantUs[];
   /** What an open lesson keeps the narrator from saying, or null outside a lesson. */
   readonly lesson: { readonly hidesClients: boolean; readonly awaitsPrediction: boolean } | null;
-  /** Only Detailed has a queue of events, which advances with the wall clock while the run plays. */
-  readonly queue: { readonly entry: EventView | null; readonly isPlaying: boolean } | null;
   readonly language: Language;
   readonly strings: NarrationStrings;
 }

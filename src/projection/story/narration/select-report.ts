@@ -16,9 +16,9 @@ const OF_ONE_STORY: ReadonlySet<Priority> = new Set(['reaction', 'summary', 'res
 
 /** Returns the report that matters most at the view's time, with the priority that it has then. */
 export function selectReport(input: NarrationInput): Report {
-  const { view, story, partition, openedUs, lesson, queue } = input;
+  const { view, story, partition, openedUs, lesson } = input;
   const oldestUs = Math.max(view.nowUs - RECENT_US, openedUs);
-  const situation = situationOf({ view, partition, oldestUs, hidesBriefDivergence: queue?.isPlaying ?? true });
+  const situation = situationOf({ view, partition, oldestUs });
   const ofPartition = partitionReport(input, situation);
   const actionUs = Math.max(story?.cause?.atUs ?? 0, view.events.findLast(isIntervention)?.atUs ?? 0);
   // Of two reports with the same priority and time, the later one in this list explains the earlier one.
@@ -63,7 +63,7 @@ function startFailureReports({ view, strings }: NarrationInput): readonly Report
 
 function applicationReports(input: NarrationInput): readonly Report[] {
   const { view, partition, stage, lesson } = input;
-  if (partition === null || stage === 'detailed') return [];
+  if (partition === null) return [];
   const pipes = view.consumers.map((row) =>
     row.processor === undefined ? [] : [row.topic, row.processor.outputTopic],
   );

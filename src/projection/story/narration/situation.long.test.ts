@@ -8,7 +8,6 @@ import { builtInScenario } from '../../../scenario/built-in/built-in-scenarios.t
 import { defaultCluster } from '../../../scenario/built-in/default-cluster.ts';
 import { createWhyRun, type WhyRun } from '../../../testing/why-run.ts';
 import { mergeMarkers } from '../../../ui/timeline/merge-markers.ts';
-import { headlineOf } from './headline.ts';
 import { reportOn } from './narration.test-support.ts';
 import { waitingPreferredLeader } from './situation.ts';
 
@@ -83,12 +82,10 @@ test.each([
   expect(run.ask(question ?? expect.unreachable())).toBeTruthy();
 });
 
-test('reports a loss instead of the election that caused it, in both levels', () => {
+test('reports a loss instead of the election that caused it', () => {
   const scenario = builtInScenario('acks1-loses-data') ?? expect.unreachable();
   const view = viewAt(createWhyRun(scenario), 47);
-  const election = view.events.findLast(({ event }) => event.type === 'LeaderElected') ?? expect.unreachable();
   expect(reportOn(view).headline).toBe('payments-0 lost 1 acknowledged record.');
-  expect(reportOn(view, { stage: 'detailed', queue: { entry: election, isPlaying: false } }).priority).toBe('loss');
 });
 
 function endOfLesson(id: string): View {
@@ -111,6 +108,4 @@ test('reports diverged logs instead of the last start at the end of the lesson b
   expect(Object.values(reportOn(view))).toContainEqual(expect.stringMatching(diverged));
   // Once the loss is no longer recent, the divergence becomes the headline.
   expect(reportOn({ ...view, nowUs: view.nowUs + 20_000_000 }).headline).toMatch(diverged);
-  const queue = { entry: headlineOf(view.events, null), isPlaying: false };
-  expect(reportOn(view, { stage: 'detailed', queue }).priority).toBe('loss');
 });

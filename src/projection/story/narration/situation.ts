@@ -101,8 +101,6 @@ export interface SituationInput {
   readonly partition: PartitionView | null;
   /** Earlier elections and ISR changes are no longer reported. */
   readonly oldestUs: number;
-  /** Whether to omit a divergence that the follower is about to truncate. */
-  readonly hidesBriefDivergence: boolean;
 }
 
 /** A loss outranks everything else for this long. */
@@ -187,7 +185,7 @@ function leaderDown(view: View, { key, leader, isr, replicas, elr = [] }: Partit
   };
 }
 
-function divergenceOf({ view, hidesBriefDivergence }: SituationInput, { key }: PartitionView): Divergence | null {
+function divergenceOf({ view }: SituationInput, { key }: PartitionView): Divergence | null {
   for (const { brokerId, process, processSinceUs, replicas } of view.brokers) {
     const offset = replicas.find((replica) => replica.key === key)?.divergedFrom ?? null;
     if (offset === null || (process !== 'running' && process !== 'starting')) continue;
@@ -196,7 +194,7 @@ function divergenceOf({ view, hidesBriefDivergence }: SituationInput, { key }: P
     );
     const isSettled =
       process === 'running' && view.nowUs - Math.max(processSinceUs, election?.atUs ?? 0) > TRUNCATION_US;
-    if (isSettled || !hidesBriefDivergence) return { kind: 'diverged', key, brokerId, offset };
+    if (isSettled) return { kind: 'diverged', key, brokerId, offset };
   }
   return null;
 }

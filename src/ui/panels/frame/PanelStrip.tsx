@@ -11,7 +11,6 @@ import { DockMenu } from './DockMenu.tsx';
 import { fittingTabs } from './fitting-tabs.ts';
 import { panelText } from './panel-text.ts';
 import { PANEL_ORDER, useOpenPanel } from './use-docking.ts';
-import { isSimple } from '../../../app/store/selectors.ts';
 import { IconButton } from '../../components/IconButton.tsx';
 
 const TAB = { size: 12.5, bold: true };
@@ -34,7 +33,7 @@ export function PanelStrip({ isCovered }: { readonly isCovered: boolean }) {
   const openPanel = useOpenPanel();
   const { store } = usePage().playground;
   // Detailed has a toggle in the header instead.
-  const canClose = usePlayground(isSimple);
+  const canClose = true as boolean;
   const mode = usePlayground((state) => state.view.run.mode);
   const all = useMemo(() => {
     const panels = PANEL_ORDER.filter((name) => hasPanel(mode, name));

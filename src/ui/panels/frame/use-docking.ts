@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'react';
 import { enterShortViewport, openPanels, showFiles, showPanel } from '../../../app/store/panels.ts';
 import { setUiState, type PanelName, type PlaygroundState } from '../../../app/store/playground-store.ts';
-import { isSimple, focusPartition } from '../../../app/store/selectors.ts';
+import { focusPartition } from '../../../app/store/selectors.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
 import { useMedia } from '../../interactions/use-media.ts';
 import { storesFiles } from '../../menus/machine-actions.ts';
@@ -24,23 +24,11 @@ export const PANEL_ORDER: readonly PanelName[] = [
   'flow',
 ];
 
-/** The viewport widths from which the side panel is open by default. */
-const MIN_WIDTH = { alone: 1121, withLeft: 1700 } as const;
-/** Projector mode enlarges the stage, so it needs more width. */
-const MIN_WIDTH_PROJECTOR = { alone: 1600, withLeft: 2125 } as const;
-
-/** Returns whether the side panel is shown. Simple shows it only on request. */
+/** Returns whether the side panel is shown. */
 export function useIsPanelOpen(): boolean {
-  const hasLeft = usePlayground((state) => state.uiState.hasLeft);
-  const { alone, withLeft } = usePlayground((state) =>
-    state.preferences.projector === true ? MIN_WIDTH_PROJECTOR : MIN_WIDTH,
+  return usePlayground(
+    ({ uiState, why }) => why !== null || (uiState.panelOpen ?? openPanels(uiState).beside === 'files'),
   );
-  const isRoomy = useMedia(`(min-width: ${hasLeft ? withLeft : alone}px)`);
-  const hasFiles = usePlayground((state) => openPanels(state.uiState).beside === 'files');
-  const isDetailed = !usePlayground(isSimple);
-  const isExplaining = usePlayground((state) => state.why !== null);
-  const isOpen = usePlayground((state) => state.uiState.panelOpen) ?? ((isDetailed && isRoomy) || hasFiles);
-  return isOpen || (isExplaining && !isDetailed);
 }
 
 /** The minimum viewport height for the stage with a panel below it. */

@@ -1,33 +1,23 @@
 import { useRef } from 'react';
 import { useSize } from '../../interactions/use-size.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
-import {
-  focusPartition,
-  isAwaitingFirstView,
-  showsPartitions,
-  showsNetwork,
-  showsPlainLogs,
-} from '../../../app/store/selectors.ts';
+import { focusPartition, isAwaitingFirstView, showsNetwork, showsPlainLogs } from '../../../app/store/selectors.ts';
 import { useFocusSubscription } from './use-focus-view.ts';
 import { StageAnnouncer } from './StageAnnouncer.tsx';
 import { StageSkeleton } from './StageSkeleton.tsx';
-import { SimpleStage } from '../simple/SimpleStage.tsx';
-import { simpleFormOf } from '../../layout/simple-layout.ts';
-import { DetailedStage, PartitionsStage, NetworkStage, LogStage } from './lazy-chunks.ts';
+import { LEVEL_DECLARATIONS } from '../levels.ts';
+import { NetworkStage, LogStage } from './lazy-chunks.ts';
 import { useStorySubscription } from './use-story.ts';
 import { currentPaceSegment } from '../../../app/store/auto-pace.ts';
+import type { Level } from '../../../scenario/links/view-state.ts';
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 
-/**
- * Draws the cluster: the control plane, the brokers with their tanks, the clients at the sides, and the messages between
- * them. Simple shows one topic or one partition, and Detailed shows everything.
- */
+/** Draws the chosen level. A container network and the first lessons have drawings of their own. */
 export function Stage({ isEmbedded = false }: { readonly isEmbedded?: boolean }) {
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   const isLoading = usePlayground(isAwaitingFirstView);
-  const level = usePlayground((state) => state.uiState.level);
-  const topic = usePlayground((state) => (showsPartitions(state) ? focusPartition(state)?.topic : undefined));
+  const { Drawing } = LEVEL_DECLARATIONS[usePlayground(drawnLevel)];
   const hasNetwork = usePlayground(showsNetwork);
   const hasPlainLogs = usePlayground(showsPlainLogs);
   const isHurrying = usePlayground((state) => currentPaceSegment(state)?.isWait === true);
@@ -43,21 +33,21 @@ export function Stage({ isEmbedded = false }: { readonly isEmbedded?: boolean })
         <NetworkStage width={size.width} />
       ) : hasPlainLogs ? (
         <LogStage />
-      ) : topic !== undefined ? (
-        <PartitionsStage topic={topic} size={size} isEmbedded={isEmbedded} />
-      ) : level === 'simple' ? (
-        <SimpleStage form={simpleFormOf(size.width)} />
       ) : (
-        <DetailedStage frame={size} />
+        <Drawing size={size} isEmbedded={isEmbedded} />
       )}
     </div>
   );
 }
 
-/** Returns whether Simple is still waiting for the records and messages that it has asked for. */
+/** Without a topic there are no partitions to draw, and Replicas offers to create one. */
+function drawnLevel(state: PlaygroundState): Level {
+  const { level } = state.uiState;
+  return level === 'partitions' && focusPartition(state) === null ? 'replicas' : level;
+}
+
+/** Returns whether the stage is still waiting for the records and messages that it has asked for. */
 function awaitsRecords(state: PlaygroundState): boolean {
-  if (state.uiState.level !== 'simple' || focusPartition(state) === null) return false;
-  return (
-    state.stageStory === null || (showsPartitions(state) ? state.focus?.lanes === undefined : state.focus === null)
-  );
+  if (focusPartition(state) === null) return false;
+  return state.stageStory === null || !LEVEL_DECLARATIONS[state.uiState.level].hasRecords(state);
 }

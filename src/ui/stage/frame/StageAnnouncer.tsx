@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { leadingReplica, replicaRows, isServing } from '../../../projection/leading-replica.ts';
 import { idList } from '../../../projection/narration/format.ts';
 import type { BrokerView, PartitionView } from '../../../projection/view.ts';
-import { focusPartition, isSimple, isTimeAdvancing } from '../../../app/store/selectors.ts';
+import { focusPartition, isTimeAdvancing } from '../../../app/store/selectors.ts';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { useSampled } from '../../context/use-sampled.ts';
 import type { Dictionary } from '../../i18n/en.ts';
@@ -12,7 +12,7 @@ import { committedOffsetOf } from '../../../projection/committed.ts';
 const LEADERSHIP_INTERVAL_MS = 2000;
 const WATERMARK_INTERVAL_MS = 20_000;
 
-/** A polite live region that describes the focused partition to screen readers: its leader, ISR and high watermark. */
+/** Describes the focused partition to screen readers: its leader, ISR and high watermark. */
 export function StageAnnouncer() {
   const strings = useStrings();
   const partition = usePlayground(focusPartition);
@@ -27,15 +27,9 @@ export function StageAnnouncer() {
     partition === null ? '' : describeHighWatermark(partition, brokers, strings),
     isAdvancing ? WATERMARK_INTERVAL_MS : LEADERSHIP_INTERVAL_MS,
   );
-  // In Simple the headline announces the same changes.
-  const isNarrated = usePlayground(isSimple);
+  // The headline announces the same changes.
   return (
-    <div
-      className="sr-only"
-      role="status"
-      aria-live={isNarrated ? 'off' : 'polite'}
-      aria-label={strings.narrator.stageLabel}
-    >
+    <div className="sr-only" role="status" aria-live="off" aria-label={strings.narrator.stageLabel}>
       <p>{who}</p>
       <p>{watermark}</p>
     </div>

@@ -26,7 +26,7 @@ export function LogStage() {
   const reader = revealed?.consumers === true ? sections[0]?.readers[0] : undefined;
   const form = lanes.length > 1 ? 'several' : view.consumers.length > 0 ? 'single' : 'alone';
   return (
-    <section className="plain-stage" aria-label={stage.label}>
+    <section className="plain-stage" data-drawing aria-label={stage.label}>
       <div ref={area} className="plain-area" data-form={form}>
         {revealed?.dialogs.includes('createTopic') === true ? <NewTopicForm /> : null}
         {producer === undefined ? null : <LogProducer producer={producer} />}

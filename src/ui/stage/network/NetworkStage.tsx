@@ -78,7 +78,11 @@ function Scene({ network, width }: { readonly network: NetworkView; readonly wid
         />
       ));
   return (
-    <fieldset className={isStacked ? 'network-scene is-stacked' : 'network-scene'} disabled={draft.isLocked}>
+    <fieldset
+      data-drawing
+      className={isStacked ? 'network-scene is-stacked' : 'network-scene'}
+      disabled={draft.isLocked}
+    >
       {isShared ? (
         <Zone place="shared">
           <div>{clientCards()}</div>

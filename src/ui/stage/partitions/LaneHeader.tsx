@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import type { Lane } from '../../../projection/lanes/lane.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePage, useStrings } from '../../context/playground-context.tsx';
-import { switchStageView } from '../simple/StageViewSwitch.tsx';
+import { openLevel } from '../frame/open-level.ts';
 import { isrText, leaderText } from './lane-text.ts';
 
 interface LaneHeaderProps {
@@ -37,7 +37,7 @@ export function LaneHeader({ lane, title, children }: LaneHeaderProps) {
         type="button"
         className="lane-link"
         aria-label={partitions.lane.replicasOf(key)}
-        onClick={() => switchStageView(store, { stageView: 'replicas', chosenPartition: key })}
+        onClick={(event) => openLevel(store, { level: 'replicas', chosenPartition: key }, event.currentTarget)}
       >
         <span>{partitions.views.replicas}</span>
         <Icon name="chevronRight" size={11} />

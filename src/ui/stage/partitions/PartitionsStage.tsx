@@ -1,10 +1,10 @@
 import { memo, useRef, useState } from 'react';
-import { focusKey, isQuorumShown } from '../../../app/store/selectors.ts';
+import { focusKey, focusPartition, isQuorumShown } from '../../../app/store/selectors.ts';
 import { watchOf } from '../../../projection/lanes/lane.ts';
 import { topicSectionsOf, type TopicSection } from '../../../projection/lanes/topic-sections.ts';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { useNearbyFocus } from '../../interactions/use-nearby-focus.ts';
-import { useSize, type Size } from '../../interactions/use-size.ts';
+import { useSize } from '../../interactions/use-size.ts';
 import { CurrentMessage } from '../motion/CurrentMessage.tsx';
 import { QuorumCards } from '../simple/QuorumCards.tsx';
 import { BrokerRow } from './BrokerRow.tsx';
@@ -17,6 +17,7 @@ import { ProducerColumn } from './ProducerColumn.tsx';
 import { ReaderCard, ReaderRow } from './ReaderCard.tsx';
 import { planStage, type StagePlan } from './stage-plan.ts';
 import { shownTransactionsOf } from './topic-links.ts';
+import type { DrawingProps } from '../levels.ts';
 import { TopicBar } from './TopicBar.tsx';
 import { TopicLinks } from './TopicLinks.tsx';
 import { useStorySubject } from './use-story-subject.ts';
@@ -30,15 +31,8 @@ const MAX_CONTROL_LETTERS = 10;
 const MIN_EMBEDDED_WIDTH = 840;
 
 /** Draws a whole topic: its producer, a lane for each partition, the groups that read it and their coordinators. */
-export const PartitionsStage = memo(function PartitionsStage({
-  topic,
-  size,
-  isEmbedded,
-}: {
-  readonly topic: string;
-  readonly size: Size;
-  readonly isEmbedded: boolean;
-}) {
+export const PartitionsStage = memo(function PartitionsStage({ size, isEmbedded }: DrawingProps) {
+  const topic = usePlayground((state) => focusPartition(state)?.topic ?? '');
   const { stage } = useStrings();
   const area = useRef<HTMLDivElement>(null);
   const trackFocus = useNearbyFocus();
@@ -90,7 +84,7 @@ export const PartitionsStage = memo(function PartitionsStage({
   const first = sections[0];
   return (
     <section className="partitions-stage" aria-label={stage.label} onFocus={trackFocus}>
-      <div ref={area} className={classes} style={columns}>
+      <div ref={area} className={classes} style={columns} data-drawing>
         <TopicBar
           topic={topic}
           legend={hasLegendRow ? null : hasShareGroup ? 'withShareGroup' : 'plain'}

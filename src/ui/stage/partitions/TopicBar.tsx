@@ -5,7 +5,6 @@ import { Icon } from '../../components/Icon.tsx';
 import { ActionMenu } from '../../components/MenuButton.tsx';
 import { showNotice } from '../../components/notices.ts';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
-import { StageViewSwitch } from '../simple/StageViewSwitch.tsx';
 import { ControlPlanePill } from '../simple/TopicLine.tsx';
 import { LegendButton } from './LaneLegend.tsx';
 import { addMember, addPartition, addProcessor, addShareGroup, requestedPartitionCount } from './topic-commands.ts';
@@ -19,35 +18,15 @@ interface TopicBarProps extends AddReadersProps {
   readonly offersReaders: boolean;
 }
 
-/** Names the topic, and offers more partitions and readers. */
+/** Counts the topic's partitions, and offers more partitions and readers. */
 export const TopicBar = memo(function TopicBar({ topic, legend, offersReaders, ...readers }: TopicBarProps) {
-  const { store } = usePage().playground;
-  const { simple, partitions } = useStrings().stage;
-  const topics = usePlayground(({ view }) => view.topics).filter((row) => !row.internal || row.topic === topic);
-  const count = topics.find((row) => row.topic === topic)?.partitionCount ?? 0;
+  const { partitions } = useStrings().stage;
+  const count = usePlayground(({ view }) => view.topics.find((row) => row.topic === topic)?.partitionCount ?? 0);
   const addedCount = usePlayground((state) => requestedPartitionCount(state, topic)) - count;
   const revealed = usePlayground(({ uiState }) => uiState.revealed);
   return (
     <div className="simple-topic">
-      <StageViewSwitch />
-      <span>
-        {simple.topic}{' '}
-        {topics.length === 1 ? (
-          <b>{topic}</b>
-        ) : (
-          <select
-            aria-label={simple.topic}
-            value={topic}
-            onChange={(event) => setUiState(store, { chosenPartition: `${event.currentTarget.value}-0` })}
-          >
-            {topics.map((row) => (
-              <option key={row.topic}>{row.topic}</option>
-            ))}
-          </select>
-        )}
-        {' · '}
-        <span className="partition-count">{partitions.count(count)}</span>
-      </span>
+      <span className="partition-count">{partitions.count(count)}</span>
       {revealed?.addsPartitions === false ? null : (
         <>
           <AddButton what={partitions.add.partition} does="admin" commandOf={(state) => addPartition(state, topic)} />

@@ -16,7 +16,7 @@ const ADDITIONS: { name: string; clientCount: number; groupCount: number; additi
 test.each(ADDITIONS.flatMap((first) => ADDITIONS.map((second) => ({ first, second }))))(
   'adds a $first.name and a $second.name that are requested in one frame',
   async ({ first, second }) => {
-    const page = new LearnerPage(new LearnerSession(bootedRun('default', 'kraft').shown), 'simple', null);
+    const page = new LearnerPage(new LearnerSession(bootedRun('default', 'kraft').shown), null);
     onTestFinished(() => page.close());
     const groups = () =>
       page.playground.store.getState().view.consumers.map((one) => one.group ?? one.share?.spec.group);

@@ -1,5 +1,5 @@
 import { useContext, useLayoutEffect, useRef, type ReactNode } from 'react';
-import { PageContext, type PageTools } from '../../context/playground-context.tsx';
+import { PageContext } from '../../context/playground-context.tsx';
 
 interface EasedProps {
   readonly x: number;
@@ -32,7 +32,7 @@ export function Eased({ x, y, scale, children }: EasedProps) {
       group.current?.setAttribute('transform', `translate(${x} ${at})`);
     };
     const distance = scale !== null && scale === shown.current.scale ? y - shown.current.y : 0;
-    if (distance === 0 || page === null || !shouldAnimate(page)) return place(y);
+    if (distance === 0 || page === null || !shouldAnimate()) return place(y);
     const { frames } = page;
     place(y - distance);
     const startMs = performance.now();
@@ -48,6 +48,6 @@ export function Eased({ x, y, scale, children }: EasedProps) {
   return <g ref={group}>{children}</g>;
 }
 
-function shouldAnimate({ playground }: PageTools): boolean {
-  return !playground.store.getState().uiState.isDense && !window.matchMedia('(prefers-reduced-motion: reduce)').matches;
+function shouldAnimate(): boolean {
+  return !window.matchMedia('(prefers-reduced-motion: reduce)').matches;
 }

@@ -4,8 +4,7 @@ import { agoText } from '../../i18n/dictionary.ts';
 import type { Dictionary } from '../../i18n/en.ts';
 import type { BrokerAppearance } from './appearance.ts';
 import type { Chip } from './Chips.tsx';
-import { faultColor } from './DiskBar.tsx';
-import { diskFaultOf } from '../../../app/store/disk-fault.ts';
+import { diskFaultOf, type DiskFault } from '../../../app/store/disk-fault.ts';
 import { clamp } from '../../layout/geometry.ts';
 
 const SECOND_US = 1_000_000;
@@ -105,4 +104,8 @@ export function stateLabel(strings: Dictionary, appearance: BrokerAppearance, pr
     default:
       return chips[appearance];
   }
+}
+
+function faultColor({ kind }: DiskFault): string {
+  return kind === 'slow' ? 'var(--dirty)' : 'var(--out)';
 }

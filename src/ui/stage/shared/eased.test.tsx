@@ -2,7 +2,6 @@
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, test, vi } from 'vitest';
-import { setUiState, createPlaygroundStore } from '../../../app/store/playground-store.ts';
 import { createFrameLoop } from '../../context/frame-loop.ts';
 import { PageContext, type PageTools } from '../../context/playground-context.tsx';
 import { Eased } from './Eased.tsx';
@@ -10,12 +9,11 @@ import { Eased } from './Eased.tsx';
 Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
 
 /** Renders the water of log `a` at height 0 on a paused page. */
-function newWater({ isMotionReduced = false, isDense = false }) {
+function newWater({ isMotionReduced = false }) {
   vi.spyOn(window, 'matchMedia').mockReturnValue({ matches: isMotionReduced } as MediaQueryList);
   const now = vi.spyOn(performance, 'now').mockReturnValue(0);
   const asked: (() => void)[] = [];
   const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
-  setUiState(store, { isDense });
   const tools = {
     playground: { store },
     frames: createFrameLoop({
@@ -57,7 +55,6 @@ test('animates water to its level, retargets from its current position, and then
 
 test.each([
   ['with reduced motion', { isMotionReduced: true }, 'a'],
-  ['beside a crowded stage', { isDense: true }, 'a'],
   ['when the tank shows another log', {}, 'b'],
 ])('moves water without animation %s', (_, page, log) => {
   const { move, heightAt } = newWater(page);

@@ -9,7 +9,8 @@ import type { PartitionView } from '../../../projection/view.ts';
 import type { StoryMessage } from '../../../projection/story/story-view.ts';
 import { useSize } from '../../interactions/use-size.ts';
 import { rightOf } from '../../layout/geometry.ts';
-import type { SimpleForm } from '../../layout/simple-layout.ts';
+import { simpleFormOf } from '../../layout/simple-layout.ts';
+import type { DrawingProps } from '../levels.ts';
 import { SimpleBrokerCard } from './SimpleBrokerCard.tsx';
 import { SimpleLinks } from './SimpleLinks.tsx';
 import { WatermarkLine } from './WatermarkLine.tsx';
@@ -28,7 +29,8 @@ import { useDestinationInView } from './use-destination-in-view.ts';
 import { useReplicaScene, type ReplicaScene } from './use-replica-scene.ts';
 
 /** Draws one partition: its producer, its replica on each broker, its consumer, and the control plane below them. */
-export const SimpleStage = memo(function SimpleStage({ form }: { readonly form: SimpleForm }) {
+export const SimpleStage = memo(function SimpleStage({ size: frame }: DrawingProps) {
+  const form = simpleFormOf(frame.width);
   const strings = useStrings();
   const area = useRef<HTMLDivElement>(null);
   const size = useSize(area);
@@ -63,6 +65,7 @@ export const SimpleStage = memo(function SimpleStage({ form }: { readonly form: 
     <section
       className={`simple-stage ${form}${revealed === null ? '' : ' in-lesson'}`}
       aria-label={strings.stage.label}
+      data-drawing
     >
       <TopicLine
         partition={partition}

@@ -1,13 +1,10 @@
-import { useMemo } from 'react';
 import { type PartitionView, hasQuorum } from '../../../projection/view.ts';
 import { usePage, useStrings, usePlayground } from '../../context/playground-context.tsx';
 import { setUiState } from '../../../app/store/playground-store.ts';
 import { below, LessonMarks } from './CardParts.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { quorumStatusOf } from '../../i18n/quorum-status.ts';
-import { shownPartitions } from '../../../projection/lookup.ts';
 import { isQuorumShown } from '../../../app/store/selectors.ts';
-import { StageViewSwitch } from './StageViewSwitch.tsx';
 import { useGuard, actionOfDialog } from '../../components/use-guard.ts';
 
 const ADD_LABELS = {
@@ -17,7 +14,7 @@ const ADD_LABELS = {
   addConsumer: 'consumer',
 } as const;
 
-/** Names the partition on the stage, and lets the user pick another. */
+/** Offers to add what a lesson's task needs, or a first topic. */
 export function TopicLine({
   partition,
   left,
@@ -33,19 +30,7 @@ export function TopicLine({
   const dialogs = revealed?.dialogs ?? (partition === null ? (['createTopic'] as const) : []);
   return (
     <div className="simple-topic" style={{ left }}>
-      {partition === null || revealed?.hasLanes === false ? null : <StageViewSwitch />}
-      {partition === null ? <span>{stage.simple.noTopic}</span> : <PartitionPicker partition={partition} />}
-      {partition === null || revealed === null ? null : (
-        <button
-          type="button"
-          className="btn icon"
-          aria-label={stage.menuOf(partition.key)}
-          aria-haspopup="menu"
-          onClick={(event) => setUiState(store, { menu: { kind: 'partition', at: below(event) } })}
-        >
-          <Icon name="dots" size={14} />
-        </button>
-      )}
+      {partition === null ? <span>{stage.simple.noTopic}</span> : null}
       {dialogs.map((dialog) => (
         <button
           key={dialog}
@@ -60,32 +45,6 @@ export function TopicLine({
         </button>
       ))}
     </div>
-  );
-}
-
-function PartitionPicker({ partition: { key, topic, partition } }: { readonly partition: PartitionView }) {
-  const { store } = usePage().playground;
-  const { simple } = useStrings().stage;
-  const all = usePlayground((state) => state.view.partitions);
-  const choices = useMemo(() => shownPartitions(all, key), [all, key]);
-  if (choices.length === 1)
-    return (
-      <span>
-        {simple.topic} <b>{topic}</b> · {simple.partition(partition)}
-      </span>
-    );
-  return (
-    <span>
-      <label>
-        {simple.pick}{' '}
-        <select value={key} onChange={(event) => setUiState(store, { chosenPartition: event.currentTarget.value })}>
-          {choices.map((row) => (
-            <option key={row.key}>{row.key}</option>
-          ))}
-        </select>
-      </label>{' '}
-      {simple.oneOf(all.filter((row) => row.topic === topic).length, choices.length)}
-    </span>
   );
 }
 

@@ -1,5 +1,5 @@
 import { useShallow } from 'zustand/react/shallow';
-import { focusKey, focusPartition, isSimple, showsPartitions } from '../../../app/store/selectors.ts';
+import { focusKey, focusPartition, showsPartitions } from '../../../app/store/selectors.ts';
 import { processOnHost } from '../../../projection/lookup.ts';
 import { byteSize } from '../../../projection/narration/format.ts';
 import { isDown } from '../../../projection/leading-replica.ts';
@@ -134,7 +134,8 @@ export function CrossZoneFigure() {
     useShallow((state) => {
       const focus = focusPartition(state);
       const rows = state.view.crossZoneTraffic.filter(
-        ({ key, topic }) => !isSimple(state) || (showsPartitions(state) ? topic === focus?.topic : key === focus?.key),
+        ({ key, topic }) =>
+          state.uiState.level === 'cluster' || (showsPartitions(state) ? topic === focus?.topic : key === focus?.key),
       );
       return TRAFFIC_KINDS.map((kind) => Math.round(rows.reduce((sum, row) => sum + row[kind], 0)));
     }),

@@ -16,7 +16,7 @@ const linksOfBroker1 = (type: 'cutLink' | 'healLink'): Command[] =>
 
 /** Opens the Replicas view of a cluster whose producer sends only what the test tells it to. */
 async function open(mode: ClusterMode = 'kraft', cluster: ClusterName = 'default') {
-  const page = new LearnerPage(new LearnerSession(bootedRun(cluster, mode).shown), 'simple', <Stage />);
+  const page = new LearnerPage(new LearnerSession(bootedRun(cluster, mode).shown), <Stage />);
   onTestFinished(() => page.close());
   const texts = (selector: string): string[] =>
     Array.from(page.container.querySelectorAll(selector), (one) => one.textContent);

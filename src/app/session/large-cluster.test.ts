@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { startPlayground } from '../playground.ts';
+import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
+import { setUiState } from '../store/playground-store.ts';
+
+const repeated = <T>(list: readonly T[], length: number) => Array.from({ length }, () => list[0] as T);
+
+test('throttles views only while Cluster draws a large cluster', () => {
+  const pauses: number[] = [];
+  const session = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
+  const { store } = startPlayground(
+    { ...session, throttleViews: (pauseMs) => pauses.push(pauseMs) },
+    { language: 'en', theme: 'dark' },
+  );
+  setUiState(store, { level: 'cluster' });
+  expect(pauses).toEqual([]);
+  store.setState(({ view }) => ({
+    view: { ...view, brokers: repeated(view.brokers, 12), partitions: repeated(view.partitions, 200) },
+  }));
+  setUiState(store, { level: 'replicas' });
+  expect(pauses).toEqual([80, 0]);
+});
+
+test('requests in-flight messages only while a panel lists them', () => {
+  const asked: string[] = [];
+  const session = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
+  const playground = startPlayground(
+    { ...session, watchMessages: (which) => asked.push(which) },
+    { language: 'en', theme: 'dark' },
+  );
+  const closePanel = playground.watchMessages();
+  closePanel();
+  expect(asked).toEqual(['ofAdmins', 'all', 'ofAdmins']);
+});

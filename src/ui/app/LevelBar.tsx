@@ -1,0 +1,188 @@
+import { Fragment, useMemo } from 'react';
+import { showLevel } from '../../app/store/levels.ts';
+import { setUiState, type PlaygroundState } from '../../app/store/playground-store.ts';
+import {
+  focusPartition,
+  isFirstScreen,
+  isTaught,
+  showsExerciseResults,
+  showsNetwork,
+  showsPlainLogs,
+} from '../../app/store/selectors.ts';
+import { select } from '../../app/store/selection.ts';
+import { EVERY_TOPIC, LEVELS, type Level } from '../../scenario/links/view-state.ts';
+import { Icon } from '../components/Icon.tsx';
+import { RadioSwitch } from '../components/RadioSwitch.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { LEVEL_DECLARATIONS } from '../stage/levels.ts';
+import { below } from '../stage/simple/CardParts.tsx';
+
+const NO_LEVELS: readonly Level[] = [];
+const LEVELS_OF_NETWORK: readonly Level[] = ['cluster', 'replicas'];
+const LEVELS_OF_TOPIC: readonly Level[] = ['partitions', 'replicas'];
+
+/** Returns the levels that the user can choose. A lesson for beginners offers those that it has introduced. */
+export function offeredLevels(state: PlaygroundState): readonly Level[] {
+  if (state.view.network !== null) return LEVELS_OF_NETWORK;
+  if (showsPlainLogs(state) || !isTaught(state, 'replica')) return NO_LEVELS;
+  if (isTaught(state, 'menus')) return LEVELS;
+  return state.uiState.revealed?.hasLanes === true ? LEVELS_OF_TOPIC : NO_LEVELS;
+}
+
+/** The tabs of the levels, and the menu that chooses what the open level shows. */
+export function LevelBar() {
+  const { store } = usePage().playground;
+  const { levels: strings } = useStrings();
+  const levels = usePlayground(offeredLevels);
+  const level = usePlayground((state) => (showsExerciseResults(state) ? null : state.uiState.level));
+  const hasNetwork = usePlayground(({ view }) => view.network !== null);
+  const hasSubject = usePlayground((state) => !showsPlainLogs(state) && !showsNetwork(state));
+  const Subject = level === null || !hasSubject ? Fragment : SUBJECT_MENUS[LEVEL_DECLARATIONS[level].subject];
+  return (
+    <div className="level-bar">
+      {levels.length === 0 ? null : (
+        <RadioSwitch
+          className="level-tabs"
+          label={strings.label}
+          names={levels}
+          texts={hasNetwork ? { ...strings.names, replicas: strings.network } : strings.names}
+          chosen={hasNetwork && level === 'partitions' ? 'replicas' : level}
+          onChoose={(name) => showLevel(store, { level: name })}
+        />
+      )}
+      <Subject />
+    </div>
+  );
+}
+
+const SUBJECT_MENUS = { topics: TopicFilter, topic: TopicChoice, partition: PartitionChoice } as const;
+
+function TopicFilter() {
+  const { store } = usePage().playground;
+  const { levels } = useStrings();
+  const topics = usePlayground(({ view }) => view.topics);
+  const filter = usePlayground(({ uiState }) => uiState.topicFilter);
+  const options = [
+    { value: '', text: levels.allTopics, isInternal: false },
+    { value: EVERY_TOPIC, text: levels.withInternalTopics, isInternal: true },
+    ...topics.map(({ topic, internal }) => ({ value: topic, text: topic, isInternal: internal })),
+  ];
+  const chosen = options.find(({ value }) => value === filter) ?? { value: '', text: levels.allTopics };
+  return (
+    <SubjectMenu
+      label={levels.topicFilter}
+      value={chosen.value}
+      options={options}
+      onChoose={(value) => setUiState(store, { topicFilter: value === '' ? null : value })}
+    >
+      {chosen.text}
+    </SubjectMenu>
+  );
+}
+
+function TopicChoice() {
+  const { store } = usePage().playground;
+  const { simple } = useStrings().stage;
+  const topics = usePlayground(({ view }) => view.topics);
+  const topic = usePlayground((state) => focusPartition(state)?.topic);
+  if (topic === undefined) return null;
+  return (
+    <>
+      <SubjectMenu
+        label={simple.topic}
+        value={topic}
+        options={topics.map((row) => ({ value: row.topic, text: row.topic, isInternal: row.internal }))}
+        onChoose={(value) => {
+          select(store, { kind: 'topic', topic: value });
+          setUiState(store, { chosenPartition: `${value}-0` });
+        }}
+      >
+        {simple.topic} <b>{topic}</b>
+      </SubjectMenu>
+      <MenuOfSubject name={topic} target={{ kind: 'topic', topic }} />
+    </>
+  );
+}
+
+function PartitionChoice() {
+  const { store } = usePage().playground;
+  const { simple } = useStrings().stage;
+  const partitions = usePlayground(({ view }) => view.partitions);
+  const focus = usePlayground(focusPartition);
+  const options = useMemo(
+    () => partitions.map(({ key, topic }) => ({ value: key, text: key, isInternal: topic.startsWith('__') })),
+    [partitions],
+  );
+  if (focus === null) return null;
+  return (
+    <>
+      <SubjectMenu
+        label={simple.pick}
+        value={focus.key}
+        options={options}
+        onChoose={(key) => select(store, { kind: 'partition', key })}
+      >
+        {simple.topic} <b>{focus.topic}</b> · {simple.partition(focus.partition)}
+      </SubjectMenu>
+      <MenuOfSubject name={focus.key} target={{ kind: 'partition' }} />
+    </>
+  );
+}
+
+interface MenuOfSubjectProps {
+  readonly name: string;
+  readonly target: { readonly kind: 'partition' } | { readonly kind: 'topic'; readonly topic: string };
+}
+
+function MenuOfSubject({ name, target }: MenuOfSubjectProps) {
+  const { store } = usePage().playground;
+  const { stage } = useStrings();
+  if (usePlayground((state) => isFirstScreen(state) || !isTaught(state, 'menus'))) return null;
+  return (
+    <button
+      type="button"
+      className="btn icon ghost"
+      aria-label={stage.menuOf(name)}
+      title={stage.menuOf(name)}
+      aria-haspopup="menu"
+      onClick={(event) => setUiState(store, { menu: { ...target, at: below(event) } })}
+    >
+      <Icon name="gear" size={14} />
+    </button>
+  );
+}
+
+interface SubjectMenuProps {
+  readonly label: string;
+  readonly value: string;
+  readonly options: readonly { readonly value: string; readonly text: string; readonly isInternal: boolean }[];
+  readonly onChoose: (value: string) => void;
+  readonly children: React.ReactNode;
+}
+
+/** Shows the subject's name under a transparent native list, which stays usable with thousands of partitions. */
+function SubjectMenu({ label, value, options, onChoose, children }: SubjectMenuProps) {
+  const { levels } = useStrings();
+  // A lesson for beginners has not explained the internal topics.
+  const hasInternal = usePlayground(({ uiState }) => (uiState.revealed?.taught ?? null) === null);
+  const [own, internal] = [false, true].map((isInternal) =>
+    options
+      .filter((one) => one.isInternal === isInternal && (!isInternal || hasInternal))
+      .map((one) => (
+        <option key={one.value} value={one.value}>
+          {one.text}
+        </option>
+      )),
+  ) as [React.ReactNode[], React.ReactNode[]];
+  if (own.length + internal.length <= 1) return <span className="level-subject">{children}</span>;
+  return (
+    <span className="level-subject">
+      <span aria-hidden="true">{children}</span>
+      <Icon name="chevronDown" size={10} />
+      <select aria-label={label} value={value} onChange={(event) => onChoose(event.currentTarget.value)}>
+        {own}
+        {internal.length === 0 ? null : <optgroup label={levels.internalTopics}>{internal}</optgroup>}
+      </select>
+    </span>
+  );
+}

@@ -1,0 +1,40 @@
+import type { PlaygroundState } from '../../../app/store/playground-store.ts';
+import type { StoryWatch } from '../../../projection/story/story-view.ts';
+import type { PartitionView } from '../../../projection/view.ts';
+import { readerOf, writerOf } from '../simple/partition-clients.ts';
+
+type LevelWatch = Omit<StoryWatch, 'followsSamples'>;
+type Client = { readonly host: string } | undefined;
+
+/** Replicas draws one partition, with one producer and one consumer. */
+export function replicasStoryWatch(state: PlaygroundState, { key, topic }: PartitionView): LevelWatch {
+  const clients = revealedHosts(state, topic, [readerOf(state.view, key)]);
+  return { stage: 'replicas', focus: key, topics: [topic], clients };
+}
+
+/** Partitions draws a topic with all its clients, and the topic that a processor connects it to. */
+export function partitionsStoryWatch(state: PlaygroundState, { key, topic }: PartitionView): LevelWatch {
+  const { view, uiState } = state;
+  const pipe = view.consumers.find(
+    (one) => [one.topic, one.processor?.outputTopic].includes(topic) && one.processor !== undefined,
+  );
+  const hidesNone = uiState.revealed?.producers !== false && uiState.revealed?.consumers !== false;
+  return {
+    stage: 'partitions',
+    focus: key,
+    topics: pipe?.processor === undefined ? [topic] : [pipe.topic, pipe.processor.outputTopic],
+    clients: hidesNone ? null : revealedHosts(state, topic, view.consumers),
+  };
+}
+
+function revealedHosts(
+  { view, uiState }: PlaygroundState,
+  topic: string,
+  readers: readonly Client[],
+): readonly string[] {
+  return [
+    ...(uiState.revealed?.producers === false ? [] : [writerOf(view, topic)]),
+    ...(uiState.revealed?.consumers === false ? [] : readers),
+    ...view.externals,
+  ].flatMap((client) => client?.host ?? []);
+}

@@ -1,0 +1,55 @@
+import type { ComponentType } from 'react';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
+import type { StoryWatch } from '../../projection/story/story-view.ts';
+import type { PartitionView } from '../../projection/view.ts';
+import type { Level } from '../../scenario/links/view-state.ts';
+import { lazyComponent } from '../components/lazy-component.tsx';
+import type { Size } from '../interactions/use-size.ts';
+import { clusterStoryWatch } from './cluster/story-watch.ts';
+import { partitionsStoryWatch, replicasStoryWatch } from './frame/story-watches.ts';
+import { SimpleStage } from './simple/SimpleStage.tsx';
+
+export interface DrawingProps {
+  readonly size: Size;
+  readonly isEmbedded: boolean;
+}
+
+/** Everything that differs between the levels of the stage. */
+export interface LevelDeclaration {
+  /** Draws the level. Its root element has the attribute `data-drawing`, by which an export finds it. */
+  readonly Drawing: ComponentType<DrawingProps> & { readonly load?: () => Promise<void> };
+  /** What the menu beside the tabs chooses. */
+  readonly subject: 'topics' | 'topic' | 'partition';
+  /** Returns the story that the projection derives for the level, given the partition in focus. */
+  readonly storyWatch: (state: PlaygroundState, focus: PartitionView) => Omit<StoryWatch, 'followsSamples'>;
+  /** Returns whether the records that the drawing asked for have arrived. */
+  readonly hasRecords: (state: PlaygroundState) => boolean;
+}
+
+export const ClusterStage = lazyComponent(async () => (await import('./cluster/ClusterStage.tsx')).ClusterStage);
+export const PartitionsStage = lazyComponent(
+  async () => (await import('./partitions/PartitionsStage.tsx')).PartitionsStage,
+);
+
+export const LEVEL_DECLARATIONS: Readonly<Record<Level, LevelDeclaration>> = {
+  cluster: { Drawing: ClusterStage, subject: 'topics', storyWatch: clusterStoryWatch, hasRecords: () => true },
+  partitions: {
+    Drawing: PartitionsStage,
+    subject: 'topic',
+    storyWatch: partitionsStoryWatch,
+    hasRecords: ({ focus }) => focus?.lanes !== undefined,
+  },
+  replicas: {
+    Drawing: SimpleStage,
+    subject: 'partition',
+    storyWatch: replicasStoryWatch,
+    hasRecords: ({ focus }) => focus !== null,
+  },
+};
+
+/** Loads the drawing that the page opens with, so that it appears as soon as the first view arrives. */
+export async function loadShownLevel({ uiState, preferences }: PlaygroundState): Promise<void> {
+  await LEVEL_DECLARATIONS[
+    preferences.level === 'detailed' && !uiState.isLevelChosen ? 'cluster' : uiState.level
+  ].Drawing.load?.();
+}
