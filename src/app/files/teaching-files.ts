@@ -1,6 +1,6 @@
 import { MAX_PROGRESS_CHARS, parseScenarioJson } from '../../scenario/format/parse-scenario.ts';
 import { isObject } from '../../scenario/format/schema.ts';
-import type { DialogName } from '../store/playground-store.ts';
+import type { DialogName } from '../store/menus-and-dialogs.ts';
 
 /** Returns the dialog for a text that looks like a lesson, a course, progress or results. That dialog reports any errors. */
 export function teachingDialogFor(text: string): DialogName | null {

@@ -18,6 +18,7 @@ import type {
   RunStory,
 } from '../../runtime/api/session.ts';
 import type { Selected, PanelTab, FlowUiState, MainView, ShownClient, Level } from '../../scenario/links/view-state.ts';
+import type { DialogName, OpenMenu } from './menus-and-dialogs.ts';
 import type { Phase } from '../session/lifecycle.ts';
 import type { Readings } from '../../runtime/expressions/readings.ts';
 import { INITIAL_TIME_STATUS, type TimeStatus } from '../../runtime/api/time.ts';
@@ -245,72 +246,6 @@ export interface Docking {
   /** The side panel's width and the lower panel's height in pixels, or null for automatic sizing. */
   readonly width: number | null;
   readonly height: number | null;
-}
-
-export type DialogName =
-  | 'createTopic'
-  | 'addProducer'
-  | 'addConsumer'
-  | 'addBroker'
-  | 'newCluster'
-  /** This one takes the place of the stage instead of covering it. */
-  | 'breakIt'
-  | 'recentRuns'
-  | 'lessons'
-  | 'writeLesson'
-  | 'teaching'
-  | 'handIn'
-  | 'learners'
-  | 'onCall'
-  | 'topicSettings'
-  | 'deleteRecords'
-  | 'compareCodecs'
-  | 'reassign'
-  | 'electLeader'
-  | 'corruptPage'
-  | 'addPartitions'
-  | 'deleteTopic'
-  | 'resetOffsets'
-  | 'branches'
-  | 'glossary'
-  | 'palette'
-  | 'shortcuts'
-  | 'share'
-  | 'save'
-  | 'gif'
-  | 'open';
-
-/** A partition menu always refers to the focused partition. */
-export type OpenMenu =
-  | MachineMenuTarget
-  | RecordTarget
-  | { readonly kind: 'partition'; readonly at: ViewportPoint }
-  | { readonly kind: 'topic'; readonly topic: string; readonly at: ViewportPoint }
-  | { readonly kind: 'group'; readonly group: string; readonly at: ViewportPoint }
-  | { readonly kind: 'ensemble'; readonly at: ViewportPoint };
-
-/** The record whose details are open. It holds the replica's records as they were, because the log moves on. */
-export interface RecordTarget {
-  readonly kind: 'record';
-  readonly key: string;
-  readonly brokerId: number;
-  readonly records: readonly RecordView[];
-  readonly index: number;
-  readonly at: ViewportPoint;
-}
-
-export interface MachineMenuTarget {
-  readonly kind: 'machine' | 'link';
-  readonly host: string;
-  /** The other end, for a link. */
-  readonly peer: string | null;
-  readonly at: ViewportPoint;
-}
-
-/** The position of a menu in viewport pixels. */
-export interface ViewportPoint {
-  readonly x: number;
-  readonly y: number;
 }
 
 export type PlaygroundStore = StoreApi<PlaygroundState>;

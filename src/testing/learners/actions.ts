@@ -1,4 +1,5 @@
-import { setUiState, type DialogName } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import type { DialogName } from '../../app/store/menus-and-dialogs.ts';
 import { focusPartition } from '../../app/store/selectors.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { PartitionView, View } from '../../projection/view.ts';

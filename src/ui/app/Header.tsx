@@ -1,5 +1,6 @@
 import { showPanel } from '../../app/store/panels.ts';
-import { setUiState, type DialogName } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import type { DialogName } from '../../app/store/menus-and-dialogs.ts';
 import { isInvestigating, isDefaultCluster, isBreakItOpen } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings, useModeStrings } from '../context/playground-context.tsx';
 import { Icon, Logo } from '../components/Icon.tsx';

@@ -1,6 +1,7 @@
 import type { Playground } from '../../app/playground.ts';
 import { showPanel } from '../../app/store/panels.ts';
-import { changePreferences, setUiState, type DialogName, type Preferences } from '../../app/store/playground-store.ts';
+import { changePreferences, setUiState, type Preferences } from '../../app/store/playground-store.ts';
+import type { DialogName } from '../../app/store/menus-and-dialogs.ts';
 import { isInvestigating } from '../../app/store/selectors.ts';
 import { showLevel } from '../../app/store/levels.ts';
 import { offeredLevels } from './LevelBar.tsx';

@@ -1,5 +1,6 @@
 import type { FormEvent, ReactNode } from 'react';
-import { setUiState, type DialogName } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import type { DialogName } from '../../app/store/menus-and-dialogs.ts';
 import { usePage, useStrings } from '../context/playground-context.tsx';
 import { Icon } from './Icon.tsx';
 import { useOpenDialog, dismissHandlers } from './open-dialog.ts';

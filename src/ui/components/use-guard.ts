@@ -1,5 +1,6 @@
 import type { DOMAttributes, SyntheticEvent } from 'react';
-import type { ControlAction, DialogName } from '../../app/store/playground-store.ts';
+import type { ControlAction } from '../../app/store/playground-store.ts';
+import type { DialogName } from '../../app/store/menus-and-dialogs.ts';
 import { usePlayground } from '../context/playground-context.tsx';
 import { showNotice } from './notices.ts';
 

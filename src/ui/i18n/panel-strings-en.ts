@@ -1,3 +1,4 @@
+import { clusterEn } from './cluster-en.ts';
 import { clientsEn } from './clients-en.ts';
 import { codeEn } from './code-en.ts';
 import { configsEn } from './configs-en.ts';
@@ -32,6 +33,7 @@ export const panelStringsEn = {
   definitions: glossaryEn,
   invariants: { claims: invariantsEn, allowedLoss: allowedLossEn, oldBugLoss: oldBugLossEn },
   shareGroups: shareGroupsEn,
+  cluster: clusterEn,
   clients: clientsEn,
   code: codeEn,
   configs: configsEn,

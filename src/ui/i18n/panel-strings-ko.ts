@@ -1,3 +1,4 @@
+import { clusterKo } from './cluster-ko.ts';
 import { clientsKo } from './clients-ko.ts';
 import { codeKo } from './code-ko.ts';
 import { configsKo } from './configs-ko.ts';
@@ -32,6 +33,7 @@ export const panelStringsKo: PanelStrings = {
   definitions: glossaryKo,
   invariants: { claims: invariantsKo, allowedLoss: allowedLossKo, oldBugLoss: oldBugLossKo },
   shareGroups: shareGroupsKo,
+  cluster: clusterKo,
   clients: clientsKo,
   code: codeKo,
   configs: configsKo,

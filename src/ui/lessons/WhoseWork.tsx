@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
-import { setUiState, type DialogName } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import type { DialogName } from '../../app/store/menus-and-dialogs.ts';
 import { isUnnamed, type Identity } from '../../lessons/work/identity.ts';
 import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { useLearners } from './page-work.ts';

@@ -1,5 +1,6 @@
 import type { Playground } from '../../app/playground.ts';
-import { setUiState, type DialogName } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import type { DialogName } from '../../app/store/menus-and-dialogs.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { OpenLesson } from '../../lessons/open-lesson.ts';

@@ -1,4 +1,4 @@
-import type { ViewportPoint } from '../../app/store/playground-store.ts';
+import type { ViewportPoint } from '../../app/store/menus-and-dialogs.ts';
 import { focusPartition } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { partitionItems, topicItems } from './menu-items.ts';

@@ -1,6 +1,7 @@
 import { Popover } from '@base-ui/react/popover';
 import { useMemo, useState } from 'react';
-import { setUiState, type RecordTarget } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import type { RecordTarget } from '../../app/store/menus-and-dialogs.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { incidentsOf } from '../../projection/processing/incidents.ts';

@@ -1,7 +1,8 @@
 import { Menu } from '@base-ui/react/menu';
 import { useState } from 'react';
 import { showZnode, showPanel } from '../../app/store/panels.ts';
-import { setUiState, type MachineMenuTarget, type ViewportPoint } from '../../app/store/playground-store.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import type { MachineMenuTarget, ViewportPoint } from '../../app/store/menus-and-dialogs.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { dedicatedServers, peersOf, isCut } from '../../projection/lookup.ts';

@@ -1,6 +1,7 @@
 import type { Playground } from '../../app/playground.ts';
 import { showClient, showFiles, showPanel, showZnode } from '../../app/store/panels.ts';
-import { setUiState, type DialogName, type ControlAction } from '../../app/store/playground-store.ts';
+import { setUiState, type ControlAction } from '../../app/store/playground-store.ts';
+import type { DialogName } from '../../app/store/menus-and-dialogs.ts';
 import type { PartitionView, View } from '../../projection/view.ts';
 import type { IconName } from '../components/icons.ts';
 import type { Dictionary } from '../i18n/en.ts';

@@ -1,7 +1,8 @@
 import type { Playground } from '../../app/playground.ts';
 import { SPEEDS } from '../../runtime/api/session.ts';
 import { openPanels, showPanel, showView, hasPanel } from '../../app/store/panels.ts';
-import { setUiState, changePreferences, type DialogName } from '../../app/store/playground-store.ts';
+import { setUiState, changePreferences } from '../../app/store/playground-store.ts';
+import type { DialogName } from '../../app/store/menus-and-dialogs.ts';
 import { isTimeAdvancing } from '../../app/store/selectors.ts';
 import type { View } from '../../projection/view.ts';
 import { PANEL_TABS, type PanelTab } from '../../scenario/links/view-state.ts';

@@ -2,6 +2,7 @@
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, test, vi } from 'vitest';
+import { createPlaygroundStore } from '../../../app/store/playground-store.ts';
 import { createFrameLoop } from '../../context/frame-loop.ts';
 import { PageContext, type PageTools } from '../../context/playground-context.tsx';
 import { Eased } from './Eased.tsx';

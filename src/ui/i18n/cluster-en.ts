@@ -1,0 +1,3 @@
+export const clusterEn = {
+  label: 'Cluster',
+};
