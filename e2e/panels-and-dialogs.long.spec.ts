@@ -1,5 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
-import type { DialogName, PanelName } from '../src/app/store/menus-and-dialogs.ts';
+import type { DialogName } from '../src/app/store/menus-and-dialogs.ts';
+import type { PanelName } from '../src/app/store/playground-store.ts';
 import type { Dictionary } from '../src/ui/i18n/en.ts';
 import { en, ko, panelText } from './bundled.ts';
 import { findings } from './axe-findings.ts';
