@@ -30,6 +30,7 @@ import './ui/theme/cluster.css';
 import './ui/theme/simple-stage.css';
 import './ui/theme/motion.css';
 import './ui/theme/replicas-stage.css';
+import './ui/theme/replica-details.css';
 import './ui/theme/zones.css';
 import './ui/theme/lanes.css';
 import './ui/theme/partitions-stage.css';

@@ -6,6 +6,8 @@ export interface IssuedCommandsView {
   readonly lastId: number;
   /** The latest request for more partitions, whether or not Kafka has answered it. */
   readonly growth: { readonly commandId: number; readonly topic: string; readonly totalCount: number } | null;
+  /** The requests to create a topic, whether or not Kafka has answered them. */
+  readonly creations: readonly { readonly commandId: number; readonly topic: string }[];
 }
 
 /** A served cluster has a command for each request of a real client. */
@@ -17,5 +19,8 @@ export function issuedCommandsOf({ commands, nowUs }: World): IssuedCommandsView
   const growths = recent.flatMap(({ id, command }) =>
     command.type === 'createPartitions' ? { commandId: id, topic: command.topic, totalCount: command.totalCount } : [],
   );
-  return { lastId: recent.at(-1)?.id ?? -1, growth: growths.at(-1) ?? null };
+  const creations = recent.flatMap(({ id, command }) =>
+    command.type === 'createTopic' ? { commandId: id, topic: command.topic } : [],
+  );
+  return { lastId: recent.at(-1)?.id ?? -1, growth: growths.at(-1) ?? null, creations };
 }

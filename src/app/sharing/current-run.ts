@@ -5,7 +5,17 @@ import type { PlaygroundStore } from '../store/playground-store.ts';
 import { branchOf, toSharedUiState } from './shared-ui-state.ts';
 import { validateFork, type SharedRun, type RunIntro } from '../../scenario/links/shared-run.ts';
 
-const TIMELESS_UI_STATE = new Set(['language', 'partition', 'view', 'stage', 'group', 'quorum', 'flow']);
+const TIMELESS_UI_STATE = new Set([
+  'language',
+  'partition',
+  'view',
+  'stage',
+  'details',
+  'topics',
+  'group',
+  'quorum',
+  'flow',
+]);
 
 /** Returns the run up to the displayed time, with its branch and UI state, for a link. */
 export async function requestCurrentRun({

@@ -6,9 +6,10 @@ const MARGIN = 5;
 const RADIUS = 18;
 const TAB_HEIGHT = 38;
 
-/** Returns the tab that names the ISR. It follows the last card. */
-export function isrTab({ form, gutter }: SimpleLayout): Rect {
+/** Returns the tab that names the ISR. It follows the last card, or in a small embed lies below all of them. */
+export function isrTab({ form, gutter, strip }: SimpleLayout): Rect {
   if (form === 'narrow') return gutter;
+  if (form === 'small') return { ...strip, y: bottomOf(gutter) + 2, height: bottomOf(strip) - bottomOf(gutter) - 2 };
   const width = Math.min(104, gutter.width - 8);
   return { x: gutter.x + 2, y: bottomOf(gutter) + MARGIN - TAB_HEIGHT, width, height: TAB_HEIGHT };
 }
@@ -27,7 +28,11 @@ export function isrCorners(layout: SimpleLayout, members: readonly string[]): re
   const turned = (box: Rect): Rect =>
     form === 'narrow' ? { x: box.y, y: box.x, width: box.height, height: box.width } : box;
   const [row, tab] = [turned(gutter), turned(isrTab(layout))];
-  const [top, dip, bottom] = [row.y - MARGIN, bottomOf(row) + 1, bottomOf(row) + MARGIN];
+  const [top, dip, bottom] = [
+    row.y - MARGIN,
+    bottomOf(row) + 1,
+    form === 'small' ? bottomOf(tab) : bottomOf(row) + MARGIN,
+  ];
   const spans: Span[] = [];
   let isInRun = false;
   for (const card of cards) {
@@ -38,7 +43,11 @@ export function isrCorners(layout: SimpleLayout, members: readonly string[]): re
     isInRun = members.includes(card.host);
   }
   const tabFrom = (isInRun ? spans.at(-1)?.to : undefined) ?? tab.x + 2;
-  spans.push({ from: tabFrom, to: rightOf(tab), top: form === 'narrow' ? top : tab.y });
+  if (form === 'small') {
+    const [first, last] = [spans[0]?.from ?? rightOf(tab), spans.at(-1)?.to ?? rightOf(tab)];
+    if (first > tab.x + RADIUS) spans.unshift({ from: tab.x, to: first, top: dip });
+    if (last < rightOf(tab) - RADIUS) spans.push({ from: last, to: rightOf(tab), top: dip });
+  } else spans.push({ from: tabFrom, to: rightOf(tab), top: form === 'narrow' ? top : tab.y });
   const corners = spans.flatMap(({ from, to, top: y }, i) => [
     ...(i === 0 ? [{ x: from, y: bottom }] : spans[i - 1]?.to === from ? [] : [{ x: from, y: dip }]),
     { x: from, y },

@@ -1,10 +1,14 @@
 import { path as d3Path } from 'd3-path';
 import { bottomOf, clamp, rightOf, type Point, type Rect } from './geometry.ts';
 
-/** Where the clients are: at both sides of the brokers, in one column to their left, or above and below them. */
-export type SimpleForm = 'wide' | 'medium' | 'narrow';
+/**
+ * Where the clients are: at both sides of the brokers, in one column to their left, or above and below them. In a small
+ * embed they are menus above the brokers.
+ */
+export type SimpleForm = 'wide' | 'medium' | 'narrow' | 'small';
 
-export function simpleFormOf(stageWidth: number): SimpleForm {
+export function simpleFormOf(stageWidth: number, { isEmbedded = false } = {}): SimpleForm {
+  if (isEmbedded && stageWidth >= 540 && stageWidth < 840) return 'small';
   return stageWidth >= 840 ? 'wide' : stageWidth >= 590 ? 'medium' : 'narrow';
 }
 
@@ -19,6 +23,8 @@ export interface SimpleInput {
   readonly hasPosts: boolean;
   /** The lines of text below each tank. */
   readonly detailRows: number;
+  /** Whether there is a count of unflushed records, which needs a line of its own on a narrow card. */
+  readonly hasUnflushedCount?: boolean;
   /** The most servers that a zone lists below the controller strip, if zones are drawn. */
   readonly zoneRows?: number;
   /** A list of consumers needs a wider column. */
@@ -60,10 +66,11 @@ export interface SimpleCard extends Rect {
   readonly session: Rect;
 }
 
-const TOP = 2;
+/** A small embed has a row of menus above the cards, and a row of labels below them in place of the strip. */
+const SMALL = { menuWidth: 170, menuHeight: 28, labelsHeight: 22 } as const;
 const CAPTION_HEIGHT = 19;
 const STRIP_HEIGHT = 34;
-const DETAIL_ROW_HEIGHT = 15;
+const DETAIL_ROW_HEIGHT = 17;
 const FOOTER_HEIGHTS = { full: 57, compact: 57, stacked: 94 } as const;
 const MIN_WIDTH_FOR_FULL_FOOTER = 200;
 const MIN_WIDTH_FOR_COMPACT_FOOTER = 128;
@@ -94,33 +101,40 @@ function sideBySide(input: SimpleInput): SimpleLayout {
     width: width - producerWidth - lead - gutterWidth - consumerWidth,
   });
   const footer = footerOf(row.followerWidth);
-  const footerHeight = FOOTER_HEIGHTS[footer] + input.detailRows * DETAIL_ROW_HEIGHT;
+  const footerHeight = FOOTER_HEIGHTS[footer] + detailsHeightOf(input, footer);
   const replicaCount = brokers.filter(({ hasReplica }) => hasReplica).length;
   const linkCount = 2 + clamp(replicaCount - 1, 0, 2);
   const zoneHeight = input.zoneRows === undefined ? 0 : zoneFooterHeight(input.zoneRows, row.followerWidth);
-  const fixed = TOP + 2 * CARD_PADDING + footerHeight + STRIP_HEIGHT + zoneHeight;
+  const isSmall = form === 'small';
+  const cardsTop = isSmall ? SMALL.menuHeight + 4 : 2;
+  // The labels of a small embed also use the gap above the strip.
+  const stripHeight = isSmall ? SMALL.labelsHeight - TIGHT.controlGap : STRIP_HEIGHT;
+  const fixed = cardsTop + 2 * CARD_PADDING + footerHeight + stripHeight + zoneHeight;
   const heightOf = (sizes: typeof TIGHT | typeof ROOMY): number =>
     linkCount * sizes.linkRow + sizes.controlGap + sizes.tank;
   const minHeight = fixed + heightOf(TIGHT);
   const ease = clamp((input.height - minHeight) / (CAPTION_HEIGHT + heightOf(ROOMY) - heightOf(TIGHT)), 0, 1);
   const eased = (name: keyof typeof TIGHT, share: number): number =>
     Math.floor(TIGHT[name] + share * (ROOMY[name] - TIGHT[name]));
-  const hasCaption = ease > 0.4;
+  const hasCaption = ease > 0.4 && !isSmall;
   // The links' rows grow first, until labels in adjacent rows no longer touch, and the gap above the strip grows last.
   const linkRow = Math.max(eased('linkRow', ease), Math.min(LABEL_HEIGHT, eased('linkRow', 2 * ease)));
-  const [controlGap, caption] = [eased('controlGap', ease ** 2), hasCaption ? CAPTION_HEIGHT : 0];
+  const [controlGap, caption] = [eased('controlGap', isSmall ? 0 : ease ** 2), hasCaption ? CAPTION_HEIGHT : 0];
   const tankHeight = clamp(
     input.height - fixed - caption - linkCount * linkRow - controlGap,
     TIGHT.tank,
     MAX_TANK_HEIGHT,
   );
-  const linkRows = Array.from({ length: linkCount }, (_, i) => TOP + 2 + caption + Math.round((i + 0.5) * linkRow));
-  const top = TOP + CARD_PADDING + caption + linkCount * linkRow;
+  const linkRows = Array.from(
+    { length: linkCount },
+    (_, i) => cardsTop + 2 + caption + Math.round((i + 0.5) * linkRow),
+  );
+  const top = cardsTop + CARD_PADDING + caption + linkCount * linkRow;
   const bottom = top + CARD_PADDING + tankHeight + footerHeight;
-  const strip = { x: 0, y: bottom + controlGap, width, height: STRIP_HEIGHT };
+  const strip = { x: 0, y: bottom + controlGap, width, height: stripHeight };
   const cards = row.boxes.map((box): SimpleCard => {
     const isLeader = box.host === leader;
-    const y = isLeader ? TOP : box.hasReplica ? top : bottom - EMPTY_CARD_HEIGHT;
+    const y = isLeader ? cardsTop : box.hasReplica ? top : bottom - EMPTY_CARD_HEIGHT;
     const pad = footer === 'full' && box.hasReplica ? 9 : 5;
     const inside = { x: box.x + pad, y: top + CARD_PADDING, width: box.width - 2 * pad, height: tankHeight };
     return {
@@ -153,6 +167,7 @@ function sideBySide(input: SimpleInput): SimpleLayout {
 }
 
 function columnsOf({ width, form, hasSeveralConsumers = false }: SimpleInput) {
+  if (form === 'small') return { producerWidth: 0, consumerWidth: 0, gutterWidth: CARD_PADDING, lead: CARD_PADDING };
   const isRoomy = width >= 1150;
   const minListWidth = hasSeveralConsumers ? 196 : 0;
   const share = (part: number, min: number, max: number): number => Math.round(clamp(width * part, min, max));
@@ -169,6 +184,8 @@ function clientColumns(
   input: SimpleInput,
   { linkRows: [first = 0, second = 0], top, bottom }: Pick<SimpleLayout, 'linkRows'> & Record<'top' | 'bottom', number>,
 ): Pick<SimpleLayout, 'producer' | 'consumer'> {
+  const menu = { x: 0, y: 0, width: SMALL.menuWidth, height: SMALL.menuHeight };
+  if (input.form === 'small') return { producer: menu, consumer: { ...menu, x: input.width - menu.width } };
   const { producerWidth, consumerWidth } = columnsOf(input);
   const y = Math.round(first + 0.85 * (second - first));
   const column = { x: 0, y, width: producerWidth, height: bottom - y };
@@ -182,6 +199,11 @@ function clientColumns(
     producer: column,
     consumer: { x: input.width - consumerWidth, y: consumerY, width: consumerWidth, height: bottom - consumerY },
   };
+}
+
+function detailsHeightOf({ detailRows, hasUnflushedCount }: SimpleInput, footer: SimpleLayout['footer']): number {
+  const rows = detailRows + (hasUnflushedCount === true && (footer !== 'full' || detailRows < 2) ? 1 : 0);
+  return rows === 0 ? 0 : rows * DETAIL_ROW_HEIGHT + 6;
 }
 
 function footerOf(cardWidth: number): SimpleLayout['footer'] {
@@ -235,9 +257,10 @@ export const SIDE_GUTTER = 30;
 const STACKED = { gap: 8, footerWidth: 112, tankRows: 5, emptyHeight: 62, tabHeight: 26, sessionHeight: 22 } as const;
 
 /** Puts each broker in a row of its own, with its name beside a short tank. */
-function stacked({ width, brokers, leader, hasPosts, detailRows }: SimpleInput): SimpleLayout {
+function stacked(input: SimpleInput): SimpleLayout {
+  const { width, brokers, leader, hasPosts } = input;
   const [x, cardWidth] = [SIDE_GUTTER, width - SIDE_GUTTER - CARD_PADDING];
-  const tankHeight = Math.ceil(STACKED.tankRows * ROW_HEIGHT) + detailRows * DETAIL_ROW_HEIGHT;
+  const tankHeight = Math.ceil(STACKED.tankRows * ROW_HEIGHT) + detailsHeightOf(input, 'stacked');
   const replicaCount = brokers.filter(({ hasReplica }) => hasReplica).length;
   const heights = brokers.map(({ hasReplica }) => (hasReplica ? tankHeight + 2 * CARD_PADDING : STACKED.emptyHeight));
   const topOf = (i: number): number => heights.slice(0, i).reduce((y, height) => y + height + STACKED.gap, 14);

@@ -61,7 +61,7 @@ export function replicaLink(
   return { path: [...start, seat], seat, row, isFromLeft };
 }
 
-/** Returns the corners from a requester up to its row. */
+/** Returns the corners from a requester to its row. */
 function startOf(
   layout: SimpleLayout,
   from: Requester,
@@ -79,7 +79,7 @@ function startOf(
   }
   const x = Math.round(box.x + box.width / 2);
   return [
-    { x, y: box.y },
+    { x, y: y > box.y ? bottomOf(box) : box.y },
     { x, y },
   ];
 }

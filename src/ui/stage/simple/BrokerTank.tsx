@@ -14,6 +14,7 @@ import { Tank } from '../tank/Tank.tsx';
 import { boxStyle } from './box-style.ts';
 import { below } from './CardParts.tsx';
 import { Posts } from './Posts.tsx';
+import { drawnReplica, type ShownDetails } from './shown-details.ts';
 import { FollowedRows, OwnWatermark, RemovedRow } from './TankMarks.tsx';
 import { useSharedWindow } from './use-shared-window.ts';
 import { useIsScripted } from '../../messages/use-is-scripted.ts';
@@ -24,16 +25,16 @@ interface BrokerTankProps {
   readonly partition: PartitionView;
   readonly broker: BrokerView;
   readonly replica: ReplicaView;
+  readonly details: ShownDetails;
 }
 
 /** Draws a broker's log of the partition in focus, and beside the leader's log its view of all logs. */
-export function BrokerTank({ card, layout, partition, broker, replica }: BrokerTankProps) {
+export function BrokerTank({ card, layout, partition, broker, replica, details }: BrokerTankProps) {
   const { store } = usePage().playground;
   const { simple, messages } = useStrings().stage;
   const { brokerId } = broker;
   const { key } = partition;
   const rows = layout.tankRows;
-  const revealed = usePlayground((state) => state.uiState.revealed);
   const records = usePlayground((state) => recordsOnBroker(state.focus, key, brokerId));
   const isDead = isDown(broker) || replica.role === 'failed';
   const notes = usePlayground(
@@ -59,15 +60,11 @@ export function BrokerTank({ card, layout, partition, broker, replica }: BrokerT
     );
   }, [records, notes, messages, isScripted]);
   const { window, rise } = useSharedWindow(key, rows);
-  const showsDisk = revealed?.disk === true;
-  const shown = useMemo(
-    () => (showsDisk ? replica : { ...replica, flushedOffset: replica.logEndOffset, rolledAt: [] }),
-    [replica, showsDisk],
-  );
+  const shown = useMemo(() => drawnReplica(replica, details), [replica, details]);
   const { width, height } = card.tank;
-  const marks = { replica, brokerId, window: ownWindow(window, replica), width, rowHeight: height / rows };
+  const marks = { replica, brokerId, window: ownWindow(window, shown), width, rowHeight: height / rows };
   const hasOwnWatermark =
-    revealed?.offsets === true && (replica.role !== 'leader' || replica.committedOffset !== undefined);
+    details.offsets && !details.isSwitchedOn && (replica.role !== 'leader' || replica.committedOffset !== undefined);
   const hasFreeRow = replica.logEndOffset - window.base < rows;
   const open = (event: MouseEvent): void => void showRecord(store, { brokerId, offset: null }, below(event));
   return (
@@ -90,7 +87,7 @@ export function BrokerTank({ card, layout, partition, broker, replica }: BrokerT
             height={height}
             numbered
             contents={contents}
-            hidesEpochs={revealed?.epochs !== true}
+            hidesEpochs={!details.epochs}
             rise={rise}
           >
             <FollowedRows {...marks} records={records} />

@@ -39,12 +39,10 @@ export function ConsumerCard({ partition }: { readonly partition: PartitionView 
           <Icon name="drop" size={14} />
         </span>
         <h2>
-          {!isAlone ? (
-            simple.consumers
-          ) : isInLesson ? (
-            <MachineButton host={reader.host} name={reader.name} />
+          {isAlone ? (
+            <MachineButton host={reader.host} name={isInLesson ? reader.name : simple.consumer} />
           ) : (
-            simple.consumer
+            simple.consumers
           )}
         </h2>
         {isAlone ? <ProcessButton machine={reader} name={simple.consumer} ends="stop" /> : null}

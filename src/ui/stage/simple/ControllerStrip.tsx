@@ -35,11 +35,16 @@ export function useHasStrip(partition: PartitionView | null): boolean {
 export const ControllerStrip = memo(function ControllerStrip({
   layout,
   partition,
+  showsMetadata,
+  showsState,
 }: {
   readonly layout: SimpleLayout;
+  readonly showsMetadata: boolean;
+  /** Whether the controller's view of the partition is here, because the stage has no room for its card. */
+  readonly showsState: boolean;
   readonly partition: PartitionView | null;
 }) {
-  const { strip } = useStrings().stage.simple;
+  const { strip, details } = useStrings().stage.simple;
   const mode = usePlayground(({ view }) => view.run.mode);
   const isUp = usePlayground(({ view }) => hasQuorum(view.quorum));
   const elected = usePlayground(({ view }) => {
@@ -57,7 +62,14 @@ export const ControllerStrip = memo(function ControllerStrip({
     >
       <p className="strip-head" style={{ maxWidth: layout.form === 'narrow' ? undefined : layout.cards[0]?.x }}>
         <b>{strip.names[mode]}</b>
-        {mode === 'zookeeper' && partition !== null && partition.leader !== null ? (
+        {showsState && partition !== null && partition.leader !== null ? (
+          <>
+            <span>{`ISR [${partition.isr.toSorted((a, b) => a - b).join(', ')}]`}</span>
+            <span className={elected === null ? undefined : 'decision'}>
+              {details.state(partition.leader, partition.leaderEpoch)}
+            </span>
+          </>
+        ) : mode === 'zookeeper' && partition !== null && partition.leader !== null ? (
           <span className={elected === null ? undefined : 'decision'}>
             {strip.stored(
               partition.leader,
@@ -69,7 +81,7 @@ export const ControllerStrip = memo(function ControllerStrip({
         )}
       </p>
       {layout.cards.map((card) => (
-        <Session key={card.host} card={card} layout={layout} />
+        <Session key={card.host} card={card} layout={layout} showsMetadata={showsMetadata} />
       ))}
       <ControlPlanePill />
     </section>
@@ -80,7 +92,15 @@ const lastElectionOf = memoize((events: readonly EventView[], key: string) =>
   events.findLast(({ event }) => event.type === 'LeaderElected' && `${event.topic}-${event.partition}` === key),
 );
 
-function Session({ card, layout }: { readonly card: SimpleCard; readonly layout: SimpleLayout }) {
+function Session({
+  card,
+  layout,
+  showsMetadata,
+}: {
+  readonly card: SimpleCard;
+  readonly layout: SimpleLayout;
+  readonly showsMetadata: boolean;
+}) {
   const { stage } = useStrings();
   const mode = usePlayground(({ view }) => view.run.mode);
   const brokerId = usePlayground(({ view }) => brokerByHost(view, card.host)?.brokerId);
@@ -126,6 +146,7 @@ function Session({ card, layout }: { readonly card: SimpleCard; readonly layout:
       ) : (
         <span role="timer">{texts.expiresIn(secondsLeft)}</span>
       )}
+      {showsMetadata ? <MetadataOffset host={card.host} /> : null}
       {controller === null || isTrouble ? null : (
         <span
           className={`controller-tag ${controller}`}
@@ -147,11 +168,23 @@ function Session({ card, layout }: { readonly card: SimpleCard; readonly layout:
   );
 }
 
+/** Shows how far a KRaft broker has replayed the metadata log. */
+function MetadataOffset({ host }: { readonly host: string }) {
+  const { controlPlane } = useStrings();
+  const offset = usePlayground(({ view }) => brokerByHost(view, host)?.registration?.metadataOffset ?? null);
+  const isStale = usePlayground(({ view }) => brokerByHost(view, host)?.registration?.isStale === true);
+  return offset === null ? null : (
+    <span className={isStale ? 'metadata-offset stale' : 'metadata-offset'}>
+      {controlPlane.metadataOffset} <b>{offset}</b>
+    </span>
+  );
+}
+
 /** The ring empties in this many steps, so that it is not repainted in every frame. */
 const RING_STEPS = 48;
 
 /** Shows how much of a session is left. Each heartbeat that arrives fills the ring again. */
-function SessionRing({ session }: { readonly session: Omit<SessionView, 'brokerId'> | undefined }) {
+export function SessionRing({ session }: { readonly session: Omit<SessionView, 'brokerId'> | undefined }) {
   const arc = useRef<SVGCircleElement>(null);
   const shown = useRef<number | null>(null);
   const isStill = useMedia('(prefers-reduced-motion: reduce)');

@@ -31,7 +31,7 @@ export const IsrOutline = memo(function IsrOutline({
       <p className="isr-tab" style={boxStyle(isrTab(layout))}>
         <b>{simple.isr}</b>{' '}
         <span>
-          {simple[layout.gutter.width < MIN_GUTTER_FOR_NOUN ? 'isrCount' : 'isrSize'](
+          {simple[layout.form !== 'small' && layout.gutter.width < MIN_GUTTER_FOR_NOUN ? 'isrCount' : 'isrSize'](
             members.length,
             partition.replicas.length,
           )}

@@ -44,7 +44,9 @@ export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
         <span className="glyph">
           <Icon name="antenna" size={15} />
         </span>
-        <h2>{isNamed ? <MachineButton host={producer.host} name={producer.name} /> : stage.simple.producer}</h2>
+        <h2>
+          <MachineButton host={producer.host} name={isNamed ? producer.name : stage.simple.producer} />
+        </h2>
         {hasMenu ? (
           <AcksMenu
             host={producer.host}

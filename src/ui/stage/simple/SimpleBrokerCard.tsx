@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/react/shallow';
 import type { SimpleCard } from '../../layout/simple-layout.ts';
 import type { PartitionView, BrokerView, ReplicaView, View } from '../../../projection/view.ts';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
-import { brokerByHost, isDefaultCluster } from '../../../app/store/selectors.ts';
+import { brokerByHost } from '../../../app/store/selectors.ts';
 import { appearanceOfHost, brokerAppearanceInCluster, type BrokerAppearance } from '../shared/appearance.ts';
 import { useFaultChips, useSessionSecondsLeft } from '../shared/broker-chips.ts';
 import { LessonMarks, MachineButton, ProcessButton } from './CardParts.tsx';
@@ -14,6 +14,7 @@ import { replicaOn } from '../../../projection/lookup.ts';
 
 import { boxStyle } from './box-style.ts';
 import { BrokerTank } from './BrokerTank.tsx';
+import { ReplicaDetails } from './ReplicaDetails.tsx';
 import { LeaderSeats } from './LeaderSeats.tsx';
 import type { ReplicaScene } from './use-replica-scene.ts';
 import { shownIsrOf } from './shown-leadership.ts';
@@ -48,18 +49,15 @@ function Card({
   appearance,
 }: CardProps & { readonly broker: BrokerView; readonly appearance: BrokerAppearance }) {
   const { stage, controlPlane } = useStrings();
-  const { layout } = scene;
-  const revealed = usePlayground((state) => state.uiState.revealed);
-  // The untouched first screen has few controls.
-  const hasMenu = usePlayground((state) => !isDefaultCluster(state) || state.time.userCommands.length > 0);
-  const isInElr = revealed?.elr === true && partition?.elr?.includes(broker.brokerId) === true;
+  const { layout, details } = scene;
+  const isInElr = details.elr && partition?.elr?.includes(broker.brokerId) === true;
   const fenced = broker.registration?.state === 'fenced' ? controlPlane.registrations.fenced : undefined;
   const problem = useFaultChips(broker, appearance)[0]?.text ?? fenced;
   const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
   const secondsLeft = useSessionSecondsLeft(broker);
-  // On a narrow stage the controller strip can be out of view, so the card repeats its countdown.
+  // A narrow stage can have the controller strip out of view, and a small one has none, so the card repeats its countdown.
   const status =
-    layout.form === 'narrow' && secondsLeft !== null
+    (layout.form === 'narrow' || layout.form === 'small') && secondsLeft !== null
       ? stage.simple.strip.long.expiresIn(secondsLeft)
       : hasOnlyTaughtTerms(problem ?? '')
         ? problem
@@ -84,21 +82,37 @@ function Card({
         }
       />
       <div className="broker-foot" style={boxStyle(card.footer, card)}>
+        {hasLog ? (
+          <ReplicaDetails broker={broker} replica={replica} details={details} isWide={layout.footer === 'full'} />
+        ) : null}
         <header>
           <h2>
             {appearance === 'live' ? <i className="dot" /> : <Icon name={STATE_ICONS[appearance]} size={13} />}
-            {hasMenu ? <MachineButton host={card.host} name={name} /> : name}
+            <MachineButton host={card.host} name={name} />
           </h2>
           <ProcessButton machine={broker} name={name} ends="kill" />
         </header>
         {hasLog ? (
-          <ReplicaTexts partition={partition} broker={broker} replica={replica} fault={fault} />
+          <ReplicaTexts
+            partition={partition}
+            broker={broker}
+            replica={replica}
+            fault={fault}
+            showsEpoch={details.epochs}
+          />
         ) : (
           <p className="role">{fault ?? stage.simple[partition === null ? 'noPartition' : 'noReplica']}</p>
         )}
       </div>
       {hasLog ? (
-        <BrokerTank card={card} layout={layout} partition={partition} broker={broker} replica={replica} />
+        <BrokerTank
+          card={card}
+          layout={layout}
+          partition={partition}
+          broker={broker}
+          replica={replica}
+          details={details}
+        />
       ) : null}
       {hasLog && card.isLeader && layout.form !== 'narrow' ? (
         <LeaderSeats scene={scene} card={card} partition={partition} broker={broker} />
@@ -122,11 +136,11 @@ interface ReplicaProps {
   readonly replica: ReplicaView;
   /** What is wrong with the broker. It takes the place of the replica's status. */
   readonly fault: string | undefined;
+  readonly showsEpoch: boolean;
 }
 
-function ReplicaTexts({ partition, broker, replica, fault }: ReplicaProps) {
+function ReplicaTexts({ partition, broker, replica, fault, showsEpoch }: ReplicaProps) {
   const { stage } = useStrings();
-  const revealed = usePlayground((state) => state.uiState.revealed);
   const status = usePlayground(useShallow(({ view }) => replicaStatusOf(partition, view, broker)));
   // The controller has added it, but the outline waits until the leader learns of that.
   const isJoining = usePlayground(
@@ -136,46 +150,18 @@ function ReplicaTexts({ partition, broker, replica, fault }: ReplicaProps) {
   const { simple } = stage;
   const activity =
     replica.divergedFrom === null
-      ? simple.statuses[isJoining ? 'joiningIsr' : status.activity]
+      ? showsEpoch && status.activity === 'takesWrites'
+        ? simple.leaderEpoch(replica.leaderEpoch)
+        : simple.statuses[isJoining ? 'joiningIsr' : status.activity]
       : simple.statuses.diverged(replica.divergedFrom);
   const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
-  const hasOwnWatermark = replica.role !== 'leader' || replica.committedOffset !== undefined;
   return (
-    <>
-      <p className="role">
-        <span className={`role-chip ${role.style}`}>
-          <Icon name={role.icon} size={12} />
-          {simple.roles[role.name]}
-        </span>
-        <span>{fault ?? (hasOnlyTaughtTerms(activity) ? activity : '')}</span>
-      </p>
-      {revealed === null ? null : (
-        <p className="replica-details">
-          {revealed.offsets ? (
-            <span>
-              {`${stage.logEnd(replica.logEndOffset)} · `}
-              {hasOwnWatermark ? (
-                <b className="own">{simple.ownWatermark(replica.highWatermark)}</b>
-              ) : (
-                stage.highWatermark(replica.highWatermark)
-              )}
-            </span>
-          ) : null}
-          {revealed.epochs ? <span>{simple.leaderEpoch(replica.leaderEpoch)}</span> : null}
-          {revealed.metadata ? <MetadataOffset broker={broker} /> : null}
-          {revealed.disk ? (
-            <span>
-              {simple.notFlushed(replica.logEndOffset - Math.max(replica.flushedOffset, replica.logStartOffset))}
-            </span>
-          ) : null}
-        </p>
-      )}
-    </>
+    <p className="role">
+      <span className={`role-chip ${role.style}`}>
+        <Icon name={role.icon} size={12} />
+        {simple.roles[role.name]}
+      </span>
+      <span>{fault ?? (hasOnlyTaughtTerms(activity) ? activity : '')}</span>
+    </p>
   );
-}
-
-function MetadataOffset({ broker }: { readonly broker: BrokerView }) {
-  const { controlPlane } = useStrings();
-  const offset = broker.registration?.metadataOffset ?? null;
-  return offset === null ? null : <span>{`${controlPlane.metadataOffset} ${offset}`}</span>;
 }

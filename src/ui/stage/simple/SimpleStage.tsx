@@ -3,6 +3,8 @@ import { useStrings, usePage, usePlayground } from '../../context/playground-con
 import { focusPartition, isQuorumShown } from '../../../app/store/selectors.ts';
 import { TopicLine } from './TopicLine.tsx';
 import { ProducerCard, ProducerProgress } from './ProducerCard.tsx';
+import { ClientMenus } from './ClientMenus.tsx';
+import { ControllersView } from './ControllersView.tsx';
 import { ConsumerCard } from './ConsumerCard.tsx';
 import { ExternalCards, NoClientsCard } from './ExternalCards.tsx';
 import type { PartitionView } from '../../../projection/view.ts';
@@ -29,8 +31,8 @@ import { useDestinationInView } from './use-destination-in-view.ts';
 import { useReplicaScene, type ReplicaScene } from './use-replica-scene.ts';
 
 /** Draws one partition: its producer, its replica on each broker, its consumer, and the control plane below them. */
-export const SimpleStage = memo(function SimpleStage({ size: frame }: DrawingProps) {
-  const form = simpleFormOf(frame.width);
+export const SimpleStage = memo(function SimpleStage({ size: frame, isEmbedded }: DrawingProps) {
+  const form = simpleFormOf(frame.width, { isEmbedded });
   const strings = useStrings();
   const area = useRef<HTMLDivElement>(null);
   const size = useSize(area);
@@ -52,6 +54,7 @@ export const SimpleStage = memo(function SimpleStage({ size: frame }: DrawingPro
   const layout = scene?.layout;
   // A narrow stage has the clients above and below the scene.
   const columns = form === 'narrow' ? undefined : layout;
+  const hasCards = form !== 'small';
   const progress = (
     <div className="simple-progress">
       {hasProducer ? (
@@ -76,23 +79,29 @@ export const SimpleStage = memo(function SimpleStage({ size: frame }: DrawingPro
         }
       />
       {form === 'narrow' ? <CurrentMessage /> : null}
-      <div className="simple-producer" style={columns && boxStyle(columns.producer)}>
-        {hasProducer ? <ProducerCard partition={partition} /> : null}
-        {awaitsClients ? <NoClientsCard /> : <ExternalCards side="producer" />}
-        {form === 'wide' ? progress : null}
-      </div>
+      {hasCards ? (
+        <div className="simple-producer" style={columns && boxStyle(columns.producer)}>
+          {hasProducer ? <ProducerCard partition={partition} /> : null}
+          {awaitsClients ? <NoClientsCard /> : <ExternalCards side="producer" />}
+          {form === 'wide' ? progress : null}
+        </div>
+      ) : partition === null ? null : (
+        <ClientMenus partition={partition} />
+      )}
       <div ref={area} className="simple-scene" style={{ minHeight: layout?.minHeight }}>
         {scene === null ? null : <Scene area={area} scene={scene} partition={partition} />}
       </div>
-      <div className="simple-consumer" style={columns && boxStyle(columns.consumer)}>
-        {hasConsumer ? <ConsumerCard partition={partition} /> : null}
-        <ExternalCards side="consumer" />
-        {(scene?.columns ?? null) !== null ? <CrossZoneFigure /> : form === 'medium' ? null : <SimpleLegend />}
-      </div>
+      {hasCards ? (
+        <div className="simple-consumer" style={columns && boxStyle(columns.consumer)}>
+          {hasConsumer ? <ConsumerCard partition={partition} /> : null}
+          <ExternalCards side="consumer" />
+          {scene === null ? null : <BelowConsumer scene={scene} partition={partition} />}
+        </div>
+      ) : null}
       {form === 'narrow' ? progress : null}
       <div className="simple-servers">
         {showsQuorum ? <QuorumCards /> : null}
-        {scene?.columns === null ? <ZoneBar /> : null}
+        {scene?.columns === null && hasCards ? <ZoneBar /> : null}
       </div>
     </section>
   );
@@ -104,10 +113,26 @@ interface SceneProps {
   readonly partition: PartitionView | null;
 }
 
+/** A narrower consumer's column has no room for the controller's view, which then moves into the strip. */
+const MIN_WIDTH_FOR_VIEW = 150;
+const MIN_HEIGHT_FOR_VIEW = 240;
+
+function hasViewCard({ layout: { consumer, form }, details, columns }: ReplicaScene): boolean {
+  const fits = form === 'wide' && consumer.width >= MIN_WIDTH_FOR_VIEW && consumer.height >= MIN_HEIGHT_FOR_VIEW;
+  return details.isSwitchedOn && (form === 'narrow' || (fits && columns === null));
+}
+
+function BelowConsumer({ scene, partition }: Omit<SceneProps, 'area'>) {
+  if (hasViewCard(scene) && partition !== null) return <ControllersView partition={partition} />;
+  if (scene.columns !== null) return <CrossZoneFigure />;
+  // With Details, blue means below that replica's own high watermark, so the legend would be wrong.
+  return scene.layout.form === 'medium' || scene.details.isSwitchedOn ? null : <SimpleLegend />;
+}
+
 function Scene({ area, scene, partition }: SceneProps) {
   const { store } = usePage().playground;
-  const { layout, columns } = scene;
-  const hasStrip = useHasStrip(partition);
+  const { layout, columns, details } = scene;
+  const hasStrip = (useHasStrip(partition) || details.isSwitchedOn) && layout.form !== 'small';
   const key = partition?.key ?? '';
   const route = useCallback(
     (message: StoryMessage) => routeMessage({ ...scene, key, hasStrip }, store.getState().view, message),
@@ -123,7 +148,14 @@ function Scene({ area, scene, partition }: SceneProps) {
         <SimpleBrokerCard key={card.host} card={card} scene={scene} partition={partition} />
       ))}
       {partition === null || layout.form === 'narrow' ? null : <WatermarkLine layout={layout} partition={partition} />}
-      {hasStrip ? <ControllerStrip layout={layout} partition={partition} /> : null}
+      {hasStrip ? (
+        <ControllerStrip
+          layout={layout}
+          partition={partition}
+          showsMetadata={details.metadata}
+          showsState={details.isSwitchedOn && !hasViewCard(scene)}
+        />
+      ) : null}
       <StoryMessages route={route} />
     </>
   );

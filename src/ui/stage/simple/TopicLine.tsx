@@ -24,7 +24,7 @@ export function TopicLine({
   readonly left: number | undefined;
 }) {
   const guard = useGuard();
-  const { store } = usePage().playground;
+  const { playground } = usePage();
   const { stage } = useStrings();
   const revealed = usePlayground((state) => state.uiState.revealed);
   const dialogs = revealed?.dialogs ?? (partition === null ? (['createTopic'] as const) : []);
@@ -38,7 +38,11 @@ export function TopicLine({
           className="btn"
           aria-label={stage.add(stage[ADD_LABELS[dialog]])}
           {...guard(actionOfDialog(dialog))}
-          onClick={() => setUiState(store, { dialog })}
+          onClick={() =>
+            dialog === 'addBroker'
+              ? import('../../menus/additions.ts').then(({ addBroker }) => addBroker(playground), reportError)
+              : setUiState(playground.store, { dialog })
+          }
         >
           <Icon name="plus" size={12} />
           {stage[ADD_LABELS[dialog]]}

@@ -47,6 +47,7 @@ export const WatermarkLine = memo(function WatermarkLine({ layout, partition }: 
   // Near the bottom of the tanks, the tab of the ISR takes the space under the line.
   const committedY = level < LABEL_HEIGHT ? wordsTop - 22 : Math.max(Math.min(depth, level - 4), LABEL_HEIGHT);
   const held = missedMinIsr === null ? [] : [simple.cannotRise, simple.minIsrIs(missedMinIsr)];
+  const hasLabels = layout.form !== 'small';
   return (
     <svg className="simple-overlay" width={layout.width} height={layout.height} aria-hidden="true">
       <Settling
@@ -57,21 +58,25 @@ export const WatermarkLine = memo(function WatermarkLine({ layout, partition }: 
       >
         <g className="watermark">
           <path d={line.join('')} />
-          {held.map((text, i) => (
-            <text key={text} className="held" x={labelX} y={wordsTop - 2 - LINE_HEIGHT * (held.length - 1 - i)}>
-              {text}
-            </text>
-          ))}
-          {words.map((word, i) => (
-            <text key={word} x={labelX} y={wordsTop + LINE_HEIGHT * (i + 1)} fontWeight={700}>
-              {word}
-            </text>
-          ))}
-          <text x={labelX} y={17} fontSize={13}>
-            {simple.offset(highWatermark)}
-          </text>
+          {hasLabels ? (
+            <>
+              {held.map((text, i) => (
+                <text key={text} className="held" x={labelX} y={wordsTop - 2 - LINE_HEIGHT * (held.length - 1 - i)}>
+                  {text}
+                </text>
+              ))}
+              {words.map((word, i) => (
+                <text key={word} x={labelX} y={wordsTop + LINE_HEIGHT * (i + 1)} fontWeight={700}>
+                  {word}
+                </text>
+              ))}
+              <text x={labelX} y={17} fontSize={13}>
+                {simple.offset(highWatermark)}
+              </text>
+            </>
+          ) : null}
         </g>
-        {committed === null ? null : (
+        {committed === null || !hasLabels ? null : (
           <g className="committed-offset">
             <path d={`M${rightOf(last)} ${depth}H${gutter.x}L${labelX - 2} ${committedY}`} />
             <text x={labelX} y={committedY - 3} fontWeight={700}>
@@ -83,6 +88,11 @@ export const WatermarkLine = memo(function WatermarkLine({ layout, partition }: 
           </g>
         )}
       </Settling>
+      {hasLabels ? null : (
+        <g className="watermark" transform={`translate(${layout.width - 14} ${layout.height - 6})`}>
+          <text textAnchor="end" fontWeight={700}>{`╌╌ ${simple.highWatermark} ${highWatermark}`}</text>
+        </g>
+      )}
     </svg>
   );
 });

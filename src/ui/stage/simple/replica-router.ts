@@ -17,6 +17,7 @@ import { levelOf, ownWindow, slidingWindow } from '../../layout/tank-window.ts';
 import type { MessageRoute } from '../motion/message-route.ts';
 import { maxLogEndOffset } from '../shared/max-log-end-offset.ts';
 import { isSessionHealthy } from './session-status.ts';
+import { drawnReplica } from './shown-details.ts';
 import type { ReplicaScene } from './use-replica-scene.ts';
 
 /** A scene with the partition that it draws. */
@@ -88,7 +89,7 @@ function slotOf(scene: RoutedScene, view: View, { content, client, server }: Sto
   const rows = layout.tankRows;
   const window = ownWindow(
     slidingWindow(maxLogEndOffset(view.brokers, key), rows, highWatermarkOf(view, key)),
-    replica,
+    drawnReplica(replica, scene.details),
   );
   const row = clamp(levelOf(window, replica.logEndOffset) - window.base, 0, rows - 1);
   const { tank } = card;
@@ -112,7 +113,10 @@ function controlRoute(
   if (content.link === 'session' || view.run.mode === 'zookeeper') return { path: stripLink(layout, from, 'session') };
   const path = stripLink(layout, from, 'controller');
   const broker = brokerByHost(view, client);
-  // The text of a session that is in trouble takes the place of the seat.
-  const seat = broker !== null && isSessionHealthy(view, broker) ? metadataSeat(layout, from) : undefined;
+  // The metadata offset, or the text of a session that is in trouble, takes the place of the seat.
+  const seat =
+    broker !== null && isSessionHealthy(view, broker) && !scene.details.metadata
+      ? metadataSeat(layout, from)
+      : undefined;
   return seat === undefined ? { path } : { path: [...path.slice(0, -1), seat], seat };
 }

@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { brokerByHost, brokerOutlines, isTaught } from '../../../app/store/selectors.ts';
 import { isDown, isServing } from '../../../projection/leading-replica.ts';
 import { replicaOn } from '../../../projection/lookup.ts';
@@ -9,10 +10,12 @@ import { layoutSimple, type SimpleForm, type SimpleLayout } from '../../layout/s
 import { followerRows } from '../../layout/simple-links.ts';
 import { betweenClients, byZone, zoneColumnsOf, type ZoneColumns } from '../../layout/zone-layout.ts';
 import { readerOf, writerOf } from './partition-clients.ts';
+import { shownDetailsOf, type ShownDetails } from './shown-details.ts';
 import { shownLeaderOf } from './shown-leadership.ts';
 
 /** A larger cluster shows only the brokers that have a replica of the partition. */
 export const MAX_BROKERS = 7;
+const MAX_SMALL_BROKERS = 4;
 
 /** What the parts of the Replicas view share. It changes only when something moves to another place. */
 export interface ReplicaScene {
@@ -21,6 +24,7 @@ export interface ReplicaScene {
   readonly rows: ReadonlyMap<string, number>;
   /** Null unless the zones are drawn around their machines. */
   readonly columns: ZoneColumns | null;
+  readonly details: ShownDetails;
   readonly hasProducer: boolean;
   readonly hasConsumer: boolean;
 }
@@ -34,9 +38,9 @@ interface SceneInput extends Pick<ReplicaScene, 'hasProducer' | 'hasConsumer'> {
 /** Lays out the Replicas view. Returns null until its size is known. */
 export function useReplicaScene({ size, form, partition, hasProducer, hasConsumer }: SceneInput): ReplicaScene | null {
   const all = usePlayground(brokerOutlines);
-  const detailRows = usePlayground(
-    ({ uiState: { revealed } }) =>
-      [revealed?.offsets, revealed?.epochs, revealed?.disk, revealed?.metadata].filter(Boolean).length,
+  // A small embed has no room for Details.
+  const details = usePlayground(
+    useShallow(({ uiState }) => shownDetailsOf({ ...uiState, showsDetails: uiState.showsDetails && form !== 'small' })),
   );
   const zones = usePlayground(({ view }) => view.zones);
   const servers = usePlayground(({ view }) => view.run.servers);
@@ -47,7 +51,7 @@ export function useReplicaScene({ size, form, partition, hasProducer, hasConsume
     partition === null ? null : (shownLeaderOf(view, partition)?.host ?? null),
   );
   const hasPosts = usePlayground((state) => {
-    if (!isTaught(state, 'committedRecord')) return false;
+    if (form === 'small' || !isTaught(state, 'committedRecord')) return false;
     const broker = brokerByHost(state.view, leader ?? '');
     return broker !== null && !isDown(broker) && replicaOn(broker, partition?.key ?? '')?.role === 'leader';
   });
@@ -61,17 +65,20 @@ export function useReplicaScene({ size, form, partition, hasProducer, hasConsume
       hasReplica: replicas?.includes(brokerId) === true,
     }));
     const hosts = servers.map(({ host }) => host);
-    const columns = form === 'narrow' ? null : zoneColumnsOf(ordered, brokers, hosts);
+    const columns = form === 'narrow' || form === 'small' ? null : zoneColumnsOf(ordered, brokers, hosts);
     const hosting = brokers.filter(({ hasReplica }) => hasReplica);
     const shown =
-      brokers.length <= MAX_BROKERS ? brokers : (hosting.length > 0 ? hosting : brokers).slice(0, MAX_BROKERS);
-    const input = { ...size, form, leader, hasPosts, detailRows, hasSeveralConsumers };
+      brokers.length <= (form === 'small' ? MAX_SMALL_BROKERS : MAX_BROKERS)
+        ? brokers
+        : (hosting.length > 0 ? hosting : brokers).slice(0, MAX_BROKERS);
+    const detailRows = Number(details.offsets) + Number(details.epochs);
+    const input = { ...size, form, leader, hasPosts, detailRows, hasUnflushedCount: details.disk, hasSeveralConsumers };
     const layout = layoutSimple(
       columns === null
         ? { ...input, brokers: shown }
         : { ...input, brokers: columns.slots, zoneRows: columns.rowCount },
     );
-    return { layout, rows: followerRows(layout, slowest), columns, hasProducer, hasConsumer };
+    return { layout, rows: followerRows(layout, slowest), columns, details, hasProducer, hasConsumer };
   }, [
     size,
     form,
@@ -82,7 +89,7 @@ export function useReplicaScene({ size, form, partition, hasProducer, hasConsume
     leader,
     hasPosts,
     slowest,
-    detailRows,
+    details,
     producer,
     consumer,
     hasSeveralConsumers,

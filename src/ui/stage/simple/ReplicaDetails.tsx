@@ -1,0 +1,92 @@
+import { inspect } from '../../../app/store/selection.ts';
+import { isTaught } from '../../../app/store/selectors.ts';
+import type { BrokerView, EpochSpan, ReplicaView } from '../../../projection/view.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { EpochStripes } from '../tank/Records.tsx';
+import type { ShownDetails } from './shown-details.ts';
+
+interface ReplicaDetailsProps {
+  readonly broker: BrokerView;
+  readonly replica: ReplicaView;
+  readonly details: ShownDetails;
+  /** A narrow card has room only for the latest leader epoch. */
+  readonly isWide: boolean;
+}
+
+/** Shows a replica's own high watermark, log end offset, unflushed records and leader epochs below its tank. */
+export function ReplicaDetails({ broker, replica, details, isWide }: ReplicaDetailsProps) {
+  if (!details.offsets && !details.epochs && !details.disk) return null;
+  const unflushed = details.disk ? <Unflushed broker={broker} replica={replica} /> : null;
+  const sharesLine = isWide && details.offsets && details.epochs;
+  return (
+    <div className="replica-details">
+      {details.offsets ? (
+        <p>
+          <Offsets broker={broker} replica={replica} hasMarker={!details.isSwitchedOn} />
+          {sharesLine ? unflushed : null}
+        </p>
+      ) : null}
+      {details.epochs ? <Epochs replica={replica} isWide={isWide} /> : null}
+      {unflushed === null || sharesLine ? null : <p>{unflushed}</p>}
+    </div>
+  );
+}
+
+type OfReplica = Pick<ReplicaDetailsProps, 'broker' | 'replica'>;
+
+function Offsets({ broker, replica, hasMarker }: OfReplica & { readonly hasMarker: boolean }) {
+  const { details } = useStrings().stage.simple;
+  const { key, highWatermark, logEndOffset } = replica;
+  const truncatedFrom = usePlayground(({ focus }) => {
+    const end = focus?.key === key ? focus.replicas.find((row) => row.brokerId === broker.brokerId)?.formerEnd : null;
+    return end?.isTruncated === true && end.offset > logEndOffset ? end.offset : null;
+  });
+  // The line under the number matches the marker in the tank.
+  const isMarked = hasMarker && (replica.role !== 'leader' || replica.committedOffset !== undefined);
+  return (
+    <>
+      <span className={isMarked ? 'own-hw marked-in-tank' : 'own-hw'} title={details.highWatermarkHint}>
+        HW <b>{highWatermark}</b>
+      </span>{' '}
+      <span title={details.logEndHint}>
+        LEO {truncatedFrom === null ? null : <s>{truncatedFrom}</s>} <b>{logEndOffset}</b>
+      </span>{' '}
+    </>
+  );
+}
+
+function Unflushed({ broker, replica }: OfReplica) {
+  const { store } = usePage().playground;
+  const { simple } = useStrings().stage;
+  const text = simple.notFlushed(replica.logEndOffset - Math.max(replica.flushedOffset, replica.logStartOffset));
+  if (!usePlayground((state) => isTaught(state, 'menus'))) return <small>{text}</small>;
+  return (
+    <button
+      type="button"
+      title={simple.details.inspectDisk(broker.brokerId)}
+      onClick={() => inspect(store, { kind: 'machine', host: broker.host })}
+    >
+      {text}
+      <Icon name="chevronRight" size={9} />
+    </button>
+  );
+}
+
+function Epochs({ replica: { epochs }, isWide }: Pick<ReplicaDetailsProps, 'replica' | 'isWide'>) {
+  const { details } = useStrings().stage.simple;
+  const text = ({ epoch, startOffset }: EpochSpan): string => `${epoch} ${details.from(startOffset)}`;
+  return (
+    <p className="epochs" title={`${details.epochsHint}\n${epochs.map(text).join('\n')}`}>
+      <small>{epochs.length === 0 ? details.noEpoch : isWide ? details.epochs : details.epoch}</small>{' '}
+      {epochs.slice(isWide ? -2 : -1).map(({ epoch, startOffset }) => (
+        <span key={epoch}>
+          <svg width={4} height={12} aria-hidden="true">
+            <EpochStripes epoch={epoch} boxes={[{ x: 0, y: 0, width: 4, height: 12 }]} />
+          </svg>
+          <b>{epoch}</b> <small>{details.from(startOffset)}</small>{' '}
+        </span>
+      ))}
+    </p>
+  );
+}
