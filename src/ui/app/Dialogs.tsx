@@ -6,7 +6,7 @@ import { lazyComponent } from '../components/lazy-component.tsx';
 import { CourseMap } from '../course/lazy-chunks.ts';
 import { WriteLesson } from '../lessons/lazy-chunks.ts';
 import { BranchesDialog } from '../dialogs/BranchesDialog.tsx';
-import { AddBrokerDialog, AddConsumerDialog, AddProducerDialog } from '../dialogs/ClientDialogs.tsx';
+import { AddConsumerDialog, AddProducerDialog } from '../dialogs/ClientDialogs.tsx';
 import { CompareCodecsDialog } from '../dialogs/CompareCodecsDialog.tsx';
 import { CorruptPageDialog } from '../dialogs/CorruptPageDialog.tsx';
 import { CreateTopicDialog } from '../dialogs/CreateTopicDialog.tsx';
@@ -41,6 +41,7 @@ export function Dialogs() {
     case null:
     case 'breakIt':
     case 'onCall':
+    case 'addBroker':
       return null;
     case 'createTopic':
       return <CreateTopicDialog />;
@@ -48,8 +49,6 @@ export function Dialogs() {
       return <AddProducerDialog />;
     case 'addConsumer':
       return <AddConsumerDialog />;
-    case 'addBroker':
-      return <AddBrokerDialog />;
     case 'topicSettings':
       return <TopicSettingsDialog />;
     case 'compareCodecs':

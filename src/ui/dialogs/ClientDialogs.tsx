@@ -1,29 +1,21 @@
 import { useState } from 'react';
 import { setUiState, type PlaygroundState } from '../../app/store/playground-store.ts';
-import { leavesSomeWithoutRack, rackForNewBroker } from '../../projection/topics/rack-spread.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
-import { nextName } from '../components/next-name.ts';
+import { topicInNeedOf } from '../menus/addition-commands.ts';
+import { sampleRecords } from '../menus/sample-records.ts';
+import { freeName } from '../stage/partitions/topic-commands.ts';
 import { Field, Modal } from '../components/Modal.tsx';
 import { Progress } from '../commands/Progress.tsx';
 import { useCommand } from '../commands/use-command.ts';
 import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 import { shownGroup } from '../panels/clients/shown-client.ts';
 
-const VALUE_BYTES = 24;
-
 export function AddProducerDialog() {
   const { playground } = usePage();
   const strings = useStrings();
-  const topics = usePlayground((state) => state.view.topics);
-  const producers = usePlayground((state) => state.view.producers);
   const { progress, give } = useCommand('byWorld');
-  const [name, setName] = useState(() =>
-    nextName(
-      'producer-',
-      producers.map((row) => row.host),
-    ),
-  );
-  const [topic, setTopic] = useState(topics.find((row) => !row.internal)?.topic ?? '');
+  const [name, setName] = useState(usePlayground(({ view }) => freeName(view, 'producer-')));
+  const [topic, setTopic] = useState(() => topicInNeedOf(playground.store.getState().view, 'producer') ?? '');
   const [acks, setAcks] = useState('all');
   const [rate, setRate] = useState('2');
   const [keys, setKeys] = useState('6');
@@ -45,10 +37,8 @@ export function AddProducerDialog() {
           ...(acks === 'all' ? {} : { 'enable.idempotence': 'false' }),
           ...(transactionalId === '' ? {} : { 'transactional.id': transactionalId }),
         },
-        topic,
         recordsPerSecond: Number(rate),
-        keyCount: Number(keys),
-        valueBytes: VALUE_BYTES,
+        ...sampleRecords(playground.store.getState().view, { name, topic, keyCount: Number(keys) }),
       },
     });
   return (
@@ -136,12 +126,7 @@ export function AddConsumerDialog() {
   const strings = useStrings();
   const consumers = usePlayground((state) => state.view.consumers);
   const { progress, give } = useCommand('byWorld');
-  const [name, setName] = useState(() =>
-    nextName(
-      'consumer-',
-      consumers.map((row) => row.host),
-    ),
-  );
+  const [name, setName] = useState(usePlayground(({ view }) => freeName(view, 'consumer-')));
   const [topic, setTopic] = useState(usePlayground(defaultTopic));
   const [reset, setReset] = useState('earliest');
   const [isolation, setIsolation] = useState('read_uncommitted');
@@ -226,35 +211,6 @@ export function AddConsumerDialog() {
           </select>
         </Field>
       </div>
-      <Progress progress={progress} />
-    </Modal>
-  );
-}
-
-export function AddBrokerDialog() {
-  const strings = useStrings();
-  const brokers = usePlayground((state) => state.view.brokers);
-  const { progress, give } = useCommand('byWorld');
-  // Until the user types, both defaults follow the cluster, which may load after the dialog opens.
-  const [typedId, setTypedId] = useState<string | null>(null);
-  const [typedRack, setTypedRack] = useState<string | null>(null);
-  const brokerId = typedId ?? String(brokers.reduce((max, row) => Math.max(max, row.brokerId), 0) + 1);
-  const rack = typedRack ?? rackForNewBroker(brokers);
-  return (
-    <Modal
-      help="learn/faults"
-      title={strings.dialog.addBroker}
-      submit={strings.dialog.add}
-      disabled={brokerId === ''}
-      onSubmit={() => give({ type: 'addBroker', brokerId: Number(brokerId), ...(rack === '' ? {} : { rack }) })}
-    >
-      <Field label={strings.dialog.brokerId}>
-        <input type="number" min={0} value={brokerId} onChange={(event) => setTypedId(event.currentTarget.value)} />
-      </Field>
-      <Field label={strings.dialog.rack} hint={strings.dialog.optional}>
-        <input value={rack} onChange={(event) => setTypedRack(event.currentTarget.value)} />
-      </Field>
-      {leavesSomeWithoutRack(brokers, rack) ? <p className="outlook bad">{strings.operator.someWithoutRack}</p> : null}
       <Progress progress={progress} />
     </Modal>
   );

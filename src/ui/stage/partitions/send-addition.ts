@@ -3,7 +3,7 @@ import { setUiState, type PlaygroundState } from '../../../app/store/playground-
 import type { Command } from '../../../engine/world/command.ts';
 import { sendCommands } from '../../menus/use-send.ts';
 
-/** Returns the commands that add a partition or clients in the given state. */
+/** Returns the commands that add a broker, a topic, a partition or clients in the given state. */
 export type Addition = (state: PlaygroundState) => readonly Command[];
 
 /** Queues an addition, and opens the group that it adds to. */
@@ -11,7 +11,8 @@ export function sendAddition(playground: Playground, addition: Addition): void {
   playground.enqueue(() => {
     const commands = addition(playground.store.getState());
     const [first] = commands;
-    if (first?.type === 'addConsumer' || first?.type === 'addShareConsumer')
+    if (first === undefined) return;
+    if (first.type === 'addConsumer' || first.type === 'addShareConsumer')
       setUiState(playground.store, { chosenGroup: first.config.group ?? null });
     sendCommands(playground, commands);
   });

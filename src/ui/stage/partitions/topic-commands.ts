@@ -26,7 +26,8 @@ export function addPartition(state: Pick<PlaygroundState, 'view'>, topic: string
   return { type: 'createPartitions', topic, totalCount: requestedPartitionCount(state, topic) + 1 };
 }
 
-function freeName({ configs }: View, prefix: string): string {
+/** Returns a name for a new client. */
+export function freeName({ configs }: View, prefix: string): string {
   return nextName(
     prefix,
     configs.clients.map(({ name }) => name),
@@ -45,7 +46,8 @@ export function addMember(view: View, topic: string, groupId: string | null): Co
   if (first?.processor !== undefined)
     return { type: 'addProcessor', name: freeName(view, 'processor-'), config: first.processor.spec };
   const name = freeName(view, 'consumer-');
-  const group = groupId ?? freeGroupId(view, ['billing', 'shipping', 'analytics', 'audit']);
+  const group =
+    groupId ?? freeGroupId(view, ['billing', 'shipping', 'analytics', 'audit', 'search', 'reports', 'archive']);
   const spec = first === undefined ? groupMemberOf(topic, group) : specLike(view, first, name);
   return { type: 'addConsumer', name, config: { ...spec, topic: first?.topic ?? topic, group } };
 }
