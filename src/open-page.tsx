@@ -52,7 +52,7 @@ import './ui/theme/projector.css';
 import './ui/theme/states.css';
 import { type Address, browserAddress } from './app/session/address.ts';
 import { readPreferences } from './ui/app/preferences.ts';
-import { persistLevel } from './ui/app/persist-level.ts';
+import { keepLevelInHistory } from './ui/app/level-history.ts';
 import { Investigation } from './ui/on-call/lazy-chunks.ts';
 
 function embedKindOf(query: URLSearchParams): EmbedKind | null {
@@ -141,7 +141,10 @@ async function openServedCluster(page: HTMLElement, preferences: Preferences): P
     import('./ui/app/mount.tsx'),
     loadStrings(preferences.language),
   ]);
-  mountPage(page, startPlayground(sessionOfServedCluster(window.location), preferences));
+  const playground = startPlayground(sessionOfServedCluster(window.location), preferences);
+  entry.rememberRun(null);
+  keepLevelInHistory(playground.store, window);
+  mountPage(page, playground);
   // The dialogs and panels must still open after the server has stopped.
   await preloadChunks(idle);
 }
@@ -170,7 +173,7 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
   if (embedded !== null && embedded !== 'lesson' && query.get('pace') !== 'auto')
     playground.store.setState({ offersAutoPace: false });
   if (runId === null) address.begin(playground);
-  if (!query.has('embed')) persistLevel(playground.store, runId !== null || address.link === null);
+  if (!query.has('embed')) keepLevelInHistory(playground.store, window);
   await resumeSavedLesson();
   // The UI downloads while the history Worker replays the run.
   const [{ EmbedPage, mountPage }] = await Promise.all([

@@ -45,6 +45,7 @@ import {
 import { expressionsIn, validateTemplate } from '../runtime/expressions/template.ts';
 import { inEachMode, modesOf } from './modes.ts';
 import { RECORDED_NAMES } from './recorded/recorded.ts';
+import { stageLookParser } from './format/stage-look.ts';
 import { SUBJECTS } from './format/subjects.ts';
 import * as v from 'valibot';
 import { localized } from '../scenario/format/localized.ts';
@@ -76,6 +77,7 @@ const plainLocalized: Parser<LocalizedText> = localized(plain, {});
 const words: Parser<LocalizedText> = localized(templateText, {});
 const mode = oneOf('zookeeper', 'kraft');
 const reveals = optional(list(oneOf(...SUBJECTS), SUBJECTS.length));
+const look = optional(stageLookParser);
 const concepts = optional(list(oneOf(...CONCEPTS), CONCEPTS.length));
 
 const replyFields = {
@@ -83,7 +85,7 @@ const replyFields = {
   general: optional(flag),
   at: optional(templateText),
 };
-const statementFields = { ...replyFields, mode: optional(mode), reveals, teaches: concepts };
+const statementFields = { ...replyFields, mode: optional(mode), reveals, look, teaches: concepts };
 const statement: Parser<Statement> = localized(templateText, statementFields);
 const replay: Parser<Replay> = object({
   from: optional(expressionParser),
@@ -153,6 +155,7 @@ const task: Parser<Task> = localized(templateText, {
   allowed: optional(list(oneOf(...ACTION_KINDS), ACTION_KINDS.length)),
   par: optional(integer({ min: 1, max: LESSON_LIMITS.moves })),
   reveals,
+  look,
 });
 const anchor: Parser<Anchor> = object({
   real: text({ min: 1, max: 60 }),

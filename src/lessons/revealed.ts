@@ -4,9 +4,10 @@ import type { LessonText } from './texts.ts';
 import { SUBJECTS, type Subject } from './format/subjects.ts';
 import type { Concept } from './format/concepts.ts';
 import type { ActionKind } from './format/action-kinds.ts';
+import { levelsOf } from './format/stage-look.ts';
 import { hasPrediction } from './format/lesson-json.ts';
 
-/** The parts of the Simple stage that a lesson has introduced. */
+/** The parts of the stage that a lesson has introduced. */
 export interface Revealed extends Readonly<Record<Subject, boolean>> {
   /** The dialogs that the task needs a button for. */
   readonly dialogs: readonly AddDialog[];
@@ -54,7 +55,7 @@ export function revealedBy(lesson: Lesson, texts: readonly SeenText[], hasTaskBe
   );
   if (lesson.script !== undefined) subjects.add('producers').add('consumers');
   if (hasTaskBegun) subjects.add('consumers');
-  const hasLanes = lesson.look?.stage === 'partitions';
+  const hasLanes = levelsOf(lesson).includes('partitions');
   if (hasTaskBegun && !hasLanes) subjects.add('producers');
   if (subjects.has('quorum')) subjects.add('controlPlane');
   return {

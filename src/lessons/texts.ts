@@ -10,7 +10,7 @@ import { languageByAlphabet } from './format/lesson-json.ts';
  */
 export type TextTime = 'opening' | 'end' | 'never';
 
-export interface LessonText extends Pick<Statement, 'holds' | 'at' | 'reveals' | 'teaches' | 'replay'> {
+export interface LessonText extends Pick<Statement, 'holds' | 'at' | 'reveals' | 'look' | 'teaches' | 'replay'> {
   /** A path such as `explanation[1]`. */
   readonly place: string;
   readonly words: LocalizedText;

@@ -25,6 +25,7 @@ import { followScript, lessonRules, STILL_WATCHING, type ScriptGuide, stepBack, 
 import { rejectionText } from '../store/rejections.ts';
 import type { LocalizedText } from '../../engine/kernel/language.ts';
 import { isReady } from '../../lessons/solution.ts';
+import { lookAt, lookFollower } from './follow-look.ts';
 import { showMoment } from './show-moment.ts';
 import { updateTimedUiState } from './timed-ui-state.ts';
 
@@ -68,10 +69,15 @@ export function lessonGuide(playground: Playground): LessonGuide {
   const store = createStore<LessonsState>(() => ({ open: null }));
   const { session } = playground;
   const current = (): OpenLesson | null => store.getState().open;
+  let followLook = lookFollower(playground.store);
+  const showTime = (open: OpenLesson): void => {
+    followLook(open.lesson, lookAt(open, playground.store.getState().view.nowUs));
+    updateTimedUiState(playground.store, open);
+  };
   const change = (to: OpenLesson): void => {
     store.setState({ open: to });
+    showTime(to);
     updateStage(playground, to);
-    updateTimedUiState(playground.store, to);
   };
   const turnTo = (to: OpenLesson): void => {
     change(to);
@@ -93,8 +99,9 @@ export function lessonGuide(playground: Playground): LessonGuide {
     playground.store.setState({ baseSpeed: open.lesson.run.speed ?? 1 });
     session.play();
   };
-  followRun(playground, { store, change, current, next, again });
+  followRun(playground, { store, change, current, next, again, showTime });
   const begin = (open: OpenLesson): void => {
+    followLook = lookFollower(playground.store);
     setUiState(playground.store, { lesson: open.lesson.id });
     change(open);
     playground.intercept((inner) => lessonRules(playground, inner, { current, change, next }));
@@ -171,10 +178,11 @@ export function lessonGuide(playground: Playground): LessonGuide {
   };
 }
 
-type GuideActions = Pick<LessonGuide, 'store' | 'next' | 'again'> & ScriptGuide;
+type GuideActions = Pick<LessonGuide, 'store' | 'next' | 'again'> &
+  ScriptGuide & { readonly showTime: (open: OpenLesson) => void };
 
 /** Updates the open lesson as its run progresses. */
-function followRun(playground: Playground, { store, change, current, next, again }: GuideActions): void {
+function followRun(playground: Playground, { store, change, current, next, again, showTime }: GuideActions): void {
   const { session } = playground;
   /** Play acts as "Try it" once a prediction is chosen. Before that it jumps to the question. */
   const playedEarly = (open: OpenLesson): void => {
@@ -196,7 +204,7 @@ function followRun(playground: Playground, { store, change, current, next, again
       followScript(playground, earlier, { current, change });
     // While a run plays, a view and its readings arrive in one update.
     const { open } = store.getState();
-    if (open !== null && view.nowUs !== before.view.nowUs) updateTimedUiState(playground.store, open);
+    if (open !== null && view.nowUs !== before.view.nowUs) showTime(open);
     // The first readings of a run can precede its first view, in which the marks find their machines.
     if (open !== null && before.view.brokers.length === 0 && view.brokers.length > 0) updateStage(playground, open);
     const hasNewReadings = readings !== null && readings !== before.readings;

@@ -15,6 +15,9 @@ import type { Playground } from '../playground.ts';
 import { setUiState, type PlaygroundState } from '../store/playground-store.ts';
 import { DraftStage } from './draft-stage.ts';
 import { keyOfReview, requestReview, scenarioOnStage, timedSteps, type EditorState } from './editor-state.ts';
+import { scriptedLookAt, stageLookOf } from '../../lessons/format/stage-look.ts';
+import { lookFollower } from '../lessons/follow-look.ts';
+import { toSharedUiState } from '../sharing/shared-ui-state.ts';
 import { revealedBy } from '../../lessons/revealed.ts';
 import { textsOf } from '../../lessons/texts.ts';
 import { rejectionText } from '../store/rejections.ts';
@@ -44,6 +47,7 @@ const MAX_UNDO = 200;
 export class ScriptEditor {
   readonly store: StoreApi<EditorState>;
   private readonly playground: Playground;
+  private readonly followLook: ReturnType<typeof lookFollower>;
   private readonly options: EditorOptions;
   private stage: DraftStage | null = null;
   private settling: Settling | null = null;
@@ -58,6 +62,7 @@ export class ScriptEditor {
     this.reviewKey = keyOfReview(draft);
     this.playground = playground;
     this.options = options;
+    this.followLook = lookFollower(playground.store);
     this.store = createStore<EditorState>(() => ({
       draft,
       run,
@@ -89,7 +94,7 @@ export class ScriptEditor {
         redo: this.redo,
       };
     });
-    // The teacher works on the learner's stage, with every client and both views.
+    // The teacher works on the learner's stage, with every client and every level.
     const revealed = {
       ...revealedBy(draft, textsOf(draft), true),
       producers: true,
@@ -331,9 +336,17 @@ export class ScriptEditor {
     this.settling?.follow(now, before);
     const { readings, uiState } = now;
     const { draft, recording } = this.state;
-    // The learner starts in the view that the teacher works in.
-    if (uiState.level !== before.uiState.level && recording === null)
-      this.apply({ draft: { ...draft, look: { ...draft.look, stage: uiState.level } } });
+    const scripted = scriptedLookAt(timedSteps(this.state), now.view.nowUs);
+    const isChanged = (['level', 'showsDetails', 'topicFilter'] as const).some(
+      (name) => uiState[name] !== before.uiState[name],
+    );
+    // The learner starts at the level that the teacher works in, before any step has changed it.
+    if (isChanged && scripted === undefined && recording === null) {
+      const { details: _details, topics: _topics, ...rest } = draft.look ?? {};
+      const { partition: _partition, ...shown } = stageLookOf(toSharedUiState(now));
+      this.apply({ draft: { ...draft, look: { ...rest, ...shown } } });
+    }
+    if (now.view.nowUs !== before.view.nowUs) this.followLook(draft, scripted);
     if (recording === null || readings === null || readings === before.readings || readings.isPast) return;
     const reached = reachedAfter(recording.reached, draft.task, readings.values, readings.atUs);
     this.store.setState({ recording: { ...recording, reached } });

@@ -27,5 +27,5 @@ test('does not reload for an anchor within the page', () => {
 test('keeps the stored run of an entry while a second tab shows it in memory', () => {
   const { address, history } = pageAt({ runId: 4 });
   address.rememberRun(null);
-  expect(history.replaceState).toHaveBeenCalledWith({ runId: 4 }, '', undefined);
+  expect(history.replaceState).toHaveBeenCalledWith(expect.objectContaining({ runId: 4 }), '', undefined);
 });

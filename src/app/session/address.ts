@@ -12,6 +12,15 @@ function runIdOf(state: unknown): RunId | null {
     : null;
 }
 
+function entryOf(state: unknown): { readonly visit?: unknown } {
+  return typeof state === 'object' && state !== null ? state : {};
+}
+
+/** Returns a value that the history entries of one run share, also if that run is not stored. */
+function newVisit(): unknown {
+  return Math.random();
+}
+
 /**
  * Keeps the address bar in step with the open run. The URL holds a link, which makes bookmarks work. The history entry
  * holds the id of the stored run, so that a reload or Back returns to that run with everything the user did in it.
@@ -20,7 +29,10 @@ function runIdOf(state: unknown): RunId | null {
 export function browserAddress(window: Window): Address {
   const { history, location } = window;
   let isReloading = false;
+  let visit = entryOf(history.state).visit ?? newVisit();
   window.addEventListener('popstate', ({ state }) => {
+    // The entries of one visit differ only in their level.
+    if (entryOf(state).visit === visit) return;
     if (state === null && !['#/', ATTACH_FRAGMENT].some((start) => location.hash.startsWith(start))) return;
     isReloading = true;
     location.reload();
@@ -41,11 +53,12 @@ export function browserAddress(window: Window): Address {
   return {
     runId: runIdOf(history.state),
     clearLink: () => replace(history.state, withoutLink()),
-    rememberRun: (runId) => replace({ runId: runId ?? runIdOf(history.state) }),
+    rememberRun: (runId) => replace({ ...entryOf(history.state), visit, runId: runId ?? runIdOf(history.state) }),
     fillAddress: (run) => (latest === null && location.hash === '' ? showLink(run) : undefined),
     pushAddress(target) {
       latest = target;
-      history.pushState({ runId: null }, '', typeof target === 'string' ? target : withoutLink());
+      visit = newVisit();
+      history.pushState({ runId: null, visit }, '', typeof target === 'string' ? target : withoutLink());
       if (typeof target !== 'string') showLink(target);
     },
   };

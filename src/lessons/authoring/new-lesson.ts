@@ -4,6 +4,7 @@ import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import { clicksOf } from '../actions.ts';
 import { EMPTY_PARTS } from '../format/lesson-json.ts';
 import type { Lesson } from '../format/lesson.ts';
+import { stageLookOf } from '../format/stage-look.ts';
 import { atTime, insertCommand, insertStep, type TimedStep } from '../script/edit-script.ts';
 
 /** A learner does not wait longer than this for the first step. */
@@ -33,7 +34,7 @@ export function lessonOfRun(id: string, run: SharedRun): Lesson {
         .map(({ atUs, command }) => ({ atMs: atUs / 1000, command })),
       openMs: Math.max(openingUs, (steps[0]?.atUs ?? 0) - LEAD_IN_US) / 1000,
     },
-    ...(look.stage === undefined ? {} : { look: { stage: look.stage } }),
+    ...(look.stage === undefined ? {} : { look: stageLookOf(look) }),
     reveals: ['producers', 'consumers', 'controlPlane', 'brokers'],
     script: steps.map(({ step }) => step),
     ...EMPTY_PARTS,

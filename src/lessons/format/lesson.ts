@@ -3,6 +3,7 @@ import type { ClusterMode } from '../../engine/world/scenario.ts';
 import type { Speed } from '../../runtime/api/session.ts';
 import type { SharedUiState } from '../../scenario/links/shared-run.ts';
 import type { CuedScenario, Wait } from '../../scenario/format/cue.ts';
+import type { StageLook } from './stage-look.ts';
 import type { Subject } from './subjects.ts';
 import type { ActionKind } from './action-kinds.ts';
 import type { LocalizedText } from '../../engine/kernel/language.ts';
@@ -30,9 +31,9 @@ export interface Lesson {
   readonly look?: SharedUiState;
   /** Adds a button for "Try to break it" to the task and the explanation. */
   readonly search?: boolean;
-  /** What Simple shows from the first page on. Statements and the task can reveal more. */
+  /** What the stage shows from the first page on. Statements and the task can reveal more. */
   readonly reveals?: readonly Subject[];
-  /** What a beginner knows at the start. With it, Simple hides every other concept until a statement teaches it. */
+  /** What a beginner knows at the start. With it, the page hides every other concept until a statement teaches it. */
   readonly assumes?: readonly Concept[];
   /** The clients whose Java code the Code panel shows. */
   readonly showsCode?: readonly string[];
@@ -111,6 +112,8 @@ export interface CaptionStep {
   readonly at: StepTime;
   readonly text: LocalizedText;
   readonly pauses?: boolean;
+  /** What the stage changes to at this step. */
+  readonly look?: StageLook;
 }
 
 export interface QuestionStep {
@@ -122,6 +125,8 @@ export interface QuestionStep {
   readonly correct: number;
   /** Why that answer is correct. The learner reads it together with the mark. */
   readonly explanation?: LocalizedText;
+  /** What the stage changes to at this step. */
+  readonly look?: StageLook;
 }
 
 /** One or two sentences of a lesson. */
@@ -134,8 +139,10 @@ export interface Statement extends LocalizedText {
   readonly mode?: ClusterMode;
   /** The subject to mark on the stage. */
   readonly at?: Target;
-  /** What Simple shows from this statement of the situation or the explanation on. */
+  /** What the stage shows from this statement of the situation or the explanation on. */
   readonly reveals?: readonly Subject[];
+  /** What the stage changes to at this statement of the situation or the explanation. */
+  readonly look?: StageLook;
   /** The concepts that this statement introduces, in a lesson with `assumes`. */
   readonly teaches?: readonly Concept[];
   /** The part of the learner's run that the stage replays with this statement of the explanation. */
@@ -188,8 +195,10 @@ export interface Task extends LocalizedText {
   readonly allowed?: readonly ActionKind[];
   /** Makes the task a challenge, which counts the learner's moves against this number. */
   readonly par?: number;
-  /** What Simple shows from the task on, besides the clients. */
+  /** What the stage shows from the task on, besides the clients. */
   readonly reveals?: readonly Subject[];
+  /** What the stage changes to when the task begins. */
+  readonly look?: StageLook;
 }
 
 export interface Goal extends LocalizedText {

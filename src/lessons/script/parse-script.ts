@@ -14,11 +14,14 @@ import {
   type Parser,
 } from '../../scenario/format/schema.ts';
 import type { ScriptStep } from '../format/lesson.ts';
+import { stageLookParser } from '../format/stage-look.ts';
 
 export const LESSON_LIMITS = { textChars: 1000, steps: 190, answers: 5, goals: 4, moves: 50 } as const;
 
 const words = localized(text({ min: 1, max: LESSON_LIMITS.textChars }), {});
 const at = object({ ...WAIT_FIELDS, label: optional(words) });
+
+const look = optional(stageLookParser);
 
 const question = object({
   kind: oneOf('question'),
@@ -27,11 +30,12 @@ const question = object({
   answers: list(words, LESSON_LIMITS.answers, 2),
   correct: integer({ min: 0, max: LESSON_LIMITS.answers - 1 }),
   explanation: optional(words),
+  look,
 });
 
 const STEPS = {
   action: object({ kind: oneOf('action'), at, commands: list(commandParser, 1000, 1) }),
-  caption: object({ kind: oneOf('caption'), at, text: words, pauses: optional(flag) }),
+  caption: object({ kind: oneOf('caption'), at, text: words, pauses: optional(flag), look }),
   question: refine(question, ({ answers, correct }) =>
     correct < answers.length ? null : { path: 'correct', reason: 'must be the index of an answer, counting from 0' },
   ),

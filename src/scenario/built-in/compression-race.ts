@@ -91,8 +91,8 @@ export const compressionRace: Scenario = builtIn(() => ({
         },
         pauses: true,
         text: {
-          en: 'gzip and zstd each fit more than 600 records in a segment. Select a producer in Detailed to see its ratio and CPU cost.',
-          ko: 'gzip과 zstd는 세그먼트 하나에 레코드를 600개 넘게 담습니다. 자세히 보기에서 프로듀서를 선택하면 압축률과 CPU 비용을 볼 수 있습니다.',
+          en: 'gzip and zstd each fit more than 600 records in a segment. Open a producer in the Inspector to see its ratio and CPU cost.',
+          ko: 'gzip과 zstd는 세그먼트 하나에 레코드를 600개 넘게 담습니다. 인스펙터에서 프로듀서를 열면 압축률과 CPU 비용을 볼 수 있습니다.',
         },
       },
     ],

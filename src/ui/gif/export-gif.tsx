@@ -6,6 +6,9 @@ import { waitForInvariants } from '../../app/store/selectors.ts';
 import { serviceClient } from '../../app/workers/service-client.ts';
 import { playFor } from '../../projection/story/play-plan.ts';
 import { openingTimeOf } from '../../scenario/built-in/opening-time.ts';
+import { showLook } from '../../app/lessons/follow-look.ts';
+import { scriptedLookAt } from '../../lessons/format/stage-look.ts';
+import { ClusterStage, PartitionsStage } from '../stage/levels.ts';
 import * as shareParts from '../stage/partitions/lazy-share-parts.ts';
 import { capture } from './capture.ts';
 import type { GifWriter } from './gif-writer.ts';
@@ -37,7 +40,7 @@ export interface ExportedGif {
 export async function exportGif(request: GifRequest, { signal, onProgress }: GifControls): Promise<ExportedGif> {
   const { run, view, captions, untilUs, preferences, uiState, chosenSpeed } = request;
   // A share group may first appear within the range, and no frame may lack it.
-  await Promise.all(Object.values(shareParts).map((part) => part.load()));
+  await Promise.all([ClusterStage, PartitionsStage, ...Object.values(shareParts)].map((part) => part.load()));
   signal.throwIfAborted();
   // The copy opens just past the range, so that every frame is a seek into its history.
   const copy = openRunCopy({ ...run, momentUs: untilUs + 1 }, preferences);
@@ -70,11 +73,13 @@ export async function exportGif(request: GifRequest, { signal, onProgress }: Gif
     // The narrator must not begin with the start of the cluster.
     store.setState({ linkVerification: null, arrivedUs: Math.min(request.fromUs, openingTimeOf(run.scenario)) });
     const rules = await loadPageRules();
+    const changesLevel = scriptedLookAt(request.script, Infinity) !== undefined;
     const renderer: FrameRenderer<ImageData> = {
       seek: async (atUs) => {
         signal.throwIfAborted();
         session.seekTo(atUs);
         setUiState(store, { scriptedMessage: scriptedMessageAt(request.script, atUs) });
+        if (changesLevel) showLook(store, scriptedLookAt(request.script, atUs) ?? request.firstLook);
         await scene.settle();
         if (session.presentUs() !== atUs) throw new Error(`expected the view at ${atUs} µs`);
         return scene.element.querySelector('.gif-narrator [role=status]')?.textContent ?? '';

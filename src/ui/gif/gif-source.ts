@@ -4,6 +4,8 @@ import { editors } from '../lessons/open-draft.ts';
 import { isInvestigating } from '../../app/store/selectors.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import type { MainView } from '../../scenario/links/view-state.ts';
+import { stageLookOf, type StageLook } from '../../lessons/format/stage-look.ts';
+import type { OpenLesson } from '../../lessons/open-lesson.ts';
 import { guideOf } from '../lessons/guide.ts';
 import { captionsOf, stepsAsShown, storyRangeOf, type PlayedStep, type TimedCaption, type TimeRange } from './story.ts';
 
@@ -14,6 +16,8 @@ export interface GifSource {
   readonly view: MainView;
   readonly captions: readonly TimedCaption[];
   readonly script: readonly PlayedStep[];
+  /** What the stage shows until a step of the script changes the level. */
+  readonly firstLook: StageLook;
   readonly story: TimeRange | null;
   /** The latest time that the timeline or the story reaches. */
   readonly endUs: number;
@@ -26,7 +30,7 @@ export async function requestGifSource(playground: Playground): Promise<GifSourc
   const shown = document.querySelector('#page :is(.stage-frame, .flow)');
   if (shown === null || isInvestigating(state)) return null;
   const draft = state.uiState.draftStartUs === null ? undefined : editors.getState().editor?.store.getState();
-  const script = draft === undefined ? lessonSteps(playground) : timedSteps(draft);
+  const script = draft === undefined ? lessonSteps(openLessonOf(playground)) : timedSteps(draft);
   const { title } = draft?.draft ?? run.scenario;
   const story = storyRangeOf(state, script, run.scenario);
   return {
@@ -35,13 +39,16 @@ export async function requestGifSource(playground: Playground): Promise<GifSourc
     view: shown.matches('.flow') ? 'flow' : 'stage',
     captions: captionsOf(state, script),
     script,
+    firstLook: stageLookOf((draft?.draft ?? openLessonOf(playground)?.lesson)?.look),
     story,
     endUs: Math.max(state.time.standing === 'live' ? run.momentUs : state.time.headUs, story?.untilUs ?? 0),
   };
 }
 
-function lessonSteps(playground: Playground): readonly PlayedStep[] {
-  if (playground.store.getState().uiState.lesson === null) return [];
-  const { open } = guideOf(playground).store.getState();
+function openLessonOf(playground: Playground): OpenLesson | null {
+  return playground.store.getState().uiState.lesson === null ? null : guideOf(playground).store.getState().open;
+}
+
+function lessonSteps(open: OpenLesson | null): readonly PlayedStep[] {
   return open === null ? [] : stepsAsShown(open);
 }

@@ -27,6 +27,8 @@ export const scriptEn = {
   done: 'Done',
   action: 'Action',
   addStep: (kind: string) => `Add: ${kind}`,
+  shows: 'The stage shows',
+  sameLevel: 'The same as before',
   pauses: 'Pause until the learner continues',
   answer: (number: number) => `Answer ${number}`,
   isCorrect: (number: number) => `Answer ${number} is correct`,

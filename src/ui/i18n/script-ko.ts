@@ -27,6 +27,8 @@ export const scriptKo: typeof scriptEn = {
   done: '완료',
   action: '동작',
   addStep: (kind) => `${kind} 추가`,
+  shows: '보여 줄 화면',
+  sameLevel: '이전과 같음',
   pauses: '학습자가 계속할 때까지 멈추기',
   answer: (number) => `답 ${number}`,
   isCorrect: (number) => `정답은 ${number}번`,

@@ -9,6 +9,7 @@ import { LINK_LIMITS } from '../../scenario/links/shared-run.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { ActionForm } from './ActionForm.tsx';
+import { LookForm } from './LookForm.tsx';
 import { TextInput, ValueInput, CheckInput, PlusButton } from './Inputs.tsx';
 import { useEditor } from './use-editor.ts';
 import { useEventText } from './use-event-text.ts';
@@ -46,6 +47,7 @@ export function StepForm({ step, index }: StepFormProps) {
       )}
       {step.kind === 'question' ? <AnswersForm step={step} onChange={change} /> : null}
       <TimeForm step={step} index={index} />
+      {step.kind === 'action' ? null : <LookForm step={step} onChange={change} />}
       {step.kind === 'caption' ? (
         <CheckInput
           label={script.pauses}

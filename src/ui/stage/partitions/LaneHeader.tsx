@@ -37,7 +37,13 @@ export function LaneHeader({ lane, title, children }: LaneHeaderProps) {
         type="button"
         className="lane-link"
         aria-label={partitions.lane.replicasOf(key)}
-        onClick={(event) => openLevel(store, { level: 'replicas', chosenPartition: key }, event.currentTarget)}
+        onClick={(event) =>
+          openLevel(
+            store,
+            { level: 'replicas', chosenPartition: key },
+            event.currentTarget.closest('section') ?? event.currentTarget,
+          )
+        }
       >
         <span>{partitions.views.replicas}</span>
         <Icon name="chevronRight" size={11} />

@@ -1,0 +1,37 @@
+import { lookOfStep, stageLookOf, type StageLook } from '../../lessons/format/stage-look.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
+import { countVisibleSteps, type OpenLesson } from '../../lessons/open-lesson.ts';
+import { setUiState, type PlaygroundStore } from '../store/playground-store.ts';
+
+/** Returns the look of the latest step that the learner has reached and that has one. */
+export function lookAt(open: OpenLesson, nowUs: number): StageLook | undefined {
+  const { lesson, steps, at } = open;
+  return [
+    ...(lesson.script ?? []).slice(0, countVisibleSteps(open, nowUs)).map(lookOfStep),
+    ...steps
+      .slice(0, at + 1)
+      .map((step) => ('text' in step ? step.text.look : step.kind === 'task' ? lesson.task.look : undefined)),
+  ].findLast((look) => look !== undefined);
+}
+
+export function showLook(store: PlaygroundStore, { stage, details = false, partition, topics }: StageLook): void {
+  setUiState(store, {
+    level: stage,
+    showsDetails: details,
+    topicFilter: topics ?? null,
+    ...(partition === undefined ? {} : { chosenPartition: partition }),
+  });
+}
+
+/**
+ * Returns a function that is called with the look of the step that has been reached. It changes the stage only when
+ * that is another one, so that the user can look elsewhere in between. Before the first, the lesson's own applies.
+ */
+export function lookFollower(store: PlaygroundStore): (lesson: Lesson, reached: StageLook | undefined) => void {
+  let shown: StageLook | undefined;
+  return (lesson, reached) => {
+    if (reached === shown) return;
+    shown = reached;
+    showLook(store, reached ?? stageLookOf(lesson.look));
+  };
+}

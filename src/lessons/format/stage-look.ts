@@ -1,0 +1,46 @@
+import { flag, object, oneOf, optional, text, type Parser } from '../../scenario/format/schema.ts';
+import type { SharedUiState } from '../../scenario/links/shared-run.ts';
+import { LEVELS, type Level } from '../../scenario/links/view-state.ts';
+import type { Lesson, ScriptStep } from './lesson.ts';
+
+/** The level that a step of a lesson shows, with its subject and Details. The fields are those of a link. */
+export interface StageLook extends Pick<SharedUiState, 'details' | 'partition' | 'topics'> {
+  readonly stage: Level;
+}
+
+const name = text({ min: 1, max: 320 });
+
+export const stageLookParser: Parser<StageLook> = object({
+  stage: oneOf(...LEVELS),
+  details: optional(flag),
+  partition: optional(name),
+  topics: optional(name),
+});
+
+/** Returns the level, subject and Details in a link's or a lesson's UI state. */
+export function stageLookOf({ stage = 'replicas', details, partition, topics }: SharedUiState = {}): StageLook {
+  return {
+    stage,
+    ...(details === undefined ? {} : { details }),
+    ...(partition === undefined ? {} : { partition }),
+    ...(topics === undefined ? {} : { topics }),
+  };
+}
+
+export function lookOfStep(step: ScriptStep): StageLook | undefined {
+  return step.kind === 'action' ? undefined : step.look;
+}
+
+/** Returns the look of the latest of these steps that has one and has happened, if any. */
+export function scriptedLookAt(
+  steps: readonly { readonly step: ScriptStep; readonly atUs: number | null }[],
+  nowUs: number,
+): StageLook | undefined {
+  return steps.flatMap(({ step, atUs }) => ((atUs ?? Infinity) <= nowUs ? (lookOfStep(step) ?? []) : [])).at(-1);
+}
+
+/** Returns the levels that a lesson shows, starting with its first. */
+export function levelsOf({ look, script = [], situation, task, explanation }: Lesson): readonly Level[] {
+  const later = [...script.map(lookOfStep), ...[...situation, task, ...explanation].map((part) => part.look)];
+  return [stageLookOf(look).stage, ...later.flatMap((one) => one?.stage ?? [])];
+}
