@@ -40,6 +40,8 @@ export type OpenMenu =
   | { readonly kind: 'partition'; readonly at: ViewportPoint }
   | { readonly kind: 'topic'; readonly topic: string; readonly at: ViewportPoint }
   | { readonly kind: 'group'; readonly group: string; readonly at: ViewportPoint }
+  /** The form that splits the network. `host` starts on the side that is cut off. */
+  | { readonly kind: 'split'; readonly host: string; readonly at: ViewportPoint }
   | { readonly kind: 'ensemble'; readonly at: ViewportPoint };
 
 /** The record whose details are open. It holds the replica's records as they were, because the log moves on. */

@@ -79,7 +79,6 @@ export function MoreMenu({ isPhone = false }: MoreMenuProps) {
     ),
     [
       { icon: 'plus', text: header.addTopic, does: 'admin', press: opens('createTopic') },
-      { icon: 'plus', text: header.addBroker, does: 'admin', press: opens('addBroker') },
       { icon: 'plus', text: header.addProducer, does: 'clients', press: opens('addProducer') },
       { icon: 'plus', text: header.addConsumer, does: 'clients', press: opens('addConsumer') },
       {

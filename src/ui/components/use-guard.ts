@@ -39,8 +39,8 @@ export function useGuard(): (action: ControlAction | undefined) => GuardProps {
   };
 }
 
-/** Returns the action of a dialog that adds something to the cluster. */
-export function actionOfDialog(dialog: DialogName): ControlAction | undefined {
+/** Returns the action of a button that adds something to the cluster. */
+export function actionOfDialog(dialog: DialogName | 'addBroker'): ControlAction | undefined {
   if (dialog === 'addProducer' || dialog === 'addConsumer') return 'clients';
   return dialog === 'createTopic' || dialog === 'addBroker' ? 'admin' : undefined;
 }

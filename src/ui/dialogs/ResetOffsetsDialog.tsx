@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { Command } from '../../engine/world/command.ts';
-import { setUiState } from '../../app/store/playground-store.ts';
+import { setUiState, type PlaygroundState } from '../../app/store/playground-store.ts';
 import type { ConsumerView } from '../../projection/machines-view.ts';
 import { usePage, usePlayground, usePanelStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
@@ -22,7 +22,7 @@ export function ResetOffsetsDialog() {
   const { playground } = usePage();
   const strings = usePanelStrings();
   const send = useSend();
-  const [group] = useState(usePlayground((state) => shownGroup(state) ?? state.view.groups[0]?.groupId ?? ''));
+  const [group] = useState(usePlayground(chosenGroup));
   const partitionCount = usePlayground(({ view }) => partitionsOf(view, group).length);
   const [target, setTarget] = useState<Target>('earliest');
   const [offset, setOffset] = useState('0');
@@ -82,6 +82,11 @@ export function ResetOffsetsDialog() {
       <Progress progress={progress} />
     </Modal>
   );
+}
+
+function chosenGroup(state: PlaygroundState): string {
+  const { selected } = state.uiState;
+  return selected?.kind === 'group' ? selected.group : (shownGroup(state) ?? state.view.groups[0]?.groupId ?? '');
 }
 
 /** Returns the partitions that a group has offsets for or that its consumers read. A new group may have no offsets yet. */

@@ -1,6 +1,6 @@
 import type { Dictionary } from './en.ts';
 
-/** Korean strings for the machine and network link menus. */
+/** Korean strings for the actions on a machine. */
 export const menuKo: Dictionary['menu'] = {
   stop: '정상 종료',
   stopHint: 'SIGTERM',
@@ -40,28 +40,5 @@ export const menuKo: Dictionary['menu'] = {
   isolateHint: '모든 연결 끊기',
   rejoin: '모든 연결 복구',
   rejoinHint: '네트워크에 다시 연결',
-  disk: '디스크',
-  diskHint: '채우기, 고장, 느리게, 손상',
-  terms: '용어',
-  termsHint: '용어 설명',
-  cables: '네트워크',
-  cablesHint: '연결 끊기, 지연 추가',
-  back: (title) => `${title} 메뉴로 돌아가기`,
-  cut: '연결 끊기',
   broker: (id) => `브로커 ${id}`,
-  cutTo: (peer) => `${peer} 연결 끊기`,
-  healTo: (peer) => `${peer} 연결 복구`,
-  heal: '연결 복구',
-  slowCable: '네트워크 지연 추가',
-  slowCables: '모든 연결에 지연 추가',
-  slowCableHint: '편도 1초',
-  speedCable: '네트워크 지연 제거',
-  speedCables: '모든 지연 제거',
-  corrupt: '페이지 손상시키기…',
-  corruptHint: '디스크에서 로그의 비트 하나 뒤집기',
-  inside: '내부 보기',
-  insideHint: { producer: '어큐뮬레이터와 설정', consumer: '그룹과 컨슈머 랙' },
-  send: '메시지 보내기…',
-  details: '자세히 보기',
-  code: '코드 보기',
 };

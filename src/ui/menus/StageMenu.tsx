@@ -1,195 +1,118 @@
-import { Menu } from '@base-ui/react/menu';
-import { useState } from 'react';
-import { showZnode, showPanel } from '../../app/store/panels.ts';
-import { setUiState } from '../../app/store/playground-store.ts';
-import type { MachineMenuTarget, ViewportPoint } from '../../app/store/menus-and-dialogs.ts';
-import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
-import { Icon } from '../components/Icon.tsx';
-import { dedicatedServers, peersOf, isCut } from '../../projection/lookup.ts';
-import { linkItems, machineItems, type MenuItem, type Submenu } from './menu-items.ts';
+import { useEffect, type ReactNode } from 'react';
+import type { OpenMenu, RecordTarget } from '../../app/store/menus-and-dialogs.ts';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
+import { select } from '../../app/store/selection.ts';
+import { focusKey, focusPartition } from '../../app/store/selectors.ts';
+import { unreachable } from '../../engine/kernel/assert.ts';
+import type { Selected } from '../../scenario/links/view-state.ts';
+import { usePage, usePanelStrings, usePlayground } from '../context/playground-context.tsx';
+import { groupEntries } from './client-entries.ts';
+import { Entries, SubmenuItem } from './Entries.tsx';
+import { machineEntries } from './machine-entries.ts';
 import { MachineTerms } from './MachineTerms.tsx';
-import { PartitionMenu } from './PartitionMenu.tsx';
-import { Item, Popover } from './Popover.tsx';
-import { useSend } from './use-send.ts';
-import { brokerIdOf } from '../../engine/metadata/hosts.ts';
+import { machineName, menuContext, type MenuContext } from './menu-entries.ts';
+import { linkEntries } from './network-entries.ts';
+import { Popover } from './Popover.tsx';
+import { quorumEntries } from './quorum-entries.ts';
 import { RecordDetails } from './RecordDetails.tsx';
-import { modeSwitchAction } from './mode-switch.ts';
-import { serverRoleText } from '../i18n/quorum-status.ts';
-import { isQuorumShown } from '../../app/store/selectors.ts';
-import { useGuard } from '../components/use-guard.ts';
+import { SplitForm } from './SplitForm.tsx';
+import { partitionEntries, topicEntries } from './topic-entries.ts';
 
-/** Shows the menu of the item that was clicked on the stage. */
+type ThingMenu = Exclude<OpenMenu, RecordTarget>;
+
+/** Shows the menu of the thing that was clicked on the stage. It is the same at every level. */
 export function StageMenu() {
   const menu = usePlayground((state) => state.uiState.menu);
   if (menu === null) return null;
-  if (menu.kind === 'partition') return <PartitionMenu at={menu.at} />;
-  if (menu.kind === 'topic' || menu.kind === 'group') return <PartitionMenu at={menu.at} />;
   if (menu.kind === 'record') return <RecordDetails key={`${menu.brokerId} ${menu.index}`} target={menu} />;
-  if (menu.kind === 'ensemble') return <EnsembleMenu at={menu.at} />;
-  return menu.kind === 'machine' ? (
-    <MachineMenu key={menu.host} menu={menu} />
-  ) : (
-    <LinkMenu key={`${menu.host} ${menu.peer ?? ''}`} menu={menu} />
-  );
+  return <MenuOfThing key={JSON.stringify(menu)} menu={menu} />;
 }
 
-const SUBMENUS = [
-  { name: 'disk', icon: 'disk' },
-  { name: 'cables', icon: 'cable' },
-] as const;
-/** These items are read-only and come last. */
-const READ_ONLY_ITEMS: ReadonlySet<string> = new Set(['files', 'code', 'details']);
-
-function MachineMenu({ menu }: { readonly menu: MachineMenuTarget }) {
-  const servers = usePlayground((state) => state.view.run.servers);
+function MenuOfThing({ menu }: { readonly menu: ThingMenu }) {
   const { playground } = usePage();
-  const strings = useStrings();
-  const view = usePlayground((state) => state.view);
-  const [opened, setOpened] = useState<Submenu | undefined>(undefined);
-  const { host } = menu;
-  const brokerId = brokerIdOf(servers, host);
-  const all = machineItems(playground, strings, view, host);
-  const items = all.filter((item) => item.under === opened);
-  const submenus =
-    opened === undefined
-      ? SUBMENUS.filter(({ name }) => name === 'cables' || all.some((item) => item.under === name))
-      : [];
-  const line = (item: MenuItem) => (
-    <Item key={item.id} icon={item.icon} text={item.text} hint={item.hint} does={item.does} onPress={item.press} />
-  );
+  const strings = usePanelStrings();
+  usePlayground((state) => state.view);
+  const key = usePlayground(focusKey);
+  // The entries read a producer's rate and a leader's records from the focus, which Cluster does not subscribe to.
+  usePlayground((state) => state.focus);
+  useEffect(() => (key === null ? undefined : playground.watchFocus(key)), [playground, key]);
+  useEffect(() => select(playground.store, subjectOf(menu, playground.store.getState())), [playground, menu]);
+  const { title, content } = contentOf(menuContext(playground, strings), menu);
   return (
-    <Popover
-      at={menu.at}
-      title={brokerId === null ? host : strings.stage.broker(brokerId)}
-      submenu={
-        opened === undefined
-          ? undefined
-          : { name: opened, title: strings.menu[opened], onBack: () => setOpened(undefined) }
-      }
-    >
-      {opened === 'cables' ? <LinkChips host={host} /> : null}
-      {opened === 'terms' ? <MachineTerms host={host} /> : null}
-      {items.filter(({ id }) => !READ_ONLY_ITEMS.has(id)).map(line)}
-      {opened === undefined ? <hr className="menu-rule" /> : null}
-      {submenus.map(({ name, icon }) => (
-        <Item
-          key={name}
-          icon={icon}
-          text={strings.menu[name]}
-          hint={strings.menu[`${name}Hint`]}
-          opens={name}
-          onPress={() => setOpened(name)}
-        />
-      ))}
-      {items.filter(({ id }) => READ_ONLY_ITEMS.has(id)).map(line)}
-      {opened === undefined ? (
-        <Item
-          icon="book"
-          text={strings.menu.terms}
-          hint={strings.menu.termsHint}
-          opens="terms"
-          onPress={() => setOpened('terms')}
-        />
-      ) : null}
+    <Popover at={menu.at} title={title}>
+      {content}
     </Popover>
   );
 }
 
-/** Shows a chip per peer that cuts or restores the network link to it. */
-function LinkChips({ host }: { readonly host: string }) {
-  const guard = useGuard();
-  const strings = useStrings();
-  const send = useSend();
-  const view = usePlayground((state) => state.view);
-  const hidesServers = usePlayground((state) => state.uiState.revealed?.controlPlane === false);
-  const hidden = hidesServers ? dedicatedServers(view).map((server) => server.host) : [];
-  const peers = peersOf(view, host).filter((peer) => !hidden.includes(peer) || isCut(view.links, host, peer));
-  const nameOf = (peer: string): string => {
-    const brokerId = brokerIdOf(view.run.servers, peer);
-    return brokerId === null ? peer : strings.menu.broker(brokerId);
-  };
-  return (
-    <div className="cables" role="presentation">
-      {peers.map((peer) => {
-        const cut = isCut(view.links, host, peer);
-        return (
-          <Menu.Item
-            key={peer}
-            className={cut ? 'cable-chip cut' : 'cable-chip'}
-            {...guard('network')}
-            onClick={() => send([{ type: cut ? 'healLink' : 'cutLink', from: host, to: peer }])}
-          >
-            <Icon name={cut ? 'cable' : 'cut'} size={12} />
-            {cut ? strings.menu.healTo(nameOf(peer)) : strings.menu.cutTo(nameOf(peer))}
-          </Menu.Item>
-        );
-      })}
-    </div>
-  );
+/** Returns the thing that opening a menu selects for the Inspector. */
+function subjectOf(menu: ThingMenu, state: PlaygroundState): Selected | null {
+  switch (menu.kind) {
+    case 'machine':
+    case 'split':
+      return { kind: 'machine', host: menu.host };
+    case 'link':
+      return { kind: 'link', a: menu.host, b: menu.peer ?? '' };
+    case 'partition': {
+      const key = focusKey(state);
+      return key === null ? null : { kind: 'partition', key };
+    }
+    case 'topic':
+      return { kind: 'topic', topic: menu.topic };
+    case 'group':
+      return { kind: 'group', group: menu.group };
+    case 'ensemble':
+      return { kind: 'quorum' };
+    default:
+      return unreachable(menu);
+  }
 }
 
-/** Lists the ZooKeeper servers or controllers, or in Simple shows their cards, and offers the other mode. */
-function EnsembleMenu({ at }: { readonly at: ViewportPoint }) {
-  const { playground } = usePage();
-  const strings = useStrings();
-  const servers = usePlayground((state) => state.view.quorum.servers);
-  const mode = usePlayground((state) => state.view.run.mode);
-  const switchMode = modeSwitchAction(playground, strings);
-  const hasCards = usePlayground(({ uiState }) => uiState.level !== 'cluster');
-  const isShown = usePlayground(isQuorumShown);
-  const panel = mode === 'kraft' ? 'metadata' : 'znodes';
-  return (
-    <Popover at={at} title={mode === 'kraft' ? strings.controlPlane.quorum : 'ZooKeeper'}>
-      {hasCards ? (
-        <Item
-          icon="eye"
-          text={strings.controlPlane[isShown ? 'hideServers' : 'showServers'][mode]}
-          hint=""
-          onPress={() => setUiState(playground.store, { menu: null, showsQuorum: !isShown })}
-        />
-      ) : null}
-      {(hasCards ? [] : servers).map((server) => (
-        <Item
-          key={server.host}
-          icon={server.role === 'leading' ? 'hexagon' : 'disk'}
-          text={server.host}
-          hint={
-            server.process === 'running'
-              ? serverRoleText(strings, server, mode)
-              : strings.stage.processes[server.process]
-          }
-          onPress={() => setUiState(playground.store, { menu: { kind: 'machine', host: server.host, peer: null, at } })}
-        />
-      ))}
-      <Item
-        icon="search"
-        text={strings.why.quorum}
-        hint=""
-        onPress={() => playground.requestExplanation({ kind: 'quorum' })}
-      />
-      <Item
-        icon="tree"
-        text={strings.panel.tabs[panel]}
-        hint=""
-        onPress={() => (panel === 'znodes' ? showZnode(playground.store, '/') : showPanel(playground.store, panel))}
-      />
-      {switchMode.map(({ id, icon, text, hint, press }) => (
-        <Item key={id} icon={icon} text={text} hint={hint} onPress={press} />
-      ))}
-    </Popover>
-  );
-}
-
-function LinkMenu({ menu }: { readonly menu: MachineMenuTarget }) {
-  const { playground } = usePage();
-  const strings = useStrings();
-  const view = usePlayground((state) => state.view);
-  const peer = menu.peer ?? '';
-  return (
-    <Popover at={menu.at} title={`${menu.host} – ${peer}`}>
-      {linkItems(playground, strings, view, { from: menu.host, to: peer }).map((item) => (
-        <Item key={item.id} icon={item.icon} text={item.text} hint={item.hint} does={item.does} onPress={item.press} />
-      ))}
-    </Popover>
-  );
+function contentOf(context: MenuContext, menu: ThingMenu): { readonly title: string; readonly content: ReactNode } {
+  const { playground, strings, view } = context;
+  const { at } = menu;
+  switch (menu.kind) {
+    case 'machine':
+      return {
+        title: machineName(context, menu.host),
+        content: (
+          <>
+            <Entries entries={machineEntries(context, menu.host, at)} />
+            <SubmenuItem label={{ icon: 'book', text: strings.stageMenu.terms }}>
+              <MachineTerms host={menu.host} />
+            </SubmenuItem>
+          </>
+        ),
+      };
+    case 'split':
+      return { title: strings.stageMenu.network.splitTitle, content: <SplitForm context={context} host={menu.host} /> };
+    case 'link': {
+      const [from, to] = [menu.host, menu.peer ?? ''];
+      return {
+        title: `${machineName(context, from)} – ${machineName(context, to)}`,
+        content: <Entries entries={linkEntries(context, { from, to })} />,
+      };
+    }
+    case 'partition': {
+      const row = focusPartition(playground.store.getState());
+      return { title: row?.key ?? '', content: row && <Entries entries={partitionEntries(context, row, at)} /> };
+    }
+    case 'topic':
+      return {
+        title: strings.operator.topicHead(menu.topic),
+        content: <Entries entries={topicEntries(context, menu.topic)} />,
+      };
+    case 'group':
+      return {
+        title: strings.palette.group(menu.group),
+        content: <Entries entries={groupEntries(context, menu.group, at)} />,
+      };
+    case 'ensemble':
+      return {
+        title: view.run.mode === 'kraft' ? strings.controlPlane.quorum : strings.controlPlane.names.zookeeper,
+        content: <Entries entries={quorumEntries(context, at)} />,
+      };
+    default:
+      return unreachable(menu);
+  }
 }

@@ -1,3 +1,4 @@
+import { findCommandResult } from '../../app/store/selectors.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { aliveBrokers } from '../../projection/topics/alive-brokers.ts';
 import { rackForNewBroker } from '../../projection/topics/rack-spread.ts';
@@ -23,8 +24,11 @@ export function newBroker({ brokers, quorum, run }: View, rack = rackForNewBroke
 }
 
 /** Returns the topics whose creation has been requested, and which Kafka has neither created nor rejected. */
-export function pendingTopics(_view: View): readonly string[] {
-  return [];
+export function pendingTopics({ commands, topics, events }: View): readonly string[] {
+  return commands.creations
+    .filter(({ topic }) => !topics.some((row) => row.topic === topic))
+    .filter(({ commandId }) => findCommandResult(events, commandId) === null)
+    .map(({ topic }) => topic);
 }
 
 /** Returns a readable name that no topic has. */

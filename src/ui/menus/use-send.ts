@@ -41,6 +41,9 @@ async function issueAll({ store, session }: Playground, commands: readonly Comma
 /** The commands whose Kafka response is shown as a notice, either always or only on error. */
 const NOTICE_POLICY: { readonly [Type in Command['type']]?: 'answer' | 'refusal' } = {
   alterPartitionReassignments: 'answer',
+  alterConfig: 'refusal',
+  deleteGroup: 'answer',
+  electLeaders: 'refusal',
   createPartitions: 'refusal',
   createTopic: 'refusal',
   resetOffsets: 'refusal',

@@ -1,10 +1,11 @@
-import type { MenuItem } from '../menus/menu-items.ts';
+import type { MenuItem } from '../menus/menu-entries.ts';
 import { SHORTCUTS, type ShortcutId } from '../shortcuts/shortcuts.ts';
 
 /** An entry in the command palette. */
 export interface PaletteAction extends MenuItem {
   /** The action's subject, such as `Broker 1`, `orders-0` or `Panels`. */
   readonly about: string;
+  readonly hint: string;
   readonly keys: readonly string[];
   /** Hidden search keywords. */
   readonly also?: string;

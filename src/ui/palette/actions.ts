@@ -4,12 +4,17 @@ import { openPanels, showPanel, showView, hasPanel } from '../../app/store/panel
 import { setUiState, changePreferences } from '../../app/store/playground-store.ts';
 import type { DialogName } from '../../app/store/menus-and-dialogs.ts';
 import { isTimeAdvancing } from '../../app/store/selectors.ts';
-import type { View } from '../../projection/view.ts';
+import type { PartitionView } from '../../projection/view.ts';
 import { PANEL_TABS, type PanelTab } from '../../scenario/links/view-state.ts';
 import type { PaletteHandles } from '../context/palette-handles.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
-import { linkItems, machineItems, partitionItems, topicItems } from '../menus/menu-items.ts';
+import { groupEntries } from '../menus/client-entries.ts';
+import { machineEntries, newZoneItem, zoneItems } from '../menus/machine-entries.ts';
+import { menuContext, searchedItems, type MenuContext } from '../menus/menu-entries.ts';
+import { linkedHosts, linkEntries } from '../menus/network-entries.ts';
+import { opening, partitionEntries, topicEntries } from '../menus/topic-entries.ts';
+import { addBroker } from '../menus/additions.ts';
 import { panelText } from '../panels/frame/panel-text.ts';
 import { SHORTCUTS, type ShortcutId } from '../shortcuts/shortcuts.ts';
 import { timingChoice } from '../context/timing-choice.ts';
@@ -21,13 +26,15 @@ import { viewActions } from './view-actions.ts';
 import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 import { sendCommands } from '../menus/use-send.ts';
 import { restartRun } from '../timeline/playback-actions.ts';
-import { dedicatedServers, peersOf, shownPartitions } from '../../projection/lookup.ts';
+import { peersOf, shownPartitions } from '../../projection/lookup.ts';
 import { stageActions } from './stage-actions.ts';
-import { ZONE_ICONS, zoneActionsOf } from '../menus/zone-actions.ts';
 import { nextLanguage } from '../../engine/kernel/language.ts';
 import { withPanelStrings } from '../i18n/dictionary.ts';
 import { actionOfDialog } from '../components/use-guard.ts';
 import { openHelp } from '../components/HelpLink.tsx';
+
+/** The position of a menu that an action opens. */
+const MENU_POINT = { x: 240, y: 120 };
 
 const ON_CALL_PAGE_ACTIONS = new Set(['lessons', 'newCluster', 'glossary', 'help', 'theme', 'language', 'share']);
 
@@ -39,6 +46,7 @@ export function paletteActions(
 ): readonly PaletteAction[] {
   const strings = withPanelStrings(pageWords);
   const { view, uiState } = playground.store.getState();
+  const context = menuContext(playground, strings);
   if (uiState.onCall === 'investigation')
     return [
       ...withSubject(
@@ -63,39 +71,15 @@ export function paletteActions(
     ]),
     ...withSubject(strings.palette.page, pageActions(playground, strings)),
     ...withSubject(strings.palette.panels, panelActions(playground, strings)),
-    ...machineActionsOf(playground, strings, view),
-    ...view.zones.flatMap((zone) =>
-      withSubject(
-        strings.zones.name(zone.rack),
-        zoneActionsOf(zone).map((action) => ({
-          id: action,
-          icon: ZONE_ICONS[action],
-          text: strings.zones.actions[action],
-          does: { type: 'zone', rack: zone.rack, action },
-          press: () => sendCommands(playground, [{ type: 'zone', rack: zone.rack, action }]),
-        })),
-      ),
-    ),
+    ...machineActionsOf(context),
+    ...view.zones.flatMap((zone) => withSubject(strings.zones.name(zone.rack), zoneItems(context, zone))),
     ...withSubject(strings.palette.time, speedActions(playground, strings)),
-    ...shownPartitions(view.partitions, uiState.chosenPartition).flatMap((row) => [
-      ...withSubject(row.key, [
-        {
-          id: 'focus',
-          icon: 'eye',
-          text: strings.palette.focus,
-          press: () => setUiState(playground.store, { chosenPartition: row.key }),
-        },
-        ...partitionItems(playground, strings, row),
-      ]),
-      ...(row.partition === 0
-        ? withSubject(strings.operator.topicHead(row.topic), topicItems(playground, strings, row))
-        : []),
-    ]),
+    ...shownPartitions(view.partitions, uiState.chosenPartition).flatMap((row) => partitionActions(context, row)),
     ...view.groups.flatMap(({ groupId }) =>
-      withSubject(strings.palette.group(groupId), [groupAction(playground, strings, groupId)]),
+      withSubject(strings.palette.group(groupId), searchedItems(groupEntries(context, groupId, MENU_POINT))),
     ),
     ...withSubject(strings.header.scenarios, scenarioActions(playground, strings)),
-    ...linkActions(playground, strings, view),
+    ...linkActions(context),
     ...clientActions(playground, strings),
     ...applicationActions(playground, strings),
     ...stageActions(playground, strings),
@@ -178,7 +162,14 @@ function clusterActions(playground: Playground, strings: PanelDictionary): reado
     dialogAction(playground, 'createTopic', 'plus', stage.add(stage.topic)),
     dialogAction(playground, 'addProducer', 'plus', stage.add(stage.producer)),
     dialogAction(playground, 'addConsumer', 'plus', stage.add(stage.consumer)),
-    dialogAction(playground, 'addBroker', 'plus', stage.add(stage.brokerWord)),
+    {
+      id: 'addBroker',
+      icon: 'plus',
+      text: strings.header.addBroker,
+      does: 'admin',
+      press: () => addBroker(playground),
+    },
+    newZoneItem(menuContext(playground, strings)),
     {
       id: 'cutPower',
       icon: 'power',
@@ -273,36 +264,41 @@ function panelActions(playground: Playground, strings: PanelDictionary): readonl
   ];
 }
 
-function machineActionsOf(playground: Playground, strings: PanelDictionary, view: View): readonly PaletteAction[] {
-  const servers = view.run.servers;
-  const hosts = [
-    ...view.brokers,
-    ...dedicatedServers(view),
-    ...view.producers,
-    ...view.consumers,
-    ...view.externals,
-  ].map((row) => row.host);
-  return hosts.flatMap((host) => {
-    const brokerId = brokerIdOf(servers, host);
+function machineActionsOf(context: MenuContext): readonly PaletteAction[] {
+  const { view, strings } = context;
+  return linkedHosts(view).flatMap((host) => {
+    const brokerId = brokerIdOf(view.run.servers, host);
     return withSubject(
       brokerId === null ? host : strings.stage.broker(brokerId),
-      machineItems(playground, strings, view, host),
+      searchedItems(machineEntries(context, host, MENU_POINT)),
     );
   });
 }
 
-function groupAction({ store }: Playground, strings: PanelDictionary, group: string): ActionDraft {
-  return {
-    id: 'reset',
-    does: 'admin',
-    icon: 'undo',
-    text: strings.palette.resetOffsets,
-    press: () =>
-      setUiState(store, {
-        dialog: 'resetOffsets',
-        clients: { ...store.getState().uiState.clients, shown: { kind: 'group', group } },
-      }),
-  };
+/** Returns a partition's actions. The first partition is followed by those of its topic. */
+function partitionActions(context: MenuContext, row: PartitionView): readonly PaletteAction[] {
+  const { playground, strings } = context;
+  const { palette, operator, stageMenu } = strings;
+  const { key, topic } = row;
+  return [
+    ...withSubject(key, [
+      {
+        id: 'focus',
+        icon: 'eye',
+        text: palette.focus,
+        press: () => setUiState(playground.store, { chosenPartition: key }),
+      },
+      ...searchedItems(partitionEntries(context, row, MENU_POINT)),
+      {
+        id: 'replicationFactor',
+        icon: 'move',
+        text: stageMenu.replicationFactor,
+        hint: stageMenu.replicationFactorHint,
+        ...opening(context, 'reassign', key),
+      },
+    ]),
+    ...(row.partition === 0 ? withSubject(operator.topicHead(topic), searchedItems(topicEntries(context, topic))) : []),
+  ];
 }
 
 /**
@@ -333,13 +329,13 @@ function scenarioActions(playground: Playground, strings: PanelDictionary): read
 }
 
 /** Returns the actions for each network link. */
-function linkActions(playground: Playground, strings: PanelDictionary, view: View): readonly PaletteAction[] {
-  const servers = view.run.servers;
+function linkActions(context: MenuContext): readonly PaletteAction[] {
+  const { view, strings } = context;
   return view.brokers.flatMap(({ host }) =>
     peersOf(view, host)
-      .filter((peer) => brokerIdOf(servers, peer) === null || host < peer)
+      .filter((peer) => brokerIdOf(view.run.servers, peer) === null || host < peer)
       .flatMap((peer) =>
-        withSubject(strings.palette.cable(host, peer), linkItems(playground, strings, view, { from: host, to: peer })),
+        withSubject(strings.palette.cable(host, peer), searchedItems(linkEntries(context, { from: host, to: peer }))),
       ),
   );
 }

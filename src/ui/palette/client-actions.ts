@@ -2,7 +2,7 @@ import type { Playground } from '../../app/playground.ts';
 import { showClient, showPanel } from '../../app/store/panels.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { focusKey } from '../../app/store/selectors.ts';
-import type { ConsumerView, ProducerView } from '../../projection/machines-view.ts';
+import type { ProducerView } from '../../projection/machines-view.ts';
 import { otherProtocolChoice } from '../context/other-choices.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { sendCommands } from '../menus/use-send.ts';
@@ -38,7 +38,6 @@ export function clientActions(playground: Playground, strings: PanelDictionary):
         ...transactionActions(playground, strings, row),
       ]),
     ),
-    ...consumers.flatMap((row) => withSubject(row.host, pauseActions(playground, strings, row))),
     ...[...groups].flatMap(([group, member]) =>
       withSubject(strings.palette.group(group), groupActions(playground, strings, { group, member })),
     ),
@@ -98,23 +97,6 @@ function transactionActions(
   const hasOffsets =
     state === 'IN_TRANSACTION' && playground.store.getState().view.consumers.some((row) => row.group !== null);
   return hasOffsets ? [...calls, controlsOf(playground, host)(clients.transaction, clients.sendOffsets)] : calls;
-}
-
-function pauseActions(
-  playground: Playground,
-  { clients }: PanelDictionary,
-  { host, process, share, application: { isPaused, status } }: ConsumerView,
-): readonly ActionDraft[] {
-  if (process !== 'running' || status === 'closing') return [];
-  const press = (): void =>
-    sendCommands(playground, [{ type: isPaused ? 'resumeConsumer' : 'pauseConsumer', client: host }]);
-  // KafkaShareConsumer has no pause(): its application just stops polling.
-  const hint = share === undefined ? clients[isPaused ? 'resumeHint' : 'pauseHint'] : '';
-  return [
-    isPaused
-      ? { id: 'resumeConsumer', icon: 'play', text: clients.resume, hint, does: 'clients', press }
-      : { id: 'pauseConsumer', icon: 'pause', text: clients.pause, hint, does: 'clients', press },
-  ];
 }
 
 function groupActions(

@@ -31,7 +31,7 @@ describe('command palette', () => {
     expect(named('zk1', en.menu.pause)).toBe(true);
     expect(named('orders-0', en.operator.elect)).toBe(true);
     expect(named('Topic orders', en.operator.deleteTopic)).toBe(true);
-    expect(named('Network link b2 – b3', en.menu.cut)).toBe(true);
+    expect(named('Network link b2 – b3', 'Cut the link')).toBe(true);
     expect(new Set(actions.map(({ id }) => id)).size).toBe(actions.length);
   });
 
