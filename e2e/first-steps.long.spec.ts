@@ -10,7 +10,7 @@ test('lesson 1 starts with the first message, and replays it in the explanation'
   await page.getByRole('radio', { name: 'Simple' }).click();
   await button(page, 'Start the course').click();
   const lesson = lessonPanel(page);
-  const records = page.locator('.plain-cell b');
+  const records = page.locator('.log-cell b');
   await expect(page.getByRole('heading', { name: 'The log is empty.' })).toBeVisible();
   for (const name of ['Play', 'Terminal', 'Why?', 'Send']) await expect(button(page, name)).toBeHidden();
   await button(lesson, 'Next').click();

@@ -38,11 +38,11 @@ test('a key stays in one lane, and the records of a killed consumer are processe
     await expect(region('Your message')).toContainText(`partition 2, offset ${offset}Processed by consumer-3`);
   }
   await expect(region('Your message')).toContainText('hash("paris") mod 3 = 2');
-  await expect(region('Partition 2').locator('.lane-cell')).toHaveText(['paris<b>', 'parissecond']);
+  await expect(region('Partition 2').locator('.log-cell')).toHaveText(['paris<b>', 'parissecond']);
   expect(await outOfView(page)).toEqual([]);
 
   await button(page, 'Kill consumer-3').click();
-  await expect(region('Partition 2').locator('.lane-badge')).toHaveText(['×2', '×2']);
+  await expect(region('Partition 2').locator('.log-badge')).toHaveText(['×2', '×2']);
   await expect(region('Coordinator of billing')).toContainText(/consumer-4’s session|3 sessions/);
   await expect(region('consumer-3')).toContainText('Processed offsets 0–1, no commit.');
   await pause(page);
@@ -58,5 +58,5 @@ test('a key stays in one lane, and the records of a killed consumer are processe
   expect(svg).not.toMatch(/var\(|class=|foreignObject/);
 
   await page.reload();
-  await expect(region('Partition 2').locator('.lane-badge')).toHaveText(['×2', '×2']);
+  await expect(region('Partition 2').locator('.log-badge')).toHaveText(['×2', '×2']);
 });

@@ -77,7 +77,7 @@ export const SCREENSHOT_SCENES: readonly ScreenshotScene[] = [
           },
         },
       ]),
-    filled: '.lane-badge',
+    filled: '.log-badge',
   },
   {
     name: 'exactly-once',

@@ -20,7 +20,7 @@ for (const language of process.env['HIGHWATER_RETAKE'] === undefined ? ['en'] : 
     expect(figures).toHaveLength(7);
     for (const [, name, query] of figures) {
       await loadPage(page, `/?paused&theme=light&lang=${language}&${query}`);
-      await expect(page.locator('.record, .lane-cell').first()).toBeVisible();
+      await expect(page.locator('.record, .log-cell').first()).toBeVisible();
       await waitForFrames(page, 10);
       await manualPicture(page.locator('.embed'), `${name}-${language}`);
     }

@@ -174,7 +174,7 @@ function SubjectMenu({ label, value, options, onChoose, children }: SubjectMenuP
         </option>
       )),
   ) as [React.ReactNode[], React.ReactNode[]];
-  if (own.length + internal.length <= 1) return <span className="level-subject">{children}</span>;
+  if (own.length + internal.length <= 1) return <span className="level-subject"><span>{children}</span></span>;
   return (
     <span className="level-subject">
       <span aria-hidden="true">{children}</span>

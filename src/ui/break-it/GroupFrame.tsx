@@ -2,6 +2,7 @@ import type { GroupEvent } from '../../app/break-it/group-log.ts';
 import type { Frame } from '../../app/break-it/storyboard.ts';
 import type { ProcessingViolation } from '../../scenario/claims/processor-output.ts';
 import { Icon } from '../components/Icon.tsx';
+import { Log, LogCell } from '../stage/shared/Log.tsx';
 import { valueText } from './frame-text.ts';
 import { usePanelStrings } from '../context/playground-context.tsx';
 
@@ -32,18 +33,24 @@ export function GroupFrame({
       <p>{earlier.length === 0 ? caption : events.beforeAndAfter(earlier.map(sentenceOf).join(' '), caption)}</p>
       <div>
         <small>{strings.lane(`${topic}-${partition}`)}</small>
-        <div
+        <Log
           className="break-lane"
+          columns={`repeat(${cells.length}, minmax(0, 1fr))`}
           role="img"
           aria-label={cells.map(({ offset, times }) => strings.times(offset, times)).join(', ')}
         >
-          {cells.map(({ offset, times }) => (
-            <div key={offset} className={offset === marked ? 'marked' : undefined}>
-              <span>{offset}</span>
-              <b className={times > 1 ? 'repeated' : undefined}>×{times}</b>
-            </div>
+          {cells.map(({ offset, times }, i) => (
+            <LogCell
+              key={offset}
+              index={i}
+              offset={offset}
+              look={offset === marked ? 'mine' : 'committed'}
+              label={<b className={times > 1 ? 'repeated' : undefined}>×{times}</b>}
+            >
+              {offset}
+            </LogCell>
           ))}
-        </div>
+        </Log>
         <small>{strings.committedOffset(committedOffset)}</small>
       </div>
       <footer>

@@ -1,4 +1,4 @@
-import { useEffect, useRef, type CSSProperties } from 'react';
+import { useEffect, useRef } from 'react';
 import { committedOffsetIn, contentsOf, isSamePlace, type Finding } from '../../app/code/findings.ts';
 import { showLevel } from '../../app/store/levels.ts';
 import { isValidOrder, orderIdOf } from '../../projection/application-code.ts';
@@ -6,7 +6,7 @@ import type { LaneRecord } from '../../projection/focus/lanes-view.ts';
 import type { Lane } from '../../projection/lanes/lane.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../context/playground-context.tsx';
-import { KeyShape } from '../stage/partitions/KeyShape.tsx';
+import { Log, LogCell, RecordKey } from '../stage/shared/Log.tsx';
 import { lookOf } from '../stage/partitions/LaneCells.tsx';
 import { isrText, leaderText } from '../stage/partitions/lane-text.ts';
 import { MissingOrders, OrderBadge } from './OrderMarks.tsx';
@@ -43,25 +43,17 @@ export function TopicCard({ lane, side, findings }: TopicCardProps) {
     <section className="code-card code-topic" aria-label={partitions.roles[side](key)}>
       <TopicHead lane={lane} title={partitions.roles[side](key)} />
       <div ref={track} className="code-track-scroll" role="group" aria-label={key} tabIndex={0}>
-        <div
+        <Log
           className="code-track"
           data-side={side}
-          style={{ '--count': Math.max(1, records.length) } as CSSProperties}
+          columns={`repeat(${Math.max(1, records.length)}, minmax(58px, 81px)) minmax(var(--rest), 1fr)`}
+          water={{ cellCount: columnOf(highWatermark) - 1, label: `${highWatermark} ${simple.highWatermark}` }}
         >
-          <i className="code-well" />
-          {columnOf(highWatermark) > 1 ? (
-            <i className="code-water" style={{ gridColumnEnd: columnOf(highWatermark) }} />
-          ) : null}
           {records.map((record, i) => (
             <Record key={record.offset} record={record} column={i + 1} lane={lane} side={side} findings={own} />
           ))}
-          <span className="code-watermark" style={{ gridColumnStart: columnOf(highWatermark) }}>
-            <span>
-              {highWatermark} {simple.highWatermark}
-            </span>
-          </span>
           {side === 'input' ? <ReaderMarks partitionKey={key} columnOf={columnOf} /> : null}
-        </div>
+        </Log>
       </div>
       {side === 'output' ? <MissingOrders findings={own} /> : null}
     </section>
@@ -123,29 +115,19 @@ function Record({
   const state = look === 'uncommitted' || look === 'open' || look === 'aborted' ? results.states[look] : null;
   const label = isOrder && !isValidOrder(value) ? results.invalid : side === 'input' ? key : null;
   return (
-    <div className="code-record" style={{ gridColumn: column }}>
-      <span className="code-offset">
-        {offset < lane.highWatermark ? offset : <span className="sr-only">{offset}</span>}
-      </span>
-      <div
-        data-look={look}
-        data-broken={finding?.isAllowed === false ? '' : undefined}
-        title={[value, state].filter(Boolean).join(' · ')}
-      >
-        {control === null ? <b>{shortOrder(value ?? '')}</b> : control}
-        {(state ?? label) === null ? null : (
-          <small>
-            {key !== null && (state ?? label) === key ? (
-              <svg width={9} height={9} viewBox="0 0 12 12" aria-hidden="true">
-                <KeyShape name={key} />
-              </svg>
-            ) : null}
-            {state ?? label}
-          </small>
-        )}
-        {finding === undefined ? null : <OrderBadge finding={finding} count={count} isPassed={isPassed} />}
-      </div>
-    </div>
+    <LogCell
+      index={column - 1}
+      offset={offset}
+      label={offset < lane.highWatermark ? offset : <span className="sr-only">{offset}</span>}
+      look={look}
+      data-fault={finding?.isAllowed === false ? '' : undefined}
+      title={[value, state].filter(Boolean).join(' · ')}
+      below={finding === undefined ? null : <OrderBadge finding={finding} count={count} isPassed={isPassed} />}
+    >
+      {key !== null && (state ?? label) === key ? <RecordKey name={key} /> : null}
+      <span>{control ?? shortOrder(value ?? '')}</span>
+      {(state ?? label) === key ? null : <small>{state ?? label}</small>}
+    </LogCell>
   );
 }
 

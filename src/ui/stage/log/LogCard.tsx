@@ -4,7 +4,7 @@ import type { Lane } from '../../../projection/lanes/lane.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { useSize } from '../../interactions/use-size.ts';
-import { KeyShape } from '../partitions/KeyShape.tsx';
+import { Log, LogCell, RecordKey } from '../shared/Log.tsx';
 import { LessonMarks } from '../simple/CardParts.tsx';
 import { useIsScripted } from '../../messages/use-is-scripted.ts';
 
@@ -14,7 +14,7 @@ const MIN_SLOTS = 4;
 export function LogCard({ lane, slotWidth }: { readonly lane: Lane; readonly slotWidth: number }) {
   const isScripted = useIsScripted();
   const { plainLog, stage } = usePanelStrings();
-  const list = useRef<HTMLOListElement>(null);
+  const list = useRef<HTMLDivElement>(null);
   const slotCount = Math.max(MIN_SLOTS, Math.floor((useSize(list)?.width ?? 0) / slotWidth));
   const all = usePlayground(({ focus }) => focus?.lanes?.logs.find(({ key }) => key === lane.key)?.records) ?? [];
   const isNamed = usePlayground((state) => isTaught(state, 'partition'));
@@ -22,53 +22,59 @@ export function LogCard({ lane, slotWidth }: { readonly lane: Lane; readonly slo
   const hasKeys = usePlayground((state) => isTaught(state, 'key'));
   const { logStartOffset, highWatermark } = lane;
   const from = highWatermark - logStartOffset < slotCount ? logStartOffset : highWatermark - (slotCount - 2);
+  const records = all.filter(({ offset }) => offset >= from && offset < highWatermark);
+  const olderCount = from - logStartOffset;
+  const firstIndex = Math.min(1, olderCount);
   const name = isNamed ? `${stage.simple.pick} ${lane.key}` : plainLog.log;
   return (
-    <section className="simple-card plain-log" aria-label={name} data-log={lane.key}>
+    <section className="simple-card plain-log" aria-label={name} data-link-end={`log ${lane.key}`}>
       <LessonMarks isAt={(target) => target.kind === 'partition' && target.key === lane.key} />
       <h2>
         {name} <span>{hasBroker && lane.leader !== null ? plainLog.onBroker(lane.leader) : plainLog.inKafka}</span>
       </h2>
-      <ol ref={list} style={{ gridTemplateColumns: `repeat(${slotCount}, minmax(0, 1fr))` }}>
-        {from === logStartOffset ? null : (
-          <li>
-            <p className="plain-cell older">{plainLog.older(from - logStartOffset)}</p>
-            <code>{`${logStartOffset}–${from - 1}`}</code>
-            <Position lane={lane} from={0} end={from} />
-          </li>
+      <Log ref={list} columns={`repeat(${slotCount}, minmax(0, 1fr))`}>
+        {olderCount === 0 ? null : (
+          <LogCell
+            index={0}
+            offset={logStartOffset}
+            label={`${logStartOffset}–${from - 1}`}
+            look="fold"
+            below={<Position lane={lane} from={0} end={from} />}
+          >
+            {plainLog.older(olderCount)}
+          </LogCell>
         )}
-        {all
-          .filter(({ offset }) => offset >= from && offset < highWatermark)
-          .map(({ offset, key, value, isMine }, i) => (
-            <li key={offset}>
-              <p
-                className={isMine || isScripted({ key, value }) ? 'plain-cell mine' : 'plain-cell'}
-                title={value ?? ''}
-              >
-                {hasKeys && key !== null ? (
-                  <small>
-                    <svg width={12} height={12} aria-hidden="true">
-                      <KeyShape name={key} />
-                    </svg>{' '}
-                    {key}
-                  </small>
-                ) : null}
-                <b>{value}</b>
-                {isMine ? <small>{plainLog.yours}</small> : null}
-              </p>
-              <code>
+        {records.map(({ offset, key, value, isMine }, i) => (
+          <LogCell
+            key={offset}
+            index={firstIndex + i}
+            offset={offset}
+            label={
+              <>
                 <span className={i === 0 ? undefined : 'sr-only'}>{plainLog.offset} </span>
                 {offset}
-              </code>
-              <Position lane={lane} from={offset} end={offset + 1} />
-            </li>
-          ))}
-        <li>
-          <p className="plain-cell free">{plainLog.end}</p>
-          <code />
-          <Position lane={lane} from={highWatermark} end={Infinity} />
-        </li>
-      </ol>
+              </>
+            }
+            look={isMine || isScripted({ key, value }) ? 'mine' : 'committed'}
+
+            title={value ?? ''}
+            below={<Position lane={lane} from={offset} end={offset + 1} />}
+          >
+            {hasKeys && key !== null ? <RecordKey name={key} /> : null}
+            <b>{value}</b>
+            {isMine ? <small>{plainLog.yours}</small> : null}
+          </LogCell>
+        ))}
+        <LogCell
+          index={firstIndex + records.length}
+          offset={highWatermark}
+          look="fold"
+          data-link-end={`end ${lane.key}`}
+          below={<Position lane={lane} from={highWatermark} end={Infinity} />}
+        >
+          {plainLog.end}
+        </LogCell>
+      </Log>
     </section>
   );
 }

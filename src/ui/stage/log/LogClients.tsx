@@ -2,11 +2,11 @@ import { useState, type FormEvent } from 'react';
 import { focusPartition, isTaught } from '../../../app/store/selectors.ts';
 import type { ShownReader } from '../../../projection/lanes/topic-sections.ts';
 import type { ProducerView } from '../../../projection/machines-view.ts';
-import { Icon } from '../../components/Icon.tsx';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { useSend } from '../../menus/use-send.ts';
 import { SendBox } from '../../messages/SendBox.tsx';
-import { LessonMarks, ProcessButton } from '../simple/CardParts.tsx';
+import { ClientCard } from '../shared/ClientCard.tsx';
+import { ProcessButton } from '../simple/CardParts.tsx';
 import { useGuard } from '../../components/use-guard.ts';
 
 const MAX_READS = 6;
@@ -16,14 +16,15 @@ export function LogProducer({ producer }: { readonly producer: ProducerView }) {
   const { simple } = usePanelStrings().stage;
   const partition = usePlayground(focusPartition);
   return (
-    <section className="simple-card plain-client plain-producer" aria-label={simple.producer}>
-      <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === producer.host} />
-      <h2>
-        <Icon name="antenna" size={18} />
-        {simple.producer}
-      </h2>
+    <ClientCard
+      side="producer"
+      label={simple.producer}
+      hosts={[producer.host]}
+      className="plain-client"
+      data-link-end="producer"
+    >
       <SendBox producer={producer} partition={partition} />
-    </section>
+    </ClientCard>
   );
 }
 
@@ -40,12 +41,7 @@ export function LogConsumer({ reader }: { readonly reader: ShownReader }) {
   const running = status === 'reading' ? '' : status === 'stopping' ? statuses.stopping : plainLog.connecting;
   const state = process === 'running' ? running : statuses[process];
   return (
-    <section className="simple-card plain-client plain-consumer" aria-label={name}>
-      <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === host} />
-      <h2>
-        <Icon name="drop" size={16} />
-        {name}
-      </h2>
+    <ClientCard side="consumer" label={name} hosts={[host]} className="plain-client" data-link-end="consumer">
       <ProcessButton machine={{ host, process }} name={name} ends="stop" />
       {hasLag && reader.lag !== null ? <b>{`${stage.simple.lag} ${reader.lag}`}</b> : null}
       <p className="plain-reads">
@@ -54,7 +50,7 @@ export function LogConsumer({ reader }: { readonly reader: ShownReader }) {
           <b key={i}>{value}</b>
         ))}
       </p>
-    </section>
+    </ClientCard>
   );
 }
 

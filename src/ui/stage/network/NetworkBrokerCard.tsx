@@ -44,6 +44,7 @@ export function NetworkBrokerCard({ isOpen, onToggle, ...props }: CardProps) {
       className={isDown ? 'simple-card network-broker is-down' : 'simple-card network-broker'}
       aria-label={name}
       data-host={host}
+      data-link-end={host}
     >
       <LessonMarks isAt={(target) => 'host' in target && target.host === host} />
       <header>
@@ -174,7 +175,7 @@ export function PublishedPorts({ broker: { host, name, ports }, draft, choices }
   const strings = usePanelStrings().network;
   const shown = ports.length === 0 ? [''] : ports;
   return (
-    <div className="network-ports" data-ports={host}>
+    <div className="network-ports" data-anchor={`${host} ports`}>
       <b>{strings.publishedPort}</b>
       {shown.map((port, i) => (
         <Choice

@@ -3,7 +3,8 @@ import { formatAddress } from '../../../engine/kernel/address.ts';
 import { connectionOf, type NetworkClientView, type StepName } from '../../../projection/network-view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePanelStrings } from '../../context/playground-context.tsx';
-import { LessonMarks, ProcessButton } from '../simple/CardParts.tsx';
+import { ClientCard } from '../shared/ClientCard.tsx';
+import { ProcessButton } from '../simple/CardParts.tsx';
 import { ApplyButton, Choice, LogExcerpt } from './NetworkParts.tsx';
 import type { NetworkDraft } from './use-network-draft.ts';
 
@@ -54,23 +55,29 @@ export function NetworkClientCard({ client, draft, choices, form, hasApply }: Cl
     leader: steps.leader === 'done' && listener !== null ? strings.through(listener) : null,
   };
   return (
-    <section className={`simple-card network-client ${kind} ${form}`} aria-label={name} data-host={host}>
-      <LessonMarks isAt={(target) => 'host' in target && target.host === host} />
-      <header>
-        <Icon name={kind === 'producer' ? 'antenna' : 'drop'} size={16} />
-        <h2>{name}</h2>
-        {form === 'folded' ? menu : form === 'compact' ? <small>{strings.ownContainer}</small> : null}
-        {connection === 'down' ? <ProcessButton machine={client} name={name} ends="stop" /> : null}
-        <span className={`network-status ${connection}`}>
-          {connection === 'failed' ? strings.cannot[kind] : strings.connections[connection]}
-        </span>
-      </header>
+    <ClientCard
+      side={kind}
+      label={name}
+      hosts={[host]}
+      className={`network-client ${form}`}
+      data-host={host}
+      data-link-end={host}
+      controls={
+        <>
+          {form === 'folded' ? menu : form === 'compact' ? <small>{strings.ownContainer}</small> : null}
+          {connection === 'down' ? <ProcessButton machine={client} name={name} ends="stop" /> : null}
+          <span className={`network-status ${connection}`}>
+            {connection === 'failed' ? strings.cannot[kind] : strings.connections[connection]}
+          </span>
+        </>
+      }
+    >
       <ol>
         {STEPS.slice(0, connection === 'down' ? 1 : undefined).map((step, i) => {
           const status = steps[step] === 'failed' && connection === 'unknown' ? 'unknown' : steps[step];
           return form === 'folded' && steps[step] !== 'failed' ? null : (
             <li key={step} className={`step-${status}`} data-step={step}>
-              <i>{i + 1}</i>
+              <i data-anchor={`${host} ${step}`}>{i + 1}</i>
               <div>
                 <b>{strings.steps[step]}</b>
                 {details[step]}
@@ -84,6 +91,6 @@ export function NetworkClientCard({ client, draft, choices, form, hasApply }: Cl
       </ol>
       {hasApply ? <ApplyButton draft={draft} /> : null}
       {form === 'full' ? <LogExcerpt name={name} lines={client.log} /> : null}
-    </section>
+    </ClientCard>
   );
 }

@@ -1,27 +1,28 @@
-import { useLayoutEffect, useRef, useState } from 'react';
+import type { RefObject } from 'react';
 import type { NetworkClientView, StepName } from '../../../projection/network-view.ts';
 import type { StoryMessage } from '../../../projection/story/story-view.ts';
-import { useSize } from '../../interactions/use-size.ts';
+import type { Rect } from '../../layout/geometry.ts';
+import { useAnchors } from '../shared/use-anchors.ts';
 import { linkOutline, type LinkPath } from '../../layout/simple-layout.ts';
 import type { MessageRouter } from '../motion/message-route.ts';
 import { StoryMessages } from '../motion/StoryMessages.tsx';
 import { linksOf, stepPath, type Boxes, type Edges, type StepLink, messageRoute } from './network-paths.ts';
 
 /** Draws the clients' connections and messages over the cards of its parent. */
-export function NetworkLinks({ clients }: { readonly clients: readonly NetworkClientView[] }) {
-  const layer = useRef<HTMLDivElement>(null);
-  const [json, setJson] = useState('{}');
-  const size = useSize(layer);
+export function NetworkLinks({
+  area,
+  clients,
+}: {
+  readonly area: RefObject<HTMLElement | null>;
+  readonly clients: readonly NetworkClientView[];
+}) {
   // The parent passes a new list whenever it has rendered its cards.
-  useLayoutEffect(() => {
-    const scene = layer.current?.parentElement;
-    if (scene) setJson(JSON.stringify(measure(scene)));
-  }, [clients, size]);
-  const boxes = JSON.parse(json) as Boxes;
+  const anchors = useAnchors(area, clients);
+  const boxes: Boxes = Object.fromEntries(Array.from(anchors, ([name, box]) => [name, edgesOf(box)]));
   const route: MessageRouter = (message) =>
     message.state === 'lost' ? undefined : messageRoute(boxes, message, stepOf(message));
   return (
-    <div ref={layer} className="network-links">
+    <div className="network-links">
       <svg aria-hidden="true">
         {clients.flatMap((client) =>
           linksOf(client).map((link, i) => {
@@ -59,26 +60,6 @@ function stepOf({ api, content }: StoryMessage): StepName {
   return api === 'Metadata' ? 'metadata' : content.kind === 'bootstrap' ? 'bootstrap' : 'leader';
 }
 
-function measure(scene: HTMLElement): Boxes {
-  const origin = scene.getBoundingClientRect();
-  // Projector mode zooms the page.
-  const zoom = origin.width / scene.offsetWidth || 1;
-  const edgesOf = (element: Element): Edges => {
-    const { left, right, top, bottom } = element.getBoundingClientRect();
-    const [x, y] = [
-      (at: number) => Math.round((at - origin.left) / zoom),
-      (at: number) => Math.round((at - origin.top) / zoom),
-    ];
-    return { left: x(left), right: x(right), top: y(top), bottom: y(bottom) };
-  };
-  const boxes: Record<string, Edges> = { '': edgesOf(scene) };
-  for (const ports of scene.querySelectorAll<HTMLElement>('[data-ports]'))
-    boxes[`${ports.dataset['ports']} ports`] = edgesOf(ports);
-  for (const card of scene.querySelectorAll<HTMLElement>('[data-host]')) {
-    const { host = '' } = card.dataset;
-    boxes[host] = edgesOf(card);
-    for (const row of card.querySelectorAll<HTMLElement>('[data-step]'))
-      boxes[`${host} ${row.dataset['step']}`] = edgesOf(row.firstElementChild ?? row);
-  }
-  return boxes;
+function edgesOf({ x, y, width, height }: Rect): Edges {
+  return { left: Math.round(x), right: Math.round(x + width), top: Math.round(y), bottom: Math.round(y + height) };
 }

@@ -1,4 +1,4 @@
-import { useState, type ReactNode } from 'react';
+import { useRef, useState, type ReactNode } from 'react';
 import '../../theme/network.css';
 import type { NetworkBrokerView, NetworkView, Place } from '../../../projection/network-view.ts';
 import { Icon } from '../../components/Icon.tsx';
@@ -28,6 +28,7 @@ export function NetworkStage({ width }: { readonly width: number }) {
 }
 
 function Scene({ network, width }: { readonly network: NetworkView; readonly width: number }) {
+  const area = useRef<HTMLFieldSetElement>(null);
   const draft = useNetworkDraft(network);
   const [chosen, setChosen] = useState<string | null>(null);
   const { brokers, clients } = draft.edited;
@@ -79,6 +80,7 @@ function Scene({ network, width }: { readonly network: NetworkView; readonly wid
       ));
   return (
     <fieldset
+      ref={area}
       data-drawing
       className={isStacked ? 'network-scene is-stacked' : 'network-scene'}
       disabled={draft.isLocked}
@@ -103,7 +105,7 @@ function Scene({ network, width }: { readonly network: NetworkView; readonly wid
           </Zone>
         </>
       )}
-      <NetworkLinks clients={clients} />
+      <NetworkLinks area={area} clients={clients} />
     </fieldset>
   );
 }

@@ -10,9 +10,9 @@ const KEY_SHAPES = [
 ] as const;
 
 /** Draws a key's shape in a square of 12 units. The sample keys take the shapes in order, so that the first six all differ. */
-export function KeyShape({ name, transform }: { readonly name: string; readonly transform?: string }) {
+export function KeyShape({ name }: { readonly name: string }) {
   const sample = usePlayground(({ focus }) => focus?.lanes?.samples[0]?.keys.indexOf(name) ?? -1);
   const shape =
     (sample >= 0 ? sample : [...name].reduce((sum, letter) => sum + letter.charCodeAt(0), 0)) % KEY_SHAPES.length;
-  return <path className="key-shape" d={KEY_SHAPES[shape]} transform={transform} fill={`var(--key-${shape})`} />;
+  return <path className="key-shape" d={KEY_SHAPES[shape]} fill={`var(--key-${shape})`} />;
 }

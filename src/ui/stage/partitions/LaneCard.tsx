@@ -76,7 +76,7 @@ export const LaneCard = memo(function LaneCard({
   };
   const click = ({ target, clientX, clientY }: MouseEvent): void => {
     const offset =
-      target instanceof Element ? target.closest<SVGElement>('[data-offset]')?.dataset['offset'] : undefined;
+      target instanceof Element ? target.closest<HTMLElement>('[data-offset]')?.dataset['offset'] : undefined;
     press(
       slots.find(({ from }) => String(from) === offset),
       { x: clientX, y: clientY },

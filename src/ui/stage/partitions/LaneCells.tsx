@@ -2,12 +2,11 @@ import { memo } from 'react';
 import type { LaneRecord } from '../../../projection/focus/lanes-view.ts';
 import { offsetRange } from '../../../projection/narration/format.ts';
 import type { OffsetRange } from '../../../projection/view.ts';
-import { Glyph } from '../../components/Icon.tsx';
+import { Icon } from '../../components/Icon.tsx';
 import { useStrings } from '../../context/playground-context.tsx';
 import { measure } from '../../interactions/measure.ts';
 import { fitName, fitText } from '../../layout/text-measure.ts';
-import { KeyShape } from './KeyShape.tsx';
-import { LANE_ROWS } from './lane-sizes.ts';
+import { LogCell, RecordKey } from '../shared/Log.tsx';
 import type { ShareRecords } from '../../../projection/share-groups-view.ts';
 import { useIsScripted } from '../../messages/use-is-scripted.ts';
 
@@ -15,14 +14,12 @@ import { useIsScripted } from '../../messages/use-is-scripted.ts';
 const SERIAL_VALUE = /^\p{L}+ (#[\d-]+) *$|^(v\d*-\d+)abc[a-z…]*$/u;
 
 interface CellProps {
+  readonly index: number;
   readonly width: number;
   readonly isCommitted: boolean;
   /** How often the open group processed the records. It is 0 if they were skipped, and 1 if there is nothing to report. */
   readonly times: number;
 }
-
-const HEIGHT = LANE_ROWS.track - 8;
-const HATCHING = Array.from({ length: 6 }, (_, i) => `M${6 + 8 * i} ${HEIGHT + 3}l20 ${2 - HEIGHT}`).join('');
 
 /** Shortens a sample value to its number, and any other value to the width. */
 export function shortValue(value: string, width: number): string {
@@ -38,6 +35,7 @@ export function lookOf({ control, isMine, transaction }: LaneRecord, isCommitted
 }
 
 export const RecordCell = memo(function RecordCell({
+  index,
   record,
   width,
   times,
@@ -57,61 +55,36 @@ export const RecordCell = memo(function RecordCell({
   const look = lookOf(isScripted(record) ? { ...record, isMine: true } : record, isCommitted);
   const isFault = warning !== null || (times !== 1 && control === null);
   return (
-    <>
-      {hasOffset ? (
-        <text className="lane-offset" x={5} y={-4}>
-          {offset}
-        </text>
-      ) : null}
-      <g
-        className={isFault ? 'lane-cell fault' : 'lane-cell'}
-        data-look={look}
-        data-tombstone={value === null && control === null ? '' : undefined}
-        data-share={shareState}
-      >
-        <rect x={2.5} y={4} width={width - 5} height={HEIGHT} rx={6} />
-        {look === 'aborted' || shareState === 'archived' ? <path className="hatching" d={HATCHING} /> : null}
-        {control === null ? (
-          <>
-            {key === null ? null : <KeyLabel name={key} width={width - 24} />}
-            <text x={value === null ? 5 : 7} y={key === null ? 26 : 34}>
-              {value === null ? lane.tombstone : shortValue(value, width - 12)}
-            </text>
-          </>
-        ) : (
-          <>
-            <Glyph
-              name={control === 'COMMIT' ? 'check' : 'cross'}
-              x={width / 2 - 6}
-              y={8}
-              size={12}
-              color="var(--card)"
-              weight={2.2}
-            />
-            <text x={width / 2} y={34}>
-              {control}
-            </text>
-          </>
-        )}
-      </g>
-      {isFault ? <Badge right={width} text={warning ?? lane.badge(times)} /> : null}
-    </>
+    <LogCell
+      index={index}
+      offset={offset}
+      label={hasOffset ? offset : null}
+      look={look}
+      badge={isFault ? (warning ?? lane.badge(times)) : null}
+      data-fault={isFault ? '' : undefined}
+      data-tombstone={value === null && control === null ? '' : undefined}
+      data-share={shareState}
+    >
+      {control === null ? (
+        <>
+          {key === null ? null : (
+            <RecordKey name={key}>{fitName(key, { size: 12, bold: true }, { width: width - 26, measure })}</RecordKey>
+          )}
+          <span>{value === null ? lane.tombstone : shortValue(value, width - 14)}</span>
+        </>
+      ) : (
+        <>
+          <Icon name={control === 'COMMIT' ? 'check' : 'cross'} size={12} />
+          {control}
+        </>
+      )}
+    </LogCell>
   );
 });
 
-function KeyLabel({ name, width }: { readonly name: string; readonly width: number }) {
-  return (
-    <>
-      <KeyShape name={name} transform="translate(7 10) scale(0.84)" />
-      <text className="key-name" x={20} y={19}>
-        {fitName(name, { size: 12, bold: true }, { width, measure })}
-      </text>
-    </>
-  );
-}
-
-/** Stands for offsets that are folded away, or whose records are gone. */
+/** Shows a range of offsets that are folded away, or whose records are gone. */
 export const RangeCell = memo(function RangeCell({
+  index,
   kind,
   from,
   end,
@@ -129,29 +102,17 @@ export const RangeCell = memo(function RangeCell({
         : [`${from}–`, String(end - 1)]
       : [fits ? range : `…${end - 1}`, lane.ranges[kind]];
   return (
-    <>
-      <g className="lane-range" data-look={kind === 'fold' && !isCommitted ? 'dry-fold' : kind}>
-        <title>{lane.rangeHints[kind](range)}</title>
-        <rect x={2.5} y={4} width={width - 5} height={HEIGHT} rx={6} />
-        {lines.map((line, i) => (
-          <text key={i} x={width / 2} y={lines.length === 1 ? 26 : 19 + 14 * i}>
-            {line}
-          </text>
-        ))}
-      </g>
-      {times === 1 || kind === 'compacted' ? null : <Badge right={width} text={lane.badge(times)} />}
-    </>
+    <LogCell
+      index={index}
+      offset={from}
+      look={kind === 'fold' && !isCommitted ? 'dry-fold' : kind}
+      badge={times === 1 || kind === 'compacted' ? null : lane.badge(times)}
+      title={lane.rangeHints[kind](range)}
+      data-range
+    >
+      {lines.map((line, i) => (
+        <span key={i}>{line}</span>
+      ))}
+    </LogCell>
   );
 });
-
-function Badge({ right, text }: { readonly right: number; readonly text: string }) {
-  const width = measure(text, { size: 11, bold: true }) + 7;
-  return (
-    <g className="lane-badge">
-      <rect x={right - width - 1} y={-8} width={width} height={15} rx={7.5} />
-      <text x={right - width / 2 - 1} y={3.5}>
-        {text}
-      </text>
-    </g>
-  );
-}

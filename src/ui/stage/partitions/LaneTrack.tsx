@@ -1,10 +1,10 @@
-import { useId } from 'react';
 import type { Lane, Progress } from '../../../projection/lanes/lane.ts';
 import { Glyph } from '../../components/Icon.tsx';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { measure } from '../../interactions/measure.ts';
 import { bracketsOf, xOfOffset, type Bracket, type Slot } from '../../layout/lane-layout.ts';
 import { LANE_ROWS, type LaneGeometry } from './lane-sizes.ts';
+import { Log } from '../shared/Log.tsx';
 import { RangeCell, RecordCell } from './LaneCells.tsx';
 import { placeMarkLabels } from '../../layout/mark-labels.ts';
 import { shareStateAt } from '../../../projection/share-groups-view.ts';
@@ -17,7 +17,7 @@ interface TrackProps {
 
 const LABEL = { size: 12, bold: true } as const;
 
-/** Draws a partition's log from left to right, with water up to the high watermark. The track's top edge is at y = 0. */
+/** Draws a partition's log, with its transactions or segments above and the marks of its readers below. */
 export function LaneTrack({
   lane,
   geometry: { slots, wellWidth, scale },
@@ -37,7 +37,6 @@ export function LaneTrack({
           application.blockedAt?.key === lane.key && progress.some(({ owner }) => owner === name),
       )?.application.blockedAt?.offset,
   );
-  const gradient = useId();
   const brackets = bracketsOf(lane, slots);
   const { highWatermark, lastStableOffset } = lane;
   const { track, offsets, marks } = LANE_ROWS;
@@ -53,85 +52,76 @@ export function LaneTrack({
   // The cells can show the states of only one share group.
   const shares = progress.flatMap((one) => one.share ?? []);
   const share = shares.length === 1 ? shares[0] : undefined;
+  const height = top + track + Math.max(6, marks * positioned.length);
   const faults = progress.flatMap((one) => one.faults);
   return (
-    <svg
-      width={width * scale}
-      height={scale * (top + track + Math.max(6, marks * positioned.length))}
-      aria-hidden="true"
-    >
-      <linearGradient id={gradient}>
-        <stop stopColor="var(--water-2)" />
-        <stop offset="1" stopColor="var(--water-1)" />
-      </linearGradient>
-      <g transform={`scale(${scale}) translate(0 ${top})`}>
-        <rect className="lane-well" data-anchor={`well ${lane.key}`} width={wellWidth} height={track} rx={8} />
-        {highWatermark === 0 ? null : (
-          <path fill={`url(#${gradient})`} d={`M${waterX} 0H8Q0 0 0 8V${track - 8}q0 8 8 8H${waterX}z`} />
-        )}
-        {slots.length === 0 && highWatermark === 0 ? (
-          <text x={14} y={26} className="faint">
-            {partitions.lane.empty}
-          </text>
-        ) : null}
-        {slots.map((slot) => {
+    <div className="lane-log" style={{ zoom: scale, width, height, paddingTop: top - offsets }} aria-hidden="true">
+      <Log
+        columns={`${slots.map((slot) => `${slot.width}px`).join(' ')} minmax(0, 1fr)`}
+        water={{
+          cellCount: slots.filter(({ from }) => from < highWatermark).length,
+          label: (
+            <>
+              {label}
+              {isLabelled || highWatermark < lane.logEndOffset ? null : <small>{simple.highWatermark}</small>}
+            </>
+          ),
+        }}
+        anchor={`well ${lane.key}`}
+        style={{ width: wellWidth }}
+      >
+        {slots.length === 0 && highWatermark === 0 ? <p className="lane-empty">{partitions.lane.empty}</p> : null}
+        {slots.map((slot, index) => {
           const times = faults.findLast(({ from, end }) => from <= slot.from && slot.end <= end)?.times ?? 1;
           const isCommitted = slot.from < highWatermark;
-          return (
-            <g key={`${slot.kind} ${slot.from}`} transform={`translate(${slot.x} 0)`} data-offset={slot.from}>
-              {slot.kind === 'record' ? (
-                <RecordCell
-                  record={slot.record}
-                  width={slot.width}
-                  times={times}
-                  isCommitted={isCommitted}
-                  warning={
-                    slot.from === failingOffset
-                      ? partitions.lane.failing
-                      : duplicates.has(slot.from)
-                        ? partitions.lane.duplicate
-                        : null
-                  }
-                  shareState={share === undefined ? undefined : shareStateAt(share, slot.from)?.state}
-                  hasOffset={isCommitted || slot.x >= labelEnd}
-                />
-              ) : (
-                <RangeCell
-                  kind={slot.kind}
-                  from={slot.from}
-                  end={slot.end}
-                  width={slot.width}
-                  times={times}
-                  isCommitted={isCommitted}
-                />
-              )}
-            </g>
+          return slot.kind === 'record' ? (
+            <RecordCell
+              key={`record ${slot.from}`}
+              index={index}
+              record={slot.record}
+              width={slot.width}
+              times={times}
+              isCommitted={isCommitted}
+              warning={
+                slot.from === failingOffset
+                  ? partitions.lane.failing
+                  : duplicates.has(slot.from)
+                    ? partitions.lane.duplicate
+                    : null
+              }
+              shareState={share === undefined ? undefined : shareStateAt(share, slot.from)?.state}
+              hasOffset={isCommitted || slot.x >= labelEnd}
+            />
+          ) : (
+            <RangeCell
+              key={`${slot.kind} ${slot.from}`}
+              index={index}
+              kind={slot.kind}
+              from={slot.from}
+              end={slot.end}
+              width={slot.width}
+              times={times}
+              isCommitted={isCommitted}
+            />
           );
         })}
-        <g className="lane-surface" transform={`translate(${waterX} 0)`}>
-          <path d={`M0 -14V0q-3 ${track / 8} 0 ${track / 4}t0 ${track / 4}t0 ${track / 4}t0 ${track / 4}`} />
-          <text x={6} y={-4}>
-            {label}
-          </text>
-          {(isLabelled || highWatermark < lane.logEndOffset ? [] : simple.highWatermark.split(' ')).map((word, i) => (
-            <text key={word} className="wrapped" x={6} y={14 + 13 * i}>
-              {word}
-            </text>
+      </Log>
+      <svg width={width} height={height}>
+        <g transform={`translate(0 ${top})`}>
+          <Brackets lane={lane} slots={slots} width={width} brackets={brackets} />
+          {typeof share?.startOffset === 'number' ? (
+            <g className="lane-stable">
+              <path d={`M${xOfOffset(slots, share.startOffset)} 0V${track}`} />
+            </g>
+          ) : null}
+          {positioned.map((one, i) => (
+            <g key={one.reader} transform={`translate(0 ${track + marks * i})`}>
+              <ProgressMarks slots={slots} width={width} progress={one} isNamed={progress.length > 1} />
+            </g>
           ))}
         </g>
-        <Brackets lane={lane} slots={slots} width={width} brackets={brackets} />
-        {typeof share?.startOffset === 'number' ? (
-          <g className="lane-stable">
-            <path d={`M${xOfOffset(slots, share.startOffset)} 0V${track}`} />
-          </g>
-        ) : null}
-        {positioned.map((one, i) => (
-          <g key={one.reader} transform={`translate(0 ${track + marks * i})`}>
-            <ProgressMarks slots={slots} width={width} progress={one} isNamed={progress.length > 1} />
-          </g>
-        ))}
-      </g>
-    </svg>
+      </svg>
+    </div>
   );
 }
 

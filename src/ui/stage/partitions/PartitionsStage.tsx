@@ -176,7 +176,7 @@ function Coordinators({
 
 function Readers({ sections, isDense }: { readonly sections: readonly TopicSection[]; readonly isDense: boolean }) {
   return (
-    <div className="readers" data-scrolls>
+    <div className="readers" data-cards data-scrolls>
       {sections.flatMap(({ topic, role, readers }) =>
         readers.map((reader) => {
           const key = `${topic} ${reader.isGroup} ${reader.id}`;

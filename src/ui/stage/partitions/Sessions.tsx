@@ -28,7 +28,7 @@ export function Sessions({ coordinator: { members, brokerId }, rowCount }: Sessi
   const rows = named.map((one) => ({ member: one, others: rowCount === 1 ? others : [] }));
   const shared = rows.some((row) => row.others.length > 0) ? [] : others;
   return (
-    <div className="sessions">
+    <div className="sessions" data-cards>
       {rows.map((row) => (
         <SessionRow key={row.member.memberId ?? row.member.host} {...row} brokerId={brokerId} />
       ))}

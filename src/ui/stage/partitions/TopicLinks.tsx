@@ -1,18 +1,17 @@
-import { memo, useEffect, useMemo, useState, type RefObject } from 'react';
+import { memo, useMemo, type RefObject } from 'react';
 import { focusKey } from '../../../app/store/selectors.ts';
 import type { CoordinatedTransaction } from '../../../projection/focus/lanes-view.ts';
 import type { TopicSection } from '../../../projection/lanes/topic-sections.ts';
-import { share } from '../../../projection/share.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
-import type { Rect } from '../../layout/geometry.ts';
 import { linkOutline } from '../../layout/simple-layout.ts';
 import type { MessageRouter } from '../motion/message-route.ts';
 import { StoryMessages } from '../motion/StoryMessages.tsx';
+import { useAnchors } from '../shared/use-anchors.ts';
 import { laneGeometryOf } from './lane-sizes.ts';
 import type { Browsed } from './LaneCard.tsx';
 import type { StagePlan } from './stage-plan.ts';
 import { topicLinksOf } from './topic-links.ts';
-import { routeLinks, routeMessage, type Ends, type RoutedLink } from './topic-routes.ts';
+import { routeLinks, routeMessage, type RoutedLink } from './topic-routes.ts';
 
 interface TopicLinksProps {
   readonly area: RefObject<HTMLElement | null>;
@@ -30,7 +29,10 @@ export function TopicLinks({ area, sections, transactions, plan, browsed, layout
   const unrouted = usePlayground((state) =>
     topicLinksOf(state.view.run, state.view, sections, transactions, focusKey(state)),
   );
-  const ends = useEnds(area, layoutKey, unrouted);
+  const ends = useAnchors(
+    area,
+    useMemo(() => [layoutKey, unrouted], [layoutKey, unrouted]),
+  );
   const links = useMemo(() => routeLinks(unrouted, ends, isNarrow), [unrouted, ends, isNarrow]);
   const logs = usePlayground(({ focus }) => focus?.lanes?.logs);
   const nextSlotXs = useMemo(
@@ -73,57 +75,3 @@ const Wires = memo(function Wires({ links }: { readonly links: readonly RoutedLi
     </svg>
   );
 });
-
-/** Measures the link ends whenever a card appears, changes its size or scrolls. */
-function useEnds(area: RefObject<HTMLElement | null>, layoutKey: string, links: unknown): Ends {
-  const [ends, setEnds] = useState<readonly (readonly [string, Rect])[]>([]);
-  useEffect(() => {
-    const element = area.current;
-    if (element === null) return undefined;
-    const read = (): void => {
-      const measured = [...measureEnds(element)];
-      setEnds((before) => share(before, measured));
-    };
-    const resizes = new ResizeObserver(read);
-    const observe = (): void => {
-      for (const part of [element, ...element.querySelectorAll('[data-link-end], [data-scrolls], .sessions')])
-        resizes.observe(part);
-    };
-    // The card of a share group loads later than its links appear.
-    const additions = new MutationObserver(observe);
-    for (const list of element.querySelectorAll('.readers')) additions.observe(list, { childList: true });
-    observe();
-    element.addEventListener('scroll', read, true);
-    return () => {
-      resizes.disconnect();
-      additions.disconnect();
-      element.removeEventListener('scroll', read, true);
-    };
-  }, [area, layoutKey, links]);
-  return useMemo(() => new Map(ends), [ends]);
-}
-
-/** Returns the places of the link ends that are not scrolled out of view. */
-function measureEnds(area: HTMLElement): Ends {
-  const origin = area.getBoundingClientRect();
-  // Projector mode zooms the page.
-  const zoom = origin.width / area.offsetWidth || 1;
-  const scrolling = [...area.querySelectorAll('[data-scrolls]')].map((element) => ({
-    element,
-    box: element.getBoundingClientRect(),
-  }));
-  const ends = new Map<string, Rect>();
-  for (const end of area.querySelectorAll<HTMLElement>('[data-link-end], [data-anchor]')) {
-    const { left, top, width, height } = end.getBoundingClientRect();
-    const middle = top + height / 2;
-    if (scrolling.some(({ element, box }) => element.contains(end) && (middle < box.top || middle > box.bottom)))
-      continue;
-    ends.set(end.dataset['linkEnd'] ?? end.dataset['anchor'] ?? '', {
-      x: (left - origin.left) / zoom,
-      y: (top - origin.top) / zoom,
-      width: width / zoom,
-      height: height / zoom,
-    });
-  }
-  return ends;
-}

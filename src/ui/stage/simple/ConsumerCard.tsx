@@ -1,8 +1,8 @@
 import type { PartitionView } from '../../../projection/view.ts';
 import { useStrings, usePlayground } from '../../context/playground-context.tsx';
 import { readerOf, nextOffsetIn } from './partition-clients.ts';
-import { LessonMarks, MachineButton, ProcessButton, useIsMarked } from './CardParts.tsx';
-import { Icon } from '../../components/Icon.tsx';
+import { MachineButton, ProcessButton, useIsMarked } from './CardParts.tsx';
+import { ClientCard } from '../shared/ClientCard.tsx';
 import { LastRead } from '../../messages/LastRead.tsx';
 import type { ConsumerView } from '../../../projection/machines-view.ts';
 import {
@@ -29,24 +29,20 @@ export function ConsumerCard({ partition }: { readonly partition: PartitionView 
   const position = reader.positions.find((one) => one.key === key);
   const isAlone = consumers.length === 1;
   return (
-    <section
-      className={`simple-card simple-client consumer${isAlone && isDown(reader) ? ' dead' : ''}`}
-      aria-label={simple.consumer}
+    <ClientCard
+      side="consumer"
+      label={simple.consumer}
+      hosts={consumers.map(({ host }) => host)}
+      className={isAlone && isDown(reader) ? 'simple-client dead' : 'simple-client'}
+      heading={
+        isAlone ? (
+          <MachineButton host={reader.host} name={isInLesson ? reader.name : simple.consumer} />
+        ) : (
+          simple.consumers
+        )
+      }
+      controls={isAlone ? <ProcessButton machine={reader} name={simple.consumer} ends="stop" /> : null}
     >
-      <LessonMarks isAt={(target) => target.kind === 'machine' && consumers.some(({ host }) => host === target.host)} />
-      <header>
-        <span className="glyph">
-          <Icon name="drop" size={14} />
-        </span>
-        <h2>
-          {isAlone ? (
-            <MachineButton host={reader.host} name={isInLesson ? reader.name : simple.consumer} />
-          ) : (
-            simple.consumers
-          )}
-        </h2>
-        {isAlone ? <ProcessButton machine={reader} name={simple.consumer} ends="stop" /> : null}
-      </header>
       {isAlone ? <ClientZone host={reader.host} source={position?.readReplica ?? position?.leader} /> : null}
       {isAlone ? null : consumers.map((consumer) => <ConsumerRow key={consumer.host} consumer={consumer} />)}
       {reader.startFailure !== undefined ? (
@@ -63,7 +59,7 @@ export function ConsumerCard({ partition }: { readonly partition: PartitionView 
           {partition === null ? null : <Lag consumer={reader} partition={partition} />}
         </>
       )}
-    </section>
+    </ClientCard>
   );
 }
 

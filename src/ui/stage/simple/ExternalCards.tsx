@@ -5,6 +5,7 @@ import { useSampled } from '../../context/use-sampled.ts';
 import { machineAppearance } from '../shared/appearance.ts';
 import { stateLabel } from '../shared/broker-chips.ts';
 import { connectionStatus, externalCards, externalCounts, externalName } from '../shared/external-status.ts';
+import { ClientCard } from '../shared/ClientCard.tsx';
 import { MachineButton } from './CardParts.tsx';
 import { useState } from 'react';
 import { copyText } from '../../interactions/copy-text.ts';
@@ -34,12 +35,14 @@ function ExternalCard({ client }: { readonly client: ExternalClientView }) {
   const reach = usePlayground(({ view }) => machineAppearance({ host, process: 'running' }, view.brokers, view.links));
   const problem = reach === 'live' ? client.recentError : stateLabel(strings, reach, 'running');
   return (
-    <section className={`simple-card simple-client external ${side}`} aria-label={`${external.client} ${name}`}>
-      <header>
-        <h2 title={name}>
-          <MachineButton host={host} name={name} />
-        </h2>
-      </header>
+    <ClientCard
+      side={side}
+      label={`${external.client} ${name}`}
+      hosts={[host]}
+      className="simple-client external"
+      title={name}
+      heading={<MachineButton host={host} name={name} />}
+    >
       <p className="note">{`${external.client} · ${connectionStatus(client, external)}`}</p>
       <dl>
         {externalCounts(client, external).map((row) => (
@@ -54,7 +57,7 @@ function ExternalCard({ client }: { readonly client: ExternalClientView }) {
         <Icon name="search" size={13} />
         {strings.why.ask}
       </button>
-    </section>
+    </ClientCard>
   );
 }
 

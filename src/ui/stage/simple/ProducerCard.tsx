@@ -4,7 +4,7 @@ import { useSampled } from '../../context/use-sampled.ts';
 import { writerOf } from './partition-clients.ts';
 import { recentProduceError } from '../shared/client-status.ts';
 import { LessonMarks, MachineButton, ProcessButton } from './CardParts.tsx';
-import { Icon } from '../../components/Icon.tsx';
+import { ClientCard } from '../shared/ClientCard.tsx';
 import { SendBox } from '../../messages/SendBox.tsx';
 import { MessageStatus } from '../../messages/MessageTrace.tsx';
 import { obstacleToLeader } from '../../../projection/diagnosis/diagnose.ts';
@@ -34,20 +34,15 @@ export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
   if (producer === undefined) return null;
   const isRunning = producer.process === 'running';
   return (
-    <section
-      className={`simple-card simple-client producer${isDown(producer) ? ' dead' : ''}`}
-      aria-label={stage.simple.producer}
+    <ClientCard
+      side="producer"
+      label={stage.simple.producer}
+      hosts={[producer.host]}
+      className={isDown(producer) ? 'simple-client dead' : 'simple-client'}
       data-link-end="producer"
-    >
-      <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === producer.host} />
-      <header>
-        <span className="glyph">
-          <Icon name="antenna" size={15} />
-        </span>
-        <h2>
-          <MachineButton host={producer.host} name={isNamed ? producer.name : stage.simple.producer} />
-        </h2>
-        {hasMenu ? (
+      heading={<MachineButton host={producer.host} name={isNamed ? producer.name : stage.simple.producer} />}
+      controls={
+        hasMenu ? (
           <AcksMenu
             host={producer.host}
             acks={producer.acks}
@@ -56,8 +51,9 @@ export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
           />
         ) : (
           <span className="note">{acksSetting(producer)}</span>
-        )}
-      </header>
+        )
+      }
+    >
       <ClientZone host={producer.host} />
       {producer.startFailure !== undefined ? (
         <StartFailure host={producer.host} />
@@ -96,7 +92,7 @@ export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
             </span>
           </div>
         ))}
-    </section>
+    </ClientCard>
   );
 }
 
