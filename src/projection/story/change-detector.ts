@@ -3,7 +3,7 @@ import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 import type { PartitionKey, TraceEvent } from '../view.ts';
 import type { DescribedPacket } from './describe-packet.ts';
-import type { MessagePart } from './message-part.ts';
+import { drawsBrokers, type MessagePart } from './message-part.ts';
 import type { MessageContent, StoryCause, StoryWatch } from './story-view.ts';
 import type { StoryFrame } from './story-frame.ts';
 
@@ -105,7 +105,7 @@ export class ChangeDetector {
     if (event.type === 'LeaderElected' || event.type === 'IsrChanged') this.takeDecision(host, event);
     if (event.type === 'ZooKeeperSessionClosed') return event.ephemerals.length > 0 && this.isFirst(event.sessionId);
     const stage = DECISIONS[event.type];
-    return stage === 'both' || stage === this.watch.stage;
+    return stage === 'both' || stage === (drawsBrokers(this.watch.stage) ? 'replicas' : this.watch.stage);
   }
 
   /** `request` is what a response answers. */

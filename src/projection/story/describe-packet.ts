@@ -9,7 +9,7 @@ import { isMetadataFetch } from '../metadata-fetch.ts';
 import { describeControl, describeZooKeeper } from './describe-control.ts';
 import { describeCoordination } from './describe-groups.ts';
 import { describeRecordsRequest, describeRecordsResponse } from './describe-records.ts';
-import { isWatched, partOf, type MessageEnds, type MessagePart } from './message-part.ts';
+import { drawsBrokers, isWatched, partOf, type MessageEnds, type MessagePart } from './message-part.ts';
 import type { StoryWatch } from './story-view.ts';
 import { isDatabaseMessage } from '../../engine/protocol/database-messages.ts';
 import { describeConnection } from './describe-connection.ts';
@@ -68,17 +68,17 @@ function partsOf(ends: MessageEnds, message: WireMessage): readonly MessagePart[
   const isDrawn = isBroker || (watch.clients?.includes(client.environment.spec.host) ?? true);
   if (!isDrawn || isDatabaseMessage(message) || program.kind === 'admin' || (!isBroker && program.kind === 'kraft'))
     return null;
-  const drawsBrokers = watch.stage === 'replicas';
+  const hasBrokers = drawsBrokers(watch.stage);
   if (message.kind !== 'request' && message.kind !== 'response')
-    return isBroker && drawsBrokers ? describeZooKeeper(ends, message) : null;
-  if (isBroker && drawsBrokers === (message.api === 'WriteTxnMarkers')) return null;
+    return isBroker && hasBrokers ? describeZooKeeper(ends, message) : null;
+  if (isBroker && hasBrokers === (message.api === 'WriteTxnMarkers')) return null;
   if (message.api === 'Fetch' && isMetadataFetch(message)) return describeControl(ends, message);
   const records =
     message.kind === 'request' ? describeRecordsRequest(ends, message) : describeRecordsResponse(ends, message);
   if (records !== null) return records.filter(({ key }) => key !== null && isWatched(watch, key));
   if (isBroker) return describeControl(ends, message);
   if (message.api === 'Metadata') return describeMetadata(watch, message);
-  if (drawsBrokers || program.kind === 'external') return [];
+  if (hasBrokers || program.kind === 'external') return [];
   const topic = program.kind === 'shareConsumer' ? program.config.topic : consumerOfProgram(program)?.topic;
   return topic === undefined || watch.topics.includes(topic) ? describeCoordination(ends, message) : null;
 }

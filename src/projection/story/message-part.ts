@@ -28,5 +28,10 @@ export function partOf(content: MessageContent, key: PartitionKey | null = null,
 }
 
 export function isWatched({ stage, focus, topics }: StoryWatch, key: PartitionKey): boolean {
-  return stage === 'replicas' ? key === focus : topics.includes(parsePartitionName(key).topic);
+  return drawsBrokers(stage) ? key === focus : topics.includes(parsePartitionName(key).topic);
+}
+
+/** Returns whether a stage draws replication and the controller, with the links of only one partition. */
+export function drawsBrokers(stage: StoryWatch['stage']): boolean {
+  return stage === 'replicas' || stage === 'cluster';
 }

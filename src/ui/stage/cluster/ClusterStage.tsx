@@ -1,14 +1,123 @@
-import { usePlayground } from '../../context/playground-context.tsx';
+import { memo, useRef, type CSSProperties, type RefObject } from 'react';
+import { isQuorumShown } from '../../../app/store/selectors.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { ActionMenu } from '../../components/MenuButton.tsx';
+import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
+import { useSize, type Size } from '../../interactions/use-size.ts';
 import type { DrawingProps } from '../levels.ts';
+import { CurrentMessage } from '../motion/CurrentMessage.tsx';
+import { LessonMarks } from '../simple/CardParts.tsx';
+import { QuorumCards } from '../simple/QuorumCards.tsx';
+import { AddButton, useAdditions } from './AddButtons.tsx';
+import { CELL_ICONS } from './cell-look.ts';
+import { ClientCards } from './ClientCards.tsx';
+import { ClientMenus } from './ClientMenus.tsx';
+import { ClusterStrip } from './ClusterStrip.tsx';
+import { BrokerFaults } from './Faults.tsx';
+import { Grid } from './Grid.tsx';
+import { RowLinks } from './RowLinks.tsx';
+import { useGridScene, type GridScene } from './use-grid-scene.ts';
+import '../../theme/cluster-stage.css';
 
-/** Draws every partition as a row and every broker as a column. */
-export function ClusterStage({ size }: DrawingProps) {
-  const partitions = usePlayground(({ view }) => view.partitions);
+/** Draws every partition as a row and every broker as a column, between the clients and above the control plane. */
+export const ClusterStage = memo(function ClusterStage({ isEmbedded }: DrawingProps) {
+  const strings = usePanelStrings().cluster;
+  const area = useRef<HTMLDivElement>(null);
+  const size = useSize(area);
+  const showsQuorum = usePlayground(isQuorumShown);
   return (
-    <ul data-drawing style={size}>
-      {partitions.map(({ key }) => (
-        <li key={key}>{key}</li>
+    <section
+      className={showsQuorum ? 'cluster-stage with-quorum' : 'cluster-stage'}
+      aria-label={strings.label}
+      data-drawing
+    >
+      <div ref={area} className="cluster-area">
+        {size === null ? null : <Scene root={area} size={size} isEmbedded={isEmbedded} />}
+      </div>
+      {showsQuorum ? <QuorumCards /> : null}
+    </section>
+  );
+});
+
+interface SceneProps {
+  readonly root: RefObject<HTMLElement | null>;
+  readonly size: Size;
+  readonly isEmbedded: boolean;
+}
+
+function Scene({ root, size, isEmbedded }: SceneProps) {
+  const scene = useGridScene(size, isEmbedded);
+  const { frame, columns, plan } = scene;
+  const style = { height: frame.height, '--cell-height': `${plan.cellHeight}px` } as CSSProperties;
+  const tightness = frame.columnWidth < 112 ? ' tight' : '';
+  return (
+    <div className={`cluster-scene on-${frame.form} as-${frame.clients} with-${frame.cells}${tightness}`} style={style}>
+      {frame.clients === 'menus' ? <ClientMenus frame={frame} /> : <ClientCards frame={frame} />}
+      {frame.form === 'phone' ? <CurrentMessage /> : null}
+      <Grid scene={scene}>
+        <Corners scene={scene} />
+      </Grid>
+      <BrokerFaults scene={scene} />
+      {frame.strip.height === 0 ? null : <ClusterStrip frame={frame} columns={columns} />}
+      <RowLinks scene={scene} root={root} />
+      {frame.form === 'phone' ? <Legend /> : null}
+    </div>
+  );
+}
+
+/** Fills the corners beside the brokers' names with the dashed buttons, and says which brokers are in view. */
+function Corners({ scene: { frame, columns, brokers, lines } }: { readonly scene: GridScene }) {
+  const strings = usePanelStrings().cluster;
+  const additions = useAdditions(['topic', 'broker', 'producer', 'group']);
+  const { grid, columnsX, columnsTop, statusX, form, heads } = frame;
+  const top = columnsTop + (heads === 'full' ? 6 : 1);
+  const hiddenCount = brokers.length - columns.length;
+  const isHidden = (host: string): boolean =>
+    brokers.some((one) => one.host === host) && !columns.some((one) => one.host === host);
+  return (
+    <>
+      {form === 'desktop' ? <AddButton thing="topic" style={{ left: grid.x + 4, top }} /> : null}
+      {form === 'desktop' ? <AddButton thing="broker" style={{ left: statusX + 2, top }} /> : null}
+      {form === 'phone' && additions.length > 0 ? (
+        <span className="add-menu" style={{ left: grid.x + 4, top }}>
+          <ActionMenu className="add-button" actions={additions}>
+            <Icon name="plus" size={11} />
+            {strings.addSomething}
+          </ActionMenu>
+        </span>
+      ) : null}
+      {heads === 'ids' && form !== 'phone' ? (
+        <span className="columns-label" style={{ left: columnsX - 68, top }} aria-hidden="true">
+          {strings.things.broker}
+        </span>
+      ) : null}
+      {hiddenCount > 0 ? (
+        <span className="columns-count" style={{ left: columnsX, top: grid.y - 16 }}>
+          {strings.brokersInView(columns.length, brokers.length)}
+          <LessonMarks isAt={(target) => target.kind === 'machine' && isHidden(target.host)} />
+        </span>
+      ) : null}
+      {lines.length === 0 ? (
+        <p className="grid-empty" style={{ left: (columnsX + statusX) / 2, top: frame.rowsTop + 40 }}>
+          {strings.noTopic}
+        </p>
+      ) : null}
+    </>
+  );
+}
+
+const LEGEND = ['leader', 'inSync', 'behind', 'adding', 'leaving'] as const;
+
+function Legend() {
+  const strings = usePanelStrings().cluster;
+  return (
+    <p className="grid-legend" aria-hidden="true">
+      {LEGEND.map((state) => (
+        <span key={state} className={state}>
+          <Icon name={CELL_ICONS[state] ?? 'check'} size={13} />
+          {strings.cells[state]}
+        </span>
       ))}
-    </ul>
+    </p>
   );
 }

@@ -1,0 +1,77 @@
+import { memo } from 'react';
+import type { GridCell } from '../../../projection/grid/grid-view.ts';
+import { brokerById, replicaOn } from '../../../projection/lookup.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
+import { LessonMarks } from '../simple/CardParts.tsx';
+import { CELL_ICONS, cellName, cellWord } from './cell-look.ts';
+import type { GridColumn, GridFrame } from './grid-frame.ts';
+
+/** The space between a cell and the edges of its column. */
+export function insetOf({ width }: GridColumn): number {
+  return width < 100 ? 4 : 6;
+}
+
+interface CellProps {
+  readonly rowKey: string;
+  readonly cell: GridCell;
+  readonly column: GridColumn;
+  /** The left edge of the row. */
+  readonly left: number;
+  readonly detail: GridFrame['cells'];
+  readonly isStop: boolean;
+  readonly isLifted: boolean;
+}
+
+/** One replica. The grid handles its clicks, keys and drags. */
+export const Cell = memo(function Cell({ rowKey, cell: given, column, left, detail, isStop, isLifted }: CellProps) {
+  const strings = usePanelStrings().cluster;
+  const revealed = usePlayground(({ uiState }) => uiState.revealed);
+  const cell: GridCell = given.state === 'eligible' && revealed?.elr === false ? { ...given, state: 'behind' } : given;
+  const name = cellName(rowKey, cell, strings);
+  const hasOffset = detail === 'numbers' && revealed?.offsets !== false && cell.state !== 'deleted';
+  return (
+    <div
+      role="gridcell"
+      className={`replica-cell ${cell.state}${isLifted ? ' lifted' : ''}`}
+      style={{ left: column.x + insetOf(column) - left, width: column.width - 2 * insetOf(column) }}
+      tabIndex={isStop ? 0 : -1}
+      aria-label={name}
+      title={detail === 'icons' ? name : undefined}
+      data-column={column.index}
+      data-replica={`${rowKey} ${cell.brokerId}`}
+    >
+      <CellFace cell={cell} detail={detail} />
+      {hasOffset ? <LogEndOffset rowKey={rowKey} brokerId={cell.brokerId} /> : null}
+      {revealed === null ? null : (
+        <LessonMarks
+          isAt={(target) => target.kind === 'partition' && target.key === rowKey && target.host === column.host}
+        />
+      )}
+    </div>
+  );
+});
+
+/** The water, icon and word of a cell. */
+export function CellFace({ cell, detail }: Pick<CellProps, 'cell' | 'detail'>) {
+  const strings = usePanelStrings().cluster;
+  const { state, absence, percent } = cell;
+  const icon = state === 'down' && absence !== 'down' ? (absence === 'paused' ? 'pause' : 'clock') : CELL_ICONS[state];
+  return (
+    <>
+      {percent < 100 ? <span className="cell-water" style={{ width: `${percent}%` }} /> : null}
+      {icon === null ? null : <Icon name={icon} size={icon === 'crown' ? 16 : 13} />}
+      {detail !== 'icons' ? (
+        <span className="cell-word">{cellWord(cell, strings)}</span>
+      ) : state === 'stale' ? (
+        '?'
+      ) : null}
+      {state === 'preferred' ? <Icon name="crownOutline" size={15} /> : null}
+    </>
+  );
+}
+
+function LogEndOffset({ rowKey, brokerId }: { readonly rowKey: string; readonly brokerId: number }) {
+  const offset = usePlayground(({ view }) => replicaOn(brokerById(view, brokerId), rowKey)?.logEndOffset);
+  return <span className="cell-offset">{offset}</span>;
+}

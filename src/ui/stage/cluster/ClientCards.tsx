@@ -1,0 +1,283 @@
+import { memo, type MouseEvent, type ReactNode } from 'react';
+import { inspect, select } from '../../../app/store/selection.ts';
+import { isTaught } from '../../../app/store/selectors.ts';
+import { parsePartitionName } from '../../../engine/kernel/partition-name.ts';
+import type { GridMember, GridProducer, GridReader } from '../../../projection/grid/grid-clients.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
+import { SendBox } from '../../messages/SendBox.tsx';
+import { boxStyle } from '../simple/box-style.ts';
+import { below, LessonMarks } from '../simple/CardParts.tsx';
+import { NoClientsCard } from '../simple/ExternalCards.tsx';
+import { CrossZoneFigure } from '../simple/Zones.tsx';
+import { AddButton } from './AddButtons.tsx';
+import { isAtReader, isGroup, shownProducers, shownReaders, showReader, subjectOf } from './client-actions.ts';
+import { FaultBadge } from './Faults.tsx';
+import type { GridFrame } from './grid-frame.ts';
+import { networkFaults } from './grid-selectors.ts';
+import { contextMenuOf, openMenu } from './open-menu.ts';
+import { selectedRow, shownRows } from './shown-rows.ts';
+
+/** More tokens than this are counted instead. */
+const MAX_TOKENS = 4;
+const MAX_MEMBERS = 4;
+
+/** Draws the producers at the left of the grid, and the readers at its right. */
+export const ClientCards = memo(function ClientCards({ frame }: { readonly frame: GridFrame }) {
+  const strings = usePanelStrings().cluster;
+  const producers = usePlayground(shownProducers);
+  const readers = usePlayground(shownReaders);
+  const topic = usePlayground((state) => selectedRow(state)?.topic);
+  const hasHint = usePlayground(({ uiState }) => uiState.revealed === null) && topic !== undefined;
+  const hasZones = usePlayground(({ view }) => view.zones.length > 1);
+  const awaitsClients = usePlayground(
+    ({ view, status }) => status?.host === 'served' && view.producers.length + view.externals.length === 0,
+  );
+  const isFull = frame.clients === 'cards';
+  const sender = senderOf(producers, topic);
+  const writes = readers.filter(({ kind }) => kind === 'processor');
+  return (
+    <>
+      <div className="client-cards" style={boxStyle(frame.producers)} data-side="producer">
+        <div>
+          {producers.map((producer) => (
+            <ProducerCard
+              key={producer.host}
+              producer={producer}
+              isFull={isFull}
+              sends={isFull && producer === sender}
+            />
+          ))}
+          {writes.map((reader) => (
+            <OutputCard key={reader.id} reader={reader} isFull={isFull} />
+          ))}
+          {awaitsClients && isFull ? <NoClientsCard /> : null}
+          <AddButton thing="producer" />
+        </div>
+        {isFull && hasHint ? (
+          <p className="grid-hint">
+            {frame.cells === 'numbers' ? `${strings.numberHint} ${strings.dragHint}` : strings.dragHint}
+          </p>
+        ) : null}
+      </div>
+      <div className="client-cards" style={boxStyle(frame.readers)} data-side="consumer">
+        <div>
+          {readers.map((reader) => (
+            <ReaderCard
+              key={`${reader.kind} ${reader.id}`}
+              reader={reader}
+              isFull={isFull}
+              isOpen={isFull && isGroup(reader) && reader.topics.includes(topic ?? '')}
+            />
+          ))}
+          <AddButton thing="group" />
+        </div>
+        {isFull && hasZones ? <CrossZoneFigure /> : null}
+      </div>
+    </>
+  );
+});
+
+/** Returns the producer that has the send box: the first running one of the selected topic, or else of any. */
+export function senderOf(producers: readonly GridProducer[], topic: string | undefined): GridProducer | undefined {
+  const running = producers.filter(({ process }) => process === 'running');
+  return running.find((one) => one.topic === topic) ?? running[0];
+}
+
+/** Sends into the selected row, or else into the first row of the producer's topic, which it then selects. */
+export function RowSendBox({ host }: { readonly host: string }) {
+  const { store } = usePage().playground;
+  const producer = usePlayground(({ view }) => view.producers.find((one) => one.host === host));
+  const partition = usePlayground(
+    (state) => [selectedRow(state), ...shownRows(state)].find((row) => row?.topic === producer?.topic) ?? null,
+  );
+  const follow = (): void => {
+    if (partition !== null && partition.key !== selectedRow(store.getState())?.key)
+      select(store, { kind: 'partition', key: partition.key });
+  };
+  return producer === undefined ? null : <SendBox producer={producer} partition={partition} onSent={follow} />;
+}
+
+interface CardProps {
+  readonly subject: ReturnType<typeof subjectOf>;
+  readonly name: string;
+  readonly icon: 'send' | 'drop' | null;
+  readonly hosts: readonly string[];
+  readonly isDead?: boolean;
+  readonly onOpen: (from: HTMLElement) => void;
+  /** What stands at the right of the name. */
+  readonly figure?: ReactNode;
+  readonly children: ReactNode;
+}
+
+/** A click anywhere on a card opens its client, and the caret opens its menu. */
+function Card({ subject, name, icon, hosts, isDead = false, onOpen, figure, children }: CardProps) {
+  const { store } = usePage().playground;
+  const { stage } = usePanelStrings();
+  const hasMenus = usePlayground((state) => isTaught(state, 'menus'));
+  const faults = usePlayground(networkFaults).ofClients.filter(({ a, b }) => hosts.includes(a) || hosts.includes(b));
+  const open = ({ target, currentTarget }: MouseEvent<HTMLElement>): void => {
+    // A menu's clicks also arrive here, although it is drawn elsewhere.
+    if (!(target instanceof Element) || !currentTarget.contains(target)) return;
+    if (target.closest('button:not(.client-name), form') === null) onOpen(currentTarget);
+  };
+  return (
+    // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions -- The name is the button for the keyboard.
+    <section
+      className={isDead ? 'client-card dead' : 'client-card'}
+      aria-label={name}
+      data-hosts={hosts.join(' ')}
+      onClick={open}
+      {...contextMenuOf(store, subject)}
+    >
+      <header>
+        {icon === null ? null : <Icon name={icon} size={15} />}
+        <button type="button" className="client-name" title={name}>
+          {name}
+        </button>
+        {hasMenus && icon !== null ? (
+          <button
+            type="button"
+            className="caret-button"
+            aria-label={stage.menuOf(name)}
+            aria-haspopup="menu"
+            onClick={(event) => openMenu(store, subject, below(event))}
+          >
+            <Icon name="chevronDown" size={11} />
+          </button>
+        ) : null}
+        {figure}
+      </header>
+      {children}
+      <FaultBadge links={faults} />
+    </section>
+  );
+}
+
+const ProducerCard = memo(function ProducerCard(props: {
+  readonly producer: GridProducer;
+  readonly isFull: boolean;
+  readonly sends: boolean;
+}) {
+  const { store } = usePage().playground;
+  const { cluster: strings, stage, served } = usePanelStrings();
+  const { host, name, topic, process, bufferedCount } = props.producer;
+  const subject = { kind: 'machine', host } as const;
+  const isRunning = process === null || process === 'running';
+  return (
+    <Card
+      {...{ subject, hosts: [host], isDead: !isRunning, icon: props.isFull ? 'send' : null }}
+      name={name === '' ? served.external.unnamed : name}
+      onOpen={() => inspect(store, subject)}
+    >
+      <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === host} />
+      {props.isFull || (isRunning && bufferedCount === 0) ? (
+        <p>{topic === null ? served.external.client : strings.writesTo(topic)}</p>
+      ) : null}
+      {!isRunning ? (
+        <p className="bad">{stage.processes[process]}</p>
+      ) : bufferedCount > 0 ? (
+        <p className="held">{strings.buffered(bufferedCount)}</p>
+      ) : null}
+      {props.sends ? <RowSendBox host={host} /> : null}
+    </Card>
+  );
+});
+
+/** A processor also writes, so it has a card among the producers too. */
+function OutputCard({ reader, isFull }: { readonly reader: GridReader; readonly isFull: boolean }) {
+  const { store } = usePage().playground;
+  const strings = usePanelStrings().cluster;
+  const topic = usePlayground(
+    ({ view }) => view.consumers.find(({ group }) => group === reader.id)?.processor?.outputTopic,
+  );
+  return (
+    <Card
+      {...{ subject: subjectOf(reader), name: reader.id, icon: isFull ? 'send' : null }}
+      hosts={reader.members.map(({ host }) => host)}
+      onOpen={(from) => showReader(store, reader, from)}
+    >
+      <p>{strings.writesTo(topic ?? '')}</p>
+    </Card>
+  );
+}
+
+const ReaderCard = memo(function ReaderCard(props: {
+  readonly reader: GridReader;
+  readonly isFull: boolean;
+  readonly isOpen: boolean;
+}) {
+  const { reader, isFull, isOpen } = props;
+  const { store } = usePage().playground;
+  const { cluster: strings, served } = usePanelStrings();
+  const { id, kind, topics, state, lag, members } = reader;
+  const shown = !isOpen ? [] : members.length > MAX_MEMBERS ? members.slice(0, MAX_MEMBERS - 1) : members;
+  const lagText =
+    lag === null ? null : (
+      <span className="client-lag">
+        {strings.lag} <b>{lag}</b>
+      </span>
+    );
+  const isDead = members.length > 0 && members.every(({ status }) => DOWN.has(status));
+  return (
+    <Card
+      {...{ subject: subjectOf(reader), icon: isFull ? 'drop' : null, figure: isFull ? lagText : null, isDead }}
+      name={id === '' ? served.external.unnamed : id}
+      hosts={members.map(({ host }) => host)}
+      onOpen={(from) => showReader(store, reader, from)}
+    >
+      <LessonMarks isAt={(target) => isAtReader(target, reader)} />
+      <p>{isFull ? strings.reads(strings.readerKinds[kind], topics) : lagText}</p>
+      {state === 'stable' ? null : (
+        <p className={state === 'noCoordinator' ? 'bad' : 'changing'}>{strings.groupStates[state]}</p>
+      )}
+      {shown.map((member, i) => (
+        <MemberRow key={`${member.host} ${i}`} member={member} namesTopic={topics.length > 1} />
+      ))}
+      {isOpen && shown.length < members.length ? <p>{strings.moreMembers(members.length - shown.length)}</p> : null}
+    </Card>
+  );
+});
+
+const DOWN: ReadonlySet<GridMember['status']> = new Set(['killed', 'stopped', 'off', 'missing']);
+
+function MemberRow({
+  member: { host, name, status, keys },
+  namesTopic,
+}: {
+  readonly member: GridMember;
+  readonly namesTopic: boolean;
+}) {
+  const { store } = usePage().playground;
+  const strings = usePanelStrings().cluster;
+  const subject = { kind: 'machine', host } as const;
+  const mark = DOWN.has(status)
+    ? 'down'
+    : status === 'paused'
+      ? 'paused'
+      : status === 'reading' || status === 'idle'
+        ? 'up'
+        : 'starting';
+  return (
+    <div className="client-member" data-hosts={host} {...contextMenuOf(store, subject)}>
+      <button type="button" aria-haspopup="menu" onClick={(event) => openMenu(store, subject, below(event))}>
+        <span className={`process-mark ${mark}`}>
+          {mark === 'down' || mark === 'paused' ? <Icon name={mark === 'down' ? 'cross' : 'pause'} size={12} /> : null}
+        </span>
+        <span>{name}</span>
+      </button>
+      <p>
+        {keys.length === 0 ? strings.noPartitions : null}
+        {keys.length > MAX_TOKENS || (namesTopic && keys.length > 0) ? (
+          <b title={keys.join(', ')}>{strings.partitionCount(keys.length)}</b>
+        ) : (
+          keys.map((key) => (
+            <b key={key} title={key}>
+              {parsePartitionName(key).partition}
+            </b>
+          ))
+        )}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,146 @@
+import { memo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { PlaygroundState } from '../../../app/store/playground-store.ts';
+import { inspect } from '../../../app/store/selection.ts';
+import { brokerByHost, isTaught } from '../../../app/store/selectors.ts';
+import { latestDecisionOf } from '../../../projection/grid/latest-decision.ts';
+import { hasQuorum } from '../../../projection/view.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
+import { bottomOf, rightOf } from '../../layout/geometry.ts';
+import { boxStyle } from '../simple/box-style.ts';
+import { SessionRing } from '../simple/ControllerStrip.tsx';
+import { sessionStatusOf } from '../simple/session-status.ts';
+import { ControlPlanePill } from '../simple/TopicLine.tsx';
+import { FaultBadge } from './Faults.tsx';
+import type { GridColumn, GridFrame } from './grid-frame.ts';
+import { sessionX } from './grid-routes.ts';
+import { networkFaults } from './grid-selectors.ts';
+import { LinkLine } from './LinkLine.tsx';
+import { contextMenuOf } from './open-menu.ts';
+import { shownTopicNames } from './shown-rows.ts';
+
+const SECOND_US = 1_000_000;
+
+interface StripProps {
+  readonly frame: GridFrame;
+  readonly columns: readonly GridColumn[];
+}
+
+/** Draws the control plane under the columns: its latest decision, each broker's session, and the quorum's health. */
+export const ClusterStrip = memo(function ClusterStrip({ frame, columns }: StripProps) {
+  const { store } = usePage().playground;
+  const { cluster: strings, stage } = usePanelStrings();
+  const mode = usePlayground(({ view }) => view.run.mode);
+  const isUp = usePlayground(({ view }) => hasQuorum(view.quorum));
+  const decision = usePlayground((state) => {
+    const latest = latestDecisionOf(state.view, shownTopicNames(state));
+    return latest === null ? null : strings.decisions[latest.kind](latest.count);
+  });
+  const { betweenServers, sessions } = usePlayground(networkFaults);
+  const unseen = sessions.filter(({ a, b }) => !columns.some(({ host }) => host === a || host === b));
+  const headWidth = frame.columnsX - frame.strip.x;
+  const statusWidth = rightOf(frame.strip) - frame.statusX;
+  return (
+    <>
+      <section
+        className={`cluster-strip${isUp ? '' : ' bad'}${statusWidth < 230 ? ' short' : ''}`}
+        style={boxStyle(frame.strip)}
+        aria-label={stage.simple.strip.label}
+        {...contextMenuOf(store, { kind: 'quorum' })}
+      >
+        <button type="button" className="strip-name" onClick={() => inspect(store, { kind: 'quorum' })}>
+          {stage.simple.strip.names[mode]}
+          <Icon name="chevronRight" size={10} />
+        </button>
+        {decision === null || headWidth < 190 ? null : <b className="strip-decision">{decision}</b>}
+        <span className="strip-end">{frame.form === 'phone' ? null : <ControlPlanePill />}</span>
+      </section>
+      <FaultBadge
+        links={[...betweenServers, ...unseen]}
+        style={{
+          left: frame.form === 'phone' ? frame.strip.x + 56 : rightOf(frame.strip) - 60,
+          top: frame.strip.y - 4,
+        }}
+      />
+      {columns.map((column) => (
+        <Session key={column.host} frame={frame} column={column} />
+      ))}
+    </>
+  );
+});
+
+function sessionOf(state: PlaygroundState, { host, brokerId }: GridColumn) {
+  const { view, focus } = state;
+  const broker = brokerByHost(view, host);
+  const status = broker === null ? 'none' : sessionStatusOf(view, broker);
+  const session = broker?.sessionExpiry ?? focus?.sessions.find((row) => row.brokerId === brokerId);
+  const isCurrent = view.metadata.controller === brokerId || !view.metadata.known;
+  return {
+    status,
+    session: status === 'healthy' || status === 'silent' ? session : undefined,
+    secondsLeft:
+      status === 'silent' && session !== undefined
+        ? Math.max(0, Math.ceil((session.atUs - view.nowUs) / SECOND_US))
+        : null,
+    controller: broker?.isController === true ? (isCurrent ? 'current' : 'stale') : null,
+    // The texts of ZooKeeper mode say the same without the word "fenced".
+    wording: isTaught(state, 'brokerFencing') ? view.run.mode : 'zookeeper',
+    peer: view.quorum.servers.find(({ role }) => role === 'leading')?.host ?? host,
+  } as const;
+}
+
+function Session({ frame, column }: { readonly frame: GridFrame; readonly column: GridColumn }) {
+  const { stage } = usePanelStrings();
+  const { strip } = stage.simple;
+  const { host } = column;
+  const { status, session, secondsLeft, controller, wording, peer } = usePlayground(
+    useShallow((state) => sessionOf(state, column)),
+  );
+  const faults = usePlayground(networkFaults).sessions.filter(({ a, b }) => a === host || b === host);
+  const text =
+    secondsLeft !== null
+      ? strip.short.expiresIn(secondsLeft)
+      : status === 'expired' || status === 'none'
+        ? strip.short[status][wording]
+        : strip[status];
+  const [x, top] = [sessionX(frame, column), bottomOf(frame.grid)];
+  const hasText = frame.heads === 'full';
+  return (
+    <>
+      <svg className="grid-wires">
+        <LinkLine
+          ends={[host, peer]}
+          className={status === 'healthy' ? 'control' : 'dead'}
+          path={[
+            { x, y: top },
+            { x, y: frame.strip.y },
+          ]}
+        />
+      </svg>
+      <FaultBadge links={faults} hasText={false} style={{ left: x, top: (top + frame.strip.y) / 2 }} />
+      <p
+        className={`column-session ${status}`}
+        style={{ left: x - 10, top: frame.strip.y, height: frame.strip.height, maxWidth: column.width }}
+        title={`${stage.broker(column.brokerId)}: ${text}`}
+        data-session={host}
+      >
+        <span className="sr-only">{stage.broker(column.brokerId)}</span>
+        <SessionRing session={session} />
+        <span className={hasText ? undefined : 'sr-only'} role={secondsLeft === null ? undefined : 'timer'}>
+          {text}
+        </span>
+      </p>
+      {controller === null || status === 'expired' ? null : (
+        <span
+          className={`column-controller ${controller}`}
+          style={{ left: column.x + column.width - (hasText ? 6 : 0), top }}
+          title={stage.chips.controller}
+        >
+          <Icon name="hexagon" size={11} />
+          <span className={hasText && column.width > 110 ? undefined : 'sr-only'}>{stage.chips.controller}</span>
+        </span>
+      )}
+    </>
+  );
+}

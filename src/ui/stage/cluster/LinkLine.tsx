@@ -1,0 +1,34 @@
+import { usePage, usePanelStrings } from '../../context/playground-context.tsx';
+import { pressable } from '../../interactions/press.ts';
+import { linkOutline, type LinkPath } from '../../layout/simple-layout.ts';
+import { useMachineName } from './Faults.tsx';
+import { openMenu } from './open-menu.ts';
+
+interface LinkLineProps {
+  readonly ends: readonly [string, string];
+  readonly className: string;
+  readonly path: LinkPath;
+}
+
+/** A network link, which opens its menu. It is no Tab stop, because each machine's menu lists its links too. */
+export function LinkLine({ ends: [a, b], className, path }: LinkLineProps) {
+  const { store } = usePage().playground;
+  const strings = usePanelStrings().cluster;
+  const nameOf = useMachineName();
+  const outline = linkOutline(path);
+  const name = strings.link(nameOf(a), nameOf(b));
+  // A broker that is also the active controller reaches it without a link.
+  if (a === b) return <path className={className} d={outline} />;
+  return (
+    <g
+      className="link-line"
+      aria-label={name}
+      {...pressable((at) => openMenu(store, { kind: 'link', a, b }, at))}
+      tabIndex={-1}
+    >
+      <title>{name}</title>
+      <path className="hit" d={outline} />
+      <path className={className} d={outline} />
+    </g>
+  );
+}

@@ -1,0 +1,183 @@
+import type { Size } from '../../interactions/use-size.ts';
+import { clamp, type Rect } from '../../layout/geometry.ts';
+
+export interface GridBroker {
+  readonly host: string;
+  readonly brokerId: number;
+  /** Null unless the cluster has several zones. */
+  readonly rack: string | null;
+}
+
+export interface FrameInput {
+  readonly size: Size;
+  readonly isEmbedded: boolean;
+  readonly brokers: readonly GridBroker[];
+  /** The number of characters in the longest partition name. */
+  readonly nameLength: number;
+  readonly hasStrip: boolean;
+  /** The indexes of the brokers that have a wall at their left. */
+  readonly walls: readonly number[];
+}
+
+/** The parts of the Cluster level that do not scroll, in pixels from the drawing's corner. */
+export interface GridFrame {
+  readonly form: 'desktop' | 'embed' | 'phone';
+  readonly clients: 'cards' | 'names' | 'menus';
+  readonly cells: 'numbers' | 'words' | 'icons';
+  /** A `full` head has the leader count and Kill below the name. */
+  readonly heads: 'full' | 'names' | 'ids';
+  readonly width: number;
+  readonly height: number;
+  readonly producers: Rect;
+  readonly readers: Rect;
+  /** From the rows' names to their statuses, and from the zones' headings to the foot of the columns. */
+  readonly grid: Rect;
+  readonly columnsX: number;
+  readonly columnsTop: number;
+  readonly rowsTop: number;
+  readonly statusX: number;
+  readonly columnCount: number;
+  readonly columnWidth: number;
+  readonly columnGap: number;
+  readonly strip: Rect;
+}
+
+export interface GridColumn extends GridBroker {
+  /** Its place among all brokers. */
+  readonly index: number;
+  readonly x: number;
+  readonly width: number;
+}
+
+const MAX_COLUMNS = 12;
+const MIN_MANY_BROKERS = 7;
+const MAX_PITCH = 230;
+const MIN_PITCH = 46;
+const ZONE_GAP = 14;
+const WALL_GAP = 18;
+export const ZONE_HEAD = 31;
+export const SCROLLBAR = 12;
+/** The room above the columns for faulty links. */
+const FAULTS = 18;
+
+interface Widths {
+  readonly margin: number;
+  readonly producers: number;
+  readonly readers: number;
+  readonly gutter: number;
+  readonly names: number;
+  readonly status: number;
+  /** The narrowest column with which this arrangement is used. */
+  readonly pitch: number;
+}
+
+const WIDTHS = {
+  cards: { margin: 24, producers: 164, readers: 164, gutter: 28, names: 138, status: 124, pitch: 128 },
+  names: { margin: 10, producers: 88, readers: 80, gutter: 14, names: 108, status: 116, pitch: 86 },
+  menus: { margin: 14, producers: 0, readers: 0, gutter: 0, names: 140, status: 124, pitch: 0 },
+  embed: { margin: 14, producers: 0, readers: 0, gutter: 0, names: 92, status: 92, pitch: 0 },
+  phone: { margin: 8, producers: 0, readers: 0, gutter: 0, names: 108, status: 0, pitch: 0 },
+} as const satisfies Record<string, Widths>;
+
+export function gridFrameOf(input: FrameInput): GridFrame {
+  const { size, isEmbedded, brokers, nameLength } = input;
+  const form = size.width < (isEmbedded ? 480 : 600) ? 'phone' : isEmbedded ? 'embed' : 'desktop';
+  const gaps = brokers.reduce((sum, _, i) => sum + gapBefore(input, i), 0);
+  const namesOf = ({ names }: Widths): number => clamp(nameLength * 7 + 30, names, Math.max(names, size.width / 6));
+  const roomOf = (w: Widths): number =>
+    size.width - 2 * (w.margin + w.gutter) - w.producers - w.readers - namesOf(w) - w.status - gaps;
+  const fits = (name: 'cards' | 'names'): boolean =>
+    form === 'desktop' &&
+    brokers.length < MIN_MANY_BROKERS &&
+    roomOf(WIDTHS[name]) >= brokers.length * WIDTHS[name].pitch;
+  const clients = fits('cards') ? 'cards' : fits('names') ? 'names' : 'menus';
+  const widths = WIDTHS[form === 'desktop' ? clients : form];
+  const room = Math.max(MIN_PITCH, roomOf(widths) - (form === 'phone' ? 0 : SCROLLBAR / 2));
+  const columnCount = clamp(Math.floor(room / MIN_PITCH), 1, Math.min(MAX_COLUMNS, Math.max(1, brokers.length)));
+  const pitch = Math.min(MAX_PITCH, Math.floor(room / columnCount));
+  const columnGap = pitch < 80 ? 4 : 8;
+  const hasIcons = form === 'phone' || brokers.length >= MIN_MANY_BROKERS || pitch < 86;
+  const heads = hasIcons ? 'ids' : form === 'embed' ? 'names' : 'full';
+  const margin = widths.margin + Math.floor((room - pitch * columnCount) / 2);
+  const gridX = margin + widths.producers + widths.gutter;
+  const gridWidth = size.width - gridX - margin - widths.readers - widths.gutter;
+  const rows = heightsOf(input, { form, clients, heads }, columnCount);
+  const { top, bottom, height } = rows;
+  const side = (x: number, width: number, menusY: number): Rect =>
+    clients === 'menus'
+      ? { x: margin, y: menusY, width: size.width - 2 * margin, height: form === 'phone' ? 44 : 28 }
+      : { x, y: top, width, height: bottom - top };
+  return {
+    form,
+    clients,
+    cells: hasIcons ? 'icons' : pitch >= 145 ? 'numbers' : 'words',
+    heads,
+    width: size.width,
+    height,
+    producers: side(margin, widths.producers, rows.producersY),
+    readers: side(size.width - margin - widths.readers, widths.readers, rows.readersY),
+    grid: { x: gridX, y: top, width: gridWidth, height: bottom - top },
+    columnsX: gridX + namesOf(widths),
+    columnsTop: rows.columnsTop,
+    rowsTop: rows.rowsTop,
+    statusX: gridX + namesOf(widths) + pitch * columnCount + gaps,
+    columnCount,
+    columnWidth: pitch - columnGap,
+    columnGap,
+    strip: { x: margin, y: rows.stripY, width: size.width - 2 * margin, height: rows.stripHeight },
+  };
+}
+
+/** The columns keep at least this much room for rows. A lower stage scrolls. */
+const MIN_ROWS_HEIGHT = 120;
+
+function heightsOf(
+  { size, brokers, hasStrip }: FrameInput,
+  { form, clients, heads }: Pick<GridFrame, 'form' | 'clients' | 'heads'>,
+  columnCount: number,
+) {
+  const zoneHead = brokers.some(({ rack }) => rack !== null) ? ZONE_HEAD : 0;
+  // The clients' menus have the corners beside the zones' headings, or else a row of their own.
+  const top =
+    form === 'phone' ? 76 + FAULTS : clients === 'menus' && (zoneHead === 0 || form === 'embed') ? 36 : FAULTS;
+  const columnsTop = top + zoneHead;
+  const rowsTop = columnsTop + (form === 'phone' ? 50 : heads === 'full' ? 62 : 32);
+  const stripHeight = !hasStrip ? 0 : { desktop: 34, embed: 28, phone: 44 }[form];
+  const stripGap = (hasStrip && heads === 'full' ? 28 : 10) + (columnCount < brokers.length ? SCROLLBAR : 0);
+  // A phone has the groups and the legend below the strip.
+  const foot = form === 'phone' ? 80 : 6;
+  const height = Math.max(size.height, rowsTop + MIN_ROWS_HEIGHT + stripGap + stripHeight + foot);
+  const stripY = height - foot - stripHeight;
+  const producersY = top === FAULTS ? top : 2;
+  const readersY = form === 'phone' ? stripY + stripHeight + 8 : producersY;
+  return { top, columnsTop, rowsTop, bottom: stripY - stripGap, stripY, stripHeight, height, producersY, readersY };
+}
+
+function gapBefore({ brokers, walls }: Pick<FrameInput, 'brokers' | 'walls'>, index: number): number {
+  const startsZone = index > 0 && brokers[index]?.rack !== brokers[index - 1]?.rack;
+  return (startsZone ? ZONE_GAP : 0) + (walls.includes(index) ? WALL_GAP : 0);
+}
+
+/** Places the columns that are in view, starting with the broker at `first`. */
+export function columnsOf(
+  frame: GridFrame,
+  input: Pick<FrameInput, 'brokers' | 'walls'>,
+  first: number,
+): readonly GridColumn[] {
+  let x = frame.columnsX;
+  return input.brokers.slice(first, first + frame.columnCount).map((broker, i) => {
+    if (i > 0) x += frame.columnWidth + frame.columnGap + gapBefore(input, first + i);
+    return { ...broker, index: first + i, x, width: frame.columnWidth };
+  });
+}
+
+export function middleOf({ x, width }: Pick<GridColumn, 'x' | 'width'>): number {
+  return x + width / 2;
+}
+
+/** Returns the indexes of the columns that begin another side of a split, or none unless each side is in one piece. */
+export function wallsOf(brokers: readonly GridBroker[], sides: readonly (readonly string[])[]): readonly number[] {
+  const places = brokers.map(({ host }) => sides.findIndex((side) => side.includes(host)));
+  const walls = places.flatMap((place, i) => (i > 0 && place !== places[i - 1] ? [i] : []));
+  return walls.length === sides.length - 1 && walls.length <= 2 ? walls : [];
+}

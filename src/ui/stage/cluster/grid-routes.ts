@@ -1,0 +1,115 @@
+import type { RowLink } from '../../../projection/grid/grid-view.ts';
+import type { StoryMessage } from '../../../projection/story/story-view.ts';
+import type { View } from '../../../projection/view.ts';
+import { bottomOf, rightOf, type Point } from '../../layout/geometry.ts';
+import type { LinkPath } from '../../layout/simple-layout.ts';
+import type { MessageRoute } from '../motion/message-route.ts';
+import { middleOf, type GridColumn, type GridFrame } from './grid-frame.ts';
+import type { GridScene } from './use-grid-scene.ts';
+
+/** The point at which a client's link leaves its card or menu, by `producer HOST` or `consumer HOST`. */
+export type Anchors = Readonly<Record<string, Point>>;
+
+type RoutedScene = Pick<GridScene, 'frame' | 'columns' | 'lines' | 'plan' | 'selected'>;
+
+/** The distance of a client's link from the middle of the cell, so that producers and consumers end apart. */
+const CLIENT_OFFSET = 14;
+
+export function sessionX(frame: GridFrame, column: GridColumn): number {
+  return frame.heads === 'full' ? column.x + 19 : middleOf(column);
+}
+
+/** Returns the heights of the selected row's cells and of the lanes above and below them, if it is in view. */
+function lanesOf({ lines, plan, selected }: RoutedScene) {
+  const line = lines.find(({ id }) => id === selected);
+  if (line === undefined) return undefined;
+  const top = line.y + (line.height - plan.cellHeight) / 2;
+  const bottom = top + plan.cellHeight;
+  return { top, bottom, over: top - plan.laneGap, under: bottom + plan.laneGap };
+}
+
+/** Returns a link of the selected row, from the machine that asks. Clients run above the cells, and followers below. */
+export function pathOfLink(scene: RoutedScene, anchors: Anchors, link: Omit<RowLink, 'isLive'>): LinkPath | undefined {
+  const { frame, columns } = scene;
+  const { role, host, server } = link;
+  const lanes = lanesOf(scene);
+  const [from, to] = [host, server].map((one) => columns.find((column) => column.host === one));
+  if (lanes === undefined || to === undefined) return undefined;
+  const { top, bottom, over, under } = lanes;
+  if (role === 'follower')
+    return from === undefined || from === to
+      ? undefined
+      : [
+          { x: middleOf(from), y: bottom },
+          { x: middleOf(from), y: under },
+          { x: middleOf(to), y: under },
+          { x: middleOf(to), y: bottom },
+        ];
+  const anchor = anchors[`${role} ${host}`];
+  if (anchor === undefined) return undefined;
+  const side = role === 'producer' ? -1 : 1;
+  const gutter = frame.clients === 'cards' ? 14 : frame.form === 'phone' ? 4 : 7;
+  const gutterX = (role === 'producer' ? frame.grid.x : rightOf(frame.grid)) + side * gutter;
+  const x = middleOf(to) + side * Math.min(CLIENT_OFFSET, to.width / 6);
+  return [anchor, { x: gutterX, y: anchor.y }, { x: gutterX, y: over }, { x, y: over }, { x, y: top }];
+}
+
+/** Returns where Cluster draws a message, or undefined if it does not draw its link. */
+export function routeMessage(
+  scene: RoutedScene,
+  anchors: Anchors,
+  view: View,
+  message: StoryMessage,
+): MessageRoute | undefined {
+  const { link } = message.content;
+  const route =
+    link === 'session' || link === 'controller'
+      ? controlRoute(scene, view, message)
+      : rowRoute(scene, anchors, view, message);
+  return route !== undefined && scene.frame.cells === 'icons' ? { ...route, isCompact: true } : route;
+}
+
+function rowRoute(scene: RoutedScene, anchors: Anchors, view: View, message: StoryMessage): MessageRoute | undefined {
+  const { client, server, content, api, key, isLabelled, state } = message;
+  // A client asks any broker for metadata, and no line leads there for a quiet message to follow.
+  if (content.link === 'records' ? key !== scene.selected : content.link !== 'metadata' || !isLabelled)
+    return undefined;
+  const isFollower = view.brokers.some(({ host }) => host === client);
+  const writes = api === 'Produce' || (content.link === 'metadata' && `producer ${client}` in anchors);
+  const role = isFollower ? 'follower' : writes ? 'producer' : 'consumer';
+  const path = pathOfLink(scene, anchors, { role, host: client, server });
+  if (path === undefined || isFollower) return path && { path };
+  const { grid } = scene.frame;
+  const range = { left: grid.x - 10, right: rightOf(grid) + 10 };
+  const corner = path.at(-2);
+  const hasSeat = api === 'Produce' && corner !== undefined && (isLabelled || state === 'lost');
+  return hasSeat ? { path, range, seat: { x: corner.x - 20, y: corner.y } } : { path, range };
+}
+
+function controlRoute(
+  { frame, columns }: RoutedScene,
+  view: View,
+  { client, server }: StoryMessage,
+): MessageRoute | undefined {
+  const [from, to] = [client, server].map((one) => columns.find(({ host }) => host === one));
+  if (from === undefined || frame.strip.height === 0) return undefined;
+  const [x, y] = [sessionX(frame, from), bottomOf(frame.grid)];
+  // In ZooKeeper mode the controller is a broker, and only ZooKeeper itself is in the strip.
+  if (view.run.mode === 'kraft' || !view.brokers.some(({ host }) => host === server))
+    return {
+      path: [
+        { x, y },
+        { x, y: frame.strip.y },
+      ],
+    };
+  if (to === undefined) return undefined;
+  const [toX, laneY] = [sessionX(frame, to), (y + frame.strip.y) / 2];
+  return {
+    path: [
+      { x, y },
+      { x, y: laneY },
+      { x: toX, y: laneY },
+      { x: toX, y },
+    ],
+  };
+}

@@ -1,0 +1,53 @@
+import type { MouseEvent } from 'react';
+import type { OpenMenu, ViewportPoint } from '../../../app/store/menus-and-dialogs.ts';
+import { setUiState, type PlaygroundStore } from '../../../app/store/playground-store.ts';
+import { select } from '../../../app/store/selection.ts';
+import { isTaught } from '../../../app/store/selectors.ts';
+import type { Selected } from '../../../scenario/links/view-state.ts';
+
+type MenuSubject = Exclude<Selected, { kind: 'message' }>;
+
+/** Selects a thing and opens its menu, unless a lesson for beginners has yet to introduce menus. */
+export function openMenu(store: PlaygroundStore, subject: MenuSubject, at: ViewportPoint): void {
+  if (!isTaught(store.getState(), 'menus')) return;
+  select(store, subject);
+  setUiState(store, { menu: menuOf(subject, at) });
+}
+
+function menuOf(subject: MenuSubject, at: ViewportPoint): OpenMenu {
+  switch (subject.kind) {
+    case 'machine':
+      return { ...subject, peer: null, at };
+    case 'link':
+      return { kind: 'link', host: subject.a, peer: subject.b, at };
+    case 'partition':
+      return { kind: 'partition', at };
+    case 'quorum':
+      return { kind: 'ensemble', at };
+    default:
+      return { ...subject, at };
+  }
+}
+
+export function pointBelow(element: Element): ViewportPoint {
+  const { left, bottom } = element.getBoundingClientRect();
+  return { x: left, y: bottom };
+}
+
+/** Returns the props that open a thing's menu by a right click or Shift+F10 anywhere inside an element. */
+export function contextMenuOf(store: PlaygroundStore, subject: MenuSubject) {
+  const open = (event: React.SyntheticEvent, at: ViewportPoint): void => {
+    // A text field keeps the browser's menu.
+    if (event.target instanceof HTMLInputElement) return;
+    event.preventDefault();
+    event.stopPropagation();
+    openMenu(store, subject, at);
+  };
+  return {
+    onContextMenu: (event: MouseEvent) => open(event, { x: event.clientX, y: event.clientY }),
+    onKeyDown: (event: React.KeyboardEvent) => {
+      const isMenuKey = (event.key === 'F10' && event.shiftKey) || event.key === 'ContextMenu';
+      if (isMenuKey && event.target instanceof Element) open(event, pointBelow(event.target));
+    },
+  };
+}
