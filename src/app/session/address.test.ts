@@ -29,3 +29,10 @@ test('keeps the stored run of an entry while a second tab shows it in memory', (
   address.rememberRun(null);
   expect(history.replaceState).toHaveBeenCalledWith(expect.objectContaining({ runId: 4 }), '', undefined);
 });
+
+test('does not reload for another entry of the same visit to a run', () => {
+  const { address, history, location, navigate } = pageAt(null);
+  address.rememberRun(null);
+  navigate({ ...(history.replaceState.mock.calls[0]?.[0] as object), shown: { level: 'cluster' } });
+  expect(location.reload).not.toHaveBeenCalled();
+});

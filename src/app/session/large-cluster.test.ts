@@ -21,7 +21,7 @@ test('throttles views only while Cluster draws a large cluster', () => {
   expect(pauses).toEqual([80, 0]);
 });
 
-test('requests in-flight messages only while a panel lists them', () => {
+test('requests in-flight messages only while a panel lists them', async () => {
   const asked: string[] = [];
   const session = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
   const playground = startPlayground(
@@ -29,6 +29,8 @@ test('requests in-flight messages only while a panel lists them', () => {
     { language: 'en', theme: 'dark' },
   );
   const closePanel = playground.watchMessages();
+  await Promise.resolve();
   closePanel();
+  await Promise.resolve();
   expect(asked).toEqual(['ofAdmins', 'all', 'ofAdmins']);
 });

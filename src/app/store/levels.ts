@@ -5,7 +5,7 @@ import { setUiState, type PlaygroundState, type PlaygroundStore, type UiState } 
 export type LevelChoice = Pick<UiState, 'level'> &
   Partial<Pick<UiState, 'chosenPartition' | 'chosenGroup' | 'topicFilter' | 'showsDetails'>>;
 
-/** Shows a level that the user asked for. The selection stays, and so does the run. */
+/** Shows a level that the user asked for. The selection stays, unless the user opened one partition's replicas. */
 export function showLevel(store: PlaygroundStore, choice: LevelChoice): void {
   store.setState(({ uiState, preferences }) => ({
     preferences: preferences.level === 'detailed' ? { ...preferences, level: 'simple' } : preferences,
@@ -14,6 +14,9 @@ export function showLevel(store: PlaygroundStore, choice: LevelChoice): void {
       ...choice,
       isLevelChosen: true,
       menu: null,
+      ...(typeof choice.chosenPartition === 'string' && choice.level === 'replicas'
+        ? { selected: { kind: 'partition', key: choice.chosenPartition } }
+        : {}),
       exercise: uiState.exercise && { ...uiState.exercise, showsStage: true },
     },
   }));

@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { flushSync } from 'react-dom';
-import { setUiState } from '../../../app/store/playground-store.ts';
+import { select } from '../../../app/store/selection.ts';
 import type { Lane } from '../../../projection/lanes/lane.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePage, useStrings } from '../../context/playground-context.tsx';
@@ -15,7 +15,7 @@ export const LaneRow = memo(function LaneRow({ lane }: { readonly lane: Lane }) 
   const end = Math.max(1, lane.logEndOffset);
   const share = (offset: number): string => `${Math.round(Math.min(100, (100 * offset) / end))}%`;
   const open = (): void => {
-    flushSync(() => setUiState(store, { chosenPartition: lane.key }));
+    flushSync(() => select(store, { kind: 'partition', key: lane.key }));
     document.querySelector<HTMLElement>(`[data-link-end="lane ${lane.key}"] .lane-track button`)?.focus();
   };
   const label = [

@@ -95,7 +95,7 @@ export const ReaderRow = memo(function ReaderRow({ reader }: { readonly reader: 
       type="button"
       className="simple-card reader-row"
       aria-expanded={false}
-      onClick={() => setUiState(store, { chosenGroup: reader.id })}
+      onClick={() => setUiState(store, { chosenGroup: reader.id, selected: { kind: 'group', group: reader.id } })}
     >
       <ReaderMarks reader={reader} />
       <b>{reader.isGroup ? group[reader.share === undefined ? 'name' : 'shareName'](reader.id) : reader.id}</b>{' '}

@@ -6,7 +6,9 @@ import { bootedRun, type ClusterName } from '../../../testing/learners/clusters.
 import { LearnerPage } from '../../../testing/learners/learner-page.test-support.tsx';
 import { LearnerSession } from '../../../testing/learners/learner-session.ts';
 import { setIdempotence } from '../../messages/producer-commands.ts';
+import { setUiState } from '../../../app/store/playground-store.ts';
 import { Stage } from '../frame/Stage.tsx';
+import { SimpleStage } from './SimpleStage.tsx';
 
 const client = 'producer-1';
 const HELLO: Command = { type: 'produce', client, topic: 'orders', partition: 0, key: null, value: 'hello' };
@@ -15,8 +17,8 @@ const linksOfBroker1 = (type: 'cutLink' | 'healLink'): Command[] =>
   ['b2', 'b3'].map((to) => ({ type, from: 'b1', to }));
 
 /** Opens the Replicas view of a cluster whose producer sends only what the test tells it to. */
-async function open(mode: ClusterMode = 'kraft', cluster: ClusterName = 'default') {
-  const page = new LearnerPage(new LearnerSession(bootedRun(cluster, mode).shown), <Stage />);
+async function open(mode: ClusterMode = 'kraft', cluster: ClusterName = 'default', stage = <Stage />) {
+  const page = new LearnerPage(new LearnerSession(bootedRun(cluster, mode).shown), stage);
   onTestFinished(() => page.close());
   const texts = (selector: string): string[] =>
     Array.from(page.container.querySelectorAll(selector), (one) => one.textContent);
@@ -36,7 +38,8 @@ async function open(mode: ClusterMode = 'kraft', cluster: ClusterName = 'default
   await send({ type: 'alterProducer', client, workload: { recordsPerSecond: 0 } });
   await play(5000);
   await play(0);
-  return { texts, send, play, until, offset: Number(texts('.post .number')[0]) };
+  const showDetails = (): void => setUiState(page.playground.store, { showsDetails: true });
+  return { showDetails, texts, send, play, until, offset: Number(texts('.post .number')[0]) };
 }
 
 test("a follower's post moves with its next Fetch, and the high watermark follows the slowest", async () => {
@@ -137,4 +140,54 @@ test('an isolated follower that leads another partition is not called a zombie',
   await send(...['b1', 'b3', 'c101', 'c102', 'c103'].map((to): Command => ({ type: 'cutLink', from: 'b2', to })));
   await until('[data-session=b2]', /fenced/i, 500);
   expect(texts('[data-host=b2] .role').join()).toContain('isolated');
+});
+
+test("with Details, a follower's water and HW stay behind until a Fetch response brings the leader's", async () => {
+  const { texts, send, until, offset, showDetails } = await open();
+  expect(texts('.replica-details')).toEqual([]);
+  showDetails();
+  await send(HELLO);
+  await until('[data-host=b1] .own-hw', `HW ${offset + 1}`);
+  expect(texts('[data-host=b2] .replica-details').join()).toMatch(RegExp(`HW ${offset} LEO +${offset + 1}`));
+  expect(texts('[data-state=wet] .record.mine')).toHaveLength(1);
+  await until('.own-hw', [1, 2, 3].map(() => `HW ${offset + 1}`).join());
+  expect(texts('[data-state=wet] .record.mine')).toHaveLength(3);
+});
+
+test.each(['kraft', 'zookeeper'] as const)(
+  'in %s mode, Details numbers the leader epochs of each log',
+  async (mode) => {
+    const { texts, send, until, offset, showDetails } = await open(mode);
+    showDetails();
+    await send(kill('b1'));
+    await until('[data-host=b2] .role', 'leader epoch 1', 200);
+    expect(texts('.epochs').map((text) => text.match(/\d+ from \d+/g)?.at(-1))).toEqual([
+      '0 from 0',
+      `1 from ${offset}`,
+      '0 from 0',
+    ]);
+    expect(texts('.controllers-view, .strip-head').join()).toMatch(/(broker|leader) 2/);
+  },
+);
+
+test('Details marks the metadata offset of a broker that cannot fetch the metadata log', async () => {
+  const { texts, send, until, showDetails } = await open();
+  showDetails();
+  await send(...['c101', 'c102', 'c103'].map((to): Command => ({ type: 'cutLink', from: 'b3', to })));
+  await until('[data-session=b3] .metadata-offset.stale', /Metadata offset \d+/, 500);
+  expect(texts('.metadata-offset.stale')).toHaveLength(1);
+  expect(texts('.metadata-offset')).toHaveLength(3);
+});
+
+test('a small embed has its clients as menus, and omits Details and the posts', async () => {
+  const { texts, play, showDetails } = await open(
+    'kraft',
+    'default',
+    <SimpleStage size={{ width: 600, height: 330 }} isEmbedded />,
+  );
+  showDetails();
+  await play(0);
+  expect(texts('.client-menus button')).toEqual(['producer-1', 'consumer-1']);
+  expect(texts('.simple-broker h2')).toHaveLength(3);
+  expect(texts('.replica-details, .posts, .simple-client')).toEqual([]);
 });
