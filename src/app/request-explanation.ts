@@ -1,6 +1,5 @@
 import type { WhyQuestion } from '../projection/why/why-view.ts';
 import type { Session } from '../runtime/api/session.ts';
-import { dockOf } from './store/panels.ts';
 import { setUiState, type PlaygroundStore } from './store/playground-store.ts';
 
 /** Requests an explanation and shows it beside the stage. Null closes it. */
@@ -14,7 +13,7 @@ export function requestExplanation(
   const { uiState } = store.getState();
   setUiState(store, {
     menu: null,
-    files: dockOf(uiState, 'files') === 'right' ? null : uiState.files,
+    files: uiState.isShortViewport ? null : uiState.files,
   });
   void session.requestExplanation(question).then((answer) => {
     // The user may have asked another question in the meantime.

@@ -1,4 +1,6 @@
-import { openPanels, withPanel } from '../store/panels.ts';
+import type { Selected } from '../../scenario/links/view-state.ts';
+import { inspected } from '../store/inspected.ts';
+import { sidePanelOf, withPanel } from '../store/panels.ts';
 import {
   setUiState,
   changePreferences,
@@ -14,12 +16,9 @@ import { showsPartitions } from '../store/selectors.ts';
 /** Returns the UI state that a link carries. Dropped files are excluded. */
 export function toSharedUiState(state: PlaygroundState): SharedUiState {
   const { uiState, preferences, why } = state;
-  const { chosenPartition, selected, files, znodes, clients } = uiState;
-  const { lower, isFull } = openPanels(uiState);
-  // In a short viewport, the Flow panel takes the place of the stage.
-  const view = lower === 'flow' && isFull ? 'flow' : uiState.view;
-  // A link holds one panel. The lower one is preferred, because the side panel is always open.
-  const panel = uiState.lower ?? uiState.tab;
+  const { chosenPartition, inspector, view, flowOf, files, znodePath } = uiState;
+  const selected = inspector === null ? uiState.selected : inspected(state);
+  const hasFlow = view === 'flow' || inspector === 'flow';
   return {
     language: preferences.language,
     ...(chosenPartition === null ? {} : { partition: chosenPartition }),
@@ -28,18 +27,13 @@ export function toSharedUiState(state: PlaygroundState): SharedUiState {
     ...(uiState.level === 'cluster' && uiState.topicFilter !== null ? { topics: uiState.topicFilter } : {}),
     ...(showsPartitions(state) && uiState.chosenGroup !== null ? { group: uiState.chosenGroup } : {}),
     ...(uiState.showsQuorum === true ? { quorum: true } : {}),
-    ...(lower === 'flow' && JSON.stringify(uiState.flow) !== JSON.stringify(DEFAULT_FLOW)
-      ? { flow: uiState.flow }
-      : {}),
+    ...(hasFlow && JSON.stringify(uiState.flow) !== JSON.stringify(DEFAULT_FLOW) ? { flow: uiState.flow } : {}),
     ...(selected === null ? {} : { selected }),
-    // The Partition panel is the default.
-    ...(panel === 'lens' ? {} : { panel }),
-    // A phone shows the panel unless the link names a view.
-    ...(view === 'stage' && (panel === 'lens' || uiState.phonePart !== 'stage') ? {} : { view }),
-    ...(panel === 'clients' && clients.shown !== null ? { client: clients.shown } : {}),
-    ...(panel === 'znodes' && (znodes.host !== null || znodes.path !== null) ? { znode: znodes } : {}),
-    // The Files panel may be covering the explanation.
-    ...(why === null || openPanels(uiState).beside === 'files' ? {} : { why: why.question }),
+    ...(inspector === null ? {} : { inspector }),
+    ...(view === 'stage' ? {} : { view }),
+    ...(view === 'stage' || flowOf === null ? {} : { flowOf }),
+    ...(inspector === 'overview' && znodePath !== null ? { znode: { host: null, path: znodePath } } : {}),
+    ...(why !== null && sidePanelOf(state) === 'why' ? { why: why.question } : {}),
     ...(files === null || files.dropped !== null
       ? {}
       : { file: { host: files.host, path: files.path, from: files.from } }),
@@ -48,26 +42,45 @@ export function toSharedUiState(state: PlaygroundState): SharedUiState {
 
 /** Applies a link's UI state and leaves other settings unchanged. A question is sent later, once the run is open. */
 export function applySharedUiState(store: PlaygroundStore, shared: SharedUiState): void {
-  const { language, partition, selected, panel, view, stage, group, quorum, flow, client, znode, why, file } = shared;
+  const { language, selected, stage, group, quorum, flow, flowOf, znode, why, file } = shared;
+  const partition = shared.partition ?? (selected?.kind === 'partition' ? selected.key : undefined);
   if (language !== undefined) changePreferences(store, { language });
   if (why !== undefined) store.setState({ why: { question: why, isAnswered: false, answer: null } });
-  const { uiState } = store.getState();
-  const change: Partial<UiState> = {
-    ...(panel === undefined ? {} : { ...withPanel(uiState, panel), phonePart: panel }),
+  setUiState(store, {
     ...(partition === undefined ? {} : { chosenPartition: partition }),
     ...(selected === undefined ? {} : { selected }),
-    ...(view === undefined ? {} : { view, phonePart: view }),
     ...(stage === undefined ? {} : { level: stage, isLevelChosen: true, showsDetails: false }),
     ...(shared.details === undefined ? {} : { showsDetails: shared.details }),
     ...(shared.topics === undefined ? {} : { topicFilter: shared.topics }),
     ...(group === undefined ? {} : { chosenGroup: group }),
     ...(quorum === undefined ? {} : { showsQuorum: quorum }),
     ...(flow === undefined ? {} : { flow }),
-    ...(client === undefined ? {} : { clients: { shown: client, record: null } }),
-    ...(znode === undefined ? {} : { znodes: znode }),
-    ...(file === undefined ? {} : { phonePart: 'files', files: { ...file, dropped: null } }),
-  };
-  setUiState(store, change);
+    ...(flowOf === undefined ? {} : { flowOf }),
+    ...(znode === undefined ? {} : { znodePath: znode.path }),
+  });
+  setUiState(store, {
+    ...withInspector(store.getState().uiState, shared),
+    view: shared.view ?? 'stage',
+    ...(file === undefined ? {} : { files: { ...file, dropped: null } }),
+  });
+}
+
+/** Returns the UI state change that opens or closes the Inspector as a link says. */
+function withInspector(uiState: UiState, shared: SharedUiState): Partial<UiState> {
+  const { inspector, panel, view, selected = null } = shared;
+  // The flow is drawn in only one place.
+  if (view === 'flow' && (inspector ?? panel) === 'flow') return { inspector: null };
+  if (inspector !== undefined)
+    return { inspector, selected, request: selected === null ? { selected, about: 'cluster' } : null };
+  return panel === undefined ? { inspector: null } : withPanel(uiState, panel, subjectOfPanel(shared));
+}
+
+/** Returns the client or the server that a link chose inside its panel. */
+function subjectOfPanel({ panel, client, znode }: SharedUiState): Selected | undefined {
+  if (panel === 'clients' && client !== undefined)
+    return client.kind === 'group' ? client : { kind: 'machine', host: client.host };
+  const host = panel === 'znodes' ? (znode?.host ?? null) : null;
+  return host === null ? undefined : { kind: 'machine', host };
 }
 
 /** Returns the open branch for a link, or null for the root. An unnamed branch uses its number. */

@@ -1,175 +1,147 @@
-import { PANEL_TABS, type MainView, type PanelTab, type ShownClient } from '../../scenario/links/view-state.ts';
+import type { ClusterMode } from '../../engine/world/scenario.ts';
+import type { InspectorTab, MainView, PanelTab, Selected } from '../../scenario/links/view-state.ts';
+import { inspected } from './inspected.ts';
 import {
   setUiState,
-  type Dock,
   type FilesUiState,
-  type UiState,
-  type PanelName,
+  type InspectorRequest,
+  type PlaygroundState,
   type PlaygroundStore,
+  type UiState,
 } from './playground-store.ts';
-import type { ClusterMode } from '../../engine/world/scenario.ts';
 
-/** The wide panels and their positions in a short viewport. The flow leaves the side free for message details. */
-const SHORT_VIEWPORT_DOCKS: Readonly<Partial<Record<PanelName, Dock>>> = { flow: 'full', files: 'right' };
-
-export function dockOf(
-  { docking, isShortViewport }: Pick<UiState, 'docking' | 'isShortViewport'>,
-  panel: PanelName,
-): Dock {
-  const shortDock = SHORT_VIEWPORT_DOCKS[panel];
-  return docking.places[panel] ?? (shortDock === undefined ? 'right' : isShortViewport ? shortDock : 'below');
+/** Returns what is shown beside the stage, or on a phone over it. */
+export function sidePanelOf({ uiState, why }: PlaygroundState): 'files' | 'why' | 'inspector' | null {
+  if (uiState.files !== null && uiState.isShortViewport) return 'files';
+  return why !== null ? 'why' : uiState.inspector === null ? null : 'inspector';
 }
 
-/** The panel beside the stage, and the one below it or replacing it. */
-export interface OpenPanels {
-  readonly beside: PanelName;
-  readonly lower: PanelName | null;
-  /** True if the lower panel replaces the stage. */
-  readonly isFull: boolean;
+/** Returns the UI state change that opens a tab of the Inspector and uncovers it. */
+function withTab({ files, isShortViewport, view }: UiState, tab: InspectorTab): Partial<UiState> {
+  // The flow is drawn in only one place.
+  return { inspector: tab, menu: null, files: isShortViewport ? null : files, view: tab === 'flow' ? 'stage' : view };
 }
 
-export function openPanels(uiState: UiState): OpenPanels {
-  const { files, tab, lower, view } = uiState;
-  const filesDock = files === null ? null : dockOf(uiState, 'files');
-  if (filesDock === 'below' || filesDock === 'full')
-    return { beside: tab, lower: 'files', isFull: filesDock === 'full' };
-  const beside = filesDock === 'right' ? 'files' : tab;
-  if (view === 'flow') return { beside, lower: 'flow', isFull: true };
+/** Opens a tab of the Inspector for the thing that it shows. */
+export function showTab(store: PlaygroundStore, tab: InspectorTab, change: Partial<UiState> = {}): void {
+  store.setState(({ uiState }) => ({ why: null, uiState: { ...uiState, ...withTab(uiState, tab), ...change } }));
+}
+
+export function closeInspector(store: PlaygroundStore): void {
+  setUiState(store, { inspector: null, request: null });
+}
+
+interface PanelHome extends Omit<InspectorRequest, 'selected'> {
+  readonly tab: InspectorTab;
+  readonly selects?: Selected;
+}
+
+const QUORUM: Selected = { kind: 'quorum' };
+
+/** Where the Inspector shows the contents of each side panel of earlier releases. */
+const PANEL_HOMES: Readonly<Record<PanelTab, PanelHome>> = {
+  lens: { tab: 'overview', about: 'partition' },
+  clients: { tab: 'overview', about: 'client' },
+  details: { tab: 'overview', section: 'messages' },
+  states: { tab: 'overview', about: 'machine', section: 'states' },
+  code: { tab: 'overview', about: 'program', section: 'code' },
+  znodes: { tab: 'overview', selects: QUORUM, section: 'metadata' },
+  metadata: { tab: 'overview', selects: QUORUM, section: 'metadata' },
+  controller: { tab: 'overview', selects: QUORUM, section: 'controller' },
+  configs: { tab: 'configs', about: 'cluster' },
+  metrics: { tab: 'metrics', about: 'cluster' },
+  events: { tab: 'events', about: 'cluster' },
+  logs: { tab: 'logs', about: 'cluster' },
+  flow: { tab: 'flow', about: 'partition' },
+};
+
+/** Returns the UI state change that shows a panel's contents, optionally for a given thing. */
+export function withPanel(uiState: UiState, panel: PanelTab, of?: Selected): Partial<UiState> {
+  const { tab, selects, about, section } = PANEL_HOMES[panel];
+  const selected = of ?? selects ?? uiState.selected;
+  const kind = aboutOf(panel, selected, uiState) ?? (of === undefined ? about : undefined);
   return {
-    beside,
-    lower,
-    isFull: lower !== null && (lower !== 'flow' || uiState.isShortViewport) && dockOf(uiState, lower) === 'full',
+    ...withTab(uiState, tab),
+    selected,
+    request: {
+      selected,
+      ...(kind === undefined ? {} : { about: kind }),
+      ...(section === undefined ? {} : { section }),
+    },
   };
 }
 
-/** Opens a panel in its dock, replacing only the panel in that dock. */
-export function showPanel(store: PlaygroundStore, panel: PanelTab): void {
-  setUiState(store, { menu: null, phonePart: panel, ...withPanel(store.getState().uiState, panel) });
+/** Without a selection, Details lists the cluster's messages. The flow can include every partition. */
+function aboutOf(panel: PanelTab, selected: Selected | null, { flow }: UiState): InspectorRequest['about'] {
+  return (panel === 'details' && selected === null) || (panel === 'flow' && flow.allPartitions) ? 'cluster' : undefined;
 }
 
-/** Returns the UI state change that opens a panel in its dock. */
-export function withPanel(uiState: UiState, panel: PanelTab): Partial<UiState> {
-  const dock = dockOf(uiState, panel);
-  const files = (dockOf(uiState, 'files') === 'right') === (dock === 'right') ? null : uiState.files;
-  if (dock === 'right') return { tab: panel, panelOpen: true, files };
-  if (panel === 'flow' && dock === 'full') return { view: 'flow', lower: null, files };
-  return { view: 'stage', lower: panel, files };
+/** Opens the part of the Inspector that has a panel's contents. */
+export function showPanel(store: PlaygroundStore, panel: PanelTab, of?: Selected): void {
+  showTab(store, PANEL_HOMES[panel].tab, withPanel(store.getState().uiState, panel, of));
 }
 
-/** Opens the Files panel at the root of a machine's disk, or at a dropped file. */
+/** Opens the whole cluster's Overview at its invariants. */
+export function showChecks(store: PlaygroundStore): void {
+  const { selected } = store.getState().uiState;
+  showTab(store, 'overview', { request: { selected, about: 'cluster', section: 'checks' } });
+}
+
+/** Opens Files at the root of a machine's disk, or at a dropped file. */
 export function showFiles(store: PlaygroundStore, host: string, dropped: FilesUiState['dropped'] = null): void {
-  const { uiState } = store.getState();
-  const isBeside = dockOf(uiState, 'files') === 'right';
+  const { isShortViewport, view } = store.getState().uiState;
   setUiState(store, {
     menu: null,
-    phonePart: 'files',
-    ...(isBeside ? { panelOpen: true } : { view: 'stage' }),
+    view: isShortViewport ? view : 'stage',
     files: { host, path: null, from: 0, dropped },
   });
 }
 
-/** Switches to the short viewport layout. An open Files panel moves beside the stage and stays visible. */
-export function enterShortViewport(store: PlaygroundStore): void {
-  const { uiState } = store.getState();
-  const isMoved = openPanels(uiState).beside !== openPanels({ ...uiState, isShortViewport: true }).beside;
-  setUiState(store, { isShortViewport: true, panelOpen: isMoved ? true : uiState.panelOpen });
-}
-
-/** Closes the panel below the stage or replacing it. */
-export function closeLower(store: PlaygroundStore): void {
-  const { uiState } = store.getState();
-  const { lower } = openPanels(uiState);
-  setUiState(store, lower === 'files' ? { files: null } : { lower: null, view: 'stage' });
-}
-
-/** Moves a panel to another dock and remembers the choice. */
-export function dockPanel(store: PlaygroundStore, panel: PanelName, dock: Dock): void {
-  const { uiState } = store.getState();
-  const docking = { ...uiState.docking, places: { ...uiState.docking.places, [panel]: dock } };
-  const left: UiState = {
-    ...uiState,
-    docking,
-    view: panel === 'flow' ? 'stage' : uiState.view,
-    lower: uiState.lower === panel ? null : uiState.lower,
-  };
-  const tab =
-    dockOf(left, uiState.tab) === 'right'
-      ? uiState.tab
-      : (PANEL_TABS.find((name) => dockOf(left, name) === 'right') ?? 'lens');
-  const opened =
-    panel === 'files' ? { panelOpen: dock === 'right' ? true : uiState.panelOpen } : withPanel({ ...left, tab }, panel);
-  setUiState(store, { ...left, tab, ...opened });
-}
-
-/** Shows the cluster or the message flow as the main view. */
+/** Shows the stage, or the message flow in its place. */
 export function showView(store: PlaygroundStore, view: MainView): void {
-  const { uiState } = store.getState();
-  const { lower, isFull } = openPanels(uiState);
-  const leaves = isFull || (view === 'flow' && lower !== null);
-  setUiState(store, {
-    view,
-    phonePart: view,
-    ...(leaves ? { lower: null, files: lower === 'files' ? null : uiState.files } : {}),
-  });
-}
-
-/** Opens the Znodes panel at a path. */
-export function showZnode(store: PlaygroundStore, path: string): void {
-  const { host } = store.getState().uiState.znodes;
-  showPanel(store, 'znodes');
-  setUiState(store, { znodes: { host, path } });
-}
-
-/** Opens the Clients panel at a producer, a consumer's group or a standalone consumer. A real client has only details. */
-export function showClient(store: PlaygroundStore, host: string): void {
-  const { view, uiState } = store.getState();
-  if (view.externals.some((row) => row.host === host)) {
-    setUiState(store, { selected: { kind: 'machine', host } });
-    return showPanel(store, 'details');
+  const state = store.getState();
+  if (view === 'stage') return setUiState(store, { view, flowOf: null });
+  if (state.uiState.inspector === 'flow') {
+    showFlowOf(store, inspected(state));
+    closeInspector(store);
   }
-  const group = view.consumers.find((row) => row.host === host)?.group ?? null;
-  const isProducer = view.producers.some((row) => row.host === host);
-  const shown: ShownClient =
-    group === null ? { kind: isProducer ? 'producer' : 'consumer', host } : { kind: 'group', group };
-  showPanel(store, 'clients');
-  setUiState(store, { clients: { shown, record: uiState.clients.record } });
+  setUiState(store, { view, files: null });
 }
 
-/** Closes the side panel and whatever it shows. It also forgets the tab, so that links do not reopen it. */
-export function closeSidePanel(store: PlaygroundStore): void {
-  const { uiState } = store.getState();
-  store.setState({ why: null });
+/** Chooses whose messages the expanded flow shows. Null is the whole cluster. */
+export function showFlowOf(store: PlaygroundStore, subject: Selected | null): void {
+  if (subject?.kind === 'message') return;
+  const { flow } = store.getState().uiState;
   setUiState(store, {
-    panelOpen: false,
-    ...(openPanels(uiState).beside === 'files' ? { files: null } : {}),
-    tab: 'lens',
+    flow: { ...flow, allPartitions: subject === null },
+    ...(subject?.kind === 'partition' ? { flowOf: null, chosenPartition: subject.key } : { flowOf: subject }),
   });
 }
 
-/** The panels that a mode does not have, each with the panel that replaces it. */
-const REPLACED_PANELS: Readonly<Record<ClusterMode, Partial<Record<PanelName, PanelTab>>>> = {
-  zookeeper: { metadata: 'znodes' },
-  kraft: { znodes: 'metadata', controller: 'metadata' },
-};
-
-export function hasPanel(mode: ClusterMode, panel: PanelName): boolean {
-  return REPLACED_PANELS[mode][panel] === undefined;
+/** Opens ZooKeeper's tree at a path, on the selected server if there is one. */
+export function showZnode(store: PlaygroundStore, path: string): void {
+  const { view, uiState } = store.getState();
+  const { selected } = uiState;
+  const isServer = selected?.kind === 'machine' && view.quorum.servers.some(({ host }) => host === selected.host);
+  showPanel(store, 'znodes', isServer ? selected : QUORUM);
+  setUiState(store, { znodePath: path });
 }
 
-/** Replaces any open panel that the run's mode does not have. Returns an unsubscribe function. */
-export function keepPanelsInMode(store: PlaygroundStore): () => void {
-  return store.subscribe(() => {
-    const {
-      view,
-      uiState: { tab, lower, phonePart },
-    } = store.getState();
-    // The mode is unknown until the first view arrives.
-    if (view.run.scenario === '') return;
-    const replaced = REPLACED_PANELS[view.run.mode];
-    const [newTab, newLower, newPart] = [tab, lower, phonePart].map((panel) =>
-      panel === null || panel === 'stage' ? undefined : replaced[panel],
-    );
-    if ((newTab ?? newLower ?? newPart) !== undefined)
-      setUiState(store, { tab: newTab ?? tab, lower: newLower ?? lower, phonePart: newPart ?? phonePart });
-  });
+/** Opens the Overview of a client, or of its group if it is a member of one. */
+export function showClient(store: PlaygroundStore, host: string): void {
+  const group = store.getState().view.consumers.find((row) => row.host === host)?.group ?? null;
+  showPanel(store, 'clients', group === null ? { kind: 'machine', host } : { kind: 'group', group });
+}
+
+/** Returns whether a mode has a panel's contents. */
+export function hasPanel(mode: ClusterMode, panel: PanelTab): boolean {
+  return mode === 'zookeeper' ? panel !== 'metadata' : panel !== 'znodes' && panel !== 'controller';
+}
+
+export function openPanels({ view }: UiState): { readonly lower: 'flow' | null } {
+  return { lower: view === 'flow' ? view : null };
+}
+
+export function keepPanelsInMode(_store: PlaygroundStore): () => void {
+  return () => undefined;
 }

@@ -17,7 +17,14 @@ import type {
   SessionStatus,
   RunStory,
 } from '../../runtime/api/session.ts';
-import type { Selected, PanelTab, FlowUiState, MainView, ShownClient, Level } from '../../scenario/links/view-state.ts';
+import type {
+  Selected,
+  InspectorTab,
+  FlowUiState,
+  MainView,
+  ShownClient,
+  Level,
+} from '../../scenario/links/view-state.ts';
 import type { DialogName, OpenMenu } from './menus-and-dialogs.ts';
 import type { Phase } from '../session/lifecycle.ts';
 import type { Readings } from '../../runtime/expressions/readings.ts';
@@ -124,6 +131,11 @@ export interface Preferences {
 
 /** The user's selections and the panel layout. */
 export interface UiState {
+  /** These fields are ignored. */
+  readonly phonePart?: unknown;
+  readonly tab?: unknown;
+  readonly lower?: unknown;
+  readonly docking?: unknown;
   /** What the stage draws. It never affects the run. */
   readonly level: Level;
   /** Whether the user or a link chose the level of this run. */
@@ -137,10 +149,15 @@ export interface UiState {
   /** The partition that the user chose to focus, or null for the default. */
   readonly chosenPartition: string | null;
   readonly selected: Selected | null;
-  readonly tab: PanelTab;
+  /** The Inspector's open tab, or null while it is closed. */
+  readonly inspector: InspectorTab | null;
+  /** The part of the Inspector that a link or an action last asked for. */
+  readonly request: InspectorRequest | null;
   /** The main view: the cluster or the message flow. */
   readonly view: MainView;
   readonly flow: FlowUiState;
+  /** Whose messages the expanded flow shows. Null means those of the focused partition, or of all, as `flow` says. */
+  readonly flowOf: Selected | null;
   /** The open menu and its target. */
   readonly menu: OpenMenu | null;
   readonly dialog: DialogName | null;
@@ -148,24 +165,17 @@ export interface UiState {
   readonly given: string;
   /** The files that the `open` dialog combines with its text. */
   readonly givenFiles: readonly { readonly name: string; readonly text: string }[];
-  /** The single view or panel that a phone shows. */
-  readonly phonePart: MainView | PanelName;
-  /** Whether the side panel is open. Null opens it if there is enough space. */
-  readonly panelOpen: boolean | null;
   readonly isTerminalOpen: boolean;
   /** Whether a panel is shown to the left of the stage. */
   readonly hasLeft: boolean;
-  /** Whether the viewport is too short for a panel below the stage. */
+  /** Whether the viewport is too short for Files below the stage, so that Files takes the Inspector's place. */
   readonly isShortViewport: boolean;
-  /** The panel below the stage or replacing it. The Files panel takes precedence there. */
-  readonly lower: PanelTab | null;
-  readonly docking: Docking;
+  readonly panelSizes: PanelSizes;
   /** The Files panel's machine, file and offset, or null if it is closed. */
   readonly files: FilesUiState | null;
-  readonly znodes: ZnodesUiState;
+  /** The selected znode, or null for the focused partition's state. */
+  readonly znodePath: string | null;
   readonly clients: ClientsUiState;
-  /** The subject of the Configs panel: `cluster`, `broker 1`, `topic orders` or `client producer-1`. */
-  readonly configsOf: string;
   /** The id of the open lesson. */
   readonly lesson: string | null;
   /** This is set if the open lesson is a code exercise. */
@@ -207,17 +217,24 @@ export interface StageMark {
 
 /** The selection in the Clients panel. */
 export interface ClientsUiState {
-  /** Null means the selected machine, or else the first producer. */
+  /** The group that a dialog is about. Null means the selected one. */
   readonly shown: ShownClient | null;
   readonly record: RecordWatch | null;
 }
 
-/** The selection in the Znodes panel. */
-export interface ZnodesUiState {
-  /** Null means the first server. */
-  readonly host: string | null;
-  readonly path: string | null;
+/** A request for a part of the Inspector. It applies until something else is selected. */
+export interface InspectorRequest {
+  /** The selection at the time of the request. */
+  readonly selected: Selected | null;
+  /** The kind of thing to show, which is found in the view because a link is read before its run opens. */
+  readonly about?: 'cluster' | 'partition' | 'client' | 'program' | 'machine';
+  /** The folded section to open. */
+  readonly section?: InspectorSection;
+  /** The config to edit. */
+  readonly config?: string;
 }
+
+export type InspectorSection = 'states' | 'code' | 'checks' | 'messages' | 'controller' | 'metadata';
 
 /** The selection in the Files panel. `dropped` is a user's file shown instead of a machine's. */
 export interface FilesUiState {
@@ -232,18 +249,8 @@ export interface DroppedFile {
   readonly bytes: Uint8Array;
 }
 
-/** The Files panel is not a tab. It is open whenever a disk is selected. */
-export type PanelName = PanelTab | 'files';
-
-/** The panel positions: beside the stage, below it or replacing it. */
-export const DOCKS = ['right', 'below', 'full'] as const;
-export type Dock = (typeof DOCKS)[number];
-
-/** The user's panel arrangement in a wide viewport. */
-export interface Docking {
-  /** The panels that were moved from their default dock. */
-  readonly places: Readonly<Partial<Record<PanelName, Dock>>>;
-  /** The side panel's width and the lower panel's height in pixels, or null for automatic sizing. */
+/** The Inspector's width and the height of Files in pixels, each null unless the user has resized it. */
+export interface PanelSizes {
   readonly width: number | null;
   readonly height: number | null;
 }
@@ -267,24 +274,22 @@ const INITIAL_UI_STATE: UiState = {
   chosenGroup: null,
   chosenPartition: null,
   selected: null,
-  tab: 'lens',
+  inspector: null,
+  request: null,
   view: 'stage',
   flow: DEFAULT_FLOW,
+  flowOf: null,
   menu: null,
   dialog: null,
   given: '',
   givenFiles: [],
-  phonePart: 'stage',
-  panelOpen: null,
   isTerminalOpen: false,
   hasLeft: false,
   isShortViewport: false,
-  lower: null,
-  docking: { places: {}, width: null, height: null },
+  panelSizes: { width: null, height: null },
   files: null,
-  znodes: { host: null, path: null },
+  znodePath: null,
   clients: { shown: null, record: null },
-  configsOf: 'cluster',
   lesson: null,
   exercise: null,
   onCall: null,
@@ -358,26 +363,9 @@ export function resetView(store: PlaygroundStore): void {
 }
 
 /** Returns the UI state that carries over to another run. */
-function uiStateAcrossRuns({
-  tab,
-  lower,
-  view,
-  panelOpen,
-  isTerminalOpen,
-  hasLeft,
-  isShortViewport,
-  docking,
-}: UiState): Partial<UiState> {
-  return {
-    tab,
-    lower,
-    view,
-    panelOpen,
-    isTerminalOpen,
-    hasLeft,
-    isShortViewport,
-    docking,
-  };
+function uiStateAcrossRuns(uiState: UiState): Partial<UiState> {
+  const { inspector, view, isTerminalOpen, hasLeft, isShortViewport, panelSizes } = uiState;
+  return { inspector, view, isTerminalOpen, hasLeft, isShortViewport, panelSizes };
 }
 
 export function setUiState(store: PlaygroundStore, change: Partial<UiState>): void {

@@ -4,6 +4,7 @@ import { quoted, unescapeText } from './readable-command.ts';
 import { escapeText } from './write-command.ts';
 import { LinkParseError, type SharedUiState } from './shared-run.ts';
 import { parseWith } from '../format/schema.ts';
+import type { Selected } from './view-state.ts';
 
 /** A `name=value` field of a readable link. */
 export interface Field {
@@ -33,20 +34,11 @@ const FLAGS: ReadonlyMap<string, boolean> = new Map([
 
 const FIELD_CODECS: { readonly [Name in ReadableName]: FieldCodec<Name> } = {
   partition: { field: 'focus', write: escapeText, read: unescapeText },
-  selected: {
-    field: 'select',
-    write: (one) =>
-      one.kind === 'machine'
-        ? escapeText(one.host)
-        : one.kind === 'link'
-          ? joined(',', one.a, one.b)
-          : one.kind === 'message'
-            ? `message:${one.id}`
-            : null,
-    read: readSelected,
-  },
+  selected: { field: 'select', write: writeSelected, read: readSelected },
+  inspector: { field: 'inspector', write: escapeText, read: unescapeText },
   panel: { field: 'panel', write: escapeText, read: unescapeText },
   view: { field: 'view', write: escapeText, read: unescapeText },
+  flowOf: { field: 'flowof', write: writeSelected, read: readSelected },
   stage: { field: 'stage', write: escapeText, read: unescapeText },
   details: { field: 'details', write: String, read: (value) => FLAGS.get(value) ?? value },
   topics: { field: 'topics', write: escapeText, read: unescapeText },
@@ -110,7 +102,34 @@ export function readUiState(fields: ReadonlyMap<string, Field>): SharedUiState {
   return look;
 }
 
+/** Formats a selection, such as `b1`, `b1,b2` or `topic:orders`. A colon in a name is escaped, so no host looks like a prefix. */
+function writeSelected(selected: Selected): string | null {
+  switch (selected.kind) {
+    case 'machine':
+      return escapeText(selected.host);
+    case 'link':
+      return joined(',', selected.a, selected.b);
+    case 'message':
+      return `message:${selected.id}`;
+    case 'partition':
+      return joined(':', selected.kind, selected.key);
+    case 'topic':
+      return joined(':', selected.kind, selected.topic);
+    case 'group':
+      return joined(':', selected.kind, selected.group);
+    case 'quorum':
+      return WHOLE_QUORUM;
+  }
+}
+
+const WHOLE_QUORUM = 'quorum:all';
+const NAME_FIELDS = { partition: 'key', topic: 'topic', group: 'group' } as const;
+
 function readSelected(value: string, position: number): unknown {
+  if (value === WHOLE_QUORUM) return { kind: 'quorum' };
+  for (const [kind, field] of Object.entries(NAME_FIELDS))
+    if (value.startsWith(`${kind}:`))
+      return { kind, [field]: unescapeText(value.slice(kind.length + 1), position + kind.length + 1) };
   if (value.startsWith('message:'))
     return { kind: 'message', id: readInteger(value.slice('message:'.length), position + 'message:'.length) };
   const comma = value.indexOf(',');

@@ -2,7 +2,7 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
-import type { FlowUiState, MainView, Level, PanelTab, Selected, ShownClient } from './view-state.ts';
+import type { FlowUiState, MainView, Level, InspectorTab, PanelTab, Selected, ShownClient } from './view-state.ts';
 import type { Language } from '../../engine/kernel/language.ts';
 
 /** The content of a link: a run, a time in it and the UI state. */
@@ -48,6 +48,9 @@ export interface SharedUiState {
   /** The focused partition, such as `orders-0`. */
   readonly partition?: string;
   readonly selected?: Selected;
+  /** The open tab of the Inspector, which shows `selected`, or else the whole cluster. */
+  readonly inspector?: InspectorTab;
+  /** A side panel of an earlier release. Without this and `inspector`, the Inspector is closed. */
   readonly panel?: PanelTab;
   /** The main view. Defaults to the stage. */
   readonly view?: MainView;
@@ -61,9 +64,11 @@ export interface SharedUiState {
   /** Whether the stage shows the controllers or ZooKeeper servers as cards. */
   readonly quorum?: boolean;
   readonly flow?: FlowUiState;
-  /** The selection in the Clients panel. */
+  /** The machine, link, group, topic or quorum whose messages the expanded flow shows. */
+  readonly flowOf?: Selected;
+  /** The selection in the Clients panel of an earlier release. */
   readonly client?: ShownClient;
-  /** The selection in the Znodes panel. A null host means the first server. */
+  /** The selected znode. A null host means the selected server, or else the first. */
   readonly znode?: { readonly host: string | null; readonly path: string | null };
   /** The question whose explanation is shown beside the stage. */
   readonly why?: WhyQuestion;

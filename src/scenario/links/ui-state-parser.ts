@@ -13,7 +13,7 @@ import {
   type Parser,
 } from '../format/schema.ts';
 import type { SharedUiState } from './shared-run.ts';
-import { MAIN_VIEWS, PANEL_TABS, LEVELS } from './view-state.ts';
+import { MAIN_VIEWS, INSPECTOR_TABS, PANEL_TABS, LEVELS } from './view-state.ts';
 import { LANGUAGES } from '../../engine/kernel/language.ts';
 
 /** Host names have at most 60 characters and topic names 300. A path contains several names. */
@@ -86,6 +86,7 @@ export const uiStateParser: Parser<SharedUiState> = object({
   language: optional(oneOf(...LANGUAGES)),
   partition: optional(name),
   selected: optional(selected),
+  inspector: optional(oneOf(...INSPECTOR_TABS)),
   panel: optional(oneOf(...PANEL_TABS)),
   view: optional(oneOf(...MAIN_VIEWS)),
   stage: optional(oneOf(...LEVELS)),
@@ -94,6 +95,7 @@ export const uiStateParser: Parser<SharedUiState> = object({
   group: optional(name),
   quorum: optional(flag),
   flow: optional(flow),
+  flowOf: optional(selected),
   client: optional(client),
   znode: optional(object({ host: nullable(name), path: nullable(path) })),
   why: optional(why),

@@ -13,7 +13,12 @@ export type Level = (typeof LEVELS)[number];
 /** The topic filter of Cluster that includes the internal topics. No topic can have this name. */
 export const EVERY_TOPIC = '*';
 
-/** Links contain these names, so they must not change. */
+/** The Inspector's tabs, and `logs`, which is the other half of Events. Links contain these names, so they must not change. */
+export const INSPECTOR_TABS = ['overview', 'configs', 'metrics', 'events', 'flow', 'logs'] as const;
+
+export type InspectorTab = (typeof INSPECTOR_TABS)[number];
+
+/** The side panels of earlier releases, each of which opens a part of the Inspector. Links and lessons contain these names. */
 export const PANEL_TABS = [
   'lens',
   'clients',

@@ -10,7 +10,7 @@ import { useShortcuts } from '../shortcuts/use-shortcuts.ts';
 import { usePageAttributes } from './Page.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Failed, InvalidLink, Loading } from './RunStates.tsx';
-import { Flow } from '../panels/frame/parts.ts';
+import { ExpandedFlow } from '../panels/frame/parts.ts';
 
 /** `none` shows only the stage and narration. `minimal` adds play, pause, the time and a link to the full page. */
 export type EmbedControls = 'none' | 'minimal';
@@ -31,7 +31,7 @@ export function EmbedPage({ controls }: { readonly controls: EmbedControls }) {
         <header className="embed-head">
           <CaptionOrNarrator />
         </header>
-        <main className="main">{view === 'flow' ? <Flow /> : <Stage isEmbedded />}</main>
+        <main className="main">{view === 'flow' ? <ExpandedFlow hasHeading={false} /> : <Stage isEmbedded />}</main>
         {controls === 'minimal' ? (
           <footer className="embed-foot">
             <PlayButton />

@@ -1,10 +1,11 @@
 import { useEffect, useState } from 'react';
-import { openPanels } from '../../app/store/panels.ts';
+import { sidePanelOf } from '../../app/store/panels.ts';
 import { Notices } from '../components/Notices.tsx';
 import { useMedia } from '../interactions/use-media.ts';
 import { Narrator } from '../narrator/Narrator.tsx';
-import { LowerPanel } from '../panels/frame/LowerPanel.tsx';
-import { useShortViewport } from '../panels/frame/use-docking.ts';
+import { FilesDrawer } from '../panels/frame/FilesDrawer.tsx';
+import { ExpandedFlow } from '../panels/frame/parts.ts';
+import { useShortViewport } from '../panels/frame/use-short-viewport.ts';
 import { Inspector } from '../panels/frame/Inspector.tsx';
 import { useShortcuts } from '../shortcuts/use-shortcuts.ts';
 import { Stage } from '../stage/frame/Stage.tsx';
@@ -39,6 +40,7 @@ export function Page() {
   usePageAttributes();
   useDropFiles();
   const isPhone = useMedia(PHONE);
+  useShortViewport(isPhone ? 'phone' : 'wide');
   const isLoading = usePlayground((state) => state.phase === 'loading' && !isInvestigating(state));
   const failure = usePlayground((state) => state.failure);
   const linkError = usePlayground((state) => state.linkError);
@@ -60,9 +62,8 @@ export function Page() {
 }
 
 function WidePage() {
-  useShortViewport();
-  const hasStage = usePlayground((state) => !openPanels(state.uiState).isFull);
-  const hasFlow = usePlayground((state) => openPanels(state.uiState).lower === 'flow');
+  const hasStage = usePlayground((state) => state.uiState.view === 'stage');
+  const hasSide = usePlayground((state) => sidePanelOf(state) !== null);
   const hasExercise = usePlayground((state) => state.uiState.exercise !== null);
   const hasResults = usePlayground(showsExerciseResults);
   const level = usePlayground((state) => state.uiState.level);
@@ -80,7 +81,7 @@ function WidePage() {
   return (
     <div className={hasLeft ? 'app with-left' : 'app'} data-level={level}>
       <Header />
-      <div className={hasFlow && !hasStage ? 'middle with-flow' : 'middle'}>
+      <div className={hasSide ? 'middle with-side' : 'middle'} data-view={hasStage ? 'stage' : 'flow'}>
         <LeftPanel />
         <main className="main">
           <MemoryBanner />
@@ -96,8 +97,10 @@ function WidePage() {
               {hasResults ? null : <ComparedBranch />}
               <PastBar />
             </div>
-          ) : null}
-          <LowerPanel />
+          ) : (
+            <ExpandedFlow hasHeading />
+          )}
+          <FilesDrawer />
           {hasStage ? null : <PastBar />}
         </main>
         <Inspector />

@@ -1,34 +1,30 @@
-import { showView, closeSidePanel, closeLower } from '../../app/store/panels.ts';
-import { type PanelName, type PlaygroundState } from '../../app/store/playground-store.ts';
 import { isDefaultCluster, isInvestigating, isBreakItOpen, showsExerciseResults } from '../../app/store/selectors.ts';
 import { Narrator } from '../narrator/Narrator.tsx';
-import { PanelContent } from '../panels/frame/PanelContent.tsx';
-import { panelText } from '../panels/frame/panel-text.ts';
 import { LegacyPill } from '../panels/LegacyBehaviours.tsx';
 import { Stage } from '../stage/frame/Stage.tsx';
 import { ComparedBranch } from '../timeline/ComparedBranch.tsx';
 import { PastBar } from '../timeline/PastBar.tsx';
 import { InvariantsPill, ShareButton, Brand, RunTitle } from './Header.tsx';
 import { LessonPanel, useStartCourse } from '../lessons/lazy-chunks.ts';
-import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePlayground } from '../context/playground-context.tsx';
 import { BackToResults, PhoneExercise } from '../code/lazy-chunks.ts';
 import { BreakItView, TerminalPanel } from './lazy-chunks.ts';
 import { MemoryBanner } from './RunStates.tsx';
-import { WhyPanel } from '../panels/frame/parts.ts';
+import { Inspector } from '../panels/frame/Inspector.tsx';
+import { ExpandedFlow, FilesPanel } from '../panels/frame/parts.ts';
 import { TimeBar } from '../timeline/TimeBar.tsx';
 import { LevelBar } from './LevelBar.tsx';
 import { MoreMenu } from './MoreMenu.tsx';
-import { IconButton } from '../components/IconButton.tsx';
 import { StoryBanner } from './StoryBanner.tsx';
 import { ScriptPanel } from '../teaching/lazy-chunks.ts';
 import { StageZones } from '../stage/frame/StageZones.tsx';
 import { DebriefPanel, DebriefTimeline, Investigation } from '../on-call/lazy-chunks.ts';
 
-type PhonePart = PlaygroundState['uiState']['phonePart'];
-
-/** The phone layout, which shows one view at a time with large touch targets. */
+/** The phone layout, which shows the stage, the flow or Files, with the Inspector as a sheet over them. */
 export function PhonePage() {
-  const part = usePlayground(visiblePhoneView);
+  const files = usePlayground((state) => state.uiState.files);
+  const view = usePlayground((state) => state.uiState.view);
+  const part = files === null ? view : 'files';
   const hasDraft = usePlayground((state) => state.uiState.draftStartUs !== null);
   const hasExercise = usePlayground((state) => state.uiState.exercise !== null);
   const hasResults = usePlayground(showsExerciseResults);
@@ -38,7 +34,6 @@ export function PhonePage() {
   const hasLeft = usePlayground((state) => state.uiState.hasLeft);
   const level = usePlayground((state) => state.uiState.level);
   const isTerminalOpen = usePlayground((state) => state.uiState.isTerminalOpen);
-  const isAsked = usePlayground((state) => state.why !== null);
   const hasBreakIt = usePlayground(isBreakItOpen);
   if (hasBreakIt)
     return (
@@ -47,7 +42,7 @@ export function PhonePage() {
         <BreakItView />
       </div>
     );
-  if (onCall === 'investigation' || (onCall === 'debrief' && part === 'stage' && !isAsked))
+  if (onCall === 'investigation' || (onCall === 'debrief' && part === 'stage'))
     return (
       <div className="app phone with-case" data-level={level}>
         <PhoneHeader />
@@ -60,6 +55,7 @@ export function PhonePage() {
             <PhoneStage />
           </main>
         )}
+        {onCall === 'debrief' ? <Inspector isPhone /> : null}
         {onCall === 'debrief' && isTerminalOpen ? <TerminalPanel /> : null}
       </div>
     );
@@ -68,6 +64,7 @@ export function PhonePage() {
       <div className="app phone with-code" data-level={level}>
         <PhoneHeader />
         <PhoneExercise />
+        <Inspector isPhone />
         {isTerminalOpen ? <TerminalPanel /> : null}
       </div>
     );
@@ -84,18 +81,11 @@ export function PhonePage() {
         <StoryBanner />
         <PastBar />
         {hasExercise && !hasResults ? <BackToResults /> : null}
-        {part !== 'stage' ? <PanelHeading panel={part} /> : null}
         {part === 'stage' ? <StageZones /> : null}
-        {part === 'stage' ? (
-          <PhoneStage />
-        ) : part === 'flow' || part === 'files' ? (
-          <PanelContent panel={part} isPhone />
-        ) : (
-          <div key={part} className="phone-panel">
-            <PanelContent panel={part} isPhone />
-          </div>
-        )}
-        {isAsked ? <WhyPanel /> : null}
+        {part === 'stage' ? <PhoneStage /> : null}
+        {part === 'flow' ? <ExpandedFlow hasHeading /> : null}
+        {files === null ? null : <FilesPanel look={files} isPhone />}
+        <Inspector isPhone />
       </main>
       <TimeBar />
       {isTerminalOpen ? <TerminalPanel /> : null}
@@ -110,11 +100,6 @@ function PhoneStage() {
       <ComparedBranch />
     </div>
   );
-}
-
-/** Returns the visible view, falling back to the stage once Files is closed. */
-function visiblePhoneView({ uiState }: PlaygroundState): PhonePart {
-  return uiState.phonePart === 'files' && uiState.files === null ? 'stage' : uiState.phonePart;
 }
 
 function PhoneHeader() {
@@ -134,25 +119,6 @@ function PhoneHeader() {
       <ShareButton />
       <MoreMenu isPhone />
       {hasLevels ? <LevelBar /> : null}
-    </header>
-  );
-}
-
-/** Names the open panel and returns to the stage. */
-function PanelHeading({ panel }: { readonly panel: PanelName }) {
-  const { store } = usePage().playground;
-  const strings = useStrings();
-  const name = panelText(strings, panel);
-  const close = (): void => {
-    closeSidePanel(store);
-    closeLower(store);
-    showView(store, 'stage');
-  };
-  return (
-    <header className="lower-head">
-      <h2>{name}</h2>
-      <span className="spacer" />
-      <IconButton icon="cross" className="ghost" label={strings.panels.close(name)} onPress={close} />
     </header>
   );
 }

@@ -1,20 +1,7 @@
 import { loadStrings } from '../i18n/dictionary.ts';
 import { CourseMap } from '../course/lazy-chunks.ts';
 import { LessonPanel, WriteLesson } from '../lessons/lazy-chunks.ts';
-import {
-  Flow,
-  WhyPanel,
-  EventsPanel,
-  DetailsPanel,
-  ClientsPanel,
-  LogsPanel,
-  MetricsPanel,
-  ZnodesPanel,
-  ControllerPanel,
-  ConfigsPanel,
-  FilesPanel,
-  StatesPanel,
-} from '../panels/frame/parts.ts';
+import * as panels from '../panels/frame/parts.ts';
 import { lazyComponent } from '../components/lazy-component.tsx';
 import { ShareLesson, TeachingDialog } from '../teaching/lazy-chunks.ts';
 import { ClusterStage, PartitionsStage } from '../stage/levels.ts';
@@ -31,27 +18,16 @@ const PRELOAD_ORDER = [
   PartitionsStage,
   ClusterStage,
   StageMenu,
-  Flow,
-  WhyPanel,
-  EventsPanel,
-  DetailsPanel,
   Dialogs,
-  ClientsPanel,
-  FilesPanel,
-  ConfigsPanel,
-  MetricsPanel,
-  ZnodesPanel,
-  ControllerPanel,
+  ...Object.values(panels),
   CourseMap,
   LessonPanel,
   WriteLesson,
-  StatesPanel,
   TerminalPanel,
   BreakItView,
   ShareLesson,
   TeachingDialog,
   CodePanel,
-  LogsPanel,
   Investigation,
 ];
 

@@ -10,7 +10,7 @@ import { saveMemoryNote, takeMemoryNote } from './memory-note.ts';
 import { StringsProvider, PageContext } from '../context/playground-context.tsx';
 import { savePreferences } from './preferences.ts';
 import { watchEnvironment } from './environment-notices.ts';
-import { persistDocking } from '../panels/frame/persist-docking.ts';
+import { persistPanelSizes } from '../panels/frame/persist-panel-sizes.ts';
 import { lazyComponent } from '../components/lazy-component.tsx';
 
 /** A lesson needs the full page's panels and dialogs, so its embed is that page without its stored settings. */
@@ -33,7 +33,7 @@ export function mountPage(
   const unsubscribePreferences = playground.store.subscribe((state, before) => {
     if (state.preferences !== before.preferences && embedded === null) savePreferences(state.preferences);
   });
-  const unsubscribeDocking = embedded === null ? persistDocking(playground.store) : () => undefined;
+  const unsubscribeSizes = embedded === null ? persistPanelSizes(playground.store) : () => undefined;
   const unsubscribeEnvironment = embedded === null ? watchEnvironment(playground) : () => undefined;
   const memoryOnlySinceUs = embedded === null ? takeMemoryNote() : null;
   const unsubscribeStorage = playground.store.subscribe((state, before) => {
@@ -63,7 +63,7 @@ export function mountPage(
   return () => {
     unsubscribeFrames();
     unsubscribePreferences();
-    unsubscribeDocking();
+    unsubscribeSizes();
     unsubscribeEnvironment();
     unsubscribeStorage();
     unsubscribeStart();

@@ -16,12 +16,6 @@ export interface PaletteHandles {
   /** What an operator on call can do. */
   onCall?: readonly { readonly id: string; readonly text: string; readonly press: () => void }[];
   readonly zoom?: (way: ZoomDirection) => void;
-  /** The legend toggle of a stage that has no space for an inline legend. */
-  readonly legend?: Switch;
-  /** The side panel toggle. */
-  readonly panel?: Switch;
-  /** The phone header. Its legend toggle is null while the stage is hidden. */
-  readonly phone?: { readonly legend: Switch | null };
   /** Whether a phone shows the compared branch instead of the open one. */
   readonly otherFuture?: Switch;
   /** The raw data toggle for the displayed znode, or null if both forms are the same. */

@@ -1,8 +1,7 @@
-import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { FLOW_GROUPS, type FlowMarker, type FlowView, type FlowWatch } from '../../projection/flow/flow-view.ts';
 import { selectMessage } from '../../app/show-message.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
-import { focusKey, isAwaitingFirstView } from '../../app/store/selectors.ts';
 import { useFrame, usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { usePaletteHandle } from '../context/palette-handles.ts';
 import { useSize, type Size } from '../interactions/use-size.ts';
@@ -21,24 +20,23 @@ import { FlowScroller, type FlowViewport } from './flow-scroller.ts';
 import { markStyle } from './flow-text.ts';
 import { useColumns, useActiveColumns } from './use-columns.ts';
 import { useFlowLayout } from './use-flow-layout.ts';
+import type { Selected } from '../../scenario/links/view-state.ts';
+import { useDerived } from '../panels/inspector/use-subject.ts';
+import { flowScope, type FlowScope } from './flow-scope.ts';
 
 /**
  * The message flow is a sequence diagram with one column per node, time running down, and a line from each message's
  * send to its arrival.
  */
-export function Flow() {
-  return usePlayground(isAwaitingFirstView) ? null : <FramedFlow />;
-}
-
-function FramedFlow() {
+export function Flow({ subject, children }: { readonly subject: Selected | null; readonly children?: ReactNode }) {
   const strings = useStrings();
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   return (
     <section className="flow" aria-label={strings.flow.label}>
-      <FlowBar />
+      <FlowBar subject={subject}>{children}</FlowBar>
       <div ref={frame} className="flow-frame">
-        {size === null || size.height < 120 ? null : <SizedFlow size={size} />}
+        {size === null || size.height < 120 ? null : <SizedFlow size={size} subject={subject} />}
       </div>
       <FlowLegend />
     </section>
@@ -57,7 +55,7 @@ const AHEAD_FRACTION = 0.16;
 const MIN_AHEAD_PIXELS = 46;
 const MAX_SCREENS = 32;
 
-function SizedFlow({ size }: { readonly size: Size }) {
+function SizedFlow({ size, subject }: { readonly size: Size; readonly subject: Selected | null }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
   const strings = useStrings();
@@ -66,8 +64,9 @@ function SizedFlow({ size }: { readonly size: Size }) {
   const range = size.width < UPRIGHT.maxWidth && size.height >= UPRIGHT.leastHeight ? UPRIGHT.range : 1;
   const pixelsPerUs = usePlayground((state) => PIXELS_PER_US[state.view.run.timing]) * look.zoom * range;
   const view = usePlayground((state) => state.flow);
-  const all = useColumns(look.separatesServers);
-  const allColumns = useMemo(() => all.filter(({ id }) => !look.hidden.includes(id)), [all, look.hidden]);
+  const scope = useDerived((state) => flowScope(state, subject));
+  const all = useColumns(scope.separatesServers);
+  const allColumns = useMemo(() => all.filter(({ id }) => !scope.hidden.includes(id)), [all, scope.hidden]);
   const height = size.height - HEAD_PIXELS;
   const [heldUs, setHeldUs] = useState<number | null>(null);
   const [screens, setScreens] = useState(2);
@@ -82,7 +81,7 @@ function SizedFlow({ size }: { readonly size: Size }) {
         ? lastScreen(view, { height, pixelsPerUs })
         : view.messages;
   const columns = useActiveColumns(allColumns, inReach, (size.width - AXIS_PIXELS) / PREFERRED_COLUMN_PIXELS);
-  useWatch({ untilUs: heldUs, screens, screenUs: Math.round(height / pixelsPerUs) });
+  useWatch(scope, { untilUs: heldUs, screens, screenUs: Math.round(height / pixelsPerUs) });
   const width = Math.max(size.width, AXIS_PIXELS + columns.length * MIN_COLUMN_PIXELS);
   const layout = useFlowLayout(view, { width, columns, pixelsPerUs });
   const aheadPixels = Math.max(MIN_AHEAD_PIXELS, Math.round(height * AHEAD_FRACTION));
@@ -188,14 +187,17 @@ function lastScreen(
 }
 
 /** Subscribes to the flow with the user's filters while the component is mounted. */
-function useWatch({ untilUs, screens, screenUs }: Pick<FlowWatch, 'untilUs' | 'screens' | 'screenUs'>): void {
+function useWatch(
+  { focus, hidden, involving, separatesServers }: FlowScope,
+  { untilUs, screens, screenUs }: Pick<FlowWatch, 'untilUs' | 'screens' | 'screenUs'>,
+): void {
   const { playground } = usePage();
-  const { hidden, without, separatesServers, allPartitions, unfolded } = usePlayground((state) => state.uiState.flow);
-  const focus = usePlayground(focusKey);
+  const { without, unfolded } = usePlayground((state) => state.uiState.flow);
   useEffect(() => {
     const groups = FLOW_GROUPS.filter((group) => !without.includes(group));
     playground.watchFlow({
-      focus: allPartitions ? null : focus,
+      focus,
+      ...(involving === null ? {} : { involving }),
       hidden,
       groups,
       separatesServers,
@@ -204,7 +206,7 @@ function useWatch({ untilUs, screens, screenUs }: Pick<FlowWatch, 'untilUs' | 's
       screens,
       unfolded,
     });
-  }, [playground, hidden, without, separatesServers, allPartitions, unfolded, focus, untilUs, screenUs, screens]);
+  }, [playground, hidden, without, separatesServers, involving, unfolded, focus, untilUs, screenUs, screens]);
   useEffect(() => () => playground.watchFlow(null), [playground]);
 }
 

@@ -1,15 +1,17 @@
 import { type FlowGroup, flowGroupsOf } from '../../projection/flow/flow-view.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
-import type { FlowUiState } from '../../scenario/links/view-state.ts';
-import { focusKey } from '../../app/store/selectors.ts';
+import type { FlowUiState, Selected } from '../../scenario/links/view-state.ts';
 import { usePage, usePlayground, useStrings, useModeStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { FLOW_ZOOMS } from '../layout/flow-scale.ts';
 import { useColumns } from './use-columns.ts';
+import type { ReactNode } from 'react';
+import { partitionsOf } from '../panels/inspector/subjects.ts';
+import { flowScope } from './flow-scope.ts';
 
 /** The flow's toolbar, with filters for message kinds, partition and columns, and the zoom. */
-export function FlowBar() {
+export function FlowBar({ subject, children }: { readonly subject: Selected | null; readonly children: ReactNode }) {
   const { playground } = usePage();
   const strings = useStrings();
   const look = usePlayground((state) => state.uiState.flow);
@@ -32,12 +34,13 @@ export function FlowBar() {
           />
         ))}
       </div>
-      <PartitionPick look={look} change={change} />
-      <ColumnPicks look={look} change={change} />
+      {subject?.kind === 'topic' ? <PartitionPick subject={subject} /> : null}
+      {subject?.kind === 'link' ? null : <ColumnPicks subject={subject} look={look} change={change} />}
       {look.unfolded.length === 0 ? null : (
         <Toggle text={strings.flow.foldAgain} isOn={false} onPress={() => change({ unfolded: [] })} />
       )}
       <span className="spacer" />
+      {children}
       <div className="flow-zoom">
         <IconButton
           icon="minus"
@@ -74,25 +77,25 @@ function Toggle({ text, hint, isOn, onPress }: ToggleProps) {
   );
 }
 
-/** Selects the partition whose messages and leadership are drawn. */
-function PartitionPick({ look, change }: BarPart) {
+/** Selects the topic's partition whose messages and leadership are drawn. */
+function PartitionPick({ subject }: { readonly subject: Selected }) {
   const { playground } = usePage();
   const strings = useStrings();
-  const focus = usePlayground(focusKey);
-  const keys = usePlayground((state) => state.view.partitions.map(({ key }) => key).join(' '));
+  const focus = usePlayground((state) => flowScope(state, subject).focus);
+  const keys = usePlayground((state) =>
+    partitionsOf(state.view, subject)
+      .map(({ key }) => key)
+      .join(' '),
+  );
   if (focus === null) return null;
   return (
     <select
       className="pill flow-partition"
       aria-label={strings.flow.partition}
       data-control={strings.flow.partition}
-      value={look.allPartitions ? '' : focus}
-      onChange={({ target: { value } }) => {
-        change({ allPartitions: value === '' });
-        if (value !== '') setUiState(playground.store, { chosenPartition: value });
-      }}
+      value={focus}
+      onChange={({ target: { value } }) => setUiState(playground.store, { chosenPartition: value })}
     >
-      <option value="">{strings.flow.allPartitions}</option>
       {keys.split(' ').map((key) => (
         <option key={key} value={key}>
           {strings.flow.onlyFocus(key)}
@@ -103,14 +106,16 @@ function PartitionPick({ look, change }: BarPart) {
 }
 
 interface BarPart {
+  readonly subject: Selected | null;
   readonly look: FlowUiState;
   readonly change: (part: Partial<FlowUiState>) => void;
 }
 
-function ColumnPicks({ look, change }: BarPart) {
+function ColumnPicks({ subject, look, change }: BarPart) {
   const strings = useStrings();
   const modeStrings = useModeStrings();
-  const columns = useColumns(look.separatesServers);
+  const separatesServers = usePlayground((state) => flowScope(state, subject).separatesServers);
+  const columns = useColumns(separatesServers);
   const shown = columns.filter(({ id }) => !look.hidden.includes(id));
   return (
     <details className="flow-columns">
@@ -138,7 +143,8 @@ function ColumnPicks({ look, change }: BarPart) {
         <label className="apart">
           <input
             type="checkbox"
-            checked={look.separatesServers}
+            checked={separatesServers}
+            disabled={separatesServers && !look.separatesServers}
             onChange={() => change({ separatesServers: !look.separatesServers })}
           />
           {modeStrings.eachServer}

@@ -1,9 +1,10 @@
 import { pluralize } from '../../projection/words-en.ts';
 
-/** English strings for the side panel and its tabs. */
+/** English strings for the Inspector and its tabs. */
 export const panelEn = {
   label: 'Inspector',
   tabs: {
+    overview: 'Overview',
     lens: 'Partition',
     clients: 'Clients',
     metrics: 'Metrics',
@@ -21,8 +22,6 @@ export const panelEn = {
   leader: 'Leader',
   epoch: 'Leader epoch',
   isr: 'ISR',
-  highWatermarkAndEnd: 'HW / LEO',
-  unavailable: 'unavailable: last known HW',
   noPartition: 'There is no topic yet. Create one.',
   lostFrom: (offset: number) => `The loss began at offset ${offset}; a different record may have that offset now.`,
   holes: (gone: number, left: number) =>
@@ -36,7 +35,6 @@ export const panelEn = {
   disks: 'Disks and page caches',
   storage: { indexeddb: 'IndexedDB', memory: 'in memory' },
   powerCutNote: 'a power cut can lose data that is only in the page cache',
-  nothingSelected: 'Select a broker, server, client, network link or message to see its details.',
   noEvents: 'Nothing has happened yet.',
   eventsLabel: 'Event log',
   invariants: 'Invariants',
@@ -47,13 +45,8 @@ export const panelEn = {
   deleteRecords: 'Delete records…',
 };
 
-/** English strings for arranging panels. */
+/** English strings for closing and resizing panels. */
 export const panelsEn = {
-  list: 'Panels',
-  more: 'More',
-  opensBelow: 'Opens below the stage',
-  dock: (panel: string) => `Position of ${panel}`,
-  docks: { right: 'Beside the stage', below: 'Below the stage', full: 'In place of the stage' },
   close: (panel: string) => `Close ${panel}`,
   width: 'Panel width',
   height: 'Panel height',
@@ -62,7 +55,6 @@ export const panelsEn = {
 
 /** English strings for the state machine diagrams. */
 export const chartsEn = {
-  hint: 'Kafka’s state machines for the selected machine and partition.',
   process: (name: string) => `Process of ${name}`,
   session: (name: string) => `ZooKeeper session of ${name}`,
   member: (name: string) => `${name} as a member`,
@@ -117,7 +109,6 @@ export const detailsEn = {
   answer: 'response',
   request: 'request',
   held: 'blocked by a cut link',
-  state: 'state',
   replica: 'replica',
   messageGone: 'This message has arrived.',
   sessions: { connected: 'connected', connecting: 'connecting', expired: 'expired', none: 'none' },

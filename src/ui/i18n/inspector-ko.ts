@@ -1,12 +1,13 @@
 import type { Dictionary } from './en.ts';
 
-/** Korean strings for the side panel and its tabs. */
+/** Korean strings for the Inspector and its tabs. */
 export const panelKo: Dictionary['panel'] = {
-  label: '살펴보기',
+  label: '인스펙터',
   tabs: {
+    overview: '개요',
     lens: '파티션',
     clients: '클라이언트',
-    metrics: '지표',
+    metrics: '메트릭',
     details: '상세',
     events: '이벤트',
     znodes: 'Znodes',
@@ -21,8 +22,6 @@ export const panelKo: Dictionary['panel'] = {
   leader: '리더',
   epoch: '리더 에포크',
   isr: 'ISR',
-  highWatermarkAndEnd: 'HW / LEO',
-  unavailable: '사용 불가: 마지막 HW',
   noPartition: '아직 토픽이 없습니다. 하나 만들어 보세요.',
   lostFrom: (offset) => `유실은 오프셋 ${offset}에서 시작됐고, 지금은 다른 레코드가 그 자리에 있을 수 있습니다.`,
   holes: (gone: number, left: number) =>
@@ -36,7 +35,6 @@ export const panelKo: Dictionary['panel'] = {
   disks: '디스크와 페이지 캐시',
   storage: { indexeddb: 'IndexedDB', memory: '메모리' },
   powerCutNote: '페이지 캐시에만 있는 것은 정전 때 사라질 수 있습니다',
-  nothingSelected: '브로커, 서버, 클라이언트, 네트워크 연결, 메시지를 고르면 여기에서 자세히 볼 수 있습니다.',
   noEvents: '아직 아무 일도 없었습니다.',
   eventsLabel: '이벤트 로그',
   invariants: '불변식',
@@ -48,11 +46,6 @@ export const panelKo: Dictionary['panel'] = {
 };
 
 export const panelsKo: Dictionary['panels'] = {
-  list: '패널',
-  more: '더 보기',
-  opensBelow: '클러스터 화면 아래에 열립니다',
-  dock: (panel) => `${panel} 패널의 위치`,
-  docks: { right: '클러스터 화면 옆', below: '클러스터 화면 아래', full: '클러스터 화면 자리 전체' },
   close: (panel) => `${panel} 닫기`,
   width: '패널 너비',
   height: '패널 높이',
@@ -60,7 +53,6 @@ export const panelsKo: Dictionary['panels'] = {
 };
 
 export const chartsKo: Dictionary['charts'] = {
-  hint: '선택한 머신과 파티션이 카프카의 상태 머신에서 지금 어디에 있는지 보여 줍니다.',
   process: (name) => `${name}의 프로세스`,
   session: (name) => `${name}의 주키퍼 세션`,
   member: (name) => `그룹 멤버로서의 ${name}`,
@@ -115,7 +107,6 @@ export const detailsKo: Dictionary['details'] = {
   answer: '응답',
   request: '요청',
   held: '연결 복구를 기다림',
-  state: '상태',
   replica: '복제본',
   messageGone: '이 메시지는 도착했습니다.',
   sessions: { connected: '연결됨', connecting: '연결 중', expired: '만료됨', none: '없음' },

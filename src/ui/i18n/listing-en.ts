@@ -1,7 +1,5 @@
 export const listingEn = {
-  client: 'Client',
   codeOf: (name: string) => `The code of ${name}`,
-  noClient: 'This cluster has no simulated consumer. Add one to see its poll loop here.',
   aborting: 'A call has failed, so the processor is in abortTransaction().',
   fenced: 'The producer was fenced, so the processor has left this loop.',
   commits: {

@@ -19,6 +19,7 @@ import { gifEn } from './gif-en.ts';
 import { glossaryEn } from './glossary-en.ts';
 import { shareGroupsEn } from './share-groups-en.ts';
 import { listingEn } from './listing-en.ts';
+import { overviewEn } from './overview-en.ts';
 import { logsEn } from './logs-en.ts';
 import { debriefEn, onCallEn } from './on-call-en.ts';
 import { repairVerdictEn } from './repair-verdict-en.ts';
@@ -35,6 +36,7 @@ export const panelStringsEn = {
   shareGroups: shareGroupsEn,
   cluster: clusterEn,
   clients: clientsEn,
+  inspector: overviewEn,
   code: codeEn,
   configs: configsEn,
   controller: controllerEn,

@@ -19,6 +19,7 @@ import { gifKo } from './gif-ko.ts';
 import { glossaryKo } from './glossary-ko.ts';
 import { shareGroupsKo } from './share-groups-ko.ts';
 import { listingKo } from './listing-ko.ts';
+import { overviewKo } from './overview-ko.ts';
 import { logsKo } from './logs-ko.ts';
 import { debriefKo, onCallKo } from './on-call-ko.ts';
 import { repairVerdictKo } from './repair-verdict-ko.ts';
@@ -35,6 +36,7 @@ export const panelStringsKo: PanelStrings = {
   shareGroups: shareGroupsKo,
   cluster: clusterKo,
   clients: clientsKo,
+  inspector: overviewKo,
   code: codeKo,
   configs: configsKo,
   controller: controllerKo,

@@ -1,15 +1,14 @@
 import type { EventFilter } from '../../projection/event-filter.ts';
 import { configSubjects } from '../../projection/configs/config-rows.ts';
 import type { Playground } from '../../app/playground.ts';
-import { closeLower, dockOf, dockPanel, openPanels, showPanel } from '../../app/store/panels.ts';
-import { setUiState, DOCKS } from '../../app/store/playground-store.ts';
+import { showTab } from '../../app/store/panels.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 import type { FlowUiState } from '../../scenario/links/view-state.ts';
 import { flowGroupsOf } from '../../projection/flow/flow-view.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { FLOW_ZOOMS } from '../layout/flow-scale.ts';
-import { keyOf, nameOf } from '../panels/configs/subject-names.ts';
+import { nameOf } from '../panels/configs/subject-names.ts';
 import { downloads } from '../panels/files/use-download.ts';
-import { panelText } from '../panels/frame/panel-text.ts';
 import { restartWithoutLegacy, rulesOf } from '../panels/LegacyBehaviours.tsx';
 import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
 import { zoomSteps } from './view-actions.ts';
@@ -17,6 +16,7 @@ import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 import { focusControl } from '../interactions/focus-control.ts';
 import { dedicatedServers } from '../../projection/lookup.ts';
 import { modeSwitchAction } from '../menus/mode-switch.ts';
+import { inspect, ownerOfConfigs } from '../../app/store/selection.ts';
 
 /** Returns the actions of all panels except Clients. */
 export function actionsInPanels(playground: Playground, strings: PanelDictionary): readonly PaletteAction[] {
@@ -28,7 +28,6 @@ export function actionsInPanels(playground: Playground, strings: PanelDictionary
     ...questionActions(playground, strings),
     ...stepActions(servers, playground, strings),
     ...withSubject(strings.flow.label, flowActions(playground, strings)),
-    ...dockActions(playground, strings),
     ...withSubject(strings.palette.time, runActions(playground, strings)),
   ];
 }
@@ -42,9 +41,7 @@ function configActions(playground: Playground, strings: PanelDictionary): readon
   const { store } = playground;
   return configSubjects(store.getState().view).flatMap((subject) => {
     const press = (): void => {
-      playground.requestExplanation(null);
-      showPanel(store, 'configs');
-      setUiState(store, { configsOf: keyOf(subject) });
+      inspect(store, ownerOfConfigs(store.getState().view, subject), 'configs');
       focusControl([strings.configs.search]);
     };
     return withSubject(nameOf(subject, strings.configs), [
@@ -145,7 +142,7 @@ function flowActions(
   const { uiState } = store.getState();
   const { without, separatesServers, unfolded } = uiState.flow;
   const changing = (change: Partial<FlowUiState>) => (): void => {
-    if (uiState.view !== 'flow') showPanel(store, 'flow');
+    if (uiState.view !== 'flow') showTab(store, 'flow');
     setUiState(store, { flow: { ...uiState.flow, ...change } });
   };
   return [
@@ -185,28 +182,6 @@ function flowActions(
           } as const,
         ]),
   ];
-}
-
-/** Returns actions that move or close the open panels. */
-function dockActions({ store }: Playground, strings: PanelDictionary): readonly PaletteAction[] {
-  const { uiState } = store.getState();
-  const { beside, lower } = openPanels(uiState);
-  const close = (name: string): ActionDraft => ({
-    id: 'close',
-    icon: 'cross',
-    text: strings.panels.close(name),
-    press: () => closeLower(store),
-  });
-  return [...new Set([beside, lower ?? beside])].flatMap((panel) => {
-    const name = panelText(strings, panel);
-    const moves = DOCKS.filter((dock) => dock !== dockOf(uiState, panel)).map((dock): ActionDraft => ({
-      id: dock,
-      icon: 'panel',
-      text: strings.panels.docks[dock],
-      press: () => dockPanel(store, panel, dock),
-    }));
-    return withSubject(strings.panels.dock(name), panel === lower ? [...moves, close(name)] : moves);
-  });
 }
 
 function runActions(playground: Playground, strings: PanelDictionary): readonly ActionDraft[] {

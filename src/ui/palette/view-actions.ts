@@ -1,11 +1,10 @@
 import type { Playground } from '../../app/playground.ts';
-import { openPanels, showPanel, hasPanel } from '../../app/store/panels.ts';
+import { closeInspector, showPanel, showTab, hasPanel } from '../../app/store/panels.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import type { FlowUiState } from '../../scenario/links/view-state.ts';
 import type { PanelTab } from '../../scenario/links/view-state.ts';
-import type { CollapseAll, PaletteHandles, Switch } from '../context/palette-handles.ts';
+import type { CollapseAll, PaletteHandles } from '../context/palette-handles.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
-import { panelText } from '../panels/frame/panel-text.ts';
 import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
 import { controlAction } from './focus-control.ts';
 import { controlNamed, focusControl } from '../interactions/focus-control.ts';
@@ -21,11 +20,8 @@ export function viewActions(
     ...withSubject(strings.flow.label, shownFlowActions(playground, strings, ports)),
     ...filterActions(playground, strings),
     ...rowActions(strings, ports),
-    ...withSubject(panelText(strings, 'znodes'), [
-      ...dataActions(strings, ports),
-      ...serverActions(playground, strings),
-    ]),
-    ...withSubject(strings.files.title, fileActions(playground, strings, ports)),
+    ...withSubject(strings.panel.tabs.znodes, [...dataActions(strings, ports), ...serverActions(playground, strings)]),
+    ...withSubject(strings.files.title, fileActions(playground, strings)),
   ];
 }
 
@@ -45,21 +41,34 @@ export function zoomSteps(
 function switchActions(
   playground: Playground,
   strings: PanelDictionary,
-  { legend, panel, phone, otherFuture }: PaletteHandles,
+  { otherFuture }: PaletteHandles,
 ): readonly ActionDraft[] {
+  const { store } = playground;
+  const { inspector } = store.getState().uiState;
   const { label } = strings.stage.legend;
-  const turning = (icon: ActionDraft['icon'], text: string, it: Switch | null = null): readonly ActionDraft[] =>
-    it === null
-      ? []
-      : [{ id: text, icon, text, hint: it.isOn ? strings.palette.hide : strings.palette.show, press: () => it.turn() }];
   const other = otherFuture?.isOn === true ? strings.time.seeThis : strings.time.seeOther;
   const isAsked = playground.store.getState().why !== null;
-  const legendSwitch = legend ?? phone?.legend ?? null;
   const toLegend: ActionDraft = { id: 'legend', icon: 'info', text: `${label}…`, press: () => focusControl([label]) };
   return [
-    ...(legendSwitch === null && controlNamed([label]) !== null ? [toLegend] : turning('info', label, legendSwitch)),
-    ...turning('panel', strings.palette.besideStage, panel),
-    ...(phone === undefined || otherFuture === undefined
+    ...(controlNamed([label]) === null ? [] : [toLegend]),
+    controlAction(playground, {
+      icon: 'panel',
+      label: strings.inspector.choose,
+      hint: strings.panel.label,
+      instead: [],
+      open: () => showTab(store, inspector ?? 'overview'),
+    }),
+    ...(inspector === null
+      ? []
+      : [
+          {
+            id: 'closeInspector',
+            icon: 'cross',
+            text: strings.inspector.close,
+            press: () => closeInspector(store),
+          } as const,
+        ]),
+    ...(otherFuture === undefined || document.querySelector('.app.phone') === null
       ? []
       : [{ id: 'other', icon: 'branch', text: other, press: () => otherFuture.turn() } as const]),
     ...(isAsked
@@ -127,12 +136,12 @@ function rowActions(strings: PanelDictionary, ports: PaletteHandles): readonly P
     press: () => ports.earlierEvents?.show(),
   };
   return [
-    ...withSubject(panelText(strings, 'events'), count === 0 ? [] : [earlier]),
-    ...folding(panelText(strings, 'znodes'), 'znodeRows'),
-    ...folding(panelText(strings, 'metrics'), 'metricRows'),
+    ...withSubject(strings.panel.tabs.events, count === 0 ? [] : [earlier]),
+    ...folding(strings.panel.tabs.znodes, 'znodeRows'),
+    ...folding(strings.panel.tabs.metrics, 'metricRows'),
     ...folding(files.title, 'fileRows', files.treeLabel),
     ...folding(files.title, 'meaningRows', files.meaningLabel),
-    ...folding(panelText(strings, 'details'), 'messageRows'),
+    ...folding(strings.inspector.kinds.message, 'messageRows'),
   ];
 }
 
@@ -147,7 +156,7 @@ function filterActions(playground: Playground, strings: PanelDictionary): readon
     instead: readonly string[] = [],
   ): readonly PaletteAction[] =>
     withSubject(
-      panelText(strings, panel),
+      strings.panel.tabs[panel],
       labels.map((label) =>
         controlAction(playground, {
           icon: 'eye',
@@ -159,14 +168,9 @@ function filterActions(playground: Playground, strings: PanelDictionary): readon
       ),
     );
   return [
-    ...controls(
-      'events',
-      [narrator.logSubject, narrator.logMachine, narrator.logPartition, narrator.logSearch],
-      palette.filter,
-    ),
-    ...controls('flow', [strings.flow.partition, strings.flow.nodes], palette.filter),
+    ...controls('events', [narrator.logSubject, narrator.logSearch], palette.filter),
+    ...controls('flow', [strings.flow.nodes], palette.filter),
     ...controls('metrics', [strings.metrics.whose], palette.filter),
-    ...controls('clients', [strings.clients.pick]),
     ...controls('configs', [strings.panel.invariants]),
     // A search includes the unsupported configs and hides their button.
     ...controls('configs', [strings.configs.idleOnes], '', [strings.configs.search]),
@@ -195,20 +199,12 @@ function serverActions(playground: Playground, strings: PanelDictionary): readon
     icon: 'tree',
     text: host,
     hint: strings.znodes.servers,
-    press: () => {
-      playground.requestExplanation(null);
-      showPanel(store, 'znodes');
-      setUiState(store, { znodes: { ...store.getState().uiState.znodes, host } });
-    },
+    press: () => showPanel(store, 'znodes', { kind: 'machine', host }),
   }));
 }
 
 /** Returns the Files panel's actions while it is open. */
-function fileActions(
-  { store }: Playground,
-  { files: strings }: PanelDictionary,
-  { phone }: PaletteHandles,
-): readonly ActionDraft[] {
+function fileActions({ store }: Playground, { files: strings }: PanelDictionary): readonly ActionDraft[] {
   const { uiState, files } = store.getState();
   const open = uiState.files;
   if (open === null) return [];
@@ -216,16 +212,12 @@ function fileActions(
     id: label,
     icon: 'eye',
     text: label.endsWith('…') ? label : `${label}…`,
-    press: () => {
-      setUiState(store, { phonePart: 'files' });
-      focusControl([label]);
-    },
+    press: () => focusControl([label]),
   });
   const { previous = null, next = null } = (open.dropped === null ? files?.chosen : null) ?? {};
   const hasBytes = ((open.dropped ?? files?.chosen)?.bytes.length ?? 0) > 0;
   const part = (icon: ActionDraft['icon'], text: string, from: number | null): readonly ActionDraft[] =>
     from === null ? [] : [{ id: text, icon, text, press: () => setUiState(store, { files: { ...open, from } }) }];
-  // Below the stage, the generic close action applies instead.
   const close: ActionDraft = {
     id: 'close',
     icon: 'cross',
@@ -236,8 +228,8 @@ function fileActions(
     ...part('previous', strings.earlier, previous),
     ...part('next', strings.later, next),
     ...part('next', strings.newest, next === null ? null : Number.MAX_SAFE_INTEGER),
-    ...(phone === undefined || !hasBytes ? [] : [control(strings.sides)]),
+    ...(!uiState.isShortViewport || !hasBytes ? [] : [control(strings.sides)]),
     control(strings.openFile),
-    ...(openPanels(uiState).lower === 'files' ? [] : [close]),
+    close,
   ];
 }

@@ -4,7 +4,7 @@ import { messageCountOf, type BrokerView, type MessageView, type QuorumServerVie
 import { byteSize } from '../../projection/narration/format.ts';
 import { brokerByHost, linkBetween } from '../../app/store/selectors.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePage, usePanelStrings, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Pairs, type Pair } from '../components/Pairs.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { assignStableSlots } from '../layout/stable-slots.ts';
@@ -17,26 +17,11 @@ import { WhyButton } from './why/WhyButton.tsx';
 import { tagText } from '../stage/shared/tag-text.ts';
 import { EventSteps } from '../timeline/EventSteps.tsx';
 import { serverRoleText } from '../i18n/quorum-status.ts';
+import { select } from '../../app/store/selection.ts';
+import { SubjectLink } from './inspector/OverviewParts.tsx';
 
-/** Shows the details of the selected item. */
-export function DetailsPanel() {
-  const strings = useStrings();
-  const selected = usePlayground((state) => state.uiState.selected);
-  if (selected === null) return <NothingSelected />;
-  switch (selected.kind) {
-    case 'machine':
-      return <MachineDetails host={selected.host} />;
-    case 'link':
-      return <LinkDetails a={selected.a} b={selected.b} />;
-    case 'message':
-      return <MessageDetails id={selected.id} strings={strings} />;
-    default:
-      return <NothingSelected />;
-  }
-}
-
-/** Lists the in-flight messages when nothing is selected, as an accessible form of the stage's packets. */
-function NothingSelected() {
+/** Lists the messages in flight. */
+export function MessagesInFlight() {
   const { playground } = usePage();
   const strings = useStrings();
   useAllMessages();
@@ -51,8 +36,7 @@ function NothingSelected() {
   if (next.some((id, i) => id !== (places[i] ?? null))) setPlaces(next);
   return (
     <section className="sec">
-      <p className="empty inline">{strings.panel.nothingSelected}</p>
-      <h3>{strings.stage.packetsAria(count)}</h3>
+      <p className="note first">{strings.stage.packetsAria(count)}</p>
       <ul className="plain-list under-way">
         {next.map((id, i) => {
           const message = id === null ? undefined : messages.find((row) => row.id === id);
@@ -63,7 +47,7 @@ function NothingSelected() {
               <button
                 type="button"
                 className="link"
-                onClick={() => setUiState(playground.store, { selected: { kind: 'message', id: message.id } })}
+                onClick={() => select(playground.store, { kind: 'message', id: message.id })}
               >
                 {tagText(message, strings.stage.tag)}
               </button>
@@ -86,7 +70,7 @@ function useAllMessages(): void {
   useEffect(() => playground.watchMessages(), [playground]);
 }
 
-function MachineDetails({ host }: { readonly host: string }) {
+export function MachineDetails({ host }: { readonly host: string }) {
   const strings = useStrings();
   const broker = usePlayground((state) => brokerByHost(state.view, host));
   const server = usePlayground((state) => state.view.quorum.servers.find((row) => row.host === host) ?? null);
@@ -118,7 +102,6 @@ function BrokerDetails({ broker, strings }: { readonly broker: BrokerView; reado
   return (
     <>
       <section className="sec">
-        <h3 className="f15">{strings.stage.broker(broker.brokerId)}</h3>
         <Pairs
           rows={[
             [details.process, strings.stage.processes[broker.process]],
@@ -176,7 +159,9 @@ function BrokerDetails({ broker, strings }: { readonly broker: BrokerView; reado
           <tbody>
             {broker.replicas.map((replica) => (
               <tr key={replica.key}>
-                <th scope="row">{replica.key}</th>
+                <th scope="row">
+                  <SubjectLink to={{ kind: 'partition', key: replica.key }}>{replica.key}</SubjectLink>
+                </th>
                 <td>{strings.stage.replicaRoles[replica.role]}</td>
                 {[
                   replica.leaderEpoch < 0 ? UNKNOWN : replica.leaderEpoch,
@@ -202,10 +187,11 @@ const UNKNOWN = '–';
 function ServerDetails({ server, strings }: { readonly server: QuorumServerView; readonly strings: Dictionary }) {
   const { details, controlPlane } = strings;
   const mode = usePlayground((state) => state.view.run.mode);
+  const isBroker = usePlayground(({ view }) => brokerByHost(view, server.host) !== null);
   const isUp = server.role !== 'none';
   return (
     <section className="sec">
-      <h3 className="f15">{mode === 'kraft' ? controlPlane.controller(server.serverId) : server.host}</h3>
+      {isBroker ? <h3>{controlPlane.controller(server.serverId)}</h3> : null}
       <Pairs
         rows={[
           [details.process, strings.stage.processes[server.process]],
@@ -225,7 +211,6 @@ function ProducerDetails({ producer, strings }: { readonly producer: ProducerVie
   const { details } = strings;
   return (
     <section className="stack sec">
-      <h3 className="f15">{producer.name}</h3>
       <Pairs
         rows={[
           [details.process, strings.stage.processes[producer.process]],
@@ -272,7 +257,13 @@ function ConsumerDetails({ consumer, strings }: { readonly consumer: ConsumerVie
   const { details } = strings;
   return (
     <section className="sec">
-      <h3 className="f15">{consumer.name}</h3>
+      {consumer.group === null ? null : (
+        <p className="subject-links">
+          <SubjectLink to={{ kind: 'group', group: consumer.group }}>
+            {strings.charts.group(consumer.group)}
+          </SubjectLink>
+        </p>
+      )}
       <Pairs
         rows={[
           [details.process, strings.stage.processes[consumer.process]],
@@ -294,20 +285,27 @@ function ConsumerDetails({ consumer, strings }: { readonly consumer: ConsumerVie
   );
 }
 
-function LinkDetails({ a, b }: { readonly a: string; readonly b: string }) {
-  const strings = useStrings();
+export function LinkDetails({ a, b }: { readonly a: string; readonly b: string }) {
+  const { details, inspector } = usePanelStrings();
   const link = usePlayground((state) => linkBetween(state.view, a, b));
-  const cut = link !== null && link.cut !== 'no';
+  const isCutFrom = (from: string): boolean =>
+    link?.cut === 'both' || link?.cut === (link?.a === from ? 'aToB' : 'bToA');
+  const direction = (from: string, to: string): Pair => [
+    `${from} → ${to}`,
+    inspector[isCutFrom(from) ? 'cut' : 'connected'],
+  ];
   return (
     <section className="sec">
-      <h3 className="f15">{`${a} – ${b}`}</h3>
-      <Pairs rows={[[strings.details.state, cut ? strings.stage.linkCut : strings.stage.linkWhole]]} />
+      <Pairs
+        rows={[direction(a, b), direction(b, a), [inspector.delayed, link?.slow === true ? details.yes : details.no]]}
+      />
     </section>
   );
 }
 
 /** Shows the full message if the session can open it, and otherwise the summary from the view. */
-function MessageDetails({ id, strings }: { readonly id: number; readonly strings: Dictionary }) {
+export function MessageDetails({ id }: { readonly id: number }) {
+  const strings = useStrings();
   const opened = useOpenedMessage(id);
   const message = usePlayground((state) => state.view.messages.find((row) => row.id === id) ?? null);
   useAllMessages();

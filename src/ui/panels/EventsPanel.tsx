@@ -11,15 +11,20 @@ import { NO_FILTER, filterLog, type LogFilter } from '../narrator/log.ts';
 import { showEvent } from './why/show-step.ts';
 import { WhyButton } from './why/WhyButton.tsx';
 import { EVENT_SUBJECTS } from '../../projection/event-classes.ts';
+import type { Selected } from '../../scenario/links/view-state.ts';
+import { eventsOf } from './inspector/subjects.ts';
 
 const SHOWN = 60;
 
-/** Lists the notable events, newest first. Clicking one seeks to it. */
-export function EventsPanel() {
+/** Lists a thing's notable events, newest first. Clicking one seeks to it. */
+export function EventsPanel({ subject }: { readonly subject: Selected | null }) {
+  const { store } = usePage().playground;
   const servers = usePlayground((state) => state.view.run.servers);
   const strings = useStrings();
   const language = usePlayground((state) => state.preferences.language);
-  const events = usePlayground((state) => state.view.events);
+  const all = usePlayground((state) => state.view.events);
+  // The rest of the view changes with every frame, and matters only along with an event.
+  const events = useMemo(() => eventsOf({ ...store.getState().view, events: all }, subject), [store, all, subject]);
   const [filter, setFilter] = useState(NO_FILTER);
   const [max, setMost] = useState(SHOWN);
   const log = useMemo(() => filterLog(servers, events, filter, language), [servers, events, filter, language]);
@@ -40,7 +45,7 @@ export function EventsPanel() {
       ) : null}
       <ol className="stack events" aria-label={strings.panel.eventsLabel}>
         {log.slice(0, max).map((entry) => (
-          <LogLine key={entry.id} entry={entry} />
+          <LogLine key={entry.id} entry={entry} movesFocus={subject?.kind !== 'partition'} />
         ))}
       </ol>
       {earlier === null ? null : (
@@ -52,7 +57,7 @@ export function EventsPanel() {
   );
 }
 
-function LogLine({ entry }: { readonly entry: EventView }) {
+function LogLine({ entry, movesFocus }: { readonly entry: EventView; readonly movesFocus: boolean }) {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
   const strings = useStrings();
@@ -64,7 +69,7 @@ function LogLine({ entry }: { readonly entry: EventView }) {
         type="button"
         className="event-moment"
         title={strings.narrator.toMoment}
-        onClick={() => showEvent(playground, { event: entry, host: entry.host, key: partitionOf(entry) })}
+        onClick={() => showEvent(playground, { event: entry, host: null, key: movesFocus ? partitionOf(entry) : null })}
       >
         <span className="mono">{clockText(entry.atUs, 'millis')}</span>
         <span className="event-told">
@@ -84,14 +89,7 @@ interface LogFiltersProps {
 
 function LogFilters({ events, filter, onChange }: LogFiltersProps) {
   const strings = useStrings();
-  const present = useMemo(
-    () => ({
-      subjects: new Set(events.map(subjectOf)),
-      hosts: [...new Set(events.map((entry) => entry.host))].toSorted(),
-      partitions: [...new Set(events.flatMap((entry) => partitionOf(entry) ?? []))].toSorted(),
-    }),
-    [events],
-  );
+  const present = useMemo(() => new Set(events.map(subjectOf)), [events]);
   return (
     <div className="log-filters">
       <input
@@ -111,52 +109,12 @@ function LogFilters({ events, filter, onChange }: LogFiltersProps) {
         }
       >
         <option value="">{strings.narrator.anySubject}</option>
-        {EVENT_SUBJECTS.filter((one) => present.subjects.has(one) || one === filter.subject).map((one) => (
+        {EVENT_SUBJECTS.filter((one) => present.has(one) || one === filter.subject).map((one) => (
           <option key={one} value={one}>
             {strings.narrator.subjects[one]}
           </option>
         ))}
       </select>
-      <Names
-        label={strings.narrator.logMachine}
-        any={strings.narrator.anyMachine}
-        names={present.hosts}
-        chosen={filter.host}
-        onChoose={(host) => onChange({ host })}
-      />
-      <Names
-        label={strings.narrator.logPartition}
-        any={strings.narrator.anyPartition}
-        names={present.partitions}
-        chosen={filter.partition}
-        onChoose={(partition) => onChange({ partition })}
-      />
     </div>
-  );
-}
-
-interface NamesProps {
-  readonly label: string;
-  readonly any: string;
-  readonly names: readonly string[];
-  readonly chosen: string | null;
-  readonly onChoose: (name: string | null) => void;
-}
-
-function Names({ label, any, names, chosen, onChoose }: NamesProps) {
-  return (
-    <select
-      aria-label={label}
-      data-control={label}
-      value={chosen ?? ''}
-      onChange={(event) => onChoose(event.currentTarget.value === '' ? null : event.currentTarget.value)}
-    >
-      <option value="">{any}</option>
-      {names.map((name) => (
-        <option key={name} value={name}>
-          {name}
-        </option>
-      ))}
-    </select>
   );
 }

@@ -1,41 +1,21 @@
-import { setUiState } from '../../app/store/playground-store.ts';
 import { javaListing } from '../../projection/application-code.ts';
 import { listingOf, type Listing } from '../../projection/clients/consumer-listing.ts';
 import type { View } from '../../projection/view.ts';
 import { CodeListing } from '../components/CodeListing.tsx';
-import { Field } from '../components/Modal.tsx';
-import { usePage, usePanelStrings, usePlayground } from '../context/playground-context.tsx';
+import { usePanelStrings, usePlayground } from '../context/playground-context.tsx';
 
-/** The Code tab. It shows the selected client's program, which cannot be edited here, and marks the running line. */
-export function ListingPanel() {
-  const { store } = usePage().playground;
+/** Shows a client's program, which cannot be edited here, and marks the running line. */
+export function ListingPanel({ host }: { readonly host: string }) {
   const { listing: strings, stage } = usePanelStrings();
   const consumers = usePlayground(({ view }) => view.consumers);
   const applications = usePlayground(({ view }) => view.applications);
-  const selected = usePlayground(({ uiState }) =>
-    uiState.selected?.kind === 'machine' ? uiState.selected.host : null,
-  );
-  const hosts = [...new Set([...consumers, ...(applications?.instances ?? [])].map((client) => client.host))];
-  const host = hosts.find((one) => one === selected) ?? hosts[0];
-  const listing = host === undefined ? null : listingOn({ consumers, applications }, host);
-  if (host === undefined || listing === null) return <p className="empty">{strings.noClient}</p>;
+  const listing = listingOn({ consumers, applications }, host);
+  if (listing === null) return null;
   const consumer = consumers.find((one) => one.host === host);
   const isBuiltIn = applications?.instances.some((one) => one.host === host) !== true;
   const commit = consumer?.group === null || !isBuiltIn ? undefined : consumer?.application.commit;
   return (
     <div className="stack listing-panel">
-      <section className="sec">
-        <Field label={strings.client}>
-          <select
-            value={host}
-            onChange={(event) => setUiState(store, { selected: { kind: 'machine', host: event.currentTarget.value } })}
-          >
-            {hosts.map((one) => (
-              <option key={one}>{one}</option>
-            ))}
-          </select>
-        </Field>
-      </section>
       <CodeListing label={strings.codeOf(host)} lines={listing.lines} markedLine={listing.line} />
       <section className="stack sec">
         {consumer === undefined || consumer.process === 'running' ? null : (

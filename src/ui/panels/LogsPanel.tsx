@@ -1,46 +1,46 @@
-import { useCallback, type ReactNode } from 'react';
+import { useCallback, useMemo, type ReactNode } from 'react';
 import { create } from 'zustand';
 import { ALL_LOGS, type LogQuery, type LogRow } from '../../projection/logs/log-view.ts';
-import { usePage, usePanelStrings } from '../context/playground-context.tsx';
+import { usePage } from '../context/playground-context.tsx';
 import { useSampled } from '../context/use-sampled.ts';
 import { LogFilters } from '../logs/LogFilters.tsx';
 import { LogLines } from '../logs/LogLines.tsx';
 import { useLatestResult } from '../logs/use-latest-result.ts';
 import { WhyButton } from './why/WhyButton.tsx';
+import type { Selected } from '../../scenario/links/view-state.ts';
+import { useHostsOf } from './inspector/use-subject.ts';
 
-/** The filters outlast the panel, which Why? replaces for a while. */
-const useQuery = create<LogQuery>(() => ALL_LOGS);
+/** The filters outlast the panel, which Why? replaces for a while. The search applies only to the thing it was typed for. */
+const useFilters = create<{ readonly query: LogQuery; readonly of: string }>(() => ({ query: ALL_LOGS, of: '' }));
 
-/** Shows what the brokers, controllers and simulated clients have logged up to the displayed time. */
-export function LogsPanel() {
-  const strings = usePanelStrings().logs;
+/** Shows what a thing's processes have logged up to the displayed time. A topic, partition or group is searched by name. */
+export function LogsPanel({ subject }: { readonly subject: Selected | null }) {
   const { session } = usePage().playground;
-  const query = useQuery();
+  const filters = useFilters();
+  const name = searchedName(subject);
+  const hosts = useHostsOf(name === '' ? subject : null);
+  const of = JSON.stringify(subject);
+  const find = filters.of === of ? filters.query.find : name;
+  const query = useMemo(() => ({ ...filters.query, hosts: hosts ?? [], find }), [filters.query, hosts, find]);
   const version = useSampled(({ phase, view }) => `${phase} ${view.nowUs} ${view.events.at(-1)?.atUs}`);
   const page = useLatestResult(
     useCallback(() => session.readLogs(query), [session, query]),
     version,
   );
-  const hosts = [...new Set([...(page?.hosts ?? []), ...query.hosts])].sort();
   return (
     <div className="logs-panel">
       <div className="logs-bar">
-        <select
-          aria-label={strings.source}
-          data-control={strings.source}
-          value={query.hosts[0] ?? ''}
-          onChange={({ currentTarget: { value } }) => useQuery.setState({ hosts: value === '' ? [] : [value] })}
-        >
-          <option value="">{strings.all}</option>
-          {hosts.map((host) => (
-            <option key={host}>{host}</option>
-          ))}
-        </select>
-        <LogFilters query={query} onChange={(changed) => useQuery.setState(changed)} />
+        <LogFilters query={query} onChange={(changed) => useFilters.setState({ query: changed, of })} />
       </div>
       {page === null ? null : <LogLines page={page} query={query} actionsOf={whyButtonOf} />}
     </div>
   );
+}
+
+function searchedName(subject: Selected | null): string {
+  if (subject?.kind === 'partition') return subject.key;
+  if (subject?.kind === 'topic') return subject.topic;
+  return subject?.kind === 'group' ? subject.group : '';
 }
 
 function whyButtonOf({ id, text }: LogRow): ReactNode {

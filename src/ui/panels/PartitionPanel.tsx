@@ -1,17 +1,16 @@
-import { useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { leadingReplica, type ReplicaRow } from '../../projection/leading-replica.ts';
 import { memoize } from '../../projection/memoize.ts';
 import type { BrokerView, LossView, PartitionView, ReplicaView, View } from '../../projection/view.ts';
 import { byteSize } from '../../projection/narration/format.ts';
-import { brokerOutlines, focusPartition } from '../../app/store/selectors.ts';
+import { brokerOutlines } from '../../app/store/selectors.ts';
 import { showFiles } from '../../app/store/panels.ts';
-import { setUiState, type PlaygroundState } from '../../app/store/playground-store.ts';
-import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
+import { usePage, usePanelStrings, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { useSampled } from '../context/use-sampled.ts';
 import { CacheBar } from '../components/CacheBar.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { NoWrapNames } from '../components/NoWrapNames.tsx';
-import { Term } from '../glossary/Prose.tsx';
 import { HoleMark } from '../stage/tank/Holes.tsx';
 import { LostMark } from '../stage/tank/LostMark.tsx';
 import { showsLargeCluster } from '../../app/store/large-cluster.ts';
@@ -20,34 +19,55 @@ import { DeletionNotice } from './lens/DeletionNotice.tsx';
 import { ReassignmentSection } from './lens/ReassignmentSection.tsx';
 import { ReplicaComparison } from './lens/ReplicaComparison.tsx';
 import { RackSpread } from './lens/RackSpread.tsx';
-import { IsrRings } from './why/IsrRings.tsx';
 import { WhyButton } from './why/WhyButton.tsx';
-import { diagnosisOf } from '../../projection/diagnosis/diagnose.ts';
-import { committedOffsetOf, highWatermarkOf } from '../../projection/committed.ts';
+import { currentRequest } from '../../app/store/inspected.ts';
+import { ClientsPanel, StatesPanel } from './frame/parts.ts';
+import { DialogButton, Fold } from './inspector/OverviewParts.tsx';
+import { ControllersView, OwnViews } from './lens/PartitionViews.tsx';
+import { HighWatermarkReason } from './why/WhyPanel.tsx';
 
-/** Shows a partition's leader, ISR and offsets, and on request its replicas side by side. */
-export function PartitionPanel() {
-  const strings = useStrings();
-  const partition = usePlayground(focusPartition);
-  const isLoading = usePlayground((state) => state.phase === 'loading');
-  if (partition === null) return isLoading ? null : <p className="empty">{strings.panel.noPartition}</p>;
-  return <PartitionLens partition={partition} />;
-}
-
-function PartitionLens({ partition }: { readonly partition: PartitionView }) {
+/** Shows a partition as the controller sees it, and as each of its replicas does. */
+export function PartitionPanel({ partitionKey: key }: { readonly partitionKey: string }) {
+  const { inspector, panel, operator, why } = usePanelStrings();
+  const partition = usePlayground(({ view }) => view.partitions.find((row) => row.key === key));
+  const isForClients = usePlayground((state) => currentRequest(state)?.about === 'client');
+  const subject = useMemo(() => ({ kind: 'partition', key }) as const, [key]);
+  if (partition === undefined) return null;
   return (
     <div className="stack">
-      <PartitionSummary partition={partition} />
+      <section className="sec">
+        <Replicas partition={partition} />
+        <div className="actions">
+          <DialogButton dialog="reassign" of={subject} does="admin">
+            {operator.reassign}
+          </DialogButton>
+          <DialogButton dialog="electLeader" of={subject} does="admin">
+            {operator.elect}
+          </DialogButton>
+        </div>
+      </section>
       <DeletionNotice topic={partition.topic} />
       <ReassignmentSection partition={partition} />
-      <Lens partition={partition} />
-
+      <Fold title={why.water}>
+        <HighWatermarkReason partition={partition} />
+      </Fold>
+      <Fold title={inspector.states} section="states">
+        <StatesPanel subject={subject} />
+      </Fold>
+      <Fold title={panel.compareReplicas}>
+        <Comparison partition={partition} />
+      </Fold>
+      <Fold title={panel.disks}>
+        <LeaderDisk partition={partition} />
+      </Fold>
+      <Fold title={inspector.followRecord} startsOpen={isForClients}>
+        <ClientsPanel client={null} partitionKey={key} />
+      </Fold>
       <section className="sec">
-        <EventSteps of={{ kind: 'partition', key: partition.key }} name={partition.key} />
+        <EventSteps of={subject} name={key} />
       </section>
-      <Lesson />
       <RackSpread topic={partition.topic} />
-      <LeaderDisk partition={partition} />
+      <ScenarioText />
     </div>
   );
 }
@@ -74,122 +94,32 @@ function useReplicas(partition: PartitionView): readonly ReplicaRow[] {
   return useSampled((state) => rowsIn(state, partition), pace, [partition, usePlayground(brokerOutlines)]);
 }
 
-function PartitionSummary({ partition }: { readonly partition: PartitionView }) {
-  const { playground } = usePage();
-  const strings = useStrings();
-  const isAvailable = usePlayground(({ view }) => diagnosisOf(partition, view).kind !== 'unavailable');
-  return (
-    <section className="sec">
-      <h3 className="f15">
-        {partition.key}
-        {isAvailable ? null : <small className="stand-in">{strings.panel.unavailable}</small>}
-        <button
-          type="button"
-          className="btn icon small menu-button"
-          aria-label={strings.operator.menuOf(partition.key)}
-          aria-haspopup="menu"
-          onClick={(event) =>
-            setUiState(playground.store, { menu: { kind: 'partition', at: placeBelow(event.currentTarget) } })
-          }
-        >
-          <Icon name="dots" size={15} />
-        </button>
-      </h3>
-      <dl className="facts">
-        <div>
-          <dt>
-            <Term id="leader" text={strings.panel.leader} isStop={false} />
-          </dt>
-          <dd className={isAvailable ? 'gold' : 'down'}>
-            <Icon name={isAvailable ? 'crown' : 'cross'} size={16} />
-            <span className="ink">{partition.leader === null || partition.leader < 0 ? '–' : partition.leader}</span>
-          </dd>
-        </div>
-        <div>
-          <dt>
-            <Term id="leaderEpoch" text={strings.panel.epoch} isStop={false} />
-          </dt>
-          <dd>{partition.leaderEpoch}</dd>
-        </div>
-        <div>
-          <dt>
-            <Term id="replica" text={strings.details.replicas} isStop={false} />
-          </dt>
-          <dd className="rings">
-            <IsrRings partition={partition} />
-          </dd>
-        </div>
-        <div>
-          <dt>
-            <Term id="highWatermark" text={strings.panel.highWatermarkAndEnd} isStop={false} />
-          </dt>
-          <Levels partition={partition} />
-        </div>
-      </dl>
-      <p className="note isr-members">
-        <Term id="isr" text={strings.panel.isr} isStop={false} />
-        {`: ${partition.isr.toSorted((a, b) => a - b).join(', ') || '–'}`}
-      </p>
-      {partition.elr === undefined ? null : (
-        <p className="note">
-          <Term id="elr" text="ELR" isStop={false} />
-          {`: ${partition.elr.toSorted((a, b) => a - b).join(', ') || '–'}`}
-        </p>
-      )}
-      <div className="actions">
-        <WhyButton
-          question={{ kind: 'highWatermark', key: partition.key }}
-          about={partition.key}
-          text={strings.why.water}
-        />
-      </div>
-    </section>
-  );
-}
-
 /** A separate component, because it changes with every record. */
-function Levels({ partition }: { readonly partition: PartitionView }) {
-  const leading = leadingReplica(useReplicas(partition), partition);
-  // Sampled replicas may be older than the view, so the high watermark comes from the same sample while there is a leader.
-  const lastKnown = usePlayground(({ view }) =>
-    diagnosisOf(partition, view).kind === 'unavailable' ? highWatermarkOf(view, partition.key) : null,
-  );
-  const highWatermark = lastKnown ?? (leading === undefined ? '–' : committedOffsetOf(leading));
-  return <dd>{`${highWatermark} / ${leading?.logEndOffset ?? '–'}`}</dd>;
-}
-
-function placeBelow(element: HTMLElement): { readonly x: number; readonly y: number } {
-  const box = element.getBoundingClientRect();
-  return { x: box.left, y: box.bottom };
-}
-
-/** Shows the replicas side by side. The stage draws them too, so they start collapsed unless the stage is dense. */
-function Lens({ partition }: { readonly partition: PartitionView }) {
+function Replicas({ partition }: { readonly partition: PartitionView }) {
   const strings = useStrings();
   const rows = useReplicas(partition);
   const leading = leadingReplica(rows, partition);
   const loss = usePlayground((state) => state.view.losses.find(({ key }) => key === partition.key));
-  const isDense = usePlayground(showsLargeCluster);
-  const [chosen, setChosen] = useState<boolean | null>(null);
-  const isOpen = chosen ?? isDense;
   return (
-    <section className="sec lens">
-      <button
-        type="button"
-        className="metric-head lens-toggle"
-        aria-expanded={isOpen}
-        onClick={() => setChosen(!isOpen)}
-      >
-        <Icon name={isOpen ? 'minus' : 'plus'} size={11} />
-        <span>{strings.panel.compareReplicas}</span>
-      </button>
-      {isOpen ? <ReplicaComparison partition={partition} rows={rows} loss={loss} /> : null}
+    <>
+      <ControllersView partition={partition} minIsr={leading?.minIsr} />
+      <OwnViews partition={partition} rows={rows} />
       {loss === undefined ? null : <LossNote loss={loss} />}
       {leading === undefined || leading.lastStableOffset >= leading.highWatermark ? null : (
         <p className="note">{strings.panel.openTransaction(leading.lastStableOffset)}</p>
       )}
       {leading === undefined || leading.holes.count === 0 ? null : <HolesNote replica={leading} />}
-    </section>
+    </>
+  );
+}
+
+function Comparison({ partition }: { readonly partition: PartitionView }) {
+  const rows = useReplicas(partition);
+  const loss = usePlayground((state) => state.view.losses.find(({ key }) => key === partition.key));
+  return (
+    <div className="sec lens">
+      <ReplicaComparison partition={partition} rows={rows} loss={loss} />
+    </div>
   );
 }
 
@@ -234,10 +164,7 @@ function LeaderDisk({ partition }: { readonly partition: PartitionView }) {
   if (brokers.length === 0) return null;
   return (
     <section key={brokers.length} className="sec">
-      <h3>
-        {strings.panel.disks}
-        <small>{strings.panel.storage[storage]}</small>
-      </h3>
+      <p className="note first">{strings.panel.storage[storage]}</p>
       <div className="files">
         {brokers.map((broker) => {
           const all = broker.disk.flushedBytes + broker.disk.dirtyBytes;
@@ -264,7 +191,7 @@ function LeaderDisk({ partition }: { readonly partition: PartitionView }) {
   );
 }
 
-function Lesson() {
+export function ScenarioText() {
   const strings = useStrings();
   const language = usePlayground((state) => state.preferences.language);
   const text = usePlayground((state) => state.view.run.text[state.preferences.language]);

@@ -1,16 +1,13 @@
 import { useState, type FormEvent } from 'react';
 import { setUiState } from '../../../app/store/playground-store.ts';
-import { focusKey } from '../../../app/store/selectors.ts';
 import { usePage, usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 
-/** Lets the user follow a record of the focused partition by its offset. */
-export function FollowOffset() {
+/** Lets the user follow a record of a partition by its offset. */
+export function FollowOffset({ partitionKey: focus }: { readonly partitionKey: string }) {
   const { playground } = usePage();
   const strings = usePanelStrings();
-  const focus = usePlayground(focusKey);
   const shown = usePlayground((state) => state.uiState.clients.shown);
   const [offset, setOffset] = useState('');
-  if (focus === null) return null;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     setUiState(playground.store, {

@@ -36,7 +36,12 @@ export function ConfigForm({ row, subject, onClose }: ConfigFormProps) {
     <form
       className="config-form"
       onSubmit={apply}
-      onKeyDown={(event) => (event.key === 'Escape' ? onClose() : undefined)}
+      onKeyDown={(event) => {
+        if (event.key !== 'Escape') return;
+        event.stopPropagation();
+        event.currentTarget.closest('aside')?.focus({ preventScroll: true });
+        onClose();
+      }}
     >
       {choices === null ? (
         <input

@@ -6,13 +6,19 @@ import { Prose } from '../../glossary/Prose.tsx';
 import { ConfigForm } from './ConfigForm.tsx';
 import { describeConfig } from './config-description.ts';
 
+interface ConfigItemProps {
+  readonly row: ConfigRow;
+  readonly subject: ConfigSubject;
+  readonly startsOpen: boolean;
+}
+
 /** Shows a config's effective value, description, source and Kafka default. Dynamic configs can be edited in place. */
-export function ConfigItem({ row, subject }: { readonly row: ConfigRow; readonly subject: ConfigSubject }) {
+export function ConfigItem({ row, subject, startsOpen }: ConfigItemProps) {
   const dictionary = usePanelStrings();
   const strings = dictionary.configs;
-  const [isOpen, setOpen] = useState(false);
   const { name, value, kafkaDefault, source, from } = row;
   const canChange = row.changeable && (row.obeyed || source !== 'kafka');
+  const [isOpen, setOpen] = useState(startsOpen && canChange);
   return (
     <li className={source === 'kafka' ? 'config' : 'config differs'}>
       <h4>{breakable(name)}</h4>

@@ -1,20 +1,6 @@
 import type { ConfigSubject } from '../../../projection/configs/config-rows.ts';
 import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';
 
-/** Returns the subject's key in the UI state. */
-export function keyOf(subject: ConfigSubject): string {
-  switch (subject.kind) {
-    case 'cluster':
-      return 'cluster';
-    case 'broker':
-      return `broker ${subject.brokerId}`;
-    case 'topic':
-      return `topic ${subject.topic}`;
-    case 'client':
-      return `client ${subject.name}`;
-  }
-}
-
 export function nameOf(subject: ConfigSubject, { subjects }: PanelDictionary['configs']): string {
   switch (subject.kind) {
     case 'cluster':

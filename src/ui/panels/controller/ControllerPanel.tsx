@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useRef } from 'react';
 import {
   PARTITION_TRANSITIONS,
   REPLICA_TRANSITIONS,
@@ -11,42 +11,34 @@ import { Icon } from '../../components/Icon.tsx';
 import { useTallest } from '../../interactions/use-tallest.ts';
 import { WhyButton } from '../why/WhyButton.tsx';
 import { StateChart } from './StateChart.tsx';
+import { showPanel } from '../../../app/store/panels.ts';
 
-/** Shows the controller's current event and queues, and subscribes only while it is mounted. */
-export function ControllerPanel() {
+/** Shows the current event and queues of a broker's controller, or of the elected one, and subscribes only while it is mounted. */
+export function ControllerPanel({ host }: { readonly host: string | null }) {
   const { playground } = usePage();
   const strings = usePanelStrings();
   const focus = usePlayground(focusKey);
   const controllers = usePlayground((state) => state.controllers);
-  const [picked, setPicked] = useState<string | null>(null);
   useEffect(() => playground.watchControllers({ focus }), [playground, focus]);
   if (controllers === null) return <p className="empty">{strings.controller.reading}</p>;
   const shown =
-    controllers.find((one) => one.host === picked) ?? controllers.find((one) => one.isElected) ?? controllers[0];
+    controllers.find((one) => one.host === host) ?? controllers.find((one) => one.isElected) ?? controllers[0];
   if (shown === undefined) return <p className="empty">{strings.controller.none}</p>;
   return (
     <div className="stack controller">
       {controllers.length < 2 ? null : (
-        <section className="sec">
-          <div
-            className="seg"
-            role="radiogroup"
-            aria-label={strings.controller.pick}
-            data-control={strings.controller.pick}
-          >
-            {controllers.map((one) => (
-              <button
-                key={one.host}
-                type="button"
-                role="radio"
-                aria-checked={one === shown}
-                onClick={() => setPicked(one.host)}
-              >
-                {strings.stage.broker(one.brokerId)}
-              </button>
-            ))}
-          </div>
-        </section>
+        <p className="sec subject-links" data-control={strings.controller.pick}>
+          {controllers.map((one) => (
+            <button
+              key={one.host}
+              type="button"
+              className="link"
+              onClick={() => showPanel(playground.store, 'controller', { kind: 'machine', host: one.host })}
+            >
+              {strings.stage.broker(one.brokerId)}
+            </button>
+          ))}
+        </p>
       )}
       <section className="sec">
         <h3 className="f15">

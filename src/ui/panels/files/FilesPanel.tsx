@@ -1,6 +1,5 @@
 import { useEffect, useRef } from 'react';
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
-import { dockOf } from '../../../app/store/panels.ts';
 import { setUiState, type FilesUiState } from '../../../app/store/playground-store.ts';
 import { focusKey } from '../../../app/store/selectors.ts';
 import { byteSize } from '../../../projection/narration/format.ts';
@@ -30,8 +29,6 @@ export function FilesPanel({ look, isPhone }: { readonly look: FilesUiState; rea
   const faults = usePlayground(
     (state) => state.view.brokers.find((row) => row.host === look.host)?.disk.faults ?? null,
   );
-  // Below the stage the tree grows with its files and pushes the following content down.
-  const isStacked = usePlayground((state) => dockOf(state.uiState, 'files') === 'below') && !isPhone;
   const isThere = files?.host === look.host;
   const all: readonly FileStatus[] = isThere ? files.files : [];
   const status = all.find((file) => file.path === look.path) ?? null;
@@ -64,7 +61,7 @@ export function FilesPanel({ look, isPhone }: { readonly look: FilesUiState; rea
       <PanelHead look={look} files={all} onClose={isPhone ? close : null} />
       <div className="files-body">
         {look.dropped === null ? (
-          <div className={isStacked ? 'stack files-side' : 'files-side'}>
+          <div className={isPhone ? 'files-side' : 'stack files-side'}>
             {isThere || files === null ? (
               <>
                 <DiskNote faults={faults} />

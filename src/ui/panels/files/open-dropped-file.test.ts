@@ -41,7 +41,6 @@ test('makes a dropped file visible on a phone and in the side panel', async () =
   await openDroppedFile(log, playground, en);
   expect(playground.store.getState().uiState).toMatchObject({
     files: { dropped: { name: log.name } },
-    phonePart: 'files',
     panelOpen: true,
   });
 });

@@ -1,38 +1,70 @@
-import { Tabs } from '@base-ui/react/tabs';
-import { openPanels } from '../../../app/store/panels.ts';
-import { usePlayground, useStrings } from '../../context/playground-context.tsx';
-import { WhyPanel } from './parts.ts';
-import { PanelContent } from './PanelContent.tsx';
+import { useLayoutEffect, useRef, type KeyboardEvent, type RefObject } from 'react';
+import { closeInspector, sidePanelOf } from '../../../app/store/panels.ts';
+import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { PanelSplitter } from './PanelSplitter.tsx';
-import { PanelStrip } from './PanelStrip.tsx';
-import { useIsPanelOpen, useOpenPanel } from './use-docking.ts';
+import { FilesPanel, InspectorTabs, WhyPanel } from './parts.ts';
 
-/** The side panel and its tabs. Only the open panel is rendered, and an open explanation replaces it. */
-export function Inspector() {
+/** The Inspector, beside the stage or on a phone as a bottom sheet. An explanation or Files can take its place. */
+export function Inspector({ isPhone = false }: { readonly isPhone?: boolean }) {
+  const { store } = usePage().playground;
   const strings = useStrings();
-  const openPanel = useOpenPanel();
-  const panel = usePlayground((state) => openPanels(state.uiState).beside);
-  const isAsked = usePlayground((state) => state.why !== null);
-  const width = usePlayground((state) => state.uiState.docking.width);
-  if (!useIsPanelOpen()) return null;
+  const side = usePlayground(sidePanelOf);
+  const files = usePlayground(({ uiState }) => uiState.files);
+  const width = usePlayground(({ uiState }) => uiState.panelSizes.width);
+  const coversLesson = usePlayground(({ uiState }) => uiState.hasLeft);
+  const aside = useRef<HTMLElement>(null);
+  // On a phone, Files takes the stage's place.
+  const shown = isPhone && side === 'files' ? null : side;
+  useFocusInside(aside, shown);
+  if (shown === null) return null;
+  const isResizable = !isPhone && !coversLesson;
+  const closeOnEscape = (event: KeyboardEvent<HTMLElement>): void => {
+    // React also passes on the events of a popup, which closes itself.
+    const isInside = event.target instanceof Node && event.currentTarget.contains(event.target);
+    if (event.key !== 'Escape' || event.defaultPrevented || !isInside || shown !== 'inspector') return;
+    event.stopPropagation();
+    closeInspector(store);
+  };
   return (
-    <Tabs.Root
-      render={<aside />}
-      value={panel}
-      onValueChange={openPanel}
+    <aside
+      ref={aside}
       className="side"
       aria-label={strings.panel.label}
-      style={width === null ? undefined : { width }}
+      tabIndex={-1}
+      style={isResizable && width !== null ? { width } : undefined}
+      onKeyDown={closeOnEscape}
     >
-      <PanelSplitter of="width" />
-      <PanelStrip isCovered={isAsked} />
-      {isAsked ? (
-        <WhyPanel />
-      ) : (
-        <Tabs.Panel key={panel} value={panel} className="tab-panel">
-          <PanelContent panel={panel} />
-        </Tabs.Panel>
-      )}
-    </Tabs.Root>
+      {isResizable ? <PanelSplitter of="width" /> : null}
+      {shown === 'inspector' ? <InspectorTabs /> : null}
+      {shown === 'why' ? <WhyPanel /> : null}
+      {shown === 'files' && files !== null ? (
+        <div className="tab-panel">
+          <FilesPanel look={files} isPhone />
+        </div>
+      ) : null}
+    </aside>
   );
+}
+
+/** Moves the focus into the Inspector when the user opens it, and back to the control that did so when it closes. */
+function useFocusInside(aside: RefObject<HTMLElement | null>, shown: string | null): void {
+  const { store } = usePage().playground;
+  const opener = useRef<Element | null>(null);
+  useLayoutEffect(() => {
+    const isFocusLost = document.activeElement === document.body;
+    if (shown !== null) {
+      if (opener.current === null || isFocusLost) {
+        opener.current ??= document.activeElement;
+        // A link must not take the focus, least of all from the page around an embed.
+        if (store.getState().phase !== 'loading') aside.current?.focus({ preventScroll: true });
+      }
+      return;
+    }
+    const before = opener.current;
+    opener.current = null;
+    if (before === null || !isFocusLost) return;
+    const target =
+      before.isConnected && before !== document.body ? before : document.querySelector('.inspector-button');
+    if (target instanceof HTMLElement || target instanceof SVGElement) target.focus();
+  }, [aside, shown, store]);
 }

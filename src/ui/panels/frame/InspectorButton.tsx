@@ -1,19 +1,21 @@
-import { setUiState } from '../../../app/store/playground-store.ts';
+import { closeInspector, showTab, sidePanelOf } from '../../../app/store/panels.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { usePage, useStrings } from '../../context/playground-context.tsx';
-import { useIsPanelOpen } from './use-docking.ts';
+import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 
-/** Opens the Inspector, which has its own button for closing. */
+/** Opens and closes the Inspector. Only a phone shows this button while the Inspector is open. */
 export function InspectorButton() {
   const { store } = usePage().playground;
   const { label } = useStrings().panel;
-  if (useIsPanelOpen()) return null;
+  const isOpen = usePlayground((state) => sidePanelOf(state) === 'inspector');
   return (
     <button
       type="button"
       className="btn inspector-button"
       title={label}
-      onClick={() => setUiState(store, { panelOpen: true })}
+      aria-expanded={isOpen}
+      onClick={() =>
+        isOpen ? closeInspector(store) : showTab(store, store.getState().uiState.inspector ?? 'overview')
+      }
     >
       <Icon name="panel" size={14} />
       <span>{label}</span>

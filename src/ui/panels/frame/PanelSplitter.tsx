@@ -6,21 +6,21 @@ import { zoomOf } from '../../interactions/pointer-within.ts';
 
 const STEP_PIXELS = 24;
 /** The minimum sizes of a panel and of the stage beside it. */
-const LIMITS = { width: { least: 280, left: 560 }, height: { least: 180, left: 400 } } as const;
+const LIMITS = { width: { least: 320, left: 560 }, height: { least: 180, left: 400 } } as const;
 
 /** The splitter between a panel and the stage, moved by dragging or the arrow keys. A double click resets it. */
 export function PanelSplitter({ of }: { readonly of: 'width' | 'height' }) {
   const { playground } = usePage();
   const strings = useStrings();
   const edge = useRef<HTMLDivElement>(null);
-  const chosen = usePlayground((state) => state.uiState.docking[of]);
+  const chosen = usePlayground((state) => state.uiState.panelSizes[of]);
   /** The size when the user has not set one. */
   const [usual, setUsual] = useState<number>(LIMITS[of].least);
   const max = Math.max(LIMITS[of].least, (of === 'width' ? window.innerWidth : window.innerHeight) - LIMITS[of].left);
   const resize = (pixels: number | null): void => {
-    const { docking } = playground.store.getState().uiState;
+    const { panelSizes } = playground.store.getState().uiState;
     const size = pixels === null ? null : Math.round(clamp(pixels, LIMITS[of].least, max));
-    setUiState(playground.store, { docking: { ...docking, [of]: size } });
+    setUiState(playground.store, { panelSizes: { ...panelSizes, [of]: size } });
   };
   const sizeNow = (): number =>
     edge.current?.parentElement?.[of === 'width' ? 'offsetWidth' : 'offsetHeight'] ?? LIMITS[of].least;

@@ -1,20 +1,18 @@
 import { lazyComponent } from '../../components/lazy-component.tsx';
 
 /** The components in this file are not needed for the first paint, so each is a lazy chunk. */
-export const Flow = lazyComponent(async () => (await import('../../flow/Flow.tsx')).Flow);
+export const InspectorTabs = lazyComponent(async () => (await import('../inspector/InspectorTabs.tsx')).InspectorTabs);
+export const ExpandedFlow = lazyComponent(async () => (await import('../../flow/ExpandedFlow.tsx')).ExpandedFlow);
 export const WhyPanel = lazyComponent(async () => (await import('../why/WhyPanel.tsx')).WhyPanel);
-export const EventsPanel = lazyComponent(async () => (await import('../EventsPanel.tsx')).EventsPanel);
-export const DetailsPanel = lazyComponent(async () => (await import('../DetailsPanel.tsx')).DetailsPanel);
+export const FilesPanel = lazyComponent(async () => (await import('../files/FilesPanel.tsx')).FilesPanel);
+export const Flow = lazyComponent(async () => (await import('../../flow/Flow.tsx')).Flow);
 export const ClientsPanel = lazyComponent(async () => (await import('../clients/ClientsPanel.tsx')).ClientsPanel);
+export const ConfigsPanel = lazyComponent(async () => (await import('../ConfigsPanel.tsx')).ConfigsPanel);
 export const MetricsPanel = lazyComponent(async () => (await import('../metrics/MetricsPanel.tsx')).MetricsPanel);
 export const ZnodesPanel = lazyComponent(async () => (await import('../znodes/ZnodesPanel.tsx')).ZnodesPanel);
 export const ControllerPanel = lazyComponent(
   async () => (await import('../controller/ControllerPanel.tsx')).ControllerPanel,
 );
-export const ConfigsPanel = lazyComponent(async () => (await import('../ConfigsPanel.tsx')).ConfigsPanel);
-export const FilesPanel = lazyComponent(async () => (await import('../files/FilesPanel.tsx')).FilesPanel);
 export const ListingPanel = lazyComponent(async () => (await import('../ListingPanel.tsx')).ListingPanel);
 export const LogsPanel = lazyComponent(async () => (await import('../LogsPanel.tsx')).LogsPanel);
 export const StatesPanel = lazyComponent(async () => (await import('../states/StatesPanel.tsx')).StatesPanel);
-
-export const MetadataPanel = lazyComponent(async () => (await import('../metadata/MetadataPanel.tsx')).MetadataPanel);

@@ -3,15 +3,12 @@ import { usePage, usePlayground, usePanelStrings } from '../../context/playgroun
 import type { MetadataLogView, MetadataRow } from '../../../projection/metadata-log/metadata-log-view.ts';
 import { summarizeRecord } from './summarize-record.ts';
 
-/** Shows a controller's copy of the metadata log as decoded records, and subscribes only while it is mounted. */
-export function MetadataPanel() {
+/** Shows a controller's metadata log, or the active controller's, as decoded records, and subscribes only while it is mounted. */
+export function MetadataPanel({ host }: { readonly host: string | null }) {
   const { session } = usePage().playground;
   const strings = usePanelStrings().metadata;
   const log = usePlayground((state) => state.metadataLog);
-  const hosts = usePlayground((state) => state.view.quorum.servers.map((server) => server.host).join(' ')).split(' ');
-  const [picked, setPicked] = useState<string | null>(null);
   const [hidesRoutine, setHidesRoutine] = useState(true);
-  const host = hosts.find((option) => option === picked) ?? null;
   useEffect(() => {
     session.watchMetadataLog({ host, hidesRoutine });
     return () => session.watchMetadataLog(null);
@@ -19,20 +16,7 @@ export function MetadataPanel() {
   return (
     <div className="stack metadata-log">
       <section className="sec">
-        <h3 className="f15 mono">__cluster_metadata</h3>
-        <div className="seg" role="radiogroup" aria-label={strings.controller}>
-          {[null, ...hosts].map((option) => (
-            <button
-              key={option}
-              type="button"
-              role="radio"
-              aria-checked={option === host}
-              onClick={() => setPicked(option)}
-            >
-              {option ?? strings.automatic}
-            </button>
-          ))}
-        </div>
+        <h3 className="mono">__cluster_metadata</h3>
         <label className="note">
           <input
             type="checkbox"

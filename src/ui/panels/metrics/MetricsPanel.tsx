@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { METRICS, partitionMetrics, seriesOf, type Metric, type MetricOwner } from '../../../projection/metrics/jmx.ts';
-import { focusKey, isAwaitingFirstView } from '../../../app/store/selectors.ts';
+import { focusKey } from '../../../app/store/selectors.ts';
 import { usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { usePaletteHandle } from '../../context/palette-handles.ts';
 import { LineChart, type NamedLine } from '../../charts/LineChart.tsx';
@@ -10,26 +10,116 @@ import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';
 import { consumerName, peerStyleOf, shortName } from './line-styles.ts';
 import { groupMetrics } from './metric-groups.ts';
 import { offsetLines, offsetSeriesNames, useReaders } from './offset-lines.ts';
+import type { Selected } from '../../../scenario/links/view-state.ts';
+import type { View } from '../../../projection/view.ts';
+import { RadioSwitch } from '../../components/RadioSwitch.tsx';
+import { hostsOf, partitionsOf } from '../inspector/subjects.ts';
+import { useDerived } from '../inspector/use-subject.ts';
 
 const OWNERS: readonly MetricOwner[] = ['broker', 'controller', 'producer', 'consumer'];
 /** The number of lines that are distinguishable in a small chart. */
 const MAX_HOSTS = 5;
 
-/** Charts Kafka's JMX metrics over virtual time. */
-export function MetricsPanel() {
-  return usePlayground(isAwaitingFirstView) ? null : <Metrics />;
+/** The number of a topic's partitions whose offsets are charted. */
+const MAX_PARTITIONS = 6;
+
+/** Charts a thing's offsets and JMX metrics over virtual time. */
+export function MetricsPanel({ subject }: { readonly subject: Selected | null }) {
+  const strings = usePanelStrings();
+  const focus = usePlayground(focusKey);
+  const keys = useDerived(({ view }) =>
+    partitionsOf(view, subject)
+      .slice(0, MAX_PARTITIONS + 1)
+      .map(({ key }) => key),
+  );
+  const hosts = useDerived(({ view }) => hostsByOwner(view, subject));
+  const mode = usePlayground(({ view }) => view.run.mode);
+  const owners = OWNERS.filter((one) => METRICS[mode][one].length > 0 && (subject === null || hosts[one].length > 0));
+  const [chosen, setOwner] = useState<MetricOwner>(subject?.kind === 'quorum' ? 'controller' : 'broker');
+  const owner = owners.includes(chosen) ? chosen : owners[0];
+  return (
+    <div className="metrics">
+      {(subject === null && focus !== null ? [focus] : keys.slice(0, MAX_PARTITIONS)).map((key) => (
+        <OffsetsChart key={key} partitionKey={key} />
+      ))}
+      {keys.length > MAX_PARTITIONS ? (
+        <p className="empty">{strings.inspector.firstPartitions(MAX_PARTITIONS)}</p>
+      ) : null}
+      {owner === undefined ? (
+        <p className="empty">{strings.inspector.noMetrics}</p>
+      ) : (
+        <>
+          <section className="sec">
+            {owners.length < 2 ? null : (
+              <div data-control={strings.metrics.whose}>
+                <RadioSwitch
+                  className="wide"
+                  label={strings.metrics.whose}
+                  names={owners}
+                  texts={strings.metrics.owners}
+                  chosen={owner}
+                  onChoose={setOwner}
+                />
+              </div>
+            )}
+            {keys.length === 0 ? null : <p className="note">{strings.inspector.metricsOfBrokers}</p>}
+            <p className="note">
+              {strings.metrics.windows[owner === 'producer' || owner === 'consumer' ? 'client' : 'broker']}
+            </p>
+            {hosts[owner].length === 0 ? <p className="note">{strings.metrics.nobody[owner]}</p> : null}
+            {hosts[owner].length > MAX_HOSTS ? (
+              <p className="note">{strings.metrics.firstOf(MAX_HOSTS, hosts[owner].length)}</p>
+            ) : null}
+          </section>
+          {hosts[owner].length === 0 ? null : <MetricGroups owner={owner} hosts={hosts[owner]} />}
+        </>
+      )}
+    </div>
+  );
 }
 
-function Metrics() {
+/** Returns the thing's machines that have each kind of metrics. */
+function hostsByOwner(view: View, subject: Selected | null): Readonly<Record<MetricOwner, readonly string[]>> {
+  const own = hostsOf(view, subject);
+  const among = (rows: readonly { readonly host: string }[]): readonly string[] =>
+    rows.map(({ host }) => host).filter((host) => own?.includes(host) ?? true);
+  return {
+    broker: among(view.brokers),
+    controller: among(view.quorum.servers),
+    producer: among(view.producers),
+    consumer: among(view.consumers.filter(({ share }) => share === undefined)),
+  };
+}
+
+function OffsetsChart({ partitionKey: key }: { readonly partitionKey: string }) {
+  const strings = usePanelStrings();
+  const readers = useReaders(key);
+  const { timesUs, series } = useSeries(offsetSeriesNames(key, readers));
+  const lines = useMemo(() => offsetLines(strings, series, { key, readers }), [strings, series, key, readers]);
+  return (
+    <section className="sec">
+      <h3>
+        {strings.metrics.offsetsOf(key)}
+        <small>{strings.metrics.offsets}</small>
+      </h3>
+      <LineChart
+        label={strings.metrics.offsetsOf(key)}
+        timesUs={timesUs}
+        lines={lines}
+        height={132}
+        fromZero={false}
+        right={74}
+        values="onRequest"
+      />
+    </section>
+  );
+}
+
+function MetricGroups({ owner, hosts }: { readonly owner: MetricOwner; readonly hosts: readonly string[] }) {
   const strings = usePanelStrings();
   const focus = usePlayground(focusKey);
   const mode = usePlayground(({ view }) => view.run.mode);
-  const owners = OWNERS.filter((one) => METRICS[mode][one].length > 0);
-  const [chosen, setOwner] = useState<MetricOwner>('broker');
-  const owner = owners.includes(chosen) ? chosen : 'broker';
   const [closed, setClosed] = useState<readonly string[]>([]);
-  const hosts = useHosts(owner);
-  const readers = useReaders(focus);
   const groups = useMemo(
     () =>
       groupMetrics(
@@ -45,98 +135,32 @@ function Metrics() {
   );
   const open = groups.flatMap(({ name, metrics }) => (isOpen(name) ? metrics : []));
   const shown = hosts.slice(0, MAX_HOSTS);
-  const { timesUs, series } = useSeries([
-    ...offsetSeriesNames(focus, readers),
-    ...open.flatMap((metric) => shown.map((host) => seriesOf(host, metric.id))),
-  ]);
-  const offsets = useMemo(
-    () => offsetLines(strings, series, { key: focus, readers }),
-    [strings, series, focus, readers],
-  );
-  return (
-    <div className="metrics">
-      {focus === null ? null : (
-        <section className="sec">
-          <h3>
-            {strings.metrics.offsetsOf(focus)}
-            <small>{strings.metrics.offsets}</small>
-          </h3>
-          <LineChart
-            label={strings.metrics.offsetsOf(focus)}
-            timesUs={timesUs}
-            lines={offsets}
-            height={132}
-            fromZero={false}
-            right={74}
-            values="onRequest"
-          />
-        </section>
-      )}
-      <section className="sec">
-        <div
-          className="seg wide"
-          role="radiogroup"
-          aria-label={strings.metrics.whose}
-          data-control={strings.metrics.whose}
-        >
-          {owners.map((one) => (
-            <button key={one} type="button" role="radio" aria-checked={one === owner} onClick={() => setOwner(one)}>
-              {strings.metrics.owners[one]}
-            </button>
-          ))}
-        </div>
-        <p className="note">
-          {strings.metrics.windows[owner === 'producer' || owner === 'consumer' ? 'client' : 'broker']}
-        </p>
-        {hosts.length === 0 ? <p className="note">{strings.metrics.nobody[owner]}</p> : null}
-        {hosts.length > MAX_HOSTS ? <p className="note">{strings.metrics.firstOf(MAX_HOSTS, hosts.length)}</p> : null}
-      </section>
-      {hosts.length === 0
-        ? null
-        : groups.map(({ name, metrics }) => (
-            <section key={name} className="sec metric-group">
-              <button
-                type="button"
-                className="metric-head mono"
-                aria-expanded={isOpen(name)}
-                onClick={() =>
-                  setClosed(closed.includes(name) ? closed.filter((other) => other !== name) : [...closed, name])
-                }
-              >
-                <Icon name={isOpen(name) ? 'minus' : 'plus'} size={11} />
-                <span>{name}</span>
-              </button>
-              {isOpen(name)
-                ? metrics.map((metric) => (
-                    <MetricChart
-                      key={metric.id}
-                      metric={metric}
-                      hosts={shown}
-                      strings={strings}
-                      timesUs={timesUs}
-                      series={series}
-                    />
-                  ))
-                : null}
-            </section>
-          ))}
-    </div>
-  );
-}
-
-/** Returns the hosts that have these metrics, as a memoised list. */
-function useHosts(owner: MetricOwner): readonly string[] {
-  const names = usePlayground(({ view }) =>
-    ({
-      broker: view.brokers,
-      controller: view.quorum.servers,
-      producer: view.producers,
-      consumer: view.consumers.filter(({ share }) => share === undefined),
-    })[owner]
-      .map((row) => row.host)
-      .join(' '),
-  );
-  return useMemo(() => (names === '' ? [] : names.split(' ')), [names]);
+  const { timesUs, series } = useSeries(open.flatMap((metric) => shown.map((host) => seriesOf(host, metric.id))));
+  return groups.map(({ name, metrics }) => (
+    <section key={name} className="sec metric-group">
+      <button
+        type="button"
+        className="metric-head mono"
+        aria-expanded={isOpen(name)}
+        onClick={() => setClosed(closed.includes(name) ? closed.filter((other) => other !== name) : [...closed, name])}
+      >
+        <Icon name={isOpen(name) ? 'minus' : 'plus'} size={11} />
+        <span>{name}</span>
+      </button>
+      {isOpen(name)
+        ? metrics.map((metric) => (
+            <MetricChart
+              key={metric.id}
+              metric={metric}
+              hosts={shown}
+              strings={strings}
+              timesUs={timesUs}
+              series={series}
+            />
+          ))
+        : null}
+    </section>
+  ));
 }
 
 interface MetricChartProps {
@@ -149,16 +173,17 @@ interface MetricChartProps {
 
 export function MetricChart({ metric, hosts, strings, timesUs, series }: MetricChartProps) {
   const name = /name=(.*?)(?:,clientId=.*)?$/.exec(metric.mbean)?.[1] ?? metric.attribute;
+  const consumers = useDerived(({ view }) => view.consumers.map(({ host }) => host));
   const lines = useMemo(
     () =>
       hosts.map((host, i): NamedLine => ({
         id: host,
-        name: metric.owner === 'consumer' ? consumerName(i) : shortName(host),
+        name: metric.owner === 'consumer' ? consumerName(consumers.indexOf(host)) : shortName(host),
         values: series[seriesOf(host, metric.id)] ?? [],
         look: peerStyleOf(i),
         isStepped: metric.unit === 'count' && metric.from.kind === 'gauge',
       })),
-    [hosts, series, metric],
+    [hosts, series, metric, consumers],
   );
   return (
     <div className="metric">

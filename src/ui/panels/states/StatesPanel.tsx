@@ -9,20 +9,27 @@ import {
   SESSION_CHART,
 } from '../../../projection/states/machine-charts.ts';
 import type { GroupView } from '../../../projection/groups-view.ts';
-import { focusKey } from '../../../app/store/selectors.ts';
+import { brokerByHost, focusKey } from '../../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { StateCard } from './StateCard.tsx';
+import type { Selected } from '../../../scenario/links/view-state.ts';
+import { useHostsOf } from '../inspector/use-subject.ts';
 
-/** Shows the engine's state machines for the selected machine and the focused partition. */
-export function StatesPanel() {
-  const strings = useStrings();
-  const host = usePlayground(({ uiState: look }) => (look.selected?.kind === 'machine' ? look.selected.host : null));
-  const mode = usePlayground((state) => state.view.run.mode);
+/** Shows the engine's state machines for a machine or a partition. A broker's include those of the focused partition. */
+export function StatesPanel({ subject }: { readonly subject: Extract<Selected, { kind: 'machine' | 'partition' }> }) {
+  const hosts = useHostsOf(subject) ?? [];
+  // Only a ZooKeeper-mode controller has state machines for partitions and replicas.
+  const key = usePlayground((state) => {
+    if (state.view.run.mode === 'kraft') return null;
+    if (subject.kind === 'partition') return subject.key;
+    return brokerByHost(state.view, subject.host) === null ? null : focusKey(state);
+  });
   return (
     <div className="stack">
-      <p className="sec dim">{strings.charts.hint}</p>
-      {host === null ? null : <MachineStates key={host} host={host} />}
-      {mode === 'zookeeper' ? <PartitionStates /> : null}
+      {subject.kind === 'machine' || key === null
+        ? hosts.map((host) => <MachineStates key={host} host={host} />)
+        : null}
+      {key === null ? null : <PartitionStates focus={key} />}
     </div>
   );
 }
@@ -32,7 +39,7 @@ function MachineStates({ host }: { readonly host: string }) {
   const broker = usePlayground((state) => state.view.brokers.find((row) => row.host === host) ?? null);
   const client = usePlayground(
     ({ view }) =>
-      view.producers.find((row) => row.host === host) ?? view.consumers.find((row) => row.host === host) ?? null,
+      [...view.producers, ...view.consumers, ...view.quorum.servers].find((row) => row.host === host) ?? null,
   );
   const member = usePlayground((state) => state.view.consumers.find((row) => row.host === host)?.member ?? null);
   const group = usePlayground(({ view }) => {
@@ -72,15 +79,14 @@ function GroupStates({ group: { groupId, protocol, state } }: { readonly group: 
 }
 
 /** Shows the partition and replica states as the controller tracks them. */
-function PartitionStates() {
+function PartitionStates({ focus }: { readonly focus: string }) {
   const { playground } = usePage();
   const strings = useStrings();
-  const focus = usePlayground(focusKey);
   const states = usePlayground(
     ({ controllers }) => (controllers?.find((one) => one.isElected) ?? controllers?.[0])?.focus ?? null,
   );
   useEffect(() => playground.watchControllers({ focus }), [playground, focus]);
-  if (states === null) return <p className="empty">{strings.charts.noController}</p>;
+  if (states?.key !== focus) return <p className="empty">{strings.charts.noController}</p>;
   return (
     <>
       <StateCard

@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react';
+import { useCallback, useEffect, useRef, useState } from 'react';
 import { formatFact, formatSubject } from '../../../projection/why/format-why.ts';
 import type { WhyAnswer, WhyStep } from '../../../projection/why/why-view.ts';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
@@ -7,6 +7,10 @@ import { NoWrapNames } from '../../components/NoWrapNames.tsx';
 import { clockText } from '../../layout/timeline-layout.ts';
 import { NarratedSentence } from '../../narrator/Narrator.tsx';
 import { showEvent, showMessage } from './show-step.ts';
+import { isTimeAdvancing } from '../../../app/store/selectors.ts';
+import type { PartitionView } from '../../../projection/view.ts';
+import { useSampled } from '../../context/use-sampled.ts';
+import { useLatestResult } from '../../logs/use-latest-result.ts';
 
 /** Shows an explanation as a chain of sentences from effect back to cause. Each links to its event and message. */
 export function WhyPanel() {
@@ -59,6 +63,30 @@ export function WhyPanel() {
         </p>
       ) : null}
     </section>
+  );
+}
+
+/** Explains a partition's high watermark. While time advances, it is refreshed only when the metadata changes. */
+export function HighWatermarkReason({ partition }: { readonly partition: PartitionView }) {
+  const { session } = usePage().playground;
+  const strings = useStrings();
+  const [refreshCount, setRefreshCount] = useState(0);
+  const pausedUs = useSampled((state) => (isTimeAdvancing(state) ? null : state.view.nowUs));
+  const explanation = useLatestResult(
+    useCallback(() => session.requestExplanation({ kind: 'highWatermark', key: partition.key }), [session, partition]),
+    `${pausedUs} ${refreshCount}`,
+  );
+  if (explanation === null) return <p className="empty">{strings.why.looking}</p>;
+  return (
+    <div className="sec">
+      <Answer answer={explanation} />
+      <p className="why-moment">
+        <span>{strings.why.at(clockText(explanation.atUs, 'millis'))}</span>
+        <button type="button" className="link" onClick={() => setRefreshCount(refreshCount + 1)}>
+          {strings.why.again}
+        </button>
+      </p>
+    </div>
   );
 }
 

@@ -9,12 +9,12 @@ import { zxidText } from './znode-text.ts';
 import { ZnodeDetails } from './ZnodeDetails.tsx';
 import { ZnodeTree } from './ZnodeTree.tsx';
 
-/** Shows one ZooKeeper server's tree, and subscribes only while it is mounted. */
-export function ZnodesPanel() {
+/** Shows a ZooKeeper server's tree, or that of any running server, and subscribes only while it is mounted. */
+export function ZnodesPanel({ server }: { readonly server: string | null }) {
   const { playground } = usePage();
   const strings = usePanelStrings();
-  const host = usePlayground((state) => state.uiState.znodes.host ?? defaultServer(state.view.quorum.servers));
-  const chosen = usePlayground((state) => state.uiState.znodes.path);
+  const host = usePlayground((state) => server ?? defaultServer(state.view.quorum.servers));
+  const chosen = usePlayground((state) => state.uiState.znodePath);
   const partition = usePlayground(focusPartition);
   const znodes = usePlayground((state) => (state.znodes?.head.host === host ? state.znodes : null));
   useEffect(() => {
@@ -26,10 +26,10 @@ export function ZnodesPanel() {
   const path =
     chosen ??
     (partition === null ? '/controller' : `/brokers/topics/${partition.topic}/partitions/${partition.partition}/state`);
-  const choose = (to: string): void => setUiState(playground.store, { znodes: { host, path: to } });
+  const choose = (to: string): void => setUiState(playground.store, { znodePath: to });
   return (
     <div className="znodes">
-      <ServerPicks host={host} />
+      {server === null && host !== null ? <p className="znode-level">{strings.inspector.treeOf(host)}</p> : null}
       {znodes === null ? (
         <p className="empty">{strings.znodes.reading}</p>
       ) : !znodes.head.isUp ? (
@@ -48,37 +48,6 @@ export function ZnodesPanel() {
 /** Returns the default server, preferring one that is up. */
 function defaultServer(servers: readonly { readonly host: string; readonly process: string }[]): string | null {
   return (servers.find(({ process }) => process === 'running' || process === 'paused') ?? servers[0])?.host ?? null;
-}
-
-function ServerPicks({ host }: { readonly host: string | null }) {
-  const { playground } = usePage();
-  const strings = usePanelStrings();
-  const servers = usePlayground((state) => state.view.quorum.servers);
-  return (
-    <div className="seg znode-servers" role="radiogroup" aria-label={strings.znodes.servers}>
-      {servers.map((server) => (
-        <button
-          key={server.host}
-          type="button"
-          role="radio"
-          aria-checked={server.host === host}
-          className={server.role === 'leading' ? 'leads' : undefined}
-          onClick={() =>
-            setUiState(playground.store, {
-              znodes: { ...playground.store.getState().uiState.znodes, host: server.host },
-            })
-          }
-        >
-          {server.host}
-          <small>
-            {server.process === 'running'
-              ? strings.modes.zookeeper.roles[server.role]
-              : strings.stage.processes[server.process]}
-          </small>
-        </button>
-      ))}
-    </div>
-  );
 }
 
 /** Shows how far this server is behind the leader. */
