@@ -31,7 +31,6 @@ import {
 import type { RecentRun } from '../runtime/api/recent-runs.ts';
 import { share } from '../projection/share.ts';
 import { watchMemoryBudget } from './memory-budget.ts';
-import { keepPanelsInMode } from './store/panels.ts';
 import type { LaneWatch } from '../projection/focus/lanes-view.ts';
 import { type CommandQueue, commandQueue } from './store/command-queue.ts';
 import type { StoryWatch } from '../projection/story/story-view.ts';
@@ -130,7 +129,6 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
   // Subscribe first, because a link may open the Files panel immediately.
   const unsubscribeFiles = syncFilesSubscription(store, session);
   const unsubscribeBudget = watchMemoryBudget(store, session);
-  const unsubscribePanels = keepPanelsInMode(store);
   const unsubscribePace = followPace(store, session);
   const unsubscribeThrottle = throttleLargeCluster(store, session);
   const unsubscribeLevel = followDetailedSetting(store);
@@ -227,7 +225,6 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     close: () => {
       unsubscribeFiles();
       unsubscribeBudget();
-      unsubscribePanels();
       unsubscribePace();
       unsubscribeThrottle();
       unsubscribeLevel();

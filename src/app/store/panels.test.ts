@@ -1,71 +1,66 @@
-import { describe, expect, test } from 'vitest';
-import { enterShortViewport, closeLower, dockPanel, openPanels, showFiles, showPanel, showView } from './panels.ts';
-import { setUiState, createPlaygroundStore, type PlaygroundStore } from './playground-store.ts';
+import { expect, test } from 'vitest';
+import { currentRequest } from './inspected.ts';
+import { closeInspector, showFiles, showPanel, showTab, showView, sidePanelOf } from './panels.ts';
+import { createPlaygroundStore, resetView, setUiState, type PlaygroundStore } from './playground-store.ts';
+import { inspect, inspectConfig, select } from './selection.ts';
 
-const open = (store: PlaygroundStore): ReturnType<typeof openPanels> => openPanels(store.getState().uiState);
+const newStore = (): PlaygroundStore => createPlaygroundStore({ language: 'en', theme: 'dark' });
+const BROKER = { kind: 'machine', host: 'b1' } as const;
 
-describe('panels', () => {
-  test('in a short viewport, shows the flow in the centre and Files at the side unless docked elsewhere', () => {
-    const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
-    showPanel(store, 'flow');
-    setUiState(store, { isShortViewport: true });
-    expect(open(store)).toMatchObject({ lower: 'flow', isFull: true });
-    showFiles(store, 'b1');
-    expect(open(store)).toEqual({ beside: 'files', lower: 'flow', isFull: true });
-    showView(store, 'stage');
-    expect(open(store)).toEqual({ beside: 'files', lower: null, isFull: false });
-    dockPanel(store, 'files', 'below');
-    expect(open(store)).toMatchObject({ lower: 'files', isFull: false });
-  });
+test('Files stays open below the stage when the Inspector opens in a tall viewport', () => {
+  const store = newStore();
+  showFiles(store, 'b1');
+  showTab(store, 'events');
+  expect([sidePanelOf(store.getState()), store.getState().uiState.files?.host]).toEqual(['inspector', 'b1']);
+});
 
-  test('keeps Files visible when the viewport becomes short, even if the side panel was hidden', () => {
-    for (const hasFiles of [false, true]) {
-      const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
-      setUiState(store, { panelOpen: false });
-      if (hasFiles) showFiles(store, 'b1');
-      enterShortViewport(store);
-      expect([open(store).beside, store.getState().uiState.panelOpen]).toEqual(
-        hasFiles ? ['files', true] : ['lens', false],
-      );
-    }
-  });
+test('Files and the Inspector replace each other in a short viewport', () => {
+  const store = newStore();
+  setUiState(store, { isShortViewport: true });
+  showTab(store, 'events');
+  showFiles(store, 'b1');
+  expect(sidePanelOf(store.getState())).toBe('files');
+  showTab(store, 'events');
+  expect(sidePanelOf(store.getState())).toBe('inspector');
+});
 
-  test('opens Files and the flow below the stage and other panels beside it, independently', () => {
-    const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
-    showPanel(store, 'znodes');
-    showPanel(store, 'flow');
-    expect(open(store)).toEqual({ beside: 'znodes', lower: 'flow', isFull: false });
-    showFiles(store, 'b1');
-    showPanel(store, 'metrics');
-    expect(open(store)).toEqual({ beside: 'metrics', lower: 'files', isFull: false });
-    closeLower(store);
-    expect(open(store)).toEqual({ beside: 'metrics', lower: 'flow', isFull: false });
-    closeLower(store);
-    expect(open(store).lower).toBeNull();
-  });
+test('opening a tab closes an explanation', () => {
+  const store = newStore();
+  store.setState({ why: { question: { kind: 'controller' }, isAnswered: false, answer: null } });
+  expect(sidePanelOf(store.getState())).toBe('why');
+  showPanel(store, 'logs');
+  expect(sidePanelOf(store.getState())).toBe('inspector');
+});
 
-  test('remembers where a panel was docked and clears its old position', () => {
-    const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
-    showPanel(store, 'metrics');
-    dockPanel(store, 'metrics', 'full');
-    expect(open(store)).toEqual({ beside: 'lens', lower: 'metrics', isFull: true });
-    showView(store, 'stage');
-    expect(open(store)).toEqual({ beside: 'lens', lower: null, isFull: false });
-    showPanel(store, 'metrics');
-    expect(open(store).isFull).toBe(true);
-    dockPanel(store, 'metrics', 'right');
-    expect(open(store)).toEqual({ beside: 'metrics', lower: null, isFull: false });
-  });
+test('the flow is never both in the Inspector and in place of the stage', () => {
+  const store = newStore();
+  inspect(store, BROKER, 'flow');
+  showView(store, 'flow');
+  expect(store.getState().uiState).toMatchObject({ view: 'flow', inspector: null, flowOf: BROKER });
+  showTab(store, 'flow');
+  expect(store.getState().uiState).toMatchObject({ view: 'stage', inspector: 'flow' });
+});
 
-  test('sets the main view to the flow when it replaces the stage', () => {
-    const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
-    showPanel(store, 'flow');
-    dockPanel(store, 'flow', 'full');
-    expect(store.getState().uiState.view).toBe('flow');
-    dockPanel(store, 'flow', 'below');
-    expect(store.getState().uiState.view).toBe('stage');
-    expect(open(store)).toEqual({ beside: 'lens', lower: 'flow', isFull: false });
-    showView(store, 'flow');
-    expect(open(store)).toEqual({ beside: 'lens', lower: 'flow', isFull: true });
-  });
+test('selecting does not open the Inspector, and closing it keeps the selection', () => {
+  const store = newStore();
+  select(store, BROKER);
+  expect(sidePanelOf(store.getState())).toBeNull();
+  showTab(store, 'overview');
+  closeInspector(store);
+  expect(store.getState().uiState).toMatchObject({ inspector: null, selected: BROKER });
+});
+
+test('a request for a config ends when something else is selected', () => {
+  const store = newStore();
+  inspectConfig(store, BROKER, 'log.retention.ms');
+  expect(currentRequest(store.getState())?.config).toBe('log.retention.ms');
+  setUiState(store, { selected: { kind: 'quorum' } });
+  expect(currentRequest(store.getState())).toBeNull();
+});
+
+test('another run keeps the open tab but not the selection', () => {
+  const store = newStore();
+  inspect(store, BROKER, 'metrics');
+  resetView(store);
+  expect(store.getState().uiState).toMatchObject({ inspector: 'metrics', selected: null });
 });

@@ -141,7 +141,3 @@ export function hasPanel(mode: ClusterMode, panel: PanelTab): boolean {
 export function openPanels({ view }: UiState): { readonly lower: 'flow' | null } {
   return { lower: view === 'flow' ? view : null };
 }
-
-export function keepPanelsInMode(_store: PlaygroundStore): () => void {
-  return () => undefined;
-}

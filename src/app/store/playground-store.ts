@@ -20,6 +20,7 @@ import type {
 import type {
   Selected,
   InspectorTab,
+  PanelTab,
   FlowUiState,
   MainView,
   ShownClient,
@@ -136,6 +137,8 @@ export interface UiState {
   readonly tab?: unknown;
   readonly lower?: unknown;
   readonly docking?: unknown;
+  readonly configsOf?: unknown;
+  readonly znodes?: unknown;
   /** What the stage draws. It never affects the run. */
   readonly level: Level;
   /** Whether the user or a link chose the level of this run. */
@@ -166,6 +169,8 @@ export interface UiState {
   /** The files that the `open` dialog combines with its text. */
   readonly givenFiles: readonly { readonly name: string; readonly text: string }[];
   readonly isTerminalOpen: boolean;
+  /** Whether this is an embed without the Inspector, Files and dialogs, which therefore offers nothing that leads to them. */
+  readonly isBareEmbed: boolean;
   /** Whether a panel is shown to the left of the stage. */
   readonly hasLeft: boolean;
   /** Whether the viewport is too short for Files below the stage, so that Files takes the Inspector's place. */
@@ -249,6 +254,9 @@ export interface DroppedFile {
   readonly bytes: Uint8Array;
 }
 
+/** The names of the side panels of earlier releases, and of Files. */
+export type PanelName = PanelTab | 'files';
+
 /** The Inspector's width and the height of Files in pixels, each null unless the user has resized it. */
 export interface PanelSizes {
   readonly width: number | null;
@@ -284,6 +292,7 @@ const INITIAL_UI_STATE: UiState = {
   given: '',
   givenFiles: [],
   isTerminalOpen: false,
+  isBareEmbed: false,
   hasLeft: false,
   isShortViewport: false,
   panelSizes: { width: null, height: null },
@@ -364,8 +373,8 @@ export function resetView(store: PlaygroundStore): void {
 
 /** Returns the UI state that carries over to another run. */
 function uiStateAcrossRuns(uiState: UiState): Partial<UiState> {
-  const { inspector, view, isTerminalOpen, hasLeft, isShortViewport, panelSizes } = uiState;
-  return { inspector, view, isTerminalOpen, hasLeft, isShortViewport, panelSizes };
+  const { inspector, view, isTerminalOpen, isBareEmbed, hasLeft, isShortViewport, panelSizes } = uiState;
+  return { inspector, view, isTerminalOpen, isBareEmbed, hasLeft, isShortViewport, panelSizes };
 }
 
 export function setUiState(store: PlaygroundStore, change: Partial<UiState>): void {

@@ -11,6 +11,8 @@ export interface FlowWatch {
   /** Hides messages that concern only other partitions. Null shows all partitions. */
   readonly focus: PartitionKey | null;
   readonly hidden: readonly HostName[];
+  /** Hides the messages that neither come from nor go to one of these hosts. */
+  readonly involving?: readonly HostName[];
   readonly groups: readonly FlowGroup[];
   /**
    * If true, each ZooKeeper server has its own column. Otherwise the ensemble has one column and its internal messages

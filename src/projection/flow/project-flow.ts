@@ -108,10 +108,12 @@ export class FlowProjector {
   /** Returns the messages that concern the focused partition and pass between two visible columns. */
   private shown(watch: FlowWatch, fromUs: InstantUs, nowUs: InstantUs): readonly ShownMessage[] {
     const shown: ShownMessage[] = [];
+    const { hosts } = this.recording.world.topology;
     for (const sent of this.recording.sent) {
       if (sent.sentUs >= nowUs || (arrivalOf(sent) < fromUs && sent.sentUs < fromUs)) continue;
       const [from, to] = [this.columnOf(sent.from, watch), this.columnOf(sent.to, watch)];
       if (from === null || to === null || from === to) continue;
+      if (watch.involving?.some((host) => host === hosts[sent.from] || host === hosts[sent.to]) === false) continue;
       const classified = this.sayingOf(sent);
       if (classified !== null) shown.push({ sent, classified, from, to });
     }

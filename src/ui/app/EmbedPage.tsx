@@ -7,6 +7,8 @@ import { Narrator } from '../narrator/Narrator.tsx';
 import { Stage } from '../stage/frame/Stage.tsx';
 import { StageDefs } from '../stage/shared/StageDefs.tsx';
 import { useShortcuts } from '../shortcuts/use-shortcuts.ts';
+import { Notices } from '../components/Notices.tsx';
+import { StageMenu } from './lazy-chunks.ts';
 import { usePageAttributes } from './Page.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Failed, InvalidLink, Loading } from './RunStates.tsx';
@@ -24,6 +26,7 @@ export function EmbedPage({ controls }: { readonly controls: EmbedControls }) {
   const failure = usePlayground((state) => state.failure);
   const linkError = usePlayground((state) => state.linkError);
   const view = usePlayground((state) => state.uiState.view);
+  const hasMenu = usePlayground((state) => state.uiState.menu !== null);
   return (
     <>
       <StageDefs />
@@ -44,6 +47,8 @@ export function EmbedPage({ controls }: { readonly controls: EmbedControls }) {
       {isLoading && linkError === null ? <Loading /> : null}
       {linkError === null ? null : <InvalidLink refusal={linkError} />}
       {failure === null ? null : <Failed failure={failure} />}
+      {hasMenu ? <StageMenu /> : null}
+      <Notices />
     </>
   );
 }

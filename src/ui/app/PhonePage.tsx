@@ -1,4 +1,10 @@
-import { isDefaultCluster, isInvestigating, isBreakItOpen, showsExerciseResults } from '../../app/store/selectors.ts';
+import {
+  isDefaultCluster,
+  isFirstScreen,
+  isInvestigating,
+  isBreakItOpen,
+  showsExerciseResults,
+} from '../../app/store/selectors.ts';
 import { Narrator } from '../narrator/Narrator.tsx';
 import { LegacyPill } from '../panels/LegacyBehaviours.tsx';
 import { Stage } from '../stage/frame/Stage.tsx';
@@ -10,6 +16,7 @@ import { usePlayground } from '../context/playground-context.tsx';
 import { BackToResults, PhoneExercise } from '../code/lazy-chunks.ts';
 import { BreakItView, TerminalPanel } from './lazy-chunks.ts';
 import { MemoryBanner } from './RunStates.tsx';
+import { InspectorButton } from '../panels/frame/InspectorButton.tsx';
 import { Inspector } from '../panels/frame/Inspector.tsx';
 import { ExpandedFlow, FilesPanel } from '../panels/frame/parts.ts';
 import { TimeBar } from '../timeline/TimeBar.tsx';
@@ -34,6 +41,7 @@ export function PhonePage() {
   const hasLeft = usePlayground((state) => state.uiState.hasLeft);
   const level = usePlayground((state) => state.uiState.level);
   const isTerminalOpen = usePlayground((state) => state.uiState.isTerminalOpen);
+  const hasInspectorButton = !usePlayground(isFirstScreen);
   const hasBreakIt = usePlayground(isBreakItOpen);
   if (hasBreakIt)
     return (
@@ -87,7 +95,7 @@ export function PhonePage() {
         {files === null ? null : <FilesPanel look={files} isPhone />}
         <Inspector isPhone />
       </main>
-      <TimeBar />
+      <TimeBar>{hasInspectorButton ? <InspectorButton /> : null}</TimeBar>
       {isTerminalOpen ? <TerminalPanel /> : null}
     </div>
   );

@@ -1,6 +1,7 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import type { Playground } from '../../app/playground.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 import { isTimeAdvancing } from '../../app/store/selectors.ts';
 import { createFrameLoop } from '../context/frame-loop.ts';
 import type { EmbedControls } from './EmbedPage.tsx';
@@ -49,6 +50,7 @@ export function mountPage(
       () => undefined,
     );
   });
+  setUiState(playground.store, { isBareEmbed: embedded !== null && embedded !== 'lesson' });
   container.classList.toggle('embedded', embedded !== null);
   const root = createRoot(container);
   root.render(

@@ -325,7 +325,7 @@ describe('the page', () => {
   test('subscribes to znodes and the controller only while their panels are open, and marks a stale server', async () => {
     const { playground, watched } = await show('failover');
     expect(watched).toEqual([]);
-    await act(async () => setUiState(playground.store, { tab: 'znodes', znodes: { host: 'zk2', path: null } }));
+    await act(async () => setUiState(playground.store, { tab: 'znodes' }));
     expect(watched.at(-1)).toBe('zk2');
     expect(document.querySelector('.znode-about')?.textContent).toContain('The leader already has version 7');
     expect(document.querySelector('[role=treeitem].stale')?.textContent).toMatch(/^state\s*stale/);

@@ -8,7 +8,8 @@ import type { View } from '../../projection/view.ts';
 import { loadPanelStrings, loadStrings } from '../i18n/dictionary.ts';
 import { TruncatedName } from '../stage/shared/TruncatedName.tsx';
 import { StageAnnouncer } from '../stage/frame/StageAnnouncer.tsx';
-import { ConfigsPanel } from '../panels/ConfigsPanel.tsx';
+import { InvariantsFold } from '../panels/Invariants.tsx';
+import { showChecks } from '../../app/store/panels.ts';
 import { InvariantsPill } from './Header.tsx';
 import { createFrameLoop } from '../context/frame-loop.ts';
 import { StringsProvider, PageContext, usePlayground } from '../context/playground-context.tsx';
@@ -34,9 +35,10 @@ afterEach(() => {
 async function show(part: ReactNode) {
   const playground = startPlayground(
     fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }),
-    { language: 'en', theme: 'dark', level: 'detailed' },
+    { language: 'en', theme: 'dark' },
   );
   playground.store.setState({ arrivedUs: 0 });
+  showChecks(playground.store);
   const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
   root = createRoot(document.body.appendChild(document.createElement('div')));
   act(() =>
@@ -117,7 +119,7 @@ test('shows an expected data loss in the header and explains it in the checks', 
   const { change } = await show(
     <>
       <InvariantsPill />
-      <ConfigsPanel />
+      <InvariantsFold />
     </>,
   );
   expect(document.querySelector('.pill')).toBeNull();
@@ -137,7 +139,7 @@ test('does not describe a loss from a legacy Kafka bug as expected', async () =>
   const { change } = await show(
     <>
       <InvariantsPill />
-      <ConfigsPanel />
+      <InvariantsFold />
     </>,
   );
   change(() => ({ lostRecordCount: 1, hasLostToOldBug: true }));

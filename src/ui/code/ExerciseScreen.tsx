@@ -95,7 +95,7 @@ export function BackToResults() {
   const back = (): void => {
     const { exercise } = store.getState().uiState;
     setUiState(store, {
-      phonePart: 'stage',
+      view: 'stage',
       exercise: exercise && { ...exercise, showsStage: false },
     });
   };

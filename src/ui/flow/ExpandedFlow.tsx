@@ -1,7 +1,6 @@
 import { showFlowOf, showView } from '../../app/store/panels.ts';
-import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import { focusKey, isAwaitingFirstView } from '../../app/store/selectors.ts';
-import type { Selected } from '../../scenario/links/view-state.ts';
+import { isAwaitingFirstView } from '../../app/store/selectors.ts';
+import { expandedFlowSubject } from './flow-scope.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../context/playground-context.tsx';
 import { SubjectPicker } from '../panels/inspector/SubjectPicker.tsx';
@@ -13,7 +12,7 @@ import '../theme/inspector-tabs.css';
 export function ExpandedFlow({ hasHeading }: { readonly hasHeading: boolean }) {
   const { store } = usePage().playground;
   const { inspector } = usePanelStrings();
-  const subject = useDerived(subjectOf);
+  const subject = useDerived(expandedFlowSubject);
   if (usePlayground(isAwaitingFirstView)) return null;
   const picker = <SubjectPicker subject={subject} label={inspector.flowOf} onChoose={(to) => showFlowOf(store, to)} />;
   return (
@@ -27,13 +26,7 @@ export function ExpandedFlow({ hasHeading }: { readonly hasHeading: boolean }) {
           </button>
         </header>
       ) : null}
-      <Flow subject={subject}>{hasHeading ? null : picker}</Flow>
+      <Flow>{hasHeading ? null : picker}</Flow>
     </div>
   );
-}
-
-function subjectOf(state: PlaygroundState): Selected | null {
-  const { flowOf, flow } = state.uiState;
-  const key = flow.allPartitions ? null : focusKey(state);
-  return flowOf ?? (key === null ? null : { kind: 'partition', key });
 }

@@ -22,13 +22,21 @@ import { useColumns, useActiveColumns } from './use-columns.ts';
 import { useFlowLayout } from './use-flow-layout.ts';
 import type { Selected } from '../../scenario/links/view-state.ts';
 import { useDerived } from '../panels/inspector/use-subject.ts';
-import { flowScope, type FlowScope } from './flow-scope.ts';
+import { expandedFlowSubject, flowScope, type FlowScope } from './flow-scope.ts';
+
+interface FlowProps {
+  /** Whose messages to show, or null for all. It defaults to the subject of the expanded flow. */
+  readonly subject?: Selected | null;
+  /** Further controls for the toolbar. */
+  readonly children?: ReactNode;
+}
 
 /**
  * The message flow is a sequence diagram with one column per node, time running down, and a line from each message's
  * send to its arrival.
  */
-export function Flow({ subject, children }: { readonly subject: Selected | null; readonly children?: ReactNode }) {
+export function Flow({ subject: given, children }: FlowProps) {
+  const subject = useDerived((state) => (given === undefined ? expandedFlowSubject(state) : given));
   const strings = useStrings();
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);

@@ -38,3 +38,10 @@ export function flowScope(state: PlaygroundState, subject: Selected | null): Flo
     separatesServers: subject.kind === 'link' || hasServer || separatesServers,
   };
 }
+
+/** Returns whose messages the flow shows in place of the stage, or null for all. */
+export function expandedFlowSubject(state: PlaygroundState): Selected | null {
+  const { flowOf, flow } = state.uiState;
+  const key = flow.allPartitions ? null : focusKey(state);
+  return flowOf ?? (key === null ? null : { kind: 'partition', key });
+}

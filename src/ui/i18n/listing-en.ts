@@ -1,4 +1,5 @@
 export const listingEn = {
+  client: 'Client',
   codeOf: (name: string) => `The code of ${name}`,
   aborting: 'A call has failed, so the processor is in abortTransaction().',
   fenced: 'The producer was fenced, so the processor has left this loop.',

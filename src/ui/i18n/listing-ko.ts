@@ -2,6 +2,7 @@ import type { Widened } from './en.ts';
 import type { listingEn } from './listing-en.ts';
 
 export const listingKo: Widened<typeof listingEn> = {
+  client: '클라이언트',
   codeOf: (name) => `${name}의 코드`,
   aborting: '호출이 실패해서 프로세서가 abortTransaction()을 실행 중입니다.',
   fenced: '프로듀서가 펜싱되어 프로세서가 이 루프를 벗어났습니다.',

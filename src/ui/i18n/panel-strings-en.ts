@@ -20,6 +20,7 @@ import { glossaryEn } from './glossary-en.ts';
 import { shareGroupsEn } from './share-groups-en.ts';
 import { listingEn } from './listing-en.ts';
 import { overviewEn } from './overview-en.ts';
+import { stageMenuEn } from './stage-menu-en.ts';
 import { logsEn } from './logs-en.ts';
 import { debriefEn, onCallEn } from './on-call-en.ts';
 import { repairVerdictEn } from './repair-verdict-en.ts';
@@ -36,6 +37,7 @@ export const panelStringsEn = {
   shareGroups: shareGroupsEn,
   cluster: clusterEn,
   clients: clientsEn,
+  stageMenu: stageMenuEn,
   inspector: overviewEn,
   code: codeEn,
   configs: configsEn,

@@ -20,6 +20,7 @@ import { glossaryKo } from './glossary-ko.ts';
 import { shareGroupsKo } from './share-groups-ko.ts';
 import { listingKo } from './listing-ko.ts';
 import { overviewKo } from './overview-ko.ts';
+import { stageMenuKo } from './stage-menu-ko.ts';
 import { logsKo } from './logs-ko.ts';
 import { debriefKo, onCallKo } from './on-call-ko.ts';
 import { repairVerdictKo } from './repair-verdict-ko.ts';
@@ -36,6 +37,7 @@ export const panelStringsKo: PanelStrings = {
   shareGroups: shareGroupsKo,
   cluster: clusterKo,
   clients: clientsKo,
+  stageMenu: stageMenuKo,
   inspector: overviewKo,
   code: codeKo,
   configs: configsKo,

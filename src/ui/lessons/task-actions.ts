@@ -1,4 +1,5 @@
 import type { Playground } from '../../app/playground.ts';
+import { select } from '../../app/store/selection.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import type { DialogName } from '../../app/store/menus-and-dialogs.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
@@ -48,10 +49,8 @@ function pressOf(playground: Playground, command: Command): (() => void) | null 
   if (dialog !== undefined && 'topic' in command) {
     const chosenPartition = `${command.topic}-${('partition' in command ? command.partition : 0) ?? 0}`;
     return () => {
-      const { clients } = store.getState().uiState;
-      const shown =
-        command.type === 'resetOffsets' ? ({ kind: 'group', group: command.group } as const) : clients.shown;
-      setUiState(store, { dialog, chosenPartition, clients: { ...clients, shown } });
+      if (command.type === 'resetOffsets') select(store, { kind: 'group', group: command.group });
+      setUiState(store, { dialog, chosenPartition });
     };
   }
   if (command.type === 'alterProducer' || command.type === 'alterConsumer')

@@ -3,7 +3,7 @@ import type { Lesson } from '../../lessons/format/lesson.ts';
 import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { focusControl } from '../interactions/focus-control.ts';
 
-/** Scrolls the Clients panel to the control that the task needs, whenever the learner inspects a client. */
+/** Scrolls the Inspector to the control that the task needs, whenever the learner inspects a client. */
 export function useTaskControl({ solution, hidesSolution }: Lesson): void {
   const { store } = usePage().playground;
   const { clients, dialog } = usePanelStrings();
@@ -15,8 +15,10 @@ export function useTaskControl({ solution, hidesSolution }: Lesson): void {
       if (command.type === 'alterConsumer') return [dialog.processing];
       return [command.workload?.lines === undefined ? clients.rate : clients.lines];
     });
-    return store.subscribe(({ uiState: { clients: now } }, before) => {
-      if (names.length > 0 && now.record === null && now.shown !== before.uiState.clients.shown) focusControl(names);
+    return store.subscribe(({ uiState }, before) => {
+      const isRequested = uiState.request !== null && uiState.request !== before.uiState.request;
+      const showsControls = uiState.inspector === 'overview' && uiState.clients.record === null;
+      if (names.length > 0 && isRequested && showsControls) focusControl(names);
     });
   }, [store, solution, hidesSolution, clients, dialog]);
 }

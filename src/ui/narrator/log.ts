@@ -1,4 +1,4 @@
-import { partitionOf, subjectOf } from '../../projection/narration/event-subject.ts';
+import { subjectOf } from '../../projection/narration/event-subject.ts';
 import { importanceOf, narrate } from '../../projection/narration/narrate.ts';
 import { plainText } from '../../projection/narration/sentence.ts';
 import type { EventView } from '../../projection/view.ts';
@@ -9,18 +9,16 @@ import type { Language } from '../../engine/kernel/language.ts';
 /** The event log filter. Null and empty values match everything. */
 export interface LogFilter {
   readonly subject: EventSubject | null;
-  readonly host: string | null;
-  readonly partition: string | null;
   readonly text: string;
 }
 
-export const NO_FILTER: LogFilter = { subject: null, host: null, partition: null, text: '' };
+export const NO_FILTER: LogFilter = { subject: null, text: '' };
 
 /** Returns the notable events that match the filter, newest first. */
 export function filterLog(
   servers: Servers,
   events: readonly EventView[],
-  { subject, host, partition, text }: LogFilter,
+  { subject, text }: LogFilter,
   language: Language,
 ): readonly EventView[] {
   const wanted = text.trim().toLowerCase();
@@ -29,8 +27,6 @@ export function filterLog(
       (entry) =>
         importanceOf(entry.event) !== 'quiet' &&
         (subject === null || subjectOf(entry) === subject) &&
-        (host === null || entry.host === host) &&
-        (partition === null || partitionOf(entry) === partition) &&
         (wanted === '' ||
           plainText(narrate(servers, language, entry))
             .toLowerCase()

@@ -61,7 +61,7 @@ export function PartitionPanel({ partitionKey: key }: { readonly partitionKey: s
         <LeaderDisk partition={partition} />
       </Fold>
       <Fold title={inspector.followRecord} startsOpen={isForClients}>
-        <ClientsPanel client={null} partitionKey={key} />
+        <ClientsPanel partitionKey={key} />
       </Fold>
       <section className="sec">
         <EventSteps of={subject} name={key} />

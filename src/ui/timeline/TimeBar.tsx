@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { BranchButtons } from './BranchButtons.tsx';
@@ -6,7 +7,7 @@ import { Transport } from './Transport.tsx';
 import { PaceMenu, PaceNote } from './PaceMenu.tsx';
 
 /** The row below the stage, with the playback controls, the timeline and the pace. */
-export function TimeBar() {
+export function TimeBar({ children }: { readonly children?: ReactNode }) {
   const { manageRun } = usePage().playground.session.can;
   return (
     <div className="time">
@@ -15,6 +16,7 @@ export function TimeBar() {
       <BranchButtons />
       {manageRun ? <PaceNote /> : null}
       {manageRun ? <PaceMenu /> : <HistoryNote />}
+      {children}
     </div>
   );
 }

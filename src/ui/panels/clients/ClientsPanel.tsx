@@ -9,8 +9,8 @@ import { JourneySection } from './JourneySection.tsx';
 import { ProducerSection } from './ProducerSection.tsx';
 
 interface ClientsPanelProps {
-  /** Null shows only the followed record. */
-  readonly client: ShownClient | null;
+  /** Without a client, only the followed record is shown. */
+  readonly client?: ShownClient;
   /** The partition in which the user can follow a record. It defaults to the focused one. */
   readonly partitionKey?: string;
 }

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { startPlayground } from '../../../app/playground.ts';
 import { fixtureSession } from '../../../testing/fixtures/fixture-session.ts';
+import { sidePanelOf } from '../../../app/store/panels.ts';
 import { setUiState } from '../../../app/store/playground-store.ts';
 import { en } from '../../i18n/en.ts';
 import { openDroppedFile } from './open-dropped-file.ts';
@@ -28,19 +29,16 @@ test('opens lessons and scenarios in their dialogs, even if they are invalid', a
   expect(playground.store.getState().uiState.dialog).toBe('open');
 });
 
-test('makes a dropped file visible on a phone and in the side panel', async () => {
+test('shows a dropped file in the Inspector’s place in a short viewport', async () => {
   const playground = startPlayground(
     fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined }),
     { language: 'en', theme: 'dark' },
   );
-  setUiState(playground.store, {
-    panelOpen: false,
-    docking: { places: { files: 'right' }, width: null, height: null },
-  });
+  setUiState(playground.store, { isShortViewport: true, inspector: 'overview' });
   const log = { name: '00000000000000000000.log', size: 0, arrayBuffer: () => Promise.resolve(new ArrayBuffer(0)) };
   await openDroppedFile(log, playground, en);
   expect(playground.store.getState().uiState).toMatchObject({
     files: { dropped: { name: log.name } },
-    panelOpen: true,
   });
+  expect(sidePanelOf(playground.store.getState())).toBe('files');
 });

@@ -114,7 +114,7 @@ export function TopicOverview({ topic }: { readonly topic: string }) {
           </button>
         ) : null}
         <div className="actions">
-          <DialogButton dialog="topicSettings" of={subject} does="configs">
+          <DialogButton dialog="topicSettings" of={subject} does="admin">
             {panel.topicSettings}
           </DialogButton>
           <DialogButton dialog="addPartitions" of={subject} does="admin">
