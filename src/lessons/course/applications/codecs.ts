@@ -87,7 +87,7 @@ export const codecs: Lesson = {
         ko: '브로커에 닿기 전에는 줄지 않는다',
         holds: `!${SHRUNK}`,
         reply: {
-          en: 'The producer compresses, and the broker stores the batches as they arrive. Click a producer to see its compression ratio in the details.',
+          en: 'The producer compresses, and the broker stores the batches as they arrive. Click a producer and choose “Inspect” to see its compression ratio.',
           ko: '압축은 프로듀서가 하고, 브로커는 배치를 받은 그대로 저장합니다. 프로듀서를 눌러 자세히 보면 코덱이 얼마나 줄였는지 나옵니다.',
           holds: SHRUNK,
           at: 'gzip',

@@ -38,8 +38,8 @@ export const inSyncReplicas: Lesson = {
       teaches: ['isr'],
     },
     {
-      en: 'From now on, a broker’s name opens a menu with more faults, such as a pause or a broken network link. On a wide screen, the Why? button explains the headline, and Detailed shows every machine.',
-      ko: '이제부터 브로커의 이름을 누르면 메뉴가 열립니다. 일시 정지나 네트워크 단절 같은 장애도 낼 수 있습니다. 넓은 화면에서는 ‘왜?’로 원인을, ‘자세히’로 모든 서버를 볼 수도 있습니다.',
+      en: 'From now on, a broker’s name opens a menu with more faults, such as a pause or a broken network link. On a wide screen, the Why? button explains the headline, and the Cluster tab shows every broker.',
+      ko: '이제부터 브로커의 이름을 누르면 메뉴가 열립니다. 일시 정지나 네트워크 단절 같은 장애도 낼 수 있습니다. 넓은 화면에서는 ‘왜?’로 원인을, ‘클러스터’ 탭에서 모든 브로커를 볼 수도 있습니다.',
       general: true,
       at: 'b3',
       teaches: ['menus'],

@@ -30,6 +30,7 @@ export const underReplicated: Lesson = {
     open: { event: 'IsrExpanded partition=1 added=3', when: 'size(isr("orders-1")) == 3', afterMs: 4000 },
   },
   senses: ['brokerHeartbeat', 'brokerFencing'],
+  look: { stage: 'cluster' },
   reveals: ['controlPlane'],
   situation: [
     {

@@ -34,6 +34,7 @@ export const newBroker: Lesson = {
     commands: [],
     open: READING,
   },
+  look: { stage: 'cluster' },
   reveals: [],
   situation: [
     {

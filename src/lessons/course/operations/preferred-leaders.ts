@@ -19,7 +19,7 @@ export const preferredLeaders: Lesson = {
     open: WRITING,
     speed: 2,
   },
-  look: { stage: 'partitions' },
+  look: { stage: 'cluster' },
   reveals: ['producers', 'brokers'],
   script: [
     {

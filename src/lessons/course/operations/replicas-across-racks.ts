@@ -22,6 +22,7 @@ export const acrossRacks: Lesson = {
     open: WRITING,
     speed: 2,
   },
+  look: { stage: 'cluster' },
   reveals: ['producers', 'controlPlane'],
   situation: [
     {

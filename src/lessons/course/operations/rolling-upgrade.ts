@@ -51,6 +51,7 @@ export const rollingUpgrade: Lesson = {
     open: READING,
     speed: 2,
   },
+  look: { stage: 'cluster' },
   reveals: [],
   situation: [
     {
