@@ -74,6 +74,10 @@ export class ChangeDetector {
     readonly content: MessageContent;
     readonly sentTo: Set<HostName>;
   } | null = null;
+  /** The elections in the rows of Cluster, as `KEY LEADER_EPOCH`, with their controller and the brokers that they have been sent to. */
+  private readonly elections = new Map<string, { readonly host: HostName; readonly sentTo: Set<HostName> }>();
+  /** The latest LeaderAndIsr request whose label counts its elections, so that it needs no other. */
+  private countedIn: DescribedPacket | null = null;
   /** What the clients' metadata may still lack. */
   private elected: { readonly key: PartitionKey; readonly leader: BrokerId } | null = null;
   private partitionCount: number | null = null;
@@ -102,6 +106,11 @@ export class ChangeDetector {
     }
     // A new partition's first election is not a failover.
     if (event.type === 'LeaderElected' && event.leaderEpoch === 0) return false;
+    if (event.type === 'LeaderElected' && this.watch.stage === 'cluster') {
+      const key = `${event.topic}-${event.partition}`;
+      if (event.leader >= 0) this.elections.set(`${key} ${event.leaderEpoch}`, { host, sentTo: new Set() });
+      if (key !== this.watch.focus) return false;
+    }
     if (event.type === 'LeaderElected' || event.type === 'IsrChanged') this.takeDecision(host, event);
     if (event.type === 'ZooKeeperSessionClosed') return event.ephemerals.length > 0 && this.isFirst(event.sessionId);
     const stage = DECISIONS[event.type];
@@ -168,17 +177,34 @@ export class ChangeDetector {
   /** Returns what a message between a broker and the control plane changes, or null if it is routine. */
   private controlChange(message: DescribedPacket, content: MessageContent): MessageContent | null {
     const { decision } = this;
+    if (content.kind === 'newLeaders') {
+      const leaders = this.newLeaders(message.server, content.elections);
+      if (leaders !== null) this.countedIn = message;
+      return leaders;
+    }
     if (content.kind === 'partitionState') {
       const isElected = message.api === 'LeaderAndIsr' ? this.elected?.leader === content.leader : content.isNewLeader;
       const isFirst = this.isFirst(`${message.api} ${message.server} ${content.leader} ${content.isr.join()}`);
+      if (message.api === 'LeaderAndIsr' && this.countedIn === message) return null;
       return isFirst || message.api === 'AlterPartition' ? { ...content, isNewLeader: isElected } : null;
     }
     if (message.api !== 'Fetch')
       return !message.isResponse && this.isFirst(`${message.api} ${message.client}`) ? content : null;
     // A decision is traced when it is committed, so the next response brings the high watermark that applies it.
-    if (!message.isResponse || decision?.host !== message.server || decision.sentTo.has(message.client)) return null;
+    if (!message.isResponse) return null;
+    const decided = [...this.elections].flatMap(([name, { host }]) => (host === message.server ? [name] : []));
+    const leaders = this.newLeaders(message.client, decided);
+    if (decision?.host !== message.server || decision.sentTo.has(message.client)) return leaders;
     decision.sentTo.add(message.client);
-    return decision.content;
+    return leaders ?? decision.content;
+  }
+
+  /** Returns the elections that are new to a broker, unless the selected row's own label says as much. */
+  private newLeaders(broker: HostName, names: readonly string[]): MessageContent | null {
+    const elections = names.filter((name) => this.elections.get(name)?.sentTo.has(broker) === false);
+    for (const name of elections) this.elections.get(name)?.sentTo.add(broker);
+    const isOfOthers = elections.some((name) => !name.startsWith(`${this.watch.focus} `));
+    return isOfOthers ? { link: 'controller', kind: 'newLeaders', elections } : null;
   }
 
   /** The first request on a new connection for a partition is a step, and so is the first response with content. */

@@ -2,7 +2,7 @@ import { parsePartitionName } from '../../engine/kernel/partition-name.ts';
 import { mapGet } from '../../engine/kernel/persistent-map.ts';
 import type { BrokerId } from '../../engine/kernel/units.ts';
 import { brokerInProcess } from '../../engine/machine/process-kinds.ts';
-import type { RequestFrame, ResponseFrame } from '../../engine/protocol/wire.ts';
+import type { RequestFrame, RequestFrameOf, ResponseFrame } from '../../engine/protocol/wire.ts';
 import { decodeLeaderAndIsr, statePath } from '../../engine/protocol/znodes.ts';
 import type { ZooKeeperMessage } from '../../engine/protocol/zookeeper-messages.ts';
 import { isMetadataFetch } from '../metadata-fetch.ts';
@@ -41,11 +41,14 @@ export function describeControl(ends: MessageEnds, frame: RequestFrame | Respons
           ),
       );
     case 'LeaderAndIsr':
-      return frame.body.topicStates.flatMap(({ topicName, topicId, partitionStates }) =>
-        partitionStates
-          .filter(({ partitionIndex }) => isFocus(topicName, topicId, partitionIndex))
-          .map(({ leader, isr }) => statePart('controller', leader, isr)),
-      );
+      return [
+        ...(ends.watch.stage === 'cluster' ? [leadersPart(ends, frame)] : []),
+        ...frame.body.topicStates.flatMap(({ topicName, topicId, partitionStates }) =>
+          partitionStates
+            .filter(({ partitionIndex }) => isFocus(topicName, topicId, partitionIndex))
+            .map(({ leader, isr }) => statePart('controller', leader, isr)),
+        ),
+      ];
     default:
       return [];
   }
@@ -68,6 +71,16 @@ export function describeZooKeeper({ watch, client }: MessageEnds, message: ZooKe
     const isNewLeader = leader !== knownLeader(client, watch.focus);
     return [partOf({ link: 'session', kind: 'partitionState', leader, isr, isNewLeader })];
   });
+}
+
+/** Lists every leadership in the request, of which `ChangeDetector` keeps those that are new. */
+function leadersPart({ world }: MessageEnds, { body }: RequestFrameOf<'LeaderAndIsr'>): MessagePart {
+  const elections = body.topicStates.flatMap(({ topicName, topicId, partitionStates }) =>
+    partitionStates.map(
+      (state) => `${topicNameIn(world, topicName, topicId)}-${state.partitionIndex} ${state.leaderEpoch}`,
+    ),
+  );
+  return partOf({ link: 'controller', kind: 'newLeaders', elections });
 }
 
 function statePart(

@@ -35,7 +35,15 @@ export class StoryLog {
 
   traced(record: TraceRecord): void {
     const { event } = record;
-    if ('topic' in event && 'partition' in event && !isWatched(this.watch, `${event.topic}-${event.partition}`)) return;
+    const isOfRow =
+      this.watch.stage === 'cluster' && event.type === 'LeaderElected' && this.watch.topics.includes(event.topic);
+    if (
+      !isOfRow &&
+      'topic' in event &&
+      'partition' in event &&
+      !isWatched(this.watch, `${event.topic}-${event.partition}`)
+    )
+      return;
     this.add({ kind: 'trace', atUs: record.id.atUs, record });
   }
 

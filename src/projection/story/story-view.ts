@@ -4,11 +4,11 @@ import type { PartitionKey, TraceEvent } from '../view.ts';
 
 /** What the stage draws, which decides the messages that a story includes. */
 export interface StoryWatch {
-  /** Replicas draws replication and the controller. Partitions draws the coordinators, and a network its clients' steps. */
+  /** Cluster and Replicas draw replication and the controller. Partitions draws the coordinators, and a network its clients' steps. */
   readonly stage: 'cluster' | 'replicas' | 'partitions' | 'network';
-  /** The partition in focus. Replicas draws only this one. */
+  /** The partition in focus. Replicas draws only this one, and Cluster only its links. */
   readonly focus: PartitionKey;
-  /** The topics that Partitions draws. */
+  /** The topics that Partitions or Cluster draws. */
   readonly topics: readonly string[];
   /** The clients that are drawn, or null for all of them. */
   readonly clients: readonly HostName[] | null;
@@ -154,6 +154,8 @@ export type MessageContent =
       readonly isr: readonly BrokerId[];
       readonly isNewLeader: boolean;
     }
+  /** A decision about several rows of Cluster, or about one that is not selected. Each election is `KEY LEADER_EPOCH`. */
+  | { readonly link: 'controller'; readonly kind: 'newLeaders'; readonly elections: readonly string[] }
   /** ZooKeeper tells the controller that the list of live brokers has changed. */
   | { readonly link: 'session'; readonly kind: 'brokersChanged' }
   /** `partitions` are those that the member still owns. */

@@ -40,6 +40,7 @@ export const clusterEn = {
     creating: 'being created',
     deleted: 'deleted',
   },
+  legendBehind: 'Behind',
   absences: { down: 'Down', paused: 'Paused', starting: 'Starting' },
   behind: (count: number) => `${count} behind`,
   statuses: {
@@ -68,6 +69,7 @@ export const clusterEn = {
   leaders: (count: number): string => (count === 1 ? 'leader' : 'leaders'),
   outOfSyncCount: (count: number) => `${count} out of sync`,
   brokersInView: (count: number, all: number) => `${count} of ${all} brokers; scroll for the others`,
+  rowsInView: (count: number, all: number) => `${count} of ${all} partitions; scroll for the others`,
   fold: (topic: string) => `Fold ${topic}`,
   unfold: (topic: string) => `Unfold ${topic}`,
   showPartitions: (topic: string) => `Show the partitions of ${topic}`,
@@ -96,6 +98,10 @@ export const clusterEn = {
     reassigning: (_count: number) => 'reassigning',
     reassigned: (_count: number) => 'reassigned',
   },
+  expired: {
+    kraft: (count: number) => `${pluralize(count, 'broker')} fenced`,
+    zookeeper: (count: number) => `${pluralize(count, 'session')} expired`,
+  },
   writesTo: (topic: string) => `to ${topic}`,
   buffered: (count: number) => `${count} buffered`,
   readerKinds: {
@@ -115,7 +121,8 @@ export const clusterEn = {
   groupCount: (count: number) => pluralize(count, 'group'),
   readerCount: (count: number) => pluralize(count, 'reader'),
   moveIt: 'Move it',
-  fromTo: (from: number, to: number) => `from broker ${from} to broker ${to}`,
+  fromTo: (from: number, to: number) => `from broker ${from}\nto broker ${to}`,
+  requested: 'Requested',
   chooseBroker: 'Choose a broker at the left or right.',
   moveTo: 'Move to…',
   noFreeBroker: 'Every broker has a replica. Add a broker first.',

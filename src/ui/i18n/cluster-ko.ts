@@ -40,6 +40,7 @@ export const clusterKo: Widened<typeof clusterEn> = {
     creating: '생성 중',
     deleted: '삭제됨',
   },
+  legendBehind: '뒤처짐',
   absences: { down: '다운됨', paused: '일시 정지', starting: '시작 중' },
   behind: (count) => `${count}개 뒤처짐`,
   statuses: {
@@ -68,6 +69,7 @@ export const clusterKo: Widened<typeof clusterEn> = {
   leaders: () => '리더',
   outOfSyncCount: (count) => `${count}개 동기화되지 않음`,
   brokersInView: (count, all) => `브로커 ${all}대 중 ${count}대, 나머지는 스크롤`,
+  rowsInView: (count, all) => `파티션 ${all}개 중 ${count}개, 나머지는 스크롤`,
   fold: (topic) => `${topic} 접기`,
   unfold: (topic) => `${topic} 펼치기`,
   showPartitions: (topic) => `${topic}의 파티션 보기`,
@@ -92,6 +94,7 @@ export const clusterKo: Widened<typeof clusterEn> = {
     },
   },
   decisions: { elected: (count) => `선출 ${count}건`, reassigning: () => '재할당 중', reassigned: () => '재할당 완료' },
+  expired: { kraft: (count) => `브로커 ${count}대 펜싱됨`, zookeeper: (count) => `세션 ${count}개 만료` },
   writesTo: (topic) => `${topic}에 쓰기`,
   buffered: (count) => `버퍼에 ${count}개`,
   readerKinds: {
@@ -111,7 +114,8 @@ export const clusterKo: Widened<typeof clusterEn> = {
   groupCount: (count) => `그룹 ${count}개`,
   readerCount: (count) => `그룹·컨슈머 ${count}개`,
   moveIt: '복제본 이동',
-  fromTo: (from, to) => `브로커 ${from} → 브로커 ${to}`,
+  fromTo: (from, to) => `브로커 ${from}에서\n→ 브로커 ${to}`,
+  requested: '요청됨',
   chooseBroker: '왼쪽이나 오른쪽의 브로커를 고르세요.',
   moveTo: '이동할 브로커…',
   noFreeBroker: '모든 브로커에 복제본이 있습니다. 먼저 브로커를 추가하세요.',

@@ -13,6 +13,7 @@ export const narratorEn = {
   startCourse: 'Start the course',
   courseFailed: 'The course could not be loaded. Check your connection and try again.',
   electPreferred: 'Run preferred leader election',
+  electAllPreferred: 'Elect preferred leaders',
   experiments: {
     restoreZone: (rack: string) => `Next: restore zone ${rack}`,
     restartBroker: (id: string) => `Next: restart broker ${id}`,

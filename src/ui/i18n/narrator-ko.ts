@@ -14,6 +14,7 @@ export const narratorKo: Dictionary['narrator'] = {
   startCourse: '코스 시작',
   courseFailed: '코스를 불러오지 못했습니다. 연결을 확인하고 다시 시도하세요.',
   electPreferred: '선호 리더 선출 실행',
+  electAllPreferred: '선호 리더 모두 선출',
   experiments: {
     restoreZone: (rack) => `다음: 영역 ${rack} 복구`,
     restartBroker: (id) => `다음: 브로커 ${id} 재시작`,

@@ -1,6 +1,6 @@
 import { pluralize } from '../../projection/words-en.ts';
 
-/** English strings for the messages on Simple's stage, and for the pace. */
+/** English strings for the messages on the stage, and for the pace. */
 export const storyEn = {
   messages: {
     produce: 'Produce',
@@ -20,6 +20,7 @@ export const storyEn = {
       more.length === 0 ? `Leader: ${first}` : `Leaders: ${first} +${more.length}`,
     findLeader: 'Metadata: who is the leader?',
     leader: (brokerId: number) => `Leader: broker ${brokerId}`,
+    newLeaders: (count: number) => pluralize(count, 'new leader'),
     noLeader: 'No leader',
     partitionCount: (count: number) => pluralize(count, 'partition'),
     heartbeat: 'Heartbeat',

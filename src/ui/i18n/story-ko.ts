@@ -19,6 +19,7 @@ export const storyKo: typeof storyEn = {
     leadersAt: ([first, ...more]) => `리더: ${first}${more.length === 0 ? '' : ` +${more.length}`}`,
     findLeader: 'Metadata: 리더는 누구?',
     leader: (brokerId) => `리더: 브로커 ${brokerId}`,
+    newLeaders: (count) => `새 리더 ${count}개`,
     noLeader: '리더 없음',
     partitionCount: (count) => `파티션 ${count}개`,
     heartbeat: '하트비트',

@@ -2,12 +2,11 @@ import { useRef, type MouseEvent } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { isDefaultCluster } from '../../app/store/selectors.ts';
 import type { Command } from '../../engine/world/command.ts';
-import { offersPreferredElection } from '../../projection/story/narration/situation.ts';
 import { StageButtons } from '../app/StageButtons.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { sendCommands } from '../menus/use-send.ts';
-import { narratedPartition } from './narration-input.ts';
+import { partitionsToElect } from './narration-input.ts';
 import { commandOf, progressOf, suggestionOf } from './suggestion.ts';
 import type { ShownReport } from './use-report.ts';
 import { useGuard } from '../components/use-guard.ts';
@@ -25,11 +24,8 @@ export function NarratorButtons({ report, isWelcome = false, onStartCourse }: Na
   const { playground } = usePage();
   const strings = useStrings().narrator;
   const last = useRef<HTMLButtonElement>(null);
-  const partition = usePlayground(narratedPartition);
-  const canElect = usePlayground(
-    ({ view, uiState }) =>
-      uiState.commandsRejected === null && partition !== null && offersPreferredElection(view, partition),
-  );
+  const canElect = usePlayground((state) => partitionsToElect(state).length > 0);
+  const isCluster = usePlayground(({ uiState }) => uiState.level === 'cluster');
   const offersCourse = usePlayground(isDefaultCluster) && onStartCourse !== undefined && !isWelcome;
   const hasOutcome = report.role === 'outcome' || report.role === 'state';
   const suggestion = usePlayground(
@@ -39,10 +35,10 @@ export function NarratorButtons({ report, isWelcome = false, onStartCourse }: Na
       return !canElect && (hasOutcome || isInvited) ? suggestionOf(state) : null;
     }),
   );
-  const send = (event: MouseEvent, command: Command): void => {
+  const send = (event: MouseEvent, commands: readonly Command[]): void => {
     // The pressed button disappears, so keyboard focus moves to the one that stays.
     if (event.detail === 0) last.current?.focus();
-    sendCommands(playground, [command]);
+    sendCommands(playground, commands);
   };
   return (
     <div className="narrator-buttons">
@@ -51,28 +47,31 @@ export function NarratorButtons({ report, isWelcome = false, onStartCourse }: Na
           key={suggestion.kind}
           type="button"
           className={suggestion.kind === 'killLeader' ? 'btn kill-leader' : 'btn next-experiment'}
-          onClick={(event) => send(event, commandOf(suggestion, playground.store.getState()))}
+          onClick={(event) => send(event, [commandOf(suggestion, playground.store.getState())])}
         >
           <Icon name={suggestion.kind === 'killLeader' ? 'power' : 'flag'} size={15} />
           {strings.experiments[suggestion.kind](suggestion.subject)}
         </button>
       )}
-      {canElect && partition !== null ? (
+      {canElect ? (
         <button
           type="button"
           {...guard('admin')}
           className="btn elect-preferred"
           onClick={(event) =>
-            send(event, {
-              type: 'electLeaders',
-              electionType: 'PREFERRED',
-              topic: partition.topic,
-              partition: partition.partition,
-            })
+            send(
+              event,
+              partitionsToElect(playground.store.getState()).map(({ topic, partition }) => ({
+                type: 'electLeaders',
+                electionType: 'PREFERRED',
+                topic,
+                partition,
+              })),
+            )
           }
         >
           <Icon name="crown" size={14} />
-          {strings.electPreferred}
+          {isCluster ? strings.electAllPreferred : strings.electPreferred}
         </button>
       ) : null}
       {offersCourse ? (

@@ -1,11 +1,24 @@
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { focusPartition } from '../../app/store/selectors.ts';
-import { narratedPartitionOf } from '../../projection/story/narration/narrated-partition.ts';
+import { narratedPartitionOf, narratedRowOf } from '../../projection/story/narration/narrated-partition.ts';
 import type { NarrationInput } from '../../projection/story/narration/report.ts';
+import { offersPreferredElection } from '../../projection/story/narration/situation.ts';
 import type { PartitionView } from '../../projection/view.ts';
+import { selectedRow, shownRows } from '../stage/cluster/shown-rows.ts';
 
 export function narratedPartition(state: PlaygroundState): PartitionView | null {
-  return narratedPartitionOf(state.view, focusPartition(state), state.uiState.level);
+  const { view, uiState } = state;
+  const selected = uiState.level === 'cluster' ? selectedRow(state) : null;
+  return selected === null
+    ? narratedPartitionOf(view, focusPartition(state), uiState.level)
+    : narratedRowOf(view, selected, shownRows(state));
+}
+
+/** Returns the partitions for which the narrator offers a preferred leader election: in Cluster, every row that needs one. */
+export function partitionsToElect(state: PlaygroundState): readonly PartitionView[] {
+  if (state.uiState.commandsRejected !== null) return [];
+  const partitions = state.uiState.level === 'cluster' ? shownRows(state) : [narratedPartition(state)];
+  return partitions.flatMap((row) => (row !== null && offersPreferredElection(state.view, row) ? [row] : []));
 }
 
 /**
@@ -30,6 +43,7 @@ export function narrationInputOf(state: PlaygroundState): Omit<NarrationInput, '
     story: stageStory,
     stage: uiState.level,
     partition: narratedPartition(state),
+    ...(uiState.level === 'cluster' ? { grid: { rows: shownRows(state), selected: selectedRow(state) } } : {}),
     openedUs: openedUsOf(state),
     userKillsUs: own.flatMap(({ type, atUs }) => (type === 'killProcess' ? [atUs] : [])),
     lesson: uiState.lesson === null ? null : lesson,

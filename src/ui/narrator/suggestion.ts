@@ -7,6 +7,7 @@ import { isFault } from '../../projection/event-classes.ts';
 import { memoize } from '../../projection/memoize.ts';
 import { nextExperiment, type Experiment } from '../../projection/story/narration/next-experiment.ts';
 import type { EventView } from '../../projection/view.ts';
+import { shownRows } from '../stage/cluster/shown-rows.ts';
 import { addMember, addPartition, toggleSlow } from '../stage/partitions/topic-commands.ts';
 import { narratedPartition } from './narration-input.ts';
 
@@ -31,9 +32,10 @@ export function suggestionOf(state: PlaygroundState): Experiment | null {
   const [partition, tried, stage] = [narratedPartition(state), commandsSoFar(state), uiState.level];
   const isGuided = uiState.lesson !== null || uiState.draftStartUs !== null || status?.host === 'served';
   if (partition === null || isGuided) return null;
-  // The first screen of Replicas suggests to kill the leader. Elsewhere, the user takes the first step.
-  if (tried.length === 0 && (stage !== 'replicas' || progressOf(state) === 'changed')) return null;
-  return nextExperiment({ view, stage, partition, tried });
+  // The first screen suggests to kill the leader, and a Cluster of one row to add another. Elsewhere, the user takes the first step.
+  const isInvited =
+    stage === 'cluster' ? shownRows(state).length === 1 : stage === 'replicas' && progressOf(state) !== 'changed';
+  return tried.length === 0 && !isInvited ? null : nextExperiment({ view, stage, partition, tried });
 }
 
 export function commandOf({ kind, subject }: Experiment, state: PlaygroundState): Command {

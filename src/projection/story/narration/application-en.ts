@@ -18,6 +18,11 @@ function partitionsAre(numbers: readonly number[]): string {
   return `${partitions(numbers, 'Partition')} ${numbers.length === 1 ? 'is' : 'are'}`;
 }
 
+function rowsAre(keys: readonly string[]): string {
+  if (keys.length === 1) return `${keys[0]} is`;
+  return `${keys[0]} and ${keys.length === 2 ? keys[1] : `${keys.length - 1} more partitions`} are`;
+}
+
 function killed(host: string, isByUser: boolean): string {
   return isByUser ? `You killed ${host}` : `${host} was killed`;
 }
@@ -39,6 +44,12 @@ export const applicationEn = {
   },
   unavailable: (numbers: readonly number[]) => `${partitionsAre(numbers)} unavailable.`,
   untilElection: (numbers: readonly number[]) => `${partitionsAre(numbers)} unavailable until a new leader is elected.`,
+  rows: {
+    unavailable: (keys: readonly string[]) => `${rowsAre(keys)} unavailable.`,
+    untilElection: (keys: readonly string[]) =>
+      `${rowsAre(keys)} unavailable until ${keys.length === 1 ? 'a new leader is' : 'new leaders are'} elected.`,
+    about: (key: string, sentence: string) => `${key}: ${sentence}`,
+  },
   share: {
     members: (group: string, count: number) => `Share group ${group} has ${pluralize(count, 'member')}.`,
     detail: 'In a share group, consumers lock records instead of owning partitions, so several can read one partition.',

@@ -3,6 +3,10 @@ import { incidentInKorean } from '../../narration/incidents-ko.ts';
 import { koreanText } from '../../narration/particles.ts';
 import type { applicationEn } from './application-en.ts';
 
+function rows(keys: readonly string[]): string {
+  return keys.length > 2 ? `${keys[0]} 외 파티션 ${keys.length - 1}개를` : `${keys.join(', ')} 파티션을`;
+}
+
 function partitions(numbers: readonly number[]): string {
   return `파티션 ${numbers.length > MAX_NAMED_ITEMS ? `${numbers.length}개` : numbers.toSorted((a, b) => a - b).join(', ')}`;
 }
@@ -27,6 +31,11 @@ export const applicationKo: typeof applicationEn = {
   },
   unavailable: (numbers) => koreanText`${partitions(numbers)}(을)를 쓸 수 없습니다.`,
   untilElection: (numbers) => koreanText`새 리더가 선출될 때까지 ${partitions(numbers)}(을)를 쓸 수 없습니다.`,
+  rows: {
+    unavailable: (keys) => `${rows(keys)} 쓸 수 없습니다.`,
+    untilElection: (keys) => `새 리더가 선출될 때까지 ${rows(keys)} 쓸 수 없습니다.`,
+    about: (key, sentence) => `${key}: ${sentence}`,
+  },
   share: {
     members: (group, count) => `공유 그룹 ${group}의 멤버는 ${count}개입니다.`,
     detail: '공유 그룹의 컨슈머는 파티션을 독점하지 않고 레코드를 잠그므로 여럿이 한 파티션을 읽을 수 있습니다.',

@@ -7,8 +7,8 @@ type Of<Kind> = Situation & { readonly kind: Kind };
 
 /** Returns the lines that replace a situation's own, because the story has reached a later step of it. */
 export function describeFailoverStep(input: NarrationInput, situation: Situation): Partial<ReportText> {
-  const { story, strings } = input;
-  if (story === null) return {};
+  const { story, strings, grid, partition } = input;
+  if (story === null || (grid !== undefined && grid.selected?.key !== partition?.key)) return {};
   if (situation.kind === 'elected') return afterElection(input, situation);
   if (situation.kind === 'catchingUp') return whileCatchingUp(input, situation);
   if (situation.kind !== 'waiting' || situation.isrBlockedBy !== null) return {};

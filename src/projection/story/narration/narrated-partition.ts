@@ -4,6 +4,7 @@ import { partitionOf } from '../../narration/event-subject.ts';
 import type { PartitionView, View } from '../../view.ts';
 import { isDown } from '../../leading-replica.ts';
 import type { NarrationInput } from './report.ts';
+import { isPartitionChange, offersPreferredElection } from './situation.ts';
 
 const WORST_FIRST: readonly Diagnosis['kind'][] = ['unavailable', 'stalled', 'belowMinIsr'];
 
@@ -35,6 +36,53 @@ const mostTroubled = memoize((view: View, focus: PartitionView): PartitionView =
     focus
   );
 });
+
+/**
+ * Returns the partition that the narrator reports on in Cluster: the most troubled of the rows. Among equals, and while
+ * it is changing, that is the selected one.
+ */
+export const narratedRowOf = memoize(
+  (view: View, selected: PartitionView, rows: readonly PartitionView[]): PartitionView => {
+    const all = [selected, ...rows.filter((row) => row !== selected && !isBeingCreated(row, view))];
+    const kinds = all.map((row) => diagnosisOf(row, view).kind);
+    const oldestUs = view.nowUs - RECENT_ELECTION_US;
+    const recent = view.events.slice(view.events.findLastIndex(({ atUs }) => atUs <= oldestUs) + 1);
+    const changed = new Set(
+      recent.flatMap((entry) =>
+        isPartitionChange(entry) && !('strategy' in entry.event && entry.event.strategy === 'newPartition')
+          ? [partitionOf(entry)]
+          : [],
+      ),
+    );
+    return (
+      WORST_FIRST.flatMap((kind) => all[kinds.indexOf(kind)] ?? [])[0] ??
+      all.find(({ key, adding }) => changed.has(key) || adding.length > 0) ??
+      all[kinds.indexOf('underReplicated')] ??
+      all.find((row) => offersPreferredElection(view, row)) ??
+      selected
+    );
+  },
+);
+
+/** Returns the keys of the rows that are unavailable with the same leader and wait for the same thing, this one first. */
+export function rowsUnavailableWith(
+  partition: PartitionView,
+  view: View,
+  rows: readonly PartitionView[],
+): readonly string[] {
+  const awaitedBy = (row: PartitionView): string | null => {
+    const diagnosis = diagnosisOf(row, view);
+    return diagnosis.kind === 'unavailable' ? diagnosis.awaits : null;
+  };
+  const areAllDown = view.brokers.every(isDown);
+  const others = rows.filter(
+    (row) =>
+      row.key !== partition.key &&
+      awaitedBy(row) !== null &&
+      (areAllDown || (row.leader === partition.leader && awaitedBy(row) === awaitedBy(partition))),
+  );
+  return [partition, ...others].map(({ key }) => key);
+}
 
 /** Returns whether a partition's first leader has yet to be chosen or notified, which is no outage. */
 function isBeingCreated(partition: PartitionView, view: View): boolean {

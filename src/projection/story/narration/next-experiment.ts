@@ -41,7 +41,11 @@ const MAX_SUGGESTED = 4;
 export function nextExperiment(input: ExperimentInput): Experiment | null {
   const lastTried = ({ kind }: Experiment): number => input.tried.lastIndexOf(COMMAND_TYPES[kind]);
   const untried = experiments(input).filter(({ kind }) => COMMAND_TYPES[kind] !== input.tried.at(-1));
-  return repairs(input)[0] ?? untried.sort((a, b) => lastTried(a) - lastTried(b))[0] ?? null;
+  const { view, stage } = input;
+  // One row shows nothing of how partitions spread over brokers.
+  const hasOneRow = stage === 'cluster' && view.partitions.filter(({ topic }) => !topic.startsWith('__')).length === 1;
+  const growth = hasOneRow ? untried.find(({ kind }) => kind === 'addPartition') : undefined;
+  return repairs(input)[0] ?? growth ?? untried.sort((a, b) => lastTried(a) - lastTried(b))[0] ?? null;
 }
 
 function when(
@@ -81,9 +85,11 @@ function experiments({ view, stage, partition }: ExperimentInput): readonly Expe
     ];
   const partitionCount = view.topics.find((row) => row.topic === topic)?.partitionCount ?? 0;
   const canGrow = hasQuorum(view.quorum) && view.metadata.liveBrokers.length >= partition.replicas.length;
+  const addPartition = when(canGrow && partitionCount < MAX_SUGGESTED, 'addPartition', topic);
+  if (stage === 'cluster') return [...addPartition, ...when(leader !== null, 'killLeader', brokerHost(leader ?? -1))];
   const fast = members.find((row) => row.processor === undefined && row.application.processingMs < SLOW_MS);
   return [
-    ...when(canGrow && partitionCount < MAX_SUGGESTED, 'addPartition', topic),
+    ...addPartition,
     ...when(members.length < MAX_SUGGESTED && members[0]?.processor === undefined, 'addConsumer', group),
     ...when(members.length > 1, 'killConsumer', members.at(-1)?.host),
     ...when(true, 'slowConsumer', fast?.host),

@@ -2,9 +2,10 @@ import { brokerHost } from '../../../engine/metadata/hosts.ts';
 import { repairOf } from '../../diagnosis/repair.ts';
 import { isDown } from '../../leading-replica.ts';
 import { partitionOf } from '../../narration/event-subject.ts';
+import type { PartitionView } from '../../view.ts';
 import { describeRepair, describeSituation } from './describe-situation.ts';
 import { describeFailoverStep } from './failover-steps.ts';
-import { unavailableWith } from './narrated-partition.ts';
+import { rowsUnavailableWith, unavailableWith } from './narrated-partition.ts';
 import type { NarrationInput, Report, ReportText } from './report.ts';
 import { isPartitionChange, questionAbout, waitingPreferredLeader, type Situation } from './situation.ts';
 
@@ -33,6 +34,9 @@ const RANKS: Readonly<Record<Situation['kind'], Rank>> = {
   healthy: AT_REST,
   empty: AT_REST,
 };
+
+/** These headlines do not name their partition, and may be false of the other rows of Cluster. */
+const OF_UNNAMED_PARTITION: ReadonlySet<Situation['kind']> = new Set(['waiting', 'rejoined', 'diverged']);
 
 const OLD_LOSS: Rank = { role: 'state', priority: 'condition', laterPriority: 'condition' };
 
@@ -65,6 +69,8 @@ function describe(input: NarrationInput, situation: Situation): ReportText {
     // In a lesson, the task says what to do.
     advice: describeRepair(partition === null || lesson !== null ? null : repairOf(partition, view), view, strings),
   };
+  const rows = input.grid?.rows ?? [];
+  if (partition !== null && rows.length > 1) return describeRow(input, partition, situation, context);
   if (partition === null || stage !== 'partitions') return describeSituation(situation, context, strings);
   if (situation.kind === 'healthy' && context.preferred === null) {
     // A lesson may be about to ask for what the sentences below say.
@@ -78,6 +84,27 @@ function describe(input: NarrationInput, situation: Situation): ReportText {
     unavailable: application.unavailable(numbers),
     untilElection: application.untilElection(numbers),
   });
+}
+
+/** Cluster shows many partitions, so its sentences say which ones they are about. */
+function describeRow(
+  { view, grid, strings }: NarrationInput,
+  partition: PartitionView,
+  situation: Situation,
+  context: Parameters<typeof describeSituation>[1],
+): ReportText {
+  const { key } = partition;
+  const keys = situation.kind === 'leaderDown' ? rowsUnavailableWith(partition, view, grid?.rows ?? []) : [key];
+  const { unavailable, untilElection, about } = strings.application.rows;
+  const { headline, detail } = describeSituation(situation, context, {
+    ...strings.situation,
+    unavailable: unavailable(keys),
+    untilElection: untilElection(keys),
+  });
+  return {
+    headline: OF_UNNAMED_PARTITION.has(situation.kind) ? about(key, headline) : headline,
+    detail: keys.length > 1 ? about(key, detail) : detail,
+  };
 }
 
 /** Reports that the partition has come through the failure of a zone. */

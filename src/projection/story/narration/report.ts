@@ -74,6 +74,8 @@ export interface NarrationInput {
   readonly stage: StoryWatch['stage'];
   /** The partition to report on, from `narratedPartitionOf`. */
   readonly partition: PartitionView | null;
+  /** The rows of Cluster. The story follows only the selected one. */
+  readonly grid?: { readonly rows: readonly PartitionView[]; readonly selected: PartitionView | null };
   /** What happened before this time was never on the screen, and is not reported. */
   readonly openedUs: InstantUs;
   /** The times at which the user killed a process. */

@@ -1,5 +1,6 @@
 import { memo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { select } from '../../../app/store/selection.ts';
 import { brokerByHost } from '../../../app/store/selectors.ts';
 import { absenceOf } from '../../../projection/grid/grid-row.ts';
 import { leaderCountOf } from '../../../projection/grid/grid-topics.ts';
@@ -48,6 +49,7 @@ export const BrokerColumn = memo(function BrokerColumn({ column, frame, isTarget
       style={{ left: x, top: frame.columnsTop, width, height: bottomOf(frame.grid) - frame.columnsTop }}
       aria-label={name}
       data-broker={host}
+      onClick={({ target }) => target instanceof Element && target.closest('button') === null && select(store, subject)}
       {...contextMenuOf(store, subject)}
     >
       <button

@@ -38,8 +38,8 @@ export const ClientCards = memo(function ClientCards({ frame }: { readonly frame
   const writes = readers.filter(({ kind }) => kind === 'processor');
   return (
     <>
-      <div className="client-cards" style={boxStyle(frame.producers)} data-side="producer">
-        <div>
+      <div className="grid-clients" style={boxStyle(frame.producers)} data-side="producer" data-scrolls>
+        <div data-cards>
           {producers.map((producer) => (
             <ProducerCard
               key={producer.host}
@@ -60,8 +60,8 @@ export const ClientCards = memo(function ClientCards({ frame }: { readonly frame
           </p>
         ) : null}
       </div>
-      <div className="client-cards" style={boxStyle(frame.readers)} data-side="consumer">
-        <div>
+      <div className="grid-clients" style={boxStyle(frame.readers)} data-side="consumer" data-scrolls>
+        <div data-cards>
           {readers.map((reader) => (
             <ReaderCard
               key={`${reader.kind} ${reader.id}`}
@@ -101,7 +101,8 @@ export function RowSendBox({ host }: { readonly host: string }) {
 interface CardProps {
   readonly subject: ReturnType<typeof subjectOf>;
   readonly name: string;
-  readonly icon: 'send' | 'drop' | null;
+  readonly side: 'producer' | 'consumer';
+  readonly isFull: boolean;
   readonly hosts: readonly string[];
   readonly isDead?: boolean;
   readonly onOpen: (from: HTMLElement) => void;
@@ -111,7 +112,7 @@ interface CardProps {
 }
 
 /** A click anywhere on a card opens its client, and the caret opens its menu. */
-function Card({ subject, name, icon, hosts, isDead = false, onOpen, figure, children }: CardProps) {
+function Card({ subject, name, side, isFull, hosts, isDead = false, onOpen, figure, children }: CardProps) {
   const { store } = usePage().playground;
   const { stage } = usePanelStrings();
   const hasMenus = usePlayground((state) => isTaught(state, 'menus'));
@@ -119,23 +120,22 @@ function Card({ subject, name, icon, hosts, isDead = false, onOpen, figure, chil
   const open = ({ target, currentTarget }: MouseEvent<HTMLElement>): void => {
     // A menu's clicks also arrive here, although it is drawn elsewhere.
     if (!(target instanceof Element) || !currentTarget.contains(target)) return;
-    if (target.closest('button:not(.client-name), form') === null) onOpen(currentTarget);
+    if (target.closest('button:not(.grid-client-name), form') === null) onOpen(currentTarget);
   };
   return (
-    // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions -- The name is the button for the keyboard.
     <section
-      className={isDead ? 'client-card dead' : 'client-card'}
+      className={isDead ? 'grid-client dead' : 'grid-client'}
       aria-label={name}
-      data-hosts={hosts.join(' ')}
+      data-anchor={`${side} ${hosts.join(' ')}`}
       onClick={open}
       {...contextMenuOf(store, subject)}
     >
       <header>
-        {icon === null ? null : <Icon name={icon} size={15} />}
-        <button type="button" className="client-name" title={name}>
+        {isFull ? <Icon name={side === 'producer' ? 'send' : 'drop'} size={15} /> : null}
+        <button type="button" className="grid-client-name" title={name}>
           {name}
         </button>
-        {hasMenus && icon !== null ? (
+        {hasMenus ? (
           <button
             type="button"
             className="caret-button"
@@ -166,7 +166,8 @@ const ProducerCard = memo(function ProducerCard(props: {
   const isRunning = process === null || process === 'running';
   return (
     <Card
-      {...{ subject, hosts: [host], isDead: !isRunning, icon: props.isFull ? 'send' : null }}
+      {...{ subject, hosts: [host], isDead: !isRunning, isFull: props.isFull }}
+      side="producer"
       name={name === '' ? served.external.unnamed : name}
       onOpen={() => inspect(store, subject)}
     >
@@ -193,7 +194,8 @@ function OutputCard({ reader, isFull }: { readonly reader: GridReader; readonly 
   );
   return (
     <Card
-      {...{ subject: subjectOf(reader), name: reader.id, icon: isFull ? 'send' : null }}
+      {...{ subject: subjectOf(reader), name: reader.id, isFull }}
+      side="producer"
       hosts={reader.members.map(({ host }) => host)}
       onOpen={(from) => showReader(store, reader, from)}
     >
@@ -214,14 +216,15 @@ const ReaderCard = memo(function ReaderCard(props: {
   const shown = !isOpen ? [] : members.length > MAX_MEMBERS ? members.slice(0, MAX_MEMBERS - 1) : members;
   const lagText =
     lag === null ? null : (
-      <span className="client-lag">
+      <span className="grid-lag">
         {strings.lag} <b>{lag}</b>
       </span>
     );
   const isDead = members.length > 0 && members.every(({ status }) => DOWN.has(status));
   return (
     <Card
-      {...{ subject: subjectOf(reader), icon: isFull ? 'drop' : null, figure: isFull ? lagText : null, isDead }}
+      {...{ subject: subjectOf(reader), isFull, figure: isFull ? lagText : null, isDead }}
+      side="consumer"
       name={id === '' ? served.external.unnamed : id}
       hosts={members.map(({ host }) => host)}
       onOpen={(from) => showReader(store, reader, from)}
@@ -259,7 +262,7 @@ function MemberRow({
         ? 'up'
         : 'starting';
   return (
-    <div className="client-member" data-hosts={host} {...contextMenuOf(store, subject)}>
+    <div className="grid-member" data-anchor={`consumer ${host}`} {...contextMenuOf(store, subject)}>
       <button type="button" aria-haspopup="menu" onClick={(event) => openMenu(store, subject, below(event))}>
         <span className={`process-mark ${mark}`}>
           {mark === 'down' || mark === 'paused' ? <Icon name={mark === 'down' ? 'cross' : 'pause'} size={12} /> : null}

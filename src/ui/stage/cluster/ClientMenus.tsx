@@ -56,9 +56,9 @@ function Producers({ frame }: { readonly frame: GridFrame }) {
     };
   });
   return (
-    <div className="client-menus" style={boxStyle(frame.producers)} data-side="producer">
+    <div className="grid-menus" style={boxStyle(frame.producers)} data-side="producer">
       {actions.length + additions.length === 0 ? null : (
-        <span className="client-menu" data-hosts={hosts.join(' ')}>
+        <span className="grid-menu" data-anchor={`producer ${hosts.join(' ')}`}>
           <ActionMenu className="btn" actions={[...actions, ...additions]}>
             <Icon name="send" size={13} />
             {strings.producerCount(producers.length)}
@@ -90,12 +90,12 @@ function Readers({ frame }: { readonly frame: GridFrame }) {
   const isListed = frame.form === 'phone' && readers.length <= MAX_PHONE_READERS;
   const lists = isListed ? readers.map((one) => [one]) : actions.length + additions.length === 0 ? [] : [readers];
   return (
-    <div ref={element} className="client-menus readers" style={boxStyle(frame.readers)} data-side="consumer">
+    <div ref={element} className="grid-menus at-end" style={boxStyle(frame.readers)} data-side="consumer">
       {lists.map((list, i) => {
         const hosts = list.flatMap(({ members }) => members.map(({ host }) => host));
         const [only] = isListed ? list : [];
         return (
-          <span key={i} className="client-menu" data-hosts={hosts.join(' ')}>
+          <span key={i} className="grid-menu" data-anchor={`consumer ${hosts.join(' ')}`}>
             <Faults hosts={hosts} />
             {only === undefined ? (
               <ActionMenu className="btn" actions={[...actions, ...additions]}>
@@ -107,7 +107,7 @@ function Readers({ frame }: { readonly frame: GridFrame }) {
               <button type="button" className="btn" onClick={() => show(only)}>
                 <Icon name="drop" size={13} />
                 <b>{nameOf(only)}</b>
-                <span className="client-lag">{lagOf(only)}</span>
+                <span className="grid-lag">{lagOf(only)}</span>
               </button>
             )}
             <LessonMarks isAt={(target) => list.some((reader) => isAtReader(target, reader))} />

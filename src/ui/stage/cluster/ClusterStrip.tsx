@@ -2,9 +2,11 @@ import { memo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 import { inspect } from '../../../app/store/selection.ts';
-import { brokerByHost, isTaught } from '../../../app/store/selectors.ts';
+import { brokerByHost, isTaught, linkBetween } from '../../../app/store/selectors.ts';
 import { latestDecisionOf } from '../../../projection/grid/latest-decision.ts';
-import { hasQuorum } from '../../../projection/view.ts';
+import { reachesQuorum } from '../../../projection/diagnosis/reachability.ts';
+import type { ClusterMode } from '../../../engine/world/scenario.ts';
+import { hasQuorum, type View } from '../../../projection/view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { bottomOf, rightOf } from '../../layout/geometry.ts';
@@ -21,6 +23,7 @@ import { contextMenuOf } from './open-menu.ts';
 import { shownTopicNames } from './shown-rows.ts';
 
 const SECOND_US = 1_000_000;
+const MIN_SHARED_WIDTH = 130;
 
 interface StripProps {
   readonly frame: GridFrame;
@@ -38,7 +41,27 @@ export const ClusterStrip = memo(function ClusterStrip({ frame, columns }: Strip
     return latest === null ? null : strings.decisions[latest.kind](latest.count);
   });
   const { betweenServers, sessions } = usePlayground(networkFaults);
-  const unseen = sessions.filter(({ a, b }) => !columns.some(({ host }) => host === a || host === b));
+  // A broker that is cut off only from a standby keeps its session, so its line is not crossed.
+  const crossed = usePlayground(
+    useShallow(({ view }) =>
+      columns.flatMap(({ host }) => (view.links.length > 0 && isSessionLinkFaulty(view, host) ? [host] : [])),
+    ),
+  );
+  const unseen = sessions.filter(({ a, b }) => !crossed.includes(a) && !crossed.includes(b));
+  const expired = usePlayground(
+    useShallow((state) => columns.filter((column) => sessionOf(state, column).status === 'expired')),
+  );
+  const wording = usePlayground((state) => wordingOf(state));
+  const [first, last] = [expired[0], expired.at(-1)];
+  // Narrow columns have no room for a text each, so neighbours whose sessions have expired share one.
+  const span =
+    first !== undefined &&
+    last !== undefined &&
+    frame.heads !== 'full' &&
+    last.index - first.index === expired.length - 1
+      ? { left: first.x, width: last.x + last.width - first.x }
+      : null;
+  const sharesText = span !== null && span.width >= MIN_SHARED_WIDTH;
   const headWidth = frame.columnsX - frame.strip.x;
   const statusWidth = rightOf(frame.strip) - frame.statusX;
   return (
@@ -64,11 +87,38 @@ export const ClusterStrip = memo(function ClusterStrip({ frame, columns }: Strip
         }}
       />
       {columns.map((column) => (
-        <Session key={column.host} frame={frame} column={column} />
+        <Session
+          key={column.host}
+          frame={frame}
+          column={column}
+          isCrossed={crossed.includes(column.host)}
+          hasRing={!sharesText || !expired.includes(column)}
+        />
       ))}
+      {sharesText ? (
+        <p
+          className="column-session expired shared"
+          style={{ ...span, top: frame.strip.y, height: frame.strip.height }}
+        >
+          {strings.expired[wording](expired.length)}
+        </p>
+      ) : null}
     </>
   );
 });
+
+/** The texts of ZooKeeper mode say the same without the word "fenced". */
+function wordingOf(state: PlaygroundState): ClusterMode {
+  return isTaught(state, 'brokerFencing') ? state.view.run.mode : 'zookeeper';
+}
+
+function isSessionLinkFaulty(view: View, host: string): boolean {
+  const broker = brokerByHost(view, host);
+  const isSlow = view.quorum.servers.some(
+    (server) => server.role === 'leading' && linkBetween(view, host, server.host)?.slow === true,
+  );
+  return broker !== null && (isSlow || !reachesQuorum(view, broker));
+}
 
 function sessionOf(state: PlaygroundState, { host, brokerId }: GridColumn) {
   const { view, focus } = state;
@@ -84,13 +134,19 @@ function sessionOf(state: PlaygroundState, { host, brokerId }: GridColumn) {
         ? Math.max(0, Math.ceil((session.atUs - view.nowUs) / SECOND_US))
         : null,
     controller: broker?.isController === true ? (isCurrent ? 'current' : 'stale') : null,
-    // The texts of ZooKeeper mode say the same without the word "fenced".
-    wording: isTaught(state, 'brokerFencing') ? view.run.mode : 'zookeeper',
+    wording: wordingOf(state),
     peer: view.quorum.servers.find(({ role }) => role === 'leading')?.host ?? host,
   } as const;
 }
 
-function Session({ frame, column }: { readonly frame: GridFrame; readonly column: GridColumn }) {
+interface SessionProps {
+  readonly frame: GridFrame;
+  readonly column: GridColumn;
+  readonly isCrossed: boolean;
+  readonly hasRing: boolean;
+}
+
+function Session({ frame, column, isCrossed, hasRing }: SessionProps) {
   const { stage } = usePanelStrings();
   const { strip } = stage.simple;
   const { host } = column;
@@ -118,10 +174,17 @@ function Session({ frame, column }: { readonly frame: GridFrame; readonly column
           ]}
         />
       </svg>
-      <FaultBadge links={faults} hasText={false} style={{ left: x, top: (top + frame.strip.y) / 2 }} />
+      {isCrossed ? (
+        <FaultBadge links={faults} hasText={false} style={{ left: x, top: (top + frame.strip.y) / 2 }} />
+      ) : null}
       <p
-        className={`column-session ${status}`}
-        style={{ left: x - 10, top: frame.strip.y, height: frame.strip.height, maxWidth: column.width }}
+        className={hasRing ? `column-session ${status}` : 'sr-only'}
+        style={{
+          left: x - 10,
+          top: frame.strip.y,
+          height: frame.strip.height,
+          maxWidth: hasText ? column.width : undefined,
+        }}
         title={`${stage.broker(column.brokerId)}: ${text}`}
         data-session={host}
       >
@@ -130,6 +193,7 @@ function Session({ frame, column }: { readonly frame: GridFrame; readonly column
         <span className={hasText ? undefined : 'sr-only'} role={secondsLeft === null ? undefined : 'timer'}>
           {text}
         </span>
+        {hasText || secondsLeft === null ? null : <span aria-hidden="true">{secondsLeft}</span>}
       </p>
       {controller === null || status === 'expired' ? null : (
         <span

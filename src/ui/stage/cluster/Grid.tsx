@@ -4,7 +4,7 @@ import { usePage, usePanelStrings } from '../../context/playground-context.tsx';
 import { openLevel } from '../frame/open-level.ts';
 import { BrokerColumn, ZoneFrames } from './BrokerColumns.tsx';
 import { SCROLLBAR } from './grid-frame.ts';
-import { MoveMenu, MovingReplica } from './MovingReplica.tsx';
+import { MoveMenu, MovingReplica, RequestedReplica } from './MovingReplica.tsx';
 import { NAME_COLUMN, PartitionRow } from './PartitionRow.tsx';
 import { TopicHeading } from './TopicHeading.tsx';
 import { elementAt, placeAt, useGridKeys } from './use-grid-keys.ts';
@@ -93,6 +93,7 @@ export function Grid({ scene, children }: { readonly scene: GridScene; readonly 
           })}
         </div>
       </Scroller>
+      {mover.request === null ? null : <RequestedReplica request={mover.request} scene={scene} />}
       {move === null ? null : <MovingReplica move={move} scene={scene} />}
       {held === null ? null : (
         <MoveMenu
@@ -134,7 +135,10 @@ function Scroller({ scene, children }: { readonly scene: GridScene; readonly chi
   const [left, top] = [frame.grid.x - 6, frame.grid.y - BLEED];
   const [width, height] = [frame.grid.width + 6, frame.grid.height + BLEED + 6];
   const style: CSSProperties = {
-    ...{ left, top, width: width + 6, height: height + (hiddenCount > 0 ? SCROLLBAR : 0) },
+    left,
+    top,
+    width: width + 6,
+    height: height + (hiddenCount > 0 ? SCROLLBAR : 0),
     overflowX: hiddenCount > 0 ? 'scroll' : 'hidden',
     overflowY: plan.maxScroll > 0 ? 'scroll' : 'hidden',
   };

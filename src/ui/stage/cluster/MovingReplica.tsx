@@ -2,12 +2,13 @@ import { Menu } from '@base-ui/react/menu';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { bottomOf, clamp } from '../../layout/geometry.ts';
 import { CellFace, insetOf } from './Cell.tsx';
-import { middleOf } from './grid-frame.ts';
+import { middleOf, type GridColumn } from './grid-frame.ts';
+import type { PlacedLine } from './grid-lines.ts';
 import { gridRow } from './grid-selectors.ts';
 import type { GridScene } from './use-grid-scene.ts';
-import { checkMove, type ReplicaId, type ReplicaMove } from './use-replica-move.ts';
+import { checkMove, type MoveRequest, type ReplicaId, type ReplicaMove } from './use-replica-move.ts';
 
-const HINT_WIDTH = 132;
+const HINT_WIDTH = 140;
 const HINT_HEIGHT = 84;
 
 /** Draws the lifted replica, its slot in the column below it, and what dropping it there would do. */
@@ -23,15 +24,13 @@ export function MovingReplica({ move, scene }: { readonly move: ReplicaMove; rea
   const line = scene.lines.find(({ id }) => id === key);
   const column = scene.columns.find((one) => one.brokerId === to);
   if (cell === undefined || line === undefined || column === undefined) return null;
-  const width = column.width - 2 * insetOf(column);
-  const top = line.y + (line.height - plan.cellHeight) / 2;
+  const slot = slotOf(scene, line, column);
+  const { width, top } = slot;
   const left = clamp(x ?? middleOf(column), frame.columnsX, frame.statusX) - width / 2;
   const isBelow = top + plan.cellHeight + HINT_HEIGHT < bottomOf(frame.strip);
   return (
     <>
-      {to === brokerId || refusal !== null ? null : (
-        <span className="replica-slot" style={{ left: column.x + insetOf(column), top, width }} />
-      )}
+      {to === brokerId || refusal !== null ? null : <span className="replica-slot" style={slot} />}
       <div
         className={`replica-cell ${cell.state} moving${x === null ? ' sliding' : ''}`}
         style={{ left, top: isReturning ? top : top + 8, width }}
@@ -43,9 +42,9 @@ export function MovingReplica({ move, scene }: { readonly move: ReplicaMove; rea
         role="status"
         className={`move-hint${refusal === null || to === brokerId ? '' : ' bad'}${isBelow ? '' : ' above'}`}
         style={{
-          left: clamp(middleOf(column) - HINT_WIDTH / 2, 0, frame.width - HINT_WIDTH),
+          left: clamp(middleOf(column), HINT_WIDTH / 2, frame.width - HINT_WIDTH / 2),
           top: isBelow ? top + plan.cellHeight + 22 : top - 8,
-          width: HINT_WIDTH,
+          maxWidth: HINT_WIDTH,
         }}
         hidden={isReturning}
       >
@@ -59,6 +58,39 @@ export function MovingReplica({ move, scene }: { readonly move: ReplicaMove; rea
       </p>
     </>
   );
+}
+
+/** Marks the place of a new replica from the drop until Kafka answers, which takes seconds in slow motion. */
+export function RequestedReplica({ request, scene }: { readonly request: MoveRequest; readonly scene: GridScene }) {
+  const strings = usePanelStrings().cluster;
+  const { key, to, atUs } = request;
+  const isPending = usePlayground((state) => {
+    const { events, nowUs } = state.view;
+    const answer = events.findLast(({ event }) => event.type === 'CommandDone' || event.type === 'CommandRefused');
+    const isIssued = state.time.userCommands.some(
+      (one) => one.type === 'alterPartitionReassignments' && one.atUs >= atUs && one.atUs <= nowUs,
+    );
+    return (
+      isIssued &&
+      (answer?.atUs ?? 0) <= atUs &&
+      gridRow(state, key)?.cells.every(({ brokerId }) => brokerId !== to) === true
+    );
+  });
+  const line = scene.lines.find(({ id }) => id === key);
+  const column = scene.columns.find(({ brokerId }) => brokerId === to);
+  return !isPending || line === undefined || column === undefined ? null : (
+    <span className="replica-slot" style={slotOf(scene, line, column)} role="status">
+      <span className={scene.frame.cells === 'icons' ? 'sr-only' : undefined}>{strings.requested}</span>
+    </span>
+  );
+}
+
+function slotOf({ plan }: GridScene, { y, height }: PlacedLine, column: GridColumn) {
+  return {
+    left: column.x + insetOf(column),
+    top: y + (height - plan.cellHeight) / 2,
+    width: column.width - 2 * insetOf(column),
+  };
 }
 
 interface MoveMenuProps {

@@ -1,17 +1,18 @@
 import { memo } from 'react';
+import { isTaught } from '../../../app/store/selectors.ts';
 import { parsePartitionName } from '../../../engine/kernel/partition-name.ts';
 import type { GridRow } from '../../../projection/grid/grid-view.ts';
 import { historiesOf } from '../../../projection/grid/partition-history.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
-import { LessonMarks } from '../simple/CardParts.tsx';
+import { below, LessonMarks } from '../simple/CardParts.tsx';
 import { STATUS_TONES, statusDetail } from './cell-look.ts';
 import { Cell } from './Cell.tsx';
 import { Crown } from './Crown.tsx';
 import { Entrance } from './Entrance.tsx';
 import type { GridColumn, GridFrame } from './grid-frame.ts';
 import { gridRow } from './grid-selectors.ts';
-import { contextMenuOf } from './open-menu.ts';
+import { contextMenuOf, openMenu } from './open-menu.ts';
 
 /** The places of a line's name and of its fold button, which come before the brokers' columns. */
 export const NAME_COLUMN = -1;
@@ -64,7 +65,7 @@ export const PartitionRow = memo(function PartitionRow(props: RowProps) {
       <div
         role="rowheader"
         className="row-name"
-        style={{ maxWidth: frame.columnsX - left - 10 }}
+        style={{ maxWidth: frame.columnsX - left - (isSelected ? 28 : 12) }}
         tabIndex={stop === NAME_COLUMN ? 0 : -1}
         title={isSelected ? strings.showReplicas(id) : id}
         aria-label={`${id}, ${statusText(row, strings)}`}
@@ -78,6 +79,7 @@ export const PartitionRow = memo(function PartitionRow(props: RowProps) {
           }
         />
       </div>
+      {isSelected ? <RowMenuButton rowKey={id} /> : null}
       {columns.map((column) => {
         const cell = row.cells.find(({ brokerId }) => brokerId === column.brokerId);
         const [isStop, isLifted] = [stop === column.index, lifted === column.brokerId];
@@ -91,6 +93,26 @@ export const PartitionRow = memo(function PartitionRow(props: RowProps) {
     </div>
   );
 });
+
+function RowMenuButton({ rowKey }: { readonly rowKey: string }) {
+  const { store } = usePage().playground;
+  const { stage } = usePanelStrings();
+  return usePlayground((state) => isTaught(state, 'menus')) ? (
+    <span role="gridcell" className="row-menu">
+      <button
+        type="button"
+        className="caret-button"
+        tabIndex={-1}
+        aria-label={stage.menuOf(rowKey)}
+        title={stage.menuOf(rowKey)}
+        aria-haspopup="menu"
+        onClick={(event) => openMenu(store, { kind: 'partition', key: rowKey }, below(event))}
+      >
+        <Icon name="dots" size={13} />
+      </button>
+    </span>
+  ) : null;
+}
 
 function statusText(row: GridRow, strings: Parameters<typeof statusDetail>[1]): string {
   return [strings.statuses[row.status.kind], statusDetail(row, strings)].filter(Boolean).join(', ');

@@ -1,4 +1,5 @@
 import { memo } from 'react';
+import { select } from '../../../app/store/selection.ts';
 import { isTaught } from '../../../app/store/selectors.ts';
 import { topicSummaryOf } from '../../../projection/grid/grid-topics.ts';
 import type { GridTopic } from '../../../projection/grid/grid-view.ts';
@@ -29,6 +30,7 @@ export const TopicHeading = memo(function TopicHeading(props: HeadingProps) {
   const hidden = keys.length - shownIds.split(',').filter((key) => keys.includes(key)).length;
   const showPartitions = (from: HTMLElement): void => {
     const row = selectedRow(store.getState());
+    select(store, subject);
     openLevel(
       store,
       { level: 'partitions', chosenPartition: row?.topic === topic ? row.key : (keys[0] ?? null) },
@@ -89,6 +91,15 @@ export const TopicHeading = memo(function TopicHeading(props: HeadingProps) {
           }
         />
       </div>
+      {hidden > 0 && !isFolded ? (
+        <span
+          className="rows-count"
+          style={{ left: (frame.columnsX + frame.statusX) / 2 - frame.grid.x }}
+          aria-hidden="true"
+        >
+          {strings.rowsInView(keys.length - hidden, keys.length)}
+        </span>
+      ) : null}
       {hidden > 0 || frame.heads === 'ids' ? <Summary {...props} /> : null}
     </div>
   );
@@ -123,7 +134,7 @@ function Summary({ topic, frame, columns, isFolded, height }: HeadingProps) {
         );
       })}
       {frame.form === 'phone' && !isFolded ? null : (
-        <p
+        <div
           role="gridcell"
           className={`row-status ${STATUS_TONES[status]}`}
           style={frame.form === 'phone' ? undefined : { left: frame.statusX - frame.grid.x + 3 }}
@@ -132,7 +143,7 @@ function Summary({ topic, frame, columns, isFolded, height }: HeadingProps) {
           {status !== 'healthy' && hasTwoLines && frame.form !== 'phone' ? (
             <span>{strings.countOf(statusCount, total)}</span>
           ) : null}
-        </p>
+        </div>
       )}
     </>
   );

@@ -1,5 +1,5 @@
 import type { PlaygroundState, PlaygroundStore } from '../../../app/store/playground-store.ts';
-import { inspect } from '../../../app/store/selection.ts';
+import { inspect, select } from '../../../app/store/selection.ts';
 import {
   gridProducersOf,
   gridReadersOf,
@@ -37,6 +37,7 @@ export function showReader(store: PlaygroundStore, reader: GridReader, from: HTM
   const state = store.getState();
   const row = [selectedRow(state), ...shownRows(state)].find((one) => reader.topics.includes(one?.topic ?? '')) ?? null;
   if (row === null || reader.kind === 'external') return inspect(store, subjectOf(reader));
+  select(store, subjectOf(reader));
   openLevel(store, { level: 'partitions', chosenPartition: row.key, chosenGroup: reader.id }, from);
 }
 

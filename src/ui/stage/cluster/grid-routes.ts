@@ -1,14 +1,14 @@
 import type { RowLink } from '../../../projection/grid/grid-view.ts';
 import type { StoryMessage } from '../../../projection/story/story-view.ts';
 import type { View } from '../../../projection/view.ts';
-import { bottomOf, rightOf, type Point } from '../../layout/geometry.ts';
+import { bottomOf, rightOf } from '../../layout/geometry.ts';
 import type { LinkPath } from '../../layout/simple-layout.ts';
 import type { MessageRoute } from '../motion/message-route.ts';
 import { middleOf, type GridColumn, type GridFrame } from './grid-frame.ts';
 import type { GridScene } from './use-grid-scene.ts';
 
-/** The point at which a client's link leaves its card or menu, by `producer HOST` or `consumer HOST`. */
-export type Anchors = Readonly<Record<string, Point>>;
+/** The height at which a client's link leaves its card or menu, by `producer HOST` or `consumer HOST`. */
+export type ClientEnds = ReadonlyMap<string, number>;
 
 type RoutedScene = Pick<GridScene, 'frame' | 'columns' | 'lines' | 'plan' | 'selected'>;
 
@@ -29,7 +29,7 @@ function lanesOf({ lines, plan, selected }: RoutedScene) {
 }
 
 /** Returns a link of the selected row, from the machine that asks. Clients run above the cells, and followers below. */
-export function pathOfLink(scene: RoutedScene, anchors: Anchors, link: Omit<RowLink, 'isLive'>): LinkPath | undefined {
+export function pathOfLink(scene: RoutedScene, ends: ClientEnds, link: Omit<RowLink, 'isLive'>): LinkPath | undefined {
   const { frame, columns } = scene;
   const { role, host, server } = link;
   const lanes = lanesOf(scene);
@@ -45,19 +45,25 @@ export function pathOfLink(scene: RoutedScene, anchors: Anchors, link: Omit<RowL
           { x: middleOf(to), y: under },
           { x: middleOf(to), y: bottom },
         ];
-  const anchor = anchors[`${role} ${host}`];
-  if (anchor === undefined) return undefined;
+  const y = ends.get(`${role} ${host}`);
+  if (y === undefined) return undefined;
   const side = role === 'producer' ? -1 : 1;
-  const gutter = frame.clients === 'cards' ? 14 : frame.form === 'phone' ? 4 : 7;
-  const gutterX = (role === 'producer' ? frame.grid.x : rightOf(frame.grid)) + side * gutter;
+  const edgeX = role === 'producer' ? frame.grid.x : rightOf(frame.grid);
   const x = middleOf(to) + side * Math.min(CLIENT_OFFSET, to.width / 6);
-  return [anchor, { x: gutterX, y: anchor.y }, { x: gutterX, y: over }, { x, y: over }, { x, y: top }];
+  const inRow = [
+    { x, y: over },
+    { x, y: top },
+  ];
+  if (frame.form === 'phone') return [{ x: edgeX, y: over }, ...inRow];
+  const gutterX = edgeX + side * (frame.clients === 'cards' ? 14 : 7);
+  const cardX = role === 'producer' ? rightOf(frame.producers) : frame.readers.x;
+  return [{ x: frame.clients === 'menus' ? edgeX : cardX, y }, { x: gutterX, y }, { x: gutterX, y: over }, ...inRow];
 }
 
 /** Returns where Cluster draws a message, or undefined if it does not draw its link. */
 export function routeMessage(
   scene: RoutedScene,
-  anchors: Anchors,
+  ends: ClientEnds,
   view: View,
   message: StoryMessage,
 ): MessageRoute | undefined {
@@ -65,19 +71,21 @@ export function routeMessage(
   const route =
     link === 'session' || link === 'controller'
       ? controlRoute(scene, view, message)
-      : rowRoute(scene, anchors, view, message);
-  return route !== undefined && scene.frame.cells === 'icons' ? { ...route, isCompact: true } : route;
+      : rowRoute(scene, ends, view, message);
+  // Every follower and consumer loses a Fetch with the leader, and their labels would cover its row.
+  const isCompact = scene.frame.cells === 'icons' || (message.state === 'lost' && message.content.kind === 'fetch');
+  return route !== undefined && isCompact ? { ...route, isCompact: true } : route;
 }
 
-function rowRoute(scene: RoutedScene, anchors: Anchors, view: View, message: StoryMessage): MessageRoute | undefined {
+function rowRoute(scene: RoutedScene, ends: ClientEnds, view: View, message: StoryMessage): MessageRoute | undefined {
   const { client, server, content, api, key, isLabelled, state } = message;
   // A client asks any broker for metadata, and no line leads there for a quiet message to follow.
   if (content.link === 'records' ? key !== scene.selected : content.link !== 'metadata' || !isLabelled)
     return undefined;
   const isFollower = view.brokers.some(({ host }) => host === client);
-  const writes = api === 'Produce' || (content.link === 'metadata' && `producer ${client}` in anchors);
+  const writes = api === 'Produce' || (content.link === 'metadata' && ends.has(`producer ${client}`));
   const role = isFollower ? 'follower' : writes ? 'producer' : 'consumer';
-  const path = pathOfLink(scene, anchors, { role, host: client, server });
+  const path = pathOfLink(scene, ends, { role, host: client, server });
   if (path === undefined || isFollower) return path && { path };
   const { grid } = scene.frame;
   const range = { left: grid.x - 10, right: rightOf(grid) + 10 };

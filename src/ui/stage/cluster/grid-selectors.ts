@@ -18,17 +18,19 @@ export function gridRow({ view }: Pick<PlaygroundState, 'view'>, key: string): G
   return partition === undefined ? null : gridRowOf(partition, view);
 }
 
-const brokersOf = memoize((zones: View['zones'], brokers: View['brokers']): readonly GridBroker[] => {
-  const placeOf = ({ rack }: GridBroker): number =>
-    rack === null ? zones.length : zones.findIndex((zone) => zone.rack === rack);
-  return brokers
-    .map(({ host, brokerId, rack }) => ({ host, brokerId, rack: zones.length < 2 ? null : rack }))
-    .sort((a, b) => placeOf(a) - placeOf(b));
-});
+const brokersOf = memoize(
+  (_run: View['run'], zones: View['zones'], brokers: View['brokers']): readonly GridBroker[] => {
+    const placeOf = ({ rack }: GridBroker): number =>
+      rack === null ? zones.length : zones.findIndex((zone) => zone.rack === rack);
+    return brokers
+      .map(({ host, brokerId, rack }) => ({ host, brokerId, rack: zones.length < 2 ? null : rack }))
+      .sort((a, b) => placeOf(a) - placeOf(b));
+  },
+);
 
 /** Returns the brokers in the order of their columns, which is by zone and then by id. */
 export function gridBrokers({ view }: PlaygroundState): readonly GridBroker[] {
-  return brokersOf(view.zones, view.brokers);
+  return brokersOf(view.run, view.zones, view.brokers);
 }
 
 const hostsOf = memoize((_run: View['run'], brokers: readonly GridBroker[], quorum: View['quorum']) => ({

@@ -73,7 +73,13 @@ export function useGridScene(size: Size, isEmbedded: boolean): GridScene {
       line: clamp(wanted.line, 0, plan.maxScroll),
     };
     return {
-      ...{ frame, brokers, walls, plan, scroll, selected, scrollTo },
+      frame,
+      brokers,
+      walls,
+      plan,
+      scroll,
+      selected,
+      scrollTo,
       columns: columnsOf(frame, { brokers, walls }, scroll.column),
       lines: placedLinesOf(frame, plan, scroll.line),
       reveal: (id, column) =>

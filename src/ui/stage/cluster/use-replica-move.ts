@@ -6,6 +6,7 @@ import { partitionsByKey } from '../../../projection/lookup.ts';
 import { showNotice } from '../../components/notices.ts';
 import { usePage, usePanelStrings } from '../../context/playground-context.tsx';
 import { sendCommands } from '../../menus/use-send.ts';
+import { isTimeAdvancing } from '../../../app/store/selectors.ts';
 import { select } from '../../../app/store/selection.ts';
 import type { ClusterStrings } from './cell-look.ts';
 import { middleOf } from './grid-frame.ts';
@@ -24,6 +25,13 @@ export interface ReplicaMove extends ReplicaId {
   readonly x: number | null;
   /** Whether it is sliding back after a forbidden drop. */
   readonly isReturning: boolean;
+}
+
+/** The latest move that the user has asked for. */
+export interface MoveRequest {
+  readonly key: string;
+  readonly to: number;
+  readonly atUs: number;
 }
 
 const DRAG_FROM_PX = 6;
@@ -54,8 +62,9 @@ export function replicaAt(target: EventTarget): ReplicaId | null {
 /** Holds the replica that the user is moving, and reassigns it on the drop. */
 export function useReplicaMove() {
   const { playground } = usePage();
-  const strings = usePanelStrings().cluster;
+  const { cluster: strings, stage } = usePanelStrings();
   const [move, setMove] = useState<ReplicaMove | null>(null);
+  const [request, setRequest] = useState<MoveRequest | null>(null);
   const isReturning = move?.isReturning === true;
   useEffect(() => {
     const timer = isReturning ? setTimeout(() => setMove(null), RETURN_MS) : undefined;
@@ -70,9 +79,12 @@ export function useReplicaMove() {
     }
     setMove(null);
     select(playground.store, { kind: 'partition', key: replica.key });
+    const state = playground.store.getState();
+    setRequest({ key: replica.key, to, atUs: state.view.nowUs });
+    if (!isTimeAdvancing(state)) showNotice({ kind: 'hint', text: stage.messages.paused });
     sendCommands(playground, [outcome]);
   };
-  return { move, setMove, drop };
+  return { move, request, setMove, drop };
 }
 
 export type ReplicaMover = ReturnType<typeof useReplicaMove>;

@@ -88,6 +88,8 @@ function contentLabel({ api, content, isResponse }: StoryMessage, strings: Strin
       };
     case 'partitionState':
       return stateLabel(api, content, strings);
+    case 'newLeaders':
+      return { text: strings.newLeaders(content.elections.length) };
     case 'assign':
       return withTokens(strings.assign(content.partitions.length), content.partitions, strings, '');
     case 'join':
