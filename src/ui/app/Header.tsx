@@ -1,6 +1,6 @@
-import { showPanel } from '../../app/store/panels.ts';
-import { setUiState } from '../../app/store/playground-store.ts';
-import type { DialogName } from '../../app/store/menus-and-dialogs.ts';
+import { showChecks } from '../../app/store/panels.ts';
+import type { PageActionId } from '../actions/page-actions.ts';
+import { useAction } from '../actions/use-action.ts';
 import { isInvestigating, isDefaultCluster, isBreakItOpen } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings, useModeStrings } from '../context/playground-context.tsx';
 import { Icon, Logo } from '../components/Icon.tsx';
@@ -14,7 +14,6 @@ import { HelpLink } from '../components/HelpLink.tsx';
 /** Shows the product's name, the main navigation and the global actions. */
 export function Header() {
   const strings = useStrings();
-  const { manageRun } = usePage().playground.session.can;
   const showsRun = !usePlayground(isInvestigating);
   const hasStage = !usePlayground(isBreakItOpen) && showsRun;
   const hasTitle = !usePlayground((state) => isDefaultCluster(state) || state.uiState.onCall !== null);
@@ -22,13 +21,9 @@ export function Header() {
     <header className="top">
       <Brand />
       <nav className="top-nav" aria-label={strings.header.navigation}>
-        {manageRun ? (
-          <>
-            <DialogLink dialog="lessons" text={strings.header.course} />
-            <DialogLink dialog="newCluster" text={strings.runs.newCluster} />
-          </>
-        ) : null}
-        {showsRun ? <BreakItLink /> : null}
+        <NavButton id="lessons" />
+        <NavButton id="newCluster" />
+        <BreakItLink />
       </nav>
       {hasTitle ? <RunTitle /> : null}
       <BootstrapServers />
@@ -54,33 +49,32 @@ export function Brand() {
   );
 }
 
-function DialogLink({ dialog, text }: { readonly dialog: DialogName; readonly text: string }) {
-  const { store } = usePage().playground;
-  return (
-    <button type="button" className="btn ghost" onClick={() => setUiState(store, { dialog })}>
+function NavButton({ id }: { readonly id: PageActionId }) {
+  const { text, isAvailable, press } = useAction(id);
+  return isAvailable ? (
+    <button type="button" className="btn ghost" onClick={press}>
       {text}
     </button>
-  );
+  ) : null;
 }
 
 /** Switches between the stage and "Try to break it". Where space is short, only the icon is shown. */
 function BreakItLink() {
-  const { store } = usePage().playground;
-  const text = useStrings().header.breakIt;
+  const { icon, text, isAvailable, press } = useAction('breakIt');
   const isOpen = usePlayground(isBreakItOpen);
-  return (
+  return isAvailable ? (
     <button
       type="button"
       className="btn ghost break-it-link"
       aria-label={text}
       title={text}
       aria-current={isOpen ? 'page' : undefined}
-      onClick={() => setUiState(store, { dialog: isOpen ? null : 'breakIt' })}
+      onClick={press}
     >
-      <Icon name="bolt" size={15} />
+      <Icon name={icon} size={15} />
       <span className="btn-word">{text}</span>
     </button>
-  );
+  ) : null;
 }
 
 export function RunTitle() {
@@ -116,7 +110,7 @@ export function InvariantsPill() {
       ref={preservedFocus}
       type="button"
       className={failing > 0 ? 'pill bad' : 'pill with-loss'}
-      onClick={() => showPanel(playground.store, 'configs')}
+      onClick={() => showChecks(playground.store)}
       aria-label={text}
       title={`${text}\n${strings.invariantsHint}`}
     >
@@ -128,18 +122,11 @@ export function InvariantsPill() {
 
 /** Opens the share dialog. */
 export function ShareButton() {
-  const { playground } = usePage();
-  const strings = useStrings();
-  if (!playground.session.can.manageRun) return null;
-  return (
-    <button
-      type="button"
-      className="btn share"
-      onClick={() => setUiState(playground.store, { dialog: 'share' })}
-      aria-label={strings.header.share}
-    >
-      <Icon name="share" size={15} />
-      <span className="btn-word">{strings.header.share}</span>
+  const { icon, text, isAvailable, press } = useAction('share');
+  return isAvailable ? (
+    <button type="button" className="btn share" onClick={press} aria-label={text}>
+      <Icon name={icon} size={15} />
+      <span className="btn-word">{text}</span>
     </button>
-  );
+  ) : null;
 }

@@ -10,7 +10,7 @@ export const operatorEn = {
   elect: 'Elect a leader…',
   electHint: 'preferred or unclean',
   topicHead: (topic: string) => `Topic ${topic}`,
-  addPartitions: 'Add partitions…',
+  addPartitions: 'Add several partitions…',
   deleteTopic: 'Delete the topic…',
   deleteTopicHint: 'with all its records',
 

@@ -3,12 +3,14 @@ import type { ReactNode } from 'react';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { Icon } from '../components/Icon.tsx';
 import { useGuard } from '../components/use-guard.ts';
-import { usePage } from '../context/playground-context.tsx';
+import { usePage, usePlayground } from '../context/playground-context.tsx';
 import { SEPARATOR, type LinkRow, type MenuEntry, type MenuItem, type Submenu } from './menu-entries.ts';
 import { EDGE_PX } from './Popover.tsx';
 
 /** Draws the entries of a menu. A separator is drawn only between two other entries. */
-export function Entries({ entries }: { readonly entries: readonly MenuEntry[] }) {
+export function Entries({ entries: all }: { readonly entries: readonly MenuEntry[] }) {
+  const isBare = usePlayground(({ uiState }) => uiState.isBareEmbed);
+  const entries = all.filter((entry) => !isBare || entry === SEPARATOR || !('needsPage' in entry));
   return entries.map((entry, i) => {
     if (entry === SEPARATOR) {
       const next = entries[i + 1] ?? SEPARATOR;

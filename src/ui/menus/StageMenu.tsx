@@ -10,7 +10,7 @@ import { groupEntries } from './client-entries.ts';
 import { Entries, SubmenuItem } from './Entries.tsx';
 import { machineEntries } from './machine-entries.ts';
 import { MachineTerms } from './MachineTerms.tsx';
-import { machineName, menuContext, type MenuContext } from './menu-entries.ts';
+import { machineName, type MenuContext } from './menu-entries.ts';
 import { linkEntries } from './network-entries.ts';
 import { Popover } from './Popover.tsx';
 import { quorumEntries } from './quorum-entries.ts';
@@ -31,13 +31,13 @@ export function StageMenu() {
 function MenuOfThing({ menu }: { readonly menu: ThingMenu }) {
   const { playground } = usePage();
   const strings = usePanelStrings();
-  usePlayground((state) => state.view);
+  const view = usePlayground((state) => state.view);
   const key = usePlayground(focusKey);
   // The entries read a producer's rate and a leader's records from the focus, which Cluster does not subscribe to.
   usePlayground((state) => state.focus);
   useEffect(() => (key === null ? undefined : playground.watchFocus(key)), [playground, key]);
   useEffect(() => select(playground.store, subjectOf(menu, playground.store.getState())), [playground, menu]);
-  const { title, content } = contentOf(menuContext(playground, strings), menu);
+  const { title, content } = contentOf({ playground, strings, view }, menu);
   return (
     <Popover at={menu.at} title={title}>
       {content}

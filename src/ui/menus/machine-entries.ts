@@ -109,7 +109,7 @@ export function zoneItems(context: MenuContext, zone: ZoneView): readonly MenuIt
       ...issuing(context, [{ type: 'zone', rack, action }]),
     })),
     {
-      id: 'addBroker',
+      id: `addBroker ${rack}`,
       icon: 'plus',
       text: strings.stageMenu.addBrokerIn(rack),
       does: 'admin',

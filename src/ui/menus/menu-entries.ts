@@ -7,20 +7,13 @@ import type { View } from '../../projection/view.ts';
 import type { Selected } from '../../scenario/links/view-state.ts';
 import type { IconName } from '../components/icons.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
-import { stageMenuEn } from '../i18n/stage-menu-en.ts';
-import { stageMenuKo } from '../i18n/stage-menu-ko.ts';
 import { sendCommands } from './use-send.ts';
 
 /** What the entries of a menu are built from. */
 export interface MenuContext {
   readonly playground: Playground;
-  readonly strings: PanelDictionary & { readonly stageMenu: typeof stageMenuKo };
+  readonly strings: PanelDictionary;
   readonly view: View;
-}
-
-export function menuContext(playground: Playground, strings: PanelDictionary): MenuContext {
-  const stageMenu = strings.language.code === 'ko' ? stageMenuKo : stageMenuEn;
-  return { playground, strings: { ...strings, stageMenu }, view: playground.store.getState().view };
 }
 
 interface Labelled {

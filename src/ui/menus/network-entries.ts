@@ -2,6 +2,7 @@ import type { ViewportPoint } from '../../app/store/menus-and-dialogs.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { linkBetween } from '../../app/store/selectors.ts';
 import { LIMITS } from '../../engine/kernel/limits.ts';
+import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { clusterSources } from '../../projection/configs/config-rows.ts';
 import { isSlow, restoreLinkCommand, slowLinkCommand, type LinkEnds } from '../../projection/configs/link-speed.ts';
@@ -145,7 +146,6 @@ function otherFaults(context: MenuContext, { host, peers, peerName }: LinkGroup)
   const links = peers.map((to) => ({ from: host, to }));
   // With this delay each way, a follower's Fetch takes twice as long as the leader waits for it.
   const lagMs = Number(clusterSources(view.configs).staticConfigs['replica.lag.time.max.ms'] ?? DEFAULT_LAG_MS);
-  const isBetweenBrokers = [host, ...peers].every((end) => view.brokers.some((broker) => broker.host === end));
   const delaysMs = [...new Set([...DELAYS_MS, Math.min(lagMs, LIMITS.latencyMs)])].toSorted((a, b) => a - b);
   const name = machineName(context, host);
   const oneWay = (id: string, text: string, ends: readonly LinkEnds[]): readonly MenuItem[] => {
@@ -159,7 +159,10 @@ function otherFaults(context: MenuContext, { host, peers, peerName }: LinkGroup)
       id: i === 0 ? 'slow' : `slow${latencyMs}`,
       icon: 'clock',
       text: network.delay(latencyMs / 1000),
-      hint: isBetweenBrokers && latencyMs >= lagMs ? network.leavesIsr : network.eachWay,
+      hint:
+        latencyMs >= lagMs && links.some((link) => carriesReplication(view, link))
+          ? network.leavesIsr
+          : network.eachWay,
       ...issuing(
         context,
         links.map((link) => ({ type: 'slowLink', ...link, latencyMs })),
@@ -174,6 +177,17 @@ function otherFaults(context: MenuContext, { host, peers, peerName }: LinkGroup)
       peers.map((from) => ({ from, to: host })),
     ),
   ];
+}
+
+/** Returns whether one end of a link leads a partition that is being written, and the other end is in its ISR. */
+function carriesReplication({ run, partitions, producers }: View, { from, to }: LinkEnds): boolean {
+  const ids = [from, to].map((host) => brokerIdOf(run.servers, host));
+  return partitions.some(
+    ({ topic, leader, isr }) =>
+      ids.includes(leader) &&
+      ids.every((id) => id !== null && isr.includes(id)) &&
+      producers.some((row) => row.topic === topic),
+  );
 }
 
 function delayRemoval(context: MenuContext, links: readonly LinkEnds[], text: string): readonly MenuItem[] {

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, type RefObject } from 'react';
 import { useStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
-import { isMac, keyText } from '../shortcuts/shortcuts.ts';
+import { isMac, keyText } from '../shortcuts/key-text.ts';
 import type { PaletteAction } from './action.ts';
 import { MAX_RESULTS } from './find-actions.ts';
 import { useGuard } from '../components/use-guard.ts';

@@ -1,9 +1,8 @@
 import type { MenuItem } from '../menus/menu-entries.ts';
-import { SHORTCUTS, type ShortcutId } from '../shortcuts/shortcuts.ts';
 
 /** An entry in the command palette. */
 export interface PaletteAction extends MenuItem {
-  /** The action's subject, such as `Broker 1`, `orders-0` or `Panels`. */
+  /** The action's subject, such as `Broker 1`, `orders-0` or `Time`. */
   readonly about: string;
   readonly hint: string;
   readonly keys: readonly string[];
@@ -14,7 +13,7 @@ export interface PaletteAction extends MenuItem {
 /** An action without its subject. */
 export type ActionDraft = Omit<PaletteAction, 'hint' | 'about' | 'keys'> & {
   readonly hint?: string;
-  readonly shortcut?: ShortcutId;
+  readonly key?: string | undefined;
 };
 
 export function withSubject(subject: string, drafts: readonly ActionDraft[]): readonly PaletteAction[] {
@@ -23,6 +22,6 @@ export function withSubject(subject: string, drafts: readonly ActionDraft[]): re
     id: `${subject} ${item.id}`,
     about: subject,
     hint: item.hint ?? '',
-    keys: SHORTCUTS.find((one) => one.id === item.shortcut)?.keys.slice(0, 1) ?? [],
+    keys: item.key === undefined ? [] : [item.key],
   }));
 }

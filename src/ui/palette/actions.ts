@@ -1,42 +1,42 @@
 import type { Playground } from '../../app/playground.ts';
-import { SPEEDS } from '../../runtime/api/session.ts';
-import { openPanels, showPanel, showView, hasPanel } from '../../app/store/panels.ts';
-import { setUiState, changePreferences } from '../../app/store/playground-store.ts';
-import type { DialogName } from '../../app/store/menus-and-dialogs.ts';
-import { isTimeAdvancing } from '../../app/store/selectors.ts';
+import { hasPanel, showPanel, showTab } from '../../app/store/panels.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
+import { brokerIdOf } from '../../engine/metadata/hosts.ts';
+import { peersOf, shownPartitions } from '../../projection/lookup.ts';
 import type { PartitionView } from '../../projection/view.ts';
-import { PANEL_TABS, type PanelTab } from '../../scenario/links/view-state.ts';
+import { INSPECTOR_TABS } from '../../scenario/links/view-state.ts';
+import { resolveAction, type PageAction } from '../actions/page-action.ts';
+import { SEARCHED_ACTIONS, SPEED_ACTIONS } from '../actions/searched-actions.ts';
 import type { PaletteHandles } from '../context/palette-handles.ts';
+import { timingChoice } from '../context/timing-choice.ts';
+import { withPanelStrings } from '../i18n/dictionary.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { groupEntries } from '../menus/client-entries.ts';
 import { machineEntries, newZoneItem, zoneItems } from '../menus/machine-entries.ts';
-import { menuContext, searchedItems, type MenuContext } from '../menus/menu-entries.ts';
+import { searchedItems, type MenuContext } from '../menus/menu-entries.ts';
 import { linkedHosts, linkEntries } from '../menus/network-entries.ts';
 import { opening, partitionEntries, topicEntries } from '../menus/topic-entries.ts';
-import { addBroker } from '../menus/additions.ts';
-import { panelText } from '../panels/frame/panel-text.ts';
-import { SHORTCUTS, type ShortcutId } from '../shortcuts/shortcuts.ts';
-import { timingChoice } from '../context/timing-choice.ts';
 import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
 import { applicationActions } from './application-actions.ts';
 import { clientActions } from './client-actions.ts';
+import { configActions } from './config-actions.ts';
 import { actionsInPanels } from './panel-actions.ts';
-import { viewActions } from './view-actions.ts';
-import { brokerIdOf } from '../../engine/metadata/hosts.ts';
-import { sendCommands } from '../menus/use-send.ts';
-import { restartRun } from '../timeline/playback-actions.ts';
-import { peersOf, shownPartitions } from '../../projection/lookup.ts';
 import { stageActions } from './stage-actions.ts';
-import { nextLanguage } from '../../engine/kernel/language.ts';
-import { withPanelStrings } from '../i18n/dictionary.ts';
-import { actionOfDialog } from '../components/use-guard.ts';
-import { openHelp } from '../components/HelpLink.tsx';
+import { viewActions } from './view-actions.ts';
 
 /** The position of a menu that an action opens. */
 const MENU_POINT = { x: 240, y: 120 };
 
-const ON_CALL_PAGE_ACTIONS = new Set(['lessons', 'newCluster', 'glossary', 'help', 'theme', 'language', 'share']);
+/** Returns everything that the action search can find: the actions, then the configs. */
+export function searchableActions(
+  playground: Playground,
+  strings: Dictionary,
+  ports: PaletteHandles = {},
+): readonly PaletteAction[] {
+  const actions = paletteActions(playground, strings, ports);
+  return [...actions, ...configActions(playground, withPanelStrings(strings), actions)];
+}
 
 /** Returns all currently available actions, most common first. */
 export function paletteActions(
@@ -46,34 +46,25 @@ export function paletteActions(
 ): readonly PaletteAction[] {
   const strings = withPanelStrings(pageWords);
   const { view, uiState } = playground.store.getState();
-  const context = menuContext(playground, strings);
+  const context = { playground, strings, view };
+  const pageActions = (['time', 'cluster', 'stage', 'page'] as const).flatMap((section) =>
+    withSubject(strings.palette[section], usableActions(context, SEARCHED_ACTIONS[section])),
+  );
   if (uiState.onCall === 'investigation')
     return [
       ...withSubject(
         strings.onCall.title,
         (ports.onCall ?? []).map((action) => ({ ...action, icon: 'bell' })),
       ),
-      ...withSubject(
-        strings.palette.page,
-        pageActions(playground, strings).filter(({ id }) => ON_CALL_PAGE_ACTIONS.has(id)),
-      ),
+      ...pageActions,
     ];
   return [
-    ...withSubject(strings.palette.time, timeActions(playground, strings)),
-    ...withSubject(strings.palette.cluster, clusterActions(playground, strings)),
-    ...withSubject(strings.palette.page, [
-      {
-        id: 'terminal',
-        icon: 'terminal',
-        text: strings.terminal.title,
-        press: () => setUiState(playground.store, { isTerminalOpen: true }),
-      },
-    ]),
-    ...withSubject(strings.palette.page, pageActions(playground, strings)),
-    ...withSubject(strings.palette.panels, panelActions(playground, strings)),
+    ...pageActions,
+    ...withSubject(strings.panel.label, inspectorActions(context)),
     ...machineActionsOf(context),
+    ...withSubject(strings.palette.cluster, [newZoneItem(context)]),
     ...view.zones.flatMap((zone) => withSubject(strings.zones.name(zone.rack), zoneItems(context, zone))),
-    ...withSubject(strings.palette.time, speedActions(playground, strings)),
+    ...withSubject(strings.palette.time, usableActions(context, SPEED_ACTIONS)),
     ...shownPartitions(view.partitions, uiState.chosenPartition).flatMap((row) => partitionActions(context, row)),
     ...view.groups.flatMap(({ groupId }) =>
       withSubject(strings.palette.group(groupId), searchedItems(groupEntries(context, groupId, MENU_POINT))),
@@ -88,179 +79,43 @@ export function paletteActions(
   ];
 }
 
-function dialogAction(
-  { store }: Playground,
-  dialog: DialogName,
-  icon: ActionDraft['icon'],
-  text: string,
-  shortcut?: ShortcutId,
-): ActionDraft {
-  return {
-    id: dialog,
-    does: actionOfDialog(dialog),
-    icon,
-    text,
-    press: () => setUiState(store, { dialog, given: '', givenFiles: [] }),
-    ...(shortcut === undefined ? {} : { shortcut }),
+function usableActions(
+  { playground, strings }: MenuContext,
+  actions: Readonly<Record<string, PageAction>>,
+): readonly ActionDraft[] {
+  const hints: Readonly<Record<string, string>> = {
+    lessons: strings.lessons.all,
+    language: strings.language.switch,
+    details: strings.levels.detailsHint,
+    gif: strings.gif.hint,
+    teaching: strings.teaching.summary,
   };
-}
-
-function timeActions(playground: Playground, strings: PanelDictionary): readonly ActionDraft[] {
-  const { store, session } = playground;
-  const { time, phase } = store.getState();
-  const isPlaying = isTimeAdvancing(store.getState());
-  const keyed = (id: ShortcutId, icon: ActionDraft['icon'], text: string, press: () => void): ActionDraft => ({
-    id,
-    icon,
-    text,
-    press,
-    shortcut: id,
+  return Object.entries(actions).flatMap(([id, action]) => {
+    const resolved = resolveAction(action, playground, strings);
+    const isUsable = resolved.isAvailable && !resolved.isOff && id !== 'palette';
+    return isUsable ? { ...resolved, id, key: action.key, hint: hints[id] ?? '' } : [];
   });
-  const shortcut = (id: ShortcutId): (() => void) => {
-    const found = SHORTCUTS.find((one) => one.id === id);
-    return () => found?.press?.(playground, '');
-  };
-  const startOver: ActionDraft = {
-    id: 'startOver',
-    icon: 'restart',
-    text: strings.time.startOver,
-    press: () => restartRun(playground, strings),
-  };
-  return [
-    keyed(
-      'play',
-      isPlaying ? 'pause' : 'play',
-      (session.can.manageRun ? strings.timeline : strings.served)[isPlaying ? 'pause' : 'play'],
-      shortcut('play'),
-    ),
-    keyed('next', 'next', strings.timeline.next, shortcut('next')),
-    ...(session.can.seek ? [keyed('previous', 'previous', strings.timeline.previous, shortcut('previous'))] : []),
-    ...(time.canUndo ? [keyed('undo', 'undo', strings.time.undo, shortcut('undo'))] : []),
-    ...(time.canRedo ? [keyed('redo', 'redo', strings.time.redo, shortcut('redo'))] : []),
-    ...(time.standing === 'live'
-      ? []
-      : [{ id: 'live', icon: 'next', text: strings.timeline.now, press: () => session.returnToLive() } as const]),
-    ...(phase === 'history'
-      ? [{ id: 'again', icon: 'play', text: strings.time.replayHistory, press: () => session.replayHistory() } as const]
-      : []),
-    ...(phase === 'loading' || !session.can.manageRun ? [] : [startOver]),
-  ];
 }
 
-function speedActions({ session }: Playground, strings: PanelDictionary): readonly ActionDraft[] {
-  return (session.can.manageRun ? SPEEDS : []).map((speed) => ({
-    id: `speed${speed}`,
-    icon: 'clock',
-    text: strings.palette.speed(String(speed)),
-    press: () => session.setSpeed(speed),
-  }));
-}
-
-function clusterActions(playground: Playground, strings: PanelDictionary): readonly ActionDraft[] {
-  const { stage } = strings;
+/** Returns the actions that open the Inspector's tabs, and the parts of its Overview that are hardest to find. */
+function inspectorActions({ playground: { store }, strings, view }: MenuContext): readonly ActionDraft[] {
+  const { tabs } = strings.panel;
+  const parts = (['metadata', 'znodes', 'controller', 'states', 'code'] as const).filter((part) =>
+    hasPanel(view.run.mode, part),
+  );
   return [
-    dialogAction(playground, 'createTopic', 'plus', stage.add(stage.topic)),
-    dialogAction(playground, 'addProducer', 'plus', stage.add(stage.producer)),
-    dialogAction(playground, 'addConsumer', 'plus', stage.add(stage.consumer)),
-    {
-      id: 'addBroker',
-      icon: 'plus',
-      text: strings.header.addBroker,
-      does: 'admin',
-      press: () => addBroker(playground),
-    },
-    newZoneItem(menuContext(playground, strings)),
-    {
-      id: 'cutPower',
-      icon: 'power',
-      text: strings.runs.cutPower,
-      does: 'power',
-      press: () => sendCommands(playground, [{ type: 'siteReload', flushSequences: {} }]),
-    },
-    {
-      id: 'quorum',
-      icon: 'search',
-      text: strings.why.quorum,
-      press: () => playground.requestExplanation({ kind: 'quorum' }),
-    },
-  ];
-}
-
-function pageActions(playground: Playground, strings: PanelDictionary): readonly ActionDraft[] {
-  const { store } = playground;
-  const { theme, language, projector } = store.getState().preferences;
-  const toLight = theme === 'dark';
-  const ifManaged = (...actions: ActionDraft[]): ActionDraft[] => (playground.session.can.manageRun ? actions : []);
-  return [
-    ...ifManaged(
-      { ...dialogAction(playground, 'lessons', 'cap', strings.lessons.title), hint: strings.lessons.all },
-      dialogAction(playground, 'newCluster', 'plus', strings.runs.newCluster),
-      dialogAction(playground, 'recentRuns', 'clock', strings.runs.title),
-    ),
-    dialogAction(playground, 'breakIt', 'bolt', strings.header.breakIt),
-    dialogAction(playground, 'glossary', 'book', strings.glossary.title, 'glossary'),
-    {
-      id: 'help',
-      icon: 'help',
-      text: strings.header.help,
-      press: () => openHelp(store.getState().preferences.language),
-    },
-    dialogAction(playground, 'shortcuts', 'info', strings.shortcuts.title, 'sheet'),
-    {
-      id: 'theme',
-      icon: toLight ? 'sun' : 'moon',
-      text: toLight ? strings.theme.toLight : strings.theme.toDark,
-      press: () => changePreferences(store, { theme: toLight ? 'light' : 'dark' }),
-    },
-    {
-      id: 'projector',
-      icon: 'eye',
-      text: projector === true ? strings.theme.withoutProjector : strings.theme.toProjector,
-      press: () => changePreferences(store, { projector: projector !== true }),
-    },
-    {
-      id: 'language',
-      icon: 'info',
-      text: strings.language.switch,
-      press: () => changePreferences(store, { language: nextLanguage(language) }),
-    },
-    ...ifManaged(
-      dialogAction(playground, 'share', 'share', strings.header.share),
-      dialogAction(playground, 'save', 'save', strings.sharing.saveInstead),
-      { ...dialogAction(playground, 'gif', 'play', strings.header.gif), hint: strings.gif.hint },
-      dialogAction(playground, 'open', 'open', strings.sharing.openOwn),
-      dialogAction(playground, 'branches', 'branch', strings.time.branches),
-    ),
-    dialogAction(playground, 'compareCodecs', 'layers', strings.codecs.title),
-    ...ifManaged(
-      { ...dialogAction(playground, 'teaching', 'pencil', strings.lessons.own), hint: strings.teaching.summary },
-      dialogAction(playground, 'writeLesson', 'pencil', strings.lessons.write),
-    ),
-  ];
-}
-
-function panelActions(playground: Playground, strings: PanelDictionary): readonly ActionDraft[] {
-  const { store } = playground;
-  const show = (tab: PanelTab): void => {
-    playground.requestExplanation(null);
-    showPanel(store, tab);
-  };
-  const isFlow = openPanels(store.getState().uiState).lower === 'flow';
-  return [
-    ...PANEL_TABS.filter((tab) => hasPanel(store.getState().view.run.mode, tab)).map(
-      (tab) => ({ id: tab, icon: 'panel', text: panelText(strings, tab), press: () => show(tab) }) as const,
-    ),
-    ...(isFlow
-      ? [
-          {
-            id: 'stage',
-            icon: 'layers',
-            text: strings.phone.stage,
-            press: () => showView(store, 'stage'),
-            shortcut: 'flow',
-          } as const,
-        ]
-      : []),
+    ...INSPECTOR_TABS.map((tab): ActionDraft => ({
+      id: tab,
+      icon: 'panel',
+      text: tabs[tab],
+      press: () => showTab(store, tab),
+    })),
+    ...parts.map((part): ActionDraft => ({
+      id: part,
+      icon: 'panel',
+      text: tabs[part],
+      press: () => showPanel(store, part),
+    })),
   ];
 }
 

@@ -120,13 +120,13 @@ function groupActions(
 function followActions(playground: Playground, { clients }: PanelDictionary): readonly ActionDraft[] {
   const { store } = playground;
   const key = focusKey(store.getState());
-  const { shown, record } = store.getState().uiState.clients;
+  const { record } = store.getState().uiState.clients;
   const follow = (): void => {
     playground.requestExplanation(null);
     showPanel(store, 'clients');
     focusControl([clients.follow]);
   };
-  const stop = (): void => setUiState(store, { clients: { shown, record: null } });
+  const stop = (): void => setUiState(store, { clients: { ...store.getState().uiState.clients, record: null } });
   return [
     ...(key === null
       ? []

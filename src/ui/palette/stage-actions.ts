@@ -1,7 +1,5 @@
 import type { Playground } from '../../app/playground.ts';
-import { showLevel } from '../../app/store/levels.ts';
 import { focusPartition } from '../../app/store/selectors.ts';
-import { LEVELS } from '../../scenario/links/view-state.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { addProcessor, addShareGroup } from '../stage/partitions/topic-commands.ts';
 import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
@@ -9,12 +7,12 @@ import { sendAddition } from '../stage/partitions/send-addition.ts';
 import { sendCommands } from '../menus/use-send.ts';
 
 /**
- * Returns the actions that choose the level, and those that add a processor or a share group to the topic in focus.
+ * Returns the actions that add a processor or a share group to the topic in focus.
  * A container network has one view, whose action repeats the clients' steps.
  */
 export function stageActions(
   playground: Playground,
-  { stage: { partitions }, levels }: Pick<Dictionary, 'stage' | 'levels'>,
+  { stage: { partitions } }: Pick<Dictionary, 'stage'>,
 ): readonly PaletteAction[] {
   const { store } = playground;
   const topic = focusPartition(store.getState())?.topic;
@@ -23,12 +21,6 @@ export function stageActions(
     const press = (): void => sendCommands(playground, [{ type: 'configureNetwork', changes: [] }]);
     return withSubject(topic, [{ id: 'reconnect', icon: 'undo', text: partitions.reconnect, does: 'network', press }]);
   }
-  const views = LEVELS.map((level): ActionDraft => ({
-    id: level,
-    icon: 'layers',
-    text: `${levels.label}: ${levels.names[level]}`,
-    press: () => showLevel(store, { level }),
-  }));
   const processors = (['plain', 'transactional'] as const).map((kind): ActionDraft => ({
     id: kind,
     does: 'clients',
@@ -44,5 +36,5 @@ export function stageActions(
     text: `${partitions.addLabel(partitions.add.group)}: ${partitions.add.shareGroup}`,
     press: () => sendAddition(playground, ({ view }) => addShareGroup(view, topic)),
   };
-  return withSubject(topic, [...views, ...processors, shareGroup]);
+  return withSubject(topic, [...processors, shareGroup]);
 }

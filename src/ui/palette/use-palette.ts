@@ -4,7 +4,7 @@ import { usePage, useStrings } from '../context/playground-context.tsx';
 import { PaletteHandlesContext } from '../context/palette-handles.ts';
 import { stringsOf } from '../i18n/dictionary.ts';
 import type { PaletteAction } from './action.ts';
-import { paletteActions } from './actions.ts';
+import { searchableActions } from './actions.ts';
 import { findActions } from './find-actions.ts';
 import { useGuard } from '../components/use-guard.ts';
 
@@ -30,8 +30,8 @@ export function usePalette(): PaletteState {
   // The actions follow the language but not the run, so that the list does not change while it is read.
   const { actions, inEnglish } = useMemo(
     () => ({
-      actions: paletteActions(playground, strings, ports),
-      inEnglish: paletteActions(playground, stringsOf('en') ?? strings, ports),
+      actions: searchableActions(playground, strings, ports),
+      inEnglish: searchableActions(playground, stringsOf('en') ?? strings, ports),
     }),
     [playground, strings, ports],
   );

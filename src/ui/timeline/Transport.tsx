@@ -1,71 +1,54 @@
-import { isTimeAdvancing, isFirstScreen } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { isFirstScreen } from '../../app/store/selectors.ts';
+import type { PageActionId } from '../actions/page-actions.ts';
+import { useAction } from '../actions/use-action.ts';
 import { Icon } from '../components/Icon.tsx';
 import { IconButton } from '../components/IconButton.tsx';
-import { isTransportOff, nextEvent, previousEvent, restartRun } from './playback-actions.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 
 /** The playback controls. */
 export function Transport() {
-  const { playground } = usePage();
-  const strings = useStrings();
-  const phase = usePlayground((state) => state.phase);
+  const { manageRun } = usePage().playground.session.can;
+  const { timeline, time, served, story } = useStrings();
+  const isPast = usePlayground((state) => state.phase === 'history');
   const host = usePlayground((state) => state.status?.host);
-  const isPlaying = usePlayground(isTimeAdvancing);
-  const isOff = usePlayground(isTransportOff);
-  const hasPrevious = !usePlayground(isFirstScreen) && playground.session.can.seek;
-  const { session } = playground;
-  const { manageRun } = session.can;
-  const label = (manageRun ? strings.timeline : strings.served)[isPlaying ? 'pause' : 'play'];
-  const pastHint = (manageRun ? strings.time : strings.served).pastHint;
+  const hasPrevious = !usePlayground(isFirstScreen);
+  const presentHint = manageRun ? undefined : served.pauseHint;
   return (
-    <div className="transport" role="group" aria-label={strings.timeline.playback} data-host={host}>
-      <button
-        type="button"
-        className="btn play"
-        disabled={isOff}
-        onClick={() => (isPlaying ? session.pause() : session.play())}
-        aria-label={label}
-        title={phase === 'history' ? pastHint : manageRun ? label : strings.served.pauseHint}
-        aria-keyshortcuts="Space"
-      >
-        <Icon name={isPlaying ? 'pause' : 'play'} size={14} />
-        <span className="btn-word">{label}</span>
-      </button>
-      {hasPrevious ? (
-        <IconButton
-          icon="previous"
-          className="previous-event"
-          label={strings.timeline.previous}
-          isOff={isOff}
-          onPress={() => previousEvent(playground)}
-          keys="p"
-        />
-      ) : null}
-      <button
-        type="button"
-        className="btn next-event"
-        disabled={isOff || (!manageRun && phase === 'playing')}
-        onClick={() => nextEvent(playground)}
-        aria-label={strings.story.pace.nextEvent}
-        title={strings.story.pace.nextEventHint}
-        aria-keyshortcuts="n"
-      >
-        <Icon name="next" size={14} />
-        <span className="btn-word">{strings.story.pace.nextEvent}</span>
-      </button>
-      {manageRun ? (
-        <button
-          type="button"
-          className="btn ghost restart-run"
-          disabled={isOff}
-          onClick={() => restartRun(playground, strings)}
-          aria-label={strings.time.startOver}
-          title={strings.time.startOverHint}
-        >
-          <Icon name="restart" size={14} />
-          <span className="btn-word">{strings.time.startOver}</span>
-        </button>
-      ) : null}
+    <div className="transport" role="group" aria-label={timeline.playback} data-host={host}>
+      <LabelledButton id="play" className="play" hint={isPast ? (manageRun ? time : served).pastHint : presentHint} />
+      {hasPrevious ? <ActionIconButton id="previous" className="previous-event" /> : null}
+      <LabelledButton id="next" className="next-event" hint={story.pace.nextEventHint} />
+      <LabelledButton id="startOver" className="ghost restart-run" hint={time.startOverHint} />
     </div>
   );
+}
+
+interface ActionButtonProps {
+  readonly id: PageActionId;
+  readonly className: string;
+}
+
+function LabelledButton({ id, className, hint }: ActionButtonProps & { readonly hint: string | undefined }) {
+  const { icon, text, isAvailable, isOff, press, keys } = useAction(id);
+  return isAvailable ? (
+    <button
+      type="button"
+      className={`btn ${className}`}
+      disabled={isOff}
+      onClick={press}
+      aria-label={text}
+      title={hint ?? text}
+      aria-keyshortcuts={keys === '' ? undefined : keys}
+    >
+      <Icon name={icon} size={14} />
+      <span className="btn-word">{text}</span>
+    </button>
+  ) : null;
+}
+
+export function ActionIconButton({ id, className }: ActionButtonProps) {
+  const { icon, text, isAvailable, isOff, press, keys } = useAction(id);
+  return isAvailable ? (
+    <IconButton icon={icon} label={text} isOff={isOff} onPress={press} className={className} keys={keys} />
+  ) : null;
 }

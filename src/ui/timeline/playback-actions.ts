@@ -5,7 +5,8 @@ import type { MenuAction } from '../components/MenuButton.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { isRunStored } from '../../app/store/selectors.ts';
 import { showNotice } from '../components/notices.ts';
-import type { Dictionary } from '../i18n/en.ts';
+import { required } from '../../engine/kernel/assert.ts';
+import { stringsOf } from '../i18n/dictionary.ts';
 import { sameChoice, timingChoice } from '../context/timing-choice.ts';
 
 /** Returns whether the run cannot take playback commands at the moment. */
@@ -30,10 +31,11 @@ export function previousEvent({ session, store }: Playground): void {
 }
 
 /** Starts the current scenario from the beginning. */
-export function restartRun(playground: Playground, { runs }: Dictionary): void {
+export function restartRun(playground: Playground): void {
   if (playground.restartInPlace()) return;
   const state = playground.store.getState();
   if (state.uiState.draftStartUs !== null) return playground.session.seekTo(state.uiState.draftStartUs);
+  const { runs } = required(stringsOf(state.preferences.language), 'loaded strings');
   const isChanged = state.time.userCommands.length > 0;
   if (isChanged && !isRunStored(state) && !window.confirm(runs.notStored)) return;
   playground.openScenario(sameChoice(state));
