@@ -115,8 +115,7 @@ export const STAGE_ACTIONS = {
     icon: 'eye',
     label: ({ levels }) => levels.details,
     key: 'd',
-    isAvailable: (state) =>
-      state.view.network === null && (state.uiState.level === 'replicas' || offeredLevels(state).length > 0),
+    isAvailable: (state) => state.view.network === null && offeredLevels(state).includes('replicas'),
     press: ({ store }) => {
       const { level, showsDetails } = store.getState().uiState;
       showLevel(store, { level: 'replicas', showsDetails: level !== 'replicas' || !showsDetails });

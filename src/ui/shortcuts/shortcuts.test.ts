@@ -3,8 +3,10 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { startPlayground, type Playground } from '../../app/playground.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
-import { en } from '../i18n/en.ts';
-import { handleKey, keyText, SHORTCUTS } from './shortcuts.ts';
+import type { PageAction } from '../actions/page-action.ts';
+import { PAGE_ACTIONS } from '../actions/page-actions.ts';
+import { keyText } from './key-text.ts';
+import { handleKey } from './shortcuts.ts';
 
 let playground: Playground | null = null;
 
@@ -40,10 +42,26 @@ async function press(
 }
 
 describe('shortcuts', () => {
-  test('gives each shortcut a unique key and a description', () => {
-    const keys = SHORTCUTS.flatMap((shortcut) => shortcut.keys);
-    expect(new Set(keys).size).toBe(keys.length);
-    expect(Object.keys(en.shortcuts.does).toSorted()).toEqual(SHORTCUTS.map(({ id }) => id).toSorted());
+  test('gives each action a key of its own, and leaves the grid its keys', () => {
+    const keys = Object.values<PageAction>(PAGE_ACTIONS).flatMap(({ key }) => key ?? []);
+    expect(new Set([...keys, 'm', 'Enter']).size).toBe(keys.length + 2);
+  });
+
+  test('keeps the keys of earlier releases', () => {
+    const keys = {
+      palette: 'Mod+K',
+      shortcuts: '?',
+      glossary: 'g',
+      play: ' ',
+      next: 'n',
+      previous: 'p',
+      slower: ',',
+      faster: '.',
+      undo: 'Mod+Z',
+      redo: 'Mod+Shift+Z',
+      flow: 'f',
+    };
+    expect(PAGE_ACTIONS).toMatchObject(Object.fromEntries(Object.entries(keys).map(([id, key]) => [id, { key }])));
   });
 
   test('handles keys on the page but not in inputs or dialogs', async () => {
@@ -68,10 +86,4 @@ describe('shortcuts', () => {
       'Space',
     ]);
   });
-});
-
-test('lists the keys that the stage handles itself', () => {
-  expect(SHORTCUTS.flatMap(({ keys }) => keys.map((key) => keyText(key, false)))).toEqual(
-    expect.arrayContaining(['m', '+', '-', '0']),
-  );
 });

@@ -1,0 +1,39 @@
+// @vitest-environment dom
+import { expect, test } from 'vitest';
+import { select } from '../../app/store/selection.ts';
+import { en } from '../i18n/en.ts';
+import { openStage } from '../menus/menus.test-support.tsx';
+import { searchableActions } from './actions.ts';
+import { findActions } from './find-actions.ts';
+import { pressAKey } from './palette.test-support.ts';
+
+const ORDERS = { kind: 'topic', topic: 'orders' } as const;
+
+test.each([
+  ['min.insync', { inspector: 'configs', selected: ORDERS, request: { config: 'min.insync.replicas' } }],
+  ['min isr', { inspector: 'configs', selected: ORDERS, request: { config: 'min.insync.replicas' } }],
+  ['segment', { inspector: 'configs', selected: ORDERS, request: { config: 'segment.bytes' } }],
+  ['replica.lag', { inspector: 'configs', selected: null, request: { config: 'replica.lag.time.max.ms' } }],
+  ['linger', { selected: { kind: 'machine', host: 'producer-1' } }],
+  ['auto.offset', { selected: { kind: 'machine', host: 'consumer-1' }, request: { config: 'auto.offset.reset' } }],
+  ['replication factor', { dialog: 'reassign', chosenPartition: 'orders-0' }],
+])('the first result for “%s” opens it for the likely subject', async (query, uiState) => {
+  const { playground, store } = await openStage();
+  findActions(searchableActions(playground, en), [], query)[0]?.press();
+  pressAKey();
+  expect(store.getState().uiState).toMatchObject(uiState);
+});
+
+test('a broker config opens for the selected broker', async () => {
+  const { playground, store } = await openStage();
+  const selected = { kind: 'machine', host: 'b2' } as const;
+  select(store, selected);
+  findActions(searchableActions(playground, en), [], 'num.replica.fetchers')[0]?.press();
+  expect(store.getState().uiState).toMatchObject({ selected, request: { config: 'num.replica.fetchers' } });
+});
+
+test('every result has an id of its own', async () => {
+  const { playground } = await openStage('threeZones');
+  const ids = searchableActions(playground, en).map(({ id }) => id);
+  expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
+});
