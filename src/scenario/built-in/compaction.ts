@@ -104,7 +104,7 @@ export const compaction: Scenario = builtIn(() => ({
         at: { event: 'LogCleaned brokerId=1 tombstones=0', when: 'now() > 5' },
         text: {
           en: 'A later compaction removes the tombstone too. To see the segments, choose “Show its disk” in a broker’s menu.',
-          ko: '이후의 컴팩션에서 툼스톤도 제거됩니다. 세그먼트를 보려면 브로커의 메뉴에서 디스크를 여세요.',
+          ko: '이후의 컴팩션에서 툼스톤도 제거됩니다. 세그먼트를 보려면 브로커의 메뉴에서 ‘디스크 보기’를 고르세요.',
         },
       },
     ],

@@ -1,4 +1,4 @@
-import { Fragment, useMemo } from 'react';
+import { useMemo, type ReactNode } from 'react';
 import { showLevel } from '../../app/store/levels.ts';
 import { setUiState, type PlaygroundState } from '../../app/store/playground-store.ts';
 import {
@@ -14,6 +14,7 @@ import { EVERY_TOPIC, LEVELS, type Level } from '../../scenario/links/view-state
 import { Icon } from '../components/Icon.tsx';
 import { RadioSwitch } from '../components/RadioSwitch.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { useIsPhone } from '../interactions/use-is-phone.ts';
 import { LEVEL_DECLARATIONS } from '../stage/levels.ts';
 import { below } from '../stage/simple/CardParts.tsx';
 
@@ -36,8 +37,6 @@ export function LevelBar() {
   const levels = usePlayground(offeredLevels);
   const level = usePlayground((state) => (showsExerciseResults(state) ? null : state.uiState.level));
   const hasNetwork = usePlayground(({ view }) => view.network !== null);
-  const hasSubject = usePlayground((state) => !showsPlainLogs(state) && !showsNetwork(state));
-  const Subject = level === null || !hasSubject ? Fragment : SUBJECT_MENUS[LEVEL_DECLARATIONS[level].subject];
   return (
     <div className="level-bar">
       {levels.length === 0 ? null : (
@@ -53,6 +52,20 @@ export function LevelBar() {
       <Subject />
     </div>
   );
+}
+
+/** Beside a lesson, a phone has no room for the bar. Its levels are in the header's menu, and its subject is on the stage. */
+export function SubjectOnStage() {
+  const isPhone = useIsPhone();
+  return usePlayground(({ uiState }) => uiState.hasLeft) && isPhone ? <Subject /> : null;
+}
+
+function Subject() {
+  const level = usePlayground((state) => state.uiState.level);
+  if (usePlayground((state) => showsExerciseResults(state) || showsPlainLogs(state) || showsNetwork(state)))
+    return null;
+  const Menu = SUBJECT_MENUS[LEVEL_DECLARATIONS[level].subject];
+  return <Menu />;
 }
 
 const SUBJECT_MENUS = { topics: TopicFilter, topic: TopicChoice, partition: PartitionChoice } as const;
@@ -157,7 +170,7 @@ interface SubjectMenuProps {
   readonly value: string;
   readonly options: readonly { readonly value: string; readonly text: string; readonly isInternal: boolean }[];
   readonly onChoose: (value: string) => void;
-  readonly children: React.ReactNode;
+  readonly children: ReactNode;
 }
 
 /** Shows the subject's name under a transparent native list, which stays usable with thousands of partitions. */
@@ -173,8 +186,13 @@ function SubjectMenu({ label, value, options, onChoose, children }: SubjectMenuP
           {one.text}
         </option>
       )),
-  ) as [React.ReactNode[], React.ReactNode[]];
-  if (own.length + internal.length <= 1) return <span className="level-subject"><span>{children}</span></span>;
+  ) as [ReactNode[], ReactNode[]];
+  if (own.length + internal.length <= 1)
+    return (
+      <span className="level-subject">
+        <span>{children}</span>
+      </span>
+    );
   return (
     <span className="level-subject">
       <span aria-hidden="true">{children}</span>

@@ -1,4 +1,4 @@
-import type { ComponentType } from 'react';
+import type { ComponentType, ReactNode } from 'react';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import type { StoryWatch } from '../../projection/story/story-view.ts';
 import type { PartitionView } from '../../projection/view.ts';
@@ -12,6 +12,8 @@ import { SimpleStage } from './simple/SimpleStage.tsx';
 export interface DrawingProps {
   readonly size: Size;
   readonly isEmbedded: boolean;
+  /** The menu of the level's subject, where the top bar has no room for it. */
+  readonly subject?: ReactNode;
 }
 
 /** Everything that differs between the levels of the stage. */

@@ -126,7 +126,7 @@ export const batches: Lesson = {
       },
       {
         en: 'Click producer-1, choose “Inspect” and set linger.ms to 5000. Then wait for a few batches.',
-        ko: 'producer-1을 누르고 ‘내부 보기’를 고른 다음, linger.ms를 5000으로 바꾸세요. 그리고 배치 몇 개가 전송될 때까지 기다리세요.',
+        ko: 'producer-1을 누르고 ‘인스펙터에서 보기’를 고른 다음, linger.ms를 5000으로 바꾸세요. 그리고 배치 몇 개가 전송될 때까지 기다리세요.',
       },
     ],
   },

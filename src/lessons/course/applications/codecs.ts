@@ -88,7 +88,7 @@ export const codecs: Lesson = {
         holds: `!${SHRUNK}`,
         reply: {
           en: 'The producer compresses, and the broker stores the batches as they arrive. Click a producer and choose “Inspect” to see its compression ratio.',
-          ko: '압축은 프로듀서가 하고, 브로커는 배치를 받은 그대로 저장합니다. 프로듀서를 눌러 자세히 보면 코덱이 얼마나 줄였는지 나옵니다.',
+          ko: '압축은 프로듀서가 하고, 브로커는 배치를 받은 그대로 저장합니다. 프로듀서를 누르고 ‘인스펙터에서 보기’를 고르면 코덱이 얼마나 줄였는지 나옵니다.',
           holds: SHRUNK,
           at: 'gzip',
         },
@@ -140,7 +140,7 @@ export const codecs: Lesson = {
       },
       {
         en: 'Click gzip, choose “Inspect”, paste the text under “Lines to replay” and click “Replay lines”. Do the same for lz4.',
-        ko: 'gzip을 누르고 ‘내부 보기’를 고르세요. ‘재생할 텍스트’에 붙여넣고 ‘재생’을 누른 다음, lz4에서도 똑같이 하세요.',
+        ko: 'gzip을 누르고 ‘인스펙터에서 보기’를 고르세요. ‘재생할 텍스트’에 붙여넣고 ‘재생’을 누른 다음, lz4에서도 똑같이 하세요.',
       },
     ],
   },

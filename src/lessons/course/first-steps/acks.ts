@@ -137,7 +137,7 @@ export const acks: Lesson = {
       },
       {
         en: 'Click broker 1, open “Network” and cut the link to broker 2. Wait three seconds, then click broker 1 again and choose “Kill”.',
-        ko: '브로커 1을 누르고 ‘네트워크’에서 브로커 2를 고르세요. 3초쯤 기다렸다가 다시 브로커 1을 누르고 ‘강제 종료’를 고르세요.',
+        ko: '브로커 1을 누르고 ‘네트워크’에서 브로커 2 옆의 ‘끊기’를 누르세요. 3초쯤 기다렸다가 다시 브로커 1을 누르고 ‘강제 종료’를 고르세요.',
       },
     ],
   },

@@ -124,7 +124,7 @@ export const highWatermark: Lesson = {
       },
       {
         en: 'Click broker 3, open “Network” and cut the link to broker 1. Then wait a few seconds.',
-        ko: '브로커 3을 누르고 ‘네트워크’에서 브로커 1을 고른 다음 몇 초 기다리세요.',
+        ko: '브로커 3을 누르고 ‘네트워크’에서 브로커 1 옆의 ‘끊기’를 누른 다음 몇 초 기다리세요.',
       },
     ],
   },

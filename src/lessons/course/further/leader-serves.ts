@@ -103,7 +103,7 @@ export const leaderServes: Lesson = {
       },
       {
         en: 'Click broker 2, open “Network” and cut the link to producer-1. Do the same for consumer-1.',
-        ko: '브로커 2를 누르고, ‘네트워크’에서 producer-1과 consumer-1을 누르세요.',
+        ko: '브로커 2를 누르고, ‘네트워크’에서 producer-1과 consumer-1 옆의 ‘끊기’를 누르세요.',
       },
     ],
   },

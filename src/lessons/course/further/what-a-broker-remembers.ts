@@ -104,8 +104,8 @@ export const whatABrokerRemembers: Lesson = {
     hints: [
       { en: 'Broker 2 needs only its own files and the leader.', ko: '자기 파일과 리더만 있으면 됩니다.' },
       {
-        en: 'Click broker 2 and choose “Restart”. To read its checkpoints first, choose “Files”.',
-        ko: '브로커 2를 누르고 ‘재시작’을 고르세요. 그 전에 같은 메뉴의 ‘파일’에서 파일 내용을 볼 수 있습니다.',
+        en: 'Click broker 2 and choose “Restart”. To read its checkpoints first, choose “Show its disk”.',
+        ko: '브로커 2를 누르고 ‘재시작’을 고르세요. 그 전에 같은 메뉴의 ‘디스크 보기’에서 파일 내용을 볼 수 있습니다.',
       },
     ],
   },

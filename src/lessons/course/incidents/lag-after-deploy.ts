@@ -118,7 +118,7 @@ export const lagAfterDeploy: Lesson = {
     hints: [
       {
         en: 'Compare the incoming record rate with the rate at which the consumers process records. Inspect consumer-1.',
-        ko: '초당 들어오는 수와 컨슈머가 처리하는 수를 비교해 보세요. consumer-1의 ‘내부 보기’도 열어 보세요.',
+        ko: '초당 들어오는 수와 컨슈머가 처리하는 수를 비교해 보세요. consumer-1을 인스펙터에서 살펴보세요.',
       },
       {
         en: 'Press “Speed up consumer-1” and “Speed up consumer-2”, so that a record takes 100 ms.',

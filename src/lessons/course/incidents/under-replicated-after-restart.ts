@@ -114,8 +114,8 @@ export const underReplicated: Lesson = {
         ko: '리더를 비교해 보세요. 브로커 3이 빠진 파티션의 리더는 어느 브로커인가요?',
       },
       {
-        en: 'Click broker 3 and open “Network”. The link to broker 1 is cut, so choose it to restore it.',
-        ko: '브로커 3을 누르고 ‘네트워크’를 여세요. 끊겨 있는 브로커 1과의 연결을 눌러 복구하세요.',
+        en: 'Click broker 3 and open “Network”. The link to broker 1 is cut, so choose “Restore” beside it.',
+        ko: '브로커 3을 누르고 ‘네트워크’를 여세요. 브로커 1과의 연결이 끊겨 있으니 그 옆의 ‘복구’를 누르세요.',
       },
     ],
   },

@@ -110,8 +110,8 @@ export const newBroker: Lesson = {
         ko: '새 브로커는 기존 파티션을 자동으로 받지 않습니다. 파티션의 복제본 목록에 새 브로커를 넣어야 하며, 이것을 재할당이라고 합니다.',
       },
       {
-        en: 'Click “+ broker” above the brokers. Once broker 3 is running, pick orders-0, click ⋯ beside it, choose “Reassign replicas…” and select only brokers 2 and 3.',
-        ko: '브로커 위쪽의 ‘+ 브로커’를 누르세요. 브로커 3이 뜨면 파티션 이름 옆의 ⋯ 메뉴를 열고 ‘복제본 재할당…’에서 브로커 2와 3만 고르세요.',
+        en: 'Click “+ Broker”. Once broker 3 is running, drag the replica of orders-0 from broker 1 to broker 3.',
+        ko: '‘+ 브로커’를 누르세요. 브로커 3이 뜨면 orders-0의 복제본을 브로커 1에서 브로커 3으로 끌어다 놓으세요.',
       },
     ],
   },

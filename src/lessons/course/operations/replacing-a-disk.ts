@@ -102,8 +102,8 @@ export const replacingADisk: Lesson = {
         ko: '디스크를 교체하면 프로세스도 강제 종료됩니다.',
       },
       {
-        en: 'Click broker 2 and choose “Replace the disk”. After the first goal, press “Restart”.',
-        ko: '브로커 2를 누르고 ‘디스크 교체’를 고르세요. 첫 목표를 이루면 ‘재시작’을 누르세요.',
+        en: 'Click broker 2, open “Disk faults” and choose “Replace the disk”. After the first goal, press “Restart”.',
+        ko: '브로커 2를 누르고 ‘디스크 장애’에서 ‘디스크 교체’를 고르세요. 첫 목표를 이루면 ‘재시작’을 누르세요.',
       },
     ],
   },

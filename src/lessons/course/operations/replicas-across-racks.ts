@@ -95,12 +95,12 @@ export const acrossRacks: Lesson = {
     ],
     hints: [
       {
-        en: 'Each zone has its own buttons, beside its name.',
-        ko: '영역마다 이름 옆에 버튼이 있습니다.',
+        en: 'A zone’s name opens its menu.',
+        ko: '영역의 이름을 누르면 메뉴가 열립니다.',
       },
       {
-        en: 'Press “Power off” in zone b, and wait.',
-        ko: '영역 b의 ‘전원 끄기’를 누르고 기다리세요.',
+        en: 'Click zone b, choose “Power off” and wait.',
+        ko: '영역 b를 누르고 ‘전원 끄기’를 고른 다음 기다리세요.',
       },
     ],
   },

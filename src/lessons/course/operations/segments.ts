@@ -105,8 +105,8 @@ export const segments: Lesson = {
         ko: '레코드가 현재 세그먼트에 들어가지 않으면 브로커가 새 세그먼트를 만듭니다.',
       },
       {
-        en: 'Type a message in the send box on producer-1 and click “Send”. To see the disk, click broker 1 and choose “Files”.',
-        ko: 'producer-1의 입력란에 메시지를 입력하고 ‘보내기’를 누르세요. 디스크를 보려면 브로커 1을 눌러 ‘파일’을 고르세요.',
+        en: 'Type a message in the send box on producer-1 and click “Send”. To see the disk, click broker 1 and choose “Show its disk”.',
+        ko: 'producer-1의 입력란에 메시지를 입력하고 ‘보내기’를 누르세요. 디스크를 보려면 브로커 1을 눌러 ‘디스크 보기’를 고르세요.',
       },
     ],
   },
@@ -115,8 +115,8 @@ export const segments: Lesson = {
   ],
   explanation: [
     {
-      en: 'The broker closed the full segment and started a new one, which is called rolling. Only this newest one, the active segment, is written to. To see the files, click broker 1 and choose “Files”.',
-      ko: '브로커는 가득 찬 세그먼트를 닫고 새 세그먼트를 열었습니다(롤링). 쓰기는 가장 새로운 세그먼트, 곧 액티브 세그먼트에만 합니다. 브로커 1을 누르고 ‘파일’을 고르면 파일을 볼 수 있습니다.',
+      en: 'The broker closed the full segment and started a new one, which is called rolling. Only this newest one, the active segment, is written to. To see the files, click broker 1 and choose “Show its disk”.',
+      ko: '브로커는 가득 찬 세그먼트를 닫고 새 세그먼트를 열었습니다(롤링). 쓰기는 가장 새로운 세그먼트, 곧 액티브 세그먼트에만 합니다. 브로커 1을 누르고 ‘디스크 보기’를 고르면 파일을 볼 수 있습니다.',
       holds: 'segments("orders-0", 1) > 1',
       at: 'b1',
       replay: { until: 'firstAt("SegmentRolled topic=orders") + 0.1', shows: 'segments("orders-0", 1) == 2' },

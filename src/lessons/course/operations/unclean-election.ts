@@ -128,7 +128,7 @@ export const uncleanElection: Lesson = {
         ko: '기본 설정의 카프카는 커밋된 레코드를 놓친 브로커 2를 선출하지 않습니다. 운영자가 강제로 선출할 수는 있습니다.',
       },
       {
-        en: 'Click ⋯ beside the partition’s name, choose “Elect a leader…” and pick the unclean election. Then click broker 1 and choose “Restart”.',
+        en: 'Open the menu beside the partition’s name, choose “Elect a leader…” and pick the unclean election. Then click broker 1 and choose “Restart”.',
         ko: 'orders-0 메뉴에서 ‘리더 선출…’을 열고 언클린 선출을 고르세요. 나중에 브로커 1을 눌러 ‘재시작’을 고르세요.',
       },
     ],

@@ -3,6 +3,7 @@ import { useSize } from '../../interactions/use-size.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
 import { focusPartition, isAwaitingFirstView, showsNetwork, showsPlainLogs } from '../../../app/store/selectors.ts';
 import { useFocusSubscription } from './use-focus-view.ts';
+import { SubjectOnStage } from '../../app/LevelBar.tsx';
 import { StageAnnouncer } from './StageAnnouncer.tsx';
 import { StageSkeleton } from './StageSkeleton.tsx';
 import { LEVEL_DECLARATIONS } from '../levels.ts';
@@ -34,7 +35,7 @@ export function Stage({ isEmbedded = false }: { readonly isEmbedded?: boolean })
       ) : hasPlainLogs ? (
         <LogStage />
       ) : (
-        <Drawing size={size} isEmbedded={isEmbedded} />
+        <Drawing size={size} isEmbedded={isEmbedded} subject={<SubjectOnStage />} />
       )}
     </div>
   );

@@ -31,7 +31,7 @@ const MAX_CONTROL_LETTERS = 10;
 const MIN_EMBEDDED_WIDTH = 840;
 
 /** Draws a whole topic: its producer, a lane for each partition, the groups that read it and their coordinators. */
-export const PartitionsStage = memo(function PartitionsStage({ size, isEmbedded }: DrawingProps) {
+export const PartitionsStage = memo(function PartitionsStage({ size, isEmbedded, subject: subjectMenu }: DrawingProps) {
   const topic = usePlayground((state) => focusPartition(state)?.topic ?? '');
   const { stage } = useStrings();
   const area = useRef<HTMLDivElement>(null);
@@ -138,6 +138,7 @@ export const PartitionsStage = memo(function PartitionsStage({ size, isEmbedded 
         />
       </div>
       {plan.isNarrow ? <CurrentMessage /> : null}
+      <div className="subject-on-stage">{subjectMenu}</div>
     </section>
   );
 });

@@ -31,7 +31,7 @@ import { useDestinationInView } from './use-destination-in-view.ts';
 import { useReplicaScene, type ReplicaScene } from './use-replica-scene.ts';
 
 /** Draws one partition: its producer, its replica on each broker, its consumer, and the control plane below them. */
-export const SimpleStage = memo(function SimpleStage({ size: frame, isEmbedded }: DrawingProps) {
+export const SimpleStage = memo(function SimpleStage({ size: frame, isEmbedded, subject }: DrawingProps) {
   const form = simpleFormOf(frame.width, { isEmbedded });
   const strings = useStrings();
   const area = useRef<HTMLDivElement>(null);
@@ -71,6 +71,7 @@ export const SimpleStage = memo(function SimpleStage({ size: frame, isEmbedded }
       data-drawing
     >
       <TopicLine
+        subject={subject}
         partition={partition}
         left={
           form === 'wide' && layout !== undefined

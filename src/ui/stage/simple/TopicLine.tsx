@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { type PartitionView, hasQuorum } from '../../../projection/view.ts';
 import { usePage, useStrings, usePlayground } from '../../context/playground-context.tsx';
 import { setUiState } from '../../../app/store/playground-store.ts';
@@ -18,7 +19,9 @@ const ADD_LABELS = {
 export function TopicLine({
   partition,
   left,
+  subject,
 }: {
+  readonly subject: ReactNode;
   readonly partition: PartitionView | null;
   /** Where the line may begin if it is in the top right corner of the scene, after the leader's card. */
   readonly left: number | undefined;
@@ -30,7 +33,7 @@ export function TopicLine({
   const dialogs = revealed?.dialogs ?? (partition === null ? (['createTopic'] as const) : []);
   return (
     <div className="simple-topic" style={{ left }}>
-      {partition === null ? <span>{stage.simple.noTopic}</span> : null}
+      {partition === null ? <span>{stage.simple.noTopic}</span> : subject}
       {dialogs.map((dialog) => (
         <button
           key={dialog}
