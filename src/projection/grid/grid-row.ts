@@ -37,6 +37,8 @@ function cellOf(view: View, partition: PartitionView, brokerId: BrokerId): GridC
   if (broker === undefined) return undefined;
   const replica = replicaOn(broker, partition.key);
   const state = stateOf(view, partition, broker, replica);
+  // In ZooKeeper mode the controller assigns replicas first, and tells their brokers only with the first leader.
+  if (state === 'creating' && partition.leader === null) return undefined;
   const cell = { brokerId, state, absence: absenceOf(broker), behindCount: 0, percent: 100 };
   if (!CATCHING_UP.has(state) || partition.isr.includes(brokerId)) return cell;
   const committed = highWatermarkOf(view, partition.key);

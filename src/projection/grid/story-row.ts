@@ -17,7 +17,9 @@ export const storyRowOf = memoize(
     sinceUs: InstantUs,
   ): PartitionView | null => {
     const elected = new Set<string>();
-    for (const entry of events.toReversed()) {
+    // The brokers' first starts come before any topic, and are no action.
+    const first = events.findIndex(({ event }) => event.type === 'TopicCreated');
+    for (const entry of events.slice(Math.max(0, first)).reverse()) {
       const { event, atUs, host } = entry;
       if (event.type === 'LeaderElected' && event.strategy !== 'newPartition')
         elected.add(partitionName(event.topic, event.partition));

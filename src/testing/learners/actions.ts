@@ -9,6 +9,7 @@ import { en } from '../../ui/i18n/en.ts';
 import { sendCommands } from '../../ui/menus/use-send.ts';
 import { paletteActions } from '../../ui/palette/actions.ts';
 import type { LearnerPage } from './learner-page.test-support.tsx';
+import { gridActions } from './grid-actions.ts';
 import type { Screen } from './screen.ts';
 import { topicActions } from './topic-actions.ts';
 
@@ -17,7 +18,7 @@ export interface Action {
   readonly id: string;
   /** Whether only a panel has its control, and so shows its result. */
   readonly isInPanel?: boolean;
-  perform(prng: Prng): void;
+  perform(prng: Prng): void | Promise<void>;
 }
 
 /**
@@ -26,7 +27,7 @@ export interface Action {
  */
 export const ACTION_WEIGHTS: readonly (readonly [RegExp, number])[] = [
   [/^click (Kill|Stop)/, 8],
-  [/^click (Restart|Resume|Run preferred|Next: )/, 6],
+  [/^click (Restart|Resume|Run preferred|Elect preferred|Next: )/, 6],
   [/^Broker \d+ kill$/, 6],
   [/^Broker \d+ (stop|pause|powerOff|isolate)$/, 10],
   [/^Broker \d+ (tearPages|fillDisk|failDisk|slowDisk|replaceDisk|slow)$/, 3],
@@ -124,6 +125,7 @@ export function offeredActions({ playground, session }: LearnerPage, screen: Scr
       },
     ]),
     ...topicActions(playground),
+    ...gridActions(screen),
     { id: 'rewind', perform: (prng) => session.advance(-prng.below(15_000)) },
   ];
 }

@@ -1,3 +1,4 @@
+import type { Level } from '../../scenario/links/view-state.ts';
 import type { Oracle } from './oracle.ts';
 import { numbersIn } from './statements.ts';
 
@@ -37,7 +38,7 @@ const INSTRUCTION = new RegExp(
 );
 
 /** Reads the narrator's English text as a learner would. Returns null if it promises nothing. */
-export function adviceIn(narrator: string, key: string, now: Oracle): Advice | null {
+export function adviceIn(narrator: string, key: string, now: Oracle, level: Level): Advice | null {
   const [pattern, outcome] = PROMISES.find(([one]) => one.test(narrator)) ?? [];
   if (pattern === undefined || outcome === undefined) return null;
   const subjectOf = (name: string): string => {
@@ -52,7 +53,7 @@ export function adviceIn(narrator: string, key: string, now: Oracle): Advice | n
   );
   return {
     actions: /until a preferred leader election|election would elect/.test(narrator)
-      ? ['click Run preferred leader election']
+      ? [level === 'cluster' ? 'click Elect preferred leaders' : 'click Run preferred leader election']
       : actions,
     // An earlier command may still delete the topic.
     isFulfilled: (oracle) =>

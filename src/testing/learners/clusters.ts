@@ -1,6 +1,7 @@
 import type { ClusterMode, ClusterSpec, Scenario } from '../../engine/world/scenario.ts';
 import { EvaluatedRun } from '../../runtime/expressions/evaluated-run.ts';
 import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
+import { SPREAD } from '../fixtures/spread-cluster.ts';
 import { groupMemberOf, ordersTopic } from '../../scenario/format/building-blocks.ts';
 
 /** The clusters on which learners start, as changes to the cluster of a first visit. */
@@ -10,6 +11,7 @@ const CLUSTERS = {
   spareBroker: {
     topics: [{ ...ordersTopic(2), replicationFactor: 2, configs: {}, assignment: { 0: [1, 2], 1: [2, 3] } }],
   },
+  spread: SPREAD,
   threeZones: inZones(['a', 'b', 'c']),
   twoZones: inZones(['a', 'a', 'b']),
   closestReplica: {

@@ -6,6 +6,7 @@ import { createPrng, pick, type Prng } from '../../simulation/prng.ts';
 import { ACTION_WEIGHTS, offeredActions, type Action } from './actions.ts';
 import { adviceIn } from './advice.ts';
 import { bootedRun } from './clusters.ts';
+import { GRID_ACTION_WEIGHTS } from './grid-actions.ts';
 import { LearnerPage } from './learner-page.test-support.tsx';
 import { LearnerSession } from './learner-session.ts';
 import { Oracle } from './oracle.ts';
@@ -126,7 +127,7 @@ class Learner {
   private async perform(action: Action, prng: Prng): Promise<void> {
     const { session, playground } = this.page;
     const before = { text: this.screen.text, command: session.shown.line.world.commands.at(-1) };
-    action.perform(prng);
+    await action.perform(prng);
     const issued = session.shown.line.world.commands.at(-1);
     if (issued !== before.command) session.advance(1);
     await this.look();
@@ -177,8 +178,8 @@ class Learner {
 
   private async followAdvice(): Promise<void> {
     const { session } = this.page;
-    const { narrator, key } = this.screen;
-    const advice = key === null ? null : adviceIn(narrator, key, this.oracle());
+    const { narrator, key, level } = this.screen;
+    const advice = key === null ? null : adviceIn(narrator, key, this.oracle(), level);
     // An admin command that is still on its way can change the cluster that the advice is about.
     if (advice === null || this.oracle().hasPendingAdminCommand()) return;
     session.branch();
@@ -207,11 +208,12 @@ function isAlreadyClosing(command: Command, { narrator }: Screen): boolean {
   return narrator.startsWith(`${host} is shutting down`);
 }
 
-function chooseAction(offered: readonly Action[], { showsPartitions, topicCards }: Screen, prng: Prng): string {
+function chooseAction(offered: readonly Action[], { showsPartitions, topicCards, level }: Screen, prng: Prng): string {
   const hasShareGroup = topicCards.some(({ names }) => names[0] === 'share-group');
   const kinds = [
     ...ACTION_WEIGHTS,
     ...(showsPartitions ? TOPIC_ACTION_WEIGHTS : []),
+    ...(level === 'cluster' ? GRID_ACTION_WEIGHTS : []),
     ...(hasShareGroup ? SHARE_ACTION_WEIGHTS : []),
   ].flatMap(([pattern, weight]) => Array.from({ length: weight }, () => pattern));
   for (;;) {

@@ -14,6 +14,7 @@ import {
 import { storedRecords, timesProcessed } from './application-oracle.ts';
 import { APPLICATION_STATEMENTS, TOPIC_CARD_STATEMENTS } from './application-statements.ts';
 import { SHARE_CARD_STATEMENTS, SHARE_STATEMENTS } from './share-statements.ts';
+import { CELL_STATEMENTS, ROW_STATEMENTS } from './grid-statements.ts';
 import { STORY_STATEMENTS } from './story-statements.ts';
 
 /** A property that the page broke. Shrinking keeps `property`, while `message` may change. */
@@ -39,6 +40,8 @@ export const statementCounts = new Map<RegExp, number>(
     ...APPLICATION_STATEMENTS,
     ...SHARE_STATEMENTS,
     ...STORY_STATEMENTS,
+    ...CELL_STATEMENTS,
+    ...ROW_STATEMENTS,
     ...Object.values(SHARE_CARD_STATEMENTS).flat(),
     ...Object.values(TOPIC_CARD_STATEMENTS).flat(),
   ].map(([pattern]) => [pattern, 0]),
@@ -56,6 +59,7 @@ const PROPERTIES = [
 /** Checks an English screen against the engine. */
 export function checkScreen(screen: Screen, oracle: Oracle): void {
   checkNoValueIsMissing(screen);
+  if (screen.level === 'cluster') checkGrid(screen, oracle);
   const partition = oracle.partition(screen.key ?? '');
   if (partition === undefined || partition.leader === null) return;
   const subject = { oracle, partition, key: partition.key, logs: oracle.logs(partition.key) };
@@ -92,7 +96,7 @@ function brokerCards({ cards }: Screen, { world }: Oracle): (Screen['cards'][num
 }
 
 function recordsAreDrawnRight(screen: Screen, { oracle, logs }: Subject): void {
-  if (screen.showsPartitions) return;
+  if (screen.level !== 'replicas') return;
   const cards = brokerCards(screen, oracle);
   check(cards.length > 0, 'the brokers are drawn', screen.text);
   for (const { id, records } of cards) {
@@ -121,6 +125,33 @@ function lanesAreDrawnRight({ showsPartitions, topicCards, narrator }: Screen, {
       check(/unavailable|new leader|being deleted| lost \d/.test(narrator), 'an outage of any lane is reported', key);
   }
   for (const lane of lanes) checkCells(lane, oracle);
+}
+
+/** Compares each row of Cluster with the engine, and its troubles with what the narrator says. */
+function checkGrid({ rows, narrator }: Screen, oracle: Oracle): void {
+  for (const { key, name, cells } of rows) {
+    const partition = oracle.partition(key);
+    check(partition !== undefined, 'a row is a partition', key);
+    if (partition.leader === null) continue;
+    const subject = { oracle, partition, key, logs: oracle.logs(key) };
+    checkStatements(ROW_STATEMENTS, name, subject);
+    for (const id of partition.replicas)
+      check(
+        cells.some(({ brokerId }) => brokerId === id),
+        'every replica has a cell',
+        `${key} on broker ${id}`,
+      );
+    for (const { brokerId: id, name: text, offset } of cells) {
+      check(
+        CELL_STATEMENTS.some(([pattern]) => text.match(pattern) !== null),
+        'every cell is checked',
+        text,
+      );
+      checkStatements(CELL_STATEMENTS, `${text}|${offset}`, { ...subject, id });
+    }
+    if (partition.leaderEpoch > 0 && oracle.workingLeader(key) === null && !key.startsWith('__'))
+      check(/unavailable|new leader|being deleted| lost \d/.test(narrator), 'an outage of any row is reported', key);
+  }
 }
 
 /** Compares a lane's cells with its leader's log, and their badges with what the lane's groups processed. */

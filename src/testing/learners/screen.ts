@@ -22,6 +22,20 @@ export interface Screen {
   readonly showsPartitions: boolean;
   readonly topicCards: readonly TopicCard[];
   readonly buttons: readonly HTMLElement[];
+  /** The rows of Cluster that are in view. */
+  readonly rows: readonly DrawnRow[];
+}
+
+export interface DrawnRow {
+  readonly key: string;
+  /** Its accessible name, which includes its status. */
+  readonly name: string;
+  readonly cells: readonly {
+    readonly brokerId: number;
+    readonly name: string;
+    readonly offset: string;
+    readonly element: HTMLElement;
+  }[];
 }
 
 /** A lane, a group or a member in the Partitions view. */
@@ -106,6 +120,20 @@ export function readScreen({ container, playground }: LearnerPage): Screen {
     text,
     cards,
     buttons,
+    rows: [...container.querySelectorAll('.partition-row')].map(drawnRow),
+  };
+}
+
+function drawnRow(row: Element): DrawnRow {
+  return {
+    key: row.getAttribute('data-line') ?? '',
+    name: row.querySelector('.row-name')?.getAttribute('aria-label') ?? '',
+    cells: [...row.querySelectorAll<HTMLElement>('[data-replica]')].map((element) => ({
+      brokerId: Number(element.getAttribute('data-replica')?.split(' ')[1]),
+      name: element.getAttribute('aria-label') ?? '',
+      offset: element.querySelector('.cell-offset')?.textContent ?? '',
+      element,
+    })),
   };
 }
 

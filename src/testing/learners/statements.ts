@@ -79,6 +79,15 @@ export const STATEMENTS: readonly Statement[] = [
     ({ oracle, key }) => oracle.workingLeader(key) === null,
   ],
   [/(\w+-\d+) is unavailable/g, ({ oracle }, key) => oracle.workingLeader(key) === null],
+  [
+    /(\w+-\d+) and (\w+-\d+) are unavailable/g,
+    ({ oracle }, ...keys) => keys.every((key) => oracle.workingLeader(key) === null),
+  ],
+  [
+    /and (\d+) more partitions are unavailable/g,
+    ({ oracle }, count) =>
+      +count < oracle.image.partitions.filter(({ key }) => oracle.workingLeader(key) === null).length,
+  ],
   [/(\w+-\d+) has no leader/g, ({ oracle }, key) => oracle.partition(key)?.leader === -1],
   [
     /(\d+) partitions are unavailable/g,

@@ -12,6 +12,7 @@ const { values, positionals } = parseArgs({
     partitions: { type: 'boolean' },
     zones: { type: 'boolean' },
     share: { type: 'boolean' },
+    cluster: { type: 'boolean' },
   },
   allowPositionals: true,
 });

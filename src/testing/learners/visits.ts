@@ -22,7 +22,7 @@ export interface Step {
   readonly waitMs: number;
 }
 
-export const VISIT_KINDS = ['replicas', 'partitions', 'zones', 'share'] as const;
+export const VISIT_KINDS = ['replicas', 'partitions', 'zones', 'share', 'cluster'] as const;
 
 export type VisitKind = (typeof VISIT_KINDS)[number];
 
@@ -32,6 +32,7 @@ export const VISITS: Readonly<Record<VisitKind, (seed: number) => Visit>> = {
   partitions: partitionsVisitOf,
   zones: zonesVisitOf,
   share: shareVisitOf,
+  cluster: clusterVisitOf,
 };
 
 /** Learners click at once, during a failover, or after it. */
@@ -39,7 +40,7 @@ const MAX_WAITS_MS = [1, 1, 1000, 1000, 3000, 3000, 10_000, 16_000];
 
 /** Returns the kind of a seed in a mixed sample. The cycle has an odd length, so that every kind meets both modes. */
 export function visitKindOf(seed: number): VisitKind {
-  const cycle = ['replicas', 'partitions', 'zones', 'partitions', 'share'] as const;
+  const cycle = ['replicas', 'partitions', 'zones', 'partitions', 'share', 'cluster', 'cluster'] as const;
   return required(cycle[seed % cycle.length], 'a kind of visit');
 }
 
@@ -64,6 +65,11 @@ function visitOf(seed: number): Visit {
 
 function zonesVisitOf(seed: number): Visit {
   return { ...visitOf(seed), cluster: seed % 3 === 0 ? 'twoZones' : 'threeZones' };
+}
+
+/** Returns a visit that starts in Cluster, with two topics on four brokers. */
+function clusterVisitOf(seed: number): Visit {
+  return { ...visitOf(seed), cluster: 'spread', stage: 'cluster' };
 }
 
 /** Returns a visit that starts in the Partitions view. It is longer, because groups take time to react. */

@@ -40,7 +40,7 @@ export const clusterEn = {
     creating: 'being created',
     deleted: 'deleted',
   },
-  legendBehind: 'Behind',
+  justBehind: 'Behind',
   absences: { down: 'Down', paused: 'Paused', starting: 'Starting' },
   behind: (count: number) => `${count} behind`,
   statuses: {

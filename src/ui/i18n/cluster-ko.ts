@@ -40,7 +40,7 @@ export const clusterKo: Widened<typeof clusterEn> = {
     creating: '생성 중',
     deleted: '삭제됨',
   },
-  legendBehind: '뒤처짐',
+  justBehind: '뒤처짐',
   absences: { down: '다운됨', paused: '일시 정지', starting: '시작 중' },
   behind: (count) => `${count}개 뒤처짐`,
   statuses: {

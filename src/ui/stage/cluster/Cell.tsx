@@ -41,7 +41,7 @@ export const Cell = memo(function Cell({ rowKey, cell: given, column, left, deta
       data-column={column.index}
       data-replica={`${rowKey} ${cell.brokerId}`}
     >
-      <CellFace cell={cell} detail={detail} />
+      <CellFace cell={cell} column={column} detail={detail} />
       {hasOffset ? <LogEndOffset rowKey={rowKey} brokerId={cell.brokerId} /> : null}
       {revealed === null ? null : (
         <LessonMarks
@@ -53,7 +53,7 @@ export const Cell = memo(function Cell({ rowKey, cell: given, column, left, deta
 });
 
 /** The water, icon and word of a cell. */
-export function CellFace({ cell, detail }: Pick<CellProps, 'cell' | 'detail'>) {
+export function CellFace({ cell, column, detail }: Pick<CellProps, 'cell' | 'column' | 'detail'>) {
   const strings = usePanelStrings().cluster;
   const { state, absence, percent } = cell;
   const icon = state === 'down' && absence !== 'down' ? (absence === 'paused' ? 'pause' : 'clock') : CELL_ICONS[state];
@@ -62,7 +62,9 @@ export function CellFace({ cell, detail }: Pick<CellProps, 'cell' | 'detail'>) {
       {percent < 100 ? <span className="cell-water" style={{ width: `${percent}%` }} /> : null}
       {icon === null ? null : <Icon name={icon} size={icon === 'crown' ? 16 : 13} />}
       {detail !== 'icons' ? (
-        <span className="cell-word">{cellWord(cell, strings)}</span>
+        <span className="cell-word">
+          {cellWord(cell, strings, column.width >= 90 + 6 * String(cell.behindCount).length)}
+        </span>
       ) : state === 'stale' ? (
         '?'
       ) : null}

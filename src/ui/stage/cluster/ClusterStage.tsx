@@ -115,7 +115,7 @@ function Legend() {
       {LEGEND.map((state) => (
         <span key={state} className={state}>
           <Icon name={CELL_ICONS[state] ?? 'check'} size={13} />
-          {state === 'behind' ? strings.legendBehind : strings.cells[state]}
+          {state === 'behind' ? strings.justBehind : strings.cells[state]}
         </span>
       ))}
     </p>

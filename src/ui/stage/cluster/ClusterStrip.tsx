@@ -24,6 +24,8 @@ import { shownTopicNames } from './shown-rows.ts';
 
 const SECOND_US = 1_000_000;
 const MIN_SHARED_WIDTH = 130;
+/** Heartbeats arrive with the records of a partition, so without one a healthy session's ring stays full. */
+const UNTIMED = { atUs: Infinity, timeoutMs: 1 };
 
 interface StripProps {
   readonly frame: GridFrame;
@@ -128,7 +130,7 @@ function sessionOf(state: PlaygroundState, { host, brokerId }: GridColumn) {
   const isCurrent = view.metadata.controller === brokerId || !view.metadata.known;
   return {
     status,
-    session: status === 'healthy' || status === 'silent' ? session : undefined,
+    session: status === 'healthy' ? (session ?? UNTIMED) : status === 'silent' ? session : undefined,
     secondsLeft:
       status === 'silent' && session !== undefined
         ? Math.max(0, Math.ceil((session.atUs - view.nowUs) / SECOND_US))

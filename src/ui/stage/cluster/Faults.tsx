@@ -84,7 +84,7 @@ export function BrokerFaults({ scene: { frame, columns, walls } }: { readonly sc
     const [from, to] = columns.filter(({ host }) => host === link.a || host === link.b).map(middleOf);
     return from === undefined || to === undefined ? [] : [{ link, from, to }];
   });
-  const isCounted = links.length > MAX_DRAWN || arcs.length < links.length;
+  const isCounted = links.length > MAX_DRAWN || (wallXs.length === 0 && split.length > 0) || arcs.length < links.length;
   const pitch = frame.columnWidth + frame.columnGap;
   const taken: number[] = [];
   const drawn = (isCounted ? [] : arcs)
@@ -96,6 +96,9 @@ export function BrokerFaults({ scene: { frame, columns, walls } }: { readonly sc
       return { ...arc, x };
     });
   const y = top - 9;
+  // The columns' own corners may name their sides, and the clients' menus may have the corners of the grid.
+  const countX =
+    split.length > 0 && frame.clients !== 'menus' ? frame.statusX + 44 : (frame.columnsX + frame.statusX) / 2;
   return (
     <>
       <svg className="grid-wires" aria-hidden="true">
@@ -126,7 +129,7 @@ export function BrokerFaults({ scene: { frame, columns, walls } }: { readonly sc
           style={{ left: x, top: y }}
         />
       ))}
-      {isCounted ? <FaultBadge links={links} style={{ left: (frame.columnsX + frame.statusX) / 2, top: y }} /> : null}
+      {isCounted ? <FaultBadge links={links} style={{ left: countX, top: y }} /> : null}
     </>
   );
 }

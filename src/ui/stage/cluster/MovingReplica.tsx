@@ -36,7 +36,7 @@ export function MovingReplica({ move, scene }: { readonly move: ReplicaMove; rea
         style={{ left, top: isReturning ? top : top + 8, width }}
         aria-hidden="true"
       >
-        <CellFace cell={cell} detail={frame.cells} />
+        <CellFace cell={cell} column={column} detail={frame.cells} />
       </div>
       <p
         role="status"

@@ -34,9 +34,10 @@ export const STATUS_TONES: Readonly<Record<RowStatus['kind'], 'bad' | 'changing'
 };
 
 /** Returns the word in a cell. */
-export function cellWord({ state, absence, behindCount }: GridCell, strings: ClusterStrings): string {
+export function cellWord({ state, absence, behindCount }: GridCell, strings: ClusterStrings, hasRoom: boolean): string {
   if (state === 'down' || state === 'downLeader') return strings.absences[absence ?? 'down'];
-  return state === 'behind' && behindCount > 0 ? strings.behind(behindCount) : strings.cells[state];
+  if (state !== 'behind' || behindCount === 0) return strings.cells[state];
+  return hasRoom ? strings.behind(behindCount) : strings.justBehind;
 }
 
 /** Returns what a screen reader says of a cell, such as "orders-2, broker 4, out of sync, 14 behind". */

@@ -86,12 +86,12 @@ function rowRoute(scene: RoutedScene, ends: ClientEnds, view: View, message: Sto
   const writes = api === 'Produce' || (content.link === 'metadata' && ends.has(`producer ${client}`));
   const role = isFollower ? 'follower' : writes ? 'producer' : 'consumer';
   const path = pathOfLink(scene, ends, { role, host: client, server });
-  if (path === undefined || isFollower) return path && { path };
+  if (path === undefined || isFollower) return path && { path, lane: 'below' };
   const { grid } = scene.frame;
-  const range = { left: grid.x - 10, right: rightOf(grid) + 10 };
+  const route = { path, lane: 'above', range: { left: grid.x - 10, right: rightOf(grid) + 10 } } as const;
   const corner = path.at(-2);
   const hasSeat = api === 'Produce' && corner !== undefined && (isLabelled || state === 'lost');
-  return hasSeat ? { path, range, seat: { x: corner.x - 20, y: corner.y } } : { path, range };
+  return hasSeat ? { ...route, seat: { x: corner.x - 20, y: corner.y } } : route;
 }
 
 function controlRoute(

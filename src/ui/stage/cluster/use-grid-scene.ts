@@ -2,7 +2,8 @@ import { useLayoutEffect, useMemo, useState } from 'react';
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 import { parsePartitionName } from '../../../engine/kernel/partition-name.ts';
 import type { GridTopic } from '../../../projection/grid/grid-view.ts';
-import { usePlayground } from '../../context/playground-context.tsx';
+import { brokerById } from '../../../projection/lookup.ts';
+import { usePage, usePlayground } from '../../context/playground-context.tsx';
 import type { Size } from '../../interactions/use-size.ts';
 import { clamp } from '../../layout/geometry.ts';
 import { useHasStrip } from '../simple/ControllerStrip.tsx';
@@ -44,12 +45,20 @@ function useGridFrame(size: Size, isEmbedded: boolean, topics: readonly GridTopi
   }, [size, isEmbedded, brokers, sides, nameLength, hasStrip]);
 }
 
+/** The columns follow the row that the story selects, and stay in place when the user selects one. */
+function storyLeaderOf(state: PlaygroundState): string | null {
+  return state.uiState.chosenPartition === null
+    ? (brokerById(state.view, selectedRow(state)?.leader ?? null)?.host ?? null)
+    : null;
+}
+
 function newestMark({ uiState }: PlaygroundState) {
   return uiState.marks.at(-1)?.target;
 }
 
 /** Lays out the grid. It opens and scrolls to the selected row, and to what the newest lesson text refers to. */
 export function useGridScene(size: Size, isEmbedded: boolean): GridScene {
+  const { store } = usePage().playground;
   const topics = usePlayground(gridTopics);
   const selected = usePlayground((state) => selectedRow(state)?.key ?? null);
   const markedKey = usePlayground((state) => {
@@ -98,7 +107,7 @@ export function useGridScene(size: Size, isEmbedded: boolean): GridScene {
     if (topic !== null) setFolding(({ folded }) => withFolded(folded, topic, false, null));
     if (key !== null || host !== null) setSought({ key, host });
   };
-  useLayoutEffect(() => seek(selected, null), [selected]);
+  useLayoutEffect(() => seek(selected, storyLeaderOf(store.getState())), [selected, store]);
   useLayoutEffect(() => seek(markedKey, markedHost), [markedKey, markedHost]);
   // The lines are known only after the topic has opened.
   useLayoutEffect(() => {

@@ -6,7 +6,7 @@ import { useFrame, usePage, usePlayground, useStrings } from '../../context/play
 import { useMedia } from '../../interactions/use-media.ts';
 import { linkOutline } from '../../layout/simple-layout.ts';
 import { CargoParts, LabelParts } from './LabelParts.tsx';
-import { labelOf, labelText, toneOf } from './message-label.ts';
+import { briefLabel, labelOf, labelText, toneOf } from './message-label.ts';
 import { pathOf } from './message-place.ts';
 import type { MessageRoute, MessageRouter } from './message-route.ts';
 import { moveMessages, type DrawnMessage } from './move-messages.ts';
@@ -84,7 +84,7 @@ function Message({ message, route, drawn, isPaused }: MessageProps) {
   const { state, isLabelled, isResponse, api } = message;
   const isDot = state === 'travelling' && !isLabelled;
   const isMoving = state === 'travelling' && isLabelled;
-  const label = labelOf(message, strings);
+  const label = route.lane === undefined ? labelOf(message, strings) : briefLabel(labelOf(message, strings));
   const text = labelText(label);
   const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
   const hasText = !isDot && route.isCompact !== true && hasOnlyTaughtTerms(label.text);
@@ -97,7 +97,7 @@ function Message({ message, route, drawn, isPaused }: MessageProps) {
   useLayoutEffect(() => {
     if (body.current === null) return undefined;
     const elements = { body: body.current, trail: trail.current, cargo: cargo.current };
-    drawn.set(message.id, { message, route, size: size.current, ...elements });
+    drawn.set(message.id, { message, route, size: size.current, text, ...elements });
     return () => void drawn.delete(message.id);
   });
   const name = (isResponse ? strings.response : strings.request)(api);

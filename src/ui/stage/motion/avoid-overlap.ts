@@ -16,14 +16,14 @@ export function covers(a: LabelBox, b: LabelBox): boolean {
 }
 
 /** Returns the place above or below its own at which a label clears the others. */
-export function clearOf(label: LabelBox, others: readonly LabelBox[]): Point {
+export function clearOf(label: LabelBox, others: readonly LabelBox[], side?: 'above' | 'below'): Point {
   const near = others.filter((other) => gapX(label, other) < APPROACH);
   const reach = (other: LabelBox): number =>
     ((label.height + other.height) / 2 + GAP) * clamp(1 - gapX(label, other) / APPROACH, 0, 1);
   const isFree = (y: number): boolean => near.every((other) => Math.abs(y - other.at.y) >= reach(other) - 0.01);
   const { x, y: own } = label.at;
   const [y = own] = [own, ...near.flatMap((other) => [other.at.y - reach(other), other.at.y + reach(other)])]
-    .filter(isFree)
+    .filter((place) => isFree(place) && (side === undefined || (side === 'above' ? place <= own : place >= own)))
     .sort((a, b) => Math.abs(a - own) - Math.abs(b - own));
   return { x, y };
 }

@@ -35,6 +35,13 @@ export function labelOf(message: StoryMessage, strings: Strings): MessageLabel {
   return message.state === 'travelling' ? label : { text: label.text };
 }
 
+/** Keeps only the text of the user's message, and only the offset of any other record that has one. */
+export function briefLabel(label: MessageLabel): MessageLabel {
+  const { cargo } = label;
+  if (cargo === undefined || cargo.offset === '') return label;
+  return { ...label, cargo: cargo.isMine ? { ...cargo, offset: '' } : { ...cargo, text: '' } };
+}
+
 /** Returns a label as plain text. */
 export function labelText({ text, cargo, tokens = [], bookmarks = [] }: MessageLabel): string {
   const more = cargo === undefined || cargo.moreCount === 0 ? '' : `+${cargo.moreCount}`;

@@ -12,6 +12,11 @@ export interface MessageRoute {
   readonly slot?: Point;
   /** The horizontal range that a label stays within, so that it does not cover the buttons of its client. */
   readonly range?: { readonly left: number; readonly right: number };
+  /**
+   * Set for a lane beside a row of cells, with the side that is away from them. Its label is brief and gives way only to
+   * that side, and of two equal labels that overlap, one is drawn.
+   */
+  readonly lane?: 'above' | 'below';
   /** Draws a small token instead of the label, for a gutter that is too narrow. */
   readonly isCompact?: boolean;
 }

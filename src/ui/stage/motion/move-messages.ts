@@ -11,25 +11,27 @@ export interface DrawnMessage {
   readonly body: HTMLElement;
   /** The size of its label, or zero for a dot. */
   readonly size: { readonly width: number; readonly height: number };
+  readonly text: string;
   readonly trail: SVGPathElement | null;
   readonly cargo: HTMLElement | null;
 }
 
 /** Moves the elements to where their messages are at a time. A label that would cover an earlier one gives way. */
 export function moveMessages(drawn: readonly DrawnMessage[], nowUs: number, isStill: boolean): void {
-  const labels: LabelBox[] = [];
-  for (const { message, route, body, size, trail, cargo } of drawn.toSorted(byPrecedence)) {
+  const labels: (LabelBox & { readonly text: string })[] = [];
+  for (const { message, route, body, size, text, trail, cargo } of drawn.toSorted(byPrecedence)) {
     const place = placeOf(message, route, nowUs, { size, hasCargo: cargo !== null, isStill });
     const isBackground = precedence(message) === BACKGROUND;
-    const at = isBackground || message.state === 'waiting' ? place.at : clearOf({ ...size, at: place.at }, labels);
-    const box = { ...size, at };
+    const own = { ...size, at: place.at };
+    const isRepeat =
+      route.lane !== undefined && !isBackground && labels.some((label) => label.text === text && covers(label, own));
+    const at = isBackground || isRepeat || message.state === 'waiting' ? place.at : clearOf(own, labels, route.lane);
+    const box = { ...size, at, text };
     moveTo(body, at);
-    if (!isBackground) labels.push(box);
-    else if (message.state === 'waiting')
-      body.classList.toggle(
-        'covered',
-        labels.some((label) => covers(label, box)),
-      );
+    const isCovered =
+      isRepeat || (isBackground && message.state === 'waiting' && labels.some((label) => covers(label, box)));
+    body.classList.toggle('covered', isCovered);
+    if (!isBackground && !isRepeat) labels.push(box);
     if (trail === null) continue;
     body.dataset['heading'] = place.heading;
     body.classList.toggle('unloaded', place.cargoAt !== null);
