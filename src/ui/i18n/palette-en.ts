@@ -24,7 +24,7 @@ export const paletteEn = {
   unfold: 'Expand all',
   usualTime: 'Reset the time scale',
   /** Hidden search keywords for actions. */
-  also: { fold: 'fold rows', unfold: 'unfold rows', whole: 'fit reset zoom' },
+  also: { fold: 'fold rows', unfold: 'unfold rows', whole: 'fit reset zoom', in: 'zoom in', out: 'zoom out' },
   group: (id: string) => `Group ${id}`,
 };
 

@@ -25,7 +25,7 @@ export const paletteKo: Dictionary['palette'] = {
   fold: '모두 접기',
   unfold: '모두 펼치기',
   usualTime: '시간을 원래 크기로',
-  also: { fold: '행 닫기', unfold: '행 열기', whole: '화면에 맞추기 맞춤 배율 초기화' },
+  also: { fold: '행 닫기', unfold: '행 열기', whole: '화면에 맞추기 맞춤 배율 초기화', in: '확대', out: '축소' },
   group: (id) => `그룹 ${id}`,
 };
 

@@ -1,11 +1,9 @@
 // @vitest-environment dom
 // @vitest-environment-options { "width": 1440, "height": 900 }
-import { readdirSync, readFileSync } from 'node:fs';
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { type Command, COMMANDS } from '../../engine/world/command.ts';
-import { slowLinkCommand } from '../../projection/configs/link-speed.ts';
 import { fixtureFiles } from '../../testing/fixtures/fixture-files.ts';
 import { exerciseRun } from '../../testing/exercise-run.ts';
 import { fixtureControllers } from '../../testing/fixtures/fixture-znodes.ts';
@@ -23,60 +21,38 @@ import { loadStrings } from '../i18n/dictionary.ts';
 import { en } from '../i18n/en.ts';
 import { znodesEn } from '../i18n/znodes-en.ts';
 import { ClientsPanel } from '../panels/clients/ClientsPanel.tsx';
-import { TRANSACTION_CALLS } from '../panels/clients/transaction-calls.ts';
 import { paletteActions } from './actions.ts';
 import { findActions } from './find-actions.ts';
 import { openFixture, pressAKey, typeInto, renderPage } from './palette.test-support.ts';
 
 /** These tests check that the palette can perform, or navigate to, everything that the page can do to the cluster. */
 
-/** Returns the command types that the UI source issues, ignoring files that only format commands. */
-function typesOfThePage(): readonly string[] {
-  const calls = TRANSACTION_CALLS.map((call) => `${call}Transaction`);
-  // Only the gateway issues the commands of real clients. The page just counts them in a recording.
-  const types = Object.entries(COMMANDS).flatMap(([type, { target }]) => (target === 'external' ? [] : [type]));
-  const sources = ['src/ui', 'src/projection/configs'].flatMap((folder) =>
-    readdirSync(folder, { recursive: true, encoding: 'utf8' })
-      .filter((file) => /\.tsx?$/.test(file) && !/\.test\.|branch-text|^(?:i18n|palette)/.test(file))
-      .map((file) => readFileSync(`${folder}/${file}`, 'utf8')),
-  );
-  return types.filter((type) => calls.includes(type) || sources.some((source) => source.includes(`'${type}'`)));
-}
+/** The commands that only the terminal, a scenario or the gateway issues. Any other command must have an action. */
+const NOT_ON_THE_PAGE: readonly Command['type'][] = [];
+
+const PRODUCER: Partial<UiState> = { inspector: 'overview', selected: { kind: 'machine', host: 'producer-1' } };
 
 /** For each command that needs a value, the search text and the UI state that it leads to. */
 const COMMANDS_WITH_INPUT: { readonly [Type in Command['type']]?: readonly [wanted: string, look: Partial<UiState>] } =
   {
-    addBroker: ['add a broker', { dialog: 'addBroker' }],
-    addProducer: ['add a producer', { dialog: 'addProducer' }],
-    addConsumer: ['add a consumer', { dialog: 'addConsumer' }],
+    addProducer: ['add a producer…', { dialog: 'addProducer' }],
+    addConsumer: ['add a consumer…', { dialog: 'addConsumer' }],
     createTopic: ['add a topic', { dialog: 'createTopic' }],
-    createPartitions: ['add partitions', { dialog: 'addPartitions' }],
+    createPartitions: ['add several partitions', { dialog: 'addPartitions' }],
     deleteTopic: ['delete the topic', { dialog: 'deleteTopic' }],
     deleteRecords: ['delete records', { dialog: 'deleteRecords' }],
     alterPartitionReassignments: [en.operator.reassign, { dialog: 'reassign' }],
     electLeaders: [en.operator.elect, { dialog: 'electLeader' }],
     resetOffsets: ['reset offsets', { dialog: 'resetOffsets' }],
     corruptPage: ['corrupt a page', { dialog: 'corruptPage' }],
-    alterConfig: ['change a config orders', { tab: 'configs', configsOf: 'topic orders' }],
-    alterProducer: [
-      'producer-1 linger',
-      { tab: 'clients', clients: { shown: { kind: 'producer', host: 'producer-1' }, record: null } },
-    ],
-    produce: [
-      `producer-1 ${en.stage.messages.sendBox}`,
-      { tab: 'clients', clients: { shown: { kind: 'producer', host: 'producer-1' }, record: null } },
-    ],
-    sendOffsetsToTransaction: [
-      'send offsets',
-      { tab: 'clients', clients: { shown: { kind: 'producer', host: 'producer-1' }, record: null } },
-    ],
-    alterConsumer: [
-      'billing failures',
-      { tab: 'clients', clients: { shown: { kind: 'group', group: 'billing' }, record: null } },
-    ],
+    alterConfig: ['change a config orders', { inspector: 'configs', selected: { kind: 'topic', topic: 'orders' } }],
+    alterProducer: ['producer-1 linger', PRODUCER],
+    produce: [`producer-1 ${en.stage.messages.sendBox}`, PRODUCER],
+    sendOffsetsToTransaction: ['send offsets', PRODUCER],
+    alterConsumer: ['billing failures', { inspector: 'overview', selected: { kind: 'group', group: 'billing' } }],
   };
 
-test('every command that the page can issue is reachable from the palette', () => {
+test('every command of the engine has an action, or is known to have none', () => {
   const sent: Command[] = [];
   // The fixture answers no command, so the queue would wait for ever.
   const playground = { ...openFixture(sent), enqueue: (issue: () => void) => issue() };
@@ -94,13 +70,9 @@ test('every command that the page can issue is reachable from the palette', () =
     .find(({ text }) => text === en.stage.partitions.reconnect)
     ?.press();
   pressAKey();
-  const types = typesOfThePage();
-  expect(types).toEqual(
-    expect.arrayContaining(['killProcess', 'alterConfig', slowLinkCommand({ from: 'b1', to: 'b2' }).type]),
-  );
-  expect(
-    types.filter((type) => !(type in COMMANDS_WITH_INPUT) && !sent.some((command) => command.type === type)),
-  ).toEqual([]);
+  const types = Object.entries(COMMANDS).flatMap(([type, { target }]) => (target === 'external' ? [] : [type]));
+  const unreached = types.filter((type) => !(type in COMMANDS_WITH_INPUT) && !sent.some((one) => one.type === type));
+  expect(unreached.toSorted()).toEqual(NOT_ON_THE_PAGE.toSorted());
 });
 
 test.each(Object.entries(COMMANDS_WITH_INPUT))('the palette opens the form for %s', (_, [wanted, uiState]) => {
@@ -144,7 +116,7 @@ test.each(['producer-1', 'consumer-1'])(
       root.render(
         <PageContext value={{ playground, frames, memoryOnlySinceUs: null }}>
           <StringsProvider>
-            <ClientsPanel />
+            <ClientsPanel client={host === 'producer-1' ? { kind: 'producer', host } : { kind: 'group', group: 'billing' }} />
           </StringsProvider>
         </PageContext>,
       ),
@@ -173,21 +145,13 @@ test.each(['producer-1', 'consumer-1'])(
 await Promise.all([preloadChunks(), import('./PaletteDialog.tsx')]);
 
 describe('view actions', () => {
-  test('toggles the side panel and labels the action accordingly', async () => {
-    const { offered, byPalette } = await renderPage();
-    await byPalette('panel beside hide');
-    expect(document.querySelector('.side')).toBeNull();
-    expect(await offered('panel beside hide')).toEqual([]);
-    await byPalette('panel beside show');
-    expect(document.querySelector('.side')).not.toBeNull();
-  });
-
-  test('toggles the legend of a short stage', async () => {
-    const { byPalette } = await renderPage(440);
-    await byPalette('legend show');
-    expect(document.querySelector('.stage-legend')).not.toBeNull();
-    await byPalette('legend hide');
-    expect(document.querySelector('.stage-legend')).toBeNull();
+  test('opens the Inspector, and offers to close it only while it is open', async () => {
+    const { store, offered, byPalette } = await renderPage();
+    expect(await offered('close the inspector')).toEqual([]);
+    await byPalette('inspector');
+    expect(store.getState().uiState.inspector).toBe('overview');
+    await byPalette('close the inspector');
+    expect(store.getState().uiState.inspector).toBeNull();
   });
 
   test('focuses the permanent legend of the stage or the flow', async () => {
@@ -199,10 +163,9 @@ describe('view actions', () => {
     expect(document.activeElement?.matches('.flow-legend')).toBe(true);
   });
 
-  test('applies the zoom actions to the visible view', async () => {
+  test('zooms the flow while it is shown', async () => {
     const { store, settle, offered, byPalette } = await renderPage();
-    expect((await offered('zoom in'))[0]).toContain(en.stage.zoom.in);
-    expect((await offered('fit'))[0]).toContain(en.stage.zoom.whole);
+    expect(await offered('fit zoom')).toEqual([]);
     await settle(() => showView(store, 'flow'));
     for (const [wanted, zoom] of [
       ['zoom in', 2],
@@ -268,26 +231,6 @@ describe('view actions', () => {
     }
   });
 
-  test('zooms the stage without key events, and only while it is shown', async () => {
-    const { store, settle, offered, byPalette } = await renderPage();
-    const onKey = vi.fn<() => void>();
-    document.querySelector('svg.stage')?.addEventListener('keydown', onKey);
-    const scale = (): string | undefined =>
-      /scale\((.*)\)/.exec(document.querySelector('.world')?.getAttribute('transform') ?? '')?.[1];
-    for (const [text, expected] of [
-      [en.stage.zoom.in, '1.5'],
-      [en.stage.zoom.in, '2.25'],
-      [en.stage.zoom.out, '1.5'],
-      [en.stage.zoom.whole, '1'],
-    ] as const) {
-      await byPalette(text);
-      expect(scale()).toBe(expected);
-    }
-    expect(onKey).not.toHaveBeenCalled();
-    await settle(() => showView(store, 'flow'));
-    expect(await offered(en.stage.zoom.whole)).toEqual([]);
-  });
-
   test.each([
     ['events', 'events filter', 4],
     ['flow', 'flow filter', 2],
@@ -296,7 +239,7 @@ describe('view actions', () => {
     const { store, settle, offered, byPalette } = await renderPage();
     const reached: (Element | null)[] = [];
     for (const label of (await offered(wanted)).map((text) => /[A-Z][^A-Z]*…/.exec(text)?.[0])) {
-      await settle(() => setUiState(store, { tab: 'lens', lower: null }));
+      await settle(() => setUiState(store, { inspector: null }));
       await byPalette(`${wanted} ${label}`);
       reached.push(document.activeElement?.closest('[data-control]') ?? null);
     }
@@ -320,14 +263,11 @@ describe('view actions', () => {
   });
 
   test.each<[string, object]>([
-    ['show less time', { timelineZoom: 0.5 }],
-    ['show more time', { timelineZoom: 2 }],
-    ['zoom in on time', { lower: 'flow', flow: { zoom: 2 } }],
-    ['znodes zk3', { tab: 'znodes', znodes: { host: 'zk3' } }],
+    ['zoom in on time', { flow: { zoom: 2 } }],
+    ['znodes zk3', { inspector: 'overview', selected: { kind: 'machine', host: 'zk3' } }],
     ['close files', { files: null }],
   ])('“%s” takes effect immediately', (wanted, uiState) => {
     const playground = openFixture();
-    setUiState(playground.store, { docking: { places: { files: 'right' }, width: null, height: null } });
     showFiles(playground.store, 'b2');
     findActions(paletteActions(playground, en), [], wanted)[0]?.press();
     expect(playground.store.getState().uiState).toMatchObject(uiState);
@@ -413,7 +353,7 @@ describe('conditional actions', () => {
     await byPalette(znodesEn.rawOrFormatted);
     expect(data()).toContain('"leader": 2,\n');
     for (const path of ['/brokers', '/not-there']) {
-      await settle(() => setUiState(store, { znodes: { host: null, path } }));
+      await settle(() => setUiState(store, { znodePath: path }));
       expect(await offered(znodesEn.rawOrFormatted)).toEqual([]);
     }
   });
@@ -449,7 +389,7 @@ describe('conditional actions', () => {
 
   test('on a phone, focuses the hex and decoded switch only for a non-empty file', async () => {
     const { store, settle, offered, byPalette } = await phonePage();
-    await settle(() => setUiState(store, { files: segment, phonePart: 'stage' }));
+    await settle(() => setUiState(store, { files: segment }));
     await byPalette(en.files.sides);
     expect(focusedControl()).toBe(en.files.sides);
     for (const path of ['cleaner-offset-checkpoint', 'gone.log']) {
@@ -471,7 +411,6 @@ describe('conditional actions', () => {
   ])('on a %s, focuses the button that opens a file', async (_, page) => {
     const { store, settle, byPalette } = await page();
     await settle(() => showFiles(store, 'b2'));
-    await settle(() => setUiState(store, { phonePart: 'stage' }));
     await byPalette(en.files.openFile);
     expect(focusedControl()).toBe(en.files.openFile);
   });

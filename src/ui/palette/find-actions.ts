@@ -32,7 +32,7 @@ export function findActions(
       const keywordRank = rankOf(also, word);
       return rankOf(text, word) ?? (keywordRank === null ? null : KEYWORD_RANK + keywordRank);
     });
-    if (action.text.toLowerCase() === strings.join(' ')) return [{ action, rank: -1 }];
+    if (action.text.toLowerCase() === query.trim().toLowerCase()) return [{ action, rank: -1 }];
     return ranks.includes(null) ? [] : [{ action, rank: ranks.reduce<number>((sum, rank) => sum + (rank ?? 0), 0) }];
   });
   return ranked
