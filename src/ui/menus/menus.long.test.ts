@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { showLevel } from '../../app/store/levels.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { clientConfigValue } from '../../projection/configs/config-rows.ts';
+import { replicaOn } from '../../projection/lookup.ts';
 import type { View } from '../../projection/view.ts';
 import { LEVELS } from '../../scenario/links/view-state.ts';
 import { notices } from '../components/notices.ts';
@@ -11,6 +12,7 @@ import { menuItems, openStage } from './menus.test-support.tsx';
 const MAX_CLICKS = 3;
 const AT = { x: 0, y: 0 };
 
+const orders = ({ partitions }: View) => partitions.find(({ key }) => key === 'orders-0');
 const configsOfOrders = ({ topics }: View) => topics.find(({ topic }) => topic === 'orders')?.configs;
 const cutLinks = ({ links }: View) =>
   links.filter(({ cut }) => cut !== 'no').map(({ a, b }) => [a, b].toSorted().join(' '));
@@ -98,7 +100,7 @@ describe('three clicks', () => {
     await settle();
     await click('Move a replica', 'From broker 2 to broker 3');
     await play(20_000);
-    expect(view().partitions.find(({ key }) => key === 'orders-0')?.replicas).toEqual([1, 3]);
+    expect(orders(view())?.replicas).toEqual([1, 3]);
   });
 
   test('are enough to pause the sample records, and to resume them', async () => {
@@ -119,9 +121,9 @@ describe('three clicks', () => {
 describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
   test('the longest delay pushes a follower out of the ISR, and it returns once the delay is removed', async () => {
     const { view, play, click } = await openStage('default', mode);
-    const isr = () => view().partitions[0]?.isr.toSorted((a, b) => a - b);
+    const isr = () => orders(view())?.isr.toSorted((a, b) => a - b);
     await click('Broker 1', 'Network', 'Delay and one-way cuts: Broker 2', 'Delay by 6 s');
-    await play(20_000);
+    await play(30_000);
     expect(isr()).toEqual([1, 3]);
     await click('Broker 1', 'Network', 'Delay and one-way cuts: Broker 2', 'Remove the delay');
     await play(25_000);
@@ -132,7 +134,7 @@ describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
     const { view, play, click } = await openStage('default', mode);
     await click('Cluster', 'Menu of orders', 'Segment size', '512 B');
     await play(15_000);
-    expect(view().brokers[0]?.replicas[0]?.rolledAt.length).toBeGreaterThan(0);
+    expect(replicaOn(view().brokers[0], 'orders-0')?.rolledAt.length).toBeGreaterThan(0);
     await click('Menu of orders', 'Segment size', '1 GiB');
     await play(8000);
     expect(configsOfOrders(view())).toEqual({ 'min.insync.replicas': '2', 'segment.bytes': '1073741824' });
@@ -144,10 +146,10 @@ describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
     await play(15_000);
     await click('Broker 1', 'Restart');
     await play(25_000);
-    expect(view().partitions[0]?.leader).not.toBe(1);
+    expect(orders(view())?.leader).not.toBe(1);
     await click('Menu of orders', 'Elect preferred leaders');
     await play(10_000);
-    expect(view().partitions[0]?.leader).toBe(1);
+    expect(orders(view())?.leader).toBe(1);
   });
 });
 

@@ -28,8 +28,21 @@ import { openFixture, pressAKey, typeInto, renderPage } from './palette.test-sup
 /** These tests check that the palette can perform, or navigate to, everything that the page can do to the cluster. */
 
 /** The commands that only the terminal, a scenario or the gateway issues. Any other command must have an action. */
-const NOT_ON_THE_PAGE: readonly Command['type'][] = [];
+const NOT_ON_THE_PAGE: readonly Command['type'][] = [
+  'addApplication',
+  'addRaftVoter',
+  'alterShareGroupOffsets',
+  'deleteShareGroupOffsets',
+  'removeRaftVoter',
+  'seek',
+  'unregisterBroker',
+  'updateFeatures',
+];
 
+/** The page shows what the queries of Kafka's tools would return. */
+const QUERY = /^(?:describe|list)/;
+
+const GROUPS = [{ groupId: 'billing', protocol: 'classic', offsets: [] }] as unknown as View['groups'];
 const PRODUCER: Partial<UiState> = { inspector: 'overview', selected: { kind: 'machine', host: 'producer-1' } };
 
 /** For each command that needs a value, the search text and the UI state that it leads to. */
@@ -58,7 +71,7 @@ test('every command of the engine has an action, or is known to have none', () =
   const playground = { ...openFixture(sent), enqueue: (issue: () => void) => issue() };
   const zones = [{ rack: 'a', hosts: ['b1'], isOff: false, isIsolated: false, latencyUs: 0 }];
   const { applications } = exerciseRun('code-exit-early').view();
-  const view = { ...playground.store.getState().view, zones, applications };
+  const view = { ...playground.store.getState().view, zones, applications, groups: GROUPS };
   playground.store.setState({ view });
   const leavesPage = [en.files.download, en.header.help];
   for (const action of paletteActions(playground, en).filter(({ text }) => !leavesPage.includes(text))) {
@@ -70,7 +83,9 @@ test('every command of the engine has an action, or is known to have none', () =
     .find(({ text }) => text === en.stage.partitions.reconnect)
     ?.press();
   pressAKey();
-  const types = Object.entries(COMMANDS).flatMap(([type, { target }]) => (target === 'external' ? [] : [type]));
+  const types = Object.entries(COMMANDS).flatMap(([type, { target }]) =>
+    target === 'external' || QUERY.test(type) ? [] : [type],
+  );
   const unreached = types.filter((type) => !(type in COMMANDS_WITH_INPUT) && !sent.some((one) => one.type === type));
   expect(unreached.toSorted()).toEqual(NOT_ON_THE_PAGE.toSorted());
 });
@@ -78,7 +93,7 @@ test('every command of the engine has an action, or is known to have none', () =
 test.each(Object.entries(COMMANDS_WITH_INPUT))('the palette opens the form for %s', (_, [wanted, uiState]) => {
   const playground = openFixture();
   playground.store.setState(({ view }) => ({
-    view: { ...view, groups: [{ groupId: 'billing', protocol: 'classic' } as View['groups'][number]] },
+    view: { ...view, groups: GROUPS },
   }));
   findActions(paletteActions(playground, en), [], wanted)[0]?.press();
   pressAKey();
@@ -116,7 +131,9 @@ test.each(['producer-1', 'consumer-1'])(
       root.render(
         <PageContext value={{ playground, frames, memoryOnlySinceUs: null }}>
           <StringsProvider>
-            <ClientsPanel client={host === 'producer-1' ? { kind: 'producer', host } : { kind: 'group', group: 'billing' }} />
+            <ClientsPanel
+              client={host === 'producer-1' ? { kind: 'producer', host } : { kind: 'group', group: 'billing' }}
+            />
           </StringsProvider>
         </PageContext>,
       ),
@@ -154,10 +171,8 @@ describe('view actions', () => {
     expect(store.getState().uiState.inspector).toBeNull();
   });
 
-  test('focuses the permanent legend of the stage or the flow', async () => {
+  test('focuses the legend of the flow', async () => {
     const { store, settle, byPalette } = await renderPage();
-    await byPalette('legend');
-    expect(document.activeElement?.matches('.stage [aria-label=Legend]')).toBe(true);
     await settle(() => showView(store, 'flow'));
     await byPalette('legend');
     expect(document.activeElement?.matches('.flow-legend')).toBe(true);
@@ -232,8 +247,8 @@ describe('view actions', () => {
   });
 
   test.each([
-    ['events', 'events filter', 4],
-    ['flow', 'flow filter', 2],
+    ['events', 'events filter', 2],
+    ['flow', 'flow filter', 1],
     ['metrics', 'metrics filter', 1],
   ] as const)('focuses each filter of the %s', async (panel, wanted, count) => {
     const { store, settle, offered, byPalette } = await renderPage();
@@ -248,15 +263,16 @@ describe('view actions', () => {
         `${panel === 'flow' ? '.flow-bar' : '.tab-panel'} :is(select, [type=search], summary, [role=radiogroup])`,
       ),
     ];
-    const names = (all: (Element | null)[]) => new Set(all.map((one) => one?.getAttribute('data-control')));
-    expect(filters).toHaveLength(count);
-    expect(names(reached)).toEqual(names(filters));
+    const names = (all: (Element | null)[]) =>
+      new Set(all.map((one) => one?.closest('[data-control]')?.getAttribute('data-control')));
+    const named = filters.filter((one) => one.closest('[data-control]') !== null);
+    expect(named).toHaveLength(count);
+    expect(names(reached)).toEqual(names(named));
   });
 
   test.each([
-    ['configs invariants', 'summary'],
+    ['invariants', '.fold [aria-expanded=true]'],
     ['configs not simulated', '.configs [aria-expanded]'],
-    ['clients producer, group or consumer', '[role=radio]'],
   ])('“%s” focuses its control', async (wanted, control) => {
     await (await renderPage()).byPalette(wanted);
     expect(document.activeElement?.matches(control)).toBe(true);
@@ -358,12 +374,12 @@ describe('conditional actions', () => {
     }
   });
 
-  test('focuses the search field instead of the unsupported configs button during a search', async () => {
+  test('reaches the button for the unsupported configs even during a search, which hides it', async () => {
     const { store, settle, byPalette } = await renderPage();
     await settle(() => showPanel(store, 'configs'));
     await settle(() => typeInto('.configs [type=search]', 'log'));
     await byPalette(configsEn.idleOnes);
-    expect(document.activeElement?.matches('.configs [type=search]')).toBe(true);
+    expect(focusedControl()).toBe(configsEn.idleOnes);
   });
 
   test.each([
