@@ -14,7 +14,7 @@ import { commandsOf } from '../../runtime/api/script.ts';
 import { decodeLink, encodeLink } from './link.ts';
 import { packJson, unpackJson, writePacked } from './packed-link.ts';
 import type { SharedUiState, SharedRun } from './shared-run.ts';
-import { MAIN_VIEWS, PANEL_TABS } from './view-state.ts';
+import { INSPECTOR_TABS, MAIN_VIEWS, PANEL_TABS } from './view-state.ts';
 import { seedCount } from '../../testing/sweep/seeds.ts';
 
 const LESSON = '#/1/lesson/';
@@ -51,7 +51,13 @@ const lookArbitrary: fc.Arbitrary<SharedUiState> = fc.record(
       fc.record({ kind: fc.constant('machine' as const), host: name }),
       fc.record({ kind: fc.constant('link' as const), a: name, b: name }),
       fc.record({ kind: fc.constant('message' as const), id: fc.maxSafeNat() }),
+      fc.record({ kind: fc.constant('partition' as const), key: name }),
+      fc.record({ kind: fc.constant('topic' as const), topic: name }),
+      fc.record({ kind: fc.constant('group' as const), group: name }),
+      fc.constant({ kind: 'quorum' as const }),
     ),
+    inspector: fc.constantFrom(...INSPECTOR_TABS),
+    flowOf: fc.record({ kind: fc.constant('machine' as const), host: name }),
     panel: fc.constantFrom(...PANEL_TABS),
     view: fc.constantFrom(...MAIN_VIEWS),
     client: fc.oneof(

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { requestPendingExplanation } from '../../app/request-explanation.ts';
 import type { Session } from '../../runtime/api/session.ts';
 import { INITIAL_TIME_STATUS } from '../../runtime/api/time.ts';
-import { showPanel, showView } from '../../app/store/panels.ts';
 import { setUiState, createPlaygroundStore, DEFAULT_FLOW } from '../../app/store/playground-store.ts';
 import { killTheLeader } from '../built-in/kill-the-leader.ts';
 import { encodeLink, decodeLink } from './link.ts';
+import { writeUiState } from './readable-ui-state.ts';
 import { toSharedUiState, applySharedUiState } from '../../app/sharing/shared-ui-state.ts';
 import { omitScriptedCommands, requestCurrentRun, withIntro, fromBeginning } from '../../app/sharing/current-run.ts';
 import type { SharedRun } from './shared-run.ts';
@@ -15,38 +15,32 @@ test("restores the sender's UI state and language", () => {
   setUiState(sender, {
     chosenPartition: 'orders-1',
     selected: { kind: 'machine', host: 'b2' },
-    tab: 'clients',
+    inspector: 'logs',
+    isLevelChosen: true,
+    flowOf: { kind: 'group', group: 'billing' },
     view: 'flow',
-    clients: { shown: { kind: 'group', group: 'billing' }, record: null },
     files: { host: 'b2', path: 'orders-1', from: 61, dropped: null },
   });
   const recipient = createPlaygroundStore({ language: 'en', theme: 'light' });
   applySharedUiState(recipient, toSharedUiState(sender.getState()));
   const { uiState: look, preferences } = recipient.getState();
-  expect(look).toEqual({ ...sender.getState().uiState, phonePart: 'files', panelOpen: true });
+  expect(look).toEqual(sender.getState().uiState);
   // The theme is the recipient's own preference.
   expect(preferences).toEqual({ language: 'ko', theme: 'light' });
 });
 
-test("opens the link's panel on a phone, or the stage if the sender returned to it", () => {
-  const [sender, recipient] = [
-    createPlaygroundStore({ language: 'en', theme: 'dark' }),
-    createPlaygroundStore({ language: 'en', theme: 'dark' }),
-  ];
-  showPanel(sender, 'events');
-  applySharedUiState(recipient, toSharedUiState(sender.getState()));
-  expect(recipient.getState().uiState).toMatchObject({ tab: 'events', phonePart: 'events' });
-  showView(sender, 'stage');
-  applySharedUiState(recipient, toSharedUiState(sender.getState()));
-  expect(recipient.getState().uiState).toMatchObject({ tab: 'events', phonePart: 'stage' });
+test.each(['quorum', 'topic:orders', 'quorum:all', 'partition'])('a machine named %s stays a machine in a link', (host) => {
+  const look = { selected: { kind: 'machine', host } } as const;
+  const decoded = decodeLink(`#/1/first-look?${writeUiState(look)?.join('&')}`);
+  expect(decoded).toMatchObject({ ok: true, run: { look } });
 });
 
-test('omits dropped files and default settings, leaving only the language', () => {
+test('omits dropped files and default settings, leaving only the language and the level', () => {
   const store = createPlaygroundStore({ language: 'en', theme: 'dark' });
   setUiState(store, {
     files: { host: 'b1', path: null, from: 0, dropped: { name: 'x.log', bytes: new Uint8Array(3) } },
   });
-  expect(toSharedUiState(store.getState())).toEqual({ language: 'en' });
+  expect(toSharedUiState(store.getState())).toEqual({ language: 'en', stage: 'replicas' });
 });
 
 test('carries a question and asks it again once the run is open', async () => {
@@ -146,13 +140,12 @@ test('a link from the beginning keeps the commands, and nothing that describes a
 const FILTERED = { ...DEFAULT_FLOW, hidden: ['b3'], without: [], zoom: 2 };
 
 test.each([
-  ['Partitions', { level: 'partitions', chosenGroup: 'billing' }, {}],
-  ['the controllers’ cards', { showsQuorum: true }, {}],
-  ['a filtered flow', { view: 'flow', flow: FILTERED }, {}],
-  ['a flow that fills a short window', { view: 'flow' }, { view: 'stage', lower: 'flow', isShortViewport: true }],
-] as const)('a link from the beginning opens %s', (_, shown, layout) => {
+  ['Partitions', { level: 'partitions', chosenGroup: 'billing' }],
+  ['the controllers’ cards', { showsQuorum: true }],
+  ['a filtered flow', { view: 'flow', flow: FILTERED }],
+] as const)('a link from the beginning opens %s', (_, shown) => {
   const sender = createPlaygroundStore({ language: 'en', theme: 'dark' });
-  setUiState(sender, { ...shown, ...layout });
+  setUiState(sender, shown);
   const encoded = encodeLink(fromBeginning({ ...SHARED, look: toSharedUiState(sender.getState()) }));
   const decoded = encoded.ok ? decodeLink(encoded.link) : encoded;
   if (!decoded.ok) throw new Error(decoded.reason);

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { sidePanelOf } from '../../app/store/panels.ts';
 import { Notices } from '../components/Notices.tsx';
-import { useMedia } from '../interactions/use-media.ts';
+import { useIsPhone } from '../interactions/use-is-phone.ts';
 import { Narrator } from '../narrator/Narrator.tsx';
 import { FilesDrawer } from '../panels/frame/FilesDrawer.tsx';
 import { ExpandedFlow } from '../panels/frame/parts.ts';
@@ -31,15 +31,12 @@ import { StageZones } from '../stage/frame/StageZones.tsx';
 import { DebriefPanel, DebriefTimeline, Investigation } from '../on-call/lazy-chunks.ts';
 import { languageOfTag } from '../../engine/kernel/language.ts';
 
-/** The media query for the phone layout. The style sheets use the same one. */
-const PHONE = '(max-width: 899px), (max-height: 559px)';
-
 /** Renders the page in its wide or phone layout. */
 export function Page() {
   useShortcuts('whole');
   usePageAttributes();
   useDropFiles();
-  const isPhone = useMedia(PHONE);
+  const isPhone = useIsPhone();
   useShortViewport(isPhone ? 'phone' : 'wide');
   const isLoading = usePlayground((state) => state.phase === 'loading' && !isInvestigating(state));
   const failure = usePlayground((state) => state.failure);

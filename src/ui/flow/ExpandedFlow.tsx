@@ -11,7 +11,7 @@ import '../theme/inspector-tabs.css';
 /** The message flow in place of the stage. It keeps its own subject, because a click on a message selects that message. */
 export function ExpandedFlow({ hasHeading }: { readonly hasHeading: boolean }) {
   const { store } = usePage().playground;
-  const { inspector } = usePanelStrings();
+  const { inspector, panel } = usePanelStrings();
   const subject = useDerived(expandedFlowSubject);
   if (usePlayground(isAwaitingFirstView)) return null;
   const picker = <SubjectPicker subject={subject} label={inspector.flowOf} onChoose={(to) => showFlowOf(store, to)} />;
@@ -19,6 +19,7 @@ export function ExpandedFlow({ hasHeading }: { readonly hasHeading: boolean }) {
     <div className="expanded-flow">
       {hasHeading ? (
         <header className="inspector-head">
+          <b>{panel.tabs.flow}</b>
           {picker}
           <button type="button" className="btn low" onClick={() => showView(store, 'stage')}>
             <Icon name="cross" size={12} />

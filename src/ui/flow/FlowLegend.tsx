@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 import type { MessageKind } from '../../projection/view.ts';
-import { focusKey } from '../../app/store/selectors.ts';
 import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { PacketShape } from '../stage/shared/PacketShape.tsx';
@@ -10,7 +9,7 @@ const KINDS: readonly MessageKind[] = ['produce', 'fetch', 'data', 'control', 'z
 /** The legend of the message flow. */
 export function FlowLegend() {
   const strings = useStrings();
-  const focus = usePlayground(focusKey);
+  const focus = usePlayground(({ flow }) => flow?.focus ?? null);
   const unseen = usePlayground((state) => state.flow?.unseenCount ?? 0);
   const isStale = usePlayground(
     (state) => state.flow?.leaderships.some((leadership) => leadership.staleFromUs !== null) ?? false,

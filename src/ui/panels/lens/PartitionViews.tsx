@@ -98,6 +98,7 @@ export function OwnViews({ partition, rows }: OwnViewsProps) {
   return (
     <>
       <Table columns={[inspector.replica, inspector.ownView, 'HW', 'LEO']} firstNumber={2} rows={tableRows} />
+      {rows.some(({ broker }) => isDown(broker)) ? <p className="note">{inspector.fromDisk}</p> : null}
       {stale.map((row) => (
         <p key={row.broker.host} className="overview-note stale">
           <b>{inspector.hasStaleMetadata(row.broker.brokerId)}</b>{' '}
