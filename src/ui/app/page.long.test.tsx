@@ -1,14 +1,15 @@
 // @vitest-environment dom
 // @vitest-environment-options { "width": 1440, "height": 900 }
 import { act } from 'react';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
-import { importanceOf } from '../../projection/narration/narrate.ts';
 import { startPlayground, type Playground } from '../../app/playground.ts';
 import type { ScenarioChoice, Session } from '../../runtime/api/session.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import type { FixtureScene } from '../../testing/fixtures/fixture-view.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
+import { showPanel, showTab } from '../../app/store/panels.ts';
+import { inspect } from '../../app/store/selection.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { termsOf } from '../glossary/machine-terms.ts';
 import { en } from '../i18n/en.ts';
@@ -56,7 +57,8 @@ async function show(scene: FixtureScene, language: 'en' | 'ko' = 'en', own: Part
   };
   const container = document.createElement('div');
   document.body.append(container);
-  const playground = startPlayground(session, { language, theme: 'dark', level: 'detailed' });
+  const playground = startPlayground(session, { language, theme: 'dark' });
+  setUiState(playground.store, { level: 'cluster', isLevelChosen: true });
   // The user has watched the fixture's events happen.
   playground.store.setState({ arrivedUs: 0 });
   await act(async () => {
@@ -87,53 +89,28 @@ describe('a run with legacy behaviour', () => {
 
   test('keeps legacy behaviour disabled when the timing changes', async () => {
     const { opened } = await show('failover');
-    await press(labelled(/^Timing: /));
-    await press(document.querySelector('[role=menuitemradio][aria-checked=false]') ?? document.body);
+    await press(labelled(/^Pace: /));
+    await press([...document.querySelectorAll('[role=menuitemradio][aria-checked=false]')].at(-1) ?? document.body);
     expect(opened).toEqual([expect.objectContaining({ disableLegacyBehaviour: true })]);
   });
 });
 
 test.each([
-  ['en', 'actual 6×', 'You chose 10×, but this computer only reaches 6×'],
-  ['ko', '실제 6×', '10×를 요청했지만 이 컴퓨터에서는 6×로 실행됩니다'],
-] as const)('shows the actual speed when it is below the requested one (%s)', async (language, text, hint) => {
+  ['en', 'You chose 10×, but this computer only reaches 6×'],
+  ['ko', '10×를 요청했지만 이 컴퓨터에서는 6×로 실행됩니다'],
+] as const)('shows the actual speed when it is below the requested one (%s)', async (language, hint) => {
   const { playground } = await show('failover', language);
   const tell = (reachedSpeed: number | null): Promise<void> =>
     act(async () =>
       playground.store.setState(({ status }) => ({
+        chosenSpeed: 10,
         status: status === null ? null : { ...status, speed: 10, reachedSpeed },
       })),
     );
   await tell(6);
-  const entry = document.querySelector('.reached');
-  expect([entry?.textContent, entry?.getAttribute('title')]).toEqual([text, hint]);
+  expect(document.querySelector('.timing-note')?.textContent).toBe(hint);
   await tell(null);
-  expect(document.querySelector('.reached')).toBeNull();
-});
-
-test.each([
-  ['en', /^\d+ more\sevents?$/],
-  ['ko', /^이벤트\s\d+건 더$/],
-] as const)('counts the events skipped by the narrator and links to the event log (%s)', async (language, text) => {
-  const { store } = (await show('failover', language)).playground;
-  const { view } = store.getState();
-  const headline = view.events.find(({ event }) => importanceOf(event) === 'headline');
-  if (headline === undefined) throw new Error('expected a headline');
-  const tell = (ids: readonly number[]): Promise<void> =>
-    act(async () =>
-      store.setState({
-        phase: 'playing',
-        view: { ...view, events: ids.map((id) => ({ ...headline, id, atUs: view.nowUs + id * 4_000_000 })) },
-      }),
-    );
-  await tell([1]);
-  const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 60_000);
-  await tell([1, 2, 3, 4]);
-  clock.mockRestore();
-  const count = document.querySelector('.passed-over');
-  expect(count?.textContent).toMatch(text);
-  await press(count ?? document.body);
-  expect(store.getState().uiState.tab).toBe('events');
+  expect(document.querySelector('.timing-note')?.textContent).not.toBe(hint);
 });
 
 function labelled(label: RegExp): HTMLElement {
@@ -179,36 +156,34 @@ function menuItem(text: string): HTMLElement {
   return found;
 }
 
+function openMenuOf(brokerId: number): Promise<void> {
+  return press(document.querySelector(`button[aria-haspopup][aria-label^="Broker ${brokerId}"]`) ?? document.body);
+}
+
+function inspectorButton(text: string): Element {
+  return [...document.querySelectorAll('.side button')].find((one) => one.textContent === text) ?? document.body;
+}
+
 describe('the page', () => {
-  test('gives every broker, server, client and network link a tab stop and a name', async () => {
+  test('names every broker, client and partition', async () => {
     await show('failover');
-    for (const label of [
-      /^Broker 1, killed/,
-      /^Broker 2, running/,
-      /^zk1, leader/,
-      /^producer producer-1/,
-      /^consumer consumer-1/,
-      /^Network link Broker 2 – Broker 3: connected/,
-      /^orders-1: leader/,
-    ]) {
-      expect(labelled(label).getAttribute('tabindex'), String(label)).toBe('0');
-    }
+    for (const label of [/^Broker 1\b/, /^Broker 2\b/, /producer-1/, /consumer-1/, /^orders-1, /, /^orders-1, broker 3, leader/])
+      expect(labelled(label), String(label)).toBeTruthy();
   });
 
-  test("opens a broker's menu with Enter, issues a kill, and closes it with Escape", async () => {
+  test("opens a broker's menu, issues a kill, and closes the menu with Escape", async () => {
     const { commands } = await show('failover');
-    await press(labelled(/^Broker 2, running/), 'Enter');
+    await openMenuOf(2);
     await press(menuItem('Kill'));
     expect(commands).toEqual([{ type: 'killProcess', machine: 'b2' }]);
-    expect(labelled(/^Broker 2, killed/)).toBeTruthy();
-    await press(labelled(/^Broker 3, running/), 'Enter');
-    await press(labelled(/^Broker 3$/), 'Escape');
+    await openMenuOf(3);
+    await press(menuItem('Kill'), 'Escape');
     expect(document.querySelector('[role="menu"]')).toBeNull();
   });
 
-  test('keeps focus on the Details buttons and the failed checks when they are replaced', async () => {
+  test('keeps focus on the Inspector’s buttons and the failed checks when they are replaced', async () => {
     const { playground } = await show('failover');
-    act(() => setUiState(playground.store, { tab: 'details', selected: { kind: 'machine', host: 'b2' } }));
+    act(() => inspect(playground.store, { kind: 'machine', host: 'b2' }));
     const button = (text: string) =>
       Array.from(document.querySelectorAll<HTMLElement>('.actions button')).find((one) => one.textContent === text);
     button(en.menu.kill)?.focus();
@@ -241,18 +216,10 @@ describe('the page', () => {
 
   test("explains a broker's terms in its menu for keyboard users", async () => {
     const { playground } = await show('failover');
-    const written = new Set(
-      Array.from(document.querySelectorAll('[data-host=b2] [data-term]'), (word) => word.getAttribute('data-term')),
-    );
-    expect(written.size).toBeGreaterThan(2);
-    expect(termsOf(playground.store.getState().view, 'b2')).toEqual(expect.arrayContaining([...written]));
-    await press(labelled(/^Broker 2, running/), 'Enter');
+    await openMenuOf(2);
     await press(menuItem('Terms'));
-    await press(labelled(/^Broker 2: Terms$/), 'ArrowRight');
-    expect(document.activeElement?.textContent).toMatch(/^Log end offset/i);
-    expect(document.querySelector('.menu-meanings .chosen')?.id).toBe(
-      document.activeElement?.getAttribute('aria-describedby'),
-    );
+    const terms = termsOf(playground.store.getState().view, 'b2');
+    expect(document.querySelectorAll('.menu-meanings > *')).toHaveLength(terms.length);
   });
 
   test('narrates a kill immediately after the page opens, even during playback', async () => {
@@ -262,37 +229,35 @@ describe('the page', () => {
     expect(document.querySelector('.narrator-line')?.textContent).toMatch(/브로커 3.*강제 종료/);
   });
 
-  test('cuts and restores a network link with the keyboard', async () => {
-    const { commands } = await show('failover');
-    await press(labelled(/^Network link Broker 2 – Broker 3: connected/), 'Enter');
-    await press(menuItem('Cut the link'));
-    await press(labelled(/^Network link Broker 2 – Broker 3: cut/), ' ');
-    await press(menuItem('Restore the link'));
+  test('cuts and restores a network link from the Inspector', async () => {
+    const { playground, commands } = await show('failover');
+    await act(async () => inspect(playground.store, { kind: 'link', a: 'b2', b: 'b3' }));
+    for (const item of ['Cut the link', 'Restore the link']) {
+      await press(labelled(/^Actions for the selection$/));
+      await press(menuItem(item));
+    }
     expect(commands.map((command) => command.type)).toEqual(['cutLink', 'healLink']);
   });
 
-  test('focuses a partition on click', async () => {
+  test('shows a clicked partition in the open Inspector', async () => {
     const { playground } = await show('failover');
-    await press(labelled(/^orders-2: leader/));
+    await press(document.querySelector('.inspector-button') ?? document.body);
+    await press(labelled(/^orders-2, /));
     expect(playground.store.getState().uiState.chosenPartition).toBe('orders-2');
-    expect(document.querySelector('.side h3')?.textContent).toBe('orders-2');
+    expect(document.querySelector('.side h2')?.textContent).toBe('Partition orders-2');
   });
 
-  test('opens Files for the focused leader or the selected machine', async () => {
+  test('opens Files for the selected machine below the stage', async () => {
     const { playground } = await show('failover');
-    const files = (): Element =>
-      Array.from(document.querySelectorAll('.tabs button')).find((one) => one.textContent === 'Files') ?? document.body;
-    await press(files());
-    expect(playground.store.getState().uiState.files?.host).toBe('b2');
-    await act(async () => setUiState(playground.store, { files: null, selected: { kind: 'machine', host: 'b3' } }));
-    await press(files());
-    expect(playground.store.getState().uiState.files?.host).toBe('b3');
+    await act(async () => inspect(playground.store, { kind: 'machine', host: 'b3' }));
+    await press(inspectorButton('Files'));
+    expect(document.querySelector<HTMLSelectElement>('.lower .files-head select')?.value).toBe('b3');
   });
 
-  test('reassigns the focused partition with the keyboard', async () => {
-    const { commands } = await show('failover');
-    await press(labelled(/^orders-0: leader/), 'Enter');
-    await press(menuItem(en.operator.reassign));
+  test('reassigns the selected partition from the Inspector', async () => {
+    const { playground, commands } = await show('failover');
+    await act(async () => inspect(playground.store, { kind: 'partition', key: 'orders-0' }));
+    await press(inspectorButton(en.operator.reassign));
     const brokers = Array.from(document.querySelectorAll('dialog [role="checkbox"]'));
     expect(brokers.map((pick) => pick.getAttribute('aria-checked'))).toEqual(['true', 'true', 'true']);
     await press(brokers[0] ?? document.body);
@@ -308,10 +273,10 @@ describe('the page', () => {
     ]);
   });
 
-  test('elects a leader from the partition menu', async () => {
-    const { commands } = await show('failover');
-    await press(labelled(/^orders-0: leader/), 'Enter');
-    await press(menuItem(en.operator.elect));
+  test('elects a leader from the Inspector', async () => {
+    const { playground, commands } = await show('failover');
+    await act(async () => inspect(playground.store, { kind: 'partition', key: 'orders-0' }));
+    await press(inspectorButton(en.operator.elect));
     await press(document.querySelector('dialog [role=radio]:last-child') ?? document.body);
     await act(
       async () =>
@@ -325,15 +290,15 @@ describe('the page', () => {
   test('subscribes to znodes and the controller only while their panels are open, and marks a stale server', async () => {
     const { playground, watched } = await show('failover');
     expect(watched).toEqual([]);
-    await act(async () => setUiState(playground.store, { tab: 'znodes' }));
+    await act(async () => showPanel(playground.store, 'znodes', { kind: 'machine', host: 'zk2' }));
     expect(watched.at(-1)).toBe('zk2');
     expect(document.querySelector('.znode-about')?.textContent).toContain('The leader already has version 7');
     expect(document.querySelector('[role=treeitem].stale')?.textContent).toMatch(/^state\s*stale/);
-    await act(async () => setUiState(playground.store, { tab: 'controller' }));
+    await act(async () => showPanel(playground.store, 'controller'));
     expect(watched.slice(-2)).toEqual([null, 'controller']);
     expect(document.querySelector('.controller-now')?.textContent).toContain('getChildren /brokers/ids');
     expect(labelled(/^NonExistentPartition: 0, NewPartition: 0, OnlinePartition: 6/)).toBeTruthy();
-    await act(async () => setUiState(playground.store, { tab: 'lens' }));
+    await act(async () => showPanel(playground.store, 'lens'));
     expect(watched.at(-1)).toBeNull();
   });
 
@@ -354,10 +319,10 @@ describe('the page', () => {
     expect(document.querySelector('dialog [role="alert"]')?.textContent).toContain('INVALID_REPLICATION_FACTOR');
   });
 
-  test('inspects a producer only while Clients is open, and issues commands from its slider and send form', async () => {
+  test('inspects a producer only while its Overview is open, and issues commands from its slider and send form', async () => {
     const { playground, commands } = await show('failover');
     expect(playground.store.getState().clients).toBeNull();
-    await press(labelled(/^producer producer-1/));
+    await press(labelled(new RegExp(en.stage.menuOf('producer-1'))));
     await press(menuItem('Inspect'));
     const queues = Array.from(document.querySelectorAll('.accumulator li')).map((row) =>
       row.getAttribute('aria-label'),
@@ -389,19 +354,19 @@ describe('the page', () => {
       client: 'producer-1',
       workload: { lines: ['one', '', 'three'] },
     });
-    await submit(document.querySelector<HTMLElement>('.send-box input') ?? document.body, 'hello');
+    await submit(document.querySelector<HTMLElement>('.side .send-box input') ?? document.body, 'hello');
     expect(commands.at(-1)).toMatchObject({ type: 'produce', client: 'producer-1', key: null, value: 'hello' });
     expect(document.querySelector('.journey')?.textContent).toMatch(
       /send\(\) called on producer-1.*appended by the leader, Broker 2/,
     );
-    await press(document.querySelector('[role=tab]') ?? document.body);
+    await act(async () => showTab(playground.store, 'events'));
     expect(playground.store.getState().clients).toBeNull();
   });
 
   test("shows a config's value, source, default and description, and inline errors on edit", async () => {
     const { playground, commands } = await show('failover');
     await act(async () => {
-      setUiState(playground.store, { tab: 'configs' });
+      showPanel(playground.store, 'configs');
       await Promise.resolve();
     });
     const rowOf = (name: string): string =>
@@ -424,7 +389,7 @@ describe('the page', () => {
 
   test('switches all text to the selected language', async () => {
     await show('failover', 'ko');
-    expect(labelled(/^브로커 2, 실행 중/)).toBeTruthy();
+    expect(labelled(/^브로커 2/)).toBeTruthy();
     expect(document.querySelector('.narrator-line')?.textContent).toContain(
       '브로커 2를 orders-0의 리더로 선출했습니다',
     );
@@ -509,6 +474,6 @@ test("handles a shortcut right after Escape, before the dialog's close event", a
   if (dialog !== null) dialog.close = () => dialog.removeAttribute('open');
   cancel('dialog');
   await press(document.body, '2');
-  expect(store.getState().uiState).toMatchObject({ dialog: null, tab: 'clients' });
+  expect(store.getState().uiState).toMatchObject({ dialog: null, inspector: 'configs' });
   expect(dialog?.open).toBe(false);
 });

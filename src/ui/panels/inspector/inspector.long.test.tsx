@@ -53,8 +53,8 @@ const CONTENTS: readonly Contents[] = [
 describe.each<ClusterMode>(['kraft', 'zookeeper'])('in %s mode', (mode) => {
   test.each(CONTENTS)('every tab of %j has contents', async (subject, overview, configs, metrics) => {
     page = new InspectorPage('group', mode);
-    await page.play(3000, { type: 'cutLink', a: 'b1', b: 'b2' });
-    await page.play(3000, { type: 'healLink', a: 'b1', b: 'b2' });
+    await page.play(3000, { type: 'cutLink', from: 'b1', to: 'b2' });
+    await page.play(3000, { type: 'healLink', from: 'b1', to: 'b2' });
     for (const [tab, text] of Object.entries({ overview, configs, metrics })) {
       await show(subject, tab as InspectorTab);
       expect(page.body).toContain(text);
@@ -71,7 +71,7 @@ describe.each<ClusterMode>(['kraft', 'zookeeper'])('in %s mode', (mode) => {
     const old = leaderOfOrders();
     const { brokers, quorum } = page.store.getState().view;
     const peers = [...brokers, ...quorum.servers].filter(({ host }) => host !== `b${old}`);
-    await page.play(20_000, ...peers.map(({ host }): Command => ({ type: 'cutLink', a: `b${old}`, b: host })));
+    await page.play(20_000, ...peers.map(({ host }): Command => ({ type: 'cutLink', from: `b${old}`, to: host })));
     expect(page.rows.map(([, role]) => role).toSorted()).toEqual(['Follower', 'Leader', 'Leader (stale)']);
     expect(page.texts('.overview-note')).toEqual([
       `Broker ${old} has stale metadata. It still acts as the leader in leader epoch 0, but cannot commit new records.`,
@@ -204,7 +204,7 @@ test('a partition explains its high watermark in place', async () => {
 test('a link names the direction in which it is cut', async () => {
   page = new InspectorPage('default', 'kraft');
   await show({ kind: 'link', a: 'b2', b: 'b1' });
-  await page.play(100, { type: 'cutLink', a: 'b2', b: 'b1', oneWay: true });
+  await page.play(100, { type: 'cutLink', from: 'b2', to: 'b1', oneWay: true });
   expect(page.texts('.pairs > div').slice(0, 2)).toEqual(['b2 → b1cut', 'b1 → b2connected']);
 });
 

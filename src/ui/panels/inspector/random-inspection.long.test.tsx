@@ -25,8 +25,8 @@ function randomCommands(prng: Prng, hosts: readonly string[]): readonly Command[
     [{ type: 'killProcess', machine: pick(prng, others) }],
     BROKERS.map((host) => ({ type: 'start', machine: host })),
     BROKERS.map((host) => ({ type: 'resumeProcess', machine: host })),
-    others.map((b) => ({ type: 'cutLink', a: machine, b })),
-    others.map((b) => ({ type: 'healLink', a: machine, b })),
+    others.map((to) => ({ type: 'cutLink', from: machine, to })),
+    others.map((to) => ({ type: 'healLink', from: machine, to })),
     [{ type: 'createPartitions', topic: 'orders', totalCount: 4 }],
     [pick<Command>(prng, [{ type: 'deleteTopic', topic: 'orders' }, { type: 'addBroker', brokerId: 4 }])],
   ]);
@@ -64,7 +64,7 @@ function checkPartition(page: InspectorPage, oracle: Oracle, key: string): void 
     const own = oracle.replica(key, brokerId);
     expect(role.startsWith('Down'), name).toBe(oracle.isDown(brokerId));
     if (own === undefined) continue;
-    expect(offsets.map(Number), name).toEqual([own.log.highWatermark, logEndOffsetOf(own.log)]);
+    expect(offsets.map(Number), name).toEqual([own.log.highWatermark, own.log.logEndOffset]);
     const isReplaced = own.role.kind === 'leader' && leader !== brokerId && own.leaderEpoch < leaderEpoch;
     expect([role.startsWith('Leader'), role === 'Leader (stale)'], name).toEqual([own.role.kind === 'leader', isReplaced]);
   }
@@ -104,7 +104,7 @@ async function openSomeFold(page: InspectorPage, prng: Prng): Promise<void> {
 test.each(Array.from({ length: SEED_COUNT }, (_, i) => i + 1))(
   'the Inspector agrees with the engine during the random run of seed %i',
   async (seed) => {
-    const prng = createPrng(seed);
+    const prng = createPrng(seed, 'inspection');
     const mode: ClusterMode = seed % 2 === 0 ? 'kraft' : 'zookeeper';
     const page = new InspectorPage(pick(prng, CLUSTERS), mode);
     try {
