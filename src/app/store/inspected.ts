@@ -23,6 +23,10 @@ export function inspected(state: PlaygroundState): Selected | null {
       return selected === null || selected.kind === 'message' || selected.kind === 'link'
         ? focusedPartition(state)
         : selected;
+    case 'server':
+      return state.view.quorum.servers.some(({ host }) => selected?.kind === 'machine' && host === selected.host)
+        ? selected
+        : { kind: 'quorum' };
     case 'client':
       return clientOf(state.view, selected) ?? focusedPartition(state);
     case 'program':

@@ -71,9 +71,12 @@ export function withPanel(uiState: UiState, panel: PanelTab, of?: Selected): Par
   };
 }
 
-/** Without a selection, Details lists the cluster's messages. The flow can include every partition. */
+/** Returns the kind of thing that a panel shows if that depends on the state, and otherwise undefined. */
 function aboutOf(panel: PanelTab, selected: Selected | null, { flow }: UiState): InspectorRequest['about'] {
-  return (panel === 'details' && selected === null) || (panel === 'flow' && flow.allPartitions) ? 'cluster' : undefined;
+  // A link can name a server that the run's mode does not have.
+  if (panel === 'znodes') return 'server';
+  if (panel === 'details' && selected === null) return 'cluster';
+  return panel === 'flow' && flow.allPartitions ? 'cluster' : undefined;
 }
 
 /** Opens the part of the Inspector that has a panel's contents. */
@@ -136,8 +139,4 @@ export function showClient(store: PlaygroundStore, host: string): void {
 /** Returns whether a mode has a panel's contents. */
 export function hasPanel(mode: ClusterMode, panel: PanelTab): boolean {
   return mode === 'zookeeper' ? panel !== 'metadata' : panel !== 'znodes' && panel !== 'controller';
-}
-
-export function openPanels({ view }: UiState): { readonly lower: 'flow' | null } {
-  return { lower: view === 'flow' ? view : null };
 }

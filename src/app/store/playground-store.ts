@@ -232,7 +232,7 @@ export interface InspectorRequest {
   /** The selection at the time of the request. */
   readonly selected: Selected | null;
   /** The kind of thing to show, which is found in the view because a link is read before its run opens. */
-  readonly about?: 'cluster' | 'partition' | 'client' | 'program' | 'machine';
+  readonly about?: 'cluster' | 'partition' | 'client' | 'program' | 'machine' | 'server';
   /** The folded section to open. */
   readonly section?: InspectorSection;
   /** The config to edit. */

@@ -29,11 +29,14 @@ test("restores the sender's UI state and language", () => {
   expect(preferences).toEqual({ language: 'ko', theme: 'light' });
 });
 
-test.each(['quorum', 'topic:orders', 'quorum:all', 'partition'])('a machine named %s stays a machine in a link', (host) => {
-  const look = { selected: { kind: 'machine', host } } as const;
-  const decoded = decodeLink(`#/1/first-look?${writeUiState(look)?.join('&')}`);
-  expect(decoded).toMatchObject({ ok: true, run: { look } });
-});
+test.each(['quorum', 'topic:orders', 'quorum:all', 'partition'])(
+  'a machine named %s stays a machine in a link',
+  (host) => {
+    const look = { selected: { kind: 'machine', host } } as const;
+    const decoded = decodeLink(`#/1/first-look?${writeUiState(look)?.join('&')}`);
+    expect(decoded).toMatchObject({ ok: true, run: { look } });
+  },
+);
 
 test('omits dropped files and default settings, leaving only the language and the level', () => {
   const store = createPlaygroundStore({ language: 'en', theme: 'dark' });

@@ -112,10 +112,14 @@ function PhoneStage() {
 
 function PhoneHeader() {
   const hasTitle = !usePlayground(isDefaultCluster);
-  // A lesson needs the height, so its levels are in the menu.
+  // A lesson or a file needs the height, so the levels are in the menu.
   const hasLevels = usePlayground(
     (state) =>
-      !isBreakItOpen(state) && !state.uiState.hasLeft && !isInvestigating(state) && !showsExerciseResults(state),
+      state.uiState.files === null &&
+      !isBreakItOpen(state) &&
+      !state.uiState.hasLeft &&
+      !isInvestigating(state) &&
+      !showsExerciseResults(state),
   );
   return (
     <header className="top">

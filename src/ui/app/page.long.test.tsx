@@ -104,6 +104,7 @@ test.each([
     act(async () =>
       playground.store.setState(({ status }) => ({
         chosenSpeed: 10,
+        offersAutoPace: false,
         status: status === null ? null : { ...status, speed: 10, reachedSpeed },
       })),
     );
@@ -167,7 +168,14 @@ function inspectorButton(text: string): Element {
 describe('the page', () => {
   test('names every broker, client and partition', async () => {
     await show('failover');
-    for (const label of [/^Broker 1\b/, /^Broker 2\b/, /producer-1/, /consumer-1/, /^orders-1, /, /^orders-1, broker 3, leader/])
+    for (const label of [
+      /^Broker 1\b/,
+      /^Broker 2\b/,
+      /producer-1/,
+      /consumer-1/,
+      /^orders-1, /,
+      /^orders-1, broker 3, leader/,
+    ])
       expect(labelled(label), String(label)).toBeTruthy();
   });
 
@@ -390,9 +398,7 @@ describe('the page', () => {
   test('switches all text to the selected language', async () => {
     await show('failover', 'ko');
     expect(labelled(/^브로커 2/)).toBeTruthy();
-    expect(document.querySelector('.narrator-line')?.textContent).toContain(
-      '브로커 2를 orders-0의 리더로 선출했습니다',
-    );
+    expect(document.querySelector('.narrator-line')?.textContent).toContain('브로커 2가 orders-0의 새 리더입니다');
     expect(document.documentElement.lang).toBe('ko');
   });
 
@@ -422,9 +428,8 @@ describe('the page', () => {
   });
 });
 
-test('draws the latest branches on the timeline and links the rest to the branch list', async () => {
-  const gone: number[] = [];
-  const { store } = (await show('failover', 'en', { openBranch: (id) => gone.push(id) })).playground;
+test('counts the branches on the timeline, and lists them on a click', async () => {
+  const { store } = (await show('failover')).playground;
   const { time, view } = store.getState();
   const branch = (id: number) => ({
     id,
@@ -434,16 +439,9 @@ test('draws the latest branches on the timeline and links the rest to the branch
     name: `branch ${id}`,
     firstCommand: null,
   });
-  const drawn = (): HTMLElement[] => Array.from(document.querySelectorAll('.branch-end'));
-  const having = (ids: readonly number[]): void =>
-    act(() => store.setState({ time: { ...time, branches: [...time.branches, ...ids.map(branch)] } }));
-  having([1, 2]);
-  expect(drawn().map((one) => one.textContent)).toEqual(['branch 1', 'branch 2']);
-  having([1, 2, 3, 4, 5]);
-  expect(drawn().map((one) => one.textContent)).toEqual(['branch 4', 'branch 5', '+3']);
-  await press(drawn()[0] ?? document.body);
-  expect(gone).toEqual([4]);
-  await press(labelled(/3 more branches/));
+  act(() => store.setState({ time: { ...time, branches: [...time.branches, ...[1, 2, 3, 4, 5].map(branch)] } }));
+  expect(document.querySelector('.branches')?.textContent).toBe('6');
+  await press(document.querySelector('.branches') ?? document.body);
   expect(document.querySelectorAll('.branch-list li')).toHaveLength(6);
 });
 
@@ -473,7 +471,7 @@ test("handles a shortcut right after Escape, before the dialog's close event", a
   // The test DOM would fire the close event synchronously.
   if (dialog !== null) dialog.close = () => dialog.removeAttribute('open');
   cancel('dialog');
-  await press(document.body, '2');
-  expect(store.getState().uiState).toMatchObject({ dialog: null, inspector: 'configs' });
+  await press(document.body, 'f');
+  expect(store.getState().uiState).toMatchObject({ dialog: null, view: 'flow' });
   expect(dialog?.open).toBe(false);
 });

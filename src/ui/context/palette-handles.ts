@@ -6,8 +6,6 @@ export interface Switch {
   turn(): void;
 }
 
-export type ZoomDirection = 'in' | 'out' | 'whole';
-
 /** Collapses or expands all rows of a tree or list. */
 export type CollapseAll = (way: 'fold' | 'unfold') => void;
 
@@ -15,7 +13,6 @@ export type CollapseAll = (way: 'fold' | 'unfold') => void;
 export interface PaletteHandles {
   /** What an operator on call can do. */
   onCall?: readonly { readonly id: string; readonly text: string; readonly press: () => void }[];
-  readonly zoom?: (way: ZoomDirection) => void;
   /** Whether a phone shows the compared branch instead of the open one. */
   readonly otherFuture?: Switch;
   /** The raw data toggle for the displayed znode, or null if both forms are the same. */

@@ -4,7 +4,7 @@ import { pluralize } from '../../projection/words-en.ts';
 export const controllerEn = {
   reading: 'Loading…',
   none: 'There is no controller. The first broker to create /controller becomes the controller.',
-  pick: 'Controller',
+  pick: 'Brokers that act as the controller',
   epoch: 'controller epoch',
   elected: 'This broker owns /controller in ZooKeeper.',
   zombie:

@@ -4,7 +4,7 @@ import type { ControllerStrings } from './controller-en.ts';
 export const controllerKo: ControllerStrings = {
   reading: '읽는 중…',
   none: '지금은 컨트롤러가 없습니다. /controller를 먼저 만드는 브로커가 컨트롤러가 됩니다.',
-  pick: '컨트롤러',
+  pick: '컨트롤러로 동작하는 브로커',
   epoch: '컨트롤러 에포크',
   elected: '이 브로커가 주키퍼의 /controller를 소유하고 있습니다.',
   zombie:

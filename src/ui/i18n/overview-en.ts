@@ -36,6 +36,7 @@ export const overviewEn = {
   treeOf: (host: string) => `As stored on ${host}`,
   realClients: 'Real clients',
   messages: 'Network messages in flight',
+  withInternal: 'These counts include the internal topics.',
   addTopic: 'Create a topic…',
   addProducer: 'Add a producer…',
   server: 'Server',

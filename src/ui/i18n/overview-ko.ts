@@ -38,6 +38,7 @@ export const overviewKo: PanelStrings['inspector'] = {
   treeOf: (host) => `${host}에 저장된 내용`,
   realClients: '실제 클라이언트',
   messages: '전송 중인 네트워크 메시지',
+  withInternal: '내부 토픽도 포함한 개수입니다.',
   addTopic: '토픽 만들기…',
   addProducer: '프로듀서 추가…',
   server: '서버',

@@ -137,7 +137,7 @@ function stepActions(
 
 function flowActions(
   { store }: Playground,
-  { flow: strings, modes, palette, stage }: PanelDictionary,
+  { flow: strings, modes, palette }: PanelDictionary,
 ): readonly ActionDraft[] {
   const { uiState } = store.getState();
   const { without, separatesServers, unfolded } = uiState.flow;
@@ -167,7 +167,7 @@ function flowActions(
     ...zoomSteps(
       FLOW_ZOOMS,
       uiState.flow.zoom,
-      { texts: { in: strings.zoomIn, out: strings.zoomOut }, also: stage.zoom },
+      { texts: { in: strings.zoomIn, out: strings.zoomOut }, also: palette.also },
       (zoom) => changing({ zoom })(),
     ),
     ...(unfolded.length === 0

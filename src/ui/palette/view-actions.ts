@@ -1,5 +1,5 @@
 import type { Playground } from '../../app/playground.ts';
-import { closeInspector, showPanel, showTab, hasPanel } from '../../app/store/panels.ts';
+import { closeInspector, showChecks, showPanel, showTab, hasPanel } from '../../app/store/panels.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import type { FlowUiState } from '../../scenario/links/view-state.ts';
 import type { PanelTab } from '../../scenario/links/view-state.ts';
@@ -171,7 +171,15 @@ function filterActions(playground: Playground, strings: PanelDictionary): readon
     ...controls('events', [narrator.logSubject, narrator.logSearch], palette.filter),
     ...controls('flow', [strings.flow.nodes], palette.filter),
     ...controls('metrics', [strings.metrics.whose], palette.filter),
-    ...controls('configs', [strings.panel.invariants]),
+    ...withSubject(strings.panel.label, [
+      controlAction(playground, {
+        icon: 'eye',
+        label: strings.panel.invariants,
+        hint: '',
+        instead: [],
+        open: () => showChecks(playground.store),
+      }),
+    ]),
     // A search includes the unsupported configs and hides their button.
     ...controls('configs', [strings.configs.idleOnes], '', [strings.configs.search]),
     ...controls('controller', hasZombie ? [strings.controller.pick] : []),

@@ -27,15 +27,17 @@ export function ClusterOverview() {
       partitions.filter(({ replicas }) => replicas.includes(brokerId)).length,
     ],
   }));
-  const topicRows = topics.map(({ topic, partitionCount }) => ({
-    id: topic,
-    cells: [
-      <SubjectLink key="name" to={{ kind: 'topic', topic }}>
-        {topic}
-      </SubjectLink>,
-      partitionCount,
-    ],
-  }));
+  const topicRows = topics
+    .toSorted((a, b) => Number(a.internal) - Number(b.internal))
+    .map(({ topic, partitionCount }) => ({
+      id: topic,
+      cells: [
+        <SubjectLink key="name" to={{ kind: 'topic', topic }}>
+          {topic}
+        </SubjectLink>,
+        partitionCount,
+      ],
+    }));
   return (
     <div className="stack">
       <section className="sec">
@@ -44,6 +46,7 @@ export function ClusterOverview() {
           firstNumber={2}
           rows={brokerRows}
         />
+        {topics.some(({ internal }) => internal) ? <p className="note">{inspector.withInternal}</p> : null}
         {topics.length === 0 ? (
           <p className="note">{panel.noPartition}</p>
         ) : (

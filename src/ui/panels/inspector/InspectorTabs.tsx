@@ -139,7 +139,7 @@ function TabContent({ subject, tab }: TabProps) {
     return (
       <Flow subject={subject}>
         <button type="button" className="btn low" onClick={() => showView(store, 'flow')}>
-          <Icon name="open" size={12} />
+          <Icon name="whole" size={12} />
           {inspector.expand}
         </button>
       </Flow>

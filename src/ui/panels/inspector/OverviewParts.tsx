@@ -9,8 +9,8 @@ import { useGuard } from '../../components/use-guard.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
 import { focusOn } from './focus-on.ts';
 
-/** The sections above a requested one can load for this long, and push it out of view. */
-const SETTLING_MS = 1000;
+/** The sections above a requested one can load for this long, and push it out of view. Any input ends the scrolling. */
+const SETTLING_MS = 3000;
 
 interface FoldProps {
   readonly title: string;
@@ -30,6 +30,7 @@ export function Fold({ title, note, section, startsOpen = false, children }: Fol
   });
   const [toggled, setToggled] = useState<{ readonly isOpen: boolean; readonly request: unknown } | null>(null);
   const isOpen = toggled?.request === request ? toggled.isOpen : request !== null || startsOpen;
+  const isLoading = usePlayground(({ phase }) => phase === 'loading');
   useEffect(() => {
     const { current: fold } = element;
     if (request === null || startsOpen || fold === null || fold.parentElement === null) return undefined;
@@ -39,12 +40,17 @@ export function Fold({ title, note, section, startsOpen = false, children }: Fol
       scroller?.scrollBy(0, fold.getBoundingClientRect().top - scroller.getBoundingClientRect().top),
     );
     observer.observe(fold.parentElement);
-    const timer = setTimeout(() => observer.disconnect(), SETTLING_MS);
-    return () => {
+    const over = new AbortController();
+    const stop = (): void => {
       clearTimeout(timer);
       observer.disconnect();
+      over.abort();
     };
-  }, [request, startsOpen]);
+    const timer = setTimeout(stop, SETTLING_MS);
+    for (const type of ['keydown', 'pointerdown', 'wheel'])
+      window.addEventListener(type, stop, { capture: true, signal: over.signal });
+    return stop;
+  }, [request, startsOpen, isLoading]);
   return (
     <section ref={element} className="fold">
       <h3>

@@ -245,5 +245,12 @@ test('its heading and tabs are in Korean', async () => {
   page = new InspectorPage('default', 'kraft');
   changePreferences(page.store, { language: 'ko' });
   await show(PARTITION);
-  expect(page.texts('.side :is(h2, [role=tab])')).toEqual(['파티션 orders-0', '개요', '설정', '메트릭', '이벤트', '흐름']);
+  expect(page.texts('.side :is(h2, [role=tab])')).toEqual([
+    '파티션 orders-0',
+    '개요',
+    '설정',
+    '메트릭',
+    '이벤트',
+    '흐름',
+  ]);
 });

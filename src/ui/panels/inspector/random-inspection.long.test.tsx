@@ -28,7 +28,12 @@ function randomCommands(prng: Prng, hosts: readonly string[]): readonly Command[
     others.map((to) => ({ type: 'cutLink', from: machine, to })),
     others.map((to) => ({ type: 'healLink', from: machine, to })),
     [{ type: 'createPartitions', topic: 'orders', totalCount: 4 }],
-    [pick<Command>(prng, [{ type: 'deleteTopic', topic: 'orders' }, { type: 'addBroker', brokerId: 4 }])],
+    [
+      pick<Command>(prng, [
+        { type: 'deleteTopic', topic: 'orders' },
+        { type: 'addBroker', brokerId: 4 },
+      ]),
+    ],
   ]);
 }
 
@@ -54,7 +59,12 @@ function checkPartition(page: InspectorPage, oracle: Oracle, key: string): void 
   expect(page.body.includes(overviewEn.absent)).toBe(partition === undefined);
   if (partition === undefined) return;
   const { leader, leaderEpoch, replicas, isr } = partition;
-  expect(page.texts('.controllers-view dd').map((text) => text.replace(/ \(.*/, '')).slice(0, 3)).toEqual([
+  expect(
+    page
+      .texts('.controllers-view dd')
+      .map((text) => text.replace(/ \(.*/, ''))
+      .slice(0, 3),
+  ).toEqual([
     `${leader === null || leader < 0 ? 'none' : `broker ${leader}`}, leader epoch ${leaderEpoch}`,
     replicas.join(', '),
     sorted(isr) || 'none',
@@ -66,7 +76,10 @@ function checkPartition(page: InspectorPage, oracle: Oracle, key: string): void 
     if (own === undefined) continue;
     expect(offsets.map(Number), name).toEqual([own.log.highWatermark, own.log.logEndOffset]);
     const isReplaced = own.role.kind === 'leader' && leader !== brokerId && own.leaderEpoch < leaderEpoch;
-    expect([role.startsWith('Leader'), role === 'Leader (stale)'], name).toEqual([own.role.kind === 'leader', isReplaced]);
+    expect([role.startsWith('Leader'), role === 'Leader (stale)'], name).toEqual([
+      own.role.kind === 'leader',
+      isReplaced,
+    ]);
   }
 }
 
