@@ -28,9 +28,8 @@ const ROUNDS = 3;
 /** Page loads of each kind per round. */
 const LOADS_PER_ROUND = 5;
 const BRANCHES = 7;
-const DETAILED = '?level=detailed';
-/** Three partitions with every panel and control available. */
-const DETAILED_RUN = `${DETAILED}#/1/first-look`;
+/** Three partitions in Cluster, beside the Inspector. */
+const CLUSTER_RUN = '#/1/first-look?stage=cluster&panel=lens';
 /** By then all 800 partitions are being written and read. */
 const LARGE_CLUSTER_READY_US = 50_000_000;
 
@@ -47,9 +46,9 @@ export function measurePage(print: (text: string) => void): Promise<Measurement[
         rounds.map(({ crowd }) => crowd),
       ),
       largeClusterMessages(),
-      await measureInput(browser, url + DETAILED_RUN, print),
-      ...(await measureMemory(browser, { url: url + DETAILED_RUN, speed: '10×' }, print)),
-      await measureBranch(browser, url + DETAILED_RUN, print),
+      await measureInput(browser, url + CLUSTER_RUN, print),
+      ...(await measureMemory(browser, { url: url + CLUSTER_RUN, speed: '10×' }, print)),
+      await measureBranch(browser, url + CLUSTER_RUN, print),
     ]);
   });
 }
@@ -68,7 +67,7 @@ export function measureFirstScreen(): Promise<Measurement[]> {
 /** Measures the page's memory over 30 real minutes at 1×. */
 export function soakPage(print: (text: string) => void): Promise<Measurement[]> {
   return withBuiltPage((executablePath, url) =>
-    inBrowser(executablePath, (browser) => measureMemory(browser, { url: url + DETAILED_RUN, speed: '1×' }, print)),
+    inBrowser(executablePath, (browser) => measureMemory(browser, { url: url + CLUSTER_RUN, speed: '1×' }, print)),
   );
 }
 
@@ -114,7 +113,7 @@ async function takeRound(executablePath: string, url: string, print: (text: stri
   const { first, linked } = await measureColdLoads(executablePath, url);
   const { pastedMs, crowd } = await inBrowser(executablePath, async (browser) => ({
     pastedMs: await pasteLink(browser, url),
-    crowd: await watchFrames(browser, url + DETAILED + largeClusterLink()),
+    crowd: await watchFrames(browser, url + largeClusterLink()),
   }));
   const list = (times: readonly number[]): string => `${times.map(formatNumber).join(', ')} ms`;
   print(
@@ -155,6 +154,7 @@ function largeClusterLink(): string {
     scenario: largeClusterScenario(),
     commands: [],
     momentUs: LARGE_CLUSTER_READY_US,
+    look: { stage: 'cluster' },
   });
 }
 
@@ -343,13 +343,14 @@ async function measureInput(browser: Browser, url: string, print: (text: string)
     }).observe({ type: 'event', durationThreshold: 16 } as PerformanceObserverInit);
   });
   for (let round = 0; round < PRESS_ROUNDS; round++) {
-    for (const name of [/^Broker 2, /, /^orders-1: /, /^orders-0: /]) {
-      await page.getByRole('button', { name }).first().click({ position: UPPER_END });
+    for (const selector of PRESSED) {
+      await page.locator(selector).first().click();
       await page.waitForTimeout(150);
-      await page.keyboard.press('Escape');
+      // Without an open menu, Escape would close the Inspector. Shift keeps the number of presses the same.
+      await page.keyboard.press(selector === PRESSED[0] ? 'Escape' : 'Shift');
       await page.waitForTimeout(150);
     }
-    for (const name of ['Events', 'Clients', 'Partition']) {
+    for (const name of ['Events', 'Metrics', 'Overview']) {
       await page.getByRole('tab', { name }).click();
       await page.waitForTimeout(200);
     }
@@ -373,8 +374,8 @@ async function measureInput(browser: Browser, url: string, print: (text: string)
 }
 
 const PRESS_ROUNDS = 8;
-/** At this position, neither a glossary term nor an adjacent wide tank takes the click. */
-const UPPER_END = { x: 5, y: 10 };
+/** The first opens a broker's menu, and the others select a row. */
+const PRESSED = ['[data-broker=b2] .column-name', '[data-replica^="orders-1 "]', '[data-replica^="orders-0 "]'];
 
 interface Frames {
   /** Milliseconds per frame: of script, and of all work including style, layout and paint. */

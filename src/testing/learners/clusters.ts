@@ -12,6 +12,7 @@ const CLUSTERS = {
     topics: [{ ...ordersTopic(2), replicationFactor: 2, configs: {}, assignment: { 0: [1, 2], 1: [2, 3] } }],
   },
   spread: SPREAD,
+  twoDisks: { ...SPREAD, brokerConfigs: { 'log.dirs': '/data-1,/data-2' } },
   threeZones: inZones(['a', 'b', 'c']),
   twoZones: inZones(['a', 'a', 'b']),
   closestReplica: {

@@ -12,10 +12,10 @@ export const GRID_ACTION_WEIGHTS: readonly (readonly [RegExp, number])[] = [
   [/^click Elect preferred/, 20],
 ];
 
-/** Presses keys one after the other, on whichever element of the grid would have the focus. */
+/** Presses keys one after the other, on an element of the grid. */
 export async function pressKeys(target: Element, ...keys: readonly string[]): Promise<void> {
   for (const key of keys) {
-    target.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+    target.dispatchEvent(new window.KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
     await setImmediate();
   }
 }

@@ -42,7 +42,13 @@ export const CELL_STATEMENTS: readonly Statement<CellSubject>[] = [
   ],
   [
     /, (\d+) behind/g,
-    ({ logs, id }, count) => +count <= logs.highWatermark && !logs.isCommitted(id, logs.highWatermark - +count),
+    ({ oracle, logs, key, id }, count) => {
+      const stored = logs.highWatermark - +count;
+      // The trace does not tell which records a power cut took from a log.
+      const hasLostPower = oracle.trace.some(({ host, event }) => event.type === 'PoweredOff' && host === `b${id}`);
+      const endsThere = hasLostPower && (oracle.replica(key, id)?.log.logEndOffset ?? stored) === stored;
+      return stored >= 0 && (endsThere || !logs.isCommitted(id, stored));
+    },
   ],
   [/\|(\d+)$/g, ({ oracle, key, id }, offset) => (oracle.replica(key, id)?.log.logEndOffset ?? +offset) === +offset],
 ];

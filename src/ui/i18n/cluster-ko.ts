@@ -18,7 +18,7 @@ export const clusterKo: Widened<typeof clusterEn> = {
     inSync: '동기화됨',
     preferred: '동기화됨',
     behind: 'ISR 제외',
-    eligible: 'ELR',
+    eligible: 'ELR 소속',
     adding: '추가 중',
     leaving: '제거 예정',
     failed: '디스크 장애',

@@ -27,6 +27,7 @@ interface CellProps {
 export const Cell = memo(function Cell({ rowKey, cell: given, column, left, detail, isStop, isLifted }: CellProps) {
   const strings = usePanelStrings().cluster;
   const revealed = usePlayground(({ uiState }) => uiState.revealed);
+  const hasMarks = usePlayground(({ uiState }) => uiState.marks.length > 0);
   const cell: GridCell = given.state === 'eligible' && revealed?.elr === false ? { ...given, state: 'behind' } : given;
   const name = cellName(rowKey, cell, strings);
   const hasOffset = detail === 'numbers' && revealed?.offsets !== false && cell.state !== 'deleted';
@@ -43,7 +44,7 @@ export const Cell = memo(function Cell({ rowKey, cell: given, column, left, deta
     >
       <CellFace cell={cell} column={column} detail={detail} />
       {hasOffset ? <LogEndOffset rowKey={rowKey} brokerId={cell.brokerId} /> : null}
-      {revealed === null ? null : (
+      {!hasMarks ? null : (
         <LessonMarks
           isAt={(target) => target.kind === 'partition' && target.key === rowKey && target.host === column.host}
         />

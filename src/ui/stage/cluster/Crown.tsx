@@ -23,18 +23,20 @@ export function Crown({ rowKey, to, columns, left }: CrownProps) {
   const element = useRef<HTMLSpanElement>(null);
   const election = usePlayground(({ view }) => historiesOf(view.events).get(rowKey)?.election);
   const isStill = useMedia('(prefers-reduced-motion: reduce)');
-  const from = columns.find(({ brokerId }) => brokerId === election?.previous);
+  // ZooKeeper stores a decision before the controller reports it. Until then the crown rests on the previous leader.
+  const isReported = election?.leader === to.brokerId;
+  const from = columns.find(({ brokerId }) => brokerId === (isReported ? election.previous : election?.leader));
   const isRightward = from !== undefined && from.x < to.x;
   const move = (nowUs: number): void => {
     if (from === undefined || election === undefined || element.current === null) return;
     const tripUs = (store.getState().stageStory?.settleUs ?? 1) * SETTLES_PER_TRIP;
-    const share = (1 - Math.cos(Math.PI * clamp((nowUs - election.atUs) / tripUs, 0, 1))) / 2;
+    const share = !isReported ? 0 : (1 - Math.cos(Math.PI * clamp((nowUs - election.atUs) / tripUs, 0, 1))) / 2;
     const [start, end] = [middleOf(from), isRightward ? to.x - 4 : to.x + to.width + 4];
     element.current.style.transform = `translateX(${(start + (end - start) * share - left).toFixed(1)}px)`;
   };
   useFrame(move);
   useLayoutEffect(() => move(session.presentUs()));
-  return isStill || from === undefined || from === to || election?.leader !== to.brokerId ? null : (
+  return isStill || from === undefined || from === to ? null : (
     <span ref={element} className={isRightward ? 'sliding-crown' : 'sliding-crown leftward'} aria-hidden="true">
       <Icon name="crown" size={18} />
     </span>

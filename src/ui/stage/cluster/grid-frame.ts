@@ -82,18 +82,17 @@ const WIDTHS = {
 export function gridFrameOf(input: FrameInput): GridFrame {
   const { size, isEmbedded, brokers, nameLength } = input;
   const form = size.width < (isEmbedded ? 480 : 600) ? 'phone' : isEmbedded ? 'embed' : 'desktop';
-  const gaps = brokers.reduce((sum, _, i) => sum + gapBefore(input, i), 0);
+
   const namesOf = ({ names }: Widths): number => clamp(nameLength * 7 + 30, names, Math.max(names, size.width / 6));
   const roomOf = (w: Widths): number =>
-    size.width - 2 * (w.margin + w.gutter) - w.producers - w.readers - namesOf(w) - w.status - gaps;
+    size.width - 2 * (w.margin + w.gutter) - w.producers - w.readers - namesOf(w) - w.status;
   const fits = (name: 'cards' | 'names'): boolean =>
     form === 'desktop' &&
     brokers.length < MIN_MANY_BROKERS &&
-    roomOf(WIDTHS[name]) >= brokers.length * WIDTHS[name].pitch;
+    roomOf(WIDTHS[name]) >= brokers.length * WIDTHS[name].pitch + gapsAmong(input, brokers.length);
   const clients = fits('cards') ? 'cards' : fits('names') ? 'names' : 'menus';
   const widths = WIDTHS[form === 'desktop' ? clients : form];
-  const room = Math.max(MIN_PITCH, roomOf(widths) - (form === 'phone' ? 0 : SCROLLBAR / 2));
-  const columnCount = clamp(Math.floor(room / MIN_PITCH), 1, Math.min(MAX_COLUMNS, Math.max(1, brokers.length)));
+  const { columnCount, gaps, room } = fitColumns(input, roomOf(widths) - (form === 'phone' ? 0 : SCROLLBAR / 2));
   const pitch = Math.min(MAX_PITCH, Math.floor(room / columnCount));
   const columnGap = pitch < 80 ? 4 : 8;
   const hasIcons = form === 'phone' || brokers.length >= MIN_MANY_BROKERS || pitch < 86;
@@ -126,6 +125,23 @@ export function gridFrameOf(input: FrameInput): GridFrame {
     columnGap,
     strip: { x: margin, y: rows.stripY, width: size.width - 2 * margin, height: rows.stripHeight },
   };
+}
+
+/** Returns how many columns fit, and how the width is divided between them and the gaps at zones and walls. */
+function fitColumns(input: FrameInput, width: number) {
+  let columnCount = clamp(input.brokers.length, 1, MAX_COLUMNS);
+  while (columnCount > 1 && columnCount * MIN_PITCH + gapsAmong(input, columnCount) > width) columnCount--;
+  const gaps = gapsAmong(input, columnCount);
+  return { columnCount, gaps, room: Math.max(MIN_PITCH, width - gaps) };
+}
+
+/** Returns the most that the gaps among this many neighbouring columns add up to. */
+function gapsAmong(input: FrameInput, count: number): number {
+  const gaps = input.brokers.map((_, i) => gapBefore(input, i));
+  return Math.max(
+    0,
+    ...gaps.map((_, first) => gaps.slice(first + 1, first + count).reduce((sum, gap) => sum + gap, 0)),
+  );
 }
 
 /** The columns keep at least this much room for rows. A lower stage scrolls. */
