@@ -42,7 +42,7 @@ export function messagesOf(world: World): Messages {
 }
 
 /** Returns a packet's message, or null if it is not drawn. */
-export function shownMessageOf({ message, from, to }: Packet): WireMessage | null {
+function shownMessageOf({ message, from, to }: Packet): WireMessage | null {
   return message === null || from === to || isDatabaseMessage(message) || isPing(message) ? null : message;
 }
 

@@ -23,7 +23,7 @@ export function showLevel(store: PlaygroundStore, choice: LevelChoice): void {
 }
 
 /** Returns the level that shows most of a run. It replaces the Detailed view of earlier releases. */
-export function fullestLevelOf({
+function fullestLevelOf({
   run,
   topics,
 }: Pick<View, 'run' | 'topics'>): Required<Pick<LevelChoice, 'level' | 'showsDetails'>> {

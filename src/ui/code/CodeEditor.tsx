@@ -68,7 +68,10 @@ export function CodeEditor({ form }: { readonly form: 'wide' | 'phone' }) {
     instances.findLast((one) => one.status === 'running')?.execution?.line,
   );
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === 'Escape') setHasActions(false);
+    if (event.key === 'Escape') {
+      event.preventDefault();
+      setHasActions(false);
+    }
     if (!(event.target instanceof HTMLElement) || event.target.dataset['line'] === undefined) return;
     // A screen reader can focus a line without selecting it.
     const line = Number(event.target.dataset['line']);

@@ -10,13 +10,12 @@ import {
   type KeyboardEvent,
   type MouseEvent,
   type PointerEvent,
-  type RefObject,
 } from 'react';
 import { usePlayground } from '../context/playground-context.tsx';
 import { NoWrapNames } from '../components/NoWrapNames.tsx';
 import { markTerms, type MarkedPart } from './mark-terms.ts';
 import { SensesContext } from './senses-context.ts';
-import { TERM_IDS, type TermId } from '../i18n/terms.ts';
+import { type TermId } from '../i18n/terms.ts';
 import { lazyComponent } from '../components/lazy-component.tsx';
 
 const TermCard = lazyComponent(async () => (await import('./TermCard.tsx')).TermCard);
@@ -145,59 +144,5 @@ export function Term({ id, text, isStop }: { readonly id: TermId; readonly text:
         />
       ) : null}
     </>
-  );
-}
-
-/**
- * Shows definitions on hover for elements with `data-term` inside `drawing`. Clicks on a clickable ancestor keep their
- * usual action.
- */
-export function SvgTerms({ drawing }: { readonly drawing: RefObject<HTMLElement | null> }) {
-  const [shown, setShown] = useState<{ readonly word: SVGElement; readonly term: TermId } | null>(null);
-  const timer = useRef(0);
-  const cardId = useId();
-  const close = useCallback(() => setShown(null), []);
-  const after = useCallback((ms: number, act: () => void) => {
-    clearTimeout(timer.current);
-    timer.current = window.setTimeout(act, ms);
-  }, []);
-  useEffect(() => {
-    const done = new AbortController();
-    const termOf = (word: EventTarget | null): TermId | undefined =>
-      word instanceof SVGElement ? TERM_IDS.find((id) => id === word.dataset['term']) : undefined;
-    const explain = (word: EventTarget | null, afterMs: number): void => {
-      const term = termOf(word);
-      if (term === undefined || !(word instanceof SVGElement)) return;
-      after(afterMs, () => {
-        if (closeOther !== close) closeOther?.();
-        closeOther = close;
-        setShown({ word, term });
-      });
-    };
-    // Require pointer movement, so that a term that appears under a stationary pointer does not open.
-    const onMove = ({ target, pointerType, buttons }: globalThis.PointerEvent): void =>
-      pointerType === 'touch' || buttons !== 0 ? undefined : explain(target, OPENS_AFTER_MS);
-    const onOver = ({ target }: Event): void =>
-      termOf(target) === undefined ? after(CLOSES_AFTER_MS, close) : undefined;
-    const onClick = ({ target }: Event): void =>
-      target instanceof Element && target.closest('.pressable') === null ? explain(target, 0) : undefined;
-    drawing.current?.addEventListener('click', onClick, { signal: done.signal });
-    drawing.current?.addEventListener('pointermove', onMove, { signal: done.signal });
-    drawing.current?.addEventListener('pointerover', onOver, { signal: done.signal });
-    drawing.current?.addEventListener('pointerleave', () => after(CLOSES_AFTER_MS, close), { signal: done.signal });
-    drawing.current?.addEventListener('pointerdown', () => after(0, close), { signal: done.signal, capture: true });
-    return () => {
-      done.abort();
-      clearTimeout(timer.current);
-    };
-  }, [drawing, after, close]);
-  return shown === null ? null : (
-    <TermCard
-      id={cardId}
-      {...shown}
-      onStay={() => clearTimeout(timer.current)}
-      onLeave={() => after(CLOSES_AFTER_MS, close)}
-      onClose={close}
-    />
   );
 }

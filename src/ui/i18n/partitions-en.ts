@@ -2,9 +2,8 @@ import { pluralize } from '../../projection/words-en.ts';
 
 /** English strings for the Partitions view. */
 export const partitionsEn = {
-  view: 'View',
   reconnect: 'Restart the clients and connect again',
-  views: { partitions: 'Partitions', replicas: 'Replicas' },
+  views: { replicas: 'Replicas' },
   count: (count: number) => pluralize(count, 'partition'),
   partition: (partition: number) => `Partition ${partition}`,
   roles: { input: (key: string) => `Input ${key}`, output: (key: string) => `Output ${key}` },

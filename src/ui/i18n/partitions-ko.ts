@@ -2,9 +2,8 @@ import type { partitionsEn } from './partitions-en.ts';
 
 /** Korean strings for the Partitions view. */
 export const partitionsKo: typeof partitionsEn = {
-  view: '보기',
   reconnect: '클라이언트를 재시작하고 다시 연결',
-  views: { partitions: '파티션', replicas: '복제본' },
+  views: { replicas: '복제본' },
   count: (count) => `파티션 ${count}개`,
   partition: (partition) => `파티션 ${partition}`,
   roles: { input: (key) => `입력 ${key}`, output: (key) => `출력 ${key}` },

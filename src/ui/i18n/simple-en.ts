@@ -5,7 +5,6 @@ export const simpleEn = {
   topic: 'Topic',
   partition: (partition: number) => `partition ${partition}`,
   pick: 'Partition',
-  oneOf: (inTopic: number, all: number) => (inTopic === all ? `of ${all}` : `of ${inTopic} (${all} in all topics)`),
   noTopic: 'There is no topic yet.',
   moreBrokers: (count: number) => `${pluralize(count, 'more broker')} in Cluster`,
   highWatermark: 'High watermark',

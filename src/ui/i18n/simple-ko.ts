@@ -5,7 +5,6 @@ export const simpleKo: typeof simpleEn = {
   topic: '토픽',
   partition: (partition) => `파티션 ${partition}`,
   pick: '파티션',
-  oneOf: (inTopic, all) => (inTopic === all ? `전체 ${all}개` : `토픽에 ${inTopic}개(전체 ${all}개)`),
   noTopic: '아직 토픽이 없습니다.',
   moreBrokers: (count) => `브로커 ${count}대는 클러스터 보기에 있습니다`,
   highWatermark: '하이워터마크',

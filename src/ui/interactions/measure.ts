@@ -5,7 +5,7 @@ const FONT =
 const MONO = '"JetBrains Mono", "Noto Sans Mono CJK KR", "SF Mono", "Cascadia Mono", ui-monospace, monospace';
 
 /** Returns a canvas font string that uses the theme's font families. */
-export function canvasFont(style: { readonly size: number; readonly bold?: boolean; readonly mono?: boolean }): string {
+function canvasFont(style: { readonly size: number; readonly bold?: boolean; readonly mono?: boolean }): string {
   return `${style.bold === true ? 700 : 400} ${style.size}px ${style.mono === true ? MONO : FONT}`;
 }
 

@@ -27,8 +27,3 @@ export function overlaps(a: Rect, b: Rect, slack = 0): boolean {
 export function clamp(value: number, min: number, max: number): number {
   return Math.max(min, Math.min(max, value));
 }
-
-/** Returns the path of a one-pixel stroke along the inside of a box. */
-export function outlineOf({ x, y, width, height }: Rect): Rect {
-  return { x: x + 0.5, y: y + 0.5, width: width - 1, height: height - 1 };
-}

@@ -1,5 +1,4 @@
 import type { ReplicaView } from '../../projection/view.ts';
-import { clamp } from './geometry.ts';
 import { committedOffsetOf } from '../../projection/committed.ts';
 
 /** The offset range that a partition's tanks show. All replicas share it, so that their levels can be compared. */
@@ -40,7 +39,7 @@ function unfoldedBase(maxEndOffset: number, rows: number): number {
 }
 
 /** Returns the first offset shown. It follows the greatest high watermark, keeping that near the middle of the tank. */
-export function windowBase(maxEndOffset: number, rows: number, watermark: number): number {
+function windowBase(maxEndOffset: number, rows: number, watermark: number): number {
   const preferred = Math.max(
     unfoldedBase(maxEndOffset, rows),
     inSteps(watermark - Math.round(rows * MAX_WATER_FRACTION), rows),
@@ -52,7 +51,7 @@ export function windowBase(maxEndOffset: number, rows: number, watermark: number
  * Returns the window from `base` that includes the longest replica's newest record, collapsing uncommitted records if
  * necessary.
  */
-export function windowFrom(
+function windowFrom(
   base: number,
   { maxEndOffset, rows }: { readonly maxEndOffset: number; readonly rows: number },
 ): TankWindow {
@@ -145,69 +144,4 @@ export function spreadLabels(preferred: readonly number[], apart: number, lowest
     limit = (placed[i] ?? limit) - apart;
   }
   return placed;
-}
-
-interface Cluster {
-  readonly count: number;
-  /** The sum of the preferred positions, each minus its offset within the cluster. */
-  readonly sum: number;
-}
-
-/**
- * Places labels as close to their preferred heights as possible, centring colliding ones around their mean. They stay
- * between `highest` and `lowest` if they fit.
- */
-export function centreLabels(
-  preferred: readonly number[],
-  bounds: { readonly apart: number; readonly highest: number; readonly lowest: number },
-): number[] {
-  const { apart, highest, lowest } = bounds;
-  const startOf = ({ count, sum }: Cluster): number =>
-    Math.max(highest, Math.min(lowest - (count - 1) * apart, sum / count));
-  const clusters: Cluster[] = [];
-  for (const position of preferred) {
-    let cluster: Cluster = { count: 1, sum: position };
-    for (
-      let before = clusters.at(-1);
-      before !== undefined && startOf(before) + before.count * apart > startOf(cluster);
-      before = clusters.at(-1)
-    ) {
-      clusters.pop();
-      cluster = {
-        count: before.count + cluster.count,
-        sum: before.sum + cluster.sum - before.count * apart * cluster.count,
-      };
-    }
-    clusters.push(cluster);
-  }
-  return clusters.flatMap((cluster) => Array.from({ length: cluster.count }, (_, i) => startOf(cluster) + i * apart));
-}
-
-export const TANK_TAG_HEIGHT = 16;
-/** The minimum distance from a tank's top or bottom to a tag's centre, which keeps it clear of the tank's name. */
-const TAG_INSET = 6;
-const MIN_TAGS = 2;
-
-/** A tag beside a tank, with the y position of the level that it marks and of its own centre. */
-export interface PlacedTankTag<Tag> {
-  readonly tag: Tag;
-  readonly level: number;
-  readonly y: number;
-}
-
-/** Places tags beside a tank from the top down without overlap. The last ones are omitted if the tank is too short. */
-export function placeTankTags<Tag extends { readonly at: number }>(
-  tags: readonly Tag[],
-  window: TankWindow,
-  tank: { readonly top: number; readonly height: number },
-): PlacedTankTag<Tag>[] {
-  const bottom = tank.top + tank.height;
-  const [highest, lowest] = [tank.top + TAG_INSET, bottom - TAG_INSET];
-  const fitting = Math.max(MIN_TAGS, Math.floor((lowest - highest) / TANK_TAG_HEIGHT) + 1);
-  const inOrder = tags.slice(0, fitting).sort((a, b) => b.at - a.at);
-  const levels = inOrder.map(({ at }) =>
-    clamp(bottom - ((levelOf(window, at) - window.base) * tank.height) / window.rows, tank.top, bottom),
-  );
-  const heights = centreLabels(levels, { apart: TANK_TAG_HEIGHT, highest, lowest });
-  return inOrder.map((tag, i) => ({ tag, level: levels[i] ?? bottom, y: heights[i] ?? lowest }));
 }

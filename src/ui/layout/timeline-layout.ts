@@ -1,14 +1,9 @@
-import { scaleLinear } from 'd3-scale';
-
 export interface TimeWindow {
   readonly fromUs: number;
   readonly toUs: number;
 }
 
 const SECOND_US = 1_000_000;
-
-/** The zoom levels span from ten seconds to more than an hour. */
-export const TIMELINE_ZOOMS = [0.25, 0.5, 1, 2, 4, 8, 25, 100] as const;
 
 interface TimelinePosition {
   /** The displayed time. */
@@ -42,51 +37,6 @@ export function wholeRunSpan(headUs: number, minSpanUs: number): number {
 export function spanOf(timing: 'classroom' | 'kafka', zoom: number): number {
   const base = timing === 'classroom' ? 40 * SECOND_US : 20 * SECOND_US;
   return base * zoom;
-}
-
-export interface Tick {
-  readonly atUs: number;
-  readonly x: number;
-  readonly label: string | null;
-}
-
-/** Returns ticks at round times, with a label on every fifth. */
-export function ticksOf(window: TimeWindow, x0: number, x1: number): Tick[] {
-  const scale = scaleLinear([window.fromUs, window.toUs], [x0, x1]);
-  const major = majorStep((window.toUs - window.fromUs) / Math.max(2, (x1 - x0) / 130));
-  const minor = major / 5;
-  const ticks: Tick[] = [];
-  for (let i = Math.ceil(window.fromUs / minor); i * minor <= window.toUs; i++) {
-    const atUs = i * minor;
-    ticks.push({
-      atUs,
-      x: scale(atUs),
-      label: i % 5 === 0 ? clockText(atUs, major < SECOND_US ? 'tenths' : 'seconds') : null,
-    });
-  }
-  return ticks;
-}
-
-const MAJOR_STEPS_US = [
-  100_000,
-  200_000,
-  500_000,
-  SECOND_US,
-  2 * SECOND_US,
-  5 * SECOND_US,
-  10 * SECOND_US,
-  20 * SECOND_US,
-  30 * SECOND_US,
-  60 * SECOND_US,
-  120 * SECOND_US,
-  300 * SECOND_US,
-  600 * SECOND_US,
-];
-
-function majorStep(preferredUs: number): number {
-  return (
-    MAJOR_STEPS_US.find((step) => step >= preferredUs) ?? Math.ceil(preferredUs / (600 * SECOND_US)) * 600 * SECOND_US
-  );
 }
 
 /** Formats a time as `00:24`, `00:24.3` or `00:24.310`, with hours only if needed. */

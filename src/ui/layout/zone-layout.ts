@@ -1,5 +1,4 @@
 import type { ZoneView } from '../../projection/zones-view.ts';
-import { bottomOf, rightOf, type Rect } from './geometry.ts';
 import type { SimpleInput } from './simple-layout.ts';
 
 /** How Simple arranges a cluster by zone. */
@@ -57,23 +56,4 @@ export function byZone<T extends { readonly host: string }>(
 ): readonly T[] {
   const indexOf = ({ host }: T): number => zones.findIndex(({ hosts }) => hosts.includes(host));
   return zones.length < 2 ? machines : machines.toSorted((a, b) => indexOf(a) - indexOf(b));
-}
-
-/** Returns one box around the zone's machines in each row. They are neighbours there, because of `byZone`. */
-export function zoneBoxes(
-  { hosts }: ZoneView,
-  placed: readonly (Rect & { readonly host: string })[],
-  margin: number,
-): readonly Rect[] {
-  const own = placed.filter(({ host }) => hosts.includes(host));
-  return [...new Set(own.map(({ y }) => y))].map((y) => {
-    const row = own.filter((box) => box.y === y);
-    const x = Math.min(...row.map((box) => box.x));
-    return {
-      x: x - margin,
-      y: y - margin,
-      width: Math.max(...row.map(rightOf)) - x + 2 * margin,
-      height: Math.max(...row.map(bottomOf)) - y + 2 * margin,
-    };
-  });
 }

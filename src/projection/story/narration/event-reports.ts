@@ -5,7 +5,7 @@ import { isIntervention } from '../../event-classes.ts';
 import { isDown } from '../../leading-replica.ts';
 import { processOnHost } from '../../lookup.ts';
 import { memoize } from '../../memoize.ts';
-import { narrateCommandResult } from '../../narration/for-focus.ts';
+import { narrateCommandResult } from '../../narration/command-result.ts';
 import { controllerIdOf, partitionName } from '../../narration/format.ts';
 import { importanceOf, narrate } from '../../narration/narrate.ts';
 import { headlineAndDetail } from '../../narration/sentence.ts';

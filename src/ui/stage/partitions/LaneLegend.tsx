@@ -47,7 +47,11 @@ export function LegendButton({ hasShareGroup }: LegendProps) {
         aria-expanded={isOpen}
         onClick={() => setOpen(!isOpen)}
         onBlur={() => setOpen(false)}
-        onKeyDown={({ key }) => setOpen(isOpen && key !== 'Escape')}
+        onKeyDown={(event) => {
+          if (event.key !== 'Escape' || !isOpen) return;
+          event.preventDefault();
+          setOpen(false);
+        }}
       >
         {legend.title}
       </button>

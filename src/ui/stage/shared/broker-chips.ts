@@ -1,34 +1,12 @@
 import type { BrokerView, ProcessView } from '../../../projection/view.ts';
-import { usePlayground, useStrings, useModeStrings } from '../../context/playground-context.tsx';
+import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { agoText } from '../../i18n/dictionary.ts';
 import type { Dictionary } from '../../i18n/en.ts';
 import type { BrokerAppearance } from './appearance.ts';
-import type { Chip } from './Chips.tsx';
-import { diskFaultOf, type DiskFault } from '../../../app/store/disk-fault.ts';
+import { diskFaultOf } from '../../../app/store/disk-fault.ts';
 import { clamp } from '../../layout/geometry.ts';
 
 const SECOND_US = 1_000_000;
-
-/** Returns the status chips shown below a broker's name, most important first. */
-export function useChips(broker: BrokerView, appearance: BrokerAppearance): readonly Chip[] {
-  const strings = useStrings();
-  const modeStrings = useModeStrings();
-  const metadata = usePlayground((state) => state.view.metadata);
-  const secondsLeft = useSessionSecondsLeft(broker);
-  const chips = useFaultChips(broker, appearance);
-  if (secondsLeft !== null) {
-    const text = modeStrings.sessionEndsIn(strings.stage.processes[broker.process], secondsLeft);
-    chips[0] = { text, color: 'var(--out)' };
-  }
-  if (broker.isController && appearance !== 'dead')
-    chips.push(controllerChip(strings, metadata.controller === broker.brokerId || !metadata.known));
-  if (broker.rack !== null)
-    chips.push({
-      text: strings.stage.rack(broker.rack),
-      color: appearance === 'dead' ? 'var(--ink-3)' : 'var(--ink-2)',
-    });
-  return chips;
-}
 
 /** Returns the whole seconds until a stopped broker's session expires, or null if it has no such session. */
 export function useSessionSecondsLeft({ sessionExpiry }: BrokerView): number | null {
@@ -40,49 +18,25 @@ export function useSessionSecondsLeft({ sessionExpiry }: BrokerView): number | n
   );
 }
 
-/** Returns what is wrong with a broker, most important first. The list is empty for a healthy broker. */
-export function useFaultChips(broker: BrokerView, appearance: BrokerAppearance): Chip[] {
+/** Returns the most important thing that is wrong with a broker, or undefined for a healthy one. */
+export function useBrokerFault(broker: BrokerView, appearance: BrokerAppearance): string | undefined {
   const strings = useStrings();
-  const links = usePlayground((state) => state.view.links);
+  const { chips, diskFault } = strings.stage;
+  const { host, process, processSinceUs } = broker;
+  const isSlow = usePlayground(({ view }) => view.links.some(({ slow, a, b }) => slow && (a === host || b === host)));
   const nowUs = usePlayground(({ view }) =>
-    appearance === 'dead' ? view.nowUs - ((view.nowUs - broker.processSinceUs) % SECOND_US) : 0,
+    appearance === 'dead' ? view.nowUs - ((view.nowUs - processSinceUs) % SECOND_US) : 0,
   );
-  const chips: Chip[] = [];
-  const { stage } = strings;
-  if (appearance === 'dead') chips.push({ text: sinceText(strings, broker, nowUs), color: 'var(--out)' });
-  if (broker.process === 'stopping') chips.push({ text: stage.chips.stopping, color: 'var(--dirty)' });
-  if (appearance === 'zombie')
-    chips.push({
-      text: stage.chips.zombie,
-      icon: 'ghost',
-      color: 'var(--stale)',
-      ground: 'var(--stale-soft)',
-      bold: true,
-    });
-  if (appearance === 'isolated') chips.push({ text: stage.chips.cut, icon: 'cut', color: 'var(--out)', bold: true });
   const fault = diskFaultOf(broker);
-  if (fault !== null)
-    chips.push({ text: stage.diskFault.word(fault), icon: 'warning', color: faultColor(fault), bold: true });
-  if (broker.process === 'paused')
-    chips.push({ text: stage.chips.paused, icon: 'pause', color: 'var(--ink-2)', bold: true });
-  if (broker.process === 'starting' && !broker.recovering)
-    chips.push({ text: stage.chips.starting, color: 'var(--dirty)' });
-  if (broker.recovering) chips.push({ text: stage.chips.recovering, icon: 'disk', color: 'var(--dirty)' });
-  if (links.some((link) => link.slow && (link.a === broker.host || link.b === broker.host)))
-    chips.push({ text: stage.chips.slow, icon: 'clock', color: 'var(--dirty)' });
-  return chips;
-}
-
-/** The chip is pink if ZooKeeper names another controller or none. */
-function controllerChip(strings: Dictionary, isTrue: boolean): Chip {
-  const tone = isTrue ? 'control' : 'stale';
-  return {
-    text: strings.stage.chips.controller,
-    icon: 'hexagon',
-    color: `var(--${tone})`,
-    ground: `var(--${tone}-soft)`,
-    bold: true,
-  };
+  if (appearance === 'dead') return sinceText(strings, broker, nowUs);
+  if (process === 'stopping') return chips.stopping;
+  if (appearance === 'zombie') return chips.zombie;
+  if (appearance === 'isolated') return chips.cut;
+  if (fault !== null) return diskFault.word(fault);
+  if (process === 'paused') return chips.paused;
+  if (broker.recovering) return chips.recovering;
+  if (process === 'starting') return chips.starting;
+  return isSlow ? chips.slow : undefined;
 }
 
 function sinceText(strings: Dictionary, broker: BrokerView, nowUs: number): string {
@@ -91,7 +45,7 @@ function sinceText(strings: Dictionary, broker: BrokerView, nowUs: number): stri
   return broker.process === 'killed' ? strings.stage.since.killed(ago) : strings.stage.since.stopped(ago);
 }
 
-/** Returns a broker's state in one word, for cards without space for chips. It is empty for a healthy broker. */
+/** Returns a broker's state in one word. It is empty for a healthy broker. */
 export function stateLabel(strings: Dictionary, appearance: BrokerAppearance, process: ProcessView): string {
   const { chips, processes } = strings.stage;
   switch (appearance) {
@@ -104,8 +58,4 @@ export function stateLabel(strings: Dictionary, appearance: BrokerAppearance, pr
     default:
       return chips[appearance];
   }
-}
-
-function faultColor({ kind }: DiskFault): string {
-  return kind === 'slow' ? 'var(--dirty)' : 'var(--out)';
 }

@@ -1,18 +1,6 @@
 import { expect, test } from 'vitest';
 import type { EventView } from '../../../projection/view.ts';
-import { partitionTexts, recentProduceError, shownPositions } from './client-status.ts';
-
-function keysShown(partitions: readonly number[], focus: string): readonly string[] {
-  return shownPositions(
-    partitions.map((partition) => ({ key: `t-${partition}` })),
-    focus,
-  ).map(({ key }) => key);
-}
-
-test("keeps a consumer's rows in a stable order and includes the focused partition", () => {
-  for (const focus of ['t-0', 't-2', 't-10']) expect(keysShown([10, 0, 2], focus)).toEqual(['t-0', 't-2', 't-10']);
-  expect(keysShown([0, 1, 2, 3, 4, 5], 't-5')).toEqual(['t-0', 't-1', 't-2', 't-5']);
-});
+import { partitionTexts, recentProduceError } from './client-status.ts';
 
 test('reports a rejected Produce for a limited time, and only for its producer', () => {
   const event = {

@@ -1,19 +1,6 @@
 import type { PositionView, ConsumerView } from '../../../projection/machines-view.ts';
 import { idRanges } from '../../../projection/narration/format.ts';
 import type { View, ProcessView } from '../../../projection/view.ts';
-import { MAX_POSITIONS } from './client-sizes.ts';
-
-/**
- * Returns the positions to show, sorted by partition. If there are too many, the focused partition takes the last row.
- */
-export function shownPositions<Row extends Pick<PositionView, 'key'>>(
-  positions: readonly Row[],
-  focus: string | null,
-): readonly Row[] {
-  const inOrder = positions.toSorted((a, b) => BY_NUMBER.compare(a.key, b.key));
-  const beyond = inOrder.slice(MAX_POSITIONS).find((row) => row.key === focus);
-  return beyond === undefined ? inOrder.slice(0, MAX_POSITIONS) : [...inOrder.slice(0, MAX_POSITIONS - 1), beyond];
-}
 
 /**
  * Returns ever shorter labels for a consumer's partitions: `orders-0–2,5`, `P0–2,5` (single topic only), `×4`. The list
@@ -55,10 +42,4 @@ export function rebalances({ groups }: Pick<View, 'groups'>, group: string | nul
 export function consumerStateOf({ process, application }: ConsumerView): ProcessView {
   if (process !== 'running') return process;
   return application.status === 'closing' ? 'stopping' : application.isPaused ? 'paused' : process;
-}
-
-/** Returns the step of a live processor that is not trying to join its group, and otherwise null. */
-export function stepOutsideGroup({ member, processor }: ConsumerView): 'starting' | 'fenced' | null {
-  const step = member === null ? undefined : processor?.step;
-  return step === 'starting' || step === 'fenced' ? step : null;
 }

@@ -1,4 +1,3 @@
-import { memoize } from '../../../projection/memoize.ts';
 import type { MessageView } from '../../../projection/view.ts';
 import type { Dictionary } from '../../i18n/en.ts';
 
@@ -12,6 +11,3 @@ export function tagText({ label, api }: MessageView, strings: TagStrings): strin
   if (label === '') return api;
   return label === 'HW' ? strings.empty : label.replace('refused', strings.refused).replace('epoch', strings.epoch);
 }
-
-/** Memoised, so that the label is not rebuilt every frame. */
-export const memoizedTagText = memoize(tagText);

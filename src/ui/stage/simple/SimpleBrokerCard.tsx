@@ -5,7 +5,7 @@ import type { PartitionView, BrokerView, ReplicaView, View } from '../../../proj
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { brokerByHost } from '../../../app/store/selectors.ts';
 import { appearanceOfHost, brokerAppearanceInCluster, type BrokerAppearance } from '../shared/appearance.ts';
-import { useFaultChips, useSessionSecondsLeft } from '../shared/broker-chips.ts';
+import { useBrokerFault, useSessionSecondsLeft } from '../shared/broker-chips.ts';
 import { LessonMarks, MachineButton, ProcessButton } from './CardParts.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { roleChipOf } from './replica-role.ts';
@@ -52,7 +52,7 @@ function Card({
   const { layout, details } = scene;
   const isInElr = details.elr && partition?.elr?.includes(broker.brokerId) === true;
   const fenced = broker.registration?.state === 'fenced' ? controlPlane.registrations.fenced : undefined;
-  const problem = useFaultChips(broker, appearance)[0]?.text ?? fenced;
+  const problem = useBrokerFault(broker, appearance) ?? fenced;
   const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
   const secondsLeft = useSessionSecondsLeft(broker);
   // A narrow stage can have the controller strip out of view, and a small one has none, so the card repeats its countdown.
