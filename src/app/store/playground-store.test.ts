@@ -44,9 +44,9 @@ describe('playground store', () => {
 
   test('clears the view but keeps the open tab for a new run', () => {
     const store = storeWith(partition('orders', 0));
-    setUiState(store, { tab: 'events', chosenPartition: 'orders-0' });
+    setUiState(store, { inspector: 'events', chosenPartition: 'orders-0' });
     resetView(store);
     expect(store.getState().view.partitions).toEqual([]);
-    expect(store.getState().uiState).toMatchObject({ tab: 'events', chosenPartition: null });
+    expect(store.getState().uiState).toMatchObject({ inspector: 'events', chosenPartition: null });
   });
 });

@@ -23,7 +23,6 @@ import type {
   PanelTab,
   FlowUiState,
   MainView,
-  ShownClient,
   Level,
 } from '../../scenario/links/view-state.ts';
 import type { DialogName, OpenMenu } from './menus-and-dialogs.ts';
@@ -132,13 +131,6 @@ export interface Preferences {
 
 /** The user's selections and the panel layout. */
 export interface UiState {
-  /** These fields are ignored. */
-  readonly phonePart?: unknown;
-  readonly tab?: unknown;
-  readonly lower?: unknown;
-  readonly docking?: unknown;
-  readonly configsOf?: unknown;
-  readonly znodes?: unknown;
   /** What the stage draws. It never affects the run. */
   readonly level: Level;
   /** Whether the user or a link chose the level of this run. */
@@ -220,10 +212,10 @@ export interface StageMark {
   readonly target: ResolvedTarget;
 }
 
-/** The selection in the Clients panel. */
+/** The record that the Inspector follows. */
 export interface ClientsUiState {
-  /** The group that a dialog is about. Null means the selected one. */
-  readonly shown: ShownClient | null;
+  /** This field is ignored. */
+  readonly shown?: unknown;
   readonly record: RecordWatch | null;
 }
 
@@ -298,7 +290,7 @@ const INITIAL_UI_STATE: UiState = {
   panelSizes: { width: null, height: null },
   files: null,
   znodePath: null,
-  clients: { shown: null, record: null },
+  clients: { record: null },
   lesson: null,
   exercise: null,
   onCall: null,

@@ -6,11 +6,9 @@ import { setUiState, type PlaygroundStore } from './playground-store.ts';
 
 /** Selects a thing, or with null nothing. An open Inspector follows it. A selected partition also gets the focus. */
 export function select(store: PlaygroundStore, selected: Selected | null): void {
-  const { clients } = store.getState().uiState;
   setUiState(store, {
     selected,
     request: null,
-    clients: { ...clients, shown: null },
     ...(selected?.kind === 'partition' ? { chosenPartition: selected.key } : {}),
   });
 }

@@ -100,11 +100,10 @@ test.each([
   ['ko', '10×를 요청했지만 이 컴퓨터에서는 6×로 실행됩니다'],
 ] as const)('shows the actual speed when it is below the requested one (%s)', async (language, hint) => {
   const { playground } = await show('failover', language);
+  act(() => playground.session.setSpeed(10));
   const tell = (reachedSpeed: number | null): Promise<void> =>
     act(async () =>
       playground.store.setState(({ status }) => ({
-        chosenSpeed: 10,
-        offersAutoPace: false,
         status: status === null ? null : { ...status, speed: 10, reachedSpeed },
       })),
     );
@@ -429,7 +428,8 @@ describe('the page', () => {
 });
 
 test('counts the branches on the timeline, and lists them on a click', async () => {
-  const { store } = (await show('failover')).playground;
+  const { store } = (await show('failover', 'en', { can: { seek: true, changeTiming: true, manageRun: true } }))
+    .playground;
   const { time, view } = store.getState();
   const branch = (id: number) => ({
     id,

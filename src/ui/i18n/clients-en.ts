@@ -38,8 +38,6 @@ const NEXT: Readonly<Record<JourneyStep['type'], string>> = {
 
 /** English strings for the Clients panel. */
 export const clientsEn = {
-  pick: 'Producer, group or consumer',
-  nobody: 'There are no producers or consumers yet.',
   notRunning: 'This producer is not running, so its buffered records are gone.',
   producerId: (id: number, epoch: number) => `producer id ${id}, epoch ${epoch}`,
   noProducerId: 'waiting for a producer id',

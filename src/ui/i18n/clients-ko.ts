@@ -3,8 +3,6 @@ import type { PanelStrings } from './panel-strings-en.ts';
 
 /** The Korean translation of the English strings of the same name. */
 export const clientsKo: PanelStrings['clients'] = {
-  pick: '프로듀서, 그룹 또는 컨슈머',
-  nobody: '아직 프로듀서도 컨슈머도 없습니다.',
   notRunning: '프로듀서가 실행 중이 아니어서 버퍼에 있던 레코드도 사라졌습니다.',
   producerId: (id, epoch) => `프로듀서 ID ${id}, 에포크 ${epoch}`,
   noProducerId: '프로듀서 ID를 기다리는 중',

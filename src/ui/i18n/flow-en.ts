@@ -58,7 +58,6 @@ export const flowEn = {
   kinds: 'Messages',
   groups: { produce: 'Produce', fetch: 'Fetch', control: 'controller', zk: 'ZooKeeper', pulse: 'pings' },
   partition: 'Partition filter',
-  allPartitions: 'all partitions',
   onlyFocus: (key: string) => `only ${key}`,
   foldAgain: 'Collapse',
   pulseHint: 'Pings and heartbeats, which only show that the sender is alive',

@@ -55,7 +55,6 @@ export const flowKo: Dictionary['flow'] = {
   kinds: '메시지',
   groups: { produce: 'Produce', fetch: 'Fetch', control: '컨트롤러', zk: 'ZooKeeper', pulse: '핑' },
   partition: '볼 파티션',
-  allPartitions: '모든 파티션',
   onlyFocus: (key) => `${key}만`,
   foldAgain: '다시 접기',
   pulseHint: '핑과 하트비트: 살아 있다는 것만 늘 알립니다',

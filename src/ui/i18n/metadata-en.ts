@@ -1,7 +1,5 @@
 /** English strings for the Metadata panel. */
 export const metadataEn = {
-  controller: 'Controller',
-  automatic: 'Newest',
   hideRoutine: 'Hide NoOpRecords and internal topics',
   noController: 'No controller is running.',
   down: (host: string) => `${host} is down. Its log is in the Files panel.`,

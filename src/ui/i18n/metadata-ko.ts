@@ -2,8 +2,6 @@ import type { PanelStrings } from './panel-strings-en.ts';
 
 /** The Korean translation of the English strings of the same name. */
 export const metadataKo: PanelStrings['metadata'] = {
-  controller: '컨트롤러',
-  automatic: '최신',
   hideRoutine: 'NoOpRecord와 내부 토픽 숨기기',
   noController: '실행 중인 컨트롤러가 없습니다.',
   down: (host) => `${host} 다운됨. 로그는 파일 패널에서 볼 수 있습니다.`,

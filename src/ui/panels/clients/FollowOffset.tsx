@@ -1,17 +1,16 @@
 import { useState, type FormEvent } from 'react';
 import { setUiState } from '../../../app/store/playground-store.ts';
-import { usePage, usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
+import { usePage, usePanelStrings } from '../../context/playground-context.tsx';
 
 /** Lets the user follow a record of a partition by its offset. */
 export function FollowOffset({ partitionKey: focus }: { readonly partitionKey: string }) {
   const { playground } = usePage();
   const strings = usePanelStrings();
-  const shown = usePlayground((state) => state.uiState.clients.shown);
   const [offset, setOffset] = useState('');
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     setUiState(playground.store, {
-      clients: { shown, record: { kind: 'offset', key: focus, offset: Number(offset) } },
+      clients: { record: { kind: 'offset', key: focus, offset: Number(offset) } },
     });
   };
   return (

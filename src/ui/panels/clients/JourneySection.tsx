@@ -27,7 +27,6 @@ export function JourneySection({ record }: { readonly record: RecordWatch }) {
   const { playground } = usePage();
   const strings = usePanelStrings();
   const journey = usePlayground((state) => state.clients?.journey ?? null);
-  const shown = usePlayground((state) => state.uiState.clients.shown);
   const { clients } = strings;
   const section = useRef<HTMLElement>(null);
   // In newer browsers scrollIntoView returns a promise, which React would treat as the cleanup function.
@@ -43,7 +42,7 @@ export function JourneySection({ record }: { readonly record: RecordWatch }) {
           type="button"
           className="btn icon ghost small"
           aria-label={clients.stopFollowing}
-          onClick={() => setUiState(playground.store, { clients: { shown, record: null } })}
+          onClick={() => setUiState(playground.store, { clients: { record: null } })}
         >
           <Icon name="cross" size={12} />
         </button>

@@ -74,7 +74,7 @@ function SendAndTrace({ host }: { readonly host: string }) {
   const partition = usePlayground(focusPartition);
   const trace = (value: string, atUs: number): void =>
     setUiState(store, {
-      clients: { shown: null, record: { kind: 'sent', client: host, value, atUs } },
+      clients: { record: { kind: 'sent', client: host, value, atUs } },
     });
   return producer === undefined ? null : (
     <SendBox producer={producer} partition={partition} hasOptions onSent={trace} />

@@ -54,9 +54,10 @@ function useFocusInside(aside: RefObject<HTMLElement | null>, shown: string | nu
     const isFocusLost = document.activeElement === document.body;
     if (shown !== null) {
       if (opener.current === null || isFocusLost) {
-        opener.current ??= document.activeElement;
+        const isInside = aside.current?.contains(document.activeElement) === true;
+        opener.current ??= isInside ? document.body : document.activeElement;
         // A link must not take the focus, least of all from the page around an embed.
-        if (store.getState().phase !== 'loading') aside.current?.focus({ preventScroll: true });
+        if (!isInside && store.getState().phase !== 'loading') aside.current?.focus({ preventScroll: true });
       }
       return;
     }

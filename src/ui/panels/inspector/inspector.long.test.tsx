@@ -176,7 +176,7 @@ test('Escape closes it, and the focus returns to the button that opened it', asy
 
 test('a config that is asked for is ready to edit, and Escape closes only its form', async () => {
   page = new InspectorPage('default', 'kraft');
-  await show(TOPIC, 'configs');
+  await page.settle();
   inspectConfig(page.store, TOPIC, 'retention.ms');
   await page.settle();
   expect(page.texts('.config h4')[0]).toBe('retention.ms');
