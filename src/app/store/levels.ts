@@ -14,6 +14,8 @@ export function showLevel(store: PlaygroundStore, choice: LevelChoice): void {
       ...choice,
       isLevelChosen: true,
       menu: null,
+      view: 'stage',
+      flowOf: null,
       ...(typeof choice.chosenPartition === 'string' && choice.level === 'replicas'
         ? { selected: { kind: 'partition', key: choice.chosenPartition } }
         : {}),
