@@ -1,5 +1,7 @@
 import { type PartitionView, type View, hasQuorum } from '../view.ts';
 import { diagnose, replicationFactorOf, type Diagnosis } from './diagnose.ts';
+import { conditionOf } from './condition.ts';
+import { memoize } from '../memoize.ts';
 import { shownPartitions } from '../lookup.ts';
 
 /**
@@ -33,6 +35,10 @@ export type HealthStatus =
 
 /** Summarises the diagnoses of the partitions that the stage shows, which omits internal topics unless one is in focus. */
 export function clusterHealthOf(view: View, focus: string | null): HealthStatus {
+  return healthOf(conditionOf(view), focus);
+}
+
+const healthOf = memoize((view: View, focus: string | null): HealthStatus => {
   const rows = shownPartitions(view.partitions, focus)
     .filter(({ leader }) => leader !== null)
     .sort((a, b) => Number(b.key === focus) - Number(a.key === focus))
@@ -63,7 +69,7 @@ export function clusterHealthOf(view: View, focus: string | null): HealthStatus 
   if (under.length > 0)
     return { kind: 'underReplicated', keys: keysOf(under), ...inSyncOf(under.map(({ partition }) => partition)) };
   return view.lostRecordCount > 0 ? { kind: 'lost', recordCount: view.lostRecordCount } : { kind: 'whole' };
-}
+});
 
 function inSyncOf(partitions: readonly PartitionView[]): { readonly inSync: number; readonly wanted: number } {
   const rows = partitions.map((row) => ({ inSync: row.isr.length, wanted: replicationFactorOf(row) }));

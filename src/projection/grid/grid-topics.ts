@@ -1,4 +1,5 @@
 import type { BrokerId } from '../../engine/kernel/units.ts';
+import { conditionOf } from '../diagnosis/condition.ts';
 import { partitionsByKey } from '../lookup.ts';
 import { memoize } from '../memoize.ts';
 import type { View } from '../view.ts';
@@ -18,7 +19,11 @@ const WORST_FIRST: readonly RowStatus['kind'][] = [
 ];
 
 /** Summarises a topic's rows. */
-export const topicSummaryOf = memoize(({ keys }: GridTopic, view: View): TopicSummary => {
+export function topicSummaryOf(topic: GridTopic, view: View): TopicSummary {
+  return summaryOf(topic, conditionOf(view));
+}
+
+const summaryOf = memoize(({ keys }: GridTopic, view: View): TopicSummary => {
   const partitions = partitionsByKey(view.partitions);
   const leaderCounts: Record<BrokerId, number> = {};
   const outOfSyncCounts: Record<BrokerId, number> = {};

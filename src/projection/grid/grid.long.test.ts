@@ -6,7 +6,10 @@ import { bootedRun } from '../../testing/learners/clusters.ts';
 import { LearnerSession } from '../../testing/learners/learner-session.ts';
 import { Oracle } from '../../testing/learners/oracle.ts';
 import { firstSeeds } from '../../testing/sweep/seeds.ts';
-import type { View } from '../view.ts';
+import { conditionOf } from '../diagnosis/condition.ts';
+import { diagnose } from '../diagnosis/diagnose.ts';
+import { share } from '../share.ts';
+import { EMPTY_VIEW, type View } from '../view.ts';
 import { gridRowOf } from './grid-row.ts';
 import { gridTopicsOf, leaderCountOf } from './grid-topics.ts';
 import type { CellState, GridRow } from './grid-view.ts';
@@ -83,14 +86,17 @@ test.each(firstSeeds({ ci: 4, sweep: 40 }))(
     const prng = createPrng(seed, 'grid');
     const session = new LearnerSession(bootedRun('spread', seed % 2 === 1 ? 'kraft' : 'zookeeper').shown);
     const seen = new Set<CellState>();
+    let view = EMPTY_VIEW;
     for (let step = 0; step < 120; step++) {
       if (step % 8 === 0) await session.api.send(randomCommand(prng, session.shown.project()));
       session.advance(1 + prng.below(900));
-      const view = session.shown.project();
+      // The page's views share their unchanged parts, which is what lets an earlier view stand in for a diagnosis.
+      view = share(view, session.shown.project());
       const oracle = new Oracle(session.shown.world(), session.shown.recorded.recordsBetween(0, session.nowUs));
       const rows = oracle.userPartitions().map((partition) => {
         const row = gridRowOf(partition, view);
         checkRow(oracle, partition, row);
+        expect(diagnose(partition, conditionOf(view))).toEqual(diagnose(partition, view));
         for (const { state } of row.cells) seen.add(state);
         for (const { host, server } of rowLinksOf(partition, view).filter(({ isLive }) => isLive))
           expect([oracle.isCut(host, server), oracle.status(server)], `${host} ${server}`).toEqual([false, 'running']);

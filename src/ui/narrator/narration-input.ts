@@ -1,6 +1,10 @@
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { focusPartition } from '../../app/store/selectors.ts';
-import { narratedPartitionOf, narratedRowOf } from '../../projection/story/narration/narrated-partition.ts';
+import {
+  narratedPartitionOf,
+  narratedRowOf,
+  rowsToElect,
+} from '../../projection/story/narration/narrated-partition.ts';
 import type { NarrationInput } from '../../projection/story/narration/report.ts';
 import { offersPreferredElection } from '../../projection/story/narration/situation.ts';
 import type { PartitionView } from '../../projection/view.ts';
@@ -17,8 +21,9 @@ export function narratedPartition(state: PlaygroundState): PartitionView | null 
 /** Returns the partitions for which the narrator offers a preferred leader election: in Cluster, every row that needs one. */
 export function partitionsToElect(state: PlaygroundState): readonly PartitionView[] {
   if (state.uiState.commandsRejected !== null) return [];
-  const partitions = state.uiState.level === 'cluster' ? shownRows(state) : [narratedPartition(state)];
-  return partitions.flatMap((row) => (row !== null && offersPreferredElection(state.view, row) ? [row] : []));
+  if (state.uiState.level === 'cluster') return rowsToElect(state.view, shownRows(state));
+  const partition = narratedPartition(state);
+  return partition !== null && offersPreferredElection(state.view, partition) ? [partition] : [];
 }
 
 /**

@@ -1,3 +1,4 @@
+import { conditionOf } from '../../diagnosis/condition.ts';
 import { diagnosisOf, type Diagnosis } from '../../diagnosis/diagnose.ts';
 import { memoize } from '../../memoize.ts';
 import { partitionOf } from '../../narration/event-subject.ts';
@@ -41,18 +42,18 @@ const mostTroubled = memoize((view: View, focus: PartitionView): PartitionView =
  * Returns the partition that the narrator reports on in Cluster: the most troubled of the rows. Among equals, and while
  * it is changing, that is the selected one.
  */
-export const narratedRowOf = memoize(
-  (view: View, selected: PartitionView, rows: readonly PartitionView[]): PartitionView => {
-    const all = [selected, ...rows.filter((row) => row !== selected && !isBeingCreated(row, view))];
+export function narratedRowOf(view: View, selected: PartitionView, rows: readonly PartitionView[]): PartitionView {
+  const firstRecent = view.events.findLastIndex(({ atUs }) => atUs <= view.nowUs - RECENT_ELECTION_US) + 1;
+  return mostTroubledRow(conditionOf(view), selected, rows, firstRecent);
+}
+
+const mostTroubledRow = memoize(
+  (view: View, selected: PartitionView, rows: readonly PartitionView[], firstRecent: number): PartitionView => {
+    const all = [selected, ...rows.filter((row) => row.key !== selected.key && !isBeingCreated(row, view))];
     const kinds = all.map((row) => diagnosisOf(row, view).kind);
-    const oldestUs = view.nowUs - RECENT_ELECTION_US;
-    const recent = view.events.slice(view.events.findLastIndex(({ atUs }) => atUs <= oldestUs) + 1);
+    const changes = view.events.slice(firstRecent).filter(isPartitionChange);
     const changed = new Set(
-      recent.flatMap((entry) =>
-        isPartitionChange(entry) && !('strategy' in entry.event && entry.event.strategy === 'newPartition')
-          ? [partitionOf(entry)]
-          : [],
-      ),
+      changes.filter(({ event }) => !('strategy' in event && event.strategy === 'newPartition')).map(partitionOf),
     );
     return (
       WORST_FIRST.flatMap((kind) => all[kinds.indexOf(kind)] ?? [])[0] ??
@@ -62,6 +63,15 @@ export const narratedRowOf = memoize(
       selected
     );
   },
+);
+
+/** Returns the rows whose leadership a preferred leader election would move, or whose outage it would end. */
+export function rowsToElect(view: View, rows: readonly PartitionView[]): readonly PartitionView[] {
+  return electableRows(conditionOf(view), rows);
+}
+
+const electableRows = memoize((view: View, rows: readonly PartitionView[]) =>
+  rows.filter((row) => offersPreferredElection(view, row)),
 );
 
 /** Returns the keys of the rows that are unavailable with the same leader and wait for the same thing, this one first. */

@@ -67,7 +67,7 @@ export const BrokerColumn = memo(function BrokerColumn({ column, frame, isTarget
           ) : null}
         </span>
         <b>{frame.heads === 'ids' ? brokerId : name}</b>
-        {width < 56 ? null : <Icon name="chevronDown" size={10} />}
+        {width < (frame.heads === 'ids' ? 56 : 92) ? null : <Icon name="chevronDown" size={10} />}
       </button>
       {frame.heads === 'full' ? (
         <div className="column-tools">

@@ -11,6 +11,7 @@ import { Icon } from '../../components/Icon.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { bottomOf, rightOf } from '../../layout/geometry.ts';
 import { boxStyle } from '../simple/box-style.ts';
+import { LessonMarks } from '../simple/CardParts.tsx';
 import { SessionRing } from '../simple/ControllerStrip.tsx';
 import { sessionStatusOf } from '../simple/session-status.ts';
 import { ControlPlanePill } from '../simple/TopicLine.tsx';
@@ -77,6 +78,15 @@ export const ClusterStrip = memo(function ClusterStrip({ frame, columns }: Strip
         <button type="button" className="strip-name" onClick={() => inspect(store, { kind: 'quorum' })}>
           {stage.simple.strip.names[mode]}
           <Icon name="chevronRight" size={10} />
+          {frame.form === 'phone' ? (
+            <LessonMarks
+              isAt={(target) =>
+                target.kind === 'zookeeper' ||
+                (target.kind === 'machine' &&
+                  store.getState().view.quorum.servers.some(({ host }) => host === target.host))
+              }
+            />
+          ) : null}
         </button>
         {decision === null || headWidth < 190 ? null : <b className="strip-decision">{decision}</b>}
         <span className="strip-end">{frame.form === 'phone' ? null : <ControlPlanePill />}</span>

@@ -40,7 +40,7 @@ export const TopicHeading = memo(function TopicHeading(props: HeadingProps) {
   return (
     <div
       role="row"
-      className={isFolded ? 'topic-heading folded' : 'topic-heading'}
+      className={isFolded ? 'topic-heading folded' : 'topic-heading open'}
       style={{ top: y, height }}
       aria-rowindex={index + 1}
       data-line={id}

@@ -54,7 +54,10 @@ export function useGridKeys(
     const line = lines[clamp(lines.findIndex((one) => one.id === id) + (LINE_STEPS[key] ?? 0), 0, lines.length - 1)];
     if (line === undefined || !(key in LINE_STEPS || key in COLUMN_STEPS)) return false;
     const stops = stopsOf(line);
-    const [nearest = NAME_COLUMN] = stops.toSorted((a, b) => Math.abs(a - column) - Math.abs(b - column));
+    // From a cell, the nearest cell is better than a name.
+    const distanceOf = (stop: number): number =>
+      Math.abs(stop - column) + (stop < 0 === column < 0 ? 0 : scene.brokers.length);
+    const [nearest = NAME_COLUMN] = stops.toSorted((a, b) => distanceOf(a) - distanceOf(b));
     const next = stops[clamp(stops.indexOf(nearest) + (COLUMN_STEPS[key] ?? 0), 0, stops.length - 1)] ?? nearest;
     wantsFocus.current = true;
     setCursor({ id: line.id, column: next });

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState, type PointerEvent } from 'react';
+import { useEffect, useRef, useState, type PointerEvent, type TouchEvent } from 'react';
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 import type { Command } from '../../../engine/world/command.ts';
 import { moveOf } from '../../../projection/grid/move-replica.ts';
@@ -148,6 +148,14 @@ export function useReplicaDrag(
   const isGesture = (): boolean => gesture.current.isSpent || press.current?.timer !== undefined;
   return {
     isGesture,
-    handlers: { onPointerDown, onPointerMove, onPointerUp: () => end(true), onPointerCancel: () => end(false) },
+    handlers: {
+      onPointerDown,
+      onPointerMove,
+      onPointerUp: () => end(true),
+      onPointerCancel: () => end(false),
+      // The mouse events that follow a touch would close the list of brokers.
+      onTouchEnd: (event: TouchEvent) =>
+        gesture.current.isSpent && event.cancelable ? event.preventDefault() : undefined,
+    },
   };
 }
