@@ -72,7 +72,7 @@ describe.each<ClusterMode>(['kraft', 'zookeeper'])('in %s mode', (mode) => {
     const { brokers, quorum } = page.store.getState().view;
     const peers = [...brokers, ...quorum.servers].filter(({ host }) => host !== `b${old}`);
     await page.play(20_000, ...peers.map(({ host }): Command => ({ type: 'cutLink', from: `b${old}`, to: host })));
-    expect(page.rows.map(([, role]) => role).toSorted()).toEqual(['Follower', 'Leader', 'Leader (stale)']);
+    expect(page.rows.map(([, role = '']) => role).toSorted()).toEqual(['Follower', 'Leader', 'Leader (stale)']);
     expect(page.texts('.overview-note')).toEqual([
       `Broker ${old} has stale metadata. It still acts as the leader in leader epoch 0, but cannot commit new records.`,
     ]);

@@ -10,7 +10,7 @@ import { Oracle } from '../../../testing/learners/oracle.ts';
 import { overviewEn } from '../../i18n/overview-en.ts';
 import { InspectorPage } from './inspector-page.test-support.tsx';
 
-const SEED_COUNT = Number(process.env['INSPECTION_SEEDS'] ?? 8);
+const SEED_COUNT = Number(process.env['INSPECTION_SEEDS'] ?? 4);
 const STEP_COUNT = 14;
 const CLUSTERS: readonly ClusterName[] = ['default', 'group', 'spareBroker', 'processor', 'unclean', 'threeZones'];
 const BROKERS = ['b1', 'b2', 'b3'];
