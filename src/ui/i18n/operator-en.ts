@@ -2,7 +2,6 @@ import { pluralize } from '../../projection/words-en.ts';
 
 /** English strings for topic and partition operations. */
 export const operatorEn = {
-  menuOf: (key: string) => `Menu of ${key}`,
   reassign: 'Reassign replicas…',
   reassignHint: 'to other brokers',
   cancelMove: 'Cancel reassignment',
@@ -79,8 +78,6 @@ export const operatorEn = {
   deletionWaitsForMove: 'The deletion is waiting for a reassignment to finish.',
 
   spread: (topic: string) => `${topic} across racks`,
-  someWithoutRack:
-    'Only some brokers would have a rack. Kafka then cannot place replicas, and returns UNKNOWN_SERVER_ERROR for new topics and partitions.',
   noRack: 'no rack',
   spreadGood: (racks: number) => `Every partition is on ${racks} racks.`,
   spreadPoor: (keys: string) => `${keys}: all replicas on one rack.`,

@@ -3,7 +3,6 @@ import type { OperatorStrings } from './operator-en.ts';
 
 /** Korean strings for topic and partition operations. */
 export const operatorKo: OperatorStrings = {
-  menuOf: (key: string) => `${key} 메뉴`,
   reassign: '복제본 재할당…',
   reassignHint: '다른 브로커로',
   cancelMove: '재할당 취소',
@@ -78,8 +77,6 @@ export const operatorKo: OperatorStrings = {
   deletionWaitsForMove: '재할당이 끝날 때까지 삭제가 대기합니다.',
 
   spread: (topic: string) => `rack별 ${topic} 복제본`,
-  someWithoutRack:
-    'rack이 있는 브로커와 없는 브로커가 섞입니다. 그러면 카프카는 복제본을 배치하지 못해, 토픽이나 파티션을 만들 때 UNKNOWN_SERVER_ERROR로 답합니다.',
   noRack: 'rack 없음',
   spreadGood: (racks: number) => `모든 파티션이 rack ${racks}곳에 나뉘어 있습니다.`,
   spreadPoor: (keys: string) => `${keys}: 복제본이 모두 한 rack에 있습니다.`,

@@ -16,7 +16,6 @@ export const paletteEn = {
   focus: 'Select',
   resetOffsets: 'Reset offsets…',
   changeConfig: 'Change a config…',
-  besideStage: 'Panel beside the stage',
   filter: 'filter',
   show: 'show',
   hide: 'hide',

@@ -18,7 +18,6 @@ export const paletteKo: Dictionary['palette'] = {
   focus: '이 파티션 보기',
   resetOffsets: '오프셋 재설정…',
   changeConfig: '설정 바꾸기…',
-  besideStage: '클러스터 화면 옆 패널',
   filter: '필터',
   show: '보이기',
   hide: '숨기기',

@@ -33,6 +33,7 @@ export const stageMenuEn = {
   addBrokerIn: (rack: string) => `Add a broker in zone ${rack}`,
   addBrokerInNewZone: 'Add a broker in a new zone',
   othersHaveNoRack: 'the others have no rack, so Kafka cannot place new replicas',
+  typeBroker: 'or type broker.id=7 broker.rack=a',
   addPartition: 'Add a partition',
   addGroup: 'Add a consumer group',
   minIsr: 'Min ISR',

@@ -36,6 +36,7 @@ export const stageMenuKo: Widened<typeof stageMenuEn> = {
   addBrokerIn: (rack) => `가용 영역 ${rack}에 브로커 추가`,
   addBrokerInNewZone: '새 가용 영역에 브로커 추가',
   othersHaveNoRack: '다른 브로커에 랙이 없어 새 복제본을 배치할 수 없게 됨',
+  typeBroker: '또는 broker.id=7 broker.rack=a 입력',
   addPartition: '파티션 하나 추가',
   addGroup: '컨슈머 그룹 추가',
   minIsr: '최소 ISR',

@@ -32,10 +32,8 @@ function MenuOfThing({ menu }: { readonly menu: ThingMenu }) {
   const { playground } = usePage();
   const strings = usePanelStrings();
   const view = usePlayground((state) => state.view);
-  const key = usePlayground(focusKey);
-  // The entries read a producer's rate and a leader's records from the focus, which Cluster does not subscribe to.
+  // The entries read a producer's rate and a leader's records from the focus.
   usePlayground((state) => state.focus);
-  useEffect(() => (key === null ? undefined : playground.watchFocus(key)), [playground, key]);
   useEffect(() => select(playground.store, subjectOf(menu, playground.store.getState())), [playground, menu]);
   const { title, content } = contentOf({ playground, strings, view }, menu);
   return (

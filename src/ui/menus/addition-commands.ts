@@ -13,14 +13,20 @@ const MAX_BROKER_ID = 1000;
 const PARTITION_COUNT = 3;
 const REPLICATION_FACTOR = 3;
 
-/** Returns the command that adds a broker with the next free id. An empty rack means none. */
-export function newBroker({ brokers, quorum, run }: View, rack = rackForNewBroker(brokers)): Command {
-  const brokerIds = brokers.map(({ brokerId }) => brokerId);
+export interface BrokerChoice {
+  readonly brokerId?: number | undefined;
+  readonly rack?: string | undefined;
+}
+
+/** Returns the command that adds a broker, by default with the next free id and on the rack with the fewest brokers. */
+export function newBroker({ brokers, quorum, run }: View, choice: BrokerChoice): Command {
+  const brokerIds = brokers.map((broker) => broker.brokerId);
   // Brokers and controllers share one range of node ids.
   const taken = new Set([...brokerIds, ...(run.mode === 'kraft' ? quorum.servers.map((one) => one.serverId) : [])]);
   const firstFree = (from: number): number => (taken.has(from) ? firstFree(from + 1) : from);
   const next = firstFree(Math.max(0, ...brokerIds) + 1);
-  return { type: 'addBroker', brokerId: next > MAX_BROKER_ID ? firstFree(1) : next, ...(rack === '' ? {} : { rack }) };
+  const { brokerId = next > MAX_BROKER_ID ? firstFree(1) : next, rack = rackForNewBroker(brokers) } = choice;
+  return { type: 'addBroker', brokerId, ...(rack === '' ? {} : { rack }) };
 }
 
 /** Returns the topics whose creation has been requested, and which Kafka has neither created nor rejected. */

@@ -8,12 +8,19 @@ import { EVERY_TOPIC } from '../../scenario/links/view-state.ts';
 import { offeredLevels } from '../app/LevelBar.tsx';
 import { sendAddition } from '../stage/partitions/send-addition.ts';
 import { addMember } from '../stage/partitions/topic-commands.ts';
-import { newBroker, newProducer, newTopic, pendingTopics, topicInNeedOf } from './addition-commands.ts';
+import {
+  newBroker,
+  newProducer,
+  newTopic,
+  pendingTopics,
+  topicInNeedOf,
+  type BrokerChoice,
+} from './addition-commands.ts';
 
 /** Adds a broker, by default in the zone with the fewest, and opens Cluster. */
-export function addBroker(playground: Playground, rack?: string): void {
+export function addBroker(playground: Playground, choice: BrokerChoice = {}): void {
   showCluster(playground.store, playground.store.getState().uiState.topicFilter);
-  sendAddition(playground, ({ view }) => [newBroker(view, rack)]);
+  sendAddition(playground, ({ view }) => [newBroker(view, choice)]);
 }
 
 /** Creates a topic, and opens Cluster with a filter that includes it. */

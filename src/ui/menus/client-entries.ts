@@ -64,7 +64,7 @@ function producerEntries(context: MenuContext, producer: ProducerView): readonly
     },
     ...samplesItem(context, producer),
     acksSubmenu(context, producer),
-    setting('linger.ms', LINGER_VALUES_MS),
+    setting('linger.ms', lingerValues(context, host)),
     setting('compression.type', CODECS, SEPARATOR, {
       id: 'compareCodecs',
       icon: 'layers',
@@ -73,6 +73,14 @@ function producerEntries(context: MenuContext, producer: ProducerView): readonly
       press: () => setUiState(store, { dialog: 'compareCodecs' }),
     }),
   ];
+}
+
+/** Returns the usual values with the timing profile's and the current one, so that the user can return to either. */
+function lingerValues({ view }: MenuContext, host: string): readonly string[] {
+  const own = [view.configs.timing.producer['linger.ms'], clientConfigValue(view, host, 'linger.ms')];
+  return [...new Set([...LINGER_VALUES_MS, ...own.flatMap((value) => value ?? [])])].toSorted(
+    (a, b) => Number(a) - Number(b),
+  );
 }
 
 function acksSubmenu(context: MenuContext, { host, acks, idempotent, process }: ProducerView): Submenu {

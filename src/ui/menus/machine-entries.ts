@@ -113,7 +113,7 @@ export function zoneItems(context: MenuContext, zone: ZoneView): readonly MenuIt
       icon: 'plus',
       text: strings.stageMenu.addBrokerIn(rack),
       does: 'admin',
-      press: () => addBroker(playground, rack),
+      press: () => addBroker(playground, { rack }),
     },
   ];
 }
@@ -128,6 +128,6 @@ export function newZoneItem({ playground, strings, view }: MenuContext): MenuIte
     text: strings.stageMenu.addBrokerInNewZone,
     hint: racks.has(null) ? strings.stageMenu.othersHaveNoRack : '',
     does: 'admin',
-    press: () => addBroker(playground, rack),
+    press: () => addBroker(playground, { rack }),
   };
 }

@@ -57,8 +57,8 @@ const FROM_CLUSTER: readonly Aim[] = [
   ],
   [
     'change the segment size',
-    ['Menu of orders', 'Segment size', '512 B'],
-    (view) => Object.values(configsOfOrders(view) ?? {}).includes('512'),
+    ['Menu of orders', 'Segment size', '1 KiB'],
+    (view) => Object.values(configsOfOrders(view) ?? {}).includes('1024'),
   ],
   [
     'change linger.ms',
@@ -132,7 +132,7 @@ describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
 
   test('a tiny segment size rolls segments, and the default size can be chosen again', async () => {
     const { view, play, click } = await openStage('default', mode);
-    await click('Cluster', 'Menu of orders', 'Segment size', '512 B');
+    await click('Cluster', 'Menu of orders', 'Segment size', '1 KiB');
     await play(15_000);
     expect(replicaOn(view().brokers[0], 'orders-0')?.rolledAt.length).toBeGreaterThan(0);
     await click('Menu of orders', 'Segment size', '1 GiB');

@@ -20,7 +20,7 @@ export const SAMPLE_TOPICS: ReadonlyMap<string, Samples> = new Map([
   ['alerts', { label: 'alert', keys: ['cpu', 'disk', 'memory', 'network', 'power', 'fan'] }],
 ]);
 
-/** Every producer counts from the same number, so further producers of a topic get a prefix that tells their records apart. */
+/** Every producer counts from the same number, so further producers of a topic get a prefix that distinguishes their records. */
 const SOURCES = ['web', 'app', 'shop', 'phone'];
 const MAX_LABEL_CHARS = 60;
 const MAX_KEYS = 1000;

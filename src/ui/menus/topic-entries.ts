@@ -121,8 +121,8 @@ const KIB = 1024;
 const MIB = KIB * KIB;
 const GIB = KIB * MIB;
 const SEGMENT_SIZES = new Map([
-  [512, '512 B'],
-  [4 * KIB, '4 KiB'],
+  [KIB, '1 KiB'],
+  [16 * KIB, '16 KiB'],
   [MIB, '1 MiB'],
   [GIB, '1 GiB'],
 ]);

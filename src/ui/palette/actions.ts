@@ -84,6 +84,7 @@ function usableActions(
   actions: Readonly<Record<string, PageAction>>,
 ): readonly ActionDraft[] {
   const hints: Readonly<Record<string, string>> = {
+    addBroker: strings.stageMenu.typeBroker,
     lessons: strings.lessons.all,
     language: strings.language.switch,
     details: strings.levels.detailsHint,

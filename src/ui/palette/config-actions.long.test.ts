@@ -1,10 +1,12 @@
 // @vitest-environment dom
 import { expect, test } from 'vitest';
 import { select } from '../../app/store/selection.ts';
+import { withPanelStrings } from '../i18n/dictionary.ts';
 import { en } from '../i18n/en.ts';
 import { openStage } from '../menus/menus.test-support.tsx';
 import { searchableActions } from './actions.ts';
 import { findActions } from './find-actions.ts';
+import { typedBrokerActions } from './typed-broker.ts';
 import { pressAKey } from './palette.test-support.ts';
 
 const ORDERS = { kind: 'topic', topic: 'orders' } as const;
@@ -30,6 +32,24 @@ test('a broker config opens for the selected broker', async () => {
   select(store, selected);
   findActions(searchableActions(playground, en), [], 'num.replica.fetchers')[0]?.press();
   expect(store.getState().uiState).toMatchObject({ selected, request: { config: 'num.replica.fetchers' } });
+});
+
+test('a topic config opens for the topic of the selected client', async () => {
+  const { playground, store } = await openStage('processor');
+  select(store, { kind: 'group', group: 'ledger' });
+  findActions(searchableActions(playground, en), [], 'retention.ms')[0]?.press();
+  expect(store.getState().uiState.selected).toEqual({ kind: 'topic', topic: 'invoices' });
+});
+
+test.each([
+  ['broker.id=7 broker.rack=east', { brokerId: 7, rack: 'east' }],
+  ['add a broker broker.id=9', { brokerId: 9, rack: 'b' }],
+  ['broker.rack=east', { brokerId: 4, rack: 'east' }],
+])('typing “%s” adds that broker', async (query, broker) => {
+  const { playground, view, settle } = await openStage('twoZones');
+  typedBrokerActions(playground, withPanelStrings(en), query)[0]?.press();
+  await settle();
+  expect(view().brokers.at(-1)).toMatchObject(broker);
 });
 
 test('every result has an id of its own', async () => {

@@ -45,18 +45,25 @@ export function configActions(
     });
 }
 
-/** Returns one topic, producer and consumer, and one broker or all. Each is the selected one, or else belongs to the focus. */
+interface Client {
+  readonly host: string;
+  readonly topic: string;
+  readonly group?: string | null;
+}
+
+/** Returns one topic, producer and consumer, and one broker or all. Each is the selected one, or else related to it or to the focus. */
 function likelySubjects(state: PlaygroundState): readonly ConfigSubject[] {
   const { view } = state;
   const { selected } = state.uiState;
-  const topic = selected?.kind === 'topic' ? selected.topic : focusPartition(state)?.topic;
   const host = selected?.kind === 'machine' ? selected.host : null;
   const group = selected?.kind === 'group' ? selected.group : undefined;
+  const isSelected = (row: Client): boolean => row.host === host || (group !== undefined && row.group === group);
+  const topic =
+    selected?.kind === 'topic'
+      ? selected.topic
+      : ([...view.producers, ...view.consumers].find(isSelected) ?? focusPartition(state))?.topic;
   const clients = [view.producers, view.consumers].flatMap(
-    (rows: readonly { readonly host: string; readonly topic: string; readonly group?: string | null }[]) =>
-      rows.find((row) => row.host === host || (group !== undefined && row.group === group)) ??
-      rows.find((row) => row.topic === topic) ??
-      rows.slice(0, 1),
+    (rows: readonly Client[]) => rows.find(isSelected) ?? rows.find((row) => row.topic === topic) ?? rows.slice(0, 1),
   );
   const broker = view.brokers.find((row) => row.host === host);
   return [

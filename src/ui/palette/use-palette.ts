@@ -2,10 +2,11 @@ import { use, useMemo, useState, type KeyboardEvent } from 'react';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { usePage, useStrings } from '../context/playground-context.tsx';
 import { PaletteHandlesContext } from '../context/palette-handles.ts';
-import { stringsOf } from '../i18n/dictionary.ts';
+import { stringsOf, withPanelStrings } from '../i18n/dictionary.ts';
 import type { PaletteAction } from './action.ts';
 import { searchableActions } from './actions.ts';
 import { findActions } from './find-actions.ts';
+import { typedBrokerActions } from './typed-broker.ts';
 import { useGuard } from '../components/use-guard.ts';
 
 export interface PaletteState {
@@ -35,7 +36,13 @@ export function usePalette(): PaletteState {
     }),
     [playground, strings, ports],
   );
-  const found = useMemo(() => findActions(actions, inEnglish, text), [actions, inEnglish, text]);
+  const found = useMemo(
+    () => [
+      ...typedBrokerActions(playground, withPanelStrings(strings), text),
+      ...findActions(actions, inEnglish, text),
+    ],
+    [playground, strings, actions, inEnglish, text],
+  );
 
   const close = (): void => setUiState(playground.store, { dialog: null });
   const write = (next: string): void => {
