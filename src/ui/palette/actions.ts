@@ -28,14 +28,19 @@ import { viewActions } from './view-actions.ts';
 /** The position of a menu that an action opens. */
 const MENU_POINT = { x: 240, y: 120 };
 
-/** Returns everything that the action search can find: the actions, then the configs. */
+/** Returns everything that the action search can find: the actions, the configs, and last the scenarios, which replace the run. */
 export function searchableActions(
   playground: Playground,
   strings: Dictionary,
   ports: PaletteHandles = {},
 ): readonly PaletteAction[] {
   const actions = paletteActions(playground, strings, ports);
-  return [...actions, ...configActions(playground, withPanelStrings(strings), actions)];
+  const isScenario = ({ about }: PaletteAction): boolean => about === strings.header.scenarios;
+  return [
+    ...actions.filter((action) => !isScenario(action)),
+    ...configActions(playground, withPanelStrings(strings), actions),
+    ...actions.filter(isScenario),
+  ];
 }
 
 /** Returns all currently available actions, most common first. */

@@ -33,6 +33,8 @@ export function findActions(
       return rankOf(text, word) ?? (keywordRank === null ? null : KEYWORD_RANK + keywordRank);
     });
     if (action.text.toLowerCase() === query.trim().toLowerCase()) return [{ action, rank: -1 }];
+    // The start of a config's name, such as `segment`, counts as a whole word.
+    if (action.text.startsWith(`${strings.join(' ')}.`)) return [{ action, rank: 0 }];
     return ranks.includes(null) ? [] : [{ action, rank: ranks.reduce<number>((sum, rank) => sum + (rank ?? 0), 0) }];
   });
   return ranked
