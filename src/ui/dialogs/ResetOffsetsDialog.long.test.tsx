@@ -49,7 +49,7 @@ test.each([0, 6000].flatMap((readMs) => [0, 1500, 5000].map((restartMs) => [read
     expect(await session.api.send(RESTART)).toMatchObject({ ok: true });
     setUiState(store, {
       dialog: 'resetOffsets',
-      clients: { ...store.getState().uiState.clients, shown: { kind: 'group', group: 'readers' } },
+      selected: { kind: 'group', group: 'readers' },
     });
     await play(restartMs);
     (button(/^Stop its/) ?? expect.unreachable()).click();

@@ -1,7 +1,7 @@
 // @vitest-environment dom
 import { expect, test } from 'vitest';
 import { select } from '../../app/store/selection.ts';
-import { BUILT_IN_SCENARIOS } from '../../scenario/built-in/built-in-scenarios.ts';
+import { builtInScenarios } from '../../scenario/built-in/built-in-scenarios.ts';
 import { withPanelStrings } from '../i18n/dictionary.ts';
 import { en } from '../i18n/en.ts';
 import { openStage } from '../menus/menus.test-support.tsx';
@@ -23,7 +23,7 @@ test.each([
 ])('the first result for “%s” opens it for the likely subject', async (query, uiState) => {
   const { playground, store } = await openStage();
   // Some scenarios have a config in their title, and opening one would replace the run.
-  store.setState(({ status }) => ({ status: status && { ...status, scenarios: BUILT_IN_SCENARIOS } }));
+  store.setState(({ status }) => ({ status: status && { ...status, scenarios: builtInScenarios } }));
   findActions(searchableActions(playground, en), [], query)[0]?.press();
   pressAKey();
   expect(store.getState().uiState).toMatchObject(uiState);
