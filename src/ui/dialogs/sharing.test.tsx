@@ -128,10 +128,10 @@ test('Share produces an iframe for the same link and view', async () => {
       .find(({ textContent }) => textContent === 'Embed')
       ?.click(),
   );
-  const [, address = ''] = /^<iframe src="([^"]+)" width="900" height="600"/.exec(written()) ?? [];
+  const [, address = ''] = /^<iframe src="([^"]+)" width="600" height="400"/.exec(written()) ?? [];
   expect(decodeLink(link).ok).toBe(true);
   expect(new URL(address.replaceAll('&amp;', '&'))).toMatchObject({
-    search: '?embed=minimal&level=simple&theme=dark',
+    search: '?embed=minimal&pace=auto&theme=dark',
     hash: link,
   });
 });

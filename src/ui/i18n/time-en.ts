@@ -9,7 +9,6 @@ export const timeEn = {
   branches: 'Branches',
   branchesHint:
     'Go back in time and do something different to create a branch. Everything before that point stays the same.',
-  moreBranches: (count: number) => `+${count} more ${count === 1 ? 'branch' : 'branches'}: show all`,
   branchCount: (count: number) => (count === 1 ? 'Branches: none yet' : `${count} branches`),
   trunk: 'the original run',
   whatIf: (what: string) => `what if: ${what}`,

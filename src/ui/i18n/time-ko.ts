@@ -10,7 +10,6 @@ export const timeKo: typeof timeEn = {
   branching: '새 분기를 시작하는 중입니다.',
   branches: '분기',
   branchesHint: '어느 시점으로든 돌아가 다르게 해 보세요. 그것이 분기이며, 그 이전은 그대로입니다.',
-  moreBranches: (count) => `여기에 그리지 않은 분기 +${count}개: 모두 보기`,
   branchCount: (count) => (count === 1 ? '분기 없음' : `분기 ${count}개`),
   trunk: '원래 실행',
   whatIf: (what) => `만약: ${what}`,

@@ -23,7 +23,8 @@ test.each([
 ])('the first result for “%s” opens it for the likely subject', async (query, uiState) => {
   const { playground, store } = await openStage();
   // Some scenarios have a config in their title, and opening one would replace the run.
-  store.setState(({ status }) => ({ status: status && { ...status, scenarios: builtInScenarios } }));
+  const scenarios = builtInScenarios.map(({ name, title }) => ({ name, title, opening: title }));
+  store.setState(({ status }) => ({ status: status && { ...status, scenarios } }));
   findActions(searchableActions(playground, en), [], query)[0]?.press();
   pressAKey();
   expect(store.getState().uiState).toMatchObject(uiState);
