@@ -115,6 +115,8 @@ export const clusterEn = {
     topics.length === 0 ? kind : `${kind}, reads ${topics.length === 1 ? topics[0] : `${topics.length} topics`}`,
   groupStates: { rebalancing: 'Rebalancing', empty: 'No members', noCoordinator: 'No coordinator' },
   lag: 'lag',
+  pausedCount: (count: number) => `${count} paused`,
+  downCount: (count: number) => `${count} down`,
   noPartitions: 'no partitions',
   moreMembers: (count: number) => `and ${pluralize(count, 'more consumer')}`,
   producerCount: (count: number) => pluralize(count, 'producer'),

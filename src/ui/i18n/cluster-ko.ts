@@ -108,6 +108,8 @@ export const clusterKo: Widened<typeof clusterEn> = {
     topics.length === 0 ? kind : `${kind}, ${topics.length === 1 ? topics[0] : `토픽 ${topics.length}개`} 읽기`,
   groupStates: { rebalancing: '리밸런스 중', empty: '멤버 없음', noCoordinator: '코디네이터 없음' },
   lag: '랙',
+  pausedCount: (count) => `${count}개 일시 정지`,
+  downCount: (count) => `${count}개 다운됨`,
   noPartitions: '파티션 없음',
   moreMembers: (count) => `외 컨슈머 ${count}개`,
   producerCount: (count) => `프로듀서 ${count}개`,

@@ -21,6 +21,7 @@ import { selectedRow, shownRows } from './shown-rows.ts';
 /** More tokens than this are counted instead. */
 const MAX_TOKENS = 4;
 const MAX_MEMBERS = 4;
+const MAX_OPEN = 2;
 
 /** Draws the producers at the left of the grid, and the readers at its right. */
 export const ClientCards = memo(function ClientCards({ frame }: { readonly frame: GridFrame }) {
@@ -35,6 +36,10 @@ export const ClientCards = memo(function ClientCards({ frame }: { readonly frame
   );
   const isFull = frame.clients === 'cards';
   const sender = senderOf(producers, topic);
+  // The groups of the selected topic list their members. Among many cards, only the first has room for that.
+  const opened = readers
+    .filter((one) => isGroup(one) && one.topics.includes(topic ?? ''))
+    .slice(0, readers.length > MAX_OPEN ? 1 : MAX_OPEN);
   const writes = readers.filter(({ kind }) => kind === 'processor');
   return (
     <>
@@ -54,7 +59,7 @@ export const ClientCards = memo(function ClientCards({ frame }: { readonly frame
           {awaitsClients && isFull ? <NoClientsCard /> : null}
           <AddButton thing="producer" />
         </div>
-        {isFull && hasHint ? (
+        {isFull && hasHint && producers.length + writes.length <= MAX_OPEN ? (
           <p className="grid-hint">
             {frame.cells === 'numbers' ? `${strings.numberHint} ${strings.dragHint}` : strings.dragHint}
           </p>
@@ -67,7 +72,7 @@ export const ClientCards = memo(function ClientCards({ frame }: { readonly frame
               key={`${reader.kind} ${reader.id}`}
               reader={reader}
               isFull={isFull}
-              isOpen={isFull && isGroup(reader) && reader.topics.includes(topic ?? '')}
+              isOpen={isFull && opened.includes(reader)}
             />
           ))}
           <AddButton thing="group" />
@@ -220,7 +225,9 @@ const ReaderCard = memo(function ReaderCard(props: {
         {strings.lag} <b>{lag}</b>
       </span>
     );
-  const isDead = members.length > 0 && members.every(({ status }) => DOWN.has(status));
+  const pausedCount = members.filter(({ status }) => status === 'paused').length;
+  const downCount = members.filter(({ status }) => DOWN.has(status)).length;
+  const isDead = downCount > 0 && downCount === members.length;
   return (
     <Card
       {...{ subject: subjectOf(reader), isFull, figure: isFull ? lagText : null, isDead }}
@@ -233,6 +240,10 @@ const ReaderCard = memo(function ReaderCard(props: {
       <p>{isFull ? strings.reads(strings.readerKinds[kind], topics) : lagText}</p>
       {state === 'stable' ? null : (
         <p className={state === 'noCoordinator' ? 'bad' : 'changing'}>{strings.groupStates[state]}</p>
+      )}
+      {pausedCount === 0 ? null : <p className="held">{strings.pausedCount(pausedCount)}</p>}
+      {downCount === 0 || shown.length === members.length ? null : (
+        <p className="bad">{strings.downCount(downCount)}</p>
       )}
       {shown.map((member, i) => (
         <MemberRow key={`${member.host} ${i}`} member={member} namesTopic={topics.length > 1} />

@@ -15,7 +15,8 @@ export function LinkLine({ ends: [a, b], className, path }: LinkLineProps) {
   const { store } = usePage().playground;
   const strings = usePanelStrings().cluster;
   const nameOf = useMachineName();
-  const outline = linkOutline(path);
+  // Links share their last stretch, on which their dashes coincide only if they begin there.
+  const outline = linkOutline(path.toReversed());
   const name = strings.link(nameOf(a), nameOf(b));
   // A broker that is also the active controller reaches it without a link.
   if (a === b) return <path className={className} d={outline} />;
