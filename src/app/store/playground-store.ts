@@ -214,8 +214,6 @@ export interface StageMark {
 
 /** The record that the Inspector follows. */
 export interface ClientsUiState {
-  /** This field is ignored. */
-  readonly shown?: unknown;
   readonly record: RecordWatch | null;
 }
 

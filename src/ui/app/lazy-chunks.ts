@@ -1,6 +1,7 @@
 import { loadStrings } from '../i18n/dictionary.ts';
 import { CourseMap } from '../course/lazy-chunks.ts';
 import { LessonPanel, WriteLesson } from '../lessons/lazy-chunks.ts';
+import * as contents from '../panels/inspector/lazy-contents.ts';
 import * as panels from '../panels/frame/parts.ts';
 import { lazyComponent } from '../components/lazy-component.tsx';
 import { ShareLesson, TeachingDialog } from '../teaching/lazy-chunks.ts';
@@ -20,6 +21,7 @@ const PRELOAD_ORDER = [
   StageMenu,
   Dialogs,
   ...Object.values(panels),
+  ...Object.values(contents),
   CourseMap,
   LessonPanel,
   WriteLesson,

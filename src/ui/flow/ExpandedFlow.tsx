@@ -3,8 +3,8 @@ import { isAwaitingFirstView } from '../../app/store/selectors.ts';
 import { expandedFlowSubject } from './flow-scope.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../context/playground-context.tsx';
-import { SubjectPicker } from '../panels/inspector/SubjectPicker.tsx';
-import { useDerived } from '../panels/inspector/use-subject.ts';
+import { SubjectPicker } from '../subject/SubjectPicker.tsx';
+import { useDerived } from '../subject/use-subject.ts';
 import { Flow } from './Flow.tsx';
 import '../theme/inspector-tabs.css';
 

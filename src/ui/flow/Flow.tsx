@@ -21,7 +21,7 @@ import { markStyle } from './flow-text.ts';
 import { useColumns, useActiveColumns } from './use-columns.ts';
 import { useFlowLayout } from './use-flow-layout.ts';
 import type { Selected } from '../../scenario/links/view-state.ts';
-import { useDerived } from '../panels/inspector/use-subject.ts';
+import { useDerived } from '../subject/use-subject.ts';
 import { expandedFlowSubject, flowScope, type FlowScope } from './flow-scope.ts';
 
 interface FlowProps {

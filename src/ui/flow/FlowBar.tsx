@@ -7,7 +7,7 @@ import { IconButton } from '../components/IconButton.tsx';
 import { FLOW_ZOOMS } from '../layout/flow-scale.ts';
 import { useColumns } from './use-columns.ts';
 import type { ReactNode } from 'react';
-import { partitionsOf } from '../panels/inspector/subjects.ts';
+import { partitionsOf } from '../subject/subjects.ts';
 import { flowScope } from './flow-scope.ts';
 
 /** The flow's toolbar, with filters for message kinds, partition and columns, and the zoom. */

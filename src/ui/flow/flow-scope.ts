@@ -2,7 +2,7 @@ import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { focusKey } from '../../app/store/selectors.ts';
 import { dedicatedServers } from '../../projection/lookup.ts';
 import type { Selected } from '../../scenario/links/view-state.ts';
-import { hostsOf, partitionsOf } from '../panels/inspector/subjects.ts';
+import { hostsOf, partitionsOf } from '../subject/subjects.ts';
 
 /** The messages that the flow of a thing includes. */
 export interface FlowScope {

@@ -13,8 +13,8 @@ import { usePlayground, usePanelStrings } from '../context/playground-context.ts
 import { ConfigItem } from './configs/ConfigItem.tsx';
 import { describeConfig } from './configs/config-description.ts';
 import { nameOf } from './configs/subject-names.ts';
-import { hostsOf, partitionsOf } from './inspector/subjects.ts';
-import { useDerived } from './inspector/use-subject.ts';
+import { hostsOf, partitionsOf } from '../subject/subjects.ts';
+import { useDerived } from '../subject/use-subject.ts';
 import { InvariantsFold } from './Invariants.tsx';
 import { LegacyBehaviours } from './LegacyBehaviours.tsx';
 

@@ -18,7 +18,7 @@ import { tagText } from '../stage/shared/tag-text.ts';
 import { EventSteps } from '../timeline/EventSteps.tsx';
 import { serverRoleText } from '../i18n/quorum-status.ts';
 import { select } from '../../app/store/selection.ts';
-import { SubjectLink } from './inspector/OverviewParts.tsx';
+import { SubjectLink } from '../subject/OverviewParts.tsx';
 
 /** Lists the messages in flight. */
 export function MessagesInFlight() {

@@ -12,7 +12,7 @@ import { showEvent } from './why/show-step.ts';
 import { WhyButton } from './why/WhyButton.tsx';
 import { EVENT_SUBJECTS } from '../../projection/event-classes.ts';
 import type { Selected } from '../../scenario/links/view-state.ts';
-import { eventsOf } from './inspector/subjects.ts';
+import { eventsOf } from '../subject/subjects.ts';
 
 const SHOWN = 60;
 

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { Fold } from './inspector/OverviewParts.tsx';
+import { Fold } from '../subject/OverviewParts.tsx';
 import { usePanelStrings, usePlayground } from '../context/playground-context.tsx';
 
 /** Lists the invariants, and says whether each holds. */

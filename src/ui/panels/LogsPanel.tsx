@@ -8,7 +8,7 @@ import { LogLines } from '../logs/LogLines.tsx';
 import { useLatestResult } from '../logs/use-latest-result.ts';
 import { WhyButton } from './why/WhyButton.tsx';
 import type { Selected } from '../../scenario/links/view-state.ts';
-import { useHostsOf } from './inspector/use-subject.ts';
+import { useHostsOf } from '../subject/use-subject.ts';
 
 /** The filters outlast the panel, which Why? replaces for a while. The search applies only to the thing it was typed for. */
 const useFilters = create<{ readonly query: LogQuery; readonly of: string }>(() => ({ query: ALL_LOGS, of: '' }));

@@ -8,9 +8,9 @@ import { InvariantsFold } from '../Invariants.tsx';
 import { LegacyBehaviours } from '../LegacyBehaviours.tsx';
 import { DeletionNotice } from '../lens/DeletionNotice.tsx';
 import { RackSpread } from '../lens/RackSpread.tsx';
-import { ScenarioText } from '../PartitionPanel.tsx';
-import { DialogButton, Fold, SubjectLink, Table } from './OverviewParts.tsx';
-import { partitionsOf } from './subjects.ts';
+import { ScenarioText } from './PartitionPanel.tsx';
+import { DialogButton, Fold, SubjectLink, Table } from '../../subject/OverviewParts.tsx';
+import { partitionsOf } from '../../subject/subjects.ts';
 
 /** Lists the cluster's brokers and topics, with its invariants, legacy behaviours and real clients. */
 export function ClusterOverview() {

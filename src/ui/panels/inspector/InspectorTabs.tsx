@@ -11,12 +11,12 @@ import { IconButton } from '../../components/IconButton.tsx';
 import { RadioSwitch } from '../../components/RadioSwitch.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { EventsPanel } from '../EventsPanel.tsx';
-import { ConfigsPanel, Flow, LogsPanel, MetricsPanel } from '../frame/parts.ts';
-import { focusOn } from './focus-on.ts';
+import { ConfigsPanel, Flow, LogsPanel, MetricsPanel } from './lazy-contents.ts';
+import { focusOn } from '../../subject/focus-on.ts';
 import { Overview } from './Overview.tsx';
-import { SubjectPicker } from './SubjectPicker.tsx';
-import { exists } from './subjects.ts';
-import { useInspected } from './use-subject.ts';
+import { SubjectPicker } from '../../subject/SubjectPicker.tsx';
+import { exists } from '../../subject/subjects.ts';
+import { useInspected } from '../../subject/use-subject.ts';
 import '../../theme/inspector-tabs.css';
 
 const TABS = ['overview', 'configs', 'metrics', 'events', 'flow'] as const;

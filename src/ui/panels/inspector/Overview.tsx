@@ -2,12 +2,12 @@ import type { Selected } from '../../../scenario/links/view-state.ts';
 import { Pairs } from '../../components/Pairs.tsx';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { LinkDetails, MachineDetails, MessageDetails } from '../DetailsPanel.tsx';
-import { ClientsPanel, ListingPanel, StatesPanel } from '../frame/parts.ts';
-import { PartitionPanel } from '../PartitionPanel.tsx';
+import { ClientsPanel, ListingPanel, StatesPanel } from './lazy-contents.ts';
+import { PartitionPanel } from './PartitionPanel.tsx';
 import { ClusterOverview, TopicOverview } from './ClusterOverview.tsx';
-import { Fold, SubjectLink } from './OverviewParts.tsx';
+import { Fold, SubjectLink } from '../../subject/OverviewParts.tsx';
 import { ControlPlaneSections, QuorumOverview } from './QuorumOverview.tsx';
-import { useHostsOf } from './use-subject.ts';
+import { useHostsOf } from '../../subject/use-subject.ts';
 
 /** The Overview tab of a thing that exists. */
 export function Overview({ subject }: { readonly subject: Selected | null }) {

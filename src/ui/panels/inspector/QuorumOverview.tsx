@@ -1,10 +1,10 @@
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { serverRoleText } from '../../i18n/quorum-status.ts';
-import { ControllerPanel, ZnodesPanel } from '../frame/parts.ts';
+import { ControllerPanel, ZnodesPanel } from './lazy-contents.ts';
 import { MetadataPanel } from '../metadata/MetadataPanel.tsx';
 import { WhyButton } from '../why/WhyButton.tsx';
-import { Fold, SubjectLink, Table } from './OverviewParts.tsx';
-import { useRequestedSection } from './use-subject.ts';
+import { Fold, SubjectLink, Table } from '../../subject/OverviewParts.tsx';
+import { useRequestedSection } from '../../subject/use-subject.ts';
 
 /** Lists the controllers or the ZooKeeper servers, and shows the metadata that they store. */
 export function QuorumOverview() {

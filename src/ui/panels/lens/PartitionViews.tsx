@@ -6,7 +6,7 @@ import { isAbandonedLeader, isStaleReplica } from '../../../projection/stale-rep
 import type { PartitionView } from '../../../projection/view.ts';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { Term } from '../../glossary/Prose.tsx';
-import { SubjectLink, Table } from '../inspector/OverviewParts.tsx';
+import { SubjectLink, Table } from '../../subject/OverviewParts.tsx';
 
 interface ControllersViewProps {
   readonly partition: PartitionView;

@@ -13,8 +13,8 @@ import { offsetLines, offsetSeriesNames, useReaders } from './offset-lines.ts';
 import type { Selected } from '../../../scenario/links/view-state.ts';
 import type { View } from '../../../projection/view.ts';
 import { RadioSwitch } from '../../components/RadioSwitch.tsx';
-import { hostsOf, partitionsOf } from '../inspector/subjects.ts';
-import { useDerived } from '../inspector/use-subject.ts';
+import { hostsOf, partitionsOf } from '../../subject/subjects.ts';
+import { useDerived } from '../../subject/use-subject.ts';
 
 const OWNERS: readonly MetricOwner[] = ['broker', 'controller', 'producer', 'consumer'];
 /** The number of lines that are distinguishable in a small chart. */

@@ -13,7 +13,7 @@ import { brokerByHost, focusKey } from '../../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { StateCard } from './StateCard.tsx';
 import type { Selected } from '../../../scenario/links/view-state.ts';
-import { useHostsOf } from '../inspector/use-subject.ts';
+import { useHostsOf } from '../../subject/use-subject.ts';
 
 /** Shows the engine's state machines for a machine or a partition. A broker's include those of the focused partition. */
 export function StatesPanel({ subject }: { readonly subject: Extract<Selected, { kind: 'machine' | 'partition' }> }) {

@@ -1,12 +1,12 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import { currentRequest } from '../../../app/store/inspected.ts';
-import type { DialogName } from '../../../app/store/menus-and-dialogs.ts';
-import { setUiState, type ControlAction, type InspectorSection } from '../../../app/store/playground-store.ts';
-import { select } from '../../../app/store/selection.ts';
-import type { Selected } from '../../../scenario/links/view-state.ts';
-import { Icon } from '../../components/Icon.tsx';
-import { useGuard } from '../../components/use-guard.ts';
-import { usePage, usePlayground } from '../../context/playground-context.tsx';
+import { currentRequest } from '../../app/store/inspected.ts';
+import type { DialogName } from '../../app/store/menus-and-dialogs.ts';
+import { setUiState, type ControlAction, type InspectorSection } from '../../app/store/playground-store.ts';
+import { select } from '../../app/store/selection.ts';
+import type { Selected } from '../../scenario/links/view-state.ts';
+import { Icon } from '../components/Icon.tsx';
+import { useGuard } from '../components/use-guard.ts';
+import { usePage, usePlayground } from '../context/playground-context.tsx';
 import { focusOn } from './focus-on.ts';
 
 /** The sections above a requested one can load for this long, and push it out of view. Any input ends the scrolling. */

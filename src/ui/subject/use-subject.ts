@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
-import { currentRequest, inspected } from '../../../app/store/inspected.ts';
-import type { InspectorSection, PlaygroundState } from '../../../app/store/playground-store.ts';
-import type { Selected } from '../../../scenario/links/view-state.ts';
-import { usePlayground } from '../../context/playground-context.tsx';
+import { currentRequest, inspected } from '../../app/store/inspected.ts';
+import type { InspectorSection, PlaygroundState } from '../../app/store/playground-store.ts';
+import type { Selected } from '../../scenario/links/view-state.ts';
+import { usePlayground } from '../context/playground-context.tsx';
 import { hostsOf } from './subjects.ts';
 
 /** Selects a small value that is built anew each time, and keeps its identity while its JSON stays the same. */

@@ -1,8 +1,8 @@
-import { partitionOf, subjectOf } from '../../../projection/narration/event-subject.ts';
-import { matchesFilter } from '../../../projection/event-filter.ts';
-import { dedicatedServers } from '../../../projection/lookup.ts';
-import type { EventView, View } from '../../../projection/view.ts';
-import type { Selected } from '../../../scenario/links/view-state.ts';
+import { partitionOf, subjectOf } from '../../projection/narration/event-subject.ts';
+import { matchesFilter } from '../../projection/event-filter.ts';
+import { dedicatedServers } from '../../projection/lookup.ts';
+import type { EventView, View } from '../../projection/view.ts';
+import type { Selected } from '../../scenario/links/view-state.ts';
 
 /** Returns the hosts of the producers, consumers, applications and real clients. */
 export function clientHosts({ producers, consumers, applications, externals }: View): readonly string[] {

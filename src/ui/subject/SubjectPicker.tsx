@@ -1,11 +1,11 @@
 import { memo } from 'react';
-import { dedicatedServers } from '../../../projection/lookup.ts';
-import type { View } from '../../../projection/view.ts';
-import type { Selected } from '../../../scenario/links/view-state.ts';
-import { Icon } from '../../components/Icon.tsx';
-import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
-import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';
-import { externalName } from '../../stage/shared/external-status.ts';
+import { dedicatedServers } from '../../projection/lookup.ts';
+import type { View } from '../../projection/view.ts';
+import type { Selected } from '../../scenario/links/view-state.ts';
+import { Icon } from '../components/Icon.tsx';
+import { usePanelStrings, usePlayground } from '../context/playground-context.tsx';
+import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
+import { externalName } from '../stage/shared/external-status.ts';
 import { clientHosts, groupIds } from './subjects.ts';
 import { useDerived } from './use-subject.ts';
 
