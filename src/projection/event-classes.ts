@@ -30,7 +30,7 @@ type EventTag =
   | 'fault'
   | 'repair'
   | 'rejection'
-  /** The event is a step of a failover, which Simple summarises as a situation. */
+  /** The event is a step of a failover, which the narrator summarises as a situation. */
   | 'failover'
   /** The event is narrated when there is no recent headline. */
   | 'filler'

@@ -40,7 +40,7 @@ export const CONCEPTS = [
 ] as const;
 export type Concept = (typeof CONCEPTS)[number];
 
-/** The concepts that are controls. `menus` covers a machine's menu, Why? and the switch to Detailed. */
+/** The concepts that are controls. `menus` covers a machine's menu, Why? and the Cluster tab. */
 export const CONTROLS: readonly Concept[] = ['terminal', 'timeline', 'menus'];
 
 export function conceptsBefore(concept: Concept): readonly Concept[] {

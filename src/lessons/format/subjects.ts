@@ -1,4 +1,4 @@
-/** The parts of the Simple stage that a lesson can reveal. The replicas or lanes are always shown. */
+/** The parts of the stage that a lesson can reveal. The replicas or lanes are always shown. */
 export const SUBJECTS = [
   'producers',
   'consumers',

@@ -10,7 +10,7 @@ export interface Span {
   readonly startsDetail?: true;
 }
 
-/** A template puts this after its first sentence, if Simple shows the rest as the second line. */
+/** A template puts this after its first sentence, if the narrator shows the rest as the second line. */
 export const DETAIL: Span = { text: '', tone: 'plain', startsDetail: true };
 
 /** One or more sentences, as styled spans. */

@@ -72,7 +72,7 @@ export interface Session extends TimeTravel {
   watchMetadataLog(watch: MetadataLogWatch | null): void;
   /** Subscribes the stage to `focus` updates of a partition. Null unsubscribes. */
   watchFocus(key: string | null, lanes?: readonly LaneWatch[]): void;
-  /** Subscribes Simple to `stageStory` updates. Null unsubscribes. */
+  /** Subscribes the stage to `stageStory` updates. Null unsubscribes. */
   watchStory(watch: StoryWatch | null): void;
   /** Subscribes the Clients panel to `clients` updates. Null unsubscribes. */
   watchClients(watch: ClientsWatch | null): void;
@@ -267,7 +267,7 @@ export interface ServedStatus {
 }
 
 export interface ScenarioTitle {
-  /** The view of Simple that shows the scenario best. */
+  /** The level that shows the scenario best. */
   readonly stage?: Level;
   readonly name: string;
   readonly title: LocalizedText;

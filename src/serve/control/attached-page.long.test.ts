@@ -83,7 +83,7 @@ describe.each(['kraft', 'zookeeper'] as const)('a page on a served %s cluster', 
     expect(await why(page, { kind: 'leader', key: 'orders-0' })).toContain(`Broker ${leader} was killed`);
   });
 
-  it("follows a failover in Simple's story", async () => {
+  it('follows a failover in the story of the stage', async () => {
     const served = await clusterWithPage({ mode });
     const producer = await connectProducer(served, 'billing');
     await produce(producer, 'before');

@@ -5,13 +5,13 @@ import { excerptOf } from '../../projection/clients/client-excerpt.ts';
 import type { Listing } from '../../projection/clients/consumer-listing.ts';
 import { CodeListing } from '../components/CodeListing.tsx';
 import { usePanelStrings, usePlayground } from '../context/playground-context.tsx';
-import { useMedia } from '../interactions/use-media.ts';
+import { useIsPhone } from '../interactions/use-is-phone.ts';
 import '../theme/client-code.css';
 
 /** Shows the Java of one of the lesson's clients, as that client is configured at the displayed time. */
 export function ClientCode({ lesson }: { readonly lesson: Lesson }) {
   const { code, listing: strings } = usePanelStrings();
-  const isPhone = useMedia('(max-width: 899px), (max-height: 559px)');
+  const isPhone = useIsPhone();
   const producers = usePlayground(({ view }) => view.producers);
   const consumers = usePlayground(({ view }) => view.consumers);
   const configs = usePlayground(({ view }) => view.configs);

@@ -1,6 +1,6 @@
 import { pluralize } from '../../projection/words-en.ts';
 
-/** English strings for the Simple stage. */
+/** English strings for Replicas. */
 export const simpleEn = {
   topic: 'Topic',
   partition: (partition: number) => `partition ${partition}`,

@@ -1,6 +1,6 @@
 import type { messagesEn, simpleEn } from './simple-en.ts';
 
-/** Korean strings for the Simple stage. */
+/** Korean strings for Replicas. */
 export const simpleKo: typeof simpleEn = {
   topic: '토픽',
   partition: (partition) => `파티션 ${partition}`,

@@ -5,7 +5,7 @@ const TIMEOUT_MS = 10_000;
 const SETTLING_MS = 1000;
 
 /** Prefer the selected option, and otherwise the first usable control. */
-const FOCUSED = ['[aria-checked=true], [aria-pressed=true]', 'input, textarea, select, button:enabled'];
+const FOCUSED = ['[aria-checked=true], [aria-pressed=true]', 'input, textarea, select, button:not([disabled])'];
 
 const CONTROL = 'input, select, button, summary, [tabindex]';
 

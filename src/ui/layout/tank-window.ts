@@ -65,7 +65,7 @@ export function tankWindow(maxEndOffset: number, rows: number, watermark: number
 }
 
 /**
- * Returns the window of Simple, in which the high watermark never moves down while it rises. It rises until a third of
+ * Returns the window of Replicas, in which the high watermark never moves down while it rises. It rises until a third of
  * the rows remain above it, and from then on the logs slide down. Uncommitted records that do not fit share one row.
  */
 export function slidingWindow(maxEndOffset: number, rows: number, watermark: number): TankWindow {

@@ -1,7 +1,7 @@
 import type { ZoneView } from '../../projection/zones-view.ts';
 import type { SimpleInput } from './simple-layout.ts';
 
-/** How Simple arranges a cluster by zone. */
+/** How Replicas arranges a cluster by zone. */
 export interface ZoneColumns {
   /** `slots` are the zone's brokers with a replica, or one empty place. `rows` are its other servers. */
   readonly zones: readonly {

@@ -78,7 +78,7 @@ const SETUP_EVENTS: ReadonlySet<DisplayEvent['type']> = new Set([
   'TopicCreated',
 ]);
 
-/** Returns the events that Simple marks. It omits internal topics, and the cluster's setup before the first fault. */
+/** Returns the events that the timeline marks. It omits internal topics, and the cluster's setup before the first fault. */
 export function eventsForSimple(events: readonly EventView[]): readonly EventView[] {
   const firstFaultId = events.find(isFault)?.id ?? Infinity;
   const formedGroups = new Set<string>();

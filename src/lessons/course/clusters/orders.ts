@@ -11,7 +11,7 @@ export const APPLICATION_LESSON: Pick<Lesson, 'format' | 'modes' | 'look' | 'rev
   reveals: ['consumers'],
 };
 
-/** The fields of a lesson whose cluster has a network, which Simple then draws. */
+/** The fields of a lesson whose cluster has a network, which the stage then draws. */
 export const NETWORK_LESSON: typeof APPLICATION_LESSON = {
   ...APPLICATION_LESSON,
   look: { stage: 'replicas' },

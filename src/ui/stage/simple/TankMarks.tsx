@@ -6,7 +6,7 @@ import { recordBox } from '../../layout/record-box.ts';
 import { levelOf, type TankWindow } from '../../layout/tank-window.ts';
 import { fitValue } from '../../layout/text-measure.ts';
 
-/** Marks that Simple draws among the records of a tank, upwards from offset 0 at y = 0. */
+/** Marks that Replicas draws among the records of a tank, upwards from offset 0 at y = 0. */
 
 interface MarkProps {
   readonly replica: ReplicaView;
