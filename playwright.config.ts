@@ -28,16 +28,6 @@ export default defineConfig({
   outputDir: 'test-results',
   use: {
     baseURL: `http://localhost:${port}/`,
-    // Most tests are about Detailed. The tests of Simple and of the first visit start without this state.
-    storageState: {
-      cookies: [],
-      origins: [
-        {
-          origin: `http://localhost:${port}`,
-          localStorage: [{ name: 'highwater.preferences', value: '{"level":"detailed"}' }],
-        },
-      ],
-    },
     // The service worker would bypass the routes of a test. The offline tests enable it.
     serviceWorkers: 'block',
     // Animation is a large part of the cost of a playing run. The first visit and the idle tests keep it.

@@ -1,33 +1,35 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import type { PanelName } from '../src/app/store/playground-store.ts';
 import { lightenPage, limitFrameRate } from './lighter-page.ts';
 import { switchOn } from './server-switches.ts';
 import { waitForFrames } from './wait-for-frames.ts';
 
 /** Helpers that read and operate the page as a user would. */
 
-/** Reads the leader, epoch, ISR and high watermark of orders-0 from the page. Missing numbers are -1. */
-export async function readPartitionState(
-  page: Page,
-): Promise<{ leader: number; epoch: number; isr: string; highWatermark: number }> {
-  // Text that does not fit is truncated, but complete in its label.
-  const stage = await page
-    .getByRole('group', { name: 'Cluster' })
-    .evaluate(
-      (group) =>
-        [...group.querySelectorAll('title, [aria-label]')]
-          .map((element) => element.getAttribute('aria-label') ?? element.textContent)
-          .join('\n') + (group.textContent ?? ''),
-    );
-  const metadata = /leader (\d+), epoch (\d+), ISR ([\d,]*\d)/.exec(stage);
-  const panel = (await page.getByRole('tabpanel').innerText()).replace(/\s+/g, ' ');
-  const highWatermark = /HW \/ LEO (\d+) \//.exec(panel);
-  return {
-    leader: Number(metadata?.[1] ?? -1),
-    epoch: Number(metadata?.[2] ?? -1),
-    isr: metadata?.[3]?.replaceAll(',', ' ') ?? '',
-    highWatermark: Number(highWatermark?.[1] ?? -1),
-  };
+/** Reads the partition that Replicas shows. The ISR, such as `1 2`, omits dead followers. Missing numbers are -1. */
+export function readPartitionState(page: Page): Promise<{ leader: number; isr: string; highWatermark: number }> {
+  return page.locator('.simple-stage').evaluate((stage) => {
+    const brokersWith = (chip: string): string[] =>
+      [...stage.querySelectorAll(`.simple-broker:has(.role-chip${chip})`)]
+        .map((card) => card.getAttribute('data-host')?.slice(1) ?? '')
+        .toSorted();
+    const watermark = [...stage.querySelectorAll('.watermark text')].at(-1)?.textContent ?? '';
+    return {
+      leader: Number(brokersWith(':is(.leader, .down-leader)')[0] ?? -1),
+      isr: brokersWith(':not(.out, .stale)').join(' '),
+      highWatermark: Number(/\d+/.exec(watermark.replaceAll(',', ''))?.[0] ?? -1),
+    };
+  });
+}
+
+/** Returns a broker's card in Replicas. */
+export function brokerCard(page: Page, brokerId: number): Locator {
+  return page.getByRole('region', { name: `Broker ${brokerId}`, exact: true });
+}
+
+export async function chooseLevel(page: Page, name: 'Cluster' | 'Partitions' | 'Replicas'): Promise<void> {
+  const tab = page.getByRole('radiogroup', { name: 'Level' }).getByRole('radio', { name });
+  await tab.click();
+  await expect(tab).toBeChecked();
 }
 
 /** Every machine runs in its Worker. The cluster is seen before that, and a command waits. */
@@ -40,9 +42,10 @@ export async function waitForMachines(page: Page): Promise<void> {
   );
 }
 
+/** Waits for the machines, and until Replicas shows that broker 1 runs. */
 export async function waitUntilRunning(page: Page): Promise<void> {
   await waitForMachines(page);
-  await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+  await expect(page.locator('.simple-broker.live[data-host=b1]')).toBeVisible();
 }
 
 function rethrow(error: Error): never {
@@ -89,11 +92,16 @@ export async function pause(page: Page): Promise<void> {
   await expect(button(page.locator('.transport'), 'Play')).toBeVisible();
 }
 
-/** Clicks a button that seeks, and waits until the new time is shown. */
+/** Returns the playhead's position on the timeline. */
+export async function shownTime(page: Page): Promise<number> {
+  return Number(await page.locator('.timeline [role=slider]').getAttribute('aria-valuenow'));
+}
+
+/** Clicks a button that seeks, and waits until the new time is shown. The clock alone has only whole seconds. */
 export async function seekWith(page: Page, name: string): Promise<void> {
-  const from = await playhead(page).innerText();
+  const from = await shownTime(page);
   await button(page, name).click();
-  await expect(playhead(page)).not.toHaveText(from);
+  await expect.poll(() => shownTime(page)).not.toBe(from);
 }
 
 /** Waits until the high watermark of the partition in focus has risen. */
@@ -107,19 +115,16 @@ export function lessonPanel(page: Page): Locator {
   return page.getByRole('complementary', { name: 'Lesson', exact: true });
 }
 
-/** Returns the clock, which shows `00:24`, or `00:24.000` while the run is paused in Detailed. */
+/** Returns the clock, which shows a time such as `00:24`. */
 export function playhead(page: Page): Locator {
   return page.locator('.timeline .clock');
 }
 
 /** Sets the playback speed and draws fewer frames, for tests that wait for virtual time to pass. */
 export async function setSpeed(page: Page, speed: 1 | 2 | 5 | 10): Promise<void> {
-  if ((await page.locator('.app').getAttribute('data-level')) === 'detailed') {
-    await page.locator('.speed select').selectOption(String(speed));
-  } else {
-    await page.locator('.timing-menu').click();
-    await page.getByRole('menuitemradio', { name: `${speed}×`, exact: true }).click();
-  }
+  await page.locator('.timing-menu').click();
+  await page.getByRole('menuitemradio', { name: `${speed}×`, exact: true }).click();
+  await expect(page.getByRole('menu')).toBeHidden();
   await page.evaluate(limitFrameRate);
 }
 
@@ -131,51 +136,57 @@ export async function runPaletteAction(page: Page, wanted: string): Promise<void
   await page.keyboard.press('Enter');
 }
 
-/** For each panel, a selector that matches only once its chunk and data have loaded. */
-export const LOADED_SELECTORS: Readonly<Record<PanelName, string>> = {
-  lens: '.lens',
-  events: '.event-moment',
-  clients: '.follow-offset',
-  znodes: '[role=treeitem]',
-  metadata: '.metadata-record',
-  metrics: '.chart',
-  details: 'h3',
-  configs: '.config',
-  controller: '.why-ask',
-  states: 'svg text',
-  code: '.code-line',
-  logs: '.log-line',
-  files: '.meaning-row',
-  flow: '.flow [role=option]',
-};
-
-/** Opens a panel and waits for its content. */
-export async function openLoadedPanel(
-  page: Page,
-  name: Capitalize<Exclude<PanelName, 'flow' | 'lens'>> | 'Partition',
-): Promise<void> {
-  await openPanel(page, name);
-  const panel = page.getByRole(name === 'Files' ? 'region' : 'tabpanel', { name });
-  await expect(
-    panel.locator(LOADED_SELECTORS[name === 'Partition' ? 'lens' : (name.toLowerCase() as PanelName)]).first(),
-  ).toBeVisible();
+export function inspector(page: Page): Locator {
+  return page.getByRole('complementary', { name: 'Inspector' });
 }
 
-/** Opens a panel from its tab or from the More menu. */
-export async function openPanel(page: Page, name: string): Promise<void> {
-  const side = page.getByRole('complementary', { name: 'Inspector' });
-  const inRow = side.getByRole('tab', { name }).or(side.getByRole('button', { name, exact: true }));
-  const more = side.getByRole('button', { name: 'More' });
-  await expect(inRow.or(more).first()).toBeVisible();
-  if (await inRow.isVisible()) return inRow.click();
-  await more.click();
-  await page.getByRole('menuitemradio', { name }).click();
+/** For each tab of the Inspector, a selector that matches only once its chunk and data have loaded. */
+export const LOADED_SELECTORS = {
+  Overview: '.stack, .sec',
+  Configs: '.config',
+  Metrics: '.chart',
+  Events: '.event-moment',
+  Logs: '.log-line',
+  Flow: '.flow [role=option]',
+} as const;
+
+export type TabName = keyof typeof LOADED_SELECTORS;
+
+/** Opens a tab of the Inspector. The subject is a choice of its heading's list, such as `Broker 1` or `orders-0`. */
+export async function openPanel(page: Page, name: TabName, subject?: string): Promise<void> {
+  const side = inspector(page);
+  if (!(await side.getByRole('tablist').isVisible())) {
+    const opener = page.locator('.inspector-button');
+    // The first screen has no button for the Inspector.
+    await ((await opener.isVisible()) ? opener.click() : page.keyboard.press('i'));
+  }
+  if (subject !== undefined) {
+    const list = side.getByRole('combobox', { name: 'Choose what to inspect' });
+    const choice = list.locator('option:not([hidden])').getByText(subject, { exact: true });
+    await list.selectOption(await choice.first().getAttribute('value'));
+  }
+  await side.getByRole('tab', { name: name === 'Logs' ? 'Events' : name }).click();
+  if (name === 'Events' || name === 'Logs') await side.getByRole('radio', { name, exact: true }).click();
 }
 
-/** Opens a machine's menu and clicks the given items in order. */
-export async function chooseMenuItem(page: Page, machine: string, ...items: readonly RegExp[]): Promise<void> {
-  await page.getByRole('button', { name: machine }).click();
-  for (const name of items) await page.getByRole('menuitem', { name }).click();
+/** Opens a tab of the Inspector and waits for its content. */
+export async function openLoadedPanel(page: Page, name: TabName, subject?: string): Promise<void> {
+  await openPanel(page, name, subject);
+  await expect(inspector(page).getByRole('tabpanel').locator(LOADED_SELECTORS[name]).first()).toBeVisible();
+}
+
+/** Unfolds a section of the Inspector's Overview. */
+export async function unfold(page: Page, title: string | RegExp): Promise<void> {
+  const heading = inspector(page).locator('.fold > h3').getByRole('button', { name: title });
+  if ((await heading.getAttribute('aria-expanded')) === 'false') await heading.click();
+}
+
+/** Opens a menu from a button such as `Broker 1`, and clicks the given items in order. */
+export async function chooseMenuItem(page: Page, opener: string | RegExp, ...items: readonly RegExp[]): Promise<void> {
+  const named = page.getByRole('button', { name: opener, exact: true });
+  await named.and(page.locator('[aria-haspopup]')).click();
+  for (const name of items)
+    await page.getByRole('menuitem', { name }).or(page.getByRole('menuitemradio', { name })).last().click();
 }
 
 /** Opens the header's menu and clicks an item. */
@@ -205,12 +216,11 @@ export async function openFromCourse(page: Page, question: string): Promise<void
   await search.getByRole('button', { name: question }).click();
 }
 
-/** Asserts that the header's menu in Detailed reports that all invariants hold. */
+/** Asserts that the Inspector reports that all invariants hold, and closes it. */
 export async function expectAllInvariantsHold(page: Page): Promise<void> {
-  await page.locator('.more-menu').click();
-  await expect(page.getByRole('menuitem', { name: /invariants hold/ })).toHaveText(/^([1-9]\d*) of \1 /);
-  await page.locator('.more-menu').click();
-  await expect(page.getByRole('menu')).toBeHidden();
+  await openPanel(page, 'Overview', 'Whole cluster');
+  await expect(inspector(page).getByRole('button', { name: /^Invariants/ })).toHaveText(/[1-9]\d* checks pass/);
+  await button(page, 'Close the Inspector').click();
 }
 
 /** Returns the link that the Share dialog copies. */
