@@ -58,7 +58,6 @@ const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette' | 'breakIt' | 'hand
     createTopic: 'Add a topic',
     addProducer: 'Add a producer',
     addConsumer: 'Add a consumer',
-    addBroker: 'Add a broker',
     newCluster: en.runs.newCluster,
     recentRuns: en.runs.title,
     lessons: 'Lessons',

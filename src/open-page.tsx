@@ -15,7 +15,7 @@ import { showNotice } from './ui/components/notices.ts';
 import { openTextFromUpdate } from './ui/components/text-across-update.ts';
 import { loadStrings, stringsOf } from './ui/i18n/dictionary.ts';
 import { hasSavedLesson, readSavedLesson, saveOpenLesson } from './ui/lessons/saved-lesson.ts';
-import { loadShownLevel } from './ui/stage/levels.ts';
+import { loadShownLevel } from './ui/stage/frame/levels.ts';
 import './ui/theme/tokens.css';
 import './ui/theme/page.css';
 import './ui/theme/panels.css';

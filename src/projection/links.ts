@@ -1,3 +1,4 @@
+import { LIMITS } from '../engine/kernel/limits.ts';
 import { arrayForEach, arrayGet } from '../engine/kernel/persistent-array.ts';
 import type { LinkState } from '../engine/machine/contract.ts';
 import type { Runner } from '../engine/machine/runner.ts';
@@ -67,3 +68,6 @@ function isSlow({ environment }: Runner, { settings }: LinkState): boolean {
     )
   );
 }
+
+/** The longest delay that a command can give a link. */
+export const MAX_DELAY_MS = LIMITS.latencyMs;

@@ -1,16 +1,35 @@
 import type { View } from '../../projection/view.ts';
+import { LEVELS, type Level } from '../../scenario/links/view-state.ts';
+import { selectedRow } from './cluster-rows.ts';
+import { isTaught, showsPlainLogs } from './selectors.ts';
 import { setUiState, type PlaygroundState, type PlaygroundStore, type UiState } from './playground-store.ts';
 
 /** A level, with what it shows. */
 export type LevelChoice = Pick<UiState, 'level'> &
   Partial<Pick<UiState, 'chosenPartition' | 'chosenGroup' | 'topicFilter' | 'showsDetails'>>;
 
+const NO_LEVELS: readonly Level[] = [];
+const LEVELS_OF_NETWORK: readonly Level[] = ['cluster', 'replicas'];
+const LEVELS_OF_TOPIC: readonly Level[] = ['partitions', 'replicas'];
+
+/** Returns the levels that the user can choose. A lesson for beginners offers those that it has introduced. */
+export function offeredLevels(state: PlaygroundState): readonly Level[] {
+  if (state.view.network !== null) return LEVELS_OF_NETWORK;
+  if (showsPlainLogs(state) || !isTaught(state, 'replica')) return NO_LEVELS;
+  if (isTaught(state, 'menus')) return LEVELS;
+  return state.uiState.revealed?.hasLanes === true ? LEVELS_OF_TOPIC : NO_LEVELS;
+}
+
 /** Shows a level that the user asked for. The selection stays, unless the user opened one partition's replicas. */
 export function showLevel(store: PlaygroundStore, choice: LevelChoice): void {
+  const state = store.getState();
+  // The row that the story has selected in Cluster becomes the subject of the next level.
+  const row = state.uiState.level === 'cluster' && choice.level !== 'cluster' ? selectedRow(state) : null;
   store.setState(({ uiState, preferences }) => ({
     preferences: preferences.level === 'detailed' ? { ...preferences, level: 'simple' } : preferences,
     uiState: {
       ...uiState,
+      ...(row === null ? {} : { chosenPartition: row.key }),
       ...choice,
       isLevelChosen: true,
       menu: null,

@@ -4,7 +4,6 @@ export type DialogName =
   | 'createTopic'
   | 'addProducer'
   | 'addConsumer'
-  | 'addBroker'
   | 'newCluster'
   /** This one takes the place of the stage instead of covering it. */
   | 'breakIt'

@@ -54,7 +54,6 @@ const FORMS: Readonly<Partial<Record<DialogName, Form>>> = {
     partitionCount: 1,
     replicationFactor: 1 + prng.below(3),
   }),
-  addBroker: (_, { brokers }) => ({ type: 'addBroker', brokerId: brokers.length + 1 }),
   addConsumer: ({ topic }, { consumers }) => ({
     type: 'addConsumer',
     name: `consumer-${consumers.length + 1}`,

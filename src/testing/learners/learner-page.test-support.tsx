@@ -11,7 +11,7 @@ import { Narrator } from '../../ui/narrator/Narrator.tsx';
 import { Stage } from '../../ui/stage/frame/Stage.tsx';
 import type { LearnerSession } from './learner-session.ts';
 import { installVirtualTimers } from './virtual-timers.ts';
-import { ClusterStage, PartitionsStage } from '../../ui/stage/levels.ts';
+import { ClusterStage, PartitionsStage } from '../../ui/stage/frame/levels.ts';
 import * as shareParts from '../../ui/stage/partitions/lazy-share-parts.ts';
 
 const lazyChunks = [ClusterStage, PartitionsStage, ...Object.values(shareParts)];

@@ -12,7 +12,7 @@ import {
   COMMIT_POLICIES,
   commitPolicyOf,
   setCommitPolicy,
-} from '../../ui/stage/partitions/topic-commands.ts';
+} from '../../ui/menus/topic-commands.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import type { Action } from './actions.ts';
 

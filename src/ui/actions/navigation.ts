@@ -1,18 +1,16 @@
 import { flushSync } from 'react-dom';
 import type { Playground } from '../../app/playground.ts';
-import { showLevel } from '../../app/store/levels.ts';
+import { offeredLevels, showLevel } from '../../app/store/levels.ts';
 import { closeInspector, showTab, showView } from '../../app/store/panels.ts';
 import { setUiState, type PlaygroundStore } from '../../app/store/playground-store.ts';
 import { select } from '../../app/store/selection.ts';
 import { showsExerciseResults } from '../../app/store/selectors.ts';
 import { LEVELS, type Level } from '../../scenario/links/view-state.ts';
-import { offeredLevels } from '../app/LevelBar.tsx';
-import { openLevel } from '../stage/frame/open-level.ts';
+import { openLevel } from '../stage/shared/open-level.ts';
 
 /** Shows a level. If the focus was in the drawing that disappears, or on a level's tab, the new level's tab takes it. */
 export function goToLevel(store: PlaygroundStore, level: Level): void {
   const from = document.activeElement?.closest<HTMLElement>('[data-drawing], .level-tabs');
-  if (store.getState().uiState.view === 'flow') showView(store, 'stage');
   if (from === null || from === undefined) showLevel(store, { level });
   else openLevel(store, { level }, from);
 }

@@ -1,15 +1,14 @@
 import type { Playground } from '../../app/playground.ts';
-import { showLevel } from '../../app/store/levels.ts';
+import { offeredLevels, showLevel } from '../../app/store/levels.ts';
 import { showView } from '../../app/store/panels.ts';
 import { changePreferences, setUiState } from '../../app/store/playground-store.ts';
 import { isBreakItOpen, isTimeAdvancing } from '../../app/store/selectors.ts';
 import { LANGUAGE_NAMES, nextLanguage } from '../../engine/kernel/language.ts';
 import { SPEEDS } from '../../runtime/api/session.ts';
 import type { Level } from '../../scenario/links/view-state.ts';
-import { offeredLevels } from '../app/LevelBar.tsx';
 import { openHelp } from '../components/HelpLink.tsx';
 import { sendCommands } from '../menus/use-send.ts';
-import { isTransportOff, nextEvent, previousEvent, restartRun } from '../timeline/playback-actions.ts';
+import { isTransportOff, nextEvent, previousEvent, restartRun } from './playback-actions.ts';
 import { goToLevel, toggleInspector } from './navigation.ts';
 import { opens, ownsRun, type PageAction } from './page-action.ts';
 

@@ -41,7 +41,6 @@ export function Dialogs() {
     case null:
     case 'breakIt':
     case 'onCall':
-    case 'addBroker':
       return null;
     case 'createTopic':
       return <CreateTopicDialog />;

@@ -8,7 +8,7 @@ import { usePreservedFocus } from '../interactions/use-preserved-focus.ts';
 import { LegacyPill } from '../panels/LegacyBehaviours.tsx';
 import { MoreMenu } from './MoreMenu.tsx';
 import { BootstrapServers } from './ServedStatus.tsx';
-import { LevelBar } from './LevelBar.tsx';
+import { LevelBar } from '../stage/frame/LevelBar.tsx';
 import { HelpLink } from '../components/HelpLink.tsx';
 
 /** Shows the product's name, the main navigation and the global actions. */

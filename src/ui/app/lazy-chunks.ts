@@ -5,7 +5,7 @@ import * as contents from '../panels/inspector/lazy-contents.ts';
 import * as panels from '../panels/frame/parts.ts';
 import { lazyComponent } from '../components/lazy-component.tsx';
 import { ShareLesson, TeachingDialog } from '../teaching/lazy-chunks.ts';
-import { ClusterStage, PartitionsStage } from '../stage/levels.ts';
+import { ClusterStage, PartitionsStage } from '../stage/frame/levels.ts';
 import { CodePanel } from '../code/lazy-chunks.ts';
 import { LANGUAGES } from '../../engine/kernel/language.ts';
 import { Investigation } from '../on-call/lazy-chunks.ts';

@@ -3,7 +3,7 @@ import { setUiState, type PlaygroundState } from '../../app/store/playground-sto
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { topicInNeedOf } from '../menus/addition-commands.ts';
 import { sampleRecords } from '../menus/sample-records.ts';
-import { freeName } from '../stage/partitions/topic-commands.ts';
+import { freeName } from '../menus/topic-commands.ts';
 import { Field, Modal } from '../components/Modal.tsx';
 import { Progress } from '../commands/Progress.tsx';
 import { useCommand } from '../commands/use-command.ts';

@@ -8,7 +8,7 @@ import { playFor } from '../../projection/story/play-plan.ts';
 import { openingTimeOf } from '../../scenario/built-in/opening-time.ts';
 import { showLook } from '../../app/lessons/follow-look.ts';
 import { scriptedLookAt } from '../../lessons/format/stage-look.ts';
-import { ClusterStage, PartitionsStage } from '../stage/levels.ts';
+import { ClusterStage, PartitionsStage } from '../stage/frame/levels.ts';
 import * as shareParts from '../stage/partitions/lazy-share-parts.ts';
 import { capture } from './capture.ts';
 import type { GifWriter } from './gif-writer.ts';

@@ -5,7 +5,7 @@ import { rackForNewBroker } from '../../projection/topics/rack-spread.ts';
 import type { View } from '../../projection/view.ts';
 import { QUICK_METADATA } from '../../scenario/format/building-blocks.ts';
 import { nextName } from '../components/next-name.ts';
-import { freeName } from '../stage/partitions/topic-commands.ts';
+import { freeName } from './topic-commands.ts';
 import { SAMPLE_TOPICS, sampleRecords } from './sample-records.ts';
 
 /** This is the default of `reserved.broker.max.id`. */

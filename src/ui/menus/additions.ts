@@ -1,13 +1,12 @@
 import type { Playground } from '../../app/playground.ts';
-import { showLevel } from '../../app/store/levels.ts';
+import { offeredLevels, showLevel } from '../../app/store/levels.ts';
 import type { PlaygroundStore } from '../../app/store/playground-store.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { configRows } from '../../projection/configs/config-rows.ts';
 import { EMPTY_VIEW, type View } from '../../projection/view.ts';
 import { EVERY_TOPIC } from '../../scenario/links/view-state.ts';
-import { offeredLevels } from '../app/LevelBar.tsx';
-import { sendAddition } from '../stage/partitions/send-addition.ts';
-import { addMember } from '../stage/partitions/topic-commands.ts';
+import { sendAddition } from './send-addition.ts';
+import { addMember } from './topic-commands.ts';
 import {
   newBroker,
   newProducer,

@@ -6,8 +6,8 @@ import { clientConfigValue } from '../../projection/configs/config-rows.ts';
 import type { ConsumerView, ProducerView } from '../../projection/machines-view.ts';
 import { focusControl } from '../interactions/focus-control.ts';
 import { ACKS_VALUES, setAcks, setIdempotence } from '../messages/producer-commands.ts';
-import { sendAddition } from '../stage/partitions/send-addition.ts';
-import { addMember } from '../stage/partitions/topic-commands.ts';
+import { sendAddition } from './send-addition.ts';
+import { addMember } from './topic-commands.ts';
 import {
   inspectItem,
   issuing,

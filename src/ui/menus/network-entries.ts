@@ -1,7 +1,7 @@
 import type { ViewportPoint } from '../../app/store/menus-and-dialogs.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { linkBetween } from '../../app/store/selectors.ts';
-import { LIMITS } from '../../engine/kernel/limits.ts';
+import { MAX_DELAY_MS } from '../../projection/links.ts';
 import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { clusterSources } from '../../projection/configs/config-rows.ts';
@@ -146,7 +146,7 @@ function otherFaults(context: MenuContext, { host, peers, peerName }: LinkGroup)
   const links = peers.map((to) => ({ from: host, to }));
   // With this delay each way, a follower's Fetch takes twice as long as the leader waits for it.
   const lagMs = Number(clusterSources(view.configs).staticConfigs['replica.lag.time.max.ms'] ?? DEFAULT_LAG_MS);
-  const delaysMs = [...new Set([...DELAYS_MS, Math.min(lagMs, LIMITS.latencyMs)])].toSorted((a, b) => a - b);
+  const delaysMs = [...new Set([...DELAYS_MS, Math.min(lagMs, MAX_DELAY_MS)])].toSorted((a, b) => a - b);
   const name = machineName(context, host);
   const oneWay = (id: string, text: string, ends: readonly LinkEnds[]): readonly MenuItem[] => {
     const commands = ends

@@ -8,8 +8,8 @@ import type { PartitionView, TopicView } from '../../projection/view.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
 import type { IconName } from '../components/icons.ts';
 import { showNotice } from '../components/notices.ts';
-import { sendAddition } from '../stage/partitions/send-addition.ts';
-import { addPartition } from '../stage/partitions/topic-commands.ts';
+import { sendAddition } from './send-addition.ts';
+import { addPartition } from './topic-commands.ts';
 import { addGroup, addProducer } from './additions.ts';
 import {
   inspectItem,

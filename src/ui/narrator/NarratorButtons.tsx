@@ -2,7 +2,7 @@ import { useRef, type MouseEvent } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { isDefaultCluster } from '../../app/store/selectors.ts';
 import type { Command } from '../../engine/world/command.ts';
-import { StageButtons } from '../app/StageButtons.tsx';
+import { StageButtons } from './StageButtons.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { sendCommands } from '../menus/use-send.ts';

@@ -8,7 +8,7 @@ import {
 import type { NarrationInput } from '../../projection/story/narration/report.ts';
 import { offersPreferredElection } from '../../projection/story/narration/situation.ts';
 import type { PartitionView } from '../../projection/view.ts';
-import { selectedRow, shownRows } from '../stage/cluster/shown-rows.ts';
+import { selectedRow, shownRows } from '../../app/store/cluster-rows.ts';
 
 export function narratedPartition(state: PlaygroundState): PartitionView | null {
   const { view, uiState } = state;

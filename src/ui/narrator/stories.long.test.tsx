@@ -12,7 +12,7 @@ import { LearnerSession } from '../../testing/learners/learner-session.ts';
 import { sendCommands } from '../menus/use-send.ts';
 import { setAcks, setIdempotence } from '../messages/producer-commands.ts';
 import { useStorySubscription } from '../stage/frame/use-story.ts';
-import { toggleSlow } from '../stage/partitions/topic-commands.ts';
+import { toggleSlow } from '../menus/topic-commands.ts';
 import { Narrator } from './Narrator.tsx';
 
 const STEP_MS = 200;

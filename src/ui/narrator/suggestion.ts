@@ -7,8 +7,8 @@ import { isFault } from '../../projection/event-classes.ts';
 import { memoize } from '../../projection/memoize.ts';
 import { nextExperiment, type Experiment } from '../../projection/story/narration/next-experiment.ts';
 import type { EventView } from '../../projection/view.ts';
-import { shownRows } from '../stage/cluster/shown-rows.ts';
-import { addMember, addPartition, toggleSlow } from '../stage/partitions/topic-commands.ts';
+import { shownRows } from '../../app/store/cluster-rows.ts';
+import { addMember, addPartition, toggleSlow } from '../menus/topic-commands.ts';
 import { narratedPartition } from './narration-input.ts';
 
 /** Returns the types of the user's commands that have taken effect by the displayed time. */

@@ -1,9 +1,9 @@
 import type { Playground } from '../../app/playground.ts';
 import { focusPartition } from '../../app/store/selectors.ts';
 import type { Dictionary } from '../i18n/en.ts';
-import { addProcessor, addShareGroup } from '../stage/partitions/topic-commands.ts';
+import { addProcessor, addShareGroup } from '../menus/topic-commands.ts';
 import { withSubject, type ActionDraft, type PaletteAction } from './action.ts';
-import { sendAddition } from '../stage/partitions/send-addition.ts';
+import { sendAddition } from '../menus/send-addition.ts';
 import { sendCommands } from '../menus/use-send.ts';
 
 /**

@@ -4,7 +4,7 @@ import type { CaptionStep, QuestionStep } from '../../lessons/format/lesson.ts';
 import type { StageLook } from '../../lessons/format/stage-look.ts';
 import { LEVELS } from '../../scenario/links/view-state.ts';
 import { usePage, usePanelStrings, usePlayground } from '../context/playground-context.tsx';
-import { LEVEL_DECLARATIONS } from '../stage/levels.ts';
+import { LEVEL_DECLARATIONS } from '../stage/frame/levels.ts';
 import { ValueInput } from './Inputs.tsx';
 
 const UNCHANGED = 'unchanged';

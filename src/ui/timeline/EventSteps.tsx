@@ -2,7 +2,7 @@ import type { EventFilter } from '../../projection/event-filter.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { NoWrapNames } from '../components/NoWrapNames.tsx';
-import { isTransportOff } from './playback-actions.ts';
+import { isTransportOff } from '../actions/playback-actions.ts';
 
 /** Buttons that step to the previous or next event of one item. */
 export function EventSteps({ of, name }: { readonly of: EventFilter; readonly name: string }) {

@@ -4,7 +4,7 @@ import { SPEEDS } from '../../runtime/api/session.ts';
 import { Icon } from '../components/Icon.tsx';
 import { ActionMenu } from '../components/MenuButton.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
-import { useTimingActions } from './playback-actions.ts';
+import { useTimingActions } from '../actions/playback-actions.ts';
 import { awaitedText } from './awaited-text.ts';
 import { useHasOnlyTaughtTerms } from '../glossary/use-has-only-taught-terms.ts';
 

@@ -13,7 +13,7 @@ import { LearnerPage } from '../../../testing/learners/learner-page.test-support
 import { LearnerSession } from '../../../testing/learners/learner-session.ts';
 import { preloadChunks } from '../../app/lazy-chunks.ts';
 import { Inspector } from '../frame/Inspector.tsx';
-import { InspectorButton } from '../frame/InspectorButton.tsx';
+import { InspectorButton } from '../../components/InspectorButton.tsx';
 
 await preloadChunks();
 

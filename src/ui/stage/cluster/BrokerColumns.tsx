@@ -12,7 +12,7 @@ import { usePage, usePanelStrings, usePlayground } from '../../context/playgroun
 import { bottomOf, rightOf } from '../../layout/geometry.ts';
 import { useSend } from '../../menus/use-send.ts';
 import { ZONE_ICONS, zoneActionsOf } from '../../menus/zone-actions.ts';
-import { below, LessonMarks, ProcessButton } from '../simple/CardParts.tsx';
+import { below, LessonMarks, ProcessButton } from '../shared/CardParts.tsx';
 import { Entrance } from './Entrance.tsx';
 import type { GridColumn, GridFrame } from './grid-frame.ts';
 import { gridTopics, networkFaults } from './grid-selectors.ts';

@@ -3,7 +3,7 @@ import type { GridCell } from '../../../projection/grid/grid-view.ts';
 import { brokerById, replicaOn } from '../../../projection/lookup.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
-import { LessonMarks } from '../simple/CardParts.tsx';
+import { LessonMarks } from '../shared/CardParts.tsx';
 import { CELL_ICONS, cellName, cellWord } from './cell-look.ts';
 import type { GridColumn, GridFrame } from './grid-frame.ts';
 

@@ -7,7 +7,7 @@ import { Icon } from '../../components/Icon.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { SendBox } from '../../messages/SendBox.tsx';
 import { boxStyle } from '../simple/box-style.ts';
-import { below, LessonMarks } from '../simple/CardParts.tsx';
+import { below, LessonMarks } from '../shared/CardParts.tsx';
 import { NoClientsCard } from '../simple/ExternalCards.tsx';
 import { CrossZoneFigure } from '../simple/Zones.tsx';
 import { AddButton } from './AddButtons.tsx';
@@ -16,7 +16,7 @@ import { FaultBadge } from './Faults.tsx';
 import type { GridFrame } from './grid-frame.ts';
 import { networkFaults } from './grid-selectors.ts';
 import { contextMenuOf, openMenu } from './open-menu.ts';
-import { selectedRow, shownRows } from './shown-rows.ts';
+import { selectedRow, shownRows } from '../../../app/store/cluster-rows.ts';
 
 /** More tokens than this are counted instead. */
 const MAX_TOKENS = 4;

@@ -6,14 +6,14 @@ import { ActionMenu, type MenuAction } from '../../components/MenuButton.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { useSampled } from '../../context/use-sampled.ts';
 import { boxStyle } from '../simple/box-style.ts';
-import { LessonMarks } from '../simple/CardParts.tsx';
+import { LessonMarks } from '../shared/CardParts.tsx';
 import { useAdditions } from './AddButtons.tsx';
 import { isAtReader, isGroup, shownProducers, shownReaders, showReader } from './client-actions.ts';
 import { RowSendBox, senderOf } from './ClientCards.tsx';
 import { FaultBadge } from './Faults.tsx';
 import type { GridFrame } from './grid-frame.ts';
 import { networkFaults } from './grid-selectors.ts';
-import { selectedRow } from './shown-rows.ts';
+import { selectedRow } from '../../../app/store/cluster-rows.ts';
 
 /** A phone has room for this many groups side by side. */
 const MAX_PHONE_READERS = 2;

@@ -11,7 +11,7 @@ import { Icon } from '../../components/Icon.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { bottomOf, rightOf } from '../../layout/geometry.ts';
 import { boxStyle } from '../simple/box-style.ts';
-import { LessonMarks } from '../simple/CardParts.tsx';
+import { LessonMarks } from '../shared/CardParts.tsx';
 import { SessionRing } from '../simple/ControllerStrip.tsx';
 import { sessionStatusOf } from '../simple/session-status.ts';
 import { ControlPlanePill } from '../simple/TopicLine.tsx';
@@ -21,7 +21,7 @@ import { sessionX } from './grid-routes.ts';
 import { networkFaults } from './grid-selectors.ts';
 import { LinkLine } from './LinkLine.tsx';
 import { contextMenuOf } from './open-menu.ts';
-import { shownTopicNames } from './shown-rows.ts';
+import { shownTopicNames } from '../../../app/store/cluster-rows.ts';
 
 const SECOND_US = 1_000_000;
 const MIN_SHARED_WIDTH = 130;

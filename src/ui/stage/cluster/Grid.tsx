@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, useState, type CSSProperties, type ReactNode, type SyntheticEvent } from 'react';
 import { inspect, select } from '../../../app/store/selection.ts';
 import { usePage, usePanelStrings } from '../../context/playground-context.tsx';
-import { openLevel } from '../frame/open-level.ts';
+import { openLevel } from '../shared/open-level.ts';
 import { BrokerColumn, ZoneFrames } from './BrokerColumns.tsx';
 import { SCROLLBAR } from './grid-frame.ts';
 import { MoveMenu, MovingReplica, RequestedReplica } from './MovingReplica.tsx';

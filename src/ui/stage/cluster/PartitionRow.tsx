@@ -5,7 +5,7 @@ import type { GridRow } from '../../../projection/grid/grid-view.ts';
 import { historiesOf } from '../../../projection/grid/partition-history.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
-import { below, LessonMarks } from '../simple/CardParts.tsx';
+import { below, LessonMarks } from '../shared/CardParts.tsx';
 import { STATUS_TONES, statusDetail } from './cell-look.ts';
 import { Cell } from './Cell.tsx';
 import { Crown } from './Crown.tsx';

@@ -9,7 +9,7 @@ import { StoryMessages } from '../motion/StoryMessages.tsx';
 import { useAnchors } from '../shared/use-anchors.ts';
 import { pathOfLink, routeMessage, type ClientEnds } from './grid-routes.ts';
 import { LinkLine } from './LinkLine.tsx';
-import { selectedRow } from './shown-rows.ts';
+import { selectedRow } from '../../../app/store/cluster-rows.ts';
 import type { GridScene } from './use-grid-scene.ts';
 
 const NO_LINKS: readonly RowLink[] = [];

@@ -5,12 +5,12 @@ import { topicSummaryOf } from '../../../projection/grid/grid-topics.ts';
 import type { GridTopic } from '../../../projection/grid/grid-view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
-import { openLevel } from '../frame/open-level.ts';
-import { below, LessonMarks } from '../simple/CardParts.tsx';
+import { openLevel } from '../shared/open-level.ts';
+import { below, LessonMarks } from '../shared/CardParts.tsx';
 import { STATUS_TONES } from './cell-look.ts';
 import { contextMenuOf, openMenu } from './open-menu.ts';
 import { FOLD_COLUMN, NAME_COLUMN, type LineProps } from './PartitionRow.tsx';
-import { selectedRow } from './shown-rows.ts';
+import { selectedRow } from '../../../app/store/cluster-rows.ts';
 
 interface HeadingProps extends LineProps {
   readonly topic: GridTopic;

@@ -7,9 +7,9 @@ import {
   type GridReader,
 } from '../../../projection/grid/grid-clients.ts';
 import type { ResolvedTarget } from '../../../lessons/target.ts';
-import { openLevel } from '../frame/open-level.ts';
+import { openLevel } from '../shared/open-level.ts';
 import { gridTopics } from './grid-selectors.ts';
-import { selectedRow, shownRows } from './shown-rows.ts';
+import { selectedRow, shownRows } from '../../../app/store/cluster-rows.ts';
 
 const NONE = [] as const;
 

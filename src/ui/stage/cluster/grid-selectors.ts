@@ -7,7 +7,7 @@ import { partitionsByKey } from '../../../projection/lookup.ts';
 import { memoize } from '../../../projection/memoize.ts';
 import type { View } from '../../../projection/view.ts';
 import type { GridBroker } from './grid-frame.ts';
-import { shownTopicNames } from './shown-rows.ts';
+import { shownTopicNames } from '../../../app/store/cluster-rows.ts';
 
 export function gridTopics(state: PlaygroundState): readonly GridTopic[] {
   return gridTopicsOf(state.view.run, shownTopicNames(state), state.view.partitions);

@@ -1,7 +1,7 @@
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 import type { StoryWatch } from '../../../projection/story/story-view.ts';
 import type { PartitionView } from '../../../projection/view.ts';
-import { selectedRow, shownTopicNames } from './shown-rows.ts';
+import { selectedRow, shownTopicNames } from '../../../app/store/cluster-rows.ts';
 
 /** Cluster draws the links of the selected row to its topic's clients, and the controller's decisions about all rows. */
 export function clusterStoryWatch(state: PlaygroundState, focus: PartitionView): Omit<StoryWatch, 'followsSamples'> {

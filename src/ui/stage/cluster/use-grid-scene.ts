@@ -10,7 +10,7 @@ import { useHasStrip } from '../simple/ControllerStrip.tsx';
 import { columnsOf, gridFrameOf, wallsOf, type GridBroker, type GridColumn, type GridFrame } from './grid-frame.ts';
 import { linePlanOf, placedLinesOf, scrollToShow, type LinePlan, type PlacedLine } from './grid-lines.ts';
 import { gridBrokers, gridTopics, networkFaults } from './grid-selectors.ts';
-import { selectedRow } from './shown-rows.ts';
+import { selectedRow } from '../../../app/store/cluster-rows.ts';
 
 /** The number of columns and of lines that have been scrolled away. */
 export interface GridScroll {

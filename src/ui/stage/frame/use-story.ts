@@ -3,7 +3,7 @@ import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 import { focusPartition, showsNetwork } from '../../../app/store/selectors.ts';
 import type { StoryWatch } from '../../../projection/story/story-view.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
-import { LEVEL_DECLARATIONS } from '../levels.ts';
+import { LEVEL_DECLARATIONS } from './levels.ts';
 
 /** Keeps the story of what the stage draws in the store while the component is mounted. */
 export function useStorySubscription(): void {

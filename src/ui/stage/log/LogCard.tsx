@@ -5,7 +5,7 @@ import { Icon } from '../../components/Icon.tsx';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { useSize } from '../../interactions/use-size.ts';
 import { Log, LogCell, RecordKey } from '../shared/Log.tsx';
-import { LessonMarks } from '../simple/CardParts.tsx';
+import { LessonMarks } from '../shared/CardParts.tsx';
 import { useIsScripted } from '../../messages/use-is-scripted.ts';
 
 const MIN_SLOTS = 4;

@@ -6,7 +6,7 @@ import { usePanelStrings, usePlayground } from '../../context/playground-context
 import { useSend } from '../../menus/use-send.ts';
 import { SendBox } from '../../messages/SendBox.tsx';
 import { ClientCard } from '../shared/ClientCard.tsx';
-import { ProcessButton } from '../simple/CardParts.tsx';
+import { ProcessButton } from '../shared/CardParts.tsx';
 import { useGuard } from '../../components/use-guard.ts';
 
 const MAX_READS = 6;

@@ -3,7 +3,7 @@ import type { NetworkBrokerView } from '../../../projection/network-view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { IconButton } from '../../components/IconButton.tsx';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
-import { LessonMarks, ProcessButton } from '../simple/CardParts.tsx';
+import { LessonMarks, ProcessButton } from '../shared/CardParts.tsx';
 import {
   LISTENER_LISTS,
   withEndpoint,

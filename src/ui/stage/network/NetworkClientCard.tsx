@@ -4,7 +4,7 @@ import { connectionOf, type NetworkClientView, type StepName } from '../../../pr
 import { Icon } from '../../components/Icon.tsx';
 import { usePanelStrings } from '../../context/playground-context.tsx';
 import { ClientCard } from '../shared/ClientCard.tsx';
-import { ProcessButton } from '../simple/CardParts.tsx';
+import { ProcessButton } from '../shared/CardParts.tsx';
 import { ApplyButton, Choice, LogExcerpt } from './NetworkParts.tsx';
 import type { NetworkDraft } from './use-network-draft.ts';
 

@@ -4,7 +4,7 @@ import type { BrokerOutline } from '../../../projection/view.ts';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { appearanceOfHost } from '../shared/appearance.ts';
 import { stateLabel } from '../shared/broker-chips.ts';
-import { LessonMarks, MachineButton, ProcessButton } from '../simple/CardParts.tsx';
+import { LessonMarks, MachineButton, ProcessButton } from '../shared/CardParts.tsx';
 
 /** With more brokers, two share a row, and Kill is only in their menus. */
 const MAX_FULL_ROWS = 4;

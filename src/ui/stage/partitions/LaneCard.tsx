@@ -10,7 +10,7 @@ import type { PressPoint } from '../../interactions/press.ts';
 import { useSize } from '../../interactions/use-size.ts';
 import type { Slot } from '../../layout/lane-layout.ts';
 import { useSend } from '../../menus/use-send.ts';
-import { below, LessonMarks } from '../simple/CardParts.tsx';
+import { below, LessonMarks } from '../shared/CardParts.tsx';
 import { laneGeometryOf, type LaneSpace } from './lane-sizes.ts';
 import { LaneHeader } from './LaneHeader.tsx';
 import { LaneTrack } from './LaneTrack.tsx';

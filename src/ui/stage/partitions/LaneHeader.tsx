@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import type { Lane } from '../../../projection/lanes/lane.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePage, useStrings } from '../../context/playground-context.tsx';
-import { openLevel } from '../frame/open-level.ts';
+import { openLevel } from '../shared/open-level.ts';
 import { isrText, leaderText } from './lane-text.ts';
 
 interface LaneHeaderProps {

@@ -17,7 +17,7 @@ import { ProducerColumn } from './ProducerColumn.tsx';
 import { ReaderCard, ReaderRow } from './ReaderCard.tsx';
 import { planStage, type StagePlan } from './stage-plan.ts';
 import { shownTransactionsOf } from './topic-links.ts';
-import type { DrawingProps } from '../levels.ts';
+import type { DrawingProps } from '../shared/drawing-props.ts';
 import { TopicBar } from './TopicBar.tsx';
 import { TopicLinks } from './TopicLinks.tsx';
 import { useStorySubject } from './use-story-subject.ts';

@@ -7,9 +7,9 @@ import { Icon } from '../../components/Icon.tsx';
 import { ActionMenu } from '../../components/MenuButton.tsx';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { useSend } from '../../menus/use-send.ts';
-import { LessonMarks } from '../simple/CardParts.tsx';
+import { LessonMarks } from '../shared/CardParts.tsx';
 import { MemberCard } from './MemberCard.tsx';
-import { COMMIT_POLICIES, commitPolicyOf, setCommitPolicy } from './topic-commands.ts';
+import { COMMIT_POLICIES, commitPolicyOf, setCommitPolicy } from '../../menus/topic-commands.ts';
 
 /** Shows a group with its members and its tally, or a consumer that has no group. */
 export const ReaderCard = memo(function ReaderCard({

@@ -8,7 +8,7 @@ import { shareConsumerSpec } from '../../../scenario/format/building-blocks.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePlayground, useStrings, usePanelStrings } from '../../context/playground-context.tsx';
 import { useSend } from '../../menus/use-send.ts';
-import { useIsMarked } from '../simple/CardParts.tsx';
+import { useIsMarked } from '../shared/CardParts.tsx';
 import { writerOf } from '../simple/partition-clients.ts';
 import { shortValue } from './LaneCells.tsx';
 import { MemberHeader } from './MemberCard.tsx';

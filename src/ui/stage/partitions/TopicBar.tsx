@@ -7,8 +7,14 @@ import { showNotice } from '../../components/notices.ts';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { ControlPlanePill } from '../simple/TopicLine.tsx';
 import { LegendButton } from './LaneLegend.tsx';
-import { addMember, addPartition, addProcessor, addShareGroup, requestedPartitionCount } from './topic-commands.ts';
-import { sendAddition } from './send-addition.ts';
+import {
+  addMember,
+  addPartition,
+  addProcessor,
+  addShareGroup,
+  requestedPartitionCount,
+} from '../../menus/topic-commands.ts';
+import { sendAddition } from '../../menus/send-addition.ts';
 import { isTaught } from '../../../app/store/selectors.ts';
 import { useGuard } from '../../components/use-guard.ts';
 

@@ -1,6 +1,6 @@
 import type { ComponentProps, ReactNode } from 'react';
 import { Icon } from '../../components/Icon.tsx';
-import { LessonMarks } from '../simple/CardParts.tsx';
+import { LessonMarks } from './CardParts.tsx';
 
 interface ClientCardProps extends ComponentProps<'section'> {
   readonly side: 'producer' | 'consumer';

@@ -1,6 +1,6 @@
 import type { ComponentProps, ReactNode } from 'react';
 import '../../theme/log.css';
-import { KeyShape } from '../partitions/KeyShape.tsx';
+import { KeyShape } from './KeyShape.tsx';
 
 interface LogProps extends ComponentProps<'div'> {
   /** The grid's columns: one for each cell, and then the free space. */

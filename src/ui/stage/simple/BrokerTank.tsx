@@ -12,7 +12,7 @@ import { showClickedRecord, showRecord } from '../../menus/show-record.ts';
 import { replicaAppearance } from '../shared/appearance.ts';
 import { Tank } from '../tank/Tank.tsx';
 import { boxStyle } from './box-style.ts';
-import { below } from './CardParts.tsx';
+import { below } from '../shared/CardParts.tsx';
 import { Posts } from './Posts.tsx';
 import { drawnReplica, type ShownDetails } from './shown-details.ts';
 import { FollowedRows, OwnWatermark, RemovedRow } from './TankMarks.tsx';

@@ -2,7 +2,7 @@ import { consumerLagOf } from '../../../projection/leading-replica.ts';
 import type { PartitionView } from '../../../projection/view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
-import { MachineButton } from './CardParts.tsx';
+import { MachineButton } from '../shared/CardParts.tsx';
 import { readerOf, writerOf } from './partition-clients.ts';
 
 /** The row above the brokers of a small embed: the producer's menu, the partition's name and the consumer's menu. */

@@ -1,7 +1,7 @@
 import type { PartitionView } from '../../../projection/view.ts';
 import { useStrings, usePlayground } from '../../context/playground-context.tsx';
 import { readerOf, nextOffsetIn } from './partition-clients.ts';
-import { MachineButton, ProcessButton, useIsMarked } from './CardParts.tsx';
+import { MachineButton, ProcessButton, useIsMarked } from '../shared/CardParts.tsx';
 import { ClientCard } from '../shared/ClientCard.tsx';
 import { LastRead } from '../../messages/LastRead.tsx';
 import type { ConsumerView } from '../../../projection/machines-view.ts';

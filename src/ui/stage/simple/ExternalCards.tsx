@@ -6,7 +6,7 @@ import { machineAppearance } from '../shared/appearance.ts';
 import { stateLabel } from '../shared/broker-chips.ts';
 import { connectionStatus, externalCards, externalCounts, externalName } from '../shared/external-status.ts';
 import { ClientCard } from '../shared/ClientCard.tsx';
-import { MachineButton } from './CardParts.tsx';
+import { MachineButton } from '../shared/CardParts.tsx';
 import { useState } from 'react';
 import { copyText } from '../../interactions/copy-text.ts';
 import { kcatExample } from '../shared/kcat-example.ts';

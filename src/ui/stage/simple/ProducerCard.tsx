@@ -3,7 +3,7 @@ import { useStrings, usePlayground } from '../../context/playground-context.tsx'
 import { useSampled } from '../../context/use-sampled.ts';
 import { writerOf } from './partition-clients.ts';
 import { recentProduceError } from '../shared/client-status.ts';
-import { LessonMarks, MachineButton, ProcessButton } from './CardParts.tsx';
+import { LessonMarks, MachineButton, ProcessButton } from '../shared/CardParts.tsx';
 import { ClientCard } from '../shared/ClientCard.tsx';
 import { SendBox } from '../../messages/SendBox.tsx';
 import { MessageStatus } from '../../messages/MessageTrace.tsx';

@@ -5,7 +5,7 @@ import { usePlayground, useStrings } from '../../context/playground-context.tsx'
 import type { Dictionary } from '../../i18n/en.ts';
 import { serverRoleText } from '../../i18n/quorum-status.ts';
 import { machineAppearance } from '../shared/appearance.ts';
-import { LessonMarks, MachineButton, ProcessButton } from './CardParts.tsx';
+import { LessonMarks, MachineButton, ProcessButton } from '../shared/CardParts.tsx';
 
 /** Shows each controller or ZooKeeper server with its own role, epoch and vote. */
 export function QuorumCards() {

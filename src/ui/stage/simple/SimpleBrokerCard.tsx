@@ -6,7 +6,7 @@ import { usePlayground, useStrings } from '../../context/playground-context.tsx'
 import { brokerByHost } from '../../../app/store/selectors.ts';
 import { appearanceOfHost, brokerAppearanceInCluster, type BrokerAppearance } from '../shared/appearance.ts';
 import { useBrokerFault, useSessionSecondsLeft } from '../shared/broker-chips.ts';
-import { LessonMarks, MachineButton, ProcessButton } from './CardParts.tsx';
+import { LessonMarks, MachineButton, ProcessButton } from '../shared/CardParts.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { roleChipOf } from './replica-role.ts';
 import { replicaStatusOf } from '../../../projection/diagnosis/replica-status.ts';

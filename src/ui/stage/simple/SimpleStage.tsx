@@ -12,7 +12,7 @@ import type { StoryMessage } from '../../../projection/story/story-view.ts';
 import { useSize } from '../../interactions/use-size.ts';
 import { rightOf } from '../../layout/geometry.ts';
 import { simpleFormOf } from '../../layout/simple-layout.ts';
-import type { DrawingProps } from '../levels.ts';
+import type { DrawingProps } from '../shared/drawing-props.ts';
 import { SimpleBrokerCard } from './SimpleBrokerCard.tsx';
 import { SimpleLinks } from './SimpleLinks.tsx';
 import { WatermarkLine } from './WatermarkLine.tsx';

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { type PartitionView, hasQuorum } from '../../../projection/view.ts';
 import { usePage, useStrings, usePlayground } from '../../context/playground-context.tsx';
 import { setUiState } from '../../../app/store/playground-store.ts';
-import { below, LessonMarks } from './CardParts.tsx';
+import { below, LessonMarks } from '../shared/CardParts.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { quorumStatusOf } from '../../i18n/quorum-status.ts';
 import { isQuorumShown } from '../../../app/store/selectors.ts';

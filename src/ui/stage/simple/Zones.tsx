@@ -10,7 +10,7 @@ import { serverRoleText } from '../../i18n/quorum-status.ts';
 import type { SimpleLayout } from '../../layout/simple-layout.ts';
 import type { ZoneColumns } from '../../layout/zone-layout.ts';
 import { useSend } from '../../menus/use-send.ts';
-import { LessonMarks, MachineButton } from './CardParts.tsx';
+import { LessonMarks, MachineButton } from '../shared/CardParts.tsx';
 import { bottomOf, rightOf } from '../../layout/geometry.ts';
 import { readerOf, writerOf } from './partition-clients.ts';
 import { ZONE_ICONS, zoneActionsOf } from '../../menus/zone-actions.ts';

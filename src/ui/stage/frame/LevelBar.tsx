@@ -1,6 +1,6 @@
 import { useMemo, type ReactNode } from 'react';
-import { showLevel } from '../../app/store/levels.ts';
-import { setUiState, type PlaygroundState } from '../../app/store/playground-store.ts';
+import { offeredLevels, showLevel } from '../../../app/store/levels.ts';
+import { setUiState } from '../../../app/store/playground-store.ts';
 import {
   focusPartition,
   isFirstScreen,
@@ -8,27 +8,15 @@ import {
   showsExerciseResults,
   showsNetwork,
   showsPlainLogs,
-} from '../../app/store/selectors.ts';
-import { select } from '../../app/store/selection.ts';
-import { EVERY_TOPIC, LEVELS, type Level } from '../../scenario/links/view-state.ts';
-import { Icon } from '../components/Icon.tsx';
-import { RadioSwitch } from '../components/RadioSwitch.tsx';
-import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
-import { useIsPhone } from '../interactions/use-is-phone.ts';
-import { LEVEL_DECLARATIONS } from '../stage/levels.ts';
-import { below } from '../stage/simple/CardParts.tsx';
-
-const NO_LEVELS: readonly Level[] = [];
-const LEVELS_OF_NETWORK: readonly Level[] = ['cluster', 'replicas'];
-const LEVELS_OF_TOPIC: readonly Level[] = ['partitions', 'replicas'];
-
-/** Returns the levels that the user can choose. A lesson for beginners offers those that it has introduced. */
-export function offeredLevels(state: PlaygroundState): readonly Level[] {
-  if (state.view.network !== null) return LEVELS_OF_NETWORK;
-  if (showsPlainLogs(state) || !isTaught(state, 'replica')) return NO_LEVELS;
-  if (isTaught(state, 'menus')) return LEVELS;
-  return state.uiState.revealed?.hasLanes === true ? LEVELS_OF_TOPIC : NO_LEVELS;
-}
+} from '../../../app/store/selectors.ts';
+import { select } from '../../../app/store/selection.ts';
+import { EVERY_TOPIC } from '../../../scenario/links/view-state.ts';
+import { Icon } from '../../components/Icon.tsx';
+import { RadioSwitch } from '../../components/RadioSwitch.tsx';
+import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { useIsPhone } from '../../interactions/use-is-phone.ts';
+import { LEVEL_DECLARATIONS } from './levels.ts';
+import { below } from '../shared/CardParts.tsx';
 
 /** The tabs of the levels, and the menu that chooses what the open level shows. */
 export function LevelBar() {

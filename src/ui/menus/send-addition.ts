@@ -1,7 +1,7 @@
-import type { Playground } from '../../../app/playground.ts';
-import { setUiState, type PlaygroundState } from '../../../app/store/playground-store.ts';
-import type { Command } from '../../../engine/world/command.ts';
-import { sendCommands } from '../../menus/use-send.ts';
+import type { Playground } from '../../app/playground.ts';
+import { setUiState, type PlaygroundState } from '../../app/store/playground-store.ts';
+import type { Command } from '../../engine/world/command.ts';
+import { sendCommands } from './use-send.ts';
 
 /** Returns the commands that add a broker, a topic, a partition or clients in the given state. */
 export type Addition = (state: PlaygroundState) => readonly Command[];

@@ -1,13 +1,13 @@
-import type { PlaygroundState } from '../../../app/store/playground-store.ts';
-import { findCommandResult } from '../../../app/store/selectors.ts';
-import type { Command } from '../../../engine/world/command.ts';
-import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
-import { SLOW_MS, type Member, type Reader } from '../../../projection/lanes/readers.ts';
-import type { ConsumerView } from '../../../projection/machines-view.ts';
-import type { View } from '../../../projection/view.ts';
-import { groupMemberOf, shareConsumerSpec } from '../../../scenario/format/building-blocks.ts';
-import { nextName } from '../../components/next-name.ts';
-import type { ShareGroupView } from '../../../projection/share-groups-view.ts';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
+import { findCommandResult } from '../../app/store/selectors.ts';
+import type { Command } from '../../engine/world/command.ts';
+import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
+import { SLOW_MS, type Member, type Reader } from '../../projection/lanes/readers.ts';
+import type { ConsumerView } from '../../projection/machines-view.ts';
+import type { View } from '../../projection/view.ts';
+import { groupMemberOf, shareConsumerSpec } from '../../scenario/format/building-blocks.ts';
+import { nextName } from '../components/next-name.ts';
+import type { ShareGroupView } from '../../projection/share-groups-view.ts';
 
 /** These functions return the commands behind the controls of the Partitions view. */
 

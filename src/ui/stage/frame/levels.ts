@@ -1,20 +1,13 @@
-import type { ComponentType, ReactNode } from 'react';
-import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import type { StoryWatch } from '../../projection/story/story-view.ts';
-import type { PartitionView } from '../../projection/view.ts';
-import type { Level } from '../../scenario/links/view-state.ts';
-import { lazyComponent } from '../components/lazy-component.tsx';
-import type { Size } from '../interactions/use-size.ts';
-import { clusterStoryWatch } from './cluster/story-watch.ts';
-import { partitionsStoryWatch, replicasStoryWatch } from './frame/story-watches.ts';
-import { SimpleStage } from './simple/SimpleStage.tsx';
-
-export interface DrawingProps {
-  readonly size: Size;
-  readonly isEmbedded: boolean;
-  /** The menu of the level's subject, where the top bar has no room for it. */
-  readonly subject?: ReactNode;
-}
+import type { ComponentType } from 'react';
+import type { PlaygroundState } from '../../../app/store/playground-store.ts';
+import type { StoryWatch } from '../../../projection/story/story-view.ts';
+import type { PartitionView } from '../../../projection/view.ts';
+import type { Level } from '../../../scenario/links/view-state.ts';
+import { lazyComponent } from '../../components/lazy-component.tsx';
+import type { DrawingProps } from '../shared/drawing-props.ts';
+import { clusterStoryWatch } from '../cluster/story-watch.ts';
+import { partitionsStoryWatch, replicasStoryWatch } from './story-watches.ts';
+import { SimpleStage } from '../simple/SimpleStage.tsx';
 
 /** Everything that differs between the levels of the stage. */
 export interface LevelDeclaration {
@@ -28,9 +21,9 @@ export interface LevelDeclaration {
   readonly hasRecords: (state: PlaygroundState) => boolean;
 }
 
-export const ClusterStage = lazyComponent(async () => (await import('./cluster/ClusterStage.tsx')).ClusterStage);
+export const ClusterStage = lazyComponent(async () => (await import('../cluster/ClusterStage.tsx')).ClusterStage);
 export const PartitionsStage = lazyComponent(
-  async () => (await import('./partitions/PartitionsStage.tsx')).PartitionsStage,
+  async () => (await import('../partitions/PartitionsStage.tsx')).PartitionsStage,
 );
 
 export const LEVEL_DECLARATIONS: Readonly<Record<Level, LevelDeclaration>> = {

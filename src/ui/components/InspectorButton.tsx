@@ -1,6 +1,6 @@
-import { closeInspector, showTab, sidePanelOf } from '../../../app/store/panels.ts';
-import { Icon } from '../../components/Icon.tsx';
-import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { closeInspector, showTab, sidePanelOf } from '../../app/store/panels.ts';
+import { Icon } from './Icon.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 
 /** Opens and closes the Inspector. Only a phone shows this button while the Inspector is open. */
 export function InspectorButton() {

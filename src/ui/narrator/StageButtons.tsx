@@ -1,7 +1,7 @@
 import { showLevel } from '../../app/store/levels.ts';
 import { isFirstScreen, showsNetwork } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
-import { InspectorButton } from '../panels/frame/InspectorButton.tsx';
+import { InspectorButton } from '../components/InspectorButton.tsx';
 
 /** The Details switch and the Inspector's button, which the first screen keeps back. */
 export function StageButtons() {

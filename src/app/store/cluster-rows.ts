@@ -1,9 +1,9 @@
-import type { PlaygroundState } from '../../../app/store/playground-store.ts';
-import { storyRowOf } from '../../../projection/grid/story-row.ts';
-import { partitionsByKey } from '../../../projection/lookup.ts';
-import { memoize } from '../../../projection/memoize.ts';
-import type { PartitionView, View } from '../../../projection/view.ts';
-import { EVERY_TOPIC } from '../../../scenario/links/view-state.ts';
+import type { PlaygroundState } from './playground-store.ts';
+import { storyRowOf } from '../../projection/grid/story-row.ts';
+import { partitionsByKey } from '../../projection/lookup.ts';
+import { memoize } from '../../projection/memoize.ts';
+import type { PartitionView, View } from '../../projection/view.ts';
+import { EVERY_TOPIC } from '../../scenario/links/view-state.ts';
 
 const namesOf = memoize((topics: View['topics'], filter: string | null, chosen: string | null): readonly string[] => {
   const only = topics.find(({ topic }) => topic === filter);

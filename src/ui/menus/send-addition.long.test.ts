@@ -1,9 +1,9 @@
 // @vitest-environment dom
 import { expect, onTestFinished, test } from 'vitest';
-import { bootedRun } from '../../../testing/learners/clusters.ts';
-import { LearnerPage } from '../../../testing/learners/learner-page.test-support.tsx';
-import { LearnerSession } from '../../../testing/learners/learner-session.ts';
-import { notices } from '../../components/notices.ts';
+import { bootedRun } from '../../testing/learners/clusters.ts';
+import { LearnerPage } from '../../testing/learners/learner-page.test-support.tsx';
+import { LearnerSession } from '../../testing/learners/learner-session.ts';
+import { notices } from '../components/notices.ts';
 import { sendAddition, type Addition } from './send-addition.ts';
 import { addMember, addProcessor, addShareGroup } from './topic-commands.ts';
 
