@@ -7,9 +7,9 @@ export function measureGif(): Promise<Measurement[]> {
   return withBuiltPage((executablePath, url) =>
     inBrowser(executablePath, async (browser) => {
       const measurements: Measurement[] = [];
-      for (const level of ['simple', 'detailed']) {
+      for (const level of ['replicas', 'cluster']) {
         const page = await browser.newPage();
-        await page.goto(`${url}?paused&level=${level}#/1/kill-the-leader?mode=kraft`);
+        await page.goto(`${url}?paused#/1/kill-the-leader?mode=kraft&stage=${level}`);
         await page.waitForTimeout(8000);
         await page.locator('.more-menu').click();
         await page.getByRole('menuitem', { name: 'GIF' }).click();

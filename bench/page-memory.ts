@@ -5,17 +5,7 @@ import { bytesOf, workerHeaps } from './worker-heaps.ts';
 
 /** Before the first sample, code is still being compiled and the history is filling up. */
 const MINUTES = { first: 10, last: 30 } as const;
-const PANELS = [
-  'Events',
-  'Clients',
-  'Znodes',
-  'Metrics',
-  'Controller',
-  'States',
-  'Configs',
-  'Details',
-  'Lens',
-] as const;
+const TABS = ['Events', 'Metrics', 'Configs', 'Flow', 'Overview'] as const;
 
 /** Sizes in bytes, except `nodes` and `listeners`, which are counts. */
 type MemorySample = Readonly<Record<'page' | 'brokers' | 'history' | 'others' | 'nodes' | 'listeners', number>>;
@@ -81,7 +71,7 @@ async function play(page: Page, minute: number): Promise<void> {
   await until(minute + 1);
   await runPaletteAction(page, 'kill broker 2');
   await page.getByRole('button', { name: /^Broker 2, (?!running)/ }).waitFor();
-  for (const name of PANELS) {
+  for (const name of TABS) {
     await openPanel(page, name);
     await page.waitForTimeout(500);
   }

@@ -1,7 +1,6 @@
 // @vitest-environment dom
 import { expect, test } from 'vitest';
 import { EMPTY_VIEW } from '../../projection/view.ts';
-import type { SharedUiState } from '../../scenario/links/shared-run.ts';
 import { FIXTURE_NOW_US, fixtureView } from '../../testing/fixtures/fixture-view.ts';
 import { readPreferences } from '../../ui/app/preferences.ts';
 import { applySharedUiState, toSharedUiState } from '../sharing/shared-ui-state.ts';
@@ -14,7 +13,7 @@ const TOPIC = fixtureView('failover', FIXTURE_NOW_US).topics[0] ?? expect.unreac
 function pageWith(search: string) {
   const store = createPlaygroundStore(readPreferences(`?lang=en&theme=dark&${search}`));
   followDetailedSetting(store);
-  const open = (counts: number[], { look = {} as SharedUiState, declared = 0 } = {}) => {
+  const open = (counts: number[], { look = {}, declared = 0 } = {}) => {
     resetView(store);
     applySharedUiState(store, look);
     const topics = [

@@ -9,7 +9,7 @@ import { StoryScout } from '../history/story-scout.ts';
 
 type StoryRequest = Extract<ToViewPort, { type: 'watchStory' | 'watchPace' | 'findNextStep' }>;
 
-/** Sends Simple its story, and Auto its plan. Neither costs anything while it is not watched. */
+/** Sends the stage its story, and Auto its plan. Neither costs anything while it is not watched. */
 export class StoryPublisher {
   private readonly post: (message: FromViewPort) => void;
   private watch: StoryWatch | null = null;

@@ -236,7 +236,7 @@ function lossesAreReported({ narrator, status }: Screen, { oracle, logs: { lostA
 }
 
 function waitsAreExplained({ narrator, status }: Screen, { oracle, key }: Subject): void {
-  // Simple has no status line on a wide screen. There, a loss takes the narrator's place for a while.
+  // Replicas has no status line on a wide screen. There, a loss takes the narrator's place for a while.
   const text = !/ lost \d/.test(narrator) ? narrator : `${narrator} ${status}`;
   if (text.includes('is being deleted')) return;
   if (oracle.workingLeader(key) === null) check(/unavailable|new leader/.test(text), 'an outage is reported', text);

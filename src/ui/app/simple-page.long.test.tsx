@@ -76,7 +76,7 @@ test('the timeline keeps early events in view', async () => {
   expect(texts('.timeline').join()).toContain('killed');
 });
 
-test('the menu starts with the appearance, and leaves out the tools of Detailed', async () => {
+test('the menu starts with the appearance, and leaves out the tools for engineers', async () => {
   await show();
   await click('.more-menu');
   expect(texts('[role=menuitem]').slice(0, 3)).toContain('한국어');

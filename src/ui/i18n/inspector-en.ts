@@ -50,7 +50,6 @@ export const panelsEn = {
   list: 'Panels',
   more: 'More',
   dock: (panel: string) => `Position of ${panel}`,
-  docks: { right: 'Beside the stage', below: 'Below the stage', full: 'In place of the stage' },
   close: (panel: string) => `Close ${panel}`,
   width: 'Panel width',
   height: 'Panel height',

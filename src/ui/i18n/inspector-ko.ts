@@ -49,7 +49,6 @@ export const panelsKo: Dictionary['panels'] = {
   list: '패널',
   more: '더 보기',
   dock: (panel) => `${panel} 패널의 위치`,
-  docks: { right: '클러스터 화면 옆', below: '클러스터 화면 아래', full: '클러스터 화면 자리 전체' },
   close: (panel) => `${panel} 닫기`,
   width: '패널 너비',
   height: '패널 높이',

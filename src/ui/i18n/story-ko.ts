@@ -1,6 +1,6 @@
 import type { storyEn } from './story-en.ts';
 
-/** Korean strings for the messages on Simple's stage, and for the pace. */
+/** Korean strings for the messages on the stage, and for the pace. */
 export const storyKo: typeof storyEn = {
   messages: {
     produce: 'Produce',

@@ -1,7 +1,7 @@
 import { pluralize } from '../../words-en.ts';
 import { brokers } from './situation-en.ts';
 
-/** English strings for the steps of a record and of a failover, and for the events that Simple words differently. */
+/** English strings for the steps of a record and of a failover, and for the events that the narrator words differently. */
 export const stepsEn = {
   record: {
     sent: 'The producer sends your record to the partition’s leader.',

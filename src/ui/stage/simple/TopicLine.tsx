@@ -41,11 +41,10 @@ export function TopicLine({
           className="btn"
           aria-label={stage.add(stage[ADD_LABELS[dialog]])}
           {...guard(actionOfDialog(dialog))}
-          onClick={() =>
-            dialog === 'addBroker'
-              ? import('../../menus/additions.ts').then(({ addBroker }) => addBroker(playground), reportError)
-              : setUiState(playground.store, { dialog })
-          }
+          onClick={() => {
+            if (dialog !== 'addBroker') setUiState(playground.store, { dialog });
+            else import('../../menus/additions.ts').then(({ addBroker }) => addBroker(playground), reportError);
+          }}
         >
           <Icon name="plus" size={12} />
           {stage[ADD_LABELS[dialog]]}
