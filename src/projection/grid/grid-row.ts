@@ -10,7 +10,7 @@ import type { Absence, CellState, GridCell, GridRow, RowStatus } from './grid-vi
 import { historiesOf } from './partition-history.ts';
 
 /** A removed replica says "deleted" until this long after the decision, which leaves two seconds once its broker has it. */
-export const DELETED_US = 2_500_000;
+const DELETED_US = 2_500_000;
 
 const CATCHING_UP: ReadonlySet<CellState> = new Set(['behind', 'eligible', 'adding', 'leaving']);
 

@@ -1,7 +1,7 @@
 import type { Playground } from '../../app/playground.ts';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { ANY_EVENT } from '../../runtime/api/time.ts';
-import type { MenuAction } from '../components/MenuButton.tsx';
+import type { MenuAction } from '../components/ActionMenu.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { isRunStored } from '../../app/store/selectors.ts';
 import { showNotice } from '../components/notices.ts';

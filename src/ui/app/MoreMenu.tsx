@@ -4,7 +4,7 @@ import { nextLanguage } from '../../engine/kernel/language.ts';
 import { resolveAction } from '../actions/page-action.ts';
 import { PAGE_ACTIONS, type PageActionId } from '../actions/page-actions.ts';
 import { Icon } from '../components/Icon.tsx';
-import { ActionMenu, type MenuAction } from '../components/MenuButton.tsx';
+import { ActionMenu, type MenuAction } from '../components/ActionMenu.tsx';
 import { usePage, useStrings } from '../context/playground-context.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 

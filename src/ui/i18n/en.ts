@@ -99,7 +99,6 @@ export const en = {
   },
   time: timeEn,
   served: servedEn,
-  phone: { stage: 'Stage', nav: 'Page sections', partitions: 'Partitions' },
   dialog: dialogsEn,
   sharing: sharingEn,
   runs: runsEn,

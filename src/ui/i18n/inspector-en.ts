@@ -47,9 +47,6 @@ export const panelEn = {
 
 /** English strings for closing and resizing panels. */
 export const panelsEn = {
-  list: 'Panels',
-  more: 'More',
-  dock: (panel: string) => `Position of ${panel}`,
   close: (panel: string) => `Close ${panel}`,
   width: 'Panel width',
   height: 'Panel height',

@@ -46,9 +46,6 @@ export const panelKo: Dictionary['panel'] = {
 };
 
 export const panelsKo: Dictionary['panels'] = {
-  list: '패널',
-  more: '더 보기',
-  dock: (panel) => `${panel} 패널의 위치`,
   close: (panel) => `${panel} 닫기`,
   width: '패널 너비',
   height: '패널 높이',

@@ -98,7 +98,6 @@ export const ko: Dictionary = {
   },
   time: timeKo,
   served: servedKo,
-  phone: { stage: '클러스터', nav: '화면 구성', partitions: '파티션' },
   dialog: dialogsKo,
   sharing: sharingKo,
   runs: runsKo,

@@ -29,13 +29,9 @@ export const narratorEn = {
   application: applicationEn,
   situation: situationEn,
   steps: stepsEn,
-  /** The line break applies where space is short. */
-  passedOver: (count: number) => `${count} more\n${count === 1 ? 'event' : 'events'}`,
-  passedOverHint: 'Open the event log',
   logSubject: 'Kind',
   logSearch: 'Search the log',
   anySubject: 'kind',
-  anyPartition: 'partition',
   noneFound: 'No matching events.',
   showAll: 'Show all',
   earlier: (count: number) => `Show ${count} earlier`,

@@ -38,7 +38,7 @@ export function pendingTopics({ commands, topics, events }: View): readonly stri
 }
 
 /** Returns a readable name that no topic has. */
-export function freeTopicName(view: View): string {
+function freeTopicName(view: View): string {
   const taken = [...view.topics.map(({ topic }) => topic), ...pendingTopics(view)];
   return [...SAMPLE_TOPICS.keys()].find((name) => !taken.includes(name)) ?? nextName('topic', taken);
 }

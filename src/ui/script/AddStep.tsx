@@ -4,7 +4,7 @@ import { NO_TEXT } from '../../lessons/format/lesson-json.ts';
 import { LESSON_LIMITS } from '../../lessons/script/parse-script.ts';
 import type { View } from '../../projection/view.ts';
 import { Icon } from '../components/Icon.tsx';
-import { ActionMenu } from '../components/MenuButton.tsx';
+import { ActionMenu } from '../components/ActionMenu.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../context/playground-context.tsx';
 import { actionLabel } from '../lessons/task-actions.ts';
 import { machineActions } from '../menus/machine-actions.ts';

@@ -2,7 +2,7 @@ import { currentPaceSegment, isAutoPace } from '../../app/store/auto-pace.ts';
 import { isTimeAdvancing } from '../../app/store/selectors.ts';
 import { SPEEDS } from '../../runtime/api/session.ts';
 import { Icon } from '../components/Icon.tsx';
-import { ActionMenu } from '../components/MenuButton.tsx';
+import { ActionMenu } from '../components/ActionMenu.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { useTimingActions } from '../actions/playback-actions.ts';
 import { awaitedText } from './awaited-text.ts';

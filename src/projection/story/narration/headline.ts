@@ -38,7 +38,7 @@ export function headlineOf(events: readonly EventView[], focus: string | null): 
  * Returns whether one sentence covers both events, because they are simultaneous and of one type, or the same brokers
  * joined or left ISRs.
  */
-export function isAlike(a: EventView, b: EventView): boolean {
+function isAlike(a: EventView, b: EventView): boolean {
   const apartUs = Math.abs(a.atUs - b.atUs);
   if (a.event.type !== 'IsrChanged' || b.event.type !== 'IsrChanged')
     return a.event.type === b.event.type && apartUs <= SIMULTANEOUS_US;

@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
 import { Icon } from '../../components/Icon.tsx';
-import type { MenuAction } from '../../components/MenuButton.tsx';
+import type { MenuAction } from '../../components/ActionMenu.tsx';
 import { actionOfDialog, useGuard } from '../../components/use-guard.ts';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { addBroker, addGroup, addProducer, addTopic } from '../../menus/additions.ts';

@@ -6,7 +6,7 @@ import { absenceOf } from '../../../projection/grid/grid-row.ts';
 import { leaderCountOf } from '../../../projection/grid/grid-topics.ts';
 import { isDown } from '../../../projection/leading-replica.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { ActionMenu } from '../../components/MenuButton.tsx';
+import { ActionMenu } from '../../components/ActionMenu.tsx';
 import { useGuard } from '../../components/use-guard.ts';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { bottomOf, rightOf } from '../../layout/geometry.ts';

@@ -2,7 +2,7 @@ import { memo, useRef } from 'react';
 import { inspect } from '../../../app/store/selection.ts';
 import type { GridReader } from '../../../projection/grid/grid-clients.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { ActionMenu, type MenuAction } from '../../components/MenuButton.tsx';
+import { ActionMenu, type MenuAction } from '../../components/ActionMenu.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { useSampled } from '../../context/use-sampled.ts';
 import { boxStyle } from '../simple/box-style.ts';

@@ -1,7 +1,7 @@
 import { memo, useRef, type CSSProperties, type RefObject } from 'react';
 import { isQuorumShown } from '../../../app/store/selectors.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { ActionMenu } from '../../components/MenuButton.tsx';
+import { ActionMenu } from '../../components/ActionMenu.tsx';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { useSize, type Size } from '../../interactions/use-size.ts';
 import type { DrawingProps } from '../shared/drawing-props.ts';

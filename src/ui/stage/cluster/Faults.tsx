@@ -2,7 +2,7 @@ import { useRef, type CSSProperties } from 'react';
 import { brokerIdOf } from '../../../engine/metadata/hosts.ts';
 import type { LinkView } from '../../../projection/view.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { ActionMenu } from '../../components/MenuButton.tsx';
+import { ActionMenu } from '../../components/ActionMenu.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { bottomOf } from '../../layout/geometry.ts';
 import { linkOutline } from '../../layout/simple-layout.ts';

@@ -55,7 +55,7 @@ const MAX_PITCH = 230;
 const MIN_PITCH = 46;
 const ZONE_GAP = 14;
 const WALL_GAP = 18;
-export const ZONE_HEAD = 31;
+const ZONE_HEAD = 31;
 export const SCROLLBAR = 12;
 /** The room above the columns for faulty links. */
 const FAULTS = 18;

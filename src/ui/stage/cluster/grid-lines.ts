@@ -40,7 +40,7 @@ export interface LinesInput {
 
 const FOOT = 4;
 
-export function headingId(topic: string): string {
+function headingId(topic: string): string {
   return ` ${topic}`;
 }
 

@@ -4,7 +4,7 @@ import type { Lane } from '../../../projection/lanes/lane.ts';
 import type { TopicSection } from '../../../projection/lanes/topic-sections.ts';
 import { offsetRange } from '../../../projection/narration/format.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { ActionMenu } from '../../components/MenuButton.tsx';
+import { ActionMenu } from '../../components/ActionMenu.tsx';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import type { PressPoint } from '../../interactions/press.ts';
 import { useSize } from '../../interactions/use-size.ts';

@@ -4,7 +4,7 @@ import { copyCountOf } from '../../../projection/lanes/duplicates.ts';
 import type { ShownReader } from '../../../projection/lanes/topic-sections.ts';
 import { tallyOf } from '../../../projection/processing-view.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { ActionMenu } from '../../components/MenuButton.tsx';
+import { ActionMenu } from '../../components/ActionMenu.tsx';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { useSend } from '../../menus/use-send.ts';
 import { LessonMarks } from '../shared/CardParts.tsx';

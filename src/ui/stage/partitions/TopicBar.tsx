@@ -2,7 +2,7 @@ import { memo } from 'react';
 import { setUiState, type PlaygroundState, type ControlAction } from '../../../app/store/playground-store.ts';
 import type { Command } from '../../../engine/world/command.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { ActionMenu } from '../../components/MenuButton.tsx';
+import { ActionMenu } from '../../components/ActionMenu.tsx';
 import { showNotice } from '../../components/notices.ts';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { ControlPlanePill } from '../simple/TopicLine.tsx';

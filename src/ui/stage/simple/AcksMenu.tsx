@@ -1,6 +1,6 @@
 import type { ProducerView } from '../../../projection/machines-view.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { ActionMenu } from '../../components/MenuButton.tsx';
+import { ActionMenu } from '../../components/ActionMenu.tsx';
 import { useStrings } from '../../context/playground-context.tsx';
 import { useSend } from '../../menus/use-send.ts';
 import { ACKS_VALUES, setAcks, setIdempotence } from '../../messages/producer-commands.ts';

@@ -5,9 +5,9 @@ import type { IconName } from './icons.ts';
 import { useGuard } from './use-guard.ts';
 import type { ControlAction } from '../../app/store/playground-store.ts';
 
-export interface MenuChoice<Id extends string> {
-  readonly id: Id;
+export interface MenuAction {
   readonly text: string;
+  readonly press: () => void;
   readonly icon?: IconName;
   /** Set for radio items and absent for actions. */
   readonly isChosen?: boolean;
@@ -20,12 +20,11 @@ export interface MenuChoice<Id extends string> {
   readonly lang?: string;
 }
 
-interface MenuButtonProps<Id extends string> {
+interface ActionMenuProps {
   readonly className: string;
   /** The accessible name for a button without text. */
   readonly label?: string;
-  readonly choices: readonly MenuChoice<Id>[];
-  readonly onChoose: (id: Id) => void;
+  readonly actions: readonly MenuAction[];
   /** The direction in which the menu opens. */
   readonly opens?: 'up' | 'down';
   readonly onOpen?: () => void;
@@ -33,32 +32,24 @@ interface MenuButtonProps<Id extends string> {
 }
 
 /** A button with a menu. Arrow keys move, Enter selects, and Escape or an outside click closes it. */
-export function MenuButton<Id extends string>({
-  className,
-  label,
-  choices,
-  onChoose,
-  opens = 'down',
-  onOpen,
-  children,
-}: MenuButtonProps<Id>) {
+export function ActionMenu({ className, label, actions, opens = 'down', onOpen, children }: ActionMenuProps) {
   const guard = useGuard();
-  const isForbidden = choices.every(({ does }) => 'title' in guard(does));
+  const isForbidden = actions.every(({ does }) => 'title' in guard(does));
   return (
     <Menu.Root modal={false} onOpenChange={(isOpen) => (isOpen ? onOpen?.() : undefined)}>
       <Menu.Trigger
         className={className}
         aria-label={label}
         title={label}
-        {...guard(isForbidden ? choices[0]?.does : undefined)}
+        {...guard(isForbidden ? actions[0]?.does : undefined)}
       >
         {children}
       </Menu.Trigger>
       <Menu.Portal>
         <Menu.Positioner className="popup-layer" side={opens === 'up' ? 'top' : 'bottom'} align="end" sideOffset={4}>
           <Menu.Popup className="menu-list">
-            {groupsOf(choices).map((group) => (
-              <MenuGroup key={group[0]?.id} choices={group} onChoose={onChoose} />
+            {groupsOf(actions).map((group, i) => (
+              <MenuGroup key={i} actions={group} />
             ))}
           </Menu.Popup>
         </Menu.Positioner>
@@ -67,15 +58,15 @@ export function MenuButton<Id extends string>({
   );
 }
 
-function groupsOf<Id extends string>(choices: readonly MenuChoice<Id>[]): readonly (readonly MenuChoice<Id>[])[] {
-  const starts = choices.flatMap(({ heading }, i) => (i === 0 || heading !== undefined ? [i] : []));
-  return starts.map((start, i) => choices.slice(start, starts[i + 1]));
+function groupsOf(actions: readonly MenuAction[]): readonly (readonly MenuAction[])[] {
+  const starts = actions.flatMap(({ heading }, i) => (i === 0 || heading !== undefined ? [i] : []));
+  return starts.map((start, i) => actions.slice(start, starts[i + 1]));
 }
 
-function MenuGroup<Id extends string>({ choices, onChoose }: Pick<MenuButtonProps<Id>, 'choices' | 'onChoose'>) {
+function MenuGroup({ actions }: Pick<ActionMenuProps, 'actions'>) {
   const guard = useGuard();
-  const chosen = choices.find(({ isChosen }) => isChosen === true)?.id ?? null;
-  const heading = choices[0]?.heading ?? '';
+  const chosen = actions.findIndex(({ isChosen }) => isChosen === true);
+  const heading = actions[0]?.heading ?? '';
   return (
     <Menu.RadioGroup value={chosen} className="menu-group" aria-label={heading === '' ? undefined : heading}>
       {heading === '' ? null : (
@@ -83,17 +74,17 @@ function MenuGroup<Id extends string>({ choices, onChoose }: Pick<MenuButtonProp
           {heading}
         </div>
       )}
-      {choices.map(({ id, text, icon, isChosen, isOff = false, lang, does }) => {
+      {actions.map(({ text, press, icon, isChosen, isOff = false, lang, does }, i) => {
         const Item = isChosen === undefined ? Menu.Item : Menu.RadioItem;
         return (
           <Item
-            key={id}
-            value={id}
+            key={i}
+            value={i}
             className="menu-item"
             disabled={isOff}
             closeOnClick
             {...guard(does)}
-            onClick={() => onChoose(id)}
+            onClick={() => press()}
           >
             {icon === undefined ? null : <Icon name={icon} size={15} />}
             <span lang={lang}>{text}</span>
@@ -102,18 +93,4 @@ function MenuGroup<Id extends string>({ choices, onChoose }: Pick<MenuButtonProp
       })}
     </Menu.RadioGroup>
   );
-}
-
-/** A menu item that carries its own action. */
-export interface MenuAction extends Omit<MenuChoice<string>, 'id'> {
-  readonly press: () => void;
-}
-
-/** A `MenuButton` whose items carry their own actions. */
-export function ActionMenu({
-  actions,
-  ...button
-}: Omit<MenuButtonProps<string>, 'choices' | 'onChoose'> & { readonly actions: readonly MenuAction[] }) {
-  const choices = actions.map((action, i) => ({ ...action, id: String(i) }));
-  return <MenuButton {...button} choices={choices} onChoose={(id) => actions[Number(id)]?.press()} />;
 }
