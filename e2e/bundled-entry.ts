@@ -20,6 +20,7 @@ export {
   playHostRun,
   wideRun,
 } from '../src/testing/host-runs.ts';
+export { spreadScenario } from '../src/testing/fixtures/spread-cluster.ts';
 export { sceneLink, timeOf } from '../src/testing/scenes.ts';
 export { en } from '../src/ui/i18n/en.ts';
 export { ko } from '../src/ui/i18n/ko.ts';

@@ -51,6 +51,7 @@ export const {
   playHostRun,
   scenarioAsChosen,
   sceneLink,
+  spreadScenario,
   steadyProducer,
   timeOf,
   twoReplicas,

@@ -1,11 +1,17 @@
 import { expect } from '@playwright/test';
 import { scenarioAsChosen, firstLook, timeOf, packJson } from './bundled.ts';
 import type { PageServer } from './page-server.ts';
-import { healthy } from './scenes.ts';
+import { failover, healthy } from './scenes.ts';
 import { test } from './serve-page-fixture.ts';
-import { loadPage } from './page-actions.ts';
+import { holdMachines, loadPage } from './page-actions.ts';
+import { clippedTexts } from './clipped-texts.ts';
+import { spreadFailover } from './spread-links.ts';
+import { storyProblems } from './story-problems.ts';
 
 /** Tests Highwater embedded at 600 by 400 pixels in a page of another origin (`embedding.html`). */
+
+const RUNNING = '.simple-broker.live[data-host=b1]';
+const KILLED = '.simple-broker:not(.live)[data-host=b1]';
 
 /** Returns the address of the embedding page. The same server under another host name is another origin. */
 function embeddingUrl(server: PageServer, link: string): string {
@@ -17,19 +23,15 @@ test('lets the embedding page play, receive the time, kill the leader, and seek 
   servePage,
 }) => {
   const server = await servePage({ beside: 'e2e/embedding.html' });
-  await loadPage(page, embeddingUrl(server, `?embed=minimal&lang=en#/1/${healthy()}&select=b1`));
+  await loadPage(page, embeddingUrl(server, `?embed=minimal&lang=en#/1/${healthy()}&stage=replicas`));
   const frame = page.frameLocator('#highwater');
-  await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+  await expect(frame.locator(RUNNING)).toBeVisible();
   await expect(page.locator('#clock')).toHaveText(/^\d\d\.\d s$/);
   // The embed shows only the stage, the narrator and three controls.
   await expect(frame.getByRole('button', { name: 'Share' })).toHaveCount(0);
-  const overflow = await frame
-    .locator('body')
-    .evaluate((body) => [body.scrollWidth - body.clientWidth, body.scrollHeight - body.clientHeight]);
-  expect(overflow).toEqual([0, 0]);
   await page.getByRole('button', { name: 'Kill broker 1' }).click();
   await expect(page.locator('#answer')).toHaveText('done');
-  await expect(frame.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible();
+  await expect(frame.locator(KILLED)).toBeVisible();
   await frame.getByRole('button', { name: 'Pause' }).click();
   await expect.poll(() => page.evaluate('received.at(-1).playing')).toBe(false);
 
@@ -41,20 +43,20 @@ test('lets the embedding page play, receive the time, kill the leader, and seek 
   };
   const headUs = await page.evaluate<number>('received.at(-1).atUs');
   await seek(timeOf(scenarioAsChosen(firstLook, { mode: 'kraft' }), { event: 'RecordsConsumed' }) * 1000, 'history');
-  await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+  await expect(frame.locator(RUNNING)).toBeVisible();
   await seek(headUs + 15_000_000, 'live');
-  await expect(frame.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible();
+  await expect(frame.locator(KILLED)).toBeVisible();
 });
 
 test('exchanges no messages with an embedding page that is not the configured origin', async ({ page, servePage }) => {
   const server = await servePage({ beside: 'e2e/embedding.html' });
   await loadPage(page, embeddingUrl(server, '?embed&lang=en&origin=https://lessons.example'));
   const frame = page.frameLocator('#highwater');
-  await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
-  const tank = frame.getByRole('button', { name: /^orders-0: leader, high watermark/ });
+  await expect(frame.locator(RUNNING)).toBeVisible();
+  const label = frame.locator('.watermark text');
   const rises = async (): Promise<void> => {
     const highWatermark = async (): Promise<number> =>
-      Number(/high watermark (\d+)/.exec((await tank.getAttribute('aria-label')) ?? '')?.[1]);
+      Number(/High watermark (\d+)/.exec((await label.textContent()) ?? '')?.[1]);
     await expect.poll(highWatermark).toBeGreaterThan(await highWatermark());
   };
   // Check that the run is playing both before and after the message.
@@ -62,8 +64,33 @@ test('exchanges no messages with an embedding page that is not the configured or
   await page.getByRole('button', { name: 'Kill broker 1' }).click();
   await rises();
   await expect(frame.getByRole('button', { name: 'Play' })).toHaveCount(0);
-  await expect(frame.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+  await expect(frame.locator(RUNNING)).toBeVisible();
   expect(await page.evaluate('received')).toEqual([]);
+});
+
+test('Replicas and Cluster fit 600 by 400 pixels without scrolling and without Details', async ({ page }) => {
+  await page.setViewportSize({ width: 600, height: 400 });
+  await holdMachines(page);
+  const scrolling = (): Promise<string[]> =>
+    page.locator('html, html *').evaluateAll((all) =>
+      all
+        .filter((one) => one.matches('html, body') || /auto|scroll/.test(getComputedStyle(one).overflow))
+        .filter((one) => one.scrollHeight > one.clientHeight + 1 || one.scrollWidth > one.clientWidth + 1)
+        .map((one) => `${one.tagName} ${one.className} scrolls`),
+    );
+  const problems = async (): Promise<string[]> =>
+    (await Promise.all([scrolling(), storyProblems(page), clippedTexts(page)])).flat();
+  for (const [link, language, brokerCount] of [
+    [`${failover()}&stage=replicas&details=true`, 'ko', 3],
+    [spreadFailover(), 'en', 4],
+  ] as const) {
+    await loadPage(page, `/?paused&embed=minimal&lang=${language}#/1/${link}`);
+    await expect(page.locator('.stage-frame[aria-busy=false] :is(.simple-broker, .broker-column)')).toHaveCount(
+      brokerCount,
+    );
+    await expect(page.locator('.replica-details, .details-switch')).toHaveCount(0);
+    await expect.soft.poll(problems).toEqual([]);
+  }
 });
 
 const LESSON = {

@@ -1,9 +1,11 @@
 import { expect, test, type Page } from '@playwright/test';
 import {
+  button,
+  chooseLevel,
+  chooseMenuItem,
   expectAllInvariantsHold,
   expectProgress,
   openLoadedPanel,
-  openPanel,
   openPaused,
   play,
   playhead,
@@ -21,7 +23,7 @@ const WATCHED_MS = 400;
 test('repeats no animation while playing, and requests no frames and posts no messages while paused, with any panel open', async ({
   page,
 }) => {
-  await openPaused(page, healthy());
+  await openPaused(page, `${healthy()}&stage=replicas&details=true`);
   await play(page);
   const countCalls = (): Promise<number> =>
     page.evaluate(async (watchedMs) => {
@@ -47,16 +49,22 @@ test('repeats no animation while playing, and requests no frames and posts no me
     () => document.getAnimations().filter(({ effect }) => effect?.getComputedTiming().iterations !== 1).length,
   );
   expect(repeating).toBe(0);
-  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await button(page, 'Pause').click();
   await expect.poll(countCalls).toBe(0);
-  // Two panels are open at a time: one beside the stage, and the flow or the files below it.
-  await openPanel(page, 'Flow');
-  await expect(page.locator('.flow-drawing')).toBeVisible();
-  await page.getByRole('button', { name: /^Broker 2, running/ }).click();
-  await page.getByRole('menuitem', { name: /^Show details/ }).click();
-  for (const name of ['Details', 'Events', 'Clients', 'Metadata', 'Metrics', 'Configs', 'States', 'Files'] as const) {
-    await openLoadedPanel(page, name);
-    await expect.poll(countCalls, { message: name, intervals: [0] }).toBe(0);
+  const expectIdle = (message: string) => expect.poll(countCalls, { message, intervals: [0] }).toBe(0);
+  await chooseMenuItem(page, 'Broker 2', /^Show its disk/);
+  await expect(page.locator('.meaning-row').first()).toBeVisible();
+  await expectIdle('Files');
+  await page.keyboard.press('Escape');
+  for (const [level, tabs] of [
+    ['Partitions', ['Overview', 'Configs']],
+    ['Cluster', ['Metrics', 'Events', 'Flow']],
+  ] as const) {
+    await chooseLevel(page, level);
+    for (const tab of tabs) {
+      await openLoadedPanel(page, tab, 'Broker 2');
+      await expectIdle(`${level} with ${tab}`);
+    }
   }
 });
 
@@ -98,26 +106,21 @@ async function shownMs(page: Page): Promise<number> {
 }
 
 test('does not animate the water or any style with reduced motion', async ({ page }) => {
-  await openPaused(page, healthy());
-  const tag = page.locator('[data-host=b1] [data-term=highWatermark]');
-  /** Plays until the high watermark changes, and returns whether its tag has not moved yet. */
-  const glides = (): Promise<boolean> =>
-    tag.evaluate(
-      (text) =>
-        new Promise<boolean>((resolve) => {
-          const place = (): string | null | undefined => text.parentElement?.getAttribute('transform');
-          const before = place();
-          const watch = new MutationObserver(() => {
-            watch.disconnect();
-            resolve(place() === before);
-          });
-          watch.observe(text, { characterData: true, childList: true, subtree: true });
-        }),
-    );
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  const stepped = glides();
-  await page.locator('.transport .play').click();
-  expect(await stepped).toBe(false);
+  await openPaused(page, `${healthy()}&stage=replicas`);
+  // Collects the line's positions for each high watermark. A line that glides has several.
+  const positions = page.locator('.simple-stage').evaluate(async (stage) => {
+    const seen = new Map<string, Set<number>>();
+    while (seen.size < 4) {
+      await new Promise(requestAnimationFrame);
+      const line = stage.querySelector('.simple-overlay .watermark');
+      const text = line?.textContent ?? '';
+      seen.set(text, (seen.get(text) ?? new Set<number>()).add(line?.getBoundingClientRect().y ?? NaN));
+    }
+    return [...seen.values()].map(({ size }) => size);
+  });
+  await play(page);
+  expect(await positions).toEqual([1, 1, 1, 1]);
   // Query and read styles in one call, because the run is playing and a removed element has no style.
   const moving = await page.evaluate(() =>
     [...document.body.querySelectorAll('*')]

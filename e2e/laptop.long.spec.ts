@@ -3,6 +3,8 @@ import { clippedTexts } from './clipped-texts.ts';
 import { outOfView } from './out-of-view.ts';
 import {
   button,
+  holdMachines,
+  loadPage,
   lessonPanel,
   openPaused,
   pause,
@@ -81,4 +83,27 @@ test('a command runs from the task, and a dead end rewinds to before its cause',
   await expect(reached).toHaveCount(2);
   await expect(page.getByRole('region', { name: 'Broker 2' })).toContainText('stopped');
   await expect(page.locator('.lesson-dead-end')).toBeHidden();
+});
+
+test("the first lesson's arrow meets the end of the log on a projector", async ({ page }) => {
+  await holdMachines(page);
+  await loadPage(page, '/?paused&projector#/1/lesson/first-record');
+  await button(lessonPanel(page), 'Next').click();
+  const arrow = page.locator('.plain-links .produce');
+  const meetsEnd = (): Promise<boolean> =>
+    arrow.evaluate((path: SVGPathElement) => {
+      // The path ends with the arrowhead's second stroke, which is 10 long.
+      const tip = path.getPointAtLength(path.getTotalLength() - 10);
+      const origin = path.ownerSVGElement?.getBoundingClientRect() ?? new DOMRect();
+      const [x, y] = [origin.x + tip.x * path.currentCSSZoom, origin.y + tip.y * path.currentCSSZoom];
+      const end = document.querySelector('[data-anchor^="end "]')?.getBoundingClientRect() ?? new DOMRect();
+      return end.left < x && x < end.right && end.top < y && y < end.bottom;
+    });
+  for (const [width, height] of [
+    [1920, 1080],
+    [1366, 650],
+  ] as const) {
+    await resize(page, width, height);
+    await expect.poll(meetsEnd, { message: `at ${width} by ${height}` }).toBe(true);
+  }
 });

@@ -40,37 +40,3 @@ export function layoutProblems(part: Locator): Promise<readonly string[]> {
     return lost;
   });
 }
-
-/**
- * Runs in the page and lists overlapping texts and texts outside the stage. It allows for glyphs being shorter than
- * their line boxes.
- */
-export function textOverlaps(): string[] {
-  const stage = document.querySelector('svg.stage')?.getBoundingClientRect() ?? new DOMRect();
-  const texts = [...document.querySelectorAll<SVGTextElement>('.stage-layers text')]
-    .map((element) => {
-      const { left, right, top, height } = element.getBoundingClientRect();
-      const text = [...element.childNodes]
-        .filter((node) => node.nodeType === Node.TEXT_NODE)
-        .map((node) => node.textContent);
-      return {
-        text: text.join(''),
-        left: left + 0.5,
-        right: right - 0.5,
-        top: top + height * 0.22,
-        bottom: top + height * 0.8,
-      };
-    })
-    .filter((box) => box.right > box.left);
-  const faults = texts
-    .filter(
-      (box) => box.left < stage.left || box.right > stage.right || box.top < stage.top || box.bottom > stage.bottom,
-    )
-    .map((box) => `${box.text} is clipped`);
-  texts.forEach((a, i) => {
-    for (const b of texts.slice(i + 1))
-      if (a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)
-        faults.push(`${a.text} and ${b.text}`);
-  });
-  return faults;
-}

@@ -9,7 +9,7 @@ import { IS_SWEEP } from './sweep.ts';
 import { waitForFrames } from './wait-for-frames.ts';
 import { keepPageUnchanged } from './lighter-page.ts';
 
-test.use({ viewport: { width: 1366, height: 650 }, storageState: { cookies: [], origins: [] } });
+test.use({ viewport: { width: 1366, height: 650 } });
 
 /** Collects, in order, every text that the matching elements show from now on, so that none is missed between polls. */
 async function collectTexts(page: Page, selector: string): Promise<() => Promise<string>> {
@@ -53,7 +53,7 @@ test('an embed hurries only with pace=auto', async ({ page }) => {
     await expect(page.locator('.stage-frame')).toBeVisible();
     const stages = await collectTexts(page, '.stage-frame.hurrying .simple-stage');
     await button(page, 'Play').click();
-    await expect(page.locator('.whole-page')).toHaveText(/00:[45]\d/);
+    await expect(page.locator('.embed-foot .clock')).toHaveText(/00:[45]\d/);
     expect((await stages()) !== '').toBe(query.includes('pace=auto'));
   }
 });
@@ -72,24 +72,28 @@ test('a lesson opens on what its text describes, and not on the start of its clu
   for (const lesson of ['two-replicas', 'one-record', 'nearest-follower']) {
     await open(lesson);
     await expect(page.locator('.narrator h1')).toContainText('is the leader of orders-0');
-    await expect.poll(() => page.evaluate(storyProblems)).toEqual([]);
+    await expect.poll(() => storyProblems(page)).toEqual([]);
   }
 });
 
 /** Set `HIGHWATER_LEARNERS` to a range such as `1..200` for a larger sample, and pass `--timeout 0`. */
 test("the busiest moments of random learners' visits fit on a laptop's screen", { tag: '@sweep' }, async ({ page }) => {
   test.slow();
-  const seeds = process.env['HIGHWATER_LEARNERS'] ?? (IS_SWEEP ? '1..8' : '1..2');
+  // Seeds 4 to 7 visit a share group, Cluster twice and Replicas.
+  const seeds = process.env['HIGHWATER_LEARNERS'] ?? (IS_SWEEP ? '1..8' : '4..7');
   const { stdout } = await promisify(execFile)(process.execPath, ['scripts/test-learners.mjs', '--links', seeds]);
   const links = stdout.trim().split('\n');
   expect(links.length).toBeGreaterThan(1);
+  let clusterCount = 0;
   await holdMachines(page);
   for (const link of links) {
     await loadPage(page, `/?paused${link}`);
     await expect(playhead(page)).toHaveText(/[1-9]/);
     await expect(page.locator('.stage-frame[aria-busy=false] .story-messages')).toBeAttached();
     await waitForFrames(page, 4);
-    await expect.soft.poll(() => page.evaluate(storyProblems), { message: link, timeout: 15_000 }).toEqual([]);
+    await expect.soft.poll(() => storyProblems(page), { message: link, timeout: 15_000 }).toEqual([]);
     expect.soft(await findings(page, '.stage-frame'), link).toEqual([]);
+    clusterCount += await page.locator('.cluster-stage').count();
   }
+  if (process.env['HIGHWATER_LEARNERS'] === undefined) expect(clusterCount).toBeGreaterThan(0);
 });

@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
 
-/** Lists the goals, buttons and parts of the Simple stage that need scrolling, or that stick out of their card. */
+/** Lists the goals, buttons and parts of the stage that need scrolling, or that stick out of their card. */
 export function outOfView(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const parts = document.querySelectorAll(
-      '.lesson-goals li, :is(.lesson-actions, .lesson-foot, .top, .time, .simple-stage, .partitions-stage) button, .simple-card, .simple-card :is(p, .role > span)',
+      '.lesson-goals li, :is(.lesson-actions, .lesson-foot, .top, .time, .simple-stage, .partitions-stage, .cluster-stage) button, .grid-client, .simple-card, .simple-card :is(p, .role > span)',
     );
     return [...parts].flatMap((part) => {
       const box = part.getBoundingClientRect();
@@ -12,6 +12,7 @@ export function outOfView(page: Page): Promise<string[]> {
         '.simple-card',
         '.simple-stage',
         '.partitions-stage',
+        '.cluster-stage',
         '[data-scrolls]',
         '.lesson-body',
         '.left-dock',

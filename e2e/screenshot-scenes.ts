@@ -1,16 +1,8 @@
 import type { Page } from '@playwright/test';
 import { sceneLink } from './bundled.ts';
 import { toPrediction } from './page-actions.ts';
-import {
-  DEFAULT_CLUSTER,
-  failover,
-  FIRST_LOOK,
-  healthy,
-  largeCluster,
-  lostRecord,
-  rebalancing,
-  SERVING,
-} from './scenes.ts';
+import { DEFAULT_CLUSTER, failover, healthy, lostRecord, rebalancing, SERVING } from './scenes.ts';
+import { spreadCutLink, spreadFailover, spreadOverZones } from './spread-links.ts';
 
 /** A paused state of the page. */
 export interface ScreenshotScene {
@@ -38,9 +30,8 @@ const JUST_KILLED = { event: 'ProcessKilled', afterMs: 2000 };
 
 export const SCREENSHOT_SCENES: readonly ScreenshotScene[] = [
   {
-    name: 'simple-message',
+    name: 'replicas-message',
     screenshot: 'en-light-desk',
-    query: 'level=simple',
     link: () => sceneLink(DEFAULT_CLUSTER, MESSAGE_READ, [SEND_MESSAGE]),
     filled: '.record.mine',
   },
@@ -90,9 +81,8 @@ export const SCREENSHOT_SCENES: readonly ScreenshotScene[] = [
     filled: '.lane-stable',
   },
   {
-    name: 'simple-failover',
+    name: 'replicas-failover',
     screenshot: 'ko-dark-phone',
-    query: 'level=simple',
     link: () =>
       sceneLink(DEFAULT_CLUSTER, JUST_KILLED, [
         SEND_MESSAGE,
@@ -100,68 +90,52 @@ export const SCREENSHOT_SCENES: readonly ScreenshotScene[] = [
       ]),
     filled: '.record',
   },
+  { name: 'cluster-failover', screenshot: 'en-light-desk', link: spreadFailover, filled: '.replica-cell' },
+  { name: 'cluster-cut-link', screenshot: 'ko-light-phone', link: spreadCutLink, filled: '.fault-badge' },
+  { name: 'cluster-zones', screenshot: 'en-dark-desk', link: spreadOverZones, filled: '.grid-zone' },
   {
-    name: 'leader-killed',
+    name: 'details',
     screenshot: 'en-dark-desk',
-    link: () => sceneLink('kill-the-leader?mode=kraft', JUST_KILLED),
+    link: () => `${lostRecord()}&stage=replicas&details=true`,
+    filled: '.replica-details',
   },
-  { name: 'new-leader', screenshot: 'ko-light-desk', link: () => `${failover()}&panel=metadata&view=stage` },
   {
-    name: 'refused',
-    screenshot: 'en-light-desk',
-    link: () =>
-      sceneLink('min-isr-refusal?mode=kraft&why=highWatermark:orders-0', { event: 'RecordsFailed', afterMs: 2000 }),
-    filled: '.why-panel li',
+    name: 'inspector-partition',
+    screenshot: 'ko-light-desk',
+    link: () => `${failover()}&stage=replicas&details=true&select=partition:orders-0&inspector=overview`,
+    filled: '.overview-table',
+  },
+  {
+    name: 'inspector-group',
+    screenshot: 'ko-dark-desk',
+    link: () => `${rebalancing()}&stage=partitions&group=eager&select=group:eager&inspector=overview`,
+    filled: '.tab-panel .fold',
   },
   {
     name: 'zombie-controller',
     screenshot: 'en-light-desk',
     link: () =>
-      sceneLink('zombie-controller?mode=zookeeper&panel=controller&view=stage', { event: 'ControlRequestRefused' }),
+      sceneLink('zombie-controller?mode=zookeeper&stage=cluster&select=quorum:all&inspector=overview', {
+        event: 'ControlRequestRefused',
+      }),
+    filled: '.tab-panel .fold',
   },
   {
-    name: 'no-quorum',
+    name: 'refused',
     screenshot: 'en-light-desk',
     link: () =>
-      sceneLink('zookeeper-majority?mode=zookeeper&panel=znodes&view=stage', {
-        event: 'ProcessKilled host=b1',
+      sceneLink('min-isr-refusal?mode=kraft&stage=replicas&why=highWatermark:orders-0', {
+        event: 'RecordsFailed',
         afterMs: 2000,
       }),
-  },
-  {
-    name: 'rebalance',
-    screenshot: 'ko-dark-desk',
-    link: () => `${rebalancing()}&panel=clients&client=group:eager&view=stage`,
-  },
-  {
-    name: 'open-transaction',
-    screenshot: 'ko-light-phone',
-    link: () =>
-      sceneLink('transactions?mode=kraft&focus=debits-0', {
-        event: 'TransactionCommitted',
-        when: "lastStableOffset('debits-0') > 0 && lastStableOffset('debits-0') < highWatermark('debits-0')",
-      }),
+    filled: '.why-panel li',
   },
   {
     name: 'compacted',
     screenshot: 'en-dark-phone',
-    link: () => sceneLink('compaction?mode=kraft&focus=prices-0', { event: 'SegmentsDeleted brokerId=1' }),
-  },
-  {
-    name: 'lost-record',
-    screenshot: 'en-dark-desk',
-    link: () => `${lostRecord()}&panel=events&view=stage`,
-    filled: '.lost-mark',
-  },
-  {
-    name: 'cut-cable',
-    screenshot: 'en-light-desk',
     link: () =>
-      sceneLink(`${FIRST_LOOK}&select=b1,b3`, { when: "isCut('b2', 'b3')", afterMs: 1000 }, [
-        { at: SERVING, command: { type: 'cutLink', from: 'b1', to: 'b3' } },
-        { at: { afterMs: 1000 }, command: { type: 'pauseProcess', machine: 'b2' } },
-        { at: { event: 'IsrChanged' }, command: { type: 'cutLink', from: 'b2', to: 'b3' } },
-      ]),
+      sceneLink('compaction?mode=kraft&stage=partitions&focus=prices-0', { event: 'SegmentsDeleted brokerId=1' }),
+    filled: '.log-cell',
   },
   {
     name: 'bytes',
@@ -170,7 +144,6 @@ export const SCREENSHOT_SCENES: readonly ScreenshotScene[] = [
     filled: '.meaning-row.lit',
   },
   { name: 'flow', screenshot: 'en-dark-desk', link: () => `${healthy()}&view=flow`, filled: '.flow [role=option]' },
-  { name: 'large-cluster', screenshot: 'en-dark-desk', link: largeCluster },
   { name: 'lesson', screenshot: 'ko-light-desk', link: () => 'lesson/high-watermark?mode=kraft', reach: toPrediction },
-  { name: 'projector', screenshot: 'en-dark-desk', query: 'projector', link: failover },
+  { name: 'projector', screenshot: 'ko-dark-desk', query: 'projector', link: failover },
 ];

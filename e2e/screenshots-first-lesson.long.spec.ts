@@ -6,7 +6,7 @@ import { installTestFonts } from './fonts.ts';
 import { manualPicture } from './manual-picture.ts';
 import { button, loadPage, resize, setSpeed, waitForMachines } from './page-actions.ts';
 
-test.use({ viewport: { width: 1366, height: 650 }, colorScheme: 'light', storageState: { cookies: [], origins: [] } });
+test.use({ viewport: { width: 1366, height: 650 }, colorScheme: 'light' });
 
 /** Returns the English or the Korean wording of docs/teach/first-lesson.md. */
 type Localize = (en: string, ko: string) => string;

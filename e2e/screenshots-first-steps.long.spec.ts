@@ -15,7 +15,7 @@ import {
 
 /** Follows docs/learn/first-steps.md and takes its pictures. */
 
-test.use({ storageState: { cookies: [], origins: [] }, viewport: { width: 1366, height: 650 }, colorScheme: 'light' });
+test.use({ viewport: { width: 1366, height: 650 }, colorScheme: 'light' });
 
 async function pictureInBothLanguages(page: Page, selector: string, name: string): Promise<void> {
   for (const language of ['ko', 'en'] as const) {

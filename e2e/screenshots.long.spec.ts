@@ -2,9 +2,9 @@ import { expect, test, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
 import { clippedTexts } from './clipped-texts.ts';
 import { installTestFonts } from './fonts.ts';
-import { textOverlaps } from './layout-problems.ts';
 import { holdMachines, loadPage, resize, switchLanguage } from './page-actions.ts';
 import { SCREENSHOT_SCENES } from './screenshot-scenes.ts';
+import { stageOverlaps } from './story-problems.ts';
 
 /**
  * Opens each scene once, and checks its stage text, screenshot, accessibility and clipping. After an intended change, run
@@ -39,7 +39,7 @@ for (const { name, screenshot, query = '', link, filled = 'main', reach } of SCR
       // Projector mode is not meant for phones.
       if (query === 'projector' && width < height) continue;
       await resize(page, width, height);
-      const problems = async () => [...(await clippedTexts(page)), ...(await page.evaluate(textOverlaps))];
+      const problems = async () => [...(await clippedTexts(page)), ...(await stageOverlaps(page))];
       await expect
         .configure({ soft: true })
         .poll(problems, { message: `at ${width} by ${height}`, timeout: 5000 })
@@ -52,16 +52,16 @@ for (const { name, screenshot, query = '', link, filled = 'main', reach } of SCR
  * full texts are read from tooltips.
  */
 async function expectTextSnapshot(page: Page, file: string): Promise<void> {
-  // Packet and flow labels are excluded, because which ones are shown depends on glyph widths.
+  // Message labels are excluded, because which ones are shown depends on glyph widths.
   const labels = page.locator(
-    '.stage-layers > svg text, svg[data-picture=heads] text, :is(.simple-stage, .partitions-stage) :is(text, h2, p, li)',
+    'svg[data-picture=heads] text, [data-drawing] :is(text, h2, p, li, .replica-cell, .column-name):not(.story-messages *)',
   );
   await expect(labels.first()).toBeAttached();
   await expect(page.locator('.stage-frame[aria-busy=true]')).toHaveCount(0);
   // A lesson's page changes what the stage asks for, and the history Worker responds to each part separately.
   await expect(async () => {
     const texts = await labels.evaluateAll((all) =>
-      all.map((text) => (text.querySelector('title') ?? text).textContent),
+      all.map((text) => text.ariaLabel ?? (text.querySelector('title') ?? text).textContent),
     );
     expect(`${texts.join('\n')}\n`).toMatchSnapshot(file);
   }).toPass({ timeout: 30_000 });

@@ -86,7 +86,7 @@ test('a run can be printed, exported and imported', async ({ page }) => {
     const picture = await saved(page, 'SVG');
     // The SVG is self-contained, with no variables, classes or URLs.
     expect(picture.text).not.toMatch(/var\(| class=| style=|https?:\/\/(?!www\.w3\.org)|<script/);
-    expect(picture.text).toMatch(/>Broker 1<[\s\S]*>orders-0</);
+    expect(picture.text).toMatch(/>Broker 1<[\s\S]*>Leader</);
     const png = await saved(page, 'PNG');
     expect([png.name, png.bytes.toString('hex', 0, 8)]).toEqual(['default-cluster.png', '89504e470d0a1a0a']);
     const { size, drawnShare } = await inspectPng(page, png.bytes);
@@ -110,7 +110,7 @@ test('a run can be printed, exported and imported', async ({ page }) => {
     await expect(page.getByRole('dialog').getByRole('heading', { name: 'Mine <b>own</b>' })).toBeVisible();
     await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
     await expect(page.getByRole('banner').getByText('Mine <b>own</b>')).toBeVisible();
-    await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+    await expect(button(page, 'Kill broker 1')).toBeVisible();
   });
 
   await test.step('builds a cluster from pasted kafka-topics.sh --describe output', async () => {
@@ -123,10 +123,8 @@ test('a run can be printed, exported and imported', async ({ page }) => {
     );
     await dialog.getByRole('textbox').fill('Topic: pay\tPartition: 0\tLeader: 5\tReplicas: 5,4\tIsr: 5,4');
     await dialog.getByRole('button', { name: 'Open', exact: true }).click();
-    await expect(page.getByRole('button', { name: /^Broker 5, running/ })).toBeVisible();
-    await expect(page.getByRole('button', { name: /pay.*: leader 5, epoch 0, ISR 5,4/ })).toBeVisible({
-      timeout: 60_000,
-    });
+    await expect(button(page, 'Kill broker 5')).toBeVisible();
+    await expect.poll(() => readPartitionState(page)).toMatchObject({ leader: 5, isr: '4 5' });
   });
 });
 
@@ -153,7 +151,7 @@ test('dropped, chosen and pasted configs combine into one cluster', async ({ pag
   await dialog.getByRole('button', { name: 'Remove producer.properties' }).click();
   await expect(dialog.getByRole('status')).toContainText('acks=all');
   await dialog.getByRole('button', { name: 'Open', exact: true }).click();
-  await expect(page.getByRole('button', { name: /events.*: leader \d/ }).first()).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByRole('gridcell', { name: /^events-1, broker \d, leader/ })).toBeVisible();
 });
 
 test('a link opens with its title and note, from this moment or from the beginning', async ({ page }) => {
@@ -170,14 +168,14 @@ test('a link opens with its title and note, from this moment or from the beginni
 
   await page.goto(fromMoment);
   await expect(banner(page)).toHaveText(/^Week <b>3<\/b>Paused at .*Watch the ISR\.$/);
-  await expect(page.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible();
+  await expect(button(page, 'Restart broker 1')).toBeVisible();
 
   await page.goto(fromBeginning);
-  await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+  await expect(button(page, 'Kill broker 1')).toBeVisible();
   await waitForMachines(page);
   await setSpeed(page, 10);
   await play(page);
-  await expect(page.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible();
+  await expect(button(page, 'Restart broker 1')).toBeVisible();
   await expect(banner(page)).toHaveText('Week <b>3</b>Watch the ISR.');
 });
 
@@ -208,14 +206,14 @@ test("a scenario's captions pause at its key event, continue, and end when the u
   await button(banner(page), 'Continue').click();
   await pause(page);
   await expect(banner(page)).toBeVisible();
-  await chooseMenuItem(page, 'Menu of Broker 3', /^Kill/);
+  await chooseMenuItem(page, 'Broker 3', /^Kill/);
   await expect(banner(page)).toHaveCount(0);
 });
 
 test('a range exports as a GIF with its caption and moving messages, and leaves the run as it was', async ({
   page,
 }) => {
-  await openPaused(page, 'kill-the-leader?mode=kraft', 'level=simple&theme=dark');
+  await openPaused(page, 'kill-the-leader?mode=kraft', 'theme=dark');
   await waitForMachines(page);
   const pageState = async () => [page.url(), page.workers().length, await playhead(page).innerText()];
   const before = await pageState();

@@ -1,7 +1,10 @@
-import { expect, test } from '@playwright/test';
+import { expect, test, type Page } from '@playwright/test';
+import { clippedTexts } from './clipped-texts.ts';
+import { centreOf } from './drag.ts';
 import {
   button,
-  chooseFromMore,
+  chooseLevel,
+  holdMachines,
   lessonPanel,
   loadPage,
   openPaused,
@@ -9,96 +12,89 @@ import {
   switchLanguage,
   toPrediction,
 } from './page-actions.ts';
-import { healthy } from './scenes.ts';
+import { DEFAULT_CLUSTER, failover, lostRecord } from './scenes.ts';
+import { spreadHealthy } from './spread-links.ts';
 
 /** Tests small windows and touch screens. */
 
-test('the controls stay visible and usable in small windows', async ({ page }) => {
-  await openPaused(page, healthy());
-
-  await test.step('the header fits at every desktop width', async () => {
-    for (const width of [1341, 1241, 1081, 900]) {
-      await resize(page, width, 700);
-      await expect(page.locator('.more-menu')).toBeInViewport({ ratio: 1 });
-    }
+/** Lists the page's own controls that are cut off, leave the window or cover another. */
+function controlProblems(page: Page): Promise<string[]> {
+  const controls = page.locator(':is(.top, .time, .narrator-buttons) :is(button, a, select)').filter({ visible: true });
+  return controls.evaluateAll((all) => {
+    const boxes = all.map((control) => ({
+      name: control.ariaLabel ?? control.textContent,
+      box: control.getBoundingClientRect(),
+      isCut: control.matches('button') && control.scrollWidth > control.clientWidth + 1,
+    }));
+    const overlap = (a: DOMRect, b: DOMRect): number =>
+      Math.min(a.right - b.left, b.right - a.left, a.bottom - b.top, b.bottom - a.top);
+    const isOutside = ({ left, top, right, bottom }: DOMRect): boolean =>
+      Math.max(-left, -top, right - window.innerWidth, bottom - window.innerHeight) > 1;
+    return boxes.flatMap(({ name, box, isCut }, i) => [
+      ...(isCut ? [`${name} is cut off`] : []),
+      ...(isOutside(box) ? [`${name} is outside`] : []),
+      ...boxes.slice(i + 1).flatMap((other) => (overlap(box, other.box) > 1 ? `${name} covers ${other.name}` : [])),
+    ]);
   });
+}
 
-  await test.step('keeps the brokers and page controls visible at 200% zoom, on a small phone and in landscape', async () => {
-    // A 1440 by 900 window at 200% zoom has half as many CSS pixels each way.
-    for (const [language, width, height] of [
-      ['en', 720, 450],
-      ['ko', 720, 450],
-      ['en', 844, 390],
-      ['ko', 932, 430],
-      ['ko', 560, 500],
-      ['en', 320, 568],
-    ] as const) {
-      await switchLanguage(page, language);
+async function expectUsableAt(page: Page, sizes: readonly (readonly [width: number, height: number])[]): Promise<void> {
+  const problems = async (): Promise<string[]> => [...(await controlProblems(page)), ...(await clippedTexts(page))];
+  for (const language of ['en', 'ko'] as const) {
+    await switchLanguage(page, language);
+    for (const [width, height] of sizes) {
       await resize(page, width, height);
-      await expect(page.locator('.nav button').first()).toBeVisible();
-      for (const host of ['b1', 'b2', 'b3']) {
-        const card = page.locator(`[data-host=${host}] rect`).first();
-        await expect(card).toBeInViewport({ ratio: 0.99 });
-        // On a scaled stage, rounding makes the ratio of a fully visible text slightly less than 1.
-        await expect(page.locator(`[data-host=${host}]`).getByText(/^HW \d+$/)).toBeInViewport({ ratio: 0.9999 });
-        // Tanks may shrink to make space for clients, but their newest records must stay legible.
-        expect(await page.locator(`[data-host=${host}] .numeral`).count()).toBeGreaterThanOrEqual(3);
-      }
-      const troubles = await page.evaluate(() => {
-        const controls = [
-          ...document.querySelectorAll<HTMLElement>(
-            '.top button, .transport button, .transport select, .nav button, .why-button',
-          ),
-        ];
-        const shown = controls.filter((control) => control.checkVisibility());
-        const boxes = shown.map((control) => ({
-          name: control.getAttribute('aria-label') ?? control.textContent,
-          box: control.getBoundingClientRect(),
-          control,
-        }));
-        const cut = boxes
-          .filter(({ control }) => control.tagName === 'BUTTON' && control.scrollWidth > control.clientWidth + 1)
-          .map(({ name }) => `${name} is cut off`);
-        const outside = boxes
-          .filter(({ box }) => box.top < 0 || box.right > window.innerWidth || box.bottom > window.innerHeight + 1)
-          .map(({ name }) => `${name} is outside`);
-        const covered = boxes.flatMap((a, i) =>
-          boxes
-            .slice(i + 1)
-            .filter(
-              (b) =>
-                a.box.left < b.box.right - 1 &&
-                b.box.left < a.box.right - 1 &&
-                a.box.top < b.box.bottom - 1 &&
-                b.box.top < a.box.bottom - 1,
-            )
-            .map((b) => `${a.name} covers ${b.name}`),
-        );
-        return { count: boxes.length, troubles: [...cut, ...outside, ...covered] };
-      });
-      expect(troubles.count).toBeGreaterThanOrEqual(12);
-      expect(troubles.troubles).toEqual([]);
+      const message = `${language} at ${width} by ${height}`;
+      await expect(page.locator('.level-tabs button'), message).toHaveCount(3);
+      await expect.soft.poll(problems, { message, timeout: 2000 }).toEqual([]);
+      await expect.soft(page.locator('.simple-broker').first(), message).toBeInViewport({ timeout: 2000 });
     }
-  });
+  }
+}
 
-  await test.step('a small phone has the partition picker and the legend', async () => {
-    await page.setViewportSize({ width: 375, height: 667 });
-    const pick = page.getByRole('radio', { name: 'orders-1' });
-    await pick.click();
-    await expect(pick).toBeChecked();
-    await chooseFromMore(page, 'Legend');
-    await expect(page.getByRole('list', { name: 'Legend' })).toBeVisible();
-  });
+test('the controls stay visible and usable in small windows', async ({ page }) => {
+  await holdMachines(page);
+  // The narrator has the most buttons after a failover in the default cluster.
+  await loadPage(page, `/?paused#/1/${failover(DEFAULT_CLUSTER)}`);
+  await expect(page.locator('.next-experiment')).toBeVisible();
+  // A 1440 by 900 window at 200% zoom has half as many CSS pixels each way.
+  await expectUsableAt(page, [
+    [900, 700],
+    [720, 450],
+    [844, 390],
+    [932, 430],
+    [320, 568],
+  ]);
 });
+
+for (const [query, widths] of [
+  ['projector=0', [1400, 1100, 1000, 900]],
+  ['projector', [1400, 1280, 1024]],
+] as const)
+  test(`the header fits a long title at every desktop width (${query})`, async ({ page }) => {
+    await holdMachines(page);
+    await loadPage(page, `/?paused&${query}#/1/${lostRecord()}&stage=replicas`);
+    await expect(page.locator('.top .with-loss')).toBeVisible();
+    await expectUsableAt(
+      page,
+      widths.flatMap(
+        (width) =>
+          [
+            [width, 768],
+            [width, 800],
+          ] as const,
+      ),
+    );
+  });
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   test('the page works by touch', async ({ page, context }) => {
-    await openPaused(page, healthy());
+    await openPaused(page, spreadHealthy());
 
     await test.step('small buttons have touch-sized targets', async () => {
-      const missed = await page.locator('.picks .pill:first-child, .top .btn').evaluateAll((buttons) =>
+      const missed = await page.locator(':is(.top, .narrator, .time) button:visible').evaluateAll((buttons) =>
         buttons
           .filter((target) => {
             const { x, y, width, height } = target.getBoundingClientRect();
@@ -106,62 +102,40 @@ test.describe('on a phone', () => {
               target.contains(document.elementFromPoint(x + width / 2 + dx, y + height / 2 + dy));
             return ![-21, 21].every((far) => isHit(far, 0) && isHit(0, far));
           })
-          .map((target) => target.getAttribute('class')),
+          .map((target) => target.ariaLabel ?? target.textContent),
       );
-      expect(missed).toEqual([]);
+      expect.soft(missed).toEqual([]);
     });
 
-    await test.step("zooms by pinch, pans or cuts a link by drag, and opens a broker's menu by tap", async () => {
-      const broker = page.getByRole('button', { name: /^Broker 2, running/ });
-      const card = page.locator('[data-host=b2] rect').first();
-      const box = (): Promise<DOMRect> => card.evaluate((rect) => rect.getBoundingClientRect().toJSON() as DOMRect);
-      const whole = await box();
-      const x = whole.x + whole.width / 2;
-      let y = whole.y + whole.height / 2;
+    await test.step('Cluster shows all six partitions, and a long press on a replica offers to move it', async () => {
+      await expect(page.locator('.partition-row')).toHaveCount(6);
+      const cell = page.getByRole('gridcell', { name: /^orders-0, broker 3/ });
       const screen = await context.newCDPSession(page);
-      /** Moves each finger horizontally between two offsets from the broker's centre. */
-      const slide = async (...fingers: readonly (readonly [from: number, to: number])[]): Promise<void> => {
-        for (let step = 0; step <= 4; step++) {
-          const touchPoints = fingers.map(([from, to], id) => ({ id, x: x + from + ((to - from) * step) / 4, y }));
-          await screen.send('Input.dispatchTouchEvent', { type: step === 0 ? 'touchStart' : 'touchMove', touchPoints });
-        }
-        await screen.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-      };
-      // The gesture handlers load lazily, after the first render.
-      await page.waitForFunction(() => '__zoom' in (document.querySelector('.stage-layers') ?? {}));
-      const map = page.getByRole('img', { name: /^Overview of the stage/ });
-      await slide([-40, -80], [40, 80]);
-      await expect(map).toBeVisible();
-      const near = await box();
-      expect(near.width / whole.width).toBeCloseTo(2, 1);
-      expect(await page.evaluate(() => window.visualViewport?.scale)).toBe(1);
-      await slide([0, -100]);
-      await expect.poll(async () => Math.round(near.x - (await box()).x)).toBe(100);
+      await screen.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [await centreOf(cell)] });
+      await expect(page.getByRole('menu')).toBeInViewport({ ratio: 1 });
+      await screen.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+      await expect(page.getByRole('menuitem', { name: /broker 4/i })).toBeVisible();
+      await page.keyboard.press('Escape');
       await expect(page.getByRole('menu')).toBeHidden();
-      await slide([-100, -30], [100, 30]);
-      await expect(map).toBeHidden();
+    });
 
-      // None of those gestures cut a link. When not zoomed, one finger drags, here from one broker's header to the
-      // next.
-      const cable = page.getByRole('button', { name: /^Network link Broker 2 – Broker 3/ });
-      await expect(cable).not.toHaveAccessibleName(/cut/);
-      y = whole.y + 20;
-      await slide([0, whole.width]);
-      await expect(cable).toHaveAccessibleName(/cut/);
-      await expect(page.getByRole('menu')).toBeHidden();
-
-      await broker.tap();
+    await test.step("a tap opens a broker's menu", async () => {
+      await button(page, 'Broker 2').tap();
       await expect(page.getByRole('menu')).toBeInViewport({ ratio: 1 });
       await page.getByRole('menuitem', { name: /^Kill/ }).tap();
-      await expect(page.getByRole('button', { name: /^Broker 2, killed/ })).toBeVisible();
+      await expect(page.locator('.broker-column.dead')).toHaveAttribute('data-broker', 'b2');
     });
 
-    await test.step('switches between bytes and decoded fields on a phone, and keeps the explanation visible', async () => {
-      await button(page, 'Partition').click();
-      await page
-        .getByRole('button', { name: /^broker 1/i })
-        .last()
-        .click();
+    await test.step('Replicas names the high watermark, and Partitions shows a lane, without scrolling', async () => {
+      await chooseLevel(page, 'Partitions');
+      await expect.soft(page.locator('.lane').first()).toBeInViewport({ ratio: 1 });
+      await chooseLevel(page, 'Replicas');
+      await expect.soft(page.locator('.simple-stage .watermark').first()).toBeInViewport({ ratio: 1 });
+    });
+
+    await test.step('Files switches between bytes and decoded fields, and keeps the explanation visible', async () => {
+      await button(page, 'Broker 1').tap();
+      await page.getByRole('menuitem', { name: /^Show its disk/ }).tap();
       await expect(page.getByRole('treeitem', { name: /^batch/ }).first()).toBeVisible();
       await page.getByRole('radio', { name: 'Bytes' }).click();
       await expect(page.locator('.hex-8 .hex-line').first()).toBeVisible();

@@ -1,8 +1,16 @@
-/**
- * Runs in the page and lists what spoils a frame of Simple: a part of the story that is out of view, a card that covers
- * another, a message that covers another or a button, a text that covers another, and a warning.
- */
-export function storyProblems(): string[] {
+import type { Page } from '@playwright/test';
+
+/** Lists what spoils a frame of the stage: a part of the story that is out of view, an overlap, and a warning. */
+export async function storyProblems(page: Page): Promise<string[]> {
+  return Object.values(await page.evaluate(findProblems)).flat();
+}
+
+/** Lists the stage's cards and texts that cover another, and the messages that cover another or a button. */
+export async function stageOverlaps(page: Page): Promise<string[]> {
+  return (await page.evaluate(findProblems)).overlaps;
+}
+
+function findProblems(): Record<'hidden' | 'overlaps' | 'warnings', string[]> {
   const stage = document.querySelector('.stage-frame')?.getBoundingClientRect() ?? new DOMRect();
   type Box = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
   const intersection = (a: Box, b: Box): Box => ({
@@ -31,11 +39,13 @@ export function storyProblems(): string[] {
         return covers ? [`${nameOf(a)} covers ${nameOf(b)}`] : [];
       }),
     );
-  const hidden = all('.story-messages > .story-message, .message-trace, .simple-broker, .lane').filter((element) => {
-    const [whole, seen] = [element.getBoundingClientRect(), visibleBox(element)];
-    const isCut = whole.height - (seen.bottom - seen.top) > 2 || whole.width - (seen.right - seen.left) > 2;
-    return isCut || whole.bottom > stage.bottom + 2;
-  });
+  const hidden = all('.story-messages > .story-message, .message-trace, .simple-broker, .lane, .replica-cell').filter(
+    (element) => {
+      const [whole, seen] = [element.getBoundingClientRect(), visibleBox(element)];
+      const isCut = whole.height - (seen.bottom - seen.top) > 2 || whole.width - (seen.right - seen.left) > 2;
+      return isCut || whole.bottom > stage.bottom + 2;
+    },
+  );
   /** The middle of each line of text, because the boxes of adjacent lines overlap. */
   const lines = all('*').flatMap((element) => {
     if (element.closest('.story-messages, .sr-only') !== null) return [];
@@ -58,12 +68,11 @@ export function storyProblems(): string[] {
     lines.slice(i + 1).flatMap((b) => (exceeds(intersection(a.box, b.box), 1) ? `"${a.text}" covers "${b.text}"` : [])),
   );
   const labels = all('.story-messages > .story-message:not(.covered)');
-  return [
-    ...hidden.map((element) => `${nameOf(element)} is out of view`),
-    ...overlaps(all('.simple-card')),
-    ...coveredTexts,
-    ...overlaps(labels),
-    ...overlaps(labels, all('.btn')),
-    ...[...document.querySelectorAll('[role=alert], .notices .notice')].map((one) => `A warning says: ${nameOf(one)}`),
-  ];
+  const cards = all('.simple-card, .grid-client, .broker-column, .cluster-strip');
+  const warnings = [...document.querySelectorAll('[role=alert], .notices .notice')];
+  return {
+    hidden: hidden.map((element) => `${nameOf(element)} is out of view`),
+    overlaps: [...overlaps(cards), ...coveredTexts, ...overlaps(labels), ...overlaps(labels, all('.btn'))],
+    warnings: warnings.map((one) => `A warning says: ${nameOf(one)}`),
+  };
 }
