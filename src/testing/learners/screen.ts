@@ -130,7 +130,7 @@ function drawnRow(row: Element): DrawnRow {
     name: row.querySelector('.row-name')?.getAttribute('aria-label') ?? '',
     cells: [...row.querySelectorAll<HTMLElement>('[data-replica]')].map((element) => ({
       brokerId: Number(element.getAttribute('data-replica')?.split(' ')[1]),
-      name: element.getAttribute('aria-label') ?? '',
+      name: element.querySelector('.cell-name')?.textContent ?? '',
       offset: element.querySelector('.cell-offset')?.textContent ?? '',
       element,
     })),

@@ -34,7 +34,7 @@ export function AddButton({ thing, style }: { readonly thing: Addition; readonly
   return action === undefined ? null : (
     <button
       type="button"
-      className="add-button"
+      className="grid-add"
       style={style}
       aria-label={action.text}
       {...guard(action.does)}

@@ -60,7 +60,7 @@ export const BrokerColumn = memo(function BrokerColumn({ column, frame, isTarget
         aria-haspopup="menu"
         onClick={(event) => openMenu(store, subject, below(event))}
       >
-        {frame.form === 'phone' ? <small>{strings.things.broker}</small> : null}
+        {frame.form === 'phone' ? <small>{strings.things.broker} </small> : null}
         <span className={`process-mark ${process === 'stopping' ? 'starting' : (absence ?? 'up')}`}>
           {absence === 'down' || absence === 'paused' ? (
             <Icon name={absence === 'down' ? 'cross' : 'pause'} size={12} />

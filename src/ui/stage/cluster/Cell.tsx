@@ -1,4 +1,4 @@
-import { memo } from 'react';
+import { memo, useId } from 'react';
 import type { GridCell } from '../../../projection/grid/grid-view.ts';
 import { brokerById, replicaOn } from '../../../projection/lookup.ts';
 import { Icon } from '../../components/Icon.tsx';
@@ -30,6 +30,7 @@ export const Cell = memo(function Cell({ rowKey, cell: given, column, left, deta
   const hasMarks = usePlayground(({ uiState }) => uiState.marks.length > 0);
   const cell: GridCell = given.state === 'eligible' && revealed?.elr === false ? { ...given, state: 'behind' } : given;
   const name = cellName(rowKey, cell, strings);
+  const offsetId = useId();
   const hasOffset = detail === 'numbers' && revealed?.offsets !== false && cell.state !== 'deleted';
   return (
     <div
@@ -37,13 +38,14 @@ export const Cell = memo(function Cell({ rowKey, cell: given, column, left, deta
       className={`replica-cell ${cell.state}${isLifted ? ' lifted' : ''}`}
       style={{ left: column.x + insetOf(column) - left, width: column.width - 2 * insetOf(column) }}
       tabIndex={isStop ? 0 : -1}
-      aria-label={name}
+      aria-describedby={hasOffset ? offsetId : undefined}
       title={detail === 'icons' ? name : undefined}
       data-column={column.index}
       data-replica={`${rowKey} ${cell.brokerId}`}
     >
+      <span className="sr-only cell-name">{name}</span>
       <CellFace cell={cell} column={column} detail={detail} />
-      {hasOffset ? <LogEndOffset rowKey={rowKey} brokerId={cell.brokerId} /> : null}
+      {hasOffset ? <LogEndOffset id={offsetId} rowKey={rowKey} brokerId={cell.brokerId} /> : null}
       {!hasMarks ? null : (
         <LessonMarks
           isAt={(target) => target.kind === 'partition' && target.key === rowKey && target.host === column.host}
@@ -63,18 +65,29 @@ export function CellFace({ cell, column, detail }: Pick<CellProps, 'cell' | 'col
       {percent < 100 ? <span className="cell-water" style={{ width: `${percent}%` }} /> : null}
       {icon === null ? null : <Icon name={icon} size={icon === 'crown' ? 16 : 13} />}
       {detail !== 'icons' ? (
-        <span className="cell-word">
+        <span className="cell-word" aria-hidden="true">
           {cellWord(cell, strings, column.width >= 90 + 6 * String(cell.behindCount).length)}
         </span>
       ) : state === 'stale' ? (
-        '?'
+        <span aria-hidden="true">?</span>
       ) : null}
       {state === 'preferred' ? <Icon name="crownOutline" size={15} /> : null}
     </>
   );
 }
 
-function LogEndOffset({ rowKey, brokerId }: { readonly rowKey: string; readonly brokerId: number }) {
+interface OffsetProps {
+  readonly id: string;
+  readonly rowKey: string;
+  readonly brokerId: number;
+}
+
+/** The offset describes its cell, because a name that changed with every record would be announced each time. */
+function LogEndOffset({ id, rowKey, brokerId }: OffsetProps) {
   const offset = usePlayground(({ view }) => replicaOn(brokerById(view, brokerId), rowKey)?.logEndOffset);
-  return <span className="cell-offset">{offset}</span>;
+  return (
+    <span id={id} className="cell-offset" aria-hidden="true">
+      {offset}
+    </span>
+  );
 }

@@ -80,7 +80,7 @@ function Corners({ scene: { frame, columns, brokers, lines } }: { readonly scene
       {form === 'desktop' ? <AddButton thing="broker" style={{ left: statusX + 2, top }} /> : null}
       {form === 'phone' && additions.length > 0 ? (
         <span className="add-menu" style={{ left: grid.x + 4, top }}>
-          <ActionMenu className="add-button" actions={additions}>
+          <ActionMenu className="grid-add" actions={additions}>
             <Icon name="plus" size={11} />
             {strings.addSomething}
           </ActionMenu>

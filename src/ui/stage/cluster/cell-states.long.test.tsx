@@ -8,7 +8,7 @@ const cut = (from: string, ...peers: string[]): Command[] => peers.map((to) => (
 
 test.each(MODES)('a failover and a preferred election pass through their states in %s mode', async (mode) => {
   const { all, find, text, send, until, play, click } = await openCluster(mode);
-  const name = (key: string, id: number): string | null => find(cell(key, id)).getAttribute('aria-label');
+  const name = (key: string, id: number): string => text(`${cell(key, id)} .cell-name`);
   expect([name('orders-2', 3), name('orders-2', 4)]).toEqual([
     'orders-2, broker 3, leader',
     'orders-2, broker 4, in sync',
@@ -40,7 +40,7 @@ test.each(MODES)('a failover and a preferred election pass through their states 
   await until(cell('orders-1', 2), /\d+ behind/);
   expect(name('orders-1', 2)).toMatch(/^orders-1, broker 2, out of sync, \d+ behind$/);
   expect(parseFloat(find(`${cell('orders-1', 2)} .cell-water`).style.width)).toBeLessThan(100);
-  await until('.replica-cell.preferred', /In sync.*\|In sync/);
+  await until('.replica-cell.preferred .cell-word', /In sync\|In sync/);
   await until('.elect-preferred', 'Elect preferred leaders');
   await click('.elect-preferred');
   await until(`${cell('orders-1', 2)}, ${cell('payments-1', 2)}`, /Leader.*\|Leader/);

@@ -56,7 +56,7 @@ test('the grid is one Tab stop, whose arrow keys skip empty places', async () =>
   const { all, find } = await openCluster();
   const STOP = '[role=grid] [tabindex="0"]';
   for (const key of ['ArrowDown', 'ArrowDown', 'ArrowRight', 'ArrowRight']) await pressKeys(find(STOP), key);
-  expect(all(STOP).map((one) => one.getAttribute('aria-label'))).toEqual(['orders-2, broker 3, leader']);
+  expect(all(STOP).map((one) => one.querySelector('.cell-name')?.textContent)).toEqual(['orders-2, broker 3, leader']);
 });
 
 test('a first click selects a row, and a second opens the Inspector or Replicas', async () => {

@@ -73,9 +73,9 @@ interface Widths {
 
 const WIDTHS = {
   cards: { margin: 24, producers: 164, readers: 164, gutter: 28, names: 138, status: 124, pitch: 128 },
-  names: { margin: 10, producers: 88, readers: 80, gutter: 14, names: 108, status: 116, pitch: 86 },
+  names: { margin: 10, producers: 92, readers: 92, gutter: 14, names: 108, status: 116, pitch: 86 },
   menus: { margin: 14, producers: 0, readers: 0, gutter: 0, names: 140, status: 124, pitch: 0 },
-  embed: { margin: 14, producers: 0, readers: 0, gutter: 0, names: 92, status: 92, pitch: 0 },
+  embed: { margin: 14, producers: 0, readers: 0, gutter: 0, names: 106, status: 92, pitch: 0 },
   phone: { margin: 8, producers: 0, readers: 0, gutter: 0, names: 108, status: 0, pitch: 0 },
 } as const satisfies Record<string, Widths>;
 

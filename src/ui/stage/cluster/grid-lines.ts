@@ -48,9 +48,11 @@ export function linePlanOf(frame: GridFrame, { topics, selected, folded, preferr
   const room = roomOf(frame);
   const isPhone = frame.form === 'phone';
   const hasLabels = frame.cells !== 'icons';
-  const [minPitch, maxPitch] = isPhone ? [40, 44] : hasLabels ? [31, 35] : [25, 35];
+  // An embed's statuses have one line, so its rows can be lower.
+  const minLabelled = frame.form === 'embed' ? 26 : 31;
+  const [minPitch, maxPitch] = isPhone ? [40, 44] : hasLabels ? [minLabelled, 35] : [25, 35];
   const extra = hasLabels ? 50 : isPhone ? 0 : 14;
-  const heights = { open: isPhone ? 30 : hasLabels ? 23 : 31, folded: isPhone ? 40 : 31 };
+  const heights = { open: isPhone ? 30 : hasLabels ? 23 : 31, folded: isPhone ? 40 : minLabelled };
   const pitchFor = (open: readonly GridTopic[]): number =>
     (room - extra - open.length * heights.open - (topics.length - open.length) * heights.folded) /
     Math.max(
