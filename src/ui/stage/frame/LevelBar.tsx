@@ -123,7 +123,8 @@ function PartitionChoice() {
         options={options}
         onChoose={(key) => select(store, { kind: 'partition', key })}
       >
-        {simple.topic} <b>{focus.topic}</b> · {simple.partition(focus.partition)}
+        <span className="subject-kind">{simple.topic} </span>
+        <b>{focus.topic}</b> · {simple.partition(focus.partition)}
       </SubjectMenu>
       <MenuOfSubject name={focus.key} target={{ kind: 'partition' }} />
     </>
