@@ -40,7 +40,7 @@ export interface StagePlan {
   readonly isDense: boolean;
 }
 
-const MIN_WIDTH = { columns: 590, sideProducer: 940, spacious: 1200, wideLane: 620, coordinatorHeader: 480 } as const;
+const MIN_WIDTH = { columns: 590, sideProducer: 940, spacious: 1200, wideLane: 880, coordinatorHeader: 480 } as const;
 const MAX_WIDTH = 1560;
 const MIN_TALL_HEIGHT = 580;
 const PADDING = 32;
@@ -96,8 +96,7 @@ export function planStage(size: Size, content: StageContent): StagePlan {
               : 260,
   };
   const laneWidth = Math.min(size.width - PADDING, MAX_WIDTH) - widths.side - widths.gutter - widths.readers;
-  const needsWidth = sections.length > 1 || lanes.some(hasShareStates) || isInLesson;
-  const isWide = !isNarrow && laneWidth >= MIN_WIDTH.wideLane + (needsWidth ? 260 : 0) && readers.length > 0;
+  const isWide = !isNarrow && laneWidth >= MIN_WIDTH.wideLane && readers.length > 0;
 
   const gap = GAP[isTall ? 'tall' : 'low'];
   const coordinators = hasReaders ? (sections[0]?.readers ?? []).filter(({ coordinator }) => coordinator !== null) : [];
