@@ -190,7 +190,7 @@ function clientColumns(
   const y = Math.round(first + 0.85 * (second - first));
   const column = { x: 0, y, width: producerWidth, height: bottom - y };
   if (input.form === 'medium') {
-    const height = Math.min(170, Math.round(column.height / 2));
+    const height = Math.min(230, Math.round(column.height / 2));
     return { producer: { ...column, height }, consumer: { ...column, y: y + height, height: column.height - height } };
   }
   // A low stage gives the consumer the space beside the followers' links.
@@ -254,6 +254,8 @@ function zoneFooterHeight(serverCount: number, cardWidth: number): number {
 
 /** The width of the gutter in which messages travel on a narrow stage. */
 export const SIDE_GUTTER = 30;
+/** The space above the first card holds the high watermark's label. */
+const STACKED_TOP = 30;
 const STACKED = { gap: 8, footerWidth: 112, tankRows: 5, emptyHeight: 62, tabHeight: 26, sessionHeight: 22 } as const;
 
 /** Puts each broker in a row of its own, with its name beside a short tank. */
@@ -263,7 +265,7 @@ function stacked(input: SimpleInput): SimpleLayout {
   const tankHeight = Math.ceil(STACKED.tankRows * ROW_HEIGHT) + detailsHeightOf(input, 'stacked');
   const replicaCount = brokers.filter(({ hasReplica }) => hasReplica).length;
   const heights = brokers.map(({ hasReplica }) => (hasReplica ? tankHeight + 2 * CARD_PADDING : STACKED.emptyHeight));
-  const topOf = (i: number): number => heights.slice(0, i).reduce((y, height) => y + height + STACKED.gap, 14);
+  const topOf = (i: number): number => heights.slice(0, i).reduce((y, height) => y + height + STACKED.gap, STACKED_TOP);
   const gutter = { x, y: topOf(brokers.length) - 4, width: cardWidth, height: STACKED.tabHeight };
   const stripHeight = STRIP_HEIGHT + brokers.length * STACKED.sessionHeight + 4;
   const strip = { x, y: bottomOf(gutter) + 14, width: width - x, height: stripHeight };

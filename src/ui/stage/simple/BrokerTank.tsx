@@ -65,7 +65,7 @@ export function BrokerTank({ card, layout, partition, broker, replica, details }
   const marks = { replica, brokerId, window: ownWindow(window, shown), width, rowHeight: height / rows };
   const hasOwnWatermark =
     details.offsets && !details.isSwitchedOn && (replica.role !== 'leader' || replica.committedOffset !== undefined);
-  const hasFreeRow = replica.logEndOffset - window.base < rows;
+  const hasFreeRow = replica.logEndOffset - window.base < rows && height >= MIN_HEIGHT_FOR_CAPTION;
   const open = (event: MouseEvent): void => void showRecord(store, { brokerId, offset: null }, below(event));
   return (
     <>
@@ -117,6 +117,8 @@ export function BrokerTank({ card, layout, partition, broker, replica, details }
 }
 
 const MIN_WIDTH_FOR_CAPTION = 68;
+/** In a lower tank, the numbers above short posts would reach the caption. */
+const MIN_HEIGHT_FOR_CAPTION = 92;
 
 /** Returns which attempt to send the user's message a record is. A stranded record is uncommitted on a dead broker. */
 function noteOf(

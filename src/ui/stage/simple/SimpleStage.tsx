@@ -1,4 +1,4 @@
-import { memo, useCallback, useRef, type RefObject } from 'react';
+import { memo, useCallback, useRef, type CSSProperties, type RefObject } from 'react';
 import { useStrings, usePage, usePlayground } from '../../context/playground-context.tsx';
 import { focusPartition, isQuorumShown } from '../../../app/store/selectors.ts';
 import { TopicLine } from './TopicLine.tsx';
@@ -11,7 +11,7 @@ import type { PartitionView } from '../../../projection/view.ts';
 import type { StoryMessage } from '../../../projection/story/story-view.ts';
 import { useSize } from '../../interactions/use-size.ts';
 import { rightOf } from '../../layout/geometry.ts';
-import { simpleFormOf } from '../../layout/simple-layout.ts';
+import { simpleFormOf, type SimpleLayout } from '../../layout/simple-layout.ts';
 import type { DrawingProps } from '../shared/drawing-props.ts';
 import { SimpleBrokerCard } from './SimpleBrokerCard.tsx';
 import { SimpleLinks } from './SimpleLinks.tsx';
@@ -89,7 +89,7 @@ export const SimpleStage = memo(function SimpleStage({ size: frame, isEmbedded, 
       ) : partition === null ? null : (
         <ClientMenus partition={partition} />
       )}
-      <div ref={area} className="simple-scene" style={{ minHeight: layout?.minHeight }}>
+      <div ref={area} className="simple-scene" style={layout && sceneStyle(layout)}>
         {scene === null ? null : <Scene area={area} scene={scene} partition={partition} />}
       </div>
       {hasCards ? (
@@ -107,6 +107,11 @@ export const SimpleStage = memo(function SimpleStage({ size: frame, isEmbedded, 
     </section>
   );
 });
+
+/** Requests that wait at the leader are no higher than their rows. */
+function sceneStyle({ minHeight, linkRows: [first = 0, second] }: SimpleLayout): CSSProperties {
+  return { minHeight, '--link-row': second === undefined ? undefined : `${second - first}px` } as CSSProperties;
+}
 
 interface SceneProps {
   readonly area: RefObject<HTMLElement | null>;
@@ -148,7 +153,7 @@ function Scene({ area, scene, partition }: SceneProps) {
       {layout.cards.map((card) => (
         <SimpleBrokerCard key={card.host} card={card} scene={scene} partition={partition} />
       ))}
-      {partition === null || layout.form === 'narrow' ? null : <WatermarkLine layout={layout} partition={partition} />}
+      {partition === null ? null : <WatermarkLine layout={layout} partition={partition} />}
       {hasStrip ? (
         <ControllerStrip
           layout={layout}

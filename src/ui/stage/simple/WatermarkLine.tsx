@@ -36,6 +36,7 @@ export const WatermarkLine = memo(function WatermarkLine({ layout, partition }: 
   const tanks = cards.filter(({ hasReplica }) => hasReplica).map(({ tank }) => tank);
   const last = tanks.at(-1);
   if (last === undefined) return null;
+  if (layout.form === 'narrow') return <WatermarkKey layout={layout} highWatermark={highWatermark} />;
   const rowHeight = last.height / tankRows;
   const labelX = gutter.x + 11;
   const end = Math.min(rightOf(gutter) - 6, labelX + 98);
@@ -96,3 +97,16 @@ export const WatermarkLine = memo(function WatermarkLine({ layout, partition }: 
     </svg>
   );
 });
+
+/** Tanks that lie below one another share no line, so a key above them names the surface of their water. */
+function WatermarkKey({ layout, highWatermark }: { readonly layout: SimpleLayout; readonly highWatermark: number }) {
+  const { simple } = useStrings().stage;
+  return (
+    <svg className="simple-overlay" width={layout.width} height={layout.height} aria-hidden="true">
+      <g className="watermark" transform={`translate(${layout.gutter.x + 10} 18)`}>
+        <path className="wave" d="M0 -4q4 -4 8 0t8 0t8 0" />
+        <text x={30} fontWeight={700}>{`${simple.highWatermark}: ${simple.offset(highWatermark)}`}</text>
+      </g>
+    </svg>
+  );
+}

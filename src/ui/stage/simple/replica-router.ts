@@ -3,7 +3,7 @@ import { highWatermarkOf } from '../../../projection/committed.ts';
 import { replicaOn } from '../../../projection/lookup.ts';
 import type { StoryMessage } from '../../../projection/story/story-view.ts';
 import type { View } from '../../../projection/view.ts';
-import { bottomOf, clamp, type Point } from '../../layout/geometry.ts';
+import { bottomOf, clamp, rightOf, type Point } from '../../layout/geometry.ts';
 import type { SimpleCard } from '../../layout/simple-layout.ts';
 import {
   brokerLink,
@@ -42,7 +42,11 @@ function routeOnLink(scene: RoutedScene, view: View, message: StoryMessage): Mes
   // A client asks any broker for metadata, and no line leads there for a quiet message to follow.
   if (drawn === undefined || (link === 'metadata' && !message.isLabelled)) return undefined;
   const slot = slotOf(scene, view, message);
-  return { path: drawn.path, seat: drawn.seat, ...(slot === undefined ? {} : { slot }) };
+  const route = { path: drawn.path, seat: drawn.seat, ...(slot === undefined ? {} : { slot }) };
+  // On a medium stage the consumer's link passes the producer's card, whose controls a label must not cover.
+  const { form, producer } = scene.layout;
+  const passesProducer = form === 'medium' && requesterOf(scene, view, message) === 'consumer';
+  return passesProducer ? { ...route, range: { left: rightOf(producer), right: Infinity } } : route;
 }
 
 function cardOf({ layout }: ReplicaScene, host: string): SimpleCard | undefined {

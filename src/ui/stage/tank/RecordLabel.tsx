@@ -17,6 +17,8 @@ interface RecordLabelProps {
   readonly ink: string;
   /** Leaves the user's message unfilled, so that a dead or diverged block shows through. */
   readonly isOutlined: boolean;
+  /** Whether the stripe of its leader epoch takes the record's left edge. */
+  readonly hasStripe: boolean;
   readonly width: number;
   readonly rowHeight: number;
 }
@@ -34,6 +36,7 @@ export const RecordLabel = memo(function RecordLabel({
   record,
   ink,
   isOutlined,
+  hasStripe,
   width,
   rowHeight,
 }: RecordLabelProps) {
@@ -54,7 +57,7 @@ export const RecordLabel = memo(function RecordLabel({
           {offset}
         </text>
       ) : (
-        <OffsetAndValue offset={offset} record={record} fill={fill} width={width} rowHeight={rowHeight} />
+        <OffsetAndValue {...{ offset, record, fill, hasStripe, width, rowHeight }} />
       )}
     </g>
   );
@@ -64,6 +67,7 @@ function OffsetAndValue({
   offset,
   record,
   fill,
+  hasStripe,
   width,
   rowHeight,
 }: Omit<RecordLabelProps, 'ink' | 'isOutlined'> & { readonly fill: string }) {
@@ -73,7 +77,7 @@ function OffsetAndValue({
   const usualSize = rowHeight < LARGE_ROW_HEIGHT ? 10 : width < MIN_WIDTH_FOR_BODY_TEXT ? 11 : 13;
   const size = isProjected && usualSize > 10 ? (width < MIN_WIDTH_FOR_PROJECTED_TEXT ? 13 : 15) : usualSize;
   const y = box.y + box.height / 2 + size * 0.36;
-  const pad = usualSize > 11 ? 8 : usualSize > 10 ? 3 : 6;
+  const pad = usualSize > 11 ? 8 : usualSize > 10 && !hasStripe ? 3 : 6;
   const offsetEnd = box.x + pad + measure(String(Math.max(10, offset)), { size, mono: true });
   const valueX = offsetEnd + (usualSize > 11 ? 9 : 4);
   const bold = record?.isMine === true;

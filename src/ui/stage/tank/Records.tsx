@@ -42,6 +42,7 @@ export function Records({ replica, isDead, first, fold, contents, hasEpochs, ...
                   record={byOffset.get(offset)}
                   ink={BLOCKS[run.state].ink}
                   isOutlined={isDead || run.state === 'diverged'}
+                  hasStripe={hasEpochs}
                   width={sizes.width}
                   rowHeight={sizes.rowHeight}
                 />
