@@ -108,7 +108,7 @@ export const SCREENSHOT_SCENES: readonly ScreenshotScene[] = [
   {
     name: 'inspector-group',
     screenshot: 'ko-dark-desk',
-    link: () => `${rebalancing()}&stage=partitions&group=eager&select=group:eager&inspector=overview`,
+    link: () => `${rebalancing()}&stage=partitions&select=group:cooperative&inspector=overview`,
     filled: '.tab-panel .fold',
   },
   {

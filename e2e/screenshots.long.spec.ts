@@ -54,7 +54,7 @@ for (const { name, screenshot, query = '', link, filled = 'main', reach } of SCR
 async function expectTextSnapshot(page: Page, file: string): Promise<void> {
   // Message labels are excluded, because which ones are shown depends on glyph widths.
   const labels = page.locator(
-    'svg[data-picture=heads] text, [data-drawing] :is(text, h2, p, li, .replica-cell, .column-name):not(.story-messages *)',
+    'svg[data-picture=heads] text, [data-drawing] :is(text, h2, p, li, .cell-name, .cell-offset, .column-name):not(.story-messages *)',
   );
   await expect(labels.first()).toBeAttached();
   await expect(page.locator('.stage-frame[aria-busy=true]')).toHaveCount(0);

@@ -104,7 +104,10 @@ test('a run can be printed, exported and imported', async ({ page }) => {
         transfer.items.add(new File([text ?? ''], name ?? ''));
         return transfer;
       },
-      ['mine.json', scenario.text.replace('"Default cluster"', '"Mine <b>own</b>"')] as const,
+      [
+        'mine.json',
+        scenario.text.replace('"default-cluster"', '"mine"').replace('"Default cluster"', '"Mine <b>own</b>"'),
+      ] as const,
     );
     await page.dispatchEvent('body', 'drop', { dataTransfer: dropped });
     await expect(page.getByRole('dialog').getByRole('heading', { name: 'Mine <b>own</b>' })).toBeVisible();
@@ -151,7 +154,7 @@ test('dropped, chosen and pasted configs combine into one cluster', async ({ pag
   await dialog.getByRole('button', { name: 'Remove producer.properties' }).click();
   await expect(dialog.getByRole('status')).toContainText('acks=all');
   await dialog.getByRole('button', { name: 'Open', exact: true }).click();
-  await expect(page.getByRole('gridcell', { name: /^events-1, broker \d, leader/ })).toBeVisible();
+  await expect(page.locator('.narrator h1')).toContainText(/is the leader.* of events-0/);
 });
 
 test('a link opens with its title and note, from this moment or from the beginning', async ({ page }) => {

@@ -14,6 +14,7 @@ import {
 } from './page-actions.ts';
 import { DEFAULT_CLUSTER, failover, lostRecord } from './scenes.ts';
 import { spreadHealthy } from './spread-links.ts';
+import { stageOverlaps } from './story-problems.ts';
 
 /** Tests small windows and touch screens. */
 
@@ -74,7 +75,7 @@ for (const [query, widths] of [
   test(`the header fits a long title at every desktop width (${query})`, async ({ page }) => {
     await holdMachines(page);
     await loadPage(page, `/?paused&${query}#/1/${lostRecord()}&stage=replicas`);
-    await expect(page.locator('.top .with-loss')).toBeVisible();
+    await expect(page.locator('.pill.with-loss')).toBeVisible();
     await expectUsableAt(
       page,
       widths.flatMap(
@@ -129,6 +130,7 @@ test.describe('on a phone', () => {
     await test.step('Replicas names the high watermark, and Partitions shows a lane, without scrolling', async () => {
       await chooseLevel(page, 'Partitions');
       await expect.soft(page.locator('.lane').first()).toBeInViewport({ ratio: 1 });
+      await expect.soft.poll(() => stageOverlaps(page)).toEqual([]);
       await chooseLevel(page, 'Replicas');
       await expect.soft(page.locator('.simple-stage .watermark').first()).toBeInViewport({ ratio: 1 });
     });

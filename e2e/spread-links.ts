@@ -7,7 +7,7 @@ const SERVING = { when: "committed('billing', 'orders-0') > 0 && committed('audi
 
 function spreadLink(changes: Partial<ClusterSpec> = {}): string {
   const encoded = encodeLink({
-    scenario: spreadScenario('kraft', changes),
+    scenario: { ...spreadScenario('kraft', changes), title: { en: 'Online shop', ko: '온라인 상점' } },
     seed: 1,
     script: 'played',
     commands: [],

@@ -58,14 +58,19 @@ function findProblems(): Record<'hidden' | 'overlaps' | 'warnings', string[]> {
       return [...range.getClientRects()].map(({ left, top, right, bottom, width, height }) => {
         const [dx, dy] = height > width && node.length > 3 ? [width / 4, 0] : [0, height / 4];
         return {
-          text: node.data,
+          node,
           box: intersection(clip, { left: left + dx, top: top + dy, right: right - dx, bottom: bottom - dy }),
         };
       });
     });
   });
+  // A text that ends in an ellipsis has two boxes on one line.
   const coveredTexts = lines.flatMap((a, i) =>
-    lines.slice(i + 1).flatMap((b) => (exceeds(intersection(a.box, b.box), 1) ? `"${a.text}" covers "${b.text}"` : [])),
+    lines
+      .slice(i + 1)
+      .flatMap((b) =>
+        a.node !== b.node && exceeds(intersection(a.box, b.box), 1) ? `"${a.node.data}" covers "${b.node.data}"` : [],
+      ),
   );
   const labels = all('.story-messages > .story-message:not(.covered)');
   const cards = all('.simple-card, .grid-client, .broker-column, .cluster-strip');
