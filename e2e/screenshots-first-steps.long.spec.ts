@@ -55,7 +55,7 @@ test('the first ten minutes go as the manual describes them', async ({ page }) =
     await button(page.locator('.narrator'), 'Why?').click();
     await expect(page.locator('.why-step').last()).toContainText('Broker 1 was killed');
     await pictureInBothLanguages(page, '.why-panel ol', 'why');
-    await button(page, 'Close the side panel').click();
+    await button(page, 'Close the explanation').click();
   });
 
   await test.step('restart the broker', async () => {

@@ -167,15 +167,9 @@ function inspectorButton(text: string): Element {
 describe('the page', () => {
   test('names every broker, client and partition', async () => {
     await show('failover');
-    for (const label of [
-      /^Broker 1\b/,
-      /^Broker 2\b/,
-      /producer-1/,
-      /consumer-1/,
-      /^orders-1, /,
-      /^orders-1, broker 3, leader/,
-    ])
+    for (const label of [/^Broker 1\b/, /^Broker 2\b/, /producer-1/, /consumer-1/, /^orders-1, /])
       expect(labelled(label), String(label)).toBeTruthy();
+    expect(document.querySelector('[data-replica="orders-1 3"]')?.textContent).toMatch(/^orders-1, broker 3, leader/);
   });
 
   test("opens a broker's menu, issues a kill, and closes the menu with Escape", async () => {

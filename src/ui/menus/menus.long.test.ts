@@ -95,7 +95,7 @@ describe('three clicks', () => {
     const { view, settle, play, click } = await openStage('spareBroker');
     await click('Cluster');
     document
-      .querySelector('[aria-label^="orders-0, broker 2"]')
+      .querySelector('[data-replica="orders-0 2"]')
       ?.dispatchEvent(new MouseEvent('contextmenu', { bubbles: true }));
     await settle();
     await click('Move a replica', 'From broker 2 to broker 3');

@@ -43,7 +43,7 @@ test.each(MODES)('a failover and a preferred election pass through their states 
   await until('.replica-cell.preferred .cell-word', /In sync\|In sync/);
   await until('.elect-preferred', 'Elect preferred leaders');
   await click('.elect-preferred');
-  await until(`${cell('orders-1', 2)}, ${cell('payments-1', 2)}`, /Leader.*\|Leader/);
+  await until(`${cell('orders-1', 2)}, ${cell('payments-1', 2)}`, /Leader\d+\|.*Leader\d+/);
   expect(all('.elect-preferred')).toHaveLength(0);
 });
 
