@@ -1,5 +1,5 @@
 import type { Browser, CDPSession, Page } from '@playwright/test';
-import { runPaletteAction, waitForMachines, openPanel } from '../e2e/page-actions.ts';
+import { brokerThatIs, runPaletteAction, waitForMachines, openPanel } from '../e2e/page-actions.ts';
 import { formatNumber, type Measurement } from './measure.ts';
 import { bytesOf, workerHeaps } from './worker-heaps.ts';
 
@@ -70,13 +70,13 @@ async function play(page: Page, minute: number): Promise<void> {
     );
   await until(minute + 1);
   await runPaletteAction(page, 'kill broker 2');
-  await page.getByRole('button', { name: /^Broker 2, (?!running)/ }).waitFor();
+  await brokerThatIs(page, 2, 'dead').waitFor();
   for (const name of TABS) {
     await openPanel(page, name);
     await page.waitForTimeout(500);
   }
   await runPaletteAction(page, 'start broker 2');
-  await page.getByRole('button', { name: /^Broker 2, running/ }).waitFor();
+  await brokerThatIs(page, 2, 'live').waitFor();
   await until(minute + 5);
 }
 

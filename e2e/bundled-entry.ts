@@ -25,7 +25,6 @@ export { sceneLink, timeOf } from '../src/testing/scenes.ts';
 export { en } from '../src/ui/i18n/en.ts';
 export { ko } from '../src/ui/i18n/ko.ts';
 export { lessonsKo } from '../src/ui/i18n/lessons-ko.ts';
-export { panelText } from '../src/ui/panels/frame/panel-text.ts';
 export { FIRST_STEPS_CHAPTERS } from '../src/lessons/course/first-steps/chapters.ts';
 export { CONCEPTS } from '../src/lessons/format/concepts.ts';
 export { markTerms } from '../src/ui/glossary/mark-terms.ts';

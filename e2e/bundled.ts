@@ -46,7 +46,6 @@ export const {
   markTerms,
   ownLesson,
   packJson,
-  panelText,
   PATHS,
   playHostRun,
   scenarioAsChosen,

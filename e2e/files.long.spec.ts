@@ -13,13 +13,13 @@ import { healthy } from './scenes.ts';
 
 const GOLDENS = new URL('../src/testing/goldens/segments/', import.meta.url);
 
-/** Opens the Files panel in place of the stage. */
+// The decoded rows are rendered only while they are in view.
+test.use({ viewport: { width: 1440, height: 1200 } });
+
 async function openFiles(page: Page): Promise<void> {
-  await page.addInitScript(() =>
-    localStorage.setItem('highwater.panels', JSON.stringify({ places: { files: 'full' } })),
-  );
+  await page.addInitScript(() => localStorage.setItem('highwater.panels', JSON.stringify({ height: 700 })));
   await openPaused(page, healthy());
-  await chooseMenuItem(page, 'Menu of Broker 1', /^Files/);
+  await chooseMenuItem(page, 'Broker 1', /^Show its disk/);
   await expect(page.getByRole('treeitem', { name: /^batch/ }).first()).toBeVisible();
 }
 
@@ -174,22 +174,16 @@ test('the Files panel shows what a power cut loses, a corrupted batch and its re
   await page.getByRole('button', { name: /^Close Files/ }).click();
 
   await test.step("marks a failed disk's files without hiding them", async () => {
-    await chooseMenuItem(page, 'Menu of Broker 2', /^Disk/, /^Fail the disk/);
-    // The broker goes down shortly, but its name still opens the menu.
-    await page.getByRole('button', { name: /^Broker 2,/ }).click();
-    await page.getByRole('menuitem', { name: /^Files/ }).click();
+    await chooseMenuItem(page, 'Broker 2', /^Disk/, /^Fail the disk/);
+    await chooseMenuItem(page, 'Broker 2', /^Show its disk/);
     await expect(page.getByRole('treeitem', { name: /^0+\.log.*every access fails with EIO/ }).first()).toBeVisible();
   });
 
   await test.step('shows that a broker with a replaced disk replicates its log again', async () => {
     await page.getByRole('button', { name: /^Close Files/ }).click();
-    await page.getByRole('button', { name: /^Broker 2,/ }).click();
-    await page.getByRole('menuitem', { name: /^Power off/ }).click();
-    await page.getByRole('button', { name: /^Broker 2,/ }).click();
-    await page.getByRole('menuitem', { name: /^Disk/ }).click();
-    await page.getByRole('menuitem', { name: /^Replace the disk/ }).click();
-    await page.getByRole('button', { name: /^Broker 2,/ }).click();
-    await page.getByRole('menuitem', { name: /^Files/ }).click();
+    await chooseMenuItem(page, 'Broker 2', /^Power off/);
+    await chooseMenuItem(page, 'Broker 2', /^Disk/, /^Replace the disk/);
+    await chooseMenuItem(page, 'Broker 2', /^Show its disk/);
     await expect(page.locator('.disk-events')).toContainText('replaced with an empty one');
     const segments = page.getByRole('treeitem', { name: /^0+\.log/ });
     await expect(segments).toHaveCount(0);

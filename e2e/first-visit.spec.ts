@@ -4,8 +4,7 @@ import { keepPageUnchanged } from './lighter-page.ts';
 
 /** The first journey of a new user. */
 
-// A fresh profile opens in Simple.
-test.use({ storageState: { cookies: [], origins: [] }, contextOptions: { reducedMotion: 'no-preference' } });
+test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 test.beforeEach(({ page }) => keepPageUnchanged(page));
 
 const card = (page: Page, name: string): Locator => page.getByRole('region', { name, exact: true });
@@ -19,6 +18,7 @@ test('a message is replicated and read, and no record is lost through a failover
   await loadPage(page, '/');
   await waitForMachines(page);
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Apache Kafka');
+  await expect(page.getByRole('radio', { name: 'Replicas' })).toBeChecked();
   const controls = page.locator('button, a[href], input, select, textarea, summary, [tabindex]:not([tabindex="-1"])');
   expect((await controls.filter({ visible: true }).allTextContents()).slice(30)).toEqual([]);
 
@@ -51,6 +51,5 @@ test('a message is replicated and read, and no record is lost through a failover
     const rows = (await recordsOn(page, id)).map((row) => row.split('order #').map(Number));
     expect(new Set(rows.map(([offset = 0, number = 0]) => number - offset))).toEqual(new Set([1034]));
   }
-  await page.getByRole('radio', { name: 'Detailed' }).click();
   await expectAllInvariantsHold(page);
 });

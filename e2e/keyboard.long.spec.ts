@@ -1,48 +1,59 @@
-import { expect, test, type Locator } from '@playwright/test';
+import { expect, test, type Locator, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
-import { chooseFromMore, openPaused, runPaletteAction } from './page-actions.ts';
+import { brokerCard, button, chooseFromMore, inspector, openPaused, runPaletteAction } from './page-actions.ts';
 import { healthy } from './scenes.ts';
 
-/** Tests use by keyboard and screen reader, the command palette and the glossary. */
+/** Tests use by keyboard and screen reader and the command palette. */
+
+/** Presses Tab up to the page's last control. */
+async function expectVisibleFocus(page: Page): Promise<void> {
+  const stops: { readonly name: string; readonly isSeen: boolean }[] = [];
+  while (!(await button(page, 'Terminal').evaluate((last) => last === document.activeElement))) {
+    await page.keyboard.press('Tab');
+    const stop = await page.evaluate(() => {
+      const focused = document.activeElement as HTMLElement;
+      const look = (): string =>
+        [focused.parentElement ?? focused, focused, ...focused.querySelectorAll('*')]
+          .flatMap((element) => [getComputedStyle(element), getComputedStyle(element, '::after')])
+          .map((style) => [style.outlineStyle, style.stroke, style.opacity, style.boxShadow, style.background].join())
+          .join();
+      const withFocus = look();
+      focused.blur();
+      const isSeen = look() !== withFocus;
+      focused.focus();
+      return {
+        name: focused.ariaLabel ?? focused.textContent.trim(),
+        isSeen,
+      };
+    });
+    stops.push(stop);
+  }
+  expect(stops.length).toBeGreaterThan(20);
+  expect(stops.filter(({ isSeen }) => !isSeen)).toEqual([]);
+}
 
 test('the page can be used by keyboard and screen reader', async ({ page }) => {
   await openPaused(page, healthy());
   await expect(page.getByRole('status', { name: 'Partition summary' })).toContainText(/orders-0.*broker 1.*leader/);
 
   await test.step('shows a visible focus indicator at every Tab stop', async () => {
-    const stops: { readonly name: string; readonly isSeen: boolean }[] = [];
-    while (stops.at(-1)?.name !== 'Speed') {
-      await page.keyboard.press('Tab');
-      const stop = await page.evaluate(() => {
-        const focused = document.activeElement as HTMLElement;
-        const look = (): string =>
-          [focused, ...focused.querySelectorAll('*')]
-            .flatMap((element) => [getComputedStyle(element), getComputedStyle(element, '::after')])
-            .map((style) => [style.outlineStyle, style.stroke, style.opacity, style.boxShadow, style.background].join())
-            .join();
-        const withFocus = look();
-        focused.blur();
-        const isSeen = look() !== withFocus;
-        focused.focus();
-        return {
-          name: focused.matches('.speed select') ? 'Speed' : (focused.ariaLabel ?? focused.textContent),
-          isSeen,
-        };
-      });
-      stops.push(stop);
-    }
-    expect(stops.length).toBeGreaterThan(30);
-    expect(stops.filter(({ isSeen }) => !isSeen)).toEqual([]);
+    await expectVisibleFocus(page);
+    await page.keyboard.press('c');
+    await expect(page.getByRole('gridcell').first()).toBeVisible();
+    await page.keyboard.press('i');
+    await expect(inspector(page).getByRole('table').first()).toBeVisible();
+    await button(page, 'Course').focus();
+    await expectVisibleFocus(page);
   });
 
-  await test.step('the keyboard moves through the panel tabs and the More menu', async () => {
-    const side = page.getByRole('complementary', { name: 'Inspector' });
-    await side.getByRole('tab', { name: 'Partition' }).press('ArrowRight');
-    await expect(side.getByRole('tab', { name: 'Metadata', selected: true })).toBeFocused();
-    await expect(side.getByRole('tabpanel', { name: 'Metadata' })).toBeVisible();
-    const more = side.getByRole('button', { name: 'More' });
+  await test.step("the keyboard moves through the Inspector's tabs and the More menu", async () => {
+    const side = inspector(page);
+    await side.getByRole('tab', { name: 'Overview' }).press('ArrowRight');
+    await expect(side.getByRole('tab', { name: 'Configs', selected: true })).toBeFocused();
+    await expect(side.getByRole('tabpanel', { name: 'Configs' })).toBeVisible();
+    const more = button(page, 'More');
     await more.press('ArrowDown');
-    await expect(page.getByRole('menuitemradio').first()).toBeFocused();
+    await expect(page.getByRole('menuitem').first()).toBeFocused();
     expect(await findings(page, '.menu-list')).toEqual([]);
     await page.keyboard.press('Escape');
 
@@ -51,12 +62,13 @@ test('the page can be used by keyboard and screen reader', async ({ page }) => {
   });
 
   await test.step("enters and leaves a broker's submenus", async () => {
-    const broker = page.getByRole('button', { name: /^Broker 1, / });
+    const broker = button(brokerCard(page, 1), 'Broker 1');
     const item = (name: RegExp): Locator => page.getByRole('menuitem', { name });
     await broker.press('Enter');
     await expect(item(/./).first()).toBeFocused();
     expect(await findings(page, '.menu')).toEqual([]);
     await item(/^Disk/).press('ArrowRight');
+    await expect(item(/^Power off mid-write/)).toBeFocused();
     await page.keyboard.press('ArrowDown');
     await expect(item(/^Fill the disk/)).toBeFocused();
     expect(await findings(page, '.menu')).toEqual([]);
@@ -74,26 +86,15 @@ test('the page can be used by keyboard and screen reader', async ({ page }) => {
     await expect(linger).toBeInViewport({ ratio: 1 });
     await runPaletteAction(page, 'change config orders');
     await page.getByRole('searchbox').and(page.locator(':focus')).fill('retention.ms');
-    await expect(page.getByRole('tabpanel').getByRole('combobox')).toHaveValue('topic orders');
+    await expect(page.getByRole('tabpanel')).toContainText(/Configs of\s*topic orders/);
     const download = page.waitForEvent('download');
     await runPaletteAction(page, 'download broker 2');
     expect((await download).suggestedFilename()).toMatch(/b2.*\.zip$/);
   });
 
-  await test.step('explains a term on hover', async () => {
-    await page
-      .locator('svg.stage')
-      .getByText(/^LEO \d+$/)
-      .first()
-      .hover();
-    await expect(page.locator('.term-card b')).toContainText(/log end offset/i);
-    await page.keyboard.press('Escape');
-    await expect(page.locator('.term-card')).toBeHidden();
-  });
-
   await test.step('finds and runs an action by name in either language', async () => {
     await chooseFromMore(page, '한국어');
-    await expect(page.getByRole('button', { name: /^브로커 2, 실행 중/ })).toBeVisible();
+    await expect(page.getByRole('region', { name: '브로커 2' })).toBeVisible();
     await page.keyboard.press('Control+k');
     await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
     await page.keyboard.type('dark theme');

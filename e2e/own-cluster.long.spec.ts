@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { findings } from './axe-findings.ts';
-import { button, loadPage, setSpeed, waitForMachines } from './page-actions.ts';
+import { button, chooseLevel, loadPage, setSpeed, waitForMachines } from './page-actions.ts';
 
-test.use({ viewport: { width: 1366, height: 650 }, storageState: { cookies: [], origins: [] } });
+test.use({ viewport: { width: 1366, height: 650 } });
 
 test('a cluster in three zones takes writes without one of them', async ({ page }) => {
   await loadPage(page, './');
@@ -15,10 +15,11 @@ test('a cluster in three zones takes writes without one of them', async ({ page 
   await button(dialog, 'Create cluster').click();
   await waitForMachines(page);
   await setSpeed(page, 5);
+  await chooseLevel(page, 'Replicas');
   await button(page, 'Power off zone b').click();
   await expect(page.getByText(/Zone b is powered off.*still takes writes/).first()).toBeVisible();
   await expect(page.getByText('Cross-zone traffic')).toBeVisible();
-  await page.getByRole('radio', { name: 'Detailed' }).click();
+  await chooseLevel(page, 'Cluster');
   await button(page, 'Power on zone b').click();
   await expect(button(page, 'Power off zone b')).toBeVisible();
   expect(await findings(page, 'main')).toEqual([]);

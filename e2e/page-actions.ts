@@ -21,9 +21,14 @@ export function readPartitionState(page: Page): Promise<{ leader: number; isr: s
   });
 }
 
-/** Returns a broker's card in Replicas. */
+/** Returns a broker's card in Replicas, or its column in Cluster. */
 export function brokerCard(page: Page, brokerId: number): Locator {
   return page.getByRole('region', { name: `Broker ${brokerId}`, exact: true });
+}
+
+/** Matches a broker's card in Replicas while it is drawn in a state. */
+export function brokerThatIs(page: Page, brokerId: number, state: 'live' | 'dead' | 'starting'): Locator {
+  return page.locator(`.simple-broker.${state}[data-host=b${brokerId}]`).first();
 }
 
 export async function chooseLevel(page: Page, name: 'Cluster' | 'Partitions' | 'Replicas'): Promise<void> {
@@ -45,7 +50,7 @@ export async function waitForMachines(page: Page): Promise<void> {
 /** Waits for the machines, and until Replicas shows that broker 1 runs. */
 export async function waitUntilRunning(page: Page): Promise<void> {
   await waitForMachines(page);
-  await expect(page.locator('.simple-broker.live[data-host=b1]')).toBeVisible();
+  await expect(brokerThatIs(page, 1, 'live')).toBeVisible();
 }
 
 function rethrow(error: Error): never {
@@ -121,7 +126,7 @@ export function playhead(page: Page): Locator {
 }
 
 /** Sets the playback speed and draws fewer frames, for tests that wait for virtual time to pass. */
-export async function setSpeed(page: Page, speed: 1 | 2 | 5 | 10): Promise<void> {
+export async function setSpeed(page: Page, speed: 0.1 | 1 | 2 | 5 | 10): Promise<void> {
   await page.locator('.timing-menu').click();
   await page.getByRole('menuitemradio', { name: `${speed}×`, exact: true }).click();
   await expect(page.getByRole('menu')).toBeHidden();

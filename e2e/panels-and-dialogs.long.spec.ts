@@ -1,63 +1,24 @@
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test, type Locator, type Page } from '@playwright/test';
 import type { DialogName } from '../src/app/store/menus-and-dialogs.ts';
-import type { PanelName } from '../src/app/store/playground-store.ts';
+import type { Selected } from '../src/scenario/links/view-state.ts';
 import type { Dictionary } from '../src/ui/i18n/en.ts';
-import { en, ko, panelText } from './bundled.ts';
+import { en, ko } from './bundled.ts';
 import { findings } from './axe-findings.ts';
 import { clippedTexts } from './clipped-texts.ts';
 import { installTestFonts } from './fonts.ts';
 import { layoutProblems } from './layout-problems.ts';
-import { LOADED_SELECTORS, openPaused, resize, runPaletteAction } from './page-actions.ts';
+import { LOADED_SELECTORS, openPaused, resize, runPaletteAction, type TabName } from './page-actions.ts';
 import { DEFAULT_CLUSTER, failover } from './scenes.ts';
 import { waitForFrames } from './wait-for-frames.ts';
 
-/** Opens every panel and dialog, and checks it for clipped text, accessibility and use at 200% zoom. */
-
-type Press = readonly [selector: string, text: string];
-
-/**
- * Clicks those of the named buttons that exist, and waits for `filled` to be laid out. It runs in the page, because
- * hundreds of pointer clicks would take minutes.
- */
-async function press(page: Page, presses: readonly Press[], filled: string): Promise<void> {
-  await page.evaluate(async (all) => {
-    for (const [selector, text] of all) {
-      const target = [...document.querySelectorAll<HTMLElement>(selector)].find((one) =>
-        [one.textContent, one.ariaLabel].includes(text),
-      );
-      if (target === undefined) continue;
-      target.click();
-      // A menu opens in the frame after its button was pressed.
-      await new Promise(requestAnimationFrame);
-    }
-  }, presses);
-  await page.waitForFunction((wanted) => document.querySelector(wanted) !== null, filled);
-  await waitForFrames(page, 1);
-}
-
-/** Returns the clicks that open a panel and dock it at a position. */
-function clicksToDock(
-  { panels }: Dictionary,
-  name: string,
-  dock: keyof Dictionary['panels']['docks'],
-): readonly Press[] {
-  return [
-    ['.tabs button', panels.more],
-    ['.nav button', panels.list],
-    [':is(.tabs, .nav) button, .menu-item', name],
-    ['.tabs [aria-expanded=true]', panels.more],
-    ['.nav [aria-expanded=true]', panels.list],
-    ['button', panels.dock(name)],
-    ['.menu-item', panels.docks[dock]],
-  ];
-}
+/** Checks the Inspector and every dialog for clipped text, accessibility and use at 200% zoom. */
 
 /** The palette query for each dialog. */
 const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette' | 'breakIt' | 'handIn' | 'learners' | 'onCall'>, string>> =
   {
-    createTopic: 'Add a topic',
-    addProducer: 'Add a producer',
-    addConsumer: 'Add a consumer',
+    createTopic: 'Add a topic…',
+    addProducer: 'Add a producer…',
+    addConsumer: 'Add a consumer…',
     newCluster: en.runs.newCluster,
     recentRuns: en.runs.title,
     lessons: 'Lessons',
@@ -81,34 +42,92 @@ const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette' | 'breakIt' | 'hand
     corruptPage: 'Corrupt a page',
   };
 
-/** The window sizes and dock positions, each with the panel's container. 720 by 450 is the desktop at 200% zoom. */
-const PLACES = [
-  [1440, 900, 'right', '.side'],
-  [1440, 900, 'below', '.lower:not(.full)'],
-  [1440, 900, 'full', '.lower.full'],
-  [390, 844, 'full', '.main'],
-  [720, 450, 'full', '.main'],
+/** A laptop, a phone, and the desktop at 200% zoom. */
+const SIZES = [
+  [1366, 650],
+  [390, 844],
+  [720, 450],
 ] as const;
 
-const ZOOKEEPER_PANELS: readonly PanelName[] = ['znodes', 'controller'];
-const KRAFT_PANELS = (Object.keys(LOADED_SELECTORS) as PanelName[]).filter(
-  (panel) => !ZOOKEEPER_PANELS.includes(panel),
-);
+const TABS = Object.keys(LOADED_SELECTORS) as TabName[];
+const machine = (host: string): Selected => ({ kind: 'machine', host });
 
-async function checkPanels(page: Page, words: Dictionary, panels: readonly PanelName[]): Promise<void> {
-  for (const [width, height, dock, holder] of PLACES) {
+/** Waits for a part of the page to load, and checks it at the current size. */
+async function checkPart(page: Page, holder: string, loaded: string, name: string): Promise<void> {
+  await page.waitForFunction((wanted) => document.querySelector(wanted) !== null, `${holder} :is(${loaded})`);
+  await waitForFrames(page, 2);
+  const width = page.viewportSize()?.width;
+  const problems = width === 720 ? await layoutProblems(page.locator(holder)) : await clippedTexts(page);
+  const violations = width === 1366 ? await findings(page, holder) : [];
+  expect.soft([...problems, ...violations], `${name} at ${width}`).toEqual([]);
+}
+
+/** Clicks in the page, because hundreds of pointer clicks would take minutes. */
+async function clickAll(controls: Locator): Promise<void> {
+  await controls.evaluateAll((all: HTMLElement[]) => {
+    for (const one of all) one.click();
+  });
+}
+
+/** Checks tabs of the thing that the Inspector shows, with all sections unfolded. */
+async function checkTabs(page: Page, { panel }: Dictionary, name: string, tabs: readonly TabName[]): Promise<void> {
+  const side = page.locator('.side');
+  for (const tab of tabs) {
+    const id = tab.toLowerCase() as Lowercase<TabName>;
+    await clickAll(side.locator('.inspector-tabs [role=tab]', { hasText: panel.tabs[id === 'logs' ? 'events' : id] }));
+    await clickAll(side.locator('.events-or-logs [role=radio]', { hasText: panel.tabs[id] }));
+    await side.locator(`[data-tab=${id}] > *`).first().waitFor();
+    await clickAll(side.locator('.fold > h3 > [aria-expanded=false]'));
+    await checkPart(page, '.side', LOADED_SELECTORS[tab], `${tab} of ${name}`);
+  }
+}
+
+type Inspection = readonly [subject: Selected | null, tabs: readonly TabName[]];
+
+async function checkInspector(page: Page, words: Dictionary, inspections: readonly Inspection[]): Promise<void> {
+  for (const [width, height] of SIZES) {
     await resize(page, width, height);
-    for (const panel of panels) {
-      await press(
-        page,
-        clicksToDock(words, panelText(words, panel), dock),
-        `${holder} :is(${LOADED_SELECTORS[panel]})`,
-      );
-      const problems =
-        width === 720 ? await layoutProblems(page.locator('.main, .phone-panel').last()) : await clippedTexts(page);
-      const violations = dock === 'right' ? await findings(page, holder) : [];
-      expect.soft([...problems, ...violations], `${panel} in ${holder} at ${width}`).toEqual([]);
+    for (const [subject, tabs] of inspections) {
+      await page.locator('.side .subject-picker select').selectOption(JSON.stringify(subject));
+      await checkTabs(page, words, JSON.stringify(subject), tabs);
     }
+  }
+}
+
+/** Events, Logs and Flow have the same parts for every thing, so only the cluster and a partition show them. */
+const KRAFT_INSPECTIONS: readonly Inspection[] = [
+  [null, TABS],
+  [{ kind: 'partition', key: 'orders-0' }, TABS],
+  [{ kind: 'topic', topic: 'orders' }, ['Overview']],
+  [{ kind: 'quorum' }, ['Overview', 'Metrics']],
+  [machine('c101'), ['Overview']],
+  [machine('b2'), ['Overview', 'Configs', 'Metrics']],
+  [machine('producer-1'), ['Overview', 'Configs', 'Metrics']],
+  [machine('consumer-1'), ['Overview', 'Configs']],
+  [{ kind: 'group', group: 'billing' }, ['Overview', 'Metrics']],
+];
+
+/** Checks a link or a message, which the Inspector's list does not offer. */
+async function checkSelection(page: Page, name: string, loaded: string): Promise<void> {
+  for (const [width, height] of SIZES) {
+    await resize(page, width, height);
+    await checkPart(page, '.side', loaded, name);
+  }
+}
+
+/** Checks the expanded flow, one of its messages, and Files. */
+async function checkFlowAndFiles(page: Page): Promise<void> {
+  await resize(page, 1366, 650);
+  await page.keyboard.press('f');
+  const list = page.locator('.flow [role=listbox]');
+  await checkPart(page, '.main', LOADED_SELECTORS.Flow, 'the flow');
+  await list.press('ArrowUp');
+  await list.press('Enter');
+  await checkSelection(page, 'a message', '[role=treeitem]');
+  await runPaletteAction(page, 'broker 2 show its disk');
+  for (const [width, height] of [[1366, 900], ...SIZES] as const) {
+    await resize(page, width, height);
+    await checkPart(page, '.main', '.meaning-row, .hex-cells', 'Files');
   }
 }
 
@@ -138,13 +157,25 @@ for (const [language, theme] of [
   ['en', 'light'],
   ['ko', 'dark'],
 ] as const)
-  test(`every panel and dialog is unclipped, accessible and reachable (${language}, ${theme})`, async ({ page }) => {
-    await openPaused(page, `${failover(DEFAULT_CLUSTER)}&select=b2`, `lang=${language}&theme=${theme}`);
-    await checkPanels(page, { en, ko }[language], KRAFT_PANELS);
+  test(`the Inspector and every dialog are unclipped, accessible and reachable (${language}, ${theme})`, async ({
+    page,
+  }) => {
+    await openPaused(
+      page,
+      `${failover(DEFAULT_CLUSTER)}&select=b2,b3&inspector=overview`,
+      `lang=${language}&theme=${theme}`,
+    );
+    await checkSelection(page, 'a link', LOADED_SELECTORS.Overview);
+    await checkInspector(page, { en, ko }[language], KRAFT_INSPECTIONS);
     await checkDialogs(page);
+    await checkFlowAndFiles(page);
   });
 
-test('the panels of ZooKeeper mode are unclipped, accessible and reachable', async ({ page }) => {
-  await openPaused(page, failover('first-look?mode=zookeeper'));
-  await checkPanels(page, en, ZOOKEEPER_PANELS);
+test('the Inspector is unclipped, accessible and reachable in ZooKeeper mode', async ({ page }) => {
+  await openPaused(page, `${failover('first-look?mode=zookeeper')}&inspector=overview`);
+  await checkInspector(page, en, [
+    [{ kind: 'quorum' }, ['Overview']],
+    [machine('zk1'), ['Overview']],
+    [machine('b2'), ['Overview']],
+  ]);
 });

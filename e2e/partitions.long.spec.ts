@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { outOfView } from './out-of-view.ts';
-import { button, loadPage, pause, runPaletteAction, setSpeed, waitForMachines } from './page-actions.ts';
+import { button, chooseLevel, loadPage, pause, runPaletteAction, setSpeed, waitForMachines } from './page-actions.ts';
 
-test.use({ viewport: { width: 1366, height: 650 }, storageState: { cookies: [], origins: [] } });
+test.use({ viewport: { width: 1366, height: 650 } });
 
 test('a key stays in one lane, and the records of a killed consumer are processed twice', async ({ page }) => {
   const region = (name: string) => page.getByRole('region', { name, exact: true });
   await loadPage(page, '/');
   await waitForMachines(page);
-  await page.getByRole('radio', { name: 'Partitions' }).click();
+  await chooseLevel(page, 'Partitions');
   await button(page, 'Pause the sample records').click();
   await setSpeed(page, 5);
 

@@ -1,9 +1,12 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import {
+  brokerCard,
+  brokerThatIs,
   button,
   chooseMenuItem,
   expectProgress,
+  inspector,
   lessonPanel,
   loadPage,
   openPaused,
@@ -11,6 +14,7 @@ import {
   runPaletteAction,
   setSpeed,
   sharedLink,
+  unfold,
   waitForMachines,
   waitUntilRunning,
 } from './page-actions.ts';
@@ -18,7 +22,7 @@ import { failover, healthy } from './scenes.ts';
 
 /** Tests that nothing a user made is lost: reloads, Recent runs, the browser's history and a power cut. */
 
-const killedBroker = (page: Page): Locator => page.getByRole('button', { name: /^Broker 3, killed/ });
+const killedBroker = (page: Page): Locator => brokerThatIs(page, 3, 'dead');
 
 async function openScenario(page: Page, title: string): Promise<void> {
   await runPaletteAction(page, `Scenarios ${title}`);
@@ -32,7 +36,7 @@ async function recentRuns(page: Page): Promise<Locator> {
 
 test('a run that a scenario replaced stays in the history and in Recent runs', async ({ page }) => {
   await openPaused(page, healthy());
-  await chooseMenuItem(page, 'Menu of Broker 3', /^Kill/);
+  await chooseMenuItem(page, 'Broker 3', /^Kill/);
   await expect(killedBroker(page)).toBeVisible();
 
   await test.step('the address shows the open scenario, so that Back and Forward work', async () => {
@@ -86,7 +90,7 @@ test('after a power cut of the whole cluster, every machine boots in a new Worke
   let started = 0;
   page.on('worker', () => (started += 1));
   await runPaletteAction(page, 'Cut power to the whole cluster');
-  await expect(page.getByRole('button', { name: /^Broker 1, starting/ })).toBeVisible();
+  await expect(brokerThatIs(page, 1, 'starting')).toBeVisible();
   await expect.poll(() => started).toBe(machineCount);
   await setSpeed(page, 10);
   await button(page, 'Play').click();
@@ -96,6 +100,22 @@ test('after a power cut of the whole cluster, every machine boots in a new Worke
   await expect(page.locator('.banner')).toHaveCount(0);
 });
 
+test("after a switch to ZooKeeper, a killed broker's ephemeral znode vanishes and another controller takes over", async ({
+  page,
+}) => {
+  await openPaused(page, `${healthy()}&panel=metadata`);
+  await chooseMenuItem(page, /^KRaft/, /^Switch to Kafka 3.9, ZooKeeper/);
+  const registration = page.getByRole('treeitem', { name: /^1 ephemeral/ });
+  await registration.click();
+  await waitUntilRunning(page);
+  await expect(inspector(page).getByText(/Broker 1, session 0x[0-9a-f]{16}/)).toBeVisible();
+  await button(page, 'Kill broker 1').click();
+  await setSpeed(page, 10);
+  await expect(registration).toBeHidden();
+  await unfold(page, /^Controller/);
+  await expect(inspector(page).getByText('controller epoch 2')).toBeVisible();
+});
+
 test('a reload while a link loads keeps the link', async ({ page }) => {
   const runWorker = /\/assets\/run-worker-/;
   await page.route(runWorker, (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
@@ -103,7 +123,7 @@ test('a reload while a link loads keeps the link', async ({ page }) => {
   await expect(page.locator('.loading')).toBeVisible();
   await page.unroute(runWorker);
   await page.reload();
-  await expect(page.getByRole('button', { name: /^Broker 1, killed/ })).toBeVisible();
+  await expect(brokerThatIs(page, 1, 'dead')).toBeVisible();
 });
 
 test('after leaving a lesson, a reload resumes its run without it', async ({ page }) => {
@@ -136,7 +156,7 @@ test('New cluster rejects impossible settings and starts the cluster', async ({ 
   await dialog.getByRole('textbox', { name: 'Note' }).fill('Kill any broker.');
   await create.click();
 
-  await expect(page.getByRole('button', { name: /^Broker 5, running/ })).toBeVisible();
+  await expect(brokerCard(page, 5)).toBeVisible();
   await expect(page).toHaveURL(/#\/1\/~/);
   await waitForMachines(page);
   await expect(page.getByRole('region', { name: 'About this run' })).toHaveText(

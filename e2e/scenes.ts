@@ -70,7 +70,7 @@ export function clusterLink({ brokerCount = 3, partitionCount = 3, consumerCount
   return sceneLink(encoded.link.replace('#/1/', ''), { event: 'RecordsConsumed', afterMs: 2000 });
 }
 
-/** Twelve brokers with too many replicas to draw as tanks. */
+/** Twelve brokers and more partitions than fit in the window. */
 export function largeCluster(): string {
   return clusterLink({ brokerCount: 12, partitionCount: 200, consumerCount: 4 });
 }

@@ -1,13 +1,13 @@
 import { expect, test } from '@playwright/test';
 import { findings } from './axe-findings.ts';
-import { button, loadPage, pause, setSpeed, sharedLink, waitForMachines } from './page-actions.ts';
+import { button, chooseLevel, loadPage, pause, setSpeed, sharedLink, waitForMachines } from './page-actions.ts';
 
-test.use({ viewport: { width: 1366, height: 650 }, storageState: { cookies: [], origins: [] } });
+test.use({ viewport: { width: 1366, height: 650 } });
 
 test('a share group archives a poison record after five deliveries, which Why? lists in its link', async ({ page }) => {
   await loadPage(page, '/');
   await waitForMachines(page);
-  await page.getByRole('radio', { name: 'Partitions' }).click();
+  await chooseLevel(page, 'Partitions');
   await button(page, 'Pause the sample records').click();
   await setSpeed(page, 5);
   await button(page, 'Add group').click();

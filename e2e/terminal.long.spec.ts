@@ -1,6 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
-import { button, openPaused, pause, play, setSpeed } from './page-actions.ts';
+import { button, chooseLevel, openPaused, pause, play, setSpeed } from './page-actions.ts';
 import { healthy } from './scenes.ts';
 
 async function run(page: Page, line: string): Promise<void> {
@@ -34,7 +34,8 @@ test('the terminal creates a topic, and runs a producer and a consumer until Ctr
   await expect(output).toContainText('payload: hello there');
   await terminal.getByRole('tab', { name: /kafka-console-consumer running/ }).click();
   await expect(output).toContainText('hello there');
-  await expect(page.locator('[data-host=console-consumer]')).toBeVisible();
+  await chooseLevel(page, 'Cluster');
+  await expect(page.getByRole('region', { name: 'Cluster' })).toContainText('console-consumer');
   await pause(page);
   expect(await findings(page, '.terminal')).toEqual([]);
   await play(page);

@@ -1,16 +1,18 @@
 import { expect, test, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
 import {
+  brokerThatIs,
   button,
   chooseMenuItem,
+  openPanel,
   openPaused,
   pause,
   play,
   playhead,
-  readPartitionState,
   seekWith,
   setSpeed,
   sharedLink,
+  shownTime,
   waitForMachines,
   waitUntilRunning,
 } from './page-actions.ts';
@@ -19,52 +21,52 @@ import { failover, FIRST_LOOK, healthy } from './scenes.ts';
 /** Tests seeking to the past and branching from it. */
 
 const slider = (page: Page) => page.getByRole('slider', { name: 'Displayed time' });
-const clock = (page: Page): Promise<string> => playhead(page).innerText();
 
 test('the past can be sought, stepped through and replayed', async ({ page }) => {
   await openPaused(page, healthy());
-  const stage = (): Promise<string> => page.getByRole('group', { name: 'Cluster' }).ariaSnapshot();
+  const stage = (): Promise<string> => page.getByRole('region', { name: 'Cluster' }).ariaSnapshot();
   const pastBar = page.locator('.past-bar');
-  await chooseMenuItem(page, 'Menu of Broker 3', /^Kill/);
-  await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
-  const [killedAt, live] = [await clock(page), await stage()];
+  await chooseMenuItem(page, 'Broker 3', /^Kill/);
+  await expect(brokerThatIs(page, 3, 'dead')).toBeVisible();
+  const [killedAt, live] = [await shownTime(page), await stage()];
   await setSpeed(page, 5);
   await play(page);
-  await expect.poll(() => readPartitionState(page)).toMatchObject({ isr: '1 2' });
+  await expect(page.locator('.isr-tab')).toContainText('2 of 3');
   await pause(page);
 
   await test.step('seeks by dragging the timeline and by keyboard', async () => {
     const line = await slider(page).boundingBox();
     if (line === null) throw new Error('a timeline expected');
-    await page.mouse.move(line.x + line.width * 0.55, line.y + 34);
+    await page.mouse.move(line.x + line.width * 0.55, line.y + line.height / 2);
     await page.mouse.down();
-    await page.mouse.move(line.x + line.width * 0.2, line.y + 34, { steps: 8 });
+    await page.mouse.move(line.x + line.width * 0.2, line.y + line.height / 2, { steps: 8 });
     await page.mouse.up();
     await expect(pastBar).toBeVisible();
     await slider(page).press('Home');
-    await expect(playhead(page)).toHaveText('00:00.000');
+    await expect(playhead(page)).toHaveText('00:00');
   });
 
   await test.step('shows a past time exactly as it was live, also after a reload', async () => {
     // Events at startup are less than a millisecond apart, so the clock would not show each step from there.
     await pastBar.getByRole('button', { name: /^Back to the present/ }).click();
-    await expect(playhead(page)).not.toHaveText('00:00.000');
-    while ((await clock(page)) > killedAt) await seekWith(page, 'Back to the previous event');
+    await expect(playhead(page)).not.toHaveText('00:00');
+    while ((await shownTime(page)) > killedAt) await seekWith(page, 'Back to the previous event');
     await expect.poll(stage).toBe(live);
     await page.reload();
     await waitForMachines(page);
-    await expect(playhead(page)).toHaveText(killedAt);
+    await expect.poll(() => shownTime(page)).toBe(killedAt);
     await expect.poll(stage).toBe(live);
   });
 
   await test.step("steps through one partition's events, replays, and returns to the present", async () => {
-    await seekWith(page, 'Run to the next event');
+    await seekWith(page, 'Next event');
+    await openPanel(page, 'Overview', 'orders-0');
     await seekWith(page, 'Previous event in orders-0');
-    await page.getByRole('combobox', { name: 'Speed' }).selectOption('0.1');
+    await setSpeed(page, 0.1);
     await seekWith(page, 'Replay');
     await pastBar.getByRole('button', { name: /^Back to the present/ }).click();
     await expect(pastBar).toBeHidden();
-    await expect.poll(() => readPartitionState(page)).toMatchObject({ isr: '1 2' });
+    await expect(page.locator('.isr-tab')).toContainText('2 of 3');
   });
 });
 
@@ -97,25 +99,23 @@ test('a branch has its own disks, and can be compared, undone, renamed, shared a
   expect(await disks()).toHaveLength(1);
 
   await test.step('compares it, and undoes and redoes a command', async () => {
-    await chooseMenuItem(page, 'Menu of Broker 3', /^Kill/);
-    await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
-    await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+    await chooseMenuItem(page, 'Broker 3', /^Kill/);
+    await expect(brokerThatIs(page, 3, 'dead')).toBeVisible();
+    await expect(brokerThatIs(page, 1, 'live')).toBeVisible();
 
     await page.getByRole('button', { name: '2 branches' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Compare' }).click();
     const other = page.getByRole('region', { name: 'the original run' });
     await expect(other.getByText(/^Broker 3: killed here, running there/)).toBeVisible();
-    const markedCards = page.getByRole('group', { name: 'Cluster' }).getByText('≠').locator('xpath=../..');
-    // The card is marked on both stages.
-    await expect(markedCards.filter({ hasText: 'Broker 3' })).toHaveCount(2);
+    await expect(other.locator('.simple-broker.live[data-host=b3]')).toBeVisible();
     expect(await findings(page, 'main')).toEqual([]);
     await other.getByRole('button', { name: 'Stop comparing' }).click();
-    await expect(markedCards).toHaveCount(0);
+    await expect(other).toBeHidden();
 
     await page.getByRole('button', { name: 'Undo' }).click();
-    await expect(page.getByRole('button', { name: /^Broker 3, running/ })).toBeVisible();
+    await expect(brokerThatIs(page, 3, 'live')).toBeVisible();
     await page.getByRole('button', { name: 'Redo' }).click();
-    await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
+    await expect(brokerThatIs(page, 3, 'dead')).toBeVisible();
   });
 
   await test.step('a reload resumes it with the same trace hash', async () => {
@@ -124,7 +124,7 @@ test('a branch has its own disks, and can be compared, undone, renamed, shared a
     expect(shown).toBeDefined();
     await page.reload();
     await waitForMachines(page);
-    await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
+    await expect(brokerThatIs(page, 3, 'dead')).toBeVisible();
     expect(await timeAndHash()).toBe(shown);
     await expect(page.locator('.banner')).toHaveCount(0);
   });

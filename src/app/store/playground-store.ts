@@ -20,7 +20,6 @@ import type {
 import type {
   Selected,
   InspectorTab,
-  PanelTab,
   FlowUiState,
   MainView,
   Level,
@@ -243,9 +242,6 @@ export interface DroppedFile {
   readonly name: string;
   readonly bytes: Uint8Array;
 }
-
-/** The names of the side panels of earlier releases, and of Files. */
-export type PanelName = PanelTab | 'files';
 
 /** The Inspector's width and the height of Files in pixels, each null unless the user has resized it. */
 export interface PanelSizes {

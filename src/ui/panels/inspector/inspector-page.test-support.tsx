@@ -133,6 +133,26 @@ export class InspectorPage extends LearnerPage {
     await this.settle();
   }
 
+  /** Returns the last input or list whose label starts with a text. */
+  field(label: string): HTMLInputElement {
+    const found = (this.all('input, select') as HTMLInputElement[]).findLast((one) =>
+      (one.getAttribute('aria-label') ?? one.labels?.[0]?.textContent)?.startsWith(label),
+    );
+    return required(found, `a field named ${label}`);
+  }
+
+  setValue(label: string, value: string): void {
+    const field = this.field(label);
+    // React ignores a value that is set through the element's own property.
+    Reflect.set(Object.getPrototypeOf(field) as object, 'value', value, field);
+    field.dispatchEvent(new Event(field.tagName === 'SELECT' ? 'change' : 'input', { bubbles: true }));
+  }
+
+  async fill(label: string, value: string): Promise<void> {
+    this.setValue(label, value);
+    await this.settle();
+  }
+
   override close(): void {
     super.close();
     this.container.remove();

@@ -28,7 +28,7 @@ export function ZnodesPanel({ server }: { readonly server: string | null }) {
     (partition === null ? '/controller' : `/brokers/topics/${partition.topic}/partitions/${partition.partition}/state`);
   const choose = (to: string): void => setUiState(playground.store, { znodePath: to });
   return (
-    <div className="znodes">
+    <div>
       {server === null && host !== null ? <p className="znode-level">{strings.inspector.treeOf(host)}</p> : null}
       {znodes === null ? (
         <p className="empty">{strings.znodes.reading}</p>

@@ -1,19 +1,26 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
-import { button, chooseFromMore, openPaused, play, playhead, resize, setSpeed } from './page-actions.ts';
+import {
+  button,
+  chooseFromMore,
+  chooseLevel,
+  inspector,
+  openPanel,
+  openPaused,
+  play,
+  resize,
+  setSpeed,
+  shownTime,
+} from './page-actions.ts';
 import { clusterLink, DEFAULT_CLUSTER, healthy } from './scenes.ts';
 
-/** Tests Simple, and the switch to Detailed. */
-
-// A fresh profile opens in Simple.
-test.use({ storageState: { cookies: [], origins: [] } });
+/** Tests the Replicas level. */
 
 const card = (page: Page, name: string): Locator => page.getByRole('region', { name, exact: true });
 
-test('Simple shows records, panels and images on request, and switches to Detailed', async ({ page }) => {
+test('Replicas shows a record, saves an image, and keeps Details and the level after a reload', async ({ page }) => {
   await openPaused(page, healthy());
-  const side = page.getByRole('complementary', { name: 'Inspector' });
-  const time = await playhead(page).innerText();
+  const time = await shownTime(page);
 
   await test.step('shows the fields of a record', async () => {
     // A row is drawn just before its record arrives, and has no details to show until then.
@@ -23,15 +30,7 @@ test('Simple shows records, panels and images on request, and switches to Detail
     await page.keyboard.press('Escape');
   });
 
-  await test.step('opens a panel from the menu', async () => {
-    await expect(side).toBeHidden();
-    await chooseFromMore(page, 'Event log');
-    await expect(side.getByRole('tabpanel', { name: 'Events' })).toBeVisible();
-    await button(page, 'Close the side panel').click();
-    await expect(side).toBeHidden();
-  });
-
-  await test.step('an image can be saved from Simple', async () => {
+  await test.step('saves an image', async () => {
     await chooseFromMore(page, /^Save/);
     const download = page.waitForEvent('download');
     await page.getByRole('dialog').getByRole('button', { name: 'SVG' }).click();
@@ -42,12 +41,24 @@ test('Simple shows records, panels and images on request, and switches to Detail
     await expect(page.locator('.simple-stage')).toBeAttached();
   });
 
-  await test.step('switches the level by keyboard without changing the run, and remembers it', async () => {
-    await page.getByRole('radio', { name: 'Simple' }).press('ArrowRight');
-    await expect(page.getByRole('radio', { name: 'Detailed', checked: true })).toBeFocused();
-    await expect(playhead(page)).toContainText(time);
+  await test.step('turns on Details, and explains a term of the Inspector on hover', async () => {
+    await page.getByRole('switch', { name: 'Details' }).click();
+    await expect(card(page, 'Broker 1')).toContainText(/LEO \d/);
+    await openPanel(page, 'Overview');
+    await inspector(page).getByText('ISR', { exact: true }).hover();
+    await expect(page.locator('.term-card b')).toContainText(/in-sync/i);
+    await page.keyboard.press('Escape');
+    await expect(page.locator('.term-card')).toBeHidden();
+  });
+
+  await test.step('switches the level by keyboard without changing the run', async () => {
+    await page.getByRole('radio', { name: 'Replicas' }).press('ArrowLeft');
+    await expect(page.getByRole('radio', { name: 'Partitions', checked: true })).toBeFocused();
+    expect(await shownTime(page)).toBe(time);
     await page.reload();
-    await expect(side).toBeVisible();
+    await expect(page.locator('.partitions-stage')).toBeVisible();
+    await chooseLevel(page, 'Replicas');
+    await expect(page.getByRole('switch', { name: 'Details' })).toBeChecked();
   });
 });
 
@@ -88,6 +99,7 @@ test('seven brokers each have a Kill button, nothing scrolls sideways, and a mes
   page,
 }) => {
   await openPaused(page, clusterLink({ brokerCount: 7 }));
+  await chooseLevel(page, 'Replicas');
   for (const width of [390, 1366]) {
     await resize(page, width, 768);
     await expect(page.getByRole('button', { name: /^Kill broker/ })).toHaveCount(7);
