@@ -2,10 +2,12 @@ import type { BrokerId, HostName, InstantUs, Offset } from '../../engine/kernel/
 import type { Command } from '../../engine/world/command.ts';
 import type { PartitionKey, TraceEvent } from '../view.ts';
 
+export const STORY_STAGES = ['cluster', 'replicas', 'partitions', 'network'] as const;
+
 /** What the stage draws, which decides the messages that a story includes. */
 export interface StoryWatch {
   /** Cluster and Replicas draw replication and the controller. Partitions draws the coordinators, and a network its clients' steps. */
-  readonly stage: 'cluster' | 'replicas' | 'partitions' | 'network';
+  readonly stage: (typeof STORY_STAGES)[number];
   /** The partition in focus. Replicas draws only this one, and Cluster only its links. */
   readonly focus: PartitionKey;
   /** The topics that Partitions or Cluster draws. */

@@ -58,7 +58,7 @@ describe.each(['kraft', 'zookeeper'] as const)('a page on a served %s cluster', 
     expect(replicas.map(({ records }) => records.map(({ value }) => value))).toEqual(
       [1, 2, 3].map(() => ['one', 'two']),
     );
-    page.watchFlow(ALL_FLOW);
+    page.watchFlow({ ...ALL_FLOW, involving: [client.host] });
     const request = await page.until(({ flow }) =>
       flow?.messages.find(({ from, kind }) => from === client.host && kind === 'produce'),
     );
@@ -83,12 +83,12 @@ describe.each(['kraft', 'zookeeper'] as const)('a page on a served %s cluster', 
     expect(await why(page, { kind: 'leader', key: 'orders-0' })).toContain(`Broker ${leader} was killed`);
   });
 
-  it('follows a failover in the story of the stage', async () => {
+  it.each(['replicas', 'cluster'] as const)('follows a failover in the story of %s', async (stage) => {
     const served = await clusterWithPage({ mode });
     const producer = await connectProducer(served, 'billing');
     await produce(producer, 'before');
     const page = openPage(served);
-    page.watchStory({ stage: 'replicas', focus: 'orders-0', topics: ['orders'], clients: null, followsSamples: false });
+    page.watchStory({ stage, focus: 'orders-0', topics: ['orders'], clients: null, followsSamples: false });
     await page.until(({ stageStory }) => stageStory);
     const leader = await page.until(({ view }) => view.partitions[0]?.leader);
     await page.session.send({ type: 'killProcess', machine: `b${leader}` });

@@ -1,5 +1,6 @@
 import { unknown } from 'valibot';
-import { FLOW_GROUPS } from '../../projection/flow/flow-view.ts';
+import { FLOW_GROUPS, type FlowWatch } from '../../projection/flow/flow-view.ts';
+import { STORY_STAGES, type StoryWatch } from '../../projection/story/story-view.ts';
 import type { ToControl } from '../../runtime/api/control.ts';
 import {
   flag,
@@ -18,7 +19,7 @@ import {
   type Parser,
 } from '../../scenario/format/schema.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
-import { LOG_LEVELS } from '../../projection/logs/log-view.ts';
+import { LOG_LEVELS, type LogQuery } from '../../projection/logs/log-view.ts';
 
 /** A message from the page whose command, if it has one, is not validated yet. */
 export type PageMessage =
@@ -78,13 +79,14 @@ const recordWatch = variants('a record', 'kind', {
 const flowWatch = object({
   focus: nullable(name),
   hidden: names,
+  involving: optional(names),
   groups: list(oneOf(...FLOW_GROUPS), FLOW_GROUPS.length),
   separatesServers: flag,
   untilUs: nullable(timeUs),
   screenUs: real({ min: 0, max: 3_600_000_000 }),
   screens: integer({ min: 1, max: 1000 }),
   unfolded: list(timeUs, MAX_LIST_ITEMS),
-});
+} satisfies Record<keyof FlowWatch, unknown>);
 
 const message = variants('a message', 'type', {
   want: {},
@@ -97,12 +99,12 @@ const message = variants('a message', 'type', {
   watchStory: {
     watch: nullable(
       object({
-        stage: oneOf('replicas', 'partitions', 'network'),
+        stage: oneOf(...STORY_STAGES),
         focus: name,
         topics: names,
         clients: nullable(names),
         followsSamples: flag,
-      }),
+      } satisfies Record<keyof StoryWatch, unknown>),
     ),
   },
   watchPace: { isWatched: flag },
@@ -128,7 +130,7 @@ const message = variants('a message', 'type', {
       foldsRepeats: flag,
       fromUs: timeUs,
       maxRows: number,
-    }),
+    } satisfies Record<keyof LogQuery, unknown>),
   },
   readClientTrace: { request: number, fromUs: timeUs },
   askWhy: { request: number, question },
