@@ -1,7 +1,7 @@
 import type { Playground } from '../../app/playground.ts';
 import { offeredLevels, showLevel } from '../../app/store/levels.ts';
 import { showView } from '../../app/store/panels.ts';
-import { changePreferences, setUiState } from '../../app/store/playground-store.ts';
+import { changePreferences, setUiState, type PlaygroundState } from '../../app/store/playground-store.ts';
 import { isBreakItOpen, isTimeAdvancing } from '../../app/store/selectors.ts';
 import { LANGUAGE_NAMES, nextLanguage } from '../../engine/kernel/language.ts';
 import { SPEEDS } from '../../runtime/api/session.ts';
@@ -13,6 +13,9 @@ import { goToLevel, toggleInspector } from './navigation.ts';
 import { opens, ownsRun, type PageAction } from './page-action.ts';
 
 const hasBranches: PageAction['isAvailable'] = (_, can) => can.seek && can.manageRun;
+
+/** In the Script panel, Undo and Redo act on the draft, whatever the branches of the run are. */
+const isEditingDraft = ({ uiState }: PlaygroundState): boolean => uiState.draftStartUs !== null;
 
 export const TIME_ACTIONS = {
   play: {
@@ -46,7 +49,7 @@ export const TIME_ACTIONS = {
     label: ({ time }) => time.undo,
     key: 'Mod+Z',
     isAvailable: hasBranches,
-    isOff: (state) => isTransportOff(state) || !state.time.canUndo,
+    isOff: (state) => isTransportOff(state) || !(isEditingDraft(state) || state.time.canUndo),
     alsoIn: 'embed',
     press: ({ session }) => session.undo(),
   },
@@ -55,7 +58,7 @@ export const TIME_ACTIONS = {
     label: ({ time }) => time.redo,
     key: 'Mod+Shift+Z',
     isAvailable: hasBranches,
-    isOff: (state) => isTransportOff(state) || !state.time.canRedo,
+    isOff: (state) => isTransportOff(state) || !(isEditingDraft(state) || state.time.canRedo),
     alsoIn: 'embed',
     press: ({ session }) => session.redo(),
   },
