@@ -227,6 +227,8 @@ export interface RegistrationView {
   readonly hasCrashed?: true;
   /** This is set while the metadata places a replica on a disk that has been replaced. Unfencing does not elect that replica. */
   readonly hasNewDisk?: true;
+  /** This is set if the process that is starting made the registration, and not the one before it. */
+  readonly isOfStartingProcess?: true;
 }
 
 /** The broker fields that do not change with every record. */

@@ -121,6 +121,8 @@ export function withRegistration(
   const behindMs =
     Math.min(committed?.timestampMs ?? 0, nowMs - settings.controller.noOpIntervalMs) - loader.timestampMs;
   const hasMetadata = loader.endOffset > 0;
+  const isOwn =
+    record !== undefined && record.incarnationId === server.brokerServer?.lifecycle.registration.incarnationId;
   return {
     ...broker,
     session:
@@ -133,6 +135,7 @@ export function withRegistration(
       state,
       metadataOffset: hasMetadata ? loader.endOffset - 1 : null,
       isStale: hasMetadata && behindMs > STALE_METADATA_MS,
+      ...(isOwn && broker.process === 'starting' ? ({ isOfStartingProcess: true } as const) : {}),
       ...damage,
     },
   };

@@ -82,7 +82,7 @@ test.each(['kraft', 'zookeeper'] as const)('the suggestions lead through a failo
   expect(page.buttons()).toEqual(['Kill the leader', 'Start the course']);
   page.press('Kill the leader');
   expect(await page.play(2)).toEqual([expect.stringMatching(/^You killed broker 1\./)]);
-  expect(page.buttons()).toEqual(['Start the course', 'Why?']);
+  expect(page.buttons()).toEqual(['Start the course', 'Details', 'Inspector', 'Why?']);
   expect((await page.play(12)).slice(1)).toEqual([
     'Broker 2 is the new leader of orders-0.',
     'producer-1 finds the new leader, broker 2.',
@@ -94,7 +94,7 @@ test.each(['kraft', 'zookeeper'] as const)('the suggestions lead through a failo
   ]);
   page.press('Run preferred leader election');
   await page.play(8);
-  expect(page.buttons()).toEqual(['Next: stop the consumer', 'Start the course', 'Why?']);
+  expect(page.buttons()).toEqual(['Next: stop the consumer', 'Start the course', 'Details', 'Inspector', 'Why?']);
 });
 
 test('the outcome of a message stays until the next action has something to report', async () => {

@@ -74,7 +74,7 @@ const electableRows = memoize((view: View, rows: readonly PartitionView[]) =>
   rows.filter((row) => offersPreferredElection(view, row)),
 );
 
-/** Returns the keys of the rows that are unavailable with the same leader and wait for the same thing, this one first. */
+/** Returns the keys of the rows that are unavailable for the same reason, this one first. */
 export function rowsUnavailableWith(
   partition: PartitionView,
   view: View,
@@ -84,12 +84,14 @@ export function rowsUnavailableWith(
     const diagnosis = diagnosisOf(row, view);
     return diagnosis.kind === 'unavailable' ? diagnosis.awaits : null;
   };
-  const areAllDown = view.brokers.every(isDown);
+  const down = new Set(view.brokers.filter(isDown).map(({ brokerId }) => brokerId));
+  const areAllDown = (row: PartitionView): boolean => row.replicas.every((id) => down.has(id));
   const others = rows.filter(
     (row) =>
       row.key !== partition.key &&
       awaitedBy(row) !== null &&
-      (areAllDown || (row.leader === partition.leader && awaitedBy(row) === awaitedBy(partition))),
+      ((areAllDown(partition) && areAllDown(row)) ||
+        (row.leader === partition.leader && awaitedBy(row) === awaitedBy(partition))),
   );
   return [partition, ...others].map(({ key }) => key);
 }

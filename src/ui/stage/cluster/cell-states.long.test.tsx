@@ -90,3 +90,23 @@ test('the replicas in a failed log directory say so, while the others of that br
   await until('[data-replica$=" 1"]', 'Disk failed');
   expect(text('[data-replica$=" 1"]')).toMatch(/Leader|In sync/);
 });
+
+test.each(MODES)('the session of a new broker never counts down while it starts, in %s mode', async (mode) => {
+  const { all, click, play, store } = await openCluster(mode);
+  await click('[aria-label="Add a broker"]');
+  for (let step = 0; step < 200 && store.getState().view.brokers[4]?.process !== 'running'; step++) {
+    await play(50);
+    expect(all('.column-session.silent')).toEqual([]);
+  }
+  expect(all('.column-session.healthy')).toHaveLength(5);
+});
+
+test('the headline counts every partition that has lost all its brokers', async () => {
+  const { send, play, text } = await openCluster();
+  await send(...['b1', 'b3'].map((machine): Command => ({ type: 'killProcess', machine })));
+  await play(20_000);
+  await send({ type: 'killProcess', machine: 'b2' });
+  await play(100);
+  await play(3000);
+  expect(text('h1')).toMatch(/(orders-0 and payments-0|payments-0 and orders-0) are unavailable/);
+});

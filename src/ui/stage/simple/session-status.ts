@@ -11,9 +11,10 @@ export type SessionStatus = 'healthy' | 'silent' | 'expired' | 'starting' | 'non
 export function sessionStatusOf(view: View, broker: BrokerView): SessionStatus {
   const { process } = broker;
   const isSilent = isDown(broker) || process === 'paused' || (view.links.length > 0 && !reachesQuorum(view, broker));
+  const hasOwnSession = broker.session === 'connected' || broker.registration?.isOfStartingProcess === true;
   if (view.metadata.liveBrokers.includes(broker.brokerId))
     // A restarted broker cannot renew the session of its previous process.
-    return isSilent || (process === 'starting' && broker.session !== 'connected') ? 'silent' : 'healthy';
+    return isSilent || (process === 'starting' && !hasOwnSession) ? 'silent' : 'healthy';
   if (process === 'starting') return 'starting';
   const hasRun = process !== 'off' || broker.processSinceUs > 0;
   return isSilent && hasRun && process !== 'stopped' && view.metadata.known ? 'expired' : 'none';
