@@ -87,6 +87,17 @@ test('finishes a lesson once its goals are reached', () => {
   expect(step()).toBe('reply');
 });
 
+test('stays at the prediction if the learner turns back before the run has started to play', () => {
+  const { playground, guide, step, predict, pressPlay } = opened();
+  playground.store.setState({ phase: 'paused' });
+  predict();
+  guide.previous();
+  pressPlay();
+  expect(step()).toBe('prediction');
+  pressPlay();
+  expect(step()).toBe('task');
+});
+
 test('closes the lesson and stops evaluating it when another run is opened', () => {
   const { playground, guide, watched, reachAll } = opened();
   playground.openScenario({ name: 'first-look' });

@@ -94,7 +94,8 @@ export function lessonRules(
   };
 }
 
-function nextPauseUs({ lesson, stepsUs, openedUs }: OpenLesson, nowUs: number): number {
+/** Returns the next time at which the script pauses, which at the latest is its end. */
+export function nextPauseUs({ lesson, stepsUs, openedUs }: OpenLesson, nowUs: number): number {
   const pauses = (lesson.script ?? []).map((step) =>
     step.kind === 'caption' ? step.pauses : step.kind === 'question',
   );

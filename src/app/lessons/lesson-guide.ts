@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Playground } from '../playground.ts';
 import { setUiState, type StageMark } from '../store/playground-store.ts';
+import { closeInspector } from '../store/panels.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import type { ResolvedLesson } from '../../lessons/lesson-run.ts';
 import {
@@ -21,7 +22,15 @@ import { renderTarget, isShowable, textsOf, type LessonText } from '../../lesson
 import { applySharedUiState } from '../sharing/shared-ui-state.ts';
 import { share } from '../../projection/share.ts';
 import { revealedBy } from '../../lessons/revealed.ts';
-import { followScript, lessonRules, STILL_WATCHING, type ScriptGuide, stepBack, stepForward } from './follow-script.ts';
+import {
+  followScript,
+  lessonRules,
+  nextPauseUs,
+  STILL_WATCHING,
+  type ScriptGuide,
+  stepBack,
+  stepForward,
+} from './follow-script.ts';
 import { rejectionText } from '../store/rejections.ts';
 import type { LocalizedText } from '../../engine/kernel/language.ts';
 import { isReady } from '../../lessons/solution.ts';
@@ -69,6 +78,7 @@ export function lessonGuide(playground: Playground): LessonGuide {
   const store = createStore<LessonsState>(() => ({ open: null }));
   const { session } = playground;
   const current = (): OpenLesson | null => store.getState().open;
+  const ownPlay = { isPending: false };
   let followLook = lookFollower(playground.store);
   const showTime = (open: OpenLesson): void => {
     followLook(open.lesson, lookAt(open, playground.store.getState().view.nowUs));
@@ -97,12 +107,16 @@ export function lessonGuide(playground: Playground): LessonGuide {
     turnTo(moveStep(open, 1));
     if (open.steps[open.at + 1]?.kind !== 'task') return;
     playground.store.setState({ baseSpeed: open.lesson.run.speed ?? 1 });
+    ownPlay.isPending = playground.store.getState().phase !== 'playing';
     session.play();
   };
-  followRun(playground, { store, change, current, next, again, showTime });
+  followRun(playground, { store, change, current, next, again, showTime, ownPlay });
   const begin = (open: OpenLesson): void => {
     followLook = lookFollower(playground.store);
+    ownPlay.isPending = false;
     setUiState(playground.store, { lesson: open.lesson.id });
+    // Earlier releases showed a lesson's panel beside it, but the Inspector would cover it.
+    if (open.lesson.look?.panel !== undefined) closeInspector(playground.store);
     change(open);
     playground.intercept((inner) => lessonRules(playground, inner, { current, change, next }));
     playground.watchReadings({ expressions: expressionsOf(open.lesson), openedUs: open.openedUs });
@@ -179,13 +193,19 @@ export function lessonGuide(playground: Playground): LessonGuide {
 }
 
 type GuideActions = Pick<LessonGuide, 'store' | 'next' | 'again'> &
-  ScriptGuide & { readonly showTime: (open: OpenLesson) => void };
+  ScriptGuide & {
+    readonly showTime: (open: OpenLesson) => void;
+    /** Whether the run has yet to report the Play with which the task began. The learner may turn back meanwhile. */
+    readonly ownPlay: { isPending: boolean };
+  };
 
 /** Updates the open lesson as its run progresses. */
-function followRun(playground: Playground, { store, change, current, next, again, showTime }: GuideActions): void {
+function followRun(playground: Playground, actions: GuideActions): void {
+  const { store, change, current, next, again, showTime, ownPlay } = actions;
   const { session } = playground;
   /** Play acts as "Try it" once a prediction is chosen. Before that it jumps to the question. */
   const playedEarly = (open: OpenLesson): void => {
+    if (ownPlay.isPending) return session.pause();
     change(atPrediction(open));
     if (canAdvance(atPrediction(open))) next();
     else session.pause();
@@ -198,8 +218,12 @@ function followRun(playground: Playground, { store, change, current, next, again
       return;
     }
     const earlier = store.getState().open;
-    if (earlier !== null && currentPhase(earlier) === 'before' && phase === 'playing' && before.phase !== 'playing')
-      return playedEarly(earlier);
+    if (phase === 'playing' && before.phase !== 'playing') {
+      const isEarly = earlier !== null && currentPhase(earlier) === 'before';
+      if (isEarly) playedEarly(earlier);
+      ownPlay.isPending = false;
+      if (isEarly) return;
+    }
     if (earlier !== null && currentPhase(earlier) === 'watching' && view.nowUs !== before.view.nowUs)
       followScript(playground, earlier, { current, change });
     // While a run plays, a view and its readings arrive in one update.
@@ -223,6 +247,24 @@ function followRun(playground: Playground, { store, change, current, next, again
     }
     if (command !== null) void session.send(command);
     if (isSolved) session.pause();
+  });
+  uncoverWhenNeeded(playground, store);
+}
+
+/** Closes Why? and the Inspector, which cover the lesson, when it stops the run for a step or a verdict. */
+function uncoverWhenNeeded(playground: Playground, lessons: StoreApi<LessonsState>): void {
+  const page = playground.store;
+  const uncover = (): void => {
+    if (page.getState().why !== null) playground.requestExplanation(null);
+    if (page.getState().uiState.inspector !== null) closeInspector(page);
+  };
+  lessons.subscribe(({ open }, { open: before }) => {
+    if (before?.end === null && open !== null && open.end !== null) uncover();
+  });
+  page.subscribe(({ view }, before) => {
+    const { open } = lessons.getState();
+    if (open === null || currentPhase(open) !== 'watching') return;
+    if (before.view.nowUs < view.nowUs && nextPauseUs(open, before.view.nowUs) <= view.nowUs) uncover();
   });
 }
 
