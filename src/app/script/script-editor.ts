@@ -272,6 +272,11 @@ export class ScriptEditor {
     );
     if (!isLatest()) return;
     this.wanted = null;
+    // An edit can change the look at a time that stays the same.
+    this.followLook(
+      this.state.draft,
+      scriptedLookAt(timedSteps(this.state), this.playground.store.getState().view.nowUs),
+    );
     this.store.setState({ isReplaying: false });
     this.store.setState({ survey: await worker.call('survey', draft) });
     if (isLatest()) await this.review();

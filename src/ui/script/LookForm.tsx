@@ -1,4 +1,3 @@
-import { showLook } from '../../app/lessons/follow-look.ts';
 import { focusKey } from '../../app/store/selectors.ts';
 import type { CaptionStep, QuestionStep } from '../../lessons/format/lesson.ts';
 import type { StageLook } from '../../lessons/format/stage-look.ts';
@@ -22,10 +21,7 @@ export function LookForm({ step, onChange }: LookFormProps) {
   const partitions = usePlayground(({ view }) => view.partitions);
   const topics = usePlayground(({ view }) => view.topics);
   const { look, ...withoutLook } = step;
-  const change = (to: StageLook): void => {
-    onChange({ ...step, look: to });
-    showLook(store, to);
-  };
+  const change = (to: StageLook): void => onChange({ ...step, look: to });
   const chooseLevel = (value: string): void => {
     const level = value === WITH_DETAILS ? 'replicas' : LEVELS.find((name) => name === value);
     if (level === undefined) return onChange(withoutLook);

@@ -34,6 +34,8 @@ export function StepForm({ step, index }: StepFormProps) {
       { ...draft, script: (draft.script ?? []).with(index, changed) },
       field === undefined ? undefined : `${index} ${field}`,
     );
+  const changeAndShow = (changed: ScriptStep): void =>
+    editor.editSteps(steps.with(index, { step: changed, atUs: steps[index]?.atUs ?? null }), changed);
   const move = (by: 1 | -1): void => {
     const swapped = swapSteps(steps, Math.min(index, index + by));
     editor.editSteps(swapped, swapped[index + by]?.step);
@@ -47,7 +49,7 @@ export function StepForm({ step, index }: StepFormProps) {
       )}
       {step.kind === 'question' ? <AnswersForm step={step} onChange={change} /> : null}
       <TimeForm step={step} index={index} />
-      {step.kind === 'action' ? null : <LookForm step={step} onChange={change} />}
+      {step.kind === 'action' ? null : <LookForm step={step} onChange={changeAndShow} />}
       {step.kind === 'caption' ? (
         <CheckInput
           label={script.pauses}
