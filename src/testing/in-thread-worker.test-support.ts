@@ -1,0 +1,60 @@
+import { lessonService, type LessonService } from '../app/lessons/lesson-service.ts';
+import { errorMessage } from '../engine/kernel/error-message.ts';
+import type { ToHistoryWorker } from '../runtime/api/messages.ts';
+import { codecsFor } from '../runtime/compression/load-codecs.ts';
+import { serveHistoryWorker } from '../runtime/history-worker/serve-history-worker.ts';
+import { serveRun } from '../runtime/run-worker/serve-run.ts';
+import { loadPrograms } from '../runtime/workers/load-programs.ts';
+import { serveMachine } from '../runtime/workers/machine-host.ts';
+import type { Port } from '../runtime/workers/messages.ts';
+import { openDevice } from '../runtime/workers/open-device.ts';
+import { portPair } from '../runtime/workers/ports.test-support.ts';
+
+/** Stands in for `Worker`, and runs the code of the Worker with that name in this thread. */
+export class InThreadWorker extends EventTarget {
+  onmessage: ((event: { readonly data: unknown }) => void) | null = null;
+  private readonly port: Port<unknown, unknown>;
+  private readonly scope: Port<unknown, never>;
+
+  constructor(_script: URL, { name }: { readonly name: string }) {
+    super();
+    [this.port, this.scope] = portPair<never, unknown>();
+    this.port.onMessage((data) => this.onmessage?.({ data }));
+    serve(name, this.scope);
+  }
+
+  postMessage(message: unknown, transfer: Transferable[] = []): void {
+    this.port.post(message, transfer);
+  }
+
+  terminate(): void {
+    this.port.close();
+    this.scope.close();
+  }
+}
+
+function serve(name: string, scope: Port<unknown, never>): void {
+  if (name === 'run') serveRun(scope);
+  else if (name === 'history') serveHistory(scope);
+  else if (name === 'lesson') serveLessons(scope);
+  else if (name.startsWith('machine ')) serveMachine(scope, { openDevice, codecsFor, programsOf: loadPrograms });
+  else throw new Error(`the Worker "${name}" has no stand-in`);
+}
+
+function serveHistory(scope: Port<number, ToHistoryWorker>): void {
+  const die = (error: unknown): never => {
+    throw error;
+  };
+  scope.onMessage(serveHistoryWorker({ answer: (question) => scope.post(question), die }));
+}
+
+function serveLessons(scope: Port<unknown, { readonly method: keyof LessonService; readonly argument: never }>): void {
+  const service = lessonService();
+  scope.onMessage(({ method, argument }) => {
+    try {
+      scope.post({ result: service[method](argument) });
+    } catch (error) {
+      scope.post({ error: errorMessage(error) });
+    }
+  });
+}
