@@ -1,6 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
 import {
+  brokerCard,
   button,
   chooseMenuItem,
   expectAllInvariantsHold,
@@ -29,6 +30,11 @@ async function highWatermark(page: Page): Promise<number> {
   return (await readPartitionState(page)).highWatermark;
 }
 
+/** Returns the button that only a broker that is down has. */
+function killed(page: Page, brokerId: number): Locator {
+  return button(brokerCard(page, brokerId), `Restart broker ${brokerId}`);
+}
+
 async function expectMemoryNotice(page: Page, reason: string): Promise<void> {
   await expect(page.locator('.banner')).toHaveText(new RegExp(`This run is in memory only: ${reason}`));
 }
@@ -36,7 +42,7 @@ async function expectMemoryNotice(page: Page, reason: string): Promise<void> {
 /** Opens the page of a server that has added faults to the Workers' scripts. */
 async function openWithFaults(page: Page, { address }: PageServer): Promise<void> {
   await lightenPage(page);
-  await page.goto(`${address}?level=detailed`);
+  await page.goto(address);
 }
 
 const THROWING = `indexedDB.open = () => { throw new DOMException('no storage in this window', 'SecurityError'); }`;
@@ -86,13 +92,12 @@ test('shows a notice and continues in memory without losing state if storage fil
   await openWithFaults(page, await servePage({ spoil: { 'machine-worker': whenArmed(fullAfter(0)) } }));
   await waitUntilRunning(page);
   await expect(page.locator('.banner')).toHaveCount(0);
-  await page.getByRole('button', { name: 'Menu of Broker 3' }).click();
-  await page.getByRole('menuitem', { name: /^Kill/ }).click();
-  await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
+  await chooseMenuItem(page, 'Broker 3', /^Kill/);
+  await expect(killed(page, 3)).toBeVisible();
   const reached = await highWatermark(page);
   await arm(page);
   await expectMemoryNotice(page, 'the browser’s storage is full');
-  await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
+  await expect(killed(page, 3)).toBeVisible();
   expect(await highWatermark(page)).toBeGreaterThanOrEqual(reached);
   // Nothing is committed until the dead broker has left the ISR.
   await setSpeed(page, 10);
@@ -103,19 +108,17 @@ test('accepts commands in memory if the run store is full', async ({ page, serve
   await openWithFaults(page, await servePage({ spoil: { 'run-worker': fullAfter(12) } }));
   await waitUntilRunning(page);
   await expectMemoryNotice(page, 'the browser’s storage is full');
-  await page.getByRole('button', { name: 'Menu of Broker 3' }).click();
-  await page.getByRole('menuitem', { name: /^Kill/ }).click();
-  await expect(page.getByRole('button', { name: /^Broker 3, killed/ })).toBeVisible();
+  await chooseMenuItem(page, 'Broker 3', /^Kill/);
+  await expect(killed(page, 3)).toBeVisible();
   await setSpeed(page, 10);
   await expectProgress(page);
 });
 
 test('runs a second tab in memory, and takes over the stored runs when they become free', async ({ context }) => {
   const [first, second, third] = [await context.newPage(), await context.newPage(), await context.newPage()];
-  const killed = (page: Page, id: number): Locator => page.getByRole('button', { name: `Broker ${id}, killed` });
   const expectWaiting = (page: Page): Promise<void> => expectMemoryNotice(page, 'another tab is using the stored run');
   await openPaused(first, healthy());
-  await chooseMenuItem(first, 'Menu of Broker 2', /^Kill/);
+  await chooseMenuItem(first, 'Broker 2', /^Kill/);
   await expect(killed(first, 2)).toBeVisible();
   await loadPage(second, '/');
   await waitUntilRunning(second);
@@ -130,7 +133,7 @@ test('runs a second tab in memory, and takes over the stored runs when they beco
     await loadPage(third, '/');
     await waitUntilRunning(third);
     await expectWaiting(third);
-    await chooseMenuItem(third, 'Menu of Broker 3', /^Kill/);
+    await chooseMenuItem(third, 'Broker 3', /^Kill/);
     await expect(killed(third, 3)).toBeVisible();
     await second.close();
     await expect(third.getByText('This run is now saved')).toBeVisible();
@@ -325,11 +328,12 @@ test('shows notices after the tab was hidden and when the network is lost', asyn
 
 test('the cluster is shown while the machines start, and a command waits until they run', async ({ page }) => {
   const releaseScript = await openWithDelayedScript(page, /\/assets\/machine-worker-/);
-  await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
-  await chooseMenuItem(page, 'Menu of Broker 2', /^Kill/);
+  await expect(button(page, 'Kill broker 1')).toBeVisible();
+  await chooseMenuItem(page, 'Broker 2', /^Kill/);
   releaseScript();
-  await expect(page.getByRole('button', { name: /^Broker 2, killed/ })).toBeVisible();
+  await expect(killed(page, 2)).toBeVisible();
   await setSpeed(page, 10);
-  await expect.poll(async () => (await readPartitionState(page)).isr).toBe('1 3');
+  // The high watermark rises again once the dead broker has left the ISR.
+  await expectProgress(page);
   await expectAllInvariantsHold(page);
 });

@@ -4,6 +4,7 @@ import { findings } from './axe-findings.ts';
 import { billOnce, decodeResultLink, lessonJson, packJson } from './bundled.ts';
 import {
   button,
+  chooseLevel,
   loadPage,
   openCourse,
   unfoldInCourse,
@@ -15,7 +16,7 @@ import {
 
 /** Solves a code exercise through the UI. */
 
-test.use({ storageState: { cookies: [], origins: [] }, viewport: { width: 1366, height: 650 } });
+test.use({ viewport: { width: 1366, height: 650 } });
 
 async function openExercise(page: Page, lesson = 'code-bill-once'): Promise<void> {
   await loadPage(page, `/#/1/lesson/${lesson}`);
@@ -174,8 +175,8 @@ test('edits a teacher’s exercise by keyboard, and keeps the code after a reloa
   await test.step('the ordinary stage stays reachable', async () => {
     await button(page, 'Replicas of orders-0').click();
     await expect(page.locator('.stage-frame')).toBeVisible();
-    await page.getByRole('radio', { name: 'Detailed' }).click();
-    await expect(page.getByRole('button', { name: /^Broker 1, running/ })).toBeVisible();
+    await chooseLevel(page, 'Cluster');
+    await expect(page.getByRole('gridcell', { name: /^orders-0, broker \d, leader/ })).toBeVisible();
     await button(page, 'Back to the exercise').click();
     await expect(headline(page)).toBeVisible();
   });

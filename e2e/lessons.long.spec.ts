@@ -1,23 +1,21 @@
 import { expect, test } from '@playwright/test';
-import { twoGroups } from '../src/lessons/course/first-steps/two-groups.ts';
 import { highWatermark, inSyncReplicas, twoReplicas, packJson, lessonsKo } from './bundled.ts';
 import { findings } from './axe-findings.ts';
 import {
   button,
+  chooseMenuItem,
   lessonPanel,
   loadPage,
   openCourse,
   openFromCourse,
-  runPaletteAction,
   openPaused,
   pause,
   play,
   setSpeed,
   toPrediction,
 } from './page-actions.ts';
-import { healthy } from './scenes.ts';
 
-/** Plays lessons through the UI. */
+/** Plays what needs a browser: a reload, real keys and the clipboard. `src/ui/lessons` tests the other steps. */
 
 test('gives three hints, the last of which does the task, survives a reload, and can restart', async ({ page }) => {
   await openPaused(page, 'lesson/high-watermark?seed=7&mode=kraft');
@@ -98,35 +96,6 @@ test('opens a custom lesson from a link, completes it by keyboard, and shares it
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/#\/1\/lesson\/~[^?]+$/);
 });
 
-test("lists a custom lesson's errors by location, and opens a lesson from a file", async ({ page }) => {
-  await openPaused(page, healthy());
-  await openCourse(page);
-  await page.getByRole('dialog').getByRole('button', { name: 'For teachers' }).click();
-  await page.getByRole('button', { name: /^Teach/ }).click();
-  await page.getByRole('button', { name: /write JSON$/ }).click();
-  const dialog = page.getByRole('dialog');
-  await dialog.getByRole('button', { name: 'Start from an example' }).click();
-  await expect(dialog.getByText('The lesson is valid.')).toBeVisible();
-  const text = dialog.getByRole('textbox', { name: 'The lesson as JSON' });
-  const example = await text.inputValue();
-  await page.keyboard.press('Escape');
-  await runPaletteAction(page, 'Write a lesson as JSON');
-  await expect(text).toHaveValue(example);
-  await text.fill(
-    JSON.stringify({ ...(JSON.parse(example) as object), remember: { en: 'Broker {leader("x")}', ko: '' }, seed: 3 }),
-  );
-  await expect(dialog.getByText(/^2 problems$/)).toBeVisible();
-  await expect(dialog.getByRole('listitem').filter({ hasText: 'remember.en' })).toBeVisible();
-  const chooser = page.waitForEvent('filechooser');
-  await dialog.getByRole('button', { name: 'Choose a file…' }).click();
-  await (await chooser).setFiles({ name: 'lesson.json', mimeType: 'application/json', buffer: Buffer.from(example) });
-  await expect(text).toHaveValue(example);
-  await dialog.getByRole('button', { name: 'Check with five seeds' }).click();
-  await expect(dialog.getByRole('status')).toContainText('All claims hold with five seeds');
-  await dialog.getByRole('button', { name: 'Play it', exact: true }).click();
-  await expect(lessonPanel(page)).toBeVisible();
-});
-
 test('includes every lesson with its link and a 50-minute plan in the handout', async ({ page }) => {
   await page.goto('/?handout&lang=en');
   await expect(page.getByRole('heading', { name: 'A 50-minute class' })).toBeVisible();
@@ -143,41 +112,8 @@ test('includes every lesson with its link and a 50-minute plan in the handout', 
   await expect(page.getByText(twoReplicas.title.en)).toHaveCount(0);
 });
 
-test('solves a lesson with its task buttons, and runs its command for production', async ({ page, context }) => {
-  await openPaused(page, healthy());
-  await openFromCourse(page, twoGroups.question.en);
-  const lesson = lessonPanel(page);
-  await expect(lesson).toContainText(/First steps · Lesson \d+ of/);
-  await toPrediction(page);
-  await lesson.getByLabel(/^All, because/).check();
-  await lesson.getByRole('button', { name: 'Try it' }).click();
-  await setSpeed(page, 10);
-  await expect(lesson.getByRole('button', { name: 'Stop consumer-1' })).toBeDisabled();
-  for (const name of ['Add the group shipping', 'Stop consumer-1']) await lesson.getByRole('button', { name }).click();
-  await expect(lesson.getByText('As you predicted')).toBeVisible();
-  for (let step = 0; step < 4; step++) await page.keyboard.press('PageDown');
-  await expect(lesson.getByRole('button', { name: /^Next: / })).toBeVisible();
-  await button(lesson, 'Run').click();
-  await expect(page.locator('.terminal-log')).toContainText('shipping');
-
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await lesson.getByText(/^For a class/).click();
-  await lesson.getByLabel(/^Seed/).selectOption('3');
-  await button(lesson, 'Copy a link to this lesson').click();
-  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain(`${twoGroups.id}?seed=3`);
-});
-
-test('a consumer’s menu opens its code, with the running line marked', async ({ page }) => {
-  await openPaused(page, 'lesson/at-least-once');
-  await button(page, 'consumer-1').click();
-  await page.getByRole('menuitem', { name: 'Show code' }).click();
-  const listing = page.getByRole('tabpanel').getByRole('list', { name: 'The code of consumer-1' });
-  await expect(listing).toContainText(/commitSync.*process\(record\)/);
-  await expect(listing.locator('[aria-current]')).toContainText('process(record);');
-});
-
-test.describe('in a fresh profile', () => {
-  test.use({ storageState: { cookies: [], origins: [] }, contextOptions: { reducedMotion: 'no-preference' } });
+test.describe('with animation', () => {
+  test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
   test('a lesson from the course takes a prediction and a task, shows the outcome and counts as done', async ({
     page,
@@ -189,8 +125,7 @@ test.describe('in a fresh profile', () => {
     await expect(button(lesson, 'Try it')).toBeDisabled();
     await lesson.getByLabel(/Nothing, until broker 3/).check();
     await button(lesson, 'Try it').click();
-    await button(page, 'Broker 3').click();
-    for (const name of [/^Network/, /Broker 1/i]) await page.getByRole('menuitem', { name }).click();
+    await chooseMenuItem(page, 'Broker 3', /^Network/, /^Cut the link to Broker 1/);
     await setSpeed(page, 10);
     await expect(lesson.locator('.lesson-verdict.wrong')).toBeVisible();
     await expect(lesson.locator('.lesson-question')).toContainText(highWatermark.prediction.question.en.slice(0, 20));
@@ -199,6 +134,11 @@ test.describe('in a fresh profile', () => {
     // The run pauses at the time that the text describes.
     await expect(button(page, 'Play')).toBeVisible();
     for (let step = 0; step < 8; step++) await page.keyboard.press('ArrowRight');
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    await lesson.getByText(/^For a class/).click();
+    await lesson.getByLabel(/^Seed/).selectOption('3');
+    await button(lesson, 'Copy a link to this lesson').click();
+    await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain('high-watermark?seed=3');
     await button(lesson, 'Continue in the sandbox').click();
     await expect(lesson).toBeHidden();
     await page.reload();

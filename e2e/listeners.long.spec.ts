@@ -2,7 +2,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
 import { button, lessonPanel, loadPage, setSpeed, sharedLink, toPrediction, waitForMachines } from './page-actions.ts';
 
-test.use({ viewport: { width: 1366, height: 650 }, storageState: { cookies: [], origins: [] } });
+test.use({ viewport: { width: 1366, height: 650 } });
 
 const COMPOSE = `services:
   kafka:
@@ -79,6 +79,8 @@ test('a dropped Compose file gets the picture, which can be shared, and a change
   await expect(statuses(page)).toHaveText(['Cannot send', 'Connected']);
   await drop(page, COMPOSE);
   await button(results, 'Show with this change').click();
+  await expect(statuses(page)).toHaveCount(2);
+  await setSpeed(page, 5);
   await expect(statuses(page)).toHaveText(['Connected', 'Connected']);
   await button(page, 'Try to break it').click();
   await page.getByRole('radio', { name: 'Failure drill' }).click();

@@ -24,19 +24,21 @@ test('opens offline after one visit, from any folder, without requests to other 
       ? undefined
       : elsewhere.push(request.url()),
   );
-  await page.goto(`${server.address}?level=detailed`);
+  await page.goto(server.address);
   await waitUntilRunning(page);
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
   await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
   server.close();
+  // The first screen has no Why? button.
+  await button(page, 'Kill the leader').click();
   // The history Worker started before the service worker, and has not loaded the code of Why? yet.
   await page
     .getByRole('button', { name: /^Why\?/ })
     .first()
     .click();
   await expect(page.locator('.why-step').first()).toBeVisible();
-  await page.goto(`${server.address}?level=detailed&lang=ko#/1/${healthy()}&panel=metadata`);
-  await expect(page.getByRole('button', { name: /^브로커 1, / })).toBeVisible();
+  await page.goto(`${server.address}?lang=ko#/1/${healthy()}&panel=metadata`);
+  await expect(page.getByRole('region', { name: '브로커 1', exact: true })).toBeVisible();
   // Lazy chunks are cached too.
   await expect(page.locator('.metadata-record').first()).toBeVisible();
   const manifest = await page.evaluate(
@@ -54,7 +56,7 @@ test('opens offline after one visit, from any folder, without requests to other 
       .click();
     await expect(page.locator('figure img').last()).not.toHaveJSProperty('naturalWidth', 0);
     await page.getByRole('button', { name: '처음부터 재생' }).last().click();
-    await expect(page.frameLocator('iframe').locator('.record').first()).toBeVisible();
+    await expect(page.frameLocator('iframe').locator('.simple-broker, .replica-cell').first()).toBeVisible();
     await page.goto(`${server.address}help/teach/first-lesson`);
     await expect(page.getByRole('img').last()).not.toHaveJSProperty('naturalWidth', 0);
   });
@@ -67,7 +69,7 @@ test('announces a new version, keeps the open run on the old one, and offers it 
   servePage,
 }) => {
   const server = await servePage({ headers: { 'cache-control': 'max-age=600' } });
-  await page.goto(`${server.address}?level=detailed`);
+  await page.goto(server.address);
   await waitUntilRunning(page);
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
   await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
@@ -103,7 +105,7 @@ test('announces a new version, keeps the open run on the old one, and offers it 
     await expect(offer(page.locator('.banner', { hasText: 'term.future' }))).toBeVisible();
   });
   const learner = await context.newPage();
-  const address = `${server.address}?level=detailed#/1/from-the-future`;
+  const address = `${server.address}#/1/from-the-future`;
   await test.step('the offer reloads the link with the new version', async () => {
     await learner.goto(address);
     await waitUntilRunning(learner);

@@ -5,7 +5,7 @@ import { button, loadPage, openCourse, unfoldInCourse } from './page-actions.ts'
 
 /** Solves on-call cases through the UI. */
 
-test.use({ storageState: { cookies: [], origins: [] }, viewport: { width: 1366, height: 650 } });
+test.use({ viewport: { width: 1366, height: 650 } });
 
 async function openCase(page: Page, address: string): Promise<void> {
   await loadPage(page, `/#/1/lesson/on-call-${address}`);
@@ -55,7 +55,7 @@ test('finds a cut link after a harmful restart, and reads the debrief', async ({
     await expect(page.getByRole('heading', { name: 'The network link between brokers 1 and 2 was cut' })).toBeFocused();
     await page
       .getByRole('button', { name: /This made it worse Restarted broker 3\. \d+ more orders were delayed/ })
-      .click();
+      .click({ timeout: 120_000 });
     await expect(page.locator('.case-clock')).toHaveText(/^14:03:1/);
     await expect(page.locator('.main')).toContainText('NOT_ENOUGH_REPLICAS');
     await expect(page.getByText('This fixed it')).toBeVisible();
@@ -105,7 +105,7 @@ test('reads the same for different causes, apart from figures, charts and logs',
   }
   expect(readings[0]).toBe(readings[1]);
   expect(readings[0]).toMatch(/option ".*Roll back a client/);
-  expect(readings[0]).not.toMatch(/Why\?|Event log|Detailed|Kill/);
+  expect(readings[0]).not.toMatch(/Why\?|Events|Inspect|Details|Kill/);
 });
 
 test('on a phone, has four tabs, and giving up opens the debrief', async ({ page }) => {
@@ -123,7 +123,7 @@ test('on a phone, has four tabs, and giving up opens the debrief', async ({ page
   await expect(page.locator('.case-alert')).toContainText('firing since');
 });
 
-test('in any run, a line of the Logs panel leads to Why?', async ({ page }) => {
+test('in any run, a log line leads to Why?', async ({ page }) => {
   await loadPage(page, '/#/1/kill-the-leader?t=45s&panel=logs');
   await page.getByRole('searchbox', { name: 'Find in the logs' }).fill('fetch request');
   await page

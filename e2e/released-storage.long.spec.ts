@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect, test, type Page } from '@playwright/test';
 import { decodeLink } from './bundled.ts';
 import {
   button,
@@ -11,6 +11,7 @@ import {
   playhead,
   runPaletteAction,
   sharedLink,
+  shownTime,
   waitForMachines,
 } from './page-actions.ts';
 
@@ -62,8 +63,29 @@ const RELEASES = ['c74dcc64', '9c408ad2'];
 /** These links differ from the others only in their runs, which `released-data.long.test.ts` replays. */
 const REPLAYED_IN_NODE = ['short', 'one-kill', 'scripted', 'long', 'imported', 'terminal', 'counterexample'];
 
+/** The stored setting Detailed opens Replicas with Details if a run has one partition, and Cluster otherwise. */
+const FULLEST_LEVELS: Readonly<Record<string, string>> = {
+  'A first look': 'Cluster',
+  'Payments on four brokers': 'Cluster',
+  'Tuesday’s invoices': 'Cluster',
+};
+
 function readReleased(release: string, file: string): string {
   return readFileSync(new URL(`../src/testing/released/${release}/${file}`, import.meta.url), 'utf8');
+}
+
+/** Converts a time such as `01:19.000`. */
+function millisecondsOf(clock: string): number {
+  const [minutes = NaN, seconds = NaN] = clock.split(':').map(Number);
+  return Math.round((minutes * 60 + seconds) * 1000);
+}
+
+async function expectLevel(page: Page, level = 'a known level'): Promise<void> {
+  const tabs = page.getByRole('radiogroup', { name: 'Level' });
+  await expect(tabs.getByRole('radio', { checked: true })).toHaveText(level.replace(' with Details', ''));
+  await expect(page.getByRole('switch', { name: 'Details', checked: true })).toHaveCount(
+    level.endsWith('Details') ? 1 : 0,
+  );
 }
 
 /** Runs in the page: writes the saved localStorage entries and databases. */
@@ -94,28 +116,29 @@ async function restoreStorage(json: string): Promise<void> {
 }
 
 // The saved theme is light, so it must come from storage and not from the browser.
-test.use({ colorScheme: 'dark', storageState: { cookies: [], origins: [] } });
+test.use({ colorScheme: 'dark' });
 
 for (const release of RELEASES) {
   test(`storage of release ${release} opens with its runs, branches, lessons and settings`, async ({ page }) => {
     const saved = readReleased(release, 'storage.json');
-    const { expect: expected } = JSON.parse(saved) as SavedStorage;
+    const { expect: expected, localStorage: stored } = JSON.parse(saved) as SavedStorage;
+    const asksForDetailed = stored['highwater.preferences']?.includes('"detailed"') === true;
     await page.route('**/empty', (route) => route.fulfill({ contentType: 'text/html', body: '' }));
     await page.goto('/empty');
     await page.unrouteAll();
     await page.evaluate(restoreStorage, saved);
     await loadPage(page, '/');
     await waitForMachines(page);
-    if (expected.paused === true) await expect(playhead(page)).toHaveText(expected.notBefore);
+    if (expected.paused === true) await expect.poll(() => shownTime(page)).toBe(millisecondsOf(expected.notBefore));
     else await pause(page);
-    await page.getByRole('radio', { name: 'Detailed' }).click();
+    await expectLevel(page, asksForDetailed ? FULLEST_LEVELS[expected.title] : 'Replicas');
 
     await expect(page.getByRole('banner')).toContainText(expected.title);
     // The engine version has risen since that release, which is the only thing to report.
     await expect(page.locator('.banner')).toHaveText([/^Another version of Highwater stored this run/]);
     await expect(page.locator('html')).toHaveAttribute('lang', expected.settings.language);
     await expect(page.locator('html')).toHaveAttribute('data-theme', expected.settings.theme);
-    expect((await playhead(page).innerText()) >= expected.notBefore).toBe(true);
+    expect(await shownTime(page)).toBeGreaterThanOrEqual(millisecondsOf(expected.notBefore));
     await expectAllInvariantsHold(page);
 
     const link = decodeLink(new URL(await sharedLink(page)).hash);
@@ -140,8 +163,13 @@ for (const release of RELEASES) {
       await expect(page.getByRole('listitem').filter({ hasText: name })).toContainText('Open now');
       await page.keyboard.press('Escape');
       await waitForMachines(page);
+      await expectLevel(page, FULLEST_LEVELS[name]);
       await expectAllInvariantsHold(page);
     }
+
+    await holdMachines(page);
+    await loadPage(page, '/?paused#/1/default-cluster');
+    await expectLevel(page, asksForDetailed ? 'Replicas with Details' : 'Replicas');
   });
 
   const { links } = JSON.parse(readReleased(release, 'links.json')) as { links: readonly SavedLink[] };

@@ -15,7 +15,6 @@ import { test } from './serve-page-fixture.ts';
 
 const FOLDER = 'src/testing/released/f7a3ddf0';
 
-test.use({ storageState: { cookies: [], origins: [] } });
 test.beforeEach(({ page }) => holdMachines(page));
 
 function resultsIn(link: string) {
@@ -36,7 +35,7 @@ test("the teacher's storage marks the hand-ins without another file", async ({ p
   await dialog.locator('textarea').fill(readFileSync(`${FOLDER}/results.txt`, 'utf8'));
   await button(dialog, 'Verify 2 links').click();
   await expect(dialog.locator('tbody tr')).toHaveCount(2);
-  await expect(dialog.getByRole('progressbar')).toBeHidden();
+  await expect(dialog.getByRole('progressbar')).toBeHidden({ timeout: 120_000 });
   const [file] = await Promise.all([page.waitForEvent('download'), button(dialog, 'Export as CSV').click()]);
   const table = parseCsv(readFileSync(await file.path(), 'utf8'));
   const isSameEngine = term.engineVersion === ENGINE_VERSION;

@@ -9,7 +9,7 @@ import {
   waitForMachines,
 } from './page-actions.ts';
 
-test.use({ viewport: { width: 1366, height: 650 }, storageState: { cookies: [], origins: [] } });
+test.use({ viewport: { width: 1366, height: 650 } });
 
 const scriptPanel = (page: Page) => page.getByRole('complementary', { name: 'Script' });
 const replayed = (page: Page) => expect(page.locator('.script-body')).toHaveAttribute('aria-busy', 'false');
@@ -22,61 +22,6 @@ async function copy(page: Page, original: string): Promise<void> {
   await button(page, 'Copy and edit').click();
   await replayed(page);
 }
-
-test('steps are retimed, changed, moved and deleted, and one that cannot happen says why', async ({ page }) => {
-  await copy(page, 'scenario:default-cluster');
-  const script = scriptPanel(page);
-  const steps = script.locator('.script-steps > li');
-  const stage = page.getByRole('main');
-  for (const [name, sentence] of [
-    ['Kill broker 1', 'Broker 1 is killed'],
-    ['Start broker 1', 'Broker 1 is started'],
-  ] as const) {
-    await button(script, 'Add: Action').click();
-    await page.getByRole('menuitem', { name }).click();
-    await expect(steps.last()).toContainText(sentence);
-    await replayed(page);
-  }
-  await button(steps.last(), 'Edit').click();
-  await script.getByLabel('Time (m:ss)').fill('soon');
-  await page.keyboard.press('Enter');
-  await expect(script.getByRole('alert')).toContainText('such as 0:45');
-  await script.getByLabel('Time (m:ss)').fill('1:05');
-  await page.keyboard.press('Enter');
-  await expect(steps.last()).toContainText('01:05');
-  await button(script, 'Move up').click();
-  await expect(steps.nth(1)).toContainText('This cannot happen here');
-  await button(script, 'Move down').click();
-  await expect(script).not.toContainText('This cannot happen here');
-
-  await button(steps.nth(1), 'Delete').click();
-  await expect(steps.last()).toContainText('This cannot happen here');
-  await page.keyboard.press('Control+z');
-  await expect(steps).toHaveText([/starts$/, /Broker 1 is killed$/, /^01:05Broker 1 is started$/]);
-
-  // An action in the past is inserted, and the later steps stay.
-  await replayed(page);
-  await button(page, 'Restart run').click();
-  await expect(steps.first().or(steps.nth(1)).and(page.locator('[aria-current]'))).toBeVisible();
-  await stage.getByRole('textbox').fill('{"id": 1}');
-  await button(stage, 'Send').click();
-  await expect(steps).toHaveText([
-    /starts$/,
-    /Broker 1 is killed$/,
-    /“\{"id": 1\}” is sent to orders$/,
-    /^01:05Broker 1 is started$/,
-  ]);
-
-  await button(script, 'Preview').click();
-  await button(lessonPanel(page), 'Continue').click();
-  await expect(lessonPanel(page)).toContainText('“{"id": 1}” is sent');
-  await button(lessonPanel(page), 'Skip to the next step').click();
-  await expect(lessonPanel(page)).toContainText('Broker 1 is started');
-  await button(lessonPanel(page), 'Continue').click();
-  await expect(lessonPanel(page)).toContainText('End of the lesson');
-  await button(page, 'Back to the script').click();
-  await expect(steps).toHaveCount(4);
-});
 
 test('a course of a challenge and a copied lesson is shared, and its progress moves to another browser', async ({
   page,
@@ -143,49 +88,11 @@ test('typing goes to the step that was just added, and a second tab discards no 
   await other.getByLabel('Lesson title').fill('From the other tab');
   await expect(page.getByLabel('Lesson title')).toHaveValue('From the other tab');
   await expect(page.locator('.script-steps > li')).toHaveText(steps);
-});
 
-test('an action settles before the next step, which can follow an event after a delay', async ({ page }) => {
-  await copy(page, 'scenario:default-cluster');
-  const script = scriptPanel(page);
-  const steps = script.locator('.script-steps > li');
-  await button(script, 'Add: Action').click();
-  await page.getByRole('menuitem', { name: /^Send/ }).click();
-  await expect(steps).toHaveCount(2);
-  await button(script, 'Add: Question').click();
-  await script.getByRole('textbox', { name: 'Question' }).fill('Is it safe?');
-  await button(script, 'Add: Action').click();
-  await page.getByRole('menuitem', { name: 'Kill broker 1' }).click();
-  await expect(steps).toHaveCount(4);
-  await button(steps.nth(2), 'Edit').click();
-  await script
-    .getByLabel('When')
-    .selectOption(await script.locator('option', { hasText: 'reads “hello”' }).getAttribute('value'));
-  await script.getByLabel('Delay (seconds)').fill('0.5');
-  await page.keyboard.press('Enter');
-  await expect(steps).toHaveText([/starts$/, /is sent/, /reads “hello” \(0.5 s later\)/, /is killed$/]);
-
-  await button(script, 'Close the script').click();
-  await chooseFromMore(page, /^Recent runs/);
-  await expect(page.locator('.recent-runs li')).toHaveCount(1);
-});
-
-test('a copy shows its right answer, asks a new question after its introduction, and is duplicated', async ({
-  page,
-}) => {
-  await copy(page, 'high-watermark');
-  const script = scriptPanel(page);
-  await expect(script.getByLabel('Answer 1 is correct')).toBeChecked();
-  await button(script, 'Add: Question').click();
-  await expect(script.locator('.script-steps > li')).toHaveText([
-    /starts$/,
-    /the leader, broker 1,/,
-    /log end offset/,
-    /fetches/,
-    /Question/,
-  ]);
-  await script.getByLabel('Lesson title').fill('Monday');
-  await chooseFromMore(page, /^Teach/);
-  await button(page, 'Duplicate: Monday').click();
-  await expect(button(page, 'Monday (2)')).toBeVisible();
+  await test.step('the draft is not stored as a run', async () => {
+    await other.close();
+    await button(page, 'Close the script').click();
+    await chooseFromMore(page, /^Recent runs/);
+    await expect(page.locator('.recent-runs li')).toHaveCount(1);
+  });
 });

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { expect, test } from '@playwright/test';
 import { COMMAND } from './command.ts';
-import { chooseMenuItem } from './page-actions.ts';
+import { chooseLevel, chooseMenuItem } from './page-actions.ts';
 import kafkajs from 'kafkajs';
 
 test('a page attaches late, shows a kafkajs producer, and kills its leader', async ({ page }) => {
@@ -33,11 +33,13 @@ test('a page attaches late, shows a kafkajs producer, and kills its leader', asy
       ({ partitionId }) => partitionId === 0,
     )?.leader;
     await admin.disconnect();
-    await page.getByRole('radio', { name: 'Detailed' }).click();
-    await chooseMenuItem(page, `Menu of Broker ${leader}`, /^Kill/);
-    await expect(page.getByRole('button', { name: new RegExp(`^Broker ${leader}, killed`) })).toBeVisible();
+    await chooseLevel(page, 'Cluster');
+    await expect(page.getByRole('region', { name: '<b>shop</b>', exact: true })).toContainText('orders');
+    await expect(page.getByRole('gridcell', { name: `orders-0, broker ${leader}, leader` })).toBeVisible();
+    await chooseMenuItem(page, new RegExp(`^Broker ${leader}`), /^Kill/);
+    await expect(page.getByRole('gridcell', { name: new RegExp(`^orders-0, broker ${leader},.* down`) })).toBeVisible();
     await send('second order');
-    await chooseMenuItem(page, 'External client <b>shop</b>', /^Why/);
+    await chooseMenuItem(page, 'Menu of <b>shop</b>', /^Why/);
     await expect(page.getByRole('region', { name: 'Why?' })).toContainText(`Broker ${leader} was killed`);
     await producer.disconnect();
 

@@ -6,7 +6,7 @@ import { button, holdMachines, loadPage, openCourse, openOwnWork } from './page-
 
 /** Two learners use two tabs of one browser. `src/lessons/work/shared-computer.long.test.ts` tries random orders. */
 
-test.use({ storageState: { cookies: [], origins: [] }, viewport: { width: 1366, height: 650 } });
+test.use({ viewport: { width: 1366, height: 650 } });
 
 const COURSE = { format: 1, title: 'Term', lessons: ['code-bill-once', 'on-call-under-replicated'] };
 const EXERCISE = '/#/1/lesson/code-bill-once';

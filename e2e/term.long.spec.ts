@@ -28,7 +28,7 @@ test.afterEach(async ({ page }) => {
   await page.close();
   server.close().closeAllConnections();
 });
-test.use({ viewport: { width: 1366, height: 650 }, storageState: { cookies: [], origins: [] } });
+test.use({ viewport: { width: 1366, height: 650 } });
 
 const quiz = {
   ...ownLesson,
