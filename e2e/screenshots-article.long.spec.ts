@@ -20,7 +20,9 @@ for (const language of process.env['HIGHWATER_RETAKE'] === undefined ? ['en'] : 
     expect(figures).toHaveLength(7);
     for (const [, name, query] of figures) {
       await loadPage(page, `/?paused&theme=light&lang=${language}&${query}`);
-      await expect(page.locator('.record, .log-cell').first()).toBeVisible();
+      // A lane has only a folded cell until its records have arrived.
+      const keyed = page.locator('.log-cell', { hasText: /#\d/ });
+      await expect(page.locator('.record').or(keyed).first()).toBeVisible();
       await waitForFrames(page, 10);
       await manualPicture(page.locator('.embed'), `${name}-${language}`);
     }

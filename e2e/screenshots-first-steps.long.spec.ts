@@ -3,7 +3,6 @@ import { installTestFonts } from './fonts.ts';
 import { manualPicture } from './manual-picture.ts';
 import {
   button,
-  chooseFromMore,
   lessonPanel,
   loadPage,
   pause,
@@ -76,7 +75,7 @@ test('the first ten minutes go as the manual describes them', async ({ page }) =
     await button(page, 'Kill broker 3').click();
     await expect(button(page, 'Next: restart broker 3')).toBeVisible();
     await expect(card('Broker 1')).toContainText('takes writes');
-    await chooseFromMore(page, '2 branches');
+    await button(page, '2 branches').click();
     await expect(button(page.getByRole('dialog'), 'Switch')).toBeVisible();
     await page.keyboard.press('Escape');
   });
