@@ -11,14 +11,14 @@ export function Transport() {
   const { timeline, time, served, story } = useStrings();
   const isPast = usePlayground((state) => state.phase === 'history');
   const host = usePlayground((state) => state.status?.host);
-  const hasPrevious = !usePlayground(isFirstScreen);
+  const canGoBack = !usePlayground(isFirstScreen);
   const presentHint = manageRun ? undefined : served.pauseHint;
   return (
     <div className="transport" role="group" aria-label={timeline.playback} data-host={host}>
       <LabelledButton id="play" className="play" hint={isPast ? (manageRun ? time : served).pastHint : presentHint} />
-      {hasPrevious ? <ActionIconButton id="previous" className="previous-event" /> : null}
+      {canGoBack ? <ActionIconButton id="previous" className="previous-event" /> : null}
       <LabelledButton id="next" className="next-event" hint={story.pace.nextEventHint} />
-      <LabelledButton id="startOver" className="ghost restart-run" hint={time.startOverHint} />
+      {canGoBack ? <LabelledButton id="startOver" className="ghost restart-run" hint={time.startOverHint} /> : null}
     </div>
   );
 }

@@ -165,8 +165,10 @@ interface SubjectMenuProps {
 /** Shows the subject's name under a transparent native list, which stays usable with thousands of partitions. */
 function SubjectMenu({ label, value, options, onChoose, children }: SubjectMenuProps) {
   const { levels } = useStrings();
-  // A lesson for beginners has not explained the internal topics.
-  const hasInternal = usePlayground(({ uiState }) => (uiState.revealed?.taught ?? null) === null);
+  // Neither the first screen nor a lesson for beginners has explained the internal topics.
+  const hasInternal = usePlayground(
+    (state) => !isFirstScreen(state) && (state.uiState.revealed?.taught ?? null) === null,
+  );
   const [own, internal] = [false, true].map((isInternal) =>
     options
       .filter((one) => one.isInternal === isInternal && (!isInternal || hasInternal))

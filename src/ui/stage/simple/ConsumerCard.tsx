@@ -1,7 +1,7 @@
 import type { PartitionView } from '../../../projection/view.ts';
 import { useStrings, usePlayground } from '../../context/playground-context.tsx';
 import { readerOf, nextOffsetIn } from './partition-clients.ts';
-import { MachineButton, ProcessButton, useIsMarked } from '../shared/CardParts.tsx';
+import { ClientHeading, MachineButton, ProcessButton, useIsMarked } from '../shared/CardParts.tsx';
 import { ClientCard } from '../shared/ClientCard.tsx';
 import { LastRead } from '../../messages/LastRead.tsx';
 import type { ConsumerView } from '../../../projection/machines-view.ts';
@@ -36,7 +36,7 @@ export function ConsumerCard({ partition }: { readonly partition: PartitionView 
       className={isAlone && isDown(reader) ? 'simple-client dead' : 'simple-client'}
       heading={
         isAlone ? (
-          <MachineButton host={reader.host} name={isInLesson ? reader.name : simple.consumer} />
+          <ClientHeading host={reader.host} name={isInLesson ? reader.name : simple.consumer} />
         ) : (
           simple.consumers
         )
