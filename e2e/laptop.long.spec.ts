@@ -96,7 +96,7 @@ test("the first lesson's arrow meets the end of the log on a projector", async (
       const tip = path.getPointAtLength(path.getTotalLength() - 10);
       const origin = path.ownerSVGElement?.getBoundingClientRect() ?? new DOMRect();
       const [x, y] = [origin.x + tip.x * path.currentCSSZoom, origin.y + tip.y * path.currentCSSZoom];
-      const end = document.querySelector('[data-anchor^="end "]')?.getBoundingClientRect() ?? new DOMRect();
+      const end = document.querySelector('[data-link-end^="end "]')?.getBoundingClientRect() ?? new DOMRect();
       return end.left < x && x < end.right && end.top < y && y < end.bottom;
     });
   for (const [width, height] of [
