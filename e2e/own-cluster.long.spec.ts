@@ -21,7 +21,7 @@ test('a cluster in three zones takes writes without one of them', async ({ page 
   await expect(page.getByText('Cross-zone traffic')).toBeVisible();
   await chooseLevel(page, 'Cluster');
   await button(page, 'Power on zone b').click();
-  await expect(button(page, 'Power off zone b')).toBeVisible();
+  await expect(page.locator('.column-session.healthy')).toHaveCount(6);
   expect(await findings(page, 'main')).toEqual([]);
 });
 

@@ -36,7 +36,7 @@ const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette' | 'breakIt' | 'hand
     glossary: 'Glossary',
     shortcuts: 'Keyboard',
     share: 'Share',
-    save: 'Save as a file',
+    save: 'Save or export',
     gif: 'Export an animated GIF',
     open: 'Open a file',
     corruptPage: 'Corrupt a page',

@@ -47,7 +47,7 @@ test('a key stays in one lane, and the records of a killed consumer are processe
   await expect(region('consumer-3')).toContainText('Processed offsets 0–1, no commit.');
   await pause(page);
 
-  await runPaletteAction(page, 'Save as a file');
+  await runPaletteAction(page, 'Save or export');
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: /SVG/ }).click(),
