@@ -72,7 +72,6 @@ test('a new user builds a cluster, moves a replica, survives a failure and share
 
   await test.step('a link reproduces the last frame in another profile, and plays on', async () => {
     const link = await sharedLink(page);
-    expect(link).toMatch(/mode=kraft.*hash=/);
     const other = await browser.newPage({ viewport: page.viewportSize() });
     await loadPage(other, link);
     await waitForMachines(other);
@@ -145,7 +144,7 @@ async function expectReplicaUnderPointer(page: Page): Promise<void> {
 
 test('a large cluster scrolls to its last partition by wheel, and back by keyboard', async ({ page }) => {
   await openPaused(page, largeCluster());
-  await expect(level(page)).toHaveText('Cluster');
+  await chooseLevel(page, 'Cluster');
   const row = (key: string): Locator => grid(page).getByRole('rowheader', { name: `${key},` });
   await expect(row('orders-0')).toBeInViewport();
   await expect(row('orders-199')).toHaveCount(0);

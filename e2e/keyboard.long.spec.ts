@@ -71,7 +71,7 @@ test('the page can be used by keyboard and screen reader', async ({ page }) => {
     await expect(item(/^Power off mid-write/)).toBeFocused();
     await page.keyboard.press('ArrowDown');
     await expect(item(/^Fill the disk/)).toBeFocused();
-    expect(await findings(page, '.menu')).toEqual([]);
+    expect(await findings(page, '.submenu')).toEqual([]);
     await page.keyboard.press('ArrowLeft');
     await expect(item(/^Disk/)).toBeFocused();
     await page.keyboard.press('Escape');

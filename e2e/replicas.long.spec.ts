@@ -43,7 +43,7 @@ test('Replicas shows a record, saves an image, and keeps Details and the level a
 
   await test.step('turns on Details, and explains a term of the Inspector on hover', async () => {
     await page.getByRole('switch', { name: 'Details' }).click();
-    await expect(card(page, 'Broker 1')).toContainText(/LEO \d/);
+    await expect(card(page, 'Broker 1')).toContainText(/LEO\s+\d/);
     await openPanel(page, 'Overview');
     await inspector(page).getByText('ISR', { exact: true }).hover();
     await expect(page.locator('.term-card b')).toContainText(/in-sync/i);
