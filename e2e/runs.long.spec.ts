@@ -79,7 +79,7 @@ test('a reload keeps a playing run playing and issues no command', async ({ page
   await page.reload();
   await waitUntilRunning(page);
   await expect(button(page, 'Pause')).toBeVisible();
-  expect(await sharedLink(page)).toMatch(/#\/1\/default-cluster\?seed=\d+&mode=kraft&lang=/);
+  expect(await sharedLink(page)).toMatch(/#\/1\/default-cluster\?seed=\d+&mode=kraft&stage=replicas&lang=/);
   expect(new URL(page.url()).hash).toBe('');
   await expect(await recentRuns(page)).toHaveCount(1);
 });
