@@ -9,6 +9,7 @@ import {
   inspector,
   lessonPanel,
   loadPage,
+  openPanel,
   openPaused,
   readPartitionState,
   runPaletteAction,
@@ -103,8 +104,10 @@ test('after a power cut of the whole cluster, every machine boots in a new Worke
 test("after a switch to ZooKeeper, a killed broker's ephemeral znode vanishes and another controller takes over", async ({
   page,
 }) => {
-  await openPaused(page, `${healthy()}&panel=metadata`);
+  await openPaused(page, healthy());
   await chooseMenuItem(page, /^KRaft/, /^Switch to Kafka 3.9, ZooKeeper/);
+  await expect(page.getByRole('button', { name: /^ZooKeeper 3\/3/ })).toBeVisible();
+  await openPanel(page, 'Overview', 'ZooKeeper');
   const registration = page.getByRole('treeitem', { name: /^1 ephemeral/ });
   await registration.click();
   await waitUntilRunning(page);
