@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Playground } from '../playground.ts';
 import { setUiState, type StageMark } from '../store/playground-store.ts';
-import { closeInspector } from '../store/panels.ts';
+import { closeInspector, postponeInspector } from '../store/panels.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import type { ResolvedLesson } from '../../lessons/lesson-run.ts';
 import {
@@ -116,7 +116,7 @@ export function lessonGuide(playground: Playground): LessonGuide {
     ownPlay.isPending = false;
     setUiState(playground.store, { lesson: open.lesson.id });
     // Earlier releases showed a lesson's panel beside it, but the Inspector would cover it.
-    if (open.lesson.look?.panel !== undefined) closeInspector(playground.store);
+    if (open.lesson.look?.panel !== undefined) postponeInspector(playground.store);
     change(open);
     playground.intercept((inner) => lessonRules(playground, inner, { current, change, next }));
     playground.watchReadings({ expressions: expressionsOf(open.lesson), openedUs: open.openedUs });

@@ -31,6 +31,12 @@ export function closeInspector(store: PlaygroundStore): void {
   setUiState(store, { inspector: null, request: null });
 }
 
+/** Closes the Inspector, and keeps what it shows until the user opens it. */
+export function postponeInspector(store: PlaygroundStore): void {
+  const { inspector: tab, request, selected } = store.getState().uiState;
+  if (tab !== null) setUiState(store, { inspector: null, request: { selected, ...request, tab } });
+}
+
 interface PanelHome extends Omit<InspectorRequest, 'selected'> {
   readonly tab: InspectorTab;
   readonly selects?: Selected;

@@ -17,13 +17,7 @@ import type {
   SessionStatus,
   RunStory,
 } from '../../runtime/api/session.ts';
-import type {
-  Selected,
-  InspectorTab,
-  FlowUiState,
-  MainView,
-  Level,
-} from '../../scenario/links/view-state.ts';
+import type { Selected, InspectorTab, FlowUiState, MainView, Level } from '../../scenario/links/view-state.ts';
 import type { DialogName, OpenMenu } from './menus-and-dialogs.ts';
 import type { Phase } from '../session/lifecycle.ts';
 import type { Readings } from '../../runtime/expressions/readings.ts';
@@ -222,6 +216,8 @@ export interface InspectorRequest {
   readonly selected: Selected | null;
   /** The kind of thing to show, which is found in the view because a link is read before its run opens. */
   readonly about?: 'cluster' | 'partition' | 'client' | 'program' | 'machine' | 'server';
+  /** The tab at which a closed Inspector opens. */
+  readonly tab?: InspectorTab;
   /** The folded section to open. */
   readonly section?: InspectorSection;
   /** The config to edit. */

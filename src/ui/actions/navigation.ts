@@ -17,7 +17,8 @@ export function goToLevel(store: PlaygroundStore, level: Level): void {
 
 /** Opens or closes the Inspector. If closing removes the focused element, the Inspector's button takes the focus. */
 export function toggleInspector({ store }: Playground): void {
-  if (store.getState().uiState.inspector === null) return showTab(store, 'overview');
+  const { inspector, request } = store.getState().uiState;
+  if (inspector === null) return showTab(store, request?.tab ?? 'overview');
   const focused = document.activeElement;
   flushSync(() => closeInspector(store));
   if (focused?.isConnected === false) document.querySelector<HTMLElement>('.inspector-button')?.focus();

@@ -94,7 +94,7 @@ export function Definition({
       </p>
       {tab === null || !hasPanel(mode, tab) ? null : (
         <button type="button" className="link" onClick={() => show(tab)}>
-          {strings.glossary.openPanel(strings.panel.tabs[tab])}
+          {strings.glossary.openInspector}
         </button>
       )}
     </>

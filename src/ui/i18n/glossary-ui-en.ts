@@ -4,5 +4,5 @@ export const glossaryUiEn = {
   find: 'Find a term',
   nothingFound: 'No matching terms.',
   inKafka: 'In Kafka:',
-  openPanel: (panel: string) => `See it in ${panel}`,
+  openInspector: 'See it in the Inspector',
 };

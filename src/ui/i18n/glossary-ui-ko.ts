@@ -6,5 +6,5 @@ export const glossaryUiKo: Dictionary['glossary'] = {
   find: '용어 찾기',
   nothingFound: '그런 용어가 없습니다.',
   inKafka: '카프카에서 쓰는 이름:',
-  openPanel: (panel) => `${panel} 패널에서 보기`,
+  openInspector: '인스펙터에서 보기',
 };

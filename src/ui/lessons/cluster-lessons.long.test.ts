@@ -11,10 +11,10 @@ import { openLesson, textsOf, type LivePage } from './live-page.test-support.tsx
 
 /** Solves each lesson that opens in Cluster with the controls that its last hint names. */
 
-async function openTask(id: string, mode: ClusterMode): Promise<LivePage> {
+async function openTask(id: string, mode: ClusterMode, level = 'Cluster'): Promise<LivePage> {
   const page = await openLesson(inMode(required(lessonOf(id), id), mode));
   await page.startTask();
-  expect(textsOf('.level-tabs [aria-checked=true]')).toEqual(['Cluster']);
+  expect(textsOf('.level-tabs [aria-checked=true]')).toEqual([level]);
   return page;
 }
 
@@ -58,11 +58,11 @@ describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
     expect(await levelAtVerdict(page)).toBe('cluster');
   });
 
+  // Cluster names the cut link, which would give the answer away.
   test('under-replicated-after-restart is solved by restoring the link in the menu of broker 3', async () => {
-    const page = await openTask('under-replicated-after-restart', mode);
-    expect(textsOf(status('orders-0')).join()).toContain('Under-replicated');
+    const page = await openTask('under-replicated-after-restart', mode, 'Replicas');
     await page.click('Broker 3', 'Network', 'Restore the link to Broker 1');
-    expect(await levelAtVerdict(page)).toBe('cluster');
+    await page.untilText('.level-tabs [aria-checked=true]', /Cluster/);
   });
 
   test('preferred-leaders is solved with the command of its hint', async () => {

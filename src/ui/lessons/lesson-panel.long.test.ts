@@ -50,6 +50,8 @@ test('the Inspector closes when the script stops at a question, because it cover
 test('a lesson that names a panel of an earlier release does not start covered', async () => {
   const page = await openLesson({ ...inMode(highWatermark, 'kraft'), look: { panel: 'events' } });
   expect(sidePanelOf(page.state)).toBeNull();
+  await page.click('Inspector');
+  expect(page.state.uiState.inspector).toBe('events');
 });
 
 test('a consumer’s menu opens its code, with the running line marked', async () => {

@@ -5,7 +5,6 @@ import { serverRoleText } from '../i18n/quorum-status.ts';
 import {
   inspectItem,
   machineName,
-  only,
   SEPARATOR,
   type MenuContext,
   type MenuEntry,
@@ -20,13 +19,12 @@ export function quorumEntries(context: MenuContext, at: ViewportPoint): readonly
   const { mode } = view.run;
   const isShown = isQuorumShown(store.getState());
   return [
-    // Cluster draws no cards for the servers.
-    ...only(store.getState().uiState.level !== 'cluster', {
+    {
       id: 'cards',
       icon: 'eye',
       text: strings.controlPlane[isShown ? 'hideServers' : 'showServers'][mode],
       press: () => setUiState(store, { showsQuorum: !isShown }),
-    }),
+    },
     inspectItem(context, { kind: 'quorum' }),
     {
       id: 'why',

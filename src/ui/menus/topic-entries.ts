@@ -21,6 +21,7 @@ import {
   type MenuItem,
   type Submenu,
 } from './menu-entries.ts';
+import { moveOf } from '../../projection/grid/move-replica.ts';
 import { showRecord } from './show-record.ts';
 import { sendCommands } from './use-send.ts';
 
@@ -226,21 +227,20 @@ function reassignmentEntries(context: MenuContext, row: PartitionView): readonly
   const { operator, stageMenu } = context.strings;
   const { topic, partition, key, replicas } = row;
   const isMoving = row.adding.length + row.removing.length > 0;
-  const reassigning = (target: readonly number[] | null): Pick<MenuItem, 'does' | 'press'> =>
-    issuing(context, [{ type: 'alterPartitionReassignments', topic, partition, replicas: target }]);
   const spare = aliveBrokers(context.view).filter((id) => !replicas.includes(id));
-  const move = (from: number, to: number): MenuItem => ({
-    id: `${from} ${to}`,
-    icon: 'move',
-    text: stageMenu.move(from, to),
-    ...reassigning(replicas.map((id) => (id === from ? to : id))),
-  });
+  const move = (from: number, to: number): readonly MenuItem[] => {
+    const command = moveOf(context.view, row, from, to);
+    return typeof command === 'string'
+      ? []
+      : [{ id: `${from} ${to}`, icon: 'move', text: stageMenu.move(from, to), ...issuing(context, [command]) }];
+  };
+  const moves = replicas.flatMap((from) => spare.flatMap((to) => move(from, to)));
   return [
-    ...only(!isMoving && spare.length > 0, {
+    ...only(!isMoving && moves.length > 0, {
       id: 'move',
       icon: 'move',
       text: stageMenu.moveReplica,
-      entries: () => replicas.flatMap((from) => spare.map((to) => move(from, to))),
+      entries: () => moves,
     }),
     {
       id: 'reassign',
@@ -254,7 +254,7 @@ function reassignmentEntries(context: MenuContext, row: PartitionView): readonly
       icon: 'cross',
       text: operator.cancelMove,
       hint: operator.cancelMoveHint,
-      ...reassigning(null),
+      ...issuing(context, [{ type: 'alterPartitionReassignments', topic, partition, replicas: null }]),
     }),
   ];
 }

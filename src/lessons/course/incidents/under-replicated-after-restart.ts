@@ -30,7 +30,6 @@ export const underReplicated: Lesson = {
     open: { event: 'IsrExpanded partition=1 added=3', when: 'size(isr("orders-1")) == 3', afterMs: 4000 },
   },
   senses: ['brokerHeartbeat', 'brokerFencing'],
-  look: { stage: 'cluster' },
   reveals: ['controlPlane'],
   situation: [
     {
@@ -126,6 +125,7 @@ export const underReplicated: Lesson = {
       ko: '팔로워는 파티션마다 그 리더에게서 가져갑니다. 브로커 3은 브로커 {opening(leader("orders-1"))}에는 연결했지만 브로커 {opening(leader("orders-0"))}에는 연결하지 못했습니다.',
       holds: 'opening(isCut("b1", "b3")) && opening(leader("orders-0")) == 1',
       at: 'b3',
+      look: { stage: 'cluster' },
       replay: { until: '0', shows: '!has(isr("orders-0"), 3) && has(isr("orders-1"), 3)' },
     },
     {

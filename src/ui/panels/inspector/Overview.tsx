@@ -1,6 +1,7 @@
 import type { Selected } from '../../../scenario/links/view-state.ts';
 import { Pairs } from '../../components/Pairs.tsx';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
+import { MemberControls } from '../clients/MemberControls.tsx';
 import { LinkDetails, MachineDetails, MessageDetails } from '../DetailsPanel.tsx';
 import { ClientsPanel, ListingPanel, StatesPanel } from './lazy-contents.ts';
 import { PartitionPanel } from './PartitionPanel.tsx';
@@ -38,6 +39,7 @@ function MachineOverview({ subject }: { readonly subject: Extract<Selected, { ki
     if (view.producers.some((row) => row.host === host)) return 'producer';
     return view.consumers.some((row) => row.host === host && row.group === null) ? 'consumer' : null;
   });
+  const group = usePlayground(({ view }) => view.consumers.find((row) => row.host === host)?.group ?? null);
   const hasCode = usePlayground(({ view }) =>
     [...view.consumers, ...(view.applications?.instances ?? [])].some((row) => row.host === host),
   );
@@ -47,6 +49,7 @@ function MachineOverview({ subject }: { readonly subject: Extract<Selected, { ki
   return (
     <div className="stack">
       {client === null ? null : <ClientsPanel client={{ kind: client, host }} />}
+      {group === null ? null : <MemberControls groupId={group} />}
       <MachineDetails host={host} />
       <ControlPlaneSections host={host} />
       {hasCode ? (

@@ -1,5 +1,4 @@
 import { memo, useRef } from 'react';
-import { inspect } from '../../../app/store/selection.ts';
 import type { GridReader } from '../../../projection/grid/grid-clients.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { ActionMenu, type MenuAction } from '../../components/ActionMenu.tsx';
@@ -14,6 +13,7 @@ import { FaultBadge } from './Faults.tsx';
 import type { GridFrame } from './grid-frame.ts';
 import { networkFaults } from './grid-selectors.ts';
 import { selectedRow } from '../../../app/store/cluster-rows.ts';
+import { openSubject } from './open-menu.ts';
 
 /** A phone has room for this many groups side by side. */
 const MAX_PHONE_READERS = 2;
@@ -39,6 +39,7 @@ function Producers({ frame }: { readonly frame: GridFrame }) {
   const producers = useSampled(shownProducers);
   const topic = usePlayground((state) => selectedRow(state)?.topic);
   const additions = useAdditions(frame.form === 'embed' ? [] : ['producer']);
+  const anchor = useRef<HTMLSpanElement>(null);
   const hosts = producers.map(({ host }) => host);
   const sender = frame.form === 'phone' ? senderOf(producers, topic) : undefined;
   const actions = producers.map(({ host, name, topic: own, process, bufferedCount }): MenuAction => {
@@ -52,13 +53,14 @@ function Producers({ frame }: { readonly frame: GridFrame }) {
     return {
       text: parts.filter(Boolean).join(' · '),
       icon: 'send',
-      press: () => inspect(store, { kind: 'machine', host }),
+      press: () =>
+        anchor.current === null ? undefined : openSubject(store, { kind: 'machine', host }, anchor.current),
     };
   });
   return (
     <div className="grid-menus" style={boxStyle(frame.producers)} data-side="producer">
       {actions.length + additions.length === 0 ? null : (
-        <span className="grid-menu" data-anchor={`producer ${hosts.join(' ')}`}>
+        <span ref={anchor} className="grid-menu" data-anchor={`producer ${hosts.join(' ')}`}>
           <ActionMenu className="btn" actions={[...actions, ...additions]}>
             <Icon name="send" size={13} />
             {strings.producerCount(producers.length)}

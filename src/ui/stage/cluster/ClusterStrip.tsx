@@ -1,7 +1,6 @@
 import { memo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
-import { inspect } from '../../../app/store/selection.ts';
 import { brokerByHost, isTaught, linkBetween } from '../../../app/store/selectors.ts';
 import { latestDecisionOf } from '../../../projection/grid/latest-decision.ts';
 import { reachesQuorum } from '../../../projection/diagnosis/reachability.ts';
@@ -20,7 +19,7 @@ import type { GridColumn, GridFrame } from './grid-frame.ts';
 import { sessionX } from './grid-routes.ts';
 import { networkFaults } from './grid-selectors.ts';
 import { LinkLine } from './LinkLine.tsx';
-import { contextMenuOf } from './open-menu.ts';
+import { contextMenuOf, openSubject } from './open-menu.ts';
 import { shownTopicNames } from '../../../app/store/cluster-rows.ts';
 
 const SECOND_US = 1_000_000;
@@ -75,7 +74,11 @@ export const ClusterStrip = memo(function ClusterStrip({ frame, columns }: Strip
         aria-label={stage.simple.strip.label}
         {...contextMenuOf(store, { kind: 'quorum' })}
       >
-        <button type="button" className="strip-name" onClick={() => inspect(store, { kind: 'quorum' })}>
+        <button
+          type="button"
+          className="strip-name"
+          onClick={(event) => openSubject(store, { kind: 'quorum' }, event.currentTarget)}
+        >
           {stage.simple.strip.names[mode]}
           <Icon name="chevronRight" size={10} />
           {frame.form === 'phone' ? (

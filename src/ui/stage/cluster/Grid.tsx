@@ -1,7 +1,6 @@
 import { useLayoutEffect, useRef, useState, type CSSProperties, type ReactNode, type SyntheticEvent } from 'react';
-import { inspect, select } from '../../../app/store/selection.ts';
+import { select } from '../../../app/store/selection.ts';
 import { usePage, usePanelStrings } from '../../context/playground-context.tsx';
-import { openLevel } from '../shared/open-level.ts';
 import { BrokerColumn, ZoneFrames } from './BrokerColumns.tsx';
 import { SCROLLBAR } from './grid-frame.ts';
 import { MoveMenu, MovingReplica, RequestedReplica } from './MovingReplica.tsx';
@@ -10,6 +9,7 @@ import { TopicHeading } from './TopicHeading.tsx';
 import { elementAt, placeAt, useGridKeys } from './use-grid-keys.ts';
 import type { GridScene } from './use-grid-scene.ts';
 import { replicaAt, useReplicaDrag, useReplicaMove, type ReplicaId } from './use-replica-move.ts';
+import { openSubject } from './open-menu.ts';
 
 /** Draws the columns and the lines that are in view, and handles their clicks, keys and drags. */
 export function Grid({ scene, children }: { readonly scene: GridScene; readonly children: ReactNode }) {
@@ -27,8 +27,8 @@ export function Grid({ scene, children }: { readonly scene: GridScene; readonly 
     const subject = { kind: 'partition', key: place.id } as const;
     select(store, subject);
     if (place.id !== selected) return;
-    if (place.column === NAME_COLUMN) openLevel(store, { level: 'replicas' }, target);
-    else if (replicaAt(target) !== null) inspect(store, subject);
+    if (place.column === NAME_COLUMN) openSubject(store, subject, target, { level: 'replicas' });
+    else if (replicaAt(target) !== null) openSubject(store, subject, target);
   };
   const keys = useGridKeys(grid, scene, mover, activate);
   const isSteering = move !== null && move.x === null && !move.isReturning;

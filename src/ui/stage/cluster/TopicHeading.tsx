@@ -1,14 +1,12 @@
 import { memo } from 'react';
-import { select } from '../../../app/store/selection.ts';
 import { isTaught } from '../../../app/store/selectors.ts';
 import { topicSummaryOf } from '../../../projection/grid/grid-topics.ts';
 import type { GridTopic } from '../../../projection/grid/grid-view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
-import { openLevel } from '../shared/open-level.ts';
 import { below, LessonMarks } from '../shared/CardParts.tsx';
 import { STATUS_TONES } from './cell-look.ts';
-import { contextMenuOf, openMenu } from './open-menu.ts';
+import { contextMenuOf, openMenu, openSubject } from './open-menu.ts';
 import { FOLD_COLUMN, NAME_COLUMN, type LineProps } from './PartitionRow.tsx';
 import { selectedRow } from '../../../app/store/cluster-rows.ts';
 
@@ -30,12 +28,8 @@ export const TopicHeading = memo(function TopicHeading(props: HeadingProps) {
   const hidden = keys.length - shownIds.split(',').filter((key) => keys.includes(key)).length;
   const showPartitions = (from: HTMLElement): void => {
     const row = selectedRow(store.getState());
-    select(store, subject);
-    openLevel(
-      store,
-      { level: 'partitions', chosenPartition: row?.topic === topic ? row.key : (keys[0] ?? null) },
-      from,
-    );
+    const chosenPartition = row?.topic === topic ? row.key : (keys[0] ?? null);
+    openSubject(store, subject, from, { level: 'partitions', chosenPartition });
   };
   return (
     <div

@@ -1,5 +1,4 @@
 import type { PlaygroundState, PlaygroundStore } from '../../../app/store/playground-store.ts';
-import { inspect, select } from '../../../app/store/selection.ts';
 import {
   gridProducersOf,
   gridReadersOf,
@@ -7,9 +6,9 @@ import {
   type GridReader,
 } from '../../../projection/grid/grid-clients.ts';
 import type { ResolvedTarget } from '../../../lessons/target.ts';
-import { openLevel } from '../shared/open-level.ts';
 import { gridTopics } from './grid-selectors.ts';
 import { selectedRow, shownRows } from '../../../app/store/cluster-rows.ts';
+import { openSubject } from './open-menu.ts';
 
 const NONE = [] as const;
 
@@ -36,9 +35,12 @@ export function subjectOf(reader: GridReader) {
 export function showReader(store: PlaygroundStore, reader: GridReader, from: HTMLElement): void {
   const state = store.getState();
   const row = [selectedRow(state), ...shownRows(state)].find((one) => reader.topics.includes(one?.topic ?? '')) ?? null;
-  if (row === null || reader.kind === 'external') return inspect(store, subjectOf(reader));
-  select(store, subjectOf(reader));
-  openLevel(store, { level: 'partitions', chosenPartition: row.key, chosenGroup: reader.id }, from);
+  if (row === null || reader.kind === 'external') return openSubject(store, subjectOf(reader), from);
+  openSubject(store, subjectOf(reader), from, {
+    level: 'partitions',
+    chosenPartition: row.key,
+    chosenGroup: reader.id,
+  });
 }
 
 export function isAtReader(target: ResolvedTarget, { id, members }: GridReader): boolean {

@@ -147,3 +147,14 @@ test('with 50 brokers and 2,000 partitions it renders only what is in view', asy
     0,
   ]);
 });
+
+test.each([
+  ['.strip-name', 'quorum'],
+  ['.selected .row-name', 'partition'],
+  ['.selected .replica-cell', 'partition'],
+])('in a bare embed, %s opens a menu, because there are no tabs and no Inspector', async (selector, kind) => {
+  const { click, store } = await openCluster();
+  setUiState(store, { isBareEmbed: true });
+  await click(selector);
+  expect(store.getState().uiState).toMatchObject({ level: 'cluster', inspector: null, menu: { kind } });
+});

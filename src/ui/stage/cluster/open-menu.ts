@@ -1,7 +1,9 @@
 import type { MouseEvent } from 'react';
 import type { OpenMenu, ViewportPoint } from '../../../app/store/menus-and-dialogs.ts';
 import { setUiState, type PlaygroundStore } from '../../../app/store/playground-store.ts';
-import { select } from '../../../app/store/selection.ts';
+import type { LevelChoice } from '../../../app/store/levels.ts';
+import { openLevel } from '../shared/open-level.ts';
+import { inspect, select } from '../../../app/store/selection.ts';
 import { isTaught } from '../../../app/store/selectors.ts';
 import type { Selected } from '../../../scenario/links/view-state.ts';
 
@@ -12,6 +14,19 @@ export function openMenu(store: PlaygroundStore, subject: MenuSubject, at: Viewp
   if (!isTaught(store.getState(), 'menus')) return;
   select(store, subject);
   setUiState(store, { menu: menuOf(subject, at) });
+}
+
+/** Opens the level that a thing leads to, or else the Inspector. A bare embed has neither, so it opens the thing's menu. */
+export function openSubject(
+  store: PlaygroundStore,
+  subject: MenuSubject,
+  from: HTMLElement,
+  level?: LevelChoice,
+): void {
+  if (store.getState().uiState.isBareEmbed) return openMenu(store, subject, pointBelow(from));
+  if (level === undefined) return inspect(store, subject);
+  select(store, subject);
+  openLevel(store, level, from);
 }
 
 function menuOf(subject: MenuSubject, at: ViewportPoint): OpenMenu {

@@ -10,7 +10,7 @@ export function ControllersView({ partition }: { readonly partition: PartitionVi
   const minIsr = usePlayground(({ view }) => minIsrOf(view, partition));
   const { leader, leaderEpoch, isr, elr } = partition;
   const idsOf = (ids: readonly number[]): string =>
-    ids.length === 0 ? details.none : ids.toSorted((a, b) => a - b).join(', ');
+    ids.length === 0 ? details.none : `[${ids.toSorted((a, b) => a - b).join(', ')}]`;
   const rows = [
     [stage.simple.roles.leader, leader === null || leader < 0 ? details.none : details.broker(leader)],
     [details.epochs, leader === null ? details.none : leaderEpoch],

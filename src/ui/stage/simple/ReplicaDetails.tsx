@@ -60,7 +60,7 @@ function Unflushed({ broker, replica }: OfReplica) {
   const { store } = usePage().playground;
   const { simple } = useStrings().stage;
   const text = simple.notFlushed(replica.logEndOffset - Math.max(replica.flushedOffset, replica.logStartOffset));
-  if (!usePlayground((state) => isTaught(state, 'menus'))) return <small>{text}</small>;
+  if (!usePlayground((state) => isTaught(state, 'menus') && !state.uiState.isBareEmbed)) return <small>{text}</small>;
   return (
     <button
       type="button"
