@@ -6,7 +6,7 @@ import type { ClusterMode } from '../../engine/world/scenario.ts';
 import { lessonOf } from '../../lessons/course/course.ts';
 import { inMode } from '../../lessons/modes.ts';
 import { pressKeys } from '../../testing/learners/grid-actions.ts';
-import { cell, status } from '../stage/cluster/cluster-page.test-support.ts';
+import { cell } from '../stage/cluster/cluster-page.test-support.ts';
 import { openLesson, textsOf, type LivePage } from './live-page.test-support.tsx';
 
 /** Solves each lesson that opens in Cluster with the controls that its last hint names. */
