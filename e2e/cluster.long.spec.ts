@@ -1,5 +1,6 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
+import { decodeLink } from './bundled.ts';
 import { centreOf, dragOver } from './drag.ts';
 import {
   brokerCard,
@@ -77,7 +78,7 @@ test('a new user builds a cluster, moves a replica, survives a failure and share
     await waitForMachines(other);
     const frame = (of: Page): Promise<string> => of.getByRole('region', { name: 'Cluster' }).ariaSnapshot();
     await expect.poll(() => frame(other)).toBe(await frame(page));
-    expect(await sharedLink(other)).toBe(link);
+    expect(decodeLink(new URL(await sharedLink(other)).hash)).toEqual(decodeLink(new URL(link).hash));
     const offset = await cell(other, 'orders-0, broker 4').innerText();
     await setSpeed(other, 10);
     await play(other);

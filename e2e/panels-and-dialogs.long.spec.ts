@@ -127,7 +127,7 @@ async function checkFlowAndFiles(page: Page): Promise<void> {
   await runPaletteAction(page, 'broker 2 show its disk');
   for (const [width, height] of [[1366, 900], ...SIZES] as const) {
     await resize(page, width, height);
-    await checkPart(page, '.main', '.meaning-row, .hex-cells', 'Files');
+    await checkPart(page, '.files-panel', '.meaning-row, .hex-cells', 'Files');
   }
 }
 
