@@ -27,6 +27,12 @@ export function showTab(store: PlaygroundStore, tab: InspectorTab, change: Parti
   store.setState(({ uiState }) => ({ why: null, uiState: { ...uiState, ...withTab(uiState, tab), ...change } }));
 }
 
+/** Uncovers the Inspector, or opens it at the tab that was postponed or else at Overview. */
+export function openInspector(store: PlaygroundStore): void {
+  const { inspector, request } = store.getState().uiState;
+  showTab(store, inspector ?? request?.tab ?? 'overview');
+}
+
 export function closeInspector(store: PlaygroundStore): void {
   setUiState(store, { inspector: null, request: null });
 }

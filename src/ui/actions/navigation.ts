@@ -1,7 +1,7 @@
 import { flushSync } from 'react-dom';
 import type { Playground } from '../../app/playground.ts';
 import { offeredLevels, showLevel } from '../../app/store/levels.ts';
-import { closeInspector, showTab, showView } from '../../app/store/panels.ts';
+import { closeInspector, openInspector, showView } from '../../app/store/panels.ts';
 import { setUiState, type PlaygroundStore } from '../../app/store/playground-store.ts';
 import { select } from '../../app/store/selection.ts';
 import { showsExerciseResults } from '../../app/store/selectors.ts';
@@ -17,8 +17,7 @@ export function goToLevel(store: PlaygroundStore, level: Level): void {
 
 /** Opens or closes the Inspector. If closing removes the focused element, the Inspector's button takes the focus. */
 export function toggleInspector({ store }: Playground): void {
-  const { inspector, request } = store.getState().uiState;
-  if (inspector === null) return showTab(store, request?.tab ?? 'overview');
+  if (store.getState().uiState.inspector === null) return openInspector(store);
   const focused = document.activeElement;
   flushSync(() => closeInspector(store));
   if (focused?.isConnected === false) document.querySelector<HTMLElement>('.inspector-button')?.focus();

@@ -1,4 +1,4 @@
-import { closeInspector, showTab, sidePanelOf } from '../../app/store/panels.ts';
+import { closeInspector, openInspector, sidePanelOf } from '../../app/store/panels.ts';
 import { Icon } from './Icon.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 
@@ -13,9 +13,7 @@ export function InspectorButton() {
       className="btn inspector-button"
       title={label}
       aria-expanded={isOpen}
-      onClick={() =>
-        isOpen ? closeInspector(store) : showTab(store, store.getState().uiState.inspector ?? 'overview')
-      }
+      onClick={() => (isOpen ? closeInspector(store) : openInspector(store))}
     >
       <Icon name="panel" size={14} />
       <span>{label}</span>

@@ -62,6 +62,8 @@ describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
   test('under-replicated-after-restart is solved by restoring the link in the menu of broker 3', async () => {
     const page = await openTask('under-replicated-after-restart', mode, 'Replicas');
     await page.click('Broker 3', 'Network', 'Restore the link to Broker 1');
+    expect(await levelAtVerdict(page)).toBe('replicas');
+    await page.click('Next');
     await page.untilText('.level-tabs [aria-checked=true]', /Cluster/);
   });
 

@@ -149,7 +149,7 @@ test('with 50 brokers and 2,000 partitions it renders only what is in view', asy
 });
 
 test.each([
-  ['.strip-name', 'quorum'],
+  ['.strip-name', 'ensemble'],
   ['.selected .row-name', 'partition'],
   ['.selected .replica-cell', 'partition'],
 ])('in a bare embed, %s opens a menu, because there are no tabs and no Inspector', async (selector, kind) => {

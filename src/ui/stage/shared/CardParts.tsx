@@ -7,7 +7,7 @@ import { Icon } from '../../components/Icon.tsx';
 import type { ProcessView } from '../../../projection/view.ts';
 import { useSend } from '../../menus/use-send.ts';
 import { isDown } from '../../../projection/leading-replica.ts';
-import { isFirstScreen, isTaught, isTimeAdvancing } from '../../../app/store/selectors.ts';
+import { isTaught, isTimeAdvancing } from '../../../app/store/selectors.ts';
 import { useGuard } from '../../components/use-guard.ts';
 
 /** Returns the point below a clicked button, where its menu opens. */
@@ -55,15 +55,6 @@ export function MachineButton({ host, name }: { readonly host: string; readonly 
       <span>{name}</span>
       <Icon name="chevronDown" size={11} />
     </button>
-  );
-}
-
-/** The heading of a card's only client, which gets its menu after the first screen. */
-export function ClientHeading({ host, name }: { readonly host: string; readonly name: string }) {
-  return usePlayground(isFirstScreen) ? (
-    <span className="machine-button">{name}</span>
-  ) : (
-    <MachineButton host={host} name={name} />
   );
 }
 

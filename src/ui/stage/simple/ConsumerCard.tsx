@@ -1,7 +1,8 @@
 import type { PartitionView } from '../../../projection/view.ts';
+import { isFirstScreen } from '../../../app/store/selectors.ts';
 import { useStrings, usePlayground } from '../../context/playground-context.tsx';
 import { readerOf, nextOffsetIn } from './partition-clients.ts';
-import { ClientHeading, MachineButton, ProcessButton, useIsMarked } from '../shared/CardParts.tsx';
+import { MachineButton, ProcessButton, useIsMarked } from '../shared/CardParts.tsx';
 import { ClientCard } from '../shared/ClientCard.tsx';
 import { LastRead } from '../../messages/LastRead.tsx';
 import type { ConsumerView } from '../../../projection/machines-view.ts';
@@ -25,6 +26,7 @@ export function ConsumerCard({ partition }: { readonly partition: PartitionView 
   const reader = usePlayground(({ view }) => readerOf(view, key));
   const consumers = usePlayground((state) => state.view.consumers);
   const isInLesson = usePlayground((state) => state.uiState.revealed !== null);
+  const hasControls = !usePlayground(isFirstScreen);
   if (reader === undefined) return null;
   const position = reader.positions.find((one) => one.key === key);
   const isAlone = consumers.length === 1;
@@ -35,13 +37,13 @@ export function ConsumerCard({ partition }: { readonly partition: PartitionView 
       hosts={consumers.map(({ host }) => host)}
       className={isAlone && isDown(reader) ? 'simple-client dead' : 'simple-client'}
       heading={
-        isAlone ? (
-          <ClientHeading host={reader.host} name={isInLesson ? reader.name : simple.consumer} />
+        isAlone && hasControls ? (
+          <MachineButton host={reader.host} name={isInLesson ? reader.name : simple.consumer} />
         ) : (
-          simple.consumers
+          simple[isAlone ? 'consumer' : 'consumers']
         )
       }
-      controls={isAlone ? <ProcessButton machine={reader} name={simple.consumer} ends="stop" /> : null}
+      controls={isAlone && hasControls ? <ProcessButton machine={reader} name={simple.consumer} ends="stop" /> : null}
     >
       {isAlone ? <ClientZone host={reader.host} source={position?.readReplica ?? position?.leader} /> : null}
       {isAlone ? null : consumers.map((consumer) => <ConsumerRow key={consumer.host} consumer={consumer} />)}

@@ -3,7 +3,7 @@ import { useStrings, usePlayground } from '../../context/playground-context.tsx'
 import { useSampled } from '../../context/use-sampled.ts';
 import { writerOf } from './partition-clients.ts';
 import { recentProduceError } from '../shared/client-status.ts';
-import { ClientHeading, LessonMarks, MachineButton, ProcessButton } from '../shared/CardParts.tsx';
+import { LessonMarks, MachineButton, ProcessButton } from '../shared/CardParts.tsx';
 import { ClientCard } from '../shared/ClientCard.tsx';
 import { SendBox } from '../../messages/SendBox.tsx';
 import { MessageStatus } from '../../messages/MessageTrace.tsx';
@@ -40,7 +40,7 @@ export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
       hosts={[producer.host]}
       className={isDown(producer) ? 'simple-client dead' : 'simple-client'}
       data-link-end="producer"
-      heading={<ClientHeading host={producer.host} name={isNamed ? producer.name : stage.simple.producer} />}
+      heading={<MachineButton host={producer.host} name={isNamed ? producer.name : stage.simple.producer} />}
       controls={
         hasMenu ? (
           <AcksMenu
