@@ -16,6 +16,7 @@ const WINDOW_SIZES = [
   [1024, 768],
   [390, 844],
 ] as const;
+const SETTLED_MS = 1000;
 
 for (const { name, screenshot, query = '', link, filled = 'main', reach } of SCREENSHOT_SCENES)
   test(`${name} matches its screenshot, is accessible and clips no text`, async ({ page }) => {
@@ -58,11 +59,13 @@ async function expectTextSnapshot(page: Page, file: string): Promise<void> {
   );
   await expect(labels.first()).toBeAttached();
   await expect(page.locator('.stage-frame[aria-busy=true]')).toHaveCount(0);
-  // A lesson's page changes what the stage asks for, and the history Worker responds to each part separately.
+  const read = () =>
+    labels.evaluateAll((all) => all.map((text) => text.ariaLabel ?? (text.querySelector('title') ?? text).textContent));
+  // The history Worker responds to each part of the stage separately. A snapshot must not record a state in between.
   await expect(async () => {
-    const texts = await labels.evaluateAll((all) =>
-      all.map((text) => text.ariaLabel ?? (text.querySelector('title') ?? text).textContent),
-    );
+    const texts = await read();
+    await page.waitForTimeout(SETTLED_MS);
+    expect(await read()).toEqual(texts);
     expect(`${texts.join('\n')}\n`).toMatchSnapshot(file);
   }).toPass({ timeout: 30_000 });
 }
