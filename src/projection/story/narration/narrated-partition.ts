@@ -49,7 +49,9 @@ export function narratedRowOf(view: View, selected: PartitionView, rows: readonl
 
 const mostTroubledRow = memoize(
   (view: View, selected: PartitionView, rows: readonly PartitionView[], firstRecent: number): PartitionView => {
-    const all = [selected, ...rows.filter((row) => row.key !== selected.key && !isBeingCreated(row, view))];
+    const all = [selected, ...rows.filter((row) => row.key !== selected.key)].filter(
+      (row) => !isBeingCreated(row, view),
+    );
     const kinds = all.map((row) => diagnosisOf(row, view).kind);
     const changes = view.events.slice(firstRecent).filter(isPartitionChange);
     const changed = new Set(
