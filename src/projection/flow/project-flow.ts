@@ -174,7 +174,15 @@ export class FlowProjector {
       const column = columnOfHost(host, isControlPlaneOnly(topology, id.machine), watch);
       return column === null
         ? []
-        : [{ key: `${id.atUs} ${id.machine} ${id.step} ${event.type}`, column, atUs: id.atUs, event, host }];
+        : [
+            {
+              key: `${id.atUs} ${id.machine} ${id.step} ${event.type} ${partitionOf(event) ?? ''}`,
+              column,
+              atUs: id.atUs,
+              event,
+              host,
+            },
+          ];
     });
   }
 }
