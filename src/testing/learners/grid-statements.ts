@@ -44,9 +44,11 @@ export const CELL_STATEMENTS: readonly Statement<CellSubject>[] = [
     /, (\d+) behind/g,
     ({ oracle, logs, key, id }, count) => {
       const stored = logs.highWatermark - +count;
-      // The trace does not tell which records a power cut or a new disk took from a log.
+      // The trace does not tell which records a power cut, a new disk or a deletion took from a log.
       const hasLostData = oracle.trace.some(
-        ({ host, event }) => ['PoweredOff', 'DiskReplaced'].includes(event.type) && host === `b${id}`,
+        ({ host, event }) =>
+          (['PoweredOff', 'DiskReplaced'].includes(event.type) || (event.type === 'ReplicaStopped' && event.deleted)) &&
+          host === `b${id}`,
       );
       const endsThere = hasLostData && (oracle.replica(key, id)?.log.logEndOffset ?? stored) === stored;
       return stored >= 0 && (endsThere || !logs.isCommitted(id, stored));

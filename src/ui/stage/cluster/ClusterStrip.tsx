@@ -149,6 +149,7 @@ function sessionOf(state: PlaygroundState, { host, brokerId }: GridColumn) {
         ? Math.max(0, Math.ceil((session.atUs - view.nowUs) / SECOND_US))
         : null,
     controller: broker?.isController === true ? (isCurrent ? 'current' : 'stale') : null,
+    isStopping: broker?.process === 'stopping',
     wording: wordingOf(state),
     peer: view.quorum.servers.find(({ role }) => role === 'leading')?.host ?? host,
   } as const;
@@ -165,7 +166,7 @@ function Session({ frame, column, isCrossed, hasRing }: SessionProps) {
   const { stage } = usePanelStrings();
   const { strip } = stage.simple;
   const { host } = column;
-  const { status, session, secondsLeft, controller, wording, peer } = usePlayground(
+  const { status, session, secondsLeft, controller, isStopping, wording, peer } = usePlayground(
     useShallow((state) => sessionOf(state, column)),
   );
   const faults = usePlayground(networkFaults).sessions.filter(({ a, b }) => a === host || b === host);
@@ -174,7 +175,9 @@ function Session({ frame, column, isCrossed, hasRing }: SessionProps) {
       ? strip.short.expiresIn(secondsLeft)
       : status === 'expired' || status === 'none'
         ? strip.short[status][wording]
-        : strip[status];
+        : isStopping
+          ? stage.processes.stopping
+          : strip[status];
   const [x, top] = [sessionX(frame, column), bottomOf(frame.grid)];
   const hasText = frame.heads === 'full';
   return (
