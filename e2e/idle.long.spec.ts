@@ -108,7 +108,7 @@ async function shownMs(page: Page): Promise<number> {
 test('does not animate the water or any style with reduced motion', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPaused(page, `${healthy()}&stage=replicas`);
-  // Collects the line's positions for each high watermark. A line that glides has several.
+  // Collects the line's positions for each high watermark. An animated line has several.
   const positions = page.locator('.simple-stage').evaluate(async (stage) => {
     const seen = new Map<string, Set<number>>();
     while (seen.size < 4) {

@@ -53,7 +53,7 @@ function allowedStates(oracle: Oracle, partition: PartitionImage, id: number): r
   if (oracle.status(id) !== 'running') return [leader === id ? 'downLeader' : 'down'];
   if (leader === id) return ['elected', 'downLeader'];
   if (role === 'leader' && !isr.includes(id)) return ['stale', 'down'];
-  // A process that runs may still be starting, which the oracle does not tell.
+  // A process that runs may still be starting, which the oracle does not report.
   const others: readonly CellState[] = role === 'leader' ? ['down', 'stale'] : ['down'];
   if (removing.includes(id)) return ['leaving', ...others];
   if (isr.includes(id)) return ['inSync', ...(replicas[0] === id ? ['preferred' as const] : []), ...others];
@@ -90,7 +90,7 @@ test.each(firstSeeds({ ci: 4, sweep: 40 }))(
     for (let step = 0; step < 120; step++) {
       if (step % 8 === 0) await session.api.send(randomCommand(prng, session.shown.project()));
       session.advance(1 + prng.below(900));
-      // The page's views share their unchanged parts, which is what lets an earlier view stand in for a diagnosis.
+      // The page's views share their unchanged parts, so a diagnosis of an earlier view can be reused.
       view = share(view, session.shown.project());
       const oracle = new Oracle(session.shown.world(), session.shown.recorded.recordsBetween(0, session.nowUs));
       const rows = oracle.userPartitions().map((partition) => {

@@ -44,7 +44,7 @@ export const CELL_STATEMENTS: readonly Statement<CellSubject>[] = [
     /, (\d+) behind/g,
     ({ oracle, logs, key, id }, count) => {
       const stored = logs.highWatermark - +count;
-      // The trace does not tell which records a power cut, a new disk or a deletion took from a log.
+      // The trace does not list the records that a power cut, a new disk or a deletion removed from a log.
       const hasLostData = oracle.trace.some(
         ({ host, event }) =>
           (['PoweredOff', 'DiskReplaced'].includes(event.type) || (event.type === 'ReplicaStopped' && event.deleted)) &&

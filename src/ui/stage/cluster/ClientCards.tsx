@@ -111,7 +111,7 @@ interface CardProps {
   readonly hosts: readonly string[];
   readonly isDead?: boolean;
   readonly onOpen: (from: HTMLElement) => void;
-  /** What stands at the right of the name. */
+  /** The content to the right of the name. */
   readonly figure?: ReactNode;
   readonly children: ReactNode;
 }
