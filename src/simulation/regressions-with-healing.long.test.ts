@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { findTopic } from '../engine/broker/metadata/metadata-cache.ts';
+import { getPartition } from '../engine/broker/state/broker-state.ts';
 import { required } from '../engine/kernel/assert.ts';
 import { mapValues } from '../engine/kernel/persistent-map.ts';
 import type { TraceRecord } from '../engine/machine/contract.ts';
@@ -569,6 +570,30 @@ const CASES: Readonly<Record<string, readonly [Setup, (run: RegressionScript) =>
       run.next('PoweredOff', ({ lostBytes }) => lostBytes > 0);
       run.each('start', 'b1');
       run.next('UncleanShutdownDetected', { brokerId: 1 });
+    },
+  ],
+  'a repaired log dir has a replica of a topic that was created again in the other': [
+    { hasTwoDisks: true },
+    (run) => {
+      const creation = { type: 'createTopic', topic: 'carts', partitionCount: 1, replicationFactor: 3 } as const;
+      const logDir = (): string | undefined => getPartition(brokerOn(run, 'b3'), 'carts-0')?.log.dir.split('/')[0];
+      const restart = (): void => {
+        run.each('killProcess', 'b3');
+        run.next('BrokerFenced', { brokerId: 3 });
+        run.each('start', 'b3');
+        run.next('BrokerUnfenced', { brokerId: 3 });
+      };
+      run.issue(creation);
+      run.until(() => logDir() === 'data-2');
+      run.issue({ type: 'failDisk', machine: 'b3', dir: 'data-2' });
+      restart();
+      run.issue({ type: 'deleteTopic', topic: 'carts' });
+      run.next('CommandDone');
+      run.issue(creation);
+      run.until(() => logDir() === 'data-1');
+      run.issue({ type: 'healDisk', machine: 'b3', dir: 'data-2' });
+      restart();
+      run.until(() => logDir() === 'data-1');
     },
   ],
 };

@@ -5,6 +5,7 @@ import { listPaths, type FileTree } from '../../kernel/files.ts';
 import { emptyMap, mapDelete, mapEntries, mapGet, mapSet, type PersistentMap } from '../../kernel/persistent-map.ts';
 import type { Offset, PartitionId } from '../../kernel/units.ts';
 import { readOffsetCheckpoint, type PartitionOffset } from '../../log/checkpoint-files.ts';
+import { markLogDeleted } from '../../log/close.ts';
 import {
   CLEANER_OFFSET_CHECKPOINT,
   isDeletedDir,
@@ -68,6 +69,8 @@ export interface LoadParams {
   readonly cleanDirs: readonly LogDir[];
   readonly brokerConfigs: ConfigTexts;
   readonly topicConfigs: TopicConfigs;
+  /** Whether the metadata no longer assigns a log to this broker. Only a KRaft broker knows that while it loads. */
+  readonly isStray?: (log: LogState) => boolean;
 }
 
 /** Opens every partition directory and recovers it unless the shutdown was clean (LogManager.loadLogs). */
@@ -115,15 +118,14 @@ function loadDir(
   const recoveryPoints = offsetsOf(files, prefix + RECOVERY_POINT_CHECKPOINT);
   const logStarts = offsetsOf(files, prefix + LOG_START_OFFSET_CHECKPOINT);
   const cleanShutdown = params.cleanDirs.includes(dir);
+  let highWatermarks = offsetsOf(files, prefix + REPLICATION_OFFSET_CHECKPOINT);
+  let cleanerOffsets = offsetsOf(files, prefix + CLEANER_OFFSET_CHECKPOINT);
   for (const key of partitionDirs(files, prefix)) {
     const failure = validateLogDirName(key);
     if (failure !== null) return { ok: false, message: failure, failedDir: null };
     if (isDeletedDir(key)) loading.deletedDirs.push(prefix + key);
     const named = parseLogDirName(key);
     if (named === null || named.topic === METADATA_TOPIC) continue;
-    const twice = mapGet(loading.logs, key);
-    if (twice !== undefined)
-      return { ok: false, message: duplicateLogMessage(key, [twice.dir, prefix + key]), failedDir: null };
     const options = {
       ...named,
       parent: prefix,
@@ -136,17 +138,25 @@ function loadDir(
     const result = loadLog(files, options, scope);
     if (!result.ok)
       return { ok: false, message: result.message, failedDir: result.exception === 'IOException' ? dir : null };
+    // A topic that is created again while a log dir is offline gets a directory of the same name in another log dir.
+    if (params.isStray?.(result.log) === true && isInAnotherDir(key, { dir, files, facts: params })) {
+      loading.deletedDirs.push(markLogDeleted(result.log, scope));
+      highWatermarks = mapDelete(highWatermarks, key);
+      cleanerOffsets = mapDelete(cleanerOffsets, key);
+      continue;
+    }
+    const twice = mapGet(loading.logs, key);
+    if (twice !== undefined)
+      return { ok: false, message: duplicateLogMessage(key, [twice.dir, prefix + key]), failedDir: null };
     addLoadedLog(loading, { log: result.log, recovered: result.recovered, cleanShutdown });
   }
-  loading.checkpointedHighWatermarks = withAll(
-    loading.checkpointedHighWatermarks,
-    offsetsOf(files, prefix + REPLICATION_OFFSET_CHECKPOINT),
-  );
-  loading.cleanerCheckpoints = withAll(
-    loading.cleanerCheckpoints,
-    offsetsOf(files, prefix + CLEANER_OFFSET_CHECKPOINT),
-  );
+  loading.checkpointedHighWatermarks = withAll(loading.checkpointedHighWatermarks, highWatermarks);
+  loading.cleanerCheckpoints = withAll(loading.cleanerCheckpoints, cleanerOffsets);
   return null;
+}
+
+function isInAnotherDir(key: string, { dir, files, facts }: DirToLoad): boolean {
+  return facts.logDirs.online.some((other) => other !== dir && listPaths(files, `${other.prefix}${key}/`).length > 0);
 }
 
 function addLoadedLog(loading: Loading, loaded: LoadedLog): void {

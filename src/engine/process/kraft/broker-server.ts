@@ -47,7 +47,12 @@ import type { BrokerScope, BrokerInput, BrokerEffect } from '../../broker/contra
 import { onQuorumChannelInput, quorumLeaderAddress } from '../../control-plane/kraft/broker-adapter/quorum-channel.ts';
 import { required, assert } from '../../kernel/assert.ts';
 import { type BrokerConfig, reconfigure } from '../../broker/contract/broker-config.ts';
-import { topicConfigsOfImage, publishImage } from '../../control-plane/kraft/broker-adapter/metadata-publisher.ts';
+import type { LogState } from '../../log/log-state.ts';
+import {
+  isStrayLog,
+  topicConfigsOfImage,
+  publishImage,
+} from '../../control-plane/kraft/broker-adapter/metadata-publisher.ts';
 import { loadBrokerLogs, recoveryTimeUs, withoutLoadedDir } from '../load-broker-logs.ts';
 import { startBroker, stepBroker } from '../../broker/broker.ts';
 import { assignFields } from '../../kernel/mutable.ts';
@@ -162,9 +167,11 @@ function brokerConfigFor({ state }: KRaftWork, image: MetadataImage): BrokerConf
 /** Loads the logs, which had to wait for the topics' configs. */
 function recoverLogs(work: KRaftWork, { files, logDirs }: Extract<BrokerServerPhase, { name: 'catchingUp' }>): void {
   const { image } = work.state.loader;
+  const brokerId = work.state.config.nodeId;
   const params = {
-    brokerId: work.state.config.nodeId,
+    brokerId,
     logDirs,
+    isStray: (log: LogState) => isStrayLog(log, brokerId, image),
     brokerConfigs: brokerConfigFor(work, image).texts,
     topicConfigs: topicConfigsOfImage(image),
   };

@@ -15,7 +15,7 @@ import type { Offset, ControllerEpoch, Uuid, BrokerId } from '../../../kernel/un
 import { type TopicConfigs, withTopicConfig } from '../../../broker/metadata/topic-configs.ts';
 import { mapFrom, mapValues, mapHas, mapGet, mapEntries } from '../../../kernel/persistent-map.ts';
 import { TOPIC_RESOURCE, BROKER_RESOURCE, GROUP_RESOURCE } from '../../../broker/configs/alter-configs.ts';
-import { type BrokerState, getPartition, copyBroker } from '../../../broker/state/broker-state.ts';
+import { type BrokerState, getPartition, isOffline, copyBroker } from '../../../broker/state/broker-state.ts';
 import type { BrokerScope } from '../../../broker/contract/contract.ts';
 import type { DirectoryAssignment } from './directory-assignments.ts';
 import { partitionDifferences, type PartitionDifference } from '../image/image-changes.ts';
@@ -85,13 +85,13 @@ export function publishImage(
     configs: changedConfigs(update),
     cluster: clusterChangeOf(update, differences, brokerId),
     stoppedReplicas: [
-      ...strayLogs(state, after),
+      ...mapValues(state.idleLogs).filter((log) => isStrayLog(log, brokerId, after)),
       ...removed.map(({ topic, partition }) => ({ topic: topic.name, partition })),
     ].map(({ topic, partition }) => ({ topic, partition, leaderEpoch: null, deleted: true })),
     partitionStates: hosted.map((partition) => partitionStateOf(partition, update, brokerId, offlineIds)),
     hasAllChanges: true,
   };
-  const broker = finishStep(applyDelta(withNewTopicConfigs(state, differences, after), delta, scope).state, scope);
+  const broker = finishStep(applyDelta(withNewTopics(state, differences, after), delta, scope).state, scope);
   const assignments = hosted.flatMap(({ topic, partition, state: { replicas, directories } }) => {
     const log = getPartition(broker, logDirName(topic.name, partition))?.log;
     const directoryId =
@@ -105,20 +105,27 @@ export function publishImage(
   return { broker, assignments };
 }
 
-/** Gives new topics their configs directly, because those are not changes. */
-function withNewTopicConfigs(
+/**
+ * Gives new topics their configs directly, because those are not changes. An offline replica of an earlier topic with
+ * the same name does not keep a new one offline (ReplicaManager.getOrCreatePartition).
+ */
+function withNewTopics(
   state: BrokerState,
   differences: readonly PartitionDifference[],
   image: MetadataImage,
 ): BrokerState {
   const next = copyBroker(state);
-  for (const { topic, partition, before } of differences)
-    if (before === null && partition === 0)
+  for (const { topic, partition, before } of differences) {
+    if (before !== null) continue;
+    const key = logDirName(topic.name, partition);
+    if (isOffline(next, key)) next.offlinePartitions = next.offlinePartitions.filter((other) => other !== key);
+    if (partition === 0)
       next.topicConfigs = withTopicConfig(
         next.topicConfigs,
         topic.name,
         resourceConfigs(image, TOPIC_RESOURCE, topic.name),
       );
+  }
   return next;
 }
 
@@ -139,14 +146,12 @@ function changedConfigs({ before, after }: ImageUpdate): readonly ConfigChange[]
 }
 
 /**
- * Returns the loaded logs of topics that were deleted, or replicas that were moved, while the broker was down.
- * `Simplified:` they are deleted, whereas Kafka renames their directories to `-stray`.
+ * Returns whether a log's topic was deleted, or its replica moved, while the broker or its log dir was down.
+ * `Simplified:` such logs are deleted, whereas Kafka renames their directories to `-stray`.
  */
-function strayLogs({ idleLogs, identity }: BrokerState, image: MetadataImage): readonly LogState[] {
-  return mapValues(idleLogs).filter(({ topic, topicId, partition }) => {
-    const registered = topicId === null ? topicNamed(image, topic) : mapGet(image.topics, topicId);
-    return findPartitionState(registered, partition)?.state.replicas.includes(identity.brokerId) !== true;
-  });
+export function isStrayLog({ topic, topicId, partition }: LogState, brokerId: BrokerId, image: MetadataImage): boolean {
+  const registered = topicId === null ? topicNamed(image, topic) : mapGet(image.topics, topicId);
+  return findPartitionState(registered, partition)?.state.replicas.includes(brokerId) !== true;
 }
 
 function partitionStateOf(
