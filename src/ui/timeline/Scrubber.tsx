@@ -1,7 +1,8 @@
-import { useRef, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
+import type { KeyboardEvent, PointerEvent, ReactNode } from 'react';
 import { ANY_EVENT } from '../../runtime/api/time.ts';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { clockStartUs } from '../../app/store/selectors.ts';
-import { useFrame, usePage, useStrings } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { timeAtX, type Span } from './span.ts';
 import { pointerWithin } from '../interactions/pointer-within.ts';
@@ -10,28 +11,25 @@ import { pointerWithin } from '../interactions/pointer-within.ts';
 const KEY_STEP = 1 / 160;
 const PAGE_STEP = 1 / 8;
 
+/** A playing run reports whole seconds, so that a screen reader is not interrupted in every frame. */
+function valueMsOf({ phase, view }: PlaygroundState): number {
+  return phase === 'playing' ? Math.floor(view.nowUs / 1_000_000) * 1000 : Math.floor(view.nowUs / 1000);
+}
+
 /** A slider that seeks to any time by pointer or keyboard. Shift with an arrow key goes to the adjacent event. */
 export function Scrubber({ span, children }: { readonly span: Span; readonly children: ReactNode }) {
   const { playground } = usePage();
   const strings = useStrings();
-  const slider = useRef<HTMLDivElement>(null);
   const { session, store } = playground;
   const startUs = (): number => clockStartUs(store.getState());
-  useFrame((nowUs) => {
-    const element = slider.current;
-    const text = clockText(
-      Math.max(0, nowUs - startUs()),
-      store.getState().time.standing === 'live' ? 'seconds' : 'millis',
-    );
-    if (element === null || element.ariaValueText === text) return;
-    element.ariaValueText = text;
-    element.ariaValueNow = String(Math.floor(nowUs / 1000));
-    element.ariaValueMax = String(Math.floor(edgeOf(nowUs) / 1000));
-  });
-  const edgeOf = (nowUs: number): number => {
-    const { time } = store.getState();
-    return time.standing === 'live' ? nowUs : time.headUs;
-  };
+  const valueMs = usePlayground(valueMsOf);
+  const maxMs = usePlayground(({ time }) => (time.standing === 'live' ? valueMs : Math.floor(time.headUs / 1000)));
+  const valueText = usePlayground((state) =>
+    clockText(
+      Math.max(0, state.view.nowUs - clockStartUs(state)),
+      state.time.standing === 'live' ? 'seconds' : 'millis',
+    ),
+  );
   const seekToPointer = (event: PointerEvent<HTMLDivElement>): void => {
     session.seekTo(timeAtX(span, pointerWithin(event.currentTarget, event).x));
   };
@@ -69,14 +67,14 @@ export function Scrubber({ span, children }: { readonly span: Span; readonly chi
   };
   return (
     <div
-      ref={slider}
       className="scrubber"
       role="slider"
       tabIndex={0}
       aria-label={strings.timeline.moment}
       aria-valuemin={0}
-      aria-valuemax={0}
-      aria-valuenow={0}
+      aria-valuemax={maxMs}
+      aria-valuenow={valueMs}
+      aria-valuetext={valueText}
       title={strings.timeline.scrub}
       onKeyDown={onKeyDown}
       onPointerDown={(event) => {
