@@ -38,6 +38,8 @@ export interface LogQuery {
   readonly level: LogLevel;
   /** Text that a line must contain, in any case. */
   readonly find: string;
+  /** A topic, partition or group that a line must name. A topic includes its partitions. */
+  readonly about?: string;
   readonly foldsRepeats: boolean;
   readonly fromUs: InstantUs;
   /** The number of rows to return, counted from the end. */

@@ -10,6 +10,13 @@ interface StoredLine {
   readonly record: TraceRecord;
 }
 
+/** Matches a whole name, or that name with a partition number. So `orders-1` is not in `orders-10`. */
+export function namePattern(name: string): RegExp {
+  const literal = name.replaceAll(/\W/g, '\\$&');
+  // A dot continues a topic's name, but begins the suffix of a partition's directory.
+  return new RegExp(`(?<![\\w.-])${literal}(-\\d+)?(?![\\w-]|(?<!\\d)\\.\\w)`);
+}
+
 /** The logs of all processes of a branch, in time order. */
 export class ProcessLogs {
   #lines: StoredLine[] = [];
@@ -50,6 +57,7 @@ export class ProcessLogs {
   read(query: LogQuery, { nowUs: untilUs, scenario }: Pick<World, 'nowUs' | 'scenario'>): LogPage {
     const levels = LOG_LEVELS.slice(LOG_LEVELS.indexOf(query.level));
     const find = query.find.trim().toLowerCase();
+    const about = query.about === undefined ? null : namePattern(query.about);
     const isSelected = (host: string): boolean => query.hosts.length === 0 || query.hosts.includes(host);
     const hosts = new Set<string>();
     const repeats = new Map<string | number, { line: LogLine; count: number; first: LogLine }>();
@@ -59,6 +67,7 @@ export class ProcessLogs {
       if (line.atUs < query.fromUs || !isSelected(line.host) || !levels.includes(line.level)) continue;
       const text = [line.level, line.text, line.logger, ...line.details].join(' ');
       if (find !== '' && !text.toLowerCase().includes(find)) continue;
+      if (about?.test(text) === false) continue;
       const key = query.foldsRepeats ? `${line.host} ${line.repeatKey ?? text}` : line.id;
       const earlier = repeats.get(key);
       repeats.set(key, { line, count: (earlier?.count ?? 0) + 1, first: earlier?.first ?? line });

@@ -10,18 +10,19 @@ import { WhyButton } from './why/WhyButton.tsx';
 import type { Selected } from '../../scenario/links/view-state.ts';
 import { useHostsOf } from '../subject/use-subject.ts';
 
-/** The filters outlast the panel, which Why? replaces for a while. The search applies only to the thing it was typed for. */
-const useFilters = create<{ readonly query: LogQuery; readonly of: string }>(() => ({ query: ALL_LOGS, of: '' }));
+/** The filters outlast the panel, which Why? replaces for a while. */
+const useFilters = create<LogQuery>(() => ALL_LOGS);
 
-/** Shows what a thing's processes have logged up to the displayed time. A topic, partition or group is searched by name. */
+/** Shows what a machine has logged up to the displayed time, or the lines that name a topic, partition or group. */
 export function LogsPanel({ subject }: { readonly subject: Selected | null }) {
   const { session } = usePage().playground;
   const filters = useFilters();
-  const name = searchedName(subject);
-  const hosts = useHostsOf(name === '' ? subject : null);
-  const of = JSON.stringify(subject);
-  const find = filters.of === of ? filters.query.find : name;
-  const query = useMemo(() => ({ ...filters.query, hosts: hosts ?? [], find }), [filters.query, hosts, find]);
+  const about = nameInLogs(subject);
+  const hosts = useHostsOf(about === null ? subject : null);
+  const query = useMemo(
+    () => ({ ...filters, hosts: hosts ?? [], ...(about === null ? {} : { about }) }),
+    [filters, hosts, about],
+  );
   const version = useSampled(({ phase, view }) => `${phase} ${view.nowUs} ${view.events.at(-1)?.atUs}`);
   const page = useLatestResult(
     useCallback(() => session.readLogs(query), [session, query]),
@@ -30,17 +31,17 @@ export function LogsPanel({ subject }: { readonly subject: Selected | null }) {
   return (
     <div className="logs-panel">
       <div className="logs-bar">
-        <LogFilters query={query} onChange={(changed) => useFilters.setState({ query: changed, of })} />
+        <LogFilters query={filters} onChange={(changed) => useFilters.setState(changed)} />
       </div>
       {page === null ? null : <LogLines page={page} query={query} actionsOf={whyButtonOf} />}
     </div>
   );
 }
 
-function searchedName(subject: Selected | null): string {
+function nameInLogs(subject: Selected | null): string | null {
   if (subject?.kind === 'partition') return subject.key;
   if (subject?.kind === 'topic') return subject.topic;
-  return subject?.kind === 'group' ? subject.group : '';
+  return subject?.kind === 'group' ? subject.group : null;
 }
 
 function whyButtonOf({ id, text }: LogRow): ReactNode {
