@@ -76,12 +76,12 @@ const electableRows = memoize((view: View, rows: readonly PartitionView[]) =>
   rows.filter((row) => offersPreferredElection(view, row)),
 );
 
-/** Returns the keys of the rows that are unavailable for the same reason, this one first. */
+/** Returns the rows that are unavailable for the same reason, this one first. */
 export function rowsUnavailableWith(
   partition: PartitionView,
   view: View,
   rows: readonly PartitionView[],
-): readonly string[] {
+): readonly PartitionView[] {
   const awaitedBy = (row: PartitionView): string | null => {
     const diagnosis = diagnosisOf(row, view);
     return diagnosis.kind === 'unavailable' ? diagnosis.awaits : null;
@@ -95,7 +95,7 @@ export function rowsUnavailableWith(
       ((areAllDown(partition) && areAllDown(row)) ||
         (row.leader === partition.leader && awaitedBy(row) === awaitedBy(partition))),
   );
-  return [partition, ...others].map(({ key }) => key);
+  return [partition, ...others];
 }
 
 /** Returns whether a partition's first leader has yet to be chosen or notified, which is no outage. */
@@ -105,15 +105,4 @@ function isBeingCreated(partition: PartitionView, view: View): boolean {
     partition.leader === null ||
     (partition.leaderEpoch === 0 && diagnosis.kind === 'unavailable' && diagnosis.awaits === 'notification')
   );
-}
-
-/** Returns the numbers of the topic's partitions that are unavailable with the same leader as this one, or with all brokers down. */
-export function unavailableWith({ topic, leader }: PartitionView, view: View): readonly number[] {
-  const areAllDown = view.brokers.every(isDown);
-  return view.partitions
-    .filter(
-      (row) =>
-        row.topic === topic && (areAllDown || row.leader === leader) && diagnosisOf(row, view).kind === 'unavailable',
-    )
-    .map(({ partition }) => partition);
 }

@@ -5,7 +5,7 @@ import { partitionOf } from '../../narration/event-subject.ts';
 import type { PartitionView } from '../../view.ts';
 import { describeRepair, describeSituation } from './describe-situation.ts';
 import { describeFailoverStep } from './failover-steps.ts';
-import { rowsUnavailableWith, unavailableWith } from './narrated-partition.ts';
+import { rowsUnavailableWith } from './narrated-partition.ts';
 import type { NarrationInput, Report, ReportText } from './report.ts';
 import { isPartitionChange, questionAbout, waitingPreferredLeader, type Situation } from './situation.ts';
 
@@ -78,7 +78,10 @@ function describe(input: NarrationInput, situation: Situation): ReportText {
     const hasOne = view.topics.some(({ topic, partitionCount }) => topic === partition.topic && partitionCount === 1);
     return hasOne ? application.onePartition : application.manyPartitions;
   }
-  const numbers = unavailableWith(partition, view);
+  const ofTopic = view.partitions.filter(({ topic }) => topic === partition.topic);
+  const numbers = rowsUnavailableWith(partition, view, ofTopic)
+    .map((row) => row.partition)
+    .sort((a, b) => a - b);
   return describeSituation(situation, context, {
     ...strings,
     unavailable: application.unavailable(numbers),
@@ -94,7 +97,8 @@ function describeRow(
   context: Parameters<typeof describeSituation>[1],
 ): ReportText {
   const { key } = partition;
-  const keys = situation.kind === 'leaderDown' ? rowsUnavailableWith(partition, view, grid?.rows ?? []) : [key];
+  const rows = situation.kind === 'leaderDown' ? rowsUnavailableWith(partition, view, grid?.rows ?? []) : [partition];
+  const keys = rows.map((row) => row.key);
   const { unavailable, untilElection, about } = strings.application.rows;
   const { headline, detail } = describeSituation(situation, context, {
     ...strings.situation,
