@@ -65,6 +65,34 @@ const answered = (error: 'NONE' | 'NOT_CONTROLLER'): ScriptedReply => ({
 });
 
 describe('admin calls', () => {
+  test('asks for metadata again after a call and a Metadata request have failed on the same connection', () => {
+    const brokers = newTestBrokers([1], 1);
+    const config: AdminConfig = {
+      clientId: 'admin',
+      bootstrap: [{ host: 'b1', port: 9092 }],
+      configs: { 'request.timeout.ms': '2000' },
+      setUp: { brokerCount: 0, topics: [] },
+    };
+    let isPaused = false;
+    const cluster = newTestCluster<AdminConfig, AdminState, AdminCommand>(adminClient, config, (request) => {
+      if (isPaused) return { kind: 'silent' };
+      return request.frame.api === 'CreateTopics' ? answered('NONE') : brokers.handler(request);
+    });
+    const apis = () => cluster.requests.map(({ frame }) => frame.api).filter((api) => api !== 'ApiVersions');
+    cluster.runUntilMs(1000);
+    // After this call, the next Metadata request waits for its backoff, and so follows the next call.
+    cluster.command({ type: 'listTopics', commandId: 2 });
+    cluster.runUntilMs(1020);
+    isPaused = true;
+    create(cluster);
+    cluster.runUntilMs(2900);
+    expect(apis().slice(-2)).toEqual(['CreateTopics', 'Metadata']);
+    const sentCount = apis().length;
+    isPaused = false;
+    cluster.runUntilMs(20_000);
+    expect(apis().slice(sentCount)).toContain('Metadata');
+  });
+
   test('sends a call to the controller and retries after NOT_CONTROLLER', () => {
     let requested = 0;
     const cluster = start(() => answered(requested++ === 0 ? 'NOT_CONTROLLER' : 'NONE'));

@@ -38,9 +38,10 @@ export function applyNetworkResult<Work extends ClientWork>(
   result: NetworkResult,
   onRequest: (work: Work, event: RequestEvent) => void,
 ): void {
-  const { state } = work;
-  state.net = result.client;
+  work.state.net = result.client;
   for (const event of result.events) {
+    // The admin client replaces its state while it handles an event.
+    const { state } = work;
     if (event.type === 'nodeLost') state.metadata = onNodeChange(requestUpdate(state.metadata));
     else if (event.type === 'nodeReady' && event.isController === true) onControllerListener(work);
     else if (event.type === 'nodeReady') state.metadata = onNodeChange(state.metadata);
