@@ -55,7 +55,7 @@ export const groupsInEnglish = {
   GroupLoaded: (event) =>
     say`Broker ${event.brokerId} loaded group ${event.groupId} from the log: generation ${event.generationId}, ${pluralize(event.memberCount, 'member')}, offsets of ${pluralize(Object.keys(event.offsets).length, 'partition')}.`,
   ConsumerGroupCreated: (event) =>
-    say`Group ${event.groupId} uses the ${span('control', 'consumer protocol')} (KIP-848), in which the coordinator assigns partitions. Kafka 3.9 supports it only with KRaft; this run allows it with ZooKeeper.`,
+    say`Group ${event.groupId} uses the ${span('control', 'consumer protocol')} (KIP-848), in which the coordinator assigns partitions.`,
   GroupConverted: (event) =>
     say`Group ${event.groupId} switched to the ${span('control', `${event.protocol} protocol`)} and kept its committed offsets.`,
   GroupTargetAssigned: (event) =>

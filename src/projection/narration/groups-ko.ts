@@ -53,7 +53,7 @@ export const groupsInKorean = {
   GroupLoaded: (event) =>
     koreanSentence`브로커 ${event.brokerId}(이)가 로그에 남은 대로 그룹 ${event.groupId}(을)를 이어받습니다. ${event.generationId}세대, 멤버 ${event.memberCount}명, 오프셋은 파티션 ${Object.keys(event.offsets).length}개.`,
   ConsumerGroupCreated: (event) =>
-    koreanSentence`그룹 ${event.groupId}(은)는 ${span('control', '컨슈머 프로토콜')}(KIP-848)을 씁니다. 할당은 코디네이터가 합니다. Kafka 3.9에서는 KRaft 클러스터에서만 쓸 수 있지만, 이번 실행에서는 주키퍼 모드에서도 쓸 수 있습니다.`,
+    koreanSentence`그룹 ${event.groupId}(은)는 ${span('control', '컨슈머 프로토콜')}(KIP-848)을 씁니다. 할당은 코디네이터가 합니다.`,
   GroupConverted: (event) =>
     koreanSentence`그룹 ${event.groupId}(은)는 커밋된 오프셋을 유지한 채 ${span('control', event.protocol === 'classic' ? '클래식' : '컨슈머')} 프로토콜로 전환했습니다.`,
   GroupTargetAssigned: (event) =>
