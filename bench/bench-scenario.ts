@@ -42,7 +42,7 @@ export function largeClusterScenario(): Scenario {
   const small = benchScenario('classroom');
   return {
     ...small,
-    name: 'bench-crowd',
+    name: 'bench-large-cluster',
     cluster: {
       ...small.cluster,
       brokers: Array.from({ length: 12 }, (_, i) => ({ brokerId: i + 1 })),

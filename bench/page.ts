@@ -43,7 +43,7 @@ export function measurePage(print: (text: string) => void): Promise<Measurement[
       ...frameMeasurements('page', [await watchFrames(browser, url)]),
       ...frameMeasurements(
         'page, 12 brokers of 200 replicas',
-        rounds.map(({ crowd }) => crowd),
+        rounds.map(({ largeCluster }) => largeCluster),
       ),
       largeClusterMessages(),
       await measureInput(browser, url + CLUSTER_RUN, print),
@@ -106,14 +106,14 @@ interface Round {
   readonly first: readonly LoadTimes[];
   readonly linked: readonly LoadTimes[];
   readonly pastedMs: readonly number[];
-  readonly crowd: Frames;
+  readonly largeCluster: Frames;
 }
 
 async function takeRound(executablePath: string, url: string, print: (text: string) => void): Promise<Round> {
   const { first, linked } = await measureColdLoads(executablePath, url);
-  const { pastedMs, crowd } = await inBrowser(executablePath, async (browser) => ({
+  const { pastedMs, largeCluster } = await inBrowser(executablePath, async (browser) => ({
     pastedMs: await pasteLink(browser, url),
-    crowd: await watchFrames(browser, url + largeClusterLink()),
+    largeCluster: await watchFrames(browser, url + largeClusterLink()),
   }));
   const list = (times: readonly number[]): string => `${times.map(formatNumber).join(', ')} ms`;
   print(
@@ -123,9 +123,9 @@ async function takeRound(executablePath: string, url: string, print: (text: stri
     `page: a link of 200 commands shows its moment after ${list(linked.map(({ picture }) => picture))}; pasted into an open page, after ${list(pastedMs)}`,
   );
   print(
-    `page: 12 brokers of 200 replicas, work a frame, p50 and p95: ${list([median(crowd.all), quantile(crowd.all, 0.95)])}`,
+    `page: 12 brokers of 200 replicas, work a frame, p50 and p95: ${list([median(largeCluster.all), quantile(largeCluster.all, 0.95)])}`,
   );
-  return { first, linked, pastedMs, crowd };
+  return { first, linked, pastedMs, largeCluster };
 }
 
 function linkOf(run: SharedRun): string {
@@ -220,7 +220,7 @@ async function measureColdLoads(executablePath: string, url: string): Promise<Pi
   return { first, linked };
 }
 
-function loadMeasurements(rounds: readonly Omit<Round, 'crowd'>[]): Measurement[] {
+function loadMeasurements(rounds: readonly Omit<Round, 'largeCluster'>[]): Measurement[] {
   const [first, linked] = [rounds.flatMap((round) => round.first), rounds.flatMap((round) => round.linked)];
   const [pictures, lives, checkpoints] = [
     first.map((seen) => seen.picture),

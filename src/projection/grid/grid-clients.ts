@@ -16,6 +16,8 @@ export interface GridProducer {
   readonly process: ProcessView | null;
   /** The records that it holds back while a broker that it needs is down or out of reach. */
   readonly bufferedCount: number;
+  /** The records that it has given up on. */
+  readonly failedCount: number;
 }
 
 /** A group, or a consumer without one. */
@@ -41,9 +43,9 @@ export const gridProducersOf = memoize((topics: readonly GridTopic[], view: View
   const isHidden = (name: string | null): boolean =>
     view.topics.some(({ topic }) => topic === name) && !topics.some(({ topic }) => topic === name);
   return [
-    ...view.producers.map(({ host, name, topic, process, waitingRecordCount, waitsFor }) => {
+    ...view.producers.map(({ host, name, topic, process, waitingRecordCount, waitsFor, failedCount }) => {
       const isHeld = waitsFor.length > 0 || waitingRecordCount >= MIN_BACKLOG;
-      return { host, name, topic, process, bufferedCount: isHeld ? waitingRecordCount : 0 };
+      return { host, name, topic, process, bufferedCount: isHeld ? waitingRecordCount : 0, failedCount };
     }),
     ...view.externals
       .filter(({ side, produced }) => side === 'producer' || produced !== null)
@@ -53,6 +55,7 @@ export const gridProducersOf = memoize((topics: readonly GridTopic[], view: View
         topic: produced?.topic ?? null,
         process: null,
         bufferedCount: 0,
+        failedCount: 0,
       })),
   ].filter(({ topic }) => !isHidden(topic));
 });

@@ -56,8 +56,8 @@ function currentMessage(
     return isDrawnWhenLost(tracked) && nowUs < lostUs + lostForUs && !hasUndeliveredResponse(world, described.packet)
       ? messageOf(tracked, 'lost')
       : null;
-  const isSeated = prominence !== 'hidden' || part.content.kind === 'fetchMetadata';
-  if (!isOpen || !isSeated || !isHeldByServer(world, described.packet)) return null;
+  const isShownWaiting = prominence !== 'hidden' || part.content.kind === 'fetchMetadata';
+  if (!isOpen || !isShownWaiting || !isHeldByServer(world, described.packet)) return null;
   const isAwaited = builder.follower?.awaits(described.client, part.key, part.content) === true;
   return messageOf(isAwaited ? { ...tracked, prominence: 'labelled' } : tracked, 'waiting');
 }

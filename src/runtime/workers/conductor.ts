@@ -365,7 +365,7 @@ export class Conductor {
 
   private handleOf(rank: MachineRank): MachineWorkerHandle {
     const handle = this.handles[rank];
-    assert(handle !== undefined, `a seat for machine ${rank}`);
+    assert(handle !== undefined, `a Worker for machine ${rank}`);
     return handle;
   }
 

@@ -35,7 +35,7 @@ export const ACTION_WEIGHTS: readonly (readonly [RegExp, number])[] = [
   [/^\w+er-\d+ (kill|stop|pause|powerOff|isolate|remove|pauseConsumer)$/, 2],
   [/ (start|resume|rejoin|freeDisk|healDisk|speedDisk|speed|resumeConsumer|cancelMove)$/, 6],
   [/^Zone \w+ \w+$/, 40],
-  [/ cable$/, 4],
+  [/ cutOrRestore$/, 4],
   [/ cutPower$/, 1],
   [/^[^_]* (reassign|elect|deleteRecords|addPartitions|settings|delete|createTopic|addConsumer|addBroker)$/, 5],
   [/^(send|change acks)$/, 3],

@@ -29,7 +29,7 @@ test.each<[string, readonly (readonly [action: string, waitMs: number])[]]>([
   [
     'the next leader is cut off from the controller',
     [
-      ['Network link b2 – b3 cable', 0],
+      ['Network link b2 – b3 cutOrRestore', 0],
       ['Broker 1 kill', 1000],
     ],
   ],

@@ -252,8 +252,10 @@ function waitsAreExplained({ narrator, status }: Screen, { oracle, key }: Subjec
     );
 }
 
-function failedSendsAreCounted({ text }: Screen, { oracle }: Subject): void {
+function failedSendsAreCounted({ text, level }: Screen, { oracle }: Subject): void {
   const count = failedRecordCount(oracle, 'producer-1');
-  if (count === 0 || oracle.status('producer-1') !== 'running' || !text.includes('|Producer|')) return;
-  check(text.includes(`given up on ${count} record`), 'failed sends are counted', `${count} records failed`);
+  const [heading, figure] =
+    level === 'cluster' ? ['|producer-1|', `|${count} failed`] : ['|Producer|', `given up on ${count} record`];
+  if (count === 0 || oracle.status('producer-1') !== 'running' || !text.includes(heading)) return;
+  check(text.includes(figure), 'failed sends are counted', `${count} records failed`);
 }

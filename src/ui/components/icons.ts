@@ -68,7 +68,7 @@ export const ICONS = {
   cut: { stroke: 'M2 8h3.4M10.6 8H14M6.4 4.6 9.6 11.4' },
   laptop: { stroke: 'M3 3.6h10v7H3zM1.4 13h13.2' },
   container: { stroke: 'M8 1.8 13.6 4.8v6.4L8 14.2 2.4 11.2V4.8zM2.4 4.8 8 7.8l5.6-3M8 7.8v6.4' },
-  cable: { stroke: 'M2 8h12M4 6v4M12 6v4' },
+  networkLink: { stroke: 'M2 8h12M4 6v4M12 6v4' },
   gear: { stroke: 'M2.6 4.6h6M11.8 4.6h1.6M2.6 11.4h1.6M7.4 11.4h6M10.2 2.8v3.6M5.8 9.6v3.6' },
   chevronDown: { stroke: 'M3.6 5.6 8 10.4l4.4-4.8' },
   chevronRight: { stroke: 'M5.6 3.6 10.4 8l-4.8 4.4' },
@@ -101,5 +101,4 @@ export const ICONS = {
   chart: { stroke: 'M2.4 2.6v10.8h11.2M4.8 10.2l2.6-3.2 2.4 1.8 3.4-4.6' },
   warning: { stroke: 'M8 2.4 14.4 13.4H1.6zM8 6.4v3.2M8 11.4v.2' },
   bolt: { fill: 'M9.2 1.6 3.4 9h3.8l-.6 5.4L12.6 7H8.8z' },
-  antenna: { stroke: 'M8 14V7M5 4.4a4.2 4.2 0 0 0 0 5.2M11 4.4a4.2 4.2 0 0 1 0 5.2M8 5.6a1.2 1.2 0 1 0 .01 0z' },
 } as const satisfies Readonly<Record<string, IconShape>>;

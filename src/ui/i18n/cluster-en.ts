@@ -104,6 +104,7 @@ export const clusterEn = {
   },
   writesTo: (topic: string) => `to ${topic}`,
   buffered: (count: number) => `${count} buffered`,
+  failedSends: (count: number) => `${count} failed`,
   readerKinds: {
     group: 'Group',
     shareGroup: 'Share group',

@@ -97,6 +97,7 @@ export const clusterKo: Widened<typeof clusterEn> = {
   expired: { kraft: (count) => `브로커 ${count}대 펜싱됨`, zookeeper: (count) => `세션 ${count}개 만료` },
   writesTo: (topic) => `${topic}에 쓰기`,
   buffered: (count) => `버퍼에 ${count}개`,
+  failedSends: (count) => `${count}개 실패`,
   readerKinds: {
     group: '그룹',
     shareGroup: '공유 그룹',

@@ -6,7 +6,7 @@ const OWNERS: Readonly<Record<MetricOwner, string>> = {
   producer: 'Producers',
   consumer: 'Consumers',
 };
-const NOBODY: Readonly<Record<MetricOwner, string>> = {
+const NO_OWNER: Readonly<Record<MetricOwner, string>> = {
   broker: 'There are no brokers.',
   controller: 'There are no controllers.',
   producer: 'There are no producers.',
@@ -71,7 +71,7 @@ export const metricsEn = {
   keyMetrics: 'Key metrics',
   whose: 'Metrics for',
   owners: OWNERS,
-  nobody: NOBODY,
+  noOwner: NO_OWNER,
   firstOf: (shown: number, all: number) => `Showing the first ${shown} of ${all}.`,
   units: UNITS,
   meanings: MEANINGS,

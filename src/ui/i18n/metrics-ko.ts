@@ -8,7 +8,7 @@ export const metricsKo: PanelStrings['metrics'] = {
   keyMetrics: '주요 지표',
   whose: '지표 대상',
   owners: { broker: '브로커', controller: '컨트롤러', producer: '프로듀서', consumer: '컨슈머' },
-  nobody: {
+  noOwner: {
     broker: '브로커가 없습니다.',
     controller: '컨트롤러가 없습니다.',
     producer: '프로듀서가 없습니다.',

@@ -10,7 +10,7 @@ export const paletteEn = {
   stage: 'Stage',
   page: 'Page',
   time: 'Time',
-  cable: (from: string, to: string) => `Network link ${from} – ${to}`,
+  link: (from: string, to: string) => `Network link ${from} – ${to}`,
   speed: (speed: string) => `Speed ${speed}×`,
   timing: (name: string) => `Restart run in ${name}`,
   focus: 'Select',

@@ -12,7 +12,7 @@ export const paletteKo: Dictionary['palette'] = {
   stage: '보기',
   page: '화면',
   time: '시간',
-  cable: (from, to) => `네트워크 연결 ${from} – ${to}`,
+  link: (from, to) => `네트워크 연결 ${from} – ${to}`,
   speed: (speed) => `속도 ${speed}배`,
   timing: (name) => `${name} 시간 설정으로 새로 시작`,
   focus: '이 파티션 보기',

@@ -81,7 +81,7 @@ describe.each(SIZES)('at $width by $height pixels', (size) => {
   });
 });
 
-test('a laptop has seven rows in each tank, and a caption above the seats', () => {
+test('a laptop has seven rows in each tank, and a caption above the waiting requests', () => {
   expect(layout(LAPTOP)).toMatchObject({ tankRows: 7, hasCaption: true, footer: 'full' });
 });
 

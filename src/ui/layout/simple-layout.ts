@@ -44,7 +44,7 @@ export interface SimpleLayout {
   readonly footer: 'full' | 'compact' | 'stacked';
   /** The y positions of the links above the cards: the producer's, the consumer's, and up to two for followers. */
   readonly linkRows: readonly number[];
-  /** Whether the leader's card has space for a caption above its seats. */
+  /** Whether the leader's card has space for a caption above its waiting places. */
   readonly hasCaption: boolean;
   /** The clients' columns. On a narrow stage, the clients lie outside the scene and these only anchor their links. */
   readonly producer: Rect;

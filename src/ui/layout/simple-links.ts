@@ -8,14 +8,14 @@ export type Requester = 'producer' | 'consumer' | SimpleCard;
 export interface ReplicaLink {
   readonly path: LinkPath;
   /** The centre of a request that waits at the replica. */
-  readonly seat: Point;
-  /** The index of the link's row. Requesters with the same row share a seat. */
+  readonly waitingPlace: Point;
+  /** The index of the link's row. Requesters with the same row share a waiting place. */
   readonly row: number;
   readonly isFromLeft: boolean;
 }
 
 /** Half the width of a waiting request, with its margin. */
-const SEAT_INSETS = { produce: 52, fetch: 76 } as const;
+const WAITING_INSETS = { produce: 52, fetch: 76 } as const;
 const GUTTER_X = SIDE_GUTTER / 2 - 4;
 
 /**
@@ -33,7 +33,7 @@ export function followerRows({ cards }: SimpleLayout, slowest: string | undefine
   return new Map(followers.map((card) => [card.host, card === alone ? own : shared]));
 }
 
-/** Returns the link to a replica. It ends at a seat in the leader's card, and at the top edge of any other card. */
+/** Returns the link to a replica. It ends at a waiting place in the leader's card, and at the top edge of any other card. */
 export function replicaLink(
   layout: SimpleLayout,
   rows: ReadonlyMap<string, number>,
@@ -45,20 +45,20 @@ export function replicaLink(
   const isFromLeft = box.x < to.x;
   if (layout.form === 'narrow') {
     const y = to.y + 22 + 24 * row;
-    return { path: downTheGutter(box.y + 22, y), seat: { x: SIDE_GUTTER - 10, y }, row, isFromLeft };
+    return { path: downTheGutter(box.y + 22, y), waitingPlace: { x: SIDE_GUTTER - 10, y }, row, isFromLeft };
   }
   const y = layout.linkRows[row] ?? layout.linkRows.at(-1) ?? 0;
   const start = startOf(layout, from, { y, isFromLeft });
   if (!to.isLeader) {
     const x = Math.round(to.x + to.width * (from === 'producer' ? 0.3 : 0.7));
-    const seat = { x: to.x + to.width / 2, y: to.y + (from === 'producer' ? -14 : 8) };
-    return { path: [...start, { x, y }, { x, y: to.y }], seat, row, isFromLeft };
+    const waitingPlace = { x: to.x + to.width / 2, y: to.y + (from === 'producer' ? -14 : 8) };
+    return { path: [...start, { x, y }, { x, y: to.y }], waitingPlace, row, isFromLeft };
   }
-  const inset = Math.min(to.width / 2, SEAT_INSETS[from === 'producer' ? 'produce' : 'fetch']);
-  // Followers that share a row share its seat, which is on the side of the first.
-  const isSeatAtLeft = (layout.cards.find(({ host }) => rows.get(host) === row) ?? box).x < to.x;
-  const seat = { x: isSeatAtLeft ? to.x + inset : rightOf(to) - inset, y };
-  return { path: [...start, seat], seat, row, isFromLeft };
+  const inset = Math.min(to.width / 2, WAITING_INSETS[from === 'producer' ? 'produce' : 'fetch']);
+  // Followers that share a row share its waiting place, which is on the side of the first.
+  const waitsAtLeft = (layout.cards.find(({ host }) => rows.get(host) === row) ?? box).x < to.x;
+  const waitingPlace = { x: waitsAtLeft ? to.x + inset : rightOf(to) - inset, y };
+  return { path: [...start, waitingPlace], waitingPlace, row, isFromLeft };
 }
 
 /** Returns the corners from a requester to its row. */
@@ -94,8 +94,8 @@ function downTheGutter(fromY: number, toY: number): LinkPath {
 }
 
 /** A narrower part of the strip has no space for a waiting request beside the ring of the session. */
-const MIN_WIDTH_FOR_SEAT = 160;
-const METADATA_SEAT_INSET = 68;
+const MIN_WIDTH_FOR_WAITING = 160;
+const METADATA_WAITING_INSET = 68;
 
 /** Returns the link of a broker to the strip: for its heartbeats, or for its Fetch of the metadata log. */
 export function stripLink(layout: SimpleLayout, card: SimpleCard, link: 'session' | 'controller'): LinkPath {
@@ -109,14 +109,14 @@ export function stripLink(layout: SimpleLayout, card: SimpleCard, link: 'session
 }
 
 /** Returns where a broker's Fetch of the metadata log waits, if there is space for it. */
-export function metadataSeat({ form }: SimpleLayout, { session }: SimpleCard): Point | undefined {
-  return form === 'narrow' || session.width < MIN_WIDTH_FOR_SEAT
+export function metadataWaitingPlace({ form }: SimpleLayout, { session }: SimpleCard): Point | undefined {
+  return form === 'narrow' || session.width < MIN_WIDTH_FOR_WAITING
     ? undefined
     : { x: metadataX(session), y: session.y + session.height / 2 };
 }
 
 function metadataX(session: Rect): number {
-  return rightOf(session) - Math.min(METADATA_SEAT_INSET, session.width / 3);
+  return rightOf(session) - Math.min(METADATA_WAITING_INSET, session.width / 3);
 }
 
 /** Returns the link between a broker and the broker that is the controller in ZooKeeper mode. */

@@ -17,7 +17,7 @@ export const ACTION_ICONS: Readonly<Record<MachineActionId, IconName>> = {
   start: 'play',
   remove: 'minus',
   isolate: 'cut',
-  rejoin: 'cable',
+  rejoin: 'networkLink',
   loseAcknowledgment: 'cut',
   tearPages: 'bolt',
   fillDisk: 'disk',

@@ -21,7 +21,7 @@ export function MachineTerms({ host }: { readonly host: string }) {
             value={term}
             aria-describedby={id + term}
 
-            className="cable-chip"
+            className="peer-chip"
             onFocus={() => setChosen(term)}
             onClick={() => setChosen(term)}
           >

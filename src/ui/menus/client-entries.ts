@@ -54,7 +54,7 @@ function producerEntries(context: MenuContext, producer: ProducerView): readonly
     {
       id: 'send',
       does: 'send',
-      icon: 'antenna',
+      icon: 'send',
       text: strings.stageMenu.send,
       needsPage: true,
       press: () => {

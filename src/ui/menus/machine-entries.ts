@@ -49,7 +49,7 @@ export function machineEntries(context: MenuContext, host: string, at: ViewportP
     SEPARATOR,
     {
       id: 'network',
-      icon: 'cable',
+      icon: 'networkLink',
       text: stageMenu.network.title,
       isSearched: true,
       entries: () => networkEntries(context, { host, at }, isolation),

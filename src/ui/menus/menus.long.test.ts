@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { showLevel } from '../../app/store/levels.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { clientConfigValue } from '../../projection/configs/config-rows.ts';
+import { isSlow } from '../../projection/configs/link-speed.ts';
 import { replicaOn } from '../../projection/lookup.ts';
 import type { View } from '../../projection/view.ts';
 import { LEVELS } from '../../scenario/links/view-state.ts';
@@ -170,6 +171,18 @@ test('a one-way cut is named in its row, and Restore undoes it', async () => {
   await click('Restore the link to Broker 1');
   await play(100);
   expect(cutLinks(view())).toEqual([]);
+});
+
+test('one item delays all links of a broker, and another removes those delays', async () => {
+  const { view, play, click } = await openStage();
+  const delayed = () => view().links.filter(({ a, b }) => isSlow(view(), { from: a, to: b }));
+  await click('Broker 2', 'Network', 'Delay all its links');
+  await play(100);
+  const peers = delayed().map(({ a, b }) => (a === 'b2' ? b : a));
+  expect(peers.toSorted()).toEqual(['b1', 'b3', 'c101', 'c102', 'c103', 'consumer-1', 'producer-1']);
+  await click('Broker 2', 'Network', 'Remove all its delays');
+  await play(100);
+  expect(delayed()).toEqual([]);
 });
 
 test('a split cuts exactly the links between its two sides, and one item restores them', async () => {

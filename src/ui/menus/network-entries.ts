@@ -66,7 +66,7 @@ export function networkEntries(
       cuts.some(({ a, b }) => a !== host && b !== host),
       {
         id: 'restoreNetwork',
-        icon: 'cable',
+        icon: 'networkLink',
         text: network.restoreNetwork,
         ...issuing(
           context,
@@ -126,8 +126,13 @@ function toggleItem(context: MenuContext, { host, peers }: LinkGroup): MenuItem 
   const commands = (type: 'cutLink' | 'healLink', hosts: readonly string[]): readonly Command[] =>
     hosts.map((to) => ({ type, from: host, to }));
   return cut.length > 0
-    ? { id: 'cable', icon: 'cable', text: network.restoreLink, ...issuing(context, commands('healLink', cut)) }
-    : { id: 'cable', icon: 'cut', text: network.cutLink, ...issuing(context, commands('cutLink', peers)) };
+    ? {
+        id: 'cutOrRestore',
+        icon: 'networkLink',
+        text: network.restoreLink,
+        ...issuing(context, commands('healLink', cut)),
+      }
+    : { id: 'cutOrRestore', icon: 'cut', text: network.cutLink, ...issuing(context, commands('cutLink', peers)) };
 }
 
 /** Returns the menu of one network link. */

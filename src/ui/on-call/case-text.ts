@@ -15,7 +15,7 @@ export const ACTION_ICONS: Readonly<Record<ActionName | 'terminal', IconName>> =
   scale: 'people',
   rollBack: 'undo',
   replaceDisk: 'disk',
-  checkLink: 'cable',
+  checkLink: 'networkLink',
   terminal: 'terminal',
 };
 export const SHOWN_IMPACT = ['delayed', 'failed', 'lost', 'repeated'] as const;

@@ -196,7 +196,7 @@ function linkActions(context: MenuContext): readonly PaletteAction[] {
     peersOf(view, host)
       .filter((peer) => brokerIdOf(view.run.servers, peer) === null || host < peer)
       .flatMap((peer) =>
-        withSubject(strings.palette.cable(host, peer), searchedItems(linkEntries(context, { from: host, to: peer }))),
+        withSubject(strings.palette.link(host, peer), searchedItems(linkEntries(context, { from: host, to: peer }))),
       ),
   );
 }

@@ -171,6 +171,12 @@ describe('view actions', () => {
     expect(store.getState().uiState.inspector).toBeNull();
   });
 
+  test('opens the editor for a lesson as JSON', async () => {
+    const { store, byPalette } = await renderPage();
+    await byPalette('write a lesson as json');
+    expect(store.getState().uiState.dialog).toBe('writeLesson');
+  });
+
   test('focuses the legend of the flow', async () => {
     const { store, settle, byPalette } = await renderPage();
     await settle(() => showView(store, 'flow'));

@@ -10,7 +10,7 @@ import { brokerIdOf, type Servers } from '../../../engine/metadata/hosts.ts';
 
 const US_PER_MS = 1000;
 const ICONS: Readonly<Record<JourneyStep['type'], IconName>> = {
-  handedOver: 'antenna',
+  handedOver: 'send',
   batched: 'layers',
   sent: 'next',
   appended: 'disk',

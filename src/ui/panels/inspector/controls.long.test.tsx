@@ -18,6 +18,11 @@ async function show(selected: Selected | null, tab: InspectorTab = 'overview'): 
   await page.play(3000);
 }
 
+function figure(list: string, name: string): number {
+  const row = page.all(`${list} div`).find((one) => one.querySelector('dt')?.textContent.startsWith(name));
+  return Number(row?.querySelector('dd')?.textContent);
+}
+
 test('a record that is sent from a producer’s Overview is followed to its consumer', async () => {
   await show(PRODUCER);
   await page.fill('Message', 'follow me');
@@ -32,11 +37,16 @@ test('a producer’s settings apply even if another client is selected immediate
   await page.click('false');
   await page.play(3000);
   expect(page.body).toContain('not idempotent');
+  page.setValue('batch.size', '2');
   page.setValue('linger.ms', '7');
   inspect(page.store, { kind: 'machine', host: 'consumer-1' }, 'overview');
   await page.settle();
   await page.play(3000);
-  expect(clientConfigValue(view(), 'producer-1', 'linger.ms')).toBe('5000');
+  await page.play(3000);
+  expect(['batch.size', 'linger.ms'].map((name) => clientConfigValue(view(), 'producer-1', name))).toEqual([
+    '1000',
+    '5000',
+  ]);
 });
 
 test('a group’s Overview changes its assignor and pauses a member', async () => {
@@ -49,6 +59,30 @@ test('a group’s Overview changes its assignor and pauses a member', async () =
   expect(page.texts('[aria-label=Members] li').filter((text) => text.includes('paused'))).toEqual([
     expect.stringContaining('consumer-2'),
   ]);
+  const lag = figure('.facts', 'Lag');
+  await page.play(10_000);
+  expect(figure('.facts', 'Lag')).toBeGreaterThan(lag + 3);
+});
+
+test('a group’s Overview counts the records that are processed again after a member is killed', async () => {
+  await show({ kind: 'group', group: 'billing' });
+  await page.play(3500);
+  expect(figure('.delivery', 'repeated')).toBe(0);
+  await page.play(0, { type: 'killProcess', machine: 'consumer-1' });
+  for (let i = 0; i < 6; i++) await page.play(10_000);
+  expect(figure('.delivery', 'repeated')).toBeGreaterThan(0);
+});
+
+test('Logs has the lines that name the selection, and its search narrows them', async () => {
+  page = new InspectorPage('default', 'kraft');
+  inspect(page.store, { kind: 'partition', key: 'orders-1' }, 'logs');
+  await page.play(10_000, { type: 'createPartitions', topic: 'orders', totalCount: 12 });
+  const named = () => new Set(page.body.match(/orders-\d+/g));
+  const count = page.all('.log-line').length;
+  expect(named()).toEqual(new Set(['orders-1']));
+  await page.fill('Find', 'follower');
+  expect([page.all('.log-line').length < count, named()]).toEqual([true, new Set(['orders-1'])]);
+  await page.fill('Find', '');
 });
 
 test('Events can be searched, and offers a reset if nothing matches', async () => {

@@ -191,6 +191,9 @@ test('the checks open for the whole cluster, and leave the selection alone', asy
   showChecks(page.store);
   await page.settle();
   expect(page.all('.invariants .holds').length).toBeGreaterThan(10);
+  expect(page.texts('.invariants li')).toContainEqual(
+    expect.stringMatching(/one leader in each leader epoch.*holds|holds.*one leader in each leader epoch/),
+  );
   expect(page.store.getState().uiState.selected).toBe(PARTITION);
 });
 

@@ -66,7 +66,7 @@ export function MetricsPanel({ subject }: { readonly subject: Selected | null })
             <p className="note">
               {strings.metrics.windows[owner === 'producer' || owner === 'consumer' ? 'client' : 'broker']}
             </p>
-            {hosts[owner].length === 0 ? <p className="note">{strings.metrics.nobody[owner]}</p> : null}
+            {hosts[owner].length === 0 ? <p className="note">{strings.metrics.noOwner[owner]}</p> : null}
             {hosts[owner].length > MAX_HOSTS ? (
               <p className="note">{strings.metrics.firstOf(MAX_HOSTS, hosts[owner].length)}</p>
             ) : null}

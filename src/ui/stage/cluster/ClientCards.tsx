@@ -7,7 +7,8 @@ import { Icon } from '../../components/Icon.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { SendBox } from '../../messages/SendBox.tsx';
 import { boxStyle } from '../simple/box-style.ts';
-import { below, LessonMarks } from '../shared/CardParts.tsx';
+import { below } from '../shared/CardParts.tsx';
+import { ClientCard, type ClientCardProps } from '../shared/ClientCard.tsx';
 import { NoClientsCard } from '../simple/ExternalCards.tsx';
 import { CrossZoneFigure } from '../simple/Zones.tsx';
 import { AddButton } from './AddButtons.tsx';
@@ -54,7 +55,7 @@ export const ClientCards = memo(function ClientCards({ frame }: { readonly frame
             />
           ))}
           {writes.map((reader) => (
-            <OutputCard key={reader.id} reader={reader} isFull={isFull} />
+            <OutputCard key={reader.id} reader={reader} />
           ))}
           {awaitsClients && isFull ? <NoClientsCard /> : null}
           <AddButton thing="producer" />
@@ -103,12 +104,9 @@ export function RowSendBox({ host }: { readonly host: string }) {
   return producer === undefined ? null : <SendBox producer={producer} partition={partition} onSent={follow} />;
 }
 
-interface CardProps {
+interface CardProps extends Pick<ClientCardProps, 'side' | 'hosts' | 'isMarked'> {
   readonly subject: ReturnType<typeof subjectOf>;
   readonly name: string;
-  readonly side: 'producer' | 'consumer';
-  readonly isFull: boolean;
-  readonly hosts: readonly string[];
   readonly isDead?: boolean;
   readonly onOpen: (from: HTMLElement) => void;
   /** The content to the right of the name. */
@@ -117,7 +115,8 @@ interface CardProps {
 }
 
 /** A click anywhere on a card opens its client, and the caret opens its menu. */
-function Card({ subject, name, side, isFull, hosts, isDead = false, onOpen, figure, children }: CardProps) {
+function Card({ subject, name, isDead = false, onOpen, figure, children, ...card }: CardProps) {
+  const { side, hosts } = card;
   const { store } = usePage().playground;
   const { stage } = usePanelStrings();
   const hasMenus = usePlayground((state) => isTaught(state, 'menus'));
@@ -128,34 +127,36 @@ function Card({ subject, name, side, isFull, hosts, isDead = false, onOpen, figu
     if (target.closest('button:not(.grid-client-name), form') === null) onOpen(currentTarget);
   };
   return (
-    <section
+    <ClientCard
+      {...card}
+      label={name}
       className={isDead ? 'grid-client dead' : 'grid-client'}
-      aria-label={name}
       data-anchor={`${side} ${hosts.join(' ')}`}
       onClick={open}
       {...contextMenuOf(store, subject)}
-    >
-      <header>
-        {isFull ? <Icon name={side === 'producer' ? 'send' : 'drop'} size={15} /> : null}
-        <button type="button" className="grid-client-name" title={name}>
-          {name}
-        </button>
-        {hasMenus ? (
-          <button
-            type="button"
-            className="caret-button"
-            aria-label={stage.menuOf(name)}
-            aria-haspopup="menu"
-            onClick={(event) => openMenu(store, subject, below(event))}
-          >
-            <Icon name="chevronDown" size={11} />
+      heading={
+        <>
+          <button type="button" className="grid-client-name" title={name}>
+            {name}
           </button>
-        ) : null}
-        {figure}
-      </header>
+          {hasMenus ? (
+            <button
+              type="button"
+              className="caret-button"
+              aria-label={stage.menuOf(name)}
+              aria-haspopup="menu"
+              onClick={(event) => openMenu(store, subject, below(event))}
+            >
+              <Icon name="chevronDown" size={11} />
+            </button>
+          ) : null}
+        </>
+      }
+      controls={figure}
+    >
       {children}
       <FaultBadge links={faults} />
-    </section>
+    </ClientCard>
   );
 }
 
@@ -166,17 +167,16 @@ const ProducerCard = memo(function ProducerCard(props: {
 }) {
   const { store } = usePage().playground;
   const { cluster: strings, stage, served } = usePanelStrings();
-  const { host, name, topic, process, bufferedCount } = props.producer;
+  const { host, name, topic, process, bufferedCount, failedCount } = props.producer;
   const subject = { kind: 'machine', host } as const;
   const isRunning = process === null || process === 'running';
   return (
     <Card
-      {...{ subject, hosts: [host], isDead: !isRunning, isFull: props.isFull }}
+      {...{ subject, hosts: [host], isDead: !isRunning }}
       side="producer"
       name={name === '' ? served.external.unnamed : name}
       onOpen={() => inspect(store, subject)}
     >
-      <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === host} />
       {props.isFull || (isRunning && bufferedCount === 0) ? (
         <p>{topic === null ? served.external.client : strings.writesTo(topic)}</p>
       ) : null}
@@ -185,13 +185,14 @@ const ProducerCard = memo(function ProducerCard(props: {
       ) : bufferedCount > 0 ? (
         <p className="held">{strings.buffered(bufferedCount)}</p>
       ) : null}
+      {isRunning && failedCount > 0 ? <p className="bad">{strings.failedSends(failedCount)}</p> : null}
       {props.sends ? <RowSendBox host={host} /> : null}
     </Card>
   );
 });
 
 /** A processor also writes, so it has a card among the producers too. */
-function OutputCard({ reader, isFull }: { readonly reader: GridReader; readonly isFull: boolean }) {
+function OutputCard({ reader }: { readonly reader: GridReader }) {
   const { store } = usePage().playground;
   const strings = usePanelStrings().cluster;
   const topic = usePlayground(
@@ -199,7 +200,7 @@ function OutputCard({ reader, isFull }: { readonly reader: GridReader; readonly 
   );
   return (
     <Card
-      {...{ subject: subjectOf(reader), name: reader.id, isFull }}
+      {...{ subject: subjectOf(reader), name: reader.id }}
       side="producer"
       hosts={reader.members.map(({ host }) => host)}
       onOpen={(from) => showReader(store, reader, from)}
@@ -230,13 +231,13 @@ const ReaderCard = memo(function ReaderCard(props: {
   const isDead = downCount > 0 && downCount === members.length;
   return (
     <Card
-      {...{ subject: subjectOf(reader), isFull, figure: isFull ? lagText : null, isDead }}
+      {...{ subject: subjectOf(reader), figure: isFull ? lagText : null, isDead }}
       side="consumer"
       name={id === '' ? served.external.unnamed : id}
       hosts={members.map(({ host }) => host)}
       onOpen={(from) => showReader(store, reader, from)}
+      isMarked={(target) => isAtReader(target, reader)}
     >
-      <LessonMarks isAt={(target) => isAtReader(target, reader)} />
       <p>{isFull ? strings.reads(strings.readerKinds[kind], topics) : lagText}</p>
       {state === 'stable' ? null : (
         <p className={state === 'noCoordinator' ? 'bad' : 'changing'}>{strings.groupStates[state]}</p>

@@ -42,14 +42,15 @@ function Producers({ frame }: { readonly frame: GridFrame }) {
   const anchor = useRef<HTMLSpanElement>(null);
   const hosts = producers.map(({ host }) => host);
   const sender = frame.form === 'phone' ? senderOf(producers, topic) : undefined;
-  const actions = producers.map(({ host, name, topic: own, process, bufferedCount }): MenuAction => {
-    const state =
+  const actions = producers.map(({ host, name, topic: own, process, bufferedCount, failedCount }): MenuAction => {
+    const states =
       process !== null && process !== 'running'
-        ? stage.processes[process]
-        : bufferedCount > 0
-          ? strings.buffered(bufferedCount)
-          : '';
-    const parts = [name === '' ? served.external.unnamed : name, own === null ? '' : strings.writesTo(own), state];
+        ? [stage.processes[process]]
+        : [
+            bufferedCount > 0 ? strings.buffered(bufferedCount) : '',
+            failedCount > 0 ? strings.failedSends(failedCount) : '',
+          ];
+    const parts = [name === '' ? served.external.unnamed : name, own === null ? '' : strings.writesTo(own), ...states];
     return {
       text: parts.filter(Boolean).join(' · '),
       icon: 'send',

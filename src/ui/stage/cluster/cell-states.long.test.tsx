@@ -110,3 +110,10 @@ test('the headline counts every partition that has lost all its brokers', async 
   await play(3000);
   expect(text('h1')).toMatch(/(orders-0 and payments-0|payments-0 and orders-0) are unavailable/);
 });
+
+test('a producer’s card counts the records that it has given up on', async () => {
+  const { send, until, store, text } = await openCluster('kraft', 'default');
+  await send(...['b2', 'b3'].map((machine): Command => ({ type: 'killProcess', machine })));
+  await until('[aria-label=producer-1]', /\d+ failed/, 2000);
+  expect(text('[aria-label=producer-1] .bad')).toBe(`${store.getState().view.producers[0]?.failedCount} failed`);
+});

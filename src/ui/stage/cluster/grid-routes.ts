@@ -90,8 +90,8 @@ function rowRoute(scene: RoutedScene, ends: ClientEnds, view: View, message: Sto
   const { grid } = scene.frame;
   const route = { path, lane: 'above', range: { left: grid.x - 10, right: rightOf(grid) + 10 } } as const;
   const corner = path.at(-2);
-  const hasSeat = api === 'Produce' && corner !== undefined && (isLabelled || state === 'lost');
-  return hasSeat ? { ...route, seat: { x: corner.x - 20, y: corner.y } } : route;
+  const canWait = api === 'Produce' && corner !== undefined && (isLabelled || state === 'lost');
+  return canWait ? { ...route, waitingPlace: { x: corner.x - 20, y: corner.y } } : route;
 }
 
 function controlRoute(

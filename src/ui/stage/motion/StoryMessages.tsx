@@ -60,8 +60,8 @@ function visible(all: readonly Routed[], isStill: boolean): readonly Routed[] {
       .toSorted((a, b) => rank(a) - rank(b))
       .filter(({ message, route }) => {
         if (message.state === 'travelling') return message.isLabelled || !isStill;
-        if (message.state === 'waiting' && route.seat === undefined) return false;
-        const { x, y } = route.seat ?? route.path.at(-1) ?? { x: 0, y: 0 };
+        if (message.state === 'waiting' && route.waitingPlace === undefined) return false;
+        const { x, y } = route.waitingPlace ?? route.path.at(-1) ?? { x: 0, y: 0 };
         const place = `${Math.round(x)} ${Math.round(y)}`;
         return !taken.has(place) && taken.add(place).has(place);
       }),

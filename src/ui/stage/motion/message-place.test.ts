@@ -2,16 +2,20 @@ import { expect, test } from 'vitest';
 import type { StoryMessage } from '../../../projection/story/story-view.ts';
 import { placeOf } from './message-place.ts';
 
-const SEAT = { x: 100, y: 20 };
-const ROUTE = { path: [{ x: 500, y: 120 }, { x: 500, y: 20 }, SEAT], seat: SEAT, slot: { x: 500, y: 200 } };
+const WAITING = { x: 100, y: 20 };
+const ROUTE = {
+  path: [{ x: 500, y: 120 }, { x: 500, y: 20 }, WAITING],
+  waitingPlace: WAITING,
+  slot: { x: 500, y: 200 },
+};
 const DRAWING = { size: { width: 100, height: 24 }, hasCargo: false, isStill: false };
 const REQUEST = { sentUs: 0, arrivesUs: 1000, lostUs: null, state: 'travelling', isResponse: false } as StoryMessage;
 const RESPONSE = { ...REQUEST, isResponse: true };
 
-test('a request starts clear of its card and ends in its seat, where its response starts', () => {
+test('a request starts clear of its card and ends in its waiting place, where its response starts', () => {
   expect(placeOf(REQUEST, ROUTE, 0, DRAWING)).toMatchObject({ at: { x: 500, y: 96 }, heading: 'up' });
-  expect(placeOf(REQUEST, ROUTE, 1000, DRAWING)).toMatchObject({ at: SEAT, heading: 'left' });
-  expect(placeOf(RESPONSE, ROUTE, 0, DRAWING)).toMatchObject({ at: SEAT, heading: 'right' });
+  expect(placeOf(REQUEST, ROUTE, 1000, DRAWING)).toMatchObject({ at: WAITING, heading: 'left' });
+  expect(placeOf(RESPONSE, ROUTE, 0, DRAWING)).toMatchObject({ at: WAITING, heading: 'right' });
 });
 
 test('a record reaches its slot when the message arrives, unless the message is lost', () => {
@@ -20,12 +24,12 @@ test('a record reaches its slot when the message arrives, unless the message is 
   expect(placeOf({ ...RESPONSE, lostUs: 1000 }, ROUTE, 1000, drawing).cargoAt).toBeNull();
 });
 
-test('a lost request stays where it failed: before the server, or in its seat if it had waited', () => {
+test('a lost request stays where it failed: before the server, or in its waiting place if it had waited', () => {
   const undelivered = { ...REQUEST, lostUs: 1000 };
   const { at } = placeOf({ ...undelivered, state: 'lost' }, ROUTE, 2500, DRAWING);
   expect(at).toEqual(placeOf(undelivered, ROUTE, 1000, DRAWING).at);
-  expect(at.x - SEAT.x).toBeGreaterThan(DRAWING.size.width);
-  expect(placeOf({ ...REQUEST, state: 'lost', lostUs: 2000 }, ROUTE, 2500, DRAWING).at).toEqual(SEAT);
+  expect(at.x - WAITING.x).toBeGreaterThan(DRAWING.size.width);
+  expect(placeOf({ ...REQUEST, state: 'lost', lostUs: 2000 }, ROUTE, 2500, DRAWING).at).toEqual(WAITING);
 });
 
 test('a label stays within the range of its route', () => {

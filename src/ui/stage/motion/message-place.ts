@@ -37,23 +37,25 @@ export function placeOf(message: StoryMessage, route: MessageRoute, nowUs: numbe
   const path = pathOf(message, route);
   const shareAt = (atUs: number): number => clamp((atUs - sentUs) / Math.max(1, arrivesUs - sentUs), 0, 1);
   const hasWaited = state === 'waiting' || (state === 'lost' && lostUs !== null && lostUs > arrivesUs);
-  if (hasWaited && route.seat !== undefined) return { at: route.seat, heading: 'right', trail: 0, cargoAt: null };
+  if (hasWaited && route.waitingPlace !== undefined)
+    return { at: route.waitingPlace, heading: 'right', trail: 0, cargoAt: null };
   const share = state === 'travelling' && drawing.isStill ? 0.5 : shareAt(Math.min(nowUs, lostUs ?? Infinity));
   const slot = drawing.hasCargo && lostUs === null && !drawing.isStill ? route.slot : undefined;
   const legs = legsOf(path);
   const length = legs.reduce((sum, leg) => sum + leg.length, 0);
   const gapAt = (leg: Leg | undefined, isAtServer: boolean): number => {
     const end = route.path.at(-1);
-    const endsAtSeat = route.seat !== undefined && end !== undefined && distance(route.seat, end) < 2;
+    const endsWhereItWaits =
+      route.waitingPlace !== undefined && end !== undefined && distance(route.waitingPlace, end) < 2;
     // A message that the server never received stops before it.
     if (
       leg === undefined ||
       drawing.size.width === 0 ||
-      (isAtServer && endsAtSeat && (isResponse || lostUs === null || hasWaited || lostUs > arrivesUs))
+      (isAtServer && endsWhereItWaits && (isResponse || lostUs === null || hasWaited || lostUs > arrivesUs))
     )
       return 0;
     const half = (isHorizontal(leg) ? drawing.size.width : drawing.size.height) / 2 + END_GAP;
-    return isAtServer && endsAtSeat ? 2 * half + END_GAP : half;
+    return isAtServer && endsWhereItWaits ? 2 * half + END_GAP : half;
   };
   const [first, last] = [gapAt(legs[0], isResponse), gapAt(legs.at(-1), !isResponse)];
   const [from, to] = first + last > length ? [length / 2, length / 2] : [first, length - last];

@@ -6,8 +6,8 @@ import type { LinkPath } from '../../layout/simple-layout.ts';
 export interface MessageRoute {
   /** The link from the machine that asks to the server. A response travels it backwards. */
   readonly path: LinkPath;
-  /** The centre of the request while it waits. Without a seat, a waiting request is not drawn. */
-  readonly seat?: Point;
+  /** The centre of the request while it waits. Without a waiting place, a waiting request is not drawn. */
+  readonly waitingPlace?: Point;
   /** The slot into which the message's records drop during the last part of the trip. */
   readonly slot?: Point;
   /** The horizontal range that a label stays within, so that it does not cover the buttons of its client. */

@@ -48,7 +48,7 @@ export function LaneHeader({ lane, title, children }: LaneHeaderProps) {
         <span>{partitions.views.replicas}</span>
         <Icon name="chevronRight" size={11} />
       </button>
-      <i className="lane-seat" data-anchor={`seat ${key}`} />
+      <i className="waiting-place" data-anchor={`waiting ${key}`} />
       <i className="lane-corridor" data-anchor={`corridor ${key}`} />
     </header>
   );

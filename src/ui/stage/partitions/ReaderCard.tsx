@@ -8,6 +8,7 @@ import { ActionMenu } from '../../components/ActionMenu.tsx';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { useSend } from '../../menus/use-send.ts';
 import { LessonMarks } from '../shared/CardParts.tsx';
+import { ClientCard } from '../shared/ClientCard.tsx';
 import { MemberCard } from './MemberCard.tsx';
 import { COMMIT_POLICIES, commitPolicyOf, setCommitPolicy } from '../../menus/topic-commands.ts';
 
@@ -33,26 +34,26 @@ export const ReaderCard = memo(function ReaderCard({
   );
   const name = isGroup ? group.name(id) : group.none;
   return (
-    <section
-      className="simple-card reader"
+    <ClientCard
+      side="consumer"
+      label={isGroup ? name : `${name}: ${id}`}
+      hosts={members.map(({ host }) => host)}
+      className="reader"
       data-state={state}
       data-output={isOutput}
-      aria-label={isGroup ? name : `${name}: ${id}`}
       data-link-end={`reader ${topic} ${id}`}
+      heading={name}
+      controls={
+        <>
+          {hasTransactions ? <b className="isolation">{isolation}</b> : null}
+          {isGroup ? (
+            <span className="note group-state">
+              {state === 'rebalancing' || state === 'noCoordinator' ? group[state] : group.members(reader.memberCount)}
+            </span>
+          ) : null}
+        </>
+      }
     >
-      <ReaderMarks reader={reader} />
-      <header>
-        <h2>
-          <Icon name="drop" size={14} />
-          {name}
-        </h2>
-        {hasTransactions ? <b className="isolation">{isolation}</b> : null}
-        {isGroup ? (
-          <span className="note group-state">
-            {state === 'rebalancing' || state === 'noCoordinator' ? group[state] : group.members(reader.memberCount)}
-          </span>
-        ) : null}
-      </header>
       {isGroup && !isOutput ? <CommitMenu groupId={id} /> : null}
       <div className="reader-members">
         {members.map((member, i) => (
@@ -66,17 +67,9 @@ export const ReaderCard = memo(function ReaderCard({
         ))}
       </div>
       {isGroup ? <Tally reader={reader} topic={topic} /> : null}
-    </section>
+    </ClientCard>
   );
 });
-
-export function ReaderMarks({ reader }: { readonly reader: ShownReader }) {
-  return (
-    <LessonMarks
-      isAt={(target) => target.kind === 'machine' && reader.members.some(({ host }) => host === target.host)}
-    />
-  );
-}
 
 /** Shows a group that is not open as one row, which a click opens. */
 export const ReaderRow = memo(function ReaderRow({ reader }: { readonly reader: ShownReader }) {
@@ -97,7 +90,9 @@ export const ReaderRow = memo(function ReaderRow({ reader }: { readonly reader: 
       aria-expanded={false}
       onClick={() => setUiState(store, { chosenGroup: reader.id, selected: { kind: 'group', group: reader.id } })}
     >
-      <ReaderMarks reader={reader} />
+      <LessonMarks
+        isAt={(target) => target.kind === 'machine' && reader.members.some(({ host }) => host === target.host)}
+      />
       <b>{reader.isGroup ? group[reader.share === undefined ? 'name' : 'shareName'](reader.id) : reader.id}</b>{' '}
       <span className="note">{facts.join(' · ')}</span>
     </button>

@@ -5,7 +5,6 @@ import { offsetRange } from '../../../projection/narration/format.ts';
 import { sizeOf } from '../../../projection/processing/ranges.ts';
 import type { ShareGroupView } from '../../../projection/share-groups-view.ts';
 import { shareConsumerSpec } from '../../../scenario/format/building-blocks.ts';
-import { Icon } from '../../components/Icon.tsx';
 import { usePlayground, useStrings, usePanelStrings } from '../../context/playground-context.tsx';
 import { useSend } from '../../menus/use-send.ts';
 import { useIsMarked } from '../shared/CardParts.tsx';
@@ -14,7 +13,7 @@ import { shortValue } from './LaneCells.tsx';
 import { MemberHeader } from './MemberCard.tsx';
 import { WorkBar } from './MemberWork.tsx';
 import { PartitionTokens } from './PartitionTokens.tsx';
-import { ReaderMarks } from './ReaderCard.tsx';
+import { ClientCard } from '../shared/ClientCard.tsx';
 import { useSecondsLeft } from './ShareStates.tsx';
 import { parsePartitionName } from '../../../engine/kernel/partition-name.ts';
 import { StartFailure } from '../../components/StartFailure.tsx';
@@ -35,29 +34,28 @@ export function ShareGroupCard({ reader, group, topic }: GroupProps & { readonly
   const { groupId, limits } = group;
   const partitions = group.partitions.filter(({ key }) => parsePartitionName(key).topic === topic);
   return (
-    <section
-      className="simple-card reader share-group"
-      aria-label={texts.shareName(groupId)}
+    <ClientCard
+      side="consumer"
+      label={texts.shareName(groupId)}
+      hosts={reader.members.map(({ host }) => host)}
+      className="reader share-group"
       data-link-end={`share-group ${topic} ${groupId}`}
-    >
-      <ReaderMarks reader={reader} />
-      <header>
-        <h2>
-          <Icon name="drop" size={14} />
-          {texts.shareName(groupId)}
-        </h2>
-        <span className="note">
-          {reader.state === 'noCoordinator' ? texts.noCoordinator : texts.members(reader.memberCount)}
-        </span>
-
-        {limits === null ? null : (
-          <span className="note share-limits">
-            {strings.lockDuration} <b>{strings.seconds(limits.lockMs / 1000)}</b> · {strings.deliveryLimit}{' '}
-            <b>{limits.deliveryCount}</b>
+      controls={
+        <>
+          <span className="note">
+            {reader.state === 'noCoordinator' ? texts.noCoordinator : texts.members(reader.memberCount)}
           </span>
-        )}
-        <PoisonButton group={group} topic={topic} />
-      </header>
+
+          {limits === null ? null : (
+            <span className="note share-limits">
+              {strings.lockDuration} <b>{strings.seconds(limits.lockMs / 1000)}</b> · {strings.deliveryLimit}{' '}
+              <b>{limits.deliveryCount}</b>
+            </span>
+          )}
+          <PoisonButton group={group} topic={topic} />
+        </>
+      }
+    >
       <div className="reader-members">
         {reader.members.map((member) => (
           <ShareMember key={member.memberId ?? member.host} member={member} group={group} topic={topic} />
@@ -76,7 +74,7 @@ export function ShareGroupCard({ reader, group, topic }: GroupProps & { readonly
       {partitions.some(({ isComplete, startOffset }) => !isComplete && startOffset !== null) ? (
         <p className="note">{strings.partialTally}</p>
       ) : null}
-    </section>
+    </ClientCard>
   );
 }
 

@@ -10,7 +10,7 @@ export const LANE_ROWS = { header: 24, brackets: 16, offsets: 16, track: 44, mar
 export const MANY_PARTITIONS = 12;
 
 /** The width in which a Fetch request waits. */
-const SEAT_WIDTH = 136;
+const WAITING_WIDTH = 136;
 
 /** The width after the last record, into which the next one drops. */
 const FREE_SLOT_WIDTH = 66;
@@ -49,7 +49,7 @@ export function laneGeometryOf(
   trackWidth: number,
   { form, canGrow, browsed }: LaneSpace,
 ): LaneGeometry {
-  const room = trackWidth - (form === 'wide' ? SEAT_WIDTH : 0);
+  const room = trackWidth - (form === 'wide' ? WAITING_WIDTH : 0);
   const scale = canGrow && (lane.logEndOffset + 1) * WIDEST_RECORD * ENLARGED <= room ? ENLARGED : 1;
   const wellWidth = Math.max(0, room / scale);
   const duplicates = [...duplicatesIn(log?.records ?? [])].slice(0, 2).flat();

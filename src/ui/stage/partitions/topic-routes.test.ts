@@ -11,7 +11,7 @@ const ENDS: Ends = new Map(
     'corridor orders-0': [334, 114, 0, 0],
     'track orders-0': [334, 122, 534, 78],
     'well orders-0': [334, 138, 398, 44],
-    'seat orders-0': [736, 149, 136, 22],
+    'waiting orders-0': [736, 149, 136, 22],
     'coordinator orders billing': [230, 300, 650, 80],
     'session c': [700, 350, 170, 20],
     'transaction t': [230, 250, 650, 30],
@@ -65,7 +65,7 @@ test('a Produce request travels above its lane, and its record drops into the sl
 
 test('a Fetch request starts at the consumer and waits at the right of the lane', () => {
   const route = routeOf('c', 'Fetch', 'records');
-  expect([route?.path[0]?.x, route?.seat, route?.slot]).toEqual([1060, { x: 804, y: 160 }, undefined]);
+  expect([route?.path[0]?.x, route?.waitingPlace, route?.slot]).toEqual([1060, { x: 804, y: 160 }, undefined]);
 });
 
 test('the records of a Fetch response drop into the consumer', () => {

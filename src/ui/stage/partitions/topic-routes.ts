@@ -46,7 +46,7 @@ function elbow(from: Point, x: number, to: Point): LinkPath {
 
 /** Returns the height at which a link meets its lane or coordinator. */
 function serverY({ kind, key, client }: TopicLink, card: Rect, ends: Ends): number {
-  if (kind === 'fetch') return middleY(ends.get(`seat ${key}`) ?? card);
+  if (kind === 'fetch') return middleY(ends.get(`waiting ${key}`) ?? card);
   if (key !== null) return middleY(ends.get(`corridor ${key}`) ?? card);
   const session = kind === 'group' ? ends.get(`session ${client}`) : undefined;
   return session === undefined ? bottomOf(card) - Math.min(16, card.height / 2) : middleY(session);
@@ -134,10 +134,10 @@ function routeOnLink(
 ): MessageRoute {
   if (message.content.link !== 'records') return { path: wire };
   if (kind === 'fetch') {
-    const [seat, work] = [ends.get(`seat ${key}`), ends.get(`work ${client}`)];
+    const [waitingPlace, work] = [ends.get(`waiting ${key}`), ends.get(`work ${client}`)];
     return {
-      path: seat === undefined ? wire : [...wire.slice(0, -1), centreOf(seat)],
-      ...(seat === undefined ? {} : { seat: centreOf(seat) }),
+      path: waitingPlace === undefined ? wire : [...wire.slice(0, -1), centreOf(waitingPlace)],
+      ...(waitingPlace === undefined ? {} : { waitingPlace: centreOf(waitingPlace) }),
       ...(work !== undefined && message.isResponse ? { slot: { x: work.x + 44, y: middleY(work) } } : {}),
     };
   }

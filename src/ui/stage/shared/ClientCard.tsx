@@ -1,12 +1,15 @@
 import type { ComponentProps, ReactNode } from 'react';
+import type { ResolvedTarget } from '../../../lessons/target.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { LessonMarks } from './CardParts.tsx';
 
-interface ClientCardProps extends ComponentProps<'section'> {
+export interface ClientCardProps extends ComponentProps<'section'> {
   readonly side: 'producer' | 'consumer';
   readonly label: string;
   /** The machines that the card shows, by which a lesson can mark it. */
   readonly hosts: readonly string[];
+  /** Whether a lesson's mark belongs on the card, if more than its machines can be marked. */
+  readonly isMarked?: (target: ResolvedTarget) => boolean;
   /** The heading, if it is more than the label. */
   readonly heading?: ReactNode;
   /** What follows the heading in its row. */
@@ -18,6 +21,7 @@ export function ClientCard({
   side,
   label,
   hosts,
+  isMarked = (target) => target.kind === 'machine' && hosts.includes(target.host),
   heading = label,
   controls,
   className = '',
@@ -26,12 +30,14 @@ export function ClientCard({
 }: ClientCardProps) {
   return (
     <section className={`simple-card client-card ${side} ${className}`} aria-label={label} {...section}>
-      <LessonMarks isAt={(target) => target.kind === 'machine' && hosts.includes(target.host)} />
+      <LessonMarks isAt={isMarked} />
       <header>
-        <span className="glyph">
-          <Icon name={side === 'producer' ? 'antenna' : 'drop'} size={15} />
-        </span>
-        <h2>{heading}</h2>
+        <h2>
+          <span className="glyph">
+            <Icon name={side === 'producer' ? 'send' : 'drop'} size={15} />
+          </span>
+          {heading}
+        </h2>
         {controls}
       </header>
       {children}

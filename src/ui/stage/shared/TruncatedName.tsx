@@ -1,12 +1,11 @@
-import { useEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
-import { createPortal } from 'react-dom';
+import { useMemo } from 'react';
 import type { View } from '../../../projection/view.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
 import { measure } from '../../interactions/measure.ts';
 import { fitDistinctName } from '../../layout/distinct-name.ts';
 import type { TextStyle } from '../../layout/text-measure.ts';
 
-/** Renders a truncated but distinct name inside an SVG `text`. The full name appears on hover or keyboard focus. */
+/** Renders a truncated but distinct name inside an SVG `text`. The full name appears on hover. */
 export function TruncatedName({
   name,
   maxWidth: space,
@@ -18,42 +17,13 @@ export function TruncatedName({
     () => fitDistinctName(name, namesLike(name, kinds), { size, bold }, { width: space, measure }),
     [name, space, size, bold, kinds],
   );
-  const title = useRef<HTMLTitleElement>(null);
-  const [place, setPlace] = useState<DOMRect | null>(null);
-  useEffect(() => {
-    const text = title.current?.parentElement;
-    const owner = text?.closest('.pressable');
-    const appearance = (): void =>
-      setPlace(
-        owner?.firstElementChild?.matches(':focus-visible') === true ? (text?.getBoundingClientRect() ?? null) : null,
-      );
-    for (const type of FOCUS_EVENTS) owner?.addEventListener(type, appearance);
-    return () => {
-      for (const type of FOCUS_EVENTS) owner?.removeEventListener(type, appearance);
-    };
-  }, []);
   return (
     <>
       {shown}
-      <title ref={title}>{name}</title>
-      {place === null
-        ? null
-        : createPortal(
-            <span className="whole-name" aria-hidden="true" style={over(place)}>
-              {name}
-            </span>,
-            document.body,
-          )}
+      <title>{name}</title>
     </>
   );
 }
-
-/** Returns a fixed position over the rectangle, anchored at the window edge that is nearer. */
-function over({ top, left, right }: DOMRect): CSSProperties {
-  return { top, ...(left < window.innerWidth / 2 ? { left } : { right: window.innerWidth - right }) };
-}
-
-const FOCUS_EVENTS = ['focusin', 'focusout'];
 
 const NAMES = new WeakMap<View, string>();
 

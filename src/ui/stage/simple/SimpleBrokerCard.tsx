@@ -15,7 +15,7 @@ import { replicaOn } from '../../../projection/lookup.ts';
 import { boxStyle } from './box-style.ts';
 import { BrokerTank } from './BrokerTank.tsx';
 import { ReplicaDetails } from './ReplicaDetails.tsx';
-import { LeaderSeats } from './LeaderSeats.tsx';
+import { WaitingPlaces } from './WaitingPlaces.tsx';
 import type { ReplicaScene } from './use-replica-scene.ts';
 import { shownIsrOf } from './shown-leadership.ts';
 import { useHasOnlyTaughtTerms } from '../../glossary/use-has-only-taught-terms.ts';
@@ -115,7 +115,7 @@ function Card({
         />
       ) : null}
       {hasLog && card.isLeader && layout.form !== 'narrow' ? (
-        <LeaderSeats scene={scene} card={card} partition={partition} broker={broker} />
+        <WaitingPlaces scene={scene} card={card} partition={partition} broker={broker} />
       ) : null}
     </section>
   );

@@ -72,9 +72,9 @@ function RecordsLink({
   );
   const to = scene.layout.cards.find(({ host }) => host === server);
   if (to === undefined) return null;
-  const { path, seat, isFromLeft } = replicaLink(scene.layout, scene.rows, from, to);
+  const { path, waitingPlace, isFromLeft } = replicaLink(scene.layout, scene.rows, from, to);
   const isOnRow = to.isLeader && scene.layout.form !== 'narrow';
-  const cross = isOnRow ? { x: isFromLeft ? to.x - 9 : rightOf(to) + 18, y: seat.y } : pointAlong(path, 0.04);
+  const cross = isOnRow ? { x: isFromLeft ? to.x - 9 : rightOf(to) + 18, y: waitingPlace.y } : pointAlong(path, 0.04);
   return <Link kind={from === 'producer' ? 'produce' : 'fetch'} path={path} cross={isBroken ? cross : null} />;
 }
 

@@ -12,7 +12,7 @@ import { replicaLink, type Requester } from '../../layout/simple-links.ts';
 import { readerOf } from './partition-clients.ts';
 import type { ReplicaScene } from './use-replica-scene.ts';
 
-interface SeatsProps {
+interface WaitingPlacesProps {
   readonly scene: ReplicaScene;
   readonly card: SimpleCard;
   readonly partition: PartitionView;
@@ -22,26 +22,26 @@ interface SeatsProps {
 /** A narrower card has no space for a name beside a waiting request. */
 const MIN_WIDTH_FOR_NAMES = 205;
 
-/** Fills the top of the leader's card: a name for each seat, or why no request waits there. */
-export function LeaderSeats(props: SeatsProps) {
+/** Fills the top of the leader's card: a name for each waiting place, or why no request waits there. */
+export function WaitingPlaces(props: WaitingPlacesProps) {
   const { simple } = useStrings().stage;
   const { scene, card, broker } = props;
   if (isDown(broker)) return <DownLeader {...props} />;
   return (
     <>
       {scene.layout.hasCaption ? (
-        <p className="seats-caption">
+        <p className="waiting-caption">
           {card.width < MIN_WIDTH_FOR_NAMES ? simple.waitingRequests : simple.waitingAtLeader}
         </p>
       ) : null}
-      {card.width < MIN_WIDTH_FOR_NAMES ? null : <SeatNames {...props} />}
+      {card.width < MIN_WIDTH_FOR_NAMES ? null : <RequesterNames {...props} />}
     </>
   );
 }
 
-function DownLeader({ broker, partition, card }: SeatsProps) {
+function DownLeader({ broker, partition, card }: WaitingPlacesProps) {
   const { stage } = useStrings();
-  // Requests that were lost in their seats are drawn there for a moment.
+  // Requests that were lost in their waiting places are drawn there for a moment.
   const hasLostRequests = usePlayground(
     ({ stageStory }) =>
       stageStory?.messages.some(
@@ -62,7 +62,7 @@ function DownLeader({ broker, partition, card }: SeatsProps) {
   );
 }
 
-function SeatNames({ scene, card, partition, broker }: SeatsProps) {
+function RequesterNames({ scene, card, partition, broker }: WaitingPlacesProps) {
   const { stage } = useStrings();
   const { simple } = stage;
   const { layout, rows } = scene;
@@ -79,13 +79,13 @@ function SeatNames({ scene, card, partition, broker }: SeatsProps) {
       }),
     ),
   );
-  const name = (from: Requester, text: string, className = 'seat-name') => {
-    const { seat, isFromLeft, row } = replicaLink(layout, rows, from, card);
+  const name = (from: Requester, text: string, className = 'requester-name') => {
+    const { waitingPlace, isFromLeft, row } = replicaLink(layout, rows, from, card);
     return (
       <p
         key={row}
         className={className}
-        style={{ top: seat.y - card.y - 10, textAlign: isFromLeft ? 'right' : 'left' }}
+        style={{ top: waitingPlace.y - card.y - 10, textAlign: isFromLeft ? 'right' : 'left' }}
       >
         {text}
       </p>
@@ -93,7 +93,7 @@ function SeatNames({ scene, card, partition, broker }: SeatsProps) {
   };
   return (
     <>
-      {needed === null || !scene.hasProducer ? null : name('producer', simple.needs(needed), 'seat-name needs')}
+      {needed === null || !scene.hasProducer ? null : name('producer', simple.needs(needed), 'requester-name needs')}
       {scene.hasConsumer && readsHere ? name('consumer', simple.consumer) : null}
       {[2, 3].map((row) => {
         const followers = layout.cards.filter(({ host }) => rows.get(host) === row);

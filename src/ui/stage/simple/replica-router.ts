@@ -7,7 +7,7 @@ import { bottomOf, clamp, rightOf, type Point } from '../../layout/geometry.ts';
 import type { SimpleCard } from '../../layout/simple-layout.ts';
 import {
   brokerLink,
-  metadataSeat,
+  metadataWaitingPlace,
   replicaLink,
   stripLink,
   type ReplicaLink,
@@ -42,7 +42,7 @@ function routeOnLink(scene: RoutedScene, view: View, message: StoryMessage): Mes
   // A client asks any broker for metadata, and no line leads there for a quiet message to follow.
   if (drawn === undefined || (link === 'metadata' && !message.isLabelled)) return undefined;
   const slot = slotOf(scene, view, message);
-  const route = { path: drawn.path, seat: drawn.seat, ...(slot === undefined ? {} : { slot }) };
+  const route = { path: drawn.path, waitingPlace: drawn.waitingPlace, ...(slot === undefined ? {} : { slot }) };
   // On a medium stage the consumer's link passes the producer's card, whose controls a label must not cover.
   const { form, producer } = scene.layout;
   const passesProducer = form === 'medium' && requesterOf(scene, view, message) === 'consumer';
@@ -117,10 +117,10 @@ function controlRoute(
   if (content.link === 'session' || view.run.mode === 'zookeeper') return { path: stripLink(layout, from, 'session') };
   const path = stripLink(layout, from, 'controller');
   const broker = brokerByHost(view, client);
-  // The metadata offset, or the text of a session that is in trouble, takes the place of the seat.
-  const seat =
+  // The metadata offset, or the text of a session that is in trouble, takes the place of the waiting place.
+  const waitingPlace =
     broker !== null && isSessionHealthy(view, broker) && !scene.details.metadata
-      ? metadataSeat(layout, from)
+      ? metadataWaitingPlace(layout, from)
       : undefined;
-  return seat === undefined ? { path } : { path: [...path.slice(0, -1), seat], seat };
+  return waitingPlace === undefined ? { path } : { path: [...path.slice(0, -1), waitingPlace], waitingPlace };
 }

@@ -74,7 +74,7 @@ test.each([
     expect(texts('.isr-tab').join()).toContain('3 of 3');
     await until('[data-host=b2] .role-chip', 'Leader');
     expect(texts('.isr-tab').join()).toContain('2 of 3');
-    expect(texts('[data-host=b2] .seats-caption')).toHaveLength(1);
+    expect(texts('[data-host=b2] .waiting-caption')).toHaveLength(1);
   },
 );
 
