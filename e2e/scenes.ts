@@ -31,6 +31,25 @@ export function rebalancing(): string {
   return sceneLink('rebalance?mode=kraft', { event: 'GroupMemberAdded clientId=coop-3', afterMs: 500 });
 }
 
+type Link = Parameters<typeof encodeLink>[0];
+
+/** Returns a link that contains a scenario, at its start. */
+export function scenarioLink(scenario: Link['scenario'], look: Link['look'] = {}): string {
+  const encoded = encodeLink({
+    scenario,
+    seed: 1,
+    script: 'played',
+    commands: [],
+    momentUs: 0,
+    engineVersion: null,
+    traceHash: null,
+    branch: null,
+    look,
+  });
+  if (!encoded.ok) throw new Error(encoded.reason);
+  return encoded.link.replace('#/1/', '');
+}
+
 interface ClusterSize {
   readonly brokerCount?: number;
   readonly partitionCount?: number;
@@ -55,19 +74,8 @@ export function clusterLink({ brokerCount = 3, partitionCount = 3, consumerCount
       config: consumerOf('orders'),
     })),
   };
-  const encoded = encodeLink({
-    scenario: { ...firstLook, name: 'sized-cluster', claims: [], cluster },
-    seed: 1,
-    script: 'played',
-    commands: [],
-    momentUs: 0,
-    engineVersion: null,
-    traceHash: null,
-    branch: null,
-    look: {},
-  });
-  if (!encoded.ok) throw new Error(encoded.reason);
-  return sceneLink(encoded.link.replace('#/1/', ''), { event: 'RecordsConsumed', afterMs: 2000 });
+  const link = scenarioLink({ ...firstLook, name: 'sized-cluster', claims: [], cluster });
+  return sceneLink(link, { event: 'RecordsConsumed', afterMs: 2000 });
 }
 
 /** Twelve brokers and more partitions than fit in the window. */

@@ -121,6 +121,23 @@ export const SCREENSHOT_SCENES: readonly ScreenshotScene[] = [
     filled: '.tab-panel .fold',
   },
   {
+    name: 'no-quorum',
+    screenshot: 'en-light-desk',
+    link: () =>
+      sceneLink('zookeeper-majority?mode=zookeeper&stage=cluster', { event: 'ProcessKilled host=b1', afterMs: 2000 }),
+    filled: '.replica-cell',
+  },
+  {
+    name: 'open-transaction',
+    screenshot: 'ko-light-phone',
+    link: () =>
+      sceneLink('transactions?mode=kraft&stage=partitions&focus=debits-0', {
+        event: 'TransactionCommitted',
+        when: "lastStableOffset('debits-0') > 0 && lastStableOffset('debits-0') < highWatermark('debits-0')",
+      }),
+    filled: '.lane-stable',
+  },
+  {
     name: 'refused',
     screenshot: 'en-light-desk',
     link: () =>

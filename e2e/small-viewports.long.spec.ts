@@ -135,6 +135,13 @@ test.describe('on a phone', () => {
       await expect.soft(page.locator('.simple-stage .watermark').first()).toBeInViewport({ ratio: 1 });
     });
 
+    await test.step("the partition's menu opens inside the window", async () => {
+      await page.getByRole('button', { name: /^Menu of orders-\d/ }).tap();
+      await expect(page.getByRole('menu')).toBeInViewport({ ratio: 1 });
+      await page.keyboard.press('Escape');
+      await expect(page.getByRole('menu')).toBeHidden();
+    });
+
     await test.step('Files switches between bytes and decoded fields, and keeps the explanation visible', async () => {
       await button(page, 'Broker 1').tap();
       await page.getByRole('menuitem', { name: /^Show its disk/ }).tap();

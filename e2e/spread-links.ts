@@ -1,24 +1,14 @@
 import type { ClusterSpec } from '../src/engine/world/scenario.ts';
-import { encodeLink, sceneLink, spreadScenario } from './bundled.ts';
+import { sceneLink, spreadScenario } from './bundled.ts';
+import { scenarioLink } from './scenes.ts';
 
 /** Links to clusters with several topics, which open in Cluster. They lack the leading `#/1/`. */
 
 const SERVING = { when: "committed('billing', 'orders-0') > 0 && committed('audit', 'payments-0') > 0" };
 
 function spreadLink(changes: Partial<ClusterSpec> = {}): string {
-  const encoded = encodeLink({
-    scenario: { ...spreadScenario('kraft', changes), title: { en: 'Online shop', ko: '온라인 상점' } },
-    seed: 1,
-    script: 'played',
-    commands: [],
-    momentUs: 0,
-    engineVersion: null,
-    traceHash: null,
-    branch: null,
-    look: { stage: 'cluster' },
-  });
-  if (!encoded.ok) throw new Error(encoded.reason);
-  return encoded.link.replace('#/1/', '');
+  const title = { en: 'Online shop', ko: '온라인 상점' };
+  return scenarioLink({ ...spreadScenario('kraft', changes), title }, { stage: 'cluster' });
 }
 
 /** Four running brokers with two topics. */

@@ -48,7 +48,8 @@ function findProblems(): Record<'hidden' | 'overlaps' | 'warnings', string[]> {
   );
   /** The middle of each line of text, because the boxes of adjacent lines overlap. */
   const lines = all('*').flatMap((element) => {
-    if (element.closest('.story-messages, .sr-only') !== null) return [];
+    // On a phone, the stage scrolls behind the opaque bar of the current message.
+    if (element.closest('.story-messages, .current-message, .sr-only') !== null) return [];
     if (!element.checkVisibility({ visibilityProperty: true, opacityProperty: true })) return [];
     const range = document.createRange();
     const clip = clipOf(element);
