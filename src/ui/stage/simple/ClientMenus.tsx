@@ -16,7 +16,7 @@ export function ClientMenus({ partition }: { readonly partition: PartitionView }
     <div className="client-menus">
       {producer === undefined ? null : (
         <p className="producer">
-          <Icon name="antenna" size={14} />
+          <Icon name="send" size={14} />
           <MachineButton host={producer.host} name={producer.name} />
           {producer.process === 'running' ? null : <small className="bad">{stage.processes[producer.process]}</small>}
         </p>
