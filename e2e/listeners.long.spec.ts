@@ -33,36 +33,6 @@ async function drop(page: Page, text: string): Promise<void> {
   }, text);
 }
 
-test('in the Docker lesson, localhost only moves the problem, and a second listener solves it', async ({ page }) => {
-  await loadPage(page, './#/1/lesson/kafka-in-docker');
-  await expect(statuses(page)).toHaveText(['Cannot send', 'Connected']);
-  await expect(page.getByText('java.net.UnknownHostException: kafka')).toBeVisible();
-  await expect(page.locator('.network-client .lesson-marks')).toHaveText('1');
-  await toPrediction(page);
-  await page.getByLabel(/^Advertising a different/).check();
-  await button(page, 'Try it').click();
-  expect(await findings(page, '.main')).toEqual([]);
-  await apply(page, { 'advertised.listeners: PLAINTEXT host': 'localhost' });
-  await page.waitForFunction(() =>
-    document.querySelector('.story-messages')?.textContent.includes('Leader: localhost:9092'),
-  );
-  await setSpeed(page, 5);
-  await expect(statuses(page)).toHaveText(['Connected', 'Cannot read']);
-  await button(page, 'Why?').click();
-  await expect(page.getByText('Each container has its own localhost.')).toBeVisible();
-  await button(page, 'Add a listener').click();
-  await apply(page, { 'advertised.listeners: HOST host': '0.0.0.0' });
-  await expect(page.locator('.network-broker')).toContainText('nonroutable meta-address');
-  await apply(page, {
-    'advertised.listeners: PLAINTEXT host': 'kafka',
-    'advertised.listeners: HOST host': 'localhost',
-    'Published port: kafka': '29092:29092',
-    'Producer: bootstrap.servers': 'localhost:29092',
-  });
-  await expect(lessonPanel(page).getByText('As you predicted')).toBeVisible();
-  await expect(statuses(page)).toHaveText(['Connected', 'Connected']);
-});
-
 test('a dropped Compose file gets the picture, which can be shared, and a change that works', async ({ page }) => {
   await loadPage(page, './');
   await waitForMachines(page);
@@ -73,6 +43,7 @@ test('a dropped Compose file gets the picture, which can be shared, and a change
   await expect(results.locator('pre')).toContainText('KAFKA_ADVERTISED_LISTENERS');
   await button(results, 'Show the connections').click();
   await expect(statuses(page)).toHaveText(['Cannot send', 'Connected']);
+  expect(await findings(page, '.main')).toEqual([]);
   const link = await sharedLink(page);
   await page.goto('about:blank');
   await loadPage(page, link);

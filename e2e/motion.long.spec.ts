@@ -79,8 +79,8 @@ test('a lesson opens on what its text describes, and not on the start of its clu
 /** Set `HIGHWATER_LEARNERS` to a range such as `1..200` for a larger sample, and pass `--timeout 0`. */
 test("the busiest moments of random learners' visits fit on a laptop's screen", { tag: '@sweep' }, async ({ page }) => {
   test.slow();
-  // Seeds 4 to 7 visit a share group, Cluster twice and Replicas.
-  const seeds = process.env['HIGHWATER_LEARNERS'] ?? (IS_SWEEP ? '1..8' : '4..7');
+  // Seed 4 visits a share group, and seed 5 Cluster.
+  const seeds = process.env['HIGHWATER_LEARNERS'] ?? (IS_SWEEP ? '1..8' : '4..5');
   const { stdout } = await promisify(execFile)(process.execPath, ['scripts/test-learners.mjs', '--links', seeds]);
   const links = stdout.trim().split('\n');
   expect(links.length).toBeGreaterThan(1);

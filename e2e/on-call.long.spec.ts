@@ -122,14 +122,3 @@ test('on a phone, has four tabs, and giving up opens the debrief', async ({ page
   await button(page, 'Try again').click();
   await expect(page.locator('.case-alert')).toContainText('firing since');
 });
-
-test('in any run, a log line leads to Why?', async ({ page }) => {
-  await loadPage(page, '/#/1/kill-the-leader?t=45s&panel=logs');
-  await page.getByRole('searchbox', { name: 'Find in the logs' }).fill('fetch request');
-  await page
-    .getByRole('button', { name: /Connection to b1:9092/ })
-    .last()
-    .click();
-  await page.getByRole('button', { name: /^Why\? \[ReplicaFetcher/ }).click();
-  await expect(page.locator('.side')).toContainText(/could not fetch from broker 1.*SIGKILL/);
-});

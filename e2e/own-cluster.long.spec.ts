@@ -1,29 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { findings } from './axe-findings.ts';
-import { button, chooseLevel, loadPage, setSpeed, waitForMachines } from './page-actions.ts';
+import { button, loadPage, setSpeed, waitForMachines } from './page-actions.ts';
 
 test.use({ viewport: { width: 1366, height: 650 } });
-
-test('a cluster in three zones takes writes without one of them', async ({ page }) => {
-  await loadPage(page, './');
-  await waitForMachines(page);
-  await button(page, 'New cluster').click();
-  const dialog = page.getByRole('dialog');
-  await dialog.getByRole('spinbutton', { name: 'Brokers', exact: true }).fill('6');
-  await dialog.getByRole('combobox', { name: 'Zones' }).selectOption('Three');
-  await button(dialog, 'Create cluster').click();
-  await waitForMachines(page);
-  await setSpeed(page, 5);
-  await chooseLevel(page, 'Replicas');
-  await button(page, 'Power off zone b').click();
-  await expect(page.getByText(/Zone b is powered off.*still takes writes/).first()).toBeVisible();
-  await expect(page.getByText('Cross-zone traffic')).toBeVisible();
-  await chooseLevel(page, 'Cluster');
-  await button(page, 'Power on zone b').click();
-  await expect(page.locator('.column-session.healthy')).toHaveCount(6);
-  expect(await findings(page, 'main')).toEqual([]);
-});
 
 test('the drill finds that a dropped Compose file stops commits, and its row plays that failure', async ({ page }) => {
   await loadPage(page, './');

@@ -9,6 +9,7 @@ import { installTestFonts } from './fonts.ts';
 import { layoutProblems } from './layout-problems.ts';
 import { LOADED_SELECTORS, openPaused, resize, runPaletteAction, type TabName } from './page-actions.ts';
 import { DEFAULT_CLUSTER, failover } from './scenes.ts';
+import { IS_SWEEP } from './sweep.ts';
 import { waitForFrames } from './wait-for-frames.ts';
 
 /** Checks the Inspector and every dialog for clipped text, accessibility and use at 200% zoom. */
@@ -153,23 +154,27 @@ async function checkDialogs(page: Page): Promise<void> {
 
 test.beforeEach(({ page }) => installTestFonts(page));
 
-for (const [language, theme] of [
+const LOOKS = [
   ['en', 'light'],
   ['ko', 'dark'],
-] as const)
-  test(`the Inspector and every dialog are unclipped, accessible and reachable (${language}, ${theme})`, async ({
-    page,
-  }) => {
-    await openPaused(
-      page,
-      `${failover(DEFAULT_CLUSTER)}&select=b2,b3&inspector=overview`,
-      `lang=${language}&theme=${theme}`,
-    );
-    await checkSelection(page, 'a link', LOADED_SELECTORS.Overview);
-    await checkInspector(page, { en, ko }[language], KRAFT_INSPECTIONS);
-    await checkDialogs(page);
-    await checkFlowAndFiles(page);
-  });
+] as const;
+
+for (const [language, theme] of IS_SWEEP ? LOOKS : LOOKS.slice(0, 1))
+  test(
+    `the Inspector and every dialog are unclipped, accessible and reachable (${language}, ${theme})`,
+    { tag: '@sweep' },
+    async ({ page }) => {
+      await openPaused(
+        page,
+        `${failover(DEFAULT_CLUSTER)}&select=b2,b3&inspector=overview`,
+        `lang=${language}&theme=${theme}`,
+      );
+      await checkSelection(page, 'a link', LOADED_SELECTORS.Overview);
+      await checkInspector(page, { en, ko }[language], KRAFT_INSPECTIONS);
+      await checkDialogs(page);
+      await checkFlowAndFiles(page);
+    },
+  );
 
 test('the Inspector is unclipped, accessible and reachable in ZooKeeper mode', async ({ page }) => {
   await openPaused(page, `${failover('first-look?mode=zookeeper')}&inspector=overview`);

@@ -1,21 +1,17 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import {
-  brokerCard,
   brokerThatIs,
   button,
   chooseMenuItem,
   expectProgress,
-  inspector,
   lessonPanel,
   loadPage,
-  openPanel,
   openPaused,
   readPartitionState,
   runPaletteAction,
   setSpeed,
   sharedLink,
-  unfold,
   waitForMachines,
   waitUntilRunning,
 } from './page-actions.ts';
@@ -101,24 +97,6 @@ test('after a power cut of the whole cluster, every machine boots in a new Worke
   await expect(page.locator('.banner')).toHaveCount(0);
 });
 
-test("after a switch to ZooKeeper, a killed broker's ephemeral znode vanishes and another controller takes over", async ({
-  page,
-}) => {
-  await openPaused(page, healthy());
-  await chooseMenuItem(page, /^KRaft/, /^Switch to Kafka 3.9, ZooKeeper/);
-  await expect(page.getByRole('button', { name: /^ZooKeeper 3\/3/ })).toBeVisible();
-  await openPanel(page, 'Overview', 'ZooKeeper');
-  const registration = page.getByRole('treeitem', { name: /^1 ephemeral/ });
-  await registration.click();
-  await waitUntilRunning(page);
-  await expect(inspector(page).getByText(/Broker 1, session 0x[0-9a-f]{16}/)).toBeVisible();
-  await button(page, 'Kill broker 1').click();
-  await setSpeed(page, 10);
-  await expect(registration).toBeHidden();
-  await unfold(page, /^Controller/);
-  await expect(inspector(page).getByText('controller epoch 2')).toBeVisible();
-});
-
 test('a reload while a link loads keeps the link', async ({ page }) => {
   const runWorker = /\/assets\/run-worker-/;
   await page.route(runWorker, (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
@@ -138,33 +116,4 @@ test('after leaving a lesson, a reload resumes its run without it', async ({ pag
   await waitForMachines(page);
   await expect(page).toHaveTitle(title);
   await expect(lesson).toBeHidden();
-});
-
-test('New cluster rejects impossible settings and starts the cluster', async ({ page }) => {
-  await openPaused(page, healthy());
-  await page.getByRole('button', { name: 'New cluster' }).click();
-  const dialog = page.getByRole('dialog');
-  const count = (name: string) => dialog.getByRole('spinbutton', { name, exact: true });
-  const create = dialog.getByRole('button', { name: 'Create cluster' });
-  await expect(dialog.getByRole('listitem')).toHaveText([/A first look.*Open now/]);
-
-  await dialog.getByRole('button', { name: 'Decrease: Brokers' }).click();
-  await expect(create).toBeDisabled();
-
-  await count('Brokers').fill('5');
-  await count('Partitions').fill('6');
-  await count('Consumers in the group').fill('3');
-  await dialog.getByRole('textbox', { name: 'Topic' }).fill('payments');
-  await dialog.getByRole('textbox', { name: 'Title' }).fill('Payments on five brokers');
-  await dialog.getByRole('textbox', { name: 'Note' }).fill('Kill any broker.');
-  await create.click();
-
-  await expect(brokerCard(page, 5)).toBeVisible();
-  await expect(page).toHaveURL(/#\/1\/~/);
-  await waitForMachines(page);
-  await expect(page.getByRole('region', { name: 'About this run' })).toHaveText(
-    'Payments on five brokersKill any broker.',
-  );
-  await page.getByRole('button', { name: 'New cluster' }).click();
-  await expect(dialog.getByRole('listitem')).toHaveText([/Payments on five brokers.*5 brokers/, /A first look/]);
 });

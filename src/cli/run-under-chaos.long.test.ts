@@ -3,11 +3,14 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { highwater } from '../testing/built-command.ts';
 import { CHAOS_APPLICATIONS, chaosArguments } from '../testing/clients/chaos-applications.ts';
+import { IS_SWEEP } from '../testing/sweep/seeds.ts';
 import { temporaryPath } from '../testing/temporary-path.ts';
 
 const APPLICATION = fileURLToPath(new URL('../testing/clients/chaos-application.mjs', import.meta.url));
 
-test.each(CHAOS_APPLICATIONS)('chaos judges the KafkaJS application $name', { timeout: 120_000 }, (application) => {
+const APPLICATIONS = CHAOS_APPLICATIONS.filter(({ name }) => IS_SWEEP || ['correct', 'no-idempotence'].includes(name));
+
+test.each(APPLICATIONS)('chaos judges the KafkaJS application $name', { timeout: 120_000 }, (application) => {
   const program = `"${process.execPath}" "${APPLICATION}"`;
   const { status, err } = highwater(
     chaosArguments(application, { program, seed: 1, folder: dirname(temporaryPath('state')) }),

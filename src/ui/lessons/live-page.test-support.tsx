@@ -37,6 +37,8 @@ export class LivePage {
     Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: false });
     Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, get: () => 1020 });
     Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => 640 });
+    // happy-dom has null here, where a browser without Web Locks has nothing.
+    Object.defineProperty(navigator, 'locks', { configurable: true, value: undefined });
     vi.stubGlobal('Worker', InThreadWorker);
     this.playground = startInMemory({
       request: (callback) => (this.callbacks.set(++this.lastHandle, callback), this.lastHandle),
@@ -185,7 +187,8 @@ function enabledControl(name: string | RegExp): HTMLElement {
 
 export function fieldOf(label: string): HTMLInputElement {
   const field = [...document.querySelectorAll<HTMLInputElement>('input, select, textarea')].findLast(
-    (one) => (one.getAttribute('aria-label') ?? one.closest('label')?.firstChild?.textContent) === label,
+    (one) =>
+      (one.getAttribute('aria-label') ?? (one.closest('label') ?? one.labels?.[0])?.firstChild?.textContent) === label,
   );
   if (field === undefined) throw new Error(`no field is labelled ${label}`);
   return field;

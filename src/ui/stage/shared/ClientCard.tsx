@@ -21,7 +21,7 @@ export function ClientCard({
   side,
   label,
   hosts,
-  isMarked = (target) => target.kind === 'machine' && hosts.includes(target.host),
+  isMarked,
   heading = label,
   controls,
   className = '',
@@ -30,7 +30,7 @@ export function ClientCard({
 }: ClientCardProps) {
   return (
     <section className={`simple-card client-card ${side} ${className}`} aria-label={label} {...section}>
-      <LessonMarks isAt={isMarked} />
+      <LessonMarks isAt={isMarked ?? ((target) => target.kind === 'machine' && hosts.includes(target.host))} />
       <header>
         <h2>
           <span className="glyph">
