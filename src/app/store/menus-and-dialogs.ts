@@ -1,4 +1,5 @@
 import type { RecordView } from '../../projection/focus/record-view.ts';
+import type { Selected } from '../../scenario/links/view-state.ts';
 
 export type DialogName =
   | 'createTopic'
@@ -65,4 +66,21 @@ export interface MachineMenuTarget {
 export interface ViewportPoint {
   readonly x: number;
   readonly y: number;
+}
+
+export type MenuSubject = Exclude<Selected, { kind: 'message' }>;
+
+export function menuOf(subject: MenuSubject, at: ViewportPoint): OpenMenu {
+  switch (subject.kind) {
+    case 'machine':
+      return { ...subject, peer: null, at };
+    case 'link':
+      return { kind: 'link', host: subject.a, peer: subject.b, at };
+    case 'partition':
+      return { kind: 'partition', at };
+    case 'quorum':
+      return { kind: 'ensemble', at };
+    default:
+      return { ...subject, at };
+  }
 }

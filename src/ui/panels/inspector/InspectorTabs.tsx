@@ -1,6 +1,6 @@
 import { Tabs } from '@base-ui/react/tabs';
 import type { MouseEvent } from 'react';
-import type { OpenMenu, ViewportPoint } from '../../../app/store/menus-and-dialogs.ts';
+import { menuOf } from '../../../app/store/menus-and-dialogs.ts';
 import { closeInspector, showTab, showView } from '../../../app/store/panels.ts';
 import { setUiState } from '../../../app/store/playground-store.ts';
 import { inspect } from '../../../app/store/selection.ts';
@@ -65,12 +65,13 @@ interface TabProps {
 function Heading({ subject, tab }: TabProps) {
   const { store } = usePage().playground;
   const { inspector } = usePanelStrings();
-  const hasMenu = usePlayground(({ view }) => exists(view, subject) && menuOf(subject, { x: 0, y: 0 }) !== null);
+  const owner = subject?.kind === 'message' ? null : subject;
+  const hasMenu = usePlayground(({ view }) => owner !== null && exists(view, owner));
   const coversLesson = usePlayground(({ uiState }) => uiState.hasLeft && uiState.lesson !== null);
   const openMenu = ({ currentTarget }: MouseEvent): void => {
     const { left, bottom } = currentTarget.getBoundingClientRect();
     focusOn(store, subject);
-    setUiState(store, { menu: menuOf(subject, { x: left, y: bottom }) });
+    if (owner !== null) setUiState(store, { menu: menuOf(owner, { x: left, y: bottom }) });
   };
   const choose = (chosen: Selected | null): void => {
     focusOn(store, chosen);
@@ -105,24 +106,6 @@ function Heading({ subject, tab }: TabProps) {
       ) : null}
     </header>
   );
-}
-
-function menuOf(subject: Selected | null, at: ViewportPoint): OpenMenu | null {
-  switch (subject?.kind) {
-    case 'machine':
-      return { ...subject, peer: null, at };
-    case 'link':
-      return { kind: 'link', host: subject.a, peer: subject.b, at };
-    case 'partition':
-      return { kind: 'partition', at };
-    case 'topic':
-    case 'group':
-      return { ...subject, at };
-    case 'quorum':
-      return { kind: 'ensemble', at };
-    default:
-      return null;
-  }
 }
 
 function TabContent({ subject, tab }: TabProps) {

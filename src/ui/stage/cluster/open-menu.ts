@@ -1,13 +1,10 @@
 import type { MouseEvent } from 'react';
-import type { OpenMenu, ViewportPoint } from '../../../app/store/menus-and-dialogs.ts';
+import { menuOf, type MenuSubject, type ViewportPoint } from '../../../app/store/menus-and-dialogs.ts';
 import { setUiState, type PlaygroundStore } from '../../../app/store/playground-store.ts';
 import type { LevelChoice } from '../../../app/store/levels.ts';
 import { openLevel } from '../shared/open-level.ts';
 import { inspect, select } from '../../../app/store/selection.ts';
 import { isTaught } from '../../../app/store/selectors.ts';
-import type { Selected } from '../../../scenario/links/view-state.ts';
-
-type MenuSubject = Exclude<Selected, { kind: 'message' }>;
 
 /** Selects a thing and opens its menu, unless a lesson for beginners has yet to introduce menus. */
 export function openMenu(store: PlaygroundStore, subject: MenuSubject, at: ViewportPoint): void {
@@ -27,21 +24,6 @@ export function openSubject(
   if (level === undefined) return inspect(store, subject);
   select(store, subject);
   openLevel(store, level, from);
-}
-
-function menuOf(subject: MenuSubject, at: ViewportPoint): OpenMenu {
-  switch (subject.kind) {
-    case 'machine':
-      return { ...subject, peer: null, at };
-    case 'link':
-      return { kind: 'link', host: subject.a, peer: subject.b, at };
-    case 'partition':
-      return { kind: 'partition', at };
-    case 'quorum':
-      return { kind: 'ensemble', at };
-    default:
-      return { ...subject, at };
-  }
 }
 
 export function pointBelow(element: Element): ViewportPoint {
