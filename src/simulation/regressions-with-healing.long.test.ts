@@ -594,6 +594,9 @@ const CASES: Readonly<Record<string, readonly [Setup, (run: RegressionScript) =>
       run.issue({ type: 'healDisk', machine: 'b3', dir: 'data-2' });
       restart();
       run.until(() => logDir() === 'data-1');
+      expect(brokerOn(run, 'b3').logsToDelete.map(({ dir }) => dir)).toEqual([
+        expect.stringMatching(/^data-2\/carts-0\./),
+      ]);
     },
   ],
 };

@@ -118,8 +118,7 @@ function loadDir(
   const recoveryPoints = offsetsOf(files, prefix + RECOVERY_POINT_CHECKPOINT);
   const logStarts = offsetsOf(files, prefix + LOG_START_OFFSET_CHECKPOINT);
   const cleanShutdown = params.cleanDirs.includes(dir);
-  let highWatermarks = offsetsOf(files, prefix + REPLICATION_OFFSET_CHECKPOINT);
-  let cleanerOffsets = offsetsOf(files, prefix + CLEANER_OFFSET_CHECKPOINT);
+  const highWatermarks = offsetsOf(files, prefix + REPLICATION_OFFSET_CHECKPOINT);
   for (const key of partitionDirs(files, prefix)) {
     const failure = validateLogDirName(key);
     if (failure !== null) return { ok: false, message: failure, failedDir: null };
@@ -138,20 +137,25 @@ function loadDir(
     const result = loadLog(files, options, scope);
     if (!result.ok)
       return { ok: false, message: result.message, failedDir: result.exception === 'IOException' ? dir : null };
-    // A topic that is created again while a log dir is offline gets a directory of the same name in another log dir.
+    // A topic that was created again while this log dir was offline has the same directory name in another one, which
+    // would abort startup. So this stray log is deleted now, and any other when the metadata is applied.
     if (params.isStray?.(result.log) === true && isInAnotherDir(key, { dir, files, facts: params })) {
       loading.deletedDirs.push(markLogDeleted(result.log, scope));
-      highWatermarks = mapDelete(highWatermarks, key);
-      cleanerOffsets = mapDelete(cleanerOffsets, key);
       continue;
     }
     const twice = mapGet(loading.logs, key);
     if (twice !== undefined)
       return { ok: false, message: duplicateLogMessage(key, [twice.dir, prefix + key]), failedDir: null };
     addLoadedLog(loading, { log: result.log, recovered: result.recovered, cleanShutdown });
+    // As in Kafka, a high watermark counts only in its log's own log dir, but the cleaner merges all its checkpoints.
+    const highWatermark = mapGet(highWatermarks, key);
+    if (highWatermark !== undefined)
+      loading.checkpointedHighWatermarks = mapSet(loading.checkpointedHighWatermarks, key, highWatermark);
   }
-  loading.checkpointedHighWatermarks = withAll(loading.checkpointedHighWatermarks, highWatermarks);
-  loading.cleanerCheckpoints = withAll(loading.cleanerCheckpoints, cleanerOffsets);
+  loading.cleanerCheckpoints = withAll(
+    loading.cleanerCheckpoints,
+    offsetsOf(files, prefix + CLEANER_OFFSET_CHECKPOINT),
+  );
   return null;
 }
 

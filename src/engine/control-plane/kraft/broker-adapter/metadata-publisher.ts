@@ -106,8 +106,8 @@ export function publishImage(
 }
 
 /**
- * Gives new topics their configs directly, because those are not changes. An offline replica of an earlier topic with
- * the same name does not keep a new one offline (ReplicaManager.getOrCreatePartition).
+ * Gives new topics their configs directly, because those are not changes. It also clears the offline state of a replica
+ * that belonged to an earlier topic with the same name (ReplicaManager.getOrCreatePartition).
  */
 function withNewTopics(
   state: BrokerState,
