@@ -39,7 +39,7 @@ export interface LogQuery {
   /** Text that a line must contain, in any case. */
   readonly find: string;
   /** A topic, partition or group that a line must name. A topic includes its partitions. */
-  readonly about?: string;
+  readonly about?: { readonly name: string; readonly isTopic: boolean };
   readonly foldsRepeats: boolean;
   readonly fromUs: InstantUs;
   /** The number of rows to return, counted from the end. */

@@ -10,7 +10,12 @@ test.each([
   ['orders', 'Created log for partition orders-12.', true],
   ['orders', 'Deleted topic orders.', true],
   ['orders', 'orders-dlq-0, orders.old-0 and ordersorders', false],
+  ['orders-1', 'orders-1-0', false],
+  ['orders', 'orders-2024.eu-0', false],
+  ['orders.v1', 'orders.v1.dlq-0', false],
+  ['consumer', 'clientId=consumer-1', false],
+  ['주문', 'group 주문처리', false],
   ['a+b', 'Stabilized group a+b generation 1', true],
 ])('the name %s in "%s": %s', (name, text, expected) => {
-  expect(namePattern(name).test(text)).toBe(expected);
+  expect(namePattern({ name, isTopic: ['orders', 'orders.v1'].includes(name) }).test(text)).toBe(expected);
 });

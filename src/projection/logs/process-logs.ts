@@ -10,11 +10,14 @@ interface StoredLine {
   readonly record: TraceRecord;
 }
 
-/** Matches a whole name, or that name with a partition number. So `orders-1` is not in `orders-10`. */
-export function namePattern(name: string): RegExp {
-  const literal = name.replaceAll(/\W/g, '\\$&');
-  // A dot continues a topic's name, but begins the suffix of a partition's directory.
-  return new RegExp(`(?<![\\w.-])${literal}(-\\d+)?(?![\\w-]|(?<!\\d)\\.\\w)`);
+const NAME_CHARACTER = String.raw`[\p{L}\p{N}_-]`;
+/** A dot continues a name, unless it ends the sentence or begins the suffix of a deleted log's directory. */
+const NAME_END = String.raw`(?!${NAME_CHARACTER}|\.(?![\w-]+-delete\b)${NAME_CHARACTER})`;
+
+/** Matches a whole name, so `orders-1` is not in `orders-10`. A topic's name may have a partition number. */
+export function namePattern({ name, isTopic }: NonNullable<LogQuery['about']>): RegExp {
+  const literal = name.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  return new RegExp(String.raw`(?<!${NAME_CHARACTER}|\.)${literal}${isTopic ? '(-\\d+)?' : ''}${NAME_END}`, 'u');
 }
 
 /** The logs of all processes of a branch, in time order. */

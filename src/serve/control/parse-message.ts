@@ -127,7 +127,7 @@ const message = variants('a message', 'type', {
       hosts: names,
       level: oneOf(...LOG_LEVELS),
       find: text({ max: 1000 }),
-      about: optional(name),
+      about: optional(object({ name, isTopic: flag })),
       foldsRepeats: flag,
       fromUs: timeUs,
       maxRows: number,

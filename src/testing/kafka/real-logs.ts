@@ -79,17 +79,17 @@ export function batchesOf(
 
 function treeOf(logDir: string): FileTree {
   let files = emptyTree();
-  for (const name of lastingNames(logDir)) {
+  for (const name of namesWithoutTempFiles(logDir)) {
     const path = join(logDir, name);
     if (!statSync(path).isDirectory()) files = replaceFile(files, name, new Uint8Array(readFileSync(path)));
     else if (parseLogDirName(name) !== null)
-      for (const file of lastingNames(path))
+      for (const file of namesWithoutTempFiles(path))
         files = replaceFile(files, `${name}/${file}`, new Uint8Array(readFileSync(join(path, file))));
   }
   return files;
 }
 
-/** A running broker writes each checkpoint to a temporary file, which it may rename before that is read here. */
-function lastingNames(folder: string): readonly string[] {
+/** Lists a folder without its temporary checkpoint files, which a running broker may rename before they are read. */
+function namesWithoutTempFiles(folder: string): readonly string[] {
   return readdirSync(folder).filter((name) => !name.endsWith('.tmp'));
 }

@@ -31,6 +31,6 @@ test('in the Docker lesson, localhost only moves the problem, and a second liste
     'Published port: kafka': '29092:29092',
     'Producer: bootstrap.servers': 'localhost:29092',
   });
-  await page.untilText('.lesson-verdict', /./);
+  await page.untilText('.lesson-verdict', /^Not quite.*That repairs the producer/);
   expect(textsOf(STATUSES)).toEqual(['Connected', 'Connected']);
 });

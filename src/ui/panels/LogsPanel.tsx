@@ -10,18 +10,21 @@ import { WhyButton } from './why/WhyButton.tsx';
 import type { Selected } from '../../scenario/links/view-state.ts';
 import { useHostsOf } from '../subject/use-subject.ts';
 
-/** The filters outlast the panel, which Why? replaces for a while. */
-const useFilters = create<LogQuery>(() => ALL_LOGS);
+/** The filters outlast the panel, which Why? replaces for a while. The search applies only to the thing it was typed for. */
+const useFilters = create<{ readonly query: LogQuery; readonly of: string }>(() => ({ query: ALL_LOGS, of: '' }));
 
 /** Shows what a machine has logged up to the displayed time, or the lines that name a topic, partition or group. */
 export function LogsPanel({ subject }: { readonly subject: Selected | null }) {
   const { session } = usePage().playground;
   const filters = useFilters();
-  const about = nameInLogs(subject);
-  const hosts = useHostsOf(about === null ? subject : null);
+  const name = nameInLogs(subject);
+  const isTopic = subject?.kind === 'topic';
+  const hosts = useHostsOf(name === null ? subject : null);
+  const of = JSON.stringify(subject);
+  const find = filters.of === of ? filters.query.find : '';
   const query = useMemo(
-    () => ({ ...filters, hosts: hosts ?? [], ...(about === null ? {} : { about }) }),
-    [filters, hosts, about],
+    () => ({ ...filters.query, find, hosts: hosts ?? [], ...(name === null ? {} : { about: { name, isTopic } }) }),
+    [filters.query, find, hosts, name, isTopic],
   );
   const version = useSampled(({ phase, view }) => `${phase} ${view.nowUs} ${view.events.at(-1)?.atUs}`);
   const page = useLatestResult(
@@ -31,7 +34,10 @@ export function LogsPanel({ subject }: { readonly subject: Selected | null }) {
   return (
     <div className="logs-panel">
       <div className="logs-bar">
-        <LogFilters query={filters} onChange={(changed) => useFilters.setState(changed)} />
+        <LogFilters
+          query={{ ...filters.query, find }}
+          onChange={(changed) => useFilters.setState({ query: changed, of })}
+        />
       </div>
       {page === null ? null : <LogLines page={page} query={query} actionsOf={whyButtonOf} />}
     </div>

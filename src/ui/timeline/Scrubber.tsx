@@ -1,7 +1,7 @@
 import type { KeyboardEvent, PointerEvent, ReactNode } from 'react';
 import { ANY_EVENT } from '../../runtime/api/time.ts';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import { clockStartUs } from '../../app/store/selectors.ts';
+import { clockStartUs, isTimeAdvancing } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { timeAtX, type Span } from './span.ts';
@@ -11,9 +11,10 @@ import { pointerWithin } from '../interactions/pointer-within.ts';
 const KEY_STEP = 1 / 160;
 const PAGE_STEP = 1 / 8;
 
-/** A playing run reports whole seconds, so that a screen reader is not interrupted in every frame. */
-function valueMsOf({ phase, view }: PlaygroundState): number {
-  return phase === 'playing' ? Math.floor(view.nowUs / 1_000_000) * 1000 : Math.floor(view.nowUs / 1000);
+/** While time advances it counts whole seconds, so that a screen reader is not interrupted in every frame. */
+function valueMsOf(state: PlaygroundState): number {
+  const stepMs = isTimeAdvancing(state) ? 1000 : 1;
+  return Math.floor(state.view.nowUs / 1000 / stepMs) * stepMs;
 }
 
 /** A slider that seeks to any time by pointer or keyboard. Shift with an arrow key goes to the adjacent event. */
@@ -25,10 +26,7 @@ export function Scrubber({ span, children }: { readonly span: Span; readonly chi
   const valueMs = usePlayground(valueMsOf);
   const maxMs = usePlayground(({ time }) => (time.standing === 'live' ? valueMs : Math.floor(time.headUs / 1000)));
   const valueText = usePlayground((state) =>
-    clockText(
-      Math.max(0, state.view.nowUs - clockStartUs(state)),
-      state.time.standing === 'live' ? 'seconds' : 'millis',
-    ),
+    clockText(Math.max(0, state.view.nowUs - clockStartUs(state)), isTimeAdvancing(state) ? 'seconds' : 'millis'),
   );
   const seekToPointer = (event: PointerEvent<HTMLDivElement>): void => {
     session.seekTo(timeAtX(span, pointerWithin(event.currentTarget, event).x));

@@ -81,8 +81,11 @@ test('Logs has the lines that name the selection, and its search narrows them', 
   const count = page.all('.log-line').length;
   expect(named()).toEqual(new Set(['orders-1']));
   await page.fill('Find', 'follower');
-  expect([page.all('.log-line').length < count, named()]).toEqual([true, new Set(['orders-1'])]);
-  await page.fill('Find', '');
+  expect(new Set(page.texts('.log-line').map((line) => /follower/i.test(line)))).toEqual(new Set([true]));
+  expect(page.all('.log-line').length).toBeLessThan(count);
+  inspect(page.store, { kind: 'topic', topic: 'orders' }, 'logs');
+  await page.settle();
+  expect([page.field('Find').value, named().size]).toEqual(['', 12]);
 });
 
 test('Events can be searched, and offers a reset if nothing matches', async () => {

@@ -135,10 +135,12 @@ function Card({ subject, name, isDead = false, onOpen, figure, children, ...card
       onClick={open}
       {...contextMenuOf(store, subject)}
       heading={
+        <button type="button" className="grid-client-name" title={name}>
+          {name}
+        </button>
+      }
+      controls={
         <>
-          <button type="button" className="grid-client-name" title={name}>
-            {name}
-          </button>
           {hasMenus ? (
             <button
               type="button"
@@ -150,9 +152,9 @@ function Card({ subject, name, isDead = false, onOpen, figure, children, ...card
               <Icon name="chevronDown" size={11} />
             </button>
           ) : null}
+          {figure}
         </>
       }
-      controls={figure}
     >
       {children}
       <FaultBadge links={faults} />
@@ -191,7 +193,7 @@ const ProducerCard = memo(function ProducerCard(props: {
   );
 });
 
-/** A processor also writes, so it has a card among the producers too. */
+/** A processor also writes, so it has a card among the producers too. Lesson marks go on its other card. */
 function OutputCard({ reader }: { readonly reader: GridReader }) {
   const { store } = usePage().playground;
   const strings = usePanelStrings().cluster;
@@ -203,6 +205,7 @@ function OutputCard({ reader }: { readonly reader: GridReader }) {
       {...{ subject: subjectOf(reader), name: reader.id }}
       side="producer"
       hosts={reader.members.map(({ host }) => host)}
+      isMarked={() => false}
       onOpen={(from) => showReader(store, reader, from)}
     >
       <p>{strings.writesTo(topic ?? '')}</p>

@@ -8,7 +8,7 @@ export interface ClientCardProps extends ComponentProps<'section'> {
   readonly label: string;
   /** The machines that the card shows, by which a lesson can mark it. */
   readonly hosts: readonly string[];
-  /** Whether a lesson's mark belongs on the card, if more than its machines can be marked. */
+  /** Overrides which targets of a lesson mark the card. By default, those are its hosts. */
   readonly isMarked?: (target: ResolvedTarget) => boolean;
   /** The heading, if it is more than the label. */
   readonly heading?: ReactNode;
