@@ -1,5 +1,5 @@
 import type { BrokerId } from '../../engine/kernel/units.ts';
-import { highWatermarkOf } from '../committed.ts';
+import { committedOffsetOf, highWatermarkOf } from '../committed.ts';
 import { deletionOf, diagnosisOf, replicationFactorOf, type Diagnosis } from '../diagnosis/diagnose.ts';
 import { reachesController } from '../diagnosis/reachability.ts';
 import { isDown, isServing } from '../leading-replica.ts';
@@ -42,7 +42,7 @@ function cellOf(view: View, partition: PartitionView, brokerId: BrokerId): GridC
   const cell = { brokerId, state, absence: absenceOf(broker), behindCount: 0, percent: 100 };
   if (!CATCHING_UP.has(state) || partition.isr.includes(brokerId)) return cell;
   const committed = highWatermarkOf(view, partition.key);
-  const stored = Math.min(committed, replica?.divergedFrom ?? replica?.logEndOffset ?? 0);
+  const stored = replica === undefined ? 0 : committedOffsetOf(replica);
   return {
     ...cell,
     behindCount: committed - stored,

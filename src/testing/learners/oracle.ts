@@ -137,7 +137,8 @@ export class Oracle {
         const log = logOf(event.brokerId);
         log.length = event.logEndOffset;
         log.fill(`${event.leaderEpoch} ${event.batchCrc}`, event.baseOffset);
-      } else if (event.type === 'HighWatermarkAdvanced' && event.role === 'leader')
+      } else if (event.type === 'ReplicaStopped' && event.deleted) replicas.delete(event.brokerId);
+      else if (event.type === 'HighWatermarkAdvanced' && event.role === 'leader')
         commit(event.brokerId, event.highWatermark);
       else if (event.type === 'BecameLeader') {
         if (event.topicId !== leader.topicId) committed.length = 0;

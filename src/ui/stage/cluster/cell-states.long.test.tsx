@@ -117,3 +117,24 @@ test('a producer’s card counts the records that it has given up on', async () 
   await until('[aria-label=producer-1]', /\d+ failed/, 2000);
   expect(text('[aria-label=producer-1] .bad')).toBe(`${store.getState().view.producers[0]?.failedCount} failed`);
 });
+
+test('without a leader, records that diverged do not count as caught up', async () => {
+  const { send, play, until, store, text } = await openCluster();
+  const replica = (host: string) =>
+    store
+      .getState()
+      .view.brokers.find((broker) => broker.host === host)
+      ?.replicas.find(({ key }) => key === 'payments-0');
+  await send(...cut('b1', 'b3'));
+  await play(4000);
+  const sharedEnd = replica('b3')?.logEndOffset ?? 0;
+  expect(replica('b1')?.logEndOffset).toBeGreaterThan(sharedEnd);
+  await send({ type: 'killProcess', machine: 'b1' });
+  await play(40_000);
+  await send({ type: 'killProcess', machine: 'b3' });
+  await play(10_000);
+  await send({ type: 'start', machine: 'b1' });
+  await until(cell('payments-0', 1), /behind/, 1000);
+  const behindCount = (replica('b3')?.logEndOffset ?? 0) - sharedEnd;
+  expect(text(`${cell('payments-0', 1)} .cell-name`)).toContain(`, ${behindCount} behind`);
+});
