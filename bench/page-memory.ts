@@ -1,5 +1,5 @@
 import type { Browser, CDPSession, Page } from '@playwright/test';
-import { brokerThatIs, runPaletteAction, waitForMachines, openPanel } from '../e2e/page-actions.ts';
+import { button, runPaletteAction, waitForMachines, openPanel } from '../e2e/page-actions.ts';
 import { formatNumber, type Measurement } from './measure.ts';
 import { bytesOf, workerHeaps } from './worker-heaps.ts';
 
@@ -22,7 +22,8 @@ export async function measureMemory(
   const page = await (await browser.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
   await page.goto(url);
   await waitForMachines(page);
-  await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: speed });
+  await page.locator('.timing-menu').click();
+  await page.getByRole('menuitemradio', { name: speed, exact: true }).click();
   const devtools = await page.context().newCDPSession(page);
   const held: MemorySample[] = [];
   for (let minute = 0; minute < MINUTES.last; minute += 5) {
@@ -70,13 +71,13 @@ async function play(page: Page, minute: number): Promise<void> {
     );
   await until(minute + 1);
   await runPaletteAction(page, 'kill broker 2');
-  await brokerThatIs(page, 2, 'dead').waitFor();
+  await button(page, 'Restart broker 2').waitFor();
   for (const name of TABS) {
     await openPanel(page, name);
     await page.waitForTimeout(500);
   }
   await runPaletteAction(page, 'start broker 2');
-  await brokerThatIs(page, 2, 'live').waitFor();
+  await button(page, 'Kill broker 2').waitFor();
   await until(minute + 5);
 }
 

@@ -309,10 +309,8 @@ async function measureBranch(browser: Browser, url: string, print: (text: string
       await page.evaluate(async () => {
         const startMs = performance.now();
         document.querySelector<HTMLButtonElement>('.transport .play')?.click();
-        const scrubber = document.querySelector('.scrubber');
-        // The clock does not move while the branch starts.
-        const before = scrubber?.ariaValueNow;
-        while (scrubber?.ariaValueNow === before) await new Promise(requestAnimationFrame);
+        // The bar stays while the branch starts.
+        while (document.querySelector('.past-bar') !== null) await new Promise(requestAnimationFrame);
         return performance.now() - startMs;
       }),
     );
@@ -422,7 +420,7 @@ function frameMeasurements(scene: string, watched: readonly Frames[]): Measureme
     },
     { name: `${scene}: all main-thread work a frame, p99`, value: quantile(all, 0.99), unit: 'ms' },
     {
-      name: `${scene}: virtual seconds a second meanwhile`,
+      name: `${scene}: virtual seconds a second meanwhile, to within 0.1`,
       value: median(watched.map(({ playedMs }) => playedMs / WATCHED_MS)),
       unit: '',
     },
