@@ -16,6 +16,7 @@ import { isAtReader, isGroup, shownProducers, shownReaders, showReader, subjectO
 import { FaultBadge } from './Faults.tsx';
 import type { GridFrame } from './grid-frame.ts';
 import { networkFaults } from './grid-selectors.ts';
+import { MenuButton } from './MenuButton.tsx';
 import { contextMenuOf, openMenu } from './open-menu.ts';
 import { selectedRow, shownRows } from '../../../app/store/cluster-rows.ts';
 
@@ -118,7 +119,6 @@ interface CardProps extends Pick<ClientCardProps, 'side' | 'hosts' | 'isMarked'>
 function Card({ subject, name, isDead = false, onOpen, figure, children, ...card }: CardProps) {
   const { side, hosts } = card;
   const { store } = usePage().playground;
-  const { stage } = usePanelStrings();
   const hasMenus = usePlayground((state) => isTaught(state, 'menus'));
   const faults = usePlayground(networkFaults).ofClients.filter(({ a, b }) => hosts.includes(a) || hosts.includes(b));
   const open = ({ target, currentTarget }: MouseEvent<HTMLElement>): void => {
@@ -141,17 +141,7 @@ function Card({ subject, name, isDead = false, onOpen, figure, children, ...card
       }
       controls={
         <>
-          {hasMenus ? (
-            <button
-              type="button"
-              className="caret-button"
-              aria-label={stage.menuOf(name)}
-              aria-haspopup="menu"
-              onClick={(event) => openMenu(store, subject, below(event))}
-            >
-              <Icon name="chevronDown" size={11} />
-            </button>
-          ) : null}
+          {hasMenus ? <MenuButton subject={subject} name={name} /> : null}
           {figure}
         </>
       }

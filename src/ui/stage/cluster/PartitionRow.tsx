@@ -5,14 +5,15 @@ import type { GridRow } from '../../../projection/grid/grid-view.ts';
 import { historiesOf } from '../../../projection/grid/partition-history.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
-import { below, LessonMarks } from '../shared/CardParts.tsx';
+import { LessonMarks } from '../shared/CardParts.tsx';
 import { STATUS_TONES, statusDetail } from './cell-look.ts';
 import { Cell } from './Cell.tsx';
 import { Crown } from './Crown.tsx';
 import { Entrance } from './Entrance.tsx';
 import type { GridColumn, GridFrame } from './grid-frame.ts';
 import { gridRow } from './grid-selectors.ts';
-import { contextMenuOf, openMenu } from './open-menu.ts';
+import { MenuButton } from './MenuButton.tsx';
+import { contextMenuOf } from './open-menu.ts';
 
 /** The places of a line's name and of its fold button, which come before the brokers' columns. */
 export const NAME_COLUMN = -1;
@@ -95,21 +96,9 @@ export const PartitionRow = memo(function PartitionRow(props: RowProps) {
 });
 
 function RowMenuButton({ rowKey }: { readonly rowKey: string }) {
-  const { store } = usePage().playground;
-  const { stage } = usePanelStrings();
   return usePlayground((state) => isTaught(state, 'menus')) ? (
     <span role="gridcell" className="row-menu">
-      <button
-        type="button"
-        className="caret-button"
-        tabIndex={-1}
-        aria-label={stage.menuOf(rowKey)}
-        title={stage.menuOf(rowKey)}
-        aria-haspopup="menu"
-        onClick={(event) => openMenu(store, { kind: 'partition', key: rowKey }, below(event))}
-      >
-        <Icon name="dots" size={13} />
-      </button>
+      <MenuButton subject={{ kind: 'partition', key: rowKey }} name={rowKey} tabIndex={-1} />
     </span>
   ) : null;
 }

@@ -4,9 +4,10 @@ import { topicSummaryOf } from '../../../projection/grid/grid-topics.ts';
 import type { GridTopic } from '../../../projection/grid/grid-view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
-import { below, LessonMarks } from '../shared/CardParts.tsx';
+import { LessonMarks } from '../shared/CardParts.tsx';
 import { STATUS_TONES } from './cell-look.ts';
-import { contextMenuOf, openMenu, openSubject } from './open-menu.ts';
+import { MenuButton } from './MenuButton.tsx';
+import { contextMenuOf, openSubject } from './open-menu.ts';
 import { FOLD_COLUMN, NAME_COLUMN, type LineProps } from './PartitionRow.tsx';
 import { selectedRow } from '../../../app/store/cluster-rows.ts';
 
@@ -64,18 +65,7 @@ export const TopicHeading = memo(function TopicHeading(props: HeadingProps) {
         >
           {topic}
         </button>
-        {hasMenus ? (
-          <button
-            type="button"
-            className="caret-button"
-            tabIndex={-1}
-            aria-label={stage.menuOf(topic)}
-            aria-haspopup="menu"
-            onClick={(event) => openMenu(store, subject, below(event))}
-          >
-            <Icon name="chevronDown" size={11} />
-          </button>
-        ) : null}
+        {hasMenus ? <MenuButton subject={subject} name={topic} tabIndex={-1} /> : null}
         {hidden > 0 && frame.columnsX - frame.grid.x > 130 ? (
           <small title={strings.partitionCount(keys.length)}>{keys.length}</small>
         ) : null}

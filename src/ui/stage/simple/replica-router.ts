@@ -117,7 +117,7 @@ function controlRoute(
   if (content.link === 'session' || view.run.mode === 'zookeeper') return { path: stripLink(layout, from, 'session') };
   const path = stripLink(layout, from, 'controller');
   const broker = brokerByHost(view, client);
-  // The metadata offset, or the text of a session that is in trouble, takes the place of the waiting place.
+  // The metadata offset, or the text of a session that is in trouble, is drawn where a Fetch request would wait.
   const waitingPlace =
     broker !== null && isSessionHealthy(view, broker) && !scene.details.metadata
       ? metadataWaitingPlace(layout, from)
