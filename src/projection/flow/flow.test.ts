@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../engine/world/scenario.ts';
+import { scenarioAsChosen } from '../../scenario/built-in/chosen-scenario.ts';
+import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { killTheLeader } from '../../scenario/built-in/kill-the-leader.ts';
 import { playReplayableRun } from '../../testing/replayable-run.ts';
@@ -61,6 +63,13 @@ function expectInOrder(lines: readonly string[], expected: readonly string[]): v
 function isOpenAt({ ranges }: FlowView, atUs: number): boolean {
   return ranges.some((one) => one.folded === null && one.fromUs <= atUs && atUs <= one.toUs);
 }
+
+test('markers have distinct keys, also when one step unfences several brokers', () => {
+  const projector = new FlowProjector(recorded(scenarioAsChosen(defaultCluster, { mode: 'kraft' }), 0, 20), 'orders-0');
+  const { marks } = projector.project({ ...WATCH, screens: 20 }, 20 * SECOND_US);
+  expect(marks.filter(({ event }) => event.type === 'BrokerUnfenced')).toHaveLength(3);
+  expect(new Set(marks.map(({ key }) => key)).size).toBe(marks.length);
+});
 
 describe('the message flow of a leader failover', () => {
   // A record that is sent linger.ms and half a latency before the kill is in flight when the leader dies.

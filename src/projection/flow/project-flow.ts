@@ -176,7 +176,8 @@ export class FlowProjector {
         ? []
         : [
             {
-              key: `${id.atUs} ${id.machine} ${id.step} ${event.type} ${partitionOf(event) ?? ''}`,
+              // One step can report several events of a type, such as the unfencing of two brokers.
+              key: `${id.atUs} ${id.machine} ${id.step} ${JSON.stringify(event)}`,
               column,
               atUs: id.atUs,
               event,
