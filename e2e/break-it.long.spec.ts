@@ -15,6 +15,14 @@ test('Try to break it finds a lost record, suggests acks=all and plays the loss'
   expect(await findings(page, '.break-it')).toEqual([]);
   expect(await clippedTexts(page)).toEqual([]);
 
+  await test.step('the failure drill is accessible too', async () => {
+    await view.getByRole('radio', { name: 'Failure drill' }).click();
+    await view.getByRole('button', { name: 'Start drill' }).click();
+    await expect(view.getByRole('heading', { name: /survives/ })).toBeVisible();
+    expect(await findings(page, '.break-it')).toEqual([]);
+    await view.getByRole('radio').first().click();
+  });
+
   await page.setViewportSize({ width: 360, height: 640 });
   await expect(page.locator('.phone .break-it')).toBeVisible();
   expect(await clippedTexts(page)).toEqual([]);

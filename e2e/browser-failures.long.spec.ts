@@ -64,26 +64,18 @@ async function arm(page: Page): Promise<void> {
   await page.evaluate(`new BroadcastChannel('fault').postMessage('now')`);
 }
 
-test('shows a notice and runs in memory if the browser blocks storage', async ({ page, servePage }) => {
-  await openWithFaults(page, await servePage({ spoil: { 'run-worker': THROWING } }));
-  await waitUntilRunning(page);
-  await expectMemoryNotice(page, 'this browser blocks storage');
-  await expectProgress(page);
-});
-
-test('times out, shows a notice and runs in memory if storage never responds', async ({ page, servePage }) => {
-  await openWithFaults(page, await servePage({ spoil: { 'run-worker': SILENT } }));
-  await waitUntilRunning(page);
-  await expectMemoryNotice(page, 'this browser blocks storage');
-  await expectProgress(page);
-});
-
-test('shows a notice and runs in memory if a disk cannot be opened', async ({ page, servePage }) => {
-  await openWithFaults(page, await servePage({ spoil: { 'machine-worker': THROWING } }));
-  await waitUntilRunning(page);
-  await expectMemoryNotice(page, 'this browser blocks storage');
-  await expectProgress(page);
-});
+for (const [problem, spoil] of [
+  ['the browser blocks storage', { 'run-worker': THROWING }],
+  ['storage never responds', { 'run-worker': SILENT }],
+  ['a disk cannot be opened', { 'machine-worker': THROWING }],
+] as const)
+  test(`shows a notice and runs in memory if ${problem}`, async ({ page, servePage }) => {
+    await openWithFaults(page, await servePage({ spoil }));
+    await waitUntilRunning(page);
+    await expectMemoryNotice(page, 'this browser blocks storage');
+    await setSpeed(page, 5);
+    await expectProgress(page);
+  });
 
 test('shows a notice and continues in memory without losing state if storage fills up mid-run', async ({
   page,
@@ -107,10 +99,10 @@ test('shows a notice and continues in memory without losing state if storage fil
 test('accepts commands in memory if the run store is full', async ({ page, servePage }) => {
   await openWithFaults(page, await servePage({ spoil: { 'run-worker': fullAfter(12) } }));
   await waitUntilRunning(page);
+  await setSpeed(page, 10);
   await expectMemoryNotice(page, 'the browser’s storage is full');
   await chooseMenuItem(page, 'Broker 3', /^Kill/);
   await expect(killed(page, 3)).toBeVisible();
-  await setSpeed(page, 10);
   await expectProgress(page);
 });
 
@@ -141,6 +133,7 @@ test('runs a second tab in memory, and takes over the stored runs when they beco
     await third.reload();
     await expect(killed(third, 3)).toBeVisible();
     await waitForMachines(third);
+    await pause(third);
     await runPaletteAction(third, 'Recent runs');
     await expect(third.locator('.recent-runs li')).toHaveText([/Open now.*1 action/, /1 action/]);
   });

@@ -3,9 +3,6 @@
 export { billOnce } from '../src/lessons/course/code/consumers.ts';
 export { lessonJson } from '../src/lessons/format/lesson-json.ts';
 export { decodeHandIn } from '../src/lessons/results/hand-in.ts';
-export { decodeResultLink } from '../src/lessons/results/result-link.ts';
-export { highWatermark } from '../src/lessons/course/first-steps/high-watermark.ts';
-export { inSyncReplicas } from '../src/lessons/course/first-steps/in-sync-replicas.ts';
 export { twoReplicas } from '../src/lessons/course/first-steps/two-replicas.ts';
 export { scenarioAsChosen } from '../src/scenario/built-in/chosen-scenario.ts';
 export { firstLook } from '../src/scenario/built-in/first-look.ts';

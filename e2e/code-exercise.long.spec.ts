@@ -1,20 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
-import { billOnce, decodeResultLink, lessonJson, packJson } from './bundled.ts';
-import {
-  button,
-  chooseLevel,
-  loadPage,
-  openCourse,
-  unfoldInCourse,
-  pause,
-  play,
-  playhead,
-  waitForMachines,
-} from './page-actions.ts';
+import { billOnce, lessonJson, packJson } from './bundled.ts';
+import { button, chooseLevel, loadPage, pause, play, waitForMachines } from './page-actions.ts';
 
-/** Solves a code exercise through the UI. */
+/** Edits a code exercise by pointer, keyboard and touch. `src/ui/code/exercise.long.test.ts` solves one. */
 
 test.use({ viewport: { width: 1366, height: 650 } });
 
@@ -35,86 +25,13 @@ function report(page: Page): Locator {
   return page.getByRole('region', { name: 'Check my code' });
 }
 
-test('finds a missing bill, then a double bill, and passes with an idempotent insert', async ({ page }) => {
+test('a line is dragged, and Workers check the code', async ({ page }) => {
   await openExercise(page);
-  await expect(page.getByText('Exercise 5 of 10')).toBeVisible();
-
-  await test.step('Step passes over the empty polls', async () => {
-    for (const number of [1, 2, 3, 4]) {
-      await button(page, 'Step').click();
-      await expect(line(page, number)).toContainText('Runs next');
-    }
-    await button(page, 'Step').click();
-    await expect(page.getByText('Returned by the last poll()')).toBeVisible();
-    await expect(line(page, 5)).toContainText('Runs next');
-  });
-
-  await test.step('a crash of the starting code leaves an order without a bill', async () => {
-    await button(page, 'Crash before line 8').click();
-    await expect(button(page, 'Crash before line 8')).toHaveAttribute('aria-pressed', 'true');
-    await play(page);
-    await expect(headline(page)).toHaveText('Order #1035 has no bill.');
-    await pause(page);
-    await expect(line(page, 8)).toContainText('Crashed before this line at');
-    expect(await findings(page, '.app')).toEqual([]);
-  });
-
-  await test.step('Why? explains the learner’s own crash, and Configs lists the fixed configs', async () => {
-    await button(page, 'Why?').click();
-    await expect(page.getByRole('dialog', { name: /#1035/ })).toContainText('crashes before line 8');
-    expect(await findings(page, '.code-popup')).toEqual([]);
-    await page.keyboard.press('Escape');
-    await expect(button(page, 'Why?')).toBeFocused();
-    await button(page, 'Configs').click();
-    await expect(page.getByRole('dialog', { name: 'Configs' })).toContainText('session.timeout.ms=10000');
-    await page.keyboard.press('Escape');
-  });
-
-  await test.step('rewinding takes the crash back', async () => {
-    await page.getByRole('slider').press('Home');
-    await expect(headline(page)).toHaveText('Press Step or Play to run the code.');
-    await expect(line(page, 8)).not.toContainText('Crashed');
-  });
-
-  await test.step('a commit after the loop bills twice', async () => {
-    await button(page, 'Move line 5').dragTo(line(page, 10), { targetPosition: { x: 100, y: 2 } });
-    await expect(line(page, 9)).toContainText('commitSync');
-    await button(page, 'Check my code').click();
-    await expect(report(page)).toContainText('Bills twice');
-    expect(await findings(page, '.app')).toEqual([]);
-    await button(page, 'Play this case').click();
-    await expect(headline(page)).toHaveText(/^Order #\d+ was billed more than once\.$/);
-    await expect(page.getByRole('region', { name: 'Table bills' }).getByText('×2').first()).toBeVisible();
-    await expect(button(page, 'Play')).toBeEnabled();
-  });
-
-  await test.step('an idempotent insert passes', async () => {
-    await button(page, 'Remove line 7').click();
-    await expect(report(page)).not.toContainText('Bills twice');
-    await expect(playhead(page)).toHaveText('00:00');
-    await button(page, 'Add a statement').click();
-    await page.getByRole('menuitem', { name: /insertBillIfAbsent/ }).click();
-    await expect(line(page, 7)).toContainText('insertBillIfAbsent');
-    await button(page, 'Check my code').click();
-    await expect(report(page).getByRole('heading', { name: 'Your code meets the goal' })).toBeVisible();
-    await expect(report(page)).toContainText(billOnce.remember.en);
-  });
-
-  await test.step('the hand-in link has the code', async () => {
-    await button(report(page), 'Hand in').click();
-    const link = await page.getByRole('dialog').locator('[readonly]').inputValue();
-    const decoded = decodeResultLink(new URL(link).hash);
-    expect(JSON.stringify(decoded)).toContain(JSON.stringify(billOnce.code?.solution.program));
-    await page.keyboard.press('Escape');
-  });
-
-  await test.step('the exercise is finished, and leads to the next one', async () => {
-    await button(page, 'Next exercise').click();
-    await expect(page.getByText('Exercise 6 of 10')).toBeVisible();
-    await openCourse(page);
-    await unfoldInCourse(page, 'Code exercises');
-    await expect(page.getByRole('button', { name: /^Bill every order exactly once.*done$/ })).toBeVisible();
-  });
+  await button(page, 'Move line 5').dragTo(line(page, 10), { targetPosition: { x: 100, y: 2 } });
+  await expect(line(page, 9)).toContainText('commitSync');
+  await button(page, 'Check my code').click();
+  await expect(report(page)).toContainText('Bills twice');
+  expect(await findings(page, '.app')).toEqual([]);
 });
 
 test('edits a teacher’s exercise by keyboard, and keeps the code after a reload', async ({ page }) => {
@@ -200,5 +117,10 @@ test.describe('on a phone', () => {
     await expect(button(page, 'Check my code')).toBeInViewport({ ratio: 1 });
     expect(await page.locator('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
     expect(await findings(page, '.app')).toEqual([]);
+    await button(page, 'Why?').tap();
+    await expect(page.getByRole('dialog', { name: /#1035/ })).toBeVisible();
+    expect(await findings(page, '.code-popup')).toEqual([]);
+    await page.keyboard.press('Escape');
+    await expect(button(page, 'Why?')).toBeFocused();
   });
 });

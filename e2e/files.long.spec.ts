@@ -3,13 +3,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test, type Download, type Page, type TestInfo } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import { COMMAND } from './command.ts';
-import { button, chooseMenuItem, openPaused, play, setSpeed } from './page-actions.ts';
+import { chooseMenuItem, openPaused } from './page-actions.ts';
 import { healthy } from './scenes.ts';
 
-/**
- * Tests the Files panel: bytes and decoded fields, unflushed data, import and export, and the effects of time and
- * faults.
- */
+/** Tests the Files panel's bytes and decoded fields, and its import and export. */
 
 const GOLDENS = new URL('../src/testing/goldens/segments/', import.meta.url);
 
@@ -154,40 +151,5 @@ test('the Files panel decodes, exports and imports files', async ({ page }, info
     const flipped = golden('g-none-0/00000000000000000000.log').map((byte, i) => (i === 400 ? byte ^ 4 : byte));
     await drop('00000000000000000000.log', flipped);
     await expect(page.getByRole('alert').filter({ hasText: /CORRUPT_MESSAGE.*stored crc/ })).toBeVisible();
-  });
-});
-
-test('the Files panel shows what a power cut loses, a corrupted batch and its recovery', async ({ page }) => {
-  await openFiles(page);
-  await expect(page.getByRole('treeitem', { name: /\.log.*page cache/, selected: true })).toBeVisible();
-  await button(page, 'Power off mid-write').click();
-  await expect(page.getByRole('list', { name: 'Lost with the page cache' }).first()).toContainText('.log');
-  await page.locator('.hex-cells [data-at="70"]').click();
-  await button(page, 'Corrupt byte 70').click();
-  const corruption = page.getByRole('alert').filter({ hasText: 'CORRUPT_MESSAGE' });
-  await expect(corruption).toBeVisible();
-  await button(page, 'Restart').click();
-  await setSpeed(page, 10);
-  await play(page);
-  await expect(page.locator('.disk-events')).toContainText('recovered orders-0 up to offset 0');
-  await expect(corruption).toBeHidden();
-  await page.getByRole('button', { name: /^Close Files/ }).click();
-
-  await test.step("marks a failed disk's files without hiding them", async () => {
-    await chooseMenuItem(page, 'Broker 2', /^Disk/, /^Fail the disk/);
-    await chooseMenuItem(page, 'Broker 2', /^Show its disk/);
-    await expect(page.getByRole('treeitem', { name: /^0+\.log.*every access fails with EIO/ }).first()).toBeVisible();
-  });
-
-  await test.step('shows that a broker with a replaced disk replicates its log again', async () => {
-    await page.getByRole('button', { name: /^Close Files/ }).click();
-    await chooseMenuItem(page, 'Broker 2', /^Power off/);
-    await chooseMenuItem(page, 'Broker 2', /^Disk/, /^Replace the disk/);
-    await chooseMenuItem(page, 'Broker 2', /^Show its disk/);
-    await expect(page.locator('.disk-events')).toContainText('replaced with an empty one');
-    const segments = page.getByRole('treeitem', { name: /^0+\.log/ });
-    await expect(segments).toHaveCount(0);
-    await button(page, 'Restart').click();
-    await expect(segments.first()).toBeVisible();
   });
 });

@@ -53,9 +53,9 @@ test('only the figure in view runs', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto(`${ARTICLE}#failover`);
   const figures = page.getByRole('figure');
-  await expect(
-    figures.nth(5).frameLocator('iframe').getByRole('region', { name: 'Broker 2', exact: true }),
-  ).toContainText('Leader');
+  const clock = figures.nth(5).frameLocator('iframe').locator('.clock');
+  await expect(clock).toHaveText(/[1-9]/);
+  await expect(clock).not.toHaveText(await clock.innerText());
   await figures.nth(1).scrollIntoViewIfNeeded();
   await expect(figures.nth(1).locator('iframe:not([inert])')).toBeVisible();
   await expect(page.locator('iframe')).toHaveCount(1);

@@ -1,4 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
+import { findings } from './axe-findings.ts';
 import { clippedTexts } from './clipped-texts.ts';
 import { outOfView } from './out-of-view.ts';
 import {
@@ -39,19 +40,10 @@ async function expectAllInView(page: Page): Promise<void> {
   await expect.poll(problems).toEqual([]);
 }
 
-test('the controllers elect a new active controller on their cards', async ({ page }) => {
+test('the controllers’ cards fit beside their task', async ({ page }) => {
   await openTask(page, 'active-controller');
   await expectAllInView(page);
   await expect(page.locator('.break-it-link .btn-word')).toBeVisible();
-  const active = page.locator('.simple-server[data-role=leading]');
-  await active.getByRole('button', { name: /^Kill controller/ }).click();
-  await setSpeed(page, 10);
-  await play(page);
-  await expect(page.locator('.lesson-verdict')).toBeVisible();
-  await expect(page.locator('.simple-server[data-role=following]')).toContainText(
-    `voted for ${await active.getAttribute('aria-label')}`,
-    { ignoreCase: true },
-  );
 });
 
 test('Inspect shows the slider that the task needs beside the consumers', async ({ page }) => {
@@ -62,7 +54,7 @@ test('Inspect shows the slider that the task needs beside the consumers', async 
   await expectAllInView(page);
 });
 
-test('a command runs from the task, and a dead end rewinds to before its cause', async ({ page }) => {
+test('a task fits beside its terminal, and the way out of a dead end is in view', async ({ page }) => {
   await openTask(page, 'last-replica-standing');
   const reached = page.locator('.goal-reached');
   await button(page, 'Restart broker 1').click();
@@ -75,20 +67,17 @@ test('a command runs from the task, and a dead end rewinds to before its cause',
   await button(page, 'Kill broker 2').click();
   await expect(page.locator('.lesson-dead-end')).toContainText('ELR');
   await expect(button(page, 'Rewind and try again')).toBeInViewport();
-  await button(page, 'Rewind and try again').click();
-  await expect(button(page, 'Kill broker 2')).toBeVisible();
-  await expect(page.locator('.past-bar')).toBeHidden();
-  await expect(reached).toHaveCount(1);
-  await button(page, 'Stop broker 2').click();
-  await expect(reached).toHaveCount(2);
-  await expect(page.getByRole('region', { name: 'Broker 2' })).toContainText('stopped');
-  await expect(page.locator('.lesson-dead-end')).toBeHidden();
 });
 
-test("the first lesson's arrow meets the end of the log on a projector", async ({ page }) => {
+test('the first lesson hides later controls, and its arrow meets the end of the log on a projector', async ({
+  page,
+}) => {
   await holdMachines(page);
   await loadPage(page, '/?paused&projector#/1/lesson/first-record');
+  await expect(page.getByRole('heading', { name: 'The log is empty.' })).toBeVisible();
+  for (const name of ['Play', 'Terminal', 'Why?', 'Send']) await expect(button(page, name)).toBeHidden();
   await button(lessonPanel(page), 'Next').click();
+  expect(await findings(page, '.app')).toEqual([]);
   const arrow = page.locator('.plain-links .produce');
   const meetsEnd = (): Promise<boolean> =>
     arrow.evaluate((path: SVGPathElement) => {

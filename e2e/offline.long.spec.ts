@@ -71,6 +71,7 @@ test('announces a new version, keeps the open run on the old one, and offers it 
   const server = await servePage({ headers: { 'cache-control': 'max-age=600' } });
   await page.goto(server.address);
   await waitUntilRunning(page);
+  await pause(page);
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
   await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
   const assets = server.served.map(({ path }) => path).filter((path) => path.startsWith('/assets/'));
@@ -93,7 +94,6 @@ test('announces a new version, keeps the open run on the old one, and offers it 
   expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.waiting?.state)).toBe(
     'installed',
   );
-  await pause(page);
   const offer = (scope: Page | Locator): Locator => button(scope, 'Update and reload');
   await test.step('a dropped file of an unknown kind', async () => {
     const dataTransfer = await page.evaluateHandle(() => {

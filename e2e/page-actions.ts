@@ -205,22 +205,6 @@ export async function openCourse(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Course', exact: true }).click();
 }
 
-/** Unfolds a chapter or a practice of the open course map. */
-export async function unfoldInCourse(page: Page, title: string): Promise<void> {
-  const row = page
-    .getByRole('dialog')
-    .locator('button[aria-expanded]', { has: page.getByText(title, { exact: true }) });
-  if ((await row.getAttribute('aria-expanded')) === 'false') await row.click();
-}
-
-/** Opens a lesson by its question, through the search of the course map. */
-export async function openFromCourse(page: Page, question: string): Promise<void> {
-  await openCourse(page);
-  const search = page.getByRole('dialog').getByRole('search');
-  await search.getByRole('searchbox').fill(question);
-  await search.getByRole('button', { name: question }).click();
-}
-
 /** Asserts that the Inspector reports that all invariants hold, and closes it. */
 export async function expectAllInvariantsHold(page: Page): Promise<void> {
   await openPanel(page, 'Overview', 'Whole cluster');

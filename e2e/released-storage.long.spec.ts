@@ -8,7 +8,6 @@ import {
   loadPage,
   openCourse,
   pause,
-  playhead,
   runPaletteAction,
   sharedLink,
   shownTime,
@@ -59,9 +58,6 @@ interface SavedTeaching {
 }
 
 const RELEASES = ['c74dcc64', '9c408ad2'];
-
-/** These links differ from the others only in their runs, which `released-data.long.test.ts` replays. */
-const REPLAYED_IN_NODE = ['short', 'one-kill', 'scripted', 'long', 'imported', 'terminal', 'counterexample'];
 
 /** The stored setting Detailed opens Replicas with Details if a run has one partition, and Cluster otherwise. */
 const FULLEST_LEVELS: Readonly<Record<string, string>> = {
@@ -173,22 +169,18 @@ for (const release of RELEASES) {
   });
 
   const { links } = JSON.parse(readReleased(release, 'links.json')) as { links: readonly SavedLink[] };
-  for (const { name, query = '', link, shows } of links.filter((one) => !REPLAYED_IN_NODE.includes(one.name))) {
-    test(`the link "${name}" of release ${release} opens at its time with its texts`, async ({ page }) => {
+  // `src/ui/app/links.long.test.ts` opens the other links.
+  for (const { query = '', link, shows } of links.filter(({ name }) => name === 'embed'))
+    test(`the embed of release ${release} opens at its time with its texts`, async ({ page }) => {
       await holdMachines(page);
       await loadPage(page, `/${query}${link}`);
       await expect(page.getByRole('button', { name: /^(Play|재생)$/ })).toBeEnabled();
       await expect(page.locator('html')).toHaveAttribute('lang', shows.language);
-      if (shows.moment !== undefined)
-        await expect(query.includes('embed') ? page.locator('body') : playhead(page)).toContainText(
-          shows.moment.slice(0, 5),
-        );
-      // The title of a built-in lesson is the page's own wording, which may change.
-      for (const text of name === 'lesson' ? [] : shows.texts)
+      if (shows.moment !== undefined) await expect(page.locator('body')).toContainText(shows.moment.slice(0, 5));
+      for (const text of shows.texts)
         await expect(page.getByText(text).filter({ visible: true }).first()).toBeVisible();
       await expect(page.getByRole('alert')).toHaveCount(0);
     });
-  }
 }
 
 test('the drafts, course and progress of release cb820da6 are listed, and its result link verifies', async ({

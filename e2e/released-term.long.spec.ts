@@ -6,6 +6,7 @@ import stored from '../src/testing/released/f7a3ddf0/local-storage.json' with { 
 import progress from '../src/testing/released/f7a3ddf0/progress.json' with { type: 'json' };
 import term from '../src/testing/released/f7a3ddf0/term.json' with { type: 'json' };
 import { changedCells, parseCsv } from '../src/testing/released/score-tables.ts';
+import { findings } from './axe-findings.ts';
 import { decodeHandIn } from './bundled.ts';
 import { COMMAND } from './command.ts';
 import { button, holdMachines, loadPage, openCourse, openOwnWork } from './page-actions.ts';
@@ -36,6 +37,7 @@ test("the teacher's storage marks the hand-ins without another file", async ({ p
   await button(dialog, 'Verify 2 links').click();
   await expect(dialog.locator('tbody tr')).toHaveCount(2);
   await expect(dialog.getByRole('progressbar')).toBeHidden({ timeout: 120_000 });
+  expect(await findings(page, 'dialog')).toEqual([]);
   const [file] = await Promise.all([page.waitForEvent('download'), button(dialog, 'Export as CSV').click()]);
   const table = parseCsv(readFileSync(await file.path(), 'utf8'));
   const isSameEngine = term.engineVersion === ENGINE_VERSION;
@@ -47,6 +49,7 @@ test("the learner's storage gives the released hand-in, and nothing to another s
   await loadPage(page, '/?paused');
   await openCourse(page);
   expect(await handedInResults(page)).toEqual(resultsIn(term.handIn));
+  expect(await findings(page, 'dialog')).toEqual([]);
   await openOwnWork(page, '', '7');
   await expect(page.getByRole('dialog').getByText('No result', { exact: true })).toHaveCount(term.course.size);
 });

@@ -4,12 +4,12 @@ import {
   button,
   chooseFromMore,
   chooseLevel,
+  holdMachines,
   inspector,
+  loadPage,
   openPanel,
   openPaused,
-  play,
   resize,
-  setSpeed,
   shownTime,
 } from './page-actions.ts';
 import { clusterLink, DEFAULT_CLUSTER, healthy } from './scenes.ts';
@@ -62,43 +62,18 @@ test('Replicas shows a record, saves an image, and keeps Details and the level a
   });
 });
 
-test("the narrator's buttons lead through a failover, and the first screen's other controls work", async ({ page }) => {
+test('the narrator keeps the focus and its live region when its button is pressed', async ({ page }) => {
   await openPaused(page, DEFAULT_CLUSTER);
   const narrator = await page.getByRole('status', { name: 'Narrator' }).elementHandle();
   await button(page, 'Kill the leader').press('Enter');
   await expect(button(page, 'Why?')).toBeFocused();
   // Screen readers announce only a live region that already existed.
   expect(await narrator.evaluate((element) => element.isConnected)).toBe(true);
-  await setSpeed(page, 5);
-  await play(page);
-  await expect(card(page, 'Broker 2')).toContainText('Leader');
-  await button(card(page, 'Broker 1'), 'Restart broker 1').click();
-  await button(page, 'Run preferred leader election').click();
-  await expect(card(page, 'Broker 1')).toContainText('Leader');
-
-  await test.step('a stopped consumer keeps its committed offset while its lag grows', async () => {
-    await button(page, 'Stop consumer').click();
-    await setSpeed(page, 10);
-    await expect(card(page, 'Consumer')).toContainText(/stopped/);
-    const marker = await page.locator('.committed-offset').textContent();
-    await expect(card(page, 'Consumer')).toContainText(/Lag\s*[1-9]\d/);
-    await expect(page.locator('.committed-offset')).toHaveText(marker ?? '');
-  });
-
-  await test.step('New cluster chooses the timing, and the speed stays as the user set it', async () => {
-    await setSpeed(page, 1);
-    await button(page, 'New cluster').click();
-    await page.getByRole('combobox', { name: 'Timing' }).selectOption('Real time');
-    await button(page, 'Create cluster').click();
-    await expect(page.locator('.timing-note')).toBeEmpty();
-    await expect(button(page, 'Pace: 1×')).toBeVisible();
-  });
 });
 
-test('seven brokers each have a Kill button, nothing scrolls sideways, and a message goes to the chosen partition', async ({
-  page,
-}) => {
-  await openPaused(page, clusterLink({ brokerCount: 7 }));
+test('seven brokers each have a Kill button, and nothing scrolls sideways', async ({ page }) => {
+  await holdMachines(page);
+  await loadPage(page, `/?paused#/1/${clusterLink({ brokerCount: 7 })}`);
   await chooseLevel(page, 'Replicas');
   for (const width of [390, 1366]) {
     await resize(page, width, 768);
@@ -108,9 +83,4 @@ test('seven brokers each have a Kill button, nothing scrolls sideways, and a mes
       .evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth + 1).map((one) => one.textContent));
     expect(overflowing).toEqual([]);
   }
-  await page.getByRole('combobox', { name: 'Partition' }).selectOption('orders-2');
-  await page.getByRole('textbox', { name: 'Message' }).fill('to two');
-  await play(page);
-  await button(page, 'Send').click();
-  await expect(page.locator('.record.mine')).toHaveCount(3);
 });

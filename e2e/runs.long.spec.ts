@@ -5,14 +5,12 @@ import {
   button,
   chooseMenuItem,
   expectProgress,
-  lessonPanel,
   loadPage,
   openPaused,
   readPartitionState,
   runPaletteAction,
   setSpeed,
   sharedLink,
-  waitForMachines,
   waitUntilRunning,
 } from './page-actions.ts';
 import { failover, healthy } from './scenes.ts';
@@ -105,15 +103,4 @@ test('a reload while a link loads keeps the link', async ({ page }) => {
   await page.unroute(runWorker);
   await page.reload();
   await expect(brokerThatIs(page, 1, 'dead')).toBeVisible();
-});
-
-test('after leaving a lesson, a reload resumes its run without it', async ({ page }) => {
-  const lesson = lessonPanel(page);
-  await openPaused(page, 'lesson/high-watermark?mode=kraft');
-  const title = await page.title();
-  await page.getByRole('button', { name: 'Leave the lesson' }).click();
-  await page.reload();
-  await waitForMachines(page);
-  await expect(page).toHaveTitle(title);
-  await expect(lesson).toBeHidden();
 });

@@ -3,9 +3,9 @@ import { firstLook, consumerOf, steadyProducer, encodeLink, sceneLink } from './
 
 /** Links that several specs open, without the leading `#/1/`. Each function plays its run in Node to find the time. */
 
-export const FIRST_LOOK = 'first-look?mode=kraft';
+const FIRST_LOOK = 'first-look?mode=kraft';
 export const DEFAULT_CLUSTER = 'default-cluster?mode=kraft';
-export const SERVING: Wait = { when: "highWatermark('orders-0') >= 8" };
+const SERVING: Wait = { when: "highWatermark('orders-0') >= 8" };
 
 let healthyLink: string | undefined;
 
@@ -29,6 +29,39 @@ export function lostRecord(): string {
 /** The groups `eager` and `cooperative` are each taking in a third member. */
 export function rebalancing(): string {
   return sceneLink('rebalance?mode=kraft', { event: 'GroupMemberAdded clientId=coop-3', afterMs: 500 });
+}
+
+/** In Partitions, a killed consumer's records were processed again, and the user has sent a value with the key `paris`. */
+export function processedTwice(value: string): string {
+  return sceneLink(`${DEFAULT_CLUSTER}&stage=partitions`, { when: "repeated('billing') > 0", afterMs: 1500 }, [
+    { at: SERVING, command: { type: 'createPartitions', topic: 'orders', totalCount: 3 } },
+    ...['consumer-2', 'consumer-3'].map(
+      (name) =>
+        ({
+          at: { afterMs: 100 },
+          command: {
+            type: 'addConsumer',
+            name,
+            config: { topic: 'orders', group: 'billing', configs: { 'auto.offset.reset': 'earliest' } },
+          },
+        }) as const,
+    ),
+    {
+      at: { when: "position('consumer-2', 'orders-1') >= max(6, committed('billing', 'orders-1') + 2)" },
+      command: { type: 'killProcess', machine: 'consumer-2' },
+    },
+    {
+      at: { afterMs: 6000 },
+      command: {
+        type: 'produce',
+        client: 'producer-1',
+        topic: 'orders',
+        partition: null,
+        key: 'paris',
+        value,
+      },
+    },
+  ]);
 }
 
 type Link = Parameters<typeof encodeLink>[0];

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { sceneLink } from './bundled.ts';
 import { toPrediction } from './page-actions.ts';
-import { DEFAULT_CLUSTER, failover, healthy, lostRecord, rebalancing, SERVING } from './scenes.ts';
+import { DEFAULT_CLUSTER, failover, healthy, lostRecord, processedTwice, rebalancing } from './scenes.ts';
 import { spreadCutLink, spreadFailover, spreadOverZones } from './spread-links.ts';
 
 /** A paused state of the page. */
@@ -38,36 +38,7 @@ export const SCREENSHOT_SCENES: readonly ScreenshotScene[] = [
   {
     name: 'partitions',
     screenshot: 'en-light-desk',
-    link: () =>
-      sceneLink(`${DEFAULT_CLUSTER}&stage=partitions`, { when: "repeated('billing') > 0", afterMs: 1500 }, [
-        { at: SERVING, command: { type: 'createPartitions', topic: 'orders', totalCount: 3 } },
-        ...['consumer-2', 'consumer-3'].map(
-          (name) =>
-            ({
-              at: { afterMs: 100 },
-              command: {
-                type: 'addConsumer',
-                name,
-                config: { topic: 'orders', group: 'billing', configs: { 'auto.offset.reset': 'earliest' } },
-              },
-            }) as const,
-        ),
-        {
-          at: { when: "position('consumer-2', 'orders-1') >= max(6, committed('billing', 'orders-1') + 2)" },
-          command: { type: 'killProcess', machine: 'consumer-2' },
-        },
-        {
-          at: { afterMs: 6000 },
-          command: {
-            type: 'produce',
-            client: 'producer-1',
-            topic: 'orders',
-            partition: null,
-            key: 'paris',
-            value: 'hello',
-          },
-        },
-      ]),
+    link: () => processedTwice('hello'),
     filled: '.log-badge',
   },
   {

@@ -13,17 +13,21 @@ test.use({ viewport: { width: 1200, height: 620 } });
 const FIGURE = /images\/(figures\/replication-[a-z-]+)-en\.webp\)\]\(http:.*?\?(.*)\)/g;
 
 for (const language of process.env['HIGHWATER_RETAKE'] === undefined ? ['en'] : ['en', 'ko'])
-  test(`each figure of the article opens with records on its stage (${language})`, async ({ page }) => {
-    await installTestFonts(page);
-    await holdMachines(page);
-    const figures = [...readFileSync('docs/learn/replication.md', 'utf8').matchAll(FIGURE)];
-    expect(figures).toHaveLength(7);
-    for (const [, name, query] of figures) {
-      await loadPage(page, `/?paused&theme=light&lang=${language}&${query}`);
-      // A lane has only a folded cell until its records have arrived.
-      const keyed = page.locator('.log-cell', { hasText: /#\d/ });
-      await expect(page.locator('.record').or(keyed).first()).toBeVisible();
-      await waitForFrames(page, 10);
-      await manualPicture(page.locator('.embed'), `${name}-${language}`);
-    }
-  });
+  test(
+    `each figure of the article opens with records on its stage (${language})`,
+    { tag: '@sweep' },
+    async ({ page }) => {
+      await installTestFonts(page);
+      await holdMachines(page);
+      const figures = [...readFileSync('docs/learn/replication.md', 'utf8').matchAll(FIGURE)];
+      expect(figures).toHaveLength(7);
+      for (const [, name, query] of figures) {
+        await loadPage(page, `/?paused&theme=light&lang=${language}&${query}`);
+        // A lane has only a folded cell until its records have arrived.
+        const keyed = page.locator('.log-cell', { hasText: /#\d/ });
+        await expect(page.locator('.record').or(keyed).first()).toBeVisible();
+        await waitForFrames(page, 10);
+        await manualPicture(page.locator('.embed'), `${name}-${language}`);
+      }
+    },
+  );

@@ -1,7 +1,4 @@
-import { readFileSync } from 'node:fs';
-import { crc32, deflateRawSync, inflateRawSync } from 'node:zlib';
 import { expect, test, type Page } from '@playwright/test';
-import { findings } from './axe-findings.ts';
 import { installTestFonts } from './fonts.ts';
 import { manualPicture } from './manual-picture.ts';
 import { button, loadPage, resize, setSpeed, waitForMachines } from './page-actions.ts';
@@ -11,12 +8,9 @@ test.use({ viewport: { width: 1366, height: 650 }, colorScheme: 'light' });
 /** Returns the English or the Korean wording of docs/teach/first-lesson.md. */
 type Localize = (en: string, ko: string) => string;
 
-/** A caption that must not be read as an expression or as HTML. */
-const CAPTION = 'Broker 2 has {"id": 1} <b>too</b>.';
-
 // The steps are the same in both languages, so the second is played only for its pictures.
 for (const language of process.env['HIGHWATER_RETAKE'] === undefined ? ['en'] : ['en', 'ko'])
-  test(`the teacher's tutorial ends with a verified result (${language})`, async ({ page }) => {
+  test(`the teacher's tutorial ends with a verified result (${language})`, { tag: '@sweep' }, async ({ page }) => {
     const t: Localize = (en, ko) => (language === 'en' ? en : ko);
     const dialog = page.getByRole('dialog');
     await installTestFonts(page);
@@ -24,7 +18,6 @@ for (const language of process.env['HIGHWATER_RETAKE'] === undefined ? ['en'] : 
     await waitForMachines(page);
     await writeScript(page, t);
     await manualPicture(page.locator('.left-dock'), `first-lesson-script-${language}`);
-    await changeCaption(page, t);
     await setGoal(page, t);
 
     await page.reload();
@@ -42,7 +35,6 @@ for (const language of process.env['HIGHWATER_RETAKE'] === undefined ? ['en'] : 
     // The dialog fills the window, and a wider picture would be too small to read in the manual.
     await resize(page, 900, 650);
     await manualPicture(dialog, `first-lesson-results-${language}`);
-    await markDoubtfulResults(page, t, result);
   });
 
 async function openTeach(page: Page, t: Localize): Promise<void> {
@@ -78,21 +70,11 @@ async function writeScript(page: Page, t: Localize): Promise<void> {
   await button(script, t('Done', '완료')).click();
 }
 
-async function changeCaption(page: Page, t: Localize): Promise<void> {
-  await button(page.locator('.script-steps > li').last(), t('Edit', '편집')).click();
-  await page.getByRole('textbox', { name: t('Caption', '자막') }).fill(CAPTION);
-  await expect(page.locator('.story-caption')).toHaveText(CAPTION);
-}
-
 async function setGoal(page: Page, t: Localize): Promise<void> {
   const script = page.locator('.left-dock');
   await button(script, t('Add a goal', '목표 추가')).click();
   await script.getByRole('combobox', { name: /^(Condition|조건)/ }).selectOption('inIsr');
   await button(script, t('Add a condition', '조건 추가')).click();
-  expect(await findings(page, '.left-dock')).toEqual([]);
-  await button(script, t('Share', '공유')).click();
-  await expect(page.getByRole('dialog')).toContainText(t('Record a solution', '풀이를 기록하세요'));
-  await page.keyboard.press('Escape');
   await setSpeed(page, 5);
   await button(script, t('Record a solution', '풀이 기록')).click();
   await clickOnStage(page, /^Restart|재시작/);
@@ -108,7 +90,7 @@ async function handIn(page: Page, t: Localize, link: string): Promise<string> {
   await lesson.getByLabel(t('A follower takes over', '팔로워가 이어받는다')).check();
   await setSpeed(page, 5);
   await button(lesson, t('Continue', '계속')).click();
-  await expect(lesson).toContainText(CAPTION);
+  await expect(lesson).toContainText(t('Broker 2 is the new leader.', '브로커 2가 새 리더입니다.'));
   await button(lesson, t('Continue', '계속')).click();
   await button(lesson, t('Try it', '해 보기')).click();
   await clickOnStage(page, /^Restart|재시작/);
@@ -119,42 +101,6 @@ async function handIn(page: Page, t: Localize, link: string): Promise<string> {
   const result = await page.getByRole('textbox', { name: t('Link', '링크') }).inputValue();
   await page.keyboard.press('Escape');
   return result;
-}
-
-/** Marks a result whose name is a spreadsheet formula, a forged one and a truncated one. */
-async function markDoubtfulResults(page: Page, t: Localize, result: string): Promise<void> {
-  const dialog = page.getByRole('dialog');
-  const lines = [
-    `[10:02] Here it is ${withChanges(result, { name: '=1+1' })}`,
-    withChanges(result, { name: 'Forged', commands: [] }),
-    `Truncated\t${result.slice(0, -20)}`,
-  ];
-  await dialog.getByLabel(t('Result links', '결과 링크')).fill(lines.join('\n'));
-  await button(dialog, t('Verify 3 links', '링크 3개 검증')).click();
-  await expect(dialog.locator('tbody tr')).toHaveText([
-    /=1\+1(reachedB \(correct\)|달성B \(정답\))01$/,
-    /Forged(not reached.*does not confirm|미달성.*확인되지 않습니다)/,
-    /Truncated.*(damaged|잘렸거나)/,
-  ]);
-  expect(await findings(page, 'dialog')).toEqual([]);
-  const [download] = await Promise.all([
-    page.waitForEvent('download'),
-    button(dialog, t('Export as CSV', 'CSV로 내보내기')).click(),
-  ]);
-  expect(readFileSync(await download.path(), 'utf8')).toContain(`"'=1+1","${t('reached', '달성')}"`);
-  const [run] = await Promise.all([page.context().waitForEvent('page'), button(dialog, '=1+1').click()]);
-  await expect(run.locator('.story')).toContainText('=1+1');
-}
-
-/** Edits a result link as a learner who knows its format could. */
-function withChanges(link: string, changes: object): string {
-  return link.replace(/[\w-]+$/, (packed) => {
-    const result = JSON.parse(inflateRawSync(Buffer.from(packed, 'base64url').subarray(4)).toString()) as object;
-    const json = JSON.stringify({ ...result, ...changes });
-    const checksum = Buffer.alloc(4);
-    checksum.writeUInt32BE(crc32(json));
-    return Buffer.concat([checksum, deflateRawSync(json)]).toString('base64url');
-  });
 }
 
 async function clickOnStage(page: Page, name: RegExp): Promise<void> {

@@ -10,7 +10,6 @@ test.use({ viewport: { width: 1366, height: 650 } });
 
 const COURSE = { format: 1, title: 'Term', lessons: ['code-bill-once', 'on-call-under-replicated'] };
 const EXERCISE = '/#/1/lesson/code-bill-once';
-const CASE = '/#/1/lesson/on-call-under-replicated';
 
 const pollSize = (page: Page) => page.getByLabel('max.poll.records');
 
@@ -72,19 +71,10 @@ test('two learners keep their own work through two tabs, a reload, a full disk, 
     await expect(pollSize(first)).toHaveValue('1');
   });
 
-  await test.step('a case is followed too', async () => {
-    for (const page of [first, second]) await loadPage(page, CASE);
-    await expect(second.locator('.case-chart')).toHaveCount(4);
-    await first.getByRole('button', { name: 'Restart a machine' }).click();
-    await first.getByRole('dialog').getByRole('combobox').selectOption('Broker 3');
-    await first.getByRole('dialog').locator('[type=submit]').click();
-    await expect(second.locator('.case-actions')).toContainText('Restarted broker 3');
-    await loadPage(second, EXERCISE);
-  });
-
   const ofOne = await test.step('the hand-in is the same whatever is open, and taking it names the work', async () => {
+    await button(first, 'Leave the lesson').click();
     const unnamed = await handIn(first);
-    expect(unnamed.results).toMatchObject([{ hints: 1, code: { configs: { 'max.poll.records': '1' } } }, { seed: 1 }]);
+    expect(unnamed.results).toMatchObject([{ hints: 1, code: { configs: { 'max.poll.records': '1' } } }]);
     await first.getByLabel('Your name').fill('Learner One');
     await first.getByLabel('Student number').fill('1001');
     await download(first, 'Save as a file');
@@ -101,8 +91,8 @@ test('two learners keep their own work through two tabs, a reload, a full disk, 
     await second.keyboard.press('Escape');
     await openOwnWork(second, 'Learner Two', '1002');
     await expect(pollSize(second)).toHaveValue(startingSize);
+    await loadPage(first, EXERCISE);
     await expect(first.getByText('Work of Learner Two (1002)')).toBeVisible();
-    await expect(first.locator('.case-actions')).not.toContainText('Restarted broker 3');
   });
 
   const file = await test.step('a failed write is shown at once, and the export has that work', async () => {
@@ -121,12 +111,12 @@ test('two learners keep their own work through two tabs, a reload, a full disk, 
   await test.step('an import goes to the learner whom the file names', async () => {
     await button(first, 'Not you?').click();
     await button(first, 'Learner One (1001)').click();
-    await expect(first.locator('.case-actions')).toContainText('Restarted broker 3');
+    await expect(pollSize(first)).toHaveValue('1');
     await openCourse(first);
     await button(first, 'My progress').click();
     await first.locator('dialog input[type=file]').setInputFiles(file);
     await expect(first.getByRole('dialog')).toContainText('Imported the work of Learner Two (1002)');
-    await expect(first.locator('.case-actions')).not.toContainText('Restarted broker 3');
+    await expect(pollSize(first)).toHaveValue(startingSize);
     await first.keyboard.press('Escape');
     const ofTwo = await handIn(first);
     expect(ofTwo).toMatchObject({ studentNumber: '1002', results: [{ hints: 0 }] });

@@ -1,25 +1,19 @@
 import { readFile } from 'node:fs/promises';
-import { expect, test, type Locator, type Page } from '@playwright/test';
+import { expect, test, type Page } from '@playwright/test';
 import sharp from 'sharp';
 import { findings } from './axe-findings.ts';
 import {
   button,
   chooseFromMore,
-  chooseMenuItem,
   openPaused,
-  openPlaying,
-  pause,
-  play,
   playhead,
-  readPartitionState,
-  setSpeed,
   switchLanguage,
   waitForMachines,
   waitUntilRunning,
 } from './page-actions.ts';
-import { DEFAULT_CLUSTER, failover, healthy } from './scenes.ts';
+import { DEFAULT_CLUSTER, healthy } from './scenes.ts';
 
-/** Tests export and import: links, files, and clusters described by Kafka's tools. */
+/** Tests the export and import of links and files. */
 
 async function saved(
   page: Page,
@@ -52,8 +46,6 @@ function inspectPng(
     };
   }, png.toString('base64'));
 }
-
-const banner = (page: Page): Locator => page.getByRole('region', { name: 'About this run' });
 
 test('a run can be printed, exported and imported', async ({ page }) => {
   const printScript = page.waitForResponse(/print-sheet/);
@@ -115,71 +107,6 @@ test('a run can be printed, exported and imported', async ({ page }) => {
     await expect(page.getByRole('banner').getByText('Mine <b>own</b>')).toBeVisible();
     await expect(button(page, 'Kill broker 1')).toBeVisible();
   });
-
-  await test.step('builds a cluster from pasted kafka-topics.sh --describe output', async () => {
-    await page.getByRole('button', { name: 'Course', exact: true }).click();
-    await page.getByRole('button', { name: /cluster description/ }).click();
-    const dialog = page.getByRole('dialog');
-    await dialog.getByRole('textbox').fill('Topic: pay\tPartition: 0\tLeader: 2\tReplicas: x\tIsr: 2');
-    await expect(dialog.getByRole('alert')).toHaveText(
-      /Line 1.*expected brokers such as 1,2,3 after "Replicas:", got "x"/,
-    );
-    await dialog.getByRole('textbox').fill('Topic: pay\tPartition: 0\tLeader: 5\tReplicas: 5,4\tIsr: 5,4');
-    await dialog.getByRole('button', { name: 'Open', exact: true }).click();
-    await expect(button(page, 'Kill broker 5')).toBeVisible();
-    await expect.poll(() => readPartitionState(page)).toMatchObject({ leader: 5, isr: '4 5' });
-  });
-});
-
-test('dropped, chosen and pasted configs combine into one cluster', async ({ page }) => {
-  await openPaused(page, healthy());
-  const files = {
-    'compose.yml': await readFile('src/testing/cases/import/compose.yml', 'utf8'),
-    'producer.properties': 'acks=0\nssl.key.password=hunter2',
-  };
-  const dataTransfer = await page.evaluateHandle((texts) => {
-    const transfer = new DataTransfer();
-    for (const [name, text] of Object.entries(texts)) transfer.items.add(new File([text], name));
-    return transfer;
-  }, files);
-  await page.dispatchEvent('body', 'drop', { dataTransfer });
-  const dialog = page.getByRole('dialog');
-  await dialog.getByRole('textbox').fill('spring.kafka.consumer.group-id: shop');
-  await dialog
-    .locator('input[type=file]')
-    .setInputFiles({ name: 'more.properties', mimeType: 'text/plain', buffer: Buffer.from('num.partitions=2') });
-  await expect(dialog.getByRole('status')).toHaveText(
-    /3 brokers, 1 topic with 2 partitions.*acks=0.*Assumed.*group shop.*Left out.*credentials/,
-  );
-  await dialog.getByRole('button', { name: 'Remove producer.properties' }).click();
-  await expect(dialog.getByRole('status')).toContainText('acks=all');
-  await dialog.getByRole('button', { name: 'Open', exact: true }).click();
-  await expect(page.locator('.narrator h1')).toContainText(/is the leader.* of events-0/);
-});
-
-test('a link opens with its title and note, from this moment or from the beginning', async ({ page }) => {
-  await openPaused(page, failover());
-  await page.getByRole('button', { name: 'Share' }).click();
-  const dialog = page.getByRole('dialog');
-  const link = dialog.getByRole('textbox', { name: 'Link', exact: true });
-  await dialog.getByRole('textbox', { name: 'Title' }).fill('Week <b>3</b>');
-  await dialog.getByRole('textbox', { name: 'Note' }).fill('Watch the ISR.');
-  await expect(link).toHaveValue(/note=Watch.*hash=/);
-  const fromMoment = await link.inputValue();
-  await dialog.getByRole('radio', { name: 'From the beginning' }).click();
-  const fromBeginning = await link.inputValue();
-
-  await page.goto(fromMoment);
-  await expect(banner(page)).toHaveText(/^Week <b>3<\/b>Paused at .*Watch the ISR\.$/);
-  await expect(button(page, 'Restart broker 1')).toBeVisible();
-
-  await page.goto(fromBeginning);
-  await expect(button(page, 'Kill broker 1')).toBeVisible();
-  await waitForMachines(page);
-  await setSpeed(page, 10);
-  await play(page);
-  await expect(button(page, 'Restart broker 1')).toBeVisible();
-  await expect(banner(page)).toHaveText('Week <b>3</b>Watch the ISR.');
 });
 
 test('a link restores the panel and language, warns of another trace hash, and is rejected if it is malformed', async ({
@@ -189,6 +116,7 @@ test('a link restores the panel and language, warns of another trace hash, and i
   await expect(page.locator('.metadata-record').first()).toBeVisible();
   await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
   await expect(page.locator('.story-warning')).toBeVisible();
+  expect(await findings(page, '.story')).toEqual([]);
   await switchLanguage(page, 'en');
   await page.evaluate(() => (location.hash = '#/1/no-such-scenario'));
   const refusal = page.getByRole('alert');
@@ -196,21 +124,6 @@ test('a link restores the panel and language, warns of another trace hash, and i
   await refusal.getByRole('button', { name: /^Back/ }).click();
   await expect(refusal).toBeHidden();
   await waitUntilRunning(page);
-});
-
-test("a scenario's captions pause at its key event, continue, and end when the user changes the run", async ({
-  page,
-}) => {
-  await openPlaying(page, 'kill-the-leader?mode=kraft');
-  await expect(button(banner(page), 'Continue')).toBeVisible();
-  await expect.poll(() => readPartitionState(page)).toMatchObject({ leader: 2 });
-  expect(await findings(page, '.story')).toEqual([]);
-  await setSpeed(page, 1);
-  await button(banner(page), 'Continue').click();
-  await pause(page);
-  await expect(banner(page)).toBeVisible();
-  await chooseMenuItem(page, 'Broker 3', /^Kill/);
-  await expect(banner(page)).toHaveCount(0);
 });
 
 test('a range exports as a GIF with its caption and moving messages, and leaves the run as it was', async ({

@@ -14,9 +14,8 @@ import {
   sharedLink,
   shownTime,
   waitForMachines,
-  waitUntilRunning,
 } from './page-actions.ts';
-import { failover, FIRST_LOOK, healthy } from './scenes.ts';
+import { healthy } from './scenes.ts';
 
 /** Tests seeking to the past and branching from it. */
 
@@ -145,11 +144,4 @@ test('a branch has its own disks, and can be compared, undone, renamed, shared a
     await button(page, 'Delete: quiet').click();
     await expect(dialog.getByRole('listitem')).toHaveText([/^the original run/]);
   });
-});
-
-test('restarting a run drops its commands but keeps its seed', async ({ page }) => {
-  await openPaused(page, failover(`${FIRST_LOOK}&seed=7`));
-  await button(page, 'Restart run').click();
-  await waitUntilRunning(page);
-  expect(await sharedLink(page)).toMatch(/first-look\?seed=7&mode=kraft(?!.*killProcess)/);
 });

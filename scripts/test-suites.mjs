@@ -1,5 +1,5 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import { basename, join, relative } from 'node:path';
 import { findBrowser } from './browser.mjs';
 import { freePort } from './ports.mjs';
@@ -12,13 +12,13 @@ import { programs, root, runPackage } from './run-step.mjs';
 const NO_TESTS = { passed: 0, skipped: 0, failures: [], files: [] };
 
 /**
- * Runs Vitest on every core. By default it leaves one free, which is half of a small machine.
+ * Runs Vitest with a worker for every core and one more, because the tests of a served cluster wait in real time.
  * @param {readonly string[]} args
  * @param {Record<string, string>} env
  */
 export function runVitest(args, env = {}) {
   const reporters = ['dot', 'json', './scripts/failure-reporter.mjs'].map((name) => `--reporter=${name}`);
-  const words = ['run', ...args, '--maxWorkers=100%', ...reporters];
+  const words = ['run', ...args, `--maxWorkers=${availableParallelism() + 1}`, ...reporters];
   return withReport(
     (file) => runPackage(programs.vitest, [...words, `--outputFile.json=${file}`], { env }),
     resultOfVitest,

@@ -1,4 +1,4 @@
-import { startPlayground, type Playground } from './app/playground.ts';
+import { startPlayground } from './app/playground.ts';
 import { type Preferences, preferredMode } from './app/store/playground-store.ts';
 import { ATTACH_FRAGMENT } from './runtime/api/control.ts';
 import type { Session } from './runtime/api/session.ts';
@@ -53,7 +53,7 @@ import './ui/theme/states.css';
 import { type Address, browserAddress } from './app/session/address.ts';
 import { readPreferences } from './ui/app/preferences.ts';
 import { keepLevelInHistory } from './ui/app/level-history.ts';
-import { Investigation } from './ui/on-call/lazy-chunks.ts';
+import { openAddress } from './ui/app/open-address.ts';
 
 function embedKindOf(query: URLSearchParams): EmbedKind | null {
   if (!query.has('embed')) return null;
@@ -80,32 +80,6 @@ function sessionOf(
     takeWorkers: pageWorkers().take,
     frames: browserFrames(),
   });
-}
-
-/** Decodes the link in the URL, which points to a run or a lesson. */
-async function openAddress({ hash }: Pick<Location, 'hash'>, query: URLSearchParams): Promise<OpenedAddress> {
-  if (hash.startsWith('#/1/file/')) {
-    const link = await (await import('./ui/teaching/resolve-short-link.ts')).resolveShortLink(hash);
-    return typeof link === 'string'
-      ? openAddress({ hash: link }, query)
-      : { link, opensAnew: true, begin: () => undefined };
-  }
-  if (hash.startsWith('#/1/lesson/'))
-    return (await import('./ui/lessons/open-address.ts')).openLessonAddress(hash, Investigation.load);
-  if (/^#\/1\/(course|result|draft)\//.test(hash))
-    return (await import('./ui/teaching/open-address.ts')).openTeachingAddress(hash);
-  const link = hash.startsWith('#/') ? (await import('./scenario/links/link.ts')).decodeLink(hash) : null;
-  return {
-    link: link?.ok === true && query.has('paused') ? { ...link, run: { ...link.run, startsPaused: true } } : link,
-    begin: () => undefined,
-  };
-}
-
-interface OpenedAddress {
-  readonly link: DecodedLink | null;
-  /** Whether the link opens anew, instead of the run that the page showed when it unloaded. */
-  readonly opensAnew?: boolean;
-  readonly begin: (playground: Playground) => void;
 }
 
 const entry = browserAddress(window);

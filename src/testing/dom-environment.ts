@@ -7,9 +7,9 @@ import { builtinEnvironments, type Environment } from 'vitest/runtime';
 const environment: Environment = {
   name: 'dom',
   viteEnvironment: 'ssr',
-  // Vitest passes a file's options, such as its window size, under the environment's name.
-  setup: (global, options: Record<string, unknown>) =>
-    builtinEnvironments['happy-dom'].setup(global, { happyDOM: options['dom'] }),
+  // Vitest passes a file's options under the environment's name. It starts a new process whenever they differ.
+  setup: (global, options: Record<string, object | undefined>) =>
+    builtinEnvironments['happy-dom'].setup(global, { happyDOM: { width: 1440, height: 900, ...options['dom'] } }),
 };
 
 export default environment;

@@ -1,4 +1,6 @@
-import { lessonService, type LessonService } from '../app/lessons/lesson-service.ts';
+import { searchService } from '../app/break-it/search-service.ts';
+import { lessonService } from '../app/lessons/lesson-service.ts';
+import type { CallResponse, Service } from '../app/workers/serve-calls.ts';
 import { errorMessage } from '../engine/kernel/error-message.ts';
 import type { ToHistoryWorker } from '../runtime/api/messages.ts';
 import { codecsFor } from '../runtime/compression/load-codecs.ts';
@@ -36,7 +38,8 @@ export class InThreadWorker extends EventTarget {
 function serve(name: string, scope: Port<unknown, never>): void {
   if (name === 'run') serveRun(scope);
   else if (name === 'history') serveHistory(scope);
-  else if (name === 'lesson') serveLessons(scope);
+  else if (name === 'lesson') serveCalls(scope, lessonService());
+  else if (name === 'search') serveCalls(scope, searchService());
   else if (name.startsWith('machine ')) serveMachine(scope, { openDevice, codecsFor, programsOf: loadPrograms });
   else throw new Error(`the Worker "${name}" has no stand-in`);
 }
@@ -48,8 +51,10 @@ function serveHistory(scope: Port<number, ToHistoryWorker>): void {
   scope.onMessage(serveHistoryWorker({ answer: (question) => scope.post(question), die }));
 }
 
-function serveLessons(scope: Port<unknown, { readonly method: keyof LessonService; readonly argument: never }>): void {
-  const service = lessonService();
+function serveCalls<T extends Service<T>>(
+  scope: Port<CallResponse, { readonly method: keyof T; readonly argument: never }>,
+  service: T,
+): void {
   scope.onMessage(({ method, argument }) => {
     try {
       scope.post({ result: service[method](argument) });

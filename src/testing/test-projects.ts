@@ -10,6 +10,14 @@ const NODE_FLAGS = [
   // KafkaJS sets timers with negative delays.
   '--disable-warning=TimeoutNegativeWarning',
 ];
+/** Tests run much code briefly. By default, V8 spends a third of their time on optimizing it and on collecting garbage. */
+const V8_FLAGS = [
+  '--no-turbo-inlining',
+  '--no-flush-bytecode',
+  '--initial-old-space-size=1024',
+  '--max-semi-space-size=32',
+  '--single-threaded-gc',
+];
 
 /**
  * Groups the unit tests by how they run. Loading the engine takes longer than most tests do, so files share their
@@ -25,9 +33,9 @@ export function testProjects(mode: string): TestProjectConfiguration[] {
       name,
       include: files.filter(({ project }) => project === name).map(({ path }) => path),
       globalSetup: name === 'built' ? ['scripts/build.mjs'] : [],
-      setupFiles: ['src/testing/sweep/property-seed.ts'],
+      setupFiles: ['src/testing/sweep/property-seed.ts', ...(name === 'dom' ? ['src/testing/dom-setup.ts'] : [])],
       isolate: name === 'isolated',
-      execArgv: NODE_FLAGS.filter((flag) => process.allowedNodeEnvironmentFlags.has(flag)),
+      execArgv: [...NODE_FLAGS.filter((flag) => process.allowedNodeEnvironmentFlags.has(flag)), ...V8_FLAGS],
     },
   }));
 }

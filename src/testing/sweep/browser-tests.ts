@@ -3,10 +3,10 @@ import { runPlaywright } from '../../../scripts/test-suites.mjs';
 import { printLine } from '../kafka/report.ts';
 import type { SweepResult } from './report.ts';
 
-const NAME = 'repeated seeds in the browser';
+const NAME = 'browser tests';
 const FILTER = '--grep=@sweep';
 
-/** Runs the browser tests that play more seeds in the sweep than in CI. */
+/** Runs the browser tests that CI skips, or runs with fewer seeds. */
 export async function sweepBrowserTests(): Promise<SweepResult> {
   printLine(`\n== ${NAME}`);
   if ((await build([PAGE])) !== 0) {

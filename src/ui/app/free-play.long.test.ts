@@ -1,17 +1,10 @@
 // @vitest-environment dom
-// @vitest-environment-options { "width": 1440, "height": 900 }
 import { expect, test } from 'vitest';
 import { inspect } from '../../app/store/selection.ts';
-import { controlsNamed, LivePage, textsOf } from '../lessons/live-page.test-support.tsx';
-
-async function openFirstScreen(): Promise<LivePage> {
-  const page = new LivePage();
-  await page.untilRunning();
-  return page;
-}
+import { controlsNamed, openLink, textsOf } from '../lessons/live-page.test-support.tsx';
 
 test('New cluster rejects impossible settings, and starts a cluster with a title and a note', async () => {
-  const page = await openFirstScreen();
+  const page = await openLink();
   await page.click('New cluster', 'Decrease: Brokers');
   expect(controlsNamed('Create cluster').map((one) => one.matches(':disabled'))).toEqual([true]);
   const fields = {
@@ -33,7 +26,7 @@ test('New cluster rejects impossible settings, and starts a cluster with a title
 });
 
 test('a cluster in three zones takes writes without one of them', async () => {
-  const page = await openFirstScreen();
+  const page = await openLink();
   await page.click('New cluster');
   await page.fill('Brokers', '6');
   await page.fill('Zones', 'threeZones');
@@ -48,7 +41,7 @@ test('a cluster in three zones takes writes without one of them', async () => {
 });
 
 test('a share group archives a poison record after five deliveries, which Why? lists', async () => {
-  const page = await openFirstScreen();
+  const page = await openLink();
   const group = '[aria-label="Share group packing"]';
   const deliveries = '[aria-label^="Deliveries of offset"] li';
   await page.click('Partitions', 'Pause the sample records', 'Add group', /^Share group/);
@@ -66,7 +59,7 @@ test('a share group archives a poison record after five deliveries, which Why? l
 });
 
 test("after a switch to ZooKeeper, a killed broker's znode vanishes and another controller takes over", async () => {
-  const page = await openFirstScreen();
+  const page = await openLink();
   const registrations = () => textsOf('[role=treeitem]').filter((text) => /^\d.*host b\d/.test(text));
   await page.click(/^KRaft/, /^Switch to Kafka 3.9, ZooKeeper/);
   await page.until(() => expect(page.state.view.run.mode).toBe('zookeeper'));
@@ -80,10 +73,73 @@ test("after a switch to ZooKeeper, a killed broker's znode vanishes and another 
 });
 
 test('a log line leads to Why?', async () => {
-  const page = await openFirstScreen();
+  const page = await openLink();
   await page.click('Kill broker 1');
   inspect(page.playground.store, null, 'logs');
   await page.fill('Find in the logs', 'fetch request');
   await page.click(/Connection to b1:9092/, /^Why\? \[ReplicaFetcher/);
   await page.until(() => expect(textsOf('.side').join()).toMatch(/could not fetch from broker 1.*SIGKILL/));
+});
+
+test('a stopped consumer keeps its committed offset while its lag grows', async () => {
+  const page = await openLink();
+  await page.click('Kill broker 3', 'Stop consumer');
+  await page.untilText('[aria-label=Consumer]', 'stopped');
+  // A consumer commits once more while it closes.
+  await page.untilText('[aria-label=Consumer]', /Lag[2-9]\d/);
+  const marker = textsOf('.committed-offset');
+  await page.untilText('[aria-label=Consumer]', /Lag[4-9]\d/);
+  expect(textsOf('.committed-offset')).toEqual(marker);
+  expect(marker).toHaveLength(1);
+});
+
+test('New cluster chooses the timing, and the speed stays as the user set it', async () => {
+  const page = await openLink();
+  await page.click(/^Pace/, '1×', 'New cluster');
+  await page.fill('Timing', 'Real time');
+  await page.click('Create cluster');
+  await page.untilTexts('.timing-note', ['']);
+  await page.untilControl('Pace: 1×');
+});
+
+test('a key stays in one lane, and the records of a killed consumer are processed twice', async () => {
+  const page = await openLink();
+  const card = (name: string) => `[aria-label="${name}"]`;
+  await page.click('Partitions', 'Pause the sample records');
+  for (const partition of [1, 2]) {
+    await page.click('Add partition');
+    await page.untilText(card(`Partition ${partition}`), 'Leader: broker');
+  }
+  await page.click('Remove a partition');
+  await page.untilText('.notices', 'Kafka cannot remove a partition');
+  await page.click('Commits every 5 s, after processing', 'Never commits');
+  await page.untilText('.partitions-stage', 'Never commits');
+  for (const n of [2, 3, 4]) {
+    await page.click('Add consumer');
+    await page.untilText(card(`consumer-${n}`), /./);
+  }
+  await page.untilText(card('consumer-4'), 'Idle: no partition');
+  await page.untilText(card('consumer-3'), 'Partition 2');
+
+  await page.fill('Key', 'paris');
+  for (const [offset, value] of ['<b>', 'second'].entries()) {
+    await page.fill('Value', value);
+    await page.click('Send');
+    await page.untilText(card('Your message'), `partition 2, offset ${offset}Processed by consumer-3`);
+  }
+  expect(textsOf(card('Your message')).join()).toContain('hash("paris") mod 3 = 2');
+  await page.untilTexts(`${card('Partition 2')} .log-cell`, ['paris<b>', 'parissecond']);
+
+  await page.click('Kill consumer-3');
+  await page.untilTexts(`${card('Partition 2')} .log-badge`, ['×2', '×2']);
+  await page.untilText(card('Coordinator of billing'), /consumer-4’s session|3 sessions/);
+  await page.untilText(card('consumer-3'), 'Processed offsets 0–1, no commit.');
+});
+
+test('a message goes to the partition that Replicas shows', async () => {
+  const page = await openLink('#/1/first-look?mode=kraft&stage=replicas');
+  await page.fill('Partition', 'orders-2');
+  await page.fill('Message', 'to two');
+  await page.click('Send');
+  await page.untilTexts('.record.mine', [/to two/, /to two/, /to two/]);
 });

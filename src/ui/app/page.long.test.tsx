@@ -1,5 +1,4 @@
 // @vitest-environment dom
-// @vitest-environment-options { "width": 1440, "height": 900 }
 import { act } from 'react';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
@@ -30,7 +29,6 @@ await preloadChunks();
 
 beforeEach(() => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
-  localStorage.clear();
   Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, get: () => 1120 });
   Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => 712 });
 });

@@ -1,5 +1,4 @@
 // @vitest-environment dom
-// @vitest-environment-options { "width": 1440, "height": 900 }
 import { act } from 'react';
 import { expect, onTestFinished, test } from 'vitest';
 import { startPlayground, type Playground } from '../../app/playground.ts';

@@ -1,5 +1,5 @@
 // @vitest-environment dom
-// @vitest-environment-options { "width": 1440, "height": 900, "settings": { "enableIframePageLoading": true, "navigation": { "disableChildFrameNavigation": true } } }
+// @vitest-environment-options { "settings": { "enableIframePageLoading": true, "navigation": { "disableChildFrameNavigation": true } } }
 import { act } from 'react';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Searcher } from '../../app/break-it/search-pool.ts';

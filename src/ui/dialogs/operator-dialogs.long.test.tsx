@@ -1,5 +1,4 @@
 // @vitest-environment dom
-// @vitest-environment-options { "width": 1440, "height": 900 }
 import { afterEach, expect, test } from 'vitest';
 import type { DialogName } from '../../app/store/menus-and-dialogs.ts';
 import { setUiState } from '../../app/store/playground-store.ts';

@@ -17,35 +17,35 @@ interface Paths {
 }
 
 /** Without localStorage, the choices last only for this page. */
-const store = createStore<Paths>(() => ({
+export const pathsStore = createStore<Paths>(() => ({
   ...withPaths(storedCourses()),
   chosenId: readStored(KEY),
   isSelfStudy: false,
 }));
 
 export function usePaths(): Paths {
-  return useStore(store);
+  return useStore(pathsStore);
 }
 
 export function joinedCourses(): readonly OwnCourse[] {
-  return store.getState().courses;
+  return pathsStore.getState().courses;
 }
 
 /** Returns the path that the learner follows, or null before the first lesson. */
 export function useChosenPath(): CoursePath | null {
-  return useStore(store, ({ paths, chosenId }) => paths.find(({ id }) => id === chosenId) ?? null);
+  return useStore(pathsStore, ({ paths, chosenId }) => paths.find(({ id }) => id === chosenId) ?? null);
 }
 
 export function choosePath(path: CoursePath): void {
-  store.setState({ chosenId: path.id, isSelfStudy: path.own === undefined });
+  pathsStore.setState({ chosenId: path.id, isSelfStudy: path.own === undefined });
   writeStored(KEY, path.id);
 }
 
 /** Follows the path of a lesson that has opened. A teacher's course stays the choice for the next visit. */
 export function followPath(path: CoursePath): void {
   const storedId = readStored(KEY);
-  const isInClass = store.getState().paths.some(({ id, own }) => id === storedId && own !== undefined);
-  store.setState({ chosenId: path.id });
+  const isInClass = pathsStore.getState().paths.some(({ id, own }) => id === storedId && own !== undefined);
+  pathsStore.setState({ chosenId: path.id });
   if (!isInClass) writeStored(KEY, path.id);
 }
 
@@ -61,7 +61,7 @@ export function removeCourse(title: string): void {
 
 function replaceCourse(title: string, added: readonly OwnCourse[]): void {
   const courses = [...added, ...storedCourses().filter((one) => one.title !== title)];
-  store.setState(withPaths(courses));
+  pathsStore.setState(withPaths(courses));
   // A newer copy of the page on the same host may have stored a course that this one cannot read.
   const unreadable = readStoredList(COURSES_KEY).filter((link) => !decodeCourseLink(link).ok);
   writeStored(COURSES_KEY, JSON.stringify([...courses.map(encodeCourseLink), ...unreadable]));

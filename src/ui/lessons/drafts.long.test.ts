@@ -1,6 +1,6 @@
 // @vitest-environment dom
 import fc from 'fast-check';
-import { afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { inOneLanguage } from '../../engine/kernel/language.ts';
 import { keepingAnswer, withRightAnswer, withoutReplies } from '../../lessons/authoring/edit-prediction.ts';
 import { withGoals, withPar, withSolution } from '../../lessons/authoring/edit-task.ts';
@@ -14,8 +14,6 @@ import { ownLesson } from '../../lessons/own-lesson.test-support.ts';
 import { CONDITION_KINDS, ownGoalOf } from '../../lessons/script/goal-conditions.ts';
 import { textsOf } from '../../lessons/texts.ts';
 import { deleteDraft, listDrafts, listUnreadableDrafts, readDraft, saveDraft } from './drafts.ts';
-
-afterEach(() => localStorage.clear());
 
 function placeIn(draft: Lesson, n: number): string {
   const places = textsOf(draft)

@@ -1,5 +1,4 @@
 // @vitest-environment dom
-// @vitest-environment-options { "width": 1440, "height": 900 }
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { required } from '../../engine/kernel/assert.ts';

@@ -2,15 +2,20 @@ import { setImmediate } from 'node:timers/promises';
 import { createRoot } from 'react-dom/client';
 import { expect, onTestFinished, vi } from 'vitest';
 import { startPlayground, type Playground } from '../../app/playground.ts';
-import type { FrameSource } from '../../app/session/frame-scheduler.ts';
-import { liveSession } from '../../app/session/live-session.ts';
+import { type BrowserEnvironment, liveSession } from '../../app/session/live-session.ts';
 import { pageWorkers } from '../../app/session/page-workers.ts';
+import { setUiState, type Preferences } from '../../app/store/playground-store.ts';
+import { required } from '../../engine/kernel/assert.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
+import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import { builtInScenarios } from '../../scenario/built-in/built-in-scenarios.ts';
 import { InThreadWorker } from '../../testing/in-thread-worker.test-support.ts';
+import { pressKeys } from '../../testing/learners/grid-actions.ts';
+import { EmbedPage } from '../app/EmbedPage.tsx';
 import { preloadChunks } from '../app/lazy-chunks.ts';
+import { openAddress, type OpenedAddress } from '../app/open-address.ts';
 import { Page } from '../app/Page.tsx';
-import { notices } from '../components/notices.ts';
+import { readPreferences } from '../app/preferences.ts';
 import { createFrameLoop } from '../context/frame-loop.ts';
 import { PageContext, StringsProvider } from '../context/playground-context.tsx';
 import { LogStage, NetworkStage } from '../stage/frame/lazy-chunks.ts';
@@ -18,50 +23,71 @@ import { ScriptPanel } from '../teaching/lazy-chunks.ts';
 import { startLesson } from './start-lesson.ts';
 
 await Promise.all([preloadChunks(), LogStage.load(), NetworkStage.load(), ScriptPanel.load()]);
+// happy-dom has null here, where a browser without Web Locks has nothing.
+Object.defineProperty(navigator, 'locks', { configurable: true, value: undefined });
 
 const FRAME_MS = 100;
 /** A frame passes through the run, the history and React, each in a task of its own. */
 const TASKS_PER_FRAME = 6;
 const WAIT_TIMEOUT_MS = 30_000;
+const CLOSED = new Error('the page has been closed');
 const CONTROLS = 'button, [role^=menuitem], [role=radio], summary, label';
+
+interface Opening {
+  readonly address?: OpenedAddress;
+  readonly preferences?: Preferences;
+  readonly isEmbed?: boolean;
+}
 
 /** The whole page on the real runtime, whose Workers run in this thread. Time passes only while a test waits. */
 export class LivePage {
   readonly playground: Playground;
+  /** What the page has added to the browser's history. */
+  readonly addresses: (SharedRun | string)[] = [];
   private readonly callbacks = new Map<number, (wallMs: number) => void>();
   private readonly errors: unknown[] = [];
+  private readonly unmount: () => void;
   private frameCount = 0;
   private lastHandle = 0;
 
-  constructor() {
+  constructor({ address, preferences = { language: 'en', theme: 'dark' }, isEmbed = false }: Opening = {}) {
     Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: false });
     Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, get: () => 1020 });
     Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => 640 });
-    // happy-dom has null here, where a browser without Web Locks has nothing.
-    Object.defineProperty(navigator, 'locks', { configurable: true, value: undefined });
     vi.stubGlobal('Worker', InThreadWorker);
-    this.playground = startInMemory({
-      request: (callback) => (this.callbacks.set(++this.lastHandle, callback), this.lastHandle),
-      cancel: (handle) => void this.callbacks.delete(handle),
+    this.playground = startInMemory(preferences, {
+      link: address?.link ?? null,
+      pushAddress: (target) => void this.addresses.push(target),
+      frames: {
+        request: (callback) => (this.callbacks.set(++this.lastHandle, callback), this.lastHandle),
+        cancel: (handle) => void this.callbacks.delete(handle),
+      },
     });
+    setUiState(this.playground.store, { isBareEmbed: isEmbed });
+    address?.begin(this.playground);
     const container = document.body.appendChild(document.createElement('div'));
     const root = createRoot(container, { onCaughtError: (error) => void this.errors.push(error) });
     const frames = createFrameLoop({ nowUs: () => 0, playing: () => false, request: () => 0, cancel: () => undefined });
     root.render(
       <PageContext value={{ playground: this.playground, frames, memoryOnlySinceUs: null }}>
-        <StringsProvider>
-          <Page />
-        </StringsProvider>
+        <StringsProvider>{isEmbed ? <EmbedPage controls="minimal" /> : <Page />}</StringsProvider>
       </PageContext>,
     );
-    onTestFinished(() => {
-      // A test that has timed out must not act on the next test's page.
-      this.errors.push(new Error('the test has ended'));
+    this.unmount = () => {
       root.unmount();
       container.remove();
+      // An open lesson follows the learners' work, which outlives the page.
+      setUiState(this.playground.store, { lesson: null });
       this.playground.close();
-      notices.setState([], true);
-    });
+    };
+    onTestFinished(() => this.close());
+  }
+
+  close(): void {
+    if (this.errors.includes(CLOSED)) return;
+    // A test that has timed out must not act on the next test's page.
+    this.errors.push(CLOSED);
+    this.unmount();
   }
 
   get state() {
@@ -96,6 +122,16 @@ export class LivePage {
     await this.until(() => expect(textsOf(selector).join('|')).toMatch(expected));
   }
 
+  /** Waits until the matching elements are as many as `expected`, and each has its text. */
+  async untilTexts(selector: string, expected: readonly (string | RegExp)[]): Promise<void> {
+    const matchers = expected.map((one): unknown => (typeof one === 'string' ? one : expect.stringMatching(one)));
+    await this.until(() => expect(textsOf(selector)).toEqual(matchers));
+  }
+
+  async untilControl(name: string | RegExp): Promise<HTMLElement> {
+    return this.until(() => enabledControl(name));
+  }
+
   async untilRunning(): Promise<void> {
     await this.until(() =>
       expect([this.state.phase === 'loading', this.state.status?.host]).toEqual([false, 'workers']),
@@ -105,7 +141,21 @@ export class LivePage {
   /** Clicks each control in turn, once it is enabled. Of several with one name, the last is in the innermost menu. */
   async click(...names: readonly (string | RegExp)[]): Promise<void> {
     for (const name of names) {
-      (await this.until(() => enabledControl(name))).click();
+      (await this.untilControl(name)).click();
+      await this.draw();
+    }
+  }
+
+  /** Clicks the first element that matches, for what has no name of its own. */
+  async clickOn(selector: string): Promise<void> {
+    (await this.until(() => required(document.querySelector<HTMLElement>(selector), selector))).click();
+    await this.draw();
+  }
+
+  /** Presses each key in turn, where the focus is. */
+  async press(...keys: readonly string[]): Promise<void> {
+    for (const key of keys) {
+      await pressKeys(document.activeElement ?? document.body, key);
       await this.draw();
     }
   }
@@ -120,35 +170,63 @@ export class LivePage {
     });
   }
 
-  /** Enters a value into the last field with that label, as typing or choosing does. */
-  async fill(label: string, value: string): Promise<HTMLElement> {
-    const field = await this.until(() => fieldOf(label));
+  /** Enters a value into a field, or into the last one with that label. A list's option is named by its value or its text. */
+  async fill(target: string | HTMLElement, value: string): Promise<HTMLElement> {
+    const field = typeof target === 'string' ? await this.until(() => fieldOf(target)) : target;
+    const option = [...field.querySelectorAll('option')].find(({ textContent }) => textContent === value);
     // React ignores a value that is set through the element's own property.
-    Reflect.set(Object.getPrototypeOf(field) as object, 'value', value, field);
+    Reflect.set(Object.getPrototypeOf(field) as object, 'value', option?.value ?? value, field);
     field.dispatchEvent(new window.Event(field.matches('select') ? 'change' : 'input', { bubbles: true }));
     await this.draw();
     return field;
   }
+
+  /** Returns the link of the dialog that a button opens, and closes that dialog. */
+  async linkFrom(button: string): Promise<string> {
+    await this.click(button);
+    const link = await this.until(() => {
+      const { value } = fieldOf('Link');
+      expect(value).toContain('#/1/');
+      return value;
+    });
+    await this.click('Close');
+    return link;
+  }
 }
 
-function startInMemory(frames: FrameSource): Playground {
+function startInMemory(
+  preferences: Preferences,
+  browser: Pick<BrowserEnvironment, 'link' | 'pushAddress' | 'frames'>,
+): Playground {
   const ignore = (): void => undefined;
   const session = liveSession({
+    ...browser,
     persistsRuns: false,
-    link: null,
     runId: null,
     loadScenarios: () => Promise.resolve(builtInScenarios),
     preferredMode: () => 'kraft',
     clearLink: ignore,
-    pushAddress: ignore,
     fillAddress: ignore,
     rememberRun: ignore,
     takeWorkers: pageWorkers().take,
-    frames,
   });
-  const playground = startPlayground(session, { language: 'en', theme: 'dark' });
+  const playground = startPlayground(session, preferences);
   playground.session.setSpeed(10);
   return playground;
+}
+
+/** Opens an address such as `?paused#/1/first-look`. Its query can pause the run, set preferences and embed the page. */
+export async function openLink(address = ''): Promise<LivePage> {
+  const url = new URL(address, location.href);
+  // A lesson is prepared in a Worker before the page exists.
+  vi.stubGlobal('Worker', InThreadWorker);
+  const page = new LivePage({
+    address: await openAddress(url, url.searchParams),
+    preferences: readPreferences(url.search),
+    isEmbed: url.searchParams.get('embed') === 'minimal',
+  });
+  await page.untilRunning();
+  return page;
 }
 
 export async function openLesson(lesson: Lesson): Promise<LivePage> {
@@ -166,6 +244,11 @@ export function answerQuestion(): void {
 
 export function textsOf(selector: string): string[] {
   return Array.from(document.querySelectorAll(selector), (element) => element.textContent);
+}
+
+/** Returns the label of each matching element, or else its text. */
+export function namesOf(selector: string): string[] {
+  return Array.from(document.querySelectorAll(selector), nameOf);
 }
 
 function nameOf(control: Element): string {

@@ -1,10 +1,8 @@
 // @vitest-environment dom
-import { afterEach, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { inOneLanguage } from '../../engine/kernel/language.ts';
 import { ownLesson } from '../../lessons/own-lesson.test-support.ts';
 import { keepVersions, sharedVersions } from './shared-versions.ts';
-
-afterEach(() => localStorage.clear());
 
 test('a damaged version is kept, and one that could not be stored is saved later with those of other tabs', () => {
   vi.stubGlobal('localStorage', undefined);

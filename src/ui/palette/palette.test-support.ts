@@ -6,7 +6,6 @@ import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import type { View } from '../../projection/view.ts';
 import { mountPage } from '../app/mount.tsx';
-import { notices } from '../components/notices.ts';
 
 /** Adds one of each repairable fault and transactional producers to the fixture. */
 function withFaults(view: View): View {
@@ -36,7 +35,6 @@ export function openFixture(sent: Command[] = []): Playground {
   const send = (command: Command): Promise<never> => (sent.push(command), new Promise(() => undefined));
   const playground = startPlayground({ ...inner, send }, { language: 'en', theme: 'dark', level: 'detailed' });
   playground.store.setState(({ view }) => ({ view: withFaults(view) }));
-  onTestFinished(() => notices.setState([], true));
   return playground;
 }
 

@@ -11,12 +11,15 @@ import type { Selected } from '../../scenario/links/view-state.ts';
 import { useHostsOf } from '../subject/use-subject.ts';
 
 /** The filters outlast the panel, which Why? replaces for a while. The search applies only to the thing it was typed for. */
-const useFilters = create<{ readonly query: LogQuery; readonly of: string }>(() => ({ query: ALL_LOGS, of: '' }));
+export const useLogFilters = create<{ readonly query: LogQuery; readonly of: string }>(() => ({
+  query: ALL_LOGS,
+  of: '',
+}));
 
 /** Shows what a machine has logged up to the displayed time, or the lines that name a topic, partition or group. */
 export function LogsPanel({ subject }: { readonly subject: Selected | null }) {
   const { session } = usePage().playground;
-  const filters = useFilters();
+  const filters = useLogFilters();
   const name = nameInLogs(subject);
   const isTopic = subject?.kind === 'topic';
   const hosts = useHostsOf(name === null ? subject : null);
@@ -36,7 +39,7 @@ export function LogsPanel({ subject }: { readonly subject: Selected | null }) {
       <div className="logs-bar">
         <LogFilters
           query={{ ...filters.query, find }}
-          onChange={(changed) => useFilters.setState({ query: changed, of })}
+          onChange={(changed) => useLogFilters.setState({ query: changed, of })}
         />
       </div>
       {page === null ? null : <LogLines page={page} query={query} actionsOf={whyButtonOf} />}

@@ -1,6 +1,5 @@
 // @vitest-environment dom
-// @vitest-environment-options { "width": 1440, "height": 900 }
-import { beforeEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { required } from '../../engine/kernel/assert.ts';
 import { pressKeys } from '../../testing/learners/grid-actions.ts';
@@ -10,8 +9,6 @@ import { editors } from '../lessons/open-draft.ts';
 
 const STEPS = '.script-steps > li';
 const IMPOSSIBLE = 'This cannot happen here';
-
-beforeEach(() => localStorage.clear());
 
 async function untilReplayed(page: LivePage): Promise<void> {
   await page.until(() => expect(textsOf('.script-body[aria-busy=false]')).toHaveLength(1));

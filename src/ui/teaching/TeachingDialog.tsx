@@ -13,15 +13,15 @@ import '../theme/teaching.css';
 const TABS = ['lessons', 'course', 'results'] as const;
 
 /** The tab outlives the dialog, so that a teacher returns to the table. */
-const tabs = createStore<(typeof TABS)[number]>(() => 'lessons');
+export const teachingTabStore = createStore<(typeof TABS)[number]>(() => 'lessons');
 
 /** The teacher's drafts, course link and results. */
 export function TeachingDialog() {
   const { teaching } = usePanelStrings();
-  const tab = useStore(tabs);
+  const tab = useStore(teachingTabStore);
   useGivenText((text) => {
     addLinks(text);
-    tabs.setState('results');
+    teachingTabStore.setState('results');
   });
   return (
     <Modal help={tab === 'results' ? 'teach/results' : 'teach/lessons'} title={teaching.title}>
@@ -31,7 +31,7 @@ export function TeachingDialog() {
         names={TABS}
         texts={teaching.tabs}
         chosen={tab}
-        onChoose={(name) => tabs.setState(name)}
+        onChoose={(name) => teachingTabStore.setState(name)}
       />
       {tab === 'lessons' ? <OwnLessons /> : tab === 'course' ? <OwnCourses /> : <ResultsForm />}
     </Modal>

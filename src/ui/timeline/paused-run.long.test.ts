@@ -1,5 +1,4 @@
 // @vitest-environment dom
-// @vitest-environment-options { "width": 1440, "height": 900 }
 import { expect, test } from 'vitest';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { LivePage } from '../lessons/live-page.test-support.tsx';

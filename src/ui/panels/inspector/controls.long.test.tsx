@@ -1,5 +1,4 @@
 // @vitest-environment dom
-// @vitest-environment-options { "width": 1440, "height": 900 }
 import { afterEach, expect, test } from 'vitest';
 import { inspect } from '../../../app/store/selection.ts';
 import { clientConfigValue } from '../../../projection/configs/config-rows.ts';

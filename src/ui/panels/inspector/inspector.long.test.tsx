@@ -1,5 +1,4 @@
 // @vitest-environment dom
-// @vitest-environment-options { "width": 1440, "height": 900 }
 import { afterEach, describe, expect, test } from 'vitest';
 import { showLevel } from '../../../app/store/levels.ts';
 import { showChecks, showTab } from '../../../app/store/panels.ts';

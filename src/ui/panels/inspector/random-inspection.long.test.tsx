@@ -8,9 +8,10 @@ import { createPrng, pick, type Prng } from '../../../simulation/prng.ts';
 import type { ClusterName } from '../../../testing/learners/clusters.ts';
 import { Oracle } from '../../../testing/learners/oracle.ts';
 import { overviewEn } from '../../i18n/overview-en.ts';
+import { seedCount } from '../../../testing/sweep/seeds.ts';
 import { InspectorPage } from './inspector-page.test-support.tsx';
 
-const SEED_COUNT = Number(process.env['INSPECTION_SEEDS'] ?? 4);
+const SEED_COUNT = Number(process.env['INSPECTION_SEEDS'] ?? seedCount({ ci: 2, sweep: 20 }));
 const STEP_COUNT = 14;
 const CLUSTERS: readonly ClusterName[] = ['default', 'group', 'spareBroker', 'processor', 'unclean', 'threeZones'];
 const BROKERS = ['b1', 'b2', 'b3'];

@@ -1,5 +1,4 @@
 // @vitest-environment dom
-// @vitest-environment-options { "width": 1440, "height": 900 }
 import { afterEach, describe, expect, test } from 'vitest';
 import { applySharedUiState, toSharedUiState } from '../../../app/sharing/shared-ui-state.ts';
 import { setUiState } from '../../../app/store/playground-store.ts';
