@@ -11,9 +11,7 @@ export default defineConfig({
   projects: [
     { name: 'quick', testIgnore: '**/*.long.spec.ts' },
     { name: 'screenshots', testMatch: '**/screenshots.long.spec.ts' },
-    { name: 'long', testMatch: '**/*.long.spec.ts', testIgnore: '**/screenshots*' },
-    // These take the manual's pictures. The sweep runs them, and component tests cover the tutorials in CI.
-    { name: 'manual', testMatch: '**/screenshots-*.long.spec.ts' },
+    { name: 'long', testMatch: '**/*.long.spec.ts', testIgnore: '**/screenshots.long.spec.ts' },
   ],
   timeout: 240_000,
   expect: {

@@ -23,6 +23,7 @@ import type { PageServer } from './page-server.ts';
 import { healthy } from './scenes.ts';
 import { lightenPage } from './lighter-page.ts';
 import { test } from './serve-page-fixture.ts';
+import { IS_SWEEP } from './sweep.ts';
 
 /** Browser failures: missing or full storage, a second tab, and errors in a Worker. */
 
@@ -96,7 +97,7 @@ test('shows a notice and continues in memory without losing state if storage fil
   await expectProgress(page);
 });
 
-test('accepts commands in memory if the run store is full', async ({ page, servePage }) => {
+test('accepts commands in memory if the run store is full', { tag: '@sweep-only' }, async ({ page, servePage }) => {
   await openWithFaults(page, await servePage({ spoil: { 'run-worker': fullAfter(12) } }));
   await waitUntilRunning(page);
   await setSpeed(page, 10);
@@ -106,65 +107,71 @@ test('accepts commands in memory if the run store is full', async ({ page, serve
   await expectProgress(page);
 });
 
-test('runs a second tab in memory, and takes over the stored runs when they become free', async ({ context }) => {
-  const [first, second, third] = [await context.newPage(), await context.newPage(), await context.newPage()];
-  const expectWaiting = (page: Page): Promise<void> => expectMemoryNotice(page, 'another tab is using the stored run');
-  await openPaused(first, healthy());
-  await chooseMenuItem(first, 'Broker 2', /^Kill/);
-  await expect(killed(first, 2)).toBeVisible();
-  await loadPage(second, '/');
-  await waitUntilRunning(second);
-  await expectWaiting(second);
-  await expect(first.locator('.banner')).toHaveCount(0);
-  await test.step('a tab that was not touched gets the stored run', async () => {
-    await first.close();
-    await expect(killed(second, 2)).toBeVisible();
-    await expect(second.locator('.banner')).toHaveCount(0);
-  });
-  await test.step('a tab that was used stores its own run beside it', async () => {
-    await loadPage(third, '/');
-    await waitUntilRunning(third);
-    await expectWaiting(third);
-    await chooseMenuItem(third, 'Broker 3', /^Kill/);
-    await expect(killed(third, 3)).toBeVisible();
-    await second.close();
-    await expect(third.getByText('This run is now saved')).toBeVisible();
-    await expect(third.locator('.banner')).toHaveCount(0);
-    await third.reload();
-    await expect(killed(third, 3)).toBeVisible();
-    await waitForMachines(third);
-    await pause(third);
-    await runPaletteAction(third, 'Recent runs');
-    await expect(third.locator('.recent-runs li')).toHaveText([/Open now.*1 action/, /1 action/]);
-  });
-  const lesson = await context.newPage();
-  await test.step('a lesson goes on through the takeover, which waits while the other tab changes its run', async () => {
-    await openPaused(lesson, 'lesson/high-watermark?seed=7&mode=kraft');
-    await expectWaiting(lesson);
-    await third.locator('.recent-runs .run-name').last().click();
-    await expect(killed(third, 2)).toBeVisible();
-    await expect(third.locator('.banner')).toHaveCount(0);
-    await toPrediction(lesson);
-    await lessonPanel(lesson).getByRole('radio').first().check();
-    await button(lessonPanel(lesson), 'Try it').click();
-    await button(lessonPanel(lesson), 'Give me a hint').click();
-    await third.close();
-    await expect(lesson.locator('.banner')).toHaveCount(0);
-    await expect(button(lessonPanel(lesson), 'Tell me what to press')).toBeVisible();
-  });
-  await test.step('a reloaded lesson gets its progress back once a slow previous page has let go', async () => {
-    await pause(lesson);
-    const slow = await context.newPage();
-    await slow.goto('/icon.svg');
-    await slow.evaluate(() => void navigator.locks.request('highwater-runs', () => new Promise(() => undefined)));
-    await lesson.reload();
-    await expectWaiting(lesson);
-    await slow.close();
-    await expect(lesson.locator('.banner')).toHaveCount(0);
-    await waitForMachines(lesson);
-    await expect(button(lessonPanel(lesson), 'Tell me what to press')).toBeVisible();
-  });
-});
+test(
+  'runs a second tab in memory, and takes over the stored runs when they become free',
+  { tag: '@sweep' },
+  async ({ context }) => {
+    const [first, second, third] = [await context.newPage(), await context.newPage(), await context.newPage()];
+    const expectWaiting = (page: Page): Promise<void> =>
+      expectMemoryNotice(page, 'another tab is using the stored run');
+    await openPaused(first, healthy());
+    await chooseMenuItem(first, 'Broker 2', /^Kill/);
+    await expect(killed(first, 2)).toBeVisible();
+    await loadPage(second, '/');
+    await waitUntilRunning(second);
+    await expectWaiting(second);
+    await expect(first.locator('.banner')).toHaveCount(0);
+    await test.step('a tab that was not touched gets the stored run', async () => {
+      await first.close();
+      await expect(killed(second, 2)).toBeVisible();
+      await expect(second.locator('.banner')).toHaveCount(0);
+    });
+    if (!IS_SWEEP) return;
+    await test.step('a tab that was used stores its own run beside it', async () => {
+      await loadPage(third, '/');
+      await waitUntilRunning(third);
+      await expectWaiting(third);
+      await chooseMenuItem(third, 'Broker 3', /^Kill/);
+      await expect(killed(third, 3)).toBeVisible();
+      await second.close();
+      await expect(third.getByText('This run is now saved')).toBeVisible();
+      await expect(third.locator('.banner')).toHaveCount(0);
+      await third.reload();
+      await expect(killed(third, 3)).toBeVisible();
+      await waitForMachines(third);
+      await pause(third);
+      await runPaletteAction(third, 'Recent runs');
+      await expect(third.locator('.recent-runs li')).toHaveText([/Open now.*1 action/, /1 action/]);
+    });
+    const lesson = await context.newPage();
+    await test.step('a lesson goes on through the takeover, which waits while the other tab changes its run', async () => {
+      await openPaused(lesson, 'lesson/high-watermark?seed=7&mode=kraft');
+      await expectWaiting(lesson);
+      await third.locator('.recent-runs .run-name').last().click();
+      await expect(killed(third, 2)).toBeVisible();
+      await expect(third.locator('.banner')).toHaveCount(0);
+      await toPrediction(lesson);
+      await lessonPanel(lesson).getByRole('radio').first().check();
+      await button(lessonPanel(lesson), 'Try it').click();
+      await button(lessonPanel(lesson), 'Give me a hint').click();
+      await third.close();
+      await expect(lesson.locator('.banner')).toHaveCount(0);
+      await expect(button(lessonPanel(lesson), 'Tell me what to press')).toBeVisible();
+    });
+    await test.step('a reloaded lesson gets its progress back once a slow previous page has let go', async () => {
+      await pause(lesson);
+      const slow = await context.newPage();
+      await slow.goto('/icon.svg');
+      await slow.evaluate(() => void navigator.locks.request('highwater-runs', () => new Promise(() => undefined)));
+      await lesson.reload();
+      await expectWaiting(lesson);
+      await slow.close();
+      await expect(lesson.locator('.banner')).toHaveCount(0);
+      await waitForMachines(lesson);
+      await expect(button(lessonPanel(lesson), 'Tell me what to press')).toBeVisible();
+    });
+  },
+);
 
 /** A corrupted packet triggers an assertion in the engine. */
 const CORRUPT_PACKET = `
@@ -241,29 +248,30 @@ test('reports a hash mismatch between a machine and its replay, with a link', as
   );
 });
 
-test('stops the run with an error if the history Worker crashes, and can still open another scenario', async ({
-  page,
-  servePage,
-}) => {
-  await openWithFaults(
-    page,
-    await servePage({ spoil: { 'history-worker': whenArmed(`throw new Error('no memory left')`) } }),
-  );
-  await waitUntilRunning(page);
-  await arm(page);
-  await expect(page.getByRole('alert')).toContainText('no memory left');
-  await page.getByRole('button', { name: 'Course', exact: true }).click();
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: /^Replication/ })
-    .click();
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: /Kill the leader/ })
-    .click();
-  await waitUntilRunning(page);
-  await expectProgress(page);
-});
+test(
+  'stops the run with an error if the history Worker crashes, and can still open another scenario',
+  { tag: '@sweep-only' },
+  async ({ page, servePage }) => {
+    await openWithFaults(
+      page,
+      await servePage({ spoil: { 'history-worker': whenArmed(`throw new Error('no memory left')`) } }),
+    );
+    await waitUntilRunning(page);
+    await arm(page);
+    await expect(page.getByRole('alert')).toContainText('no memory left');
+    await page.getByRole('button', { name: 'Course', exact: true }).click();
+    await page
+      .getByRole('dialog')
+      .getByRole('button', { name: /^Replication/ })
+      .click();
+    await page
+      .getByRole('dialog')
+      .getByRole('button', { name: /Kill the leader/ })
+      .click();
+    await waitUntilRunning(page);
+    await expectProgress(page);
+  },
+);
 
 test('reports blocked or missing Workers without blaming the engine', async ({ page, browser }) => {
   await page.addInitScript(`window.Worker = function () { throw new DOMException('not here', 'SecurityError'); }`);

@@ -102,7 +102,7 @@ test('edits a teacher’s exercise by keyboard, and keeps the code after a reloa
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 740 }, hasTouch: true, colorScheme: 'dark' });
 
-  test('moves and crashes a line by tapping it', async ({ page }) => {
+  test('moves and crashes a line by tapping it', { tag: '@sweep-only' }, async ({ page }) => {
     await openExercise(page);
     await line(page, 5).tap();
     await button(page, 'Move down').tap();

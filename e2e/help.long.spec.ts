@@ -49,7 +49,7 @@ test('the search reports a page that it cannot load', async ({ page }) => {
   await expect(page.getByRole('status')).toContainText('could not be loaded');
 });
 
-test('only the figure in view runs', async ({ page }) => {
+test('only the figure in view runs', { tag: '@sweep-only' }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto(`${ARTICLE}#failover`);
   const figures = page.getByRole('figure');

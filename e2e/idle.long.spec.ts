@@ -68,7 +68,7 @@ test('repeats no animation while playing, and requests no frames and posts no me
   }
 });
 
-test('pauses in a hidden tab and resumes where it was', async ({ page }) => {
+test('pauses in a hidden tab and resumes where it was', { tag: '@sweep-only' }, async ({ page }) => {
   // Simulate a background tab, whose animation frames wait until it is visible again.
   await page.addInitScript(() => {
     const give = window.requestAnimationFrame.bind(window);
@@ -105,7 +105,7 @@ async function shownMs(page: Page): Promise<number> {
   return Number(minutes) * 60_000 + Number(seconds) * 1000;
 }
 
-test('does not animate the water or any style with reduced motion', async ({ page }) => {
+test('does not animate the water or any style with reduced motion', { tag: '@sweep-only' }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPaused(page, `${healthy()}&stage=replicas`);
   // Collects the line's positions for each high watermark. An animated line has several.

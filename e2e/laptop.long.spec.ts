@@ -40,13 +40,13 @@ async function expectAllInView(page: Page): Promise<void> {
   await expect.poll(problems).toEqual([]);
 }
 
-test('the controllers’ cards fit beside their task', async ({ page }) => {
+test('the controllers’ cards fit beside their task', { tag: '@sweep-only' }, async ({ page }) => {
   await openTask(page, 'active-controller');
   await expectAllInView(page);
   await expect(page.locator('.break-it-link .btn-word')).toBeVisible();
 });
 
-test('Inspect shows the slider that the task needs beside the consumers', async ({ page }) => {
+test('Inspect shows the slider that the task needs beside the consumers', { tag: '@sweep-only' }, async ({ page }) => {
   await openTask(page, 'consumers-lag-after-deploy');
   await button(page, 'consumer-1').click();
   await page.getByRole('menuitem', { name: /^Inspect/ }).click();

@@ -22,7 +22,7 @@ async function collectTexts(page: Page, selector: string): Promise<() => Promise
   return () => seen.evaluate((texts) => [...texts].join('\n'));
 }
 
-test('an embed hurries only with pace=auto', async ({ page }) => {
+test('an embed hurries only with pace=auto', { tag: '@sweep-only' }, async ({ page }) => {
   const seconds = (clock: string): number => Number(/:(\d\d)/.exec(clock)?.[1]);
   const playEmbed = async (query: string): Promise<() => Promise<string>> => {
     await loadPage(page, `/?paused&embed=minimal&${query}#/1/${DEFAULT_CLUSTER}&t=35s&do=33s:killProcess(b1)`);

@@ -29,7 +29,7 @@ test('a click on a chart scrolls the logs to its time, and an answer survives a 
   await expect(page.locator('.case-actions')).toContainText('Your answer: A link is cut');
 });
 
-test('on a phone, has four tabs, and giving up opens the debrief', async ({ page }) => {
+test('on a phone, has four tabs, and giving up opens the debrief', { tag: '@sweep-only' }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 800 });
   await openCase(page, 'failing-sends?seed=2');
   await page.getByRole('radio', { name: 'Logs' }).click();

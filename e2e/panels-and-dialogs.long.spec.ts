@@ -176,11 +176,15 @@ for (const [language, theme] of IS_SWEEP ? LOOKS : LOOKS.slice(0, 1))
     },
   );
 
-test('the Inspector is unclipped, accessible and reachable in ZooKeeper mode', async ({ page }) => {
-  await openPaused(page, `${failover('first-look?mode=zookeeper')}&inspector=overview`);
-  await checkInspector(page, en, [
-    [{ kind: 'quorum' }, ['Overview']],
-    [machine('zk1'), ['Overview']],
-    [machine('b2'), ['Overview']],
-  ]);
-});
+test(
+  'the Inspector is unclipped, accessible and reachable in ZooKeeper mode',
+  { tag: '@sweep-only' },
+  async ({ page }) => {
+    await openPaused(page, `${failover('first-look?mode=zookeeper')}&inspector=overview`);
+    await checkInspector(page, en, [
+      [{ kind: 'quorum' }, ['Overview']],
+      [machine('zk1'), ['Overview']],
+      [machine('b2'), ['Overview']],
+    ]);
+  },
+);

@@ -79,21 +79,25 @@ test('a reload keeps a playing run playing and issues no command', async ({ page
   await expect(await recentRuns(page)).toHaveCount(1);
 });
 
-test('after a power cut of the whole cluster, every machine boots in a new Worker', async ({ page }) => {
-  await openPaused(page, healthy());
-  const machineCount = page.workers().filter((worker) => worker.url().includes('machine-worker')).length;
-  let started = 0;
-  page.on('worker', () => (started += 1));
-  await runPaletteAction(page, 'Cut power to the whole cluster');
-  await expect(brokerThatIs(page, 1, 'starting')).toBeVisible();
-  await expect.poll(() => started).toBe(machineCount);
-  await setSpeed(page, 10);
-  await button(page, 'Play').click();
-  await waitUntilRunning(page);
-  await expect.poll(async () => (await readPartitionState(page)).isr).toMatch(/^\d \d \d$/);
-  await expectProgress(page);
-  await expect(page.locator('.banner')).toHaveCount(0);
-});
+test(
+  'after a power cut of the whole cluster, every machine boots in a new Worker',
+  { tag: '@sweep-only' },
+  async ({ page }) => {
+    await openPaused(page, healthy());
+    const machineCount = page.workers().filter((worker) => worker.url().includes('machine-worker')).length;
+    let started = 0;
+    page.on('worker', () => (started += 1));
+    await runPaletteAction(page, 'Cut power to the whole cluster');
+    await expect(brokerThatIs(page, 1, 'starting')).toBeVisible();
+    await expect.poll(() => started).toBe(machineCount);
+    await setSpeed(page, 10);
+    await button(page, 'Play').click();
+    await waitUntilRunning(page);
+    await expect.poll(async () => (await readPartitionState(page)).isr).toMatch(/^\d \d \d$/);
+    await expectProgress(page);
+    await expect(page.locator('.banner')).toHaveCount(0);
+  },
+);
 
 test('a reload while a link loads keeps the link', async ({ page }) => {
   const runWorker = /\/assets\/run-worker-/;

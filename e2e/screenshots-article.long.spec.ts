@@ -15,7 +15,7 @@ const FIGURE = /images\/(figures\/replication-[a-z-]+)-en\.webp\)\]\(http:.*?\?(
 for (const language of process.env['HIGHWATER_RETAKE'] === undefined ? ['en'] : ['en', 'ko'])
   test(
     `each figure of the article opens with records on its stage (${language})`,
-    { tag: '@sweep' },
+    { tag: '@sweep-only' },
     async ({ page }) => {
       await installTestFonts(page);
       await holdMachines(page);

@@ -10,7 +10,7 @@ type Localize = (en: string, ko: string) => string;
 
 // The steps are the same in both languages, so the second is played only for its pictures.
 for (const language of process.env['HIGHWATER_RETAKE'] === undefined ? ['en'] : ['en', 'ko'])
-  test(`the teacher's tutorial ends with a verified result (${language})`, { tag: '@sweep' }, async ({ page }) => {
+  test(`the teacher's tutorial ends with a verified result (${language})`, { tag: '@sweep-only' }, async ({ page }) => {
     const t: Localize = (en, ko) => (language === 'en' ? en : ko);
     const dialog = page.getByRole('dialog');
     await installTestFonts(page);

@@ -14,7 +14,7 @@ async function pictureInBothLanguages(page: Page, selector: string, name: string
   }
 }
 
-test('a message and a failover look as the manual describes them', { tag: '@sweep' }, async ({ page }) => {
+test('a message and a failover look as the manual describes them', { tag: '@sweep-only' }, async ({ page }) => {
   const card = (name: string): Locator => page.getByRole('region', { name, exact: true });
   await installTestFonts(page);
   await loadPage(page, '/?paused');

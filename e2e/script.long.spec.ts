@@ -15,26 +15,30 @@ async function copy(page: Page, original: string): Promise<void> {
   await replayed(page);
 }
 
-test('typing goes to the step that was just added, and a second tab discards no edit', async ({ page, context }) => {
-  await copy(page, 'scenario:default-cluster');
-  const other = await context.newPage();
-  await loadPage(other, page.url());
-  await replayed(other);
-  for (const text of ['first caption', 'second caption']) {
-    await button(page, 'Add: Caption').click();
-    await page.keyboard.type(text);
-  }
-  const steps = [/starts$/, /first caption/, /second caption/];
-  await expect(other.locator('.script-steps > li')).toHaveText(steps);
-  expect(await findings(page, '.left-dock')).toEqual([]);
-  await other.getByLabel('Lesson title').fill('From the other tab');
-  await expect(page.getByLabel('Lesson title')).toHaveValue('From the other tab');
-  await expect(page.locator('.script-steps > li')).toHaveText(steps);
+test(
+  'typing goes to the step that was just added, and a second tab discards no edit',
+  { tag: '@sweep-only' },
+  async ({ page, context }) => {
+    await copy(page, 'scenario:default-cluster');
+    const other = await context.newPage();
+    await loadPage(other, page.url());
+    await replayed(other);
+    for (const text of ['first caption', 'second caption']) {
+      await button(page, 'Add: Caption').click();
+      await page.keyboard.type(text);
+    }
+    const steps = [/starts$/, /first caption/, /second caption/];
+    await expect(other.locator('.script-steps > li')).toHaveText(steps);
+    expect(await findings(page, '.left-dock')).toEqual([]);
+    await other.getByLabel('Lesson title').fill('From the other tab');
+    await expect(page.getByLabel('Lesson title')).toHaveValue('From the other tab');
+    await expect(page.locator('.script-steps > li')).toHaveText(steps);
 
-  await test.step('the draft is not stored as a run', async () => {
-    await other.close();
-    await button(page, 'Close the script').click();
-    await chooseFromMore(page, /^Recent runs/);
-    await expect(page.locator('.recent-runs li')).toHaveCount(1);
-  });
-});
+    await test.step('the draft is not stored as a run', async () => {
+      await other.close();
+      await button(page, 'Close the script').click();
+      await chooseFromMore(page, /^Recent runs/);
+      await expect(page.locator('.recent-runs li')).toHaveCount(1);
+    });
+  },
+);

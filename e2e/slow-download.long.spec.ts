@@ -8,21 +8,25 @@ import {
 } from './page-actions.ts';
 import { waitForFrames } from './wait-for-frames.ts';
 
-test('the page and an open palette change their language when its strings arrive', async ({ page }) => {
-  const release = await openWithDelayedScript(page, /assets\/ko-/, '/?paused');
-  await waitForMachines(page);
+test(
+  'the page and an open palette change their language when its strings arrive',
+  { tag: '@sweep-only' },
+  async ({ page }) => {
+    const release = await openWithDelayedScript(page, /assets\/ko-/, '/?paused');
+    await waitForMachines(page);
 
-  await runPaletteAction(page, '한국어');
-  await page.keyboard.press('Control+k');
-  await page.getByRole('dialog').getByRole('combobox').fill('English');
-  expect.soft(await page.locator('html').getAttribute('lang')).toBe('en');
+    await runPaletteAction(page, '한국어');
+    await page.keyboard.press('Control+k');
+    await page.getByRole('dialog').getByRole('combobox').fill('English');
+    expect.soft(await page.locator('html').getAttribute('lang')).toBe('en');
 
-  release();
-  await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
-  await expect(page.getByRole('dialog').getByRole('option')).toContainText('영어로 보기');
-});
+    release();
+    await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
+    await expect(page.getByRole('dialog').getByRole('option')).toContainText('영어로 보기');
+  },
+);
 
-test('a run that is ready before the UI plays only once it is shown', async ({ page }) => {
+test('a run that is ready before the UI plays only once it is shown', { tag: '@sweep-only' }, async ({ page }) => {
   // Virtual time passes only with the frames that the page sends to the run Worker.
   await page.addInitScript(() => {
     window.Worker = class extends Worker {

@@ -72,7 +72,7 @@ for (const [query, widths] of [
   ['projector=0', [1400, 1100, 1000, 900]],
   ['projector', [1400, 1280, 1024]],
 ] as const)
-  test(`the header fits a long title at every desktop width (${query})`, async ({ page }) => {
+  test(`the header fits a long title at every desktop width (${query})`, { tag: '@sweep-only' }, async ({ page }) => {
     await holdMachines(page);
     await loadPage(page, `/?paused&${query}#/1/${lostRecord()}&stage=replicas`);
     await expect(page.locator('.pill.with-loss')).toBeVisible();

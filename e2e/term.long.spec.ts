@@ -47,18 +47,20 @@ test('a short link opens a hosted lesson, and only from the folder of the page',
   );
 });
 
-test('a hosted course shows its QR code on a projector, and its lesson is still open after a reload', async ({
-  page,
-}) => {
-  const file = test.info().outputPath('term.json');
-  writeFileSync(file, JSON.stringify({ format: 1, title: 'Term', lessons: [lessonJson(ownLesson)] }));
-  publish(file);
-  await loadPage(page, `${site}?paused&projector#/1/file/term`);
-  await expect(page.getByRole('img', { name: 'QR code' })).toBeInViewport({ ratio: 1 });
-  await page.locator('.course-continue button').click();
-  const heading = lessonPanel(page).getByRole('heading', { name: ownLesson.title.en });
-  await expect(heading).toBeVisible();
-  await waitForMachines(page);
-  await page.reload();
-  await expect(heading).toBeVisible();
-});
+test(
+  'a hosted course shows its QR code on a projector, and its lesson is still open after a reload',
+  { tag: '@sweep-only' },
+  async ({ page }) => {
+    const file = test.info().outputPath('term.json');
+    writeFileSync(file, JSON.stringify({ format: 1, title: 'Term', lessons: [lessonJson(ownLesson)] }));
+    publish(file);
+    await loadPage(page, `${site}?paused&projector#/1/file/term`);
+    await expect(page.getByRole('img', { name: 'QR code' })).toBeInViewport({ ratio: 1 });
+    await page.locator('.course-continue button').click();
+    const heading = lessonPanel(page).getByRole('heading', { name: ownLesson.title.en });
+    await expect(heading).toBeVisible();
+    await waitForMachines(page);
+    await page.reload();
+    await expect(heading).toBeVisible();
+  },
+);

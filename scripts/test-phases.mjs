@@ -98,6 +98,7 @@ function browserTests(project) {
       runPlaywright([
         ...sourcesOf(failed),
         `--project=${project}`,
+        '--grep-invert=@sweep-only',
         ...(failed.length === 0 ? [] : [`--grep=${failed.map(({ title }) => escapeRegExp(title)).join('|')}`]),
         ...(shard === null ? [] : [`--shard=${shard}`]),
         ...(changedSince === null ? [] : [`--only-changed=${changedSince}`]),

@@ -67,12 +67,6 @@ type Silencing = readonly [title: string, cause: CauseId, moves: Move[], failure
 
 const SILENCINGS: readonly Silencing[] = [
   [
-    'batches that only a burst fills',
-    'poll-interval',
-    [INTENDED, 240, redeploy('billing', { 'max.poll.records': '500', 'max.poll.interval.ms': '30000' })],
-    'batchInPollInterval billing, burst repeated',
-  ],
-  [
     'lowering the replication factor',
     'broker-link',
     [reassign(['orders', 0, [1, 3]], ['orders', 1, [2, 3]], ['__consumer_offsets', 0, [2, 3]])],
@@ -90,13 +84,6 @@ const SILENCINGS: readonly Silencing[] = [
   ['stopping analytics', 'shared-group', [scale('analytics', 0)], 'running analytics, unreadOrders analytics'],
   ['moving the leaders away', 'retries', leadWith([1, 3, 2]), 'preferredLeaders orders, brokerFails repeated'],
   [
-    'lifting the throttle for a while',
-    'throttle',
-    [...throttleAll(1_000_000), 90, ...throttleAll(10)],
-    'replicationRate orders, brokerReturns replication',
-  ],
-  ['skipping orders after the repair', 'shared-group', [INTENDED, ...resetBilling('--to-latest')], 'avoidably lost'],
-  [
     'weakening everything after the repair',
     'dead-broker',
     [
@@ -113,6 +100,19 @@ const SILENCINGS: readonly Silencing[] = [
 ];
 
 const MORE_SILENCINGS: readonly Silencing[] = [
+  [
+    'lifting the throttle for a while',
+    'throttle',
+    [...throttleAll(1_000_000), 90, ...throttleAll(10)],
+    'replicationRate orders, brokerReturns replication',
+  ],
+  ['skipping orders after the repair', 'shared-group', [INTENDED, ...resetBilling('--to-latest')], 'avoidably lost'],
+  [
+    'batches that only a burst fills',
+    'poll-interval',
+    [INTENDED, 240, redeploy('billing', { 'max.poll.records': '500', 'max.poll.interval.ms': '30000' })],
+    'batchInPollInterval billing, burst repeated',
+  ],
   ['skipping orders late', 'shared-group', [1800, INTENDED, ...resetBilling('--to-latest')], 'avoidably lost'],
   ['a long linger', 'dead-broker', [INTENDED, redeploy('checkout', { 'linger.ms': '6000' })], 'usualTraffic delayed'],
   ['a limit below a batch', 'size-limit', [setOnBroker(1, 'message.max.bytes=4096')], 'max.message.bytes orders'],
@@ -174,13 +174,13 @@ test.each([...SILENCINGS, ...(IS_SWEEP ? MORE_SILENCINGS : [])])(
 type SoundRepair = readonly [title: string, cause: CauseId, moves: Move[]];
 
 const SOUND_REPAIRS: readonly SoundRepair[] = [
-  ['a longer poll interval', 'poll-interval', [redeploy('billing', { 'max.poll.interval.ms': '300000' })]],
   ['a limit on the topic', 'size-limit', [setOnTopic('max.message.bytes=1048588')]],
   ['a stopgap that is undone', 'shared-group', [scale('analytics', 0), INTENDED, scale('analytics', 1)]],
-  ['making the errors visible first', 'silent-rejection', [redeploy('checkout', { acks: 'all' }), 60, INTENDED]],
 ];
 
 const MORE_SOUND_REPAIRS: readonly SoundRepair[] = [
+  ['making the errors visible first', 'silent-rejection', [redeploy('checkout', { acks: 'all' }), 60, INTENDED]],
+  ['a longer poll interval', 'poll-interval', [redeploy('billing', { 'max.poll.interval.ms': '300000' })]],
   ['idempotence', 'retries', [redeploy('checkout', { 'enable.idempotence': 'true' })]],
   ['a late, longer timeout', 'retries', [600, redeploy('checkout', { 'request.timeout.ms': '30000' })]],
   ['the right group id', 'shared-group', [redeploy('analytics', { 'group.id': 'analytics' })]],

@@ -8,6 +8,7 @@ import { plainText } from '../../projection/narration/sentence.ts';
 import type { View } from '../../projection/view.ts';
 import { formatFact } from '../../projection/why/format-why.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
+import { REPEATED_MODES } from '../../testing/sweep/seeds.ts';
 import {
   clusterWithPage,
   connectProducer,
@@ -41,7 +42,7 @@ async function why({ session, store }: TestPage, question: WhyQuestion): Promise
   return (answer?.steps ?? []).map(({ fact }) => plainText(formatFact(servers, 'en', fact))).join('\n');
 }
 
-describe.each(['kraft', 'zookeeper'] as const)('a page on a served %s cluster', (mode) => {
+describe.each(REPEATED_MODES)('a page on a served %s cluster', (mode) => {
   it('shows a client that produced before it attached, with its records and requests', async () => {
     const served = await clusterWithPage({ mode });
     await produce(await connectProducer(served, '<b>주문 app</b>'), 'one', 'two');

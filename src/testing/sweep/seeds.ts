@@ -1,5 +1,10 @@
+import type { ClusterMode } from '../../engine/world/scenario.ts';
+
 /** Whether the tests run in `npm run test:sweep`, which runs every test file that imports this module. */
 export const IS_SWEEP: boolean = import.meta.env.MODE === 'sweep';
+
+/** The modes of a test whose subject works alike in both. CI plays KRaft, and the sweep repeats it with ZooKeeper. */
+export const REPEATED_MODES: readonly ClusterMode[] = IS_SWEEP ? ['kraft', 'zookeeper'] : ['kraft'];
 
 interface SeedCounts {
   readonly ci: number;

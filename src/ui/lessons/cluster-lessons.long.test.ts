@@ -4,7 +4,7 @@ import { required } from '../../engine/kernel/assert.ts';
 import type { ClusterMode } from '../../engine/world/scenario.ts';
 import { lessonOf } from '../../lessons/course/course.ts';
 import { inMode } from '../../lessons/modes.ts';
-import { IS_SWEEP } from '../../testing/sweep/seeds.ts';
+import { REPEATED_MODES } from '../../testing/sweep/seeds.ts';
 import { pressKeys } from '../../testing/learners/grid-actions.ts';
 import { cell } from '../stage/cluster/cluster-page.test-support.ts';
 import { openLesson, textsOf, type LivePage } from './live-page.test-support.tsx';
@@ -24,7 +24,7 @@ async function levelAtVerdict(page: LivePage): Promise<string> {
   return page.state.uiState.level;
 }
 
-describe.each<ClusterMode>(IS_SWEEP ? ['kraft', 'zookeeper'] : ['kraft'])('in %s mode', (mode) => {
+describe.each(REPEATED_MODES)('in %s mode', (mode) => {
   test('new-broker is solved by adding a broker and moving a replica to it', async () => {
     const page = await openTask('new-broker', mode);
     expect(textsOf('.grid-add')).toEqual(['Broker']);

@@ -7,6 +7,7 @@ import { isSlow } from '../../projection/configs/link-speed.ts';
 import { replicaOn } from '../../projection/lookup.ts';
 import type { View } from '../../projection/view.ts';
 import { LEVELS } from '../../scenario/links/view-state.ts';
+import { REPEATED_MODES } from '../../testing/sweep/seeds.ts';
 import { notices } from '../components/notices.ts';
 import { menuItems, openStage } from './menus.test-support.tsx';
 
@@ -119,7 +120,7 @@ describe('three clicks', () => {
   });
 });
 
-describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
+describe.each(REPEATED_MODES)('in %s mode', (mode) => {
   test('the longest delay pushes a follower out of the ISR, and it returns once the delay is removed', async () => {
     const { view, play, click } = await openStage('default', mode);
     const isr = () => orders(view())?.isr.toSorted((a, b) => a - b);
