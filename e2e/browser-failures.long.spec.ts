@@ -65,12 +65,12 @@ async function arm(page: Page): Promise<void> {
   await page.evaluate(`new BroadcastChannel('fault').postMessage('now')`);
 }
 
-for (const [problem, spoil] of [
-  ['the browser blocks storage', { 'run-worker': THROWING }],
-  ['storage never responds', { 'run-worker': SILENT }],
-  ['a disk cannot be opened', { 'machine-worker': THROWING }],
+for (const [problem, spoil, tag] of [
+  ['the browser blocks storage', { 'run-worker': THROWING }, '@sweep'],
+  ['storage never responds', { 'run-worker': SILENT }, '@sweep-only'],
+  ['a disk cannot be opened', { 'machine-worker': THROWING }, '@sweep'],
 ] as const)
-  test(`shows a notice and runs in memory if ${problem}`, async ({ page, servePage }) => {
+  test(`shows a notice and runs in memory if ${problem}`, { tag }, async ({ page, servePage }) => {
     await openWithFaults(page, await servePage({ spoil }));
     await waitUntilRunning(page);
     await expectMemoryNotice(page, 'this browser blocks storage');
@@ -78,24 +78,25 @@ for (const [problem, spoil] of [
     await expectProgress(page);
   });
 
-test('shows a notice and continues in memory without losing state if storage fills up mid-run', async ({
-  page,
-  servePage,
-}) => {
-  await openWithFaults(page, await servePage({ spoil: { 'machine-worker': whenArmed(fullAfter(0)) } }));
-  await waitUntilRunning(page);
-  await expect(page.locator('.banner')).toHaveCount(0);
-  await chooseMenuItem(page, 'Broker 3', /^Kill/);
-  await expect(killed(page, 3)).toBeVisible();
-  const reached = await highWatermark(page);
-  await arm(page);
-  await expectMemoryNotice(page, 'the browser’s storage is full');
-  await expect(killed(page, 3)).toBeVisible();
-  expect(await highWatermark(page)).toBeGreaterThanOrEqual(reached);
-  // Nothing is committed until the dead broker has left the ISR.
-  await setSpeed(page, 10);
-  await expectProgress(page);
-});
+test(
+  'shows a notice and continues in memory without losing state if storage fills up mid-run',
+  { tag: '@sweep-only' },
+  async ({ page, servePage }) => {
+    await openWithFaults(page, await servePage({ spoil: { 'machine-worker': whenArmed(fullAfter(0)) } }));
+    await waitUntilRunning(page);
+    await expect(page.locator('.banner')).toHaveCount(0);
+    await chooseMenuItem(page, 'Broker 3', /^Kill/);
+    await expect(killed(page, 3)).toBeVisible();
+    const reached = await highWatermark(page);
+    await arm(page);
+    await expectMemoryNotice(page, 'the browser’s storage is full');
+    await expect(killed(page, 3)).toBeVisible();
+    expect(await highWatermark(page)).toBeGreaterThanOrEqual(reached);
+    // Nothing is committed until the dead broker has left the ISR.
+    await setSpeed(page, 10);
+    await expectProgress(page);
+  },
+);
 
 test('accepts commands in memory if the run store is full', { tag: '@sweep-only' }, async ({ page, servePage }) => {
   await openWithFaults(page, await servePage({ spoil: { 'run-worker': fullAfter(12) } }));
@@ -327,14 +328,18 @@ test('shows notices after the tab was hidden and when the network is lost', asyn
   await expect(page.getByText(/You are offline. The cluster keeps running/)).toBeVisible();
 });
 
-test('the cluster is shown while the machines start, and a command waits until they run', async ({ page }) => {
-  const releaseScript = await openWithDelayedScript(page, /\/assets\/machine-worker-/);
-  await expect(button(page, 'Kill broker 1')).toBeVisible();
-  await chooseMenuItem(page, 'Broker 2', /^Kill/);
-  releaseScript();
-  await expect(killed(page, 2)).toBeVisible();
-  await setSpeed(page, 10);
-  // The high watermark rises again once the dead broker has left the ISR.
-  await expectProgress(page);
-  await expectAllInvariantsHold(page);
-});
+test(
+  'the cluster is shown while the machines start, and a command waits until they run',
+  { tag: '@sweep-only' },
+  async ({ page }) => {
+    const releaseScript = await openWithDelayedScript(page, /\/assets\/machine-worker-/);
+    await expect(button(page, 'Kill broker 1')).toBeVisible();
+    await chooseMenuItem(page, 'Broker 2', /^Kill/);
+    releaseScript();
+    await expect(killed(page, 2)).toBeVisible();
+    await setSpeed(page, 10);
+    // The high watermark rises again once the dead broker has left the ISR.
+    await expectProgress(page);
+    await expectAllInvariantsHold(page);
+  },
+);

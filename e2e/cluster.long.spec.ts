@@ -143,18 +143,22 @@ async function expectReplicaUnderPointer(page: Page): Promise<void> {
   await expect(moving).toBeHidden();
 }
 
-test('a large cluster scrolls to its last partition by wheel, and back by keyboard', async ({ page }) => {
-  await openPaused(page, largeCluster());
-  await chooseLevel(page, 'Cluster');
-  const row = (key: string): Locator => grid(page).getByRole('rowheader', { name: `${key},` });
-  await expect(row('orders-0')).toBeInViewport();
-  await expect(row('orders-199')).toHaveCount(0);
-  await row('orders-1').hover();
-  await page.mouse.wheel(0, 20_000);
-  await expect(row('orders-199')).toBeInViewport();
-  await expect(button(page, 'Broker 1')).toBeInViewport();
-  await row('orders-199').focus();
-  for (let i = 0; i < 30; i++) await page.keyboard.press('ArrowUp');
-  await expect(row('orders-169')).toBeFocused();
-  await expect(row('orders-169')).toBeInViewport();
-});
+test(
+  'a large cluster scrolls to its last partition by wheel, and back by keyboard',
+  { tag: '@sweep-only' },
+  async ({ page }) => {
+    await openPaused(page, largeCluster());
+    await chooseLevel(page, 'Cluster');
+    const row = (key: string): Locator => grid(page).getByRole('rowheader', { name: `${key},` });
+    await expect(row('orders-0')).toBeInViewport();
+    await expect(row('orders-199')).toHaveCount(0);
+    await row('orders-1').hover();
+    await page.mouse.wheel(0, 20_000);
+    await expect(row('orders-199')).toBeInViewport();
+    await expect(button(page, 'Broker 1')).toBeInViewport();
+    await row('orders-199').focus();
+    for (let i = 0; i < 30; i++) await page.keyboard.press('ArrowUp');
+    await expect(row('orders-169')).toBeFocused();
+    await expect(row('orders-169')).toBeInViewport();
+  },
+);

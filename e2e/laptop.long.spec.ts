@@ -54,20 +54,24 @@ test('Inspect shows the slider that the task needs beside the consumers', { tag:
   await expectAllInView(page);
 });
 
-test('a task fits beside its terminal, and the way out of a dead end is in view', async ({ page }) => {
-  await openTask(page, 'last-replica-standing');
-  const reached = page.locator('.goal-reached');
-  await button(page, 'Restart broker 1').click();
-  await button(lessonPanel(page), 'Run').click();
-  await expect(page.locator('.terminal')).toContainText('kafka-features');
-  await expectAllInView(page);
-  await setSpeed(page, 5);
-  await play(page);
-  await expect(reached).toHaveCount(1);
-  await button(page, 'Kill broker 2').click();
-  await expect(page.locator('.lesson-dead-end')).toContainText('ELR');
-  await expect(button(page, 'Rewind and try again')).toBeInViewport();
-});
+test(
+  'a task fits beside its terminal, and the way out of a dead end is in view',
+  { tag: '@sweep-only' },
+  async ({ page }) => {
+    await openTask(page, 'last-replica-standing');
+    const reached = page.locator('.goal-reached');
+    await button(page, 'Restart broker 1').click();
+    await button(lessonPanel(page), 'Run').click();
+    await expect(page.locator('.terminal')).toContainText('kafka-features');
+    await expectAllInView(page);
+    await setSpeed(page, 5);
+    await play(page);
+    await expect(reached).toHaveCount(1);
+    await button(page, 'Kill broker 2').click();
+    await expect(page.locator('.lesson-dead-end')).toContainText('ELR');
+    await expect(button(page, 'Rewind and try again')).toBeInViewport();
+  },
+);
 
 test('the first lesson hides later controls, and its arrow meets the end of the log on a projector', async ({
   page,

@@ -5,7 +5,6 @@ import { findings } from './axe-findings.ts';
 import { button, holdMachines, loadPage, playhead, toPrediction } from './page-actions.ts';
 import { DEFAULT_CLUSTER } from './scenes.ts';
 import { storyProblems } from './story-problems.ts';
-import { IS_SWEEP } from './sweep.ts';
 import { waitForFrames } from './wait-for-frames.ts';
 
 test.use({ viewport: { width: 1366, height: 650 } });
@@ -39,35 +38,43 @@ test('an embed hurries only with pace=auto', { tag: '@sweep-only' }, async ({ pa
   expect(await without()).toBe('');
 });
 
-test('a lesson opens with its story in view, and not on the start of its cluster', async ({ page }) => {
-  await holdMachines(page);
-  for (const lesson of ['two-replicas', 'one-record', 'nearest-follower']) {
-    await loadPage(page, `/#/1/lesson/${lesson}`);
-    await expect(page.locator('.stage-frame[aria-busy=false] .story-messages')).toBeAttached();
-    await toPrediction(page);
-    await expect(page.locator('.narrator h1')).toContainText('is the leader of orders-0');
-    await expect.poll(() => storyProblems(page)).toEqual([]);
-  }
-});
+test(
+  'a lesson opens with its story in view, and not on the start of its cluster',
+  { tag: '@sweep-only' },
+  async ({ page }) => {
+    await holdMachines(page);
+    for (const lesson of ['two-replicas', 'one-record', 'nearest-follower']) {
+      await loadPage(page, `/#/1/lesson/${lesson}`);
+      await expect(page.locator('.stage-frame[aria-busy=false] .story-messages')).toBeAttached();
+      await toPrediction(page);
+      await expect(page.locator('.narrator h1')).toContainText('is the leader of orders-0');
+      await expect.poll(() => storyProblems(page)).toEqual([]);
+    }
+  },
+);
 
 /** Set `HIGHWATER_LEARNERS` to a range such as `1..200` for a larger sample, and pass `--timeout 0`. */
-test("the busiest moments of random learners' visits fit on a laptop's screen", { tag: '@sweep' }, async ({ page }) => {
-  test.slow();
-  // Seed 5 visits Cluster.
-  const seeds = process.env['HIGHWATER_LEARNERS'] ?? (IS_SWEEP ? '1..8' : '5..5');
-  const { stdout } = await promisify(execFile)(process.execPath, ['scripts/test-learners.mjs', '--links', seeds]);
-  const links = stdout.trim().split('\n');
-  expect(links[0]).toContain('#/1/');
-  let clusterCount = 0;
-  await holdMachines(page);
-  for (const link of links) {
-    await loadPage(page, `/?paused${link}`);
-    await expect(playhead(page)).toHaveText(/[1-9]/);
-    await expect(page.locator('.stage-frame[aria-busy=false] .story-messages')).toBeAttached();
-    await waitForFrames(page, 4);
-    await expect.soft.poll(() => storyProblems(page), { message: link, timeout: 15_000 }).toEqual([]);
-    expect.soft(await findings(page, '.stage-frame'), link).toEqual([]);
-    clusterCount += await page.locator('.cluster-stage').count();
-  }
-  if (process.env['HIGHWATER_LEARNERS'] === undefined) expect(clusterCount).toBeGreaterThan(0);
-});
+test(
+  "the busiest moments of random learners' visits fit on a laptop's screen",
+  { tag: '@sweep-only' },
+  async ({ page }) => {
+    test.slow();
+    // Seed 4 visits a share group, and seed 5 Cluster.
+    const seeds = process.env['HIGHWATER_LEARNERS'] ?? '1..8';
+    const { stdout } = await promisify(execFile)(process.execPath, ['scripts/test-learners.mjs', '--links', seeds]);
+    const links = stdout.trim().split('\n');
+    expect(links[0]).toContain('#/1/');
+    let clusterCount = 0;
+    await holdMachines(page);
+    for (const link of links) {
+      await loadPage(page, `/?paused${link}`);
+      await expect(playhead(page)).toHaveText(/[1-9]/);
+      await expect(page.locator('.stage-frame[aria-busy=false] .story-messages')).toBeAttached();
+      await waitForFrames(page, 4);
+      await expect.soft.poll(() => storyProblems(page), { message: link, timeout: 15_000 }).toEqual([]);
+      expect.soft(await findings(page, '.stage-frame'), link).toEqual([]);
+      clusterCount += await page.locator('.cluster-stage').count();
+    }
+    if (process.env['HIGHWATER_LEARNERS'] === undefined) expect(clusterCount).toBeGreaterThan(0);
+  },
+);

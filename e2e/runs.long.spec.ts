@@ -99,7 +99,7 @@ test(
   },
 );
 
-test('a reload while a link loads keeps the link', async ({ page }) => {
+test('a reload while a link loads keeps the link', { tag: '@sweep-only' }, async ({ page }) => {
   const runWorker = /\/assets\/run-worker-/;
   await page.route(runWorker, (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
   await page.goto(`/?paused#/1/${failover()}`);

@@ -96,7 +96,7 @@ test('reports a disk that an older tab blocks instead of waiting, and opens it o
   await expect.poll(() => page.evaluate(() => highwaterStorage.inspect('older'))).toEqual({ batches: 0, wrong: null });
 });
 
-test('resumes a run unchanged after the browser deleted one of its disks', async ({ page }) => {
+test('resumes a run unchanged after the browser deleted one of its disks', { tag: '@sweep-only' }, async ({ page }) => {
   await openPaused(page, failover());
   const before = await sharedLink(page);
   await open(page);

@@ -29,23 +29,27 @@ test.afterEach(async ({ page }) => {
 });
 test.use({ viewport: { width: 1366, height: 650 } });
 
-test('a short link opens a hosted lesson, and only from the folder of the page', async ({ page }) => {
-  const file = test.info().outputPath('host', '퀴즈.json');
-  writeFileSync(file, JSON.stringify(lessonJson(ownLesson)));
-  await page.goto(`${site}#/1/file/..%2F퀴즈`);
-  await expect(page.getByRole('alert')).toContainText('without a folder or a host');
-  await page.goto(`${site}?projector#/1/file/퀴즈`);
-  await expect(page.getByRole('alert')).toContainText('퀴즈.json is not in the folder of this page');
-  await expect(page.getByRole('alert')).not.toContainText('invalid');
-  publish(file);
-  await page.reload();
-  await button(page, 'QR code').click();
-  await expect(page.getByRole('img', { name: 'QR code' })).toBeInViewport({ ratio: 1 });
-  await page.getByRole('checkbox', { name: 'Embed code' }).check();
-  await expect(page.locator('dialog textarea')).toHaveValue(
-    /embed=minimal#\/1\/file\/퀴즈" width="900" height="600".*clipboard-write/,
-  );
-});
+test(
+  'a short link opens a hosted lesson, and only from the folder of the page',
+  { tag: '@sweep-only' },
+  async ({ page }) => {
+    const file = test.info().outputPath('host', '퀴즈.json');
+    writeFileSync(file, JSON.stringify(lessonJson(ownLesson)));
+    await page.goto(`${site}#/1/file/..%2F퀴즈`);
+    await expect(page.getByRole('alert')).toContainText('without a folder or a host');
+    await page.goto(`${site}?projector#/1/file/퀴즈`);
+    await expect(page.getByRole('alert')).toContainText('퀴즈.json is not in the folder of this page');
+    await expect(page.getByRole('alert')).not.toContainText('invalid');
+    publish(file);
+    await page.reload();
+    await button(page, 'QR code').click();
+    await expect(page.getByRole('img', { name: 'QR code' })).toBeInViewport({ ratio: 1 });
+    await page.getByRole('checkbox', { name: 'Embed code' }).check();
+    await expect(page.locator('dialog textarea')).toHaveValue(
+      /embed=minimal#\/1\/file\/퀴즈" width="900" height="600".*clipboard-write/,
+    );
+  },
+);
 
 test(
   'a hosted course shows its QR code on a projector, and its lesson is still open after a reload',

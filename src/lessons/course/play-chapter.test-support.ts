@@ -4,11 +4,11 @@ import { checkLesson, seedsOf } from '../check-lesson.ts';
 import { inEachMode, inMode } from '../modes.ts';
 import { parseLesson } from '../parse-lesson.ts';
 import { lessonJson } from '../format/lesson-json.ts';
-import { seedCount } from '../../testing/sweep/seeds.ts';
+import { IS_SWEEP, seedCount } from '../../testing/sweep/seeds.ts';
 import { CORRECT_ANSWERS } from './variants/correct-answers.test-support.ts';
 import { required } from '../../engine/kernel/assert.ts';
 
-/** Defines tests that verify each lesson of a chapter against its run. */
+/** Defines tests that verify each lesson of a chapter against its run. The sweep adds a slow learner and outages. */
 export function playChapter({ id, lessons }: Chapter): void {
   describe(`chapter ${id}`, () => {
     test('every lesson is one by the format that lessons from outside must have', () => {
@@ -20,9 +20,9 @@ export function playChapter({ id, lessons }: Chapter): void {
       test.each(seedsOf(lesson, seedCount({ ci: 1, sweep: 5 })))(
         `${lesson.id}: what it says is true, its solution reaches its goals, and doing nothing reaches none, on seed %i`,
         (seed) => {
-          expect(checkLesson(seed === lesson.run.seed ? expectingKnownAnswer(lesson) : lesson, seed).problems).toEqual(
-            [],
-          );
+          const isOwnSeed = seed === lesson.run.seed;
+          const depth = isOwnSeed && IS_SWEEP ? 'full' : 'basic';
+          expect(checkLesson(isOwnSeed ? expectingKnownAnswer(lesson) : lesson, seed, depth).problems).toEqual([]);
         },
         // A lesson is played twice on its own seed, and one has 2,000 partitions.
         180_000,
