@@ -1,4 +1,5 @@
 import { situationEn } from '../../projection/story/narration/situation-en.ts';
+import { recordEn } from '../../projection/story/narration/record-en.ts';
 import { stepsEn } from '../../projection/story/narration/steps-en.ts';
 import { applicationEn } from '../../projection/story/narration/application-en.ts';
 
@@ -28,6 +29,7 @@ export const narratorEn = {
   },
   application: applicationEn,
   situation: situationEn,
+  record: recordEn,
   steps: stepsEn,
   logSubject: 'Kind',
   logSearch: 'Search the log',

@@ -1,6 +1,7 @@
 import { withParticle } from '../../projection/narration/particles.ts';
 import type { Dictionary } from './en.ts';
 import { situationKo } from '../../projection/story/narration/situation-ko.ts';
+import { recordKo } from '../../projection/story/narration/record-ko.ts';
 import { stepsKo } from '../../projection/story/narration/steps-ko.ts';
 import { applicationKo } from '../../projection/story/narration/application-ko.ts';
 
@@ -29,6 +30,7 @@ export const narratorKo: Dictionary['narrator'] = {
   },
   application: applicationKo,
   situation: situationKo,
+  record: recordKo,
   steps: stepsKo,
   logSubject: '종류',
   logSearch: '기록 검색',

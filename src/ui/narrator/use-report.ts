@@ -16,11 +16,11 @@ const LOADING = { headline: '', detail: '', role: 'wait', priority: 'background'
 /** Returns the report to show. */
 export function useReport(): ShownReport {
   const { playground } = usePage();
-  const { situation, application, steps } = useStrings().narrator;
+  const { situation, application, record, steps } = useStrings().narrator;
   const modeStrings = useModeStrings();
   const strings = useMemo(
-    () => ({ situation: { ...situation, ...modeStrings }, application, steps }),
-    [situation, modeStrings, application, steps],
+    () => ({ situation: { ...situation, ...modeStrings }, application, record, steps }),
+    [situation, modeStrings, application, record, steps],
   );
   const reportOn = (state: PlaygroundState): Report =>
     selectReport({

@@ -25,7 +25,7 @@ export function recordReports(input: NarrationInput): readonly Report[] {
   const sent = messages.flatMap(({ content }) => (content.kind === 'produce' ? content : [])).at(-1) ?? producer;
   if (sent === undefined || lastDecision(story, 'RecordsFailed') !== undefined) return [];
   const acks = sent.acks === -1 ? 'all' : sent.acks;
-  const { record: texts } = strings.steps;
+  const texts = strings.record;
   const [appended, offset] = [lastDecision(story, 'RecordsAppended'), record.offsets.at(-1)];
   if (key === null || appended === undefined || offset === undefined)
     return report('cause', cause.atUs, { headline: texts.sent, detail: texts.sentDetail[acks] });

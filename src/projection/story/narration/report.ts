@@ -5,6 +5,7 @@ import type { EventView, PartitionView, View } from '../../view.ts';
 import type { WhyQuestion } from '../../why/why-view.ts';
 import type { StoryMessage, StoryView, StoryWatch } from '../story-view.ts';
 import type { applicationEn } from './application-en.ts';
+import type { recordEn } from './record-en.ts';
 import type { situationEn } from './situation-en.ts';
 import type { stepsEn } from './steps-en.ts';
 
@@ -64,6 +65,7 @@ export interface ControlPlaneStrings {
 export interface NarrationStrings {
   readonly situation: typeof situationEn & ControlPlaneStrings;
   readonly application: typeof applicationEn;
+  readonly record: typeof recordEn;
   readonly steps: typeof stepsEn;
 }
 
