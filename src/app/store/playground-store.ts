@@ -29,6 +29,7 @@ import type { MetadataLogView } from '../../projection/metadata-log/metadata-log
 import type { ClusterMode } from '../../engine/world/scenario.ts';
 import type { Language, LocalizedText } from '../../engine/kernel/language.ts';
 import type { StoryView } from '../../projection/story/story-view.ts';
+import type { ReportSubject } from '../../projection/story/narration/report-subject.ts';
 import type { PacePlan } from '../../projection/story/pace-plan.ts';
 import type { Speed } from '../../runtime/api/session.ts';
 import type { Command } from '../../engine/world/command.ts';
@@ -176,6 +177,8 @@ export interface UiState {
   readonly draftStartUs: number | null;
   /** The numbered markers on the stage that lesson texts refer to. */
   readonly marks: readonly StageMark[];
+  /** What the paragraph of a lesson or debrief is about, or null if the headline may report anything. */
+  readonly subjects: readonly ReportSubject[] | null;
   /** What the open lesson has introduced so far, or null outside a lesson. */
   readonly revealed: Revealed | null;
   /** Whether the stage shows the controllers or ZooKeeper servers as cards. Null leaves it to the lesson. */
@@ -286,6 +289,7 @@ const INITIAL_UI_STATE: UiState = {
   onCall: null,
   draftStartUs: null,
   marks: [],
+  subjects: null,
   revealed: null,
   showsQuorum: null,
   commandsRejected: null,

@@ -52,6 +52,7 @@ export function narrationInputOf(state: PlaygroundState): Omit<NarrationInput, '
     openedUs: openedUsOf(state),
     userKillsUs: own.flatMap(({ type, atUs }) => (type === 'killProcess' ? [atUs] : [])),
     lesson: uiState.lesson === null ? null : lesson,
+    subjects: uiState.subjects,
     language: preferences.language,
   };
 }

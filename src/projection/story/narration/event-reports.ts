@@ -19,6 +19,7 @@ import {
   type Report,
   type ReportText,
 } from './report.ts';
+import { subjectsOfEvent } from './report-subject.ts';
 import type { Situation } from './situation.ts';
 import { isStillTrue } from './still-true.ts';
 
@@ -70,7 +71,11 @@ export function eventReports(input: NarrationInput, situation: Situation, ofPart
   const isAlarmed = ofPartition.priority === 'outage' || ofPartition.priority === 'loss';
   return [...latest].flatMap(([kind, entry]): readonly Report[] => {
     if (!isStillTrue(entry, view)) return [];
-    const report = { ...since(entry), ...describeEvent(entry, view.run.servers, language, strings.steps) };
+    const report = {
+      ...since(entry),
+      about: subjectsOfEvent(entry),
+      ...describeEvent(entry, view.run.servers, language, strings.steps),
+    };
     if (kind !== 'cause') return [{ ...report, role: kind === 'reaction' ? 'outcome' : 'state', priority: kind }];
     const interrupts = isAlarmed && entry.atUs >= Math.max(nowUs - RECENT_US, input.openedUs) && isNewAction(entry);
     return [{ ...report, role: 'cause', priority: interrupts ? 'action' : 'reaction' }];

@@ -7,6 +7,7 @@ import { describeRepair, describeSituation } from './describe-situation.ts';
 import { describeFailoverStep } from './failover-steps.ts';
 import { rowsUnavailableWith } from './narrated-partition.ts';
 import type { NarrationInput, Report, ReportText } from './report.ts';
+import { subjectsOfSituation } from './report-subject.ts';
 import { isPartitionChange, questionAbout, waitingPreferredLeader, type Situation } from './situation.ts';
 
 type Rank = Pick<Report, 'role' | 'priority' | 'laterPriority'>;
@@ -49,6 +50,7 @@ export function partitionReport(input: NarrationInput, situation: Situation): Re
     ...describeFailoverStep(input, situation),
     atUs: startOf(input, situation),
     question: questionAbout(situation),
+    about: subjectsOfSituation(situation),
   };
 }
 
@@ -129,6 +131,7 @@ export function zoneReports(
       ...RANKS.underReplicated,
       atUs: Math.max(failureUs, ofPartition.atUs),
       question: ofPartition.question,
+      about: [{ kind: 'zone' }, { kind: 'isr', key: situation.key }],
       headline: [...causes, zone.stillAvailable(situation.key)].join(' '),
       detail: producers.length > 0 && producers.every(isDown) ? zone.noProducer : ofPartition.headline,
     },

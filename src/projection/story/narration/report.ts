@@ -6,6 +6,7 @@ import type { WhyQuestion } from '../../why/why-view.ts';
 import type { StoryMessage, StoryView, StoryWatch } from '../story-view.ts';
 import type { applicationEn } from './application-en.ts';
 import type { recordEn } from './record-en.ts';
+import type { ReportSubject } from './report-subject.ts';
 import type { situationEn } from './situation-en.ts';
 import type { stepsEn } from './steps-en.ts';
 
@@ -47,6 +48,8 @@ export interface Report extends ReportText {
   /** When it became true. Among reports of equal priority, the latest wins. */
   readonly atUs: InstantUs;
   readonly question: WhyQuestion | null;
+  /** What its headline is about. A report without a subject is hidden beside a lesson's paragraph. */
+  readonly about?: readonly ReportSubject[];
 }
 
 /** The usual kinds of report on applications. */
@@ -84,6 +87,8 @@ export interface NarrationInput {
   readonly userKillsUs: readonly InstantUs[];
   /** What an open lesson keeps the narrator from saying, or null outside a lesson. */
   readonly lesson: { readonly hidesClients: boolean; readonly awaitsPrediction: boolean } | null;
+  /** What the paragraph beside the stage is about, if there is one. Only reports about that are shown. */
+  readonly subjects?: readonly ReportSubject[] | null;
   readonly language: Language;
   readonly strings: NarrationStrings;
 }

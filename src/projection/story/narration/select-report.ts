@@ -6,6 +6,7 @@ import { partitionReport, zoneReports } from './partition-reports.ts';
 import { producerReports } from './producer-reports.ts';
 import { recordReports } from './record-reports.ts';
 import { PRIORITIES, RECENT_US, type NarrationInput, type Priority, type Report } from './report.ts';
+import { isAbout } from './report-subject.ts';
 import { shareReports } from './share-reports.ts';
 import { situationOf } from './situation.ts';
 
@@ -13,6 +14,8 @@ import { situationOf } from './situation.ts';
 const OUTCOME_US = 20_000_000;
 
 const OF_ONE_STORY: ReadonlySet<Priority> = new Set(['reaction', 'summary', 'result']);
+
+const HIDDEN: Report = { headline: '', detail: '', role: 'state', priority: 'background', atUs: 0, question: null };
 
 /** Returns the report that matters most at the view's time, with the priority that it has then. */
 export function selectReport(input: NarrationInput): Report {
@@ -30,12 +33,13 @@ export function selectReport(input: NarrationInput): Report {
     ...(lesson?.hidesClients === true && input.stage !== 'partitions' ? [] : applicationReports(input)),
   ];
   const ranked = reports
+    .filter((report) => isAbout(report, input.subjects))
     .flatMap((report) => {
       const priority = priorityNow(report, input, actionUs);
       return priority === undefined ? [] : [{ ...report, priority }];
     })
     .sort((a, b) => PRIORITIES.indexOf(a.priority) - PRIORITIES.indexOf(b.priority) || a.atUs - b.atUs);
-  const first = ranked.at(-1) ?? ofPartition;
+  const first = ranked.at(-1) ?? (isAbout(ofPartition, input.subjects) ? ofPartition : HIDDEN);
   // An outage or a loss stays in view under a later action.
   return first.priority === 'action' ? { ...first, detail: ofPartition.headline } : first;
 }
