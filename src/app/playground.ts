@@ -1,4 +1,5 @@
 import { createActor } from 'xstate';
+import type { InstantUs } from '../engine/kernel/units.ts';
 import type { ClientsWatch } from '../projection/clients/panel-view.ts';
 import type { ControllersWatch } from '../projection/controller/controller-view.ts';
 import type { FlowWatch } from '../projection/flow/flow-view.ts';
@@ -62,6 +63,8 @@ export interface Playground {
   watchReadings(watch: ReadingsWatch | null): void;
   /** Requests an explanation. Null closes it. */
   requestExplanation(question: WhyQuestion | null): void;
+  /** Seeks to `fromUs`, plays at the current pace without branching, and pauses at `untilUs`. */
+  replayInterval(fromUs: InstantUs, untilUs: InstantUs): void;
   /** Starts another run. */
   openScenario(choice: ScenarioChoice): void;
   /** Starts an imported run or a lesson's run. `link` is the address to show for it. */
@@ -149,8 +152,8 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     status: (status) => lifecycle.send({ type: 'status', status }),
     failed: (failure) => lifecycle.send({ type: 'failed', failure }),
     time: (time) => {
-      store.setState(time.standing === 'live' ? { time, course: null } : { time });
-      lifecycle.send({ type: 'time', standing: time.standing });
+      store.setState(time.mode === 'live' ? { time, course: null } : { time });
+      lifecycle.send({ type: 'time', mode: time.mode });
     },
     course: (course) => store.setState({ course }),
     linkUiState: (look) => applySharedUiState(store, look),
@@ -198,6 +201,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     ...panelsOf(store, session),
     watchMessages: () => watchMessages(true),
     dismissLink,
+    replayInterval: (fromUs, untilUs) => replayInterval(session, fromUs, untilUs),
     openScenario: (choice) => {
       const { view, uiState, status } = store.getState();
       resetForNewRun();
@@ -232,6 +236,12 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
       lifecycle.stop();
     },
   };
+}
+
+function replayInterval(session: Session, fromUs: InstantUs, untilUs: InstantUs): void {
+  session.pause();
+  session.seekTo(fromUs);
+  session.replayHistory(untilUs);
 }
 
 /** Wraps a session so that the store records the user's speed, and the last event before each command. */

@@ -202,7 +202,7 @@ test.each([
   predict();
   playground.store.setState(({ view, time }) => ({
     view: { ...view, nowUs: expected.viewUs },
-    time: { ...time, standing: 'history' },
+    time: { ...time, mode: 'history' },
   }));
   playground.session.play();
   expect(asked.at(-1)).toBe(expected.playback);

@@ -22,7 +22,7 @@ export class DebriefStage {
     playground.intercept((session) => {
       direct = session;
       return {
-        play: () => (store.getState().time.standing === 'live' ? session.play() : session.replayHistory()),
+        play: () => (store.getState().time.mode === 'live' ? session.play() : session.replayHistory()),
         undo: () => undefined,
         restart: () => void this.show(plan.causeMs),
         send: (command) =>

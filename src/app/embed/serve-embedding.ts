@@ -30,7 +30,7 @@ export function serveEmbedding(
     if (phase === 'loading' || phase === 'failed') return;
     if (!isReady) post({ highwater: 1, type: 'ready', scenario: view.run.scenario });
     isReady = true;
-    const state = { type: 'state', atUs: view.nowUs, playing: phase === 'playing', standing: time.standing } as const;
+    const state = { type: 'state', atUs: view.nowUs, playing: phase === 'playing', standing: time.mode } as const;
     const text = JSON.stringify(state);
     if (text !== lastPosted) post({ highwater: 1, ...state });
     lastPosted = text;

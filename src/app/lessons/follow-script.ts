@@ -41,12 +41,12 @@ export function lessonRules(
   /** After a rewind, the lesson may turn back once more while the new branch starts. */
   const hasStarted = ({ lesson, openedUs }: OpenLesson): boolean => {
     const { view, time } = store.getState();
-    return current()?.lesson !== lesson || (isTaskOn(current()) && time.standing === 'live' && view.nowUs > openedUs);
+    return current()?.lesson !== lesson || (isTaskOn(current()) && time.mode === 'live' && view.nowUs > openedUs);
   };
   /** A first move starts the task, or else turns to the prediction that the task waits for. */
   const prepareMove = (open: OpenLesson): void => {
     const { view, time } = store.getState();
-    const isAtOpening = view.nowUs === open.openedUs && (time.standing === 'live' || time.standing === 'branching');
+    const isAtOpening = view.nowUs === open.openedUs && (time.mode === 'live' || time.mode === 'branching');
     if (currentPhase(open) === 'before' && hasTask(open.lesson)) {
       change(atPrediction(open));
       next();
@@ -123,7 +123,7 @@ export function followScript({ session, store }: Playground, open: OpenLesson, {
     time,
   } = store.getState();
   // This view is out of date if the learner has gone further back meanwhile.
-  if (time.standing === 'history' && (session.forkUs() ?? nowUs) < nowUs) return;
+  if (time.mode === 'history' && (session.forkUs() ?? nowUs) < nowUs) return;
   if (nowUs > open.openedUs || openQuestionOf(open, nowUs) !== null) session.pause();
   if (nowUs > open.openedUs) session.seekTo(open.openedUs);
   else if (nowUs === open.openedUs) change(afterScript(open, nowUs));

@@ -3,7 +3,8 @@ import type { Playground } from '../playground.ts';
 import { waitForState } from './wait-for-state.ts';
 
 /** Replays the moment that the page of a solved lesson describes. Any other page shows the present. */
-export async function showMoment({ session, store }: Playground, current: () => OpenLesson | null): Promise<void> {
+export async function showMoment(playground: Playground, current: () => OpenLesson | null): Promise<void> {
+  const { session, store } = playground;
   const open = current();
   if (open === null || open.end === null) return;
   const step = open.steps[open.at];
@@ -14,10 +15,8 @@ export async function showMoment({ session, store }: Playground, current: () => 
   if (solvedBranch !== openBranch) {
     if (!branches.some(({ id }) => id === solvedBranch)) return;
     session.openBranch(solvedBranch);
-    await waitForState(store, ({ time }) => time.standing !== 'branching');
+    await waitForState(store, ({ time }) => time.mode !== 'branching');
     if (current()?.lesson !== open.lesson || current()?.at !== open.at) return;
   }
-  session.pause();
-  session.seekTo(span.fromUs);
-  session.replayHistory(span.untilUs);
+  playground.replayInterval(span.fromUs, span.untilUs);
 }

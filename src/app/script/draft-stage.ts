@@ -69,11 +69,11 @@ export class DraftStage {
 
   /** Makes the displayed time the head. */
   leavePast(): Promise<void> {
-    return this.show(null, () => this.store.getState().time.standing !== 'live');
+    return this.show(null, () => this.store.getState().time.mode !== 'live');
   }
 
   private async settled(): Promise<void> {
-    const isBusy = ({ phase, time }: PlaygroundState): boolean => phase === 'loading' || time.standing === 'branching';
+    const isBusy = ({ phase, time }: PlaygroundState): boolean => phase === 'loading' || time.mode === 'branching';
     while (isBusy(this.store.getState()))
       await new Promise<void>((resolve) => {
         const unsubscribe = this.store.subscribe(() => resolve(unsubscribe()));

@@ -47,10 +47,10 @@ async function openEditor(onCommand?: (listener: SessionListener) => void) {
   let headUs = RUN.momentUs;
   let targetUs: number | null = null;
   let seekUs: number | null = null;
-  const report = (standing: TimeMode): void =>
+  const report = (mode: TimeMode): void =>
     listener?.time({
       ...INITIAL_TIME_STATUS,
-      standing,
+      mode,
       branches: INITIAL_TIME_STATUS.branches.map((branch) => ({ ...branch, headUs })),
     });
   const inner = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });

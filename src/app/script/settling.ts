@@ -44,7 +44,7 @@ export class Settling {
 
   /** Ends at the target, or when the teacher pauses or seeks to place a step sooner. */
   follow({ view, phase, time }: PlaygroundState, before: PlaygroundState): void {
-    if (time.standing === 'history' && before.time.standing === 'live') this.stop();
+    if (time.mode === 'history' && before.time.mode === 'live') this.stop();
     if (this.untilUs === null) return;
     if (view.nowUs >= this.untilUs || (before.phase === 'playing' && phase !== 'playing')) this.stop();
   }

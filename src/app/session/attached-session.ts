@@ -39,7 +39,7 @@ export function attachedSession({ openSocket, frames: frameSource }: AttachEnvir
   const frames = createFrameScheduler({ ...frameSource, minIntervalMs: VIEW_INTERVAL_MS }, (wallMs) => {
     time.frame(wallMs, 1);
     view.want();
-    return time.timeTravel.status.standing === 'replaying';
+    return time.timeTravel.status.mode === 'replaying';
   });
   const time = liveTime({
     // There is no run Worker to hold or release, because the cluster runs on while the page shows the past.
@@ -146,7 +146,7 @@ function statusOf(served: ServedStatus): SessionStatus {
 
 /** Returns the time controls. They move only the view: pausing freezes it, and playing returns it to the present. */
 function timeControls({ calls, timeTravel }: LiveTime, presentUs: () => number, isConnected: () => boolean) {
-  const isLive = (): boolean => timeTravel.status.standing === 'live';
+  const isLive = (): boolean => timeTravel.status.mode === 'live';
   const seekTo: Session['seekTo'] = (atUs) => (isConnected() ? calls.seekTo(atUs) : undefined);
   return {
     ...NO_TIME_TRAVEL,

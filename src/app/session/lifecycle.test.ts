@@ -54,12 +54,12 @@ describe('session lifecycle', () => {
 
   test("returns from history to the session's current playback state", () => {
     const actor = started();
-    actor.send({ type: 'time', standing: 'history' });
+    actor.send({ type: 'time', mode: 'history' });
     expect(phaseOf(actor.getSnapshot())).toBe('loading');
     actor.send({ type: 'opened', status: { ...STATUS, playing: true } });
-    const seen = (['history', 'replaying', 'history', 'branching', 'live'] as const).map((standing) => {
-      actor.send({ type: 'time', standing });
-      if (standing === 'history') actor.send({ type: 'status', status: STATUS });
+    const seen = (['history', 'replaying', 'history', 'branching', 'live'] as const).map((mode) => {
+      actor.send({ type: 'time', mode });
+      if (mode === 'history') actor.send({ type: 'status', status: STATUS });
       return phaseOf(actor.getSnapshot());
     });
     expect(seen).toEqual(['history', 'replaying', 'history', 'branching', 'paused']);
@@ -69,9 +69,7 @@ describe('session lifecycle', () => {
     const events = [
       { type: 'opened', status: STATUS },
       { type: 'status', status: { ...STATUS, playing: true } },
-      ...(['live', 'history', 'replaying', 'branching'] as const).map(
-        (standing) => ({ type: 'time', standing }) as const,
-      ),
+      ...(['live', 'history', 'replaying', 'branching'] as const).map((mode) => ({ type: 'time', mode }) as const),
       { type: 'failed', failure: FAILURE },
       { type: 'reopen' },
     ] as const;

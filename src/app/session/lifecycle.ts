@@ -12,13 +12,13 @@ export const sessionLifecycle = setup({
     events: {} as
       | { readonly type: 'opened'; readonly status: SessionStatus }
       | { readonly type: 'status'; readonly status: SessionStatus }
-      | { readonly type: 'time'; readonly standing: TimeMode }
+      | { readonly type: 'time'; readonly mode: TimeMode }
       | { readonly type: 'failed'; readonly failure: SessionFailure }
       | { readonly type: 'reopen' },
   },
   guards: {
     playing: ({ context, event }) => ('status' in event ? event.status.playing : (context.status?.playing ?? false)),
-    standing: ({ event }, standing: TimeMode) => event.type === 'time' && event.standing === standing,
+    mode: ({ event }, mode: TimeMode) => event.type === 'time' && event.mode === mode,
   },
   actions: {
     keepStatus: assign(({ event }) =>
@@ -39,9 +39,9 @@ export const sessionLifecycle = setup({
         status: { actions: 'keepStatus' },
         reopen: { target: 'loading', actions: 'forget' },
         time: [
-          { guard: { type: 'standing', params: 'history' }, target: '.history' },
-          { guard: { type: 'standing', params: 'replaying' }, target: '.replaying' },
-          { guard: { type: 'standing', params: 'branching' }, target: '.branching' },
+          { guard: { type: 'mode', params: 'history' }, target: '.history' },
+          { guard: { type: 'mode', params: 'replaying' }, target: '.replaying' },
+          { guard: { type: 'mode', params: 'branching' }, target: '.branching' },
           { target: '.live' },
         ],
       },

@@ -201,7 +201,7 @@ interface DisplayOptions {
 function displayOf(source: FrameSource, { post, listener, openStatus }: DisplayOptions) {
   const frames = createFrameScheduler(source, (wallMs) => {
     const status = openStatus();
-    const moves = status !== null && (status.needsFrames || time.timeTravel.status.standing === 'replaying');
+    const moves = status !== null && (status.needsFrames || time.timeTravel.status.mode === 'replaying');
     time.frame(wallMs, status?.speed ?? 1);
     if (status !== null) post({ type: 'frame', wallMs });
     view.want();

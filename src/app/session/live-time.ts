@@ -42,16 +42,17 @@ export function liveTime({ post, showTime, wake, presentUs, findNextStep, listen
     hold: () => post({ type: 'hold' }),
     release: (resumePlayback) => post({ type: 'release', resumePlayback }),
     runTo: (atUs) => post({ type: 'runTo', atUs }),
+    playTo: (atUs) => post({ type: 'playTo', atUs }),
     notify: (status) => {
       wake();
       listener()?.time(status);
     },
   });
-  const isLive = (): boolean => timeTravel.status.standing === 'live';
+  const isLive = (): boolean => timeTravel.status.mode === 'live';
   const pastUs = (): InstantUs => timeTravel.forkUs(presentUs());
   const forkUs = (): InstantUs | null => (isLive() ? null : pastUs());
   const travel = (message: ToRunWorker): void => {
-    if (timeTravel.status.standing === 'branching') return;
+    if (timeTravel.status.mode === 'branching') return;
     search = null;
     timeTravel.travel();
     post(message);
@@ -76,7 +77,7 @@ export function liveTime({ post, showTime, wake, presentUs, findNextStep, listen
     },
     forkTimeForCommand: () => {
       search = null;
-      if (isLive() || timeTravel.status.standing === 'branching') return null;
+      if (isLive() || timeTravel.status.mode === 'branching') return null;
       const atUs = pastUs();
       timeTravel.travel();
       return atUs;

@@ -23,6 +23,7 @@ function scene(): Scene {
     hold: () => machines.push('hold'),
     release: (resumePlayback) => machines.push(resumePlayback ? 'play on' : 'stand'),
     runTo: (atUs) => machines.push(`run to ${atUs}`),
+    playTo: (atUs) => machines.push(`play to ${atUs}`),
     notify: (status) => notifications.push(status),
   });
   return {
@@ -61,11 +62,11 @@ describe('time travel controller', () => {
     answer();
     answer();
     expect(machines).toEqual(['hold']);
-    expect(notifications[notifications.length - 1]).toMatchObject({ standing: 'history', headUs: HEAD_US, kept: KEPT });
+    expect(notifications[notifications.length - 1]).toMatchObject({ mode: 'history', headUs: HEAD_US, kept: KEPT });
     time.returnToLive(true);
     answer(true);
     expect(machines).toEqual(['hold', 'play on']);
-    expect(time.status.standing).toBe('live');
+    expect(time.status.mode).toBe('live');
   });
 
   test('seeks to a past target, fast-forwards to a future one, and lets a later seek cancel it', () => {
@@ -75,7 +76,7 @@ describe('time travel controller', () => {
     expect(machines.splice(0)).toEqual(['hold', 'stand', `run to ${HEAD_US + 9}`]);
     time.ranPast(HEAD_US + 9);
     answer();
-    expect([looks.length, time.status.standing]).toEqual([2, 'history']);
+    expect([looks.length, time.status.mode]).toEqual([2, 'history']);
     time.returnToLive(true);
     answer(true);
     time.ranPast(HEAD_US + 9);
@@ -96,7 +97,7 @@ describe('time travel controller', () => {
     time.seekTo(HEAD_US - 30_000);
     answer();
     time.replayHistory(HEAD_US - 30_000);
-    expect(time.status.standing).toBe('replaying');
+    expect(time.status.mode).toBe('replaying');
     time.passed(16_000);
     time.passed(16_000);
     answer();
@@ -121,7 +122,7 @@ describe('time travel controller', () => {
     answer();
     expect(looks[looks.length - 1]).toEqual({ kind: 'edge' });
     answer(true);
-    expect(time.status.standing).toBe('live');
+    expect(time.status.mode).toBe('live');
     expect(machines).toEqual(['hold', 'play on']);
   });
 
@@ -133,7 +134,7 @@ describe('time travel controller', () => {
     time.passed(16_000);
     time.passed(16_000);
     answer(true);
-    expect(time.status.standing).toBe('live');
+    expect(time.status.mode).toBe('live');
     expect(machines).toEqual(['hold', 'play on']);
   });
 });

@@ -14,6 +14,8 @@ export interface TimeTravelControllerOptions {
   readonly release: (resumePlayback: boolean) => void;
   /** Fast-forwards the machines to a time and pauses. The response is `ranPast` if they are already beyond it. */
   readonly runTo: (atUs: InstantUs) => void;
+  /** Plays the machines to a time at the current pace, and pauses. */
+  readonly playTo: (atUs: InstantUs) => void;
   readonly notify: (status: TimeStatus) => void;
 }
 
@@ -61,7 +63,7 @@ export class TimeTravelController {
 
   /** Handles the case where the machines were ahead of the history Worker. */
   ranPast(atUs: InstantUs): void {
-    if (atUs === this.reachTargetUs && this.status.standing === 'live') this.reach(atUs);
+    if (atUs === this.reachTargetUs && this.status.mode === 'live') this.reach(atUs);
   }
 
   step(kind: 'previousEvent' | 'nextEvent', of: EventFilter): void {
@@ -83,21 +85,21 @@ export class TimeTravelController {
 
   /** Starts replaying from `fromUs`. With `untilUs`, it pauses there, even if that is beyond the head. */
   replayHistory(fromUs: InstantUs, untilUs: InstantUs | null = null): void {
-    if (this.status.standing !== 'history') return;
+    if (this.status.mode !== 'history') return;
     this.replayUs = fromUs;
     this.reachTargetUs = untilUs;
     if (untilUs !== null) this.resumePlayback = false;
-    this.notify({ standing: 'replaying' });
+    this.notify({ mode: 'replaying' });
   }
 
   /** Pauses the replay. */
   stay(): void {
-    if (this.status.standing === 'replaying') this.notify({ standing: 'history' });
+    if (this.status.mode === 'replaying') this.notify({ mode: 'history' });
   }
 
   /** Advances the replay by one frame's virtual time. */
   passed(virtualUs: number): void {
-    if (this.status.standing !== 'replaying') return;
+    if (this.status.mode !== 'replaying') return;
     this.replayUs += virtualUs;
     if (this.reachTargetUs !== null && this.replayUs >= this.reachTargetUs) this.reach(this.reachTargetUs);
     else this.queueSeek(this.replayUs);
@@ -108,11 +110,12 @@ export class TimeTravelController {
     this.setPast(atHead ? null : { atUs, hash });
     if (!this.isInPast()) return;
     // A replay queues a new seek on every frame.
-    if (atHead && this.status.standing === 'replaying') this.seekTargets = [];
+    if (atHead && this.status.mode === 'replaying') this.seekTargets = [];
     if (atHead && this.seekTargets.length === 0) {
       this.options.release(this.resumePlayback);
-      if (this.reachTargetUs !== null) this.options.runTo(this.reachTargetUs);
-      return this.notify({ standing: 'live', headUs, kept: retained });
+      if (this.reachTargetUs !== null)
+        this.options[this.status.mode === 'replaying' ? 'playTo' : 'runTo'](this.reachTargetUs);
+      return this.notify({ mode: 'live', headUs, kept: retained });
     }
     if (headUs !== this.status.headUs || retained.checkpointCount !== this.status.kept.checkpointCount)
       this.notify({ headUs, kept: retained });
@@ -122,7 +125,7 @@ export class TimeTravelController {
   /** Returns the time at which a branch would fork: that of the latest seek, even if it is not displayed yet. */
   forkUs(displayedUs: InstantUs): InstantUs {
     const target = this.seekTargets.at(-1) ?? this.asked;
-    if (this.status.standing !== 'history') return displayedUs;
+    if (this.status.mode !== 'history') return displayedUs;
     const headUs = Math.max(this.status.headUs, displayedUs);
     if (target?.kind === 'edge') return headUs;
     return target?.kind === 'moment' ? Math.max(0, Math.min(Math.round(target.atUs), headUs)) : displayedUs;
@@ -130,14 +133,14 @@ export class TimeTravelController {
 
   /** Starts a branch switch, which `travelled` completes. */
   travel(): void {
-    if (this.status.standing !== 'branching') this.leftFrom = this.status.standing === 'live' ? 'live' : 'history';
+    if (this.status.mode !== 'branching') this.leftFrom = this.status.mode === 'live' ? 'live' : 'history';
     this.seekTargets = [];
-    this.notify({ standing: 'branching' });
+    this.notify({ mode: 'branching' });
   }
 
   travelled(arrived: boolean): void {
     if (arrived) this.setPast(null);
-    this.notify({ standing: arrived ? 'live' : this.leftFrom });
+    this.notify({ mode: arrived ? 'live' : this.leftFrom });
   }
 
   branches(branches: BranchesStatus): void {
@@ -171,19 +174,19 @@ export class TimeTravelController {
   }
 
   private isInPast(): boolean {
-    return this.status.standing === 'history' || this.status.standing === 'replaying';
+    return this.status.mode === 'history' || this.status.mode === 'replaying';
   }
 
   /** Leaves live mode. Returns false during a branch switch. */
   private leaveLiveMode(): boolean {
-    const { standing } = this.status;
-    if (standing === 'branching') return false;
+    const { mode } = this.status;
+    if (mode === 'branching') return false;
     this.reachTargetUs = null;
-    if (standing === 'live') {
+    if (mode === 'live') {
       this.options.hold();
       this.resumePlayback = true;
     }
-    if (standing !== 'history') this.notify({ standing: 'history' });
+    if (mode !== 'history') this.notify({ mode: 'history' });
     return true;
   }
 

@@ -36,7 +36,7 @@ test('a rejected command holds up nothing', async () => {
 
 test('a rewind ends the wait for a command that the view will not show', async () => {
   const { store, sentCount } = await queueThree();
-  store.setState(({ time }) => ({ time: { ...time, standing: 'history' } }));
+  store.setState(({ time }) => ({ time: { ...time, mode: 'history' } }));
   expect(sentCount()).toBe(2);
 });
 

@@ -31,7 +31,7 @@ export function commandQueue(store: PlaygroundStore, send: Session['send']): Com
   };
   store.subscribe(({ time }, before) => {
     // After a rewind or an undo, the view may never show them.
-    if (time.standing !== 'live' && before.time.standing === 'live') unshown.clear();
+    if (time.mode !== 'live' && before.time.mode === 'live') unshown.clear();
     advance();
   });
   return {

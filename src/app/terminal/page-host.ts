@@ -22,7 +22,7 @@ export function pageHost(playground: TerminalPlayground): ShellHost {
     advance: (signal) => {
       const { nowUs } = store.getState().view;
       // Commands wait while the past is shown, so that seeking does not print records again.
-      return waitUntil(store, ({ view, time }) => view.nowUs !== nowUs && time.standing === 'live', signal);
+      return waitUntil(store, ({ view, time }) => view.nowUs !== nowUs && time.mode === 'live', signal);
     },
     readTrace: (fromUs) => session.readClientTrace(fromUs),
     readLogs: (query) => session.readLogs(query),

@@ -43,7 +43,7 @@ export interface UserCommand {
 }
 
 export interface TimeStatus {
-  readonly standing: TimeMode;
+  readonly mode: TimeMode;
   /** The last reported head of the open branch. In live mode the head advances with the view. */
   readonly headUs: InstantUs;
   readonly openBranch: BranchId;
@@ -59,7 +59,7 @@ export interface TimeStatus {
 }
 
 export const INITIAL_TIME_STATUS: TimeStatus = {
-  standing: 'live',
+  mode: 'live',
   headUs: 0,
   openBranch: 0,
   branches: [{ id: 0, parent: null, forkUs: 0, headUs: 0, name: '', firstCommand: null }],

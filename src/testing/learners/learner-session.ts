@@ -95,7 +95,7 @@ export class LearnerSession {
     if (time !== this.publishedTime)
       this.listener?.time({
         ...INITIAL_TIME_STATUS,
-        standing: seekUs === null ? 'live' : 'history',
+        mode: seekUs === null ? 'live' : 'history',
         headUs: line.world.nowUs,
         userCommands: line.world.commands
           .filter(({ atUs }) => atUs >= this.openedUs)

@@ -13,7 +13,7 @@ export const SEARCHED_ACTIONS: Readonly<Record<Section, Readonly<Record<string, 
     live: {
       icon: 'next',
       label: ({ timeline }) => timeline.now,
-      isAvailable: ({ time }) => time.standing !== 'live',
+      isAvailable: ({ time }) => time.mode !== 'live',
       press: ({ session }) => session.returnToLive(),
     },
     again: {

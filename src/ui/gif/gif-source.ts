@@ -41,7 +41,7 @@ export async function requestGifSource(playground: Playground): Promise<GifSourc
     script,
     firstLook: stageLookOf((draft?.draft ?? openLessonOf(playground)?.lesson)?.look),
     story,
-    endUs: Math.max(state.time.standing === 'live' ? run.momentUs : state.time.headUs, story?.untilUs ?? 0),
+    endUs: Math.max(state.time.mode === 'live' ? run.momentUs : state.time.headUs, story?.untilUs ?? 0),
   };
 }
 

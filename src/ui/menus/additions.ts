@@ -62,7 +62,7 @@ function addClient(playground: Playground, kind: 'producer' | 'group', chosen: s
       unsubscribe();
       if (
         state.view !== EMPTY_VIEW &&
-        state.time.standing === 'live' &&
+        state.time.mode === 'live' &&
         state.view.topics.some((row) => row.topic === topic)
       )
         addClient(playground, kind, chosen);

@@ -11,7 +11,7 @@ export function PaletteDialog() {
   const strings = useStrings();
   const id = useId();
   const dialog = useOpenDialog();
-  const isPast = usePlayground((state) => state.time.standing === 'history');
+  const isPast = usePlayground((state) => state.time.mode === 'history');
   const palette = usePalette();
   const { close } = palette;
   return (

@@ -62,7 +62,7 @@ const FOLLOW_DISTANCE_PX = 24;
 
 export function SessionScreen({ id, terminal, session, onEscape, welcome }: SessionScreenProps) {
   const strings = useStrings();
-  const isPast = usePlayground((state) => state.time.standing === 'history');
+  const isPast = usePlayground((state) => state.time.mode === 'history');
   const log = useRef<HTMLDivElement>(null);
   const isFollowing = useRef(true);
   const { lines, status } = session;

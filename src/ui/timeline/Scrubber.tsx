@@ -24,7 +24,7 @@ export function Scrubber({ span, children }: { readonly span: Span; readonly chi
   const { session, store } = playground;
   const startUs = (): number => clockStartUs(store.getState());
   const valueMs = usePlayground(valueMsOf);
-  const maxMs = usePlayground(({ time }) => (time.standing === 'live' ? valueMs : Math.floor(time.headUs / 1000)));
+  const maxMs = usePlayground(({ time }) => (time.mode === 'live' ? valueMs : Math.floor(time.headUs / 1000)));
   const valueText = usePlayground((state) =>
     clockText(Math.max(0, state.view.nowUs - clockStartUs(state)), isTimeAdvancing(state) ? 'seconds' : 'millis'),
   );

@@ -44,7 +44,7 @@ function TimelineTrack({ width }: { readonly width: number }) {
  */
 function ProgressBar(span: Span) {
   const bar = useRef<HTMLDivElement>(null);
-  const headUs = usePlayground(({ time }) => (time.standing === 'live' ? null : time.headUs));
+  const headUs = usePlayground(({ time }) => (time.mode === 'live' ? null : time.headUs));
   const startUs = usePlayground(({ status }) => status?.served?.historyStartUs ?? 0);
   // Translate rather than scale: only then does the browser avoid re-layerising the page.
   const upTo = (atUs: number): string => `translateX(${pixelOf(span, atUs) - span.x1}px)`;

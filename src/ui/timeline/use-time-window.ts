@@ -5,7 +5,7 @@ import { usePlayground } from '../context/playground-context.tsx';
 import { spanOf, timeWindow, wholeRunSpan, type TimeWindow } from '../layout/timeline-layout.ts';
 
 function headOf({ view, time }: PlaygroundState): number {
-  return time.standing === 'live' ? view.nowUs : Math.max(time.headUs, view.nowUs);
+  return time.mode === 'live' ? view.nowUs : Math.max(time.headUs, view.nowUs);
 }
 
 /** Returns the time range that the timeline and charts show. The object is stable until the range moves. */

@@ -16,7 +16,7 @@ export function useOpenedMessage(id: number): OpenedMessage | null | undefined {
   const { playground } = usePage();
   const [answer, setAnswer] = useState<{ readonly id: number; readonly opened: OpenedMessage | null } | null>(null);
   const opened = answer?.id === id ? answer.opened : undefined;
-  const refreshKey = usePlayground(({ view, time }) => refreshKeyOf(opened, view.nowUs, time.standing === 'history'));
+  const refreshKey = usePlayground(({ view, time }) => refreshKeyOf(opened, view.nowUs, time.mode === 'history'));
   useEffect(() => {
     let isWanted = true;
     void playground.session.openMessage(id).then((found) => (isWanted ? setAnswer({ id, opened: found }) : undefined));
