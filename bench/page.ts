@@ -294,7 +294,7 @@ async function pasteLink(browser: Browser, url: string): Promise<number[]> {
   return taken;
 }
 
-/** Measures the time from pressing Play in the past until the new branch's machines, with their own disks, advance. */
+/** Measures the time from sending a message in the past until the new branch's machines, with their own disks, advance. */
 async function measureBranch(browser: Browser, url: string, print: (text: string) => void): Promise<Measurement> {
   const page = await (await browser.newContext()).newPage();
   await openPage(page, url);
@@ -308,7 +308,7 @@ async function measureBranch(browser: Browser, url: string, print: (text: string
     taken.push(
       await page.evaluate(async () => {
         const startMs = performance.now();
-        document.querySelector<HTMLButtonElement>('.transport .play')?.click();
+        document.querySelector<HTMLButtonElement>('.simple-producer [type=submit]')?.click();
         // The bar stays while the branch starts.
         while (document.querySelector('.past-bar') !== null) await new Promise(requestAnimationFrame);
         return performance.now() - startMs;

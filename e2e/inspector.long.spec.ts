@@ -43,7 +43,7 @@ test('Why? leads back to a kill, the event log keeps its place, and the Inspecto
     await expect(cause).toContainText(/killed/);
     await cause.getByRole('button').first().click();
     await expect.poll(() => readPartitionState(page)).toMatchObject({ leader: 1 });
-    await seekWith(page, 'Back to the previous event');
+    await seekWith(page, 'Previous event');
     await expect(brokerThatIs(page, 1, 'live')).toBeVisible();
     await page.getByRole('button', { name: /^Back to the present/ }).click();
     await expect.poll(() => readPartitionState(page)).toMatchObject({ leader: 2, isr: '2 3' });

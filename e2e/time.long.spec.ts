@@ -49,7 +49,7 @@ test('the past can be sought, stepped through and replayed', async ({ page }) =>
     // Events at startup are less than a millisecond apart, so the clock would not show each step from there.
     await pastBar.getByRole('button', { name: /^Back to the present/ }).click();
     await expect(playhead(page)).not.toHaveText('00:00');
-    while ((await shownTime(page)) > killedAt) await seekWith(page, 'Back to the previous event');
+    while ((await shownTime(page)) > killedAt) await seekWith(page, 'Previous event');
     await expect.poll(stage).toBe(live);
     await page.reload();
     await waitForMachines(page);
@@ -62,7 +62,7 @@ test('the past can be sought, stepped through and replayed', async ({ page }) =>
     await openPanel(page, 'Overview', 'orders-0');
     await seekWith(page, 'Previous event in orders-0');
     await setSpeed(page, 0.1);
-    await seekWith(page, 'Replay');
+    await seekWith(page, 'Play');
     await pastBar.getByRole('button', { name: /^Back to the present/ }).click();
     await expect(pastBar).toBeHidden();
     await expect(page.locator('.isr-tab')).toContainText('2 of 3');
@@ -88,8 +88,9 @@ test('a branch has its own disks, and can be compared, undone, renamed, shared a
   await openPaused(page, healthy());
   const before = await disks();
   expect(before).toHaveLength(1);
-  await seekWith(page, 'Back to the previous event');
-  await play(page);
+  await seekWith(page, 'Previous event');
+  await chooseMenuItem(page, 'Broker 3', /^Kill/);
+  await expect(brokerThatIs(page, 3, 'dead')).toBeVisible();
   await pause(page);
   await expect(page.getByRole('button', { name: '2 branches' })).toBeEnabled();
   const names = (): Promise<unknown[]> =>
@@ -98,8 +99,6 @@ test('a branch has its own disks, and can be compared, undone, renamed, shared a
   expect(await disks()).toHaveLength(1);
 
   await test.step('compares it, and undoes and redoes a command', async () => {
-    await chooseMenuItem(page, 'Broker 3', /^Kill/);
-    await expect(brokerThatIs(page, 3, 'dead')).toBeVisible();
     await expect(brokerThatIs(page, 1, 'live')).toBeVisible();
 
     await page.getByRole('button', { name: '2 branches' }).click();

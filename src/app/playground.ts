@@ -188,7 +188,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
     session: {
       ...tracked,
       send: queue.send,
-      play: () => intercepted.play(),
+      play: (fromPast) => intercepted.play(fromPast),
       undo: () => intercepted.undo(),
       redo: () => intercepted.redo(),
     },

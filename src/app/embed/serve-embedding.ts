@@ -49,7 +49,8 @@ export function serveEmbedding(
   const execute = (message: ToEmbedded): void => {
     switch (message.type) {
       case 'play':
-        return session.play();
+        // Host pages rely on this: after a seek into the past, the run goes live without its later commands.
+        return session.play('branch');
       case 'pause':
         return session.pause();
       case 'seek':

@@ -50,7 +50,7 @@ export function lessonRules(
     if (currentPhase(open) === 'before' && hasTask(open.lesson)) {
       change(atPrediction(open));
       next();
-    } else if (isTaskOn(open) && isAtOpening) session.play();
+    } else if (isTaskOn(open) && isAtOpening) session.play('branch');
     else return;
     if (isTaskOn(current())) starting = waitForState(store, () => hasStarted(open)).finally(() => (starting = null));
   };
@@ -70,7 +70,7 @@ export function lessonRules(
       if (outcome.ok && !isTaught(store.getState(), 'timeline') && session.forkUs() === null) session.play();
       return outcome;
     },
-    play: () => {
+    play: (fromPast) => {
       const open = current();
       if (open !== null && currentPhase(open) === 'watching') {
         const { nowUs } = store.getState().view;
@@ -89,7 +89,9 @@ export function lessonRules(
       }
       const isReplay =
         open !== null && (currentPhase(open) === 'after' ? session.forkUs() !== null : isBeforeOpening(open));
-      return isReplay ? session.replayHistory() : session.play();
+      if (isReplay) return session.replayHistory();
+      // A task that starts again from its opening does not repeat the last attempt.
+      session.play(open !== null && session.forkUs() === open.openedUs ? 'branch' : fromPast);
     },
   };
 }

@@ -108,7 +108,7 @@ export function lessonGuide(playground: Playground): LessonGuide {
     if (open.steps[open.at + 1]?.kind !== 'task') return;
     playground.store.setState({ baseSpeed: open.lesson.run.speed ?? 1 });
     ownPlay.isPending = playground.store.getState().phase !== 'playing';
-    session.play();
+    session.play('branch');
   };
   followRun(playground, { store, change, current, next, again, showTime, ownPlay });
   const begin = (open: OpenLesson): void => {
@@ -170,12 +170,12 @@ export function lessonGuide(playground: Playground): LessonGuide {
       const { open } = store.getState();
       if (open === null || open.end !== null) return;
       if (canShowMove(open)) change({ ...open, isShowing: true, shownMoves: open.shownMoves + 1 });
-      session.play();
+      session.play('branch');
     },
     again,
     rewind: (atUs) => {
       session.seekTo(atUs);
-      if (atUs !== store.getState().open?.openedUs) session.play();
+      if (atUs !== store.getState().open?.openedUs) session.play('branch');
     },
     leave: () => {
       setUiState(playground.store, {

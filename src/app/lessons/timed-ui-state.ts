@@ -13,8 +13,13 @@ export function updateTimedUiState(store: PlaygroundStore, open: OpenLesson): vo
   const { view, uiState } = store.getState();
   const whyForbidden = ruleAt(open, view.nowUs);
   const scriptedMessage = scriptedMessageAt(open, view.nowUs);
-  if (whyForbidden !== uiState.whyForbidden || scriptedMessage !== uiState.scriptedMessage)
-    setUiState(store, { whyForbidden, scriptedMessage });
+  const isDuringTask = currentPhase(open) === 'doing' && view.nowUs >= open.openedUs;
+  if (
+    whyForbidden !== uiState.whyForbidden ||
+    scriptedMessage !== uiState.scriptedMessage ||
+    isDuringTask !== uiState.isDuringTask
+  )
+    setUiState(store, { whyForbidden, scriptedMessage, isDuringTask });
 }
 
 const forbidAll: Rule = () => STILL_WATCHING;

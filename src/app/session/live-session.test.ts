@@ -312,6 +312,7 @@ function pacedPage() {
       type: 'looked',
       atUs: 0,
       atHead: false,
+      lastActionUs: null,
       headUs: 9_000_000,
       hash: '',
       kept: INITIAL_TIME_STATUS.kept,

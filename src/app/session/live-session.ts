@@ -305,6 +305,7 @@ function onceOpen(calls: LiveTime['calls'], isOpen: () => boolean): LiveTime['ca
     seekTo: (atUs) => (isOpen() ? calls.seekTo(atUs) : undefined),
     reach: (atUs) => (isOpen() ? calls.reach(atUs) : undefined),
     playToNextStep: () => (isOpen() ? calls.playToNextStep() : undefined),
+    seekToPreviousStep: () => (isOpen() ? calls.seekToPreviousStep() : undefined),
     stepToPreviousEvent: (of) => (isOpen() ? calls.stepToPreviousEvent(of) : undefined),
   };
 }

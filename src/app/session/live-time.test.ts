@@ -3,7 +3,14 @@ import type { SeekTarget, ToRunWorker } from '../../runtime/api/messages.ts';
 import { INITIAL_TIME_STATUS } from '../../runtime/api/time.ts';
 import { liveTime } from './live-time.ts';
 
-const LOOKED = { type: 'looked', atHead: false, headUs: 20_000, hash: '', kept: INITIAL_TIME_STATUS.kept } as const;
+const LOOKED = {
+  type: 'looked',
+  atHead: false,
+  headUs: 20_000,
+  lastActionUs: null,
+  hash: '',
+  kept: INITIAL_TIME_STATUS.kept,
+} as const;
 
 function afterSeeks(...timesUs: number[]) {
   const posted: ToRunWorker[] = [];
@@ -24,10 +31,10 @@ test.each([
   [[4000], 4000],
   [[4000, 2000], 2000],
   [[50_000], 9000],
-])('Play or a command right after seeks to %j forks at %i, before that time is displayed', (timesUs, atUs) => {
+])('a branch or a command right after seeks to %j forks at %i, before that time is displayed', (timesUs, atUs) => {
   const { time, posted } = afterSeeks(...timesUs);
   expect(time.calls.forkUs()).toBe(atUs);
-  time.calls.play();
+  time.calls.play('branch');
   expect(posted.at(-1)).toEqual({ type: 'branch', atUs });
   expect(afterSeeks(...timesUs).time.forkTimeForCommand()).toBe(atUs);
 });

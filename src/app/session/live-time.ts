@@ -43,6 +43,7 @@ export function liveTime({ post, showTime, wake, presentUs, findNextStep, listen
     release: (resumePlayback) => post({ type: 'release', resumePlayback }),
     runTo: (atUs) => post({ type: 'runTo', atUs }),
     playTo: (atUs) => post({ type: 'playTo', atUs }),
+    play: () => post({ type: 'play' }),
     notify: (status) => {
       wake();
       listener()?.time(status);
@@ -58,7 +59,7 @@ export function liveTime({ post, showTime, wake, presentUs, findNextStep, listen
     post(message);
   };
   const stepToNextEvent: TimeTravel['stepToNextEvent'] = (of) =>
-    isLive() ? post({ type: 'stepToNextEvent', of }) : timeTravel.step('nextEvent', of);
+    isLive() ? post({ type: 'stepToNextEvent', of }) : timeTravel.step({ kind: 'nextEvent', of });
   const pause = (): void => {
     search = null;
     return isLive() ? post({ type: 'pause' }) : timeTravel.stay();
@@ -89,9 +90,11 @@ export function liveTime({ post, showTime, wake, presentUs, findNextStep, listen
       if (comparedWith !== null && timeTravel.status.comparedWith === null) post({ type: 'compare', id: null });
     },
     calls: {
-      play: () => {
+      play: (fromPast) => {
         search = null;
-        return isLive() ? post({ type: 'play' }) : travel({ type: 'branch', atUs: pastUs() });
+        if (isLive()) post({ type: 'play' });
+        else if (fromPast === 'branch') travel({ type: 'branch', atUs: pastUs() });
+        else timeTravel.play(pastUs());
       },
       pause,
       setSpeed: (speed) => post({ type: 'speed', speed }),
@@ -109,7 +112,11 @@ export function liveTime({ post, showTime, wake, presentUs, findNextStep, listen
         timeTravel.seekTo(atUs);
       },
       reach: (atUs) => timeTravel.reach(atUs),
-      stepToPreviousEvent: (of) => timeTravel.step('previousEvent', of),
+      stepToPreviousEvent: (of) => timeTravel.step({ kind: 'previousEvent', of }),
+      seekToPreviousStep: () => {
+        search = null;
+        timeTravel.step({ kind: 'previousStep' });
+      },
       stepToNextEvent,
       stepToNextLine: () => (isLive() ? post({ type: 'stepToNextLine' }) : undefined),
       returnToLive: () => {

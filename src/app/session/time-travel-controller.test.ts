@@ -24,6 +24,7 @@ function scene(): Scene {
     release: (resumePlayback) => machines.push(resumePlayback ? 'play on' : 'stand'),
     runTo: (atUs) => machines.push(`run to ${atUs}`),
     playTo: (atUs) => machines.push(`play to ${atUs}`),
+    play: () => machines.push('play'),
     notify: (status) => notifications.push(status),
   });
   return {
@@ -32,7 +33,7 @@ function scene(): Scene {
     machines,
     notifications,
     answer: (atHead = false) =>
-      time.looked({ type: 'looked', atUs: 5, atHead, headUs: HEAD_US, hash: '00ff', kept: KEPT }),
+      time.looked({ type: 'looked', atUs: 5, atHead, headUs: HEAD_US, lastActionUs: null, hash: '00ff', kept: KEPT }),
   };
 }
 
@@ -50,7 +51,7 @@ describe('time travel controller', () => {
 
   test('queues every step, even if they arrive faster than they are shown', () => {
     const { time, looks, answer } = scene();
-    for (let i = 0; i < 3; i++) time.step('previousEvent', ANY_EVENT);
+    for (let i = 0; i < 3; i++) time.step({ kind: 'previousEvent', of: ANY_EVENT });
     for (let i = 0; i < 3; i++) answer();
     expect(looks.map((showTime) => showTime.kind)).toEqual(['previousEvent', 'previousEvent', 'previousEvent']);
   });
@@ -87,7 +88,7 @@ describe('time travel controller', () => {
     const { time, machines, answer } = scene();
     time.seekTo(5);
     answer();
-    time.step('nextEvent', ANY_EVENT);
+    time.step({ kind: 'nextEvent', of: ANY_EVENT });
     answer(true);
     expect(machines).toEqual(['hold', 'stand']);
   });

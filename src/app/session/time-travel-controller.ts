@@ -1,5 +1,4 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import type { EventFilter } from '../../projection/event-filter.ts';
 import type { BranchesStatus, FromViewPort, SeekTarget } from '../../runtime/api/messages.ts';
 import { INITIAL_TIME_STATUS, type BranchId, type TimeStatus } from '../../runtime/api/time.ts';
 
@@ -16,6 +15,7 @@ export interface TimeTravelControllerOptions {
   readonly runTo: (atUs: InstantUs) => void;
   /** Plays the machines to a time at the current pace, and pauses. */
   readonly playTo: (atUs: InstantUs) => void;
+  readonly play: () => void;
   readonly notify: (status: TimeStatus) => void;
 }
 
@@ -44,6 +44,8 @@ export class TimeTravelController {
   private resumePlayback = true;
   /** The target of the latest `reach`, until another request replaces it. */
   private reachTargetUs: InstantUs | null = null;
+  /** Whether the current replay plays on beyond the head, even if the run was paused there. */
+  private playsOn = false;
   private leftFrom: 'live' | 'history' = 'live';
 
   constructor(options: TimeTravelControllerOptions) {
@@ -66,10 +68,10 @@ export class TimeTravelController {
     if (atUs === this.reachTargetUs && this.status.mode === 'live') this.reach(atUs);
   }
 
-  step(kind: 'previousEvent' | 'nextEvent', of: EventFilter): void {
+  step(target: SeekTarget): void {
     if (!this.leaveLiveMode()) return;
     this.resumePlayback = false;
-    this.seekTargets.push({ kind, of });
+    this.seekTargets.push(target);
     this.sendNextSeek();
   }
 
@@ -87,9 +89,17 @@ export class TimeTravelController {
   replayHistory(fromUs: InstantUs, untilUs: InstantUs | null = null): void {
     if (this.status.mode !== 'history') return;
     this.replayUs = fromUs;
+    this.playsOn = false;
     this.reachTargetUs = untilUs;
     if (untilUs !== null) this.resumePlayback = false;
     this.notify({ mode: 'replaying' });
+  }
+
+  /** Replays from `fromUs`, and plays on beyond the head. */
+  play(fromUs: InstantUs): void {
+    this.replayHistory(fromUs);
+    this.reachTargetUs = null;
+    this.playsOn = true;
   }
 
   /** Pauses the replay. */
@@ -105,7 +115,7 @@ export class TimeTravelController {
     else this.queueSeek(this.replayUs);
   }
 
-  looked({ atUs, atHead, headUs, hash, kept: retained }: SeekResult): void {
+  looked({ atUs, atHead, headUs, lastActionUs, hash, kept: retained }: SeekResult): void {
     this.asked = null;
     this.setPast(atHead ? null : { atUs, hash });
     if (!this.isInPast()) return;
@@ -113,12 +123,16 @@ export class TimeTravelController {
     if (atHead && this.status.mode === 'replaying') this.seekTargets = [];
     if (atHead && this.seekTargets.length === 0) {
       this.options.release(this.resumePlayback);
-      if (this.reachTargetUs !== null)
-        this.options[this.status.mode === 'replaying' ? 'playTo' : 'runTo'](this.reachTargetUs);
+      this.continueFromHead();
       return this.notify({ mode: 'live', headUs, kept: retained });
     }
-    if (headUs !== this.status.headUs || retained.checkpointCount !== this.status.kept.checkpointCount)
-      this.notify({ headUs, kept: retained });
+    const { status } = this;
+    if (
+      headUs !== status.headUs ||
+      lastActionUs !== status.lastActionUs ||
+      retained.checkpointCount !== status.kept.checkpointCount
+    )
+      this.notify({ headUs, lastActionUs, kept: retained });
     this.sendNextSeek();
   }
 
@@ -161,6 +175,13 @@ export class TimeTravelController {
     if (this.status === INITIAL_TIME_STATUS) return;
     this.status = INITIAL_TIME_STATUS;
     this.options.notify(this.status);
+  }
+
+  private continueFromHead(): void {
+    const { options, reachTargetUs } = this;
+    const isReplay = this.status.mode === 'replaying';
+    if (reachTargetUs !== null) (isReplay ? options.playTo : options.runTo)(reachTargetUs);
+    else if (isReplay && this.playsOn) options.play();
   }
 
   private setPast(past: PastPosition | null): void {

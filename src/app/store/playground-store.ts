@@ -191,6 +191,8 @@ export interface UiState {
   readonly scriptedMessage: Pick<RecordView, 'key' | 'value'> | null;
   /** Whether a lesson's task needs an action now, so that Auto must not hurry. */
   readonly awaitsLearner: boolean;
+  /** Whether the displayed time belongs to the task that the learner is doing. */
+  readonly isDuringTask: boolean;
 }
 
 /** What a control does: its command, or the kind of the commands that it leads to. */
@@ -296,6 +298,7 @@ const INITIAL_UI_STATE: UiState = {
   whyForbidden: null,
   scriptedMessage: null,
   awaitsLearner: false,
+  isDuringTask: false,
 };
 
 /** The part of the state that is cleared when another run opens. */

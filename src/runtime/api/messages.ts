@@ -182,10 +182,10 @@ export type ToViewPort =
   | { readonly type: 'readLogs'; readonly request: number; readonly query: LogQuery }
   | { readonly type: 'readClientTrace'; readonly request: number; readonly fromUs: InstantUs }
   | { readonly type: 'askWhy'; readonly request: number; readonly question: WhyQuestion };
-/** A seek target: a time, the head, or the instant just after the previous or next event. */
+/** A seek target: a time, the head, or the instant just after an event or after the story's previous step. */
 export type SeekTarget =
   | { readonly kind: 'moment'; readonly atUs: InstantUs }
-  | { readonly kind: 'edge' }
+  | { readonly kind: 'edge' | 'previousStep' }
   | { readonly kind: 'previousEvent' | 'nextEvent'; readonly of: EventFilter };
 
 export type FromViewPort =
@@ -199,6 +199,7 @@ export type FromViewPort =
       readonly type: 'looked';
       readonly atUs: InstantUs;
       readonly atHead: boolean;
+      readonly lastActionUs: InstantUs | null;
       readonly headUs: InstantUs;
       readonly hash: string;
       readonly kept: CheckpointStats;

@@ -43,8 +43,11 @@ export interface Session extends TimeTravel {
   open(listener: SessionListener): void;
   /** Returns the displayed time. It is cheap enough to call on every frame. */
   presentUs(): InstantUs;
-  /** Creates a branch if a past time is displayed. */
-  play(): void;
+  /**
+   * Plays the run. If a past time is displayed, it replays the later commands and plays on beyond the head, or with
+   * `'branch'` starts a branch without them.
+   */
+  play(fromPast?: 'replay' | 'branch'): void;
   pause(): void;
   /** Sets the number of virtual seconds per real second. */
   setSpeed(speed: Speed): void;

@@ -46,6 +46,8 @@ export interface TimeStatus {
   readonly mode: TimeMode;
   /** The last reported head of the open branch. In live mode the head advances with the view. */
   readonly headUs: InstantUs;
+  /** The time of the open branch's last action as of the last seek, or null if it has none. */
+  readonly lastActionUs: InstantUs | null;
   readonly openBranch: BranchId;
   /** The branches in creation order. */
   readonly branches: readonly Branch[];
@@ -61,6 +63,7 @@ export interface TimeStatus {
 export const INITIAL_TIME_STATUS: TimeStatus = {
   mode: 'live',
   headUs: 0,
+  lastActionUs: null,
   openBranch: 0,
   branches: [{ id: 0, parent: null, forkUs: 0, headUs: 0, name: '', firstCommand: null }],
   userCommands: [],
@@ -84,6 +87,8 @@ export interface TimeTravel {
   reach(atUs: InstantUs): void;
   /** Seeks to just after the previous event, or to the start if there is none. */
   stepToPreviousEvent(of: EventFilter): void;
+  /** Seeks to just after the story's previous arrival, decision or action, or else the previous event. */
+  seekToPreviousStep(): void;
   /** Seeks to just after the next event. At the head, the run plays until the next event and pauses. */
   stepToNextEvent(of: EventFilter): void;
   /** Plays from the head until an application reaches its next line with work to do, and pauses. */
@@ -93,7 +98,7 @@ export interface TimeTravel {
   /** Replays history from the displayed time at the selected speed, to the head or to a pause at `untilUs`. */
   replayHistory(untilUs?: InstantUs): void;
   /**
-   * Returns the time at which Play or a command would fork, or null at the head. After a seek this is its target, which
+   * Returns the time at which a command would fork, or null at the head. After a seek this is its target, which
    * the view may not show yet.
    */
   forkUs(): InstantUs | null;
@@ -130,6 +135,7 @@ export const NO_TIME_TRAVEL: Omit<TimeTravel, 'stepToNextEvent'> = {
   seekTo: () => undefined,
   reach: () => undefined,
   stepToPreviousEvent: () => undefined,
+  seekToPreviousStep: () => undefined,
   stepToNextLine: () => undefined,
   returnToLive: () => undefined,
   replayHistory: () => undefined,

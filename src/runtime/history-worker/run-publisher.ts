@@ -1,4 +1,5 @@
-import { matchesFilter } from '../../projection/event-filter.ts';
+import { READ_ONLY_COMMANDS } from '../../projection/read-only-commands.ts';
+import { ANY_EVENT, matchesFilter } from '../../projection/event-filter.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { traceHash } from '../../engine/world/world.ts';
@@ -238,7 +239,8 @@ export class RunPublisher implements HistoryObserver {
 
   private look(shown: BranchView, at: SeekTarget): void {
     const { line } = shown;
-    shown.lookAt(resolveSeekTarget(at, shown.seekUs ?? line.world.nowUs, shown.recorded.events));
+    const stepUs = at.kind === 'previousStep' ? this.story.previousStepUs(shown) : null;
+    shown.lookAt(stepUs ?? resolveSeekTarget(at, shown.seekUs ?? line.world.nowUs, shown.recorded.events));
     if (shown.seekUs === null) this.course = null;
     else this.publishEventHistory(shown);
     this.panels?.resetSamples();
@@ -255,6 +257,7 @@ export class RunPublisher implements HistoryObserver {
       atUs: world.nowUs,
       atHead: shown.seekUs === null,
       headUs: line.world.nowUs,
+      lastActionUs: line.world.commands.findLast(({ command }) => !READ_ONLY_COMMANDS.has(command.type))?.atUs ?? null,
       hash: traceHash(world),
       kept: retained,
     });
@@ -267,6 +270,8 @@ function resolveSeekTarget(at: SeekTarget, nowUs: InstantUs, events: readonly Ev
       return at.atUs;
     case 'edge':
       return Infinity;
+    case 'previousStep':
+      return resolveSeekTarget({ kind: 'previousEvent', of: ANY_EVENT }, nowUs, events);
     case 'previousEvent': {
       const event = events.findLast((one) => one.atUs + 1 < nowUs && isStop(one) && matchesFilter(one, at.of));
       return event === undefined ? 0 : event.atUs + 1;

@@ -1,9 +1,11 @@
+import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { share } from '../../projection/share.ts';
 import type { StoryView, StoryWatch } from '../../projection/story/story-view.ts';
 import type { FromViewPort, ToViewPort } from '../api/messages.ts';
 import { BranchStory } from '../history/branch-story.ts';
+import { previousStepUs } from '../history/previous-step.ts';
 import type { BranchView } from '../history/branch-view.ts';
 import { StoryScout } from '../history/story-scout.ts';
 
@@ -73,6 +75,11 @@ export class StoryPublisher {
     const hasAdvanced = scout.advance(world.nowUs);
     if (scout.stepCount !== knownCount) this.post({ type: 'pacePlan', plan: scout.plan() });
     return hasAdvanced;
+  }
+
+  previousStepUs(shown: BranchView): InstantUs | null {
+    const story = this.storyOf(shown);
+    return story === null ? null : previousStepUs(story, shown.world());
   }
 
   private storyOf({ line }: BranchView): BranchStory | null {

@@ -53,6 +53,7 @@ const eventFilter = variants('an event filter', 'kind', {
 const seekTarget = variants('a seek target', 'kind', {
   moment: { atUs: timeUs },
   edge: {},
+  previousStep: {},
   previousEvent: { of: eventFilter },
   nextEvent: { of: eventFilter },
 });

@@ -8,7 +8,7 @@ import { SPEEDS } from '../../runtime/api/session.ts';
 import type { Level } from '../../scenario/links/view-state.ts';
 import { openHelp } from '../components/HelpLink.tsx';
 import { sendCommands } from '../menus/use-send.ts';
-import { isTransportOff, nextEvent, previousEvent, restartRun } from './playback-actions.ts';
+import { isTransportOff, nextEvent, restartRun } from './playback-actions.ts';
 import { goToLevel, toggleInspector } from './navigation.ts';
 import { opens, ownsRun, type PageAction } from './page-action.ts';
 
@@ -16,6 +16,15 @@ const hasBranches: PageAction['isAvailable'] = (_, can) => can.seek && can.manag
 
 /** In the Script panel, Undo and Redo act on the draft, whatever the branches of the run are. */
 const isEditingDraft = ({ uiState }: PlaygroundState): boolean => uiState.draftStartUs !== null;
+
+const isInPast = ({ phase }: PlaygroundState): boolean => phase === 'history' || phase === 'replaying';
+
+/** A draft has one history, and a lesson branches only during its task. */
+function canDropLaterActions(state: PlaygroundState): boolean {
+  const { uiState, time, view } = state;
+  const canBranch = uiState.lesson === null ? !isEditingDraft(state) : uiState.isDuringTask;
+  return isInPast(state) && canBranch && time.lastActionUs !== null && time.lastActionUs >= view.nowUs;
+}
 
 export const TIME_ACTIONS = {
   play: {
@@ -42,7 +51,26 @@ export const TIME_ACTIONS = {
     isAvailable: (_, can) => can.seek,
     isOff: isTransportOff,
     alsoIn: 'embed',
-    press: previousEvent,
+    press: ({ session }) => session.seekToPreviousStep(),
+  },
+  toPresent: {
+    icon: 'next',
+    label: ({ time }) => time.toPresent,
+    isAvailable: isInPast,
+    press: ({ session }) => session.returnToLive(),
+  },
+  branchHere: {
+    icon: 'branch',
+    label: ({ time }) => time.branchHere,
+    isAvailable: (state, can) => can.manageRun && canDropLaterActions(state),
+    press: ({ session }) => session.play('branch'),
+  },
+  // Play returns a served cluster to the present, so its past has an action of its own.
+  replay: {
+    icon: 'play',
+    label: ({ time }) => time.replayHistory,
+    isAvailable: ({ phase }, can) => !can.manageRun && phase === 'history',
+    press: ({ session }) => session.replayHistory(),
   },
   undo: {
     icon: 'undo',

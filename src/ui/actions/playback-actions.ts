@@ -20,16 +20,6 @@ export function nextEvent({ session }: Playground): void {
   else session.stepToNextEvent(ANY_EVENT);
 }
 
-/** Returns to the story's previous step or the previous event, whichever is later. */
-export function previousEvent({ session, store }: Playground): void {
-  const { stageStory, view } = store.getState();
-  const [stepUs = 0, eventUs = 0] = [stageStory?.steps ?? [], view.events].map(
-    (list: readonly { readonly atUs: number }[]) => list.findLast(({ atUs }) => atUs < view.nowUs - 1)?.atUs,
-  );
-  if (stepUs > eventUs) session.seekTo(stepUs + 1);
-  else session.stepToPreviousEvent(ANY_EVENT);
-}
-
 /** Starts the current scenario from the beginning. */
 export function restartRun(playground: Playground): void {
   if (playground.restartInPlace()) return;

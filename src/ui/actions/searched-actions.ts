@@ -8,21 +8,7 @@ type Section = keyof Pick<Dictionary['palette'], 'time' | 'cluster' | 'stage' | 
 
 /** Every page action by the heading under which the action search lists it, including those that only the search offers. */
 export const SEARCHED_ACTIONS: Readonly<Record<Section, Readonly<Record<string, PageAction>>>> = {
-  time: {
-    ...TIME_ACTIONS,
-    live: {
-      icon: 'next',
-      label: ({ timeline }) => timeline.now,
-      isAvailable: ({ time }) => time.mode !== 'live',
-      press: ({ session }) => session.returnToLive(),
-    },
-    again: {
-      icon: 'play',
-      label: ({ time }) => time.replayHistory,
-      isAvailable: ({ phase }) => phase === 'history',
-      press: ({ session }) => session.replayHistory(),
-    },
-  },
+  time: TIME_ACTIONS,
   cluster: {
     addBroker: {
       icon: 'plus',

@@ -11,7 +11,6 @@ import { useShortcuts } from '../shortcuts/use-shortcuts.ts';
 import { Stage } from '../stage/frame/Stage.tsx';
 import { StageDefs } from '../stage/shared/StageDefs.tsx';
 import { ComparedBranch } from '../timeline/ComparedBranch.tsx';
-import { PastBar } from '../timeline/PastBar.tsx';
 import { useDropFiles } from './drop-files.ts';
 import { Header } from './Header.tsx';
 import { LessonPanel, useStartCourse } from '../lessons/lazy-chunks.ts';
@@ -92,13 +91,11 @@ function WidePage() {
             <div className="futures">
               {hasResults ? <ExerciseResults /> : <Stage />}
               {hasResults ? null : <ComparedBranch />}
-              <PastBar />
             </div>
           ) : (
             <ExpandedFlow hasHeading />
           )}
           <FilesDrawer />
-          {hasStage ? null : <PastBar />}
         </main>
         <Inspector />
       </div>

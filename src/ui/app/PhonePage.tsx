@@ -9,7 +9,6 @@ import { Narrator } from '../narrator/Narrator.tsx';
 import { LegacyPill } from '../panels/LegacyBehaviours.tsx';
 import { Stage } from '../stage/frame/Stage.tsx';
 import { ComparedBranch } from '../timeline/ComparedBranch.tsx';
-import { PastBar } from '../timeline/PastBar.tsx';
 import { InvariantsPill, ShareButton, Brand, RunTitle } from './Header.tsx';
 import { LessonPanel, useStartCourse } from '../lessons/lazy-chunks.ts';
 import { usePlayground } from '../context/playground-context.tsx';
@@ -87,7 +86,6 @@ export function PhonePage() {
       <main className="main">
         <MemoryBanner />
         <StoryBanner />
-        <PastBar />
         {hasExercise && !hasResults ? <BackToResults /> : null}
         {part === 'stage' ? <StageZones /> : null}
         {part === 'stage' ? <PhoneStage /> : null}

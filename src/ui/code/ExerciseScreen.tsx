@@ -4,7 +4,6 @@ import { Icon } from '../components/Icon.tsx';
 import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { useOpenExercise } from '../lessons/use-lesson.ts';
 import { LeftDock } from '../panels/frame/LeftDock.tsx';
-import { PastBar } from '../timeline/PastBar.tsx';
 import { TimeBar } from '../timeline/TimeBar.tsx';
 import { CodeEditor } from './CodeEditor.tsx';
 import { ConfigChoices } from './ConfigChoices.tsx';
@@ -78,7 +77,6 @@ export function PhoneExercise() {
         <DownloadButton />
       </main>
       <footer className="code-phone-foot">
-        <PastBar />
         <TimeBar />
         <div className="code-foot">
           <HintButton />

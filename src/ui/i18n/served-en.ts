@@ -6,7 +6,6 @@ export const servedEn = {
   play: 'Go live',
   past: 'You are viewing the past. The cluster runs on.',
   pastHint: 'Any action applies to the present.',
-  toPresent: 'Back to the present',
   history: (clock: string) => `History from ${clock}`,
   historyHint:
     'A served cluster keeps up to 5 minutes of its past, and less under heavy traffic. It runs in real time, so it has no speed control, branches or links. To keep a run, start highwater serve with --record.',
@@ -17,7 +16,7 @@ export const servedEn = {
   cannotOpen: 'This page is attached to a served cluster. To open a run or a lesson, start highwater without serve.',
   recording: {
     title: 'Recording of a served cluster',
-    hint: 'Go back on the timeline, then step through the events or press Replay. The real clients are not present, so they send nothing in a new branch or after the end.',
+    hint: 'Go back on the timeline, then step through the events or press Play. The real clients are not present, so they send nothing in a new branch or after the end.',
     ends: {
       stopped: '',
       limit: 'The recording reached its limit, so the rest of the run is missing.',

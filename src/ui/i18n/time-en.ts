@@ -1,10 +1,11 @@
 /** English strings for time travel and branches. */
 export const timeEn = {
   past: 'You are viewing the past.',
-  pastHint: 'Press Play or take any action to start a new branch.',
+  pastHint: 'Play replays what happened next. An action starts a new branch.',
   again: 'Replaying the past.',
   replayHistory: 'Replay',
-  toPresent: (clock: string) => `Back to the present, ${clock}`,
+  toPresent: 'Back to the present',
+  branchHere: 'Continue without later actions',
   branching: 'New branch started.',
   branches: 'Branches',
   branchesHint:

@@ -2,11 +2,12 @@ import { withParticle } from '../../projection/narration/particles.ts';
 import type { timeEn } from './time-en.ts';
 
 export const timeKo: typeof timeEn = {
-  past: '과거를 보는 중입니다. 클러스터는 멈춰 있습니다.',
-  pastHint: '여기서 재생하거나 무언가를 바꾸면 새 분기가 시작됩니다.',
+  past: '과거를 보는 중입니다.',
+  pastHint: '재생하면 그 뒤에 일어난 일을 다시 보여 줍니다. 조작을 하면 새 분기가 시작됩니다.',
   again: '과거를 다시 재생하는 중입니다.',
   replayHistory: '다시 보기',
-  toPresent: (clock) => `현재(${clock})로 돌아가기`,
+  toPresent: '현재로 돌아가기',
+  branchHere: '이후 조작 없이 계속',
   branching: '새 분기를 시작하는 중입니다.',
   branches: '분기',
   branchesHint: '어느 시점으로든 돌아가 다르게 해 보세요. 그것이 분기이며, 그 이전은 그대로입니다.',

@@ -42,9 +42,9 @@ export function PaceMenu() {
   );
 }
 
-/** Says what Auto is doing, or else that the network is slower than a real one. */
-export function PaceNote() {
-  const { story, timeline } = useStrings();
+/** Returns what Auto is hurrying to, or null if it is not. */
+export function useAwaitedText(): string | null {
+  const { story } = useStrings();
   const awaited = usePlayground((state) => {
     const segment = isTimeAdvancing(state) ? currentPaceSegment(state) : null;
     if (segment?.isWait !== true) return null;
@@ -53,6 +53,13 @@ export function PaceNote() {
     return awaitedText(segment.step, state.view.run.servers, story.pace.until);
   });
   const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
+  return awaited === null || hasOnlyTaughtTerms(awaited) ? awaited : story.pace.until.nextStep;
+}
+
+/** Says what Auto is doing, or else that the network is slower than a real one. */
+export function PaceNote() {
+  const { story, timeline } = useStrings();
+  const awaited = useAwaitedText();
   const isStretched = usePlayground(({ view }) => view.run.timing === 'classroom');
   const askedSpeed = usePlayground(({ status }) => status?.speed ?? 1);
   const reachedSpeed = usePlayground((state) => (isAutoPace(state) ? null : (state.status?.reachedSpeed ?? null)));
@@ -61,7 +68,7 @@ export function PaceNote() {
     return (
       <p className="timing-note hurrying">
         <Icon name="hurry" size={16} />
-        <span>{hasOnlyTaughtTerms(awaited) ? awaited : story.pace.until.nextStep}</span>
+        <span>{awaited}</span>
       </p>
     );
   if (reachedSpeed !== null)

@@ -1,47 +1,43 @@
-import { clockStartUs } from '../../app/store/selectors.ts';
-import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import type { PageActionId } from '../actions/page-actions.ts';
+import { useAction } from '../actions/use-action.ts';
 import { Icon } from '../components/Icon.tsx';
-import { clockText } from '../layout/timeline-layout.ts';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { useAwaitedText } from './PaceMenu.tsx';
 
-/** Indicates that the page shows the past, and offers a return to the present. */
+/** Says that the page shows the past, and offers the ways out of it. */
 export function PastBar() {
-  const { playground } = usePage();
-  const strings = useStrings();
+  const { manageRun } = usePage().playground.session.can;
+  const { time, served } = useStrings();
   const phase = usePlayground((state) => state.phase);
-  const headUs = usePlayground((state) => Math.max(0, state.time.headUs - clockStartUs(state)));
-  // An exercise restarts its run after each edit, which makes no branch.
-  const isExercise = usePlayground((state) => state.uiState.exercise !== null);
-  const isDraft = usePlayground((state) => state.uiState.draftStartUs !== null);
-  // A debrief has its own timeline, and always shows the past.
-  const isDebrief = usePlayground((state) => state.uiState.onCall !== null);
-  if (isDebrief) return null;
-  if (phase === 'branching' && !isExercise && !isDraft)
-    return (
-      <div className="past-bar">
-        <Icon name="branch" size={15} />
-        <span role="status">{strings.time.branching}</span>
-      </div>
-    );
-  if (phase !== 'history' && phase !== 'replaying') return null;
-  const { session } = playground;
-  const { manageRun } = session.can;
-  const { past, pastHint } = manageRun ? strings.time : strings.served;
+  const awaited = useAwaitedText();
+  // A draft and an exercise restart their run after each edit, which makes no branch.
+  const hasBranches = usePlayground(({ uiState }) => uiState.exercise === null && uiState.draftStartUs === null);
+  if (phase !== 'history' && phase !== 'replaying' && !(phase === 'branching' && hasBranches)) return null;
+  const { past, pastHint } = manageRun ? time : served;
+  const status = { history: past, replaying: time.again, branching: time.branching }[phase];
   return (
     <div className="past-bar">
-      <Icon name="clock" size={15} />
-      <span role="status">{phase === 'history' ? past : strings.time.again}</span>
-      {phase === 'history' && !isExercise ? <small className="past-hint">{pastHint}</small> : null}
-      <button
-        type="button"
-        className="btn"
-        onClick={() => (phase === 'history' ? session.replayHistory() : session.pause())}
-      >
-        <Icon name={phase === 'history' ? 'play' : 'pause'} size={12} />
-        {phase === 'history' ? strings.time.replayHistory : strings.timeline.pause}
-      </button>
-      <button type="button" className="btn pri" onClick={() => session.returnToLive()}>
-        {manageRun ? strings.time.toPresent(clockText(headUs, 'seconds')) : strings.served.toPresent}
-      </button>
+      <p title={hasBranches ? pastHint : undefined}>
+        <Icon name={awaited !== null ? 'hurry' : phase === 'branching' ? 'branch' : 'clock'} size={14} />
+        <span role="status" className={awaited === null ? undefined : 'sr-only'}>
+          {status}
+        </span>
+        {awaited === null ? null : <span>{awaited}</span>}
+      </p>
+      <div>
+        <PastButton id="replay" />
+        <PastButton id="branchHere" />
+        <PastButton id="toPresent" />
+      </div>
     </div>
   );
+}
+
+function PastButton({ id }: { readonly id: PageActionId }) {
+  const { text, isAvailable, press } = useAction(id);
+  return isAvailable ? (
+    <button type="button" className="btn" onClick={press}>
+      {text}
+    </button>
+  ) : null;
 }

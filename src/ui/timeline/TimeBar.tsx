@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { clockText } from '../layout/timeline-layout.ts';
 import { BranchButtons } from './BranchButtons.tsx';
+import { PastBar } from './PastBar.tsx';
 import { Timeline } from './Timeline.tsx';
 import { Transport } from './Transport.tsx';
 import { PaceMenu, PaceNote } from './PaceMenu.tsx';
@@ -14,8 +15,9 @@ export function TimeBar({ children }: { readonly children?: ReactNode }) {
       <Transport />
       <Timeline />
       <BranchButtons />
-      {manageRun ? <PaceNote /> : null}
-      {manageRun ? <PaceMenu /> : <HistoryNote />}
+      <PastBar />
+      {manageRun ? <PaceNote /> : <HistoryNote />}
+      {manageRun ? <PaceMenu /> : null}
       {children}
     </div>
   );
