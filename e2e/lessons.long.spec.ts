@@ -16,7 +16,7 @@ import {
 
 test('a reload keeps a lesson’s run and progress, and only its run once the lesson is left', async ({ page }) => {
   const lesson = lessonPanel(page);
-  const cutLink = page.getByText('link to leader cut');
+  const cutLink = page.locator('.simple-link.broken .cross');
   await openPaused(page, 'lesson/high-watermark?seed=7&mode=kraft');
   await toPrediction(page);
   for (const [key, index] of [

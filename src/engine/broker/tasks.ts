@@ -16,7 +16,7 @@ import { LOG_MANAGER, REPLICA_MANAGER } from './contract/owners.ts';
 import { shrinkIsrs } from './replication/isr.ts';
 
 /** The names of the KafkaScheduler tasks. */
-const ISR_EXPIRATION = 'isr-expiration';
+export const ISR_EXPIRATION = 'isr-expiration';
 const ISR_CHANGE_PROPAGATION = 'isr-change-propagation';
 const ISR_PROPAGATION_CHECK_MS = 2500;
 const HIGH_WATERMARK_CHECKPOINT = 'highwatermark-checkpoint';
@@ -62,7 +62,7 @@ export function startTasks(state: BrokerState, scope: BrokerScope): void {
     schedule({ owner: REPLICA_MANAGER, name: ISR_CHANGE_PROPAGATION, waitMs: ISR_PROPAGATION_CHECK_MS }, scope);
 }
 
-function isrExpirationMs(state: BrokerState): number {
+export function isrExpirationMs(state: BrokerState): number {
   return Math.floor(state.config.replicaLagTimeMaxMs / 2);
 }
 

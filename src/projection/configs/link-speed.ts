@@ -1,5 +1,6 @@
 import type { Command } from '../../engine/world/command.ts';
 import { timingProfile } from '../../engine/world/timing-profile.ts';
+import { peersOf } from '../lookup.ts';
 import type { View } from '../view.ts';
 
 /** The latency of a slowed link, well above normal latency in both timing profiles. */
@@ -29,4 +30,16 @@ export function restoreLinkCommand(view: View, linkEnds: LinkEnds): Command {
   const usual = servers === 2 ? links.zookeeperToZookeeper : servers === 1 ? links.brokerToZookeeper : withoutServer;
   const [, otherZone] = view.zones.filter(({ hosts }) => hosts.includes(linkEnds.from) || hosts.includes(linkEnds.to));
   return { type: 'slowLink', ...linkEnds, latencyMs: (usual.latencyUs + (otherZone?.latencyUs ?? 0)) / 1000 };
+}
+
+/**
+ * Returns whether several slow links have this machine in common. A link counts for the end at which more of the links are slow,
+ * so delaying all links of one machine does not mark its peers.
+ */
+export function hasSlowNetwork(view: View, host: string): boolean {
+  const slowPeersOf = (one: string): string[] =>
+    view.links.flatMap(({ a, b, slow }) => (!slow ? [] : a === one ? b : b === one ? a : []));
+  const slowShareOf = (one: string): number => slowPeersOf(one).length / peersOf(view, one).length;
+  const peers = slowPeersOf(host);
+  return peers.length > 1 && peers.some((peer) => slowShareOf(peer) < slowShareOf(host));
 }

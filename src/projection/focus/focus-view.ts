@@ -19,6 +19,8 @@ export interface FocusView {
   readonly requiredOffset: Offset | null;
   /** The brokers' sessions that the control plane tracks. */
   readonly sessions: readonly SessionView[];
+  /** The followers that the leader is about to remove from the ISR. */
+  readonly isrDeadlines: readonly IsrDeadline[];
   /** This is set for the Partitions view, which gets no `replicas`. */
   readonly lanes?: LanesView;
 }
@@ -43,6 +45,12 @@ export interface SessionView {
   /** When the session expires unless a heartbeat renews it. */
   readonly atUs: InstantUs;
   readonly timeoutMs: number;
+}
+
+export interface IsrDeadline {
+  readonly brokerId: BrokerId;
+  /** When the leader will ask for the removal, unless the follower catches up. It is null once the leader has asked. */
+  readonly timer: Omit<SessionView, 'brokerId'> | null;
 }
 
 export interface ReadValue {

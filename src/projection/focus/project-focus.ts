@@ -33,6 +33,7 @@ import { parsePartitionName } from '../../engine/kernel/partition-name.ts';
 import type { BrokerId, Offset } from '../../engine/kernel/units.ts';
 import { sessionExpiryOf } from '../../engine/world/cluster-image.ts';
 import { deliveryOf } from './message-delivery.ts';
+import { isrDeadlinesOf } from './isr-deadlines.ts';
 import { projectLanes } from './project-lanes.ts';
 import { brokerRunner, logParts, logSource } from './replica-log.ts';
 import { dateAt } from '../clock.ts';
@@ -73,6 +74,7 @@ export function projectFocus(
     replicas: lanes === undefined ? replicasOf(world, history, { key, highWatermark }, mine) : [],
     watermark,
     requiredOffset: requiredOffsetOf(world, key, leader),
+    isrDeadlines: isrDeadlinesOf(world, leader),
     sessions: lanes === undefined ? sessionsOf(world) : [],
     lastRead: lastReadOf(history, key, message),
     buffers,

@@ -11,7 +11,8 @@ import { shareLagOf, type SharePartitionView } from '../share-groups-view.ts';
 /** One partition as its leader stores it, with the progress of the readers that are shown. */
 export interface Lane extends Pick<PartitionView, 'key' | 'topic' | 'partition' | 'isr' | 'replicas'> {
   readonly leader: BrokerId | null;
-  readonly problem: 'creating' | 'noLeader' | 'unavailable' | 'belowMinIsr' | 'stalled' | null;
+  /** An `elected` leader is running, and has not learned of its election yet. */
+  readonly problem: 'creating' | 'noLeader' | 'elected' | 'unavailable' | 'belowMinIsr' | 'stalled' | null;
   /** The broker whose log is drawn. Without a leader, it is the one with the most committed records. */
   readonly source: BrokerId | null;
   readonly logStartOffset: Offset;
@@ -87,7 +88,7 @@ function problemOf(view: View, partition: PartitionView): Lane['problem'] {
   const diagnosis = diagnosisOf(partition, view);
   if (diagnosis.kind !== 'unavailable')
     return diagnosis.kind === 'belowMinIsr' || diagnosis.kind === 'stalled' ? diagnosis.kind : null;
-  if (diagnosis.cause === 'notNotified' && partition.leaderEpoch === 0) return 'creating';
+  if (diagnosis.cause === 'notNotified') return partition.leaderEpoch === 0 ? 'creating' : 'elected';
   return diagnosis.cause === 'creating' || diagnosis.cause === 'noLeader' ? diagnosis.cause : 'unavailable';
 }
 

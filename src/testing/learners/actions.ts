@@ -41,7 +41,8 @@ export const ACTION_WEIGHTS: readonly (readonly [RegExp, number])[] = [
   [/^(send|change acks)$/, 3],
   [/^[^_]* (why|water|leader|lost|quorum)$|^click Why/, 4],
   [/^[^_]* (focus|level|play)$/, 2],
-  [/^rewind$/, 4],
+  [/^rewind$| previous$/, 4],
+  [/^Network link b\d – b\d slow\d*$/, 3],
 ];
 
 type Form = (partition: PartitionView, view: View, prng: Prng) => Command;

@@ -157,7 +157,10 @@ export const TOPIC_CARD_STATEMENTS: Readonly<Record<string, readonly Statement<C
     [/high watermark (\d+)/g, ({ oracle, name }, offset) => oracle.logs(name).highWatermark === +offset],
     [/\|(\d+) High watermark/g, ({ oracle, name }, offset) => oracle.logs(name).highWatermark === +offset],
     [/Leader: broker (\d+)/g, ({ oracle, name }, id) => oracle.workingLeader(name) === +id],
-    [/Leader unavailable|No leader|Being created/g, ({ oracle, name }) => oracle.workingLeader(name) === null],
+    [
+      /Leader unavailable|not notified yet|No leader|Being created/g,
+      ({ oracle, name }) => oracle.workingLeader(name) === null,
+    ],
     [
       /In sync: brokers? ([\d, ]+)/g,
       ({ oracle, name }, ids) =>

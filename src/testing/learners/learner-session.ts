@@ -9,6 +9,7 @@ import { fixtureSession, INITIAL_STATUS } from '../fixtures/fixture-session.ts';
 import type { LaneWatch } from '../../projection/focus/lanes-view.ts';
 import type { StoryWatch } from '../../projection/story/story-view.ts';
 import { BranchStory } from '../../runtime/history/branch-story.ts';
+import { previousStepUs } from '../../runtime/history/previous-step.ts';
 import type { Packet } from '../../engine/machine/contract.ts';
 import { messageId } from '../../projection/messages.ts';
 import { explain } from '../../projection/why/explain.ts';
@@ -33,6 +34,7 @@ export class LearnerSession {
   /** The page's side of the session. The methods that no learner uses are the fixture's. */
   readonly api: Session = {
     ...fixtureSession('loading', { nowMs: () => 0, everyFrame: () => () => undefined }),
+    can: { seek: true, changeTiming: false, manageRun: true },
     open: (listener) => {
       this.listener = listener;
       this.publish();
@@ -41,6 +43,10 @@ export class LearnerSession {
     presentUs: () => this.nowUs,
     play: () => this.listener?.status({ ...INITIAL_STATUS, playing: true }),
     pause: () => this.listener?.status(INITIAL_STATUS),
+    seekToPreviousStep: () => {
+      const atUs = this.story === null ? null : previousStepUs(this.story, this.shown.world());
+      if (atUs !== null) this.shown.lookAt(Math.max(this.openedUs, atUs));
+    },
     watchFocus: (key, lanes) => {
       this.lanes = lanes;
       this.focus = key;

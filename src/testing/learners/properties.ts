@@ -15,6 +15,7 @@ import { storedRecords, timesProcessed } from './application-oracle.ts';
 import { APPLICATION_STATEMENTS, TOPIC_CARD_STATEMENTS } from './application-statements.ts';
 import { SHARE_CARD_STATEMENTS, SHARE_STATEMENTS } from './share-statements.ts';
 import { CELL_STATEMENTS, ROW_STATEMENTS } from './grid-statements.ts';
+import { LAG_STATEMENTS } from './lag-statements.ts';
 import { STORY_STATEMENTS } from './story-statements.ts';
 
 /** A property that the page broke. Shrinking keeps `property`, while `message` may change. */
@@ -36,6 +37,7 @@ export const statementCounts = new Map<RegExp, number>(
   [
     ...STATEMENTS,
     ...CARD_STATEMENTS,
+    ...LAG_STATEMENTS,
     ...WHY_STATEMENTS,
     ...APPLICATION_STATEMENTS,
     ...SHARE_STATEMENTS,
@@ -141,7 +143,11 @@ function checkGrid({ rows, narrator }: Screen, oracle: Oracle): void {
         'every replica has a cell',
         `${key} on broker ${id}`,
       );
-    for (const { brokerId: id, name: text, offset } of cells) {
+    for (const { brokerId: id, name: text, offset, element } of cells) {
+      checkStatements(LAG_STATEMENTS, `|${element.querySelector('[role=timer]')?.getAttribute('aria-label') ?? ''}`, {
+        ...subject,
+        id,
+      });
       check(
         CELL_STATEMENTS.some(([pattern]) => text.match(pattern) !== null),
         'every cell is checked',
@@ -213,7 +219,7 @@ function statementsAreTrue(screen: Screen, subject: Subject): void {
   }
   checkStatements(WHY_STATEMENTS, screen.why, subject);
   for (const { id, text } of brokerCards(screen, subject.oracle))
-    checkStatements(CARD_STATEMENTS, text, { ...subject, id });
+    checkStatements([...CARD_STATEMENTS, ...LAG_STATEMENTS], text, { ...subject, id });
 }
 
 function checkStatements<Of>(statements: readonly Statement<Of>[], text: string, subject: Of): void {

@@ -65,6 +65,7 @@ export const partitionsEn = {
   lane: {
     leader: (id: number) => `Leader: broker ${id}`,
     unavailable: (id: number) => `Leader unavailable: broker ${id}`,
+    elected: (id: number) => `Broker ${id} is elected, not notified yet`,
     noLeader: 'No leader',
     creating: 'Being created…',
     belowMinIsr: 'Under min ISR',

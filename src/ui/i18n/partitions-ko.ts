@@ -63,6 +63,7 @@ export const partitionsKo: typeof partitionsEn = {
   lane: {
     leader: (id) => `리더: 브로커 ${id}`,
     unavailable: (id) => `리더 사용 불가: 브로커 ${id}`,
+    elected: (id) => `브로커 ${id} 선출됨, 통보 대기 중`,
     noLeader: '리더 없음',
     creating: '생성 중…',
     belowMinIsr: '최소 ISR 미달',

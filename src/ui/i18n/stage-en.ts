@@ -32,7 +32,7 @@ export const stageEn = {
     starting: 'starting',
     stopping: 'stopping',
     cut: 'isolated',
-    slow: 'slow link',
+    slow: 'slow network',
   },
   since: {
     killed: (ago: string) => `killed ${ago} ago`,

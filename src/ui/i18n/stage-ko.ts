@@ -33,7 +33,7 @@ export const stageKo: Dictionary['stage'] = {
     starting: '시작 중',
     stopping: '종료 중',
     cut: '격리됨',
-    slow: '느린 링크',
+    slow: '네트워크 느림',
   },
   since: {
     killed: (ago) => `${ago} 전 강제 종료`,

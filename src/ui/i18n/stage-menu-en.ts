@@ -22,6 +22,7 @@ export const stageMenuEn = {
     delay: (seconds: number) => `Delay by ${seconds} s`,
     eachWay: 'each way',
     leavesIsr: 'a follower falls out of the ISR',
+    delaysIsrChange: 'also stalls ISR changes: the follower is the controller',
     removeDelay: 'Remove the delay',
     delayAll: 'Delay all its links',
     removeDelays: 'Remove all its delays',

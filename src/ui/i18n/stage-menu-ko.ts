@@ -25,6 +25,7 @@ export const stageMenuKo: Widened<typeof stageMenuEn> = {
     delay: (seconds) => `${seconds}초 지연`,
     eachWay: '편도',
     leavesIsr: '팔로워가 ISR에서 빠짐',
+    delaysIsrChange: '팔로워가 컨트롤러라서 ISR 변경도 막힘',
     removeDelay: '네트워크 지연 제거',
     delayAll: '모든 연결에 지연 추가',
     removeDelays: '모든 지연 제거',

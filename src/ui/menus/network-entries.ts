@@ -164,10 +164,7 @@ function otherFaults(context: MenuContext, { host, peers, peerName }: LinkGroup)
       id: i === 0 ? 'slow' : `slow${latencyMs}`,
       icon: 'clock',
       text: network.delay(latencyMs / 1000),
-      hint:
-        latencyMs >= lagMs && links.some((link) => carriesReplication(view, link))
-          ? network.leavesIsr
-          : network.eachWay,
+      hint: network[latencyMs >= lagMs ? effectOfLongDelay(view, links) : 'eachWay'],
       ...issuing(
         context,
         links.map((link) => ({ type: 'slowLink', ...link, latencyMs })),
@@ -184,15 +181,28 @@ function otherFaults(context: MenuContext, { host, peers, peerName }: LinkGroup)
   ];
 }
 
-/** Returns whether one end of a link leads a partition that is being written, and the other end is in its ISR. */
-function carriesReplication({ run, partitions, producers }: View, { from, to }: LinkEnds): boolean {
-  const ids = [from, to].map((host) => brokerIdOf(run.servers, host));
-  return partitions.some(
-    ({ topic, leader, isr }) =>
+/**
+ * Returns what a delay above the lag limit does to a partition that is being written. If the follower is also the
+ * controller, the leader's request to remove it needs the same link, and may never get through.
+ */
+function effectOfLongDelay(view: View, links: readonly LinkEnds[]): 'leavesIsr' | 'delaysIsrChange' | 'eachWay' {
+  const { run, partitions, producers, metadata, quorum } = view;
+  const controller =
+    run.mode === 'zookeeper'
+      ? metadata.controller
+      : brokerIdOf(run.servers, quorum.servers.find(({ role }) => role === 'leading')?.host ?? '');
+  const followers = links.flatMap(({ from, to }) => {
+    const ids = [from, to].map((host) => brokerIdOf(run.servers, host));
+    return partitions.flatMap(({ topic, leader, isr }) =>
       ids.includes(leader) &&
       ids.every((id) => id !== null && isr.includes(id)) &&
-      producers.some((row) => row.topic === topic),
-  );
+      producers.some((row) => row.topic === topic)
+        ? ids.filter((id) => id !== leader)
+        : [],
+    );
+  });
+  if (followers.length === 0) return 'eachWay';
+  return followers.some((id) => id !== controller) ? 'leavesIsr' : 'delaysIsrChange';
 }
 
 function delayRemoval(context: MenuContext, links: readonly LinkEnds[], text: string): readonly MenuItem[] {

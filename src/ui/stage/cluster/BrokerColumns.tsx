@@ -12,6 +12,7 @@ import { usePage, usePanelStrings, usePlayground } from '../../context/playgroun
 import { bottomOf, rightOf } from '../../layout/geometry.ts';
 import { useSend } from '../../menus/use-send.ts';
 import { ZONE_ICONS, zoneActionsOf } from '../../menus/zone-actions.ts';
+import { useHasSlowNetwork } from '../shared/broker-chips.ts';
 import { below, LessonMarks, ProcessButton } from '../shared/CardParts.tsx';
 import { Entrance } from './Entrance.tsx';
 import type { GridColumn, GridFrame } from './grid-frame.ts';
@@ -41,6 +42,7 @@ export const BrokerColumn = memo(function BrokerColumn({ column, frame, isTarget
     }),
   );
   const side = usePlayground((state) => networkFaults(state).sides.findIndex((hosts) => hosts.includes(host)));
+  const isSlow = useHasSlowNetwork(host) && absence === null;
   const name = stage.broker(brokerId);
   const subject = { kind: 'machine', host } as const;
   return (
@@ -56,14 +58,16 @@ export const BrokerColumn = memo(function BrokerColumn({ column, frame, isTarget
         type="button"
         className="column-name"
         aria-label={name}
-        title={`${name}: ${stage.processes[process]}`}
+        title={`${name}: ${isSlow ? stage.chips.slow : stage.processes[process]}`}
         aria-haspopup="menu"
         onClick={(event) => openMenu(store, subject, below(event))}
       >
         {frame.form === 'phone' ? <small>{strings.things.broker} </small> : null}
-        <span className={`process-mark ${process === 'stopping' ? 'starting' : (absence ?? 'up')}`}>
+        <span className={`process-mark ${process === 'stopping' ? 'starting' : (absence ?? (isSlow ? 'slow' : 'up'))}`}>
           {absence === 'down' || absence === 'paused' ? (
             <Icon name={absence === 'down' ? 'cross' : 'pause'} size={12} />
+          ) : isSlow ? (
+            <Icon name="clock" size={12} />
           ) : null}
         </span>
         <b>{frame.heads === 'ids' ? brokerId : name}</b>

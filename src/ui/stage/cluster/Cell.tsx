@@ -4,12 +4,17 @@ import { brokerById, replicaOn } from '../../../projection/lookup.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { LessonMarks } from '../shared/CardParts.tsx';
+import { IsrCountdown, isrDeadlineOf } from '../simple/IsrCountdown.tsx';
 import { CELL_ICONS, cellName, cellWord } from './cell-look.ts';
 import type { GridColumn, GridFrame } from './grid-frame.ts';
 
 /** The space between a cell and the edges of its column. */
 export function insetOf({ width }: GridColumn): number {
   return width < 100 ? 4 : 6;
+}
+
+function countdownLengthOf({ width }: GridColumn): 'long' | 'short' | 'none' {
+  return width >= 185 ? 'long' : width >= 145 ? 'short' : 'none';
 }
 
 interface CellProps {
@@ -30,6 +35,7 @@ export const Cell = memo(function Cell({ rowKey, cell: given, column, left, deta
   const hasMarks = usePlayground(({ uiState }) => uiState.marks.length > 0);
   const cell: GridCell = given.state === 'eligible' && revealed?.elr === false ? { ...given, state: 'behind' } : given;
   const name = cellName(rowKey, cell, strings);
+  const timer = usePlayground((state) => isrDeadlineOf(state, rowKey, cell.brokerId)?.timer ?? null);
   const offsetId = useId();
   const hasOffset = detail === 'numbers' && revealed?.offsets !== false && cell.state !== 'deleted';
   return (
@@ -44,7 +50,11 @@ export const Cell = memo(function Cell({ rowKey, cell: given, column, left, deta
       data-replica={`${rowKey} ${cell.brokerId}`}
     >
       <span className="sr-only cell-name">{name}</span>
-      <CellFace cell={cell} column={column} detail={detail} />
+      {timer === null ? (
+        <CellFace cell={cell} column={column} detail={detail} />
+      ) : (
+        <IsrCountdown timer={timer} length={detail === 'icons' ? 'none' : countdownLengthOf(column)} />
+      )}
       {hasOffset ? <LogEndOffset id={offsetId} rowKey={rowKey} brokerId={cell.brokerId} /> : null}
       {!hasMarks ? null : (
         <LessonMarks

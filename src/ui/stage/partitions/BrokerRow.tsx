@@ -3,7 +3,7 @@ import { brokerOutlines } from '../../../app/store/selectors.ts';
 import type { BrokerOutline } from '../../../projection/view.ts';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { appearanceOfHost } from '../shared/appearance.ts';
-import { stateLabel } from '../shared/broker-chips.ts';
+import { stateLabel, useHasSlowNetwork } from '../shared/broker-chips.ts';
 import { LessonMarks, MachineButton, ProcessButton } from '../shared/CardParts.tsx';
 
 /** With more brokers, two share a row, and Kill is only in their menus. */
@@ -24,13 +24,14 @@ export const BrokerRow = memo(function BrokerRow() {
 function BrokerLine({ broker }: { readonly broker: BrokerOutline }) {
   const strings = useStrings();
   const appearance = usePlayground(({ view }) => appearanceOfHost(view, broker.host)) ?? 'live';
+  const slow = useHasSlowNetwork(broker.host) ? strings.stage.chips.slow : '';
   const name = strings.stage.broker(broker.brokerId);
   return (
     <section className={appearance === 'live' ? 'simple-card' : 'simple-card is-down'} aria-label={name}>
       <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === broker.host} />
       {appearance === 'live' ? <i className="live-dot" /> : null}
       <MachineButton host={broker.host} name={name} />
-      <span className="note bad spacer">{stateLabel(strings, appearance, broker.process)}</span>
+      <span className="note bad spacer">{stateLabel(strings, appearance, broker.process) || slow}</span>
       <ProcessButton machine={broker} name={name} ends="kill" />
     </section>
   );

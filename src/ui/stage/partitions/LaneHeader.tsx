@@ -58,7 +58,7 @@ export function LaneHeader({ lane, title, children }: LaneHeaderProps) {
 function Leader({ lane }: { readonly lane: Lane }) {
   const { partitions } = useStrings().stage;
   const { leader, problem } = lane;
-  if (leader === null || problem === 'creating' || problem === 'unavailable') return null;
+  if (leader === null || problem === 'creating' || problem === 'elected' || problem === 'unavailable') return null;
   const text = [leaderText(lane, partitions), ...(problem === null ? [isrText(lane, partitions)] : [])].join('. ');
   return (
     <span className="note lane-leader" title={text}>
@@ -77,7 +77,7 @@ function LaneProblem({ lane }: { readonly lane: Lane }) {
   if (problem === null)
     return isr.length < replicas.length ? <span className="note lane-isr">{isrText(lane, partitions)}</span> : null;
   return (
-    <span className={problem === 'creating' ? 'note lane-problem' : 'note lane-problem bad'}>
+    <span className={problem === 'creating' || problem === 'elected' ? 'note lane-problem' : 'note lane-problem bad'}>
       {problem === 'belowMinIsr' || problem === 'stalled' ? partitions.lane[problem] : leaderText(lane, partitions)}
     </span>
   );

@@ -18,9 +18,13 @@ export const LaneRow = memo(function LaneRow({ lane }: { readonly lane: Lane }) 
     flushSync(() => select(store, { kind: 'partition', key: lane.key }));
     document.querySelector<HTMLElement>(`[data-link-end="lane ${lane.key}"] .lane-track button`)?.focus();
   };
+  const { problem } = lane;
+  const isLeaderless = problem === 'noLeader' || problem === 'unavailable';
+  const trouble = problem === 'belowMinIsr' || problem === 'stalled' ? [partitions.lane[problem]] : [];
   const label = [
     partitions.partition(lane.partition),
     leaderText(lane, partitions),
+    ...trouble,
     logText(lane, partitions),
     ...lane.progress.map((one) => progressText(one, partitions)),
   ];
@@ -36,10 +40,11 @@ export const LaneRow = memo(function LaneRow({ lane }: { readonly lane: Lane }) 
       onClick={open}
     >
       <b>{partitions.partition(lane.partition)}</b>
-      <span className={lane.problem === null || lane.problem === 'creating' ? 'row-leader' : 'row-leader bad'}>
-        <Icon name={lane.problem === null || lane.problem === 'creating' ? 'crown' : 'warning'} size={11} />
+      <span className={isLeaderless ? 'row-leader bad' : 'row-leader'}>
+        <Icon name={isLeaderless ? 'warning' : problem === 'elected' ? 'clock' : 'crown'} size={11} />
         {lane.leader === null ? partitions.lane.noLeader : stage.broker(lane.leader)}
       </span>
+      {trouble.length === 0 ? null : <span className="note bad row-problem">{trouble}</span>}
       <span className="row-log">
         <i style={{ width: share(lane.highWatermark) }} />
         {(['bookmark', 'triangle'] as const).map((name) =>

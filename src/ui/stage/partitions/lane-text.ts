@@ -7,7 +7,9 @@ type Strings = Dictionary['stage']['partitions'];
 
 export function leaderText({ leader, problem }: Lane, { lane }: Strings): string {
   if (problem === 'creating') return lane.creating;
-  return leader === null ? lane.noLeader : problem === 'unavailable' ? lane.unavailable(leader) : lane.leader(leader);
+  return leader === null
+    ? lane.noLeader
+    : lane[problem === 'unavailable' || problem === 'elected' ? problem : 'leader'](leader);
 }
 
 export function isrText({ isr }: Lane, { lane }: Strings): string {

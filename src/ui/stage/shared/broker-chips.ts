@@ -1,4 +1,5 @@
 import type { BrokerView, ProcessView } from '../../../projection/view.ts';
+import { hasSlowNetwork } from '../../../projection/configs/link-speed.ts';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { agoText } from '../../i18n/dictionary.ts';
 import type { Dictionary } from '../../i18n/en.ts';
@@ -18,12 +19,16 @@ export function useSessionSecondsLeft({ sessionExpiry }: BrokerView): number | n
   );
 }
 
+export function useHasSlowNetwork(host: string): boolean {
+  return usePlayground(({ view }) => hasSlowNetwork(view, host));
+}
+
 /** Returns the most important thing that is wrong with a broker, or undefined for a healthy one. */
 export function useBrokerFault(broker: BrokerView, appearance: BrokerAppearance): string | undefined {
   const strings = useStrings();
   const { chips, diskFault } = strings.stage;
   const { host, process, processSinceUs } = broker;
-  const isSlow = usePlayground(({ view }) => view.links.some(({ slow, a, b }) => slow && (a === host || b === host)));
+  const isSlow = useHasSlowNetwork(host);
   const nowUs = usePlayground(({ view }) =>
     appearance === 'dead' ? view.nowUs - ((view.nowUs - processSinceUs) % SECOND_US) : 0,
   );

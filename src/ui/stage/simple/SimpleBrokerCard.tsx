@@ -3,13 +3,12 @@ import { useShallow } from 'zustand/react/shallow';
 import type { SimpleCard } from '../../layout/simple-layout.ts';
 import type { PartitionView, BrokerView, ReplicaView, View } from '../../../projection/view.ts';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
-import { brokerByHost } from '../../../app/store/selectors.ts';
+import { brokerByHost, isTaught } from '../../../app/store/selectors.ts';
 import { appearanceOfHost, brokerAppearanceInCluster, type BrokerAppearance } from '../shared/appearance.ts';
 import { useBrokerFault, useSessionSecondsLeft } from '../shared/broker-chips.ts';
 import { LessonMarks, MachineButton, ProcessButton } from '../shared/CardParts.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { roleChipOf } from './replica-role.ts';
-import { replicaStatusOf } from '../../../projection/diagnosis/replica-status.ts';
 import { replicaOn } from '../../../projection/lookup.ts';
 
 import { boxStyle } from './box-style.ts';
@@ -17,7 +16,8 @@ import { BrokerTank } from './BrokerTank.tsx';
 import { ReplicaDetails } from './ReplicaDetails.tsx';
 import { WaitingPlaces } from './WaitingPlaces.tsx';
 import type { ReplicaScene } from './use-replica-scene.ts';
-import { shownIsrOf } from './shown-leadership.ts';
+import { IsrCountdown, isrDeadlineOf } from './IsrCountdown.tsx';
+import { shownStatusOf } from './shown-status.ts';
 import { useHasOnlyTaughtTerms } from '../../glossary/use-has-only-taught-terms.ts';
 
 interface CardProps {
@@ -99,6 +99,7 @@ function Card({
             replica={replica}
             fault={fault}
             showsEpoch={details.epochs}
+            isWide={layout.footer === 'full'}
           />
         ) : (
           <p className="role">{fault ?? stage.simple[partition === null ? 'noPartition' : 'noReplica']}</p>
@@ -137,22 +138,22 @@ interface ReplicaProps {
   /** What is wrong with the broker. It takes the place of the replica's status. */
   readonly fault: string | undefined;
   readonly showsEpoch: boolean;
+  readonly isWide: boolean;
 }
 
-function ReplicaTexts({ partition, broker, replica, fault, showsEpoch }: ReplicaProps) {
+function ReplicaTexts({ partition, broker, replica, fault, showsEpoch, isWide }: ReplicaProps) {
   const { stage } = useStrings();
-  const status = usePlayground(useShallow(({ view }) => replicaStatusOf(partition, view, broker)));
-  // The controller has added it, but the outline waits until the leader learns of that.
-  const isJoining = usePlayground(
-    ({ view }) => status.activity === 'inSync' && !shownIsrOf(view, partition).includes(broker.brokerId),
+  const status = usePlayground(useShallow((state) => shownStatusOf(state, partition, broker)));
+  const timer = usePlayground((state) =>
+    isTaught(state, 'isr') ? (isrDeadlineOf(state, partition.key, broker.brokerId)?.timer ?? null) : null,
   );
-  const role = roleChipOf(isJoining ? { ...status, role: 'idleFollower' } : status);
+  const role = roleChipOf(status);
   const { simple } = stage;
   const activity =
     replica.divergedFrom === null
       ? showsEpoch && status.activity === 'takesWrites'
         ? simple.leaderEpoch(replica.leaderEpoch)
-        : simple.statuses[isJoining ? 'joiningIsr' : status.activity]
+        : simple.statuses[status.activity]
       : simple.statuses.diverged(replica.divergedFrom);
   const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
   return (
@@ -161,7 +162,11 @@ function ReplicaTexts({ partition, broker, replica, fault, showsEpoch }: Replica
         <Icon name={role.icon} size={12} />
         {simple.roles[role.name]}
       </span>
-      <span>{fault ?? (hasOnlyTaughtTerms(activity) ? activity : '')}</span>
+      {timer === null ? (
+        <span>{fault ?? (hasOnlyTaughtTerms(activity) ? activity : '')}</span>
+      ) : (
+        <IsrCountdown timer={timer} length={isWide ? 'long' : 'short'} />
+      )}
     </p>
   );
 }

@@ -1,6 +1,7 @@
 import { memo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { brokerByHost } from '../../../app/store/selectors.ts';
+import { isSlow } from '../../../projection/configs/link-speed.ts';
 import { isServing } from '../../../projection/leading-replica.ts';
 import { brokerById, isCut, processOnHost, replicaOn } from '../../../projection/lookup.ts';
 import type { PartitionView, View } from '../../../projection/view.ts';
@@ -55,19 +56,23 @@ function RecordsLink({
   readonly partition: PartitionView;
   readonly from: Requester;
 }) {
-  const { server, isBroken } = usePlayground(
+  const { server, isBroken, isDelayed } = usePlayground(
     useShallow(({ view, stageStory }) => {
       const ends = endsOf(view, partition, from);
       const host = brokerById(view, ends?.brokerId ?? null)?.host;
       if (ends === undefined || host === undefined || host === ends.client)
-        return { server: undefined, isBroken: false };
+        return { server: undefined, isBroken: false, isDelayed: false };
       const isSilent = [ends.client, host].some((one) => !isServing(processOnHost(view, one) ?? 'running'));
       const isCutOff = isSilent || isCut(view.links, ends.client, host);
       // A message to another broker starts on the same row, and must not seem to pass through the cross.
       const asksAnother = stageStory?.messages.some(
         (one) => one.isLabelled && one.content.link === 'metadata' && one.client === ends.client && one.server !== host,
       );
-      return { server: isCutOff && asksAnother === true ? undefined : host, isBroken: isCutOff };
+      return {
+        server: isCutOff && asksAnother === true ? undefined : host,
+        isBroken: isCutOff,
+        isDelayed: isSlow(view, { from: ends.client, to: host }),
+      };
     }),
   );
   const to = scene.layout.cards.find(({ host }) => host === server);
@@ -75,7 +80,8 @@ function RecordsLink({
   const { path, waitingPlace, isFromLeft } = replicaLink(scene.layout, scene.rows, from, to);
   const isOnRow = to.isLeader && scene.layout.form !== 'narrow';
   const cross = isOnRow ? { x: isFromLeft ? to.x - 9 : rightOf(to) + 18, y: waitingPlace.y } : pointAlong(path, 0.04);
-  return <Link kind={from === 'producer' ? 'produce' : 'fetch'} path={path} cross={isBroken ? cross : null} />;
+  const kind = isDelayed ? 'slow' : from === 'producer' ? 'produce' : 'fetch';
+  return <Link kind={kind} path={path} cross={isBroken ? cross : null} />;
 }
 
 /** Returns the machine at the start of a link, and the broker to which it sends its requests for the partition. */

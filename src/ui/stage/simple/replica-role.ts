@@ -1,6 +1,7 @@
 import type { ReplicaStatus } from '../../../projection/diagnosis/replica-status.ts';
 import type { IconName } from '../../components/icons.ts';
 import type { Dictionary } from '../../i18n/en.ts';
+import type { ShownStatus } from './shown-status.ts';
 
 interface RoleChip {
   readonly style: 'leader' | 'down-leader' | 'stale' | 'isr' | 'out' | 'plain';
@@ -20,6 +21,6 @@ const ROLE_CHIPS: Readonly<Record<ReplicaStatus['role'], RoleChip>> = {
 };
 
 /** Returns how a replica's role is drawn. An elected broker gets its crown when it learns that it is the leader. */
-export function roleChipOf({ role, activity }: ReplicaStatus): RoleChip {
+export function roleChipOf({ role, activity }: ShownStatus): RoleChip {
   return activity === 'notNotified' ? { style: 'plain', icon: 'clock', name: 'elected' } : ROLE_CHIPS[role];
 }
