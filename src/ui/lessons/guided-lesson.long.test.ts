@@ -55,11 +55,11 @@ test('the first answer counts, the last hint does the task, and the task can res
   await page.untilControl('Pause');
   await page.click('Back', /Nothing at first/, 'Try it');
   await page.click('Give me a hint', 'Tell me what to press', 'Show me the next step');
-  await page.untilText('.stage-frame', /link to leader cut|leaves ISR in/);
+  await page.untilText('.stage-frame', /link to leader cut| in \d+ s/);
   await page.untilText(LESSON, /Correct this time.*Your first answer: /);
   await page.click('Back', 'Restart the task');
   await page.untilControl('Try it');
-  await page.untilText('.stage-frame', /^(?!.*(link to leader cut|leaves ISR in)).*Broker 3/);
+  await page.untilText('.stage-frame', /^(?!.*(link to leader cut| in \d+ s)).*Broker 3/);
 });
 
 test('a wrong prediction gets its reply, the explanation pauses the run, and the lesson counts as done', async () => {
