@@ -32,6 +32,7 @@ export function applyDelta(view: View, delta: ViewDelta): View {
     network: applySection(view.network, delta.network),
     crossZoneTraffic: applySection(view.crossZoneTraffic, delta.crossZoneTraffic),
     lostAcknowledgment: applySection(view.lostAcknowledgment, delta.lostAcknowledgment),
+    ownRecord: applySection(view.ownRecord, delta.ownRecord),
     messages: applyRows(view.messages, delta.messages, ROW_KEYS.messages),
     unseenMessageCount: delta.unseenMessageCount ?? view.unseenMessageCount,
     events: applyListDelta(view.events, delta.events),

@@ -20,6 +20,7 @@ export function diffViews(previous: View, next: View): ViewDelta {
     ...diffSection('network', previous, next),
     ...diffSection('crossZoneTraffic', previous, next),
     ...diffSection('lostAcknowledgment', previous, next),
+    ...diffSection('ownRecord', previous, next),
     ...diffSection('unseenMessageCount', previous, next),
     ...diffSection('invariants', previous, next),
     ...diffSection('lostRecordCount', previous, next),

@@ -14,6 +14,7 @@ import type {
   ProducerView,
 } from './machines-view.ts';
 import type { GroupView } from './groups-view.ts';
+import type { OwnRecordView } from './record-fate-view.ts';
 import type { Patch } from './patch.ts';
 import type { ClusterImage, TopicImage, PartitionImage } from '../engine/metadata/cluster-image.ts';
 import type { Servers } from '../engine/metadata/hosts.ts';
@@ -66,6 +67,7 @@ export interface View {
   readonly network: NetworkView | null;
   readonly crossZoneTraffic: readonly CrossZoneTraffic[];
   readonly lostAcknowledgment: LostAcknowledgmentView | null;
+  readonly ownRecord: OwnRecordView | null;
   /**
    * Up to 500 in-flight messages, plus all those of admin clients. With the `ofAdmins` watch it has only the latter.
    * The rest are counted in `unseenMessageCount`.
@@ -483,6 +485,7 @@ export interface ViewDelta {
   readonly crossZoneTraffic?: readonly CrossZoneTraffic[];
   readonly applications?: ApplicationsView | null;
   readonly lostAcknowledgment?: LostAcknowledgmentView | null;
+  readonly ownRecord?: OwnRecordView | null;
   readonly messages?: RowsDelta<MessageView>;
   readonly unseenMessageCount?: number;
   readonly events?: ListDelta<EventView>;
@@ -539,6 +542,7 @@ export const EMPTY_VIEW: View = {
   crossZoneTraffic: [],
   applications: null,
   lostAcknowledgment: null,
+  ownRecord: null,
   messages: [],
   unseenMessageCount: 0,
   events: [],

@@ -15,7 +15,7 @@ import { isNotable } from '../projection/event-classes.ts';
 import { CommitHistory } from '../projection/commit-history.ts';
 import type { Command } from '../engine/world/command.ts';
 import { ProcessingHistory } from '../projection/processing/processing-history.ts';
-import { LostAcknowledgments } from '../projection/clients/lost-acknowledgments.ts';
+import { RecordHistory } from '../projection/records/record-history.ts';
 import { ShareHistory } from '../projection/share-groups/share-history.ts';
 
 const CHECKPOINT_INTERVAL_MS = 5000;
@@ -62,20 +62,23 @@ export function createWhyRun(scenario: Scenario): WhyRun {
     onTrace: (record) => {
       log.push(record);
       commits.traced(record, player.world);
-      lostAcknowledgments.traced(record, player.world);
+      records.traced(record, player.world);
       processing.traced(record, player.world);
       shares.traced(record);
       if (isNotable(record) && once.isFirstReport(record.event))
         events = appendToEventLog(events, record, player.world.commands);
     },
     sink: {
-      packets: (packets) => packets.forEach(({ from, sequence }) => messages.add(from * SEQUENCE_SPAN + sequence)),
+      packets: (packets) => {
+        records.sent(player.world, packets);
+        for (const { from, sequence } of packets) messages.add(from * SEQUENCE_SPAN + sequence);
+      },
       afterStep: ({ environment, state, lastUs }) =>
         steps.add(nameOf({ atUs: lastUs, machine: environment.spec.rank, step: state.stepCount - 1 })),
     },
   });
   const commits = new CommitHistory(player.world);
-  const lostAcknowledgments = new LostAcknowledgments(player.world);
+  const records = new RecordHistory(player.world);
   const processing = new ProcessingHistory(player.world);
   const shares = new ShareHistory(0);
   const line = new BranchHistory(player.world);
@@ -85,7 +88,7 @@ export function createWhyRun(scenario: Scenario): WhyRun {
       checkerState: player.checker.checkerState,
       events,
       commits: commits.before(Infinity),
-      lostAcknowledgment: lostAcknowledgments.before(Infinity),
+      records,
       processing: processing.before(Infinity),
       shareLedgers: shares.stateBefore(Infinity),
     });

@@ -4,8 +4,8 @@ import type { Scenario } from '../../engine/world/scenario.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { transactions } from '../../scenario/built-in/transactions.ts';
 import type { JourneyView, RecordWatch } from './panel-view.ts';
-import { newClientsHistory, recordClientPackets, recordClientTrace } from './clients-history.ts';
-import { projectClients } from './project-clients.ts';
+import { RecordHistory } from '../records/record-history.ts';
+import { journeyOf } from './journey.ts';
 
 interface Watched {
   readonly player: Player;
@@ -13,19 +13,18 @@ interface Watched {
 }
 
 function watched(scenario: Scenario = { ...firstLook, commands: [] }): Watched {
-  const memory = newClientsHistory();
   const player = newPlayer(scenario, {
-    onTrace: (record) => recordClientTrace(memory, record),
-    sink: { packets: (packets) => recordClientPackets(memory, player.world, packets) },
+    onTrace: (record, world) => history.traced(record, world),
+    sink: { packets: (packets) => history.sent(player.world, packets) },
   });
-  return {
-    player,
-    journey: (record) => {
-      const { journey } = projectClients(player.world, memory, { producer: null, group: null, record }, null).view;
-      if (journey === null) throw new Error('expected a journey');
-      return journey;
-    },
-  };
+  const history: RecordHistory = new RecordHistory(player.world);
+  return { player, journey: (record) => journeyOf(history, player.world, record) };
+}
+
+function send(player: Player): RecordWatch {
+  const [client, value] = ['producer-1', 'by hand'];
+  issueCommandNow(player, { type: 'produce', client, topic: 'orders', partition: 0, key: 'k', value });
+  return { kind: 'sent', client, value, atUs: player.world.nowUs };
 }
 
 const typesOf = ({ steps }: JourneyView): string[] => steps.map((step) => step.type);
@@ -34,16 +33,7 @@ describe('the journey of a record', () => {
   test('follows a manually sent record from the accumulator through each log to its consumer', () => {
     const { player, journey } = watched();
     playUntil(player, 25_000);
-    const atUs = player.world.nowUs;
-    issueCommandNow(player, {
-      type: 'produce',
-      client: 'producer-1',
-      topic: 'orders',
-      partition: 0,
-      key: 'k',
-      value: 'by hand',
-    });
-    const record: RecordWatch = { kind: 'sent', client: 'producer-1', value: 'by hand', atUs };
+    const record = send(player);
     const seen: string[] = [];
     for (let ms = 25_000; ms < 32_000; ms += 20) {
       playUntil(player, ms);
@@ -93,6 +83,37 @@ describe('the journey of a record', () => {
     expect(readers(2)).toEqual(['uncommitted read', 'committed passedOver']);
     expect(readers(0)).toEqual(['uncommitted read', 'committed read']);
   });
+
+  test('ends with the loss of an acknowledged record, although another record takes its offset', () => {
+    const { player, journey } = watched();
+    playUntil(player, 20_000);
+    const configs = { acks: '1', 'enable.idempotence': 'false' };
+    issueCommandNow(player, { type: 'alterProducer', client: 'producer-1', configs });
+    playUntil(player, 25_000);
+    for (const to of ['b2', 'b3']) issueCommandNow(player, { type: 'cutLink', from: 'b1', to });
+    const record = send(player);
+    playUntil(player, 27_000);
+    const { offset } = journey(record);
+    issueCommandNow(player, { type: 'killProcess', machine: 'b1' });
+    playUntil(player, 60_000);
+    expect(typesOf(journey(record))).toEqual(['handedOver', 'sent', 'appended', 'acknowledged', 'missing', 'lost']);
+    expect(typesOf(journey({ kind: 'offset', key: 'orders-0', offset: offset ?? -1 }))).toContain('read');
+  });
+
+  test.each([{ 'compression.type': 'gzip' }, { 'message.timestamp.type': 'LogAppendTime' }])(
+    'keeps its send when the leader rewrites the batch, with %o',
+    (configs) => {
+      const { cluster } = firstLook;
+      const topics = cluster.topics.map((topic) => ({ ...topic, configs: { ...topic.configs, ...configs } }));
+      const { player, journey } = watched({ ...firstLook, commands: [], cluster: { ...cluster, topics } });
+      playUntil(player, 25_000);
+      const record = send(player);
+      playUntil(player, 31_000);
+      const byOffset = journey({ kind: 'offset', key: 'orders-0', offset: journey(record).offset ?? -1 });
+      expect(typesOf(journey(record)).slice(0, 3)).toEqual(['handedOver', 'sent', 'appended']);
+      expect(byOffset.isForgotten).toBe(false);
+    },
+  );
 
   test('flags a record that is not in the retained history', () => {
     const { player, journey } = watched();

@@ -56,10 +56,10 @@ export interface RebalanceMember {
 /** What has happened to one record so far, in chronological order. */
 export interface JourneyView {
   readonly key: PartitionKey | null;
-  /** Null until a leader has appended it. */
+  /** Null unless the latest leader has it. */
   readonly offset: Offset | null;
   readonly steps: readonly JourneyStep[];
-  /** Whether the first steps are older than the retained history. */
+  /** Whether the record is older than the retained history. */
   readonly isForgotten: boolean;
   /**
    * The state of a transaction that hides the record from `read_committed`. Null if the record is committed or not
@@ -81,6 +81,10 @@ export type JourneyStep = { readonly atUs: InstantUs } & (
     }
   | { readonly type: 'appended'; readonly broker: HostName; readonly role: 'leader' | 'follower' }
   | { readonly type: 'committed'; readonly broker: HostName; readonly highWatermark: Offset }
+  /** This new leader does not have an earlier append of the record, or has one that its predecessor lacked. */
+  | { readonly type: 'missing' | 'restored'; readonly broker: HostName }
+  /** The latest leader does not have the record, and nothing will send it again. */
+  | { readonly type: 'lost' }
   | { readonly type: 'acknowledged'; readonly client: HostName; readonly acks: -1 | 0 | 1 }
   | { readonly type: 'failed'; readonly client: HostName; readonly error: string }
   | { readonly type: 'read'; readonly client: HostName }

@@ -4,6 +4,7 @@ import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { transactions } from '../../scenario/built-in/transactions.ts';
 import { createWhyRun } from '../../testing/why-run.ts';
 import { newClientsHistory, recordClientTrace } from './clients-history.ts';
+import { RecordHistory } from '../records/record-history.ts';
 import { projectClients, type ClientsSnapshot } from './project-clients.ts';
 
 test('keeps the identity of unchanged parts between projections', () => {
@@ -17,13 +18,14 @@ test('keeps the identity of unchanged parts between projections', () => {
     { ...firstLook, commands: [{ atMs: 22_000, command: reader }] },
     { onTrace: (record) => recordClientTrace(memory, record) },
   );
+  const recorded = { clients: () => memory, records: new RecordHistory(player.world) };
   const watch = { producer: 'producer-1', group: 'readers', record: null };
   const look = (ms: number, before: ClientsSnapshot | null): ClientsSnapshot => {
     playUntil(player, ms);
-    return projectClients(player.world, memory, watch, before);
+    return projectClients(player.world, recorded, watch, before);
   };
   const first = look(40_000, null);
-  expect(projectClients(player.world, memory, watch, first).view).toBe(first.view);
+  expect(projectClients(player.world, recorded, watch, first).view).toBe(first.view);
   const second = look(42_000, first);
   expect(second.view).not.toBe(first.view);
   expect(second.view.producer).not.toBe(first.view.producer);
@@ -39,7 +41,7 @@ test('reports the same transaction state in the main view as in the Clients pane
     for (const { host, transactionState } of run.view().producers) {
       const { producer } = projectClients(
         run.world,
-        newClientsHistory(),
+        { clients: newClientsHistory, records: new RecordHistory(run.world) },
         { producer: host, group: null, record: null },
         null,
       ).view;

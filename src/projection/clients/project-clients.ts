@@ -1,5 +1,6 @@
 import type { World } from '../../engine/world/world-state.ts';
 import { projectProducer, type ProducerPanelSnapshot } from '../producer/project-producer.ts';
+import type { RecordHistory } from '../records/record-history.ts';
 import { share } from '../share.ts';
 import type { ClientsView, ClientsWatch } from './panel-view.ts';
 import { journeyOf } from './journey.ts';
@@ -15,7 +16,7 @@ export interface ClientsSnapshot {
 /** Projects the Clients panel. The view keeps its identity if nothing in it changed. */
 export function projectClients(
   world: World,
-  memory: ClientsHistory,
+  { clients, records }: { readonly clients: () => ClientsHistory; readonly records: RecordHistory },
   watch: ClientsWatch,
   before: ClientsSnapshot | null,
 ): ClientsSnapshot {
@@ -23,8 +24,8 @@ export function projectClients(
   const view: ClientsView = {
     producer: producer?.view ?? null,
     workload: producer?.state.config.workload ?? null,
-    rebalance: watch.group === null ? null : rebalanceOf(memory, watch.group),
-    journey: watch.record === null ? null : journeyOf(memory, world, watch.record),
+    rebalance: watch.group === null ? null : rebalanceOf(clients(), watch.group),
+    journey: watch.record === null ? null : journeyOf(records, world, watch.record),
   };
   return { view: share(before?.view, view), producer };
 }

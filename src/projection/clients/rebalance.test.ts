@@ -4,6 +4,7 @@ import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import type { RebalanceView } from './panel-view.ts';
 import { newClientsHistory, recordClientTrace } from './clients-history.ts';
+import { RecordHistory } from '../records/record-history.ts';
 import { projectClients } from './project-clients.ts';
 
 function addReader(name: string): Command {
@@ -25,8 +26,12 @@ describe('the latest rebalance of a group', () => {
     const player = newPlayer({ ...firstLook, commands }, { onTrace: (record) => recordClientTrace(memory, record) });
     const lookAt = (ms: number): RebalanceView | null => {
       playUntil(player, ms);
-      return projectClients(player.world, memory, { producer: null, group: 'readers', record: null }, null).view
-        .rebalance;
+      return projectClients(
+        player.world,
+        { clients: () => memory, records: new RecordHistory(player.world) },
+        { producer: null, group: 'readers', record: null },
+        null,
+      ).view.rebalance;
     };
     const first = lookAt(44_000);
     expect(first).toMatchObject({ reason: 'memberJoined', client: 'consumer-2' });

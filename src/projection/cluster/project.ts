@@ -46,6 +46,9 @@ import { issuedCommandsOf } from '../issued-commands.ts';
 import { inOneLanguage } from '../../engine/kernel/language.ts';
 import { machinesOf } from './project-machines.ts';
 import { projectNetwork } from './project-network.ts';
+import { ownRecordOf } from '../records/fate.ts';
+import type { RecordHistory } from '../records/record-history.ts';
+import { lostAcknowledgmentBefore } from '../records/retries.ts';
 import { clockOffsetMs, dateAt } from '../clock.ts';
 
 export interface ProjectionInput {
@@ -57,14 +60,14 @@ export interface ProjectionInput {
   readonly crossZoneTraffic?: View['crossZoneTraffic'];
   readonly shareLedgers?: ShareLedgers;
   readonly processing?: View['processing'];
-  readonly lostAcknowledgment?: View['lostAcknowledgment'];
+  readonly records?: RecordHistory;
 }
 
 /**
  * Projects the complete view of a world at its current time. It is a pure function of the engine state and the trace.
  */
 export function projectView(input: ProjectionInput): View {
-  const { world } = input;
+  const { world, records } = input;
   const image = clusterImage(world);
   const { known, controller, controllerEpoch, liveBrokers, topics, partitions } = image;
   const isKRaft = world.scenario.cluster.mode === 'kraft';
@@ -115,7 +118,8 @@ export function projectView(input: ProjectionInput): View {
     })),
     network: projectNetwork(world),
     crossZoneTraffic: input.crossZoneTraffic ?? [],
-    lostAcknowledgment: input.lostAcknowledgment ?? null,
+    lostAcknowledgment: records === undefined ? null : lostAcknowledgmentBefore(records, world.nowUs),
+    ownRecord: records === undefined ? null : ownRecordOf(records, world),
     ...messagesOf(world),
     events: input.events,
     invariants: invariantsOf(input.checkerState, world.scenario.cluster.mode),

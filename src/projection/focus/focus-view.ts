@@ -1,5 +1,6 @@
 import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
 import type { JourneyView } from '../clients/panel-view.ts';
+import type { RecordFate } from '../record-fate-view.ts';
 import type { PartitionKey } from '../view.ts';
 import type { LanesView } from './lanes-view.ts';
 import type { RecordView } from './record-view.ts';
@@ -93,12 +94,13 @@ export interface SentMessage {
 
 /** What became of the attempts to send a message. A time is null until its step has happened. */
 export interface DeliveryView {
+  readonly fate: RecordFate;
   /** Each time that a leader appended the message, in order. */
   readonly appends: readonly MessageAppend[];
   /** When the producer last sent the message again. */
   readonly resentUs: InstantUs | null;
   readonly acknowledged: { readonly atUs: InstantUs; readonly acks: -1 | 0 | 1 } | null;
-  /** The remaining steps are those of the first append that the latest leader has. */
+  /** The remaining steps are those of the first append that the latest leader has, or of the last one once no retry can follow. */
   readonly appendedUs: InstantUs | null;
   /** When each follower appended it. */
   readonly replicatedUs: readonly InstantUs[];

@@ -4,10 +4,11 @@ import { issueCommandNow, newPlayer, playUntil } from '../../runtime/in-process/
 import { acks1LosesData } from '../../scenario/built-in/acks1-loses-data.ts';
 import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
 import { transactions } from '../../scenario/built-in/transactions.ts';
-import { newClientsHistory, recordClientPackets, recordClientTrace } from '../clients/clients-history.ts';
+import { newClientsHistory, recordClientTrace } from '../clients/clients-history.ts';
 import { projectView } from '../cluster/project.ts';
 import { consumerLagOf, nextOffsetsOf } from '../leading-replica.ts';
 import { projectFocus } from './project-focus.ts';
+import { RecordHistory } from '../records/record-history.ts';
 import { CommitHistory } from '../commit-history.ts';
 import type { LaneWatch } from './lanes-view.ts';
 import { exactlyOnce } from '../../scenario/built-in/exactly-once.ts';
@@ -20,12 +21,14 @@ function playing(scenario = defaultCluster) {
     onTrace: (record) => {
       recordClientTrace(history, record);
       commits.traced(record, world);
+      records.traced(record, world);
     },
-    sink: { packets: (packets) => recordClientPackets(history, player.world, packets) },
+    sink: { packets: (packets) => records.sent(world, packets) },
   });
   const { world } = player;
   const commits = new CommitHistory(world);
-  const recorded = { clients: () => history, commits: commits.before(Infinity) };
+  const records = new RecordHistory(world);
+  const recorded = { records, clients: () => history, commits: commits.before(Infinity) };
   const key = `${scenario.cluster.topics[0]?.topic}-0`;
   const send = (value: string | null, more = {}) =>
     issueCommandNow(player, {

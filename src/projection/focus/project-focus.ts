@@ -3,9 +3,9 @@ import { mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
 import type { ProducerBatch, ProducerState } from '../../engine/client/producer/producer-state.ts';
 import { lastOffsetAt } from '../../engine/log/batch-list.ts';
 import type { LogState } from '../../engine/log/log-state.ts';
-import type { IssuedCommand, World } from '../../engine/world/world-state.ts';
+import type { World } from '../../engine/world/world-state.ts';
 import type { ClientsHistory } from '../clients/clients-history.ts';
-import { journeyOf } from '../clients/journey.ts';
+import { journeyOfCommand } from '../clients/journey.ts';
 import { memoize } from '../memoize.ts';
 import { share } from '../share.ts';
 import type { PartitionKey, OffsetRange } from '../view.ts';
@@ -36,6 +36,8 @@ import { deliveryOf } from './message-delivery.ts';
 import { isrDeadlinesOf } from './isr-deadlines.ts';
 import { projectLanes } from './project-lanes.ts';
 import { brokerRunner, logParts, logSource } from './replica-log.ts';
+import { latestOwnCommand, trailOfCommand } from '../records/fate.ts';
+import type { RecordHistory } from '../records/record-history.ts';
 import { dateAt } from '../clock.ts';
 
 /** No tank has more rows than this. */
@@ -46,16 +48,22 @@ const BUFFERED_COUNT = 4;
 const DELAYED_US = 3_000_000;
 const US_PER_MS = 1000;
 
+interface Histories {
+  readonly clients: () => ClientsHistory;
+  readonly commits: CommitLookup;
+  readonly records: RecordHistory;
+}
+
 /** Projects the records of one partition, or of the given lanes. The view keeps its identity if nothing in it changed. */
 export function projectFocus(
   world: World,
-  { clients, commits }: { readonly clients: () => ClientsHistory; readonly commits: CommitLookup },
+  { clients, commits, records }: Histories,
   key: PartitionKey,
   before: FocusView | null,
   lanes?: readonly LaneWatch[],
 ): FocusView {
   const history = clients();
-  const message = latestMessage(world, history, commits);
+  const message = latestMessage(world, records);
   const mine = message === null ? null : { value: message.value, timestampMs: message.timestampMs };
   const leader = leaderOf(runningBrokers(world), key);
   const highWatermark = currentHighWatermark(
@@ -79,29 +87,19 @@ export function projectFocus(
     lastRead: lastReadOf(history, key, message),
     buffers,
     message,
-    ...(lanes === undefined ? {} : { lanes: projectLanes(world, history, lanes, mine) }),
+    ...(lanes === undefined ? {} : { lanes: projectLanes(world, { clients: history, records }, lanes, mine) }),
   };
   return share(before ?? undefined, view);
 }
 
-/** Returns the last `produce` command that is not part of the scenario's script. */
-function latestMessage(world: World, history: ClientsHistory, commits: CommitLookup): SentMessage | null {
-  const isScripted = ({ atUs }: IssuedCommand): boolean =>
-    world.scenario.commands.some(
-      ({ atMs, command }) => command.type === 'produce' && Math.round(atMs * US_PER_MS) === atUs,
-    );
-  const issued = world.commands.findLast(
-    (one) => one.command.type === 'produce' && one.atUs <= world.nowUs && !isScripted(one),
-  );
-  if (issued?.command.type !== 'produce') return null;
-  const { items, kept } = history.steps;
-  // The history no longer says what happened to a message that is older than its first entry.
-  if (items.length >= kept && (items[0]?.id.atUs ?? 0) > issued.atUs) return null;
+function latestMessage(world: World, records: RecordHistory): SentMessage | null {
+  const issued = latestOwnCommand(world);
+  const trail = issued === undefined ? null : trailOfCommand(records, world, issued);
+  if (issued === undefined || trail === null) return null;
   const {
     atUs,
     command: { client, topic, key, partition, value, timestampMs },
   } = issued;
-  const watch = { kind: 'sent', client, value: value ?? '', atUs } as const;
   return {
     client,
     topic,
@@ -110,8 +108,8 @@ function latestMessage(world: World, history: ClientsHistory, commits: CommitLoo
     value: value === null ? null : shortened(value),
     atUs,
     timestampMs: timestampMs ?? Math.floor(dateAt(world, atUs)),
-    journey: journeyOf(history, world, watch),
-    delivery: deliveryOf(history, world, watch, commits),
+    journey: journeyOfCommand(world, issued, trail),
+    delivery: deliveryOf(trail),
   };
 }
 

@@ -14,16 +14,19 @@ import { shortened, type MessageIdentity } from './log-records.ts';
 import { brokerRunner, logParts, logSource } from './replica-log.ts';
 import { sessionsOf, transactionsOf } from './coordinator-state.ts';
 import { recordWorkOf } from './record-work.ts';
-import { retriedCopyCounts, withCopies } from './record-copies.ts';
+import { retriedCopyCounts, withCopies } from './lane-copies.ts';
+import type { RecordHistory } from '../records/record-history.ts';
+import { duplicatesBefore } from '../records/retries.ts';
 
 const READ_COUNT = 8;
 
 export function projectLanes(
   world: World,
-  history: ClientsHistory,
+  { clients: history, records }: { readonly clients: ClientsHistory; readonly records: RecordHistory },
   watches: readonly LaneWatch[],
   mine: MessageIdentity | null,
 ): LanesView {
+  const duplicates = duplicatesBefore(records, world.nowUs);
   const logs = watches.flatMap((watch) => {
     const runner = brokerRunner(world, watch.brokerId);
     if (runner === undefined) return [];
@@ -31,6 +34,7 @@ export function projectLanes(
     return withCopies(
       world,
       history,
+      duplicates,
       laneLog(watch, world, runner, source, mine?.value ?? null, mine?.timestampMs ?? Infinity),
     );
   });
@@ -41,7 +45,7 @@ export function projectLanes(
     sessions: sessionsOf(world),
     transactions: transactionsOf(world),
     work: world.runners.flatMap((runner) => recordWorkOf(runner, history, reads) ?? []),
-    copyCounts: retriedCopyCounts(world, history),
+    copyCounts: retriedCopyCounts(duplicates),
     grownUs: Object.fromEntries(
       issued.flatMap(({ command, atUs }) => (command.type === 'createPartitions' ? [[command.topic, atUs]] : [])),
     ),

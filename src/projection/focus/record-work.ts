@@ -44,7 +44,7 @@ function periodUntil(endUs: InstantUs, { processingMs = 0 }: { readonly processi
   return { startUs: endUs - msToUs(processingMs), endUs };
 }
 
-function lastProcessed({ attempts }: ClientsHistory, host: string): PolledRecord | undefined {
-  const event = attempts.items.findLast((one) => one.host === host && one.event.type === 'RecordProcessed')?.event;
+function lastProcessed({ processed }: ClientsHistory, host: string): PolledRecord | undefined {
+  const event = processed.items.findLast((record) => record.host === host)?.event;
   return event?.type === 'RecordProcessed' ? event : undefined;
 }

@@ -65,7 +65,7 @@ export function watchedPanels(post: (message: FromViewPort) => void, branch: () 
   };
   const showClients = (world: World): void => {
     if (clients === null) return;
-    const image = projectClients(world, recorded().clients(), clients.watch, clients.image);
+    const image = projectClients(world, recorded(), clients.watch, clients.image);
     if (image.view !== clients.image?.view) post({ type: 'clients', view: image.view });
     clients = { ...clients, image };
   };

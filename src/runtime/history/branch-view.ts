@@ -41,7 +41,7 @@ export class BranchView {
   }
 
   project(): View {
-    const { events, violations, commits, processing, lostAcknowledgment } = this.written();
+    const { events, violations, commits, processing, records } = this.written();
     const world = this.world();
     return projectView({
       world,
@@ -52,7 +52,7 @@ export class BranchView {
       },
       events,
       commits,
-      lostAcknowledgment,
+      records,
       processing: processing(),
       shareLedgers: this.recorded.shares.stateBefore(this.seekUs ?? Infinity),
       crossZoneTraffic: this.recorded.crossZone.at(world.nowUs),

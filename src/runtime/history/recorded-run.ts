@@ -3,14 +3,7 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import type { BranchHistory } from './branch-history.ts';
-import {
-  newClientsHistory,
-  recordSentBatch,
-  recordClientTrace,
-  sentBatches,
-  type ClientsHistory,
-  type SentBatch,
-} from '../../projection/clients/clients-history.ts';
+import { newClientsHistory, recordClientTrace, type ClientsHistory } from '../../projection/clients/clients-history.ts';
 import { BackfillRecorder } from '../../projection/metrics/backfill-recorder.ts';
 import { appendToEventLog } from '../../projection/narration/event-log.ts';
 import { newEventDeduplicator } from '../../projection/narration/event-deduplicator.ts';
@@ -20,7 +13,7 @@ import { CatchUpChecker } from './catch-up-checker.ts';
 import { isNotable } from '../../projection/event-classes.ts';
 import { CommitHistory, type CommitLookup } from '../../projection/commit-history.ts';
 import { ProcessingHistory } from '../../projection/processing/processing-history.ts';
-import { LostAcknowledgments } from '../../projection/clients/lost-acknowledgments.ts';
+import { RecordHistory } from '../../projection/records/record-history.ts';
 import { CrossZoneMeter } from '../../projection/cross-zone-traffic.ts';
 import { ShareHistory } from '../../projection/share-groups/share-history.ts';
 import { ProcessLogs } from '../../projection/logs/process-logs.ts';
@@ -33,7 +26,8 @@ export interface Recorded {
   /** Samples after this time must not be displayed. */
   readonly untilUs: InstantUs;
   readonly commits: CommitLookup;
-  readonly lostAcknowledgment: View['lostAcknowledgment'];
+  /** Its queries take the displayed time from the world. */
+  readonly records: RecordHistory;
   /** Computed on demand. */
   readonly clients: () => ClientsHistory;
   readonly processing: () => View['processing'];
@@ -66,7 +60,7 @@ export class RecordedRun {
   private readonly checker: InvariantResults;
   private readonly deduplicator = newEventDeduplicator();
   private readonly commits: CommitHistory;
-  private readonly lostAcknowledgments: LostAcknowledgments;
+  private readonly recordHistory: RecordHistory;
   private readonly processing: ProcessingHistory;
   private readonly metrics: BackfillRecorder;
   /** The client history, computed as far as it has been requested or packed. */
@@ -77,7 +71,6 @@ export class RecordedRun {
   private completeFromUs: InstantUs = 0;
   /** The user-visible records, oldest first. */
   private readonly visibleRecords: TraceRecord[] = [];
-  private readonly batches = new PackedList<SentBatch>(BLOCK_ITEMS);
   private readonly maxVisibleRecords: number = Infinity;
   private past: ClientsSnapshot | null = null;
 
@@ -98,7 +91,7 @@ export class RecordedRun {
     this.shares = new ShareHistory(nowUs, isFork ? from.shares : undefined);
     this.logs = isFork ? from.logs.fork(nowUs) : new ProcessLogs();
     this.commits = new CommitHistory(line.world, isFork ? from.commits : undefined);
-    this.lostAcknowledgments = new LostAcknowledgments(line.world, isFork ? from.lostAcknowledgments : undefined);
+    this.recordHistory = new RecordHistory(line.world, isFork ? from.recordHistory : undefined);
     this.processing = new ProcessingHistory(line.world, isFork ? from.processing : undefined);
     if (from === null) {
       this.metrics = BackfillRecorder.fromZero(line.again(), shownUs);
@@ -117,7 +110,6 @@ export class RecordedRun {
     }
     this.events = from.before(nowUs).events;
     this.records = from.records.prefix(from.records.countBelow(timeOfRecord, nowUs));
-    this.batches = from.batches.prefix(from.batches.countBelow(timeOfBatch, nowUs));
     this.visibleRecords = from.visibleRecordsBefore(nowUs).slice();
     this.completeFromUs = Math.min(from.completeFromUs, nowUs);
     for (const { event } of this.visibleRecords) this.deduplicator.isFirstReport(event);
@@ -149,10 +141,10 @@ export class RecordedRun {
     this.checker.take(record);
     this.records.push(record);
     // The oldest retained record may share its time with dropped ones.
-    if (this.dropOldest(this.records, this.maxRecords)) this.completeFromUs = (this.records.at(0)?.id.atUs ?? 0) + 1;
+    if (this.dropOldestRecords()) this.completeFromUs = (this.records.at(0)?.id.atUs ?? 0) + 1;
     this.metrics.traced(record);
     this.commits.traced(record, world);
-    this.lostAcknowledgments.traced(record, world);
+    this.recordHistory.traced(record, world);
     this.shares.traced(record);
     this.logs.traced(record, world);
     this.processing.traced(record, world);
@@ -174,8 +166,7 @@ export class RecordedRun {
     this.checker.takePackets(packets);
     this.metrics.sent(world, packets);
     this.crossZone.sent(world, packets);
-    for (const batch of sentBatches(world, packets)) this.batches.push(batch);
-    this.dropOldest(this.batches, MAX_BATCHES);
+    this.recordHistory.sent(world, packets);
   }
 
   sample(world: World): void {
@@ -188,15 +179,13 @@ export class RecordedRun {
     const next = this.records.at(this.head.record + BLOCK_ITEMS);
     if (next !== undefined || this.records.looseCount >= BLOCK_ITEMS)
       this.head = this.rememberUntil(this.head, next === undefined ? Infinity : next.id.atUs + 1);
-    if (!this.records.pack() && !this.batches.pack() && !this.processing.pack() && !this.shares.pack())
-      this.metrics.pack();
+    if (!this.records.pack() && !this.processing.pack() && !this.shares.pack()) this.metrics.pack();
   }
 
   /** Releases the data that was cached for seeking. */
   clearPastCache(): void {
     this.past = null;
     this.records.endDrag();
-    this.batches.endDrag();
   }
 
   atHead(): Recorded {
@@ -206,7 +195,7 @@ export class RecordedRun {
       metrics: this.metrics,
       untilUs: Infinity,
       commits: this.commits.before(Infinity),
-      lostAcknowledgment: this.lostAcknowledgments.before(Infinity),
+      records: this.recordHistory,
       processing: () => this.processing.before(Infinity),
       clients: () => (this.head = this.rememberUntil(this.head, Infinity)).memory,
     };
@@ -223,18 +212,18 @@ export class RecordedRun {
       metrics: this.metrics,
       untilUs: atUs,
       commits: this.commits.before(atUs),
-      lostAcknowledgment: this.lostAcknowledgments.before(atUs),
+      records: this.recordHistory,
       processing: () => this.processing.before(atUs),
       clients: () => this.clientsBefore(atUs),
     };
   }
 
-  /** Drops the oldest items in bulk once the limit is exceeded by a quarter. */
-  private dropOldest(items: PackedList<unknown>, max: number): boolean {
-    if (items.length < max * 1.25) return false;
+  /** Drops the oldest records in bulk once the limit is exceeded by a quarter. */
+  private dropOldestRecords(): boolean {
+    if (this.records.length < this.maxRecords * 1.25) return false;
     const { memory } = this.rememberUntil(this.head, Infinity);
-    items.drop(items.length - max);
-    this.head = { atUs: Infinity, memory, record: this.records.length, batch: this.batches.length };
+    this.records.drop(this.records.length - this.maxRecords);
+    this.head = { atUs: Infinity, memory, record: this.records.length };
     this.past = null;
     return true;
   }
@@ -264,37 +253,31 @@ export class RecordedRun {
   private clientsBefore(atUs: InstantUs): ClientsHistory {
     const { past } = this;
     this.records.holdUnpacked();
-    this.batches.holdUnpacked();
     this.past = this.rememberUntil(past !== null && past.atUs <= atUs ? past : emptyClientsSnapshot(), atUs);
     return this.past.memory;
   }
 
   private rememberUntil(from: ClientsSnapshot, atUs: InstantUs): ClientsSnapshot {
     const record = this.records.countBelow(timeOfRecord, atUs);
-    const batch = Math.max(from.batch, this.batches.countBelow(timeOfBatch, atUs));
     for (const one of this.records.slice(from.record, record)) recordClientTrace(from.memory, one);
-    for (const one of this.batches.slice(from.batch, batch)) recordSentBatch(from.memory, one);
-    return { atUs, memory: from.memory, record, batch };
+    return { atUs, memory: from.memory, record };
   }
 }
 
-/** The client history up to a time, with the number of records and batches that it covers. */
+/** The client history up to a time, with the number of records that it covers. */
 interface ClientsSnapshot {
   readonly atUs: InstantUs;
   readonly memory: ClientsHistory;
   readonly record: number;
-  readonly batch: number;
 }
 
 function emptyClientsSnapshot(): ClientsSnapshot {
-  return { atUs: 0, memory: newClientsHistory(), record: 0, batch: 0 };
+  return { atUs: 0, memory: newClientsHistory(), record: 0 };
 }
 
 /** This covers more than an hour of the default scenario. Busier runs retain a shorter client history. */
 const MAX_RECORDS = 200_000;
-const MAX_BATCHES = 40_000;
 /** Packing a block of this size takes a few milliseconds. */
 const BLOCK_ITEMS = 1000;
 
 const timeOfRecord = (record: TraceRecord): InstantUs => record.id.atUs;
-const timeOfBatch = (batch: SentBatch): InstantUs => batch.sentUs;

@@ -3,7 +3,7 @@ import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { issueCommand } from '../../engine/world/world.ts';
 import { newWorld } from '../../engine/world/new-world.ts';
 import { BranchHistory } from '../history/branch-history.ts';
-import { newClientsHistory, recordClientPackets, recordClientTrace } from '../../projection/clients/clients-history.ts';
+import { newClientsHistory, recordClientTrace } from '../../projection/clients/clients-history.ts';
 import { valuesOf, type MetricsHistory } from '../../projection/metrics/history.ts';
 import { SAMPLE_US } from '../../projection/metrics/recorder.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
@@ -23,7 +23,6 @@ function recording(line: BranchHistory, from: RecordedRun | null, shownUs = 0, m
     },
     packets: (packets: readonly Packet[]): void => {
       recorded.sent(world, packets);
-      recordClientPackets(clients, world, packets);
     },
   };
   const runTo = (seconds: number): void => {

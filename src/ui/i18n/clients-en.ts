@@ -30,6 +30,9 @@ const NEXT: Readonly<Record<JourneyStep['type'], string>> = {
   appended: 'Consumers cannot read the record until every in-sync replica has it.',
   committed: 'The record is committed. Consumers get it with their next fetch.',
   acknowledged: 'Consumers get it with their next fetch.',
+  missing: 'The producer has no acknowledgment, so it sends the record again.',
+  restored: '',
+  lost: '',
   failed: '',
   read: '',
   passedOver: '',
@@ -112,7 +115,7 @@ export const clientsEn = {
 
   oneRecord: 'A record',
   stopFollowing: 'Stop tracing',
-  forgotten: 'The first steps are too old to show.',
+  forgotten: 'This record’s steps are too old to show.',
   next: NEXT,
   inTransaction: {
     open: 'The record’s transaction is still open. read_committed consumers get it only if the transaction commits.',
@@ -127,6 +130,9 @@ export const clientsEn = {
     copied: (broker: string) => `replicated to ${broker}`,
     committed: (highWatermark: number) => `committed: the high watermark is ${highWatermark}`,
     acknowledged: (client: string) => `acknowledged to ${client}`,
+    missing: (broker: string) => `missing on the new leader, ${broker}`,
+    restored: (broker: string) => `back with the new leader, ${broker}`,
+    lost: 'lost: nothing will send it again',
     failed: (error: string) => `failed: ${error}`,
     read: (client: string) => `read by ${client}`,
     passedOver: (client: string) => `skipped by ${client}: its transaction was aborted`,

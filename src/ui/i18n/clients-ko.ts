@@ -75,7 +75,7 @@ export const clientsKo: PanelStrings['clients'] = {
 
   oneRecord: '레코드',
   stopFollowing: '그만 따라가기',
-  forgotten: '너무 오래전 일이라 처음 부분은 남아 있지 않습니다.',
+  forgotten: '너무 오래전 일이라 이 레코드의 기록은 남아 있지 않습니다.',
   inTransaction: {
     open: '트랜잭션이 아직 열려 있습니다. read_committed 컨슈머는 커밋된 뒤에야 받고, 중단되면 받지 못합니다.',
     aborted: '트랜잭션이 중단됐습니다. read_uncommitted 컨슈머만 받습니다.',
@@ -87,6 +87,9 @@ export const clientsKo: PanelStrings['clients'] = {
     appended: 'ISR 전체가 가질 때까지 기다립니다. 그때까지는 아무도 읽지 못합니다.',
     committed: '커밋되었습니다. 컨슈머가 다음 Fetch 요청에서 받습니다.',
     acknowledged: '컨슈머가 다음 Fetch 요청에서 받습니다.',
+    missing: 'ack를 받지 못했으므로 프로듀서가 다시 보냅니다.',
+    restored: '',
+    lost: '',
     failed: '',
     read: '',
     passedOver: '',
@@ -101,6 +104,9 @@ export const clientsKo: PanelStrings['clients'] = {
     copied: (broker) => `${withParticle(broker, '(이)가')} 복제함`,
     committed: (highWatermark) => `커밋됨: 하이워터마크 ${highWatermark}`,
     acknowledged: (client) => `${withParticle(client, '(이)가')} ack를 받음`,
+    missing: (broker) => `새 리더인 ${broker}에 없음`,
+    restored: (broker) => `새 리더인 ${broker}에 남아 있음`,
+    lost: '유실됨: 다시 전송되지 않음',
     failed: (error) => `포기함: ${error}`,
     read: (client) => `${withParticle(client, '(이)가')} 읽음`,
     passedOver: (client) => `${withParticle(client, '(이)가')} 건너뜀: 트랜잭션이 중단됨`,

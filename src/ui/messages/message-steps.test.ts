@@ -3,6 +3,7 @@ import type { DeliveryView } from '../../projection/focus/focus-view.ts';
 import { messageSteps } from './message-steps.ts';
 
 const APPENDED: DeliveryView = {
+  fate: { kind: 'sending', atUs: 100 },
   appends: [],
   resentUs: null,
   acknowledged: null,

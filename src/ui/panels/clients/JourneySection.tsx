@@ -9,6 +9,7 @@ import { clockText } from '../../layout/timeline-layout.ts';
 import { brokerIdOf, type Servers } from '../../../engine/metadata/hosts.ts';
 
 const US_PER_MS = 1000;
+const FINAL_STEPS: readonly JourneyStep['type'][] = ['read', 'passedOver', 'failed', 'lost'];
 const ICONS: Readonly<Record<JourneyStep['type'], IconName>> = {
   handedOver: 'send',
   batched: 'layers',
@@ -16,6 +17,9 @@ const ICONS: Readonly<Record<JourneyStep['type'], IconName>> = {
   appended: 'disk',
   committed: 'drop',
   acknowledged: 'check',
+  missing: 'cross',
+  restored: 'disk',
+  lost: 'cross',
   failed: 'cross',
   read: 'eye',
   passedOver: 'cross',
@@ -85,9 +89,7 @@ function Steps({ journey, strings }: { readonly journey: JourneyView; readonly s
         ))}
       </ol>
       {transaction === null ? null : <p className="dim">{clients.inTransaction[transaction]}</p>}
-      {steps.some((step) => step.type === 'read' || step.type === 'passedOver' || step.type === 'failed') ||
-      isForgotten ||
-      transaction !== null ? null : (
+      {steps.some(({ type }) => FINAL_STEPS.includes(type)) || isForgotten || transaction !== null ? null : (
         <p className="dim">{clients.next[steps.at(-1)?.type ?? 'handedOver']}</p>
       )}
     </>
@@ -120,6 +122,11 @@ function stepText(servers: Servers, { clients, stage }: PanelDictionary, step: J
       return clients.steps.committed(step.highWatermark);
     case 'acknowledged':
       return clients.steps.acknowledged(step.client);
+    case 'missing':
+    case 'restored':
+      return clients.steps[step.type](broker(step.broker));
+    case 'lost':
+      return clients.steps.lost;
     case 'failed':
       return clients.steps.failed(step.error);
     case 'read':
