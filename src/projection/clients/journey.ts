@@ -1,14 +1,10 @@
-import type { ProducerBatch } from '../../engine/client/producer/producer-state.ts';
 import { partitionName } from '../../engine/kernel/partition-name.ts';
-import { arrayToList } from '../../engine/kernel/persistent-array.ts';
-import { mapValues } from '../../engine/kernel/persistent-map.ts';
-import { producerInProcess } from '../../engine/machine/process-kinds.ts';
-import { runnerOf, type World } from '../../engine/world/world-state.ts';
-import { dateAt, instantOfDate } from '../clock.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import { instantOfDate } from '../clock.ts';
 import { presenceOf } from '../records/batch.ts';
 import { trailAt, trailOfCommand, type RecordAppend, type RecordTrail } from '../records/fate.ts';
 import type { RecordHistory } from '../records/record-history.ts';
-import { isProduce, type IssuedProduce } from '../records/sent-records.ts';
+import { heldBatch, isProduce, type IssuedProduce } from '../records/sent-records.ts';
 import type { JourneyStep, JourneyView, RecordWatch } from './panel-view.ts';
 
 const UNKNOWN = { key: null, offset: null, steps: [], isForgotten: true, transaction: null } as const;
@@ -33,7 +29,7 @@ export function journeyOf(history: RecordHistory, world: World, watch: RecordWat
 export function journeyOfCommand(world: World, issued: IssuedProduce, trail: RecordTrail): JourneyView {
   const [{ atUs }, { client }] = [issued, trail];
   const handedOver: JourneyStep = { type: 'handedOver', client, atUs };
-  const queued = trail.attempts.length === 0 && trail.result === null ? queuedBatch(world, issued) : undefined;
+  const queued = trail.attempts.length === 0 && trail.result === null ? heldBatch(world, issued) : undefined;
   if (queued === undefined) return journeyAlong(trail, [handedOver]);
   const { topic, partition, records, createdUs } = queued;
   return journeyAlong({ ...trail, key: partitionName(topic, partition) }, [
@@ -98,20 +94,6 @@ function lastSteps({ client, result, fate }: RecordTrail): JourneyStep[] {
     steps.push({ type: 'acknowledged', client, acks: result.acks, atUs: result.atUs });
   if (fate.kind === 'lost') steps.push({ type: 'lost', atUs: fate.atUs });
   return steps;
-}
-
-/** Returns the batch of a record that no packet has carried yet. Only its producer knows that. */
-function queuedBatch(world: World, { atUs, command }: IssuedProduce): ProducerBatch | undefined {
-  const producer = producerInProcess(runnerOf(world, command.client)?.state.process.state);
-  if (producer === null) return undefined;
-  const minTimestampMs = command.timestampMs ?? Math.floor(dateAt(world, atUs));
-  return [...mapValues(producer.queues).flat(), ...mapValues(producer.requests).flatMap(({ batches }) => batches)].find(
-    ({ topic, records }) =>
-      topic === command.topic &&
-      arrayToList(records).some(
-        ({ value, record }) => value === (command.value ?? '') && record.timestamp >= minTimestampMs,
-      ),
-  );
 }
 
 /** The causal order of simultaneous steps. */

@@ -1,6 +1,11 @@
+import type { ProducerBatch } from '../../engine/client/producer/producer-state.ts';
+import { required } from '../../engine/kernel/assert.ts';
 import type { Codecs } from '../../engine/kernel/codecs.ts';
 import { parsePartitionName, partitionName } from '../../engine/kernel/partition-name.ts';
+import { arrayToList } from '../../engine/kernel/persistent-array.ts';
+import { mapValues } from '../../engine/kernel/persistent-map.ts';
 import type { HostName, InstantUs } from '../../engine/kernel/units.ts';
+import { producerInProcess } from '../../engine/machine/process-kinds.ts';
 import { readRecords, type BatchRecord } from '../../engine/protocol/record-batch.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { nextCommandId, runnerOf, type IssuedCommand, type World } from '../../engine/world/world-state.ts';
@@ -40,6 +45,21 @@ export function isScripted({ scenario }: World, { atUs }: IssuedProduce): boolea
   return scenario.commands.some(({ atMs, command }) => command.type === 'produce' && Math.round(atMs * 1000) === atUs);
 }
 
+/** Returns the batch in which a producer holds a command's record, queued or in flight. */
+export function heldBatch(world: World, issued: IssuedProduce): ProducerBatch | undefined {
+  const { command } = issued;
+  const producer = producerInProcess(runnerOf(world, command.client)?.state.process.state);
+  if (producer === null) return undefined;
+  const minTimestampMs = minTimestampOf(world, issued);
+  return [...mapValues(producer.queues).flat(), ...mapValues(producer.requests).flatMap(({ batches }) => batches)].find(
+    ({ topic, records }) =>
+      topic === command.topic &&
+      arrayToList(records).some(
+        ({ value, record }) => value === (command.value ?? '') && record.timestamp >= minTimestampMs,
+      ),
+  );
+}
+
 /** Finds the records of `produce` commands in the batches that their producers send. */
 export class SentRecords {
   /** Oldest first. */
@@ -52,7 +72,15 @@ export class SentRecords {
     const { nowUs, commands } = world;
     const firstNew = commands.find(({ atUs }) => atUs >= nowUs)?.id ?? nextCommandId(world);
     this.nextCommandId = Math.min(firstNew, parent?.nextCommandId ?? Infinity);
-    this.all = (parent?.all ?? [])
+    // A history that starts late can still follow the records that have yet to be sent, or to be sent again.
+    const earlier =
+      parent?.all ??
+      commands
+        .slice(-MAX_RECORDS)
+        .filter(isProduce)
+        .filter((issued) => heldBatch(world, issued) !== undefined)
+        .map((issued) => newSentRecord(world, issued));
+    this.all = earlier
       .filter(({ issued }) => issued.id < this.nextCommandId)
       .map((record) => ({
         ...record,
@@ -69,13 +97,7 @@ export class SentRecords {
     const added = world.commands
       .slice(Math.max(0, this.nextCommandId - world.firstCommandId))
       .filter(isProduce)
-      .map((issued) => ({
-        issued,
-        isScripted: isScripted(world, issued),
-        minTimestampMs: issued.command.timestampMs ?? Math.floor(dateAt(world, issued.atUs)),
-        places: [],
-        unsent: isRunning(world, issued.command.client) ? null : abandonedAt(issued.atUs),
-      }));
+      .map((issued) => newSentRecord(world, issued));
     this.nextCommandId = nextCommandId(world);
     if (added.length === 0) return;
     const all = [...this.all, ...added];
@@ -111,7 +133,9 @@ export class SentRecords {
       const index = unclaimed.indexOf(command.value ?? '');
       if (index < 0 || command.topic !== topic || (key !== null && !isFor(record, key))) continue;
       unclaimed.splice(index, 1);
-      record.unsent = { key, result };
+      // A request from before the start of the history can be acknowledged, with appends that are not known.
+      if (result.type === 'acknowledged' && result.acks !== 0) this.all = this.all.filter((other) => other !== record);
+      else record.unsent = { key, result };
     }
   }
 
@@ -136,10 +160,25 @@ export class SentRecords {
   }
 }
 
-/** A process that is not running ignores its commands. */
-function isRunning(world: World, client: HostName): boolean {
-  const status = runnerOf(world, client)?.state.process.status;
-  return status === 'running' || status === 'paused';
+function newSentRecord(world: World, issued: IssuedProduce): SentRecord {
+  return {
+    issued,
+    isScripted: isScripted(world, issued),
+    minTimestampMs: minTimestampOf(world, issued),
+    places: [],
+    unsent: isIgnored(world, issued) ? abandonedAt(issued.atUs) : null,
+  };
+}
+
+function minTimestampOf(world: World, { atUs, command }: IssuedProduce): number {
+  return command.timestampMs ?? Math.floor(dateAt(world, atUs));
+}
+
+/** A process that is not running ignores its commands. One that has ended since is dealt with by that event. */
+function isIgnored(world: World, { atUs, command }: IssuedProduce): boolean {
+  const { status, statusSinceUs } = required(runnerOf(world, command.client), 'a command to have its producer').state
+    .process;
+  return status !== 'running' && status !== 'paused' && statusSinceUs < atUs;
 }
 
 function abandonedAt(atUs: InstantUs): SentRecord['unsent'] {
