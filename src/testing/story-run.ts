@@ -6,7 +6,7 @@ import type { PacePlan } from '../projection/story/pace-plan.ts';
 import type { StoryView, StoryWatch } from '../projection/story/story-view.ts';
 import { BranchHistory } from '../runtime/history/branch-history.ts';
 import { BranchStory } from '../runtime/history/branch-story.ts';
-import { StoryScout } from '../runtime/history/story-scout.ts';
+import { StoryLookahead } from '../runtime/history/story-lookahead.ts';
 import { codecs } from '../runtime/compression/loaded-codecs.ts';
 
 const REPLICAS_WATCH: StoryWatch = {
@@ -48,8 +48,8 @@ export class StoryRun {
 
   /** Returns Auto's plan for the whole story. */
   plan(): PacePlan {
-    const scout = new StoryScout(this.story, this.line.world);
-    while (scout.advance(this.nowUs));
-    return scout.plan();
+    const lookahead = new StoryLookahead(this.story, this.line.world);
+    while (lookahead.advance(this.nowUs));
+    return lookahead.plan();
   }
 }

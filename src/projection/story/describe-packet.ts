@@ -83,7 +83,7 @@ function partsOf(ends: MessageEnds, message: WireMessage): readonly MessagePart[
   return topic === undefined || watch.topics.includes(topic) ? describeCoordination(ends, message) : null;
 }
 
-/** A response has a part for each thing that could be new to the client, of which `ChangeDetector` keeps at most one. */
+/** A response has a part for each thing that could be new to the client, of which `MetadataSteps` keeps at most one. */
 function describeMetadata(watch: StoryWatch, frame: RequestFrame | ResponseFrame): readonly MessagePart[] {
   if (frame.api !== 'Metadata') return [];
   if (frame.kind === 'request') return [partOf({ link: 'metadata', kind: 'findLeader' })];

@@ -35,3 +35,11 @@ export function isWatched({ stage, focus, topics }: StoryWatch, key: PartitionKe
 export function drawsBrokers(stage: StoryWatch['stage']): boolean {
   return stage === 'replicas' || stage === 'cluster';
 }
+
+/** A `quiet` message is a dot, and a `hidden` one is routine traffic that the stage omits. */
+export type Prominence = 'labelled' | 'quiet' | 'hidden';
+
+export interface ClassifiedPart {
+  readonly part: MessagePart;
+  readonly prominence: Prominence;
+}

@@ -2,7 +2,8 @@ import { defaultLink } from '../../engine/machine/network.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { hasUndeliveredResponse, heldPacketsSince, isHeldByServer } from './connections.ts';
 import { describePacket } from './describe-packet.ts';
-import { isDrawnWhenLost, messageOf, type StoryBuilder, type TrackedMessage } from './story-builder.ts';
+import { isDrawnWhenLost, messageOf, type TrackedMessage } from './message-tracker.ts';
+import type { StoryBuilder } from './story-builder.ts';
 import type { StoryMessage, StoryView, StoryWatch } from './story-view.ts';
 
 /** A lost message is drawn for this many times `settleUs`. */
@@ -22,11 +23,13 @@ export function settleUsOf({ topology }: World): number {
 export function projectStory(world: World, watch: StoryWatch, builder: StoryBuilder): StoryView {
   const { nowUs } = world;
   const settleUs = settleUsOf(world);
-  const busyLinks = busyLinksOf(builder.messages, nowUs);
+  const busyLinks = busyLinksOf(builder.tracker.messages, nowUs);
   const isOnBusyLink = ({ client, server, key, state, isLabelled }: StoryMessage): boolean =>
-    !isLabelled && state === 'travelling' && busyLinks.some((one) => one.id === `${client} ${server} ${key}`);
+    !isLabelled && state === 'travelling' && busyLinks.some((link) => link.id === `${client} ${server} ${key}`);
   const messages = [
-    ...builder.messages.flatMap((tracked) => currentMessage(world, builder, tracked, settleUs * LOST_SETTLES) ?? []),
+    ...builder.tracker.messages.flatMap(
+      (tracked) => currentMessage(world, builder, tracked, settleUs * LOST_SETTLES) ?? [],
+    ),
     ...cutMessages(world, watch, builder, settleUs * LOST_SETTLES),
   ].filter((message) => !isOnBusyLink(message));
   return {
@@ -50,15 +53,17 @@ function currentMessage(
   lostForUs: number,
 ): StoryMessage | null {
   const { nowUs } = world;
-  const { described, part, prominence, lostUs, isOpen } = tracked;
+  const { described, part, prominence, status } = tracked;
   if (nowUs <= described.packet.arrivesUs) return prominence === 'hidden' ? null : messageOf(tracked);
-  if (lostUs !== null)
-    return isDrawnWhenLost(tracked) && nowUs < lostUs + lostForUs && !hasUndeliveredResponse(world, described.packet)
+  if (status.name === 'lost')
+    return isDrawnWhenLost(tracked) &&
+      nowUs < status.atUs + lostForUs &&
+      !hasUndeliveredResponse(world, described.packet)
       ? messageOf(tracked, 'lost')
       : null;
   const isShownWaiting = prominence !== 'hidden' || part.content.kind === 'fetchMetadata';
-  if (!isOpen || !isShownWaiting || !isHeldByServer(world, described.packet)) return null;
-  const isAwaited = builder.follower?.awaits(described.client, part.key, part.content) === true;
+  if (status.name === 'complete' || !isShownWaiting || !isHeldByServer(world, described.packet)) return null;
+  const isAwaited = builder.follower?.isAwaitedBy(described.client, part) === true;
   return messageOf(isAwaited ? { ...tracked, prominence: 'labelled' } : tracked, 'waiting');
 }
 
@@ -74,9 +79,14 @@ function cutMessages(
     const lostUs = held.sentUs + Math.ceil(tripUs / 2);
     const described = describePacket(world, watch, { ...held, arrivesUs: held.sentUs + tripUs }, held.sentUs);
     if (described === null || world.nowUs >= lostUs + lostForUs) return [];
-    return builder
+    return builder.tracker
       .partsOf(described)
-      .map(([part]) => ({ part, prominence: 'quiet' as const, described, lostUs }))
+      .map(([part]) => ({
+        part,
+        prominence: 'quiet' as const,
+        described,
+        status: { name: 'lost' as const, atUs: lostUs },
+      }))
       .filter(isDrawnWhenLost)
       .map((tracked) => messageOf(tracked, world.nowUs <= lostUs ? 'travelling' : 'lost'));
   });

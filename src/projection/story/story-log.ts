@@ -3,6 +3,7 @@ import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { defaultLink } from '../../engine/machine/network.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { countBelow } from '../packed-list.ts';
+import { RecordHistory } from '../records/record-history.ts';
 import { describePacket, type DescribedPacket } from './describe-packet.ts';
 import { isWatched } from './message-part.ts';
 import type { StoryWatch } from './story-view.ts';
@@ -21,19 +22,23 @@ const MAX_BYTES = 64 * 1024 * 1024;
 /** The packets and trace events from which a story is derived, for an interval of one branch. */
 export class StoryLog {
   readonly watch: StoryWatch;
+  readonly records: RecordHistory;
   fromUs: InstantUs;
   /** Sorted by time. An event comes before the messages of the same instant. */
   private readonly entries: LogEntry[];
   private bytes: number;
 
-  constructor(watch: StoryWatch, fromUs: InstantUs, entries: LogEntry[] = []) {
+  /** Starts a log at the world's time, or continues from there with a copy of the earlier part of another. */
+  constructor(watch: StoryWatch, world: World, parent?: StoryLog) {
     this.watch = watch;
-    this.fromUs = fromUs;
-    this.entries = entries;
-    this.bytes = bytesOf(entries);
+    this.records = new RecordHistory(world, parent?.records);
+    this.fromUs = parent?.fromUs ?? world.nowUs;
+    this.entries = parent?.entries.slice(0, parent.countBefore(world.nowUs)) ?? [];
+    this.bytes = bytesOf(this.entries);
   }
 
-  traced(record: TraceRecord): void {
+  traced(record: TraceRecord, world: World): void {
+    this.records.traced(record, world);
     const { event } = record;
     const isOfRow =
       this.watch.stage === 'cluster' && event.type === 'LeaderElected' && this.watch.topics.includes(event.topic);
@@ -49,6 +54,7 @@ export class StoryLog {
 
   /** Takes the packets of the step at `world.nowUs`. */
   sent(world: World, packets: readonly Packet[]): void {
+    this.records.sent(world, packets);
     for (const packet of packets) {
       const atUs = packet.sentUs < world.nowUs ? retransmittedUs(world, packet) : packet.sentUs;
       if (packet.kind === 'fin' || packet.kind === 'rst') this.add({ kind: 'close', atUs, packet });
@@ -67,10 +73,6 @@ export class StoryLog {
     if (count * 2 <= this.entries.length) return;
     this.evict(count);
     this.fromUs = atUs;
-  }
-
-  copyBefore(untilUs: InstantUs): StoryLog {
-    return new StoryLog(this.watch, this.fromUs, this.entries.slice(0, this.countBefore(untilUs)));
   }
 
   private evict(count: number): void {

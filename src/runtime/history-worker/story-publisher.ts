@@ -7,7 +7,7 @@ import type { FromViewPort, ToViewPort } from '../api/messages.ts';
 import { BranchStory } from '../history/branch-story.ts';
 import { previousStepUs } from '../history/previous-step.ts';
 import type { BranchView } from '../history/branch-view.ts';
-import { StoryScout } from '../history/story-scout.ts';
+import { StoryLookahead } from '../history/story-lookahead.ts';
 
 type StoryRequest = Extract<ToViewPort, { type: 'watchStory' | 'watchPace' | 'findNextStep' }>;
 
@@ -17,7 +17,7 @@ export class StoryPublisher {
   private watch: StoryWatch | null = null;
   private plansPace = false;
   private story: BranchStory | null = null;
-  private scout: StoryScout | null = null;
+  private lookahead: StoryLookahead | null = null;
   private view: StoryView | undefined;
 
   constructor(post: (message: FromViewPort) => void) {
@@ -27,12 +27,12 @@ export class StoryPublisher {
   take(message: StoryRequest, shown: BranchView | null): void {
     if (message.type === 'findNextStep') {
       const story = shown === null ? null : this.storyOf(shown);
-      const atUs = shown === null || story === null ? null : new StoryScout(story, shown.world()).nextOutcomeUs();
+      const atUs = shown === null || story === null ? null : new StoryLookahead(story, shown.world()).nextOutcomeUs();
       return this.post({ type: 'nextStep', request: message.request, atUs });
     }
     if (message.type === 'watchPace') {
       this.plansPace = message.isWatched;
-      this.scout = null;
+      this.lookahead = null;
     } else {
       this.watch = message.watch;
       this.reset();
@@ -43,7 +43,7 @@ export class StoryPublisher {
   /** Drops what is known of the open branch, because another one is opened. */
   reset(): void {
     this.story = null;
-    this.scout = null;
+    this.lookahead = null;
     this.view = undefined;
   }
 
@@ -69,11 +69,11 @@ export class StoryPublisher {
     const { story } = this;
     if (story === null || !this.plansPace) return false;
     const world = shown.world();
-    const known = this.scout?.appliesTo(world) === true ? this.scout : null;
+    const known = this.lookahead?.appliesTo(world) === true ? this.lookahead : null;
     const knownCount = known?.stepCount;
-    const scout = (this.scout = known ?? new StoryScout(story, world));
-    const hasAdvanced = scout.advance(world.nowUs);
-    if (scout.stepCount !== knownCount) this.post({ type: 'pacePlan', plan: scout.plan() });
+    const lookahead = (this.lookahead = known ?? new StoryLookahead(story, world));
+    const hasAdvanced = lookahead.advance(world.nowUs);
+    if (lookahead.stepCount !== knownCount) this.post({ type: 'pacePlan', plan: lookahead.plan() });
     return hasAdvanced;
   }
 

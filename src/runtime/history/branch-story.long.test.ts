@@ -8,7 +8,7 @@ import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
 import { groupMemberOf, ordersTopic, shareConsumerSpec } from '../../scenario/format/building-blocks.ts';
 import { StoryRun } from '../../testing/story-run.ts';
 import { BranchStory } from './branch-story.ts';
-import { StoryScout } from './story-scout.ts';
+import { StoryLookahead } from './story-lookahead.ts';
 import { LOST_SETTLES } from '../../projection/story/project-story.ts';
 import { required } from '../../engine/kernel/assert.ts';
 
@@ -317,16 +317,16 @@ describe('Auto', () => {
     run.advance(3000);
     run.issue({ type: 'start', machine: 'b1' });
     run.advance(10_000);
-    const scout = new StoryScout(run.story, run.line.worldAt(40_000_001));
-    while (scout.advance(40_000_001));
-    expect(Math.max(...scout.plan().segments.map(({ step }) => step.atUs))).toBeLessThan(43_000_000);
+    const lookahead = new StoryLookahead(run.story, run.line.worldAt(40_000_001));
+    while (lookahead.advance(40_000_001));
+    expect(Math.max(...lookahead.plan().segments.map(({ step }) => step.atUs))).toBeLessThan(43_000_000);
   });
 
   test('Next event stops just after each arrival or decision in turn', () => {
     const run = new StoryRun(cluster(), {}, 40_000);
     run.issue(HELLO);
     const stops: number[] = [];
-    for (let atUs; (atUs = new StoryScout(run.story, run.line.world).nextOutcomeUs()) !== null; stops.push(atUs))
+    for (let atUs; (atUs = new StoryLookahead(run.story, run.line.world).nextOutcomeUs()) !== null; stops.push(atUs))
       run.advance((atUs - run.nowUs) / 1000);
     const outcomes = new Set(run.advance(1).steps.map((step) => outcomeUsOf(step) + 1));
     expect(stops).toEqual([...outcomes].sort((a, b) => a - b));

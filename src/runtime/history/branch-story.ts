@@ -29,7 +29,7 @@ export class BranchStory {
   }
 
   traced(record: TraceRecord): void {
-    if (this.replayed === null) this.log?.traced(record);
+    if (this.replayed === null) this.log?.traced(record, this.line.world);
   }
 
   sent(world: World, packets: readonly Packet[]): void {
@@ -40,9 +40,9 @@ export class BranchStory {
   viewAt(world: World): StoryView {
     const frame = storyFrameOf(world);
     const log = this.logAt(world);
-    if (this.builder === null || !isSameFrame(this.builder.frame, frame) || this.builder.untilUs > world.nowUs)
-      this.builder = new StoryBuilder(world, this.watch, frame);
-    this.builder.readUntil(log, world.nowUs);
+    if (this.builder?.log !== log || !isSameFrame(this.builder.frame, frame) || this.builder.untilUs > world.nowUs)
+      this.builder = new StoryBuilder(world, log, frame);
+    this.builder.readUntil(world.nowUs);
     return projectStory(world, this.watch, this.builder);
   }
 
@@ -51,8 +51,8 @@ export class BranchStory {
     const { line } = this;
     const startUs = Math.max(line.startUs, storyFrameOf(world).startUs);
     if (this.log === null || startUs < this.log.fromUs || startUs > (this.replayed?.nowUs ?? Infinity)) {
-      this.log = new StoryLog(this.watch, startUs);
       this.replayed = line.replay(startUs, startUs);
+      this.log = new StoryLog(this.watch, this.replayed);
     }
     const { log, replayed } = this;
     if (replayed !== null && replayed.nowUs < world.nowUs)
@@ -64,5 +64,5 @@ export class BranchStory {
 }
 
 export function sinkOf(log: StoryLog, world: World): WorldSink {
-  return { trace: (record) => log.traced(record), packets: (packets) => log.sent(world, packets) };
+  return { trace: (record) => log.traced(record, world), packets: (packets) => log.sent(world, packets) };
 }

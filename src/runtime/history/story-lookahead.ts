@@ -4,7 +4,7 @@ import { checkpointWorld, restoreWorld, runUntil } from '../../engine/world/worl
 import { outcomeUsOf, paceSegments, type PacePlan } from '../../projection/story/pace-plan.ts';
 import { settleUsOf } from '../../projection/story/project-story.ts';
 import { ACTION_US, SAMPLE_PERIOD_US, STORY_US, storyFrameOf } from '../../projection/story/story-frame.ts';
-import type { StoryLog } from '../../projection/story/story-log.ts';
+import { StoryLog } from '../../projection/story/story-log.ts';
 import { StoryBuilder } from '../../projection/story/story-builder.ts';
 import type { StoryStep, StoryWatch } from '../../projection/story/story-view.ts';
 import { sinkOf, type BranchStory } from './branch-story.ts';
@@ -12,14 +12,14 @@ import { sinkOf, type BranchStory } from './branch-story.ts';
 const CHUNK_US = 500_000;
 /** One call runs about this many engine steps, which takes less than a frame. */
 const STEPS_PER_CALL = 400;
-/** The scout gives up on a story after this many steps, because a large cluster cannot be hurried anyway. */
+/** The lookahead gives up on a story after this many steps, because a large cluster cannot be hurried anyway. */
 const MAX_STEPS = 40_000;
 
 /**
  * Runs a copy of the world ahead to find the coming steps of the story, which is exact until the next command. Only the
  * pace uses what it finds, so the stage never shows the future.
  */
-export class StoryScout {
+export class StoryLookahead {
   private readonly startUs: InstantUs;
   /** The time of the next command that is already known, after which the copy would be another run. */
   private readonly endUs: InstantUs;
@@ -43,9 +43,9 @@ export class StoryScout {
     );
     this.startStepCount = world.stepCount;
     this.watch = watch;
-    this.log = story.logAt(world).copyBefore(world.nowUs);
+    this.log = new StoryLog(watch, world, story.logAt(world));
     this.ahead = restoreWorld(world, checkpointWorld(world));
-    this.builder = new StoryBuilder(world, watch, storyFrameOf(world));
+    this.builder = new StoryBuilder(world, this.log, storyFrameOf(world));
     this.read();
   }
 
@@ -99,7 +99,7 @@ export class StoryScout {
   }
 
   private read(): void {
-    this.builder.readUntil(this.log, this.ahead.nowUs);
+    this.builder.readUntil(this.ahead.nowUs);
     for (const step of this.builder.steps) this.steps.add(step);
   }
 }
