@@ -47,5 +47,6 @@ export interface OwnRecordView {
   readonly key: string | null;
   /** The setting that it was sent with, or null until it is sent. */
   readonly acks: -1 | 0 | 1 | null;
+  readonly isResent: boolean;
   readonly fate: RecordFate;
 }

@@ -15,21 +15,15 @@ export interface MessageRoute {
   readonly partitionCount: number;
   /** The partition of the key among all the partitions that the topic has now. */
   readonly hashed: number;
-  /** Whether the log now has another record at the message's offset. */
+  /** Whether the latest leader lacks the message, and nothing will send it again. */
   readonly isLost: boolean;
 }
 
 export function messageRouteOf(view: View, focus: FocusView | null): MessageRoute | null {
   const message = focus?.message ?? null;
   if (message === null) return null;
-  const { journey, key, topic, client } = message;
-  const logs = (focus?.lanes?.logs ?? []).filter((log) => parsePartitionName(log.key).topic === topic);
-  // While the producer retries, only the log shows where the record is.
-  const stored = logs.flatMap((log) =>
-    log.records.filter((one) => one.isMine && one.key === key).map(({ offset }) => ({ key: log.key, offset })),
-  )[0];
-  const place = journey.offset === null ? (stored ?? journey) : journey;
-  const partition = place.key === null ? null : parsePartitionName(place.key).partition;
+  const { journey, delivery, key, topic, client } = message;
+  const partition = journey.key === null ? null : parsePartitionName(journey.key).partition;
   const partitionCount = view.topics.find((row) => row.topic === topic)?.partitionCount ?? 1;
   const hashed = partitionForKey(new TextEncoder().encode(key ?? ''), partitionCount);
   const configs = view.configs.clients.find(({ name }) => name === client)?.configs ?? {};
@@ -41,8 +35,6 @@ export function messageRouteOf(view: View, focus: FocusView | null): MessageRout
       return 'ignoresKey';
     return (partition ?? hashed) === hashed ? 'hash' : 'fewerPartitions';
   };
-  const isLost = logs.some(
-    (log) => log.key === place.key && log.records.some(({ offset, isMine }) => offset === place.offset && !isMine),
-  );
-  return { partition, offset: place.offset, reason: reason(), partitionCount, hashed, isLost };
+  const isLost = delivery.fate.kind === 'lost';
+  return { partition, offset: journey.offset, reason: reason(), partitionCount, hashed, isLost };
 }

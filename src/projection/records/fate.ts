@@ -46,7 +46,7 @@ export function ownRecordOf(history: RecordHistory, world: World): OwnRecordView
   if (issued === undefined || trail === null) return null;
   const { client, key, attempts, result, fate } = trail;
   const acks = attempts[0]?.acks ?? (result?.type === 'acknowledged' ? result.acks : null);
-  return { sentUs: issued.atUs, client, key, acks, fate };
+  return { sentUs: issued.atUs, client, key, acks, isResent: attempts.length > 1, fate };
 }
 
 /** Returns the history of a command's record, or null if that is no longer kept. */

@@ -45,13 +45,13 @@ function requestedIsrChanges({ trace }: Oracle, change: 'shrink' | 'expand'): re
 
 /** The narrator's statements about the steps of a story. */
 export const STORY_STATEMENTS: readonly Statement[] = [
-  [/It is not committed yet/g, ({ oracle }) => ownRecords(oracle).some((record) => !isCommitted(oracle, record))],
+  [/has your record, not yet committed/g, ({ oracle }) => ownRecords(oracle).some((record) => !isCommitted(oracle, record))],
   [
-    /has your record, so it is committed|Your record is committed/g,
+    /Your record is committed/g,
     ({ oracle }) => holdsForOwnRecord(oracle, (record) => isCommitted(oracle, record)),
   ],
   [
-    /Your record goes to the end of partition (\d+), at offset (\d+)/g,
+    /Your record goes to partition (\d+), offset (\d+)/g,
     ({ oracle }, n, offset) => holdsForOwnRecord(oracle, (one) => one.key.endsWith(`-${n}`) && one.offset === +offset),
   ],
   [/has fetched your record/g, ({ oracle }) => holdsForOwnRecord(oracle, (record) => isCommitted(oracle, record))],

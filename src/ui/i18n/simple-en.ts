@@ -152,7 +152,6 @@ export const messagesEn = {
   yours: 'yours',
   firstTry: 'first try',
   resent: 'resent',
-  storedTimes: (count: number) => (count === 2 ? 'stored twice' : `stored ${count} times`),
   steps: {
     sent: 'Sent',
     sentAgain: 'Sent again',
@@ -167,7 +166,6 @@ export const messagesEn = {
   slowMotion: 'Times are in slow motion. A real cluster takes a few milliseconds.',
   paused: 'The run is paused. Press Play to continue.',
   failed: (error: string) => `The producer gave up: ${error}`,
-  lost: 'The new leader does not have this record.',
   nothingRead: 'Nothing yet.',
   offsets: (range: string) => (/\D/.test(range) ? `offsets ${range}` : `offset ${range}`),
   tombstone: 'null (tombstone)',

@@ -140,7 +140,6 @@ export const messagesKo: typeof messagesEn = {
   yours: '내 것',
   firstTry: '첫 시도',
   resent: '재전송',
-  storedTimes: (count) => `${count}번 저장됨`,
   steps: {
     sent: '전송',
     sentAgain: '재전송',
@@ -155,7 +154,6 @@ export const messagesKo: typeof messagesEn = {
   slowMotion: '슬로 모션 기준 시간입니다. 실제 클러스터에서는 몇 밀리초면 끝납니다.',
   paused: '일시 정지 상태입니다. 재생을 누르면 이어집니다.',
   failed: (error) => `프로듀서가 전송을 포기했습니다: ${error}`,
-  lost: '새 리더에는 이 레코드가 없습니다.',
   nothingRead: '아직 없습니다.',
   offsets: (range) => `오프셋 ${range}`,
   tombstone: 'null (툼스톤)',

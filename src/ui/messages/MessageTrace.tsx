@@ -1,10 +1,10 @@
 import { useStrings, usePlayground } from '../context/playground-context.tsx';
 import { isTimeAdvancing } from '../../app/store/selectors.ts';
-import { messageSteps } from './message-steps.ts';
+import { hasEnded, messageSteps } from './message-steps.ts';
 import { Icon } from '../components/Icon.tsx';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { useShallow } from 'zustand/react/shallow';
-import { MessageCard } from './MessageCard.tsx';
+import { MessageCard, useFateText } from './MessageCard.tsx';
 
 /** Traces the user's latest message from the producer to the consumer. */
 export function MessageTrace() {
@@ -13,18 +13,15 @@ export function MessageTrace() {
   const settings = usePlayground(useShallow(settingsOf));
   const isSlowMotion = usePlayground(({ view }) => view.run.timing === 'classroom');
   const isPaused = usePlayground((state) => !isTimeAdvancing(state));
-  const isLost = usePlayground(isMessageLost);
+  const fateText = useFateText();
   if (message === null) return null;
   const steps = messageSteps(message, settings);
-  const failure = message.journey.steps.find((step) => step.type === 'failed');
-  // The steps of a message that the producer gave up on are unknown: a leader may still have stored it.
-  const shown = failure === undefined ? steps : steps.slice(0, 1);
-  const problem = failure === undefined ? (isLost ? messages.lost : null) : messages.failed(failure.error);
+  const { fate } = message.delivery;
   const isWaiting = isPaused && steps.some(({ name, afterUs }) => name === 'committed' && afterUs === null);
   return (
     <MessageCard message={message}>
       <ol aria-live="polite">
-        {shown.map(({ name, afterUs }) => (
+        {steps.map(({ name, afterUs }) => (
           <li key={name} className={name === 'unacknowledged' ? 'skipped' : afterUs === null ? undefined : 'done'}>
             <i>
               {name === 'unacknowledged' ? (
@@ -44,9 +41,7 @@ export function MessageTrace() {
           </li>
         ))}
       </ol>
-      {problem !== null ? (
-        <p className="note bad">{problem}</p>
-      ) : isWaiting || isSlowMotion ? (
+      {!hasEnded(fate) && (isWaiting || (isSlowMotion && fateText === null)) ? (
         <p className="note timing">{isWaiting ? messages.paused : messages.slowMotion}</p>
       ) : null}
     </MessageCard>
@@ -56,16 +51,14 @@ export function MessageTrace() {
 /** Names the last step that the user's message has reached, for a narrow stage on which the trace is out of view. */
 export function MessageStatus() {
   const { messages } = useStrings().stage;
+  const fateText = useFateText();
   const status = usePlayground((state) => {
     const message = state.focus?.message ?? null;
     if (message === null) return '';
-    const failure = message.journey.steps.find((step) => step.type === 'failed');
-    if (failure !== undefined) return messages.failed(failure.error);
-    if (isMessageLost(state)) return messages.lost;
     const step = messageSteps(message, settingsOf(state)).findLast(({ afterUs }) => afterUs !== null);
     return `${messages.yourMessage}: ${messages.steps[step?.name ?? 'sent']}`;
   });
-  return status === '' ? null : <p className="note message-status">{status}</p>;
+  return status === '' ? null : <p className="note message-status">{fateText ?? status}</p>;
 }
 
 function settingsOf({ focus, view }: PlaygroundState): Parameters<typeof messageSteps>[1] {
@@ -73,10 +66,4 @@ function settingsOf({ focus, view }: PlaygroundState): Parameters<typeof message
     isrSize: view.partitions.find(({ key }) => key === focus?.message?.journey.key)?.isr.length ?? Infinity,
     acks: view.producers.find(({ host }) => host === focus?.message?.client)?.acks ?? -1,
   };
-}
-
-/** Returns whether the leader lacks a message that its producer will not send again. */
-function isMessageLost({ focus }: PlaygroundState): boolean {
-  const { appends = [], acknowledged = null } = focus?.message?.delivery ?? {};
-  return acknowledged !== null && appends.length > 0 && appends.every(({ isLost }) => isLost);
 }

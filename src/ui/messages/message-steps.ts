@@ -1,4 +1,5 @@
 import type { SentMessage } from '../../projection/focus/focus-view.ts';
+import type { RecordFate } from '../../projection/record-fate-view.ts';
 
 export interface MessageStep {
   readonly name:
@@ -20,6 +21,11 @@ const STEPS_BY_ACKS = {
   1: ['appended', 'acknowledged', 'replicated', 'committed', 'read'],
   [-1]: ['appended', 'replicated', 'committed', 'acknowledged', 'read'],
 } as const;
+
+/** Returns whether a message has left its usual way for good, so that no further step is awaited. */
+export function hasEnded({ kind }: RecordFate): boolean {
+  return kind === 'lost' || kind === 'failed' || kind === 'deleted';
+}
 
 /**
  * Returns the steps of the user's message. It is replicated once every follower in the ISR has it. That step is omitted
@@ -44,6 +50,7 @@ export function messageSteps(
   const hasFollowers = committedUs === null ? isrSize > 1 : fetched.length > 0;
   return [resentUs === null ? ('sent' as const) : ('sentAgain' as const), ...STEPS_BY_ACKS[acknowledged?.acks ?? acks]]
     .filter((name) => name !== 'replicated' || hasFollowers)
+    .filter((name) => !hasEnded(delivery.fate) || times[name] !== null || name === 'unacknowledged')
     .map((name) => {
       const timeUs = times[name];
       return { name, afterUs: timeUs === null ? null : timeUs - atUs };

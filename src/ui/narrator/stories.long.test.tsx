@@ -69,9 +69,9 @@ test.each([
   const page = await visit('replicas');
   if (acks !== 'all') await page.play(8, setAcks(client, acks));
   expect(await page.play(8, SEND)).toEqual([
-    'The producer sends your record to the partition’s leader.',
-    'The leader has your record. It is not committed yet.',
-    'Every in-sync replica has your record, so it is committed.',
+    'The producer sends your record to the leader.',
+    'The leader has your record, not yet committed.',
+    'Your record is committed.',
   ]);
   expect(page.detail()).toContain(detail);
   expect(page.buttons()).toContain('Kill the leader');
@@ -101,7 +101,7 @@ test('the outcome of a message stays until the next action has something to repo
   const page = await visit('replicas');
   await page.play(4, SEND);
   expect(await page.play(3, setAcks(client, '1'))).toEqual([
-    'Every in-sync replica has your record, so it is committed.',
+    'Your record is committed.',
     'producer-1 now uses acks=1.',
   ]);
 });

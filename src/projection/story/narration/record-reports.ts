@@ -1,72 +1,97 @@
-import { brokerHost } from '../../../engine/metadata/hosts.ts';
+import type { InstantUs } from '../../../engine/kernel/units.ts';
 import { partitionsByKey } from '../../lookup.ts';
+import { partitionOf } from '../../narration/event-subject.ts';
 import { partitionNumber } from '../../narration/format.ts';
-import type { StoryMessage, StoryStep, StoryView } from '../story-view.ts';
-import type { TraceEvent } from '../../view.ts';
-import { messagesSince, type NarrationInput, type Report, type ReportText } from './report.ts';
+import type { OwnRecordView } from '../../record-fate-view.ts';
+import { describeFate } from './describe-fate.ts';
+import type { ReportSubject } from './report-subject.ts';
+import type { NarrationInput, Report, ReportText } from './report.ts';
+
+type RecordReport = Omit<Report, 'question' | 'about'>;
+
+/** A loss or a failure is reported ahead of an outage for this long. */
+const URGENT_US = 4_000_000;
+/** An election and the producer's reaction are reported first, and the record this much later. */
+const AFTER_ELECTION_US = 3_000_000;
+/** An election this soon after a loss ends the outage that hid the loss, which is then reported again. */
+const FAILOVER_US = 30_000_000;
+
+/** Follows the record that the user sent, from its send to its fate, also through later actions. */
+export function recordReports(input: NarrationInput): readonly Report[] {
+  const { view } = input;
+  const record = view.ownRecord;
+  if (record === null) return [];
+  const { key, client } = record;
+  const about: ReportSubject[] = [
+    { kind: 'machine', host: client },
+    ...(key === null ? [] : (['partition', 'highWatermark'] as const).map((kind) => ({ kind, key }))),
+  ];
+  const question = key === null ? null : ({ kind: 'highWatermark', key } as const);
+  return [...progressReports(input, record), ...fateReports(input, record)]
+    .filter(({ atUs }) => atUs <= view.nowUs)
+    .map((report) => ({ ...report, question, about }));
+}
+
+/** Reports the usual way of a record while its send is the latest action, and after that only how it ends. */
+function progressReports(input: NarrationInput, record: OwnRecordView): readonly RecordReport[] {
+  const cause = input.story?.cause ?? null;
+  const progress = cause === null ? null : progressOf(input, record);
+  if (cause === null || progress === null) return [];
+  if (cause.type === 'produce' && cause.atUs === record.sentUs) return [{ ...progress, priority: 'summary' }];
+  if (progress.role !== 'outcome') return [];
+  // A record that the action has made the producer send again is part of that action's outcome.
+  return [{ ...progress, priority: record.isResent && progress.atUs >= cause.atUs ? 'summary' : 'earlier' }];
+}
 
 /**
- * Follows the record that the user sent. Each sentence covers several steps, so that there is time to read it. Replicas
- * reports how the record is committed, and Partitions where it goes and who reads it.
+ * Each sentence covers several steps, so that there is time to read it. Replicas reports how the record is committed, and
+ * Partitions where it goes and who reads it.
  */
-export function recordReports(input: NarrationInput): readonly Report[] {
-  const { view, story, stage, strings } = input;
-  if (story === null || story.cause === null || story.record?.isMine !== true) return [];
-  const { cause, record } = story;
-  const key = record.partition;
-  const question = key === null ? null : ({ kind: 'highWatermark', key } as const);
-  const report = (role: Report['role'], atUs: number, text: ReportText): readonly Report[] => {
-    if (cause.type === 'produce') return [{ role, priority: 'summary', atUs, question, ...text }];
-    // An outcome stays until a later action has something to report.
-    return role === 'outcome' && atUs < cause.atUs ? [{ role, priority: 'earlier', atUs, question, ...text }] : [];
-  };
-  const messages = messagesSince(story, 0);
-  const producer = view.producers.find(({ host }) => host === record.client);
-  const sent = messages.flatMap(({ content }) => (content.kind === 'produce' ? content : [])).at(-1) ?? producer;
-  if (sent === undefined || lastDecision(story, 'RecordsFailed') !== undefined) return [];
-  const acks = sent.acks === -1 ? 'all' : sent.acks;
-  const texts = strings.record;
-  const [appended, offset] = [lastDecision(story, 'RecordsAppended'), record.offsets.at(-1)];
-  if (key === null || appended === undefined || offset === undefined)
-    return report('cause', cause.atUs, { headline: texts.sent, detail: texts.sentDetail[acks] });
-  // Another leader may not have the record.
-  const partition = partitionsByKey(view.partitions).get(key);
-  const electedUs = lastDecision(story, 'LeaderElected')?.atUs ?? -1;
-  if (partition === undefined || brokerHost(partition.leader ?? -1) !== appended.host || electedUs > appended.atUs)
-    return [];
-  const read = messages.find(
-    (message) =>
-      delivers(message, offset) &&
-      message.arrivesUs < view.nowUs &&
-      view.consumers.some(({ host }) => host === message.client),
-  );
-  const committed = lastDecision(story, 'HighWatermarkAdvanced');
-  const isCommitted = committed !== undefined && committed.atUs >= appended.atUs;
+function progressOf(
+  { view, stage, strings: { record: strings } }: NarrationInput,
+  { client, key, fate, sentUs, isResent, ...record }: OwnRecordView,
+): (ReportText & Pick<Report, 'role' | 'atUs'>) | null {
+  const setting = record.acks ?? view.producers.find(({ host }) => host === client)?.acks;
+  if (setting === undefined) return null;
+  const acks = setting === -1 ? 'all' : setting;
+  if (fate.kind === 'sending') return { role: 'cause', atUs: sentUs, headline: strings.sent, detail: strings.sentDetail[acks] };
+  if (fate.kind !== 'stored' || key === null) return null;
+  const { atUs, offset, committedUs, firstRead } = fate;
   if (stage === 'partitions')
-    return read === undefined
-      ? report(isCommitted ? 'outcome' : 'wait', appended.atUs, {
-          headline: texts.stored(partitionNumber(key), offset),
-          detail: texts.storedDetail,
-        })
-      : report('outcome', read.arrivesUs, { headline: texts.read(read.client), detail: texts.readDetail });
-  if (isCommitted)
-    return report('outcome', committed.atUs, {
-      headline: partition.isr.length === 1 ? texts.committedAlone : texts.committed,
-      detail: texts.committedDetail[acks],
-    });
-  return report('wait', appended.atUs, { headline: texts.appended, detail: texts.appendedDetail[acks] });
+    return firstRead === null
+      ? {
+          role: committedUs === null ? 'wait' : 'outcome',
+          atUs,
+          headline: strings.stored(partitionNumber(key), offset),
+          detail: strings.storedDetail,
+        }
+      : { role: 'outcome', atUs: firstRead.atUs, headline: strings.read(firstRead.client), detail: strings.readDetail };
+  if (committedUs === null) return { role: 'wait', atUs, headline: strings.appended, detail: strings.appendedDetail[acks] };
+  const isAlone = partitionsByKey(view.partitions).get(key)?.isr.length === 1;
+  return {
+    role: 'outcome',
+    atUs: committedUs,
+    headline: isResent ? strings.committedAfterRetry : strings.committed,
+    detail: `${isAlone ? strings.committedAlone : strings.committedByIsr} ${strings.committedDetail[acks]}`,
+  };
 }
 
-function lastDecision(
-  { steps }: StoryView,
-  type: TraceEvent['type'],
-): Extract<StoryStep, { kind: 'decision' }> | undefined {
-  return steps.filter((step) => step.kind === 'decision').findLast(({ event }) => event.type === type);
-}
-
-/** Returns whether a message is a response with the followed record at this offset. */
-function delivers({ content }: StoryMessage, offset: number): boolean {
-  return (
-    content.kind === 'fetched' && content.records?.shown?.isFollowed === true && content.records.shown.offset === offset
+function fateReports({ view, strings }: NarrationInput, { key, fate }: OwnRecordView): readonly RecordReport[] {
+  const text = describeFate(fate, view.run.servers, strings.record);
+  if (text === null) return [];
+  const outcome = (priority: Report['priority'], atUs: InstantUs): RecordReport => ({ role: 'outcome', priority, atUs, ...text });
+  if (fate.kind === 'stored')
+    return fate.survival === null ? [] : [outcome('summary', fate.survival.atUs + AFTER_ELECTION_US)];
+  if (fate.kind === 'deleted') return [outcome('earlier', fate.atUs)];
+  if (fate.kind === 'duplicated') return [outcome('result', fate.atUs)];
+  if (view.nowUs < fate.atUs + URGENT_US) return [outcome('loss', fate.atUs)];
+  const election = view.events.find(
+    (entry) =>
+      entry.atUs > fate.atUs &&
+      entry.atUs < fate.atUs + FAILOVER_US &&
+      entry.event.type === 'LeaderElected' &&
+      entry.event.leader >= 0 &&
+      partitionOf(entry) === key,
   );
+  return [outcome('result', election === undefined ? fate.atUs : election.atUs + AFTER_ELECTION_US)];
 }

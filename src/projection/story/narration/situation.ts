@@ -230,7 +230,9 @@ function recentChange({ view, oldestUs }: SituationInput, { key, leader, isr }: 
       key,
       brokerId: event.leader,
       strategy: event.strategy,
-      hasLoss: view.lostRecordCount > 0,
+      // With acks=0 nothing is acknowledged, so that count says nothing about what was lost.
+      hasLoss:
+        view.lostRecordCount > 0 || view.ownRecord?.fate.kind === 'lost' || view.producers.some(({ acks }) => acks === 0),
       atUs: last.atUs,
     };
   const added = event.type === 'IsrChanged' ? event.isr.find((id) => !event.previousIsr.includes(id)) : undefined;

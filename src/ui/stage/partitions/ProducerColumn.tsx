@@ -5,6 +5,7 @@ import { focusPartition, isTimeAdvancing } from '../../../app/store/selectors.ts
 import { messageRouteOf } from '../../../projection/lanes/message-route.ts';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { useSend } from '../../menus/use-send.ts';
+import { hasEnded } from '../../messages/message-steps.ts';
 import { MessageCard } from '../../messages/MessageCard.tsx';
 import { toggleSamples } from '../../messages/producer-commands.ts';
 import { ExternalCards } from '../simple/ExternalCards.tsx';
@@ -107,15 +108,11 @@ function MessageOutcome({ shareGroup }: { readonly shareGroup: ShareGroupView | 
   // The card of its deliveries shows what happened to a poison record.
   if (failed?.partition.key === key && failed.event.firstOffset === route.offset) return null;
   const texts = partitions.message;
-  const failure = message.journey.steps.find((step) => step.type === 'failed');
-  const problem = failure === undefined ? (route.isLost ? messages.lost : null) : messages.failed(failure.error);
   const { partition, offset, reason } = route;
   return (
     <MessageCard message={message}>
       <div aria-live="polite">
-        {problem !== null ? (
-          <p className="note bad">{problem}</p>
-        ) : partition === null || offset === null ? (
+        {hasEnded(message.delivery.fate) ? null : partition === null || offset === null ? (
           <p className="note">
             {texts.notAcknowledged} {isPaused ? messages.paused : ''}
           </p>

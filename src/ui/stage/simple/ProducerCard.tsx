@@ -30,7 +30,7 @@ export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
   const hasMenu = usePlayground((state) => state.uiState.revealed?.hasLanes !== false);
   const rate = usePlayground(({ focus }) => focus?.buffers[producer?.host ?? '']?.recordsPerSecond ?? 0);
   const error = usePlayground(({ view }) => recentProduceError(view, producer?.name ?? ''));
-  const isMineFailed = usePlayground(({ focus }) => focus?.message?.journey.steps.at(-1)?.type === 'failed');
+  const isMineFailed = usePlayground(({ focus }) => focus?.message?.delivery.fate.kind === 'failed');
   if (producer === undefined) return null;
   const isRunning = producer.process === 'running';
   return (

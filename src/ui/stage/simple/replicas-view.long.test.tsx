@@ -107,7 +107,7 @@ test('a duplicate has both of its offsets in the trace, and the producer says th
   });
   await play(3000);
   await send(HELLO);
-  await until('.message-trace .values', 'stored twice', 500);
+  await until('.message-fate', 'stored twice', 500);
   expect(texts('.message-trace .values code')).toEqual([`${offset}, ${offset + 1}`]);
   expect(texts('.idempotence-off')).toHaveLength(1);
 });
