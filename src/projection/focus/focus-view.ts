@@ -28,7 +28,7 @@ export interface FocusView {
 
 export interface ReplicaRecords {
   readonly brokerId: BrokerId;
-  /** The records near the log end and near the high watermark, ascending. */
+  /** The records near the log end and near the high watermark, and the user's message, ascending. */
   readonly records: readonly RecordView[];
   /** The log end offset after the latest append, or before the latest truncation if that is more recent. */
   readonly formerEnd: { readonly offset: Offset; readonly isTruncated: boolean } | null;

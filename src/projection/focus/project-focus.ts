@@ -8,7 +8,7 @@ import type { ClientsHistory } from '../clients/clients-history.ts';
 import { journeyOfCommand } from '../clients/journey.ts';
 import { memoize } from '../memoize.ts';
 import { share } from '../share.ts';
-import type { PartitionKey, OffsetRange } from '../view.ts';
+import type { EpochSpan, PartitionKey, OffsetRange } from '../view.ts';
 import type {
   BufferedValue,
   BufferView,
@@ -25,7 +25,7 @@ import type { Runner } from '../../engine/machine/runner.ts';
 import type { FileTree } from '../../engine/kernel/files.ts';
 import type { Codecs } from '../../engine/kernel/codecs.ts';
 import { brokerOfProgram } from '../../engine/machine/process-kinds.ts';
-import { currentHighWatermark, type CommitLookup } from '../commit-history.ts';
+import { currentHighWatermark, type CommitLookup, type CommitPoint } from '../commit-history.ts';
 import { leaderOf, runningBrokers } from '../leaders.ts';
 import type { LaneWatch } from './lanes-view.ts';
 import type { Partition } from '../../engine/broker/partition/partition.ts';
@@ -42,6 +42,7 @@ import { dateAt } from '../clock.ts';
 
 /** No tank has more rows than this. */
 const TANK_ROWS = 24;
+const NO_EPOCHS: readonly EpochSpan[] = [];
 const LAST_READ_COUNT = 5;
 const BUFFERED_COUNT = 4;
 /** Longer than an acknowledgment takes in slow motion. */
@@ -79,7 +80,10 @@ export function projectFocus(
   }
   const view = {
     key,
-    replicas: lanes === undefined ? replicasOf(world, history, { key, highWatermark }, mine) : [],
+    replicas:
+      lanes === undefined
+        ? replicasOf(world, history, { key, highWatermark, epochs: commits(key)?.epochs ?? NO_EPOCHS }, message)
+        : [],
     watermark,
     requiredOffset: requiredOffsetOf(world, key, leader),
     isrDeadlines: isrDeadlinesOf(world, leader),
@@ -116,27 +120,32 @@ function latestMessage(world: World, records: RecordHistory): SentMessage | null
 function replicasOf(
   world: World,
   history: ClientsHistory,
-  { key, highWatermark }: { readonly key: PartitionKey; readonly highWatermark: Offset },
-  mine: MessageIdentity | null,
+  { key, highWatermark, epochs }: Pick<CommitPoint, 'highWatermark' | 'epochs'> & { readonly key: PartitionKey },
+  message: SentMessage | null,
 ): ReplicaRecords[] {
   const brokers = world.runners.flatMap((runner) => {
     const config = brokerOfProgram(runner.environment.spec.process);
     return config === null ? [] : [{ runner, config }];
   });
   const formerEnds = formerEndsOf(history, key);
-  return brokers.map(({ runner, config }) => ({
-    brokerId: config.brokerId,
-    records: shownRecords(
-      runner,
-      logSource(runner, key),
-      key,
-      highWatermark,
-      mine?.value ?? null,
-      mine?.timestampMs ?? Infinity,
-      world.codecs,
-    ),
-    formerEnd: formerEnds.get(config.brokerId) ?? null,
-  }));
+  const appends = message?.journey.key === key ? message.delivery.appends : [];
+  const mine = { value: message?.value ?? null, timestampMs: message?.timestampMs ?? Infinity };
+  return brokers.map(({ runner, config }) => {
+    const source = logSource(runner, key);
+    const shown = shownRecords(runner, source, key, highWatermark, epochs, mine.value, mine.timestampMs, world.codecs);
+    // The user's message stays in view wherever it is in the log.
+    const pinned = [...new Set(appends.map(({ offset }) => offset))]
+      .filter((offset) => !shown.some((record) => record.offset === offset))
+      .flatMap((from) =>
+        recordsBetween(logParts(runner, source, key), { from, end: from + 1 }, { codecs: world.codecs, mine }),
+      )
+      .filter(({ isMine }) => isMine);
+    return {
+      brokerId: config.brokerId,
+      records: pinned.length === 0 ? shown : [...pinned, ...shown].sort((a, b) => a.offset - b.offset),
+      formerEnd: formerEnds.get(config.brokerId) ?? null,
+    };
+  });
 }
 
 function formerEndsOf(
@@ -177,6 +186,7 @@ const shownRecords = memoize(
     source: LogState | FileTree,
     key: PartitionKey,
     highWatermark: number,
+    leaderEpochs: readonly EpochSpan[],
     value: string | null,
     timestampMs: number,
     codecs: Codecs,
@@ -187,12 +197,17 @@ const shownRecords = memoize(
       ...parts.map(({ batches }) => (batches.length === 0 ? 0 : lastOffsetAt(batches, batches.length - 1) + 1)),
     );
     const newest = { from: end - TANK_ROWS, end };
-    // While commits are stalled, a tank shows the records around the high watermark as well as the newest ones.
-    const around = {
-      from: Math.min(highWatermark, end) - TANK_ROWS,
-      end: Math.min(highWatermark + TANK_ROWS, newest.from),
-    };
-    return [around, newest].flatMap((range) => recordsBetween(parts, range, { codecs, mine: { value, timestampMs } }));
+    const read = (range: OffsetRange): RecordView[] =>
+      recordsBetween(parts, range, { codecs, mine: { value, timestampMs } });
+    const newestRecords = read(newest);
+    const lastEpoch = newestRecords.at(-1)?.leaderEpoch ?? Infinity;
+    const divergesFrom = leaderEpochs.find(({ epoch }) => epoch > lastEpoch)?.startOffset ?? Infinity;
+    // A tank shows the records around its last committed one as well as the newest ones.
+    const committed = Math.min(highWatermark, end, divergesFrom);
+    return [
+      ...read({ from: committed - TANK_ROWS, end: Math.min(committed + TANK_ROWS, newest.from) }),
+      ...newestRecords,
+    ];
   },
 );
 

@@ -48,6 +48,7 @@ export const simpleEn = {
     'The log end offset that the leader knows of each replica. A follower reports it with its next Fetch.',
   truncated: (range: string) => `${range} truncated`,
   lostWithPower: (range: string) => `${range} lost: not flushed`,
+  behind: (count: number) => `${count} behind`,
   lostRange: (range: string) => `${range} lost`,
   strip: {
     label: 'Control plane',

@@ -81,7 +81,8 @@ const EMPTY_WIDTHS = { min: 72, max: 130 } as const;
 const CARD_PADDING = 6;
 /** A lower row gets smaller text. */
 const ROW_HEIGHT = 22.2;
-const MIN_TANK_ROWS = 4;
+/** With fewer, the summary and the free rows would leave one for a committed record. */
+const MIN_TANK_ROWS = 5;
 /** The heights that give way on a low stage. They grow together until the tanks have seven rows. */
 const TIGHT = { linkRow: 17, controlGap: 10, tank: 72 } as const;
 const ROOMY = { linkRow: 26, controlGap: 46, tank: 158 } as const;

@@ -11,6 +11,8 @@ export interface TankWindow {
   readonly fold: { readonly first: number; readonly end: number } | null;
 }
 
+type DrawnLog = Pick<ReplicaView, 'logStartOffset' | 'highWatermark' | 'committedOffset' | 'logEndOffset'>;
+
 /** The rows kept free above the newest record, so that arrivals are visible. */
 const HEADROOM_ROWS = 2;
 /** A tank with fewer rows keeps only one free, because it needs the rest for uncommitted records. */
@@ -81,10 +83,7 @@ export function slidingWindow(maxEndOffset: number, rows: number, watermark: num
  * rows then show its own committed records and a collapsed range. Its log end keeps its position in the shared window,
  * or uses the second row if that is out of view.
  */
-export function ownWindow(
-  shared: TankWindow,
-  replica: Pick<ReplicaView, 'logStartOffset' | 'highWatermark' | 'committedOffset' | 'logEndOffset'>,
-): TankWindow {
+export function ownWindow(shared: TankWindow, replica: DrawnLog): TankWindow {
   const { base, rows, fold } = shared;
   const { logStartOffset, logEndOffset } = replica;
   const highWatermark = committedOffsetOf(replica);
@@ -103,6 +102,34 @@ export function ownWindow(
       ? { first: fold.first - base + own, end: fold.end }
       : { first: highWatermark, end: base + wetRows + 1 },
   };
+}
+
+/** The rows under water that a replica keeps, if it has no uncommitted records to show and if it has. */
+const MIN_WET_ROWS = { alone: 3, underDry: 2 } as const;
+
+/**
+ * Returns the window of one tank in Replicas. A replica that lacks committed records sinks only until its log ends a row
+ * under the high watermark. It then keeps its last records in view, and a free row above them for its count.
+ */
+export function replicaWindow(
+  shared: TankWindow,
+  replica: DrawnLog,
+  { highWatermark, behindCount }: { readonly highWatermark: number; readonly behindCount: number },
+): TankWindow {
+  if (behindCount <= 0) return ownWindow(shared, replica);
+  const { rows } = shared;
+  const { logStartOffset, logEndOffset } = replica;
+  const surface = Math.max(logStartOffset, committedOffsetOf(replica));
+  const dryCount = logEndOffset - surface;
+  const wetRows = Math.max(
+    dryCount > 0 ? MIN_WET_ROWS.underDry : MIN_WET_ROWS.alone,
+    highWatermark - shared.base - 1 - dryCount,
+  );
+  const base = Math.min(shared.base, Math.max(logStartOffset, surface - wetRows));
+  const countLevel = base + rows - 1;
+  if (logEndOffset <= countLevel) return { base, rows, fold: null };
+  const newestRows = countLevel - surface > 1 ? 1 : 0;
+  return { base, rows, fold: { first: countLevel - 1 - newestRows, end: logEndOffset - newestRows } };
 }
 
 /** Returns an offset's row counted from offset 0, allowing for the collapsed range. */

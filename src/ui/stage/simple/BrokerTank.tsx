@@ -7,7 +7,7 @@ import type { BrokerView, PartitionView, ReplicaView } from '../../../projection
 import { committedOffsetOf } from '../../../projection/committed.ts';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import type { SimpleCard, SimpleLayout } from '../../layout/simple-layout.ts';
-import { ownWindow } from '../../layout/tank-window.ts';
+import { replicaWindow } from '../../layout/tank-window.ts';
 import { showClickedRecord, showRecord } from '../../menus/show-record.ts';
 import { replicaAppearance } from '../shared/appearance.ts';
 import { Tank } from '../tank/Tank.tsx';
@@ -15,7 +15,7 @@ import { boxStyle } from './box-style.ts';
 import { below } from '../shared/CardParts.tsx';
 import { Posts } from './Posts.tsx';
 import { drawnReplica, type ShownDetails } from './shown-details.ts';
-import { FollowedRows, OwnWatermark, RemovedRow } from './TankMarks.tsx';
+import { FoldedMessage, FollowedRows, MissingRows, OwnWatermark } from './TankMarks.tsx';
 import { useSharedWindow } from './use-shared-window.ts';
 import { useIsScripted } from '../../messages/use-is-scripted.ts';
 
@@ -59,10 +59,16 @@ export function BrokerTank({ card, layout, partition, broker, replica, details }
       ) ?? null
     );
   }, [records, notes, messages, isScripted]);
-  const { window, rise } = useSharedWindow(key, rows);
+  const { window, highWatermark, rise } = useSharedWindow(key, rows);
   const shown = useMemo(() => drawnReplica(replica, details), [replica, details]);
   const { width, height } = card.tank;
-  const marks = { replica, brokerId, window: ownWindow(window, shown), width, rowHeight: height / rows };
+  const behindCount = highWatermark - committedOffsetOf(replica);
+  const own = useMemo(
+    () => replicaWindow(window, shown, { highWatermark, behindCount }),
+    [window, shown, highWatermark, behindCount],
+  );
+  const message = contents?.find((_, i) => records?.[i]?.isMine === true);
+  const marks = { replica, brokerId, window: own, width, rowHeight: height / rows };
   const hasOwnWatermark =
     details.offsets && !details.isSwitchedOn && (replica.role !== 'leader' || replica.committedOffset !== undefined);
   const hasFreeRow = replica.logEndOffset - window.base < rows && height >= MIN_HEIGHT_FOR_CAPTION;
@@ -81,24 +87,30 @@ export function BrokerTank({ card, layout, partition, broker, replica, details }
             appearance={replicaAppearance(replica, partition, broker, isDead)}
             isDead={isDead}
             window={window}
+            own={own}
             x={0}
             y={0}
             width={width}
             height={height}
             numbered
             contents={contents}
+            pinned={message}
             hidesEpochs={!details.epochs}
             rise={rise}
           >
             <FollowedRows {...marks} records={records} />
-            <RemovedRow {...marks} isPoweredOff={broker.process === 'off'} />
+            {message === undefined ? null : <FoldedMessage {...marks} record={message} isDead={isDead} />}
+            <MissingRows {...marks} behindCount={behindCount} isPoweredOff={broker.process === 'off'} />
             {hasOwnWatermark ? <OwnWatermark {...marks} /> : null}
           </Tank>
         </svg>
         <button
           type="button"
           aria-haspopup="dialog"
-          aria-label={simple.recordsOf(brokerId, replica.logEndOffset)}
+          aria-label={[
+            simple.recordsOf(brokerId, replica.logEndOffset),
+            ...(behindCount > 0 ? [simple.behind(behindCount)] : []),
+          ].join(', ')}
           onClick={open}
         />
       </div>

@@ -1,3 +1,4 @@
+import { committedOffsetOf } from '../../../projection/committed.ts';
 import type { RecordView } from '../../../projection/focus/record-view.ts';
 import type { ReplicaView } from '../../../projection/view.ts';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
@@ -5,6 +6,7 @@ import { measure } from '../../interactions/measure.ts';
 import { recordBox } from '../../layout/record-box.ts';
 import { levelOf, type TankWindow } from '../../layout/tank-window.ts';
 import { fitValue } from '../../layout/text-measure.ts';
+import { RecordLabel, type TankRecord } from '../tank/RecordLabel.tsx';
 
 /** Marks that Replicas draws among the records of a tank, upwards from offset 0 at y = 0. */
 
@@ -16,7 +18,7 @@ interface MarkProps {
   readonly rowHeight: number;
 }
 
-/** Outlines the sample record that the story follows, and a folded row that hides the user's message. */
+/** Outlines the sample record that the story follows. */
 export function FollowedRows({
   replica,
   records,
@@ -27,30 +29,74 @@ export function FollowedRows({
   const followed = usePlayground(({ stageStory }) =>
     stageStory?.record?.partition === replica.key ? stageStory.record : null,
   );
-  const isFolded = (offset: number): boolean =>
-    window.fold !== null && window.fold.first <= offset && offset < window.fold.end;
   return records
-    ?.filter(({ offset, value, isMine }) =>
-      isMine ? isFolded(offset) : followed?.offsets.includes(offset) === true && followed.value === value,
+    ?.filter(
+      ({ offset, value, isMine }) => !isMine && followed?.offsets.includes(offset) === true && followed.value === value,
     )
     .map(({ offset }) => {
-      const level = isFolded(offset) ? (window.fold?.first ?? offset) : levelOf(window, offset);
+      const level = foldAround(window, offset)?.first ?? levelOf(window, offset);
       const { radius, ...box } = recordBox(level, width, rowHeight);
       return <rect key={offset} className="followed-row" {...box} rx={radius} />;
     });
 }
 
-const REMOVED_FONT = { size: 12, bold: true } as const;
+function foldAround({ fold }: TankWindow, offset: number): TankWindow['fold'] {
+  return fold !== null && fold.first <= offset && offset < fold.end ? fold : null;
+}
 
-/** Takes the place of the records that a replica has just truncated, or that a power cut took from its page cache. */
-export function RemovedRow({
+const OTHERS_WIDTH = 30;
+
+/** Shows the user's message in the folded row that has it, beside the number of other records there. */
+export function FoldedMessage({
   replica,
-  brokerId,
+  record,
+  isDead,
   window,
   width,
   rowHeight,
+}: MarkProps & { readonly record: TankRecord; readonly isDead: boolean }) {
+  const { offset } = record;
+  const fold = foldAround(window, offset);
+  if (fold === null) return null;
+  const otherCount = Math.min(fold.end, replica.logEndOffset) - fold.first - 1;
+  const top = -(offset + 1) * rowHeight;
+  const isDiverged = replica.divergedFrom !== null && offset >= replica.divergedFrom;
+  const isCommitted = offset < committedOffsetOf(replica);
+  return (
+    <g
+      className="folded-message"
+      data-state={isDiverged ? 'diverged' : isCommitted ? 'wet' : 'dry'}
+      transform={`translate(0 ${(offset - fold.first) * rowHeight})`}
+    >
+      <rect x={1} y={top + 0.75} width={width - 2} height={rowHeight - 1.5} />
+      <RecordLabel
+        {...{ offset, record, rowHeight }}
+        ink="var(--ink)"
+        isOutlined={isDead || isDiverged}
+        hasStripe={false}
+        width={otherCount === 0 ? width : width - OTHERS_WIDTH}
+      />
+      {otherCount === 0 ? null : (
+        <text className="numeral" x={width - OTHERS_WIDTH / 2 - 3} y={top + rowHeight / 2 + 3.6}>
+          +{otherCount}
+        </text>
+      )}
+    </g>
+  );
+}
+
+/**
+ * Takes the place of the records that a replica lacks. The first row names those that it has just truncated, or that a power
+ * cut took from its page cache, and the next counts the committed records that it has yet to fetch.
+ */
+export function MissingRows({
+  replica,
+  brokerId,
+  window,
+  behindCount,
   isPoweredOff,
-}: MarkProps & { readonly isPoweredOff: boolean }) {
+  ...size
+}: MarkProps & { readonly behindCount: number; readonly isPoweredOff: boolean }) {
   const { simple } = useStrings().stage;
   const { key, logEndOffset } = replica;
   const former = usePlayground(({ focus }) => {
@@ -59,21 +105,48 @@ export function RemovedRow({
       ? end
       : null;
   });
-  if (former === null) return null;
+  const level = Math.max(
+    levelOf(window, logEndOffset),
+    window.base + Math.min(1, logEndOffset - replica.logStartOffset),
+  );
+  const behind = (at: number) =>
+    behindCount > 0 ? (
+      <NoteRow className="behind-row" level={at} texts={[simple.behind(behindCount), `−${behindCount}`]} {...size} />
+    ) : null;
+  const hasTwoRows = level + 1 < window.base + window.rows;
+  if (former === null || (behindCount > 0 && !hasTwoRows)) return behind(level);
   const range = former.offset - logEndOffset === 1 ? String(logEndOffset) : `${logEndOffset}–${former.offset - 1}`;
   const texts = former.isTruncated ? [simple.truncated(range)] : [simple.lostWithPower(range), simple.lostRange(range)];
-  const level = Math.max(levelOf(window, logEndOffset), window.base + Math.min(1, logEndOffset));
-  const { radius, ...box } = recordBox(level, width, rowHeight);
-  const text = texts.find((one) => measure(one, REMOVED_FONT) < box.width - 6) ?? texts.at(-1) ?? '';
   return (
-    <g className="removed-row">
+    <>
+      <NoteRow className="removed-row" level={level} texts={texts} {...size} />
+      {behind(level + 1)}
+    </>
+  );
+}
+
+interface NoteRowProps extends Pick<MarkProps, 'width' | 'rowHeight'> {
+  readonly className: string;
+  readonly level: number;
+  /** The first that fits is shown. */
+  readonly texts: readonly string[];
+}
+
+function NoteRow({ className, level, texts, width, rowHeight }: NoteRowProps) {
+  const { radius, ...box } = recordBox(level, width, rowHeight);
+  const font = { size: rowHeight < MIN_ROW_HEIGHT_FOR_NOTE ? 10 : 12, bold: true };
+  const text = texts.find((candidate) => measure(candidate, font) < box.width - 6) ?? texts.at(-1) ?? '';
+  return (
+    <g className={className}>
       <rect {...box} rx={radius} />
-      <text x={width / 2} y={box.y + box.height / 2 + 4}>
-        {fitValue(text, REMOVED_FONT, { width: box.width - 4, measure })}
+      <text x={width / 2} y={box.y + box.height / 2 + font.size / 3} fontSize={font.size}>
+        {fitValue(text, font, { width: box.width - 4, measure })}
       </text>
     </g>
   );
 }
+
+const MIN_ROW_HEIGHT_FOR_NOTE = 17;
 
 /** Marks the high watermark that a replica's broker knows, which can be below the water. The text under the tank names it. */
 export function OwnWatermark({ replica, window, width, rowHeight }: MarkProps) {

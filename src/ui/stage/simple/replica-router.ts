@@ -1,5 +1,5 @@
 import { brokerByHost } from '../../../app/store/selectors.ts';
-import { highWatermarkOf } from '../../../projection/committed.ts';
+import { committedOffsetOf, highWatermarkOf } from '../../../projection/committed.ts';
 import { replicaOn } from '../../../projection/lookup.ts';
 import type { StoryMessage } from '../../../projection/story/story-view.ts';
 import type { View } from '../../../projection/view.ts';
@@ -13,7 +13,7 @@ import {
   type ReplicaLink,
   type Requester,
 } from '../../layout/simple-links.ts';
-import { levelOf, ownWindow, slidingWindow } from '../../layout/tank-window.ts';
+import { levelOf, replicaWindow, slidingWindow } from '../../layout/tank-window.ts';
 import type { MessageRoute } from '../motion/message-route.ts';
 import { maxLogEndOffset } from '../shared/max-log-end-offset.ts';
 import { isSessionHealthy } from './session-status.ts';
@@ -91,9 +91,11 @@ function slotOf(scene: RoutedScene, view: View, { content, client, server }: Sto
   // A broker that is not the leader rejects a Produce request.
   if (replica === undefined || (content.kind === 'produce' && replica.role !== 'leader')) return undefined;
   const rows = layout.tankRows;
-  const window = ownWindow(
-    slidingWindow(maxLogEndOffset(view.brokers, key), rows, highWatermarkOf(view, key)),
+  const highWatermark = highWatermarkOf(view, key);
+  const window = replicaWindow(
+    slidingWindow(maxLogEndOffset(view.brokers, key), rows, highWatermark),
     drawnReplica(replica, scene.details),
+    { highWatermark, behindCount: highWatermark - committedOffsetOf(replica) },
   );
   const row = clamp(levelOf(window, replica.logEndOffset) - window.base, 0, rows - 1);
   const { tank } = card;

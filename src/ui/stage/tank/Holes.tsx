@@ -1,7 +1,7 @@
 import type { HolesView, ReplicaView } from '../../../projection/view.ts';
 
 /** Returns the number of offsets below `end` that no longer have a record. */
-export function holesBelow(replica: Pick<ReplicaView, 'holes' | 'logEndOffset'>, end: number): number {
+function holesBelow(replica: Pick<ReplicaView, 'holes' | 'logEndOffset'>, end: number): number {
   let above = 0;
   for (const hole of replica.holes.newest) above += Math.max(0, hole.end - Math.max(hole.from, end));
   return replica.holes.count - above;
@@ -32,4 +32,10 @@ export function HoleMark({ x, y, color, dots }: HoleMarkProps) {
       ))}
     </g>
   );
+}
+
+/** Returns `0–44`, or `0⋯44` if compaction has removed some of the records. `end` is exclusive. */
+export function rangeText(replica: ReplicaView, first: number, end: number): string {
+  if (end - first === 1) return String(first);
+  return `${first}${holesBelow(replica, end) > holesBelow(replica, first) ? '⋯' : '–'}${end - 1}`;
 }

@@ -4,7 +4,8 @@ import { levelOf, ownWindow, type TankWindow } from '../../layout/tank-window.ts
 import { segmentBoundaryPath, waveClosed, waveOpen, tankPath } from './shapes.ts';
 import type { ReplicaAppearance } from '../shared/appearance.ts';
 import { Eased } from '../shared/Eased.tsx';
-import { holesBelow } from './Holes.tsx';
+import { isSunk, PINNED_ROWS, PinnedRecord } from './PinnedRecord.tsx';
+import { rangeText } from './Holes.tsx';
 import { Records } from './Records.tsx';
 import type { TankRecord } from './RecordLabel.tsx';
 import { Settling, type Rise } from './Settling.tsx';
@@ -17,6 +18,8 @@ interface TankProps {
   readonly appearance: ReplicaAppearance;
   readonly isDead: boolean;
   readonly window: TankWindow;
+  /** The window of this tank, if it is not the usual adaptation of the shared one. */
+  readonly own?: TankWindow;
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -25,6 +28,8 @@ interface TankProps {
   readonly numbered: boolean;
   /** The contents of the records, for a tank of the partition in focus. */
   readonly contents?: readonly TankRecord[] | null;
+  /** A record that stays in view after it has sunk into the summary. */
+  readonly pinned?: TankRecord | undefined;
   /** Omits the leader epoch stripes. */
   readonly hidesEpochs?: boolean;
   /** Makes the water and the records move in virtual time. */
@@ -66,17 +71,18 @@ export const Tank = memo(function Tank({
   appearance,
   isDead,
   window: shared,
+  own: window = ownWindow(shared, replica),
   x,
   y,
   width,
   height,
   numbered,
   contents = null,
+  pinned,
   hidesEpochs = false,
   rise,
   children,
 }: TankProps) {
-  const window = ownWindow(shared, replica);
   const clip = useId();
   const rowHeight = height / window.rows;
   const wide = width > 30;
@@ -86,6 +92,7 @@ export const Tank = memo(function Tank({
     rowHeight >= LARGE_ROW_HEIGHT && wide ? 12 : wide ? 5 : Math.min(4, width / 3),
   );
   const below = window.base > replica.logStartOffset;
+  const isPinned = pinned !== undefined && below && isSunk(pinned, replica, window);
   return (
     <g>
       <clipPath id={clip}>
@@ -98,7 +105,7 @@ export const Tank = memo(function Tank({
           y={y + height + window.base * rowHeight}
           scale={wide ? `${replica.key} ${rowHeight}` : null}
           rise={rise}
-          distance={window === shared ? (rise?.slidRows ?? 0) * rowHeight : 0}
+          distance={window.base === shared.base ? (rise?.slidRows ?? 0) * rowHeight : 0}
         >
           <Water
             rise={rise}
@@ -114,7 +121,7 @@ export const Tank = memo(function Tank({
           <Records
             replica={replica}
             isDead={isDead}
-            first={below ? window.base + 1 : replica.logStartOffset}
+            first={below ? window.base + (isPinned ? PINNED_ROWS : 1) : replica.logStartOffset}
             fold={window.fold}
             width={width}
             rowHeight={rowHeight}
@@ -125,7 +132,11 @@ export const Tank = memo(function Tank({
           {wide ? <SegmentBoundaries replica={replica} window={window} width={width} rowHeight={rowHeight} /> : null}
           {children}
         </Moving>
-        {below ? (
+        {isPinned ? (
+          <g transform={`translate(${x} ${y + height})`}>
+            <PinnedRecord record={pinned} end={window.base + PINNED_ROWS} {...{ replica, isDead, width, rowHeight }} />
+          </g>
+        ) : below ? (
           <SummaryRow
             replica={replica}
             base={window.base}
@@ -311,7 +322,11 @@ function SummaryRow({ replica, base, isDead, x, y, width, height, numbered }: Su
           className={isLarge ? 'summary' : 'numeral'}
           style={{ fill: ink }}
         >
-          {isLarge ? <OffsetsText range={rangeText(replica, end)} /> : rangeText(replica, end)}
+          {isLarge ? (
+            <OffsetsText range={rangeText(replica, replica.logStartOffset, end)} />
+          ) : (
+            rangeText(replica, replica.logStartOffset, end)
+          )}
         </text>
       ) : null}
     </g>
@@ -320,11 +335,4 @@ function SummaryRow({ replica, base, isDead, x, y, width, height, numbered }: Su
 
 function OffsetsText({ range }: { readonly range: string }) {
   return useStrings().stage.messages.offsets(range);
-}
-
-/** Returns `0–44`, or `0⋯44` if compaction has removed some of the records. */
-function rangeText(replica: ReplicaView, end: number): string {
-  const { logStartOffset } = replica;
-  if (end - logStartOffset === 1) return String(logStartOffset);
-  return `${logStartOffset}${holesBelow(replica, end) > 0 ? '⋯' : '–'}${end - 1}`;
 }
