@@ -9,7 +9,7 @@ import type { OwnRecordView, RecordFate, Survival } from '../record-fate-view.ts
 import type { PartitionKey } from '../view.ts';
 import { batchBefore, presenceOf, type Append, type Attempt, type Batch, type SendResult } from './batch.ts';
 import type { RecordHistory } from './record-history.ts';
-import { isProduce, isScripted, type IssuedProduce, type RecordInBatch } from './sent-records.ts';
+import { isProduce, isScripted, newSentRecord, type IssuedProduce, type RecordInBatch } from './sent-records.ts';
 
 /** The history of one record up to the world's time. */
 export interface RecordTrail {
@@ -53,7 +53,7 @@ export function ownRecordOf(history: RecordHistory, world: World): OwnRecordView
 export function trailOfCommand(history: RecordHistory, world: World, issued: IssuedProduce): RecordTrail | null {
   const record = history.sentRecord(issued.id);
   if (record === 'evicted') return null;
-  const { places, unsent } = record === 'unread' ? { places: [], unsent: null } : record;
+  const { places, unsent } = record === 'unread' ? newSentRecord(world, issued) : record;
   const place = places.findLast(({ batch }) => batch.atUs < world.nowUs);
   const ended = unsent !== null && unsent.result.atUs < world.nowUs ? unsent : null;
   if (place !== undefined && ended === null) return trailOf(history, world, place);

@@ -160,7 +160,7 @@ export class SentRecords {
   }
 }
 
-function newSentRecord(world: World, issued: IssuedProduce): SentRecord {
+export function newSentRecord(world: World, issued: IssuedProduce): SentRecord {
   return {
     issued,
     isScripted: isScripted(world, issued),

@@ -45,11 +45,11 @@ function requestedIsrChanges({ trace }: Oracle, change: 'shrink' | 'expand'): re
 
 /** The narrator's statements about the steps of a story. */
 export const STORY_STATEMENTS: readonly Statement[] = [
-  [/has your record, not yet committed/g, ({ oracle }) => ownRecords(oracle).some((record) => !isCommitted(oracle, record))],
   [
-    /Your record is committed/g,
-    ({ oracle }) => holdsForOwnRecord(oracle, (record) => isCommitted(oracle, record)),
+    /has your record, not yet committed/g,
+    ({ oracle }) => ownRecords(oracle).some((record) => !isCommitted(oracle, record)),
   ],
+  [/Your record is committed/g, ({ oracle }) => holdsForOwnRecord(oracle, (record) => isCommitted(oracle, record))],
   [
     /Your record goes to partition (\d+), offset (\d+)/g,
     ({ oracle }, n, offset) => holdsForOwnRecord(oracle, (one) => one.key.endsWith(`-${n}`) && one.offset === +offset),

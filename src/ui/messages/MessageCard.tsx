@@ -66,7 +66,10 @@ export function MessageCard({ message, children }: { readonly message: SentMessa
         <p className="note bad">{partitions.message.reasons.fewerPartitions}</p>
       ) : null}
       {fateText === null ? null : (
-        <p className={message.delivery.fate.kind === 'stored' ? 'note message-fate' : 'note bad message-fate'} role="status">
+        <p
+          className={message.delivery.fate.kind === 'stored' ? 'note message-fate' : 'note bad message-fate'}
+          role="status"
+        >
           {fateText}
         </p>
       )}

@@ -14,7 +14,10 @@ export function describeFate(fate: RecordFate, servers: Servers, strings: typeof
     case 'stored':
       return fate.survival === null
         ? null
-        : { headline: strings.survived, detail: strings.survivedDetail[fate.survival.reason](idOf(fate.survival.leader)) };
+        : {
+            headline: strings.survived,
+            detail: strings.survivedDetail[fate.survival.reason](idOf(fate.survival.leader)),
+          };
     case 'duplicated':
       return { headline: strings.duplicated(fate.offsets.length), detail: strings.duplicatedDetail(fate.offsets) };
     case 'failed': {
@@ -25,7 +28,8 @@ export function describeFate(fate: RecordFate, servers: Servers, strings: typeof
     case 'deleted':
       return { headline: strings.deleted, detail: '' };
     case 'lost': {
-      if (fate.cause === 'producerStopped') return { headline: strings.lostWithProducer, detail: strings.lostWithProducerDetail };
+      if (fate.cause === 'producerStopped')
+        return { headline: strings.lostWithProducer, detail: strings.lostWithProducerDetail };
       if (fate.cause === 'neverAppended') return { headline: strings.lostUnnoticed, detail: strings.neverAppended };
       const [broker, leader] = [idOf(fate.broker), idOf(fate.leader)];
       const how = broker === leader ? strings.restartedWithout(broker) : strings.tookOverWithout(broker, leader);

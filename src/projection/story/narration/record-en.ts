@@ -23,8 +23,7 @@ export const recordEn = {
     1: 'With acks=1, the acknowledgment did not wait for the commit.',
     all: 'With acks=all, the acknowledgment waits for the commit too.',
   },
-  stored: (partition: number, offset: number) =>
-    `Your record goes to partition ${partition}, offset ${offset}.`,
+  stored: (partition: number, offset: number) => `Your record goes to partition ${partition}, offset ${offset}.`,
   storedDetail: 'It is appended at the end of the log. A consumer gets committed records in the response to its Fetch.',
   read: (host: string) => `${host} has fetched your record.`,
   readDetail: 'Reading does not remove it from the log, so other groups can read it too.',
@@ -45,7 +44,8 @@ export const recordEn = {
   lostUnnoticed: 'Your record was lost, and the producer does not know.',
   neverAppended: 'No leader appended it. With acks=0, the producer expects no response, so it does not send it again.',
   lostAcknowledged: 'Your record was lost after its acknowledgment.',
-  tookOverWithout: (id: number, leader: number) => `Broker ${id} appended it, but broker ${leader} took over without it.`,
+  tookOverWithout: (id: number, leader: number) =>
+    `Broker ${id} appended it, but broker ${leader} took over without it.`,
   restartedWithout: (id: number) => `Broker ${id} appended it, but came back without it.`,
   notSentAgain: {
     0: 'With acks=0, the producer expects no response, so it does not send it again.',

@@ -42,7 +42,8 @@ export const recordKo: typeof recordEn = {
   notRetried: '다시 보내는 것은 애플리케이션의 몫입니다.',
   storedAnyway: (offset) => `그런데도 레코드는 오프셋 ${offset}에 저장되었습니다.`,
   lostUnnoticed: '내 레코드가 유실되었고, 프로듀서는 모릅니다.',
-  neverAppended: '어느 리더도 기록하지 못했습니다. acks=0이므로 프로듀서는 응답을 기다리지 않고, 다시 보내지도 않습니다.',
+  neverAppended:
+    '어느 리더도 기록하지 못했습니다. acks=0이므로 프로듀서는 응답을 기다리지 않고, 다시 보내지도 않습니다.',
   lostAcknowledged: '내 레코드가 ack를 받고도 유실되었습니다.',
   tookOverWithout: (id, leader) =>
     `${brokers(id, '(이)가')} 기록했지만, 이 레코드가 없는 ${brokers(leader, '(이)가')} 리더가 되었습니다.`,

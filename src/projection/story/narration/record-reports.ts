@@ -54,7 +54,8 @@ function progressOf(
   const setting = record.acks ?? view.producers.find(({ host }) => host === client)?.acks;
   if (setting === undefined) return null;
   const acks = setting === -1 ? 'all' : setting;
-  if (fate.kind === 'sending') return { role: 'cause', atUs: sentUs, headline: strings.sent, detail: strings.sentDetail[acks] };
+  if (fate.kind === 'sending')
+    return { role: 'cause', atUs: sentUs, headline: strings.sent, detail: strings.sentDetail[acks] };
   if (fate.kind !== 'stored' || key === null) return null;
   const { atUs, offset, committedUs, firstRead } = fate;
   if (stage === 'partitions')
@@ -66,7 +67,8 @@ function progressOf(
           detail: strings.storedDetail,
         }
       : { role: 'outcome', atUs: firstRead.atUs, headline: strings.read(firstRead.client), detail: strings.readDetail };
-  if (committedUs === null) return { role: 'wait', atUs, headline: strings.appended, detail: strings.appendedDetail[acks] };
+  if (committedUs === null)
+    return { role: 'wait', atUs, headline: strings.appended, detail: strings.appendedDetail[acks] };
   const isAlone = partitionsByKey(view.partitions).get(key)?.isr.length === 1;
   return {
     role: 'outcome',
@@ -79,7 +81,12 @@ function progressOf(
 function fateReports({ view, strings }: NarrationInput, { key, fate }: OwnRecordView): readonly RecordReport[] {
   const text = describeFate(fate, view.run.servers, strings.record);
   if (text === null) return [];
-  const outcome = (priority: Report['priority'], atUs: InstantUs): RecordReport => ({ role: 'outcome', priority, atUs, ...text });
+  const outcome = (priority: Report['priority'], atUs: InstantUs): RecordReport => ({
+    role: 'outcome',
+    priority,
+    atUs,
+    ...text,
+  });
   if (fate.kind === 'stored')
     return fate.survival === null ? [] : [outcome('summary', fate.survival.atUs + AFTER_ELECTION_US)];
   if (fate.kind === 'deleted') return [outcome('earlier', fate.atUs)];

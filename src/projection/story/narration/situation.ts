@@ -232,7 +232,9 @@ function recentChange({ view, oldestUs }: SituationInput, { key, leader, isr }: 
       strategy: event.strategy,
       // With acks=0 nothing is acknowledged, so that count says nothing about what was lost.
       hasLoss:
-        view.lostRecordCount > 0 || view.ownRecord?.fate.kind === 'lost' || view.producers.some(({ acks }) => acks === 0),
+        view.lostRecordCount > 0 ||
+        view.ownRecord?.fate.kind === 'lost' ||
+        view.producers.some(({ acks }) => acks === 0),
       atUs: last.atUs,
     };
   const added = event.type === 'IsrChanged' ? event.isr.find((id) => !event.previousIsr.includes(id)) : undefined;
