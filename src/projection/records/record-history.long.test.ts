@@ -16,6 +16,8 @@ import type { IssuedProduce } from './sent-records.ts';
 
 const PLAIN = { 'enable.idempotence': 'false' } as const;
 const BROKERS = ['b1', 'b2', 'b3'] as const;
+/** A command for a machine of the other mode is rejected. */
+const SERVERS = [...BROKERS, 'c101', 'c102', 'c103', 'zk1', 'zk2', 'zk3'];
 const PRODUCERS = ['producer-1', 'producer-2'] as const;
 const KILL_LEADER: Command = { type: 'killProcess', machine: 'b1' };
 
@@ -89,7 +91,14 @@ const faults = fc.oneof(
   fc
     .tuple(fc.constantFrom('cutLink', 'healLink'), producer, broker)
     .map(([type, from, to]): Command[] => [{ type, from, to }]),
-  broker.map((from) => BROKERS.filter((to) => to !== from).map((to): Command => ({ type: 'cutLink', from, to }))),
+  {
+    weight: 3,
+    arbitrary: fc
+      .tuple(fc.constantFrom('b1', 'b1', 'b2'), fc.constantFrom<readonly string[]>(BROKERS, SERVERS, SERVERS))
+      .map(([from, others]) =>
+        others.filter((to) => to !== from).map((to): Command => ({ type: 'cutLink', from, to })),
+      ),
+  },
   fc
     .tuple(producer, fc.constantFrom('dropRequest', 'dropResponse'))
     .map(([clientId, action]): Command[] => [{ type: 'injectFault', clientId, api: 'Produce', action }]),
@@ -122,7 +131,7 @@ function scenarioOf({ mode, configs, topic }: typeof runs extends fc.Arbitrary<i
 
 function heal(run: RecordRun): void {
   for (const to of BROKERS) {
-    for (const from of [...BROKERS, ...PRODUCERS]) run.issue({ type: 'healLink', from, to });
+    for (const from of [...SERVERS, ...PRODUCERS]) run.issue({ type: 'healLink', from, to });
     for (const type of ['resumeProcess', 'start'] as const) run.issue({ type, machine: to });
   }
 }
