@@ -7,7 +7,7 @@ import { resolveLesson } from './resolve-lesson.ts';
 import type { Value } from '../runtime/expressions/value.ts';
 import { anchorIn, eventsShown, realAnchorOf, withSecondRecording } from './recorded/anchor.ts';
 import { solutionExpressions, nextMove, NO_PROGRESS, MAX_SOLUTION_S, countSolutionMoves } from './solution.ts';
-import { isOnStage } from './target.ts';
+import { resolveTarget } from './target.ts';
 import { textExpressions, renderTarget, renderLessonText, textsOf, type LessonText, type TextTime } from './texts.ts';
 import { EvaluatedRun } from '../runtime/expressions/evaluated-run.ts';
 import { isAllowed } from './format/action-kinds.ts';
@@ -33,15 +33,15 @@ export function checkGuided(lesson: Lesson, seed: number, depth: CheckDepth): Ch
   const player = EvaluatedRun.start(run.value.scenario, seed, run.value.openedUs);
   const idle = player.fork();
   const slow = depth === 'full' ? player.fork() : null;
-  const shaken = depth === 'full' ? player.fork() : null;
+  const forOutages = depth === 'full' ? player.fork() : null;
   const solved = checkSolution(lesson, player);
   if (solved.solvedS === null) return solved;
   const problems = [...solved.problems, ...checkIdleRun(lesson, idle, player.nowUs)];
   // Skip the variants after an error, since they would only repeat it.
   if (slow !== null && problems.length === 0)
     problems.push(...checkSlowLearner(lesson, slow, trueAnswers(lesson, player)));
-  if (shaken !== null && hasPrediction(lesson) && problems.length === 0)
-    problems.push(...checkOutages(lesson, shaken, trueAnswers(lesson, player)));
+  if (forOutages !== null && hasPrediction(lesson) && problems.length === 0)
+    problems.push(...checkOutages(lesson, forOutages, trueAnswers(lesson, player)));
   return { ...solved, problems };
 }
 
@@ -175,7 +175,9 @@ function checkText(text: LessonText, values: Readonly<Record<string, Value>>, vi
       const left = UNFILLED.exec(renderLessonText(text, language, values) ?? '')?.[0];
       return left === undefined ? [] : [{ place: `${place}.${language}`, reason: `contains ${left} after rendering` }];
     }),
-    ...(target === null || isOnStage(target, view) ? [] : [{ place: `${place}.at`, reason: `there is no ${target}` }]),
+    ...(target === null || resolveTarget(target, view) !== null
+      ? []
+      : [{ place: `${place}.at`, reason: `there is no ${target}` }]),
   ];
 }
 

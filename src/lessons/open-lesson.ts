@@ -7,7 +7,7 @@ import type { SharedCommand } from '../scenario/links/shared-run.ts';
 import type { Value } from '../runtime/expressions/value.ts';
 import { solutionExpressions, nextMove, NO_PROGRESS, type Progress } from './solution.ts';
 import { phaseOfStep, stepsOf, type LessonPhase, type Step } from './steps.ts';
-import { textExpressions, textsOf, type LessonText } from './texts.ts';
+import { isShowable, textExpressions, textsOf, type LessonText } from './texts.ts';
 import { includesCommand, toSharedCommand } from '../runtime/api/script.ts';
 import { actionsOf, countMoves, type LearnerAction } from './actions.ts';
 import { changesNothing } from './format/action-kinds.ts';
@@ -44,6 +44,8 @@ export interface OpenLesson {
   readonly end: Readonly<Record<string, Value>> | null;
   /** The branch on which the goals were reached, whose moments the explanation replays. */
   readonly solvedBranch?: number;
+  /** The step after the task at which the learner last acted on the cluster, until the page is turned. */
+  readonly actedAt?: number | undefined;
   /** The number of hints shown, from 0 to 2. */
   readonly hints: number;
   /** How often the learner has asked for the next move. */
@@ -223,7 +225,10 @@ export function previousStepUs({ startUs, stepsUs, openedUs }: OpenLesson, nowUs
 }
 
 /** Returns the part of the learner's run that a text replays, or null if it has none. */
-export function replayOf({ end, openedUs, reached }: OpenLesson, { replay }: LessonText): TimeSpan | null {
+export function replayOf(
+  { end, openedUs, reached }: OpenLesson,
+  { replay }: Pick<LessonText, 'replay'>,
+): TimeSpan | null {
   if (replay === undefined || end === null) return null;
   return replaySpan(replay, end, { fromUs: openedUs, untilUs: Math.max(...reached.map((atUs) => atUs ?? 0)) });
 }
@@ -233,4 +238,23 @@ export function showsOnlyTakeaway(open: OpenLesson): boolean {
   return (
     open.at === open.steps.length - 1 && open.lesson.production !== undefined && firstStepOf(open, 'after') < open.at
   );
+}
+
+/** Returns the numbered statements of the current part, up to the current step, that apply to this run. */
+export function textsAt(open: OpenLesson): readonly LessonText[] {
+  if (showsOnlyTakeaway(open)) return [];
+  return open.steps
+    .slice(firstStepOf(open, currentPhase(open)), open.at + 1)
+    .flatMap((step) => ('text' in step && appliesToRun(open, step.text) ? [step.text] : []));
+}
+
+/** Returns the feedback on the learner's answer, once the goals are reached and if it applies to this run. */
+export function replyAt(open: OpenLesson): LessonText | undefined {
+  if (currentPhase(open) !== 'after') return undefined;
+  const place = `prediction.answers[${open.chosen}].reply`;
+  return textsOf(open.lesson).find((text) => text.place === place && appliesToRun(open, text));
+}
+
+export function appliesToRun(open: OpenLesson, text: LessonText): boolean {
+  return isShowable(text, valuesAt(open));
 }

@@ -142,6 +142,7 @@ const run: Parser<LessonRun> = refine(
 const prediction: Parser<Prediction> = object({
   question: words,
   answers: list(answer, LESSON_LIMITS.answers, 2),
+  replay: optional(replay),
   expects: optional(expressionParser),
 });
 

@@ -1,50 +1,123 @@
+import { brokerHost } from '../engine/metadata/hosts.ts';
+import { brokerById } from '../projection/lookup.ts';
+import { linkSubject, type ReportSubject } from '../projection/story/narration/report-subject.ts';
 import type { View } from '../projection/view.ts';
 
-/** The resolved target of a lesson text. */
-export type ResolvedTarget =
+/** A card of the stage, which carries the number of a lesson's paragraph. */
+export type MarkedCard =
   | { readonly kind: 'machine'; readonly host: string }
   | { readonly kind: 'zookeeper' }
-  /** `host` selects one replica; null means all of them. */
-  | { readonly kind: 'partition'; readonly key: string; readonly host: string | null }
+  | { readonly kind: 'partition'; readonly key: string; readonly host: string }
+  /** The card of the group's coordinator. */
   | { readonly kind: 'group'; readonly groupId: string };
 
-/** Resolves a target, or returns null if it is not on the stage. */
-export function resolveTarget(target: string, view: View): ResolvedTarget | null {
-  if (target === 'zookeeper' || target === 'quorum') return { kind: 'zookeeper' };
-  if (target.startsWith('group:')) {
-    const groupId = target.slice('group:'.length);
-    return [...view.groups, ...view.shareGroups].some((one) => one.groupId === groupId)
-      ? { kind: 'group', groupId }
+/** The target of a lesson's paragraph in a run. */
+export interface ResolvedTarget {
+  /** The stage outlines these, and the headline is about one of them. */
+  readonly subjects: readonly ReportSubject[];
+  readonly cards: readonly MarkedCard[];
+}
+
+type Resolver = (name: string, view: View) => ResolvedTarget | null;
+
+/** What may stand before the colon of a target, as in `isr:orders-0`. */
+const PARTS: Readonly<Record<string, Resolver>> = {
+  leader: partOfPartition('leader', leaderOnly),
+  isr: partOfPartition('isr', ({ isr }) => isr),
+  'high-watermark': (name, view) =>
+    (name.includes('@') ? partOfReplica('ownHighWatermark') : partOfPartition('highWatermark', leaderOnly))(name, view),
+  'log-end': partOfReplica('logEnd'),
+  unflushed: partOfReplica('unflushed'),
+  'committed-offset': partOfPartition('committedOffset', leaderOnly),
+  position: partOfPartition('position', leaderOnly),
+  'last-stable-offset': partOfPartition('lastStableOffset', leaderOnly),
+  record: (name, view) => {
+    const [, key = '', offset] = /^(.+)#(\d+)$/.exec(name) ?? [];
+    const partition = partOfPartition('record', leaderOnly)(key, view);
+    return partition && { ...partition, subjects: [{ kind: 'record', key, offset: Number(offset) }] };
+  },
+  group: partOfGroup('group'),
+  lag: partOfGroup('lag'),
+  members: (groupId, view) =>
+    partOfGroup('group')(groupId, view) && {
+      subjects: [{ kind: 'members', groupId }],
+      cards: [{ kind: 'group', groupId }],
+    },
+  session: partOfMachine('session'),
+  listeners: partOfMachine('listeners'),
+  buffer: partOfMachine('buffer'),
+  'producer-epoch': partOfMachine('producerEpoch'),
+  link: (name, view) => {
+    const [a = '', b = ''] = name.split('~');
+    return hasMachine(view, a) && hasMachine(view, b)
+      ? { subjects: [linkSubject(a, b)], cards: [a, b].map((host) => ({ kind: 'machine', host })) }
       : null;
-  }
-  const machines: readonly { readonly host: string }[] = [
-    ...view.brokers,
-    ...view.quorum.servers,
-    ...view.producers,
-    ...view.consumers,
-  ];
-  if (machines.some(({ host }) => host === target)) return { kind: 'machine', host: target };
-  const [key = '', host] = target.split('@');
-  if (!view.partitions.some((one) => one.key === key)) return null;
-  if (host === undefined) return { kind: 'partition', key, host: null };
-  const hasReplica = view.brokers.some(
-    (broker) => broker.host === host && broker.replicas.some((one) => one.key === key),
-  );
-  return hasReplica ? { kind: 'partition', key, host } : null;
+  },
+  zone: (rack, view) => {
+    const cards = view.brokers
+      .filter((one) => one.rack === rack)
+      .map(({ host }) => ({ kind: 'machine', host }) as const);
+    return cards.length === 0 ? null : { subjects: [{ kind: 'zone', rack }], cards };
+  },
+};
+
+/** Resolves a target, or returns null if the run has no such thing. */
+export function resolveTarget(target: string, view: View): ResolvedTarget | null {
+  if (target === 'zookeeper' || target === 'quorum')
+    return { subjects: [{ kind: 'controlPlane' }], cards: [{ kind: 'zookeeper' }] };
+  const [, part = '', name = ''] = /^([a-z-]+):(.*)$/.exec(target) ?? [];
+  if (Object.hasOwn(PARTS, part)) return PARTS[part]?.(name, view) ?? null;
+  if (view.quorum.servers.some(({ host }) => host === target) && view.brokers.every(({ host }) => host !== target))
+    return {
+      subjects: [{ kind: 'machine', host: target }, { kind: 'controlPlane' }],
+      cards: [{ kind: 'machine', host: target }],
+    };
+  if (hasMachine(view, target)) return partOfMachine('machine')(target, view);
+  return (target.includes('@') ? partOfReplica('replica') : partOfPartition('partition', () => []))(target, view);
 }
 
-export function isOnStage(target: string, view: View): boolean {
-  return resolveTarget(target, view) !== null;
+function hasMachine({ brokers, quorum, producers, consumers }: View, name: string): boolean {
+  return [...brokers, ...quorum.servers, ...producers, ...consumers].some(({ host }) => host === name);
 }
 
-/** Expands a partition into its replicas and a group into its consumers. */
-export function expandTarget(target: ResolvedTarget, view: View): readonly ResolvedTarget[] {
-  if (target.kind === 'group')
-    return view.consumers
-      .filter(({ group, share }) => (share?.spec.group ?? group) === target.groupId)
-      .map(({ host }) => ({ kind: 'machine', host }));
-  if (target.kind !== 'partition' || target.host !== null) return [target];
-  return view.brokers
-    .filter(({ replicas }) => replicas.some((one) => one.key === target.key))
-    .map(({ host }) => ({ ...target, host }));
+function partOfMachine(kind: ReportSubject['kind']): Resolver {
+  return (host, view) =>
+    hasMachine(view, host) ? { subjects: [{ kind, host }], cards: [{ kind: 'machine', host }] } : null;
+}
+
+type Partition = View['partitions'][number];
+
+function leaderOnly({ leader }: Partition): readonly number[] {
+  return [leader ?? -1];
+}
+
+/** The number goes on the replicas of the brokers that `brokerIdsOf` returns, or on all if it returns none. */
+function partOfPartition(
+  kind: ReportSubject['kind'],
+  brokerIdsOf: (partition: Partition) => readonly number[],
+): Resolver {
+  return (key, view) => {
+    const partition = view.partitions.find((one) => one.key === key);
+    if (partition === undefined) return null;
+    const hosts = brokerIdsOf(partition).flatMap((id) => brokerById(view, id)?.host ?? []);
+    const marked = hosts.length > 0 ? hosts : partition.replicas.map(brokerHost);
+    return { subjects: [{ kind, key }], cards: marked.map((host) => ({ kind: 'partition', key, host })) };
+  };
+}
+
+function partOfReplica(kind: ReportSubject['kind']): Resolver {
+  return (name, view) => {
+    const [key = '', host = ''] = name.split('@');
+    return view.brokers.some((broker) => broker.host === host && broker.replicas.some((one) => one.key === key))
+      ? { subjects: [{ kind, key, host }], cards: [{ kind: 'partition', key, host }] }
+      : null;
+  };
+}
+
+function partOfGroup(kind: ReportSubject['kind']): Resolver {
+  return (groupId, view) => {
+    if (![...view.groups, ...view.shareGroups].some((one) => one.groupId === groupId)) return null;
+    const members = view.consumers.filter(({ group, share }) => (share?.spec.group ?? group) === groupId);
+    return { subjects: [{ kind, groupId }], cards: members.map(({ host }) => ({ kind: 'machine', host })) };
+  };
 }

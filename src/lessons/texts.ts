@@ -24,6 +24,7 @@ export function textsOf(lesson: Lesson): readonly LessonText[] {
     lesson[part].flatMap((one, i) =>
       (one.mode ?? run.cluster.mode) === run.cluster.mode ? [statement(`${part}[${i}]`, one, refersTo)] : [],
     );
+  const verdict = prediction.replay === undefined ? {} : { replay: prediction.replay };
   return [
     { place: 'title', words: lesson.title, refersTo: 'never' },
     { place: 'question', words: lesson.question, refersTo: 'never' },
@@ -31,7 +32,7 @@ export function textsOf(lesson: Lesson): readonly LessonText[] {
     { place: 'prediction.question', words: prediction.question, refersTo: 'opening' },
     ...prediction.answers.flatMap((answer, i): LessonText[] => [
       { place: `prediction.answers[${i}]`, words: answer, refersTo: 'opening' },
-      statement(`prediction.answers[${i}].reply`, answer.reply, 'end'),
+      statement(`prediction.answers[${i}].reply`, { ...answer.reply, ...verdict }, 'end'),
     ]),
     { place: 'task', words: task, refersTo: 'opening' },
     ...task.goals.map((goal, i): LessonText => ({ place: `task.goals[${i}]`, words: goal, refersTo: 'opening' })),

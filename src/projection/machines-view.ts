@@ -121,6 +121,8 @@ export interface ProcessorView {
   /** The leaders of the output topic in the producer's metadata. */
   readonly outputBrokers: readonly BrokerId[];
   readonly isTransactional: boolean;
+  /** The epoch with which its producer writes, or -1 until it has one. */
+  readonly producerEpoch: number;
   /** This is `starting`, with an empty batch, while the process is down. */
   readonly step: ProcessorStep;
   /** The call that the `committing` step has reached. */

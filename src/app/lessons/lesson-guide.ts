@@ -1,44 +1,27 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Playground } from '../playground.ts';
-import { setUiState, type StageMark } from '../store/playground-store.ts';
+import { setUiState } from '../store/playground-store.ts';
 import { closeInspector, postponeInspector } from '../store/panels.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import type { ResolvedLesson } from '../../lessons/lesson-run.ts';
 import {
+  appliesToRun,
   atPrediction,
   expressionsOf,
-  firstStepOf,
   openLesson,
   openQuestionOf,
   currentPhase,
-  valuesAt,
   withNextMove,
   withReadings,
   type OpenLesson,
-  showsOnlyTakeaway,
 } from '../../lessons/open-lesson.ts';
-import { expandTarget, resolveTarget } from '../../lessons/target.ts';
-import { renderTarget, isShowable, textsOf, type LessonText } from '../../lessons/texts.ts';
+import type { LessonText } from '../../lessons/texts.ts';
 import { applySharedUiState } from '../sharing/shared-ui-state.ts';
-import { share } from '../../projection/share.ts';
-import { revealedBy } from '../../lessons/revealed.ts';
-import {
-  followScript,
-  lessonRules,
-  nextPauseUs,
-  STILL_WATCHING,
-  type ScriptGuide,
-  stepBack,
-  stepForward,
-} from './follow-script.ts';
-import { rejectionText } from '../store/rejections.ts';
-import type { LocalizedText } from '../../engine/kernel/language.ts';
-import { isReady } from '../../lessons/solution.ts';
+import { followScript, lessonRules, nextPauseUs, type ScriptGuide, stepBack, stepForward } from './follow-script.ts';
 import { lookAt, lookFollower } from './follow-look.ts';
 import { showMoment } from './show-moment.ts';
 import { updateTimedUiState } from './timed-ui-state.ts';
-
-const NOT_YET: LocalizedText = rejectionText('notYet');
+import { updateMarks, updateStage } from './update-stage.ts';
 
 export interface LessonsState {
   readonly open: OpenLesson | null;
@@ -83,14 +66,15 @@ export function lessonGuide(playground: Playground): LessonGuide {
   const showTime = (open: OpenLesson): void => {
     followLook(open.lesson, lookAt(open, playground.store.getState().view.nowUs));
     updateTimedUiState(playground.store, open);
+    updateMarks(playground.store, open);
   };
   const change = (to: OpenLesson): void => {
     store.setState({ open: to });
     showTime(to);
-    updateStage(playground, to);
+    updateStage(playground.store, to);
   };
   const turnTo = (to: OpenLesson): void => {
-    change(to);
+    change({ ...to, actedAt: undefined });
     if (currentPhase(to) === 'after') void showMoment(playground, current);
   };
   const again = (): void => {
@@ -181,6 +165,7 @@ export function lessonGuide(playground: Playground): LessonGuide {
       setUiState(playground.store, {
         lesson: null,
         marks: [],
+        subjects: null,
         revealed: null,
         commandsRejected: null,
         whyForbidden: null,
@@ -230,7 +215,8 @@ function followRun(playground: Playground, actions: GuideActions): void {
     const { open } = store.getState();
     if (open !== null && view.nowUs !== before.view.nowUs) showTime(open);
     // The first readings of a run can precede its first view, in which the marks find their machines.
-    if (open !== null && before.view.brokers.length === 0 && view.brokers.length > 0) updateStage(playground, open);
+    if (open !== null && before.view.brokers.length === 0 && view.brokers.length > 0)
+      updateMarks(playground.store, open);
     const hasNewReadings = readings !== null && readings !== before.readings;
     // Readings arrive only on change, but a move may depend on time alone.
     const isDue = open?.isShowing === true && view.nowUs !== before.view.nowUs;
@@ -246,7 +232,15 @@ function followRun(playground: Playground, actions: GuideActions): void {
       again();
     }
     if (command !== null) void session.send(command);
-    if (isSolved) session.pause();
+    if (!isSolved) return;
+    session.pause();
+    if (open.lesson.prediction.replay !== undefined) void showMoment(playground, current);
+  });
+  // The headline tells the story of an action after the task too, in place of the paragraph's subject.
+  playground.store.subscribe(({ lastEventBeforeCommand }, before) => {
+    const open = current();
+    if (open !== null && currentPhase(open) === 'after' && lastEventBeforeCommand !== before.lastEventBeforeCommand)
+      change({ ...open, actedAt: open.at });
   });
   uncoverWhenNeeded(playground, store);
 }
@@ -293,62 +287,4 @@ function hasReadings({ values }: OpenLesson): boolean {
 
 export function canShowMove({ lesson, isShowing, progress }: OpenLesson): boolean {
   return lesson.hidesSolution !== true && !isShowing && progress.given < lesson.solution.length;
-}
-
-/** Returns the numbered statements of the current part, up to the current step, that apply to this run. */
-export function textsAt(open: OpenLesson): readonly LessonText[] {
-  if (showsOnlyTakeaway(open)) return [];
-  return open.steps
-    .slice(firstStepOf(open, currentPhase(open)), open.at + 1)
-    .flatMap((step) => ('text' in step && appliesToRun(open, step.text) ? [step.text] : []));
-}
-
-/** Returns the feedback on the learner's answer, once the goals are reached and if it applies to this run. */
-export function replyAt(open: OpenLesson): LessonText | undefined {
-  if (currentPhase(open) !== 'after') return undefined;
-  const place = `prediction.answers[${open.chosen}].reply`;
-  return textsOf(open.lesson).find((text) => text.place === place && appliesToRun(open, text));
-}
-
-function appliesToRun(open: OpenLesson, text: LessonText): boolean {
-  return isShowable(text, valuesAt(open));
-}
-
-/**
- * Marks the subject of each text on the stage with the text's number, focuses the partition or group of the newest
- * mark, and reveals what the texts so far talk about.
- */
-function updateStage(playground: Playground, open: OpenLesson): void {
-  const { view, uiState } = playground.store.getState();
-  const values = valuesAt(open);
-  // The feedback on the answer is not a step, so its marker has the number 0, which is drawn as a plain dot.
-  const reply = open.steps[open.at]?.kind === 'reply' ? replyAt(open) : undefined;
-  const marks = [reply, ...textsAt(open)].flatMap((text, number, all): readonly StageMark[] => {
-    // The earlier paragraphs of an explanation are about other moments.
-    if (currentPhase(open) === 'after' && number < all.length - 1) return [];
-    const pointed = text === undefined ? null : renderTarget(text, values);
-    const target = pointed === null ? null : resolveTarget(pointed, view);
-    return target === null ? [] : expandTarget(target, view).map((one) => ({ number, target: one }));
-  });
-  const { lesson, steps, at } = open;
-  const seen = steps
-    .slice(0, at + 1)
-    .flatMap((step) =>
-      'text' in step ? [step.text] : step.kind === 'prediction' ? [{ words: lesson.prediction.question }] : [],
-    );
-  const commandsRejected = { watching: STILL_WATCHING, before: NOT_YET, doing: null, after: null }[currentPhase(open)];
-  const revealed = share(uiState.revealed, revealedBy(lesson, seen, commandsRejected === null));
-  if (revealed !== uiState.revealed) setUiState(playground.store, { revealed });
-  if (commandsRejected !== uiState.commandsRejected) setUiState(playground.store, { commandsRejected });
-  const move = currentPhase(open) === 'doing' ? lesson.solution[open.progress.given] : undefined;
-  const awaitsLearner = move !== undefined && isReady(move, open.values);
-  if (awaitsLearner !== uiState.awaitsLearner) setUiState(playground.store, { awaitsLearner });
-  if (JSON.stringify(marks) === JSON.stringify(uiState.marks)) return;
-  const newest = marks.at(-1)?.target;
-  const consumer = newest?.kind === 'machine' ? view.consumers.find(({ host }) => host === newest.host) : undefined;
-  setUiState(playground.store, {
-    marks,
-    chosenGroup: consumer?.group ?? consumer?.share?.spec.group ?? uiState.chosenGroup,
-    ...(newest?.kind === 'partition' ? { chosenPartition: newest.key } : {}),
-  });
 }

@@ -8,7 +8,10 @@ export async function showMoment(playground: Playground, current: () => OpenLess
   const open = current();
   if (open === null || open.end === null) return;
   const step = open.steps[open.at];
-  const span = step?.kind === 'explanation' ? replayOf(open, step.text) : null;
+  const span = replayOf(
+    open,
+    step?.kind === 'explanation' ? step.text : step?.kind === 'reply' ? open.lesson.prediction : {},
+  );
   if (span === null) return session.returnToLive();
   const { openBranch, branches } = store.getState().time;
   const { solvedBranch = openBranch } = open;

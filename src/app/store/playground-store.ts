@@ -9,7 +9,7 @@ import type { MetricsView } from '../../projection/metrics/metrics-view.ts';
 import { EMPTY_VIEW, type EventView, type View, type ViewDelta } from '../../projection/view.ts';
 import type { WhyAnswer, WhyQuestion } from '../../projection/why/why-view.ts';
 import type { ZnodesView } from '../../projection/znodes/znodes-state.ts';
-import type { ResolvedTarget } from '../../lessons/target.ts';
+import type { MarkedCard } from '../../lessons/target.ts';
 import type {
   LinkVerification,
   LinkError,
@@ -207,7 +207,9 @@ export interface ExerciseUiState {
 
 export interface StageMark {
   readonly number: number;
-  readonly target: ResolvedTarget;
+  readonly target: MarkedCard;
+  /** What a debrief writes in place of the number. */
+  readonly note?: LocalizedText;
 }
 
 /** The record that the Inspector follows. */

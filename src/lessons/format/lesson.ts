@@ -112,6 +112,8 @@ export interface CaptionStep {
   readonly at: StepTime;
   readonly text: LocalizedText;
   readonly pauses?: boolean;
+  /** Its subject, without expressions. The headline is about that until the next step. */
+  readonly target?: Target;
   /** What the stage changes to at this step. */
   readonly look?: StageLook;
 }
@@ -125,6 +127,8 @@ export interface QuestionStep {
   readonly correct: number;
   /** Why that answer is correct. The learner reads it together with the mark. */
   readonly explanation?: LocalizedText;
+  /** Its subject, as for a caption. */
+  readonly target?: Target;
   /** What the stage changes to at this step. */
   readonly look?: StageLook;
 }
@@ -137,7 +141,7 @@ export interface Statement extends LocalizedText {
   readonly general?: boolean;
   /** Limits a statement of the situation or the explanation to one of the lesson's modes. */
   readonly mode?: ClusterMode;
-  /** The subject to mark on the stage. */
+  /** Its subject, which the stage marks. The headline is about that, or is hidden. */
   readonly at?: Target;
   /** What the stage shows from this statement of the situation or the explanation on. */
   readonly reveals?: readonly Subject[];
@@ -161,7 +165,7 @@ export interface Replay {
 
 /**
  * An item on the stage: a host (`b1`, `zk2`, `producer-1`), the control plane (`quorum` or `zookeeper`), a partition (`orders-0`), a replica
- * (`orders-0@b2`) or a group (`group:billing`). It may contain expressions, as in `b{controller()}`.
+ * (`orders-0@b2`) or a group (`group:billing`), or a part of one, such as `isr:orders-0` (see `../target.ts`). It may contain expressions, as in `b{controller()}`.
  */
 export type Target = string;
 
@@ -169,6 +173,8 @@ export interface Prediction {
   readonly question: LocalizedText;
   /** Usually three answers. Each wrong one is a common misconception. */
   readonly answers: readonly Answer[];
+  /** The moment that the question asks about, which the verdict replays. It is for a task that goes on beyond it. */
+  readonly replay?: Replay;
   /** The condition of the answer that was right before the lesson was changed. Only the lesson's check reads it. */
   readonly expects?: string;
 }

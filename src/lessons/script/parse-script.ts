@@ -22,6 +22,7 @@ const words = localized(text({ min: 1, max: LESSON_LIMITS.textChars }), {});
 const at = object({ ...WAIT_FIELDS, label: optional(words) });
 
 const look = optional(stageLookParser);
+const target = optional(text({ min: 1, max: LESSON_LIMITS.textChars }));
 
 const question = object({
   kind: oneOf('question'),
@@ -30,12 +31,13 @@ const question = object({
   answers: list(words, LESSON_LIMITS.answers, 2),
   correct: integer({ min: 0, max: LESSON_LIMITS.answers - 1 }),
   explanation: optional(words),
+  target,
   look,
 });
 
 const STEPS = {
   action: object({ kind: oneOf('action'), at, commands: list(commandParser, 1000, 1) }),
-  caption: object({ kind: oneOf('caption'), at, text: words, pauses: optional(flag), look }),
+  caption: object({ kind: oneOf('caption'), at, text: words, pauses: optional(flag), target, look }),
   question: refine(question, ({ answers, correct }) =>
     correct < answers.length ? null : { path: 'correct', reason: 'must be the index of an answer, counting from 0' },
   ),

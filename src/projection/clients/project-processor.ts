@@ -19,6 +19,7 @@ export function processorOf(runner: Runner): Pick<ConsumerView, 'processor'> {
       outputTopic: program.config.spec.outputTopic,
       outputBrokers: output?.partitions.map(({ leader }) => leader) ?? [],
       isTransactional: isTransactional(program.config),
+      producerEpoch: state?.producer.transactionManager?.producerEpoch ?? -1,
       step: state?.step ?? 'starting',
       call: batch.call,
       readValues: batch.records.map(({ value }) => value),

@@ -65,7 +65,7 @@ function sessionTimeoutMs(
 export function transactionsOf(world: World): readonly CoordinatedTransaction[] {
   const brokers = runningBrokers(world);
   return brokers.flatMap((broker) =>
-    mapValues(broker.transactionCoordinator.transactions).flatMap(({ transactionalId, state }) => {
+    mapValues(broker.transactionCoordinator.transactions).flatMap(({ transactionalId, state, producerEpoch }) => {
       const key = partitionName(
         TRANSACTION_STATE_TOPIC,
         partitionFor(transactionalId, TRANSACTION_STATE_TOPIC, broker),
@@ -75,7 +75,9 @@ export function transactionsOf(world: World): readonly CoordinatedTransaction[] 
       const clients = world.runners
         .filter((runner) => transactionalIdOf(runner) === transactionalId)
         .map(({ environment }) => environment.spec.host);
-      return clients.length === 0 ? [] : [{ transactionalId, brokerId: broker.identity.brokerId, state, clients }];
+      return clients.length === 0
+        ? []
+        : [{ transactionalId, brokerId: broker.identity.brokerId, state, producerEpoch, clients }];
     }),
   );
 }

@@ -62,6 +62,8 @@ export interface CoordinatedTransaction {
   readonly transactionalId: string;
   readonly brokerId: BrokerId;
   readonly state: TransactionState;
+  /** Requests with an older producer epoch are rejected. */
+  readonly producerEpoch: number;
   /** The clients that are configured with this id. */
   readonly clients: readonly HostName[];
 }

@@ -1,5 +1,6 @@
 import { memo, type CSSProperties, type ReactNode } from 'react';
 import type { JavaLine } from '../../engine/client/application/java-listing.ts';
+import { CodeBreaks } from './CodeBreaks.tsx';
 import { Icon } from './Icon.tsx';
 import { javaTokens } from './java-tokens.ts';
 import '../theme/code-listing.css';
@@ -39,7 +40,11 @@ export const JavaText = memo(function JavaText({ depth, text }: JavaLine) {
     <code className="java" lang="en" translate="no" style={{ '--depth': depth } as CSSProperties}>
       {javaTokens(text).map((token, i) => (
         <span key={i} className={`java-${token.kind}`}>
-          {token.text.split(/(?<=\()(?!\))/).flatMap((part, j) => (j === 0 ? [part] : [<wbr key={j} />, part]))}
+          {token.kind === 'string' ? (
+            <CodeBreaks text={token.text} />
+          ) : (
+            token.text.split(/(?<=\()(?!\))/).flatMap((part, j) => (j === 0 ? [part] : [<wbr key={j} />, part]))
+          )}
         </span>
       ))}
     </code>

@@ -72,8 +72,7 @@ export const modesEn: StringsByMode = {
     showMetadata: 'Show znode',
     showMetadataHint: 'its state in ZooKeeper',
     electWithoutQuorum: 'ZooKeeper has no quorum. No leader can be elected until it is restored.',
-    awaitsExpiry: (id, successor) =>
-      `The controller waits for broker ${id}’s session to expire, then elects ${successor}.`,
+    awaitsExpiry: (id, successor) => `Once broker ${id}’s ZooKeeper session has expired, ${successor} is elected.`,
     noElection: 'ZooKeeper has no quorum, so the controller cannot elect a new leader.',
     noQuorum: 'ZooKeeper has no quorum.',
     noQuorumStatus: 'No ZooKeeper quorum: metadata cannot change.',

@@ -72,7 +72,7 @@ export const modesKo: StringsByMode = {
     showMetadata: 'znode 보기',
     showMetadataHint: '주키퍼에 저장된 상태',
     electWithoutQuorum: '주키퍼에 쿼럼이 없습니다. 쿼럼이 복구될 때까지 리더를 선출할 수 없습니다.',
-    awaitsExpiry: (id, successor) => `컨트롤러는 브로커 ${id}의 세션이 만료되면 ${successor} 리더로 선출합니다.`,
+    awaitsExpiry: (id, successor) => `브로커 ${id}의 주키퍼 세션이 만료되면 ${successor} 리더로 선출합니다.`,
     noElection: '주키퍼에 쿼럼이 없어 컨트롤러가 새 리더를 선출할 수 없습니다.',
     noQuorum: '주키퍼에 쿼럼이 없습니다.',
     noQuorumStatus: '주키퍼에 쿼럼이 없어 메타데이터를 바꿀 수 없습니다.',

@@ -175,6 +175,8 @@ export const partitionsEn = {
     notFound: 'not known yet',
     offsets: 'Committed offsets',
     noOffsets: 'None yet',
+    members: 'Members',
+    noMembers: 'None',
     unassigned: 'Unassigned',
     assigning: 'Being assigned',
     rebalancing: 'Rebalancing',
@@ -189,6 +191,7 @@ export const partitionsEn = {
   },
   transaction: {
     title: 'Transaction coordinator',
+    producerEpoch: (epoch: number) => `Producer epoch ${epoch}`,
     states: {
       Empty: 'No open transaction',
       Ongoing: 'Transaction is open',

@@ -172,6 +172,8 @@ export const partitionsKo: typeof partitionsEn = {
     notFound: '아직 알 수 없음',
     offsets: '커밋된 오프셋',
     noOffsets: '아직 없음',
+    members: '멤버',
+    noMembers: '없음',
     unassigned: '미할당',
     assigning: '할당 중',
     rebalancing: '리밸런싱 중',
@@ -185,6 +187,7 @@ export const partitionsKo: typeof partitionsEn = {
   },
   transaction: {
     title: '트랜잭션 코디네이터',
+    producerEpoch: (epoch) => `프로듀서 에포크 ${epoch}`,
     states: {
       Empty: '진행 중인 트랜잭션 없음',
       Ongoing: '트랜잭션 진행 중',

@@ -5,6 +5,8 @@ export const plainLogEn = {
   log: 'Log',
   inKafka: 'in Kafka',
   onBroker: (brokerId: number) => `on broker ${brokerId}`,
+  cluster: 'Cluster',
+  sent: 'Sent in this order',
   offset: 'offset',
   end: 'end of the log',
   yours: 'your record',

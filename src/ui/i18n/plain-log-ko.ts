@@ -4,6 +4,8 @@ export const plainLogKo: typeof plainLogEn = {
   log: '로그',
   inKafka: '카프카에 저장됨',
   onBroker: (brokerId) => `브로커 ${brokerId}에 저장됨`,
+  cluster: '클러스터',
+  sent: '보낸 순서',
   offset: '오프셋',
   end: '다음 자리',
   yours: '내 레코드',

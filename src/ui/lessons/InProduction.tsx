@@ -1,4 +1,5 @@
 import { KAFKA_SITE, type Production } from '../../lessons/format/production.ts';
+import { CodeWords } from '../components/CodeBreaks.tsx';
 import { usePanelStrings } from '../context/playground-context.tsx';
 import { CommandLine, LessonProse } from './LessonProse.tsx';
 import { useLocalize } from './use-lesson.ts';
@@ -34,7 +35,9 @@ export function InProduction({ production, recipe }: InProductionProps) {
       <Lines lines={recipe} />
       {names.map(({ name, note }, i) => (
         <p key={i} className="production-name">
-          <code>{name}</code>
+          <code>
+            <CodeWords text={name} />
+          </code>
           <small>{note}</small>
         </p>
       ))}
@@ -52,7 +55,9 @@ export function InProduction({ production, recipe }: InProductionProps) {
 function Lines({ lines }: { readonly lines: readonly string[] }) {
   return lines.length === 0 ? null : (
     <pre>
-      <code>{lines.join('\n')}</code>
+      <code>
+        <CodeWords text={lines.join('\n')} />
+      </code>
     </pre>
   );
 }

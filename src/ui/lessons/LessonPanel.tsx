@@ -1,6 +1,13 @@
 import { useEffect, useRef } from 'react';
-import { canAdvance, textsAt } from '../../app/lessons/lesson-guide.ts';
-import { firstStepOf, currentPhase, type OpenLesson, replayOf, previousStepUs } from '../../lessons/open-lesson.ts';
+import { canAdvance } from '../../app/lessons/lesson-guide.ts';
+import {
+  textsAt,
+  firstStepOf,
+  currentPhase,
+  type OpenLesson,
+  replayOf,
+  previousStepUs,
+} from '../../lessons/open-lesson.ts';
 import { positionInCourse } from '../../lessons/position-in-course.ts';
 import { usePage, usePlayground, useStrings, usePanelStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';

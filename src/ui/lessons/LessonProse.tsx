@@ -1,4 +1,5 @@
 import { setUiState } from '../../app/store/playground-store.ts';
+import { CodeWords } from '../components/CodeBreaks.tsx';
 import { showNotice } from '../components/notices.ts';
 import { usePage, useStrings } from '../context/playground-context.tsx';
 import { Prose } from '../glossary/Prose.tsx';
@@ -32,7 +33,9 @@ export function CommandLine({ line }: { readonly line: string }) {
     );
   return (
     <span className="lesson-command">
-      <code>{line.split(/( )/).map((word, i) => (word === ' ' ? word : <span key={i}>{word}</span>))}</code>
+      <code>
+        <CodeWords text={line} />
+      </code>
       <button
         type="button"
         className="btn"

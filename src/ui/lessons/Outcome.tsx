@@ -1,6 +1,12 @@
 import type { ReactNode } from 'react';
-import { replyAt, textsAt } from '../../app/lessons/lesson-guide.ts';
-import { correctAnswerIndex, type OpenLesson, recipeOf, showsOnlyTakeaway } from '../../lessons/open-lesson.ts';
+import {
+  replyAt,
+  textsAt,
+  correctAnswerIndex,
+  type OpenLesson,
+  recipeOf,
+  showsOnlyTakeaway,
+} from '../../lessons/open-lesson.ts';
 import { textsOf } from '../../lessons/texts.ts';
 import { usePage, useStrings, usePanelStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';

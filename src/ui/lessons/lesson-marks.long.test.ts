@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { required } from '../../engine/kernel/assert.ts';
-import { expandTarget, resolveTarget } from '../../lessons/target.ts';
+import { resolveTarget } from '../../lessons/target.ts';
 import { LEVELS } from '../../scenario/links/view-state.ts';
 import { openCluster } from '../stage/cluster/cluster-page.test-support.ts';
 
@@ -14,8 +14,8 @@ test.each(['kraft', 'zookeeper'] as const)('every kind of target is marked at ev
   const unmarked: string[] = [];
   for (const level of LEVELS)
     for (const name of targets) {
-      const target = required(resolveTarget(name, view), name);
-      const marks = expandTarget(target, view).map((one) => ({ number: 1, target: one }));
+      const { cards } = required(resolveTarget(name, view), name);
+      const marks = cards.map((one) => ({ number: 1, target: one }));
       setUiState(store, { level, marks, chosenPartition: 'orders-1' });
       await play(0);
       await play(0);

@@ -129,14 +129,14 @@ export const acquisitionLock: Lesson = {
       en: 'The leader heard nothing from consumer-1, so its record stayed locked. Only that record had to wait. Had just the process been killed, its connection would have closed and released the record at once.',
       ko: '리더는 consumer-1에게서 아무 소식도 받지 못해 그 레코드를 계속 잠가 두었습니다. 기다린 것은 그 레코드뿐입니다. 프로세스만 강제 종료됐다면 연결이 닫히면서 레코드가 곧바로 반환됐을 것입니다.',
       holds: `${HAS_EXPIRED} && process("consumer-1") != "running"`,
-      at: 'orders-0',
+      at: `record:orders-0#{first(${EXPIRY}, "firstOffset")}`,
       replay: { until: `firstAt(${EXPIRY}) - 1`, shows: `has(${HOLDERS}, "consumer-1")` },
     },
     {
       en: 'When the lock expired, the record became available again. The next fetch acquired it for a second delivery, without any rebalance.',
       ko: '잠금이 만료되자 레코드는 다시 전달 가능해졌습니다. 리밸런싱 없이 다음 Fetch 요청이 이를 획득해 두 번째로 전달됐습니다.',
       holds: IS_PROCESSED,
-      at: 'orders-0',
+      at: `record:orders-0#{first(${EXPIRY}, "firstOffset")}`,
       replay: {
         from: `firstAt(${EXPIRY}) - 1`,
         until: `firstAt("ShareRecordsChanged cause=fetch deliveryCount=2", firstAt(${EXPIRY})) + 1`,
@@ -147,7 +147,7 @@ export const acquisitionLock: Lesson = {
       en: 'A lock also expires on a consumer that is merely slow, unless it renews the lock. Two members can then process the same record.',
       ko: '느리기만 한 컨슈머도 잠금을 연장하지 않으면 잠금을 잃습니다. 그러면 두 멤버가 같은 레코드를 처리할 수 있습니다.',
       general: true,
-      at: 'group:packing',
+      at: 'orders-0',
     },
   ],
   remember: {

@@ -39,7 +39,7 @@ export const atLeastOnce: Lesson = {
       en: 'Its code calls commitSync() before it processes them. The committed offset is already {committed("billing", "orders-0")}, although these orders are not billed yet.',
       ko: '코드를 보면 처리하기 전에 commitSync()를 호출합니다. 아직 청구하지 않았는데도 커밋된 오프셋은 벌써 {committed("billing", "orders-0")}입니다.',
       holds: `${COMMITS_FIRST} && ${IS_COMMITTED}`,
-      at: 'orders-0',
+      at: 'committed-offset:orders-0',
     },
   ],
   prediction: {
@@ -67,7 +67,7 @@ export const atLeastOnce: Lesson = {
           en: 'Kafka knows only the committed offset, not what the application has done. The group skipped {skipped("billing")} of the orders.',
           ko: '카프카는 커밋된 오프셋만 알 뿐 애플리케이션이 무엇을 했는지는 모릅니다. 그룹은 주문 {skipped("billing")}개를 건너뛰었습니다.',
           holds: HAS_SKIPPED,
-          at: 'group:billing',
+          at: 'committed-offset:orders-0',
         },
       },
       {
@@ -82,6 +82,7 @@ export const atLeastOnce: Lesson = {
         },
       },
     ],
+    replay: { until: 'firstAt("RecordsConsumed", firstAt("PositionReset"))', shows: HAS_SKIPPED },
   },
   task: {
     en: 'Crash the service so that an order is never billed. Then move the commit so that this cannot happen, and crash it again. What will customers complain about now?',
@@ -147,7 +148,7 @@ export const atLeastOnce: Lesson = {
       en: 'Automatic commits are at-least-once too, provided that you finish all records before the next poll() or close().',
       ko: '자동 커밋도 다음 poll()이나 close() 전에 받은 레코드를 모두 처리한다면 최소 한 번입니다.',
       general: true,
-      at: 'consumer-1',
+      at: 'committed-offset:orders-0',
     },
   ],
   remember: {

@@ -75,7 +75,7 @@ export const deliveryLimit: Lesson = {
           en: 'The leader counts the deliveries of each record. At the limit, it stopped delivering this one.',
           ko: '리더는 레코드마다 전달 횟수를 셉니다. 한도에 이르자 이 레코드의 전달을 종료했습니다.',
           holds: IS_ARCHIVED,
-          at: 'group:packing',
+          at: 'orders-0',
         },
       },
     ],
@@ -129,7 +129,7 @@ export const deliveryLimit: Lesson = {
       en: 'Here the poison record is on its last attempt, and later orders are already done. Had this attempt succeeded, it would have come after newer orders with the same key.',
       ko: '포이즌 레코드가 마지막으로 시도되는 지금, 뒤의 주문은 이미 끝났습니다. 이 시도가 성공했다면 키가 같은 더 새로운 주문보다 늦게 처리됐을 것입니다.',
       holds: WENT_ON,
-      at: 'orders-0',
+      at: `record:orders-0#{${POISON_OFFSET}}`,
       replay: {
         until: 'firstAt("ShareRecordsChanged state=archived") - 0.5',
         shows: `${LATER_IS_DONE} && recordState("packing", "orders-0", ${POISON_OFFSET}) == "acquired"`,
@@ -139,7 +139,7 @@ export const deliveryLimit: Lesson = {
       en: 'After five failed deliveries, the record was archived, which means that this group will not get it again. The start offset moved on. The record is still in the log, but was never processed.',
       ko: '다섯 번 실패하자 레코드는 전달 종료(archived) 상태가 되어 이 그룹에 다시 전달되지 않습니다. 시작 오프셋도 그 뒤로 넘어갔습니다. 레코드는 로그에 남아 있지만 끝내 처리되지 않았습니다.',
       holds: `deliveryCount("packing", "orders-0", ${POISON_OFFSET}) == 5 && recordState("packing", "orders-0", ${POISON_OFFSET}) == "archived" && shareStartOffset("packing", "orders-0") > ${POISON_OFFSET}`,
-      at: 'orders-0',
+      at: `record:orders-0#{${POISON_OFFSET}}`,
       replay: {
         until: 'firstAt("ShareRecordsChanged state=archived") + 1',
         shows: `recordState("packing", "orders-0", ${POISON_OFFSET}) == "archived"`,
@@ -149,7 +149,7 @@ export const deliveryLimit: Lesson = {
       en: 'A consumer that knows that a record can never succeed need not wait for the limit. It can reject the record, which archives it at once.',
       ko: '성공할 수 없는 레코드임을 안다면 한도까지 기다릴 필요가 없습니다. 컨슈머가 거부(reject)하면 곧바로 전달이 종료됩니다.',
       general: true,
-      at: 'group:packing',
+      at: 'orders-0',
     },
   ],
   remember: {

@@ -57,7 +57,7 @@ export const exactlyOnce: Lesson = {
       en: 'It wrote {value("invoices-0", 0)} and froze before committing, as in a long garbage collection. consumer-1 uses read_committed, so it is still waiting.',
       ko: '{value("invoices-0", 0)}(을)를 기록한 뒤 커밋 직전에 긴 GC에 걸린 것처럼 멈췄습니다. consumer-1은 read_committed라서 아직 기다립니다.',
       holds: `${IS_PAUSED} && lastStableOffset("invoices-0") == 0`,
-      at: 'invoices-0',
+      at: 'last-stable-offset:invoices-0',
     },
   ],
   prediction: {
@@ -149,7 +149,7 @@ export const exactlyOnce: Lesson = {
       en: 'When processor-2 called initTransactions(), Kafka aborted the open transaction. It also raised the producer epoch, a number that tells the newest user of a transactional.id from older ones.',
       ko: 'processor-2가 initTransactions()를 호출하자 카프카는 열려 있던 트랜잭션을 중단했습니다. 같은 transactional.id를 쓰는 인스턴스 중 최신 것을 가리는 번호인 프로듀서 에포크도 올렸습니다.',
       holds: 'count("TransactionStateChanged state=CompleteAbort") > 0',
-      at: 'invoices-0',
+      at: 'producer-epoch:processor-2',
       replay: {
         until: 'firstAt("TransactionStateChanged state=CompleteAbort")',
         shows: `${IS_PAUSED} && lastStableOffset("invoices-0") == 2`,
@@ -159,7 +159,7 @@ export const exactlyOnce: Lesson = {
       en: 'processor-1 woke up as a zombie, unaware that it had been replaced. Kafka rejected its old epoch, which is called fencing.',
       ko: 'processor-1은 교체된 줄 모르는 좀비로 깨어났습니다. 카프카는 예전 에포크의 요청을 거부했는데, 이것을 펜싱이라고 합니다.',
       holds: IS_FENCED,
-      at: 'processor-1',
+      at: 'producer-epoch:processor-1',
       replay: { until: 'firstAt("ProcessorStepChanged client=processor-1 step=fenced")', shows: IS_FENCED },
     },
     {

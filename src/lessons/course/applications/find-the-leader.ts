@@ -56,7 +56,7 @@ export const findTheLeader: Lesson = {
       en: 'The service has to write to orders, but the leader of that partition is broker 3.',
       ko: '이 서비스는 orders에 써야 하는데, 그 파티션의 리더는 브로커 3입니다.',
       holds: 'leader("orders-0") == 3',
-      at: 'b3',
+      at: 'orders-0@b3',
     },
   ],
   prediction: {

@@ -44,7 +44,7 @@ export const hotKey: Lesson = {
       en: '54 orders arrive per minute, and each of the two consumers can process {60000 / work("consumer-1")}. That should be enough, but the lag is {positionLag("billing")} and growing.',
       ko: '주문은 1분에 54개 들어오고, 두 컨슈머는 각각 {60000 / work("consumer-1")}개를 처리할 수 있습니다. 충분해 보이지만 컨슈머 랙(lag)은 {positionLag("billing")}이며 계속 늘어납니다.',
       holds: `members("billing") == 2 && ${HOT_LAG} > 5`,
-      at: 'group:billing',
+      at: 'lag:billing',
     },
   ],
   prediction: {
@@ -72,7 +72,7 @@ export const hotKey: Lesson = {
           en: 'A partition has only one consumer in a group, whatever its lag. The other two had almost nothing to do.',
           ko: '랙이 아무리 커도 그룹에서 파티션 하나를 맡는 컨슈머는 하나입니다. 나머지 둘은 할 일이 거의 없었습니다.',
           holds: HAS_GROWN,
-          at: 'group:billing',
+          at: 'lag:billing',
         },
       },
       {
@@ -87,6 +87,7 @@ export const hotKey: Lesson = {
         },
       },
     ],
+    replay: { until: 'latestAt("GroupAssigned") + 10', shows: `${ALL_READ} && ${IS_BY_CITY} && ${HOT_LAG} > 5` },
   },
   task: {
     en: 'Find out whether a third consumer helps partition 0. Then make the lag fall without adding any more.',
@@ -140,7 +141,7 @@ export const hotKey: Lesson = {
       en: 'The new keys spread over all partitions, so the lag is falling. During the change, a customer’s new order can overtake an old one in partition 0.',
       ko: '새 키는 모든 파티션에 퍼지므로 랙이 줄어듭니다. 다만 전환하는 동안에는 고객의 새 주문이 파티션 0에 밀려 있는 예전 주문을 앞지를 수 있습니다.',
       holds: HAS_FALLEN,
-      at: 'group:billing',
+      at: 'lag:billing',
     },
   ],
   remember: {

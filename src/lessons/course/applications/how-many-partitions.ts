@@ -67,7 +67,7 @@ export const howMany: Lesson = {
       en: `A consumer takes {work("consumer-1")} ms per order, so it can process {round(${ONE_MANAGES}, 1)} per second. The lag is already {positionLag("billing")}.`,
       ko: `컨슈머는 주문 하나에 {work("consumer-1")}ms가 걸리므로 초당 {round(${ONE_MANAGES}, 1)}건을 처리합니다. 컨슈머 랙(lag)은 벌써 {positionLag("billing")}입니다.`,
       holds: 'lag("billing") > 10',
-      at: 'orders-0',
+      at: 'lag:billing',
       reveals: ['consumers'],
     },
     {
@@ -114,7 +114,7 @@ export const howMany: Lesson = {
           en: `Correct: three consumers can process {round(3 * ${ONE_MANAGES}, 1)} records per second, and {round(${COME})} arrive. Counted from the committed offsets, the lag fell from {${PEAK}} to {lag("billing")}.`,
           ko: `예측대로 컨슈머 셋이면 초당 {round(3 * ${ONE_MANAGES}, 1)}개를 처리해, 들어오는 {round(${COME})}개를 앞지릅니다. 커밋된 오프셋 기준으로 그룹의 랙이 {${PEAK}}에서 {lag("billing")}(으)로 줄었습니다.`,
           holds: `3 * ${ONE_MANAGES} > ${COME} && ${HAS_FALLEN}`,
-          at: 'group:billing',
+          at: 'lag:billing',
         },
       },
     ],
@@ -159,7 +159,7 @@ export const howMany: Lesson = {
       en: `Now the lag is falling. {round(${COME})} orders arrive per second, and one consumer can process {round(${ONE_MANAGES}, 1)}. The ratio is {round(round(${COME}) / (${ONE_MANAGES}), 1)}, so the topic needs at least three partitions.`,
       ko: `이제 랙이 줄어듭니다. 주문은 초당 {round(${COME})}건 들어오고 컨슈머 하나는 {round(${ONE_MANAGES}, 1)}건을 처리합니다. 나누면 {round(round(${COME}) / (${ONE_MANAGES}), 1)}이므로 파티션이 적어도 세 개 필요합니다.`,
       holds: `round(${COME}) / (${ONE_MANAGES}) > 2 && round(${COME}) / (${ONE_MANAGES}) <= 3`,
-      at: 'group:billing',
+      at: 'lag:billing',
     },
     {
       en: 'Size matters too, because one broker takes all of a partition’s writes. At 1,000 records per second, records of 1 KB make 1 MB/s, and records of 50 KB make 50 MB/s. If you measure 10 MB/s per partition, those need five.',

@@ -103,6 +103,11 @@ export const idempotentProducer: Lesson = {
         },
       },
     ],
+    replay: {
+      from: 'firstAt("ProduceRetried")',
+      until: 'firstAt("RecordsAcknowledged", firstAt("ProduceRetried"))',
+      shows: 'duplicates(values("orders-0")) == 1',
+    },
   },
   task: {
     en: 'Find out what a lost acknowledgment does to an order. Then make the same fault harmless, and prove it with another order.',

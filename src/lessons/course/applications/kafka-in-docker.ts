@@ -51,7 +51,7 @@ export const kafkaInDocker: Lesson = {
       en: 'A listener is a named port on which a broker accepts connections. For each listener, the broker advertises one address in its metadata.',
       ko: '리스너는 브로커가 연결을 받는, 이름이 붙은 포트입니다. 브로커는 리스너마다 주소 하나를 메타데이터로 알립니다.',
       general: true,
-      at: 'b1',
+      at: 'listeners:b1',
     },
     {
       en: 'The consumer gets the same address as the producer. It runs in another container, where the name kafka works.',
@@ -74,7 +74,7 @@ export const kafkaInDocker: Lesson = {
           en: `Correct. The producer is now told {${PRODUCER_ADDRESS}}, and the consumer {${CONSUMER_ADDRESS}}.`,
           ko: `맞습니다. 이제 프로듀서가 받는 주소는 {${PRODUCER_ADDRESS}}, 컨슈머가 받는 주소는 {${CONSUMER_ADDRESS}}입니다.`,
           holds: HAS_TWO_ADDRESSES,
-          at: 'b1',
+          at: 'listeners:b1',
         },
       },
       {
@@ -160,19 +160,19 @@ export const kafkaInDocker: Lesson = {
       en: 'The broker does not look at where a client runs. It answers with the advertised address of the listener that the client used, so each network needs its own.',
       ko: '브로커는 클라이언트가 어디서 실행되는지 따지지 않습니다. 클라이언트가 접속한 리스너의 주소를 알려 줄 뿐이므로, 네트워크마다 리스너가 따로 필요합니다.',
       holds: HAS_TWO_ADDRESSES,
-      at: 'b1',
+      at: 'listeners:b1',
     },
     {
       en: 'With several brokers, each advertises its own published port. They reach each other through inter.broker.listener.name, which must be the listener with the containers’ names.',
       ko: '브로커가 여러 대라면 각자 자신의 게시된 포트를 알려야 합니다. 브로커끼리는 inter.broker.listener.name의 리스너로 접속하므로, 컨테이너 이름을 알리는 리스너를 지정해야 합니다.',
       general: true,
-      at: 'b1',
+      at: 'listeners:b1',
     },
     {
       en: 'A new listener also needs an entry in listener.security.protocol.map, such as HOST:PLAINTEXT. To check your own Compose file, drop it on this page.',
       ko: '새 리스너는 listener.security.protocol.map에도 HOST:PLAINTEXT처럼 등록해야 합니다. 내 Compose 파일을 확인하려면 이 페이지에 끌어다 놓으세요.',
       general: true,
-      at: 'b1',
+      at: 'listeners:b1',
     },
   ],
   remember: {

@@ -26,7 +26,7 @@ export const offsetReset: Lesson = {
       en: `The group billing has processed all {${COMMITTED}} orders, but with the wrong tax rate. You have fixed the bug and want to bill them again.`,
       ko: `그룹 billing이 주문 {${COMMITTED}}개를 모두 처리했는데 세율이 틀렸습니다. 버그를 고쳤으니 처음부터 다시 청구하려고 합니다.`,
       holds: `${COMMITTED} == logEndOffset("orders-0")`,
-      at: 'orders-0',
+      at: 'committed-offset:orders-0',
     },
     {
       en: 'consumer-1 is stopped. Its configuration says auto.offset.reset=earliest.',
@@ -49,7 +49,7 @@ export const offsetReset: Lesson = {
           en: `auto.offset.reset applies only if the group has no valid committed offset. This group had one, so it started at offset {${STARTED_AT}}.`,
           ko: `auto.offset.reset은 유효한 커밋된 오프셋이 없을 때만 적용됩니다. 이 그룹에는 있었으므로 오프셋 {${STARTED_AT}}에서 시작했습니다.`,
           holds: HAS_RESUMED,
-          at: 'consumer-1',
+          at: 'committed-offset:orders-0',
         },
       },
       {
@@ -60,7 +60,7 @@ export const offsetReset: Lesson = {
           en: `The committed offset names the next record to read. Offset {${STARTED_AT}} comes after the last of those orders.`,
           ko: `커밋된 오프셋은 다음에 읽을 레코드를 가리킵니다. 오프셋 {${STARTED_AT}}(은)는 마지막 주문의 다음입니다.`,
           holds: HAS_RESUMED,
-          at: 'orders-0',
+          at: 'committed-offset:orders-0',
         },
       },
       {
@@ -71,10 +71,14 @@ export const offsetReset: Lesson = {
           en: 'Correct. A valid committed offset takes precedence over auto.offset.reset, so you had to move it.',
           ko: '맞습니다. 유효한 커밋된 오프셋이 auto.offset.reset보다 우선하므로 오프셋을 직접 옮겨야 했습니다.',
           holds: HAS_RESUMED,
-          at: 'orders-0',
+          at: 'committed-offset:orders-0',
         },
       },
     ],
+    replay: {
+      until: 'firstAt("PositionReset topic=orders")',
+      shows: `position("consumer-1", "orders-0") == opening(${COMMITTED})`,
+    },
   },
   task: {
     en: 'First find out where consumer-1 starts as it is. Then get all the orders billed again.',
@@ -122,7 +126,7 @@ export const offsetReset: Lesson = {
       en: `consumer-1 found the committed offset {${STARTED_AT}} and started there, after the last order. It had no reason to consult auto.offset.reset, which says where to start without a valid offset.`,
       ko: `consumer-1은 커밋된 오프셋 {${STARTED_AT}}(을)를 찾아 마지막 주문 다음에서 시작했습니다. auto.offset.reset은 유효한 오프셋이 없을 때 시작할 곳을 정하므로 쓰일 일이 없었습니다.`,
       holds: HAS_RESUMED,
-      at: 'consumer-1',
+      at: 'committed-offset:orders-0',
       replay: {
         until: 'firstAt("PositionReset topic=orders")',
         shows: `position("consumer-1", "orders-0") == opening(${COMMITTED})`,
@@ -132,7 +136,7 @@ export const offsetReset: Lesson = {
       en: 'From offset 0, it got the orders again. Reading removes nothing, so you can go back as far as the topic’s retention, the time for which it stores records.',
       ko: '오프셋 0에서 시작하자 주문을 다시 받았습니다. 읽어도 레코드는 사라지지 않으므로 오프셋만 이전 위치로 되돌리면 됩니다. 토픽이 레코드를 저장해 두는 보존 기간 안이라면 어디로든 돌아갈 수 있습니다.',
       holds: HAS_REPLAYED,
-      at: 'orders-0',
+      at: 'position:orders-0',
       replay: {
         until: 'firstAt("RecordsConsumed topic=orders baseOffset=0")',
         shows: 'has(received("consumer-1"), value("orders-0", 0))',
@@ -142,7 +146,7 @@ export const offsetReset: Lesson = {
       en: 'A reset needs an empty group. A running member would keep its position and overwrite the reset with its next commit.',
       ko: '재설정하려면 그룹이 비어 있어야 합니다. 실행 중인 멤버가 있다면 자기 위치에서 계속 읽다가 다음 커밋으로 재설정한 값을 덮어쓸 것이기 때문입니다.',
       general: true,
-      at: 'group:billing',
+      at: 'committed-offset:orders-0',
     },
   ],
   remember: {

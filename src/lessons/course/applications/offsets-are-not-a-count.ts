@@ -59,6 +59,7 @@ export const offsetsAreNotACount: Lesson = {
         en: 'Accounting wants a daily count of orders. A colleague suggests using the log end offset, the offset that the next record will get. You try it on an empty partition.',
         ko: '회계 팀이 일일 주문 건수를 요청했습니다. 동료는 다음 레코드가 받을 오프셋인 로그 끝 오프셋을 쓰자고 합니다. 빈 파티션에서 시험해 봅니다.',
       },
+      target: 'orders-0',
     },
     {
       kind: 'question',
@@ -73,6 +74,7 @@ export const offsetsAreNotACount: Lesson = {
         { en: '6, because each begin and commit takes one', ko: '시작과 커밋도 오프셋을 하나씩 받으므로 6' },
       ],
       correct: 1,
+      target: 'orders-0',
     },
     ...transactionWith('order #1035'),
     ...transactionWith('order #1036'),
@@ -86,6 +88,7 @@ export const offsetsAreNotACount: Lesson = {
         en: 'The log ends at 4, but holds two orders, at offsets 0 and 2. The COMMIT markers took 1 and 3. Since poll() never returns a marker, the application sees gaps although nothing is lost.',
         ko: '로그는 4에서 끝나지만 주문은 오프셋 0과 2의 두 건뿐입니다. 1과 3은 COMMIT 마커가 차지했습니다. poll()은 마커를 반환하지 않으므로, 유실이 없어도 애플리케이션에는 오프셋이 빠진 것처럼 보입니다.',
       },
+      target: 'record:orders-0#1',
     },
   ],
   task: {

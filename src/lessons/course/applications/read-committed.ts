@@ -42,12 +42,13 @@ export const readCommitted: Lesson = {
   },
   senses: ['transactionCoordinator'],
   showsCode: ['consumer-1', 'consumer-2', 'producer-1'],
+  reveals: ['producers', 'consumers'],
   situation: [
     {
       en: 'Checkout has written {value("orders-0", 0)}, and now the customer’s card is declined. Luckily it used a transaction, which is still open. A producer commits a transaction to make all its records count, or aborts it to cancel them.',
       ko: '주문 서비스가 {value("orders-0", 0)}(을)를 쓴 직후 고객의 카드가 거절됐습니다. 다행히 아직 열려 있는 트랜잭션 안에서 썼습니다. 프로듀서가 트랜잭션을 커밋하면 그 레코드가 모두 유효해지고, 중단(abort)하면 모두 취소됩니다.',
       holds: IS_OPEN,
-      at: 'orders-0',
+      at: 'record:orders-0#0',
     },
     {
       en: 'consumer-2 has already read it, because the Java client’s default isolation.level is read_uncommitted.',
@@ -59,7 +60,7 @@ export const readCommitted: Lesson = {
       en: 'consumer-1 uses read_committed. It waits at the last stable offset, where the oldest open transaction begins.',
       ko: 'consumer-1은 read_committed를 씁니다. 열려 있는 가장 오래된 트랜잭션의 시작점인 마지막 안정 오프셋에서 기다립니다.',
       holds: 'position("consumer-1", "orders-0") == lastStableOffset("orders-0")',
-      at: 'consumer-1',
+      at: 'last-stable-offset:orders-0',
     },
   ],
   prediction: {
@@ -76,7 +77,7 @@ export const readCommitted: Lesson = {
           en: 'The order is still at offset 0. The broker only appended an ABORT marker after it.',
           ko: '주문은 오프셋 0에 그대로 있습니다. 브로커는 그 뒤에 ABORT 마커를 덧붙였을 뿐입니다.',
           holds: IS_IN_LOG,
-          at: 'orders-0',
+          at: 'record:orders-0#1',
         },
       },
       {
@@ -161,7 +162,7 @@ export const readCommitted: Lesson = {
       en: 'The abort removed nothing. It appended an ABORT marker, an entry that records how the transaction ended. consumer-2 had already processed the order, and its application never hears of the abort.',
       ko: '중단해도 지워지는 것은 없습니다. 트랜잭션이 어떻게 끝났는지 적은 ABORT 마커가 덧붙었을 뿐입니다. consumer-2는 그 주문을 이미 처리했고, 그 애플리케이션은 중단된 사실을 끝내 모릅니다.',
       holds: 'logEndOffset("orders-0") > size(values("orders-0"))',
-      at: 'orders-0',
+      at: 'record:orders-0#1',
       replay: {
         until: 'firstAt("TransactionStateChanged state=CompleteAbort")',
         shows: `${IS_IN_LOG} && lastStableOffset("orders-0") == 2`,
@@ -171,7 +172,7 @@ export const readCommitted: Lesson = {
       en: 'consumer-1 got the new order only once a COMMIT marker followed it. That wait is the cost of read_committed. An open transaction holds back all later records of its partition, even those of other producers.',
       ko: 'consumer-1은 COMMIT 마커가 붙은 뒤에야 새 주문을 받았습니다. 이 기다림이 read_committed의 대가입니다. 열린 트랜잭션이 있으면 그 파티션의 뒤쪽 레코드는 다른 프로듀서의 것까지 모두 기다립니다.',
       holds: 'count("TransactionStateChanged state=PrepareCommit") > 0',
-      at: 'consumer-1',
+      at: 'record:orders-0#{logEndOffset("orders-0") - 1}',
       replay: { until: 'latestAt("RecordsConsumed client=consumer-1")', shows: 'size(received("consumer-1")) > 0' },
     },
     {

@@ -31,6 +31,7 @@ export const recordTooLarge: Lesson = {
         en: 'Today’s release attaches a receipt to each order, which makes the record 3,000 bytes long. It worked on the developer’s laptop, and now it goes live.',
         ko: '오늘 배포부터 주문마다 영수증을 첨부해 레코드가 3,000바이트가 됩니다. 개발자 노트북에서는 잘 됐고, 이제 운영에 나갑니다.',
       },
+      target: 'producer-1',
     },
     {
       kind: 'action',
@@ -45,6 +46,7 @@ export const recordTooLarge: Lesson = {
         en: 'The order never left the producer, because it exceeds max.request.size, here 2,000 bytes. The error MESSAGE_TOO_LARGE reaches your Java code as a RecordTooLargeException.',
         ko: '주문이 max.request.size인 2,000바이트를 넘어 프로듀서를 떠나지도 못했습니다. 화면의 MESSAGE_TOO_LARGE 오류는 자바 코드에 RecordTooLargeException으로 전달됩니다.',
       },
+      target: 'producer-1',
     },
     {
       kind: 'question',
@@ -59,6 +61,7 @@ export const recordTooLarge: Lesson = {
         { en: 'It is retried until it times out', ko: '타임아웃까지 재시도된다' },
       ],
       correct: 0,
+      target: 'producer-1',
     },
     {
       kind: 'action',
@@ -76,6 +79,7 @@ export const recordTooLarge: Lesson = {
         en: 'This time the broker rejected it. Kafka never splits a record, and a retry would be just as large, so the producer gave up at once.',
         ko: '이번에는 브로커가 거부했습니다. 카프카는 레코드를 쪼개지 않고 다시 보내도 크기는 같으므로, 프로듀서는 곧바로 포기했습니다.',
       },
+      target: 'producer-1',
     },
   ],
   task: {

@@ -131,7 +131,7 @@ export const shareGroup: Lesson = {
       en: `consumer-4 fetched, and acquired offset {${ITS_FIRST}}: the leader locked that record for it. While the lock lasts, other members get other records.`,
       ko: `consumer-4는 Fetch 요청으로 오프셋 {${ITS_FIRST}}(을)를 획득했습니다. 리더가 그 레코드를 이 멤버 몫으로 잠갔다는 뜻입니다. 잠겨 있는 동안 다른 멤버는 다른 레코드를 받습니다.`,
       holds: NEW_MEMBER_WORKS,
-      at: 'orders-0',
+      at: `record:orders-0#{${ITS_FIRST}}`,
       replay: {
         until: 'firstAt("ShareRecordsChanged cause=fetch clientId=consumer-4") + 1',
         shows: `has(${HOLDERS}, "consumer-4")`,

@@ -35,7 +35,7 @@ export const staticMembership: Lesson = {
       en: 'consumer-1 is a static member, with a fixed group.instance.id. Like any member, it sends heartbeats, regular signs of life, to the coordinator, the broker that manages the group. Its session expires after {setting("consumer-1", "session.timeout.ms") / 1000} seconds without one.',
       ko: 'consumer-1은 고정된 group.instance.id가 있는 정적 멤버입니다. 다른 멤버처럼 그룹을 관리하는 브로커인 코디네이터에 살아 있다는 신호인 하트비트를 보냅니다. 하트비트가 {setting("consumer-1", "session.timeout.ms") / 1000}초 동안 없으면 세션이 만료됩니다.',
       holds: 'size(assigned("consumer-1")) == 1',
-      at: 'consumer-1',
+      at: 'session:consumer-1',
     },
   ],
   prediction: {
@@ -78,6 +78,7 @@ export const staticMembership: Lesson = {
         },
       },
     ],
+    replay: { until: `firstAt(${ASSIGNED})`, shows: `${REBALANCES} == 0` },
   },
   task: {
     en: 'Restart consumer-1 without causing a rebalance. Then find out how the group reacts when consumer-2 stops.',

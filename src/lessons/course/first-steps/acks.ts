@@ -57,7 +57,7 @@ export const acks: Lesson = {
       ko: '프로듀서가 얼마나 기다려야 하는지를 두고 세 팀의 의견이 갈립니다. 이를 정하는 설정이 acks입니다. 팀마다 토픽이 하나씩 있고, 리더는 브로커 1에, 팔로워는 브로커 2에 있습니다.',
       holds:
         'leader("logs-0") == 1 && leader("clicks-0") == 1 && leader("payments-0") == 1 && isr("clicks-0") == [1, 2]',
-      at: 'clicks-0@b1',
+      at: 'leader:clicks-0',
       teaches: ['acks'],
     },
     {
@@ -160,7 +160,7 @@ export const acks: Lesson = {
       en: 'Broker 2 was still in the ISR, and became the leader with its shorter log. producer-1 lost {missing("producer-1")} of its acknowledged records, and got no error.',
       ko: '아직 ISR에 있던 브로커 2가 더 짧은 로그를 가진 채 리더가 되었습니다. producer-1은 ack를 받은 레코드 {missing("producer-1")}개를 잃었지만 오류는 받지 못했습니다.',
       holds: 'leader("clicks-0") == 2 && count("LeaderElected strategy=unclean") == 0',
-      at: 'clicks-0@b2',
+      at: 'clicks-0',
       replay: {
         until: 'firstAt("BecameLeader topic=clicks host=b2")',
         shows: 'leader("clicks-0") == 2 && logEndOffset("clicks-0", 1) > logEndOffset("clicks-0", 2)',

@@ -78,7 +78,7 @@ export const firstRecord: Lesson = {
       en: 'The log was empty, so your first message became the record at offset 0. Offsets count from 0.',
       ko: '로그가 비어 있었으므로 첫 메시지는 오프셋 0의 레코드가 되었습니다. 오프셋은 0부터 셉니다.',
       holds: 'logEndOffset("orders-0") >= 1',
-      at: 'orders-0',
+      at: 'record:orders-0#0',
       replay: {
         from: 'firstAt("RecordsAppended topic=orders") - 0.5',
         until: 'firstAt("RecordsAppended topic=orders")',
@@ -89,7 +89,7 @@ export const firstRecord: Lesson = {
       en: 'The next one went behind it, to offset 1. A new record always goes to the end, and never replaces an earlier one. Both now wait to be read.',
       ko: '다음 메시지는 그 뒤의 오프셋 1에 놓였습니다. 새 레코드는 언제나 맨 뒤에 붙고, 앞의 레코드를 덮어쓰지 않습니다. 이제 두 레코드 모두 누군가 읽어 가기를 기다립니다.',
       holds: 'logEndOffset("orders-0") >= 2',
-      at: 'orders-0',
+      at: 'record:orders-0#1',
       replay: {
         from: 'firstAt("RecordsAppended topic=orders baseOffset=1") - 0.5',
         until: 'firstAt("RecordsAppended topic=orders baseOffset=1")',

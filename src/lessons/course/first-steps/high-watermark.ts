@@ -42,13 +42,13 @@ export const highWatermark: Lesson = {
       en: 'Billing must never charge for an order that a broker failure could still erase. Every order reaches the leader, broker {leader("orders-0")}, before any follower has it.',
       ko: '브로커 장애로 사라질 수도 있는 주문에 요금을 청구해서는 안 됩니다. 주문은 언제나 팔로워보다 리더인 브로커 {leader("orders-0")}에 먼저 도착합니다.',
       holds: 'leader("orders-0") == 1',
-      at: 'orders-0@b{leader("orders-0")}',
+      at: 'leader:orders-0',
     },
     {
       en: 'The offset that a replica will write next is its log end offset. The lowest one that the leader knows of in the ISR is the high watermark. It is the top of the blue area, which holds the committed records.',
       ko: '복제본이 다음에 쓸 오프셋을 로그 끝 오프셋이라고 합니다. 리더가 아는 ISR의 로그 끝 오프셋 중 가장 작은 값이 하이워터마크입니다. 커밋된 레코드가 담긴 파란 영역의 윗선입니다.',
       holds: 'size(isr("orders-0")) == 3',
-      at: 'orders-0@b2',
+      at: 'high-watermark:orders-0',
       teaches: ['highWatermark', 'logEndOffset'],
     },
     {
@@ -73,7 +73,7 @@ export const highWatermark: Lesson = {
           en: 'Correct. The high watermark could not advance until broker 3 was removed from the ISR.',
           ko: '맞습니다. 하이워터마크는 브로커 3이 ISR에서 빠질 때까지 오르지 못했습니다.',
           holds: '!has(isr("orders-0"), 3)',
-          at: 'orders-0@b3',
+          at: 'high-watermark:orders-0',
         },
       },
       {
@@ -84,7 +84,7 @@ export const highWatermark: Lesson = {
           en: 'The leader had the records, but they were not committed while broker 3 was still in the ISR. Consumers cannot read above the high watermark.',
           ko: '리더에는 레코드가 있었지만 브로커 3이 ISR에 있는 동안에는 커밋되지 않았습니다. 컨슈머는 하이워터마크 위의 레코드를 읽을 수 없습니다.',
           holds: WITHOUT_B3,
-          at: 'orders-0@b{leader("orders-0")}',
+          at: 'high-watermark:orders-0',
         },
       },
       {
@@ -95,7 +95,7 @@ export const highWatermark: Lesson = {
           en: 'Kafka waits only for members of the ISR. Once broker 3 was removed, the high watermark advanced without it.',
           ko: '카프카는 ISR에 있는 복제본만 기다립니다. 브로커 3이 ISR에서 빠지자 하이워터마크는 브로커 3 없이 올랐습니다.',
           holds: '!has(isr("orders-0"), 3)',
-          at: 'orders-0@b3',
+          at: 'high-watermark:orders-0',
         },
       },
     ],
@@ -135,7 +135,7 @@ export const highWatermark: Lesson = {
       ko: '리더는 계속 레코드를 기록했지만 브로커 3 때문에 하이워터마크가 오르지 못했습니다. 그 위의 레코드는 컨슈머에게 하나도 가지 않았습니다.',
       holds:
         'logEndOffset("orders-0") > logEndOffset("orders-0", 3) && count("IsrChanged topic=orders partition=0") > 0',
-      at: 'orders-0@b{leader("orders-0")}',
+      at: 'high-watermark:orders-0',
       replay: {
         until: 'firstAt("IsrChanged topic=orders") - 1',
         shows: 'logEndOffset("orders-0") > highWatermark("orders-0") + 3',
@@ -145,7 +145,7 @@ export const highWatermark: Lesson = {
       en: `After ${SILENT_S} seconds without a Fetch request, broker 3 was removed from the ISR. The remaining replicas had the waiting records, so the high watermark jumped.`,
       ko: `Fetch 요청 없이 ${SILENT_S}초가 지나자 브로커 3이 ISR에서 빠졌습니다. 남은 복제본에는 기다리던 레코드가 있었으므로 하이워터마크가 단번에 올랐습니다.`,
       holds: 'seconds("LinkCut", "IsrShrunk topic=orders partition=0") > 0',
-      at: 'orders-0@b{leader("orders-0")}',
+      at: 'high-watermark:orders-0',
       replay: {
         until: 'firstAt("HighWatermarkAdvanced topic=orders role=leader", firstAt("IsrChanged topic=orders")) + 0.3',
         shows: 'highWatermark("orders-0") > logEndOffset("orders-0", 3)',

@@ -49,7 +49,7 @@ export const idleConsumer: Lesson = {
       en: 'One broker, the group coordinator, keeps the list of members. When one joins or leaves, the group divides its work again. This is called a rebalance.',
       ko: '멤버 명단은 그룹 코디네이터를 맡은 브로커가 관리합니다. 멤버가 들어오거나 나가면 그룹이 일을 다시 나누는데, 이것이 리밸런싱입니다.',
       general: true,
-      at: 'group:billing',
+      at: 'members:billing',
       teaches: ['coordinator', 'rebalance'],
     },
   ],

@@ -34,7 +34,7 @@ export const inSyncReplicas: Lesson = {
       en: 'A broker can freeze without crashing, and its replica then goes stale. It must not become the leader. So Kafka keeps a list of the in-sync replicas, the ISR, outlined in green.',
       ko: '브로커는 죽지 않고도 한동안 멈출 수 있고, 그러면 복제본이 뒤처집니다. 이런 복제본이 리더가 되면 안 됩니다. 그래서 카프카는 동기화된 복제본의 목록인 ISR을 관리합니다. 초록색 테두리가 ISR입니다.',
       holds: 'size(isr("orders-0")) == 3',
-      at: 'orders-0@b{leader("orders-0")}',
+      at: 'isr:orders-0',
       teaches: ['isr'],
     },
     {
@@ -132,7 +132,7 @@ export const inSyncReplicas: Lesson = {
       en: 'When that time was up, the leader had the controller remove broker 3 from the ISR, and went on without it.',
       ko: '그 시간이 지나자 리더는 컨트롤러에 요청해 브로커 3을 ISR에서 빼고, 나머지끼리 일을 이어 갔습니다.',
       holds: 'count("IsrShrunk topic=orders") > 0',
-      at: 'orders-0@b3',
+      at: 'isr:orders-0',
       replay: { until: 'firstAt("IsrChanged topic=orders") + 0.8', shows: '!has(isr("orders-0"), 3)' },
     },
     {

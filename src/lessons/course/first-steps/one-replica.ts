@@ -39,7 +39,7 @@ export const oneReplica: Lesson = {
       en: 'Brokers crash too, so Kafka can store a partition on several. Each stored log is a replica. The one that clients use is the leader, and any others are followers. From now on, logs stand upright in their brokers.',
       ko: '브로커도 죽을 수 있으므로 카프카는 한 파티션을 여러 브로커에 저장할 수 있습니다. 저장된 로그 하나하나가 복제본(레플리카)이고, 그중 클라이언트의 요청을 받는 것이 리더, 나머지가 팔로워입니다. 이제부터는 로그를 브로커 안에 세워서 그립니다.',
       holds: 'leader("orders-0") == 1',
-      at: 'orders-0@b{leader("orders-0")}',
+      at: 'leader:orders-0',
       teaches: ['replica', 'leader', 'follower'],
     },
     {
@@ -131,7 +131,7 @@ export const oneReplica: Lesson = {
       en: 'Without broker 1, the controller had no replica to make the leader. Nobody could read, and new orders had to wait in the producer.',
       ko: '브로커 1이 빠지자 컨트롤러에게는 리더로 뽑을 복제본이 없었습니다. 아무도 읽을 수 없었고 새 주문은 프로듀서에서 기다려야 했습니다.',
       holds: 'size(replicas("orders-0")) == 1',
-      at: 'b1',
+      at: 'leader:orders-0',
       replay: {
         until: 'firstAt("LeaderElected topic=orders leader=-1")',
         shows: 'leader("orders-0") == -1 && waiting("producer-1") > 0',
@@ -141,7 +141,7 @@ export const oneReplica: Lesson = {
       en: 'Broker 1 came back with its files, and {lost()} stored records were lost. Killing the process loses none, but a power failure can lose the newest.',
       ko: '브로커 1은 파일과 함께 돌아왔고, 유실된 레코드는 {lost()}개입니다. 프로세스만 죽으면 잃지 않지만, 전원이 나가면 최근 레코드를 잃을 수 있습니다.',
       holds: 'lost() == 0 || count("PoweredOff host=b1") > 0',
-      at: 'b1',
+      at: 'orders-0@b1',
       replay: { until: 'latestAt("RecordsConsumed topic=orders")', shows: 'leader("orders-0") == 1' },
     },
     {

@@ -41,14 +41,14 @@ export const order: Lesson = {
     open: { when: 'acknowledged("producer-1") == 6', afterMs: 1000 },
   },
   look: { stage: 'partitions' },
-  reveals: [],
+  reveals: ['producers'],
   assumes: conceptsBefore('key'),
   situation: [
     {
       en: 'A warehouse must not see a cancellation before its order. Six such events, A to F, were sent in that order. Each has a key, here its warehouse, and records with the same key go to the same partition.',
       ko: '창고가 주문보다 취소를 먼저 받으면 곤란합니다. 이런 이벤트 여섯 개를 A부터 F까지 차례로 보냈습니다. 레코드마다 창고 이름이 키로 붙어 있고, 키가 같으면 같은 파티션으로 갑니다.',
       holds: 'logEndOffset("orders-0") == 3 && logEndOffset("orders-1") == 3',
-      at: 'orders-0',
+      at: 'producer-1',
       teaches: ['key'],
     },
     {

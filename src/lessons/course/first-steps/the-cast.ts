@@ -133,7 +133,7 @@ export const theCast: Lesson = {
       en: 'While consumer-1 was down, the producer kept writing and the lag grew. No customer had to wait, because the two programs never talk to each other.',
       ko: 'consumer-1이 멈춘 동안에도 프로듀서는 계속 썼고 컨슈머 랙이 늘었습니다. 두 프로그램은 서로 직접 통신하지 않으므로 고객은 기다리지 않았습니다.',
       holds: 'count("ProcessStarting host=consumer-1") > 0',
-      at: 'consumer-1',
+      at: 'lag:billing',
       replay: {
         until: 'latestAt("ProcessStarting host=consumer-1") - 0.01',
         shows: 'process("consumer-1") == "stopped" && lag("billing") > 3',

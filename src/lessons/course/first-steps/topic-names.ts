@@ -41,7 +41,7 @@ export const topicNames: Lesson = {
       en: 'A Kafka server is a broker, and brokers that work together are a cluster. Partitions let a big topic spread over many brokers. This cluster has just one, which all teams share.',
       ko: '카프카 서버를 브로커라고 하고, 함께 일하는 브로커들을 클러스터라고 합니다. 파티션 덕분에 큰 토픽을 여러 브로커에 나눠 둘 수 있습니다. 이 클러스터는 브로커가 한 대이고 모든 팀이 함께 씁니다.',
       holds: 'size(brokers()) == 1',
-      at: 'orders-1',
+      at: 'b1',
       teaches: ['broker', 'cluster'],
     },
   ],

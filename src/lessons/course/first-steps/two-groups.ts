@@ -33,7 +33,7 @@ export const twoGroups: Lesson = {
       en: 'A new shipping service needs the orders too. But the group billing has already processed and committed the first {committed("billing", "orders-0")}.',
       ko: '새로 만든 배송 서비스에도 주문이 필요합니다. 그런데 처음 {committed("billing", "orders-0")}건은 billing 그룹이 벌써 처리하고 커밋했습니다.',
       holds: 'committed("billing", "orders-0") > 1',
-      at: 'group:billing',
+      at: 'committed-offset:orders-0',
     },
     {
       en: 'Shipping gets a group of its own. It is set to begin at the oldest record that it can get (auto.offset.reset=earliest).',
@@ -134,7 +134,7 @@ export const twoGroups: Lesson = {
       en: 'billing stopped at offset {committed("billing", "orders-0")}, and {groupOf("consumer-2")} went on to {position("consumer-2", "orders-0")}. A stopped group holds up neither the producer nor other groups.',
       ko: 'billing은 오프셋 {committed("billing", "orders-0")}에서 멈췄지만 {groupOf("consumer-2")} 그룹은 {position("consumer-2", "orders-0")}까지 나아갔습니다. 멈춘 그룹은 프로듀서도 다른 그룹도 붙잡지 않습니다.',
       holds: `${AHEAD_BY} > 0`,
-      at: 'orders-0',
+      at: 'committed-offset:orders-0',
       replay: { until: 'latestAt("RecordsConsumed client=consumer-2")', shows: `${AHEAD_BY} > 0` },
     },
   ],

@@ -72,7 +72,7 @@ export const twoReplicas: Lesson = {
           en: 'Correct. After the second failure, no replica was left to become the leader.',
           ko: '맞습니다. 두 번째 장애 뒤에는 리더가 될 복제본이 남지 않았습니다.',
           holds: 'leader("orders-0") == -1',
-          at: 'orders-0',
+          at: 'leader:orders-0',
         },
       },
       {
@@ -124,7 +124,7 @@ export const twoReplicas: Lesson = {
       en: 'After the first failure, the remaining replica was the leader and accepted writes alone. Those records were on one broker only.',
       ko: '첫 장애 뒤에는 남은 복제본이 리더로서 혼자 쓰기를 받았습니다. 이때의 레코드는 브로커 한 대에만 있습니다.',
       holds: 'logEndOffset("orders-0", 1) != logEndOffset("orders-0", 2)',
-      at: 'orders-0',
+      at: 'leader:orders-0',
       replay: {
         until: 'latestAt("RecordsAppended topic=orders role=leader")',
         shows: 'size(isr("orders-0")) == 1 && leader("orders-0") > 0',
@@ -134,7 +134,7 @@ export const twoReplicas: Lesson = {
       en: 'The second failure left no leader. The broker that failed last is the one that must come back, because the other lacks acknowledged records.',
       ko: '두 번째 장애로 리더가 없어졌습니다. 먼저 죽은 브로커에는 ack를 받은 레코드 일부가 없으므로, 나중에 죽은 브로커가 돌아와야 합니다.',
       holds: 'logEndOffset("orders-0", 1) != logEndOffset("orders-0", 2)',
-      at: 'orders-0',
+      at: 'leader:orders-0',
       replay: { until: 'now() + 0.1', shows: 'leader("orders-0") == -1' },
     },
   ],

@@ -94,6 +94,7 @@ export const isrInZookeeper: Lesson = {
         },
       },
     ],
+    replay: { until: 'firstAt("BecameLeader topic=orders")', shows: 'leader("orders-0") == 2' },
   },
   task: {
     en: 'Kill broker 1 and see which broker becomes the leader.',
@@ -137,6 +138,10 @@ export const isrInZookeeper: Lesson = {
       ko: '브로커 3이 리더가 되었다면 레코드 {first("BecameLeader topic=orders brokerId=2", "logEndOffset") - opening(logEndOffset("orders-0", 3))}개가 없었을 것입니다.',
       holds: 'first("BecameLeader topic=orders brokerId=2", "logEndOffset") > opening(logEndOffset("orders-0", 3))',
       at: 'orders-0@b3',
+      replay: {
+        until: 'firstAt("BecameLeader topic=orders")',
+        shows: 'logEndOffset("orders-0", 3) < logEndOffset("orders-0", 2)',
+      },
     },
   ],
   remember: {

@@ -80,7 +80,8 @@ const CABLE: Statement = {
   en: 'One network link is cut in one direction: broker 2 receives nothing from broker 1. This matters only once broker 1 is the leader.',
   ko: '네트워크 연결 하나가 한쪽 방향으로만 끊겨 있어서, 브로커 2는 브로커 1이 보내는 것을 받지 못합니다. 브로커 1이 리더가 되기 전까지는 아무 상관이 없습니다.',
   holds: 'isCut("b1", "b2") && leader("payments-0") == 3',
-  at: 'b2',
+  at: 'link:b1~b2',
+  look: { stage: 'cluster' },
 };
 
 /** The possible outcomes, with or without leader epochs. */
@@ -115,7 +116,7 @@ const NO_MAJORITY: Statement = {
   en: 'A Kafka partition does not need a majority. One running member of the ISR is enough, and here that is broker {leader("payments-0")}.',
   ko: '카프카의 파티션에는 과반수가 필요 없습니다. ISR에서 하나만 살아 있으면 되고, 여기서는 브로커 {leader("payments-0")}입니다.',
   holds: 'leader("payments-0") > 0',
-  at: 'payments-0@b{leader("payments-0")}',
+  at: 'isr:payments-0',
 };
 
 export const beforeLeaderEpochs: Lesson = {
@@ -137,7 +138,7 @@ export const beforeLeaderEpochs: Lesson = {
       ko: '브로커 3은 레코드를 {highWatermark("payments-0", 3)}개 커밋했습니다. 브로커 2에도 모두 있지만, 커밋된 줄 아는 것은 {highWatermark("payments-0", 2)}개뿐입니다. 커밋 사실은 팔로워에 늦게 전해지기 때문입니다.',
       holds:
         'highWatermark("payments-0", 2) < highWatermark("payments-0", 3) && logEndOffset("payments-0", 2) >= highWatermark("payments-0", 3)',
-      at: 'payments-0@b2',
+      at: 'high-watermark:payments-0@b2',
     },
     CABLE,
   ],
@@ -164,6 +165,7 @@ export const beforeLeaderEpochs: Lesson = {
   },
   task: {
     ...TWO_DIED,
+    look: { stage: 'replicas' },
     goals: [
       { en: 'An acknowledged record is lost', ko: 'ack를 받은 레코드를 잃는다', when: LOST },
       {
@@ -237,7 +239,7 @@ export const leaderEpochs: Lesson = {
       en: 'As before, broker 2 has {logEndOffset("payments-0", 2)} records, but its high watermark is only {highWatermark("payments-0", 2)}.',
       ko: '이번에도 브로커 2에는 레코드가 {logEndOffset("payments-0", 2)}개 있지만, 커밋된 줄 아는 것은 {highWatermark("payments-0", 2)}개뿐입니다.',
       holds: 'highWatermark("payments-0", 2) < logEndOffset("payments-0", 2)',
-      at: 'payments-0@b2',
+      at: 'high-watermark:payments-0@b2',
       reveals: ['offsets'],
     },
   ],

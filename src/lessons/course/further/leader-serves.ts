@@ -74,7 +74,7 @@ export const leaderServes: Lesson = {
           en: 'Correct. Both clients exchange records only with the leader.',
           ko: '아무것도 멈추지 않았습니다. 두 클라이언트 모두 레코드는 리더하고만 주고받습니다.',
           holds: `${READ} && ${WRITTEN}`,
-          at: 'orders-0@b{leader("orders-0")}',
+          at: 'leader:orders-0',
         },
       },
     ],
@@ -116,7 +116,7 @@ export const leaderServes: Lesson = {
       en: 'Every write and every read goes to the leader, broker {leader("orders-0")}.',
       ko: '쓰기도 읽기도 모두 리더인 브로커 {leader("orders-0")}(으)로 갑니다.',
       holds: 'leader("orders-0") > 0',
-      at: 'orders-0@b{leader("orders-0")}',
+      at: 'leader:orders-0',
     },
     {
       en: 'Broker 2 kept receiving records. The leader did not push them: a follower sends Fetch requests, just as a consumer does.',

@@ -78,7 +78,7 @@ export const nextFetchTells: Lesson = {
           en: `The follower learns the high watermark from the leader. Its high watermark advanced {seconds("${LEADER_RISES}", "${FOLLOWER_RISES}")} seconds after the leader’s.`,
           ko: `팔로워는 하이워터마크를 리더에게서 전달받습니다. 팔로워의 하이워터마크는 리더보다 {seconds("${LEADER_RISES}", "${FOLLOWER_RISES}")}초 늦게 올랐습니다.`,
           holds: `seconds("${LEADER_RISES}", "${FOLLOWER_RISES}") > 0`,
-          at: 'orders-0@b2',
+          at: 'high-watermark:orders-0@b2',
         },
       },
       {
@@ -136,7 +136,7 @@ export const nextFetchTells: Lesson = {
       en: `Broker 2 then requested offset {first("${FOLLOWER_HAS_IT}", "logEndOffset")}. When that request arrived {seconds("${FOLLOWER_HAS_IT}", "${LEADER_RISES}")} seconds later, the leader knew that the record was replicated and advanced its high watermark.`,
       ko: `이어서 브로커 2는 오프셋 {first("${FOLLOWER_HAS_IT}", "logEndOffset")}(을)를 요청했습니다. {seconds("${FOLLOWER_HAS_IT}", "${LEADER_RISES}")}초 뒤 그 요청이 도착하자 리더는 복제가 끝난 것을 알고 하이워터마크를 올렸습니다.`,
       holds: `seconds("${FOLLOWER_HAS_IT}", "${LEADER_RISES}") > 0`,
-      at: 'orders-0@b{leader("orders-0")}',
+      at: 'high-watermark:orders-0',
       replay: {
         from: `firstAt("${FOLLOWER_HAS_IT}")`,
         until: `firstAt("${LEADER_RISES}")`,
@@ -147,7 +147,7 @@ export const nextFetchTells: Lesson = {
       en: `The leader held that Fetch request while it waited for new records. Its response gave broker 2 the new high watermark {seconds("${LEADER_RISES}", "${FOLLOWER_RISES}")} seconds later.`,
       ko: `그 Fetch의 응답은 새 레코드를 기다리다가 나갔습니다. 브로커 2는 이 응답을 받고서야, 리더보다 {seconds("${LEADER_RISES}", "${FOLLOWER_RISES}")}초 늦게 커밋된 것을 알았습니다.`,
       holds: `seconds("${LEADER_RISES}", "${FOLLOWER_RISES}") > 0`,
-      at: 'orders-0@b2',
+      at: 'high-watermark:orders-0@b2',
       replay: {
         from: `firstAt("${LEADER_RISES}")`,
         until: `firstAt("${FOLLOWER_RISES}")`,

@@ -46,7 +46,7 @@ export const pullNotPush: Lesson = {
       en: 'Broker 2 reads the same records to replicate them. All three send Fetch requests to broker {leader("orders-0")}.',
       ko: '브로커 2도 복제하려고 같은 레코드를 읽습니다. 셋 다 브로커 {leader("orders-0")}에 Fetch라는 같은 요청을 보냅니다.',
       holds: 'leader("orders-0") == 1 && has(isr("orders-0"), 2)',
-      at: 'orders-0@b{leader("orders-0")}',
+      at: 'leader:orders-0',
     },
   ],
   prediction: {

@@ -46,7 +46,7 @@ export const whatABrokerRemembers: Lesson = {
       en: `Its file replication-offset-checkpoint contains {${HIGH_WATERMARK}}, the high watermark at the time the file was last written.`,
       ko: `로그 옆에는 replication-offset-checkpoint 파일이 있습니다. 적힌 값은 {${HIGH_WATERMARK}}입니다. 이 파일을 마지막으로 썼을 때의 하이워터마크입니다.`,
       holds: `${HIGH_WATERMARK} < logEndOffset("orders-0", 2) && ${HIGH_WATERMARK} > 0 && highWatermark("orders-0", 2) == ${HIGH_WATERMARK}`,
-      at: 'orders-0@b2',
+      at: 'high-watermark:orders-0@b2',
       reveals: ['disk'],
     },
     {
@@ -115,7 +115,7 @@ export const whatABrokerRemembers: Lesson = {
       en: `The checkpoint only set the initial high watermark, {first("${RISES}", "previous")}. The records above it stayed in the log.`,
       ko: `체크포인트는 하이워터마크의 초깃값인 {first("${RISES}", "previous")}만 알려 주었습니다. 그 위의 레코드도 로그에 그대로 남았습니다.`,
       holds: `first("${RISES}", "previous") == opening(${HIGH_WATERMARK})`,
-      at: 'orders-0@b2',
+      at: 'high-watermark:orders-0@b2',
       replay: {
         until: `firstAt("${RISES}") - 0.01`,
         shows: `highWatermark("orders-0", 2) == opening(${HIGH_WATERMARK})`,
@@ -126,7 +126,7 @@ export const whatABrokerRemembers: Lesson = {
       ko: '옆에 있는 recovery-point-offset-checkpoint에는 {opening(checkpoint("orders-0", 2, "recovery-point-offset-checkpoint"))}(이)라고 적혀 있었습니다. 그 뒤로는 디스크에 모두 쓰였다고 장담할 수 없어서, 브로커는 거기서부터 로그를 검사했습니다.',
       holds:
         'opening(checkpoint("orders-0", 2, "recovery-point-offset-checkpoint")) >= 0 && count("LogRecovered topic=orders brokerId=2") > 0',
-      at: 'b2',
+      at: 'unflushed:orders-0@b2',
     },
     {
       en: 'The leader epoch is a number that increases with each new leader. leader-epoch-checkpoint stores the first offset of each leader epoch, which lets a follower detect a diverged log.',

@@ -48,7 +48,7 @@ export const zookeeperMajority: Lesson = {
       en: 'Broker {leader("orders-0")} is the leader of orders-0 and is accepting writes.',
       ko: 'orders-0의 리더는 브로커 {leader("orders-0")}이고, 쓰기를 받고 있습니다.',
       holds: 'leader("orders-0") == 1 && acknowledged("producer-1") > 0',
-      at: 'orders-0@b1',
+      at: 'leader:orders-0',
     },
   ],
   prediction: {
@@ -76,7 +76,7 @@ export const zookeeperMajority: Lesson = {
           en: 'Correct. The leader kept accepting writes, but when it failed, no new leader could be elected.',
           ko: '맞습니다. 리더는 계속 레코드를 받았지만, 그 리더가 다운되자 새 리더를 뽑을 수 없었습니다.',
           holds: `${NEXT_RECORD_S} < 4 && since("LeaderElected topic=orders") < since("ZooKeeperQuorumLost")`,
-          at: 'orders-0',
+          at: 'leader:orders-0',
         },
       },
       {
@@ -91,6 +91,10 @@ export const zookeeperMajority: Lesson = {
         },
       },
     ],
+    replay: {
+      until: 'latestAt("RecordsAcknowledged topic=orders", latestAt("LeaderElected topic=orders")) + 9',
+      shows: '!quorum() && leader("orders-0") == 1 && !isAvailable("orders-0")',
+    },
   },
   task: {
     en: 'Kill one ZooKeeper server, then a second. Next, kill broker 1. Finally, restart one ZooKeeper server.',
@@ -146,7 +150,7 @@ export const zookeeperMajority: Lesson = {
       en: 'Without a quorum, sessions cannot expire. ZooKeeper therefore still listed broker 1 as the leader, although it was unreachable.',
       ko: '쿼럼이 없으면 세션도 만료되지 않습니다. 그래서 브로커 1은 연결할 수 없는데도 주키퍼에는 살아 있는 리더로 남아 있었습니다.',
       holds: `${isGone('b1')} && count("ZooKeeperQuorumLost") > 0`,
-      at: 'b1',
+      at: 'leader:orders-0',
       replay: {
         until: 'latestAt("RecordsAcknowledged topic=orders", latestAt("LeaderElected topic=orders")) + 9',
         shows: '!quorum() && leader("orders-0") == 1 && !isAvailable("orders-0")',
@@ -156,7 +160,7 @@ export const zookeeperMajority: Lesson = {
       en: 'Once the quorum was restored, broker 1’s session expired and broker {leader("orders-0")} was elected.',
       ko: '쿼럼이 복구되자 브로커 1의 세션이 만료되었고, 브로커 {leader("orders-0")}(이)가 리더로 뽑혔습니다.',
       holds: 'quorum() && leader("orders-0") == 2',
-      at: 'orders-0@b{leader("orders-0")}',
+      at: 'leader:orders-0',
       replay: { until: 'latestAt("BecameLeader topic=orders")', shows: 'quorum() && leader("orders-0") == 2' },
     },
     {

@@ -39,7 +39,7 @@ export const diskFull: Lesson = {
       en: 'orders-0 is under-replicated: {size(isr("orders-0"))} of {size(replicas("orders-0"))} replicas are in sync.',
       ko: 'orders-0은 복제 부족 상태입니다. 복제본 {size(replicas("orders-0"))}개 가운데 {size(isr("orders-0"))}개만 동기화되어 있습니다.',
       holds: 'size(isr("orders-0")) == 2',
-      at: 'orders-0',
+      at: 'isr:orders-0',
     },
     {
       en: 'Clients still work, because this topic needs only two in-sync replicas. One more failure would stop writes.',

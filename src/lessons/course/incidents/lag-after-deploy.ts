@@ -58,7 +58,7 @@ export const lagAfterDeploy: Lesson = {
       en: 'A new version of billing was deployed. Its lag has been growing ever since and now adds up to {positionLag("billing")} records.',
       ko: 'billing의 새 버전을 배포했습니다. 그 뒤로 컨슈머 랙(lag)이 늘어 레코드 {positionLag("billing")}개가 밀려 있습니다.',
       holds: 'lag("billing") > 20',
-      at: 'group:billing',
+      at: 'lag:billing',
     },
     {
       en: 'The broker looks healthy, and the producer is sending its usual {round(metric("producer-1", "record-send-rate"))} records per second.',
@@ -132,7 +132,7 @@ export const lagAfterDeploy: Lesson = {
       en: `Lag grows when records arrive faster than the group processes them. At {opening(work("consumer-1"))} ms per record, it processed only {opening(round(${MANAGED}, 1))} of {opening(round(${COME}))} records per second.`,
       ko: `랙은 그룹이 처리하는 것보다 레코드가 빨리 올 때 늘어납니다. 하나에 {opening(work("consumer-1"))}ms씩 걸려 초당 {opening(round(${COME}))}개 가운데 {opening(round(${MANAGED}, 1))}개만 처리했습니다.`,
       holds: `opening(${MANAGED}) < opening(${COME})`,
-      at: 'group:billing',
+      at: 'lag:billing',
       replay: { until: '0', shows: 'lag("billing") > 20' },
     },
     {

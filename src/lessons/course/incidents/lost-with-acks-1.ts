@@ -56,7 +56,7 @@ export const lostWithAcks1: Lesson = {
       en: 'Broker 1 crashed a while ago and has restarted. Broker {leader("orders-0")} is now the leader of orders-0, and all replicas are in sync.',
       ko: '얼마 전 브로커 1이 다운되었다가 돌아왔습니다. 그 뒤로 orders-0의 리더는 브로커 {leader("orders-0")}이고, 모든 복제본이 동기화되어 있습니다.',
       holds: 'leader("orders-0") == 2 && size(isr("orders-0")) == 3',
-      at: 'orders-0@b{leader("orders-0")}',
+      at: 'leader:orders-0',
     },
     {
       en: 'producer-1 reports {acknowledged("producer-1")} acknowledged records and {failed("producer-1")} errors, but the log end offset of orders-0 is only {logEndOffset("orders-0")}.',
@@ -165,7 +165,7 @@ export const lostWithAcks1: Lesson = {
       en: 'Also keep min.insync.replicas at {config("orders", "min.insync.replicas")}. Otherwise, the ISR can shrink to just the leader, and acks=all is then no safer than acks=1.',
       ko: 'min.insync.replicas도 {config("orders", "min.insync.replicas")}(으)로 두세요. 그러지 않으면 ISR에 리더만 남을 수 있고, 그때 acks=all은 acks=1과 다를 바 없습니다.',
       holds: 'config("orders", "min.insync.replicas") == "2"',
-      at: 'orders-0',
+      at: 'isr:orders-0',
     },
   ],
   remember: {

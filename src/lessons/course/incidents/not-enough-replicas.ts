@@ -54,14 +54,14 @@ export const notEnoughReplicas: Lesson = {
       en: 'orders-0 still has a leader, broker {leader("orders-0")}, but {waiting("producer-1")} records are waiting in the producer.',
       ko: 'orders-0의 리더인 브로커 {leader("orders-0")}(은)는 살아 있습니다. 하지만 프로듀서에는 레코드 {waiting("producer-1")}개가 밀려 있습니다.',
       holds: 'leader("orders-0") == 1 && waiting("producer-1") > 5',
-      at: 'producer-1',
+      at: 'buffer:producer-1',
       reveals: ['producers'],
     },
     {
       en: 'Only {size(isr("orders-0"))} replica is in sync, and the topic requires {config("orders", "min.insync.replicas")} (min.insync.replicas).',
       ko: '동기화된 복제본은 {size(isr("orders-0"))}개뿐인데, 토픽은 {config("orders", "min.insync.replicas")}개를 요구합니다.',
       holds: 'size(isr("orders-0")) == 1 && config("orders", "min.insync.replicas") == "2"',
-      at: 'orders-0',
+      at: 'isr:orders-0',
     },
   ],
   prediction: {
@@ -137,7 +137,7 @@ export const notEnoughReplicas: Lesson = {
       en: 'With acks=all, the leader accepts writes only while the ISR has at least min.insync.replicas members. It now contains brokers {isr("orders-0")}.',
       ko: 'acks=all이면 리더는 동기화된 복제본 수가 min.insync.replicas 이상일 때만 레코드를 받습니다. 지금은 브로커 {isr("orders-0")}(이)가 동기화되어 있습니다.',
       holds: 'size(isr("orders-0")) >= 2',
-      at: 'orders-0',
+      at: 'isr:orders-0',
       replay: { from: 'latestAt("IsrExpanded topic=orders") - 2', until: 'now()', shows: 'acceptsWrites("orders-0")' },
     },
     {
@@ -150,13 +150,13 @@ export const notEnoughReplicas: Lesson = {
       en: 'Lowering min.insync.replicas would also unblock the producer. However, a record might then be on only one broker and be lost if that broker fails.',
       ko: 'min.insync.replicas를 낮추어도 쓸 수는 있습니다. 하지만 그러면 레코드가 브로커 한 대에만 있다가 함께 사라질 수 있습니다.',
       general: true,
-      at: 'orders-0',
+      at: 'isr:orders-0',
     },
     {
       en: 'Monitor UnderMinIsrPartitionCount: above 0, some partition is rejecting acks=all writes. It was {opening(metric("b1", "UnderMinIsrPartitionCount"))} on broker 1 when the lesson began.',
       ko: '지켜볼 지표는 UnderMinIsrPartitionCount입니다. 이 값이 0보다 크면 acks=all 쓰기가 거부되는 파티션이 있다는 뜻이고, 시작할 때 브로커 1에서는 {opening(metric("b1", "UnderMinIsrPartitionCount"))}(이)라고 나왔습니다.',
       holds: 'opening(metric("b1", "UnderMinIsrPartitionCount")) > 0',
-      at: 'b1',
+      at: 'isr:orders-0',
     },
   ],
   remember: {

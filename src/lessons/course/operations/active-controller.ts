@@ -28,7 +28,7 @@ export const activeController: Lesson = {
       en: 'The shop must keep taking orders. producer-1 is writing to orders-0, whose leader is broker 1.',
       ko: '주문은 계속 받아야 합니다. producer-1은 orders-0에 쓰고 있고, 그 리더는 브로커 1입니다.',
       holds: 'leader("orders-0") == 1 && acknowledged("producer-1") > 0',
-      at: 'orders-0@b1',
+      at: 'leader:orders-0',
       reveals: ['producers'],
     },
   ],

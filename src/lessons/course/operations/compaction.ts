@@ -79,7 +79,7 @@ export const compaction: Lesson = {
           en: 'Kafka never updates a record in place. It removed the old price and left offset 0 empty.',
           ko: '카프카는 레코드를 제자리에서 고치지 않습니다. 예전 가격을 지우고 오프셋 0은 비워 두었습니다.',
           holds: IS_COMPACTED,
-          at: 'prices-0',
+          at: 'record:prices-0#0',
         },
       },
       {
@@ -153,7 +153,7 @@ export const compaction: Lesson = {
       en: 'Your record closed the first segment, and compaction removed $10 from it. Offset 0 is now a gap, and $12 has not moved.',
       ko: '새 레코드가 들어와 첫 세그먼트가 닫히자 컴팩션이 $10을 지웠습니다. 오프셋 0은 빈자리가 되었고 $12는 제자리에 있습니다.',
       holds: IS_COMPACTED,
-      at: 'prices-0',
+      at: 'record:prices-0#0',
       replay: { until: 'firstAt("LogCleaned topic=prices") + 0.1', shows: `${IS_COMPACTED} && ${NEWEST_AT} == 2` },
     },
     {

@@ -30,6 +30,7 @@ export const emptyingATopic: Lesson = {
         ko: '오늘 쇼핑몰을 여는데 orders에 배송하면 안 되는 테스트 주문이 남아 있습니다. 토픽과 설정은 그대로 두고 테스트 주문만 지우려 합니다.',
       },
       pauses: true,
+      target: 'orders-0',
     },
     {
       kind: 'question',
@@ -44,6 +45,7 @@ export const emptyingATopic: Lesson = {
         { en: '5, because the deletion takes an offset', ko: '삭제도 오프셋을 하나 쓰므로 5' },
       ],
       correct: 0,
+      target: 'orders-0',
     },
     {
       kind: 'action',
@@ -58,6 +60,7 @@ export const emptyingATopic: Lesson = {
         ko: 'orders-0이 비었습니다. 카프카는 읽을 수 있는 첫 오프셋인 로그 시작 오프셋을 4로 올렸습니다. 이 방법으로는 로그의 앞부분만 지울 수 있고 중간의 레코드만 골라 지울 수는 없습니다.',
       },
       pauses: true,
+      target: 'orders-0',
     },
     {
       kind: 'action',
@@ -79,6 +82,7 @@ export const emptyingATopic: Lesson = {
         ko: '첫 실제 주문들이 들어왔고 orders-0의 주문은 오프셋 4를 받았습니다. 그런데 삭제는 파티션 단위라서 orders-1에는 테스트 주문이 그대로 있습니다.',
       },
       pauses: true,
+      target: 'record:orders-0#4',
     },
   ],
   task: {

@@ -33,6 +33,7 @@ export const expiredRecordsRemain: Lesson = {
         ko: '주문에는 주소가 들어 있어서 제때 삭제하겠다고 고객에게 약속했습니다. 이 토픽의 보존 기간은 10초이고, 새 주문은 4초마다 들어옵니다.',
       },
       pauses: true,
+      target: 'orders-0',
     },
     {
       kind: 'question',
@@ -47,6 +48,7 @@ export const expiredRecordsRemain: Lesson = {
         { en: 'It will be stored, but hidden from consumers', ko: '디스크에 있지만 컨슈머에게는 안 보인다' },
       ],
       correct: 1,
+      target: 'orders-0',
     },
     {
       kind: 'caption',
@@ -56,6 +58,7 @@ export const expiredRecordsRemain: Lesson = {
         ko: '로그는 여전히 오프셋 0에서 시작하고 어느 컨슈머나 읽을 수 있습니다. 카프카는 가장 새로운 레코드까지 만료된 세그먼트만 통째로 지웁니다. 새 주문이 들어올 때마다 이 세그먼트의 수명이 늘어나는 셈입니다.',
       },
       pauses: true,
+      target: 'orders-0',
     },
   ],
   task: {

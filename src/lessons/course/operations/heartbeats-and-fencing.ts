@@ -22,13 +22,13 @@ export const fencing: Lesson = {
       en: 'The checkout team asks how long orders will wait if a broker crashes. Each broker keeps a connection to the active controller, and sends a short request, a heartbeat, at regular intervals.',
       ko: '결제 팀에서 브로커가 다운되면 주문이 얼마나 지연되는지 묻습니다. 브로커는 액티브 컨트롤러와 연결을 유지하면서 하트비트라는 짧은 요청을 주기적으로 보냅니다.',
       holds: 'brokers() == [1, 2, 3]',
-      at: 'quorum',
+      at: 'session:b1',
     },
     {
       en: 'The controller can fence a broker, which bars it from leading a partition or joining an ISR. Broker 1 is unfenced and is the leader of orders-0.',
       ko: '컨트롤러가 펜싱한 브로커는 리더가 되거나 ISR에 합류할 수 없습니다. 브로커 1은 펜싱되지 않았고 orders-0의 리더입니다.',
       holds: 'leader("orders-0") == 1 && has(brokers(), 1)',
-      at: 'orders-0@b1',
+      at: 'session:b1',
     },
   ],
   prediction: {
@@ -45,7 +45,7 @@ export const fencing: Lesson = {
           en: `A closed connection does not prove that a broker is down. The controller waited until it had received no heartbeat for {${SESSION_S}} seconds.`,
           ko: `연결이 닫혔다고 브로커가 다운된 것은 아닙니다. 컨트롤러는 하트비트가 {${SESSION_S}}초 동안 오지 않을 때까지 기다렸습니다.`,
           holds: `count(${EXPIRED}) > 0`,
-          at: 'quorum',
+          at: 'session:b1',
         },
       },
       {
@@ -56,7 +56,7 @@ export const fencing: Lesson = {
           en: `Correct. After {${SESSION_S}} seconds without a heartbeat, the controller fenced broker 1 and elected a new leader.`,
           ko: `맞습니다. 하트비트 없이 {${SESSION_S}}초가 지나자 컨트롤러가 브로커 1을 펜싱하고 새 리더를 선출했습니다.`,
           holds: `count(${EXPIRED}) > 0`,
-          at: 'orders-0',
+          at: 'leader:orders-0',
         },
       },
       {
@@ -67,7 +67,7 @@ export const fencing: Lesson = {
           en: 'No operator is needed. Broker 1 stayed registered, and fencing alone moved its leadership.',
           ko: '운영자는 필요 없습니다. 브로커 1은 등록된 채였고, 펜싱만으로 리더가 바뀌었습니다.',
           holds: `${IS_ELECTED} && count("BrokerUnregistered") == 0`,
-          at: 'b1',
+          at: 'session:b1',
         },
       },
     ],
@@ -105,7 +105,7 @@ export const fencing: Lesson = {
       en: 'For {seconds("ProcessKilled host=b1", "BrokerFenced brokerId=1")} seconds after the kill, broker 1 was still the leader, so orders-0 was unavailable. The controller was waiting for its session, the time allowed between heartbeats, to expire.',
       ko: '강제 종료 뒤에도 {seconds("ProcessKilled host=b1", "BrokerFenced brokerId=1")}초 동안은 브로커 1이 리더여서 orders-0을 쓸 수 없었습니다. 컨트롤러는 다음 하트비트를 기다려 주는 시간, 곧 세션이 만료되기를 기다리고 있었습니다.',
       holds: 'seconds("ProcessKilled host=b1", "BrokerFenced brokerId=1") > 0',
-      at: 'b1',
+      at: 'session:b1',
       replay: { until: `firstAt(${EXPIRED}) - 0.5`, shows: 'leader("orders-0") == 1 && !isAvailable("orders-0")' },
     },
     {
@@ -113,7 +113,7 @@ export const fencing: Lesson = {
       ko: '컨트롤러는 펜싱, 줄어든 ISR, 새 리더인 브로커 {first("LeaderElected topic=orders", "leader")}(을)를 한꺼번에 커밋했습니다.',
       holds:
         'first("LeaderElected topic=orders", "leader") > 1 && seconds("LeaderElected topic=orders", "BrokerFenced brokerId=1") == 0',
-      at: 'orders-0',
+      at: 'leader:orders-0',
       replay: {
         until: 'firstAt("BecameLeader topic=orders") + 0.2',
         shows: 'leader("orders-0") > 1 && !has(brokers(), 1)',
@@ -123,7 +123,7 @@ export const fencing: Lesson = {
       en: 'A restarted broker registers as fenced. It is unfenced only when its heartbeat shows that it has replayed the metadata log up to its own registration.',
       ko: '재시작한 브로커는 펜싱된 상태로 등록됩니다. 메타데이터 로그를 자신의 등록 레코드까지 적용했다고 하트비트로 알려야 펜싱이 해제됩니다.',
       general: true,
-      at: 'b1',
+      at: 'session:b1',
       replay: { until: 'latestAt("BrokerUnfenced brokerId=1") + 0.2', shows: 'has(brokers(), 1)' },
     },
   ],

@@ -30,7 +30,7 @@ export const losingTheQuorum: Lesson = {
       en: 'Broker 1 is the leader of orders-0 and is accepting writes.',
       ko: '브로커 1이 orders-0의 리더로서 쓰기를 받고 있습니다.',
       holds: 'leader("orders-0") == 1 && acknowledged("producer-1") > 0',
-      at: 'orders-0@b1',
+      at: 'leader:orders-0',
     },
   ],
   prediction: {
@@ -58,7 +58,7 @@ export const losingTheQuorum: Lesson = {
           en: 'Correct. Broker 1 kept accepting writes, but when it failed, it was not replaced until the quorum was restored.',
           ko: '맞습니다. 브로커 1은 계속 쓰기를 받았지만, 장애가 난 뒤에는 쿼럼이 복구될 때까지 교체되지 않았습니다.',
           holds: `${NEXT_RECORD_S} < 4`,
-          at: 'orders-0',
+          at: 'leader:orders-0',
         },
       },
       {
@@ -73,6 +73,10 @@ export const losingTheQuorum: Lesson = {
         },
       },
     ],
+    replay: {
+      until: `latestAt(${ACKNOWLEDGED}, latestAt("ControllerActivated")) + 9`,
+      shows: '!quorum() && leader("orders-0") == 1 && !isAvailable("orders-0")',
+    },
   },
   task: {
     en: 'Leave the active controller without its standbys, and find out whether the cluster still survives the failure of broker 1. Then get a new leader elected.',
@@ -127,7 +131,7 @@ export const losingTheQuorum: Lesson = {
       en: 'Electing a partition leader means committing a metadata record. Without a quorum, broker 1 therefore stayed the leader although it was down.',
       ko: '파티션 리더를 선출하려면 메타데이터 레코드를 커밋해야 합니다. 그래서 쿼럼이 없는 동안에는 다운된 브로커 1이 리더로 남았습니다.',
       holds: 'leader("orders-0") > 1',
-      at: 'b1',
+      at: 'leader:orders-0',
       replay: {
         until: `latestAt(${ACKNOWLEDGED}, latestAt("ControllerActivated")) + 9`,
         shows: '!quorum() && leader("orders-0") == 1 && !isAvailable("orders-0")',
@@ -137,7 +141,7 @@ export const losingTheQuorum: Lesson = {
       en: 'With a quorum again, the active controller first waited for each broker’s heartbeat, its regular sign of life. It elected broker {leader("orders-0")} as the leader {round(since("ControllerActivated") - since("LeaderElected topic=orders"), 1)} seconds after taking over.',
       ko: '쿼럼이 돌아오자 액티브 컨트롤러는 브로커가 살아 있다고 알리는 신호인 하트비트부터 기다렸습니다. 이어받고 {round(since("ControllerActivated") - since("LeaderElected topic=orders"), 1)}초 뒤에 브로커 {leader("orders-0")}(을)를 선출했습니다.',
       holds: 'since("ControllerActivated") > since("BrokerSessionExpired brokerId=1")',
-      at: 'orders-0@b{leader("orders-0")}',
+      at: 'leader:orders-0',
       replay: { until: 'latestAt("LeaderElected topic=orders") + 1', shows: 'quorum() && leader("orders-0") > 1' },
     },
   ],

@@ -80,8 +80,8 @@ export const nearestFollower: Lesson = {
     ],
   },
   task: {
-    en: 'Lower the cross-zone traffic, which is shown below the brokers, without moving the consumer.',
-    ko: '컨슈머를 옮기지 않고, 브로커 아래에 표시된 영역 간 트래픽을 줄이세요.',
+    en: 'Lower the cross-zone traffic, which is shown below the consumer, without moving the consumer.',
+    ko: '컨슈머를 옮기지 않고, 컨슈머 아래에 표시된 영역 간 트래픽을 줄이세요.',
     showsActions: true,
     goals: [
       {

@@ -42,6 +42,7 @@ export const offsetsTopicUnavailable: Lesson = {
         ko: '테스트용으로 시작한 클러스터를 그대로 키웠습니다. orders는 복제본이 세 개지만 커밋된 오프셋을 저장하는 내부 토픽 __consumer_offsets는 아직 하나뿐입니다. 그 복제본이 있는 브로커 3을 점검해야 합니다.',
       },
       pauses: true,
+      target: 'b3',
     },
     {
       kind: 'question',
@@ -56,6 +57,7 @@ export const offsetsTopicUnavailable: Lesson = {
         { en: 'It continues where it stopped', ko: '멈춘 곳부터 이어 읽는다' },
       ],
       correct: 1,
+      target: 'consumer-1',
     },
     {
       kind: 'action',
@@ -80,6 +82,7 @@ export const offsetsTopicUnavailable: Lesson = {
         ko: '주문은 계속 들어오는데 consumer-1은 하나도 읽지 못합니다. 그룹에 참여하거나 커밋하려면 코디네이터, 곧 __consumer_offsets에서 그 그룹을 맡은 파티션의 리더가 필요합니다. 다른 브로커에는 복제본이 없어 이어받을 수 없습니다.',
       },
       pauses: true,
+      target: 'consumer-1',
     },
   ],
   task: {

@@ -80,7 +80,7 @@ export const paymentsTopic: Lesson = {
           en: 'One in-sync replica is fewer than min.insync.replicas. The leader rejects new payments instead of storing them on one broker only.',
           ko: '동기화된 복제본 하나로는 min.insync.replicas에 못 미칩니다. 리더는 새 결제를 브로커 한 대에만 저장하는 대신 거부합니다.',
           holds: 'size(isr("payments-0")) == 1',
-          at: 'payments-0',
+          at: 'isr:payments-0',
         },
       },
       {
@@ -165,7 +165,7 @@ export const paymentsTopic: Lesson = {
       en: 'With one replica left in the ISR, the leader rejected new payments with NOT_ENOUGH_REPLICAS. The producer kept them to try again.',
       ko: 'ISR에 복제본이 하나만 남자 리더는 새 결제를 NOT_ENOUGH_REPLICAS로 거부했습니다. 프로듀서는 다시 보내려고 그 결제를 갖고 있습니다.',
       holds: 'count("ProduceRetried error=NOT_ENOUGH_REPLICAS") > 0',
-      at: 'producer-1',
+      at: 'buffer:producer-1',
       replay: {
         until: 'latestAt("ProduceRetried error=NOT_ENOUGH_REPLICAS")',
         shows: 'size(isr("payments-0")) == 1 && waiting("producer-1") > 0',
@@ -175,7 +175,7 @@ export const paymentsTopic: Lesson = {
       en: 'With acks=all and min.insync.replicas=2, an acknowledged payment is on at least two brokers. Without unclean election, only a replica that has it can become the leader.',
       ko: 'acks=all과 min.insync.replicas=2에서는 ack를 받은 결제가 브로커 두 대 이상에 있습니다. 언클린 선출을 끄면 그 결제를 가진 복제본만 리더가 됩니다.',
       holds: `${IS_SAFE} && ${NOTHING_LOST}`,
-      at: 'payments-0',
+      at: 'isr:payments-0',
     },
     {
       en: 'You tested one failure. Now open “Try to break it”: kills, pauses and cut links can lose a payment with the old settings, but do not with yours.',

@@ -30,6 +30,7 @@ export const preferredLeaders: Lesson = {
         ko: '저녁 주문이 몰리기 직전에 브로커 1을 재시작해야 합니다. 지금은 브로커마다 파티션 하나씩 리더를 맡아 요청을 고르게 나눕니다. 브로커 1은 orders-0의 리더입니다.',
       },
       pauses: true,
+      target: 'leader:orders-0',
     },
     { kind: 'action', at: { afterMs: 500 }, commands: [{ type: 'stopProcess', machine: 'b1' }] },
     {
@@ -45,6 +46,7 @@ export const preferredLeaders: Lesson = {
         { en: 'Broker 2, because rejoining starts no election', ko: '선출을 새로 하지 않으므로 브로커 2' },
       ],
       correct: 2,
+      target: 'leader:orders-0',
     },
     { kind: 'action', at: { afterMs: 500 }, commands: [{ type: 'start', machine: 'b1' }] },
     {
@@ -55,6 +57,7 @@ export const preferredLeaders: Lesson = {
         ko: '브로커 1은 동기화되었지만 리더를 맡은 파티션이 없고, 브로커 2는 두 개를 맡고 있습니다. 그래도 orders-0의 복제본 목록에서는 브로커 1이 첫 번째이며, 이런 복제본을 선호 리더라고 합니다.',
       },
       pauses: true,
+      target: 'orders-0@b1',
     },
   ],
   task: {

@@ -29,6 +29,7 @@ export const acrossRacks: Lesson = {
       en: 'Your cloud provider warns that a whole zone, a group of machines that share power and network, can fail at once. The shop has six brokers, and each names its zone in broker.rack.',
       ko: '클라우드에서는 전원과 네트워크를 함께 쓰는 머신의 묶음인 가용 영역이 통째로 멈출 수 있습니다. 쇼핑몰의 브로커 여섯 대는 저마다 자기 영역을 랙(rack) 설정인 broker.rack에 적어 두었습니다.',
       holds: 'size(brokers()) == 6',
+      at: 'zone:b',
     },
     {
       en: 'Kafka used those names when it created the topic, and put one replica of orders-0 in each zone. The topic has min.insync.replicas=2.',
@@ -51,7 +52,7 @@ export const acrossRacks: Lesson = {
           en: 'Two brokers failed, but only one of them had a replica. The other two replicas are enough for min.insync.replicas=2.',
           ko: '브로커는 두 대가 멈췄지만 복제본이 있던 것은 한 대뿐입니다. 남은 복제본 두 개로 min.insync.replicas=2를 채웁니다.',
           holds: 'size(racks("orders-0")) == 3',
-          at: 'orders-0',
+          at: 'isr:orders-0',
         },
       },
       {
@@ -121,7 +122,7 @@ export const acrossRacks: Lesson = {
       en: 'The ISR is now {isr("orders-0")}, and no acknowledged record was lost. One more failed replica would stop writes with acks=all.',
       ko: '지금 ISR은 {isr("orders-0")}(이)고, ack를 받은 레코드는 유실되지 않았습니다. 복제본이 하나 더 멈추면 acks=all 쓰기가 멈춥니다.',
       holds: 'size(isr("orders-0")) == 2 && lost() == 0',
-      at: 'orders-0',
+      at: 'isr:orders-0',
       replay: { until: 'now()', shows: 'size(isr("orders-0")) == 2 && acceptsWrites("orders-0")' },
     },
     {

@@ -123,14 +123,14 @@ export const retentionOvertakes: Lesson = {
       en: 'The broker deleted orders that billing had not read. The start of the log moved past the group’s committed offset, because retention does not wait for consumers.',
       ko: '브로커는 billing이 아직 읽지 않은 주문을 삭제했습니다. 보존 정책은 컨슈머를 기다리지 않으므로 로그의 시작이 그룹의 커밋된 오프셋을 지나쳤습니다.',
       holds: 'count("SegmentsDeleted topic=orders") > 0',
-      at: 'orders-0',
+      at: 'committed-offset:orders-0',
       replay: { until: `latestAt("SegmentsDeleted topic=orders", firstAt(${RESET}))`, shows: IS_OVERTAKEN },
     },
     {
       en: 'The broker rejected the old offset with OFFSET_OUT_OF_RANGE, so the consumer applied auto.offset.reset. The application got no exception.',
       ko: '브로커가 예전 오프셋을 OFFSET_OUT_OF_RANGE로 거부하자 컨슈머는 auto.offset.reset을 적용했습니다. 애플리케이션에는 예외가 전달되지 않았습니다.',
       holds: HAS_JUMPED,
-      at: 'consumer-1',
+      at: 'position:orders-0',
       replay: { until: `firstAt(${RESET}) + 0.1`, shows: 'skipped("billing") > 0' },
     },
     {

@@ -58,7 +58,7 @@ export const rollingUpgrade: Lesson = {
       en: 'A security fix must be on every broker tonight. Broker {leader("orders-0")} is the leader of orders-0, and brokers {isr("orders-0")} are in sync.',
       ko: '오늘 밤 안에 모든 브로커에 보안 패치를 적용해야 합니다. orders-0의 리더는 브로커 {leader("orders-0")}이고, {isr("orders-0")}(이)가 동기화되어 있습니다.',
       holds: `leader("orders-0") == 1 && ${ALL_IN_SYNC}`,
-      at: 'orders-0@b1',
+      at: 'leader:orders-0',
     },
     {
       en: 'Each broker needs a restart, but the shop never closes. Restarting them in turn while orders keep arriving is called a rolling restart.',
@@ -71,7 +71,7 @@ export const rollingUpgrade: Lesson = {
       en: 'A write with acks=all needs at least {config("orders", "min.insync.replicas")} in-sync replicas.',
       ko: 'acks=all로 쓰려면 동기화된 복제본이 {config("orders", "min.insync.replicas")}개 이상 필요합니다.',
       holds: 'config("orders", "min.insync.replicas") == "2"',
-      at: 'orders-0',
+      at: 'isr:orders-0',
     },
   ],
   prediction: {
@@ -88,7 +88,7 @@ export const rollingUpgrade: Lesson = {
           en: `That is what happens after a crash. In a graceful shutdown, the broker notifies the controller first, so the new leader was elected {${STILL_RAN}} seconds before broker 1 exited.`,
           ko: `비정상 종료될 때와 달리, 정상 종료하는 브로커는 컨트롤러에 먼저 알립니다. 새 리더는 브로커 1이 내려가기 {${STILL_RAN}}초 전에 정해졌습니다.`,
           holds: HANDED_OVER,
-          at: 'orders-0',
+          at: 'leader:orders-0',
         },
       },
       {
@@ -99,7 +99,7 @@ export const rollingUpgrade: Lesson = {
           en: 'Correct. The controller moved the leadership while broker 1 was still running.',
           ko: '맞습니다. 컨트롤러는 브로커 1이 아직 실행 중일 때 리더를 옮겼습니다.',
           holds: HANDED_OVER,
-          at: 'orders-0',
+          at: 'leader:orders-0',
         },
       },
       {
@@ -110,7 +110,7 @@ export const rollingUpgrade: Lesson = {
           en: `Any replica in the ISR can become the leader. Leadership moved {count("${ELECTED}")} times during the restarts.`,
           ko: `ISR에 있는 복제본은 어느 것이든 리더가 될 수 있습니다. 리더는 재시작하는 동안 {count("${ELECTED}")}번 바뀌었습니다.`,
           holds: `count("${ELECTED}") > 0`,
-          at: 'orders-0@b{leader("orders-0")}',
+          at: 'leader:orders-0',
         },
       },
     ],
@@ -156,14 +156,14 @@ export const rollingUpgrade: Lesson = {
       en: `Broker 1 requested a controlled shutdown from the controller. orders-0 had a new leader {${STILL_RAN}} seconds before broker 1 exited.`,
       ko: `브로커 1은 내려가기 전에 컨트롤러에 알렸습니다. orders-0의 새 리더가 정해지고 {${STILL_RAN}}초 뒤에야 브로커 1이 내려갔습니다.`,
       holds: HANDED_OVER,
-      at: 'orders-0',
+      at: 'leader:orders-0',
       replay: { until: `firstAt("${ELECTED}") + 0.1`, shows: 'leader("orders-0") != 1 && process("b1") == "stopping"' },
     },
     {
       en: 'Writes needed only two in-sync replicas, so one broker at a time could be down. Two at once would have stopped writes.',
       ko: '쓰기에는 복제본 둘이면 되므로 한 번에 한 대씩은 내릴 수 있었습니다. 둘이 함께 빠졌다면 쓰기가 멈췄을 것입니다.',
       holds: 'config("orders", "min.insync.replicas") == "2"',
-      at: 'orders-0',
+      at: 'isr:orders-0',
       replay: { until: 'latestAt("ProcessExited")', shows: 'size(isr("orders-0")) == 2 && acceptsWrites("orders-0")' },
     },
     {

@@ -31,7 +31,7 @@ export const twoDataCentres: Lesson = {
       en: 'The shop rents a second data centre, so that either one may fail. orders-0 has two replicas in each data centre, and min.insync.replicas=2. Its leader is broker 1, in zone a.',
       ko: '어느 한쪽이 멈춰도 버티려고 데이터 센터를 하나 더 빌렸습니다. orders-0의 복제본은 데이터 센터마다 두 개이고 min.insync.replicas는 2입니다. 리더는 영역 a의 브로커 1입니다.',
       holds: 'leader("orders-0") == 1 && size(isr("orders-0")) == 4',
-      at: 'orders-0@b1',
+      at: 'leader:orders-0',
     },
     {
       en: 'The control plane has three servers. Two are in zone a, and one is in zone b.',
@@ -113,7 +113,7 @@ export const twoDataCentres: Lesson = {
       en: 'Zone a took two of the control plane’s three servers with it, so there was no quorum to elect a leader. The producer in zone b could only wait.',
       ko: '영역 a와 함께 컨트롤 플레인의 서버 세 대 중 두 대가 꺼져, 리더를 선출할 쿼럼이 없어졌습니다. 영역 b의 프로듀서는 기다릴 수밖에 없었습니다.',
       holds: '!quorum() && !isAvailable("orders-0") && process("producer-1") == "running"',
-      at: 'producer-1',
+      at: 'quorum',
       replay: {
         from: 'latestAt("PoweredOff")',
         until: 'latestAt("PoweredOff") + 10',

@@ -55,6 +55,10 @@ function latestIncident(
       ...RESULT,
       atUs: last.atUs,
       question: { kind: 'processing', groupId, key: first.key, offset: first.from },
+      about: related.flatMap(({ key, from }) => [
+        { kind: 'partition', key },
+        { kind: 'record', key, offset: from },
+      ]),
       headline: `${killing} ${count}`.trim(),
       detail: `${strings.incident({ ...first, end: Math.max(...ends) })} ${guarantee}`.trim(),
     },
@@ -69,7 +73,15 @@ function abortedTransaction({ view, topics, userKillsUs, strings }: ApplicationC
   const begun = events.findLast(
     ({ id, event }) => id < abort.id && event.type === 'TransactionBegun' && event.transactionalId === transactionalId,
   );
-  if (!partitions.some((key) => isOfTopics(key, topics))) return [];
+  // The next transaction of the same producer is another story.
+  const isSuperseded = events.some(
+    ({ id, event }) =>
+      id > abort.id &&
+      event.type === 'TransactionBegun' &&
+      event.transactionalId === transactionalId &&
+      view.producers.some(({ name }) => name === event.client),
+  );
+  if (isSuperseded || !partitions.some((key) => isOfTopics(key, topics))) return [];
   const kill = events.findLast(
     ({ id, host, event }) => event.type === 'ProcessKilled' && host === begun?.host && id > begun.id && id < abort.id,
   );
@@ -77,12 +89,13 @@ function abortedTransaction({ view, topics, userKillsUs, strings }: ApplicationC
     kill === undefined
       ? strings.aborted(begun?.host ?? transactionalId)
       : `${strings.killed.repeated(kill.host, userKillsUs.includes(kill.atUs))} ${strings.abortedAfterKill}`;
-  return [{ ...RESULT, ...since(abort), headline, detail: strings.abortedDetail }];
+  const about = partitions.flatMap((key) => [{ kind: 'partition', key } as const, { kind: 'record', key } as const]);
+  return [{ ...RESULT, ...since(abort), about, headline, detail: strings.abortedDetail }];
 }
 
 /** The lag is the outcome of slowing a consumer down, so it then outranks the end of the rebalance. */
 function lagging({ view, story, strings }: ApplicationContext, consumer: ConsumerView): readonly Report[] {
-  const { host, application, positions } = consumer;
+  const { host, group, application, positions } = consumer;
   const lag = application.processingMs < SLOW_MS || positions.length === 0 ? 0 : consumerLagOf(view, consumer);
   if (lag === 0) return [];
   const started = view.events.findLast((entry) => entry.host === host && entry.event.type === 'ProcessStarting');
@@ -94,6 +107,7 @@ function lagging({ view, story, strings }: ApplicationContext, consumer: Consume
       priority: isSlowed ? 'summary' : 'routine',
       atUs: isSlowed ? view.nowUs : (started?.atUs ?? 0),
       question: { kind: 'machine', host },
+      about: [{ kind: 'machine', host }, ...(group === null ? [] : [{ kind: 'lag', groupId: group } as const])],
       headline: strings.slow(host, application.processingMs / 1000),
       detail: strings.slowDetail(lag),
     },
@@ -109,7 +123,16 @@ function sentToFollower({ view, strings }: ApplicationContext, { host, positions
     .find((one) => one.host === host && one.event.type === 'ReadReplicaChanged');
   if (entry?.event.type !== 'ReadReplicaChanged') return [];
   const headline = strings.readsFollower(host, entry.event.replica);
-  return [{ ...OUTCOME, priority: 'summary', ...since(entry), headline, detail: strings.readsFollowerDetail }];
+  return [
+    {
+      ...OUTCOME,
+      priority: 'summary',
+      ...since(entry),
+      about: [{ kind: 'machine', host }],
+      headline,
+      detail: strings.readsFollowerDetail,
+    },
+  ];
 }
 
 function fenced({ view, strings }: ApplicationContext, { host, processor }: ConsumerView): readonly Report[] {
@@ -117,7 +140,18 @@ function fenced({ view, strings }: ApplicationContext, { host, processor }: Cons
   const failure = view.events.findLast((entry) => entry.host === host && entry.event.type === 'ProducerFailed');
   return failure === undefined
     ? []
-    : [{ ...RESULT, ...since(failure), headline: strings.fenced(host), detail: strings.fencedDetail }];
+    : [
+        {
+          ...RESULT,
+          ...since(failure),
+          about: [
+            { kind: 'machine', host },
+            { kind: 'producerEpoch', host },
+          ],
+          headline: strings.fenced(host),
+          detail: strings.fencedDetail,
+        },
+      ];
 }
 
 function blocked({ view, strings }: ApplicationContext, { host, application }: ConsumerView): readonly Report[] {
@@ -136,6 +170,11 @@ function blocked({ view, strings }: ApplicationContext, { host, application }: C
       ...LASTING_OUTCOME,
       atUs: failure.atUs,
       question: { kind: 'machine', host },
+      about: [
+        { kind: 'record', key, offset },
+        { kind: 'partition', key },
+        { kind: 'machine', host },
+      ],
       headline: strings.poison(partitionNumber(key), offset),
       detail: strings.poisonDetail(host),
     },
@@ -161,6 +200,10 @@ function behindTransaction(
         laterPriority: 'routine',
         atUs: begun?.atUs ?? 0,
         question: { kind: 'machine', host },
+        about: [
+          { kind: 'lastStableOffset', key },
+          { kind: 'machine', host },
+        ],
         headline: strings.openTransaction(position),
         detail: strings.openTransactionDetail(host, key),
       },

@@ -14,6 +14,7 @@ import {
   type ApplicationContext,
   type Report,
 } from './report.ts';
+import type { ReportSubject } from './report-subject.ts';
 import { offsetsPartitionOf } from '../../groups/offsets-partition.ts';
 
 const MEMBERSHIP_EVENTS: ReadonlySet<DisplayEvent['type']> = new Set([
@@ -57,6 +58,13 @@ export function groupReports(context: ApplicationContext): readonly Report[] {
     );
 }
 
+function aboutGroup(groupId: string): readonly ReportSubject[] {
+  return [
+    { kind: 'group', groupId },
+    { kind: 'members', groupId },
+  ];
+}
+
 /**
  * Reports a consumer between its start and its first membership. A change of settings restarts a consumer, and then its
  * exit, its return and the rebalances are reported as one wait.
@@ -75,7 +83,7 @@ function joining({ view, story, topics, strings }: ApplicationContext, consumer:
   const later = own.filter(({ id }) => id > started.id).map(({ event }) => event.type);
   const isReading = member?.state === 'STABLE' && positions.every(({ position }) => position !== null);
   const hasJoined = isReading || later.includes('PositionReset');
-  const wait = { ...WAIT, question: { kind: 'machine', host } } as const;
+  const wait = { ...WAIT, question: { kind: 'machine', host }, about: [{ kind: 'machine', host }] } as const;
   if (cause !== null && (started.atUs < cause.atUs || !hasJoined)) {
     const detail = group === null ? '' : strings.restartingDetail;
     return [{ ...wait, priority: 'summary', atUs: view.nowUs, headline: strings.restarting(host), detail }];
@@ -96,6 +104,7 @@ function withoutCoordinator({ view, topics, strings }: ApplicationContext): read
     return {
       ...WAIT,
       ...since(failure),
+      about: [...aboutGroup(group), { kind: 'committedOffset', groupId: group }],
       headline: strings.cannotCommit(group),
       detail: strings.cannotCommitDetail(partition.key),
     };
@@ -113,6 +122,7 @@ function emptyGroup({ view, strings }: ApplicationContext, { groupId, offsets }:
     return {
       ...LASTING_OUTCOME,
       ...since(entry),
+      about: [{ kind: 'committedOffset', key: reset.key, groupId }],
       headline: strings.reset(groupId, partitionNumber(reset.key), reset.offset),
       detail: strings.resetDetail,
     };
@@ -120,6 +130,7 @@ function emptyGroup({ view, strings }: ApplicationContext, { groupId, offsets }:
   return {
     ...LASTING_OUTCOME,
     ...since(last),
+    about: aboutGroup(groupId),
     headline: strings.empty(groupId),
     detail: hasOffsets ? strings.emptyDetail : strings.noOffsetsDetail,
   };
@@ -127,7 +138,7 @@ function emptyGroup({ view, strings }: ApplicationContext, { groupId, offsets }:
 
 function absentMember(
   { view, topics, userKillsUs, strings }: ApplicationContext,
-  { protocol }: GroupView,
+  { groupId, protocol }: GroupView,
   { host, assignment, groupInstanceId }: GroupMemberView,
 ): readonly Report[] {
   const process = view.consumers.find((row) => row.host === host)?.process ?? 'running';
@@ -152,6 +163,7 @@ function absentMember(
       ...WAIT,
       atUs: entry.atUs,
       question: { kind: 'machine', host },
+      about: [{ kind: 'machine', host }, { kind: 'session', host }, ...aboutGroup(groupId)],
       headline: `${strings.memberIs[how](host)} ${partitions.length === 0 ? strings.stillMember : strings.notRead(partitions)}`,
       detail: groupInstanceId === null ? strings.awaitsSession(timeout) : strings.awaitsStaticMember(timeout),
     },
@@ -184,6 +196,7 @@ function rebalancing({ view, story, strings }: ApplicationContext, group: GroupV
   return {
     ...WAIT,
     ...since(last),
+    about: aboutGroup(groupId),
     headline: `${triggerOf(last.event, strings)} ${strings.rebalancing(groupId)}`.trim(),
     detail:
       awaited === undefined
@@ -224,6 +237,7 @@ function rebalanced(
         ...LASTING_OUTCOME,
         atUs: last.atUs,
         question: { kind: 'machine', host: idle[0] },
+        about: aboutGroup(groupId),
         headline: strings.idle(idle, members.length, assigned.length),
         detail: strings.idleDetail,
       },
@@ -238,6 +252,7 @@ function rebalanced(
     {
       ...(protocol === 'consumer' ? LASTING_OUTCOME : OUTCOME),
       ...since(last),
+      about: aboutGroup(groupId),
       headline: (isOnItsWay === true ? strings.assigned : strings.rebalanced)(groupId),
       detail: isOnItsWay === true ? strings.assigning : detail,
     },

@@ -65,6 +65,8 @@ function describe(input: NarrationInput, situation: Situation): ReportText {
   const { situation: strings, application } = input.strings;
   if (situation.kind === 'empty' && view.metadata.known && view.topics.length === 0)
     return { headline: strings.noTopics, detail: '' };
+  // Replication is beside the point in a lesson with one broker.
+  if (lesson !== null && situation.kind === 'healthy' && view.brokers.length === 1) return { headline: '', detail: '' };
   const context = {
     preferred: waitingPreferredLeader(view, partition),
     userKillsUs,

@@ -89,7 +89,15 @@ function pendingLoss({ view, strings }: ApplicationContext): readonly Report[] {
     const count = faults.reduce((sum, fault) => sum + fault.count, 0);
     return entry === undefined
       ? []
-      : [{ ...WAIT, ...since(entry), headline: strings.willLose(host, count), detail: strings.willLoseDetail }];
+      : [
+          {
+            ...WAIT,
+            ...since(entry),
+            about: [{ kind: 'machine', host }],
+            headline: strings.willLose(host, count),
+            detail: strings.willLoseDetail,
+          },
+        ];
   });
 }
 
@@ -100,12 +108,17 @@ function lostAcknowledgment({ view, topics, strings }: ApplicationContext): read
   if (entry === undefined) return [];
   const { client, offset, recordCount, duplicateCount, retry } = lost;
   const partition = partitionNumber(lost.key);
+  const about = [
+    { kind: 'partition', key: lost.key },
+    { kind: 'record', key: lost.key, offset },
+  ] as const;
   if (retry === null)
     return [
       {
         role: 'cause',
         priority: 'result',
         ...since(entry),
+        about,
         headline: strings.ackLost(client),
         detail: strings.ackLostDetail(partition, offset),
       },
@@ -117,5 +130,5 @@ function lostAcknowledgment({ view, topics, strings }: ApplicationContext): read
           headline: strings.storedTwice(client, Math.max(recordCount, duplicateCount)),
           detail: strings.storedTwiceDetail(partition, offset, retry.offset),
         };
-  return [{ ...RESULT, ...since(entry), atUs: retry.atUs, ...text }];
+  return [{ ...RESULT, ...since(entry), atUs: retry.atUs, about, ...text }];
 }

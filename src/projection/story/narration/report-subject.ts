@@ -14,21 +14,46 @@ export interface ReportSubject {
     /** A session that is running out or has expired. */
     | 'session'
     | 'link'
+    | 'listeners'
     | 'zone'
     /** The records of a partition, and whether it can be written and read. */
     | 'partition'
     | 'replica'
+    /** A record, a transaction marker, or the gap that one has left. */
+    | 'record'
     | 'leader'
     | 'isr'
     | 'highWatermark'
+    /** The high watermark that one replica knows. */
+    | 'ownHighWatermark'
+    | 'logEnd'
+    /** The records of a replica that are only in the page cache. */
+    | 'unflushed'
+    | 'lastStableOffset'
     /** The members of a group and their assignment. */
     | 'group'
+    /** The coordinator's list of a group's members. */
+    | 'members'
     | 'committedOffset'
+    | 'position'
     | 'lag'
-    | 'transaction';
+    /** The records that a producer holds until they are acknowledged. */
+    | 'buffer'
+    | 'producerEpoch';
   readonly host?: HostName;
+  /** The other end of a link. */
+  readonly peer?: HostName;
   readonly key?: PartitionKey;
+  readonly offset?: number;
   readonly groupId?: string;
+  readonly rack?: string;
+}
+
+const FIELDS = ['kind', 'host', 'peer', 'key', 'offset', 'groupId', 'rack'] as const;
+
+/** Returns the link between two machines, which is the same in both directions. */
+export function linkSubject(a: HostName, b: HostName): ReportSubject {
+  return a < b ? { kind: 'link', host: a, peer: b } : { kind: 'link', host: b, peer: a };
 }
 
 /** Returns whether a report is about one of a paragraph's subjects. Without a paragraph, every report is. */
@@ -40,8 +65,7 @@ export function isAbout(
 }
 
 function overlaps(a: ReportSubject, b: ReportSubject): boolean {
-  const fields = ['kind', 'host', 'key', 'groupId'] as const;
-  return fields.every((field) => a[field] === undefined || b[field] === undefined || a[field] === b[field]);
+  return FIELDS.every((field) => a[field] === undefined || b[field] === undefined || a[field] === b[field]);
 }
 
 /** Returns what the headline on a partition's situation is about. */
@@ -101,14 +125,15 @@ export function subjectsOfEvent(entry: EventView): readonly ReportSubject[] {
       return [{ kind: 'session', host }];
     case 'LogTruncated':
       return [{ kind: 'replica', ...ofPartition, host }];
-    case 'SegmentsDeleted':
     case 'LogCleaned':
+      return [
+        { kind: 'partition', ...ofPartition },
+        { kind: 'record', ...ofPartition },
+      ];
+    case 'SegmentsDeleted':
     case 'ReassignmentStarted':
     case 'ReassignmentCompleted':
       return [{ kind: 'partition', ...ofPartition }];
-    case 'TransactionBegun':
-    case 'TransactionCommitted':
-      return [{ kind: 'transaction' }];
     case 'ZoneFailed':
       return [{ kind: 'zone' }];
     case 'ProcessKilled':

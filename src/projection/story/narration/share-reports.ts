@@ -26,6 +26,10 @@ function membership(
       ...OUTCOME,
       laterPriority: 'background',
       ...since(changed),
+      about: [
+        { kind: 'group', groupId },
+        { kind: 'members', groupId },
+      ],
       headline: strings.share.members(groupId, members.length),
       detail: isNew ? strings.share.newDetail : strings.share.detail,
     },
@@ -52,6 +56,10 @@ function abandonedLocks(
                 (entry) => entry.host === host && isFault(entry) && classOf(entry).subject === 'machines',
               )?.atUs ?? 0,
             question: { kind: 'processing', groupId, key, offset },
+            about: [
+              { kind: 'record', key, offset },
+              { kind: 'machine', host },
+            ],
             headline: `${strings.memberIs[isDown(consumer) ? 'off' : 'paused'](host)} ${strings.share.stillLocked(offset)}`,
             detail: strings.share.stillLockedDetail,
           },
@@ -82,6 +90,7 @@ function latestFailure(
       ...RESULT,
       atUs: latest.id.atUs,
       question: { kind: 'processing', groupId, key, offset },
+      about: [{ kind: 'record', key, offset }],
       headline: view.shareGroups.length > 1 ? `${groupId}: ${headline}` : headline,
       detail:
         now.state === 'acknowledged' || now.state === 'archived'

@@ -7,6 +7,7 @@ import { LessonMarks } from '../shared/CardParts.tsx';
 import { IsrCountdown, isrDeadlineOf } from '../simple/IsrCountdown.tsx';
 import { CELL_ICONS, cellName, cellWord } from './cell-look.ts';
 import type { GridColumn, GridFrame } from './grid-frame.ts';
+import { useSubject } from '../shared/use-subject.ts';
 
 /** The space between a cell and the edges of its column. */
 export function insetOf({ width }: GridColumn): number {
@@ -28,6 +29,15 @@ interface CellProps {
   readonly isLifted: boolean;
 }
 
+/** The subjects of a lesson that a cell in each state is part of. */
+const ROLES: Partial<Record<GridCell['state'], readonly ('leader' | 'isr')[]>> = {
+  leader: ['leader', 'isr'],
+  downLeader: ['leader'],
+  elected: ['leader', 'isr'],
+  inSync: ['isr'],
+  preferred: ['isr'],
+};
+
 /** One replica. The grid handles its clicks, keys and drags. */
 export const Cell = memo(function Cell({ rowKey, cell: given, column, left, detail, isStop, isLifted }: CellProps) {
   const strings = usePanelStrings().cluster;
@@ -36,6 +46,10 @@ export const Cell = memo(function Cell({ rowKey, cell: given, column, left, deta
   const cell: GridCell = given.state === 'eligible' && revealed?.elr === false ? { ...given, state: 'behind' } : given;
   const name = cellName(rowKey, cell, strings);
   const timer = usePlayground((state) => isrDeadlineOf(state, rowKey, cell.brokerId)?.timer ?? null);
+  const subject = useSubject(
+    { kind: 'replica', key: rowKey, host: column.host },
+    ...(ROLES[cell.state] ?? []).map((kind) => ({ kind, key: rowKey })),
+  );
   const offsetId = useId();
   const hasOffset = detail === 'numbers' && revealed?.offsets !== false && cell.state !== 'deleted';
   return (
@@ -46,6 +60,7 @@ export const Cell = memo(function Cell({ rowKey, cell: given, column, left, deta
       tabIndex={isStop ? 0 : -1}
       aria-describedby={hasOffset ? offsetId : undefined}
       title={detail === 'icons' ? name : undefined}
+      data-subject={subject}
       data-column={column.index}
       data-replica={`${rowKey} ${cell.brokerId}`}
     >

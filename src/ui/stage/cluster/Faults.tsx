@@ -1,5 +1,6 @@
 import { useRef, type CSSProperties } from 'react';
 import { brokerIdOf } from '../../../engine/metadata/hosts.ts';
+import { linkSubject } from '../../../projection/story/narration/report-subject.ts';
 import type { LinkView } from '../../../projection/view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { ActionMenu } from '../../components/ActionMenu.tsx';
@@ -10,6 +11,7 @@ import { middleOf } from './grid-frame.ts';
 import { networkFaults } from './grid-selectors.ts';
 import { openMenu, pointBelow } from './open-menu.ts';
 import type { GridScene } from './use-grid-scene.ts';
+import { useSubject } from '../shared/use-subject.ts';
 
 /** More faulty links than this are counted instead of drawn. */
 const MAX_DRAWN = 3;
@@ -43,6 +45,7 @@ export function FaultBadge({ links, hasText = true, style }: BadgeProps) {
       press: () => element.current !== null && openMenu(store, { kind: 'link', a, b }, pointBelow(element.current)),
     };
   });
+  const subject = useSubject(...links.map(({ a, b }) => linkSubject(a, b)));
   const [first] = actions;
   if (first === undefined) return null;
   const cutCount = links.filter(({ cut }) => cut !== 'no').length;
@@ -57,7 +60,12 @@ export function FaultBadge({ links, hasText = true, style }: BadgeProps) {
     </>
   );
   return (
-    <span ref={element} className={cutCount > 0 ? 'fault-badge' : 'fault-badge slow'} style={style}>
+    <span
+      ref={element}
+      className={cutCount > 0 ? 'fault-badge' : 'fault-badge slow'}
+      data-subject={subject}
+      style={style}
+    >
       {links.length === 1 ? (
         <button type="button" aria-label={first.text} title={first.text} aria-haspopup="menu" onClick={first.press}>
           {face}

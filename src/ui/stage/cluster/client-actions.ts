@@ -5,7 +5,7 @@ import {
   type GridProducer,
   type GridReader,
 } from '../../../projection/grid/grid-clients.ts';
-import type { ResolvedTarget } from '../../../lessons/target.ts';
+import type { MarkedCard } from '../../../lessons/target.ts';
 import { gridTopics } from './grid-selectors.ts';
 import { selectedRow, shownRows } from '../../../app/store/cluster-rows.ts';
 import { openSubject } from './open-menu.ts';
@@ -43,7 +43,7 @@ export function showReader(store: PlaygroundStore, reader: GridReader, from: HTM
   });
 }
 
-export function isAtReader(target: ResolvedTarget, { id, members }: GridReader): boolean {
+export function isAtReader(target: MarkedCard, { id, members }: GridReader): boolean {
   if (target.kind === 'group') return target.groupId === id;
   return target.kind === 'machine' && members.some(({ host }) => host === target.host);
 }

@@ -1,4 +1,4 @@
-import { useRef } from 'react';
+import { useRef, type ComponentProps } from 'react';
 import { isTaught } from '../../../app/store/selectors.ts';
 import type { Lane } from '../../../projection/lanes/lane.ts';
 import { Icon } from '../../components/Icon.tsx';
@@ -7,6 +7,7 @@ import { useSize } from '../../interactions/use-size.ts';
 import { Log, LogCell, RecordKey } from '../shared/Log.tsx';
 import { LessonMarks } from '../shared/CardParts.tsx';
 import { useIsScripted } from '../../messages/use-is-scripted.ts';
+import { useSubject } from '../shared/use-subject.ts';
 
 const MIN_SLOTS = 4;
 
@@ -45,8 +46,9 @@ export function LogCard({ lane, slotWidth }: { readonly lane: Lane; readonly slo
           </LogCell>
         )}
         {records.map(({ offset, key, value, isMine }, i) => (
-          <LogCell
+          <RecordCell
             key={offset}
+            partitionKey={lane.key}
             index={firstIndex + i}
             offset={offset}
             label={
@@ -63,7 +65,7 @@ export function LogCard({ lane, slotWidth }: { readonly lane: Lane; readonly slo
             {hasKeys && key !== null ? <RecordKey name={key} /> : null}
             <b>{value}</b>
             {isMine ? <small>{plainLog.yours}</small> : null}
-          </LogCell>
+          </RecordCell>
         ))}
         <LogCell
           index={firstIndex + records.length}
@@ -79,14 +81,22 @@ export function LogCard({ lane, slotWidth }: { readonly lane: Lane; readonly slo
   );
 }
 
+function RecordCell({
+  partitionKey: key,
+  ...cell
+}: ComponentProps<typeof LogCell> & { readonly partitionKey: string }) {
+  return <LogCell {...cell} data-subject={useSubject({ kind: 'record', key, offset: cell.offset })} />;
+}
+
 /** Marks the next offset that the consumer will read, if that is in a slot's range. */
 function Position({ lane, from, end }: { readonly lane: Lane; readonly from: number; readonly end: number }) {
   const { plainLog } = usePanelStrings();
   const isShown = usePlayground((state) => isTaught(state, 'position'));
   const { position = null, committed = null } = lane.progress[0] ?? {};
+  const subject = useSubject({ kind: 'position', key: lane.key });
   const next = position ?? committed;
   return !isShown || next === null || next < from || next >= end ? null : (
-    <span className="plain-position">
+    <span className="plain-position" data-subject={subject}>
       <Icon name="triangle" size={12} />
       {position === null ? plainLog.stoppedAt(next) : plainLog.position(next)}
     </span>

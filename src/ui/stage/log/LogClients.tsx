@@ -6,8 +6,10 @@ import { usePanelStrings, usePlayground } from '../../context/playground-context
 import { useSend } from '../../menus/use-send.ts';
 import { SendBox } from '../../messages/SendBox.tsx';
 import { ClientCard } from '../shared/ClientCard.tsx';
+import { RecordKey } from '../shared/Log.tsx';
 import { ProcessButton } from '../shared/CardParts.tsx';
 import { useGuard } from '../../components/use-guard.ts';
+import { useSubject } from '../shared/use-subject.ts';
 
 const MAX_READS = 6;
 const MAX_NEW_PARTITIONS = 12;
@@ -28,12 +30,38 @@ export function LogProducer({ producer }: { readonly producer: ProducerView }) {
   );
 }
 
+/** Lists what a producer has written to several logs, in the order of sending. */
+export function SentRecords({ producer: { host } }: { readonly producer: ProducerView }) {
+  const { stage, plainLog } = usePanelStrings();
+  const logs = usePlayground(({ focus }) => focus?.lanes?.logs) ?? [];
+  const sent = logs.flatMap(({ records }) => records).sort((a, b) => a.timestampMs - b.timestampMs);
+  return (
+    <ClientCard
+      side="producer"
+      label={stage.simple.producer}
+      hosts={[host]}
+      className="plain-client"
+      data-link-end="keyed producer"
+    >
+      <p className="plain-reads">
+        <span>{plainLog.sent}</span>
+        {sent.slice(-MAX_READS).map(({ key, value }, i) => (
+          <b key={i}>
+            {key === null ? null : <RecordKey name={key} />} {value}
+          </b>
+        ))}
+      </p>
+    </ClientCard>
+  );
+}
+
 export function LogConsumer({ reader }: { readonly reader: ShownReader }) {
   const { stage, plainLog } = usePanelStrings();
   const [member] = reader.members;
   const reads =
     usePlayground(({ focus }) => focus?.lanes?.reads.find(({ host }) => host === member?.host)?.records) ?? [];
   const hasLag = usePlayground((state) => isTaught(state, 'lag'));
+  const subject = useSubject({ kind: 'lag', groupId: reader.id });
   if (member === undefined || member.process === null) return null;
   const { host, name, process, status } = member;
   const { statuses } = stage.partitions.member;
@@ -43,7 +71,7 @@ export function LogConsumer({ reader }: { readonly reader: ShownReader }) {
   return (
     <ClientCard side="consumer" label={name} hosts={[host]} className="plain-client" data-link-end="consumer">
       <ProcessButton machine={{ host, process }} name={name} ends="stop" />
-      {hasLag && reader.lag !== null ? <b>{`${stage.simple.lag} ${reader.lag}`}</b> : null}
+      {hasLag && reader.lag !== null ? <b data-subject={subject}>{`${stage.simple.lag} ${reader.lag}`}</b> : null}
       <p className="plain-reads">
         <span>{state === '' ? stage.simple.lastRead : state}</span>
         {(state === '' ? reads : []).slice(-MAX_READS).map(({ value }, i) => (

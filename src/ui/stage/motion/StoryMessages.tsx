@@ -84,7 +84,8 @@ function Message({ message, route, drawn, isPaused }: MessageProps) {
   const { state, isLabelled, isResponse, api } = message;
   const isDot = state === 'travelling' && !isLabelled;
   const isMoving = state === 'travelling' && isLabelled;
-  const label = route.lane === undefined ? labelOf(message, strings) : briefLabel(labelOf(message, strings));
+  const full = labelOf(message, strings, route.cargoText);
+  const label = route.lane === undefined ? full : briefLabel(full);
   const text = labelText(label);
   const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
   const hasText = !isDot && route.isCompact !== true && hasOnlyTaughtTerms(label.text);

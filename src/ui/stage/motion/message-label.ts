@@ -28,11 +28,14 @@ export interface Cargo {
 /** More tokens or bookmarks than this are counted instead. */
 const MAX_TOKENS = 4;
 
-export function labelOf(message: StoryMessage, strings: Strings): MessageLabel {
+export function labelOf(message: StoryMessage, strings: Strings, cargoText?: string): MessageLabel {
   if (message.error !== null && message.content.kind !== 'rejoin') return { text: message.error };
   const label = contentLabel(message, strings);
   // The record of a request that has arrived is in the log.
-  return message.state === 'travelling' ? label : { text: label.text };
+  if (message.state !== 'travelling') return { text: label.text };
+  return cargoText === undefined
+    ? label
+    : { ...label, cargo: { offset: '', text: cargoText, isMine: false, moreCount: 0 } };
 }
 
 /** Keeps only the text of the user's message, and only the offset of any other record that has one. */

@@ -17,6 +17,8 @@ export interface MessageRoute {
    * that side, and of two equal labels that overlap, one is drawn.
    */
   readonly lane?: 'above' | 'below';
+  /** What is written on its records in place of their offsets. */
+  readonly cargoText?: string;
   /** Draws a small token instead of the label, for a gutter that is too narrow. */
   readonly isCompact?: boolean;
 }

@@ -14,6 +14,7 @@ import {
 } from './edit-listeners.ts';
 import { ApplyButton, Choice, LogExcerpt } from './NetworkParts.tsx';
 import type { NetworkDraft } from './use-network-draft.ts';
+import { useSubject } from '../shared/use-subject.ts';
 
 interface BrokerProps {
   readonly broker: NetworkBrokerView;
@@ -36,6 +37,7 @@ export function NetworkBrokerCard({ isOpen, onToggle, ...props }: CardProps) {
   const leads = usePlayground(({ view }) =>
     view.partitions.some(({ topic, leader }) => leader === brokerId && !topic.startsWith('__')),
   );
+  const subject = useSubject({ kind: 'listeners', host });
   const added = withNewListener(broker);
   const hasFailed = problem?.kind === 'startFailed';
   const isDown = process !== 'running' && process !== 'starting' && process !== 'stopping';
@@ -94,7 +96,7 @@ export function NetworkBrokerCard({ isOpen, onToggle, ...props }: CardProps) {
           </footer>
         </>
       ) : (
-        <p className="network-advertised">
+        <p className="network-advertised" data-subject={subject}>
           <span className="mono">advertised.listeners</span>
           {listItems(configs['advertised.listeners'] ?? configs['listeners']).map((item, i) => (
             <code key={i}>{item}</code>
@@ -116,10 +118,11 @@ function ListenerMenus({
   list,
 }: BrokerProps & { readonly list: ListenerList }) {
   const strings = usePanelStrings().network;
+  const subject = useSubject({ kind: 'listeners', host });
   const items = listItems(configs[list]);
   const controllers = listItems(configs['controller.listener.names']?.toUpperCase());
   return (
-    <div className="network-listeners">
+    <div className="network-listeners" data-subject={subject}>
       <h3>
         <span className="mono">{list}</span>
         <small>{strings.meanings[list]}</small>

@@ -3,12 +3,15 @@ import { parsePartitionName } from '../../../engine/kernel/partition-name.ts';
 import type { CoordinatedTransaction } from '../../../projection/focus/lanes-view.ts';
 import type { Coordinator } from '../../../projection/lanes/coordinator.ts';
 import type { ShownReader } from '../../../projection/lanes/topic-sections.ts';
+import { isTaught } from '../../../app/store/selectors.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import type { Dictionary } from '../../i18n/en.ts';
+import { LessonMarks } from '../shared/CardParts.tsx';
 import { PartitionTokens } from './PartitionTokens.tsx';
 import { Sessions } from './Sessions.tsx';
 import { travellingTokens } from './story-subject.ts';
+import { useSubject } from '../shared/use-subject.ts';
 
 interface CoordinatorCardProps {
   readonly reader: ShownReader;
@@ -45,6 +48,7 @@ export const CoordinatorCard = memo(function CoordinatorCard({
       data-rows={Math.min(sessionRows, Math.max(2, coordinator.members.length))}
       data-link-end={`coordinator ${topic} ${reader.id}`}
     >
+      <LessonMarks isAt={(target) => target.kind === 'group' && target.groupId === reader.id} />
       <header>
         <h2>
           <Icon name="people" size={14} />
@@ -56,6 +60,7 @@ export const CoordinatorCard = memo(function CoordinatorCard({
         {rebalance === null ? null : <b className="coordinator-state">{rebalanceText(rebalance, texts)}</b>}
       </header>
       <div className="coordinator-body">
+        <Members groupId={reader.id} members={coordinator.members} />
         {reader.share !== undefined ? null : isLost ? (
           <p className="note bad">{group.offsetsUnavailable}</p>
         ) : (
@@ -81,6 +86,19 @@ function rebalanceText(
   if (waitsFor === 'moreMembers') return texts.waitsForMore;
   if (first === undefined) return texts.rebalancing;
   return waitsFor === 'assignment' ? texts.waitsForAssignment(first) : texts.waitsFor(names);
+}
+
+/** Names the members for a beginner. Later lessons need the room for offsets, and name them beside their sessions. */
+function Members({ groupId, members }: Pick<Coordinator, 'members'> & { readonly groupId: string }) {
+  const { coordinator } = useStrings().stage.partitions;
+  const subject = useSubject({ kind: 'members', groupId });
+  if (usePlayground((state) => isTaught(state, 'committedOffset')) && subject === undefined) return null;
+  const names = members.flatMap(({ memberId, name }) => (memberId === null ? [] : name));
+  return (
+    <p className="member-list" data-subject={subject}>
+      <b className="label">{coordinator.members}</b> {names.length === 0 ? coordinator.noMembers : names.join(', ')}
+    </p>
+  );
 }
 
 /** Lists the committed offsets, and highlights those that the story's latest message has stored or fetched. */
@@ -116,11 +134,12 @@ function StoredOffsets({ offsets, hosts }: Pick<Coordinator, 'offsets'> & { read
 
 /** Shows a transaction coordinator with the state of one transactional id. */
 export const TransactionCard = memo(function TransactionCard({
-  transaction: { transactionalId, brokerId, state },
+  transaction: { transactionalId, brokerId, state, producerEpoch, clients },
 }: {
   readonly transaction: CoordinatedTransaction;
 }) {
   const { transaction, coordinator } = useStrings().stage.partitions;
+  const subject = useSubject(...clients.map((host) => ({ kind: 'producerEpoch', host }) as const));
   return (
     <section
       className="simple-card coordinator"
@@ -133,6 +152,11 @@ export const TransactionCard = memo(function TransactionCard({
           {transaction.title}
         </h2>
         <span className="note">{coordinator.on(brokerId)}</span>
+        {clients.length > 1 || subject !== undefined ? (
+          <span className="note" data-subject={subject}>
+            {transaction.producerEpoch(producerEpoch)}
+          </span>
+        ) : null}
         <b className="coordinator-state" title={`${transactionalId}: ${state}`}>
           {transaction.states[state]}
         </b>

@@ -9,11 +9,13 @@ import { fitName, fitText } from '../../layout/text-measure.ts';
 import { LogCell, RecordKey } from '../shared/Log.tsx';
 import type { ShareRecords } from '../../../projection/share-groups-view.ts';
 import { useIsScripted } from '../../messages/use-is-scripted.ts';
+import { useSubject } from '../shared/use-subject.ts';
 
 /** A sample value such as `order #1042` is shortened to its number, and one such as `v-29abcde` loses its padding. */
-const SERIAL_VALUE = /^\p{L}+ (#[\d-]+) *$|^(v\d*-\d+)abc[a-z…]*$/u;
+const SERIAL_VALUE = /^\p{L}+ (#[\d-]+) *…?$|^(v\d*-\d+)abc[a-z…]*$/u;
 
 interface CellProps {
+  readonly partitionKey: string;
   readonly index: number;
   readonly width: number;
   readonly isCommitted: boolean;
@@ -35,6 +37,7 @@ export function lookOf({ control, isMine, transaction }: LaneRecord, isCommitted
 }
 
 export const RecordCell = memo(function RecordCell({
+  partitionKey,
   index,
   record,
   width,
@@ -52,6 +55,7 @@ export const RecordCell = memo(function RecordCell({
   const { lane } = useStrings().stage.partitions;
   const { offset, key, value, control } = record;
   const isScripted = useIsScripted();
+  const subject = useSubject({ kind: 'record', key: partitionKey, offset });
   const look = lookOf(isScripted(record) ? { ...record, isMine: true } : record, isCommitted);
   const isFault = warning !== null || (times !== 1 && control === null);
   return (
@@ -64,6 +68,7 @@ export const RecordCell = memo(function RecordCell({
       data-fault={isFault ? '' : undefined}
       data-tombstone={value === null && control === null ? '' : undefined}
       data-share={shareState}
+      data-subject={subject}
     >
       {control === null ? (
         <>
@@ -84,6 +89,7 @@ export const RecordCell = memo(function RecordCell({
 
 /** Shows a range of offsets that are folded away, or whose records are gone. */
 export const RangeCell = memo(function RangeCell({
+  partitionKey,
   index,
   kind,
   from,
@@ -93,6 +99,7 @@ export const RangeCell = memo(function RangeCell({
   isCommitted,
 }: CellProps & OffsetRange & { readonly kind: 'fold' | 'compacted' | 'deleted' | 'missing' }) {
   const { lane } = useStrings().stage.partitions;
+  const subject = useSubject({ kind: 'record', key: partitionKey, offset: from });
   const range = offsetRange(from, end);
   const fits = measure(range, { size: 11 }) <= width - 6;
   const lines =
@@ -108,6 +115,7 @@ export const RangeCell = memo(function RangeCell({
       look={kind === 'fold' && !isCommitted ? 'dry-fold' : kind}
       badge={times === 1 || kind === 'compacted' ? null : lane.badge(times)}
       title={lane.rangeHints[kind](range)}
+      data-subject={kind === 'fold' ? undefined : subject}
       data-range
     >
       {lines.map((line, i) => (

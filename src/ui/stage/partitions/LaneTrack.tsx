@@ -8,6 +8,7 @@ import { Log } from '../shared/Log.tsx';
 import { RangeCell, RecordCell } from './LaneCells.tsx';
 import { placeMarkLabels } from '../../layout/mark-labels.ts';
 import { shareStateAt } from '../../../projection/share-groups-view.ts';
+import { useSubject } from '../shared/use-subject.ts';
 
 interface TrackProps {
   readonly lane: Lane;
@@ -76,6 +77,7 @@ export function LaneTrack({
           const isCommitted = slot.from < highWatermark;
           return slot.kind === 'record' ? (
             <RecordCell
+              partitionKey={lane.key}
               key={`record ${slot.from}`}
               index={index}
               record={slot.record}
@@ -94,6 +96,7 @@ export function LaneTrack({
             />
           ) : (
             <RangeCell
+              partitionKey={lane.key}
               key={`${slot.kind} ${slot.from}`}
               index={index}
               kind={slot.kind}
@@ -116,7 +119,7 @@ export function LaneTrack({
           ) : null}
           {positioned.map((one, i) => (
             <g key={one.reader} transform={`translate(0 ${track + marks * i})`}>
-              <ProgressMarks slots={slots} width={width} progress={one} isNamed={progress.length > 1} />
+              <ProgressMarks lane={lane} slots={slots} width={width} progress={one} isNamed={progress.length > 1} />
             </g>
           ))}
         </g>
@@ -127,12 +130,13 @@ export function LaneTrack({
 
 /** Draws the transactions or segments above the offsets. The label of the last stable offset takes precedence. */
 function Brackets({
-  lane: { lastStableOffset },
+  lane: { key, lastStableOffset },
   slots,
   width,
   brackets,
 }: TrackProps & { readonly brackets: readonly Bracket[] }) {
   const { lane } = useStrings().stage.partitions;
+  const subject = useSubject({ kind: 'lastStableOffset', key });
   const label = `${lane.lastStableOffset} ${lastStableOffset}`;
   const stableX = lastStableOffset === null ? Infinity : xOfOffset(slots, lastStableOffset);
   const labelWidth = measure(label, LABEL) + 10;
@@ -158,7 +162,7 @@ function Brackets({
       {lastStableOffset === null ? null : (
         <g className="lane-stable">
           <path d={`M${stableX} -30V${LANE_ROWS.track}`} />
-          <text x={labelX + 5} y={-20}>
+          <text data-subject={subject} x={labelX + 5} y={-20}>
             {label}
           </text>
         </g>
@@ -189,12 +193,17 @@ function Span({ left, right, y, tick, texts, isBad }: SpanProps) {
 
 /** Draws a reader's committed offset and position, and brackets the records that it repeated or skipped. */
 function ProgressMarks({
+  lane: { key },
   slots,
   width,
   progress,
   isNamed,
-}: Omit<TrackProps, 'lane'> & { readonly progress: Progress; readonly isNamed: boolean }) {
+}: TrackProps & { readonly progress: Progress; readonly isNamed: boolean }) {
   const { lane } = useStrings().stage.partitions;
+  const subjects = {
+    bookmark: useSubject({ kind: 'committedOffset', key }),
+    triangle: useSubject({ kind: 'position', key }),
+  };
   const marks = (
     [
       ['bookmark', lane.committedOffset, progress.committed],
@@ -253,7 +262,7 @@ function ProgressMarks({
     <>
       {spans}
       {placed.map(({ icon, text, number, x, labelX }) => (
-        <g key={icon} className={icon}>
+        <g key={icon} data-subject={subjects[icon]} className={icon}>
           <Glyph name={icon} x={x - 6} y={3} size={12} color="currentColor" />
           <text x={labelX} y={14}>
             {text}

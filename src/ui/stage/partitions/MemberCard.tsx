@@ -17,6 +17,7 @@ import type { Command } from '../../../engine/world/command.ts';
 import { parsePartitionName } from '../../../engine/kernel/partition-name.ts';
 import { StartFailure } from '../../components/StartFailure.tsx';
 import { useGuard } from '../../components/use-guard.ts';
+import { useSubject } from '../shared/use-subject.ts';
 
 interface MemberCardProps {
   readonly member: Member;
@@ -59,6 +60,7 @@ export const MemberCard = memo(function MemberCard({ member, topic, showsReads, 
       />
       <StartFailure host={host} />
       {isStatic ? <p className="note">{partitions.member.static}</p> : null}
+      {processor === undefined ? null : <ProducerEpoch host={host} epoch={processor.producerEpoch} />}
       <OwnedPartitions member={member} topic={topic} isCompact={isCompact || processor !== undefined} />
       {hasSteps ? <ProcessorSteps host={host} processor={processor} /> : <MemberWork member={member} note={notes[0]} />}
       {notes.slice(hasSteps ? 0 : 1).map(({ text, isBad }) => (
@@ -184,3 +186,17 @@ const Reads = memo(function Reads({ host }: { readonly host: string }) {
     </p>
   );
 });
+
+/** Shows the epoch of a processor whose transactional id another one has too, because the epoch decides between them. */
+function ProducerEpoch({ host, epoch }: { readonly host: string; readonly epoch: number }) {
+  const { transaction } = useStrings().stage.partitions;
+  const subject = useSubject({ kind: 'producerEpoch', host });
+  const hasRival = usePlayground(({ focus }) =>
+    focus?.lanes?.transactions.some(({ clients }) => clients.length > 1 && clients.includes(host)),
+  );
+  return hasRival !== true || epoch < 0 ? null : (
+    <p className="note" data-subject={subject}>
+      {transaction.producerEpoch(epoch)}
+    </p>
+  );
+}

@@ -45,6 +45,7 @@ export const PartitionsStage = memo(function PartitionsStage({ size, isEmbedded,
   const focus = usePlayground(focusKey);
   const revealed = usePlayground(({ uiState }) => uiState.revealed);
   const hasWideControls = letterCount(stage.simple.actions.kill + stage.simple.actions.stop) > MAX_CONTROL_LETTERS;
+  const isDebrief = usePlayground(({ uiState }) => uiState.onCall !== null);
   const showsQuorum = usePlayground(isQuorumShown);
   const isBare = isEmbedded && size.width < MIN_EMBEDDED_WIDTH;
   const hasProducer =
@@ -59,7 +60,8 @@ export const PartitionsStage = memo(function PartitionsStage({ size, isEmbedded,
     hasProducer,
     hasBrokers,
     hasReaders,
-    isInLesson: revealed !== null,
+    // A debrief is about one partition, and folds the others instead of scrolling.
+    isInLesson: revealed !== null && !isDebrief,
     hasWideControls: hasWideControls && revealed === null,
     transactionCount: transactions.length,
     producerHeight,

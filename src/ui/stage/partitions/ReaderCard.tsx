@@ -11,6 +11,7 @@ import { LessonMarks } from '../shared/CardParts.tsx';
 import { ClientCard } from '../shared/ClientCard.tsx';
 import { MemberCard } from './MemberCard.tsx';
 import { COMMIT_POLICIES, commitPolicyOf, setCommitPolicy } from '../../menus/topic-commands.ts';
+import { useSubject } from '../shared/use-subject.ts';
 
 /** Shows a group with its members and its tally, or a consumer that has no group. */
 export const ReaderCard = memo(function ReaderCard({
@@ -123,7 +124,7 @@ const CommitMenu = memo(function CommitMenu({ groupId }: { readonly groupId: str
 });
 
 function Tally({
-  reader: { outcomes, lag, members },
+  reader: { id, outcomes, lag, members },
   topic,
 }: {
   readonly reader: ShownReader;
@@ -133,6 +134,7 @@ function Tally({
   const { tally } = partitions.group;
   const { processedCount, repeatedCount, skippedCount } = tallyOf(outcomes);
   const copyCount = usePlayground(({ focus }) => copyCountOf(focus?.lanes, topic));
+  const subject = useSubject({ kind: 'lag', groupId: id });
   const isOften = outcomes.some(({ repeated }) => repeated.some(({ times }) => times > 2));
   return (
     <p className="tally">
@@ -155,7 +157,7 @@ function Tally({
           <b>{copyCount}</b> {tally.storedTwice}
         </span>
       )}
-      <span title={lag === null ? partitions.unknownLag : undefined}>
+      <span data-subject={subject} title={lag === null ? partitions.unknownLag : undefined}>
         <b>{lag ?? '?'}</b> {partitions.lag}
       </span>
     </p>

@@ -5,6 +5,7 @@ import { useFrame, usePlayground, useStrings } from '../../context/playground-co
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 import { useMedia } from '../../interactions/use-media.ts';
 import { clamp } from '../../layout/geometry.ts';
+import { useSubject } from '../shared/use-subject.ts';
 
 interface SessionsProps {
   readonly coordinator: Coordinator;
@@ -62,8 +63,9 @@ function SessionRow({ member, others, brokerId }: MemberProps & { readonly other
   const { coordinator } = useStrings().stage.partitions;
   const seconds = usePlayground((state) => secondsLeft(state, member, brokerId));
   const { memberId, name, host } = member;
+  const subject = useSubject({ kind: 'session', host });
   return (
-    <p data-anchor={`session ${host}`}>
+    <p data-subject={subject} data-anchor={`session ${host}`}>
       {memberId === null ? (
         <span className="note">{coordinator.notMember(name)}</span>
       ) : seconds === null ? (

@@ -1,6 +1,6 @@
 import { type MouseEvent, useEffect, useRef } from 'react';
 import type { PressPoint } from '../../interactions/press.ts';
-import type { ResolvedTarget } from '../../../lessons/target.ts';
+import type { MarkedCard } from '../../../lessons/target.ts';
 import { usePlayground, usePage, useStrings } from '../../context/playground-context.tsx';
 import { setUiState } from '../../../app/store/playground-store.ts';
 import { Icon } from '../../components/Icon.tsx';
@@ -17,9 +17,11 @@ export function below({ currentTarget }: MouseEvent): PressPoint {
 }
 
 /** Shows the numbers of the lesson texts that refer to a part of the stage. */
-export function LessonMarks({ isAt }: { readonly isAt: (target: ResolvedTarget) => boolean }) {
+export function LessonMarks({ isAt }: { readonly isAt: (target: MarkedCard) => boolean }) {
   const marks = usePlayground((state) => state.uiState.marks);
   const numbers = [...new Set(marks.filter(({ target }) => isAt(target)).map(({ number }) => number))];
+  const note = marks.find(({ target }) => isAt(target))?.note;
+  const language = usePlayground((state) => state.preferences.language);
   const element = useRef<HTMLSpanElement>(null);
   const newest = marks.at(-1)?.number;
   const hasNewest = newest !== undefined && numbers.includes(newest);
@@ -28,6 +30,12 @@ export function LessonMarks({ isAt }: { readonly isAt: (target: ResolvedTarget) 
   useEffect(() => {
     if (hasNewest) element.current?.parentElement?.scrollIntoView({ block: 'nearest' });
   }, [hasNewest, newest, isAdvancing]);
+  if (note !== undefined)
+    return (
+      <span ref={element} className="lesson-marks cause-note">
+        <span className="stage-mark">{note[language]}</span>
+      </span>
+    );
   return numbers.length === 0 ? null : (
     <span ref={element} className="lesson-marks" aria-hidden="true">
       {numbers.map((number) => (

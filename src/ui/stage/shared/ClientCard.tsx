@@ -1,5 +1,5 @@
 import type { ComponentProps, ReactNode } from 'react';
-import type { ResolvedTarget } from '../../../lessons/target.ts';
+import type { MarkedCard } from '../../../lessons/target.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { LessonMarks } from './CardParts.tsx';
 
@@ -9,7 +9,7 @@ export interface ClientCardProps extends ComponentProps<'section'> {
   /** The machines that the card shows, by which a lesson can mark it. */
   readonly hosts: readonly string[];
   /** Overrides which targets of a lesson mark the card. By default, those are its hosts. */
-  readonly isMarked?: (target: ResolvedTarget) => boolean;
+  readonly isMarked?: (target: MarkedCard) => boolean;
   /** The heading, if it is more than the label. */
   readonly heading?: ReactNode;
   /** What follows the heading in its row. */

@@ -18,6 +18,7 @@ import { drawnReplica, type ShownDetails } from './shown-details.ts';
 import { FoldedMessage, FollowedRows, MissingRows, OwnWatermark } from './TankMarks.tsx';
 import { useSharedWindow } from './use-shared-window.ts';
 import { useIsScripted } from '../../messages/use-is-scripted.ts';
+import { useSubject } from '../shared/use-subject.ts';
 
 interface BrokerTankProps {
   readonly card: SimpleCard;
@@ -72,11 +73,13 @@ export function BrokerTank({ card, layout, partition, broker, replica, details }
   const hasOwnWatermark =
     details.offsets && !details.isSwitchedOn && (replica.role !== 'leader' || replica.committedOffset !== undefined);
   const hasFreeRow = replica.logEndOffset - window.base < rows && height >= MIN_HEIGHT_FOR_CAPTION;
+  const subject = useSubject({ kind: 'replica', key, host: broker.host });
   const open = (event: MouseEvent): void => void showRecord(store, { brokerId, offset: null }, below(event));
   return (
     <>
       <div
         className="tank"
+        data-subject={subject}
         style={boxStyle(card.tank, card)}
         role="presentation"
         onClickCapture={(event) => showClickedRecord(store, brokerId, event)}

@@ -11,6 +11,7 @@ import { boxStyle } from './box-style.ts';
 import { isSessionHealthy, sessionStatusOf } from './session-status.ts';
 import { ControlPlanePill } from './TopicLine.tsx';
 import { memoize } from '../../../projection/memoize.ts';
+import { useSubject } from '../shared/use-subject.ts';
 
 const SECOND_US = 1_000_000;
 /** How long the strip names an election. */
@@ -124,6 +125,7 @@ function Session({
   );
   // The texts of ZooKeeper mode say the same without the word "fenced".
   const wording = usePlayground((state) => (isTaught(state, 'brokerFencing') ? mode : 'zookeeper'));
+  const subject = useSubject({ kind: 'session', host: card.host });
   if (status === null || brokerId === undefined) return null;
   const { strip } = stage.simple;
   const isNarrow = layout.form === 'narrow';
@@ -134,6 +136,7 @@ function Session({
       className={`strip-session ${status} ${mode}`}
       style={boxStyle(card.session, layout.strip)}
       data-session={card.host}
+      data-subject={subject}
     >
       <span className={isNarrow ? 'broker-name' : 'sr-only'}>{stage.broker(brokerId)}</span>
       <SessionRing session={status === 'healthy' || status === 'silent' ? session : undefined} />

@@ -14,6 +14,7 @@ import { KeyedSendBox } from '../../messages/KeyedSendBox.tsx';
 import { isDown } from '../../../projection/leading-replica.ts';
 import { ClientZone } from './Zones.tsx';
 import { StartFailure } from '../../components/StartFailure.tsx';
+import { useSubject } from '../shared/use-subject.ts';
 
 interface ProducerCardProps {
   readonly partition: PartitionView | null;
@@ -108,10 +109,11 @@ export function ProducerProgress({
   const host = usePlayground(({ view }) => writerOf(view, partition?.topic)?.host ?? '');
   const buffer = usePlayground(({ focus }) => (focus?.key === partition?.key ? focus?.buffers[host] : undefined));
   const obstacle = usePlayground(({ view }) => (partition === null ? null : obstacleToLeader(view, partition, host)));
+  const subject = useSubject({ kind: 'buffer', host });
   if (buffer === undefined || buffer.count === 0 || (obstacle === null && !buffer.isDelayed)) return children;
   if (buffer.oldest.some(({ isMine }) => isMine)) return children;
   return (
-    <section className="simple-card buffered" aria-label={simple.buffered}>
+    <section className="simple-card buffered" data-subject={subject} aria-label={simple.buffered}>
       <p className="figure-line">
         <b>{simple.buffered}</b>
         <strong>{buffer.count}</strong>

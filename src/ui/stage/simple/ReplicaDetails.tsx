@@ -5,6 +5,7 @@ import { Icon } from '../../components/Icon.tsx';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { EpochStripes } from '../tank/Records.tsx';
 import type { ShownDetails } from './shown-details.ts';
+import { useSubject } from '../shared/use-subject.ts';
 
 interface ReplicaDetailsProps {
   readonly broker: BrokerView;
@@ -42,14 +43,20 @@ function Offsets({ broker, replica, hasMarker }: OfReplica & { readonly hasMarke
     const end = focus?.key === key ? focus.replicas.find((row) => row.brokerId === broker.brokerId)?.formerEnd : null;
     return end?.isTruncated === true && end.offset > logEndOffset ? end.offset : null;
   });
+  const watermarkSubject = useSubject({ kind: 'ownHighWatermark', key, host: broker.host });
+  const endSubject = useSubject({ kind: 'logEnd', key, host: broker.host });
   // The line under the number matches the marker in the tank.
   const isMarked = hasMarker && (replica.role !== 'leader' || replica.committedOffset !== undefined);
   return (
     <>
-      <span className={isMarked ? 'own-hw marked-in-tank' : 'own-hw'} title={details.highWatermarkHint}>
+      <span
+        className={isMarked ? 'own-hw marked-in-tank' : 'own-hw'}
+        title={details.highWatermarkHint}
+        data-subject={watermarkSubject}
+      >
         HW <b>{highWatermark}</b>
       </span>{' '}
-      <span title={details.logEndHint}>
+      <span title={details.logEndHint} data-subject={endSubject}>
         LEO {truncatedFrom === null ? null : <s>{truncatedFrom}</s>} <b>{logEndOffset}</b>
       </span>{' '}
     </>
@@ -59,11 +66,14 @@ function Offsets({ broker, replica, hasMarker }: OfReplica & { readonly hasMarke
 function Unflushed({ broker, replica }: OfReplica) {
   const { store } = usePage().playground;
   const { simple } = useStrings().stage;
+  const subject = useSubject({ kind: 'unflushed', key: replica.key, host: broker.host });
   const text = simple.notFlushed(replica.logEndOffset - Math.max(replica.flushedOffset, replica.logStartOffset));
-  if (!usePlayground((state) => isTaught(state, 'menus') && !state.uiState.isBareEmbed)) return <small>{text}</small>;
+  if (!usePlayground((state) => isTaught(state, 'menus') && !state.uiState.isBareEmbed))
+    return <small data-subject={subject}>{text}</small>;
   return (
     <button
       type="button"
+      data-subject={subject}
       title={simple.details.inspectDisk(broker.brokerId)}
       onClick={() => inspect(store, { kind: 'machine', host: broker.host })}
     >

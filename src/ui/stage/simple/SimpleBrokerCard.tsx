@@ -19,6 +19,7 @@ import type { ReplicaScene } from './use-replica-scene.ts';
 import { IsrCountdown, isrDeadlineOf } from './IsrCountdown.tsx';
 import { shownStatusOf } from './shown-status.ts';
 import { useHasOnlyTaughtTerms } from '../../glossary/use-has-only-taught-terms.ts';
+import { useSubject } from '../shared/use-subject.ts';
 
 interface CardProps {
   readonly card: SimpleCard;
@@ -148,6 +149,8 @@ function ReplicaTexts({ partition, broker, replica, fault, showsEpoch, isWide }:
     isTaught(state, 'isr') ? (isrDeadlineOf(state, partition.key, broker.brokerId)?.timer ?? null) : null,
   );
   const role = roleChipOf(status);
+  const subject = useSubject({ kind: 'leader', key: partition.key });
+  const isLeaderOrNone = partition.leader === broker.brokerId || partition.leader === -1;
   const { simple } = stage;
   const activity =
     replica.divergedFrom === null
@@ -158,7 +161,7 @@ function ReplicaTexts({ partition, broker, replica, fault, showsEpoch, isWide }:
   const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
   return (
     <p className="role">
-      <span className={`role-chip ${role.style}`}>
+      <span className={`role-chip ${role.style}`} data-subject={isLeaderOrNone ? subject : undefined}>
         <Icon name={role.icon} size={12} />
         {simple.roles[role.name]}
       </span>

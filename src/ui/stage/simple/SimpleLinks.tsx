@@ -4,6 +4,7 @@ import { brokerByHost } from '../../../app/store/selectors.ts';
 import { isSlow } from '../../../projection/configs/link-speed.ts';
 import { isServing } from '../../../projection/leading-replica.ts';
 import { brokerById, isCut, processOnHost, replicaOn } from '../../../projection/lookup.ts';
+import { linkSubject } from '../../../projection/story/narration/report-subject.ts';
 import type { PartitionView, View } from '../../../projection/view.ts';
 import { usePlayground } from '../../context/playground-context.tsx';
 import { rightOf, type Point } from '../../layout/geometry.ts';
@@ -13,6 +14,7 @@ import { externalCards } from '../shared/external-status.ts';
 import { readerOf, writerOf } from './partition-clients.ts';
 import { sessionStatusOf } from './session-status.ts';
 import type { ReplicaScene } from './use-replica-scene.ts';
+import { useSubject } from '../shared/use-subject.ts';
 
 interface LinksProps {
   readonly scene: ReplicaScene;
@@ -56,12 +58,12 @@ function RecordsLink({
   readonly partition: PartitionView;
   readonly from: Requester;
 }) {
-  const { server, isBroken, isDelayed } = usePlayground(
+  const { client, server, isBroken, isDelayed } = usePlayground(
     useShallow(({ view, stageStory }) => {
       const ends = endsOf(view, partition, from);
       const host = brokerById(view, ends?.brokerId ?? null)?.host;
       if (ends === undefined || host === undefined || host === ends.client)
-        return { server: undefined, isBroken: false, isDelayed: false };
+        return { client: '', server: undefined, isBroken: false, isDelayed: false };
       const isSilent = [ends.client, host].some((one) => !isServing(processOnHost(view, one) ?? 'running'));
       const isCutOff = isSilent || isCut(view.links, ends.client, host);
       // A message to another broker starts on the same row, and must not seem to pass through the cross.
@@ -69,19 +71,21 @@ function RecordsLink({
         (one) => one.isLabelled && one.content.link === 'metadata' && one.client === ends.client && one.server !== host,
       );
       return {
+        client: ends.client,
         server: isCutOff && asksAnother === true ? undefined : host,
         isBroken: isCutOff,
         isDelayed: isSlow(view, { from: ends.client, to: host }),
       };
     }),
   );
+  const subject = useSubject(linkSubject(client, server ?? ''));
   const to = scene.layout.cards.find(({ host }) => host === server);
   if (to === undefined) return null;
   const { path, waitingPlace, isFromLeft } = replicaLink(scene.layout, scene.rows, from, to);
   const isOnRow = to.isLeader && scene.layout.form !== 'narrow';
   const cross = isOnRow ? { x: isFromLeft ? to.x - 9 : rightOf(to) + 18, y: waitingPlace.y } : pointAlong(path, 0.04);
   const kind = isDelayed ? 'slow' : from === 'producer' ? 'produce' : 'fetch';
-  return <Link kind={kind} path={path} cross={isBroken ? cross : null} />;
+  return <Link kind={kind} path={path} cross={isBroken ? cross : null} subject={subject} />;
 }
 
 /** Returns the machine at the start of a link, and the broker to which it sends its requests for the partition. */
@@ -129,11 +133,23 @@ function ControlLinks({ scene: { layout }, card }: { readonly scene: ReplicaScen
 }
 
 /** Draws a link, which is dashed and has a cross while nothing gets through. */
-function Link({ kind, path, cross }: { readonly kind: string; readonly path: LinkPath; readonly cross: Point | null }) {
+function Link({
+  kind,
+  path,
+  cross,
+  subject,
+}: {
+  readonly kind: string;
+  readonly path: LinkPath;
+  readonly cross: Point | null;
+  readonly subject?: '' | undefined;
+}) {
   return (
     <g className={`simple-link ${cross === null ? kind : 'broken'}`}>
       <path d={linkOutline(path)} />
-      {cross === null ? null : <path className="cross" d={`M${cross.x - 4} ${cross.y - 4}l8 8m0 -8l-8 8`} />}
+      {cross === null ? null : (
+        <path className="cross" data-subject={subject} d={`M${cross.x - 4} ${cross.y - 4}l8 8m0 -8l-8 8`} />
+      )}
     </g>
   );
 }

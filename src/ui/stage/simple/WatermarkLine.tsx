@@ -8,6 +8,7 @@ import { isDown } from '../../../projection/leading-replica.ts';
 import { bottomOf, rightOf } from '../../layout/geometry.ts';
 import { diagnosisOf } from '../../../projection/diagnosis/diagnose.ts';
 import { Settling } from '../tank/Settling.tsx';
+import { useSubject } from '../shared/use-subject.ts';
 
 interface WatermarkProps {
   readonly layout: SimpleLayout;
@@ -33,6 +34,7 @@ export const WatermarkLine = memo(function WatermarkLine({ layout, partition }: 
     const diagnosis = diagnosisOf(partition, view);
     return diagnosis.kind === 'belowMinIsr' && view.run.features.holdsBelowMinIsr !== false ? diagnosis.minIsr : null;
   });
+  const subject = useSubject({ kind: 'highWatermark', key });
   const tanks = cards.filter(({ hasReplica }) => hasReplica).map(({ tank }) => tank);
   const last = tanks.at(-1);
   if (last === undefined) return null;
@@ -66,11 +68,13 @@ export const WatermarkLine = memo(function WatermarkLine({ layout, partition }: 
                   {text}
                 </text>
               ))}
-              {words.map((word, i) => (
-                <text key={word} x={labelX} y={wordsTop + LINE_HEIGHT * (i + 1)} fontWeight={700}>
-                  {word}
-                </text>
-              ))}
+              <g data-subject={subject}>
+                {words.map((word, i) => (
+                  <text key={word} x={labelX} y={wordsTop + LINE_HEIGHT * (i + 1)} fontWeight={700}>
+                    {word}
+                  </text>
+                ))}
+              </g>
               <text x={labelX} y={17} fontSize={13}>
                 {simple.offset(highWatermark)}
               </text>
@@ -91,7 +95,11 @@ export const WatermarkLine = memo(function WatermarkLine({ layout, partition }: 
       </Settling>
       {hasLabels ? null : (
         <g className="watermark" transform={`translate(${layout.width - 14} ${layout.height - 6})`}>
-          <text textAnchor="end" fontWeight={700}>{`╌╌ ${simple.highWatermark} ${highWatermark}`}</text>
+          <text
+            data-subject={subject}
+            textAnchor="end"
+            fontWeight={700}
+          >{`╌╌ ${simple.highWatermark} ${highWatermark}`}</text>
         </g>
       )}
     </svg>
@@ -101,11 +109,16 @@ export const WatermarkLine = memo(function WatermarkLine({ layout, partition }: 
 /** Tanks that lie below one another share no line, so a key above them names the surface of their water. */
 function WatermarkKey({ layout, highWatermark }: { readonly layout: SimpleLayout; readonly highWatermark: number }) {
   const { simple } = useStrings().stage;
+  const subject = useSubject({ kind: 'highWatermark' });
   return (
     <svg className="simple-overlay" width={layout.width} height={layout.height} aria-hidden="true">
       <g className="watermark" transform={`translate(${layout.gutter.x + 10} 18)`}>
         <path className="wave" d="M0 -4q4 -4 8 0t8 0t8 0" />
-        <text x={30} fontWeight={700}>{`${simple.highWatermark}: ${simple.offset(highWatermark)}`}</text>
+        <text
+          data-subject={subject}
+          x={30}
+          fontWeight={700}
+        >{`${simple.highWatermark}: ${simple.offset(highWatermark)}`}</text>
       </g>
     </svg>
   );

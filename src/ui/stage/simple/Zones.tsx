@@ -15,6 +15,7 @@ import { bottomOf, rightOf } from '../../layout/geometry.ts';
 import { readerOf, writerOf } from './partition-clients.ts';
 import { ZONE_ICONS, zoneActionsOf } from '../../menus/zone-actions.ts';
 import { useGuard } from '../../components/use-guard.ts';
+import { useSubject } from '../shared/use-subject.ts';
 
 /** The space between a zone's outline and its cards. */
 const ZONE_MARGIN = 9;
@@ -73,11 +74,14 @@ function classOf({ isOff, isIsolated }: ZoneView): string {
 function ZoneHeader({ zone }: { readonly zone: ZoneView }) {
   const guard = useGuard();
   const { rack } = zone;
+  const subject = useSubject({ kind: 'zone', rack });
   const { zones } = useStrings();
   const send = useSend();
   return (
     <div className="zone-head">
-      <b title={zones.name(rack)}>{zones.name(rack)}</b>
+      <b data-subject={subject} title={zones.name(rack)}>
+        {zones.name(rack)}
+      </b>
       {zoneActionsOf(zone).map((action, i) => (
         <button
           key={i}

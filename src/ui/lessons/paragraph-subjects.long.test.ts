@@ -1,0 +1,63 @@
+// @vitest-environment dom
+import { expect, test } from 'vitest';
+import { required } from '../../engine/kernel/assert.ts';
+import { BUILT_IN_LESSONS, lessonOf } from '../../lessons/course/course.ts';
+import { inEachMode, inMode } from '../../lessons/modes.ts';
+import { IS_SWEEP } from '../../testing/sweep/seeds.ts';
+import { guideOf } from './guide.ts';
+import { openLesson, textsOf } from './live-page.test-support.tsx';
+import { readParagraphs, type ShownParagraph } from './paragraph-subjects.test-support.ts';
+
+/** CI reads these lessons, which have most kinds of target between them, and what some of their pages must show. */
+const EXPECTED: Readonly<Record<string, Readonly<Record<string, Partial<ShownParagraph>>>>> = {
+  'topic-names': { 'situation[1]': { stage: containing('Cluster2Broker 1') } },
+  order: {
+    'situation[0]': { stage: containing('Sent in this orderseoul Aseoul Btokyo Ctokyo Dseoul Etokyo F') },
+  },
+  'idle-consumer': { 'situation[1]': { outlined: ['Members consumer-1'] } },
+  'committed-offset': { 'situation[1]': { outlined: ['Committed offset 2'] } },
+  'high-watermark': { 'explanation[0]': { headline: containing('without broker 3') } },
+  'idempotent-producer': { 'reply[2]': { headline: containing('stored twice') } },
+  'read-committed': {
+    'explanation[0]': { outlined: ['ABORT'], headline: containing('aborted') },
+    'explanation[1]': { outlined: ['COMMIT'], headline: '' },
+  },
+  'exactly-once': { 'explanation[1]': { outlined: [containing('Producer epoch'), containing('Producer epoch')] } },
+  'isr-in-zookeeper': {},
+  'emptying-a-topic': {},
+};
+
+function containing(text: string): string {
+  return expect.stringContaining(text) as string;
+}
+
+const LESSONS = BUILT_IN_LESSONS.filter(({ situation, script }) => situation.length > 0 || script !== undefined)
+  .map((lesson) => inMode(lesson, 'kraft'))
+  .flatMap((lesson) => (IS_SWEEP ? inEachMode(lesson) : lesson.id in EXPECTED ? [lesson] : []));
+
+test.each(LESSONS)(
+  '$id in $run.cluster.mode mode draws the subject of each paragraph, under a headline about it or none',
+  async (lesson) => {
+    const shown = await readParagraphs(lesson);
+    expect(shown.flatMap(({ place, problems }) => problems.map((one) => `${place}: ${one}`))).toEqual([]);
+    if (lesson.run.cluster.mode === 'kraft')
+      expect(Object.fromEntries(shown.map((one) => [one.place, one]))).toMatchObject(EXPECTED[lesson.id] ?? {});
+  },
+  100_000,
+);
+
+test('the headline reports an action after the task, and returns to the paragraph on the next page', async () => {
+  const page = await openLesson(inMode(required(lessonOf('idle-consumer'), 'a lesson'), 'kraft'));
+  const guide = guideOf(page.playground);
+  await page.startTask();
+  await page.until(async () => {
+    guide.showMove();
+    await page.draw();
+    expect(textsOf('.lesson-verdict')).toHaveLength(1);
+  });
+  void page.playground.session.send({ type: 'killProcess', machine: 'consumer-1' });
+  page.playground.session.play();
+  await page.untilText('.narrator h1', /You killed consumer-1/);
+  guide.next();
+  await page.untilText('.narrator h1', /Group billing is rebalancing/);
+});

@@ -1,0 +1,109 @@
+import { expect } from 'vitest';
+import { paragraphsAt, updateStage } from '../../app/lessons/update-stage.ts';
+import { isTimeAdvancing, showsNetwork, showsPlainLogs } from '../../app/store/selectors.ts';
+import { required } from '../../engine/kernel/assert.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
+import { countVisibleSteps, currentPhase, replayOf, type OpenLesson } from '../../lessons/open-lesson.ts';
+import { resolveTarget } from '../../lessons/target.ts';
+import { reportOn } from '../../projection/story/narration/narration.test-support.ts';
+import { isAbout, type ReportSubject } from '../../projection/story/narration/report-subject.ts';
+import { pressKeys } from '../../testing/learners/grid-actions.ts';
+import { narrationInputOf } from '../narrator/narration-input.ts';
+import { guideOf } from './guide.ts';
+import { answerQuestion, openLesson, textsOf, type LivePage } from './live-page.test-support.tsx';
+
+/** What the page shows beside one paragraph. */
+export interface ShownParagraph {
+  /** A path such as `explanation[1]`. */
+  readonly place: string;
+  readonly target: string | null;
+  readonly headline: string;
+  /** The text of the whole drawing, and of each part that is outlined. */
+  readonly stage: string;
+  readonly outlined: readonly string[];
+  readonly problems: readonly string[];
+}
+
+/** These subjects are whole cards, which carry the paragraph's number and have no outline. */
+const CARDS: ReadonlySet<ReportSubject['kind']> = new Set([
+  'machine',
+  'controlPlane',
+  'partition',
+  'group',
+  'zone',
+  'replica',
+]);
+
+/** Solves a lesson with Page Down, and returns what the page shows beside each paragraph and each answer's reply. */
+export async function readParagraphs(lesson: Lesson): Promise<readonly ShownParagraph[]> {
+  const page = await openLesson(lesson);
+  const guide = guideOf(page.playground);
+  const current = (): OpenLesson => required(guide.store.getState().open, 'an open lesson');
+  const shown = new Map<string, ShownParagraph>();
+  if (lesson.script === undefined) await page.until(() => expect(current().values).not.toEqual({}));
+  while (textsOf('.lesson-remember').length === 0) {
+    const open = current();
+    const step = open.steps[open.at];
+    if (step?.kind === 'reply' || step?.kind === 'explanation') await untilReplayed(page, open);
+    for (const [place, variant] of paragraphsOnPage(page, open))
+      if (!shown.has(place)) shown.set(place, { place, ...(await readStage(page, variant)) });
+    answerQuestion();
+    // The task may end while a page is read, and its verdict must not be passed.
+    const waitsForPause = currentPhase(open) === 'watching' && isTimeAdvancing(page.state);
+    if (current().at === open.at && !waitsForPause) await pressKeys(document.body, 'PageDown');
+    await page.draw();
+    await page.draw();
+  }
+  return [...shown.values()];
+}
+
+async function untilReplayed(page: LivePage, open: OpenLesson): Promise<void> {
+  const step = open.steps[open.at];
+  const span = replayOf(open, step?.kind === 'explanation' ? step.text : open.lesson.prediction);
+  await page.until(() => {
+    expect(isTimeAdvancing(page.state)).toBe(false);
+    if (span === null) expect(page.state.time.mode).toBe('live');
+    else expect(page.state.view.nowUs).toBe(span.untilUs);
+  });
+}
+
+function paragraphsOnPage(page: LivePage, open: OpenLesson): readonly (readonly [string, OpenLesson])[] {
+  const step = open.steps[open.at];
+  if (step !== undefined && 'text' in step) return [[step.text.place, open]];
+  if (step?.kind === 'reply')
+    return open.lesson.prediction.answers.map((_, chosen) => [`reply[${chosen}]`, { ...open, chosen }]);
+  const index = countVisibleSteps(open, page.state.view.nowUs) - 1;
+  const kind = open.lesson.script?.[index]?.kind ?? 'action';
+  return step?.kind === 'script' && kind !== 'action' ? [[`script[${index}]`, open]] : [];
+}
+
+async function readStage(page: LivePage, open: OpenLesson): Promise<Omit<ShownParagraph, 'place'>> {
+  updateStage(page.playground.store, open);
+  // The records of another partition take a few frames to arrive.
+  for (let i = 0; i < 3; i++) await page.draw();
+  const { view } = page.state;
+  const { number = 0, target = null } = paragraphsAt(open, view.nowUs).at(-1) ?? {};
+  const subjects = (target === null ? null : resolveTarget(target, view))?.subjects ?? [];
+  const isDrawn = subjects.some(({ kind }) => CARDS.has(kind))
+    ? textsOf(':not(.reader-row) > .lesson-marks .stage-mark').includes(number === 0 ? '•' : String(number))
+    : textsOf('[data-subject]').length > 0;
+  return {
+    target,
+    headline: textsOf('.narrator h1').join(''),
+    stage: textsOf('[data-drawing]').join(''),
+    outlined: textsOf('[data-subject]'),
+    problems: [...(target === null || isDrawn ? [] : [`${target} is not drawn`]), ...headlineProblems(page, subjects)],
+  };
+}
+
+/** Returns a problem if the page shows a headline that is not about one of the subjects. */
+export function headlineProblems({ state }: LivePage, subjects: readonly ReportSubject[]): readonly string[] {
+  // The plain logs and the container network have narrators of their own, whose sentences name no subject.
+  if (showsPlainLogs(state) || showsNetwork(state)) return [];
+  const headline = textsOf('.narrator h1').join('');
+  const report = reportOn(state.view, { ...narrationInputOf(state), subjects });
+  const isOfReport = headline.split(/(?<=\.) /).every((sentence) => report.headline.includes(sentence));
+  return headline === '' || (isOfReport && isAbout(report, subjects))
+    ? []
+    : [`the headline is about something else: ${headline}`];
+}
