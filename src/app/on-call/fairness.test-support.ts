@@ -23,7 +23,7 @@ export function testFairness(alert: AlertName): void {
   describe.each(CAUSE_IDS[alert])('%s', (causeId) => {
     const plans = Array.from({ length: SEED_COUNT }, (_, i) => caseWith(causeId, i));
     test.each(plans)(
-      'with seed $seed shows only its own sign, and fires until it is repaired',
+      'with seed $seed shows only its own symptom, and fires until it is repaired',
       async (plan) => {
         const worker = localCaseWorker();
         const evidence = await readEvidence(worker, plan);

@@ -2,7 +2,7 @@ import { required } from '../../engine/kernel/assert.ts';
 import type { LocalizedText } from '../../engine/kernel/language.ts';
 import { CAUSE_IDS, type CauseId } from '../../lessons/on-call/alerts.ts';
 import { NEW_ATTEMPT } from '../../lessons/on-call/attempt.ts';
-import type { Reading, Sign } from '../../lessons/on-call/cause.ts';
+import type { Reading, Symptom } from '../../lessons/on-call/cause.ts';
 import { meanOf, type Chart } from '../../lessons/on-call/charts.ts';
 import type { DiagnosisName } from '../../lessons/on-call/diagnoses.ts';
 import { CAUSES, type CasePlan } from '../../lessons/on-call/plan-case.ts';
@@ -29,7 +29,7 @@ export interface Evidence {
 const RATE_WINDOW_MS = 15_000;
 
 /**
- * Opens a case again, and looks for the sign of each of its alert's causes as a learner would. A sign that does not
+ * Opens a case again, and looks for the symptom of each of its alert's causes as a learner would. A symptom that does not
  * point the right way is left out, so that the debrief never cites what was not there.
  */
 export async function readEvidence(worker: CaseWorker, plan: CasePlan): Promise<readonly Evidence[]> {
@@ -38,43 +38,43 @@ export async function readEvidence(worker: CaseWorker, plan: CasePlan): Promise<
   const evidence: Evidence[] = [];
   for (const causeId of new Set([plan.causeId, ...CAUSE_IDS[alert]])) {
     const isCause = causeId === plan.causeId;
-    const { sign, seen, notSeen, diagnosis } = isCause ? plan.cause : CAUSES[causeId](1);
-    const { isSeen, shown, ...figures } = await readSign(worker, sign, plan.causeMs);
+    const { symptom, seen, notSeen, diagnosis } = isCause ? plan.cause : CAUSES[causeId](1);
+    const { isSeen, shown, ...figures } = await readSymptom(worker, symptom, plan.causeMs);
     const text = (isCause ? seen : notSeen)({ count: 0, hosts: '', before: 0, after: 0, ...figures });
     if (isSeen === isCause) evidence.push({ causeId, diagnosis: diagnosis.name, isCause, text, atMs, shown });
   }
   return evidence;
 }
 
-async function readSign(
+async function readSymptom(
   worker: CaseWorker,
-  sign: Sign,
+  symptom: Symptom,
   causeMs: number,
 ): Promise<Partial<Reading> & { readonly isSeen: boolean; readonly shown: EvidenceSource }> {
-  switch (sign.source) {
+  switch (symptom.source) {
     case 'logs': {
-      const query = { ...ALL_LOGS, find: sign.phrase };
+      const query = { ...ALL_LOGS, find: symptom.phrase };
       const page = await worker.call('readCaseLogs', query);
       const count = page.rows.reduce((sum, row) => sum + row.count, 0);
       const hosts = [...new Set(page.rows.map(({ host }) => host))].sort().join(', ');
       return { isSeen: count > 0, count, hosts, shown: { source: 'logs', query, page } };
     }
     case 'terminal': {
-      const output = await runLine(worker, sign.line);
+      const output = await runLine(worker, symptom.line);
       return {
-        isSeen: output.some((line) => line.includes(sign.phrase)),
-        shown: { source: 'terminal', line: sign.line, output },
+        isSeen: output.some((line) => line.includes(symptom.phrase)),
+        shown: { source: 'terminal', line: symptom.line, output },
       };
     }
     case 'chart': {
-      const chart = required((await worker.call('readCharts', [sign.metric]))[0], 'a chart');
+      const chart = required((await worker.call('readCharts', [symptom.metric]))[0], 'a chart');
       const meanWhere = (counts: (atMs: number) => boolean): number =>
         Number(meanOf(chart.total.filter((_, i) => counts(chart.timesMs[i] ?? 0))).toFixed(1));
       const [before, after] = [
         meanWhere((atMs) => atMs <= causeMs),
         meanWhere((atMs) => atMs >= causeMs + RATE_WINDOW_MS),
       ];
-      const isSeen = sign.change === 'doubles' ? after >= 2 * before : after <= before / 2;
+      const isSeen = symptom.change === 'doubles' ? after >= 2 * before : after <= before / 2;
       return { isSeen, before, after, shown: { source: 'chart', chart } };
     }
   }

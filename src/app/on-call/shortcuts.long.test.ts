@@ -64,7 +64,7 @@ test.each([...DISTRACTIONS])(
   'without a cause, no alert fires and no order suffers: %s',
   (_, distraction) => {
     const plan = caseWith('traffic');
-    const run = new OnCallRun({ ...plan, cause: { ...plan.cause, happenings: [] }, distraction });
+    const run = new OnCallRun({ ...plan, cause: { ...plan.cause, changes: [] }, distraction });
     run.runUntil(180_000);
     expect(run.monitor.ledger.totals.billed).toBeGreaterThan(480);
     expect([run.monitor.quietSinceMs, run.monitor.impactAt(run.nowMs)]).toEqual([

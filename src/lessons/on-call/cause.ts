@@ -5,19 +5,19 @@ import type { Diagnosis } from './diagnoses.ts';
 import type { ClientName, Release } from './shop.ts';
 
 /** Something that happens without the learner. `afterMs` counts from the cause, and may be negative. */
-export type Happening = { readonly afterMs?: number } & (
+export type ScheduledChange = { readonly afterMs?: number } & (
   | { readonly command: Command }
   | { readonly client: ClientName; readonly release: Partial<Release> }
 );
 
 /** Where an operator can see a cause, and what shows it. */
-export type Sign =
+export type Symptom =
   | { readonly source: 'logs'; readonly phrase: string }
   | { readonly source: 'terminal'; readonly line: string; readonly phrase: string }
   /** The metric has at least doubled, or at least halved, since the cause. */
   | { readonly source: 'chart'; readonly metric: string; readonly change: 'doubles' | 'halves' };
 
-/** What the source of a sign showed when the case opened. */
+/** What the source of a symptom showed when the case opened. */
 export interface Reading {
   /** The number of matching log lines, and the processes that logged them. */
   readonly count: number;
@@ -38,11 +38,11 @@ export interface Cause {
   readonly diagnosis: Diagnosis;
   /** The configs that differ from the usual ones from the start. */
   readonly configs?: Readonly<Partial<Record<ClientName, Release['configs']>>>;
-  readonly happenings: readonly Happening[];
+  readonly changes: readonly ScheduledChange[];
   /** The event that started the incident, if the cause existed before it. */
   readonly trigger?: LocalizedText;
-  /** No other cause of the alert has this sign. */
-  readonly sign: Sign;
+  /** No other cause of the alert has this symptom. */
+  readonly symptom: Symptom;
   readonly seen: (reading: Reading) => LocalizedText;
   /** Rules this cause out. It does not depend on the place. */
   readonly notSeen: (reading: Reading) => LocalizedText;

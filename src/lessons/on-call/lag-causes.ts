@@ -13,10 +13,10 @@ function sendRate({ before, after }: Reading): LocalizedText {
 export const LAG_CAUSES: Readonly<Record<CauseId<'growingLag'>, CauseAt>> = {
   traffic: (place) => ({
     diagnosis: { name: 'traffic', place: [] },
-    happenings: [
+    changes: [
       { command: { type: 'alterProducer', client: 'checkout', workload: { recordsPerSecond: 6 + place / 4 } } },
     ],
-    sign: { source: 'chart', metric: 'record-send-rate', change: 'doubles' },
+    symptom: { source: 'chart', metric: 'record-send-rate', change: 'doubles' },
     seen: sendRate,
     notSeen: sendRate,
     repair: [{ type: 'scale', client: 'billing', count: 3 }],
@@ -40,8 +40,8 @@ export const LAG_CAUSES: Readonly<Record<CauseId<'growingLag'>, CauseAt>> = {
   }),
   'slow-release': (place) => ({
     diagnosis: { name: 'slowProcessing', place: ['billing'] },
-    happenings: [{ client: 'billing', release: { processingMs: 1500 + 250 * place } }],
-    sign: { source: 'chart', metric: SHOP_METRICS.billed, change: 'halves' },
+    changes: [{ client: 'billing', release: { processingMs: 1500 + 250 * place } }],
+    symptom: { source: 'chart', metric: SHOP_METRICS.billed, change: 'halves' },
     seen: ({ before, after }) => ({
       en: `On average, billing handled ${before} orders a second before it was deployed, and ${after} afterwards.`,
       ko: `billing은 배포 전에 평균 초당 ${before}건, 배포 뒤에 초당 ${after}건을 처리했습니다.`,
@@ -73,7 +73,7 @@ export const LAG_CAUSES: Readonly<Record<CauseId<'growingLag'>, CauseAt>> = {
     const partition = place - 1;
     return {
       diagnosis: { name: 'poisonRecord', place: [`orders-${partition}`] },
-      happenings: [
+      changes: [
         {
           command: {
             type: 'produce',
@@ -85,7 +85,7 @@ export const LAG_CAUSES: Readonly<Record<CauseId<'growingLag'>, CauseAt>> = {
           },
         },
       ],
-      sign: { source: 'logs', phrase: 'Failed to process' },
+      symptom: { source: 'logs', phrase: 'Failed to process' },
       seen: ({ count }) => ({
         en: `billing failed ${count} times on the same offset of orders-${partition}.`,
         ko: `billing이 orders-${partition}의 같은 오프셋에서 ${count}번 실패했습니다.`,

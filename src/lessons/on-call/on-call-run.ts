@@ -10,7 +10,7 @@ import type { View } from '../../projection/view.ts';
 import { issueCommandNow, newPlayer, playUntil, type Player } from '../../runtime/in-process/player.ts';
 import { ALERTS } from './alerts.ts';
 import { ACTION_MS, durationOf, type Action, type Attempt, type Step } from './attempt.ts';
-import type { Happening } from './cause.ts';
+import type { ScheduledChange } from './cause.ts';
 import { Deployment, type Delayed } from './deployments.ts';
 import { Monitor } from './monitor.ts';
 import { affectsShop, isOperatorCommand, validateRelease } from './permissions.ts';
@@ -82,8 +82,8 @@ export class OnCallRun {
       this.#at(client === 'checkout' ? CHECKOUT_START_MS : CONSUMERS_START_MS, () =>
         this.#schedule(this.#deployments[client].scale(1)),
       );
-    for (const happening of cause.happenings) this.#planHappening(plan.causeMs, happening);
-    for (const happening of plan.distraction.happenings) this.#planHappening(plan.distractionMs, happening);
+    for (const change of cause.changes) this.#planChange(plan.causeMs, change);
+    for (const change of plan.distraction.changes) this.#planChange(plan.distractionMs, change);
   }
 
   get world(): World {
@@ -203,12 +203,12 @@ export class OnCallRun {
     else this.changes.push(change);
   }
 
-  #planHappening(fromMs: number, happening: Happening): void {
-    this.#at(fromMs + (happening.afterMs ?? 0), () =>
+  #planChange(fromMs: number, change: ScheduledChange): void {
+    this.#at(fromMs + (change.afterMs ?? 0), () =>
       this.#schedule(
-        'command' in happening
-          ? [[0, happening.command]]
-          : this.#deployments[happening.client].deploy(happening.release, this.nowMs),
+        'command' in change
+          ? [[0, change.command]]
+          : this.#deployments[change.client].deploy(change.release, this.nowMs),
       ),
     );
   }

@@ -1,11 +1,11 @@
 import type { CauseId } from './alerts.ts';
-import { BOOTSTRAP, type CauseAt, type Happening } from './cause.ts';
+import { BOOTSTRAP, type CauseAt, type ScheduledChange } from './cause.ts';
 import { lowSizeLimit } from './send-causes.ts';
 import { ORDERS_PER_SECOND } from './shop.ts';
 
 const MEMBERS = `kafka-consumer-groups.sh ${BOOTSTRAP} --describe --group billing --members`;
 
-function ordersPerSecond(recordsPerSecond: number, afterMs: number): Happening {
+function ordersPerSecond(recordsPerSecond: number, afterMs: number): ScheduledChange {
   return { afterMs, command: { type: 'alterProducer', client: 'checkout', workload: { recordsPerSecond } } };
 }
 
@@ -13,9 +13,9 @@ export const ORDER_CAUSES: Readonly<Record<CauseId<'wrongOrders'>, CauseAt>> = {
   'poll-interval': (place) => ({
     diagnosis: { name: 'pollInterval', place: ['billing'] },
     configs: { billing: { 'max.poll.records': '100', 'max.poll.interval.ms': '10000' } },
-    happenings: [ordersPerSecond(100 + 10 * place, 0), ordersPerSecond(ORDERS_PER_SECOND, 2000)],
+    changes: [ordersPerSecond(100 + 10 * place, 0), ordersPerSecond(ORDERS_PER_SECOND, 2000)],
     trigger: { en: 'A burst of orders fills the batches', ko: '주문이 몰려 배치가 가득 참' },
-    sign: { source: 'logs', phrase: 'poll timeout has expired' },
+    symptom: { source: 'logs', phrase: 'poll timeout has expired' },
     seen: () => ({
       en: 'billing kept leaving its group with “poll timeout has expired”.',
       ko: 'billing이 “poll timeout has expired”를 남기며 계속 그룹에서 빠졌습니다.',
@@ -46,8 +46,8 @@ export const ORDER_CAUSES: Readonly<Record<CauseId<'wrongOrders'>, CauseAt>> = {
   retries: (id) => ({
     diagnosis: { name: 'slowLink', place: ['checkout', `b${id}`] },
     configs: { checkout: { 'enable.idempotence': 'false', 'request.timeout.ms': '200' } },
-    happenings: [{ command: { type: 'slowLink', from: 'checkout', to: `b${id}`, latencyMs: 20, lossPercent: 15 } }],
-    sign: { source: 'logs', phrase: 'REQUEST_TIMED_OUT' },
+    changes: [{ command: { type: 'slowLink', from: 'checkout', to: `b${id}`, latencyMs: 20, lossPercent: 15 } }],
+    symptom: { source: 'logs', phrase: 'REQUEST_TIMED_OUT' },
     seen: ({ count }) => ({
       en: `checkout retried ${count} times after REQUEST_TIMED_OUT, for the partition that broker ${id} led.`,
       ko: `${id}번 브로커가 리더인 파티션에서 checkout이 REQUEST_TIMED_OUT 뒤에 ${count}번 재시도했습니다.`,
@@ -77,8 +77,8 @@ export const ORDER_CAUSES: Readonly<Record<CauseId<'wrongOrders'>, CauseAt>> = {
   }),
   'shared-group': () => ({
     diagnosis: { name: 'wrongGroup', place: ['analytics'] },
-    happenings: [{ client: 'analytics', release: { configs: { 'group.id': 'billing' } } }],
-    sign: { source: 'terminal', line: MEMBERS, phrase: 'analytics-1' },
+    changes: [{ client: 'analytics', release: { configs: { 'group.id': 'billing' } } }],
+    symptom: { source: 'terminal', line: MEMBERS, phrase: 'analytics-1' },
     seen: () => ({
       en: 'analytics-1 was a member of the group billing.',
       ko: 'analytics-1이 billing 그룹의 멤버였습니다.',
@@ -109,7 +109,7 @@ export const ORDER_CAUSES: Readonly<Record<CauseId<'wrongOrders'>, CauseAt>> = {
   'silent-rejection': (id) => ({
     ...lowSizeLimit(id),
     configs: { checkout: { acks: '0' } },
-    sign: { source: 'logs', phrase: 'with ack=0' },
+    symptom: { source: 'logs', phrase: 'with ack=0' },
     seen: ({ count }) => ({
       en: `Broker ${id} closed the connection of checkout ${count} times, after a RecordTooLargeException.`,
       ko: `${id}번 브로커가 RecordTooLargeException 뒤에 checkout의 연결을 ${count}번 닫았습니다.`,

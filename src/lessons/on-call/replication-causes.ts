@@ -10,8 +10,8 @@ export const REPLICATION_CAUSES: Readonly<Record<CauseId<'underReplicated'>, Cau
     const link = { from: `b${one}`, to: `b${other}` } as const;
     return {
       diagnosis: { name: 'cutLink', place: [link.from, link.to] },
-      happenings: [{ command: { type: 'cutLink', ...link } }],
-      sign: { source: 'logs', phrase: 'socket connection setup timeout' },
+      changes: [{ command: { type: 'cutLink', ...link } }],
+      symptom: { source: 'logs', phrase: 'socket connection setup timeout' },
       seen: ({ hosts, count }) => ({
         en: `Two running brokers (${hosts}) timed out connecting to each other ${count} times.`,
         ko: `실행 중인 두 브로커(${hosts})가 서로 연결하려다 ${count}번 타임아웃되었습니다.`,
@@ -39,8 +39,8 @@ export const REPLICATION_CAUSES: Readonly<Record<CauseId<'underReplicated'>, Cau
   },
   'failed-disk': (id) => ({
     diagnosis: { name: 'failedDisk', place: [`b${id}`] },
-    happenings: [{ command: { type: 'failDisk', machine: `b${id}` } }],
-    sign: { source: 'logs', phrase: 'Input/output error' },
+    changes: [{ command: { type: 'failDisk', machine: `b${id}` } }],
+    symptom: { source: 'logs', phrase: 'Input/output error' },
     seen: () => ({
       en: `Broker ${id} logged “Input/output error”, and then exited.`,
       ko: `${id}번 브로커가 “Input/output error”를 기록하고 종료했습니다.`,
@@ -64,8 +64,8 @@ export const REPLICATION_CAUSES: Readonly<Record<CauseId<'underReplicated'>, Cau
   }),
   'dead-broker': (id) => ({
     diagnosis: { name: 'deadBroker', place: [`b${id}`] },
-    happenings: [{ command: { type: 'killProcess', machine: `b${id}` } }],
-    sign: { source: 'terminal', line: 'docker ps -a', phrase: 'Exited (137)' },
+    changes: [{ command: { type: 'killProcess', machine: `b${id}` } }],
+    symptom: { source: 'terminal', line: 'docker ps -a', phrase: 'Exited (137)' },
     seen: () => ({
       en: `docker ps -a showed “Exited (137)” for broker ${id}, which is 128 plus 9, the number of SIGKILL.`,
       ko: `docker ps -a에 ${id}번 브로커가 “Exited (137)”로 나왔습니다. 137은 128에 SIGKILL의 번호 9를 더한 값입니다.`,
@@ -95,7 +95,7 @@ export const REPLICATION_CAUSES: Readonly<Record<CauseId<'underReplicated'>, Cau
   }),
   throttle: (id) => ({
     diagnosis: { name: 'throttle', place: [`b${id}`] },
-    happenings: [
+    changes: [
       ...PLACES.map(
         (broker) =>
           ({ afterMs: -40_000, command: { type: 'alterConfig', broker, set: { [THROTTLE_RATE]: '10' } } }) as const,
@@ -105,7 +105,7 @@ export const REPLICATION_CAUSES: Readonly<Record<CauseId<'underReplicated'>, Cau
       { afterMs: 35_000, command: { type: 'start', machine: `b${id}` } },
     ],
     trigger: { en: `Broker ${id} restarts under the throttle`, ko: `스로틀이 걸린 채 ${id}번 브로커가 재시작함` },
-    sign: {
+    symptom: {
       source: 'terminal',
       line: `kafka-configs.sh ${BOOTSTRAP} --describe --entity-type topics --entity-name orders`,
       phrase: THROTTLED_REPLICAS,

@@ -4,10 +4,10 @@ import { BOOTSTRAP, type Cause, type CauseAt, type Place } from './cause.ts';
 const WRONG_TOPICS = { 1: 'order', 2: 'staging.orders', 3: 'Orders' } as const;
 
 /** Returns the parts of a cause in which one broker accepts no batch as large as an order. */
-export function lowSizeLimit(broker: Place): Pick<Cause, 'diagnosis' | 'happenings' | 'repair'> {
+export function lowSizeLimit(broker: Place): Pick<Cause, 'diagnosis' | 'changes' | 'repair'> {
   return {
     diagnosis: { name: 'sizeLimit', place: [`b${broker}`] },
-    happenings: [{ command: { type: 'alterConfig', broker, set: { 'message.max.bytes': '1024' } } }],
+    changes: [{ command: { type: 'alterConfig', broker, set: { 'message.max.bytes': '1024' } } }],
     repair: [
       {
         type: 'terminal',
@@ -21,8 +21,8 @@ export function lowSizeLimit(broker: Place): Pick<Cause, 'diagnosis' | 'happenin
 export const SEND_CAUSES: Readonly<Record<CauseId<'failingSends'>, CauseAt>> = {
   'producer-link': (id) => ({
     diagnosis: { name: 'cutLink', place: ['checkout', `b${id}`] },
-    happenings: [{ command: { type: 'cutLink', from: 'checkout', to: `b${id}` } }],
-    sign: { source: 'logs', phrase: 'socket connection setup timeout' },
+    changes: [{ command: { type: 'cutLink', from: 'checkout', to: `b${id}` } }],
+    symptom: { source: 'logs', phrase: 'socket connection setup timeout' },
     seen: ({ count }) => ({
       en: `checkout timed out connecting to broker ${id}, ${count} times.`,
       ko: `checkout이 ${id}번 브로커에 연결하려다 ${count}번 타임아웃되었습니다.`,
@@ -49,7 +49,7 @@ export const SEND_CAUSES: Readonly<Record<CauseId<'failingSends'>, CauseAt>> = {
   }),
   'size-limit': (id) => ({
     ...lowSizeLimit(id),
-    sign: { source: 'logs', phrase: 'RecordTooLargeException' },
+    symptom: { source: 'logs', phrase: 'RecordTooLargeException' },
     seen: ({ count }) => ({
       en: `checkout logged RecordTooLargeException ${count} times, for the partition that broker ${id} led.`,
       ko: `${id}번 브로커가 리더인 파티션에 대해 checkout이 RecordTooLargeException을 ${count}번 기록했습니다.`,
@@ -78,8 +78,8 @@ export const SEND_CAUSES: Readonly<Record<CauseId<'failingSends'>, CauseAt>> = {
   }),
   'wrong-topic': (place) => ({
     diagnosis: { name: 'wrongTopic', place: ['checkout'] },
-    happenings: [{ client: 'checkout', release: { topic: WRONG_TOPICS[place], configs: { 'linger.ms': '10' } } }],
-    sign: { source: 'logs', phrase: 'not present in metadata' },
+    changes: [{ client: 'checkout', release: { topic: WRONG_TOPICS[place], configs: { 'linger.ms': '10' } } }],
+    symptom: { source: 'logs', phrase: 'not present in metadata' },
     seen: ({ count }) => ({
       en: `checkout logged ${count} times that ${WRONG_TOPICS[place]} was not present in the metadata.`,
       ko: `checkout이 ${WRONG_TOPICS[place]} 토픽이 메타데이터에 없다고 ${count}번 기록했습니다.`,

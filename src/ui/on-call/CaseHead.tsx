@@ -19,7 +19,7 @@ export function CaseHead() {
     // Before the debrief, the page has only an idle cluster to show.
     if (stage === null) return playground.openScenario({ name: 'default-cluster' });
     playground.intercept(null);
-    setUiState(playground.store, { lesson: null, onCall: null });
+    setUiState(playground.store, { lesson: null, onCall: null, revealed: null, marks: [], subjects: null });
     playground.session.clearLink();
   };
   const isInClass = useIsInClass(lesson);

@@ -1,4 +1,4 @@
-import { useRef, type KeyboardEvent } from 'react';
+import { useEffect, useRef, type KeyboardEvent } from 'react';
 import { isTimeAdvancing } from '../../app/store/selectors.ts';
 import type { Outcome } from '../../lessons/on-call/outcome.ts';
 import { Icon } from '../components/Icon.tsx';
@@ -25,6 +25,8 @@ export function CaseTimeline({ outcome }: { readonly outcome: Outcome }) {
       moments.findLastIndex(({ atMs }) => atMs * 1000 <= view.nowUs),
     ),
   );
+  const subject = moments[current]?.subject ?? 'cause';
+  useEffect(() => stage?.follow(subject), [stage, subject]);
   const isPlaying = usePlayground(isTimeAdvancing);
   const list = useRef<HTMLOListElement>(null);
   const { alertMs, recoveryMs, impact, scenario } = outcome;

@@ -3,6 +3,7 @@ import { required } from '../../engine/kernel/assert.ts';
 import { NEW_ATTEMPT } from '../../lessons/on-call/attempt.ts';
 import { isSameDiagnosis } from '../../lessons/on-call/diagnoses.ts';
 import { weaknessesOf, type Outcome } from '../../lessons/on-call/outcome.ts';
+import { CodeWords } from '../components/CodeBreaks.tsx';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { SolvedCauses } from '../lessons/SolvedCauses.tsx';
@@ -58,20 +59,22 @@ export function DebriefReport() {
         <p>{inLanguage(cause.story)}</p>
         <h3>{strings.howToTell}</h3>
         <EvidenceList />
-        <section>
-          <h3>
-            <Icon name="shield" size={13} /> {strings.prevention}
-          </h3>
-          <p>{inLanguage(cause.prevention)}</p>
-          <code className="case-code">{cause.example}</code>
-        </section>
         <h3>{strings.repair}</h3>
         {cause.repair.map((step, i) => (
           <p key={i} className={step.type === 'terminal' ? 'case-code' : undefined}>
-            {repairText(onCall, step)}
+            {step.type === 'terminal' ? <CodeWords text={step.line} /> : repairText(onCall, step)}
           </p>
         ))}
       </div>
+      <section className="debrief-prevention">
+        <h3>
+          <Icon name="shield" size={13} /> {strings.prevention}
+        </h3>
+        <p>{inLanguage(cause.prevention)}</p>
+        <code className="case-code">
+          <CodeWords text={cause.example} />
+        </code>
+      </section>
       {next === null ? null : (
         <button type="button" className="btn case-next" onClick={() => startCourseLesson(playground, next)}>
           {lessons.nextLesson(inLanguage(next.title))}

@@ -17,6 +17,8 @@ interface Moment {
   readonly shownMs: number;
   /** The partition that the stage switches to. */
   readonly partition?: string;
+  /** What the headline is about. */
+  readonly subject: 'action' | 'cause';
   readonly icon: IconName;
   readonly kind: Effect['verdict'] | 'recovery';
   readonly title: string;
@@ -45,6 +47,7 @@ export function useMoments(outcome: Outcome): readonly Moment[] {
     {
       atMs: plan.causeMs,
       shownMs: plan.causeMs + 500,
+      subject: 'cause',
       icon: 'bolt',
       kind: 'none',
       title: strings.moments.cause,
@@ -53,6 +56,7 @@ export function useMoments(outcome: Outcome): readonly Moment[] {
     {
       atMs: alertMs,
       shownMs: alertMs,
+      subject: 'cause',
       icon: 'bell',
       kind: 'none',
       title: strings.moments.alert,
@@ -62,7 +66,13 @@ export function useMoments(outcome: Outcome): readonly Moment[] {
       const { atMs, action } = change;
       const effect = effects[i];
       const shownMs = atMs + (action.type === 'checkLink' ? ACTION_MS.checkLink : EFFECT_DELAY_MS);
-      const moment = { atMs, shownMs, icon: ACTION_ICONS[action.type], text: changeText(onCall, change) };
+      const moment = {
+        atMs,
+        shownMs,
+        subject: 'action',
+        icon: ACTION_ICONS[action.type],
+        text: changeText(onCall, change),
+      } as const;
       if (effect === undefined) return { ...moment, kind: 'none', title: strings.judging };
       return {
         ...moment,
@@ -78,6 +88,7 @@ export function useMoments(outcome: Outcome): readonly Moment[] {
       ? {
           atMs: endMs,
           shownMs: endMs,
+          subject: 'cause',
           icon: 'flag',
           kind: 'none',
           title: strings.moments.end,
@@ -86,6 +97,7 @@ export function useMoments(outcome: Outcome): readonly Moment[] {
       : {
           atMs: recoveryMs,
           shownMs: recoveryMs,
+          subject: 'cause',
           icon: 'check',
           kind: isRepaired ? 'recovery' : 'none',
           title: strings.moments[isRepaired ? 'recovery' : 'silence'],
@@ -97,6 +109,7 @@ export function useMoments(outcome: Outcome): readonly Moment[] {
         atMs: failure.fromMs,
         shownMs: failure.untilMs,
         partition: failure.partition,
+        subject: 'action',
         icon: 'warning',
         kind: 'worse',
         title: strings.moments.stress,

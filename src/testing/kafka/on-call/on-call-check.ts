@@ -17,7 +17,7 @@ const GROUP = `kafka-consumer-groups.sh ${BOOTSTRAP} --describe --group billing`
 
 interface StagedCause {
   readonly id: CauseId;
-  /** The commands to compare, besides that of the sign. */
+  /** The commands to compare, besides that of the symptom. */
   readonly lines: readonly string[];
   /** The time that Kafka gets to recover by itself before the comparison. */
   readonly waitMs?: number;
@@ -50,15 +50,17 @@ export async function checkOnCall(folder: string, checks: Checks): Promise<void>
 
 async function checkCause({ id, lines, waitMs = 0 }: StagedCause, shop: RealShop, checks: Checks): Promise<void> {
   const { alert, seed, cause } = stageableCase(id);
-  const { sign } = cause;
-  if (sign.source === 'chart') throw new Error(`The sign of ${id} is a chart, which cannot be compared.`);
+  const { symptom } = cause;
+  if (symptom.source === 'chart') throw new Error(`The symptom of ${id} is a chart, which cannot be compared.`);
   const worker = localCaseWorker();
   const realLines = (): readonly RealLogLine[] =>
-    shop.readLogs().filter(({ text, details }) => [text, ...details].join('\n').includes(sign.phrase));
-  const countSigns = async (): Promise<number> =>
-    sign.source === 'logs' ? realLines().length : (await shop.runLine(sign.line)).split(sign.phrase).length - 1;
+    shop.readLogs().filter(({ text, details }) => [text, ...details].join('\n').includes(symptom.phrase));
+  const countSymptoms = async (): Promise<number> =>
+    symptom.source === 'logs'
+      ? realLines().length
+      : (await shop.runLine(symptom.line)).split(symptom.phrase).length - 1;
   const compareTools = async (when: string): Promise<void> => {
-    for (const line of sign.source === 'terminal' ? [sign.line, ...lines] : lines) {
+    for (const line of symptom.source === 'terminal' ? [symptom.line, ...lines] : lines) {
       const ours = masked((await runLine(worker, line)).join('\n'));
       const error = await eventually(async () => difference(masked(await shop.runLine(line)), ours));
       checks.check(`${id}, ${when}: ${line.replace(` ${BOOTSTRAP}`, '')}`, error);
@@ -68,17 +70,19 @@ async function checkCause({ id, lines, waitMs = 0 }: StagedCause, shop: RealShop
   shop.skipLogs();
   await Promise.all(CLIENTS.map((client) => shop.deploy(client, releaseOf(client, cause))));
   await worker.call('openCase', { key: { alert, seed }, attempt: NEW_ATTEMPT });
-  checks.check(`${id}: "${sign.phrase}" is absent before`, (await countSigns()) === 0 ? null : 'Kafka shows it');
+  checks.check(`${id}: "${symptom.phrase}" is absent before`, (await countSymptoms()) === 0 ? null : 'Kafka shows it');
   await stage(cause, shop);
   await sleep(waitMs);
   // An expired poll timeout logs its phrase twice, so a third line shows that the timeout repeats.
-  const minCount = sign.source === 'logs' ? 3 : 1;
+  const minCount = symptom.source === 'logs' ? 3 : 1;
   checks.check(
-    `${id}: "${sign.phrase}" is present after`,
-    await eventually(async () => ((await countSigns()) >= minCount ? null : `Kafka has fewer than ${minCount} of it`)),
+    `${id}: "${symptom.phrase}" is present after`,
+    await eventually(async () =>
+      (await countSymptoms()) >= minCount ? null : `Kafka has fewer than ${minCount} of it`,
+    ),
   );
-  if (sign.source === 'logs') {
-    const { rows } = await worker.call('readCaseLogs', { ...ALL_LOGS, find: sign.phrase });
+  if (symptom.source === 'logs') {
+    const { rows } = await worker.call('readCaseLogs', { ...ALL_LOGS, find: symptom.phrase });
     checks.check(
       `${id}: its process, level, logger and exception`,
       difference(originsOf(realLines()), originsOf(rows)),
@@ -92,9 +96,7 @@ async function checkCause({ id, lines, waitMs = 0 }: StagedCause, shop: RealShop
 /** Returns a case that spares broker 1, which is the real controller, and whose distraction no tool shows. */
 function stageableCase(id: CauseId, skippedCount = 0): CasePlan {
   const plan = caseWith(id, skippedCount);
-  const altersConfig = plan.distraction.happenings.some(
-    (one) => 'command' in one && one.command.type === 'alterConfig',
-  );
+  const altersConfig = plan.distraction.changes.some((one) => 'command' in one && one.command.type === 'alterConfig');
   return altersConfig || plan.cause.diagnosis.place.includes('b1') ? stageableCase(id, skippedCount + 1) : plan;
 }
 
@@ -105,12 +107,12 @@ function releaseOf(client: ClientName, cause: Cause, change: Partial<Release> = 
 }
 
 async function stage(cause: Cause, shop: RealShop): Promise<void> {
-  let previousMs = cause.happenings[0]?.afterMs ?? 0;
-  for (const { afterMs = 0, ...happening } of cause.happenings) {
+  let previousMs = cause.changes[0]?.afterMs ?? 0;
+  for (const { afterMs = 0, ...change } of cause.changes) {
     await sleep(Math.min(afterMs - previousMs, MAX_GAP_MS));
     previousMs = afterMs;
-    if ('command' in happening) await shop.issue(happening.command);
-    else await shop.deploy(happening.client, releaseOf(happening.client, cause, happening.release));
+    if ('command' in change) await shop.issue(change.command);
+    else await shop.deploy(change.client, releaseOf(change.client, cause, change.release));
   }
 }
 
