@@ -1,13 +1,14 @@
 import type { Page } from '@playwright/test';
+import { illegibleTexts } from './illegible-texts.ts';
 
 /** Lists what spoils a frame of the stage: a part of the story that is out of view, an overlap, and a warning. */
 export async function storyProblems(page: Page): Promise<string[]> {
-  return Object.values(await page.evaluate(findProblems)).flat();
+  return [...Object.values(await page.evaluate(findProblems)).flat(), ...(await illegibleTexts(page))];
 }
 
 /** Lists the stage's cards and texts that cover another, and the messages that cover another or a button. */
 export async function stageOverlaps(page: Page): Promise<string[]> {
-  return (await page.evaluate(findProblems)).overlaps;
+  return [...(await page.evaluate(findProblems)).overlaps, ...(await illegibleTexts(page))];
 }
 
 function findProblems(): Record<'hidden' | 'overlaps' | 'warnings', string[]> {

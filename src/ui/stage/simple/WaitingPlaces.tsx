@@ -45,7 +45,8 @@ function DownLeader({ broker, partition, card }: WaitingPlacesProps) {
   const hasLostRequests = usePlayground(
     ({ stageStory }) =>
       stageStory?.messages.some(
-        ({ state, server, isLabelled }) => state === 'lost' && isLabelled && server === broker.host,
+        ({ state, server, isLabelled, arrivesUs, lostUs }) =>
+          state === 'lost' && server === broker.host && (isLabelled || (lostUs ?? 0) > arrivesUs),
       ) === true,
   );
   const space = card.tank.y - card.y;
