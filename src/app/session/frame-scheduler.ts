@@ -42,17 +42,9 @@ export function createFrameScheduler(source: FrameSource, work: (wallMs: number)
   };
 }
 
-/** Skips every other frame of a 60 Hz display. */
-const HALF_RATE_INTERVAL_MS = 28;
-
-/**
- * Returns the browser's frames. With only one or two cores the rate is halved, which leaves processor time for the
- * Workers.
- */
 export function browserFrames(): FrameSource {
   return {
     request: (callback) => requestAnimationFrame(callback),
     cancel: (handle) => cancelAnimationFrame(handle),
-    minIntervalMs: navigator.hardwareConcurrency <= 2 ? HALF_RATE_INTERVAL_MS : 0,
   };
 }

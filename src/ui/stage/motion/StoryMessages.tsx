@@ -1,4 +1,4 @@
-import { useLayoutEffect, useRef, useState } from 'react';
+import { useLayoutEffect, useRef, useState, type CSSProperties } from 'react';
 import { isTimeAdvancing } from '../../../app/store/selectors.ts';
 import type { StoryMessage, StoryView } from '../../../projection/story/story-view.ts';
 import { Icon } from '../../components/Icon.tsx';
@@ -7,7 +7,7 @@ import { useMedia } from '../../interactions/use-media.ts';
 import { linkOutline } from '../../layout/simple-layout.ts';
 import { CargoParts, LabelParts } from './LabelParts.tsx';
 import { briefLabel, labelOf, labelText, toneOf } from './message-label.ts';
-import { pathOf } from './message-place.ts';
+import { legsOf, pathOf, type Leg } from './message-place.ts';
 import type { MessageRoute, MessageRouter } from './message-route.ts';
 import { moveMessages, type DrawnMessage } from './move-messages.ts';
 import { useHasOnlyTaughtTerms } from '../../glossary/use-has-only-taught-terms.ts';
@@ -79,7 +79,7 @@ function Message({ message, route, drawn, isPaused }: MessageProps) {
   const strings = useStrings().story.messages;
   const body = useRef<HTMLDivElement>(null);
   const cargo = useRef<HTMLDivElement>(null);
-  const trail = useRef<SVGPathElement>(null);
+  const trail = useRef<HTMLDivElement>(null);
   const size = useRef(NO_SIZE);
   const { state, isLabelled, isResponse, api } = message;
   const isDot = state === 'travelling' && !isLabelled;
@@ -111,9 +111,11 @@ function Message({ message, route, drawn, isPaused }: MessageProps) {
   return (
     <>
       {isMoving ? (
-        <svg aria-hidden="true">
-          <path ref={trail} className={`message-trail ${toneOf(message)}`} d={linkOutline(pathOf(message, route))} />
-        </svg>
+        <div ref={trail} className={`message-trail ${toneOf(message)}`}>
+          {legsOf(pathOf(message, route)).map((leg, i) => (
+            <i key={i} style={legStyle(leg)} />
+          ))}
+        </div>
       ) : null}
       <div
         ref={body}
@@ -134,4 +136,17 @@ function Message({ message, route, drawn, isPaused }: MessageProps) {
       ) : null}
     </>
   );
+}
+
+const TRAIL_WIDTH = 3;
+
+/** Returns the box of a leg of a trail, which grows from the leg's start. */
+function legStyle({ from, to }: Leg): CSSProperties {
+  return {
+    left: Math.min(from.x, to.x) - TRAIL_WIDTH / 2,
+    top: Math.min(from.y, to.y) - TRAIL_WIDTH / 2,
+    width: Math.abs(to.x - from.x) + TRAIL_WIDTH,
+    height: Math.abs(to.y - from.y) + TRAIL_WIDTH,
+    transformOrigin: `${from.x > to.x ? 'right' : 'left'} ${from.y > to.y ? 'bottom' : 'top'}`,
+  };
 }

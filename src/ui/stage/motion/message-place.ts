@@ -75,13 +75,13 @@ export function placeOf(message: StoryMessage, route: MessageRoute, nowUs: numbe
   };
 }
 
-interface Leg {
+export interface Leg {
   readonly from: Point;
   readonly to: Point;
   readonly length: number;
 }
 
-function legsOf(path: LinkPath): readonly Leg[] {
+export function legsOf(path: LinkPath): readonly Leg[] {
   return path
     .slice(1)
     .map((to, i) => ({ from: path[i] ?? to, to, length: distance(path[i] ?? to, to) }))
@@ -101,7 +101,7 @@ function along(legs: readonly Leg[], length: number): Pick<MessagePlace, 'at' | 
   return null;
 }
 
-function isHorizontal({ from, to }: Leg): boolean {
+export function isHorizontal({ from, to }: Leg): boolean {
   return Math.abs(to.x - from.x) >= Math.abs(to.y - from.y);
 }
 

@@ -4,7 +4,7 @@ import type { LinkPath } from '../../layout/simple-layout.ts';
 
 /** Where a message is drawn, in the coordinates of the element that contains `StoryMessages`. */
 export interface MessageRoute {
-  /** The link from the machine that asks to the server. A response travels it backwards. */
+  /** The link from the machine that asks to the server. Its legs are horizontal or vertical. A response travels it backwards. */
   readonly path: LinkPath;
   /** The centre of the request while it waits. Without a waiting place, a waiting request is not drawn. */
   readonly waitingPlace?: Point;

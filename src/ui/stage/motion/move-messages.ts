@@ -1,7 +1,7 @@
 import type { StoryMessage } from '../../../projection/story/story-view.ts';
-import type { Point } from '../../layout/geometry.ts';
+import { clamp, type Point } from '../../layout/geometry.ts';
 import { clearOf, covers, type LabelBox } from './avoid-overlap.ts';
-import { placeOf } from './message-place.ts';
+import { isHorizontal, legsOf, pathOf, placeOf, type Leg } from './message-place.ts';
 import type { MessageRoute } from './message-route.ts';
 
 /** A message and the elements that draw it. */
@@ -12,7 +12,8 @@ export interface DrawnMessage {
   /** The size of its label, or zero for a dot. */
   readonly size: { readonly width: number; readonly height: number };
   readonly text: string;
-  readonly trail: SVGPathElement | null;
+  /** It has one child for each leg of the link. */
+  readonly trail: HTMLElement | null;
   readonly cargo: HTMLElement | null;
 }
 
@@ -33,11 +34,12 @@ export function moveMessages(drawn: readonly DrawnMessage[], nowUs: number, isSt
     body.classList.toggle('covered', isCovered);
     if (!isBackground && !isRepeat) labels.push(box);
     if (trail === null) continue;
-    body.dataset['heading'] = place.heading;
+    // Even an unchanged attribute makes the browser compute styles again.
+    if (body.dataset['heading'] !== place.heading) body.dataset['heading'] = place.heading;
     body.classList.toggle('unloaded', place.cargoAt !== null);
-    trail.setAttribute('stroke-dasharray', `${place.trail.toFixed(1)} 99999`);
+    stretchTrail(trail, legsOf(pathOf(message, route)), place.trail);
     if (cargo === null) continue;
-    cargo.hidden = place.cargoAt === null;
+    cargo.toggleAttribute('hidden', place.cargoAt === null);
     moveTo(cargo, place.cargoAt ?? at);
   }
 }
@@ -55,4 +57,17 @@ function byPrecedence({ message: a }: DrawnMessage, { message: b }: DrawnMessage
 
 function moveTo({ style }: HTMLElement, { x, y }: Point): void {
   style.transform = `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px) translate(-50%, -50%)`;
+}
+
+/** Shows the first `length` pixels of a link. Only transforms change, so nothing is painted again. */
+function stretchTrail(trail: HTMLElement, legs: readonly Leg[], length: number): void {
+  let left = length;
+  legs.forEach((leg, i) => {
+    const share = clamp(left / leg.length, 0, 1).toFixed(3);
+    (trail.children[i] as HTMLElement | undefined)?.style.setProperty(
+      'transform',
+      `scale${isHorizontal(leg) ? 'X' : 'Y'}(${share})`,
+    );
+    left -= leg.length;
+  });
 }
