@@ -1,3 +1,6 @@
+import { partitionName } from '../../engine/kernel/partition-name.ts';
+import { presenceOf, type Append } from '../../projection/records/batch.ts';
+import type { RecordHistory } from '../../projection/records/record-history.ts';
 import type { TraceEvent } from '../../projection/view.ts';
 import type { ProcessingViolation } from '../../scenario/claims/processor-output.ts';
 
@@ -13,25 +16,28 @@ export type GroupEvent =
 /** The group's progress around the violation's record at the end of a step. */
 export interface GroupState {
   readonly groupEvents: readonly GroupEvent[];
-  /** How often the application has worked on each offset, ascending. */
+  /** How often the application has worked on the record at each offset, ascending. */
   readonly cells: readonly { readonly offset: number; readonly times: number }[];
   readonly committedOffset: number | null;
 }
 
 const CELL_COUNT = 5;
 
-/** Follows the record of a processing violation through its group. */
+/** Lists what a group does with the record of a processing violation. The history says which record an offset was. */
 export class GroupLog {
   private readonly violation: ProcessingViolation;
   private readonly events: GroupEvent[] = [];
   /** For each member, whether it traces its processing. Otherwise a record is processed when poll() returns it. */
   private readonly members = new Map<string, boolean>();
-  private readonly times = new Map<number, number>();
+  private readonly history: RecordHistory;
+  /** By append and offset, because another record can take an offset after a failover. */
+  private readonly times = new Map<Append | undefined, Map<number, number>>();
   private committedOffset: number | null = null;
   private hasWritten = false;
 
-  constructor(violation: ProcessingViolation) {
+  constructor(violation: ProcessingViolation, history: RecordHistory) {
     this.violation = violation;
+    this.history = history;
   }
 
   observe(event: TraceEvent): void {
@@ -69,10 +75,11 @@ export class GroupLog {
   /** Returns the group's state, with the events since the previous call. */
   take(): GroupState {
     const first = Math.max(0, this.violation.offset - Math.floor(CELL_COUNT / 2));
-    const cells = Array.from({ length: CELL_COUNT }, (_, i) => ({
-      offset: first + i,
-      times: this.times.get(first + i) ?? 0,
-    }));
+    const cells = Array.from({ length: CELL_COUNT }, (_, i) => {
+      const offset = first + i;
+      const stored = this.appendsAt(offset).findLast((append) => presenceOf(append) === 'stored');
+      return { offset, times: this.times.get(stored)?.get(offset) ?? 0 };
+    });
     return { groupEvents: this.events.splice(0), cells, committedOffset: this.committedOffset };
   }
 
@@ -80,9 +87,16 @@ export class GroupLog {
     return topic === this.violation.topic && partition === this.violation.partition;
   }
 
+  private appendsAt(offset: number): readonly Append[] {
+    const { topic, partition } = this.violation;
+    return this.history.appendsAt(partitionName(topic, partition), offset).map(({ append }) => append);
+  }
+
   private count(client: string, offset: number): void {
-    const before = this.times.get(offset) ?? 0;
-    this.times.set(offset, before + 1);
+    const read = this.appendsAt(offset).findLast(({ reads }) => reads.some((entry) => entry.client === client));
+    const times = this.times.get(read) ?? new Map<number, number>();
+    const before = times.get(offset) ?? 0;
+    this.times.set(read, times.set(offset, before + 1));
     if (offset !== this.violation.offset) return;
     const last = this.events.at(-1);
     if (last?.type === 'received' && last.client === client) this.events.pop();

@@ -12,6 +12,7 @@ import type { Counterexample } from '../../simulation/counterexample.ts';
 import { stepsOf } from './steps.ts';
 import { CommitHistory } from '../../projection/commit-history.ts';
 import { committedOffsetOf } from '../../projection/committed.ts';
+import { RecordHistory } from '../../projection/records/record-history.ts';
 import { GroupLog, type GroupEvent, type GroupState } from './group-log.ts';
 
 /** A replay of a counterexample, reduced to what happens to the affected partition. */
@@ -76,7 +77,6 @@ const ROW_COUNT = 5;
 export function storyboardOf(counterexample: Counterexample): Storyboard {
   const { scenario, violation, firstStep } = counterexample;
   const log = new PartitionLog(violation);
-  const groupLog = 'group' in violation ? new GroupLog(violation) : null;
   let commits: CommitHistory | undefined;
   const player = newPlayer(
     { ...scenario, commands: scenario.commands.slice(0, firstStep) },
@@ -84,11 +84,15 @@ export function storyboardOf(counterexample: Counterexample): Storyboard {
       onTrace: (record, world) => {
         commits ??= new CommitHistory(world);
         commits.traced(record, world);
+        records.traced(record, world);
         groupLog?.observe(record.event);
         log.observe(record.event, world);
       },
+      sink: { packets: (packets) => records.sent(player.world, packets) },
     },
   );
+  const records: RecordHistory = new RecordHistory(player.world);
+  const groupLog = 'group' in violation ? new GroupLog(violation, records) : null;
   const viewAt = (atMs: number): View => {
     playUntil(player, atMs);
     return projectView({

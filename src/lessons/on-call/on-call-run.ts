@@ -67,10 +67,15 @@ export class OnCallRun {
       {
         unchecked: true,
         onTrace: (record, world) => {
-          this.monitor.ledger.traced(record);
+          this.monitor.ledger.traced(record, world);
           observer?.traced(record, world);
         },
-        sink: { packets: (packets) => observer?.sent(this.world, packets) },
+        sink: {
+          packets: (packets) => {
+            this.monitor.ledger.sent(this.world, packets);
+            observer?.sent(this.world, packets);
+          },
+        },
       },
     );
     this.#deployments = {

@@ -1,5 +1,8 @@
-import type { TraceRecord } from '../../engine/machine/contract.ts';
+import { parsePartitionName } from '../../engine/kernel/partition-name.ts';
+import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import type { World } from '../../engine/world/world-state.ts';
+import { storedAppendsOf, type Batch } from '../../projection/records/batch.ts';
+import { RecordHistory } from '../../projection/records/record-history.ts';
 import { AnalyticsReads } from './analytics-reads.ts';
 import { clientOf, MALFORMED_ORDER } from './shop.ts';
 import { UnsentOrders } from './unsent-orders.ts';
@@ -16,7 +19,8 @@ const DELAYED_AFTER_MS = 5000;
 /** An order that checkout counts as sent, and that billing has not processed. */
 interface OpenOrder {
   readonly placedMs: number;
-  readonly batchCrc: number;
+  /** This is undefined if no request with the order has reached the network. */
+  readonly batch: Batch | undefined;
   readonly indexInBatch: number;
   state: 'waiting' | 'delayed' | 'lost';
 }
@@ -29,17 +33,22 @@ export class OrderLedger {
   readonly analytics = new AnalyticsReads();
   readonly #open = new Map<string, OpenOrder>();
   readonly #billedMs = new Map<string, number>();
-  /** Where each batch was last appended. With acks=0 the producer never learns that. */
-  readonly #batches = new Map<number, { readonly partition: number; readonly baseOffset: number }>();
+  #history: RecordHistory | undefined;
   readonly #committed = new Map<number, number>();
   #billedLateCount = 0;
 
-  traced({ id, host, event }: TraceRecord): void {
+  sent(world: World, packets: readonly Packet[]): void {
+    (this.#history ??= new RecordHistory(world)).sent(world, packets);
+  }
+
+  traced(record: TraceRecord, world: World): void {
+    const { id, host, event } = record;
     const nowMs = id.atUs / 1000;
+    this.#history ??= new RecordHistory(world);
+    this.#history.traced(record, world);
+    const batch = this.#history.lastAcknowledged;
     if (host === 'checkout' && 'values' in event) this.unsent.complete(event.values);
-    if (event.type === 'RecordsAppended' && event.role === 'leader' && event.topic === 'orders')
-      this.#batches.set(event.sentCrc, { partition: event.partition, baseOffset: event.baseOffset });
-    else if (event.type === 'OffsetsCommitted' && event.groupId === 'billing')
+    if (event.type === 'OffsetsCommitted' && event.groupId === 'billing')
       for (const { partition, offset } of event.offsets.filter(({ topic }) => topic === 'orders'))
         this.#committed.set(partition, offset);
     else if (event.type === 'RecordsFailed' && host === 'checkout') this.totals.failed += event.recordCount;
@@ -49,7 +58,7 @@ export class OrderLedger {
       for (const [indexInBatch, value] of event.values.entries()) {
         if (value === MALFORMED_ORDER) continue;
         const placedMs = nowMs - (event.latenciesMs?.[indexInBatch] ?? 0);
-        this.#open.set(value.trimEnd(), { placedMs, batchCrc: event.sentCrc, indexInBatch, state: 'waiting' });
+        this.#open.set(value.trimEnd(), { placedMs, batch, indexInBatch, state: 'waiting' });
       }
   }
 
@@ -95,8 +104,10 @@ export class OrderLedger {
     else this.#billedMs.set(value, nowMs);
   }
 
-  #isAheadOfGroup({ batchCrc, indexInBatch }: OpenOrder): boolean {
-    const batch = this.#batches.get(batchCrc);
-    return batch !== undefined && batch.baseOffset + indexInBatch >= this.committedOffset(batch.partition);
+  /** Returns whether the leader has the order at an offset that billing has yet to pass. */
+  #isAheadOfGroup({ batch, indexInBatch }: OpenOrder): boolean {
+    if (batch === undefined) return false;
+    const committed = this.committedOffset(parsePartitionName(batch.key).partition);
+    return storedAppendsOf(batch).some(({ baseOffset }) => baseOffset + indexInBatch >= committed);
   }
 }

@@ -32,6 +32,8 @@ export const INPUTS_PER_EVICTION = 2000;
  * so it also answers for earlier times. `fate.ts` reads it.
  */
 export class RecordHistory {
+  /** The batch of the latest `RecordsAcknowledged` event, if a request with it has reached the network. */
+  lastAcknowledged: Batch | undefined;
   /** Oldest first. */
   private batches: Batch[];
   private readonly sentRecords: SentRecords;
@@ -72,15 +74,6 @@ export class RecordHistory {
   /** Returns the batch that a Produce request has for a partition. */
   batchIn(packet: Packet, key: PartitionKey): Batch | undefined {
     return this.batches.findLast((batch) => batch.key === key && isSentIn(batch, packet));
-  }
-
-  /** Returns the batch that an acknowledgment is for. Ask before the event is traced. */
-  acknowledgedBy({ host, event }: TraceRecord): Batch | undefined {
-    if (event.type !== 'RecordsAcknowledged') return undefined;
-    const key = keyOf(event);
-    // A real client is acknowledged for the attempt that it has sent, whichever that is.
-    const hasAttempt = ({ attempts }: Batch): boolean => attempts.some(({ crc }) => crc === event.sentCrc);
-    return this.unfinished.inFlight(host, key, event.sentCrc) ?? this.unfinished.of(host, key).find(hasAttempt);
   }
 
   /** The batches that were sent again, or whose acknowledgment was dropped. */
@@ -235,9 +228,10 @@ export class RecordHistory {
     const producer = producerInProcess(runner.state.process.state);
     const batch =
       event.type === 'RecordsAcknowledged'
-        ? this.acknowledgedBy(record)
+        ? this.unfinished.acknowledged(host, key, event.sentCrc)
         : this.unfinished.droppedBy(producer, host, key, event.recordCount);
     const result = resultOf(event, atUs);
+    if (event.type === 'RecordsAcknowledged') this.lastAcknowledged = batch;
     if (batch !== undefined) this.unfinished.finish(batch, result);
     else if (event.type !== 'BatchSplit') this.sentRecords.finishUnsent(event, result);
   }

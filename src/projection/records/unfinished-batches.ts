@@ -53,6 +53,12 @@ export class UnfinishedBatches {
     return this.of(client, key).find(({ attempts }) => attempts.at(-1)?.crc === crc && attempts.at(-1)?.retry === null);
   }
 
+  /** Returns the batch that an acknowledgment is for. A real client can get one for an earlier attempt than its last. */
+  acknowledged(client: HostName, key: PartitionKey, crc: number): Batch | undefined {
+    const hasAttempt = ({ attempts }: Batch): boolean => attempts.some((attempt) => attempt.crc === crc);
+    return this.inFlight(client, key, crc) ?? this.of(client, key).find(hasAttempt);
+  }
+
   /** Returns the batch that a producer has just dropped. The events of a failure and of a split give only its size. */
   droppedBy(
     producer: ProducerState | null,
