@@ -16,6 +16,7 @@ import { APPLICATION_STATEMENTS, TOPIC_CARD_STATEMENTS } from './application-sta
 import { SHARE_CARD_STATEMENTS, SHARE_STATEMENTS } from './share-statements.ts';
 import { CELL_STATEMENTS, ROW_STATEMENTS } from './grid-statements.ts';
 import { LAG_STATEMENTS } from './lag-statements.ts';
+import { RECORD_STATEMENTS, recordViolations } from './record-statements.ts';
 import { STORY_STATEMENTS } from './story-statements.ts';
 
 /** A property that the page broke. Shrinking keeps `property`, while `message` may change. */
@@ -42,6 +43,7 @@ export const statementCounts = new Map<RegExp, number>(
     ...APPLICATION_STATEMENTS,
     ...SHARE_STATEMENTS,
     ...STORY_STATEMENTS,
+    ...RECORD_STATEMENTS,
     ...CELL_STATEMENTS,
     ...ROW_STATEMENTS,
     ...Object.values(SHARE_CARD_STATEMENTS).flat(),
@@ -56,6 +58,7 @@ const PROPERTIES = [
   lossesAreReported,
   waitsAreExplained,
   failedSendsAreCounted,
+  ownRecordIsFollowed,
 ];
 
 /** Checks an English screen against the engine. */
@@ -124,7 +127,11 @@ function lanesAreDrawnRight({ showsPartitions, topicCards, narrator }: Screen, {
       key,
     );
     if (leaderEpoch > 0 && oracle.workingLeader(key) === null)
-      check(/unavailable|new leader|being deleted| lost \d/.test(narrator), 'an outage of any lane is reported', key);
+      check(
+        /unavailable|new leader|being deleted| lost \d|record was lost|gave up on your/.test(narrator),
+        'an outage of any lane is reported',
+        key,
+      );
   }
   for (const lane of lanes) checkCells(lane, oracle);
 }
@@ -156,7 +163,11 @@ function checkGrid({ rows, narrator }: Screen, oracle: Oracle): void {
       checkStatements(CELL_STATEMENTS, `${text}|${offset}`, { ...subject, id });
     }
     if (partition.leaderEpoch > 0 && oracle.workingLeader(key) === null && !key.startsWith('__'))
-      check(/unavailable|new leader|being deleted| lost \d/.test(narrator), 'an outage of any row is reported', key);
+      check(
+        /unavailable|new leader|being deleted| lost \d|record was lost|gave up on your/.test(narrator),
+        'an outage of any row is reported',
+        key,
+      );
   }
 }
 
@@ -243,7 +254,7 @@ function lossesAreReported({ narrator, status }: Screen, { oracle, logs: { lostA
 
 function waitsAreExplained({ narrator, status }: Screen, { oracle, key }: Subject): void {
   // Replicas has no status line on a wide screen. There, a loss takes the narrator's place for a while.
-  const text = !/ lost \d/.test(narrator) ? narrator : `${narrator} ${status}`;
+  const text = !/ lost \d|record was lost|gave up on your/.test(narrator) ? narrator : `${narrator} ${status}`;
   if (text.includes('is being deleted')) return;
   if (oracle.workingLeader(key) === null) check(/unavailable|new leader/.test(text), 'an outage is reported', text);
   else if (oracle.stalledFollowers(key).length > 0)
@@ -256,6 +267,11 @@ function waitsAreExplained({ narrator, status }: Screen, { oracle, key }: Subjec
       'an outage says what it waits for',
       narrator,
     );
+}
+
+function ownRecordIsFollowed(screen: Screen, subject: Subject): void {
+  checkStatements(RECORD_STATEMENTS, screen.text, subject);
+  for (const [property, detail] of recordViolations(screen, subject)) check(false, property, detail);
 }
 
 function failedSendsAreCounted({ text, level }: Screen, { oracle }: Subject): void {

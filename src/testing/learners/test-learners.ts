@@ -13,6 +13,7 @@ const { values, positionals } = parseArgs({
     zones: { type: 'boolean' },
     share: { type: 'boolean' },
     cluster: { type: 'boolean' },
+    record: { type: 'boolean' },
   },
   allowPositionals: true,
 });

@@ -22,7 +22,7 @@ export interface Step {
   readonly waitMs: number;
 }
 
-export const VISIT_KINDS = ['replicas', 'partitions', 'zones', 'share', 'cluster'] as const;
+export const VISIT_KINDS = ['replicas', 'partitions', 'zones', 'share', 'cluster', 'record'] as const;
 
 export type VisitKind = (typeof VISIT_KINDS)[number];
 
@@ -33,6 +33,7 @@ export const VISITS: Readonly<Record<VisitKind, (seed: number) => Visit>> = {
   zones: zonesVisitOf,
   share: shareVisitOf,
   cluster: clusterVisitOf,
+  record: recordVisitOf,
 };
 
 /** Learners click at once, during a failover, or after it. */
@@ -61,6 +62,23 @@ function visitOf(seed: number): Visit {
       { action: 'follow advice', waitMs: 0 },
     ],
   };
+}
+
+/** Returns a visit in which a fault meets the learner's record on its way, with any acks. */
+function recordVisitOf(seed: number): Visit {
+  const prng = createPrng(seed, 'record learner');
+  const visit = visitOf(seed);
+  const step = (action: string, waitMs: number): Step => ({ action, isOptional: true, seed: prng.below(1e9), waitMs });
+  const before = pick(prng, [[], [], ['Broker 1 isolate'], ['Broker 2 pause', 'Broker 3 pause']]);
+  const after = pick(prng, [['Broker 1 kill'], ['Broker 1 kill'], ['Broker 1 powerOff'], ['producer-1 kill']]);
+  const opening = [
+    step('change acks', 6000),
+    ...before.map((action) => step(action, 0)),
+    step('send', prng.below(1500)),
+    ...after.map((action) => step(action, prng.below(2000))),
+    step('wait', 15_000),
+  ];
+  return { ...visit, steps: [...opening, ...visit.steps] };
 }
 
 function zonesVisitOf(seed: number): Visit {

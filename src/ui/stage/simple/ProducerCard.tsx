@@ -6,6 +6,8 @@ import { recentProduceError } from '../shared/client-status.ts';
 import { LessonMarks, MachineButton, ProcessButton } from '../shared/CardParts.tsx';
 import { ClientCard } from '../shared/ClientCard.tsx';
 import { SendBox } from '../../messages/SendBox.tsx';
+import { RECENT_US } from '../../../projection/story/narration/report.ts';
+import { hasEnded } from '../../messages/message-steps.ts';
 import { MessageStatus } from '../../messages/MessageTrace.tsx';
 import { obstacleToLeader } from '../../../projection/diagnosis/diagnose.ts';
 import type { ReactNode } from 'react';
@@ -97,7 +99,7 @@ export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
   );
 }
 
-/** Shows the records that the producer cannot deliver, or its children if there are none or the user's message is one. */
+/** Shows the records that the producer cannot deliver, or its children if there are none, or the user's message is one or was just lost. */
 export function ProducerProgress({
   partition,
   children,
@@ -110,6 +112,11 @@ export function ProducerProgress({
   const buffer = usePlayground(({ focus }) => (focus?.key === partition?.key ? focus?.buffers[host] : undefined));
   const obstacle = usePlayground(({ view }) => (partition === null ? null : obstacleToLeader(view, partition, host)));
   const subject = useSubject({ kind: 'buffer', host });
+  const hasJustEnded = usePlayground(
+    ({ view: { ownRecord, nowUs } }) =>
+      ownRecord !== null && hasEnded(ownRecord.fate) && nowUs < ownRecord.fate.atUs + RECENT_US,
+  );
+  if (hasJustEnded) return children;
   if (buffer === undefined || buffer.count === 0 || (obstacle === null && !buffer.isDelayed)) return children;
   if (buffer.oldest.some(({ isMine }) => isMine)) return children;
   return (

@@ -1,5 +1,6 @@
 import { committedOffsetOf } from '../../../projection/committed.ts';
 import type { ReplicaView } from '../../../projection/view.ts';
+import { recordBox } from '../../layout/record-box.ts';
 import type { TankWindow } from '../../layout/tank-window.ts';
 import { rangeText } from './Holes.tsx';
 import { RecordLabel, type TankRecord } from './RecordLabel.tsx';
@@ -28,6 +29,7 @@ interface PinnedRecordProps {
 export function PinnedRecord({ record, replica, end, isDead, width, rowHeight }: PinnedRecordProps) {
   const { offset } = record;
   const box = { y: -PINNED_ROWS * rowHeight, width, height: PINNED_ROWS * rowHeight };
+  const { radius, ...block } = recordBox(offset, width, rowHeight);
   const ink = isDead ? 'var(--ink-2)' : 'var(--on-water)';
   const band = (first: number, bandEnd: number, middle: number) =>
     first === bandEnd ? null : (
@@ -41,6 +43,7 @@ export function PinnedRecord({ record, replica, end, isDead, width, rowHeight }:
       <rect {...box} fill="var(--water-2)" fillOpacity={isDead ? 0.45 : 1} />
       {band(replica.logStartOffset, offset, 0.3)}
       <g data-state={isDead ? 'dead' : 'wet'} transform={`translate(0 ${(offset - 0.5) * rowHeight})`}>
+        <rect {...block} rx={radius} fill="var(--well)" />
         <RecordLabel {...{ offset, record, ink, width, rowHeight }} isOutlined={isDead} hasStripe={false} />
       </g>
       {band(offset + 1, end, 1.72)}
