@@ -19,7 +19,7 @@ export type RecordFate = { readonly atUs: InstantUs } &
     | { readonly kind: 'failed'; readonly error: string; readonly offsets: readonly Offset[] }
     /** The latest leader does not have it, and nothing will send it again. */
     | ({ readonly kind: 'lost' } & LossCause)
-    /** It was stored in a topic that has been deleted since. */
+    /** It was stored, and its topic has been deleted or a cleanup has removed it. A cleanup has the time of the append. */
     | { readonly kind: 'deleted' }
   );
 

@@ -1,8 +1,16 @@
 import { required } from '../../engine/kernel/assert.ts';
+import { mapGet } from '../../engine/kernel/persistent-map.ts';
 import type { HostName, InstantUs, Offset } from '../../engine/kernel/units.ts';
 import { findProducer } from '../../engine/log/producer-state.ts';
 import { abortedBetween, batchesBetween } from '../../engine/log/read.ts';
-import { isTransactional, producerId } from '../../engine/protocol/record-batch.ts';
+import {
+  baseOffset,
+  isTransactional,
+  lastOffsetDelta,
+  producerId,
+  readRecords,
+  recordCount,
+} from '../../engine/protocol/record-batch.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { leaderOf, runningBrokers } from '../leaders.ts';
 import type { OwnRecordView, RecordFate, Survival } from '../record-fate-view.ts';
@@ -29,6 +37,8 @@ export interface RecordAppend extends Omit<Append, 'reads'> {
   readonly offset: Offset;
   /** The state of a transaction that hides the record from `read_committed`. */
   readonly transaction: 'open' | 'aborted' | null;
+  /** Whether retention, compaction or DeleteRecords has removed it from the log. */
+  readonly isRemoved: boolean;
   /** Each consumer's first read. A `read_committed` consumer skips an aborted record. */
   readonly reads: readonly { readonly atUs: InstantUs; readonly client: HostName; readonly isSkipped: boolean }[];
 }
@@ -88,6 +98,7 @@ export function trailOf(history: RecordHistory, world: World, place: RecordInBat
  * |                          | has reported an error |                               | failed     |
  * | several times            |                       |                               | duplicated |
  * | once                     |                       |                               | stored     |
+ * | no longer                |                       | were removed by a cleanup     | deleted    |
  * | never                    | may send it again     |                               | sending    |
  * | never                    | has finished with it  | were in a deleted topic       | deleted    |
  * | never                    | has finished with it  | include one that may be added | sending    |
@@ -99,7 +110,7 @@ function fateOf(
   { key, attempts, appends, result }: Pick<RecordTrail, 'key' | 'attempts' | 'appends' | 'result'>,
   sinceUs: InstantUs,
 ): RecordFate {
-  const stored = appends.filter((append) => presenceOf(append) === 'stored');
+  const stored = appends.filter((append) => presenceOf(append) === 'stored' && !append.isRemoved);
   const offsets = stored.map(({ offset }) => offset);
   const [first, second] = stored;
   if (result?.type === 'failed') return { kind: 'failed', atUs: result.atUs, error: result.error, offsets };
@@ -115,6 +126,8 @@ function fateOf(
       survival: survivalOf(history, required(key, 'an appended record to have a partition'), first, nowUs),
     };
   }
+  const removed = appends.find(({ isRemoved }) => isRemoved);
+  if (removed !== undefined) return { kind: 'deleted', atUs: removed.atUs };
   if (result === null) return { kind: 'sending', atUs: sinceUs };
   const last = appends.at(-1);
   const change = last?.changes.at(-1);
@@ -157,9 +170,22 @@ function recordAppendOf(world: World, key: PartitionKey, append: Append, offset:
     ...append,
     offset,
     transaction,
+    isRemoved: presenceOf(append) === 'stored' && isRemovedAt(world, key, offset),
     reads: reads.filter(({ client }, i) => reads.findIndex((other) => other.client === client) === i),
     offsetCommits: append.offsetCommits.filter((commit) => commit.offset > offset),
   };
+}
+
+/** Asks the leader or, while there is none, any running replica. */
+function isRemovedAt(world: World, key: PartitionKey, offset: Offset): boolean {
+  const brokers = runningBrokers(world);
+  const replica = leaderOf(brokers, key) ?? brokers.flatMap(({ partitions }) => mapGet(partitions, key) ?? [])[0];
+  if (replica === undefined || offset >= replica.log.logEndOffset) return false;
+  const [bytes] = batchesBetween(replica.log, offset, offset + 1);
+  if (offset < replica.log.logStartOffset || bytes === undefined) return true;
+  if (baseOffset(bytes) <= offset && recordCount(bytes) > lastOffsetDelta(bytes)) return false;
+  const read = readRecords(bytes, world.codecs);
+  return read.ok && !read.records.some((record) => record.offset === offset);
 }
 
 function transactionOf(world: World, key: PartitionKey, offset: Offset): RecordAppend['transaction'] {

@@ -43,6 +43,19 @@ describe('the fate of a record', () => {
     expect(run.trailOf(sent).fate).toMatchObject({ kind: 'stored', survival: { leader: 'b2', reason: 'fetched' } });
   });
 
+  test('is deleted, and survives no failover, once the log starts after it', () => {
+    const run = new RecordRun(defaultCluster);
+    const sent = run.send('old');
+    run.wait(4000);
+    run.issue({ type: 'deleteRecords', topic: 'orders', partition: 0, beforeOffset: -1 });
+    run.wait(6000);
+    run.issue(KILL_LEADER);
+    for (const ms of [1000, 20_000]) {
+      run.wait(ms);
+      expect(run.trailOf(sent).fate.kind).toBe('deleted');
+    }
+  });
+
   test('is its own when another producer sends an equal batch', () => {
     const run = new RecordRun(withProducers(defaultCluster, { acks: '1', ...PLAIN }, PRODUCERS));
     for (const client of PRODUCERS) run.issue({ type: 'alterProducer', client, workload: { recordsPerSecond: 0 } });

@@ -36,6 +36,7 @@ function eventsSince({ trace }: Oracle, { sentUs }: OwnRecord, host: string): re
 /** What the narrator and the card say about the fate of the learner's record. */
 export const RECORD_STATEMENTS: readonly Statement[] = [
   about(/Your record was lost/g, ({ places }) => (places?.length ?? 0) === 0),
+  about(/Your record has been deleted/g, ({ places }) => (places?.length ?? 0) === 0),
   about(/and the producer does not know/g, (own) => hasResult(own, (event) => 'acks' in event && event.acks === 0)),
   about(/lost after its acknowledgment/g, (own) => hasResult(own, (event) => 'acks' in event && event.acks !== 0)),
   about(

@@ -54,5 +54,5 @@ export const recordEn = {
   },
   lostWithProducer: 'Your record was lost with its producer.',
   lostWithProducerDetail: 'The producer stopped before it had an acknowledgment, and its buffer is only in memory.',
-  deleted: 'Your record was deleted with its topic.',
+  deleted: 'Your record has been deleted from the log.',
 };

@@ -55,5 +55,5 @@ export const recordKo: typeof recordEn = {
   },
   lostWithProducer: '내 레코드가 프로듀서와 함께 유실되었습니다.',
   lostWithProducerDetail: '프로듀서가 ack를 받기 전에 멈췄고, 버퍼는 메모리에만 있습니다.',
-  deleted: '내 레코드가 토픽과 함께 삭제되었습니다.',
+  deleted: '내 레코드가 로그에서 삭제되었습니다.',
 };

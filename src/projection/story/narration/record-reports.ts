@@ -89,7 +89,8 @@ function fateReports({ view, strings }: NarrationInput, { key, fate }: OwnRecord
   });
   if (fate.kind === 'stored')
     return fate.survival === null ? [] : [outcome('summary', fate.survival.atUs + AFTER_ELECTION_US)];
-  if (fate.kind === 'deleted') return [outcome('earlier', fate.atUs)];
+  // The deletion has a report of its own.
+  if (fate.kind === 'deleted') return [];
   if (fate.kind === 'duplicated') return [outcome('result', fate.atUs)];
   if (view.nowUs < fate.atUs + URGENT_US) return [outcome('loss', fate.atUs)];
   const election = view.events.find(
