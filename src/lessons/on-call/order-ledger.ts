@@ -104,10 +104,13 @@ export class OrderLedger {
     else this.#billedMs.set(value, nowMs);
   }
 
-  /** Returns whether the leader has the order at an offset that billing has yet to pass. */
+  /** Returns whether a leader of billing's topic has the order at an offset that billing has yet to pass. */
   #isAheadOfGroup({ batch, indexInBatch }: OpenOrder): boolean {
     if (batch === undefined) return false;
-    const committed = this.committedOffset(parsePartitionName(batch.key).partition);
-    return storedAppendsOf(batch).some(({ baseOffset }) => baseOffset + indexInBatch >= committed);
+    const { topic, partition } = parsePartitionName(batch.key);
+    const committed = this.committedOffset(partition);
+    return (
+      topic === 'orders' && storedAppendsOf(batch).some(({ baseOffset }) => baseOffset + indexInBatch >= committed)
+    );
   }
 }

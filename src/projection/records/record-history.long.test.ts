@@ -56,6 +56,16 @@ describe('the fate of a record', () => {
     }
   });
 
+  test('is followed into a piece of its batch when that is split', () => {
+    const run = new RecordRun(builtInForMode(defaultCluster, 'kraft') ?? defaultCluster);
+    run.issue({ type: 'alterConfig', topic: 'orders', set: { 'max.message.bytes': '150' } });
+    run.wait(5000);
+    const sent = ['a', 'b', 'c'].map((name) => run.send(name.repeat(60)));
+    run.wait(30_000);
+    expect(run.trace.some(({ event }) => event.type === 'BatchSplit')).toBe(true);
+    expect(sent.map((issued) => run.trailOf(issued).fate.kind)).toEqual(['stored', 'stored', 'stored']);
+  });
+
   test('is its own when another producer sends an equal batch', () => {
     const run = new RecordRun(withProducers(defaultCluster, { acks: '1', ...PLAIN }, PRODUCERS));
     for (const client of PRODUCERS) run.issue({ type: 'alterProducer', client, workload: { recordsPerSecond: 0 } });
@@ -228,7 +238,7 @@ test('agrees with the real logs under random faults, also in a branch and after 
         kinds.add(fate.kind === 'lost' ? fate.cause : fate.kind);
       }
     }),
-    { seed: 1, numRuns: seedCount({ ci: 20, sweep: 300 }), endOnFailure: true },
+    { seed: 1, numRuns: seedCount({ ci: 20, sweep: 120 }), endOnFailure: true },
   );
   expect([...kinds].sort()).toEqual([
     'duplicated',

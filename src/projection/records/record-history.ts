@@ -41,6 +41,8 @@ export class RecordHistory {
   private unfinished = new UnfinishedBatches();
   private partitions = new Map<PartitionKey, PartitionAppends>();
   private retried: Batch[] = [];
+  /** The new batches of the latest step with packets. */
+  private justSent: { readonly batch: Batch; readonly bytes: Uint8Array }[] = [];
   private inputCount = 0;
 
   /** Starts a history at the world's time, with the earlier part of a parent branch's history. */
@@ -90,6 +92,7 @@ export class RecordHistory {
     // Between two steps, no append is still to be matched with a request that has ended.
     if (this.inputCount >= INPUTS_PER_EVICTION) this.evict();
     this.sentRecords.readCommands(world);
+    this.justSent = [];
     for (const packet of packets) {
       const { kind, message } = packet;
       if (kind === 'fin' || kind === 'rst') this.requests.close(world, packet);
@@ -165,6 +168,7 @@ export class RecordHistory {
       broker,
       acks,
     } as const;
+    const producer = producerInProcess(runners[packet.from]?.state.process.state);
     // A real client reports nothing about a batch with acks=0.
     const isFinished = acks === 0 && runners[packet.from]?.environment.spec.process.kind === 'external';
     for (const { name, topicId, partitionData } of body.topicData) {
@@ -172,8 +176,13 @@ export class RecordHistory {
         const bytes = records?.[0];
         if (bytes === undefined || bytes.length < header.BATCH_OVERHEAD_BYTES) continue;
         const key = partitionName(topicNameIn(world, name, topicId), index);
-        const batch = this.addAttempt({ client, key }, newAttempt(request, bytes), bytes);
-        if (batch.attempts.length === 1) this.sentRecords.place(batch, bytes, world.codecs);
+        const attempt = newAttempt(request, bytes);
+        if (producer !== null) this.unfinished.anticipateRetry(producer, client, key, attempt);
+        const batch = this.addAttempt({ client, key }, attempt, bytes);
+        if (batch.attempts.length === 1) {
+          this.sentRecords.place(batch, bytes, world.codecs);
+          this.justSent.push({ batch, bytes });
+        }
         if (isFinished) this.unfinished.finish(batch, { type: 'acknowledged', atUs, acks, baseOffset: -1 });
       }
     }
@@ -222,7 +231,8 @@ export class RecordHistory {
     this.readCutLinks(world, runner);
     if (event.type === 'ProduceRetried') {
       const attempt = this.unfinished.inFlight(host, key, event.sentCrc)?.attempts.at(-1);
-      if (attempt !== undefined) attempt.retry = { atUs };
+      // The retry itself may have been sent in this step.
+      if (attempt !== undefined && attempt.sentUs !== atUs) attempt.retry = { atUs };
       return;
     }
     const producer = producerInProcess(runner.state.process.state);
@@ -234,6 +244,10 @@ export class RecordHistory {
     if (event.type === 'RecordsAcknowledged') this.lastAcknowledged = batch;
     if (batch !== undefined) this.unfinished.finish(batch, result);
     else if (event.type !== 'BatchSplit') this.sentRecords.finishUnsent(event, result);
+    if (event.type !== 'BatchSplit') return;
+    // The first pieces have been sent in this step, before their records were known to be waiting again.
+    for (const piece of this.justSent)
+      if (piece.batch.atUs === atUs) this.sentRecords.place(piece.batch, piece.bytes, world.codecs);
   }
 
   private onProcessEnded(world: World, record: TraceRecord): void {

@@ -48,6 +48,20 @@ export class UnfinishedBatches {
     });
   }
 
+  /** Notes a retry that is sent in the step that decides it, because a step's packets are reported before its trace. */
+  anticipateRetry(producer: ProducerState, client: HostName, key: PartitionKey, { crc, atUs }: Attempt): void {
+    const sent = mapValues(producer.requests)
+      .flatMap(({ batches, crcs }) => batches.filter((_, i) => crcs[i] === crc))
+      .findLast(({ topic, partition }) => partitionName(topic, partition) === key);
+    if (sent === undefined || sent.attempts === 0) return;
+    const lastAttempts = this.of(client, key)
+      .filter((batch) => batch.recordCount === sent.records.length && batch.baseTimestampMs === sent.baseTimestamp)
+      .flatMap(({ attempts }) => attempts.slice(-1));
+    const [last] = lastAttempts;
+    if (last !== undefined && last.atUs < atUs && lastAttempts.every(({ retry }) => retry === null))
+      last.retry = { atUs };
+  }
+
   /** Returns the oldest batch that awaits the response to an attempt with this CRC. */
   inFlight(client: HostName, key: PartitionKey, crc: number): Batch | undefined {
     return this.of(client, key).find(({ attempts }) => attempts.at(-1)?.crc === crc && attempts.at(-1)?.retry === null);

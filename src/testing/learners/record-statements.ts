@@ -12,7 +12,7 @@ export type Violation = readonly [property: string, detail: string];
 
 /** A request with acks=0 has arrived or failed after this long, unless a fault holds it. */
 const ARRIVAL_US = 2_000_000;
-const HOLDING: readonly TraceEvent['type'][] = ['LinkCut', 'LinkChanged', 'ProcessPaused', 'ZoneFailed'];
+const HOLDING: readonly TraceEvent['type'][] = ['LinkCut', 'LinkChanged', 'ProcessPaused'];
 
 /** Returns a statement about the learner's record, which holds if the oracle cannot identify that. */
 function about(pattern: RegExp, isTrue: (own: OwnRecord, oracle: Oracle, ...groups: string[]) => boolean): Statement {

@@ -58,13 +58,14 @@ test('a record that only the killed leader had is reported as lost after its ack
 });
 
 test('a record that survives a kill just after its append with acks=1 is said to have been sent to a follower', async () => {
-  const { play, until } = await open('1');
+  const { texts, play, until } = await open('1');
   // Without samples, the followers' Fetch requests are waiting when the record arrives.
   await play(3000, { type: 'alterProducer', client, workload: { recordsPerSecond: 0 } });
   await play(0, HELLO);
   await until('[data-host=b1] .record.mine', 'hello', 50);
   await play(0, KILL_LEADER);
   await until('.narrator-line', /Your record survived.*broker 2 had already been sent it/);
+  expect(texts('.message-fate')).toEqual(['Your record survived the change of leader.']);
 });
 
 test('a record stays in every tank while samples flow, and a killed broker keeps its last records', async () => {
