@@ -54,7 +54,7 @@ describe('a failover in the default cluster', () => {
     expect(reportOn(at(32), { userKillsUs: [30_000_000] })).toMatchObject({
       headline: 'You killed broker 1. The partition is unavailable until a new leader is elected.',
       detail:
-        'The controller waits for broker 1’s session to expire, then elects an in-sync follower. Every committed record is safe on brokers 2 and 3.',
+        'Once broker 1’s ZooKeeper session has expired, an in-sync follower is elected. Every committed record is safe on brokers 2 and 3.',
     });
     expect(reportOn(at(32), { userKillsUs: [30_000_000] }, 'ko').headline).toMatch(/^브로커 1을 강제 종료했습니다/);
   });
