@@ -23,7 +23,7 @@ const SHOWN: Readonly<Record<CauseId, readonly RegExp[]>> = {
   'poll-interval': [/max\.poll\.records=100/, /[1-9]\d* twice/],
   retries: [/Slow link to broker \d/, /Idempotence is off/, /\d stored twice/],
   'shared-group': [/analytics-1: group\.id=billing/, /Members.*analytics-1/],
-  'silent-rejection': [/message\.max\.bytes=1024/, /acks=0/],
+  'silent-rejection': [/message\.max\.bytes=1024/, /acks=0(?!.*Rejected)/],
 };
 
 const CAUSE_IDS = IS_SWEEP ? (Object.keys(SHOWN) as CauseId[]) : (['retries'] as const);

@@ -20,12 +20,18 @@ const BY_NUMBER = new Intl.Collator('en', { numeric: true });
 const RECENT_US = 3_000_000;
 
 /** Returns the Kafka error with which a producer's records were recently rejected or failed, or null. */
-export function recentProduceError({ events, nowUs }: Pick<View, 'events' | 'nowUs'>, producer: string): string | null {
+export function recentProduceError(
+  { events, nowUs }: Pick<View, 'events' | 'nowUs'>,
+  producer: string,
+  acks = -1,
+): string | null {
   for (let i = events.length - 1; i >= 0; i--) {
     const entry = events[i];
     if (entry === undefined || entry.atUs < nowUs - RECENT_US) break;
     const { event } = entry;
-    if (event.type === 'RequestRefused' && event.api === 'Produce' && event.from === producer) return event.error;
+    // With acks=0, no response tells the producer of a rejection.
+    if (acks !== 0 && event.type === 'RequestRefused' && event.api === 'Produce' && event.from === producer)
+      return event.error;
     if (event.type === 'RecordsFailed' && event.client === producer) return event.error;
   }
   return null;

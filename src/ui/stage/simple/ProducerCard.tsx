@@ -32,7 +32,7 @@ export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
   const isNamed = usePlayground((state) => state.uiState.revealed !== null) || producers.length > 1;
   const hasMenu = usePlayground((state) => state.uiState.revealed?.hasLanes !== false);
   const rate = usePlayground(({ focus }) => focus?.buffers[producer?.host ?? '']?.recordsPerSecond ?? 0);
-  const error = usePlayground(({ view }) => recentProduceError(view, producer?.name ?? ''));
+  const error = usePlayground(({ view }) => recentProduceError(view, producer?.name ?? '', producer?.acks));
   const isMineFailed = usePlayground(({ focus }) => focus?.message?.delivery.fate.kind === 'failed');
   if (producer === undefined) return null;
   const isRunning = producer.process === 'running';
