@@ -82,7 +82,7 @@ export function trailAt(history: RecordHistory, world: World, key: PartitionKey,
   return trails.findLast(({ appends }) => appends.some(isStored)) ?? trails.at(-1) ?? null;
 }
 
-export function trailOf(history: RecordHistory, world: World, place: RecordInBatch): RecordTrail {
+function trailOf(history: RecordHistory, world: World, place: RecordInBatch): RecordTrail {
   const batch = batchBefore(place.batch, world.nowUs);
   const { client, key, attempts } = batch;
   const appends = batch.appends.map((append) => recordAppendOf(world, key, append, append.baseOffset + place.index));
