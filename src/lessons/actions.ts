@@ -4,7 +4,7 @@ import { isObject } from '../scenario/format/schema.ts';
 import type { SharedCommand } from '../scenario/links/shared-run.ts';
 import type { Lesson } from './format/lesson.ts';
 import { commandOfMove, isReady } from './solution.ts';
-import { changesNothing } from './format/action-kinds.ts';
+import { changesNothing } from '../projection/read-only-commands.ts';
 
 /** A command of the learner, compared with the lesson's solution. */
 export interface LearnerAction extends SharedCommand {

@@ -10,7 +10,7 @@ import { phaseOfStep, stepsOf, type LessonPhase, type Step } from './steps.ts';
 import { isShowable, textExpressions, textsOf, type LessonText } from './texts.ts';
 import { includesCommand, toSharedCommand } from '../runtime/api/script.ts';
 import { actionsOf, countMoves, type LearnerAction } from './actions.ts';
-import { changesNothing } from './format/action-kinds.ts';
+import { changesNothing } from '../projection/read-only-commands.ts';
 import { hasTask } from './format/lesson-json.ts';
 import type { ResolvedLesson } from './lesson-run.ts';
 import { replaySpan, type TimeSpan } from './replay-span.ts';

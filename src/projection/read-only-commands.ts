@@ -1,7 +1,6 @@
 import type { Command } from '../engine/world/command.ts';
 
-/** The commands that change nothing. Undo skips them, and they are no detour in a lesson. */
-export const READ_ONLY_COMMANDS: ReadonlySet<Command['type']> = new Set([
+const READ_ONLY_TYPES = [
   'listTopics',
   'listOffsets',
   'listPartitionReassignments',
@@ -20,4 +19,13 @@ export const READ_ONLY_COMMANDS: ReadonlySet<Command['type']> = new Set([
   'describeMetadata',
   'describeTransaction',
   'describeProducers',
-]);
+] as const satisfies readonly Command['type'][];
+
+export type ReadOnlyType = (typeof READ_ONLY_TYPES)[number];
+
+/** The commands that change nothing. Undo skips them, and they are no detour in a lesson. */
+export const READ_ONLY_COMMANDS: ReadonlySet<Command['type']> = new Set(READ_ONLY_TYPES);
+
+export function changesNothing(command: Command): boolean {
+  return READ_ONLY_COMMANDS.has(command.type) || ('validateOnly' in command && command.validateOnly);
+}

@@ -508,7 +508,7 @@ export function messageCountOf({ messages, unseenMessageCount }: View): number {
 /** The view before the first delta. */
 export const EMPTY_VIEW: View = {
   nowUs: 0,
-  commands: { lastId: -1, growth: null, creations: [] },
+  commands: { lastId: -1, action: null, growth: null, creations: [] },
   run: {
     scenario: '',
     title: inOneLanguage(''),

@@ -4,7 +4,7 @@ import { errorMessage } from '../../engine/kernel/error-message.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { CaseResult, CheckReport, FailureStep, Violation } from '../../lessons/code/check-result.ts';
 import { applicationWith, runWithCode } from '../../lessons/code/exercise-code.ts';
-import { changesNothing } from '../../lessons/format/action-kinds.ts';
+import { changesNothing } from '../../projection/read-only-commands.ts';
 import type { Code, CodeExercise } from '../../lessons/format/code-exercise.ts';
 import { NO_TEXT, sortedJson } from '../../lessons/format/lesson-json.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';

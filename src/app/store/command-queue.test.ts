@@ -16,7 +16,9 @@ async function queueThree(outcomeOf: (commandId: number) => CommandOutcome = (co
     });
   await setImmediate();
   const show = (lastId: number) =>
-    store.setState(({ view }) => ({ view: { ...view, commands: { lastId, growth: null, creations: [] } } }));
+    store.setState(({ view }) => ({
+      view: { ...view, commands: { lastId, action: null, growth: null, creations: [] } },
+    }));
   return { store, queue, show, sentCount: () => count };
 }
 

@@ -20,6 +20,7 @@ export function commandQueue(store: PlaygroundStore, send: Session['send']): Com
   let isIssuing = false;
   const advance = (): void => {
     for (const command of unshown) if (command.id <= store.getState().view.commands.lastId) unshown.delete(command);
+    if (store.getState().isSending !== unshown.size > 0) store.setState({ isSending: unshown.size > 0 });
     // A caller may change the store before it sends its commands.
     if (isIssuing) return;
     isIssuing = true;
@@ -38,6 +39,7 @@ export function commandQueue(store: PlaygroundStore, send: Session['send']): Com
     send: async (command) => {
       const sent = { id: Infinity };
       unshown.add(sent);
+      store.setState({ isSending: true });
       try {
         const outcome = await send(command);
         if (outcome.ok) sent.id = outcome.commandId;

@@ -11,15 +11,23 @@ import {
 } from './playground-store.ts';
 
 /** Returns what is shown beside the stage, or on a phone over it. */
-export function sidePanelOf({ uiState, why }: PlaygroundState): 'files' | 'why' | 'inspector' | null {
+export function sidePanelOf({ uiState, why }: PlaygroundState): 'files' | 'why' | 'steps' | 'inspector' | null {
   if (uiState.files !== null && uiState.isShortViewport) return 'files';
-  return why !== null ? 'why' : uiState.inspector === null ? null : 'inspector';
+  if (why !== null) return 'why';
+  if (uiState.showsSteps) return 'steps';
+  return uiState.inspector === null ? null : 'inspector';
 }
 
 /** Returns the UI state change that opens a tab of the Inspector and uncovers it. */
 function withTab({ files, isShortViewport, view }: UiState, tab: InspectorTab): Partial<UiState> {
   // The flow is drawn in only one place.
-  return { inspector: tab, menu: null, files: isShortViewport ? null : files, view: tab === 'flow' ? 'stage' : view };
+  return {
+    inspector: tab,
+    showsSteps: false,
+    menu: null,
+    files: isShortViewport ? null : files,
+    view: tab === 'flow' ? 'stage' : view,
+  };
 }
 
 /** Opens a tab of the Inspector for the thing that it shows. */
@@ -35,6 +43,15 @@ export function openInspector(store: PlaygroundStore): void {
 
 export function closeInspector(store: PlaygroundStore): void {
   setUiState(store, { inspector: null, request: null });
+}
+
+/** Opens the list of the story's steps and uncovers it, or closes it. */
+export function toggleSteps(store: PlaygroundStore): void {
+  store.setState((state) => {
+    const { uiState } = state;
+    const files = uiState.isShortViewport ? null : uiState.files;
+    return { why: null, uiState: { ...uiState, files, showsSteps: sidePanelOf(state) !== 'steps' } };
+  });
 }
 
 /** Closes the Inspector, and keeps what it shows until the user opens it. */

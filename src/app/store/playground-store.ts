@@ -80,6 +80,8 @@ export interface PlaygroundState {
    * The id of the last event before the user's latest command: -1 if there was no event, null if there was no command.
    */
   readonly lastEventBeforeCommand: number | null;
+  /** Whether the user has issued a command that the view does not show yet. */
+  readonly isSending: boolean;
   /** The time at which the page first showed the run. It is infinite before the first view. */
   readonly arrivedUs: number;
   /** The bytes that the brokers had written when the memory budget last paused the run, or null if it has not. */
@@ -131,6 +133,8 @@ export interface UiState {
   readonly isLevelChosen: boolean;
   /** Whether Replicas shows each replica's own offsets and leader epochs. */
   readonly showsDetails: boolean;
+  /** Whether the list of the story's steps is open beside the stage. */
+  readonly showsSteps: boolean;
   /** The one topic that Cluster shows, `EVERY_TOPIC`, or null for all but the internal topics. */
   readonly topicFilter: string | null;
   /** The group that the user opened in the Partitions view, or null for the first. */
@@ -267,6 +271,7 @@ const INITIAL_UI_STATE: UiState = {
   level: 'replicas',
   isLevelChosen: false,
   showsDetails: false,
+  showsSteps: false,
   topicFilter: null,
   chosenGroup: null,
   chosenPartition: null,
@@ -324,6 +329,7 @@ const NO_RUN = {
   readings: null,
   why: null,
   lastEventBeforeCommand: null,
+  isSending: false,
   arrivedUs: Infinity,
   failure: null,
   linkVerification: null,

@@ -5,7 +5,7 @@ import { toSharedCommand } from '../../runtime/api/script.ts';
 import { builtInScenarios } from '../../scenario/built-in/built-in-scenarios.ts';
 import { variantsOf } from '../../scenario/built-in/built-in.ts';
 import { commandsOfRun } from '../../scenario/links/exported-scenario.ts';
-import { changesNothing } from '../format/action-kinds.ts';
+import { changesNothing } from '../../projection/read-only-commands.ts';
 import { lessonOfRun } from './new-lesson.ts';
 import { IS_SWEEP } from '../../testing/sweep/seeds.ts';
 

@@ -1,5 +1,5 @@
 import { COMMANDS, type Command, type CommandSpec } from '../../engine/world/command.ts';
-import { READ_ONLY_COMMANDS } from '../../projection/read-only-commands.ts';
+import { changesNothing } from '../../projection/read-only-commands.ts';
 
 /** The groups of commands that a task can allow. */
 export const ACTION_KINDS = [
@@ -41,10 +41,6 @@ const BY_TARGET: Readonly<Record<CommandSpec['target'], ActionKind>> = {
   external: 'admin',
   admin: 'admin',
 };
-
-export function changesNothing(command: Command): boolean {
-  return READ_ONLY_COMMANDS.has(command.type) || ('validateOnly' in command && command.validateOnly);
-}
 
 /** Returns whether a task lets the learner issue a command. Looking is always allowed. */
 export function isAllowed(

@@ -55,7 +55,8 @@ export function paceSegments(
     const next = spans.filter((span) => span.fromUs === untilUs);
     const step = (next.find((span) => span.step.kind === 'decision') ?? next[0])?.step;
     const waitUs = untilUs - fromUs;
-    if (hurried === null || untilUs >= hurried.untilUs || step === undefined || waitUs <= PAUSE_US) return [];
+    const isHurried = hurried !== null && fromUs >= hurried.fromUs && untilUs < hurried.untilUs;
+    if (!isHurried || step === undefined || waitUs <= PAUSE_US) return [];
     // A decision ends a timeout, which is worth naming even if little of it is left.
     const isWait = waitUs >= (step.kind === 'decision' ? NAMED_WAIT_US / 2 : NAMED_WAIT_US);
     return [{ fromUs, untilUs, speed: waitUs / (isWait ? Math.min(WAIT_US, 0.8 * waitUs) : PAUSE_US), isWait, step }];

@@ -2,12 +2,14 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 import { hasTarget, type Command } from '../../engine/world/command.ts';
 import type { IssuedCommand, World } from '../../engine/world/world-state.ts';
 import { shortened } from '../focus/log-records.ts';
-import { READ_ONLY_COMMANDS } from '../read-only-commands.ts';
+import { isAction } from '../issued-commands.ts';
 import type { StoryCause } from './story-view.ts';
 import { dateAt } from '../clock.ts';
 
 /** How long after its cause a story can last. This covers the default timeouts of a session and of a transaction. */
 export const STORY_US = 75_000_000;
+/** The headline says what was done for this long after an action, and Auto does not hurry meanwhile. */
+export const READING_US = 2_500_000;
 /** No sample record is followed for this long after an action. */
 export const ACTION_US = 20_000_000;
 /** One sample record is followed in each interval of this length. */
@@ -47,11 +49,7 @@ export interface StoryFrame {
 
 export function storyFrameOf(world: World): StoryFrame {
   const { nowUs } = world;
-  const actions = world.commands
-    .slice(-MAX_SEARCHED)
-    .filter(
-      ({ atUs, command }) => atUs <= nowUs && !READ_ONLY_COMMANDS.has(command.type) && !hasTarget(command, 'external'),
-    );
+  const actions = world.commands.slice(-MAX_SEARCHED).filter((issued) => issued.atUs <= nowUs && isAction(issued));
   const last = actions.at(-1);
   // The links of a served cluster are too short to see, and its traffic is too heavy to replay for long.
   const leadUs = world.scenario.cluster.timing === 'fast' ? LEAD_US / 10 : LEAD_US;

@@ -3,8 +3,7 @@ import type { Command } from '../../engine/world/command.ts';
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
 import { cut, kill, linkedApis, playWhyRun, sentencesOf, start, stepTypes, stop } from '../../testing/why-helpers.ts';
 import type { WhyRun } from '../../testing/why-run.ts';
-import { headlineOf } from '../story/narration/headline.ts';
-import { narrate } from '../narration/narrate.ts';
+import { reportOn } from '../story/narration/narration.test-support.ts';
 import { plainText } from '../narration/sentence.ts';
 import { formatSubject } from './format-why.ts';
 import type { WhyAnswer } from './why-view.ts';
@@ -24,12 +23,7 @@ function sentences(run: WhyRun, answer: WhyAnswer): readonly string[] {
 }
 
 function headline(run: WhyRun): string {
-  const {
-    events,
-    run: { servers },
-  } = run.view();
-  const entry = headlineOf(events, 'orders-0');
-  return entry === null ? '' : plainText(narrate(servers, 'en', entry));
+  return reportOn(run.view()).headline;
 }
 
 const activeId = play(10).view().metadata.controller;
@@ -39,10 +33,10 @@ const [standby = '', otherStandby = ''] = ['c101', 'c102', 'c103'].filter((host)
 describe('the KRaft controllers', () => {
   test('the kill of the active controller is narrated, and explains the election of the next one', () => {
     const run = play(20.1, [20, kill(active)]);
-    expect(headline(run)).toContain(`Controller ${activeId} was killed`);
+    expect(headline(run)).toContain(`Controller ${activeId}, the active controller, was killed`);
     expect(stepTypes(run.ask({ kind: 'controller' }))).toEqual(['quorum', 'ProcessKilled']);
     run.playTo(32_000);
-    expect(headline(run)).toMatch(/^Controller 10\d became the active controller/);
+    expect(headline(run)).toMatch(/^Controller 10\d is now the active controller/);
     const answer = run.ask({ kind: 'controller' });
     expect(sentences(run, answer).filter((line) => !line.includes('had no active'))).toEqual([
       expect.stringContaining('won the votes of a majority'),
@@ -95,7 +89,7 @@ describe('fencing', () => {
       'ProcessKilled',
     ]);
     run.playTo(28_000);
-    expect(headline(run)).toContain('elected broker 2 as the leader of orders-0');
+    expect(headline(run)).toContain('Broker 2 is the new leader of orders-0');
     expect(stepTypes(run.askEvent('LeaderElected'))).toEqual(['BrokerSessionExpired', 'ProcessKilled']);
     expect(stepTypes(run.askEvent('BrokerFenced'))).toEqual(['BrokerSessionExpired', 'ProcessKilled']);
   });

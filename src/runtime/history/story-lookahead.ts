@@ -3,7 +3,7 @@ import { nextCommandId, type World } from '../../engine/world/world-state.ts';
 import { checkpointWorld, restoreWorld, runUntil } from '../../engine/world/world.ts';
 import { outcomeUsOf, paceSegments, type PacePlan } from '../../projection/story/pace-plan.ts';
 import { settleUsOf } from '../../projection/story/project-story.ts';
-import { ACTION_US, SAMPLE_PERIOD_US, STORY_US, storyFrameOf } from '../../projection/story/story-frame.ts';
+import { ACTION_US, READING_US, SAMPLE_PERIOD_US, STORY_US, storyFrameOf } from '../../projection/story/story-frame.ts';
 import { StoryLog } from '../../projection/story/story-log.ts';
 import { StoryBuilder } from '../../projection/story/story-builder.ts';
 import type { StoryStep, StoryWatch } from '../../projection/story/story-view.ts';
@@ -83,7 +83,7 @@ export class StoryLookahead {
     const { cause, sent } = this.builder.frame;
     // Nobody waits for the next sample record.
     const lengthUs = this.watch.followsSamples && sent === null ? ACTION_US : Infinity;
-    const hurried = cause === null ? null : { fromUs: cause.atUs, untilUs: cause.atUs + lengthUs };
+    const hurried = cause === null ? null : { fromUs: cause.atUs + READING_US, untilUs: cause.atUs + lengthUs };
     return {
       lastCommandId: nextCommandId(this.ahead) - 1,
       segments: paceSegments([...this.steps], settleUsOf(this.ahead), hurried),

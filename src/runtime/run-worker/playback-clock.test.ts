@@ -123,11 +123,11 @@ test('Auto stops hurrying exactly at the end of a wait', async () => {
   expect(await play(100)).toBe(1_050_000);
 });
 
-test('after a command, Auto holds the clock for the new plan, and plays on at the usual speed if none comes', async () => {
+test('after a command, Auto shows its effect, holds the clock for the new plan, and plays on at the usual speed if none comes', async () => {
   const { state, play } = paced({ fromUs: 0, untilUs: 60_000_000, speed: 20 });
   state.lastCommandId = 1;
-  expect(await play(400)).toBe(0);
-  expect(await play(600)).toBe(510_000);
+  expect(await play(400)).toBe(1);
+  expect(await play(600)).toBe(510_001);
 });
 
 test('Next event plays slowly through a trip, and pauses at its end', async () => {

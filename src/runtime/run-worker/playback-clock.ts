@@ -48,6 +48,7 @@ export class PlaybackClock {
   private pace: Pace | null = null;
   /** The wall time for which the plan has been out of date. */
   private staleMs = 0;
+  private shownCommandId: number | null = null;
   /** The part of a microsecond that has been played. */
   private fractionUs = 0;
   private readonly options: PlaybackClockOptions;
@@ -136,7 +137,7 @@ export class PlaybackClock {
     if (!this.isIdle() || !this.needsFrames) return;
     const pace = this.stopAt?.isPaced === false ? null : this.pace;
     const isStale = pace !== null && pace.lastCommandId !== this.options.lastCommandId();
-    if (isStale && (this.staleMs += elapsedMs) < PLAN_WAIT_MS) return;
+    if (isStale && (this.staleMs += elapsedMs) < PLAN_WAIT_MS) return this.showCommand();
     const speed = this.stopAt === null ? this.speed : this.stopAt.usPerMs / 1000;
     const aimUs = playFor(isStale ? null : pace, speed, this.options.nowUs() + this.fractionUs, elapsedMs * 1000);
     this.fractionUs = pace === null ? 0 : aimUs % 1;
@@ -156,6 +157,13 @@ export class PlaybackClock {
     this.orders += 1;
     await this.advancing;
     return work().finally(() => (this.travelling = false));
+  }
+
+  /** Advances by one microsecond after each command, so that its effect is visible while the clock waits for a plan. */
+  private showCommand(): void {
+    const commandId = this.options.lastCommandId();
+    if (commandId !== this.shownCommandId) this.advance(this.options.nowUs() + 1);
+    this.shownCommandId = commandId;
   }
 
   private stopThere(atUs: InstantUs, isPaced: boolean): void {

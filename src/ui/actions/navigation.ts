@@ -31,6 +31,7 @@ export function leave(playground: Playground, isFullPage: boolean): void {
   const levelAbove = offeredLevels(state).findLast((one) => LEVELS.indexOf(one) < LEVELS.indexOf(level));
   if (menu !== null) setUiState(store, { menu: null });
   else if (state.why !== null) playground.requestExplanation(null);
+  else if (state.uiState.showsSteps) setUiState(store, { showsSteps: false });
   else if (inspector !== null) toggleInspector(playground);
   else if (files !== null) setUiState(store, { files: null });
   else if (isFullPage && view === 'flow') showView(store, 'stage');

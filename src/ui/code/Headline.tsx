@@ -9,6 +9,7 @@ import { usePanelStrings, usePlayground } from '../context/playground-context.ts
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { placesOf } from '../../app/code/exercise-places.ts';
 import { javaTokens } from '../components/java-tokens.ts';
+import { ReportLines } from '../narrator/ReportLines.tsx';
 import { useCheckTexts, useExercise, useExerciseState } from './use-exercise.ts';
 import { sceneOf, useFindings } from './use-findings.ts';
 import { WhyFinding } from './WhyFinding.tsx';
@@ -30,31 +31,25 @@ export function Headline() {
     return instances.map((one) => activityText(view, one, strings)).join(' ');
   });
   const found = finding && `${texts.violation(finding)}${finding.isAllowed ? ` ${strings.results.allowed}` : ''}`;
+  const headline = found ?? activity;
   const details = [
     ...(fault === undefined ? [] : [strings.results.playingCase(texts.fault(fault))]),
     ...(found === undefined ? [] : [activity]),
   ];
   return (
-    <header className="code-headline">
-      <h2
-        data-broken={finding?.isAllowed === false ? '' : undefined}
-        data-long={(found ?? activity).length > MAX_LARGE_LETTERS ? '' : undefined}
-      >
-        {found ?? activity}
-      </h2>
-      <p>
-        <span>{details.join(' · ')}</span>
-        {isHurrying ? (
-          <span className="code-hurrying">
-            <Icon name="hurry" size={14} />
-            {strings.results.hurrying}
-          </span>
-        ) : null}
-      </p>
+    <header
+      className="code-headline"
+      data-broken={finding?.isAllowed === false ? '' : undefined}
+      data-long={headline.length > MAX_LARGE_LETTERS ? '' : undefined}
+    >
+      <ReportLines heading="h2" headline={headline} detail={details.join(' · ')} isQuiet={found === undefined} />
+      {isHurrying ? (
+        <span className="code-hurrying">
+          <Icon name="hurry" size={14} />
+          {strings.results.hurrying}
+        </span>
+      ) : null}
       {finding === undefined ? null : <WhyFinding finding={finding} />}
-      <span className="sr-only" role="status">
-        {found}
-      </span>
     </header>
   );
 }

@@ -5,7 +5,7 @@ import { StringsContext, usePlayground, useStrings } from '../context/playground
 import { Flow } from '../flow/Flow.tsx';
 import { useHasOnlyTaughtTerms } from '../glossary/use-has-only-taught-terms.ts';
 import { Narrator } from '../narrator/Narrator.tsx';
-import { useReport } from '../narrator/use-report.ts';
+import { useClusterReports, useReport } from '../narrator/use-report.ts';
 import { captionOf } from '../picture/stage-image.ts';
 import { Stage } from '../stage/frame/Stage.tsx';
 import { StageDefs } from '../stage/shared/StageDefs.tsx';
@@ -40,7 +40,7 @@ export function GifScene({ view, captions }: { readonly view: MainView; readonly
 
 /** The headline, without the welcome, which asks the user to act. */
 function Headline() {
-  const sentences = useReport().headline.split(/(?<=\.) /);
+  const sentences = useReport(useClusterReports()).headline.split(/(?<=\.) /);
   return <p role="status">{sentences.filter(useHasOnlyTaughtTerms()).join(' ')}</p>;
 }
 

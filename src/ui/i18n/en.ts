@@ -108,8 +108,8 @@ export const en = {
 
 export type Widened<T> = T extends string
   ? string
-  : T extends (...args: infer Args) => string
-    ? (...args: Args) => string
+  : T extends (...args: infer Args) => infer Result
+    ? (...args: Args) => Widened<Result>
     : { readonly [Key in keyof T]: Widened<T[Key]> };
 
 /** The strings that each language must provide. A missing one is a type error. */

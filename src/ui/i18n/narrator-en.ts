@@ -1,3 +1,4 @@
+import { actionsEn } from '../../projection/story/narration/actions-en.ts';
 import { situationEn } from '../../projection/story/narration/situation-en.ts';
 import { recordEn } from '../../projection/story/narration/record-en.ts';
 import { stepsEn } from '../../projection/story/narration/steps-en.ts';
@@ -7,6 +8,15 @@ import { applicationEn } from '../../projection/story/narration/application-en.t
 export const narratorEn = {
   label: 'Narrator',
   why: 'Why?',
+  sending: 'Sending your command…',
+  stepList: {
+    button: 'Steps',
+    title: 'Steps of the latest action',
+    close: 'Close the steps',
+    replay: 'Replay this step',
+    empty: 'Nothing has been done to the cluster by this time.',
+    after: (seconds: string) => `+${seconds}\u00a0s`,
+  },
   welcome: {
     headline: 'See how Apache Kafka works, then break it',
     detail: 'A working model of a Kafka cluster runs in this tab. Send a message, then kill the leader.',
@@ -17,8 +27,12 @@ export const narratorEn = {
   electAllPreferred: 'Elect preferred leaders',
   experiments: {
     restoreZone: (rack: string) => `Next: restore zone ${rack}`,
-    restartBroker: (id: string) => `Next: restart broker ${id}`,
-    restartClient: (host: string) => `Next: restart ${host}`,
+    restart: (name: string) => `Next: restart ${name}`,
+    resume: (name: string) => `Next: resume ${name}`,
+    restoreLinks: () => 'Next: restore the network',
+    removeDelays: () => 'Next: remove the delay',
+    holdFollowers: () => 'Next: cut the followers’ links',
+    killHeldLeader: () => 'Kill the leader now',
     killLeader: () => 'Kill the leader',
     stopConsumer: () => 'Next: stop the consumer',
     loseAcknowledgment: () => 'Next: lose an acknowledgment',
@@ -27,6 +41,7 @@ export const narratorEn = {
     killConsumer: (host: string) => `Next: kill ${host}`,
     slowConsumer: (host: string) => `Next: slow ${host} down`,
   },
+  actions: actionsEn,
   application: applicationEn,
   situation: situationEn,
   record: recordEn,

@@ -1,5 +1,6 @@
 import { withParticle } from '../../projection/narration/particles.ts';
 import type { Dictionary } from './en.ts';
+import { actionsKo } from '../../projection/story/narration/actions-ko.ts';
 import { situationKo } from '../../projection/story/narration/situation-ko.ts';
 import { recordKo } from '../../projection/story/narration/record-ko.ts';
 import { stepsKo } from '../../projection/story/narration/steps-ko.ts';
@@ -8,6 +9,15 @@ import { applicationKo } from '../../projection/story/narration/application-ko.t
 export const narratorKo: Dictionary['narrator'] = {
   label: '해설',
   why: '왜?',
+  sending: '명령을 보내는 중…',
+  stepList: {
+    button: '단계',
+    title: '최근 동작의 단계',
+    close: '단계 닫기',
+    replay: '이 단계 다시 재생',
+    empty: '이 시점까지는 클러스터에 한 동작이 없습니다.',
+    after: (seconds) => `+${seconds}초`,
+  },
   welcome: {
     headline: '아파치 카프카의 동작을 보고, 직접 깨뜨려 보세요',
     detail: '이 탭에서 카프카 클러스터 모델이 실행 중입니다. 메시지를 보낸 다음 리더를 강제 종료해 보세요.',
@@ -18,8 +28,12 @@ export const narratorKo: Dictionary['narrator'] = {
   electAllPreferred: '선호 리더 모두 선출',
   experiments: {
     restoreZone: (rack) => `다음: 영역 ${rack} 복구`,
-    restartBroker: (id) => `다음: 브로커 ${id} 재시작`,
-    restartClient: (host) => `다음: ${host} 재시작`,
+    restart: (host) => `다음: ${host} 재시작`,
+    resume: (name) => `다음: ${name} 재개`,
+    restoreLinks: () => '다음: 네트워크 복구',
+    removeDelays: () => '다음: 지연 제거',
+    holdFollowers: () => '다음: 팔로워 연결 끊기',
+    killHeldLeader: () => '지금 리더 강제 종료',
     killLeader: () => '리더 강제 종료',
     stopConsumer: () => '다음: 컨슈머 종료',
     loseAcknowledgment: () => '다음: ack 유실시키기',
@@ -28,6 +42,7 @@ export const narratorKo: Dictionary['narrator'] = {
     killConsumer: (host) => `다음: ${host} 강제 종료`,
     slowConsumer: (host) => `다음: ${host} 느리게`,
   },
+  actions: actionsKo,
   application: applicationKo,
   situation: situationKo,
   record: recordKo,

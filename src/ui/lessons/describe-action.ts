@@ -1,6 +1,6 @@
 import type { Servers } from '../../engine/metadata/hosts.ts';
 import type { Command } from '../../engine/world/command.ts';
-import { changesNothing } from '../../lessons/format/action-kinds.ts';
+import { changesNothing } from '../../projection/read-only-commands.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { machineLabel } from './task-actions.ts';
 

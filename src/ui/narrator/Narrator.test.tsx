@@ -45,17 +45,11 @@ test('reports the current state instead of events from before the arrival', asyn
   expect(text()).not.toMatch(STATUS);
 });
 
-test('returns to the current state once an event is ten seconds old', async () => {
+test('returns to the current state once an event is twenty seconds old', async () => {
   const { change, happen, text } = await renderNarrator();
-  happen('b3', { type: 'DiskSlowed', factor: 10 });
-  expect(text()).toContain('10 times slower');
-  change(({ nowUs }) => ({ nowUs: nowUs + 10_000_001 }));
-  expect(text()).toMatch(STATUS);
-});
-
-test('does not report a pause of a broker that is running again', async () => {
-  const { happen, text } = await renderNarrator();
-  happen('b3', { type: 'ProcessPaused' });
+  happen('b3', { type: 'ProcessExited', code: 1, reason: 'Out of memory' });
+  expect(text()).toContain('Broker 3 stopped with an error');
+  change(({ nowUs }) => ({ nowUs: nowUs + 20_000_001 }));
   expect(text()).toMatch(STATUS);
 });
 

@@ -1,4 +1,4 @@
-import { useRef, type MouseEvent } from 'react';
+import { useEffect, useRef, type MouseEvent, type Ref } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { isDefaultCluster } from '../../app/store/selectors.ts';
 import type { Command } from '../../engine/world/command.ts';
@@ -7,19 +7,23 @@ import { Icon } from '../components/Icon.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { sendCommands } from '../menus/use-send.ts';
 import { partitionsToElect } from './narration-input.ts';
-import { commandOf, progressOf, suggestionOf } from './suggestion.ts';
-import type { ShownReport } from './use-report.ts';
+import { commandsOf, progressOf, suggestionOf } from './suggestion.ts';
+import type { ReportSource, ShownReport } from './use-report.ts';
+import { useStepCollection } from './use-steps.ts';
+import { nameOf } from '../../projection/story/narration/action-story.ts';
+import { setUiState } from '../../app/store/playground-store.ts';
 import { useGuard } from '../components/use-guard.ts';
 
 interface NarratorButtonsProps {
   readonly report: ShownReport;
+  readonly source: ReportSource;
   readonly isWelcome?: boolean;
   /** Opens the course, which the cluster of a first visit offers. */
   readonly onStartCourse?: (() => void) | undefined;
 }
 
 /** The one suggested next action, if there is one, the start of the course, and Why?. */
-export function NarratorButtons({ report, isWelcome = false, onStartCourse }: NarratorButtonsProps) {
+export function NarratorButtons({ report, source, isWelcome = false, onStartCourse }: NarratorButtonsProps) {
   const guard = useGuard();
   const { playground } = usePage();
   const strings = useStrings().narrator;
@@ -32,9 +36,14 @@ export function NarratorButtons({ report, isWelcome = false, onStartCourse }: Na
     useShallow((state) => {
       // Kill the leader stays while a first message travels, because killing the leader then is worth seeing.
       const isInvited = state.uiState.level === 'replicas' && progressOf(state) !== 'changed';
-      return !canElect && (hasOutcome || isInvited) ? suggestionOf(state) : null;
+      const next = canElect ? null : suggestionOf(state);
+      return hasOutcome || isInvited || next?.kind === 'killHeldLeader' ? next : null;
     }),
   );
+  const subject = usePlayground(({ view }) => nameOf({ view, strings: strings.actions }, suggestion?.subject ?? ''));
+  const kills = suggestion?.kind === 'killLeader' || suggestion?.kind === 'killHeldLeader';
+  useNoHurry(suggestion?.kind === 'killHeldLeader');
+  useStepCollection(source);
   const send = (event: MouseEvent, commands: readonly Command[]): void => {
     // The pressed button disappears, so keyboard focus moves to the one that stays.
     if (event.detail === 0) last.current?.focus();
@@ -46,11 +55,11 @@ export function NarratorButtons({ report, isWelcome = false, onStartCourse }: Na
         <button
           key={suggestion.kind}
           type="button"
-          className={suggestion.kind === 'killLeader' ? 'btn kill-leader' : 'btn next-experiment'}
-          onClick={(event) => send(event, [commandOf(suggestion, playground.store.getState())])}
+          className={kills ? 'btn kill-leader' : 'btn next-experiment'}
+          onClick={(event) => send(event, commandsOf(suggestion, playground.store.getState()))}
         >
-          <Icon name={suggestion.kind === 'killLeader' ? 'power' : 'flag'} size={15} />
-          {strings.experiments[suggestion.kind](suggestion.subject)}
+          <Icon name={kills ? 'power' : 'flag'} size={15} />
+          {strings.experiments[suggestion.kind](subject)}
         </button>
       )}
       {canElect ? (
@@ -81,16 +90,39 @@ export function NarratorButtons({ report, isWelcome = false, onStartCourse }: Na
         </button>
       ) : null}
       <StageButtons />
-      <button
-        ref={last}
-        type="button"
-        className={isWelcome ? 'btn start-course' : 'btn why-button'}
-        disabled={!isWelcome && !report.canExplain}
-        onClick={() => (isWelcome ? onStartCourse?.() : report.explain())}
-      >
-        <Icon name={isWelcome ? 'book' : 'search'} size={14} />
-        {isWelcome ? strings.startCourse : strings.why}
-      </button>
+      <LastButton ref={last} report={report} onStartCourse={isWelcome ? onStartCourse : undefined} />
     </div>
   );
+}
+
+interface LastButtonProps extends Pick<NarratorButtonsProps, 'report' | 'onStartCourse'> {
+  readonly ref?: Ref<HTMLButtonElement>;
+}
+
+/** Why?, or under the welcome the start of the course. They are one element, so that the focus stays when it changes. */
+export function LastButton({ report, onStartCourse, ref }: LastButtonProps) {
+  const strings = useStrings().narrator;
+  const isWhy = onStartCourse === undefined;
+  return (
+    <button
+      ref={ref}
+      type="button"
+      className={isWhy ? 'btn why-button' : 'btn start-course'}
+      disabled={isWhy && !report.canExplain}
+      onClick={() => (isWhy ? report.explain() : onStartCourse())}
+    >
+      <Icon name={isWhy ? 'search' : 'book'} size={14} />
+      {isWhy ? strings.why : strings.startCourse}
+    </button>
+  );
+}
+
+/** Keeps Auto from hurrying past the short time in which a suggestion works. */
+function useNoHurry(isAwaited: boolean): void {
+  const { store } = usePage().playground;
+  useEffect(() => {
+    if (!isAwaited) return undefined;
+    setUiState(store, { awaitsLearner: true });
+    return () => setUiState(store, { awaitsLearner: false });
+  }, [store, isAwaited]);
 }

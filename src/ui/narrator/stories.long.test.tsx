@@ -82,8 +82,9 @@ test.each(['kraft', 'zookeeper'] as const)('the suggestions lead through a failo
   expect(page.buttons()).toEqual(['Kill the leader', 'Start the course']);
   page.press('Kill the leader');
   expect(await page.play(2)).toEqual([expect.stringMatching(/^You killed broker 1\./)]);
-  expect(page.buttons()).toEqual(['Start the course', 'Details', 'Inspector', 'Why?']);
+  expect(page.buttons()).toEqual(['Start the course', 'Steps', 'Details', 'Inspector', 'Why?']);
   expect((await page.play(12)).slice(1)).toEqual([
+    'The controller has elected broker 2.',
     'Broker 2 is the new leader of orders-0.',
     'producer-1 finds the new leader, broker 2.',
   ]);
@@ -94,16 +95,21 @@ test.each(['kraft', 'zookeeper'] as const)('the suggestions lead through a failo
   ]);
   page.press('Run preferred leader election');
   await page.play(8);
-  expect(page.buttons()).toEqual(['Next: stop the consumer', 'Start the course', 'Details', 'Inspector', 'Why?']);
+  expect(page.buttons()).toEqual([
+    'Next: stop the consumer',
+    'Start the course',
+    'Steps',
+    'Details',
+    'Inspector',
+    'Why?',
+  ]);
 });
 
-test('the outcome of a message stays until the next action has something to report', async () => {
+test('an action is reported at once, although its outcome comes later', async () => {
   const page = await visit('replicas');
   await page.play(4, SEND);
-  expect(await page.play(3, setAcks(client, '1'))).toEqual([
-    'Your record is committed.',
-    'producer-1 now uses acks=1.',
-  ]);
+  expect(await page.play(3, setAcks(client, '1'))).toEqual(['producer-1 was set to acks=1.']);
+  expect(page.detail()).toContain('a leader failure can lose it');
 });
 
 test('a returning leader is said to truncate the records that only it had', async () => {
@@ -120,8 +126,8 @@ test('an outage interrupts a message, and a second action is reported at once ab
   const page = await visit('replicas');
   await page.play(1, SEND);
   expect(await page.play(1, kill('b1'))).toEqual([expect.stringMatching(/^You killed broker 1\./)]);
-  expect(await page.play(0.4, kill('consumer-1'))).toEqual(['consumer-1 was killed (SIGKILL).']);
-  expect(page.detail()).toContain('The partition is unavailable');
+  expect(await page.play(0.4, kill('consumer-1'))).toEqual(['You killed consumer-1.']);
+  expect(page.detail()).toContain('orders-0 is unavailable');
 });
 
 test('two added partitions are one story, which suggests a consumer next', async () => {
@@ -129,7 +135,7 @@ test('two added partitions are one story, which suggests a consumer next', async
   const grow = (totalCount: number): Command => ({ type: 'createPartitions', topic: 'orders', totalCount });
   await page.play(1, grow(2));
   expect(await page.play(18, grow(3))).toEqual([
-    'Topic orders is getting more partitions.',
+    'More partitions were requested for orders.',
     'Topic orders now has 3 partitions.',
   ]);
   page.press('Next: add a consumer');
@@ -178,7 +184,7 @@ test('a consumer that reads from a follower is announced', async () => {
 test('an isolated leader is blamed instead of its followers', async () => {
   const page = await visit('replicas', 'threeZones');
   await page.play(2, { type: 'zone', rack: 'a', action: 'isolate' });
-  expect(page.detail()).toBe('The leader, broker 1, is isolated, so new records cannot be committed.');
+  expect(page.detail()).toMatch(/^The leader, broker 1, is isolated, so new records cannot be committed/);
 });
 
 test('compaction and retention are reported without byte counts', async () => {
@@ -197,4 +203,46 @@ test.each(['kraft', 'zookeeper'] as const)('the advice lets a paused broker fini
   // With ZooKeeper, its ControlledShutdown request first has to time out.
   await page.play(45, { type: 'resumeProcess', machine: 'b2' });
   expect(page.detail()).toContain('To accept them again, restart broker 2.');
+});
+
+test.each(['kraft', 'zookeeper'] as const)('the suggestions after acks=1 really lose a record (%s)', async (mode) => {
+  const page = await visit('replicas', 'default', mode);
+  await page.play(5, setAcks(client, '1'));
+  page.press('Next: cut the followers’ links');
+  await page.play(4);
+  page.press('Kill the leader now');
+  expect(await page.play(12)).toContainEqual(expect.stringMatching(/^orders-0 lost \d+ acknowledged records/));
+});
+
+test('after a controller election, the suggestion is to restart the old controller', async () => {
+  const page = await visit('replicas');
+  expect(await page.play(12, kill('c102'))).toEqual([
+    'You killed controller 102, the active controller.',
+    expect.stringMatching(/^Controller 10[13] is now the active controller/),
+  ]);
+  expect(page.buttons()[0]).toBe('Next: restart controller 102');
+});
+
+test('killing the ZooKeeper-mode controller is told as the race for its znode', async () => {
+  const page = await visit('replicas', 'default', 'zookeeper');
+  expect(await page.play(3, kill('b3'))).toEqual(['You killed broker 3, the controller.']);
+  expect(page.detail()).toContain('deletes the znode /controller');
+  expect((await page.play(12)).at(-1)).toMatch(/^Broker [12] is now the controller/);
+  expect(page.detail()).toContain('orders-0 is under-replicated');
+});
+
+test('an addition ends in its own outcome, and not in an earlier headline', async () => {
+  const page = await visit('replicas');
+  await page.play(3, { type: 'createTopic', topic: 'payments' });
+  expect(await page.play(15, { type: 'addBroker', brokerId: 4 })).toEqual([
+    'Broker 4 was added.',
+    'Broker 4 has joined, without any replicas.',
+  ]);
+});
+
+test('a request says why it waits while no broker is running', async () => {
+  const page = await visit('replicas');
+  await page.play(1, kill('b1'), kill('b2'), kill('b3'));
+  expect(await page.play(10, { type: 'createTopic', topic: 'payments' })).toEqual(['Topic payments was requested.']);
+  expect(page.detail()).toMatch(/^orders-0 is unavailable. No broker is running/);
 });

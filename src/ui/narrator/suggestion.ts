@@ -6,7 +6,8 @@ import type { Command } from '../../engine/world/command.ts';
 import { isFault } from '../../projection/event-classes.ts';
 import { memoize } from '../../projection/memoize.ts';
 import { nextExperiment, type Experiment } from '../../projection/story/narration/next-experiment.ts';
-import type { EventView } from '../../projection/view.ts';
+import { restoreLinkCommand, type LinkEnds } from '../../projection/configs/link-speed.ts';
+import type { EventView, LinkView } from '../../projection/view.ts';
 import { shownRows } from '../../app/store/cluster-rows.ts';
 import { addMember, addPartition, toggleSlow } from '../menus/topic-commands.ts';
 import { narratedPartition } from './narration-input.ts';
@@ -38,16 +39,30 @@ export function suggestionOf(state: PlaygroundState): Experiment | null {
   return tried.length === 0 && !isInvited ? null : nextExperiment({ view, stage, partition, tried });
 }
 
-export function commandOf({ kind, subject }: Experiment, state: PlaygroundState): Command {
+export function commandsOf({ kind, subject }: Experiment, state: PlaygroundState): readonly Command[] {
+  const { view } = state;
+  const links = (holds: (link: LinkView) => boolean): LinkEnds[] =>
+    view.links.filter(holds).map(({ a, b }) => ({ from: a, to: b }));
+  if (kind === 'restoreLinks') return links(({ cut }) => cut !== 'no').map((link) => ({ type: 'healLink', ...link }));
+  if (kind === 'removeDelays') return links(({ slow }) => slow).map((link) => restoreLinkCommand(view, link));
+  if (kind !== 'holdFollowers') return [commandOf(kind, subject, state)];
+  const followers = (narratedPartition(state)?.isr ?? []).map(brokerHost).filter((host) => host !== subject);
+  return followers.map((to) => ({ type: 'cutLink', from: subject, to }));
+}
+
+type OfOneCommand = Exclude<Experiment['kind'], 'restoreLinks' | 'removeDelays' | 'holdFollowers'>;
+
+function commandOf(kind: OfOneCommand, subject: string, state: PlaygroundState): Command {
   switch (kind) {
     case 'restoreZone': {
       const isOff = state.view.zones.some((zone) => zone.rack === subject && zone.isOff);
       return { type: 'zone', rack: subject, action: isOff ? 'start' : 'reconnect' };
     }
-    case 'restartBroker':
-      return { type: 'start', machine: brokerHost(Number(subject)) };
-    case 'restartClient':
+    case 'restart':
       return { type: 'start', machine: subject };
+    case 'resume':
+      return { type: 'resumeProcess', machine: subject };
+    case 'killHeldLeader':
     case 'killLeader':
     case 'killConsumer':
       return { type: 'killProcess', machine: subject };

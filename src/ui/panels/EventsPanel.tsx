@@ -6,7 +6,7 @@ import type { EventView } from '../../projection/view.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { usePaletteHandle } from '../context/palette-handles.ts';
 import { clockText } from '../layout/timeline-layout.ts';
-import { NarratedSentence } from '../narrator/Narrator.tsx';
+import { NarratedSentence } from '../narrator/NarratedSentence.tsx';
 import { NO_FILTER, filterLog, type LogFilter } from '../narrator/log.ts';
 import { showEvent } from './why/show-step.ts';
 import { WhyButton } from './why/WhyButton.tsx';

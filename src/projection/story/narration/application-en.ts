@@ -148,26 +148,6 @@ export const applicationEn = {
     `A transaction is open, so the read_committed consumer waits at offset ${offset}.`,
   openTransactionDetail: (host: string, key: string) =>
     `${host} is at the last stable offset of ${key}. The next records are replicated, but wait for a COMMIT or ABORT marker.`,
-  expanding: (topic: string) => `Topic ${topic} is getting more partitions.`,
-  expandedRebalance: (group: string) => `Group ${group} divides the partitions among its members again.`,
-  expanded: (topic: string, count: number) => `Topic ${topic} now has ${count} partitions.`,
-  expandedDetail: 'Existing records stay where they are, but a key may go to another partition from now on.',
-  awaitsMetadata: (hosts: readonly string[]) =>
-    `${hosts.length > MAX_NAMED_ITEMS ? `${hosts.length} clients` : listWithAnd(hosts)} will use them all after the next metadata refresh (metadata.max.age.ms).`,
-  acks: (host: string, acks: number | 'all') => `${host} now uses acks=${acks}.`,
-  reconfigured: (host: string) => `${host} now uses its new settings.`,
-  idempotence: {
-    on: 'Idempotence is on, so the leader recognizes a retry and stores each record once.',
-    off: 'Idempotence is off, so a retry can store a record twice.',
-  },
-  acksDetail: {
-    0: 'It does not wait for an acknowledgment, so it never learns that a record was lost.',
-    1: 'The leader acknowledges a record before it is replicated, so a leader failure can lose it.',
-    all: 'The leader acknowledges a record only when every in-sync replica has it.',
-  },
-  willLose: (host: string, count: number) =>
-    `The next ${count === 1 ? 'acknowledgment' : `${count} acknowledgments`} to ${host} will be lost.`,
-  willLoseDetail: 'The leader handles the request as usual, but the connection closes before the response arrives.',
   ackLost: (host: string) => `The acknowledgment to ${host} was lost.`,
   ackLostDetail: (partition: number, offset: number) =>
     `The leader stored the batch at offset ${offset} of partition ${partition}, but the producer cannot know that.`,

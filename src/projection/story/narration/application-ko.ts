@@ -133,25 +133,6 @@ export const applicationKo: typeof applicationEn = {
   openTransaction: (offset) => `트랜잭션이 열려 있어 read_committed 컨슈머가 오프셋 ${offset}에서 기다립니다.`,
   openTransactionDetail: (host, key) =>
     koreanText`${host}(은)는 ${key}의 마지막 안정 오프셋(LSO)에 있습니다. 다음 레코드는 복제되었지만 COMMIT 또는 ABORT 마커를 기다립니다.`,
-  expanding: (topic) => `토픽 ${topic}에 파티션을 추가하는 중입니다.`,
-  expandedRebalance: (group) => koreanText`그룹 ${group}(이)가 멤버에게 파티션을 다시 나눕니다.`,
-  expanded: (topic, count) => `토픽 ${topic}의 파티션이 ${count}개가 되었습니다.`,
-  expandedDetail: '기존 레코드는 그대로 있지만, 이제부터 같은 키가 다른 파티션으로 갈 수 있습니다.',
-  awaitsMetadata: (hosts) =>
-    koreanText`${hosts.length > MAX_NAMED_ITEMS ? `클라이언트 ${hosts.length}개` : hosts.join(', ')}(은)는 다음 메타데이터 갱신(metadata.max.age.ms) 후에 새 파티션을 사용합니다.`,
-  acks: (host, acks) => koreanText`${host}(은)는 이제 acks=${acks} 설정을 사용합니다.`,
-  reconfigured: (host) => koreanText`${host}(은)는 이제 새 설정을 사용합니다.`,
-  idempotence: {
-    on: '멱등성이 켜져 있어 리더가 재시도를 알아보고 레코드를 한 번만 저장합니다.',
-    off: '멱등성이 꺼져 있어 재시도하면 레코드가 두 번 저장될 수 있습니다.',
-  },
-  acksDetail: {
-    0: 'ack를 기다리지 않으므로 레코드가 유실되어도 알 수 없습니다.',
-    1: '리더가 복제 전에 ack를 보내므로 리더에 장애가 나면 레코드가 유실될 수 있습니다.',
-    all: '리더는 동기화된 모든 복제본이 레코드를 받은 뒤에야 ack를 보냅니다.',
-  },
-  willLose: (host, count) => koreanText`${host}(이)가 받을 다음 ack ${count}개가 유실됩니다.`,
-  willLoseDetail: '리더는 평소대로 요청을 처리하지만 응답이 도착하기 전에 연결이 끊깁니다.',
   ackLost: (host) => `${host}에 보낸 ack가 유실되었습니다.`,
   ackLostDetail: (partition, offset) =>
     `리더는 배치를 파티션 ${partition}의 오프셋 ${offset}에 저장했지만 프로듀서는 이를 알 수 없습니다.`,

@@ -45,7 +45,7 @@ export function describeSituation(
         detail: strings.rolledBackDetail(situation.end, situation.from),
       };
     case 'notifying':
-      return { headline: strings.elected(situation.key, situation.brokerId), detail: strings.notifying };
+      return { headline: strings.chosen(situation.brokerId), detail: strings.notifying };
     case 'deleting':
       return {
         headline: strings.deleting(situation.topic),

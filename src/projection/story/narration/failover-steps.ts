@@ -1,4 +1,5 @@
 import { brokerHost } from '../../../engine/metadata/hosts.ts';
+import { replicaOn } from '../../lookup.ts';
 import { partitionOf } from '../../narration/event-subject.ts';
 import { messagesSince, type NarrationInput, type ReportText } from './report.ts';
 import type { Situation } from './situation.ts';
@@ -31,6 +32,13 @@ function afterElection(
 ): Partial<ReportText> {
   // After an election that may have lost records, the warning matters more than the clients.
   if (strategy === 'unclean' || strategy === 'lastKnownLeader') return {};
+  // A diverged log is about to take the headline.
+  if (
+    view.brokers.some(
+      (broker) => broker.process === 'running' && (replicaOn(broker, key)?.divergedFrom ?? null) !== null,
+    )
+  )
+    return {};
   const messages = messagesSince(story, atUs);
   const producer = view.producers.find(
     ({ host, leaders, process }) =>

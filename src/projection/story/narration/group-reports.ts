@@ -197,12 +197,22 @@ function rebalancing({ view, story, strings }: ApplicationContext, group: GroupV
     ...WAIT,
     ...since(last),
     about: aboutGroup(groupId),
-    headline: `${triggerOf(last.event, strings)} ${strings.rebalancing(groupId)}`.trim(),
+    // The rebalance of a group's only member is too brief for a headline of its own.
+    headline:
+      members.length === 1 && members[0] !== undefined && isJoin(last.event)
+        ? strings.joining(members[0].host, groupId)
+        : `${triggerOf(last.event, strings)} ${strings.rebalancing(groupId)}`.trim(),
     detail:
       awaited === undefined
         ? strings.rebalancingDetail[isUntold ? 'untold' : method]
         : strings.awaitsMember(awaited.host),
   };
+}
+
+function isJoin(event: DisplayEvent): boolean {
+  return (
+    event.type === 'GroupMemberAdded' || (event.type === 'GroupRebalanceStarted' && event.reason === 'memberJoined')
+  );
 }
 
 function triggerOf(event: DisplayEvent, { triggers }: ApplicationContext['strings']): string {

@@ -4,6 +4,7 @@ import { memoize } from '../../memoize.ts';
 import { partitionOf } from '../../narration/event-subject.ts';
 import type { PartitionView, View } from '../../view.ts';
 import { isDown } from '../../leading-replica.ts';
+import { partitionStates } from './cluster-effects.ts';
 import type { NarrationInput } from './report.ts';
 import { isPartitionChange, offersPreferredElection } from './situation.ts';
 
@@ -53,12 +54,15 @@ const mostTroubledRow = memoize(
       (row) => !isBeingCreated(row, view),
     );
     const kinds = all.map((row) => diagnosisOf(row, view).kind);
+    const expanding = new Set(partitionStates(view).expanding);
     const changes = view.events.slice(firstRecent).filter(isPartitionChange);
     const changed = new Set(
       changes.filter(({ event }) => !('strategy' in event && event.strategy === 'newPartition')).map(partitionOf),
     );
     return (
       WORST_FIRST.flatMap((kind) => all[kinds.indexOf(kind)] ?? [])[0] ??
+      // A returning broker joins its ISRs one by one, and its story ends with the last.
+      all.find(({ key }) => expanding.has(key)) ??
       all.find(({ key, adding }) => changed.has(key) || adding.length > 0) ??
       all[kinds.indexOf('underReplicated')] ??
       all.find((row) => offersPreferredElection(view, row)) ??

@@ -3,14 +3,19 @@ import type { Command } from '../../../engine/world/command.ts';
 import { diagnosisOf } from '../../diagnosis/diagnose.ts';
 import { SLOW_MS } from '../../lanes/readers.ts';
 import { isDown } from '../../leading-replica.ts';
+import { brokerById, dedicatedServers, isCut, replicaOn } from '../../lookup.ts';
 import { hasQuorum, type PartitionView, type View } from '../../view.ts';
 import type { StoryWatch } from '../story-view.ts';
 
 /** The command of each experiment, by which the user's earlier commands show what they have tried. */
 const COMMAND_TYPES = {
   restoreZone: 'zone',
-  restartBroker: 'start',
-  restartClient: 'start',
+  restart: 'start',
+  resume: 'resumeProcess',
+  restoreLinks: 'healLink',
+  removeDelays: 'slowLink',
+  holdFollowers: 'cutLink',
+  killHeldLeader: 'killProcess',
   killLeader: 'killProcess',
   stopConsumer: 'stopProcess',
   loseAcknowledgment: 'injectFault',
@@ -22,7 +27,7 @@ const COMMAND_TYPES = {
 
 export interface Experiment {
   readonly kind: keyof typeof COMMAND_TYPES;
-  /** The zone, broker id, client, topic or group that it acts on. */
+  /** The zone, machine, topic or group that it acts on. */
   readonly subject: string;
 }
 
@@ -37,15 +42,40 @@ interface ExperimentInput {
 /** More partitions or members than this teach nothing new. */
 const MAX_SUGGESTED = 4;
 
-/** Returns what to try next: to bring back what is down, or else the possible experiment that was tried longest ago. */
+/**
+ * Returns what to try next: to finish an experiment of two steps, to repair a fault, or else the possible experiment that
+ * was tried longest ago.
+ */
 export function nextExperiment(input: ExperimentInput): Experiment | null {
-  const lastTried = ({ kind }: Experiment): number => input.tried.lastIndexOf(COMMAND_TYPES[kind]);
-  const untried = experiments(input).filter(({ kind }) => COMMAND_TYPES[kind] !== input.tried.at(-1));
-  const { view, stage } = input;
+  const { view, stage, tried } = input;
+  const [urgent] = [...lossOfAcknowledgedRecord(input), ...repairs(input)];
+  // A new experiment on a cluster with a faulty disk could end in any way.
+  if (urgent !== undefined || view.brokers.some(({ disk }) => disk.faults !== null)) return urgent ?? null;
+  const lastTried = ({ kind }: Experiment): number => tried.lastIndexOf(COMMAND_TYPES[kind]);
+  const untried = experiments(input).filter(({ kind }) => COMMAND_TYPES[kind] !== tried.at(-1));
   // One row shows nothing of how partitions spread over brokers.
   const hasOneRow = stage === 'cluster' && view.partitions.filter(({ topic }) => !topic.startsWith('__')).length === 1;
   const growth = hasOneRow ? untried.find(({ kind }) => kind === 'addPartition') : undefined;
-  return repairs(input)[0] ?? growth ?? untried.sort((a, b) => lastTried(a) - lastTried(b))[0] ?? null;
+  return growth ?? untried.sort((a, b) => lastTried(a) - lastTried(b))[0] ?? null;
+}
+
+/**
+ * With acks=1, killing the leader rarely loses a record, because the followers' waiting Fetch requests are answered at
+ * once. So the followers are cut off first, and the kill is offered while the leader alone has a record.
+ */
+function lossOfAcknowledgedRecord({ view, stage, partition, tried }: ExperimentInput): readonly Experiment[] {
+  const { key, topic, leader, isr } = partition;
+  const hasAcksOne = view.producers.some((row) => row.topic === topic && row.process === 'running' && row.acks === 1);
+  if (!hasAcksOne || stage === 'partitions' || leader === null || isr.length < 2) return [];
+  const host = brokerHost(leader);
+  const { kind } = diagnosisOf(partition, view);
+  if (kind === 'healthy')
+    return when(tried.at(-1) === 'alterProducer' && view.links.length === 0, 'holdFollowers', host);
+  const endOn = (id: number): number => replicaOn(brokerById(view, id), key)?.logEndOffset ?? 0;
+  const isAhead = isr.every(
+    (id) => id === leader || (isCut(view.links, host, brokerHost(id)) && endOn(id) < endOn(leader) - 1),
+  );
+  return when(kind === 'stalled' && isAhead, 'killHeldLeader', host);
 }
 
 function when(
@@ -58,13 +88,23 @@ function when(
 
 function repairs({ view, partition }: ExperimentInput): readonly Experiment[] {
   const clients = [...view.producers, ...view.consumers].filter(({ topic }) => topic === partition.topic);
+  // A broker with a faulty disk would only stop again.
+  const brokers = view.brokers.filter(({ disk }) => disk.faults === null);
+  const machines = [...dedicatedServers(view), ...brokers, ...clients];
   return [
     ...view.zones.flatMap(({ rack, isOff, isIsolated }) => when(isOff || isIsolated, 'restoreZone', rack)),
-    // A broker with a faulty disk would only stop again.
-    ...view.brokers.flatMap((broker) =>
-      when(isDown(broker) && broker.disk.faults === null, 'restartBroker', String(broker.brokerId)),
+    ...machines.flatMap((machine) => when(isDown(machine), 'restart', machine.host)),
+    ...machines.flatMap(({ host, process }) => when(process === 'paused', 'resume', host)),
+    ...when(
+      view.links.some(({ cut }) => cut !== 'no'),
+      'restoreLinks',
+      '',
     ),
-    ...clients.flatMap((client) => when(isDown(client), 'restartClient', client.host)),
+    ...when(
+      view.links.some(({ slow }) => slow),
+      'removeDelays',
+      '',
+    ),
   ];
 }
 

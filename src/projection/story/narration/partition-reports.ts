@@ -37,7 +37,7 @@ const RANKS: Readonly<Record<Situation['kind'], Rank>> = {
 };
 
 /** These headlines do not name their partition, and may be false of the other rows of Cluster. */
-const OF_UNNAMED_PARTITION: ReadonlySet<Situation['kind']> = new Set(['waiting', 'rejoined', 'diverged']);
+const OF_UNNAMED_PARTITION: ReadonlySet<Situation['kind']> = new Set(['waiting', 'notifying', 'rejoined', 'diverged']);
 
 const OLD_LOSS: Rank = { role: 'state', priority: 'condition', laterPriority: 'condition' };
 
@@ -56,8 +56,17 @@ export function partitionReport(input: NarrationInput, situation: Situation): Re
 
 function startOf({ view }: NarrationInput, situation: Situation): number {
   if ('atUs' in situation) return situation.atUs;
+  if (situation.kind === 'leaderDown' && situation.outage.cause === 'leaderDown' && situation.leader !== null)
+    return situation.leader.processSinceUs;
   if (situation.kind === 'healthy' || !('key' in situation)) return 0;
-  return view.events.findLast((entry) => isPartitionChange(entry) && partitionOf(entry) === situation.key)?.atUs ?? 0;
+  // An expansion that the leader has yet to learn of did not begin the trouble that it will end.
+  const began = view.events.findLast(
+    (entry) =>
+      isPartitionChange(entry) &&
+      partitionOf(entry) === situation.key &&
+      !(entry.event.type === 'IsrChanged' && entry.event.isr.length > entry.event.previousIsr.length),
+  );
+  return began?.atUs ?? 0;
 }
 
 function describe(input: NarrationInput, situation: Situation): ReportText {

@@ -4,6 +4,7 @@ import type { InstantUs } from '../../../engine/kernel/units.ts';
 import type { EventView, PartitionView, View } from '../../view.ts';
 import type { WhyQuestion } from '../../why/why-view.ts';
 import type { StoryMessage, StoryView, StoryWatch } from '../story-view.ts';
+import type { actionsEn } from './actions-en.ts';
 import type { applicationEn } from './application-en.ts';
 import type { recordEn } from './record-en.ts';
 import type { ReportSubject } from './report-subject.ts';
@@ -33,7 +34,7 @@ export const PRIORITIES = [
   'result',
   'outage',
   'loss',
-  /** The user has just acted during an outage or after a loss. */
+  /** An action has just happened, or its story has reached an important step. */
   'action',
 ] as const;
 export type Priority = (typeof PRIORITIES)[number];
@@ -47,6 +48,8 @@ export interface Report extends ReportText {
   readonly laterPriority?: Priority | undefined;
   /** When it became true. Among reports of equal priority, the latest wins. */
   readonly atUs: InstantUs;
+  /** When an outcome was reached, if that is later than `atUs`. Its lifetime counts from then. */
+  readonly endUs?: InstantUs;
   readonly question: WhyQuestion | null;
   /** What its headline is about. A report without a subject is hidden beside a lesson's paragraph. */
   readonly about?: readonly ReportSubject[];
@@ -67,6 +70,7 @@ export interface ControlPlaneStrings {
 
 export interface NarrationStrings {
   readonly situation: typeof situationEn & ControlPlaneStrings;
+  readonly actions: typeof actionsEn;
   readonly application: typeof applicationEn;
   readonly record: typeof recordEn;
   readonly steps: typeof stepsEn;
@@ -101,6 +105,15 @@ export interface ApplicationContext extends Pick<NarrationInput, 'view' | 'story
 
 /** A report is recent for this long, which is longer than the session timeout in slow motion. */
 export const RECENT_US = 10_000_000;
+
+/** Returns a report that belongs to no story, and has only a headline. */
+export function stateReport(headline: string): Report {
+  return { headline, detail: '', role: 'state', priority: 'background', atUs: 0, question: null };
+}
+
+export function isAlarm({ priority }: Pick<Report, 'priority'>): boolean {
+  return priority === 'outage' || priority === 'loss';
+}
 
 /** Returns the time and the question of a report that an event began. */
 export function since({ id, atUs }: EventView): Pick<Report, 'atUs' | 'question'> {

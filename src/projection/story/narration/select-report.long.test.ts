@@ -86,7 +86,6 @@ test('explains a replay by the reset, and a gap by the deletion', () => {
     'A command set the committed offset of group billing to 2',
   );
   reach(run, /has no members/, { type: 'stopProcess', machine });
-  run.playToEvent('ProcessExited');
   expect(
     reach(run, /skipped/, { type: 'deleteRecords', ...orders, beforeOffset: -1 }, { type: 'start', machine }),
   ).toMatch(/Kafka deleted offsets.*Why did group billing skip/);
@@ -94,10 +93,11 @@ test('explains a replay by the reset, and a gap by the deletion', () => {
 
 test('reports the retry after a lost acknowledgment, with and without idempotence', () => {
   const run = start();
-  reach(run, /was lost/, LOSE);
+  reach(run, /marked to be lost/, LOSE);
   expect(reach(run, /stored only once/)).toContain('without storing it again');
-  reach(run, /now uses acks=1/, { type: 'alterProducer', client: 'producer-1', configs: { acks: '1' } });
-  reach(run, /will be lost/, LOSE);
+  reach(run, /set to acks=1/, { type: 'alterProducer', client: 'producer-1', configs: { acks: '1' } });
+  run.playToEvent('ProducerReplaced');
+  reach(run, /marked to be lost/, LOSE);
   expect(reach(run, /stored twice/)).toContain('did not recognize it');
 });
 

@@ -1,57 +1,91 @@
-import { isIntervention } from '../../event-classes.ts';
+import { actionReport, tellAction, withOtherEffects } from './action-reports.ts';
 import { consumerReports } from './consumer-reports.ts';
 import { eventReports } from './event-reports.ts';
 import { groupReports } from './group-reports.ts';
 import { partitionReport, zoneReports } from './partition-reports.ts';
 import { producerReports } from './producer-reports.ts';
 import { recordReports } from './record-reports.ts';
-import { PRIORITIES, RECENT_US, type NarrationInput, type Priority, type Report } from './report.ts';
+import {
+  isAlarm,
+  PRIORITIES,
+  RECENT_US,
+  stateReport,
+  type NarrationInput,
+  type Priority,
+  type Report,
+} from './report.ts';
 import { isAbout } from './report-subject.ts';
 import { shareReports } from './share-reports.ts';
-import { situationOf } from './situation.ts';
+import { situationOf, type Situation } from './situation.ts';
 
 /** An outcome is what the user has waited for, so it stays longer than other reports. */
 const OUTCOME_US = 20_000_000;
 
 const OF_ONE_STORY: ReadonlySet<Priority> = new Set(['reaction', 'summary', 'result']);
 
-const HIDDEN: Report = { headline: '', detail: '', role: 'state', priority: 'background', atUs: 0, question: null };
+const HIDDEN = stateReport('');
 
 /** Returns the report that matters most at the view's time, with the priority that it has then. */
 export function selectReport(input: NarrationInput): Report {
-  const { view, story, partition, openedUs, lesson } = input;
+  const { view, partition, openedUs, lesson } = input;
   const oldestUs = Math.max(view.nowUs - RECENT_US, openedUs);
   const situation = situationOf({ view, partition, oldestUs });
   const ofPartition = partitionReport(input, situation);
-  const actionUs = Math.max(story?.cause?.atUs ?? 0, view.events.findLast(isIntervention)?.atUs ?? 0);
   // Of two reports with the same priority and time, the later one in this list explains the earlier one.
   const reports = [
-    ...(lesson?.hidesClients === true ? [] : eventReports(input, situation, ofPartition)),
+    ...(lesson?.hidesClients === true ? [] : eventReports(input)),
     ofPartition,
     ...(lesson?.hidesClients === true ? [] : startFailureReports(input)),
     ...zoneReports(input, situation, ofPartition),
     ...(lesson?.hidesClients === true && input.stage !== 'partitions' ? [] : applicationReports(input)),
   ];
-  const ranked = reports
+  const rival = mostImportant(reports, input) ?? (isAbout(ofPartition, input.subjects) ? ofPartition : HIDDEN);
+  const told = lesson?.hidesClients === true ? null : tellAction(input);
+  if (told === null) return rival;
+  const [own] = current([actionReport(told, rival)], input);
+  if (own === undefined || byImportance(own, rival) <= 0) return withOtherEffects(rival, told, partition?.key);
+  // Until a lesson's prediction is made, an explanation could give the answer away.
+  const detail = lesson?.awaitsPrediction === true ? '' : own.detail;
+  // An outage or a loss stays in view under an action.
+  const alarm = isAlarm(ofPartition) ? alarmUnder(input, situation, ofPartition) : '';
+  const otherAlarm = isAlarm(rival) && rival.headline !== ofPartition.headline ? rival.headline : '';
+  return { ...own, detail: [otherAlarm, alarm, detail].filter((text) => text !== '').join(' ') };
+}
+
+/** Returns what is wrong with the partition, without the cause, which the action's headline may have told. */
+function alarmUnder({ strings }: NarrationInput, situation: Situation, ofPartition: Report): string {
+  if (situation.kind === 'leaderDown' || situation.kind === 'notifying')
+    return strings.actions.effects.unavailable([situation.key]);
+  const isBrief = situation.kind === 'waiting' && !situation.isLeaderIsolated;
+  return isBrief ? strings.situation.waiting(situation.brokerIds) : ofPartition.headline;
+}
+
+function mostImportant(reports: readonly Report[], input: NarrationInput): Report | undefined {
+  return current(reports, input).sort(byImportance).at(-1);
+}
+
+function byImportance(a: Report, b: Report): number {
+  return PRIORITIES.indexOf(a.priority) - PRIORITIES.indexOf(b.priority) || a.atUs - b.atUs;
+}
+
+/** Returns the reports that may be shown now, each with the priority that it has now. */
+function current(reports: readonly Report[], input: NarrationInput): Report[] {
+  return reports
     .filter((report) => isAbout(report, input.subjects))
     .flatMap((report) => {
-      const priority = priorityNow(report, input, actionUs);
+      const priority = priorityNow(report, input);
       return priority === undefined ? [] : [{ ...report, priority }];
-    })
-    .sort((a, b) => PRIORITIES.indexOf(a.priority) - PRIORITIES.indexOf(b.priority) || a.atUs - b.atUs);
-  const first = ranked.at(-1) ?? (isAbout(ofPartition, input.subjects) ? ofPartition : HIDDEN);
-  // An outage or a loss stays in view under a later action.
-  return first.priority === 'action' ? { ...first, detail: ofPartition.headline } : first;
+    });
 }
 
 /** Returns the priority that a report has at the view's time, or undefined if it has expired. */
-function priorityNow(report: Report, { view, openedUs }: NarrationInput, actionUs: number): Priority | undefined {
-  const { role, priority, laterPriority, atUs } = report;
+function priorityNow(report: Report, { view, openedUs }: NarrationInput): Priority | undefined {
+  const { role, priority, laterPriority, atUs, endUs = atUs } = report;
   if (PRIORITIES.indexOf(priority) >= PRIORITIES.indexOf('outage')) return priority;
-  const isOfLatestAction = atUs >= actionUs;
+  const isOfLatestAction = atUs >= (view.commands.action?.atUs ?? 0);
   if (isOfLatestAction && role === 'wait') return priority;
   const lifetimeUs = isOfLatestAction && role === 'outcome' ? OUTCOME_US : RECENT_US;
-  if (atUs < view.nowUs - lifetimeUs || (atUs < openedUs && priority !== 'result')) return laterPriority;
+  if (endUs < view.nowUs - lifetimeUs || (atUs < openedUs && priority !== 'result')) return laterPriority;
   return !isOfLatestAction && OF_ONE_STORY.has(priority) ? 'earlier' : priority;
 }
 

@@ -43,6 +43,7 @@ export const situationEn = {
   electing: (successor: string) => `The controller will elect ${successor}.`,
   awaitsPreferred: (ids: readonly number[]) =>
     `The controller passed over ${brokers(ids)}, whose disk is new. A preferred leader election would elect it without the old records.`,
+  chosen: (id: number) => `The controller has elected broker ${id}.`,
   notifying: 'The partition is unavailable until the controller’s decision reaches that broker.',
   allDown: 'All brokers are down.',
   allCrashed:

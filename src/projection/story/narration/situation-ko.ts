@@ -38,6 +38,7 @@ export const situationKo: typeof situationEn = {
   electing: (successor) => `컨트롤러가 ${successor} 리더로 선출합니다.`,
   awaitsPreferred: (ids) =>
     `${brokers(ids, '(은)는')} 디스크가 바뀌어 선출되지 않았습니다. 선호 리더 선출을 실행하면 이전 레코드 없이 리더가 됩니다.`,
+  chosen: (id) => `컨트롤러가 ${brokers(id, '(을)를')} 선출했습니다.`,
   notifying: '컨트롤러의 결정이 그 브로커에 전달될 때까지 파티션을 쓸 수 없습니다.',
   allDown: '모든 브로커가 다운되었습니다.',
   allCrashed:

@@ -11,6 +11,7 @@ import {
   deletionOf,
 } from '../../diagnosis/diagnose.ts';
 import { canCatchUp } from '../../diagnosis/repair.ts';
+import { hasReturningFollower } from './cluster-effects.ts';
 import { brokerHost } from '../../../engine/metadata/hosts.ts';
 import { brokerById, isCut, replicaOn } from '../../lookup.ts';
 import { committedOffsetOf, highWatermarkOf } from '../../committed.ts';
@@ -118,7 +119,7 @@ export function situationOf(input: SituationInput): Situation {
     loss === undefined ? null : ({ kind: 'lost', ...loss, divergence, isRecent: isNews(view, loss.atUs) } as const);
   if (lost?.isRecent === true) return lost;
   if (partition === null || partition.leader === null) return { kind: 'empty' };
-  const { key, leader, replicas, isr } = partition;
+  const { key, leader, replicas } = partition;
   const deletion = deletionOf(partition, view);
   if (deletion !== null) return { kind: 'deleting', key, topic: partition.topic, waitsFor: deletion.waitsFor };
   const rollback = view.commits.find((row) => row.key === key)?.rollback ?? null;
@@ -143,15 +144,19 @@ export function situationOf(input: SituationInput): Situation {
         brokerIds.every((id) => isCut(view.links, brokerHost(id), brokerHost(leader))),
     };
   if (isrBlockedBy === 'quorum' && diagnosis.kind !== 'belowMinIsr') return { kind: 'noQuorum' };
-  const urgent = divergence ?? catchingUp(view, partition);
+  // The leader learns of a change to its ISR after the controller, and the stage draws the ISR that the leader knows.
+  const isr = replicaOn(brokerById(view, leader), key)?.isr.filter((id) => replicas.includes(id)) ?? partition.isr;
+  const known = { ...partition, isr };
+  const urgent = divergence ?? catchingUp(view, partition, isr);
   if (urgent !== null) return urgent;
-  if (diagnosis.kind === 'belowMinIsr')
-    return { kind: 'belowMinIsr', key, inSync: isr.length, wanted: diagnosis.minIsr };
-  const change = recentChange(input, partition);
+  if (!diagnosis.acceptsWrites) return { kind: 'belowMinIsr', key, inSync: isr.length, wanted: diagnosis.minIsr };
+  // Otherwise, the lack of a replica could be the headline for just a moment before its return.
+  const oldestUs = input.oldestUs - (hasReturningFollower(view, partition) ? CATCH_UP_US : 0);
+  const change = recentChange({ ...input, oldestUs }, known);
   if (change !== null) return change;
   const missing = replicas.filter((id) => !isr.includes(id));
   if (missing.length === 0) return lost ?? { kind: 'healthy', key, leader, replicaCount: isr.length };
-  if (diagnosis.kind === 'healthy') return { kind: 'moving', key, leader, missing };
+  if (missing.every((id) => partition.adding.includes(id))) return { kind: 'moving', key, leader, missing };
   return { kind: 'underReplicated', key, leader, inSync: isr.length, wanted: replicationFactorOf(partition), missing };
 }
 
@@ -199,8 +204,8 @@ function divergenceOf({ view }: SituationInput, { key }: PartitionView): Diverge
   return null;
 }
 
-function catchingUp(view: View, partition: PartitionView): Situation | null {
-  const { key, replicas, isr, adding } = partition;
+function catchingUp(view: View, partition: PartitionView, isr: readonly number[]): Situation | null {
+  const { key, replicas, adding } = partition;
   const broker = view.brokers.find(
     ({ brokerId, process, processSinceUs }) =>
       replicas.includes(brokerId) &&
@@ -216,9 +221,6 @@ function catchingUp(view: View, partition: PartitionView): Situation | null {
 
 /** Returns the partition's latest election or ISR expansion, if it is recent and nothing has changed since. */
 function recentChange({ view, oldestUs }: SituationInput, { key, leader, isr }: PartitionView): Situation | null {
-  // The metadata changes shortly before the controller reports the event and notifies the leader.
-  const joining = isr.find((id) => replicaOn(brokerById(view, leader), key)?.isr.includes(id) === false);
-  if (joining !== undefined) return { kind: 'rejoined', key, brokerId: joining, atUs: view.nowUs };
   const last = view.events.findLast(
     (entry) => entry.atUs < oldestUs || (isPartitionChange(entry) && partitionOf(entry) === key),
   );

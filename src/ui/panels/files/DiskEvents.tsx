@@ -4,7 +4,7 @@ import { byteSize } from '../../../projection/narration/format.ts';
 import { narrate } from '../../../projection/narration/narrate.ts';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { clockText } from '../../layout/timeline-layout.ts';
-import { NarratedSentence } from '../../narrator/Narrator.tsx';
+import { NarratedSentence } from '../../narrator/NarratedSentence.tsx';
 import { FileName } from './FileName.tsx';
 
 const ABOUT_DISKS: readonly DisplayEvent['type'][] = [

@@ -2,9 +2,9 @@ import { useLayoutEffect, useRef, type KeyboardEvent, type RefObject } from 'rea
 import { closeInspector, sidePanelOf } from '../../../app/store/panels.ts';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { PanelSplitter } from './PanelSplitter.tsx';
-import { FilesPanel, InspectorTabs, WhyPanel } from './parts.ts';
+import { FilesPanel, InspectorTabs, StepsPanel, WhyPanel } from './parts.ts';
 
-/** The Inspector, beside the stage or on a phone as a bottom sheet. An explanation or Files can take its place. */
+/** The Inspector, beside the stage or on a phone as a bottom sheet. An explanation, a story's steps or Files can take its place. */
 export function Inspector({ isPhone = false }: { readonly isPhone?: boolean }) {
   const { store } = usePage().playground;
   const strings = useStrings();
@@ -37,6 +37,7 @@ export function Inspector({ isPhone = false }: { readonly isPhone?: boolean }) {
       {isResizable ? <PanelSplitter of="width" /> : null}
       {shown === 'inspector' ? <InspectorTabs /> : null}
       {shown === 'why' ? <WhyPanel /> : null}
+      {shown === 'steps' ? <StepsPanel /> : null}
       {shown === 'files' && files !== null ? (
         <div className="tab-panel">
           <FilesPanel look={files} isPhone />

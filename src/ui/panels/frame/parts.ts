@@ -4,4 +4,5 @@ import { lazyComponent } from '../../components/lazy-component.tsx';
 export const InspectorTabs = lazyComponent(async () => (await import('../inspector/InspectorTabs.tsx')).InspectorTabs);
 export const ExpandedFlow = lazyComponent(async () => (await import('../../flow/ExpandedFlow.tsx')).ExpandedFlow);
 export const WhyPanel = lazyComponent(async () => (await import('../why/WhyPanel.tsx')).WhyPanel);
+export const StepsPanel = lazyComponent(async () => (await import('../StepsPanel.tsx')).StepsPanel);
 export const FilesPanel = lazyComponent(async () => (await import('../files/FilesPanel.tsx')).FilesPanel);

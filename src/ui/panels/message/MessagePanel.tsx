@@ -10,7 +10,7 @@ import { usePaletteHandle } from '../../context/palette-handles.ts';
 import type { Dictionary } from '../../i18n/en.ts';
 import { useMedia } from '../../interactions/use-media.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
-import { NarratedSentence } from '../../narrator/Narrator.tsx';
+import { NarratedSentence } from '../../narrator/NarratedSentence.tsx';
 import { PacketShape } from '../../stage/shared/PacketShape.tsx';
 import { HEX_ROW_PX, HexView } from '../files/HexView.tsx';
 import { DecodedView } from '../files/DecodedView.tsx';

@@ -5,7 +5,7 @@ import { usePage, usePlayground, useStrings } from '../../context/playground-con
 import { Icon } from '../../components/Icon.tsx';
 import { NoWrapNames } from '../../components/NoWrapNames.tsx';
 import { clockText } from '../../layout/timeline-layout.ts';
-import { NarratedSentence } from '../../narrator/Narrator.tsx';
+import { NarratedSentence } from '../../narrator/NarratedSentence.tsx';
 import { showEvent, showMessage } from './show-step.ts';
 import { isTimeAdvancing } from '../../../app/store/selectors.ts';
 import type { PartitionView } from '../../../projection/view.ts';

@@ -2,22 +2,12 @@ import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { isTaught } from '../../app/store/selectors.ts';
 import { storedOffsetsOf } from '../../projection/focus/focus-view.ts';
 import { topicSectionsOf } from '../../projection/lanes/topic-sections.ts';
-import { usePanelStrings, usePlayground } from '../context/playground-context.tsx';
+import { stateReport, type Report } from '../../projection/story/narration/report.ts';
 import type { PanelStrings } from '../i18n/panel-strings-en.ts';
 
 /** Describes the plain logs of the first lessons in one sentence. */
-export function LogNarrator() {
-  const { narrator, plainLog } = usePanelStrings();
-  const text = usePlayground((state) => headlineOf(state, plainLog.headlines));
-  return (
-    <div className="narrator large">
-      <div className="narrator-line">
-        <div role="status" aria-label={narrator.label}>
-          {text === '' ? null : <h1>{text}</h1>}
-        </div>
-      </div>
-    </div>
-  );
+export function logReport(state: PlaygroundState, strings: PanelStrings): Report {
+  return stateReport(headlineOf(state, strings.plainLog.headlines));
 }
 
 function headlineOf(state: PlaygroundState, texts: PanelStrings['plainLog']['headlines']): string {
