@@ -10,14 +10,13 @@ import { sendCommands } from '../../ui/menus/use-send.ts';
 import { paletteActions } from '../../ui/palette/actions.ts';
 import type { LearnerPage } from './learner-page.test-support.tsx';
 import { gridActions } from './grid-actions.ts';
+import { menuActions } from './menu-actions.ts';
 import type { Screen } from './screen.ts';
 import { topicActions } from './topic-actions.ts';
 
 /** Something that a learner can do now. */
 export interface Action {
   readonly id: string;
-  /** Whether only a panel has its control, and so shows its result. */
-  readonly isInPanel?: boolean;
   perform(prng: Prng): void | Promise<void>;
 }
 
@@ -43,6 +42,7 @@ export const ACTION_WEIGHTS: readonly (readonly [RegExp, number])[] = [
   [/^[^_]* (focus|level|play)$/, 2],
   [/^rewind$| previous$/, 4],
   [/^Network link b\d – b\d slow\d*$/, 3],
+  [/^menu /, 8],
 ];
 
 type Form = (partition: PartitionView, view: View, prng: Prng) => Command;
@@ -103,7 +103,7 @@ export function offeredActions({ playground, session }: LearnerPage, screen: Scr
       id: `click ${button.getAttribute('aria-label') ?? button.textContent}`,
       perform: () => button.click(),
     })),
-    ...paletteActions(playground, en).map(({ id, press }): Action => ({
+    ...[...paletteActions(playground, en), ...menuActions(playground)].map(({ id, press }): Action => ({
       id,
       perform: (prng) => {
         press();

@@ -1,3 +1,4 @@
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { issueCommand } from '../../engine/world/world.ts';
 import { projectFocus } from '../../projection/focus/project-focus.ts';
@@ -111,6 +112,11 @@ export class LearnerSession {
     this.listener?.view(this.differ.next(this.shown.project()));
     this.publishFocus();
     this.publishStory();
+  }
+
+  /** Returns what the page would be sent now, without drawing it. */
+  peek(): Pick<PlaygroundState, 'view' | 'stageStory'> {
+    return { view: this.shown.project(), stageStory: this.story?.viewAt(this.shown.world()) ?? null };
   }
 
   private remember(packets: readonly Packet[]): void {

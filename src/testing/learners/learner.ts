@@ -1,11 +1,12 @@
-import { isDeepStrictEqual } from 'node:util';
 import { changePreferences, setUiState } from '../../app/store/playground-store.ts';
-import { COMMANDS, type Command } from '../../engine/world/command.ts';
+import { isAction } from '../../projection/issued-commands.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { createPrng, pick, type Prng } from '../../simulation/prng.ts';
 import { ACTION_WEIGHTS, offeredActions, type Action } from './actions.ts';
 import { adviceIn } from './advice.ts';
 import { bootedRun } from './clusters.ts';
+import { checkAcknowledged, followStory, type ShownHeadline } from './follow-story.ts';
+import { MENU_FAULT } from './menu-actions.ts';
 import { GRID_ACTION_WEIGHTS } from './grid-actions.ts';
 import { LearnerPage } from './learner-page.test-support.tsx';
 import { LearnerSession } from './learner-session.ts';
@@ -68,6 +69,7 @@ export async function busiestMomentOf(visit: Visit): Promise<string> {
 class Learner {
   readonly page: LearnerPage;
   readonly taken: Step[] = [];
+  readonly stories: (readonly ShownHeadline[])[] = [];
   readonly onLook: (learner: Learner) => void;
   screen: Screen;
 
@@ -79,14 +81,22 @@ class Learner {
   }
 
   async take({ isOptional, ...step }: Step): Promise<void> {
-    const isPassive = ['wait', 'follow advice', 'read Korean'].includes(step.action ?? '');
+    const isPassive = ['wait', 'follow advice', 'read Korean', 'follow its story', 'follow the story'].includes(
+      step.action ?? '',
+    );
     const offered = isPassive ? [] : offeredActions(this.page, this.screen);
-    const id = step.action ?? chooseAction(offered, this.screen, createPrng(step.seed ?? 0, 'action'));
+    const prng = createPrng(step.seed ?? 0, 'action');
+    const id =
+      step.action === 'a fault'
+        ? chooseFault(offered, prng)
+        : (step.action ?? chooseAction(offered, this.screen, prng));
     const action = offered.find((one) => one.id === id);
     if (action === undefined && isOptional === true) return this.take({ action: 'wait', waitMs: step.waitMs });
     this.taken.push({ ...step, action: id });
     if (id === 'follow advice') await this.followAdvice();
     else if (id === 'read Korean') await this.readKorean();
+    else if (id === 'follow its story' || id === 'follow the story')
+      this.stories.push(await followStory(this.page, () => this.look(), { isAlone: id === 'follow its story' }));
     else if (id !== 'wait') {
       check(action !== undefined, 'a stored action is still offered', id);
       await this.perform(action, createPrng(step.seed ?? 0, 'values'));
@@ -126,23 +136,12 @@ class Learner {
 
   private async perform(action: Action, prng: Prng): Promise<void> {
     const { session, playground } = this.page;
-    const before = { text: this.screen.text, command: session.shown.line.world.commands.at(-1) };
+    const before = session.shown.line.world.commands.at(-1);
     await action.perform(prng);
     const issued = session.shown.line.world.commands.at(-1);
-    if (issued !== before.command) session.advance(1);
+    if (issued !== before) session.advance(1);
     await this.look();
-    // Dialogs and panels show the results of their own commands, and a repeated command has its result already.
-    if (
-      issued !== undefined &&
-      !isDeepStrictEqual(issued.command, before.command?.command) &&
-      action.isInPanel !== true &&
-      !hasOwnResult(issued.command)
-    )
-      check(
-        this.screen.text !== before.text || isAlreadyClosing(issued.command, this.screen),
-        'an action has a visible result',
-        action.id,
-      );
+    if (issued !== undefined && issued !== before && isAction(issued)) checkAcknowledged(this.page, action.id);
     if (playground.store.getState().why === null) return;
     check(this.screen.why.includes('|'), 'Why? has an answer', `${action.id}: ${this.screen.why}`);
     await this.readKorean();
@@ -197,15 +196,15 @@ class Learner {
   }
 }
 
-function hasOwnResult({ type }: Command): boolean {
-  return COMMANDS[type].target === 'admin' || type === 'alterProducer' || type === 'produce';
-}
-
-/** Returns whether a command ends a client whose shutdown the narrator already reports. */
-function isAlreadyClosing(command: Command, { narrator }: Screen): boolean {
-  const host =
-    command.type === 'removeClient' ? command.client : command.type === 'stopProcess' ? command.machine : null;
-  return narrator.startsWith(`${host} is shutting down`);
+/** Chooses a kind of fault first, because links outnumber everything else. */
+function chooseFault(offered: readonly Action[], prng: Prng): string {
+  const faults = offered.map(({ id }) => id).filter((id) => MENU_FAULT.test(id));
+  const kindOf = (id: string): string | undefined => id.split(' ').at(-1);
+  const kind = pick(prng, [...new Set(faults.map(kindOf))]);
+  return pick(
+    prng,
+    faults.filter((id) => kindOf(id) === kind),
+  );
 }
 
 function chooseAction(offered: readonly Action[], { showsPartitions, topicCards, level }: Screen, prng: Prng): string {

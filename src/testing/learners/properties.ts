@@ -17,6 +17,7 @@ import { SHARE_CARD_STATEMENTS, SHARE_STATEMENTS } from './share-statements.ts';
 import { CELL_STATEMENTS, ROW_STATEMENTS } from './grid-statements.ts';
 import { LAG_STATEMENTS } from './lag-statements.ts';
 import { RECORD_STATEMENTS, recordViolations } from './record-statements.ts';
+import { ACTION_STATEMENTS } from './action-statements.ts';
 import { STORY_STATEMENTS } from './story-statements.ts';
 
 /** A property that the page broke. Shrinking keeps `property`, while `message` may change. */
@@ -44,6 +45,7 @@ export const statementCounts = new Map<RegExp, number>(
     ...SHARE_STATEMENTS,
     ...STORY_STATEMENTS,
     ...RECORD_STATEMENTS,
+    ...ACTION_STATEMENTS,
     ...CELL_STATEMENTS,
     ...ROW_STATEMENTS,
     ...Object.values(SHARE_CARD_STATEMENTS).flat(),
@@ -218,6 +220,7 @@ function checkCells({ names: [, key = ''], cells, text: laneText }: TopicCard, o
 function statementsAreTrue(screen: Screen, subject: Subject): void {
   checkStatements(STATEMENTS, screen.text, subject);
   checkStatements(APPLICATION_STATEMENTS, screen.text, subject);
+  checkStatements(ACTION_STATEMENTS, screen.narrator, subject);
   checkStatements(STORY_STATEMENTS, screen.narrator, subject);
   checkStatements(SHARE_STATEMENTS, `${screen.narrator}|${screen.why}`, subject);
   for (const { names, text } of screen.topicCards) {

@@ -43,7 +43,7 @@ export function failedRecordCount({ trace }: Oracle, client: string): number {
 export const STATEMENTS: readonly Statement[] = [
   [/High watermark(?:: |\|)offset (\d+)/g, ({ logs }, offset) => logs.highWatermark === +offset],
   [/Broker (\d+) is the (?:new )?leader/g, ({ partition }, id) => partition.leader === +id],
-  [/Broker \d+ is the leader/g, ({ oracle, key }) => oracle.workingLeader(key) !== null],
+  [/Broker \d+ is the (?:new )?leader/g, ({ oracle, key }) => oracle.workingLeader(key) !== null],
   [
     /Brokers? ((?:\d|, | and )+) (?:is|are) down/g,
     ({ oracle }, ids) => numbersIn(ids).every((id) => oracle.isDown(id)),
@@ -102,12 +102,12 @@ export const STATEMENTS: readonly Statement[] = [
   [/All replicas are in sync/g, ({ oracle }) => !oracle.userPartitions().some(isUnderReplicated)],
   [
     /all (\d+) replicas are in sync/g,
-    ({ oracle, partition: { isr, replicas } }, count) =>
-      isr.length === +count && replicas.length === +count && !isr.some((id) => oracle.isDown(id)),
+    ({ oracle, key, partition: { replicas } }, count) =>
+      replicas.length === +count && replicas.every((id) => oracle.leaderIsr(key).includes(id) && !oracle.isDown(id)),
   ],
   [
     /(?:Only |: )(\d+)(?: of \d+)? replicas? (?:is|are) in sync/g,
-    ({ partition }, count) => partition.isr.length === +count,
+    ({ oracle, key }, count) => oracle.leaderIsr(key).length === +count,
   ],
   [
     /(\w+-\d+): (?:under-replicated, ISR )?(\d+)(?:\/| in sync)/g,
@@ -119,15 +119,15 @@ export const STATEMENTS: readonly Statement[] = [
   ],
   [
     /Brokers? ((?:\d|, | and )+) (?:is|are) out of the ISR/g,
-    ({ partition: { replicas, isr } }, ids) =>
+    ({ oracle, key, partition: { replicas } }, ids) =>
       isSameSet(
         ids,
-        replicas.filter((id) => !isr.includes(id)),
+        replicas.filter((id) => !oracle.leaderIsr(key).includes(id)),
       ),
   ],
   [
     /Broker (\d+) caught up and joined/g,
-    ({ oracle, partition }, id) => partition.isr.includes(+id) && !oracle.isDown(+id),
+    ({ oracle, key }, id) => oracle.leaderIsr(key).includes(+id) && !oracle.isDown(+id),
   ],
   [
     /Broker (\d+) is the preferred leader, but/g,

@@ -3,6 +3,8 @@ import { busiestMomentOf, keptPromises, playVisit } from './learner.ts';
 import { statementCounts } from './properties.ts';
 import { describeFailure, shrinkVisit } from './shrink-visit.ts';
 import { VISIT_KINDS, visitKindOf, VISITS } from './visits.ts';
+import { describeStory, type ShownHeadline } from './follow-story.ts';
+import { menuTourOf, titleOf } from './menu-tour.ts';
 
 const { values, positionals } = parseArgs({
   options: {
@@ -14,6 +16,8 @@ const { values, positionals } = parseArgs({
     share: { type: 'boolean' },
     cluster: { type: 'boolean' },
     record: { type: 'boolean' },
+    faults: { type: 'boolean' },
+    menus: { type: 'string' },
   },
   allowPositionals: true,
 });
@@ -31,6 +35,22 @@ const drawVisit = VISITS[VISIT_KINDS.find((kind) => values[kind] === true) ?? 'r
 if (values.links === true) {
   for (const seed of seeds) print(await busiestMomentOf(VISITS[visitKindOf(seed)](seed)));
   process.exit(0);
+}
+if (values.menus !== undefined) {
+  const pattern = new RegExp(values.menus);
+  const tour = [...(await menuTourOf('kraft')), ...(await menuTourOf('zookeeper'))];
+  const visits = tour.filter((visit) => pattern.test(titleOf(visit)));
+  let failures = 0;
+  for (const visit of visits) {
+    let stories: readonly (readonly ShownHeadline[])[] = [];
+    const failure = await playVisit(visit, (learner) => (stories = learner.stories));
+    print([titleOf(visit), ...stories.map(describeStory)].join('\n'));
+    if (failure === null) continue;
+    failures++;
+    print(`Failed: ${failure.property}\n${failure.detail}`);
+  }
+  print(`${visits.length - failures} passed, ${failures} failed`);
+  process.exit(failures === 0 ? 0 : 1);
 }
 let failedCount = 0;
 for (const [i, seed] of seeds.entries()) {

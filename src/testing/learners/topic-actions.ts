@@ -80,9 +80,7 @@ export function topicActions(playground: Playground): readonly Action[] {
       : []),
     ...readers.map(({ id }) => {
       const others = COMMIT_POLICIES.filter((policy) => policy !== commitPolicyOf(view, id));
-      // The card of a group that reads a processor's output has no commit menu.
-      const isInPanel = sections.some((one) => one.role === 'output' && one.readers.some((reader) => reader.id === id));
-      return { ...sending(`commit policy ${id}`, (prng) => setCommitPolicy(view, id, pick(prng, others))), isInPanel };
+      return sending(`commit policy ${id}`, (prng) => setCommitPolicy(view, id, pick(prng, others)));
     }),
     ...marks
       .filter(({ canReset }) => canReset)

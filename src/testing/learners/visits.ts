@@ -13,7 +13,11 @@ export interface Visit {
 }
 
 export interface Step {
-  /** The id of an action, `wait`, `follow advice` or `read Korean`. Without it, `seed` chooses among the offered actions. */
+  /**
+   * The id of an action, `wait`, `follow advice` or `read Korean`. Without it, `seed` chooses among the offered actions,
+   * and with `a fault` among the menus' faults. `follow the story` watches the latest action to its end, and `follow its
+   * story` also requires what holds only if that action is the cluster's only trouble.
+   */
   readonly action?: string;
   /** Whether the learner only waits if the page does not offer the action. Otherwise, that fails the visit. */
   readonly isOptional?: true;
@@ -22,7 +26,7 @@ export interface Step {
   readonly waitMs: number;
 }
 
-export const VISIT_KINDS = ['replicas', 'partitions', 'zones', 'share', 'cluster', 'record'] as const;
+export const VISIT_KINDS = ['replicas', 'partitions', 'zones', 'share', 'cluster', 'record', 'faults'] as const;
 
 export type VisitKind = (typeof VISIT_KINDS)[number];
 
@@ -34,6 +38,7 @@ export const VISITS: Readonly<Record<VisitKind, (seed: number) => Visit>> = {
   share: shareVisitOf,
   cluster: clusterVisitOf,
   record: recordVisitOf,
+  faults: faultsVisitOf,
 };
 
 /** Learners click at once, during a failover, or after it. */
@@ -109,4 +114,24 @@ function shareVisitOf(seed: number): Visit {
   const visit = partitionsVisitOf(seed);
   const opening: Step = { action: 'add share group', waitMs: 8000 + prng.below(20_000) };
   return { ...visit, mode: 'kraft', steps: [opening, ...visit.steps] };
+}
+
+/** Returns a visit with two faults. The second comes during the first one's story, or after it. */
+function faultsVisitOf(seed: number): Visit {
+  const prng = createPrng(seed, 'faults learner');
+  const fault = (waitMs: number): Step => ({ action: 'a fault', seed: prng.below(1e9), waitMs });
+  const steps = [fault(prng.below(pick(prng, MAX_WAITS_MS))), fault(0), { action: 'follow the story', waitMs: 0 }];
+  const place = pick<Omit<Visit, 'mode' | 'steps'>>(prng, [
+    { cluster: 'default' },
+    { cluster: 'default' },
+    { cluster: 'threeZones' },
+    { cluster: 'spread', stage: 'cluster' },
+    { cluster: 'group', stage: 'partitions' },
+  ]);
+  const mode = seed % 2 === 1 ? 'kraft' : 'zookeeper';
+  return {
+    ...place,
+    mode,
+    steps: [...steps, { action: 'read Korean', waitMs: 0 }, { action: 'follow advice', waitMs: 0 }],
+  };
 }
