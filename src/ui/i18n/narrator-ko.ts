@@ -12,10 +12,10 @@ export const narratorKo: Dictionary['narrator'] = {
   sending: '명령을 보내는 중…',
   stepList: {
     button: '단계',
-    title: '최근 동작의 단계',
+    title: '마지막 조작의 단계',
     close: '단계 닫기',
     replay: '이 단계 다시 재생',
-    empty: '이 시점까지는 클러스터에 한 동작이 없습니다.',
+    empty: '이 시점까지는 클러스터에 한 조작이 없습니다.',
     after: (seconds) => `+${seconds}초`,
   },
   welcome: {

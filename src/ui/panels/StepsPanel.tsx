@@ -106,7 +106,8 @@ function useRows(): readonly Row[] {
     untilUs: Math.max(...step.map(({ untilUs }) => untilUs)),
     details: step.map(({ detail }) => detail).filter((detail) => detail !== ''),
   }));
-  const hasStart = rows[0] !== undefined && rows[0].atUs < actionUs + READING_US;
-  const untilUs = rows[0]?.atUs ?? actionUs;
-  return hasStart || cause === undefined ? rows : [{ atUs: actionUs, untilUs, headline: cause, details: [] }, ...rows];
+  const [first, ...later] = rows;
+  if (cause === undefined || (first !== undefined && first.atUs < actionUs + READING_US)) return rows;
+  if (first?.headline === cause) return [{ ...first, atUs: actionUs }, ...later];
+  return [{ atUs: actionUs, untilUs: first?.atUs ?? actionUs, headline: cause, details: [] }, ...rows];
 }
