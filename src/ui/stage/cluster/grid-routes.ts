@@ -87,9 +87,9 @@ function rowRoute(scene: RoutedScene, ends: ClientEnds, view: View, message: Sto
   const role = isFollower ? 'follower' : writes ? 'producer' : 'consumer';
   const path = pathOfLink(scene, ends, { role, host: client, server });
   if (path === undefined || isFollower) return path && { path, lane: 'below' };
-  const { grid, form, columnsX } = scene.frame;
-  // On a phone the lane touches the row's name, which a message must not rest on.
-  const left = form === 'phone' && state === 'lost' ? columnsX : grid.x - 10;
+  const { grid, columnsX } = scene.frame;
+  // The lane passes the names of the row and its topic, which a lost message must not rest on.
+  const left = state === 'lost' ? columnsX : grid.x - 10;
   const route = { path, lane: 'above', range: { left, right: rightOf(grid) + 10 } } as const;
   const corner = path.at(-2);
   const canWait = api === 'Produce' && corner !== undefined && (isLabelled || state === 'lost');
