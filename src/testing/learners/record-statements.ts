@@ -134,9 +134,10 @@ function tankViolations(
     'a row is drawn only once its record has arrived',
   );
   // The trace has the log of a killed broker, but not what a power cut or a disk fault has left of it.
-  const last = events.findLast(({ type }) => type !== 'HighWatermarkAdvanced' && type !== 'BecameFollower');
+  const last = events.findLast(({ type }) => ['RecordsAppended', 'LogTruncated', 'ReplicaStopped'].includes(type));
   const isIntact = !oracle.trace.some(
-    ({ host, event }) => host === brokerHost(id) && /Power|Disk|LogDir|Deleted|Cleaned|StartOffset/.test(event.type),
+    ({ host, event }) =>
+      host === brokerHost(id) && /PoweredOff|Disk|LogDir|Deleted|Cleaned|StartOffset/.test(event.type),
   );
   if (!isIntact || last?.type !== 'RecordsAppended' || /\bLEO\b/.test(card.text)) return violations;
   const ownOffsets = oracle.isDown(id)
