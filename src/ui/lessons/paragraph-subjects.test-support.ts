@@ -8,7 +8,10 @@ import { resolveTarget } from '../../lessons/target.ts';
 import { reportOn } from '../../projection/story/narration/narration.test-support.ts';
 import { isAbout, type ReportSubject } from '../../projection/story/narration/report-subject.ts';
 import { pressKeys } from '../../testing/learners/grid-actions.ts';
+import { panelStringsEn } from '../i18n/panel-strings-en.ts';
+import { logReport } from '../narrator/log-report.ts';
 import { narrationInputOf } from '../narrator/narration-input.ts';
+import { networkReport } from '../narrator/network-report.ts';
 import { guideOf } from './guide.ts';
 import { answerQuestion, openLesson, textsOf, type LivePage } from './live-page.test-support.tsx';
 
@@ -98,10 +101,12 @@ async function readStage(page: LivePage, open: OpenLesson): Promise<Omit<ShownPa
 
 /** Returns a problem if the page shows a headline that is not about one of the subjects. */
 export function headlineProblems({ state }: LivePage, subjects: readonly ReportSubject[]): readonly string[] {
-  // The plain logs and the container network have narrators of their own, whose sentences name no subject.
-  if (showsPlainLogs(state) || showsNetwork(state)) return [];
   const headline = textsOf('.narrator h1').join('');
-  const report = reportOn(state.view, { ...narrationInputOf(state), subjects });
+  const report = showsNetwork(state)
+    ? networkReport(state.view, panelStringsEn.network)
+    : showsPlainLogs(state)
+      ? logReport(state, panelStringsEn)
+      : reportOn(state.view, { ...narrationInputOf(state), subjects });
   const isOfReport = headline.split(/(?<=\.) /).every((sentence) => report.headline.includes(sentence));
   return headline === '' || (isOfReport && isAbout(report, subjects))
     ? []

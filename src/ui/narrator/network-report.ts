@@ -8,7 +8,8 @@ import type { networkEn } from '../i18n/network-en.ts';
 export function networkReport(view: View, strings: typeof networkEn): Report {
   if (view.network === null) return stateReport('');
   const { text, host } = networkHeadline(view.network, strings);
-  return { ...stateReport(text), question: questionAbout(view, host) };
+  const about = host === null ? [] : [{ kind: 'machine', host } as const];
+  return { ...stateReport(text), about, question: questionAbout(view, host) };
 }
 
 /** Returns the sentence above a container network, with the machine that it is about. */

@@ -21,11 +21,10 @@ export function recordReports(input: NarrationInput): readonly Report[] {
   const { view } = input;
   const record = view.ownRecord;
   if (record === null) return [];
-  const { key, client } = record;
-  const about: ReportSubject[] = [
-    { kind: 'machine', host: client },
-    ...(key === null ? [] : (['partition', 'highWatermark'] as const).map((kind) => ({ kind, key }))),
-  ];
+  const { key } = record;
+  // A paragraph about the producer or the whole partition is rarely about this one record.
+  const about: ReportSubject[] =
+    key === null ? [] : (['replica', 'highWatermark'] as const).map((kind) => ({ kind, key }));
   const question = key === null ? null : ({ kind: 'highWatermark', key } as const);
   return [...progressReports(input, record), ...fateReports(input, record)]
     .filter(({ atUs }) => atUs <= view.nowUs)
