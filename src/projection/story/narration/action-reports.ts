@@ -93,7 +93,8 @@ export function actionReport({ action, cause, progress }: ToldAction, rival: Rep
   // An outage is itself the outcome of a server's fault. Any other outcome gets its turn above the outage.
   if (isAlarm(rival) && !actsOnServers(action) && view.nowUs - endUs < 2 * READING_US)
     return { ...outcome, priority: 'action' };
-  return isImportant ? { ...outcome, priority: 'summary', atUs: endUs } : { ...outcome, priority: 'reaction' };
+  // An important outcome outranks the report on the event that concluded it.
+  return isImportant ? { ...outcome, priority: 'summary', atUs: endUs + 1 } : { ...outcome, priority: 'reaction' };
 }
 
 /** The reports of other sources that begin with one of these commands say what was done, and more. */

@@ -132,7 +132,7 @@ export const reassignStory = adminStory<CommandOf<'alterPartitionReassignments'>
     const moving = rows.find(({ adding, removing }) => adding.length + removing.length > 0);
     if (moving !== undefined) {
       const behind = moving.replicas.filter((id) => moving.adding.includes(id) && !moving.isr.includes(id));
-      return waiting(behind.length === 0 ? texts.finishing : texts.copying(behind.map(action.strings.names.broker)));
+      return important(behind.length === 0 ? texts.finishing : texts.copying(behind.map(action.strings.names.broker)));
     }
     const last = rows.at(-1);
     const hosts = (last?.replicas ?? []).flatMap((id) => brokerById(view, id)?.host ?? []);

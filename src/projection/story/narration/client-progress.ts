@@ -73,7 +73,10 @@ function consumerProgress(action: AnyAction, consumer: ConsumerView, unharmed?: 
   if (process === 'starting') return waiting(action.strings.clients.starting);
   const cut = partitionsCutFrom(view, consumer).filter((key) => positions.some((row) => row.key === key));
   if (cut.length > 0) return ended(texts.cutOff(host, cut));
-  const hasJoined = groupId === null || (share === undefined ? member?.state === 'STABLE' : isListed);
+  // A consumer that its group has dropped counts itself a member until its next heartbeat is rejected.
+  const memberId = share?.memberId ?? member?.memberId;
+  const isMember = isListed && group.members.some((row) => row.memberId === memberId);
+  const hasJoined = groupId === null || (isMember && (share !== undefined || member?.state === 'STABLE'));
   if (!hasJoined) return waiting(texts.joining(groupId));
   if (share === undefined && groupId !== null && positions.length === 0) return ended(texts.idle(host));
   if (eventSince(action, 'ConsumerFailed', host) === undefined && positions.some(({ position }) => position === null))

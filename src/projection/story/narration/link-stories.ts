@@ -62,14 +62,21 @@ function clientOf(action: OnLinks): HostName | undefined {
   return joinsServers ? undefined : endsOf(action).find((host) => !isServer(view, host));
 }
 
+/** Returns the machine that the cuts have left without any link, if there is one. */
+function isolatedBy(action: OnLinks): HostName | null {
+  const { view } = action;
+  const hub = hubOf(action);
+  if (hub === null || hub.peers.length === 1) return null;
+  return peersOf(view, hub.host).every((peer) => isCut(view.links, hub.host, peer)) ? hub.host : null;
+}
+
 export const cutLinkStory: ActionStory<CommandOf<'cutLink'>> = {
   cause: (action) => {
     const { view, command } = action;
     const { links } = action.strings;
     const hub = hubOf(action);
     if (hub === null) return links.split;
-    const isIsolated = peersOf(view, hub.host).every((peer) => isCut(view.links, hub.host, peer));
-    if (isIsolated && hub.peers.length > 1) return links.isolated(nameOf(action, hub.host));
+    if (isolatedBy(action) !== null) return links.isolated(nameOf(action, hub.host));
     if (command.oneWay !== true) return links.cut(linksName(action));
     const others =
       hub.peers.length > 1 && areQuorum(view, hub.peers) ? [links.quorum[view.run.mode]] : namesOf(action, hub.peers);
@@ -82,6 +89,10 @@ export const cutLinkStory: ActionStory<CommandOf<'cutLink'>> = {
     const client = clientOf(action);
     if (client !== undefined) return clientProgress(action, client, links.unneeded(client));
     const progress = serverProgress(action, subjectsOf(action), isrOutcome(action) ?? links.noChange);
+    const isolated = view.brokers.find(({ host }) => host === isolatedBy(action));
+    // Until the broker's session expires, the partition's headline would only repeat the cause.
+    if (progress.state === 'waiting' && view.metadata.liveBrokers.includes(isolated?.brokerId ?? -1))
+      return important(progress.awaited);
     const cutOff = [...view.producers, ...view.consumers].filter((row) => partitionsCutFrom(view, row).length > 0);
     if (progress.state === 'waiting' || cutOff.length === 0) return progress;
     return { ...progress, detail: `${progress.detail} ${links.clientsCutOff(cutOff.map(({ host }) => host))}` };
@@ -104,7 +115,9 @@ function isrOutcome(action: OnLinks): string | null {
 function restoredProgress(action: OnLinks): Progress {
   const client = clientOf(action);
   if (client !== undefined) return clientProgress(action, client);
-  return serverProgress(action, subjectsOf(action), action.strings.links.settled);
+  const progress = serverProgress(action, subjectsOf(action), action.strings.links.settled);
+  // What is still wrong with a partition ends within moments, so it stays in the second line.
+  return progress.state === 'waiting' ? important(progress.awaited) : progress;
 }
 
 export const healLinkStory: ActionStory<CommandOf<'healLink'>> = {

@@ -2,7 +2,7 @@ import type { HostName } from '../../../engine/kernel/units.ts';
 import { fatalDiskFault } from '../../diagnosis/diagnose.ts';
 import { reachesQuorum } from '../../diagnosis/reachability.ts';
 import { isDown, isServing } from '../../leading-replica.ts';
-import { brokerById, isCut, processOnHost } from '../../lookup.ts';
+import { brokerById, isCut, processOnHost, shownPartitions } from '../../lookup.ts';
 import { canVote, hasQuorum, voterCountOf, type BrokerView, type View } from '../../view.ts';
 import { ended, eventSince, important, nameOf, namesOf, waiting, type Action, type Progress } from './action-story.ts';
 import { controllerBefore, effectsOf, newControllerOf, partitionStatesOf } from './cluster-effects.ts';
@@ -75,7 +75,9 @@ function memberProgress(action: AnyAction, hosts: readonly HostName[]): Progress
     ({ host, role, process }) =>
       hosts.includes(host) && role === 'following' && process === 'running' && isMissingServer(view, host),
   );
-  if (unaware !== undefined) return waiting(action.strings.servers.noticing(nameOf(action, unaware.host)));
+  // A KRaft controller that is cut off returns to following after each failed pre-vote.
+  if (unaware !== undefined && view.run.mode === 'zookeeper')
+    return waiting(action.strings.servers.noticing(nameOf(action, unaware.host)));
   const joining = view.quorum.servers.filter(
     ({ host, role }) => hosts.includes(host) && (role === 'looking' || role === 'none') && !isMissingServer(view, host),
   );
@@ -113,13 +115,23 @@ function registrationProgress(action: AnyAction): Progress | null {
   return silent.length === 0 ? null : waiting(servers[view.run.mode].expiring(silent));
 }
 
-function partitionProgress({ view, strings: { servers } }: AnyAction): Progress | null {
-  const { outdated, electing, shrinking, shrunk, expanding } = partitionStatesOf(view);
-  if (outdated.length > 0) return waiting(servers.outdated(outdated));
-  if (electing.length > 0) return waiting(servers.electing(electing));
-  if (shrunk.length > 0) return waiting(servers.shrunk(shrunk));
-  if (shrinking.length > 0) return waiting(servers.shrinking(shrinking));
+function partitionProgress(action: AnyAction): Progress | null {
+  const { servers } = action.strings;
+  const { outdated, electing, shrinking, shrunk, expanding } = partitionStatesOf(action.view);
+  const step = isWide(action) ? important : waiting;
+  if (outdated.length > 0) return step(servers.outdated(outdated));
+  if (electing.length > 0) return step(servers.electing(electing));
+  if (shrunk.length > 0) return step(servers.shrunk(shrunk));
+  if (shrinking.length > 0) return step(servers.shrinking(shrinking));
   return expanding.length === 0 ? null : waiting(servers.expanding(expanding));
+}
+
+/**
+ * Returns whether a fault may affect more than one partition. Their steps then interleave too quickly for each to have a
+ * headline, so the action keeps it, and its outcome sums them up.
+ */
+function isWide(action: AnyAction): boolean {
+  return shownPartitions(action.view.partitions, null).length > 1 || newControllerOf(action) !== null;
 }
 
 function outcome(action: AnyAction, hosts: readonly HostName[], headline: string): Progress {
@@ -142,7 +154,8 @@ function outcome(action: AnyAction, hosts: readonly HostName[], headline: string
   const detail = effects.length === 0 ? servers.allHealthy : effects.join(' ');
   if (brokers.length === 0) return ended({ headline, detail });
   const isEmpty = view.metadata.liveBrokers.length === 0;
-  return ended({ headline: isEmpty ? servers.noBrokers : servers.without(namesOf(action, brokers)), detail });
+  const summary = ended({ headline: isEmpty ? servers.noBrokers : servers.without(namesOf(action, brokers)), detail });
+  return isWide(action) ? { ...summary, isImportant: true } : summary;
 }
 
 function isMissing(view: View, host: HostName): boolean {
