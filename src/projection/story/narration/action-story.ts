@@ -54,8 +54,8 @@ export function eventSince<Type extends DisplayEvent['type']>(
   type: Type,
   host?: HostName,
 ): (DisplayEvent & { readonly type: Type }) | undefined {
-  const entry = events.findLast((entry) => entry.event.type === type && (host === undefined || entry.host === host));
-  return entry?.event as (DisplayEvent & { readonly type: Type }) | undefined;
+  const latest = events.findLast((entry) => entry.event.type === type && (host === undefined || entry.host === host));
+  return latest?.event as (DisplayEvent & { readonly type: Type }) | undefined;
 }
 
 /** Returns the names of machines within a sentence, such as `broker 1`. */

@@ -104,8 +104,8 @@ export function controllerHostOf(view: View): string | null {
 
 /** Returns the machine that was the controller just before the action. */
 export function controllerBefore({ view, atUs }: Pick<Action, 'view' | 'atUs'>): string | null {
-  const entry = view.events.findLast((entry) => entry.atUs < atUs && electedControllerOf(entry) !== null);
-  return entry?.host ?? null;
+  const election = view.events.findLast((entry) => entry.atUs < atUs && electedControllerOf(entry) !== null);
+  return election?.host ?? null;
 }
 
 /** Returns the controller, if it has been elected since the action. */

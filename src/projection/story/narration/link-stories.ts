@@ -16,7 +16,7 @@ import {
   type Progress,
 } from './action-story.ts';
 import { clientProgress, partitionsCutFrom } from './client-progress.ts';
-import { effectsOf } from './cluster-effects.ts';
+import { effectsOf, partitionStatesOf } from './cluster-effects.ts';
 import { isServer, serverProgress } from './server-progress.ts';
 
 type OnLinks = Action<LinkEnds>;
@@ -139,6 +139,8 @@ function delayProgress(action: Action<CommandOf<'slowLink'>>): Progress {
   const { view, command } = action;
   const { links } = action.strings;
   const roundTripSeconds = (2 * command.latencyMs) / 1000;
+  const { shrunk } = partitionStatesOf(view);
+  if (shrunk.length > 0) return waiting(action.strings.servers.shrunk(shrunk));
   const followers = slowFollowersOf(view, action.commands);
   const effects = effectsOf(action);
   if (followers.length > 0) {

@@ -135,10 +135,7 @@ export const replaceDiskStory: ActionStory<CommandOf<'replaceDisk'>> = {
     const { empty } = action.strings.disk;
     if (progress.state === 'ended') return { ...progress, detail: `${progress.detail} ${empty}` };
     // The partition's own headline would say that the broker was killed.
-    const isListed = action.view.brokers.some(
-      (row) => row.host === action.command.machine && row.sessionExpiry !== undefined,
-    );
-    return isListed ? { ...progress, isImportant: true } : progress;
+    return important(progress.awaited);
   },
 };
 

@@ -108,7 +108,7 @@ function registrationProgress(action: AnyAction): Progress | null {
     (broker, isLive) =>
       reachesQuorum(view, broker) &&
       fatalDiskFault(broker) === null &&
-      (broker.process === 'starting' || (broker.process === 'running' && (!isLive || broker.session !== 'connected'))),
+      (broker.process === 'starting' || (broker.process === 'running' && !isLive)),
   );
   if (joining.length > 0) return waiting(servers[view.run.mode].registering(joining));
   const silent = names((broker, isLive) => isLive && !keepsSession(view, broker));

@@ -221,8 +221,11 @@ function catchingUp(view: View, partition: PartitionView, isr: readonly number[]
 
 /** Returns the partition's latest election or ISR expansion, if it is recent and nothing has changed since. */
 function recentChange({ view, oldestUs }: SituationInput, { key, leader, isr }: PartitionView): Situation | null {
+  const isUnknownToLeader = ({ event }: EventView): boolean =>
+    event.type === 'IsrChanged' && event.isr.some((id) => !isr.includes(id) && !event.previousIsr.includes(id));
   const last = view.events.findLast(
-    (entry) => entry.atUs < oldestUs || (isPartitionChange(entry) && partitionOf(entry) === key),
+    (entry) =>
+      entry.atUs < oldestUs || (isPartitionChange(entry) && partitionOf(entry) === key && !isUnknownToLeader(entry)),
   );
   if (last === undefined || last.atUs < oldestUs) return null;
   const { event } = last;
