@@ -259,8 +259,3 @@ export function isFault(entry: Classified): boolean {
 export function isInjected(entry: Classified): boolean {
   return isFault(entry) || hasTag(entry, 'repair');
 }
-
-/** Returns whether the event is the direct result of a command, as opposed to the cluster's reaction. */
-export function isIntervention(entry: Classified): boolean {
-  return isInjected(entry) || entry.event.type === 'CommandRefused' || 'isByCommand' in entry.event;
-}

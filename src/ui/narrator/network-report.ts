@@ -13,7 +13,7 @@ export function networkReport(view: View, strings: typeof networkEn): Report {
 }
 
 /** Returns the sentence above a container network, with the machine that it is about. */
-export function networkHeadline(
+function networkHeadline(
   { brokers, clients }: NetworkView,
   { narrator, problems, kinds }: typeof networkEn,
 ): { readonly text: string; readonly host: string | null } {

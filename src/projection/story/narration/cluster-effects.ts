@@ -90,12 +90,12 @@ export function hasReturningFollower(view: View, partition: PartitionView): bool
 }
 
 /** Returns the machine that an event made the controller. */
-export function electedControllerOf({ host, event }: EventView): string | null {
+function electedControllerOf({ host, event }: EventView): string | null {
   return event.type === 'ControllerElected' || event.type === 'ControllerActivated' ? host : null;
 }
 
 /** Returns the machine that is the controller according to the metadata. */
-export function controllerHostOf(view: View): string | null {
+function controllerHostOf(view: View): string | null {
   const id = view.metadata.controller;
   const row =
     view.run.mode === 'kraft' ? view.quorum.servers.find(({ serverId }) => serverId === id) : brokerById(view, id);
