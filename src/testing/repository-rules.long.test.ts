@@ -155,7 +155,7 @@ test('outside lessons and scenarios, only a catalog or a scenario’s title name
   const namesLanguage = /^(?!.*(catalog\(|title: )).*(\bko: |\.ko\b|'ko')/;
   for (const bad of ["language === 'ko'", "{ en: 'a', ko: 'b' }", 'text.ko']) expect(bad).toMatch(namesLanguage);
   const content =
-    /^src\/(testing|lessons\/(course|class-plan|format|on-call\/(alerts|diagnoses|plan-case|\w+-causes))|scenario\/built-in)|\bko\.ts$/;
+    /^src\/(testing|lessons\/(course|class-plan|format|on-call\/(alerts|diagnoses|plan-case|scenes|\w+-causes))|scenario\/built-in)|\bko\.ts$/;
   const declarations = /\/(kernel\/language|i18n\/dictionary|i18n\/terms|glossary\/mark-terms)\.ts$/;
   const logic = SOURCES.filter(
     (path) => path.startsWith('src/') && !isTest(path) && !content.test(path) && !declarations.test(path),

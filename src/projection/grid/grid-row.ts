@@ -8,6 +8,7 @@ import { memoize } from '../memoize.ts';
 import type { BrokerView, PartitionView, ReplicaView, View } from '../view.ts';
 import type { Absence, CellState, GridCell, GridRow, RowStatus } from './grid-view.ts';
 import { historiesOf } from './partition-history.ts';
+import { knownIsrOf } from '../diagnosis/known-isr.ts';
 
 /** A removed replica says "deleted" until this long after the decision, which leaves two seconds once its broker has it. */
 const DELETED_US = 2_500_000;
@@ -15,12 +16,13 @@ const DELETED_US = 2_500_000;
 const CATCHING_UP: ReadonlySet<CellState> = new Set(['behind', 'eligible', 'adding', 'leaving']);
 
 /** Returns a partition's row. It keeps its identity, and so does each cell, until it changes. */
-export const gridRowOf = memoize((partition: PartitionView, view: View): GridRow => {
+export const gridRowOf = memoize((committed: PartitionView, view: View): GridRow => {
+  const partition = { ...committed, isr: knownIsrOf(view, committed) };
   const { key, replicas, isr, adding } = partition;
   return {
     key,
     cells: [...replicas.flatMap((id) => cellOf(view, partition, id) ?? []), ...removedCells(view, partition)],
-    status: statusOf(view, partition),
+    status: statusOf(view, committed, isr),
     inSyncCount: isr.filter((id) => !adding.includes(id)).length,
     replicaCount: replicationFactorOf(partition),
   };
@@ -90,7 +92,7 @@ function removedCells(view: View, { key, replicas }: PartitionView): readonly Gr
   });
 }
 
-function statusOf(view: View, partition: PartitionView): RowStatus {
+function statusOf(view: View, partition: PartitionView, isr: readonly BrokerId[]): RowStatus {
   const diagnosis: Diagnosis = diagnosisOf(partition, view);
   if (deletionOf(partition, view) !== null) return { kind: 'deleting' };
   if (diagnosis.kind === 'unavailable') {
@@ -100,7 +102,9 @@ function statusOf(view: View, partition: PartitionView): RowStatus {
     const absence = absenceOf(brokerById(view, partition.leader)) ?? 'down';
     return { kind: 'unavailable', cause: cause === 'leaderDown' ? absence : cause };
   }
-  if (diagnosis.kind === 'belowMinIsr') return { kind: 'rejectsWrites' };
+  if (diagnosis.kind === 'belowMinIsr' || (!diagnosis.acceptsWrites && diagnosis.kind !== 'stalled'))
+    return { kind: 'rejectsWrites' };
   if (diagnosis.kind === 'stalled') return { kind: 'writesWait', brokerIds: diagnosis.stalledFollowers };
-  return { kind: partition.adding.length + partition.removing.length > 0 ? 'reassigning' : diagnosis.kind };
+  if (partition.adding.length + partition.removing.length > 0) return { kind: 'reassigning' };
+  return { kind: isr.length < replicationFactorOf(partition) ? 'underReplicated' : 'healthy' };
 }

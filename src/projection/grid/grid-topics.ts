@@ -1,3 +1,4 @@
+import { knownIsrOf } from '../diagnosis/known-isr.ts';
 import type { BrokerId } from '../../engine/kernel/units.ts';
 import { conditionOf } from '../diagnosis/condition.ts';
 import { partitionsByKey } from '../lookup.ts';
@@ -32,11 +33,12 @@ const summaryOf = memoize(({ keys }: GridTopic, view: View): TopicSummary => {
     const partition = partitions.get(key);
     if (partition === undefined) continue;
     const { cells, status } = gridRowOf(partition, view);
+    const isr = knownIsrOf(view, partition);
     statusCounts.set(status.kind, (statusCounts.get(status.kind) ?? 0) + 1);
     for (const { brokerId, state } of cells) {
       if (state === 'leader' || state === 'downLeader') leaderCounts[brokerId] = (leaderCounts[brokerId] ?? 0) + 1;
       const isExpected = partition.replicas.includes(brokerId) && !partition.adding.includes(brokerId);
-      if (isExpected && partition.leader !== null && !partition.isr.includes(brokerId))
+      if (isExpected && partition.leader !== null && !isr.includes(brokerId))
         outOfSyncCounts[brokerId] = (outOfSyncCounts[brokerId] ?? 0) + 1;
     }
   }

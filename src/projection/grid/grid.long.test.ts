@@ -47,7 +47,8 @@ function randomCommand(prng: Prng, view: View): Command {
 
 /** Returns the states that the engine's own facts allow for an assigned replica. */
 function allowedStates(oracle: Oracle, partition: PartitionImage, id: number): readonly CellState[] {
-  const { key, leader, isr, adding, removing, elr = [], replicas } = partition;
+  const { key, leader, adding, removing, elr = [], replicas } = partition;
+  const isr = oracle.workingLeader(key) === null ? partition.isr : oracle.leaderIsr(key);
   const role = oracle.replica(key, id)?.role.kind;
   if (oracle.workingLeader(key) === id) return ['leader'];
   if (oracle.status(id) !== 'running') return [leader === id ? 'downLeader' : 'down'];
@@ -77,7 +78,10 @@ function checkRow(oracle: Oracle, partition: PartitionImage, { cells, status }: 
   expect(['unavailable', 'changingLeader'].includes(status.kind), key).toBe(oracle.workingLeader(key) === null);
   if (status.kind === 'rejectsWrites') expect(oracle.acceptsWrites(key), key).toBe(false);
   if (status.kind === 'healthy')
-    expect([oracle.stalledFollowers(key), partition.isr.length], key).toEqual([[], replicas.length]);
+    expect([oracle.stalledFollowers(key), replicas.filter((id) => !oracle.leaderIsr(key).includes(id))], key).toEqual([
+      [],
+      [],
+    ]);
 }
 
 test.each(firstSeeds({ ci: 4, sweep: 40 }))(

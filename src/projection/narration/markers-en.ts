@@ -26,7 +26,7 @@ export const markersEn = {
   zoneRestored: (rack: string) => `Zone ${rack} restored`,
   clusterPoweredOff: 'Cluster lost power',
   linkCut: (from: string, to: string) => `Link ${from} – ${to} cut`,
-  isolated: (who: string) => `${who} isolated`,
+  isolated: (who: string) => `${who}: links cut`,
   reconnected: (who: string) => `${who} reconnected`,
   acknowledgmentLost: 'Acknowledgment lost',
   diskFull: (who: string) => `${who} disk full`,

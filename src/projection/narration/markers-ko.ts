@@ -27,7 +27,7 @@ export const markersKo: typeof markersEn = {
   zoneRestored: (rack) => `영역 ${rack} 복구`,
   clusterPoweredOff: '클러스터 전체 정전',
   linkCut: (from, to) => `${from} – ${to} 연결 끊김`,
-  isolated: (who) => `${who} 격리`,
+  isolated: (who) => `${who} 연결 끊김`,
   reconnected: (who) => `${who} 연결 복구`,
   acknowledgmentLost: 'ack 유실',
   diskFull: (who) => `${who} 디스크 가득`,

@@ -9,6 +9,7 @@ import { groupMemberOf, ordersTopic, shareConsumerSpec } from '../../scenario/fo
 import { StoryRun } from '../../testing/story-run.ts';
 import { BranchStory } from './branch-story.ts';
 import { StoryLookahead } from './story-lookahead.ts';
+import { READING_US } from '../../projection/story/story-frame.ts';
 import { LOST_SETTLES } from '../../projection/story/project-story.ts';
 import { required } from '../../engine/kernel/assert.ts';
 
@@ -301,7 +302,8 @@ describe('Auto', () => {
     const wallMs = (atUs: number): number => 10 * frames.findIndex((one) => one >= atUs);
     const { steps, settleUs } = run.advance(59_000);
     expect(steps.length).toBeGreaterThan(4);
-    let progressUs = startUs;
+    // The first seconds are for reading what was done.
+    let progressUs = startUs + READING_US;
     for (const step of steps) {
       expect(wallMs(step.atUs) - wallMs(progressUs)).toBeLessThanOrEqual(3000);
       if (step.kind === 'message' && step.message.state === 'travelling')

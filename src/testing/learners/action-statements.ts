@@ -65,11 +65,16 @@ export const ACTION_STATEMENTS: readonly Statement[] = [
   ],
   [/The controller has elected broker (\d+)/g, ({ partition }, id) => partition.leader === +id],
   [/The cluster continues without (broker \d+)/g, ({ oracle }, name) => !isLive(oracle, name)],
+  [
+    /keep taking writes meanwhile/g,
+    ({ oracle }) => oracle.userPartitions().every(({ key }) => oracle.acceptsWrites(key)),
+  ],
+  [/The session of brokers? (\d+)[^.]* has ended/g, ({ oracle }, id) => !isLive(oracle, id)],
   [/The quorum continues without/g, ({ oracle }) => oracle.hasQuorum()],
   [/(?:controllers|servers) have no majority/g, ({ oracle }) => !oracle.hasQuorum()],
   [/The cluster has no live broker/g, ({ oracle }) => oracle.image.liveBrokers.length === 0],
   [
-    pattern(`${MACHINE} is part of the cluster again`),
+    pattern(`${MACHINE} is running again`),
     ({ oracle }, name) => isRunning(oracle, name) && (!name.startsWith('Broker') || isLive(oracle, name)),
   ],
   [

@@ -6,8 +6,14 @@ function actsAsLeader({ oracle, key, id }: CellSubject): boolean {
   return oracle.replica(key, id)?.role.kind === 'leader';
 }
 
-function isInIsr({ partition, id }: CellSubject): boolean {
-  return partition.isr.includes(id);
+/** Returns the ISR of the working leader, or without one the controller's. */
+function isrOf({ oracle, key, partition }: Subject): readonly number[] {
+  if (oracle.workingLeader(key) === null) return partition.isr;
+  return oracle.leaderIsr(key).filter((id) => partition.replicas.includes(id));
+}
+
+function isInIsr(cell: CellSubject): boolean {
+  return isrOf(cell).includes(cell.id);
 }
 
 /** Statements in the name of a cell of Cluster, which its number follows after a `|`. */
@@ -69,18 +75,22 @@ export const ROW_STATEMENTS: readonly Statement[] = [
     ({ oracle, partition, key }, ids) =>
       numbersIn(ids).every((id) => [...oracle.leaderIsr(key), ...partition.isr].includes(id)),
   ],
-  [/, Under-replicated/g, ({ partition: { isr, replicas, adding } }) => isr.length < replicas.length - adding.length],
+  [/, Under-replicated/g, (row) => isrOf(row).length < row.partition.replicas.length - row.partition.adding.length],
   [/, Reassigning/g, ({ partition: { adding, removing } }) => adding.length + removing.length > 0],
   [
     /, (\d+) of (\d+) in sync/g,
-    ({ partition: { isr, replicas, adding } }, count, all) =>
-      isr.filter((id) => !adding.includes(id)).length === +count && replicas.length - adding.length === +all,
+    (row, count, all) => {
+      const { replicas, adding } = row.partition;
+      return (
+        isrOf(row).filter((id) => !adding.includes(id)).length === +count && replicas.length - adding.length === +all
+      );
+    },
   ],
   [
     /^\S+, \d+ of \d+ in sync$/g,
     ({ oracle, partition, key }) =>
       oracle.workingLeader(key) !== null &&
       oracle.stalledFollowers(key).length === 0 &&
-      partition.isr.length === partition.replicas.length,
+      partition.replicas.every((id) => oracle.leaderIsr(key).includes(id)),
   ],
 ];

@@ -31,7 +31,7 @@ export const stageEn = {
     paused: 'paused',
     starting: 'starting',
     stopping: 'stopping',
-    cut: 'isolated',
+    cut: 'links cut',
     slow: 'slow network',
   },
   since: {

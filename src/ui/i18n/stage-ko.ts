@@ -32,7 +32,7 @@ export const stageKo: Dictionary['stage'] = {
     paused: '일시 정지',
     starting: '시작 중',
     stopping: '종료 중',
-    cut: '격리됨',
+    cut: '연결 끊김',
     slow: '네트워크 느림',
   },
   since: {

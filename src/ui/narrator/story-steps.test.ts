@@ -4,7 +4,14 @@ import { withSighting, type Step } from './story-steps.ts';
 function collect(...sightings: readonly (readonly [atUs: number, headline: string, detail?: string])[]) {
   let steps: readonly Step<null>[] = [];
   for (const [atUs, headline, detail = ''] of sightings)
-    steps = withSighting(steps, { atUs, untilUs: atUs, headline, detail, state: null });
+    steps = withSighting(steps, {
+      atUs,
+      untilUs: atUs,
+      headline,
+      detail,
+      subject: /^Broker \d/.exec(headline)?.[0] ?? '',
+      state: null,
+    });
   return steps.map((step) => [step[0].atUs, step[0].headline, ...step.map(({ detail }) => detail)].join(' ').trim());
 }
 
@@ -24,4 +31,8 @@ test('a replay adds no step twice, and fills in those that a jump skipped', () =
 
 test('a headline that returns after another one is a new step', () => {
   expect(collect([1, 'Out'], [2, 'In'], [3, 'Out'])).toEqual(['1 Out', '2 In', '3 Out']);
+});
+
+test('the same sentence about another broker is a new step', () => {
+  expect(collect([1, 'Broker 2 is back'], [2, 'Broker 3 is back'])).toHaveLength(2);
 });

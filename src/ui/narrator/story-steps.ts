@@ -5,6 +5,8 @@ import type { ReportText } from '../../projection/story/narration/report.ts';
 export interface Sighting<State> extends ReportText {
   readonly atUs: InstantUs;
   readonly untilUs: InstantUs;
+  /** What the headline is about, as a key. */
+  readonly subject: string;
   readonly state: State;
 }
 
@@ -20,7 +22,9 @@ const MAX_DETAILS = 4;
  */
 export function withSighting<State>(steps: readonly Step<State>[], sighting: Sighting<State>): readonly Step<State>[] {
   const next = steps.filter(([first]) => first.atUs <= sighting.atUs).length;
-  const at = [next - 1, next].find((i) => isSameWording(steps[i]?.[0].headline, sighting.headline));
+  const at = [next - 1, next].find(
+    (i) => steps[i]?.[0].subject === sighting.subject && isSameWording(steps[i][0].headline, sighting.headline),
+  );
   const step = at === undefined ? undefined : steps[at];
   if (at === undefined || step === undefined)
     return steps.length < MAX_STEPS ? steps.toSpliced(next, 0, [sighting]) : steps;
@@ -33,6 +37,6 @@ export function withSighting<State>(steps: readonly Step<State>[], sighting: Sig
 }
 
 /** A sentence with a count that keeps growing, such as a lag, is still the same sentence. */
-function isSameWording(a: string | undefined, b: string): boolean {
-  return a?.replaceAll(/\d+/g, '') === b.replaceAll(/\d+/g, '');
+function isSameWording(a: string, b: string): boolean {
+  return a.replaceAll(/\d+/g, '') === b.replaceAll(/\d+/g, '');
 }

@@ -68,9 +68,11 @@ interface Shown {
 function shownIn(state: PlaygroundState, source: ReportSource): Shown | null {
   const key = storyKeyOf(state);
   if (key === null || state.phase === 'loading' || state.uiState.lesson !== null) return null;
-  const { headline, detail, role } = source(state);
+  const { headline, detail, role, about = [] } = source(state);
   const atUs = state.view.nowUs;
-  return role === 'state' ? null : { key, sighting: { headline, detail, atUs, untilUs: atUs, state } };
+  return role === 'state'
+    ? null
+    : { key, sighting: { headline, detail, subject: JSON.stringify(about), atUs, untilUs: atUs, state } };
 }
 
 function isSameText(a: Shown, b: Shown): boolean {

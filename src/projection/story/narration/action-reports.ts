@@ -64,7 +64,10 @@ export function tellAction({ view, openedUs, userKillsUs, strings }: NarrationIn
 function rejectionOf({ events, commandIds, strings }: Action): Progress | null {
   for (const { event } of events)
     if (event.type === 'CommandRefused' && commandIds.includes(event.commandId))
-      return { ...ended({ headline: strings.rejected(event.error), detail: event.message }), isImportant: true };
+      return {
+        ...ended({ headline: strings.rejected, detail: `${event.error}: ${event.message}` }),
+        isImportant: true,
+      };
   return null;
 }
 
@@ -85,11 +88,14 @@ export function actionReport({ action, cause, progress }: ToldAction, rival: Rep
   }
   const { headline, detail } = progress;
   if (isNew) {
-    const outcome = headline === cause ? detail : `${headline} ${detail}`;
+    // Beside an outage, the outcome of a server's fault would sound as if all were well.
+    const isTold = headline === cause || (isAlarm(rival) && actsOnServers(action));
+    const outcome = isTold ? detail : `${headline} ${detail}`;
     return { ...report, role: 'cause', priority: leads ? 'action' : 'reaction', headline: cause, detail: outcome };
   }
   const endUs = Math.max(endOf(action), atUs + READING_US);
-  const outcome = { ...report, role: 'outcome', endUs, headline, detail } as const;
+  const laterPriority = progress.isLasting === true ? 'condition' : undefined;
+  const outcome = { ...report, role: 'outcome', endUs, laterPriority, headline, detail } as const;
   // An outage is itself the outcome of a server's fault. Any other outcome gets its turn above the outage.
   if (isAlarm(rival) && !actsOnServers(action) && view.nowUs - endUs < 2 * READING_US)
     return { ...outcome, priority: 'action' };

@@ -26,7 +26,7 @@ export interface Action<Command = ActionCommand> {
  */
 export type Progress = { readonly isImportant?: true } & (
   | { readonly state: 'waiting'; readonly awaited: string }
-  | ({ readonly state: 'ended' } & ReportText)
+  | ({ readonly state: 'ended'; readonly isLasting?: true } & ReportText)
 );
 
 /** What the narrator says about one type of command. */
@@ -46,6 +46,11 @@ export function important(awaited: string): Progress {
 
 export function ended(text: ReportText): Progress {
   return { state: 'ended', ...text };
+}
+
+/** Returns an outcome that is a fault which no other source reports, so that it stays for as long as it is true. */
+export function lasting(text: ReportText): Progress {
+  return { state: 'ended', isLasting: true, ...text };
 }
 
 /** Returns the latest event of a type since the action, optionally only of one machine. */

@@ -26,7 +26,7 @@ const FAULT_EFFECTS: Readonly<Record<FaultAction, readonly [noun: string, effect
 export const actionsEn = {
   names: { broker: (id: number) => `broker ${id}`, controller: (id: number) => `controller ${id}` },
   added: (names: Names) => `${subjectWith(names, 'was', 'were')} added.`,
-  rejected: (error: string) => `The request failed with ${error}.`,
+  rejected: 'The request failed.',
   process: {
     asController: {
       kraft: (name: string) => `${name}, the active controller,`,
@@ -37,6 +37,7 @@ export const actionsEn = {
     stopProcess: (names: Names) => `${subjectWith(names, 'was', 'were')} told to stop.`,
     pauseProcess: (names: Names) => `${subjectWith(names, 'was', 'were')} paused.`,
     powerOff: (names: Names) => `${capitalized(machines(names))} lost power.`,
+    tornPages: (names: Names) => `${capitalized(machines(names))} lost power in mid-write.`,
     resumeProcess: (names: Names) => `${subjectWith(names, 'was', 'were')} resumed.`,
     start: (names: Names) => `${subjectWith(names, 'was', 'were')} restarted.`,
   },
@@ -52,8 +53,7 @@ export const actionsEn = {
   network: { cause: 'The network settings were changed.', restarted: 'The brokers run with these settings.' },
   servers: {
     kraft: {
-      electing:
-        'The controllers vote until one has a majority. Partition leaders need no controller to keep taking writes.',
+      electing: 'The controllers vote until one has a majority.',
       noMajority: {
         headline: 'The controllers have no majority.',
         detail: 'Metadata cannot change until more than half of them can reach each other.',
@@ -65,8 +65,7 @@ export const actionsEn = {
       expiring: (names: Names) => `The controller fences ${machines(names)} only when the heartbeats time out.`,
     },
     zookeeper: {
-      electing:
-        'The ZooKeeper servers elect a leader among themselves. Partition leaders keep taking writes meanwhile.',
+      electing: 'The ZooKeeper servers elect a leader among themselves.',
       noMajority: {
         headline: 'The ZooKeeper servers have no majority.',
         detail: 'Metadata cannot change until more than half of them can reach each other.',
@@ -83,6 +82,8 @@ export const actionsEn = {
       racing: 'The znode /controller is gone. The brokers race to create it, and the first becomes the controller.',
       loading: (name: string) => `ZooKeeper has given /controller to ${name}, which next loads the cluster’s state.`,
     },
+    writesContinue: 'Partition leaders keep taking writes meanwhile.',
+    cutFromLeader: 'Only a server that reaches the quorum’s leader takes part.',
     handingOver: (name: string) => `Before ${name} exits, it asks the controller to move its leaderships away.`,
     electing: (keys: Names) => `${partitionsWith(keys, 'waits', 'wait')} for a new leader to take over.`,
     shrinking: (keys: Names) =>
@@ -101,7 +102,7 @@ export const actionsEn = {
     allHealthy: 'Every partition has a leader and all its replicas in sync.',
     noBrokers: 'The cluster has no live broker.',
     without: (names: Names) => `The cluster continues without ${machines(names)}.`,
-    working: (names: Names) => `${subjectWith(names, 'is', 'are')} part of the cluster again.`,
+    working: (names: Names) => `${subjectWith(names, 'is', 'are')} running again.`,
     quorumWithout: (names: Names) => `The quorum continues without ${machines(names)}.`,
     zooKeeperLeader: (id: number) => `The servers elected zk${id} as their leader.`,
     majority: (count: number) => `A majority of its ${count} servers remains, so metadata can still change.`,
@@ -111,6 +112,8 @@ export const actionsEn = {
     }),
   },
   effects: {
+    unflushed: (names: Names) => `${capitalized(machines(names))} lost the writes that were only in the page cache.`,
+    torn: 'A half-written page will be found by log recovery.',
     controller: (name: string) => `${capitalized(name)} took over as the controller.`,
     elected: (keys: Names) => `${partitionsWith(keys, 'has a new leader', 'have new leaders')}.`,
     unavailable: (keys: Names) => `${partitionsWith(keys, 'is', 'are')} unavailable.`,
@@ -143,7 +146,7 @@ export const actionsEn = {
       detail: 'Kafka opens its log directories only when it starts.',
     }),
     usable: (name: string) => `${capitalized(name)} can write to its disk.`,
-    empty: 'The new disk is empty, so a restart has to copy everything from the others.',
+    empty: 'The new disk is empty. A restart gets back only what other servers still have.',
     slow: (name: string) => ({
       headline: `Records take longer to reach the disk of ${name}.`,
       detail:
@@ -153,9 +156,9 @@ export const actionsEn = {
       headline: `The disk of ${name} has its normal speed.`,
       detail: 'Writes spend less time in the page cache before they reach it.',
     }),
-    corrupt: (path: string) => ({
+    corrupt: (path: string, kind: 'segment' | 'other') => ({
       headline: 'The damage stays hidden until that page is read.',
-      detail: `Kafka does not scan ${path}. A checksum reveals a damaged batch when it is fetched or recovered.`,
+      detail: `Kafka does not scan ${path}. ${kind === 'segment' ? 'A checksum reveals a damaged batch to a reader that checks it.' : 'Even then, it may go unnoticed.'}`,
     }),
   },
   links: {
@@ -186,10 +189,10 @@ export const actionsEn = {
       headline: `Commits now wait longer for ${machines(names)}.`,
       detail: `A Fetch and its response take ${seconds}\u00a0s. A follower that does not catch up within replica.lag.time.max.ms leaves the ISR.`,
     }),
-    slower: (client: string | null, seconds: number) => ({
-      headline: client === null ? 'Requests take longer there.' : `Requests of ${client} are slower there.`,
-      detail: `A request and its response take ${seconds}\u00a0s. No in-sync follower fetches that way.`,
-    }),
+    roundTrip: (seconds: number) =>
+      `A request and its response take ${seconds}\u00a0s. No in-sync follower fetches that way.`,
+    heartbeatsInTime: 'The quorum has its majority, and every running broker has its session.',
+    stillFaulty: 'A cut or a delay remains there.',
   },
   fault: {
     acknowledgment: {

@@ -18,7 +18,7 @@ const NO_MAJORITY = '절반이 넘는 서버가 서로 연결될 때까지 메�
 export const actionsKo: typeof actionsEn = {
   names: { broker: (id) => `브로커 ${id}`, controller: (id) => `컨트롤러 ${id}` },
   added: (names) => koreanText`${machines(names)}(이)가 추가되었습니다.`,
-  rejected: (error) => koreanText`요청이 ${error}(으)로 실패했습니다.`,
+  rejected: '요청이 실패했습니다.',
   process: {
     asController: {
       kraft: (name) => (name.startsWith('컨트롤러') ? `액티브 ${name}` : `액티브 컨트롤러인 ${name}`),
@@ -29,6 +29,7 @@ export const actionsKo: typeof actionsEn = {
     stopProcess: (names) => `${machines(names)}에 정상 종료를 요청했습니다.`,
     pauseProcess: (names) => koreanText`${machines(names)}(이)가 일시 정지되었습니다.`,
     powerOff: (names) => `${machines(names)}의 전원이 꺼졌습니다.`,
+    tornPages: (names) => `쓰는 도중에 ${machines(names)}의 전원이 꺼졌습니다.`,
     resumeProcess: (names) => koreanText`${machines(names)}(이)가 재개되었습니다.`,
     start: (names) => koreanText`${machines(names)}(을)를 재시작했습니다.`,
   },
@@ -44,7 +45,7 @@ export const actionsKo: typeof actionsEn = {
   network: { cause: '네트워크 설정을 바꿨습니다.', restarted: '브로커가 이 설정으로 실행 중입니다.' },
   servers: {
     kraft: {
-      electing: '한 대가 과반을 얻을 때까지 컨트롤러들이 투표합니다. 파티션 리더는 컨트롤러 없이도 쓰기를 받습니다.',
+      electing: '한 대가 과반을 얻을 때까지 컨트롤러들이 투표합니다.',
       noMajority: { headline: '컨트롤러가 과반을 이루지 못합니다.', detail: NO_MAJORITY },
       elected: (name) => koreanText`이제 ${name}(이)가 액티브 컨트롤러입니다.`,
       tookOver: '과반의 표를 얻었고, 메타데이터는 이미 메모리에 갖고 있었습니다.',
@@ -53,7 +54,7 @@ export const actionsKo: typeof actionsEn = {
       expiring: (names) => koreanText`컨트롤러는 하트비트가 시간 초과된 뒤에야 ${machines(names)}(을)를 펜싱합니다.`,
     },
     zookeeper: {
-      electing: '주키퍼 서버들이 리더를 선출합니다. 그동안에도 파티션 리더는 쓰기를 받습니다.',
+      electing: '주키퍼 서버들이 리더를 선출합니다.',
       noMajority: { headline: '주키퍼 서버가 과반을 이루지 못합니다.', detail: NO_MAJORITY },
       elected: (name) => koreanText`이제 ${name}(이)가 컨트롤러입니다.`,
       tookOver: '/controller znode를 가장 먼저 만들고, 주키퍼에서 클러스터 상태를 읽어 왔습니다.',
@@ -67,6 +68,8 @@ export const actionsKo: typeof actionsEn = {
       racing: '/controller znode가 사라졌습니다. 이를 가장 먼저 만든 브로커가 컨트롤러가 됩니다.',
       loading: (name) => `주키퍼가 /controller를 ${name}에 주었습니다. 이제 그 브로커가 클러스터 상태를 읽어 옵니다.`,
     },
+    writesContinue: '그동안에도 파티션 리더는 쓰기를 받습니다.',
+    cutFromLeader: '쿼럼의 리더에 연결되는 서버만 쿼럼에 참여합니다.',
     handingOver: (name) => koreanText`${name}(은)는 종료하기 전에 리더 역할을 옮겨 달라고 컨트롤러에 요청합니다.`,
     electing: (keys) => koreanText`${partitions(keys)}(이)가 새 리더를 기다립니다.`,
     shrinking: (keys) =>
@@ -83,7 +86,7 @@ export const actionsKo: typeof actionsEn = {
     allHealthy: '모든 파티션에 리더가 있고, 모든 복제본이 동기화되어 있습니다.',
     noBrokers: '클러스터에 살아 있는 브로커가 없습니다.',
     without: (names) => `클러스터가 ${machines(names)} 없이 계속 동작합니다.`,
-    working: (names) => koreanText`${machines(names)}(이)가 클러스터에 돌아왔습니다.`,
+    working: (names) => koreanText`${machines(names)}(이)가 다시 실행 중입니다.`,
     quorumWithout: (names) => `쿼럼이 ${machines(names)} 없이 계속 동작합니다.`,
     zooKeeperLeader: (id) => koreanText`서버들이 zk${id}(을)를 리더로 선출했습니다.`,
     majority: (count) => `서버 ${count}대 중 과반이 남아 있어 메타데이터를 계속 바꿀 수 있습니다.`,
@@ -93,6 +96,8 @@ export const actionsKo: typeof actionsEn = {
     }),
   },
   effects: {
+    unflushed: (names) => koreanText`${machines(names)}(은)는 페이지 캐시에만 있던 데이터를 잃었습니다.`,
+    torn: '반쯤 쓰인 페이지는 로그 복구 때 발견됩니다.',
     controller: (name) => koreanText`${name}(이)가 컨트롤러 역할을 넘겨받았습니다.`,
     elected: (keys) => `${partitions(keys)}의 리더가 바뀌었습니다.`,
     unavailable: (keys) => koreanText`${partitions(keys)}(은)는 사용할 수 없습니다.`,
@@ -123,7 +128,7 @@ export const actionsKo: typeof actionsEn = {
       detail: '카프카는 시작할 때만 로그 디렉터리를 엽니다.',
     }),
     usable: (name) => koreanText`${name}(이)가 디스크에 쓸 수 있습니다.`,
-    empty: '새 디스크는 비어 있어, 재시작하면 모든 데이터를 다른 서버에서 복제해야 합니다.',
+    empty: '새 디스크는 비어 있습니다. 재시작하면 다른 서버에 남아 있는 데이터만 되찾습니다.',
     slow: (name) => ({
       headline: `레코드가 ${name}의 디스크에 더 늦게 기록됩니다.`,
       detail:
@@ -133,9 +138,9 @@ export const actionsKo: typeof actionsEn = {
       headline: `${name}의 디스크 속도가 정상입니다.`,
       detail: '쓴 데이터가 페이지 캐시에 머무는 시간이 짧아집니다.',
     }),
-    corrupt: (path) => ({
+    corrupt: (path, kind) => ({
       headline: '그 페이지를 읽을 때까지 손상은 드러나지 않습니다.',
-      detail: `카프카는 ${path} 파일을 따로 검사하지 않습니다. 손상된 배치는 읽거나 복구할 때 체크섬으로 드러납니다.`,
+      detail: `카프카는 ${path} 파일을 따로 검사하지 않습니다. ${kind === 'segment' ? '손상된 배치는 읽는 쪽이 체크섬을 확인할 때 드러납니다.' : '읽더라도 손상을 알아차리지 못할 수 있습니다.'}`,
     }),
   },
   links: {
@@ -165,10 +170,9 @@ export const actionsKo: typeof actionsEn = {
       headline: koreanText`이제 커밋이 ${machines(names)}(을)를 더 오래 기다립니다.`,
       detail: `Fetch 요청과 응답에 ${seconds}초가 걸립니다. replica.lag.time.max.ms 안에 따라잡지 못한 팔로워는 ISR에서 빠집니다.`,
     }),
-    slower: (client, seconds) => ({
-      headline: client === null ? '그 구간의 요청이 느려졌습니다.' : `그 구간에서 ${client}의 요청이 느려졌습니다.`,
-      detail: `요청과 응답에 ${seconds}초가 걸립니다. 이 연결로 복제하는 동기화된 팔로워는 없습니다.`,
-    }),
+    roundTrip: (seconds) => `요청과 응답에 ${seconds}초가 걸립니다. 이 연결로 복제하는 동기화된 팔로워는 없습니다.`,
+    heartbeatsInTime: '쿼럼은 과반을 유지하고, 실행 중인 브로커는 모두 세션이 있습니다.',
+    stillFaulty: '그 구간에 단절이나 지연이 남아 있습니다.',
   },
   fault: {
     acknowledgment: {

@@ -10,6 +10,7 @@ const ROLLS = 'The active segment is closed when the next batch would take it pa
 export const adminActionsEn = {
   awaited: {
     controller: 'The admin client waits for the controller to record the change.',
+    configs: 'The admin client waits for a broker to write the change to ZooKeeper.',
     coordinator: 'The admin client waits for the group’s coordinator.',
     leader: 'The admin client waits for the partition’s leader.',
     noBroker: 'No broker is running, so the admin client retries until one is back or its call times out.',
@@ -54,7 +55,7 @@ export const adminActionsEn = {
     applied: 'The brokers apply the change when they learn of it, without a restart.',
     meanings: {
       'min.insync.replicas':
-        'A leader takes writes with acks=all only while the ISR has that many replicas, or all of them.',
+        'A leader rejects writes with acks=all while its ISR is smaller than that. The minimum is capped at the replication factor.',
       'unclean.leader.election.enable':
         'This decides whether an out-of-sync replica may become the leader when no in-sync one can, which can lose records.',
       'segment.bytes': ROLLS,

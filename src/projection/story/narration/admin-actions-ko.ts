@@ -7,6 +7,7 @@ const ROLLS = '다음 배치를 쓰면 이 크기를 넘게 될 때 액티브 �
 export const adminActionsKo: typeof adminActionsEn = {
   awaited: {
     controller: '어드민 클라이언트는 컨트롤러가 변경을 기록하기를 기다립니다.',
+    configs: '어드민 클라이언트는 브로커가 변경을 주키퍼에 쓰기를 기다립니다.',
     coordinator: '어드민 클라이언트는 그룹 코디네이터를 기다립니다.',
     leader: '어드민 클라이언트는 파티션의 리더를 기다립니다.',
     noBroker:
@@ -45,7 +46,8 @@ export const adminActionsKo: typeof adminActionsEn = {
       setting === null ? `${owner}의 설정이 바뀌었습니다.` : `${owner}의 설정은 이제 ${setting}입니다.`,
     applied: '브로커는 변경을 알게 되면 재시작 없이 적용합니다.',
     meanings: {
-      'min.insync.replicas': '리더는 ISR에 그만큼의 복제본이나 모든 복제본이 있을 때만 acks=all 쓰기를 받습니다.',
+      'min.insync.replicas':
+        'ISR이 이보다 작으면 리더가 acks=all 쓰기를 거부합니다. 최솟값은 복제 계수를 넘지 않습니다.',
       'unclean.leader.election.enable':
         '동기화된 복제본이 리더가 될 수 없을 때 ISR 밖의 복제본을 리더로 삼을지 정합니다. 그러면 레코드를 잃을 수 있습니다.',
       'segment.bytes': ROLLS,

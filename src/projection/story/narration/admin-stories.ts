@@ -19,7 +19,7 @@ import { effectsOf, partitionStatesOf } from './cluster-effects.ts';
 
 /** Returns a story that waits for Kafka's response first. `decider` is the server that handles the request. */
 function adminStory<Command>(
-  decider: 'controller' | 'coordinator' | 'leader',
+  decider: 'controller' | 'configs' | 'coordinator' | 'leader',
   { cause, progress }: ActionStory<Command>,
 ): ActionStory<Command> {
   return {
@@ -29,7 +29,10 @@ function adminStory<Command>(
       const { awaited } = action.strings.admin;
       if (isConfirmed(action)) return progress(action);
       if (!view.brokers.some(({ process }) => isServing(process))) return important(awaited.noBroker);
-      return important(decider === 'controller' && !hasQuorum(view.quorum) ? awaited.noQuorum : awaited[decider]);
+      if (decider === 'coordinator' || decider === 'leader') return important(awaited[decider]);
+      if (!hasQuorum(view.quorum)) return important(awaited.noQuorum);
+      // With ZooKeeper, any broker writes configs itself.
+      return important(awaited[view.run.mode === 'kraft' ? 'controller' : decider]);
     },
   };
 }
@@ -99,7 +102,7 @@ export const deleteTopicStory = adminStory<CommandOf<'deleteTopic'>>('controller
   },
 });
 
-export const alterConfigStory = adminStory<CommandOf<'alterConfig'>>('controller', {
+export const alterConfigStory = adminStory<CommandOf<'alterConfig'>>('configs', {
   cause: (action) => action.strings.admin.alterConfig.cause(changedNames(action.command)),
   progress: (action) => {
     const { topic, group, broker, set = {} } = action.command;

@@ -37,7 +37,8 @@ export const clientActionsEn = {
       }),
       cutOff: (host: string, keys: Names) => ({
         headline: `${host} cannot write to ${partitions(keys)}.`,
-        detail: 'Its link to the leader is cut. Its records wait, and fail after delivery.timeout.ms.',
+        detail:
+          'Its link to the leader is cut. Records that it has yet to send wait, and fail after delivery.timeout.ms.',
       }),
     },
     consumer: {

@@ -35,7 +35,8 @@ export const clientActionsKo: typeof clientActionsEn = {
       }),
       cutOff: (host, keys) => ({
         headline: koreanText`${host}(이)가 ${partitions(keys)}에 쓸 수 없습니다.`,
-        detail: '리더와의 연결이 끊겼습니다. 레코드는 기다리다가 delivery.timeout.ms가 지나면 실패합니다.',
+        detail:
+          '리더와의 연결이 끊겼습니다. 아직 보내지 않은 레코드는 기다리다가 delivery.timeout.ms가 지나면 실패합니다.',
       }),
     },
     consumer: {

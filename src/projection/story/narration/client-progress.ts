@@ -4,7 +4,7 @@ import { isDown } from '../../leading-replica.ts';
 import { brokerById, isCut } from '../../lookup.ts';
 import type { ConsumerView, ProducerView } from '../../machines-view.ts';
 import type { PartitionKey, View } from '../../view.ts';
-import { ended, eventSince, waiting, type Action, type Progress } from './action-story.ts';
+import { ended, eventSince, lasting, waiting, type Action, type Progress } from './action-story.ts';
 import type { ReportText } from './report.ts';
 
 type AnyAction = Action<unknown>;
@@ -51,7 +51,7 @@ function producerProgress(action: AnyAction, producer: ProducerView, unharmed?: 
   if (isClosing(action, host)) return waiting(texts.closing);
   if (process === 'starting') return waiting(action.strings.clients.starting);
   const cut = partitionsCutFrom(action.view, producer);
-  if (cut.length > 0) return ended(texts.cutOff(host, cut));
+  if (cut.length > 0) return lasting(texts.cutOff(host, cut));
   const awaitsFirst = acknowledgedCount + failedCount === 0 && inFlightCount + waitingRecordCount > 0;
   return awaitsFirst && acks !== 0 ? waiting(texts.connecting(topic)) : ended(unharmed ?? texts.ready(host, topic));
 }
@@ -69,10 +69,10 @@ function consumerProgress(action: AnyAction, consumer: ConsumerView, unharmed?: 
   if (!isAway && isClosing(action, host)) return waiting(texts.closing);
   if (isListed && (isAway || isCutFromCoordinator)) return waiting(texts.expiring(host));
   if (isAway) return ended(texts.stopped(host, topic, groupId));
-  if (isCutFromCoordinator) return ended(texts.withoutCoordinator(host));
+  if (isCutFromCoordinator) return lasting(texts.withoutCoordinator(host));
   if (process === 'starting') return waiting(action.strings.clients.starting);
   const cut = partitionsCutFrom(view, consumer).filter((key) => positions.some((row) => row.key === key));
-  if (cut.length > 0) return ended(texts.cutOff(host, cut));
+  if (cut.length > 0) return lasting(texts.cutOff(host, cut));
   // A consumer that its group has dropped counts itself a member until its next heartbeat is rejected.
   const memberId = share?.memberId ?? member?.memberId;
   const isMember = isListed && group.members.some((row) => row.memberId === memberId);

@@ -7,7 +7,7 @@ import { partitionOf } from '../../narration/event-subject.ts';
 import type { EventView, PartitionKey, PartitionView, View } from '../../view.ts';
 import { reachesController } from '../../diagnosis/reachability.ts';
 import { isSlow } from '../../configs/link-speed.ts';
-import { nameOf, type Action } from './action-story.ts';
+import { nameOf, namesOf, type Action } from './action-story.ts';
 
 /** The user's partitions, by what is wrong with them and by what is about to change. */
 export interface PartitionStates extends Readonly<Record<Diagnosis['kind'], readonly PartitionKey[]>> {
@@ -140,6 +140,7 @@ export function effectsOf(
     )
     .map(({ groupId }) => groupId);
   return [
+    ...powerLosses(action),
     ...(controller === null ? [] : [effects.controller(nameOf(action, controller))]),
     ...about(working.filter((key) => elected.has(key)).sort(), effects.elected),
     ...about(states.unavailable, effects.unavailable),
@@ -148,4 +149,19 @@ export function effectsOf(
     ...about(states.underReplicated, effects.underReplicated),
     ...(movedGroups.length === 0 ? [] : [effects.coordinators(movedGroups)]),
   ];
+}
+
+function powerLosses(action: Pick<Action, 'view' | 'events' | 'strings'>): readonly string[] {
+  const { effects } = action.strings;
+  const losses = action.events.flatMap(({ host, event }) =>
+    event.type === 'PoweredOff' && event.lostBytes > 0 && action.view.brokers.some((row) => row.host === host)
+      ? { host, isTorn: event.tornFiles.length > 0 }
+      : [],
+  );
+  if (losses.length === 0) return [];
+  const names = namesOf(
+    action,
+    losses.map(({ host }) => host),
+  );
+  return [effects.unflushed(names), ...(losses.some(({ isTorn }) => isTorn) ? [effects.torn] : [])];
 }

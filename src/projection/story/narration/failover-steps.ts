@@ -13,6 +13,9 @@ export function describeFailoverStep(input: NarrationInput, situation: Situation
   if (situation.kind === 'elected') return afterElection(input, situation);
   if (situation.kind === 'catchingUp') return whileCatchingUp(input, situation);
   if (situation.kind !== 'waiting' || situation.isrBlockedBy !== null) return {};
+  // A session can expire while the leader's own request is on its way, which is then rejected.
+  const expired = situation.brokerIds.filter((id) => !input.view.metadata.liveBrokers.includes(id));
+  if (expired.length > 0) return { detail: strings.steps.controllerRemoves(expired) };
   const removed = requestedChange(input, 0).removed.filter((id) => situation.brokerIds.includes(id));
   return removed.length === 0 ? {} : { detail: strings.steps.asksToRemove(removed) };
 }

@@ -2,11 +2,12 @@ import type { HostName } from '../../../engine/kernel/units.ts';
 import type { LinksName } from './actions-en.ts';
 import { isSlow, type LinkEnds } from '../../configs/link-speed.ts';
 import { brokerById, isCut, peersOf, replicaOn, shownPartitions } from '../../lookup.ts';
-import type { View } from '../../view.ts';
+import { hasQuorum, type View } from '../../view.ts';
 import {
   ended,
   eventSince,
   important,
+  lasting,
   nameOf,
   namesOf,
   waiting,
@@ -115,7 +116,13 @@ function isrOutcome(action: OnLinks): string | null {
 function restoredProgress(action: OnLinks): Progress {
   const client = clientOf(action);
   if (client !== undefined) return clientProgress(action, client);
-  const progress = serverProgress(action, subjectsOf(action), action.strings.links.settled);
+  const {
+    view,
+    commands,
+    strings: { links },
+  } = action;
+  const isFaulty = commands.some((link) => isSlow(view, link) || isCut(view.links, link.from, link.to));
+  const progress = serverProgress(action, subjectsOf(action), isFaulty ? links.stillFaulty : links.settled);
   // What is still wrong with a partition ends within moments, so it stays in the second line.
   return progress.state === 'waiting' ? important(progress.awaited) : progress;
 }
@@ -145,17 +152,19 @@ function delayProgress(action: Action<CommandOf<'slowLink'>>): Progress {
   const effects = effectsOf(action);
   if (followers.length > 0) {
     const { headline, detail } = links.commitsWait(namesOf(action, followers), roundTripSeconds);
-    return ended({ headline, detail: [detail, ...effects].join(' ') });
+    return lasting({ headline, detail: [detail, ...effects].join(' ') });
   }
-  const client = clientOf(action);
   const left = isrOutcome(action);
   if (left !== null) return ended({ headline: left, detail: [links.tooSlow, ...effects].join(' ') });
-  const { headline, detail } = links.slower(client ?? null, roundTripSeconds);
   const carriesHeartbeats = endsOf(action).some((host) => areQuorum(view, [host]));
-  return ended({
-    headline,
-    detail: [detail, ...(carriesHeartbeats ? [links.lateHeartbeats] : []), ...effects].join(' '),
-  });
+  const isIntact =
+    hasQuorum(view.quorum) &&
+    view.brokers.every(
+      ({ process, brokerId }) => process !== 'running' || view.metadata.liveBrokers.includes(brokerId),
+    );
+  const heartbeats = carriesHeartbeats ? [isIntact ? links.heartbeatsInTime : links.lateHeartbeats] : [];
+  const detail = [links.roundTrip(roundTripSeconds), ...heartbeats, ...effects].join(' ');
+  return lasting({ headline: links.delayed(linksName(action), command.latencyMs / 1000), detail });
 }
 
 /** Returns the in-sync followers that fetch from their leaders over one of the links. */

@@ -42,6 +42,7 @@ export const processStory: ActionStory<CommandOf<ProcessType>> = {
     const names = namesOf(action, hosts).map((name) =>
       wasController ? process.asController[action.view.run.mode](name) : name,
     );
+    if (action.command.type === 'powerOff' && action.command.tornPages === true) return process.tornPages(names);
     return (type === 'killProcess' && action.isUserKill ? process.killedByUser : process[type])(names);
   },
   progress: machineProgress,
@@ -149,7 +150,8 @@ export const slowDiskStory: ActionStory<CommandOf<'slowDisk'>> = {
 
 export const corruptPageStory: ActionStory<CommandOf<'corruptPage'>> = {
   cause: (action) => action.strings.disk.corruptPage(nameOf(action, action.command.machine)),
-  progress: ({ command, strings }) => ended(strings.disk.corrupt(command.path)),
+  progress: ({ command, strings }) =>
+    ended(strings.disk.corrupt(command.path, command.path.endsWith('.log') ? 'segment' : 'other')),
 };
 
 /** The drawing of a container network has its own reports, which follow each client's connection. */

@@ -39,6 +39,8 @@ interface ExperimentInput {
   readonly tried: readonly Command['type'][];
 }
 
+/** A Fetch response that left before a cut still arrives, within this time. */
+const IN_FLIGHT_US = 1_000_000;
 /** More partitions or members than this teach nothing new. */
 const MAX_SUGGESTED = 4;
 
@@ -73,9 +75,10 @@ function lossOfAcknowledgedRecord({ view, stage, partition, tried }: ExperimentI
     return when(tried.at(-1) === 'alterProducer' && view.links.length === 0, 'holdFollowers', host);
   const endOn = (id: number): number => replicaOn(brokerById(view, id), key)?.logEndOffset ?? 0;
   const isAhead = isr.every(
-    (id) => id === leader || (isCut(view.links, host, brokerHost(id)) && endOn(id) < endOn(leader) - 1),
+    (id) => id === leader || (isCut(view.links, host, brokerHost(id)) && endOn(id) < endOn(leader)),
   );
-  return when(kind === 'stalled' && isAhead, 'killHeldLeader', host);
+  const hasDrained = view.nowUs - (view.commands.action?.atUs ?? 0) > IN_FLIGHT_US;
+  return when(kind === 'stalled' && hasDrained && isAhead, 'killHeldLeader', host);
 }
 
 function when(

@@ -11,6 +11,8 @@ type RecordReport = Omit<Report, 'question' | 'about'>;
 
 /** A loss or a failure is reported ahead of an outage for this long. */
 const URGENT_US = 4_000_000;
+/** It stays until the election if that comes within this time, so that the headline does not go back to the outage. */
+const UNTIL_ELECTION_US = 10_000_000;
 /** An election and the producer's reaction are reported first, and the record this much later. */
 const AFTER_ELECTION_US = 3_000_000;
 /** An election this soon after a loss ends the outage that hid the loss, which is then reported again. */
@@ -91,7 +93,6 @@ function fateReports({ view, strings }: NarrationInput, { key, fate }: OwnRecord
   // The deletion has a report of its own.
   if (fate.kind === 'deleted') return [];
   if (fate.kind === 'duplicated') return [outcome('result', fate.atUs)];
-  if (view.nowUs < fate.atUs + URGENT_US) return [outcome('loss', fate.atUs)];
   const election = view.events.find(
     (entry) =>
       entry.atUs > fate.atUs &&
@@ -100,5 +101,7 @@ function fateReports({ view, strings }: NarrationInput, { key, fate }: OwnRecord
       entry.event.leader >= 0 &&
       partitionOf(entry) === key,
   );
+  if (view.nowUs < fate.atUs + (election === undefined ? UNTIL_ELECTION_US : URGENT_US))
+    return [outcome('loss', fate.atUs)];
   return [outcome('result', election === undefined ? fate.atUs : election.atUs + AFTER_ELECTION_US)];
 }

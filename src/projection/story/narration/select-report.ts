@@ -49,13 +49,13 @@ export function selectReport(input: NarrationInput): Report {
   // An outage or a loss stays in view under an action.
   const alarm = isAlarm(ofPartition) ? alarmUnder(input, situation, ofPartition) : '';
   const otherAlarm = isAlarm(rival) && rival.headline !== ofPartition.headline ? rival.headline : '';
-  return { ...own, detail: [otherAlarm, alarm, detail].filter((text) => text !== '').join(' ') };
+  return { ...own, detail: [...new Set([otherAlarm, alarm, detail])].filter((text) => text !== '').join(' ') };
 }
 
 /** Returns what is wrong with the partition, without the cause, which the action's headline may have told. */
 function alarmUnder({ strings }: NarrationInput, situation: Situation, ofPartition: Report): string {
-  if (situation.kind === 'leaderDown' || situation.kind === 'notifying')
-    return strings.actions.effects.unavailable([situation.key]);
+  if (situation.kind === 'leaderDown') return strings.actions.effects.unavailable([situation.key]);
+  if (situation.kind === 'notifying') return strings.actions.servers.electing([situation.key]);
   const isBrief = situation.kind === 'waiting' && !situation.isLeaderIsolated;
   return isBrief ? strings.situation.waiting(situation.brokerIds) : ofPartition.headline;
 }

@@ -33,7 +33,10 @@ export function isServer({ brokers, quorum }: View, host: HostName): boolean {
 function quorumProgress({ view, strings }: AnyAction): Progress | null {
   if (hasQuorum(view.quorum)) return null;
   const texts = strings.servers[view.run.mode];
-  return canElectQuorumLeader(view) ? important(texts.electing) : ended(texts.noMajority);
+  if (!canElectQuorumLeader(view)) return ended(texts.noMajority);
+  const { unavailable, belowMinIsr, stalled } = partitionStatesOf(view);
+  const takesWrites = unavailable.length + belowMinIsr.length + stalled.length === 0 && view.partitions.length > 0;
+  return important(takesWrites ? `${texts.electing} ${strings.servers.writesContinue}` : texts.electing);
 }
 
 function canElectQuorumLeader({ quorum, links }: View): boolean {
@@ -179,6 +182,7 @@ function quorumOutcome(action: AnyAction, missing: readonly HostName[]): ReportT
     headline: servers.quorumWithout(namesOf(action, missing)),
     detail: [
       ...(established === undefined ? [] : [servers.zooKeeperLeader(established.server)]),
+      ...(missing.some((host) => processOnHost(action.view, host) === 'running') ? [servers.cutFromLeader] : []),
       servers.majority(voterCountOf(quorum)),
       ...effectsOf(action),
     ].join(' '),

@@ -45,7 +45,7 @@ describe('a failover in the default cluster', () => {
       'orders-0 is under-replicated: 2 of 3 replicas are in sync.',
       'Broker 1 is back and has to catch up.',
       'Broker 1 caught up and joined the ISR.',
-      'Broker 1 is part of the cluster again.',
+      'Broker 1 is running again.',
       'Broker 1 is the new leader of orders-0.',
     ]);
   });

@@ -10,6 +10,7 @@ import {
   type Outage,
   deletionOf,
 } from '../../diagnosis/diagnose.ts';
+import { knownIsrOf } from '../../diagnosis/known-isr.ts';
 import { canCatchUp } from '../../diagnosis/repair.ts';
 import { hasReturningFollower } from './cluster-effects.ts';
 import { brokerHost } from '../../../engine/metadata/hosts.ts';
@@ -144,8 +145,7 @@ export function situationOf(input: SituationInput): Situation {
         brokerIds.every((id) => isCut(view.links, brokerHost(id), brokerHost(leader))),
     };
   if (isrBlockedBy === 'quorum' && diagnosis.kind !== 'belowMinIsr') return { kind: 'noQuorum' };
-  // The leader learns of a change to its ISR after the controller, and the stage draws the ISR that the leader knows.
-  const isr = replicaOn(brokerById(view, leader), key)?.isr.filter((id) => replicas.includes(id)) ?? partition.isr;
+  const isr = knownIsrOf(view, partition);
   const known = { ...partition, isr };
   const urgent = divergence ?? catchingUp(view, partition, isr);
   if (urgent !== null) return urgent;

@@ -13,6 +13,8 @@ export const stepsEn = {
   truncatedDetail: (offset: number) =>
     `Its log diverged from the leader’s at offset ${offset}. From there it fetches the leader’s records.`,
   asksToAdd: (id: number) => `Broker ${id} has caught up, so the leader asks to add it to the ISR.`,
+  controllerRemoves: (ids: readonly number[]) =>
+    `The session of ${brokers(ids)} has ended, so the controller shrinks the ISR and tells the leader.`,
   asksToRemove: (ids: readonly number[]) =>
     `The leader has waited for replica.lag.time.max.ms, and asks to remove ${brokers(ids)} from the ISR.`,
   machine: (host: string, brokerId: number | null, controllerId: number | null) =>

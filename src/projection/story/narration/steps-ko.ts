@@ -11,6 +11,7 @@ export const stepsKo: typeof stepsEn = {
   truncated: (id, count) => `${brokers(id, '(이)가')} 돌아와 리더에게 없는 레코드 ${count}개를 잘라냈습니다.`,
   truncatedDetail: (offset) => `오프셋 ${offset}부터 리더의 로그와 달랐습니다. 거기서부터 리더의 레코드를 가져옵니다.`,
   asksToAdd: (id) => `${brokers(id, '(이)가')} 따라잡아 리더가 ISR에 추가해 달라고 요청합니다.`,
+  controllerRemoves: (ids) => `${brokers(ids)}의 세션이 끝나, 컨트롤러가 ISR을 줄이고 리더에게 알립니다.`,
   asksToRemove: (ids) =>
     `리더는 replica.lag.time.max.ms만큼 기다린 뒤 ${brokers(ids, '(을)를')} ISR에서 빼 달라고 요청합니다.`,
   machine: (host, brokerId, controllerId) =>

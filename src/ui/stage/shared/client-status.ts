@@ -32,7 +32,9 @@ export function recentProduceError(
     // With acks=0, no response tells the producer of a rejection.
     if (acks !== 0 && event.type === 'RequestRefused' && event.api === 'Produce' && event.from === producer)
       return event.error;
-    if (event.type === 'RecordsFailed' && event.client === producer) return event.error;
+    // A timeout is no rejection. The card counts the records that it made fail.
+    if (event.type === 'RecordsFailed' && event.client === producer && event.error !== 'TimeoutException')
+      return event.error;
   }
   return null;
 }

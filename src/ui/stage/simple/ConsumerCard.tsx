@@ -107,7 +107,10 @@ function Lag({ consumer, partition }: { readonly consumer: ConsumerView; readonl
     return <p className="lag note">{isRunning ? waiting : simple.consumerIs(stateText(consumer, stage))}</p>;
   }
   const reading = obstacle === null ? (next > leaderEnd ? simple.pastLogEnd : null) : simple.stalled[obstacle];
-  const problem = isRunning ? reading : simple.resumesAt(stateText(consumer, stage), next);
+  // A paused consumer goes on from its position, but returns to the committed offset if its group has dropped it.
+  const state = stateText(consumer, stage);
+  const absence = consumer.process === 'paused' ? simple.consumerIs(state) : simple.resumesAt(state, next);
+  const problem = isRunning ? reading : absence;
   return (
     <div className="lag">
       <p className="figure-line">

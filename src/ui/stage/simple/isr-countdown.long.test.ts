@@ -79,5 +79,6 @@ test('the selected row of Cluster shows the countdown in its cell', async () => 
   const { play, click } = await openStage();
   await click('Broker 3', 'Network', 'Cut the link to Broker 1', 'Cluster');
   await play(3000);
-  expect(textsOf('[data-replica="orders-0 3"] [role=timer]')).toEqual([expect.stringMatching(/ in \d s$/)]);
+  const timer = document.querySelector('[data-replica="orders-0 3"] [role=timer]');
+  expect(timer?.getAttribute('aria-label')).toMatch(/ in \d\ss$/);
 });

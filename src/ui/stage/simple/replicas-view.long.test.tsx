@@ -139,7 +139,7 @@ test('an isolated follower that leads another partition is not called a zombie',
   const { texts, send, until } = await open('kraft', 'spareBroker');
   await send(...['b1', 'b3', 'c101', 'c102', 'c103'].map((to): Command => ({ type: 'cutLink', from: 'b2', to })));
   await until('[data-session=b2]', /fenced/i, 500);
-  expect(texts('[data-host=b2] .role').join()).toContain('isolated');
+  expect(texts('[data-host=b2] .role').join()).toContain('links cut');
 });
 
 test("with Details, a follower's water and HW stay behind until a Fetch response brings the leader's", async () => {
