@@ -246,3 +246,15 @@ test('a request says why it waits while no broker is running', async () => {
   expect(await page.play(10, { type: 'createTopic', topic: 'payments' })).toEqual(['Topic payments was requested.']);
   expect(page.detail()).toMatch(/^orders-0 is unavailable. No broker is running/);
 });
+
+test('a producer that stays isolated keeps the headline', async () => {
+  const page = await visit('replicas');
+  const cuts = ['b1', 'b2', 'b3'].map((to): Command => ({ type: 'cutLink', from: client, to }));
+  expect((await page.play(26, ...cuts)).at(-1)).toBe('producer-1 cannot write to orders-0.');
+});
+
+test('with ZooKeeper, a config change waits for a broker and not for the controller', async () => {
+  const page = await visit('replicas', 'default', 'zookeeper');
+  await page.play(0.2, { type: 'alterConfig', topic: 'orders', set: { 'min.insync.replicas': '3' } });
+  expect(page.detail()).toContain('waits for a broker to write the change');
+});

@@ -15,6 +15,8 @@ import { isServer } from './server-progress.ts';
 /** The latest action, as its story tells it at the displayed time. */
 export interface ToldAction {
   readonly action: Action;
+  /** Whether its cause has yet to be read. */
+  readonly isNew: boolean;
   readonly cause: string;
   readonly progress: Progress;
 }
@@ -49,16 +51,26 @@ const CONCLUSIONS: ReadonlySet<DisplayEvent['type']> = new Set([
 const MAX_CONCLUSION_US = 130_000_000;
 
 /** Returns the story of the latest action, or null if there is none or it happened before the run was shown. */
-export function tellAction({ view, openedUs, userKillsUs, strings }: NarrationInput): ToldAction | null {
+export function tellAction({
+  view,
+  openedUs,
+  userKillsUs,
+  strings,
+  subjects = null,
+}: NarrationInput): ToldAction | null {
   const issued = view.commands.action;
   const command = issued?.commands.at(-1);
   if (issued === null || command === undefined || issued.atUs < openedUs) return null;
+  // A script's records are traffic, like the samples.
+  if (command.type === 'produce' && (view.ownRecord?.sentUs ?? -1) < issued.atUs) return null;
   const events = view.events.slice(view.events.findLastIndex(({ atUs }) => atUs < issued.atUs) + 1);
   const isUserKill = userKillsUs.includes(issued.atUs);
   const action = { ...issued, view, command, events, isUserKill, strings: strings.actions };
   // The commands of an action all have the type that selects the story.
   const story = ACTION_STORIES[command.type] as ActionStory<ActionCommand>;
-  return { action, cause: story.cause(action), progress: rejectionOf(action) ?? story.progress(action) };
+  // A paragraph says what was done, and may already speak of the outcome.
+  const isNew = subjects === null && view.nowUs - issued.atUs < READING_US;
+  return { action, isNew, cause: story.cause(action), progress: rejectionOf(action) ?? story.progress(action) };
 }
 
 function rejectionOf({ events, commandIds, strings }: Action): Progress | null {
@@ -76,11 +88,10 @@ function rejectionOf({ events, commandIds, strings }: Action): Progress | null {
  * as something is awaited. What another source reports on the action's consequences outranks an ordinary step. `rival` is
  * the report that would be shown without this one.
  */
-export function actionReport({ action, cause, progress }: ToldAction, rival: Report): Report {
+export function actionReport({ action, isNew, cause, progress }: ToldAction, rival: Report): Report {
   const { view, atUs } = action;
   const isImportant = progress.isImportant === true;
   const report = { atUs, question: questionAbout(action), about: subjectsOf(action, progress) };
-  const isNew = view.nowUs - atUs < READING_US;
   const leads = isNew && !namesAction(rival, action);
   if (progress.state === 'waiting') {
     const priority = leads || isImportant ? 'action' : 'reaction';

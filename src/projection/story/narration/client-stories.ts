@@ -3,7 +3,7 @@ import type { DisplayEvent } from '../../view.ts';
 import { ended, eventSince, isConfirmed, waiting, type ActionStory, type CommandOf } from './action-story.ts';
 import { clientProgress } from './client-progress.ts';
 
-/** The record's own reports in `record-reports.ts` take over from this story for a record that the user sent. */
+/** The record's own reports in `record-reports.ts` take over from this story, unless an outage hides them. */
 export const produceStory: ActionStory<CommandOf<'produce'>> = {
   cause: ({ command, commands, strings }) => strings.producer.sent(command.client, commands.length),
   progress: ({ view, command, strings }) => {
