@@ -48,7 +48,9 @@ test('a message is replicated and read, and no record is lost through a failover
 
   // The producer numbers its orders from 1035. If none is missing or repeated, the message alone shifts their offsets.
   for (const id of [1, 2, 3]) {
-    const rows = (await recordsOn(page, id)).map((row) => row.split('order #').map(Number));
+    await expect(card(page, `Broker ${id}`).locator('.record.mine')).toContainText('hello, <b>');
+    const orders = (await recordsOn(page, id)).filter((row) => row.includes('order #'));
+    const rows = orders.map((row) => row.split('order #').map(Number));
     expect(new Set(rows.map(([offset = 0, number = 0]) => number - offset))).toEqual(new Set([1034]));
   }
   await expectAllInvariantsHold(page);

@@ -168,6 +168,7 @@ test.describe('on a phone', () => {
       await expect(page.locator('.lesson-hint').last()).toBeInViewport({ ratio: 1 });
       await expect(page.locator('.lesson-turn')).toBeInViewport({ ratio: 1 });
     }
-    await expect(page.locator('.narrator').getByRole('status')).toHaveText(/\w/);
+    await lessonPanel(page).getByRole('button', { name: 'Add consumer-2' }).click();
+    await expect(page.locator('.narrator').getByRole('status')).toContainText('consumer-2');
   });
 });
