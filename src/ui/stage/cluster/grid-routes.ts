@@ -72,8 +72,10 @@ export function routeMessage(
     link === 'session' || link === 'controller'
       ? controlRoute(scene, view, message)
       : rowRoute(scene, ends, view, message);
-  // Every follower and consumer loses a Fetch with the leader, and their labels would cover its row.
-  const isCompact = scene.frame.cells === 'icons' || (message.state === 'lost' && message.content.kind === 'fetch');
+  // Every follower and consumer loses a Fetch with the leader, and their labels would cover its row. So would a lost
+  // response, which shares its place with a lost request.
+  const isMinorLoss = message.state === 'lost' && (message.content.kind === 'fetch' || message.isResponse);
+  const isCompact = scene.frame.cells === 'icons' || isMinorLoss;
   return route !== undefined && isCompact ? { ...route, isCompact: true } : route;
 }
 
