@@ -22,6 +22,7 @@ async function submit(page: LivePage, ...choices: readonly string[]): Promise<vo
   await page.untilTexts('dialog', []);
 }
 
+// This plays a whole case and the replays of its debrief, which take more than half of the default time limit.
 test('a cut link is found after a harmful restart, and the debrief leads through both', async () => {
   const page = await openCase('under-replicated');
   await pressKeys(await page.fill('Command', 'kafka-topics.sh --describe --under-replicated-partitions'), 'Enter');
@@ -58,7 +59,7 @@ test('a cut link is found after a harmful restart, and the debrief leads through
   expect(page.addresses.at(-1)).toMatch(/on-call-under-replicated\?seed=2$/);
   await page.click('Course');
   await page.untilText('dialog', '1 of 4 causes solved');
-});
+}, 180_000);
 
 async function openWorkOf(page: LivePage, studentNumber: string): Promise<void> {
   await page.click('Not you?');
