@@ -161,6 +161,18 @@ describe('cluster health', () => {
     );
   });
 
+  test('keeps the ISR of a leader that has yet to learn of the controller’s change', () => {
+    const withIsr = (view: View, isr: number[]): View => ({
+      ...view,
+      partitions: view.partitions.map((row) => ({ ...row, isr })),
+    });
+    expect(clusterHealthOf(withIsr(cluster({}), [1, 2]), null)).toEqual({ kind: 'whole' });
+    expect(clusterHealthOf(withIsr(cluster({ partition: { isr: [1, 2] } }), [1, 2, 3]), null)).toMatchObject({
+      kind: 'underReplicated',
+      inSync: 2,
+    });
+  });
+
   test('ranks stalled commits above under-replication and below too few in-sync replicas', () => {
     const provided = { down: { 2: 'killed' }, partition: { isr: [1, 2] } } as const;
     expect(clusterHealthOf(cluster(provided), 'orders-1')).toEqual({

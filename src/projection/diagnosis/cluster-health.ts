@@ -1,6 +1,7 @@
 import { type PartitionView, type View, hasQuorum } from '../view.ts';
 import { diagnose, replicationFactorOf, type Diagnosis } from './diagnose.ts';
 import { conditionOf } from './condition.ts';
+import { knownIsrOf } from './known-isr.ts';
 import { memoize } from '../memoize.ts';
 import { shownPartitions } from '../lookup.ts';
 
@@ -42,6 +43,7 @@ const healthOf = memoize((view: View, focus: string | null): HealthStatus => {
   const rows = shownPartitions(view.partitions, focus)
     .filter(({ leader }) => leader !== null)
     .sort((a, b) => Number(b.key === focus) - Number(a.key === focus))
+    .map((committed) => ({ ...committed, isr: knownIsrOf(view, committed) }))
     .map((partition) => ({ partition, diagnosis: diagnose(partition, view) }));
   if (rows.length === 0) return { kind: 'empty' };
   const ofKind = (kind: Diagnosis['kind']): typeof rows => rows.filter(({ diagnosis }) => diagnosis.kind === kind);

@@ -21,8 +21,11 @@ function isSameSet(text: string, ids: readonly number[] = []): boolean {
   return numbersIn(text).length === ids.length && numbersIn(text).every((id) => ids.includes(id));
 }
 
-function isUnderReplicated({ isr, replicas, adding }: PartitionImage): boolean {
-  return isr.length < replicas.length - adding.length;
+/** Counts by the leader's ISR, which the stage draws. */
+function underReplicatedCount(oracle: Oracle): number {
+  return oracle
+    .userPartitions()
+    .filter(({ key, replicas, adding }) => oracle.leaderIsr(key).length < replicas.length - adding.length).length;
 }
 
 function hasEveryCommittedRecord({ logs }: Subject, brokerId: number): boolean {
@@ -94,12 +97,9 @@ export const STATEMENTS: readonly Statement[] = [
     ({ oracle }, count) =>
       oracle.userPartitions().filter(({ key }) => oracle.workingLeader(key) === null).length === +count,
   ],
-  [
-    /(\d+) partitions: under-replicated/g,
-    ({ oracle }, count) => oracle.userPartitions().filter(isUnderReplicated).length === +count,
-  ],
+  [/(\d+) partitions: under-replicated/g, ({ oracle }, count) => underReplicatedCount(oracle) === +count],
   [/(\d+) (?:more partitions|partitions:)/g, ({ oracle }, count) => +count <= oracle.userPartitions().length],
-  [/All replicas are in sync/g, ({ oracle }) => !oracle.userPartitions().some(isUnderReplicated)],
+  [/All replicas are in sync/g, ({ oracle }) => underReplicatedCount(oracle) === 0],
   [
     /all (\d+) replicas are in sync/g,
     ({ oracle, key, partition: { replicas } }, count) =>
@@ -111,7 +111,7 @@ export const STATEMENTS: readonly Statement[] = [
   ],
   [
     /(\w+-\d+): (?:under-replicated, ISR )?(\d+)(?:\/| in sync)/g,
-    ({ oracle }, key, count) => oracle.partition(key)?.isr.length === +count,
+    ({ oracle }, key, count) => oracle.leaderIsr(key).length === +count,
   ],
   [
     /The ISR for (\S+) (?:shrank|expanded) to \[(.*?)\]/g,

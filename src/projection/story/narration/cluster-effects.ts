@@ -1,7 +1,8 @@
 import { conditionOf } from '../../diagnosis/condition.ts';
 import { diagnose, hasFailedLog, replicationFactorOf, type Diagnosis } from '../../diagnosis/diagnose.ts';
+import { knownIsrOf } from '../../diagnosis/known-isr.ts';
 import { offsetsPartitionOf } from '../../groups/offsets-partition.ts';
-import { brokerById, isCut, replicaOn, shownPartitions } from '../../lookup.ts';
+import { brokerById, isCut, shownPartitions } from '../../lookup.ts';
 import { memoize } from '../../memoize.ts';
 import { partitionOf } from '../../narration/event-subject.ts';
 import type { EventView, PartitionKey, PartitionView, View } from '../../view.ts';
@@ -46,7 +47,7 @@ export const partitionStates = memoize((view: View): PartitionStates => {
       (diagnosis, partition) =>
         diagnosis.kind !== 'unavailable' &&
         diagnosis.isrBlockedBy === null &&
-        leaderIsrOf(view, partition).some((id) => !partition.isr.includes(id)),
+        knownIsrOf(view, partition).some((id) => !partition.isr.includes(id)),
     ),
     electing: keys(
       (diagnosis) =>
@@ -67,19 +68,14 @@ function isWritable({ kind }: Diagnosis): boolean {
   return kind === 'healthy' || kind === 'underReplicated';
 }
 
-/** Returns the ISR as the leader knows it, which is the one that the stage draws. */
-function leaderIsrOf(view: View, { key, leader }: PartitionView): readonly number[] {
-  return replicaOn(brokerById(view, leader), key)?.isr ?? [];
-}
-
 function lacksReplicas(view: View, partition: PartitionView): boolean {
-  return leaderIsrOf(view, partition).length < replicationFactorOf(partition);
+  return knownIsrOf(view, partition).length < replicationFactorOf(partition);
 }
 
 export function hasReturningFollower(view: View, partition: PartitionView): boolean {
   const { key, leader, replicas } = partition;
   const leading = brokerById(view, leader);
-  const isr = leaderIsrOf(view, partition);
+  const isr = knownIsrOf(view, partition);
   return replicas.some((id) => {
     const follower = brokerById(view, id);
     if (leading === undefined || follower?.process !== 'running' || isr.includes(id)) return false;
@@ -120,7 +116,7 @@ export function newControllerOf({ view, events }: Pick<Action, 'view' | 'events'
  */
 export function effectsOf(
   action: Pick<Action, 'view' | 'events' | 'strings'>,
-  told: { readonly controller?: true; readonly key?: PartitionKey | undefined } = {},
+  mentioned: { readonly controller?: true; readonly key?: PartitionKey | undefined } = {},
 ): readonly string[] {
   const { view, events } = action;
   const { effects } = action.strings;
@@ -132,8 +128,8 @@ export function effectsOf(
   );
   const working = [...states.healthy, ...states.underReplicated, ...states.stalled, ...states.belowMinIsr];
   const about = (keys: readonly PartitionKey[], sentence: (keys: readonly PartitionKey[]) => string): string[] =>
-    keys.some((key) => key !== told.key) ? [sentence(keys)] : [];
-  const controller = told.controller === true ? null : newControllerOf(action);
+    keys.some((key) => key !== mentioned.key) ? [sentence(keys)] : [];
+  const controller = mentioned.controller === true ? null : newControllerOf(action);
   const movedGroups = view.groups
     .filter(
       ({ groupId, coordinator }) => coordinator !== null && elected.has(offsetsPartitionOf(view, groupId)?.key ?? ''),
