@@ -23,7 +23,7 @@ const GROUPS: Groups = [
 const PHONE_GROUPS: Groups = [
   LEVELS,
   ['lessons', 'newCluster', 'breakIt', 'inspector', 'terminal'],
-  ['startOver', 'undo', 'redo', 'branches'],
+  ['previous', 'startOver', 'undo', 'redo', 'branches'],
   ...GROUPS,
 ];
 
