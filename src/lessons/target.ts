@@ -20,7 +20,7 @@ export interface ResolvedTarget {
 
 type Resolver = (name: string, view: View) => ResolvedTarget | null;
 
-/** What may stand before the colon of a target, as in `isr:orders-0`. */
+/** The prefixes of a target, as in `isr:orders-0`. */
 const PARTS: Readonly<Record<string, Resolver>> = {
   leader: partOfPartition('leader', leaderOnly),
   isr: partOfPartition('isr', ({ isr }) => isr),

@@ -78,7 +78,7 @@ export class DebriefStage {
     });
   }
 
-  /** Lets the headline tell the story of a learner's action, or limits it to the cause and its effects again. */
+  /** Lets the headline narrate a learner's action, or limits it to the cause and its effects again. */
   follow(subject: 'action' | 'cause'): void {
     this.#subject = subject;
     this.#markCause();

@@ -236,7 +236,7 @@ function followRun(playground: Playground, actions: GuideActions): void {
     session.pause();
     if (open.lesson.prediction.replay !== undefined) void showMoment(playground, current);
   });
-  // The headline tells the story of an action after the task too, in place of the paragraph's subject.
+  // The headline narrates an action after the task too, in place of the paragraph's subject.
   playground.store.subscribe(({ lastEventBeforeCommand }, before) => {
     const open = current();
     if (open !== null && currentPhase(open) === 'after' && lastEventBeforeCommand !== before.lastEventBeforeCommand)

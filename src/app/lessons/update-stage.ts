@@ -29,7 +29,7 @@ export function paragraphsAt(open: OpenLesson, nowUs: number): readonly Paragrap
   const phase = currentPhase(open);
   if (phase === 'watching') {
     const step = open.lesson.script?.[countVisibleSteps(open, nowUs) - 1];
-    // A caption without a target leaves the narrator to tell the story of the script's actions.
+    // A caption without a target lets the headline follow the script's actions.
     return step?.kind === 'action' || step?.target === undefined ? [] : [{ number: 0, target: step.target }];
   }
   if (phase === 'doing' || open.actedAt === open.at) return [];

@@ -53,7 +53,7 @@ test('only a paragraph about a broker has the whole broker as its target', () =>
   expect(BUILT_IN_LESSONS.map(({ id }) => id)).toEqual(expect.arrayContaining(awaiting));
 });
 
-test('every caption and question of a script has a target, without which any headline could stand beside it', () => {
+test('every caption and question of a script has a target, without which any headline could appear beside it', () => {
   const without = BUILT_IN_LESSONS.flatMap((lesson) =>
     scriptedParagraphsOf(lesson).flatMap(({ place, target }) => (target === undefined ? `${lesson.id} ${place}` : [])),
   );

@@ -1,7 +1,7 @@
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import type { ClusterImage } from '../../engine/metadata/cluster-image.ts';
 import { clusterImage } from '../../engine/world/cluster-image.ts';
-import { tellAction } from '../../projection/story/narration/action-reports.ts';
+import { narratedActionOf } from '../../projection/story/narration/action-reports.ts';
 import { isAlarm, type NarrationInput, type Report } from '../../projection/story/narration/report.ts';
 import { selectReport } from '../../projection/story/narration/select-report.ts';
 import { playFor, type Pace } from '../../projection/story/play-plan.ts';
@@ -49,7 +49,7 @@ export async function followStory(
   while (atUs < actionUs + MAX_STORY_US && !isOver()) {
     const input = inputOf({ ...playground.store.getState(), ...session.peek() });
     const report = selectReport(input);
-    const hasEnded = tellAction(input)?.progress.state !== 'waiting';
+    const hasEnded = narratedActionOf(input)?.progress.state !== 'waiting';
     endUs = hasEnded ? (endUs ?? atUs) : null;
     checkReport(report, actionUs);
     if (noteHeadline(shown, report)) await look();
@@ -58,11 +58,11 @@ export async function followStory(
   }
   await look();
   if (!isAlone) return shown;
-  const told = describeStory(shown);
-  check(endUs !== null, 'a story ends', told);
+  const story = describeStory(shown);
+  check(endUs !== null, 'a story ends', story);
   for (const headline of shown)
-    check(isReadable(headline), 'a headline can be read while it is shown', `${headline.headline}\n${told}`);
-  checkCoverage(before, clusterImage(session.shown.world()), told);
+    check(isReadable(headline), 'a headline can be read while it is shown', `${headline.headline}\n${story}`);
+  checkCoverage(before, clusterImage(session.shown.world()), story);
   return shown;
 }
 
@@ -124,18 +124,18 @@ export function describeStory(shown: readonly ShownHeadline[]): string {
 }
 
 /** Checks that the story named a new controller, and named or counted each partition whose leader or ISR changed. */
-function checkCoverage(before: ClusterImage, after: ClusterImage, told: string): void {
+function checkCoverage(before: ClusterImage, after: ClusterImage, story: string): void {
   const property = 'an outcome covers everything that the action affected';
   if (after.controller !== null && after.controller !== before.controller)
     check(
-      /is now the (?:active )?controller|took over as the controller/.test(told),
+      /is now the (?:active )?controller|took over as the controller/.test(story),
       property,
-      `the controller\n${told}`,
+      `the controller\n${story}`,
     );
   for (const { key, topic, leader, isr } of after.partitions) {
     const old = before.partitions.find((row) => row.key === key);
     if (old === undefined || topic.startsWith('__') || (old.leader === leader && old.isr.length <= isr.length))
       continue;
-    check(told.includes(key) || /\d+ partitions/.test(told), property, `${key}\n${told}`);
+    check(story.includes(key) || /\d+ partitions/.test(story), property, `${key}\n${story}`);
   }
 }

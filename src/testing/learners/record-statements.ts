@@ -74,7 +74,7 @@ export const RECORD_STATEMENTS: readonly Statement[] = [
   ),
 ];
 
-/** Returns what the page fails to tell of the learner's record, or to keep in the tanks. */
+/** Returns what the page fails to report about the learner's record, or to keep in the tanks. */
 export function recordViolations(screen: Screen, subject: Subject): readonly Violation[] {
   const own = ownRecordOf(subject.oracle);
   const hasTanks = screen.level === 'replicas';
@@ -106,7 +106,7 @@ function fateViolations(
         : places.length > 1
           ? 'Your record is stored'
           : '';
-  return !text.includes('|Your message|') || text.includes(expected) ? [] : [["a record's fate is told", expected]];
+  return !text.includes('|Your message|') || text.includes(expected) ? [] : [["a record's fate is shown", expected]];
 }
 
 function tankViolations(

@@ -16,7 +16,7 @@ export interface Step {
   /**
    * The id of an action, `wait`, `follow advice` or `read Korean`. Without it, `seed` chooses among the offered actions,
    * and with `a fault` among the menus' faults. `follow the story` watches the latest action to its end, and `follow its
-   * story` also requires what holds only if that action is the cluster's only trouble.
+   * story` also requires what holds only if that action is the cluster's only fault.
    */
   readonly action?: string;
   /** Whether the learner only waits if the page does not offer the action. Otherwise, that fails the visit. */

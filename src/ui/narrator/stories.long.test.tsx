@@ -223,7 +223,7 @@ test('after a controller election, the suggestion is to restart the old controll
   expect(page.buttons()[0]).toBe('Next: restart controller 102');
 });
 
-test('killing the ZooKeeper-mode controller is told as the race for its znode', async () => {
+test('killing the ZooKeeper-mode controller is narrated as the race for its znode', async () => {
   const page = await visit('replicas', 'default', 'zookeeper');
   expect(await page.play(3, kill('b3'))).toEqual(['You killed broker 3, the controller.']);
   expect(page.detail()).toContain('deletes the znode /controller');

@@ -26,7 +26,7 @@ export function useNarrationStrings(): NarrationStrings {
   );
 }
 
-/** Returns the source that tells the stories of a cluster, on every level of the stage. */
+/** Returns the source of the reports on a cluster, on every level of the stage. */
 export function useClusterReports(): ReportSource {
   const strings = useNarrationStrings();
   // The narrator and the list of steps both ask for the report on each state.

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { setUiState, type PlaygroundStore } from '../../app/store/playground-store.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import { span } from '../../projection/narration/sentence.ts';
-import { tellAction } from '../../projection/story/narration/action-reports.ts';
+import { narratedActionOf } from '../../projection/story/narration/action-reports.ts';
 import { READING_US } from '../../projection/story/story-frame.ts';
 import { Icon } from '../components/Icon.tsx';
 import { NoWrapNames } from '../components/NoWrapNames.tsx';
@@ -96,11 +96,11 @@ function nextActionUs(store: PlaygroundStore, actionUs: InstantUs): InstantUs {
   return store.getState().time.userCommands.find(({ atUs }) => atUs > actionUs + 1000)?.atUs ?? Infinity;
 }
 
-/** Returns the collected steps. After a link or a jump into a story, its cause stands for the steps that were not seen. */
+/** Returns the collected steps. After a link or a jump into a story, its cause replaces the steps that were not seen. */
 function useRows(): readonly Row[] {
   const strings = useNarrationStrings();
   const actionUs = usePlayground(({ view }) => view.commands.action?.atUs ?? 0);
-  const cause = usePlayground((state) => tellAction({ ...narrationInputOf(state), strings })?.cause);
+  const cause = usePlayground((state) => narratedActionOf({ ...narrationInputOf(state), strings })?.cause);
   const rows = useSteps().map((step) => ({
     ...step[0],
     untilUs: Math.max(...step.map(({ untilUs }) => untilUs)),

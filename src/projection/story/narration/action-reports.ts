@@ -12,8 +12,8 @@ import { linkSubject, type ReportSubject } from './report-subject.ts';
 import { isAlarm, type NarrationInput, type Report } from './report.ts';
 import { isServer } from './server-progress.ts';
 
-/** The latest action, as its story tells it at the displayed time. */
-export interface ToldAction {
+/** The latest action, with its cause and its progress at the displayed time. */
+export interface NarratedAction {
   readonly action: Action;
   /** Whether its cause has yet to be read. */
   readonly isNew: boolean;
@@ -51,13 +51,13 @@ const CONCLUSIONS: ReadonlySet<DisplayEvent['type']> = new Set([
 const MAX_CONCLUSION_US = 130_000_000;
 
 /** Returns the story of the latest action, or null if there is none or it happened before the run was shown. */
-export function tellAction({
+export function narratedActionOf({
   view,
   openedUs,
   userKillsUs,
   strings,
   subjects = null,
-}: NarrationInput): ToldAction | null {
+}: NarrationInput): NarratedAction | null {
   const issued = view.commands.action;
   const command = issued?.commands.at(-1);
   if (issued === null || command === undefined || issued.atUs < openedUs) return null;
@@ -88,7 +88,7 @@ function rejectionOf({ events, commandIds, strings }: Action): Progress | null {
  * as something is awaited. What another source reports on the action's consequences outranks an ordinary step. `rival` is
  * the report that would be shown without this one.
  */
-export function actionReport({ action, isNew, cause, progress }: ToldAction, rival: Report): Report {
+export function actionReport({ action, isNew, cause, progress }: NarratedAction, rival: Report): Report {
   const { view, atUs } = action;
   const isImportant = progress.isImportant === true;
   const report = { atUs, question: questionAbout(action), about: subjectsOf(action, progress) };
@@ -100,8 +100,8 @@ export function actionReport({ action, isNew, cause, progress }: ToldAction, riv
   const { headline, detail } = progress;
   if (isNew) {
     // Beside an outage, the outcome of a server's fault would sound as if all were well.
-    const isTold = headline === cause || (isAlarm(rival) && actsOnServers(action));
-    const outcome = isTold ? detail : `${headline} ${detail}`;
+    const omitsHeadline = headline === cause || (isAlarm(rival) && actsOnServers(action));
+    const outcome = omitsHeadline ? detail : `${headline} ${detail}`;
     return { ...report, role: 'cause', priority: leads ? 'action' : 'reaction', headline: cause, detail: outcome };
   }
   const endUs = Math.max(endOf(action), atUs + READING_US);
@@ -144,7 +144,7 @@ function endOf({ atUs, events }: Pick<Action, 'atUs' | 'events'>): InstantUs {
 }
 
 /** Completes another source's outcome, which is about one partition or group, with what else the action affected. */
-export function withOtherEffects(report: Report, { action }: ToldAction, key: string | undefined): Report {
+export function withOtherEffects(report: Report, { action }: NarratedAction, key: string | undefined): Report {
   const isOfPartition = report.about?.some((subject) => subject.key !== undefined && subject.key === key) === true;
   if (report.role !== 'outcome' || report.atUs < action.atUs || !isOfPartition) return report;
   return { ...report, detail: [report.detail, ...effectsOf(action, { key })].join(' ').trim() };

@@ -179,7 +179,7 @@ function slowFollowersOf(view: View, links: readonly LinkEnds[]): HostName[] {
   return [...new Set(followers)].sort();
 }
 
-/** A lost acknowledgment ends with the producer's retry, whose result `producer-reports.ts` tells. */
+/** A lost acknowledgment ends with the producer's retry, whose result `producer-reports.ts` reports. */
 export const injectFaultStory: ActionStory<CommandOf<'injectFault'>> = {
   cause: ({ command, strings: { fault } }) =>
     losesAcknowledgment(command) ? fault.acknowledgment.cause : fault.cause(command.api, command.action),

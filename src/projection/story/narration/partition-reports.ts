@@ -59,7 +59,7 @@ function startOf({ view }: NarrationInput, situation: Situation): number {
   if (situation.kind === 'leaderDown' && situation.outage.cause === 'leaderDown' && situation.leader !== null)
     return situation.leader.processSinceUs;
   if (situation.kind === 'healthy' || !('key' in situation)) return 0;
-  // An expansion that the leader has yet to learn of did not begin the trouble that it will end.
+  // An expansion that the leader has yet to learn of is not the start of the under-replication that it will end.
   const began = view.events.findLast(
     (entry) =>
       isPartitionChange(entry) &&

@@ -4,7 +4,7 @@ import { partitionOf } from '../../narration/event-subject.ts';
 import type { EventView, PartitionKey } from '../../view.ts';
 import type { Situation } from './situation.ts';
 
-/** What a report or a lesson's paragraph is about. A field that is left out stands for any value. */
+/** What a report or a lesson's paragraph is about. A field that is left out matches any value. */
 export interface ReportSubject {
   readonly kind:
     /** A server's process, or what a client sends or reads. */

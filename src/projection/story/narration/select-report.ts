@@ -1,4 +1,4 @@
-import { actionReport, tellAction, withOtherEffects } from './action-reports.ts';
+import { actionReport, narratedActionOf, withOtherEffects } from './action-reports.ts';
 import { consumerReports } from './consumer-reports.ts';
 import { eventReports } from './event-reports.ts';
 import { groupReports } from './group-reports.ts';
@@ -40,10 +40,10 @@ export function selectReport(input: NarrationInput): Report {
     ...(lesson?.hidesClients === true && input.stage !== 'partitions' ? [] : applicationReports(input)),
   ];
   const rival = mostImportant(reports, input) ?? (isAbout(ofPartition, input.subjects) ? ofPartition : HIDDEN);
-  const told = lesson?.hidesClients === true ? null : tellAction(input);
-  if (told === null) return rival;
-  const [own] = current([actionReport(told, rival)], input);
-  if (own === undefined || byImportance(own, rival) <= 0) return withOtherEffects(rival, told, partition?.key);
+  const narrated = lesson?.hidesClients === true ? null : narratedActionOf(input);
+  if (narrated === null) return rival;
+  const [own] = current([actionReport(narrated, rival)], input);
+  if (own === undefined || byImportance(own, rival) <= 0) return withOtherEffects(rival, narrated, partition?.key);
   // Until a lesson's prediction is made, an explanation could give the answer away.
   const detail = lesson?.awaitsPrediction === true ? '' : own.detail;
   // An outage or a loss stays in view under an action.
@@ -52,7 +52,7 @@ export function selectReport(input: NarrationInput): Report {
   return { ...own, detail: [...new Set([otherAlarm, alarm, detail])].filter((text) => text !== '').join(' ') };
 }
 
-/** Returns what is wrong with the partition, without the cause, which the action's headline may have told. */
+/** Returns what is wrong with the partition, without the cause, which the action's headline may have named. */
 function alarmUnder({ strings }: NarrationInput, situation: Situation, ofPartition: Report): string {
   if (situation.kind === 'leaderDown') return strings.actions.effects.unavailable([situation.key]);
   if (situation.kind === 'notifying') return strings.actions.servers.electing([situation.key]);

@@ -20,11 +20,11 @@ export const LaneRow = memo(function LaneRow({ lane }: { readonly lane: Lane }) 
   };
   const { problem } = lane;
   const isLeaderless = problem === 'noLeader' || problem === 'unavailable';
-  const trouble = problem === 'belowMinIsr' || problem === 'stalled' ? [partitions.lane[problem]] : [];
+  const warnings = problem === 'belowMinIsr' || problem === 'stalled' ? [partitions.lane[problem]] : [];
   const label = [
     partitions.partition(lane.partition),
     leaderText(lane, partitions),
-    ...trouble,
+    ...warnings,
     logText(lane, partitions),
     ...lane.progress.map((one) => progressText(one, partitions)),
   ];
@@ -44,7 +44,7 @@ export const LaneRow = memo(function LaneRow({ lane }: { readonly lane: Lane }) 
         <Icon name={isLeaderless ? 'warning' : problem === 'elected' ? 'clock' : 'crown'} size={11} />
         {lane.leader === null ? partitions.lane.noLeader : stage.broker(lane.leader)}
       </span>
-      {trouble.length === 0 ? null : <span className="note bad row-problem">{trouble}</span>}
+      {warnings.length === 0 ? null : <span className="note bad row-problem">{warnings}</span>}
       <span className="row-log">
         <i style={{ width: share(lane.highWatermark) }} />
         {(['bookmark', 'triangle'] as const).map((name) =>

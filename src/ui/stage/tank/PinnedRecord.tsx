@@ -25,7 +25,7 @@ interface PinnedRecordProps {
   readonly rowHeight: number;
 }
 
-/** Draws the bottom of a tank upwards from y = 0: a record, between two bands that stand for the others below `end`. */
+/** Draws the bottom of a tank upwards from y = 0: a record, between two bands that represent the others below `end`. */
 export function PinnedRecord({ record, replica, end, isDead, width, rowHeight }: PinnedRecordProps) {
   const { offset } = record;
   const box = { y: -PINNED_ROWS * rowHeight, width, height: PINNED_ROWS * rowHeight };
