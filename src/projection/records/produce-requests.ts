@@ -21,29 +21,38 @@ export class ProduceRequests {
   private readonly open = new Map<string, readonly BatchAttempt[]>();
   /** The attempts that a replica may still append, by broker and partition. */
   private readonly unappended = new Map<string, readonly BatchAttempt[]>();
+  /** The requests that have not left a cut link. They stay there even after they have ended. */
+  private readonly held = new Set<string>();
 
   add(sent: BatchAttempt): void {
     const { batch, attempt } = sent;
     const replica = `${attempt.broker} ${batch.key}`;
+    if (attempt.departure === null) this.held.add(`${attempt.connection} ${attempt.correlationId}`);
     if (attempt.end === null) this.open.set(attempt.connection, [...this.onConnection(attempt.connection), sent]);
     if (!batch.appends.some(({ attemptIndex }) => batch.attempts[attemptIndex] === attempt))
       this.unappended.set(replica, [...this.awaitedBy(replica, attempt.atUs), sent]);
   }
 
-  /** Returns whether the packet's request has been added, and has not ended. */
+  /** Returns whether the packet's request has been added before it could depart. */
   has(packet: Packet, correlationId: number): boolean {
-    return this.onConnection(connectionOf(packet)).some(({ attempt }) => attempt.correlationId === correlationId);
+    return this.held.has(`${connectionOf(packet)} ${correlationId}`);
   }
 
   /** Notes that a request is travelling, which is at once unless a cut link has held it. */
   depart(world: World, packet: Packet, correlationId: number): void {
-    const isRequest = (attempt: Attempt): boolean => attempt.correlationId === correlationId;
+    this.held.delete(`${connectionOf(packet)} ${correlationId}`);
     for (const { attempt } of this.onConnection(connectionOf(packet)))
-      if (isRequest(attempt)) attempt.departure = { atUs: world.nowUs, arrivesUs: packet.arrivesUs };
+      if (attempt.correlationId === correlationId)
+        attempt.departure = { atUs: world.nowUs, arrivesUs: packet.arrivesUs };
+    this.endIfUnreceivable(world, packet, correlationId);
+  }
+
+  /** Ends a request whose broker no longer has the connection. */
+  endIfUnreceivable(world: World, packet: Packet, correlationId: number): void {
     const sockets = world.runners[packet.to]?.state.sockets;
     const receiver = sockets === undefined ? undefined : mapGet(sockets, String(packet.toSocket));
     if (receiver?.peer !== packet.from || receiver.peerSocket !== packet.fromSocket)
-      this.end(connectionOf(packet), world.nowUs, isRequest);
+      this.end(connectionOf(packet), world.nowUs, (attempt) => attempt.correlationId === correlationId);
   }
 
   answer({ to, toSocket }: Packet, correlationId: number, nowUs: InstantUs): void {

@@ -43,6 +43,27 @@ describe('the fate of a record', () => {
     expect(run.trailOf(sent).fate).toMatchObject({ kind: 'stored', survival: { leader: 'b2', reason: 'fetched' } });
   });
 
+  test.each([
+    ['before', 200],
+    ['after', 9000],
+  ])('does not wait for a request in a cut link to a broker that is killed %s it times out', (_, killMs) => {
+    const run = new RecordRun(withProducers(defaultCluster, { acks: '1', ...PLAIN }));
+    run.issue({ type: 'cutLink', from: 'producer-1', to: 'b1' });
+    const sent = run.send('held');
+    run.wait(killMs);
+    run.issue(KILL_LEADER);
+    run.wait(25_000);
+    run.issue({ type: 'healLink', from: 'producer-1', to: 'b1' });
+    for (const waitMs of [0, 10_000]) {
+      run.wait(waitMs);
+      const { attempts } = run.trailOf(sent);
+      expect(attempts.map(({ broker, end }) => [broker, end !== null])).toEqual([
+        ['b1', true],
+        ['b2', true],
+      ]);
+    }
+  });
+
   test('is deleted, and survives no failover, once the log starts after it', () => {
     const run = new RecordRun(defaultCluster);
     const sent = run.send('old');

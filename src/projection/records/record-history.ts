@@ -216,8 +216,9 @@ export class RecordHistory {
     const held = unusualLinksOf(runner).flatMap(({ link }) => link.held);
     for (const packet of held) {
       const { message } = packet;
-      if (message?.kind === 'request' && message.api === 'Produce' && !this.requests.has(packet, message.correlationId))
-        this.addRequest(world, packet, message);
+      if (message?.kind !== 'request' || message.api !== 'Produce') continue;
+      if (!this.requests.has(packet, message.correlationId)) this.addRequest(world, packet, message);
+      this.requests.endIfUnreceivable(world, packet, message.correlationId);
     }
     this.requests.endExpired(runner.environment.spec.host, held, world.nowUs);
   }
@@ -342,7 +343,9 @@ export class RecordHistory {
     );
     this.retried = this.batches.filter(isRetried);
     const open = this.batches.flatMap((batch) =>
-      batch.attempts.filter(({ end }) => end === null || end.lastUs > end.atUs).map((attempt) => ({ batch, attempt })),
+      batch.attempts
+        .filter(({ departure, end }) => departure === null || end === null || end.lastUs > end.atUs)
+        .map((attempt) => ({ batch, attempt })),
     );
     for (const sent of open.sort((a, b) => a.attempt.atUs - b.attempt.atUs)) this.requests.add(sent);
     for (const batch of this.batches) {
