@@ -35,7 +35,7 @@ function holdsFor(oracle: Oracle, keys: string, holds: (key: string) => boolean)
 
 function lacksReplica(oracle: Oracle, key: string): boolean {
   return (
-    oracle.workingLeader(key) !== null && oracle.leaderIsr(key).length < (oracle.partition(key)?.replicas.length ?? 0)
+    oracle.workingLeader(key) !== null && oracle.knownIsr(key).length < (oracle.partition(key)?.replicas.length ?? 0)
   );
 }
 

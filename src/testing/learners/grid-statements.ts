@@ -6,14 +6,8 @@ function actsAsLeader({ oracle, key, id }: CellSubject): boolean {
   return oracle.replica(key, id)?.role.kind === 'leader';
 }
 
-/** Returns the ISR of the working leader, or without one the controller's. */
-function isrOf({ oracle, key, partition }: Subject): readonly number[] {
-  if (oracle.workingLeader(key) === null) return partition.isr;
-  return oracle.leaderIsr(key).filter((id) => partition.replicas.includes(id));
-}
-
 function isInIsr(cell: CellSubject): boolean {
-  return isrOf(cell).includes(cell.id);
+  return cell.oracle.knownIsr(cell.key).includes(cell.id);
 }
 
 /** Statements in the name of a cell of Cluster, which its number follows after a `|`. */
@@ -75,14 +69,18 @@ export const ROW_STATEMENTS: readonly Statement[] = [
     ({ oracle, partition, key }, ids) =>
       numbersIn(ids).every((id) => [...oracle.leaderIsr(key), ...partition.isr].includes(id)),
   ],
-  [/, Under-replicated/g, (row) => isrOf(row).length < row.partition.replicas.length - row.partition.adding.length],
+  [
+    /, Under-replicated/g,
+    (row) => row.oracle.knownIsr(row.key).length < row.partition.replicas.length - row.partition.adding.length,
+  ],
   [/, Reassigning/g, ({ partition: { adding, removing } }) => adding.length + removing.length > 0],
   [
     /, (\d+) of (\d+) in sync/g,
     (row, count, all) => {
       const { replicas, adding } = row.partition;
       return (
-        isrOf(row).filter((id) => !adding.includes(id)).length === +count && replicas.length - adding.length === +all
+        row.oracle.knownIsr(row.key).filter((id) => !adding.includes(id)).length === +count &&
+        replicas.length - adding.length === +all
       );
     },
   ],
@@ -91,6 +89,6 @@ export const ROW_STATEMENTS: readonly Statement[] = [
     ({ oracle, partition, key }) =>
       oracle.workingLeader(key) !== null &&
       oracle.stalledFollowers(key).length === 0 &&
-      partition.replicas.every((id) => oracle.leaderIsr(key).includes(id)),
+      partition.replicas.every((id) => oracle.knownIsr(key).includes(id)),
   ],
 ];

@@ -87,6 +87,14 @@ export class Oracle {
     return role?.kind === 'leader' ? role.committedIsr : [];
   }
 
+  /** Returns the assigned replicas in the ISR. That is the working leader's, unless it has an older assignment. */
+  knownIsr(key: string): readonly number[] {
+    const { replicas = [], isr = [] } = this.partition(key) ?? {};
+    const own = this.leaderIsr(key);
+    const isCurrent = own.length > 0 && own.every((id) => replicas.includes(id));
+    return (isCurrent ? own : isr).filter((id) => replicas.includes(id));
+  }
+
   /** Returns the followers that the leader waits for although they are stopped or cut off from it. */
   stalledFollowers(key: string): readonly number[] {
     const leader = this.workingLeader(key) ?? -1;

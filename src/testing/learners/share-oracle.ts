@@ -26,7 +26,7 @@ export function tracedShare(oracle: Oracle, groupId: string, key: string): Trace
     if (event.type === 'SharePartitionLoaded') {
       loadedOn = host;
       for (const [offset, { state }] of records)
-        if (state === 'acquired' || state === 'available') records.delete(offset);
+        if (state === 'acquired' || state === 'available' || offset >= event.startOffset) records.delete(offset);
       for (const range of event.records)
         for (let offset = range.firstOffset; offset <= range.lastOffset; offset++)
           records.set(offset, { ...range, clientId: records.get(offset)?.clientId ?? '', lockedUntilUs: 0 });

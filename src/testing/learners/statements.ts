@@ -21,11 +21,10 @@ function isSameSet(text: string, ids: readonly number[] = []): boolean {
   return numbersIn(text).length === ids.length && numbersIn(text).every((id) => ids.includes(id));
 }
 
-/** Counts by the leader's ISR, which the stage draws. */
 function underReplicatedCount(oracle: Oracle): number {
   return oracle
     .userPartitions()
-    .filter(({ key, replicas, adding }) => oracle.leaderIsr(key).length < replicas.length - adding.length).length;
+    .filter(({ key, replicas, adding }) => oracle.knownIsr(key).length < replicas.length - adding.length).length;
 }
 
 function hasEveryCommittedRecord({ logs }: Subject, brokerId: number): boolean {
@@ -103,15 +102,15 @@ export const STATEMENTS: readonly Statement[] = [
   [
     /all (\d+) replicas are in sync/g,
     ({ oracle, key, partition: { replicas } }, count) =>
-      replicas.length === +count && replicas.every((id) => oracle.leaderIsr(key).includes(id) && !oracle.isDown(id)),
+      replicas.length === +count && replicas.every((id) => oracle.knownIsr(key).includes(id) && !oracle.isDown(id)),
   ],
   [
     /(?:Only |: )(\d+)(?: of \d+)? replicas? (?:is|are) in sync/g,
-    ({ oracle, key }, count) => oracle.leaderIsr(key).length === +count,
+    ({ oracle, key }, count) => oracle.knownIsr(key).length === +count,
   ],
   [
     /(\w+-\d+): (?:under-replicated, ISR )?(\d+)(?:\/| in sync)/g,
-    ({ oracle }, key, count) => oracle.leaderIsr(key).length === +count,
+    ({ oracle }, key, count) => oracle.knownIsr(key).length === +count,
   ],
   [
     /The ISR for (\S+) (?:shrank|expanded) to \[(.*?)\]/g,
@@ -122,19 +121,19 @@ export const STATEMENTS: readonly Statement[] = [
     ({ oracle, key, partition: { replicas } }, ids) =>
       isSameSet(
         ids,
-        replicas.filter((id) => !oracle.leaderIsr(key).includes(id)),
+        replicas.filter((id) => !oracle.knownIsr(key).includes(id)),
       ),
   ],
   [
     /Broker (\d+) caught up and joined/g,
-    ({ oracle, key }, id) => oracle.leaderIsr(key).includes(+id) && !oracle.isDown(+id),
+    ({ oracle, key }, id) => oracle.knownIsr(key).includes(+id) && !oracle.isDown(+id),
   ],
   [
     /Broker (\d+) is the preferred leader, but/g,
     ({ partition }, id) => partition.replicas[0] === +id && partition.leader !== +id,
   ],
   [
-    /rejects writes with acks=all/g,
+    /(?<!A leader )rejects writes with acks=all/g,
     ({ oracle, key }) => oracle.workingLeader(key) !== null && !oracle.acceptsWrites(key),
   ],
   [
