@@ -58,7 +58,9 @@ function updated(ledger: ShareLedger, { id, host, event }: Input): ShareLedger {
     // The previous leader may have failed between storing a state and reporting it.
     const stored = event.records.filter(({ state }) => isFinalState(state)).map((range) => shareRecordsOf(range));
     const forgotten = { from: 0, end: ledger.records.at(-MAX_RANGES)?.from ?? 0 };
-    return without(stored, [forgotten, ...ledger.records]).reduce(withFinished, ledger);
+    // It may also have reported a state that it never stored, so that the record is delivered again.
+    const unstored = without(within(ledger.records, { from: event.startOffset, end: Infinity }), stored);
+    return without(stored, [forgotten, ...ledger.records]).reduce(withFinished, withoutFinished(ledger, unstored));
   }
   const next = isFinalState(event.state)
     ? withFinished(ledger, shareRecordsOf(event, event.clientId, event.cause))
@@ -81,15 +83,26 @@ export function shareRecordsOf(
   return { from: firstOffset, end: lastOffset + 1, state, deliveryCount, client, cause };
 }
 
-/** A record whose final state was lost finishes again, and still counts once. */
+/** A record that finishes again still counts once. */
 function withFinished(ledger: ShareLedger, range: ShareRecords): ShareLedger {
-  const replaced = within(ledger.records, range);
-  const gain = (state: ShareRecords['state']): number =>
-    (range.state === state ? range.end - range.from : 0) - sizeOf(replaced.filter((one) => one.state === state));
+  const rest = withoutFinished(ledger, within(ledger.records, range));
+  return {
+    ...rest,
+    acknowledgedCount: rest.acknowledgedCount + countOf([range], 'acknowledged'),
+    archivedCount: rest.archivedCount + countOf([range], 'archived'),
+    records: overwrite(rest.records, [range]).slice(-MAX_RANGES),
+  };
+}
+
+function withoutFinished(ledger: ShareLedger, ranges: readonly ShareRecords[]): ShareLedger {
   return {
     ...ledger,
-    acknowledgedCount: ledger.acknowledgedCount + gain('acknowledged'),
-    archivedCount: ledger.archivedCount + gain('archived'),
-    records: overwrite(ledger.records, [range]).slice(-MAX_RANGES),
+    acknowledgedCount: ledger.acknowledgedCount - countOf(ranges, 'acknowledged'),
+    archivedCount: ledger.archivedCount - countOf(ranges, 'archived'),
+    records: without(ledger.records, ranges),
   };
+}
+
+function countOf(ranges: readonly ShareRecords[], state: ShareRecords['state']): number {
+  return sizeOf(ranges.filter((range) => range.state === state));
 }
