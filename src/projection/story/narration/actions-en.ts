@@ -93,6 +93,8 @@ export const actionsEn = {
     outdated: (keys: Names) => `The controller has yet to update ${partitions(keys)} for the missing broker.`,
     noticing: (name: string) =>
       `${capitalized(name)} follows the quorum’s leader until a timeout tells it that the link is gone.`,
+    reconnecting: (names: Names) =>
+      `${subjectWith(names, 'has', 'have')} to reconnect to ZooKeeper before the session expires.`,
     findingLeader: (names: Names) => `${subjectWith(names, 'has', 'have')} to find the quorum’s leader and follow it.`,
     lostVote: (name: string) => ({
       headline: `${capitalized(name)} is back, but cannot vote.`,

@@ -55,7 +55,7 @@ export const adminActionsEn = {
     applied: 'The brokers apply the change when they learn of it, without a restart.',
     meanings: {
       'min.insync.replicas':
-        'A leader rejects writes with acks=all while its ISR is smaller than that. The minimum is capped at the replication factor.',
+        'A leader rejects writes with acks=all while its ISR is smaller than that. Since Kafka 3.7, the minimum is capped at the replication factor.',
       'unclean.leader.election.enable':
         'This decides whether an out-of-sync replica may become the leader when no in-sync one can, which can lose records.',
       'segment.bytes': ROLLS,

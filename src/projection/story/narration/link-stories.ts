@@ -147,13 +147,14 @@ function delayProgress(action: Action<CommandOf<'slowLink'>>): Progress {
   const { links } = action.strings;
   const roundTripSeconds = (2 * command.latencyMs) / 1000;
   const { shrunk } = partitionStatesOf(view);
-  if (shrunk.length > 0) return waiting(action.strings.servers.shrunk(shrunk));
+  const removal = shrunk.length === 0 ? null : action.strings.servers.shrunk(shrunk);
   const followers = slowFollowersOf(view, action.commands);
   const effects = effectsOf(action);
   if (followers.length > 0) {
     const { headline, detail } = links.commitsWait(namesOf(action, followers), roundTripSeconds);
-    return lasting({ headline, detail: [detail, ...effects].join(' ') });
+    return lasting({ headline, detail: [removal ?? detail, ...effects].join(' ') });
   }
+  if (removal !== null) return waiting(removal);
   const left = isrOutcome(action);
   if (left !== null) return ended({ headline: left, detail: [links.tooSlow, ...effects].join(' ') });
   const carriesHeartbeats = endsOf(action).some((host) => areQuorum(view, [host]));

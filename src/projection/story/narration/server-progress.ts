@@ -21,6 +21,7 @@ export function serverProgress(action: AnyAction, hosts: readonly HostName[], he
     shutdownProgress(action, hosts) ??
     memberProgress(action, hosts) ??
     registrationProgress(action) ??
+    reconnectionProgress(action) ??
     partitionProgress(action) ??
     outcome(action, hosts, headline)
   );
@@ -116,6 +117,16 @@ function registrationProgress(action: AnyAction): Progress | null {
   if (joining.length > 0) return waiting(servers[view.run.mode].registering(joining));
   const silent = names((broker, isLive) => isLive && !keepsSession(view, broker));
   return silent.length === 0 ? null : waiting(servers[view.run.mode].expiring(silent));
+}
+
+/** A broker whose ZooKeeper server has left the quorum may or may not find another before its session expires. */
+function reconnectionProgress(action: AnyAction): Progress | null {
+  const { view } = action;
+  if (view.run.mode === 'kraft') return null;
+  const hosts = view.brokers
+    .filter((broker) => broker.session === 'connecting' && keepsSession(view, broker))
+    .map(({ host }) => host);
+  return hosts.length === 0 ? null : waiting(action.strings.servers.reconnecting(namesOf(action, hosts)));
 }
 
 function partitionProgress(action: AnyAction): Progress | null {
