@@ -87,6 +87,19 @@ describe('the fate of a record', () => {
     expect(sent.map((issued) => run.trailOf(issued).fate.kind)).toEqual(['stored', 'stored', 'stored']);
   });
 
+  test('is found by a history that starts while an equal record is in flight', () => {
+    const run = new RecordRun(defaultCluster);
+    run.send('same');
+    run.wait(5000);
+    const inFlight = run.send('same');
+    while (run.trailOf(inFlight).attempts.length === 0) run.wait(5);
+    run.history = new RecordHistory(run.world);
+    run.wait(5000);
+    const sent = run.send('same');
+    run.wait(5000);
+    expect(run.trailOf(sent).fate.kind).toBe('stored');
+  });
+
   test('is its own when another producer sends an equal batch', () => {
     const run = new RecordRun(withProducers(defaultCluster, { acks: '1', ...PLAIN }, PRODUCERS));
     for (const client of PRODUCERS) run.issue({ type: 'alterProducer', client, workload: { recordsPerSecond: 0 } });

@@ -47,17 +47,35 @@ export function isScripted({ scenario }: World, { atUs }: IssuedProduce): boolea
 
 /** Returns the batch in which a producer holds a command's record, queued or in flight. */
 export function heldBatch(world: World, issued: IssuedProduce): ProducerBatch | undefined {
+  return heldCopies(world, issued)[0];
+}
+
+/** Returns the batch of each record that a producer holds and that may be the command's, because it is equal and no older. */
+function heldCopies(world: World, issued: IssuedProduce): readonly ProducerBatch[] {
   const { command } = issued;
   const producer = producerInProcess(runnerOf(world, command.client)?.state.process.state);
-  if (producer === null) return undefined;
+  if (producer === null) return [];
   const minTimestampMs = minTimestampOf(world, issued);
-  return [...mapValues(producer.queues).flat(), ...mapValues(producer.requests).flatMap(({ batches }) => batches)].find(
-    ({ topic, records }) =>
-      topic === command.topic &&
-      arrayToList(records).some(
-        ({ value, record }) => value === (command.value ?? '') && record.timestamp >= minTimestampMs,
-      ),
-  );
+  return [...mapValues(producer.queues).flat(), ...mapValues(producer.requests).flatMap(({ batches }) => batches)]
+    .filter(({ topic }) => topic === command.topic)
+    .flatMap((batch) =>
+      arrayToList(batch.records)
+        .filter(({ value, record }) => value === (command.value ?? '') && record.timestamp >= minTimestampMs)
+        .map(() => batch),
+    );
+}
+
+/** Returns the commands whose records their producers still hold. Of equal commands, those are the latest. */
+function heldCommands(world: World): readonly IssuedProduce[] {
+  const held: IssuedProduce[] = [];
+  for (const issued of world.commands.slice(-MAX_RECORDS).filter(isProduce).toReversed()) {
+    const { client, topic, value } = issued.command;
+    const later = held.filter(
+      ({ command }) => command.client === client && command.topic === topic && command.value === value,
+    );
+    if (heldCopies(world, issued).length > later.length) held.unshift(issued);
+  }
+  return held;
 }
 
 /** Finds the records of `produce` commands in the batches that their producers send. */
@@ -73,13 +91,7 @@ export class SentRecords {
     const firstNew = commands.find(({ atUs }) => atUs >= nowUs)?.id ?? nextCommandId(world);
     this.nextCommandId = Math.min(firstNew, parent?.nextCommandId ?? Infinity);
     // A history that starts late can still follow the records that have yet to be sent, or to be sent again.
-    const earlier =
-      parent?.all ??
-      commands
-        .slice(-MAX_RECORDS)
-        .filter(isProduce)
-        .filter((issued) => heldBatch(world, issued) !== undefined)
-        .map((issued) => newSentRecord(world, issued));
+    const earlier = parent?.all ?? heldCommands(world).map((issued) => newSentRecord(world, issued));
     this.all = earlier
       .filter(({ issued }) => issued.id < this.nextCommandId)
       .map((record) => ({
