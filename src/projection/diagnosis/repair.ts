@@ -99,6 +99,7 @@ function planRepair(view: View, { key }: PartitionView, goal: Repair['goal'], id
     ...linkSteps(view, machines),
     ...brokers.flatMap((broker) => diskSteps(broker, key)),
     ...brokers.flatMap((broker) => delaySteps(view, broker)),
+    ...voteDelaySteps(view, servers),
     ...machines.flatMap(processSteps),
   ];
   return {
@@ -137,6 +138,13 @@ function processSteps(machine: Machine): Step[] {
 function delaySteps(view: View, { host, session }: BrokerView): Step[] {
   const isDelayed = view.quorum.servers.some((server) => isSlow(view, { from: host, to: server.host }));
   return view.run.mode === 'zookeeper' && session !== 'connected' && isDelayed ? [['speed', host]] : [];
+}
+
+/** Votes can time out on a delayed link. It is enough to remove the delay at one of its ends. */
+function voteDelaySteps(view: View, servers: readonly QuorumServerView[]): Step[] {
+  return servers
+    .filter(({ host }, i) => servers.slice(0, i).some((peer) => isSlow(view, { from: host, to: peer.host })))
+    .map(({ host }) => ['speed', host]);
 }
 
 function diskSteps(broker: BrokerView, key: string): Step[] {
