@@ -45,7 +45,8 @@ export async function followStory(
   const pace = paceOf(page);
   const shown: ShownHeadline[] = [];
   let [atUs, endUs]: [number, number | null] = [session.nowUs, null];
-  const isOver = (): boolean => atUs >= (endUs ?? Infinity) + AFTERMATH_US && shown.slice(-1).every(isReadable);
+  const isOver = (): boolean =>
+    atUs >= (endUs ?? Infinity) + AFTERMATH_US && (!isAlone || shown.slice(-1).every(isReadable));
   while (atUs < actionUs + MAX_STORY_US && !isOver()) {
     const input = inputOf({ ...playground.store.getState(), ...session.peek() });
     const report = selectReport(input);
