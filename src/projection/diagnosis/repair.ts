@@ -12,7 +12,6 @@ import {
 } from '../view.ts';
 import { diagnosisOf, fatalDiskFault, hasFailedLog, type Outage, deletionOf } from './diagnose.ts';
 import { reachesController } from './reachability.ts';
-import { isSlow } from '../configs/link-speed.ts';
 
 /** The actions of a repair, in the order in which they must be taken. */
 const ACTIONS = ['healDisk', 'freeDisk', 'rejoin', 'speed', 'resume', 'kill', 'start'] as const;
@@ -98,8 +97,7 @@ function planRepair(view: View, { key }: PartitionView, goal: Repair['goal'], id
   const all = [
     ...linkSteps(view, machines),
     ...brokers.flatMap((broker) => diskSteps(broker, key)),
-    ...brokers.flatMap((broker) => delaySteps(view, broker)),
-    ...voteDelaySteps(view, servers),
+    ...delaySteps(view, brokers, servers),
     ...machines.flatMap(processSteps),
   ];
   return {
@@ -134,17 +132,25 @@ function processSteps(machine: Machine): Step[] {
   return isDown(machine) ? [['start', machine.host]] : machine.process === 'paused' ? [['resume', machine.host]] : [];
 }
 
-/** A broker with delayed links can time out while it connects to ZooKeeper. */
-function delaySteps(view: View, { host, session }: BrokerView): Step[] {
-  const isDelayed = view.quorum.servers.some((server) => isSlow(view, { from: host, to: server.host }));
-  return view.run.mode === 'zookeeper' && session !== 'connected' && isDelayed ? [['speed', host]] : [];
-}
-
-/** Votes can time out on a delayed link. It is enough to remove the delay at one of its ends. */
-function voteDelaySteps(view: View, servers: readonly QuorumServerView[]): Step[] {
-  return servers
-    .filter(({ host }, i) => servers.slice(0, i).some((peer) => isSlow(view, { from: host, to: peer.host })))
-    .map(({ host }) => ['speed', host]);
+/**
+ * Removes the delays over which the voters' election or a broker's registration can time out, beginning with the machine
+ * that has the most. A registration crosses the links within the quorum too.
+ */
+function delaySteps(view: View, brokers: readonly BrokerView[], voters: readonly QuorumServerView[]): Step[] {
+  const joining = brokers.filter(({ session }) => session !== 'connected').map(({ host }) => host);
+  const servers = (joining.length > 0 ? view.quorum.servers : voters).map(({ host }) => host);
+  const hosts = [...joining, ...servers];
+  let links = view.links.filter(
+    ({ a, b, slow }) => slow && hosts.includes(a) && hosts.includes(b) && (servers.includes(a) || servers.includes(b)),
+  );
+  const linksWithout = (host: HostName): typeof links => links.filter(({ a, b }) => a !== host && b !== host);
+  const steps: Step[] = [];
+  for (const host of hosts.toSorted((a, b) => linksWithout(a).length - linksWithout(b).length)) {
+    if (linksWithout(host).length === links.length) continue;
+    steps.push(['speed', host]);
+    links = linksWithout(host);
+  }
+  return steps;
 }
 
 function diskSteps(broker: BrokerView, key: string): Step[] {
