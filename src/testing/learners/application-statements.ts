@@ -65,7 +65,14 @@ export const APPLICATION_STATEMENTS: readonly Statement[] = [
     ({ oracle, partition }, numbers) =>
       numbers !== '' && numbersIn(numbers).every((n) => oracle.workingLeader(`${partition.topic}-${n}`) === null),
   ],
-  [/You killed (\w+-\d+)\./g, ({ oracle }, host) => oracle.status(host) === 'killed'],
+  [
+    /You killed (\w+-\d+)\./g,
+    // A client that was being removed loses its machine too.
+    ({ oracle }, host) =>
+      oracle.isDown(host) &&
+      oracle.trace.findLast((record) => record.host === host && record.event.type.startsWith('Process'))?.event.type ===
+        'ProcessKilled',
+  ],
   [
     /(\w+-\d+)[\w ]*\. Partitions? ((?:\d|, | and )+) \w+ still assigned/g,
     ({ oracle }, host, numbers) => oracle.status(host) !== 'running' && owns(oracle, host, numbers),

@@ -1,6 +1,7 @@
 import type { HostName } from '../../../engine/kernel/units.ts';
 import type { LinksName } from './actions-en.ts';
 import { isSlow, type LinkEnds } from '../../configs/link-speed.ts';
+import { diagnosisOf } from '../../diagnosis/diagnose.ts';
 import { brokerById, isCut, peersOf, replicaOn, shownPartitions } from '../../lookup.ts';
 import { hasQuorum, type View } from '../../view.ts';
 import {
@@ -170,9 +171,13 @@ function delayProgress(action: Action<CommandOf<'slowLink'>>): Progress {
 
 /** Returns the in-sync followers that fetch from their leaders over one of the links. */
 function slowFollowersOf(view: View, links: readonly LinkEnds[]): HostName[] {
-  const followers = shownPartitions(view.partitions, null).flatMap(({ key, leader }) => {
-    const leading = brokerById(view, leader);
-    const inSync = (replicaOn(leading, key)?.isr ?? []).flatMap((id) => brokerById(view, id)?.host ?? []);
+  const followers = shownPartitions(view.partitions, null).flatMap((partition) => {
+    const diagnosis = diagnosisOf(partition, view);
+    if (diagnosis.kind === 'unavailable') return [];
+    const leading = brokerById(view, diagnosis.leader);
+    const inSync = (replicaOn(leading, partition.key)?.isr ?? [])
+      .filter((id) => !diagnosis.stalledFollowers.includes(id))
+      .flatMap((id) => brokerById(view, id)?.host ?? []);
     return inSync.filter((host) =>
       links.some(({ from, to }) => (from === host && to === leading?.host) || (to === host && from === leading?.host)),
     );
