@@ -1,5 +1,6 @@
 // @vitest-environment dom
 import { expect, test } from 'vitest';
+import { required } from '../../engine/kernel/assert.ts';
 import { ACTION_STATEMENTS } from './action-statements.ts';
 import { bootedRun } from './clusters.ts';
 import { LearnerSession } from './learner-session.ts';
@@ -49,7 +50,7 @@ test('every statement about an action rejects a false sentence', async () => {
     const subject = {
       oracle,
       key: 'orders-0',
-      partition: oracle.partition('orders-0')!,
+      partition: required(oracle.partition('orders-0'), 'a partition'),
       logs: oracle.logs('orders-0'),
     };
     for (const [pattern, isTrue] of ACTION_STATEMENTS)
