@@ -171,6 +171,8 @@ describe('cluster health', () => {
       kind: 'underReplicated',
       inSync: 2,
     });
+    const rejoining = cluster({ down: { 3: 'killed' }, partition: { isr: [1, 2] } });
+    expect(clusterHealthOf(withIsr(rejoining, [1, 2, 3]), null)).toMatchObject({ kind: 'waiting', brokerIds: [3] });
   });
 
   test('ranks stalled commits above under-replication and below too few in-sync replicas', () => {

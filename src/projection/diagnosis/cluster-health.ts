@@ -43,8 +43,12 @@ const healthOf = memoize((view: View, focus: string | null): HealthStatus => {
   const rows = shownPartitions(view.partitions, focus)
     .filter(({ leader }) => leader !== null)
     .sort((a, b) => Number(b.key === focus) - Number(a.key === focus))
-    .map((committed) => ({ ...committed, isr: knownIsrOf(view, committed) }))
-    .map((partition) => ({ partition, diagnosis: diagnose(partition, view) }));
+    .map((committed) => {
+      const partition = { ...committed, isr: knownIsrOf(view, committed) };
+      const diagnosis = diagnose(committed, view);
+      // The leader already waits for a follower that it has asked to add.
+      return { partition, diagnosis: diagnosis.kind === 'stalled' ? diagnosis : diagnose(partition, view) };
+    });
   if (rows.length === 0) return { kind: 'empty' };
   const ofKind = (kind: Diagnosis['kind']): typeof rows => rows.filter(({ diagnosis }) => diagnosis.kind === kind);
   const keysOf = (some: typeof rows): readonly string[] => some.map(({ partition }) => partition.key);

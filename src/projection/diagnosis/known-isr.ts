@@ -4,9 +4,9 @@ import type { PartitionView, View } from '../view.ts';
 import { diagnose } from './diagnose.ts';
 
 /**
- * Returns the assigned replicas in the ISR that the stage draws and the narrator reports. A working leader learns of a change
+ * Returns the assigned replicas in the ISR that Cluster draws and the narrator reports. A working leader learns of a change
  * after the controller, so it is that leader's. It is the controller's without one, and after a reassignment that the leader
- * has yet to learn of, because the stage already draws the new replicas.
+ * has yet to learn of, because Cluster already draws the new replicas.
  */
 export function knownIsrOf(view: View, partition: PartitionView): readonly BrokerId[] {
   const { key, leader, replicas, isr } = partition;
