@@ -3,7 +3,7 @@ import { brokerById, isCut } from '../lookup.ts';
 import { hasQuorum, type BrokerView, type QuorumServerView, type View } from '../view.ts';
 
 /** Returns the leader of the quorum, or undefined if there is no quorum. */
-function quorumLeader({ quorum }: View): QuorumServerView | undefined {
+export function quorumLeader({ quorum }: View): QuorumServerView | undefined {
   const leaders = quorum.servers.filter(({ role }) => role === 'leading');
   return hasQuorum(quorum) ? leaders.toSorted((a, b) => b.epoch - a.epoch)[0] : undefined;
 }

@@ -1,8 +1,9 @@
 import type { BrokerId, HostName } from '../../engine/kernel/units.ts';
-import { isDown } from '../leading-replica.ts';
+import { isDown, isServing } from '../leading-replica.ts';
 import { brokerById, isCut } from '../lookup.ts';
 import { allowsUncleanElection } from '../min-isr.ts';
 import {
+  canVote,
   hasQuorum,
   voterCountOf,
   type BrokerView,
@@ -11,7 +12,8 @@ import {
   type View,
 } from '../view.ts';
 import { diagnosisOf, fatalDiskFault, hasFailedLog, type Outage, deletionOf } from './diagnose.ts';
-import { reachesController } from './reachability.ts';
+import { quorumLeader, reachesController } from './reachability.ts';
+import { isSlow, type LinkEnds } from '../configs/link-speed.ts';
 
 /** The actions of a repair, in the order in which they must be taken. */
 const ACTIONS = ['healDisk', 'freeDisk', 'rejoin', 'speed', 'resume', 'kill', 'start'] as const;
@@ -97,7 +99,7 @@ function planRepair(view: View, { key }: PartitionView, goal: Repair['goal'], id
   const all = [
     ...linkSteps(view, machines),
     ...brokers.flatMap((broker) => diskSteps(broker, key)),
-    ...delaySteps(view, brokers, servers),
+    ...delaySteps(view, neededLinks(view, brokers, servers)),
     ...machines.flatMap(processSteps),
   ];
   return {
@@ -132,18 +134,29 @@ function processSteps(machine: Machine): Step[] {
   return isDown(machine) ? [['start', machine.host]] : machine.process === 'paused' ? [['resume', machine.host]] : [];
 }
 
-/**
- * Removes the delays over which the voters' election or a broker's registration can time out, beginning with the machine
- * that has the most. A registration crosses the links within the quorum too.
- */
-function delaySteps(view: View, brokers: readonly BrokerView[], voters: readonly QuorumServerView[]): Step[] {
-  const joining = brokers.filter(({ session }) => session !== 'connected').map(({ host }) => host);
-  const servers = (joining.length > 0 ? view.quorum.servers : voters).map(({ host }) => host);
-  const hosts = [...joining, ...servers];
-  let links = view.links.filter(
-    ({ a, b, slow }) => slow && hosts.includes(a) && hosts.includes(b) && (servers.includes(a) || servers.includes(b)),
+/** Returns the links that the voters' election and the brokers' registrations need. */
+function neededLinks(view: View, brokers: readonly BrokerView[], voters: readonly QuorumServerView[]): LinkEnds[] {
+  const between = (ends: readonly Machine[], others: readonly Machine[]): LinkEnds[] =>
+    ends.flatMap(({ host: from }) => others.map(({ host: to }) => ({ from, to })));
+  const joining = brokers.filter(({ session }) => session !== 'connected');
+  const { servers } = view.quorum;
+  const leader = quorumLeader(view);
+  if (leader === undefined) return [...between(joining, servers), ...between(voters, voters)];
+  const prompt = servers.filter(
+    (server) => canVote(server) && isServing(server.process) && !isSlow(view, { from: leader.host, to: server.host }),
   );
-  const linksWithout = (host: HostName): typeof links => links.filter(({ a, b }) => a !== host && b !== host);
+  const commitsSlowly = 2 * prompt.length <= voterCountOf(view.quorum);
+  return [
+    ...between(joining, view.run.mode === 'kraft' ? [leader] : servers),
+    ...(joining.length > 0 && commitsSlowly ? between([leader], servers) : []),
+  ];
+}
+
+/** Removes the delays of some links, over which requests can time out, beginning with the machine that has the most. */
+function delaySteps(view: View, needed: readonly LinkEnds[]): Step[] {
+  let links = needed.filter((link) => isSlow(view, link));
+  const hosts = links.flatMap(({ from, to }) => [from, to]);
+  const linksWithout = (host: HostName): typeof links => links.filter(({ from, to }) => from !== host && to !== host);
   const steps: Step[] = [];
   for (const host of hosts.toSorted((a, b) => linksWithout(a).length - linksWithout(b).length)) {
     if (linksWithout(host).length === links.length) continue;

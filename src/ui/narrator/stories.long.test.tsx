@@ -258,3 +258,17 @@ test('with ZooKeeper, a config change waits for a broker and not for the control
   await page.play(0.2, { type: 'alterConfig', topic: 'orders', set: { 'min.insync.replicas': '3' } });
   expect(page.detail()).toContain('waits for a broker to write the change');
 });
+
+test('an election that a delayed link prevents says which delay to remove', async () => {
+  const page = await visit('replicas');
+  await page.play(3, { type: 'slowLink', from: 'c101', to: 'c103', latencyMs: 3000 });
+  await page.play(20, kill('c102'));
+  expect(page.detail()).toMatch(/To restore the quorum, .*(remove the network delay|restart controller 102)/);
+});
+
+test('the advice leaves a delay between two standby controllers alone', async () => {
+  const page = await visit('replicas');
+  await page.play(3, { type: 'slowLink', from: 'c101', to: 'c103', latencyMs: 1000 });
+  await page.play(20, kill('b2'), kill('b3'));
+  expect(page.detail()).toMatch(/To accept them again, restart broker \d\.$/);
+});

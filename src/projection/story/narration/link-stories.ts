@@ -19,7 +19,7 @@ import {
 } from './action-story.ts';
 import { clientProgress, partitionsCutFrom } from './client-progress.ts';
 import { effectsOf, partitionStatesOf } from './cluster-effects.ts';
-import { isServer, serverProgress } from './server-progress.ts';
+import { areQuorum, isServer, serverProgress } from './server-progress.ts';
 
 type OnLinks = Action<LinkEnds>;
 
@@ -51,10 +51,6 @@ function linksName(action: OnLinks): LinksName {
   return areQuorum(action.view, hub.peers)
     ? links.between(name, links.quorum[action.view.run.mode])
     : links.of(name, peers.length);
-}
-
-function areQuorum({ quorum }: View, hosts: readonly HostName[]): boolean {
-  return hosts.every((host) => quorum.servers.some((server) => server.host === host));
 }
 
 /** Returns the client that an action concerns, if it concerns no link between two servers. */

@@ -31,13 +31,21 @@ export function isServer({ brokers, quorum }: View, host: HostName): boolean {
   return [...brokers, ...quorum.servers].some((row) => row.host === host);
 }
 
+export function areQuorum({ quorum }: View, hosts: readonly HostName[]): boolean {
+  return hosts.every((host) => quorum.servers.some((server) => server.host === host));
+}
+
 function quorumProgress({ view, strings }: AnyAction): Progress | null {
   if (hasQuorum(view.quorum)) return null;
   const texts = strings.servers[view.run.mode];
   if (!canElectQuorumLeader(view)) return ended(texts.noMajority);
   const { unavailable, belowMinIsr, stalled } = partitionStatesOf(view);
   const takesWrites = unavailable.length + belowMinIsr.length + stalled.length === 0 && view.partitions.length > 0;
-  return important(takesWrites ? `${texts.electing} ${strings.servers.writesContinue}` : texts.electing);
+  // Votes can time out on a delayed link without end. The outage's own report then says which delay to remove.
+  const isDelayed = view.links.some(({ a, b, slow }) => slow && areQuorum(view, [a, b]));
+  return (isDelayed ? waiting : important)(
+    takesWrites ? `${texts.electing} ${strings.servers.writesContinue}` : texts.electing,
+  );
 }
 
 function canElectQuorumLeader({ quorum, links }: View): boolean {
