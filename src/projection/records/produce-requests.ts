@@ -33,8 +33,8 @@ export class ProduceRequests {
       this.unappended.set(replica, [...this.awaitedBy(replica, attempt.atUs), sent]);
   }
 
-  /** Returns whether the packet's request has been added before it could depart. */
-  has(packet: Packet, correlationId: number): boolean {
+  /** Returns whether the packet's request has been added, and has yet to leave a cut link. */
+  isHeld(packet: Packet, correlationId: number): boolean {
     return this.held.has(`${connectionOf(packet)} ${correlationId}`);
   }
 

@@ -99,7 +99,7 @@ export class RecordHistory {
       else if (message?.kind === 'response' && message.api === 'Produce')
         this.requests.answer(packet, message.correlationId, world.nowUs);
       else if (message?.kind === 'request' && message.api === 'Produce') {
-        if (!this.requests.has(packet, message.correlationId)) this.addRequest(world, packet, message);
+        if (!this.requests.isHeld(packet, message.correlationId)) this.addRequest(world, packet, message);
         this.requests.depart(world, packet, message.correlationId);
       }
     }
@@ -217,7 +217,7 @@ export class RecordHistory {
     for (const packet of held) {
       const { message } = packet;
       if (message?.kind !== 'request' || message.api !== 'Produce') continue;
-      if (!this.requests.has(packet, message.correlationId)) this.addRequest(world, packet, message);
+      if (!this.requests.isHeld(packet, message.correlationId)) this.addRequest(world, packet, message);
       this.requests.endIfUnreceivable(world, packet, message.correlationId);
     }
     this.requests.endExpired(runner.environment.spec.host, held, world.nowUs);

@@ -37,6 +37,7 @@ const WHILE_DOWN = [
   'Partition leaders keep taking writes meanwhile.',
   'The quorum continues without zk1.',
   'Broker 1 is running again.',
+  'Broker 1 has to reconnect to ZooKeeper before the session expires.',
   'ZooKeeper lists broker 1 as alive until the session expires.',
   'Every partition has a leader and all its replicas in sync.',
   'producer-1 is ready to write.',

@@ -70,6 +70,7 @@ export const ACTION_STATEMENTS: readonly Statement[] = [
     ({ oracle }) => oracle.userPartitions().every(({ key }) => oracle.acceptsWrites(key)),
   ],
   [/The session of brokers? (\d+)[^.]* has ended/g, ({ oracle }, id) => !isLive(oracle, id)],
+  [pattern(`${MACHINE} has to reconnect to ZooKeeper`), ({ oracle }, name) => isRunning(oracle, name)],
   [/The quorum continues without/g, ({ oracle }) => oracle.hasQuorum()],
   [/(?:controllers|servers) have no majority/g, ({ oracle }) => !oracle.hasQuorum()],
   [/The cluster has no live broker/g, ({ oracle }) => oracle.image.liveBrokers.length === 0],
@@ -131,7 +132,12 @@ export const ACTION_STATEMENTS: readonly Statement[] = [
     ({ oracle }, id) =>
       oracle
         .userPartitions()
-        .some(({ key }) => oracle.workingLeader(key) !== +id && oracle.leaderIsr(key).includes(+id)),
+        .some(
+          ({ key }) =>
+            oracle.workingLeader(key) !== +id &&
+            oracle.leaderIsr(key).includes(+id) &&
+            !oracle.stalledFollowers(key).includes(+id),
+        ),
   ],
   [/(\w+[eo]r-\d+) is ready to/g, ({ oracle }, host) => isRunning(oracle, host)],
   [/(\w+[eo]r-\d+) no longer (?:writes|reads)/g, ({ oracle }, host) => !isRunning(oracle, host)],

@@ -6,8 +6,13 @@ function actsAsLeader({ oracle, key, id }: CellSubject): boolean {
   return oracle.replica(key, id)?.role.kind === 'leader';
 }
 
+/** Returns the ISR of the working leader, or without one the controller's. */
+function isrOf({ oracle, key, partition: { isr, replicas } }: Subject): readonly number[] {
+  return oracle.workingLeader(key) === null ? isr.filter((id) => replicas.includes(id)) : oracle.knownIsr(key);
+}
+
 function isInIsr(cell: CellSubject): boolean {
-  return cell.oracle.knownIsr(cell.key).includes(cell.id);
+  return isrOf(cell).includes(cell.id);
 }
 
 /** Statements in the name of a cell of Cluster, which its number follows after a `|`. */
@@ -69,18 +74,14 @@ export const ROW_STATEMENTS: readonly Statement[] = [
     ({ oracle, partition, key }, ids) =>
       numbersIn(ids).every((id) => [...oracle.leaderIsr(key), ...partition.isr].includes(id)),
   ],
-  [
-    /, Under-replicated/g,
-    (row) => row.oracle.knownIsr(row.key).length < row.partition.replicas.length - row.partition.adding.length,
-  ],
+  [/, Under-replicated/g, (row) => isrOf(row).length < row.partition.replicas.length - row.partition.adding.length],
   [/, Reassigning/g, ({ partition: { adding, removing } }) => adding.length + removing.length > 0],
   [
     /, (\d+) of (\d+) in sync/g,
     (row, count, all) => {
       const { replicas, adding } = row.partition;
       return (
-        row.oracle.knownIsr(row.key).filter((id) => !adding.includes(id)).length === +count &&
-        replicas.length - adding.length === +all
+        isrOf(row).filter((id) => !adding.includes(id)).length === +count && replicas.length - adding.length === +all
       );
     },
   ],

@@ -87,11 +87,11 @@ export class Oracle {
     return role?.kind === 'leader' ? role.committedIsr : [];
   }
 
-  /** Returns the assigned replicas in the ISR. That is the working leader's, unless it has an older assignment. */
+  /** Returns the assigned replicas in the working leader's ISR, or in the controller's if that leader has an older assignment. */
   knownIsr(key: string): readonly number[] {
     const { replicas = [], isr = [] } = this.partition(key) ?? {};
     const own = this.leaderIsr(key);
-    const isCurrent = own.length > 0 && own.every((id) => replicas.includes(id));
+    const isCurrent = own.every((id) => replicas.includes(id));
     return (isCurrent ? own : isr).filter((id) => replicas.includes(id));
   }
 
