@@ -206,6 +206,8 @@ export interface BrokerView {
    * new session. In KRaft mode, it is `connected` while the broker is unfenced.
    */
   readonly session: 'connected' | 'connecting' | 'expired' | 'none';
+  /** The ZooKeeper server that the session is connected to. */
+  readonly sessionServer?: HostName;
   /** When the control plane will notice that the broker is gone. It is set while a stopped or paused broker is registered. */
   readonly sessionExpiry?: { readonly atUs: InstantUs; readonly timeoutMs: number };
   /** This is set only in KRaft mode. */

@@ -212,6 +212,7 @@ function brokerOf(runner: Runner, partitions: readonly PartitionView[], codecs: 
     recovering: phase?.name === 'recovering',
     isController: state?.controller.active !== null && state !== null,
     session: sessionOf(state),
+    ...sessionServerOf(state),
     disk: diskOf(disk),
     logDirs: logDirs.map((dir) => dir.path),
     offlineLogDirs: broker === null ? [] : broker.logDirs.offline.map((dir) => dir.path),
@@ -229,6 +230,13 @@ function sessionOf(state: KafkaServerState | null): BrokerView['session'] {
   if (state === null || status === 'closed') return 'none';
   if (status === 'connected' || status === 'closing') return 'connected';
   return /^0+$/.test(state.session.sessionId) && state.registeredSessionId !== null ? 'expired' : 'connecting';
+}
+
+function sessionServerOf(state: KafkaServerState | null): Pick<BrokerView, 'sessionServer'> {
+  if (state?.session.status !== 'connected') return {};
+  const { config, order, serverIndex } = state.session;
+  const server = config.servers[order[serverIndex] ?? -1];
+  return server === undefined ? {} : { sessionServer: server.host };
 }
 
 function pendingFaultsOf({ state, environment }: Runner): View['pendingFaults'] {

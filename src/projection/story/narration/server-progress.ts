@@ -132,7 +132,8 @@ function reconnectionProgress(action: AnyAction): Progress | null {
   const { view } = action;
   if (view.run.mode === 'kraft') return null;
   const hosts = view.brokers
-    .filter((broker) => broker.session === 'connecting' && keepsSession(view, broker))
+    .filter(({ session, sessionServer = '' }) => session === 'connecting' || isMissingServer(view, sessionServer))
+    .filter((broker) => keepsSession(view, broker))
     .map(({ host }) => host);
   return hosts.length === 0 ? null : waiting(action.strings.servers.reconnecting(namesOf(action, hosts)));
 }
