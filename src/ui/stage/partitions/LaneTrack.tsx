@@ -17,6 +17,8 @@ interface TrackProps {
 }
 
 const LABEL = { size: 12, bold: true } as const;
+/** A lost Produce request rests on the brackets at the log's end, and covers about this much before it. */
+const LOST_LABEL_PX = 40;
 
 /** Draws a partition's log, with its transactions or segments above and the marks of its readers below. */
 export function LaneTrack({
@@ -130,7 +132,7 @@ export function LaneTrack({
 
 /** Draws the transactions or segments above the offsets. The label of the last stable offset takes precedence. */
 function Brackets({
-  lane: { key, lastStableOffset },
+  lane: { key, lastStableOffset, logEndOffset },
   slots,
   width,
   brackets,
@@ -141,6 +143,11 @@ function Brackets({
   const stableX = lastStableOffset === null ? Infinity : xOfOffset(slots, lastStableOffset);
   const labelWidth = measure(label, LABEL) + 10;
   const labelX = stableX + labelWidth > width ? stableX - labelWidth : stableX;
+  const hasLostProduce = usePlayground(
+    ({ stageStory }) =>
+      stageStory?.messages.some((one) => one.key === key && one.api === 'Produce' && one.state === 'lost') === true,
+  );
+  const coveredX = hasLostProduce ? xOfOffset(slots, logEndOffset) - LOST_LABEL_PX : Infinity;
   return (
     <>
       {brackets.map(({ kind, from, end }) => {
@@ -154,7 +161,7 @@ function Brackets({
             right={right - 3}
             y={-24}
             tick={5}
-            texts={lane.brackets[kind]}
+            texts={right > coveredX ? [] : lane.brackets[kind]}
             isBad={kind === 'aborted'}
           />
         );
