@@ -47,7 +47,7 @@ test(
       await loadPage(page, `/#/1/lesson/${lesson}`);
       await expect(page.locator('.stage-frame[aria-busy=false] .story-messages')).toBeAttached();
       await toPrediction(page);
-      await expect(page.locator('.narrator h1')).toContainText('is the leader of orders-0');
+      await expect(page.locator('.stage-frame')).toContainText('takes writes');
       await expect.poll(() => storyProblems(page)).toEqual([]);
     }
   },
