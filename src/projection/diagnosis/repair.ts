@@ -182,10 +182,14 @@ function diskSteps(broker: BrokerView, key: string): Step[] {
 function linkSteps(view: View, machines: readonly Machine[]): Step[] {
   let links = view.links.filter(({ cut }) => cut !== 'no');
   const linksWithout = ({ host }: Machine): typeof links => links.filter(({ a, b }) => a !== host && b !== host);
+  // A broker must reach the controller that wins the coming election, which may be any that runs.
+  const isElecting = view.run.mode === 'kraft' && !hasQuorum(view.quorum);
+  const electable = isElecting ? view.quorum.servers.filter((server) => !isDown(server)) : [];
   const steps: Step[] = [];
   for (const machine of machines.toSorted((a, b) => linksWithout(a).length - linksWithout(b).length)) {
     const isCutOff = 'brokerId' in machine && !reachesController({ ...view, links }, machine);
-    if (!isCutOff && !machines.some(({ host }) => isCut(links, host, machine.host))) continue;
+    const peers = 'brokerId' in machine ? [...machines, ...electable] : machines;
+    if (!isCutOff && !peers.some(({ host }) => isCut(links, host, machine.host))) continue;
     steps.push(['rejoin', machine.host]);
     links = linksWithout(machine);
   }
