@@ -17,10 +17,21 @@ const PROMISES: readonly (readonly [RegExp, Outcome])[] = [
     /To get a leader|(?:is|are) unavailable until|controller will elect|election would elect|to rejoin the cluster/,
     (oracle, key) => oracle.workingLeader(key) !== null,
   ],
+  [
+    /misses new records is removed from the ISR after a timeout/,
+    (oracle, key) => oracle.stalledFollowers(key).every((id) => hasEveryRecord(oracle, key, id)),
+  ],
   [/removed from the ISR after a timeout|To end the wait/, (oracle, key) => oracle.stalledFollowers(key).length === 0],
   [/^Broker (\d+) is back.*then rejoins/, (oracle, key, id) => oracle.partition(key)?.isr.includes(id) === true],
   [/Broker (\d+) is the preferred leader, but/, (oracle, key, id) => oracle.workingLeader(key) === id],
 ];
+
+function hasEveryRecord(oracle: Oracle, key: string, brokerId: number): boolean {
+  const [own, leaders] = [brokerId, oracle.workingLeader(key) ?? -1].map(
+    (id) => oracle.replica(key, id)?.log.logEndOffset,
+  );
+  return own === leaders;
+}
 
 const VERBS = {
   restart: 'start',

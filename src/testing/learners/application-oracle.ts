@@ -154,11 +154,21 @@ export interface TracedMember {
 /** Returns the members that the coordinators have added and not removed, each with its latest assignment. */
 export function tracedMembers({ trace }: Oracle): readonly TracedMember[] {
   const members = new Map<string, TracedMember>();
+  const generations = new Map<string, readonly (readonly [memberId: string, TracedMember])[]>();
   for (const { event } of trace) {
     if (event.type === 'GroupMemberAdded') members.set(event.memberId, { ...event, partitions: [] });
     else if (event.type === 'GroupMemberRemoved') members.delete(event.memberId);
-    else if (event.type === 'GroupAssigned')
-      for (const member of event.assignment) members.set(member.memberId, { ...member, groupId: event.groupId });
+    else if (event.type === 'GroupAssigned' || event.type === 'GroupLoaded') {
+      // A new coordinator loads the last stored generation, even if an isolated one has removed its members since.
+      const { groupId, generationId } = event;
+      const generation = `${groupId} ${generationId}`;
+      if (event.type === 'GroupAssigned')
+        generations.set(
+          generation,
+          event.assignment.map((member) => [member.memberId, { ...member, groupId }]),
+        );
+      for (const [memberId, member] of generations.get(generation) ?? []) members.set(memberId, member);
+    }
   }
   return [...members.values()];
 }

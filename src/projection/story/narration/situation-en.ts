@@ -101,7 +101,7 @@ export const situationEn = {
   waiting: (ids: readonly number[]) => `New records cannot be committed without ${brokers(ids)}.`,
   waitingForDown: (ids: readonly number[]) => `${are(ids)} down, so new records cannot be committed yet.`,
   waitingDetail:
-    'A record is committed once every in-sync replica (ISR) has it. A follower that stops fetching is removed from the ISR after a timeout.',
+    'A record is committed once every in-sync replica (ISR) has it. A follower that misses new records is removed from the ISR after a timeout.',
   catchingUp: (id: number) => `Broker ${id} is back and has to catch up.`,
   catchingUpDetail:
     'It returns as a follower, fetches the records that it missed, and then rejoins the in-sync replicas (ISR).',
