@@ -32,6 +32,13 @@ export interface ReplicaRecords {
   readonly records: readonly RecordView[];
   /** The log end offset after the latest append, or before the latest truncation if that is more recent. */
   readonly formerEnd: { readonly offset: Offset; readonly isTruncated: boolean } | null;
+  /** The records that the latest truncation removed, ascending, until the next append. It is empty unless they were few and their values are known. */
+  readonly truncated: readonly TruncatedRecord[];
+}
+
+export interface TruncatedRecord {
+  readonly offset: Offset;
+  readonly value: string;
 }
 
 /** The latest rise of the high watermark. Both offsets are equal if the history does not have it. */

@@ -37,6 +37,7 @@ import { isrDeadlinesOf } from './isr-deadlines.ts';
 import { projectLanes } from './project-lanes.ts';
 import { brokerRunner, logParts, logSource } from './replica-log.ts';
 import { latestOwnCommand, trailOfCommand } from '../records/fate.ts';
+import { truncatedRecords } from './truncated-records.ts';
 import type { RecordHistory } from '../records/record-history.ts';
 import { dateAt } from '../clock.ts';
 
@@ -82,7 +83,12 @@ export function projectFocus(
     key,
     replicas:
       lanes === undefined
-        ? replicasOf(world, history, { key, highWatermark, epochs: commits(key)?.epochs ?? NO_EPOCHS }, message)
+        ? replicasOf(
+            world,
+            { history, records },
+            { key, highWatermark, epochs: commits(key)?.epochs ?? NO_EPOCHS },
+            message,
+          )
         : [],
     watermark,
     requiredOffset: requiredOffsetOf(world, key, leader),
@@ -119,7 +125,7 @@ function latestMessage(world: World, records: RecordHistory): SentMessage | null
 
 function replicasOf(
   world: World,
-  history: ClientsHistory,
+  { history, records }: { readonly history: ClientsHistory; readonly records: RecordHistory },
   { key, highWatermark, epochs }: Pick<CommitPoint, 'highWatermark' | 'epochs'> & { readonly key: PartitionKey },
   message: SentMessage | null,
 ): ReplicaRecords[] {
@@ -140,10 +146,12 @@ function replicasOf(
         recordsBetween(logParts(runner, source, key), { from, end: from + 1 }, { codecs: world.codecs, mine }),
       )
       .filter(({ isMine }) => isMine);
+    const formerEnd = formerEnds.get(config.brokerId) ?? null;
     return {
       brokerId: config.brokerId,
       records: pinned.length === 0 ? shown : [...pinned, ...shown].sort((a, b) => a.offset - b.offset),
-      formerEnd: formerEnds.get(config.brokerId) ?? null,
+      formerEnd,
+      truncated: formerEnd?.isTruncated === true ? truncatedRecords(history, records, key, config.brokerId) : [],
     };
   });
 }

@@ -1,7 +1,7 @@
 import { required } from '../../engine/kernel/assert.ts';
 import { parsePartitionName, partitionName } from '../../engine/kernel/partition-name.ts';
 import { mapGet } from '../../engine/kernel/persistent-map.ts';
-import type { InstantUs, Offset } from '../../engine/kernel/units.ts';
+import type { InstantUs, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { brokerInProcess, producerInProcess } from '../../engine/machine/process-kinds.ts';
 import type { Runner } from '../../engine/machine/runner.ts';
@@ -14,7 +14,7 @@ import type { PartitionKey, TraceEvent } from '../view.ts';
 import { batchBefore, entryCountOf, type Attempt, type Batch, type SendResult } from './batch.ts';
 import { PartitionAppends, type BatchAppend, type Leadership } from './partition-appends.ts';
 import { connectionOf, ProduceRequests } from './produce-requests.ts';
-import { SentRecords, type SentRecord } from './sent-records.ts';
+import { SentRecords, type RecordInBatch, type SentRecord } from './sent-records.ts';
 import { UnfinishedBatches } from './unfinished-batches.ts';
 
 type Of<Type> = Extract<TraceEvent, { readonly type: Type }>;
@@ -67,6 +67,14 @@ export class RecordHistory {
   appendsAt(key: PartitionKey, offset: Offset): readonly BatchAppend[] {
     const appends = this.partitions.get(key)?.overlapping(offset, offset + 1) ?? [];
     return appends.toSorted((a, b) => a.append.atUs - b.append.atUs);
+  }
+
+  /** Returns the value that a `produce` command gave to a record. The history does not keep those of generated records. */
+  sentValueAt(key: PartitionKey, offset: Offset, leaderEpoch: LeaderEpoch): string | null {
+    const found = this.appendsAt(key, offset).findLast(({ append }) => append.leaderEpoch === leaderEpoch);
+    const isThere = ({ batch, index }: RecordInBatch): boolean =>
+      batch === found?.batch && index === offset - found.append.baseOffset;
+    return this.sentRecords.all.find(({ places }) => places.some(isThere))?.issued.command.value ?? null;
   }
 
   leadershipsOf(key: PartitionKey): readonly Leadership[] {

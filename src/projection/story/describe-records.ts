@@ -1,6 +1,7 @@
 import { mapEntries, mapValues } from '../../engine/kernel/persistent-map.ts';
 import { brokerInProcess, consumerInProcess } from '../../engine/machine/process-kinds.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
+import type { FetchRequestFetchPartition } from '../../engine/protocol/generated/fetch-request.ts';
 import type { ShareAcknowledgeRequest } from '../../engine/protocol/generated/share-acknowledge-request.ts';
 import { totalSize } from '../../engine/protocol/offset-ranges.ts';
 import { BATCH_OVERHEAD_BYTES, baseOffset, lastOffset, recordCount } from '../../engine/protocol/record-batch.ts';
@@ -26,7 +27,9 @@ export function describeRecordsRequest(ends: MessageEnds, frame: RequestFrame): 
       );
     }
     case 'Fetch':
-      return [...fetchOffsets(ends, frame)].map(([key, offset]) => partOf({ link, kind: 'fetch', offset }, key));
+      return [...fetchPositions(ends, frame)].map(([key, { fetchOffset: offset, lastFetchedEpoch: lastEpoch }]) =>
+        partOf({ link, kind: 'fetch', offset, ...(lastEpoch < 0 ? {} : { lastEpoch }) }, key),
+      );
     case 'ShareFetch': {
       const acknowledged = acknowledgments(ends, frame.body.topics);
       const others = shareSessionKeys(ends, frame).filter((key) => !acknowledged.some((part) => part.key === key));
@@ -82,7 +85,7 @@ function fetched(ends: MessageEnds, { body }: ResponseFrameOf<'Fetch'>): readonl
     partitions.map(({ partitionIndex, errorCode, divergingEpoch, preferredReadReplica, records }) => {
       const key = keyOf(ends, topic, topicId, partitionIndex);
       if (divergingEpoch.endOffset >= 0)
-        return partOf({ link, kind: 'diverged', offset: divergingEpoch.endOffset }, key);
+        return partOf({ link, kind: 'diverged', offset: divergingEpoch.endOffset, epoch: divergingEpoch.epoch }, key);
       if (preferredReadReplica >= 0) return partOf({ link, kind: 'redirect', brokerId: preferredReadReplica }, key);
       const batches = wholeBatches(records);
       return { ...partOf({ link, kind: 'fetched', records: rangeOf(batches) }, key, errorCode), batches };
@@ -90,8 +93,11 @@ function fetched(ends: MessageEnds, { body }: ResponseFrameOf<'Fetch'>): readonl
   );
 }
 
-/** Returns the offsets that a Fetch asks for. An incremental one omits those that are unchanged in its session. */
-function fetchOffsets(ends: MessageEnds, { body }: RequestFrameOf<'Fetch'>): ReadonlyMap<string, number> {
+/** Returns what a Fetch requests of each partition. An incremental one omits those that are unchanged in its session. */
+function fetchPositions(
+  ends: MessageEnds,
+  { body }: RequestFrameOf<'Fetch'>,
+): ReadonlyMap<string, FetchRequestFetchPartition> {
   const process = ends.client.state.process.state;
   const [broker, consumer] = [brokerInProcess(process), consumerInProcess(process)];
   const session =
@@ -102,9 +108,9 @@ function fetchOffsets(ends: MessageEnds, { body }: RequestFrameOf<'Fetch'>): Rea
         : undefined;
   const unchanged = body.sessionEpoch > 0 ? (session?.partitions ?? []) : [];
   return new Map([
-    ...unchanged.map(({ key, fetch }) => [key, fetch.fetchOffset] as const),
+    ...unchanged.map(({ key, fetch }) => [key, fetch] as const),
     ...body.topics.flatMap(({ topic, topicId, partitions }) =>
-      partitions.map(({ partition, fetchOffset }) => [keyOf(ends, topic, topicId, partition), fetchOffset] as const),
+      partitions.map((fetch) => [keyOf(ends, topic, topicId, fetch.partition), fetch] as const),
     ),
   ]);
 }

@@ -1,4 +1,4 @@
-import type { BrokerId, HostName, InstantUs, Offset } from '../../engine/kernel/units.ts';
+import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { PartitionKey, TraceEvent } from '../view.ts';
 
@@ -119,11 +119,17 @@ export type MessageLink = 'records' | 'metadata' | 'session' | 'controller' | 'c
 export type MessageContent =
   | { readonly link: 'records'; readonly kind: 'produce'; readonly acks: -1 | 0 | 1; readonly records: CarriedRecords }
   | { readonly link: 'records'; readonly kind: 'acknowledgment'; readonly offset: Offset }
-  /** A ShareFetch request has no offset. */
-  | { readonly link: 'records'; readonly kind: 'fetch'; readonly offset: Offset | null }
+  /** A ShareFetch request has no offset. `lastEpoch` is the leader epoch of a follower's last record, if it sends one. */
+  | {
+      readonly link: 'records';
+      readonly kind: 'fetch';
+      readonly offset: Offset | null;
+      readonly lastEpoch?: LeaderEpoch;
+    }
   /** `records` is null if the response is empty. */
   | { readonly link: 'records'; readonly kind: 'fetched'; readonly records: CarriedRecords | null }
-  | { readonly link: 'records'; readonly kind: 'diverged'; readonly offset: Offset }
+  /** In the leader's log, `epoch` ends at `offset`. */
+  | { readonly link: 'records'; readonly kind: 'diverged'; readonly offset: Offset; readonly epoch: LeaderEpoch }
   /** The leader sends a consumer to a follower (KIP-392). */
   | { readonly link: 'records'; readonly kind: 'redirect'; readonly brokerId: BrokerId }
   | { readonly link: 'records'; readonly kind: 'shareAcknowledge'; readonly type: 'accept' | 'release' | 'reject' }

@@ -46,6 +46,7 @@ export const simpleEn = {
   ofEachLog: 'of each log',
   leadersViewHint:
     'The log end offset that the leader knows of each replica. A follower reports it with its next Fetch.',
+  truncatedNote: 'truncated',
   truncated: (range: string) => `${range} truncated`,
   lostWithPower: (range: string) => `${range} lost: not flushed`,
   behind: (count: number) => `${count} behind`,

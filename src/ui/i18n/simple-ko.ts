@@ -41,6 +41,7 @@ export const simpleKo: typeof simpleEn = {
   leadersView: '리더가 아는 끝',
   ofEachLog: '(로그별)',
   leadersViewHint: '리더가 알고 있는 각 복제본의 로그 끝 오프셋입니다. 팔로워는 다음 Fetch 요청으로 이를 알립니다.',
+  truncatedNote: '잘라냄',
   truncated: (range) => `${range} 잘라냄`,
   lostWithPower: (range) => `${range} 유실: 플러시 전`,
   behind: (count) => `${count}개 뒤처짐`,

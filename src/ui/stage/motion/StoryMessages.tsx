@@ -6,7 +6,7 @@ import { useFrame, usePage, usePlayground, useStrings } from '../../context/play
 import { useMedia } from '../../interactions/use-media.ts';
 import { linkOutline } from '../../layout/simple-layout.ts';
 import { CargoParts, LabelParts } from './LabelParts.tsx';
-import { briefLabel, labelOf, labelText, toneOf } from './message-label.ts';
+import { briefLabel, labelOf, labelText, toneOf, withLastEpoch } from './message-label.ts';
 import { legsOf, pathOf, type Leg } from './message-place.ts';
 import type { MessageRoute, MessageRouter } from './message-route.ts';
 import { moveMessages, type DrawnMessage } from './move-messages.ts';
@@ -84,7 +84,8 @@ function Message({ message, route, drawn, isPaused }: MessageProps) {
   const { state, isLabelled, isResponse, api } = message;
   const isDot = state === 'travelling' && !isLabelled;
   const isMoving = state === 'travelling' && isLabelled;
-  const full = labelOf(message, strings, route.cargoText);
+  const plain = labelOf(message, strings, route.cargoText);
+  const full = route.showsEpoch === true ? withLastEpoch(plain, message, strings) : plain;
   const label = route.lane === undefined ? full : briefLabel(full);
   const text = labelText(label);
   const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();

@@ -38,6 +38,13 @@ export function labelOf(message: StoryMessage, strings: Strings, cargoText?: str
     : { ...label, cargo: { offset: '', text: cargoText, isMine: false, moreCount: 0 } };
 }
 
+/** Adds the leader epoch of a follower's last record to the label of its Fetch, while that travels. */
+export function withLastEpoch(label: MessageLabel, { content, state }: StoryMessage, strings: Strings): MessageLabel {
+  return content.kind === 'fetch' && content.lastEpoch !== undefined && state === 'travelling'
+    ? { ...label, text: `${label.text}, ${strings.lastEpoch(content.lastEpoch)}` }
+    : label;
+}
+
 /** Keeps only the text of the user's message, and only the offset of any other record that has one. */
 export function briefLabel(label: MessageLabel): MessageLabel {
   const { cargo } = label;
@@ -71,7 +78,7 @@ function contentLabel({ api, content, isResponse }: StoryMessage, strings: Strin
         ? { text: strings.empty }
         : { text: strings.fetched, cargo: cargoOf(content.records, strings) };
     case 'diverged':
-      return { text: strings.diverged(content.offset) };
+      return { text: strings.diverged(content.epoch, content.offset) };
     case 'redirect':
       return { text: strings.redirect(content.brokerId) };
     case 'shareAcknowledge':

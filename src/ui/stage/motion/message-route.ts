@@ -19,6 +19,8 @@ export interface MessageRoute {
   readonly lane?: 'above' | 'below';
   /** What is written on its records in place of their offsets. */
   readonly cargoText?: string;
+  /** Whether a follower's Fetch names the leader epoch of its last record. */
+  readonly showsEpoch?: boolean;
   /** Draws a small token instead of the label, for a gutter that is too narrow. */
   readonly isCompact?: boolean;
 }

@@ -1,9 +1,10 @@
 import { committedOffsetOf } from '../../../projection/committed.ts';
+import type { TruncatedRecord } from '../../../projection/focus/focus-view.ts';
 import type { RecordView } from '../../../projection/focus/record-view.ts';
 import type { ReplicaView } from '../../../projection/view.ts';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { measure } from '../../interactions/measure.ts';
-import { recordBox } from '../../layout/record-box.ts';
+import { MIN_WIDTH_FOR_VALUES, recordBox } from '../../layout/record-box.ts';
 import { levelOf, type TankWindow } from '../../layout/tank-window.ts';
 import { fitValue } from '../../layout/text-measure.ts';
 import { RecordLabel, type TankRecord } from '../tank/RecordLabel.tsx';
@@ -86,7 +87,7 @@ export function FoldedMessage({
 }
 
 /**
- * Takes the place of the records that a replica lacks. The first row names those that it has just truncated, or that a power
+ * Takes the place of the records that a replica lacks. The first rows show those that it has just truncated, or that a power
  * cut took from its page cache, and the next counts the committed records that it has yet to fetch.
  */
 export function MissingRows({
@@ -105,6 +106,9 @@ export function MissingRows({
       ? end
       : null;
   });
+  const truncated = usePlayground(({ focus }) =>
+    focus?.key === key ? focus.replicas.find((row) => row.brokerId === brokerId)?.truncated : undefined,
+  );
   const level = Math.max(
     levelOf(window, logEndOffset),
     window.base + Math.min(1, logEndOffset - replica.logStartOffset),
@@ -115,6 +119,19 @@ export function MissingRows({
     ) : null;
   const hasTwoRows = level + 1 < window.base + window.rows;
   if (former === null || (behindCount > 0 && !hasTwoRows)) return behind(level);
+  const struckCount = truncated?.length ?? 0;
+  const hasRowForEach = level + struckCount + Number(behindCount > 0) <= window.base + window.rows;
+  if (truncated?.[0]?.offset === logEndOffset && hasRowForEach && size.width >= MIN_WIDTH_FOR_VALUES)
+    return (
+      <>
+        <g transform={`translate(0 ${(logEndOffset - level) * size.rowHeight})`}>
+          {truncated.map((record) => (
+            <StruckRow key={record.offset} {...record} {...size} />
+          ))}
+        </g>
+        {behind(level + struckCount)}
+      </>
+    );
   const range = former.offset - logEndOffset === 1 ? String(logEndOffset) : `${logEndOffset}–${former.offset - 1}`;
   const texts = former.isTruncated ? [simple.truncated(range)] : [simple.lostWithPower(range), simple.lostRange(range)];
   return (
@@ -122,6 +139,28 @@ export function MissingRows({
       <NoteRow className="removed-row" level={level} texts={texts} {...size} />
       {behind(level + 1)}
     </>
+  );
+}
+
+/** In a narrower tank, the word "truncated" would hide the value. */
+const MIN_WIDTH_FOR_STRUCK_NOTE = 200;
+
+/** Draws a truncated record with its value struck out. */
+function StruckRow({ offset, value, width, rowHeight }: TruncatedRecord & Pick<MarkProps, 'width' | 'rowHeight'>) {
+  const { simple } = useStrings().stage;
+  const { radius, ...box } = recordBox(offset, width, rowHeight);
+  const note = width < MIN_WIDTH_FOR_STRUCK_NOTE ? '' : simple.truncatedNote;
+  return (
+    <g className="struck-row">
+      <rect {...box} rx={radius} />
+      <RecordLabel
+        {...{ offset, width, rowHeight }}
+        record={{ value, control: null, isMine: false, note }}
+        ink="var(--out)"
+        isOutlined
+        hasStripe={false}
+      />
+    </g>
   );
 }
 

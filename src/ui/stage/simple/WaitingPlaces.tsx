@@ -4,6 +4,7 @@ import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 import { diagnosisOf } from '../../../projection/diagnosis/diagnose.ts';
 import { isDown } from '../../../projection/leading-replica.ts';
 import { replicaOn } from '../../../projection/lookup.ts';
+import type { StoryMessage, StoryView } from '../../../projection/story/story-view.ts';
 import type { BrokerView, PartitionView } from '../../../projection/view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
@@ -64,9 +65,12 @@ function DownLeader({ broker, partition, card }: WaitingPlacesProps) {
 }
 
 function RequesterNames({ scene, card, partition, broker }: WaitingPlacesProps) {
-  const { stage } = useStrings();
+  const { stage, story } = useStrings();
   const { simple } = stage;
   const { layout, rows } = scene;
+  const diverged = usePlayground(({ stageStory }) =>
+    scene.details.epochs ? divergedFetch(stageStory, partition, broker) : undefined,
+  );
   const needed = usePlayground(useShallow((state) => neededBrokers(state, partition, broker)));
   const readsHere = usePlayground(({ view }) => {
     const position = readerOf(view, partition.key)?.positions.find(({ key }) => key === partition.key);
@@ -101,10 +105,28 @@ function RequesterNames({ scene, card, partition, broker }: WaitingPlacesProps) 
         const [first] = followers;
         const [id, ...others] = followers.flatMap((follower) => runningIds[layout.cards.indexOf(follower)] ?? []);
         if (first === undefined || id === undefined) return null;
+        const sent = followers.some(({ host }) => host === diverged?.client) ? diverged?.content : undefined;
+        if (sent?.kind === 'fetch' && sent.offset !== null && sent.lastEpoch !== undefined)
+          return name(first, `${story.messages.sent(sent.offset)}, ${story.messages.lastEpoch(sent.lastEpoch)}`);
         return name(first, others.length === 0 ? stage.broker(id) : simple.followerCount(others.length + 1));
       })}
     </>
   );
+}
+
+/** Returns the Fetch request to which the leader's response with a diverging epoch is travelling back, if there is one. */
+function divergedFetch(story: StoryView | null, { key }: PartitionView, leader: BrokerView): StoryMessage | undefined {
+  const response = story?.messages.find(
+    (one) =>
+      one.content.kind === 'diverged' && one.state === 'travelling' && one.key === key && one.server === leader.host,
+  );
+  if (story === null || response === undefined) return undefined;
+  return story.steps
+    .flatMap((step) => (step.kind === 'message' ? step.message : []))
+    .findLast(
+      (one) =>
+        one.content.kind === 'fetch' && one.key === key && one.client === response.client && one.server === leader.host,
+    );
 }
 
 /** Returns the in-sync followers that a waiting acks=all Produce request still needs, or null if none is of interest. */

@@ -42,7 +42,12 @@ function routeOnLink(scene: RoutedScene, view: View, message: StoryMessage): Mes
   // A client asks any broker for metadata, and no line leads there for a quiet message to follow.
   if (drawn === undefined || (link === 'metadata' && !message.isLabelled)) return undefined;
   const slot = slotOf(scene, view, message);
-  const route = { path: drawn.path, waitingPlace: drawn.waitingPlace, ...(slot === undefined ? {} : { slot }) };
+  const route = {
+    path: drawn.path,
+    waitingPlace: drawn.waitingPlace,
+    showsEpoch: scene.details.epochs,
+    ...(slot === undefined ? {} : { slot }),
+  };
   // On a medium stage the consumer's link passes the producer's card, whose controls a label must not cover.
   const { form, producer } = scene.layout;
   const passesProducer = form === 'medium' && requesterOf(scene, view, message) === 'consumer';

@@ -91,9 +91,26 @@ test('a message that only the killed leader had is sent again, and its first try
   await send(...linksOfBroker1('healLink'), { type: 'start', machine: 'b1' });
   await until('[data-host=b1] .role', 'Follower');
   expect(texts('[data-state=diverged] .record.mine:has(> rect[fill=transparent])').join()).toContain('first try');
-  await until('.removed-row', `${offset} truncated`);
+  await until('.story-message.travelling', new RegExp(`Fetch offset ${offset + 1}(?!, last epoch)`));
+  await until('.struck-row', `${offset}hello`);
   await until('[data-host=b1] .record.mine', 'resent');
-  expect(texts('.removed-row')).toEqual([]);
+  expect(texts('.struck-row')).toEqual([]);
+});
+
+test('truncated records whose values are unknown are drawn as one range', async () => {
+  const { texts, send, until, offset } = await open();
+  const setRate = (recordsPerSecond: number): Command => ({
+    type: 'alterProducer',
+    client,
+    workload: { recordsPerSecond },
+  });
+  await send(...linksOfBroker1('cutLink'), setRate(1));
+  await until('[data-host=b1] [data-state=dry] .record', String(offset));
+  await send(kill('b1'), setRate(0));
+  await until('[data-host=b2] .role-chip', 'Leader', 200);
+  await send(...linksOfBroker1('healLink'), { type: 'start', machine: 'b1' });
+  await until('.removed-row', `${offset} truncated`);
+  expect(texts('.struck-row')).toEqual([]);
 });
 
 test('a duplicate has both of its offsets in the trace, and the producer says that idempotence is off', async () => {

@@ -13,7 +13,7 @@ export interface TankRecord extends RecordView {
 interface RecordLabelProps {
   readonly offset: number;
   /** Undefined while the contents are not known. */
-  readonly record: TankRecord | undefined;
+  readonly record: Pick<TankRecord, 'value' | 'control' | 'isMine' | 'note'> | undefined;
   readonly ink: string;
   /** Leaves the user's message unfilled, so that a dead or diverged block shows through. */
   readonly isOutlined: boolean;
