@@ -23,12 +23,24 @@ const EXPECTED: Readonly<Record<string, Readonly<Record<string, Partial<ShownPar
     'explanation[1]': { outlined: ['COMMIT'], headline: '' },
   },
   'exactly-once': { 'explanation[1]': { outlined: [containing('Producer epoch'), containing('Producer epoch')] } },
+  'diverged-log': {
+    'explanation[0]': { stage: containing('Fetch offset 4, last epoch 0') },
+    'explanation[1]': { stage: matching(/sent offset 4, last epoch 0.*Leader epoch 0 ended at 2/) },
+    'explanation[2]': {
+      outlined: [matching(/order #1042.*2order #1043.*3order #1044/)],
+      headline: containing('truncated 2 records'),
+    },
+  },
   'isr-in-zookeeper': {},
   'emptying-a-topic': {},
 };
 
 function containing(text: string): string {
   return expect.stringContaining(text) as string;
+}
+
+function matching(pattern: RegExp): string {
+  return expect.stringMatching(pattern) as string;
 }
 
 const LESSONS = BUILT_IN_LESSONS.filter(({ situation, script }) => situation.length > 0 || script !== undefined)

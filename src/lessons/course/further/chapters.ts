@@ -2,7 +2,6 @@ import type { Chapter } from '../../format/lesson.ts';
 import { leaderServes } from './leader-serves.ts';
 import { pullNotPush } from './pull-not-push.ts';
 import { nextFetchTells } from './next-fetch-tells.ts';
-import { whatABrokerRemembers } from './what-a-broker-remembers.ts';
 import { beforeLeaderEpochs, leaderEpochs } from './leader-epochs.ts';
 import { controller } from './controller.ts';
 import { isrInZookeeper } from './isr-in-zookeeper.ts';
@@ -14,7 +13,7 @@ export const FURTHER_CHAPTERS: readonly Chapter[] = [
   {
     id: 'internals',
     title: { en: 'Internals', ko: '내부 동작' },
-    lessons: [leaderServes, pullNotPush, nextFetchTells, whatABrokerRemembers, beforeLeaderEpochs, leaderEpochs],
+    lessons: [leaderServes, pullNotPush, nextFetchTells, beforeLeaderEpochs, leaderEpochs],
   },
   {
     id: 'zookeeper',

@@ -11,6 +11,9 @@ import { fencing } from './heartbeats-and-fencing.ts';
 import { offsetsTopicUnavailable } from './offsets-topic-unavailable.ts';
 import { preferredLeaders } from './preferred-leaders.ts';
 import { pageCache } from './page-cache.ts';
+import { whatABrokerRemembers } from '../further/what-a-broker-remembers.ts';
+import { CHECKPOINT_ADVICE } from './checkpoint-advice.ts';
+import { divergedLog } from './diverged-log.ts';
 import { uncleanElection } from './unclean-election.ts';
 import { lastReplicaStanding } from './last-replica-standing.ts';
 import { paymentsTopic } from './payments-topic.ts';
@@ -37,7 +40,14 @@ export const OPERATIONS_CHAPTERS: readonly Chapter[] = [
   {
     id: 'data-loss',
     title: { en: 'Preventing data loss', ko: '데이터 유실 막기' },
-    lessons: [pageCache, uncleanElection, lastReplicaStanding, paymentsTopic],
+    lessons: [
+      pageCache,
+      { production: CHECKPOINT_ADVICE, ...whatABrokerRemembers },
+      divergedLog,
+      uncleanElection,
+      lastReplicaStanding,
+      paymentsTopic,
+    ],
     taskId: 'lose-with-acks-all',
   },
   {

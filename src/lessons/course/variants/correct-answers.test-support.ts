@@ -22,6 +22,7 @@ export const CORRECT_ANSWERS: Readonly<Record<string, number>> = {
   'next-fetch-tells': 2,
   'pull-not-push': 2,
   'what-a-broker-remembers': 2,
+  'diverged-log': 0,
   acks: 1,
   'before-leader-epochs': 1,
   'leader-epochs': 0,
