@@ -225,15 +225,18 @@ export const leaderEpochs: Lesson = {
   id: 'leader-epochs',
   modes: ['zookeeper', 'kraft'],
   title: { en: 'The same failure with leader epochs', ko: '리더 에포크가 있을 때의 같은 장애' },
-  question: { en: 'How does a follower know what to truncate?', ko: '팔로워는 무엇을 잘라 낼지 어떻게 알까요?' },
+  question: {
+    en: 'Does a follower still truncate when the leader changes?',
+    ko: '지금도 리더가 바뀌면 팔로워가 로그를 잘라 낼까요?',
+  },
   run: runBy({}),
   reveals: ['epochs'],
   situation: [
     {
-      en: 'The cluster and the cut network link are the same as in the previous lesson, but truncation now uses leader epochs. Each record carries the leader epoch in which it was written.',
-      ko: '클러스터도 끊긴 네트워크 연결도 앞의 레슨과 같지만, 이번에는 리더 에포크를 기준으로 잘라 냅니다. 레코드마다 기록될 때의 리더 에포크가 붙어 있습니다.',
-      holds: 'truncation() == "fetch" && isCut("b1", "b2") && leaderEpoch("payments-0") == 0',
-      at: 'payments-0',
+      en: 'The cluster is the same as in the previous lesson, but it uses leader epochs. The stripe on each record marks the leader epoch in which it was written, which is 0 so far.',
+      ko: '클러스터는 앞의 레슨과 같지만, 이번에는 리더 에포크를 씁니다. 레코드마다 붙은 띠는 기록될 때의 리더 에포크를 나타내며, 아직은 모두 0입니다.',
+      holds: 'truncation() == "fetch" && leaderEpoch("payments-0") == 0',
+      at: 'payments-0@b3',
     },
     {
       en: 'As before, broker 2 has {logEndOffset("payments-0", 2)} records, but its high watermark is only {highWatermark("payments-0", 2)}.',
@@ -242,6 +245,7 @@ export const leaderEpochs: Lesson = {
       at: 'high-watermark:payments-0@b2',
       reveals: ['offsets'],
     },
+    CABLE,
   ],
   prediction: {
     question: {
@@ -266,6 +270,7 @@ export const leaderEpochs: Lesson = {
   },
   task: {
     ...TWO_DIED,
+    look: { stage: 'replicas' },
     goals: [
       { en: 'Broker 2 is the leader', ko: '브로커 2가 리더가 된다', when: 'leader("payments-0") == 2' },
       {
@@ -279,10 +284,16 @@ export const leaderEpochs: Lesson = {
   solution: SOLUTION,
   explanation: [
     {
-      en: 'Every Fetch request includes the leader epoch of the follower’s last record. If the logs diverge, the leader returns the offset where that leader epoch ends, and the follower truncates there.',
-      ko: '팔로워는 Fetch 요청마다 자기 마지막 레코드의 리더 에포크를 알립니다. 로그가 서로 다르면 리더는 그 리더 에포크가 자기 로그의 어디에서 끝났는지 답하고, 팔로워는 그 뒤만 잘라 냅니다.',
-      general: true,
-      at: 'payments-0',
+      en: 'When broker 1 became the leader, broker 2 kept its whole log. A follower now waits for its leader to report that their logs diverge, and nothing from broker 1 reached it.',
+      ko: '브로커 1이 리더가 되었을 때 브로커 2는 로그를 모두 남겨 두었습니다. 이제 팔로워는 리더가 로그 불일치를 알려 줄 때까지 잘라 내지 않는데, 브로커 1이 보낸 것은 아무것도 도착하지 않았습니다.',
+      holds:
+        'count("BecameFollower topic=payments brokerId=2 leader=1") > 0 && isCut("b1", "b2") && count("LogTruncated topic=payments brokerId=2") == 0',
+      at: 'log-end:payments-0@b2',
+      replay: {
+        until: 'firstAt("BecameFollower topic=payments brokerId=2 leader=1") + 1',
+        shows:
+          'believedLeader("payments-0", 2) == 1 && logEndOffset("payments-0", 2) >= opening(logEndOffset("payments-0", 2))',
+      },
     },
     {
       en: 'Broker 2 became the leader without having truncated anything, so it had every acknowledged record.',
@@ -294,10 +305,21 @@ export const leaderEpochs: Lesson = {
         shows: 'leader("payments-0") == 2 && lost() == 0',
       },
     },
+    {
+      en: 'Broker 3 returned with no record that broker 2 lacked, so it truncated nothing either.',
+      ko: '돌아온 브로커 3에는 브로커 2에 없는 레코드가 없어서, 브로커 3도 아무것도 잘라 내지 않았습니다.',
+      holds: 'has(isr("payments-0"), 3) && count("LogTruncated topic=payments brokerId=3") == 0',
+      at: 'payments-0@b3',
+    },
+    {
+      en: 'To watch a returning leader truncate a diverged log, take the lesson “Truncation by leader epoch” in Running a cluster.',
+      ko: '돌아온 리더가 불일치하는 로그를 잘라 내는 모습은 클러스터 운영의 ‘리더 에포크를 기준으로 잘라 내기’ 레슨에서 볼 수 있습니다.',
+      general: true,
+    },
   ],
   remember: {
-    en: 'A follower compares leader epochs and truncates only the records that its leader does not have.',
-    ko: '팔로워는 리더 에포크를 비교해 리더에게 없는 레코드만 잘라 냅니다.',
+    en: 'With leader epochs, a change of leader alone does not make a follower truncate. It keeps its log unless the leader reports that the logs diverge.',
+    ko: '리더 에포크가 있으면 팔로워는 리더가 바뀌었다는 이유만으로 로그를 잘라 내지 않습니다. 리더가 로그 불일치를 알려 주지 않는 한 그대로 둡니다.',
   },
   simplified: {
     en: 'As in the previous lesson, followers learn of commits up to 20 seconds late.',
