@@ -206,10 +206,10 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
       const { view, uiState, status } = store.getState();
       resetForNewRun();
       const suggested = status?.scenarios.find(({ name }) => name === choice.name)?.stage ?? 'replicas';
-      const { level, isLevelChosen, showsDetails } = uiState;
+      const { level, isLevelChosen, showsDetails, chosenBroker } = uiState;
       setUiState(
         store,
-        choice.name === view.run.scenario ? { level, isLevelChosen, showsDetails } : { level: suggested },
+        choice.name === view.run.scenario ? { level, isLevelChosen, showsDetails, chosenBroker } : { level: suggested },
       );
       session.openScenario(choice);
     },

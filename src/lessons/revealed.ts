@@ -13,6 +13,7 @@ export interface Revealed extends Readonly<Record<Subject, boolean>> {
   readonly dialogs: readonly AddDialog[];
   /** Whether the lesson uses the Partitions view. */
   readonly hasLanes: boolean;
+  readonly hasDisk: boolean;
   /** Whether the task has a use for more partitions, and for more consumers. */
   readonly addsPartitions: boolean;
   readonly addsReaders: boolean;
@@ -62,6 +63,7 @@ export function revealedBy(lesson: Lesson, texts: readonly SeenText[], hasTaskBe
     ...(Object.fromEntries(SUBJECTS.map((subject) => [subject, subjects.has(subject)])) as Record<Subject, boolean>),
     // A task with rules leaves it to the learner where to look.
     hasLanes: hasLanes || task.allowed !== undefined,
+    hasDisk: levelsOf(lesson).includes('disk'),
     addsPartitions: hasUseFor(lesson, 'admin', ['createPartitions']),
     addsReaders: hasUseFor(lesson, 'clients', ['addConsumer', 'addShareConsumer', 'addProcessor']),
     taught: lesson.assumes?.concat(texts.flatMap(({ teaches = [] }) => teaches)) ?? null,

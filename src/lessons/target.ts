@@ -28,6 +28,19 @@ const PARTS: Readonly<Record<string, Resolver>> = {
     (name.includes('@') ? partOfReplica('ownHighWatermark') : partOfPartition('highWatermark', leaderOnly))(name, view),
   'log-end': partOfReplica('logEnd'),
   unflushed: partOfReplica('unflushed'),
+  'page-cache': partOfReplica('pageCache'),
+  disk: partOfReplica('disk'),
+  index: partOfReplica('index'),
+  batch: partOfReplica('batch'),
+  segment: (name, view) => {
+    const [replica = '', offset] = name.split('#');
+    const found = partOfReplica('segment')(replica, view);
+    const base = offset === undefined ? {} : { offset: Number(offset) };
+    return found && { ...found, subjects: found.subjects.map((subject) => ({ ...subject, ...base })) };
+  },
+  'replication-offset-checkpoint': partOfReplica('highWatermarkCheckpoint'),
+  'recovery-point-offset-checkpoint': partOfReplica('recoveryPointCheckpoint'),
+  'leader-epoch-checkpoint': partOfReplica('leaderEpochCheckpoint'),
   'committed-offset': partOfPartition('committedOffset', leaderOnly),
   position: partOfPartition('position', leaderOnly),
   'last-stable-offset': partOfPartition('lastStableOffset', leaderOnly),

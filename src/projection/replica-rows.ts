@@ -1,6 +1,5 @@
 import type { Codecs } from '../engine/kernel/codecs.ts';
-import { EMPTY_BYTES } from '../engine/kernel/bytes.ts';
-import { namesInFolder, readFile, type FileImage, type FileTree } from '../engine/kernel/files.ts';
+import { namesInFolder, contentOfFile, type FileImage, type FileTree } from '../engine/kernel/files.ts';
 import { mapGet, mapHas, mapValues } from '../engine/kernel/persistent-map.ts';
 import type { BrokerId, Offset } from '../engine/kernel/units.ts';
 import { isOffline, type BrokerState } from '../engine/broker/state/broker-state.ts';
@@ -291,14 +290,13 @@ const PARSED_LOGS = new WeakMap<FileImage, LogPart>();
 
 function readLog(files: FileTree, path: string): LogPart {
   const image = mapGet(files, path);
-  if (image === undefined) return NO_FILE;
+  return image === undefined ? NO_FILE : parsedLogFile(image);
+}
+
+export function parsedLogFile(image: FileImage): LogPart {
   const known = PARSED_LOGS.get(image);
   if (known !== undefined) return known;
-  const { batches, damaged } = scanBatches(
-    readFile(files, path) ?? EMPTY_BYTES,
-    { from: 0, below: Infinity },
-    emptyIndex(),
-  );
+  const { batches, damaged } = scanBatches(contentOfFile(image), { from: 0, below: Infinity }, emptyIndex());
   const read = { batches: sharedWithFile(batches, image), damaged };
   PARSED_LOGS.set(image, read);
   return read;

@@ -2,6 +2,8 @@ import type { Command } from '../engine/world/command.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
 import { issueCommand } from '../engine/world/world.ts';
 import { newWorld } from '../engine/world/new-world.ts';
+import type { World } from '../engine/world/world-state.ts';
+import { projectDisk } from '../projection/disk/project-disk.ts';
 import type { PacePlan } from '../projection/story/pace-plan.ts';
 import type { StoryView, StoryWatch } from '../projection/story/story-view.ts';
 import { BranchHistory } from '../runtime/history/branch-history.ts';
@@ -16,6 +18,12 @@ const REPLICAS_WATCH: StoryWatch = {
   clients: null,
   followsSamples: false,
 };
+
+/** Returns a story as the page receives it. */
+export function storyViewAt(story: BranchStory, world: World): StoryView {
+  const { disk } = story.watch;
+  return { ...story.viewAt(world), ...(disk && { disk: projectDisk(world, disk, story.builderAt(world)) }) };
+}
 
 /** Runs a scenario's cluster without its script, and tells its story as the history Worker does. */
 export class StoryRun {
@@ -42,8 +50,9 @@ export class StoryRun {
     line.run(this.nowUs + Math.round(ms * 1000), {
       trace: (record) => story.traced(record),
       packets: (packets) => story.sent(line.world, packets),
+      afterStep: (runner) => story.stepped(runner),
     });
-    return story.viewAt(line.world);
+    return storyViewAt(story, line.world);
   }
 
   /** Returns Auto's plan for the whole story. */

@@ -25,6 +25,7 @@ const REVEALED: Revealed = {
   brokers: false,
   samples: false,
   dialogs: [],
+  hasDisk: false,
   hasLanes: true,
   addsPartitions: false,
   addsReaders: false,

@@ -14,11 +14,14 @@ export function lookAt(open: OpenLesson, nowUs: number): StageLook | undefined {
   ].findLast((look) => look !== undefined);
 }
 
-export function showLook(store: PlaygroundStore, { stage, details = false, partition, topics }: StageLook): void {
+export function showLook(store: PlaygroundStore, look: StageLook): void {
+  const { stage, details = false, partition, topics, broker = null, batch = null } = look;
   setUiState(store, {
     level: stage,
     showsDetails: details,
     topicFilter: topics ?? null,
+    chosenBroker: broker,
+    openBatch: batch,
     ...(partition === undefined ? {} : { chosenPartition: partition }),
   });
 }

@@ -11,6 +11,7 @@ const TIMELESS_UI_STATE = new Set([
   'view',
   'stage',
   'details',
+  'broker',
   'topics',
   'group',
   'quorum',

@@ -1,22 +1,24 @@
-import type { View } from '../../projection/view.ts';
+import type { PartitionView, View } from '../../projection/view.ts';
 import { LEVELS, type Level } from '../../scenario/links/view-state.ts';
 import { selectedRow } from './cluster-rows.ts';
-import { isTaught, showsPlainLogs } from './selectors.ts';
+import { focusPartition, isTaught, showsPlainLogs } from './selectors.ts';
 import { setUiState, type PlaygroundState, type PlaygroundStore, type UiState } from './playground-store.ts';
 
 /** A level, with what it shows. */
 export type LevelChoice = Pick<UiState, 'level'> &
-  Partial<Pick<UiState, 'chosenPartition' | 'chosenGroup' | 'topicFilter' | 'showsDetails'>>;
+  Partial<Pick<UiState, 'chosenPartition' | 'chosenBroker' | 'chosenGroup' | 'topicFilter' | 'showsDetails'>>;
 
 const NO_LEVELS: readonly Level[] = [];
 const LEVELS_OF_NETWORK: readonly Level[] = ['cluster', 'replicas'];
 const LEVELS_OF_TOPIC: readonly Level[] = ['partitions', 'replicas'];
+const LEVELS_OF_REPLICA: readonly Level[] = ['replicas', 'disk'];
 
 /** Returns the levels that the user can choose. A lesson for beginners offers those that it has introduced. */
 export function offeredLevels(state: PlaygroundState): readonly Level[] {
   if (state.view.network !== null) return LEVELS_OF_NETWORK;
   if (showsPlainLogs(state) || !isTaught(state, 'replica')) return NO_LEVELS;
   if (isTaught(state, 'menus')) return LEVELS;
+  if (state.uiState.revealed?.hasDisk === true) return LEVELS_OF_REPLICA;
   return state.uiState.revealed?.hasLanes === true ? LEVELS_OF_TOPIC : NO_LEVELS;
 }
 
@@ -30,6 +32,7 @@ export function showLevel(store: PlaygroundStore, choice: LevelChoice): void {
     uiState: {
       ...uiState,
       ...(row === null ? {} : { chosenPartition: row.key }),
+      ...(choice.level === 'disk' ? diskSubjectOf(state, row ?? focusPartition(state)) : {}),
       ...choice,
       isLevelChosen: true,
       menu: null,
@@ -41,6 +44,18 @@ export function showLevel(store: PlaygroundStore, choice: LevelChoice): void {
       exercise: uiState.exercise && { ...uiState.exercise, showsStage: true },
     },
   }));
+}
+
+/** Disk opens on the selected broker, on the one that it showed before, or else on the leader. */
+function diskSubjectOf({ view, uiState }: PlaygroundState, partition: PartitionView | null): Partial<UiState> {
+  const { selected, chosenBroker } = uiState;
+  const selectedId = view.brokers.find(({ host }) => selected?.kind === 'machine' && host === selected.host)?.brokerId;
+  const ids = [uiState.level === 'disk' ? null : selectedId, chosenBroker, partition?.leader];
+  return {
+    chosenBroker: ids.find((id) => partition?.replicas.includes(id ?? -1)) ?? null,
+    chosenSegment: null,
+    openBatch: null,
+  };
 }
 
 /** Returns the level that shows most of a run. It replaces the Detailed view of earlier releases. */

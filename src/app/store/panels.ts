@@ -119,13 +119,13 @@ export function showChecks(store: PlaygroundStore): void {
   showTab(store, 'overview', { request: { selected, about: 'cluster', section: 'checks' } });
 }
 
-/** Opens Files at the root of a machine's disk, or at a dropped file. */
-export function showFiles(store: PlaygroundStore, host: string, dropped: FilesUiState['dropped'] = null): void {
+/** Opens Files at a file of a machine, or at a dropped file. By default it opens the folder of the partition in focus. */
+export function showFiles(store: PlaygroundStore, host: string, at: Partial<FilesUiState> = {}): void {
   const { isShortViewport, view } = store.getState().uiState;
   setUiState(store, {
     menu: null,
     view: isShortViewport ? view : 'stage',
-    files: { host, path: null, from: 0, dropped },
+    files: { host, path: null, from: 0, dropped: null, ...at },
   });
 }
 

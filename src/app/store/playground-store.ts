@@ -141,6 +141,13 @@ export interface UiState {
   readonly chosenGroup: string | null;
   /** The partition that the user chose to focus, or null for the default. */
   readonly chosenPartition: string | null;
+  /** The broker whose replica Disk shows, or null for the default. */
+  readonly chosenBroker: number | null;
+  /** An offset whose segment the user chose to see in Disk, and one whose batch is open there. */
+  readonly chosenSegment: number | null;
+  readonly openBatch: number | null;
+  /** The number of segments that Disk has room for. */
+  readonly diskColumnCount: number;
   readonly selected: Selected | null;
   /** The Inspector's open tab, or null while it is closed. */
   readonly inspector: InspectorTab | null;
@@ -242,6 +249,8 @@ export interface FilesUiState {
   readonly host: string;
   readonly path: string | null;
   readonly from: number;
+  /** Whether the byte at `from` is picked even if it is the file's first. */
+  readonly picksFirstByte?: true;
   readonly dropped: DroppedFile | null;
 }
 
@@ -275,6 +284,10 @@ const INITIAL_UI_STATE: UiState = {
   topicFilter: null,
   chosenGroup: null,
   chosenPartition: null,
+  chosenBroker: null,
+  chosenSegment: null,
+  openBatch: null,
+  diskColumnCount: 3,
   selected: null,
   inspector: null,
   request: null,
@@ -370,8 +383,9 @@ export function resetView(store: PlaygroundStore): void {
 
 /** Returns the UI state that carries over to another run. */
 function uiStateAcrossRuns(uiState: UiState): Partial<UiState> {
-  const { inspector, view, isTerminalOpen, isBareEmbed, hasLeft, isShortViewport, panelSizes } = uiState;
-  return { inspector, view, isTerminalOpen, isBareEmbed, hasLeft, isShortViewport, panelSizes };
+  const { inspector, view, isTerminalOpen, isBareEmbed, hasLeft, isShortViewport, panelSizes, diskColumnCount } =
+    uiState;
+  return { inspector, view, isTerminalOpen, isBareEmbed, hasLeft, isShortViewport, panelSizes, diskColumnCount };
 }
 
 export function setUiState(store: PlaygroundStore, change: Partial<UiState>): void {

@@ -14,6 +14,7 @@ export type CommandResult =
   | { readonly kind: 'changed'; readonly change: Change; readonly subject: string }
   | ({ readonly kind: 'offsetReset'; readonly groupId: string; readonly offset: Offset } & TopicPartition)
   | { readonly kind: 'offset'; readonly offset: Offset }
+  | { readonly kind: 'fetched'; readonly offsets: { readonly first: Offset; readonly last: Offset } | null }
   | { readonly kind: 'topics'; readonly topics: readonly string[] }
   | { readonly kind: 'partitions'; readonly partitions: readonly PartitionDescription[] }
   | { readonly kind: 'reassignments'; readonly reassignments: readonly OngoingReassignment[] }

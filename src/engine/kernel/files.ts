@@ -90,7 +90,10 @@ export function fileExists(tree: FileTree, path: string): boolean {
 /** Returns a file's data without its preallocated zeros, or null if it does not exist. */
 export function readFile(tree: FileTree, path: string): Uint8Array | null {
   const file = mapGet(tree, path);
-  if (file === undefined) return null;
+  return file === undefined ? null : contentOfFile(file);
+}
+
+export function contentOfFile(file: FileImage): Uint8Array {
   const extents = arrayToList(file.extents);
   const only = extents[0];
   return extents.length === 1 && only !== undefined ? only : concatBytes(extents);

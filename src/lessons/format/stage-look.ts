@@ -1,29 +1,41 @@
-import { flag, object, oneOf, optional, text, type Parser } from '../../scenario/format/schema.ts';
+import { flag, integer, object, oneOf, optional, text, type Parser } from '../../scenario/format/schema.ts';
 import type { SharedUiState } from '../../scenario/links/shared-run.ts';
 import { LEVELS, type Level } from '../../scenario/links/view-state.ts';
 import type { Lesson, ScriptStep } from './lesson.ts';
 
 /** The level that a step of a lesson shows, with its subject and Details. The fields are those of a link. */
-export interface StageLook extends Pick<SharedUiState, 'details' | 'partition' | 'topics'> {
+export interface StageLook extends Pick<SharedUiState, 'details' | 'partition' | 'topics' | 'broker' | 'batch'> {
   readonly stage: Level;
 }
 
 const name = text({ min: 1, max: 320 });
+const wholeNumber = integer({ min: 0, max: Number.MAX_SAFE_INTEGER });
 
 export const stageLookParser: Parser<StageLook> = object({
   stage: oneOf(...LEVELS),
   details: optional(flag),
   partition: optional(name),
   topics: optional(name),
+  broker: optional(wholeNumber),
+  batch: optional(wholeNumber),
 });
 
 /** Returns the level, subject and Details in a link's or a lesson's UI state. */
-export function stageLookOf({ stage = 'replicas', details, partition, topics }: SharedUiState = {}): StageLook {
+export function stageLookOf({
+  stage = 'replicas',
+  details,
+  partition,
+  topics,
+  broker,
+  batch,
+}: SharedUiState = {}): StageLook {
   return {
     stage,
     ...(details === undefined ? {} : { details }),
     ...(partition === undefined ? {} : { partition }),
     ...(topics === undefined ? {} : { topics }),
+    ...(broker === undefined ? {} : { broker }),
+    ...(batch === undefined ? {} : { batch }),
   };
 }
 

@@ -125,7 +125,6 @@ describe('file status', () => {
     const view: FilesView = {
       host: 'b1',
       files: [file],
-      dirtyExpireMs: 6000,
       chosen: { path: 'a', from: 0, bytes: new Uint8Array(1), previous: null, next: null, version: '1.1.1' },
     };
     const others: FilesView[] = [

@@ -17,8 +17,6 @@ export interface FilesWatch {
 export interface FilesView {
   readonly host: HostName;
   readonly files: readonly FileStatus[];
-  /** How long dirty pages wait before write-back (`dirty_expire_centisecs`). */
-  readonly dirtyExpireMs: number;
   readonly chosen: FilePart | null;
 }
 
@@ -51,7 +49,6 @@ export function projectFiles(world: World, watch: FilesWatch): FilesView | null 
   return {
     host: watch.host,
     files: allFileStatuses(disk),
-    dirtyExpireMs: runner.environment.spec.profile.dirtyExpireCentisecs * 10,
     chosen: status === null ? null : partOf(disk.cache, status, watch.from),
   };
 }

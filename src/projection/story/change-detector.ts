@@ -2,11 +2,13 @@ import { unreachable } from '../../engine/kernel/assert.ts';
 import type { HostName, InstantUs } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
+import { ADMIN_HOST } from '../../engine/world/cluster.ts';
 import type { PartitionKey, TraceEvent } from '../view.ts';
 import { ConnectionSteps } from './connection-steps.ts';
 import { ControlSteps } from './control-steps.ts';
 import { CoordinatorSteps } from './coordinator-steps.ts';
 import type { DescribedPacket } from './describe-packet.ts';
+import { canCause, isDiskEvent } from './disk-steps.ts';
 import { HeartbeatSteps } from './heartbeat-steps.ts';
 import { drawsBrokers, type ClassifiedPart, type MessagePart } from './message-part.ts';
 import { MetadataSteps } from './metadata-steps.ts';
@@ -68,6 +70,7 @@ export class ChangeDetector {
   private readonly control: ControlSteps;
   /** Every ZooKeeper server reports the end of a session. */
   private readonly closedSessionIds = new Set<string>();
+  private readonly diskEvents = new Set<TraceEvent['type']>();
 
   constructor(watch: StoryWatch, frame: StoryFrame, servers: Servers) {
     this.watch = watch;
@@ -77,8 +80,10 @@ export class ChangeDetector {
   }
 
   /** Returns whether an event is a decision. Ask before it is taken. */
-  isDecision({ event }: TraceRecord): boolean {
+  isDecision(record: TraceRecord): boolean {
+    const { event } = record;
     const { stage } = this.watch;
+    if (this.isNewOnDisk(record)) return true;
     if (stage === 'network') return event.type === 'ConnectionStep';
     if (event.type === 'LeaderElected' && !this.isShownFailover(event)) return false;
     if (event.type === 'ZooKeeperSessionClosed')
@@ -87,7 +92,9 @@ export class ChangeDetector {
     return shownIn === 'both' || shownIn === (drawsBrokers(stage) ? 'replicas' : stage);
   }
 
-  takeEvent({ id, host, event }: TraceRecord): void {
+  takeEvent(record: TraceRecord): void {
+    const { id, host, event } = record;
+    if (this.isNewOnDisk(record)) this.diskEvents.add(event.type);
     if (SILENCING.has(event.type) && this.isAfterCause(id.atUs))
       this.heartbeats.takeSilence(this.isBroker(host) ? 'session' : 'coordinator');
     if (EXPIRING.has(event.type)) this.heartbeats.takeExpiry();
@@ -115,7 +122,7 @@ export class ChangeDetector {
     if (content.kind === 'assign') this.replicaLinks.takeRestart(client, content.partitions);
     if (content.kind === 'diverged') this.replicaLinks.takeRestart(client, [part.key]);
     if (content.kind === 'revoke') this.coordinators.takeRevocation(client, content.partitions);
-    if (ALWAYS_CHANGES.has(content.kind)) return { part, prominence: 'labelled' };
+    if (ALWAYS_CHANGES.has(content.kind) || client === ADMIN_HOST) return { part, prominence: 'labelled' };
     if (content.kind === 'release') return this.coordinators.takeRelease(client, part, content.partitions);
     if (content.kind === 'heartbeat' || request?.part.content.kind === 'heartbeat')
       return { part, prominence: this.heartbeats.take(message, content.link) };
@@ -149,6 +156,14 @@ export class ChangeDetector {
   /** Makes a follower's next Fetch a step, because that is how the leader learns what it has received. */
   expectFetch(client: HostName, key: PartitionKey | null): void {
     if (this.isBroker(client)) this.replicaLinks.expectFetch(client, key);
+  }
+
+  /** Only the first event of each type after an action is a step. */
+  private isNewOnDisk(record: TraceRecord): boolean {
+    const { cause } = this.frame;
+    const { id, event } = record;
+    const isOfStory = cause !== null && id.atUs >= cause.atUs && canCause(cause, event);
+    return isOfStory && isDiskEvent(this.watch, record) && !this.diskEvents.has(event.type);
   }
 
   /** A new partition's first election is not a failover, and Cluster follows only that of its selected row. */

@@ -66,8 +66,8 @@ function partsOf(ends: MessageEnds, message: WireMessage): readonly MessagePart[
   const program = programOf(client);
   const isBroker = brokerOfProgram(program) !== null;
   const isDrawn = isBroker || (watch.clients?.includes(client.environment.spec.host) ?? true);
-  if (!isDrawn || isDatabaseMessage(message) || program.kind === 'admin' || (!isBroker && program.kind === 'kraft'))
-    return null;
+  if (!isDrawn || isDatabaseMessage(message) || (!isBroker && program.kind === 'kraft')) return null;
+  if (program.kind === 'admin' && !(watch.stage === 'disk' && 'api' in message && message.api === 'Fetch')) return null;
   const hasBrokers = drawsBrokers(watch.stage);
   if (message.kind !== 'request' && message.kind !== 'response')
     return isBroker && hasBrokers ? describeZooKeeper(ends, message) : null;

@@ -33,7 +33,7 @@ export function isWatched({ stage, focus, topics }: StoryWatch, key: PartitionKe
 
 /** Returns whether a stage draws replication and the controller, with the links of only one partition. */
 export function drawsBrokers(stage: StoryWatch['stage']): boolean {
-  return stage === 'replicas' || stage === 'cluster';
+  return stage === 'replicas' || stage === 'cluster' || stage === 'disk';
 }
 
 /** A `quiet` message is a dot, and a `hidden` one is routine traffic that the stage omits. */

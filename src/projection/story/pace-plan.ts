@@ -1,6 +1,6 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import { LOST_SETTLES } from './project-story.ts';
-import type { StoryStep } from './story-view.ts';
+import { DISK_EFFECT_US, type StoryStep } from './story-view.ts';
 
 /** The wall time that Auto gives a labelled trip, an effect, a lost message and, at most, a wait. */
 const TRIP_US = 1_400_000;
@@ -33,14 +33,20 @@ export interface PacePlan {
 
 /**
  * Slows down for each step. The waits between the steps within `hurried` are compressed.
- * `settleUs` is the virtual time over which the stage draws an effect.
+ * `settleUs` is the virtual time over which the stage draws an effect. `isHeld` selects the steps that Disk draws for longer.
  */
 export function paceSegments(
   steps: readonly StoryStep[],
   settleUs: number,
   hurried: { readonly fromUs: InstantUs; readonly untilUs: InstantUs } | null,
+  isHeld: (step: StoryStep) => boolean = () => false,
 ): readonly PaceSegment[] {
-  const spans = steps.flatMap((step) => spansOf(step, settleUs));
+  const spans = [
+    ...steps.flatMap((step) => spansOf(step, settleUs)),
+    ...steps
+      .filter(isHeld)
+      .map((step) => ({ fromUs: step.atUs, untilUs: step.atUs + DISK_EFFECT_US, speed: 1, isWait: false, step })),
+  ];
   const edges = [
     ...new Set([...(hurried === null ? [] : [hurried.fromUs]), ...spans.flatMap((one) => [one.fromUs, one.untilUs])]),
   ];

@@ -49,7 +49,7 @@ export class StoryBuilder {
     for (const [i, entry] of this.log.between(this.untilUs, untilUs).entries()) {
       if (entry.kind === 'message') this.takeMessage(entry.described);
       else if (entry.kind === 'trace') this.takeEvent(entry.record);
-      else this.addLosses(this.tracker.takeClose(entry.packet, entry.atUs));
+      else if (entry.kind === 'close') this.addLosses(this.tracker.takeClose(entry.packet, entry.atUs));
       if (i % EVICT_EVERY === 0) this.tracker.evictFinished(entry.atUs);
     }
     this.untilUs = untilUs;

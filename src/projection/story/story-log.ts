@@ -1,5 +1,7 @@
-import type { InstantUs } from '../../engine/kernel/units.ts';
-import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
+import type { HostName, InstantUs } from '../../engine/kernel/units.ts';
+import type { DiskState, Packet, TraceRecord } from '../../engine/machine/contract.ts';
+import type { Runner } from '../../engine/machine/runner.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
 import { defaultLink } from '../../engine/machine/network.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { countBelow } from '../packed-list.ts';
@@ -13,7 +15,14 @@ export type LogEntry = { readonly atUs: InstantUs } & (
   /** A machine closed its end of a connection. */
   | { readonly kind: 'close'; readonly packet: Packet }
   | { readonly kind: 'message'; readonly packet: Packet; readonly described: DescribedPacket }
+  | ({ readonly kind: 'disk' } & DiskStep)
 );
+
+/** A step that changed the disk of the broker that Disk draws. */
+export interface DiskStep {
+  readonly before: DiskState;
+  readonly after: DiskState;
+}
 
 /** A busier run than this loses the start of its story. */
 const MAX_ENTRIES = 40_000;
@@ -24,9 +33,11 @@ export class StoryLog {
   readonly watch: StoryWatch;
   readonly records: RecordHistory;
   fromUs: InstantUs;
-  /** Sorted by time. An event comes before the messages of the same instant. */
+  /** Sorted by time. Within an instant, events come first, then changes of the disk, and then messages. */
   private readonly entries: LogEntry[];
   private bytes: number;
+  private readonly diskHost: HostName | null;
+  private disk: DiskState | undefined;
 
   /** Starts a log at the world's time, or continues from there with a copy of the earlier part of another. */
   constructor(watch: StoryWatch, world: World, parent?: StoryLog) {
@@ -35,6 +46,8 @@ export class StoryLog {
     this.fromUs = parent?.fromUs ?? world.nowUs;
     this.entries = parent?.entries.slice(0, parent.countBefore(world.nowUs)) ?? [];
     this.bytes = bytesOf(this.entries);
+    this.diskHost = watch.disk === undefined ? null : brokerHost(watch.disk.brokerId);
+    this.disk = world.runners.find(({ environment }) => environment.spec.host === this.diskHost)?.state.disk;
   }
 
   traced(record: TraceRecord, world: World): void {
@@ -61,6 +74,17 @@ export class StoryLog {
       const described = describePacket(world, this.watch, packet, atUs);
       if (described !== null) this.add({ kind: 'message', atUs, packet, described });
     }
+  }
+
+  stepped({ environment, state: { disk: after }, lastUs }: Runner): void {
+    if (environment.spec.host !== this.diskHost || after === this.disk) return;
+    this.add({ kind: 'disk', atUs: lastUs, before: this.disk ?? after, after });
+    this.disk = after;
+  }
+
+  /** Returns the disk of the broker that Disk draws, as it was before a time. */
+  diskAt(atUs: InstantUs): DiskState | undefined {
+    return this.between(atUs, Infinity).find((entry) => entry.kind === 'disk')?.before ?? this.disk;
   }
 
   between(fromUs: InstantUs, untilUs: InstantUs): readonly LogEntry[] {
@@ -94,12 +118,14 @@ export class StoryLog {
 }
 
 function bytesOf(entries: readonly LogEntry[]): number {
-  return entries.reduce((sum, entry) => sum + (entry.kind === 'trace' ? 0 : entry.packet.sizeBytes), 0);
+  return entries.reduce((sum, entry) => sum + ('packet' in entry ? entry.packet.sizeBytes : 0), 0);
 }
+
+const RANKS = { trace: 0, disk: 1, close: 2, message: 2 } as const;
 
 function compare(a: LogEntry, b: LogEntry): number {
   if (a.atUs !== b.atUs) return a.atUs - b.atUs;
-  if (a.kind === 'trace' || b.kind === 'trace') return Number(b.kind === 'trace') - Number(a.kind === 'trace');
+  if (!('packet' in a && 'packet' in b)) return RANKS[a.kind] - RANKS[b.kind];
   return a.packet.from - b.packet.from || a.packet.sequence - b.packet.sequence;
 }
 

@@ -1,8 +1,12 @@
 import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
+import type { DiskWatch, ReplicaDiskView } from '../disk/replica-disk-view.ts';
 import type { PartitionKey, TraceEvent } from '../view.ts';
 
-export const STORY_STAGES = ['cluster', 'replicas', 'partitions', 'network'] as const;
+export const STORY_STAGES = ['cluster', 'replicas', 'partitions', 'network', 'disk'] as const;
+
+/** Disk draws an effect for this long, such as a batch that is struck out, and Auto does not hurry meanwhile. */
+export const DISK_EFFECT_US = 2_000_000;
 
 /** What the stage draws, which decides the messages that a story includes. */
 export interface StoryWatch {
@@ -16,6 +20,8 @@ export interface StoryWatch {
   readonly clients: readonly HostName[] | null;
   /** Whether to follow an occasional sample record while no action has a story. */
   readonly followsSamples: boolean;
+  /** This is set for Disk, whose story is that of Replicas with one broker's files. */
+  readonly disk?: DiskWatch;
 }
 
 /**
@@ -34,6 +40,7 @@ export interface StoryView {
   readonly busyLinks: readonly StoryMessage[];
   /** The virtual time over which the stage draws an effect, such as the rise of the water. */
   readonly settleUs: number;
+  readonly disk?: ReplicaDiskView;
 }
 
 export interface StoryCause {

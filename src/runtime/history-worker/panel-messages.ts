@@ -19,3 +19,8 @@ export type PanelMessage = Extract<ToViewPort, { type: (typeof PANEL_MESSAGES)[n
 export function isPanelMessage(message: ToViewPort): message is PanelMessage {
   return PANEL_MESSAGES.some((type) => type === message.type);
 }
+
+/** Disk's projection is loaded with the panels too. */
+export function needsPanels(message: ToViewPort): boolean {
+  return message.type === 'watchStory' ? message.watch?.disk !== undefined : isPanelMessage(message);
+}

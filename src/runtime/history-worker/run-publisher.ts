@@ -2,6 +2,7 @@ import { READ_ONLY_COMMANDS } from '../../projection/read-only-commands.ts';
 import { ANY_EVENT, matchesFilter } from '../../projection/event-filter.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
+import type { Runner } from '../../engine/machine/runner.ts';
 import { traceHash } from '../../engine/world/world.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { estimateCheckpointBytes, longestGapUs } from '../history/checkpoints.ts';
@@ -59,7 +60,10 @@ export class RunPublisher implements HistoryObserver {
   constructor(port: Port<FromViewPort, ToViewPort>, createPanels: typeof watchedPanels) {
     this.port = port;
     this.createPanels = createPanels;
-    this.story = new StoryPublisher((message) => this.post(message));
+    this.story = new StoryPublisher(
+      (message) => this.post(message),
+      (...args) => this.openPanels().projectDisk(...args),
+    );
     port.onMessage((message) => this.take(message));
   }
 
@@ -90,6 +94,10 @@ export class RunPublisher implements HistoryObserver {
   sent(world: World, packets: readonly Packet[]): void {
     this.open().recorded.sent(world, packets);
     this.story.sent(world, packets);
+  }
+
+  stepped(runner: Runner): void {
+    this.story.stepped(runner);
   }
 
   advanced(): void {
@@ -156,13 +164,16 @@ export class RunPublisher implements HistoryObserver {
         this.readings = message.watch === null ? null : new WatchedReadings(message.watch);
         return shown === null || this.readings === null ? undefined : this.read(shown, shown.project());
       default:
-        this.panels ??= this.createPanels(
-          (update) => this.post(update),
-          () => this.open(),
-        );
-        this.panels.take(message, shown?.world() ?? null);
+        this.openPanels().take(message, shown?.world() ?? null);
         return this.requestPolling();
     }
+  }
+
+  private openPanels(): WatchedPanels {
+    return (this.panels ??= this.createPanels(
+      (update) => this.post(update),
+      () => this.open(),
+    ));
   }
 
   private watchMessages(which: MessagesWatch): void {

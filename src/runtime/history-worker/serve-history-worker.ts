@@ -7,7 +7,7 @@ import { RunPublisher } from './run-publisher.ts';
 import { portOf } from '../workers/worker-port.ts';
 import { lazyCode, withLazyCode, type LazyCode } from '../workers/lazy-code.ts';
 import { LAZY_PROGRAMS } from '../workers/load-programs.ts';
-import { isPanelMessage } from './panel-messages.ts';
+import { needsPanels } from './panel-messages.ts';
 import { KRAFT_PROGRAMS } from '../../engine/machine/programs/kraft.ts';
 import { CLIENT_PROGRAMS } from '../../engine/machine/programs/clients.ts';
 import type { ProgramGroup, Programs } from '../../engine/machine/process-kinds.ts';
@@ -41,7 +41,7 @@ export function serveHistoryWorker({ answer, die }: HistoryScope): (message: ToH
     const conductor = portOf<FromHistory, ToHistory>(message.conductor, () => message.conductor.close());
     const view = portOf<FromViewPort, ToViewPort>(message.view, () => message.view.close());
     const show = new RunPublisher(
-      withLazyCode(view, (request) => (isPanelMessage(request) ? [PANELS] : null), die),
+      withLazyCode(view, (request) => (needsPanels(request) ? [PANELS] : null), die),
       (...args) => PANELS.get()(...args),
     );
     // The channel buffers messages until a listener is attached.

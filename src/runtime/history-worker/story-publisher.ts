@@ -1,5 +1,6 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
+import type { Runner } from '../../engine/machine/runner.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { share } from '../../projection/share.ts';
 import type { StoryView, StoryWatch } from '../../projection/story/story-view.ts';
@@ -8,20 +9,26 @@ import { BranchStory } from '../history/branch-story.ts';
 import { previousStepUs } from '../history/previous-step.ts';
 import type { BranchView } from '../history/branch-view.ts';
 import { StoryLookahead } from '../history/story-lookahead.ts';
+import type { WatchedPanels } from './watched-panels.ts';
 
 type StoryRequest = Extract<ToViewPort, { type: 'watchStory' | 'watchPace' | 'findNextStep' }>;
+
+/** Its code is loaded with that of the panels. */
+type DiskProjection = WatchedPanels['projectDisk'];
 
 /** Sends the stage its story, and Auto its plan. Neither costs anything while it is not watched. */
 export class StoryPublisher {
   private readonly post: (message: FromViewPort) => void;
+  private readonly projectDisk: DiskProjection;
   private watch: StoryWatch | null = null;
   private plansPace = false;
   private story: BranchStory | null = null;
   private lookahead: StoryLookahead | null = null;
   private view: StoryView | undefined;
 
-  constructor(post: (message: FromViewPort) => void) {
+  constructor(post: (message: FromViewPort) => void, projectDisk: DiskProjection) {
     this.post = post;
+    this.projectDisk = projectDisk;
   }
 
   take(message: StoryRequest, shown: BranchView | null): void {
@@ -34,8 +41,9 @@ export class StoryPublisher {
       this.plansPace = message.isWatched;
       this.lookahead = null;
     } else {
+      if (storyNameOf(message.watch) !== storyNameOf(this.watch)) this.reset();
       this.watch = message.watch;
-      this.reset();
+      this.view = undefined;
     }
     if (shown !== null) this.show(shown);
   }
@@ -55,10 +63,16 @@ export class StoryPublisher {
     this.story?.sent(world, packets);
   }
 
+  stepped(runner: Runner): void {
+    this.story?.stepped(runner);
+  }
+
   show(shown: BranchView): void {
     const story = this.storyOf(shown);
     if (story === null) return;
-    const view = share(this.view, story.viewAt(shown.world()));
+    const world = shown.world();
+    const disk = this.watch?.disk && { disk: this.projectDisk(world, this.watch.disk, story.builderAt(world)) };
+    const view = share(this.view, { ...story.viewAt(world), ...disk });
     if (view !== this.view) this.post({ type: 'stageStory', view });
     this.view = view;
     this.lookAhead(shown);
@@ -86,4 +100,9 @@ export class StoryPublisher {
     if (this.watch !== null) this.story ??= new BranchStory(line, this.watch);
     return this.story;
   }
+}
+
+/** The story stays the same while Disk only shows other segments or another batch. */
+function storyNameOf(watch: StoryWatch | null): string {
+  return JSON.stringify(watch && { ...watch, disk: watch.disk?.brokerId });
 }

@@ -4,6 +4,7 @@ import { projectClients, type ClientsSnapshot } from '../../projection/clients/p
 import type { ControllersWatch } from '../../projection/controller/controller-view.ts';
 import { projectControllers, type ControllersSnapshot } from '../../projection/controller/project-controllers.ts';
 import { filesSignature, projectFiles, readFilesOf, type FilesWatch } from '../../projection/disk/files-view.ts';
+import { projectDisk } from '../../projection/disk/project-disk.ts';
 import { metricsSince } from '../../projection/metrics/metrics-since.ts';
 import { projectZnodes, type ZnodesSnapshot } from '../../projection/znodes/project-znodes.ts';
 import { flowPanel } from './flow-panel.ts';
@@ -24,6 +25,7 @@ export interface WatchedPanels {
   readonly forget: () => void;
   /** Resends the metric series in full, because a seek may remove samples. */
   readonly resetSamples: () => void;
+  readonly projectDisk: typeof projectDisk;
 }
 
 export function watchedPanels(post: (message: FromViewPort) => void, branch: () => BranchView): WatchedPanels {
@@ -136,5 +138,6 @@ export function watchedPanels(post: (message: FromViewPort) => void, branch: () 
       resetSamples();
     },
     resetSamples,
+    projectDisk,
   };
 }

@@ -1,4 +1,5 @@
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
+import type { Runner } from '../../engine/machine/runner.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import type { WorldSink } from '../../engine/world/world.ts';
 import { projectStory } from '../../projection/story/project-story.ts';
@@ -36,14 +37,23 @@ export class BranchStory {
     if (this.replayed === null) this.log?.sent(world, packets);
   }
 
+  stepped(runner: Runner): void {
+    if (this.replayed === null) this.log?.stepped(runner);
+  }
+
   /** `world` is the head or an earlier state of the branch. */
   viewAt(world: World): StoryView {
+    return projectStory(world, this.watch, this.builderAt(world));
+  }
+
+  /** Returns the story that has been read up to the world's time. */
+  builderAt(world: World): StoryBuilder {
     const frame = storyFrameOf(world);
     const log = this.logAt(world);
     if (this.builder?.log !== log || !isSameFrame(this.builder.frame, frame) || this.builder.untilUs > world.nowUs)
       this.builder = new StoryBuilder(world, log, frame);
     this.builder.readUntil(world.nowUs);
-    return projectStory(world, this.watch, this.builder);
+    return this.builder;
   }
 
   /** Returns a log that covers the story at the world's time. */
@@ -64,5 +74,9 @@ export class BranchStory {
 }
 
 export function sinkOf(log: StoryLog, world: World): WorldSink {
-  return { trace: (record) => log.traced(record, world), packets: (packets) => log.sent(world, packets) };
+  return {
+    trace: (record) => log.traced(record, world),
+    packets: (packets) => log.sent(world, packets),
+    afterStep: (runner) => log.stepped(runner),
+  };
 }

@@ -1,5 +1,6 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { World } from '../../engine/world/world-state.ts';
+import { isPaced } from '../../projection/story/disk-steps.ts';
 import { outcomeUsOf } from '../../projection/story/pace-plan.ts';
 import type { StoryView } from '../../projection/story/story-view.ts';
 import type { BranchStory } from './branch-story.ts';
@@ -11,7 +12,10 @@ import type { BranchStory } from './branch-story.ts';
 export function previousStepUs(story: BranchStory, world: World): InstantUs | null {
   const { nowUs } = world;
   const lastStopOf = ({ cause, steps }: StoryView): InstantUs | null => {
-    const stopsUs = [...(cause === null ? [] : [cause.atUs]), ...steps.map(outcomeUsOf)]
+    const stopsUs = [
+      ...(cause === null ? [] : [cause.atUs]),
+      ...steps.filter((step) => isPaced(story.watch, step)).map(outcomeUsOf),
+    ]
       .map((atUs) => Math.ceil(atUs) + 1)
       .filter((atUs) => atUs < nowUs);
     return stopsUs.length === 0 ? null : Math.max(...stopsUs);

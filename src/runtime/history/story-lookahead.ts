@@ -1,6 +1,7 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import { nextCommandId, type World } from '../../engine/world/world-state.ts';
 import { checkpointWorld, restoreWorld, runUntil } from '../../engine/world/world.ts';
+import { isDiskEvent, isPaced } from '../../projection/story/disk-steps.ts';
 import { outcomeUsOf, paceSegments, type PacePlan } from '../../projection/story/pace-plan.ts';
 import { settleUsOf } from '../../projection/story/project-story.ts';
 import { ACTION_US, READING_US, SAMPLE_PERIOD_US, STORY_US, storyFrameOf } from '../../projection/story/story-frame.ts';
@@ -86,7 +87,12 @@ export class StoryLookahead {
     const hurried = cause === null ? null : { fromUs: cause.atUs + READING_US, untilUs: cause.atUs + lengthUs };
     return {
       lastCommandId: nextCommandId(this.ahead) - 1,
-      segments: paceSegments([...this.steps], settleUsOf(this.ahead), hurried),
+      segments: paceSegments(
+        [...this.steps],
+        settleUsOf(this.ahead),
+        hurried,
+        (step) => step.kind === 'decision' && isDiskEvent(this.watch, step),
+      ),
     };
   }
 
@@ -100,6 +106,6 @@ export class StoryLookahead {
 
   private read(): void {
     this.builder.readUntil(this.ahead.nowUs);
-    for (const step of this.builder.steps) this.steps.add(step);
+    for (const step of this.builder.steps) if (isPaced(this.watch, step)) this.steps.add(step);
   }
 }

@@ -1,3 +1,4 @@
+import type { Runner } from '../../engine/machine/runner.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { checkpointRunner, type RunnerCheckpoint } from '../../engine/machine/runner.ts';
@@ -35,6 +36,7 @@ export interface HistoryObserver {
   advanced(world: World): void;
   /** Called with all packets as the machines send them. */
   sent?(world: World, packets: readonly Packet[]): void;
+  stepped?(runner: Runner): void;
   /** Samples the world at every multiple of `everyUs`, regardless of frame timing. */
   readonly samples?: { readonly everyUs: InstantUs; take(world: World): void };
   failed(message: string): void;
@@ -58,6 +60,7 @@ export function serveHistory(port: Port<FromHistory, ToHistory>, observer: Histo
   const sink = {
     trace: (record: TraceRecord): void => observer.traced(record),
     packets: (packets: readonly Packet[]): void => observer.sent?.(running(), packets),
+    afterStep: (runner: Runner): void => observer.stepped?.(runner),
   };
   const open = (): BranchHistory => requireOpenBranch(line);
   const running = (): World => open().world;

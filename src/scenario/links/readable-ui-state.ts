@@ -41,6 +41,8 @@ const FIELD_CODECS: { readonly [Name in ReadableName]: FieldCodec<Name> } = {
   flowOf: { field: 'flowof', write: writeSelected, read: readSelected },
   stage: { field: 'stage', write: escapeText, read: unescapeText },
   details: { field: 'details', write: String, read: (value) => FLAGS.get(value) ?? value },
+  broker: { field: 'broker', write: String, read: readInteger },
+  batch: { field: 'batch', write: String, read: readInteger },
   topics: { field: 'topics', write: escapeText, read: unescapeText },
   group: { field: 'group', write: escapeText, read: unescapeText },
   client: {

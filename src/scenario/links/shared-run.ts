@@ -57,6 +57,10 @@ export interface SharedUiState {
   readonly stage?: Level;
   /** Whether Replicas shows Details. A link that names a level and omits this shows none. */
   readonly details?: boolean;
+  /** The broker whose replica Disk shows. Without this, it is the preferred leader. */
+  readonly broker?: number;
+  /** An offset whose batch is open in Disk. */
+  readonly batch?: number;
   /** The one topic that Cluster shows, or `EVERY_TOPIC`. Without this, it shows all but the internal topics. */
   readonly topics?: string;
   /** The open group in the Partitions view. */

@@ -91,6 +91,8 @@ export const uiStateParser: Parser<SharedUiState> = object({
   view: optional(oneOf(...MAIN_VIEWS)),
   stage: optional(oneOf(...LEVELS)),
   details: optional(flag),
+  broker: optional(integer({ min: 0, max: Number.MAX_SAFE_INTEGER })),
+  batch: optional(integer({ min: 0, max: Number.MAX_SAFE_INTEGER })),
   topics: optional(name),
   group: optional(name),
   quorum: optional(flag),

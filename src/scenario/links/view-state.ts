@@ -6,7 +6,7 @@ export const MAIN_VIEWS = ['stage', 'flow'] as const;
 export type MainView = (typeof MAIN_VIEWS)[number];
 
 /** The levels of the stage, from the widest to the narrowest. Links contain these names, so they must not change. */
-export const LEVELS = ['cluster', 'partitions', 'replicas'] as const;
+export const LEVELS = ['cluster', 'partitions', 'replicas', 'disk'] as const;
 
 export type Level = (typeof LEVELS)[number];
 

@@ -70,6 +70,7 @@ export class AttachedPage {
         ),
       packets: (packets) =>
         this.guard(() => (this.frozenStartUs === null ? this.publisher : this.recorded).sent(live.world, packets)),
+      afterStep: (runner) => (this.frozenStartUs === null ? this.publisher.stepped(runner) : undefined),
       advanced: () => this.guard(() => this.onAdvanced()),
     });
   }

@@ -105,6 +105,14 @@ const message = variants('a message', 'type', {
         topics: names,
         clients: nullable(names),
         followsSamples: flag,
+        disk: optional(
+          object({
+            brokerId: number,
+            columnCount: integer({ min: 1, max: 3 }),
+            around: nullable(number),
+            opened: nullable(number),
+          }),
+        ),
       } satisfies Record<keyof StoryWatch, unknown>),
     ),
   },

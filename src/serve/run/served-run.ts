@@ -23,6 +23,7 @@ export interface RunObserver {
   trace?(record: TraceRecord): void;
   external?(output: ExternalOutput): void;
   packets?: WorldSink['packets'];
+  afterStep?: WorldSink['afterStep'];
   /** Is called once all events before `nowUs` have run and the run is about to sleep or yield. */
   advanced?(nowUs: InstantUs): void;
   /** Is called when the run is far behind the wall clock, and not again until it has caught up. */
@@ -80,6 +81,9 @@ export class ServedRun {
       },
       external: (output) => {
         for (const observer of this.observers) observer.external?.(output);
+      },
+      afterStep: (runner) => {
+        for (const observer of this.observers) observer.afterStep?.(runner);
       },
       packets: (packets) => {
         observePackets(this.checker, packets);

@@ -1,3 +1,4 @@
+import { storyViewAt } from '../story-run.ts';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { issueCommand } from '../../engine/world/world.ts';
@@ -80,6 +81,7 @@ export class LearnerSession {
         recorded.traced(record, line.world);
         if (this.story?.line === line) this.story.traced(record);
       },
+      afterStep: (runner) => (this.story?.line === line ? this.story.stepped(runner) : undefined),
       packets: (packets) => {
         recorded.sent(line.world, packets);
         this.remember(packets);
@@ -116,7 +118,7 @@ export class LearnerSession {
 
   /** Returns what the page would be sent now, without drawing it. */
   peek(): Pick<PlaygroundState, 'view' | 'stageStory'> {
-    return { view: this.shown.project(), stageStory: this.story?.viewAt(this.shown.world()) ?? null };
+    return { view: this.shown.project(), stageStory: this.story && storyViewAt(this.story, this.shown.world()) };
   }
 
   private remember(packets: readonly Packet[]): void {
@@ -127,7 +129,7 @@ export class LearnerSession {
     const { storyWatch: watch, shown } = this;
     if (this.story?.line !== shown.line || this.story.watch !== watch)
       this.story = watch === null ? null : new BranchStory(shown.line, watch);
-    if (this.story !== null) this.listener?.stageStory(this.story.viewAt(shown.world()));
+    if (this.story !== null) this.listener?.stageStory(storyViewAt(this.story, shown.world()));
   }
 
   private publishFocus(): void {

@@ -34,6 +34,7 @@ export function leave(playground: Playground, isFullPage: boolean): void {
   else if (state.uiState.showsSteps) setUiState(store, { showsSteps: false });
   else if (inspector !== null) toggleInspector(playground);
   else if (files !== null) setUiState(store, { files: null });
+  else if (state.uiState.openBatch !== null && level === 'disk') setUiState(store, { openBatch: null });
   else if (isFullPage && view === 'flow') showView(store, 'stage');
   else if (isFullPage && levelAbove !== undefined && !showsExerciseResults(state)) goToLevel(store, levelAbove);
   else select(store, null);

@@ -141,6 +141,7 @@ export const STAGE_ACTIONS = {
   cluster: levelAction('cluster', 'c'),
   partitions: levelAction('partitions', 't'),
   replicas: levelAction('replicas', 'r'),
+  disk: levelAction('disk', 'k'),
   details: {
     icon: 'eye',
     label: ({ levels }) => levels.details,

@@ -40,6 +40,7 @@ export const ICONS = {
   down: { stroke: 'M8 3v10M4 9l4 4 4-4' },
   arrowRight: { stroke: 'M2.5 8h11M9.5 4l4 4-4 4' },
   grip: { stroke: 'M6 4h.01M10 4h.01M6 8h.01M10 8h.01M6 12h.01M10 12h.01' },
+  memory: { stroke: 'M1.5 4.5h13v6h-13z M5 6.7v1.6 M8 6.7v1.6 M11 6.7v1.6 M4 10.5V13 M8 10.5V13 M12 10.5V13' },
   database: { stroke: 'M3 4c0-2.6 10-2.6 10 0S3 6.6 3 4v8c0 2.6 10 2.6 10 0V4M3 8c0 2.6 10 2.6 10 0' },
   pencil: { stroke: 'M3 13l.8-3L10.6 3.2l2.2 2.2L6 12.2zM9.2 4.6l2.2 2.2' },
   share: { stroke: 'M8 10V2.4M5 5l3-3 3 3M3 8.4v5.2h10V8.4' },

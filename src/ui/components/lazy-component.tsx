@@ -7,10 +7,13 @@ export type LazyComponent<Props> = ComponentType<Props> & {
 };
 
 /**
- * Wraps a component that is loaded on first render or by `load`, with its strings. It renders nothing until then, and renders
+ * Wraps a component that is loaded on first render or by `load`, with its strings. It renders `Fallback` or nothing until then, and renders
  * synchronously once loaded. A load failure is thrown to the error boundary.
  */
-export function lazyComponent<Props extends object>(load: () => Promise<ComponentType<Props>>): LazyComponent<Props> {
+export function lazyComponent<Props extends object>(
+  load: () => Promise<ComponentType<Props>>,
+  Fallback?: ComponentType<Props>,
+): LazyComponent<Props> {
   let Loaded: ComponentType<Props> | null = null;
   let loading: Promise<void> | null = null;
   const begin = (): Promise<void> => {
@@ -35,7 +38,8 @@ export function lazyComponent<Props extends object>(load: () => Promise<Componen
       );
     }, [Shown]);
     if (failure !== null) throw failure.error;
-    return Shown === null ? null : <Shown {...props} />;
+    const Rendered = Shown ?? Fallback;
+    return Rendered === undefined ? null : <Rendered {...props} />;
   }
   return Object.assign(Part, { load: begin });
 }

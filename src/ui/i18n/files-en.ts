@@ -24,13 +24,6 @@ export const filesEn = {
       `The disk is full${freeBytes === 0 ? '' : ` except for ${freeBytes} bytes`}: writes fail with ENOSPC.`,
     slow: (factor: number) => `The disk is ${factor} times slower than normal.`,
   },
-  pageKey: {
-    label: 'Legend',
-    clean: 'on disk',
-    dirty: 'page cache only',
-    writing: 'being written',
-    cold: 'not read since power-on',
-  },
   bytesLabel: 'Bytes',
   byteAt: (at: number, hex: string) => `byte ${at}: ${hex}`,
   meaningLabel: 'Meaning',
@@ -52,11 +45,6 @@ export const filesEn = {
   problemAt: (at: number, message: string) => `at byte ${at}: ${message}`,
   preallocated: (zeros: string, size: string) =>
     `… and ${zeros} of zeros: the broker preallocated ${size} for this index and trims it when the segment is closed.`,
-  allOnDevice: 'The whole file is on disk, so it survives a kill or a power cut.',
-  atRisk: (size: string, seconds: string | null) =>
-    `${size} only in the page cache${seconds === null ? '' : ` for ${seconds} s`}: this data survives a kill but not a power cut.`,
-  writeBack: (seconds: number) => `The OS writes dirty pages to disk after ${seconds} s.`,
-  flushing: 'Being written now.',
   corrupt: {
     title: (machine: string) => `Corrupt a page of ${machine}`,
     segment: 'Segment',
@@ -77,21 +65,6 @@ export const filesEn = {
   later: 'Later',
   newest: 'Newest',
   partOf: (from: number, to: number, all: number) => `bytes ${from} to ${to} of ${all}`,
-  lately: 'Recent disk events',
-  lostFiles: 'Lost with the page cache',
-  torn: 'last page torn',
-  cleanStart: 'The broker found .kafka_cleanshutdown, so it skipped log recovery.',
-  uncleanStart: 'There is no .kafka_cleanshutdown, so the broker checks every log from its recovery point.',
-  rebuilt: (segments: number) =>
-    `The broker read ${segments === 1 ? 'the last segment' : `the last ${segments} segments`} batch by batch, verified each checksum and rebuilt the indexes.`,
-  tearShort: 'Power off mid-write',
-  nothingYet: 'No events yet.',
-  pagesAria: (pages: number, dirty: number) => `${pages} pages of 4 KiB, ${dirty} only in the page cache`,
-  pageStates: {
-    clean: (page: number) => `page ${page}: on disk`,
-    dirty: (page: number) => `page ${page}: dirty, not fully on disk`,
-    cold: (page: number) => `page ${page}: on disk, not read since power-on`,
-  },
   refusals: {
     tooLarge: (name: string, size: string) =>
       `${name} is ${size}. Files over 100 MB cannot be opened, because the whole file is loaded into memory.`,

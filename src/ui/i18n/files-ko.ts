@@ -26,13 +26,6 @@ export const filesKo: FilesStrings = {
       `디스크가 ${freeBytes === 0 ? '' : `${freeBytes}바이트만 남기고 `}가득 찼습니다. 쓰려고 하면 ENOSPC를 받습니다.`,
     slow: (factor: number) => `디스크가 전보다 ${factor}배 느립니다.`,
   },
-  pageKey: {
-    label: '범례',
-    clean: '디스크에 있음',
-    dirty: '페이지 캐시에만 있음',
-    writing: '쓰는 중',
-    cold: '전원이 돌아온 뒤 읽지 않음',
-  },
   bytesLabel: '바이트',
   byteAt: (at: number, hex: string) => `바이트 ${at}: ${hex}`,
   meaningLabel: '의미',
@@ -55,11 +48,6 @@ export const filesKo: FilesStrings = {
   problemAt: (at: number, message: string) => `바이트 ${at}: ${message}`,
   preallocated: (zeros: string, size: string) =>
     `… 그 뒤는 0으로 채운 ${zeros}. 브로커가 이 인덱스에 ${size}를 미리 잡아 두고, 세그먼트를 닫을 때 항목까지만 남기고 자릅니다.`,
-  allOnDevice: '모두 디스크에 있습니다. 강제 종료하거나 전원을 꺼도 잃지 않습니다.',
-  atRisk: (size: string, seconds: string | null) =>
-    `${size}는 ${seconds === null ? '' : `${seconds}초째 `}페이지 캐시에만 있습니다. 강제 종료해도 남지만, 전원을 끄면 사라집니다.`,
-  writeBack: (seconds: number) => `운영체제는 더티 페이지를 ${seconds}초 뒤에 디스크에 씁니다.`,
-  flushing: '지금 쓰는 중입니다.',
   corrupt: {
     title: (machine: string) => `${machine}의 페이지 손상시키기`,
     segment: '세그먼트',
@@ -80,21 +68,6 @@ export const filesKo: FilesStrings = {
   later: '뒷부분',
   newest: '맨 끝',
   partOf: (from: number, to: number, all: number) => `바이트 ${from}–${to} / ${all}`,
-  lately: '최근 디스크 이벤트',
-  lostFiles: '페이지 캐시와 함께 사라진 것',
-  torn: '마지막 페이지 찢어짐',
-  cleanStart: '디렉터리에 .kafka_cleanshutdown이 있어 아무것도 검사하지 않습니다.',
-  uncleanStart: '.kafka_cleanshutdown이 없어 로그마다 복구 지점부터 검사합니다.',
-  rebuilt: (segments: number) =>
-    `마지막 세그먼트 ${segments}개를 배치마다 읽어 체크섬을 확인하고 인덱스를 새로 썼습니다.`,
-  tearShort: '쓰는 중에 전원 끄기',
-  nothingYet: '아직 이벤트가 없습니다.',
-  pagesAria: (pages: number, dirty: number) => `4 KiB 페이지 ${pages}개 중 ${dirty}개는 페이지 캐시에만 있음`,
-  pageStates: {
-    clean: (page: number) => `페이지 ${page}: 디스크에 있음`,
-    dirty: (page: number) => `페이지 ${page}: 더티, 일부가 아직 디스크에 없음`,
-    cold: (page: number) => `페이지 ${page}: 디스크에 있고, 전원이 돌아온 뒤 읽지 않음`,
-  },
   refusals: {
     tooLarge: (name: string, size: string) =>
       `${name} 크기가 ${size}입니다. 파일 전체를 메모리에 올리므로 100 MB가 넘는 파일은 열 수 없습니다.`,

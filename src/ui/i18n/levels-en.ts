@@ -1,6 +1,7 @@
 export const levelsEn = {
   label: 'Level',
-  names: { cluster: 'Cluster', partitions: 'Partitions', replicas: 'Replicas' },
+  names: { cluster: 'Cluster', partitions: 'Partitions', replicas: 'Replicas', disk: 'Disk' },
+  replica: 'Replica to show',
   network: 'Network',
   topicFilter: 'Topics to show',
   allTopics: 'All topics',

@@ -1,4 +1,6 @@
 import { clusterEn } from './cluster-en.ts';
+import { diskEn } from './disk-en.ts';
+import { diskReportsEn } from './disk-reports-en.ts';
 import { clientsEn } from './clients-en.ts';
 import { codeEn } from './code-en.ts';
 import { configsEn } from './configs-en.ts';
@@ -36,6 +38,8 @@ export const panelStringsEn = {
   invariants: { claims: invariantsEn, allowedLoss: allowedLossEn, oldBugLoss: oldBugLossEn },
   shareGroups: shareGroupsEn,
   cluster: clusterEn,
+  disk: diskEn,
+  diskReports: diskReportsEn,
   clients: clientsEn,
   stageMenu: stageMenuEn,
   inspector: overviewEn,

@@ -1,4 +1,6 @@
 import { clusterKo } from './cluster-ko.ts';
+import { diskKo } from './disk-ko.ts';
+import { diskReportsKo } from './disk-reports-ko.ts';
 import { clientsKo } from './clients-ko.ts';
 import { codeKo } from './code-ko.ts';
 import { configsKo } from './configs-ko.ts';
@@ -36,6 +38,8 @@ export const panelStringsKo: PanelStrings = {
   invariants: { claims: invariantsKo, allowedLoss: allowedLossKo, oldBugLoss: oldBugLossKo },
   shareGroups: shareGroupsKo,
   cluster: clusterKo,
+  disk: diskKo,
+  diskReports: diskReportsKo,
   clients: clientsKo,
   stageMenu: stageMenuKo,
   inspector: overviewKo,

@@ -54,6 +54,8 @@ const sentences: Sentences = {
   deleteGroup: ({ group }) => `Group ${group} is deleted`,
   alterShareGroupOffsets: ({ group, topic }) => `The start offsets of share group ${group} in ${topic} are reset`,
   deleteShareGroupOffsets: ({ group, topic }) => `The offsets of share group ${group} in ${topic} are deleted`,
+  fetchRecords: ({ broker, topic, partition, offset }) =>
+    `${topic}-${partition} is fetched from offset ${offset} on broker ${broker}`,
   deleteRecords: ({ beforeOffset, topic, partition }) =>
     beforeOffset === -1
       ? `All committed records of ${topic}-${partition} are deleted`

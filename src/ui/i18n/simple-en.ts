@@ -16,7 +16,7 @@ export const simpleEn = {
     epoch: 'Epoch',
     noEpoch: 'No leader epoch yet',
     from: (offset: number) => `from ${offset}`,
-    inspectDisk: (brokerId: number) => `Inspect broker ${brokerId} and its disk`,
+    inspectDisk: (brokerId: number) => `Show the disk of broker ${brokerId}`,
     viewOf: { kraft: 'The controller’s view', zookeeper: 'Stored in ZooKeeper' },
     broker: (brokerId: number) => `broker ${brokerId}`,
     isr: (minIsr: number) => `ISR (min ${minIsr})`,

@@ -16,7 +16,7 @@ export const simpleKo: typeof simpleEn = {
     epoch: '에포크',
     noEpoch: '리더 에포크 없음',
     from: (offset) => `${offset}부터`,
-    inspectDisk: (brokerId) => `브로커 ${brokerId}의 상태와 디스크 살펴보기`,
+    inspectDisk: (brokerId) => `브로커 ${brokerId}의 디스크 보기`,
     viewOf: { kraft: '컨트롤러가 아는 상태', zookeeper: '주키퍼에 저장된 상태' },
     broker: (brokerId) => `브로커 ${brokerId}`,
     isr: (minIsr) => `ISR (최소 ${minIsr})`,

@@ -1,4 +1,6 @@
 import type { ViewportPoint } from '../../app/store/menus-and-dialogs.ts';
+import { offeredLevels, showLevel } from '../../app/store/levels.ts';
+import { brokerByHost, focusKey } from '../../app/store/selectors.ts';
 import { showFiles } from '../../app/store/panels.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import type { ZoneView } from '../../projection/zones-view.ts';
@@ -34,10 +36,11 @@ export function machineEntries(context: MenuContext, host: string, at: ViewportP
     }));
   const isolation = itemsOf(({ id }) => id === 'isolate' || id === 'rejoin');
   return [
+    ...diskLevelItem(context, host),
     ...only(hasFiles, {
       id: 'files',
       icon: 'list',
-      text: stageMenu.showDisk,
+      text: stageMenu.showFiles,
       hint: strings.files.openHint,
       needsPage: true,
       press: () => showFiles(playground.store, host),
@@ -78,6 +81,22 @@ export function machineEntries(context: MenuContext, host: string, at: ViewportP
       press: () => playground.requestExplanation({ kind: 'machine', host }),
     },
   ];
+}
+
+/** Opens Disk at the broker's replica of the partition in focus, or else at another of its replicas. */
+function diskLevelItem({ playground: { store }, strings, view }: MenuContext, host: string): readonly MenuItem[] {
+  const state = store.getState();
+  const brokerId = brokerByHost(view, host)?.brokerId ?? -1;
+  const own = view.partitions.filter(({ replicas }) => replicas.includes(brokerId));
+  const key = focusKey(state);
+  const partition = own.find((row) => row.key === key) ?? own.find(({ topic }) => !topic.startsWith('__')) ?? own[0];
+  return only(partition !== undefined && offeredLevels(state).includes('disk'), {
+    id: 'diskLevel',
+    icon: 'database',
+    text: strings.stageMenu.showDisk,
+    needsPage: true,
+    press: () => showLevel(store, { level: 'disk', chosenPartition: partition?.key ?? null, chosenBroker: brokerId }),
+  });
 }
 
 function corruption({ playground: { store }, strings, view }: MenuContext, host: string): readonly MenuItem[] {

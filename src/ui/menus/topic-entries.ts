@@ -22,6 +22,7 @@ import {
   type Submenu,
 } from './menu-entries.ts';
 import { moveOf } from '../../projection/grid/move-replica.ts';
+import { SEGMENT_SIZES, segmentBytesOf, segmentConfigName, segmentSizeChange } from './segment-size.ts';
 import { showRecord } from './show-record.ts';
 import { sendCommands } from './use-send.ts';
 
@@ -118,33 +119,17 @@ function minIsrSubmenu(context: MenuContext, { topic, configs }: TopicView, part
   };
 }
 
-const KIB = 1024;
-const MIB = KIB * KIB;
-const GIB = KIB * MIB;
-const SEGMENT_SIZES = new Map([
-  [KIB, '1 KiB'],
-  [16 * KIB, '16 KiB'],
-  [MIB, '1 MiB'],
-  [GIB, '1 GiB'],
-]);
-
-/** Kafka 4 rejects a `segment.bytes` below 1 MiB. Its `internal.segment.bytes` has no such limit, and takes precedence. */
-function segmentSubmenu(context: MenuContext, { topic, configs }: TopicView): Submenu {
-  const [usual, internal] = ['segment.bytes', 'internal.segment.bytes'] as const;
+function segmentSubmenu(context: MenuContext, topic: TopicView): Submenu {
   const { view, strings } = context;
-  const current = Number(configs[internal] ?? configs[usual] ?? valueWithoutOverride(usual, view.configs));
-  const choice = ([sizeBytes, text]: readonly [number, string]): MenuItem => {
-    const name = view.run.mode === 'kraft' && sizeBytes < MIB ? internal : usual;
-    const remove = name === usual && internal in configs ? { remove: [internal] } : {};
-    return {
-      id: text,
-      icon: 'check',
-      text,
-      hint: name,
-      isChosen: sizeBytes === current,
-      ...issuing(context, [{ type: 'alterConfig', topic, set: { [name]: String(sizeBytes) }, ...remove }]),
-    };
-  };
+  const current = segmentBytesOf(view, topic);
+  const choice = ([sizeBytes, text]: readonly [number, string]): MenuItem => ({
+    id: text,
+    icon: 'check',
+    text,
+    hint: segmentConfigName(view, sizeBytes),
+    isChosen: sizeBytes === current,
+    ...issuing(context, [segmentSizeChange(view, topic, sizeBytes)]),
+  });
   return {
     id: 'segmentSize',
     icon: 'disk',

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { showsNetwork, showsPartitions, showsPlainLogs } from '../../app/store/selectors.ts';
 import { lazyComponent } from '../components/lazy-component.tsx';
 import { usePlayground, useStrings } from '../context/playground-context.tsx';
@@ -6,8 +7,13 @@ import { LastButton, NarratorButtons } from './NarratorButtons.tsx';
 import { ReportLines } from './ReportLines.tsx';
 import { progressOf } from './suggestion.ts';
 import { useClusterReports, useReport, type ReportSource } from './use-report.ts';
+import type { WithDiskReportsProps } from './WithDiskReports.tsx';
 
 const WithStageReports = lazyComponent(async () => (await import('./WithStageReports.tsx')).WithStageReports);
+const WithDiskReports = lazyComponent<WithDiskReportsProps>(
+  async () => (await import('./WithDiskReports.tsx')).WithDiskReports,
+  ({ ofCluster, children }) => children(ofCluster),
+);
 
 interface NarratorProps {
   /** Shows only the headline. */
@@ -21,6 +27,13 @@ export function Narrator(props: NarratorProps) {
   const clusterReports = useClusterReports();
   const hasPlainLogs = usePlayground(showsPlainLogs) && props.isEmbedded !== true;
   const stage = usePlayground(showsNetwork) ? 'network' : hasPlainLogs ? 'logs' : 'cluster';
+  const isDisk = usePlayground(({ uiState }) => uiState.level === 'disk');
+  if (stage === 'cluster' && isDisk)
+    return (
+      <WithDiskReports ofCluster={clusterReports}>
+        {(source, offer) => <Narration {...props} stage="disk" source={source} offer={offer} />}
+      </WithDiskReports>
+    );
   if (stage === 'cluster') return <Narration {...props} stage={stage} source={clusterReports} />;
   return (
     <WithStageReports stage={stage}>
@@ -30,11 +43,12 @@ export function Narrator(props: NarratorProps) {
 }
 
 interface NarrationProps extends NarratorProps {
-  readonly stage: 'cluster' | 'logs' | 'network';
+  readonly stage: 'cluster' | 'disk' | 'logs' | 'network';
   readonly source: ReportSource;
+  readonly offer?: ReactNode;
 }
 
-function Narration({ stage, source, isEmbedded = false, onStartCourse }: NarrationProps) {
+function Narration({ stage, source, offer, isEmbedded = false, onStartCourse }: NarrationProps) {
   const strings = useStrings().narrator;
   const report = useReport(source);
   const progress = usePlayground(progressOf);
@@ -47,7 +61,7 @@ function Narration({ stage, source, isEmbedded = false, onStartCourse }: Narrati
         <ReportLines headline={report.headline} />
       </div>
     );
-  if (stage !== 'cluster')
+  if (stage === 'logs' || stage === 'network')
     return (
       <div className={`narrator large ${stage}-narrator`}>
         <div className="narrator-line">
@@ -61,7 +75,8 @@ function Narration({ stage, source, isEmbedded = false, onStartCourse }: Narrati
       </div>
     );
   // A message has its own story, after which the welcome returns.
-  const showsWelcome = progress === 'untouched' || (progress === 'sent' && report.priority === 'background');
+  const showsWelcome =
+    stage === 'cluster' && (progress === 'untouched' || (progress === 'sent' && report.priority === 'background'));
   const texts = showsWelcome ? welcome : report;
   const headline = texts.headline
     .split(/(?<=\.) /)
@@ -73,7 +88,13 @@ function Narration({ stage, source, isEmbedded = false, onStartCourse }: Narrati
       <div className="narrator-line">
         <ReportLines headline={headline} detail={isSending ? strings.sending : detail} />
       </div>
-      <NarratorButtons report={report} source={source} isWelcome={showsWelcome} onStartCourse={onStartCourse} />
+      <NarratorButtons
+        report={report}
+        source={source}
+        offer={offer}
+        isWelcome={showsWelcome}
+        onStartCourse={onStartCourse}
+      />
     </div>
   );
 }

@@ -1,4 +1,4 @@
-import { useEffect, useRef, type MouseEvent, type Ref } from 'react';
+import { useEffect, useRef, type MouseEvent, type ReactNode, type Ref } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { isDefaultCluster } from '../../app/store/selectors.ts';
 import type { Command } from '../../engine/world/command.ts';
@@ -18,12 +18,14 @@ interface NarratorButtonsProps {
   readonly report: ShownReport;
   readonly source: ReportSource;
   readonly isWelcome?: boolean;
+  /** A level's own suggestion, which takes the place of the next experiment. */
+  readonly offer?: ReactNode;
   /** Opens the course, which the cluster of a first visit offers. */
   readonly onStartCourse?: (() => void) | undefined;
 }
 
 /** The one suggested next action, if there is one, the start of the course, and Why?. */
-export function NarratorButtons({ report, source, isWelcome = false, onStartCourse }: NarratorButtonsProps) {
+export function NarratorButtons({ report, source, offer, isWelcome = false, onStartCourse }: NarratorButtonsProps) {
   const guard = useGuard();
   const { playground } = usePage();
   const strings = useStrings().narrator;
@@ -51,7 +53,8 @@ export function NarratorButtons({ report, source, isWelcome = false, onStartCour
   };
   return (
     <div className="narrator-buttons">
-      {suggestion === null ? null : (
+      {offer}
+      {suggestion === null || offer !== undefined ? null : (
         <button
           key={suggestion.kind}
           type="button"

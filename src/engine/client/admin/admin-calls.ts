@@ -51,6 +51,7 @@ import {
 } from './share-group-calls.ts';
 import type { Features } from '../../protocol/features.ts';
 import { describeGroupRequest } from './consumer-group-calls.ts';
+import { oneFetch, type FetchRecords } from './fetch-call.ts';
 
 export interface TopicToCreate {
   readonly topic: string;
@@ -94,6 +95,7 @@ export type AdminCommand =
   | { readonly type: 'listPartitionReassignments'; readonly commandId: number }
   | ({ readonly type: 'alterConfig'; readonly commandId: number } & ConfiguredEntity & ConfigAlteration)
   | ({ readonly type: 'describeConfigs'; readonly commandId: number; readonly all?: boolean } & ConfiguredEntity)
+  | FetchRecords
   | ResetOffsets
   | ClusterCommand
   | ShareGroupCommand
@@ -235,6 +237,8 @@ export function requestOf(
       const topics = names?.map((name) => metadataRequestMetadataRequestTopic({ name })) ?? null;
       return { ...common, api: 'Metadata', body: metadataRequest({ topics, allowAutoTopicCreation: false }) };
     }
+    case 'fetchRecords':
+      return { ...common, ...oneFetch(command) };
     case 'listOffsets':
       return { ...common, ...offsetRequest(command) };
     case 'deleteRecords': {
@@ -371,6 +375,8 @@ export function responseError(frame: ResponseFrame): { readonly error: ErrorName
     case 'Metadata':
     case 'DescribeTopicPartitions':
       return { error: 'NONE', message: null };
+    case 'Fetch':
+      return { error: errorName(frame.body.responses[0]?.partitions[0]?.errorCode ?? -1), message: null };
     case 'ListOffsets':
       return { error: errorName(frame.body.topics[0]?.partitions[0]?.errorCode ?? -1), message: null };
     case 'DeleteRecords':

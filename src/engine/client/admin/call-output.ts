@@ -6,6 +6,7 @@ import { alteredText, configsOutput, entityWords } from './config-calls.ts';
 import { assert } from '../../kernel/assert.ts';
 import { compareStrings } from '../../kernel/order.ts';
 import { reassignmentsIn } from './describe.ts';
+import { fetchOutput } from './fetch-call.ts';
 
 /** Returns the output of a command that succeeds with one response, in the words of Kafka's tool. */
 export function successOutput(command: AdminCommand, { api, body }: ResponseFrame): CommandOutput {
@@ -45,6 +46,9 @@ export function successOutput(command: AdminCommand, { api, body }: ResponseFram
       const offset = body.topics[0]?.partitions[0]?.offset ?? -1;
       return { text: `${command.topic}:${command.partition}:${offset}`, result: { kind: 'offset', offset } };
     }
+    case 'fetchRecords':
+      assert(api === 'Fetch', 'fetched records');
+      return fetchOutput(key, body);
     case 'deleteRecords': {
       assert(api === 'DeleteRecords', 'deleted records');
       const lowWatermark = body.topics[0]?.partitions[0]?.lowWatermark ?? -1;

@@ -54,6 +54,7 @@ export const ACTION_STORIES: { readonly [Type in ActionCommand['type']]: ActionS
   alterConfig: admin.alterConfigStory,
   alterPartitionReassignments: admin.reassignStory,
   electLeaders: admin.electLeadersStory,
+  fetchRecords: admin.fetchRecordsStory,
   deleteRecords: admin.deleteRecordsStory,
   resetOffsets: admin.resetOffsetsStory,
   deleteGroup: admin.groupStory,

@@ -13,6 +13,7 @@ export const adminActionsEn = {
     configs: 'The admin client waits for a broker to write the change to ZooKeeper.',
     coordinator: 'The admin client waits for the group’s coordinator.',
     leader: 'The admin client waits for the partition’s leader.',
+    replica: 'The admin client waits for that broker’s response.',
     noBroker: 'No broker is running, so the admin client retries until one is back or its call times out.',
     noQuorum: 'Metadata cannot change without a quorum, so the admin client waits until its call times out.',
     leaders: 'The controller has decided, and the brokers have yet to learn their roles.',
@@ -79,6 +80,17 @@ export const adminActionsEn = {
     },
     outcome: 'The election is over.',
     unchanged: 'The election changed no leader.',
+  },
+  fetchRecords: {
+    cause: (offset: number, brokerId: number) => `A Fetch from offset ${offset} was requested from broker ${brokerId}.`,
+    fetched: (offsets: string) => ({
+      headline: `The Fetch returned ${offsets.includes('–') ? 'offsets' : 'offset'} ${offsets}.`,
+      detail: 'A broker returns whole batches, from one segment.',
+    }),
+    nothing: (offset: number) => ({
+      headline: `The Fetch from offset ${offset} returned no records.`,
+      detail: 'A consumer gets only the records below the high watermark.',
+    }),
   },
   deleteRecords: {
     cause: (key: string) => `A deletion of records in ${key} was requested.`,

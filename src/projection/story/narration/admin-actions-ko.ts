@@ -10,6 +10,7 @@ export const adminActionsKo: typeof adminActionsEn = {
     configs: '어드민 클라이언트는 브로커가 변경을 주키퍼에 쓰기를 기다립니다.',
     coordinator: '어드민 클라이언트는 그룹 코디네이터를 기다립니다.',
     leader: '어드민 클라이언트는 파티션의 리더를 기다립니다.',
+    replica: '어드민 클라이언트가 그 브로커의 응답을 기다립니다.',
     noBroker:
       '실행 중인 브로커가 없어, 어드민 클라이언트는 브로커가 돌아오거나 호출이 시간 초과될 때까지 재시도합니다.',
     noQuorum: '쿼럼 없이는 메타데이터를 바꿀 수 없어, 어드민 클라이언트는 호출이 시간 초과될 때까지 기다립니다.',
@@ -68,6 +69,17 @@ export const adminActionsKo: typeof adminActionsEn = {
     cause: { PREFERRED: '선호 리더 선출을 요청했습니다.', UNCLEAN: '언클린 리더 선출을 요청했습니다.' },
     outcome: '선출이 끝났습니다.',
     unchanged: '선출로 바뀐 리더가 없습니다.',
+  },
+  fetchRecords: {
+    cause: (offset, brokerId) => `브로커 ${brokerId}에 오프셋 ${offset}부터 읽는 Fetch를 요청했습니다.`,
+    fetched: (offsets) => ({
+      headline: `Fetch로 받은 오프셋은 ${offsets}입니다.`,
+      detail: '브로커는 한 세그먼트에서 배치를 통째로 돌려줍니다.',
+    }),
+    nothing: (offset) => ({
+      headline: `오프셋 ${offset}부터 읽는 Fetch가 레코드를 받지 못했습니다.`,
+      detail: '컨슈머는 하이워터마크 아래의 레코드만 받습니다.',
+    }),
   },
   deleteRecords: {
     cause: (key) => `${key}의 레코드 삭제를 요청했습니다.`,

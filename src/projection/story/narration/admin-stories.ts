@@ -1,6 +1,6 @@
 import { isServing } from '../../leading-replica.ts';
 import { brokerById, partitionsByKey, replicaOn } from '../../lookup.ts';
-import { partitionName } from '../../narration/format.ts';
+import { offsetRange, partitionName } from '../../narration/format.ts';
 import { offsetResetIn } from '../../processing/incidents.ts';
 import { hasQuorum, type PartitionView, type View } from '../../view.ts';
 import {
@@ -19,7 +19,7 @@ import { effectsOf, partitionStatesOf } from './cluster-effects.ts';
 
 /** Returns a story that waits for Kafka's response first. `decider` is the server that handles the request. */
 function adminStory<Command>(
-  decider: 'controller' | 'configs' | 'coordinator' | 'leader',
+  decider: 'controller' | 'configs' | 'coordinator' | 'leader' | 'replica',
   { cause, progress }: ActionStory<Command>,
 ): ActionStory<Command> {
   return {
@@ -29,7 +29,7 @@ function adminStory<Command>(
       const { awaited } = action.strings.admin;
       if (isConfirmed(action)) return progress(action);
       if (!view.brokers.some(({ process }) => isServing(process))) return important(awaited.noBroker);
-      if (decider === 'coordinator' || decider === 'leader') return important(awaited[decider]);
+      if (decider !== 'controller' && decider !== 'configs') return important(awaited[decider]);
       if (!hasQuorum(view.quorum)) return important(awaited.noQuorum);
       // With ZooKeeper, any broker writes configs itself.
       return important(awaited[view.run.mode === 'kraft' ? 'controller' : decider]);
@@ -151,6 +151,18 @@ export const electLeadersStory = adminStory<CommandOf<'electLeaders'>>('controll
     const { elect } = action.strings.admin;
     const headline = eventSince(action, 'LeaderElected') === undefined ? elect.unchanged : elect.outcome;
     return awaitedLeaders(action, action.command.topic) ?? ended({ headline, detail: effectsOf(action).join(' ') });
+  },
+});
+
+export const fetchRecordsStory = adminStory<CommandOf<'fetchRecords'>>('replica', {
+  cause: ({ command, strings }) => strings.admin.fetchRecords.cause(command.offset, command.broker),
+  progress: ({ command, commandIds, events, strings }) => {
+    const [result] = events.flatMap(({ event }) =>
+      event.type === 'CommandDone' && event.commandId === commandIds.at(-1) ? [event.result] : [],
+    );
+    const offsets = result?.kind === 'fetched' ? result.offsets : null;
+    const { fetched, nothing } = strings.admin.fetchRecords;
+    return ended(offsets === null ? nothing(command.offset) : fetched(offsetRange(offsets.first, offsets.last + 1)));
   },
 });
 

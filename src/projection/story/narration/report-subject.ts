@@ -29,6 +29,15 @@ export interface ReportSubject {
     | 'logEnd'
     /** The records of a replica that are only in the page cache. */
     | 'unflushed'
+    /** The parts of a replica that only Disk draws. A segment is named by its base offset. */
+    | 'pageCache'
+    | 'disk'
+    | 'segment'
+    | 'index'
+    | 'batch'
+    | 'highWatermarkCheckpoint'
+    | 'recoveryPointCheckpoint'
+    | 'leaderEpochCheckpoint'
     | 'lastStableOffset'
     /** The members of a group and their assignment. */
     | 'group'

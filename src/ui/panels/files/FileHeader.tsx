@@ -1,16 +1,15 @@
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
 import type { FilesUiState } from '../../../app/store/playground-store.ts';
 import { byteSize } from '../../../projection/narration/format.ts';
-import { usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { useStrings } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { useSend } from '../../menus/use-send.ts';
 import { hintOf } from './FileTree.tsx';
 import { PAGE_BYTES } from './pages.ts';
-import { PageStrip } from './PageStrip.tsx';
 import { useDownload } from './use-download.ts';
 import { useGuard } from '../../components/use-guard.ts';
 
-/** Shows a file's name, purpose, page state and unflushed bytes. */
+/** Shows a file's name, size and purpose. */
 export function FileHeader(props: {
   readonly look: FilesUiState;
   readonly status: FileStatus | null;
@@ -23,18 +22,7 @@ export function FileHeader(props: {
   const strings = useStrings();
   const download = useDownload();
   const send = useSend();
-  const nowUs = usePlayground((state) => Math.floor(state.view.nowUs / 100_000) * 100_000);
-  const expireMs = usePlayground((state) => state.files?.dirtyExpireMs ?? 0);
-  const unwritten = status === null ? 0 : status.dataEnd - status.onDeviceUpTo;
   const page = picked === null ? null : Math.floor(picked / PAGE_BYTES);
-  const dirtySinceUs = status?.dirtySinceUs ?? null;
-  const risk =
-    unwritten <= 0
-      ? strings.files.allOnDevice
-      : strings.files.atRisk(
-          byteSize(unwritten),
-          dirtySinceUs === null ? null : (Math.max(0, nowUs - dirtySinceUs) / 1_000_000).toFixed(1),
-        );
   return (
     <header className="file-head">
       <div className="file-title">
@@ -63,19 +51,6 @@ export function FileHeader(props: {
         )}
       </div>
       <p className="file-hint">{hintOf(strings, name)}</p>
-      {status === null ? null : (
-        <div className="file-pages">
-          <PageStrip file={status} />
-          <p key={`${Math.ceil(status.dataEnd / PAGE_BYTES)} ${risk.replaceAll(/\d/g, '0')}`}>
-            {risk}
-            {status.flushing ? (
-              <b> {strings.files.flushing}</b>
-            ) : unwritten > 0 ? (
-              ` ${strings.files.writeBack(expireMs / 1000)}`
-            ) : null}
-          </p>
-        </div>
-      )}
     </header>
   );
 }

@@ -49,7 +49,11 @@ export function FileReader({ look, status, part, isPhone }: FileReaderProps) {
   const reading = useHighlightedSpans(decoded?.spans ?? []);
   usePaletteHandle('meaningRows', reading.collapseAll);
   // A link may point to any byte, but a part starts at a batch boundary.
-  const linked = bytes !== null && look.from > origin && look.from < origin + bytes.length ? look.from : null;
+  const isLinked = look.from > 0 || look.picksFirstByte === true;
+  const linked =
+    isLinked && bytes !== null && decoded !== null && look.from >= origin && look.from < origin + bytes.length
+      ? look.from
+      : null;
   const [followed, setFollowed] = useState<number | null>(null);
   if (linked !== null && linked !== followed) {
     setFollowed(linked);

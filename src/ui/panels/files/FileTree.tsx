@@ -1,4 +1,4 @@
-import { useState, type KeyboardEvent } from 'react';
+import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import type { FileStatus } from '../../../engine/machine/disk-view.ts';
 import { byteSize } from '../../../projection/narration/format.ts';
 import { useStrings } from '../../context/playground-context.tsx';
@@ -21,20 +21,30 @@ export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps)
   const strings = useStrings();
   const fails = (row: TreeRow): boolean =>
     failedDirs.some((dir) => dir === '' || row.path === dir || row.path.startsWith(`${dir}/`));
-  const [closed, setClosed] = useState<ReadonlySet<string>>(new Set());
+  // Only the open file's folder is unfolded, until the user decides otherwise.
+  const [toggled, setToggled] = useState<ReadonlyMap<string, boolean>>(new Map());
+  const chosenFolder = chosen?.slice(0, Math.max(0, chosen.lastIndexOf('/'))) ?? '';
+  const isOpen = (folder: string): boolean => toggled.get(folder) ?? folder === chosenFolder;
   const [focused, setFocused] = useState<string | null>(null);
-  const rows = treeRows(files, closed);
+  const rows = treeRows(files, isOpen);
   const current =
     rows.find((row) => row.path === focused)?.path ?? rows.find((row) => row.path === chosen)?.path ?? rows[0]?.path;
-  const toggle = (path: string): void =>
-    setClosed((before) => new Set(before.has(path) ? [...before].filter((one) => one !== path) : [...before, path]));
+  const toggle = (path: string): void => setToggled(new Map(toggled).set(path, !isOpen(path)));
   usePaletteHandle('fileRows', (way) =>
-    setClosed(new Set(way === 'fold' ? rows.filter(({ kind }) => kind === 'folder').map(({ path }) => path) : [])),
+    setToggled(new Map(rows.filter(({ kind }) => kind === 'folder').map(({ path }) => [path, way !== 'fold']))),
   );
+  const list = useRef<HTMLUListElement>(null);
+  const isListed = rows.some(({ path }) => path === chosen);
+  useEffect(() => {
+    if (isListed) list.current?.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' });
+  }, [chosen, isListed]);
   const press = (row: TreeRow): void => {
     setFocused(row.path);
     if (row.kind === 'folder') toggle(row.path);
-    else onChoose(row.path);
+    else {
+      setToggled(new Map(toggled).set(chosenFolder, isOpen(chosenFolder)));
+      onChoose(row.path);
+    }
   };
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     const at = rows.findIndex((row) => row.path === current);
@@ -65,7 +75,7 @@ export function FileTree({ files, chosen, failedDirs, onChoose }: FileTreeProps)
     event.preventDefault();
   };
   return (
-    <ul className="stack file-tree" role="tree" aria-label={strings.files.treeLabel} onKeyDown={onKeyDown}>
+    <ul ref={list} className="stack file-tree" role="tree" aria-label={strings.files.treeLabel} onKeyDown={onKeyDown}>
       {rows.map((row) => (
         <li
           key={row.path}

@@ -9,11 +9,8 @@ import { IconButton } from '../../components/IconButton.tsx';
 import { firstFile, unwrittenBytes } from './file-tree.ts';
 import { FileTree } from './FileTree.tsx';
 import { FileReader } from './FileReader.tsx';
-import { DiskActions } from './DiskActions.tsx';
-import { DiskEvents } from './DiskEvents.tsx';
 import { DiskNote } from './DiskNote.tsx';
 import { OpenFileButton } from './OpenFileButton.tsx';
-import { PageKey } from './PageKey.tsx';
 import { useDownload } from './use-download.ts';
 import { brokerIdOf } from '../../../engine/metadata/hosts.ts';
 
@@ -66,18 +63,16 @@ export function FilesPanel({ look, isPhone }: { readonly look: FilesUiState; rea
               <>
                 <DiskNote faults={faults} />
                 <FileTree
+                  key={look.host}
                   files={all}
                   chosen={look.path}
                   failedDirs={faults?.failedDirs ?? NONE}
                   onChoose={(path) => setUiState(playground.store, { files: { ...look, path, from: 0 } })}
                 />
-                <PageKey files={all} />
               </>
             ) : (
               <p className="empty">{strings.files.noDisk}</p>
             )}
-            <DiskActions host={look.host} />
-            <DiskEvents host={look.host} />
           </div>
         ) : null}
         {look.dropped !== null ? (

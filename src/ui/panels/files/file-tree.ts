@@ -18,8 +18,8 @@ export function unwrittenBytes(file: FileStatus): number {
   return Math.max(0, file.dataEnd - file.onDeviceUpTo);
 }
 
-/** Returns the tree's rows with folders first, each followed by its files unless it is collapsed. */
-export function treeRows(files: readonly FileStatus[], closed: ReadonlySet<string>): readonly TreeRow[] {
+/** Returns the tree's rows with folders first, each followed by its files if it is unfolded. */
+export function treeRows(files: readonly FileStatus[], isUnfolded: (folder: string) => boolean): readonly TreeRow[] {
   const folders = new Map<string, FileStatus[]>();
   const loose: FileStatus[] = [];
   for (const file of files) {
@@ -30,7 +30,7 @@ export function treeRows(files: readonly FileStatus[], closed: ReadonlySet<strin
   const rows: TreeRow[] = [];
   for (const folder of [...folders.keys()].sort(byName)) {
     const inside = folders.get(folder) ?? [];
-    const isOpen = !closed.has(folder);
+    const isOpen = isUnfolded(folder);
     rows.push({
       kind: 'folder',
       path: folder,

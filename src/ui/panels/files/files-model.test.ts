@@ -4,7 +4,7 @@ import type { FileStatus } from '../../../engine/machine/disk-view.ts';
 import { codecs } from '../../../runtime/compression/loaded-codecs.ts';
 import { decodeFile } from '../../../projection/files/decode-file.ts';
 import { firstFile, treeRows } from './file-tree.ts';
-import { pageTiles } from './pages.ts';
+import { pageState } from './pages.ts';
 import { pathToByte, spanRows } from './span-rows.ts';
 
 function status(path: string, dataEnd: number, onDeviceUpTo = dataEnd, fields: Partial<FileStatus> = {}): FileStatus {
@@ -32,7 +32,7 @@ const DISK = [
 
 describe('file tree', () => {
   test('lists folders in numeric order with their unflushed bytes, then loose files', () => {
-    const rows = treeRows(DISK, new Set(['orders-10']));
+    const rows = treeRows(DISK, (folder) => folder !== 'orders-10');
     expect(rows.map((row) => `${'-'.repeat(row.level)}${row.name} ${row.dataBytes} ${row.unwrittenBytes}`)).toEqual([
       '-orders-0 900 600',
       '--0.log 900 600',
@@ -56,12 +56,7 @@ describe('file tree', () => {
 describe('pages', () => {
   test('classifies pages as clean, dirty or cold, with a partly flushed page as dirty', () => {
     const file = status('a.log', 4096 * 4 + 1, 4096 + 7, { coldPages: [{ from: 0, to: 1 }] });
-    expect(pageTiles(file, 10).tiles.map((tile) => tile.state)).toEqual(['cold', 'dirty', 'dirty', 'dirty', 'dirty']);
-    expect(pageTiles(status('a.log', 4096 * 30), 10)).toMatchObject({
-      hidden: 20,
-      tiles: [{ page: 20 }, {}, {}, {}, {}, {}, {}, {}, {}, { page: 29 }],
-    });
-    expect(pageTiles(status('a.log', 0), 10).tiles).toEqual([]);
+    expect([0, 1, 2, 4].map((page) => pageState(file, page))).toEqual(['cold', 'dirty', 'dirty', 'dirty']);
   });
 });
 

@@ -40,7 +40,7 @@ export async function openDroppedFile(given: InputFile, playground: Playground, 
     reportUnreadableFile(read.name);
     return;
   }
-  showFiles(store, store.getState().uiState.files?.host ?? '', read.file);
+  showFiles(store, store.getState().uiState.files?.host ?? '', { dropped: read.file });
 }
 
 /** Returns whether a dialog opens a text file, if only to say what is wrong with it. */

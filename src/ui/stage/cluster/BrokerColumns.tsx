@@ -14,7 +14,7 @@ import { useSend } from '../../menus/use-send.ts';
 import { ZONE_ICONS, zoneActionsOf } from '../../menus/zone-actions.ts';
 import { useHasSlowNetwork } from '../shared/broker-chips.ts';
 import { below, LessonMarks, ProcessButton } from '../shared/CardParts.tsx';
-import { Entrance } from './Entrance.tsx';
+import { Entrance } from '../motion/Entrance.tsx';
 import type { GridColumn, GridFrame } from './grid-frame.ts';
 import { gridTopics, networkFaults } from './grid-selectors.ts';
 import { contextMenuOf, openMenu } from './open-menu.ts';

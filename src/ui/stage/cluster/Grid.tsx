@@ -28,7 +28,8 @@ export function Grid({ scene, children }: { readonly scene: GridScene; readonly 
     select(store, subject);
     if (place.id !== selected) return;
     if (place.column === NAME_COLUMN) openSubject(store, subject, target, { level: 'replicas' });
-    else if (replicaAt(target) !== null) openSubject(store, subject, target);
+    const chosenBroker = replicaAt(target)?.brokerId;
+    if (chosenBroker !== undefined) openSubject(store, subject, target, { level: 'disk', chosenBroker });
   };
   const keys = useGridKeys(grid, scene, mover, activate);
   const isSteering = move !== null && move.x === null && !move.isReturning;

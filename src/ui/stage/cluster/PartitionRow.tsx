@@ -9,7 +9,7 @@ import { LessonMarks } from '../shared/CardParts.tsx';
 import { STATUS_TONES, statusDetail } from './cell-look.ts';
 import { Cell } from './Cell.tsx';
 import { Crown } from './Crown.tsx';
-import { Entrance } from './Entrance.tsx';
+import { Entrance } from '../motion/Entrance.tsx';
 import type { GridColumn, GridFrame } from './grid-frame.ts';
 import { gridRow } from './grid-selectors.ts';
 import { MenuButton } from './MenuButton.tsx';

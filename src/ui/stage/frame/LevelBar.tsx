@@ -10,6 +10,7 @@ import {
   showsPlainLogs,
 } from '../../../app/store/selectors.ts';
 import { select } from '../../../app/store/selection.ts';
+import { diskBrokerOf } from '../../../app/store/shown-disk.ts';
 import { EVERY_TOPIC } from '../../../scenario/links/view-state.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { RadioSwitch } from '../../components/RadioSwitch.tsx';
@@ -33,7 +34,7 @@ export function LevelBar() {
           label={strings.label}
           names={levels}
           texts={hasNetwork ? { ...strings.names, replicas: strings.network } : strings.names}
-          chosen={hasNetwork && level === 'partitions' ? 'replicas' : level}
+          chosen={hasNetwork && level !== null && level !== 'cluster' ? 'replicas' : level}
           onChoose={(name) => showLevel(store, { level: name })}
         />
       )}
@@ -56,7 +57,12 @@ function Subject() {
   return <Menu />;
 }
 
-const SUBJECT_MENUS = { topics: TopicFilter, topic: TopicChoice, partition: PartitionChoice } as const;
+const SUBJECT_MENUS = {
+  topics: TopicFilter,
+  topic: TopicChoice,
+  partition: PartitionChoice,
+  replica: ReplicaChoice,
+} as const;
 
 function TopicFilter() {
   const { store } = usePage().playground;
@@ -128,6 +134,35 @@ function PartitionChoice() {
       </SubjectMenu>
       <MenuOfSubject name={focus.key} target={{ kind: 'partition' }} />
     </>
+  );
+}
+
+function ReplicaChoice() {
+  const { store } = usePage().playground;
+  const { levels, stage } = useStrings();
+  const partitions = usePlayground(({ view }) => view.partitions);
+  const focus = usePlayground(focusPartition);
+  const brokerId = usePlayground((state) => (focus === null ? -1 : diskBrokerOf(state, focus)));
+  const options = useMemo(
+    () =>
+      partitions.flatMap(({ key, topic, replicas }) =>
+        replicas.map((id) => ({
+          value: `${key} ${id}`,
+          text: `${key} · ${stage.broker(id)}`,
+          isInternal: topic.startsWith('__'),
+        })),
+      ),
+    [partitions, stage],
+  );
+  if (focus === null) return null;
+  const choose = (value: string): void => {
+    const [chosenPartition = '', id] = value.split(' ');
+    showLevel(store, { level: 'disk', chosenPartition, chosenBroker: Number(id) });
+  };
+  return (
+    <SubjectMenu label={levels.replica} value={`${focus.key} ${brokerId}`} options={options} onChoose={choose}>
+      <b>{focus.key}</b> · {stage.broker(brokerId)}
+    </SubjectMenu>
   );
 }
 

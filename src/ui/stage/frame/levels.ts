@@ -1,12 +1,13 @@
 import type { ComponentType } from 'react';
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
+import { shownDisk } from '../../../app/store/shown-disk.ts';
 import type { StoryWatch } from '../../../projection/story/story-view.ts';
 import type { PartitionView } from '../../../projection/view.ts';
 import type { Level } from '../../../scenario/links/view-state.ts';
 import { lazyComponent } from '../../components/lazy-component.tsx';
 import type { DrawingProps } from '../shared/drawing-props.ts';
 import { clusterStoryWatch } from '../cluster/story-watch.ts';
-import { partitionsStoryWatch, replicasStoryWatch } from './story-watches.ts';
+import { diskStoryWatch, partitionsStoryWatch, replicasStoryWatch } from './story-watches.ts';
 import { SimpleStage } from '../simple/SimpleStage.tsx';
 
 /** Everything that differs between the levels of the stage. */
@@ -14,7 +15,7 @@ export interface LevelDeclaration {
   /** Draws the level. Its root element has the attribute `data-drawing`, by which an export finds it. */
   readonly Drawing: ComponentType<DrawingProps> & { readonly load?: () => Promise<void> };
   /** What the menu beside the tabs chooses. */
-  readonly subject: 'topics' | 'topic' | 'partition';
+  readonly subject: 'topics' | 'topic' | 'partition' | 'replica';
   /** Returns the story that the projection derives for the level, given the partition in focus. */
   readonly storyWatch: (state: PlaygroundState, focus: PartitionView) => Omit<StoryWatch, 'followsSamples'>;
   /** Returns whether the records that the drawing asked for have arrived. */
@@ -25,6 +26,7 @@ export const ClusterStage = lazyComponent(async () => (await import('../cluster/
 export const PartitionsStage = lazyComponent(
   async () => (await import('../partitions/PartitionsStage.tsx')).PartitionsStage,
 );
+export const DiskStage = lazyComponent(async () => (await import('../disk/DiskStage.tsx')).DiskStage);
 
 export const LEVEL_DECLARATIONS: Readonly<Record<Level, LevelDeclaration>> = {
   cluster: { Drawing: ClusterStage, subject: 'topics', storyWatch: clusterStoryWatch, hasRecords: () => true },
@@ -39,6 +41,12 @@ export const LEVEL_DECLARATIONS: Readonly<Record<Level, LevelDeclaration>> = {
     subject: 'partition',
     storyWatch: replicasStoryWatch,
     hasRecords: ({ focus }) => focus !== null,
+  },
+  disk: {
+    Drawing: DiskStage,
+    subject: 'replica',
+    storyWatch: diskStoryWatch,
+    hasRecords: (state) => shownDisk(state) !== null,
   },
 };
 

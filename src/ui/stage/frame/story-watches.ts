@@ -1,4 +1,5 @@
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
+import { diskBrokerOf } from '../../../app/store/shown-disk.ts';
 import type { StoryWatch } from '../../../projection/story/story-view.ts';
 import type { PartitionView } from '../../../projection/view.ts';
 import { readerOf, writerOf } from '../simple/partition-clients.ts';
@@ -10,6 +11,13 @@ type Client = { readonly host: string } | undefined;
 export function replicasStoryWatch(state: PlaygroundState, { key, topic }: PartitionView): LevelWatch {
   const clients = revealedHosts(state, topic, [readerOf(state.view, key)]);
   return { stage: 'replicas', focus: key, topics: [topic], clients };
+}
+
+/** Disk draws one replica, which any client may read. */
+export function diskStoryWatch(state: PlaygroundState, partition: PartitionView): LevelWatch {
+  const { diskColumnCount: columnCount, chosenSegment: around, openBatch: opened } = state.uiState;
+  const disk = { brokerId: diskBrokerOf(state, partition), columnCount, around, opened };
+  return { stage: 'disk', focus: partition.key, topics: [partition.topic], clients: null, disk };
 }
 
 /** Partitions draws a topic with all its clients, and the topic that a processor connects it to. */

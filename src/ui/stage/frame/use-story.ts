@@ -24,6 +24,8 @@ function storyWatchOf(state: PlaygroundState): StoryWatch | null {
 
 /** A lesson says whether records are its subject. Otherwise they are, until the user or a caption names another. */
 function followsSamples({ uiState, time, view, story }: PlaygroundState): boolean {
+  // Disk draws every append without slowing down.
+  if (uiState.level === 'disk') return false;
   if (uiState.revealed !== null) return uiState.revealed.samples;
   return (story?.captions.length ?? 0) === 0 && !time.userCommands.some(({ atUs }) => atUs <= view.nowUs);
 }

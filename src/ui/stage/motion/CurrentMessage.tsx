@@ -8,11 +8,12 @@ import { labelOf, toneOf } from './message-label.ts';
 import { useHasOnlyTaughtTerms } from '../../glossary/use-has-only-taught-terms.ts';
 
 /** Names the labelled message that is on its way, for a stage that draws messages as small tokens. */
-export function CurrentMessage() {
+export function CurrentMessage({ message: given }: { readonly message?: StoryMessage }) {
   const strings = useStrings().story.messages;
   const servers = usePlayground(({ view }) => view.run.servers);
-  const message = usePlayground(({ stageStory }) =>
-    stageStory?.messages.find(({ isLabelled, state }) => isLabelled && state !== 'waiting'),
+  const message = usePlayground(
+    ({ stageStory }) =>
+      given ?? stageStory?.messages.find(({ isLabelled, state }) => isLabelled && state !== 'waiting'),
   );
   const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
   if (message === undefined || !hasOnlyTaughtTerms(labelOf(message, strings).text))

@@ -12,9 +12,10 @@ export function settledShare(
   state: Pick<PlaygroundState, 'phase' | 'stageStory'>,
   sinceUs: number,
   nowUs: number,
+  settles = 1,
 ): number {
   if (state.stageStory === null || !isTimeAdvancing(state)) return 1;
   stillness ??= matchMedia('(prefers-reduced-motion: reduce)');
   if (stillness.matches) return 1;
-  return (1 - Math.cos(Math.PI * clamp((nowUs - sinceUs) / state.stageStory.settleUs, 0, 1))) / 2;
+  return (1 - Math.cos(Math.PI * clamp((nowUs - sinceUs) / (state.stageStory.settleUs * settles), 0, 1))) / 2;
 }

@@ -18,6 +18,8 @@ import { drawnReplica, type ShownDetails } from './shown-details.ts';
 import { FoldedMessage, FollowedRows, MissingRows, OwnWatermark } from './TankMarks.tsx';
 import { useSharedWindow } from './use-shared-window.ts';
 import { useIsScripted } from '../../messages/use-is-scripted.ts';
+import { offeredLevels } from '../../../app/store/levels.ts';
+import { openLevel } from '../shared/open-level.ts';
 import { useSubject } from '../shared/use-subject.ts';
 
 interface BrokerTankProps {
@@ -75,6 +77,14 @@ export function BrokerTank({ card, layout, partition, broker, replica, details }
   const hasFreeRow = replica.logEndOffset - window.base < rows && height >= MIN_HEIGHT_FOR_CAPTION;
   const subject = useSubject({ kind: 'replica', key, host: broker.host });
   const open = (event: MouseEvent): void => void showRecord(store, { brokerId, offset: null }, below(event));
+  const openClicked = (event: MouseEvent<HTMLElement>): void => {
+    const isOnBottomRow = event.target instanceof Element && event.target.closest('[data-summary]') !== null;
+    const state = store.getState();
+    if (!isOnBottomRow || state.uiState.isBareEmbed || !offeredLevels(state).includes('disk'))
+      return showClickedRecord(store, brokerId, event);
+    event.stopPropagation();
+    openLevel(store, { level: 'disk', chosenBroker: brokerId }, event.currentTarget);
+  };
   return (
     <>
       <div
@@ -82,7 +92,7 @@ export function BrokerTank({ card, layout, partition, broker, replica, details }
         data-subject={subject}
         style={boxStyle(card.tank, card)}
         role="presentation"
-        onClickCapture={(event) => showClickedRecord(store, brokerId, event)}
+        onClickCapture={openClicked}
       >
         <svg width={width} height={height} aria-hidden="true">
           <Tank

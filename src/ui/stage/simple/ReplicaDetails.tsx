@@ -1,10 +1,10 @@
-import { inspect } from '../../../app/store/selection.ts';
 import { isTaught } from '../../../app/store/selectors.ts';
 import type { BrokerView, EpochSpan, ReplicaView } from '../../../projection/view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { EpochStripes } from '../tank/Records.tsx';
 import type { ShownDetails } from './shown-details.ts';
+import { openLevel } from '../shared/open-level.ts';
 import { useSubject } from '../shared/use-subject.ts';
 
 interface ReplicaDetailsProps {
@@ -75,7 +75,7 @@ function Unflushed({ broker, replica }: OfReplica) {
       type="button"
       data-subject={subject}
       title={simple.details.inspectDisk(broker.brokerId)}
-      onClick={() => inspect(store, { kind: 'machine', host: broker.host })}
+      onClick={({ currentTarget }) => openLevel(store, { level: 'disk', chosenBroker: broker.brokerId }, currentTarget)}
     >
       {text}
       <Icon name="chevronRight" size={9} />

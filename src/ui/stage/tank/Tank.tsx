@@ -301,7 +301,7 @@ function SummaryRow({ replica, base, isDead, x, y, width, height, numbered }: Su
   // Stripes would obscure the numbers.
   const deadFill = !numbered && replica.flushedOffset >= end ? 'url(#dead-water)' : 'var(--dead-fill)';
   return (
-    <g>
+    <g data-summary>
       <rect {...box} fill={isDead ? deadFill : isWet ? 'var(--water-2)' : 'var(--well)'} />
       {isDead && isWet && width >= MIN_WIDTH_FOR_VALUES ? (
         <rect {...box} fill="var(--water-2)" fillOpacity={0.45} />

@@ -1,20 +1,28 @@
 import { useLayoutEffect, useRef } from 'react';
 import { useFrame, usePage, usePlayground } from '../../context/playground-context.tsx';
-import { settledShare } from '../motion/settle.ts';
+import { settledShare } from './settle.ts';
 
-/** Sets `--entered` on its parent, which rises from 0 to 1 after `sinceUs`. It draws nothing itself. */
-export function Entrance({ sinceUs }: { readonly sinceUs: number | null }) {
-  const isEntering = usePlayground((state) => sinceUs !== null && settledShare(state, sinceUs, state.view.nowUs) < 1);
-  return isEntering && sinceUs !== null ? <Progress sinceUs={sinceUs} /> : null;
+interface EntranceProps {
+  readonly sinceUs: number | null;
+  /** How many times longer than other effects it takes. */
+  readonly settles?: number;
 }
 
-function Progress({ sinceUs }: { readonly sinceUs: number }) {
+/** Sets `--entered` on its parent, which rises from 0 to 1 after `sinceUs`. It draws nothing itself. */
+export function Entrance({ sinceUs, settles = 1 }: EntranceProps) {
+  const isEntering = usePlayground(
+    (state) => sinceUs !== null && settledShare(state, sinceUs, state.view.nowUs, settles) < 1,
+  );
+  return isEntering && sinceUs !== null ? <Progress sinceUs={sinceUs} settles={settles} /> : null;
+}
+
+function Progress({ sinceUs, settles }: { readonly sinceUs: number; readonly settles: number }) {
   const { store, session } = usePage().playground;
   const marker = useRef<HTMLSpanElement>(null);
   const draw = (nowUs: number): void =>
     marker.current?.parentElement?.style.setProperty(
       '--entered',
-      settledShare(store.getState(), sinceUs, nowUs).toFixed(2),
+      settledShare(store.getState(), sinceUs, nowUs, settles).toFixed(2),
     );
   useFrame(draw);
   useLayoutEffect(() => {

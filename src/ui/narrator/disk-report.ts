@@ -1,0 +1,167 @@
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
+import { shownDisk } from '../../app/store/shown-disk.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
+import { committedOffsetOf } from '../../projection/committed.ts';
+import type { Removal, ReplicaDiskView } from '../../projection/disk/replica-disk-view.ts';
+import { brokerById, replicaOn } from '../../projection/lookup.ts';
+import { isAbout, type ReportSubject } from '../../projection/story/narration/report-subject.ts';
+import { isAlarm, type Report, type ReportText } from '../../projection/story/narration/report.ts';
+import { READING_US } from '../../projection/story/story-frame.ts';
+import type { BrokerView, View } from '../../projection/view.ts';
+import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
+
+type Strings = PanelDictionary['diskReports'];
+
+/** An outcome elsewhere in the cluster has the headline for this long before the disk gets it back. */
+const OTHER_OUTCOME_US = 4_000_000;
+
+interface DiskReport extends ReportText {
+  readonly atUs: number;
+  /** An `event` is shown in place of the cluster's story. A `routine` report waits until that has been told. */
+  readonly rank: 'event' | 'routine';
+  readonly kinds: readonly ReportSubject['kind'][];
+}
+
+interface Context {
+  readonly disk: ReplicaDiskView;
+  readonly broker: BrokerView;
+  readonly view: View;
+  readonly strings: Strings;
+}
+
+/** Returns what the narrator says on Disk, given what it would say on Replicas. */
+export function diskReport(state: PlaygroundState, ofCluster: Report, strings: Strings): Report {
+  const { view, uiState } = state;
+  const disk = shownDisk(state);
+  const broker = brokerById(view, disk?.brokerId ?? null);
+  if (disk === null || broker === undefined || disk.folder === null) return ofCluster;
+  const context = { disk, broker, view, strings };
+  const aboutOf = ({ kinds }: DiskReport): ReportSubject[] =>
+    kinds.map((kind) => ({ kind, key: disk.key, host: brokerHost(disk.brokerId) }));
+  const own = [...downReports(context), ...changeReports(context), ...stateReports(context)].find(
+    (report) => isAbout({ about: aboutOf(report) }, uiState.subjects) && outranks(report, ofCluster, view),
+  );
+  if (own === undefined) return ofCluster;
+  // Until a lesson's prediction is made, an explanation could give the answer away.
+  const detail = uiState.lesson !== null && uiState.commandsRejected !== null ? '' : own.detail;
+  const isEvent = own.rank === 'event';
+  return {
+    headline: own.headline,
+    // A loss stays in view, and so does an outage that the drawn broker does not explain.
+    detail:
+      isAlarm(ofCluster) && (ofCluster.priority === 'loss' || broker.process === 'running')
+        ? ofCluster.headline
+        : detail,
+    role: isEvent ? 'outcome' : 'state',
+    priority: isEvent ? 'reaction' : 'routine',
+    atUs: own.atUs,
+    question: ofCluster.question,
+    about: aboutOf(own),
+  };
+}
+
+function outranks({ rank, atUs }: DiskReport, other: Report, { nowUs, commands }: View): boolean {
+  if (other.headline === '') return true;
+  const actionUs = commands.action?.atUs ?? -Infinity;
+  // A later action is acknowledged first.
+  if (rank === 'event') return atUs >= actionUs || nowUs >= actionUs + READING_US;
+  if (isAlarm(other) || other.role === 'cause' || other.role === 'wait') return false;
+  return other.role === 'state'
+    ? other.priority === 'background' || other.priority === 'routine' || atUs > 0
+    : nowUs >= (other.endUs ?? other.atUs) + OTHER_OUTCOME_US;
+}
+
+function downReports({ disk, broker, view, strings }: Context): readonly DiskReport[] {
+  const { brokerId, process, processSinceUs: atUs } = broker;
+  const { removal, write } = disk.changes;
+  // Once the user has done something else, that has the headline.
+  const rank = (view.commands.action?.atUs ?? 0) <= atUs ? 'event' : 'routine';
+  const kinds = ['machine', 'pageCache', 'unflushed', 'disk', 'replica'] as const;
+  if (process === 'killed') return [{ ...strings.killed(brokerId, disk.dirty !== null), atUs, rank, kinds }];
+  if (process !== 'off') return [];
+  const lost = removal?.cause === 'powerCut' ? removal.offsets : null;
+  const text = lost !== null ? strings.lost(brokerId, lost) : strings.off(brokerId, write?.by === 'powerCut');
+  return [{ ...text, atUs, rank, kinds }];
+}
+
+/** Returns the reports on recent changes, the most important first. */
+function changeReports(context: Context): readonly DiskReport[] {
+  const { disk, strings } = context;
+  const { lookup, removal, roll, write } = disk.changes;
+  const events = [...startReports(context), ...(removal === undefined ? [] : removalReports(context, removal))];
+  return [
+    // A lookup stays, although retention or the cleaner goes on.
+    ...reportOn(lookup, strings.lookup, 'event', ['index', 'record']),
+    ...events.sort((a, b) => b.atUs - a.atUs),
+    ...reportOn(roll, ({ baseOffset }) => strings.rolled(baseOffset), 'routine', ['segment']),
+    ...reportOn(write?.by === 'writeBack' ? write : undefined, () => strings.writtenBack, 'routine', [
+      'disk',
+      'pageCache',
+    ]),
+  ];
+}
+
+function reportOn<Change extends { readonly atUs: number }>(
+  change: Change | undefined,
+  describe: (change: Change) => ReportText,
+  rank: DiskReport['rank'],
+  kinds: DiskReport['kinds'],
+): readonly DiskReport[] {
+  return change === undefined ? [] : [{ ...describe(change), atUs: change.atUs, rank, kinds }];
+}
+
+/** A broker reads its high watermark so soon after a recovery that one report tells both. */
+function startReports({ disk: { brokerId, changes }, strings }: Context): readonly DiskReport[] {
+  const { recovery, restore } = changes;
+  const fromOffset = recovery?.segments[0];
+  const recovered =
+    recovery === undefined || fromOffset === undefined
+      ? undefined
+      : {
+          ...strings.recovered(brokerId, fromOffset, recovery.discardedBytes, restore?.checkpointed ?? null),
+          atUs: restore?.atUs ?? recovery.atUs,
+        };
+  return [
+    ...reportOn(recovered, (text) => text, 'event', ['recoveryPointCheckpoint', 'disk']),
+    ...reportOn(restore, (one) => strings.restored(brokerId, one.checkpointed, one.highWatermark), 'event', [
+      'highWatermarkCheckpoint',
+      'ownHighWatermark',
+    ]),
+  ];
+}
+
+function removalReports({ disk, broker, strings }: Context, removal: Removal): readonly DiskReport[] {
+  const { cause, offsets, segmentCount, isStruck, atUs } = removal;
+  if (cause === 'powerCut' || cause === 'recovery' || offsets === null) return [];
+  const startOffset = replicaOn(broker, disk.key)?.logStartOffset ?? offsets.end;
+  const text =
+    cause === 'truncation'
+      ? strings.truncated(disk.brokerId, offsets.from)
+      : cause === 'compaction'
+        ? strings[isStruck ? 'cleaning' : 'cleaned']
+        : strings.deleted(cause, segmentCount, startOffset);
+  const kinds =
+    cause === 'truncation' ? (['replica', 'leaderEpochCheckpoint'] as const) : (['segment', 'partition'] as const);
+  return [{ ...text, atUs, rank: 'event', kinds }];
+}
+
+function stateReports({ disk, broker, strings }: Context): readonly DiskReport[] {
+  const state = (text: ReportText, ...kinds: DiskReport['kinds']): DiskReport => ({
+    ...text,
+    atUs: 0,
+    rank: 'routine',
+    kinds,
+  });
+  const replica = replicaOn(broker, disk.key);
+  const tiles = disk.segments.flatMap((segment) => segment.tiles);
+  const corrupt = tiles.find(({ damage, removed }) => damage === 'corrupt' && removed === 'none');
+  const { dirty } = disk;
+  const committedEnd = Math.min(dirty?.end ?? 0, replica === undefined ? 0 : committedOffsetOf(replica));
+  const stored =
+    dirty === null
+      ? state(strings[tiles.length === 0 && disk.segments.length === 1 ? 'empty' : 'allOnDisk'], 'disk')
+      : committedEnd > dirty.from
+        ? state(strings.committedButDirty({ from: dirty.from, end: committedEnd }), 'unflushed', 'pageCache')
+        : state(strings.appended, 'unflushed', 'pageCache');
+  return corrupt === undefined ? [stored] : [state(strings.corrupt, 'disk'), stored];
+}

@@ -1,0 +1,179 @@
+import { memo } from 'react';
+import { setUiState } from '../../../app/store/playground-store.ts';
+import { committedOffsetOf } from '../../../projection/committed.ts';
+import type { SegmentView, Tile } from '../../../projection/disk/replica-disk-view.ts';
+import { brokerById, replicaOn } from '../../../projection/lookup.ts';
+import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
+import { Entrance } from '../motion/Entrance.tsx';
+import { KeyShape } from '../shared/KeyShape.tsx';
+import { useSubject } from '../shared/use-subject.ts';
+import type { PlacedTile } from './disk-frame.ts';
+import { hasBytes, hasOffset, hasOffsets, SLIDE_SETTLES, type DiskScene } from './disk-scene.ts';
+import { useLookupStep } from './lookup-steps.tsx';
+import { useCursor } from './use-cursor.ts';
+
+/** Draws each batch in the page cache, on the disk or in both. */
+export function Batches({ scene }: { readonly scene: DiskScene }) {
+  const { store } = usePage().playground;
+  const strings = usePanelStrings().disk.tile;
+  const all = scene.segments.flatMap(({ segment, tiles }) => tiles.map((placed) => ({ segment, placed })));
+  const canOpen = ({ tile }: PlacedTile): boolean => tile.offsets !== null && tile.removed !== 'all';
+  const openable = all.map(({ placed }) => placed).filter(canOpen);
+  const open = (placed: PlacedTile | undefined): void =>
+    setUiState(store, { openBatch: placed?.tile.offsets?.from ?? null });
+  const cursor = useCursor(
+    openable.map(({ tile }) => tile.offsets?.from ?? 0),
+    (index) => open(openable[index]),
+  );
+  return (
+    <div className="disk-list" {...(openable.length === 0 ? {} : { 'aria-label': strings.list, ...cursor.list })}>
+      {all.map(({ segment, placed }) => {
+        const index = openable.indexOf(placed);
+        const option = {
+          id: cursor.idOf(index),
+          role: 'option',
+          'aria-selected': index === cursor.index,
+          onClick: () => open(placed),
+        };
+        return (
+          <div
+            key={placed.id}
+            className="disk-batch"
+            data-offset={placed.tile.offsets?.from}
+            {...(index < 0 ? { 'aria-hidden': true } : option)}
+          >
+            <Copies scene={scene} segment={segment} placed={placed} />
+          </div>
+        );
+      })}
+    </div>
+  );
+}
+
+interface CopiesProps {
+  readonly scene: DiskScene;
+  readonly segment: SegmentView;
+  readonly placed: PlacedTile;
+}
+
+function Copies({ scene, segment, placed: { tile, x, width } }: CopiesProps) {
+  const strings = usePanelStrings().disk.tile;
+  const { frame, disk, host, partition } = scene;
+  const { append, write, load, lookup, removal, recovery } = disk.changes;
+  const isStored = tile.removed !== 'all';
+  const isFound =
+    useLookupStep(lookup) >= 3 && lookup?.baseOffset === segment.baseOffset && lookup.position === tile.position;
+  const isOpen = isStored && disk.opened !== null && hasOffset(tile, disk.opened.offsets.from);
+  const isChecked =
+    recovery?.segments.includes(segment.baseOffset) === true && (tile.offsets?.end ?? Infinity) <= recovery.end;
+  const tone = useTone(scene, tile);
+  const subject = useSubject(
+    ...(tile.offsets === null ? [] : [{ kind: 'record', key: partition.key, offset: tile.offsets.from } as const]),
+  );
+  const dirtySubject = useSubject({ kind: 'unflushed', key: partition.key, host });
+  const look = `batch-tile ${tone}${isFound || isOpen ? ' found' : isChecked && isStored ? ' checked' : ''}`;
+  const face = (
+    <Face tile={tile} showsKey={disk.config?.isCompacted ?? false} isNarrow={width < 46 || frame.tileHeight < 46} />
+  );
+  const box = (top: number): React.CSSProperties => ({ left: x, top, width, height: frame.tileHeight });
+  const distance = { '--distance': `${frame.diskTileY - frame.cacheTileY}px` };
+  // What a power cut lost is drawn where it was missing.
+  const isLost = !isStored && removal?.cause === 'powerCut';
+  const isAppended = isStored && append !== undefined && tile.batchCount === 1 && hasOffsets(tile, append);
+  const isLoaded = load !== undefined && hasBytes(tile, segment.path, load.ranges);
+  const isWritten = write !== undefined && tile.isOnDisk && hasBytes(tile, segment.path, write.ranges);
+  return (
+    <>
+      <span className="sr-only">{strings.describe(tile)}</span>
+      {tile.cached === 'none' || isLost ? null : tile.cached === 'loading' ? (
+        <div className="batch-tile hole" style={box(frame.cacheTileY)} data-place="cache" />
+      ) : (
+        <div
+          className={`${look} ${isLoaded ? 'rising' : 'dropping'}${tile.cached === 'some' ? ' partly' : ''}`}
+          style={{ ...box(frame.cacheTileY), ...distance }}
+          aria-hidden="true"
+          data-place="cache"
+          data-subject={subject ?? (isStored && !tile.isOnDisk ? dirtySubject : undefined)}
+        >
+          <Entrance sinceUs={isAppended ? append.atUs : isLoaded ? load.doneUs : null} settles={SLIDE_SETTLES} />
+          {tile.cached === 'some' ? strings.partlyCached : face}
+        </div>
+      )}
+      {tile.isOnDisk || isLost ? (
+        <div
+          className={`${look} sinking`}
+          style={{ ...box(frame.diskTileY), ...distance }}
+          aria-hidden="true"
+          data-place="disk"
+          data-subject={subject}
+        >
+          <Entrance sinceUs={isWritten ? write.atUs : null} settles={SLIDE_SETTLES} />
+          {face}
+        </div>
+      ) : (
+        <div className="batch-tile hole" style={box(frame.diskTileY)} data-place="disk" />
+      )}
+    </>
+  );
+}
+
+/** Water blue is only for committed records. A tile that has both kinds is plain. */
+function useTone({ disk: { brokerId, key } }: DiskScene, tile: Tile): string {
+  return usePlayground(({ view, stageStory }) => {
+    const replica = replicaOn(brokerById(view, brokerId), key);
+    const { offsets, removed, damage } = tile;
+    if (removed !== 'none') return removed === 'all' ? 'struck' : 'thinned';
+    if (damage !== null || offsets === null) return 'damaged';
+    if (replica === undefined || offsets.end <= replica.logStartOffset) return 'plain';
+    const record = stageStory?.record;
+    const isMine =
+      record?.isMine === true && record.partition === key && record.offsets.some((one) => hasOffset(tile, one));
+    const committed = committedOffsetOf(replica);
+    const tone = offsets.end <= committed ? 'committed' : offsets.from >= committed ? 'dry' : 'plain';
+    return isMine && tile.batchCount === 1 && tone === 'committed' && replica.divergedFrom === null ? 'mine' : tone;
+  });
+}
+
+interface FaceProps {
+  readonly tile: Tile;
+  readonly showsKey: boolean;
+  readonly isNarrow: boolean;
+}
+
+const Face = memo(function Face({ tile, showsKey, isNarrow }: FaceProps) {
+  const strings = usePanelStrings().disk.tile;
+  const { offsets, label, batchCount, damage, removed, sizeBytes } = tile;
+  const word =
+    damage !== null
+      ? strings[damage]
+      : batchCount > 1
+        ? strings.batches(batchCount, isNarrow)
+        : removed === 'some'
+          ? strings.thinned
+          : label?.kind === 'empty'
+            ? strings.empty
+            : label?.kind === 'marker' || showsKey
+              ? label?.text
+              : undefined;
+  const hasShape = showsKey && label?.kind === 'key' && word === label.text;
+  return (
+    <>
+      <span className="batch-offsets">
+        {hasShape ? (
+          <svg width={12} height={12} viewBox="0 0 12 12">
+            <KeyShape name={label.text} />
+          </svg>
+        ) : null}
+        {offsets === null ? (
+          `${sizeBytes} B`
+        ) : (
+          <>
+            <span>{offsets.from}</span>
+            {offsets.end - offsets.from > 1 ? <span>–{offsets.end - 1}</span> : null}
+          </>
+        )}
+      </span>
+      {word === undefined ? null : <span className={batchCount > 1 ? 'batch-word wraps' : 'batch-word'}>{word}</span>}
+    </>
+  );
+});

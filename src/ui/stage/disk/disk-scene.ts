@@ -1,0 +1,47 @@
+import type { ByteRange, ReplicaDiskView, Tile } from '../../../projection/disk/replica-disk-view.ts';
+import type { OffsetRange, PartitionView } from '../../../projection/view.ts';
+import type { DiskFrame, PlacedHidden, PlacedSegment, PlacedTile } from './disk-frame.ts';
+
+/** Everything that the parts of the drawing share. */
+export interface DiskScene {
+  readonly frame: DiskFrame;
+  readonly disk: ReplicaDiskView;
+  readonly partition: Pick<PartitionView, 'key' | 'topic' | 'partition'>;
+  readonly host: string;
+  readonly segments: readonly PlacedSegment[];
+  readonly hidden: readonly PlacedHidden[];
+}
+
+/** A movement takes this many times as long as an effect on Replicas, because no slow message precedes it. */
+export const SLIDE_SETTLES = 3;
+
+/** Returns the tiles that are still in the log. */
+export function storedTiles(segments: readonly PlacedSegment[]): readonly PlacedTile[] {
+  return segments.flatMap(({ tiles }) => tiles).filter(({ tile }) => tile.removed !== 'all');
+}
+
+export function hasOffsets({ offsets }: Tile, range: OffsetRange): boolean {
+  return offsets !== null && offsets.from < range.end && range.from < offsets.end;
+}
+
+export function hasOffset(tile: Tile, offset: number): boolean {
+  return hasOffsets(tile, { from: offset, end: offset + 1 });
+}
+
+export function hasBytes({ position, sizeBytes, removed }: Tile, path: string, ranges: readonly ByteRange[]): boolean {
+  return (
+    removed === 'none' &&
+    ranges.some((range) => range.path === path && range.from < position + sizeBytes && position < range.end)
+  );
+}
+
+/** Returns where a marker below an offset stands, or null if that place is not drawn. */
+export function boundaryX(segments: readonly PlacedSegment[], offset: number): number | null {
+  const tiles = storedTiles(segments);
+  const before = tiles.find(({ tile }) => tile.offsets?.end === offset);
+  const after = tiles.find(({ tile }) => tile.offsets?.from === offset);
+  if (after !== undefined) return after.x - 2;
+  if (before !== undefined) return before.x + before.width + 2;
+  const empty = segments.find(({ segment }) => segment.baseOffset === offset && segment.state !== 'removed');
+  return empty === undefined ? null : empty.x + 4;
+}
