@@ -140,7 +140,7 @@ function Losses({ scene: { frame, disk }, placed }: PartProps) {
   const extent = extentOf(placed.tiles.filter(({ tile }) => tile.removed === 'all'));
   if (extent === null || (cause !== 'powerCut' && cause !== 'truncation' && cause !== 'recovery')) return null;
   return (
-    <Label within={placed} x={middleOf(extent)} y={frame.diskTileY + frame.tileHeight + 2} tone="bad">
+    <Label within={placed} x={middleOf(extent)} y={frame.diskTileY + frame.tileHeight + 1} tone="bad low on-card">
       {strings[cause]}
     </Label>
   );
