@@ -205,6 +205,7 @@ const EVENT_CLASSES: Readonly<Record<DisplayEvent['type'], EventClass>> = {
   FetchFailed: ['clients', 'quiet', 0],
   MetadataUpdated: ['clients', 'quiet', 0],
   CoordinatorFound: ['groups', 'quiet', 0],
+  CoordinatorLost: ['groups', 'quiet', 0],
   GroupJoining: ['groups', 'quiet', 0],
   GenerationJoined: ['groups', 'quiet', 0],
   PartitionsAssigned: ['groups', 'quiet', 0],

@@ -24,9 +24,22 @@ export interface OneRecord {
 /** When offsets are committed. `auto` means in poll() if `enable.auto.commit` is on, and otherwise never. */
 export type CommitTime = 'auto' | 'beforeProcessing' | 'afterProcessing';
 
+/** Why a member gives up its coordinator. It is `unavailable` if the connection has failed without a request in flight. */
+export type CoordinatorLossCause = 'errorResponse' | 'requestFailed' | 'sessionTimeout' | 'unavailable';
+
 /** The trace events of group members. Partitions have names such as `orders-0`. */
 export type MemberTrace =
   | ({ readonly type: 'CoordinatorFound'; readonly host: string } & ByMember)
+  /** The member has given up its coordinator, and will look it up again. `nodeId` is that of the coordinator's connection. */
+  | ({
+      readonly type: 'CoordinatorLost';
+      readonly host: string;
+      readonly port: number;
+      readonly nodeId: number;
+      readonly groupProtocol: 'classic' | 'consumer';
+      readonly cause: CoordinatorLossCause;
+      readonly error: string;
+    } & ByMember)
   | ({ readonly type: 'GroupJoining'; readonly reason: string } & ByMember)
   | ({
       readonly type: 'GenerationJoined';

@@ -130,6 +130,9 @@ function foldEvent(draft: Draft, event: ProcessTrace): void {
       return foldAcknowledged(draft, event);
     case 'RecordsConsumed':
       return foldConsumed(draft, event);
+    case 'CoordinatorLost':
+      // The lookup that follows is hashed. Hashing this event too would change the hashes in released links.
+      return;
     default:
       fold(draft, nameHash(event.type));
       foldFields(draft, event);

@@ -1,10 +1,22 @@
 import { partitionName } from '../narration/format.ts';
 import { hasProducer } from '../../engine/client/application/application-spec.ts';
-import { METADATA_UNSUPPORTED } from '../../engine/client/shared/error-messages.ts';
+import { errorMessage, METADATA_UNSUPPORTED } from '../../engine/client/shared/error-messages.ts';
+import type { MemberTrace } from '../../engine/client/trace.ts';
+import type { ErrorName } from '../../engine/protocol/errors.ts';
 import { findConfig } from '../../engine/configs/config-tables.ts';
 import { supportedConfigs } from '../../engine/configs/supported-configs.ts';
 import { consumerOfProgram } from '../../engine/machine/process-kinds.ts';
-import { debug, error, exceptionLine, info, KAFKA, warn, type LoggingProcess, type LogTable } from './log-entry.ts';
+import {
+  debug,
+  error,
+  exceptionLine,
+  info,
+  KAFKA,
+  nodeName,
+  warn,
+  type LoggingProcess,
+  type LogTable,
+} from './log-entry.ts';
 import type { LogMessage } from './log-view.ts';
 import { isIdempotent } from '../../engine/client/producer/producer-settings.ts';
 
@@ -93,6 +105,32 @@ function commitFailed(event: OfClient & { readonly error: string }, { program }:
     : error(APPLICATION, 'Offset commit failed', exceptionLine(event));
 }
 
+/**
+ * Returns the line of `markCoordinatorUnknown` in AbstractCoordinator, or in CoordinatorRequestManager for the consumer
+ * protocol. A failed request has the cause `null`, because its DisconnectException has no message.
+ */
+function coordinatorLost(
+  event: Extract<MemberTrace, { type: 'CoordinatorLost' }>,
+  process: LoggingProcess,
+): LogMessage {
+  const { host, port, nodeId, cause } = event;
+  const node = `${host}:${port} (id: ${nodeName(nodeId, process)} rack: null${process.isKafka4 ? ' isFenced: false' : ''})`;
+  const line = (details: string): string =>
+    `${consumer(event)} Group coordinator ${node} is unavailable or invalid due to cause: ${details}. Rediscovery will be attempted.`;
+  if (event.groupProtocol === 'consumer')
+    return info(
+      `${CONSUMER}.CoordinatorRequestManager`,
+      line(cause === 'errorResponse' ? errorMessage(event.error as ErrorName) : 'null'),
+    );
+  const details = {
+    errorResponse: `error response ${event.error}. isDisconnected: false`,
+    requestFailed: 'null. isDisconnected: true',
+    sessionTimeout: 'session timed out without receiving a heartbeat response. isDisconnected: false',
+    unavailable: 'coordinator unavailable. isDisconnected: true',
+  };
+  return info(COORDINATOR, line(details[cause]));
+}
+
 /** What simulated producers, consumers and their applications log. */
 export const CLIENT_LOG: LogTable = {
   ProducerReplaced: (event, process) => [
@@ -144,6 +182,7 @@ export const CLIENT_LOG: LogTable = {
           `${producer(event)} Transiting to ${event.severity} error state due to ${exceptionLine(event)}`,
         ),
   CoordinatorFound: (event) => info(COORDINATOR, `${consumer(event)} Discovered group coordinator ${event.host}`),
+  CoordinatorLost: coordinatorLost,
   GroupJoining: (event) => info(COORDINATOR, `${consumer(event)} (Re-)joining group`),
   GenerationJoined: (event) =>
     info(COORDINATOR, `${consumer(event)} Successfully joined group with generation ${event.generation}`),

@@ -26,6 +26,12 @@ export const error = atLevel('ERROR');
 
 export const KAFKA = 'org.apache.kafka';
 
+/** Returns a node's id in a log. The coordinator on broker 1 is 2147483646 in Kafka 3.9, and +1 in Kafka 4.4. */
+export function nodeName(id: number, { isKafka4 }: LoggingProcess): string {
+  const brokerId = 2 ** 31 - 1 - id;
+  return isKafka4 && brokerId < id ? `+${brokerId}` : String(id);
+}
+
 const PACKAGES: readonly (readonly [RegExp, string])[] = [
   [/^(Illegal(State|Argument)|Runtime|NumberFormat)Exception$/, 'java.lang'],
   [/^((Retriable)?CommitFailed|NoOffsetForPartition|LogTruncation)Exception$/, `${KAFKA}.clients.consumer`],

@@ -6,17 +6,11 @@ import { BROKER_LOG, fatalExit } from './broker-log.ts';
 import { CLIENT_LOG, clientsCreated, NETWORK_CLIENT } from './client-log.ts';
 import { CONTROLLER_LOG } from './controller-log.ts';
 import { COORDINATOR_LOG } from './coordinator-log.ts';
-import { info, KAFKA, warn, type LogEntry, type LoggingProcess, type LogTable } from './log-entry.ts';
+import { info, KAFKA, nodeName, warn, type LogEntry, type LoggingProcess, type LogTable } from './log-entry.ts';
 import type { LogMessage } from './log-view.ts';
 
 function isServer({ program }: LoggingProcess): boolean {
   return program.kind === 'kafka' || program.kind === 'kraft';
-}
-
-/** Returns a node's id in a log. The coordinator on broker 1 is 2147483646 in Kafka 3.9, and +1 in Kafka 4.4. */
-function nodeName(id: number, { isKafka4 }: LoggingProcess): string {
-  const brokerId = 2 ** 31 - 1 - id;
-  return isKafka4 && brokerId < id ? `+${brokerId}` : String(id);
 }
 
 function nodeDisconnected({ clientId, peerId, peer, port, reason }: NetworkTrace, process: LoggingProcess): LogMessage {

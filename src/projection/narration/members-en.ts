@@ -15,6 +15,8 @@ export const membersInEnglish = (
 ): Pick<Templates, MemberTrace['type'] | 'RecordProcessed' | 'ProcessingFailed' | 'ClientStartFailed'> => ({
   CoordinatorFound: (event) =>
     say`${event.client} found the coordinator of group ${event.group}: broker ${brokerIdOf(servers, event.host) ?? event.host}.`,
+  CoordinatorLost: (event) =>
+    say`${event.client} lost the coordinator of group ${event.group} (${event.error}) and looks it up again.`,
   GroupJoining: (event) =>
     say`${event.client} is joining group ${event.group}${event.reason === '' ? '' : ` (${event.reason})`}.`,
   GenerationJoined: (event) =>

@@ -14,6 +14,8 @@ export const membersInKorean = (
 ): Pick<Templates, MemberTrace['type'] | 'RecordProcessed' | 'ProcessingFailed' | 'ClientStartFailed'> => ({
   CoordinatorFound: (event) =>
     koreanSentence`${event.client}(이)가 그룹 ${event.group}의 코디네이터를 찾았습니다: 브로커 ${brokerIdOf(servers, event.host) ?? event.host}.`,
+  CoordinatorLost: (event) =>
+    koreanSentence`${event.client}(이)가 그룹 ${event.group}의 코디네이터를 잃어 다시 찾습니다(${event.error}).`,
   GroupJoining: (event) =>
     koreanSentence`${event.client}(이)가 그룹 ${event.group}에 참여를 요청합니다${event.reason === '' ? '' : `(${event.reason})`}.`,
   GenerationJoined: (event) =>

@@ -5,7 +5,7 @@ import { queueRequest, versionOf } from '../../../network-client/network-client.
 import { errorMessage } from '../../../protocol/error-messages.ts';
 import type { ErrorName } from '../../../protocol/errors.ts';
 import type { ApiName, RequestBodies } from '../../../protocol/generated/apis.ts';
-import type { ClientTrace } from '../../trace.ts';
+import type { ClientTrace, CoordinatorLossCause } from '../../trace.ts';
 import { lookUpCoordinator } from '../state/coordinator-lookup.ts';
 import { changeMember, type Generation, type MemberWork } from '../state/group-member.ts';
 import { throwFromPoll } from '../state/poll-exception.ts';
@@ -22,7 +22,26 @@ type GroupApi = Extract<
 export function findCoordinator(work: MemberWork): void {
   const { coordinator } = work.state.group;
   const found = lookUpCoordinator(work, coordinator);
+  if (found.node === null) traceCoordinatorLost(work, 'NETWORK_EXCEPTION', 'unavailable');
   if (found !== coordinator) changeMember(work, { coordinator: found });
+}
+
+/** Reports that the member is about to give up its coordinator, if it has one. */
+export function traceCoordinatorLost(work: MemberWork, error: ErrorName, cause: CoordinatorLossCause): void {
+  const { coordinator, settings } = work.state.group;
+  if (coordinator.node === null) return;
+  const { host, port, nodeId } = coordinator.node;
+  const { groupProtocol } = settings;
+  traceMember(work, {
+    type: 'CoordinatorLost',
+    ...memberTraceFields(work),
+    host,
+    port,
+    nodeId,
+    groupProtocol,
+    cause,
+    error,
+  });
 }
 
 /** Sends a request on the dedicated coordinator connection. The coordinator must be known. */

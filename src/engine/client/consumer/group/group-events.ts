@@ -59,7 +59,7 @@ export function onGroupRequestFailed(work: MemberWork, event: Extract<RequestEve
   if (event.api === 'ConsumerGroupHeartbeat' && next !== null)
     changeMember(work, { next: { ...next, isHeartbeatInFlight: false, reportedFields: 'all' } });
   if (event.nodeId !== coordinator.node?.nodeId) return false;
-  loseCoordinator(work, event.reason === 'timeout' ? 'REQUEST_TIMED_OUT' : 'NETWORK_EXCEPTION');
+  loseCoordinator(work, event.reason === 'timeout' ? 'REQUEST_TIMED_OUT' : 'NETWORK_EXCEPTION', 'requestFailed');
   return true;
 }
 

@@ -19,7 +19,7 @@ export function runHeartbeats(work: MemberWork): void {
   const { nowUs } = work.scope.context;
   if (!hasJoined(group) || nextHeartbeatWorkUs(work) > nowUs) return;
   if (group.coordinator.node === null) return findCoordinator(work);
-  if (group.heartbeats.sessionEndUs <= nowUs) return loseCoordinator(work, 'REQUEST_TIMED_OUT');
+  if (group.heartbeats.sessionEndUs <= nowUs) return loseCoordinator(work, 'REQUEST_TIMED_OUT', 'sessionTimeout');
   if (pollEndUs(work) <= nowUs) return leaveGroup(work, 'consumer poll timeout has expired.');
   sendHeartbeat(work, group);
 }

@@ -2,10 +2,11 @@ import { assignFields } from '../../../kernel/mutable.ts';
 import { mapValues } from '../../../kernel/persistent-map.ts';
 import { msToUs } from '../../../kernel/units.ts';
 import type { ErrorName } from '../../../protocol/errors.ts';
+import type { CoordinatorLossCause } from '../../trace.ts';
 import { markCoordinatorUnknown } from '../state/coordinator-lookup.ts';
 import { copyConsumed } from '../state/consumer-state.ts';
 import { putPartition } from '../state/put-partition.ts';
-import { memberTraceFields, retryUs, traceMember } from './coordinator-requests.ts';
+import { memberTraceFields, retryUs, traceCoordinatorLost, traceMember } from './coordinator-requests.ts';
 import { failCommit } from './commit-outcome.ts';
 import { changeMember, transitionMemberTo, NO_GENERATION, type MemberWork } from '../state/group-member.ts';
 
@@ -50,9 +51,14 @@ export function retryRebalance(work: MemberWork, error: ErrorName, wait: 'atOnce
 }
 
 /** Fails all requests in flight to a moved or unreachable coordinator and starts rediscovery. */
-export function loseCoordinator(work: MemberWork, error: ErrorName): void {
+export function loseCoordinator(
+  work: MemberWork,
+  error: ErrorName,
+  cause: CoordinatorLossCause = 'errorResponse',
+): void {
   const { coordinator, commits, step, next } = work.state.group;
   if (coordinator.node === null) return;
+  traceCoordinatorLost(work, error, cause);
   changeMember(work, {
     coordinator: markCoordinatorUnknown(work, coordinator),
     commits: [],
