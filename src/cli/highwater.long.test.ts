@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { highwater } from '../testing/built-command.ts';
 
@@ -7,6 +8,14 @@ describe('the CLI as a process', () => {
     expect({ status, err }).toEqual({ status: 0, err: '' });
     expect(out).toContain('NOT_ENOUGH_REPLICAS');
     expect(out).toMatch(/trace hash [0-9a-f]{16} .*\n\d+ claims hold, 0 fail\n$/);
+  });
+
+  test('runs a lab on config files without adding a topic, a producer or a consumer', () => {
+    const lab = 'src/testing/cases/labs/lab-cluster';
+    const { out } = highwater(['shell', `${lab}/compose.yml`], readFileSync(`${lab}/lab.sh`, 'utf8'));
+    expect(out).toMatch(/^hello\nProcessed a total of 1 messages\ngreetings:0:1\nconsole-consumer-\d+\n$/);
+    const withoutTopic = 'src/testing/cases/drill/assumed-topic.yml';
+    expect(highwater(['shell', withoutTopic], 'kafka-topics --list\necho end\n').out).toBe('end\n');
   });
 
   test('runs piped lines in the shell without a prompt, and exits with 2 if the last one is rejected', () => {

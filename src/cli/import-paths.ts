@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { parseImport, type ImportErrorLocation } from '../app/files/parse-import.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
 import type { ImportNote } from '../kafka-tools/import/import-notes.ts';
+import type { TrafficOptions } from '../kafka-tools/import/imported-scenario.ts';
 import { InputError } from '../kafka-tools/output.ts';
 import { toRunRequest } from '../runtime/api/run-request.ts';
 import { readScenarioText } from '../runtime/cues/read-scenario.ts';
@@ -17,7 +18,10 @@ export interface ImportedScenario {
 }
 
 /** Returns the scenario of a link, a built-in name, a scenario file, or files that together describe one cluster. */
-export function importPaths(paths: readonly string[]): ImportedScenario {
+export function importPaths(
+  paths: readonly string[],
+  traffic: TrafficOptions = { withProducers: true },
+): ImportedScenario {
   const [first = ''] = paths;
   const isBuiltIn = isLink(first)
     ? first.includes('#/1/lesson/')
@@ -28,7 +32,7 @@ export function importPaths(paths: readonly string[]): ImportedScenario {
     text: isLink(name) ? name : readTextFile(name),
     readEnvFile: (reference: string) => readEnvFile(name, reference),
   }));
-  const result = parseImport(sources, { withProducers: true, readScenario: readScenarioText });
+  const result = parseImport(sources, { ...traffic, readScenario: readScenarioText });
   if (!result.ok)
     throw new InputError(`${result.file ?? paths.join(', ')}: ${describePlace(result.place)}${result.reason}`);
   const { run, kind, notes } = result;

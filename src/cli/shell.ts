@@ -82,12 +82,12 @@ export async function runShell(
   }
 }
 
-/** Returns the scenario that one argument names, or else imports the files and prints the import's notes. */
+/** Returns the scenario that one argument names, or else imports the files without added traffic and prints the import's notes. */
 function scenarioOfPaths(paths: readonly string[], io: Io): Scenario {
   const [first = ''] = paths;
   const isFile = builtInScenario(first) === undefined && existsSync(first) && statSync(first).isFile();
   if (paths.length === 1 && (!isFile || isWholeRun(readTextFile(first)))) return findScenario(first);
-  const { scenario, notes } = importPaths(paths);
+  const { scenario, notes } = importPaths(paths, { withProducers: false, withTopic: false });
   for (const note of notes) if (note.type !== 'configWarning') io.err(printable(noteStrings(note).en));
   return scenario;
 }

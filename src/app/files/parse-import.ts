@@ -7,7 +7,7 @@ import { parseRecording } from '../../scenario/recording/parse-recording.ts';
 import { isRecording, MAX_RECORDING_BYTES, type Recording } from '../../scenario/recording/recording.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import type { ImportNote } from '../../kafka-tools/import/import-notes.ts';
-import { importCluster } from '../../kafka-tools/import/imported-scenario.ts';
+import { importCluster, type TrafficOptions } from '../../kafka-tools/import/imported-scenario.ts';
 import { NOT_A_DESCRIPTION, readDescription, type ImportSource } from '../../kafka-tools/import/read-description.ts';
 import { isJsonManifest } from '../../kafka-tools/import/split-input.ts';
 import type { Parsed } from '../../scenario/format/schema.ts';
@@ -30,8 +30,7 @@ export type ImportErrorLocation =
   | { readonly kind: 'character'; readonly character: number }
   | { readonly kind: 'field'; readonly path: string };
 
-interface ImportOptions {
-  readonly withProducers: boolean;
+interface ImportOptions extends TrafficOptions {
   /** Reads a scenario file. The default needs no engine, and therefore rejects cues. */
   readonly readScenario?: (source: string) => Parsed<Scenario>;
 }

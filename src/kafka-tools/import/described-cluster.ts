@@ -105,3 +105,10 @@ export function modeOf({ topics, groups }: DescribedCluster): ClusterMode {
   const hasElr = topics.some(({ partitions }) => partitions.some(({ elr }) => elr !== undefined));
   return hasElr || groups.some(usesConsumerProtocol) ? 'kraft' : 'zookeeper';
 }
+
+export interface TrafficChoice {
+  /** Whether the import adds producers and a consumer where the input has none. */
+  readonly addsTraffic: boolean;
+  /** Whether a cluster without any topic gets one. */
+  readonly addsTopic: boolean;
+}

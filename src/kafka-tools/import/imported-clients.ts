@@ -4,7 +4,7 @@ import { steadyProducer } from '../../scenario/format/building-blocks.ts';
 import { MAX_MACHINES } from '../../scenario/format/parse-scenario.ts';
 import { NOTES } from './config-notes.ts';
 import { applicationClients, itemsOf } from './declared-cluster.ts';
-import type { DescribedCluster } from './described-cluster.ts';
+import type { DescribedCluster, TrafficChoice } from './described-cluster.ts';
 import type { AddNote } from './import-notes.ts';
 import { importedConfigs, type ConfigContext } from './imported-configs.ts';
 import { groupsOf } from './imported-groups.ts';
@@ -20,12 +20,10 @@ const RECORDS_PER_TRANSACTION = 4;
 
 type Clients = Pick<ClusterSpec, 'producers' | 'consumers'>;
 
-interface Traffic {
+interface Traffic extends TrafficChoice {
   readonly topics: ClusterSpec['topics'];
   /** The topics that need traffic to reach their described state. */
   readonly required: readonly string[];
-  /** Whether the other topics without a producer get one too. */
-  readonly addsProducers: boolean;
   readonly brokerCount: number;
 }
 
@@ -58,7 +56,7 @@ export function clientsFor(
     };
   });
   const consumers = [
-    ...groupsOf(cluster, context),
+    ...groupsOf(cluster, traffic, context),
     ...declared.consumers.map((client) => ({
       ...client,
       config: { ...client.config, configs: importedConfigs('consumer', client.config.configs, context) },
@@ -100,7 +98,7 @@ function hasSingleAddress(configs: ConfigTexts): boolean {
 
 /** Returns a producer for each topic of each application. One whose topics are unknown may write to any, so it writes to all. */
 function producersOf(cluster: DescribedCluster, traffic: Traffic, note: AddNote): Clients['producers'] {
-  const { required, addsProducers } = traffic;
+  const { required, addsTraffic } = traffic;
   // If not all fit, each combination of durability settings still gets a producer.
   const spread = sample(
     traffic.topics,
@@ -113,7 +111,7 @@ function producersOf(cluster: DescribedCluster, traffic: Traffic, note: AddNote)
     ...client,
     topics: client.topics.length === 0 ? all : client.topics.filter((topic) => known.has(topic)),
   }));
-  const unwritten = [...(addsProducers && cluster.declared.producers.length === 0 ? known : new Set(required))]
+  const unwritten = [...(addsTraffic && cluster.declared.producers.length === 0 ? known : new Set(required))]
     .filter((topic) => !stated.some(({ topics }) => topics.includes(topic)))
     .slice(0, stated.some(({ topics }) => topics === all) ? 0 : MAX_ASSUMED_TOPICS);
   if (unwritten.length > 0) note({ type: 'producersAdded', count: unwritten.length });

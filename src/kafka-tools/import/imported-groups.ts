@@ -8,6 +8,7 @@ import {
   usesConsumerProtocol,
   type DescribedCluster,
   type DescribedGroup,
+  type TrafficChoice,
 } from './described-cluster.ts';
 import type { ImportNote } from './import-notes.ts';
 import { importedConfigs, isSecret, type ConfigContext } from './imported-configs.ts';
@@ -33,18 +34,20 @@ const ASSUMED_GROUP = 'app';
 
 /**
  * Returns the described members with the settings of their group's application, and a consumer for each other
- * application. Config files without any consumer get one.
+ * application. Config files without any consumer get one if traffic is added.
  */
-export function groupsOf(cluster: DescribedCluster, context: ConfigContext): ClusterSpec['consumers'] {
+export function groupsOf(
+  cluster: DescribedCluster,
+  { addsTraffic }: TrafficChoice,
+  context: ConfigContext,
+): ClusterSpec['consumers'] {
   const { declared, topics } = cluster;
   const { note } = context;
   const own = topics.map(({ topic }) => topic).filter((name) => !isInternalTopic(name));
   let members = consumersOf(cluster.groups, note);
   const stated = applicationClients(declared, 'consumer');
   const lacksGroup =
-    stated.length + members.length + declared.consumers.length === 0 &&
-    declared.hasConfigFiles === true &&
-    declared.isExport !== true;
+    stated.length + members.length + declared.consumers.length === 0 && declared.hasConfigFiles === true && addsTraffic;
   const added: ClusterSpec['consumers'][number][] = [];
   const assumed: typeof stated = [{ role: 'consumer', prefix: 'consumer', topics: [], configs: {} }];
   for (const { prefix, topics: named, configs } of lacksGroup ? assumed : stated) {

@@ -6,7 +6,13 @@ import { controllerFirst, EPOCH_MS } from '../../scenario/format/building-blocks
 import { MAX_FINDINGS, parseScenario } from '../../scenario/format/parse-scenario.ts';
 import { NOTES } from './config-notes.ts';
 import { rackField } from './declared-cluster.ts';
-import { brokerIdsOf, isInternalTopic, type DescribedCluster, type DescribedTopic } from './described-cluster.ts';
+import {
+  brokerIdsOf,
+  isInternalTopic,
+  type DescribedCluster,
+  type DescribedTopic,
+  type TrafficChoice,
+} from './described-cluster.ts';
 import { kindOfNote, NOTE_KINDS, noteSome, type AddNote, type ImportNote } from './import-notes.ts';
 import { clientsFor } from './imported-clients.ts';
 import { importedConfigs, INTERNAL_TOPIC_CONFIGS, type ConfigContext } from './imported-configs.ts';
@@ -35,11 +41,19 @@ export type ImportResult =
   | { readonly ok: true; readonly scenario: Scenario; readonly notes: readonly ImportNote[]; readonly openAtMs: number }
   | { readonly ok: false; readonly reason: string };
 
+export interface TrafficOptions {
+  /** Whether a cluster gets producers for traffic, and a consumer if it has none. */
+  readonly withProducers: boolean;
+  /** Whether a cluster without a topic gets one. By default it does if it has clients or gets them. */
+  readonly withTopic?: boolean;
+}
+
 /** Converts a described cluster to a scenario that leads to the described state. */
-export function importCluster(described: DescribedCluster, options: { readonly withProducers: boolean }): ImportResult {
+export function importCluster(described: DescribedCluster, options: TrafficOptions): ImportResult {
   const notes = [...described.declared.notes];
   const note: AddNote = (one) => void notes.push(one);
-  const { cluster, nodes, assumptions } = completeCluster(described, note);
+  const traffic = chooseTraffic(described, options);
+  const { cluster, nodes, assumptions } = completeCluster(described, traffic, note);
   const { mode } = nodes;
   const { declared } = cluster;
   const realRelease = realReleaseOf(declared, mode);
@@ -75,10 +89,9 @@ export function importCluster(described: DescribedCluster, options: { readonly w
   const cutOff = own
     .flatMap(rowsOf)
     .filter((row) => failures.cuts.some(({ from, to }) => row.leader === to && row.replicas.includes(from)));
-  const addsProducers = options.withProducers && declared.isExport !== true;
   const { statesAcks, ...clients } = clientsFor(
     cluster,
-    { required: cutOff.map(({ topic }) => topic), topics, addsProducers, brokerCount: brokerIds.length },
+    { required: cutOff.map(({ topic }) => topic), topics, ...traffic, brokerCount: brokerIds.length },
     context,
   );
   const controller = cutOff.length === 0 || mode === 'kraft' ? undefined : findReachableBroker(brokerIds, failures);
@@ -133,13 +146,20 @@ export function importCluster(described: DescribedCluster, options: { readonly w
   });
 }
 
+/** Returns what the import adds. An exported cluster is complete, so it gets nothing. */
+function chooseTraffic({ declared }: DescribedCluster, { withProducers, withTopic }: TrafficOptions): TrafficChoice {
+  if (declared.isExport === true) return { addsTraffic: false, addsTopic: false };
+  return { addsTraffic: withProducers, addsTopic: withTopic ?? (withProducers || declared.applications.length > 0) };
+}
+
 /** Returns the cluster with checked broker configs, defaults for what its topics lack, and sizes and ids within the limits. */
 function completeCluster(
   described: DescribedCluster,
+  traffic: TrafficChoice,
   note: AddNote,
 ): ClusterWithNodes & { readonly assumptions: [AssumedSetting, string][] } {
   const nodes = nodesOf(described, note);
-  const stated = allTopics(described);
+  const stated = allTopics(described, traffic);
   const configs = importedConfigs(
     'broker',
     { ...nodes.configs, ...internalTopicFactors(stated) },

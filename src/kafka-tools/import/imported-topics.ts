@@ -6,6 +6,7 @@ import {
   type DescribedCluster,
   type DescribedPartition,
   type DescribedTopic,
+  type TrafficChoice,
 } from './described-cluster.ts';
 import { noteSome, type ImportNote } from './import-notes.ts';
 import type { Release } from '../../engine/kernel/release.ts';
@@ -30,16 +31,21 @@ interface TopicImportOptions {
 const ASSUMED_TOPIC = 'events';
 
 /** Merges the topics of tool output, config files and clients. The output shows what exists, so its replicas win. */
-export function allTopics({ topics, groups, declared }: DescribedCluster): readonly DescribedTopic[] {
+export function allTopics(
+  { topics, groups, declared }: DescribedCluster,
+  { addsTopic }: TrafficChoice,
+): readonly DescribedTopic[] {
   const all = new Map(topics.map((topic) => [topic.topic, topic]));
   const used = [
     ...declared.producers.map(({ config }) => config.topic),
     ...declared.consumers.flatMap(({ config }) => [config.topic, ...(config.moreTopics ?? [])]),
     ...declared.applications.flatMap(({ clients }) => clients.flatMap((client) => client.topics)),
   ];
-  const isEmpty =
-    [topics, groups, declared.topics, used].every(({ length }) => length === 0) && declared.isExport !== true;
-  const implied = (isEmpty ? [ASSUMED_TOPIC] : used).map((topic): DeclaredTopic => ({ topic, configs: {} }));
+  const isEmpty = [topics, groups, declared.topics, used].every(({ length }) => length === 0);
+  const implied = (isEmpty && addsTopic ? [ASSUMED_TOPIC] : used).map((topic): DeclaredTopic => ({
+    topic,
+    configs: {},
+  }));
   for (const { topic, configs, partitionCount, replicationFactor, assignment = [] } of [...declared.topics, ...implied])
     all.set(topic, {
       topic,
