@@ -18,6 +18,8 @@ export const PORT = 9092;
 const PROPAGATION_US = 3_000_000;
 /** Deleting a topic takes several round trips, and its name cannot be used again until then. */
 const DELETION_US = 8_000_000;
+/** The default of `replica.high.watermark.checkpoint.interval.ms`. */
+const CHECKPOINT_INTERVAL_US = 5_000_000;
 /** An admin client that is running reports its own timeout long before this. */
 const NO_RESPONSE_US = 180_000_000;
 /** Matches the lines that Kafka's tools print to standard error: log messages, stack traces and some remarks. */
@@ -59,6 +61,14 @@ export async function waitForPropagation(process: Process): Promise<void> {
   const { host, lastChange } = process;
   // The change lies in the future after a rewind or in another run.
   while (host.nowUs() >= lastChange.atUs && host.nowUs() < lastChange.appliedUs) await advance(process);
+}
+
+/** Waits until the followers have learned the high watermark of the last change or write, and have checkpointed it. */
+export async function waitForCheckpoint(process: Process): Promise<void> {
+  const { host, lastChange, lastWrite } = process;
+  const passed = [lastChange.atUs, lastWrite.atUs].filter((atUs) => atUs <= host.nowUs());
+  const untilUs = Math.max(...passed) + PROPAGATION_US + CHECKPOINT_INTERVAL_US;
+  while (host.nowUs() < untilUs) await advance(process);
 }
 
 export function recordChange({ host, lastChange }: Process, { type }: Command): void {

@@ -14,6 +14,7 @@ export const BUILTINS: Readonly<Record<string, Program>> = {
   mkdir,
   pwd,
   exit,
+  logout: exit,
   true: () => 0,
   ':': () => 0,
   false: () => 1,

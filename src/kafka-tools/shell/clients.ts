@@ -39,6 +39,7 @@ export async function withClient<Result>(
       await createOnFirstUse(process, addition.config);
       return await work(name);
     } finally {
+      if (addition.type === 'addProducer') process.lastWrite.atUs = host.nowUs();
       // The removal is rejected if the user has already removed the client.
       const removal = await host.issue({ type: 'removeClient', client: name });
       // The next command must find the offsets committed and the group empty. Ctrl-C returns to the prompt at once.

@@ -5,7 +5,8 @@ import { PROGRAM_NAMES } from './programs.ts';
 import { toolNameOf } from '../commands/run-tool.ts';
 import { isKcat } from './kcat.ts';
 import { KCAT_FLAGS } from './kcat-options.ts';
-import { machineNamesOf } from './machine-names.ts';
+import { machineNamesOf, nodeNamesOf } from './machine-names.ts';
+import { SYSTEMCTL_VERBS } from './systemctl.ts';
 import { releaseOfMode } from '../../engine/world/scenario-features.ts';
 import { CONTROLLER_PORT } from '../../engine/metadata/hosts.ts';
 
@@ -71,8 +72,11 @@ function candidatesFor(before: string, part: string, view: CompletionContext): r
   }
   // The line is incomplete, so it is not parsed. The program is the first known name after any prompt or wrapper.
   const words = before.trim().split(/\s+/);
-  const at = words.findIndex((word) => word !== 'docker' && PROGRAM_NAMES.includes(toolNameOf(word)));
+  const at = words.findIndex((word) => word !== 'docker' && word !== 'ssh' && PROGRAM_NAMES.includes(toolNameOf(word)));
   const [tool, args] = [toolNameOf(words[at] ?? ''), words.slice(at + 1)];
+  if (at < 0 && words.at(-1) === 'ssh') return nodeNamesOf(view);
+  if (tool === 'systemctl')
+    return args.length === 0 ? SYSTEMCTL_VERBS : ['kafka', ...(view.run.mode === 'kraft' ? [] : ['zookeeper'])];
   if (FAULT_VERBS.has(tool)) return machineNamesOf(view);
   if (isKcat(tool)) return args.at(-1) === '-t' ? valueCandidates('topic', [], view) : KCAT_FLAGS;
   if (tool === SHELL) return view.run.mode === 'kraft' ? [] : shellCandidates(args, view);

@@ -5,7 +5,8 @@ import type { ExitStatus } from '../output.ts';
 import { logTime } from './admin-tools.ts';
 import { propertiesOf, requireAlive, requireSupported, withClient, withoutAddress, exceptionText } from './clients.ts';
 import { followTrace, type ClientEvent } from './host.ts';
-import { FormatError, offsetsFormatter } from './offsets-formatter.ts';
+import { deserializer, FormatError, type Deserializer, type RecordPart } from './deserializers.ts';
+import { offsetsFormatter } from './offsets-formatter.ts';
 import { advance, ShellError, type Process } from './process.ts';
 import { replicaOn } from '../../projection/lookup.ts';
 import type { Command } from '../../engine/world/command.ts';
@@ -21,6 +22,8 @@ const FORMAT_PROPERTIES = [
   'key.separator',
   'headers.separator',
   'null.literal',
+  'key.deserializer',
+  'value.deserializer',
 ];
 
 /** How long a consumer in a script keeps running after it has caught up, in place of the user's Ctrl-C. */
@@ -51,18 +54,23 @@ export async function printRecords(
   });
   requireSupported(format, FORMAT_PROPERTIES);
   const formatter = offsetsFormatter(options.one('formatter') ?? '', process);
-  for (const name of ['key-deserializer', 'value-deserializer', ...(formatter === null ? ['formatter'] : [])])
-    if (!/(^|\.)(StringDeserializer|DefaultMessageFormatter)$/.test(options.one(name) ?? 'StringDeserializer'))
-      throw new UsageError(
-        `Highwater does not support --${name} ${options.one(name)}. Records are printed as text, or with org.apache.kafka.tools.consumer.OffsetsMessageFormatter.`,
-      );
+  if (
+    formatter === null &&
+    !/(^|\.)DefaultMessageFormatter$/.test(options.one('formatter') ?? 'DefaultMessageFormatter')
+  )
+    throw new UsageError(
+      `Highwater does not support --formatter ${options.one('formatter')}. Records are printed as text, or with org.apache.kafka.tools.consumer.OffsetsMessageFormatter.`,
+    );
+  const deserializerOf = (part: RecordPart): Deserializer =>
+    deserializer(part, format[`${part}.deserializer`] ?? options.one(`${part}-deserializer`) ?? 'StringDeserializer');
+  const style = { format, key: deserializerOf('key'), value: deserializerOf('value') };
   const { config } = addition;
   const timeoutMs = options.number('timeout-ms') ?? -1;
   const newEvents = followTrace(process.host);
   const progress = { count: 0 };
   const print = (partition: number, record: PrintedRecord): void => {
     progress.count++;
-    process.write(formatter?.(record) ?? `${formatRecord(record, partition, format)}\n`);
+    process.write(formatter?.(record) ?? `${formatRecord(record, partition, style)}\n`);
   };
   const limits = { maxRecords: config.console?.maxRecords ?? null, timeoutUs: timeoutMs < 0 ? null : timeoutMs * 1000 };
   let hasStarted = false;
@@ -236,8 +244,15 @@ function topicsOf(options: ToolOptions, { host, name }: Process): readonly strin
   return topics;
 }
 
+interface RecordStyle extends Readonly<Record<RecordPart, Deserializer>> {
+  readonly format: Readonly<Record<string, string>>;
+}
+
 /** Formats a record as DefaultMessageFormatter does. */
-function formatRecord(record: PrintedRecord, partition: number, format: Readonly<Record<string, string>>): string {
+function formatRecord(record: PrintedRecord, partition: number, style: RecordStyle): string {
+  const { format } = style;
+  const isPrinted = (name: string): boolean =>
+    (format[`print.${name}`] ?? String(name === 'value')).trim().toLowerCase() === 'true';
   const text = (value: string | null): string => value ?? format['null.literal'] ?? 'null';
   const headers = record.headers.map(({ key, value }) => `${key}:${text(value)}`);
   const columns = {
@@ -246,11 +261,11 @@ function formatRecord(record: PrintedRecord, partition: number, format: Readonly
     offset: `Offset:${record.offset}`,
     delivery: `Delivery:${record.deliveryCount ?? 'NOT_PRESENT'}`,
     headers: headers.length === 0 ? 'NO_HEADERS' : headers.join(format['headers.separator'] ?? ','),
-    key: text(record.key),
-    value: text(record.value),
+    key: isPrinted('key') ? text(style.key(record)) : '',
+    value: isPrinted('value') ? text(style.value(record)) : '',
   };
   return Object.entries(columns)
-    .filter(([name]) => (format[`print.${name}`] ?? String(name === 'value')).trim().toLowerCase() === 'true')
+    .filter(([name]) => isPrinted(name))
     .map(([, column]) => column)
     .join(format['key.separator'] ?? '\t');
 }

@@ -6,7 +6,7 @@ import { runDumpLog } from '../dump-log/dump-log.ts';
 import { parseDumpOptions } from '../dump-log/dump-options.ts';
 import type { ExitStatus } from '../output.ts';
 import { checkAdminConfigs, runRequests, waitForPropagation } from './admin-tools.ts';
-import { machineOfPath } from './disk-paths.ts';
+import { machineOfPath, missingOnDisk } from './disk-paths.ts';
 import { resolvePath } from './files.ts';
 import { compileGlob } from './patterns.ts';
 import { ShellError, type Process } from './process.ts';
@@ -119,7 +119,8 @@ async function readFolder(process: Process, folder: string): Promise<readonly Fi
       if (files.length > 0) return files;
     }
   }
+  const hint = missingOnDisk(process, folder) ?? 'A path looks like b1:orders-0/00000000000000000000.log.';
   throw new ShellError(
-    `${folder === '' ? '.' : folder}: no such partition folder on ${named ?? 'any broker'}. A path looks like b1:orders-0/00000000000000000000.log.`,
+    `${folder === '' ? '.' : folder}: no such partition folder on ${named ?? 'any broker'}. ${hint}`,
   );
 }

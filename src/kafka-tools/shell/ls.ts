@@ -1,5 +1,5 @@
 import type { ExitStatus } from '../output.ts';
-import { findEntries, type Entry } from './disk-paths.ts';
+import { findEntries, missingOnDisk, type Entry } from './disk-paths.ts';
 import { FileError, type Process } from './process.ts';
 import { parseFlags } from './text-input.ts';
 import { waitForPropagation } from './admin-tools.ts';
@@ -53,10 +53,12 @@ export async function ls(process: Process): Promise<ExitStatus> {
   process.write(
     [files, ...sorted(found).filter(isOpened).flatMap(blocksOf)].filter((block) => block !== '').join('\n'),
   );
-  if (missing.length === 0) return 0;
-  throw new FileError(
-    `ls: cannot access '${missing.join("', '")}': No such file or directory. The brokers store their logs in ${process.host.view().brokers[0]?.logDirs.join(' and ')}.`,
-  );
+  const [firstMissing] = missing;
+  if (firstMissing === undefined) return 0;
+  const hint =
+    missingOnDisk(process, firstMissing) ??
+    `The brokers store their logs in ${process.host.view().brokers[0]?.logDirs.join(' and ')}.`;
+  throw new FileError(`ls: cannot access '${missing.join("', '")}': No such file or directory. ${hint}`);
 }
 
 function sizeOf({ bytes }: Entry): number {

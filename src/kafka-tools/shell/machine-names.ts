@@ -10,6 +10,11 @@ export function machineNamesOf(view: Cluster): readonly string[] {
   return [...new Set(hostsOf(view).map((host) => displayNameOf(view, host)))];
 }
 
+/** Returns the names that the terminal offers for the brokers, controllers and ZooKeeper servers. */
+export function nodeNamesOf(view: Cluster): readonly string[] {
+  return [...new Set([...view.brokers, ...view.quorum.servers].map(({ host }) => displayNameOf(view, host)))];
+}
+
 /** Returns a node's imported name, with its number if its Compose service has replicas, or else its host name. */
 export function displayNameOf(view: Cluster, host: string): string {
   const [name] = namedNodes(view).find(({ machine }) => machine === host)?.names ?? [];
@@ -30,10 +35,23 @@ export function findMachines(view: Cluster, word: string): readonly string[] {
   return host === undefined ? [] : [host];
 }
 
-/** Returns the machines that a container, service or pod name refers to. Only a service with replicas has several. */
+/**
+ * Returns the machines that a container, service, pod or host name refers to. Only a service with replicas has several.
+ * A host name may have a domain or lack it.
+ */
 export function findContainers(view: Cluster, name: string): readonly string[] {
   const exact = findMachines(view, name);
-  return exact.length > 0 || hasImportedNames(view) ? exact : [findByNumber(view, name) ?? []].flat();
+  if (exact.length > 0) return exact;
+  const short = withoutDomain(name);
+  if (!hasImportedNames(view)) return [findByNumber(view, name) ?? findByNumber(view, short) ?? []].flat();
+  const hosts = namedNodes(view).filter(({ names }) =>
+    names.some((one) => one === short || withoutDomain(one) === name),
+  );
+  return hosts.length === 1 ? hosts.map(({ machine }) => machine) : [];
+}
+
+function withoutDomain(name: string): string {
+  return name.replace(/\.[a-z].*$/i, '');
 }
 
 /** Returns the first machine that a container name refers to, as `docker compose exec` does, or null. */

@@ -1,11 +1,11 @@
 import type { ConsumedRecord } from '../../engine/client/trace.ts';
-import { base64Decode } from '../../engine/kernel/base64.ts';
 import { DecodeError } from '../../engine/protocol/codec.ts';
 import { offsetCommitKeyCodec } from '../../engine/protocol/generated/offset-commit-key.ts';
 import { offsetCommitValueCodec } from '../../engine/protocol/generated/offset-commit-value.ts';
 import { decodeStored, storedVersion } from '../../engine/protocol/stored-record.ts';
 import { UsageError } from '../commands/tool-options.ts';
 import { storedJson } from '../dump-log/coordinator-records.ts';
+import { FormatError, recordBytes } from './deserializers.ts';
 import type { Process } from './process.ts';
 
 const FORMATTER = 'org.apache.kafka.tools.consumer.OffsetsMessageFormatter';
@@ -13,9 +13,6 @@ const FORMATTER = 'org.apache.kafka.tools.consumer.OffsetsMessageFormatter';
 const LEGACY_FORMATTER = 'kafka.coordinator.group.GroupMetadataManager$OffsetsMessageFormatter';
 /** Higher key versions belong to a group's other records. */
 const MAX_COMMIT_KEY_VERSION = 1;
-
-/** A record that a formatter cannot decode. The message is Java's exception. */
-export class FormatError extends Error {}
 
 type Format = (key: Uint8Array, value: Uint8Array | null) => string;
 
@@ -49,10 +46,7 @@ export function offsetsFormatter(className: string, process: Process): ((record:
 
 /** Returns the text of an offset commit, or an empty string for any other record. */
 function formatCommit(record: ConsumedRecord, format: Format): string {
-  const [key = null, value = null] = (['key', 'value'] as const).map((part) => {
-    const text = (record.base64 ?? record)[part];
-    return text === null ? null : record.base64 === undefined ? new TextEncoder().encode(text) : base64Decode(text);
-  });
+  const [key, value] = [recordBytes(record, 'key'), recordBytes(record, 'value')];
   try {
     if (key === null) return '';
     if (key.length < 2) throw new FormatError('java.nio.BufferUnderflowException');

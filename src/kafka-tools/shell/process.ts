@@ -15,10 +15,18 @@ export interface ShellEnvironment {
   readonly clientNames: Set<string>;
   /** The virtual time at which a tool last changed the cluster, and by which every broker should have applied it. */
   readonly lastChange: { atUs: number; appliedUs: number };
+  /** The virtual time at which a tool's producer last finished. */
+  readonly lastWrite: { atUs: number };
 }
 
 export function newEnvironment(host: ShellHost): ShellEnvironment {
-  return { host, files: new Map(), clientNames: new Set(), lastChange: { atUs: 0, appliedUs: 0 } };
+  return {
+    host,
+    files: new Map(),
+    clientNames: new Set(),
+    lastChange: { atUs: 0, appliedUs: 0 },
+    lastWrite: { atUs: 0 },
+  };
 }
 
 /** One running command of a pipeline. */

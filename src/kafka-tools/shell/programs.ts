@@ -10,9 +10,14 @@ import { faultProgram, sleep } from './faults.ts';
 import { cutLink, delayLink, healLink, zoneFault } from './link-faults.ts';
 import { producerPerfTest } from './producer-perf-test.ts';
 import { ShellError, type Process, type Program } from './process.ts';
-import { cat, cut, grep, head, sort, tail, tee, tr, uniq, wc, printAll } from './text-programs.ts';
+import { cat, cut, grep, head, pager, sort, tail, tee, tr, uniq, wc, printAll } from './text-programs.ts';
 import { BUILTINS } from './builtins.ts';
-import { docker, SERVER_SCRIPTS } from './containers.ts';
+import { docker } from './containers.ts';
+import { INSTALLATION_STEPS } from './installation.ts';
+import { rm } from './rm.ts';
+import { SERVER_SCRIPTS } from './services.ts';
+import { systemctl } from './systemctl.ts';
+import { xxd } from './xxd.ts';
 import { consumerPerfTest } from './consumer-perf-test.ts';
 import { kcat } from './kcat.ts';
 import { df } from './df.ts';
@@ -64,11 +69,16 @@ Containers (docker or docker compose; an imported name, or else the number that 
   logs NAME                    print the log of a node or client (also -f, --tail 20, --since 5m)
   ps -a                        list the nodes and clients, with their exit codes
   stop, start, kill, restart, pause, unpause, up, down, cp
-Disks and links (for one machine, start the line with docker exec b1):
+Hosts (only the simulated nodes, selected as above; a domain is ignored):
+  ssh kafka01.example.org      run a command, or open a shell until exit
+  systemctl stop kafka         act on that node (also start, restart, kill, status, is-active; zookeeper)
+Disks and links (for one machine, start the line with docker exec b1 or ssh b1):
   df -h                        print the free space of the nodes' disks
   nc -zv -w 5 b2 9092          test whether a port accepts a connection
 Text and files:
-  echo, printf, seq, cat, grep, cut, tr, sort, uniq, head, tail, wc, tee, cd, mkdir, pwd
+  echo, printf, seq, cat, more, less, grep, cut, tr, sort, uniq, head, tail, wc, tee, cd, mkdir, pwd
+  xxd -l 64 FILE               print bytes in hexadecimal, such as those of a segment
+  rm                           remove the shell's own files, but none of a node
   ls                           also lists a log directory, such as /tmp/kafka-logs or b2:orders-0
   >, >>, 2>, 2>&1, < and <<EOF write and read small files, which exist only in this shell.
 Shell:
@@ -107,7 +117,7 @@ function simulatorOnly(program: Program): Program {
   };
 }
 
-const FILTERS = { cat, cut, grep, head, sort, tail, tee, tr, uniq, wc };
+const FILTERS = { cat, cut, grep, head, less: pager, more: pager, sort, tail, tee, tr, uniq, wc, xxd };
 
 /** Returns whether a program only transforms its input, and therefore ends when that does. */
 export function isFilter(name: string): boolean {
@@ -148,13 +158,16 @@ const PROGRAMS: ReadonlyMap<string, Program> = new Map([
     df,
     nc,
     docker,
+    systemctl,
+    rm,
     ...FILTERS,
     ...BUILTINS,
     ...SERVER_SCRIPTS,
+    ...INSTALLATION_STEPS,
   }),
 ]);
 
-export const PROGRAM_NAMES: readonly string[] = [...PROGRAMS.keys()];
+export const PROGRAM_NAMES: readonly string[] = [...PROGRAMS.keys(), 'ssh'];
 
 /** Returns the program with this name. Throws `ShellError` if there is none. */
 export function findProgram(name: string): Program {

@@ -12,6 +12,7 @@ import { FileError, Interrupted, ShellError, type Process, type Program, type Sh
 import { findProgram, isFilter } from './programs.ts';
 import { redirect, type Streams } from './redirect.ts';
 import { childState, type ShellState } from './shell-state.ts';
+import { remoteShell } from './ssh.ts';
 import { parseFlags, readText } from './text-input.ts';
 import { unwrap } from './wrappers.ts';
 
@@ -184,7 +185,7 @@ async function prepare(command: Command, context: Context): Promise<Stage> {
   const state = isIsolated
     ? {
         ...structuredClone(context.state),
-        container: container ?? context.state.container,
+        ...(container !== null && { container, isHost: false }),
         folder: resolvePath(context.state.folder, folder),
       }
     : context.state;
@@ -198,7 +199,9 @@ async function prepare(command: Command, context: Context): Promise<Stage> {
       ? () => expander.lastStatus
       : ['sh', 'bash', 'source', '.'].includes(name)
         ? (process) => runNested(process, { ...context, streams })
-        : findProgram(name);
+        : name === 'ssh'
+          ? (process) => runNested(remoteShell(process), { ...context, streams })
+          : findProgram(name);
   for (const node of command.redirects) streams = await redirect(streams, node, expander);
   return { ...context, state, streams, name, args, program };
 }

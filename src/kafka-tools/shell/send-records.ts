@@ -2,6 +2,7 @@ import { LIMITS } from '../../engine/kernel/limits.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { UsageError } from '../commands/tool-options.ts';
 import type { ExitStatus } from '../output.ts';
+import { withoutRawBytes } from './bytes.ts';
 import { requireAlive, withClient } from './clients.ts';
 import { followTrace } from './host.ts';
 import { advance, issue, ShellError, type Process } from './process.ts';
@@ -39,7 +40,7 @@ export function sendRecords(process: Process, sender: Sender): Promise<ExitStatu
         const text = await reading;
         if (text === null) break;
         requireAlive(process, client);
-        const record = await sender.parse(text, sentCount + 1);
+        const record = await sender.parse(withoutRawBytes(text), sentCount + 1);
         if ([record.key, record.value].some((part) => (part?.length ?? 0) > LIMITS.textChars))
           throw new ShellError(
             `${process.name}: a key or value may have at most ${LIMITS.textChars} characters here. To send larger records, use kafka-producer-perf-test --record-size.`,

@@ -8,8 +8,10 @@ export interface ShellState {
   readonly exported: Set<string>;
   /** The options of `set` that are on, such as `errexit`. */
   readonly options: Set<string>;
-  /** The container or pod in which the shell was opened, or null. */
+  /** The container, pod or host in which the shell was opened, or null. */
   readonly container: string | null;
+  /** Whether `container` was entered with `ssh`. Unlike a container, a host keeps running when its server stops. */
+  readonly isHost: boolean;
   folder: string;
   /** The value of `$?`. */
   status: ExitStatus;
@@ -28,6 +30,7 @@ export function newShellState(): ShellState {
     exported: new Set(['HOME', 'PWD', 'USER']),
     options: new Set(),
     container: null,
+    isHost: false,
     folder: HOME,
     status: 0,
     worstStatus: 0,
@@ -36,11 +39,12 @@ export function newShellState(): ShellState {
 }
 
 /** Returns the state of a shell that this one starts, which inherits only the exported variables. */
-export function childState({ variables, exported, folder, container }: ShellState): ShellState {
+export function childState({ variables, exported, folder, container, isHost }: ShellState): ShellState {
   return {
     ...newShellState(),
     folder,
     container,
+    isHost,
     exported: new Set(exported),
     variables: new Map([...variables].filter(([name]) => exported.has(name))),
   };

@@ -1,6 +1,7 @@
 import type { ExitStatus } from '../output.ts';
 import type { HereDoc } from 'unbash';
 import { asShellSyntax } from '../commands/split-words.ts';
+import { withoutRawBytes } from './bytes.ts';
 import { RunEnded } from './host.ts';
 import { isKcat } from './kcat.ts';
 import { LineQueue, lineWriter, withoutBreak } from './line-queue.ts';
@@ -35,7 +36,7 @@ export const IDLE_STATUS: ShellStatus = { prompt: '$ ', command: null, isRunning
 /** Matches Ctrl-C or Ctrl-D as a line: the control character, or the way a transcript prints it. */
 const END_OF_INPUT = /^>?(\^[CD](\s+[(#].*)?|\p{Cc}(?<![\t\r]))\s*$/u;
 const NAMES_A_TOOL =
-  /^(sudo )?(\S*kafka-[a-z-]+(\.sh|\.bat)?\s+(--|\\$)|(kcat|kafkacat) -|(docker|docker[ -]compose|kubectl) (exec|run|stop|start|kill|down|-\w)\b)/;
+  /^(sudo )?(\S*kafka-[a-z-]+(\.sh|\.bat)?\s+(--|\\$)|(kcat|kafkacat) -|(docker|docker[ -]compose|kubectl) (exec|run|stop|start|kill|down|-\w)\b|ssh (-\w|\S*[@\d])|systemctl (stop|start|restart|status) )/;
 
 /** One terminal session. It reads typed lines in order, as commands or as the input of the running command. */
 export class Shell {
@@ -119,8 +120,8 @@ export class Shell {
       this.screen.print('rejection', 'This line is a comment. If the # is a prompt, remove it to run the command.');
     const text = await this.readCommand(firstLine);
     if (signal.aborted) return;
-    const out = lineWriter((line) => this.screen.print('out', withoutBreak(line)));
-    const err = lineWriter((line) => this.screen.print('err', withoutBreak(line)));
+    const out = lineWriter((line) => this.screen.print('out', withoutRawBytes(withoutBreak(line))));
+    const err = lineWriter((line) => this.screen.print('err', withoutRawBytes(withoutBreak(line))));
     const job: Job = {
       environment: this.environment,
       terminal: { read: (stop) => this.readKeyboard(stop), out: out.write, err: err.write },
@@ -180,14 +181,14 @@ export class Shell {
     }
   }
 
-  /** Reads a line of a command's input. In a pasted transcript, the next Kafka or container command also ends the input. */
+  /** Reads a line of a command's input. In a pasted transcript, the next Kafka, container or host command also ends the input. */
   private async readKeyboard(signal: AbortSignal): Promise<string | null> {
     // kcat reads the keyboard only as a producer.
     if (isKcat(this.status.command ?? '')) this.readsKeyboard = true;
     this.update({ prompt: '>' });
     const next = await this.keyboard.peek(signal);
     const isCommand = next !== null && NAMES_A_TOOL.test(withoutPrompt(next));
-    const line = next === null || isCommand ? null : ((await this.keyboard.read())?.replace(/^>/, '') ?? null);
+    const line = next === null || isCommand ? null : ((await this.keyboard.read())?.replace(/^> ?/, '') ?? null);
     if (line !== null) this.screen.echo('>', line);
     this.update({ prompt: null });
     if (line !== null && !END_OF_INPUT.test(line)) return `${line}\n`;

@@ -1,7 +1,8 @@
-import { findEntries } from './disk-paths.ts';
+import { textOf } from './bytes.ts';
+import { missingOnDisk, readEntries } from './disk-paths.ts';
 import { readFile } from './files.ts';
 import { queueOf, withoutBreak } from './line-queue.ts';
-import { ShellError, type Process } from './process.ts';
+import { FileError, ShellError, type Process } from './process.ts';
 
 export interface Flags {
   /** The value of each flag that was specified, or an empty string for a flag without one. The values of a repeated flag are joined by line breaks. */
@@ -49,10 +50,11 @@ export async function* rawLinesOf(process: Process, paths: readonly string[]): A
 }
 
 async function contentOf(process: Process, path: string): Promise<string> {
-  const texts = (await findEntries(process, path)).flatMap(({ bytes }) =>
-    bytes === null ? [] : [new TextDecoder().decode(bytes)],
-  );
-  return texts.length === 0 ? readFile(process, path) : texts.join('');
+  const texts = (await readEntries(process, path)).flatMap(({ bytes }) => (bytes === null ? [] : [textOf(bytes)]));
+  if (texts.length > 0) return texts.join('');
+  const hint = missingOnDisk(process, path);
+  if (hint === null) return readFile(process, path);
+  throw new FileError(`${path}: No such file or directory. ${hint}`);
 }
 
 export async function* linesOf(process: Process, paths: readonly string[]): AsyncGenerator<string> {

@@ -1,4 +1,5 @@
 import type { ExitStatus } from '../output.ts';
+import { bytesOf, textOf } from './bytes.ts';
 import { openFile } from './files.ts';
 import { literally, withRanges } from './patterns.ts';
 import { withEscapes } from './print-programs.ts';
@@ -12,6 +13,15 @@ export function printAll(process: Process, lines: readonly string[]): ExitStatus
 
 export async function cat(process: Process): Promise<ExitStatus> {
   for await (const line of rawLinesOf(process, parseFlags(process, '').operands)) process.write(line);
+  return 0;
+}
+
+/** Implements `more` and `less`. The terminal scrolls, so they print everything, as they do into a pipe. */
+export async function pager(process: Process): Promise<ExitStatus> {
+  const { flags, operands } = parseFlags(process, 'FNRSXir');
+  let count = 0;
+  for await (const line of rawLinesOf(process, operands))
+    process.write(flags.has('N') ? `${String(++count).padStart(7)} ${line}` : line);
   return 0;
 }
 
@@ -39,7 +49,7 @@ export async function cut(process: Process): Promise<ExitStatus> {
   });
   const isListed = (_item: unknown, i: number): boolean => ranges.some(({ first, last }) => i + 1 >= first && i < last);
   for await (const line of linesOf(process, operands))
-    if (flags.has('b')) process.out(new TextDecoder().decode(new TextEncoder().encode(line).filter(isListed)));
+    if (flags.has('b')) process.out(textOf(bytesOf(line).filter(isListed)));
     else if (flags.has('c')) process.out(Array.from(line).filter(isListed).join(''));
     else if (line.includes(delimiter)) process.out(line.split(delimiter).filter(isListed).join(delimiter));
     else if (!flags.has('s')) process.out(line);
@@ -175,7 +185,7 @@ export async function wc(process: Process): Promise<ExitStatus> {
   const counts = Object.entries({
     l: text.split('\n').length - 1,
     w: text.match(/\S+/g)?.length ?? 0,
-    c: new TextEncoder().encode(text).length,
+    c: bytesOf(text).length,
   }).filter(([flag]) => flags.size === 0 || flags.has(flag));
   const columns = counts.map(([, count]) => String(count).padStart(counts.length === 1 ? 0 : 7));
   return printAll(process, [[...columns, ...operands].join(' ')]);

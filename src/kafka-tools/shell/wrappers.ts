@@ -9,7 +9,7 @@ const DOCKER_VALUE_OPTIONS =
 const RUN_VALUE_OPTIONS =
   /^(-[ehlmpuvw]|--(?!(rm|tty|no-TTY|interactive|detach|init|privileged|quiet|read-only|no-deps|service-ports|publish-all|build|remove-orphans)$)[\w-]+)$/;
 const KUBECTL_VALUE_OPTIONS = /^(-[nc]|--(namespace|container|context|kubeconfig))$/;
-const SUDO_VALUE_OPTIONS = /^(-[ug]|--(user|group))$/;
+const SUDO_VALUE_OPTIONS = /^(-[is]?[ug]|--(user|group))$/;
 
 /** A command without its wrappers, and what they say about where it runs. */
 interface Unwrapped {
@@ -30,7 +30,14 @@ export function unwrap(words: readonly string[], isScript: IsScript): Unwrapped 
   const name = toolNameOf(path);
   const [first = '-'] = args;
   if (path.includes('/') && isScript(path)) return plain('sh', ['--', ...words]);
-  if (name === 'sudo' || name === 'winpty') return unwrap(leadingOptions(args, SUDO_VALUE_OPTIONS).rest, isScript);
+  if (name === 'sudo' || name === 'winpty') {
+    const { rest } = leadingOptions(args, SUDO_VALUE_OPTIONS);
+    const opensShell = rest.length === 0 && args.some((word) => /^(-[is]u?|--login|--shell)$/.test(word));
+    return opensShell ? plain('sh', []) : unwrap(rest, isScript);
+  }
+  // There is only one user, but `exit` must return to the shell that ran `su`.
+  if (name === 'su') return plain('sh', args.includes('-c') ? args.slice(args.indexOf('-c')).slice(0, 2) : []);
+  if (name === 'service' && args.length === 2) return plain('systemctl', args.toReversed());
   if ((name === 'sh' || name === 'bash') && !first.startsWith('-') && !isScript(first)) return unwrap(args, isScript);
   if (name === 'kubectl' || name === 'oc') return unwrapKubectl(args, isScript);
   if (/^(docker|podman)(-compose)?$/.test(name)) {

@@ -1,4 +1,5 @@
 // @vitest-environment dom
+import { readFileSync } from 'node:fs';
 import { test } from 'vitest';
 import { required } from '../../engine/kernel/assert.ts';
 import { pressKeys } from '../../testing/learners/grid-actions.ts';
@@ -45,4 +46,13 @@ test('a loop is piped into kcat, and a performance test runs in slow motion', as
   await page.untilText(OUTPUT, '3000 records sent');
   await run(page, 'kafka-get-offsets --topic load');
   await page.untilText(OUTPUT, 'load:0:3003');
+});
+
+test('a lab stops a leader with ssh and systemctl, and reads the files of its follower', async () => {
+  const page = await openLink('#/1/empty-cluster?mode=zookeeper');
+  await page.click('Terminal');
+  await run(page, ...readFileSync('src/testing/cases/labs/book-failover.sh', 'utf8').trim().split('\n'));
+  await page.untilText(OUTPUT, /inactive \(dead\).*0 0\s*1 1/s);
+  await run(page, 'xxd /data/kafka-logs/epochs-0/*.log');
+  await page.untilText(OUTPUT, '00000000: 0000 0000 0000 0000 0000 003b');
 });
