@@ -1,4 +1,5 @@
 import { focusKey } from '../../app/store/selectors.ts';
+import { diskBrokerOf } from '../../app/store/shown-disk.ts';
 import type { CaptionStep, QuestionStep } from '../../lessons/format/lesson.ts';
 import type { StageLook } from '../../lessons/format/stage-look.ts';
 import { LEVELS } from '../../scenario/links/view-state.ts';
@@ -25,11 +26,14 @@ export function LookForm({ step, onChange }: LookFormProps) {
   const chooseLevel = (value: string): void => {
     const level = value === WITH_DETAILS ? 'replicas' : LEVELS.find((name) => name === value);
     if (level === undefined) return onChange(withoutLook);
-    const partition = look?.partition ?? focusKey(store.getState());
+    const state = store.getState();
+    const partition = look?.partition ?? focusKey(state);
+    const row = partitions.find(({ key }) => key === partition);
     change({
       stage: level,
       ...(value === WITH_DETAILS ? { details: true } : {}),
       ...(partition === null ? {} : { partition }),
+      ...(level === 'disk' && row !== undefined ? { broker: diskBrokerOf(state, row) } : {}),
     });
   };
   const subject = look === undefined ? null : LEVEL_DECLARATIONS[look.stage].subject;
@@ -54,6 +58,8 @@ export function LookForm({ step, onChange }: LookFormProps) {
           options={[['', levels.allTopics], ...topics.map(({ topic }) => [topic, topic] as const)]}
           onCommit={(topic) => change(topic === '' ? unfiltered : { ...look, topics: topic })}
         />
+      ) : look.stage === 'disk' ? (
+        <ReplicaInput look={look} onChange={change} />
       ) : (
         <ValueInput
           key={subject}
@@ -64,5 +70,26 @@ export function LookForm({ step, onChange }: LookFormProps) {
         />
       )}
     </div>
+  );
+}
+
+/** Chooses the replica whose files Disk shows. A look without a broker shows those of the preferred leader. */
+function ReplicaInput({ look, onChange }: { readonly look: StageLook; readonly onChange: (look: StageLook) => void }) {
+  const { levels, stage } = usePanelStrings();
+  const partitions = usePlayground(({ view }) => view.partitions);
+  const brokerId = look.broker ?? partitions.find(({ key }) => key === look.partition)?.replicas[0];
+  const choose = (value: string): void => {
+    const [partition = '', broker] = value.split(' ');
+    onChange({ stage: look.stage, partition, broker: Number(broker) });
+  };
+  return (
+    <ValueInput
+      label={levels.replica}
+      value={look.partition === undefined ? '' : `${look.partition} ${brokerId ?? ''}`}
+      options={partitions.flatMap(({ key, replicas }) =>
+        replicas.map((id) => [`${key} ${id}`, `${key} · ${stage.broker(id)}`] as const),
+      )}
+      onCommit={choose}
+    />
   );
 }

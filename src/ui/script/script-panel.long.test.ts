@@ -119,6 +119,18 @@ test('a copy shows its right answer, asks a new question after its introduction,
   await page.until(() => expect(controlsNamed('Monday (2)')).toHaveLength(1));
 });
 
+test('a caption that shows Disk stores the chosen broker, and shows its files', async () => {
+  const page = await copy('scenario:default-cluster');
+  const stored = () => required(readDraft(required(editors.getState().editor, 'an editor').state.draft.id), 'a draft');
+  await page.click('Add: Caption');
+  await page.fill('Caption', 'First.');
+  await page.fill('The stage shows', 'disk');
+  await page.fill('Replica to show', 'orders-0 3');
+  await untilReplayed(page);
+  expect(stored().script).toMatchObject([{ look: { stage: 'disk', partition: 'orders-0', broker: 3 } }]);
+  await page.untilText('.disk-bar h2', 'Broker 3');
+});
+
 test('a caption’s level is stored, and is shown from that step on to the teacher and the learner', async () => {
   const page = await copy('scenario:default-cluster');
   const stored = () => required(readDraft(required(editors.getState().editor, 'an editor').state.draft.id), 'a draft');
