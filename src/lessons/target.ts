@@ -30,14 +30,9 @@ const PARTS: Readonly<Record<string, Resolver>> = {
   unflushed: partOfReplica('unflushed'),
   'page-cache': partOfReplica('pageCache'),
   disk: partOfReplica('disk'),
-  index: partOfReplica('index'),
+  index: withOffset(partOfReplica('index')),
   batch: partOfReplica('batch'),
-  segment: (name, view) => {
-    const [replica = '', offset] = name.split('#');
-    const found = partOfReplica('segment')(replica, view);
-    const base = offset === undefined ? {} : { offset: Number(offset) };
-    return found && { ...found, subjects: found.subjects.map((subject) => ({ ...subject, ...base })) };
-  },
+  segment: withOffset(partOfReplica('segment')),
   'replication-offset-checkpoint': partOfReplica('highWatermarkCheckpoint'),
   'recovery-point-offset-checkpoint': partOfReplica('recoveryPointCheckpoint'),
   'leader-epoch-checkpoint': partOfReplica('leaderEpochCheckpoint'),
@@ -45,9 +40,8 @@ const PARTS: Readonly<Record<string, Resolver>> = {
   position: partOfPartition('position', leaderOnly),
   'last-stable-offset': partOfPartition('lastStableOffset', leaderOnly),
   record: (name, view) => {
-    const [, key = '', offset] = /^(.+)#(\d+)$/.exec(name) ?? [];
-    const partition = partOfPartition('record', leaderOnly)(key, view);
-    return partition && { ...partition, subjects: [{ kind: 'record', key, offset: Number(offset) }] };
+    const resolve = name.includes('@') ? partOfReplica('record') : partOfPartition('record', leaderOnly);
+    return name.includes('#') ? withOffset(resolve)(name, view) : null;
   },
   group: partOfGroup('group'),
   lag: partOfGroup('lag'),
@@ -124,6 +118,16 @@ function partOfReplica(kind: ReportSubject['kind']): Resolver {
     return view.brokers.some((broker) => broker.host === host && broker.replicas.some((one) => one.key === key))
       ? { subjects: [{ kind, key, host }], cards: [{ kind: 'partition', key, host }] }
       : null;
+  };
+}
+
+/** Lets a name end with an offset, as in `orders-0@b1#20`. */
+function withOffset(resolve: Resolver): Resolver {
+  return (name, view) => {
+    const [, log = name, offset] = /^(.+)#(\d+)$/.exec(name) ?? [];
+    const found = resolve(log, view);
+    if (found === null || offset === undefined) return found;
+    return { ...found, subjects: found.subjects.map((subject) => ({ ...subject, offset: Number(offset) })) };
   };
 }
 

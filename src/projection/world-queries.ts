@@ -49,7 +49,8 @@ function recordsOfFiles(files: FileTree, key: string, codecs: Codecs): readonly 
   );
 }
 
-function batchesOfFile(bytes: Uint8Array): readonly Uint8Array[] {
+/** Splits a segment into its batches, without a torn tail. */
+export function batchesOfFile(bytes: Uint8Array): readonly Uint8Array[] {
   const batches: Uint8Array[] = [];
   let at = 0;
   while (at + BATCH_OVERHEAD_BYTES <= bytes.length) {

@@ -60,7 +60,7 @@ export function updateStage(store: PlaygroundStore, open: OpenLesson): void {
   updateMarks(store, open);
 }
 
-/** Finds the paragraphs' targets in the view, and opens the partition or group of the newest. */
+/** Finds the paragraphs' targets in the view, and opens the partition, segment or group of the newest. */
 export function updateMarks(store: PlaygroundStore, open: OpenLesson): void {
   const state = store.getState();
   const { view, uiState } = state;
@@ -71,7 +71,9 @@ export function updateMarks(store: PlaygroundStore, open: OpenLesson): void {
   const marks = resolved.flatMap(({ number, cards }) => cards.map((target) => ({ number, target })));
   const subjects = resolved.at(-1)?.subjects ?? null;
   if (JSON.stringify([marks, subjects]) === JSON.stringify([uiState.marks, uiState.subjects])) return;
-  setUiState(store, { marks, subjects, ...choicesFor(marks.at(-1)?.target, state) });
+  // A narrow stage has no room for every segment.
+  const chosenSegment = subjects?.[0]?.offset ?? null;
+  setUiState(store, { marks, subjects, chosenSegment, ...choicesFor(marks.at(-1)?.target, state) });
 }
 
 function choicesFor(card: UiState['marks'][number]['target'] | undefined, { view }: PlaygroundState): Partial<UiState> {

@@ -3,6 +3,7 @@ import { CLIENT_FUNCTIONS } from './clients.ts';
 import { CLUSTER_FUNCTIONS } from './cluster.ts';
 import { FAILOVER_FUNCTIONS } from './failover.ts';
 import { EVENT_FUNCTIONS } from './events.ts';
+import { LOG_FILE_FUNCTIONS } from './log-files.ts';
 import { PARTITION_FUNCTIONS } from './partitions.ts';
 import { isList, type Scalar, type Value } from './value.ts';
 import { SHARE_GROUP_FUNCTIONS } from './share-groups.ts';
@@ -46,6 +47,7 @@ function numbers(a: Value | undefined, b: Value | undefined, of: (a: number, b: 
 
 export const FUNCTIONS = {
   ...PARTITION_FUNCTIONS,
+  ...LOG_FILE_FUNCTIONS,
   ...CLUSTER_FUNCTIONS,
   ...CLIENT_FUNCTIONS,
   ...SHARE_GROUP_FUNCTIONS,

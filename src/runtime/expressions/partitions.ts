@@ -1,6 +1,3 @@
-import { listPaths, type FileImage } from '../../engine/kernel/files.ts';
-import { mapGet } from '../../engine/kernel/persistent-map.ts';
-import { readOffsetCheckpoint } from '../../engine/log/checkpoint-files.ts';
 import { recordsOfReplica, type StoredRecord } from '../../projection/world-queries.ts';
 import type { PartitionView, ReplicaView, View } from '../../projection/view.ts';
 import type { EvaluationContext } from './evaluation-context.ts';
@@ -61,26 +58,6 @@ export const PARTITION_FUNCTIONS = {
     max: 3,
     read: (evidence, [key, value, broker]) =>
       recordsOf(evidence, key, broker).find((one) => one.value === value)?.offset ?? null,
-  },
-  segments: { min: 2, max: 2, read: (evidence, [key, broker]) => segmentsOf(evidence, key, broker)?.length ?? null },
-  checkpoint: {
-    min: 3,
-    max: 3,
-    read: ({ view, world }, [key, broker, file]) => {
-      const host = view.brokers.find((one) => one.brokerId === broker)?.host;
-      const cache = world.runners.find((one) => one.environment.spec.host === host)?.state.disk.cache;
-      const read = cache === undefined ? null : readOffsetCheckpoint(cache, String(file));
-      return (
-        (read?.ok === true ? read.entries.find((one) => `${one.topic}-${one.partition}` === key)?.offset : undefined) ??
-        null
-      );
-    },
-  },
-  bytes: {
-    min: 2,
-    max: 2,
-    read: (evidence, [key, broker]) =>
-      segmentsOf(evidence, key, broker)?.reduce((sum, file) => sum + file.sizeBytes, 0) ?? null,
   },
 } satisfies Readonly<Record<string, ExpressionFunction>>;
 
@@ -177,15 +154,4 @@ function countLostAcknowledged(evidence: EvaluationContext): number {
 function recordsOf({ view, world }: EvaluationContext, key: Argument, broker: Argument): readonly StoredRecord[] {
   const brokerId = broker ?? view.partitions.find((one) => one.key === key)?.leader;
   return typeof brokerId === 'number' && typeof key === 'string' ? (recordsOfReplica(world, brokerId, key) ?? []) : [];
-}
-
-/** Returns the `.log` files of a replica in any of the broker's log directories. */
-function segmentsOf({ view, world }: EvaluationContext, key: Argument, broker: Argument): readonly FileImage[] | null {
-  const host = view.brokers.find((one) => one.brokerId === broker)?.host;
-  const cache = world.runners.find((one) => one.environment.spec.host === host)?.state.disk.cache;
-  if (cache === undefined || typeof key !== 'string') return null;
-  const ofThisPartition = (path: string): boolean =>
-    path.endsWith('.log') && (path.startsWith(`${key}/`) || path.includes(`/${key}/`));
-  const files = listPaths(cache).filter(ofThisPartition);
-  return files.length === 0 ? null : files.flatMap((path) => mapGet(cache, path) ?? []);
 }

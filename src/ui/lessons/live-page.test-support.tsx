@@ -19,10 +19,18 @@ import { readPreferences } from '../app/preferences.ts';
 import { createFrameLoop } from '../context/frame-loop.ts';
 import { PageContext, StringsProvider } from '../context/playground-context.tsx';
 import { LogStage, NetworkStage } from '../stage/frame/lazy-chunks.ts';
+import { DiskStage } from '../stage/frame/levels.ts';
 import { ScriptPanel } from '../teaching/lazy-chunks.ts';
 import { startLesson } from './start-lesson.ts';
 
-await Promise.all([preloadChunks(), LogStage.load(), NetworkStage.load(), ScriptPanel.load()]);
+await Promise.all([
+  preloadChunks(),
+  LogStage.load(),
+  NetworkStage.load(),
+  DiskStage.load(),
+  import('../narrator/WithDiskReports.tsx'),
+  ScriptPanel.load(),
+]);
 // happy-dom has null here, where a browser without Web Locks has nothing.
 Object.defineProperty(navigator, 'locks', { configurable: true, value: undefined });
 

@@ -1,5 +1,6 @@
 // @vitest-environment dom
 import { expect, test } from 'vitest';
+import { setUiState } from '../../app/store/playground-store.ts';
 import { required } from '../../engine/kernel/assert.ts';
 import { BUILT_IN_LESSONS, lessonOf } from '../../lessons/course/course.ts';
 import { inEachMode, inMode } from '../../lessons/modes.ts';
@@ -32,7 +33,33 @@ const EXPECTED: Readonly<Record<string, Readonly<Record<string, Partial<ShownPar
     },
   },
   'isr-in-zookeeper': {},
-  'emptying-a-topic': {},
+  'emptying-a-topic': { 'explanation[0]': { stage: containing('Log start offset 3') } },
+  segments: {
+    'situation[1]': { outlined: [matching(/00\.logActive · 384 of 400 B/)] },
+    'explanation[0]': { outlined: [containing('05.logActive')], headline: containing('rolled') },
+  },
+  'finding-an-offset': {
+    'situation[0]': { outlined: [matching(/193 B with its 61 B header.*4jisuorder #100433 B.*source=web/)] },
+    'explanation[0]': { outlined: [containing('20.log1The last name ≤ 33')] },
+    'explanation[1]': { stage: containing('offset 31 ≤ 33byte 386') },
+    'explanation[2]': { outlined: ['32–35', '32–35'], stage: containing('Scan to 33') },
+  },
+  'expired-records-remain': {
+    'script[2]': { outlined: [containing('expires in')] },
+    'explanation[0]': { stage: containing('Deleted: older than retention.ms') },
+  },
+  'page-cache': {
+    'explanation[0]': { headline: containing('Its files lost nothing') },
+    'explanation[1]': { stage: containing('Never reached the disk'), headline: containing('The power cut took') },
+  },
+  'what-a-broker-remembers': {
+    'explanation[0]': {
+      outlined: [containing('replication-offset-checkpoint')],
+      stage: containing('Starts with high watermark'),
+      headline: matching(/^Broker 2 read its high watermark, \d+, from the checkpoint/),
+    },
+    'explanation[1]': { headline: containing('Broker 2 checked its log') },
+  },
 };
 
 function containing(text: string): string {
@@ -57,6 +84,17 @@ test.each(LESSONS)(
   },
   100_000,
 );
+
+test('Disk with room for one segment shows the segment that the paragraph is about', async () => {
+  const page = await openLesson(inMode(required(lessonOf('finding-an-offset'), 'a lesson'), 'kraft'));
+  const guide = guideOf(page.playground);
+  await page.untilText('.batch-records h3', 'offsets 4 to 7');
+  setUiState(page.playground.store, { diskColumnCount: 1 });
+  guide.next();
+  guide.next();
+  await page.untilTexts('.segment-name', ['00000000000000000020.log']);
+  expect(textsOf('.index-entry[data-subject]')).toEqual(expect.arrayContaining(['offset 31byte 386']));
+});
 
 test('the headline reports an action after the task, and returns to the paragraph on the next page', async () => {
   const page = await openLesson(inMode(required(lessonOf('idle-consumer'), 'a lesson'), 'kraft'));

@@ -9,6 +9,7 @@ import { reportOn } from '../../projection/story/narration/narration.test-suppor
 import { isAbout, type ReportSubject } from '../../projection/story/narration/report-subject.ts';
 import { pressKeys } from '../../testing/learners/grid-actions.ts';
 import { panelStringsEn } from '../i18n/panel-strings-en.ts';
+import { diskReport } from '../narrator/disk-report.ts';
 import { logReport } from '../narrator/log-report.ts';
 import { narrationInputOf } from '../narrator/narration-input.ts';
 import { networkReport } from '../narrator/network-report.ts';
@@ -82,14 +83,20 @@ function paragraphsOnPage(page: LivePage, open: OpenLesson): readonly (readonly 
 
 async function readStage(page: LivePage, open: OpenLesson): Promise<Omit<ShownParagraph, 'place'>> {
   updateStage(page.playground.store, open);
+  // The history loads the projection of Disk when it is first needed.
+  if (page.state.uiState.level === 'disk') await page.untilText('.disk-bar', 'Broker');
   // The records of another partition take a few frames to arrive.
   for (let i = 0; i < 3; i++) await page.draw();
   const { view } = page.state;
   const { number = 0, target = null } = paragraphsAt(open, view.nowUs).at(-1) ?? {};
   const subjects = (target === null ? null : resolveTarget(target, view))?.subjects ?? [];
-  const isDrawn = subjects.some(({ kind }) => CARDS.has(kind))
-    ? textsOf(':not(.reader-row) > .lesson-marks .stage-mark').includes(number === 0 ? '•' : String(number))
-    : textsOf('[data-subject]').length > 0;
+  const hasNumber = textsOf(':not(.reader-row) > .lesson-marks .stage-mark').includes(
+    number === 0 ? '•' : String(number),
+  );
+  const hasOutline = textsOf('[data-subject]').length > 0;
+  const isCard = subjects.some(({ kind }) => CARDS.has(kind));
+  // Disk draws one broker, whose bar carries every number. That alone does not show what a paragraph is about.
+  const isDrawn = page.state.uiState.level === 'disk' ? hasNumber && hasOutline : isCard ? hasNumber : hasOutline;
   return {
     target,
     headline: textsOf('.narrator h1').join(''),
@@ -102,11 +109,12 @@ async function readStage(page: LivePage, open: OpenLesson): Promise<Omit<ShownPa
 /** Returns a problem if the page shows a headline that is not about one of the subjects. */
 export function headlineProblems({ state }: LivePage, subjects: readonly ReportSubject[]): readonly string[] {
   const headline = textsOf('.narrator h1').join('');
+  const ofCluster = reportOn(state.view, { ...narrationInputOf(state), subjects });
   const report = showsNetwork(state)
     ? networkReport(state.view, panelStringsEn.network)
     : showsPlainLogs(state)
       ? logReport(state, panelStringsEn)
-      : reportOn(state.view, { ...narrationInputOf(state), subjects });
+      : diskReport(state, ofCluster, panelStringsEn.diskReports);
   const isOfReport = headline.split(/(?<=\.) /).every((sentence) => report.headline.includes(sentence));
   return headline === '' || (isOfReport && isAbout(report, subjects))
     ? []

@@ -91,7 +91,7 @@ function changeReports(context: Context): readonly DiskReport[] {
   const events = [...startReports(context), ...(removal === undefined ? [] : removalReports(context, removal))];
   return [
     // A lookup stays, although retention or the cleaner goes on.
-    ...reportOn(lookup, strings.lookup, 'event', ['index', 'record']),
+    ...reportOn(lookup, strings.lookup, 'event', ['segment', 'index', 'record']),
     ...events.sort((a, b) => b.atUs - a.atUs),
     ...reportOn(roll, ({ baseOffset }) => strings.rolled(baseOffset), 'routine', ['segment']),
     ...reportOn(write?.by === 'writeBack' ? write : undefined, () => strings.writtenBack, 'routine', [

@@ -1,5 +1,6 @@
 import type { Chapter } from '../../format/lesson.ts';
 import { segments } from './segments.ts';
+import { findingAnOffset } from './finding-an-offset.ts';
 import { retentionOvertakes } from './retention-overtakes.ts';
 import { compaction } from './compaction.ts';
 import { metadataLog } from './metadata-is-a-log.ts';
@@ -11,8 +12,7 @@ import { fencing } from './heartbeats-and-fencing.ts';
 import { offsetsTopicUnavailable } from './offsets-topic-unavailable.ts';
 import { preferredLeaders } from './preferred-leaders.ts';
 import { pageCache } from './page-cache.ts';
-import { whatABrokerRemembers } from '../further/what-a-broker-remembers.ts';
-import { CHECKPOINT_ADVICE } from './checkpoint-advice.ts';
+import { whatABrokerRemembers } from './what-a-broker-remembers.ts';
 import { divergedLog } from './diverged-log.ts';
 import { uncleanElection } from './unclean-election.ts';
 import { lastReplicaStanding } from './last-replica-standing.ts';
@@ -28,7 +28,7 @@ export const OPERATIONS_CHAPTERS: readonly Chapter[] = [
   {
     id: 'retention',
     title: { en: 'Retention and compaction', ko: '보존 기간과 컴팩션' },
-    lessons: [segments, expiredRecordsRemain, retentionOvertakes, emptyingATopic, compaction],
+    lessons: [segments, findingAnOffset, expiredRecordsRemain, retentionOvertakes, emptyingATopic, compaction],
     taskId: 'erase-an-address',
   },
   {
@@ -40,14 +40,7 @@ export const OPERATIONS_CHAPTERS: readonly Chapter[] = [
   {
     id: 'data-loss',
     title: { en: 'Preventing data loss', ko: '데이터 유실 막기' },
-    lessons: [
-      pageCache,
-      { production: CHECKPOINT_ADVICE, ...whatABrokerRemembers },
-      divergedLog,
-      uncleanElection,
-      lastReplicaStanding,
-      paymentsTopic,
-    ],
+    lessons: [pageCache, whatABrokerRemembers, divergedLog, uncleanElection, lastReplicaStanding, paymentsTopic],
     taskId: 'lose-with-acks-all',
   },
   {

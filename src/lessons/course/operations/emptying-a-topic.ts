@@ -116,6 +116,15 @@ export const emptyingATopic: Lesson = {
     ],
   },
   solution: [{ command: { type: 'deleteRecords', topic: 'orders', partition: 1, beforeOffset: 3 } }],
+  explanation: [
+    {
+      en: 'No consumer can read the test orders now, but they are still in the file of orders-1, before its log start offset. They leave the disk only when their whole segment is deleted.',
+      ko: '이제 어느 컨슈머도 테스트 주문을 읽을 수 없지만, orders-1의 파일에는 로그 시작 오프셋 앞에 그대로 남아 있습니다. 세그먼트가 통째로 삭제되어야 디스크에서 사라집니다.',
+      holds: 'logStartOffset("orders-1") == 3 && has(segmentOffsets("orders-1", 1), 0)',
+      at: 'disk:orders-1@b1',
+      look: { stage: 'disk', partition: 'orders-1' },
+    },
+  ],
   remember: {
     en: 'Deleting records moves the start of a partition’s log. The topic and its settings stay, and the offsets continue.',
     ko: '레코드를 삭제하면 파티션의 로그 시작 위치가 옮겨집니다. 토픽과 설정은 남고 오프셋은 이어집니다.',

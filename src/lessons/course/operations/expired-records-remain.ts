@@ -3,6 +3,9 @@ import { EMPTY_PARTS } from '../../format/lesson-json.ts';
 import type { Lesson } from '../../format/lesson.ts';
 import { ordersCluster } from '../clusters/orders.ts';
 
+const FIRST_SEGMENT = 'segment:orders-0@b1#0';
+const DELETED = '"SegmentsDeleted topic=orders reason=retention.ms"';
+
 export const expiredRecordsRemain: Lesson = {
   format: 1,
   ...EMPTY_PARTS,
@@ -23,6 +26,7 @@ export const expiredRecordsRemain: Lesson = {
     open: { event: 'RecordsAcknowledged' },
     speed: 2,
   },
+  look: { stage: 'disk' },
   reveals: ['producers', 'disk'],
   script: [
     {
@@ -33,7 +37,7 @@ export const expiredRecordsRemain: Lesson = {
         ko: '주문에는 주소가 들어 있어서 제때 삭제하겠다고 고객에게 약속했습니다. 이 토픽의 보존 기간은 10초이고, 새 주문은 4초마다 들어옵니다.',
       },
       pauses: true,
-      target: 'orders-0',
+      target: FIRST_SEGMENT,
     },
     {
       kind: 'question',
@@ -48,17 +52,17 @@ export const expiredRecordsRemain: Lesson = {
         { en: 'It will be stored, but hidden from consumers', ko: '디스크에 있지만 컨슈머에게는 안 보인다' },
       ],
       correct: 1,
-      target: 'orders-0',
+      target: 'record:orders-0#0',
     },
     {
       kind: 'caption',
       at: { when: 'now() >= 16 && logStartOffset("orders-0") == 0 && segments("orders-0", 1) == 1' },
       text: {
-        en: 'The log still starts at offset 0, and any consumer can read it. Kafka deletes only whole segments, once their newest record has expired. Each new order extends the life of this one.',
-        ko: '로그는 여전히 오프셋 0에서 시작하고 어느 컨슈머나 읽을 수 있습니다. 카프카는 가장 새로운 레코드까지 만료된 세그먼트만 통째로 지웁니다. 새 주문이 들어올 때마다 이 세그먼트의 수명이 늘어나는 셈입니다.',
+        en: 'Offset 0 is still on the disk, and any consumer can read it. Kafka deletes only whole segments, once their newest record has expired. Each new order restarts the countdown below this segment’s name.',
+        ko: '오프셋 0은 여전히 디스크에 있고 어느 컨슈머나 읽을 수 있습니다. 카프카는 가장 새로운 레코드까지 만료된 세그먼트만 통째로 지웁니다. 새 주문이 들어올 때마다 세그먼트 이름 아래의 남은 시간이 처음으로 돌아갑니다.',
       },
       pauses: true,
-      target: 'orders-0',
+      target: FIRST_SEGMENT,
     },
   ],
   task: {
@@ -91,6 +95,19 @@ export const expiredRecordsRemain: Lesson = {
     ],
   },
   solution: [{ command: { type: 'alterConfig', topic: 'orders', set: { 'segment.ms': '5000' } } }],
+  explanation: [
+    {
+      en: 'New orders went to another segment, so the countdown of the closed one ran out. At its next check, the broker deleted that whole file, and the log start offset moved past it.',
+      ko: '새 주문이 다른 세그먼트로 들어가면서 닫힌 세그먼트의 남은 시간이 다 지났습니다. 브로커는 다음 검사 때 그 파일을 통째로 삭제했고, 로그 시작 오프셋은 그 뒤로 옮겨졌습니다.',
+      holds: `count(${DELETED}) > 0 && logStartOffset("orders-0") > 0`,
+      at: 'segment:orders-0@b1',
+      replay: {
+        from: `latestAt(${DELETED}) - 6`,
+        until: `latestAt(${DELETED}) + 0.1`,
+        shows: 'logStartOffset("orders-0") > 0',
+      },
+    },
+  ],
   remember: {
     en: 'retention.ms is not a deadline. A record stays until the newest record of its segment has expired too.',
     ko: 'retention.ms는 삭제 기한이 아닙니다. 레코드는 같은 세그먼트의 가장 새로운 레코드까지 만료되어야 지워집니다.',

@@ -1,5 +1,5 @@
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson, Move } from '../../format/lesson.ts';
+import type { Lesson, Move, Replay } from '../../format/lesson.ts';
 
 /** The log end offset when the broker first became the leader again, after the kill. */
 const AFTER_KILL = 'first("BecameLeader topic=orders", "logEndOffset")';
@@ -8,6 +8,14 @@ const POWER_WENT_FIRST = 'seconds("PoweredOff host=b1", "ProcessKilled host=b1")
 const KILL_TOOK_NONE = `(${AFTER_KILL} >= opening(acknowledged("producer-1")) || ${POWER_WENT_FIRST})`;
 const BACK_FROM_KILL =
   'since("BecameLeader topic=orders") < since("ProcessKilled host=b1") && since("ProcessKilled host=b1") <= quiet("PoweredOff host=b1")';
+const CACHE = 'page-cache:orders-0@b1';
+const DISK = 'disk:orders-0@b1';
+const POWER_CUT = 'latestAt("PoweredOff host=b1")';
+/** The lost batches are drawn only while the machine is off. */
+const WHILE_OFF: Replay = {
+  until: `min(${POWER_CUT} + 0.3, latestAt("ProcessStarting host=b1") - 0.001)`,
+  shows: 'process("b1") == "off"',
+};
 
 export const pageCache: Lesson = {
   format: 1,
@@ -43,20 +51,20 @@ export const pageCache: Lesson = {
     commands: [],
     open: { when: 'acknowledged("producer-1") >= 20' },
   },
+  look: { stage: 'disk' },
   reveals: ['producers'],
   situation: [
     {
       en: 'A small shop runs one broker, and trusts acks=all to keep its orders safe. Broker 1 has acknowledged {acknowledged("producer-1")} of them, and those customers have their confirmations.',
       ko: '작은 쇼핑몰이 브로커 한 대를 운영하면서 acks=all이니 주문은 안전하다고 믿습니다. 브로커 1은 주문 {acknowledged("producer-1")}개에 ack를 보냈고, 고객들은 주문 확인까지 받았습니다.',
       holds: 'acknowledged("producer-1") > 0 && replicas("orders-0") == [1]',
-      at: 'orders-0@b1',
+      at: 'high-watermark:orders-0@b1',
     },
     {
-      en: 'Whatever a program writes to a file goes first to the page cache, which is in memory. Copying it from there to the disk is called flushing.',
-      ko: '프로그램이 파일에 쓴 내용은 먼저 메모리에 있는 페이지 캐시로 들어갑니다. 이것을 디스크에 옮겨 쓰는 일을 플러시라고 합니다.',
+      en: 'Whatever a program writes to a file goes first to the page cache, which is in memory. The outlined orders are only there so far, in dirty pages. Copying them to the disk is called write-back, or flushing.',
+      ko: '프로그램이 파일에 쓴 내용은 먼저 메모리에 있는 페이지 캐시로 들어갑니다. 테두리로 표시한 주문은 아직 그곳에만 있습니다(더티 페이지). 이것을 디스크에 기록하는 일을 플러시라고 합니다.',
       holds: 'flushedOffset("orders-0", 1) < acknowledged("producer-1")',
       at: 'unflushed:orders-0@b1',
-      reveals: ['disk'],
     },
   ],
   prediction: {
@@ -64,16 +72,17 @@ export const pageCache: Lesson = {
       en: 'The broker is killed with kill -9 and restarted. Later, it loses power. When are acknowledged records lost?',
       ko: '먼저 브로커를 kill -9로 강제 종료하고 다시 시작합니다. 나중에는 전원이 나갑니다. ack를 받은 레코드는 언제 사라질까요?',
     },
+    replay: WHILE_OFF,
     answers: [
       {
         en: 'After both of the failures',
         ko: '두 장애에서 모두 사라진다',
         holds: `lost() > 0 && !${KILL_TOOK_NONE}`,
         reply: {
-          en: 'kill -9 ends the process, not the operating system. The page cache survived, so the broker still had its records.',
-          ko: 'kill -9는 프로세스를 끝낼 뿐 운영체제를 끝내지 않습니다. 페이지 캐시가 그대로 남아 브로커는 거기 있던 레코드를 되찾았습니다.',
+          en: 'kill -9 ends the process, not the operating system. The page cache kept its records then, and only the power failure emptied it.',
+          ko: 'kill -9는 프로세스를 끝낼 뿐 운영체제를 끝내지 않습니다. 그때는 페이지 캐시의 레코드가 그대로 남았고, 전원이 나갔을 때에만 사라졌습니다.',
           holds: `count("ProcessKilled host=b1") > 0 && ${KILL_TOOK_NONE}`,
-          at: 'b1',
+          at: CACHE,
         },
       },
       {
@@ -84,7 +93,7 @@ export const pageCache: Lesson = {
           en: 'Correct. The page cache survives a process crash but not a power failure.',
           ko: '맞습니다. 페이지 캐시는 프로세스가 강제 종료되어도 남지만, 머신의 전원이 나가면 사라집니다.',
           holds: `lost() > 0 && ${KILL_TOOK_NONE}`,
-          at: 'b1',
+          at: CACHE,
         },
       },
       {
@@ -95,7 +104,7 @@ export const pageCache: Lesson = {
           en: 'Kafka does not wait for a flush before it acknowledges a record. {lost()} acknowledged records were only in memory.',
           ko: '카프카는 ack를 보내기 전에 플러시를 기다리지 않습니다. ack를 받은 레코드 {lost()}개는 메모리에만 있었습니다.',
           holds: 'lost() > 0',
-          at: 'unflushed:orders-0@b1',
+          at: DISK,
         },
       },
     ],
@@ -103,7 +112,6 @@ export const pageCache: Lesson = {
   task: {
     en: 'Put broker 1 through a crash and a power failure, and find out which orders it still has after each.',
     ko: '브로커 1에 강제 종료와 정전을 차례로 일으키고, 그때마다 어떤 주문이 남는지 알아보세요.',
-    showsActions: true,
     goals: [
       {
         en: 'The broker has restarted after a kill, which lost no records',
@@ -118,12 +126,12 @@ export const pageCache: Lesson = {
     ],
     hints: [
       {
-        en: 'The page cache must contain unflushed records when the power fails. It is flushed every few seconds, so try again if nothing was lost.',
-        ko: '전원이 나갈 때 페이지 캐시에 새 레코드가 있어야 합니다. 운영체제가 몇 초마다 디스크로 플러시하므로, 잃은 것이 없으면 한 번 더 해 보세요.',
+        en: 'The page cache must have dirty pages when the power fails. They are written back every few seconds, so try again if nothing was lost.',
+        ko: '전원이 나갈 때 페이지 캐시에 더티 페이지가 있어야 합니다. 운영체제가 몇 초마다 디스크로 플러시하므로, 잃은 것이 없으면 한 번 더 해 보세요.',
       },
       {
-        en: 'Click broker 1 and choose “Kill”, then “Restart”. After a few new records, choose “Power off”, then “Restart”.',
-        ko: '브로커 1을 누르고 ‘강제 종료’, 이어서 ‘재시작’을 고르세요. 새 레코드가 몇 개 들어오면 ‘전원 끄기’, 이어서 ‘재시작’을 고르세요.',
+        en: 'In the bar of broker 1, press “Kill”, then “Restart”. When several new orders are only in the page cache, press “Power off”, then “Restart”.',
+        ko: '브로커 1 옆의 ‘강제 종료’, 이어서 ‘재시작’을 누르세요. 페이지 캐시에만 있는 새 주문이 몇 개 쌓이면 ‘전원 끄기’, 이어서 ‘재시작’을 누르세요.',
       },
     ],
   },
@@ -144,25 +152,22 @@ export const pageCache: Lesson = {
       en: 'kill -9 ended only the broker’s process. The page cache belongs to the operating system, so the records in it were still there for the restart.',
       ko: 'kill -9로 끝난 것은 브로커 프로세스뿐입니다. 페이지 캐시는 운영체제의 것이므로 그 안의 레코드는 재시작할 때까지 그대로 남았습니다.',
       holds: 'count("ProcessKilled host=b1") > 0',
-      at: 'orders-0@b1',
+      at: CACHE,
       replay: { until: 'firstAt("ProcessKilled host=b1") + 0.3', shows: 'process("b1") == "killed" && lost() == 0' },
     },
     {
-      en: 'The power failure erased the page cache. The broker came back without {lost()} records that it had acknowledged but that were not yet flushed.',
-      ko: '정전은 페이지 캐시를 지웠습니다. 돌아온 브로커에는 ack를 보냈지만 아직 플러시되지 않았던 레코드 {lost()}개가 없었습니다.',
+      en: 'The power failure emptied the page cache, and the struck-out orders had not reached the disk. The broker came back without {lost()} records that it had acknowledged.',
+      ko: '정전으로 페이지 캐시가 비었고, 줄이 그어진 주문은 디스크에 기록되지 못했습니다. 돌아온 브로커에는 이미 ack를 보낸 레코드 {lost()}개가 없었습니다.',
       holds: 'count("ProcessKilled host=b1") > 0 && lost() > 0',
-      at: 'orders-0',
-      replay: {
-        from: 'latestAt("PoweredOff host=b1") - 1',
-        until: 'firstAt("BecameLeader topic=orders", latestAt("PoweredOff host=b1")) + 0.2',
-        shows: 'lost() > 0',
-      },
+      at: DISK,
+      replay: WHILE_OFF,
     },
     {
       en: 'Why take that risk? Writing to memory is fast, and the operating system later flushes many appends in one sequential write. Consumers that keep up are served from the same memory, without reading the disk.',
       ko: '왜 이런 위험을 감수할까요? 메모리에 쓰면 빠르고, 운영체제가 나중에 여러 레코드를 모아 디스크에 순차적으로 쓰기 때문입니다. 잘 따라오는 컨슈머에게도 디스크를 읽지 않고 같은 메모리에서 바로 보냅니다.',
       general: true,
-      at: 'unflushed:orders-0@b1',
+      at: CACHE,
+      replay: { until: `${POWER_CUT} - 0.01`, shows: 'dirtyBytes("b1") > 0' },
     },
     {
       en: 'Kafka relies on replication for durability, not on flushing. With three in-sync replicas, the other two would still have the records.',

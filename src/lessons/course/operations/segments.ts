@@ -5,6 +5,8 @@ import type { Cued } from '../../../scenario/format/cue.ts';
 
 const SEGMENT_BYTES = '400';
 const NEW_FILE = 'latest("SegmentRolled topic=orders", "baseOffset")';
+const OLD_SEGMENT = 'segment:orders-0@b1#0';
+const NEW_SEGMENT = `segment:orders-0@b1#{${NEW_FILE}}`;
 
 const sent: readonly Cued<TimedCommand>[] = [
   ['mina', 'coffee'],
@@ -35,20 +37,20 @@ export const segments: Lesson = {
     commands: sent,
     open: { when: 'acknowledged("producer-1") == 5', afterMs: 1000 },
   },
+  look: { stage: 'disk' },
   reveals: [],
   situation: [
     {
-      en: 'Orders arrive all year, and the broker’s disk will not hold them forever. Before you decide what to delete, see how they are stored. So far, orders-0 has {logEndOffset("orders-0")} records.',
-      ko: '주문은 일 년 내내 들어오는데 브로커의 디스크에는 한계가 있습니다. 무엇을 지울지 정하기 전에 주문이 어떻게 저장되는지부터 살펴봅시다. 지금 orders-0에는 레코드가 {logEndOffset("orders-0")}개 있습니다.',
+      en: 'Orders arrive all year, and the broker’s disk will not hold them forever. Before you decide what to delete, see how they are stored. The broker wrote the {logEndOffset("orders-0")} orders of orders-0 to memory first, from where they are copied to the disk.',
+      ko: '주문은 일 년 내내 들어오는데 브로커의 디스크에는 한계가 있습니다. 무엇을 지울지 정하기 전에 주문이 어떻게 저장되는지부터 살펴봅시다. 브로커는 orders-0의 주문 {logEndOffset("orders-0")}개를 먼저 메모리에 썼고, 주문은 거기서 디스크로 복사됩니다.',
       holds: 'logEndOffset("orders-0") > 0',
-      at: 'orders-0',
+      at: 'page-cache:orders-0@b1',
     },
     {
-      en: `The broker writes them to a file called a segment. This one has {bytes("orders-0", 1)} bytes and may grow to ${SEGMENT_BYTES}, so the next record will not fit.`,
-      ko: `브로커는 레코드를 세그먼트라는 파일에 씁니다. 이 세그먼트는 지금 {bytes("orders-0", 1)}바이트이고 한도가 ${SEGMENT_BYTES}바이트라서 다음 레코드가 들어갈 자리가 없습니다.`,
+      en: `The orders are in a .log file, which is called a segment. This one has {bytes("orders-0", 1)} bytes and may grow to ${SEGMENT_BYTES}, so the next record will not fit.`,
+      ko: `주문은 세그먼트라고 부르는 .log 파일에 들어 있습니다. 이 세그먼트는 지금 {bytes("orders-0", 1)}바이트이고 한도가 ${SEGMENT_BYTES}바이트라서 다음 레코드가 들어갈 자리가 없습니다.`,
       holds: `segments("orders-0", 1) == 1 && bytes("orders-0", 1) > ${SEGMENT_BYTES} - 68 && bytes("orders-0", 1) <= ${SEGMENT_BYTES}`,
-      at: 'b1',
-      reveals: ['disk'],
+      at: OLD_SEGMENT,
     },
   ],
   prediction: {
@@ -62,7 +64,7 @@ export const segments: Lesson = {
           en: 'Kafka only appends to the end of a log. Offset 0 is still there, with the value {value("orders-0", 0)}.',
           ko: '카프카는 언제나 끝에만 씁니다. 오프셋 0은 값 {value("orders-0", 0)}(과)와 함께 그대로 있습니다.',
           holds: 'logStartOffset("orders-0") == 0',
-          at: 'orders-0',
+          at: 'record:orders-0#0',
         },
       },
       {
@@ -73,7 +75,7 @@ export const segments: Lesson = {
           en: `There is a new segment, but offsets continue across the whole partition. The first offset in the new file is {${NEW_FILE}}.`,
           ko: `새 세그먼트는 맞지만, 오프셋은 파티션의 것이라 계속 이어집니다. 새 파일의 첫 오프셋은 {${NEW_FILE}}입니다.`,
           holds: `${NEW_FILE} > 0`,
-          at: 'orders-0',
+          at: NEW_SEGMENT,
         },
       },
       {
@@ -84,7 +86,7 @@ export const segments: Lesson = {
           en: `Correct. The new file is named after its first offset, {${NEW_FILE}}.`,
           ko: `맞습니다. 새 파일의 이름은 첫 오프셋인 {${NEW_FILE}}에서 따옵니다.`,
           holds: `${NEW_FILE} > 0`,
-          at: 'b1',
+          at: NEW_SEGMENT,
         },
       },
     ],
@@ -92,6 +94,7 @@ export const segments: Lesson = {
   task: {
     en: 'Find out what the broker does with an order that does not fit.',
     ko: '세그먼트에 자리가 없을 때 브로커가 새 주문을 어떻게 하는지 알아보세요.',
+    showsActions: true,
     goals: [
       {
         en: 'orders-0 has a new segment',
@@ -105,27 +108,30 @@ export const segments: Lesson = {
         ko: '레코드가 현재 세그먼트에 들어가지 않으면 브로커가 새 세그먼트를 만듭니다.',
       },
       {
-        en: 'Type a message in the send box on producer-1 and click “Send”. To see the disk, click broker 1 and choose “Show its disk”.',
-        ko: 'producer-1의 입력란에 메시지를 입력하고 ‘보내기’를 누르세요. 디스크를 보려면 브로커 1을 눌러 ‘디스크 보기’를 고르세요.',
+        en: 'Press “Send an order”, and watch the space to the right of the segment.',
+        ko: '‘주문 보내기’를 누르고 세그먼트의 오른쪽을 지켜보세요.',
       },
     ],
   },
   solution: [
-    { command: { type: 'produce', client: 'producer-1', topic: 'orders', partition: 0, key: 'noah', value: 'cake' } },
+    {
+      button: { en: 'Send an order', ko: '주문 보내기' },
+      command: { type: 'produce', client: 'producer-1', topic: 'orders', partition: 0, key: 'noah', value: 'cake' },
+    },
   ],
   explanation: [
     {
-      en: 'The broker closed the full segment and started a new one, which is called rolling. Only this newest one, the active segment, is written to. To see the files, click broker 1 and choose “Show its disk”.',
-      ko: '브로커는 가득 찬 세그먼트를 닫고 새 세그먼트를 열었습니다(롤링). 쓰기는 가장 새로운 세그먼트, 곧 액티브 세그먼트에만 합니다. 브로커 1을 누르고 ‘디스크 보기’를 고르면 파일을 볼 수 있습니다.',
+      en: 'The broker closed the full segment and started a new one, which is called rolling. Only this newest one, the active segment, is written to.',
+      ko: '브로커는 가득 찬 세그먼트를 닫고 새 세그먼트를 열었습니다(롤링). 쓰기는 가장 새로운 세그먼트, 곧 액티브 세그먼트에만 합니다.',
       holds: 'segments("orders-0", 1) > 1',
-      at: 'b1',
+      at: NEW_SEGMENT,
       replay: { until: 'firstAt("SegmentRolled topic=orders") + 0.1', shows: 'segments("orders-0", 1) == 2' },
     },
     {
       en: 'Segments make old orders cheap to remove. A topic’s retention says how long to keep records. Once all records of a file are that old, the broker deletes it whole and rewrites nothing.',
       ko: '세그먼트 덕분에 오래된 주문을 쉽게 지울 수 있습니다. 토픽마다 레코드를 얼마나 둘지 정한 보존 기간이 있고, 파일의 레코드가 모두 그 기간을 넘기면 브로커는 파일을 고쳐 쓰지 않고 통째로 삭제합니다.',
       general: true,
-      at: 'orders-0',
+      at: OLD_SEGMENT,
     },
   ],
   remember: {

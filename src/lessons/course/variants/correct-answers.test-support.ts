@@ -8,6 +8,7 @@ export const CORRECT_ANSWERS: Readonly<Record<string, number>> = {
   'topic-names': 2,
   'one-record': 2,
   segments: 2,
+  'finding-an-offset': 1,
   order: 2,
   'idle-consumer': 2,
   'growing-moves-keys': 2,
