@@ -4,7 +4,7 @@ import type { TraceRecord } from '../engine/machine/contract.ts';
 import { brokerInProcess } from '../engine/machine/process-kinds.ts';
 import type { World } from '../engine/world/world-state.ts';
 import { leadersOf, runningBrokers } from './leaders.ts';
-import { firstEpochMismatch } from './replica-rows.ts';
+import { firstEpochMismatch, sharedEpochStart } from './replica-rows.ts';
 import type { CommitView, EpochSpan, PartitionKey } from './view.ts';
 import { parsePartitionName } from '../engine/kernel/partition-name.ts';
 
@@ -54,21 +54,20 @@ export class CommitHistory {
     const { leaderEpoch, highWatermark } = event;
     const key = `${event.topic}-${event.partition}`;
     const last = this.points.get(key)?.at(-1) ?? NOTHING_COMMITTED;
-    const epochsOfLeader = (): readonly EpochSpan[] => {
-      const broker = brokerInProcess(world.runners[machine]?.state.process.state ?? null);
-      return (broker === null ? undefined : mapGet(broker.partitions, key))?.log.leaderEpochs ?? last.epochs;
-    };
+    const broker = brokerInProcess(world.runners[machine]?.state.process.state ?? null);
+    const log = broker === null ? undefined : mapGet(broker.partitions, key)?.log;
+    const epochs = log?.leaderEpochs ?? last.epochs;
+    const sharedEnd = (end: Offset): Offset => commonEnd(epochs, last.epochs, end, log?.config.compact === true);
     if (event.type === 'HighWatermarkAdvanced') {
       // The leader of a deleted topic can still advance until it is notified.
       if (last.leaderEpoch < 0) return;
       const isCurrent = leaderEpoch >= last.leaderEpoch;
       // What a deposed leader commits counts only as far as its successor has the same records.
-      const reached = isCurrent ? highWatermark : commonEnd(epochsOfLeader(), last.epochs, highWatermark);
+      const reached = isCurrent ? highWatermark : sharedEnd(highWatermark);
       if (reached > last.highWatermark)
         this.add(key, { ...last, atUs, highWatermark: reached, isReplaceable: isCurrent });
     } else if (leaderEpoch >= last.leaderEpoch) {
-      const epochs = epochsOfLeader();
-      const inherited = commonEnd(epochs, last.epochs, Math.min(last.highWatermark, event.logEndOffset));
+      const inherited = sharedEnd(Math.min(last.highWatermark, event.logEndOffset));
       const rollback =
         inherited < last.highWatermark ? { atUs, from: inherited, end: last.highWatermark } : last.rollback;
       this.add(key, {
@@ -100,8 +99,8 @@ const NOTHING_COMMITTED: CommitPoint = {
 };
 
 /** Returns the offset, at most `end`, up to which two logs have the same records. */
-export function commonEnd(a: readonly EpochSpan[], b: readonly EpochSpan[], end: Offset): Offset {
-  const from = Math.max(a[0]?.startOffset ?? end, b[0]?.startOffset ?? end);
+export function commonEnd(a: readonly EpochSpan[], b: readonly EpochSpan[], end: Offset, isCompacted: boolean): Offset {
+  const from = Math.max(a[0]?.startOffset ?? end, b[0]?.startOffset ?? end, isCompacted ? sharedEpochStart(a, b) : 0);
   return firstEpochMismatch(a, b, { from, end }) ?? end;
 }
 

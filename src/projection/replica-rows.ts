@@ -93,7 +93,14 @@ function replicaOf(broker: BrokerState, partition: Partition, { device, codecs }
     role.kind === 'leader'
       ? role.committedIsr
       : (findPartition(broker.metadata, topic, partition.partition)?.isr ?? NO_BROKERS);
-  return replicaRow(partition, broker.identity.brokerId, flushedOffset(log, device), codecs, isr);
+  return replicaRow(
+    partition,
+    broker.identity.brokerId,
+    flushedOffset(log, device),
+    codecs,
+    isr,
+    broker.failedPartitions.includes(partition.key),
+  );
 }
 
 const NO_BROKERS: readonly number[] = [];
@@ -106,6 +113,7 @@ const replicaRow = memoize(
     flushed: Offset,
     codecs: Codecs,
     isr: readonly BrokerId[],
+    isFailed: boolean,
   ): ReplicaView => {
     const { log, role } = partition;
     return {
@@ -126,6 +134,7 @@ const replicaRow = memoize(
       flushedOffset: flushed,
       epochs: log.leaderEpochs.map((entry): EpochSpan => ({ epoch: entry.epoch, startOffset: entry.startOffset })),
       divergedFrom: null,
+      ...(isFailed && role.kind === 'follower' ? { hasStoppedFetching: true } : {}),
       ...(role.kind === 'leader' ? { minIsr: log.config.minInsyncReplicas } : {}),
       followers:
         role.kind === 'leader'
@@ -322,7 +331,12 @@ export function diskOf(disk: DiskState): DiskView {
  * of the other.
  */
 export function divergence(replica: ReplicaView, leader: ReplicaView): number | null {
-  const from = Math.max(replica.logStartOffset, leader.logStartOffset);
+  const isCompacted = replica.holes.count + leader.holes.count > 0;
+  const from = Math.max(
+    replica.logStartOffset,
+    leader.logStartOffset,
+    isCompacted ? sharedEpochStart(replica.epochs, leader.epochs) : 0,
+  );
   const end = Math.min(replica.logEndOffset, leader.logEndOffset);
   const first = firstEpochMismatch(replica.epochs, leader.epochs, { from, end });
   if (first !== null) return first;
@@ -331,6 +345,17 @@ export function divergence(replica: ReplicaView, leader: ReplicaView): number | 
     epochAt(replica.epochs, behind) < (leader.epochs[leader.epochs.length - 1]?.epoch ?? -1)
     ? behind
     : null;
+}
+
+/**
+ * Returns where both logs have reached the latest epoch that they share. A follower learns an epoch from its first record,
+ * so in a compacted log the earlier starts can differ although the records do not.
+ */
+export function sharedEpochStart(a: readonly EpochSpan[], b: readonly EpochSpan[]): Offset {
+  const starts = a.flatMap((own) =>
+    b.filter(({ epoch }) => epoch === own.epoch).map((other) => Math.max(own.startOffset, other.startOffset)),
+  );
+  return starts.at(-1) ?? 0;
 }
 
 /** Returns the first offset in a range at which two leader epoch caches differ, or null if there is none. */

@@ -286,6 +286,8 @@ export interface ReplicaView {
   readonly epochs: readonly EpochSpan[];
   /** The first offset at which this log diverges from the leader's, or null if it does not. */
   readonly divergedFrom: Offset | null;
+  /** This is set for a follower that has given up on the partition until the next leader election or restart. */
+  readonly hasStoppedFetching?: true;
   /** The `min.insync.replicas` that a leader applies. It lags behind a config change. */
   readonly minIsr?: number;
   /** The follower state that a leader tracks. Empty for other roles. */

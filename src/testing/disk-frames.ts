@@ -27,11 +27,9 @@ function framesOf(mode: ClusterMode) {
   const tiny = configure(24, { [segmentBytes]: '460', 'index.interval.bytes': '130' });
   const fetch = (seconds: number): Cued<TimedCommand> =>
     at(seconds, { type: 'fetchRecords', broker: 1, ...orders, offset: 33 });
-  const cut = (tornPages: boolean): Cued<TimedCommand> => ({
-    at: after(`SegmentRolled ${ON_B1}`, 3300, 8),
-    command: { type: 'powerOff', ...b1, tornPages },
-  });
-  const restart = [tiny, cut(true), at(90, { type: 'start', ...b1 })];
+  const whileDirty = after(`SegmentRolled ${ON_B1}`, 3300, 8);
+  const cut = { at: whileDirty, command: { type: 'powerOff', ...b1, tornPages: true } } as const;
+  const restart = [tiny, cut, at(90, { type: 'start', ...b1 })];
   const compact = [configure(24, { [segmentBytes]: '800' }), configure(55, { 'cleanup.policy': 'compact' })];
   const diverge = [
     ...['b2', 'b3'].map((to) => at(40, { type: 'cutLink', from: 'b1', to })),
@@ -46,9 +44,9 @@ function framesOf(mode: ClusterMode) {
     lookup: { at: { notBeforeMs: 58_000 }, commands: [tiny, fetch(55)] },
     kill: {
       at: after('ProcessKilled'),
-      commands: [tiny, { at: cut(false).at, command: { type: 'killProcess', ...b1 } }],
+      commands: [tiny, { at: whileDirty, command: { type: 'killProcess', ...b1 } }],
     },
-    powerCut: { at: after('PoweredOff'), commands: [tiny, cut(true)] },
+    powerCut: { at: after('PoweredOff'), commands: [tiny, cut] },
     recovery: { at: after(`BecameFollower ${ON_B1}`, 600), commands: restart },
     coldRead: { at: { notBeforeMs: 114_000 }, commands: [...restart, fetch(110)] },
     retention: { at: after(`SegmentsDeleted ${ON_B1}`), commands: [tiny, configure(50, { 'retention.ms': '22000' })] },

@@ -59,7 +59,12 @@ const compareReplica = memoize(
     highWatermark: number,
     epochs: CommitPoint['epochs'],
   ): ReplicaView => {
-    const committedOffset = commonEnd(replica.epochs, epochs, Math.min(highWatermark, replica.logEndOffset));
+    const committedOffset = commonEnd(
+      replica.epochs,
+      epochs,
+      Math.min(highWatermark, replica.logEndOffset),
+      replica.holes.count + (leader?.holes.count ?? 0) > 0,
+    );
     const differs = leader === undefined || leader === replica ? null : divergence(replica, leader);
     // An elected broker that lacks committed records has not discarded them until it acts as the leader.
     const divergedFrom = differs !== null && differs >= committedOffset ? differs : null;

@@ -1,6 +1,7 @@
 import type { BrokerId, HostName } from '../../engine/kernel/units.ts';
 import { isDown, isServing } from '../leading-replica.ts';
-import { brokerById, isCut } from '../lookup.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
+import { brokerById, isCut, replicaOn } from '../lookup.ts';
 import { allowsUncleanElection } from '../min-isr.ts';
 import {
   canVote,
@@ -65,7 +66,19 @@ function isQuorumBeyondRepair({ quorum }: View): boolean {
 
 /** Returns whether a follower will join the ISR without the user's help. */
 export function canCatchUp(partition: PartitionView, view: View, brokerId: BrokerId): boolean {
-  return costOf(planRepair(view, partition, 'writes', [partition.leader ?? -1, brokerId])) === 0;
+  const leader = partition.leader ?? -1;
+  const hasSlowLink = isSlow(view, { from: brokerHost(brokerId), to: brokerHost(leader) });
+  return (
+    !hasSlowLink &&
+    !hasGivenUp(partition, view, brokerId) &&
+    costOf(planRepair(view, partition, 'writes', [leader, brokerId])) === 0
+  );
+}
+
+/** Returns whether a follower has stopped fetching for good. One with an old leader epoch resumes with the next metadata. */
+export function hasGivenUp({ key, leaderEpoch }: PartitionView, view: View, brokerId: BrokerId): boolean {
+  const replica = replicaOn(brokerById(view, brokerId), key);
+  return replica?.hasStoppedFetching === true && replica.leaderEpoch === leaderEpoch;
 }
 
 /** Returns the brokers whose return is sure to give the partition a leader. */

@@ -171,7 +171,10 @@ function unparsedTiles(source: Source): readonly Tile[] {
   return [...log.damaged, tail]
     .filter(({ position, end }) => position < end)
     .map(({ position, end }) => bytesTile(source, position, end))
-    .map((tile) => ({ ...tile, damage: tile.damage ?? 'torn' }));
+    .map((tile) => ({
+      ...tile,
+      damage: source.flippedAt.some((at) => at < tile.position + tile.sizeBytes) ? 'corrupt' : 'torn',
+    }));
 }
 
 function bytesTile(source: Source, position: number, end: number): Tile {

@@ -9,6 +9,7 @@ import { en } from '../../ui/i18n/en.ts';
 import { sendCommands } from '../../ui/menus/use-send.ts';
 import { paletteActions } from '../../ui/palette/actions.ts';
 import type { LearnerPage } from './learner-page.test-support.tsx';
+import { diskActions } from './disk-actions.ts';
 import { gridActions } from './grid-actions.ts';
 import { menuActions } from './menu-actions.ts';
 import type { Screen } from './screen.ts';
@@ -87,7 +88,8 @@ const FORMS: Readonly<Partial<Record<DialogName, Form>>> = {
 };
 
 /** Returns the buttons on the screen, the entries of the action search (which include all menus), and the other controls. */
-export function offeredActions({ playground, session }: LearnerPage, screen: Screen): readonly Action[] {
+export function offeredActions(page: LearnerPage, screen: Screen): readonly Action[] {
+  const { playground, session } = page;
   const { store } = playground;
   const submitDialog = (prng: Prng): void => {
     const state = store.getState();
@@ -126,6 +128,7 @@ export function offeredActions({ playground, session }: LearnerPage, screen: Scr
     ]),
     ...topicActions(playground),
     ...gridActions(screen),
+    ...diskActions(page),
     { id: 'rewind', perform: (prng) => session.advance(-prng.below(15_000)) },
   ];
 }

@@ -22,7 +22,11 @@ const PROMISES: readonly (readonly [RegExp, Outcome])[] = [
     (oracle, key) => oracle.stalledFollowers(key).every((id) => hasEveryRecord(oracle, key, id)),
   ],
   [/removed from the ISR after a timeout|To end the wait/, (oracle, key) => oracle.stalledFollowers(key).length === 0],
-  [/^Broker (\d+) is back.*then rejoins/, (oracle, key, id) => oracle.partition(key)?.isr.includes(id) === true],
+  // Only its first Fetch shows that a follower cannot append an old segment.
+  [
+    /^Broker (\d+) is back.*then rejoins/,
+    (oracle, key, id) => oracle.partition(key)?.isr.includes(id) === true || oracle.hasStoppedFetching(key, id),
+  ],
   [/Broker (\d+) is the preferred leader, but/, (oracle, key, id) => oracle.workingLeader(key) === id],
 ];
 

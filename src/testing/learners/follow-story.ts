@@ -7,6 +7,8 @@ import { selectReport } from '../../projection/story/narration/select-report.ts'
 import { playFor, type Pace } from '../../projection/story/play-plan.ts';
 import { BranchStory } from '../../runtime/history/branch-story.ts';
 import { StoryLookahead } from '../../runtime/history/story-lookahead.ts';
+import { diskReportsEn } from '../../ui/i18n/disk-reports-en.ts';
+import { diskReport } from '../../ui/narrator/disk-report.ts';
 import { en } from '../../ui/i18n/en.ts';
 import { narrationInputOf } from '../../ui/narrator/narration-input.ts';
 import type { LearnerPage } from './learner-page.test-support.tsx';
@@ -70,10 +72,15 @@ export async function followStory(
 /** Checks that the narrator speaks of an action as soon as it has taken effect. */
 export function checkAcknowledged({ playground, container }: LearnerPage, id: string): void {
   const state = playground.store.getState();
-  const { headline, role, atUs } = selectReport(inputOf(state));
+  const { headline, role, atUs } = reportOf(state);
   const isOfAction = role !== 'state' && atUs >= (state.view.commands.action?.atUs ?? Infinity);
   const isDrawn = container.querySelector('.narrator h1')?.textContent === headline;
   check(isOfAction && isDrawn, 'the narrator acknowledges an action at once', id);
+}
+
+function reportOf(state: PlaygroundState): Report {
+  const input = inputOf(state);
+  return diskReport(state, input, selectReport(input), diskReportsEn);
 }
 
 function inputOf(state: PlaygroundState): NarrationInput {

@@ -7,14 +7,14 @@ import { createFrameLoop } from '../../ui/context/frame-loop.ts';
 import { PageContext, StringsProvider } from '../../ui/context/playground-context.tsx';
 import { loadStrings } from '../../ui/i18n/dictionary.ts';
 import { ClusterHealthStatus } from '../../ui/narrator/ClusterHealthStatus.tsx';
-import { Narrator } from '../../ui/narrator/Narrator.tsx';
+import { Narrator, WithDiskReports } from '../../ui/narrator/Narrator.tsx';
 import { Stage } from '../../ui/stage/frame/Stage.tsx';
 import type { LearnerSession } from './learner-session.ts';
 import { installVirtualTimers } from './virtual-timers.ts';
-import { ClusterStage, PartitionsStage } from '../../ui/stage/frame/levels.ts';
+import { ClusterStage, DiskStage, PartitionsStage } from '../../ui/stage/frame/levels.ts';
 import * as shareParts from '../../ui/stage/partitions/lazy-share-parts.ts';
 
-const lazyChunks = [ClusterStage, PartitionsStage, ...Object.values(shareParts)];
+const lazyChunks = [ClusterStage, PartitionsStage, DiskStage, WithDiskReports, ...Object.values(shareParts)];
 await Promise.all([loadStrings('en'), loadStrings('ko'), ...lazyChunks.map((chunk) => chunk.load())]);
 
 /** The components whose output is checked. */
@@ -40,9 +40,9 @@ export class LearnerPage {
   private readonly errors: unknown[] = [];
   private readonly root: Root;
 
-  constructor(session: LearnerSession, views: ReactNode = <CheckedViews />) {
+  constructor(session: LearnerSession, views: ReactNode = <CheckedViews />, width = 1120) {
     Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: false });
-    Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, get: () => 1120 });
+    Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, get: () => width });
     Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => 480 });
     this.session = session;
     this.playground = startPlayground(session.api, { language: 'en', theme: 'dark' });

@@ -5,6 +5,8 @@ import { createPrng, pick, type Prng } from '../../simulation/prng.ts';
 import { ACTION_WEIGHTS, offeredActions, type Action } from './actions.ts';
 import { adviceIn } from './advice.ts';
 import { bootedRun } from './clusters.ts';
+import { DISK_ACTION_WEIGHTS } from './disk-actions.ts';
+import { checkDisk } from './disk-properties.ts';
 import { checkAcknowledged, followStory, type ShownHeadline } from './follow-story.ts';
 import { MENU_FAULT } from './menu-actions.ts';
 import { GRID_ACTION_WEIGHTS } from './grid-actions.ts';
@@ -73,9 +75,9 @@ class Learner {
   readonly onLook: (learner: Learner) => void;
   screen: Screen;
 
-  constructor({ cluster, mode, stage }: Visit, onLook: Learner['onLook']) {
+  constructor({ cluster, mode, stage, width }: Visit, onLook: Learner['onLook']) {
     this.onLook = onLook;
-    this.page = new LearnerPage(new LearnerSession(bootedRun(cluster, mode).shown));
+    this.page = new LearnerPage(new LearnerSession(bootedRun(cluster, mode).shown), undefined, width);
     if (stage !== undefined) setUiState(this.page.playground.store, { level: stage });
     this.screen = readScreen(this.page);
   }
@@ -107,7 +109,9 @@ class Learner {
   async look(elapsedMs = 0): Promise<void> {
     await this.page.draw(elapsedMs);
     this.screen = readScreen(this.page);
-    checkScreen(this.screen, this.oracle());
+    const oracle = this.oracle();
+    checkScreen(this.screen, oracle);
+    checkDisk(this.page.container, this.screen, oracle);
     checkStory(this.page);
     this.onLook(this);
   }
@@ -213,6 +217,7 @@ function chooseAction(offered: readonly Action[], { showsPartitions, topicCards,
     ...ACTION_WEIGHTS,
     ...(showsPartitions ? TOPIC_ACTION_WEIGHTS : []),
     ...(level === 'cluster' ? GRID_ACTION_WEIGHTS : []),
+    ...(level === 'disk' ? DISK_ACTION_WEIGHTS : []),
     ...(hasShareGroup ? SHARE_ACTION_WEIGHTS : []),
   ].flatMap(([pattern, weight]) => Array.from({ length: weight }, () => pattern));
   for (;;) {

@@ -60,6 +60,10 @@ export class Oracle {
     return broker === null ? undefined : mapGet(broker.partitions, key);
   }
 
+  hasStoppedFetching(key: string, brokerId: number): boolean {
+    return brokerInProcess(this.runner(brokerId).state.process.state)?.failedPartitions.includes(key) === true;
+  }
+
   /** Returns the elected leader if it is running and acts as the leader, otherwise null. */
   workingLeader(key: string): number | null {
     const leader = this.partition(key)?.leader ?? -1;

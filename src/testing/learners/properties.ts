@@ -15,6 +15,7 @@ import { storedRecords, timesProcessed } from './application-oracle.ts';
 import { APPLICATION_STATEMENTS, TOPIC_CARD_STATEMENTS } from './application-statements.ts';
 import { SHARE_CARD_STATEMENTS, SHARE_STATEMENTS } from './share-statements.ts';
 import { CELL_STATEMENTS, ROW_STATEMENTS } from './grid-statements.ts';
+import { DISK_STATEMENTS } from './disk-statements.ts';
 import { LAG_STATEMENTS } from './lag-statements.ts';
 import { RECORD_STATEMENTS, recordViolations } from './record-statements.ts';
 import { ACTION_STATEMENTS } from './action-statements.ts';
@@ -47,6 +48,7 @@ export const statementCounts = new Map<RegExp, number>(
     ...RECORD_STATEMENTS,
     ...ACTION_STATEMENTS,
     ...CELL_STATEMENTS,
+    ...DISK_STATEMENTS,
     ...ROW_STATEMENTS,
     ...Object.values(SHARE_CARD_STATEMENTS).flat(),
     ...Object.values(TOPIC_CARD_STATEMENTS).flat(),
@@ -236,7 +238,7 @@ function statementsAreTrue(screen: Screen, subject: Subject): void {
     checkStatements([...CARD_STATEMENTS, ...LAG_STATEMENTS], text, { ...subject, id });
 }
 
-function checkStatements<Of>(statements: readonly Statement<Of>[], text: string, subject: Of): void {
+export function checkStatements<Of>(statements: readonly Statement<Of>[], text: string, subject: Of): void {
   for (const [pattern, isTrue] of statements) {
     for (const [found, ...groups] of text.matchAll(pattern)) {
       statementCounts.set(pattern, (statementCounts.get(pattern) ?? 0) + 1);

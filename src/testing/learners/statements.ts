@@ -43,6 +43,10 @@ export function failedRecordCount({ trace }: Oracle, client: string): number {
 
 /** Statements about the present, anywhere on the page except in Why?. */
 export const STATEMENTS: readonly Statement[] = [
+  [
+    /Broker (\d+) could not append what it fetched/g,
+    ({ oracle, key }, id) => oracle.hasStoppedFetching(key, Number(id)),
+  ],
   [/High watermark(?:: |\|)offset (\d+)/g, ({ logs }, offset) => logs.highWatermark === +offset],
   [/Broker (\d+) is the (?:new )?leader/g, ({ partition }, id) => partition.leader === +id],
   [/Broker \d+ is the (?:new )?leader/g, ({ oracle, key }) => oracle.workingLeader(key) !== null],

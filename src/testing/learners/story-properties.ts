@@ -9,6 +9,7 @@ import { messageId } from '../../projection/messages.ts';
 import type { StoryMessage, StoryView } from '../../projection/story/story-view.ts';
 import { recordsOfBatch } from '../../projection/world-queries.ts';
 import { BranchStory } from '../../runtime/history/branch-story.ts';
+import { storyViewAt } from '../story-run.ts';
 import type { LearnerPage } from './learner-page.test-support.tsx';
 import { check } from './properties.ts';
 
@@ -47,7 +48,7 @@ export function checkStory({ playground, session, container }: LearnerPage): voi
 export function checkStoryIsPure({ playground, session }: LearnerPage): void {
   const { stageStory } = playground.store.getState();
   if (session.storyWatch === null) return;
-  const fresh = new BranchStory(session.shown.line, session.storyWatch).viewAt(session.shown.world());
+  const fresh = storyViewAt(new BranchStory(session.shown.line, session.storyWatch), session.shown.world());
   check(
     isDeepStrictEqual(fresh, stageStory),
     'the story is a function of the run and the time',
@@ -56,7 +57,11 @@ export function checkStoryIsPure({ playground, session }: LearnerPage): void {
 }
 
 function onlyIn(story: StoryView | null, other: StoryView | null): readonly unknown[] {
-  const [own, others] = [story, other].map((one) => [...(one?.steps ?? []), ...(one?.messages ?? [])]);
+  const [own, others] = [story, other].map((one) => [
+    ...(one?.steps ?? []),
+    ...(one?.messages ?? []),
+    one?.disk?.changes,
+  ]);
   return own?.filter((item) => others?.some((one) => isDeepStrictEqual(one, item)) !== true) ?? [];
 }
 

@@ -16,6 +16,7 @@ const { values, positionals } = parseArgs({
     share: { type: 'boolean' },
     cluster: { type: 'boolean' },
     record: { type: 'boolean' },
+    disk: { type: 'boolean' },
     faults: { type: 'boolean' },
     menus: { type: 'string' },
   },

@@ -8,7 +8,9 @@ export interface Visit {
   readonly cluster: ClusterName;
   readonly mode: ClusterMode;
   /** The level on which the visit starts. The default is Replicas. */
-  readonly stage?: 'cluster' | 'partitions';
+  readonly stage?: 'cluster' | 'partitions' | 'disk';
+  /** The width of the stage in pixels. */
+  readonly width?: number;
   readonly steps: readonly Step[];
 }
 
@@ -26,7 +28,7 @@ export interface Step {
   readonly waitMs: number;
 }
 
-export const VISIT_KINDS = ['replicas', 'partitions', 'zones', 'share', 'cluster', 'record', 'faults'] as const;
+export const VISIT_KINDS = ['replicas', 'partitions', 'zones', 'share', 'cluster', 'record', 'faults', 'disk'] as const;
 
 export type VisitKind = (typeof VISIT_KINDS)[number];
 
@@ -39,6 +41,7 @@ export const VISITS: Readonly<Record<VisitKind, (seed: number) => Visit>> = {
   cluster: clusterVisitOf,
   record: recordVisitOf,
   faults: faultsVisitOf,
+  disk: diskVisitOf,
 };
 
 /** Learners click at once, during a failover, or after it. */
@@ -114,6 +117,24 @@ function shareVisitOf(seed: number): Visit {
   const visit = partitionsVisitOf(seed);
   const opening: Step = { action: 'add share group', waitMs: 8000 + prng.below(20_000) };
   return { ...visit, mode: 'kraft', steps: [opening, ...visit.steps] };
+}
+
+/** Returns a visit that starts in Disk, usually with segments that roll within seconds. */
+function diskVisitOf(seed: number): Visit {
+  const prng = createPrng(seed, 'disk learner');
+  const visit = visitOf(seed);
+  const tiny: Step = { action: 'click Use tiny segments', isOptional: true, waitMs: prng.below(30_000) };
+  const more = Array.from({ length: 4 }, (): Step => ({
+    seed: prng.below(1e9),
+    waitMs: prng.below(pick(prng, MAX_WAITS_MS)),
+  }));
+  return {
+    ...visit,
+    cluster: pick(prng, ['default', 'default', 'unclean', 'cleaned', 'twoDisks', 'processor']),
+    stage: 'disk',
+    width: pick(prng, [1366, 1366, 960, 390]),
+    steps: [...(oneIn(prng, 5) ? [] : [tiny]), ...more, ...visit.steps],
+  };
 }
 
 /** Returns a visit with two faults. The second comes during the first one's story, or after it. */

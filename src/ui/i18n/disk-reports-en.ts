@@ -29,8 +29,8 @@ export const diskReportsEn = {
     headline: 'The broker appends each batch to the active segment.',
     detail: 'The write goes to the page cache. Kafka does not wait for the disk.',
   },
-  committedButDirty: (offsets: OffsetRange) => ({
-    headline: `O${offsetsEn(offsets).slice(1)} ${offsets.end - offsets.from === 1 ? 'is' : 'are'} committed, but not on this disk yet.`,
+  committedButDirty: (offset: number) => ({
+    headline: `Committed records from offset ${offset} on are not on this disk yet.`,
     detail:
       'Kafka appends to the page cache, and the operating system writes it back later. Click a batch to see its records.',
   }),

@@ -22,8 +22,8 @@ export const diskReportsKo: Widened<typeof diskReportsEn> = {
     headline: '브로커는 배치를 액티브 세그먼트 끝에 덧붙입니다.',
     detail: '쓴 내용은 페이지 캐시로 갑니다. 카프카는 디스크를 기다리지 않습니다.',
   },
-  committedButDirty: (offsets) => ({
-    headline: koreanText`${offsetsKo(offsets)}(은)는 커밋되었지만 아직 이 디스크에 없습니다.`,
+  committedButDirty: (offset) => ({
+    headline: `오프셋 ${offset}부터는 커밋된 레코드도 아직 이 디스크에 없습니다.`,
     detail:
       '카프카는 페이지 캐시에 덧붙이고, 운영체제가 나중에 디스크에 기록합니다. 배치를 누르면 레코드를 볼 수 있습니다.',
   }),

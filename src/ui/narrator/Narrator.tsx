@@ -10,7 +10,7 @@ import { useClusterReports, useReport, type ReportSource } from './use-report.ts
 import type { WithDiskReportsProps } from './WithDiskReports.tsx';
 
 const WithStageReports = lazyComponent(async () => (await import('./WithStageReports.tsx')).WithStageReports);
-const WithDiskReports = lazyComponent<WithDiskReportsProps>(
+export const WithDiskReports = lazyComponent<WithDiskReportsProps>(
   async () => (await import('./WithDiskReports.tsx')).WithDiskReports,
   ({ ofCluster, children }) => children(ofCluster),
 );

@@ -6,7 +6,8 @@ import { usePage, usePanelStrings, usePlayground } from '../context/playground-c
 import { sendCommands } from '../menus/use-send.ts';
 import { offersTinySegments, tinySegmentsCommand } from '../stage/disk/tiny-segments.ts';
 import { diskReport } from './disk-report.ts';
-import type { ReportSource } from './use-report.ts';
+import { narrationInputOf } from './narration-input.ts';
+import { useNarrationStrings, type ReportSource } from './use-report.ts';
 
 export interface WithDiskReportsProps {
   readonly ofCluster: ReportSource;
@@ -18,10 +19,14 @@ export interface WithDiskReportsProps {
 export function WithDiskReports({ ofCluster, children }: WithDiskReportsProps) {
   const { playground } = usePage();
   const { disk, diskReports } = usePanelStrings();
+  const strings = useNarrationStrings();
   const isOffered = usePlayground(offersTinySegments);
   const source = useMemo(
-    () => memoize((state: PlaygroundState) => diskReport(state, ofCluster(state), diskReports)),
-    [ofCluster, diskReports],
+    () =>
+      memoize((state: PlaygroundState) =>
+        diskReport(state, { ...narrationInputOf(state), strings }, ofCluster(state), diskReports),
+      ),
+    [ofCluster, strings, diskReports],
   );
   const offer = (
     <button

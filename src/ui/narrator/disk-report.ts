@@ -5,7 +5,14 @@ import { committedOffsetOf } from '../../projection/committed.ts';
 import type { Removal, ReplicaDiskView } from '../../projection/disk/replica-disk-view.ts';
 import { brokerById, replicaOn } from '../../projection/lookup.ts';
 import { isAbout, type ReportSubject } from '../../projection/story/narration/report-subject.ts';
-import { isAlarm, type Report, type ReportText } from '../../projection/story/narration/report.ts';
+import {
+  isAlarm,
+  RECENT_US,
+  type NarrationInput,
+  type Report,
+  type ReportText,
+} from '../../projection/story/narration/report.ts';
+import { alarmOf } from '../../projection/story/narration/select-report.ts';
 import { READING_US } from '../../projection/story/story-frame.ts';
 import type { BrokerView, View } from '../../projection/view.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
@@ -30,7 +37,7 @@ interface Context {
 }
 
 /** Returns what the narrator says on Disk, given what it would say on Replicas. */
-export function diskReport(state: PlaygroundState, ofCluster: Report, strings: Strings): Report {
+export function diskReport(state: PlaygroundState, input: NarrationInput, ofCluster: Report, strings: Strings): Report {
   const { view, uiState } = state;
   const disk = shownDisk(state);
   const broker = brokerById(view, disk?.brokerId ?? null);
@@ -44,14 +51,13 @@ export function diskReport(state: PlaygroundState, ofCluster: Report, strings: S
   if (own === undefined) return ofCluster;
   // Until a lesson's prediction is made, an explanation could give the answer away.
   const detail = uiState.lesson !== null && uiState.commandsRejected !== null ? '' : own.detail;
+  // An outage or a loss stays in view, except beside a lesson's paragraph.
+  const alarm = uiState.subjects === null ? alarmOf(input) : '';
+  const loss = ofCluster.priority === 'loss' ? ofCluster.headline : '';
   const isEvent = own.rank === 'event';
   return {
     headline: own.headline,
-    // A loss stays in view, and so does an outage that the drawn broker does not explain.
-    detail:
-      isAlarm(ofCluster) && (ofCluster.priority === 'loss' || broker.process === 'running')
-        ? ofCluster.headline
-        : detail,
+    detail: [...new Set([alarm, loss, detail])].filter((text) => text !== '').join(' '),
     role: isEvent ? 'outcome' : 'state',
     priority: isEvent ? 'reaction' : 'routine',
     atUs: own.atUs,
@@ -86,14 +92,16 @@ function downReports({ disk, broker, view, strings }: Context): readonly DiskRep
 
 /** Returns the reports on recent changes, the most important first. */
 function changeReports(context: Context): readonly DiskReport[] {
-  const { disk, strings } = context;
+  const { disk, view, strings } = context;
   const { lookup, removal, roll, write } = disk.changes;
+  const { action } = view.commands;
+  const isAwaited = action?.commands[0]?.type === 'alterConfig' && view.nowUs < action.atUs + RECENT_US;
   const events = [...startReports(context), ...(removal === undefined ? [] : removalReports(context, removal))];
   return [
     // A lookup stays, although retention or the cleaner goes on.
     ...reportOn(lookup, strings.lookup, 'event', ['segment', 'index', 'record']),
     ...events.sort((a, b) => b.atUs - a.atUs),
-    ...reportOn(roll, ({ baseOffset }) => strings.rolled(baseOffset), 'routine', ['segment']),
+    ...reportOn(roll, ({ baseOffset }) => strings.rolled(baseOffset), isAwaited ? 'event' : 'routine', ['segment']),
     ...reportOn(write?.by === 'writeBack' ? write : undefined, () => strings.writtenBack, 'routine', [
       'disk',
       'pageCache',
@@ -161,7 +169,7 @@ function stateReports({ disk, broker, strings }: Context): readonly DiskReport[]
     dirty === null
       ? state(strings[tiles.length === 0 && disk.segments.length === 1 ? 'empty' : 'allOnDisk'], 'disk')
       : committedEnd > dirty.from
-        ? state(strings.committedButDirty({ from: dirty.from, end: committedEnd }), 'unflushed', 'pageCache')
+        ? state(strings.committedButDirty(dirty.from), 'unflushed', 'pageCache')
         : state(strings.appended, 'unflushed', 'pageCache');
   return corrupt === undefined ? [stored] : [state(strings.corrupt, 'disk'), stored];
 }

@@ -1,5 +1,6 @@
 import { conditionOf } from '../../diagnosis/condition.ts';
 import { diagnose, hasFailedLog, replicationFactorOf, type Diagnosis } from '../../diagnosis/diagnose.ts';
+import { hasGivenUp } from '../../diagnosis/repair.ts';
 import { knownIsrOf } from '../../diagnosis/known-isr.ts';
 import { offsetsPartitionOf } from '../../groups/offsets-partition.ts';
 import { brokerById, isCut, shownPartitions } from '../../lookup.ts';
@@ -81,7 +82,9 @@ export function hasReturningFollower(view: View, partition: PartitionView): bool
     if (leading === undefined || follower?.process !== 'running' || isr.includes(id)) return false;
     const link = { from: follower.host, to: leading.host };
     const isLinked = !isCut(view.links, link.from, link.to) && !isSlow(view, link);
-    return isLinked && !hasFailedLog(follower, key) && reachesController(view, follower);
+    return (
+      isLinked && !hasFailedLog(follower, key) && !hasGivenUp(partition, view, id) && reachesController(view, follower)
+    );
   });
 }
 

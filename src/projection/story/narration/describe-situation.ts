@@ -99,7 +99,10 @@ export function describeSituation(
     case 'underReplicated':
       return {
         headline: strings.underReplicated(situation.key, situation.inSync, situation.wanted),
-        detail: strings.underReplicatedDetail(situation.leader, situation.missing),
+        detail:
+          situation.stopped === null
+            ? strings.underReplicatedDetail(situation.leader, situation.missing)
+            : strings.stoppedFetching(situation.stopped),
       };
     default:
       return {

@@ -27,9 +27,8 @@ const HIDDEN = stateReport('');
 
 /** Returns the report that matters most at the view's time, with the priority that it has then. */
 export function selectReport(input: NarrationInput): Report {
-  const { view, partition, openedUs, lesson } = input;
-  const oldestUs = Math.max(view.nowUs - RECENT_US, openedUs);
-  const situation = situationOf({ view, partition, oldestUs });
+  const { partition, lesson } = input;
+  const situation = recentSituation(input);
   const ofPartition = partitionReport(input, situation);
   // Of two reports with the same priority and time, the later one in this list explains the earlier one.
   const reports = [
@@ -50,6 +49,17 @@ export function selectReport(input: NarrationInput): Report {
   const alarm = isAlarm(ofPartition) ? alarmUnder(input, situation, ofPartition) : '';
   const otherAlarm = isAlarm(rival) && rival.headline !== ofPartition.headline ? rival.headline : '';
   return { ...own, detail: [...new Set([otherAlarm, alarm, detail])].filter((text) => text !== '').join(' ') };
+}
+
+/** Returns the partition's outage or loss in a few words, or an empty string if it has none. */
+export function alarmOf(input: NarrationInput): string {
+  const situation = recentSituation(input);
+  const report = partitionReport(input, situation);
+  return isAlarm(report) ? alarmUnder(input, situation, report) : '';
+}
+
+function recentSituation({ view, partition, openedUs }: NarrationInput): Situation {
+  return situationOf({ view, partition, oldestUs: Math.max(view.nowUs - RECENT_US, openedUs) });
 }
 
 /** Returns what is wrong with the partition, without the cause, which the action's headline may have named. */

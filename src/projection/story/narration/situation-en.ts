@@ -126,6 +126,8 @@ export const situationEn = {
     `${key} is under-replicated: ${inSync} of ${wanted} replicas ${inSync === 1 ? 'is' : 'are'} in sync.`,
   underReplicatedDetail: (leader: number, missing: readonly number[]) =>
     `Broker ${leader} is the leader. ${are(missing)} out of the ISR, so commits do not wait for ${missing.length === 1 ? 'it' : 'them'}.`,
+  stoppedFetching: (brokerId: number) =>
+    `Broker ${brokerId} could not append what it fetched, and waits for a restart or an election. One cause is an old segment that is larger than segment.bytes.`,
   healthy: (key: string, leader: number, count: number) =>
     count === 1
       ? `Broker ${leader} is the leader and only replica of ${key}.`

@@ -118,6 +118,8 @@ export const situationKo: typeof situationEn = {
     `${key} 복제 부족: 복제본 ${wanted}개 중 ${inSync}개만 동기화되어 있습니다.`,
   underReplicatedDetail: (leader, missing) =>
     `리더는 브로커 ${leader}입니다. ${brokers(missing, '(은)는')} ISR에서 빠져 있어 커밋할 때 기다리지 않습니다.`,
+  stoppedFetching: (brokerId) =>
+    `${brokers([brokerId], '(은)는')} 가져온 데이터를 덧붙이지 못해 재시작이나 리더 선출을 기다립니다. 예전 세그먼트가 segment.bytes보다 클 때 이런 일이 생깁니다.`,
   healthy: (key, leader, count) =>
     count === 1
       ? `${brokers(leader, '(이)가')} ${key}의 리더이자 유일한 복제본입니다.`

@@ -11,7 +11,7 @@ import {
   deletionOf,
 } from '../../diagnosis/diagnose.ts';
 import { knownIsrOf } from '../../diagnosis/known-isr.ts';
-import { canCatchUp } from '../../diagnosis/repair.ts';
+import { canCatchUp, hasGivenUp } from '../../diagnosis/repair.ts';
 import { hasReturningFollower } from './cluster-effects.ts';
 import { brokerHost } from '../../../engine/metadata/hosts.ts';
 import { brokerById, isCut, replicaOn } from '../../lookup.ts';
@@ -70,6 +70,8 @@ export type Situation =
       readonly inSync: number;
       readonly wanted: number;
       readonly missing: readonly number[];
+      /** One of them that has given up on the partition, if any. */
+      readonly stopped: number | null;
     }
   /** A reassignment is adding replicas that are not in sync yet. */
   | { readonly kind: 'moving'; readonly key: string; readonly leader: number; readonly missing: readonly number[] }
@@ -157,7 +159,16 @@ export function situationOf(input: SituationInput): Situation {
   const missing = replicas.filter((id) => !isr.includes(id));
   if (missing.length === 0) return lost ?? { kind: 'healthy', key, leader, replicaCount: isr.length };
   if (missing.every((id) => partition.adding.includes(id))) return { kind: 'moving', key, leader, missing };
-  return { kind: 'underReplicated', key, leader, inSync: isr.length, wanted: replicationFactorOf(partition), missing };
+  const stopped = missing.find((id) => hasGivenUp(partition, view, id)) ?? null;
+  return {
+    kind: 'underReplicated',
+    key,
+    leader,
+    inSync: isr.length,
+    wanted: replicationFactorOf(partition),
+    missing,
+    stopped,
+  };
 }
 
 /** Returns whether a loss is recent, and no fault has happened since. */

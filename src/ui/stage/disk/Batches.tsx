@@ -8,7 +8,7 @@ import { Entrance } from '../motion/Entrance.tsx';
 import { KeyShape } from '../shared/KeyShape.tsx';
 import { useSubject } from '../shared/use-subject.ts';
 import type { PlacedTile } from './disk-frame.ts';
-import { hasBytes, hasOffset, hasOffsets, SLIDE_SETTLES, type DiskScene } from './disk-scene.ts';
+import { hasBytes, hasOffset, hasOffsets, isInLog, SLIDE_SETTLES, type DiskScene } from './disk-scene.ts';
 import { useLookupStep } from './lookup-steps.tsx';
 import { useCursor } from './use-cursor.ts';
 
@@ -39,6 +39,7 @@ export function Batches({ scene }: { readonly scene: DiskScene }) {
           <div
             key={placed.id}
             className="disk-batch"
+            data-segment={isInLog(segment) ? segment.path : undefined}
             data-offset={placed.tile.offsets?.from}
             {...(index < 0 ? { 'aria-hidden': true } : option)}
           >

@@ -60,7 +60,11 @@ function Scene({ frame }: { readonly frame: DiskFrame }) {
   if (scene === null) return null;
   const hasFooter = frame.form === 'wide';
   return (
-    <div className={`disk-scene on-${frame.form}`} style={{ height: frame.height }}>
+    <div
+      className={`disk-scene on-${frame.form}`}
+      style={{ height: frame.height }}
+      data-replica={`${scene.disk.key} ${scene.disk.brokerId}`}
+    >
       <BrokerBar scene={scene}>{hasFooter ? null : <DiskTools scene={scene} />}</BrokerBar>
       <Bands scene={scene} />
       <Segments scene={scene} />

@@ -1,9 +1,9 @@
-import type { IndexEntryView, Lookup } from '../../../projection/disk/replica-disk-view.ts';
+import type { IndexEntryView, Lookup, SegmentView } from '../../../projection/disk/replica-disk-view.ts';
 import { usePanelStrings } from '../../context/playground-context.tsx';
 import { clamp } from '../../layout/geometry.ts';
 import { useSubject } from '../shared/use-subject.ts';
 import type { PlacedSegment } from './disk-frame.ts';
-import type { DiskScene } from './disk-scene.ts';
+import { isInLog, type DiskScene } from './disk-scene.ts';
 import { StepNumber, useLookupStep } from './lookup-steps.tsx';
 import { Wire, Wires } from './Wire.tsx';
 
@@ -13,6 +13,7 @@ const USED_LABEL_WIDTH = 150;
 interface Mark {
   /** This is null where a lookup found no entry, and starts at the beginning of the file. */
   readonly entry: IndexEntryView | null;
+  readonly segment: SegmentView;
   readonly x: number;
   readonly isUsed: boolean;
   /** The left edge of its label, or null if a neighbour's label has taken the room. */
@@ -53,7 +54,7 @@ export function IndexEntries({ scene }: { readonly scene: DiskScene }) {
           />
         ))}
       </Wires>
-      {marks.map(({ entry, x, isUsed, left }) =>
+      {marks.map(({ entry, segment, x, isUsed, left }) =>
         left === null ? null : (
           <p
             key={x}
@@ -61,6 +62,7 @@ export function IndexEntries({ scene }: { readonly scene: DiskScene }) {
             style={{ left, top: frame.indexY, width: isUsed ? USED_LABEL_WIDTH : LABEL_WIDTH }}
             title={entry === null || entry.moreCount === 0 ? undefined : strings.index.more(entry.moreCount)}
             data-subject={subject}
+            data-segment={isInLog(segment) ? segment.path : undefined}
           >
             {isUsed ? <StepNumber step={2} /> : null}
             <span>
@@ -78,7 +80,7 @@ export function IndexEntries({ scene }: { readonly scene: DiskScene }) {
   );
 }
 
-function marksOf({ x, width, tiles }: PlacedSegment, lookup: Lookup | undefined): readonly Mark[] {
+function marksOf({ x, width, tiles, segment }: PlacedSegment, lookup: Lookup | undefined): readonly Mark[] {
   const entries = tiles.flatMap(({ tile: { indexEntry: entry, position, sizeBytes, removed }, ...span }) =>
     entry === null || removed === 'all'
       ? []
@@ -99,7 +101,7 @@ function marksOf({ x, width, tiles }: PlacedSegment, lookup: Lookup | undefined)
       const left = clamp(mark.x - size / 2, x + 4, x + width - size - 4);
       const isFree = taken.every((other) => left + size < other.left || other.right < left);
       if (isFree) taken.push({ left, right: left + size });
-      return { ...mark, left: isFree ? left : null };
+      return { ...mark, segment, left: isFree ? left : null };
     })
     .filter((mark) => mark.left !== null || taken.every(({ left, right }) => mark.x < left || right < mark.x));
 }

@@ -1,4 +1,4 @@
-import type { ByteRange, ReplicaDiskView, Tile } from '../../../projection/disk/replica-disk-view.ts';
+import type { ByteRange, ReplicaDiskView, SegmentView, Tile } from '../../../projection/disk/replica-disk-view.ts';
 import type { OffsetRange, PartitionView } from '../../../projection/view.ts';
 import type { DiskFrame, PlacedHidden, PlacedSegment, PlacedTile } from './disk-frame.ts';
 
@@ -44,4 +44,8 @@ export function boundaryX(segments: readonly PlacedSegment[], offset: number): n
   if (before !== undefined) return before.x + before.width + 2;
   const empty = segments.find(({ segment }) => segment.baseOffset === offset && segment.state !== 'removed');
   return empty === undefined ? null : empty.x + 4;
+}
+
+export function isInLog({ state }: SegmentView): boolean {
+  return state === 'active' || state === 'closed';
 }
