@@ -28,6 +28,7 @@ export const {
   decodeHandIn,
   decodeLink,
   describeHostDivergence,
+  diskFrameLink,
   en,
   encodeLink,
   firstLook,

@@ -16,7 +16,7 @@ test.use({ viewport: { width: 1440, height: 1200 } });
 async function openFiles(page: Page): Promise<void> {
   await page.addInitScript(() => localStorage.setItem('highwater.panels', JSON.stringify({ height: 700 })));
   await openPaused(page, healthy());
-  await chooseMenuItem(page, 'Broker 1', /^Show its disk/);
+  await chooseMenuItem(page, 'Broker 1', /^Show its files/);
   await expect(page.getByRole('treeitem', { name: /^batch/ }).first()).toBeVisible();
 }
 
@@ -74,8 +74,6 @@ test('the Files panel decodes, exports and imports files', async ({ page }, info
     await expect(page.locator('.meaning-row[aria-selected="true"]')).toHaveText(/^attributes/);
 
     const tree = page.getByRole('tree', { name: 'Log directory' });
-    // Collapse the metadata log, so that the files of orders-0 come first.
-    await tree.getByRole('treeitem', { name: /^__cluster_metadata-0/ }).click();
     const files: readonly (readonly [RegExp, RegExp])[] = [
       [/^leader-epoch-checkpoint/, /epoch 0 starts at offset 0/],
       [/^partition\.metadata/, /topic_id [\w-]{22}/],

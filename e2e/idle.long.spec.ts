@@ -52,7 +52,7 @@ test('repeats no animation while playing, and requests no frames and posts no me
   await button(page, 'Pause').click();
   await expect.poll(countCalls).toBe(0);
   const expectIdle = (message: string) => expect.poll(countCalls, { message, intervals: [0] }).toBe(0);
-  await chooseMenuItem(page, 'Broker 2', /^Show its disk/);
+  await chooseMenuItem(page, 'Broker 2', /^Show its files/);
   await expect(page.locator('.meaning-row').first()).toBeVisible();
   await expectIdle('Files');
   await page.keyboard.press('Escape');

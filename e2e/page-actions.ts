@@ -31,7 +31,7 @@ export function brokerThatIs(page: Page, brokerId: number, state: 'live' | 'dead
   return page.locator(`.simple-broker.${state}[data-host=b${brokerId}]`).first();
 }
 
-export async function chooseLevel(page: Page, name: 'Cluster' | 'Partitions' | 'Replicas'): Promise<void> {
+export async function chooseLevel(page: Page, name: 'Cluster' | 'Partitions' | 'Replicas' | 'Disk'): Promise<void> {
   const tab = page.getByRole('radiogroup', { name: 'Level' }).getByRole('radio', { name });
   await tab.click();
   await expect(tab).toBeChecked();

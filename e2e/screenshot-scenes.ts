@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { sceneLink } from './bundled.ts';
+import { diskFrameLink, sceneLink } from './bundled.ts';
 import { toPrediction } from './page-actions.ts';
 import { DEFAULT_CLUSTER, failover, healthy, lostRecord, processedTwice, rebalancing } from './scenes.ts';
 import { spreadCutLink, spreadFailover, spreadOverZones } from './spread-links.ts';
@@ -124,6 +124,18 @@ export const SCREENSHOT_SCENES: readonly ScreenshotScene[] = [
     link: () =>
       sceneLink('compaction?mode=kraft&stage=partitions&focus=prices-0', { event: 'SegmentsDeleted brokerId=1' }),
     filled: '.log-cell',
+  },
+  {
+    name: 'disk-lookup',
+    screenshot: 'en-light-desk',
+    link: () => diskFrameLink('lookup'),
+    filled: '.index-entry.found',
+  },
+  {
+    name: 'disk-power-cut',
+    screenshot: 'ko-dark-phone',
+    link: () => diskFrameLink('powerCut'),
+    filled: '.batch-tile.struck',
   },
   {
     name: 'bytes',

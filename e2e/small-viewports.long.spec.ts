@@ -144,7 +144,7 @@ test.describe('on a phone', () => {
 
     await test.step('Files switches between bytes and decoded fields, and keeps the explanation visible', async () => {
       await button(page, 'Broker 1').tap();
-      await page.getByRole('menuitem', { name: /^Show its disk/ }).tap();
+      await page.getByRole('menuitem', { name: /^Show its files/ }).tap();
       await expect(page.getByRole('treeitem', { name: /^batch/ }).first()).toBeVisible();
       await page.getByRole('radio', { name: 'Bytes' }).click();
       await expect(page.locator('.hex-8 .hex-line').first()).toBeVisible();

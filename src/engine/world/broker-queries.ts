@@ -36,4 +36,15 @@ export const BROKER_QUERIES = {
     summary: "Lists the producers that a broker's replica of a partition remembers.",
     fields: { broker, topic: TOPIC, partition: ANY_PARTITION },
   },
+  fetchRecords: {
+    target: 'admin',
+    summary:
+      'Sends one Fetch to a broker, as a consumer would, and shows the offsets that it returns. A follower answers too (KIP-392).',
+    fields: {
+      broker,
+      topic: TOPIC,
+      partition: ANY_PARTITION,
+      offset: field.described(field.integer(0), 'The first offset to read.'),
+    },
+  },
 } as const;

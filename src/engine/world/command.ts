@@ -247,17 +247,6 @@ export const COMMANDS = {
     },
   },
   ...GROUP_COMMANDS,
-  fetchRecords: {
-    target: 'admin',
-    summary:
-      'Sends one Fetch to a broker, as a consumer would, and shows the offsets that it returns. A follower answers too (KIP-392).',
-    fields: {
-      broker: described(BROKER_ID, 'The broker that has the replica.'),
-      topic,
-      partition,
-      offset: described(integer(0), 'The first offset to read.'),
-    },
-  },
   deleteRecords: {
     target: 'admin',
     summary: 'Deletes the records before an offset. -1 means the high watermark.',

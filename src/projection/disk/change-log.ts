@@ -177,6 +177,10 @@ function loadedRanges({ before, after }: DiskStep, folder: string): readonly Byt
     .flatMap((path) =>
       (mapGet(after.coldPages.ranges, path) ?? [])
         .reduce(without, mapGet(before.coldPages.ranges, path) ?? [])
-        .map(({ from, to }) => ({ path, from: from * PAGE_BYTES, end: to * PAGE_BYTES })),
+        .map(({ from, to }) => ({
+          path,
+          from: from * PAGE_BYTES,
+          end: Math.min(to * PAGE_BYTES, mapGet(after.cache, path)?.dataEnd ?? 0),
+        })),
     );
 }

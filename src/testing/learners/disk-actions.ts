@@ -56,16 +56,14 @@ export function diskActions({ playground, container }: LearnerPage): readonly Ac
     })),
     sending('configure', (prng) => ({ type: 'alterConfig', topic, set: pick(prng, CONFIGS) })),
     sending('tear pages', () => ({ type: 'powerOff', machine, tornPages: true })),
-    ...stored
-      .slice(-1)
-      .map(({ path, sizeBytes }) =>
-        sending('corrupt', (prng) => ({
-          type: 'corruptPage',
-          machine,
-          path,
-          page: 0,
-          byte: prng.below(Math.min(4096, sizeBytes)),
-        })),
-      ),
+    ...stored.slice(-1).map(({ path, sizeBytes }) =>
+      sending('corrupt', (prng) => ({
+        type: 'corruptPage',
+        machine,
+        path,
+        page: 0,
+        byte: prng.below(Math.min(4096, sizeBytes)),
+      })),
+    ),
   ];
 }

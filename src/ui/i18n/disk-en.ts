@@ -91,7 +91,7 @@ export const diskEn = {
     more: (count: number) => `Index entries that point into these batches: ${count + 1}`,
   },
   lookup: {
-    segment: (offset: number) => `The last name ≤ ${offset}`,
+    segment: (offset: number) => `Highest name ≤ ${offset}`,
     entry: (entry: number | null, offset: number) =>
       entry === null ? `No entry ≤ ${offset}` : `offset ${entry} ≤ ${offset}`,
     scan: (offset: number) => `Scan to ${offset}`,

@@ -82,7 +82,7 @@ export const diskKo: Widened<typeof diskEn> = {
     more: (count) => `이 배치들을 가리키는 인덱스 항목: ${count + 1}개`,
   },
   lookup: {
-    segment: (offset) => `${offset} 이하인 마지막 이름`,
+    segment: (offset) => `${offset} 이하인 가장 큰 이름`,
     entry: (entry, offset) => (entry === null ? `${offset} 이하 항목 없음` : `오프셋 ${entry} ≤ ${offset}`),
     scan: (offset) => `${offset}까지 스캔`,
   },

@@ -222,7 +222,7 @@ test('a broker has the same menu at every level, and opening it selects the brok
     await settle();
   }
   expect([...menus]).toEqual([
-    'Show its disk, Inspect, Stop, Kill, Pause, Power off, Network, Disk faults, Why?, Terms',
+    'Show its disk, Show its files, Inspect, Stop, Kill, Pause, Power off, Network, Disk faults, Why?, Terms',
   ]);
 });
 

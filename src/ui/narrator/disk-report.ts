@@ -57,7 +57,7 @@ export function diskReport(state: PlaygroundState, input: NarrationInput, ofClus
   const isEvent = own.rank === 'event';
   return {
     headline: own.headline,
-    detail: [...new Set([alarm, loss, detail])].filter((text) => text !== '').join(' '),
+    detail: [...new Set([loss, detail, alarm])].filter((text) => text !== '').join(' '),
     role: isEvent ? 'outcome' : 'state',
     priority: isEvent ? 'reaction' : 'routine',
     atUs: own.atUs,

@@ -22,6 +22,9 @@ import { Segments } from './Segments.tsx';
 import { Transfers } from './Transfers.tsx';
 import '../../theme/disk-stage.css';
 
+/** From this width on, the tiles have room for larger text. */
+const LARGE_WIDTH = 1700;
+
 /** Draws one replica's segments across the page cache and the disk of its broker, with the checkpoint files. */
 export const DiskStage = memo(function DiskStage({ isEmbedded, subject }: DrawingProps) {
   const { store } = usePage().playground;
@@ -61,7 +64,7 @@ function Scene({ frame }: { readonly frame: DiskFrame }) {
   const hasFooter = frame.form === 'wide';
   return (
     <div
-      className={`disk-scene on-${frame.form}`}
+      className={`disk-scene on-${frame.form}${frame.width >= LARGE_WIDTH ? ' large' : ''}`}
       style={{ height: frame.height }}
       data-replica={`${scene.disk.key} ${scene.disk.brokerId}`}
     >

@@ -3,7 +3,7 @@ import { usePanelStrings } from '../../context/playground-context.tsx';
 import { clamp } from '../../layout/geometry.ts';
 import { useSubject } from '../shared/use-subject.ts';
 import type { PlacedSegment } from './disk-frame.ts';
-import { isInLog, type DiskScene } from './disk-scene.ts';
+import { isInLog, lossOf, type DiskScene } from './disk-scene.ts';
 import { StepNumber, useLookupStep } from './lookup-steps.tsx';
 import { Wire, Wires } from './Wire.tsx';
 
@@ -26,13 +26,13 @@ export function IndexEntries({ scene }: { readonly scene: DiskScene }) {
   const strings = usePanelStrings().disk;
   const lookup = useLookupStep(disk.changes.lookup) >= 2 ? disk.changes.lookup : undefined;
   const subject = useSubject({ kind: 'index', key: partition.key, host });
-  const marks = scene.segments.flatMap((placed) =>
-    marksOf(placed, lookup?.baseOffset === placed.segment.baseOffset ? lookup : undefined),
-  );
+  const marks = scene.segments
+    .filter(({ segment }) => lossOf(disk, segment) === null)
+    .flatMap((placed) => marksOf(placed, lookup?.baseOffset === placed.segment.baseOffset ? lookup : undefined));
   const top = frame.diskTileY + frame.tileHeight + 2;
   const [first] = scene.segments;
-  const isEmpty = scene.segments.every(
-    ({ segment }) => segment.state !== 'removed' && segment.tiles.every((tile) => tile.indexEntry === null),
+  const isEmpty = scene.segments.every(({ segment }) =>
+    segment.tiles.every(({ indexEntry, removed }) => indexEntry === null && removed === 'none'),
   );
   if (marks.length === 0 && isEmpty && first !== undefined)
     return (

@@ -3,7 +3,7 @@ import { usePanelStrings, usePlayground } from '../../context/playground-context
 import { bottomOf } from '../../layout/geometry.ts';
 import { useSubject } from '../shared/use-subject.ts';
 import { extentOf, middleOf, type PlacedSegment } from './disk-frame.ts';
-import { hasBytes, type DiskScene } from './disk-scene.ts';
+import { hasBytes, lossOf, type DiskScene } from './disk-scene.ts';
 import { Label } from './Label.tsx';
 import { Wire, Wires } from './Wire.tsx';
 
@@ -136,11 +136,11 @@ function Countdown({
 /** Says why the batches at the end of a segment are struck out. */
 function Losses({ scene: { frame, disk }, placed }: PartProps) {
   const strings = usePanelStrings().disk.losses;
-  const cause = disk.changes.removal?.cause;
+  const cause = lossOf(disk, placed.segment);
   const extent = extentOf(placed.tiles.filter(({ tile }) => tile.removed === 'all'));
-  if (extent === null || (cause !== 'powerCut' && cause !== 'truncation' && cause !== 'recovery')) return null;
+  if (extent === null || cause === null) return null;
   return (
-    <Label within={placed} x={middleOf(extent)} y={frame.diskTileY + frame.tileHeight + 1} tone="bad low on-card">
+    <Label within={placed} x={middleOf(extent)} y={frame.diskTileY + frame.tileHeight + 3} tone="bad">
       {strings[cause]}
     </Label>
   );

@@ -67,7 +67,7 @@ const METRICS = {
   },
 } as const;
 const CARD_WIDTH = 274;
-const MIN_COLUMN_WIDTH = 225;
+const MIN_COLUMN_WIDTH = 215;
 const HIDDEN_WIDTH = 36;
 const SEGMENT_GAP = 8;
 const PADDING = 6;
@@ -76,11 +76,11 @@ const TILE_GAP = 4;
 export function diskFrame({ width, height }: Size, isEmbedded: boolean): DiskFrame {
   const form = width < 520 ? 'phone' : isEmbedded && height < 400 ? 'small' : width < 1180 ? 'medium' : 'wide';
   const m = METRICS[form === 'wide' || form === 'medium' ? 'regular' : form];
-  const margin = form === 'wide' ? Math.max(24, (width - 1700) / 2) : 8;
+  const margin = form === 'wide' ? 24 : 8;
   const inner = width - 2 * margin - (form === 'wide' ? CARD_WIDTH + 12 : 0);
-  const gutter = form === 'phone' ? 4 : width < 760 ? 92 : 122;
+  const gutter = form === 'phone' ? 4 : width < 760 ? 104 : 122;
   const fixedHeight = Object.values(m).reduce((sum: number, part) => sum + part, m.gap + 4);
-  const tileHeight = clamp(Math.floor((height - fixedHeight) / 2), 36, form === 'phone' ? 50 : 84);
+  const tileHeight = clamp(Math.floor((height - fixedHeight) / 2), 36, Math.max(50, Math.round(width / 12)));
   const row = (y: number, rowHeight: number): Rect => ({ x: margin, y, width: inner, height: rowHeight });
   const top = m.bar + m.gap;
   const cache = row(top + m.header, m.aboveCache + tileHeight + m.belowCache);

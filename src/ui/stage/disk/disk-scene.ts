@@ -49,3 +49,13 @@ export function boundaryX(segments: readonly PlacedSegment[], offset: number): n
 export function isInLog({ state }: SegmentView): boolean {
   return state === 'active' || state === 'closed';
 }
+
+/** Returns why the end of a segment is struck out, if it is. That label takes the place of its index entries. */
+export function lossOf(
+  { changes }: ReplicaDiskView,
+  { tiles }: SegmentView,
+): 'powerCut' | 'truncation' | 'recovery' | null {
+  const cause = changes.removal?.cause;
+  const isOfEnd = cause === 'powerCut' || cause === 'truncation' || cause === 'recovery';
+  return isOfEnd && tiles.some(({ removed }) => removed === 'all') ? cause : null;
+}
