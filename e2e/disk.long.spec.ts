@@ -6,6 +6,7 @@ import { clippedTexts } from './clipped-texts.ts';
 import { installTestFonts } from './fonts.ts';
 import {
   button,
+  chooseFromMore,
   chooseLevel,
   holdMachines,
   loadPage,
@@ -50,7 +51,7 @@ test('a new user sees a segment roll after two clicks, fetches an offset, and op
     await expect(records.getByRole('row').nth(1)).toContainText('order #');
     expect(await findings(page, '.disk-stage')).toEqual([]);
     expect(await sharedLink(page)).toMatch(/stage=disk.*broker=1.*batch=0/);
-    await button(page, 'Share').click();
+    await chooseFromMore(page, /^Save/);
     const [download] = await Promise.all([
       page.waitForEvent('download'),
       page.getByRole('dialog').getByRole('button', { name: 'SVG' }).click(),
@@ -84,8 +85,8 @@ const FRAMES = [
   'retention',
   'cleaning',
   'cleaned',
-  'truncation',
   'corrupt',
+  'truncation',
 ] as const;
 
 for (const [i, name] of FRAMES.entries())
