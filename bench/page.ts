@@ -30,6 +30,10 @@ const LOADS_PER_ROUND = 5;
 const BRANCHES = 7;
 /** Three partitions in Cluster, beside the Inspector. */
 const CLUSTER_RUN = '#/1/first-look?stage=cluster&panel=lens';
+const DISK_RUN = '#/1/default-cluster?mode=kraft&stage=disk&t=34s';
+/** A segment rolls every five seconds. */
+const HUNDRED_SEGMENTS_RUN =
+  '#/1/default-cluster?mode=kraft&do=24s:alterConfig(topic=orders;set=internal.segment.bytes:460,index.interval.bytes:130)&stage=disk&t=530s';
 /** By then all 800 partitions are being written and read. */
 const LARGE_CLUSTER_READY_US = 50_000_000;
 
@@ -60,6 +64,10 @@ export function measureFirstScreen(): Promise<Measurement[]> {
     ...frameMeasurements('page', [await inBrowser(executablePath, (browser) => watchFrames(browser, url))]),
     ...frameMeasurements('12 partitions, 6 consumers', [
       await inBrowser(executablePath, (browser) => watchFrames(browser, url + partitionsLink())),
+    ]),
+    ...frameMeasurements('Disk', [await inBrowser(executablePath, (browser) => watchFrames(browser, url + DISK_RUN))]),
+    ...frameMeasurements('Disk, 100 segments', [
+      await inBrowser(executablePath, (browser) => watchFrames(browser, url + HUNDRED_SEGMENTS_RUN)),
     ]),
   ]);
 }

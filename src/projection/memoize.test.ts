@@ -51,6 +51,7 @@ test('finds where replicas diverge from their leader epochs alone', () => {
     ({
       logStartOffset: 0,
       logEndOffset,
+      holes: { count: 0 },
       epochs: epochs.map(([epoch, startOffset]) => ({ epoch, startOffset })),
     }) as unknown as ReplicaView;
   expect(divergence(log(10, [0, 0]), log(20, [0, 0]))).toBeNull();
@@ -58,4 +59,7 @@ test('finds where replicas diverge from their leader epochs alone', () => {
   expect(divergence(log(10, [0, 0], [1, 8]), log(20, [0, 0], [2, 5]))).toBe(5);
   expect(divergence(log(10, [0, 0]), log(8, [0, 0], [1, 8]))).toBe(8);
   expect(divergence(log(10, [0, 0]), log(8, [0, 0]))).toBeNull();
+  const late = log(10, [0, 0], [1, 8]);
+  expect(divergence(late, log(20, [0, 0], [1, 6]))).toBe(6);
+  expect(divergence({ ...late, holes: { count: 2, newest: [] } }, log(20, [0, 0], [1, 6]))).toBeNull();
 });

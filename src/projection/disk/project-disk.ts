@@ -63,6 +63,7 @@ export function projectDisk(world: World, watch: DiskWatch, story: StoryBuilder)
     brokerId,
     columnCount,
     folder,
+    segmentCount: files.length,
     ...segmentsOf(scene, watch),
     config: log && { segmentBytes: log.config.segmentBytes, isCompacted: log.config.compact },
     dirty: dirtyOffsets(files),
@@ -77,6 +78,7 @@ export function projectDisk(world: World, watch: DiskWatch, story: StoryBuilder)
 
 const NO_REPLICA = {
   folder: null,
+  segmentCount: 0,
   segments: [],
   hiddenAfter: null,
   config: null,

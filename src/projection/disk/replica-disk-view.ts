@@ -24,6 +24,7 @@ export interface ReplicaDiskView {
   /** The replica's directory, or null if the broker has no segment of the partition. */
   readonly folder: string | null;
   readonly columnCount: number;
+  readonly segmentCount: number;
   /** The segments that fit, oldest first. */
   readonly segments: readonly SegmentView[];
   /** The segments after the last one that is drawn. */

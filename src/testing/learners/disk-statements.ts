@@ -80,7 +80,7 @@ export const DISK_STATEMENTS: readonly Statement<DiskOracle>[] = [
     /checked its log from offset (\d+)/g,
     (files, offset) => latest(files, 'LogRecovered')?.segments[0] === Number(offset),
   ],
-  [/It cut off (\d+) bytes/g, (files, bytes) => latest(files, 'LogRecovered')?.discardedBytes === Number(bytes)],
+  [/It truncated (\d+) bytes/g, (files, bytes) => latest(files, 'LogRecovered')?.discardedBytes === Number(bytes)],
   [/Every batch was intact/g, (files) => latest(files, 'LogRecovered')?.discardedBytes === 0],
   [
     /\|Starts with high watermark (\d+)\|/g,

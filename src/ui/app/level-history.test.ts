@@ -49,5 +49,5 @@ test('the levels of a lesson add no entries', () => {
 });
 
 test('an entry with an unknown level opens Replicas', () => {
-  expect(openPage([{ shown: { level: 'disk' } }]).shown().level).toBe('replicas');
+  expect(openPage([{ shown: { level: 'rack' } }]).shown().level).toBe('replicas');
 });

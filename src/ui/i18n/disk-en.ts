@@ -81,7 +81,7 @@ export const diskEn = {
     checked: 'Checked by recovery',
     readAndChecked: 'Read and checked by recovery',
   },
-  losses: { powerCut: 'Never reached the disk', truncation: 'Truncated', recovery: 'Cut off by recovery' },
+  losses: { powerCut: 'Never reached the disk', truncation: 'Truncated', recovery: 'Truncated by recovery' },
   index: {
     name: 'Sparse index',
     file: '(.index file)',
@@ -117,6 +117,7 @@ export const diskEn = {
       leaderEpoch: 'Where each leader epoch starts',
     },
     read: (offset: number) => `The broker read ${offset} here as it started`,
+    readShort: (offset: number) => `read ${offset}`,
     noLine: 'no line yet',
     count: (foldedCount: number) => (foldedCount === 0 ? 'entries' : `entries, ${foldedCount} not shown`),
     meaning: (line: CheckpointLine, file: CheckpointView['kind']): string => {

@@ -34,7 +34,7 @@ export const diskKo: Widened<typeof diskEn> = {
     size: (bytes, limitBytes) =>
       limitBytes === undefined ? exactSize(bytes) : `${exactSize(bytes)} / ${exactSize(limitBytes)}`,
     expires: (seconds) => (seconds === 0 ? '만료됨' : `${duration(seconds)} 뒤 만료`),
-    compacted: (fromBytes, toBytes) => `컴팩션됨 · ${exactSize(fromBytes)}에서 ${exactSize(toBytes)}로`,
+    compacted: (fromBytes, toBytes) => `컴팩션됨 · ${exactSize(fromBytes)} → ${exactSize(toBytes)}`,
     removed: {
       'retention.ms': '삭제됨: retention.ms 경과',
       'retention.bytes': '삭제됨: retention.bytes 초과',
@@ -107,6 +107,7 @@ export const diskKo: Widened<typeof diskEn> = {
       leaderEpoch: '각 리더 에포크가 시작하는 곳',
     },
     read: (offset) => `브로커가 시작하면서 읽은 값: ${offset}`,
+    readShort: (offset) => `${offset} 읽음`,
     noLine: '아직 항목 없음',
     count: (foldedCount) => (foldedCount === 0 ? '항목 수' : `항목 수, ${foldedCount}개 생략`),
     meaning: (line, file) => {
@@ -143,7 +144,7 @@ export const diskKo: Widened<typeof diskEn> = {
   },
   fetch: {
     button: '오프셋 Fetch…',
-    short: 'Fetch…',
+    short: '가져오기…',
     offset: '오프셋',
     send: 'Fetch',
     range: (from, end) =>

@@ -34,6 +34,14 @@ export const diskReportsEn = {
     detail:
       'Kafka appends to the page cache, and the operating system writes it back later. Click a batch to see its records.',
   }),
+  segmentCount: (count: number) => ({
+    headline: `This log has ${count === 1 ? 'one segment' : `${count} segments`}.`,
+    detail: '',
+  }),
+  recordCount: (count: number) => ({
+    headline: `This batch holds ${count === 1 ? 'one record' : `${count} records`}.`,
+    detail: '',
+  }),
   writtenBack: {
     headline: 'The operating system wrote dirty pages to the disk.',
     detail: 'They also stay in the page cache, for readers.',
@@ -74,7 +82,7 @@ export const diskReportsEn = {
     detail: [
       discardedBytes === 0
         ? 'Every batch was intact.'
-        : `It cut off ${discardedBytes} bytes, from the first bad batch on.`,
+        : `It truncated ${discardedBytes} bytes, from the first bad batch on.`,
       checkpointed === null
         ? 'Checking starts in the segment of the recovery point.'
         : `It then read its high watermark, ${checkpointed}, from the checkpoint.`,
@@ -89,7 +97,7 @@ export const diskReportsEn = {
   }),
   truncated: (brokerId: number, offset: number) => ({
     headline: `Broker ${brokerId} truncated its log to offset ${offset}.`,
-    detail: 'A follower cuts off the end of its files, and then copies what the leader has there.',
+    detail: 'A follower removes the end of its files, and then fetches what the leader has there.',
   }),
   deleted: (cause: DeletionCause, count: number, startOffset: number) => ({
     headline: `Retention deleted the oldest ${count === 1 ? 'segment' : `${count} segments`} whole.`,

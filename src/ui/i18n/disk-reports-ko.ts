@@ -27,6 +27,8 @@ export const diskReportsKo: Widened<typeof diskReportsEn> = {
     detail:
       '카프카는 페이지 캐시에 덧붙이고, 운영체제가 나중에 디스크에 기록합니다. 배치를 누르면 레코드를 볼 수 있습니다.',
   }),
+  segmentCount: (count) => ({ headline: `이 로그에는 세그먼트가 ${count}개 있습니다.`, detail: '' }),
+  recordCount: (count) => ({ headline: `이 배치에는 레코드가 ${count}개 들어 있습니다.`, detail: '' }),
   writtenBack: {
     headline: '운영체제가 더티 페이지를 디스크에 기록했습니다.',
     detail: '읽는 쪽을 위해 페이지 캐시에도 그대로 남습니다.',
@@ -81,10 +83,10 @@ export const diskReportsKo: Widened<typeof diskReportsEn> = {
   }),
   truncated: (brokerId, offset) => ({
     headline: koreanText`브로커 ${String(brokerId)}(이)가 로그를 오프셋 ${String(offset)}에서 잘랐습니다.`,
-    detail: '팔로워는 파일의 끝을 잘라 낸 다음, 리더가 그 자리에 가진 것을 복사합니다.',
+    detail: '팔로워는 파일의 끝을 잘라 낸 다음, 리더가 그 자리에 가진 것을 가져옵니다.',
   }),
   deleted: (cause, count, startOffset) => ({
-    headline: `보존 정책이 가장 오래된 세그먼트${count === 1 ? '' : ` ${count}개`}를 통째로 삭제했습니다.`,
+    headline: `보존 정책이 가장 오래된 ${count === 1 ? '세그먼트를' : `세그먼트 ${count}개를`} 통째로 삭제했습니다.`,
     detail: `${DELETION_REASONS[cause]} 로그는 이제 오프셋 ${startOffset}부터 시작하고, 오프셋은 바뀌지 않습니다.`,
   }),
   cleaning: {

@@ -53,7 +53,7 @@ export const scriptActionsKo: typeof scriptActionsEn = {
     alterShareGroupOffsets: ({ group, topic }) => `공유 그룹 ${group}의 ${topic} 시작 오프셋이 재설정됩니다`,
     deleteShareGroupOffsets: ({ group, topic }) => `공유 그룹 ${group}의 ${topic} 오프셋이 삭제됩니다`,
     fetchRecords: ({ broker, topic, partition, offset }) =>
-      `브로커 ${broker}에서 ${topic}-${partition} 오프셋 ${offset}부터 Fetch`,
+      `브로커 ${broker}에서 ${topic}-${partition} 오프셋 ${offset}부터 가져옵니다`,
     deleteRecords: ({ beforeOffset, topic, partition }) =>
       beforeOffset === -1
         ? `${topic}-${partition}의 커밋된 레코드가 모두 삭제됩니다`

@@ -167,9 +167,15 @@ function stateReports({ disk, broker, strings }: Context): readonly DiskReport[]
   const committedEnd = Math.min(dirty?.end ?? 0, replica === undefined ? 0 : committedOffsetOf(replica));
   const stored =
     dirty === null
-      ? state(strings[tiles.length === 0 && disk.segments.length === 1 ? 'empty' : 'allOnDisk'], 'disk')
+      ? state(strings[tiles.length === 0 && disk.segmentCount === 1 ? 'empty' : 'allOnDisk'], 'disk')
       : committedEnd > dirty.from
         ? state(strings.committedButDirty(dirty.from), 'unflushed', 'pageCache')
         : state(strings.appended, 'unflushed', 'pageCache');
-  return corrupt === undefined ? [stored] : [state(strings.corrupt, 'disk'), stored];
+  return [
+    ...(corrupt === undefined ? [] : [state(strings.corrupt, 'disk')]),
+    stored,
+    // These are shown only beside a lesson's paragraph that is about them.
+    state(strings.segmentCount(disk.segmentCount), 'segment'),
+    ...(disk.opened === null ? [] : [state(strings.recordCount(disk.opened.recordCount), 'batch')]),
+  ];
 }

@@ -4,6 +4,7 @@ import type { OpenedBatch } from '../../../projection/disk/replica-disk-view.ts'
 import { Icon } from '../../components/Icon.tsx';
 import { IconButton } from '../../components/IconButton.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
+import { bottomOf } from '../../layout/geometry.ts';
 import { useSubject } from '../shared/use-subject.ts';
 import { hasOffset, storedTiles, type DiskScene } from './disk-scene.ts';
 
@@ -33,6 +34,7 @@ export function BatchRecords({ scene }: { readonly scene: DiskScene }) {
         left: frame.bar.x,
         width: frame.bar.width,
         maxHeight: bottom - top,
+        minHeight: top === 0 ? 0 : bottomOf(frame.disk) - top,
         ...(top === 0 ? { bottom: frame.height - bottom } : { top }),
       }}
       aria-label={strings.title(opened.offsets)}

@@ -70,6 +70,7 @@ function Checkpoint({ scene: { frame, disk, partition, host }, file, open }: Che
         onClick={open ?? undefined}
       >
         <span>{name}</span>
+        {readOffset === null ? null : <small>{strings.readShort(readOffset)}</small>}
         <code>{own?.text ?? strings.noLine}</code>
       </button>
     );

@@ -19,6 +19,7 @@ import { IndexEntries } from './IndexEntries.tsx';
 import { LogMarks } from './LogMarks.tsx';
 import { Requests } from './Requests.tsx';
 import { Segments } from './Segments.tsx';
+import { SubjectMark } from './SubjectMark.tsx';
 import { Transfers } from './Transfers.tsx';
 import '../../theme/disk-stage.css';
 
@@ -79,6 +80,7 @@ function Scene({ frame }: { readonly frame: DiskFrame }) {
       <BatchRecords scene={scene} />
       {hasFooter ? <DiskTools scene={scene} /> : null}
       <Checkpoints scene={scene} />
+      <SubjectMark scene={scene} />
     </div>
   );
 }

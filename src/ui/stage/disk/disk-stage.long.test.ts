@@ -65,7 +65,7 @@ describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
     await disk.click('Restart broker 1');
     await disk.until(({ changes }) => changes.recovery !== undefined, 200);
     expect(disk.texts('.disk-label')).toEqual(
-      expect.arrayContaining(['Read and checked by recovery', 'Cut off by recovery']),
+      expect.arrayContaining(['Read and checked by recovery', 'Truncated by recovery']),
     );
     expect(disk.texts('.batch-tile.checked')).not.toEqual([]);
     await disk.until(({ changes }) => changes.restore !== undefined);

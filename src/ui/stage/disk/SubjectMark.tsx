@@ -1,0 +1,33 @@
+import { useLayoutEffect, useRef } from 'react';
+import { usePlayground } from '../../context/playground-context.tsx';
+import { LessonMarks } from '../shared/CardParts.tsx';
+import type { DiskScene } from './disk-scene.ts';
+
+/** Repeats the number of a lesson's newest paragraph at the part that it outlines, which a small stage scrolls to. */
+export function SubjectMark({ scene }: { readonly scene: DiskScene }) {
+  const anchor = useRef<HTMLDivElement>(null);
+  const subjects = usePlayground(({ uiState }) => uiState.subjects);
+  const newest = usePlayground(({ uiState }) => uiState.marks.at(-1));
+  useLayoutEffect(() => {
+    const root = anchor.current?.parentElement;
+    if (anchor.current === null || root === null || root === undefined) return;
+    const subject = root.querySelector('[data-subject]:not(.disk-bar)')?.getBoundingClientRect();
+    anchor.current.hidden = subject === undefined;
+    if (subject === undefined) return;
+    const origin = root.getBoundingClientRect();
+    // Projector mode zooms the page.
+    const zoom = origin.width / root.offsetWidth || 1;
+    const [left, top, width, height] = [
+      subject.left - origin.left,
+      subject.top - origin.top,
+      subject.width,
+      subject.height,
+    ].map((size) => `${size / zoom}px`);
+    Object.assign(anchor.current.style, { left, top, width, height });
+  }, [scene, subjects, newest]);
+  return newest === undefined ? null : (
+    <div ref={anchor} className="subject-mark">
+      <LessonMarks isAt={(target) => target === newest.target} />
+    </div>
+  );
+}
