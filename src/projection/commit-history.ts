@@ -99,7 +99,7 @@ const NOTHING_COMMITTED: CommitPoint = {
 };
 
 /** Returns the offset, at most `end`, up to which two logs have the same records. */
-export function commonEnd(a: readonly EpochSpan[], b: readonly EpochSpan[], end: Offset, isCompacted: boolean): Offset {
+export function commonEnd(a: readonly EpochSpan[], b: readonly EpochSpan[], end: Offset, isCompacted = false): Offset {
   const from = Math.max(a[0]?.startOffset ?? end, b[0]?.startOffset ?? end, isCompacted ? sharedEpochStart(a, b) : 0);
   return firstEpochMismatch(a, b, { from, end }) ?? end;
 }

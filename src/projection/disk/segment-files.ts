@@ -40,7 +40,7 @@ export function isSegmentOf(folder: string, path: string): boolean {
   return path.endsWith(LOG_SUFFIX) && path.startsWith(`${folder}/`);
 }
 
-export function segmentFile(disk: DiskState, path: string): SegmentFile | null {
+function segmentFile(disk: DiskState, path: string): SegmentFile | null {
   const image = mapGet(disk.cache, path);
   const baseOffset = offsetOfFileName(path.slice(path.lastIndexOf('/') + 1));
   return image === undefined || baseOffset === null ? null : { disk, path, baseOffset, image };

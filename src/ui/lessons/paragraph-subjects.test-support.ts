@@ -5,9 +5,10 @@ import { required } from '../../engine/kernel/assert.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { countVisibleSteps, currentPhase, replayOf, type OpenLesson } from '../../lessons/open-lesson.ts';
 import { resolveTarget } from '../../lessons/target.ts';
-import { reportOn } from '../../projection/story/narration/narration.test-support.ts';
+import { selectReport } from '../../projection/story/narration/select-report.ts';
 import { isAbout, type ReportSubject } from '../../projection/story/narration/report-subject.ts';
 import { pressKeys } from '../../testing/learners/grid-actions.ts';
+import { en } from '../i18n/en.ts';
 import { panelStringsEn } from '../i18n/panel-strings-en.ts';
 import { diskReport } from '../narrator/disk-report.ts';
 import { logReport } from '../narrator/log-report.ts';
@@ -109,12 +110,14 @@ async function readStage(page: LivePage, open: OpenLesson): Promise<Omit<ShownPa
 /** Returns a problem if the page shows a headline that is not about one of the subjects. */
 export function headlineProblems({ state }: LivePage, subjects: readonly ReportSubject[]): readonly string[] {
   const headline = textsOf('.narrator h1').join('');
-  const ofCluster = reportOn(state.view, { ...narrationInputOf(state), subjects });
+  const { narrator, modes } = en;
+  const strings = { ...narrator, situation: { ...narrator.situation, ...modes[state.view.run.mode] } };
+  const input = { ...narrationInputOf(state), subjects, strings };
   const report = showsNetwork(state)
     ? networkReport(state.view, panelStringsEn.network)
     : showsPlainLogs(state)
       ? logReport(state, panelStringsEn)
-      : diskReport(state, ofCluster, panelStringsEn.diskReports);
+      : diskReport(state, input, selectReport(input), panelStringsEn.diskReports);
   const isOfReport = headline.split(/(?<=\.) /).every((sentence) => report.headline.includes(sentence));
   return headline === '' || (isOfReport && isAbout(report, subjects))
     ? []

@@ -1,18 +1,18 @@
-import { mapGet, mapKeys } from '../../engine/kernel/persistent-map.ts';
-import type { HostName, InstantUs } from '../../engine/kernel/units.ts';
-import type { DiskState } from '../../engine/machine/contract.ts';
-import { fileStatus } from '../../engine/machine/disk-view.ts';
-import { PAGE_BYTES, without } from '../../engine/machine/page-ranges.ts';
-import { ADMIN_HOST } from '../../engine/world/cluster.ts';
-import type { DescribedPacket } from '../story/describe-packet.ts';
-import type { StoryBuilder } from '../story/story-builder.ts';
-import type { DiskStep } from '../story/story-log.ts';
-import type { TraceEvent } from '../view.ts';
-import { CHECKPOINT_KINDS, checkpointedOffset, checkpointOf } from './checkpoints.ts';
+import { mapGet, mapKeys } from '../../../engine/kernel/persistent-map.ts';
+import type { HostName, InstantUs } from '../../../engine/kernel/units.ts';
+import type { DiskState } from '../../../engine/machine/contract.ts';
+import { fileStatus } from '../../../engine/machine/disk-view.ts';
+import { PAGE_BYTES, without } from '../../../engine/machine/page-ranges.ts';
+import { ADMIN_HOST } from '../../../engine/world/cluster.ts';
+import type { DescribedPacket } from '../describe-packet.ts';
+import type { StoryBuilder } from '../story-builder.ts';
+import type { DiskStep } from '../story-log.ts';
+import type { TraceEvent } from '../../view.ts';
+import { CHECKPOINT_KINDS, checkpointedOffset, checkpointOf } from '../../disk/checkpoints.ts';
 import { lookupOf, Readers } from './lookups.ts';
-import { removalsBetween, type SegmentRemoval } from './removed-batches.ts';
-import type { ByteRange, CheckpointView, DiskChanges, RemovalCause } from './replica-disk-view.ts';
-import { isSegmentOf, segmentFiles } from './segment-files.ts';
+import { removalsBetween, type SegmentRemoval } from '../../disk/removed-batches.ts';
+import type { ByteRange, CheckpointView, DiskChanges, RemovalCause } from '../../disk/replica-disk-view.ts';
+import { isSegmentOf, segmentFiles } from '../../disk/segment-files.ts';
 
 /** A lookup that the user asked for is not replaced by another reader's for this long. */
 export const ASKED_LOOKUP_US = 20_000_000;

@@ -1,30 +1,35 @@
-import { resolveLogDirs } from '../../engine/broker/contract/log-dirs.ts';
-import { required } from '../../engine/kernel/assert.ts';
-import { namesInFolder } from '../../engine/kernel/files.ts';
-import { mapGet } from '../../engine/kernel/persistent-map.ts';
-import { US_PER_MS, type InstantUs } from '../../engine/kernel/units.ts';
-import { batchAt, indexOfPosition } from '../../engine/log/batch-list.ts';
-import { floorSegmentIndex, segmentAt, type LogState } from '../../engine/log/log-state.ts';
-import { retentionTimestampMs } from '../../engine/log/segment.ts';
-import { fileStatus } from '../../engine/machine/disk-view.ts';
-import { brokerOfProgram } from '../../engine/machine/process-kinds.ts';
-import type { Runner } from '../../engine/machine/runner.ts';
-import type { World } from '../../engine/world/world-state.ts';
-import { instantOfDate } from '../clock.ts';
-import { brokerRunner, logSource } from '../focus/replica-log.ts';
-import type { StoryBuilder } from '../story/story-builder.ts';
-import { DISK_EFFECT_US } from '../story/story-view.ts';
-import type { OffsetRange } from '../view.ts';
+import { resolveLogDirs } from '../../../engine/broker/contract/log-dirs.ts';
+import { required } from '../../../engine/kernel/assert.ts';
+import { namesInFolder } from '../../../engine/kernel/files.ts';
+import { mapGet } from '../../../engine/kernel/persistent-map.ts';
+import { US_PER_MS, type InstantUs } from '../../../engine/kernel/units.ts';
+import { batchAt, indexOfPosition } from '../../../engine/log/batch-list.ts';
+import { floorSegmentIndex, segmentAt, type LogState } from '../../../engine/log/log-state.ts';
+import { retentionTimestampMs } from '../../../engine/log/segment.ts';
+import { fileStatus } from '../../../engine/machine/disk-view.ts';
+import { brokerOfProgram } from '../../../engine/machine/process-kinds.ts';
+import type { Runner } from '../../../engine/machine/runner.ts';
+import type { World } from '../../../engine/world/world-state.ts';
+import { instantOfDate } from '../../clock.ts';
+import { brokerRunner, logSource } from '../../focus/replica-log.ts';
+import type { StoryBuilder } from '../story-builder.ts';
+import { DISK_EFFECT_US } from '../story-view.ts';
+import type { OffsetRange } from '../../view.ts';
 import { DiskChangeLog } from './change-log.ts';
-import { CHECKPOINT_KINDS, checkpointOf } from './checkpoints.ts';
-import { openBatch } from './opened-batch.ts';
+import { CHECKPOINT_KINDS, checkpointOf } from '../../disk/checkpoints.ts';
+import { openBatch } from '../../disk/opened-batch.ts';
 import { recentChanges, type RecentChanges } from './recent-changes.ts';
-import type { SegmentRemoval } from './removed-batches.ts';
-import { TILES_PER_COLUMN, type DiskWatch, type ReplicaDiskView, type SegmentView } from './replica-disk-view.ts';
-import { batchesIn, segmentFiles, type SegmentFile } from './segment-files.ts';
-import { segmentWindow, spansOf } from './segment-window.ts';
-import { lostTiles, tilesOf, type TileContext } from './tiles.ts';
-import { writeBackOf } from './write-back-time.ts';
+import type { SegmentRemoval } from '../../disk/removed-batches.ts';
+import {
+  TILES_PER_COLUMN,
+  type DiskWatch,
+  type ReplicaDiskView,
+  type SegmentView,
+} from '../../disk/replica-disk-view.ts';
+import { batchesIn, segmentFiles, type SegmentFile } from '../../disk/segment-files.ts';
+import { segmentWindow, spansOf } from '../../disk/segment-window.ts';
+import { lostTiles, tilesOf, type TileContext } from '../../disk/tiles.ts';
+import { writeBackOf } from '../../disk/write-back-time.ts';
 
 const CHANGE_LOGS = new WeakMap<StoryBuilder, DiskChangeLog>();
 

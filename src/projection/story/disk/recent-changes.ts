@@ -1,9 +1,9 @@
-import type { InstantUs } from '../../engine/kernel/units.ts';
-import { ADMIN_HOST } from '../../engine/world/cluster.ts';
-import { DISK_EFFECT_US } from '../story/story-view.ts';
+import type { InstantUs } from '../../../engine/kernel/units.ts';
+import { ADMIN_HOST } from '../../../engine/world/cluster.ts';
+import { DISK_EFFECT_US } from '../story-view.ts';
 import { ASKED_LOOKUP_US, type DiskChangeLog } from './change-log.ts';
-import type { SegmentRemoval } from './removed-batches.ts';
-import type { DiskChanges, Removal } from './replica-disk-view.ts';
+import type { SegmentRemoval } from '../../disk/removed-batches.ts';
+import type { DiskChanges, Removal } from '../../disk/replica-disk-view.ts';
 
 /** How long a change is drawn and reported. None exceeds the time by which a story is read before its cause. */
 const SHOWN_US = {

@@ -1,9 +1,9 @@
-import type { HostName, InstantUs, Offset } from '../../engine/kernel/units.ts';
-import { ADMIN_HOST } from '../../engine/world/cluster.ts';
-import type { DescribedPacket } from '../story/describe-packet.ts';
-import type { OffsetRange } from '../view.ts';
-import type { Load, Lookup } from './replica-disk-view.ts';
-import { batchFrom, indexOf, type SegmentFile } from './segment-files.ts';
+import type { HostName, InstantUs, Offset } from '../../../engine/kernel/units.ts';
+import { ADMIN_HOST } from '../../../engine/world/cluster.ts';
+import type { DescribedPacket } from '../describe-packet.ts';
+import type { OffsetRange } from '../../view.ts';
+import type { Load, Lookup } from '../../disk/replica-disk-view.ts';
+import { batchFrom, indexOf, type SegmentFile } from '../../disk/segment-files.ts';
 
 interface Reader {
   readonly offset: Offset;
