@@ -24,7 +24,7 @@ function framesOf(mode: ClusterMode) {
   const segmentBytes = mode === 'kraft' ? 'internal.segment.bytes' : 'segment.bytes';
   const configure = (seconds: number, set: Record<string, string>): Cued<TimedCommand> =>
     at(seconds, { type: 'alterConfig', topic: 'orders', set });
-  const tiny = configure(24, { [segmentBytes]: '460', 'index.interval.bytes': '130' });
+  const tiny = configure(23, { [segmentBytes]: '460', 'index.interval.bytes': '130' });
   const fetch = (seconds: number): Cued<TimedCommand> =>
     at(seconds, { type: 'fetchRecords', broker: 1, ...orders, offset: 33 });
   const whileDirty = after(`SegmentRolled ${ON_B1}`, 3300, 8);

@@ -73,7 +73,7 @@ export interface Tile {
   readonly position: number;
   readonly sizeBytes: number;
   readonly batchCount: number;
-  /** This is null for bytes that are not a batch. */
+  /** This is null for bytes that are not a batch, unless they are known to be the start of a torn one. */
   readonly offsets: OffsetRange | null;
   /** The key of a batch that has one record, or the type of a transaction marker. */
   readonly label: { readonly kind: 'key' | 'marker'; readonly text: string } | { readonly kind: 'empty' } | null;

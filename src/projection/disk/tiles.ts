@@ -2,7 +2,7 @@ import type { Codecs } from '../../engine/kernel/codecs.ts';
 import { required } from '../../engine/kernel/assert.ts';
 import { mapGet } from '../../engine/kernel/persistent-map.ts';
 import type { Offset } from '../../engine/kernel/units.ts';
-import { batchAt, indexOfOffset, indexOfPosition } from '../../engine/log/batch-list.ts';
+import { batchAt, indexOfOffset, indexOfPosition, type BatchEntry } from '../../engine/log/batch-list.ts';
 import { fileStatus, type FileStatus } from '../../engine/machine/disk-view.ts';
 import { overlap, PAGE_BYTES, pageCount } from '../../engine/machine/page-ranges.ts';
 import { recordCount } from '../../engine/protocol/record-batch.ts';
@@ -46,8 +46,13 @@ export function tilesOf(
 ): Tile[] {
   const source = sourceOf(file, context);
   const log = batchesIn(file);
-  const others = unparsedTiles(source);
-  const lost = cut === undefined ? [] : lostTiles(cut, Math.max(2, room - log.batches.length), context);
+  const torn = cut === undefined ? null : tornBatch(cut, file);
+  const others = unparsedTiles(source).map((tile) =>
+    tile.position === torn?.position ? { ...tile, offsets: { from: torn.baseOffset, end: torn.lastOffset + 1 } } : tile,
+  );
+  const whole = cut && { ...cut, firstIndex: cut.firstIndex + (torn === null ? 0 : 1) };
+  const lost =
+    whole === undefined ? [] : lostTiles(whole, Math.max(2, room - log.batches.length - others.length), context);
   const gaps = [...others.map(({ position }) => position), ...(cut === undefined ? [] : [cut.keptBytes])].map(
     (position) => indexOfPosition(log.batches, position),
   );
@@ -58,6 +63,13 @@ export function tilesOf(
   const stored = [...runs.map((run) => tileOf(source, run)), ...others].sort((a, b) => a.position - b.position);
   const keptCount = stored.filter(({ position }) => position < (cut?.keptBytes ?? 0)).length;
   return stored.toSpliced(keptCount, 0, ...lost);
+}
+
+/** Returns the batch of which a power cut has left only a part. */
+function tornBatch({ file: before, firstIndex, cause }: SegmentRemoval, after: SegmentFile): BatchEntry | null {
+  const { batches } = batchesIn(before);
+  const first = firstIndex < batches.length ? batchAt(batches, firstIndex) : null;
+  return cause === 'powerCut' && first !== null && first.position < after.image.dataEnd ? first : null;
 }
 
 /** Returns the tiles of what a segment has lost, or of a whole segment that the cleaner has replaced. */

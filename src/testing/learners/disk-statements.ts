@@ -27,7 +27,7 @@ function isDurable(files: DiskOracle, offset: number): boolean {
 /** The sentences and labels of Disk. */
 export const DISK_STATEMENTS: readonly Statement<DiskOracle>[] = [
   [
-    /\|High watermark (\d+)\|/g,
+    /\|(?:H|Own h)igh watermark (\d+)\|/g,
     ({ oracle, key, brokerId }, offset) => oracle.replica(key, brokerId)?.log.highWatermark === Number(offset),
   ],
   [

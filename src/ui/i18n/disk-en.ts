@@ -26,7 +26,7 @@ export const diskEn = {
   noFiles: (brokerId: number, key: string) => `Broker ${brokerId} has no files of ${key}.`,
   cache: {
     name: 'Page cache',
-    note: 'Memory. Survives a kill, not a power cut.',
+    note: 'OS memory. Survives a kill, not a power cut.',
     empty: 'Empty',
     cold: 'Not read since the machine started',
     uncached: 'Not in the page cache',
@@ -60,7 +60,7 @@ export const diskEn = {
     torn: 'torn',
     corrupt: 'corrupt',
     empty: 'empty',
-    thinned: 'thinned',
+    thinned: 'some removed',
     partlyCached: 'partly',
     describe: ({ offsets, batchCount, isOnDisk, cached, damage }: Tile) =>
       [
@@ -81,7 +81,11 @@ export const diskEn = {
     checked: 'Checked by recovery',
     readAndChecked: 'Read and checked by recovery',
   },
-  losses: { powerCut: 'Never reached the disk', truncation: 'Truncated', recovery: 'Truncated by recovery' },
+  losses: {
+    powerCut: 'Never reached the disk',
+    truncation: 'Truncated to follow the leader',
+    recovery: 'Truncated by recovery',
+  },
   index: {
     name: 'Sparse index',
     file: '(.index file)',
@@ -98,6 +102,7 @@ export const diskEn = {
   },
   marks: {
     highWatermark: (offset: number) => `High watermark ${offset}`,
+    ownHighWatermark: (offset: number) => `Own high watermark ${offset}`,
     restored: (offset: number) => `Starts with high watermark ${offset}`,
     logStart: (offset: number) => `Log start offset ${offset}`,
     laterRecord: (key: string) => `${key} has a later record`,

@@ -20,7 +20,7 @@ export const diskKo: Widened<typeof diskEn> = {
   noFiles: (brokerId, key) => `브로커 ${brokerId}에는 ${key}의 파일이 없습니다.`,
   cache: {
     name: '페이지 캐시',
-    note: '메모리. 강제 종료에는 남고 정전에는 사라집니다.',
+    note: 'OS 메모리. 강제 종료에는 남고 정전에는 사라집니다.',
     empty: '비어 있음',
     cold: '머신이 켜진 뒤로 읽은 적 없음',
     uncached: '페이지 캐시에 없음',
@@ -72,7 +72,7 @@ export const diskKo: Widened<typeof diskEn> = {
     checked: '복구하면서 검사함',
     readAndChecked: '복구하면서 읽고 검사함',
   },
-  losses: { powerCut: '디스크에 기록되지 못함', truncation: '잘림', recovery: '복구하면서 잘림' },
+  losses: { powerCut: '디스크에 기록되지 못함', truncation: '리더를 따르려고 자름', recovery: '복구하면서 잘림' },
   index: {
     name: '희소 인덱스',
     file: '(.index 파일)',
@@ -88,6 +88,7 @@ export const diskKo: Widened<typeof diskEn> = {
   },
   marks: {
     highWatermark: (offset) => `하이워터마크 ${offset}`,
+    ownHighWatermark: (offset) => `자신의 하이워터마크 ${offset}`,
     restored: (offset) => `시작할 때의 하이워터마크 ${offset}`,
     logStart: (offset) => `로그 시작 오프셋 ${offset}`,
     laterRecord: (key) => `${key}의 더 새로운 레코드`,

@@ -4,6 +4,7 @@ import { committedOffsetOf } from '../../../projection/committed.ts';
 import type { SegmentView, Tile } from '../../../projection/disk/replica-disk-view.ts';
 import { brokerById, replicaOn } from '../../../projection/lookup.ts';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
+import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';
 import { Entrance } from '../motion/Entrance.tsx';
 import { KeyShape } from '../shared/KeyShape.tsx';
 import { useSubject } from '../shared/use-subject.ts';
@@ -17,7 +18,7 @@ export function Batches({ scene }: { readonly scene: DiskScene }) {
   const { store } = usePage().playground;
   const strings = usePanelStrings().disk.tile;
   const all = scene.segments.flatMap(({ segment, tiles }) => tiles.map((placed) => ({ segment, placed })));
-  const canOpen = ({ tile }: PlacedTile): boolean => tile.offsets !== null && tile.removed !== 'all';
+  const canOpen = ({ tile }: PlacedTile): boolean => tile.batchCount > 0 && tile.removed !== 'all';
   const openable = all.map(({ placed }) => placed).filter(canOpen);
   const open = (placed: PlacedTile | undefined): void =>
     setUiState(store, { openBatch: placed?.tile.offsets?.from ?? null });
@@ -143,19 +144,8 @@ interface FaceProps {
 
 const Face = memo(function Face({ tile, showsKey, isNarrow }: FaceProps) {
   const strings = usePanelStrings().disk.tile;
-  const { offsets, label, batchCount, damage, removed, sizeBytes } = tile;
-  const word =
-    damage !== null
-      ? strings[damage]
-      : batchCount > 1
-        ? strings.batches(batchCount, isNarrow)
-        : removed === 'some'
-          ? strings.thinned
-          : label?.kind === 'empty'
-            ? strings.empty
-            : label?.kind === 'marker' || showsKey
-              ? label?.text
-              : undefined;
+  const { offsets, label, batchCount, removed, sizeBytes } = tile;
+  const word = wordOf(tile, { showsKey, isNarrow }, strings);
   const hasShape = showsKey && label?.kind === 'key' && word === label.text;
   return (
     <>
@@ -174,7 +164,22 @@ const Face = memo(function Face({ tile, showsKey, isNarrow }: FaceProps) {
           </>
         )}
       </span>
-      {word === undefined ? null : <span className={batchCount > 1 ? 'batch-word wraps' : 'batch-word'}>{word}</span>}
+      {word === undefined ? null : (
+        <span className={batchCount > 1 || removed === 'some' ? 'batch-word wraps' : 'batch-word'}>{word}</span>
+      )}
     </>
   );
 });
+
+/** Returns what a tile says below its offsets. */
+function wordOf(
+  { damage, removed, batchCount, label }: Tile,
+  { showsKey, isNarrow }: Omit<FaceProps, 'tile'>,
+  strings: PanelDictionary['disk']['tile'],
+): string | undefined {
+  if (damage !== null) return strings[damage];
+  if (removed === 'some') return strings.thinned;
+  if (batchCount > 1) return strings.batches(batchCount, isNarrow);
+  if (label?.kind === 'empty') return strings.empty;
+  return label?.kind === 'marker' || showsKey ? label?.text : undefined;
+}

@@ -17,7 +17,7 @@ export function LogMarks({ scene }: { readonly scene: DiskScene }) {
   const strings = usePanelStrings().disk.marks;
   const { frame, disk, partition, host, segments } = scene;
   const { restore, removal } = disk.changes;
-  const { highWatermark, logStartOffset } = usePlayground(
+  const { highWatermark, logStartOffset, isLeader } = usePlayground(
     useShallow(({ view }) => {
       const broker = brokerByHost(view, host);
       const replica = broker === null || isDown(broker) ? null : replicaOn(broker, partition.key);
@@ -25,6 +25,7 @@ export function LogMarks({ scene }: { readonly scene: DiskScene }) {
       return {
         highWatermark: replica?.role === 'none' ? undefined : replica?.highWatermark,
         logStartOffset: replica?.logStartOffset,
+        isLeader: replica?.role === 'leader',
       };
     }),
   );
@@ -41,7 +42,11 @@ export function LogMarks({ scene }: { readonly scene: DiskScene }) {
     showsStart ? { offset: logStartOffset, text: strings.logStart(logStartOffset), tone: 'start' } : undefined,
     highWatermark === undefined
       ? undefined
-      : { offset: highWatermark, text: strings.highWatermark(highWatermark), tone: 'watermark' },
+      : {
+          offset: highWatermark,
+          text: strings[isLeader ? 'highWatermark' : 'ownHighWatermark'](highWatermark),
+          tone: 'watermark',
+        },
   ].flatMap((mark) => {
     const x = mark === undefined ? null : boundaryX(segments, mark.offset);
     return mark === undefined || x === null ? [] : [{ ...mark, x }];
@@ -51,7 +56,7 @@ export function LogMarks({ scene }: { readonly scene: DiskScene }) {
     <>
       {marks.map(({ x, text, tone }, i) => {
         const isCrowded = marks.slice(0, i).some((other) => Math.abs(other.x - x) < LABEL_ROOM);
-        const isLeft = tone === 'start' ? x > frame.width - 140 : x - frame.files.x > (tone === 'restored' ? 190 : 130);
+        const isLeft = tone === 'start' ? x > frame.width - 140 : x - frame.files.x > (tone === 'restored' ? 190 : 160);
         return (
           <p
             key={tone}

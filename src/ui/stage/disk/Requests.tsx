@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Append, Lookup } from '../../../projection/disk/replica-disk-view.ts';
+import { isDown } from '../../../projection/leading-replica.ts';
+import { processOnHost } from '../../../projection/lookup.ts';
 import { offsetRange } from '../../../projection/narration/format.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
@@ -17,7 +19,9 @@ export function Requests({ scene }: { readonly scene: DiskScene }) {
   const message = usePlayground(({ stageStory }) =>
     stageStory?.messages.find((one) => one.isLabelled && one.state !== 'waiting' && isAtBroker(one, scene.host)),
   );
+  const isRunning = usePlayground(({ view }) => !isDown({ process: processOnHost(view, scene.host) ?? 'off' }));
   const { bar } = scene.frame;
+  if (!isRunning) return null;
   if (lookup !== undefined) return <LookupPath scene={scene} lookup={lookup} />;
   if (message === undefined) return append === undefined ? null : <AppendPath scene={scene} append={append} />;
   return (

@@ -3,7 +3,7 @@ import { usePanelStrings, usePlayground } from '../../context/playground-context
 import { bottomOf } from '../../layout/geometry.ts';
 import { useSubject } from '../shared/use-subject.ts';
 import { extentOf, middleOf, type PlacedSegment } from './disk-frame.ts';
-import { hasBytes, lossOf, type DiskScene } from './disk-scene.ts';
+import { hasBytes, isLost, lossOf, type DiskScene } from './disk-scene.ts';
 import { Label } from './Label.tsx';
 import { Wire, Wires } from './Wire.tsx';
 
@@ -50,7 +50,7 @@ function Between({ scene: { frame, disk }, placed }: PartProps) {
   const { segment, tiles } = placed;
   const { load, write, recovery } = disk.changes;
   const tilesIn = (ranges: readonly ByteRange[] = []): typeof tiles =>
-    tiles.filter(({ tile }) => tile.isOnDisk && hasBytes(tile, segment.path, ranges));
+    tiles.filter(({ tile }) => tile.isOnDisk && !isLost(tile) && hasBytes(tile, segment.path, ranges));
   const [loaded, written] = [tilesIn(load?.ranges), tilesIn(write?.ranges)];
   const isChecked = recovery?.segments.includes(segment.baseOffset) === true && tiles.length > 0;
   const [top, bottom] = [bottomOf(frame.cache) - 4, frame.diskTileY - 2];
@@ -137,7 +137,7 @@ function Countdown({
 function Losses({ scene: { frame, disk }, placed }: PartProps) {
   const strings = usePanelStrings().disk.losses;
   const cause = lossOf(disk, placed.segment);
-  const extent = extentOf(placed.tiles.filter(({ tile }) => tile.removed === 'all'));
+  const extent = extentOf(placed.tiles.filter(({ tile }) => isLost(tile)));
   if (extent === null || cause === null) return null;
   return (
     <Label within={placed} x={middleOf(extent)} y={frame.diskTileY + frame.tileHeight + 3} tone="bad">

@@ -57,5 +57,9 @@ export function lossOf(
 ): 'powerCut' | 'truncation' | 'recovery' | null {
   const cause = changes.removal?.cause;
   const isOfEnd = cause === 'powerCut' || cause === 'truncation' || cause === 'recovery';
-  return isOfEnd && tiles.some(({ removed }) => removed === 'all') ? cause : null;
+  return isOfEnd && tiles.some(isLost) ? cause : null;
+}
+
+export function isLost({ removed, damage, offsets }: Tile): boolean {
+  return removed === 'all' || (damage === 'torn' && offsets !== null);
 }

@@ -47,6 +47,7 @@ describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
     expect(disk.headline).toBe('Broker 1 was killed. Its files lost nothing.');
     expect(disk.texts('.narrator p').join()).toContain('orders-0 is unavailable.');
     expect(disk.texts(CACHED)).toEqual(cached);
+    expect(disk.texts('.disk-request')).toEqual([]);
     await disk.wait(9000);
     expect(disk.texts(STORED)).toEqual(disk.texts(CACHED));
   });
@@ -59,7 +60,7 @@ describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
     expect(disk.headline).toMatch(/^The power cut took offsets? \d+/);
     expect(disk.texts(CACHED)).toEqual([]);
     expect(disk.texts('.disk-label')).toContain('Never reached the disk');
-    expect(disk.texts('.batch-tile.damaged')).toEqual([expect.stringMatching(/^\d+ Btorn$/)]);
+    expect(disk.texts('.batch-tile.damaged')).toEqual([expect.stringMatching(/^\d+torn$/)]);
     const saved = disk.texts('.checkpoint .offset dt')[0]?.split(' ')[2];
 
     await disk.click('Restart broker 1');
@@ -146,7 +147,7 @@ test('a returning leader’s diverged batches are struck out, and its epoch chec
   await disk.until(({ changes }) => changes.removal?.cause === 'truncation');
   const [, offset] = /^Broker 1 truncated its log to offset (\d+)\.$/.exec(disk.headline) ?? [];
   expect(disk.texts('.batch-tile.struck')[0]).toBe(offset);
-  expect(disk.texts('.disk-label')).toContain('Truncated');
+  expect(disk.texts('.disk-label')).toContain('Truncated to follow the leader');
   await disk.wait(1200);
   expect(disk.texts('.checkpoint.rewritten .epoch dt')).toEqual(['0 0', `1 ${offset}`]);
 });
