@@ -88,6 +88,7 @@ describe('systemctl', () => {
     ['ssh b1 zookeeper-server-stop.sh', 'does not run ZooKeeper'],
     ['ssh zk1 systemctl start kafka', 'skipped. This node does not run Kafka'],
     ['ssh b1 systemctl stop kafka sshd', 'Unit sshd.service could not be found'],
+    ['ssh b1 systemctl stop kafka@2', 'Unit kafka@2.service could not be found'],
     ['systemctl stop', 'needs a unit'],
     ['systemctl poweroff', "not 'poweroff'"],
     ['systemctl daemon-reload', 'skipped'],

@@ -3,7 +3,7 @@ import { isFailure } from '../../engine/machine/exit-code.ts';
 import type { ExitStatus } from '../output.ts';
 import { logTime } from './admin-tools.ts';
 import { SIGNALS, type FaultType } from './faults.ts';
-import { displayNameOf } from './machine-names.ts';
+import { displayNameOf, findByNumber } from './machine-names.ts';
 import { changeNode, GRACE_SECONDS, nodesOf } from './nodes.ts';
 import { ShellError, type Process } from './process.ts';
 import { absenceOf, selectServers, type Service } from './services.ts';
@@ -99,7 +99,12 @@ function findUnit(process: Process, typed: string): Unit {
   const [service] = UNITS.find(([, pattern]) => pattern.test(stem)) ?? [];
   if (service === undefined)
     throw new ShellError(`Unit ${name} could not be found. The simulated nodes run only kafka and zookeeper.`);
-  return { name, service, nodes: selectServers(process, service, id) };
+  const nodes = selectServers(process, service, id);
+  const view = process.host.view();
+  const numbered = id === undefined ? null : findByNumber(view, service + id);
+  if (numbered !== null && nodes.some((node) => node !== numbered))
+    throw new ShellError(`Unit ${name} could not be found on this node. It runs on ${displayNameOf(view, numbered)}.`);
+  return { name, service, nodes };
 }
 
 /** Implements `status` and `is-active`. */

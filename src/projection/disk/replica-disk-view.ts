@@ -40,8 +40,8 @@ export interface ReplicaDiskView {
 
 export interface HiddenSegments {
   readonly count: number;
-  /** The base offset of the one to show when the user asks for more. It is null for the active segment. */
-  readonly next: Offset | null;
+  /** An offset in the one to show when the user asks for more. For the active segment it is beyond any log's end. */
+  readonly next: Offset;
 }
 
 export interface SegmentView {
@@ -176,6 +176,8 @@ export type RemovalCause =
   | 'powerCut'
   | 'recovery'
   | 'truncation'
+  // A follower's log ended below the leader's log start offset, so it started an empty one there.
+  | 'logReset'
   | 'compaction'
   | 'retention.ms'
   | 'retention.bytes'

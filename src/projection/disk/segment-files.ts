@@ -17,6 +17,7 @@ import {
   decodeOffsetIndex,
   emptyIndex,
   OFFSET_ENTRY_BYTES,
+  type OffsetIndex,
   type OffsetIndexEntry,
 } from '../../engine/log/segment-index.ts';
 import type { DiskState } from '../../engine/machine/contract.ts';
@@ -57,13 +58,23 @@ export function segmentFiles(disk: DiskState, folder: string): readonly SegmentF
 const LATEST = new WeakMap<Uint8Array, { readonly image: FileImage; readonly log: LogPart }>();
 
 /** Parses a segment. For a file that has only grown since the last call, it parses only the new bytes. */
-export function batchesIn({ image }: SegmentFile): LogPart {
+export function batchesIn(file: SegmentFile): LogPart {
+  const { image } = file;
   const first = arrayGet(image.extents, 0);
   const known = first === undefined ? undefined : LATEST.get(first);
   if (known?.image === image) return known.log;
-  const log = (known === undefined ? null : extended(known.image, known.log, image)) ?? parsedLogFile(image);
+  const log = (known === undefined ? null : extended(known.image, known.log, image)) ?? parsed(file);
   if (first !== undefined) LATEST.set(first, { image, log });
   return log;
+}
+
+/** After a flipped bit, the index and the next segment's name tell where valid batches go on, as they do for the broker. */
+function parsed(file: SegmentFile): LogPart {
+  const { disk, path, baseOffset, image } = file;
+  if (disk.faults === null || mapGet(disk.faults.rot, path) === undefined) return parsedLogFile(image);
+  const next = segmentFiles(disk, path.slice(0, path.lastIndexOf('/'))).find((one) => one.baseOffset > baseOffset);
+  const bounds = { from: baseOffset, below: next?.baseOffset ?? Infinity };
+  return scanBatches(readFile(disk.cache, path) ?? EMPTY_BYTES, bounds, decodedIndexOf(file));
 }
 
 function extended(before: FileImage, log: LogPart, after: FileImage): LogPart | null {
@@ -106,12 +117,19 @@ export function batchFrom(
   return null;
 }
 
+function indexPathOf({ path }: SegmentFile): string {
+  return path.slice(0, -LOG_SUFFIX.length) + INDEX_SUFFIX;
+}
+
+function decodedIndexOf(file: SegmentFile): OffsetIndex {
+  return decodeOffsetIndex(readFile(file.disk.cache, indexPathOf(file)) ?? EMPTY_BYTES, file.baseOffset);
+}
+
 /** Returns the entries of a segment's `.index`, without those that a truncation has left behind in the file. */
 export function indexOf(file: SegmentFile): readonly StoredIndexEntry[] {
-  const path = file.path.slice(0, -LOG_SUFFIX.length) + INDEX_SUFFIX;
   const { batches } = batchesIn(file);
-  const durableCount = (fileStatus(file.disk, path)?.onDeviceUpTo ?? 0) / OFFSET_ENTRY_BYTES;
-  return arrayToList(decodeOffsetIndex(readFile(file.disk.cache, path) ?? EMPTY_BYTES, file.baseOffset))
+  const durableCount = (fileStatus(file.disk, indexPathOf(file))?.onDeviceUpTo ?? 0) / OFFSET_ENTRY_BYTES;
+  return arrayToList(decodedIndexOf(file))
     .map((entry, i) => ({ ...entry, isOnDisk: i + 1 <= durableCount }))
     .filter(({ offset, position }) => {
       const index = indexOfPosition(batches, position);

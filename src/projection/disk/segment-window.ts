@@ -1,5 +1,7 @@
 import type { HiddenSegments } from './replica-disk-view.ts';
 
+const BEYOND_THE_END = Number.MAX_SAFE_INTEGER;
+
 interface Candidate {
   readonly baseOffset: number;
 }
@@ -28,7 +30,10 @@ export function segmentWindow<Segment extends Candidate>(
   const hidden = (after: number, before: number): HiddenSegments | null => {
     const next = before <= focus ? before - 1 : after + 1;
     if (before - after <= 1) return null;
-    return { count: before - after - 1, next: next === last ? null : (segments[next]?.baseOffset ?? null) };
+    return {
+      count: before - after - 1,
+      next: (next === last ? undefined : segments[next]?.baseOffset) ?? BEYOND_THE_END,
+    };
   };
   return {
     shown: indexes.flatMap((index, i) =>

@@ -183,10 +183,13 @@ function unparsedTiles(source: Source): readonly Tile[] {
   return [...log.damaged, tail]
     .filter(({ position, end }) => position < end)
     .map(({ position, end }) => bytesTile(source, position, end))
-    .map((tile) => ({
-      ...tile,
-      damage: source.flippedAt.some((at) => at < tile.position + tile.sizeBytes) ? 'corrupt' : 'torn',
-    }));
+    .map((tile) => {
+      // A wrong length or offset in the batch before it can also make these bytes unreadable.
+      const before = indexOfPosition(log.batches, tile.position) - 1;
+      const from = before < 0 ? 0 : batchAt(log.batches, before).position;
+      const isCorrupt = source.flippedAt.some((at) => from <= at && at < tile.position + tile.sizeBytes);
+      return { ...tile, damage: isCorrupt ? 'corrupt' : 'torn' };
+    });
 }
 
 function bytesTile(source: Source, position: number, end: number): Tile {

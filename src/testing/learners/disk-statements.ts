@@ -101,6 +101,13 @@ export const DISK_STATEMENTS: readonly Statement<DiskOracle>[] = [
     (files, offset) => latest(files, 'LogTruncated')?.to === Number(offset),
   ],
   [
+    /discarded its whole log/g,
+    (files) => {
+      const truncation = latest(files, 'LogTruncated');
+      return truncation !== undefined && truncation.to > truncation.from;
+    },
+  ],
+  [
     /Retention deleted the oldest (?:(\d+) )?segments? whole/g,
     (files, count) => latest(files, 'SegmentsDeleted')?.baseOffsets.length === Number(count ?? 1),
   ],

@@ -49,6 +49,7 @@ export const diskEn = {
       logStartOffset: 'Deleted: below the log start',
       compaction: 'Rewritten by the cleaner',
       truncation: 'Deleted by truncation',
+      logReset: 'Deleted: behind the leader’s log',
       recovery: 'Deleted by recovery',
       powerCut: 'Lost with the page cache',
     },

@@ -41,6 +41,7 @@ export const diskKo: Widened<typeof diskEn> = {
       logStartOffset: '삭제됨: 로그 시작 오프셋 이전',
       compaction: '클리너가 다시 씀',
       truncation: '로그를 자르면서 삭제됨',
+      logReset: '리더의 로그보다 뒤처져 삭제됨',
       recovery: '복구하면서 삭제됨',
       powerCut: '페이지 캐시와 함께 사라짐',
     },

@@ -78,14 +78,12 @@ export const diskReportsEn = {
       : 'Only what is on the disk remains.',
   }),
   recovered: (brokerId: number, fromOffset: number, discardedBytes: number, checkpointed: number | null) => ({
-    headline: `Broker ${brokerId} checked its log from offset ${fromOffset} after the crash.`,
+    headline: `Broker ${brokerId} checked its log from offset ${fromOffset} as it started.`,
     detail: [
       discardedBytes === 0
         ? 'Every batch was intact.'
         : `It truncated ${discardedBytes} bytes, from the first bad batch on.`,
-      checkpointed === null
-        ? 'Checking starts in the segment of the recovery point.'
-        : `It then read its high watermark, ${checkpointed}, from the checkpoint.`,
+      ...(checkpointed === null ? [] : [`It then read its high watermark, ${checkpointed}, from the checkpoint.`]),
     ].join(' '),
   }),
   restored: (brokerId: number, checkpointed: number, highWatermark: number) => ({
@@ -98,6 +96,10 @@ export const diskReportsEn = {
   truncated: (brokerId: number, offset: number) => ({
     headline: `Broker ${brokerId} truncated its log to offset ${offset}.`,
     detail: 'A follower removes the end of its files, and then fetches what the leader has there.',
+  }),
+  logReset: (brokerId: number, startOffset: number) => ({
+    headline: `Broker ${brokerId} discarded its whole log.`,
+    detail: `The leader had already deleted the records that came next. The log now starts at offset ${startOffset}.`,
   }),
   deleted: (cause: DeletionCause, count: number, startOffset: number) => ({
     headline: `Retention deleted the oldest ${count === 1 ? 'segment' : `${count} segments`} whole.`,

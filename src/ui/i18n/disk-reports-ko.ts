@@ -64,14 +64,14 @@ export const diskReportsKo: Widened<typeof diskReportsEn> = {
       : '디스크에 있는 것만 남습니다.',
   }),
   recovered: (brokerId, fromOffset, discardedBytes, checkpointed) => ({
-    headline: koreanText`브로커 ${String(brokerId)}(이)가 비정상 종료 뒤에 로그를 오프셋 ${String(fromOffset)}부터 검사했습니다.`,
+    headline: koreanText`브로커 ${String(brokerId)}(이)가 시작하면서 로그를 오프셋 ${String(fromOffset)}부터 검사했습니다.`,
     detail: [
       discardedBytes === 0
         ? '배치는 모두 온전했습니다.'
         : `첫 번째 잘못된 배치부터 ${discardedBytes}바이트를 잘라 냈습니다.`,
-      checkpointed === null
-        ? '검사는 복구 지점이 있는 세그먼트에서 시작합니다.'
-        : koreanText`이어서 체크포인트에서 하이워터마크 ${String(checkpointed)}(을)를 읽었습니다.`,
+      ...(checkpointed === null
+        ? []
+        : [koreanText`이어서 체크포인트에서 하이워터마크 ${String(checkpointed)}(을)를 읽었습니다.`]),
     ].join(' '),
   }),
   restored: (brokerId, checkpointed, highWatermark) => ({
@@ -84,6 +84,10 @@ export const diskReportsKo: Widened<typeof diskReportsEn> = {
   truncated: (brokerId, offset) => ({
     headline: koreanText`브로커 ${String(brokerId)}(이)가 로그를 오프셋 ${String(offset)}에서 잘랐습니다.`,
     detail: '팔로워는 파일의 끝을 잘라 낸 다음, 리더가 그 자리에 가진 것을 가져옵니다.',
+  }),
+  logReset: (brokerId, startOffset) => ({
+    headline: koreanText`브로커 ${String(brokerId)}(이)가 로그 전체를 버렸습니다.`,
+    detail: `그다음 레코드를 리더가 이미 삭제했기 때문입니다. 로그는 이제 오프셋 ${startOffset}부터 시작합니다.`,
   }),
   deleted: (cause, count, startOffset) => ({
     headline: `보존 정책이 가장 오래된 ${count === 1 ? '세그먼트를' : `세그먼트 ${count}개를`} 통째로 삭제했습니다.`,

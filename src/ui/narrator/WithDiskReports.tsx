@@ -4,7 +4,7 @@ import { memoize } from '../../projection/memoize.ts';
 import { Icon } from '../components/Icon.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../context/playground-context.tsx';
 import { sendCommands } from '../menus/use-send.ts';
-import { offersTinySegments, tinySegmentsCommand } from '../stage/disk/tiny-segments.ts';
+import { offersTinySegments, tinySegmentsCommands } from '../stage/disk/tiny-segments.ts';
 import { diskReport } from './disk-report.ts';
 import { narrationInputOf } from './narration-input.ts';
 import { useNarrationStrings, type ReportSource } from './use-report.ts';
@@ -32,7 +32,7 @@ export function WithDiskReports({ ofCluster, children }: WithDiskReportsProps) {
     <button
       type="button"
       className="btn next-experiment"
-      onClick={() => sendCommands(playground, tinySegmentsCommand(playground.store.getState()))}
+      onClick={() => sendCommands(playground, tinySegmentsCommands(playground.store.getState()))}
     >
       <Icon name="flag" size={15} />
       {disk.tools.tiny}

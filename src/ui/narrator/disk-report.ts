@@ -48,7 +48,10 @@ export function diskReport(state: PlaygroundState, input: NarrationInput, ofClus
   const own = [...downReports(context), ...changeReports(context), ...stateReports(context)].find(
     (report) => isAbout({ about: aboutOf(report) }, uiState.subjects) && outranks(report, ofCluster, view),
   );
-  if (own === undefined) return ofCluster;
+  // Tiny segments can stop a follower for good, which matters more than another write.
+  const hasStoppedFollower = view.brokers.some((one) => replicaOn(one, disk.key)?.hasStoppedFetching === true);
+  if (own === undefined || (own.rank === 'routine' && hasStoppedFollower && ofCluster.headline !== ''))
+    return ofCluster;
   // Until a lesson's prediction is made, an explanation could give the answer away.
   const detail = uiState.lesson !== null && uiState.commandsRejected !== null ? '' : own.detail;
   // An outage or a loss stays in view, except beside a lesson's paragraph.
@@ -83,11 +86,16 @@ function downReports({ disk, broker, view, strings }: Context): readonly DiskRep
   // Once the user has done something else, that has the headline.
   const rank = (view.commands.action?.atUs ?? 0) <= atUs ? 'event' : 'routine';
   const kinds = ['machine', 'pageCache', 'unflushed', 'disk', 'replica'] as const;
-  if (process === 'killed') return [{ ...strings.killed(brokerId, disk.dirty !== null), atUs, rank, kinds }];
+  const isWrittenBack = disk.dirty !== null && !hasFailedDisk(broker);
+  if (process === 'killed') return [{ ...strings.killed(brokerId, isWrittenBack), atUs, rank, kinds }];
   if (process !== 'off') return [];
   const lost = removal?.cause === 'powerCut' ? removal.offsets : null;
   const text = lost !== null ? strings.lost(brokerId, lost) : strings.off(brokerId, write?.by === 'powerCut');
   return [{ ...text, atUs, rank, kinds }];
+}
+
+function hasFailedDisk({ disk }: BrokerView): boolean {
+  return (disk.faults?.failedDirs.length ?? 0) > 0;
 }
 
 /** Returns the reports on recent changes, the most important first. */
@@ -145,9 +153,11 @@ function removalReports({ disk, broker, strings }: Context, removal: Removal): r
   const text =
     cause === 'truncation'
       ? strings.truncated(disk.brokerId, offsets.from)
-      : cause === 'compaction'
-        ? strings[isStruck ? 'cleaning' : 'cleaned']
-        : strings.deleted(cause, segmentCount, startOffset);
+      : cause === 'logReset'
+        ? strings.logReset(disk.brokerId, startOffset)
+        : cause === 'compaction'
+          ? strings[isStruck ? 'cleaning' : 'cleaned']
+          : strings.deleted(cause, segmentCount, startOffset);
   const kinds =
     cause === 'truncation' ? (['replica', 'leaderEpochCheckpoint'] as const) : (['segment', 'partition'] as const);
   return [{ ...text, atUs, rank: 'event', kinds }];
@@ -173,7 +183,8 @@ function stateReports({ disk, broker, strings }: Context): readonly DiskReport[]
         : state(strings.appended, 'unflushed', 'pageCache');
   return [
     ...(corrupt === undefined ? [] : [state(strings.corrupt, 'disk')]),
-    stored,
+    // Nobody can rely on what a failed disk holds.
+    ...(hasFailedDisk(broker) ? [] : [stored]),
     // These are shown only beside a lesson's paragraph that is about them.
     state(strings.segmentCount(disk.segmentCount), 'segment'),
     ...(disk.opened === null ? [] : [state(strings.recordCount(disk.opened.recordCount), 'batch')]),

@@ -148,7 +148,7 @@ export class DiskChangeLog {
 
 function removalCauseOf(event: TraceEvent): RemovalCause | null {
   if (event.type === 'SegmentsDeleted') return event.reason;
-  if (event.type === 'LogTruncated') return 'truncation';
+  if (event.type === 'LogTruncated') return event.to > event.from ? 'logReset' : 'truncation';
   if (event.type === 'LogRecovered') return 'recovery';
   return event.type === 'PoweredOff' ? 'powerCut' : null;
 }

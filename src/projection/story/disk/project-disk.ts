@@ -170,6 +170,7 @@ function wantedOffsets({ changes, removals, files, runner }: Scene, watch: DiskW
     files.find(({ path }) => isIt(path))?.baseOffset;
   return [
     watch.opened,
+    watch.around,
     lookup?.baseOffset,
     ...(removal?.cause === 'compaction' ? changed.slice(-2) : removal?.isStruck === true ? changed.slice(0, 1) : []),
     // The segment after those that retention removed is where the log now starts.
@@ -177,7 +178,6 @@ function wantedOffsets({ changes, removals, files, runner }: Scene, watch: DiskW
     restore?.highWatermark,
     recovery?.segments[0],
     load && baseOf((path) => path === load.ranges[0]?.path),
-    watch.around,
     faults && baseOf((path) => mapGet(faults.rot, path) !== undefined),
   ].flatMap((offset) => offset ?? []);
 }

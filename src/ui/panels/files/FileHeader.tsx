@@ -23,11 +23,13 @@ export function FileHeader(props: {
   const download = useDownload();
   const send = useSend();
   const page = picked === null ? null : Math.floor(picked / PAGE_BYTES);
+  const dirtyBytes = status === null ? 0 : status.dataEnd - status.onDeviceUpTo;
   return (
     <header className="file-head">
       <div className="file-title">
         <h3 className="mono">{name}</h3>
         <span className="dim">{byteSize(totalBytes)}</span>
+        {dirtyBytes > 0 ? <b className="at-risk">{strings.files.onlyInCache(byteSize(dirtyBytes))}</b> : null}
         <span className="spacer" />
         {status !== null && page !== null && picked !== null ? (
           <button

@@ -15,6 +15,7 @@ import { Checkpoints } from './Checkpoints.tsx';
 import { diskFrame, placeSegments, type DiskFrame } from './disk-frame.ts';
 import type { DiskScene } from './disk-scene.ts';
 import { DiskTools } from './DiskTools.tsx';
+import { forgetOutdatedChoices } from './forget-choices.ts';
 import { IndexEntries } from './IndexEntries.tsx';
 import { LogMarks } from './LogMarks.tsx';
 import { Requests } from './Requests.tsx';
@@ -38,6 +39,7 @@ export const DiskStage = memo(function DiskStage({ isEmbedded, subject }: Drawin
     () => (columnCount === undefined ? undefined : setUiState(store, { diskColumnCount: columnCount })),
     [store, columnCount],
   );
+  useEffect(() => forgetOutdatedChoices(store), [store]);
   return (
     <section className="disk-stage" aria-label={strings.label} data-drawing>
       <div className="disk-subject">{subject}</div>

@@ -11,7 +11,7 @@ import { useSend } from '../../menus/use-send.ts';
 import { boxStyle } from '../simple/box-style.ts';
 import type { DiskScene } from './disk-scene.ts';
 import { FetchForm } from './FetchForm.tsx';
-import { tinySegmentsCommand } from './tiny-segments.ts';
+import { tinySegmentsCommands } from './tiny-segments.ts';
 
 const POLICIES = ['delete', 'compact', 'compact,delete'];
 const RETENTIONS_MS = ['15000', '120000', '604800000'];
@@ -70,7 +70,7 @@ const Configs = memo(function Configs({ topic, isRow }: { readonly topic: string
       name: 'internal.segment.bytes' in row.configs ? segmentConfigName(view, sizeBytes) : 'segment.bytes',
       value: String(sizeBytes),
       choices: [
-        { text: strings.tools.tiny, does: 'admin', press: () => send(tinySegmentsCommand(store.getState())) },
+        { text: strings.tools.tiny, does: 'admin', press: () => send(tinySegmentsCommands(store.getState())) },
         ...[...SEGMENT_SIZES].map(([bytes, text]) =>
           choice(text, bytes === sizeBytes, segmentSizeChange(view, row, bytes)),
         ),

@@ -2,6 +2,7 @@ import { Popover } from '@base-ui/react/popover';
 import { memo, useId, useState, type FormEvent } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { setUiState } from '../../../app/store/playground-store.ts';
+import type { Command } from '../../../engine/world/command.ts';
 import { isServing } from '../../../projection/leading-replica.ts';
 import { brokerById, replicaOn } from '../../../projection/lookup.ts';
 import { Icon } from '../../components/Icon.tsx';
@@ -23,7 +24,7 @@ export const FetchForm = memo(function FetchForm({ brokerId, partition, isShort 
   const [isOpen, setOpen] = useState(false);
   return (
     <Popover.Root open={isOpen} onOpenChange={setOpen}>
-      <Popover.Trigger className="btn fetch-offset" {...guard('admin')}>
+      <Popover.Trigger className="btn fetch-offset" {...guard(fetchCommand(brokerId, partition, 0))}>
         <Icon name="search" size={14} />
         {isShort ? strings.short : strings.button}
       </Popover.Trigger>
@@ -44,11 +45,11 @@ export const FetchForm = memo(function FetchForm({ brokerId, partition, isShort 
   );
 });
 
-function Fields({
-  brokerId,
-  partition: { key, topic, partition },
-  onSent,
-}: Omit<FetchFormProps, 'isShort'> & { readonly onSent: () => void }) {
+function fetchCommand(broker: number, { topic, partition }: DiskScene['partition'], offset: number): Command {
+  return { type: 'fetchRecords', broker, topic, partition, offset };
+}
+
+function Fields({ brokerId, partition, onSent }: Omit<FetchFormProps, 'isShort'> & { readonly onSent: () => void }) {
   const { store } = usePage().playground;
   const strings = usePanelStrings().disk.fetch;
   const send = useSend();
@@ -56,7 +57,7 @@ function Fields({
   const { from, end, isUp, isFollower } = usePlayground(
     useShallow(({ view }) => {
       const broker = brokerById(view, brokerId);
-      const replica = replicaOn(broker, key);
+      const replica = replicaOn(broker, partition.key);
       const runs = broker !== undefined && isServing(broker.process);
       return {
         from: replica?.logStartOffset ?? 0,
@@ -74,7 +75,7 @@ function Fields({
     const offset = Number(digits);
     if (!/^\d+$/.test(digits) || !Number.isSafeInteger(offset)) return setInvalid(true);
     setUiState(store, { openBatch: null });
-    send([{ type: 'fetchRecords', broker: brokerId, topic, partition, offset }]);
+    send([fetchCommand(brokerId, partition, offset)]);
     onSent();
   };
   return (

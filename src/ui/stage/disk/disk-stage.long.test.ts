@@ -228,8 +228,80 @@ test('a follower that cannot append an old, large segment says why it stays out 
   await disk.wait(10_000);
   await disk.do({ type: 'start', machine: 'b2' });
   await disk.wait(40_000);
-  await disk.until(({ changes }) => changes.roll === undefined && changes.write === undefined);
-  expect(disk.texts('.narrator p').join()).toContain('Broker 2 could not append what it fetched');
+  for (let second = 0; second < 6; second++) {
+    await disk.wait(1000);
+    expect(disk.texts('.narrator p').join()).toContain('Broker 2 could not append what it fetched');
+  }
+});
+
+test('on a phone, a chosen segment is shown during a lookup, until the user acts again', async () => {
+  const disk = await DiskPage.withTinySegments('kraft', 390);
+  const shownAfterFetch = async () => {
+    await disk.do(fetch(33));
+    await disk.wait(3500);
+    return disk.texts('.segment-name');
+  };
+  const found = await shownAfterFetch();
+  disk.element('.hidden-segments').click();
+  await disk.draw();
+  expect(disk.texts('.segment-name')).not.toEqual(found);
+  expect(await shownAfterFetch()).toEqual(found);
+});
+
+test('an open batch closes when it leaves the log, so that its offset selects no other batch', async () => {
+  const disk = await DiskPage.withTinySegments();
+  await pressKeys(disk.element('.disk-list:has(.disk-batch)'), 'Home', 'Enter');
+  await disk.draw();
+  const { store } = disk.page.playground;
+  expect(store.getState().uiState.openBatch).not.toBeNull();
+  await disk.do(configure({ 'retention.ms': '1000' }));
+  await disk.until(({ changes }) => changes.removal !== undefined, 3000);
+  expect(store.getState().uiState.openBatch).toBeNull();
+});
+
+test('with tiny segments, the batches that fill during an outage are still accepted', async () => {
+  const disk = await DiskPage.withTinySegments();
+  const brokers = ['b1', 'b2', 'b3'];
+  await disk.do(...brokers.map((machine): Command => ({ type: 'killProcess', machine })));
+  await disk.wait(15_000);
+  await disk.do(...brokers.map((machine): Command => ({ type: 'start', machine })));
+  await disk.wait(45_000);
+  const [producer] = disk.page.playground.store.getState().view.producers;
+  expect(producer).toMatchObject({ failedCount: 0 });
+  expect(producer?.acknowledgedCount).toBeGreaterThan(90);
+});
+
+test('a follower that fell behind the leader’s log start is said to discard its log, not to truncate it', async () => {
+  const disk = await DiskPage.withTinySegments();
+  const links = (type: 'cutLink' | 'healLink'): Command[] => ['b2', 'b3'].map((to) => ({ type, from: 'b1', to }));
+  await disk.do({ type: 'stopProcess', ...b1 });
+  await disk.wait(15_000);
+  await disk.do(...links('cutLink'), { type: 'start', ...b1 });
+  await disk.wait(15_000);
+  await disk.do({ type: 'deleteRecords', topic: 'orders', partition: 0, beforeOffset: 60 });
+  await disk.wait(3000);
+  await disk.do(...links('healLink'));
+  await disk.until(({ changes }) => changes.removal !== undefined);
+  expect(disk.headline).toBe('Broker 1 discarded its whole log.');
+  expect(disk.texts('.disk-label')).not.toContain('Truncated to follow the leader');
+});
+
+test('a flipped bit in a batch’s length leaves the batches after the next index entry readable', async () => {
+  const disk = await DiskPage.withTinySegments();
+  const { baseOffset = 0 } = disk.page.session.peek().stageStory?.disk?.segments.at(-2) ?? {};
+  const path = `orders-0/${String(baseOffset).padStart(20, '0')}.log`;
+  await disk.do({ type: 'corruptPage', ...b1, path, page: 0, byte: 9 });
+  const segments = disk.page.session.peek().stageStory?.disk?.segments;
+  const damages = segments?.find((one) => one.baseOffset === baseOffset)?.tiles.map(({ damage }) => damage);
+  expect([damages?.[0], damages?.at(-1)]).toEqual(['corrupt', null]);
+});
+
+test('a kill promises no write-back to a failed disk', async () => {
+  const disk = await DiskPage.open();
+  await untilDirty(disk);
+  await disk.do({ type: 'failDisk', ...b1 }, { type: 'killProcess', ...b1 });
+  expect(disk.headline).toContain('Broker 1 was killed.');
+  expect(disk.texts('.narrator').join()).not.toContain('still writes it back');
 });
 
 test('a false size fails the comparison with the files', async ({ onTestFinished }) => {

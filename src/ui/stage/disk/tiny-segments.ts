@@ -24,22 +24,40 @@ function tinySizes(state: PlaygroundState): { readonly segmentBytes: number; rea
   return { segmentBytes, intervalBytes: rounded((segmentBytes * 1.5) / (TILES_PER_COLUMN + 0.5)) };
 }
 
-/** Returns the command that makes the topic's segments roll within seconds. */
-export function tinySegmentsCommand(state: PlaygroundState): readonly Command[] {
+/**
+ * Returns the commands that make the topic's segments roll within seconds. They also lower `batch.size`, because the
+ * batches that fill during an outage would otherwise be rejected.
+ */
+export function tinySegmentsCommands(state: PlaygroundState): readonly Command[] {
   const topic = state.view.topics.find((row) => row.topic === focusPartition(state)?.topic);
   if (topic === undefined) return [];
   const { segmentBytes, intervalBytes } = tinySizes(state);
   const command = segmentSizeChange(state.view, topic, segmentBytes);
-  return [{ ...command, set: { ...command.set, 'index.interval.bytes': String(intervalBytes) } }];
+  const configs = { 'batch.size': String(segmentBytes) };
+  return [
+    ...state.view.producers
+      .filter((row) => row.topic === topic.topic && row.process === 'running')
+      .map(({ host }): Command => ({ type: 'alterProducer', client: host, configs })),
+    { ...command, set: { ...command.set, 'index.interval.bytes': String(intervalBytes) } },
+  ];
 }
 
 /** Returns whether the segments are so large that none will roll while the user watches. */
 export function offersTinySegments(state: PlaygroundState): boolean {
   const { uiState, status } = state;
   const isGuided = uiState.lesson !== null || status?.host === 'served';
-  const topic = state.view.topics.find((row) => row.topic === focusPartition(state)?.topic);
+  const partition = focusPartition(state);
+  const topic = state.view.topics.find((row) => row.topic === partition?.topic);
   const { action } = state.view.commands;
   const isRequested =
     action?.commands.some((one) => one.type === 'alterConfig' && 'index.interval.bytes' in (one.set ?? {})) === true;
-  return !isGuided && !isRequested && topic?.internal === false && (shownDisk(state)?.config?.segmentBytes ?? 0) >= MIB;
+  // A follower that is behind could not append the large segment.
+  const isInSync = partition !== null && partition.isr.length === partition.replicas.length;
+  return (
+    !isGuided &&
+    !isRequested &&
+    isInSync &&
+    topic?.internal === false &&
+    (shownDisk(state)?.config?.segmentBytes ?? 0) >= MIB
+  );
 }
