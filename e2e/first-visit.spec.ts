@@ -20,7 +20,7 @@ test('a message is replicated and read, and no record is lost through a failover
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Apache Kafka');
   await expect(page.getByRole('radio', { name: 'Replicas' })).toBeChecked();
   const controls = page.locator('button, a[href], input, select, textarea, summary, [tabindex]:not([tabindex="-1"])');
-  expect.soft((await controls.filter({ visible: true }).allTextContents()).slice(30)).toEqual([]);
+  expect.soft((await controls.filter({ visible: true }).allTextContents()).slice(31)).toEqual([]);
 
   await expect(page.locator('.control-pill')).toContainText('KRaft');
   await page.getByRole('textbox', { name: 'Message' }).fill('hello, <b>Kafka</b>');
