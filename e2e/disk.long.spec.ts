@@ -50,7 +50,10 @@ test('a new user sees a segment roll after two clicks, fetches an offset, and op
     const records = page.getByRole('region', { name: /^The batch with offsets? 0/ });
     await expect(records.getByRole('row').nth(1)).toContainText('order #');
     expect(await findings(page, '.disk-stage')).toEqual([]);
-    expect(await sharedLink(page)).toMatch(/stage=disk.*broker=1.*batch=0/);
+    const other = await page.context().newPage();
+    await loadPage(other, await sharedLink(page));
+    await expect(other.getByRole('region', { name: /^The batch with offsets? 0/ })).toBeVisible();
+    await other.close();
     await chooseFromMore(page, /^Save/);
     const [download] = await Promise.all([
       page.waitForEvent('download'),

@@ -125,7 +125,7 @@ async function checkFlowAndFiles(page: Page): Promise<void> {
   await list.press('ArrowUp');
   await list.press('Enter');
   await checkSelection(page, 'a message', '[role=treeitem]');
-  await runPaletteAction(page, 'broker 2 show its disk');
+  await runPaletteAction(page, 'broker 2 show its files');
   for (const [width, height] of [[1366, 900], ...SIZES] as const) {
     await resize(page, width, height);
     await checkPart(page, '.files-panel', '.meaning-row, .hex-cells', 'Files');

@@ -135,7 +135,7 @@ export const SCREENSHOT_SCENES: readonly ScreenshotScene[] = [
     name: 'disk-power-cut',
     screenshot: 'ko-dark-phone',
     link: () => diskFrameLink('powerCut'),
-    filled: '.batch-tile.struck',
+    filled: '.batch-tile.damaged',
   },
   {
     name: 'bytes',

@@ -46,7 +46,7 @@ async function expectUsableAt(page: Page, sizes: readonly (readonly [width: numb
     for (const [width, height] of sizes) {
       await resize(page, width, height);
       const message = `${language} at ${width} by ${height}`;
-      await expect(page.locator('.level-tabs button'), message).toHaveCount(3);
+      await expect(page.locator('.level-tabs button'), message).toHaveCount(4);
       await expect.soft.poll(problems, { message, timeout: 2000 }).toEqual([]);
       await expect.soft(page.locator('.simple-broker').first(), message).toBeInViewport({ timeout: 2000 });
     }

@@ -139,6 +139,8 @@ export class Oracle {
     const committed: string[] = [];
     let leader = { brokerId: -1, leaderEpoch: -1, topicId: '' };
     let lostAtUs: number | null = null;
+    const writtenCrcs = new Map<string, number>();
+    let cleanedEnd = 0;
     const commit = (brokerId: number, end: number): void => {
       const [own, current] = [logOf(brokerId), logOf(leader.brokerId)];
       for (let at = committed.length; at < end && own[at] === current[at]; at++) committed.push(own[at] ?? '');
@@ -148,8 +150,13 @@ export class Oracle {
       if (event.type === 'RecordsAppended') {
         const log = logOf(event.brokerId);
         log.length = event.logEndOffset;
-        log.fill(`${event.leaderEpoch} ${event.batchCrc}`, event.baseOffset);
-      } else if (event.type === 'ReplicaStopped' && event.deleted) replicas.delete(event.brokerId);
+        const place = `${event.leaderEpoch} ${event.baseOffset}`;
+        if (event.role === 'leader') writtenCrcs.set(place, event.batchCrc);
+        // The cleaner gives a batch a new checksum when it removes some of its records.
+        const crc = (event.baseOffset < cleanedEnd ? writtenCrcs.get(place) : undefined) ?? event.batchCrc;
+        log.fill(`${event.leaderEpoch} ${crc}`, event.baseOffset);
+      } else if (event.type === 'LogCleaned') cleanedEnd = Math.max(cleanedEnd, event.endOffset);
+      else if (event.type === 'ReplicaStopped' && event.deleted) replicas.delete(event.brokerId);
       else if (event.type === 'HighWatermarkAdvanced' && event.role === 'leader')
         commit(event.brokerId, event.highWatermark);
       else if (event.type === 'BecameLeader') {

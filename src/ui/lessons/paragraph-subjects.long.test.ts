@@ -40,7 +40,7 @@ const EXPECTED: Readonly<Record<string, Readonly<Record<string, Partial<ShownPar
   },
   'finding-an-offset': {
     'situation[0]': { outlined: [matching(/193 B with its 61 B header.*4jisuorder #100433 B.*source=web/)] },
-    'explanation[0]': { outlined: [containing('20.log1The last name ≤ 33')] },
+    'explanation[0]': { outlined: [containing('20.log1Highest name ≤ 33')] },
     'explanation[1]': { stage: containing('offset 31 ≤ 33byte 386') },
     'explanation[2]': { outlined: ['32–35', '32–35'], stage: containing('Scan to 33') },
   },

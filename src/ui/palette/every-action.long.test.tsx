@@ -57,6 +57,7 @@ const COMMANDS_WITH_INPUT: { readonly [Type in Command['type']]?: readonly [want
     electLeaders: [en.operator.elect, { dialog: 'electLeader' }],
     resetOffsets: ['reset offsets', { dialog: 'resetOffsets' }],
     corruptPage: ['corrupt a page', { dialog: 'corruptPage' }],
+    fetchRecords: ['fetch an offset', { level: 'disk' }],
     alterConfig: ['change a config orders', { inspector: 'configs', selected: { kind: 'topic', topic: 'orders' } }],
     alterProducer: ['producer-1 linger', PRODUCER],
     produce: [`producer-1 ${en.stage.messages.sendBox}`, PRODUCER],

@@ -1,6 +1,8 @@
 import type { EventFilter } from '../../projection/event-filter.ts';
 import { configSubjects } from '../../projection/configs/config-rows.ts';
 import type { Playground } from '../../app/playground.ts';
+import { offeredLevels, showLevel } from '../../app/store/levels.ts';
+import { focusPartition } from '../../app/store/selectors.ts';
 import { showTab } from '../../app/store/panels.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import type { FlowUiState } from '../../scenario/links/view-state.ts';
@@ -25,6 +27,7 @@ export function actionsInPanels(playground: Playground, strings: PanelDictionary
     ...configActions(playground, strings),
     ...withSubject(strings.files.title, openFileActions(playground, strings)),
     ...diskActions(playground, strings),
+    ...fetchActions(playground, strings),
     ...questionActions(playground, strings),
     ...stepActions(servers, playground, strings),
     ...withSubject(strings.flow.label, flowActions(playground, strings)),
@@ -82,6 +85,17 @@ function diskActions(playground: Playground, strings: PanelDictionary): readonly
       { id: 'download', icon: 'disk', text, hint, press: () => downloads(playground, strings).folder(host, '') },
     ]),
   );
+}
+
+function fetchActions({ store }: Playground, strings: PanelDictionary): readonly PaletteAction[] {
+  const partition = focusPartition(store.getState());
+  if (partition === null || !offeredLevels(store.getState()).includes('disk')) return [];
+  const text = strings.disk.fetch.button;
+  const press = (): void => {
+    showLevel(store, { level: 'disk' });
+    focusControl([text]);
+  };
+  return withSubject(partition.key, [{ id: 'fetch', icon: 'search', text, press }]);
 }
 
 function questionActions(playground: Playground, strings: PanelDictionary): readonly PaletteAction[] {

@@ -59,14 +59,18 @@ test('the grid is one Tab stop, whose arrow keys skip empty places', async () =>
   expect(all(STOP).map((one) => one.querySelector('.cell-name')?.textContent)).toEqual(['orders-2, broker 3, leader']);
 });
 
-test('a first click selects a row, and a second opens the Inspector or Replicas', async () => {
-  const { store, text, click } = await openCluster();
+test('a first click selects a row, and a second opens Disk or Replicas', async () => {
+  const { store, text, click, play } = await openCluster();
   await click(cell('payments-1', 4));
   expect(text('.selected .row-name')).toBe('payments-1');
-  const before = store.getState().uiState;
-  expect(before).toMatchObject({ level: 'cluster', selected: { kind: 'partition', key: 'payments-1' } });
+  expect(store.getState().uiState).toMatchObject({
+    level: 'cluster',
+    selected: { kind: 'partition', key: 'payments-1' },
+  });
   await click(cell('payments-1', 4));
-  expect(store.getState().uiState).not.toEqual(before);
+  expect(store.getState().uiState).toMatchObject({ level: 'disk', chosenPartition: 'payments-1', chosenBroker: 4 });
+  setUiState(store, { level: 'cluster' });
+  await play(0);
   await click('.selected .row-name');
   expect(store.getState().uiState).toMatchObject({ level: 'replicas', chosenPartition: 'payments-1' });
 });

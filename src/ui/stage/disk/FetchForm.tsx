@@ -24,7 +24,11 @@ export const FetchForm = memo(function FetchForm({ brokerId, partition, isShort 
   const [isOpen, setOpen] = useState(false);
   return (
     <Popover.Root open={isOpen} onOpenChange={setOpen}>
-      <Popover.Trigger className="btn fetch-offset" {...guard(fetchCommand(brokerId, partition, 0))}>
+      <Popover.Trigger
+        className="btn fetch-offset"
+        data-control={strings.button}
+        {...guard(fetchCommand(brokerId, partition, 0))}
+      >
         <Icon name="search" size={14} />
         {isShort ? strings.short : strings.button}
       </Popover.Trigger>
