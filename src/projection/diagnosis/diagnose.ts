@@ -4,7 +4,7 @@ import { brokerById, isCut, replicaOn } from '../lookup.ts';
 import { memoize } from '../memoize.ts';
 import { allowsUncleanElection, minIsrOf } from '../min-isr.ts';
 import { hasQuorum, type BrokerView, type PartitionView, type View, type TopicView } from '../view.ts';
-import { reachesController, reachesQuorum } from './reachability.ts';
+import { isControllerDelayed, reachesController, reachesQuorum } from './reachability.ts';
 
 /** Whether a partition can be read and written, and why not. `repairOf` returns what would change that. */
 export type Diagnosis = Outage | Availability;
@@ -21,6 +21,7 @@ export interface Outage {
     | 'election'
     | 'preferredElection'
     | 'quorum'
+    | 'delayedController'
     | 'replica'
     | 'deletion';
   /** Where the next leader will come from. Without a candidate, this is the last place where the controller may look. */
@@ -153,6 +154,7 @@ function outageOf(view: View, partition: PartitionView, cause: Outage['cause']):
     if (candidates.length === 0 || cutOffChoice !== null) return 'replica';
     // KRaft elects a broker together with unfencing it, unless it has returned with new directory ids.
     if (view.run.mode === 'kraft' && cause === 'noLeader' && pool !== 'unclean') return 'preferredElection';
+    if (isControllerDelayed(view)) return 'delayedController';
     return cause !== 'logOffline' && liveBrokers.includes(leader ?? -1) ? 'sessionExpiry' : 'election';
   };
   return { kind: 'unavailable', cause, awaits: awaited(), pool, candidates, cutOffChoice };

@@ -1,6 +1,7 @@
+import { isSlow } from '../configs/link-speed.ts';
 import { isDown, isServing } from '../leading-replica.ts';
 import { brokerById, isCut } from '../lookup.ts';
-import { hasQuorum, type BrokerView, type QuorumServerView, type View } from '../view.ts';
+import { canVote, hasQuorum, voterCountOf, type BrokerView, type QuorumServerView, type View } from '../view.ts';
 
 /** Returns the leader of the quorum, or undefined if there is no quorum. */
 export function quorumLeader({ quorum }: View): QuorumServerView | undefined {
@@ -24,10 +25,31 @@ export function reachesController(view: View, broker: BrokerView): boolean {
   if (view.links.length === 0) return true;
   if (!reachesQuorum(view, broker)) return false;
   if (view.run.mode === 'kraft') return true;
-  const canControl = (other: BrokerView): boolean =>
-    !isDown(other) && other.process !== 'paused' && reachesQuorum(view, other);
+  return possibleControllers(view).every(({ host }) => !isCut(view.links, broker.host, host));
+}
+
+/** Returns the controller of a ZooKeeper cluster, or else the brokers that may become it. */
+function possibleControllers(view: View): readonly BrokerView[] {
+  const canControl = (broker: BrokerView): boolean =>
+    !isDown(broker) && broker.process !== 'paused' && reachesQuorum(view, broker);
   const current = brokerById(view, view.metadata.controller);
-  const controllers =
-    current?.isController === true && canControl(current) ? [current] : view.brokers.filter(canControl);
-  return controllers.every(({ host }) => !isCut(view.links, broker.host, host));
+  return current?.isController === true && canControl(current) ? [current] : view.brokers.filter(canControl);
+}
+
+/** Returns whether the quorum's leader reaches a majority only over delayed links. */
+export function commitsSlowly(view: View, leader: QuorumServerView): boolean {
+  const prompt = view.quorum.servers.filter(
+    (server) => canVote(server) && isServing(server.process) && !isSlow(view, { from: leader.host, to: server.host }),
+  );
+  return 2 * prompt.length <= voterCountOf(view.quorum);
+}
+
+/** Returns whether a controller's writes to ZooKeeper are delayed both on their way and in their commit, so that they can time out. */
+export function isControllerDelayed(view: View): boolean {
+  const leader = quorumLeader(view);
+  if (view.run.mode === 'kraft' || leader === undefined || !commitsSlowly(view, leader)) return false;
+  const servers = view.quorum.servers.filter(({ process }) => isServing(process));
+  return possibleControllers(view).some(({ host: from }) =>
+    servers.every(({ host: to }) => isSlow(view, { from, to })),
+  );
 }

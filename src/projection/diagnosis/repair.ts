@@ -1,10 +1,9 @@
 import type { BrokerId, HostName } from '../../engine/kernel/units.ts';
-import { isDown, isServing } from '../leading-replica.ts';
+import { isDown } from '../leading-replica.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
 import { brokerById, isCut, replicaOn } from '../lookup.ts';
 import { allowsUncleanElection } from '../min-isr.ts';
 import {
-  canVote,
   hasQuorum,
   voterCountOf,
   type BrokerView,
@@ -13,7 +12,7 @@ import {
   type View,
 } from '../view.ts';
 import { diagnosisOf, fatalDiskFault, hasFailedLog, type Outage, deletionOf } from './diagnose.ts';
-import { quorumLeader, reachesController } from './reachability.ts';
+import { commitsSlowly, isControllerDelayed, quorumLeader, reachesController } from './reachability.ts';
 import { isSlow, type LinkEnds } from '../configs/link-speed.ts';
 
 /** The actions of a repair, in the order in which they must be taken. */
@@ -42,8 +41,12 @@ export function repairOf(partition: PartitionView, view: View): Repair | null {
   if (isQuorumBeyondRepair(view)) return null;
   const diagnosis = diagnosisOf(partition, view);
   const plan = (goal: Repair['goal'], ids: readonly BrokerId[]): Repair => planRepair(view, partition, goal, ids);
-  if (diagnosis.kind === 'unavailable')
-    return mayLackMetadata(view) ? plan('quorum', []) : plan('leader', brokersForLeader(view, partition, diagnosis));
+  if (diagnosis.kind === 'unavailable') {
+    if (mayLackMetadata(view)) return plan('quorum', []);
+    const ids = brokersForLeader(view, partition, diagnosis);
+    // A change of min.insync.replicas clears the ELR, after which only an unclean election gives it a leader.
+    return ids.length === 0 && hasQuorum(view.quorum) ? null : plan('leader', ids);
+  }
   const { kind, leader, minIsr, isrBlockedBy } = diagnosis;
   if (isrBlockedBy === 'quorum') return plan('quorum', []);
   if (kind === 'stalled' && isrBlockedBy !== null) return plan('commits', [leader]);
@@ -155,13 +158,10 @@ function neededLinks(view: View, brokers: readonly BrokerView[], voters: readonl
   const { servers } = view.quorum;
   const leader = quorumLeader(view);
   if (leader === undefined) return [...between(joining, servers), ...between(voters, voters)];
-  const prompt = servers.filter(
-    (server) => canVote(server) && isServing(server.process) && !isSlow(view, { from: leader.host, to: server.host }),
-  );
-  const commitsSlowly = 2 * prompt.length <= voterCountOf(view.quorum);
+  const needsPromptCommits = isControllerDelayed(view) || (joining.length > 0 && commitsSlowly(view, leader));
   return [
     ...between(joining, view.run.mode === 'kraft' ? [leader] : servers),
-    ...(joining.length > 0 && commitsSlowly ? between([leader], servers) : []),
+    ...(needsPromptCommits ? between([leader], servers) : []),
   ];
 }
 

@@ -34,7 +34,7 @@ export function removalsBetween(
     if (step.cause === 'compaction')
       return kept?.image.generation === file.image.generation ? [] : [{ ...step, ...cleaningOf(file, after) }];
     const keptBytes = kept?.image.dataEnd ?? 0;
-    if (keptBytes >= file.image.dataEnd) return [];
+    if (kept !== undefined && keptBytes >= file.image.dataEnd) return [];
     const { batches } = batchesIn(file);
     const firstIndex = kept === undefined ? 0 : Math.min(batches.length, batchesIn(kept).batches.length);
     const first = firstIndex < batches.length ? batchAt(batches, firstIndex) : null;

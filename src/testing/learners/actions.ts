@@ -37,7 +37,10 @@ export const ACTION_WEIGHTS: readonly (readonly [RegExp, number])[] = [
   [/^Zone \w+ \w+$/, 40],
   [/ cutOrRestore$/, 4],
   [/ cutPower$/, 1],
-  [/^[^_]* (reassign|elect|deleteRecords|addPartitions|settings|delete|createTopic|addConsumer|addBroker)$/, 5],
+  [
+    /^(?!click )[^_]* (reassign|elect|deleteRecords|addPartitions|settings|delete|createTopic|addConsumer|addBroker)$/,
+    5,
+  ],
   [/^(send|change acks)$/, 3],
   [/^[^_]* (why|water|leader|lost|quorum)$|^click Why/, 4],
   [/^[^_]* (focus|level|play)$/, 2],

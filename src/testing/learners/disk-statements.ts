@@ -3,17 +3,27 @@ import type { TraceEvent } from '../../projection/view.ts';
 import type { DiskOracle } from './disk-oracle.ts';
 import type { Statement } from './statements.ts';
 
-/** Returns the broker's latest event of a type that concerns the replica or the whole machine. */
-function latest<Type extends TraceEvent['type']>(
+/** Returns the broker's events of a type that concern the replica or the whole machine, from the latest step with one. */
+function latestStep<Type extends TraceEvent['type']>(
   { oracle, brokerId, key }: DiskOracle,
   type: Type,
-): Extract<TraceEvent, { type: Type }> | undefined {
-  return oracle.trace.findLast(
+): readonly Extract<TraceEvent, { type: Type }>[] {
+  const records = oracle.trace.filter(
     ({ host, event }) =>
       host === brokerHost(brokerId) &&
       event.type === type &&
       (!('partition' in event && 'topic' in event) || `${event.topic}-${event.partition}` === key),
-  )?.event as Extract<TraceEvent, { type: Type }> | undefined;
+  );
+  return records
+    .filter(({ id }) => id.atUs === records.at(-1)?.id.atUs)
+    .map(({ event }) => event as Extract<TraceEvent, { type: Type }>);
+}
+
+function latest<Type extends TraceEvent['type']>(
+  files: DiskOracle,
+  type: Type,
+): Extract<TraceEvent, { type: Type }> | undefined {
+  return latestStep(files, type).at(-1);
 }
 
 function has({ batches }: DiskOracle, offset: number): boolean {
@@ -91,9 +101,9 @@ export const DISK_STATEMENTS: readonly Statement<DiskOracle>[] = [
         event.type === 'HighWatermarkAdvanced' && `${event.topic}-${event.partition}` === files.key ? [event] : [],
       )[0];
       const start = rise?.previous ?? files.oracle.replica(files.key, files.brokerId)?.log.highWatermark;
-      return (
-        start === Number(offset) || start === undefined || sinceStart.some(({ event }) => event.type === 'LogTruncated')
-      );
+      // A follower takes a lower high watermark from its leader without an event.
+      const mayFall = sinceStart.some(({ event }) => event.type === 'BecameFollower');
+      return start === undefined || start === Number(offset) || (mayFall && start < Number(offset));
     },
   ],
   [
@@ -109,7 +119,14 @@ export const DISK_STATEMENTS: readonly Statement<DiskOracle>[] = [
   ],
   [
     /Retention deleted the oldest (?:(\d+) )?segments? whole/g,
-    (files, count) => latest(files, 'SegmentsDeleted')?.baseOffsets.length === Number(count ?? 1),
+    (files, count) => {
+      const deleted = latestStep(files, 'SegmentsDeleted').flatMap(({ baseOffsets }) => baseOffsets);
+      // The cleaner may have merged them in the same step, so that the merged file was never drawn.
+      const merged = latest(files, 'LogCleaned')?.segments.filter(
+        (offset) => offset < (latest(files, 'SegmentsDeleted')?.logStartOffset ?? 0),
+      );
+      return [deleted.length, merged?.length].includes(Number(count ?? 1));
+    },
   ],
   [/The cleaner (?:keeps|replaced)/g, (files) => latest(files, 'LogCleaningStarted') !== undefined],
   [/A bit has flipped/g, ({ hasFlippedBit }) => hasFlippedBit],

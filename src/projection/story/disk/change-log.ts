@@ -1,5 +1,5 @@
 import { mapGet, mapKeys } from '../../../engine/kernel/persistent-map.ts';
-import type { HostName, InstantUs } from '../../../engine/kernel/units.ts';
+import type { HostName, InstantUs, Offset } from '../../../engine/kernel/units.ts';
 import type { DiskState } from '../../../engine/machine/contract.ts';
 import { fileStatus } from '../../../engine/machine/disk-view.ts';
 import { PAGE_BYTES, without } from '../../../engine/machine/page-ranges.ts';
@@ -38,7 +38,7 @@ export class DiskChangeLog {
   private untilUs: InstantUs;
   private disk: DiskState | null;
   /** The latest event that explains a removal. */
-  private reason: { readonly atUs: InstantUs; readonly cause: RemovalCause } | null = null;
+  private reason: { readonly atUs: InstantUs; readonly cause: RemovalCause; readonly below: Offset } | null = null;
   private hasRestarted = false;
 
   constructor(story: StoryBuilder, host: HostName, folder: string) {
@@ -65,7 +65,9 @@ export class DiskChangeLog {
   private takeEvent(event: TraceEvent, atUs: InstantUs): void {
     const { latest } = this;
     const cause = removalCauseOf(event);
-    if (cause !== null) this.reason = { atUs, cause };
+    // Retention may follow the cleaner in one step, and is not the reason for what that did to the later segments.
+    const below = event.type === 'SegmentsDeleted' ? event.logStartOffset : Infinity;
+    if (cause !== null) this.reason = { atUs, cause, below };
     switch (event.type) {
       case 'RecordsAppended': {
         const from = latest.append?.atUs === atUs ? latest.append.from : event.baseOffset;
@@ -137,7 +139,9 @@ export class DiskChangeLog {
     }
     const cause = reason ?? (hasSwapped(step) ? 'compaction' : null);
     if (cause === null) return;
-    const removals = removalsBetween(segmentFiles(before, folder), segmentFiles(after, folder), { atUs, cause });
+    const below = reason === null ? Infinity : (this.reason?.below ?? Infinity);
+    const earlier = segmentFiles(before, folder).filter(({ baseOffset }) => baseOffset < below);
+    const removals = removalsBetween(earlier, segmentFiles(after, folder), { atUs, cause });
     if (removals.length === 0) return;
     this.removals = [...this.removals, ...removals].slice(-Math.max(MAX_REMOVALS, removals.length));
     // The batches that these refer to may be gone.

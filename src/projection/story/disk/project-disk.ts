@@ -27,7 +27,7 @@ import {
   type SegmentView,
 } from '../../disk/replica-disk-view.ts';
 import { batchesIn, segmentFiles, type SegmentFile } from '../../disk/segment-files.ts';
-import { segmentWindow, spansOf } from '../../disk/segment-window.ts';
+import { segmentWindow, spansOf, type SegmentWindow } from '../../disk/segment-window.ts';
 import { lostTiles, tilesOf, type TileContext } from '../../disk/tiles.ts';
 import { writeBackOf } from '../../disk/write-back-time.ts';
 
@@ -125,7 +125,7 @@ function dirtyOffsets(files: readonly SegmentFile[]): OffsetRange | null {
 function segmentsOf(scene: Scene, watch: DiskWatch): Pick<ReplicaDiskView, 'segments' | 'hiddenAfter'> {
   const { world, log, changes } = scene;
   const { lookup, load, restore } = changes;
-  const { shown, hiddenAfter } = segmentWindow(columnsOf(scene), wantedOffsets(scene, watch), watch.columnCount);
+  const { shown, hiddenAfter } = windowOf(scene, watch);
   const spans = spansOf(
     shown.map(({ segment }) => batchCountOf(segment)),
     watch.columnCount,
@@ -147,6 +147,16 @@ function segmentsOf(scene: Scene, watch: DiskWatch): Pick<ReplicaDiskView, 'segm
 }
 
 /** Returns the log's segments, with those that have just left it in their former places. */
+/** A segment that has just been removed is drawn if there is room, but is never counted. */
+function windowOf(scene: Scene, watch: DiskWatch): SegmentWindow<Column> {
+  const columns = columnsOf(scene);
+  const wanted = wantedOffsets(scene, watch);
+  const drawn = segmentWindow(columns, wanted, watch.columnCount).shown.map(({ segment }) => segment);
+  const files = new Set(scene.files);
+  const kept = columns.filter((column) => files.has(column.file) || drawn.includes(column));
+  return segmentWindow(kept, wanted, watch.columnCount);
+}
+
 function columnsOf({ files, removals, changes }: Scene): readonly Column[] {
   const struck = changes.removal?.isStruck === true ? removals : [];
   const removalOf = (path: string): SegmentRemoval | undefined => struck.find(({ file }) => file.path === path);

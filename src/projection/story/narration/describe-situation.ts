@@ -158,9 +158,12 @@ function leaderState(
   return isDown({ process }) ? 'down' : process === 'paused' ? 'paused' : 'starting';
 }
 
-function obstacleToElection({ outage, replicaCount, haveAllCrashed }: LeaderDown, strings: Strings): string {
+function obstacleToElection(situation: LeaderDown, strings: Strings): string {
+  const { outage, replicaCount, haveAllCrashed, needsUncleanElection } = situation;
   if (outage.awaits === 'quorum') return strings.noElection;
+  if (outage.awaits === 'delayedController') return strings.delayedController;
   if (outage.cutOffChoice !== null) return strings.choiceCutOff(outage.cutOffChoice);
+  if (needsUncleanElection && outage.pool !== 'unclean') return strings.noneEligible;
   if (replicaCount === 1) return strings.onlyReplica;
   if (outage.pool === 'unclean') return strings.noReplica;
   return haveAllCrashed ? strings.allCrashed : strings.noCandidate;

@@ -48,6 +48,9 @@ export const situationEn = {
   allDown: 'All brokers are down.',
   allCrashed:
     'A crashed broker may have lost records, so the controller first hears from each one that was in sync, then elects the last leader.',
+  delayedController:
+    'Network delays can make the controller’s writes to ZooKeeper time out, so an election may never finish.',
+  noneEligible: 'No replica is known to have every committed record, so only an unclean election can give it a leader.',
   noReplica: 'No replica is available to take over.',
   cutFromController: (id: number) => `The leader, broker ${id}, cannot reach the controller.`,
   leaderIsolated: (id: number) => `The leader, broker ${id}, is isolated, so new records cannot be committed.`,

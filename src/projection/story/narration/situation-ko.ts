@@ -43,6 +43,9 @@ export const situationKo: typeof situationEn = {
   allDown: '모든 브로커가 다운되었습니다.',
   allCrashed:
     '비정상 종료한 브로커는 레코드를 잃었을 수 있어, 컨트롤러는 동기화되어 있던 브로커를 모두 확인한 뒤 마지막 리더를 선출합니다.',
+  delayedController:
+    '네트워크 지연 때문에 컨트롤러의 ZooKeeper 쓰기가 타임아웃될 수 있어, 선출이 끝나지 않을 수도 있습니다.',
+  noneEligible: '커밋된 레코드를 모두 가졌다고 알려진 복제본이 없어, 언클린 선출로만 리더를 정할 수 있습니다.',
   noReplica: '리더를 맡을 수 있는 복제본이 없습니다.',
   cutFromController: (id) => `리더인 ${brokers(id, '(이)가')} 컨트롤러에 연결할 수 없습니다.`,
   leaderIsolated: (id) => `리더인 ${brokers(id, '(이)가')} 격리되어 새 레코드를 커밋할 수 없습니다.`,

@@ -97,6 +97,8 @@ export interface LeaderDown {
   readonly areAllBrokersDown: boolean;
   /** Whether every broker that could be elected has crashed, so that the KRaft controller will trust none of them. */
   readonly haveAllCrashed: boolean;
+  /** Whether no replica is eligible, even if all of them return. */
+  readonly needsUncleanElection: boolean;
   readonly replicaCount: number;
 }
 
@@ -180,7 +182,8 @@ function downAmong({ brokers }: View, ids: readonly number[]): readonly number[]
   return brokers.flatMap((broker) => (ids.includes(broker.brokerId) && isDown(broker) ? [broker.brokerId] : []));
 }
 
-function leaderDown(view: View, { key, leader, isr, replicas, elr = [] }: PartitionView, outage: Outage): LeaderDown {
+function leaderDown(view: View, partition: PartitionView, outage: Outage): LeaderDown {
+  const { key, leader, isr, replicas, elr = [], lastKnownElr = [] } = partition;
   const hasAll = (id: number): boolean => {
     const replica = replicaOn(brokerById(view, id), key);
     return replica !== undefined && committedOffsetOf(replica) === highWatermarkOf(view, key);
@@ -197,6 +200,7 @@ function leaderDown(view: View, { key, leader, isr, replicas, elr = [] }: Partit
     haveAllCrashed:
       (leader !== -1 || isr.length === 0) &&
       [...isr, ...elr].every((id) => brokerById(view, id)?.registration?.hasCrashed === true),
+    needsUncleanElection: outage.cause === 'noLeader' && isr.length + elr.length + lastKnownElr.length === 0,
     replicaCount: replicas.length,
   };
 }
