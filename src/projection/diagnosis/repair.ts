@@ -115,7 +115,10 @@ function planRepair(view: View, { key }: PartitionView, goal: Repair['goal'], id
   const all = [
     ...linkSteps(view, machines),
     ...brokers.flatMap((broker) => diskSteps(broker, key)),
-    ...delaySteps(view, neededLinks(view, brokers, servers)),
+    ...delaySteps(view, [
+      ...neededLinks(view, brokers, servers),
+      ...(goal === 'leader' ? notificationLinks(view, brokers) : []),
+    ]),
     ...machines.flatMap(processSteps),
   ];
   return {
@@ -163,6 +166,13 @@ function neededLinks(view: View, brokers: readonly BrokerView[], voters: readonl
     ...between(joining, view.run.mode === 'kraft' ? [leader] : servers),
     ...(needsPromptCommits ? between([leader], servers) : []),
   ];
+}
+
+/** In ZooKeeper mode, a returning broker may become the controller or the leader, and the one must notify the other. */
+function notificationLinks({ run, brokers: all }: View, brokers: readonly BrokerView[]): LinkEnds[] {
+  if (run.mode === 'kraft') return [];
+  const others = all.filter((broker) => !isDown(broker) || brokers.includes(broker));
+  return brokers.filter(isDown).flatMap(({ host: from }) => others.map(({ host: to }) => ({ from, to })));
 }
 
 /** Removes the delays of some links, over which requests can time out, beginning with the machine that has the most. */

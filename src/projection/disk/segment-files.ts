@@ -23,6 +23,7 @@ import {
 import type { DiskState } from '../../engine/machine/contract.ts';
 import { fileStatus } from '../../engine/machine/disk-view.ts';
 import type { LogPart } from '../log-holes.ts';
+import { memoize } from '../memoize.ts';
 import { parsedLogFile } from '../replica-rows.ts';
 
 /** A `.log` file at one moment. It is parsed only when its batches are needed. */
@@ -59,23 +60,25 @@ const LATEST = new WeakMap<Uint8Array, { readonly image: FileImage; readonly log
 
 /** Parses a segment. For a file that has only grown since the last call, it parses only the new bytes. */
 export function batchesIn(file: SegmentFile): LogPart {
-  const { image } = file;
+  const { disk, path, baseOffset, image } = file;
+  if (disk.faults !== null && mapGet(disk.faults.rot, path) !== undefined)
+    return parsedAroundFlips(disk.cache, path, baseOffset);
   const first = arrayGet(image.extents, 0);
   const known = first === undefined ? undefined : LATEST.get(first);
   if (known?.image === image) return known.log;
-  const log = (known === undefined ? null : extended(known.image, known.log, image)) ?? parsed(file);
+  const log = (known === undefined ? null : extended(known.image, known.log, image)) ?? parsedLogFile(image);
   if (first !== undefined) LATEST.set(first, { image, log });
   return log;
 }
 
 /** After a flipped bit, the index and the next segment's name tell where valid batches go on, as they do for the broker. */
-function parsed(file: SegmentFile): LogPart {
-  const { disk, path, baseOffset, image } = file;
-  if (disk.faults === null || mapGet(disk.faults.rot, path) === undefined) return parsedLogFile(image);
-  const next = segmentFiles(disk, path.slice(0, path.lastIndexOf('/'))).find((one) => one.baseOffset > baseOffset);
-  const bounds = { from: baseOffset, below: next?.baseOffset ?? Infinity };
-  return scanBatches(readFile(disk.cache, path) ?? EMPTY_BYTES, bounds, decodedIndexOf(file));
-}
+const parsedAroundFlips = memoize((cache: DiskState['cache'], path: string, baseOffset: Offset): LogPart => {
+  const later = namesInFolder(cache, path.slice(0, path.lastIndexOf('/')))
+    .flatMap((name) => (name.endsWith(LOG_SUFFIX) ? (offsetOfFileName(name) ?? []) : []))
+    .filter((offset) => offset > baseOffset);
+  const bounds = { from: baseOffset, below: Math.min(...later) };
+  return scanBatches(readFile(cache, path) ?? EMPTY_BYTES, bounds, decodedIndex(cache, path, baseOffset));
+});
 
 function extended(before: FileImage, log: LogPart, after: FileImage): LogPart | null {
   const count = before.extents.length;
@@ -117,19 +120,19 @@ export function batchFrom(
   return null;
 }
 
-function indexPathOf({ path }: SegmentFile): string {
+function indexPathOf(path: string): string {
   return path.slice(0, -LOG_SUFFIX.length) + INDEX_SUFFIX;
 }
 
-function decodedIndexOf(file: SegmentFile): OffsetIndex {
-  return decodeOffsetIndex(readFile(file.disk.cache, indexPathOf(file)) ?? EMPTY_BYTES, file.baseOffset);
+function decodedIndex(cache: DiskState['cache'], path: string, baseOffset: Offset): OffsetIndex {
+  return decodeOffsetIndex(readFile(cache, indexPathOf(path)) ?? EMPTY_BYTES, baseOffset);
 }
 
 /** Returns the entries of a segment's `.index`, without those that a truncation has left behind in the file. */
 export function indexOf(file: SegmentFile): readonly StoredIndexEntry[] {
   const { batches } = batchesIn(file);
-  const durableCount = (fileStatus(file.disk, indexPathOf(file))?.onDeviceUpTo ?? 0) / OFFSET_ENTRY_BYTES;
-  return arrayToList(decodedIndexOf(file))
+  const durableCount = (fileStatus(file.disk, indexPathOf(file.path))?.onDeviceUpTo ?? 0) / OFFSET_ENTRY_BYTES;
+  return arrayToList(decodedIndex(file.disk.cache, file.path, file.baseOffset))
     .map((entry, i) => ({ ...entry, isOnDisk: i + 1 <= durableCount }))
     .filter(({ offset, position }) => {
       const index = indexOfPosition(batches, position);
