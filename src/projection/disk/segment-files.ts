@@ -71,7 +71,7 @@ export function batchesIn(file: SegmentFile): LogPart {
   return log;
 }
 
-/** After a flipped bit, the index and the next segment's name tell where valid batches go on, as they do for the broker. */
+/** After a flipped bit, the scan resumes at the next index entry, and ends at the next segment's base offset. */
 const parsedAroundFlips = memoize((cache: DiskState['cache'], path: string, baseOffset: Offset): LogPart => {
   const later = namesInFolder(cache, path.slice(0, path.lastIndexOf('/')))
     .flatMap((name) => (name.endsWith(LOG_SUFFIX) ? (offsetOfFileName(name) ?? []) : []))

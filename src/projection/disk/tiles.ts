@@ -16,7 +16,7 @@ export interface TileContext {
   readonly codecs: Codecs;
   /** The offsets whose batches the story or the user is looking at. */
   readonly singledOut: readonly Offset[];
-  /** The offsets at which a marker stands between two tiles. */
+  /** The offsets at which a marker is drawn between two tiles. */
   readonly boundaries: readonly Offset[];
   readonly lookup: Lookup | undefined;
   /** The bytes that are being read from the disk. */
@@ -37,7 +37,7 @@ interface Run {
   readonly end: number;
 }
 
-/** Returns about `room` tiles for a segment that is in the log. The batches that it has just lost stand where they were. */
+/** Returns about `room` tiles for a segment that is in the log. The batches that it has just lost keep their positions. */
 export function tilesOf(
   file: SegmentFile,
   cut: SegmentRemoval | undefined,

@@ -126,7 +126,7 @@ function reportOn<Change extends { readonly atUs: number }>(
   return change === undefined ? [] : [{ ...describe(change), atUs: change.atUs, rank, kinds }];
 }
 
-/** A broker reads its high watermark so soon after a recovery that one report tells both. */
+/** A broker reads its high watermark so soon after a recovery that one report covers both. */
 function startReports({ disk: { brokerId, changes }, strings }: Context): readonly DiskReport[] {
   const { recovery, restore } = changes;
   const fromOffset = recovery?.segments[0];
@@ -183,7 +183,7 @@ function stateReports({ disk, broker, strings }: Context): readonly DiskReport[]
         : state(strings.appended, 'unflushed', 'pageCache');
   return [
     ...(corrupt === undefined ? [] : [state(strings.corrupt, 'disk')]),
-    // Nobody can rely on what a failed disk holds.
+    // The contents of a failed disk are unreliable.
     ...(hasFailedDisk(broker) ? [] : [stored]),
     // These are shown only beside a lesson's paragraph that is about them.
     state(strings.segmentCount(disk.segmentCount), 'segment'),

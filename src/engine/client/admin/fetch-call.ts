@@ -8,7 +8,7 @@ import type { FetchResponse } from '../../protocol/generated/fetch-response.ts';
 import { BATCH_OVERHEAD_BYTES, baseOffset, lastOffset } from '../../protocol/record-batch.ts';
 import type { CommandOutput } from '../command-result.ts';
 
-/** One Fetch without a session. Kafka's admin client has no such call, which stands for a short-lived consumer. */
+/** One Fetch without a session. Kafka's admin client has no such call. It simulates a short-lived consumer. */
 export interface FetchRecords {
   readonly type: 'fetchRecords';
   readonly commandId: number;

@@ -35,7 +35,7 @@ export function hasBytes({ position, sizeBytes, removed }: Tile, path: string, r
   );
 }
 
-/** Returns where a marker below an offset stands, or null if that place is not drawn. */
+/** Returns the position of a marker below an offset, or null if that place is not drawn. */
 export function boundaryX(segments: readonly PlacedSegment[], offset: number): number | null {
   const tiles = storedTiles(segments);
   const before = tiles.find(({ tile }) => tile.offsets?.end === offset);
