@@ -3,6 +3,7 @@ import { expect, test } from '@playwright/test';
 import { findings } from './axe-findings.ts';
 import { diskFrameLink } from './bundled.ts';
 import { clippedTexts } from './clipped-texts.ts';
+import { expectNoProblems } from './expect-no-problems.ts';
 import { installTestFonts } from './fonts.ts';
 import {
   button,
@@ -110,10 +111,7 @@ for (const [i, name] of FRAMES.entries())
           page.locator(`.disk-scene.on-${width > 1000 ? 'wide' : width > 500 ? 'medium' : 'phone'}`),
         ).toBeVisible();
         const problems = async () => [...(await clippedTexts(page)), ...(await stageOverlaps(page))];
-        await expect
-          .configure({ soft: true })
-          .poll(problems, { message: `${look} at ${width}`, timeout: 3000 })
-          .toEqual([]);
+        await expectNoProblems(problems, { message: `${look} at ${width}`, settleMs: 3000 });
       }
     }
   });

@@ -1,5 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { sceneLink } from './bundled.ts';
+import { expectNoProblems } from './expect-no-problems.ts';
 import { installTestFonts } from './fonts.ts';
 import { illegibleTexts } from './illegible-texts.ts';
 import { holdMachines, loadPage } from './page-actions.ts';
@@ -89,7 +90,7 @@ for (const [name, link] of Object.entries(SCENES))
         await loadPage(page, `/?paused&${query}#/1/${address}`);
         await expect(page.locator('.stage-frame[aria-busy=false] .story-messages')).toBeAttached();
         await waitForFrames(page, 4);
-        await expect.soft.poll(() => problemsOf(page), { message: query, timeout: 2000 }).toEqual([]);
+        await expectNoProblems(() => problemsOf(page), { message: query, settleMs: 2000 });
       }
     },
   );

@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, test, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
+import { expectNoProblems } from './expect-no-problems.ts';
 import { button, holdMachines, loadPage, playhead, toPrediction } from './page-actions.ts';
 import { DEFAULT_CLUSTER } from './scenes.ts';
 import { storyProblems } from './story-problems.ts';
@@ -71,7 +72,7 @@ test(
       await expect(playhead(page)).toHaveText(/[1-9]/);
       await expect(page.locator('.stage-frame[aria-busy=false] .story-messages')).toBeAttached();
       await waitForFrames(page, 4);
-      await expect.soft.poll(() => storyProblems(page), { message: link, timeout: 15_000 }).toEqual([]);
+      await expectNoProblems(() => storyProblems(page), { message: link, settleMs: 15_000 });
       expect.soft(await findings(page, '.stage-frame'), link).toEqual([]);
       clusterCount += await page.locator('.cluster-stage').count();
     }

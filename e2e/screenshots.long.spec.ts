@@ -1,6 +1,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
 import { clippedTexts } from './clipped-texts.ts';
+import { expectNoProblems } from './expect-no-problems.ts';
 import { installTestFonts } from './fonts.ts';
 import { holdMachines, loadPage, resize, switchLanguage } from './page-actions.ts';
 import { SCREENSHOT_SCENES } from './screenshot-scenes.ts';
@@ -41,10 +42,7 @@ for (const { name, screenshot, query = '', link, filled = 'main', reach } of SCR
       if (query === 'projector' && width < height) continue;
       await resize(page, width, height);
       const problems = async () => [...(await clippedTexts(page)), ...(await stageOverlaps(page))];
-      await expect
-        .configure({ soft: true })
-        .poll(problems, { message: `at ${width} by ${height}`, timeout: 5000 })
-        .toEqual([]);
+      await expectNoProblems(problems, { message: `at ${width} by ${height}`, settleMs: 5000 });
     }
   });
 

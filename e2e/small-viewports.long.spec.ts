@@ -1,6 +1,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { clippedTexts } from './clipped-texts.ts';
 import { centreOf } from './drag.ts';
+import { expectNoProblems } from './expect-no-problems.ts';
 import {
   button,
   chooseLevel,
@@ -47,7 +48,7 @@ async function expectUsableAt(page: Page, sizes: readonly (readonly [width: numb
       await resize(page, width, height);
       const message = `${language} at ${width} by ${height}`;
       await expect(page.locator('.level-tabs button'), message).toHaveCount(4);
-      await expect.soft.poll(problems, { message, timeout: 2000 }).toEqual([]);
+      await expectNoProblems(problems, { message, settleMs: 2000 });
       await expect.soft(page.locator('.simple-broker').first(), message).toBeInViewport({ timeout: 2000 });
     }
   }
