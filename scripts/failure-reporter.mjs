@@ -1,9 +1,9 @@
-/** No test file takes a third of this on a busy machine. */
+/** No test takes a third of this on a busy machine. A whole file of the sweep can take longer. */
 const LIMIT_MINUTES = 15;
 
 /**
- * A Vitest reporter that prints each failure at once. It also fails the run if a file never ends, because test timeouts
- * cannot stop an endless loop.
+ * A Vitest reporter that prints each failure at once. It also fails the run if a file stops reporting results, because
+ * test timeouts cannot stop an endless loop.
  */
 export default class FailureReporter {
   /** @type {Map<string, NodeJS.Timeout>} */
@@ -19,7 +19,7 @@ export default class FailureReporter {
   /** @param {import('vitest/node').TestModule} file */
   onTestModuleQueued({ moduleId }) {
     const giveUp = () => {
-      console.error(`\nFAILED ${moduleId}: it is still running after ${LIMIT_MINUTES} minutes.`);
+      console.error(`\nFAILED ${moduleId}: no test has ended for ${LIMIT_MINUTES} minutes.`);
       process.exitCode = 1;
       void this.vitest?.exit(true);
     };
@@ -29,11 +29,13 @@ export default class FailureReporter {
   /** @param {import('vitest/node').TestModule} file */
   onTestModuleEnd(file) {
     clearTimeout(this.timers.get(file.moduleId));
+    this.timers.delete(file.moduleId);
     for (const part of [file, ...file.children.allSuites()]) printErrors(file.relativeModuleId, part.errors());
   }
 
   /** @param {import('vitest/node').TestCase} test */
   onTestCaseResult(test) {
+    this.timers.get(test.module.moduleId)?.refresh();
     printErrors(`${test.module.relativeModuleId}: ${test.fullName}`, test.result().errors ?? []);
   }
 }

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import FailureReporter from '../../scripts/failure-reporter.mjs';
 import { failuresToRepeat, WHOLE_PHASE } from '../../scripts/last-failures.mjs';
 import { resultOfStep, runPhases, summaryOf } from '../../scripts/test-run.mjs';
 
@@ -31,4 +32,28 @@ test('--failed keeps the failures that a partial run may have left out', () => {
   expect(failuresToRepeat(lint.failures, format)?.map(({ source }) => source)).toEqual(['lint', 'format']);
   expect(failuresToRepeat(WHOLE_PHASE, format)).toEqual(WHOLE_PHASE);
   expect(failuresToRepeat(null, resultOfStep('lint', 0))).toBeNull();
+});
+
+test('a file may run for as long as its tests keep ending, and fails the run when they stop', () => {
+  vi.useFakeTimers();
+  const printError = vi.spyOn(console, 'error').mockReturnValue();
+  const { exitCode } = process;
+  onTestFinished(() => {
+    process.exitCode = exitCode;
+    printError.mockRestore();
+    vi.useRealTimers();
+  });
+  const [reporter, exit] = [new FailureReporter(), vi.fn<() => Promise<void>>()];
+  const module = { moduleId: 'tour.test.ts' };
+  reporter.onInit({ exit });
+  reporter.onTestModuleQueued(module);
+  for (let i = 0; i < 3; i++) {
+    vi.advanceTimersByTime(10 * 60_000);
+    reporter.onTestCaseResult({ module, result: () => ({}) });
+  }
+  expect(exit).not.toHaveBeenCalled();
+
+  vi.advanceTimersByTime(15 * 60_000);
+  expect(exit).toHaveBeenCalledOnce();
+  expect(printError).toHaveBeenCalledWith('\nFAILED tour.test.ts: no test has ended for 15 minutes.');
 });
