@@ -80,6 +80,10 @@ const WORKLOAD_OPTIONS = {
   maxValueBytes: described(optional(VALUE_BYTES), 'Makes the sizes of values random, from `valueBytes` up to this.'),
   reportsLatency: described(optional(field.boolean()), 'Adds the latency of each record to `RecordsAcknowledged`.'),
   valueLabel: described(optional(text(1, 60)), 'The label for readable values, such as `order #1042`.'),
+  randomPadding: described(
+    optional(field.boolean()),
+    'Pads values such as `v-17` with random capital letters, which compress far less than the default, the repeated alphabet. It has no effect with `valueLabel`.',
+  ),
   lines: described(
     optional(list(text(0, LIMITS.valueBytes), 100_000)),
     'The values to send once each, in place of generated ones.',

@@ -76,6 +76,7 @@ export function producerCommand(config: ProducerSpec, bootstrap: string, release
   const options = OPTIONS[release];
   const { topic, recordsPerSecond, keyCount, valueBytes, configs } = config;
   const { 'transactional.id': transactionalId, ...others } = withoutBootstrap(configs);
+  const usesPerfTest = transactionalId !== undefined || recordsPerSecond > MAX_SHELL_LOOP_RATE;
   const omitted = omissionNotes(config, [
     'recordCount',
     'arrivals',
@@ -83,11 +84,12 @@ export function producerCommand(config: ProducerSpec, bootstrap: string, release
     'keySkew',
     'maxValueBytes',
     'valueLabel',
+    ...(usesPerfTest ? [] : (['randomPadding'] as const)),
     'lines',
     'transaction',
   ]);
 
-  if (transactionalId !== undefined || recordsPerSecond > MAX_SHELL_LOOP_RATE) {
+  if (usesPerfTest) {
     const transactions =
       transactionalId === undefined ? [] : ['--transactional-id', transactionalId, '--transaction-duration-ms', '1000'];
     return {

@@ -107,7 +107,11 @@ test('the compose file sizes internal topics to one broker and notes each settin
       brokerConfigs: { 'log.dirs': '../../up,/data' },
       features: { fencesLeaderEpochs: false },
       topics: [],
-      producers: [{ name: 'p', config: { ...steadyProducer(2), keySkew: 1 } }],
+      producers: [
+        { name: 'p', config: { ...steadyProducer(2), keySkew: 1, randomPadding: true } },
+        // This rate needs the performance test, which sends random letters anyway.
+        { name: 'fast', config: { ...steadyProducer(50), randomPadding: true } },
+      ],
       consumers: [{ name: 'c', config: { configs: {}, topic: 'a', failEvery: 3 } }],
     }),
     commands: [{ atMs: 5000, command: { type: 'killProcess', machine: 'b1' } }],
@@ -126,6 +130,7 @@ test('the compose file sizes internal topics to one broker and notes each settin
     'the feature fencesLeaderEpochs=false.',
     'killProcess.',
     'keySkew',
+    'randomPadding',
     'failEvery',
   ]);
 });

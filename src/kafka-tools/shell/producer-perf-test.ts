@@ -14,7 +14,7 @@ const MAX_BYTES_PER_SECOND = 100_000_000;
 
 /**
  * Implements kafka-producer-perf-test.sh (ProducerPerformance) in virtual time. `Simplified:` no CPU time is simulated,
- * so fixed rates of records and bytes limit the tool.
+ * so fixed rates of records and bytes limit the tool. Each value starts with its number, which the invariants need.
  */
 export function producerPerfTest(options: ToolOptions, process: Process): Promise<ExitStatus> {
   options.require('topic', 'num-records', 'throughput', 'record-size');
@@ -43,7 +43,7 @@ export function producerPerfTest(options: ToolOptions, process: Process): Promis
   const config = { configs, topic: options.one('topic') ?? '', recordsPerSecond: 0, keyCount: 0, valueBytes: 0 };
   return withMeasuringClient(process, { type: 'addProducer', name: 'perf-producer', config }, async (client) => {
     const newEvents = followTrace(process.host);
-    const workload = { recordsPerSecond, recordCount, valueBytes, reportsLatency: true };
+    const workload = { recordsPerSecond, recordCount, valueBytes, randomPadding: true, reportsLatency: true };
     await issue(process, { type: 'alterProducer', client, workload });
     const latenciesMs: number[] = [];
     let startUs = process.host.nowUs();

@@ -51,6 +51,8 @@ export interface Workload {
   readonly maxValueBytes?: number;
   /** Generates readable values such as `order #1042` from this label, padded to `valueBytes` with spaces. */
   readonly valueLabel?: string;
+  /** Pads values with random capital letters, as Kafka's performance test sends. It has no effect with `valueLabel`. */
+  readonly randomPadding?: boolean;
   /** The values to send once each, in order, instead of generated ones. */
   readonly lines?: readonly string[];
   /** The automatic transactions of a producer with a `transactional.id`. By default, commands control them. */

@@ -4,6 +4,7 @@ import { newTestBrokers, TOPIC, valuesOf } from '../shared/brokers.test-support.
 import { exponentialWait, naturalLog, zipf } from './distributions.ts';
 import type { ProducerConfig } from './producer-client.ts';
 import { start, traced, type Cluster } from './producer.test-support.ts';
+import { parseGeneratedValue } from './workload.ts';
 import { utf8Decode } from '../../kernel/bytes.ts';
 import { NO_CODECS } from '../../kernel/codecs.ts';
 import { readRecords } from '../../protocol/record-batch.ts';
@@ -167,4 +168,32 @@ describe('altering a producer', () => {
 test('a value label generates readable values, padded with spaces to the value size', () => {
   expect(play({ valueLabel: 'order', valueBytes: 0 }, 2000).values.slice(0, 2)).toEqual(['order #1035', 'order #1036']);
   expect(play({ valueLabel: 'order', valueBytes: 14 }, 2000).values[0]).toBe('order #1035   ');
+});
+
+describe('random padding', () => {
+  const workload = { randomPadding: true, valueBytes: 1000 };
+
+  test('fills each numbered value to its size with capital letters', () => {
+    const { values } = play(workload, 2000);
+    expect(values.length).toBeGreaterThan(10);
+    for (const [number, value] of values.entries()) {
+      expect(value).toMatch(/^v-\d+[A-Z]+$/);
+      expect(value).toHaveLength(1000);
+      expect(parseGeneratedValue(value)).toEqual({ incarnation: 1, number });
+    }
+  });
+
+  test('differs between records and repeats between runs', () => {
+    const { values } = play(workload, 2000);
+    expect(new Set(values.map((value) => value.slice(10, 20))).size).toBe(values.length);
+    expect(play(workload, 2000).values).toEqual(values);
+  });
+
+  test('keeps the whole number of a value that has no space for letters', () => {
+    expect(play({ ...workload, valueBytes: 1 }, 2000).values.slice(0, 2)).toEqual(['v-0', 'v-1']);
+  });
+
+  test('is off by default', () => {
+    expect(play({ valueBytes: 8 }, 2000).values[0]).toBe('v-0abcde');
+  });
 });

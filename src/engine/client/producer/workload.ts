@@ -4,6 +4,7 @@ import { msToUs, type InstantUs } from '../../kernel/units.ts';
 import { sendRecord } from './accumulator.ts';
 import { exponentialWait, zipf } from './distributions.ts';
 import type { Arrivals, Work, Workload } from './producer-state.ts';
+import { randomCapitals } from './random-capitals.ts';
 import { mayGenerateRecords, countTransactionRecord } from './transactional-workload.ts';
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
@@ -87,7 +88,7 @@ function makeRecord(work: Work): void {
   const number = work.state.generated;
   const line = workload.lines?.[number - work.state.linesSince];
   const key = workload.keyCount > 0 ? utf8Encode(keyOf(work, workload), allocate) : null;
-  const value = line ?? valueText(work.state, sizeOf(work, workload));
+  const value = line ?? valueText(work, sizeOf(work, workload));
   work.state.generated = number + 1;
   sendRecord(work, {
     topic: workload.topic,
@@ -110,22 +111,27 @@ function sizeOf(work: Work, { valueBytes, maxValueBytes }: Workload): number {
 }
 
 /**
- * Returns a value that is unique per producer: `v-17` padded with letters, so that it compresses like text, or with a
+ * Returns a value that is unique per producer: `v-17` padded with the alphabet or with random capital letters, or with a
  * label `order #1052` padded with spaces. After a restart they are `v2-17` and `order #2-1052`.
  */
-function valueText({ config, incarnation, generated }: Work['state'], sizeBytes: number): string {
-  const { valueLabel } = config.workload;
+function valueText({ state, scope }: Work, sizeBytes: number): string {
+  const { config, incarnation, generated } = state;
+  const { valueLabel, randomPadding } = config.workload;
   if (valueLabel !== undefined)
     return `${valueLabel} #${incarnation === 1 ? '' : `${incarnation}-`}${FIRST_LABEL_NUMBER + generated}`.padEnd(
       sizeBytes,
     );
   const name = incarnation === 1 ? `v-${generated}` : `v${incarnation}-${generated}`;
-  return name.length < sizeBytes ? name + lettersOf(sizeBytes - name.length) : name;
+  const paddingBytes = sizeBytes - name.length;
+  if (paddingBytes <= 0) return name;
+  if (randomPadding === true)
+    return name + randomCapitals({ key: scope.context.draw('workload-padding'), length: paddingBytes });
+  return name + lettersOf(paddingBytes);
 }
 
 /** Returns which process start generated a value and how many records preceded it, or null for any other text. */
 export function parseGeneratedValue(value: string): { readonly incarnation: number; readonly number: number } | null {
-  const plain = /^v(\d*)-(\d+)[a-z]*$/.exec(value);
+  const plain = /^v(\d*)-(\d+)(?:[a-z]*|[A-Z]+)$/.exec(value);
   const match = plain ?? / #(?:(\d+)-)?(\d+) *$/.exec(value);
   if (match === null) return null;
   return { incarnation: Number(match[1] || 1), number: Number(match[2]) - (plain === null ? FIRST_LABEL_NUMBER : 0) };

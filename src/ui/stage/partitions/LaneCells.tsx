@@ -12,7 +12,7 @@ import { useIsScripted } from '../../messages/use-is-scripted.ts';
 import { useSubject } from '../shared/use-subject.ts';
 
 /** A sample value such as `order #1042` is shortened to its number, and one such as `v-29abcde` loses its padding. */
-const SERIAL_VALUE = /^(?:\p{L}+ )+(#[\d-]+) *…?$|^(v\d*-\d+)abc[a-z…]*$/u;
+const SERIAL_VALUE = /^(?:\p{L}+ )+(#[\d-]+) *…?$|^(v\d*-\d+)(?:abc[a-z…]*|[A-Z]{3}[A-Z…]*)$/u;
 
 interface CellProps {
   readonly partitionKey: string;
