@@ -206,11 +206,9 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
       const { view, uiState, status } = store.getState();
       resetForNewRun();
       const suggested = status?.scenarios.find(({ name }) => name === choice.name)?.stage ?? 'replicas';
-      const { level, isLevelChosen, showsDetails, chosenBroker } = uiState;
-      setUiState(
-        store,
-        choice.name === view.run.scenario ? { level, isLevelChosen, showsDetails, chosenBroker } : { level: suggested },
-      );
+      const { level, isLevelChosen, showsDetails, chosenBroker, chosenProducer } = uiState;
+      const shown = { level, isLevelChosen, showsDetails, chosenBroker, chosenProducer };
+      setUiState(store, choice.name === view.run.scenario ? shown : { level: suggested });
       session.openScenario(choice);
     },
     reopenRun: (recent) => {

@@ -1,4 +1,5 @@
 import type { Command } from '../engine/world/command.ts';
+import { CLOSE_UPS, type CloseUp } from '../scenario/links/view-state.ts';
 import type { Lesson } from './format/lesson.ts';
 import type { LessonText } from './texts.ts';
 import { SUBJECTS, type Subject } from './format/subjects.ts';
@@ -13,7 +14,8 @@ export interface Revealed extends Readonly<Record<Subject, boolean>> {
   readonly dialogs: readonly AddDialog[];
   /** Whether the lesson uses the Partitions view. */
   readonly hasLanes: boolean;
-  readonly hasDisk: boolean;
+  /** The close-ups that it uses. */
+  readonly closeUps: readonly CloseUp[];
   /** Whether the task has a use for more partitions, and for more consumers. */
   readonly addsPartitions: boolean;
   readonly addsReaders: boolean;
@@ -63,7 +65,7 @@ export function revealedBy(lesson: Lesson, texts: readonly SeenText[], hasTaskBe
     ...(Object.fromEntries(SUBJECTS.map((subject) => [subject, subjects.has(subject)])) as Record<Subject, boolean>),
     // A task with rules leaves it to the learner where to look.
     hasLanes: hasLanes || task.allowed !== undefined,
-    hasDisk: levelsOf(lesson).includes('disk'),
+    closeUps: CLOSE_UPS.filter((level) => levelsOf(lesson).includes(level)),
     addsPartitions: hasUseFor(lesson, 'admin', ['createPartitions']),
     addsReaders: hasUseFor(lesson, 'clients', ['addConsumer', 'addShareConsumer', 'addProcessor']),
     taught: lesson.assumes?.concat(texts.flatMap(({ teaches = [] }) => teaches)) ?? null,

@@ -1,3 +1,4 @@
+import { CODEC_NAMES } from '../engine/kernel/codecs.ts';
 import { brokerHost } from '../engine/metadata/hosts.ts';
 import { brokerById } from '../projection/lookup.ts';
 import { linkSubject, type ReportSubject } from '../projection/story/narration/report-subject.ts';
@@ -9,7 +10,8 @@ export type MarkedCard =
   | { readonly kind: 'zookeeper' }
   | { readonly kind: 'partition'; readonly key: string; readonly host: string }
   /** The card of the group's coordinator. */
-  | { readonly kind: 'group'; readonly groupId: string };
+  | { readonly kind: 'group'; readonly groupId: string }
+  | { readonly kind: 'codec'; readonly name: string };
 
 /** The target of a lesson's paragraph in a run. */
 export interface ResolvedTarget {
@@ -54,6 +56,14 @@ const PARTS: Readonly<Record<string, Resolver>> = {
   listeners: partOfMachine('listeners'),
   buffer: partOfMachine('buffer'),
   'producer-epoch': partOfMachine('producerEpoch'),
+  partitioner: partOfMachine('partitioner'),
+  batches: partOfMachine('batches'),
+  'in-flight': partOfMachine('inFlight'),
+  'next-sequence': partOfPartition('nextSequence', leaderOnly),
+  codec: (name) =>
+    CODEC_NAMES.some((known) => known === name)
+      ? { subjects: [{ kind: 'codec', name }], cards: [{ kind: 'codec', name }] }
+      : null,
   link: (name, view) => {
     const [a = '', b = ''] = name.split('~');
     return hasMachine(view, a) && hasMachine(view, b)

@@ -25,7 +25,7 @@ const REVEALED: Revealed = {
   brokers: false,
   samples: false,
   dialogs: [],
-  hasDisk: false,
+  closeUps: [],
   hasLanes: true,
   addsPartitions: false,
   addsReaders: false,

@@ -15,13 +15,15 @@ export function lookAt(open: OpenLesson, nowUs: number): StageLook | undefined {
 }
 
 export function showLook(store: PlaygroundStore, look: StageLook): void {
-  const { stage, details = false, partition, topics, broker = null, batch = null } = look;
+  const { stage, details = false, partition, topics, broker = null, batch = null, producer, codecs } = look;
   setUiState(store, {
     level: stage,
     showsDetails: details,
     topicFilter: topics ?? null,
     chosenBroker: broker,
     openBatch: batch,
+    chosenProducer: producer ?? null,
+    comparedSample: codecs ?? null,
     ...(partition === undefined ? {} : { chosenPartition: partition }),
   });
 }

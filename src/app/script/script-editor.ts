@@ -343,12 +343,20 @@ export class ScriptEditor {
     const { readings, uiState } = now;
     const { draft, recording } = this.state;
     const scripted = scriptedLookAt(timedSteps(this.state), now.view.nowUs);
-    const isChanged = (['level', 'showsDetails', 'topicFilter', 'chosenBroker'] as const).some(
-      (name) => uiState[name] !== before.uiState[name],
-    );
+    const isChanged = (
+      ['level', 'showsDetails', 'topicFilter', 'chosenBroker', 'chosenProducer', 'comparedSample'] as const
+    ).some((name) => uiState[name] !== before.uiState[name]);
     // The learner starts at the level that the teacher works in, before any step has changed it.
     if (isChanged && scripted === undefined && recording === null) {
-      const { details: _details, topics: _topics, broker: _broker, batch: _batch, ...rest } = draft.look ?? {};
+      const {
+        details: _details,
+        topics: _topics,
+        broker: _broker,
+        batch: _batch,
+        producer: _producer,
+        codecs: _codecs,
+        ...rest
+      } = draft.look ?? {};
       const { partition: _partition, ...shown } = stageLookOf(toSharedUiState(now));
       this.apply({ draft: { ...draft, look: { ...rest, ...shown } } });
     }

@@ -12,6 +12,8 @@ const TIMELESS_UI_STATE = new Set([
   'stage',
   'details',
   'broker',
+  'producer',
+  'codecs',
   'topics',
   'group',
   'quorum',

@@ -1,25 +1,42 @@
+import type { Revealed } from '../../lessons/revealed.ts';
+import { memoize } from '../../projection/memoize.ts';
 import type { PartitionView, View } from '../../projection/view.ts';
 import { LEVELS, type Level } from '../../scenario/links/view-state.ts';
 import { selectedRow } from './cluster-rows.ts';
 import { focusPartition, isTaught, showsPlainLogs } from './selectors.ts';
+import { sendersOf } from './shown-producer.ts';
 import { setUiState, type PlaygroundState, type PlaygroundStore, type UiState } from './playground-store.ts';
 
 /** A level, with what it shows. */
 export type LevelChoice = Pick<UiState, 'level'> &
-  Partial<Pick<UiState, 'chosenPartition' | 'chosenBroker' | 'chosenGroup' | 'topicFilter' | 'showsDetails'>>;
+  Partial<
+    Pick<
+      UiState,
+      | 'chosenPartition'
+      | 'chosenBroker'
+      | 'chosenProducer'
+      | 'comparedSample'
+      | 'chosenGroup'
+      | 'topicFilter'
+      | 'showsDetails'
+    >
+  >;
 
 const NO_LEVELS: readonly Level[] = [];
 const LEVELS_OF_NETWORK: readonly Level[] = ['cluster', 'replicas'];
-const LEVELS_OF_TOPIC: readonly Level[] = ['partitions', 'replicas'];
-const LEVELS_OF_REPLICA: readonly Level[] = ['replicas', 'disk'];
+
+const levelsOfLesson = memoize((revealed: Revealed): readonly Level[] =>
+  !revealed.hasLanes && revealed.closeUps.length === 0
+    ? NO_LEVELS
+    : [...(revealed.hasLanes ? (['partitions'] as const) : []), 'replicas', ...revealed.closeUps],
+);
 
 /** Returns the levels that the user can choose. A lesson for beginners offers those that it has introduced. */
 export function offeredLevels(state: PlaygroundState): readonly Level[] {
   if (state.view.network !== null) return LEVELS_OF_NETWORK;
   if (showsPlainLogs(state) || !isTaught(state, 'replica')) return NO_LEVELS;
   if (isTaught(state, 'menus')) return LEVELS;
-  if (state.uiState.revealed?.hasDisk === true) return LEVELS_OF_REPLICA;
-  return state.uiState.revealed?.hasLanes === true ? LEVELS_OF_TOPIC : NO_LEVELS;
+  return state.uiState.revealed === null ? NO_LEVELS : levelsOfLesson(state.uiState.revealed);
 }
 
 /** Shows a level that the user asked for. The selection stays, unless the user opened one partition's replicas. */
@@ -33,6 +50,7 @@ export function showLevel(store: PlaygroundStore, choice: LevelChoice): void {
       ...uiState,
       ...(row === null ? {} : { chosenPartition: row.key }),
       ...(choice.level === 'disk' ? diskSubjectOf(state, row ?? focusPartition(state)) : {}),
+      ...(choice.level === 'producer' ? producerSubjectOf(state) : {}),
       ...choice,
       isLevelChosen: true,
       menu: null,
@@ -56,6 +74,14 @@ function diskSubjectOf({ view, uiState }: PlaygroundState, partition: PartitionV
     chosenSegment: null,
     openBatch: null,
   };
+}
+
+/** Producer opens on the selected client, or else on the one that it showed before. */
+function producerSubjectOf({ view, uiState }: PlaygroundState): Partial<UiState> {
+  const { selected, chosenProducer, level } = uiState;
+  const host = selected?.kind === 'machine' && level !== 'producer' ? selected.host : null;
+  const isProducer = sendersOf(view).some((sender) => sender.host === host);
+  return { chosenProducer: isProducer ? host : chosenProducer, comparedSample: null };
 }
 
 /** Returns the level that shows most of a run. It replaces the Detailed view of earlier releases. */

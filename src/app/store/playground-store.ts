@@ -17,7 +17,14 @@ import type {
   SessionStatus,
   RunStory,
 } from '../../runtime/api/session.ts';
-import type { Selected, InspectorTab, FlowUiState, MainView, Level } from '../../scenario/links/view-state.ts';
+import type {
+  CodecSample,
+  Selected,
+  InspectorTab,
+  FlowUiState,
+  MainView,
+  Level,
+} from '../../scenario/links/view-state.ts';
 import type { DialogName, OpenMenu } from './menus-and-dialogs.ts';
 import type { Phase } from '../session/lifecycle.ts';
 import type { Readings } from '../../runtime/expressions/readings.ts';
@@ -148,6 +155,10 @@ export interface UiState {
   readonly openBatch: number | null;
   /** The number of segments that Disk has room for. */
   readonly diskColumnCount: number;
+  /** The client that Producer shows, or null for the default. */
+  readonly chosenProducer: string | null;
+  /** The data on which Producer compares the codecs, or null while it shows the producer. */
+  readonly comparedSample: CodecSample | null;
   readonly selected: Selected | null;
   /** The Inspector's open tab, or null while it is closed. */
   readonly inspector: InspectorTab | null;
@@ -288,6 +299,8 @@ const INITIAL_UI_STATE: UiState = {
   chosenSegment: null,
   openBatch: null,
   diskColumnCount: 3,
+  chosenProducer: null,
+  comparedSample: null,
   selected: null,
   inspector: null,
   request: null,

@@ -1,10 +1,13 @@
 import { flag, integer, object, oneOf, optional, text, type Parser } from '../../scenario/format/schema.ts';
 import type { SharedUiState } from '../../scenario/links/shared-run.ts';
-import { LEVELS, type Level } from '../../scenario/links/view-state.ts';
+import { CODEC_SAMPLES, LEVELS, type Level } from '../../scenario/links/view-state.ts';
 import type { Lesson, ScriptStep } from './lesson.ts';
 
 /** The level that a step of a lesson shows, with its subject and Details. The fields are those of a link. */
-export interface StageLook extends Pick<SharedUiState, 'details' | 'partition' | 'topics' | 'broker' | 'batch'> {
+export interface StageLook extends Pick<
+  SharedUiState,
+  'details' | 'partition' | 'topics' | 'broker' | 'batch' | 'producer' | 'codecs'
+> {
   readonly stage: Level;
 }
 
@@ -18,6 +21,8 @@ export const stageLookParser: Parser<StageLook> = object({
   topics: optional(name),
   broker: optional(wholeNumber),
   batch: optional(wholeNumber),
+  producer: optional(name),
+  codecs: optional(oneOf(...CODEC_SAMPLES)),
 });
 
 /** Returns the level, subject and Details in a link's or a lesson's UI state. */
@@ -28,6 +33,8 @@ export function stageLookOf({
   topics,
   broker,
   batch,
+  producer,
+  codecs,
 }: SharedUiState = {}): StageLook {
   return {
     stage,
@@ -36,6 +43,8 @@ export function stageLookOf({
     ...(topics === undefined ? {} : { topics }),
     ...(broker === undefined ? {} : { broker }),
     ...(batch === undefined ? {} : { batch }),
+    ...(producer === undefined ? {} : { producer }),
+    ...(codecs === undefined ? {} : { codecs }),
   };
 }
 

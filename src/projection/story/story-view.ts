@@ -3,7 +3,7 @@ import type { Command } from '../../engine/world/command.ts';
 import type { DiskWatch, ReplicaDiskView } from '../disk/replica-disk-view.ts';
 import type { PartitionKey, TraceEvent } from '../view.ts';
 
-export const STORY_STAGES = ['cluster', 'replicas', 'partitions', 'network', 'disk'] as const;
+export const STORY_STAGES = ['cluster', 'replicas', 'partitions', 'network', 'disk', 'producer'] as const;
 
 /** Disk draws an effect for this long, such as a batch that is struck out, and Auto does not hurry meanwhile. */
 export const DISK_EFFECT_US = 2_000_000;

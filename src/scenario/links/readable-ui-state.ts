@@ -43,6 +43,8 @@ const FIELD_CODECS: { readonly [Name in ReadableName]: FieldCodec<Name> } = {
   details: { field: 'details', write: String, read: (value) => FLAGS.get(value) ?? value },
   broker: { field: 'broker', write: String, read: readInteger },
   batch: { field: 'batch', write: String, read: readInteger },
+  producer: { field: 'producer', write: escapeText, read: unescapeText },
+  codecs: { field: 'codecs', write: escapeText, read: unescapeText },
   topics: { field: 'topics', write: escapeText, read: unescapeText },
   group: { field: 'group', write: escapeText, read: unescapeText },
   client: {

@@ -2,7 +2,16 @@ import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import type { WhyQuestion } from '../../projection/why/why-view.ts';
-import type { FlowUiState, MainView, Level, InspectorTab, PanelTab, Selected, ShownClient } from './view-state.ts';
+import type {
+  CodecSample,
+  FlowUiState,
+  MainView,
+  Level,
+  InspectorTab,
+  PanelTab,
+  Selected,
+  ShownClient,
+} from './view-state.ts';
 import type { Language } from '../../engine/kernel/language.ts';
 
 /** The content of a link: a run, a time in it and the UI state. */
@@ -61,6 +70,10 @@ export interface SharedUiState {
   readonly broker?: number;
   /** An offset whose batch is open in Disk. */
   readonly batch?: number;
+  /** The client that Producer shows. Without this, it is the first that writes to the topic in focus. */
+  readonly producer?: string;
+  /** Set while Producer compares the codecs. The user's own text is not in the link. */
+  readonly codecs?: CodecSample;
   /** The one topic that Cluster shows, or `EVERY_TOPIC`. Without this, it shows all but the internal topics. */
   readonly topics?: string;
   /** The open group in the Partitions view. */

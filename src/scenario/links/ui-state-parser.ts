@@ -13,7 +13,7 @@ import {
   type Parser,
 } from '../format/schema.ts';
 import type { SharedUiState } from './shared-run.ts';
-import { MAIN_VIEWS, INSPECTOR_TABS, PANEL_TABS, LEVELS } from './view-state.ts';
+import { CODEC_SAMPLES, MAIN_VIEWS, INSPECTOR_TABS, PANEL_TABS, LEVELS } from './view-state.ts';
 import { LANGUAGES } from '../../engine/kernel/language.ts';
 
 /** Host names have at most 60 characters and topic names 300. A path contains several names. */
@@ -93,6 +93,8 @@ export const uiStateParser: Parser<SharedUiState> = object({
   details: optional(flag),
   broker: optional(integer({ min: 0, max: Number.MAX_SAFE_INTEGER })),
   batch: optional(integer({ min: 0, max: Number.MAX_SAFE_INTEGER })),
+  producer: optional(name),
+  codecs: optional(oneOf(...CODEC_SAMPLES)),
   topics: optional(name),
   group: optional(name),
   quorum: optional(flag),

@@ -5,10 +5,24 @@ export const MAIN_VIEWS = ['stage', 'flow'] as const;
 
 export type MainView = (typeof MAIN_VIEWS)[number];
 
+/** The levels that show the inside of one machine. */
+export const CLOSE_UPS = ['disk', 'producer'] as const;
+
+export type CloseUp = (typeof CLOSE_UPS)[number];
+
 /** The levels of the stage, from the widest to the narrowest. Links contain these names, so they must not change. */
-export const LEVELS = ['cluster', 'partitions', 'replicas', 'disk'] as const;
+export const LEVELS = ['cluster', 'partitions', 'replicas', ...CLOSE_UPS] as const;
 
 export type Level = (typeof LEVELS)[number];
+
+export function isCloseUp(level: Level): level is CloseUp {
+  return CLOSE_UPS.some((one) => one === level);
+}
+
+/** The kinds of data on which Producer compares the codecs. Links contain these names, so they must not change. */
+export const CODEC_SAMPLES = ['json', 'logs', 'random', 'own'] as const;
+
+export type CodecSample = (typeof CODEC_SAMPLES)[number];
 
 /** The topic filter of Cluster that includes the internal topics. No topic can have this name. */
 export const EVERY_TOPIC = '*';

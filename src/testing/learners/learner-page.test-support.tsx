@@ -7,14 +7,14 @@ import { createFrameLoop } from '../../ui/context/frame-loop.ts';
 import { PageContext, StringsProvider } from '../../ui/context/playground-context.tsx';
 import { loadStrings } from '../../ui/i18n/dictionary.ts';
 import { ClusterHealthStatus } from '../../ui/narrator/ClusterHealthStatus.tsx';
-import { Narrator, WithDiskReports } from '../../ui/narrator/Narrator.tsx';
+import { Narrator, WithCloseUpReports } from '../../ui/narrator/Narrator.tsx';
 import { Stage } from '../../ui/stage/frame/Stage.tsx';
 import type { LearnerSession } from './learner-session.ts';
 import { installVirtualTimers } from './virtual-timers.ts';
 import { ClusterStage, DiskStage, PartitionsStage } from '../../ui/stage/frame/levels.ts';
 import * as shareParts from '../../ui/stage/partitions/lazy-share-parts.ts';
 
-const lazyChunks = [ClusterStage, PartitionsStage, DiskStage, WithDiskReports, ...Object.values(shareParts)];
+const lazyChunks = [ClusterStage, PartitionsStage, DiskStage, WithCloseUpReports, ...Object.values(shareParts)];
 await Promise.all([loadStrings('en'), loadStrings('ko'), ...lazyChunks.map((chunk) => chunk.load())]);
 
 /** The components whose output is checked. */

@@ -5,7 +5,7 @@ import { closeInspector, openInspector, showView } from '../../app/store/panels.
 import { setUiState, type PlaygroundStore } from '../../app/store/playground-store.ts';
 import { select } from '../../app/store/selection.ts';
 import { showsExerciseResults } from '../../app/store/selectors.ts';
-import { LEVELS, type Level } from '../../scenario/links/view-state.ts';
+import { isCloseUp, LEVELS, type Level } from '../../scenario/links/view-state.ts';
 import { openLevel } from '../stage/shared/open-level.ts';
 
 /** Shows a level. If the focus was in the drawing that disappears, or on a level's tab, the new level's tab takes it. */
@@ -28,13 +28,16 @@ export function leave(playground: Playground, isFullPage: boolean): void {
   const { store } = playground;
   const state = store.getState();
   const { menu, inspector, files, view, level } = state.uiState;
-  const levelAbove = offeredLevels(state).findLast((one) => LEVELS.indexOf(one) < LEVELS.indexOf(level));
+  const levelAbove = offeredLevels(state).findLast(
+    (one) => !isCloseUp(one) && LEVELS.indexOf(one) < LEVELS.indexOf(level),
+  );
   if (menu !== null) setUiState(store, { menu: null });
   else if (state.why !== null) playground.requestExplanation(null);
   else if (state.uiState.showsSteps) setUiState(store, { showsSteps: false });
   else if (inspector !== null) toggleInspector(playground);
   else if (files !== null) setUiState(store, { files: null });
   else if (state.uiState.openBatch !== null && level === 'disk') setUiState(store, { openBatch: null });
+  else if (state.uiState.comparedSample !== null && level === 'producer') setUiState(store, { comparedSample: null });
   else if (isFullPage && view === 'flow') showView(store, 'stage');
   else if (isFullPage && levelAbove !== undefined && !showsExerciseResults(state)) goToLevel(store, levelAbove);
   else select(store, null);

@@ -142,6 +142,7 @@ export const STAGE_ACTIONS = {
   partitions: levelAction('partitions', 't'),
   replicas: levelAction('replicas', 'r'),
   disk: levelAction('disk', 'k'),
+  producer: levelAction('producer', 'o'),
   details: {
     icon: 'eye',
     label: ({ levels }) => levels.details,

@@ -1,6 +1,8 @@
 export const levelsEn = {
   label: 'Level',
-  names: { cluster: 'Cluster', partitions: 'Partitions', replicas: 'Replicas', disk: 'Disk' },
+  names: { cluster: 'Cluster', partitions: 'Partitions', replicas: 'Replicas', disk: 'Disk', producer: 'Producer' },
+  closeUp: 'Close-up',
+  producer: 'Producer to show',
   replica: 'Replica to show',
   network: 'Network',
   topicFilter: 'Topics to show',

@@ -28,7 +28,7 @@ await Promise.all([
   LogStage.load(),
   NetworkStage.load(),
   DiskStage.load(),
-  import('../narrator/WithDiskReports.tsx'),
+  import('../narrator/WithCloseUpReports.tsx'),
   ScriptPanel.load(),
 ]);
 // happy-dom has null here, where a browser without Web Locks has nothing.

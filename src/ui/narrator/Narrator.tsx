@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { showsNetwork, showsPartitions, showsPlainLogs } from '../../app/store/selectors.ts';
+import { isCloseUp } from '../../scenario/links/view-state.ts';
 import { lazyComponent } from '../components/lazy-component.tsx';
 import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { useHasOnlyTaughtTerms } from '../glossary/use-has-only-taught-terms.ts';
@@ -7,11 +8,11 @@ import { LastButton, NarratorButtons } from './NarratorButtons.tsx';
 import { ReportLines } from './ReportLines.tsx';
 import { progressOf } from './suggestion.ts';
 import { useClusterReports, useReport, type ReportSource } from './use-report.ts';
-import type { WithDiskReportsProps } from './WithDiskReports.tsx';
+import type { WithCloseUpReportsProps } from './WithCloseUpReports.tsx';
 
 const WithStageReports = lazyComponent(async () => (await import('./WithStageReports.tsx')).WithStageReports);
-export const WithDiskReports = lazyComponent<WithDiskReportsProps>(
-  async () => (await import('./WithDiskReports.tsx')).WithDiskReports,
+export const WithCloseUpReports = lazyComponent<WithCloseUpReportsProps>(
+  async () => (await import('./WithCloseUpReports.tsx')).WithCloseUpReports,
   ({ ofCluster, children }) => children(ofCluster),
 );
 
@@ -27,12 +28,12 @@ export function Narrator(props: NarratorProps) {
   const clusterReports = useClusterReports();
   const hasPlainLogs = usePlayground(showsPlainLogs) && props.isEmbedded !== true;
   const stage = usePlayground(showsNetwork) ? 'network' : hasPlainLogs ? 'logs' : 'cluster';
-  const isDisk = usePlayground(({ uiState }) => uiState.level === 'disk');
-  if (stage === 'cluster' && isDisk)
+  const level = usePlayground(({ uiState }) => uiState.level);
+  if (stage === 'cluster' && isCloseUp(level))
     return (
-      <WithDiskReports ofCluster={clusterReports}>
-        {(source, offer) => <Narration {...props} stage="disk" source={source} offer={offer} />}
-      </WithDiskReports>
+      <WithCloseUpReports level={level} ofCluster={clusterReports}>
+        {(source, offer) => <Narration {...props} stage="closeUp" source={source} offer={offer} />}
+      </WithCloseUpReports>
     );
   if (stage === 'cluster') return <Narration {...props} stage={stage} source={clusterReports} />;
   return (
@@ -43,7 +44,7 @@ export function Narrator(props: NarratorProps) {
 }
 
 interface NarrationProps extends NarratorProps {
-  readonly stage: 'cluster' | 'disk' | 'logs' | 'network';
+  readonly stage: 'cluster' | 'closeUp' | 'logs' | 'network';
   readonly source: ReportSource;
   readonly offer?: ReactNode;
 }

@@ -48,7 +48,15 @@ export interface ReportSubject {
     | 'lag'
     /** The records that a producer holds until they are acknowledged. */
     | 'buffer'
-    | 'producerEpoch';
+    | 'producerEpoch'
+    /** The parts of a producer that only Producer draws. */
+    | 'partitioner'
+    | 'batches'
+    | 'inFlight'
+    /** The sequence number that a leader expects next. */
+    | 'nextSequence'
+    /** A row of the comparison of codecs. */
+    | 'codec';
   readonly host?: HostName;
   /** The other end of a link. */
   readonly peer?: HostName;
@@ -56,9 +64,11 @@ export interface ReportSubject {
   readonly offset?: number;
   readonly groupId?: string;
   readonly rack?: string;
+  /** The name of a codec. */
+  readonly name?: string;
 }
 
-const FIELDS = ['kind', 'host', 'peer', 'key', 'offset', 'groupId', 'rack'] as const;
+const FIELDS = ['kind', 'host', 'peer', 'key', 'offset', 'groupId', 'rack', 'name'] as const;
 
 /** Returns the link between two machines, which is the same in both directions. */
 export function linkSubject(a: HostName, b: HostName): ReportSubject {

@@ -1,4 +1,5 @@
 import { useMemo, type ReactNode } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { offeredLevels, showLevel } from '../../../app/store/levels.ts';
 import { setUiState } from '../../../app/store/playground-store.ts';
 import {
@@ -11,6 +12,7 @@ import {
 } from '../../../app/store/selectors.ts';
 import { select } from '../../../app/store/selection.ts';
 import { diskBrokerOf } from '../../../app/store/shown-disk.ts';
+import { sendersOf, shownSender } from '../../../app/store/shown-producer.ts';
 import { EVERY_TOPIC } from '../../../scenario/links/view-state.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { RadioSwitch } from '../../components/RadioSwitch.tsx';
@@ -62,6 +64,7 @@ const SUBJECT_MENUS = {
   topic: TopicChoice,
   partition: PartitionChoice,
   replica: ReplicaChoice,
+  producer: ProducerChoice,
 } as const;
 
 function TopicFilter() {
@@ -162,6 +165,26 @@ function ReplicaChoice() {
   return (
     <SubjectMenu label={levels.replica} value={`${focus.key} ${brokerId}`} options={options} onChoose={choose}>
       <b>{focus.key}</b> · {stage.broker(brokerId)}
+    </SubjectMenu>
+  );
+}
+
+function ProducerChoice() {
+  const { store } = usePage().playground;
+  const { levels } = useStrings();
+  const names = usePlayground(
+    useShallow(({ view }) => Object.fromEntries(sendersOf(view).map(({ host, name }) => [host, name]))),
+  );
+  const host = usePlayground((state) => shownSender(state)?.host);
+  if (host === undefined) return null;
+  return (
+    <SubjectMenu
+      label={levels.producer}
+      value={host}
+      options={Object.entries(names).map(([value, text]) => ({ value, text, isInternal: false }))}
+      onChoose={(chosenProducer) => setUiState(store, { chosenProducer })}
+    >
+      <b>{names[host]}</b>
     </SubjectMenu>
   );
 }

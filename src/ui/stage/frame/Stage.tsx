@@ -44,7 +44,7 @@ export function Stage({ isEmbedded = false }: { readonly isEmbedded?: boolean })
 /** Without a topic there are no partitions to draw, and Replicas offers to create one. */
 function drawnLevel(state: PlaygroundState): Level {
   const { level } = state.uiState;
-  return level !== 'cluster' && focusPartition(state) === null ? 'replicas' : level;
+  return level !== 'cluster' && level !== 'producer' && focusPartition(state) === null ? 'replicas' : level;
 }
 
 /** Returns whether the stage is still waiting for the records and messages that it has asked for. */

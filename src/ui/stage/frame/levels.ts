@@ -15,7 +15,7 @@ export interface LevelDeclaration {
   /** Draws the level. Its root element has the attribute `data-drawing`, by which an export finds it. */
   readonly Drawing: ComponentType<DrawingProps> & { readonly load?: () => Promise<void> };
   /** What the menu beside the tabs chooses. */
-  readonly subject: 'topics' | 'topic' | 'partition' | 'replica';
+  readonly subject: 'topics' | 'topic' | 'partition' | 'replica' | 'producer';
   /** Returns the story that the projection derives for the level, given the partition in focus. */
   readonly storyWatch: (state: PlaygroundState, focus: PartitionView) => Omit<StoryWatch, 'followsSamples'>;
   /** Returns whether the records that the drawing asked for have arrived. */
@@ -27,6 +27,7 @@ export const PartitionsStage = lazyComponent(
   async () => (await import('../partitions/PartitionsStage.tsx')).PartitionsStage,
 );
 export const DiskStage = lazyComponent(async () => (await import('../disk/DiskStage.tsx')).DiskStage);
+export const ProducerStage = lazyComponent(async () => (await import('../producer/ProducerStage.tsx')).ProducerStage);
 
 export const LEVEL_DECLARATIONS: Readonly<Record<Level, LevelDeclaration>> = {
   cluster: { Drawing: ClusterStage, subject: 'topics', storyWatch: clusterStoryWatch, hasRecords: () => true },
@@ -47,6 +48,12 @@ export const LEVEL_DECLARATIONS: Readonly<Record<Level, LevelDeclaration>> = {
     subject: 'replica',
     storyWatch: diskStoryWatch,
     hasRecords: (state) => shownDisk(state) !== null,
+  },
+  producer: {
+    Drawing: ProducerStage,
+    subject: 'producer',
+    storyWatch: replicasStoryWatch,
+    hasRecords: () => true,
   },
 };
 
