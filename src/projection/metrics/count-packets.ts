@@ -1,5 +1,8 @@
+import type { ProducerRequest, ProducerState } from '../../engine/client/producer/producer-state.ts';
+import { mapValues } from '../../engine/kernel/persistent-map.ts';
 import type { Packet } from '../../engine/machine/contract.ts';
-import { baseTimestamp, recordCount } from '../../engine/protocol/record-batch.ts';
+import { producerInProcess } from '../../engine/machine/process-kinds.ts';
+import { baseTimestamp, recordCount, storedCrc } from '../../engine/protocol/record-batch.ts';
 import type { RequestFrame, ResponseFrame } from '../../engine/protocol/wire.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { joinedNames } from './joined-names.ts';
@@ -49,17 +52,40 @@ function countRequest(
   count(sender, apiCounterName('requests', frame.api));
   count(sender, 'bytesSent', frame.sizeBytes);
   if (frame.api !== 'Produce') return;
-  for (const topic of frame.body.topicData) {
-    for (const part of topic.partitionData)
-      for (const batch of part.records ?? []) countBatch(sender, { batch, sentMs: dateAt(world, packet.sentUs) });
-  }
+  const batches = frame.body.topicData.flatMap(({ partitionData }) =>
+    partitionData.flatMap(({ records }) => records ?? []),
+  );
+  for (const batch of batches) countBatch(sender, batch);
+  count(sender, 'queueMs', totalQueueMs(world, packet, batches));
 }
 
-function countBatch(sender: Counts, { batch, sentMs }: { readonly batch: Uint8Array; readonly sentMs: number }): void {
+function countBatch(sender: Counts, batch: Uint8Array): void {
   count(sender, 'batchesSent');
   count(sender, 'batchBytes', batch.length);
   count(sender, 'recordsSent', recordCount(batch));
-  count(sender, 'queueMs', Math.max(0, sentMs - baseTimestamp(batch)));
+}
+
+/**
+ * Adds up how long a request's batches waited from their creation until they were sent (ProducerBatch.queueTimeMs). This
+ * includes the wait for a connection, but not the time for which send() blocked. `Simplified:` with acks=0 the producer
+ * no longer has the batches, so each one's first timestamp stands in for its creation.
+ */
+function totalQueueMs(world: World, { from, sentUs }: Packet, batches: readonly Uint8Array[]): number {
+  const inFlight = requestWith(producerInProcess(world.runners[from]?.state.process.state), batches);
+  const waitsMs =
+    inFlight?.batches.map(({ createdUs }) => (sentUs - createdUs) / US_PER_MS) ??
+    batches.map((batch) => Math.max(0, dateAt(world, sentUs) - baseTimestamp(batch)));
+  return waitsMs.reduce((sum, waitMs) => sum + waitMs, 0);
+}
+
+/** Returns the producer's request in flight that has these encoded batches. */
+function requestWith(producer: ProducerState | null, batches: readonly Uint8Array[]): ProducerRequest | undefined {
+  const [first] = batches;
+  if (producer === null || first === undefined) return undefined;
+  const firstCrc = storedCrc(first);
+  return mapValues(producer.requests).find(
+    (request) => request.crcs[0] === firstCrc && request.batches.length === batches.length,
+  );
 }
 
 function countResponse(
