@@ -2,7 +2,7 @@ import { expect, test } from '@playwright/test';
 import { button, chooseMenuItem, openPlaying, pause } from './page-actions.ts';
 import { healthy } from './scenes.ts';
 
-/** Tests what a producer's controls need a browser for: a dropped file, the codecs and their measured times. */
+/** Tests what a producer's controls need a browser for: a dropped file, and the codecs with the widths of their bars. */
 
 test("a producer replays a dropped file with zstd, and the codecs are compared on the user's text", async ({
   page,
@@ -28,18 +28,20 @@ test("a producer replays a dropped file with zstd, and the codecs are compared o
     await pause(page);
   });
 
-  await test.step("compares all codecs on the user's text, with exact sizes and measured times", async () => {
+  await test.step("compares all codecs on the user's text, with bars to scale", async () => {
     await chooseMenuItem(page, 'Producer', /^compression.type/, /^Compare/);
-    const dialog = page.getByRole('dialog', { name: 'Compare codecs' });
-    await dialog.getByLabel('Your text').fill('the same line again and again\n'.repeat(200));
-    await dialog.getByLabel('Records per batch').fill('200');
-    await dialog.getByRole('button', { name: 'Compare', exact: true }).click();
+    const comparison = page.getByRole('region', { name: 'Comparison of the codecs' });
+    await comparison.getByRole('radio', { name: 'Your text' }).click();
+    await comparison.getByRole('textbox').fill('the same line again and again\n'.repeat(200));
+    await expect(comparison.getByRole('columnheader', { name: 'All your lines 200 records' })).toBeVisible();
     for (const codec of ['gzip', 'snappy', 'lz4', 'zstd']) {
-      const cells = dialog.getByRole('row', { name: new RegExp(`^${codec}`) }).getByRole('cell');
-      const ratio = /^([\d.]+)×$/.exec(await cells.nth(1).innerText());
-      expect(Number(ratio?.[1])).toBeGreaterThan(5);
-      await expect(cells.nth(2)).toHaveText(/\d ms/);
+      const cell = comparison.locator(`[data-codec=${codec}] td`).nth(1);
+      const percent = parseInt(await cell.locator('.codec-share').innerText());
+      expect(percent).toBeLessThan(30);
+      const widthOf = async (part: string): Promise<number> => (await cell.locator(part).boundingBox())?.width ?? NaN;
+      const drawnPercent = async (): Promise<number> =>
+        (100 * ((await widthOf('.batch-header')) + (await widthOf('.batch-body')))) / (await widthOf('.plain-size'));
+      await expect.poll(async () => Math.abs((await drawnPercent()) - percent)).toBeLessThan(1);
     }
-    await expect(dialog.getByText(/200 records in 1 batches/)).toBeVisible();
   });
 });

@@ -27,7 +27,6 @@ const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette' | 'breakIt' | 'hand
     writeLesson: en.lessons.write,
     topicSettings: 'Topic settings',
     deleteRecords: 'Delete records',
-    compareCodecs: en.codecs.title,
     reassign: 'Reassign replicas',
     electLeader: 'Elect a leader',
     addPartitions: 'Add partitions',

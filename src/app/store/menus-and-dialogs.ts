@@ -17,7 +17,6 @@ export type DialogName =
   | 'onCall'
   | 'topicSettings'
   | 'deleteRecords'
-  | 'compareCodecs'
   | 'reassign'
   | 'electLeader'
   | 'corruptPage'

@@ -1,6 +1,7 @@
 import { SPEEDS } from '../../runtime/api/session.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { addBroker } from '../menus/additions.ts';
+import { offersComparison, openComparison } from '../stage/producer/codecs/open-comparison.ts';
 import { opens, ownsRun, type PageAction } from './page-action.ts';
 import { CLUSTER_ACTIONS, GENERAL_ACTIONS, STAGE_ACTIONS, TIME_ACTIONS } from './page-actions.ts';
 
@@ -26,7 +27,12 @@ export const SEARCHED_ACTIONS: Readonly<Record<Section, Readonly<Record<string, 
   stage: STAGE_ACTIONS,
   page: {
     ...GENERAL_ACTIONS,
-    compareCodecs: { icon: 'layers', label: ({ codecs }) => codecs.title, press: opens('compareCodecs') },
+    compareCodecs: {
+      icon: 'layers',
+      label: ({ codecs }) => codecs.title,
+      isAvailable: offersComparison,
+      press: ({ store }) => openComparison(store),
+    },
     writeLesson: {
       icon: 'pencil',
       label: ({ lessons }) => lessons.write,

@@ -7,7 +7,6 @@ import { CourseMap } from '../course/lazy-chunks.ts';
 import { WriteLesson } from '../lessons/lazy-chunks.ts';
 import { BranchesDialog } from '../dialogs/BranchesDialog.tsx';
 import { AddConsumerDialog, AddProducerDialog } from '../dialogs/ClientDialogs.tsx';
-import { CompareCodecsDialog } from '../dialogs/CompareCodecsDialog.tsx';
 import { CorruptPageDialog } from '../dialogs/CorruptPageDialog.tsx';
 import { CreateTopicDialog } from '../dialogs/CreateTopicDialog.tsx';
 import { ElectLeaderDialog } from '../dialogs/ElectLeaderDialog.tsx';
@@ -50,8 +49,6 @@ export function Dialogs() {
       return <AddConsumerDialog />;
     case 'topicSettings':
       return <TopicSettingsDialog />;
-    case 'compareCodecs':
-      return <CompareCodecsDialog />;
     case 'deleteRecords':
       return <DeleteRecordsDialog />;
     case 'reassign':

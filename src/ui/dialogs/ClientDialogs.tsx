@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { setUiState, type PlaygroundState } from '../../app/store/playground-store.ts';
+import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { topicInNeedOf } from '../menus/addition-commands.ts';
 import { sampleRecords } from '../menus/sample-records.ts';
@@ -9,6 +9,7 @@ import { Progress } from '../commands/Progress.tsx';
 import { useCommand } from '../commands/use-command.ts';
 import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 import { shownGroup } from '../panels/clients/shown-client.ts';
+import { CompareCodecsLink } from '../stage/producer/codecs/CompareCodecsLink.tsx';
 
 export function AddProducerDialog() {
   const { playground } = usePage();
@@ -67,9 +68,7 @@ export function AddProducerDialog() {
           ))}
         </select>
       </Field>
-      <button type="button" className="link" onClick={() => setUiState(playground.store, { dialog: 'compareCodecs' })}>
-        {strings.codecs.open}
-      </button>
+      <CompareCodecsLink />
       <div className="field-row">
         <Field label={strings.dialog.rate} hint={strings.dialog.rateHint}>
           <input

@@ -96,22 +96,10 @@ export const filesEn = {
 
 export type FilesStrings = typeof filesEn;
 
-/** English strings for the codec comparison dialog. */
+/** English strings for the controls that open the comparison of the codecs. */
 export const codecsEn = {
   title: 'Compare codecs',
-  open: 'Compare all codecs on your own text',
-  text: 'Your text',
-  textHint: 'one record per line',
-  perBatch: 'Records per batch',
-  perBatchHint: 'each batch is compressed as a unit, so larger batches compress better',
-  compare: 'Compare',
-  codec: 'compression.type',
-  size: 'Batches',
-  ratio: 'Ratio',
-  compressing: 'Compress',
-  opening: 'Decompress',
-  note: (records: number, batches: number) =>
-    `${records} records in ${batches} batches, headers included. Sizes are the same on every computer; times were just measured on this one.`,
+  open: 'Compare all codecs',
 };
 
 export type CodecsStrings = typeof codecsEn;

@@ -3,6 +3,7 @@ import { diskEn } from './disk-en.ts';
 import { diskReportsEn } from './disk-reports-en.ts';
 import { clientsEn } from './clients-en.ts';
 import { codeEn } from './code-en.ts';
+import { codecComparisonEn } from './codec-comparison-en.ts';
 import { configsEn } from './configs-en.ts';
 import { controllerEn } from './controller-en.ts';
 import { courseEn } from './course-en.ts';
@@ -44,6 +45,7 @@ export const panelStringsEn = {
   stageMenu: stageMenuEn,
   inspector: overviewEn,
   code: codeEn,
+  codecComparison: codecComparisonEn,
   configs: configsEn,
   controller: controllerEn,
   course: courseEn,

@@ -3,6 +3,7 @@ import { diskKo } from './disk-ko.ts';
 import { diskReportsKo } from './disk-reports-ko.ts';
 import { clientsKo } from './clients-ko.ts';
 import { codeKo } from './code-ko.ts';
+import { codecComparisonKo } from './codec-comparison-ko.ts';
 import { configsKo } from './configs-ko.ts';
 import { controllerKo } from './controller-ko.ts';
 import { courseKo } from './course-ko.ts';
@@ -44,6 +45,7 @@ export const panelStringsKo: PanelStrings = {
   stageMenu: stageMenuKo,
   inspector: overviewKo,
   code: codeKo,
+  codecComparison: codecComparisonKo,
   configs: configsKo,
   controller: controllerKo,
   course: courseKo,

@@ -6,6 +6,7 @@ import { clientConfigValue } from '../../projection/configs/config-rows.ts';
 import type { ConsumerView, ProducerView } from '../../projection/machines-view.ts';
 import { focusControl } from '../interactions/focus-control.ts';
 import { ACKS_VALUES, setAcks, setIdempotence } from '../messages/producer-commands.ts';
+import { offersComparison, openComparison } from '../stage/producer/codecs/open-comparison.ts';
 import { sendAddition } from './send-addition.ts';
 import { addMember } from './topic-commands.ts';
 import {
@@ -65,13 +66,17 @@ function producerEntries(context: MenuContext, producer: ProducerView): readonly
     ...samplesItem(context, producer),
     acksSubmenu(context, producer),
     setting('linger.ms', lingerValues(context, host)),
-    setting('compression.type', CODECS, SEPARATOR, {
-      id: 'compareCodecs',
-      icon: 'layers',
-      text: strings.codecs.open,
-      needsPage: true,
-      press: () => setUiState(store, { dialog: 'compareCodecs' }),
-    }),
+    setting(
+      'compression.type',
+      CODECS,
+      ...only<MenuEntry>(offersComparison(store.getState()), SEPARATOR, {
+        id: 'compareCodecs',
+        icon: 'layers',
+        text: strings.codecs.open,
+        needsPage: true,
+        press: () => openComparison(store, host),
+      }),
+    ),
   ];
 }
 

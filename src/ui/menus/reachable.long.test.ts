@@ -52,7 +52,6 @@ const DETAILED_DIALOGS: readonly DialogName[] = [
   'electLeader',
   'corruptPage',
   'resetOffsets',
-  'compareCodecs',
   'lessons',
   'newCluster',
   'breakIt',

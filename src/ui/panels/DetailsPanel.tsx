@@ -3,8 +3,8 @@ import type { ConsumerView, ProducerView } from '../../projection/machines-view.
 import { messageCountOf, type BrokerView, type MessageView, type QuorumServerView } from '../../projection/view.ts';
 import { byteSize } from '../../projection/narration/format.ts';
 import { brokerByHost, linkBetween } from '../../app/store/selectors.ts';
-import { setUiState } from '../../app/store/playground-store.ts';
 import { usePage, usePanelStrings, usePlayground, useStrings } from '../context/playground-context.tsx';
+import { CompareCodecsLink } from '../stage/producer/codecs/CompareCodecsLink.tsx';
 import { Pairs, type Pair } from '../components/Pairs.tsx';
 import type { Dictionary } from '../i18n/en.ts';
 import { assignStableSlots } from '../layout/stable-slots.ts';
@@ -207,7 +207,6 @@ function ServerDetails({ server, strings }: { readonly server: QuorumServerView;
 }
 
 function ProducerDetails({ producer, strings }: { readonly producer: ProducerView; readonly strings: Dictionary }) {
-  const { playground } = usePage();
   const { details } = strings;
   return (
     <section className="stack sec">
@@ -225,9 +224,7 @@ function ProducerDetails({ producer, strings }: { readonly producer: ProducerVie
           [details.lastError, producer.lastError ?? details.none],
         ]}
       />
-      <button type="button" className="link" onClick={() => setUiState(playground.store, { dialog: 'compareCodecs' })}>
-        {strings.codecs.open}
-      </button>
+      <CompareCodecsLink host={producer.host} />
       <h3>{details.leaders}</h3>
       <Pairs
         rows={producer.leaders.map((row) => [

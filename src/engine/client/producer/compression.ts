@@ -24,7 +24,7 @@ export const NOTHING_COMPRESSED: CompressionStats = { batchCount: 0, recordBytes
  * lz4 600, zstd 3 about 300). `Simplified:` the cost ignores content and level. It is only displayed and takes no
  * simulated time.
  */
-const COMPRESS_NS_PER_KIB: Readonly<Record<CodecName, number>> = {
+export const COMPRESS_NS_PER_KIB: Readonly<Record<CodecName, number>> = {
   none: 0,
   gzip: 25_000,
   snappy: 2_500,

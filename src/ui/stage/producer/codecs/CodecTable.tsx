@@ -1,0 +1,142 @@
+import { useShallow } from 'zustand/react/shallow';
+import type { ComparedBatch, Comparison } from '../../../../app/codecs/compare-codecs.ts';
+import { producerWith } from '../../../../app/codecs/producer-with-codec.ts';
+import { COMPRESS_NS_PER_KIB } from '../../../../engine/client/producer/compression.ts';
+import { CODEC_NAMES, type CodecName } from '../../../../engine/kernel/codecs.ts';
+import { BATCH_OVERHEAD_BYTES } from '../../../../engine/protocol/record-batch.ts';
+import { usePanelStrings, usePlayground } from '../../../context/playground-context.tsx';
+import { LessonMarks } from '../../shared/CardParts.tsx';
+import { useSubject } from '../../shared/use-subject.ts';
+import { SizeBar } from './SizeBar.tsx';
+
+const MAX_NS_PER_KIB = Math.max(...Object.values(COMPRESS_NS_PER_KIB));
+/** The bars always have room to grow this far beyond the uncompressed size, so that the tabs share one scale. */
+const MIN_SCALE = 1.25;
+
+/** Lists each codec's sizes and CPU cost. A further column shows what the run's producers have compressed, if any do. */
+export function CodecTable({ comparison }: { readonly comparison: Comparison | null }) {
+  const strings = usePanelStrings().codecComparison;
+  const hasRun = usePlayground(({ view }) => view.producers.some(({ compression }) => compression !== null));
+  const runScale = usePlayground(({ view }) =>
+    Math.max(
+      ...CODEC_NAMES.map((codec) => {
+        const { compressedBytes = 0, recordBytes = 0 } = producerWith(view.producers, codec)?.compression ?? {};
+        return compressedBytes / Math.max(1, recordBytes);
+      }),
+    ),
+  );
+  const batches = comparison === null ? [] : [comparison.single, comparison.batch];
+  const growths = batches.map(({ sizeBytes }) => Math.max(...Object.values(sizeBytes)) / sizeBytes.none);
+  const scale = Math.max(MIN_SCALE, ...growths);
+  return (
+    <table className={hasRun ? 'codec-table with-run' : 'codec-table'}>
+      <thead>
+        <tr>
+          <th scope="col" className="codec-name">
+            {strings.codec}
+          </th>
+          <th scope="col">
+            {strings.single} <small>{strings.singleNote}</small>
+          </th>
+          <th scope="col">
+            {comparison?.isFull === false ? strings.partial : strings.full}{' '}
+            <small>{comparison === null ? '' : strings.recordCount(comparison.batch.recordCount)}</small>
+          </th>
+          {hasRun ? (
+            <th scope="col">
+              {strings.run} <small>{strings.runNote}</small>
+            </th>
+          ) : null}
+          <th scope="col" className="codec-cpu">
+            {strings.cpu} <small>{strings.cpuNote}</small>
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {CODEC_NAMES.map((codec) => (
+          <CodecRow
+            key={codec}
+            codec={codec}
+            comparison={comparison}
+            scale={scale}
+            runScale={hasRun ? Math.max(scale, runScale) : null}
+          />
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+interface CodecRowProps {
+  readonly codec: CodecName;
+  readonly comparison: Comparison | null;
+  /** The width of a column, as a multiple of the uncompressed size. */
+  readonly scale: number;
+  /** The same for the run's column, or null without that column. */
+  readonly runScale: number | null;
+}
+
+function CodecRow({ codec, comparison, scale, runScale }: CodecRowProps) {
+  const strings = usePanelStrings().codecComparison;
+  const nsPerKib = COMPRESS_NS_PER_KIB[codec];
+  return (
+    <tr data-codec={codec} data-subject={useSubject({ kind: 'codec', name: codec })}>
+      <th scope="row" className="codec-name">
+        {codec}
+        <LessonMarks isAt={(target) => target.kind === 'codec' && target.name === codec} />
+      </th>
+      <BatchCell codec={codec} batch={comparison?.single} scale={scale} />
+      <BatchCell codec={codec} batch={comparison?.batch} scale={scale} />
+      {runScale === null ? null : <RunCell codec={codec} scale={runScale} />}
+      <td className="codec-cpu">
+        <span className="codec-figures">
+          <span className="cpu-label">{strings.cpu} </span>
+          {strings.cpuCost(nsPerKib / 1000)}
+        </span>
+        <span className="cpu-bar" style={{ width: `${(100 * nsPerKib) / MAX_NS_PER_KIB}%` }} />
+      </td>
+    </tr>
+  );
+}
+
+interface CellProps {
+  readonly codec: CodecName;
+  readonly scale: number;
+}
+
+function BatchCell({ codec, batch, scale }: CellProps & { readonly batch: ComparedBatch | undefined }) {
+  const strings = usePanelStrings().codecComparison;
+  if (batch === undefined) return <td className="codec-size absent">–</td>;
+  const { recordCount, sizeBytes } = batch;
+  return (
+    <td className="codec-size">
+      <SizeBar
+        sizeBytes={sizeBytes[codec]}
+        plainBytes={sizeBytes.none}
+        headerBytes={BATCH_OVERHEAD_BYTES}
+        scale={scale}
+      >
+        {recordCount === 1 ? null : strings.perRecord(Math.round(sizeBytes[codec] / recordCount))}
+      </SizeBar>
+    </td>
+  );
+}
+
+function RunCell({ codec, scale }: CellProps) {
+  const strings = usePanelStrings().codecComparison;
+  const sent = usePlayground(
+    useShallow(({ view }) => {
+      const producer = producerWith(view.producers, codec);
+      return producer?.compression ? { ...producer.compression, name: producer.name } : null;
+    }),
+  );
+  if (sent === null || sent.recordBytes === 0)
+    return <td className="codec-size absent">{sent === null ? '–' : strings.nothingYet}</td>;
+  return (
+    <td className="codec-size">
+      <SizeBar sizeBytes={sent.compressedBytes} plainBytes={sent.recordBytes} headerBytes={0} scale={scale}>
+        {sent.name === codec ? null : sent.name}
+      </SizeBar>
+    </td>
+  );
+}
