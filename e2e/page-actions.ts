@@ -31,9 +31,17 @@ export function brokerThatIs(page: Page, brokerId: number, state: 'live' | 'dead
   return page.locator(`.simple-broker.${state}[data-host=b${brokerId}]`).first();
 }
 
-export async function chooseLevel(page: Page, name: 'Cluster' | 'Partitions' | 'Replicas' | 'Disk'): Promise<void> {
-  const tab = page.getByRole('radiogroup', { name: 'Level' }).getByRole('radio', { name });
-  await tab.click();
+/** Chooses a level by its tab, or a close-up in the last tab's menu. */
+export async function chooseLevel(
+  page: Page,
+  name: 'Cluster' | 'Partitions' | 'Replicas' | 'Disk' | 'Producer',
+): Promise<void> {
+  const tabs = page.getByRole('radiogroup', { name: 'Level' });
+  const tab = tabs.getByRole('radio', { name });
+  if (name === 'Disk' || name === 'Producer') {
+    await tabs.getByRole('radio').last().click();
+    await page.getByRole('menuitemradio', { name }).click();
+  } else await tab.click();
   await expect(tab).toBeChecked();
 }
 

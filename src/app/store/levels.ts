@@ -39,6 +39,12 @@ export function offeredLevels(state: PlaygroundState): readonly Level[] {
   return state.uiState.revealed === null ? NO_LEVELS : levelsOfLesson(state.uiState.revealed);
 }
 
+/** Returns the close-up of a client's producer, if it has one and the user can choose that level. */
+export function producerLevelOf(state: PlaygroundState, host: string): LevelChoice | undefined {
+  const isOffered = offeredLevels(state).includes('producer') && sendersOf(state.view).some((one) => one.host === host);
+  return isOffered ? { level: 'producer', chosenProducer: host } : undefined;
+}
+
 /** Shows a level that the user asked for. The selection stays, unless the user opened one partition's replicas. */
 export function showLevel(store: PlaygroundStore, choice: LevelChoice): void {
   const state = store.getState();

@@ -1,5 +1,5 @@
 import { Menu } from '@base-ui/react/menu';
-import type { ReactNode } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
 import { Icon } from './Icon.tsx';
 import type { IconName } from './icons.ts';
 import { useGuard } from './use-guard.ts';
@@ -28,16 +28,19 @@ interface ActionMenuProps {
   /** The direction in which the menu opens. */
   readonly opens?: 'up' | 'down';
   readonly onOpen?: () => void;
+  /** Further attributes of the button. */
+  readonly trigger?: ComponentProps<'button'>;
   readonly children: ReactNode;
 }
 
 /** A button with a menu. Arrow keys move, Enter selects, and Escape or an outside click closes it. */
-export function ActionMenu({ className, label, actions, opens = 'down', onOpen, children }: ActionMenuProps) {
+export function ActionMenu({ className, label, actions, opens = 'down', onOpen, trigger, children }: ActionMenuProps) {
   const guard = useGuard();
   const isForbidden = actions.every(({ does }) => 'title' in guard(does));
   return (
     <Menu.Root modal={false} onOpenChange={(isOpen) => (isOpen ? onOpen?.() : undefined)}>
       <Menu.Trigger
+        {...trigger}
         className={className}
         aria-label={label}
         title={label}

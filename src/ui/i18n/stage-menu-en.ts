@@ -2,6 +2,7 @@
 export const stageMenuEn = {
   inspect: 'Inspect',
   showDisk: 'Show its disk',
+  showProducer: 'Show its batches',
   showFiles: 'Show its files',
   code: 'Show code',
   send: 'Send a message…',

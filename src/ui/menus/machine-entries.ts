@@ -1,5 +1,5 @@
 import type { ViewportPoint } from '../../app/store/menus-and-dialogs.ts';
-import { offeredLevels, showLevel } from '../../app/store/levels.ts';
+import { offeredLevels, producerLevelOf, showLevel } from '../../app/store/levels.ts';
 import { brokerByHost, focusKey } from '../../app/store/selectors.ts';
 import { showFiles } from '../../app/store/panels.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
@@ -37,6 +37,7 @@ export function machineEntries(context: MenuContext, host: string, at: ViewportP
   const isolation = itemsOf(({ id }) => id === 'isolate' || id === 'rejoin');
   return [
     ...diskLevelItem(context, host),
+    ...producerLevelItem(context, host),
     ...only(hasFiles, {
       id: 'files',
       icon: 'list',
@@ -97,6 +98,13 @@ function diskLevelItem({ playground: { store }, strings, view }: MenuContext, ho
     needsPage: true,
     press: () => showLevel(store, { level: 'disk', chosenPartition: partition?.key ?? null, chosenBroker: brokerId }),
   });
+}
+
+function producerLevelItem({ playground: { store }, strings }: MenuContext, host: string): readonly MenuItem[] {
+  const level = producerLevelOf(store.getState(), host);
+  if (level === undefined) return [];
+  const press = (): void => showLevel(store, level);
+  return [{ id: 'producerLevel', icon: 'layers', text: strings.stageMenu.showProducer, needsPage: true, press }];
 }
 
 function corruption({ playground: { store }, strings, view }: MenuContext, host: string): readonly MenuItem[] {

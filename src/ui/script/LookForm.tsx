@@ -1,8 +1,10 @@
+import { useShallow } from 'zustand/react/shallow';
 import { focusKey } from '../../app/store/selectors.ts';
 import { diskBrokerOf } from '../../app/store/shown-disk.ts';
+import { sendersOf, shownSender } from '../../app/store/shown-producer.ts';
 import type { CaptionStep, QuestionStep } from '../../lessons/format/lesson.ts';
 import type { StageLook } from '../../lessons/format/stage-look.ts';
-import { LEVELS } from '../../scenario/links/view-state.ts';
+import { CODEC_SAMPLES, LEVELS } from '../../scenario/links/view-state.ts';
 import { usePage, usePanelStrings, usePlayground } from '../context/playground-context.tsx';
 import { LEVEL_DECLARATIONS } from '../stage/frame/levels.ts';
 import { ValueInput } from './Inputs.tsx';
@@ -27,6 +29,10 @@ export function LookForm({ step, onChange }: LookFormProps) {
     const level = value === WITH_DETAILS ? 'replicas' : LEVELS.find((name) => name === value);
     if (level === undefined) return onChange(withoutLook);
     const state = store.getState();
+    if (level === 'producer') {
+      const producer = look?.producer ?? shownSender(state)?.host;
+      return change({ stage: level, ...(producer === undefined ? {} : { producer }) });
+    }
     const partition = look?.partition ?? focusKey(state);
     const row = partitions.find(({ key }) => key === partition);
     change({
@@ -60,6 +66,8 @@ export function LookForm({ step, onChange }: LookFormProps) {
         />
       ) : look.stage === 'disk' ? (
         <ReplicaInput look={look} onChange={change} />
+      ) : look.stage === 'producer' ? (
+        <ProducerInputs look={look} onChange={change} />
       ) : (
         <ValueInput
           key={subject}
@@ -73,8 +81,13 @@ export function LookForm({ step, onChange }: LookFormProps) {
   );
 }
 
+interface LookInputProps {
+  readonly look: StageLook;
+  readonly onChange: (look: StageLook) => void;
+}
+
 /** Chooses the replica whose files Disk shows. A look without a broker shows those of the preferred leader. */
-function ReplicaInput({ look, onChange }: { readonly look: StageLook; readonly onChange: (look: StageLook) => void }) {
+function ReplicaInput({ look, onChange }: LookInputProps) {
   const { levels, stage } = usePanelStrings();
   const partitions = usePlayground(({ view }) => view.partitions);
   const brokerId = look.broker ?? partitions.find(({ key }) => key === look.partition)?.replicas[0];
@@ -91,5 +104,34 @@ function ReplicaInput({ look, onChange }: { readonly look: StageLook; readonly o
       )}
       onCommit={choose}
     />
+  );
+}
+
+/** Chooses the client that Producer shows, and the data on which it compares the codecs, if it does. */
+function ProducerInputs({ look, onChange }: LookInputProps) {
+  const { levels, script } = usePanelStrings();
+  const names = usePlayground(
+    useShallow(({ view }) => Object.fromEntries(sendersOf(view).map(({ host, name }) => [host, name]))),
+  );
+  const { codecs, ...uncompared } = look;
+  const chooseSample = (value: string): void => {
+    const sample = CODEC_SAMPLES.find((one) => one === value);
+    onChange(sample === undefined ? uncompared : { ...look, codecs: sample });
+  };
+  return (
+    <>
+      <ValueInput
+        label={levels.producer}
+        value={look.producer ?? ''}
+        options={Object.entries(names)}
+        onCommit={(producer) => onChange({ ...look, producer })}
+      />
+      <ValueInput
+        label={script.comparesCodecs}
+        value={codecs ?? ''}
+        options={[['', script.noComparison], ...CODEC_SAMPLES.map((one) => [one, script.codecSamples[one]] as const)]}
+        onCommit={chooseSample}
+      />
+    </>
   );
 }

@@ -166,3 +166,21 @@ test('a caption’s level is stored, and is shown from that step on to the teach
   await page.untilText('.lesson-body', 'Second.');
   expect([shownLevel(), page.state.uiState.showsDetails]).toEqual(['Replicas', true]);
 });
+
+test('a step that shows Producer chooses the producer and the data of the codec comparison', async () => {
+  const page = await copy('scenario:default-cluster');
+  await page.click('Add: Question');
+  await page.fill('The stage shows', 'producer');
+  await untilReplayed(page);
+  expect(fieldOf('Producer to show').value).toBe('producer-1');
+  await page.fill('Codec comparison', 'Log lines');
+  await page.until(() =>
+    expect(page.state.uiState).toMatchObject({
+      level: 'producer',
+      chosenProducer: 'producer-1',
+      comparedSample: 'logs',
+    }),
+  );
+  await page.fill('Codec comparison', 'None');
+  await page.until(() => expect(page.state.uiState).toMatchObject({ level: 'producer', comparedSample: null }));
+});

@@ -1,5 +1,6 @@
 import { memo, type MouseEvent, type ReactNode } from 'react';
-import { inspect, select } from '../../../app/store/selection.ts';
+import { producerLevelOf } from '../../../app/store/levels.ts';
+import { select } from '../../../app/store/selection.ts';
 import { isTaught } from '../../../app/store/selectors.ts';
 import { parsePartitionName } from '../../../engine/kernel/partition-name.ts';
 import type { GridMember, GridProducer, GridReader } from '../../../projection/grid/grid-clients.ts';
@@ -17,7 +18,7 @@ import { FaultBadge } from './Faults.tsx';
 import type { GridFrame } from './grid-frame.ts';
 import { networkFaults } from './grid-selectors.ts';
 import { MenuButton } from './MenuButton.tsx';
-import { contextMenuOf, openMenu } from './open-menu.ts';
+import { contextMenuOf, openMenu, openSubject } from './open-menu.ts';
 import { selectedRow, shownRows } from '../../../app/store/cluster-rows.ts';
 
 /** More tokens than this are counted instead. */
@@ -167,7 +168,7 @@ const ProducerCard = memo(function ProducerCard(props: {
       {...{ subject, hosts: [host], isDead: !isRunning }}
       side="producer"
       name={name === '' ? served.external.unnamed : name}
-      onOpen={() => inspect(store, subject)}
+      onOpen={(from) => openSubject(store, subject, from, producerLevelOf(store.getState(), host))}
     >
       {props.isFull || (isRunning && bufferedCount === 0) ? (
         <p>{topic === null ? served.external.client : strings.writesTo(topic)}</p>
@@ -196,7 +197,11 @@ function OutputCard({ reader }: { readonly reader: GridReader }) {
       side="producer"
       hosts={reader.members.map(({ host }) => host)}
       isMarked={() => false}
-      onOpen={(from) => showReader(store, reader, from)}
+      onOpen={(from) => {
+        const level = producerLevelOf(store.getState(), reader.members[0]?.host ?? '');
+        if (level === undefined) showReader(store, reader, from);
+        else openSubject(store, subjectOf(reader), from, level);
+      }}
     >
       <p>{strings.writesTo(topic ?? '')}</p>
     </Card>

@@ -1,6 +1,6 @@
 import { useMemo, type ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { offeredLevels, showLevel } from '../../../app/store/levels.ts';
+import { showLevel } from '../../../app/store/levels.ts';
 import { setUiState } from '../../../app/store/playground-store.ts';
 import {
   focusPartition,
@@ -15,31 +15,17 @@ import { diskBrokerOf } from '../../../app/store/shown-disk.ts';
 import { sendersOf, shownSender } from '../../../app/store/shown-producer.ts';
 import { EVERY_TOPIC } from '../../../scenario/links/view-state.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { RadioSwitch } from '../../components/RadioSwitch.tsx';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { useIsPhone } from '../../interactions/use-is-phone.ts';
 import { LEVEL_DECLARATIONS } from './levels.ts';
+import { LevelTabs } from './LevelTabs.tsx';
 import { below } from '../shared/CardParts.tsx';
 
 /** The tabs of the levels, and the menu that chooses what the open level shows. */
 export function LevelBar() {
-  const { store } = usePage().playground;
-  const { levels: strings } = useStrings();
-  const levels = usePlayground(offeredLevels);
-  const level = usePlayground((state) => (showsExerciseResults(state) ? null : state.uiState.level));
-  const hasNetwork = usePlayground(({ view }) => view.network !== null);
   return (
     <div className="level-bar">
-      {levels.length === 0 ? null : (
-        <RadioSwitch
-          className="level-tabs"
-          label={strings.label}
-          names={levels}
-          texts={hasNetwork ? { ...strings.names, replicas: strings.network } : strings.names}
-          chosen={hasNetwork && level !== null && level !== 'cluster' ? 'replicas' : level}
-          onChoose={(name) => showLevel(store, { level: name })}
-        />
-      )}
+      <LevelTabs />
       <Subject />
     </div>
   );

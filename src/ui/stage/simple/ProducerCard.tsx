@@ -1,5 +1,5 @@
 import type { PartitionView } from '../../../projection/view.ts';
-import { useStrings, usePlayground } from '../../context/playground-context.tsx';
+import { usePage, useStrings, usePlayground } from '../../context/playground-context.tsx';
 import { useSampled } from '../../context/use-sampled.ts';
 import { writerOf } from './partition-clients.ts';
 import { recentProduceError } from '../shared/client-status.ts';
@@ -10,13 +10,15 @@ import { RECENT_US } from '../../../projection/story/narration/report.ts';
 import { hasEnded } from '../../messages/message-steps.ts';
 import { MessageStatus } from '../../messages/MessageTrace.tsx';
 import { obstacleToLeader } from '../../../projection/diagnosis/diagnose.ts';
-import type { ReactNode } from 'react';
+import type { MouseEvent, ReactNode } from 'react';
 import { AcksMenu, acksSetting } from './AcksMenu.tsx';
 import { KeyedSendBox } from '../../messages/KeyedSendBox.tsx';
 import { isDown } from '../../../projection/leading-replica.ts';
 import { ClientZone } from './Zones.tsx';
 import { StartFailure } from '../../components/StartFailure.tsx';
 import { useSubject } from '../shared/use-subject.ts';
+import { offeredLevels } from '../../../app/store/levels.ts';
+import { openLevel } from '../shared/open-level.ts';
 
 interface ProducerCardProps {
   readonly partition: PartitionView | null;
@@ -24,8 +26,12 @@ interface ProducerCardProps {
   readonly topicNotes?: ReactNode;
 }
 
+/** A click anywhere else on the card opens Producer. */
+const CONTROLS = 'button, a, form, label, input, select';
+
 /** Shows the producer of the partition in focus with the send box, and lists any other producers. */
 export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
+  const { store } = usePage().playground;
   const { stage } = useStrings();
   const producers = useSampled((state) => state.view.producers);
   const producer = usePlayground(({ view }) => writerOf(view, partition?.topic));
@@ -34,7 +40,16 @@ export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
   const rate = usePlayground(({ focus }) => focus?.buffers[producer?.host ?? '']?.recordsPerSecond ?? 0);
   const error = usePlayground(({ view }) => recentProduceError(view, producer?.name ?? '', producer?.acks));
   const isMineFailed = usePlayground(({ focus }) => focus?.message?.delivery.fate.kind === 'failed');
+  const opensLevel = usePlayground((state) => !state.uiState.isBareEmbed && offeredLevels(state).includes('producer'));
   if (producer === undefined) return null;
+  const open = ({ target, currentTarget }: MouseEvent<HTMLElement>): void => {
+    // A menu's clicks also arrive here, although it is drawn elsewhere.
+    if (!(target instanceof Element) || !currentTarget.contains(target) || target.closest(CONTROLS) !== null) return;
+    // Selecting a text also ends with a click.
+    if (document.getSelection()?.isCollapsed === false) return;
+    const chosenProducer = target.closest<HTMLElement>('.other-client')?.dataset['client'] ?? producer.host;
+    openLevel(store, { level: 'producer', chosenProducer }, currentTarget);
+  };
   const isRunning = producer.process === 'running';
   return (
     <ClientCard
@@ -43,6 +58,7 @@ export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
       hosts={[producer.host]}
       className={isDown(producer) ? 'simple-client dead' : 'simple-client'}
       data-link-end="producer"
+      {...(opensLevel ? { onClick: open, 'data-opens-level': true } : {})}
       heading={<MachineButton host={producer.host} name={isNamed ? producer.name : stage.simple.producer} />}
       controls={
         hasMenu ? (
@@ -83,7 +99,7 @@ export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
       {producers
         .filter(({ host }) => host !== producer.host)
         .map((other) => (
-          <div key={other.host} className="other-client marked">
+          <div key={other.host} className="other-client marked" data-client={other.host}>
             <LessonMarks isAt={(target) => target.kind === 'machine' && target.host === other.host} />
             <MachineButton host={other.host} name={other.name} />
             <span className="note">
