@@ -1,6 +1,8 @@
+import { COMPRESS_NS_PER_KIB } from '../../../engine/client/producer/compression.ts';
 import type { ClusterSpec } from '../../../engine/world/scenario.ts';
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson, Move, Statement } from '../../format/lesson.ts';
+import type { StageLook } from '../../format/stage-look.ts';
 
 const FOR_SIZE = ['gzip', 'zstd'] as const;
 const FOR_SPEED = ['lz4', 'snappy'] as const;
@@ -8,13 +10,15 @@ const CODECS = [...FOR_SIZE, ...FOR_SPEED] as const;
 type Codec = (typeof CODECS)[number];
 
 const PATHS = ['/orders', '/orders/17', '/cart', '/checkout', '/login'] as const;
-/** Web server log lines, used by the solution and as the default text. */
+/** Web server log lines, which the solution sends. */
 const SAMPLE = Array.from(
   { length: 24 },
   (_, i) =>
     `10.0.${i % 4}.${(i * 37) % 200} - - [14/Nov/2023:22:13:${i + 10} +0000] "GET ${PATHS[(i * 3) % 5] ?? '/'} HTTP/1.1" 200 ${1000 + ((i * 1319) % 9000)}`,
 );
 const ENOUGH = 20;
+/** The comparison gives the answer away, so it appears only after the prediction. */
+const COMPARISON: StageLook = { stage: 'producer', producer: 'gzip', codecs: 'logs' };
 
 const hasSent = (codec: Codec): string => `acknowledged("${codec}") >= ${ENOUGH}`;
 const left = (codec: Codec): string => `shrunkTo("${codec}")`;
@@ -31,13 +35,16 @@ function replay(codec: Codec): Move {
   return { command: { type: 'alterProducer', client: codec, workload: { lines: SAMPLE, recordsPerSecond: 1 } } };
 }
 
+/** Its figures are those of the moment when the goals were reached, so the stage returns to that moment. */
 function resultOf(codec: Codec): Statement {
-  const [percent, micros] = [`{round(${left(codec)} * 100)}`, `{round(codecMicros("${codec}"))}`];
+  const [percent, micros] = [`{round(${left(codec)} * 100)}`, COMPRESS_NS_PER_KIB[codec] / 1000];
   return {
-    en: `${codec} compressed your text to ${percent}% of its size, using ${micros} microseconds of CPU time per KiB.`,
-    ko: `${codec}: 원래 크기의 ${percent}%로 압축했고, 1KiB에 CPU를 ${micros}마이크로초 썼습니다.`,
-    holds: hasSent(codec),
-    at: codec,
+    en: `In this run, ${codec} compressed your text to ${percent}% of its size. It needs about ${micros} microseconds of CPU time per KiB.`,
+    ko: `이번 실행에서 ${codec} 코덱은 텍스트를 원래 크기의 ${percent}%로 압축했습니다. CPU 시간은 KiB당 약 ${micros}마이크로초가 듭니다.`,
+    holds: `${hasSent(codec)} && setting("${codec}", "compression.type") == "${codec}"`,
+    at: `codec:${codec}`,
+    look: COMPARISON,
+    replay: { from: 'now()', until: 'now()', shows: hasSent(codec) },
   };
 }
 
@@ -73,7 +80,8 @@ export const codecs: Lesson = {
       en: 'A codec compresses a whole batch at a time. Here, each batch collects lines for {setting("gzip", "linger.ms") / 1000} seconds.',
       ko: '압축은 배치 단위로 합니다. 여기서는 배치 하나가 {setting("gzip", "linger.ms") / 1000}초 동안 줄을 모읍니다.',
       holds: CODECS.map((codec) => `setting("${codec}", "linger.ms") == setting("gzip", "linger.ms")`).join(' && '),
-      at: 'lz4',
+      at: 'batches:gzip',
+      look: { stage: 'producer', producer: 'gzip' },
     },
   ],
   prediction: {
@@ -87,10 +95,10 @@ export const codecs: Lesson = {
         ko: '브로커에 닿기 전에는 줄지 않는다',
         holds: `!${SHRUNK}`,
         reply: {
-          en: 'The producer compresses, and the broker stores the batches as they arrive. Click a producer and choose “Inspect” to see its compression ratio.',
-          ko: '압축은 프로듀서가 하고, 브로커는 배치를 받은 그대로 저장합니다. 프로듀서를 누르고 ‘인스펙터에서 보기’를 고르면 코덱이 얼마나 줄였는지 나옵니다.',
+          en: 'The producer compresses, and the broker stores the batches as they arrive. The column “In this run” shows how far each producer’s records shrank.',
+          ko: '압축은 프로듀서가 하고, 브로커는 배치를 받은 그대로 저장합니다. ‘이번 실행’ 열에 각 프로듀서의 레코드가 얼마나 줄었는지 나옵니다.',
           holds: SHRUNK,
-          at: 'gzip',
+          at: 'codec:gzip',
         },
       },
       {
@@ -98,10 +106,10 @@ export const codecs: Lesson = {
         ko: '어느 코덱이든 비슷하게 줄어든다',
         holds: `${SHRUNK} && !${DIFFERS}`,
         reply: {
-          en: 'gzip and zstd also encode frequent bytes in fewer bits, a step that lz4 and snappy skip. Compare the compression ratios of the producers.',
-          ko: 'gzip과 zstd는 자주 나오는 글자를 더 적은 비트로 쓰지만, lz4와 snappy는 그 일을 건너뜁니다. 프로듀서별 압축률을 비교해 보세요.',
+          en: 'gzip and zstd also encode frequent bytes in fewer bits, a step that lz4 and snappy skip. Compare the bars under “In this run”.',
+          ko: 'gzip과 zstd는 자주 나오는 글자를 더 적은 비트로 쓰지만, lz4와 snappy는 그 일을 건너뜁니다. ‘이번 실행’ 열의 막대를 비교해 보세요.',
           holds: DIFFERS,
-          at: 'lz4',
+          at: 'codec:lz4',
         },
       },
       {
@@ -112,15 +120,16 @@ export const codecs: Lesson = {
           en: 'Correct. They pay for it with CPU time, so the better choice depends on your bottleneck.',
           ko: '맞습니다. 대신 CPU 시간을 더 쓰므로 어느 쪽이 나은지는 병목이 어디냐에 달려 있습니다.',
           holds: DIFFERS,
-          at: 'gzip',
+          at: 'codec:gzip',
         },
       },
     ],
   },
   task: {
-    en: `Find out which codec suits your own text. Compare gzip or zstd with lz4 or snappy, on at least ${ENOUGH} lines.`,
-    ko: `내 텍스트에는 어느 코덱이 맞는지 알아보세요. ${ENOUGH}줄 이상으로 gzip이나 zstd를 lz4나 snappy와 비교하세요.`,
+    en: `Find out which codec suits your own text. Have gzip or zstd send at least ${ENOUGH} lines, and lz4 or snappy the same lines. The results appear under “In this run”.`,
+    ko: `내 텍스트에는 어느 코덱이 맞는지 알아보세요. gzip이나 zstd로 ${ENOUGH}줄 이상을 보내고, lz4나 snappy로도 같은 줄을 보내세요. 결과는 ‘이번 실행’ 열에 나옵니다.`,
     showsActions: true,
+    look: COMPARISON,
     goals: [
       {
         en: `gzip or zstd has sent ${ENOUGH} lines`,
@@ -139,26 +148,27 @@ export const codecs: Lesson = {
         ko: '로그나 표, 기사에서 몇 줄을 복사하세요. 프로듀서는 한 줄을 레코드 하나로 보낼 수 있습니다.',
       },
       {
-        en: 'Click gzip, choose “Inspect”, paste the text under “Lines to replay” and click “Replay lines”. Do the same for lz4.',
-        ko: 'gzip을 누르고 ‘인스펙터에서 보기’를 고르세요. ‘재생할 텍스트’에 붙여넣고 ‘재생’을 누른 다음, lz4에서도 똑같이 하세요.',
+        en: 'Click “Configure gzip”, paste the text under “Lines to replay” and click “Replay lines”. Do the same for lz4.',
+        ko: '‘gzip 설정’을 누르세요. ‘재생할 텍스트’에 붙여넣고 ‘재생’을 누른 다음, lz4에서도 똑같이 하세요.',
       },
     ],
   },
   solution: CODECS.map(replay),
   explanation: [
-    {
-      en: 'This first batch was already compressed when it reached the broker. A codec looks for repetition within one batch, so larger batches usually compress better.',
-      ko: '이 첫 배치는 브로커에 도착했을 때 이미 압축되어 있었습니다. 코덱은 배치 하나 안에서 반복을 찾으므로 대개 배치가 클수록 잘 압축됩니다.',
-      holds: SHRUNK,
-      at: 'b1',
-      replay: { until: 'firstAt("RecordsAcknowledged")', shows: SHRUNK },
-    },
     ...CODECS.map(resultOf),
     {
-      en: 'Compressing once in the producer saves space on every network link and disk, because followers and consumers receive the same compressed batch.',
-      ko: '프로듀서가 한 번 줄인 만큼 모든 네트워크와 모든 디스크에서 아낍니다. 팔로워도 컨슈머도 압축된 배치를 그대로 받습니다.',
+      en: 'A codec looks for repetition within one batch. This log line alone does not shrink at all, while a full batch shrinks to a fraction of its size.',
+      ko: '코덱은 배치 하나 안에서 반복을 찾습니다. 이 로그 한 줄만으로는 전혀 줄지 않지만, 가득 찬 배치는 몇 분의 일로 줄어듭니다.',
       general: true,
-      at: 'b1',
+      at: 'codec:gzip',
+      // A look of its own brings the log lines back if the learner has chosen another tab.
+      look: { ...COMPARISON },
+    },
+    {
+      en: 'The empty part of an outline is saved on every network link and disk, because followers and consumers receive the same compressed batch.',
+      ko: '점선 안의 빈 부분만큼 모든 네트워크와 모든 디스크에서 아낍니다. 팔로워도 컨슈머도 압축된 배치를 그대로 받습니다.',
+      general: true,
+      at: 'codec:zstd',
     },
   ],
   remember: {
