@@ -24,19 +24,15 @@ describe('the samples bear out what the narrator and the lesson say', () => {
     expect(batch.sizeBytes.none).toBeGreaterThan(FULL_BATCH_BYTES - single.sizeBytes.none);
   });
 
-  test.each(['json', 'logs'] as const)('%s shrinks far more in a full batch than alone', (sample) => {
+  test.each(['json', 'logs'] as const)('%s shrinks in a full batch, but not alone', (sample) => {
     const { single, batch } = compare(sample);
-    expect(Math.min(...sharesOf(single))).toBeGreaterThan(0.95);
+    expect(Math.min(...sharesOf(single))).toBeGreaterThanOrEqual(1);
     expect(Math.max(...sharesOf(batch))).toBeLessThan(0.4);
   });
 
   test.each(['json', 'logs'] as const)('gzip and zstd make smaller batches of %s than lz4 and snappy', (sample) => {
     const { gzip, zstd, lz4, snappy } = compare(sample).batch.sizeBytes;
     expect(Math.max(gzip, zstd)).toBeLessThan(Math.min(lz4, snappy));
-  });
-
-  test('one log line does not shrink with any codec', () => {
-    expect(Math.min(...sharesOf(compare('logs').single))).toBeGreaterThanOrEqual(1);
   });
 
   test('no codec makes a batch of random bytes smaller than its values', () => {

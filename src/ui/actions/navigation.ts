@@ -37,7 +37,7 @@ export function leave(playground: Playground, isFullPage: boolean): void {
   else if (inspector !== null) toggleInspector(playground);
   else if (files !== null) setUiState(store, { files: null });
   else if (state.uiState.openBatch !== null && level === 'disk') setUiState(store, { openBatch: null });
-  else if (state.uiState.comparedSample !== null && level === 'producer') setUiState(store, { comparedSample: null });
+  else if (state.uiState.comparedSample !== null && level === 'producer') goToLevel(store, 'producer');
   else if (isFullPage && view === 'flow') showView(store, 'stage');
   else if (isFullPage && levelAbove !== undefined && !showsExerciseResults(state)) goToLevel(store, levelAbove);
   else select(store, null);

@@ -30,6 +30,7 @@ export const codecComparisonEn = {
   cpuNote: 'estimated',
   cpuCost: (micros: number) => `${micros} µs per KiB`,
   bytes: (count: number) => `${grouped(count)} B`,
+  shareOf: (percent: string, bytes: number) => `${percent} of ${grouped(bytes)} B`,
   perRecord: (bytes: number) => `${grouped(bytes)} B per record`,
   legend: {
     header: (bytes: number) => `Batch header, ${bytes} B`,
@@ -37,17 +38,17 @@ export const codecComparisonEn = {
     plain: 'Size without compression (100%)',
   },
   sources:
-    'The sizes are those of really encoded batches. CPU time is not measured here: it is the time to compress at the speed in each codec’s own benchmarks, whatever the data.',
+    'Each batch is actually encoded to find its size. CPU time is not measured here. It comes from the compression speeds in the codecs’ own benchmarks, and ignores the data.',
   reports: {
     headlines: {
-      json: 'JSON shrinks far more in a full batch than one record at a time.',
-      logs: 'Log lines shrink far more in a full batch than one at a time.',
-      random: 'No codec can shrink random bytes.',
+      json: 'This JSON record does not shrink alone, but a full batch does.',
+      logs: 'This log line does not shrink alone, but a full batch does.',
+      random: 'Even a full batch of random bytes hardly shrinks.',
       own: 'Each codec gets the same batch of your lines.',
     },
     repetition: 'A codec looks for repetition within one batch, and the records of a batch share one header.',
     noRepetition:
-      'They have no repetition, like encrypted or already compressed data. Only the records’ framing can shrink.',
+      'Like encrypted data, they have no repetition. Only the few bytes that Kafka adds to each record can shrink.',
     codecs: {
       none: 'Without a codec, a batch keeps its size and costs no time to compress.',
       gzip: 'gzip favors size, and takes the most CPU time.',

@@ -31,6 +31,7 @@ export const codecComparisonKo: PanelStrings['codecComparison'] = {
   cpuNote: '추정치',
   cpuCost: (micros) => `KiB당 ${micros} µs`,
   bytes: (count) => `${grouped(count)} B`,
+  shareOf: (percent, bytes) => `${grouped(bytes)} B의 ${percent}`,
   perRecord: (bytes) => `레코드당 ${grouped(bytes)} B`,
   legend: {
     header: (bytes) => `배치 헤더 ${bytes} B`,
@@ -41,14 +42,13 @@ export const codecComparisonKo: PanelStrings['codecComparison'] = {
     '크기는 배치를 실제로 인코딩한 결과입니다. CPU 시간은 여기서 잰 값이 아니라, 각 코덱의 자체 벤치마크 속도로 계산한 압축 시간이며 데이터와 무관합니다.',
   reports: {
     headlines: {
-      json: 'JSON은 하나씩 보낼 때보다 가득 찬 배치에서 훨씬 많이 줄어듭니다.',
-      logs: '로그는 한 줄씩 보낼 때보다 가득 찬 배치에서 훨씬 많이 줄어듭니다.',
-      random: '무작위 바이트는 어떤 코덱으로도 줄지 않습니다.',
+      json: '이 JSON 레코드 하나는 줄지 않지만, 가득 찬 배치는 줄어듭니다.',
+      logs: '이 로그 한 줄은 줄지 않지만, 가득 찬 배치는 줄어듭니다.',
+      random: '무작위 바이트는 배치가 가득 차도 거의 줄지 않습니다.',
       own: '입력한 줄로 만든 같은 배치를 각 코덱으로 압축합니다.',
     },
     repetition: '코덱은 배치 하나 안에서 반복을 찾고, 한 배치의 레코드들은 헤더 하나를 함께 씁니다.',
-    noRepetition:
-      '암호화했거나 이미 압축한 데이터처럼 반복이 없습니다. 레코드의 길이 같은 부가 정보만 줄어들 수 있습니다.',
+    noRepetition: '암호화한 데이터처럼 반복이 없습니다. 카프카가 레코드마다 붙이는 몇 바이트만 줄어들 수 있습니다.',
     codecs: {
       none: '코덱이 없으면 배치는 크기가 그대로이고 압축 시간도 들지 않습니다.',
       gzip: 'gzip은 크기를 우선하며 CPU 시간을 가장 많이 씁니다.',

@@ -116,12 +116,15 @@ function BatchCell({ codec, batch, scale }: CellProps & { readonly batch: Compar
         headerBytes={BATCH_OVERHEAD_BYTES}
         scale={scale}
       >
-        {recordCount === 1 ? null : strings.perRecord(Math.round(sizeBytes[codec] / recordCount))}
+        <b>{strings.bytes(sizeBytes[codec])}</b>{' '}
+        <span className="codec-share">{percentOf(sizeBytes[codec] / sizeBytes.none)}</span>
+        {recordCount === 1 ? null : <small> {strings.perRecord(Math.round(sizeBytes[codec] / recordCount))}</small>}
       </SizeBar>
     </td>
   );
 }
 
+/** Producers may have sent different amounts, so this cell states a share instead of a size. */
 function RunCell({ codec, scale }: CellProps) {
   const strings = usePanelStrings().codecComparison;
   const sent = usePlayground(
@@ -135,8 +138,13 @@ function RunCell({ codec, scale }: CellProps) {
   return (
     <td className="codec-size">
       <SizeBar sizeBytes={sent.compressedBytes} plainBytes={sent.recordBytes} headerBytes={0} scale={scale}>
-        {sent.name === codec ? null : sent.name}
+        <b>{strings.shareOf(percentOf(sent.compressedBytes / sent.recordBytes), sent.recordBytes)}</b>
+        {sent.name === codec ? null : <small> {sent.name}</small>}
       </SizeBar>
     </td>
   );
+}
+
+function percentOf(share: number): string {
+  return `${Math.round(share * 100)}%`;
 }

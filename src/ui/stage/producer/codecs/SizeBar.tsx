@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react';
-import { usePanelStrings } from '../../../context/playground-context.tsx';
 
 interface SizeBarProps {
   readonly sizeBytes: number;
@@ -9,21 +8,16 @@ interface SizeBarProps {
   readonly headerBytes: number;
   /** The available width, as a multiple of `plainBytes`. */
   readonly scale: number;
-  /** A note after the figures, which a narrow column leaves out. */
+  /** The figures, which say in text what the bar shows. */
   readonly children: ReactNode;
 }
 
 /** Draws a size to scale inside the outline of its uncompressed size, below its figures. */
 export function SizeBar({ sizeBytes, plainBytes, headerBytes, scale, children }: SizeBarProps) {
-  const strings = usePanelStrings().codecComparison;
   const widthOf = (bytes: number): { readonly width: string } => ({ width: `${(100 * bytes) / plainBytes / scale}%` });
   return (
     <>
-      <span className="codec-figures">
-        <b>{strings.bytes(sizeBytes)}</b>{' '}
-        <span className="codec-share">{Math.round((sizeBytes / plainBytes) * 100)}%</span>
-        {children === null ? null : <small> {children}</small>}
-      </span>
+      <span className="codec-figures">{children}</span>
       <span className="size-bar" aria-hidden="true">
         {headerBytes === 0 ? null : <i className="batch-header" style={widthOf(headerBytes)} />}
         <i className="batch-body" style={widthOf(sizeBytes - headerBytes)} />

@@ -49,10 +49,18 @@ test('each codec has the CPU cost of the engine’s table, and a note says where
 
 test('the arrow keys change the data and the headline', async () => {
   const page = await openComparison('logs');
-  await page.untilText('.narrator h1', 'Log lines shrink');
+  await page.untilText('.narrator h1', 'This log line does not shrink');
   (await page.untilControl('Log lines')).focus();
   await page.press('ArrowRight');
-  await page.untilText('.narrator h1', 'No codec can shrink random bytes.');
+  await page.untilText('.narrator h1', 'random bytes hardly shrinks');
+});
+
+test('Escape returns to the producer, and the level’s tab takes the focus', async () => {
+  const page = await openComparison('json');
+  (await page.untilControl('JSON')).focus();
+  await page.press('Escape');
+  expect(page.state.uiState).toMatchObject({ level: 'producer', comparedSample: null });
+  expect(document.activeElement?.closest('.level-tabs')).toBeInstanceOf(HTMLElement);
 });
 
 test('the user’s text is compared as it changes, from empty to huge', async () => {
@@ -110,7 +118,7 @@ test.each(['kraft', 'zookeeper'] as const)(
       await page.until(() => {
         expect(textsOf('tr[data-subject] th').join()).toContain(codec);
         expect(textsOf('.narrator h1').join()).toContain(codec);
-        expect(cellOf(codec, 2).querySelector('.codec-share')?.textContent).toBe(percent);
+        expect(cellOf(codec, 2).textContent.split(' ')[0]).toBe(percent);
         expect(cellOf(codec, 3).textContent).toContain(` ${micros} µs`);
       });
     }
