@@ -75,8 +75,12 @@ export interface Tile {
   readonly batchCount: number;
   /** This is null for bytes that are not a batch, unless they are known to be the start of a torn one. */
   readonly offsets: OffsetRange | null;
-  /** The key of a batch that has one record, or the type of a transaction marker. */
-  readonly label: { readonly kind: 'key' | 'marker'; readonly text: string } | { readonly kind: 'empty' } | null;
+  /** The key of a batch that has one record, the count of one that has more, or the type of a transaction marker. */
+  readonly label:
+    | { readonly kind: 'key' | 'marker'; readonly text: string }
+    | { readonly kind: 'records'; readonly count: number }
+    | { readonly kind: 'empty' }
+    | null;
   readonly isOnDisk: boolean;
   /** How much of it is in the page cache. A `loading` tile is being read from the disk. */
   readonly cached: 'all' | 'some' | 'loading' | 'none';

@@ -169,8 +169,10 @@ function tileOf(source: Source, { from, end }: Run): Tile {
 }
 
 function labelOf(batch: Uint8Array, codecs: Codecs): Tile['label'] {
-  if (recordCount(batch) === 0) return { kind: 'empty' };
-  const [record] = recordCount(batch) === 1 ? recordsInBatch(batch, codecs) : [];
+  const count = recordCount(batch);
+  if (count === 0) return { kind: 'empty' };
+  if (count > 1) return { kind: 'records', count };
+  const [record] = recordsInBatch(batch, codecs);
   if (record === undefined) return null;
   if (record.control !== null) return { kind: 'marker', text: record.control };
   return record.key === null ? null : { kind: 'key', text: record.key };

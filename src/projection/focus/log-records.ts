@@ -2,7 +2,7 @@ import type { Codecs } from '../../engine/kernel/codecs.ts';
 import type { Offset } from '../../engine/kernel/units.ts';
 import { batchAt, indexOfOffset } from '../../engine/log/batch-list.ts';
 import { readControlRecord } from '../../engine/protocol/control-batch.ts';
-import { isControlBatch, partitionLeaderEpoch, readRecords } from '../../engine/protocol/record-batch.ts';
+import { isControlBatch, partitionLeaderEpoch, readRecords, recordCount } from '../../engine/protocol/record-batch.ts';
 import type { LogPart } from '../log-holes.ts';
 import type { OffsetRange } from '../view.ts';
 import type { RecordView } from './record-view.ts';
@@ -31,9 +31,11 @@ export function recordsBetween(
   const records: RecordView[] = [];
   for (const { batches } of parts) {
     for (let i = indexOfOffset(batches, from); i < batches.length; i++) {
-      const { bytes, baseOffset } = batchAt(batches, i);
+      const { bytes, baseOffset, lastOffset } = batchAt(batches, i);
       if (baseOffset >= end) break;
-      for (const record of recordsInBatch(bytes, codecs, { isInRange, mine })) records.push(record);
+      const batch = { from: baseOffset, end: lastOffset + 1, recordCount: recordCount(bytes) };
+      for (const record of recordsInBatch(bytes, codecs, { isInRange, mine }))
+        records.push(batch.recordCount > 1 ? { ...record, batch } : record);
     }
   }
   return records;

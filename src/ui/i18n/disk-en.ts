@@ -58,6 +58,7 @@ export const diskEn = {
   tile: {
     list: 'Batches',
     batches: (count: number, isNarrow: boolean) => (isNarrow ? `×${count}` : `${count} batches`),
+    batchOf: (count: number, isNarrow: boolean) => (isNarrow ? `${count} rec.` : `batch of ${count}`),
     torn: 'torn',
     corrupt: 'corrupt',
     empty: 'empty',

@@ -50,6 +50,7 @@ export const diskKo: Widened<typeof diskEn> = {
   tile: {
     list: '배치',
     batches: (count, isNarrow) => (isNarrow ? `×${count}` : `배치 ${count}개`),
+    batchOf: (count, isNarrow) => (isNarrow ? `${count}건` : `${count}건 배치`),
     ...DAMAGES,
     empty: '빈 배치',
     thinned: '일부 삭제',

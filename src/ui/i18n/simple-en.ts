@@ -154,6 +154,7 @@ export const messagesEn = {
   yours: 'yours',
   firstTry: 'first try',
   resent: 'resent',
+  batchOf: (count: number) => `batch of ${count}`,
   steps: {
     sent: 'Sent',
     sentAgain: 'Sent again',

@@ -142,6 +142,7 @@ export const messagesKo: typeof messagesEn = {
   yours: '내 것',
   firstTry: '첫 시도',
   resent: '재전송',
+  batchOf: (count) => `${count}건 배치`,
   steps: {
     sent: '전송',
     sentAgain: '재전송',

@@ -7,11 +7,13 @@ import { usePage, usePanelStrings, usePlayground } from '../../context/playgroun
 import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';
 import { Entrance } from '../motion/Entrance.tsx';
 import { KeyShape } from '../shared/KeyShape.tsx';
+import { markedRecord } from '../shared/followed-records.ts';
 import { useSubject } from '../shared/use-subject.ts';
 import type { PlacedTile } from './disk-frame.ts';
 import { hasBytes, hasOffset, hasOffsets, isInLog, SLIDE_SETTLES, type DiskScene } from './disk-scene.ts';
 import { useLookupStep } from './lookup-steps.tsx';
 import { useCursor } from './use-cursor.ts';
+import '../../theme/followed-batch.css';
 
 /** Draws each batch in the page cache, on the disk or in both. */
 export function Batches({ scene }: { readonly scene: DiskScene }) {
@@ -52,6 +54,9 @@ export function Batches({ scene }: { readonly scene: DiskScene }) {
   );
 }
 
+/** A low tile has one line for its record count, which needs this width unless it is abbreviated. */
+const MIN_WIDTH_FOR_COUNT_IN_WORDS = 64;
+
 interface CopiesProps {
   readonly scene: DiskScene;
   readonly segment: SegmentView;
@@ -69,14 +74,18 @@ function Copies({ scene, segment, placed: { tile, x, width } }: CopiesProps) {
   const isChecked =
     recovery?.segments.includes(segment.baseOffset) === true && (tile.offsets?.end ?? Infinity) <= recovery.end;
   const tone = useTone(scene, tile);
+  const isFollowed = useIsFollowed(scene, tile);
   const subject = useSubject(
     ...(tile.offsets === null ? [] : [{ kind: 'record', key: partition.key, offset: tile.offsets.from } as const]),
   );
   const dirtySubject = useSubject({ kind: 'unflushed', key: partition.key, host });
-  const look = `batch-tile ${tone}${isFound || isOpen ? ' found' : isChecked && isStored ? ' checked' : ''}`;
-  const face = (
-    <Face tile={tile} showsKey={disk.config?.isCompacted ?? false} isNarrow={width < 46 || frame.tileHeight < 46} />
-  );
+  const look = `batch-tile ${tone}${isFollowed ? ' followed' : ''}${isFound || isOpen ? ' found' : isChecked && isStored ? ' checked' : ''}`;
+  const isNarrow = width < 46 || frame.tileHeight < 46;
+  const count =
+    isFollowed && tile.label?.kind === 'records'
+      ? strings.batchOf(tile.label.count, isNarrow && width < MIN_WIDTH_FOR_COUNT_IN_WORDS)
+      : undefined;
+  const face = <Face {...{ tile, count, isNarrow }} showsKey={disk.config?.isCompacted ?? false} />;
   const box = (top: number): React.CSSProperties => ({ left: x, top, width, height: frame.tileHeight });
   const distance = { '--distance': `${frame.diskTileY - frame.cacheTileY}px` };
   // What a power cut lost is drawn where it was missing.
@@ -136,13 +145,24 @@ function useTone({ disk: { brokerId, key } }: DiskScene, tile: Tile): string {
   });
 }
 
+/** Returns whether a tile is the batch of the followed record. */
+function useIsFollowed({ disk: { brokerId, key } }: DiskScene, tile: Tile): boolean {
+  const isOneBatch = tile.batchCount === 1 && tile.removed === 'none' && tile.damage === null;
+  return usePlayground((state) => {
+    const offset = isOneBatch ? markedRecord(state, key, brokerId)?.offset : undefined;
+    return offset !== undefined && hasOffset(tile, offset);
+  });
+}
+
 interface FaceProps {
   readonly tile: Tile;
+  /** The record count of the followed batch, as text. */
+  readonly count: string | undefined;
   readonly showsKey: boolean;
   readonly isNarrow: boolean;
 }
 
-const Face = memo(function Face({ tile, showsKey, isNarrow }: FaceProps) {
+const Face = memo(function Face({ tile, count, showsKey, isNarrow }: FaceProps) {
   const strings = usePanelStrings().disk.tile;
   const { offsets, label, batchCount, removed, sizeBytes } = tile;
   const word = wordOf(tile, { showsKey, isNarrow }, strings);
@@ -167,6 +187,7 @@ const Face = memo(function Face({ tile, showsKey, isNarrow }: FaceProps) {
       {word === undefined ? null : (
         <span className={batchCount > 1 || removed === 'some' ? 'batch-word wraps' : 'batch-word'}>{word}</span>
       )}
+      {count === undefined ? null : <span className="batch-word record-count">{count}</span>}
     </>
   );
 });
@@ -174,12 +195,13 @@ const Face = memo(function Face({ tile, showsKey, isNarrow }: FaceProps) {
 /** Returns what a tile says below its offsets. */
 function wordOf(
   { damage, removed, batchCount, label }: Tile,
-  { showsKey, isNarrow }: Omit<FaceProps, 'tile'>,
+  { showsKey, isNarrow }: Pick<FaceProps, 'showsKey' | 'isNarrow'>,
   strings: PanelDictionary['disk']['tile'],
 ): string | undefined {
   if (damage !== null) return strings[damage];
   if (removed === 'some') return strings.thinned;
   if (batchCount > 1) return strings.batches(batchCount, isNarrow);
   if (label?.kind === 'empty') return strings.empty;
+  if (label?.kind === 'records') return undefined;
   return label?.kind === 'marker' || showsKey ? label?.text : undefined;
 }

@@ -11,6 +11,8 @@ import { replicaWindow } from '../../layout/tank-window.ts';
 import { showClickedRecord, showRecord } from '../../menus/show-record.ts';
 import { replicaAppearance } from '../shared/appearance.ts';
 import { Tank } from '../tank/Tank.tsx';
+import type { TankRecord } from '../tank/RecordLabel.tsx';
+import { BatchOutlines } from './BatchOutlines.tsx';
 import { boxStyle } from './box-style.ts';
 import { below } from '../shared/CardParts.tsx';
 import { Posts } from './Posts.tsx';
@@ -19,6 +21,7 @@ import { FoldedMessage, FollowedRows, MissingRows, OwnWatermark } from './TankMa
 import { useSharedWindow } from './use-shared-window.ts';
 import { useIsScripted } from '../../messages/use-is-scripted.ts';
 import { offeredLevels } from '../../../app/store/levels.ts';
+import { followedRecords, markedRecord } from '../shared/followed-records.ts';
 import { openLevel } from '../shared/open-level.ts';
 import { useSubject } from '../shared/use-subject.ts';
 
@@ -50,18 +53,24 @@ export function BrokerTank({ card, layout, partition, broker, replica, details }
     ),
   );
   const isScripted = useIsScripted();
+  const followed = usePlayground(useShallow((state) => followedRecords(state, key, brokerId)));
+  const marked = usePlayground((state) => markedRecord(state, key, brokerId));
   const contents = useMemo(() => {
     const mine = records?.filter(({ isMine }) => isMine) ?? [];
     return (
-      records?.map((record) =>
-        record.isMine
-          ? { ...record, note: messages[notes[mine.indexOf(record)] ?? 'yours'] }
-          : isScripted(record)
-            ? { ...record, isMine: true, note: '' }
-            : record,
-      ) ?? null
+      records?.map((record): TankRecord => {
+        const attempt = record.isMine ? (notes[mine.indexOf(record)] ?? 'yours') : null;
+        const shown =
+          attempt !== null
+            ? { ...record, note: messages[attempt] }
+            : isScripted(record)
+              ? { ...record, isMine: true, note: '' }
+              : record;
+        if (record !== marked || record.batch === undefined || (attempt ?? 'yours') !== 'yours') return shown;
+        return { ...shown, note: messages.batchOf(record.batch.recordCount) };
+      }) ?? null
     );
-  }, [records, notes, messages, isScripted]);
+  }, [records, notes, messages, isScripted, marked]);
   const { window, highWatermark, rise } = useSharedWindow(key, rows);
   const shown = useMemo(() => drawnReplica(replica, details), [replica, details]);
   const { width, height } = card.tank;
@@ -111,7 +120,14 @@ export function BrokerTank({ card, layout, partition, broker, replica, details }
             hidesEpochs={!details.epochs}
             rise={rise}
           >
-            <FollowedRows {...marks} records={records} />
+            <BatchOutlines
+              {...{ records, width }}
+              followed={marked?.batch}
+              logEndOffset={replica.logEndOffset}
+              window={own}
+              rowHeight={marks.rowHeight}
+            />
+            <FollowedRows {...marks} records={followed} />
             {message === undefined ? null : <FoldedMessage {...marks} record={message} isDead={isDead} />}
             <MissingRows {...marks} behindCount={behindCount} isPoweredOff={broker.process === 'off'} />
             {hasOwnWatermark ? <OwnWatermark {...marks} /> : null}

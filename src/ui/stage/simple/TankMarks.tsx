@@ -21,19 +21,13 @@ interface MarkProps {
 
 /** Outlines the sample record that the story follows. */
 export function FollowedRows({
-  replica,
   records,
   window,
   width,
   rowHeight,
-}: MarkProps & { readonly records: readonly RecordView[] | null }) {
-  const followed = usePlayground(({ stageStory }) =>
-    stageStory?.record?.partition === replica.key ? stageStory.record : null,
-  );
+}: MarkProps & { readonly records: readonly RecordView[] }) {
   return records
-    ?.filter(
-      ({ offset, value, isMine }) => !isMine && followed?.offsets.includes(offset) === true && followed.value === value,
-    )
+    .filter(({ isMine }) => !isMine)
     .map(({ offset }) => {
       const level = foldAround(window, offset)?.first ?? levelOf(window, offset);
       const { radius, ...box } = recordBox(level, width, rowHeight);
