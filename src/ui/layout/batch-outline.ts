@@ -45,10 +45,7 @@ export function batchOutlinePath(batch: OffsetRange, tank: OutlinedTank): string
     isOpen
       ? `M${left} ${y + inwards}V${y}M${right} ${y + inwards}V${y}`
       : `M${left} ${y + inwards}Q${left} ${y} ${left + radius} ${y}H${right - radius}Q${right} ${y} ${right} ${y + inwards}`;
-  const [top, bottom] = [
-    Math.round(-rows.end * rowHeight * 10 + 10) / 10,
-    Math.round(-rows.from * rowHeight * 10 - 10) / 10,
-  ];
+  const [top, bottom] = [1 - rows.end * rowHeight, -1 - rows.from * rowHeight];
   const sides = [left, right].map((x) => `M${x} ${top + radius}V${bottom - radius}`).join('');
   return edge(top, radius, rows.isOpenAbove) + sides + edge(bottom, -radius, rows.isOpenBelow);
 }

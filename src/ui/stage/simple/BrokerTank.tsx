@@ -37,40 +37,15 @@ interface BrokerTankProps {
 /** Draws a broker's log of the partition in focus, and beside the leader's log its view of all logs. */
 export function BrokerTank({ card, layout, partition, broker, replica, details }: BrokerTankProps) {
   const { store } = usePage().playground;
-  const { simple, messages } = useStrings().stage;
+  const { simple } = useStrings().stage;
   const { brokerId } = broker;
   const { key } = partition;
   const rows = layout.tankRows;
   const records = usePlayground((state) => recordsOnBroker(state.focus, key, brokerId));
   const isDead = isDown(broker) || replica.role === 'failed';
-  const notes = usePlayground(
-    useShallow(({ focus }) =>
-      (records ?? [])
-        .filter(({ isMine }) => isMine)
-        .map((record) =>
-          noteOf(record, focus?.message?.delivery, isDead && record.offset >= committedOffsetOf(replica)),
-        ),
-    ),
-  );
-  const isScripted = useIsScripted();
   const followed = usePlayground(useShallow((state) => followedRecords(state, key, brokerId)));
   const marked = usePlayground((state) => markedRecord(state, key, brokerId));
-  const contents = useMemo(() => {
-    const mine = records?.filter(({ isMine }) => isMine) ?? [];
-    return (
-      records?.map((record): TankRecord => {
-        const attempt = record.isMine ? (notes[mine.indexOf(record)] ?? 'yours') : null;
-        const shown =
-          attempt !== null
-            ? { ...record, note: messages[attempt] }
-            : isScripted(record)
-              ? { ...record, isMine: true, note: '' }
-              : record;
-        if (record !== marked || record.batch === undefined || (attempt ?? 'yours') !== 'yours') return shown;
-        return { ...shown, note: messages.batchOf(record.batch.recordCount) };
-      }) ?? null
-    );
-  }, [records, notes, messages, isScripted, marked]);
+  const contents = useNotedRecords(records, { replica, isDead, marked });
   const { window, highWatermark, rise } = useSharedWindow(key, rows);
   const shown = useMemo(() => drawnReplica(replica, details), [replica, details]);
   const { width, height } = card.tank;
@@ -160,6 +135,47 @@ export function BrokerTank({ card, layout, partition, broker, replica, details }
 const MIN_WIDTH_FOR_CAPTION = 68;
 /** In a lower tank, the numbers above short posts would reach the caption. */
 const MIN_HEIGHT_FOR_CAPTION = 92;
+
+interface NoteContext {
+  readonly replica: ReplicaView;
+  readonly isDead: boolean;
+  /** The record whose batch stands out. */
+  readonly marked: RecordView | undefined;
+}
+
+/** Returns the records with their notes: which attempt the user's message is, or else the size of the marked batch. */
+function useNotedRecords(
+  records: readonly RecordView[] | null,
+  { replica, isDead, marked }: NoteContext,
+): readonly TankRecord[] | null {
+  const { messages } = useStrings().stage;
+  const notes = usePlayground(
+    useShallow(({ focus }) =>
+      (records ?? [])
+        .filter(({ isMine }) => isMine)
+        .map((record) =>
+          noteOf(record, focus?.message?.delivery, isDead && record.offset >= committedOffsetOf(replica)),
+        ),
+    ),
+  );
+  const isScripted = useIsScripted();
+  return useMemo(() => {
+    const mine = records?.filter(({ isMine }) => isMine) ?? [];
+    return (
+      records?.map((record): TankRecord => {
+        const attempt = record.isMine ? (notes[mine.indexOf(record)] ?? 'yours') : null;
+        const shown =
+          attempt !== null
+            ? { ...record, note: messages[attempt] }
+            : isScripted(record)
+              ? { ...record, isMine: true, note: '' }
+              : record;
+        if (record !== marked || record.batch === undefined || (attempt ?? 'yours') !== 'yours') return shown;
+        return { ...shown, note: messages.batchOf(record.batch.recordCount) };
+      }) ?? null
+    );
+  }, [records, notes, messages, isScripted, marked]);
+}
 
 /** Returns which attempt to send the user's message a record is. A stranded record is uncommitted on a dead broker. */
 function noteOf(
