@@ -27,3 +27,4 @@ export { FURTHER_PATHS, PATHS } from '../src/lessons/course/paths.ts';
 export { builtInScenarios } from '../src/scenario/built-in/built-in-scenarios.ts';
 export { ownLesson } from '../src/lessons/own-lesson.test-support.ts';
 export { diskFrameLink } from '../src/testing/disk-frames.ts';
+export { producerFrameLink } from '../src/testing/producer-frames.ts';

@@ -41,6 +41,7 @@ export const {
   lessonsKo,
   ownLesson,
   packJson,
+  producerFrameLink,
   PATHS,
   playHostRun,
   scenarioAsChosen,

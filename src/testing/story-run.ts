@@ -3,7 +3,7 @@ import type { Scenario } from '../engine/world/scenario.ts';
 import { issueCommand } from '../engine/world/world.ts';
 import { newWorld } from '../engine/world/new-world.ts';
 import type { World } from '../engine/world/world-state.ts';
-import { projectDisk } from '../projection/story/disk/project-disk.ts';
+import { withCloseUp } from '../projection/story/project-close-up.ts';
 import type { PacePlan } from '../projection/story/pace-plan.ts';
 import type { StoryView, StoryWatch } from '../projection/story/story-view.ts';
 import { BranchHistory } from '../runtime/history/branch-history.ts';
@@ -21,8 +21,7 @@ const REPLICAS_WATCH: StoryWatch = {
 
 /** Returns a story as the page receives it. */
 export function storyViewAt(story: BranchStory, world: World): StoryView {
-  const { disk } = story.watch;
-  return { ...story.viewAt(world), ...(disk && { disk: projectDisk(world, disk, story.builderAt(world)) }) };
+  return withCloseUp(story.viewAt(world), world, story.builderAt(world), story.watch);
 }
 
 /** Runs a scenario's cluster without its script, and tells its story as the history Worker does. */

@@ -1,4 +1,4 @@
-import type { ProducerView } from '../../projection/machines-view.ts';
+import type { SenderView } from '../../projection/story/producer/sender-view.ts';
 import type { View } from '../../projection/view.ts';
 import type { PlaygroundState } from './playground-store.ts';
 import { focusPartition } from './selectors.ts';
@@ -21,8 +21,8 @@ export function sendersOf({
     ...consumers.flatMap(({ host, name, processor }) =>
       processor === undefined ? [] : [{ host, name, topic: processor.outputTopic }],
     ),
-    ...externals.flatMap(({ host, produced }) =>
-      produced === null ? [] : [{ host, name: host, topic: produced.topic }],
+    ...externals.flatMap(({ host, name, produced }) =>
+      produced === null ? [] : [{ host, name: name === '' ? host : name, topic: produced.topic }],
     ),
   ];
 }
@@ -34,8 +34,8 @@ export function shownSender(state: PlaygroundState): Sender | null {
   return chosen ?? senders.find((sender) => sender.topic === topic) ?? senders[0] ?? null;
 }
 
-/** Returns the drawn client's row, if it is a producer that takes the user's records and configs. */
-export function shownProducerRow(state: PlaygroundState): ProducerView | null {
-  const host = shownSender(state)?.host;
-  return state.view.producers.find((row) => row.host === host) ?? null;
+/** Returns the inside of that client, or null until it has arrived. */
+export function drawnSender(state: PlaygroundState): SenderView | null {
+  const sender = state.stageStory?.producer;
+  return sender !== undefined && sender.host === shownSender(state)?.host ? sender : null;
 }

@@ -65,13 +65,15 @@ function partsOf(ends: MessageEnds, message: WireMessage): readonly MessagePart[
   const { watch, client } = ends;
   const program = programOf(client);
   const isBroker = brokerOfProgram(program) !== null;
-  const isDrawn = isBroker || (watch.clients?.includes(client.environment.spec.host) ?? true);
+  const isDrawn =
+    (isBroker && watch.stage !== 'producer') || (watch.clients?.includes(client.environment.spec.host) ?? true);
   if (!isDrawn || isDatabaseMessage(message) || (!isBroker && program.kind === 'kraft')) return null;
   if (program.kind === 'admin' && !(watch.stage === 'disk' && 'api' in message && message.api === 'Fetch')) return null;
   const hasBrokers = drawsBrokers(watch.stage);
   if (message.kind !== 'request' && message.kind !== 'response')
     return isBroker && hasBrokers ? describeZooKeeper(ends, message) : null;
   if (isBroker && hasBrokers === (message.api === 'WriteTxnMarkers')) return null;
+  if (watch.stage === 'producer' && message.api !== 'Produce') return null;
   if (message.api === 'Fetch' && isMetadataFetch(message)) return describeControl(ends, message);
   const records =
     message.kind === 'request' ? describeRecordsRequest(ends, message) : describeRecordsResponse(ends, message);

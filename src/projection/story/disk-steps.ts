@@ -25,8 +25,10 @@ export function isDiskEvent(
   return disk !== undefined && host === brokerHost(disk.brokerId) && DISK_EVENTS.has(event.type);
 }
 
-/** Returns whether Auto and Next event stop for a step. Disk draws only the records that its broker sends and receives. */
-export function isPaced({ disk }: StoryWatch, step: StoryStep): boolean {
+/** Returns whether Auto and Next event stop for a step. A close-up draws only what its machine takes part in. */
+export function isPaced({ disk, producer }: StoryWatch, step: StoryStep): boolean {
+  if (producer !== undefined && step.kind === 'decision')
+    return step.host === producer.host || step.event.type === 'RecordsAppended' || step.event.type === 'LeaderElected';
   return disk === undefined || step.kind === 'decision' || isAtBroker(step.message, brokerHost(disk.brokerId));
 }
 

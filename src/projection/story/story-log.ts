@@ -57,6 +57,7 @@ export class StoryLog {
       this.watch.stage === 'cluster' && event.type === 'LeaderElected' && this.watch.topics.includes(event.topic);
     if (
       !isOfRow &&
+      record.host !== this.watch.producer?.host &&
       'topic' in event &&
       'partition' in event &&
       !isWatched(this.watch, `${event.topic}-${event.partition}`)

@@ -1,6 +1,7 @@
 import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { DiskWatch, ReplicaDiskView } from '../disk/replica-disk-view.ts';
+import type { SenderView, SenderWatch } from './producer/sender-view.ts';
 import type { PartitionKey, TraceEvent } from '../view.ts';
 
 export const STORY_STAGES = ['cluster', 'replicas', 'partitions', 'network', 'disk', 'producer'] as const;
@@ -22,6 +23,12 @@ export interface StoryWatch {
   readonly followsSamples: boolean;
   /** This is set for Disk, whose story is that of Replicas with one broker's files. */
   readonly disk?: DiskWatch;
+  /** This is set for Producer, whose story has only that client's Produce requests. */
+  readonly producer?: SenderWatch;
+}
+
+export function isOfCloseUp({ disk, producer }: StoryWatch): boolean {
+  return disk !== undefined || producer !== undefined;
 }
 
 /**
@@ -41,6 +48,7 @@ export interface StoryView {
   /** The virtual time over which the stage draws an effect, such as the rise of the water. */
   readonly settleUs: number;
   readonly disk?: ReplicaDiskView;
+  readonly producer?: SenderView;
 }
 
 export interface StoryCause {

@@ -1,3 +1,4 @@
+import { isOfCloseUp } from '../../projection/story/story-view.ts';
 import type { ToViewPort } from '../api/messages.ts';
 
 const PANEL_MESSAGES = [
@@ -20,7 +21,7 @@ export function isPanelMessage(message: ToViewPort): message is PanelMessage {
   return PANEL_MESSAGES.some((type) => type === message.type);
 }
 
-/** Disk's projection is loaded with the panels too. */
+/** The projections of the close-ups are loaded with the panels too. */
 export function needsPanels(message: ToViewPort): boolean {
-  return message.type === 'watchStory' ? message.watch?.disk !== undefined : isPanelMessage(message);
+  return message.type === 'watchStory' ? message.watch !== null && isOfCloseUp(message.watch) : isPanelMessage(message);
 }

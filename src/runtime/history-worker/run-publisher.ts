@@ -62,7 +62,7 @@ export class RunPublisher implements HistoryObserver {
     this.createPanels = createPanels;
     this.story = new StoryPublisher(
       (message) => this.post(message),
-      (...args) => this.openPanels().projectDisk(...args),
+      (...args) => this.openPanels().withCloseUp(...args),
     );
     port.onMessage((message) => this.take(message));
   }

@@ -3,7 +3,7 @@ import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import type { Runner } from '../../engine/machine/runner.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { share } from '../../projection/share.ts';
-import type { StoryView, StoryWatch } from '../../projection/story/story-view.ts';
+import { isOfCloseUp, type StoryView, type StoryWatch } from '../../projection/story/story-view.ts';
 import type { FromViewPort, ToViewPort } from '../api/messages.ts';
 import { BranchStory } from '../history/branch-story.ts';
 import { previousStepUs } from '../history/previous-step.ts';
@@ -14,21 +14,21 @@ import type { WatchedPanels } from './watched-panels.ts';
 type StoryRequest = Extract<ToViewPort, { type: 'watchStory' | 'watchPace' | 'findNextStep' }>;
 
 /** Its code is loaded with that of the panels. */
-type DiskProjection = WatchedPanels['projectDisk'];
+type CloseUpProjection = WatchedPanels['withCloseUp'];
 
 /** Sends the stage its story, and Auto its plan. Neither costs anything while it is not watched. */
 export class StoryPublisher {
   private readonly post: (message: FromViewPort) => void;
-  private readonly projectDisk: DiskProjection;
+  private readonly withCloseUp: CloseUpProjection;
   private watch: StoryWatch | null = null;
   private plansPace = false;
   private story: BranchStory | null = null;
   private lookahead: StoryLookahead | null = null;
   private view: StoryView | undefined;
 
-  constructor(post: (message: FromViewPort) => void, projectDisk: DiskProjection) {
+  constructor(post: (message: FromViewPort) => void, withCloseUp: CloseUpProjection) {
     this.post = post;
-    this.projectDisk = projectDisk;
+    this.withCloseUp = withCloseUp;
   }
 
   take(message: StoryRequest, shown: BranchView | null): void {
@@ -71,8 +71,11 @@ export class StoryPublisher {
     const story = this.storyOf(shown);
     if (story === null) return;
     const world = shown.world();
-    const disk = this.watch?.disk && { disk: this.projectDisk(world, this.watch.disk, story.builderAt(world)) };
-    const view = share(this.view, { ...story.viewAt(world), ...disk });
+    const { watch } = this;
+    const plain = story.viewAt(world);
+    const whole =
+      watch !== null && isOfCloseUp(watch) ? this.withCloseUp(plain, world, story.builderAt(world), watch) : plain;
+    const view = share(this.view, whole);
     if (view !== this.view) this.post({ type: 'stageStory', view });
     this.view = view;
     this.lookAhead(shown);

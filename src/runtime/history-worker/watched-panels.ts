@@ -4,7 +4,7 @@ import { projectClients, type ClientsSnapshot } from '../../projection/clients/p
 import type { ControllersWatch } from '../../projection/controller/controller-view.ts';
 import { projectControllers, type ControllersSnapshot } from '../../projection/controller/project-controllers.ts';
 import { filesSignature, projectFiles, readFilesOf, type FilesWatch } from '../../projection/disk/files-view.ts';
-import { projectDisk } from '../../projection/story/disk/project-disk.ts';
+import { withCloseUp } from '../../projection/story/project-close-up.ts';
 import { metricsSince } from '../../projection/metrics/metrics-since.ts';
 import { projectZnodes, type ZnodesSnapshot } from '../../projection/znodes/project-znodes.ts';
 import { flowPanel } from './flow-panel.ts';
@@ -25,7 +25,7 @@ export interface WatchedPanels {
   readonly forget: () => void;
   /** Resends the metric series in full, because a seek may remove samples. */
   readonly resetSamples: () => void;
-  readonly projectDisk: typeof projectDisk;
+  readonly withCloseUp: typeof withCloseUp;
 }
 
 export function watchedPanels(post: (message: FromViewPort) => void, branch: () => BranchView): WatchedPanels {
@@ -138,6 +138,6 @@ export function watchedPanels(post: (message: FromViewPort) => void, branch: () 
       resetSamples();
     },
     resetSamples,
-    projectDisk,
+    withCloseUp,
   };
 }

@@ -105,6 +105,7 @@ const message = variants('a message', 'type', {
         topics: names,
         clients: nullable(names),
         followsSamples: flag,
+        producer: optional(object({ host: name, topic: name, partitionCount: integer({ min: 0, max: 100_000 }) })),
         disk: optional(
           object({
             brokerId: number,

@@ -1,6 +1,8 @@
 import { clusterEn } from './cluster-en.ts';
 import { diskEn } from './disk-en.ts';
 import { diskReportsEn } from './disk-reports-en.ts';
+import { producerEn } from './producer-en.ts';
+import { producerReportsEn } from './producer-reports-en.ts';
 import { clientsEn } from './clients-en.ts';
 import { codeEn } from './code-en.ts';
 import { codecComparisonEn } from './codec-comparison-en.ts';
@@ -41,6 +43,8 @@ export const panelStringsEn = {
   cluster: clusterEn,
   disk: diskEn,
   diskReports: diskReportsEn,
+  producer: producerEn,
+  producerReports: producerReportsEn,
   clients: clientsEn,
   stageMenu: stageMenuEn,
   inspector: overviewEn,

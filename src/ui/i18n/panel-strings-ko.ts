@@ -1,6 +1,8 @@
 import { clusterKo } from './cluster-ko.ts';
 import { diskKo } from './disk-ko.ts';
 import { diskReportsKo } from './disk-reports-ko.ts';
+import { producerKo } from './producer-ko.ts';
+import { producerReportsKo } from './producer-reports-ko.ts';
 import { clientsKo } from './clients-ko.ts';
 import { codeKo } from './code-ko.ts';
 import { codecComparisonKo } from './codec-comparison-ko.ts';
@@ -41,6 +43,8 @@ export const panelStringsKo: PanelStrings = {
   cluster: clusterKo,
   disk: diskKo,
   diskReports: diskReportsKo,
+  producer: producerKo,
+  producerReports: producerReportsKo,
   clients: clientsKo,
   stageMenu: stageMenuKo,
   inspector: overviewKo,

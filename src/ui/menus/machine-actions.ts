@@ -37,7 +37,7 @@ export function machineActions(view: View, host: string): MachineAction[] {
   // A real client's process is not part of the simulation, but its network links are.
   const external = view.externals.find((row) => row.host === host);
   if (external !== undefined)
-    return [...networkActions(view, host), ...(external.produced === null ? [] : [loseAcknowledgment(host)])];
+    return [...networkActions(view, host), ...(mayLoseAcknowledgment(view, host) ? [loseAcknowledgment(host)] : [])];
   const process = processOnHost(view, host);
   if (process === null) return [];
   const actions: MachineAction[] = [];
@@ -55,8 +55,7 @@ export function machineActions(view: View, host: string): MachineAction[] {
   }
   if (process !== 'off') add('powerOff', 'powerOff');
   actions.push(...networkActions(view, host));
-  if (!isDown({ process }) && view.producers.some((row) => row.host === host && row.acks !== 0))
-    actions.push(loseAcknowledgment(host));
+  if (mayLoseAcknowledgment(view, host)) actions.push(loseAcknowledgment(host));
   if ([...view.producers, ...view.consumers].some((row) => row.host === host))
     actions.push({ id: 'remove', commands: [{ type: 'removeClient', client: host }] });
   actions.push(...diskActions(view, host));
@@ -69,6 +68,14 @@ export function loseAcknowledgment(clientId: string): MachineAction {
     id: 'loseAcknowledgment',
     commands: [{ type: 'injectFault', api: 'Produce', action: 'dropResponse', clientId }],
   };
+}
+
+/** Returns whether a client waits for acknowledgments, as far as is known. */
+export function mayLoseAcknowledgment({ producers, externals }: View, host: string): boolean {
+  return (
+    producers.some((row) => row.host === host && row.acks !== 0 && !isDown(row)) ||
+    externals.some((row) => row.host === host && row.produced !== null)
+  );
 }
 
 /** Returns the actions that cut or restore all of a machine's links. */

@@ -9,9 +9,11 @@ import { usePage, usePanelStrings, usePlayground } from '../context/playground-c
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { sendCommands } from '../menus/use-send.ts';
 import { offersTinySegments, tinySegmentsCommands } from '../stage/disk/tiny-segments.ts';
+import { offersSmallBatches, smallBatchesCommands } from '../stage/producer/producer-settings.ts';
 import { codecReport } from './codec-report.ts';
 import { diskReport } from './disk-report.ts';
 import { narrationInputOf } from './narration-input.ts';
+import { producerReport } from './producer-report.ts';
 import { useNarrationStrings, type ReportSource } from './use-report.ts';
 
 interface CloseUpNarration {
@@ -35,11 +37,13 @@ const NARRATIONS: Readonly<Record<CloseUp, CloseUpNarration>> = {
     offeredCommands: tinySegmentsCommands,
   },
   producer: {
-    report: (state, _input, ofCluster, strings) =>
-      state.uiState.comparedSample === null ? ofCluster : codecReport(state, strings),
-    isOffered: () => false,
-    offerText: () => '',
-    offeredCommands: () => [],
+    report: (state, input, ofCluster, strings) =>
+      state.uiState.comparedSample === null
+        ? producerReport(state, input, ofCluster, strings.producerReports)
+        : codecReport(state, strings),
+    isOffered: offersSmallBatches,
+    offerText: ({ producer }) => producer.offer,
+    offeredCommands: smallBatchesCommands,
   },
 };
 

@@ -4,28 +4,20 @@ import { brokerHost } from '../../engine/metadata/hosts.ts';
 import { committedOffsetOf } from '../../projection/committed.ts';
 import type { Removal, ReplicaDiskView } from '../../projection/disk/replica-disk-view.ts';
 import { brokerById, replicaOn } from '../../projection/lookup.ts';
-import { isAbout, type ReportSubject } from '../../projection/story/narration/report-subject.ts';
+import type { ReportSubject } from '../../projection/story/narration/report-subject.ts';
 import {
-  isAlarm,
   RECENT_US,
   type NarrationInput,
   type Report,
   type ReportText,
 } from '../../projection/story/narration/report.ts';
-import { alarmOf } from '../../projection/story/narration/select-report.ts';
-import { READING_US } from '../../projection/story/story-frame.ts';
 import type { BrokerView, View } from '../../projection/view.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
+import { chooseReport, type CloseUpReport } from './close-up-report.ts';
 
 type Strings = PanelDictionary['diskReports'];
 
-/** An outcome elsewhere in the cluster has the headline for this long before the disk gets it back. */
-const OTHER_OUTCOME_US = 4_000_000;
-
-interface DiskReport extends ReportText {
-  readonly atUs: number;
-  /** An `event` is shown in place of the cluster's story. A `routine` report waits until that has been told. */
-  readonly rank: 'event' | 'routine';
+interface DiskReport extends Omit<CloseUpReport, 'about'> {
   readonly kinds: readonly ReportSubject['kind'][];
 }
 
@@ -38,46 +30,20 @@ interface Context {
 
 /** Returns what the narrator says on Disk, given what it would say on Replicas. */
 export function diskReport(state: PlaygroundState, input: NarrationInput, ofCluster: Report, strings: Strings): Report {
-  const { view, uiState } = state;
+  const { view } = state;
   const disk = shownDisk(state);
   const broker = brokerById(view, disk?.brokerId ?? null);
   if (disk === null || broker === undefined || disk.folder === null) return ofCluster;
   const context = { disk, broker, view, strings };
-  const aboutOf = ({ kinds }: DiskReport): ReportSubject[] =>
-    kinds.map((kind) => ({ kind, key: disk.key, host: brokerHost(disk.brokerId) }));
-  const own = [...downReports(context), ...changeReports(context), ...stateReports(context)].find(
-    (report) => isAbout({ about: aboutOf(report) }, uiState.subjects) && outranks(report, ofCluster, view),
-  );
   // Tiny segments can stop a follower for good, which matters more than another write.
   const hasStoppedFollower = view.brokers.some((one) => replicaOn(one, disk.key)?.hasStoppedFetching === true);
-  if (own === undefined || (own.rank === 'routine' && hasStoppedFollower && ofCluster.headline !== ''))
-    return ofCluster;
-  // Until a lesson's prediction is made, an explanation could give the answer away.
-  const detail = uiState.lesson !== null && uiState.commandsRejected !== null ? '' : own.detail;
-  // An outage or a loss stays in view, except beside a lesson's paragraph.
-  const alarm = uiState.subjects === null ? alarmOf(input) : '';
-  const loss = ofCluster.priority === 'loss' ? ofCluster.headline : '';
-  const isEvent = own.rank === 'event';
-  return {
-    headline: own.headline,
-    detail: [...new Set([loss, detail, alarm])].filter((text) => text !== '').join(' '),
-    role: isEvent ? 'outcome' : 'state',
-    priority: isEvent ? 'reaction' : 'routine',
-    atUs: own.atUs,
-    question: ofCluster.question,
-    about: aboutOf(own),
-  };
-}
-
-function outranks({ rank, atUs }: DiskReport, other: Report, { nowUs, commands }: View): boolean {
-  if (other.headline === '') return true;
-  const actionUs = commands.action?.atUs ?? -Infinity;
-  // A later action is acknowledged first.
-  if (rank === 'event') return atUs >= actionUs || nowUs >= actionUs + READING_US;
-  if (isAlarm(other) || other.role === 'cause' || other.role === 'wait') return false;
-  return other.role === 'state'
-    ? other.priority === 'background' || other.priority === 'routine' || atUs > 0
-    : nowUs >= (other.endUs ?? other.atUs) + OTHER_OUTCOME_US;
+  const reports = [...downReports(context), ...changeReports(context), ...stateReports(context)]
+    .filter(({ rank }) => rank === 'event' || !hasStoppedFollower || ofCluster.headline === '')
+    .map(({ kinds, ...report }) => ({
+      ...report,
+      about: kinds.map((kind) => ({ kind, key: disk.key, host: brokerHost(disk.brokerId) })),
+    }));
+  return chooseReport(state, input, ofCluster, reports);
 }
 
 function downReports({ disk, broker, view, strings }: Context): readonly DiskReport[] {

@@ -19,6 +19,7 @@ import {
   type OutgoingRecord,
   type ProducerBatch,
   type ProducerState,
+  type Reading,
   type Work,
 } from './producer-state.ts';
 import { METADATA_UNSUPPORTED } from '../shared/error-messages.ts';
@@ -159,13 +160,13 @@ function appendRecord(work: Work, record: OutgoingRecord): boolean {
  * Returns the topic's metadata, or null if the topic or the record's partition is unknown
  * (KafkaProducer.waitOnMetadata).
  */
-function metadataFor(work: Work, record: OutgoingRecord): TopicMetadata | null {
+function metadataFor(work: Reading, record: OutgoingRecord): TopicMetadata | null {
   const known = topicOf(work.state.metadata, record.topic);
   return known !== undefined && (record.partition ?? 0) < known.partitions.length ? known : null;
 }
 
 /** Returns whether a send() is blocked on buffer memory (BufferPool.queued). */
-export function isMemoryExhausted(work: Work): boolean {
+export function isMemoryExhausted(work: Reading): boolean {
   const first = work.state.blocked[0];
   return first !== undefined && metadataFor(work, first.record) !== null;
 }
@@ -218,6 +219,7 @@ function appendTo(
   batches[last === null ? queue.length : queue.length - 1] = batch;
   work.state.queues = mapSet(work.state.queues, key, batches);
   work.state.usedBytes = work.state.usedBytes + wantedBytes;
+  work.state.lastPlacement = { record, partition: place.partition, atUs: work.scope.context.nowUs };
   const after = estimatedBytes(work, batch);
   return { bytes: after - before, batchIsFull: after >= batch.bufferBytes };
 }
@@ -294,6 +296,7 @@ function newBatch(
     notBeforeUs: 0,
     closed: false,
     sentLeaderEpoch: -1,
+    sentBytes: 0,
   };
 }
 
@@ -320,6 +323,7 @@ export function copyBatch(batch: ProducerBatch): Mutable<ProducerBatch> {
     notBeforeUs: batch.notBeforeUs,
     closed: batch.closed,
     sentLeaderEpoch: batch.sentLeaderEpoch,
+    sentBytes: batch.sentBytes,
   };
 }
 

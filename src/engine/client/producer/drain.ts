@@ -1,18 +1,21 @@
-import { assignFields } from '../../kernel/mutable.ts';
+import { assignFields, type Mutable } from '../../kernel/mutable.ts';
 import { mapDelete, mapEntries, mapForEach, mapGet, mapMin, mapSet } from '../../kernel/persistent-map.ts';
 import { msToUs, type InstantUs } from '../../kernel/units.ts';
 import { leaderOf, partitionOf, requestUpdate } from '../shared/metadata.ts';
 import { copyBatch, isMemoryExhausted } from './accumulator.ts';
 import { estimatedBytes } from './compression.ts';
 import { assignSequence, mayDrain } from './idempotence.ts';
-import type { ProducerBatch, Work } from './producer-state.ts';
+import type { DrainReason, ProducerBatch, Reading, Work } from './producer-state.ts';
 import { isCompleting } from './txn-state.ts';
 
 /** The batches drained for one node (RecordAccumulator.ready and drain). */
 
 export interface Drained {
   readonly nodeId: number;
-  readonly batches: readonly ProducerBatch[];
+  /** These are new copies, which the sender completes. */
+  readonly batches: readonly Mutable<ProducerBatch>[];
+  /** The reason for each batch. */
+  readonly reasons: readonly DrainReason[];
 }
 
 const NOTHING: readonly Drained[] = [];
@@ -32,7 +35,12 @@ export function drain(
   // Fast path for a producer that outpaces its brokers: nothing can be sent, and the drain order does not change.
   if (nodes.length === 0 && work.state.drainFrom === null)
     return { drained: NOTHING, nextUs: nextReadyUs(work, nowUs) };
-  const drained: { readonly nodeId: number; readonly batches: ProducerBatch[]; bytes: number }[] = [];
+  const drained: {
+    readonly nodeId: number;
+    batches: Mutable<ProducerBatch>[];
+    reasons: DrainReason[];
+    bytes: number;
+  }[] = [];
   let nextUs = Infinity;
   let drainFrom: string | null = null;
   for (const [key, queue] of queuesInDrainOrder(work)) {
@@ -51,13 +59,14 @@ export function drain(
       continue;
     }
     const known = drained.find(({ nodeId }) => nodeId === leader.nodeId);
-    const request = known ?? { nodeId: leader.nodeId, batches: [], bytes: 0 };
+    const request = known ?? { nodeId: leader.nodeId, batches: [], reasons: [], bytes: 0 };
     const bytes = request.bytes + estimatedBytes(work, first);
     if (request.batches.length > 0 && bytes > work.state.settings.maxRequestBytes) {
       drainFrom ??= key;
       continue;
     }
     request.bytes = bytes;
+    request.reasons.push(mayWait ? 'sameBroker' : readyReason(work, queue, first));
     request.batches.push(takeFirst(work, key, queue));
     if (known === undefined) drained.push(request);
   }
@@ -108,7 +117,7 @@ function queuesInDrainOrder(work: Work): readonly (readonly [string, readonly Pr
   return at <= 0 ? entries : [...entries.slice(at), ...entries.slice(0, at)];
 }
 
-function takeFirst(work: Work, key: string, queue: readonly ProducerBatch[]): ProducerBatch {
+function takeFirst(work: Work, key: string, queue: readonly ProducerBatch[]): Mutable<ProducerBatch> {
   const batch = assignFields(copyBatch(queue[0] as ProducerBatch), { closed: true });
   batch.sentLeaderEpoch = leaderEpochOf(work, batch);
   assignSequence(work, batch);
@@ -117,7 +126,7 @@ function takeFirst(work: Work, key: string, queue: readonly ProducerBatch[]): Pr
   return batch;
 }
 
-function leaderEpochOf(work: Work, batch: ProducerBatch): number {
+function leaderEpochOf(work: Reading, batch: ProducerBatch): number {
   return partitionOf(work.state.metadata, batch.topic, batch.partition)?.leaderEpoch ?? -1;
 }
 
@@ -126,15 +135,27 @@ function leaderEpochOf(work: Work, batch: ProducerBatch): number {
  * memory is exhausted, or when the transaction ends or the producer closes. A retry waits for its backoff unless the
  * leader changed (shouldBackoff).
  */
-function readyAtUs(work: Work, queue: readonly ProducerBatch[]): InstantUs {
+export function readyAtUs(work: Reading, queue: readonly ProducerBatch[]): InstantUs {
   const first = queue[0];
   if (first === undefined) return Infinity;
   const { settings, transactionManager, successor } = work.state;
   if (first.attempts > 0) return leaderEpochOf(work, first) > first.sentLeaderEpoch ? 0 : first.notBeforeUs;
-  const full = queue.length > 1 || first.closed || estimatedBytes(work, first) >= first.bufferBytes;
   const isWanted =
     isMemoryExhausted(work) || successor !== null || (transactionManager !== null && isCompleting(transactionManager));
-  return full || isWanted ? 0 : first.createdUs + msToUs(settings.lingerMs);
+  return isFull(work, queue, first) || isWanted ? 0 : first.createdUs + msToUs(settings.lingerMs);
+}
+
+function isFull(work: Reading, queue: readonly ProducerBatch[], first: ProducerBatch): boolean {
+  return queue.length > 1 || first.closed || estimatedBytes(work, first) >= first.bufferBytes;
+}
+
+/** Returns why the first batch of a queue is ready. */
+function readyReason(work: Work, queue: readonly ProducerBatch[], first: ProducerBatch): DrainReason {
+  if (first.attempts > 0 || first.isSplit) return 'retry';
+  if (isFull(work, queue, first)) return 'full';
+  if (work.scope.context.nowUs >= first.createdUs + msToUs(work.state.settings.lingerMs)) return 'linger';
+  if (isMemoryExhausted(work)) return 'memory';
+  return work.state.successor === null ? 'transaction' : 'closing';
 }
 
 /**

@@ -48,6 +48,7 @@ export function takeExpiredInFlight(work: Work): Expired {
     const crcs = request.batches.flatMap((batch, i) => (left.includes(batch) ? (request.crcs[i] ?? []) : []));
     work.state.requests = mapSet(work.state.requests, tag, {
       nodeId: request.nodeId,
+      sentUs: request.sentUs,
       topicNames: request.topicNames,
       batches: left,
       crcs,

@@ -3,7 +3,7 @@ import type { Mutable } from '../../kernel/mutable.ts';
 import { mapDelete, mapEntries, mapGet, mapSet } from '../../kernel/persistent-map.ts';
 import { isRetriable, type ErrorName } from '../../protocol/errors.ts';
 import { incrementSequence } from '../../protocol/record-batch.ts';
-import { featuresOf, type ProducerBatch, type Work } from './producer-state.ts';
+import { featuresOf, type ProducerBatch, type Reading, type Work } from './producer-state.ts';
 import { abortableError, enqueue, fatalError, isCompleting, managerOf, transitionTo } from './txn-state.ts';
 import {
   copyManager,
@@ -291,7 +291,7 @@ export function markUnresolved(work: Work, batch: ProducerBatch, sequenced: Sequ
 }
 
 /** Returns a batch's sequence before it expires, for use if a late response arrives. */
-export function sequenceOf(work: Work, batch: ProducerBatch): SequencedBatch | null {
+export function sequenceOf(work: Reading, batch: ProducerBatch): SequencedBatch | null {
   return work.state.transactionManager === null ? null : (sequencedOf(work.state.transactionManager, batch) ?? null);
 }
 

@@ -58,5 +58,7 @@ export function newProducer(
     failed: 0,
     compressionRatios: emptyMap(),
     compressed: NOTHING_COMPRESSED,
+    lastDrained: [],
+    lastPlacement: null,
   };
 }

@@ -157,6 +157,8 @@ export interface ProducerBatch {
   readonly closed: boolean;
   /** The leader epoch at the last send, or -1. A retry skips its backoff if a newer leader is known. */
   readonly sentLeaderEpoch: number;
+  /** Its size in the last request, after compression, or 0 if it has not been sent. */
+  readonly sentBytes: number;
 }
 
 export interface ProducerRequest {
@@ -164,6 +166,7 @@ export interface ProducerRequest {
   readonly batches: readonly ProducerBatch[];
   /** The CRC of each batch as it was sent. */
   readonly crcs: readonly number[];
+  readonly sentUs: InstantUs;
   /** The batches of this request that expired in flight, with their sequences. */
   readonly expired: readonly ExpiredBatch[];
   /** The names of the topics that the request identifies by id, because the response has only the ids. */
@@ -173,6 +176,29 @@ export interface ProducerRequest {
 export interface ExpiredBatch {
   readonly batch: ProducerBatch;
   readonly sequence: SequencedBatch | null;
+}
+
+/** Why a batch left the accumulator. With `sameBroker` it was not ready, and joined the request of one that was. */
+export type DrainReason = 'retry' | 'full' | 'linger' | 'memory' | 'closing' | 'transaction' | 'sameBroker';
+
+/** The figures of a batch as it was put into a request. */
+export interface DrainedBatch {
+  readonly id: number;
+  readonly topic: string;
+  readonly partition: number;
+  readonly reason: DrainReason;
+  readonly createdUs: InstantUs;
+  readonly drainedUs: InstantUs;
+  readonly recordCount: number;
+  readonly uncompressedBytes: number;
+  readonly sentBytes: number;
+}
+
+/** The partition that a record was given. */
+export interface Placement {
+  readonly record: OutgoingRecord;
+  readonly partition: number;
+  readonly atUs: InstantUs;
 }
 
 export interface ProducerState {
@@ -226,6 +252,9 @@ export interface ProducerState {
   /** The CompressionRatioEstimator's estimate for each topic. It is empty without compression. */
   readonly compressionRatios: PersistentMap<number>;
   readonly compressed: CompressionStats;
+  /** The last few drained batches, oldest first, and the last appended record. They are only displayed. */
+  readonly lastDrained: readonly DrainedBatch[];
+  readonly lastPlacement: Placement | null;
 }
 
 export type ProducerScope = Scope<SystemEffect<WireMessage, ClientTrace>>;
@@ -260,6 +289,8 @@ export function copyProducer(state: ProducerState): Mutable<ProducerState> {
     failed: state.failed,
     compressionRatios: state.compressionRatios,
     compressed: state.compressed,
+    lastDrained: state.lastDrained,
+    lastPlacement: state.lastPlacement,
   };
 }
 
@@ -267,6 +298,11 @@ export function copyProducer(state: ProducerState): Mutable<ProducerState> {
 export interface Work {
   readonly state: Mutable<ProducerState>;
   readonly scope: ProducerScope;
+}
+
+/** What a function needs that only reads a producer. */
+export interface Reading {
+  readonly state: ProducerState;
 }
 
 /** Returns the features of the producer's release. */

@@ -1,3 +1,4 @@
+import { required } from '../../kernel/assert.ts';
 import { mapSet } from '../../kernel/persistent-map.ts';
 import { msToUs, type InstantUs, type Uuid } from '../../kernel/units.ts';
 import { backoffEndUs, canSend, connectNode } from '../../network-client/connect-node.ts';
@@ -13,7 +14,7 @@ import { METADATA_TAG, nextUpdateUs, onNodeChange, topicOf } from '../shared/met
 import { recordsOf, takeFromQueues, takeUndrained, unblock } from './accumulator.ts';
 import { resumeCalls } from './calls.ts';
 import { recordCompression } from './compression.ts';
-import { drain, updateNodeReadiness } from './drain.ts';
+import { drain, updateNodeReadiness, type Drained } from './drain.ts';
 import { takeExpired, takeExpiredInFlight } from './expiry.ts';
 import { bumpEpochAndResetId, producerFields, resolveSequences } from './idempotence.ts';
 import { abort, failExpired, onProduced, onRequestLost, onSentWithoutAck } from './produce-responses.ts';
@@ -129,7 +130,7 @@ function sendReady(work: Work): { readonly nextUs: InstantUs; readonly unready: 
       return isFree;
     });
     if (drained.length === 0) return { nextUs, unready };
-    for (const { nodeId, batches } of drained) sendBatches(work, nodeId, batches);
+    for (const request of drained) sendBatches(work, request);
   }
 }
 
@@ -160,7 +161,8 @@ function setSenderTimer(work: Work, atUs: InstantUs): void {
     });
 }
 
-function sendBatches(work: Work, nodeId: number, batches: readonly ProducerBatch[]): void {
+function sendBatches(work: Work, drained: Drained): void {
+  const { nodeId, batches } = drained;
   const { state, scope } = work;
   const node = state.metadata.brokers.find((broker) => broker.nodeId === nodeId);
   if (node === undefined) return;
@@ -169,6 +171,7 @@ function sendBatches(work: Work, nodeId: number, batches: readonly ProducerBatch
   const crcs: number[] = [];
   for (const batch of batches) {
     const bytes = encodeBatch(work, batch);
+    batch.sentBytes = bytes.length;
     crcs.push(storedCrc(bytes));
     const partitionData = topics.get(batch.topic) ?? [];
     partitionData.push(produceRequestPartitionProduceData({ index: batch.partition, records: [bytes] }));
@@ -185,7 +188,15 @@ function sendBatches(work: Work, nodeId: number, batches: readonly ProducerBatch
     ),
   });
   const topicNames = hasIds ? body.topicData.map(({ topicId, name }) => ({ topicId, name })) : [];
-  work.state.requests = mapSet(state.requests, tag, { nodeId, batches, crcs, expired: [], topicNames });
+  work.state.requests = mapSet(state.requests, tag, {
+    nodeId,
+    batches,
+    crcs,
+    sentUs: scope.context.nowUs,
+    expired: [],
+    topicNames,
+  });
+  rememberDrained(work, drained);
   applyNetworkResult(
     work,
     queueRequest(
@@ -195,6 +206,23 @@ function sendBatches(work: Work, nodeId: number, batches: readonly ProducerBatch
     ),
     onRequest,
   );
+}
+
+const REMEMBERED_BATCHES = 16;
+
+function rememberDrained(work: Work, { batches, reasons }: Drained): void {
+  const added = batches.map(({ id, topic, partition, createdUs, records, sizeBytes, sentBytes }, i) => ({
+    id,
+    topic,
+    partition,
+    reason: required(reasons[i], 'a reason for each drained batch'),
+    createdUs,
+    drainedUs: work.scope.context.nowUs,
+    recordCount: records.length,
+    uncompressedBytes: sizeBytes,
+    sentBytes,
+  }));
+  work.state.lastDrained = work.state.lastDrained.concat(added).slice(-REMEMBERED_BATCHES);
 }
 
 /** Encodes and compresses a batch. The bytes are not cached, so a retry compresses it again. */

@@ -120,6 +120,7 @@ function experiments({ view, stage, partition }: ExperimentInput): readonly Expe
   const members = consumers.filter((row) => row.group === group);
   const producer = view.producers.find((row) => row.topic === topic && row.process === 'running' && row.acks !== 0);
   const loseAcknowledgment = when(view.pendingFaults.length === 0, 'loseAcknowledgment', producer?.host);
+  if (stage === 'producer') return loseAcknowledgment;
   if (stage === 'replicas' || stage === 'disk')
     return [
       ...when(leader !== null, 'killLeader', brokerHost(leader ?? -1)),

@@ -20,8 +20,9 @@ import { IndexEntries } from './IndexEntries.tsx';
 import { LogMarks } from './LogMarks.tsx';
 import { Requests } from './Requests.tsx';
 import { Segments } from './Segments.tsx';
-import { SubjectMark } from './SubjectMark.tsx';
+import { SubjectMark } from '../shared/SubjectMark.tsx';
 import { Transfers } from './Transfers.tsx';
+import '../../theme/close-ups.css';
 import '../../theme/disk-stage.css';
 
 /** From this width on, the tiles have room for larger text. */

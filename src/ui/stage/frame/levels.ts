@@ -1,13 +1,14 @@
 import type { ComponentType } from 'react';
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 import { shownDisk } from '../../../app/store/shown-disk.ts';
+import { drawnSender, shownSender } from '../../../app/store/shown-producer.ts';
 import type { StoryWatch } from '../../../projection/story/story-view.ts';
 import type { PartitionView } from '../../../projection/view.ts';
 import type { Level } from '../../../scenario/links/view-state.ts';
 import { lazyComponent } from '../../components/lazy-component.tsx';
 import type { DrawingProps } from '../shared/drawing-props.ts';
 import { clusterStoryWatch } from '../cluster/story-watch.ts';
-import { diskStoryWatch, partitionsStoryWatch, replicasStoryWatch } from './story-watches.ts';
+import { diskStoryWatch, partitionsStoryWatch, producerStoryWatch, replicasStoryWatch } from './story-watches.ts';
 import { SimpleStage } from '../simple/SimpleStage.tsx';
 
 /** Everything that differs between the levels of the stage. */
@@ -52,8 +53,8 @@ export const LEVEL_DECLARATIONS: Readonly<Record<Level, LevelDeclaration>> = {
   producer: {
     Drawing: ProducerStage,
     subject: 'producer',
-    storyWatch: replicasStoryWatch,
-    hasRecords: () => true,
+    storyWatch: producerStoryWatch,
+    hasRecords: (state) => shownSender(state) === null || drawnSender(state) !== null,
   },
 };
 

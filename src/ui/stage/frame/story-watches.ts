@@ -1,5 +1,6 @@
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 import { diskBrokerOf } from '../../../app/store/shown-disk.ts';
+import { shownSender } from '../../../app/store/shown-producer.ts';
 import type { StoryWatch } from '../../../projection/story/story-view.ts';
 import type { PartitionView } from '../../../projection/view.ts';
 import { readerOf, writerOf } from '../simple/partition-clients.ts';
@@ -18,6 +19,15 @@ export function diskStoryWatch(state: PlaygroundState, partition: PartitionView)
   const { diskColumnCount: columnCount, chosenSegment: around, openBatch: opened } = state.uiState;
   const disk = { brokerId: diskBrokerOf(state, partition), columnCount, around, opened };
   return { stage: 'disk', focus: partition.key, topics: [partition.topic], clients: null, disk };
+}
+
+/** Producer draws one client, with the partitions of the topic that it writes to. */
+export function producerStoryWatch(state: PlaygroundState, { key }: PartitionView): LevelWatch {
+  const sender = shownSender(state);
+  if (sender === null) return { stage: 'producer', focus: key, topics: [], clients: [] };
+  const { host, topic } = sender;
+  const partitionCount = state.view.topics.find((row) => row.topic === topic)?.partitionCount ?? 0;
+  return { stage: 'producer', focus: key, topics: [topic], clients: [host], producer: { host, topic, partitionCount } };
 }
 
 /** Partitions draws a topic with all its clients, and the topic that a processor connects it to. */

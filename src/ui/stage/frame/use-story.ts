@@ -2,6 +2,7 @@ import { useEffect } from 'react';
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 import { focusPartition, showsNetwork } from '../../../app/store/selectors.ts';
 import type { StoryWatch } from '../../../projection/story/story-view.ts';
+import { isCloseUp } from '../../../scenario/links/view-state.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
 import { LEVEL_DECLARATIONS } from './levels.ts';
 
@@ -24,8 +25,8 @@ function storyWatchOf(state: PlaygroundState): StoryWatch | null {
 
 /** A lesson says whether records are its subject. Otherwise they are, until the user or a caption names another. */
 function followsSamples({ uiState, time, view, story }: PlaygroundState): boolean {
-  // Disk draws every append without slowing down.
-  if (uiState.level === 'disk') return false;
+  // A close-up draws every batch without slowing down.
+  if (isCloseUp(uiState.level)) return false;
   if (uiState.revealed !== null) return uiState.revealed.samples;
   return (story?.captions.length ?? 0) === 0 && !time.userCommands.some(({ atUs }) => atUs <= view.nowUs);
 }

@@ -5,14 +5,12 @@ import type { OffsetRange } from '../../../projection/view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useStrings } from '../../context/playground-context.tsx';
 import { measure } from '../../interactions/measure.ts';
-import { fitName, fitText } from '../../layout/text-measure.ts';
+import { fitName } from '../../layout/text-measure.ts';
 import { LogCell, RecordKey } from '../shared/Log.tsx';
 import type { ShareRecords } from '../../../projection/share-groups-view.ts';
 import { useIsScripted } from '../../messages/use-is-scripted.ts';
+import { shortValue } from '../shared/short-value.ts';
 import { useSubject } from '../shared/use-subject.ts';
-
-/** A sample value such as `order #1042` is shortened to its number, and one such as `v-29abcde` loses its padding. */
-const SERIAL_VALUE = /^(?:\p{L}+ )+(#[\d-]+) *…?$|^(v\d*-\d+)(?:abc[a-z…]*|[A-Z]{3}[A-Z…]*)$/u;
 
 interface CellProps {
   readonly partitionKey: string;
@@ -21,12 +19,6 @@ interface CellProps {
   readonly isCommitted: boolean;
   /** How often the open group processed the records. It is 0 if they were skipped, and 1 if there is nothing to report. */
   readonly times: number;
-}
-
-/** Shortens a sample value to its number, and any other value to the width. */
-export function shortValue(value: string, width: number): string {
-  const [, number, name] = SERIAL_VALUE.exec(value) ?? [];
-  return fitText(number ?? name ?? value, { size: 12 }, { width, measure });
 }
 
 export function lookOf({ control, isMine, transaction }: LaneRecord, isCommitted: boolean): string {

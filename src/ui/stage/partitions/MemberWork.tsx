@@ -4,7 +4,7 @@ import type { Member } from '../../../projection/lanes/readers.ts';
 import { useFrame, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { useMedia } from '../../interactions/use-media.ts';
 import { clamp } from '../../layout/geometry.ts';
-import { shortValue } from './LaneCells.tsx';
+import { shortValue } from '../shared/short-value.ts';
 import type { MemberNote } from './member-notes.ts';
 
 /** Shows what a member is doing: a record that it processes, a note, or its last record until that is committed. */

@@ -1,7 +1,7 @@
 import type { ProcessorView } from '../../../projection/machines-view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useStrings } from '../../context/playground-context.tsx';
-import { shortValue } from './LaneCells.tsx';
+import { shortValue } from '../shared/short-value.ts';
 
 /** Shows how far a processor has come with its batch. */
 export function ProcessorSteps({

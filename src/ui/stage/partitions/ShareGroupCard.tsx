@@ -9,7 +9,7 @@ import { usePlayground, useStrings, usePanelStrings } from '../../context/playgr
 import { useSend } from '../../menus/use-send.ts';
 import { useIsMarked } from '../shared/CardParts.tsx';
 import { writerOf } from '../simple/partition-clients.ts';
-import { shortValue } from './LaneCells.tsx';
+import { shortValue } from '../shared/short-value.ts';
 import { MemberHeader } from './MemberCard.tsx';
 import { WorkBar } from './MemberWork.tsx';
 import { PartitionTokens } from './PartitionTokens.tsx';

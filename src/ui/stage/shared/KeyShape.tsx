@@ -11,7 +11,9 @@ const KEY_SHAPES = [
 
 /** Draws a key's shape in a square of 12 units. The sample keys take the shapes in order, so that the first six all differ. */
 export function KeyShape({ name }: { readonly name: string }) {
-  const sample = usePlayground(({ focus }) => focus?.lanes?.samples[0]?.keys.indexOf(name) ?? -1);
+  const sample = usePlayground(
+    ({ focus, view }) => (focus?.lanes?.samples[0]?.keys ?? view.producers[0]?.sampleKeys)?.indexOf(name) ?? -1,
+  );
   const shape =
     (sample >= 0 ? sample : [...name].reduce((sum, letter) => sum + letter.charCodeAt(0), 0)) % KEY_SHAPES.length;
   return <path className="key-shape" d={KEY_SHAPES[shape]} fill={`var(--key-${shape})`} />;

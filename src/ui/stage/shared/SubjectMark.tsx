@@ -1,10 +1,9 @@
 import { useLayoutEffect, useRef } from 'react';
 import { usePlayground } from '../../context/playground-context.tsx';
-import { LessonMarks } from '../shared/CardParts.tsx';
-import type { DiskScene } from './disk-scene.ts';
+import { LessonMarks } from './CardParts.tsx';
 
-/** Repeats the number of a lesson's newest paragraph at the part that it outlines, which a small stage scrolls to. */
-export function SubjectMark({ scene }: { readonly scene: DiskScene }) {
+/** Repeats the number of a lesson's newest paragraph at the part that it outlines, which a small stage scrolls to. It is placed again when `scene` changes. */
+export function SubjectMark({ scene }: { readonly scene: object }) {
   const anchor = useRef<HTMLDivElement>(null);
   const subjects = usePlayground(({ uiState }) => uiState.subjects);
   const newest = usePlayground(({ uiState }) => uiState.marks.at(-1));

@@ -1,0 +1,67 @@
+import { memo } from 'react';
+import type { ProducerIdentity, SenderConfigs } from '../../../projection/story/producer/sender-view.ts';
+import { usePanelStrings } from '../../context/playground-context.tsx';
+import type { Rect } from '../../layout/geometry.ts';
+import { useSubject } from '../shared/use-subject.ts';
+import { boxStyle } from '../simple/box-style.ts';
+import { ConfigChip } from './ConfigChip.tsx';
+import type { SettingName } from './producer-settings.ts';
+import type { ProducerFrame } from './producer-frame.ts';
+
+interface ColumnHeadsProps {
+  readonly frame: ProducerFrame;
+  readonly host: string;
+  readonly configs: SenderConfigs | null;
+  readonly identity: ProducerIdentity | null;
+  readonly fatalError: string | null;
+  readonly otherRequestCount: number;
+}
+
+/** Names each column, and shows the configs that act in it. */
+export const ColumnHeads = memo(function ColumnHeads({
+  frame,
+  host,
+  configs,
+  identity,
+  fatalError,
+  otherRequestCount,
+}: ColumnHeadsProps) {
+  const { heads, lanes } = usePanelStrings().producer;
+  const subject = useSubject({ kind: 'producerEpoch', host });
+  const hasChips = frame.form !== 'small';
+  const chips = (names: readonly SettingName[]) =>
+    configs === null || !hasChips
+      ? null
+      : names.map((name) => (
+          <ConfigChip key={name} name={name} host={host} configs={configs} isShort={frame.form !== 'wide'} />
+        ));
+  const head = (box: Rect | null, title: string, names: readonly SettingName[]) =>
+    box && (
+      <div className="producer-head" style={boxStyle(box)}>
+        <h3>{title}</h3>
+        {chips(names)}
+      </div>
+    );
+  return (
+    <>
+      {head(frame.applicationHead, heads.application, configs?.recordsPerSecond === null ? [] : ['rate'])}
+      {head(frame.rowsHead, configs === null ? heads.sent : heads.batches, [
+        'batch.size',
+        'linger.ms',
+        'compression.type',
+      ])}
+      {head(frame.lanesHead, heads.requests + (otherRequestCount === 0 ? '' : ` ${lanes.others(otherRequestCount)}`), [
+        'max.in.flight.requests.per.connection',
+        'acks',
+      ])}
+      <div className="producer-identity" style={boxStyle(frame.lanesFoot)}>
+        {fatalError === null ? chips(['enable.idempotence']) : <b className="bad">{fatalError}</b>}
+        {identity === null ? null : (
+          <p data-subject={subject}>
+            <span>{lanes.producerId(identity.producerId)}</span> <span>{lanes.epoch(identity.producerEpoch)}</span>
+          </p>
+        )}
+      </div>
+    </>
+  );
+});
