@@ -1,7 +1,7 @@
 import { SPEEDS } from '../../runtime/api/session.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { addBroker } from '../menus/additions.ts';
-import { offersComparison, openComparison } from '../stage/producer/codecs/open-comparison.ts';
+import { offersComparison, openComparison } from '../menus/open-comparison.ts';
 import { opens, ownsRun, type PageAction } from './page-action.ts';
 import { CLUSTER_ACTIONS, GENERAL_ACTIONS, STAGE_ACTIONS, TIME_ACTIONS } from './page-actions.ts';
 

@@ -6,7 +6,7 @@ import { clientConfigValue } from '../../projection/configs/config-rows.ts';
 import type { ConsumerView, ProducerView } from '../../projection/machines-view.ts';
 import { focusControl } from '../interactions/focus-control.ts';
 import { ACKS_VALUES, setAcks, setIdempotence } from '../messages/producer-commands.ts';
-import { offersComparison, openComparison } from '../stage/producer/codecs/open-comparison.ts';
+import { offersComparison, openComparison } from './open-comparison.ts';
 import { sendAddition } from './send-addition.ts';
 import { addMember } from './topic-commands.ts';
 import {

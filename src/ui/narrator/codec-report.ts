@@ -1,5 +1,5 @@
+import { COMPARED_CODECS } from '../../app/codecs/codec-facts.ts';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import { CODEC_NAMES } from '../../engine/kernel/codecs.ts';
 import { stateReport, type Report } from '../../projection/story/narration/report.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 
@@ -10,6 +10,6 @@ export function codecReport({ uiState }: PlaygroundState, strings: PanelDictiona
   if (sample === null) return stateReport('');
   const detail = sample === 'random' ? noRepetition : repetition;
   if (subjects === null) return { ...stateReport(headlines[sample]), detail };
-  const name = CODEC_NAMES.find((codec) => subjects.some((one) => one.kind === 'codec' && one.name === codec));
+  const name = COMPARED_CODECS.find((codec) => subjects.some((one) => one.kind === 'codec' && one.name === codec));
   return name === undefined ? stateReport('') : { ...stateReport(codecs[name]), about: [{ kind: 'codec', name }] };
 }

@@ -1,16 +1,16 @@
 import { useMemo } from 'react';
+import { HEADER_BYTES } from '../../../../app/codecs/codec-facts.ts';
 import { compareCodecs } from '../../../../app/codecs/compare-codecs.ts';
 import { sampleValues } from '../../../../app/codecs/sample-values.ts';
 import { setUiState } from '../../../../app/store/playground-store.ts';
-import { BATCH_OVERHEAD_BYTES } from '../../../../engine/protocol/record-batch.ts';
 import { CODEC_SAMPLES } from '../../../../scenario/links/view-state.ts';
 import { Icon } from '../../../components/Icon.tsx';
 import { RadioSwitch } from '../../../components/RadioSwitch.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../../context/playground-context.tsx';
+import { SAMPLE_TABS } from '../../../menus/open-comparison.ts';
 import type { DrawingProps } from '../../shared/drawing-props.ts';
 import { openLevel } from '../../shared/open-level.ts';
 import { CodecTable } from './CodecTable.tsx';
-import { SAMPLE_TABS } from './open-comparison.ts';
 import { OwnText, SampleRecord } from './SampleData.tsx';
 import { useLoadedCodecs } from './use-loaded-codecs.ts';
 import { useOwnText } from './use-own-text.ts';
@@ -61,7 +61,7 @@ export function CodecComparison({ size, isEmbedded }: Pick<DrawingProps, 'size' 
         <p className="codec-legend">
           <span>
             <i className="batch-header" />
-            {strings.legend.header(BATCH_OVERHEAD_BYTES)}
+            {strings.legend.header(HEADER_BYTES)}
           </span>
           <span>
             <i className="batch-body" />

@@ -1,15 +1,14 @@
 import { useShallow } from 'zustand/react/shallow';
+import { COMPARED_CODECS, cpuMicrosPerKib, HEADER_BYTES } from '../../../../app/codecs/codec-facts.ts';
 import type { ComparedBatch, Comparison } from '../../../../app/codecs/compare-codecs.ts';
 import { producerWith } from '../../../../app/codecs/producer-with-codec.ts';
-import { COMPRESS_NS_PER_KIB } from '../../../../engine/client/producer/compression.ts';
-import { CODEC_NAMES, type CodecName } from '../../../../engine/kernel/codecs.ts';
-import { BATCH_OVERHEAD_BYTES } from '../../../../engine/protocol/record-batch.ts';
+import type { CodecName } from '../../../../engine/kernel/codecs.ts';
 import { usePanelStrings, usePlayground } from '../../../context/playground-context.tsx';
 import { LessonMarks } from '../../shared/CardParts.tsx';
 import { useSubject } from '../../shared/use-subject.ts';
 import { SizeBar } from './SizeBar.tsx';
 
-const MAX_NS_PER_KIB = Math.max(...Object.values(COMPRESS_NS_PER_KIB));
+const MAX_CPU_MICROS = Math.max(...COMPARED_CODECS.map(cpuMicrosPerKib));
 /** The bars always have room to grow this far beyond the uncompressed size, so that the tabs share one scale. */
 const MIN_SCALE = 1.25;
 
@@ -19,7 +18,7 @@ export function CodecTable({ comparison }: { readonly comparison: Comparison | n
   const hasRun = usePlayground(({ view }) => view.producers.some(({ compression }) => compression !== null));
   const runScale = usePlayground(({ view }) =>
     Math.max(
-      ...CODEC_NAMES.map((codec) => {
+      ...COMPARED_CODECS.map((codec) => {
         const { compressedBytes = 0, recordBytes = 0 } = producerWith(view.producers, codec)?.compression ?? {};
         return compressedBytes / Math.max(1, recordBytes);
       }),
@@ -53,7 +52,7 @@ export function CodecTable({ comparison }: { readonly comparison: Comparison | n
         </tr>
       </thead>
       <tbody>
-        {CODEC_NAMES.map((codec) => (
+        {COMPARED_CODECS.map((codec) => (
           <CodecRow
             key={codec}
             codec={codec}
@@ -78,7 +77,7 @@ interface CodecRowProps {
 
 function CodecRow({ codec, comparison, scale, runScale }: CodecRowProps) {
   const strings = usePanelStrings().codecComparison;
-  const nsPerKib = COMPRESS_NS_PER_KIB[codec];
+  const cpuMicros = cpuMicrosPerKib(codec);
   return (
     <tr data-codec={codec} data-subject={useSubject({ kind: 'codec', name: codec })}>
       <th scope="row" className="codec-name">
@@ -91,9 +90,9 @@ function CodecRow({ codec, comparison, scale, runScale }: CodecRowProps) {
       <td className="codec-cpu">
         <span className="codec-figures">
           <span className="cpu-label">{strings.cpu} </span>
-          {strings.cpuCost(nsPerKib / 1000)}
+          {strings.cpuCost(cpuMicros)}
         </span>
-        <span className="cpu-bar" style={{ width: `${(100 * nsPerKib) / MAX_NS_PER_KIB}%` }} />
+        <span className="cpu-bar" style={{ width: `${(100 * cpuMicros) / MAX_CPU_MICROS}%` }} />
       </td>
     </tr>
   );
@@ -110,12 +109,7 @@ function BatchCell({ codec, batch, scale }: CellProps & { readonly batch: Compar
   const { recordCount, sizeBytes } = batch;
   return (
     <td className="codec-size">
-      <SizeBar
-        sizeBytes={sizeBytes[codec]}
-        plainBytes={sizeBytes.none}
-        headerBytes={BATCH_OVERHEAD_BYTES}
-        scale={scale}
-      >
+      <SizeBar sizeBytes={sizeBytes[codec]} plainBytes={sizeBytes.none} headerBytes={HEADER_BYTES} scale={scale}>
         <b>{strings.bytes(sizeBytes[codec])}</b>{' '}
         <span className="codec-share">{percentOf(sizeBytes[codec] / sizeBytes.none)}</span>
         {recordCount === 1 ? null : <small> {strings.perRecord(Math.round(sizeBytes[codec] / recordCount))}</small>}

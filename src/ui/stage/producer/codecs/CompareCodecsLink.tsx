@@ -1,5 +1,5 @@
 import { usePage, usePlayground, useStrings } from '../../../context/playground-context.tsx';
-import { offersComparison, openComparison } from './open-comparison.ts';
+import { offersComparison, openComparison } from '../../../menus/open-comparison.ts';
 
 /** Opens the comparison of the codecs from a panel or a dialog. */
 export function CompareCodecsLink({ host }: { readonly host?: string }) {

@@ -1,7 +1,6 @@
 import { useId } from 'react';
 import type { Comparison } from '../../../../app/codecs/compare-codecs.ts';
 import { MAX_TEXT_LENGTH } from '../../../../app/codecs/sample-values.ts';
-import { utf8Decode } from '../../../../engine/kernel/bytes.ts';
 import { usePanelStrings } from '../../../context/playground-context.tsx';
 
 /** Shows the value of a sample's first record, as text or in hexadecimal. */
@@ -12,7 +11,9 @@ export function SampleRecord({ value, isText }: { readonly value: Uint8Array | u
     <p className="codec-sample">
       <span>{strings.firstRecord}</span>
       <code>
-        {isText ? utf8Decode(value) : Array.from(value, (byte) => byte.toString(16).padStart(2, '0')).join(' ')}
+        {isText
+          ? new TextDecoder().decode(value)
+          : Array.from(value, (byte) => byte.toString(16).padStart(2, '0')).join(' ')}
       </code>
     </p>
   );

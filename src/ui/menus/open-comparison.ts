@@ -1,6 +1,6 @@
-import { offeredLevels, showLevel } from '../../../../app/store/levels.ts';
-import { setUiState, type PlaygroundState, type PlaygroundStore } from '../../../../app/store/playground-store.ts';
-import { focusControl } from '../../../interactions/focus-control.ts';
+import { offeredLevels, showLevel } from '../../app/store/levels.ts';
+import { setUiState, type PlaygroundState, type PlaygroundStore } from '../../app/store/playground-store.ts';
+import { focusControl } from '../interactions/focus-control.ts';
 
 /** The `data-control` of the comparison's tabs. */
 export const SAMPLE_TABS = 'compared-sample';
