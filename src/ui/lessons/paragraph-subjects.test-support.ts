@@ -10,6 +10,7 @@ import { isAbout, type ReportSubject } from '../../projection/story/narration/re
 import { pressKeys } from '../../testing/learners/grid-actions.ts';
 import { en } from '../i18n/en.ts';
 import { panelStringsEn } from '../i18n/panel-strings-en.ts';
+import { codecReport } from '../narrator/codec-report.ts';
 import { diskReport } from '../narrator/disk-report.ts';
 import { logReport } from '../narrator/log-report.ts';
 import { narrationInputOf } from '../narrator/narration-input.ts';
@@ -117,7 +118,9 @@ export function headlineProblems({ state }: LivePage, subjects: readonly ReportS
     ? networkReport(state.view, panelStringsEn.network)
     : showsPlainLogs(state)
       ? logReport(state, panelStringsEn)
-      : diskReport(state, input, selectReport(input), panelStringsEn.diskReports);
+      : state.uiState.level === 'producer' && state.uiState.comparedSample !== null
+        ? codecReport(state, { ...en, ...panelStringsEn })
+        : diskReport(state, input, selectReport(input), panelStringsEn.diskReports);
   const isOfReport = headline.split(/(?<=\.) /).every((sentence) => report.headline.includes(sentence));
   return headline === '' || (isOfReport && isAbout(report, subjects))
     ? []
