@@ -40,6 +40,8 @@ interface Scene extends RecentChanges {
   /** The log in the broker's memory, which only supplies its configs and offsets. */
   readonly log: LogState | null;
   readonly files: readonly SegmentFile[];
+  /** The offset of the followed record's latest append, whose batch stays in view. */
+  readonly followed: number | undefined;
 }
 
 /** A segment of the log, or one that has just left it. */
@@ -62,7 +64,8 @@ export function projectDisk(world: World, watch: DiskWatch, story: StoryBuilder)
   const changeLog = changeLogOf(story, runner, folder);
   const files = segmentFiles(disk, folder);
   const offSinceUs = process.status === 'off' ? process.statusSinceUs : null;
-  const scene: Scene = { world, runner, log, files, ...recentChanges(changeLog, world.nowUs, offSinceUs) };
+  const followed = story.record?.partition === key ? story.record.offsets.at(-1) : undefined;
+  const scene: Scene = { world, runner, log, files, followed, ...recentChanges(changeLog, world.nowUs, offSinceUs) };
   return {
     key,
     brokerId,
@@ -133,7 +136,7 @@ function segmentsOf(scene: Scene, watch: DiskWatch): Pick<ReplicaDiskView, 'segm
   );
   const context: TileContext = {
     codecs: world.codecs,
-    singledOut: [watch.opened, lookup?.offset].flatMap((offset) => offset ?? []),
+    singledOut: [watch.opened, lookup?.offset, scene.followed].flatMap((offset) => offset ?? []),
     boundaries: [restore?.highWatermark, log?.highWatermark, log?.logStartOffset].flatMap((offset) => offset ?? []),
     lookup,
     loading: load !== undefined && world.nowUs <= load.doneUs ? load.ranges : [],
@@ -172,7 +175,7 @@ function columnsOf({ files, removals, changes }: Scene): readonly Column[] {
 }
 
 /** Returns offsets in the segments that matter now, the most important first. */
-function wantedOffsets({ changes, removals, files, runner }: Scene, watch: DiskWatch): readonly number[] {
+function wantedOffsets({ changes, removals, files, runner, followed }: Scene, watch: DiskWatch): readonly number[] {
   const { lookup, removal, recovery, restore, load } = changes;
   const changed = removals.filter(({ offsets }) => offsets !== null).map(({ file }) => file.baseOffset);
   const { faults } = runner.state.disk;
@@ -189,6 +192,7 @@ function wantedOffsets({ changes, removals, files, runner }: Scene, watch: DiskW
     recovery?.segments[0],
     load && baseOf((path) => path === load.ranges[0]?.path),
     faults && baseOf((path) => mapGet(faults.rot, path) !== undefined),
+    followed,
   ].flatMap((offset) => offset ?? []);
 }
 

@@ -18,8 +18,8 @@ const LINGER: Command = {
   workload: { recordsPerSecond: 2 },
 };
 
-function open() {
-  const page = new LearnerPage(new LearnerSession(bootedRun('default', 'kraft').shown), undefined, 1366);
+function open(width = 1366) {
+  const page = new LearnerPage(new LearnerSession(bootedRun('default', 'kraft').shown), undefined, width);
   onTestFinished(() => page.close());
   const { store } = page.playground;
   const texts = (selector: string): string[] =>
@@ -78,4 +78,15 @@ test('the followed record is in the same batch in each log of Replicas and in Di
   expect(texts('.record.mine').filter((text) => text.endsWith(label))).toHaveLength(3);
   await showDisk();
   expect(texts('.batch-tile.followed[data-place=cache]')).toEqual([`${first}–${last}${label}`]);
+});
+
+test('Disk keeps the followed record’s batch in view while newer batches and segments arrive', async () => {
+  const { texts, play, send, showDisk } = open(390);
+  await play(0, { type: 'alterConfig', topic: 'orders', set: { 'internal.segment.bytes': '1500' } }, LINGER);
+  await play(12_000);
+  const { first, last } = await send();
+  await play(25_000);
+  await showDisk();
+  expect(texts('.batch-tile.followed[data-place=cache] .batch-offsets')).toEqual([`${first}–${last}`]);
+  expect(texts('.disk-segment')).toEqual([expect.stringContaining('Closed')]);
 });
