@@ -15,6 +15,7 @@ import { diskReport } from '../narrator/disk-report.ts';
 import { logReport } from '../narrator/log-report.ts';
 import { narrationInputOf } from '../narrator/narration-input.ts';
 import { networkReport } from '../narrator/network-report.ts';
+import { producerReport } from '../narrator/producer-report.ts';
 import { guideOf } from './guide.ts';
 import { answerQuestion, openLesson, textsOf, type LivePage } from './live-page.test-support.tsx';
 
@@ -85,8 +86,10 @@ function paragraphsOnPage(page: LivePage, open: OpenLesson): readonly (readonly 
 
 async function readStage(page: LivePage, open: OpenLesson): Promise<Omit<ShownParagraph, 'place'>> {
   updateStage(page.playground.store, open);
-  // The history loads the projection of Disk when it is first needed.
-  if (page.state.uiState.level === 'disk') await page.untilText('.disk-bar', 'Broker');
+  const { level, comparedSample } = page.state.uiState;
+  // The history loads the projection of a close-up when it is first needed.
+  if (level === 'disk') await page.untilText('.disk-bar', 'Broker');
+  if (level === 'producer' && comparedSample === null) await page.untilText('.producer-scene', 'Partitioner');
   // The records of another partition take a few frames to arrive.
   for (let i = 0; i < 3; i++) await page.draw();
   const { view } = page.state;
@@ -120,7 +123,9 @@ export function headlineProblems({ state }: LivePage, subjects: readonly ReportS
       ? logReport(state, panelStringsEn)
       : state.uiState.level === 'producer' && state.uiState.comparedSample !== null
         ? codecReport(state, { ...en, ...panelStringsEn })
-        : diskReport(state, input, selectReport(input), panelStringsEn.diskReports);
+        : state.uiState.level === 'producer'
+          ? producerReport(state, input, selectReport(input), panelStringsEn.producerReports)
+          : diskReport(state, input, selectReport(input), panelStringsEn.diskReports);
   const isOfReport = headline.split(/(?<=\.) /).every((sentence) => report.headline.includes(sentence));
   return headline === '' || (isOfReport && isAbout(report, subjects))
     ? []

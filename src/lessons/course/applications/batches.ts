@@ -46,7 +46,7 @@ export const batches: Lesson = {
     speed: 2,
   },
   showsCode: ['producer-1'],
-  look: { selected: { kind: 'machine', host: 'producer-1' } },
+  look: { stage: 'producer' },
   reveals: ['producers'],
   situation: [
     {
@@ -59,7 +59,7 @@ export const batches: Lesson = {
       en: 'A producer collects a partition’s records in a batch, and linger.ms lets the batch wait for more. It is 0 here, and traffic is so light that each batch leaves before the next order arrives.',
       ko: '프로듀서는 한 파티션으로 갈 레코드를 배치로 모으며, linger.ms는 배치가 레코드를 더 기다리는 시간입니다. 지금은 이 값이 0인 데다 트래픽도 적어서, 다음 주문이 오기 전에 배치가 떠납니다.',
       holds: 'metric("producer-1", "records-per-request-avg") == 1',
-      at: 'orders-0@b1',
+      at: 'batches:producer-1',
     },
   ],
   prediction: {
@@ -87,7 +87,7 @@ export const batches: Lesson = {
           en: `A batch is sent when it is full or when linger.ms expires, whichever comes first. The last one was sent with {${IN_LAST}} records.`,
           ko: `배치는 가득 차거나 linger.ms가 지나면 전송됩니다. producer-1의 마지막 배치는 레코드 {${IN_LAST}}개만 담고 전송되었습니다.`,
           holds: `${ANSWERED} > 0`,
-          at: 'producer-1',
+          at: 'batches:producer-1',
         },
       },
       {
@@ -98,7 +98,7 @@ export const batches: Lesson = {
           en: `Correct. The last request carried {${IN_LAST}} records.`,
           ko: `맞습니다. 마지막 요청에는 레코드가 {${IN_LAST}}개 실렸습니다.`,
           holds: `${IN_LAST} > 1`,
-          at: 'producer-1',
+          at: 'batches:producer-1',
         },
       },
     ],
@@ -125,8 +125,8 @@ export const batches: Lesson = {
         ko: '배치는 기다리는 동안에만 커집니다. 배치를 기다리게 하는 설정은 무엇일까요?',
       },
       {
-        en: 'Click producer-1, choose “Inspect” and set linger.ms to 5000. Then wait for a few batches.',
-        ko: 'producer-1을 누르고 ‘인스펙터에서 보기’를 고른 다음, linger.ms를 5000으로 바꾸세요. 그리고 배치 몇 개가 전송될 때까지 기다리세요.',
+        en: 'Click linger.ms above the batch, choose 5000 and apply it. Then wait for a few batches.',
+        ko: '배치 위의 linger.ms를 누르고 5000을 골라 적용하세요. 그리고 배치 몇 개가 전송될 때까지 기다리세요.',
       },
     ],
   },
@@ -137,19 +137,21 @@ export const batches: Lesson = {
       ko: `요청 하나에 레코드 {${IN_LAST}}개가 실렸습니다. 배치 헤더도, 로그 쓰기도, 응답도 한 번이면 됩니다.`,
       holds: `${IN_LAST} >= 5`,
       at: 'orders-0@b1',
+      look: { stage: 'replicas' },
       replay: { until: 'latestAt("RecordsAcknowledged client=producer-1")', shows: `${IN_LAST} >= 5` },
     },
     {
       en: 'The cost is latency. A batch waited an average of {round(metric("producer-1", "record-queue-time-avg") / 1000, 1)} seconds in the producer. That is linger.ms, except that a restarted producer’s first batch also waits for a connection to the leader.',
       ko: '대신 지연이 늘어납니다. 배치는 프로듀서 안에서 평균 {round(metric("producer-1", "record-queue-time-avg") / 1000, 1)}초를 기다렸습니다. linger.ms만큼 기다리되, 재시작한 프로듀서의 첫 배치는 리더와 연결되는 시간도 더 기다립니다.',
       holds: 'metric("producer-1", "record-queue-time-avg") > 1000',
-      at: 'producer-1',
+      at: 'batches:producer-1',
+      look: { stage: 'producer' },
     },
     {
       en: `{${LINGER_MS}} milliseconds is long enough for you to watch. A busy producer needs only a few. It even batches at 0, because records pile up while earlier requests are being sent.`,
       ko: `{${LINGER_MS}}밀리초는 눈으로 보기 위한 값이고, 바쁜 프로듀서라면 몇 밀리초로 충분합니다. 앞선 요청을 보내는 동안 레코드가 쌓이므로 0이어도 배치가 만들어집니다.`,
       holds: `${LINGER_MS} >= 1000`,
-      at: 'producer-1',
+      at: 'batches:producer-1',
     },
   ],
   remember: {

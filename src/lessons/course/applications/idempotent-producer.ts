@@ -77,7 +77,7 @@ export const idempotentProducer: Lesson = {
           en: 'The broker does not know that its response was lost. It kept the order, and then stored the retry as well.',
           ko: '브로커는 응답이 유실된 것을 모릅니다. 주문을 그대로 둔 채 재시도한 것까지 저장했습니다.',
           holds: `${EXTRA} > 0`,
-          at: 'orders-0',
+          at: 'next-sequence:orders-0',
         },
       },
       {
@@ -88,7 +88,7 @@ export const idempotentProducer: Lesson = {
           en: 'A broker does not compare keys or values when it appends. Without idempotence, a retry looks like a new record.',
           ko: '브로커는 기록할 때 키나 값을 비교하지 않습니다. 멱등성이 없으면 재시도도 새 레코드로 보입니다.',
           holds: `${EXTRA} > 0`,
-          at: 'orders-0',
+          at: 'next-sequence:orders-0',
         },
       },
       {
@@ -99,7 +99,7 @@ export const idempotentProducer: Lesson = {
           en: 'Correct. The application sent the order once and saw no error, but the log has it at two offsets.',
           ko: '맞습니다. 애플리케이션은 한 번만 보냈고 오류도 없었지만, 로그에는 두 오프셋에 같은 주문이 있습니다.',
           holds: `${EXTRA} > 0`,
-          at: 'orders-0',
+          at: 'next-sequence:orders-0',
         },
       },
     ],
@@ -113,6 +113,7 @@ export const idempotentProducer: Lesson = {
     en: 'Find out what a lost acknowledgment does to an order. Then make the same fault harmless, and prove it with another order.',
     ko: 'ack가 유실되면 주문이 어떻게 되는지 확인하세요. 그다음 같은 장애가 나도 문제가 없게 고치고, 새 주문으로 증명하세요.',
     showsActions: true,
+    look: { stage: 'producer' },
     goals: [
       { en: 'A retry writes a duplicate', ko: '재시도로 중복이 기록된다', when: HAS_DUPLICATE },
       {
@@ -157,6 +158,7 @@ export const idempotentProducer: Lesson = {
       ko: '재시도한 주문은 별도의 오프셋에 저장됐습니다. 컨슈머에게는 다른 레코드이므로, 같은 오프셋을 두 번 읽지 않아도 고객에게는 두 번 청구됩니다.',
       holds: 'repeated("billing") == 0 && duplicates(received("consumer-1")) == 1',
       at: 'orders-0',
+      look: { stage: 'partitions' },
       replay: {
         from: 'firstAt("ProduceRetried")',
         until: 'firstAt("RecordsAcknowledged", firstAt("ProduceRetried"))',
@@ -164,17 +166,18 @@ export const idempotentProducer: Lesson = {
       },
     },
     {
-      en: 'Idempotent means that repeating something changes nothing. Such a producer puts its id and a sequence number on each batch. The broker recognized this retry, and acknowledged the original offset, {latest("RecordsAcknowledged", "baseOffset")}.',
-      ko: '멱등성이란 반복해도 결과가 달라지지 않는 성질입니다. 멱등 프로듀서는 배치마다 자신의 ID와 시퀀스 번호를 붙입니다. 브로커는 이번 재시도를 알아보고 원래 오프셋 {latest("RecordsAcknowledged", "baseOffset")}(으)로 응답했습니다.',
+      en: 'Idempotent means that repeating something changes nothing. Such a producer puts its id and a sequence number on each batch. The broker already expected the next number, so it recognized this retry, and acknowledged the original offset, {latest("RecordsAcknowledged", "baseOffset")}.',
+      ko: '멱등성이란 반복해도 결과가 달라지지 않는 성질입니다. 멱등 프로듀서는 배치마다 자신의 ID와 시퀀스 번호를 붙입니다. 브로커는 이미 그다음 번호를 기다리고 있었으므로 이번 재시도를 알아보고 원래 오프셋 {latest("RecordsAcknowledged", "baseOffset")}(으)로 응답했습니다.',
       holds: WAS_DEDUPLICATED,
-      at: 'orders-0',
+      at: 'next-sequence:orders-0',
+      look: { stage: 'producer' },
       replay: { from: 'latestAt("ProduceRetried")', until: 'latestAt("RecordsAcknowledged")', shows: WAS_DEDUPLICATED },
     },
     {
       en: 'The numbers also protect order. Several requests can be in flight, so without idempotence a retried batch can land behind a later one, even with the same key. With it, the broker rejects a batch that skips a number.',
       ko: '이 번호는 순서도 지켜 줍니다. 요청은 여러 개가 동시에 전송되므로, 멱등성이 없으면 키가 같아도 재시도한 배치가 나중 배치보다 뒤에 저장될 수 있습니다. 멱등성을 켜면 브로커가 번호를 건너뛴 배치를 거부합니다.',
       general: true,
-      at: 'orders-0',
+      at: 'in-flight:producer-1',
     },
     {
       en: 'This covers only the producer’s own retries. If your code calls send() again, for example after a restart, that is a new record.',

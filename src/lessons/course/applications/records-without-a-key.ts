@@ -23,7 +23,7 @@ export const recordsWithoutAKey: Lesson = {
     commands: [],
     open: { when: 'isAvailable("orders-2")', afterMs: 6000 },
   },
-  look: { stage: 'partitions' },
+  look: { stage: 'producer' },
   reveals: ['producers'],
   showsCode: ['producer-1'],
   script: [
@@ -50,7 +50,7 @@ export const recordsWithoutAKey: Lesson = {
         { en: 'To one and the same partition', ko: '같은 파티션으로 연달아 간다' },
       ],
       correct: 2,
-      target: 'producer-1',
+      target: 'partitioner:producer-1',
     },
     {
       kind: 'action',
@@ -65,7 +65,7 @@ export const recordsWithoutAKey: Lesson = {
         en: 'All five are in one partition. Without a key, the producer sticks to a partition for about batch.size bytes, so that a busy producer gets full batches.',
         ko: '다섯 건이 모두 한 파티션에 있습니다. 키가 없으면 프로듀서는 batch.size 바이트쯤 보낼 때까지 한 파티션만 씁니다. 그래야 트래픽이 많을 때 배치가 꽉 차기 때문입니다.',
       },
-      target: 'producer-1',
+      target: 'partitioner:producer-1',
     },
     {
       kind: 'caption',
@@ -76,6 +76,7 @@ export const recordsWithoutAKey: Lesson = {
         ko: '이제 무작위로 고른 다른 파티션으로 옮겼습니다. 길게 보면 이렇게 부하가 분산됩니다. 하지만 이 주문이 앞선 주문보다 먼저 읽힐 수 있고, 짧은 테스트로는 이를 알 수 없습니다.',
       },
       target: 'producer-1',
+      look: { stage: 'partitions' },
     },
   ],
   task: {

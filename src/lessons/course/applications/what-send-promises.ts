@@ -61,7 +61,8 @@ export const whatSendPromises: Lesson = {
         { en: 'The producer holds it until broker 2 is back', ko: '브로커가 복구될 때까지 보관된다' },
       ],
       correct: 1,
-      target: 'producer-1',
+      target: 'batches:producer-1',
+      look: { stage: 'producer' },
     },
     {
       kind: 'caption',
@@ -71,7 +72,7 @@ export const whatSendPromises: Lesson = {
         en: 'send() only put the order into the producer’s memory, where a crash would lose it. A background thread keeps trying to deliver it for delivery.timeout.ms, here 10 seconds.',
         ko: 'send()는 주문을 프로듀서의 메모리에 넣었을 뿐이라, 지금 프로세스가 죽으면 주문도 사라집니다. 전송은 백그라운드 스레드가 delivery.timeout.ms 동안 시도하며, 여기서는 10초입니다.',
       },
-      target: 'producer-1',
+      target: 'buffer:producer-1',
     },
     {
       kind: 'caption',
@@ -81,7 +82,7 @@ export const whatSendPromises: Lesson = {
         en: 'Time is up, and the producer has dropped the order. The TimeoutException goes to the callback that you gave send(), and to the Future that it returned. Code that checks neither never finds out.',
         ko: '시간이 다 되어 프로듀서가 주문을 버렸습니다. TimeoutException은 send()에 넘긴 콜백과 send()가 반환한 Future로 전달됩니다. 둘 다 확인하지 않는 코드는 실패를 알 수 없습니다.',
       },
-      target: 'producer-1',
+      target: 'batches:producer-1',
     },
   ],
   task: {

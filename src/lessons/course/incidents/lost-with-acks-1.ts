@@ -130,8 +130,8 @@ export const lostWithAcks1: Lesson = {
         ko: 'acks는 프로듀서의 설정입니다. 장애는 전과 같고, 이번 리더는 브로커 {leader("orders-0")}입니다.',
       },
       {
-        en: 'Click producer-1, choose “Inspect” and set acks to all. Click broker 2, open “Network” and cut the link to broker 1. Wait three seconds, then kill broker 2.',
-        ko: 'producer-1을 누르고 ‘인스펙터에서 보기’를 골라 acks를 all로 바꾸세요. 브로커 2를 누르고 ‘네트워크’에서 브로커 1 옆의 ‘끊기’를 누른 뒤, 3초쯤 기다렸다가 ‘강제 종료’를 고르세요.',
+        en: 'Click producer-1, open “acks” and choose acks=all. Click broker 2, open “Network” and cut the link to broker 1. Wait three seconds, then kill broker 2.',
+        ko: 'producer-1을 누르고 ‘acks’에서 acks=all을 고르세요. 브로커 2를 누르고 ‘네트워크’에서 브로커 1 옆의 ‘끊기’를 누른 뒤, 3초쯤 기다렸다가 ‘강제 종료’를 고르세요.',
       },
     ],
   },
