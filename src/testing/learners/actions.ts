@@ -12,6 +12,7 @@ import type { LearnerPage } from './learner-page.test-support.tsx';
 import { diskActions } from './disk-actions.ts';
 import { gridActions } from './grid-actions.ts';
 import { menuActions } from './menu-actions.ts';
+import { producerActions } from './producer-actions.ts';
 import type { Screen } from './screen.ts';
 import { topicActions } from './topic-actions.ts';
 
@@ -132,6 +133,7 @@ export function offeredActions(page: LearnerPage, screen: Screen): readonly Acti
     ...topicActions(playground),
     ...gridActions(screen),
     ...diskActions(page),
+    ...producerActions(page),
     { id: 'rewind', perform: (prng) => session.advance(-prng.below(15_000)) },
   ];
 }

@@ -11,10 +11,17 @@ import { Narrator, WithCloseUpReports } from '../../ui/narrator/Narrator.tsx';
 import { Stage } from '../../ui/stage/frame/Stage.tsx';
 import type { LearnerSession } from './learner-session.ts';
 import { installVirtualTimers } from './virtual-timers.ts';
-import { ClusterStage, DiskStage, PartitionsStage } from '../../ui/stage/frame/levels.ts';
+import { ClusterStage, DiskStage, PartitionsStage, ProducerStage } from '../../ui/stage/frame/levels.ts';
 import * as shareParts from '../../ui/stage/partitions/lazy-share-parts.ts';
 
-const lazyChunks = [ClusterStage, PartitionsStage, DiskStage, WithCloseUpReports, ...Object.values(shareParts)];
+const lazyChunks = [
+  ClusterStage,
+  PartitionsStage,
+  DiskStage,
+  ProducerStage,
+  WithCloseUpReports,
+  ...Object.values(shareParts),
+];
 await Promise.all([loadStrings('en'), loadStrings('ko'), ...lazyChunks.map((chunk) => chunk.load())]);
 
 /** The components whose output is checked. */

@@ -7,6 +7,8 @@ import { adviceIn } from './advice.ts';
 import { bootedRun } from './clusters.ts';
 import { DISK_ACTION_WEIGHTS } from './disk-actions.ts';
 import { checkDisk } from './disk-properties.ts';
+import { PRODUCER_ACTION_WEIGHTS } from './producer-actions.ts';
+import { checkProducer } from './producer-properties.ts';
 import { checkAcknowledged, followStory, type ShownHeadline } from './follow-story.ts';
 import { MENU_FAULT } from './menu-actions.ts';
 import { GRID_ACTION_WEIGHTS } from './grid-actions.ts';
@@ -112,6 +114,7 @@ class Learner {
     const oracle = this.oracle();
     checkScreen(this.screen, oracle);
     checkDisk(this.page.container, this.screen, oracle);
+    checkProducer(this.page.container, this.screen, oracle);
     checkStory(this.page);
     this.onLook(this);
   }
@@ -218,6 +221,7 @@ function chooseAction(offered: readonly Action[], { showsPartitions, topicCards,
     ...(showsPartitions ? TOPIC_ACTION_WEIGHTS : []),
     ...(level === 'cluster' ? GRID_ACTION_WEIGHTS : []),
     ...(level === 'disk' ? DISK_ACTION_WEIGHTS : []),
+    ...(level === 'producer' ? PRODUCER_ACTION_WEIGHTS : []),
     ...(hasShareGroup ? SHARE_ACTION_WEIGHTS : []),
   ].flatMap(([pattern, weight]) => Array.from({ length: weight }, () => pattern));
   for (;;) {

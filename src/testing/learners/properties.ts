@@ -15,6 +15,7 @@ import { storedRecords, timesProcessed } from './application-oracle.ts';
 import { APPLICATION_STATEMENTS, TOPIC_CARD_STATEMENTS } from './application-statements.ts';
 import { SHARE_CARD_STATEMENTS, SHARE_STATEMENTS } from './share-statements.ts';
 import { CELL_STATEMENTS, ROW_STATEMENTS } from './grid-statements.ts';
+import { PRODUCER_STATEMENTS } from './producer-statements.ts';
 import { DISK_STATEMENTS } from './disk-statements.ts';
 import { LAG_STATEMENTS } from './lag-statements.ts';
 import { RECORD_STATEMENTS, recordViolations } from './record-statements.ts';
@@ -49,6 +50,7 @@ export const statementCounts = new Map<RegExp, number>(
     ...ACTION_STATEMENTS,
     ...CELL_STATEMENTS,
     ...DISK_STATEMENTS,
+    ...PRODUCER_STATEMENTS,
     ...ROW_STATEMENTS,
     ...Object.values(SHARE_CARD_STATEMENTS).flat(),
     ...Object.values(TOPIC_CARD_STATEMENTS).flat(),

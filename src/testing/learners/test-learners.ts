@@ -17,6 +17,7 @@ const { values, positionals } = parseArgs({
     cluster: { type: 'boolean' },
     record: { type: 'boolean' },
     disk: { type: 'boolean' },
+    producer: { type: 'boolean' },
     faults: { type: 'boolean' },
     menus: { type: 'string' },
   },

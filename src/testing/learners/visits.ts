@@ -8,7 +8,7 @@ export interface Visit {
   readonly cluster: ClusterName;
   readonly mode: ClusterMode;
   /** The level on which the visit starts. The default is Replicas. */
-  readonly stage?: 'cluster' | 'partitions' | 'disk';
+  readonly stage?: 'cluster' | 'partitions' | 'disk' | 'producer';
   /** The width of the stage in pixels. */
   readonly width?: number;
   readonly steps: readonly Step[];
@@ -28,7 +28,17 @@ export interface Step {
   readonly waitMs: number;
 }
 
-export const VISIT_KINDS = ['replicas', 'partitions', 'zones', 'share', 'cluster', 'record', 'faults', 'disk'] as const;
+export const VISIT_KINDS = [
+  'replicas',
+  'partitions',
+  'zones',
+  'share',
+  'cluster',
+  'record',
+  'faults',
+  'disk',
+  'producer',
+] as const;
 
 export type VisitKind = (typeof VISIT_KINDS)[number];
 
@@ -42,6 +52,7 @@ export const VISITS: Readonly<Record<VisitKind, (seed: number) => Visit>> = {
   record: recordVisitOf,
   faults: faultsVisitOf,
   disk: diskVisitOf,
+  producer: producerVisitOf,
 };
 
 /** Learners click at once, during a failover, or after it. */
@@ -134,6 +145,24 @@ function diskVisitOf(seed: number): Visit {
     stage: 'disk',
     width: pick(prng, [1366, 1366, 960, 390]),
     steps: [...(oneIn(prng, 5) ? [] : [tiny]), ...more, ...visit.steps],
+  };
+}
+
+/** Returns a visit that starts in Producer, usually with batches that are slow enough to watch. */
+function producerVisitOf(seed: number): Visit {
+  const prng = createPrng(seed, 'producer learner');
+  const visit = visitOf(seed);
+  const slow: Step = { action: 'click Use small, slow batches', isOptional: true, waitMs: prng.below(15_000) };
+  const more = Array.from({ length: 4 }, (): Step => ({
+    seed: prng.below(1e9),
+    waitMs: prng.below(pick(prng, MAX_WAITS_MS)),
+  }));
+  return {
+    ...visit,
+    cluster: pick(prng, ['default', 'group', 'group', 'spareBroker', 'spread', 'processor']),
+    stage: 'producer',
+    width: pick(prng, [1366, 1366, 960, 390]),
+    steps: [...(oneIn(prng, 5) ? [] : [slow]), ...more, ...visit.steps],
   };
 }
 

@@ -61,6 +61,7 @@ export function projectSender(
   const leaders = rows.map(({ key, leader }) => (leader >= 0 ? leader : actingLeaderOf(world, key)));
   const busyIds = source.requests.map(({ brokerId }) => brokerId).sort((a, b) => a - b);
   const brokerIds = [...new Set([...leaders, ...busyIds])].filter((id) => id >= 0).slice(0, MAX_LANES);
+  const others = source.requests.filter(({ brokerId }) => !brokerIds.includes(brokerId));
   return {
     host,
     isReal: isReal(runner),
@@ -82,7 +83,10 @@ export function projectSender(
           verdict: recent.verdictOf(key, brokerHost(brokerId)),
         })),
     })),
-    otherRequestCount: busyIds.filter((id) => !brokerIds.includes(id)).length,
+    otherRequests: {
+      count: others.length,
+      recordCount: others.flatMap(({ batches }) => batches).reduce((sum, { recordCount }) => sum + recordCount, 0),
+    },
     restart: recent.restart(),
   };
 }

@@ -31,7 +31,7 @@ export interface SenderView {
   /** The leaders of the rows first, and then the other brokers with a request in flight. */
   readonly lanes: readonly BrokerLane[];
   /** The requests in flight to brokers for which there is no lane. */
-  readonly otherRequestCount: number;
+  readonly otherRequests: { readonly count: number; readonly recordCount: number };
   /** The restart that the latest action caused, once it is complete. */
   readonly restart: Restart | null;
 }

@@ -34,7 +34,7 @@ export function BatchBuffer({ width, open, sent, batchSizeBytes }: BatchBufferPr
   if (open !== null) return <Records width={width} batch={open} />;
   const share = Math.min(1, (sent?.uncompressedBytes ?? 0) / batchSizeBytes);
   return (
-    <div className="batch-buffer empty" style={{ width }}>
+    <div className="batch-buffer unused" style={{ width }}>
       {sent !== undefined && isJustSent && share * width >= MIN_OUTLINE_WIDTH ? (
         <Outline key={sent.id} sent={sent} share={share} />
       ) : (
@@ -79,7 +79,7 @@ function Records({ width, batch }: { readonly width: number; readonly batch: Ope
       data-records={recordCount}
     >
       {isToScale ? (
-        <span className="batch-header" style={{ width: headerWidth }}>
+        <span className="header-tile" style={{ width: headerWidth }}>
           {headerWidth >= 42 ? strings.rows.header : ''}
         </span>
       ) : (

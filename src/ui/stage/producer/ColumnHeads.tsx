@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import type { ProducerIdentity, SenderConfigs } from '../../../projection/story/producer/sender-view.ts';
+import type { ProducerIdentity, SenderConfigs, SenderView } from '../../../projection/story/producer/sender-view.ts';
 import { usePanelStrings } from '../../context/playground-context.tsx';
 import type { Rect } from '../../layout/geometry.ts';
 import { useSubject } from '../shared/use-subject.ts';
@@ -14,7 +14,7 @@ interface ColumnHeadsProps {
   readonly configs: SenderConfigs | null;
   readonly identity: ProducerIdentity | null;
   readonly fatalError: string | null;
-  readonly otherRequestCount: number;
+  readonly otherRequests: SenderView['otherRequests'];
 }
 
 /** Names each column, and shows the configs that act in it. */
@@ -24,7 +24,7 @@ export const ColumnHeads = memo(function ColumnHeads({
   configs,
   identity,
   fatalError,
-  otherRequestCount,
+  otherRequests,
 }: ColumnHeadsProps) {
   const { heads, lanes } = usePanelStrings().producer;
   const subject = useSubject({ kind: 'producerEpoch', host });
@@ -37,7 +37,11 @@ export const ColumnHeads = memo(function ColumnHeads({
         ));
   const head = (box: Rect | null, title: string, names: readonly SettingName[]) =>
     box && (
-      <div className="producer-head" style={boxStyle(box)}>
+      <div
+        className="producer-head"
+        style={boxStyle(box)}
+        data-records={box === frame.lanesHead ? otherRequests.recordCount : undefined}
+      >
         <h3>{title}</h3>
         {chips(names)}
       </div>
@@ -50,10 +54,11 @@ export const ColumnHeads = memo(function ColumnHeads({
         'linger.ms',
         'compression.type',
       ])}
-      {head(frame.lanesHead, heads.requests + (otherRequestCount === 0 ? '' : ` ${lanes.others(otherRequestCount)}`), [
-        'max.in.flight.requests.per.connection',
-        'acks',
-      ])}
+      {head(
+        frame.lanesHead,
+        heads.requests + (otherRequests.count === 0 ? '' : ` ${lanes.others(otherRequests.count)}`),
+        ['max.in.flight.requests.per.connection', 'acks'],
+      )}
       <div className="producer-identity" style={boxStyle(frame.lanesFoot)}>
         {fatalError === null ? chips(['enable.idempotence']) : <b className="bad">{fatalError}</b>}
         {identity === null ? null : (

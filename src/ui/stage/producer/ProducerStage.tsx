@@ -82,7 +82,7 @@ function Scene({
         configs={configs}
         identity={sender.identity}
         fatalError={inside?.fatalError ?? null}
-        otherRequestCount={sender.otherRequestCount}
+        otherRequests={sender.otherRequests}
       />
       <Application box={frame.application} host={host} isReal={isReal} blocked={inside?.blocked ?? null} />
       <Partitioner box={frame.partitioner} host={host} isReal={isReal} placement={inside?.placement ?? null} />
