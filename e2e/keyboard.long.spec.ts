@@ -79,11 +79,14 @@ test('the page can be used by keyboard and screen reader', async ({ page }) => {
   });
 
   await test.step('focuses the control of an action that needs a value, and downloads files', async () => {
-    const linger = page.getByRole('slider', { name: 'linger.ms' });
+    const linger = page.getByRole('button', { name: /^linger\.ms/ });
     await runPaletteAction(page, 'producer-1 linger');
     await expect(linger).toBeFocused();
-    await expect(page.getByRole('slider', { name: 'Distinct keys' })).toBeAttached();
-    await expect(linger).toBeInViewport({ ratio: 1 });
+    const keys = page.getByRole('slider', { name: 'Distinct keys' });
+    await runPaletteAction(page, 'producer-1 distinct keys');
+    await expect(keys).toBeFocused();
+    await expect(keys).toBeInViewport({ ratio: 1 });
+    await page.keyboard.press('r');
     await runPaletteAction(page, 'change config orders');
     await page.getByRole('searchbox').and(page.locator(':focus')).fill('retention.ms');
     await expect(page.getByRole('tabpanel')).toContainText(/Configs of\s*topic orders/);

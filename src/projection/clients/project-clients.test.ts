@@ -27,8 +27,8 @@ test('keeps the identity of unchanged parts between projections', () => {
   const first = look(40_000, null);
   expect(projectClients(player.world, recorded, watch, first).view).toBe(first.view);
   const second = look(42_000, first);
-  expect(second.view).not.toBe(first.view);
-  expect(second.view.producer).not.toBe(first.view.producer);
+  expect(second.producer?.state).not.toBe(first.producer?.state);
+  expect(second.view.producer).toBe(first.view.producer);
   expect(second.view.rebalance).not.toBeNull();
   expect(second.view.rebalance).toBe(first.view.rebalance);
 });

@@ -1,18 +1,8 @@
-import { estimatedBytes } from '../../engine/client/producer/compression.ts';
-import type { ProducerBatch, ProducerState } from '../../engine/client/producer/producer-state.ts';
+import type { ProducerState } from '../../engine/client/producer/producer-state.ts';
 import type { TransactionManager } from '../../engine/client/producer/transaction-manager.ts';
-import { partitionOf } from '../../engine/client/shared/metadata.ts';
-import { mapEntries, mapValues } from '../../engine/kernel/persistent-map.ts';
 import { runnerOf, type World } from '../../engine/world/world-state.ts';
 import { share } from '../share.ts';
-import type {
-  AccumulatorView,
-  BatchView,
-  ProducerIdView,
-  ProducerInternalsView,
-  TransactionView,
-} from './producer-view.ts';
-import { partitionName, parsePartitionName } from '../../engine/kernel/partition-name.ts';
+import type { ProducerIdView, ProducerInternalsView, TransactionView } from './producer-view.ts';
 
 /** A view with the state that it was computed from, so that an unchanged producer costs one comparison. */
 export interface ProducerPanelSnapshot {
@@ -35,46 +25,11 @@ export function projectProducer(
   return before?.state === state ? before : { state, view: share(before?.view, internalsOf(host, state)) };
 }
 
-function internalsOf(host: string, state: ProducerState): ProducerInternalsView {
-  const { settings, transactionManager } = state;
+function internalsOf(host: string, { transactionManager }: ProducerState): ProducerInternalsView {
   return {
     host,
-    lingerMs: settings.lingerMs,
-    memoryBytes: settings.bufferBytes,
-    usedBytes: state.usedBytes,
-    blockedCount: state.blocked.length,
-    partitions: mapEntries(state.queues).map(([key, queue]) => accumulatorOf(state, key, queue)),
-    requests: mapValues(state.requests)
-      .map(({ nodeId, batches }) => ({
-        brokerId: nodeId,
-        batches: batches.map((batch) => ({
-          key: partitionName(batch.topic, batch.partition),
-          ...batchOf(state, batch),
-        })),
-      }))
-      .sort((a, b) => a.brokerId - b.brokerId || (a.batches[0]?.id ?? 0) - (b.batches[0]?.id ?? 0)),
     producerId: transactionManager === null ? null : producerIdOf(transactionManager),
     transaction: transactionManager === null ? null : transactionOf(transactionManager),
-  };
-}
-
-function accumulatorOf(state: ProducerState, key: string, queue: readonly ProducerBatch[]): AccumulatorView {
-  const { topic, partition } = parsePartitionName(key);
-  return {
-    key,
-    leader: partitionOf(state.metadata, topic, partition)?.leader ?? -1,
-    batches: queue.map((batch) => batchOf(state, batch)),
-  };
-}
-
-function batchOf(state: ProducerState, batch: ProducerBatch): BatchView {
-  return {
-    id: batch.id,
-    recordCount: batch.records.length,
-    sizeBytes: estimatedBytes({ state }, batch),
-    bufferBytes: batch.bufferBytes,
-    createdUs: batch.createdUs,
-    attempts: batch.attempts,
   };
 }
 

@@ -45,17 +45,7 @@ export const clientsEn = {
   producerId: (id: number, epoch: number) => `producer id ${id}, epoch ${epoch}`,
   noProducerId: 'waiting for a producer id',
   notIdempotent: 'not idempotent',
-  filling: 'accumulator: batches by partition',
-  underWay: 'in flight',
-  emptyAccumulator: 'No records yet.',
-  queueAria: (queue: { key: string; waiting: number; underWay: number; leader: number }) =>
-    `${queue.key}: ${queue.waiting} records waiting, ${queue.underWay} in flight to broker ${queue.leader < 0 ? 'unknown' : queue.leader}`,
-  leaderOf: (key: string) => `The leader of ${key} according to this producer’s metadata`,
-  batch: (batch: { records: number; size: string; of: string; attempts: number }) =>
-    `${pluralize(batch.records, 'record')}, ${batch.size} of ${batch.of}${batch.attempts === 0 ? '' : `, ${pluralize(batch.attempts, 'failed attempt')}`}`,
-  blocked: (count: number) =>
-    `send() is blocked for ${pluralize(count, 'record')}: no metadata, or buffer.memory is full.`,
-  memory: (used: string, all: string) => `buffer.memory: ${used} of ${all} in use`,
+  openCloseUp: 'Show its batches and configs',
 
   workload: 'Workload',
   rate: 'Records',
@@ -93,8 +83,6 @@ export const clientsEn = {
     unreadable: () => 'This cannot be read. It may be a folder.',
   },
   configs: 'Producer configs',
-  configsNote:
-    'A KafkaProducer reads its configs only once. Changing them flushes and closes the producer, then creates a new one.',
   effects: 'Effects',
 
   transaction: 'Transaction',

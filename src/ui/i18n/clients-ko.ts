@@ -7,16 +7,7 @@ export const clientsKo: PanelStrings['clients'] = {
   producerId: (id, epoch) => `프로듀서 ID ${id}, 에포크 ${epoch}`,
   noProducerId: '프로듀서 ID를 기다리는 중',
   notIdempotent: '멱등성 꺼짐',
-  filling: '어큐뮬레이터: 파티션별 배치',
-  underWay: '전송 중',
-  emptyAccumulator: '아직 레코드가 없습니다.',
-  queueAria: (queue) =>
-    `${queue.key}: 대기 레코드 ${queue.waiting}개, 브로커 ${queue.leader < 0 ? '미상' : queue.leader} 쪽으로 전송 중 ${queue.underWay}개`,
-  leaderOf: (key) => `이 프로듀서가 아는 ${key}의 리더`,
-  batch: (batch) =>
-    `레코드 ${batch.records}개, ${batch.of} 중 ${batch.size}${batch.attempts === 0 ? '' : `, 전송 실패 ${batch.attempts}번`}`,
-  blocked: (count) => `레코드 ${count}개가 send()에서 막혀 있습니다. 메타데이터가 없거나 buffer.memory가 찼습니다.`,
-  memory: (used, all) => `buffer.memory: ${all} 중 ${used} 사용`,
+  openCloseUp: '배치와 설정 보기',
 
   workload: '보내는 내용',
   rate: '레코드',
@@ -53,8 +44,6 @@ export const clientsKo: PanelStrings['clients'] = {
     unreadable: () => '읽을 수 없습니다. 혹시 폴더인가요?',
   },
   configs: '프로듀서 설정',
-  configsNote:
-    'KafkaProducer는 설정을 한 번만 읽습니다. 설정을 바꾸면 애플리케이션이 남은 레코드를 보내며 프로듀서를 닫고 새로 만듭니다.',
   effects: '그 결과',
 
   transaction: '트랜잭션',

@@ -1,6 +1,7 @@
 import type { Playground } from '../../app/playground.ts';
+import { offeredLevels, showLevel } from '../../app/store/levels.ts';
 import { showClient, showPanel } from '../../app/store/panels.ts';
-import { setUiState } from '../../app/store/playground-store.ts';
+import { setUiState, type PlaygroundStore } from '../../app/store/playground-store.ts';
 import { focusKey } from '../../app/store/selectors.ts';
 import type { ProducerView } from '../../projection/machines-view.ts';
 import { otherProtocolChoice } from '../context/other-choices.ts';
@@ -15,6 +16,7 @@ const PRODUCER_CONFIGS = [
   'linger.ms',
   'batch.size',
   'max.in.flight.requests.per.connection',
+  'buffer.memory',
   'compression.type',
   'acks',
   'enable.idempotence',
@@ -52,6 +54,7 @@ export function clientActions(playground: Playground, strings: PanelDictionary):
 function controlsOf(
   playground: Playground,
   host: string,
+  show: (store: PlaygroundStore, host: string) => void = showClient,
 ): (hint: string, label: string, otherwise?: string) => ActionDraft {
   return (hint, label, otherwise = label) => ({
     ...controlAction(playground, {
@@ -59,7 +62,7 @@ function controlsOf(
       label,
       hint,
       instead: [otherwise],
-      open: () => showClient(playground.store, host),
+      open: () => show(playground.store, host),
     }),
     does: 'clients',
   });
@@ -67,13 +70,18 @@ function controlsOf(
 
 function producerActions(playground: Playground, { clients }: PanelDictionary, host: string): readonly ActionDraft[] {
   const control = controlsOf(playground, host);
+  const onCloseUp = controlsOf(playground, host, (store) =>
+    showLevel(store, { level: 'producer', chosenProducer: host }),
+  );
   return [
     ...[clients.rate, clients.rhythm, clients.keys, clients.skew, clients.lines].map((label) =>
       control(clients.workload, label),
     ),
     ...[clients.burst, clients.rampTo, clients.rampOver].map((label) => control(clients.rhythm, label, clients.rhythm)),
     control(clients.workload, clients.valueSize, clients.lines),
-    ...PRODUCER_CONFIGS.map((name) => control(clients.configs, name)),
+    ...(offeredLevels(playground.store.getState()).includes('producer') ? PRODUCER_CONFIGS : []).map((name) =>
+      onCloseUp(clients.configs, name),
+    ),
   ];
 }
 

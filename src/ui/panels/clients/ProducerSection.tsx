@@ -1,19 +1,19 @@
 import { METRICS, seriesOf, type Metric } from '../../../projection/metrics/jmx.ts';
 import type { ProducerInternalsView } from '../../../projection/producer/producer-view.ts';
-import { byteSize } from '../../../projection/narration/format.ts';
 import { usePlayground, usePage, usePanelStrings } from '../../context/playground-context.tsx';
 import { useSeries } from '../../charts/use-series.ts';
 import { MetricChart } from '../metrics/MetricsPanel.tsx';
 import { WhyButton } from '../why/WhyButton.tsx';
-import { Accumulator } from './Accumulator.tsx';
 import { ProducerControls } from './ProducerControls.tsx';
 import { TransactionSection } from './TransactionSection.tsx';
+import { offeredLevels, showLevel } from '../../../app/store/levels.ts';
+import { shownSender } from '../../../app/store/shown-producer.ts';
 import { focusPartition } from '../../../app/store/selectors.ts';
 import { setUiState } from '../../../app/store/playground-store.ts';
 import { SendBox } from '../../messages/SendBox.tsx';
 import { StartFailure } from '../../components/StartFailure.tsx';
 
-/** The metrics that the sliders affect. */
+/** The metrics that the workload and the batching configs affect. */
 const SHOWN: readonly string[] = [
   'request-rate',
   'records-per-request-avg',
@@ -24,7 +24,7 @@ const SHOWN: readonly string[] = [
 ];
 const CHARTS: readonly Metric[] = SHOWN.flatMap((id) => METRICS.kraft.producer.filter((metric) => metric.id === id));
 
-/** Shows a producer's send box, accumulator, controls and metrics. */
+/** Shows a producer's send box, workload and metrics. */
 export function ProducerSection({ host }: { readonly host: string }) {
   const strings = usePanelStrings();
   const inside = usePlayground((state) => (state.clients?.producer?.host === host ? state.clients.producer : null));
@@ -41,7 +41,8 @@ export function ProducerSection({ host }: { readonly host: string }) {
         </h3>
         <StartFailure host={host} />
         <SendAndTrace host={host} />
-        {inside === null ? <p className="dim">{strings.clients.notRunning}</p> : <Accumulator inside={inside} />}
+        {inside === null ? <p className="dim">{strings.clients.notRunning}</p> : null}
+        <OpenCloseUp host={host} />
       </section>
       {inside?.transaction === undefined || inside.transaction === null ? null : (
         <TransactionSection host={host} transaction={inside.transaction} />
@@ -59,12 +60,28 @@ export function ProducerSection({ host }: { readonly host: string }) {
             series={series}
           />
         ))}
-        {inside === null ? null : (
-          <p className="note">{strings.clients.memory(byteSize(inside.usedBytes), byteSize(inside.memoryBytes))}</p>
-        )}
       </section>
     </>
   );
+}
+
+function OpenCloseUp({ host }: { readonly host: string }) {
+  const { store } = usePage().playground;
+  const { openCloseUp } = usePanelStrings().clients;
+  const isOffered = usePlayground(
+    (state) =>
+      offeredLevels(state).includes('producer') &&
+      (state.uiState.level !== 'producer' || shownSender(state)?.host !== host),
+  );
+  return isOffered ? (
+    <button
+      type="button"
+      className="btn open-close-up"
+      onClick={() => showLevel(store, { level: 'producer', chosenProducer: host })}
+    >
+      {openCloseUp}
+    </button>
+  ) : null;
 }
 
 /** The producer's send box. The panel then shows the message's journey. */

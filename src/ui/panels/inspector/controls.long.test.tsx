@@ -33,19 +33,14 @@ test('a record that is sent from a producer’s Overview is followed to its cons
 
 test('a producer’s settings apply even if another client is selected immediately', async () => {
   await show(PRODUCER);
-  await page.click('false');
-  await page.play(3000);
-  expect(page.body).toContain('not idempotent');
-  page.setValue('batch.size', '2');
-  page.setValue('linger.ms', '7');
+  page.setValue('Distinct keys', '2');
+  page.setValue('Records', '4');
   inspect(page.store, { kind: 'machine', host: 'consumer-1' }, 'overview');
   await page.settle();
   await page.play(3000);
-  await page.play(3000);
-  expect(['batch.size', 'linger.ms'].map((name) => clientConfigValue(view(), 'producer-1', name))).toEqual([
-    '1000',
-    '5000',
-  ]);
+  inspect(page.store, PRODUCER, 'overview');
+  await page.play(1000);
+  expect(page.store.getState().clients?.workload).toMatchObject({ keyCount: 2, recordsPerSecond: 5 });
 });
 
 test('a group’s Overview changes its assignor and pauses a member', async () => {

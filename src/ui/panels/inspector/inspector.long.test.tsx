@@ -43,7 +43,7 @@ const CONTENTS: readonly Contents[] = [
   [TOPIC, 'orders-2', 'Configs oftopic orders', 'orders-2'],
   [GROUP, 'consumer-2', 'max.poll.records', 'records-lag-max'],
   [machine('b2'), 'in page cache only', 'Configs ofbroker 2', 'UnderReplicatedPartitions'],
-  [machine('producer-1'), 'compression.type', 'linger.ms', 'record-'],
+  [machine('producer-1'), 'Distinct keys', 'linger.ms', 'record-'],
   [machine('consumer-2'), 'Group billing', 'Configs ofconsumer-2', 'records-lag-max'],
   [LINK, 'b2 → b1connected', overviewEn.noConfigs, 'UnderReplicatedPartitions'],
   [{ kind: 'quorum' }, 'Why this controller?', 'Configs ofall brokers', 'JMX'],
