@@ -10,7 +10,7 @@ export default defineConfig(({ mode }) => ({
   base: './',
   plugins: [react(), workerChunks(), manual(), precache()],
   build: {
-    target: 'es2022',
+    target: 'es2024',
     chunkSizeWarningLimit: 1200,
     license: { fileName: 'third-party-licenses.md' },
     rolldownOptions: {

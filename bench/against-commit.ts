@@ -54,7 +54,7 @@ async function engineIn(root: string, outDir: string): Promise<typeof players> {
     build: {
       ssr: 'src/runtime/in-process/player.ts',
       outDir,
-      target: 'es2022',
+      target: 'es2024',
       rolldownOptions: { output: { topLevelVar: false } },
     },
   });

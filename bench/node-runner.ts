@@ -37,7 +37,7 @@ export async function buildForNode(): Promise<void> {
     build: {
       ssr: 'bench/in-node.ts',
       outDir: BUILT,
-      target: 'es2022',
+      target: 'es2024',
       emptyOutDir: true,
       rolldownOptions: { output: { topLevelVar: false } },
     },

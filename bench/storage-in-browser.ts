@@ -57,7 +57,7 @@ async function bundle(): Promise<string> {
     build: {
       write: false,
       minify: false,
-      target: 'es2022',
+      target: 'es2024',
       lib: { entry: 'bench/storage-in-page.ts', formats: ['iife'], name: 'highwaterBench' },
       rolldownOptions: { output: { topLevelVar: false } },
     },

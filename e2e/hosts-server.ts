@@ -40,7 +40,7 @@ async function bundle(path: string, entry: string): Promise<readonly (readonly [
   const built = await build({
     configFile: false,
     logLevel: 'silent',
-    build: { write: false, target: 'es2022', lib: { entry, formats: ['es'], fileName: 'entry' } },
+    build: { write: false, target: 'es2024', lib: { entry, formats: ['es'], fileName: 'entry' } },
   });
   const modules: (readonly [string, string])[] = [];
   for (const output of Array.isArray(built) ? built : [built]) {

@@ -8,8 +8,8 @@ import { root, run } from './run-step.mjs';
  * @param {{ output?: Buffer[] }} [options]
  */
 export async function setup(options = {}) {
-  if (majorVersion() < 20) {
-    console.error(`Highwater needs Node 20 or newer; this is ${process.version}.`);
+  if (majorVersion() < 26) {
+    console.error(`Highwater needs Node 26 or newer; this is ${process.version}.`);
     return 1;
   }
   const installed = modifiedMs('node_modules/.package-lock.json');

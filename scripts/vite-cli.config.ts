@@ -7,7 +7,7 @@ export default defineConfig({
   build: {
     ssr: true,
     outDir: 'lib/cli',
-    target: 'node20',
+    target: 'node26',
     minify: true,
     license: { fileName: 'third-party-licenses.md' },
     rolldownOptions: {

@@ -25,7 +25,7 @@ export default defineConfig({
   build: {
     ssr: 'src/serve/index.ts',
     outDir: 'lib/api',
-    target: 'node20',
+    target: 'node26',
     // Node prints the source line of an uncaught error, which would be the whole minified bundle.
     minify: false,
     rolldownOptions: {

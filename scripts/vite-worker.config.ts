@@ -7,7 +7,7 @@ export default defineConfig({
   build: {
     ssr: 'src/serve/cluster-worker.ts',
     outDir: 'lib/api',
-    target: 'node20',
+    target: 'node26',
     // The stack of an internal error is logged, and needs the functions' names.
     minify: false,
     license: { fileName: 'third-party-licenses.md' },

@@ -21,7 +21,7 @@ jobs:
           - { part: static, shard: 1/1 }
     runs-on: ubuntu-latest
     # The screenshots were taken with Debian's Chromium and fonts.
-    container: node:20-bookworm
+    container: node:26-bookworm
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v4

@@ -12,7 +12,7 @@ jobs:
   # Each run draws new seeds. Its log ends with the failures by kind, and the command that replays each.
   sweep:
     runs-on: ubuntu-latest
-    container: node:20-bookworm
+    container: node:26-bookworm
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v4

@@ -5,7 +5,7 @@ import { testFiles } from './test-files.ts';
 /** A test file that mocks a module or installs IndexedDB would affect the files after it. */
 const NEEDS_ISOLATION = /\bvi\.mock\(|fake-indexeddb\/auto/;
 const NODE_FLAGS = [
-  // From Node 25 on, Node's own localStorage would hide that of happy-dom.
+  // Node's own localStorage would hide that of happy-dom.
   '--no-experimental-webstorage',
   // KafkaJS sets timers with negative delays.
   '--disable-warning=TimeoutNegativeWarning',
@@ -35,7 +35,7 @@ export function testProjects(mode: string): TestProjectConfiguration[] {
       globalSetup: name === 'built' ? ['scripts/build.mjs'] : [],
       setupFiles: ['src/testing/sweep/property-seed.ts', ...(name === 'dom' ? ['src/testing/dom-setup.ts'] : [])],
       isolate: name === 'isolated',
-      execArgv: [...NODE_FLAGS.filter((flag) => process.allowedNodeEnvironmentFlags.has(flag)), ...V8_FLAGS],
+      execArgv: [...NODE_FLAGS, ...V8_FLAGS],
     },
   }));
 }

@@ -77,7 +77,7 @@ export async function openRun(
   const branches = new Branches(plan.branches, plan.open.branch, plan.script);
   const live: LiveRun = { conductor, request: plan.request, branches, openingUs: plan.atUs, persistence };
   // The run counts as open once it is replayed and stored, before the machines start.
-  const halfway = withResolvers<OpenedRun>();
+  const halfway = Promise.withResolvers<OpenedRun>();
   const prepare = async (replayed: OpenedRun): Promise<void> => {
     await journalReplay(persistence, plan, replayed);
     halfway.resolve(replayed);
@@ -124,18 +124,6 @@ async function journalReplay(persistence: RunPersistence, plan: Plan, replayed: 
   await persistence.journal.appendCommands(replayed.commands.slice(plan.journalled));
   await persistence.savePosition(plan.atUs, { isPaused: plan.startsPaused, viewedUs: plan.viewedUs });
   await persistence.arrived();
-}
-
-/** A substitute for `Promise.withResolvers`, which Node 20 lacks. */
-function withResolvers<T>(): {
-  readonly promise: Promise<T>;
-  readonly resolve: (value: T) => void;
-  readonly reject: (error: unknown) => void;
-} {
-  let resolve: (value: T) => void = () => undefined;
-  let reject: (error: unknown) => void = () => undefined;
-  const promise = new Promise<T>((...settle) => ([resolve, reject] = settle));
-  return { promise, resolve, reject };
 }
 
 /** Returns the requested commands that the replay did not issue. It relies on the replay preserving order. */

@@ -7,7 +7,5 @@ export function listIn<Key, Item>(lists: Map<Key, Item[]>, key: Key): Item[] {
 
 /** Returns the lists of the items that have equal keys, each in the order of `items`. */
 export function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string | number): Item[][] {
-  const groups = new Map<string | number, Item[]>();
-  for (const item of items) listIn(groups, keyOf(item)).push(item);
-  return [...groups.values()];
+  return [...Map.groupBy(items, keyOf).values()];
 }

@@ -46,10 +46,8 @@ const MAX_UNREAD_BYTES = 64 * 1024 * 1024;
 /** A page that has not responded to a ping by the time of the next one is gone. Browsers respond even in hidden tabs. */
 const PING_INTERVAL_MS = 30_000;
 
-/** Newer versions of Node can decline an upgrade, and must, because they consume the body of one that is accepted. */
-const SERVER_OPTIONS: ServerOptions & { readonly shouldUpgradeCallback: typeof isWebSocketRequest } = {
-  shouldUpgradeCallback: isWebSocketRequest,
-};
+/** The server declines any upgrade but a WebSocket's, such as the HTTP/2 that Java's HttpClient offers by default. */
+const SERVER_OPTIONS: ServerOptions = { shouldUpgradeCallback: isWebSocketRequest };
 
 /** The WebSocket close codes of RFC 6455. */
 const POLICY_VIOLATION = 1008;
@@ -71,7 +69,6 @@ export async function startPageServer(target: AttachTarget, options: PageServerO
   });
   server.maxConnections = MAX_HTTP_CONNECTIONS;
   server.on('upgrade', (request, socket, head) => {
-    if (!isWebSocketRequest(request)) return ignoreUpgrade(server, request, { socket, head });
     const isFull = pages.clients.size >= MAX_PAGES;
     const rejection =
       checkHost(request, hostNames) ??
@@ -100,23 +97,6 @@ function isWebSocketRequest({ headers }: IncomingMessage): boolean {
 /** Withholds the service worker, which would serve a cached page to a later version of the cluster at this address. */
 function checkNotServiceWorker({ headers }: IncomingMessage): Rejection | null {
   return headers['service-worker'] === undefined ? null : { status: 404, reason: 'This page does not work offline.' };
-}
-
-/**
- * Serves a request again without its Upgrade header. Java's HttpClient offers HTTP/2 that way by default, and Node 20
- * has no other way to decline.
- */
-function ignoreUpgrade(
-  server: Server,
-  { method, url, headers }: IncomingMessage,
-  { socket, head }: { readonly socket: Duplex; readonly head: Buffer },
-): void {
-  const { upgrade: _upgrade, ...others } = headers;
-  const lines = Object.entries({ ...others, connection: 'close' }).map(
-    ([name, value]) => `${name}: ${String(value)}\r\n`,
-  );
-  socket.unshift(Buffer.concat([Buffer.from(`${method} ${url} HTTP/1.1\r\n${lines.join('')}\r\n`, 'latin1'), head]));
-  server.emit('connection', socket);
 }
 
 function rejectUpgrade(socket: Duplex, { status, reason }: Rejection): void {

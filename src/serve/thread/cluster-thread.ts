@@ -27,7 +27,7 @@ export class ClusterThread {
     this.worker = new Worker(script, { execArgv: [], env: { ...process.env, NODE_OPTIONS: '' } });
     this.post = this.worker.postMessage.bind(this.worker);
     this.worker.on('message', (message: FromCluster) => this.receive(message));
-    this.worker.on('error', (error) => {
+    this.worker.on('error', (error: Error) => {
       this.finish(`The cluster failed: ${error.message}`);
       log(`The cluster has stopped after an internal error: ${error.stack}`);
     });
