@@ -34,6 +34,6 @@ export default defineConfig(({ mode }) => ({
     environment: 'node',
     testTimeout: 60_000,
     // Keep transformed modules between runs, under the hash of their source.
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
   },
 }));

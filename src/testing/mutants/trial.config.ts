@@ -35,6 +35,7 @@ export default defineConfig({
     // A thread ends with the process, even if a disabled guard has made it loop forever.
     pool: 'threads',
     testTimeout: 0,
-    experimental: { fsModuleCache: true, fsModuleCachePath: 'cache/modules' },
+    fsModuleCache: true,
+    fsModuleCachePath: 'cache/modules',
   },
 });
