@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import ts from 'typescript';
+import { API as Compiler } from 'typescript/sync';
 import { defineConfig, type Plugin } from 'vite';
 
 const API = new URL('../src/serve/run/api.ts', import.meta.url);
@@ -8,7 +8,8 @@ const API = new URL('../src/serve/run/api.ts', import.meta.url);
 const declarations: Plugin = {
   name: 'declarations',
   generateBundle({ format }) {
-    const { outputText } = ts.transpileDeclaration(readFileSync(API, 'utf8'), {});
+    using compiler = new Compiler();
+    const { outputText } = compiler.transpileDeclaration(readFileSync(API, 'utf8'));
     this.emitFile({
       type: 'asset',
       fileName: format === 'cjs' ? 'index.d.cts' : 'index.d.ts',

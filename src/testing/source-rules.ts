@@ -1,4 +1,5 @@
-import ts from 'typescript';
+import * as ts from 'typescript/ast';
+import { parseSource } from './parse-source.ts';
 
 /** A rule violation in a source file. */
 export interface Finding {
@@ -40,7 +41,7 @@ const IMPURE_GLOBALS = [
  * arithmetic that can differ between browsers.
  */
 export function engineFindings(source: string): Finding[] {
-  const file = parse(source);
+  const file = parseSource('source.ts', source);
   const declared = declaredNames(file);
   return walk(file, (node) => impurityOf(node, declared) ?? mutableModuleState(node));
 }
@@ -50,7 +51,7 @@ function declaredNames(file: ts.SourceFile): ReadonlySet<string> {
   const names = new Set<string>();
   walk(file, (node) => {
     if (
-      (ts.isParameter(node) ||
+      (ts.isParameterDeclaration(node) ||
         ts.isVariableDeclaration(node) ||
         ts.isBindingElement(node) ||
         ts.isImportSpecifier(node) ||
@@ -64,17 +65,13 @@ function declaredNames(file: ts.SourceFile): ReadonlySet<string> {
   return names;
 }
 
-function parse(source: string): ts.SourceFile {
-  return ts.createSourceFile('source.ts', source, ts.ScriptTarget.ES2022, true, ts.ScriptKind.TS);
-}
-
 function walk(file: ts.SourceFile, violationOf: (node: ts.Node) => string | null): Finding[] {
   const findings: Finding[] = [];
   const visit = (node: ts.Node): void => {
     const error = violationOf(node);
     if (error !== null)
       findings.push({ line: file.getLineAndCharacterOfPosition(node.getStart()).line + 1, problem: error });
-    ts.forEachChild(node, visit);
+    node.forEachChild(visit);
   };
   visit(file);
   return findings;

@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import ts from 'typescript';
+import * as ts from 'typescript/ast';
+import { parseSource } from '../parse-source.ts';
 
 /** A condition on which a function returns early or a loop skips an item. Each operand of `||` is a guard of its own. */
 export interface Guard {
@@ -45,12 +46,12 @@ export function findGuards(root: string): Guard[] {
 }
 
 export function guardsIn(file: string, text: string): Guard[] {
-  const source = ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true);
+  const source = parseSource(file, text);
   const conditions: ts.Expression[] = [];
   const visit = (node: ts.Node): void => {
     if (ts.isIfStatement(node) && node.elseStatement === undefined && exits(node.thenStatement))
       conditions.push(...alternatives(node.expression));
-    ts.forEachChild(node, visit);
+    node.forEachChild(visit);
   };
   visit(source);
   return conditions.flatMap((node) => {

@@ -1,9 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { join } from 'node:path';
-import ts from 'typescript';
+import * as ts from 'typescript/ast';
 import { expect, test } from 'vitest';
 import { LANGUAGE_NAMES } from '../../engine/kernel/language.ts';
+import { parseSource } from '../../testing/parse-source.ts';
 
 const SRC = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -30,9 +31,9 @@ function textsIn(file: string): readonly string[] {
     if (isText && (ts.isStringLiteral(node) || ts.isTemplateLiteralToken(node)) && !isIdentifier(node))
       // Lessons have expressions in braces.
       texts.push(node.text.replaceAll(/\{[^{}]*\}/g, ''));
-    ts.forEachChild(node, (child) => visit(child, isText || isBilingual(node)));
+    node.forEachChild((child) => visit(child, isText || isBilingual(node)));
   };
-  visit(ts.createSourceFile(file, source, ts.ScriptTarget.Latest, true), isDictionary);
+  visit(parseSource(file, source), isDictionary);
   return texts;
 }
 
