@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runCli } from './cli.ts';
 
@@ -49,7 +49,7 @@ test.each(MISTAKES)('the usage error for %j does not contain the secret', async 
     fc.constantFrom('', '\n\t비밀', "$&'"),
   );
   await fc.assert(
-    fc.asyncProperty(suffix, async (rest) => {
+    fc.property(suffix, async (rest) => {
       const args = line.split(' ').map((word) => word.replaceAll('~', ' ').replace('%', () => CANARY + rest));
       expect(await usageError(args)).not.toContain(CANARY);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { onCall } from './course/on-call.ts';
 import { lessonJson } from './format/lesson-json.ts';
@@ -44,8 +44,8 @@ test('seeds keep the causes and places that shared links and results depend on',
   ]);
 });
 
-test('Another case visits every cause of an alert before it repeats one', () => {
-  fc.assert(
+test('Another case visits every cause of an alert before it repeats one', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...ALERT_NAMES), fc.integer({ min: 0, max: 2 ** 32 - 1 }), (alert, first) => {
       const finished: string[] = [];
       let seed = first;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fileNameOf } from './file-name.ts';
 import { decodeShortLink, encodeShortLink, SHORT_LINK_HEAD } from './short-link.ts';
@@ -10,12 +10,12 @@ test.each(['', '..', '../a', 'a/../../b', '/a', '//localhost/a', 'http:a', 'a\\b
   (name) => expect(decodeShortLink(SHORT_LINK_HEAD + name)).toBeNull(),
 );
 
-test('a file that is named after any title has a short link', () => {
+test('a file that is named after any title has a short link', async () => {
   expect([fileNameOf('2주차: Failover?', 'json'), opened('week-1 (2).json')]).toEqual([
     '2주차-failover.json',
     'week-1 (2).json',
   ]);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: 'grapheme', maxLength: 200, size: 'max' }), (title) => {
       expect(opened(fileNameOf(title, 'json'))).toBe(fileNameOf(title, 'json'));
     }),

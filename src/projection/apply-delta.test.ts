@@ -1,6 +1,6 @@
 import { emptyTree } from '../engine/kernel/files.ts';
 import { emptyDisk } from '../engine/machine/disk-state.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { applyDelta, fullViewDelta } from './apply-delta.ts';
 import { diffViews } from './diff-view.ts';
@@ -59,7 +59,7 @@ describe('view deltas', () => {
     expect(second?.disk.counters).toBe(TWO.brokers[1]?.disk.counters);
   });
 
-  test('patches any plain data into any other without mutating the original', () => {
+  test('patches any plain data into any other without mutating the original', async () => {
     const { data } = fc.letrec((tie) => ({
       data: fc.oneof(
         { maxDepth: 3 },
@@ -68,7 +68,7 @@ describe('view deltas', () => {
         fc.dictionary(fc.constantFrom('a', 'b'), tie('data'), { noNullPrototype: true }),
       ),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(data, data, (before, after) => {
         const copy = structuredClone(before);
         const patch = patchOf(before, after);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { batchEntry } from '../engine/log/batch-header.ts';
 import { emptyBatches, pushBatch, type BatchList } from '../engine/log/batch-list.ts';
@@ -79,8 +79,8 @@ function naiveHoles(
   return { count: missing.length, newest };
 }
 
-test('finds the same holes as a record-by-record scan, for any log and start offset', () => {
-  fc.assert(
+test('finds the same holes as a record-by-record scan, for any log and start offset', async () => {
+  await fc.assert(
     fc.property(
       fc.array(someBatch, { maxLength: 200 }),
       fc.double({ min: 0, max: 1, noNaN: true }),

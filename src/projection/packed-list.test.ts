@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { PackedList } from './packed-list.ts';
 
@@ -9,8 +9,8 @@ const change = fc.oneof(
   fc.record({ kind: fc.constantFrom('drop' as const, 'prefix' as const), count: fc.nat(14) }),
 );
 
-test('behaves like an array under any sequence of push, pack, drop and prefix', () => {
-  fc.assert(
+test('behaves like an array under any sequence of push, pack, drop and prefix', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(change, place, place), { maxLength: 40, size: 'max' }), (changes) => {
       let list = new PackedList<number>(4);
       let model: number[] = [];

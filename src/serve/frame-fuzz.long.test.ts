@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeClientRequest } from '../engine/protocol/client-request.ts';
 import { FEATURES, KRAFT_FEATURES } from '../engine/protocol/features.ts';
@@ -16,17 +16,16 @@ const request = fc
   )
   .map(([apiKey, version, body]) => rawRequest(apiKey, version, body));
 
-test('the decoder accepts or rejects any frame, and never throws', () => {
-  const outcomes = fc
-    .sample(request, { seed: 35, numRuns: 10_000 })
-    .map((bytes, i) => decodeClientRequest(bytes, i % 2 === 0 ? FEATURES : KRAFT_FEATURES));
+test('the decoder accepts or rejects any frame, and never throws', async () => {
+  const frames = await fc.sample(request, { seed: 35, numRuns: 10_000 });
+  const outcomes = frames.map((bytes, i) => decodeClientRequest(bytes, i % 2 === 0 ? FEATURES : KRAFT_FEATURES));
   expect(new Set(outcomes.flatMap((outcome) => (outcome.ok ? [outcome.frame.api] : []))).size).toBeGreaterThan(20);
   expect(outcomes.filter((outcome) => !outcome.ok && outcome.reason.startsWith('malformed')).length).toBeGreaterThan(
     100,
   );
 });
 
-test('the frames of a stream do not depend on how it is split into chunks', () => {
+test('the frames of a stream do not depend on how it is split into chunks', async () => {
   const property = fc.property(fc.array(request), fc.integer({ min: 1, max: 200 }), (frames, chunkBytes) => {
     const stream = Buffer.concat(frames);
     const reader = new FrameReader(1000);
@@ -37,5 +36,5 @@ test('the frames of a stream do not depend on how it is split into chunks', () =
     }
     expect(read).toEqual(frames);
   });
-  fc.assert(property, { seed: 35 });
+  await fc.assert(property, { seed: 35 });
 });

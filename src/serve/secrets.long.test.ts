@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { serialize } from 'node:v8';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { runCli } from '../cli/cli.ts';
 import { configTable } from '../engine/configs/config-tables.ts';
@@ -82,10 +82,8 @@ test.each(MODES)(
       { send: log, fail: (error) => expect.fail(String(error)) },
     );
     const resource = fc.constantFrom([4, '1'], [4, ''], [2, 'orders'], [8, '1'], [16, 'metrics'], [32, 'group']);
-    for (const [config, [resourceType, resourceName], n] of fc.sample(fc.tuple(secretConfig, resource, fc.nat()), {
-      seed: 1,
-      numRuns: 20,
-    })) {
+    const samples = await fc.sample(fc.tuple(secretConfig, resource, fc.nat()), { seed: 1, numRuns: 20 });
+    for (const [config, [resourceType, resourceName], n] of samples) {
       const configs = [{ ...config, configOperation: n % 4 }];
       const alteration = { resources: [{ resourceType, resourceName, configs }], validateOnly: false };
       const topics = [{ name: 't', numPartitions: 1, replicationFactor: 1, assignments: [], configs }];

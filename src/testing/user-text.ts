@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** Text that is syntax in YAML, a shell, XML or a path. None of it is harmful if a broken export runs it. */
 const SYNTAX = [

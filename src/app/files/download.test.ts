@@ -1,5 +1,5 @@
 import { posix, win32 } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import type { Session } from '../../runtime/api/session.ts';
@@ -35,7 +35,7 @@ describe('downloads', () => {
 
 test('every entry of a zip stays inside the folder that it is extracted to, whatever log.dirs is', async () => {
   await fc.assert(
-    fc.asyncProperty(userText, async (dir) => {
+    fc.property(userText, async (dir) => {
       const files = FILES.map(({ path, bytes }) => ({ path: `${dir}/${path}`, bytes }));
       const disk = { readFiles: () => Promise.resolve(files) } as unknown as Session;
       const { name, bytes } = await folderDownload(disk, 'b1', `${dir}/orders-0`);

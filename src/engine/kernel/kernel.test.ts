@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { allocateFrom, ARENA_BYTES, newArena, utf8Decode, utf8Encode, utf8Length } from './bytes.ts';
 import {
@@ -56,8 +56,8 @@ describe('random streams', () => {
 });
 
 describe('persistent collections', () => {
-  test('an array behaves like a list and never changes an earlier version', () => {
-    fc.assert(
+  test('an array behaves like a list and never changes an earlier version', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(60), fc.integer()), { maxLength: 120 }), (operations) => {
         let array = emptyArray<number>();
         let model: number[] = [];
@@ -101,9 +101,9 @@ describe('persistent collections', () => {
     }
   });
 
-  test('changedKeys returns exactly the keys that differ between two maps of any size', () => {
+  test('changedKeys returns exactly the keys that differ between two maps of any size', async () => {
     const operation = fc.tuple(fc.nat(70), fc.option(fc.nat(3)));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(operation, { maxLength: 60 }), fc.array(operation, { maxLength: 60 }), (first, second) => {
         const play = (map: PersistentMap<number>, operations: typeof first): PersistentMap<number> =>
           operations.reduce(
@@ -122,8 +122,8 @@ describe('persistent collections', () => {
     );
   });
 
-  test('a map behaves like a dictionary, in order of its keys, and never changes an earlier version', () => {
-    fc.assert(
+  test('a map behaves like a dictionary, in order of its keys, and never changes an earlier version', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.string({ maxLength: 3 }), fc.integer(), fc.boolean()), { maxLength: 150 }),
         (operations) => {
@@ -168,9 +168,9 @@ describe('bytes', () => {
     for (let i = 0; i < 10; i++) expect(allocateFrom(arena, 16_000).every((byte) => byte === 0)).toBe(true);
   });
 
-  test("UTF-8 encoding and decoding match the platform's", () => {
+  test("UTF-8 encoding and decoding match the platform's", async () => {
     const encoder = new TextEncoder();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 40 }), (text) => {
         expect(utf8Encode(text)).toEqual(encoder.encode(text));
         expect(utf8Length(text)).toBe(encoder.encode(text).length);
@@ -179,7 +179,7 @@ describe('bytes', () => {
     );
     expect(utf8Decode(Uint8Array.of(0xff, 0x41, 0xe2, 0x82))).toBe('\ufffdA\ufffd\ufffd');
     expect(utf8Encode('\ud800')).toEqual(encoder.encode('\ufffd'));
-    fc.assert(fc.property(fc.uint8Array({ maxLength: 20 }), (bytes) => typeof utf8Decode(bytes) === 'string'));
+    await fc.assert(fc.property(fc.uint8Array({ maxLength: 20 }), (bytes) => typeof utf8Decode(bytes) === 'string'));
   });
 });
 

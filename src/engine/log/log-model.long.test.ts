@@ -395,8 +395,8 @@ function arrayOfBatches(log: LogState, base: number): Uint8Array[] {
 describe('any sequence of operations', () => {
   test(
     'keeps the log equal to the model and to its files, and leaves older versions unchanged',
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(fc.array(action, { minLength: 1, maxLength: 40 }), (actions) => {
           const disk = newTestDisk();
           const world: World = {

@@ -18,7 +18,7 @@ import { appendTestBatch, newTestDisk, newTestLog, TEST_NOW_MS } from './log.tes
 const MANY = 3000;
 
 describe('index lookup', () => {
-  test('matches a linear scan inside and before the warm section', () => {
+  test('matches a linear scan inside and before the warm section', async () => {
     const offsets: OffsetIndexEntry[] = Array.from({ length: MANY }, (_, i) => ({
       offset: 100 + 3 * i,
       position: 50 * (i + 1),
@@ -28,7 +28,7 @@ describe('index lookup', () => {
       offset: 100 + 3 * i,
     }));
     const size = fc.integer({ min: 0, max: MANY });
-    fc.assert(
+    await fc.assert(
       fc.property(
         size,
         fc.integer({ min: 90, max: 100 + 3 * MANY + 10 }),
@@ -63,8 +63,8 @@ function logOfTimestamps(timestamps: readonly number[]): LogState {
 const timestamps = fc.array(fc.integer({ min: 0, max: 500 }), { minLength: 1, maxLength: 120 });
 
 describe('indexed log lookup', () => {
-  test("finds each offset's batch by scanning from its index entry", () => {
-    fc.assert(
+  test("finds each offset's batch by scanning from its index entry", async () => {
+    await fc.assert(
       fc.property(timestamps, (times) => {
         const log = logOfTimestamps(times);
         for (const segment of segmentList(log)) {
@@ -82,8 +82,8 @@ describe('indexed log lookup', () => {
     );
   });
 
-  test('finds the same first record for a timestamp as a full scan', () => {
-    fc.assert(
+  test('finds the same first record for a timestamp as a full scan', async () => {
+    await fc.assert(
       fc.property(timestamps, fc.integer({ min: -1, max: 501 }), (times, wanted) => {
         const first = times.findIndex((ms) => ms >= wanted);
         const found = offsetForTimestamp(logOfTimestamps(times), TEST_NOW_MS + wanted, NO_CODECS);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { filesInFolder, listPaths, readFile, type FileTree } from '../kernel/files.ts';
 import { mapGet } from '../kernel/persistent-map.ts';
@@ -370,8 +370,8 @@ function textOf(files: FileTree, path: string): string {
 }
 
 describe('random operations', () => {
-  test('counts exactly the bytes missing from the device and eventually reaches zero', () => {
-    fc.assert(
+  test('counts exactly the bytes missing from the device and eventually reaches zero', async () => {
+    await fc.assert(
       fc.property(fc.array(operation, { maxLength: 60 }), fc.nat(), (operations, seed) => {
         const watcher = new DiskModel(seed);
         for (const one of operations) {
@@ -388,8 +388,8 @@ describe('random operations', () => {
     );
   });
 
-  test('keeps flushed data, a consistent set of names and file prefixes after a power cut', () => {
-    fc.assert(
+  test('keeps flushed data, a consistent set of names and file prefixes after a power cut', async () => {
+    await fc.assert(
       fc.property(fc.array(operation, { maxLength: 60 }), fc.nat(), fc.boolean(), (operations, seed, torn) => {
         const watcher = new DiskModel(seed);
         for (const one of operations) watcher.act(one);
@@ -409,11 +409,11 @@ describe('random operations', () => {
   });
 });
 
-test('a power cut leaves files that are replaced by renames whole, and keeps the order of the renames', () => {
+test('a power cut leaves files that are replaced by renames whole, and keeps the order of the renames', async () => {
   const replacements = fc.array(fc.record({ path: fc.constantFrom('a', 'b'), waitUs: fc.nat(20_000) }), {
     maxLength: 6,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 1000 }), replacements, (seed, steps) => {
       const disk = new TestMachineDisk(seed);
       disk.perform({ type: 'replace', path: 'a', bytes: new Uint8Array() }, append('b', 100), flush('b'));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { DecodeError, ZERO_UUID, type MessageCodec } from './codec.ts';
 import { ALL_MESSAGES } from './generated/all-messages.ts';
@@ -185,12 +185,12 @@ describe('generated codecs', () => {
 
   test.each(schemas.map((schema) => [schema.name, schema] as const))(
     '%s round-trips at every version with an exact size',
-    (name, schema) => {
+    async (name, schema) => {
       const { codec } = messageOf(name);
       const structs = structsOf(schema);
       const [low, high] = codec.validVersions;
       for (let version = low; version <= high; version++) {
-        fc.assert(
+        await fc.assert(
           fc.property(fieldsOf(schema.fields, structs, version), (provided) => {
             const message = complete(schema.fields, provided, structs, defaultsOf(schema.fields, structs));
             const bytes = codec.encode(message, version);
@@ -207,11 +207,11 @@ describe('generated codecs', () => {
 
   test.each(schemas.map((schema) => [schema.name, schema] as const))(
     '%s either decodes or throws DecodeError when truncated or corrupt',
-    (name, schema) => {
+    async (name, schema) => {
       const { codec } = messageOf(name);
       const structs = structsOf(schema);
       const [, version] = codec.validVersions;
-      fc.assert(
+      await fc.assert(
         fc.property(
           fieldsOf(schema.fields, structs, version),
           fc.nat(),

@@ -1,6 +1,6 @@
 import { NO_CODECS } from '../kernel/codecs.ts';
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { buildEndTxnMarker, readControlRecord } from './control-batch.ts';
 import { crc32c } from './crc32c.ts';
@@ -127,7 +127,7 @@ describe('external batches', () => {
     }
   });
 
-  test('decodes or rejects corrupt records without hanging, even with a valid CRC', () => {
+  test('decodes or rejects corrupt records without hanging, even with a valid CRC', async () => {
     const whole = buildBatch(
       [
         { timestamp: 5, key: Uint8Array.of(1, 2), value: Uint8Array.of(3), headers: [{ key: 'h', value: null }] },
@@ -136,7 +136,7 @@ describe('external batches', () => {
       {},
       allocate,
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 57, max: whole.length - 1 }),
         fc.integer({ min: 1, max: 255 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { crc32c } from './crc32c.ts';
 
@@ -17,8 +17,8 @@ describe('CRC-32C', () => {
     expect(crc32c(new TextEncoder().encode('123456789'))).toBe(0xe3069283);
   });
 
-  test('matches the reference for any bytes at any buffer offset', () => {
-    fc.assert(
+  test('matches the reference for any bytes at any buffer offset', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 700 }), fc.nat(9), fc.nat(40), (content, offset, skipped) => {
         const buffer = new Uint8Array(offset + content.length + 5);
         buffer.set(content, offset);

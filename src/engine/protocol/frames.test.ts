@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { DecodeError } from './codec.ts';
 import { decodeFrame, encodeFrame, LATEST_VERSIONS, makeRequest, makeResponse } from './frames.ts';
@@ -83,7 +83,7 @@ describe('frames', () => {
     expect(decodeFrame(encodeFrame(fetched), { kind: 'response', api: 'Fetch', version: 12 })).toEqual(fetched);
   });
 
-  test('rejects a frame with a wrong length or a truncated body', () => {
+  test('rejects a frame with a wrong length or a truncated body', async () => {
     const frame = makeRequest({
       api: 'Heartbeat',
       version: 4,
@@ -92,7 +92,7 @@ describe('frames', () => {
     });
     const bytes = encodeFrame(frame);
     const heartbeat = { kind: 'request', api: 'Heartbeat', version: 4 } as const;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: bytes.length - 1 }), (sizeBytes) => {
         const cut = bytes.slice(0, sizeBytes);
         expect(() => decodeFrame(cut, heartbeat)).toThrow(DecodeError);

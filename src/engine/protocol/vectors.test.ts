@@ -1,6 +1,6 @@
 import { NO_CODECS } from '../kernel/codecs.ts';
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { utf8Encode } from '../kernel/bytes.ts';
 import { crc32c } from './crc32c.ts';
@@ -160,8 +160,8 @@ describe('record batches', () => {
     return row.records !== undefined && row.records.length > 0;
   }
 
-  test('keeps the CRC valid when offset and epoch are stamped, and detects any other changed byte', () => {
-    fc.assert(
+  test('keeps the CRC valid when offset and epoch are stamped, and detects any other changed byte', async () => {
+    await fc.assert(
       fc.property(
         fc.array(
           fc.record({

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { DecodeError } from './codec.ts';
 import { decodeZooKeeperMessage, encodeZooKeeperMessage, sized } from './zookeeper-messages.ts';
@@ -163,8 +163,8 @@ function messageOf(kind: Kind): fc.Arbitrary<ZooKeeperMessage> {
 const hex = (bytes: Uint8Array): string => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 
 describe('ZooKeeper’s messages', () => {
-  test.each(KINDS)('%s round-trips', (kind) => {
-    fc.assert(
+  test.each(KINDS)('%s round-trips', async (kind) => {
+    await fc.assert(
       fc.property(messageOf(kind), (message) => {
         expect(message.sizeBytes).toBeGreaterThanOrEqual(12);
         expect(decodeZooKeeperMessage(encodeZooKeeperMessage(message))).toEqual(message);
@@ -206,8 +206,8 @@ describe('ZooKeeper’s messages', () => {
     expect(() => decodeZooKeeperMessage(Uint8Array.of(99))).toThrow(DecodeError);
   });
 
-  test('either decode or throw DecodeError when corrupt', () => {
-    fc.assert(
+  test('either decode or throw DecodeError when corrupt', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...KINDS).chain(messageOf), fc.nat(), fc.nat(255), (message, at, byte) => {
         const bytes = encodeZooKeeperMessage(message);
         bytes[at % bytes.length] = byte;
@@ -297,8 +297,8 @@ describe('transactions', () => {
     );
   });
 
-  test('round-trips every transaction', () => {
-    fc.assert(
+  test('round-trips every transaction', async () => {
+    await fc.assert(
       fc.property(transaction, (one) => {
         expect(decodeTransaction(encodeTransaction(one))).toEqual(one);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hashOf, issueCommandNow, playerFrom, playUntil } from '../../runtime/in-process/player.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
@@ -144,8 +144,8 @@ const programs = fc
     ),
   );
 
-test('no program hangs a run or breaks an invariant, and each continues alike from a checkpoint', () => {
-  fc.assert(
+test('no program hangs a run or breaks an invariant, and each continues alike from a checkpoint', async () => {
+  await fc.assert(
     fc.property(programs, (program) => {
       const producerConfigs = program.includes('initTransactions') ? { 'transactional.id': '{instance}' } : {};
       const { player, wait, trace } = start(

@@ -11,7 +11,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { runCli } from '../../cli/cli.ts';
 
@@ -224,25 +224,20 @@ describe('bad input', () => {
       .filter((path) => /\.(log|index|timeindex|txnindex|snapshot)$/.test(path) && statSync(path).size > 0);
     const work = mkdtempSync(join(folder, 'spoilt-'));
     await fc.assert(
-      fc.asyncProperty(
-        fc.constantFrom(...files),
-        fc.nat(),
-        fc.integer({ min: 0, max: 255 }),
-        async (path, where, flip) => {
-          const name = path.slice(path.lastIndexOf('/') + 1);
-          for (const suffix of ['.log', '.index']) {
-            const other = `${name.split('.')[0] ?? ''}${suffix}`;
-            copyFileSync(join(dirname(path), other), join(work, other));
-          }
-          const bytes = readFileSync(path);
-          const at = where % bytes.length;
-          bytes.writeUInt8(bytes.readUInt8(at) ^ flip, at);
-          writeFileSync(join(work, name), flip === 0 ? bytes.subarray(0, at) : bytes);
-          const { status, err } = await dump(join(work, name), '--print-data-log');
-          expect([0, 1]).toContain(status);
-          expect(err.join('\n')).not.toMatch(/engine stopped/);
-        },
-      ),
+      fc.property(fc.constantFrom(...files), fc.nat(), fc.integer({ min: 0, max: 255 }), async (path, where, flip) => {
+        const name = path.slice(path.lastIndexOf('/') + 1);
+        for (const suffix of ['.log', '.index']) {
+          const other = `${name.split('.')[0] ?? ''}${suffix}`;
+          copyFileSync(join(dirname(path), other), join(work, other));
+        }
+        const bytes = readFileSync(path);
+        const at = where % bytes.length;
+        bytes.writeUInt8(bytes.readUInt8(at) ^ flip, at);
+        writeFileSync(join(work, name), flip === 0 ? bytes.subarray(0, at) : bytes);
+        const { status, err } = await dump(join(work, name), '--print-data-log');
+        expect([0, 1]).toContain(status);
+        expect(err.join('\n')).not.toMatch(/engine stopped/);
+      }),
       { numRuns: import.meta.env.MODE === 'fuzz' ? 2000 : 200 },
     );
   });

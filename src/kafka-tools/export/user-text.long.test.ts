@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { runOfScenario } from '../../app/files/parse-import.ts';
@@ -40,8 +40,8 @@ function argumentsOf(service: Services[string] | undefined): string[] {
   return execFileSync('bash', ['--norc', '-c', script], { encoding: 'utf8' }).split('\0');
 }
 
-test('the compose file passes any text to the tools unchanged, and gains no service from it', () => {
-  fc.assert(
+test('the compose file passes any text to the tools unchanged, and gains no service from it', async () => {
+  await fc.assert(
     fc.property(userText, (text) => {
       const services = servicesOf(
         composeFile({
@@ -74,9 +74,9 @@ test('the compose file passes any text to the tools unchanged, and gains no serv
   );
 }, 60_000);
 
-test('a scenario file and a trace line parse back to the same text', () => {
+test('a scenario file and a trace line parse back to the same text', async () => {
   const reread = (text: string): string => new TextDecoder().decode(new TextEncoder().encode(text));
-  fc.assert(
+  await fc.assert(
     fc.property(userText, (text) => {
       const scenario = { ...firstLook, title: { en: text, ko: text } };
       expect(parseScenarioText(reread(scenarioText(scenario)))).toEqual({ ok: true, value: scenario });
@@ -135,8 +135,8 @@ test('the compose file sizes internal topics to one broker and notes each settin
   ]);
 });
 
-test('the start script of a KRaft node passes any text to the server unchanged', () => {
-  fc.assert(
+test('the start script of a KRaft node passes any text to the server unchanged', async () => {
+  await fc.assert(
     fc.property(userText, (text) => {
       const quorum = { clusterId: 'id', isDynamic: false, controllers: [{ nodeId: 1, host: 'b1', directoryId: 'id' }] };
       const cluster = {

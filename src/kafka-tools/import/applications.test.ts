@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { importTexts } from './import.test-support.ts';
 import { parseImport } from '../../app/files/parse-import.ts';
@@ -17,13 +17,13 @@ function clientsOf(input: Parameters<typeof importTexts>[0]) {
 }
 
 describe('Spring Boot', () => {
-  test('takes the active profile’s file in any order, and no other profile’s', () => {
+  test('takes the active profile’s file in any order, and no other profile’s', async () => {
     const files = Object.entries({
       'application.yml': file('spring-profiles/application.yml'),
       'application-prod.yml': file('spring-profiles/application-prod.yml'),
       'application-test.properties': acks('0'),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray(files, { minLength: files.length }), (order) => {
         expect(clientsOf(Object.fromEntries(order))).toEqual(['events acks=1']);
       }),

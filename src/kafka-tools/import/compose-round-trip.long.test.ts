@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
 import { EPOCH_MS } from '../../scenario/format/building-blocks.ts';
@@ -73,8 +73,8 @@ const clusters = choices.map(({ ids, layout, serverCount, racks, names, factor, 
   };
 });
 
-test('an exported Compose file imports as the same cluster', () => {
-  fc.assert(
+test('an exported Compose file imports as the same cluster', async () => {
+  await fc.assert(
     fc.property(clusters, (cluster) => {
       const text = composeFile({
         title: 'Round trip',

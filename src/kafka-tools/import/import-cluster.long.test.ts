@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { projectView } from '../../projection/cluster/project.ts';
@@ -292,14 +292,14 @@ describe('importing a kafka-reassign-partitions.sh plan', () => {
   });
 });
 
-test('parses any text or rejects it with a line number, and never throws', () => {
+test('parses any text or rejects it with a line number, and never throws', async () => {
   const lines = `${golden('topics.txt')}\n${golden('groups.txt')}`.split('\n');
   const piece = fc.oneof(
     fc.constantFrom(...lines),
     fc.string({ maxLength: 20 }),
     fc.constantFrom('Topic:', ' Isr:', '{', '}', '\t', 'GROUP TOPIC LOG-END-OFFSET x'),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(piece, fc.constantFrom('\n', '', ' ')), { maxLength: 12 }), (parts) => {
       const text = parts.flat().join('');
       const read = readText(text);

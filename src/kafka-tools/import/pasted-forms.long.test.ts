@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isImportFormat, parseImport } from '../../app/files/parse-import.ts';
 import { reportCluster } from '../../cli/cluster-report.ts';
@@ -92,7 +92,7 @@ test.each([
   expect(read(text).groups).toMatchObject([{ group: 'g', members: [{}], topics: [{ topic: 'a', partitionCount: 2 }] }]);
 });
 
-test('every partition of a random description is reproduced or named in a note', () => {
+test('every partition of a random description is reproduced or named in a note', async () => {
   const row = fc.shuffledSubarray([1, 2, 3, 4], { minLength: 1, maxLength: 3 }).chain((replicas) =>
     fc.record({
       replicas: fc.constant(replicas),
@@ -100,7 +100,7 @@ test('every partition of a random description is reproduced or named in a note',
       isOffline: fc.constantFrom(false, false, true),
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(row, { minLength: 1, maxLength: 4 }), (rows) => {
       const expected = rows.map(({ replicas, isr, isOffline }, partition) => ({
         partition,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { importTexts } from './import.test-support.ts';
 
@@ -32,13 +32,13 @@ const FORMS: readonly ((name: string, secret: string) => string)[] = [
   (_, secret) => `curl -u admin:${secret} localhost`,
 ];
 
-test('no secret reaches the scenario or its notes, from files or from one paste', () => {
+test('no secret reaches the scenario or its notes, from files or from one paste', async () => {
   const parts = fc.array(fc.tuple(fc.constantFrom(...FORMS), fc.constantFrom(...NAMES)), {
     minLength: 1,
     maxLength: 5,
   });
   const secrets = fc.oneof(fc.stringMatching(/^zq[A-Za-z0-9+/]{8,20}$/), fc.stringMatching(/^zq[a-z]{8}$/));
-  fc.assert(
+  await fc.assert(
     fc.property(parts, secrets, fc.boolean(), (forms, secret, isPasted) => {
       const texts = [
         'Topic: a Partition: 0 Leader: 1 Replicas: 1 Isr: 1',

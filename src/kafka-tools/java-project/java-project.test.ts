@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import type { ApplicationSpec } from '../../engine/client/application/application-spec.ts';
@@ -88,10 +88,10 @@ test('the pom names no repository', () => {
   expect(javaProjectFiles(FORWARDER, OPTIONS)['pom.xml']).not.toMatch(/repositor|<url>/i);
 });
 
-test('any text changes only the values of Java string literals, and is kept in them', () => {
+test('any text changes only the values of Java string literals, and is kept in them', async () => {
   const plain = javaProjectFiles(...withText('TEXT'));
   const javaSyntax = fc.constantFrom('\\u0022', '\\u000a', '*/', '"); exit(1); //', '${user.home}', '__proto__');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(userText, javaSyntax), (text) => {
       const files = javaProjectFiles(...withText(text));
       expect(Object.keys(files)).toEqual(Object.keys(plain));
@@ -114,8 +114,8 @@ test('a backslash after an unpaired surrogate gets an octal escape, because java
   expect(sourceOf('Settings', { ...FORWARDER, topic: '\uD800\\u0022' })).toContain('"\\ud800\\134u0022"');
 });
 
-test('no name takes a file of the zip out of its folder', () => {
-  fc.assert(
+test('no name takes a file of the zip out of its folder', async () => {
+  await fc.assert(
     fc.property(userText, (name) => {
       const paths = Object.keys(unzipSync(javaProjectZip(FORWARDER, { ...OPTIONS, name })));
       expect(paths.filter((path) => !/^[a-z0-9][a-z0-9-]*-java(\/\w[\w.]*)+$/i.test(path))).toEqual([]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { renderTemplate, validateTemplate } from '../../runtime/expressions/template.ts';
 import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
@@ -39,8 +39,8 @@ test('a copy of every built-in lesson is a valid lesson with the same task', () 
   }
 });
 
-test('typed text stays text, whatever its braces', () => {
-  fc.assert(
+test('typed text stays text, whatever its braces', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: fc.constantFrom('{', '}', '"a"', ':', '1', ' ', '(이)가') }), (typed) => {
       const template = templateOfTyped(typed);
       expect([validateTemplate(template), renderTemplate(template, 'ko', () => 7)]).toEqual([null, typed]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { inOneLanguage } from '../../engine/kernel/language.ts';
 import { highWatermark } from '../course/first-steps/high-watermark.ts';
@@ -11,9 +11,9 @@ const textOf = (template: string): LessonText => ({ place: '', words: inOneLangu
 const TEXT = textOf('{{a}} {controller()}(이)가 브로커 {brokers()} 관리');
 const SHOWN = '{a} 101이 브로커 1, 2 관리';
 
-test('a text reads as it was typed after any change', () => {
+test('a text reads as it was typed after any change', async () => {
   const inserted = fc.string({ unit: fc.constantFrom('{', '}', '1', ' ', '가'), maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(SHOWN.length), fc.nat(6), inserted, (at, count, text) => {
       const typed = SHOWN.slice(0, at) + text + SHOWN.slice(at + count);
       expect(readableText(textOf(editedTemplate(TEXT, 'ko', VALUES, typed)), 'ko', VALUES)).toBe(typed);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { required } from '../../engine/kernel/assert.ts';
 import { codeExercises } from '../course/code/chapter.ts';
@@ -60,9 +60,9 @@ test('removing a try keeps its block and drops its handler', () => {
 
 test.each(codeExercises.lessons.map(({ id, code }) => [id, required(code, id)] as const))(
   'any series of edits in %s gives code that a teacher’s table accepts',
-  (_, exercise) => {
+  async (_, exercise) => {
     const step = fc.tuple(fc.nat(4), fc.nat(), fc.nat(), fc.constantFrom(...exercise.statements));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 30, size: 'max' }), (steps) => {
         let { program } = exercise.application;
         for (const [kind, first, second, name] of steps) {

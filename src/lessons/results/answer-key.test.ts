@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { required } from '../../engine/kernel/assert.ts';
 import { inOneLanguage } from '../../engine/kernel/language.ts';
@@ -132,7 +132,7 @@ const REPLACING: typeof HARMLESS = {
   changeGoal: (draft) => change({ ...draft, goal: 'true' }, 'prediction', () => ({ id: 'other' })),
 };
 
-test('after random edits, each question has the current right answer, or else the one that its learner was shown', () => {
+test('after random edits, each question has the current right answer, or else the one that its learner was shown', async () => {
   const edit = fc.record({
     name: fc.oneof(
       { weight: 2, arbitrary: fc.constant('correctKey') },
@@ -142,7 +142,7 @@ test('after random edits, each question has the current right answer, or else th
     id: fc.constantFrom(...questionsIn(SHARED).map(({ id }) => id)),
     n: fc.nat(2),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(edit, { maxLength: 10, size: 'max' }), fc.boolean(), (edits, sharesEach) => {
       const versions = [SHARED];
       for (const { name, id, n } of edits)

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { solvedResult } from '../own-lesson.test-support.ts';
 import { findResults, joinResultFiles } from './find-results.ts';
@@ -39,8 +39,8 @@ test.each([
   ]),
 );
 
-test('a link that is cut off anywhere gets a row, and spoils no other', () => {
-  fc.assert(
+test('a link that is cut off anywhere gets a row, and spoils no other', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: LINK.indexOf('result'), max: LINK.length - 4 }), (length) => {
       const found = findResults(`learner 2: ${LINK.slice(0, length)}\n${LINK}`);
       expect(found.submissions).toMatchObject([
@@ -99,10 +99,10 @@ test('takes the student number from the name of a file that holds only a link', 
   expect([submissions[0]?.sender.studentNumber, otherLines]).toEqual(['s1002', [{ line: 2, text: 's1003' }]]);
 });
 
-test('every pasted link gets a row, and every other line is listed', () => {
+test('every pasted link gets a row, and every other line is listed', async () => {
   const links = [LINK, `learner 2: ${LINK}`, LINK.slice(0, 90), LINK.replaceAll(/.{70}(?=.{3})/g, '$&\n> ')];
   const others = ['s1003', 'I forgot mine', 'http://localhost/'];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(...links, ...others, '')), (parts) => {
       const { submissions, otherLines } = findResults(parts.join('\n'));
       expect(submissions).toHaveLength(parts.filter((part) => links.includes(part)).length);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { traceHash } from '../../engine/world/world.ts';
 import { EvaluatedRun } from '../../runtime/expressions/evaluated-run.ts';
@@ -36,11 +36,11 @@ test('marks the steps that cannot happen, and plays the others', () => {
   });
 });
 
-test('after any edits, the editor has played the run that a learner gets', () => {
+test('after any edits, the editor has played the run that a learner gets', async () => {
   const step = fc
     .tuple(fc.constantFrom('killProcess', 'start'), fc.constantFrom('b1', 'b2'), fc.constantFrom(0, 1500))
     .map((one) => action(...one));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 5 }), (script) => {
       const { scenario, openedUs } = runOfLesson(
         { ...ownLesson, script },

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { required } from '../../engine/kernel/assert.ts';
 import { lessonOf } from '../course/course.ts';
@@ -213,9 +213,9 @@ function play(actions: readonly Action[]): Simulation {
   return simulation;
 }
 
-test('no saved work is lost or changes its owner, whatever two learners do in two tabs', () => {
+test('no saved work is lost or changes its owner, whatever two learners do in two tabs', async () => {
   let savedCount = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(actionArbitrary, { maxLength: 50, size: 'max' }), (actions) => {
       savedCount += itemOf(play(actions).tabs, 0).saved.length;
     }),

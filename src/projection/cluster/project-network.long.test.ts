@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { clusterImage } from '../../engine/world/cluster-image.ts';
 import type { Command } from '../../engine/world/command.ts';
@@ -125,7 +125,7 @@ describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
     ]);
   });
 
-  test('any settings break no invariant, and sound ones repair the cluster', () => {
+  test('any settings break no invariant, and sound ones repair the cluster', async () => {
     const address = fc
       .tuple(fc.constantFrom('kafka1', 'kafka2', 'localhost'), fc.constantFrom(9092, 29_092, 9093))
       .map((parts) => parts.join(':'));
@@ -134,7 +134,7 @@ describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
       advertised: fc.tuple(address, address).map(([inside, outside]) => `PLAINTEXT://${inside},HOST://${outside}`),
       ports: fc.subarray(['9092:29092', '9093:9092']),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(broker, broker, fc.constantFrom(0, 700, 30_000), (first, second, waitMs) => {
         const run = play(dockerScenario(mode, [sound(1), sound(2)]));
         expect(run.issue(change([first, second]))).toBeNull();

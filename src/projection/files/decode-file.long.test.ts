@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
@@ -140,7 +140,7 @@ describe('corrupt files', () => {
     expect(faults).toEqual([]);
   });
 
-  test('are fully covered by spans for 10,000 random inputs of every file kind', () => {
+  test('are fully covered by spans for 10,000 random inputs of every file kind', async () => {
     const names = [
       '1.log',
       '1.index',
@@ -152,7 +152,7 @@ describe('corrupt files', () => {
       'meta.properties',
       'x',
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...names), fc.uint8Array({ maxLength: 300 }), (name, bytes) =>
         coversAll(decodeFile(name, bytes, NO_CODECS).spans, 0, bytes.length),
       ),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import { issueCommandNow, newPlayer, playUntil } from '../../runtime/in-process/player.ts';
@@ -38,9 +38,9 @@ function offsetsIn({ from, end }: OffsetRange): number[] {
   return Array.from({ length: end - from }, (_, i) => from + i);
 }
 
-test('agrees with a count of values under random faults, and shows the same past after a seek', () => {
+test('agrees with a count of values under random faults, and shows the same past after a seek', async () => {
   const seen = { repeated: 0, skipped: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(runs, ({ commit, isolation, commands }) => {
       const configs = { 'isolation.level': isolation, 'auto.offset.reset': 'earliest' };
       const scenario = applicationScenario({

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
@@ -233,9 +233,9 @@ function expectAgreement(run: RecordRun, sent: readonly IssuedProduce[]): void {
   }
 }
 
-test('agrees with the real logs under random faults, also in a branch and after a seek', () => {
+test('agrees with the real logs under random faults, also in a branch and after a seek', async () => {
   const kinds = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(runs, (settings) => {
       const run = new RecordRun(scenarioOf(settings));
       const sent: IssuedProduce[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { utf8Encode } from '../../engine/kernel/bytes.ts';
 import type { CompressedCodecName } from '../../engine/protocol/compression.ts';
@@ -28,8 +28,8 @@ const contents = fc.oneof(
 );
 
 describe.each(NAMES)('%s', (name) => {
-  test('round-trips arbitrary input across block boundaries', () => {
-    fc.assert(
+  test('round-trips arbitrary input across block boundaries', async () => {
+    await fc.assert(
       fc.property(contents, (bytes) => {
         const opened = codecs.decompress(name, codecs.compress(name, bytes, null), MAX_BYTES);
         return opened !== null && sameElements(opened, bytes);
@@ -49,13 +49,13 @@ describe.each(NAMES)('%s', (name) => {
     }
   });
 
-  test('returns null or the original for truncated or corrupt input, and respects the size limit', () => {
+  test('returns null or the original for truncated or corrupt input, and respects the size limit', async () => {
     const packed = codecs.compress(name, TEXT.subarray(0, 3000), null);
     // Snappy framing has no end marker, so a header alone is an empty stream, as in snappy-java.
     const emptyAt = name === 'snappy' ? 16 : -1;
     for (let at = 0; at < packed.length; at++)
       if (at !== emptyAt) expect(codecs.decompress(name, packed.slice(0, at), MAX_BYTES), `cut at ${at}`).toBeNull();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(packed.length - 1), fc.integer({ min: 1, max: 255 }), (at, flip) => {
         const bad = packed.slice();
         bad[at] = (bad[at] ?? 0) ^ flip;
@@ -64,7 +64,7 @@ describe.each(NAMES)('%s', (name) => {
       }),
       { numRuns: seedCount({ ci: 100, sweep: 1000 }) },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.uint8Array({ maxLength: 200 }),
         (bytes) => (codecs.decompress(name, bytes, 4096)?.length ?? 0) <= 4096,
@@ -87,8 +87,8 @@ test('zstd decompresses several frames whose content is far larger than they are
   expect(codecs.decompress('zstd', Uint8Array.of(...frame, ...frame), 1 << 27)?.length).toBe(40_000_000);
 });
 
-test('lz4 round-trips at every level', () => {
-  fc.assert(
+test('lz4 round-trips at every level', async () => {
+  await fc.assert(
     fc.property(contents, fc.integer({ min: 1, max: 17 }), (bytes, level) => {
       const opened = codecs.decompress('lz4', codecs.compress('lz4', bytes, level), MAX_BYTES);
       expect(opened !== null && sameElements(opened, bytes)).toBe(true);

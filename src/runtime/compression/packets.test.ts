@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Packet } from '../../engine/machine/contract.ts';
 import { ALL_MESSAGES } from '../../engine/protocol/generated/all-messages.ts';
@@ -37,7 +37,7 @@ function throughAWorker(packets: readonly Packet[]): Packet[] {
 }
 
 describe('packets between Workers', () => {
-  test('round-trips arbitrary headers in order in a single buffer', () => {
+  test('round-trips arbitrary headers in order in a single buffer', async () => {
     const packet = fc.record({
       kind: fc.constantFrom<Packet['kind']>('syn', 'synAck', 'fin', 'rst', 'data'),
       from: fc.nat(100),
@@ -51,7 +51,7 @@ describe('packets between Workers', () => {
       arrivesUs: fc.maxSafeNat(),
       sequence: fc.maxSafeNat(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(packet, { maxLength: 20 }), (packets) => {
         expect(throughAWorker(packets)).toEqual(packets);
       }),

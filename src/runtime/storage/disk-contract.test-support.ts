@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { assert } from '../../engine/kernel/assert.ts';
 import { StorageError, type DeviceBatch, type DeviceImage, type DeviceStore, type DeviceWrite } from './contract.ts';
 import { sameElements } from '../../engine/kernel/order.ts';
@@ -158,7 +158,7 @@ export const DISK_CASES: readonly DiskCase[] = [
     async run(harness, fresh) {
       const step = fc.record({ writes: fc.array(writeArbitrary(), { maxLength: 8 }), reopen: fc.boolean() });
       await fc.assert(
-        fc.asyncProperty(fc.array(step, { maxLength: 12 }), (steps) => followModel(harness, fresh(), steps)),
+        fc.property(fc.array(step, { maxLength: 12 }), (steps) => followModel(harness, fresh(), steps)),
         { numRuns: 40 },
       );
     },

@@ -1,5 +1,5 @@
 import 'fake-indexeddb/auto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   appendToFile,
@@ -123,7 +123,7 @@ describe('converting device changes to writes', () => {
       fc.record({ op: fc.constant('commit') }),
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 40 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 40 }), async (steps) => {
         const device = new ModelDevice();
         const disk = new MemoryDisk();
         const commit = (): Promise<void> =>
@@ -229,7 +229,7 @@ describe("a machine's disk", () => {
   test('matches the model in IndexedDB after any operations, power cuts and corruption', async () => {
     const step = fc.record({ what: fc.nat(11), path: fc.nat(3), size: fc.nat(9000) });
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 40 }), fc.nat(), async (steps, seed) => {
+      fc.property(fc.array(step, { maxLength: 40 }), fc.nat(), async (steps, seed) => {
         const disk = new TestMachineDisk(seed);
         const database = `model ${seed} ${steps.length}`;
         const retained = await openDiskWriter(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { required } from '../../engine/kernel/assert.ts';
 import type { Command } from '../../engine/world/command.ts';
@@ -197,7 +197,7 @@ export function describeRunsContract(kind: string, harness: RunsHarness): void {
     test('matches a naive model for any forks and commands', async () => {
       const step = fc.record({ branch: fc.nat(5), fork: fc.boolean(), keep: fc.nat(10) });
       await fc.assert(
-        fc.asyncProperty(fc.array(step, { maxLength: 20 }), async (steps) => {
+        fc.property(fc.array(step, { maxLength: 20 }), async (steps) => {
           const store = await harness.open(freshName());
           const run = await store.createRun(RUN);
           const model: number[][] = [[]];

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { lazyCode, withLazyCode } from './lazy-code.ts';
 
 test('messages keep their order and find their code loaded, whenever the downloads finish', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.scheduler(), fc.array(fc.subarray([0, 1, 2])), async (scheduler, messages) => {
+    fc.property(fc.scheduler(), fc.array(fc.subarray([0, 1, 2])), async (scheduler, messages) => {
       const codes = [0, 1, 2].map((id) => lazyCode(() => scheduler.schedule(Promise.resolve(id))));
       const neededBy = (message: number[]) => codes.filter((_, id) => message.includes(id));
       const receive = vi.fn<(message: number[]) => void>();

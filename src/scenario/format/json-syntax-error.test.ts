@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { findJsonSyntaxError } from './json-syntax-error.ts';
 
@@ -31,12 +31,12 @@ describe('JSON syntax errors', () => {
     });
   });
 
-  test('accepts everything that JSON.parse accepts, except duplicate keys', () => {
+  test('accepts everything that JSON.parse accepts, except duplicate keys', async () => {
     const json = fc.oneof(
       fc.json(),
       fc.jsonValue().map((value) => JSON.stringify(value, null, 2)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(json, (text) => {
         expect(findJsonSyntaxError(text)).toBeNull();
       }),
@@ -44,13 +44,13 @@ describe('JSON syntax errors', () => {
     );
   });
 
-  test('rejects everything that JSON.parse rejects', () => {
+  test('rejects everything that JSON.parse rejects', async () => {
     const spoilt = fc
       .tuple(fc.json(), fc.nat(), fc.constantFrom('', '"', '{', ']', ',', ':', '0', 'x', '\\', '\n'))
       .map(
         ([text, at, char]) => text.slice(0, at % (text.length + 1)) + char + text.slice((at % (text.length + 1)) + 1),
       );
-    fc.assert(
+    await fc.assert(
       fc.property(spoilt, (text) => {
         const refused = findJsonSyntaxError(text);
         try {

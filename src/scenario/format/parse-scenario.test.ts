@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { INVARIANT_IDS } from '../../engine/invariants/invariant.ts';
 import { type Command, COMMANDS } from '../../engine/world/command.ts';
@@ -83,7 +83,7 @@ describe('parsing commands', () => {
     });
   });
 
-  test('either rejects arbitrary JSON or accepts all of it', () => {
+  test('either rejects arbitrary JSON or accepts all of it', async () => {
     const types = Object.keys(COMMANDS);
     const near = fc
       .tuple(
@@ -94,7 +94,7 @@ describe('parsing commands', () => {
         ),
       )
       .map(([type, fields]) => ({ type, ...fields }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(near, fc.jsonValue()), (value) => {
         const parsed = parseCommand(value);
         if (parsed.ok) expect(parsed.value).toEqual(value);

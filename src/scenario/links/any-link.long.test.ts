@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../engine/world/command.ts';
 import { issueCommand, runUntil } from '../../engine/world/world.ts';
@@ -154,8 +154,8 @@ const edits: fc.Arbitrary<Edit[]> = fc.array(
 const SEED = 1;
 
 describe('arbitrary links', () => {
-  test('round-trips any run with its UI state', () => {
-    fc.assert(
+  test('round-trips any run with its UI state', async () => {
+    await fc.assert(
       fc.property(runArbitrary, (run) => {
         const encoded = encodeLink(run);
         expect(encoded.ok && decodeLink(encoded.link)).toEqual({ ok: true, run });
@@ -164,8 +164,8 @@ describe('arbitrary links', () => {
     );
   });
 
-  test('accepts mutated links without markup or rejects them with a valid position', () => {
-    fc.assert(
+  test('accepts mutated links without markup or rejects them with a valid position', async () => {
+    await fc.assert(
       fc.property(runArbitrary, fc.array(changes, { minLength: 20, maxLength: 20 }), (run, damages) => {
         const encoded = encodeLink(run);
         if (!encoded.ok) throw new Error(encoded.reason);
@@ -175,17 +175,19 @@ describe('arbitrary links', () => {
     );
   });
 
-  test('handles 800 links with mutated JSON and a valid checksum, and plays 16 accepted ones', () => {
-    const links = fc
-      .sample(fc.tuple(runArbitrary, fc.boolean(), fc.array(edits, { minLength: 20, maxLength: 20 })), {
+  test('handles 800 links with mutated JSON and a valid checksum, and plays 16 accepted ones', async () => {
+    const samples = await fc.sample(
+      fc.tuple(runArbitrary, fc.boolean(), fc.array(edits, { minLength: 20, maxLength: 20 })),
+      {
         numRuns: 40,
         seed: SEED,
-      })
-      .flatMap(([run, isWhole, damages]) => {
-        // Remove the claims, which would attract most mutations but do not affect playback.
-        const json = unpackJson(writePacked(run, isWhole ? { ...run.scenario, claims: [] } : run.scenario.name), 0);
-        return damages.map((damage) => `#/1/~${packJson(edited(json, damage))}`);
-      });
+      },
+    );
+    const links = samples.flatMap(([run, isWhole, damages]) => {
+      // Remove the claims, which would attract most mutations but do not affect playback.
+      const json = unpackJson(writePacked(run, isWhole ? { ...run.scenario, claims: [] } : run.scenario.name), 0);
+      return damages.map((damage) => `#/1/~${packJson(edited(json, damage))}`);
+    });
     expect(links.map(problemOf).filter((error) => error !== null)).toEqual([]);
     const read = links.filter((link) => decodeLink(link).ok);
     expect(read.length).toBeGreaterThanOrEqual(16);
@@ -195,20 +197,20 @@ describe('arbitrary links', () => {
     }
   });
 
-  test('handles mutated lesson links, and plays 8 accepted ones', () => {
+  test('handles mutated lesson links, and plays 8 accepted ones', async () => {
     const own = { ...highWatermark, id: 'mine' };
-    const texts = fc.sample(fc.tuple(fc.constantFrom(...PREDICTION_LESSONS), fc.nat(9), changes), {
+    const texts = await fc.sample(fc.tuple(fc.constantFrom(...PREDICTION_LESSONS), fc.nat(9), changes), {
       numRuns: 1000,
       seed: SEED,
     });
+    const ownChanges = await fc.sample(changes, { numRuns: 50, seed: SEED });
+    const ownEdits = await fc.sample(edits, { numRuns: 300, seed: SEED });
     const links = [
       ...texts.map(
         ([lesson, seed, damage]) => LESSON + changed(encodeLessonLink(lesson, seed).slice(LESSON.length), damage),
       ),
-      ...fc
-        .sample(changes, { numRuns: 50, seed: SEED })
-        .map((damage) => LESSON + changed(encodeLessonLink(own, 3).slice(LESSON.length), damage)),
-      ...fc.sample(edits, { numRuns: 300, seed: SEED }).map((damage) => `${LESSON}~${packJson(edited(own, damage))}`),
+      ...ownChanges.map((damage) => LESSON + changed(encodeLessonLink(own, 3).slice(LESSON.length), damage)),
+      ...ownEdits.map((damage) => `${LESSON}~${packJson(edited(own, damage))}`),
     ];
     const runs = links.flatMap((link) => {
       const decoded = decodeLessonLink(link);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { deflateSync } from 'fflate';
 import type { Command } from '../../engine/world/command.ts';
@@ -194,8 +194,8 @@ describe('readable links', () => {
     expect(decodeLink(link)).toEqual({ ok: false, position, reason: expect.stringMatching(reason) });
   });
 
-  test('round-trips any time within a day exactly', () => {
-    fc.assert(
+  test('round-trips any time within a day exactly', async () => {
+    await fc.assert(
       fc.property(fc.maxSafeNat(), (drawn) => {
         const instantUs = drawn % (LINK_LIMITS.instantUs + 1);
         expect(readTime(writeTime(instantUs), 0)).toBe(instantUs);

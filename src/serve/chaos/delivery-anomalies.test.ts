@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { findDeliveryAnomalies } from './delivery-anomalies.ts';
 import { countByKind, sentBatch } from './sent-batch.test-support.ts';
@@ -98,12 +98,12 @@ test('a rejected record of an aborted transaction is no anomaly', () => {
   expect(anomaliesOf([attempt('rejected', A, { producer: { id: 7, epoch: 0 }, transaction })])).toEqual({});
 });
 
-test('the anomalies of any history of sends equal those that its log shows', () => {
+test('the anomalies of any history of sends equal those that its log shows', async () => {
   const send = fc.record({
     contents: fc.uniqueArray(fc.nat(8), { minLength: 1, maxLength: 3 }),
     outcome: fc.constantFrom('acknowledged', 'responseLost', 'rejected'),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(send, { maxLength: 12 }), fc.boolean(), (drawn, renewsTimestamps) => {
       const done = new Set<number>();
       const attempts = drawn.flatMap(({ outcome, contents: all }, i): Attempt[] => {

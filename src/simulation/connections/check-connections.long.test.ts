@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { required } from '../../engine/kernel/assert.ts';
 import { composeFile } from '../../kafka-tools/export/compose-file.ts';
@@ -180,8 +180,8 @@ const files = fc
     });
   });
 
-test('any file with one listener gets verdicts that the run confirms, and lines that make it work', () => {
-  fc.assert(
+test('any file with one listener gets verdicts that the run confirms, and lines that make it work', async () => {
+  await fc.assert(
     fc.property(files, (text) => {
       const report = check(text);
       expect(verdicts(report)).not.toContain(null);
@@ -238,9 +238,9 @@ function workingAddresses(texts: Readonly<Record<string, string>>): readonly str
   );
 }
 
-test('every bootstrap address that works from some place still works from there after the fix', () => {
+test('every bootstrap address that works from some place still works from there after the fix', async () => {
   let fixCount = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(filesWithListeners, (text) => {
       const fix = suggestFix(predictConnections(required(importTexts(text).containers, 'containers')));
       if (fix === null) return;

@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { temporaryPath } from '../temporary-path.ts';
 import { testFilesWith } from '../test-files.ts';
@@ -49,6 +49,6 @@ test('a test file is found by the text of its helper', () => {
   expect(files.filter((path) => !path.startsWith('src/lessons/course/'))).toEqual([]);
 });
 
-test('a property without a seed of its own draws the same values every time', () => {
-  expect(fc.sample(fc.integer(), 20)).toEqual(fc.sample(fc.integer(), 20));
+test('a property without a seed of its own draws the same values every time', async () => {
+  expect(await fc.sample(fc.integer(), { numRuns: 20 })).toEqual(await fc.sample(fc.integer(), { numRuns: 20 }));
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fitDistinctName } from './distinct-name.ts';
 import { roughMeasure } from './text-measure.ts';
@@ -19,11 +19,11 @@ test('keeps the distinguishing word and number of a truncated name', () => {
   expect(cut(['cooperative-1', 'cooperative-2'], 60)).toEqual(['coope…-1', 'coope…-2']);
 });
 
-test('keeps truncated names distinct and within any width', () => {
+test('keeps truncated names distinct and within any width', async () => {
   const name = fc
     .array(fc.constantFrom('orders', 'order', 'eu', 'us', '-', '.', '-1', '-2', '1'), { minLength: 1, maxLength: 6 })
     .map((parts) => parts.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.uniqueArray(name, { minLength: 2, maxLength: 8 }),
       fc.integer({ min: 14, max: 130 }),

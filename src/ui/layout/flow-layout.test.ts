@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
@@ -165,7 +165,7 @@ describe('message flow layout', () => {
   });
 });
 
-test('two rotated boxes intersect if they share a point', () => {
+test('two rotated boxes intersect if they share a point', async () => {
   const box = fc
     .record({
       x: fc.integer({ min: 0, max: 120 }),
@@ -180,7 +180,7 @@ test('two rotated boxes intersect if they share a point', () => {
       halfHeight: h,
       along: { x: Math.cos((turn * Math.PI) / 180), y: Math.sin((turn * Math.PI) / 180) },
     }));
-  fc.assert(
+  await fc.assert(
     fc.property(box, box, (a, b) => {
       expect(boxesIntersect(a, b) || !pointsOf(a).some((point) => holds(b, point))).toBe(true);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { LaneLog } from '../../projection/focus/lanes-view.ts';
 import type { Lane, Progress } from '../../projection/lanes/lane.ts';
@@ -82,9 +82,9 @@ test('deleted, missed and compacted offsets have slots of their own, under their
   ]);
 });
 
-test('the slots fit, cover each offset once, and keep the marks in order', () => {
+test('the slots fit, cover each offset once, and keep the marks in order', async () => {
   const offset = fc.nat(60);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.tuple(offset, offset, offset, offset),
       fc.array(offset),
@@ -100,10 +100,10 @@ test('the slots fit, cover each offset once, and keep the marks in order', () =>
   );
 });
 
-test('the labels of two marks stand beside them, inside the card, and cover neither each other nor a mark', () => {
+test('the labels of two marks stand beside them, inside the card, and cover neither each other nor a mark', async () => {
   // The slot for the next record is always free.
   const x = fc.integer({ min: 3, max: 450 });
-  fc.assert(
+  await fc.assert(
     fc.property(x, x, (a, b) => {
       const place = (first: number, second: number): ReturnType<typeof placeMarkLabels> =>
         placeMarkLabels(

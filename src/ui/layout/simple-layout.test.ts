@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bottomOf, overlaps, rightOf, type Point, type Rect } from './geometry.ts';
 import { isrCorners, isrTab } from './isr-outline.ts';
@@ -67,9 +67,9 @@ describe.each(SIZES)('at $width by $height pixels', (size) => {
     }
   });
 
-  test('the outline of the ISR holds its members and its tab, and no other card', () => {
+  test('the outline of the ISR holds its members and its tab, and no other card', async () => {
     const scene = layout(size, { count: 5, leader: 2 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.subarray(scene.cards.map(({ host }) => host)), (members) => {
         const corners = isrCorners(scene, members);
         expect(scene.cards.filter(({ tank }) => isInside(centreOf(tank), corners)).map(({ host }) => host)).toEqual(
@@ -90,9 +90,9 @@ test('of more than two followers, the slowest has a row to itself', () => {
   expect(Object.fromEntries(rows)).toEqual({ b2: 2, b3: 3, b4: 2, b5: 2 });
 });
 
-test('the high watermark never moves down while it rises, and the newest record stays in view', () => {
+test('the high watermark never moves down while it rises, and the newest record stays in view', async () => {
   const offsets = fc.array(fc.nat(40), { minLength: 4, maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 4, max: 16 }), offsets, (rows, [start = 0, rise = 0, before = 0, after = 0]) => {
       const rowsOf = (watermark: number, uncommitted: number) => {
         const window = slidingWindow(watermark + uncommitted, rows, watermark);

@@ -1,5 +1,5 @@
 // @vitest-environment dom
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { inOneLanguage } from '../../engine/kernel/language.ts';
 import { keepingAnswer, withRightAnswer, withoutReplies } from '../../lessons/authoring/edit-prediction.ts';
@@ -72,14 +72,14 @@ const EDITS: readonly ((draft: Lesson, typed: string, n: number) => Lesson)[] = 
   },
 ];
 
-test('a draft reads back whole after any edits', () => {
+test('a draft reads back whole after any edits', async () => {
   const typed = fc.oneof(
     fc.constantFrom('', ' ', '…', '{', '{now()}', '\u00001', '{{'.repeat(1000)),
     fc.string({ unit: 'binary' }),
   );
   const edits = fc.array(fc.tuple(fc.constantFrom(...EDITS), typed, fc.nat()));
   for (const original of [ownLesson, ...BUILT_IN_LESSONS])
-    fc.assert(
+    await fc.assert(
       fc.property(edits, (made) => {
         const draft = made.reduce(
           (before, [edit, text, n]) => keepingAnswer(before, edit(before, text, n), 0),

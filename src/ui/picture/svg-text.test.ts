@@ -1,5 +1,5 @@
 // @vitest-environment dom
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { plainPaint } from './plain-style.ts';
 import { userText } from '../../testing/user-text.ts';
@@ -17,9 +17,9 @@ test.each([
   expect(plainPaint(value)).toEqual({ paint, alpha });
 });
 
-test('any text in an image parses back as text, with U+FFFD for the characters that XML forbids', () => {
+test('any text in an image parses back as text, with U+FFFD for the characters that XML forbids', async () => {
   const SVG = 'http://www.w3.org/2000/svg';
-  fc.assert(
+  await fc.assert(
     fc.property(userText, (text) => {
       const element = Object.assign(document.createElementNS(SVG, 'text'), { textContent: text });
       const parts = [svgTextOfNode(element), `<text>${escapeXml(text)}</text>`];

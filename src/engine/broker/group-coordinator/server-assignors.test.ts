@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assignOnServer, type ServerAssignment } from './server-assignors.ts';
 
@@ -12,9 +12,9 @@ function assignUniformly(ids: readonly string[], partitionCount: number, before:
   return assignOnServer('uniform', { members, topics: [{ topic: 'orders', topicId: 'id', partitionCount }] });
 }
 
-test('the uniform assignor gives a new member the smallest fair share, and moves no other partition', () => {
+test('the uniform assignor gives a new member the smallest fair share, and moves no other partition', async () => {
   const memberIds = fc.uniqueArray(fc.stringMatching(/^[a-z]{3}$/), { minLength: 2, maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(memberIds, fc.integer({ min: 1, max: 20 }), (ids, partitionCount) => {
       let before = assignUniformly(ids.slice(0, 1), partitionCount, new Map());
       for (let count = 2; count <= ids.length; count++) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { BILLING, Calls, GROUPS, newCoordinator, replicate } from './groups.test-support.ts';
 import { requirePartition } from '../state/broker-state.ts';
@@ -38,8 +38,8 @@ const transaction = fc.record({
   repeatsMarker: fc.boolean(),
 });
 
-test('a group has the offset of the last committed transaction, whichever writes time out or are repeated', () => {
-  fc.assert(
+test('a group has the offset of the last committed transaction, whichever writes time out or are repeated', async () => {
+  await fc.assert(
     fc.property(fc.array(transaction, { maxLength: 3 }), (transactions) => {
       const calls = new Calls(newCoordinator({ 'transaction.partition.verification.enable': 'false' }, [1, 2]));
       let committed = -1;

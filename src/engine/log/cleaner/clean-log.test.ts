@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { utf8Decode, utf8Encode } from '../../kernel/bytes.ts';
 import { listPaths } from '../../kernel/files.ts';
@@ -355,8 +355,8 @@ describe('compaction safety', () => {
     return Object.fromEntries([...values].sort(([a], [b]) => (a < b ? -1 : 1)));
   };
 
-  test('yields the same key-value state as an uncompacted log for any writes, rolls and passes', () => {
-    fc.assert(
+  test('yields the same key-value state as an uncompacted log for any writes, rolls and passes', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(plan, fc.constantFrom(0, 500, 2000)), { minLength: 1, maxLength: 4 }), (rounds) => {
         const disk = newTestDisk();
         const twin = newTestDisk();

@@ -1,5 +1,5 @@
 import { delimiter, join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ApplicationSpec } from '../../../engine/client/application/application-spec.ts';
 import { compileError, type CompileError } from '../../../engine/client/application/compile.ts';
 import { STATEMENT_NAMES, type Program } from '../../../engine/client/application/statements.ts';
@@ -128,7 +128,7 @@ ${snippet}
 /** Compiles a project that has hostile text everywhere, and compares the texts that it has at run time. */
 export async function checkHostileText({ folder, libraries }: Site, checks: Checks): Promise<void> {
   const texts = [
-    ...fc.sample(userText, { seed: 58, numRuns: 200 }),
+    ...(await fc.sample(userText, { seed: 58, numRuns: 200 })),
     ...JAVA_SYNTAX,
     ...UNUSUAL_ORDERS,
     '{instance}',
@@ -174,7 +174,7 @@ function quoted(lists: readonly (readonly string[])[]): string {
 /** Compares `compileError` with javac on random programs. `helpers` is a class path with a project's other classes. */
 export async function checkRandomPrograms(folder: string, helpers: string, checks: Checks): Promise<void> {
   const path = `${SOURCE_FOLDER}/Application.java`;
-  const cases = randomPrograms(PROGRAM_COUNT)
+  const cases = (await randomPrograms(PROGRAM_COUNT))
     .map((program) => ({ program, ours: compileError(program) }))
     .filter(({ ours }) => ours === null || !OWN_LIMITS.includes(ours.kind))
     .map(({ program, ours }, i) => {

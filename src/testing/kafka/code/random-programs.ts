@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compileError } from '../../../engine/client/application/compile.ts';
 import {
   STATEMENT_NAMES,
@@ -25,10 +25,11 @@ const CLIENTS: Program = ['newConsumer', 'newProducer', 'newPool', 'newTasks'];
 const start = fc.constantFrom<Program>([], CLIENTS, [...CLIENTS, 'whileTrue', 'poll', 'forRecords', 'readOrder']);
 
 /** Returns programs that compile, each followed by three copies with one line added, removed or replaced. */
-export function randomPrograms(count: number): readonly Program[] {
+export async function randomPrograms(count: number): Promise<readonly Program[]> {
   const candidates = fc.array(statement, { minLength: 10, maxLength: 60, size: 'max' });
   const draws = fc.noBias(fc.record({ start, candidates, edits: fc.tuple(edit, edit, edit) }));
-  return fc.sample(draws, { seed: 58, numRuns: count / 4 }).flatMap((draw) => {
+  const samples = await fc.sample(draws, { seed: 58, numRuns: count / 4 });
+  return samples.flatMap((draw) => {
     const valid = closed(draw.candidates.reduce(appendIfValid, draw.start));
     const edited = draw.edits.map(({ at, removed, added }) =>
       valid.toSpliced(at % (valid.length + 1), removed, ...added),

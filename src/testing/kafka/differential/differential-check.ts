@@ -59,7 +59,7 @@ async function checkSeeds(
   let seed = 0;
   let uncovered = uncoveredVersions(release, []).filter((version) => version.includes('Share') === (suite === 'share'));
   for (; seed < (uncovered.length > 0 ? MAX_SEED_COUNT : SEED_COUNTS[suite]) || performance.now() < untilMs; seed++) {
-    const run = await playInLockstep(brokers, randomScript(release, seed, suite));
+    const run = await playInLockstep(brokers, await randomScript(release, seed, suite));
     for (const difference of run.differences) {
       if (isKnown(difference) || reported.has(kindOf(difference))) continue;
       reported.add(kindOf(difference));

@@ -1,3 +1,4 @@
+import { required } from '../../../engine/kernel/assert.ts';
 import type { ApiName, RequestBodies, ResponseBodies } from '../../../engine/protocol/generated/apis.ts';
 import { PREFIX, type Portable } from './transcript.ts';
 import type { InclusiveRange } from '../../../engine/protocol/offset-ranges.ts';
@@ -57,9 +58,9 @@ export class Model {
   oddity = 0;
   /** The largest number of records in a batch. */
   batchRecords = 3;
-  private readonly choices: Iterator<number, number>;
+  private readonly choices: Iterator<number, undefined>;
 
-  constructor(choices: Iterator<number, number>) {
+  constructor(choices: Iterator<number, undefined>) {
     this.choices = choices;
   }
 
@@ -72,7 +73,7 @@ export class Model {
   }
 
   below(bound: number): number {
-    return this.choices.next().value % bound;
+    return required(this.choices.next().value, 'another choice') % bound;
   }
 
   flip(): boolean {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { required } from '../../../engine/kernel/assert.ts';
 import type { Release } from '../../../engine/kernel/release.ts';
 import { acceptedVersions } from '../../../engine/protocol/advertised-apis.ts';
@@ -73,7 +73,7 @@ interface Plan {
   /** A number in place of a turn repeats the request that was sent that many requests ago. */
   readonly steps: readonly { readonly actor: number; readonly turn: Turn | number }[];
   /** These decide versions and fields, whose valid values are known only once Kafka has responded. */
-  readonly choices: Iterator<number, number>;
+  readonly choices: Iterator<number, undefined>;
 }
 
 function plans(theme: readonly Turn[]): fc.Arbitrary<Plan> {
@@ -86,22 +86,28 @@ function plans(theme: readonly Turn[]): fc.Arbitrary<Plan> {
     fc.record({
       oddity: fc.constantFrom(4, 8, 20),
       steps: fc.array(fc.record({ actor: fc.constantFrom(...actors), turn }), { minLength: REQUEST_COUNT }),
-      choices: fc.infiniteStream(fc.nat()),
+      choices: fc.iterator(fc.nat(), { minLength: Infinity }),
     }),
   );
 }
 
-/** Yields a seeded sequence of valid, stale, repeated, late and invalid requests from several producers and members. */
-export function* randomScript(release: Release, seed: number, suite: Suite): Generator<Request, void, Exchange> {
-  const [themes, moves] =
-    suite === 'share' ? [SHARE_THEMES, { ...MOVES, ...SHARE_MOVES, ...STATE_MOVES }] : [THEMES, MOVES];
+type Script = Generator<Request, void, Exchange>;
+
+/** Returns a seeded sequence of valid, stale, repeated, late and invalid requests from several producers and members. */
+export async function randomScript(release: Release, seed: number, suite: Suite): Promise<Script> {
+  const themes = suite === 'share' ? SHARE_THEMES : THEMES;
   const theme = required(themes[seed % themes.length], 'a theme');
-  const plan = required(fc.sample(plans(theme), { seed, numRuns: 1, unbiased: true })[0], 'a plan');
+  const [plan] = await fc.sample(fc.noBias(plans(theme)), { seed, numRuns: 1 });
+  return followPlan(release, required(plan, 'a plan'), suite);
+}
+
+function* followPlan(release: Release, plan: Plan, suite: Suite): Script {
+  const moves = suite === 'share' ? { ...MOVES, ...SHARE_MOVES, ...STATE_MOVES } : MOVES;
   const m = new Model(plan.choices);
   const sent: Request[] = [];
   const learners = new Map<number, (response: never) => void>();
 
-  function* send(parts: Omit<Request, 'id'>): Generator<Request, void, Exchange> {
+  function* send(parts: Omit<Request, 'id'>): Script {
     const request = { ...parts, id: sent.length };
     sent.push(request);
     const { responses } = yield request;
@@ -109,7 +115,7 @@ export function* randomScript(release: Release, seed: number, suite: Suite): Gen
       if (response !== 'disconnected') learners.get(Number(id))?.(response as never);
   }
 
-  function* take(turn: Turn): Generator<Request, void, Exchange> {
+  function* take(turn: Turn): Script {
     for (const api of turn) {
       const versions = acceptedVersions(api, RELEASE_FEATURES[release]);
       if (versions === null) continue;

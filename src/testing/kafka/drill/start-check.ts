@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ConfigTexts } from '../../../engine/configs/config-def.ts';
 import type { Release } from '../../../engine/kernel/release.ts';
 import { propertiesText, startFindings, type Settings } from '../../../kafka-tools/import/start.test-support.ts';
@@ -83,7 +83,7 @@ export async function checkServerStart(release: Release, folder: string, checks:
       SASL_SETTINGS.map((settings) => Object.entries(settings)),
     ),
   );
-  const samples = fc.sample(drawn, { seed: 1, numRuns: FILE_COUNT, unbiased: true });
+  const samples = await fc.sample(fc.noBias(drawn), { seed: 1, numRuns: FILE_COUNT });
   const texts = [
     ...new Set(samples.map(([sound, changes]) => propertiesText({ ...sound, ...Object.fromEntries(changes) }, 1))),
   ];

@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ConfigTexts } from '../../../engine/configs/config-def.ts';
 import type { Release } from '../../../engine/kernel/release.ts';
 import { buildNetwork } from '../../../engine/networks/build-network.ts';
@@ -35,7 +35,8 @@ interface Probe {
 export async function checkValidation(release: Release, folder: string, checks: Checks): Promise<void> {
   const roles =
     release === '3.9' ? (['ZooKeeper'] as const) : (['broker-only', 'controller-only', 'combined'] as const);
-  const probes = [...roles.flatMap((role) => brokerProbes(release, role)), ...clientProbes(release)];
+  const ofRoles = await Promise.all(roles.map((role) => brokerProbes(release, role)));
+  const probes = [...ofRoles.flat(), ...clientProbes(release)];
   const lines = await validateWithKafka(
     release,
     folder,
@@ -80,9 +81,9 @@ function keyPhrase(message: string): string {
     .replace(/, listeners: .*/, ',');
 }
 
-function brokerProbes(release: Release, role: keyof typeof ROLES): readonly Probe[] {
+async function brokerProbes(release: Release, role: keyof typeof ROLES): Promise<readonly Probe[]> {
   const isController = role === 'combined';
-  const samples = fc.sample(listenerConfigs(role), { seed: 1, numRuns: COMBINATIONS, unbiased: true });
+  const samples = await fc.sample(fc.noBias(listenerConfigs(role)), { seed: 1, numRuns: COMBINATIONS });
   return [...new Set(samples.map((sample) => JSON.stringify(sample)))].map((text) => {
     const configs = JSON.parse(text) as ConfigTexts;
     if (role === 'controller-only')

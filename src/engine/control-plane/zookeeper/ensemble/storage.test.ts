@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { concatBytes, utf8Encode } from '../../../kernel/bytes.ts';
 import { appendToFile, emptyTree, readFile, replaceFile, resizeFile, type FileTree } from '../../../kernel/files.ts';
@@ -85,7 +85,7 @@ function recorded(name: string): Uint8Array {
   return new Uint8Array(readFileSync(new URL(`../../../../testing/goldens/zookeeper/${name}`, import.meta.url)));
 }
 
-test('a tree that missed any transactions applies the others, and its snapshot can be read back', () => {
+test('a tree that missed any transactions applies the others, and its snapshot can be read back', async () => {
   const path = fc.constantFrom('/a', '/a/b', '/a/b/c', '/d');
   const body = fc.oneof(
     fc.record({
@@ -99,7 +99,7 @@ test('a tree that missed any transactions applies the others, and its snapshot c
     fc.record({ type: fc.constant('delete' as const), path }),
     fc.record({ type: fc.constant('closeSession' as const), paths: fc.array(path, { maxLength: 1 }) }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(body, { minLength: 20 }), (bodies) => {
       let tree = emptyZnodeTree();
       for (const [i, one] of bodies.entries()) {
@@ -186,7 +186,7 @@ describe('files', () => {
     });
   });
 
-  test('round-trips a snapshot and rejects one with a changed byte', () => {
+  test('round-trips a snapshot and rejects one with a changed byte', async () => {
     const { tree } = history(12);
     const bytes = encodeSnapshot(tree);
     const read = decodeSnapshot(bytes, tree.lastZxid);
@@ -196,7 +196,7 @@ describe('files', () => {
     expect(mapGet((read as ZnodeTree).ephemerals, SESSION)?.toSorted()).toEqual(
       mapGet(tree.ephemerals, SESSION)?.toSorted(),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(bytes.length - 1), fc.integer({ min: 1, max: 255 }), (place, flip) => {
         const damaged = bytes.slice();
         damaged[place] = (damaged[place] ?? 0) ^ flip;
