@@ -8,7 +8,7 @@ export const POM = `<?xml version="1.0" encoding="UTF-8"?>
   <version>1</version>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
@@ -21,12 +21,18 @@ export const POM = `<?xml version="1.0" encoding="UTF-8"?>
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
-      <version>2.3.232</version>
+      <version>2.6.260</version>
+    </dependency>
+    <!-- The Kafka client would otherwise bring an older API, which cannot find this logger. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <version>2.0.20</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
-      <version>1.7.36</version>
+      <version>2.0.20</version>
     </dependency>
   </dependencies>
 
@@ -34,13 +40,31 @@ export const POM = `<?xml version="1.0" encoding="UTF-8"?>
     <finalName>application</finalName>
     <plugins>
       <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.13.0</version>
+        <version>3.16.0</version>
       </plugin>
       <!-- The libraries are copied to target/lib, where the manifest of the jar refers to them. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <goals>
@@ -54,7 +78,7 @@ export const POM = `<?xml version="1.0" encoding="UTF-8"?>
       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.4.2</version>
+        <version>3.5.1</version>
         <configuration>
           <archive>
             <manifest>
@@ -62,6 +86,10 @@ export const POM = `<?xml version="1.0" encoding="UTF-8"?>
               <addClasspath>true</addClasspath>
               <classpathPrefix>lib/</classpathPrefix>
             </manifest>
+            <!-- The client's compression libraries load native code. -->
+            <manifestEntries>
+              <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+            </manifestEntries>
           </archive>
         </configuration>
       </plugin>
@@ -77,7 +105,7 @@ org.slf4j.simpleLogger.defaultLogLevel=warn
 export const README = `# A Kafka application from Highwater
 
 \`run()\` in \`src/main/java/example/Application.java\` has the lines of the Code panel, and their configs follow it.
-\`Settings.java\` has the topics and the sample orders. You need Java 17 or newer, Maven, and a Kafka to experiment on.
+\`Settings.java\` has the topics and the sample orders. You need Java 25 or newer, Maven 3.10 or newer, and a Kafka to experiment on.
 
 ## Run it
 

@@ -66,8 +66,10 @@ function theirDump({ classPath, files, options, mainClass = 'kafka.tools.DumpLog
   readonly err: string;
 } {
   const args = [
-    '-Dfile.encoding=UTF-8',
-    '-Dsun.stdout.encoding=UTF-8',
+    '-Dstdout.encoding=UTF-8',
+    // Java would otherwise warn about Kafka's libraries on the standard error, which is compared.
+    '--enable-native-access=ALL-UNNAMED',
+    '--sun-misc-unsafe-memory-access=allow',
     '-cp',
     classPath,
     mainClass,
