@@ -106,6 +106,13 @@ describe('container formats', () => {
     expect(hex(codecs.compress('zstd', bytes, null)).slice(0, 8)).toBe('28b52ffd');
   });
 
+  test('gzip writes the released bytes for a text without repeats, because run hashes depend on them', () => {
+    const bytes = utf8Encode('e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855');
+    expect(hex(codecs.compress('gzip', bytes, null).subarray(10, -8))).toBe(
+      '0540010dc03008b37458d9a81c4ac0bf84678ebe069cb96d6d60ad169de45dd1e1af0636b8a078d00506697a19ae8cf801',
+    );
+  });
+
   test('reads unframed snappy', () => {
     const framed = codecs.compress('snappy', TEXT.subarray(0, 1000), null);
     expect(codecs.decompress('snappy', framed.slice(20), MAX_BYTES)).toEqual(TEXT.subarray(0, 1000));
