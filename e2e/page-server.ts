@@ -40,7 +40,8 @@ const TYPES: Readonly<Record<string, string>> = {
 
 export async function startPageServer(options: PageServerOptions): Promise<PageServer> {
   const { folder = '/', spoil = {}, beside, redirectsIndex = false, headers = {} } = options;
-  const { root = 'dist', send = (response, body) => void response.end(body) } = options;
+  const { root = 'dist', send = (response: ServerResponse, body: string | Buffer) => void response.end(body) } =
+    options;
   const served: PageServer['served'][number][] = [];
   const injected = new Set<string>();
   const changes = new Map<string, (text: string) => string>();

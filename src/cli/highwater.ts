@@ -12,7 +12,9 @@ const PARENT_POLL_MS = 200;
 function printerOf(stream: NodeJS.WriteStream): (line: string) => void {
   let hasFailed = false;
   stream.on('error', () => (hasFailed = true));
-  return (line) => void (hasFailed || stream.write(`${line}\n`));
+  return (line) => {
+    if (!hasFailed) stream.write(`${line}\n`);
+  };
 }
 
 /** npm passes SIGTERM on only to its shell. Some shells then end without passing it on, so their exit counts as one. */

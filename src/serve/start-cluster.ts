@@ -35,7 +35,9 @@ function clusterOf(thread: ClusterThread, log: (line: string) => void): Cluster 
     return await thread.call(method, methodArguments(method, args, warn), check);
   };
   let stopped: Promise<unknown> | null = null;
-  const stop = async (): Promise<void> => void (await (stopped ??= stopThread(thread)));
+  const stop = async (): Promise<void> => {
+    await (stopped ??= stopThread(thread));
+  };
   const forwarded = METHOD_NAMES.map((name) => [name, (...args: unknown[]) => call(name, args)]);
   return {
     ...Object.fromEntries(forwarded),

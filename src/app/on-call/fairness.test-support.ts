@@ -27,7 +27,8 @@ export function testFairness(alert: AlertName): void {
       async (plan) => {
         const worker = localCaseWorker();
         const evidence = await readEvidence(worker, plan);
-        expect(evidence.map((one) => one.causeId).sort()).toEqual(CAUSE_IDS[alert].toSorted());
+        const causeIds: readonly string[] = CAUSE_IDS[alert];
+        expect(evidence.map((one) => one.causeId).sort()).toEqual(causeIds.toSorted());
         expect(JSON.stringify(evidence.map(({ text }) => text))).not.toMatch(/NaN|undefined|\b[01] times/);
         const { nowMs, alertMs } = await worker.call('advanceCase', 0);
         expect(alertMs).toBeGreaterThan(plan.causeMs);

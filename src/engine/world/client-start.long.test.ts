@@ -48,7 +48,9 @@ function scenarioWith(clients: Partial<ClusterSpec>): Scenario {
 function start(clients: Partial<ClusterSpec>): { readonly player: Player; readonly events: TraceRecord['event'][] } {
   const events: TraceRecord['event'][] = [];
   const player = newPlayer(scenarioWith(clients), {
-    onTrace: ({ host, event }) => void (host === 'app' && events.push(event)),
+    onTrace: ({ host, event }) => {
+      if (host === 'app') events.push(event);
+    },
   });
   playUntil(player, 5000);
   return { player, events };

@@ -112,10 +112,9 @@ export class RunPersistence {
     this.disks += 1;
     if (isNew) {
       const { forkUs, name, scriptFromUs, parent, sharedCount } = line;
-      await this.write(
-        async (store, { run }) =>
-          void (await store.fork({ run, branch: parent ?? 0 }, sharedCount, { forkUs, name, scriptFromUs })),
-      );
+      await this.write(async (store, { run }) => {
+        await store.fork({ run, branch: parent ?? 0 }, sharedCount, { forkUs, name, scriptFromUs });
+      });
     }
     this.branch = line.id;
   }

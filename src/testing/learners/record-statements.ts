@@ -125,8 +125,9 @@ function tankViolations(
   );
   const appends = events.filter((event) => event.type === 'RecordsAppended');
   const violations: Violation[] = [];
-  const verify = (holds: boolean, property: string): void =>
-    void (holds || violations.push([property, `broker ${id} shows ${drawn.join()} and ${card.text}`]));
+  const verify = (holds: boolean, property: string): void => {
+    if (!holds) violations.push([property, `broker ${id} shows ${drawn.join()} and ${card.text}`]);
+  };
   verify(
     drawn.every((offset) =>
       appends.some(({ baseOffset, logEndOffset }) => baseOffset <= offset && offset < logEndOffset),

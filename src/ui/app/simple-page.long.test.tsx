@@ -14,7 +14,9 @@ import { mountPage } from './mount.tsx';
 await preloadChunks();
 
 function settle(work: () => unknown): Promise<void> {
-  return act(async () => void (await work()));
+  return act(async () => {
+    await work();
+  });
 }
 
 async function show(): Promise<Playground> {

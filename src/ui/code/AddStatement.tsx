@@ -21,7 +21,12 @@ export function AddStatement({ afterLine, onAdd }: AddStatementProps) {
   const names = javaNames(application);
   const codeAtOpening = useRef(session.state.code);
   return (
-    <Menu.Root modal={false} onOpenChange={(isOpen) => void (isOpen && (codeAtOpening.current = session.state.code))}>
+    <Menu.Root
+      modal={false}
+      onOpenChange={(isOpen) => {
+        if (isOpen) codeAtOpening.current = session.state.code;
+      }}
+    >
       <Menu.Trigger className="btn code-add" aria-label={strings.addStatement}>
         <Icon name="plus" size={13} />
         {strings.statement}

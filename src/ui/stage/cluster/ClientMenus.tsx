@@ -84,8 +84,9 @@ function Readers({ frame }: { readonly frame: GridFrame }) {
   const additions = useAdditions(frame.form === 'desktop' ? ['group'] : []);
   const nameOf = ({ id }: GridReader): string => (id === '' ? served.external.unnamed : id);
   const lagOf = ({ lag }: GridReader): string => (lag === null ? '' : `${strings.lag} ${lag}`);
-  const show = (reader: GridReader): void =>
-    void (element.current !== null && showReader(store, reader, element.current));
+  const show = (reader: GridReader): void => {
+    if (element.current !== null) showReader(store, reader, element.current);
+  };
   const actions = readers.map((reader): MenuAction => {
     const parts = [nameOf(reader), strings.reads(strings.readerKinds[reader.kind], reader.topics), lagOf(reader)];
     return { text: parts.filter(Boolean).join(' · '), icon: 'drop', press: () => show(reader) };
