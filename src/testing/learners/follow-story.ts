@@ -7,8 +7,7 @@ import { selectReport } from '../../projection/story/narration/select-report.ts'
 import { playFor, type Pace } from '../../projection/story/play-plan.ts';
 import { BranchStory } from '../../runtime/history/branch-story.ts';
 import { StoryLookahead } from '../../runtime/history/story-lookahead.ts';
-import { diskReportsEn } from '../../ui/i18n/disk-reports-en.ts';
-import { diskReport } from '../../ui/narrator/disk-report.ts';
+import { englishReport } from '../english-report.ts';
 import { en } from '../../ui/i18n/en.ts';
 import { narrationInputOf } from '../../ui/narrator/narration-input.ts';
 import type { LearnerPage } from './learner-page.test-support.tsx';
@@ -79,8 +78,7 @@ export function checkAcknowledged({ playground, container }: LearnerPage, id: st
 }
 
 function reportOf(state: PlaygroundState): Report {
-  const input = inputOf(state);
-  return diskReport(state, input, selectReport(input), diskReportsEn);
+  return englishReport(state, inputOf(state));
 }
 
 function inputOf(state: PlaygroundState): NarrationInput {

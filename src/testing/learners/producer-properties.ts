@@ -14,6 +14,8 @@ import type { Screen } from './screen.ts';
 export function checkProducer(container: HTMLElement, screen: Screen, oracle: Oracle): void {
   const scene = container.querySelector('.producer-scene');
   const host = scene?.getAttribute('data-producer');
+  const isExpected = screen.level === 'producer' && screen.key !== null && !/has no producer|codec/.test(screen.text);
+  check(scene !== null || !isExpected, 'the producer is drawn', screen.text);
   if (scene === null || host === undefined || host === null) return;
   const state = producerInProcess(oracle.runner(host).state.process.state);
   const queued = state === null ? [] : mapValues(state.queues).flat();

@@ -109,7 +109,6 @@ export const producerEn = {
     value: 'Value',
     apply: 'Apply',
     applyAndRestart: 'Apply and restart the producer',
-    compare: 'Compare the codecs',
     notANumber: 'Enter a number, such as 4 or 0.5.',
     notAWholeNumber: 'Enter a whole number, without a unit.',
     implies: (configs: string) =>

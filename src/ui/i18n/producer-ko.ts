@@ -94,7 +94,6 @@ export const producerKo: PanelStrings['producer'] = {
     value: '값',
     apply: '적용',
     applyAndRestart: '적용하고 프로듀서 재시작',
-    compare: '코덱 비교',
     notANumber: '4나 0.5 같은 숫자를 입력하세요.',
     notAWholeNumber: '단위 없이 정수를 입력하세요.',
     implies: (configs) =>

@@ -71,7 +71,7 @@ export const producerReportsEn = {
   }),
   inFlight: (brokerId: number, recordCount: number, batchCount: number) => ({
     headline: `Your record was sent to broker ${brokerId} in a batch of ${recordCount}.`,
-    detail: `${batchCount > 1 ? `One request carries ${batchCount} batches, because that broker leads their partitions. ` : ''}The producer keeps a batch until it is acknowledged.`,
+    detail: `${batchCount > 1 ? `One request carries ${batchCount} batches, because that broker is the leader of their partitions. ` : ''}The producer keeps a batch until it is acknowledged.`,
   }),
   retry: (key: string, sequences: SequenceRange | null) => ({
     headline: `The producer sends a batch for ${key} again.`,

@@ -5,17 +5,14 @@ import { required } from '../../engine/kernel/assert.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { countVisibleSteps, currentPhase, replayOf, type OpenLesson } from '../../lessons/open-lesson.ts';
 import { resolveTarget } from '../../lessons/target.ts';
-import { selectReport } from '../../projection/story/narration/select-report.ts';
 import { isAbout, type ReportSubject } from '../../projection/story/narration/report-subject.ts';
+import { englishReport } from '../../testing/english-report.ts';
 import { pressKeys } from '../../testing/learners/grid-actions.ts';
 import { en } from '../i18n/en.ts';
 import { panelStringsEn } from '../i18n/panel-strings-en.ts';
-import { codecReport } from '../narrator/codec-report.ts';
-import { diskReport } from '../narrator/disk-report.ts';
 import { logReport } from '../narrator/log-report.ts';
 import { narrationInputOf } from '../narrator/narration-input.ts';
 import { networkReport } from '../narrator/network-report.ts';
-import { producerReport } from '../narrator/producer-report.ts';
 import { guideOf } from './guide.ts';
 import { answerQuestion, openLesson, textsOf, type LivePage } from './live-page.test-support.tsx';
 
@@ -121,11 +118,7 @@ export function headlineProblems({ state }: LivePage, subjects: readonly ReportS
     ? networkReport(state.view, panelStringsEn.network)
     : showsPlainLogs(state)
       ? logReport(state, panelStringsEn)
-      : state.uiState.level === 'producer' && state.uiState.comparedSample !== null
-        ? codecReport(state, { ...en, ...panelStringsEn })
-        : state.uiState.level === 'producer'
-          ? producerReport(state, input, selectReport(input), panelStringsEn.producerReports)
-          : diskReport(state, input, selectReport(input), panelStringsEn.diskReports);
+      : englishReport(state, input);
   const isOfReport = headline.split(/(?<=\.) /).every((sentence) => report.headline.includes(sentence));
   return headline === '' || (isOfReport && isAbout(report, subjects))
     ? []

@@ -3,6 +3,7 @@ import { drawnSender, shownSender } from '../../app/store/shown-producer.ts';
 import type { ReportSubject } from '../../projection/story/narration/report-subject.ts';
 import type { NarrationInput, Report, ReportText } from '../../projection/story/narration/report.ts';
 import type { SealedBatch, SenderView, SentBatch } from '../../projection/story/producer/sender-view.ts';
+import type { StoryCause } from '../../projection/story/story-view.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { chooseReport, type CloseUpReport } from './close-up-report.ts';
 
@@ -22,6 +23,7 @@ interface Context {
   readonly sender: SenderView;
   readonly name: string;
   readonly nowUs: number;
+  readonly cause: StoryCause | null;
   readonly strings: Strings;
 }
 
@@ -39,12 +41,18 @@ export function producerReport(
     ({ host, process }) => host === sender.host && process === 'paused',
   );
   if (isPaused) return ofCluster;
-  const context = { sender, name: shownSender(state)?.name ?? sender.host, nowUs: view.nowUs, strings };
+  const context = {
+    sender,
+    name: shownSender(state)?.name ?? sender.host,
+    nowUs: view.nowUs,
+    cause: stageStory?.cause ?? null,
+    strings,
+  };
   const isOfUser = stageStory?.record?.isMine === true;
   const reports = [
     ...restartReports(context),
     ...troubleReports(context),
-    ...(isOfUser && stageStory.cause?.type === 'produce' ? followedReports(context) : []),
+    ...(isOfUser ? followedReports(context) : []),
     ...stateReports(context),
   ].map(({ kinds, ...report }) => ({
     ...report,
@@ -66,9 +74,13 @@ function restartReports({
   sender: { inside, restart, configs },
   name,
   nowUs,
+  cause,
   strings,
 }: Context): readonly ProducerReport[] {
-  if (inside?.closing === 'restart') return [event(strings.closing(name, inside.heldCount), nowUs, 'machine')];
+  if (inside?.closing === 'restart')
+    return [
+      event(strings.closing(name, inside.heldCount), cause?.type === 'alterProducer' ? cause.atUs : 0, 'machine'),
+    ];
   return restart !== null && nowUs < restart.atUs + RESTART_US
     ? [event(strings.restarted(name, restart, configs?.isIdempotent === true), restart.atUs, 'machine')]
     : [];
@@ -113,13 +125,14 @@ function troubleReports({
   ];
 }
 
-function followedReports({ sender: { rows, lanes }, nowUs, strings }: Context): readonly ProducerReport[] {
+function followedReports({ sender: { rows, lanes }, cause, strings }: Context): readonly ProducerReport[] {
+  if (cause?.type !== 'produce') return [];
   const isFollowed = ({ followed }: SealedBatch): boolean => followed !== null;
   const lingering = rows.filter(
     ({ open, wait }) => wait?.kind === 'linger' && open?.records.some((record) => record.isFollowed) === true,
   );
   return [
-    ...lingering.map(({ key }) => event(strings.waiting(key), nowUs, 'batches', 'buffer')),
+    ...lingering.map(({ key }) => event(strings.waiting(key), cause.atUs, 'batches', 'buffer')),
     ...lanes.flatMap(({ brokerId, requests }) =>
       requests.flatMap(({ batches, sentUs }) =>
         batches

@@ -80,7 +80,7 @@ export function projectSender(
         .filter((_, i) => leaders[i] === brokerId)
         .map(({ key }) => ({
           ...partitionAt(world, brokerId, key, source.identity),
-          verdict: recent.verdictOf(key, brokerHost(brokerId)),
+          verdict: recent.verdictOf(key, brokerHost(brokerId), source.identity),
         })),
     })),
     otherRequests: {

@@ -6,7 +6,7 @@ import type { PartitionKey } from '../../view.ts';
 import type { DescribedPacket } from '../describe-packet.ts';
 import type { StoryBuilder } from '../story-builder.ts';
 import type { LogEntry } from '../story-log.ts';
-import type { Failure, Restart, SequenceRange, Verdict } from './sender-view.ts';
+import type { Failure, ProducerIdentity, Restart, SequenceRange, Verdict } from './sender-view.ts';
 
 /** A failure or a broker's verdict is drawn for this long. */
 export const NOTICE_US = 6_000_000;
@@ -62,8 +62,11 @@ export class RecentRequests {
   }
 
   /** Returns the latest thing that a broker did with a partition's batch, other than storing it for the first time. */
-  verdictOf(key: PartitionKey, broker: HostName): Verdict | null {
-    const verdicts = [...this.responseVerdicts(key, broker), ...this.repeatedAppends(key, broker)];
+  verdictOf(key: PartitionKey, broker: HostName, identity: ProducerIdentity | null): Verdict | null {
+    const verdicts = [
+      ...this.responseVerdicts(key, broker, identity?.producerId ?? -1),
+      ...this.repeatedAppends(key, broker),
+    ];
     return verdicts.filter(({ atUs }) => atUs >= this.sinceUs).sort((a, b) => b.atUs - a.atUs)[0] ?? null;
   }
 
@@ -83,12 +86,14 @@ export class RecentRequests {
   }
 
   /** A broker that acknowledges a batch without having appended it has recognized a duplicate. */
-  private responseVerdicts(key: PartitionKey, broker: HostName): readonly Verdict[] {
+  private responseVerdicts(key: PartitionKey, broker: HostName, producerId: number): readonly Verdict[] {
     const appendsUs = this.appendTimes(key, broker);
     return this.exchanges.flatMap(({ request, response }): Verdict[] => {
       const answer = response?.parts.find((part) => part.key === key);
       const bytes = request.parts.find((part) => part.key === key)?.batches?.[0];
       if (request.server !== broker || response === null || answer === undefined || bytes === undefined) return [];
+      // The sequence numbers of the producer before a restart say nothing about this one.
+      if (header.producerId(bytes) !== producerId) return [];
       const atUs = response.sentUs;
       if (answer.error !== null) return [{ kind: 'rejected', atUs, error: answer.error }];
       const sequences = sequencesIn(bytes);

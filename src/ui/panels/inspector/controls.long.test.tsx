@@ -1,7 +1,6 @@
 // @vitest-environment dom
 import { afterEach, expect, test } from 'vitest';
 import { inspect } from '../../../app/store/selection.ts';
-import { clientConfigValue } from '../../../projection/configs/config-rows.ts';
 import type { InspectorTab, Selected } from '../../../scenario/links/view-state.ts';
 import { InspectorPage } from './inspector-page.test-support.tsx';
 

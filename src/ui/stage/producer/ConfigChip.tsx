@@ -1,12 +1,12 @@
 import { Popover } from '@base-ui/react/popover';
 import { memo, useId, useState, type FormEvent } from 'react';
-import { showLevel } from '../../../app/store/levels.ts';
 import type { SenderConfigs } from '../../../projection/story/producer/sender-view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { RadioSwitch } from '../../components/RadioSwitch.tsx';
 import { showRejection } from '../../components/show-rejection.ts';
 import { useGuard } from '../../components/use-guard.ts';
 import { usePage, usePanelStrings } from '../../context/playground-context.tsx';
+import { openComparison } from '../../menus/open-comparison.ts';
 import { changeSetting, impliedConfigs, parseSetting, SETTINGS, type SettingName } from './producer-settings.ts';
 
 const SHORT_NAMES: Readonly<Partial<Record<SettingName, readonly [wide: string, short: string]>>> = {
@@ -67,6 +67,7 @@ export const ConfigChip = memo(function ConfigChip({ name, host, configs, isShor
 function SettingForm({ name, host, configs, onDone }: ConfigChipProps & { readonly onDone: () => void }) {
   const { store, session } = usePage().playground;
   const strings = usePanelStrings().producer.settings;
+  const { codecs } = usePanelStrings();
   const { valueOf, presets, isNumber } = SETTINGS[name];
   const noteId = useId();
   const [text, setText] = useState(valueOf(configs));
@@ -117,12 +118,8 @@ function SettingForm({ name, host, configs, onDone }: ConfigChipProps & { readon
         {name === 'rate' ? strings.apply : strings.applyAndRestart}
       </button>
       {name === 'compression.type' ? (
-        <button
-          type="button"
-          className="btn"
-          onClick={() => showLevel(store, { level: 'producer', comparedSample: 'json' })}
-        >
-          {strings.compare}
+        <button type="button" className="btn" onClick={() => openComparison(store, host)}>
+          {codecs.open}
         </button>
       ) : null}
     </form>
