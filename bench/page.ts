@@ -1,3 +1,4 @@
+import { producerFrameLink } from '../src/testing/producer-frames.ts';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -69,7 +70,23 @@ export function measureFirstScreen(): Promise<Measurement[]> {
     ...frameMeasurements('Disk, 100 segments', [
       await inBrowser(executablePath, (browser) => watchFrames(browser, url + HUNDRED_SEGMENTS_RUN)),
     ]),
+    ...(await measureProducer(executablePath, url)),
   ]);
+}
+
+/** Measures Producer and Replicas on the same runs: with small, slow batches, and with 300 records per second. */
+async function measureProducer(executablePath: string, url: string): Promise<Measurement[]> {
+  const measurements: Measurement[] = [];
+  for (const [run, frame] of [
+    ['slow batches', 'compressed'],
+    ['300 records/s', 'busy'],
+  ] as const)
+    for (const level of ['replicas', 'producer']) {
+      const link = `#/1/${producerFrameLink(frame, 'kraft', level)}`;
+      const frames = await inBrowser(executablePath, (browser) => watchFrames(browser, url + link));
+      measurements.push(...frameMeasurements(`${level}, ${run}`, [frames]));
+    }
+  return measurements;
 }
 
 /** Measures the page's memory over 30 real minutes at 1×. */

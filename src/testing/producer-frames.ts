@@ -62,7 +62,7 @@ const FRAMES = {
 export type ProducerFrameName = keyof typeof FRAMES;
 
 /** Returns a link, without the leading `#/1/`, to the inside of the default cluster's producer at a telling moment. */
-export function producerFrameLink(name: ProducerFrameName, mode: ClusterMode = 'kraft'): string {
+export function producerFrameLink(name: ProducerFrameName, mode: ClusterMode = 'kraft', stage = 'producer'): string {
   const { at: cue, commands }: Frame = FRAMES[name];
-  return sceneLink(`default-cluster?mode=${mode}&stage=producer`, cue, commands);
+  return sceneLink(`default-cluster?mode=${mode}&stage=${stage}`, cue, commands);
 }

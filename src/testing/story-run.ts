@@ -3,7 +3,7 @@ import type { Scenario } from '../engine/world/scenario.ts';
 import { issueCommand } from '../engine/world/world.ts';
 import { newWorld } from '../engine/world/new-world.ts';
 import type { World } from '../engine/world/world-state.ts';
-import { withCloseUp } from '../projection/story/project-close-up.ts';
+import { withCloseUp } from '../projection/story/close-ups/with-close-up.ts';
 import type { PacePlan } from '../projection/story/pace-plan.ts';
 import type { StoryView, StoryWatch } from '../projection/story/story-view.ts';
 import { BranchHistory } from '../runtime/history/branch-history.ts';

@@ -4,7 +4,6 @@ import { BUILT_IN_LESSONS } from './course.ts';
 
 /** The stage has no close-up of these lessons' subjects yet, so their paragraphs may point at the machine around them. */
 const AWAITING_CLOSE_UP = {
-  producer: ['batches', 'idempotent-producer'],
   controllers: ['controller', 'metadata-is-a-log', 'controller-failover', 'failover-in-both-modes'],
 };
 

@@ -4,7 +4,7 @@ import { projectClients, type ClientsSnapshot } from '../../projection/clients/p
 import type { ControllersWatch } from '../../projection/controller/controller-view.ts';
 import { projectControllers, type ControllersSnapshot } from '../../projection/controller/project-controllers.ts';
 import { filesSignature, projectFiles, readFilesOf, type FilesWatch } from '../../projection/disk/files-view.ts';
-import { withCloseUp } from '../../projection/story/project-close-up.ts';
+import { withCloseUp } from '../../projection/story/close-ups/with-close-up.ts';
 import { metricsSince } from '../../projection/metrics/metrics-since.ts';
 import { projectZnodes, type ZnodesSnapshot } from '../../projection/znodes/project-znodes.ts';
 import { flowPanel } from './flow-panel.ts';

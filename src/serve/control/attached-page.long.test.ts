@@ -101,6 +101,35 @@ describe.each(REPEATED_MODES)('a page on a served %s cluster', (mode) => {
     expect(stageStory?.messages.filter(({ client }) => client !== `b${leader}`)).not.toEqual([]);
   });
 
+  it('shows in Producer what the requests of a real client reveal, and nothing else', async () => {
+    const served = await clusterWithPage({ mode });
+    const producer = await connectProducer(served, 'billing');
+    const page = openPage(served);
+    const watched = { host: 'billing', topic: 'orders', partitionCount: 1 };
+    await produce(producer, 'before');
+    page.watchStory({
+      stage: 'producer',
+      focus: 'orders-0',
+      topics: ['orders'],
+      clients: ['billing'],
+      followsSamples: false,
+      producer: watched,
+    });
+    await page.until(({ stageStory }) => stageStory?.producer);
+    await produce(producer, 'one', 'two', 'three');
+    const sender = await page.until(({ stageStory }) =>
+      stageStory?.producer?.rows[0]?.sent[0]?.recordCount === 3 ? stageStory.producer : null,
+    );
+    expect(sender).toMatchObject({
+      isReal: true,
+      configs: null,
+      inside: null,
+      lanes: [{ partitions: [{ isLeader: true }] }],
+    });
+    expect(sender.rows[0]).toMatchObject({ open: null, closed: [], wait: null });
+    expect(sender.rows[0]?.sent[0]).toMatchObject({ reason: null, waitedUs: null, codec: 'none', sentBytes: 93 });
+  });
+
   it('serves every panel', async () => {
     const served = await clusterWithPage({ mode });
     const page = openPage(served);

@@ -95,7 +95,7 @@ function checkSequences(
   oracle: Oracle,
 ): void {
   for (const element of all(scene, '[data-broker] [data-partition]')) {
-    const [, drawn] = /next sequence (\d+)/.exec(element.querySelector('small')?.textContent ?? '') ?? [];
+    const [, drawn] = /next seq(?:uence)? (\d+)/.exec(element.querySelector('small')?.textContent ?? '') ?? [];
     const brokerId = Number(element.closest('[data-broker]')?.getAttribute('data-broker'));
     const log = oracle.replica(element.getAttribute('data-partition') ?? '', brokerId)?.log;
     if (drawn === undefined || log === undefined) continue;

@@ -96,8 +96,8 @@ export const producerEn = {
   brokers: {
     unreachable: 'Link cut',
     notLeader: 'not the leader',
-    nextSequence: 'next sequence',
-    epoch: (epoch: number) => `producer epoch ${epoch}`,
+    nextSequence: (isShort: boolean) => `next ${isShort ? 'seq' : 'sequence'}`,
+    epoch: (epoch: number, isShort: boolean) => `${isShort ? '' : 'producer '}epoch ${epoch}`,
     duplicate: (range: SequenceRange) => `Duplicate ${rangeText(range)}: not stored again`,
     storedAgain: 'Stored again',
     willLose: 'The next one will be lost',

@@ -81,8 +81,8 @@ export const producerKo: PanelStrings['producer'] = {
   brokers: {
     unreachable: '연결 끊김',
     notLeader: '리더 아님',
-    nextSequence: '다음 시퀀스',
-    epoch: (epoch) => `프로듀서 에포크 ${epoch}`,
+    nextSequence: () => '다음 시퀀스',
+    epoch: (epoch, isShort) => `${isShort ? '' : '프로듀서 '}에포크 ${epoch}`,
     duplicate: (range) => `중복 ${rangeText(range)}: 다시 저장하지 않음`,
     storedAgain: '다시 저장함',
     willLose: '다음 ack가 유실됩니다',

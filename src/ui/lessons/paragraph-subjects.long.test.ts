@@ -18,7 +18,20 @@ const EXPECTED: Readonly<Record<string, Readonly<Record<string, Partial<ShownPar
   'idle-consumer': { 'situation[1]': { outlined: ['Members consumer-1'] } },
   'committed-offset': { 'situation[1]': { outlined: ['Committed offset 2'] } },
   'high-watermark': { 'explanation[0]': { headline: containing('without broker 3') } },
-  'idempotent-producer': { 'reply[2]': { headline: containing('stored twice') } },
+  'idempotent-producer': {
+    'reply[2]': { headline: containing('has those records twice'), outlined: ['orders-0Stored again'] },
+    'explanation[1]': { outlined: ['orders-0next sequence 1Duplicate 0: not stored again'] },
+  },
+  batches: {
+    'situation[1]': { outlined: [containing('Sent at once')] },
+    'explanation[1]': { outlined: [containing('Sent: time up')] },
+  },
+  codecs: { 'situation[1]': { stage: containing('compression.type gzip') } },
+  'records-without-a-key': { 'script[3]': { outlined: [containing('No keySticky: orders-')] } },
+  'what-send-promises': {
+    'script[4]': { outlined: [containing('16 KiB in use')] },
+    'script[5]': { outlined: [containing('1 record failed: TimeoutException')] },
+  },
   'read-committed': {
     'explanation[0]': { outlined: ['ABORT'], headline: containing('aborted') },
     'explanation[1]': { outlined: ['COMMIT'], headline: '' },

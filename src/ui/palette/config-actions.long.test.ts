@@ -17,7 +17,7 @@ test.each([
   ['min isr', { inspector: 'configs', selected: ORDERS, request: { config: 'min.insync.replicas' } }],
   ['segment', { inspector: 'configs', selected: ORDERS, request: { config: 'segment.bytes' } }],
   ['replica.lag', { inspector: 'configs', selected: null, request: { config: 'replica.lag.time.max.ms' } }],
-  ['linger', { selected: { kind: 'machine', host: 'producer-1' } }],
+  ['linger', { level: 'producer', chosenProducer: 'producer-1' }],
   ['auto.offset', { selected: { kind: 'machine', host: 'consumer-1' }, request: { config: 'auto.offset.reset' } }],
   ['replication factor', { dialog: 'reassign', chosenPartition: 'orders-0' }],
 ])('the first result for “%s” opens it for the likely subject', async (query, uiState) => {

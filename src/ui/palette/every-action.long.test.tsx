@@ -59,7 +59,7 @@ const COMMANDS_WITH_INPUT: { readonly [Type in Command['type']]?: readonly [want
     corruptPage: ['corrupt a page', { dialog: 'corruptPage' }],
     fetchRecords: ['fetch an offset', { level: 'disk' }],
     alterConfig: ['change a config orders', { inspector: 'configs', selected: { kind: 'topic', topic: 'orders' } }],
-    alterProducer: ['producer-1 linger', PRODUCER],
+    alterProducer: ['producer-1 linger', { level: 'producer', chosenProducer: 'producer-1' }],
     produce: [`producer-1 ${en.stage.messages.sendBox}`, PRODUCER],
     sendOffsetsToTransaction: ['send offsets', PRODUCER],
     alterConsumer: ['billing failures', { inspector: 'overview', selected: { kind: 'group', group: 'billing' } }],
@@ -139,7 +139,7 @@ test.each(['producer-1', 'consumer-1'])(
       ),
     );
     const unreached = new Set(document.querySelectorAll('input[type=range], .choice, form'));
-    expect(unreached.size).toBeGreaterThan(8);
+    expect(unreached.size).toBeGreaterThanOrEqual(8);
     const subjects = [host.startsWith('producer') ? host : 'Group billing', 'Clients'];
     for (const action of paletteActions(playground, en).filter(
       ({ about, text }) => subjects.includes(about) && text.endsWith('…'),

@@ -9,7 +9,7 @@ import type { LogEntry } from '../story-log.ts';
 import type { Failure, ProducerIdentity, Restart, SequenceRange, Verdict } from './sender-view.ts';
 
 /** A failure or a broker's verdict is drawn for this long. */
-export const NOTICE_US = 6_000_000;
+const NOTICE_US = 6_000_000;
 /** A request is looked for this long before its response. */
 const WINDOW_US = 2 * NOTICE_US;
 const MAX_ENTRIES = 1500;

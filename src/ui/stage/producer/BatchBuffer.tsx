@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react';
-import { BATCH_OVERHEAD_BYTES } from '../../../engine/protocol/record-batch.ts';
+import { HEADER_BYTES } from '../../../app/codecs/codec-facts.ts';
 import type { BatchedRecordView, OpenBatch, SentBatch } from '../../../projection/story/producer/sender-view.ts';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { Entrance } from '../motion/Entrance.tsx';
@@ -62,13 +62,12 @@ function Records({ width, batch }: { readonly width: number; readonly batch: Ope
   const strings = usePanelStrings().producer;
   const { records, recordCount, sizeBytes, uncompressedBytes, bufferBytes } = batch;
   const pixelsPerByte = (width - 4) / Math.max(bufferBytes, sizeBytes);
-  const estimatedRatio = (sizeBytes - BATCH_OVERHEAD_BYTES) / (uncompressedBytes - BATCH_OVERHEAD_BYTES);
+  const estimatedRatio = (sizeBytes - HEADER_BYTES) / (uncompressedBytes - HEADER_BYTES);
   const scaledWidth = (record: BatchedRecordView): number => record.sizeBytes * estimatedRatio * pixelsPerByte;
   const isToScale =
-    records.length === recordCount &&
-    ((sizeBytes - BATCH_OVERHEAD_BYTES) * pixelsPerByte) / recordCount >= MIN_SCALED_WIDTH;
+    records.length === recordCount && ((sizeBytes - HEADER_BYTES) * pixelsPerByte) / recordCount >= MIN_SCALED_WIDTH;
   const shown = isToScale ? records : lastRecords(records, Math.floor((width - 44) / TILE_WIDTH));
-  const headerWidth = BATCH_OVERHEAD_BYTES * pixelsPerByte;
+  const headerWidth = HEADER_BYTES * pixelsPerByte;
   return (
     <div
       className={isToScale ? 'batch-buffer' : 'batch-buffer gauged'}

@@ -51,7 +51,14 @@ export const BrokerCard = memo(function BrokerCard({ box, client, brokerId, part
       </h3>
       {trouble === null ? null : <p className="bad">{trouble}</p>}
       {partitions.map((partition) => (
-        <Partition key={partition.key} host={host} client={client} partition={partition} isGone={isGone} />
+        <Partition
+          key={partition.key}
+          host={host}
+          client={client}
+          partition={partition}
+          isGone={isGone}
+          isNarrow={box.width < 140}
+        />
       ))}
     </section>
   );
@@ -62,10 +69,12 @@ function Partition({
   client,
   partition: { key, isLeader, expected, verdict },
   isGone,
+  isNarrow,
 }: Pick<BrokerCardProps, 'client'> & {
   readonly host: string;
   readonly partition: PartitionAtBroker;
   readonly isGone: boolean;
+  readonly isNarrow: boolean;
 }) {
   const strings = usePanelStrings().producer.brokers;
   const subject = useSubject(
@@ -82,10 +91,12 @@ function Partition({
       {isLeader || isGone ? null : <small>{strings.notLeader}</small>}
       {expected === null ? null : (
         <small>
-          {strings.nextSequence} <b>{expected.sequence}</b>
+          {strings.nextSequence(isNarrow)} <b>{expected.sequence}</b>
         </small>
       )}
-      {expected !== null && expected.producerEpoch > 0 ? <small>{strings.epoch(expected.producerEpoch)}</small> : null}
+      {expected !== null && expected.producerEpoch > 0 ? (
+        <small>{strings.epoch(expected.producerEpoch, isNarrow)}</small>
+      ) : null}
       {verdict === null || isGone ? null : <VerdictText verdict={verdict} />}
     </div>
   );

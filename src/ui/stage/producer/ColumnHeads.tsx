@@ -59,14 +59,16 @@ export const ColumnHeads = memo(function ColumnHeads({
         heads.requests + (otherRequests.count === 0 ? '' : ` ${lanes.others(otherRequests.count)}`),
         ['max.in.flight.requests.per.connection', 'acks'],
       )}
-      <div className="producer-identity" style={boxStyle(frame.lanesFoot)}>
-        {fatalError === null ? chips(['enable.idempotence']) : <b className="bad">{fatalError}</b>}
-        {identity === null ? null : (
-          <p data-subject={subject}>
-            <span>{lanes.producerId(identity.producerId)}</span> <span>{lanes.epoch(identity.producerEpoch)}</span>
-          </p>
-        )}
-      </div>
+      {frame.lanesFoot === null ? null : (
+        <div className="producer-identity" style={boxStyle(frame.lanesFoot)}>
+          {fatalError === null ? chips(['enable.idempotence']) : <b className="bad">{fatalError}</b>}
+          {identity === null ? null : (
+            <p data-subject={subject}>
+              <span>{lanes.producerId(identity.producerId)}</span> <span>{lanes.epoch(identity.producerEpoch)}</span>
+            </p>
+          )}
+        </div>
+      )}
     </>
   );
 });

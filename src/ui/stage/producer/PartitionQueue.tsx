@@ -10,9 +10,10 @@ import { BatchBuffer } from './BatchBuffer.tsx';
 import { Countdown } from './Countdown.tsx';
 import { SentBatches } from './SentBatches.tsx';
 
-const HEADER_HEIGHT = 26;
-const BUFFER_HEIGHT = 44;
-const LINE_HEIGHT = 20;
+/** The header, with the card's borders. */
+const HEADER_HEIGHT = 28;
+const BUFFER_HEIGHT = 42;
+const LINE_HEIGHT = 18;
 const CLOSED_WIDTH = 76;
 
 interface PartitionQueueProps {
@@ -30,7 +31,7 @@ export const PartitionQueue = memo(function PartitionQueue({ box, host, row, bat
   const subject = useSubject({ kind: 'batches', host }, { kind: 'partition', key });
   if (box === undefined) return null;
   const hasBuffer = batchSizeBytes !== null;
-  const lineCount = Math.floor((box.height - HEADER_HEIGHT - (hasBuffer ? BUFFER_HEIGHT : 0) + 2) / LINE_HEIGHT);
+  const lineCount = Math.floor((box.height - HEADER_HEIGHT - (hasBuffer ? BUFFER_HEIGHT : 0)) / LINE_HEIGHT);
   const slotCount = box.width < 420 ? 1 : 2;
   const closed = row.closed
     .toSorted((a, b) => Number(b.followed !== null) - Number(a.followed !== null))

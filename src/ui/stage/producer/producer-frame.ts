@@ -23,7 +23,7 @@ export interface ProducerFrame {
   readonly memory: Rect;
   readonly lanesHead: Rect;
   readonly lanes: readonly { readonly requests: Rect; readonly broker: Rect }[];
-  readonly lanesFoot: Rect;
+  readonly lanesFoot: Rect | null;
   readonly fault: Rect | null;
 }
 
@@ -75,7 +75,7 @@ function inColumns(form: keyof typeof COLUMNS, { width, height }: Size, content:
   const rowWeights = Array.from({ length: Math.max(1, content.rowCount) }, () => 1);
   const bodyHeight = Math.max(
     Math.min(height, 720) - top - FOOT_HEIGHT - 3 * GAP,
-    rowWeights.length * ((form === 'small' ? 68 : MIN_ROW_HEIGHT) + GAP) - GAP + foldedSpace,
+    rowWeights.length * ((form === 'small' ? 74 : MIN_ROW_HEIGHT) + GAP) - GAP + foldedSpace,
     content.laneRowCounts.length * (MIN_LANE_HEIGHT + GAP) - GAP,
     form === 'small' ? 0 : APPLICATION_HEIGHT + 110,
   );
@@ -87,8 +87,8 @@ function inColumns(form: keyof typeof COLUMNS, { width, height }: Size, content:
   const left = form === 'small' ? null : body(margin + PADDING, columns.application);
   const lanes = divide(
     body(lanesX, lanesWidth),
-    // More than two lanes have no height to spare for each other.
-    content.laneRowCounts.map((count, _, all) => (all.length > 2 ? 1 : Math.max(1, count))),
+    // Up to two lanes line up with their rows. More share the height by what their brokers' cards need.
+    content.laneRowCounts.map((count, _, all) => (all.length > 2 ? 1 + Math.max(1, count) : Math.max(1, count))),
   );
   return {
     form,
@@ -106,10 +106,10 @@ function inColumns(form: keyof typeof COLUMNS, { width, height }: Size, content:
     rowsHead: head(rowsX, rowsWidth + columns.beforeLanes - 2),
     rows: divide({ ...body(rowsX, rowsWidth), height: bodyHeight - foldedSpace }, rowWeights),
     folded: content.hasFolded ? band(footY - foldedSpace, FOLDED_HEIGHT)(rowsX, rowsWidth) : null,
-    memory: foot(rowsX, rowsWidth),
+    memory: foot(rowsX, form === 'small' ? lanesX + lanesWidth - rowsX : rowsWidth),
     lanesHead: head(lanesX, lanesWidth + 4),
     lanes: lanes.map((requests) => ({ requests, broker: { ...requests, x: brokersX, width: brokersWidth } })),
-    lanesFoot: foot(lanesX, lanesWidth),
+    lanesFoot: form === 'small' ? null : foot(lanesX, lanesWidth),
     fault:
       form === 'small'
         ? null
@@ -134,18 +134,17 @@ function stacked({ width }: Size, { rowCount, hasFolded, laneRowCounts }: FrameC
     bottom = bottomOf(box);
     return box;
   };
-  const isRoomy = inner >= 480;
   const name = next(FOOT_HEIGHT);
   const applicationHead = next(FOOT_HEIGHT);
   const first = next(APPLICATION_HEIGHT);
   const application = { ...first, width: Math.round(inner * 0.55) };
-  const rowsHead = next(isRoomy ? 54 : 86);
+  const rowsHead = next(inner >= 350 ? 54 : 86);
   const rows = Array.from({ length: Math.max(1, rowCount) }, () => next(rowCount > 1 ? 108 : 150));
   const folded = hasFolded ? next(FOLDED_HEIGHT) : null;
-  const memory = next(isRoomy ? FOOT_HEIGHT : 58);
+  const memory = next(inner >= 480 ? FOOT_HEIGHT : 58);
   const lanesHead = next(54);
   const lanes = laneRowCounts.map((count) => {
-    const box = next(84 + 36 * Math.max(1, count));
+    const box = next(48 + 64 * Math.max(1, count));
     const requests = { ...box, width: Math.round(inner * 0.52) };
     return { requests, broker: { ...box, x: rightOf(requests) + 30, width: inner - requests.width - 30 } };
   });

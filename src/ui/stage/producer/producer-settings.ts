@@ -1,6 +1,6 @@
+import { COMPARED_CODECS } from '../../../app/codecs/codec-facts.ts';
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 import { drawnSender } from '../../../app/store/shown-producer.ts';
-import { CODEC_NAMES } from '../../../engine/kernel/codecs.ts';
 import type { Command } from '../../../engine/world/command.ts';
 import type { SenderConfigs } from '../../../projection/story/producer/sender-view.ts';
 import { ACKS_VALUES } from '../../messages/producer-commands.ts';
@@ -24,7 +24,7 @@ export const SETTINGS = {
   rate: numbers(({ recordsPerSecond }) => recordsPerSecond, 0, 1, 4, 20, 300),
   'batch.size': numbers(({ batchSizeBytes }) => batchSizeBytes, 256, 512, 2048, 16_384),
   'linger.ms': numbers(({ lingerMs }) => lingerMs, 0, 5, 500, 2000, 5000),
-  'compression.type': { valueOf: ({ codec }) => codec, presets: CODEC_NAMES, isNumber: false },
+  'compression.type': { valueOf: ({ codec }) => codec, presets: COMPARED_CODECS, isNumber: false },
   'buffer.memory': numbers(({ bufferBytes }) => bufferBytes, 4096, 65_536, 33_554_432),
   'max.in.flight.requests.per.connection': numbers(({ maxInFlight }) => maxInFlight, 1, 2, 5, 10),
   acks: { valueOf: ({ acks }) => (acks === -1 ? 'all' : String(acks)), presets: ACKS_VALUES, isNumber: false },

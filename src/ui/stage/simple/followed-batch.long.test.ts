@@ -3,6 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { showLevel } from '../../../app/store/levels.ts';
 import { required } from '../../../engine/kernel/assert.ts';
 import type { Command } from '../../../engine/world/command.ts';
+import type { Level } from '../../../scenario/links/view-state.ts';
 import { bootedRun } from '../../../testing/learners/clusters.ts';
 import { DiskOracle, type DumpedBatch } from '../../../testing/learners/disk-oracle.ts';
 import { LearnerPage } from '../../../testing/learners/learner-page.test-support.tsx';
@@ -41,12 +42,12 @@ function open(width = 1366) {
       'its batch',
     );
   };
-  const showDisk = async (): Promise<void> => {
-    showLevel(store, { level: 'disk' });
+  const show = async (level: Level): Promise<void> => {
+    showLevel(store, { level });
     await play(0);
     await play(0);
   };
-  return { texts, play, send, showDisk };
+  return { texts, play, send, show };
 }
 
 test('records that travel alone have no outline, and the user’s is called theirs', async () => {
@@ -65,28 +66,31 @@ test('each log outlines the batches of a producer that lingers', async () => {
   for (const host of ['b1', 'b2', 'b3']) expect(texts(`[data-host=${host}] .batch-outline`)).not.toEqual([]);
 });
 
-test('the followed record is in the same batch in each log of Replicas and in Disk', async () => {
-  const { texts, play, send, showDisk } = open();
+test('the followed record is in the same batch in Producer, in each log of Replicas and in Disk', async () => {
+  const { texts, play, send, show } = open();
   await play(0, LINGER);
   await play(12_000);
+  await show('producer');
   const { first, last } = await send();
   const label = `batch of ${last - first + 1}`;
+  expect(texts('.produce-request .mine')).toEqual([expect.stringContaining(`hello${label}`)]);
+  await show('replicas');
   expect(last).toBeGreaterThan(first);
   expect(texts('.record.mine')).toEqual([expect.stringContaining(label)]);
   await play(1500);
   expect(texts('.batch-outline.followed')).toHaveLength(3);
   expect(texts('.record.mine').filter((text) => text.endsWith(label))).toHaveLength(3);
-  await showDisk();
+  await show('disk');
   expect(texts('.batch-tile.followed[data-place=cache]')).toEqual([`${first}–${last}${label}`]);
 });
 
 test('Disk keeps the followed record’s batch in view while newer batches and segments arrive', async () => {
-  const { texts, play, send, showDisk } = open(390);
+  const { texts, play, send, show } = open(390);
   await play(0, { type: 'alterConfig', topic: 'orders', set: { 'internal.segment.bytes': '1500' } }, LINGER);
   await play(12_000);
   const { first, last } = await send();
   await play(25_000);
-  await showDisk();
+  await show('disk');
   expect(texts('.batch-tile.followed[data-place=cache] .batch-offsets')).toEqual([`${first}–${last}`]);
   expect(texts('.disk-segment')).toEqual([expect.stringContaining('Closed')]);
 });
