@@ -40,6 +40,12 @@ async function expectAllInView(page: Page): Promise<void> {
   await expect.poll(problems).toEqual([]);
 }
 
+test('the inside of a producer fits beside its task', { tag: '@sweep-only' }, async ({ page }) => {
+  await openTask(page, 'batches');
+  await expectAllInView(page);
+  await expect(page.locator('.producer-scene.on-compact')).toBeVisible();
+});
+
 test('the controllers’ cards fit beside their task', { tag: '@sweep-only' }, async ({ page }) => {
   await openTask(page, 'active-controller');
   await expectAllInView(page);

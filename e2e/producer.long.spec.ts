@@ -89,6 +89,7 @@ for (const [i, name] of FRAMES.entries())
       for (const [width, height, form] of [
         [1366, 650, 'wide'],
         [960, 650, 'medium'],
+        [900, 650, 'compact'],
         [390, 844, 'stacked'],
       ] as const) {
         await resize(page, width, height);

@@ -20,13 +20,13 @@ const EXPECTED: Readonly<Record<string, Readonly<Record<string, Partial<ShownPar
   'high-watermark': { 'explanation[0]': { headline: containing('without broker 3') } },
   'idempotent-producer': {
     'reply[2]': { headline: containing('has those records twice'), outlined: ['orders-0Stored again'] },
-    'explanation[1]': { outlined: ['orders-0next sequence 1Duplicate 0: not stored again'] },
+    'explanation[1]': { outlined: ['orders-0next seq 1Duplicate 0: not stored again'] },
   },
   batches: {
     'situation[1]': { outlined: [containing('Sent at once')] },
     'explanation[1]': { outlined: [containing('Sent: time up')] },
   },
-  codecs: { 'situation[1]': { stage: containing('compression.type gzip') } },
+  codecs: { 'situation[1]': { stage: containing('linger.ms 10000 gzip') } },
   'records-without-a-key': { 'script[3]': { outlined: [containing('No keySticky: orders-')] } },
   'what-send-promises': {
     'script[4]': { outlined: [containing('16 KiB in use')] },

@@ -176,7 +176,7 @@ function stateReports(context: Context): readonly ProducerReport[] {
 function usualText({ sender: { rows, configs }, nowUs, strings }: Context): ReportText {
   const recent = rows
     .flatMap(({ sent }) => sent)
-    .filter(({ atUs }) => atUs > nowUs - USUAL_US)
+    .filter(({ atUs, isCurrent }) => isCurrent && atUs > nowUs - USUAL_US)
     .sort((a, b) => b.atUs - a.atUs);
   const countOf = (reason: SentBatch['reason']): number => recent.filter((batch) => batch.reason === reason).length;
   const [last] = recent;

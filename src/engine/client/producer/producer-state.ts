@@ -1,3 +1,4 @@
+import type { CodecName } from '../../kernel/codecs.ts';
 import type { Mutable } from '../../kernel/mutable.ts';
 import type { PersistentArray } from '../../kernel/persistent-array.ts';
 import type { PersistentMap } from '../../kernel/persistent-map.ts';
@@ -190,6 +191,7 @@ export interface DrainedBatch {
   readonly createdUs: InstantUs;
   readonly drainedUs: InstantUs;
   readonly recordCount: number;
+  readonly codec: CodecName;
   readonly uncompressedBytes: number;
   readonly sentBytes: number;
 }

@@ -56,7 +56,7 @@ export function abortOpenTransaction(work: Work): boolean {
 
 /**
  * Replaces the producer within the same process. The new one reconnects and gets a new producer id, and the
- * application's counters carry over.
+ * application's counters and its list of sent batches carry over.
  */
 export function replaceProducer(work: Work, config: ProducerConfig): void {
   const { state, scope } = work;
@@ -65,8 +65,8 @@ export function replaceProducer(work: Work, config: ProducerConfig): void {
   scope.effects.push({ type: 'cancelTimer', owner: OWNER, name: 'network' });
   const previousAcks = state.settings.acks;
   const next = newProducer({ config, incarnation: state.incarnation }, scope.context.nowUs);
-  const { generated, linesSince, acknowledged, failed, nextBatchId, inTransaction } = state;
-  Object.assign(state, next, { generated, linesSince, acknowledged, failed, nextBatchId, inTransaction });
+  const { generated, linesSince, acknowledged, failed, nextBatchId, inTransaction, lastDrained } = state;
+  Object.assign(state, next, { generated, linesSince, acknowledged, failed, nextBatchId, inTransaction, lastDrained });
   scope.effects.push({
     type: 'trace',
     event: { type: 'ProducerReplaced', client: config.clientId, acks: next.settings.acks, previousAcks },

@@ -219,6 +219,7 @@ function rememberDrained(work: Work, { batches, reasons }: Drained): void {
     createdUs,
     drainedUs: work.scope.context.nowUs,
     recordCount: records.length,
+    codec: work.state.settings.compression.codec,
     uncompressedBytes: sizeBytes,
     sentBytes,
   }));

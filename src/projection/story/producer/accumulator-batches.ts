@@ -211,15 +211,16 @@ function sealedBatchOf({ state, followed }: Context, batch: ProducerBatch): Seal
   };
 }
 
-function sentBatchOf({ settings }: ProducerState, batch: DrainedBatch): SentBatch {
-  const { id, drainedUs, createdUs, reason, recordCount, uncompressedBytes, sentBytes } = batch;
+function sentBatchOf({ workloadSinceUs }: ProducerState, batch: DrainedBatch): SentBatch {
+  const { id, drainedUs, createdUs, reason, recordCount, codec, uncompressedBytes, sentBytes } = batch;
   return {
     id: `${id} ${drainedUs}`,
     atUs: drainedUs,
     reason,
     waitedUs: drainedUs - createdUs,
     recordCount,
-    codec: settings.compression.codec,
+    codec,
+    isCurrent: drainedUs >= workloadSinceUs,
     uncompressedBytes,
     sentBytes,
   };

@@ -79,6 +79,7 @@ function sentBatchOf({ packet, sentUs }: DescribedPacket, bytes: Uint8Array, cod
   return {
     id: String(messageId(packet)),
     atUs: sentUs,
+    isCurrent: true,
     reason: null,
     waitedUs: null,
     recordCount: header.recordCount(bytes),

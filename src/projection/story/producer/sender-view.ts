@@ -143,6 +143,8 @@ export type Wait =
 export interface SentBatch {
   readonly id: string;
   readonly atUs: InstantUs;
+  /** This is false if the configs or the workload have changed since. */
+  readonly isCurrent: boolean;
   /** A request does not reveal why a batch was sent, or when it was created. */
   readonly reason: DrainReason | null;
   readonly waitedUs: number | null;

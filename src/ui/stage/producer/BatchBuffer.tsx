@@ -11,7 +11,7 @@ const MIN_SCALED_WIDTH = 18;
 const TILE_WIDTH = 54;
 /** The user's record stays readable, however few bytes it has. */
 const MIN_FOLLOWED_WIDTH = 44;
-const MIN_TEXT_WIDTH = 34;
+const MIN_TEXT_WIDTH = 44;
 /** The outline of a batch that was sent stays in an empty buffer for this long. */
 const OUTLINE_US = 1_500_000;
 const MIN_OUTLINE_WIDTH = 70;
@@ -29,7 +29,7 @@ interface BatchBufferProps {
 export function BatchBuffer({ width, open, sent, batchSizeBytes }: BatchBufferProps) {
   const strings = usePanelStrings().producer.rows;
   const isJustSent = usePlayground(
-    ({ view }) => sent !== undefined && sent.reason !== 'retry' && view.nowUs < sent.atUs + OUTLINE_US,
+    ({ view }) => sent?.isCurrent === true && sent.reason !== 'retry' && view.nowUs < sent.atUs + OUTLINE_US,
   );
   if (open !== null) return <Records width={width} batch={open} />;
   const share = Math.min(1, (sent?.uncompressedBytes ?? 0) / batchSizeBytes);

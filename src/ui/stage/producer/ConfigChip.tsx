@@ -32,7 +32,7 @@ export const ConfigChip = memo(function ConfigChip({ name, host, configs, isShor
   const shortName = name === 'rate' && isShort ? strings.shortRate : SHORT_NAMES[name]?.[Number(isShort)];
   const text = (
     <>
-      {shortName ?? title} <b>{value}</b>
+      {shortName === '' ? <span className="sr-only">{title}</span> : (shortName ?? title)} <b>{value}</b>
     </>
   );
   if (configs.recordsPerSecond === null)
@@ -45,7 +45,7 @@ export const ConfigChip = memo(function ConfigChip({ name, host, configs, isShor
     <Popover.Root open={isOpen} onOpenChange={setOpen}>
       <Popover.Trigger
         className="btn config-menu"
-        aria-label={`${title} ${value}`}
+        title={shortName === undefined ? undefined : title}
         data-control={title}
         {...guard('clients')}
       >

@@ -50,7 +50,7 @@ export const PartitionQueue = memo(function PartitionQueue({ box, host, row, bat
     >
       <header>
         <h3>{key}</h3>
-        {open === null ? null : (
+        {open === null || (box.width < 340 && row.wait !== null) ? null : (
           <p>
             {strings.fill(
               byteSize(open.sizeBytes),
@@ -74,7 +74,7 @@ export const PartitionQueue = memo(function PartitionQueue({ box, host, row, bat
         failure={row.failure}
         batchSizeBytes={batchSizeBytes}
         lineCount={lineCount}
-        isNarrow={box.width < 460}
+        width={box.width}
       />
     </section>
   );

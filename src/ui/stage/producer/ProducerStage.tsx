@@ -131,7 +131,7 @@ function Scene({
 function routerOf({ lanes, form }: ProducerFrame, servers: readonly string[]): MessageRouter {
   return ({ server }) => {
     const lane = lanes[servers.indexOf(server)];
-    return lane && { path: networkLink(lane), isCompact: form === 'small' || form === 'stacked' };
+    return lane && { path: networkLink(lane), isCompact: form !== 'wide' && form !== 'medium' };
   };
 }
 

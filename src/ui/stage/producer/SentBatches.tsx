@@ -2,15 +2,20 @@ import { memo, type CSSProperties } from 'react';
 import { byteSize } from '../../../projection/narration/format.ts';
 import type { Failure, SentBatch } from '../../../projection/story/producer/sender-view.ts';
 import { usePanelStrings } from '../../context/playground-context.tsx';
+import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';
 import { Entrance } from '../motion/Entrance.tsx';
 import { SHRINK_SETTLES } from './BatchBuffer.tsx';
+
+/** A narrower row has no bars, and a row below the second width has only two figures for each batch. */
+const ROOMY_WIDTH = 460;
+const NARROW_WIDTH = 340;
 
 interface SentBatchesProps {
   readonly sent: readonly SentBatch[];
   readonly failure: Failure | null;
   readonly batchSizeBytes: number | null;
   readonly lineCount: number;
-  readonly isNarrow: boolean;
+  readonly width: number;
 }
 
 /** Lists the batches that left a queue last: why each left, what it held, how long it waited, and how it shrank. */
@@ -19,7 +24,7 @@ export const SentBatches = memo(function SentBatches({
   failure,
   batchSizeBytes,
   lineCount,
-  isNarrow,
+  width,
 }: SentBatchesProps) {
   const strings = usePanelStrings().producer;
   const shown = sent.slice(0, Math.max(0, failure === null ? lineCount : lineCount - 1));
@@ -32,33 +37,45 @@ export const SentBatches = memo(function SentBatches({
   return (
     <ol className="sent-batches" aria-label={strings.rows.sent}>
       {failure === null ? null : <li className="failed">{strings.rows.failed(failure.recordCount, failure.error)}</li>}
-      {shown.map(({ id, atUs, reason, waitedUs, recordCount, codec, uncompressedBytes, sentBytes }) => (
-        <li key={id}>
-          <Entrance sinceUs={atUs} settles={SHRINK_SETTLES} />
-          <b>{strings.rows.reasons[reason === 'linger' && waitedUs === 0 ? 'atOnce' : (reason ?? 'unknown')]}</b>
-          {isNarrow ? null : (
+      {shown.map((batch) => (
+        <li key={batch.id}>
+          <Entrance sinceUs={batch.atUs} settles={SHRINK_SETTLES} />
+          <b>
+            {
+              strings.rows.reasons[
+                batch.reason === 'linger' && batch.waitedUs === 0 ? 'atOnce' : (batch.reason ?? 'unknown')
+              ]
+            }
+          </b>
+          {width < ROOMY_WIDTH ? null : (
             <span className="sent-size">
               <i
                 style={
                   {
-                    width: `${(uncompressedBytes / scaleBytes) * 100}%`,
-                    '--ratio': sentBytes / uncompressedBytes,
+                    width: `${(batch.uncompressedBytes / scaleBytes) * 100}%`,
+                    '--ratio': batch.sentBytes / batch.uncompressedBytes,
                   } as CSSProperties
                 }
               />
             </span>
           )}
-          <span>
-            {[
-              strings.records(recordCount),
-              ...(waitedUs === null || waitedUs === 0 ? [] : [strings.rows.waited(waitedUs, isNarrow)]),
-              codec === 'none'
-                ? byteSize(sentBytes)
-                : `${byteSize(uncompressedBytes)} → ${byteSize(sentBytes)}${isNarrow ? '' : ` ${codec}`}`,
-            ].join(' · ')}
-          </span>
+          <span>{figuresOf(batch, width, strings).join(' · ')}</span>
         </li>
       ))}
     </ol>
   );
 });
+
+function figuresOf(
+  { recordCount, waitedUs, codec, uncompressedBytes, sentBytes }: SentBatch,
+  width: number,
+  strings: PanelDictionary['producer'],
+): readonly string[] {
+  const isCompressed = codec !== 'none';
+  const records = strings.records(recordCount);
+  const shrinking = `${byteSize(uncompressedBytes)} → ${byteSize(sentBytes)}`;
+  const size = isCompressed ? (width < ROOMY_WIDTH ? shrinking : `${shrinking} ${codec}`) : byteSize(sentBytes);
+  if (waitedUs === null || waitedUs === 0) return [records, size];
+  const wait = strings.rows.waited(waitedUs, isCompressed && width < ROOMY_WIDTH);
+  return width < NARROW_WIDTH ? [records, isCompressed ? size : wait] : [records, wait, size];
+}

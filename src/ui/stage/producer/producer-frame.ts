@@ -2,8 +2,8 @@ import type { SenderView } from '../../../projection/story/producer/sender-view.
 import type { Size } from '../../interactions/use-size.ts';
 import { bottomOf, clamp, rightOf, type Rect } from '../../layout/geometry.ts';
 
-/** An embed is `small`, and has no application. A narrow page is `stacked`. */
-export type ProducerForm = 'wide' | 'medium' | 'small' | 'stacked';
+/** `compact` has no room for labels on its messages. An embed is `small`, and has no application. A narrow page is `stacked`. */
+export type ProducerForm = 'wide' | 'medium' | 'compact' | 'small' | 'stacked';
 
 /** The place of every part of the Producer close-up. A part that a form omits is null. */
 export interface ProducerFrame {
@@ -46,19 +46,21 @@ const GAP = 8;
 const PADDING = 8;
 const FOLDED_HEIGHT = 30;
 const FOOT_HEIGHT = 28;
-const APPLICATION_HEIGHT = 164;
+const APPLICATION_HEIGHT = 176;
 const MIN_ROW_HEIGHT = 88;
 const MIN_LANE_HEIGHT = 70;
 
 /** The widths of the columns and of the gaps between them, except that of the rows, which take the rest. */
 const COLUMNS = {
   wide: { margin: 24, application: 190, beforeRows: 30, beforeLanes: 30, lanes: 272, link: 150, brokers: 160 },
-  medium: { margin: 8, application: 136, beforeRows: 18, beforeLanes: 16, lanes: 190, link: 120, brokers: 124 },
-  small: { margin: 4, application: 0, beforeRows: 0, beforeLanes: 12, lanes: 156, link: 32, brokers: 112 },
+  medium: { margin: 8, application: 136, beforeRows: 18, beforeLanes: 16, lanes: 190, link: 140, brokers: 116 },
+  compact: { margin: 8, application: 136, beforeRows: 18, beforeLanes: 16, lanes: 190, link: 36, brokers: 116 },
+  small: { margin: 4, application: 0, beforeRows: 0, beforeLanes: 12, lanes: 172, link: 32, brokers: 104 },
 } as const;
 
 export function producerFrame(size: Size, content: FrameContent, isEmbedded: boolean): ProducerFrame {
-  if (size.width >= 900) return inColumns(size.width >= 1240 ? 'wide' : 'medium', size, content);
+  if (size.width >= 940) return inColumns(size.width >= 1240 ? 'wide' : 'medium', size, content);
+  if (size.width >= 830) return inColumns('compact', size, content);
   return isEmbedded && size.width >= 520 ? inColumns('small', size, content) : stacked(size, content);
 }
 
@@ -111,7 +113,7 @@ function inColumns(form: keyof typeof COLUMNS, { width, height }: Size, content:
     lanes: lanes.map((requests) => ({ requests, broker: { ...requests, x: brokersX, width: brokersWidth } })),
     lanesFoot: form === 'small' ? null : foot(lanesX, lanesWidth),
     fault:
-      form === 'small'
+      form === 'small' || form === 'compact'
         ? null
         : foot(lanesX + lanesWidth + 2 * PADDING, width - margin - lanesX - lanesWidth - 2 * PADDING),
   };

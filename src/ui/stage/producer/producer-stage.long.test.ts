@@ -143,6 +143,7 @@ test('a config changes where it is drawn, and the narrator says what became of t
   );
   expect(page.texts('[data-control="linger.ms"]')).toEqual(['linger.ms 500']);
   expect(page.texts('[data-broker]')).toHaveLength(2);
+  expect(page.texts(lastSent(0))).toEqual([expect.stringMatching(/^Sent: closing1 record/)]);
 });
 
 test('acks=1 says that it turns idempotence off, and enabling that restores acks=all', async () => {
