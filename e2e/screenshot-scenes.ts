@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { diskFrameLink, sceneLink } from './bundled.ts';
+import { diskFrameLink, producerFrameLink, sceneLink } from './bundled.ts';
 import { toPrediction } from './page-actions.ts';
 import { DEFAULT_CLUSTER, failover, healthy, lostRecord, processedTwice, rebalancing } from './scenes.ts';
 import { spreadCutLink, spreadFailover, spreadOverZones } from './spread-links.ts';
@@ -124,6 +124,12 @@ export const SCREENSHOT_SCENES: readonly ScreenshotScene[] = [
     link: () =>
       sceneLink('compaction?mode=kraft&stage=partitions&focus=prices-0', { event: 'SegmentsDeleted brokerId=1' }),
     filled: '.log-cell',
+  },
+  {
+    name: 'producer-duplicate',
+    screenshot: 'en-light-desk',
+    link: () => producerFrameLink('duplicate'),
+    filled: '.verdict.duplicate',
   },
   {
     name: 'disk-lookup',
