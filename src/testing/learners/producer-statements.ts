@@ -107,13 +107,23 @@ export const PRODUCER_STATEMENTS: readonly Statement<ShownProducer>[] = [
   [
     /restarted with the new configs\. ?(?:It had no buffered records|Before it closed, it finished sending (\d+))/g,
     ({ oracle: { trace, world }, host }, count = '0') => {
-      const fromUs = world.commands.findLast(({ command }) => command.type === 'alterProducer')?.atUs ?? Infinity;
-      const own = trace.filter((record) => record.host === host && record.id.atUs >= fromUs).map(({ event }) => event);
-      const end = own.findIndex(({ type }) => type === 'ProducerReplaced');
-      const delivered = own
-        .slice(0, end)
-        .flatMap((event) => (event.type === 'RecordsAcknowledged' ? event.values : []));
-      return end >= 0 && delivered.length === Number(count);
+      const own = trace.filter((record) => record.host === host);
+      const [previousUs = 0, endUs = 0] = [
+        0,
+        ...own.flatMap(({ id, event }) => (event.type === 'ProducerReplaced' ? [id.atUs] : [])),
+      ].slice(-2);
+      const deliveredSince = (fromUs: number): number =>
+        own.flatMap(({ id, event }) =>
+          event.type === 'RecordsAcknowledged' && id.atUs >= fromUs && id.atUs <= endUs ? event.values : [],
+        ).length;
+      // Any change since the restart before may be the one that began this restart.
+      return world.commands.some(
+        ({ atUs, command }) =>
+          command.type === 'alterProducer' &&
+          atUs >= previousUs &&
+          atUs <= endUs &&
+          deliveredSince(atUs) === Number(count),
+      );
     },
   ],
 ];

@@ -31,6 +31,7 @@ export const producerEn = {
     real: 'This is a real client. Only its requests are visible, and not its buffer or its configs.',
     processor: 'The processor calls send() for the records that it reads.',
     blocks: (leftUs: number) => `send() blocks: ${waitText(leftUs)}`,
+    failed: (count: number) => `${recordsEn(count)} failed`,
     blockedOn: {
       memory: 'No free memory',
       metadata: 'No metadata yet',
@@ -48,8 +49,7 @@ export const producerEn = {
     header: 'header',
     noBatch: 'No open batch',
     openBatch: (count: number) => `Open batch with ${recordsEn(count)}`,
-    full: 'Full',
-    toRetry: 'To retry',
+    closed: { full: 'Full', flush: 'Flushed', retry: 'To retry' },
     more: (count: number) => `More batches in the queue: ${count}`,
     waits: {
       linger: (leftUs: number) => `Ready in ${waitText(leftUs)}`,
@@ -65,13 +65,15 @@ export const producerEn = {
     sentAs: (codec: string | null) => (codec === null ? 'Sent' : `Sent, ${codec}`),
     reasons: {
       linger: 'Sent: time up',
+      late: 'Sent late',
       atOnce: 'Sent at once',
       full: 'Sent: full',
+      flush: 'Sent: flush',
       sameBroker: 'Sent along',
       retry: 'Sent again',
       memory: 'Sent: memory',
       closing: 'Sent: closing',
-      transaction: 'Sent: commit',
+      transaction: 'Sent: txn end',
       unknown: 'Sent',
     },
     waited: (us: number, isShort: boolean) => `${isShort ? '' : 'waited '}${waitText(us)}`,
@@ -113,14 +115,18 @@ export const producerEn = {
     notAWholeNumber: 'Enter a whole number, without a unit.',
     implies: (configs: string) =>
       `This also sets ${configs}, because idempotence needs acks=all and at most 5 requests in flight.`,
+    troubles: {
+      transactional: 'A transactional producer needs idempotence, so it will fail to start with this value.',
+      tooLarge: 'A batch would be larger than buffer.memory, so every send() will fail.',
+    },
     meanings: {
       rate: 'How often the application calls send(). This is not a config, so the producer keeps running.',
       'batch.size':
-        'The bytes that a batch can hold. A full batch does not wait for linger.ms. Kafka’s default is 16384.',
+        'The bytes that a batch can hold. A larger record gets a batch of its own, and a full batch does not wait for linger.ms. Kafka’s default is 16384.',
       'linger.ms': 'How long a batch waits for more records. Kafka’s default is 5, and was 0 before 4.0.',
       'compression.type': 'The codec that compresses each batch as a whole. Kafka’s default is none.',
       'buffer.memory':
-        'The bytes for all batches that are not yet acknowledged. When they run out, send() blocks. Kafka’s default is 33554432.',
+        'The bytes for all batches that wait or are in flight. When they run out, send() blocks. Kafka’s default is 33554432.',
       'max.in.flight.requests.per.connection':
         'How many requests one broker may leave unanswered before batches wait. Kafka’s default is 5.',
       acks: 'Who must have a batch before it is acknowledged: all in-sync replicas, the leader, or nobody. Kafka’s default is all.',

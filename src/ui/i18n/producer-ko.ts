@@ -16,6 +16,7 @@ export const producerKo: PanelStrings['producer'] = {
     real: '실제 클라이언트입니다. 요청만 보이고, 버퍼와 설정은 보이지 않습니다.',
     processor: '프로세서가 읽은 레코드마다 send()를 호출합니다.',
     blocks: (leftUs) => `send() 블로킹: ${waitKo(leftUs)}`,
+    failed: (count) => `레코드 ${count}개 실패`,
     blockedOn: {
       memory: '남은 메모리 없음',
       metadata: '메타데이터 대기',
@@ -33,8 +34,7 @@ export const producerKo: PanelStrings['producer'] = {
     header: '헤더',
     noBatch: '열린 배치 없음',
     openBatch: (count) => `레코드 ${count}개가 든 열린 배치`,
-    full: '가득 참',
-    toRetry: '재시도 대기',
+    closed: { full: '가득 참', flush: '플러시됨', retry: '재시도 대기' },
     more: (count) => `큐에 배치 ${count}개 더 있음`,
     waits: {
       linger: (leftUs) => `${waitKo(leftUs)} 뒤 준비`,
@@ -49,14 +49,16 @@ export const producerKo: PanelStrings['producer'] = {
     sent: '최근에 보낸 배치',
     sentAs: (codec) => (codec === null ? '전송됨' : `전송됨, ${codec}`),
     reasons: {
-      linger: '전송: 시간 만료',
+      linger: '전송: 대기 끝',
+      late: '늦게 전송',
       atOnce: '즉시 전송',
       full: '전송: 가득 참',
+      flush: '전송: 플러시',
       sameBroker: '함께 전송',
       retry: '다시 전송',
       memory: '전송: 메모리',
       closing: '전송: 종료',
-      transaction: '전송: 커밋',
+      transaction: '전송: 트랜잭션 끝',
       unknown: '전송됨',
     },
     waited: (us, isShort) => `${waitKo(us)}${isShort ? '' : ' 대기'}`,
@@ -98,17 +100,21 @@ export const producerKo: PanelStrings['producer'] = {
     notAWholeNumber: '단위 없이 정수를 입력하세요.',
     implies: (configs) =>
       `${configs} 설정도 함께 바꿉니다. 멱등성을 쓰려면 acks=all이고 응답을 기다리는 요청이 5개 이하여야 합니다.`,
+    troubles: {
+      transactional: '트랜잭션 프로듀서에는 멱등성이 필요하므로, 이 값으로는 시작하지 못합니다.',
+      tooLarge: '배치가 buffer.memory보다 커져서 모든 send()가 실패합니다.',
+    },
     meanings: {
       rate: '애플리케이션이 send()를 호출하는 빈도입니다. 설정이 아니므로 프로듀서는 재시작하지 않습니다.',
       'batch.size':
-        '배치 하나에 담을 수 있는 바이트 수입니다. 가득 찬 배치는 linger.ms를 기다리지 않습니다. 카프카의 기본값은 16384입니다.',
+        '배치 하나에 담을 수 있는 바이트 수입니다. 이보다 큰 레코드는 따로 배치가 되고, 가득 찬 배치는 linger.ms를 기다리지 않습니다. 카프카의 기본값은 16384입니다.',
       'linger.ms': '배치가 레코드를 더 기다리는 시간입니다. 카프카의 기본값은 5이고, 4.0 전에는 0이었습니다.',
       'compression.type': '배치를 통째로 압축하는 코덱입니다. 카프카의 기본값은 none입니다.',
       'buffer.memory':
-        '아직 ack를 받지 못한 모든 배치가 쓰는 바이트 수입니다. 다 쓰면 send()가 블로킹됩니다. 카프카의 기본값은 33554432입니다.',
+        '대기 중이거나 전송 중인 모든 배치가 쓰는 바이트 수입니다. 다 쓰면 send()가 블로킹됩니다. 카프카의 기본값은 33554432입니다.',
       'max.in.flight.requests.per.connection':
         '브로커 하나에 응답 없이 보낼 수 있는 요청 수입니다. 넘는 배치는 기다립니다. 카프카의 기본값은 5입니다.',
-      acks: 'ack 전에 배치를 갖고 있어야 하는 쪽입니다. ISR 전체, 리더, 또는 아무도 아닙니다. 카프카의 기본값은 all입니다.',
+      acks: 'all은 ISR 전체가, 1은 리더가 배치를 받은 뒤 ack를 보내고, 0은 ack를 기다리지 않습니다. 카프카의 기본값은 all입니다.',
       'enable.idempotence':
         '파티션마다 레코드에 번호를 매겨서 브로커가 재시도를 알아보게 합니다. 카프카의 기본값은 true입니다.',
     },

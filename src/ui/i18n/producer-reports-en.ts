@@ -50,7 +50,7 @@ export const producerReportsEn = {
   }),
   held: (count: number) => ({
     headline: `The producer holds ${recordsEn(count)} in its memory.`,
-    detail: 'It keeps each batch until a broker acknowledges it, or until it gives up.',
+    detail: 'It keeps each batch until its send has succeeded or failed.',
   }),
   expects: (brokerId: number, key: string, sequence: number) => ({
     headline: `Broker ${brokerId} expects sequence number ${sequence} next in ${key}.`,
@@ -63,7 +63,7 @@ export const producerReportsEn = {
   blocked: {
     headline: 'buffer.memory is full, so send() blocks.',
     detail:
-      'Each batch holds its memory until it is acknowledged. send() waits for up to max.block.ms, and then the record fails.',
+      'Each batch holds its memory until its send has completed. send() waits for up to max.block.ms, and then the record fails.',
   },
   waiting: (key: string) => ({
     headline: `Your record waits in a batch for ${key}.`,
@@ -88,9 +88,9 @@ export const producerReportsEn = {
     headline: `Broker ${brokerId} stored the retry, so ${key} has those records twice.`,
     detail: 'It could not tell the retry from a new batch.',
   }),
-  failed: (key: string, count: number, error: string) => ({
-    headline: `The producer gave up on ${recordsEn(count)} for ${key}.`,
-    detail: `The application gets ${error} through the callback or the Future of send().`,
+  failed: (key: string | null, count: number, error: string) => ({
+    headline: `The producer gave up on ${recordsEn(count)}${key === null ? ' that never reached a batch' : ` for ${key}`}.`,
+    detail: `The application gets ${error} as the result of ${count === 1 ? 'its' : 'each'} send().`,
   }),
   fenced: (name: string, epoch: number) => ({
     headline: `${name} is fenced, because its epoch ${epoch} is no longer the newest.`,
@@ -102,6 +102,6 @@ export const producerReportsEn = {
   }),
   restarted: (name: string, restart: Restart, isIdempotent: boolean) => ({
     headline: `${name} restarted with the new configs.`,
-    detail: `${bufferedText(restart)}${isIdempotent ? ' Its sequence numbers start again at 0.' : ''}`,
+    detail: `${bufferedText(restart)}${restart.hasAborted ? ' Closing aborted its open transaction, so read_committed consumers skip its records.' : isIdempotent ? ' Its sequence numbers start again at 0.' : ''}`,
   }),
 };

@@ -45,7 +45,7 @@ export const producerReportsKo: PanelStrings['producerReports'] = {
   }),
   held: (count) => ({
     headline: `프로듀서가 레코드 ${count}개를 메모리에 갖고 있습니다.`,
-    detail: '브로커의 ack를 받거나 포기할 때까지 배치를 보관합니다.',
+    detail: '전송이 성공하거나 실패할 때까지 배치를 보관합니다.',
   }),
   expects: (brokerId, key, sequence) => ({
     headline: `브로커 ${brokerId}의 ${key}에서 다음에 와야 할 시퀀스 번호는 ${sequence}입니다.`,
@@ -58,7 +58,7 @@ export const producerReportsKo: PanelStrings['producerReports'] = {
   blocked: {
     headline: 'buffer.memory가 가득 차서 send()가 블로킹됩니다.',
     detail:
-      '배치는 ack를 받을 때까지 메모리를 차지합니다. send()는 max.block.ms까지 기다리고, 그 뒤에는 레코드가 실패합니다.',
+      '배치는 전송이 끝날 때까지 메모리를 차지합니다. send()는 max.block.ms까지 기다리고, 그 뒤에는 레코드가 실패합니다.',
   },
   waiting: (key) => ({
     headline: `보낸 레코드가 ${key}의 배치에서 기다립니다.`,
@@ -84,8 +84,8 @@ export const producerReportsKo: PanelStrings['producerReports'] = {
     detail: '재시도와 새 배치를 구별하지 못했습니다.',
   }),
   failed: (key, count, error) => ({
-    headline: `프로듀서가 ${key}의 레코드 ${count}개를 포기했습니다.`,
-    detail: `애플리케이션은 send()의 콜백이나 Future로 ${error} 오류를 받습니다.`,
+    headline: `프로듀서가 ${key === null ? '배치에 넣지 못한' : `${key}의`} 레코드 ${count}개를 포기했습니다.`,
+    detail: `애플리케이션은 send()의 결과로 ${error} 오류를 받습니다.`,
   }),
   fenced: (name, epoch) => ({
     headline: `${name}의 에포크(${epoch})가 더는 최신이 아니어서 펜싱되었습니다.`,
@@ -97,6 +97,6 @@ export const producerReportsKo: PanelStrings['producerReports'] = {
   }),
   restarted: (name, restart, isIdempotent) => ({
     headline: `${name} 프로듀서가 새 설정으로 재시작했습니다.`,
-    detail: `${bufferedText(restart)}${isIdempotent ? ' 시퀀스 번호는 다시 0부터 시작합니다.' : ''}`,
+    detail: `${bufferedText(restart)}${restart.hasAborted ? ' 닫으면서 열린 트랜잭션을 중단했으므로, read_committed 컨슈머는 그 레코드를 건너뜁니다.' : isIdempotent ? ' 시퀀스 번호는 다시 0부터 시작합니다.' : ''}`,
   }),
 };

@@ -71,7 +71,7 @@ function routine(text: ReportText, ...kinds: ProducerReport['kinds']): ProducerR
 }
 
 function restartReports({
-  sender: { inside, restart, configs },
+  sender: { inside, configs },
   name,
   nowUs,
   cause,
@@ -81,6 +81,7 @@ function restartReports({
     return [
       event(strings.closing(name, inside.heldCount), cause?.type === 'alterProducer' ? cause.atUs : 0, 'machine'),
     ];
+  const restart = inside?.restart ?? null;
   return restart !== null && nowUs < restart.atUs + RESTART_US
     ? [event(strings.restarted(name, restart, configs?.isIdempotent === true), restart.atUs, 'machine')]
     : [];
@@ -88,7 +89,7 @@ function restartReports({
 
 /** Returns the reports on fencing, retries, failures and a full buffer, the most important first. */
 function troubleReports({
-  sender: { rows, lanes, inside, identity },
+  sender: { rows, lanes, inside, identity, failure: unplaced },
   name,
   strings,
 }: Context): readonly ProducerReport[] {
@@ -109,7 +110,7 @@ function troubleReports({
         .map(({ key, sequences }) => event(strings.retry(key, sequences), sentUs, 'inFlight')),
     ),
   );
-  const failures = rows.flatMap(({ key, failure }) =>
+  const failures = [...rows, { key: null, failure: unplaced }].flatMap(({ key, failure }) =>
     failure === null
       ? []
       : [event(strings.failed(key, failure.recordCount, failure.error), failure.atUs, 'batches', 'buffer')],
@@ -180,7 +181,7 @@ function usualText({ sender: { rows, configs }, nowUs, strings }: Context): Repo
     .sort((a, b) => b.atUs - a.atUs);
   const countOf = (reason: SentBatch['reason']): number => recent.filter((batch) => batch.reason === reason).length;
   const [last] = recent;
-  if (last === undefined || countOf('linger') + countOf('full') === 0) return strings.idle;
+  if (last === undefined || Math.max(countOf('linger'), countOf('full')) <= countOf('late')) return strings.idle;
   const figures = { recordCount: last.recordCount, waitedUs: last.waitedUs ?? 0 };
   if (countOf('full') > countOf('linger')) return strings.bySize(figures);
   if (configs?.lingerMs === 0) return strings.atOnce;

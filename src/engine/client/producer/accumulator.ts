@@ -261,8 +261,9 @@ function closeIfFull(work: Work, record: OutgoingRecord, place: AppendTarget): v
 /** Closes every batch, so that none lingers (RecordAccumulator.beginFlush). */
 export function closeAllBatches(work: Work): void {
   for (const [key, queue] of mapEntries(work.state.queues)) {
-    const batches = queue.slice();
-    closeLast(batches);
+    const batches = queue.map((batch) =>
+      batch.closed ? batch : assignFields(copyBatch(batch), { closed: true, isFlushed: true }),
+    );
     work.state.queues = mapSet(work.state.queues, key, batches);
   }
 }
@@ -295,6 +296,7 @@ function newBatch(
     attempts: 0,
     notBeforeUs: 0,
     closed: false,
+    isFlushed: false,
     sentLeaderEpoch: -1,
     sentBytes: 0,
   };
@@ -322,6 +324,7 @@ export function copyBatch(batch: ProducerBatch): Mutable<ProducerBatch> {
     attempts: batch.attempts,
     notBeforeUs: batch.notBeforeUs,
     closed: batch.closed,
+    isFlushed: batch.isFlushed,
     sentLeaderEpoch: batch.sentLeaderEpoch,
     sentBytes: batch.sentBytes,
   };

@@ -152,8 +152,9 @@ function isFull(work: Reading, queue: readonly ProducerBatch[], first: ProducerB
 /** Returns why the first batch of a queue is ready. */
 function readyReason(work: Work, queue: readonly ProducerBatch[], first: ProducerBatch): DrainReason {
   if (first.attempts > 0 || first.isSplit) return 'retry';
-  if (isFull(work, queue, first)) return 'full';
-  if (work.scope.context.nowUs >= first.createdUs + msToUs(work.state.settings.lingerMs)) return 'linger';
+  if (isFull(work, queue, first)) return first.isFlushed ? 'flush' : 'full';
+  const overdueUs = work.scope.context.nowUs - first.createdUs - msToUs(work.state.settings.lingerMs);
+  if (overdueUs >= 0) return overdueUs < msToUs(1) ? 'linger' : 'late';
   if (isMemoryExhausted(work)) return 'memory';
   return work.state.successor === null ? 'transaction' : 'closing';
 }

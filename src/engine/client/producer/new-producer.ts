@@ -60,5 +60,6 @@ export function newProducer(
     compressed: NOTHING_COMPRESSED,
     lastDrained: [],
     lastPlacement: null,
+    lastReplacement: null,
   };
 }

@@ -156,6 +156,8 @@ export interface ProducerBatch {
   readonly notBeforeUs: InstantUs;
   /** Whether the batch accepts no more records, because it is full or has been sent. */
   readonly closed: boolean;
+  /** Whether flush() closed it. */
+  readonly isFlushed: boolean;
   /** The leader epoch at the last send, or -1. A retry skips its backoff if a newer leader is known. */
   readonly sentLeaderEpoch: number;
   /** Its size in the last request, after compression, or 0 if it has not been sent. */
@@ -179,8 +181,20 @@ export interface ExpiredBatch {
   readonly sequence: SequencedBatch | null;
 }
 
-/** Why a batch left the accumulator. With `sameBroker` it was not ready, and joined the request of one that was. */
-export type DrainReason = 'retry' | 'full' | 'linger' | 'memory' | 'closing' | 'transaction' | 'sameBroker';
+/**
+ * Why a batch left the accumulator. With `sameBroker` it was not ready, and joined the request of one that was. With
+ * `late`, something held it up after `linger.ms` had run out.
+ */
+export type DrainReason =
+  | 'retry'
+  | 'full'
+  | 'flush'
+  | 'linger'
+  | 'late'
+  | 'memory'
+  | 'closing'
+  | 'transaction'
+  | 'sameBroker';
 
 /** The figures of a batch as it was put into a request. */
 export interface DrainedBatch {
@@ -201,6 +215,14 @@ export interface Placement {
   readonly record: OutgoingRecord;
   readonly partition: number;
   readonly atUs: InstantUs;
+}
+
+/** The replacement of a producer after a change of configs, with the counters at its start and at its end. */
+export interface Replacement {
+  readonly start: Pick<ProducerState, 'acknowledged' | 'failed'>;
+  readonly end: (Replacement['start'] & { readonly atUs: InstantUs }) | null;
+  /** Whether closing aborted an open transaction. */
+  readonly hasAborted: boolean;
 }
 
 export interface ProducerState {
@@ -254,9 +276,10 @@ export interface ProducerState {
   /** The CompressionRatioEstimator's estimate for each topic. It is empty without compression. */
   readonly compressionRatios: PersistentMap<number>;
   readonly compressed: CompressionStats;
-  /** The last few drained batches, oldest first, and the last appended record. They are only displayed. */
+  /** The last few drained batches, oldest first, the last appended record and the last replacement. They are only displayed. */
   readonly lastDrained: readonly DrainedBatch[];
   readonly lastPlacement: Placement | null;
+  readonly lastReplacement: Replacement | null;
 }
 
 export type ProducerScope = Scope<SystemEffect<WireMessage, ClientTrace>>;
@@ -293,6 +316,7 @@ export function copyProducer(state: ProducerState): Mutable<ProducerState> {
     compressed: state.compressed,
     lastDrained: state.lastDrained,
     lastPlacement: state.lastPlacement,
+    lastReplacement: state.lastReplacement,
   };
 }
 

@@ -15,8 +15,12 @@ export function alter(work: Work, { config, fromFirstLine }: AlterProducerComman
   if (fromFirstLine === true) work.state.linesSince = work.state.generated;
   work.state.grid = null;
   work.state.workloadSinceUs = work.scope.context.nowUs;
-  if (!sameConfigs(before.configs, config.configs)) work.state.successor = config;
-  else if (work.state.successor !== null) work.state.successor = config;
+  if (work.state.successor === null) {
+    if (sameConfigs(before.configs, config.configs)) return;
+    const { acknowledged, failed } = work.state;
+    work.state.lastReplacement = { start: { acknowledged, failed }, end: null, hasAborted: false };
+  }
+  work.state.successor = config;
 }
 
 /**
@@ -51,6 +55,8 @@ export function abortOpenTransaction(work: Work): boolean {
   const state = work.state.transactionManager?.state;
   if (state !== 'IN_TRANSACTION' && state !== 'ABORTABLE_ERROR') return false;
   abortTransaction(work);
+  const { lastReplacement } = work.state;
+  if (lastReplacement?.end === null) work.state.lastReplacement = { ...lastReplacement, hasAborted: true };
   return true;
 }
 
@@ -66,7 +72,20 @@ export function replaceProducer(work: Work, config: ProducerConfig): void {
   const previousAcks = state.settings.acks;
   const next = newProducer({ config, incarnation: state.incarnation }, scope.context.nowUs);
   const { generated, linesSince, acknowledged, failed, nextBatchId, inTransaction, lastDrained } = state;
-  Object.assign(state, next, { generated, linesSince, acknowledged, failed, nextBatchId, inTransaction, lastDrained });
+  const lastReplacement = state.lastReplacement && {
+    ...state.lastReplacement,
+    end: { acknowledged, failed, atUs: scope.context.nowUs },
+  };
+  Object.assign(state, next, {
+    generated,
+    linesSince,
+    acknowledged,
+    failed,
+    nextBatchId,
+    inTransaction,
+    lastDrained,
+    lastReplacement,
+  });
   scope.effects.push({
     type: 'trace',
     event: { type: 'ProducerReplaced', client: config.clientId, acks: next.settings.acks, previousAcks },

@@ -208,6 +208,7 @@ function sendBatches(work: Work, drained: Drained): void {
   );
 }
 
+/** The producer remembers this many drained batches, and two more for each partition. */
 const REMEMBERED_BATCHES = 16;
 
 function rememberDrained(work: Work, { batches, reasons }: Drained): void {
@@ -223,7 +224,7 @@ function rememberDrained(work: Work, { batches, reasons }: Drained): void {
     uncompressedBytes: sizeBytes,
     sentBytes,
   }));
-  work.state.lastDrained = work.state.lastDrained.concat(added).slice(-REMEMBERED_BATCHES);
+  work.state.lastDrained = work.state.lastDrained.concat(added).slice(-REMEMBERED_BATCHES - 2 * work.state.queues.size);
 }
 
 /** Encodes and compresses a batch. The bytes are not cached, so a retry compresses it again. */

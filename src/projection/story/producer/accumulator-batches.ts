@@ -14,6 +14,7 @@ import { parsePartitionName, partitionName } from '../../../engine/kernel/partit
 import { arrayGet, arrayToList } from '../../../engine/kernel/persistent-array.ts';
 import { mapEntries, mapGet, mapValues } from '../../../engine/kernel/persistent-map.ts';
 import { msToUs } from '../../../engine/kernel/units.ts';
+import { partitionForKey } from '../../../engine/protocol/murmur2.ts';
 import { exactRecordSize, recordSizeUpperBound } from '../../../engine/protocol/record-size.ts';
 import type { World } from '../../../engine/world/world-state.ts';
 import { shortened } from '../../focus/log-records.ts';
@@ -27,6 +28,7 @@ import type {
   BatchedRecordView,
   OpenBatch,
   PlacementView,
+  Restart,
   SealedBatch,
   SenderInside,
   SentBatch,
@@ -95,6 +97,14 @@ export function batchesOfProducer(
           .map((batch) => sentBatchOf(state, batch)),
       };
     },
+    startsAtZero: (key) => {
+      const sequences =
+        state.transactionManager === null ? undefined : mapGet(state.transactionManager.partitions, key);
+      return (
+        sequences?.producerEpoch !== producerEpoch ||
+        (sequences.inFlight[0]?.baseSequence ?? sequences.nextSequence) === 0
+      );
+    },
     queuedRecordCountOf: (key) => recordCountOf(queueOf(key)),
   };
 }
@@ -145,26 +155,59 @@ function insideOf(context: Context, held: readonly ProducerBatch[]): SenderInsid
             untilUs: first.sinceUs + msToUs(state.settings.maxBlockMs),
           },
     closing: successor === null ? null : successor === 'nobody' ? 'exit' : 'restart',
+    restart: restartOf(state),
     fatalError: manager?.state === 'FATAL_ERROR' ? (manager.lastError?.error ?? null) : null,
+  };
+}
+
+function restartOf({ lastReplacement }: ProducerState): Restart | null {
+  if (lastReplacement === null || lastReplacement.end === null) return null;
+  const { start, end, hasAborted } = lastReplacement;
+  return {
+    atUs: end.atUs,
+    deliveredCount: end.acknowledged - start.acknowledged,
+    failedCount: end.failed - start.failed,
+    hasAborted,
   };
 }
 
 /** The decision on the user's record stays for long enough to be read, although later records pass. */
 function placementOf({ world, state, followed }: Context): PlacementView | null {
   const { lastPlacement: last, settings, metadata } = state;
-  const viewOf = (key: PartitionKey, recordKey: string | null, isExplicit: boolean): PlacementView => {
+  const viewOf = (
+    { topic, partition }: Pick<ProducerBatch, 'topic' | 'partition'>,
+    recordKey: Uint8Array | null,
+    isExplicit: boolean,
+  ): PlacementView | null => {
     const { isRoundRobin, ignoresKeys } = settings.partitioner;
-    const chosen = isRoundRobin ? 'roundRobin' : recordKey === null || ignoresKeys ? 'sticky' : 'hash';
-    const partitionCount = topicOf(metadata, parsePartitionName(key).topic)?.partitions.length ?? 0;
-    return { rule: isExplicit ? 'explicit' : chosen, recordKey, key, partitionCount };
+    const rule = isExplicit
+      ? 'explicit'
+      : isRoundRobin
+        ? 'roundRobin'
+        : recordKey === null || ignoresKeys
+          ? 'sticky'
+          : 'hash';
+    const partitionCount = topicOf(metadata, topic)?.partitions.length ?? 0;
+    // The equation no longer holds if the number of partitions has changed since.
+    const isOutdated =
+      partitionCount === 0 ||
+      (rule === 'hash' && recordKey !== null && partitionForKey(recordKey, partitionCount) !== partition);
+    return isOutdated
+      ? null
+      : { rule, recordKey: textOf(recordKey), key: partitionName(topic, partition), partitionCount };
   };
   if (followed !== null && world.nowUs < followed.sent.atUs + READING_US) {
-    const command = world.commands.findLast(({ id }) => id === followed.sent.commandId)?.command;
-    return viewOf(keyOf(followed.batch), followed.sent.key, command?.type === 'produce' && command.partition !== null);
+    const { sent, batch, index } = followed;
+    const command = world.commands.findLast(({ id }) => id === sent.commandId)?.command;
+    return viewOf(
+      batch,
+      arrayGet(batch.records, index)?.record.key ?? null,
+      command?.type === 'produce' && command.partition !== null,
+    );
   }
   if (last === null) return null;
   const { topic, partition, record } = last.record;
-  return viewOf(partitionName(topic, last.partition), textOf(record.key), partition !== null);
+  return viewOf({ topic, partition: last.partition }, record.key, partition !== null);
 }
 
 function openBatchOf({ state, followed }: Context, batch: ProducerBatch): OpenBatch {
@@ -205,6 +248,7 @@ function sealedBatchOf({ state, followed }: Context, batch: ProducerBatch): Seal
     key: keyOf(batch),
     recordCount: batch.records.length,
     sizeBytes: batch.sentBytes > 0 ? batch.sentBytes : estimatedBytes({ state }, batch),
+    closedBy: batch.attempts > 0 || batch.isSplit ? 'retry' : batch.isFlushed ? 'flush' : 'full',
     retryCount: batch.attempts,
     sequences: sequenced && sequenceRange(sequenced.baseSequence, sequenced.recordCount),
     followed: followed?.batch === batch ? (followed.sent.value ?? '') : null,

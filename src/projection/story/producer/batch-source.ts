@@ -14,6 +14,8 @@ export interface BatchSource extends Pick<SenderView, 'inside' | 'identity'> {
   /** Oldest first. */
   readonly requests: readonly (RequestInFlight & { readonly brokerId: BrokerId })[];
   readonly rowOf: (key: PartitionKey) => Omit<PartitionRow, 'failure'>;
+  /** Whether the next batch that a partition's leader gets is known to have sequence number 0. */
+  readonly startsAtZero: (key: PartitionKey) => boolean;
   readonly queuedRecordCountOf: (key: PartitionKey) => number;
 }
 

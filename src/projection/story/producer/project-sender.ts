@@ -1,5 +1,6 @@
 import type { Partition } from '../../../engine/broker/partition/partition.ts';
-import { settingsOf, type ProducerSettings } from '../../../engine/client/producer/producer-settings.ts';
+import { settingsOf } from '../../../engine/client/producer/producer-settings.ts';
+import { configNumber, PRODUCER_DEFAULTS } from '../../../engine/client/shared/client-configs.ts';
 import { parsePartitionName, partitionName } from '../../../engine/kernel/partition-name.ts';
 import { mapGet } from '../../../engine/kernel/persistent-map.ts';
 import type { BrokerId } from '../../../engine/kernel/units.ts';
@@ -20,7 +21,6 @@ import {
   OPEN_ROWS,
   type FoldedRows,
   type PartitionAtBroker,
-  type ProducerIdentity,
   type SenderConfigs,
   type SenderView,
   type SenderWatch,
@@ -36,6 +36,7 @@ const NO_BATCHES: BatchSource = {
   followedKey: null,
   requests: [],
   rowOf: (key) => ({ ...EMPTY_QUEUE, key, leader: -1, sent: [] }),
+  startsAtZero: () => false,
   queuedRecordCountOf: () => 0,
 };
 
@@ -52,7 +53,12 @@ export function projectSender(
   const { focus } = story.log.watch;
   const partitions = Array.from({ length: partitionCount }, (_, i) => partitionName(topic, i));
   const keys = [...new Set([...partitions, ...source.keys])].sort(byPartition);
-  const wanted = [...[source.followedKey, focus].filter((key) => key !== null && keys.includes(key)), ...keys];
+  const wanted = [
+    ...[source.followedKey ?? story.record?.partition ?? null, focus].filter(
+      (key) => key !== null && keys.includes(key),
+    ),
+    ...keys,
+  ];
   const open = new Set([...new Set(wanted)].slice(0, OPEN_ROWS));
   const rows = keys
     .filter((key) => open.has(key))
@@ -79,7 +85,7 @@ export function projectSender(
       partitions: rows
         .filter((_, i) => leaders[i] === brokerId)
         .map(({ key }) => ({
-          ...partitionAt(world, brokerId, key, source.identity),
+          ...partitionAt(world, brokerId, key, source),
           verdict: recent.verdictOf(key, brokerHost(brokerId), source.identity),
         })),
     })),
@@ -87,7 +93,7 @@ export function projectSender(
       count: others.length,
       recordCount: others.flatMap(({ batches }) => batches).reduce((sum, { recordCount }) => sum + recordCount, 0),
     },
-    restart: recent.restart(),
+    failure: recent.failureOf(null),
   };
 }
 
@@ -117,23 +123,23 @@ function byPartition(a: PartitionKey, b: PartitionKey): number {
 /** A producer that is down has the configs with which it would start. */
 function configsOf(runner: Runner): SenderConfigs | null {
   const program = programOf(runner);
-  const state = producerInProcess(runner.state.process.state);
-  if (program.kind !== 'producer') return state && viewOfSettings(state.settings, null);
-  const { configs, workload } = state?.config ?? program.config;
-  return viewOfSettings(state?.settings ?? settingsOf(configs), workload.recordsPerSecond);
-}
-
-function viewOfSettings(settings: ProducerSettings, recordsPerSecond: number | null): SenderConfigs {
-  const { batchSizeBytes, lingerMs, compression, bufferBytes, maxInFlight, acks, idempotence } = settings;
+  const running = producerInProcess(runner.state.process.state);
+  const config = running?.config ?? (program.kind === 'producer' ? program.config : null);
+  if (config === null) return null;
+  const { lingerMs, compression, bufferBytes, maxInFlight, acks, idempotence, transactionalId } = settingsOf(
+    config.configs,
+  );
   return {
-    batchSizeBytes,
+    // The settings raise 0 to 1.
+    batchSizeBytes: configNumber(config.configs, PRODUCER_DEFAULTS, 'batch.size'),
     lingerMs,
     codec: compression.codec,
     bufferBytes,
     maxInFlight,
     acks,
     isIdempotent: idempotence,
-    recordsPerSecond,
+    isTransactional: transactionalId !== null,
+    recordsPerSecond: program.kind === 'producer' ? config.workload.recordsPerSecond : null,
   };
 }
 
@@ -157,17 +163,18 @@ function actingLeaderOf(world: World, key: PartitionKey): BrokerId {
   return brokerIds.find((id) => replicaAt(world, id, key)?.role.kind === 'leader') ?? -1;
 }
 
-/** A leader expects sequence 0 from a producer that it does not know, and in a newer epoch. */
+/** A leader expects sequence 0 in a newer epoch. It accepts any from a producer that it does not know, and a new one starts at 0. */
 function partitionAt(
   world: World,
   brokerId: BrokerId,
   key: PartitionKey,
-  identity: ProducerIdentity | null,
+  { identity, startsAtZero }: BatchSource,
 ): Omit<PartitionAtBroker, 'verdict'> {
   const replica = replicaAt(world, brokerId, key);
   const isLeader = replica?.role.kind === 'leader';
   if (!isLeader || identity === null) return { key, isLeader, expected: null };
   const entry = findProducer(replica.log.producers.producers, identity.producerId);
+  if (entry === undefined && !startsAtZero(key)) return { key, isLeader, expected: null };
   const expected =
     entry === undefined || entry.producerEpoch < identity.producerEpoch
       ? { sequence: 0, producerEpoch: identity.producerEpoch }

@@ -51,6 +51,7 @@ export function batchesOfRealClient(world: World, exchanges: readonly Exchange[]
                 key,
                 recordCount: header.recordCount(bytes),
                 sizeBytes: bytes.length,
+                closedBy: 'full' as const,
                 retryCount: 0,
                 sequences: sequencesIn(bytes),
                 followed: null,
@@ -71,6 +72,7 @@ export function batchesOfRealClient(world: World, exchanges: readonly Exchange[]
         sent: own.map(({ request, bytes }) => sentBatchOf(request, bytes, world.codecs)),
       };
     },
+    startsAtZero: () => false,
     queuedRecordCountOf: () => 0,
   };
 }

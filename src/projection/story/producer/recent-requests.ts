@@ -6,12 +6,10 @@ import type { PartitionKey } from '../../view.ts';
 import type { DescribedPacket } from '../describe-packet.ts';
 import type { StoryBuilder } from '../story-builder.ts';
 import type { LogEntry } from '../story-log.ts';
-import type { Failure, ProducerIdentity, Restart, SequenceRange, Verdict } from './sender-view.ts';
+import type { Failure, ProducerIdentity, SequenceRange, Verdict } from './sender-view.ts';
 
 /** A failure or a broker's verdict is drawn for this long. */
 const NOTICE_US = 6_000_000;
-/** A request is looked for this long before its response. */
-const WINDOW_US = 2 * NOTICE_US;
 const MAX_ENTRIES = 1500;
 
 /** A Produce request of the drawn client, with its response if the broker has sent one. */
@@ -34,7 +32,7 @@ export class RecentRequests {
     this.host = host;
     this.story = story;
     this.sinceUs = Math.max(frame.startUs, untilUs - NOTICE_US);
-    this.entries = log.between(Math.max(frame.startUs, untilUs - WINDOW_US), untilUs).slice(-MAX_ENTRIES);
+    this.entries = log.between(frame.startUs, untilUs).slice(-MAX_ENTRIES);
     const exchanges = new Map<string | null, Exchange>();
     for (const entry of this.entries) {
       if (entry.kind !== 'message') continue;
@@ -46,12 +44,13 @@ export class RecentRequests {
     this.exchanges = [...exchanges.values()];
   }
 
-  /** Returns the records of a partition that the client has lately given up on. */
-  failureOf(key: PartitionKey): Failure | null {
+  /** Returns the records of a partition that the client has lately given up on. With null, these had no partition yet. */
+  failureOf(key: PartitionKey | null): Failure | null {
     const failures = this.entries.flatMap((entry): Failure[] => {
       if (entry.kind !== 'trace' || entry.atUs < this.sinceUs || entry.record.host !== this.host) return [];
       const { event } = entry.record;
-      return event.type === 'RecordsFailed' && partitionName(event.topic, event.partition) === key
+      return event.type === 'RecordsFailed' &&
+        (event.partition < 0 ? null : partitionName(event.topic, event.partition)) === key
         ? [{ atUs: entry.atUs, recordCount: event.recordCount, error: event.error }]
         : [];
     });
@@ -68,21 +67,6 @@ export class RecentRequests {
       ...this.repeatedAppends(key, broker),
     ];
     return verdicts.filter(({ atUs }) => atUs >= this.sinceUs).sort((a, b) => b.atUs - a.atUs)[0] ?? null;
-  }
-
-  /** Returns the restart that the story's cause asked for, if it has happened. */
-  restart(): Restart | null {
-    const { frame, log, untilUs } = this.story;
-    if (frame.cause?.type !== 'alterProducer' || !frame.hosts.includes(this.host)) return null;
-    let [deliveredCount, failedCount] = [0, 0];
-    for (const entry of log.between(frame.cause.atUs, untilUs)) {
-      if (entry.kind !== 'trace' || entry.record.host !== this.host) continue;
-      const { event } = entry.record;
-      if (event.type === 'RecordsAcknowledged') deliveredCount += event.recordCount;
-      if (event.type === 'RecordsFailed') failedCount += event.recordCount;
-      if (event.type === 'ProducerReplaced') return { atUs: entry.atUs, deliveredCount, failedCount };
-    }
-    return null;
   }
 
   /** A broker that acknowledges a batch without having appended it has recognized a duplicate. */

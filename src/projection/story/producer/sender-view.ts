@@ -32,8 +32,8 @@ export interface SenderView {
   readonly lanes: readonly BrokerLane[];
   /** The requests in flight to brokers for which there is no lane. */
   readonly otherRequests: { readonly count: number; readonly recordCount: number };
-  /** The restart that the latest action caused, once it is complete. */
-  readonly restart: Restart | null;
+  /** The records that failed before they had a partition. */
+  readonly failure: Failure | null;
 }
 
 export interface SenderConfigs {
@@ -44,6 +44,7 @@ export interface SenderConfigs {
   readonly maxInFlight: number;
   readonly acks: -1 | 0 | 1;
   readonly isIdempotent: boolean;
+  readonly isTransactional: boolean;
   /** This is null for a processor, which sends what it reads. */
   readonly recordsPerSecond: number | null;
 }
@@ -59,6 +60,8 @@ export interface SenderInside {
   readonly blocked: { readonly count: number; readonly on: 'memory' | 'metadata'; readonly untilUs: InstantUs } | null;
   /** Whether it sends what it has, before it restarts or exits. */
   readonly closing: 'restart' | 'exit' | null;
+  /** The last restart, once it is complete. */
+  readonly restart: Restart | null;
   /** The error after which it sends nothing more. */
   readonly fatalError: string | null;
 }
@@ -122,6 +125,8 @@ export interface SealedBatch {
   readonly recordCount: number;
   /** Until it has been sent, this is the producer's estimate. */
   readonly sizeBytes: number;
+  /** Why it takes no more records, if it is still queued. */
+  readonly closedBy: 'full' | 'flush' | 'retry';
   /** The number of failed attempts to send it. */
   readonly retryCount: number;
   readonly sequences: SequenceRange | null;
@@ -186,7 +191,7 @@ export interface PartitionAtBroker {
   readonly key: PartitionKey;
   /** This is false if the broker is down, or the producer's metadata is stale. */
   readonly isLeader: boolean;
-  /** What the leader expects of this producer's next batch, or null without a producer id. */
+  /** What the leader expects of this producer's next batch, or null if it accepts any sequence number. */
   readonly expected: { readonly sequence: number; readonly producerEpoch: number } | null;
   readonly verdict: Verdict | null;
 }
@@ -203,4 +208,5 @@ export interface Restart {
   readonly atUs: InstantUs;
   readonly deliveredCount: number;
   readonly failedCount: number;
+  readonly hasAborted: boolean;
 }

@@ -4,7 +4,7 @@ import { shownSender } from '../../../app/store/shown-producer.ts';
 import { partitionNumber } from '../../../projection/narration/format.ts';
 import { isDown } from '../../../projection/leading-replica.ts';
 import { processOnHost } from '../../../projection/lookup.ts';
-import type { PlacementView, SenderInside } from '../../../projection/story/producer/sender-view.ts';
+import type { Failure, PlacementView, SenderInside } from '../../../projection/story/producer/sender-view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import type { Rect } from '../../layout/geometry.ts';
@@ -27,7 +27,12 @@ export const Application = memo(function Application({
   host,
   isReal,
   blocked,
-}: PartProps & { readonly isReal: boolean; readonly blocked: SenderInside['blocked'] }) {
+  failure,
+}: PartProps & {
+  readonly isReal: boolean;
+  readonly blocked: SenderInside['blocked'];
+  readonly failure: Failure | null;
+}) {
   const { producer, stage } = usePanelStrings();
   const strings = producer.application;
   const topic = usePlayground(({ view }) => view.producers.find((row) => row.host === host)?.topic);
@@ -42,6 +47,11 @@ export const Application = memo(function Application({
       )}
       {process !== null && process !== 'running' ? (
         <p className="bad">{stage.processes[process]}</p>
+      ) : failure !== null ? (
+        <p className="bad failed">
+          {strings.failed(failure.recordCount)}
+          <small>{failure.error.replace(/Exception$/, '').replaceAll('_', '_\u200B')}</small>
+        </p>
       ) : blocked === null ? null : (
         <p className="bad" data-blocked={blocked.count}>
           <Countdown untilUs={blocked.untilUs} text={strings.blocks} />

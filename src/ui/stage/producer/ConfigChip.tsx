@@ -7,7 +7,14 @@ import { showRejection } from '../../components/show-rejection.ts';
 import { useGuard } from '../../components/use-guard.ts';
 import { usePage, usePanelStrings } from '../../context/playground-context.tsx';
 import { openComparison } from '../../menus/open-comparison.ts';
-import { changeSetting, impliedConfigs, parseSetting, SETTINGS, type SettingName } from './producer-settings.ts';
+import {
+  changeSetting,
+  impliedConfigs,
+  parseSetting,
+  SETTINGS,
+  troubleOf,
+  type SettingName,
+} from './producer-settings.ts';
 
 const SHORT_NAMES: Readonly<Partial<Record<SettingName, readonly [wide: string, short: string]>>> = {
   'compression.type': ['compression.type', ''],
@@ -76,6 +83,8 @@ function SettingForm({ name, host, configs, onDone }: ConfigChipProps & { readon
   const implied = Object.entries(value === null ? {} : impliedConfigs(name, value, configs)).map((entry) =>
     entry.join('='),
   );
+  const trouble = value === null ? null : troubleOf(name, value, configs);
+  const warning = error ?? (trouble && strings.troubles[trouble]);
   const edit = (next: string): void => {
     setText(next);
     setError(null);
@@ -111,8 +120,8 @@ function SettingForm({ name, host, configs, onDone }: ConfigChipProps & { readon
           />
         ) : null}
       </div>
-      <p id={noteId} className={error === null ? undefined : 'bad'} role={error === null ? undefined : 'alert'}>
-        {error ?? (implied.length === 0 ? null : strings.implies(implied.join(', ')))}
+      <p id={noteId} className={warning === null ? undefined : 'bad'} role={warning === null ? undefined : 'alert'}>
+        {warning ?? (implied.length === 0 ? null : strings.implies(implied.join(', ')))}
       </p>
       <button type="submit" className="btn pri">
         {name === 'rate' ? strings.apply : strings.applyAndRestart}

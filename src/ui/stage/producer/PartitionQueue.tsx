@@ -100,7 +100,7 @@ function ClosedBatch({ batch, moreCount }: { readonly batch: SealedBatch; readon
       data-batch={batch.id}
       data-records={batch.recordCount}
     >
-      <b>{batch.retryCount > 0 ? rows.toRetry : rows.full}</b>
+      <b>{rows.closed[batch.closedBy]}</b>
       <span>{batch.sequences === null ? records(batch.recordCount) : sequences(batch.sequences, true)}</span>
       {moreCount === 0 ? null : <small title={rows.more(moreCount)}>+{moreCount}</small>}
     </p>

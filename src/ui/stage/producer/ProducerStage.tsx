@@ -84,7 +84,13 @@ function Scene({
         fatalError={inside?.fatalError ?? null}
         otherRequests={sender.otherRequests}
       />
-      <Application box={frame.application} host={host} isReal={isReal} blocked={inside?.blocked ?? null} />
+      <Application
+        box={frame.application}
+        host={host}
+        isReal={isReal}
+        blocked={inside?.blocked ?? null}
+        failure={sender.failure}
+      />
       <Partitioner box={frame.partitioner} host={host} isReal={isReal} placement={inside?.placement ?? null} />
       <ProcessName box={frame.name} host={host} />
       {rows.length > 0 || firstRow === undefined ? null : (

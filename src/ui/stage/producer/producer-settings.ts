@@ -57,6 +57,21 @@ export function impliedConfigs(
   };
 }
 
+/** Returns why a producer would not work with a value. */
+export function troubleOf(
+  name: SettingName,
+  value: string,
+  configs: SenderConfigs,
+): 'transactional' | 'tooLarge' | null {
+  const changed = { [name]: value, ...impliedConfigs(name, value, configs) };
+  if (configs.isTransactional && changed['enable.idempotence'] === 'false') return 'transactional';
+  const isOfSize = name === 'batch.size' || name === 'buffer.memory';
+  return isOfSize &&
+    Number(changed['batch.size'] ?? configs.batchSizeBytes) > Number(changed['buffer.memory'] ?? configs.bufferBytes)
+    ? 'tooLarge'
+    : null;
+}
+
 export function changeSetting(client: string, name: SettingName, value: string, configs: SenderConfigs): Command {
   return name === 'rate'
     ? { type: 'alterProducer', client, workload: { recordsPerSecond: Number(value) } }

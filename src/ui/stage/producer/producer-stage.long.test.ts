@@ -13,11 +13,14 @@ const hasRequest = ({ lanes }: SenderView): boolean => lanes.some(({ requests })
 const isEmpty = ({ inside }: SenderView): boolean => inside?.heldCount === 0;
 const hasVerdict = ({ lanes }: SenderView): boolean =>
   lanes.some(({ partitions }) => partitions.some(({ verdict }) => verdict !== null));
+const hasRestarted = ({ inside }: SenderView): boolean => inside?.closing === null && inside.restart !== null;
 const machine = (type: 'pauseProcess' | 'killProcess', name: string): Command => ({ type, machine: name });
 
 describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
   test('a key chooses the batch, which leaves when linger.ms runs out, with the other batch for its broker', async () => {
     const page = await ProducerPage.ofParcels({}, mode);
+    // The first batch also waited for the connection.
+    expect(page.texts(lastSent(2))).toEqual([expect.stringMatching(/^Sent late/)]);
     await page.send('hello', { key: 'seoul' });
     expect(page.texts('.producer-partitioner')).toEqual(['Partitionerhash("seoul")mod 3 = 0 parcels-0']);
     expect(page.texts(row(0, '.batched-record.mine'))).toEqual(['hello']);
@@ -137,7 +140,7 @@ test('a config changes where it is drawn, and the narrator says what became of t
   expect(page.narrator).toContain('is closing, to restart with the new configs');
   expect(page.narrator).toContain('It first finishes sending its 2 records.');
   expect(page.texts(lastSent(0))).toEqual([expect.stringMatching(/^Sent: closing1 record/)]);
-  await page.until(({ restart }) => restart !== null);
+  await page.until(hasRestarted);
   expect(page.narrator).toContain(
     'producer-1 restarted with the new configs. Before it closed, it finished sending 2 records.',
   );
@@ -203,4 +206,59 @@ test('a replaced processor is fenced, and the leader has a newer epoch than it',
   await page.wait(45_000);
   const epochIn = (selector: string): number => Number(/epoch (\d+)/.exec(page.texts(selector).join())?.[1]);
   expect(epochIn('[data-partition=invoices-0]')).toBeGreaterThan(epochIn('.producer-identity p'));
+});
+
+test('a restart is reported although the user acts while the producer closes, and says that it aborted a transaction', async () => {
+  const page = await ProducerPage.ofParcels();
+  await page.do({ type: 'alterProducer', client, configs: { 'transactional.id': 'checkout' } });
+  await page.wait(30_000);
+  await page.click('acks all');
+  await page.click('1');
+  expect(page.texts('.setting-form [role=alert]').join()).toContain('it will fail to start');
+  await page.do({ type: 'beginTransaction', client });
+  await page.send('one', { partition: 0 });
+  await page.do({ type: 'alterProducer', client, configs: { 'linger.ms': '500' } });
+  await page.do({ type: 'pauseConsumer', client: 'consumer-1' });
+  await page.until(hasRestarted);
+  expect(page.narrator).toContain('it finished sending 1 record. Closing aborted its open transaction');
+});
+
+test('a batch.size above buffer.memory gets a warning, and then records fail before they reach a batch', async () => {
+  const page = await ProducerPage.ofParcels();
+  await page.click('batch.size 512');
+  await page.click('16384');
+  expect(page.texts('.setting-form [role=alert]').join()).toContain('every send() will fail');
+  await page.click('Apply and restart the producer');
+  await page.wait(10_000);
+  await page.send('no room');
+  expect(page.texts('.producer-application .failed')).toEqual(['1 record failedIllegalArgument']);
+  expect(page.narrator).toContain('gave up on 1 record that never reached a batch');
+});
+
+test('the partitioner drops an equation that more partitions have made false', async () => {
+  const page = await ProducerPage.ofParcels();
+  await page.send('hello', { key: 'seoul' });
+  await page.do({ type: 'createPartitions', topic: 'parcels', totalCount: 7 });
+  await page.wait(20_000);
+  expect(page.texts('.producer-partitioner code')).toEqual([]);
+  await page.send('hello', { key: 'seoul' });
+  expect(page.texts('.producer-partitioner code')).toEqual(['hash("seoul")mod 7 = 4']);
+});
+
+test('each open row lists a sent batch, although many partitions share the requests', async () => {
+  const page = await ProducerPage.ofParcels({ 'buffer.memory': '1000000' });
+  await page.do({ type: 'createPartitions', topic: 'parcels', totalCount: 60 });
+  await page.wait(20_000);
+  await page.do({ type: 'alterProducer', client, workload: { recordsPerSecond: 100, keys: [], keyCount: 1000 } });
+  await page.wait(8000);
+  for (const partition of [0, 1, 2]) expect(page.texts(lastSent(partition))).toHaveLength(1);
+});
+
+test('a leader that has forgotten the producer is not said to expect sequence 0', async () => {
+  const page = await ProducerPage.ofParcels();
+  await page.do({ type: 'deleteTopic', topic: 'parcels' });
+  await page.wait(2000);
+  await page.do({ type: 'createTopic', topic: 'parcels', assignment: { 0: [1, 2, 3], 1: [1, 3, 2], 2: [2, 3, 1] } });
+  await page.wait(20_000);
+  expect(page.texts('[data-partition]')).toEqual(['parcels-0', 'parcels-1', 'parcels-2']);
 });
