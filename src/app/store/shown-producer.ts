@@ -1,4 +1,4 @@
-import type { SenderView } from '../../projection/story/producer/sender-view.ts';
+import type { SenderView } from '../../projection/producer/sender-view.ts';
 import type { View } from '../../projection/view.ts';
 import type { PlaygroundState } from './playground-store.ts';
 import { focusPartition } from './selectors.ts';

@@ -1,7 +1,7 @@
 import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { DiskWatch, ReplicaDiskView } from '../disk/replica-disk-view.ts';
-import type { SenderView, SenderWatch } from './producer/sender-view.ts';
+import type { SenderView, SenderWatch } from '../producer/sender-view.ts';
 import type { PartitionKey, TraceEvent } from '../view.ts';
 
 export const STORY_STAGES = ['cluster', 'replicas', 'partitions', 'network', 'disk', 'producer'] as const;

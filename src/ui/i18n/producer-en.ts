@@ -1,4 +1,4 @@
-import type { SequenceRange } from '../../projection/story/producer/sender-view.ts';
+import type { SequenceRange } from '../../projection/producer/sender-view.ts';
 
 /** Formats a wait, such as `5 ms`, `1.2 s` or `54 s`. */
 export function waitText(us: number, [msUnit, secondUnit]: readonly [string, string] = [' ms', ' s']): string {

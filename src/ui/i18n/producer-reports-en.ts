@@ -1,4 +1,4 @@
-import type { Restart, SequenceRange } from '../../projection/story/producer/sender-view.ts';
+import type { Restart, SequenceRange } from '../../projection/producer/sender-view.ts';
 import { rangeText, recordsEn, waitText } from './producer-en.ts';
 
 /** The last batch that was sent. */

@@ -1,4 +1,4 @@
-import type { Restart } from '../../projection/story/producer/sender-view.ts';
+import type { Restart } from '../../projection/producer/sender-view.ts';
 import type { PanelStrings } from './panel-strings-en.ts';
 import { rangeText } from './producer-en.ts';
 import { waitKo } from './producer-ko.ts';

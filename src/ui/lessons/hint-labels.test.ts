@@ -14,7 +14,10 @@ test.each([
   ['en', [en, panelStringsEn]],
   ['ko', [ko, panelStringsKo]],
 ] as const)('every label that a concrete hint quotes exists on the page in %s', (language, dictionaries) => {
-  const labels = new Set(labelsIn(dictionaries));
+  const clients = PREDICTION_LESSONS.flatMap(({ solution }) =>
+    solution.flatMap(({ command }) => (command.type === 'alterProducer' ? [command.client] : [])),
+  );
+  const labels = new Set([...labelsIn(dictionaries), ...clients.map(dictionaries[0].lessons.actions.alterProducer)]);
   const quoted = PREDICTION_LESSONS.flatMap(({ id, task, solution }) =>
     // An add button has a plus icon before its label.
     Array.from((task.hints[1]?.[language] ?? '').matchAll(/[“‘](?:\+ )?([^”’]+)[”’]/g), ([, label = '']) => ({

@@ -1,12 +1,15 @@
 import type { Playground } from '../../app/playground.ts';
-import { select } from '../../app/store/selection.ts';
-import { setUiState } from '../../app/store/playground-store.ts';
+import { inspectConfig, select } from '../../app/store/selection.ts';
+import { offeredLevels, showLevel } from '../../app/store/levels.ts';
+import { setUiState, type PlaygroundStore } from '../../app/store/playground-store.ts';
 import type { DialogName } from '../../app/store/menus-and-dialogs.ts';
 import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { OpenLesson } from '../../lessons/open-lesson.ts';
 import { commandOfMove, isReady } from '../../lessons/solution.ts';
 import type { Dictionary } from '../i18n/en.ts';
+import { focusControl } from '../interactions/focus-control.ts';
+import { SETTINGS } from '../stage/producer/producer-settings.ts';
 import { sendCommands } from '../menus/use-send.ts';
 import { showClient } from '../../app/store/panels.ts';
 
@@ -53,9 +56,21 @@ function pressOf(playground: Playground, command: Command): (() => void) | null 
       setUiState(store, { dialog, chosenPartition });
     };
   }
+  if (command.type === 'alterProducer' && command.configs !== undefined) {
+    const names = Object.keys(command.configs);
+    return () => showProducerConfigs(store, command.client, names);
+  }
   if (command.type === 'alterProducer' || command.type === 'alterConsumer')
     return () => showClient(store, command.client);
   return 'machine' in command || 'from' in command ? () => sendCommands(playground, [command]) : null;
+}
+
+/** Opens the place where a producer's configs are changed: its close-up, or the Inspector for those that it does not draw. */
+function showProducerConfigs(store: PlaygroundStore, host: string, names: readonly string[]): void {
+  const isDrawn = offeredLevels(store.getState()).includes('producer') && names.every((name) => name in SETTINGS);
+  if (!isDrawn) return inspectConfig(store, { kind: 'machine', host }, names[0] ?? '');
+  showLevel(store, { level: 'producer', chosenProducer: host });
+  focusControl(names);
 }
 
 interface TaskAction {

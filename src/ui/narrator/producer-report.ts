@@ -2,7 +2,7 @@ import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { drawnSender, shownSender } from '../../app/store/shown-producer.ts';
 import type { ReportSubject } from '../../projection/story/narration/report-subject.ts';
 import type { NarrationInput, Report, ReportText } from '../../projection/story/narration/report.ts';
-import type { SealedBatch, SenderView, SentBatch } from '../../projection/story/producer/sender-view.ts';
+import type { SealedBatch, SenderView, SentBatch } from '../../projection/producer/sender-view.ts';
 import type { StoryCause } from '../../projection/story/story-view.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { chooseReport, type CloseUpReport } from './close-up-report.ts';

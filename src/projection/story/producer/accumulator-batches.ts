@@ -32,7 +32,7 @@ import type {
   SealedBatch,
   SenderInside,
   SentBatch,
-} from './sender-view.ts';
+} from '../../producer/sender-view.ts';
 
 const MAX_RECORDS = 24;
 const MAX_CLOSED = 2;

@@ -1,6 +1,6 @@
 import type { BrokerId } from '../../../engine/kernel/units.ts';
 import type { PartitionKey } from '../../view.ts';
-import type { PartitionRow, RequestInFlight, SenderView } from './sender-view.ts';
+import type { PartitionRow, RequestInFlight, SenderView } from '../../producer/sender-view.ts';
 
 /** A row shows this many of its sent batches at most. */
 export const MAX_SENT = 8;

@@ -24,7 +24,7 @@ import {
   type SenderConfigs,
   type SenderView,
   type SenderWatch,
-} from './sender-view.ts';
+} from '../../producer/sender-view.ts';
 
 const MAX_LANES = 4;
 const MAX_FOLDED = 24;

@@ -6,7 +6,7 @@ import { partitionName } from '../../../engine/kernel/partition-name.ts';
 import type { InstantUs } from '../../../engine/kernel/units.ts';
 import { canSend } from '../../../engine/network-client/connect-node.ts';
 import { isReady } from '../../../engine/network-client/network-client.ts';
-import type { Wait } from './sender-view.ts';
+import type { Wait } from '../../producer/sender-view.ts';
 
 /** Returns what keeps the first batch of a queue from being sent. */
 export function waitOf(state: ProducerState, queue: readonly ProducerBatch[], nowUs: InstantUs): Wait | null {

@@ -9,7 +9,7 @@ import { isHeldByServer } from '../connections.ts';
 import type { DescribedPacket } from '../describe-packet.ts';
 import { EMPTY_QUEUE, MAX_SENT, type BatchSource } from './batch-source.ts';
 import { sequencesIn, type Exchange } from './recent-requests.ts';
-import type { SentBatch } from './sender-view.ts';
+import type { SentBatch } from '../../producer/sender-view.ts';
 
 const uncompressedBytesOf = memoize((bytes: Uint8Array, codecs: Codecs): number => {
   if (header.codecOf(bytes) === 'none') return bytes.length;

@@ -6,7 +6,7 @@ import type { PartitionKey } from '../../view.ts';
 import type { DescribedPacket } from '../describe-packet.ts';
 import type { StoryBuilder } from '../story-builder.ts';
 import type { LogEntry } from '../story-log.ts';
-import type { Failure, ProducerIdentity, SequenceRange, Verdict } from './sender-view.ts';
+import type { Failure, ProducerIdentity, SequenceRange, Verdict } from '../../producer/sender-view.ts';
 
 /** A failure or a broker's verdict is drawn for this long. */
 const NOTICE_US = 6_000_000;

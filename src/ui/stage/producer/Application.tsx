@@ -4,7 +4,7 @@ import { shownSender } from '../../../app/store/shown-producer.ts';
 import { partitionNumber } from '../../../projection/narration/format.ts';
 import { isDown } from '../../../projection/leading-replica.ts';
 import { processOnHost } from '../../../projection/lookup.ts';
-import type { Failure, PlacementView, SenderInside } from '../../../projection/story/producer/sender-view.ts';
+import type { Failure, PlacementView, SenderInside } from '../../../projection/producer/sender-view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import type { Rect } from '../../layout/geometry.ts';

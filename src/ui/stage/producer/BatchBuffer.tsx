@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
 import { HEADER_BYTES } from '../../../app/codecs/codec-facts.ts';
-import type { BatchedRecordView, OpenBatch, SentBatch } from '../../../projection/story/producer/sender-view.ts';
+import type { BatchedRecordView, OpenBatch, SentBatch } from '../../../projection/producer/sender-view.ts';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { Entrance } from '../motion/Entrance.tsx';
 import { KeyShape } from '../shared/KeyShape.tsx';

@@ -4,7 +4,7 @@ import { isTaught } from '../../../app/store/selectors.ts';
 import { brokerHost } from '../../../engine/metadata/hosts.ts';
 import { isDown } from '../../../projection/leading-replica.ts';
 import { isCut, processOnHost } from '../../../projection/lookup.ts';
-import type { PartitionAtBroker, Verdict } from '../../../projection/story/producer/sender-view.ts';
+import type { PartitionAtBroker, Verdict } from '../../../projection/producer/sender-view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { useGuard } from '../../components/use-guard.ts';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';

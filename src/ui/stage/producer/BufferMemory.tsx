@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { byteSize } from '../../../projection/narration/format.ts';
-import type { SenderConfigs, SenderInside } from '../../../projection/story/producer/sender-view.ts';
+import type { SenderConfigs, SenderInside } from '../../../projection/producer/sender-view.ts';
 import { usePanelStrings } from '../../context/playground-context.tsx';
 import type { Rect } from '../../layout/geometry.ts';
 import { useSubject } from '../shared/use-subject.ts';

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import type { ProducerIdentity, SenderConfigs, SenderView } from '../../../projection/story/producer/sender-view.ts';
+import type { ProducerIdentity, SenderConfigs, SenderView } from '../../../projection/producer/sender-view.ts';
 import { usePanelStrings } from '../../context/playground-context.tsx';
 import type { Rect } from '../../layout/geometry.ts';
 import { useSubject } from '../shared/use-subject.ts';

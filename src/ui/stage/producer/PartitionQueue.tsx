@@ -1,7 +1,7 @@
 import { memo } from 'react';
 import { setUiState } from '../../../app/store/playground-store.ts';
 import { byteSize, partitionNumber } from '../../../projection/narration/format.ts';
-import type { FoldedRows, PartitionRow, SealedBatch } from '../../../projection/story/producer/sender-view.ts';
+import type { FoldedRows, PartitionRow, SealedBatch } from '../../../projection/producer/sender-view.ts';
 import { usePage, usePanelStrings } from '../../context/playground-context.tsx';
 import type { Rect } from '../../layout/geometry.ts';
 import { useSubject } from '../shared/use-subject.ts';

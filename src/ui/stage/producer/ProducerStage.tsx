@@ -1,7 +1,7 @@
 import { memo, useMemo, useRef } from 'react';
 import { drawnSender, shownSender } from '../../../app/store/shown-producer.ts';
 import { brokerHost } from '../../../engine/metadata/hosts.ts';
-import type { SenderView } from '../../../projection/story/producer/sender-view.ts';
+import type { SenderView } from '../../../projection/producer/sender-view.ts';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { useSize, type Size } from '../../interactions/use-size.ts';
 import { linkOutline } from '../../layout/simple-layout.ts';

@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { byteSize } from '../../../projection/narration/format.ts';
-import type { BrokerLane, RequestInFlight, SealedBatch } from '../../../projection/story/producer/sender-view.ts';
+import type { BrokerLane, RequestInFlight, SealedBatch } from '../../../projection/producer/sender-view.ts';
 import { usePanelStrings } from '../../context/playground-context.tsx';
 import { clamp, type Rect } from '../../layout/geometry.ts';
 import { Entrance } from '../motion/Entrance.tsx';

@@ -1,6 +1,6 @@
 import { memo, type CSSProperties } from 'react';
 import { byteSize } from '../../../projection/narration/format.ts';
-import type { Failure, SentBatch } from '../../../projection/story/producer/sender-view.ts';
+import type { Failure, SentBatch } from '../../../projection/producer/sender-view.ts';
 import { usePanelStrings } from '../../context/playground-context.tsx';
 import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';
 import { Entrance } from '../motion/Entrance.tsx';

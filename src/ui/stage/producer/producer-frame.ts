@@ -1,4 +1,4 @@
-import type { SenderView } from '../../../projection/story/producer/sender-view.ts';
+import type { SenderView } from '../../../projection/producer/sender-view.ts';
 import type { Size } from '../../interactions/use-size.ts';
 import { bottomOf, clamp, rightOf, type Rect } from '../../layout/geometry.ts';
 

@@ -1,4 +1,4 @@
-import type { SenderView } from '../../../projection/story/producer/sender-view.ts';
+import type { SenderView } from '../../../projection/producer/sender-view.ts';
 import { bottomOf, clamp, rightOf, type Rect } from '../../layout/geometry.ts';
 import type { LinkPath } from '../../layout/simple-layout.ts';
 import type { ProducerFrame } from './producer-frame.ts';

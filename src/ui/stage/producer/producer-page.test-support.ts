@@ -3,7 +3,7 @@ import { showLevel } from '../../../app/store/levels.ts';
 import { required } from '../../../engine/kernel/assert.ts';
 import type { Command } from '../../../engine/world/command.ts';
 import type { ClusterMode } from '../../../engine/world/scenario.ts';
-import type { SenderView } from '../../../projection/story/producer/sender-view.ts';
+import type { SenderView } from '../../../projection/producer/sender-view.ts';
 import { bootedRun, type ClusterName } from '../../../testing/learners/clusters.ts';
 import { LearnerPage } from '../../../testing/learners/learner-page.test-support.tsx';
 import { LearnerSession } from '../../../testing/learners/learner-session.ts';

@@ -2,7 +2,7 @@ import { COMPARED_CODECS } from '../../../app/codecs/codec-facts.ts';
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 import { drawnSender } from '../../../app/store/shown-producer.ts';
 import type { Command } from '../../../engine/world/command.ts';
-import type { SenderConfigs } from '../../../projection/story/producer/sender-view.ts';
+import type { SenderConfigs } from '../../../projection/producer/sender-view.ts';
 import { ACKS_VALUES } from '../../messages/producer-commands.ts';
 
 /** Something that is changed on the Producer close-up. */

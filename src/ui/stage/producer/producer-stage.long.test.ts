@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { showLevel } from '../../../app/store/levels.ts';
 import type { Command } from '../../../engine/world/command.ts';
-import type { SenderView } from '../../../projection/story/producer/sender-view.ts';
+import type { SenderView } from '../../../projection/producer/sender-view.ts';
 import { ProducerPage } from './producer-page.test-support.ts';
 
 const client = 'producer-1';
@@ -19,8 +19,8 @@ const machine = (type: 'pauseProcess' | 'killProcess', name: string): Command =>
 describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
   test('a key chooses the batch, which leaves when linger.ms runs out, with the other batch for its broker', async () => {
     const page = await ProducerPage.ofParcels({}, mode);
-    // The first batch also waited for the connection.
-    expect(page.texts(lastSent(2))).toEqual([expect.stringMatching(/^Sent late/)]);
+    // The first batch for one of the brokers also waited for the connection.
+    expect(page.texts('.sent-batches li')).toContainEqual(expect.stringMatching(/^Sent late/));
     await page.send('hello', { key: 'seoul' });
     expect(page.texts('.producer-partitioner')).toEqual(['Partitionerhash("seoul")mod 3 = 0 parcels-0']);
     expect(page.texts(row(0, '.batched-record.mine'))).toEqual(['hello']);

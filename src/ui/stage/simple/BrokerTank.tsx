@@ -171,7 +171,7 @@ function useNotedRecords(
               ? { ...record, isMine: true, note: '' }
               : record;
         if (record !== marked || record.batch === undefined || (attempt ?? 'yours') !== 'yours') return shown;
-        return { ...shown, note: messages.batchOf(record.batch.recordCount) };
+        return { ...shown, batchNote: messages.batchOf(record.batch.recordCount) };
       }) ?? null
     );
   }, [records, notes, messages, isScripted, marked]);

@@ -11,7 +11,7 @@ import { LearnerSession } from '../../../testing/learners/learner-session.ts';
 import { Oracle } from '../../../testing/learners/oracle.ts';
 
 const client = 'producer-1';
-const HELLO: Command = { type: 'produce', client, topic: 'orders', partition: 0, key: null, value: 'hello' };
+const HELLO = { type: 'produce', client, topic: 'orders', partition: 0, key: null, value: 'hello' } as const;
 const LINGER: Command = {
   type: 'alterProducer',
   client,
@@ -57,6 +57,16 @@ test('records that travel alone have no outline, and the user’s is called thei
   await send();
   expect(texts('.batch-outline')).toEqual([]);
   expect(texts('[data-host=b1] .record.mine').join()).toContain('yours');
+});
+
+test('the size of its batch does not shorten the user’s message', async () => {
+  const { texts, play } = open();
+  await play(0, LINGER);
+  await play(12_000);
+  await play(0, { ...HELLO, value: 'hello, everybody' });
+  await play(4000);
+  expect(texts('.batch-outline.followed')).toHaveLength(3);
+  expect(texts('.record.mine').filter((text) => text.includes('…batch of'))).toEqual([]);
 });
 
 test('each log outlines the batches of a producer that lingers', async () => {

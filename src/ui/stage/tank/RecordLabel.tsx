@@ -8,12 +8,14 @@ import { fitValue } from '../../layout/text-measure.ts';
 export interface TankRecord extends RecordView {
   /** Takes the place of "yours" on the user's message, and of the end of its value if space is short. */
   readonly note?: string;
+  /** Takes the place of the note, if the whole value fits beside it. */
+  readonly batchNote?: string;
 }
 
 interface RecordLabelProps {
   readonly offset: number;
   /** Undefined while the contents are not known. */
-  readonly record: Pick<TankRecord, 'value' | 'control' | 'isMine' | 'note'> | undefined;
+  readonly record: Pick<TankRecord, 'value' | 'control' | 'isMine' | 'note' | 'batchNote'> | undefined;
   readonly ink: string;
   /** Leaves the user's message unfilled, so that a dead or diverged block shows through. */
   readonly isOutlined: boolean;
@@ -81,22 +83,27 @@ function OffsetAndValue({
   const offsetEnd = box.x + pad + measure(String(Math.max(10, offset)), { size, mono: true });
   const valueX = offsetEnd + (usualSize > 11 ? 9 : 4);
   const bold = record?.isMine === true;
-  const note = width >= MIN_WIDTH_FOR_NOTE ? record?.note : undefined;
-  const yours = note ?? (bold && width >= MIN_WIDTH_FOR_YOURS ? messages.yours : '');
-  const space = box.x + box.width - valueX - (yours === '' ? 2 : measure(yours, { size: 11 }) + 2 * pad);
   const value =
     record === undefined
       ? ''
       : record.control === null
         ? (record.value ?? messages.tombstone)
         : messages.marker(record.control);
+  const text = value.slice(0, MAX_VALUE_CHARS).trimEnd();
+  const spaceBeside = (label: string): number =>
+    box.x + box.width - valueX - (label === '' ? 2 : measure(label, { size: 11 }) + 2 * pad);
+  const { note, batchNote } = (width >= MIN_WIDTH_FOR_NOTE ? record : undefined) ?? {};
+  const yours =
+    batchNote !== undefined && measure(text, { size, bold }) <= spaceBeside(batchNote)
+      ? batchNote
+      : (note ?? (bold && width >= MIN_WIDTH_FOR_YOURS ? messages.yours : ''));
   return (
     <>
       <text x={offsetEnd} y={y} textAnchor="end" className="numeral" style={{ fill, fontSize: size }}>
         {offset}
       </text>
       <text x={valueX} y={y} style={{ fill, fontSize: size, fontWeight: bold ? 700 : 400 }}>
-        {fitValue(value.slice(0, MAX_VALUE_CHARS).trimEnd(), { size, bold }, { width: space, measure })}
+        {fitValue(text, { size, bold }, { width: spaceBeside(yours), measure })}
       </text>
       {yours === '' ? null : (
         <text x={box.x + box.width - pad} y={y} textAnchor="end" style={{ fill, fontSize: 11 }}>

@@ -1,7 +1,7 @@
-import type { DrainReason } from '../../../engine/client/producer/producer-state.ts';
-import type { CodecName } from '../../../engine/kernel/codecs.ts';
-import type { BrokerId, HostName, InstantUs } from '../../../engine/kernel/units.ts';
-import type { PartitionKey } from '../../view.ts';
+import type { DrainReason } from '../../engine/client/producer/producer-state.ts';
+import type { CodecName } from '../../engine/kernel/codecs.ts';
+import type { BrokerId, HostName, InstantUs } from '../../engine/kernel/units.ts';
+import type { PartitionKey } from '../view.ts';
 
 /** This many partitions have a row of their own. */
 export const OPEN_ROWS = 3;

@@ -1,0 +1,21 @@
+// @vitest-environment dom
+import { expect, test } from 'vitest';
+import { required } from '../../engine/kernel/assert.ts';
+import { batches } from '../../lessons/course/applications/batches.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
+import { en } from '../i18n/en.ts';
+import { guideOf } from './guide.ts';
+import { openLesson } from './live-page.test-support.tsx';
+import { taskActions } from './task-actions.ts';
+
+test.each([
+  ['linger.ms', { level: 'producer', chosenProducer: 'producer-1', inspector: null }],
+  ['max.block.ms', { inspector: 'configs', selected: { kind: 'machine', host: 'producer-1' } }],
+])('the button that configures a producer opens the place where %s is changed', async (name, uiState) => {
+  const page = await openLesson(batches);
+  const open = required(guideOf(page.playground).store.getState().open, 'an open lesson');
+  const command = { type: 'alterProducer', client: 'producer-1', configs: { [name]: '5000' } } as const;
+  const lesson: Lesson = { ...open.lesson, solution: [{ command }] };
+  taskActions(page.playground, en, { ...open, lesson })[0]?.press();
+  expect(page.state.uiState).toMatchObject(uiState);
+});
