@@ -26,7 +26,7 @@ const EXPECTED: Readonly<Record<string, Readonly<Record<string, Partial<ShownPar
     'situation[1]': { outlined: [containing('Sent at once')] },
     'explanation[1]': { outlined: [containing('Sent: time up')] },
   },
-  codecs: { 'situation[1]': { stage: containing('linger.ms 10000 gzip') } },
+  codecs: { 'situation[1]': { stage: containing('compression.type gzip') } },
   'records-without-a-key': { 'script[3]': { outlined: [containing('No keySticky: orders-')] } },
   'what-send-promises': {
     'script[4]': { outlined: [containing('16 KiB in use')] },
