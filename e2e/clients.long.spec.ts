@@ -11,7 +11,7 @@ test("a producer replays a dropped file with zstd, and the codecs are compared o
   const panel = page.getByRole('tabpanel');
 
   await test.step('produces the lines of a dropped file, compressed with zstd', async () => {
-    await panel.getByRole('radio', { name: 'zstd' }).click();
+    await chooseMenuItem(page, 'Producer', /^compression.type/, /^zstd/);
     const dataTransfer = await page.evaluateHandle(() => {
       const transfer = new DataTransfer();
       transfer.items.add(new File(['파일 하나\r\n파일 둘\r\n파일 셋\r\n'], 'lines.txt'));

@@ -1,6 +1,14 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { findings } from './axe-findings.ts';
-import { brokerCard, button, chooseFromMore, inspector, openPaused, runPaletteAction } from './page-actions.ts';
+import {
+  brokerCard,
+  button,
+  chooseFromMore,
+  chooseLevel,
+  inspector,
+  openPaused,
+  runPaletteAction,
+} from './page-actions.ts';
 import { healthy } from './scenes.ts';
 
 /** Tests use by keyboard and screen reader and the command palette. */
@@ -86,7 +94,7 @@ test('the page can be used by keyboard and screen reader', async ({ page }) => {
     await runPaletteAction(page, 'producer-1 distinct keys');
     await expect(keys).toBeFocused();
     await expect(keys).toBeInViewport({ ratio: 1 });
-    await page.keyboard.press('r');
+    await chooseLevel(page, 'Replicas');
     await runPaletteAction(page, 'change config orders');
     await page.getByRole('searchbox').and(page.locator(':focus')).fill('retention.ms');
     await expect(page.getByRole('tabpanel')).toContainText(/Configs of\s*topic orders/);
