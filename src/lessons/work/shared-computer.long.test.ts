@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { required } from '../../engine/kernel/assert.ts';
+import { seedCount } from '../../testing/sweep/seeds.ts';
 import { lessonOf } from '../course/course.ts';
 import { NEW_ATTEMPT } from '../on-call/attempt.ts';
 import { ownLesson, solvedResult } from '../own-lesson.test-support.ts';
@@ -214,13 +215,15 @@ function play(actions: readonly Action[]): Simulation {
 }
 
 test('no saved work is lost or changes its owner, whatever two learners do in two tabs', async () => {
+  const numRuns = seedCount({ ci: 30, sweep: 100 });
   let savedCount = 0;
   await fc.assert(
     fc.property(fc.array(actionArbitrary, { maxLength: 50, size: 'max' }), (actions) => {
       savedCount += itemOf(play(actions).tabs, 0).saved.length;
     }),
+    { numRuns },
   );
-  expect(savedCount).toBeGreaterThan(100);
+  expect(savedCount).toBeGreaterThan(numRuns);
 });
 
 const step = (name: Action['name'], tabIndex: Action['tabIndex'], choice = 0) => ({ name, tabIndex, choice });

@@ -120,7 +120,7 @@ function PhoneHeader() {
       !showsExerciseResults(state),
   );
   return (
-    <header className="top">
+    <header className={hasLevels ? 'top with-levels' : 'top'}>
       <Brand />
       {hasTitle ? <RunTitle /> : null}
       <span className="spacer" />

@@ -89,7 +89,7 @@ export function NarratorButtons({ report, source, offer, isWelcome = false, onSt
       {offersCourse ? (
         <button type="button" className="btn course-offer" title={strings.startCourse} onClick={onStartCourse}>
           <Icon name="book" size={14} />
-          <span>{strings.startCourse}</span>
+          <span className="course-offer-text">{strings.startCourse}</span>
         </button>
       ) : null}
       <StageButtons />

@@ -85,9 +85,10 @@ function Records({ width, batch }: { readonly width: number; readonly batch: Ope
         <i className="batch-gauge" style={{ width: Math.max(2, sizeBytes * pixelsPerByte) }} />
       )}
       {shown.length < recordCount ? <span className="batch-earlier">+{recordCount - shown.length}</span> : null}
-      {shown.map((record) => (
+      {/* A tile keeps its place and takes the next record, because a busy producer replaces all of them in every frame. */}
+      {shown.map((record, i) => (
         <Tile
-          key={`${batch.id} ${record.index}`}
+          key={i}
           record={record}
           width={isToScale ? Math.max(scaledWidth(record), record.isFollowed ? MIN_FOLLOWED_WIDTH : 0) : TILE_WIDTH}
           addedUs={record.index === recordCount - 1 ? batch.addedUs : null}

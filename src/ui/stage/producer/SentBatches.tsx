@@ -37,8 +37,8 @@ export const SentBatches = memo(function SentBatches({
   return (
     <ol className="sent-batches" aria-label={strings.rows.sent}>
       {failure === null ? null : <li className="failed">{strings.rows.failed(failure.recordCount, failure.error)}</li>}
-      {shown.map((batch) => (
-        <li key={batch.id}>
+      {shown.map((batch, i) => (
+        <li key={i}>
           <Entrance sinceUs={batch.atUs} settles={SHRINK_SETTLES} />
           <b>
             {
