@@ -6,6 +6,7 @@ import { recordsOfReplica } from '../../projection/world-queries.ts';
 import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { producerSpec, scenarioWith, topicSpec } from '../../simulation/search.test-support.ts';
 import { findViolation, type GuaranteeEvidence } from './guarantees.ts';
+import { findOutputViolation } from './processor-output.ts';
 import { groupMemberOf } from '../format/building-blocks.ts';
 import { playScenario } from '../../runtime/in-process/play-scenario.ts';
 
@@ -71,4 +72,32 @@ test('a claim about one group ignores what another repeats, and fails for a grou
     untilMs: 50_000,
   });
   expect(claims.map(({ verdict }) => verdict?.holds)).toEqual([false, false, true, false]);
+});
+
+test('two equal inputs are not a repeated output, although one was processed before the output topic existed', () => {
+  const { name, config } = producerSpec('a');
+  const same: Command = { type: 'produce', client: name, topic: 'a', partition: 0, key: null, value: 'same' };
+  const processor = {
+    topic: 'a',
+    outputTopic: 'b',
+    group: 'copying',
+    producerConfigs: { 'transactional.id': 'copier' },
+  };
+  const base = scenarioWith({
+    topics: [topicSpec('a')],
+    brokerConfigs: { 'auto.create.topics.enable': 'false' },
+    producers: [{ name, config: { ...config, recordsPerSecond: 0 } }],
+    processors: [{ name: 'copier', config: processor }],
+  });
+  const commands = [
+    { atMs: 40_000, command: same },
+    { atMs: 46_000, command: { type: 'createTopic', topic: 'b', partitionCount: 1, replicationFactor: 3 } as const },
+    { atMs: 70_000, command: same },
+  ];
+  const evidence = played({ ...base, commands }, 90_000);
+  const order = evidence.trace.flatMap(({ event }) =>
+    event.type === 'RecordProcessed' || (event.type === 'TopicCreated' && event.topic === 'b') ? [event.type] : [],
+  );
+  expect(order).toEqual(['RecordProcessed', 'TopicCreated', 'RecordProcessed']);
+  expect(findOutputViolation('processed-exactly-once', evidence.world, evidence.trace)).toBeNull();
 });

@@ -56,8 +56,9 @@ export function findOutputViolation(
       const isRepeated =
         guarantee === 'processed-exactly-once' &&
         copies.filter(({ isCommitted }) => isCommitted).length > inputs.length;
-      const mayBeMissing = isComplete && copies.length < inputs.length && !mayStillArrive(history, written, value);
-      const done = mayBeMissing ? inputs.filter((input) => isDone(world, history, input)) : [];
+      const due = inputs.filter((input) => history.sinceCreation.has(placeOf(input)));
+      const mayBeMissing = isComplete && copies.length < due.length && !mayStillArrive(history, written, value);
+      const done = mayBeMissing ? due.filter((input) => isDone(world, history, input)) : [];
       const input = isRepeated ? inputs[0] : done[copies.length];
       if (input !== undefined && (group === undefined || input.group === group))
         return { guarantee, outcome: isRepeated ? 'repeated' : 'skipped', ...input, output: { topic, value } };
@@ -68,10 +69,12 @@ export function findOutputViolation(
 
 type Input = Omit<OneRecord, 'client'> & { readonly group: string };
 
-/** What the processors that write one topic have done since it was created. */
+/** What the processors that write one topic have done. */
 interface OutputHistory {
   /** For each output value, the distinct input records that should result in it. */
   readonly inputs: Map<string, Map<string, Input>>;
+  /** The inputs that were processed since the topic was created. The output of an earlier one may be in it, or not. */
+  readonly sinceCreation: Set<string>;
   readonly committedOffsets: Map<string, number>;
   readonly producerIds: Set<number>;
   /** The values that were sent with acks=0, in order, by client and partition. */
@@ -86,13 +89,14 @@ function historyOf(
 ): OutputHistory {
   const history: OutputHistory = {
     inputs: new Map(),
+    sinceCreation: new Set(),
     committedOffsets: new Map(),
     producerIds: new Set([NO_PRODUCER_ID]),
     unconfirmed: new Map(),
     isCompacted: false,
   };
   for (const { event, host } of trace) {
-    if (event.type === 'TopicCreated' && event.topic === outputTopic) history.inputs.clear();
+    if (event.type === 'TopicCreated' && event.topic === outputTopic) history.sinceCreation.clear();
     if (event.type === 'LogCleaned' && event.topic === outputTopic) history.isCompacted = true;
     if (event.type === 'OffsetsCommitted')
       for (const row of event.offsets)
@@ -108,10 +112,8 @@ function historyOf(
       const { topic, partition, offset, value } = event;
       const input = { group: spec.group, topic, partition, offset, value };
       const output = outputValue(spec, value);
-      history.inputs.set(
-        output,
-        (history.inputs.get(output) ?? new Map<string, Input>()).set(`${keyOf(input)} ${offset}`, input),
-      );
+      history.inputs.set(output, (history.inputs.get(output) ?? new Map<string, Input>()).set(placeOf(input), input));
+      history.sinceCreation.add(placeOf(input));
     }
   }
   return history;
@@ -119,6 +121,10 @@ function historyOf(
 
 function keyOf({ group, topic, partition }: Omit<Input, 'offset' | 'value'>): string {
   return `${group} ${topic}-${partition}`;
+}
+
+function placeOf(input: Input): string {
+  return `${keyOf(input)} ${input.offset}`;
 }
 
 function byValue(records: readonly LiveRecord[]): ReadonlyMap<string, readonly LiveRecord[]> {
