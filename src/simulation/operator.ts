@@ -155,6 +155,21 @@ export function electionsWithoutCandidate(world: World): Command[] {
     .map(({ topic, partition }) => ({ type: 'electLeaders', electionType: 'UNCLEAN', topic, partition }));
 }
 
+/**
+ * Returns the reassignments to request again. In ZooKeeper mode, a partition that gets its first leader during a
+ * reassignment starts with its target replicas in sync. No ISR change then completes the reassignment, and the start of a
+ * broker that it removes does not resume it (KafkaController.onBrokerStartup).
+ */
+export function overlookedReassignments(world: World): Command[] {
+  if (world.scenario.cluster.mode === 'kraft') return [];
+  return clusterImage(world).partitions.flatMap(({ topic, partition, replicas, removing, isr, leaderEpoch }) => {
+    const target = replicas.filter((id) => !removing.includes(id));
+    return leaderEpoch === 0 && removing.length > 0 && target.every((id) => isr.includes(id))
+      ? [{ type: 'alterPartitionReassignments', topic, partition, replicas: target }]
+      : [];
+  });
+}
+
 /** Returns whether an operation elects uncleanly, or can leave a partition that needs `electionsWithoutCandidate`. */
 export function mayLoseData({ scenario, commands }: World, operation: Command): boolean {
   const isKRaft = scenario.cluster.mode === 'kraft';

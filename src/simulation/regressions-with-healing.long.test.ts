@@ -10,7 +10,7 @@ import { clusterImage } from '../engine/world/cluster-image.ts';
 import type { ConsumerSpec } from '../engine/world/command-fields.ts';
 import { runnerOf } from '../engine/world/world-state.ts';
 import { GROUP, staleStaticLeader } from './members.ts';
-import { electionsWithoutCandidate } from './operator.ts';
+import { electionsWithoutCandidate, overlookedReassignments } from './operator.ts';
 import { transactionStateOf } from './producers.ts';
 import { RegressionScript } from './regression-script.test-support.ts';
 import { swarmScenario } from './swarm-scenario.ts';
@@ -401,6 +401,21 @@ const CASES: Readonly<Record<string, readonly [Setup, (run: RegressionScript) =>
       run.next('ProcessExited');
       run.issue({ type: 'alterConfig', ...ORDERS, set: { 'min.insync.replicas': '1' } });
       run.until(() => electionsWithoutCandidate(run.player.world).length > 0);
+    },
+  ],
+  'a partition gets its first leader during a reassignment, from the start of the broker that it leaves': [
+    { mode: 'zookeeper', replicationFactor: 2 },
+    (run) => {
+      const brokerId = 1 + (required(run.earlier('ControllerElected').at(-1), 'a controller').brokerId % 3);
+      const others = [1, 2, 3].filter((id) => id !== brokerId);
+      run.each('stopProcess', `b${brokerId}`);
+      run.next('ProcessExited');
+      run.issue({ type: 'createTopic', topic: 'carts', assignment: { 0: [brokerId] } });
+      run.next('TopicCreated', { topic: 'carts' });
+      run.issue({ type: 'alterPartitionReassignments', topic: 'carts', partition: 0, replicas: others });
+      run.until(() => clusterImage(run.player.world).partitions.some(({ removing }) => removing.length > 0));
+      run.each('start', `b${brokerId}`);
+      run.until(() => overlookedReassignments(run.player.world).length > 0);
     },
   ],
   'a topic with an ELR is deleted and created again': [

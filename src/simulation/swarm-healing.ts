@@ -10,6 +10,7 @@ import {
   electionsAfterReplacedDisk,
   unregisteredBroker,
   electionsWithoutCandidate,
+  overlookedReassignments,
 } from './operator.ts';
 import { repairsOf } from './swarm-faults.ts';
 import { stopFencedProcessors } from './processors.ts';
@@ -52,9 +53,13 @@ export function heal(host: ScheduleHost, progress: Progress): readonly string[] 
       formerCoordinator(world) ??
       stuckProducer(world) ??
       staticLeader;
-    const elections = [...electionsWithoutCandidate(world), ...electionsAfterReplacedDisk(world)];
-    exempt(checkerState, { 'operator-needed': machine !== null || elections.length > 0 });
-    issue(elections);
+    const requests = [
+      ...electionsWithoutCandidate(world),
+      ...electionsAfterReplacedDisk(world),
+      ...overlookedReassignments(world),
+    ];
+    exempt(checkerState, { 'operator-needed': machine !== null || requests.length > 0 });
+    issue(requests);
     if (machine !== null) issue([{ type: 'stopProcess', machine }]);
     if (machine !== null && machine === staticLeader) host.advance(nowMs(world) + MEMBER_SESSION_MS);
   }

@@ -47,7 +47,7 @@ const OTHERS = [
   'hidden-divergence',
   // Two silent brokers kept a client from requesting metadata from a third (NetworkClient.leastLoadedNode).
   'starved-metadata',
-  // The cluster recovered only with an operator's restart or election, which Kafka needs too.
+  // The cluster recovered only with an operator's restart, election or repeated reassignment, which Kafka needs too.
   'operator-needed',
 ] as const;
 
