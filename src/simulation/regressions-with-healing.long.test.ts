@@ -3,77 +3,21 @@ import { findTopic } from '../engine/broker/metadata/metadata-cache.ts';
 import { getPartition } from '../engine/broker/state/broker-state.ts';
 import { required } from '../engine/kernel/assert.ts';
 import { mapValues } from '../engine/kernel/persistent-map.ts';
-import type { TraceRecord } from '../engine/machine/contract.ts';
 import { brokerInProcess } from '../engine/machine/process-kinds.ts';
 import { recordsOfReplica } from '../projection/world-queries.ts';
 import { clusterImage } from '../engine/world/cluster-image.ts';
-import type { ConsumerSpec } from '../engine/world/command-fields.ts';
 import { runnerOf } from '../engine/world/world-state.ts';
+import { failureAfter, SMALL_CLUSTER, type Setup } from './healing.test-support.ts';
 import { GROUP, staleStaticLeader } from './members.ts';
 import { electionsWithoutCandidate, overlookedReassignments } from './operator.ts';
 import { transactionStateOf } from './producers.ts';
 import { RegressionScript } from './regression-script.test-support.ts';
 import { swarmScenario } from './swarm-scenario.ts';
-import type { SwarmSettings } from './swarm-settings.ts';
 import { playAndHeal } from './swarm.ts';
 import { failoverBound } from './fault-schedule.ts';
 
 const BROKERS = ['b1', 'b2', 'b3'];
 const ORDERS = { topic: 'orders' } as const;
-const SMALL_CLUSTER: SwarmSettings = {
-  mode: 'kraft',
-  isSurvivable: false,
-  timing: 'classroom',
-  brokerCount: 3,
-  quorumSize: 1,
-  isCombined: false,
-  hasDynamicQuorum: false,
-  hasElr: true,
-  snapshotsOften: false,
-  hasTwoDisks: false,
-  partitionCount: 1,
-  replicationFactor: 3,
-  minIsr: 1,
-  allowsUnclean: false,
-  isCompacted: false,
-  hasChurnedTopic: false,
-  readsChurnedTopic: false,
-  autoCreatesTopics: false,
-  isTransactional: false,
-  copiesOffsets: false,
-  groupProtocol: 'classic',
-  faults: [],
-  faultCount: 0,
-  moments: [],
-};
-
-type Setup = Partial<SwarmSettings> & {
-  readonly member?: Partial<ConsumerSpec>;
-  readonly brokerConfigs?: Readonly<Record<string, string>>;
-};
-
-/** Follows a path on which a random run once failed, and then heals the cluster. Returns the failure, or null. */
-function failureAfter(
-  { member, brokerConfigs, ...settings }: Setup,
-  followPath: (run: RegressionScript) => void,
-): string | null {
-  const { cluster, ...scenario } = swarmScenario(1, { ...SMALL_CLUSTER, ...settings });
-  const configs = { 'auto.offset.reset': 'earliest', ...member?.configs };
-  const clients = {
-    producers: cluster.producers.filter(({ name }) => name !== 'other'),
-    consumers: [
-      ...cluster.consumers.filter(({ name }) => name === 'reader'),
-      { name: 'member-1', config: { ...ORDERS, group: GROUP, ...member, configs } },
-    ],
-  };
-  const trace: TraceRecord[] = [];
-  const { failure } = playAndHeal(
-    { ...scenario, cluster: { ...cluster, ...clients, brokerConfigs: { ...cluster.brokerConfigs, ...brokerConfigs } } },
-    ({ player }) => followPath(new RegressionScript(player, trace)),
-    { onTrace: (record) => trace.push(record) },
-  );
-  return failure && `${failure.check}: ${failure.detail}`;
-}
 
 function partitionOf({ player }: RegressionScript, topic = 'orders') {
   const { leader, replicas = [] } = clusterImage(player.world).partitions.find((one) => one.topic === topic) ?? {};
