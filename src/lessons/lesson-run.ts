@@ -5,6 +5,7 @@ import type { Lesson } from './format/lesson.ts';
 import type { CuedScenario } from '../scenario/format/cue.ts';
 import type { InstantUs } from '../engine/kernel/units.ts';
 import { NO_TEXT } from './format/lesson-json.ts';
+import { openingLookOf } from './format/stage-look.ts';
 
 /** How long the run can continue after the lesson opens. */
 const AFTERWARDS_MS = 600_000;
@@ -44,7 +45,7 @@ export function runOfLesson(
     engineVersion: ENGINE_VERSION,
     traceHash: null,
     branch: null,
-    look: lesson.look ?? {},
+    look: openingLookOf(lesson),
     startsPaused: true,
   };
 }

@@ -64,6 +64,13 @@ const PARTS: Readonly<Record<string, Resolver>> = {
     CODEC_NAMES.some((known) => known === name)
       ? { subjects: [{ kind: 'codec', name }], cards: [{ kind: 'codec', name }] }
       : null,
+  'metadata-log': partOfMachine('metadataLog'),
+  snapshot: partOfMachine('snapshot'),
+  observer: partOfMachine('observer'),
+  'metadata-record': (name) =>
+    /^\d+$/.test(name) ? ofControlPlane({ kind: 'metadataRecord', offset: Number(name) }) : null,
+  znode: (name) => (DRAWN_ZNODE.test(name) ? ofControlPlane({ kind: 'znode', name }) : null),
+  watch: (name) => (name === '/brokers/ids' || name === '/controller' ? ofControlPlane({ kind: 'watch', name }) : null),
   link: (name, view) => {
     const [a = '', b = ''] = name.split('~');
     return hasMachine(view, a) && hasMachine(view, b)
@@ -78,10 +85,29 @@ const PARTS: Readonly<Record<string, Resolver>> = {
   },
 };
 
+/** The targets that are one part of the control plane. */
+const CONTROL_PLANE_PARTS: Readonly<Record<string, ReportSubject['kind']>> = {
+  quorum: 'controlPlane',
+  zookeeper: 'controlPlane',
+  'metadata-log': 'metadataLog',
+  'metadata-high-watermark': 'metadataHighWatermark',
+  election: 'election',
+  observers: 'observer',
+  ensemble: 'ensemble',
+  'controller-steps': 'controllerSteps',
+  failovers: 'failovers',
+};
+
+const DRAWN_ZNODE = /^\/(controller(_epoch)?|brokers\/ids(\/\d+)?|brokers\/topics\/[^/]+\/partitions\/\d+\/state)$/;
+
+function ofControlPlane(subject: ReportSubject): ResolvedTarget {
+  return { subjects: [subject], cards: [{ kind: 'zookeeper' }] };
+}
+
 /** Resolves a target, or returns null if the run has no such thing. */
 export function resolveTarget(target: string, view: View): ResolvedTarget | null {
-  if (target === 'zookeeper' || target === 'quorum')
-    return { subjects: [{ kind: 'controlPlane' }], cards: [{ kind: 'zookeeper' }] };
+  const kind = Object.hasOwn(CONTROL_PLANE_PARTS, target) ? CONTROL_PLANE_PARTS[target] : undefined;
+  if (kind !== undefined) return ofControlPlane({ kind });
   const [, part = '', name = ''] = /^([a-z-]+):(.*)$/.exec(target) ?? [];
   if (Object.hasOwn(PARTS, part)) return PARTS[part]?.(name, view) ?? null;
   if (view.quorum.servers.some(({ host }) => host === target) && view.brokers.every(({ host }) => host !== target))

@@ -133,6 +133,8 @@ export interface QuorumView {
   readonly servers: readonly QuorumServerView[];
   /** The number of servers in the current quorum, including the leader, or 0 if there is no leader. */
   readonly inQuorumCount: number;
+  /** This is set if the voters are stored in the metadata log, so that they can be changed. */
+  readonly isDynamic?: true;
 }
 
 /** A ZooKeeper server or a KRaft controller. A controller that is also a broker has that broker's host. */
@@ -144,10 +146,8 @@ export interface QuorumServerView {
   readonly epoch: number;
   /** The last zxid of a ZooKeeper server, or the metadata log end offset of a controller. */
   readonly logPosition: number;
-  /** The id of the server that has this one's vote in its latest election, if it has voted. */
+  /** The id of the ZooKeeper server that has this one's vote in its latest election. */
   readonly votedFor?: number;
-  /** The votes that a controller has collected while it stands for election. A pre-vote does not raise the epoch. */
-  readonly candidacy?: { readonly isPreVote: boolean; readonly grantedCount: number };
   /** This is set for a controller that is not a voter. */
   readonly isObserver?: true;
   /** This is set for a controller whose earlier disk is still the voter. It counts towards the quorum's size, but only observes. */

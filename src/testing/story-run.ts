@@ -3,7 +3,7 @@ import type { Scenario } from '../engine/world/scenario.ts';
 import { issueCommand } from '../engine/world/world.ts';
 import { newWorld } from '../engine/world/new-world.ts';
 import type { World } from '../engine/world/world-state.ts';
-import { withCloseUp } from '../projection/story/close-ups/with-close-up.ts';
+import { rulesOf, withCloseUp } from '../projection/story/close-ups/with-close-up.ts';
 import type { PacePlan } from '../projection/story/pace-plan.ts';
 import type { StoryView, StoryWatch } from '../projection/story/story-view.ts';
 import { BranchHistory } from '../runtime/history/branch-history.ts';
@@ -19,9 +19,13 @@ const REPLICAS_WATCH: StoryWatch = {
   followsSamples: false,
 };
 
+export function newStory(line: BranchHistory, watch: StoryWatch): BranchStory {
+  return new BranchStory(line, watch, rulesOf(watch));
+}
+
 /** Returns a story as the page receives it. */
 export function storyViewAt(story: BranchStory, world: World): StoryView {
-  return withCloseUp(story.viewAt(world), world, story.builderAt(world), story.watch);
+  return withCloseUp(story.viewAt(world), story.watch, { world, builder: story.builderAt(world), branch: story.line });
 }
 
 /** Runs a scenario's cluster without its script, and tells its story as the history Worker does. */
@@ -31,7 +35,7 @@ export class StoryRun {
 
   constructor(scenario: Scenario, watch: Partial<StoryWatch> = {}, startMs = 30_000) {
     this.line = new BranchHistory(newWorld(scenario, scenario.seed, { codecs }));
-    this.story = new BranchStory(this.line, { ...REPLICAS_WATCH, ...watch });
+    this.story = newStory(this.line, { ...REPLICAS_WATCH, ...watch });
     this.advance(startMs);
   }
 

@@ -1,4 +1,4 @@
-import { lookOfStep, stageLookOf, type StageLook } from '../../lessons/format/stage-look.ts';
+import { lookOfPart, lookOfStep, openingLookOf, stageLookOf, type StageLook } from '../../lessons/format/stage-look.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { countVisibleSteps, type OpenLesson } from '../../lessons/open-lesson.ts';
 import { setUiState, type PlaygroundStore } from '../store/playground-store.ts';
@@ -10,7 +10,9 @@ export function lookAt(open: OpenLesson, nowUs: number): StageLook | undefined {
     ...(lesson.script ?? []).slice(0, countVisibleSteps(open, nowUs)).map(lookOfStep),
     ...steps
       .slice(0, at + 1)
-      .map((step) => ('text' in step ? step.text.look : step.kind === 'task' ? lesson.task.look : undefined)),
+      .map((step) =>
+        'text' in step ? lookOfPart(step.text) : step.kind === 'task' ? lookOfPart(lesson.task) : undefined,
+      ),
   ].findLast((look) => look !== undefined);
 }
 
@@ -24,6 +26,7 @@ export function showLook(store: PlaygroundStore, look: StageLook): void {
     openBatch: batch,
     chosenProducer: producer ?? null,
     comparedSample: codecs ?? null,
+    comparesFailovers: look.failovers === true,
     ...(partition === undefined ? {} : { chosenPartition: partition }),
   });
 }
@@ -37,6 +40,6 @@ export function lookFollower(store: PlaygroundStore): (lesson: Lesson, reached: 
   return (lesson, reached) => {
     if (reached === shown) return;
     shown = reached;
-    showLook(store, reached ?? stageLookOf(lesson.look));
+    showLook(store, reached ?? stageLookOf(openingLookOf(lesson)));
   };
 }

@@ -18,6 +18,7 @@ import {
 import type { LessonText } from '../../lessons/texts.ts';
 import { applySharedUiState } from '../sharing/shared-ui-state.ts';
 import { followScript, lessonRules, nextPauseUs, type ScriptGuide, stepBack, stepForward } from './follow-script.ts';
+import { openingLookOf } from '../../lessons/format/stage-look.ts';
 import { lookAt, lookFollower } from './follow-look.ts';
 import { showMoment } from './show-moment.ts';
 import { updateTimedUiState } from './timed-ui-state.ts';
@@ -109,7 +110,7 @@ export function lessonGuide(playground: Playground): LessonGuide {
     store,
     open: (lesson, run) => begin(openLesson(lesson, run)),
     resume: (left) => {
-      applySharedUiState(playground.store, left.lesson.look ?? {});
+      applySharedUiState(playground.store, openingLookOf(left.lesson));
       playground.store.setState({ baseSpeed: left.lesson.run.speed ?? 1 });
       begin(left);
       if (left.steps[left.at]?.kind === 'explanation') void showMoment(playground, current);

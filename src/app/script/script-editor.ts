@@ -344,7 +344,15 @@ export class ScriptEditor {
     const { draft, recording } = this.state;
     const scripted = scriptedLookAt(timedSteps(this.state), now.view.nowUs);
     const isChanged = (
-      ['level', 'showsDetails', 'topicFilter', 'chosenBroker', 'chosenProducer', 'comparedSample'] as const
+      [
+        'level',
+        'showsDetails',
+        'topicFilter',
+        'chosenBroker',
+        'chosenProducer',
+        'comparedSample',
+        'comparesFailovers',
+      ] as const
     ).some((name) => uiState[name] !== before.uiState[name]);
     // The learner starts at the level that the teacher works in, before any step has changed it.
     if (isChanged && scripted === undefined && recording === null) {
@@ -355,6 +363,8 @@ export class ScriptEditor {
         batch: _batch,
         producer: _producer,
         codecs: _codecs,
+        failovers: _failovers,
+        quorum: _quorum,
         ...rest
       } = draft.look ?? {};
       const { partition: _partition, ...shown } = stageLookOf(toSharedUiState(now));

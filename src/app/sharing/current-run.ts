@@ -16,7 +16,6 @@ const TIMELESS_UI_STATE = new Set([
   'codecs',
   'topics',
   'group',
-  'quorum',
   'flow',
 ]);
 

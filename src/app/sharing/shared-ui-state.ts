@@ -30,7 +30,7 @@ export function toSharedUiState(state: PlaygroundState): SharedUiState {
     ...(uiState.level === 'producer' && uiState.comparedSample !== null ? { codecs: uiState.comparedSample } : {}),
     ...(uiState.level === 'cluster' && uiState.topicFilter !== null ? { topics: uiState.topicFilter } : {}),
     ...(showsPartitions(state) && uiState.chosenGroup !== null ? { group: uiState.chosenGroup } : {}),
-    ...(uiState.showsQuorum === true ? { quorum: true } : {}),
+    ...(uiState.level === 'controllers' && uiState.comparesFailovers ? { failovers: true } : {}),
     ...(hasFlow && JSON.stringify(uiState.flow) !== JSON.stringify(DEFAULT_FLOW) ? { flow: uiState.flow } : {}),
     ...(selected === null ? {} : { selected }),
     ...(inspector === null ? {} : { inspector }),
@@ -46,7 +46,8 @@ export function toSharedUiState(state: PlaygroundState): SharedUiState {
 
 /** Applies a link's UI state and leaves other settings unchanged. A question is sent later, once the run is open. */
 export function applySharedUiState(store: PlaygroundStore, shared: SharedUiState): void {
-  const { language, selected, stage, group, quorum, flow, flowOf, znode, why, file } = shared;
+  const { language, selected, group, flow, flowOf, znode, why, file } = shared;
+  const stage = shared.quorum === true ? 'controllers' : shared.stage;
   const partition = shared.partition ?? (selected?.kind === 'partition' ? selected.key : undefined);
   if (language !== undefined) changePreferences(store, { language });
   if (why !== undefined) store.setState({ why: { question: why, isAnswered: false, answer: null } });
@@ -58,10 +59,11 @@ export function applySharedUiState(store: PlaygroundStore, shared: SharedUiState
     ...(shared.broker === undefined ? {} : { chosenBroker: shared.broker }),
     ...(shared.batch === undefined ? {} : { openBatch: shared.batch }),
     ...(shared.producer === undefined ? {} : { chosenProducer: shared.producer }),
-    ...(stage === undefined ? {} : { comparedSample: shared.codecs ?? null }),
+    ...(stage === undefined
+      ? {}
+      : { comparedSample: shared.codecs ?? null, comparesFailovers: shared.failovers === true }),
     ...(shared.topics === undefined ? {} : { topicFilter: shared.topics }),
     ...(group === undefined ? {} : { chosenGroup: group }),
-    ...(quorum === undefined ? {} : { showsQuorum: quorum }),
     ...(flow === undefined ? {} : { flow }),
     ...(flowOf === undefined ? {} : { flowOf }),
     ...(znode === undefined ? {} : { znodePath: znode.path }),

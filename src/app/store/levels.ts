@@ -16,6 +16,7 @@ export type LevelChoice = Pick<UiState, 'level'> &
       | 'chosenBroker'
       | 'chosenProducer'
       | 'comparedSample'
+      | 'comparesFailovers'
       | 'chosenGroup'
       | 'topicFilter'
       | 'showsDetails'
@@ -45,6 +46,18 @@ export function producerLevelOf(state: PlaygroundState, host: string): LevelChoi
   return isOffered ? { level: 'producer', chosenProducer: host } : undefined;
 }
 
+/** Returns the close-up of the control plane, if the user can choose it and it is not open. */
+export function controllersLevelOf(state: PlaygroundState): LevelChoice | undefined {
+  const isOffered = offeredLevels(state).includes('controllers') && state.uiState.level !== 'controllers';
+  return isOffered ? { level: 'controllers' } : undefined;
+}
+
+/** Returns whether the open level has the Details switch. */
+export function hasDetails({ uiState: { level, comparesFailovers }, view }: PlaygroundState): boolean {
+  const hasLogs = level === 'controllers' && view.run.mode === 'kraft' && !comparesFailovers;
+  return view.network === null && (level === 'replicas' || hasLogs);
+}
+
 /** Shows a level that the user asked for. The selection stays, unless the user opened one partition's replicas. */
 export function showLevel(store: PlaygroundStore, choice: LevelChoice): void {
   const state = store.getState();
@@ -57,6 +70,7 @@ export function showLevel(store: PlaygroundStore, choice: LevelChoice): void {
       ...(row === null ? {} : { chosenPartition: row.key }),
       ...(choice.level === 'disk' ? diskSubjectOf(state, row ?? focusPartition(state)) : {}),
       ...(choice.level === 'producer' ? producerSubjectOf(state) : {}),
+      comparesFailovers: false,
       ...choice,
       isLevelChosen: true,
       menu: null,

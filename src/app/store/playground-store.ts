@@ -159,6 +159,8 @@ export interface UiState {
   readonly chosenProducer: string | null;
   /** The data on which Producer compares the codecs, or null while it shows the producer. */
   readonly comparedSample: CodecSample | null;
+  /** Whether Controllers compares the run's failovers. */
+  readonly comparesFailovers: boolean;
   readonly selected: Selected | null;
   /** The Inspector's open tab, or null while it is closed. */
   readonly inspector: InspectorTab | null;
@@ -203,8 +205,6 @@ export interface UiState {
   readonly subjects: readonly ReportSubject[] | null;
   /** What the open lesson has introduced so far, or null outside a lesson. */
   readonly revealed: Revealed | null;
-  /** Whether the stage shows the controllers or ZooKeeper servers as cards. Null leaves it to the lesson. */
-  readonly showsQuorum: boolean | null;
   /** Why the open lesson accepts no commands yet, or null if it does. */
   readonly commandsRejected: Readonly<Record<Preferences['language'], string>> | null;
   /** Returns why the open lesson forbids an action, or null if it allows it. */
@@ -301,6 +301,7 @@ const INITIAL_UI_STATE: UiState = {
   diskColumnCount: 3,
   chosenProducer: null,
   comparedSample: null,
+  comparesFailovers: false,
   selected: null,
   inspector: null,
   request: null,
@@ -326,7 +327,6 @@ const INITIAL_UI_STATE: UiState = {
   marks: [],
   subjects: null,
   revealed: null,
-  showsQuorum: null,
   commandsRejected: null,
   whyForbidden: null,
   scriptedMessage: null,

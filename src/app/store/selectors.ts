@@ -104,11 +104,6 @@ export function isBreakItOpen({ uiState }: PlaygroundState): boolean {
   return uiState.dialog === 'breakIt';
 }
 
-/** Returns whether the stage shows the controllers or ZooKeeper servers as cards. */
-export function isQuorumShown({ uiState }: Pick<PlaygroundState, 'uiState'>): boolean {
-  return uiState.showsQuorum ?? uiState.revealed?.quorum ?? false;
-}
-
 /** Returns whether a code exercise shows its input and output in place of the stage. */
 export function showsExerciseResults({ uiState: { exercise } }: PlaygroundState): boolean {
   return exercise !== null && !exercise.showsStage;

@@ -6,7 +6,7 @@ import type { Lesson, ScriptStep } from './lesson.ts';
 /** The level that a step of a lesson shows, with its subject and Details. The fields are those of a link. */
 export interface StageLook extends Pick<
   SharedUiState,
-  'details' | 'partition' | 'topics' | 'broker' | 'batch' | 'producer' | 'codecs'
+  'details' | 'partition' | 'topics' | 'broker' | 'batch' | 'producer' | 'codecs' | 'failovers'
 > {
   readonly stage: Level;
 }
@@ -23,6 +23,7 @@ export const stageLookParser: Parser<StageLook> = object({
   batch: optional(wholeNumber),
   producer: optional(name),
   codecs: optional(oneOf(...CODEC_SAMPLES)),
+  failovers: optional(flag),
 });
 
 /** Returns the level, subject and Details in a link's or a lesson's UI state. */
@@ -35,9 +36,11 @@ export function stageLookOf({
   batch,
   producer,
   codecs,
+  failovers,
+  quorum,
 }: SharedUiState = {}): StageLook {
   return {
-    stage,
+    stage: quorum === true ? 'controllers' : stage,
     ...(details === undefined ? {} : { details }),
     ...(partition === undefined ? {} : { partition }),
     ...(topics === undefined ? {} : { topics }),
@@ -45,7 +48,26 @@ export function stageLookOf({
     ...(batch === undefined ? {} : { batch }),
     ...(producer === undefined ? {} : { producer }),
     ...(codecs === undefined ? {} : { codecs }),
+    ...(failovers === undefined ? {} : { failovers }),
   };
+}
+
+const CONTROLLERS: StageLook = { stage: 'controllers' };
+
+/** Returns the UI state that a lesson opens with. One that reveals the quorum and names no level opens Controllers. */
+export function openingLookOf({ look = {}, reveals }: Pick<Lesson, 'look' | 'reveals'>): SharedUiState {
+  return look.stage === undefined && reveals?.includes('quorum') === true ? { ...look, ...CONTROLLERS } : look;
+}
+
+/** Returns the look of a paragraph or a task. One that reveals the quorum and has no look opens Controllers. */
+export function lookOfPart({
+  look,
+  reveals,
+}: {
+  readonly look?: StageLook | undefined;
+  readonly reveals?: Lesson['reveals'] | undefined;
+}): StageLook | undefined {
+  return look ?? (reveals?.includes('quorum') === true ? CONTROLLERS : undefined);
 }
 
 export function lookOfStep(step: ScriptStep): StageLook | undefined {
@@ -61,7 +83,8 @@ export function scriptedLookAt(
 }
 
 /** Returns the levels that a lesson shows, starting with its first. */
-export function levelsOf({ look, script = [], situation, task, explanation }: Lesson): readonly Level[] {
-  const later = [...script.map(lookOfStep), ...[...situation, task, ...explanation].map((part) => part.look)];
-  return [stageLookOf(look).stage, ...later.flatMap((one) => one?.stage ?? [])];
+export function levelsOf(lesson: Lesson): readonly Level[] {
+  const { script = [], situation, task, explanation } = lesson;
+  const later = [...script.map(lookOfStep), ...[...situation, task, ...explanation].map(lookOfPart)];
+  return [stageLookOf(openingLookOf(lesson)).stage, ...later.flatMap((one) => one?.stage ?? [])];
 }

@@ -4,7 +4,7 @@ export const SUBJECTS = [
   'consumers',
   // The summary of the control plane, and which broker is the controller.
   'controlPlane',
-  // The controllers or ZooKeeper servers, each as a card.
+  // The controllers or ZooKeeper servers. It opens Controllers, unless the same part names a level.
   'quorum',
   // Each replica's own log end offset and high watermark.
   'offsets',

@@ -4,12 +4,7 @@ import {
   UNASSIGNED_DIRECTORY,
   type MetadataImage,
 } from '../../engine/control-plane/kraft/image/metadata-image.ts';
-import {
-  isSameReplica,
-  type RaftRole,
-  type RaftState,
-  votersOf,
-} from '../../engine/control-plane/kraft/raft/raft-state.ts';
+import { isSameReplica, type RaftRole, votersOf } from '../../engine/control-plane/kraft/raft/raft-state.ts';
 import type { QuorumServerView, LinkView, QuorumView, BrokerView } from '../view.ts';
 import { programOf, type Runner, rolesOf } from '../../engine/machine/runner.ts';
 import type { KRaftServerState } from '../../engine/process/kraft/kraft-state.ts';
@@ -37,14 +32,6 @@ const ROLES: Readonly<Record<RaftRole['name'], QuorumServerView['role']>> = {
 
 function serverOf({ state: { process } }: Runner): KRaftServerState | null {
   return process.state?.kind === 'kraft' ? process.state.state : null;
-}
-
-function votesOf({ role, votedKey, leaderId, config }: RaftState): Pick<QuorumServerView, 'votedFor' | 'candidacy'> {
-  if ('granted' in role)
-    return { candidacy: { isPreVote: role.name === 'Prospective', grantedCount: role.granted.length } };
-  // The winner no longer stores the vote that it gave itself as a candidate.
-  const votedFor = leaderId === config.local.id ? leaderId : votedKey?.id;
-  return votedFor === undefined ? {} : { votedFor };
 }
 
 /** Returns the KRaft controllers. A voter is in the quorum while it follows a running leader that it can reach. */
@@ -75,14 +62,14 @@ export function controllerQuorumOf(world: World, links: readonly LinkView[]): Qu
         role: raft === undefined ? 'none' : ROLES[raft.role.name],
         epoch: raft?.epoch ?? 0,
         logPosition: raft?.log.logEndOffset ?? 0,
-        ...(raft === undefined ? {} : votesOf(raft)),
         ...(voter === undefined ? { isObserver: true } : {}),
         ...(hasLostVote ? { hasLostVote } : {}),
       },
     ];
   });
   const leader = servers.find(({ serverId }) => serverId === active?.config.nodeId);
-  if (leader === undefined || leader.process === 'paused') return { servers, inQuorumCount: 0 };
+  const kind = (known?.raft.voterHistory.length ?? 0) > 0 ? ({ isDynamic: true } as const) : {};
+  if (leader === undefined || leader.process === 'paused') return { servers, inQuorumCount: 0, ...kind };
   const isCutFromLeader = (host: string): boolean =>
     host !== leader.host &&
     links.some(({ a, b, cut }) => cut !== 'no' && [a, b].includes(host) && [a, b].includes(leader.host));
@@ -95,7 +82,7 @@ export function controllerQuorumOf(world: World, links: readonly LinkView[]): Qu
       epoch === leader.epoch &&
       !isCutFromLeader(host),
   );
-  return { servers, inQuorumCount: members.length };
+  return { servers, inQuorumCount: members.length, ...kind };
 }
 
 /** Adds a broker's registration, as the node with the newest committed metadata has it. */

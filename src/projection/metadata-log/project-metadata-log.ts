@@ -8,13 +8,11 @@ import type { KRaftServerConfig } from '../../engine/process/kraft/kraft-state.t
 import type { LogState } from '../../engine/log/log-state.ts';
 import type { Offset } from '../../engine/kernel/units.ts';
 import type { MetadataImage } from '../../engine/control-plane/kraft/image/metadata-image.ts';
-import { mapValues } from '../../engine/kernel/persistent-map.ts';
 import { readRecords, partitionLeaderEpoch } from '../../engine/protocol/record-batch.ts';
 import { NO_CODECS } from '../../engine/kernel/codecs.ts';
 import { metadataRecordJson, controlRecordJson } from '../../engine/protocol/metadata-json.ts';
-import { decodeMetadataRecord, type MetadataRecord } from '../../engine/control-plane/kraft/records/metadata-record.ts';
-import { TOPIC_RESOURCE } from '../../engine/broker/configs/alter-configs.ts';
-import { uuidToBase64 } from '../../engine/log/partition-metadata.ts';
+import { decodeMetadataRecord } from '../../engine/control-plane/kraft/records/metadata-record.ts';
+import { topicNamesOf, topicOf } from './record-topic.ts';
 
 const MAX_ROWS = 200;
 
@@ -39,7 +37,7 @@ const viewOf = memoize(
     highWatermark: Offset,
     image: MetadataImage,
   ): MetadataLogView => {
-    const topicNames = new Map(mapValues(image.topics).map(({ topicId, name }) => [topicId, name]));
+    const topicNames = topicNamesOf(image);
     const rows: MetadataRow[] = [];
     for (const batch of batchesBetween(log, log.logStartOffset, log.logEndOffset))
       for (const row of rowsOfBatch(batch)) {
@@ -74,9 +72,3 @@ const rowsOfBatch = memoize((batch: Uint8Array): readonly Omit<MetadataRow, 'top
     };
   });
 });
-
-function topicOf(record: MetadataRecord, names: ReadonlyMap<string, string>): string | null {
-  if (record.type === 'ConfigRecord')
-    return record.data.resourceType === TOPIC_RESOURCE ? record.data.resourceName : null;
-  return 'topicId' in record.data ? (names.get(record.data.topicId) ?? uuidToBase64(record.data.topicId)) : null;
-}

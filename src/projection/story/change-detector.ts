@@ -56,7 +56,7 @@ const ALWAYS_CHANGES: ReadonlySet<MessageContent['kind']> = new Set([
 
 /**
  * Decides which messages and events change something. It passes each message to the class for its link, which knows what
- * the machines have received so far. Methods named `take…` advance that state, and must see each input once and in order.
+ * the machines have received so far. `StepDetector` describes its methods.
  */
 export class ChangeDetector {
   private readonly watch: StoryWatch;
@@ -79,7 +79,6 @@ export class ChangeDetector {
     this.control = new ControlSteps(watch.focus);
   }
 
-  /** Returns whether an event is a decision. Ask before it is taken. */
   isDecision(record: TraceRecord): boolean {
     const { event } = record;
     const { stage } = this.watch;
@@ -110,7 +109,6 @@ export class ChangeDetector {
       this.metadata.takeElection({ key: `${event.topic}-${event.partition}`, leader: event.leader });
   }
 
-  /** Returns how to draw one part of a message. `request` is what a response answers. */
   takeMessage(message: DescribedPacket, part: MessagePart, request: ClassifiedPart | null): ClassifiedPart {
     const { content } = part;
     const { client, sentUs } = message;
@@ -153,7 +151,6 @@ export class ChangeDetector {
     }
   }
 
-  /** Makes a follower's next Fetch a step, because that is how the leader learns what it has received. */
   expectFetch(client: HostName, key: PartitionKey | null): void {
     if (this.isBroker(client)) this.replicaLinks.expectFetch(client, key);
   }

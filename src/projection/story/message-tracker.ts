@@ -116,6 +116,7 @@ function lostUsOf({ status }: TrackedMessage): InstantUs | null {
 /** A lost heartbeat or a lost empty response changes nothing that the stage shows. */
 export function isDrawnWhenLost({ prominence, part: { content } }: ClassifiedPart): boolean {
   if (prominence === 'labelled') return true;
+  if (content.kind === 'controlPlane') return content.message.type === 'vote';
   return content.link === 'records' && content.kind !== 'other' && !('records' in content && content.records === null);
 }
 

@@ -7,6 +7,8 @@ const TRIP_US = 1_400_000;
 const EFFECT_US = 500_000;
 const LOSS_US = 2_000_000;
 const WAIT_US = 2_000_000;
+/** The wall time for many requests in a row, whose progress the stage draws. */
+const PROGRESS_US = 3_000_000;
 /** A wait that is too short to be named is cut to this. */
 const PAUSE_US = 700_000;
 const NAMED_WAIT_US = 3_000_000;
@@ -78,11 +80,16 @@ function spansOf(step: StoryStep, settleUs: number): readonly PaceSegment[] {
     step,
   });
   if (step.kind === 'decision') return [span(step.atUs, settleUs, EFFECT_US)];
-  const { state, sentUs, arrivesUs } = step.message;
+  const { state, sentUs, arrivesUs, content } = step.message;
   if (state === 'lost') return [span(step.atUs, settleUs * LOST_SETTLES, LOSS_US)];
   // A trip on a slowed link takes as long as a wait.
   const tripUs = arrivesUs - sentUs;
-  return [span(sentUs, tripUs, Math.max(TRIP_US, Math.min(WAIT_US, tripUs))), span(arrivesUs, settleUs, EFFECT_US)];
+  const sinceUs = content.kind === 'controlPlane' ? content.sinceUs : undefined;
+  return [
+    ...(sinceUs === undefined ? [] : [span(sinceUs, sentUs - sinceUs, PROGRESS_US)]),
+    span(sentUs, tripUs, Math.max(TRIP_US, Math.min(WAIT_US, tripUs))),
+    span(arrivesUs, settleUs, EFFECT_US),
+  ];
 }
 
 /** Returns the time of a step's arrival or decision. */

@@ -1,7 +1,6 @@
 import { defaultLink } from '../../engine/machine/network.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { hasUndeliveredResponse, heldPacketsSince, isHeldByServer } from './connections.ts';
-import { describePacket } from './describe-packet.ts';
 import { isDrawnWhenLost, messageOf, type TrackedMessage } from './message-tracker.ts';
 import type { StoryBuilder } from './story-builder.ts';
 import type { StoryMessage, StoryView, StoryWatch } from './story-view.ts';
@@ -77,7 +76,12 @@ function cutMessages(
   return heldPacketsSince(world, world.nowUs - lostForUs - SECOND_US).flatMap((held) => {
     const tripUs = defaultLink(world.topology, held.from, held.to).latencyUs;
     const lostUs = held.sentUs + Math.ceil(tripUs / 2);
-    const described = describePacket(world, watch, { ...held, arrivesUs: held.sentUs + tripUs }, held.sentUs);
+    const described = builder.log.rules.describe(
+      world,
+      watch,
+      { ...held, arrivesUs: held.sentUs + tripUs },
+      held.sentUs,
+    );
     if (described === null || world.nowUs >= lostUs + lostForUs) return [];
     return builder.tracker
       .partsOf(described)

@@ -2,16 +2,15 @@ import { assert } from '../../engine/kernel/assert.ts';
 import type { Codecs } from '../../engine/kernel/codecs.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
-import { serversOf } from '../../engine/world/cluster-image.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { recordsInBatch } from '../focus/log-records.ts';
-import { ChangeDetector } from './change-detector.ts';
 import type { DescribedPacket } from './describe-packet.ts';
 import type { ClassifiedPart, MessagePart } from './message-part.ts';
 import { isDrawnWhenLost, messageOf, MessageTracker, type TrackedMessage } from './message-tracker.ts';
 import { RecordFollower } from './record-follower.ts';
 import { ACTION_US, SAMPLE_PERIOD_US, type StoryFrame } from './story-frame.ts';
 import type { StoryLog } from './story-log.ts';
+import type { StepDetector } from './story-rules.ts';
 import type { CarriedRecords, FollowedRecord, StoryStep } from './story-view.ts';
 
 /** More labels than this cannot be read at once. */
@@ -24,10 +23,10 @@ export class StoryBuilder {
   readonly log: StoryLog;
   readonly steps: StoryStep[] = [];
   readonly tracker = new MessageTracker();
+  readonly changes: StepDetector;
   follower: RecordFollower | null;
   untilUs: InstantUs;
   private readonly codecs: Codecs;
-  private readonly changes: ChangeDetector;
   /** No new sample record is followed before this time. */
   private nextSampleUs: InstantUs = 0;
 
@@ -36,7 +35,7 @@ export class StoryBuilder {
     this.log = log;
     this.codecs = world.codecs;
     this.untilUs = frame.startUs;
-    this.changes = new ChangeDetector(log.watch, frame, serversOf(world));
+    this.changes = log.rules.newDetector(log.watch, frame, world);
     this.follower = frame.sent === null ? null : RecordFollower.ofCommand(frame.sent, log.records);
   }
 
@@ -78,7 +77,7 @@ export class StoryBuilder {
       if (tracked.prominence !== 'labelled') continue;
       this.addStep({ kind: 'message', atUs: sentUs, message: messageOf(tracked) });
       if (part.content.kind === 'fetched' && part.content.records !== null && isDeliverable)
-        this.changes.expectFetch(client, part.key);
+        this.changes.expectFetch?.(client, part.key);
     }
     if (!isDeliverable) this.addLosses(tracker.lose(sentUs, (other) => other === packet));
   }

@@ -6,8 +6,8 @@ import { defaultLink } from '../../engine/machine/network.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { countBelow } from '../packed-list.ts';
 import { RecordHistory } from '../records/record-history.ts';
-import { describePacket, type DescribedPacket } from './describe-packet.ts';
-import { isWatched } from './message-part.ts';
+import type { DescribedPacket } from './describe-packet.ts';
+import type { StoryRules } from './story-rules.ts';
 import type { StoryWatch } from './story-view.ts';
 
 export type LogEntry = { readonly atUs: InstantUs } & (
@@ -31,6 +31,7 @@ const MAX_BYTES = 64 * 1024 * 1024;
 /** The packets and trace events from which a story is derived, for an interval of one branch. */
 export class StoryLog {
   readonly watch: StoryWatch;
+  readonly rules: StoryRules;
   readonly records: RecordHistory;
   fromUs: InstantUs;
   /** Sorted by time. Within an instant, events come first, then changes of the disk, and then messages. */
@@ -40,8 +41,9 @@ export class StoryLog {
   private disk: DiskState | undefined;
 
   /** Starts a log at the world's time, or continues from there with a copy of the earlier part of another. */
-  constructor(watch: StoryWatch, world: World, parent?: StoryLog) {
+  constructor(watch: StoryWatch, rules: StoryRules, world: World, parent?: StoryLog) {
     this.watch = watch;
+    this.rules = rules;
     this.records = new RecordHistory(world, parent?.records);
     this.fromUs = parent?.fromUs ?? world.nowUs;
     this.entries = parent?.entries.slice(0, parent.countBefore(world.nowUs)) ?? [];
@@ -52,18 +54,7 @@ export class StoryLog {
 
   traced(record: TraceRecord, world: World): void {
     this.records.traced(record, world);
-    const { event } = record;
-    const isOfRow =
-      this.watch.stage === 'cluster' && event.type === 'LeaderElected' && this.watch.topics.includes(event.topic);
-    if (
-      !isOfRow &&
-      record.host !== this.watch.producer?.host &&
-      'topic' in event &&
-      'partition' in event &&
-      !isWatched(this.watch, `${event.topic}-${event.partition}`)
-    )
-      return;
-    this.add({ kind: 'trace', atUs: record.id.atUs, record });
+    if (this.rules.isLogged(this.watch, record)) this.add({ kind: 'trace', atUs: record.id.atUs, record });
   }
 
   /** Takes the packets of the step at `world.nowUs`. */
@@ -72,7 +63,7 @@ export class StoryLog {
     for (const packet of packets) {
       const atUs = packet.sentUs < world.nowUs ? retransmittedUs(world, packet) : packet.sentUs;
       if (packet.kind === 'fin' || packet.kind === 'rst') this.add({ kind: 'close', atUs, packet });
-      const described = describePacket(world, this.watch, packet, atUs);
+      const described = this.rules.describe(world, this.watch, packet, atUs);
       if (described !== null) this.add({ kind: 'message', atUs, packet, described });
     }
   }

@@ -2,9 +2,21 @@ import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../../e
 import type { Command } from '../../engine/world/command.ts';
 import type { DiskWatch, ReplicaDiskView } from '../disk/replica-disk-view.ts';
 import type { SenderView, SenderWatch } from '../producer/sender-view.ts';
+import type { ControlMessage } from '../quorum/control-message.ts';
+import type { EnsembleView } from '../quorum/ensemble-view.ts';
+import type { FailoverView } from '../quorum/failover-view.ts';
+import type { RaftView } from '../quorum/raft-view.ts';
 import type { PartitionKey, TraceEvent } from '../view.ts';
 
-export const STORY_STAGES = ['cluster', 'replicas', 'partitions', 'network', 'disk', 'producer'] as const;
+export const STORY_STAGES = [
+  'cluster',
+  'replicas',
+  'partitions',
+  'network',
+  'disk',
+  'producer',
+  'controllers',
+] as const;
 
 /** Disk draws an effect for this long, such as a batch that is struck out, and Auto does not hurry meanwhile. */
 export const DISK_EFFECT_US = 2_000_000;
@@ -25,10 +37,12 @@ export interface StoryWatch {
   readonly disk?: DiskWatch;
   /** This is set for Producer, whose story has only that client's Produce requests. */
   readonly producer?: SenderWatch;
+  /** The times at which the controllers took over whose failovers Controllers compares. */
+  readonly failoversUs?: readonly InstantUs[];
 }
 
-export function isOfCloseUp({ disk, producer }: StoryWatch): boolean {
-  return disk !== undefined || producer !== undefined;
+export function isOfCloseUp({ stage, disk, producer }: StoryWatch): boolean {
+  return stage === 'controllers' || disk !== undefined || producer !== undefined;
 }
 
 /**
@@ -49,6 +63,8 @@ export interface StoryView {
   readonly settleUs: number;
   readonly disk?: ReplicaDiskView;
   readonly producer?: SenderView;
+  readonly controllers?: RaftView | EnsembleView;
+  readonly failovers?: readonly FailoverView[];
 }
 
 export interface StoryCause {
@@ -201,5 +217,12 @@ export type MessageContent =
       readonly offsets: readonly { readonly key: PartitionKey; readonly offset: Offset }[];
     }
   | { readonly link: 'coordinator'; readonly kind: 'endTransaction'; readonly isCommit: boolean }
+  /** A message that only Controllers draws. If it ends many requests in a row, `sinceUs` is when they began. */
+  | {
+      readonly link: 'controller';
+      readonly kind: 'controlPlane';
+      readonly message: ControlMessage;
+      readonly sinceUs?: InstantUs;
+    }
   /** Any other message, which is named by its API. */
   | { readonly link: MessageLink; readonly kind: 'other' };

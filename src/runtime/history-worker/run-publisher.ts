@@ -62,7 +62,7 @@ export class RunPublisher implements HistoryObserver {
     this.createPanels = createPanels;
     this.story = new StoryPublisher(
       (message) => this.post(message),
-      (...args) => this.openPanels().withCloseUp(...args),
+      () => this.openPanels(),
     );
     port.onMessage((message) => this.take(message));
   }

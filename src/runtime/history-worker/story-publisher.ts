@@ -3,6 +3,7 @@ import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import type { Runner } from '../../engine/machine/runner.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { share } from '../../projection/share.ts';
+import { PARTITION_RULES } from '../../projection/story/story-rules.ts';
 import { isOfCloseUp, type StoryView, type StoryWatch } from '../../projection/story/story-view.ts';
 import type { FromViewPort, ToViewPort } from '../api/messages.ts';
 import { BranchStory } from '../history/branch-story.ts';
@@ -13,22 +14,22 @@ import type { WatchedPanels } from './watched-panels.ts';
 
 type StoryRequest = Extract<ToViewPort, { type: 'watchStory' | 'watchPace' | 'findNextStep' }>;
 
-/** Its code is loaded with that of the panels. */
-type CloseUpProjection = WatchedPanels['withCloseUp'];
+/** Returns the code of the close-ups, which is loaded with that of the panels. */
+type CloseUps = () => Pick<WatchedPanels, 'withCloseUp' | 'rulesOf'>;
 
 /** Sends the stage its story, and Auto its plan. Neither costs anything while it is not watched. */
 export class StoryPublisher {
   private readonly post: (message: FromViewPort) => void;
-  private readonly withCloseUp: CloseUpProjection;
+  private readonly closeUps: CloseUps;
   private watch: StoryWatch | null = null;
   private plansPace = false;
   private story: BranchStory | null = null;
   private lookahead: StoryLookahead | null = null;
   private view: StoryView | undefined;
 
-  constructor(post: (message: FromViewPort) => void, withCloseUp: CloseUpProjection) {
+  constructor(post: (message: FromViewPort) => void, closeUps: CloseUps) {
     this.post = post;
-    this.withCloseUp = withCloseUp;
+    this.closeUps = closeUps;
   }
 
   take(message: StoryRequest, shown: BranchView | null): void {
@@ -74,7 +75,9 @@ export class StoryPublisher {
     const { watch } = this;
     const plain = story.viewAt(world);
     const whole =
-      watch !== null && isOfCloseUp(watch) ? this.withCloseUp(plain, world, story.builderAt(world), watch) : plain;
+      watch !== null && isOfCloseUp(watch)
+        ? this.closeUps().withCloseUp(plain, watch, { world, builder: story.builderAt(world), branch: story.line })
+        : plain;
     const view = share(this.view, whole);
     if (view !== this.view) this.post({ type: 'stageStory', view });
     this.view = view;
@@ -100,12 +103,18 @@ export class StoryPublisher {
   }
 
   private storyOf({ line }: BranchView): BranchStory | null {
-    if (this.watch !== null) this.story ??= new BranchStory(line, this.watch);
+    const { watch } = this;
+    if (watch !== null)
+      this.story ??= new BranchStory(
+        line,
+        watch,
+        isOfCloseUp(watch) ? this.closeUps().rulesOf(watch) : PARTITION_RULES,
+      );
     return this.story;
   }
 }
 
-/** The story stays the same while Disk only shows other segments or another batch. */
+/** The story stays the same while Disk only shows other segments or another batch, or Controllers other failovers. */
 function storyNameOf(watch: StoryWatch | null): string {
-  return JSON.stringify(watch && { ...watch, disk: watch.disk?.brokerId });
+  return JSON.stringify(watch && { ...watch, disk: watch.disk?.brokerId, failoversUs: null });
 }

@@ -4,7 +4,7 @@ import { projectClients, type ClientsSnapshot } from '../../projection/clients/p
 import type { ControllersWatch } from '../../projection/controller/controller-view.ts';
 import { projectControllers, type ControllersSnapshot } from '../../projection/controller/project-controllers.ts';
 import { filesSignature, projectFiles, readFilesOf, type FilesWatch } from '../../projection/disk/files-view.ts';
-import { withCloseUp } from '../../projection/story/close-ups/with-close-up.ts';
+import { rulesOf, withCloseUp } from '../../projection/story/close-ups/with-close-up.ts';
 import { metricsSince } from '../../projection/metrics/metrics-since.ts';
 import { projectZnodes, type ZnodesSnapshot } from '../../projection/znodes/project-znodes.ts';
 import { flowPanel } from './flow-panel.ts';
@@ -26,6 +26,7 @@ export interface WatchedPanels {
   /** Resends the metric series in full, because a seek may remove samples. */
   readonly resetSamples: () => void;
   readonly withCloseUp: typeof withCloseUp;
+  readonly rulesOf: typeof rulesOf;
 }
 
 export function watchedPanels(post: (message: FromViewPort) => void, branch: () => BranchView): WatchedPanels {
@@ -139,5 +140,6 @@ export function watchedPanels(post: (message: FromViewPort) => void, branch: () 
     },
     resetSamples,
     withCloseUp,
+    rulesOf,
   };
 }

@@ -264,7 +264,7 @@ test('the story at a time is the same whether it was played in small steps or so
     const view = run.advance(137 + 7 * i);
     played.set(run.nowUs, view);
   }
-  const sought = new BranchStory(run.line, run.story.watch);
+  const sought = new BranchStory(run.line, run.story.watch, run.story.rules);
   for (const [atUs, view] of [...played].toReversed()) expect(sought.viewAt(run.line.worldAt(atUs))).toEqual(view);
 });
 

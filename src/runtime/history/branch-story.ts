@@ -6,6 +6,7 @@ import { projectStory } from '../../projection/story/project-story.ts';
 import { isSameFrame, storyFrameOf } from '../../projection/story/story-frame.ts';
 import { StoryLog } from '../../projection/story/story-log.ts';
 import { StoryBuilder } from '../../projection/story/story-builder.ts';
+import type { StoryRules } from '../../projection/story/story-rules.ts';
 import type { StoryView, StoryWatch } from '../../projection/story/story-view.ts';
 import { runWithCommands, type BranchHistory } from './branch-history.ts';
 
@@ -19,14 +20,16 @@ const KEPT_US = 30_000_000;
 export class BranchStory {
   readonly line: BranchHistory;
   readonly watch: StoryWatch;
+  readonly rules: StoryRules;
   private log: StoryLog | null = null;
   /** The world that has filled the log, or null if that is the head. */
   private replayed: World | null = null;
   private builder: StoryBuilder | null = null;
 
-  constructor(line: BranchHistory, watch: StoryWatch) {
+  constructor(line: BranchHistory, watch: StoryWatch, rules: StoryRules) {
     this.line = line;
     this.watch = watch;
+    this.rules = rules;
   }
 
   traced(record: TraceRecord): void {
@@ -62,7 +65,7 @@ export class BranchStory {
     const startUs = Math.max(line.startUs, storyFrameOf(world).startUs);
     if (this.log === null || startUs < this.log.fromUs || startUs > (this.replayed?.nowUs ?? Infinity)) {
       this.replayed = line.replay(startUs, startUs);
-      this.log = new StoryLog(this.watch, this.replayed);
+      this.log = new StoryLog(this.watch, this.rules, this.replayed);
     }
     const { log, replayed } = this;
     if (replayed !== null && replayed.nowUs < world.nowUs)

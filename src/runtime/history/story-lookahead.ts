@@ -44,7 +44,7 @@ export class StoryLookahead {
     );
     this.startStepCount = world.stepCount;
     this.watch = watch;
-    this.log = new StoryLog(watch, world, story.logAt(world));
+    this.log = new StoryLog(watch, story.rules, world, story.logAt(world));
     this.ahead = restoreWorld(world, checkpointWorld(world));
     this.builder = new StoryBuilder(world, this.log, storyFrameOf(world));
     this.read();

@@ -45,6 +45,7 @@ const FIELD_CODECS: { readonly [Name in ReadableName]: FieldCodec<Name> } = {
   batch: { field: 'batch', write: String, read: readInteger },
   producer: { field: 'producer', write: escapeText, read: unescapeText },
   codecs: { field: 'codecs', write: escapeText, read: unescapeText },
+  failovers: { field: 'failovers', write: String, read: (value) => FLAGS.get(value) ?? value },
   topics: { field: 'topics', write: escapeText, read: unescapeText },
   group: { field: 'group', write: escapeText, read: unescapeText },
   client: {

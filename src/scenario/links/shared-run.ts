@@ -64,7 +64,7 @@ export interface SharedUiState {
   /** The main view. Defaults to the stage. */
   readonly view?: MainView;
   readonly stage?: Level;
-  /** Whether Replicas shows Details. A link that names a level and omits this shows none. */
+  /** Whether Replicas or Controllers shows Details. A link that names a level and omits this shows none. */
   readonly details?: boolean;
   /** The broker whose replica Disk shows. Without this, it is the preferred leader. */
   readonly broker?: number;
@@ -74,11 +74,13 @@ export interface SharedUiState {
   readonly producer?: string;
   /** Set while Producer compares the codecs. The user's own text is not in the link. */
   readonly codecs?: CodecSample;
+  /** Whether Controllers compares the run's failovers. */
+  readonly failovers?: boolean;
   /** The one topic that Cluster shows, or `EVERY_TOPIC`. Without this, it shows all but the internal topics. */
   readonly topics?: string;
   /** The open group in the Partitions view. */
   readonly group?: string;
-  /** Whether the stage shows the controllers or ZooKeeper servers as cards. */
+  /** Earlier releases wrote this for the controllers' cards. If it is true, it opens Controllers, whatever `stage` is. */
   readonly quorum?: boolean;
   readonly flow?: FlowUiState;
   /** The machine, link, group, topic or quorum whose messages the expanded flow shows. */

@@ -144,7 +144,7 @@ const FILTERED = { ...DEFAULT_FLOW, hidden: ['b3'], without: [], zoom: 2 };
 
 test.each([
   ['Partitions', { level: 'partitions', chosenGroup: 'billing' }],
-  ['the controllers’ cards', { showsQuorum: true }],
+  ['Controllers', { level: 'controllers' }],
   ['a filtered flow', { view: 'flow', flow: FILTERED }],
 ] as const)('a link from the beginning opens %s', (_, shown) => {
   const sender = createPlaygroundStore({ language: 'en', theme: 'dark' });

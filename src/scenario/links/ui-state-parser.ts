@@ -95,6 +95,7 @@ export const uiStateParser: Parser<SharedUiState> = object({
   batch: optional(integer({ min: 0, max: Number.MAX_SAFE_INTEGER })),
   producer: optional(name),
   codecs: optional(oneOf(...CODEC_SAMPLES)),
+  failovers: optional(flag),
   topics: optional(name),
   group: optional(name),
   quorum: optional(flag),

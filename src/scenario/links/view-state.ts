@@ -5,8 +5,8 @@ export const MAIN_VIEWS = ['stage', 'flow'] as const;
 
 export type MainView = (typeof MAIN_VIEWS)[number];
 
-/** The levels that show the inside of one machine. */
-export const CLOSE_UPS = ['disk', 'producer'] as const;
+/** The levels that show the inside of one machine, or of the control plane. */
+export const CLOSE_UPS = ['disk', 'producer', 'controllers'] as const;
 
 export type CloseUp = (typeof CLOSE_UPS)[number];
 

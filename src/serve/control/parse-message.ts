@@ -106,6 +106,7 @@ const message = variants('a message', 'type', {
         clients: nullable(names),
         followsSamples: flag,
         producer: optional(object({ host: name, topic: name, partitionCount: integer({ min: 0, max: 100_000 }) })),
+        failoversUs: optional(list(timeUs, 8)),
         disk: optional(
           object({
             brokerId: number,

@@ -5,7 +5,7 @@ import { narratedActionOf } from '../../projection/story/narration/action-report
 import { isAlarm, type NarrationInput, type Report } from '../../projection/story/narration/report.ts';
 import { selectReport } from '../../projection/story/narration/select-report.ts';
 import { playFor, type Pace } from '../../projection/story/play-plan.ts';
-import { BranchStory } from '../../runtime/history/branch-story.ts';
+import { newStory } from '../story-run.ts';
 import { StoryLookahead } from '../../runtime/history/story-lookahead.ts';
 import { englishReport } from '../english-report.ts';
 import { en } from '../../ui/i18n/en.ts';
@@ -89,7 +89,7 @@ function inputOf(state: PlaygroundState): NarrationInput {
 
 function paceOf({ session }: LearnerPage): Pace | null {
   if (session.storyWatch === null) return null;
-  const lookahead = new StoryLookahead(new BranchStory(session.shown.line, session.storyWatch), session.shown.world());
+  const lookahead = new StoryLookahead(newStory(session.shown.line, session.storyWatch), session.shown.world());
   while (lookahead.advance(session.nowUs));
   return { ...lookahead.plan(), maxSpeed: 30 };
 }

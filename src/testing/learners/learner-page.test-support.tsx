@@ -11,7 +11,13 @@ import { Narrator, WithCloseUpReports } from '../../ui/narrator/Narrator.tsx';
 import { Stage } from '../../ui/stage/frame/Stage.tsx';
 import type { LearnerSession } from './learner-session.ts';
 import { installVirtualTimers } from './virtual-timers.ts';
-import { ClusterStage, DiskStage, PartitionsStage, ProducerStage } from '../../ui/stage/frame/levels.ts';
+import {
+  ClusterStage,
+  ControllersStage,
+  DiskStage,
+  PartitionsStage,
+  ProducerStage,
+} from '../../ui/stage/frame/levels.ts';
 import * as shareParts from '../../ui/stage/partitions/lazy-share-parts.ts';
 
 const lazyChunks = [
@@ -19,6 +25,7 @@ const lazyChunks = [
   PartitionsStage,
   DiskStage,
   ProducerStage,
+  ControllersStage,
   WithCloseUpReports,
   ...Object.values(shareParts),
 ];

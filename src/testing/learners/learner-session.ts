@@ -1,4 +1,4 @@
-import { storyViewAt } from '../story-run.ts';
+import { newStory, storyViewAt } from '../story-run.ts';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { issueCommand } from '../../engine/world/world.ts';
@@ -10,7 +10,7 @@ import { RecordedRun } from '../../runtime/history/recorded-run.ts';
 import { fixtureSession, INITIAL_STATUS } from '../fixtures/fixture-session.ts';
 import type { LaneWatch } from '../../projection/focus/lanes-view.ts';
 import type { StoryWatch } from '../../projection/story/story-view.ts';
-import { BranchStory } from '../../runtime/history/branch-story.ts';
+import type { BranchStory } from '../../runtime/history/branch-story.ts';
 import { previousStepUs } from '../../runtime/history/previous-step.ts';
 import type { Packet } from '../../engine/machine/contract.ts';
 import { messageId } from '../../projection/messages.ts';
@@ -128,7 +128,7 @@ export class LearnerSession {
   private publishStory(): void {
     const { storyWatch: watch, shown } = this;
     if (this.story?.line !== shown.line || this.story.watch !== watch)
-      this.story = watch === null ? null : new BranchStory(shown.line, watch);
+      this.story = watch === null ? null : newStory(shown.line, watch);
     if (this.story !== null) this.listener?.stageStory(storyViewAt(this.story, shown.world()));
   }
 

@@ -8,8 +8,7 @@ import { unusualLinksOf } from '../../projection/links.ts';
 import { messageId } from '../../projection/messages.ts';
 import type { StoryMessage, StoryView } from '../../projection/story/story-view.ts';
 import { recordsOfBatch } from '../../projection/world-queries.ts';
-import { BranchStory } from '../../runtime/history/branch-story.ts';
-import { storyViewAt } from '../story-run.ts';
+import { newStory, storyViewAt } from '../story-run.ts';
 import type { LearnerPage } from './learner-page.test-support.tsx';
 import { check } from './properties.ts';
 
@@ -48,7 +47,7 @@ export function checkStory({ playground, session, container }: LearnerPage): voi
 export function checkStoryIsPure({ playground, session }: LearnerPage): void {
   const { stageStory } = playground.store.getState();
   if (session.storyWatch === null) return;
-  const fresh = storyViewAt(new BranchStory(session.shown.line, session.storyWatch), session.shown.world());
+  const fresh = storyViewAt(newStory(session.shown.line, session.storyWatch), session.shown.world());
   check(
     isDeepStrictEqual(fresh, stageStory),
     'the story is a function of the run and the time',

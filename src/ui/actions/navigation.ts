@@ -38,6 +38,7 @@ export function leave(playground: Playground, isFullPage: boolean): void {
   else if (files !== null) setUiState(store, { files: null });
   else if (state.uiState.openBatch !== null && level === 'disk') setUiState(store, { openBatch: null });
   else if (state.uiState.comparedSample !== null && level === 'producer') goToLevel(store, 'producer');
+  else if (state.uiState.comparesFailovers && level === 'controllers') goToLevel(store, level);
   else if (isFullPage && view === 'flow') showView(store, 'stage');
   else if (isFullPage && levelAbove !== undefined && !showsExerciseResults(state)) goToLevel(store, levelAbove);
   else select(store, null);

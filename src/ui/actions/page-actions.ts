@@ -1,5 +1,5 @@
 import type { Playground } from '../../app/playground.ts';
-import { offeredLevels, showLevel } from '../../app/store/levels.ts';
+import { hasDetails, offeredLevels, showLevel } from '../../app/store/levels.ts';
 import { showView } from '../../app/store/panels.ts';
 import { changePreferences, setUiState, type PlaygroundState } from '../../app/store/playground-store.ts';
 import { isBreakItOpen, isTimeAdvancing } from '../../app/store/selectors.ts';
@@ -143,14 +143,19 @@ export const STAGE_ACTIONS = {
   replicas: levelAction('replicas', 'r'),
   disk: levelAction('disk', 'k'),
   producer: levelAction('producer', 'o'),
+  controllers: levelAction('controllers', 'q'),
   details: {
     icon: 'eye',
     label: ({ levels }) => levels.details,
     key: 'd',
     isAvailable: (state) => state.view.network === null && offeredLevels(state).includes('replicas'),
     press: ({ store }) => {
-      const { level, showsDetails } = store.getState().uiState;
-      showLevel(store, { level: 'replicas', showsDetails: level !== 'replicas' || !showsDetails });
+      const state = store.getState();
+      const { level, showsDetails } = state.uiState;
+      showLevel(
+        store,
+        hasDetails(state) ? { level, showsDetails: !showsDetails } : { level: 'replicas', showsDetails: true },
+      );
     },
   },
   inspector: { icon: 'panel', label: ({ panel }) => panel.label, key: 'i', press: toggleInspector },

@@ -10,7 +10,7 @@ import type { Dictionary } from '../i18n/en.ts';
 
 type Groups = readonly (readonly PageActionId[])[];
 
-const LEVELS: readonly PageActionId[] = ['cluster', 'partitions', 'replicas', 'disk', 'producer'];
+const LEVELS: readonly PageActionId[] = ['cluster', 'partitions', 'replicas', 'disk', 'producer', 'controllers'];
 
 const GROUPS: Groups = [
   ['theme', 'projector', 'language'],

@@ -4,9 +4,6 @@ import { expect, onTestFinished, test } from 'vitest';
 import { startPlayground, type Playground } from '../../app/playground.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { pageHost } from '../../app/terminal/page-host.ts';
-import { activeController } from '../../lessons/course/operations/active-controller.ts';
-import { playToOpening } from '../../lessons/play-lesson.test-support.ts';
-import { revealedBy } from '../../lessons/revealed.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import { preloadChunks } from './lazy-chunks.ts';
 import { mountPage } from './mount.tsx';
@@ -39,36 +36,13 @@ async function show(): Promise<Playground> {
 const texts = (selector: string): string[] => Array.from(document.querySelectorAll(selector), (one) => one.textContent);
 const click = (selector: string): Promise<void> => settle(() => document.querySelector<HTMLElement>(selector)?.click());
 
-test('the pill shows the servers as cards, and the marks move to them', async () => {
+test('a server’s mark is on the strip, whose pill opens Controllers', async () => {
   const { store } = await show();
   await settle(() => setUiState(store, { marks: [{ number: 0, target: { kind: 'machine', host: 'zk2' } }] }));
-  expect(texts('.simple-server')).toEqual([]);
   expect(texts('.controller-strip .stage-mark')).toEqual(['•']);
   await click('.control-pill');
   await click('[role=menuitem]');
-  expect(texts('.simple-server h2')).toEqual(['zk1', 'zk2', 'zk3']);
-  expect(texts('.controller-strip .stage-mark')).toEqual([]);
-  expect(texts('[aria-label=zk2] .stage-mark')).toEqual(['•']);
-});
-
-test('the cards follow an election of the controllers', async () => {
-  const { store } = await show();
-  const run = playToOpening(activeController, activeController.run.seed);
-  const active = () => run.view().quorum.servers.find(({ role }) => role === 'leading');
-  await settle(() => setUiState(store, { revealed: revealedBy(activeController, [], true) }));
-  run.give({ type: 'killProcess', machine: active()?.host ?? '' });
-  const seen: string[] = [];
-  for (let steps = 0; steps < 400 && seen.every((text) => !text.startsWith('active')); steps++) {
-    run.runTo(run.nowUs + 100_000);
-    await settle(() => store.setState({ view: run.view() }));
-    seen.push(...texts('.simple-server p'));
-  }
-  expect(seen.join()).toMatch(/has 1 of 3 pre-votes.*has 1 of 3 votes/);
-  expect(texts('.simple-server p').toSorted()).toEqual([
-    `active · epoch ${active()?.epoch} · voted for itself`,
-    `electing · epoch ${active()?.epoch} · voted for controller ${active()?.serverId}`,
-    'killed',
-  ]);
+  expect(store.getState().uiState.level).toBe('controllers');
 });
 
 test('the timeline keeps early events in view', async () => {

@@ -14,12 +14,7 @@ export const controlPlaneEn = {
     failures === 0
       ? 'One controller stores the metadata. If it fails, no leader can be elected.'
       : `${controllers} controllers store the metadata and tolerate ${pluralize(failures, 'failure')}.`,
-  showServers: { zookeeper: 'Show the ZooKeeper servers', kraft: 'Show the controllers' },
-  hideServers: { zookeeper: 'Hide the ZooKeeper servers', kraft: 'Hide the controllers' },
-  votedFor: (name: string) => `voted for ${name.toLowerCase()}`,
-  votedForItself: 'voted for itself',
-  votes: (count: number, voters: number) => `has ${count} of ${voters} votes`,
-  preVotes: (count: number, voters: number) => `has ${count} of ${voters} pre-votes`,
+  showLevel: 'Show the controllers',
   observer: 'observer',
   electing: 'electing',
   epoch: 'Epoch',

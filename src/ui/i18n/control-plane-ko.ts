@@ -14,12 +14,7 @@ export const controlPlaneKo: Dictionary['controlPlane'] = {
     failures === 0
       ? '컨트롤러 한 대가 메타데이터를 저장합니다. 장애가 나면 리더를 선출할 수 없습니다.'
       : `컨트롤러 ${controllers}대가 메타데이터를 저장하고 ${failures}대 장애를 허용합니다.`,
-  showServers: { zookeeper: '주키퍼 서버 보기', kraft: '컨트롤러 보기' },
-  hideServers: { zookeeper: '주키퍼 서버 숨기기', kraft: '컨트롤러 숨기기' },
-  votedFor: (name) => `${name}에 투표`,
-  votedForItself: '자신에게 투표',
-  votes: (count, voters) => `${voters}표 중 ${count}표 획득`,
-  preVotes: (count, voters) => `예비 투표 ${voters}표 중 ${count}표 획득`,
+  showLevel: '컨트롤러 보기',
   observer: '옵저버',
   electing: '선출 중',
   epoch: '에포크',

@@ -1,6 +1,13 @@
 export const levelsEn = {
   label: 'Level',
-  names: { cluster: 'Cluster', partitions: 'Partitions', replicas: 'Replicas', disk: 'Disk', producer: 'Producer' },
+  names: {
+    cluster: 'Cluster',
+    partitions: 'Partitions',
+    replicas: 'Replicas',
+    disk: 'Disk',
+    producer: 'Producer',
+    controllers: 'Controllers',
+  },
   closeUp: 'Close-up',
   producer: 'Producer to show',
   replica: 'Replica to show',

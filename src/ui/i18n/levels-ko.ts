@@ -2,7 +2,14 @@ import type { Dictionary } from './en.ts';
 
 export const levelsKo: Dictionary['levels'] = {
   label: '보기 수준',
-  names: { cluster: '클러스터', partitions: '파티션', replicas: '복제본', disk: '디스크', producer: '프로듀서' },
+  names: {
+    cluster: '클러스터',
+    partitions: '파티션',
+    replicas: '복제본',
+    disk: '디스크',
+    producer: '프로듀서',
+    controllers: '컨트롤러',
+  },
   closeUp: '내부 보기',
   producer: '표시할 프로듀서',
   replica: '표시할 복제본',

@@ -3,6 +3,8 @@ import { diskEn } from './disk-en.ts';
 import { diskReportsEn } from './disk-reports-en.ts';
 import { producerEn } from './producer-en.ts';
 import { producerReportsEn } from './producer-reports-en.ts';
+import { controllersEn } from './controllers-en.ts';
+import { controllersReportsEn } from './controllers-reports-en.ts';
 import { clientsEn } from './clients-en.ts';
 import { codeEn } from './code-en.ts';
 import { codecComparisonEn } from './codec-comparison-en.ts';
@@ -45,6 +47,8 @@ export const panelStringsEn = {
   diskReports: diskReportsEn,
   producer: producerEn,
   producerReports: producerReportsEn,
+  controllers: controllersEn,
+  controllersReports: controllersReportsEn,
   clients: clientsEn,
   stageMenu: stageMenuEn,
   inspector: overviewEn,

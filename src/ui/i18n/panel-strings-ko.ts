@@ -3,6 +3,8 @@ import { diskKo } from './disk-ko.ts';
 import { diskReportsKo } from './disk-reports-ko.ts';
 import { producerKo } from './producer-ko.ts';
 import { producerReportsKo } from './producer-reports-ko.ts';
+import { controllersKo } from './controllers-ko.ts';
+import { controllersReportsKo } from './controllers-reports-ko.ts';
 import { clientsKo } from './clients-ko.ts';
 import { codeKo } from './code-ko.ts';
 import { codecComparisonKo } from './codec-comparison-ko.ts';
@@ -45,6 +47,8 @@ export const panelStringsKo: PanelStrings = {
   diskReports: diskReportsKo,
   producer: producerKo,
   producerReports: producerReportsKo,
+  controllers: controllersKo,
+  controllersReports: controllersReportsKo,
   clients: clientsKo,
   stageMenu: stageMenuKo,
   inspector: overviewKo,

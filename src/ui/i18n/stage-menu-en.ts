@@ -2,6 +2,11 @@
 export const stageMenuEn = {
   inspect: 'Inspect',
   showDisk: 'Show its disk',
+  voters: {
+    add: 'Add to the voters',
+    remove: 'Remove from the voters',
+    removeOldDisk: 'Remove its old disk from the voters',
+  },
   showProducer: 'Show its batches',
   showFiles: 'Show its files',
   code: 'Show code',

@@ -5,6 +5,7 @@ import type { stageMenuEn } from './stage-menu-en.ts';
 export const stageMenuKo: Widened<typeof stageMenuEn> = {
   inspect: '인스펙터에서 보기',
   showDisk: '디스크 보기',
+  voters: { add: '투표자로 추가', remove: '투표자에서 제거', removeOldDisk: '예전 디스크를 투표자에서 제거' },
   showProducer: '배치 보기',
   showFiles: '파일 보기',
   code: '코드 보기',

@@ -111,14 +111,12 @@ test('a teacher’s lesson is completed by keyboard, and is shared on its own se
   expect(await page.linkFrom('Share this lesson')).toMatch(/#\/1\/lesson\/~[^?]+$/);
 });
 
-test('the controllers elect a new active controller on their cards', async () => {
+test('a lesson that reveals the quorum opens Controllers, where a new active controller is elected', async () => {
   const page = await openLink('#/1/lesson/active-controller?mode=kraft');
-  const active = '.simple-server[data-role=leading]';
   await page.startTask();
-  await page.clickOn(`${active} [aria-label^="Kill controller"]`);
+  await page.clickOn('[data-controller="102"] [aria-label^="Kill controller"]');
   await page.untilText('.lesson-verdict', /./);
-  const name = document.querySelector(active)?.getAttribute('aria-label');
-  await page.untilText('.simple-server[data-role=following]', new RegExp(`voted for ${name}`, 'i'));
+  await page.untilText('.election[data-stage=won] .candidates', /^Won by controller 10[13]$/);
 });
 
 test('a dead end rewinds to before its cause', async () => {

@@ -17,6 +17,7 @@ import {
   type MenuEntry,
   type MenuItem,
 } from './menu-entries.ts';
+import { controllersLevelItem, voterItem } from './quorum-entries.ts';
 import { networkEntries } from './network-entries.ts';
 import { ZONE_ICONS, zoneActionsOf } from './zone-actions.ts';
 
@@ -25,6 +26,8 @@ export function machineEntries(context: MenuContext, host: string, at: ViewportP
   const { playground, strings, view } = context;
   const { stageMenu } = strings;
   const hasFiles = storesFiles(view, host);
+  const isOfControlPlane =
+    view.quorum.servers.some((row) => row.host === host) || brokerByHost(view, host)?.isController === true;
   const actions = machineActions(view, host);
   const itemsOf = (isWanted: (action: MachineAction) => boolean): readonly MenuItem[] =>
     actions.filter(isWanted).map((action) => ({
@@ -38,6 +41,7 @@ export function machineEntries(context: MenuContext, host: string, at: ViewportP
   return [
     ...diskLevelItem(context, host),
     ...producerLevelItem(context, host),
+    ...(isOfControlPlane ? controllersLevelItem(context) : []),
     ...only(hasFiles, {
       id: 'files',
       icon: 'list',
@@ -48,6 +52,7 @@ export function machineEntries(context: MenuContext, host: string, at: ViewportP
     }),
     inspectItem(context, { kind: 'machine', host }),
     ...clientEntries(context, host),
+    ...voterItem(context, host),
     SEPARATOR,
     ...itemsOf((action) => action.id !== 'isolate' && !isDiskFault(action)),
     SEPARATOR,

@@ -1,10 +1,12 @@
 import type { ViewportPoint } from '../../app/store/menus-and-dialogs.ts';
+import { controllersLevelOf, showLevel } from '../../app/store/levels.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
-import { isQuorumShown } from '../../app/store/selectors.ts';
 import { serverRoleText } from '../i18n/quorum-status.ts';
 import {
   inspectItem,
+  issuing,
   machineName,
+  only,
   SEPARATOR,
   type MenuContext,
   type MenuEntry,
@@ -17,14 +19,8 @@ export function quorumEntries(context: MenuContext, at: ViewportPoint): readonly
   const { playground, strings, view } = context;
   const { store } = playground;
   const { mode } = view.run;
-  const isShown = isQuorumShown(store.getState());
   return [
-    {
-      id: 'cards',
-      icon: 'eye',
-      text: strings.controlPlane[isShown ? 'hideServers' : 'showServers'][mode],
-      press: () => setUiState(store, { showsQuorum: !isShown }),
-    },
+    ...controllersLevelItem(context),
     inspectItem(context, { kind: 'quorum' }),
     {
       id: 'why',
@@ -45,4 +41,29 @@ export function quorumEntries(context: MenuContext, at: ViewportPoint): readonly
     SEPARATOR,
     ...modeSwitchAction(playground, strings),
   ];
+}
+
+export function controllersLevelItem({ playground: { store }, strings }: MenuContext): readonly MenuItem[] {
+  return only(controllersLevelOf(store.getState()) !== undefined, {
+    id: 'controllersLevel',
+    icon: 'hexagon',
+    text: strings.controlPlane.showLevel,
+    needsPage: true,
+    press: () => showLevel(store, { level: 'controllers' }),
+  });
+}
+
+/** Returns the item that adds a controller to the voters of a dynamic quorum, or removes it. */
+export function voterItem(context: MenuContext, host: string): readonly MenuItem[] {
+  const { quorum } = context.view;
+  const server = quorum.servers.find((row) => row.host === host);
+  if (server === undefined || quorum.isDynamic !== true) return [];
+  const { voters } = context.strings.stageMenu;
+  const controllerId = server.serverId;
+  if (server.isObserver === true) {
+    const command = { type: 'addRaftVoter', controllerId, host } as const;
+    return [{ id: 'addVoter', icon: 'plus', text: voters.add, ...issuing(context, [command]) }];
+  }
+  const text = server.hasLostVote === true ? voters.removeOldDisk : voters.remove;
+  return [{ id: 'removeVoter', icon: 'minus', text, ...issuing(context, [{ type: 'removeRaftVoter', controllerId }]) }];
 }

@@ -47,6 +47,8 @@ const NOTICE_POLICY: { readonly [Type in Command['type']]?: 'answer' | 'refusal'
   createPartitions: 'refusal',
   createTopic: 'refusal',
   resetOffsets: 'refusal',
+  addRaftVoter: 'refusal',
+  removeRaftVoter: 'refusal',
   beginTransaction: 'refusal',
   commitTransaction: 'refusal',
   abortTransaction: 'refusal',

@@ -1,5 +1,6 @@
 import { useEffect, useRef, type MouseEvent, type ReactNode, type Ref } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { controllersLevelOf } from '../../app/store/levels.ts';
 import { isDefaultCluster } from '../../app/store/selectors.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { StageButtons } from './StageButtons.tsx';
@@ -12,6 +13,8 @@ import type { ReportSource, ShownReport } from './use-report.ts';
 import { useStepCollection } from './use-steps.ts';
 import { nameOf } from '../../projection/story/narration/action-story.ts';
 import { setUiState } from '../../app/store/playground-store.ts';
+import { controllerBefore } from '../../projection/story/narration/cluster-effects.ts';
+import { openLevel } from '../stage/shared/open-level.ts';
 import { useGuard } from '../components/use-guard.ts';
 
 interface NarratorButtonsProps {
@@ -54,6 +57,7 @@ export function NarratorButtons({ report, source, offer, isWelcome = false, onSt
   return (
     <div className="narrator-buttons">
       {offer}
+      <ControllersOffer />
       {suggestion === null || offer !== undefined ? null : (
         <button
           key={suggestion.kind}
@@ -96,6 +100,28 @@ export function NarratorButtons({ report, source, offer, isWelcome = false, onSt
       <LastButton ref={last} report={report} onStartCourse={isWelcome ? onStartCourse : undefined} />
     </div>
   );
+}
+
+/** Offers Controllers while the latest action is a fault or a repair of the control plane. */
+function ControllersOffer() {
+  const { store } = usePage().playground;
+  const { showLevel } = useStrings().controlPlane;
+  const isOffered = usePlayground((state) => {
+    const { view, uiState, stageStory } = state;
+    const { host = null, atUs = 0 } = stageStory?.cause ?? {};
+    if (host === null || uiState.lesson !== null || controllersLevelOf(state) === undefined) return false;
+    return view.quorum.servers.some((row) => row.host === host) || host === controllerBefore({ view, atUs });
+  });
+  return isOffered ? (
+    <button
+      type="button"
+      className="btn level-offer"
+      onClick={(event) => openLevel(store, { level: 'controllers' }, event.currentTarget)}
+    >
+      <Icon name="hexagon" size={14} />
+      {showLevel}
+    </button>
+  ) : null;
 }
 
 interface LastButtonProps extends Pick<NarratorButtonsProps, 'report' | 'onStartCourse'> {

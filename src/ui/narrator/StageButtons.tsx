@@ -1,18 +1,18 @@
-import { showLevel } from '../../app/store/levels.ts';
+import { hasDetails, showLevel } from '../../app/store/levels.ts';
 import { sidePanelOf, toggleSteps } from '../../app/store/panels.ts';
 import { Icon } from '../components/Icon.tsx';
-import { isFirstScreen, showsNetwork } from '../../app/store/selectors.ts';
+import { isFirstScreen } from '../../app/store/selectors.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { InspectorButton } from '../components/InspectorButton.tsx';
 
 /** The buttons of the steps and the Inspector, and the Details switch, which the first screen keeps back. */
 export function StageButtons() {
-  const hasDetails = usePlayground((state) => state.uiState.level === 'replicas' && !showsNetwork(state));
+  const hasSwitch = usePlayground(hasDetails);
   if (usePlayground(isFirstScreen)) return null;
   return (
     <>
       <StepsButton />
-      {hasDetails ? <DetailsSwitch /> : null}
+      {hasSwitch ? <DetailsSwitch /> : null}
       <InspectorButton />
     </>
   );
@@ -50,7 +50,7 @@ function DetailsSwitch() {
       className="details-switch"
       aria-checked={isOn}
       title={levels.detailsHint}
-      onClick={() => showLevel(store, { level: 'replicas', showsDetails: !isOn })}
+      onClick={() => showLevel(store, { level: store.getState().uiState.level, showsDetails: !isOn })}
     >
       <i />
       {levels.details}

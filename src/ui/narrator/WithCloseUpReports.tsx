@@ -21,7 +21,7 @@ export function WithCloseUpReports({ level, ofCluster, children }: WithCloseUpRe
   const { playground } = usePage();
   const panelStrings = usePanelStrings();
   const strings = useNarrationStrings();
-  const { report, isOffered, offerText, offeredCommands } = CLOSE_UP_NARRATIONS[level];
+  const { report, offer } = CLOSE_UP_NARRATIONS[level];
   const source = useMemo(
     () =>
       memoize((state: PlaygroundState) =>
@@ -29,15 +29,16 @@ export function WithCloseUpReports({ level, ofCluster, children }: WithCloseUpRe
       ),
     [report, ofCluster, strings, panelStrings],
   );
-  const offer = (
-    <button
-      type="button"
-      className="btn next-experiment"
-      onClick={() => sendCommands(playground, offeredCommands(playground.store.getState()))}
-    >
+  const text = usePlayground((state) => offer(state, panelStrings)?.text);
+  const accept = (): void => {
+    const state = playground.store.getState();
+    sendCommands(playground, offer(state, panelStrings)?.commands(state) ?? []);
+  };
+  const button = (
+    <button type="button" className="btn next-experiment" onClick={accept}>
       <Icon name="flag" size={15} />
-      {offerText(panelStrings)}
+      {text}
     </button>
   );
-  return children(source, usePlayground(isOffered) ? offer : undefined);
+  return children(source, text === undefined ? undefined : button);
 }

@@ -1,4 +1,5 @@
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
+import type { Command } from '../../engine/world/command.ts';
 import { isAbout, type ReportSubject } from '../../projection/story/narration/report-subject.ts';
 import { isAlarm, type NarrationInput, type Report, type ReportText } from '../../projection/story/narration/report.ts';
 import { alarmOf } from '../../projection/story/narration/select-report.ts';
@@ -8,12 +9,25 @@ import type { View } from '../../projection/view.ts';
 /** An outcome elsewhere in the cluster has the headline for this long before the close-up gets it back. */
 const OTHER_OUTCOME_US = 4_000_000;
 
+const ROLES = { event: 'outcome', step: 'wait', routine: 'state', subject: 'state' } as const;
+
 /** Something that is true of the machine in a close-up. */
 export interface CloseUpReport extends ReportText {
   readonly atUs: number;
-  /** An `event` is shown in place of the cluster's story. A `routine` report waits until that has been told. */
-  readonly rank: 'event' | 'routine';
+  /**
+   * An `event` is shown in place of the cluster's story, and so is a `step`, which leads on to another. A `routine` report waits until that has been told. A
+   * `subject` report is shown only beside a lesson's paragraph that is about it.
+   */
+  readonly rank: 'event' | 'step' | 'routine' | 'subject';
   readonly about: readonly ReportSubject[];
+  /** What Why? explains, if that is not the question of the report on the cluster. */
+  readonly question?: Report['question'];
+}
+
+/** An action that a close-up suggests. */
+export interface Offer {
+  readonly text: string;
+  readonly commands: (state: PlaygroundState) => readonly Command[];
 }
 
 /** Returns the first of a close-up's reports that outranks the report on the cluster, or else that report. */
@@ -23,21 +37,22 @@ export function chooseReport(
   ofCluster: Report,
   reports: readonly CloseUpReport[],
 ): Report {
-  const own = reports.find((report) => isAbout(report, uiState.subjects) && outranks(report, ofCluster, view));
+  const own = reports
+    .filter(({ rank }) => rank !== 'subject' || uiState.subjects !== null)
+    .find((report) => isAbout(report, uiState.subjects) && outranks(report, ofCluster, view));
   if (own === undefined) return ofCluster;
   // Until a lesson's prediction is made, an explanation could give the answer away.
   const detail = uiState.lesson !== null && uiState.commandsRejected !== null ? '' : own.detail;
-  // An outage or a loss stays in view, except beside a lesson's paragraph.
-  const alarm = uiState.subjects === null ? alarmOf(input) : '';
+  // An outage or a loss stays in view, except beside a lesson's paragraph. Controllers draws the outage itself.
+  const alarm = uiState.subjects === null && uiState.level !== 'controllers' ? alarmOf(input) : '';
   const loss = ofCluster.priority === 'loss' ? ofCluster.headline : '';
-  const isEvent = own.rank === 'event';
   return {
     headline: own.headline,
     detail: [...new Set([loss, detail, alarm])].filter((text) => text !== '').join(' '),
-    role: isEvent ? 'outcome' : 'state',
-    priority: isEvent ? 'reaction' : 'routine',
+    role: ROLES[own.rank],
+    priority: ROLES[own.rank] === 'state' ? 'routine' : 'reaction',
     atUs: own.atUs,
-    question: ofCluster.question,
+    question: own.question ?? ofCluster.question,
     about: own.about,
   };
 }
@@ -46,7 +61,7 @@ function outranks({ rank, atUs }: CloseUpReport, other: Report, { nowUs, command
   if (other.headline === '') return true;
   const actionUs = commands.action?.atUs ?? -Infinity;
   // A later action is acknowledged first.
-  if (rank === 'event') return atUs >= actionUs || nowUs >= actionUs + READING_US;
+  if (ROLES[rank] !== 'state') return atUs >= actionUs || nowUs >= actionUs + READING_US;
   if (isAlarm(other) || other.role === 'cause' || other.role === 'wait') return false;
   return other.role === 'state'
     ? other.priority === 'background' || other.priority === 'routine' || atUs > 0

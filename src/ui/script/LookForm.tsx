@@ -29,6 +29,7 @@ export function LookForm({ step, onChange }: LookFormProps) {
     const level = value === WITH_DETAILS ? 'replicas' : LEVELS.find((name) => name === value);
     if (level === undefined) return onChange(withoutLook);
     const state = store.getState();
+    if (level === 'controllers') return change({ stage: level });
     if (level === 'producer') {
       const producer = look?.producer ?? shownSender(state)?.host;
       return change({ stage: level, ...(producer === undefined ? {} : { producer }) });
@@ -48,7 +49,13 @@ export function LookForm({ step, onChange }: LookFormProps) {
     <div className="script-row">
       <ValueInput
         label={script.shows}
-        value={look === undefined ? UNCHANGED : look.details === true ? WITH_DETAILS : look.stage}
+        value={
+          look === undefined
+            ? UNCHANGED
+            : look.details === true && look.stage === 'replicas'
+              ? WITH_DETAILS
+              : look.stage
+        }
         options={[
           [UNCHANGED, script.sameLevel],
           ...LEVELS.map((name) => [name, levels.names[name]] as const),
@@ -56,7 +63,7 @@ export function LookForm({ step, onChange }: LookFormProps) {
         ]}
         onCommit={chooseLevel}
       />
-      {look === undefined ? null : subject === 'topics' ? (
+      {look === undefined || subject === 'controlPlane' ? null : subject === 'topics' ? (
         <ValueInput
           key={subject}
           label={stage.simple.topic}

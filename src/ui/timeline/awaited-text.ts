@@ -16,6 +16,10 @@ function decisionText(event: TraceEvent, strings: Strings): string {
       return strings.brokerSession(event.brokerId);
     case 'ZooKeeperSessionClosed':
       return event.expired ? strings.zooKeeperSession : strings.nextStep;
+    case 'ZooKeeperSessionExpiring':
+      return strings.zooKeeperSession;
+    case 'RaftRoleChanged':
+      return strings.timeout;
     case 'GroupMemberRemoved':
       return event.reason === 'sessionExpired' ? strings.memberSession(event.clientId) : strings.memberRemoved;
     case 'ShareMemberRemoved':
@@ -53,7 +57,7 @@ function messageText(
   if (content.kind === 'alterIsr') return strings.isrChange;
   const brokerId = brokerIdOf(servers, client);
   if (content.kind === 'register' && brokerId !== null) return strings.register(brokerId);
-  if (content.link === 'session') return strings.nextStep;
+  if (content.link === 'session' || content.kind === 'controlPlane') return strings.nextStep;
   if (api.endsWith('Heartbeat') && content.link === 'coordinator') return strings.heartbeat(client);
   return isResponse
     ? strings.response(api)

@@ -68,7 +68,7 @@ export function nextExperiment(input: ExperimentInput): Experiment | null {
 function lossOfAcknowledgedRecord({ view, stage, partition, tried }: ExperimentInput): readonly Experiment[] {
   const { key, topic, leader, isr } = partition;
   const hasAcksOne = view.producers.some((row) => row.topic === topic && row.process === 'running' && row.acks === 1);
-  if (!hasAcksOne || stage === 'partitions' || leader === null || isr.length < 2) return [];
+  if (!hasAcksOne || stage === 'partitions' || stage === 'controllers' || leader === null || isr.length < 2) return [];
   const host = brokerHost(leader);
   const { kind } = diagnosisOf(partition, view);
   if (kind === 'healthy')
@@ -114,7 +114,8 @@ function repairs({ view, partition }: ExperimentInput): readonly Experiment[] {
 function experiments({ view, stage, partition }: ExperimentInput): readonly Experiment[] {
   const { topic, leader } = partition;
   const { kind } = diagnosisOf(partition, view);
-  if (kind !== 'healthy' && kind !== 'underReplicated') return [];
+  // Controllers offers its own experiments.
+  if ((kind !== 'healthy' && kind !== 'underReplicated') || stage === 'controllers') return [];
   const consumers = view.consumers.filter((row) => row.topic === topic && row.process === 'running');
   const group = consumers.find((row) => row.group !== null)?.group;
   const members = consumers.filter((row) => row.group === group);

@@ -56,7 +56,19 @@ export interface ReportSubject {
     /** The sequence number that a leader expects next. */
     | 'nextSequence'
     /** A row of the comparison of codecs. */
-    | 'codec';
+    | 'codec'
+    /** The parts of the control plane that only Controllers draws. A znode and a watch are named by their path. */
+    | 'metadataLog'
+    | 'metadataRecord'
+    | 'metadataHighWatermark'
+    | 'snapshot'
+    | 'election'
+    | 'observer'
+    | 'ensemble'
+    | 'znode'
+    | 'watch'
+    | 'controllerSteps'
+    | 'failovers';
   readonly host?: HostName;
   /** The other end of a link. */
   readonly peer?: HostName;
@@ -64,7 +76,7 @@ export interface ReportSubject {
   readonly offset?: number;
   readonly groupId?: string;
   readonly rack?: string;
-  /** The name of a codec. */
+  /** The name of a codec, or the path of a znode. */
   readonly name?: string;
 }
 

@@ -48,7 +48,8 @@ function quorumProgress({ view, strings }: AnyAction): Progress | null {
   );
 }
 
-function canElectQuorumLeader({ quorum, links }: View): boolean {
+/** Returns whether some running voter can reach a majority. */
+export function canElectQuorumLeader({ quorum, links }: View): boolean {
   const up = quorum.servers.filter(
     (server) => canVote(server) && (server.process === 'starting' || isServing(server.process)),
   );

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { usePage, usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import type { MetadataLogView, MetadataRow } from '../../../projection/metadata-log/metadata-log-view.ts';
-import { summarizeRecord } from './summarize-record.ts';
+import { summarizeRecord } from '../../i18n/summarize-record.ts';
 
 /** Shows a controller's metadata log, or the active controller's, as decoded records, and subscribes only while it is mounted. */
 export function MetadataPanel({ host }: { readonly host: string | null }) {

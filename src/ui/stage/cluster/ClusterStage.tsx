@@ -1,13 +1,11 @@
 import { memo, useRef, type CSSProperties, type RefObject } from 'react';
-import { isQuorumShown } from '../../../app/store/selectors.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { ActionMenu } from '../../components/ActionMenu.tsx';
-import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
+import { usePanelStrings } from '../../context/playground-context.tsx';
 import { useSize, type Size } from '../../interactions/use-size.ts';
 import type { DrawingProps } from '../shared/drawing-props.ts';
 import { CurrentMessage } from '../motion/CurrentMessage.tsx';
 import { LessonMarks } from '../shared/CardParts.tsx';
-import { QuorumCards } from '../simple/QuorumCards.tsx';
 import { AddButton, useAdditions } from './AddButtons.tsx';
 import { CELL_ICONS } from './cell-look.ts';
 import { ClientCards } from './ClientCards.tsx';
@@ -24,17 +22,11 @@ export const ClusterStage = memo(function ClusterStage({ isEmbedded }: DrawingPr
   const strings = usePanelStrings().cluster;
   const area = useRef<HTMLDivElement>(null);
   const size = useSize(area);
-  const showsQuorum = usePlayground(isQuorumShown);
   return (
-    <section
-      className={showsQuorum ? 'cluster-stage with-quorum' : 'cluster-stage'}
-      aria-label={strings.label}
-      data-drawing
-    >
+    <section className="cluster-stage" aria-label={strings.label} data-drawing>
       <div ref={area} className="cluster-area">
         {size === null ? null : <Scene root={area} size={size} isEmbedded={isEmbedded} />}
       </div>
-      {showsQuorum ? <QuorumCards /> : null}
     </section>
   );
 });

@@ -1,4 +1,5 @@
 import { memo } from 'react';
+import { controllersLevelOf } from '../../../app/store/levels.ts';
 import { useShallow } from 'zustand/react/shallow';
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 import { brokerByHost, isTaught, linkBetween } from '../../../app/store/selectors.ts';
@@ -77,7 +78,9 @@ export const ClusterStrip = memo(function ClusterStrip({ frame, columns }: Strip
         <button
           type="button"
           className="strip-name"
-          onClick={(event) => openSubject(store, { kind: 'quorum' }, event.currentTarget)}
+          onClick={(event) =>
+            openSubject(store, { kind: 'quorum' }, event.currentTarget, controllersLevelOf(store.getState()))
+          }
         >
           {stage.simple.strip.names[mode]}
           <Icon name="chevronRight" size={10} />

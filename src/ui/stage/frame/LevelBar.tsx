@@ -19,6 +19,7 @@ import { usePage, usePlayground, useStrings } from '../../context/playground-con
 import { useIsPhone } from '../../interactions/use-is-phone.ts';
 import { LEVEL_DECLARATIONS } from './levels.ts';
 import { LevelTabs } from './LevelTabs.tsx';
+import { ControlPlanePill } from '../simple/TopicLine.tsx';
 import { below } from '../shared/CardParts.tsx';
 
 /** The tabs of the levels, and the menu that chooses what the open level shows. */
@@ -51,6 +52,7 @@ const SUBJECT_MENUS = {
   partition: PartitionChoice,
   replica: ReplicaChoice,
   producer: ProducerChoice,
+  controlPlane: ControlPlanePill,
 } as const;
 
 function TopicFilter() {

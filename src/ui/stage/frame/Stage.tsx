@@ -44,11 +44,12 @@ export function Stage({ isEmbedded = false }: { readonly isEmbedded?: boolean })
 /** Without a topic there are no partitions to draw, and Replicas offers to create one. */
 function drawnLevel(state: PlaygroundState): Level {
   const { level } = state.uiState;
-  return level !== 'cluster' && level !== 'producer' && focusPartition(state) === null ? 'replicas' : level;
+  return (level === 'partitions' || level === 'disk') && focusPartition(state) === null ? 'replicas' : level;
 }
 
 /** Returns whether the stage is still waiting for the records and messages that it has asked for. */
 function awaitsRecords(state: PlaygroundState): boolean {
-  if (focusPartition(state) === null) return false;
+  if (focusPartition(state) === null && state.uiState.level !== 'controllers') return false;
+  if (showsNetwork(state) && state.uiState.level === 'controllers') return state.stageStory === null;
   return state.stageStory === null || !LEVEL_DECLARATIONS[state.uiState.level].hasRecords(state);
 }

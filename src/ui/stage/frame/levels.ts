@@ -2,13 +2,19 @@ import type { ComponentType } from 'react';
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 import { shownDisk } from '../../../app/store/shown-disk.ts';
 import { drawnSender, shownSender } from '../../../app/store/shown-producer.ts';
-import type { StoryWatch } from '../../../projection/story/story-view.ts';
-import type { PartitionView } from '../../../projection/view.ts';
 import type { Level } from '../../../scenario/links/view-state.ts';
 import { lazyComponent } from '../../components/lazy-component.tsx';
 import type { DrawingProps } from '../shared/drawing-props.ts';
 import { clusterStoryWatch } from '../cluster/story-watch.ts';
-import { diskStoryWatch, partitionsStoryWatch, producerStoryWatch, replicasStoryWatch } from './story-watches.ts';
+import {
+  controllersStoryWatch,
+  diskStoryWatch,
+  ofFocus,
+  partitionsStoryWatch,
+  producerStoryWatch,
+  replicasStoryWatch,
+  type LevelWatch,
+} from './story-watches.ts';
 import { SimpleStage } from '../simple/SimpleStage.tsx';
 
 /** Everything that differs between the levels of the stage. */
@@ -16,9 +22,9 @@ export interface LevelDeclaration {
   /** Draws the level. Its root element has the attribute `data-drawing`, by which an export finds it. */
   readonly Drawing: ComponentType<DrawingProps> & { readonly load?: () => Promise<void> };
   /** What the menu beside the tabs chooses. */
-  readonly subject: 'topics' | 'topic' | 'partition' | 'replica' | 'producer';
-  /** Returns the story that the projection derives for the level, given the partition in focus. */
-  readonly storyWatch: (state: PlaygroundState, focus: PartitionView) => Omit<StoryWatch, 'followsSamples'>;
+  readonly subject: 'topics' | 'topic' | 'partition' | 'replica' | 'producer' | 'controlPlane';
+  /** Returns the story that the projection derives for the level, or null if it needs a partition and has none. */
+  readonly storyWatch: (state: PlaygroundState) => LevelWatch | null;
   /** Returns whether the records that the drawing asked for have arrived. */
   readonly hasRecords: (state: PlaygroundState) => boolean;
 }
@@ -29,32 +35,41 @@ export const PartitionsStage = lazyComponent(
 );
 export const DiskStage = lazyComponent(async () => (await import('../disk/DiskStage.tsx')).DiskStage);
 export const ProducerStage = lazyComponent(async () => (await import('../producer/ProducerStage.tsx')).ProducerStage);
+export const ControllersStage = lazyComponent(
+  async () => (await import('../controllers/ControllersStage.tsx')).ControllersStage,
+);
 
 export const LEVEL_DECLARATIONS: Readonly<Record<Level, LevelDeclaration>> = {
-  cluster: { Drawing: ClusterStage, subject: 'topics', storyWatch: clusterStoryWatch, hasRecords: () => true },
+  cluster: { Drawing: ClusterStage, subject: 'topics', storyWatch: ofFocus(clusterStoryWatch), hasRecords: () => true },
   partitions: {
     Drawing: PartitionsStage,
     subject: 'topic',
-    storyWatch: partitionsStoryWatch,
+    storyWatch: ofFocus(partitionsStoryWatch),
     hasRecords: ({ focus }) => focus?.lanes !== undefined,
   },
   replicas: {
     Drawing: SimpleStage,
     subject: 'partition',
-    storyWatch: replicasStoryWatch,
+    storyWatch: ofFocus(replicasStoryWatch),
     hasRecords: ({ focus }) => focus !== null,
   },
   disk: {
     Drawing: DiskStage,
     subject: 'replica',
-    storyWatch: diskStoryWatch,
+    storyWatch: ofFocus(diskStoryWatch),
     hasRecords: (state) => shownDisk(state) !== null,
   },
   producer: {
     Drawing: ProducerStage,
     subject: 'producer',
-    storyWatch: producerStoryWatch,
+    storyWatch: ofFocus(producerStoryWatch),
     hasRecords: (state) => shownSender(state) === null || drawnSender(state) !== null,
+  },
+  controllers: {
+    Drawing: ControllersStage,
+    subject: 'controlPlane',
+    storyWatch: controllersStoryWatch,
+    hasRecords: ({ stageStory }) => stageStory?.controllers !== undefined,
   },
 };
 

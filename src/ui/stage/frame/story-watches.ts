@@ -1,12 +1,30 @@
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
+import { focusPartition } from '../../../app/store/selectors.ts';
 import { diskBrokerOf } from '../../../app/store/shown-disk.ts';
 import { shownSender } from '../../../app/store/shown-producer.ts';
 import type { StoryWatch } from '../../../projection/story/story-view.ts';
+import { takeoversIn } from '../../../projection/quorum/takeovers.ts';
 import type { PartitionView } from '../../../projection/view.ts';
 import { readerOf, writerOf } from '../simple/partition-clients.ts';
 
-type LevelWatch = Omit<StoryWatch, 'followsSamples'>;
+export type LevelWatch = Omit<StoryWatch, 'followsSamples'>;
 type Client = { readonly host: string } | undefined;
+
+/** Passes the partition in focus to a level that has no story without one. */
+export function ofFocus(
+  watchOf: (state: PlaygroundState, focus: PartitionView) => LevelWatch,
+): (state: PlaygroundState) => LevelWatch | null {
+  return (state) => {
+    const focus = focusPartition(state);
+    return focus === null ? null : watchOf(state, focus);
+  };
+}
+
+/** Controllers draws no client. With ZooKeeper, it draws the state of the partition in focus. */
+export function controllersStoryWatch(state: PlaygroundState): LevelWatch {
+  const failoversUs = state.uiState.comparesFailovers ? takeoversIn(state.view.events) : [];
+  return { stage: 'controllers', focus: focusPartition(state)?.key ?? '', topics: [], clients: [], failoversUs };
+}
 
 /** Replicas draws one partition, with one producer and one consumer. */
 export function replicasStoryWatch(state: PlaygroundState, { key, topic }: PartitionView): LevelWatch {

@@ -17,10 +17,10 @@ export function useStorySubscription(): void {
 
 function storyWatchOf(state: PlaygroundState): StoryWatch | null {
   const focus = focusPartition(state);
-  if (focus === null) return null;
   if (showsNetwork(state))
-    return { stage: 'network', focus: focus.key, topics: [focus.topic], clients: null, followsSamples: false };
-  return { ...LEVEL_DECLARATIONS[state.uiState.level].storyWatch(state, focus), followsSamples: followsSamples(state) };
+    return focus && { stage: 'network', focus: focus.key, topics: [focus.topic], clients: null, followsSamples: false };
+  const watch = LEVEL_DECLARATIONS[state.uiState.level].storyWatch(state);
+  return watch && { ...watch, followsSamples: followsSamples(state) };
 }
 
 /** A lesson says whether records are its subject. Otherwise they are, until the user or a caption names another. */

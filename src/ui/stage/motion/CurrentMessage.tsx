@@ -4,7 +4,7 @@ import { Icon } from '../../components/Icon.tsx';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import type { Dictionary } from '../../i18n/en.ts';
 import { LabelParts } from './LabelParts.tsx';
-import { labelOf, toneOf } from './message-label.ts';
+import { labelOf, toneOf, type MessageLabel } from './message-label.ts';
 import { useHasOnlyTaughtTerms } from '../../glossary/use-has-only-taught-terms.ts';
 
 /** Names the labelled message that is on its way, for a stage that draws messages as small tokens. */
@@ -19,6 +19,19 @@ export function CurrentMessage({ message: given }: { readonly message?: StoryMes
   if (message === undefined || !hasOnlyTaughtTerms(labelOf(message, strings).text))
     return <p className="current-message" />;
   const [client, server] = endsOf(message, servers, strings);
+  return <MessageLine {...{ message, client, server }} label={labelOf(message, strings)} />;
+}
+
+interface MessageLineProps {
+  readonly message: StoryMessage;
+  /** The names of its ends. */
+  readonly client: string;
+  readonly server: string;
+  readonly label: MessageLabel;
+}
+
+export function MessageLine({ message, client, server, label }: MessageLineProps) {
+  const strings = useStrings().story.messages;
   return (
     <p className="current-message">
       <span className="message-ends">
@@ -28,7 +41,7 @@ export function CurrentMessage({ message: given }: { readonly message?: StoryMes
         className={`story-message ${message.state} ${toneOf(message)} ${message.isResponse ? 'response' : 'request'}`}
       >
         {message.state === 'lost' ? <Icon name="cross" size={13} /> : null}
-        <LabelParts label={labelOf(message, strings)} />
+        <LabelParts label={label} />
       </span>
     </p>
   );

@@ -86,7 +86,7 @@ function Message({ message, route, drawn, isPaused }: MessageProps) {
   const isMoving = state === 'travelling' && isLabelled;
   const plain = labelOf(message, strings, route.cargoText);
   const full = route.showsEpoch === true ? withLastEpoch(plain, message, strings) : plain;
-  const label = route.lane === undefined ? full : briefLabel(full);
+  const label = route.label ?? (route.lane === undefined ? full : briefLabel(full));
   const text = labelText(label);
   const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
   const hasText = !isDot && route.isCompact !== true && hasOnlyTaughtTerms(label.text);

@@ -127,6 +127,7 @@ function contentLabel({ api, content, isResponse }: StoryMessage, strings: Strin
               .map(({ offset }) => String(offset)),
           };
     }
+    case 'controlPlane':
     case 'other':
       return { text: isResponse ? strings.response(api) : api };
     default:

@@ -1,6 +1,7 @@
 import type { StoryMessage } from '../../../projection/story/story-view.ts';
 import type { Point } from '../../layout/geometry.ts';
 import type { LinkPath } from '../../layout/simple-layout.ts';
+import type { MessageLabel } from './message-label.ts';
 
 /** Where a message is drawn, in the coordinates of the element that contains `StoryMessages`. */
 export interface MessageRoute {
@@ -17,6 +18,8 @@ export interface MessageRoute {
    * that side, and of two equal labels that overlap, one is drawn.
    */
   readonly lane?: 'above' | 'below';
+  /** The label of a message that only this stage knows. */
+  readonly label?: MessageLabel;
   /** What is written on its records in place of their offsets. */
   readonly cargoText?: string;
   /** Whether a follower's Fetch names the leader epoch of its last record. */

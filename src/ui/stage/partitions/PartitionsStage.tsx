@@ -1,12 +1,11 @@
 import { memo, useRef, useState } from 'react';
-import { focusKey, focusPartition, isQuorumShown } from '../../../app/store/selectors.ts';
+import { focusKey, focusPartition } from '../../../app/store/selectors.ts';
 import { watchOf } from '../../../projection/lanes/lane.ts';
 import { topicSectionsOf, type TopicSection } from '../../../projection/lanes/topic-sections.ts';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { useNearbyFocus } from '../../interactions/use-nearby-focus.ts';
 import { useSize } from '../../interactions/use-size.ts';
 import { CurrentMessage } from '../motion/CurrentMessage.tsx';
-import { QuorumCards } from '../simple/QuorumCards.tsx';
 import { BrokerRow } from './BrokerRow.tsx';
 import { CoordinatorCard, TransactionCard } from './CoordinatorCard.tsx';
 import { LaneCard, type Browsed } from './LaneCard.tsx';
@@ -46,7 +45,6 @@ export const PartitionsStage = memo(function PartitionsStage({ size, isEmbedded,
   const revealed = usePlayground(({ uiState }) => uiState.revealed);
   const hasWideControls = letterCount(stage.simple.actions.kill + stage.simple.actions.stop) > MAX_CONTROL_LETTERS;
   const isDebrief = usePlayground(({ uiState }) => uiState.onCall !== null);
-  const showsQuorum = usePlayground(isQuorumShown);
   const isBare = isEmbedded && size.width < MIN_EMBEDDED_WIDTH;
   const hasProducer =
     usePlayground(({ view }) => view.producers.length > 0 || view.externals.some(({ side }) => side === 'producer')) &&
@@ -94,7 +92,6 @@ export const PartitionsStage = memo(function PartitionsStage({ size, isEmbedded,
           groupId={groupId}
           offersProcessor={offersProcessor}
         />
-        {showsQuorum ? <QuorumCards /> : null}
         <div ref={side} className="topic-side">
           {hasProducer ? <ProducerColumn topic={first?.topic ?? topic} shareGroup={shareGroup} /> : null}
           {hasBrokers && plan.producer === 'side' ? <BrokerRow /> : null}

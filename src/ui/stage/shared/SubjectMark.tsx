@@ -2,6 +2,9 @@ import { useLayoutEffect, useRef } from 'react';
 import { usePlayground } from '../../context/playground-context.tsx';
 import { LessonMarks } from './CardParts.tsx';
 
+/** The number reaches this far above its part, and would be cut off at the top of a stage that scrolls. */
+const MARK_OVERHANG = 8;
+
 /** Repeats the number of a lesson's newest paragraph at the part that it outlines, which a small stage scrolls to. It is placed again when `scene` changes. */
 export function SubjectMark({ scene }: { readonly scene: object }) {
   const anchor = useRef<HTMLDivElement>(null);
@@ -18,7 +21,7 @@ export function SubjectMark({ scene }: { readonly scene: object }) {
     const zoom = origin.width / root.offsetWidth || 1;
     const [left, top, width, height] = [
       subject.left - origin.left,
-      subject.top - origin.top,
+      Math.max(subject.top - origin.top, MARK_OVERHANG * zoom),
       subject.width,
       subject.height,
     ].map((size) => `${size / zoom}px`);

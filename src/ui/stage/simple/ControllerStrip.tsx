@@ -1,9 +1,10 @@
 import { memo, useRef } from 'react';
+import { controllersLevelOf } from '../../../app/store/levels.ts';
 import { brokerByHost, isTaught } from '../../../app/store/selectors.ts';
 import type { SessionView } from '../../../projection/focus/focus-view.ts';
 import { hasQuorum, type EventView, type PartitionView } from '../../../projection/view.ts';
 import { Icon } from '../../components/Icon.tsx';
-import { useFrame, usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { useFrame, usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { useMedia } from '../../interactions/use-media.ts';
 import { bottomOf, clamp } from '../../layout/geometry.ts';
 import type { SimpleCard, SimpleLayout } from '../../layout/simple-layout.ts';
@@ -11,6 +12,7 @@ import { boxStyle } from './box-style.ts';
 import { isSessionHealthy, sessionStatusOf } from './session-status.ts';
 import { ControlPlanePill } from './TopicLine.tsx';
 import { memoize } from '../../../projection/memoize.ts';
+import { openLevel } from '../shared/open-level.ts';
 import { useSubject } from '../shared/use-subject.ts';
 
 const SECOND_US = 1_000_000;
@@ -47,6 +49,8 @@ export const ControllerStrip = memo(function ControllerStrip({
 }) {
   const { strip, details } = useStrings().stage.simple;
   const mode = usePlayground(({ view }) => view.run.mode);
+  const { store } = usePage().playground;
+  const opensLevel = usePlayground((state) => !state.uiState.isBareEmbed && controllersLevelOf(state) !== undefined);
   const isUp = usePlayground(({ view }) => hasQuorum(view.quorum));
   const elected = usePlayground(({ view }) => {
     const election = lastElectionOf(view.events, partition?.key ?? '');
@@ -62,7 +66,14 @@ export const ControllerStrip = memo(function ControllerStrip({
       aria-label={strip.label}
     >
       <p className="strip-head" style={{ maxWidth: layout.form === 'narrow' ? undefined : layout.cards[0]?.x }}>
-        <b>{strip.names[mode]}</b>
+        {/* The level's tab is the keyboard's way there. */}
+        <b
+          role="presentation"
+          data-opens-level={opensLevel ? '' : undefined}
+          onClick={opensLevel ? (event) => openLevel(store, { level: 'controllers' }, event.currentTarget) : undefined}
+        >
+          {strip.names[mode]}
+        </b>
         {showsState && partition !== null && partition.leader !== null ? (
           <>
             <span>{`ISR [${partition.isr.toSorted((a, b) => a - b).join(', ')}]`}</span>

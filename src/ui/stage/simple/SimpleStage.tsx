@@ -1,6 +1,6 @@
 import { memo, useCallback, useRef, type CSSProperties, type RefObject } from 'react';
 import { useStrings, usePage, usePlayground } from '../../context/playground-context.tsx';
-import { focusPartition, isQuorumShown } from '../../../app/store/selectors.ts';
+import { focusPartition } from '../../../app/store/selectors.ts';
 import { TopicLine } from './TopicLine.tsx';
 import { ProducerCard, ProducerProgress } from './ProducerCard.tsx';
 import { ClientMenus } from './ClientMenus.tsx';
@@ -16,7 +16,6 @@ import type { DrawingProps } from '../shared/drawing-props.ts';
 import { SimpleBrokerCard } from './SimpleBrokerCard.tsx';
 import { SimpleLinks } from './SimpleLinks.tsx';
 import { WatermarkLine } from './WatermarkLine.tsx';
-import { QuorumCards } from './QuorumCards.tsx';
 import { MessageTrace } from '../../messages/MessageTrace.tsx';
 import { externalCards } from '../shared/external-status.ts';
 import { CrossZoneFigure, ZoneBar, ZoneFrames } from './Zones.tsx';
@@ -38,7 +37,6 @@ export const SimpleStage = memo(function SimpleStage({ size: frame, isEmbedded, 
   const size = useSize(area);
   const partition = usePlayground(focusPartition);
   const revealed = usePlayground((state) => state.uiState.revealed);
-  const showsQuorum = usePlayground(isQuorumShown);
   const awaitsClients = usePlayground(
     ({ view, status }) => status?.host === 'served' && view.producers.length + view.externals.length === 0,
   );
@@ -100,10 +98,7 @@ export const SimpleStage = memo(function SimpleStage({ size: frame, isEmbedded, 
         </div>
       ) : null}
       {form === 'narrow' ? progress : null}
-      <div className="simple-servers">
-        {showsQuorum ? <QuorumCards /> : null}
-        {scene?.columns === null && hasCards ? <ZoneBar /> : null}
-      </div>
+      <div className="simple-zones">{scene?.columns === null && hasCards ? <ZoneBar /> : null}</div>
     </section>
   );
 });

@@ -5,7 +5,6 @@ import { setUiState } from '../../../app/store/playground-store.ts';
 import { below, LessonMarks } from '../shared/CardParts.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { quorumStatusOf } from '../../i18n/quorum-status.ts';
-import { isQuorumShown } from '../../../app/store/selectors.ts';
 import { useGuard, actionOfDialog } from '../../components/use-guard.ts';
 
 const ADD_LABELS = {
@@ -59,13 +58,15 @@ export function ControlPlanePill() {
   const strings = useStrings();
   const mode = usePlayground((state) => state.view.run.mode);
   const quorum = usePlayground((state) => state.view.quorum);
-  // A server that has a card is marked there.
-  const servers = usePlayground(isQuorumShown) ? [] : quorum.servers;
+  // Controllers marks its own parts.
+  const isMarked = usePlayground(({ uiState }) => uiState.level !== 'controllers');
   return (
     <span className="marked">
       <LessonMarks
         isAt={(target) =>
-          target.kind === 'zookeeper' || (target.kind === 'machine' && servers.some(({ host }) => host === target.host))
+          isMarked &&
+          (target.kind === 'zookeeper' ||
+            (target.kind === 'machine' && quorum.servers.some(({ host }) => host === target.host)))
         }
       />
       <button

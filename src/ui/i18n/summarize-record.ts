@@ -1,5 +1,5 @@
-import type { MetadataRow } from '../../../projection/metadata-log/metadata-log-view.ts';
-import type { PanelStrings } from '../../i18n/panel-strings-en.ts';
+import type { MetadataRow } from '../../projection/metadata-log/metadata-log-view.ts';
+import type { PanelStrings } from './panel-strings-en.ts';
 
 type Strings = PanelStrings['metadata']['records'];
 

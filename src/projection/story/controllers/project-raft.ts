@@ -1,0 +1,151 @@
+import { EMPTY_IMAGE, type MetadataImage } from '../../../engine/control-plane/kraft/image/metadata-image.ts';
+import { metadataDirOf } from '../../../engine/control-plane/kraft/raft/snapshot-files.ts';
+import { readQuorumState } from '../../../engine/control-plane/kraft/raft/quorum-state-file.ts';
+import {
+  isRaftVoter,
+  isSameReplica,
+  NO_NODE,
+  votersOf,
+  type RaftState,
+} from '../../../engine/control-plane/kraft/raft/raft-state.ts';
+import { required } from '../../../engine/kernel/assert.ts';
+import type { Offset } from '../../../engine/kernel/units.ts';
+import { programOf, rolesOf, type Runner } from '../../../engine/machine/runner.ts';
+import { metadataLogPrefix } from '../../../engine/process/kraft/kraft-config.ts';
+import type { KRaftServerState } from '../../../engine/process/kraft/kraft-state.ts';
+import { kraftServersOf, mostAdvancedLoader } from '../../../engine/world/quorum-image.ts';
+import type { World } from '../../../engine/world/world-state.ts';
+import {
+  divergenceOf,
+  mostTelling,
+  runningLogOf,
+  storedLogOf,
+  type ComparableLog,
+} from '../../quorum/metadata-tail.ts';
+import type { MetadataChangeView, RaftNodeView, RaftView } from '../../quorum/raft-view.ts';
+import { isChange } from './describe-raft.ts';
+import { projectElection } from './project-election.ts';
+import type { RaftHistory } from './raft-history.ts';
+
+/** A controller, as its process or else its disk has it. */
+interface Controller {
+  readonly node: Omit<RaftNodeView, 'divergedFrom' | 'truncation'>;
+  readonly log: ComparableLog;
+  readonly server: KRaftServerState | null;
+  readonly isPaused: boolean;
+}
+
+export function projectRaft(world: World, history: RaftHistory): RaftView {
+  const image = mostAdvancedLoader(world)?.image ?? EMPTY_IMAGE;
+  const controllers = world.runners
+    .filter(({ environment }) => rolesOf(world.topology, environment.spec.rank).includes('controller'))
+    .flatMap((runner) => controllerOf(runner, image) ?? []);
+  const leading = leaderOf(controllers);
+  const leader = leading?.server ?? null;
+  const newest = leading ?? required(controllers.toSorted(byLogEnd).at(-1), 'a controller');
+  const servers = kraftServersOf(world);
+  const known = Math.max(history.highWatermark, ...servers.map(({ raft }) => raft.highWatermark));
+  // A controller that has lost its disk can be elected without some committed records.
+  const highWatermark = known < 0 ? null : Math.min(known, newest.node.logEndOffset);
+  const running = controllers.flatMap(({ server, isPaused }) => (server === null || isPaused ? [] : [server]));
+  return {
+    mode: 'kraft',
+    nodes: controllers.map(({ node, log }) => {
+      const divergedFrom = divergenceOf(log, newest.log);
+      // Without a leader, either of two uncommitted records can still win.
+      const isDecided = leader !== null || (divergedFrom ?? Infinity) < (highWatermark ?? 0);
+      return {
+        ...node,
+        divergedFrom: isDecided ? divergedFrom : null,
+        truncation: history.truncations.get(node.host) ?? null,
+      };
+    }),
+    leaderId: leading?.node.id ?? null,
+    newestId: newest.node.id,
+    highWatermark,
+    rise: history.highWatermark === highWatermark ? history.rise : null,
+    posts: leader === null ? [] : postsOf(leader.raft),
+    election: projectElection({ running, leader, history, nowUs: world.nowUs }),
+    change: changeOf(newest.log, highWatermark, history),
+    mine: history.mine,
+    forwarded: forwardedOf(servers),
+    fetchedSnapshot: history.fetchedSnapshot,
+  };
+}
+
+function controllerOf(runner: Runner, image: MetadataImage): Controller | null {
+  const program = programOf(runner);
+  if (program.kind !== 'kraft') return null;
+  const { process, disk } = runner.state;
+  const server = process.state?.kind === 'kraft' ? process.state.state : null;
+  const dir = metadataDirOf(metadataLogPrefix(program.config));
+  const log = server === null ? storedLogOf(disk.cache, dir, image) : runningLogOf(server.raft, image);
+  const election = server?.raft ?? readQuorumState(disk.cache, dir);
+  const node = {
+    ...log.tail,
+    host: program.config.host,
+    id: program.config.nodeId,
+    role: server?.raft.role.name ?? null,
+    epoch: election?.epoch ?? 0,
+    leaderId: election?.leaderId ?? NO_NODE,
+    votedFor: election?.votedKey?.id ?? null,
+    timer: server === null ? null : timerOf(server.raft),
+    highWatermark: server?.raft.highWatermark ?? -1,
+  };
+  return { node, log, server, isPaused: process.status === 'paused' };
+}
+
+/** An election timeout is random, and at most twice the configured one. */
+function timerOf(raft: RaftState): RaftNodeView['timer'] {
+  const { role, deadlineUs, config } = raft;
+  if (role.name === 'Leader' || !isRaftVoter(raft) || deadlineUs === Infinity) return null;
+  return {
+    atUs: deadlineUs,
+    timeoutMs: role.name === 'Follower' ? config.fetchTimeoutMs : 2 * config.electionTimeoutMs,
+  };
+}
+
+/** A leader that has been replaced without noticing does not count, even if its successor is down. */
+function leaderOf(controllers: readonly Controller[]): Controller | undefined {
+  const epoch = Math.max(...controllers.map(({ node }) => (node.leaderId === NO_NODE ? 0 : node.epoch)));
+  return controllers.find(({ node }) => node.role === 'Leader' && node.epoch === epoch);
+}
+
+function byLogEnd({ log: a }: Controller, { log: b }: Controller): number {
+  return a.lastEpoch - b.lastEpoch || a.tail.logEndOffset - b.tail.logEndOffset;
+}
+
+function postsOf(raft: RaftState): RaftView['posts'] {
+  const replicas = raft.role.name === 'Leader' ? raft.role.replicas : [];
+  return votersOf(raft).map((voter) => ({
+    id: voter.id,
+    endOffset:
+      voter.id === raft.config.local.id
+        ? raft.log.logEndOffset
+        : (replicas.find((replica) => isSameReplica(voter, replica))?.endOffset ?? null),
+  }));
+}
+
+function changeOf(
+  { tail: { groups } }: ComparableLog,
+  highWatermark: Offset | null,
+  history: RaftHistory,
+): MetadataChangeView | null {
+  const changes = groups.filter(({ record }) => record.type !== 'NoOpRecord');
+  const last = changes.at(-1);
+  if (last === undefined || highWatermark === null) return null;
+  const { batchOffset, epoch, end } = last;
+  const { appendedUs, committedUs } = history.timesOf(epoch, batchOffset);
+  const isCommitted = end <= highWatermark;
+  if (isCommitted && committedUs === null) return null;
+  const batch = changes.filter((group) => group.batchOffset === batchOffset);
+  const group = mostTelling(batch, ({ record }) => record.type) ?? last;
+  return { from: batchOffset, end, group, appendedUs: appendedUs ?? 0, isCommitted, committedUs };
+}
+
+function forwardedOf(servers: readonly KRaftServerState[]): RaftView['forwarded'] {
+  const requests = servers.flatMap(({ config, brokerServer }) =>
+    (brokerServer?.forwarding.queue ?? []).map(({ frame: { api } }) => ({ brokerId: config.nodeId, api })),
+  );
+  return requests.find(({ api }) => isChange(api)) ?? null;
+}

@@ -1,0 +1,98 @@
+import type { RaftRoleName } from '../../../engine/control-plane/kraft/trace.ts';
+import type { HostName, InstantUs, LeaderEpoch, Offset } from '../../../engine/kernel/units.ts';
+import type { TraceRecord } from '../../../engine/machine/contract.ts';
+import type { ControlMessage } from '../../quorum/control-message.ts';
+import type { RaftNodeView, RaftView } from '../../quorum/raft-view.ts';
+import type { DescribedPacket } from '../describe-packet.ts';
+
+/** A voter's response to a request for a vote or a pre-vote. */
+export interface VoteResponse {
+  readonly voter: HostName;
+  readonly isPreVote: boolean;
+  readonly isGranted: boolean;
+  readonly arrivesUs: InstantUs;
+}
+
+/** A controller's latest attempt to be elected, from its request for pre-votes on. */
+export interface Candidacy {
+  /** When it took each role. */
+  readonly sinceUs: Partial<Record<RaftRoleName, InstantUs>>;
+  readonly responses: VoteResponse[];
+}
+
+/** What has happened in a story that the state of the KRaft servers no longer shows. */
+export class RaftHistory {
+  readonly candidacies = new Map<HostName, Candidacy>();
+  readonly truncations = new Map<HostName, NonNullable<RaftNodeView['truncation']>>();
+  fetchedSnapshot: RaftView['fetchedSnapshot'] = null;
+  /** The highest high watermark that any node has replayed up to. */
+  highWatermark: Offset = -1;
+  rise: RaftView['rise'] = null;
+  /** The batch that the leader wrote for the user's request. */
+  mine: RaftView['mine'] = null;
+  private readonly appendedUs = new Map<string, InstantUs>();
+  private readonly committedUs = new Map<Offset, InstantUs>();
+  private readonly electedEpochs = new Set<LeaderEpoch>();
+  /** The user's request, from when it is sent to the leader until that writes a batch or responds. */
+  private request: { readonly server: HostName; readonly arrivesUs: InstantUs } | null = null;
+
+  takeEvent({ id: { atUs }, host, event }: TraceRecord): void {
+    switch (event.type) {
+      case 'RaftRoleChanged': {
+        if (event.role === 'Prospective') this.candidacies.set(host, { sinceUs: {}, responses: [] });
+        if (event.role === 'Leader') this.electedEpochs.add(event.epoch);
+        const candidacy = this.candidacies.get(host);
+        if (candidacy !== undefined) candidacy.sinceUs[event.role] = atUs;
+        return;
+      }
+      case 'MetadataBatchAppended': {
+        const name = `${event.epoch} ${event.baseOffset}`;
+        if (!this.appendedUs.has(name)) this.appendedUs.set(name, atUs);
+        if (host !== this.request?.server || atUs < this.request.arrivesUs) return;
+        this.mine = { from: event.baseOffset, end: event.endOffset, epoch: event.epoch };
+        this.request = null;
+        return;
+      }
+      case 'MetadataReplayed':
+        if (event.endOffset <= this.highWatermark) return;
+        if (this.highWatermark >= 0) this.rise = { from: this.highWatermark, sinceUs: atUs };
+        this.highWatermark = event.endOffset;
+        return;
+      case 'MetadataRecordsCommitted':
+        return void this.committedUs.set(event.metadataOffset, atUs);
+      case 'MetadataLogTruncated':
+        return void this.truncations.set(host, { from: event.to, end: event.from, atUs });
+      case 'MetadataSnapshotFetched':
+        this.fetchedSnapshot = { host, endOffset: event.endOffset, atUs };
+        return;
+      default:
+    }
+  }
+
+  /** `asked` is the request that a response answers. */
+  takeMessage(
+    { client, server, packet: { arrivesUs } }: DescribedPacket,
+    message: ControlMessage,
+    { asked, isOfUser }: { readonly asked: ControlMessage | null; readonly isOfUser: boolean },
+  ): void {
+    if (message.type === 'voted') {
+      const { isPreVote, isGranted } = message;
+      this.candidacies.get(client)?.responses.push({ voter: server, isPreVote, isGranted, arrivesUs });
+    }
+    if (message.type === 'change' && isOfUser) this.request = { server, arrivesUs };
+    if (asked?.type === 'change') this.request = null;
+  }
+
+  /** Returns whether the leader of an epoch was elected in this story. */
+  isElectedEpoch(epoch: LeaderEpoch): boolean {
+    return this.electedEpochs.has(epoch);
+  }
+
+  /** Returns when a batch was first appended and when it was committed, if that was in this story. */
+  timesOf(epoch: LeaderEpoch, baseOffset: Offset): { appendedUs: InstantUs | null; committedUs: InstantUs | null } {
+    return {
+      appendedUs: this.appendedUs.get(`${epoch} ${baseOffset}`) ?? null,
+      committedUs: this.committedUs.get(baseOffset) ?? null,
+    };
+  }
+}

@@ -1,0 +1,46 @@
+import type { RecordGroup } from '../../../../projection/quorum/raft-view.ts';
+import type { PanelDictionary } from '../../../i18n/panel-strings-en.ts';
+
+type Strings = PanelDictionary['controllers']['records'];
+
+/** Returns a few words for a group of metadata records, or for `count` of them. */
+export function recordTitle(strings: Strings, group: RecordGroup, count = group.end - group.from): string {
+  const { type, data } = group.record;
+  const topic = group.topic ?? '';
+  switch (type) {
+    case 'RegisterBrokerRecord':
+    case 'UnregisterBrokerRecord':
+      return strings[type](data.brokerId);
+    case 'RegisterControllerRecord':
+    case 'UnregisterControllerRecord':
+      return strings[type](data.controllerId);
+    case 'BrokerRegistrationChangeRecord':
+      if (data.fenced !== 0) return (data.fenced > 0 ? strings.fence : strings.unfence)(data.brokerId);
+      return (data.inControlledShutdown > 0 ? strings.shutDown : strings.update)(data.brokerId);
+    case 'TopicRecord':
+    case 'RemoveTopicRecord':
+      return strings[type](topic);
+    case 'PartitionRecord':
+      return count > 1 ? strings.partitions(count) : strings.partition(`${topic}-${data.partitionId}`);
+    case 'PartitionChangeRecord': {
+      const key = `${topic}-${data.partitionId}`;
+      if (count > 1) return strings.partitionChanges(count);
+      if (data.leader >= -1) return strings.leaderOf(key);
+      return data.isr === null ? strings.partition(key) : strings.isrOf(key);
+    }
+    case 'ConfigRecord':
+      return group.topic === null ? strings.config : strings.configOf(topic);
+    case 'LeaderChangeMessage':
+      return strings.epoch(group.epoch);
+    case 'VotersRecord':
+      return strings.voters(data.voters.map(({ voterId }) => voterId));
+    case 'NoOpRecord':
+      return strings.noOps(count);
+    case 'FeatureLevelRecord':
+    case 'ProducerIdsRecord':
+    case 'ClearElrRecord':
+      return strings[type];
+    default:
+      return type.replace(/Record$/, '');
+  }
+}
