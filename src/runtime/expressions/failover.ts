@@ -57,7 +57,8 @@ function failoverFrom(evidence: EvaluationContext, elected: TraceRecord): Failov
   if (doneUs === undefined || evidence.view.nowUs < doneUs + SETTLED_US) return null;
   return {
     tookMs: Math.round((doneUs - elected.id.atUs) / 1000),
-    leaderCount: chosen.length,
+    // The controller first writes that a dead broker's partitions have no leader.
+    leaderCount: chosen.filter(({ event }) => event.type === 'LeaderElected' && event.leader >= 0).length,
     writeCount: znodeChangeCount(evidence, elected.id.atUs, doneUs),
     partitionCount: partitionCountAt(evidence, elected.id.atUs),
   };
