@@ -26,5 +26,6 @@ export { hotKey } from '../src/lessons/course/applications/hot-key.ts';
 export { FURTHER_PATHS, PATHS } from '../src/lessons/course/paths.ts';
 export { builtInScenarios } from '../src/scenario/built-in/built-in-scenarios.ts';
 export { ownLesson } from '../src/lessons/own-lesson.test-support.ts';
+export { CONTROLLERS_FRAMES, controllersFrameLink } from '../src/testing/controllers-frames.ts';
 export { diskFrameLink } from '../src/testing/disk-frames.ts';
 export { producerFrameLink } from '../src/testing/producer-frames.ts';

@@ -25,6 +25,8 @@ export const {
   builtInScenarios,
   CI_HOST_SEEDS,
   consumerOf,
+  CONTROLLERS_FRAMES,
+  controllersFrameLink,
   decodeHandIn,
   decodeLink,
   describeHostDivergence,

@@ -34,11 +34,11 @@ export function brokerThatIs(page: Page, brokerId: number, state: 'live' | 'dead
 /** Chooses a level by its tab, or a close-up in the last tab's menu. */
 export async function chooseLevel(
   page: Page,
-  name: 'Cluster' | 'Partitions' | 'Replicas' | 'Disk' | 'Producer',
+  name: 'Cluster' | 'Partitions' | 'Replicas' | 'Disk' | 'Producer' | 'Controllers',
 ): Promise<void> {
   const tabs = page.getByRole('radiogroup', { name: 'Level' });
   const tab = tabs.getByRole('radio', { name });
-  if (name === 'Disk' || name === 'Producer') {
+  if (name === 'Disk' || name === 'Producer' || name === 'Controllers') {
     await tabs.getByRole('radio').last().click();
     await page.getByRole('menuitemradio', { name }).click();
   } else await tab.click();

@@ -1,3 +1,4 @@
+import type { Command } from '../../engine/world/command.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
 import type { ScenarioTitle } from '../../runtime/api/session.ts';
@@ -50,13 +51,18 @@ export function createScenarioCatalog(load: () => Promise<readonly Scenario[]>, 
   };
 }
 
-function titleOf({ name, title, text, cluster }: Scenario): ScenarioTitle {
+function titleOf({ name, title, text, cluster, commands }: Scenario): ScenarioTitle {
   return {
     name,
     title,
     opening: inEachLanguage((language) => openingOf(text?.[language])),
-    stage: levelOf(cluster),
+    stage: commands.some(({ command }) => isOnZooKeeper(command)) ? 'controllers' : levelOf(cluster),
   };
+}
+
+function isOnZooKeeper(command: Command): boolean {
+  const host = 'machine' in command ? command.machine : command.type === 'cutLink' ? command.to : '';
+  return /^zk\d+$/.test(host);
 }
 
 /** Replicas shows neither keys nor how consumers share a topic. */

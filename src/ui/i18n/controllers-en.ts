@@ -98,6 +98,7 @@ export const controllersEn = {
     FeatureLevelRecord: 'Feature levels',
     ProducerIdsRecord: 'Producer ids',
     ClearElrRecord: 'Clear the ELR',
+    brief: { changes: (count: number) => counted(count, 'change'), leader: 'Leader change', isr: 'ISR change' },
   },
   line: {
     others: (count: number) => `The row has ${counted(count, 'more record')} of this type.`,

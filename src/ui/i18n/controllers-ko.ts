@@ -83,9 +83,10 @@ export const controllersKo: PanelStrings['controllers'] = {
     FeatureLevelRecord: '기능 레벨',
     ProducerIdsRecord: '프로듀서 id',
     ClearElrRecord: 'ELR 비우기',
+    brief: { changes: (count) => `변경 ${countText(count)}건`, leader: '리더 변경', isr: 'ISR 변경' },
   },
   line: {
-    others: (count) => `이 줄에는 같은 종류의 레코드가 ${countText(count)}개 더 있습니다.`,
+    others: (count) => `같은 종류가 ${countText(count)}개 더 있습니다.`,
     committed: '커밋되었습니다.',
     uncommitted: '아직 커밋 전입니다.',
     diverged: '가장 최신인 로그에는 이 오프셋에 다른 레코드가 있습니다.',

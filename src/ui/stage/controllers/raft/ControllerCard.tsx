@@ -22,7 +22,9 @@ interface ControllerCardProps extends Omit<MetadataTankProps, 'box' | 'look' | '
   readonly electedUs: number | null;
 }
 
-const MIN_WIDTH_FOR_ICONS = 205;
+const MIN_WIDTH_FOR_ICONS = 232;
+/** In a narrower card, Restart leaves room only for the controller's id. */
+const MIN_WIDTH_FOR_RESTART = 185;
 /** The length of a controller's id. */
 const NAME_HEIGHT = 26;
 
@@ -43,6 +45,7 @@ export const ControllerCard = memo(function ControllerCard(props: ControllerCard
   const levelHeight = place.tank.height / levelCount;
   const heightOf = (offset: number): number => levelsUpTo(window, offset) * levelHeight;
   const isNarrow = form !== 'stacked' && place.card.width < MIN_WIDTH_FOR_ICONS;
+  const isCramped = appearance === 'dead' && place.card.width < MIN_WIDTH_FOR_RESTART;
   const hasFreeLevel = levelsUpTo(window, node.logEndOffset) < levelCount;
   return (
     <section
@@ -77,7 +80,7 @@ export const ControllerCard = memo(function ControllerCard(props: ControllerCard
       )}
       <div className="controller-foot" style={boxStyle(place.foot, place.card)}>
         <header>
-          <MachineName host={node.host} name={name} appearance={appearance} />
+          <MachineName host={node.host} name={isCramped ? String(node.id) : name} appearance={appearance} />
           <ProcessButton machine={server} name={name} ends="kill" />
         </header>
         <ControllerRole {...{ node, server, leaderId, showsDetails }} isShort={isNarrow || form === 'stacked'} />

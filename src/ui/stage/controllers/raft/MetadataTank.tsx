@@ -2,12 +2,13 @@ import { useId, type CSSProperties, type KeyboardEvent } from 'react';
 import { offsetRange } from '../../../../projection/narration/format.ts';
 import type { RaftNodeView, RaftView } from '../../../../projection/quorum/raft-view.ts';
 import { usePanelStrings, usePlayground } from '../../../context/playground-context.tsx';
+import { measure } from '../../../interactions/measure.ts';
 import { Entrance } from '../../motion/Entrance.tsx';
 import { useSubject } from '../../shared/use-subject.ts';
 import { tankPath, waveClosed, waveOpen } from '../../tank/shapes.ts';
 import { tankContentsOf, type LogWindow, type TankContents, type TankRow } from './log-window.ts';
 import type { ChosenRecord } from './RecordLine.tsx';
-import { recordTitle } from './record-title.ts';
+import { rowTitles } from './record-title.ts';
 
 export interface MetadataTankProps {
   readonly node: RaftNodeView;
@@ -27,6 +28,8 @@ export interface MetadataTankProps {
 }
 
 const MIN_WIDTH_FOR_TITLES = 100;
+/** The margins, borders and gaps of a row. */
+const ROW_PADDING = 29;
 /** Removed records stay struck out for this long. */
 const STRUCK_US = 2_000_000;
 
@@ -88,7 +91,7 @@ export function MetadataTank(props: MetadataTankProps) {
             <Row
               key={row.from}
               id={`${id}-${row.from}`}
-              {...{ row, showsDetails }}
+              {...{ row, showsDetails, width }}
               isMine={isMine(row, props.mine)}
               isChosen={row === chosen}
               onClick={() => choose(row)}
@@ -109,25 +112,35 @@ function isMine({ from, end, group }: TankRow, mine: RaftView['mine']): boolean 
 interface RowProps {
   readonly id: string;
   readonly row: TankRow;
+  /** That of the tank. */
+  readonly width: number;
   readonly isMine: boolean;
   readonly isChosen: boolean;
   readonly showsDetails: boolean;
   readonly onClick: () => void;
 }
 
-function Row({ id, row, isMine: isOwn, isChosen, showsDetails, onClick }: RowProps) {
-  const { records, rowLooks, status } = usePanelStrings().controllers;
+function Row({ id, row, width, isMine: isOwn, isChosen, showsDetails, onClick }: RowProps) {
+  const strings = usePanelStrings().controllers;
   const { from, end, level, group, look } = row;
   const isMarked = usePlayground(({ uiState }) => isChosen && uiState.subjects?.[0]?.kind === 'metadataRecord');
-  const title = group === null ? records.several(end - from) : recordTitle(records, group, end - from);
-  const type = group?.record.type;
+  const [range, type] = [offsetRange(from, end), group?.record.type];
+  const hasEpoch = showsDetails && group !== null && type !== 'LeaderChangeMessage';
+  const epoch = hasEpoch ? strings.status.epoch(group.epoch) : '';
+  const titles = rowTitles(strings, group, end - from);
+  const [title = ''] = titles;
+  const room =
+    width - ROW_PADDING - measure(range, { size: 11, mono: true }) - (hasEpoch ? measure(epoch, { size: 11 }) + 6 : 0);
+  const fitting = titles.find(
+    (text) => measure(text, { size: 12, bold: isOwn || type === 'LeaderChangeMessage' }) < room,
+  );
   const classes = ['metadata-row', look, isOwn && 'mine', type === 'LeaderChangeMessage' && 'epoch-start'];
   return (
     <div
       id={id}
       role="option"
       aria-selected={isChosen}
-      aria-label={`${offsetRange(from, end)}: ${title}, ${rowLooks[look]}`}
+      aria-label={`${range}: ${title}, ${strings.rowLooks[look]}`}
       title={title}
       className={classes.filter(Boolean).join(' ')}
       style={{ '--at': level } as CSSProperties}
@@ -137,11 +150,9 @@ function Row({ id, row, isMine: isOwn, isChosen, showsDetails, onClick }: RowPro
       data-subject={isMarked ? '' : undefined}
       onClick={onClick}
     >
-      <span className="mono">{offsetRange(from, end)}</span>
-      <span className="row-title">{title}</span>
-      {showsDetails && group !== null && type !== 'LeaderChangeMessage' ? (
-        <span className="row-epoch">{status.epoch(group.epoch)}</span>
-      ) : null}
+      <span className="mono">{range}</span>
+      <span className="row-title">{fitting}</span>
+      {hasEpoch ? <span className="row-epoch">{epoch}</span> : null}
     </div>
   );
 }

@@ -1,6 +1,6 @@
 import { summarizeRecord } from '../../../i18n/summarize-record.ts';
 import type { RaftNodeView, RaftView, RecordGroup } from '../../../../projection/quorum/raft-view.ts';
-import { usePanelStrings } from '../../../context/playground-context.tsx';
+import { usePanelStrings, usePlayground } from '../../../context/playground-context.tsx';
 import type { Rect } from '../../../layout/geometry.ts';
 import { boxStyle } from '../../simple/box-style.ts';
 import { ControlLinks } from '../parts/ControlButtons.tsx';
@@ -19,6 +19,8 @@ interface RecordLineProps {
 /** Decodes the chosen record, or else the newest one that changes something. */
 export function RecordLine({ box, raft, chosen }: RecordLineProps) {
   const { controllers, metadata } = usePanelStrings();
+  // A lesson's record can have left the tanks' rows by the time that its paragraph is read.
+  const isMarked = usePlayground(({ uiState }) => uiState.subjects?.[0]?.kind === 'metadataRecord');
   const found = chosenIn(raft, chosen) ?? newestIn(raft);
   if (found === null)
     return (
@@ -39,7 +41,11 @@ export function RecordLine({ box, raft, chosen }: RecordLineProps) {
     highWatermark === null ? '' : controllers.line[look],
   ].join(' ');
   return (
-    <div className="control-card record-line" style={boxStyle(box)}>
+    <div
+      className="control-card record-line"
+      style={boxStyle(box)}
+      data-subject={isMarked && offset === chosen?.offset ? '' : undefined}
+    >
       <p title={text}>
         <span className={isMine ? 'message-cargo mine' : 'message-cargo'}>{offset}</span>
         <b className="mono">{group.record.type}</b>

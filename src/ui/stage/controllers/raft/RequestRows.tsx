@@ -1,7 +1,6 @@
 import { useShallow } from 'zustand/react/shallow';
 import { majorityOf, type RaftView } from '../../../../projection/quorum/raft-view.ts';
 import { usePanelStrings, usePlayground } from '../../../context/playground-context.tsx';
-import { rightOf } from '../../../layout/geometry.ts';
 import { REQUEST_ROWS, type RaftFrame } from './raft-frame.ts';
 import { hasNames, standbyRowsOf } from './raft-routes.ts';
 
@@ -22,7 +21,9 @@ export function RequestRows({ frame, raft }: { readonly frame: RaftFrame; readon
     forwarded === null ? null : (
       <p
         className="forwarded"
-        style={isWide ? { left: frame.change.x, top: 56 } : { right: frame.width - rightOf(frame.change), top: 64 }}
+        style={
+          isWide ? { left: frame.change.x, top: 56 } : { left: frame.change.x, top: 66, width: frame.change.width - 18 }
+        }
       >
         {(card === undefined ? requests.waitsAt : requests.forwardedBy)(forwarded.brokerId)}
       </p>

@@ -44,3 +44,18 @@ export function recordTitle(strings: Strings, group: RecordGroup, count = group.
       return type.replace(/Record$/, '');
   }
 }
+
+/** Returns what a row of a tank can say of its records, from the longest text to the shortest. */
+export function rowTitles(
+  { records, messages }: PanelDictionary['controllers'],
+  group: RecordGroup | null,
+  count: number,
+): readonly string[] {
+  if (group === null) return [records.several(count)];
+  const { type, data } = group.record;
+  const [title, word] = [recordTitle(records, group, count), type === 'NoOpRecord' ? 'NoOp' : messages.cargo[type]];
+  if (type !== 'PartitionChangeRecord') return word === undefined ? [title] : [title, word];
+  const { changes, leader, isr } = records.brief;
+  const brief = count > 1 ? changes(count) : data.leader >= -1 ? leader : data.isr === null ? undefined : isr;
+  return [title, brief, word].filter((text) => text !== undefined);
+}

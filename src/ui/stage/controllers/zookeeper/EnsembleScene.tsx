@@ -19,7 +19,7 @@ import { mostRelevant } from '../parts/most-relevant.ts';
 import { BrokerColumn } from './BrokerColumn.tsx';
 import { ControllerBox } from './ControllerBox.tsx';
 import { ensembleFrame } from './ensemble-frame.ts';
-import { ensembleRoute } from './ensemble-routes.ts';
+import { ensembleRoute, labelledAmongBrokers } from './ensemble-routes.ts';
 import { EnsembleWires } from './EnsembleWires.tsx';
 import { Servers } from './Servers.tsx';
 import { BrokerIdsZnode, ControllerZnode, StateZnode } from './Znodes.tsx';
@@ -51,12 +51,13 @@ export function EnsembleScene({ ensemble, size, isEmbedded }: EnsembleSceneProps
   const work = ensemble.controller;
   const controller = work?.status === 'active' ? brokerHost(work.brokerId) : null;
   const places = useMemo(() => ({ frame, servers, brokers, controller }), [frame, servers, brokers, controller]);
+  const labelledId = usePlayground(({ stageStory }) => labelledAmongBrokers(places, stageStory?.messages ?? [])?.id);
   const route = useCallback(
     (message: StoryMessage): MessageRoute | undefined => {
-      const found = ensembleRoute(places, message);
+      const found = ensembleRoute(places, message, labelledId);
       return found && { ...found, label: controlLabelOf(message, strings.messages) };
     },
-    [places, strings],
+    [places, labelledId, strings],
   );
   const isUp = usePlayground(({ view }) => hasQuorum(view.quorum));
   const isKnown = usePlayground(({ view }) => view.metadata.known);

@@ -57,6 +57,7 @@ interface ServerProps {
 }
 
 const MIN_WIDTH_FOR_ICONS = 205;
+const MIN_WIDTH_FOR_ROLE = 140;
 
 function Server({ box, server, zxid, write }: ServerProps) {
   const { stage, controllers } = usePanelStrings();
@@ -69,7 +70,7 @@ function Server({ box, server, zxid, write }: ServerProps) {
   const isRunning = process === 'running' && role !== 'none';
   return (
     <section
-      className={`zookeeper-server ${appearance}${box.width < MIN_WIDTH_FOR_ICONS ? ' narrow-card' : ''}`}
+      className={`zookeeper-server ${appearance}${box.width < MIN_WIDTH_FOR_ICONS ? ' narrow-card' : ''}${box.width < MIN_WIDTH_FOR_ROLE ? ' tiny-card' : ''}`}
       style={boxStyle(box)}
       aria-label={host}
       data-server={serverId}
@@ -81,7 +82,7 @@ function Server({ box, server, zxid, write }: ServerProps) {
       </span>
       <p className="zxid">
         {zxid === undefined ? null : role === 'looking' && chosen !== undefined ? (
-          strings.votesFor(chosen)
+          <span>{strings.votesFor(chosen)}</span>
         ) : (
           <span className="mono">{`zxid 0x${zxid.toString(16)}`}</span>
         )}

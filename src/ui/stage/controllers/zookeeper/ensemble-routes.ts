@@ -86,7 +86,24 @@ export function serverPath({ servers, form }: EnsembleFrame, from: number, to: n
   return [portOf(a, 0), portOf(a, 11), portOf(b, 11), portOf(b, 0)];
 }
 
-export function ensembleRoute(places: EnsemblePlaces, shown: StoryMessage): MessageRoute | undefined {
+/** The link between the brokers has room for one label. A rejection comes first, and then the controller's request. */
+export function labelledAmongBrokers(
+  { brokers }: EnsemblePlaces,
+  messages: readonly StoryMessage[],
+): StoryMessage | undefined {
+  const rankOf = (shown: StoryMessage): number => ['instruction', 'staleEpoch'].indexOf(controlMessageOf(shown).type);
+  return messages
+    .filter(({ isLabelled, state }) => isLabelled && state !== 'waiting')
+    .filter(({ client, server }) => brokers.includes(client) && brokers.includes(server))
+    .toSorted((a, b) => rankOf(b) - rankOf(a))[0];
+}
+
+/** `labelledId` is the message that `labelledAmongBrokers` chose. */
+export function ensembleRoute(
+  places: EnsemblePlaces,
+  shown: StoryMessage,
+  labelledId: string | undefined,
+): MessageRoute | undefined {
   const { frame, servers, brokers } = places;
   const { client, server } = shown;
   const message = controlMessageOf(shown);
@@ -99,9 +116,9 @@ export function ensembleRoute(places: EnsemblePlaces, shown: StoryMessage): Mess
         ? brokerPath(places, server, client)?.toReversed()
         : brokerPath(places, client, server);
   if (path === undefined) return undefined;
-  const isCompact = isAmongServers || frame.form === 'stacked';
+  const isCompact = isAmongServers || frame.form === 'stacked' || (brokers.includes(server) && shown.id !== labelledId);
   const range = isCompact ? {} : { range: { left: 2, right: frame.width - 2 } };
-  return { path, isCompact, ...range, ...(servers.includes(server) ? {} : { lane: 'above' }) };
+  return { path, isCompact, ...range };
 }
 
 function pathToZooKeeper(
