@@ -35,7 +35,8 @@ export function StoryMessages({ route: router }: { readonly route: MessageRouter
   const routed = (list: readonly StoryMessage[]): readonly Routed[] =>
     list.flatMap((message) => {
       const route = router(message);
-      return route === undefined ? [] : [{ message, route }];
+      if (route === undefined) return [];
+      return [{ message: route.isQuiet === true ? { ...message, isLabelled: false } : message, route }];
     });
   return (
     <div className="story-messages">

@@ -26,6 +26,8 @@ export interface MessageRoute {
   readonly showsEpoch?: boolean;
   /** Draws a small token instead of the label, for a gutter that is too narrow. */
   readonly isCompact?: boolean;
+  /** Draws a labelled message like any other, where another label takes up its link. */
+  readonly isQuiet?: boolean;
 }
 
 /** Returns undefined for a message whose link is not drawn. */

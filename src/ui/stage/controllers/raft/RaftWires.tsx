@@ -38,7 +38,7 @@ export function RaftWires({ frame, raft: { nodes, leaderId, election }, route }:
   const labelled = usePlayground(
     useShallow(
       ({ stageStory }) =>
-        stageStory?.messages.filter(({ isLabelled, state }) => isLabelled && state === 'travelling') ?? [],
+        stageStory?.messages.filter(({ isLabelled, state }) => isLabelled && state !== 'waiting') ?? [],
     ),
   );
   const wireOf = (asker: Asker, index: number, look: Wire['look'] | undefined): Wire[] => {

@@ -102,7 +102,7 @@ export const BrokerColumn = memo(function BrokerColumn(props: BrokerColumnProps)
         {role === null ? null : (
           <span className={role === 'stale' ? 'role-chip stale' : 'role-chip active'}>{brokers.roles[role]}</span>
         )}
-        {knownEpoch === null || (isNarrow && role !== null) ? null : (
+        {knownEpoch === null || role === 'controller' || (isNarrow && role !== null) ? null : (
           <p className="control-note" title={brokers.epochHint}>
             {(isNarrow ? controllers.status.epoch : brokers.knownEpoch)(knownEpoch)}
           </p>

@@ -116,9 +116,9 @@ export function ensembleRoute(
         ? brokerPath(places, server, client)?.toReversed()
         : brokerPath(places, client, server);
   if (path === undefined) return undefined;
-  const isCompact = isAmongServers || frame.form === 'stacked' || (brokers.includes(server) && shown.id !== labelledId);
+  const isCompact = isAmongServers || frame.form === 'stacked';
   const range = isCompact ? {} : { range: { left: 2, right: frame.width - 2 } };
-  return { path, isCompact, ...range };
+  return { path, isCompact, isQuiet: brokers.includes(server) && shown.id !== labelledId, ...range };
 }
 
 function pathToZooKeeper(
