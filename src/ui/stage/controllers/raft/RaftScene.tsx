@@ -60,7 +60,8 @@ export function RaftScene({ raft, size, isEmbedded }: RaftSceneProps) {
       // Brokers try every controller in turn while they look for the active one. They have a link only to that.
       if (asker === 'brokers' && server !== leaderIndex && !message.isLabelled) return undefined;
       const found = raftRoute(frame, asker, server);
-      return found && { ...found, label: controlLabelOf(message, strings.messages, mineFrom) };
+      const range = { left: 2, right: frame.width - 2 };
+      return found && { ...found, range, label: controlLabelOf(message, strings.messages, mineFrom) };
     },
     [frame, hosts, leaderIndex, strings, mineFrom],
   );
@@ -126,7 +127,7 @@ export function RaftScene({ raft, size, isEmbedded }: RaftSceneProps) {
         />
         {frame.recordLine === null ? null : <RecordLine box={frame.recordLine} raft={raft} chosen={chosen} />}
         <StoryMessages route={route} />
-        <SubjectMark scene={frame} />
+        <SubjectMark scene={{ frame, raft }} />
       </div>
     </>
   );

@@ -9,6 +9,8 @@ export interface LogWindow {
   readonly rows: readonly OffsetRange[];
   /** The offset at which the bottom row ends. */
   readonly base: number;
+  /** How many of the rows are below the high watermark. */
+  readonly committedCount: number;
 }
 
 export interface TankRow extends OffsetRange {
@@ -45,7 +47,7 @@ export function logWindowOf({ nodes, newestId, highWatermark, posts }: RaftView,
   const [folded, last] = [above[freeCount - 1], above.at(-1)];
   const rows = [...below, ...above.slice(0, freeCount - 1)];
   if (folded !== undefined && last !== undefined) rows.push({ from: folded.from, end: last.end });
-  return { rows, base: rows[0]?.from ?? line };
+  return { rows, base: rows[0]?.from ?? line, committedCount: below.length };
 }
 
 /** Returns the number of levels up to an offset, counting a row that it is inside of. */
@@ -57,7 +59,9 @@ export function levelsUpTo({ rows, base }: LogWindow, offset: number): number {
 export function tankContentsOf(node: RaftNodeView, window: LogWindow, highWatermark: number): TankContents {
   const { logStartOffset, logEndOffset, divergedFrom, groups } = node;
   const isBehind = logEndOffset < window.base || (logEndOffset === window.base && divergedFrom !== null);
-  const ranges = isBehind ? groups.slice(-Math.max(1, window.rows.length - 3)).slice(-2) : window.rows;
+  // Such a log keeps its last rows in view, under the count of what it lacks. All of that stays below the line.
+  const keptCount = Math.min(groups.length, Math.max(0, window.committedCount - 1), 2);
+  const ranges = isBehind ? groups.slice(groups.length - keptCount) : window.rows;
   const base = isBehind ? (ranges[0]?.from ?? logEndOffset) : window.base;
   const firstLevel = Math.min(1, base);
   const rows = ranges.flatMap((range, i): TankRow[] => {

@@ -39,7 +39,7 @@ export interface RaftContent {
 }
 
 /** The rows of the leader's card: the admin request, the brokers, and two for the other controllers. */
-export const REQUEST_ROWS = [35, 59, 83, 107] as const;
+export const REQUEST_ROWS = [33, 59, 85, 111] as const;
 
 const GAP = 12;
 const PADDING = 9;

@@ -10,7 +10,7 @@ export type Asker = number | 'brokers' | 'change';
 const MIN_WIDTH_FOR_NAMES = 226;
 
 const WAITING_HALF_WIDTH = 64;
-const LANE_GAP = 25;
+const LANE_GAP = 26;
 
 /** Whether the rows of the leader's card say whose requests wait there. */
 export function hasNames({ form }: RaftFrame, card: Rect): boolean {
@@ -63,7 +63,7 @@ function rowOf(frame: RaftFrame, asker: Asker, leaderIndex: number): number {
 /** Two candidates ask each other at once, so each direction has a lane of its own. */
 function laneOf({ top, form }: RaftFrame, distance: number, isRightward: boolean): number {
   const lane = (2 * (distance - 1) + (isRightward ? 0 : 1)) % (form === 'small' ? 3 : 4);
-  return top - 19 - lane * (LANE_GAP - 1);
+  return top - 15 - lane * LANE_GAP;
 }
 
 function portOf(card: Rect, share: number): number {
