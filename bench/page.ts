@@ -1,3 +1,4 @@
+import { controllersFrameLink } from '../src/testing/controllers-frames.ts';
 import { producerFrameLink } from '../src/testing/producer-frames.ts';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -70,20 +71,23 @@ export function measureFirstScreen(): Promise<Measurement[]> {
     ...frameMeasurements('Disk, 100 segments', [
       await inBrowser(executablePath, (browser) => watchFrames(browser, url + HUNDRED_SEGMENTS_RUN)),
     ]),
-    ...(await measureProducer(executablePath, url)),
+    ...(await measureCloseUps(executablePath, url)),
   ]);
 }
 
-/** Measures Producer and Replicas on the same runs: with small, slow batches, and with 300 records per second. */
-async function measureProducer(executablePath: string, url: string): Promise<Measurement[]> {
+/** The runs on which a close-up is compared with Replicas. */
+const CLOSE_UP_RUNS: readonly (readonly [level: string, run: string, link: (level: string) => string])[] = [
+  ['producer', 'slow batches', (level) => producerFrameLink('compressed', 'kraft', level)],
+  ['producer', '300 records/s', (level) => producerFrameLink('busy', 'kraft', level)],
+  ['controllers', 'KRaft election', (level) => controllersFrameLink('vote', level)],
+  ['controllers', 'ZooKeeper election', (level) => controllersFrameLink('race', level)],
+];
+
+async function measureCloseUps(executablePath: string, url: string): Promise<Measurement[]> {
   const measurements: Measurement[] = [];
-  for (const [run, frame] of [
-    ['slow batches', 'compressed'],
-    ['300 records/s', 'busy'],
-  ] as const)
-    for (const level of ['replicas', 'producer']) {
-      const link = `#/1/${producerFrameLink(frame, 'kraft', level)}`;
-      const frames = await inBrowser(executablePath, (browser) => watchFrames(browser, url + link));
+  for (const [closeUp, run, linkOf] of CLOSE_UP_RUNS)
+    for (const level of ['replicas', closeUp]) {
+      const frames = await inBrowser(executablePath, (browser) => watchFrames(browser, `${url}#/1/${linkOf(level)}`));
       measurements.push(...frameMeasurements(`${level}, ${run}`, [frames]));
     }
   return measurements;
