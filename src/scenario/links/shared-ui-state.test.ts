@@ -156,3 +156,15 @@ test.each([
   applySharedUiState(recipient, decoded.run.look);
   expect(recipient.getState().uiState).toMatchObject(shown);
 });
+
+test.each([
+  [{ stage: 'replicas', quorum: true }, 'controllers'],
+  [{ stage: 'cluster', quorum: false }, 'cluster'],
+] as const)('an earlier release’s link with the look %j opens %s', (look, level) => {
+  const encoded = encodeLink({ ...SHARED, look });
+  const decoded = encoded.ok ? decodeLink(encoded.link) : encoded;
+  if (!decoded.ok) throw new Error(decoded.reason);
+  const recipient = createPlaygroundStore({ language: 'en', theme: 'dark' });
+  applySharedUiState(recipient, decoded.run.look);
+  expect(recipient.getState().uiState.level).toBe(level);
+});

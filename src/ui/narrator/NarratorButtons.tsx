@@ -57,7 +57,7 @@ export function NarratorButtons({ report, source, offer, isWelcome = false, onSt
   return (
     <div className="narrator-buttons">
       {offer}
-      <ControllersOffer />
+      {suggestion === null && offer === undefined ? <ControllersOffer /> : null}
       {suggestion === null || offer !== undefined ? null : (
         <button
           key={suggestion.kind}
@@ -102,7 +102,7 @@ export function NarratorButtons({ report, source, offer, isWelcome = false, onSt
   );
 }
 
-/** Offers Controllers while the latest action is a fault or a repair of the control plane. */
+/** Offers Controllers while the latest action is a fault or a repair of the control plane, and nothing else is suggested. */
 function ControllersOffer() {
   const { store } = usePage().playground;
   const { showLevel } = useStrings().controlPlane;

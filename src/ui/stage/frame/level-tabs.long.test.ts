@@ -17,7 +17,7 @@ test('the fourth tab is a menu of the close-ups, and is named after the one that
   const page = await openAt('replicas');
   expect(textsOf(TABS)).toEqual(['Cluster', 'Partitions', 'Replicas', 'Close-up']);
   await page.click('Close-up');
-  await page.untilTexts('[role=menuitemradio]', ['Disk', 'Producer']);
+  await page.untilTexts('[role=menuitemradio]', ['Disk', 'Producer', 'Controllers']);
   expect(textsOf(CHOSEN)).toEqual(['Replicas']);
   await page.clickOn('[role=menuitemradio]');
   expect([page.state.uiState.level, textsOf(CHOSEN)]).toEqual(['disk', ['Disk']]);
@@ -31,7 +31,9 @@ test('the tabs are one Tab stop, and the arrow keys visit every level without op
   for (const [key, name] of [
     ['ArrowRight', 'Disk'],
     ['ArrowDown', 'Producer'],
+    ['ArrowRight', 'Controllers'],
     ['ArrowRight', 'Cluster'],
+    ['ArrowLeft', 'Controllers'],
     ['ArrowLeft', 'Producer'],
     ['ArrowUp', 'Disk'],
     ['ArrowLeft', 'Replicas'],
