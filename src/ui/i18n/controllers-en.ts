@@ -55,6 +55,7 @@ export const controllersEn = {
     epoch: (epoch: number) => `epoch ${epoch}`,
     combined: (epoch: number) => `epoch ${epoch}, also a broker`,
     wasActive: (epoch: number) => `was active in epoch ${epoch}`,
+    stillVoter: 'still a voter',
     timesOut: (seconds: number) => `Fetch timeout: ${seconds} s`,
     seconds: (seconds: number) => `${seconds} s left`,
     paused: 'paused',
@@ -122,6 +123,7 @@ export const controllersEn = {
     caption: 'Requests at the active controller',
     shortCaption: 'Waiting requests',
     needs: (count: number) => `needs ${count} more`,
+    recordNeeds: (offset: number, count: number) => `Record ${offset} needs ${count} more`,
     brokers: (ids: readonly number[]) => brokers(ids, 'Broker'),
     controllers: (ids: readonly number[]) =>
       ids.length === 1 ? `Controller ${ids.join()}` : ids.length === 2 ? ids.join(', ') : `${ids.length} others`,
@@ -141,9 +143,10 @@ export const controllersEn = {
     ballots: { granted: 'Granted', rejected: 'Rejected', awaited: 'Awaited', silent: 'No response' },
     count: (granted: number, count: number) => `${granted} of ${count}`,
     needs: (count: number) => `needs ${count}`,
-    won: 'elected',
+    won: 'votes',
     split: 'split vote',
     frozen: 'No metadata can change until a controller is elected.',
+    starting: 'The winner already has the log, and only commits the start of its epoch.',
     noMajority: 'Too few controllers can reach each other to elect one.',
     tolerates: (count: number) =>
       count === 0
@@ -163,7 +166,7 @@ export const controllersEn = {
     title: 'ZooKeeper ensemble',
     rule: (needed: number, count: number) =>
       count === 1 ? 'One server stores every write' : `A write needs ${needed} of ${count} servers`,
-    pending: (have: number, count: number, needed: number) => `A write is on ${have} of ${count}, and needs ${needed}`,
+    pending: (have: number, count: number, needed: number) => `Acknowledged by ${have} of ${count}, needs ${needed}`,
     electing: 'No writes until it has a leader',
     noMajority: 'No majority, so no writes',
     roles: { leading: 'Leader', following: 'Follower', looking: 'Looking' },
@@ -235,6 +238,7 @@ export const controllersEn = {
     reads: (done: number, total: number) => `${countText(done)} of ${countText(total)} reads`,
     writes: (done: number, total: number) => `${countText(done)} of ${countText(total)} writes`,
     waiting: (count: number) => `${counted(count, 'partition')} without a live leader`,
+    waitingOne: (key: string) => `${key} has no live leader`,
     elected: (count: number) => `It elected ${counted(count, 'leader')}.`,
   },
 

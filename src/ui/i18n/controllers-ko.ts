@@ -41,6 +41,7 @@ export const controllersKo: PanelStrings['controllers'] = {
     epoch: (epoch) => `에포크 ${epoch}`,
     combined: (epoch) => `에포크 ${epoch}, 브로커 겸용`,
     wasActive: (epoch) => `에포크 ${epoch}의 액티브였음`,
+    stillVoter: '여전히 투표자',
     timesOut: (seconds) => `Fetch 타임아웃 ${seconds}초`,
     seconds: (seconds) => `${seconds}초 남음`,
     paused: '일시 정지',
@@ -107,6 +108,7 @@ export const controllersKo: PanelStrings['controllers'] = {
     caption: '액티브 컨트롤러에서 대기 중인 요청',
     shortCaption: '대기 중인 요청',
     needs: (count) => `${count}대 더 필요`,
+    recordNeeds: (offset, count) => `레코드 ${offset}에 ${count}대 더 필요`,
     brokers,
     controllers: (ids) =>
       ids.length === 1 ? `컨트롤러 ${ids.join()}` : ids.length === 2 ? ids.join(', ') : `나머지 ${ids.length}대`,
@@ -128,6 +130,7 @@ export const controllersKo: PanelStrings['controllers'] = {
     won: '당선',
     split: '표가 갈림',
     frozen: '컨트롤러가 선출될 때까지 메타데이터를 바꿀 수 없습니다.',
+    starting: '당선자는 로그를 이미 갖고 있어 에포크의 시작만 커밋합니다.',
     noMajority: '서로 통신할 수 있는 컨트롤러가 너무 적어 선출할 수 없습니다.',
     tolerates: (count) =>
       count === 0 ? '한 대만 더 다운되면 메타데이터 변경이 모두 멈춥니다.' : `쿼럼은 ${count}대 장애를 허용합니다.`,
@@ -145,7 +148,7 @@ export const controllersKo: PanelStrings['controllers'] = {
     title: '주키퍼 앙상블',
     rule: (needed, count) =>
       count === 1 ? '서버 한 대가 모든 쓰기를 저장' : `쓰기에는 ${count}대 중 ${needed}대가 필요`,
-    pending: (have, count, needed) => `쓰기가 ${count}대 중 ${have}대에 있음, ${needed}대 필요`,
+    pending: (have, count, needed) => `${count}대 중 ${have}대가 ack, ${needed}대 필요`,
     electing: '리더가 생길 때까지 쓰기 불가',
     noMajority: '과반수가 없어 쓰기 불가',
     roles: { leading: '리더', following: '팔로워', looking: '찾는 중' },
@@ -217,6 +220,7 @@ export const controllersKo: PanelStrings['controllers'] = {
     reads: (done, total) => `읽기 ${countText(done)}/${countText(total)}`,
     writes: (done, total) => `쓰기 ${countText(done)}/${countText(total)}`,
     waiting: (count) => `살아 있는 리더가 없는 파티션 ${countText(count)}개`,
+    waitingOne: (key) => `${key}: 살아 있는 리더 없음`,
     elected: (count) => `리더 ${countText(count)}개를 선출했습니다.`,
   },
 

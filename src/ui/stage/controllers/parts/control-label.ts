@@ -18,7 +18,10 @@ export function controlLabelOf(shown: StoryMessage, strings: Strings, mineFrom: 
     case 'vote':
       return { text: (message.isPreVote ? strings.preVote : strings.vote)(message.candidateId) };
     case 'voted':
-      return { text: strings[message.isPreVote ? 'preVoted' : 'voted'][message.isGranted ? 'granted' : 'rejected'] };
+      return {
+        text: strings[message.isPreVote ? 'preVoted' : 'voted'][message.isGranted ? 'granted' : 'rejected'],
+        icon: message.isGranted ? 'check' : 'cross',
+      };
     case 'beginEpoch':
     case 'endEpoch':
       return { text: strings[message.type](message.leaderId, message.epoch) };

@@ -86,6 +86,7 @@ function statusText(
   if (server.process === 'paused') return status.paused;
   if (role === null && logEndOffset === 0) return status.emptyDisk;
   if (role === null && leaderId === id && !isShort) return status.wasActive(epoch);
+  if (role === null && isDown(server) && canVote(server)) return status.stillVoter;
   if (role !== null && server.hasLostVote === true) return isShort ? status.newDisk : status.oldDiskVotes;
   if (role !== null && server.isObserver === true) return status.noVote;
   return isBroker && !isShort && (role === 'Leader' || role === 'Follower')

@@ -16,6 +16,8 @@ interface ElectionCardProps {
   readonly election: ElectionView | null;
   /** Whether each voter has a row, and not a column. */
   readonly isUpright: boolean;
+  /** Whether the winner has yet to commit the first record of its epoch. */
+  readonly isStarting: boolean;
 }
 
 /** One round of one candidate, with a ballot for each voter. */
@@ -27,10 +29,10 @@ interface Round {
 }
 
 /** Shows the pre-votes and votes that have reached the candidates, and how many a majority needs. */
-export const ElectionCard = memo(function ElectionCard({ box, election, isUpright }: ElectionCardProps) {
+export const ElectionCard = memo(function ElectionCard({ box, election, isUpright, isStarting }: ElectionCardProps) {
   const strings = usePanelStrings().controllers.election;
   const subject = useSubject({ kind: 'election' });
-  const note = usePlayground(({ view }) => noteOf(view, strings));
+  const note = usePlayground(({ view }) => noteOf(view, isStarting, strings));
   const title = election === null ? strings.none : strings.title(election.epoch);
   const ids = election?.candidates.map(({ id }) => id) ?? [];
   return (
@@ -67,8 +69,9 @@ export const ElectionCard = memo(function ElectionCard({ box, election, isUprigh
   );
 });
 
-function noteOf(view: View, strings: Strings): string {
-  if (!hasQuorum(view.quorum)) return canElectQuorumLeader(view) ? strings.frozen : strings.noMajority;
+function noteOf(view: View, isStarting: boolean, strings: Strings): string {
+  if (!hasQuorum(view.quorum) && !canElectQuorumLeader(view)) return strings.noMajority;
+  if (!hasQuorum(view.quorum)) return isStarting ? strings.starting : strings.frozen;
   return strings.tolerates(view.quorum.inQuorumCount - majorityOf(voterCountOf(view.quorum)));
 }
 

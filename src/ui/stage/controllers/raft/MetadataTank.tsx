@@ -62,6 +62,7 @@ export function MetadataTank(props: MetadataTankProps) {
       style={style}
       data-subject={subject}
     >
+      <Entrance sinceUs={slidLevels === 0 ? null : slideUs} />
       <svg width={width} height={height} aria-hidden="true">
         <clipPath id={id}>
           <path d={`${vessel}z`} />
@@ -86,7 +87,6 @@ export function MetadataTank(props: MetadataTankProps) {
           aria-activedescendant={chosen && `${id}-${chosen.from}`}
           onKeyDown={step}
         >
-          <Entrance sinceUs={slidLevels === 0 ? null : slideUs} />
           {rows.toReversed().map((row) => (
             <Row
               key={row.from}

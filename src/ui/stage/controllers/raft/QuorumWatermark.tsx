@@ -1,9 +1,10 @@
-import { memo } from 'react';
+import { memo, type CSSProperties } from 'react';
 import { majorityOf } from '../../../../projection/quorum/raft-view.ts';
 import { canElectQuorumLeader } from '../../../../projection/story/narration/server-progress.ts';
 import { hasQuorum, voterCountOf } from '../../../../projection/view.ts';
 import { usePanelStrings, usePlayground } from '../../../context/playground-context.tsx';
 import { bottomOf, rightOf } from '../../../layout/geometry.ts';
+import { Entrance } from '../../motion/Entrance.tsx';
 import { useSubject } from '../../shared/use-subject.ts';
 import { boxStyle } from '../../simple/box-style.ts';
 import type { RaftFrame } from './raft-frame.ts';
@@ -13,10 +14,14 @@ interface QuorumWatermarkProps {
   readonly highWatermark: number | null;
   /** The number of levels below the line. */
   readonly levels: number;
+  /** How many levels the line sinks from `slideUs` on, with the rows. */
+  readonly slidLevels: number;
+  readonly slideUs: number | null;
 }
 
 /** Draws the high watermark across the tanks, with the rule that moves it. */
-export const QuorumWatermark = memo(function QuorumWatermark({ frame, highWatermark, levels }: QuorumWatermarkProps) {
+export const QuorumWatermark = memo(function QuorumWatermark(props: QuorumWatermarkProps) {
+  const { frame, highWatermark, levels, slidLevels, slideUs } = props;
   const { stage, controllers } = usePanelStrings();
   const strings = controllers.watermark;
   const voterCount = usePlayground(({ view }) => voterCountOf(view.quorum));
@@ -29,7 +34,11 @@ export const QuorumWatermark = memo(function QuorumWatermark({ frame, highWaterm
   const line = nodes.map((node, i) => `M${rightOf(node.tank)} ${y}H${nodes[i + 1]?.tank.x ?? end}`).join('');
   const box = form === 'stacked' ? gutter : { x: gutter.x + 8, y: y - 20, width: end - gutter.x - 8, height: 0 };
   return (
-    <>
+    <div
+      className="quorum-level"
+      style={{ '--slid': `${form === 'stacked' ? 0 : (slidLevels * tank.height) / levelCount}px` } as CSSProperties}
+    >
+      <Entrance sinceUs={slidLevels === 0 ? null : slideUs} />
       {form === 'stacked' || highWatermark === null ? null : (
         <svg className="quorum-line" aria-hidden="true">
           <path d={line} />
@@ -50,6 +59,6 @@ export const QuorumWatermark = memo(function QuorumWatermark({ frame, highWaterm
           </p>
         )}
       </div>
-    </>
+    </div>
   );
 });

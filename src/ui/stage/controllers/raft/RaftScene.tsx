@@ -42,8 +42,13 @@ export function RaftScene({ raft, size, isEmbedded }: RaftSceneProps) {
     [size, nodeCount, leaderIndex, postCount, isEmbedded],
   );
   const window = useLogWindow(raft, frame.levelCount);
+  const levels = levelsUpTo(window, highWatermark ?? 0);
+  const isFull = levels >= frame.levelCount - 2;
+  // In a full tank, the high watermark rises over the new records, and then sinks back with them.
   const slidLevels =
-    rise === null ? 0 : window.rows.filter(({ from, end }) => from >= rise.from && end <= (highWatermark ?? 0)).length;
+    rise === null || !isFull
+      ? 0
+      : Math.min(levels - Math.ceil(levelsUpTo(window, rise.from)), frame.levelCount - levels);
   const [clicked, setClicked] = useState<ChosenRecord | null>(null);
   const markedOffset = usePlayground(
     ({ uiState }) => uiState.subjects?.find(({ kind }) => kind === 'metadataRecord')?.offset,
@@ -67,6 +72,10 @@ export function RaftScene({ raft, size, isEmbedded }: RaftSceneProps) {
   );
   const subject = useSubject({ kind: 'controlPlane' });
   const isOfMachine = usePlayground(({ uiState }) => uiState.subjects?.some(({ kind }) => kind === 'machine'));
+  const isStarting =
+    raft.election?.stage === 'won' &&
+    raft.change?.group.record.type === 'LeaderChangeMessage' &&
+    !raft.change.isCommitted;
   const [first, last] = [frame.nodes[0], frame.nodes.at(-1)];
   return (
     <>
@@ -115,10 +124,17 @@ export function RaftScene({ raft, size, isEmbedded }: RaftSceneProps) {
           <QuorumWatermark
             frame={frame}
             highWatermark={highWatermark}
-            levels={levelsUpTo(window, highWatermark ?? 0)}
+            levels={levels}
+            slidLevels={slidLevels}
+            slideUs={rise?.sinceUs ?? null}
           />
         )}
-        <ElectionCard box={frame.election} election={raft.election} isUpright={frame.form === 'wide'} />
+        <ElectionCard
+          box={frame.election}
+          election={raft.election}
+          isUpright={frame.form === 'wide'}
+          isStarting={isStarting}
+        />
         <Observers
           box={frame.observers}
           form={frame.form}

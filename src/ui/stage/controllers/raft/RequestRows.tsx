@@ -46,7 +46,9 @@ export function RequestRows({ frame, raft }: { readonly frame: RaftFrame; readon
         <p className="caption">{isNamed ? requests.caption : requests.shortCaption}</p>
         {isNamed && neededCount > 0 ? (
           <p className={isWide ? 'needed at-end' : 'needed'} style={{ top: REQUEST_ROWS[0] }}>
-            {requests.needs(neededCount)}
+            {forwarded === null && change !== null
+              ? requests.recordNeeds(change.end - 1, neededCount)
+              : requests.needs(neededCount)}
           </p>
         ) : null}
         {(isNamed ? rows : []).map(({ name, isFromLeft }, i) => (

@@ -22,6 +22,7 @@ interface ControllerBoxProps {
 }
 
 const MIN_WIDTH_FOR_ROW = 470;
+const MAX_KEY_LENGTH = 22;
 
 /** Draws the controller, whose steps tick as they finish. */
 export const ControllerBox = memo(function ControllerBox({ box, work, isUp }: ControllerBoxProps) {
@@ -49,7 +50,7 @@ export const ControllerBox = memo(function ControllerBox({ box, work, isUp }: Co
       ) : (
         <>
           <p className="controller-status">{strings.statuses[status]}</p>
-          <Waiting />
+          {box.width < MIN_WIDTH_FOR_ROW ? <Waiting /> : <Meanwhile />}
         </>
       )}
     </section>
@@ -107,6 +108,10 @@ function ProgressBar({ progress: { done, total }, text }: { readonly progress: P
 function Waiting({ leaderCount = 0 }: { readonly leaderCount?: number }) {
   const strings = usePanelStrings().controllers.controller;
   const count = usePlayground(({ view }) => leaderlessCountOf(view.partitions, view.metadata));
-  if (count > 0) return <p className="work-note bad">{strings.waiting(count)}</p>;
+  const only = usePlayground(({ view: { partitions, metadata } }) =>
+    count === 1 ? partitions.find(({ leader }) => !metadata.liveBrokers.includes(leader ?? -1))?.key : undefined,
+  );
+  const text = only !== undefined && only.length <= MAX_KEY_LENGTH ? strings.waitingOne(only) : strings.waiting(count);
+  if (count > 0) return <p className="work-note bad">{text}</p>;
   return leaderCount === 0 ? null : <p className="control-note work-note">{strings.elected(leaderCount)}</p>;
 }

@@ -22,7 +22,7 @@ import { ensembleFrame } from './ensemble-frame.ts';
 import { ensembleRoute, labelledAmongBrokers } from './ensemble-routes.ts';
 import { EnsembleWires } from './EnsembleWires.tsx';
 import { Servers } from './Servers.tsx';
-import { BrokerIdsZnode, ControllerZnode, StateZnode } from './Znodes.tsx';
+import { BrokerIdsZnode, ControllerZnode, EpochZnode, StateZnode } from './Znodes.tsx';
 
 interface EnsembleSceneProps {
   readonly ensemble: EnsembleView;
@@ -90,6 +90,7 @@ export function EnsembleScene({ ensemble, size, isEmbedded }: EnsembleSceneProps
           {...{ isKnown }}
           hiddenCount={brokerCount - brokers.length}
         />
+        {frame.epochZnode === null ? null : <EpochZnode box={frame.epochZnode} {...{ isKnown }} />}
         <ControllerZnode
           box={frame.controllerZnode}
           watches={ensemble.watches['/controller']}

@@ -47,9 +47,8 @@ export const ControllerZnode = memo(function ControllerZnode({
   isDeleted,
 }: WatchedZnodeProps & { readonly isDeleted: boolean }) {
   const strings = usePanelStrings().controllers.znodes;
-  const { controller, controllerEpoch } = usePlayground(({ view }) => view.metadata);
+  const controller = usePlayground(({ view }) => view.metadata.controller);
   const subject = useSubject({ kind: 'znode', name: '/controller' });
-  const epochSubject = useSubject({ kind: 'znode', name: '/controller_epoch' });
   const look = !isKnown ? 'unknown' : controller !== null ? 'ephemeral' : isDeleted ? 'deleted' : 'absent';
   return (
     <section
@@ -70,14 +69,20 @@ export const ControllerZnode = memo(function ControllerZnode({
           </p>
         </>
       )}
-      {isKnown ? (
-        <p className="mono epoch" data-subject={epochSubject}>
-          /controller_epoch: <b>{controllerEpoch}</b>
-        </p>
-      ) : null}
       <Watches path="/controller" watches={watches} />
     </section>
   );
+});
+
+/** Draws `/controller_epoch`, which outlasts every controller. */
+export const EpochZnode = memo(function EpochZnode({ box, isKnown }: ZnodeProps) {
+  const epoch = usePlayground(({ view }) => view.metadata.controllerEpoch);
+  const subject = useSubject({ kind: 'znode', name: '/controller_epoch' });
+  return isKnown ? (
+    <p className="znode epoch mono" style={boxStyle(box)} data-znode="/controller_epoch" data-subject={subject}>
+      /controller_epoch: <b>{epoch}</b>
+    </p>
+  ) : null;
 });
 
 /** Draws the state znode of the partition in focus. */

@@ -16,6 +16,7 @@ export interface EnsembleFrame {
   readonly tools: Rect;
   readonly ids: Rect;
   readonly controllerZnode: Rect;
+  readonly epochZnode: Rect | null;
   readonly stateZnode: Rect;
   /** One for each broker that has room, with its znode above it. */
   readonly columns: readonly { readonly znode: Rect; readonly card: Rect }[];
@@ -94,12 +95,19 @@ function inRows(form: keyof typeof SIZES, size: Size, { serverCount, brokerCount
         ? { x: idsX, y: 8, width: right - idsX, height: 30 }
         : { x: right - toolsWidth, y: 4, width: toolsWidth, height: 28 },
     ids,
-    controllerZnode,
+    ...(form === 'small' ? { controllerZnode, epochZnode: null } : withEpoch(controllerZnode)),
     stateZnode,
     columns,
     controller: { ...cards, x: controllerX, width: rightOf(ensemble) - controllerX },
     caption: form === 'wide' ? { ...cards, x: left, width: 220 } : null,
     linkY: cards.y + cards.height + sizes.link - 3,
+  };
+}
+
+function withEpoch(area: Rect): Pick<EnsembleFrame, 'controllerZnode' | 'epochZnode'> {
+  return {
+    epochZnode: { ...area, height: 24 },
+    controllerZnode: { ...area, y: area.y + 29, height: area.height - 29 },
   };
 }
 
@@ -148,7 +156,7 @@ function stacked({ width }: Size, { serverCount, brokerCount }: EnsembleContent)
     servers,
     tools,
     ids,
-    controllerZnode: { ...pair, width: half },
+    ...withEpoch({ ...pair, width: half }),
     stateZnode: { ...pair, x: x + inner - half, width: half },
     columns,
     controller,
