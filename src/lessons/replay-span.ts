@@ -23,5 +23,6 @@ export function replaySpan(
   const within = (seconds: number): InstantUs =>
     Math.min(task.untilUs, task.fromUs + 1 + Math.max(0, Math.round(seconds * 1_000_000)));
   const lengthS = typeof fromS === 'number' && fromS <= untilS ? Math.min(untilS - fromS, LONGEST_S) : DEFAULT_S;
-  return { fromUs: within(untilS - lengthS), untilUs: within(untilS) };
+  // `now()` is rounded, so it can be just before the event that reached the last goal.
+  return { fromUs: within(untilS - lengthS), untilUs: until === 'now()' ? task.untilUs : within(untilS) };
 }
