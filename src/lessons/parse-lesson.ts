@@ -84,8 +84,9 @@ const replyFields = {
   holds: optional(expressionParser),
   general: optional(flag),
   at: optional(templateText),
+  look,
 };
-const statementFields = { ...replyFields, mode: optional(mode), reveals, look, teaches: concepts };
+const statementFields = { ...replyFields, mode: optional(mode), reveals, teaches: concepts };
 const statement: Parser<Statement> = localized(templateText, statementFields);
 const replay: Parser<Replay> = object({
   from: optional(expressionParser),

@@ -1,9 +1,9 @@
 import { lookOfPart, lookOfStep, openingLookOf, stageLookOf, type StageLook } from '../../lessons/format/stage-look.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
-import { countVisibleSteps, type OpenLesson } from '../../lessons/open-lesson.ts';
+import { countVisibleSteps, replyAt, type OpenLesson } from '../../lessons/open-lesson.ts';
 import { setUiState, type PlaygroundStore } from '../store/playground-store.ts';
 
-/** Returns the look of the latest step that the learner has reached and that has one. */
+/** Returns the look of the latest step that the learner has reached and that has one. A reply's lasts for its own page. */
 export function lookAt(open: OpenLesson, nowUs: number): StageLook | undefined {
   const { lesson, steps, at } = open;
   return [
@@ -13,6 +13,7 @@ export function lookAt(open: OpenLesson, nowUs: number): StageLook | undefined {
       .map((step) =>
         'text' in step ? lookOfPart(step.text) : step.kind === 'task' ? lookOfPart(lesson.task) : undefined,
       ),
+    steps[at]?.kind === 'reply' ? replyAt(open)?.look : undefined,
   ].findLast((look) => look !== undefined);
 }
 

@@ -145,7 +145,7 @@ export interface Statement extends LocalizedText {
   readonly at?: Target;
   /** What the stage shows from this statement of the situation or the explanation on. */
   readonly reveals?: readonly Subject[];
-  /** What the stage changes to at this statement of the situation or the explanation. */
+  /** What the stage changes to at this statement. That of an answer's reply lasts only for the verdict's page. */
   readonly look?: StageLook;
   /** The concepts that this statement introduces, in a lesson with `assumes`. */
   readonly teaches?: readonly Concept[];

@@ -52,7 +52,9 @@ export function stageLookOf({
   };
 }
 
-const CONTROLLERS: StageLook = { stage: 'controllers' };
+export const REPLICAS: StageLook = { stage: 'replicas' };
+export const CONTROLLERS: StageLook = { stage: 'controllers' };
+export const FAILOVERS: StageLook = { stage: 'controllers', failovers: true };
 
 /** Returns the UI state that a lesson opens with. One that reveals the quorum and names no level opens Controllers. */
 export function openingLookOf({ look = {}, reveals }: Pick<Lesson, 'look' | 'reveals'>): SharedUiState {
@@ -84,7 +86,8 @@ export function scriptedLookAt(
 
 /** Returns the levels that a lesson shows, starting with its first. */
 export function levelsOf(lesson: Lesson): readonly Level[] {
-  const { script = [], situation, task, explanation } = lesson;
-  const later = [...script.map(lookOfStep), ...[...situation, task, ...explanation].map(lookOfPart)];
+  const { script = [], situation, task, prediction, explanation } = lesson;
+  const replies = prediction.answers.map(({ reply }) => reply);
+  const later = [...script.map(lookOfStep), ...[...situation, task, ...replies, ...explanation].map(lookOfPart)];
   return [stageLookOf(openingLookOf(lesson)).stage, ...later.flatMap((one) => one?.stage ?? [])];
 }
