@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import { highWatermark } from '../../lessons/course/first-steps/high-watermark.ts';
+import { activeController } from '../../lessons/course/operations/active-controller.ts';
 import { lessonText } from '../../lessons/format/lesson-json.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { runOfLesson, scriptOfLesson } from '../../lessons/lesson-run.ts';
+import { openLesson } from '../../lessons/open-lesson.ts';
 import { ownLesson, OWN_LESSON_FILE } from '../../lessons/own-lesson.test-support.ts';
 import { parseLesson, parseLessonText } from '../../lessons/parse-lesson.ts';
 import { fingerprintOf } from '../../lessons/results/fingerprint.ts';
@@ -10,6 +12,7 @@ import { replaceCues } from '../../scenario/format/cue.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import { startPlayground } from '../playground.ts';
 import { showLevel } from '../store/levels.ts';
+import { lookAt } from './follow-look.ts';
 import { lessonGuide } from './lesson-guide.ts';
 
 const DETAILS = { stage: 'replicas', details: true, partition: 'orders-1' } as const;
@@ -49,6 +52,19 @@ test('a caption changes the level at its time, also after a rewind', () => {
     return shown().level;
   });
   expect(levels).toEqual(['replicas', 'cluster', 'replicas']);
+});
+
+test('the look of the chosen answer’s reply lasts only for the verdict’s page', () => {
+  const script = replaceCues(scriptOfLesson(activeController), () => 30_000);
+  const opened = openLesson(activeController, runOfLesson(activeController, 1, script));
+  const end = Object.fromEntries(activeController.prediction.answers.map(({ reply }) => [reply.holds ?? '', true]));
+  const verdictAt = opened.steps.findIndex(({ kind }) => kind === 'reply');
+  const levelAt = (at: number, chosen: number) => lookAt({ ...opened, end, at, chosen }, 0)?.stage;
+  expect([levelAt(verdictAt, 0), levelAt(verdictAt, 1), levelAt(verdictAt + 1, 0)]).toEqual([
+    'replicas',
+    'controllers',
+    'controllers',
+  ]);
 });
 
 test('a file keeps the looks of its steps, which are no part of its fingerprint', () => {

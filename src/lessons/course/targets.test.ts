@@ -1,11 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Lesson } from '../format/lesson.ts';
+import { lookOfPart, openingLookOf, stageLookOf, type StageLook } from '../format/stage-look.ts';
+import { inEachMode } from '../modes.ts';
+import { textsOf } from '../texts.ts';
 import { BUILT_IN_LESSONS } from './course.ts';
-
-/** The stage has no close-up of these lessons' subjects yet, so their paragraphs may point at the machine around them. */
-const AWAITING_CLOSE_UP = {
-  controllers: ['controller', 'metadata-is-a-log', 'controller-failover', 'failover-in-both-modes'],
-};
 
 /** These paragraphs are about a broker as a whole: that it exists, runs, has failed or has no replica. */
 const ABOUT_A_BROKER: Readonly<Record<string, readonly string[]>> = {
@@ -22,6 +20,17 @@ const ABOUT_A_BROKER: Readonly<Record<string, readonly string[]>> = {
   'under-replicated-after-restart': ['explanation[3]'],
   'disk-full': ['situation[0]', 'reply[0]', 'reply[1]', 'explanation[0]'],
 };
+
+/** These paragraphs are about the control plane, but Controllers lacks their zones or replica lists, or uses untaught terms. */
+const OUTSIDE_CONTROLLERS = [
+  'one-replica situation[2]',
+  'replacing-a-disk situation[1]',
+  'two-data-centres situation[1]',
+  'two-data-centres explanation[0]',
+];
+
+const OF_CONTROL_PLANE =
+  /^(quorum|zookeeper|metadata-|snapshot:|election|observer|ensemble|znode:|watch:|controller-steps|failovers|c[\d{]|zk\d|\{controllerHost)/;
 
 interface Paragraph {
   readonly place: string;
@@ -42,13 +51,38 @@ function paragraphsOf(lesson: Lesson): readonly Paragraph[] {
 }
 
 test('only a paragraph about a broker has the whole broker as its target', () => {
-  const awaiting = Object.values(AWAITING_CLOSE_UP).flat();
-  const found = BUILT_IN_LESSONS.filter(({ id }) => !awaiting.includes(id)).flatMap((lesson) => {
+  const found = BUILT_IN_LESSONS.flatMap((lesson) => {
     const places = paragraphsOf(lesson).flatMap(({ place, target = '' }) => (/^b[\d{]/.test(target) ? place : []));
     return places.length === 0 ? [] : [[lesson.id, places] as const];
   });
   expect(Object.fromEntries(found)).toEqual(ABOUT_A_BROKER);
-  expect(BUILT_IN_LESSONS.map(({ id }) => id)).toEqual(expect.arrayContaining(awaiting));
+});
+
+/** Returns each statement of a lesson in its mode, with what the stage shows beside it. */
+function statementsWithLooks(lesson: Lesson): readonly (Paragraph & { readonly look: StageLook })[] {
+  let current = stageLookOf(openingLookOf(lesson));
+  const texts = textsOf(lesson);
+  const ofPart = (pattern: RegExp) => texts.filter(({ place }) => pattern.test(place));
+  const follow = (text: (typeof texts)[number]) => {
+    current = lookOfPart(text) ?? current;
+    return { place: text.place, target: text.at, look: current };
+  };
+  const situation = ofPart(/^situation/).map(follow);
+  current = lookOfPart(lesson.task) ?? current;
+  const replies = ofPart(/reply$/).map(({ place, at, look = current }) => ({ place, target: at, look }));
+  return [...situation, ...replies, ...ofPart(/^explanation/).map(follow)];
+}
+
+test('a paragraph about the control plane has Controllers beside it, and one about failovers has their comparison', () => {
+  const misplaced = BUILT_IN_LESSONS.flatMap(inEachMode).flatMap((lesson) =>
+    statementsWithLooks(lesson)
+      .filter(({ target = '' }) => OF_CONTROL_PLANE.test(target))
+      .filter(
+        ({ target, look }) => look.stage !== 'controllers' || (look.failovers === true) !== (target === 'failovers'),
+      )
+      .map(({ place }) => `${lesson.id} ${place}`),
+  );
+  expect(new Set(misplaced)).toEqual(new Set(OUTSIDE_CONTROLLERS));
 });
 
 test('every caption and question of a script has a target, without which any headline could appear beside it', () => {

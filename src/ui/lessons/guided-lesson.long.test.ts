@@ -111,11 +111,13 @@ test('a teacher’s lesson is completed by keyboard, and is shared on its own se
   expect(await page.linkFrom('Share this lesson')).toMatch(/#\/1\/lesson\/~[^?]+$/);
 });
 
-test('a lesson that reveals the quorum opens Controllers, where a new active controller is elected', async () => {
+test('a task in Controllers leads to a reply about writes in Replicas, and back to the election', async () => {
   const page = await openLink('#/1/lesson/active-controller?mode=kraft');
   await page.startTask();
   await page.clickOn('[data-controller="102"] [aria-label^="Kill controller"]');
-  await page.untilText('.lesson-verdict', /./);
+  await page.untilText('.lesson-verdict', 'Records never pass through a controller');
+  expect(page.state.uiState.level).toBe('replicas');
+  await page.click('Next', 'Next');
   await page.untilText('.election[data-stage=won] .candidates', /^Won by controller 10[13]$/);
 });
 

@@ -102,8 +102,8 @@ const fenceARunningBroker: Lesson = {
     hints: [
       { en: 'Only one machine receives a broker’s heartbeats.', ko: '브로커의 하트비트를 받는 머신은 한 대뿐입니다.' },
       {
-        en: 'Cut the link between broker 1 and the active controller, and wait.',
-        ko: '브로커 1과 액티브 컨트롤러 사이의 연결을 끊고 기다리세요.',
+        en: 'Click the active controller, open “Network” and choose “Cut” beside broker 1. Then wait.',
+        ko: '액티브 컨트롤러를 누르고 ‘네트워크’에서 브로커 1 옆의 ‘끊기’를 누른 뒤 기다리세요.',
       },
     ],
   },

@@ -1,5 +1,7 @@
 import { controllerFirst, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { FAILOVERS } from '../../format/stage-look.ts';
+import { loadingReplay } from './loading-replay.ts';
 
 const FEW = 10;
 const MANY = 2000;
@@ -8,6 +10,7 @@ const STILL_FEW = 100;
 const FEW_MS = `failoverMs(0, ${STILL_FEW})`;
 const MANY_MS = `failoverMs(${MANY})`;
 const LEADERS = `failoverLeaders(${MANY})`;
+const FEW_PARTITIONS = `failoverPartitions(0, ${STILL_FEW})`;
 const PARTITIONS = `failoverPartitions(${MANY})`;
 
 export const controllerFailover: Lesson = {
@@ -31,19 +34,19 @@ export const controllerFailover: Lesson = {
     open: { when: 'partitions() == 10 && unavailable() == 0', afterMs: 3000 },
     speed: 1,
   },
-  reveals: ['controlPlane'],
+  reveals: ['controlPlane', 'quorum'],
   situation: [
     {
       en: 'The cluster has {partitions()} partitions, and broker {controller()} is the controller.',
       ko: '클러스터에 파티션이 {partitions()}개 있고, 컨트롤러는 브로커 {controller()}입니다.',
       holds: `partitions() == ${FEW} && controller() == 1 && unavailable() == 0`,
-      at: 'b{controller()}',
+      at: 'controller-steps',
     },
     {
       en: 'The state of each partition is stored in ZooKeeper, in an entry called a znode.',
       ko: '파티션의 상태는 주키퍼의 znode라는 항목에 저장됩니다.',
       general: true,
-      at: 'zookeeper',
+      at: 'znode:/brokers/topics/orders/partitions/0/state',
     },
   ],
   prediction: {
@@ -60,7 +63,8 @@ export const controllerFailover: Lesson = {
           en: `The role changes hands quickly, but the work comes afterwards. It took {${MANY_MS}} milliseconds instead of {${FEW_MS}}.`,
           ko: `역할은 바로 이어받았지만 일은 그때부터였습니다. {${FEW_MS}}밀리초가 아니라 {${MANY_MS}}밀리초가 걸렸습니다.`,
           holds: `${MANY_MS} > ${FEW_MS}`,
-          at: 'b{controller()}',
+          at: 'failovers',
+          look: FAILOVERS,
         },
       },
       {
@@ -71,7 +75,8 @@ export const controllerFailover: Lesson = {
           en: `Correct. It took {${MANY_MS}} milliseconds instead of {${FEW_MS}}.`,
           ko: `맞습니다. {${FEW_MS}}밀리초가 아니라 {${MANY_MS}}밀리초가 걸렸습니다.`,
           holds: `${MANY_MS} > ${FEW_MS}`,
-          at: 'b{controller()}',
+          at: 'failovers',
+          look: FAILOVERS,
         },
       },
       {
@@ -82,7 +87,8 @@ export const controllerFailover: Lesson = {
           en: `Brokers do not vote on partition leaders. The controller elected {${LEADERS}} leaders and wrote each one to ZooKeeper.`,
           ko: `브로커들은 투표하지 않습니다. 컨트롤러가 리더를 {${LEADERS}}번 정했고, 하나하나 주키퍼에 썼습니다.`,
           holds: `${LEADERS} > 0`,
-          at: 'zookeeper',
+          at: 'failovers',
+          look: FAILOVERS,
         },
       },
     ],
@@ -113,8 +119,8 @@ export const controllerFailover: Lesson = {
         ko: '컨트롤러가 다운되어도 복제본이 남도록 새 토픽은 리플리케이션 팩터가 2여야 합니다. 순서는 바꿔도 됩니다. 브로커를 모두 켜고 큰 토픽을 삭제하면 파티션이 다시 적어집니다.',
       },
       {
-        en: `Click the controller and choose “Kill”. Click “+ topic” above the brokers and enter any name, ${MANY - FEW} partitions and replication factor 2. Once the topic exists, kill the new controller.`,
-        ko: `컨트롤러를 누르고 ‘강제 종료’를 고르세요. 위쪽의 ‘+ 토픽’을 눌러 이름은 아무거나, 파티션 ${MANY - FEW}개, 리플리케이션 팩터 2로 만드세요. 만들어지면 새 컨트롤러를 강제 종료하세요.`,
+        en: `Press “Kill” on the controller’s card. Open “Change the metadata”, choose “Create a topic with settings…” and enter any name, ${MANY - FEW} partitions and replication factor 2. Once its partitions have leaders, kill the new controller.`,
+        ko: `컨트롤러의 카드에서 ‘강제 종료’를 누르세요. ‘메타데이터 변경’에서 ‘설정을 정해 토픽 만들기…’를 고르고 이름은 아무거나, 파티션 ${MANY - FEW}개, 리플리케이션 팩터 2로 만드세요. 파티션에 리더가 생기면 새 컨트롤러를 강제 종료하세요.`,
       },
     ],
   },
@@ -133,21 +139,30 @@ export const controllerFailover: Lesson = {
   ],
   explanation: [
     {
-      en: `Failover took {${FEW_MS}} milliseconds with few partitions and {${MANY_MS}} milliseconds with {${PARTITIONS}} partitions. Some partitions were unavailable during that time.`,
-      ko: `파티션이 적을 때 새 컨트롤러는 {${FEW_MS}}밀리초 만에 일을 마쳤고, {${PARTITIONS}}개일 때는 {${MANY_MS}}밀리초가 걸렸습니다. 그동안 일부 파티션에는 쓸 수 없었습니다.`,
-      holds: `${MANY_MS} > ${FEW_MS}`,
-      at: 'b{controller()}',
+      en: `A new controller starts with nothing in memory. It had to read the state of all {${PARTITIONS}} partitions from ZooKeeper before it could elect the first leader.`,
+      ko: `새 컨트롤러의 메모리에는 아무것도 없습니다. 파티션 {${PARTITIONS}}개의 상태를 주키퍼에서 모두 읽고 나서야 첫 리더를 선출할 수 있었습니다.`,
+      holds: `${MANY_MS} > 0`,
+      at: 'controller-steps',
+      replay: loadingReplay(MANY),
     },
     {
-      en: `The controller read every partition’s state from ZooKeeper and wrote back each change. At this rate, 200,000 partitions would take about {round(${MANY_MS} * 200 / ${PARTITIONS} / 60, 1)} minutes.`,
-      ko: `파티션마다 상태를 주키퍼에서 읽고, 바뀐 것은 하나씩 다시 썼습니다. 이대로라면 파티션 200,000개에는 {round(${MANY_MS} * 200 / ${PARTITIONS} / 60, 1)}분쯤 걸립니다.`,
+      en: `Failover took {${FEW_MS}} milliseconds with {${FEW_PARTITIONS}} partitions and {${MANY_MS}} milliseconds with {${PARTITIONS}} partitions. Some partitions were unavailable during that time.`,
+      ko: `파티션이 {${FEW_PARTITIONS}}개일 때 새 컨트롤러는 {${FEW_MS}}밀리초 만에 일을 마쳤고, {${PARTITIONS}}개일 때는 {${MANY_MS}}밀리초가 걸렸습니다. 그동안 일부 파티션에는 쓸 수 없었습니다.`,
       holds: `${MANY_MS} > ${FEW_MS}`,
-      at: 'zookeeper',
+      at: 'failovers',
+      look: FAILOVERS,
+    },
+    {
+      en: `After loading, the controller elected {${LEADERS}} leaders and wrote each one to ZooKeeper. Both parts grow with the partitions, so 200,000 would take about {round(${MANY_MS} * 200 / ${PARTITIONS} / 60, 1)} minutes at this rate.`,
+      ko: `다 읽은 뒤에는 리더 {${LEADERS}}개를 선출해 하나하나 주키퍼에 썼습니다. 읽기와 쓰기 모두 파티션 수만큼 늘어나므로, 이대로라면 파티션 200,000개에는 {round(${MANY_MS} * 200 / ${PARTITIONS} / 60, 1)}분쯤 걸립니다.`,
+      holds: `${MANY_MS} > ${FEW_MS}`,
+      at: 'failovers',
     },
     {
       en: 'In KRaft, metadata is a replicated log that the standby controllers have already read. A new active controller has nothing to load.',
       ko: 'KRaft에서는 메타데이터가 복제되는 로그이고, 스탠바이 컨트롤러도 그 로그를 미리 읽어 둡니다. 새 액티브 컨트롤러는 따로 불러올 것이 없습니다.',
       general: true,
+      at: 'failovers',
     },
   ],
   remember: {

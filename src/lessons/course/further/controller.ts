@@ -1,10 +1,12 @@
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { CONTROLLERS, REPLICAS } from '../../format/stage-look.ts';
 import { keptRunning } from '../../format/conditions.ts';
 import { WRITING } from '../../format/openings.ts';
 
 /** At two records per second, this detects a pause of four seconds. */
 const FLOWED = 'acknowledged("producer-1") - opening(acknowledged("producer-1")) > 2 * now() - 8';
+const EXPIRED_AT = 'firstAt("ZooKeeperSessionClosed ephemerals=/controller")';
 
 export const controller: Lesson = {
   format: 1,
@@ -38,19 +40,26 @@ export const controller: Lesson = {
     commands: [],
     open: WRITING,
   },
-  reveals: ['controlPlane'],
+  reveals: ['controlPlane', 'quorum'],
   situation: [
     {
       en: 'Broker {controller()} is the controller: it elects the leader of each partition and notifies the other brokers.',
       ko: '브로커 {controller()}(이)가 컨트롤러입니다. 파티션마다 누가 리더인지 정하고 다른 브로커에게 알립니다.',
       holds: 'controller() == 1',
-      at: 'b{controller()}',
+      at: 'controller-steps',
+    },
+    {
+      en: 'ZooKeeper stores data in entries called znodes. The znode /controller names the controller, and is ephemeral: it lasts only as long as that broker’s session.',
+      ko: '주키퍼는 데이터를 znode라는 항목에 저장합니다. /controller znode에는 누가 컨트롤러인지 적혀 있는데, 임시 znode여서 그 브로커의 세션이 살아 있는 동안만 남습니다.',
+      general: true,
+      at: 'znode:/controller',
     },
     {
       en: 'Broker {leader("orders-0")} is the leader of orders-0 and receives {round(metric("producer-1", "record-send-rate"))} records per second.',
       ko: 'orders-0의 리더는 브로커 {leader("orders-0")}이고, 1초에 레코드를 {round(metric("producer-1", "record-send-rate"))}개씩 받습니다.',
       holds: 'leader("orders-0") == 2',
       at: 'orders-0@b{leader("orders-0")}',
+      look: REPLICAS,
       reveals: ['producers'],
     },
   ],
@@ -69,6 +78,7 @@ export const controller: Lesson = {
           ko: '컨트롤러를 거치는 레코드는 없습니다. 프로듀서는 브로커 {leader("orders-0")}에 쓰고, 그 브로커는 계속 리더였습니다.',
           holds: 'leader("orders-0") == opening(leader("orders-0"))',
           at: 'orders-0@b{leader("orders-0")}',
+          look: REPLICAS,
         },
       },
       {
@@ -79,7 +89,7 @@ export const controller: Lesson = {
           en: 'Correct. Broker {controller()} is now the controller.',
           ko: '맞습니다. 이제 브로커 {controller()}(이)가 그 역할을 맡습니다.',
           holds: 'controller() >= 0',
-          at: 'b{controller()}',
+          at: 'controller-steps',
         },
       },
       {
@@ -90,14 +100,15 @@ export const controller: Lesson = {
           en: 'ZooKeeper does not elect partition leaders. It only stores the /controller znode, and the broker that creates it becomes the controller: now broker {controller()}.',
           ko: '주키퍼는 파티션의 리더를 뽑지 않고 /controller znode를 저장할 뿐입니다. 그 znode를 만든 브로커 {controller()}(이)가 지금 컨트롤러입니다.',
           holds: 'controller() >= 0',
-          at: 'zookeeper',
+          at: 'znode:/controller',
         },
       },
     ],
   },
   task: {
-    en: 'Kill the controller and watch the writes.',
-    ko: '컨트롤러를 강제 종료하고 쓰기가 어떻게 되는지 지켜보세요.',
+    en: 'Kill the controller, and find out what takes over its role.',
+    ko: '컨트롤러를 강제 종료하고 누가 그 역할을 이어받는지 알아보세요.',
+    look: CONTROLLERS,
     goals: [
       {
         en: 'Another broker is the controller, and broker 2 and the producer kept running',
@@ -106,37 +117,45 @@ export const controller: Lesson = {
       },
     ],
     hints: [
-      { en: 'The controller is marked with a hexagon.', ko: '육각형 표시가 있는 브로커가 컨트롤러입니다.' },
       {
-        en: 'Click broker {controller()} and choose “Kill”. Then wait a few seconds for its ZooKeeper session to expire.',
-        ko: '브로커 {controller()}(을)를 누르고 ‘강제 종료’를 고르세요. 주키퍼 세션이 만료될 때까지 몇 초 기다리세요.',
+        en: 'The znode /controller has the id of the broker to kill.',
+        ko: '강제 종료할 브로커의 id는 /controller znode에 적혀 있습니다.',
+      },
+      {
+        en: 'Press “Kill” on the card of broker {controller()}. Then wait a few seconds for its ZooKeeper session to expire.',
+        ko: '브로커 {controller()}의 카드에서 ‘강제 종료’를 누르세요. 주키퍼 세션이 만료될 때까지 몇 초 기다리세요.',
       },
     ],
   },
   solution: [{ command: { type: 'killProcess', machine: 'b{controller()}' } }],
   explanation: [
     {
-      en: 'ZooKeeper stores data in entries called znodes, and it deleted /controller when broker 1’s session expired. A new controller was elected {seconds("ProcessKilled host=b1", "ControllerElected")} seconds after the kill.',
-      ko: '주키퍼는 데이터를 znode라는 항목에 저장하는데, 브로커 1의 세션이 만료되자 /controller znode를 삭제했습니다. 강제 종료 {seconds("ProcessKilled host=b1", "ControllerElected")}초 뒤에 새 컨트롤러가 선출되었습니다.',
-      holds: 'seconds("ProcessKilled host=b1", "ControllerElected") > 0',
-      at: 'zookeeper',
-      replay: {
-        until: 'firstAt("ControllerElected") - 0.1',
-        shows: 'count("ControllerElected") == 0 && process("b1") != "running"',
-      },
+      en: 'ZooKeeper noticed the failure only because broker 1’s pings stopped. When its session expired, ZooKeeper deleted /controller.',
+      ko: '주키퍼는 브로커 1의 핑이 끊긴 것으로만 장애를 알아챘습니다. 세션이 만료되자 /controller를 삭제했습니다.',
+      holds: 'count("ZooKeeperSessionClosed ephemerals=/controller expired=true") > 0',
+      at: 'znode:/controller',
+      replay: { until: `${EXPIRED_AT} + 0.05`, shows: 'count("ControllerElected") == 0 && controller() != 1' },
     },
     {
-      en: 'The other brokers raced to recreate /controller, and broker {controller()} won. It raised the controller epoch to {controllerEpoch()}, so brokers now reject requests from the old controller.',
-      ko: '남은 브로커들이 /controller를 다시 만들려 했고 브로커 {controller()}(이)가 먼저 만들었습니다. 컨트롤러 에포크를 {controllerEpoch()}(으)로 올렸으므로 이제 브로커들은 이전 컨트롤러의 요청을 거부합니다.',
-      holds: 'controllerEpoch() > opening(controllerEpoch())',
-      at: 'b{controller()}',
-      replay: { until: 'now()', shows: 'controller() > 1' },
+      en: 'Each broker has a watch on /controller, which asks ZooKeeper to notify it of a change. The notified brokers raced to recreate the znode, and broker {controller()} won.',
+      ko: '브로커는 저마다 /controller에 워치(watch)를 걸어 두어, 이 znode가 바뀌면 주키퍼의 알림을 받습니다. 알림을 받은 브로커들이 앞다투어 znode를 다시 만들려 했고 브로커 {controller()}(이)가 먼저 만들었습니다.',
+      holds: 'count("ControllerElected") > 0 && controller() > 1',
+      at: 'znode:/controller',
+      replay: { from: EXPIRED_AT, until: 'now()', shows: 'controller() > 1' },
+    },
+    {
+      en: 'The new controller was elected {seconds("ProcessKilled host=b1", "ControllerElected")} seconds after the kill, and raised the controller epoch to {controllerEpoch()}. A broker that has seen this epoch rejects the old controller’s requests.',
+      ko: '새 컨트롤러는 강제 종료 {seconds("ProcessKilled host=b1", "ControllerElected")}초 뒤에 선출되었고 컨트롤러 에포크를 {controllerEpoch()}(으)로 올렸습니다. 이 에포크를 본 브로커는 이전 컨트롤러의 요청을 거부합니다.',
+      holds:
+        'controllerEpoch() > opening(controllerEpoch()) && seconds("ProcessKilled host=b1", "ControllerElected") > 0',
+      at: 'znode:/controller_epoch',
     },
     {
       en: 'Writes never stopped: {acknowledged("producer-1") - opening(acknowledged("producer-1"))} records have been acknowledged since the lesson began. The controller is needed for metadata changes, not for each write.',
       ko: '쓰기는 멈추지 않았고, 레슨을 시작한 뒤로 레코드 {acknowledged("producer-1") - opening(acknowledged("producer-1"))}개가 ack를 받았습니다. 컨트롤러는 메타데이터가 바뀔 때 필요하지, 레코드마다 필요하지는 않습니다.',
       holds: FLOWED,
       at: 'producer-1',
+      look: REPLICAS,
     },
   ],
   remember: {

@@ -1,5 +1,7 @@
 import type { Lesson } from '../../format/lesson.ts';
+import { CONTROLLERS, FAILOVERS } from '../../format/stage-look.ts';
 import { kraftCluster } from '../clusters/kraft.ts';
+import { loadingReplay } from './loading-replay.ts';
 
 const FEW = 10;
 const MANY = 500;
@@ -9,6 +11,7 @@ const FEW_WRITES = `failoverWrites(0, ${STILL_FEW})`;
 const MANY_WRITES = `failoverWrites(${MANY})`;
 const FEW_MS = `failoverMs(0, ${STILL_FEW})`;
 const MANY_MS = `failoverMs(${MANY})`;
+const FEW_PARTITIONS = `failoverPartitions(0, ${STILL_FEW})`;
 const PARTITIONS = `failoverPartitions(${MANY})`;
 const IS_STANDBY_ELECTED = 'count("ControllerActivated") > 0';
 const SNAPSHOTS = 'count("MetadataSnapshotFetched")';
@@ -35,27 +38,26 @@ export const failoverCost: Lesson = {
     speed: 2,
   },
   modes: ['zookeeper', 'kraft'],
-  reveals: ['controlPlane'],
+  reveals: ['controlPlane', 'quorum'],
   situation: [
     {
-      en: 'The cluster has {partitions()} partitions. This lesson runs in both modes, and the answer depends on the mode, which the stage shows.',
-      ko: '클러스터에 파티션이 {partitions()}개 있습니다. 이 레슨은 두 모드에서 모두 실행되고, 정답은 화면에 표시된 모드에 따라 다릅니다.',
+      en: 'The cluster has {partitions()} partitions. This lesson runs with KRaft or with ZooKeeper, and the answer depends on that mode.',
+      ko: '클러스터에 파티션이 {partitions()}개 있습니다. 이 레슨은 KRaft로도 주키퍼로도 실행되고, 정답은 그 모드에 따라 다릅니다.',
       holds: `partitions() == ${FEW} && unavailable() == 0`,
     },
     {
-      en: 'Controller {controller()} is active, and the other two are standbys. The state of each partition is stored in the metadata log.',
-      ko: '액티브 컨트롤러는 {controller()}이고 나머지 두 대는 스탠바이입니다. 파티션의 상태는 메타데이터 로그에 저장됩니다.',
+      en: 'This cluster uses KRaft. Controller {controller()} is active, and the other two are standbys. The state of each partition is stored in the metadata log.',
+      ko: '이 클러스터는 KRaft를 씁니다. 액티브 컨트롤러는 {controller()}이고 나머지 두 대는 스탠바이입니다. 파티션의 상태는 메타데이터 로그에 저장됩니다.',
       mode: 'kraft',
       holds: 'inQuorum() == 3',
-      at: 'quorum',
-      reveals: ['quorum'],
+      at: 'metadata-log',
     },
     {
-      en: 'Broker {controller()} is the controller. The state of each partition is stored in its own znode in ZooKeeper.',
-      ko: '컨트롤러는 브로커 {controller()}입니다. 파티션마다 상태가 주키퍼의 znode 하나에 담겨 있습니다.',
+      en: 'This cluster uses ZooKeeper, and broker {controller()} is the controller. The state of each partition is stored in its own znode.',
+      ko: '이 클러스터는 주키퍼를 쓰고, 컨트롤러는 브로커 {controller()}입니다. 파티션마다 상태가 znode 하나에 담겨 있습니다.',
       mode: 'zookeeper',
       holds: 'controller() > 0',
-      at: 'b{controller()}',
+      at: 'znode:/brokers/topics/orders/partitions/0/state',
     },
   ],
   prediction: {
@@ -72,7 +74,8 @@ export const failoverCost: Lesson = {
           en: `That is true with KRaft, where a standby has already applied the rest. With ZooKeeper, the new controller must load the state of all {${PARTITIONS}} partitions.`,
           ko: `스탠바이가 나머지를 이미 적용해 둔 KRaft에서는 그렇습니다. 주키퍼 모드에서는 새 컨트롤러가 파티션 {${PARTITIONS}}개의 상태를 모두 읽어야 합니다.`,
           holds: `${MANY_WRITES} > 0`,
-          at: 'quorum',
+          at: 'failovers',
+          look: FAILOVERS,
         },
       },
       {
@@ -83,7 +86,8 @@ export const failoverCost: Lesson = {
           en: `That is true with ZooKeeper, which has a znode for each of the {${PARTITIONS}} partitions. A KRaft standby already has their state in memory.`,
           ko: `파티션 {${PARTITIONS}}개마다 znode가 하나씩 있는 주키퍼 모드에서는 그렇습니다. KRaft의 스탠바이는 그 상태를 이미 메모리에 갖고 있습니다.`,
           holds: `${MANY_WRITES} > 0`,
-          at: 'quorum',
+          at: 'failovers',
+          look: FAILOVERS,
         },
       },
       {
@@ -94,7 +98,8 @@ export const failoverCost: Lesson = {
           en: 'No controller hands its state over in a failover. The new one reads ZooKeeper or, with KRaft, continues from its own replica of the metadata log.',
           ko: '페일오버 때 상태를 넘겨주는 컨트롤러는 없습니다. 새 컨트롤러는 주키퍼를 읽거나, KRaft라면 자기가 복제해 둔 메타데이터 로그에서 이어 갑니다.',
           holds: `${MANY_WRITES} > 0`,
-          at: 'quorum',
+          at: 'failovers',
+          look: FAILOVERS,
         },
       },
     ],
@@ -125,8 +130,8 @@ export const failoverCost: Lesson = {
         ko: '머신이 모자라지 않도록, 두 번째 컨트롤러를 강제 종료하기 전에 첫 번째를 재시작하세요.',
       },
       {
-        en: `Press “Kill” on the active controller’s card, and “Restart” after the first goal. Click “+ topic” and enter ${MANY - FEW} partitions with replication factor 2. Then kill the new controller.`,
-        ko: `액티브 컨트롤러의 카드에서 ‘강제 종료’를 누르고, 첫 목표를 이루면 ‘재시작’을 누르세요. ‘+ 토픽’을 눌러 파티션 ${MANY - FEW}개, 리플리케이션 팩터 2로 만드세요. 그다음 새 컨트롤러를 강제 종료하세요.`,
+        en: `Press “Kill” on the active controller’s card, and “Restart” after the first goal. Open “Change the metadata”, choose “Create a topic with settings…” and enter ${MANY - FEW} partitions with replication factor 2. Then kill the new controller.`,
+        ko: `액티브 컨트롤러의 카드에서 ‘강제 종료’를 누르고, 첫 목표를 이루면 ‘재시작’을 누르세요. ‘메타데이터 변경’에서 ‘설정을 정해 토픽 만들기…’를 고르고 파티션 ${MANY - FEW}개, 리플리케이션 팩터 2로 만드세요. 그다음 새 컨트롤러를 강제 종료하세요.`,
       },
     ],
   },
@@ -146,31 +151,44 @@ export const failoverCost: Lesson = {
   ],
   explanation: [
     {
-      en: `After its election, the new controller took {${FEW_MS}} milliseconds with few partitions and {${MANY_MS}} milliseconds with {${PARTITIONS}}.`,
-      ko: `새 컨트롤러가 선출된 뒤 일을 마치기까지 파티션이 적을 때는 {${FEW_MS}}밀리초, {${PARTITIONS}}개일 때는 {${MANY_MS}}밀리초가 걸렸습니다.`,
+      en: `After its election, the new controller took {${FEW_MS}} milliseconds with {${FEW_PARTITIONS}} partitions and {${MANY_MS}} milliseconds with {${PARTITIONS}}.`,
+      ko: `새 컨트롤러가 선출된 뒤 일을 마치기까지 파티션이 {${FEW_PARTITIONS}}개일 때는 {${FEW_MS}}밀리초, {${PARTITIONS}}개일 때는 {${MANY_MS}}밀리초가 걸렸습니다.`,
       holds: `${MANY_MS} >= 0`,
-      at: 'quorum',
+      at: 'failovers',
+      look: FAILOVERS,
     },
     {
       en: 'The standby already had all the metadata in memory. It only had to commit the start of its epoch, and no partition needed a new leader.',
       ko: '스탠바이는 메타데이터를 이미 모두 메모리에 갖고 있었습니다. 자기 에포크의 시작만 커밋하면 되었고, 새 리더가 필요한 파티션도 없었습니다.',
       mode: 'kraft',
       holds: `failoverLeaders(${MANY}) == 0`,
-      at: 'quorum',
+      at: '{controllerHost()}',
+      look: CONTROLLERS,
       replay: { until: 'latestAt("ControllerActivated") + 0.5', shows: 'quorum() && unavailable() == 0' },
     },
     {
-      en: `The new controller first read the state of all {${PARTITIONS}} partitions from ZooKeeper. Its predecessor was also a broker, so it then elected {failoverLeaders(${MANY})} leaders.`,
-      ko: `새 컨트롤러는 먼저 파티션 {${PARTITIONS}}개의 상태를 모두 주키퍼에서 읽었습니다. 이전 컨트롤러가 브로커이기도 했으므로 이어서 리더 {failoverLeaders(${MANY})}개를 선출했습니다.`,
+      en: `The new controller first read the state of all {${PARTITIONS}} partitions from ZooKeeper. It could elect no leader until then.`,
+      ko: `새 컨트롤러는 먼저 파티션 {${PARTITIONS}}개의 상태를 모두 주키퍼에서 읽었습니다. 그때까지는 리더를 하나도 선출할 수 없었습니다.`,
       mode: 'zookeeper',
       holds: `failoverLeaders(${MANY}) > 0`,
-      at: 'b{controller()}',
-      replay: { until: 'latestAt("LeaderElected") + 0.5', shows: 'unavailable() == 0' },
+      at: 'controller-steps',
+      look: CONTROLLERS,
+      replay: loadingReplay(MANY),
+    },
+    {
+      en: `Its predecessor was also a broker, so it then elected new leaders for {failoverLeaders(${MANY})} partitions.`,
+      ko: `이전 컨트롤러는 브로커이기도 했습니다. 그래서 이어서 파티션 {failoverLeaders(${MANY})}개의 새 리더를 선출했습니다.`,
+      mode: 'zookeeper',
+      holds: `failoverLeaders(${MANY}) > 0`,
+      at: 'failovers',
+      look: FAILOVERS,
     },
     {
       en: 'The two modes’ times are not directly comparable, because only the ZooKeeper-mode controller is also a broker here. A failed broker’s partitions need new leaders in both modes. What KRaft saves is the reading.',
       ko: '여기서는 주키퍼 모드의 컨트롤러만 브로커를 겸하므로 두 모드의 시간을 그대로 비교할 수는 없습니다. 브로커에 장애가 나면 어느 모드에서나 새 리더를 뽑아야 합니다. KRaft가 아끼는 것은 읽는 시간입니다.',
       general: true,
+      at: 'failovers',
+      look: FAILOVERS,
     },
   ],
   remember: {

@@ -1,5 +1,8 @@
 import { threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { CONTROLLERS, REPLICAS } from '../../format/stage-look.ts';
+
+const STATE_ZNODE = 'znode:/brokers/topics/orders/partitions/0/state';
 
 export const isrInZookeeper: Lesson = {
   format: 1,
@@ -69,6 +72,7 @@ export const isrInZookeeper: Lesson = {
           ko: '목록은 차례를 정할 뿐이고, 리더가 될 수 있는지는 ISR이 정합니다. 브로커 3은 ISR에 없었습니다.',
           holds: 'leader("orders-0") == 2',
           at: 'orders-0@b3',
+          look: REPLICAS,
         },
       },
       {
@@ -79,7 +83,7 @@ export const isrInZookeeper: Lesson = {
           en: 'Correct. The new controller read the ISR from ZooKeeper.',
           ko: '맞습니다. 새 컨트롤러가 주키퍼에서 ISR을 찾았습니다.',
           holds: 'leader("orders-0") == 2',
-          at: 'zookeeper',
+          at: STATE_ZNODE,
         },
       },
       {
@@ -90,7 +94,7 @@ export const isrInZookeeper: Lesson = {
           en: 'Every ISR change is written to ZooKeeper. Any broker that becomes the controller can read it there.',
           ko: '브로커 1은 ISR이 바뀔 때마다 주키퍼에 남겼습니다. 누가 컨트롤러가 되든 거기서 읽을 수 있습니다.',
           holds: 'opening(isr("orders-0")) == [1, 2] && count("ControllerElected") > 0 && leader("orders-0") == 2',
-          at: 'zookeeper',
+          at: 'isr:orders-0',
         },
       },
     ],
@@ -99,6 +103,7 @@ export const isrInZookeeper: Lesson = {
   task: {
     en: 'Kill broker 1 and see which broker becomes the leader.',
     ko: '브로커 1을 강제 종료하고 누가 다음 리더가 되는지 보세요.',
+    look: CONTROLLERS,
     goals: [
       {
         en: 'There is a new controller, and orders-0 has a new leader',
@@ -112,8 +117,8 @@ export const isrInZookeeper: Lesson = {
         ko: '브로커 1의 주키퍼 세션이 만료되어야 새 리더가 선출됩니다.',
       },
       {
-        en: 'Click broker 1 and choose “Kill”. Then wait a few seconds.',
-        ko: '브로커 1을 누르고 ‘강제 종료’를 고른 다음 몇 초 기다리세요.',
+        en: 'Press “Kill” on the card of broker 1. Then wait a few seconds.',
+        ko: '브로커 1의 카드에서 ‘강제 종료’를 누른 다음 몇 초 기다리세요.',
       },
     ],
   },
@@ -127,17 +132,29 @@ export const isrInZookeeper: Lesson = {
       replay: { until: 'firstAt("ControllerElected") - 2', shows: '!isAvailable("orders-0")' },
     },
     {
+      en: 'The ISR was not lost. The state znode of orders-0 is persistent, so it outlasts every session, and it still listed brokers {opening(isr("orders-0"))}.',
+      ko: 'ISR은 사라지지 않았습니다. orders-0의 상태 znode는 영구 znode여서 세션이 끝나도 남으며, 거기에는 여전히 브로커 {opening(isr("orders-0"))}(이)가 적혀 있었습니다.',
+      holds: 'opening(isr("orders-0")) == [1, 2] && leader("orders-0") == 2',
+      at: 'isr:orders-0',
+      replay: { until: 'firstAt("ControllerElected")', shows: 'isr("orders-0") == [1, 2] && !has(brokers(), 1)' },
+    },
+    {
       en: 'Broker {controller()} became the controller. It read the state of orders-0 from ZooKeeper and elected a leader from the stored ISR.',
       ko: '브로커 {controller()}(이)가 컨트롤러가 되었습니다. 주키퍼에서 orders-0의 상태를 읽고, 거기 적힌 ISR에서 리더를 골랐습니다.',
       holds: 'latest("LeaderElected topic=orders", "controllerEpoch") == controllerEpoch() && leader("orders-0") == 2',
-      at: 'zookeeper',
-      replay: { until: 'firstAt("BecameLeader topic=orders")', shows: 'leader("orders-0") == 2' },
+      at: 'controller-steps',
+      replay: {
+        from: 'firstAt("ControllerElected")',
+        until: 'firstAt("BecameLeader topic=orders")',
+        shows: 'leader("orders-0") == 2',
+      },
     },
     {
       en: 'If broker 3 had been elected, it would have been missing {first("BecameLeader topic=orders brokerId=2", "logEndOffset") - opening(logEndOffset("orders-0", 3))} records.',
       ko: '브로커 3이 리더가 되었다면 레코드 {first("BecameLeader topic=orders brokerId=2", "logEndOffset") - opening(logEndOffset("orders-0", 3))}개가 없었을 것입니다.',
       holds: 'first("BecameLeader topic=orders brokerId=2", "logEndOffset") > opening(logEndOffset("orders-0", 3))',
       at: 'orders-0@b3',
+      look: REPLICAS,
       replay: {
         until: 'firstAt("BecameLeader topic=orders")',
         shows: 'logEndOffset("orders-0", 3) < logEndOffset("orders-0", 2)',

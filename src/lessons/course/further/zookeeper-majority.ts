@@ -1,5 +1,6 @@
 import { consumerOf, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { CONTROLLERS, REPLICAS } from '../../format/stage-look.ts';
 import { READING } from '../../format/openings.ts';
 
 /** The time from the loss of quorum to the next acknowledgment. */
@@ -42,13 +43,14 @@ export const zookeeperMajority: Lesson = {
       en: 'Three ZooKeeper servers store the cluster’s metadata. Every change needs a quorum, which is a majority of the servers: two of three.',
       ko: '주키퍼 서버 세 대가 클러스터의 메타데이터를 저장합니다. 메타데이터를 바꾸려면 쿼럼, 곧 과반수인 두 대가 필요합니다.',
       holds: 'quorum()',
-      at: 'zookeeper',
+      at: 'ensemble',
     },
     {
       en: 'Broker {leader("orders-0")} is the leader of orders-0 and is accepting writes.',
       ko: 'orders-0의 리더는 브로커 {leader("orders-0")}이고, 쓰기를 받고 있습니다.',
       holds: 'leader("orders-0") == 1 && acknowledged("producer-1") > 0',
       at: 'leader:orders-0',
+      look: REPLICAS,
     },
   ],
   prediction: {
@@ -65,7 +67,7 @@ export const zookeeperMajority: Lesson = {
           en: 'One of three is not a quorum, so the last server stops serving requests. Otherwise, the two sides of a network partition could make conflicting changes.',
           ko: '셋 중 하나는 과반수가 아니므로 아무에게도 응답하지 않습니다. 그러지 않으면 네트워크가 갈라졌을 때 양쪽이 서로 다른 결정을 내릴 수 있습니다.',
           holds: 'count("ZooKeeperQuorumLost") > 0',
-          at: 'zookeeper',
+          at: 'ensemble',
         },
       },
       {
@@ -77,6 +79,7 @@ export const zookeeperMajority: Lesson = {
           ko: '맞습니다. 리더는 계속 레코드를 받았지만, 그 리더가 다운되자 새 리더를 뽑을 수 없었습니다.',
           holds: `${NEXT_RECORD_S} < 4 && since("LeaderElected topic=orders") < since("ZooKeeperQuorumLost")`,
           at: 'leader:orders-0',
+          look: REPLICAS,
         },
       },
       {
@@ -88,6 +91,7 @@ export const zookeeperMajority: Lesson = {
           ko: `쿼럼을 잃고 나서 다음 ack는 {${NEXT_RECORD_S}}초 뒤에 왔습니다. 레코드는 프로듀서, 브로커, 컨슈머 사이에서만 오가고 주키퍼를 거치지 않습니다.`,
           holds: `${NEXT_RECORD_S} < 4`,
           at: 'producer-1',
+          look: REPLICAS,
         },
       },
     ],
@@ -99,6 +103,7 @@ export const zookeeperMajority: Lesson = {
   task: {
     en: 'Kill one ZooKeeper server, then a second. Next, kill broker 1. Finally, restart one ZooKeeper server.',
     ko: '주키퍼 서버를 하나 강제 종료하고, 이어서 하나 더 강제 종료하세요. 그다음 브로커 1을 강제 종료하고, 끝으로 주키퍼 서버 하나를 다시 시작하세요.',
+    look: CONTROLLERS,
     goals: [
       {
         en: 'One server is down, and there is still a quorum',
@@ -123,8 +128,8 @@ export const zookeeperMajority: Lesson = {
     ],
     hints: [
       {
-        en: 'The ZooKeeper status shows whether there is a quorum. Each step takes a few seconds.',
-        ko: '주키퍼 상태 표시에 쿼럼이 있는지 나옵니다. 단계마다 몇 초씩 걸립니다.',
+        en: 'The box “ZooKeeper ensemble” says when it has lost its majority. Each step takes a few seconds.',
+        ko: '과반수를 잃으면 ‘주키퍼 앙상블’에 그렇게 표시됩니다. 단계마다 몇 초씩 걸립니다.',
       },
       {
         en: 'Press “Kill” on zk1 and zk2. After a few more records, kill broker 1. Ten seconds later, press “Restart” on zk1.',
@@ -167,7 +172,7 @@ export const zookeeperMajority: Lesson = {
       en: 'Four servers are no safer than three: the quorum is then three, so they also tolerate only one failure. Five servers tolerate two.',
       ko: '네 대라고 더 안전하지는 않습니다. 넷의 과반수는 셋이므로 역시 하나만 잃을 수 있습니다. 다섯 대면 둘까지 잃을 수 있습니다.',
       general: true,
-      at: 'zookeeper',
+      at: 'ensemble',
     },
   ],
   remember: {

@@ -1,5 +1,6 @@
 import { controllerFirst, ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { CONTROLLERS } from '../../format/stage-look.ts';
 import { WRITING } from '../../format/openings.ts';
 
 /** Broker 3 still cannot fetch from the leader of orders-0. */
@@ -132,14 +133,16 @@ export const underReplicated: Lesson = {
       en: 'ZooKeeper showed no problem, because broker 3’s session was still active.',
       ko: '주키퍼에서는 아무 이상이 없었습니다. 브로커 3의 세션이 살아 있었기 때문입니다.',
       holds: 'has(opening(brokers()), 3)',
-      at: 'zookeeper',
+      at: 'session:b3',
+      look: CONTROLLERS,
       mode: 'zookeeper',
     },
     {
       en: 'The controller did not fence broker 3, because its heartbeats were still arriving.',
       ko: '컨트롤러는 브로커 3을 펜싱하지 않았습니다. 하트비트가 계속 오고 있었기 때문입니다.',
       holds: 'has(opening(brokers()), 3)',
-      at: 'quorum',
+      at: 'observer:b3',
+      look: CONTROLLERS,
       mode: 'kraft',
     },
     {
@@ -148,6 +151,7 @@ export const underReplicated: Lesson = {
       holds:
         'opening(metric("b1", "UnderReplicatedPartitions")) > 0 && opening(metric("b2", "UnderReplicatedPartitions")) == 0',
       at: 'b1',
+      look: { stage: 'cluster' },
     },
   ],
   remember: {

@@ -1,4 +1,5 @@
 import type { Lesson } from '../../format/lesson.ts';
+import { CONTROLLERS, REPLICAS } from '../../format/stage-look.ts';
 import { ACKNOWLEDGED, kraftCluster, SLOW_MOTION_TIMEOUTS } from '../clusters/kraft.ts';
 import { WRITING } from '../../format/openings.ts';
 
@@ -29,6 +30,7 @@ export const activeController: Lesson = {
       ko: '주문은 계속 받아야 합니다. producer-1은 orders-0에 쓰고 있고, 그 리더는 브로커 1입니다.',
       holds: 'leader("orders-0") == 1 && acknowledged("producer-1") > 0',
       at: 'leader:orders-0',
+      look: REPLICAS,
       reveals: ['producers'],
     },
   ],
@@ -47,6 +49,7 @@ export const activeController: Lesson = {
           ko: '레코드는 컨트롤러를 거치지 않습니다. 브로커 1은 계속 ack를 보냈고, producer-1은 한 번도 재시도하지 않았습니다.',
           holds: 'count("ProduceRetried") == 0',
           at: 'producer-1',
+          look: REPLICAS,
         },
       },
       {
@@ -57,7 +60,7 @@ export const activeController: Lesson = {
           en: 'These brokers do not have the controller role. Only a controller can be elected, and controller {controller()} won.',
           ko: '이 브로커들에는 컨트롤러 역할이 없습니다. 컨트롤러만 선출될 수 있고, 컨트롤러 {controller()}(이)가 선출되었습니다.',
           holds: IS_STANDBY,
-          at: 'quorum',
+          at: 'election',
         },
       },
       {
@@ -68,7 +71,7 @@ export const activeController: Lesson = {
           en: 'Correct. Controller {controller()} took over, and the producer noticed nothing.',
           ko: '맞습니다. 컨트롤러 {controller()}(이)가 이어받았고, 프로듀서는 아무 영향도 받지 않았습니다.',
           holds: `${IS_STANDBY} && count("ProduceRetried") == 0`,
-          at: 'quorum',
+          at: '{controllerHost()}',
         },
       },
     ],
@@ -76,6 +79,7 @@ export const activeController: Lesson = {
   task: {
     en: 'Find out whether the shop can take orders while its active controller fails.',
     ko: '액티브 컨트롤러에 장애가 난 동안에도 주문을 받을 수 있는지 알아보세요.',
+    look: CONTROLLERS,
     goals: [
       { en: 'Another controller is active', ko: '다른 컨트롤러가 액티브가 되었다', when: IS_REPLACED },
       {
@@ -90,8 +94,8 @@ export const activeController: Lesson = {
         ko: '컨트롤러는 브로커와 별개의 머신입니다. 브로커는 그대로 두세요.',
       },
       {
-        en: `Press “Kill” on the card of controller {${OLD}}, below the brokers.`,
-        ko: `브로커 아래쪽에 있는 컨트롤러 {${OLD}}의 카드에서 ‘강제 종료’를 누르세요.`,
+        en: `Press “Kill” on the card of controller {${OLD}}.`,
+        ko: `컨트롤러 {${OLD}}의 카드에서 ‘강제 종료’를 누르세요.`,
       },
     ],
   },
@@ -101,7 +105,7 @@ export const activeController: Lesson = {
       en: `The other two controllers, the standbys, could no longer fetch from controller {${OLD}}. After controller.quorum.fetch.timeout.ms, they started an election.`,
       ko: `대기하던 나머지 두 대, 곧 스탠바이는 컨트롤러 {${OLD}}에서 더는 로그를 가져올 수 없었습니다. controller.quorum.fetch.timeout.ms가 지나자 선거를 시작했습니다.`,
       holds: 'count("RaftRoleChanged reason=fetchTimeout isVoter=true") > 0',
-      at: 'quorum',
+      at: 'election',
       replay: { until: 'firstAt("RaftRoleChanged reason=fetchTimeout isVoter=true") + 0.1', shows: '!quorum()' },
     },
     {
@@ -109,18 +113,20 @@ export const activeController: Lesson = {
       ko: '강제 종료 {seconds("ProcessKilled", "ControllerActivated")}초 뒤에 컨트롤러 {controller()}(이)가 에포크 {controllerEpoch()}의 액티브가 되었습니다. 리더가 바뀐 파티션은 없습니다.',
       holds:
         'seconds("ProcessKilled", "ControllerActivated") > 0 && count("ControllerActivated") == 1 && count("LeaderElected") == 0',
-      at: '{controllerHost()}',
+      at: 'election',
       replay: { until: 'firstAt("ControllerActivated") + 1', shows: IS_REPLACED },
     },
     {
       en: 'A controller votes only for a candidate whose log is at least as up to date as its own. The winner therefore has every committed record.',
       ko: '컨트롤러는 로그가 자신보다 뒤처지지 않은 후보에게만 표를 줍니다. 그래서 선출된 컨트롤러는 커밋된 레코드를 모두 갖고 있습니다.',
       general: true,
+      at: '{controllerHost()}',
     },
     {
       en: 'The epoch numbers the elections, including those without a winner. If both standbys vote for themselves, neither has a majority, so that epoch is skipped.',
       ko: '에포크는 선거마다 붙는 번호로, 당선자가 없어도 올라갑니다. 두 스탠바이가 각자 자신에게 투표하면 누구도 과반수를 얻지 못해 그 에포크는 건너뜁니다.',
       general: true,
+      at: 'election',
     },
   ],
   remember: {

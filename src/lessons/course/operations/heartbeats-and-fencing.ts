@@ -1,4 +1,5 @@
 import type { Lesson } from '../../format/lesson.ts';
+import { CONTROLLERS } from '../../format/stage-look.ts';
 import { kraftCluster, SLOW_MOTION_TIMEOUTS } from '../clusters/kraft.ts';
 import { WRITING } from '../../format/openings.ts';
 
@@ -113,7 +114,8 @@ export const fencing: Lesson = {
       ko: '컨트롤러는 펜싱, 줄어든 ISR, 새 리더인 브로커 {first("LeaderElected topic=orders", "leader")}(을)를 한꺼번에 커밋했습니다.',
       holds:
         'first("LeaderElected topic=orders", "leader") > 1 && seconds("LeaderElected topic=orders", "BrokerFenced brokerId=1") == 0',
-      at: 'leader:orders-0',
+      at: 'metadata-log:{controllerHost()}',
+      look: CONTROLLERS,
       replay: {
         until: 'firstAt("BecameLeader topic=orders") + 0.2',
         shows: 'leader("orders-0") > 1 && !has(brokers(), 1)',
@@ -123,7 +125,7 @@ export const fencing: Lesson = {
       en: 'A restarted broker registers as fenced. It is unfenced only when its heartbeat shows that it has replayed the metadata log up to its own registration.',
       ko: '재시작한 브로커는 펜싱된 상태로 등록됩니다. 메타데이터 로그를 자신의 등록 레코드까지 적용했다고 하트비트로 알려야 펜싱이 해제됩니다.',
       general: true,
-      at: 'session:b1',
+      at: 'metadata-record:{latest("BrokerUnfenced brokerId=1", "metadataOffset")}',
       replay: { until: 'latestAt("BrokerUnfenced brokerId=1") + 0.2', shows: 'has(brokers(), 1)' },
     },
   ],

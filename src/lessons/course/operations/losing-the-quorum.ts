@@ -1,4 +1,5 @@
 import type { Lesson } from '../../format/lesson.ts';
+import { CONTROLLERS, REPLICAS } from '../../format/stage-look.ts';
 import { ACKNOWLEDGED, kraftCluster, SLOW_MOTION_TIMEOUTS } from '../clusters/kraft.ts';
 import { WRITING } from '../../format/openings.ts';
 
@@ -31,6 +32,7 @@ export const losingTheQuorum: Lesson = {
       ko: '브로커 1이 orders-0의 리더로서 쓰기를 받고 있습니다.',
       holds: 'leader("orders-0") == 1 && acknowledged("producer-1") > 0',
       at: 'leader:orders-0',
+      look: REPLICAS,
     },
   ],
   prediction: {
@@ -47,7 +49,7 @@ export const losingTheQuorum: Lesson = {
           en: 'Alone, it cannot commit a record, so it resigned. It cannot know whether the other two are down or have elected a new leader.',
           ko: '혼자서는 레코드를 커밋할 수 없어 사임했습니다. 나머지 두 대가 다운되었는지, 새 리더를 뽑았는지 알 수 없기 때문입니다.',
           holds: `count(${RESIGNED}) > 0`,
-          at: 'quorum',
+          at: 'c{opening(controller())}',
         },
       },
       {
@@ -59,6 +61,7 @@ export const losingTheQuorum: Lesson = {
           ko: '맞습니다. 브로커 1은 계속 쓰기를 받았지만, 장애가 난 뒤에는 쿼럼이 복구될 때까지 교체되지 않았습니다.',
           holds: `${NEXT_RECORD_S} < 4`,
           at: 'leader:orders-0',
+          look: REPLICAS,
         },
       },
       {
@@ -70,6 +73,7 @@ export const losingTheQuorum: Lesson = {
           ko: `브로커는 이미 가진 메타데이터로 계속 동작합니다. 컨트롤러가 사임하고 {${NEXT_RECORD_S}}초 뒤에 다음 ack가 도착했습니다.`,
           holds: `${NEXT_RECORD_S} < 4`,
           at: 'producer-1',
+          look: REPLICAS,
         },
       },
     ],
@@ -82,6 +86,7 @@ export const losingTheQuorum: Lesson = {
     en: 'Leave the active controller without its standbys, and find out whether the cluster still survives the failure of broker 1. Then get a new leader elected.',
     ko: '스탠바이 없이 액티브 컨트롤러만 남긴 뒤, 클러스터가 브로커 1의 장애를 견디는지 알아보세요. 그다음 새 리더가 선출되게 하세요.',
     inOrder: true,
+    look: CONTROLLERS,
     goals: [
       {
         en: 'The active controller has resigned, and writes continue',
@@ -105,8 +110,8 @@ export const losingTheQuorum: Lesson = {
         ko: '마지막 스탠바이가 Fetch 요청을 멈추고 몇 초가 지나면 액티브 컨트롤러가 사임합니다.',
       },
       {
-        en: `Press “Kill” on controllers ${LOW_STANDBY} and ${HIGH_STANDBY}. After the first goal, kill broker 1. After the second, press “Restart” on either controller.`,
-        ko: `컨트롤러 ${LOW_STANDBY}, ${HIGH_STANDBY}의 카드에서 ‘강제 종료’를 누르세요. 첫 목표를 이루면 브로커 1을 강제 종료하고, 둘째 목표를 이루면 컨트롤러 한 대에서 ‘재시작’을 누르세요.`,
+        en: `Press “Kill” on controllers ${LOW_STANDBY} and ${HIGH_STANDBY}. After the first goal, click broker 1 and choose “Kill”. After the second, press “Restart” on either controller.`,
+        ko: `컨트롤러 ${LOW_STANDBY}, ${HIGH_STANDBY}의 카드에서 ‘강제 종료’를 누르세요. 첫 목표를 이루면 브로커 1을 누르고 ‘강제 종료’를 고르세요. 둘째 목표를 이루면 컨트롤러 한 대에서 ‘재시작’을 누르세요.`,
       },
     ],
   },
@@ -121,7 +126,7 @@ export const losingTheQuorum: Lesson = {
       en: 'The active controller resigned, because one controller of three is no quorum. Broker 1 remained the leader, and needed no controller to accept orders.',
       ko: '세 대 중 한 대로는 쿼럼이 되지 않아 액티브 컨트롤러가 사임했습니다. 브로커 1은 리더로 남아 컨트롤러 없이도 주문을 받았습니다.',
       holds: `count(${RESIGNED}) > 0`,
-      at: 'quorum',
+      at: 'c{opening(controller())}',
       replay: {
         until: `firstAt(${ACKNOWLEDGED}, firstAt(${RESIGNED}))`,
         shows: '!quorum() && leader("orders-0") == 1',
@@ -132,6 +137,7 @@ export const losingTheQuorum: Lesson = {
       ko: '파티션 리더를 선출하려면 메타데이터 레코드를 커밋해야 합니다. 그래서 쿼럼이 없는 동안에는 다운된 브로커 1이 리더로 남았습니다.',
       holds: 'leader("orders-0") > 1',
       at: 'leader:orders-0',
+      look: REPLICAS,
       replay: {
         until: `latestAt(${ACKNOWLEDGED}, latestAt("ControllerActivated")) + 9`,
         shows: '!quorum() && leader("orders-0") == 1 && !isAvailable("orders-0")',
@@ -141,7 +147,8 @@ export const losingTheQuorum: Lesson = {
       en: 'With a quorum again, the active controller first waited for each broker’s heartbeat, its regular sign of life. It elected broker {leader("orders-0")} as the leader {round(since("ControllerActivated") - since("LeaderElected topic=orders"), 1)} seconds after taking over.',
       ko: '쿼럼이 돌아오자 액티브 컨트롤러는 브로커가 살아 있다고 알리는 신호인 하트비트부터 기다렸습니다. 이어받고 {round(since("ControllerActivated") - since("LeaderElected topic=orders"), 1)}초 뒤에 브로커 {leader("orders-0")}(을)를 선출했습니다.',
       holds: 'since("ControllerActivated") > since("BrokerSessionExpired brokerId=1")',
-      at: 'leader:orders-0',
+      at: 'metadata-record:{latest("LeaderElected topic=orders", "metadataOffset")}',
+      look: CONTROLLERS,
       replay: { until: 'latestAt("LeaderElected topic=orders") + 1', shows: 'quorum() && leader("orders-0") > 1' },
     },
   ],

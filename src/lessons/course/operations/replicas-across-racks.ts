@@ -1,5 +1,6 @@
 import { orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { CONTROLLERS } from '../../format/stage-look.ts';
 import { WRITING } from '../../format/openings.ts';
 
 export const acrossRacks: Lesson = {
@@ -130,11 +131,14 @@ export const acrossRacks: Lesson = {
       ko: '컨트롤 플레인도 영역에 나뉘어 있습니다. 서버 세 대 중 두 대가 남아 새 ISR을 기록할 수 있었습니다.',
       holds: 'inQuorum() == 2',
       at: 'quorum',
+      look: CONTROLLERS,
     },
     {
       en: 'Without broker.rack, two replicas could have been in zone b. Setting it later does not move existing replicas.',
       ko: 'broker.rack이 없었다면 복제본 두 개가 영역 b에 놓였을 수 있습니다. 나중에 설정해도 기존 복제본은 옮겨지지 않습니다.',
       general: true,
+      at: 'zone:b',
+      look: { stage: 'cluster' },
     },
   ],
   remember: {

@@ -1,5 +1,6 @@
 import { orderProducer, ordersTopic, threeBrokers } from '../../../scenario/format/building-blocks.ts';
 import type { Lesson } from '../../format/lesson.ts';
+import { CONTROLLERS } from '../../format/stage-look.ts';
 import { WRITING } from '../../format/openings.ts';
 
 export const twoDataCentres: Lesson = {
@@ -77,6 +78,7 @@ export const twoDataCentres: Lesson = {
           ko: '맞습니다. 세 대 중 한 대는 과반수가 아니어서 새 리더를 기록할 수 없습니다.',
           holds: '!quorum() && !isAvailable("orders-0")',
           at: 'quorum',
+          look: CONTROLLERS,
         },
       },
     ],
