@@ -11,6 +11,7 @@ import { newBroker } from './operations/new-broker.ts';
 import { inSyncReplicas } from './first-steps/in-sync-replicas.ts';
 import { pullNotPush } from './further/pull-not-push.ts';
 import { acks } from './first-steps/acks.ts';
+import { replacingAController } from './operations/replacing-a-controller.ts';
 import { pageCache } from './operations/page-cache.ts';
 import { controllerFailover } from './further/controller-failover.ts';
 import { zookeeperMajority } from './further/zookeeper-majority.ts';
@@ -170,6 +171,29 @@ test('zookeeper-majority: two servers may fail at once, and the leader may be is
   }));
   const moves = [move('killProcess', 'zk2'), move('killProcess', 'zk3'), ...cuts, move('start', 'zk3', 12_000)];
   expect(playWith(zookeeperMajority, moves).end).toEqual(solvedWith(1));
+});
+
+test.each(['before its disk is replaced', 'while it is down'])(
+  'replacing-a-controller: the old voter may be removed %s',
+  (when) => {
+    const remove: Move = { afterMs: 3000, command: { type: 'removeRaftVoter', controllerId: 103 } };
+    const replace: Move = { afterMs: 3000, command: { type: 'replaceDisk', machine: 'c103' } };
+    const moves: Move[] = [
+      ...(when === 'while it is down' ? [replace, remove] : [remove, replace]),
+      move('start', 'c103', 3000),
+      { afterMs: 8000, command: { type: 'addRaftVoter', controllerId: 103, host: 'c103' } },
+    ];
+    expect(playWith(replacingAController, moves).end).toEqual(solvedWith(1));
+  },
+);
+
+test('replacing-a-controller: a new disk that has caught up gets no vote by waiting', () => {
+  const { end, read } = playWith(replacingAController, replacingAController.solution.slice(0, 2));
+  expect([end.isSolved, read('count("MetadataSnapshotFetched nodeId=103")'), read('inQuorum()')]).toEqual([
+    false,
+    1,
+    2,
+  ]);
 });
 
 test('page-cache: the power cut may come first, and the kill then loses nothing more', () => {

@@ -6,6 +6,7 @@ import { compaction } from './compaction.ts';
 import { metadataLog } from './metadata-is-a-log.ts';
 import { activeController } from './active-controller.ts';
 import { losingTheQuorum } from './losing-the-quorum.ts';
+import { replacingAController } from './replacing-a-controller.ts';
 import { emptyingATopic } from './emptying-a-topic.ts';
 import { expiredRecordsRemain } from './expired-records-remain.ts';
 import { fencing } from './heartbeats-and-fencing.ts';
@@ -34,7 +35,7 @@ export const OPERATIONS_CHAPTERS: readonly Chapter[] = [
   {
     id: 'kraft',
     title: { en: 'KRaft controllers', ko: 'KRaft 컨트롤러' },
-    lessons: [metadataLog, activeController, losingTheQuorum, fencing],
+    lessons: [metadataLog, activeController, losingTheQuorum, replacingAController, fencing],
     taskId: 'fence-a-running-broker',
   },
   {

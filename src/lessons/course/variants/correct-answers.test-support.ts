@@ -35,6 +35,7 @@ export const CORRECT_ANSWERS: Readonly<Record<string, number>> = {
   'metadata-is-a-log': 0,
   'active-controller': 2,
   'losing-the-quorum': 1,
+  'replacing-a-controller': 1,
   'heartbeats-and-fencing': 1,
   'last-replica-standing': 2,
   'failover-in-both-modes': 0,
