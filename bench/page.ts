@@ -85,9 +85,9 @@ const CLOSE_UP_RUNS: readonly (readonly [level: string, run: string, link: (leve
 
 async function measureCloseUps(executablePath: string, url: string): Promise<Measurement[]> {
   const measurements: Measurement[] = [];
-  for (const [closeUp, run, linkOf] of CLOSE_UP_RUNS)
+  for (const [closeUp, run, link] of CLOSE_UP_RUNS)
     for (const level of ['replicas', closeUp]) {
-      const frames = await inBrowser(executablePath, (browser) => watchFrames(browser, `${url}#/1/${linkOf(level)}`));
+      const frames = await inBrowser(executablePath, (browser) => watchFrames(browser, `${url}#/1/${link(level)}`));
       measurements.push(...frameMeasurements(`${level}, ${run}`, [frames]));
     }
   return measurements;
