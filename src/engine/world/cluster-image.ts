@@ -52,15 +52,28 @@ export function serversOf({ runners, topology }: World): Servers {
 
 const serverLists = new WeakMap<readonly HostName[], Servers>();
 
+/** Returns the states of the running and paused ZooKeeper servers. */
+function zooKeeperServersOf({ runners }: World): readonly ZooKeeperState[] {
+  const servers: ZooKeeperState[] = [];
+  for (const { state } of runners)
+    if (state.process.state?.kind === 'zooKeeper') servers.push(state.process.state.state);
+  return servers;
+}
+
+/** Returns the established leader. One that has been replaced without noticing, such as a paused one, does not count. */
+export function ensembleLeaderOf(servers: readonly ZooKeeperState[]): ZooKeeperState | undefined {
+  return servers.find(
+    ({ leading, currentEpoch }) =>
+      leading?.stage === 'broadcast' && servers.every((other) => other.currentEpoch <= currentEpoch),
+  );
+}
+
 /** Returns the leader's tree, or else that of the most advanced running server. Returns null if no server runs. */
 export function committedTree(world: World): ZnodeTree | null {
-  let best: ZooKeeperState | null = null;
-  for (const runner of world.runners) {
-    const process = runner.state.process.state;
-    if (process?.kind !== 'zooKeeper') continue;
-    if (process.state.leading?.stage === 'broadcast') return process.state.tree;
-    if (best === null || process.state.tree.lastZxid > best.tree.lastZxid) best = process.state;
-  }
+  const servers = zooKeeperServersOf(world);
+  let best = ensembleLeaderOf(servers);
+  if (best !== undefined) return best.tree;
+  for (const server of servers) if (best === undefined || server.tree.lastZxid > best.tree.lastZxid) best = server;
   return best?.tree ?? null;
 }
 
@@ -89,12 +102,9 @@ export function sessionExpiryOf(
   brokerId: number,
 ): { readonly atUs: InstantUs; readonly timeoutMs: number } | null {
   if (world.scenario.cluster.mode === 'kraft') return fencingOf(world, brokerId);
-  for (const runner of world.runners) {
-    const process = runner.state.process.state;
-    if (process?.kind !== 'zooKeeper' || process.state.leading?.stage !== 'broadcast') continue;
-    const sessionId = mapGet(process.state.tree.nodes, `${BROKER_IDS_PATH}/${brokerId}`)?.ephemeralOwner ?? null;
-    const session = sessionId === null ? undefined : mapGet(process.state.leading.sessions, sessionId);
-    if (session !== undefined) return { atUs: session.deadlineUs, timeoutMs: session.timeoutMs };
-  }
-  return null;
+  const { tree, leading = null } = ensembleLeaderOf(zooKeeperServersOf(world)) ?? {};
+  if (tree === undefined || leading === null) return null;
+  const sessionId = mapGet(tree.nodes, `${BROKER_IDS_PATH}/${brokerId}`)?.ephemeralOwner ?? null;
+  const session = sessionId === null ? undefined : mapGet(leading.sessions, sessionId);
+  return session === undefined ? null : { atUs: session.deadlineUs, timeoutMs: session.timeoutMs };
 }

@@ -75,11 +75,12 @@ export function fencingOf(
   world: World,
   brokerId: BrokerId,
 ): { readonly atUs: InstantUs; readonly timeoutMs: number } | null {
-  const { activeController = null, settings } = activeControllerOf(world) ?? {};
+  const { activeController = null, settings, loader } = activeControllerOf(world) ?? {};
   if (
     activeController === null ||
     settings === undefined ||
-    registrationOf(activeController.image, brokerId)?.fenced !== false
+    registrationOf(activeController.image, brokerId)?.fenced !== false ||
+    registrationOf(loader?.image ?? EMPTY_IMAGE, brokerId)?.fenced !== false
   )
     return null;
   const expiresUs = mapGet(activeController.sessions, String(brokerId))?.expiresUs ?? null;

@@ -4,7 +4,19 @@ import {
   UNASSIGNED_DIRECTORY,
   type MetadataImage,
 } from '../../engine/control-plane/kraft/image/metadata-image.ts';
-import { isSameReplica, type RaftRole, votersOf } from '../../engine/control-plane/kraft/raft/raft-state.ts';
+import { readStoredMetadata } from '../../engine/control-plane/kraft/loader/read-image.ts';
+import { logEndOf } from '../../engine/control-plane/kraft/raft/raft-log.ts';
+import { voterSetsIn } from '../../engine/control-plane/kraft/raft/snapshot-files.ts';
+import { decodeMetadataBatch } from '../../engine/control-plane/kraft/records/metadata-batch.ts';
+import type { FileTree } from '../../engine/kernel/files.ts';
+import { metadataLogPrefix } from '../../engine/process/kraft/kraft-config.ts';
+import { memoize } from '../memoize.ts';
+import {
+  isSameReplica,
+  type OffsetAndEpoch,
+  type RaftRole,
+  type ReplicaKey,
+} from '../../engine/control-plane/kraft/raft/raft-state.ts';
 import type { QuorumServerView, LinkView, QuorumView, BrokerView } from '../view.ts';
 import { programOf, type Runner, rolesOf } from '../../engine/machine/runner.ts';
 import type { KRaftServerState } from '../../engine/process/kraft/kraft-state.ts';
@@ -34,25 +46,46 @@ function serverOf({ state: { process } }: Runner): KRaftServerState | null {
   return process.state?.kind === 'kraft' ? process.state.state : null;
 }
 
+/** The end of a controller's log, and the voters that it names if the quorum is dynamic. */
+interface LoggedVoters extends OffsetAndEpoch {
+  readonly voters: readonly ReplicaKey[] | undefined;
+}
+
+/** Only the most up-to-date log is sure to have every change of the voters, and its controller may be down. */
+function newestVoterSetOf(runners: readonly Runner[]): readonly ReplicaKey[] | undefined {
+  const logs = runners.flatMap((runner): LoggedVoters | [] => {
+    const [raft, program] = [serverOf(runner)?.raft, programOf(runner)];
+    if (raft !== undefined) return { ...logEndOf(raft), voters: raft.voterHistory.at(-1)?.voters };
+    return program.kind === 'kraft' ? storedVotersOf(runner.state.disk.cache, metadataLogPrefix(program.config)) : [];
+  });
+  return logs.sort((a, b) => a.epoch - b.epoch || a.endOffset - b.endOffset).at(-1)?.voters;
+}
+
+const storedVotersOf = memoize((files: FileTree, prefix: string): LoggedVoters => {
+  const { snapshot, batches } = readStoredMetadata(files, prefix);
+  const last = batches.at(-1);
+  const { epoch = 0, endOffset = 0 } = (last === undefined ? snapshot : decodeMetadataBatch(last)) ?? {};
+  return { epoch, endOffset, voters: voterSetsIn([...(snapshot?.batches ?? []), ...batches]).at(-1)?.voters };
+});
+
 /** Returns the KRaft controllers. A voter is in the quorum while it follows a running leader that it can reach. */
 export function controllerQuorumOf(world: World, links: readonly LinkView[]): QuorumView {
   const active = activeControllerOf(world);
   const runners = world.runners.filter(({ environment }) =>
     rolesOf(world.topology, environment.spec.rank).includes('controller'),
   );
-  const known =
-    active ?? runners.map(serverOf).find((server) => server !== null && votersOf(server.raft).length > 0) ?? undefined;
+  const logged = active === null ? newestVoterSetOf(runners) : active.raft.voterHistory.at(-1)?.voters;
   const servers = runners.flatMap((runner): QuorumServerView[] => {
     const { host } = runner.environment.spec;
     const process = programOf(runner);
     if (process.kind !== 'kraft') return [];
     const { nodeId, directoryIds, dynamicQuorum } = process.config;
     const raft = serverOf(runner)?.raft;
-    const voters = known === undefined ? process.config.voters : votersOf(known.raft);
+    const voters = logged ?? process.config.voters;
     const voter = voters.find(({ id }) => id === nodeId);
     const hasLostVote =
       voter !== undefined &&
-      (dynamicQuorum || known !== undefined) &&
+      (dynamicQuorum || logged !== undefined) &&
       !isSameReplica(voter, { id: nodeId, directoryId: directoryIds[0] ?? '' });
     return [
       {
@@ -68,7 +101,7 @@ export function controllerQuorumOf(world: World, links: readonly LinkView[]): Qu
     ];
   });
   const leader = servers.find(({ serverId }) => serverId === active?.config.nodeId);
-  const kind = (known?.raft.voterHistory.length ?? 0) > 0 ? ({ isDynamic: true } as const) : {};
+  const kind = logged !== undefined ? ({ isDynamic: true } as const) : {};
   if (leader === undefined || leader.process === 'paused') return { servers, inQuorumCount: 0, ...kind };
   const isCutFromLeader = (host: string): boolean =>
     host !== leader.host &&
