@@ -112,7 +112,9 @@ export const alterConfigStory = adminStory<CommandOf<'alterConfig'>>('configs', 
     const ofOthers = group === undefined ? ofBrokers : owners.group(group);
     const changed = changedNames(action.command);
     const [name = ''] = changed;
-    const setting = changed.length === 1 && name in set ? `${name}=${set[name]}` : null;
+    // An earlier request that was delayed can be applied after this one.
+    const value = action.view.topics.find((row) => row.topic === topic)?.configs[name] ?? set[name];
+    const setting = changed.length === 1 && name in set ? `${name}=${value}` : null;
     const meaning = changed.length === 1 ? new Map(Object.entries(meanings)).get(name) : undefined;
     return ended({
       headline: outcome(topic === undefined ? ofOthers : owners.topic(topic), setting),
