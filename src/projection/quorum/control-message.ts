@@ -1,6 +1,7 @@
 import type { MetadataRecord } from '../../engine/control-plane/kraft/records/metadata-record.ts';
 import type { BrokerId, ControllerEpoch, LeaderEpoch, Offset, Zxid } from '../../engine/kernel/units.ts';
 import type { WatchEventType } from '../../engine/protocol/zookeeper-types.ts';
+import type { ControllerTask } from './ensemble-view.ts';
 
 /** What a message of the control plane contains, as far as Controllers draws it. */
 export type ControlMessage = RaftMessage | EnsembleMessage | NamedMessage;
@@ -25,7 +26,7 @@ export type RaftMessage =
   /** A Fetch is rejected. `leaderId` is the leader that the server knows, or -1. */
   | { readonly type: 'redirect'; readonly leaderId: number; readonly epoch: LeaderEpoch }
   | { readonly type: 'needsSnapshot' | 'fetchSnapshot' | 'snapshot'; readonly endOffset: Offset }
-  /** A broker forwards an admin request of this API. */
+  /** An admin request of this API goes to the active controller. */
   | { readonly type: 'change'; readonly api: string }
   | { readonly type: 'changed' };
 
@@ -44,6 +45,8 @@ export interface ZnodeOperation {
   readonly path: string;
   /** Whether the controller inside the broker made the call. */
   readonly isOfController: boolean;
+  /** What gave the controller the work that the call is part of, if that was its election or a drawn watch. */
+  readonly task: ControllerTask['trigger'] | null;
   /** The call that it belongs to, its position there, and the call's number of operations. */
   readonly tag: string;
   readonly index: number;

@@ -36,6 +36,10 @@ export interface BrokerSessionView {
   readonly brokerId: BrokerId;
   /** When the session that owns its znode expires, unless it is renewed. Without a quorum, no session expires. */
   readonly expiry: { readonly atUs: InstantUs; readonly timeoutMs: number } | null;
+  /** Whether its current process has the session that owns its znode. A restarted broker has another. */
+  readonly ownsZnode: boolean;
+  /** Whether it awaits the result of its attempt to create `/controller`. */
+  readonly isClaiming: boolean;
   /** The highest controller epoch that it has received a request from, or null if it has none. */
   readonly knownEpoch: ControllerEpoch | null;
 }
@@ -44,7 +48,7 @@ export interface BrokerSessionView {
 export interface ControllerWorkView {
   readonly brokerId: BrokerId;
   readonly epoch: ControllerEpoch;
-  /** An `unaware` winner has yet to get the response. An `orphaned` znode belongs to a process that has ended. */
+  /** An `unaware` winner has yet to get the response. An `orphaned` znode belongs to a controller that has stopped. */
   readonly status: 'active' | 'unaware' | 'orphaned';
   /** Its latest reaction to a watch or to its election in this story. */
   readonly task: ControllerTask | null;

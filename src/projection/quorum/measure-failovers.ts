@@ -4,7 +4,7 @@ import type { Runner } from '../../engine/machine/runner.ts';
 import { clusterImage } from '../../engine/world/cluster-image.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import type { RunReplayer } from '../flow/recording.ts';
-import { kafkaServerOf, loadProgressOf, runnerOn } from './controller-load.ts';
+import { callProgressOf, kafkaServerOf, loadProgressOf, runnerOn, triggerOf } from './controller-load.ts';
 import type { FailoverView } from './failover-view.ts';
 
 export interface Replayable {
@@ -44,6 +44,7 @@ class FailoverMeter {
   private world: World | null;
   private host: HostName | null = null;
   private failover: FailoverView | null = null;
+  private dataReadCount: number | undefined;
   private endUs: InstantUs = Infinity;
 
   constructor(replayer: RunReplayer, takeoverUs: InstantUs) {
@@ -104,12 +105,13 @@ class FailoverMeter {
       this.world = null;
       return;
     }
-    const load = loadProgressOf(server);
+    if (server.controller.current?.awaiting?.step.type === 'failoverData')
+      this.dataReadCount = callProgressOf(server)?.total;
+    const load = loadProgressOf(server, this.dataReadCount);
     const loadUs = runner.lastUs - failover.electedUs;
     if (load !== null) this.failover = { ...failover, readCount: load.total };
     else if (failover.loadUs === 0) this.failover = { ...failover, loadUs, totalUs: loadUs };
-    const event = server.controller.current?.event.type;
-    if (event !== 'Elect' && event !== 'ControllerChange') this.end(runner.lastUs);
+    if (triggerOf(server.controller) !== 'elected') this.end(runner.lastUs);
   }
 
   private end(atUs: InstantUs): void {

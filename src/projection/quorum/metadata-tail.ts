@@ -9,9 +9,10 @@ import type { LeaderEpoch, Offset } from '../../engine/kernel/units.ts';
 import { LOG_SUFFIX } from '../../engine/log/file-names.ts';
 import type { LogState } from '../../engine/log/log-state.ts';
 import { batchesBetween } from '../../engine/log/read.ts';
+import { baseOffset as baseOffsetOf, lastOffset, storedCrc } from '../../engine/protocol/record-batch.ts';
 import { memoize } from '../memoize.ts';
 import { topicNamesOf, topicOf } from '../metadata-log/record-topic.ts';
-import type { EpochSpan, OffsetRange } from '../view.ts';
+import type { OffsetRange } from '../view.ts';
 import type { MetadataLogTail, RecordGroup } from './raft-view.ts';
 
 /** This is more than the deepest tank has rows. */
@@ -28,7 +29,8 @@ const REPEATED_TYPES: ReadonlySet<MetadataRecord['type']> = new Set([
 /** A node's log, with what is needed to compare it with another. */
 export interface ComparableLog {
   readonly tail: MetadataLogTail;
-  readonly epochs: readonly EpochSpan[];
+  /** The checksum of each batch, by its first offset. Epochs alone can repeat after the loss of disks. */
+  readonly checksums: Readonly<Record<Offset, number>>;
   /** The epoch of its last record, or of the snapshot that an empty log continues. */
   readonly lastEpoch: LeaderEpoch;
 }
@@ -51,7 +53,16 @@ const logInMemory = memoize((log: LogState, snapshots: RaftState['snapshots'], i
 /** Returns the log that a stopped node has in a folder. */
 export const storedLogOf = memoize((files: FileTree, dir: string, image: MetadataImage): ComparableLog => {
   const { batches, snapshots } = storedFilesOf(files, dir);
-  return logOf(batches, snapshots, image);
+  const [first, last] = [batches[0], batches.at(-1)];
+  if (first === undefined || last === undefined || lastOffset(last) < (snapshots.at(-1)?.endOffset ?? 0))
+    return logOf([], snapshots, image);
+  // As at startup, a log that has lost its beginning starts at the oldest snapshot, which may be inside a segment.
+  const startOffset = snapshots.length > 1 || baseOffsetOf(first) > 0 ? (snapshots[0]?.endOffset ?? 0) : 0;
+  return logOf(
+    batches.filter((batch) => baseOffsetOf(batch) >= startOffset),
+    snapshots,
+    image,
+  );
 });
 
 const storedFiles = new WeakMap<FileTree, { batches: readonly Uint8Array[]; snapshots: RaftState['snapshots'] }>();
@@ -87,9 +98,7 @@ function logOf(batches: readonly Uint8Array[], snapshots: RaftState['snapshots']
       snapshotOffset,
       groups: runs.slice(-MAX_GROUPS).map((run) => groupOf(run, names)),
     },
-    epochs: runs
-      .filter(({ epoch }, i) => epoch !== runs[i - 1]?.epoch)
-      .map(({ epoch, from }) => ({ epoch, startOffset: from })),
+    checksums: Object.fromEntries(batches.map((batch) => [baseOffsetOf(batch), storedCrc(batch)])),
     lastEpoch: runs.at(-1)?.epoch ?? snapshot?.epoch ?? 0,
   };
 }
@@ -123,13 +132,21 @@ export function mostTelling<Item>(
   return changes.find((item) => !REPEATED_TYPES.has(typeOf(item))) ?? changes[0] ?? items[0];
 }
 
-/** Returns the first offset at which two logs have records of different epochs, or null. */
-export function divergenceOf(log: ComparableLog, other: ComparableLog): Offset | null {
-  const from = Math.max(log.tail.logStartOffset, other.tail.logStartOffset);
-  const end = Math.min(log.tail.logEndOffset, other.tail.logEndOffset);
-  const epochAt = ({ epochs }: ComparableLog, offset: Offset): LeaderEpoch | undefined =>
-    epochs.findLast(({ startOffset }) => startOffset <= offset)?.epoch;
-  const starts = [from, ...[...log.epochs, ...other.epochs].map(({ startOffset }) => startOffset)];
-  const differing = starts.filter((at) => at >= from && at < end && epochAt(log, at) !== epochAt(other, at));
-  return differing.length === 0 ? null : Math.min(...differing);
+/** Returns the first offset at which two logs have different batches, or null. */
+export const divergenceOf = memoize((log: ComparableLog, other: ComparableLog): Offset | null => {
+  const first = Object.entries(log.checksums).find(([at, checksum]) => hasOtherBatch(other, Number(at), checksum));
+  return first === undefined ? null : Number(first[0]);
+});
+
+/** Returns whether `divergenceOf` can speak for the records of a log that the other has replaced with a snapshot. */
+export function isComparable(log: ComparableLog, other: ComparableLog): boolean {
+  const start = other.tail.logStartOffset;
+  if (start <= log.tail.logStartOffset) return true;
+  // Two logs that have the same record, or end in the same epoch, also agree on all earlier records.
+  return log.tail.logEndOffset > start ? divergenceOf(log, other) !== start : log.lastEpoch === other.lastEpoch;
+}
+
+/** Returns whether a log has records at an offset that are not the batch with this checksum. */
+export function hasOtherBatch({ tail, checksums }: ComparableLog, offset: Offset, checksum: number): boolean {
+  return tail.logStartOffset <= offset && offset < tail.logEndOffset && checksums[offset] !== checksum;
 }

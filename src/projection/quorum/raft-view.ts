@@ -43,6 +43,8 @@ export interface RaftNodeView extends MetadataLogTail {
   readonly highWatermark: Offset;
   /** The first offset whose record the newest log has replaced, or null. */
   readonly divergedFrom: Offset | null;
+  /** The first offset whose record may have been replaced, because the newest log has only a snapshot to compare it with. */
+  readonly unknownFrom: Offset | null;
   /** The records that it last removed in this story. */
   readonly truncation: (OffsetRange & { readonly atUs: InstantUs }) | null;
 }
@@ -89,12 +91,15 @@ export interface ElectionView {
   readonly candidates: readonly CandidateView[];
 }
 
-/** What has reached a candidate from a voter. A `silent` voter is down, or did not respond before the round ended. */
+/** A won election has the headline, and shows every response, for this long. Later it shows only the granted votes. */
+export const WON_US = 4_000_000;
+
+/** What has reached a candidate from a voter. A `silent` voter is down, or had granted nothing when the round ended. */
 export type Ballot = 'granted' | 'rejected' | 'awaited' | 'silent';
 
 export interface CandidateView {
   readonly id: number;
-  /** One for each of `voterIds`. This is null if the round was before the story. */
+  /** One for each of `voterIds`. This is null if the round was before the story, or the election was won long ago. */
   readonly preVotes: readonly Ballot[] | null;
   /** This is null until the candidate has won the pre-vote. */
   readonly votes: readonly Ballot[] | null;

@@ -67,7 +67,12 @@ export const controllersEn = {
       `HW ${highWatermark < 0 ? '?' : highWatermark} · LEO ${logEndOffset}`,
   },
   logOf: (id: number) => `The metadata log of controller ${id}`,
-  rowLooks: { committed: 'committed', uncommitted: 'not committed', diverged: 'diverged' },
+  rowLooks: {
+    committed: 'committed',
+    uncommitted: 'not committed',
+    unknown: 'not known to be committed',
+    diverged: 'diverged',
+  },
   marks: {
     offsets: 'offsets',
     snapshot: 'Snapshot of',
@@ -140,7 +145,7 @@ export const controllersEn = {
     preVote: 'Pre-vote',
     vote: 'Vote',
     for: { preVote: (id: number) => `Pre-vote for ${id}`, vote: (id: number) => `Vote for ${id}` },
-    ballots: { granted: 'Granted', rejected: 'Rejected', awaited: 'Awaited', silent: 'No response' },
+    ballots: { granted: 'Granted', rejected: 'Rejected', awaited: 'Awaited', silent: 'Not granted' },
     count: (granted: number, count: number) => `${granted} of ${count}`,
     needs: (count: number) => `needs ${count}`,
     won: 'votes',
@@ -227,7 +232,7 @@ export const controllersEn = {
     statuses: {
       absent: 'The first broker to create /controller takes over.',
       unaware: 'It has created /controller, and has yet to get the response.',
-      orphaned: 'Its process has ended, but its session still owns /controller.',
+      orphaned: 'It has stopped, but its session still owns /controller.',
       paused: 'It is paused, but its session still owns /controller.',
     },
     read: { elected: 'Load the state', brokers: 'Read the live brokers', topics: 'Read the topics' },

@@ -52,7 +52,7 @@ export const controllersKo: PanelStrings['controllers'] = {
     offsets: (highWatermark, logEndOffset) => `HW ${highWatermark < 0 ? '?' : highWatermark} · LEO ${logEndOffset}`,
   },
   logOf: (id) => `컨트롤러 ${id}의 메타데이터 로그`,
-  rowLooks: { committed: '커밋됨', uncommitted: '커밋 전', diverged: '불일치' },
+  rowLooks: { committed: '커밋됨', uncommitted: '커밋 전', unknown: '커밋 여부 모름', diverged: '불일치' },
   marks: {
     offsets: '오프셋',
     snapshot: '스냅샷',
@@ -124,7 +124,7 @@ export const controllersKo: PanelStrings['controllers'] = {
     preVote: '사전 투표',
     vote: '투표',
     for: { preVote: (id) => `${id} 사전 투표`, vote: (id) => `${id}에 투표` },
-    ballots: { granted: '찬성', rejected: '거부', awaited: '응답 대기 중', silent: '응답 없음' },
+    ballots: { granted: '찬성', rejected: '거부', awaited: '응답 대기 중', silent: '찬성 없음' },
     count: (granted, count) => `${granted}/${count}표`,
     needs: (count) => `${count}표 필요`,
     won: '당선',
@@ -209,7 +209,7 @@ export const controllersKo: PanelStrings['controllers'] = {
     statuses: {
       absent: '/controller를 먼저 만드는 브로커가 이어받습니다.',
       unaware: '/controller를 만들었지만 아직 응답을 받지 못했습니다.',
-      orphaned: '프로세스는 끝났지만 그 세션이 아직 /controller를 소유합니다.',
+      orphaned: '멈췄지만 그 세션이 아직 /controller를 소유합니다.',
       paused: '일시 정지되었지만 그 세션이 아직 /controller를 소유합니다.',
     },
     read: { elected: '상태 불러오기', brokers: '브로커 목록 읽기', topics: '토픽 읽기' },

@@ -46,9 +46,11 @@ export const controllersReportsEn = {
           ? `“${title}” will be committed once the only voter has flushed it.`
           : `“${title}” will be committed once ${needed} of ${count} controllers have it.`,
       detail:
-        missing.length === 0
-          ? 'The metadata log has no ISR. Any majority will do, so the slowest controller delays nothing.'
-          : `The metadata log has no ISR. Any majority will do, so nothing waits for ${controllers(missing)}.`,
+        needed === count
+          ? 'The metadata log has no ISR. With fewer than three voters, a majority is all of them.'
+          : missing.length === 0
+            ? 'The metadata log has no ISR. Any majority will do, so the slowest controller delays nothing.'
+            : `The metadata log has no ISR. Any majority will do, so nothing waits for ${controllers(missing)}.`,
     }),
     committed: (title: string, hasAllBrokers: boolean) => ({
       headline: `“${title}” is committed, because a majority has it.`,

@@ -43,9 +43,11 @@ export const controllersReportsKo: PanelStrings['controllersReports'] = {
           ? `‘${title}’ 레코드는 유일한 투표자가 플러시하면 커밋됩니다.`
           : `‘${title}’ 레코드는 컨트롤러 ${count}대 중 ${needed}대가 받으면 커밋됩니다.`,
       detail:
-        missing.length === 0
-          ? '메타데이터 로그에는 ISR이 없습니다. 어느 과반수든 되므로 가장 느린 컨트롤러를 기다리지 않습니다.'
-          : koreanText`메타데이터 로그에는 ISR이 없습니다. 어느 과반수든 되므로 ${controllers(missing)}(을)를 기다리지 않습니다.`,
+        needed === count
+          ? '메타데이터 로그에는 ISR이 없습니다. 투표자가 세 대보다 적으면 전부가 받아야 과반수입니다.'
+          : missing.length === 0
+            ? '메타데이터 로그에는 ISR이 없습니다. 어느 과반수든 되므로 가장 느린 컨트롤러를 기다리지 않습니다.'
+            : koreanText`메타데이터 로그에는 ISR이 없습니다. 어느 과반수든 되므로 ${controllers(missing)}(을)를 기다리지 않습니다.`,
     }),
     committed: (title, hasAllBrokers) => ({
       headline: `과반수가 받아 ‘${title}’ 레코드가 커밋되었습니다.`,

@@ -1,15 +1,15 @@
 import { brokerIdOf } from '../../engine/metadata/hosts.ts';
 import type { EnsembleView } from '../../projection/quorum/ensemble-view.ts';
 import { majorityOf } from '../../projection/quorum/raft-view.ts';
+import { sessionStateOf } from '../../projection/quorum/session-state.ts';
 import { workingPartitionsOf } from '../../projection/quorum/working-partitions.ts';
 import type { ReportSubject } from '../../projection/story/narration/report-subject.ts';
 import { messagesSince } from '../../projection/story/narration/report.ts';
 import { canElectQuorumLeader } from '../../projection/story/narration/server-progress.ts';
 import type { StoryView } from '../../projection/story/story-view.ts';
-import { hasQuorum, type PartitionView, type View } from '../../projection/view.ts';
+import { hasQuorum, type BrokerView, type PartitionView, type View } from '../../projection/view.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { controlMessageOf } from '../stage/controllers/parts/control-label.ts';
-import { sessionStatusOf } from '../stage/simple/session-status.ts';
 import type { CloseUpReport } from './close-up-report.ts';
 import { controlEvent, controlState, controlStep, quorumTrouble } from './control-plane-reports.ts';
 
@@ -43,8 +43,8 @@ export function ensembleReports(shown: Shown, ensemble: EnsembleView, texts: Tex
   }
   return [
     ...rejectionReports(shown, texts),
-    ...electionReports(shown, ensemble, texts),
-    ...taskReports(shown, ensemble, texts),
+    ...electionReports(view, ensemble, texts),
+    ...taskReports(view, ensemble, texts),
     ...silenceReports(view, ensemble, texts),
     ...stateReports(shown, ensemble, texts),
   ];
@@ -64,8 +64,8 @@ function rejectionReports({ view, story }: Shown, texts: Texts): readonly CloseU
 }
 
 function electionReports(
-  { view, story }: Shown,
-  { controller, deletions }: EnsembleView,
+  view: View,
+  { brokers, controller, deletions }: EnsembleView,
   texts: Texts,
 ): readonly CloseUpReport[] {
   const deletion = deletions.find(({ path }) => path === '/controller');
@@ -74,21 +74,26 @@ function electionReports(
     return [controlStep(texts.won(controller.brokerId, controller.epoch), atUs, ...CONTROLLER_ZNODE)];
   if (controller !== null || deletion === undefined) return [];
   const racing = view.brokers.filter(
-    ({ host, process }) =>
-      process === 'running' &&
-      messagesSince(story, atUs).some((shown) => {
-        const message = controlMessageOf(shown);
-        return shown.client === host && message.type === 'operation' && message.operation.purpose === 'claim';
-      }),
+    ({ brokerId, process }) =>
+      process !== 'paused' && brokers.some((one) => one.brokerId === brokerId && one.isClaiming),
   );
   const text =
     racing.length > 0 ? texts.race(racing.map(({ brokerId }) => brokerId)) : texts.controllerGone(deletion.hasExpired);
   return [controlStep(text, atUs, ...CONTROLLER_ZNODE, 'session')];
 }
 
-function taskReports({ view }: Shown, { controller, deletions }: EnsembleView, texts: Texts): readonly CloseUpReport[] {
+/** Returns the brokers whose znode belongs to a session that gets no pings. */
+function silentBrokersOf(view: View, { brokers }: EnsembleView): readonly BrokerView[] {
+  return view.brokers.filter((broker) =>
+    brokers.some((one) => one.brokerId === broker.brokerId && sessionStateOf(view, broker, one) === 'silent'),
+  );
+}
+
+function taskReports(view: View, ensemble: EnsembleView, texts: Texts): readonly CloseUpReport[] {
+  const { controller, deletions } = ensemble;
+  const silent = silentBrokersOf(view, ensemble);
   const broker = view.brokers.find(({ brokerId }) => brokerId === controller?.brokerId);
-  if (controller?.status !== 'active' || broker === undefined || sessionStatusOf(view, broker) !== 'healthy') return [];
+  if (controller?.status !== 'active' || broker === undefined || silent.includes(broker)) return [];
   const { task, brokerId } = controller;
   const about = ['controllerSteps', { kind: 'machine', host: broker.host }] as const;
   if (task?.trigger === 'elected' && task.read === 'active')
@@ -106,18 +111,16 @@ function taskReports({ view }: Shown, { controller, deletions }: EnsembleView, t
     return [controlStep(text, unread.atUs, ...znodes, { kind: 'watch', name: '/brokers/ids' }, 'session')];
   }
   // A request to a broker that cannot be reached is retried without end.
-  const canReachAll = view.links.length === 0 && view.brokers.every((one) => sessionStatusOf(view, one) !== 'silent');
+  const canReachAll = view.links.length === 0 && silent.length === 0;
   return task?.send === 'active' && canReachAll ? [controlStep(texts.sending, task.sinceUs, ...about)] : [];
 }
 
 /** The controller comes first, because nothing is done about any other broker without it. */
-function silenceReports(view: View, { controller }: EnsembleView, texts: Texts): readonly CloseUpReport[] {
-  const isController = (id: number): boolean => id === controller?.brokerId;
-  return view.brokers
-    .filter(
-      (broker) =>
-        sessionStatusOf(view, broker) === 'silent' && broker.process !== 'starting' && broker.process !== 'stopped',
-    )
+function silenceReports(view: View, ensemble: EnsembleView, texts: Texts): readonly CloseUpReport[] {
+  const isController = (id: number): boolean => id === ensemble.controller?.brokerId;
+  // The cluster's story explains what a restarted broker waits for.
+  return silentBrokersOf(view, ensemble)
+    .filter(({ process }) => process !== 'starting' && process !== 'stopped')
     .sort((a, b) => Number(isController(b.brokerId)) - Number(isController(a.brokerId)))
     .map(({ brokerId, host }) =>
       controlStep(

@@ -1,6 +1,6 @@
-import { isCut } from '../../projection/lookup.ts';
-import { cannotFetch } from '../../projection/quorum/raft-status.ts';
-import { grantedCountOf, majorityOf, type RaftView } from '../../projection/quorum/raft-view.ts';
+import { isDown } from '../../projection/leading-replica.ts';
+import { cannotFetch, isFetching } from '../../projection/quorum/raft-status.ts';
+import { grantedCountOf, majorityOf, WON_US, type RaftView } from '../../projection/quorum/raft-view.ts';
 import { workingPartitionsOf } from '../../projection/quorum/working-partitions.ts';
 import type { ReportSubject } from '../../projection/story/narration/report-subject.ts';
 import { canElectQuorumLeader } from '../../projection/story/narration/server-progress.ts';
@@ -11,7 +11,7 @@ import { recordTitle } from '../stage/controllers/raft/record-title.ts';
 import type { CloseUpReport } from './close-up-report.ts';
 import { controlEvent, controlState, controlStep, quorumTrouble } from './control-plane-reports.ts';
 
-/** A commit has the headline for this long, and an election, a truncation or a snapshot for twice that. */
+/** A commit has the headline for this long. So has a truncation or a snapshot, and then as long again unless more happens. */
 const SHOWN_US = 4_000_000;
 
 interface Context {
@@ -31,7 +31,14 @@ export function raftReports(view: View, raft: RaftView, strings: PanelDictionary
     texts: strings.controllersReports.raft,
     voterCount: voterCountOf(view.quorum),
   };
-  const latestFirst = [...repairReports(context), ...resultReports(context)].sort((a, b) => b.atUs - a.atUs);
+  const repairs = repairReports(context);
+  const actionUs = view.commands.action?.atUs ?? 0;
+  // What follows from a repair, such as a controller's registration, would otherwise replace it before it can be read.
+  const rankOf = (report: CloseUpReport): number =>
+    repairs.includes(report) && report.atUs >= actionUs && view.nowUs < report.atUs + SHOWN_US
+      ? report.atUs + SHOWN_US
+      : report.atUs;
+  const latestFirst = [...repairs, ...resultReports(context)].sort((a, b) => rankOf(b) - rankOf(a));
   return [...(hasQuorum(view.quorum) ? [] : electionReports(context)), ...latestFirst, ...stateReports(context)];
 }
 
@@ -55,7 +62,8 @@ function electionReports({ view, raft, texts, voterCount }: Context): readonly C
   const silent = nodes.find(
     (node) => node.timer !== null && node.leaderId === (raft.leaderId ?? node.leaderId) && cannotFetch(view, node),
   );
-  if (silent !== undefined) return [controlStep(texts.cannotFetch(silent.leaderId), 0, 'election')];
+  if (silent !== undefined && !nodes.some((node) => node.timer !== null && isFetching(view, raft, node)))
+    return [controlStep(texts.cannotFetch(silent.leaderId), 0, 'election')];
   return raft.leaderId === null ? [quorumTrouble(texts.noLeader(writable), 'election')] : [];
 }
 
@@ -83,9 +91,9 @@ function repairReports({ view, raft: { nodes, fetchedSnapshot }, strings, texts 
 function resultReports({ view, raft, strings, texts, voterCount }: Context): readonly CloseUpReport[] {
   const { election, change, leaderId } = raft;
   const [winner] = election?.stage === 'won' && election.sinceUs > 0 ? election.candidates : [];
-  const isActive = view.quorum.servers.some(({ serverId, process }) => serverId === leaderId && process === 'running');
+  const isActive = view.quorum.servers.some(({ serverId, process }) => serverId === leaderId && process !== 'paused');
   const won =
-    election !== null && winner !== undefined && isActive && view.nowUs < election.sinceUs + 2 * SHOWN_US
+    election !== null && winner !== undefined && isActive && view.nowUs < election.sinceUs + WON_US
       ? [
           controlEvent(
             texts.won(winner.id, election.epoch, grantedCountOf(winner), election.voterIds.length),
@@ -102,17 +110,20 @@ function resultReports({ view, raft, strings, texts, voterCount }: Context): rea
     return [...won, controlEvent(text, change.appendedUs, ...about)];
   }
   if (view.nowUs >= (change.committedUs ?? 0) + SHOWN_US) return won;
-  const running = view.brokers.filter(({ process }) => process === 'running');
+  const running = view.brokers.filter((broker) => !isDown(broker) && broker.process !== 'paused');
   const hasAll =
     running.length > 0 && running.every(({ registration }) => (registration?.metadataOffset ?? -1) >= change.end - 1);
   return [...won, controlEvent(texts.committed(title, hasAll), change.appendedUs, ...about)];
 }
 
-function missingVotersOf({ quorum, links }: View, { nodes, leaderId }: RaftView): readonly number[] {
-  const leader = nodes.find(({ id }) => id === leaderId)?.host ?? '';
-  return quorum.servers
-    .filter(({ isObserver }) => isObserver !== true)
-    .filter((server) => server.process !== 'running' || !canVote(server) || isCut(links, server.host, leader))
+function isFollowing(view: View, raft: RaftView, host: string): boolean {
+  return raft.nodes.some((node) => node.host === host && isFetching(view, raft, node));
+}
+
+function missingVotersOf(view: View, raft: RaftView): readonly number[] {
+  return view.quorum.servers
+    .filter(({ isObserver, serverId }) => isObserver !== true && serverId !== raft.leaderId)
+    .filter((server) => !canVote(server) || !isFollowing(view, raft, server.host))
     .map(({ serverId }) => serverId);
 }
 
@@ -128,7 +139,7 @@ function stateReports({ view, raft, texts, voterCount }: Context): readonly Clos
   const missing = missingVotersOf(view, raft);
   const usual = ['controlPlane', 'metadataLog', 'metadataHighWatermark', 'metadataRecord', 'election'] as const;
   const withoutVote = view.quorum.servers
-    .filter((server) => !canVote(server) && server.process === 'running' && server.role === 'following')
+    .filter((server) => !canVote(server) && isFollowing(view, raft, server.host))
     .map(({ host, serverId, hasLostVote }) =>
       controlState(
         (hasLostVote === true ? texts.lostVote : texts.nonVoter)(serverId),

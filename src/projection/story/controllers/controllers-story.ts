@@ -35,6 +35,7 @@ const LOGGED_EVENTS: ReadonlySet<TraceRecord['event']['type']> = new Set([
   'ZooKeeperQuorumLost',
   'ControllerElected',
   'ControllerResigned',
+  'BrokerFailureHandled',
   'LeaderElected',
   'IsrChanged',
 ]);

@@ -2,11 +2,12 @@ import type { InstantUs } from '../../../engine/kernel/units.ts';
 import type { Packet } from '../../../engine/machine/contract.ts';
 import type { WireMessage } from '../../../engine/protocol/wire.ts';
 import type { World } from '../../../engine/world/world-state.ts';
+import type { ControlMessage } from '../../quorum/control-message.ts';
 import type { DescribedPacket } from '../describe-packet.ts';
 import type { StoryWatch } from '../story-view.ts';
 import { controlPart } from './control-part.ts';
 import { describeEnsembleMessage } from './describe-ensemble.ts';
-import { describeRaftMessage } from './describe-raft.ts';
+import { describeAdminMessage, describeRaftMessage } from './describe-raft.ts';
 
 const RESPONSE_KINDS: ReadonlySet<WireMessage['kind']> = new Set([
   'response',
@@ -40,9 +41,12 @@ export function describeControlPacket(
   const [clientRank, serverRank] = isResponse ? [packet.to, packet.from] : [packet.from, packet.to];
   const [runner, server = ''] = [world.runners[clientRank], world.topology.hosts[serverRank]];
   const program = runner?.environment.spec.process.kind;
-  if (runner === undefined || (program !== 'kraft' && program !== 'kafka' && program !== 'zooKeeper')) return null;
-  const described =
-    program === 'kraft' ? describeRaftMessage(message) : describeEnsembleMessage({ world, runner, focus }, message);
+  if (runner === undefined) return null;
+  let described: ControlMessage | null = null;
+  if (program === 'kraft') described = describeRaftMessage(message);
+  else if (program === 'admin') described = describeAdminMessage(message, world.runners[serverRank]);
+  else if (program === 'kafka' || program === 'zooKeeper')
+    described = describeEnsembleMessage({ world, runner, focus }, message);
   if (described === null) return null;
   const isKafka = message.kind === 'request' || message.kind === 'response';
   const operation = 'operation' in described ? described.operation.op : '';

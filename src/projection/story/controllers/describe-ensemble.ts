@@ -16,7 +16,7 @@ import {
 import { committedTree } from '../../../engine/world/cluster-image.ts';
 import type { World } from '../../../engine/world/world-state.ts';
 import type { ControlMessage, ZnodeOperation } from '../../quorum/control-message.ts';
-import { kafkaServerOf } from '../../quorum/controller-load.ts';
+import { kafkaServerOf, triggerOf } from '../../quorum/controller-load.ts';
 import { topicNameIn } from '../../topic-names.ts';
 import type { PartitionKey } from '../../view.ts';
 
@@ -52,6 +52,8 @@ export function describeEnsembleMessage(ends: Ends, message: WireMessage): Contr
     case 'zkReply': {
       const operation = operationOf(ends, message.xid);
       const { error, failedIndex } = message.result;
+      // A claim can also fail because its session has expired or the epoch has changed, and the broker then starts over.
+      if (operation?.purpose === 'claim' && error !== null && error !== 'NODEEXISTS') return null;
       const isFenced = operation?.isOfController === true && operation.purpose === 'write' && failedIndex === 0;
       return (
         operation && { type: 'result', operation, outcome: error === null ? 'ok' : isFenced ? 'fenced' : 'failed' }
@@ -111,12 +113,13 @@ function operationOf({ runner, focus }: Ends, xid: number): ZnodeOperation | nul
   const operation = sent === undefined ? undefined : mainOperationOf(sent);
   if (!isDrawn || operation === undefined) return null;
   const written = isStateWrite(operation, focus) && 'data' in operation ? decodeLeaderAndIsr(operation.data) : null;
-  const purpose = purposeOf(operation, server, tag);
+  const isOfController = server.controller.active !== null && server.controller.current?.awaiting?.tag === tag;
   return {
-    purpose,
+    purpose: purposeOf(operation, server, tag),
     op: sent?.op ?? '',
     path: operation.path,
-    isOfController: server.controller.active !== null && server.controller.current?.awaiting?.tag === tag,
+    isOfController,
+    task: isOfController ? triggerOf(server.controller) : null,
     tag,
     index,
     count: operations.length,

@@ -1,5 +1,7 @@
 import { unwrapRequest } from '../../../engine/control-plane/kraft/broker-adapter/envelope.ts';
+import { isForwarded } from '../../../engine/control-plane/kraft/broker-adapter/forwarding.ts';
 import { decodeMetadataBatch } from '../../../engine/control-plane/kraft/records/metadata-batch.ts';
+import type { Runner } from '../../../engine/machine/runner.ts';
 import { batchError } from '../../../engine/protocol/record-batch.ts';
 import type { RequestFrame, ResponseFrame, ResponseFrameOf, WireMessage } from '../../../engine/protocol/wire.ts';
 import { isMetadataFetch } from '../../metadata-fetch.ts';
@@ -18,6 +20,15 @@ export function describeRaftMessage(message: WireMessage): ControlMessage | null
   if (message.kind !== 'request' && message.kind !== 'response') return null;
   if (message.api === 'Fetch' && !isMetadataFetch(message)) return null;
   return message.kind === 'request' ? describeRequest(message) : describeResponse(message);
+}
+
+/** A broker that is also the active controller forwards a change to itself, so the client's own request stands for that. */
+export function describeAdminMessage(message: WireMessage, server: Runner | undefined): ControlMessage | null {
+  const process = server?.state.process.state;
+  if (process?.kind !== 'kraft') return null;
+  if (message.kind === 'response') return { type: 'changed' };
+  const isOwnChange = message.kind === 'request' && isForwarded(message) && isChange(message.api);
+  return isOwnChange && process.state.activeController !== null ? { type: 'change', api: message.api } : null;
 }
 
 function describeRequest(frame: RequestFrame): ControlMessage | null {

@@ -3,7 +3,7 @@ import { decodeMetadataBatch } from '../../../engine/control-plane/kraft/records
 import type { InstantUs } from '../../../engine/kernel/units.ts';
 import { batchesBetween } from '../../../engine/log/read.ts';
 import type { KRaftServerState } from '../../../engine/process/kraft/kraft-state.ts';
-import { majorityOf, type Ballot, type CandidateView, type ElectionView } from '../../quorum/raft-view.ts';
+import { majorityOf, WON_US, type Ballot, type CandidateView, type ElectionView } from '../../quorum/raft-view.ts';
 import type { RaftHistory } from './raft-history.ts';
 
 /** The result of an election stays for this long, although a controller that missed it may still ask for pre-votes. */
@@ -26,7 +26,9 @@ export function projectElection(input: ElectionInput): ElectionView | null {
   const epoch = Math.max(...nominees.map(wantedEpochOf));
   const wonUs = leader === null ? undefined : history.candidacies.get(leader.config.host)?.sinceUs.Leader;
   const isFresh = wonUs !== undefined && nowUs < wonUs + RESULT_US && running.some((server) => server === leader);
-  if (leader !== null && (epoch <= leader.raft.epoch || isFresh)) return wonElection(leader, wonUs ?? 0, input);
+  const won =
+    leader !== null && (epoch <= leader.raft.epoch || isFresh) ? wonElection(leader, wonUs ?? 0, input) : null;
+  if (won !== null) return won;
   const all = nominees.filter((server) => wantedEpochOf(server) === epoch);
   const candidates = all.filter(({ raft }) => raft.role.name === 'Candidate');
   return roundInProgress(candidates.length > 0 ? candidates : all, input);
@@ -83,31 +85,40 @@ function wonElection(leader: KRaftServerState, sinceUs: InstantUs, input: Electi
   const record = batch === undefined ? undefined : decodeMetadataBatch(batch).records[0];
   if (record?.type !== 'LeaderChangeMessage') return null;
   const voterIds = record.data.voters.map(({ voterId }) => voterId);
-  const responses = endedRound(leader, voterIds, 'vote', input);
+  const isRecent = input.nowUs < sinceUs + WON_US;
+  const responses = isRecent ? endedRound(leader, voterIds, 'vote', input) : null;
   const votes = voterIds.map((id, i): Ballot => {
     if (record.data.grantingVoters.some(({ voterId }) => voterId === id)) return 'granted';
     return responses?.[i] === 'rejected' ? 'rejected' : 'silent';
   });
-  const candidate = { id: leader.config.nodeId, preVotes: endedRound(leader, voterIds, 'preVote', input), votes };
+  const preVotes = isRecent ? endedRound(leader, voterIds, 'preVote', input) : null;
+  const candidate = { id: leader.config.nodeId, preVotes, votes };
   return { epoch, stage: 'won', sinceUs, voterIds, candidates: [candidate] };
 }
 
 /** Returns the responses that reached a server before it won a round, or null if that was before the story. */
 function endedRound(
-  { config }: KRaftServerState,
+  { config, raft }: KRaftServerState,
   voterIds: readonly number[],
   round: 'preVote' | 'vote',
   { history }: ElectionInput,
 ): readonly Ballot[] | null {
   const candidacy = history.candidacies.get(config.host);
-  const endUs = candidacy?.sinceUs[round === 'preVote' ? 'Candidate' : 'Leader'];
-  if (candidacy === undefined || endUs === undefined) return null;
+  const { Prospective, Candidate, Leader } = candidacy?.sinceUs ?? {};
+  const [fromUs, endUs] = round === 'preVote' ? [Prospective, Candidate] : [Candidate, Leader];
+  if (candidacy === undefined || fromUs === undefined || endUs === undefined) return null;
+  // A request of an earlier round can wait for its connection until this one has begun.
+  const responses = candidacy.responses.filter(
+    ({ isPreVote, epoch, askedUs, arrivesUs }) =>
+      isPreVote === (round === 'preVote') &&
+      epoch === (isPreVote ? raft.epoch - 1 : raft.epoch) &&
+      fromUs <= askedUs &&
+      arrivesUs <= endUs,
+  );
   return voterIds.map((id): Ballot => {
     if (id === config.nodeId) return 'granted';
     const host = config.controllers.find(({ nodeId }) => nodeId === id)?.host;
-    const response = candidacy.responses.findLast(
-      ({ voter, isPreVote, arrivesUs }) => voter === host && isPreVote === (round === 'preVote') && arrivesUs <= endUs,
-    );
+    const response = responses.findLast(({ voter }) => voter === host);
     return response === undefined ? 'silent' : response.isGranted ? 'granted' : 'rejected';
   });
 }

@@ -3,10 +3,18 @@ import { mapGet } from '../../../engine/kernel/persistent-map.ts';
 import type { BrokerId } from '../../../engine/kernel/units.ts';
 import { brokerIdOf } from '../../../engine/metadata/hosts.ts';
 import { transactionAfter } from '../../../engine/control-plane/zookeeper/ensemble/transaction-log.ts';
-import { serversOf, sessionExpiryOf } from '../../../engine/world/cluster-image.ts';
+import type { KafkaServerState } from '../../../engine/process/kafka-server-state.ts';
+import { brokerPath } from '../../../engine/protocol/znodes.ts';
+import { committedTree, ensembleLeaderOf, serversOf, sessionExpiryOf } from '../../../engine/world/cluster-image.ts';
 import type { World } from '../../../engine/world/world-state.ts';
 import { kafkaServerOf, runnerOn } from '../../quorum/controller-load.ts';
-import type { EnsembleView, WatchedPath, WatchesView, WriteView } from '../../quorum/ensemble-view.ts';
+import type {
+  BrokerSessionView,
+  EnsembleView,
+  WatchedPath,
+  WatchesView,
+  WriteView,
+} from '../../quorum/ensemble-view.ts';
 import type { EnsembleHistory } from './ensemble-history.ts';
 import { projectControllerWork } from './project-controller-work.ts';
 
@@ -32,8 +40,7 @@ export function projectEnsemble(world: World, history: EnsembleHistory): Ensembl
     brokers: serversOf(world).flatMap(({ host, brokerId }) => {
       const runner = runnerOn(world, host);
       if (brokerId === null || runner === undefined) return [];
-      const epoch = kafkaServerOf(runner)?.broker?.controllerEpoch ?? 0;
-      return [{ brokerId, expiry: sessionExpiryOf(world, brokerId), knownEpoch: epoch > 0 ? epoch : null }];
+      return sessionOf(world, brokerId, kafkaServerOf(runner));
     }),
     deletions: [...history.deletions.values()],
     watches: { '/brokers/ids': watchesOn('/brokers/ids'), '/controller': watchesOn('/controller') },
@@ -41,9 +48,22 @@ export function projectEnsemble(world: World, history: EnsembleHistory): Ensembl
   };
 }
 
+function sessionOf(world: World, brokerId: BrokerId, server: KafkaServerState | null): BrokerSessionView {
+  const nodes = committedTree(world)?.nodes;
+  const owner = nodes && mapGet(nodes, brokerPath(brokerId))?.ephemeralOwner;
+  const step = server?.controller.current?.awaiting?.step;
+  const epoch = server?.broker?.controllerEpoch ?? 0;
+  return {
+    brokerId,
+    expiry: sessionExpiryOf(world, brokerId),
+    ownsZnode: server !== null && server.session.sessionId === owner,
+    isClaiming: step?.type === 'claim' && step.epoch > 0,
+    knownEpoch: epoch > 0 ? epoch : null,
+  };
+}
+
 function writeOf(states: readonly ZooKeeperState[]): WriteView | null {
-  const leaders = states.filter(({ leading }) => leading?.stage === 'broadcast');
-  const leader = leaders.toSorted((a, b) => a.currentEpoch - b.currentEpoch).at(-1);
+  const leader = ensembleLeaderOf(states);
   if (leader === undefined) return null;
   const { log, tree, leading, config } = leader;
   const pending = transactionAfter(log, tree.lastZxid);

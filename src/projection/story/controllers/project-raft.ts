@@ -4,19 +4,24 @@ import { readQuorumState } from '../../../engine/control-plane/kraft/raft/quorum
 import {
   isRaftVoter,
   isSameReplica,
+  leaderHighWatermark,
   NO_NODE,
   votersOf,
   type RaftState,
 } from '../../../engine/control-plane/kraft/raft/raft-state.ts';
 import { required } from '../../../engine/kernel/assert.ts';
 import type { Offset } from '../../../engine/kernel/units.ts';
+import { batchesBetween } from '../../../engine/log/read.ts';
 import { programOf, rolesOf, type Runner } from '../../../engine/machine/runner.ts';
 import { metadataLogPrefix } from '../../../engine/process/kraft/kraft-config.ts';
 import type { KRaftServerState } from '../../../engine/process/kraft/kraft-state.ts';
+import { baseOffset, storedCrc } from '../../../engine/protocol/record-batch.ts';
 import { kraftServersOf, mostAdvancedLoader } from '../../../engine/world/quorum-image.ts';
 import type { World } from '../../../engine/world/world-state.ts';
 import {
   divergenceOf,
+  hasOtherBatch,
+  isComparable,
   mostTelling,
   runningLogOf,
   storedLogOf,
@@ -29,7 +34,7 @@ import type { RaftHistory } from './raft-history.ts';
 
 /** A controller, as its process or else its disk has it. */
 interface Controller {
-  readonly node: Omit<RaftNodeView, 'divergedFrom' | 'truncation'>;
+  readonly node: Omit<RaftNodeView, 'divergedFrom' | 'unknownFrom' | 'truncation'>;
   readonly log: ComparableLog;
   readonly server: KRaftServerState | null;
   readonly isPaused: boolean;
@@ -42,11 +47,10 @@ export function projectRaft(world: World, history: RaftHistory): RaftView {
     .flatMap((runner) => controllerOf(runner, image) ?? []);
   const leading = leaderOf(controllers);
   const leader = leading?.server ?? null;
+  const role = leader?.raft.role;
   const newest = leading ?? required(controllers.toSorted(byLogEnd).at(-1), 'a controller');
   const servers = kraftServersOf(world);
-  const known = Math.max(history.highWatermark, ...servers.map(({ raft }) => raft.highWatermark));
-  // A controller that has lost its disk can be elected without some committed records.
-  const highWatermark = known < 0 ? null : Math.min(known, newest.node.logEndOffset);
+  const highWatermark = highWatermarkOf(world, newest, history);
   const running = controllers.flatMap(({ server, isPaused }) => (server === null || isPaused ? [] : [server]));
   return {
     mode: 'kraft',
@@ -57,6 +61,7 @@ export function projectRaft(world: World, history: RaftHistory): RaftView {
       return {
         ...node,
         divergedFrom: isDecided ? divergedFrom : null,
+        unknownFrom: isComparable(log, newest.log) ? null : Math.max(node.snapshotOffset, node.highWatermark),
         truncation: history.truncations.get(node.host) ?? null,
       };
     }),
@@ -66,11 +71,30 @@ export function projectRaft(world: World, history: RaftHistory): RaftView {
     rise: history.highWatermark === highWatermark ? history.rise : null,
     posts: leader === null ? [] : postsOf(leader.raft),
     election: projectElection({ running, leader, history, nowUs: world.nowUs }),
-    change: changeOf(newest.log, highWatermark, history),
+    change: changeOf(newest.log, highWatermark ?? (role?.name === 'Leader' ? role.epochStartOffset : null), history),
     mine: history.mine,
     forwarded: forwardedOf(servers),
     fetchedSnapshot: history.fetchedSnapshot,
   };
+}
+
+/** Returns the end of the records in the newest log that are known to be committed, or null if no node knows of any. */
+function highWatermarkOf(world: World, { log, server }: Controller, history: RaftHistory): Offset | null {
+  const role = server?.raft.role;
+  if (server !== null && leaderHighWatermark(server.raft) >= 0) return server.raft.highWatermark;
+  // After the loss of a controller's disk, the newest log can lack committed records, or have others in their place.
+  const agreeing = kraftServersOf(world).filter(({ raft }) =>
+    batchesBetween(raft.log, Math.max(raft.log.logStartOffset, raft.highWatermark - 1), raft.highWatermark).every(
+      (batch) => !hasOtherBatch(log, baseOffset(batch), storedCrc(batch)),
+    ),
+  );
+  const known = Math.max(history.highWatermark, ...agreeing.map(({ raft }) => raft.highWatermark));
+  if (known < 0) return null;
+  // A leader can die before any other node learns of its last commit, which the world has then still reported.
+  const reported = world.commands.some(({ command }) => command.type === 'replaceDisk')
+    ? 0
+    : world.reportedMetadataOffset;
+  return Math.min(Math.max(known, reported), role?.name === 'Leader' ? role.epochStartOffset : log.tail.logEndOffset);
 }
 
 function controllerOf(runner: Runner, image: MetadataImage): Controller | null {
@@ -107,7 +131,9 @@ function timerOf(raft: RaftState): RaftNodeView['timer'] {
 
 /** A leader that has been replaced without noticing does not count, even if its successor is down. */
 function leaderOf(controllers: readonly Controller[]): Controller | undefined {
-  const epoch = Math.max(...controllers.map(({ node }) => (node.leaderId === NO_NODE ? 0 : node.epoch)));
+  const epoch = Math.max(
+    ...controllers.map(({ node, log }) => (node.leaderId === NO_NODE ? log.lastEpoch : node.epoch)),
+  );
   return controllers.find(({ node }) => node.role === 'Leader' && node.epoch === epoch);
 }
 

@@ -9,7 +9,11 @@ import type { DescribedPacket } from '../describe-packet.ts';
 export interface VoteResponse {
   readonly voter: HostName;
   readonly isPreVote: boolean;
+  /** The epoch in the request. */
+  readonly epoch: LeaderEpoch;
   readonly isGranted: boolean;
+  /** When the candidate sent the request, which may have been in an earlier round. */
+  readonly askedUs: InstantUs;
   readonly arrivesUs: InstantUs;
 }
 
@@ -32,15 +36,18 @@ export class RaftHistory {
   mine: RaftView['mine'] = null;
   private readonly appendedUs = new Map<string, InstantUs>();
   private readonly committedUs = new Map<Offset, InstantUs>();
-  private readonly electedEpochs = new Set<LeaderEpoch>();
+  private readonly leaders = new Map<LeaderEpoch, HostName>();
+  /** When each request for a vote was sent, by its exchange. */
+  private readonly askedUs = new Map<string | null, InstantUs>();
   /** The user's request, from when it is sent to the leader until that writes a batch or responds. */
   private request: { readonly server: HostName; readonly arrivesUs: InstantUs } | null = null;
 
   takeEvent({ id: { atUs }, host, event }: TraceRecord): void {
     switch (event.type) {
       case 'RaftRoleChanged': {
-        if (event.role === 'Prospective') this.candidacies.set(host, { sinceUs: {}, responses: [] });
-        if (event.role === 'Leader') this.electedEpochs.add(event.epoch);
+        if (event.role === 'Prospective' || event.reason === 'started')
+          this.candidacies.set(host, { sinceUs: {}, responses: [] });
+        if (event.role === 'Leader') this.leaders.set(event.epoch, host);
         const candidacy = this.candidacies.get(host);
         if (candidacy !== undefined) candidacy.sinceUs[event.role] = atUs;
         return;
@@ -48,6 +55,8 @@ export class RaftHistory {
       case 'MetadataBatchAppended': {
         const name = `${event.epoch} ${event.baseOffset}`;
         if (!this.appendedUs.has(name)) this.appendedUs.set(name, atUs);
+        // A leader that was elected after the loss of a disk can lack committed records, and writes others in their place.
+        if (this.leaders.get(event.epoch) === host) this.highWatermark = Math.min(this.highWatermark, event.baseOffset);
         if (host !== this.request?.server || atUs < this.request.arrivesUs) return;
         this.mine = { from: event.baseOffset, end: event.endOffset, epoch: event.epoch };
         this.request = null;
@@ -71,13 +80,17 @@ export class RaftHistory {
 
   /** `asked` is the request that a response answers. */
   takeMessage(
-    { client, server, packet: { arrivesUs } }: DescribedPacket,
+    { client, server, exchange, packet: { sentUs, arrivesUs } }: DescribedPacket,
     message: ControlMessage,
     { asked, isOfUser }: { readonly asked: ControlMessage | null; readonly isOfUser: boolean },
   ): void {
-    if (message.type === 'voted') {
-      const { isPreVote, isGranted } = message;
-      this.candidacies.get(client)?.responses.push({ voter: server, isPreVote, isGranted, arrivesUs });
+    if (message.type === 'vote') this.askedUs.set(exchange, sentUs);
+    if (message.type === 'voted' && asked?.type === 'vote') {
+      const { isPreVote, epoch } = asked;
+      const askedUs = this.askedUs.get(exchange) ?? 0;
+      this.candidacies
+        .get(client)
+        ?.responses.push({ voter: server, isPreVote, epoch, isGranted: message.isGranted, askedUs, arrivesUs });
     }
     if (message.type === 'change' && isOfUser) this.request = { server, arrivesUs };
     if (asked?.type === 'change') this.request = null;
@@ -85,7 +98,7 @@ export class RaftHistory {
 
   /** Returns whether the leader of an epoch was elected in this story. */
   isElectedEpoch(epoch: LeaderEpoch): boolean {
-    return this.electedEpochs.has(epoch);
+    return this.leaders.has(epoch);
   }
 
   /** Returns when a batch was first appended and when it was committed, if that was in this story. */

@@ -60,7 +60,8 @@ export function RaftScene({ raft, size, isEmbedded }: RaftSceneProps) {
     (message: StoryMessage): MessageRoute | undefined => {
       const { type } = controlMessageOf(message);
       const client = hosts.indexOf(message.client);
-      const asker = message.api === 'Envelope' || type === 'change' ? 'change' : client < 0 ? 'brokers' : client;
+      const isChange = message.api === 'Envelope' || type === 'change' || type === 'changed';
+      const asker = isChange ? 'change' : client < 0 ? 'brokers' : client;
       const server = hosts.indexOf(message.server);
       // Brokers try every controller in turn while they look for the active one. They have a link only to that.
       if (asker === 'brokers' && server !== leaderIndex && !message.isLabelled) return undefined;

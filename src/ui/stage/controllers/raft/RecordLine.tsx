@@ -4,6 +4,7 @@ import { usePanelStrings, usePlayground } from '../../../context/playground-cont
 import type { Rect } from '../../../layout/geometry.ts';
 import { boxStyle } from '../../simple/box-style.ts';
 import { ControlLinks } from '../parts/ControlButtons.tsx';
+import { lookOf } from './log-window.ts';
 
 export interface ChosenRecord {
   readonly nodeId: number;
@@ -31,14 +32,13 @@ export function RecordLine({ box, raft, chosen }: RecordLineProps) {
     );
   const { node, group, offset } = found;
   const { highWatermark, mine } = raft;
-  const isDiverged = offset >= (node.divergedFrom ?? Infinity);
-  const look = isDiverged ? 'diverged' : offset < (highWatermark ?? Infinity) ? 'committed' : 'uncommitted';
+  const look = lookOf(node, offset + 1, highWatermark ?? -1);
   const otherCount = group.record.type === 'NoOpRecord' ? 0 : group.end - group.from - 1;
   const isMine = group.epoch === mine?.epoch && mine.from <= offset && offset < mine.end;
   const text = [
     `${summarizeRecord(metadata.records, group)}.`,
     otherCount > 0 ? controllers.line.others(otherCount) : '',
-    highWatermark === null ? '' : controllers.line[look],
+    look === 'unknown' ? '' : controllers.line[look],
   ].join(' ');
   return (
     <div

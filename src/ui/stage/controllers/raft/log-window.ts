@@ -17,7 +17,7 @@ export interface TankRow extends OffsetRange {
   readonly level: number;
   /** This is null for a row that stands for records of several kinds. */
   readonly group: RecordGroup | null;
-  readonly look: 'committed' | 'uncommitted' | 'diverged';
+  readonly look: 'committed' | 'uncommitted' | 'unknown' | 'diverged';
 }
 
 export interface TankContents {
@@ -68,12 +68,11 @@ export function tankContentsOf(node: RaftNodeView, window: LogWindow, highWaterm
     const [from, end] = [Math.max(range.from, logStartOffset), Math.min(range.end, logEndOffset)];
     if (from >= end) return [];
     const group = groups.find((one) => one.from <= from && end <= one.end) ?? null;
-    const look = end > (divergedFrom ?? Infinity) ? 'diverged' : end <= highWatermark ? 'committed' : 'uncommitted';
-    return [{ from, end, level: firstLevel + i, group, look }];
+    return [{ from, end, level: firstLevel + i, group, look: lookOf(node, end, highWatermark) }];
   });
   const summaryEnd = Math.max(base, logStartOffset);
   const levelCount = firstLevel + ranges.filter(({ end }) => end <= logStartOffset).length;
-  const isWet = summaryEnd <= Math.min(highWatermark, divergedFrom ?? Infinity);
+  const isWet = lookOf(node, summaryEnd, highWatermark) === 'committed';
   const top = (rows.at(-1)?.level ?? levelCount - 1) + 1;
   return {
     summary: summaryEnd === 0 ? null : { end: summaryEnd, levelCount, isSnapshot: summaryEnd === logStartOffset },
@@ -81,4 +80,15 @@ export function tankContentsOf(node: RaftNodeView, window: LogWindow, highWaterm
     wetLevels: isWet ? levelCount + rows.filter(({ look }) => look === 'committed').length : 0,
     behindLevel: isBehind && logEndOffset < highWatermark ? top : null,
   };
+}
+
+/** Returns the look of a node's records up to an end. A high watermark of -1 is unknown. */
+export function lookOf(
+  { divergedFrom, unknownFrom }: RaftNodeView,
+  end: number,
+  highWatermark: number,
+): TankRow['look'] {
+  if (end > (divergedFrom ?? Infinity)) return 'diverged';
+  if (highWatermark < 0 || end > (unknownFrom ?? Infinity)) return 'unknown';
+  return end <= highWatermark ? 'committed' : 'uncommitted';
 }

@@ -7,6 +7,8 @@ type Strings = PanelDictionary['controllers']['records'];
 export function recordTitle(strings: Strings, group: RecordGroup, count = group.end - group.from): string {
   const { type, data } = group.record;
   const topic = group.topic ?? '';
+  // A row can be one record of a longer run, and need not be the one that stands for the run.
+  const isRun = group.end - group.from > 1;
   switch (type) {
     case 'RegisterBrokerRecord':
     case 'UnregisterBrokerRecord':
@@ -21,10 +23,10 @@ export function recordTitle(strings: Strings, group: RecordGroup, count = group.
     case 'RemoveTopicRecord':
       return strings[type](topic);
     case 'PartitionRecord':
-      return count > 1 ? strings.partitions(count) : strings.partition(`${topic}-${data.partitionId}`);
+      return isRun ? strings.partitions(count) : strings.partition(`${topic}-${data.partitionId}`);
     case 'PartitionChangeRecord': {
       const key = `${topic}-${data.partitionId}`;
-      if (count > 1) return strings.partitionChanges(count);
+      if (isRun) return strings.partitionChanges(count);
       if (data.leader >= -1) return strings.leaderOf(key);
       return data.isr === null ? strings.partition(key) : strings.isrOf(key);
     }
@@ -56,6 +58,7 @@ export function rowTitles(
   const [title, word] = [recordTitle(records, group, count), type === 'NoOpRecord' ? 'NoOp' : messages.cargo[type]];
   if (type !== 'PartitionChangeRecord') return word === undefined ? [title] : [title, word];
   const { changes, leader, isr } = records.brief;
-  const brief = count > 1 ? changes(count) : data.leader >= -1 ? leader : data.isr === null ? undefined : isr;
+  const brief =
+    group.end - group.from > 1 ? changes(count) : data.leader >= -1 ? leader : data.isr === null ? undefined : isr;
   return [title, brief, word].filter((text) => text !== undefined);
 }

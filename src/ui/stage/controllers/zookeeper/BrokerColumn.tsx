@@ -1,6 +1,7 @@
 import { memo } from 'react';
 import { brokerById } from '../../../../projection/lookup.ts';
 import type { BrokerSessionView } from '../../../../projection/quorum/ensemble-view.ts';
+import { sessionStateOf } from '../../../../projection/quorum/session-state.ts';
 import { hasQuorum, type BrokerView, type View } from '../../../../projection/view.ts';
 import { usePanelStrings, usePlayground } from '../../../context/playground-context.tsx';
 import { machineAppearance } from '../../shared/appearance.ts';
@@ -8,7 +9,6 @@ import { ProcessButton } from '../../shared/CardParts.tsx';
 import { useSubject } from '../../shared/use-subject.ts';
 import { boxStyle } from '../../simple/box-style.ts';
 import { SessionRing } from '../../simple/ControllerStrip.tsx';
-import { sessionStatusOf } from '../../simple/session-status.ts';
 import { MachineName } from '../parts/MachineName.tsx';
 import type { EnsembleFrame } from './ensemble-frame.ts';
 import { SESSION_X } from './ensemble-routes.ts';
@@ -45,7 +45,7 @@ export const BrokerColumn = memo(function BrokerColumn(props: BrokerColumnProps)
   const hasZnode = usePlayground(({ view }) => view.metadata.liveBrokers.includes(brokerId));
   const status = usePlayground(
     select((view, broker) => {
-      const own = sessionStatusOf(view, broker);
+      const own = sessionStateOf(view, broker, session);
       return hasQuorum(view.quorum) || (own !== 'healthy' && own !== 'silent' && isKnown) ? own : 'frozen';
     }, 'none'),
   );

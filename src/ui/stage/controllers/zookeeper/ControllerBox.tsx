@@ -30,7 +30,7 @@ export const ControllerBox = memo(function ControllerBox({ box, work, isUp }: Co
   const subject = useSubject({ kind: 'controllerSteps' });
   const isPaused = usePlayground(({ view }) => brokerById(view, work?.brokerId ?? null)?.process === 'paused');
   const title = work === null ? strings.none : strings.title(work.brokerId);
-  const status = work === null ? 'absent' : isPaused ? 'paused' : work.status;
+  const status = work === null ? 'absent' : isPaused && work.status !== 'orphaned' ? 'paused' : work.status;
   return (
     <section
       className={`control-card controller-box ${status} ${box.width < MIN_WIDTH_FOR_ROW ? 'in-column' : 'in-row'}`}
