@@ -9,6 +9,7 @@ import { en } from '../../ui/i18n/en.ts';
 import { sendCommands } from '../../ui/menus/use-send.ts';
 import { paletteActions } from '../../ui/palette/actions.ts';
 import type { LearnerPage } from './learner-page.test-support.tsx';
+import { controllersActions } from './controllers/controllers-actions.ts';
 import { diskActions } from './disk-actions.ts';
 import { gridActions } from './grid-actions.ts';
 import { menuActions } from './menu-actions.ts';
@@ -45,6 +46,7 @@ export const ACTION_WEIGHTS: readonly (readonly [RegExp, number])[] = [
   [/^(send|change acks)$/, 3],
   [/^[^_]* (why|water|leader|lost|quorum)$|^click Why/, 4],
   [/^[^_]* (focus|level|play)$/, 2],
+  [/^click Show the controllers$| controllers$/, 3],
   [/^rewind$| previous$/, 4],
   [/^Network link b\d – b\d slow\d*$/, 3],
   [/^menu /, 8],
@@ -134,6 +136,7 @@ export function offeredActions(page: LearnerPage, screen: Screen): readonly Acti
     ...gridActions(screen),
     ...diskActions(page),
     ...producerActions(page),
+    ...controllersActions(page),
     { id: 'rewind', perform: (prng) => session.advance(-prng.below(15_000)) },
   ];
 }

@@ -13,6 +13,24 @@ const CLUSTERS = {
   },
   spread: SPREAD,
   twoDisks: { ...SPREAD, brokerConfigs: { 'log.dirs': '/data-1,/data-2' } },
+  oneServer: { zookeeperServers: 1 },
+  fiveServers: { zookeeperServers: 5 },
+  combined: { controllers: [{ nodeId: 1 }, { nodeId: 2 }, { nodeId: 3 }] },
+  dynamicQuorum: {
+    dynamicQuorum: true,
+    controllers: [{ nodeId: 101 }, { nodeId: 102 }, { nodeId: 103 }, { nodeId: 104, observer: true }],
+  },
+  snapshots: {
+    brokerConfigs: {
+      ...defaultCluster.cluster.brokerConfigs,
+      'metadata.log.max.record.bytes.between.snapshots': '400',
+      'metadata.max.retention.bytes': '1',
+      'metadata.log.segment.ms': '5000',
+    },
+  },
+  manyPartitions: {
+    topics: [ordersTopic(1), { topic: 'events', partitionCount: 24, replicationFactor: 2 }],
+  },
   threeZones: inZones(['a', 'b', 'c']),
   twoZones: inZones(['a', 'a', 'b']),
   closestReplica: {

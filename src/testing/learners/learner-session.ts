@@ -14,7 +14,9 @@ import type { BranchStory } from '../../runtime/history/branch-story.ts';
 import { previousStepUs } from '../../runtime/history/previous-step.ts';
 import type { Packet } from '../../engine/machine/contract.ts';
 import { messageId } from '../../projection/messages.ts';
+import { isMetadataFetch, metadataChangesIn } from '../../projection/metadata-fetch.ts';
 import { explain } from '../../projection/why/explain.ts';
+import { Oracle } from './oracle.ts';
 
 /** This is longer than any request waits in the clusters of the learners. */
 const RECENT_US = 4_000_000;
@@ -26,6 +28,8 @@ export class LearnerSession {
   storyWatch: StoryWatch | null = null;
   /** The packets that the open branch has sent since shortly before the visit, by message id. */
   readonly packets = new Map<number, Packet>();
+  /** The number of those packets that belong to an election or to a call to ZooKeeper, or that carry metadata. */
+  controlMessageCount = 0;
   private readonly differ = new ViewDiffer();
   private listener: SessionListener | null = null;
   private publishedTime = '';
@@ -116,6 +120,11 @@ export class LearnerSession {
     this.publishStory();
   }
 
+  /** Returns the engine's facts at the displayed time. */
+  oracle(): Oracle {
+    return new Oracle(this.shown.world(), this.shown.recorded.recordsBetween(0, this.nowUs));
+  }
+
   /** Returns what the page would be sent now, without drawing it. */
   peek(): Pick<PlaygroundState, 'view' | 'stageStory'> {
     return { view: this.shown.project(), stageStory: this.story && storyViewAt(this.story, this.shown.world()) };
@@ -123,6 +132,7 @@ export class LearnerSession {
 
   private remember(packets: readonly Packet[]): void {
     for (const packet of packets) this.packets.set(messageId(packet), packet);
+    this.controlMessageCount += packets.filter(isControlMessage).length;
   }
 
   private publishStory(): void {
@@ -143,6 +153,13 @@ export class LearnerSession {
     const outcome = issueCommand(world, command);
     return outcome.ok ? { ok: true, commandId: world.commands.at(-1)?.id ?? 0 } : outcome;
   }
+}
+
+function isControlMessage({ message }: Packet): boolean {
+  if (message?.kind !== 'request' && message?.kind !== 'response')
+    return /^(zkRe|zkWatch|zabN)/.test(message?.kind ?? '');
+  if (message.api !== 'Fetch') return /Vote|Quorum|Snapshot|Envelope|LeaderAndIsr/.test(message.api);
+  return message.kind === 'response' && isMetadataFetch(message) && metadataChangesIn(message) !== null;
 }
 
 function forkOf(parent: BranchView): BranchView {

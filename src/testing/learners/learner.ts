@@ -5,6 +5,8 @@ import { createPrng, pick, type Prng } from '../../simulation/prng.ts';
 import { ACTION_WEIGHTS, offeredActions, type Action } from './actions.ts';
 import { adviceIn } from './advice.ts';
 import { bootedRun } from './clusters.ts';
+import { CONTROLLERS_ACTION_WEIGHTS } from './controllers/controllers-actions.ts';
+import { checkControllers } from './controllers/controllers-properties.ts';
 import { DISK_ACTION_WEIGHTS } from './disk-actions.ts';
 import { checkDisk } from './disk-properties.ts';
 import { PRODUCER_ACTION_WEIGHTS } from './producer-actions.ts';
@@ -111,10 +113,11 @@ class Learner {
   async look(elapsedMs = 0): Promise<void> {
     await this.page.draw(elapsedMs);
     this.screen = readScreen(this.page);
-    const oracle = this.oracle();
+    const oracle = this.page.session.oracle();
     checkScreen(this.screen, oracle);
     checkDisk(this.page.container, this.screen, oracle);
     checkProducer(this.page.container, this.screen, oracle);
+    checkControllers(this.page, this.screen, oracle);
     checkStory(this.page);
     this.onLook(this);
   }
@@ -136,11 +139,6 @@ class Learner {
     return encoded.ok ? encoded.link : encoded.reason;
   }
 
-  private oracle(): Oracle {
-    const { shown, nowUs } = this.page.session;
-    return new Oracle(shown.world(), shown.recorded.recordsBetween(0, nowUs));
-  }
-
   private async perform(action: Action, prng: Prng): Promise<void> {
     const { session, playground } = this.page;
     const before = session.shown.line.world.commands.at(-1);
@@ -158,7 +156,10 @@ class Learner {
   /** Lets time pass, or until a condition holds. Looks at the end, and soon after each event that the page reports. */
   private async wait(totalMs: number, isOver: () => boolean = () => false): Promise<void> {
     const { session } = this.page;
-    const eventCount = (): number => session.shown.written().events.length;
+    // The steps of an election or of a controller's work are single messages, which the page does not list as events.
+    const isInside = this.screen.level === 'controllers';
+    const eventCount = (): number =>
+      session.shown.written().events.length + (isInside ? session.controlMessageCount : 0);
     let [passedMs, lookedMs, gapMs, seen] = [0, 0, 0, eventCount()];
     while (passedMs < totalMs && !isOver()) {
       const stepMs = Math.min(250, totalMs - passedMs);
@@ -166,8 +167,8 @@ class Learner {
       passedMs += stepMs;
       if (eventCount() === seen || passedMs - lookedMs < gapMs) continue;
       await this.look(passedMs - lookedMs);
-      // The gaps grow, because a producer that retries makes events without end.
-      [lookedMs, gapMs, seen] = [passedMs, 2 * gapMs + 500, eventCount()];
+      // The gaps grow, because a producer that retries makes events without end, and so does a candidate.
+      [lookedMs, gapMs, seen] = [passedMs, isInside ? gapMs + 15 : 2 * gapMs + 500, eventCount()];
     }
     if (passedMs > lookedMs) await this.look(passedMs - lookedMs);
   }
@@ -185,9 +186,9 @@ class Learner {
   private async followAdvice(): Promise<void> {
     const { session } = this.page;
     const { narrator, key, level } = this.screen;
-    const advice = key === null ? null : adviceIn(narrator, key, this.oracle(), level);
+    const advice = key === null ? null : adviceIn(narrator, key, session.oracle(), level);
     // An admin command that is still on its way can change the cluster that the advice is about.
-    if (advice === null || this.oracle().hasPendingAdminCommand()) return;
+    if (advice === null || session.oracle().hasPendingAdminCommand()) return;
     session.branch();
     for (const id of advice.actions) {
       const action = offeredActions(this.page, this.screen).find((one) => one.id === id);
@@ -222,6 +223,7 @@ function chooseAction(offered: readonly Action[], { showsPartitions, topicCards,
     ...(level === 'cluster' ? GRID_ACTION_WEIGHTS : []),
     ...(level === 'disk' ? DISK_ACTION_WEIGHTS : []),
     ...(level === 'producer' ? PRODUCER_ACTION_WEIGHTS : []),
+    ...(level === 'controllers' ? CONTROLLERS_ACTION_WEIGHTS : []),
     ...(hasShareGroup ? SHARE_ACTION_WEIGHTS : []),
   ].flatMap(([pattern, weight]) => Array.from({ length: weight }, () => pattern));
   for (;;) {

@@ -1,7 +1,8 @@
 import { isUnderMinIsr, type Partition } from '../../engine/broker/partition/partition.ts';
+import { isRaftVoter, votersOf } from '../../engine/control-plane/kraft/raft/raft-state.ts';
 import { mapGet } from '../../engine/kernel/persistent-map.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
-import { brokerInProcess } from '../../engine/machine/process-kinds.ts';
+import { brokerInProcess, type ProcessState } from '../../engine/machine/process-kinds.ts';
 import type { Runner } from '../../engine/machine/runner.ts';
 import type { ClusterImage, PartitionImage } from '../../engine/metadata/cluster-image.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
@@ -105,22 +106,30 @@ export class Oracle {
     return this.leaderIsr(key).filter((id) => this.status(id) !== 'running' || this.isCut(id, leader));
   }
 
-  /** Returns how many running quorum servers a running quorum leader can reach, including itself. */
+  /** Returns how many running voters a running quorum leader can reach, including itself. */
   quorumReach(): number {
-    const running = serversOf(this.world).flatMap(({ host, quorumId }) =>
-      quorumId !== null && this.status(host) === 'running' ? [host] : [],
-    );
-    const leaders = running.filter((host) => {
-      const process = this.runner(host).state.process.state;
-      return process?.kind === 'kraft'
-        ? process.state.activeController !== null
-        : process?.kind === 'zooKeeper' && process.state.leading?.stage === 'broadcast';
-    });
-    return Math.max(0, ...leaders.map((leader) => running.filter((host) => !this.isCut(leader, host)).length));
+    return Math.max(0, ...this.quorumLeaders().map(({ reach }) => reach));
   }
 
   hasQuorum(): boolean {
-    return this.quorumReach() > serversOf(this.world).filter(({ quorumId }) => quorumId !== null).length / 2;
+    return this.quorumLeaders().some(({ reach, voterCount }) => reach > voterCount / 2);
+  }
+
+  /** Returns, for each running leader of the quorum, how many voters it has and how many of them it can reach. */
+  private quorumLeaders(): readonly { readonly reach: number; readonly voterCount: number }[] {
+    const hosts = serversOf(this.world).flatMap(({ host, quorumId }) => (quorumId === null ? [] : host));
+    const running = hosts.filter((host) => this.status(host) === 'running');
+    const processOf = (host: string): ProcessState | null => this.runner(host).state.process.state;
+    return running.flatMap((leader) => {
+      const process = processOf(leader);
+      const reached = running.filter((host) => !this.isCut(leader, host)).map(processOf);
+      if (process?.kind === 'zooKeeper' && process.state.leading?.stage === 'broadcast')
+        return { reach: reached.length, voterCount: hosts.length };
+      if (process?.kind !== 'kraft' || process.state.activeController === null) return [];
+      const { raft } = process.state;
+      const voters = reached.filter((one) => one?.kind === 'kraft' && isRaftVoter(raft, one.state.raft.config.local));
+      return { reach: voters.length, voterCount: votersOf(raft).length };
+    });
   }
 
   hasPendingAdminCommand(): boolean {

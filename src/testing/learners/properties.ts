@@ -57,6 +57,11 @@ export const statementCounts = new Map<RegExp, number>(
   ].map(([pattern]) => [pattern, 0]),
 );
 
+/** Adds statements to `statementCounts`, for checks that this module cannot import because they import it. */
+export function countStatements(statements: readonly Statement<never>[]): void {
+  for (const [pattern] of statements) statementCounts.set(pattern, 0);
+}
+
 const PROPERTIES = [
   recordsAreDrawnRight,
   lanesAreDrawnRight,
@@ -88,8 +93,9 @@ export function checkTranslation(korean: Screen, english: Screen): void {
   }
 }
 
+/** A decoded metadata record can have an empty ISR or ELR. */
 const MISSING_VALUE =
-  /undefined|NaN|Infinity|\[object|\bnull\b(?! \()|(?:[Bb]rokers?|[Cc]ontroller|epoch|offset|브로커|컨트롤러|에포크|오프셋) (?:-\d|[.,? ])|\{\}|\[\]|\((?:은|이|을|과|으)\)/;
+  /undefined|NaN|Infinity|\[object|\bnull\b(?! \()|(?:[Bb]rokers?|[Cc]ontroller|epoch|offset|브로커|컨트롤러|에포크|오프셋) (?:-\d|[.,? ])|\{\}|(?<![:,] (?:ISR|ELR) )\[\]|\((?:은|이|을|과|으)\)/;
 
 function checkNoValueIsMissing({ text, why, accessibleNames }: Screen): void {
   const label = [text, why, accessibleNames]
@@ -222,8 +228,10 @@ function checkCells({ names: [, key = ''], cells, text: laneText }: TopicCard, o
 }
 
 function statementsAreTrue(screen: Screen, subject: Subject): void {
-  checkStatements(STATEMENTS, screen.text, subject);
-  checkStatements(APPLICATION_STATEMENTS, screen.text, subject);
+  // The drawing of Controllers is about the metadata log, and has checks of its own.
+  const pageText = screen.level === 'controllers' ? `|${screen.narrator}|${screen.status}|` : screen.text;
+  checkStatements(STATEMENTS, pageText, subject);
+  checkStatements(APPLICATION_STATEMENTS, pageText, subject);
   checkStatements(ACTION_STATEMENTS, screen.narrator, subject);
   checkStatements(STORY_STATEMENTS, screen.narrator, subject);
   checkStatements(SHARE_STATEMENTS, `${screen.narrator}|${screen.why}`, subject);
@@ -259,9 +267,12 @@ function lossesAreReported({ narrator, status }: Screen, { oracle, logs: { lostA
   check(isSuperseded || /lost \d+ \w+ record|records? w\w+ lost/.test(narrator + status), 'a loss is reported', status);
 }
 
-function waitsAreExplained({ narrator, status }: Screen, { oracle, key }: Subject): void {
+function waitsAreExplained({ narrator, status, level, text: pageText }: Screen, { oracle, key }: Subject): void {
   // Replicas has no status line on a wide screen. There, a loss takes the narrator's place for a while.
-  const text = !/ lost \d|record was lost|gave up on your/.test(narrator) ? narrator : `${narrator} ${status}`;
+  const isLoss = / lost \d|record was lost|gave up on your/.test(narrator);
+  // On Controllers the narrator follows the control plane, and the status line and the drawing report the partitions.
+  const text =
+    level === 'controllers' ? `${narrator} ${status} ${pageText}` : isLoss ? `${narrator} ${status}` : narrator;
   if (text.includes('is being deleted')) return;
   if (oracle.workingLeader(key) === null) check(/unavailable|new leader/.test(text), 'an outage is reported', text);
   else if (oracle.stalledFollowers(key).length > 0)

@@ -18,6 +18,7 @@ const { values, positionals } = parseArgs({
     record: { type: 'boolean' },
     disk: { type: 'boolean' },
     producer: { type: 'boolean' },
+    controllers: { type: 'boolean' },
     faults: { type: 'boolean' },
     menus: { type: 'string' },
   },

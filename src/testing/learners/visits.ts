@@ -8,7 +8,7 @@ export interface Visit {
   readonly cluster: ClusterName;
   readonly mode: ClusterMode;
   /** The level on which the visit starts. The default is Replicas. */
-  readonly stage?: 'cluster' | 'partitions' | 'disk' | 'producer';
+  readonly stage?: 'cluster' | 'partitions' | 'disk' | 'producer' | 'controllers';
   /** The width of the stage in pixels. */
   readonly width?: number;
   readonly steps: readonly Step[];
@@ -38,6 +38,7 @@ export const VISIT_KINDS = [
   'faults',
   'disk',
   'producer',
+  'controllers',
 ] as const;
 
 export type VisitKind = (typeof VISIT_KINDS)[number];
@@ -53,6 +54,7 @@ export const VISITS: Readonly<Record<VisitKind, (seed: number) => Visit>> = {
   faults: faultsVisitOf,
   disk: diskVisitOf,
   producer: producerVisitOf,
+  controllers: controllersVisitOf,
 };
 
 /** Learners click at once, during a failover, or after it. */
@@ -163,6 +165,27 @@ function producerVisitOf(seed: number): Visit {
     stage: 'producer',
     width: pick(prng, [1366, 1366, 960, 390]),
     steps: [...(oneIn(prng, 5) ? [] : [slow]), ...more, ...visit.steps],
+  };
+}
+
+const CONTROL_PLANES: Readonly<Record<ClusterMode, readonly ClusterName[]>> = {
+  kraft: ['default', 'oneServer', 'fiveServers', 'combined', 'dynamicQuorum', 'dynamicQuorum', 'snapshots'],
+  zookeeper: ['default', 'default', 'oneServer', 'fiveServers', 'spread', 'manyPartitions'],
+};
+
+/** Returns a visit that starts in Controllers, often with a fault of the controller. */
+function controllersVisitOf(seed: number): Visit {
+  const prng = createPrng(seed, 'controllers learner');
+  const visit = visitOf(seed);
+  const waitMs = (): number => prng.below(pick(prng, [...MAX_WAITS_MS, 16_000, 25_000]));
+  const offer: Step = { action: 'click Kill the controller', isOptional: true, waitMs: prng.below(16_000) };
+  const more = Array.from({ length: 5 }, (): Step => ({ seed: prng.below(1e9), waitMs: waitMs() }));
+  return {
+    ...visit,
+    cluster: pick(prng, CONTROL_PLANES[visit.mode]),
+    stage: 'controllers',
+    width: pick(prng, [1366, 1366, 960, 640, 390]),
+    steps: [...(oneIn(prng, 3) ? [offer] : []), ...more, ...visit.steps],
   };
 }
 
