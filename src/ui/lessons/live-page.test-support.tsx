@@ -19,7 +19,7 @@ import { readPreferences } from '../app/preferences.ts';
 import { createFrameLoop } from '../context/frame-loop.ts';
 import { PageContext, StringsProvider } from '../context/playground-context.tsx';
 import { LogStage, NetworkStage } from '../stage/frame/lazy-chunks.ts';
-import { DiskStage } from '../stage/frame/levels.ts';
+import { ControllersStage, DiskStage } from '../stage/frame/levels.ts';
 import { ScriptPanel } from '../teaching/lazy-chunks.ts';
 import { startLesson } from './start-lesson.ts';
 
@@ -28,6 +28,7 @@ await Promise.all([
   LogStage.load(),
   NetworkStage.load(),
   DiskStage.load(),
+  ControllersStage.load(),
   import('../narrator/WithCloseUpReports.tsx'),
   ScriptPanel.load(),
 ]);

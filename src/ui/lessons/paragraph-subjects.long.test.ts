@@ -45,7 +45,36 @@ const EXPECTED: Readonly<Record<string, Readonly<Record<string, Partial<ShownPar
       headline: containing('truncated 2 records'),
     },
   },
-  'isr-in-zookeeper': {},
+  'metadata-is-a-log': {
+    'situation[2]': { outlined: [containing('A majority')] },
+    'reply[0]': { outlined: [containing('Broker 3at offset')] },
+    'explanation[0]': {
+      outlined: [containing('Topic payments'), containing('TopicRecord')],
+      stage: containing('behind'),
+    },
+  },
+  'active-controller': {
+    'situation[1]': { level: 'replicas' },
+    'reply[0]': { level: 'replicas' },
+    'reply[1]': { level: 'controllers', outlined: [containing('Won by controller')] },
+    'explanation[0]': { headline: containing('for pre-votes') },
+  },
+  'replacing-a-controller': {
+    'reply[2]': { outlined: [matching(/Controller 103.*Observer/)] },
+    'explanation[0]': { outlined: [containing('Snapshot of')], headline: containing('fetched a snapshot') },
+    'explanation[2]': { outlined: [containing('2 voters'), containing('[101, 102].')] },
+    'explanation[3]': { outlined: [containing('3 voters'), containing('[101, 102, 103]')] },
+  },
+  controller: {
+    'situation[1]': { outlined: [matching(/^\/controllerEphemeral/)] },
+    'explanation[0]': { outlined: [matching(/^\/controllerDeleted/)], headline: containing('session expired') },
+    'explanation[2]': { outlined: ['/controller_epoch: 2'] },
+  },
+  'isr-in-zookeeper': {
+    'explanation[1]': { outlined: ['"isr": [1,2]'] },
+    'explanation[3]': { level: 'replicas' },
+  },
+  'failover-in-both-modes': { 'explanation[0]': { outlined: [matching(/^10 partitions.*500 partitions/)] } },
   'emptying-a-topic': { 'explanation[0]': { stage: containing('Log start offset 3') } },
   segments: {
     'situation[1]': { outlined: [matching(/00\.logActive · 384 of 400 B/)] },
@@ -92,10 +121,27 @@ test.each(LESSONS)(
   async (lesson) => {
     const shown = await readParagraphs(lesson);
     expect(shown.flatMap(({ place, problems }) => problems.map((one) => `${place}: ${one}`))).toEqual([]);
-    if (lesson.run.cluster.mode === 'kraft')
+    if (inMode(lesson, 'kraft') === lesson)
       expect(Object.fromEntries(shown.map((one) => [one.place, one]))).toMatchObject(EXPECTED[lesson.id] ?? {});
   },
   100_000,
+);
+
+test.each([
+  ['failover-in-both-modes', 'explanation[2]'],
+  ...(IS_SWEEP ? [['controller-failover', 'explanation[0]'] as const] : []),
+] as const)(
+  '%s in zookeeper mode stops a replay while the new controller loads the partitions',
+  async (id, place) => {
+    const shown = await readParagraphs(inMode(required(lessonOf(id), id), 'zookeeper'));
+    expect(shown.flatMap(({ problems }) => problems)).toEqual([]);
+    const { headline = '', outlined = [] } = shown.find((one) => one.place === place) ?? {};
+    const [, done, total] = /(\d+) of (\d+) reads/.exec(outlined.join().replaceAll(',', '')) ?? [];
+    expect(headline).toContain('loads the cluster’s state');
+    expect(Number(done) / Number(total)).toBeGreaterThan(0.25);
+    expect(Number(done) / Number(total)).toBeLessThan(0.9);
+  },
+  200_000,
 );
 
 test('Disk with room for one segment shows the segment that the paragraph is about', async () => {

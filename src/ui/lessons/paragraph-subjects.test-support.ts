@@ -1,11 +1,22 @@
 import { expect } from 'vitest';
+import { lookAt, showLook } from '../../app/lessons/follow-look.ts';
 import { paragraphsAt, updateStage } from '../../app/lessons/update-stage.ts';
 import { isTimeAdvancing, showsNetwork, showsPlainLogs } from '../../app/store/selectors.ts';
 import { required } from '../../engine/kernel/assert.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
-import { countVisibleSteps, currentPhase, replayOf, type OpenLesson } from '../../lessons/open-lesson.ts';
+import { openingLookOf, stageLookOf } from '../../lessons/format/stage-look.ts';
+import {
+  countVisibleSteps,
+  currentPhase,
+  replayOf,
+  replyAt,
+  valuesAt,
+  type OpenLesson,
+} from '../../lessons/open-lesson.ts';
 import { resolveTarget } from '../../lessons/target.ts';
+import { renderLessonText } from '../../lessons/texts.ts';
 import { isAbout, type ReportSubject } from '../../projection/story/narration/report-subject.ts';
+import type { Level } from '../../scenario/links/view-state.ts';
 import { englishReport } from '../../testing/english-report.ts';
 import { pressKeys } from '../../testing/learners/grid-actions.ts';
 import { en } from '../i18n/en.ts';
@@ -21,6 +32,7 @@ export interface ShownParagraph {
   /** A path such as `explanation[1]`. */
   readonly place: string;
   readonly target: string | null;
+  readonly level: Level;
   readonly headline: string;
   /** The text of the whole drawing, and of each part that is outlined. */
   readonly stage: string;
@@ -51,6 +63,7 @@ export async function readParagraphs(lesson: Lesson): Promise<readonly ShownPara
     if (step?.kind === 'reply' || step?.kind === 'explanation') await untilReplayed(page, open);
     for (const [place, variant] of paragraphsOnPage(page, open))
       if (!shown.has(place)) shown.set(place, { place, ...(await readStage(page, variant)) });
+    showLookOfReply(page, open);
     answerQuestion();
     // The task may end while a page is read, and its verdict must not be passed.
     const waitsForPause = currentPhase(open) === 'watching' && isTimeAdvancing(page.state);
@@ -81,12 +94,21 @@ function paragraphsOnPage(page: LivePage, open: OpenLesson): readonly (readonly 
   return step?.kind === 'script' && kind !== 'action' ? [[`script[${index}]`, open]] : [];
 }
 
+/** Shows the level that a learner with this answer gets at the verdict. */
+function showLookOfReply({ playground, state }: LivePage, open: OpenLesson): void {
+  const { lesson, steps, at } = open;
+  if (steps[at]?.kind === 'reply' && lesson.prediction.answers.some(({ reply }) => reply.look !== undefined))
+    showLook(playground.store, lookAt(open, state.view.nowUs) ?? stageLookOf(openingLookOf(lesson)));
+}
+
 async function readStage(page: LivePage, open: OpenLesson): Promise<Omit<ShownParagraph, 'place'>> {
+  showLookOfReply(page, open);
   updateStage(page.playground.store, open);
-  const { level, comparedSample } = page.state.uiState;
+  const { level, comparedSample, comparesFailovers } = page.state.uiState;
   // The history loads the projection of a close-up when it is first needed.
   if (level === 'disk') await page.untilText('.disk-bar', 'Broker');
   if (level === 'producer' && comparedSample === null) await page.untilText('.producer-scene', 'Partitioner');
+  if (level === 'controllers') await page.untilText(comparesFailovers ? '.failover' : '.control-scene', /./);
   // The records of another partition take a few frames to arrive.
   for (let i = 0; i < 3; i++) await page.draw();
   const { view } = page.state;
@@ -97,15 +119,35 @@ async function readStage(page: LivePage, open: OpenLesson): Promise<Omit<ShownPa
   );
   const hasOutline = textsOf('[data-subject]').length > 0;
   const isCard = subjects.some(({ kind }) => CARDS.has(kind));
-  // Disk draws one broker, whose bar carries every number. That alone does not show what a paragraph is about.
-  const isDrawn = page.state.uiState.level === 'disk' ? hasNumber && hasOutline : isCard ? hasNumber : hasOutline;
+  // Disk and Controllers have one card for many subjects, so a number alone does not show what a paragraph is about.
+  const needsBoth = level === 'disk' || level === 'controllers';
+  const isDrawn = needsBoth ? hasNumber && hasOutline : isCard ? hasNumber : hasOutline;
   return {
     target,
+    level,
     headline: textsOf('.narrator h1').join(''),
     stage: textsOf('[data-drawing]').join(''),
     outlined: textsOf('[data-subject]'),
-    problems: [...(target === null || isDrawn ? [] : [`${target} is not drawn`]), ...headlineProblems(page, subjects)],
+    problems: [
+      ...(target === null || isDrawn ? [] : [`${target} is not drawn`]),
+      ...headlineProblems(page, subjects),
+      ...(target === 'failovers' ? failoverProblems(open) : []),
+    ],
   };
+}
+
+/** Returns a problem for each figure of the paragraph that the comparison of failovers does not draw. */
+function failoverProblems(open: OpenLesson): readonly string[] {
+  const step = open.steps[open.at];
+  const text = step !== undefined && 'text' in step ? step.text : required(replyAt(open), 'a reply');
+  const sentences = renderLessonText(text, 'en', valuesAt(open)) ?? '';
+  const drawn = textsOf('.failover :is(h3, .control-figure, dt)').join(' ').replaceAll(',', '').split(' ');
+  // A figure with a separator or a fraction is an extrapolation.
+  const figures = Array.from(sentences.matchAll(/(?<![\d,.])\d+(?![,.]?\d)/g), ([figure]) => figure);
+  return [
+    ...(textsOf('.failover').length === 2 ? [] : ['the two failovers are not side by side']),
+    ...figures.filter((figure) => !drawn.includes(figure)).map((figure) => `${figure} is not a drawn figure`),
+  ];
 }
 
 /** Returns a problem if the page shows a headline that is not about one of the subjects. */
