@@ -49,3 +49,9 @@ test.each<[Command, string]>([
 ])('%j reads as narration', (command, sentence) => {
   expect(narrate(command)[0]).toBe(sentence);
 });
+
+test('a KRaft controller has the name that the stage gives it', () => {
+  const controllers = [{ host: 'c102', brokerId: null, quorumId: 102 }];
+  const sentence = narrateAction(controllers, { ...en, ...panelStringsEn }, [{ type: 'killProcess', machine: 'c102' }]);
+  expect(sentence).toMatch(/^Controller 102 /);
+});

@@ -28,7 +28,9 @@ function narrateCommand(words: Words, command: Command, nameOf: NameOf): string 
     nameOf: NameOf,
   ) => string;
   // Any other name that starts a sentence keeps its spelling.
-  const sentence = narrate(command, nameOf).replace(/^broker /, 'Broker ');
+  const sentence = narrate(command, nameOf)
+    .replace(/^broker /, 'Broker ')
+    .replace(/^controller /, 'Controller ');
   const details = detailsOf(words, command);
   return details.length === 0 ? sentence : `${sentence} (${details.join(', ')})`;
 }

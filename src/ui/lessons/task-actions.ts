@@ -3,7 +3,7 @@ import { inspectConfig, select } from '../../app/store/selection.ts';
 import { offeredLevels, showLevel } from '../../app/store/levels.ts';
 import { setUiState, type PlaygroundStore } from '../../app/store/playground-store.ts';
 import type { DialogName } from '../../app/store/menus-and-dialogs.ts';
-import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
+import { brokerIdOf, controllerHost, quorumIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { OpenLesson } from '../../lessons/open-lesson.ts';
 import { commandOfMove, isReady } from '../../lessons/solution.ts';
@@ -33,9 +33,11 @@ export function actionLabel(servers: Servers, strings: Dictionary, command: Comm
   return names[command.type]?.(subject) ?? `${command.type} ${subject}`.trim();
 }
 
-export function machineLabel(servers: Servers, { menu }: Dictionary, host: string): string {
+export function machineLabel(servers: Servers, { menu, narrator }: Dictionary, host: string): string {
   const brokerId = brokerIdOf(servers, host);
-  return brokerId === null ? host : menu.broker(brokerId);
+  if (brokerId !== null) return menu.broker(brokerId);
+  const nodeId = quorumIdOf(servers, host);
+  return nodeId !== null && host === controllerHost(nodeId) ? narrator.actions.names.controller(nodeId) : host;
 }
 
 function subjectsOf(command: Command): readonly string[] {
