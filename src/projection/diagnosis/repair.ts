@@ -62,7 +62,7 @@ function mayLackMetadata({ run, quorum, metadata }: View): boolean {
 }
 
 /** Returns whether so many voters have lost their disks that the others can neither elect a leader nor replace them. */
-function isQuorumBeyondRepair({ quorum }: View): boolean {
+export function isQuorumBeyondRepair({ quorum }: View): boolean {
   const lostCount = quorum.servers.filter(({ hasLostVote }) => hasLostVote === true).length;
   return lostCount > 0 && 2 * lostCount >= voterCountOf(quorum);
 }
@@ -70,11 +70,8 @@ function isQuorumBeyondRepair({ quorum }: View): boolean {
 /** Returns whether a follower will join the ISR without the user's help. */
 export function canCatchUp(partition: PartitionView, view: View, brokerId: BrokerId): boolean {
   const leader = partition.leader ?? -1;
-  const hasSlowLink = isSlow(view, { from: brokerHost(brokerId), to: brokerHost(leader) });
   return (
-    !hasSlowLink &&
-    !hasGivenUp(partition, view, brokerId) &&
-    costOf(planRepair(view, partition, 'writes', [leader, brokerId])) === 0
+    !hasGivenUp(partition, view, brokerId) && costOf(planRepair(view, partition, 'writes', [leader, brokerId])) === 0
   );
 }
 
@@ -108,7 +105,12 @@ function brokersForLeader(
   return returning.length > 0 ? returning : oneOf(safe);
 }
 
-function planRepair(view: View, { key }: PartitionView, goal: Repair['goal'], ids: readonly BrokerId[]): Repair {
+function planRepair(
+  view: View,
+  { key, leader }: PartitionView,
+  goal: Repair['goal'],
+  ids: readonly BrokerId[],
+): Repair {
   const brokers = view.brokers.filter(({ brokerId }) => ids.includes(brokerId));
   const servers = hasQuorum(view.quorum) ? [] : serversForQuorum(view);
   const machines = [...servers, ...brokers];
@@ -117,6 +119,7 @@ function planRepair(view: View, { key }: PartitionView, goal: Repair['goal'], id
     ...brokers.flatMap((broker) => diskSteps(broker, key)),
     ...delaySteps(view, [
       ...neededLinks(view, brokers, servers),
+      ...(goal === 'writes' ? replicationLinks(leader, brokers) : []),
       ...(goal === 'leader' ? notificationLinks(view, brokers) : []),
     ]),
     ...machines.flatMap(processSteps),
@@ -166,6 +169,11 @@ function neededLinks(view: View, brokers: readonly BrokerView[], voters: readonl
     ...between(joining, view.run.mode === 'kraft' ? [leader] : servers),
     ...(needsPromptCommits ? between([leader], servers) : []),
   ];
+}
+
+/** A follower may never catch up over a delayed link to its leader. */
+function replicationLinks(leader: BrokerId | null, brokers: readonly BrokerView[]): LinkEnds[] {
+  return leader === null ? [] : brokers.map(({ host }) => ({ from: host, to: brokerHost(leader) }));
 }
 
 /** In ZooKeeper mode, a returning broker may become the controller or the leader, and the one must notify the other. */

@@ -1,7 +1,7 @@
 import type { LeaderDown, Situation } from './situation.ts';
 import type { NarrationStrings, ReportText } from './report.ts';
 import type { Outage } from '../../diagnosis/diagnose.ts';
-import type { Repair } from '../../diagnosis/repair.ts';
+import { isQuorumBeyondRepair, type Repair } from '../../diagnosis/repair.ts';
 import { isDown } from '../../leading-replica.ts';
 import { hasQuorum, type View } from '../../view.ts';
 import { brokerIdOf } from '../../../engine/metadata/hosts.ts';
@@ -171,7 +171,7 @@ function obstacleToElection(situation: LeaderDown, strings: Strings): string {
 
 /** Returns the sentence that tells the user what to do, or what the cluster is waiting for. */
 export function describeRepair(repair: Repair | null, view: View, { repair: strings }: Strings): string {
-  if (repair === null) return '';
+  if (repair === null) return isQuorumBeyondRepair(view) && !hasQuorum(view.quorum) ? strings.beyondRepair : '';
   return sentences(describeSteps(repair, view, strings), repair.mayNeedElection ? strings.newDisk : '');
 }
 

@@ -91,6 +91,7 @@ export const situationEn = {
     awaitsShutdown: (names: string) => `Waiting for ${names} to shut down.`,
     awaitsBrokers: (ids: readonly number[]) => `Waiting for ${brokers(ids)} to rejoin the cluster.`,
     newDisk: 'With a new disk, you may then have to run an election.',
+    beyondRepair: 'Too many voters have lost their disks to restore the quorum.',
     awaitsQuorum: 'The quorum’s servers are electing their leader.',
   },
   safeOn: (ids: readonly number[]) => `Every committed record is safe on ${brokers(ids)}.`,

@@ -85,6 +85,7 @@ export const situationKo: typeof situationEn = {
     awaitsShutdown: (names) => `${names}의 종료를 기다리는 중입니다.`,
     awaitsBrokers: (ids) => `${brokers(ids, '(이)가')} 클러스터에 다시 합류하기를 기다리는 중입니다.`,
     newDisk: '디스크가 바뀌어 그 뒤 선출을 직접 실행해야 할 수도 있습니다.',
+    beyondRepair: '디스크를 잃은 투표자가 너무 많아 쿼럼을 복구할 수 없습니다.',
     awaitsQuorum: '쿼럼의 서버들이 리더를 선출하는 중입니다.',
   },
   safeOn: (ids) => `커밋된 레코드는 모두 ${brokers(ids)}에 있습니다.`,
