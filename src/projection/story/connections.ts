@@ -4,13 +4,14 @@ import type { Packet } from '../../engine/machine/contract.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { unusualLinksOf } from '../links.ts';
 
-/** Returns whether the server still holds a request that has arrived. A paused process has not read it yet. */
-export function isHeldByServer({ runners }: World, { to, toSocket, message }: Packet): boolean {
-  const state = runners[to]?.state;
+/** Returns whether the server still holds a request that has arrived. A paused process may have answered it before the pause. */
+export function isHeldByServer(world: World, request: Packet): boolean {
+  const { to, toSocket, message } = request;
+  const state = world.runners[to]?.state;
   const socket = state === undefined ? undefined : mapGet(state.sockets, String(toSocket));
   const process = state?.process.state;
   if (socket === undefined || message?.kind !== 'request') return false;
-  if (state?.process.status === 'paused') return true;
+  if (state?.process.status === 'paused') return !hasUndeliveredResponse(world, request);
   if (process?.kind !== 'kafka' && process?.kind !== 'kraft') return false;
   const accepted = mapGet(process.state.connections, String(socket.connection));
   return [accepted?.current, ...(accepted?.waiting ?? [])].some((one) => one?.correlationId === message.correlationId);
