@@ -114,7 +114,7 @@ export const controllersReportsEn = {
     idle: (id: number) => ({
       headline: `Broker ${id} is the controller, because its session owns /controller.`,
       detail:
-        'It watches /brokers/ids to learn of failed brokers. Every broker watches /controller, ready to take over.',
+        'It watches /brokers/ids to learn of failed brokers. Every live broker watches /controller, ready to take over.',
     }),
     ensemble: (needed: number, count: number, have: number) => ({
       headline: `ZooKeeper commits a write once ${needed} of its ${count} servers have it.`,

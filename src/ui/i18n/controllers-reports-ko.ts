@@ -109,7 +109,7 @@ export const controllersReportsKo: PanelStrings['controllersReports'] = {
     idle: (id) => ({
       headline: koreanText`브로커 ${id}(은)는 그 세션이 /controller를 소유하므로 컨트롤러입니다.`,
       detail:
-        '컨트롤러는 /brokers/ids에 워치를 걸어 장애를 알아냅니다. 모든 브로커는 이어받으려고 /controller에 워치를 겁니다.',
+        '컨트롤러는 /brokers/ids에 워치를 걸어 장애를 알아냅니다. 살아 있는 브로커는 모두 이어받으려고 /controller에 워치를 겁니다.',
     }),
     ensemble: (needed, count, have) => ({
       headline: `주키퍼는 서버 ${count}대 중 ${needed}대가 받은 쓰기를 커밋합니다.`,

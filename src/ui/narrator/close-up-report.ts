@@ -2,7 +2,7 @@ import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { isAbout, type ReportSubject } from '../../projection/story/narration/report-subject.ts';
 import { isAlarm, type NarrationInput, type Report, type ReportText } from '../../projection/story/narration/report.ts';
-import { alarmOf } from '../../projection/story/narration/select-report.ts';
+import { alarmOf, lossOf } from '../../projection/story/narration/select-report.ts';
 import { READING_US } from '../../projection/story/story-frame.ts';
 import type { View } from '../../projection/view.ts';
 
@@ -43,8 +43,8 @@ export function chooseReport(
   if (own === undefined) return ofCluster;
   // Until a lesson's prediction is made, an explanation could give the answer away.
   const detail = uiState.lesson !== null && uiState.commandsRejected !== null ? '' : own.detail;
-  // An outage or a loss stays in view, except beside a lesson's paragraph. Controllers draws the outage itself.
-  const alarm = uiState.subjects === null && uiState.level !== 'controllers' ? alarmOf(input) : '';
+  // An outage or a loss stays in view, except beside a lesson's paragraph. On Controllers, the status line has the outage.
+  const alarm = uiState.subjects === null ? (uiState.level === 'controllers' ? lossOf : alarmOf)(input) : '';
   const loss = ofCluster.priority === 'loss' ? ofCluster.headline : '';
   return {
     headline: own.headline,

@@ -9,13 +9,16 @@ import {
   votersOf,
   type RaftState,
 } from '../../../engine/control-plane/kraft/raft/raft-state.ts';
+import type { MetadataRecord } from '../../../engine/control-plane/kraft/records/metadata-record.ts';
 import { required } from '../../../engine/kernel/assert.ts';
 import type { Offset } from '../../../engine/kernel/units.ts';
 import { batchesBetween } from '../../../engine/log/read.ts';
 import { programOf, rolesOf, type Runner } from '../../../engine/machine/runner.ts';
+import { quorumIdOf } from '../../../engine/metadata/hosts.ts';
 import { metadataLogPrefix } from '../../../engine/process/kraft/kraft-config.ts';
 import type { KRaftServerState } from '../../../engine/process/kraft/kraft-state.ts';
 import { baseOffset, storedCrc } from '../../../engine/protocol/record-batch.ts';
+import { serversOf } from '../../../engine/world/cluster-image.ts';
 import { kraftServersOf, mostAdvancedLoader } from '../../../engine/world/quorum-image.ts';
 import type { World } from '../../../engine/world/world-state.ts';
 import {
@@ -72,7 +75,7 @@ export function projectRaft(world: World, history: RaftHistory): RaftView {
     posts: leader === null ? [] : postsOf(leader.raft),
     election: projectElection({ running, leader, history, nowUs: world.nowUs }),
     change: changeOf(newest.log, highWatermark ?? (role?.name === 'Leader' ? role.epochStartOffset : null), history),
-    mine: history.mine,
+    mine: mineOf(controllers, history),
     forwarded: forwardedOf(servers),
     fetchedSnapshot: history.fetchedSnapshot,
   };
@@ -91,10 +94,18 @@ function highWatermarkOf(world: World, { log, server }: Controller, history: Raf
   const known = Math.max(history.highWatermark, ...agreeing.map(({ raft }) => raft.highWatermark));
   if (known < 0) return null;
   // A leader can die before any other node learns of its last commit, which the world has then still reported.
-  const reported = world.commands.some(({ command }) => command.type === 'replaceDisk')
-    ? 0
-    : world.reportedMetadataOffset;
+  const reported = mayHaveLostCommits(world) ? 0 : world.reportedMetadataOffset;
   return Math.min(Math.max(known, reported), role?.name === 'Leader' ? role.epochStartOffset : log.tail.logEndOffset);
+}
+
+/** Only in a static quorum does a controller with a new disk keep its vote. */
+function mayHaveLostCommits(world: World): boolean {
+  return (
+    world.scenario.cluster.dynamicQuorum !== true &&
+    world.commands.some(
+      ({ command }) => command.type === 'replaceDisk' && quorumIdOf(serversOf(world), command.machine) !== null,
+    )
+  );
 }
 
 function controllerOf(runner: Runner, image: MetadataImage): Controller | null {
@@ -167,6 +178,30 @@ function changeOf(
   const batch = changes.filter((group) => group.batchOffset === batchOffset);
   const group = mostTelling(batch, ({ record }) => record.type) ?? last;
   return { from: batchOffset, end, group, appendedUs: appendedUs ?? 0, isCommitted, committedUs };
+}
+
+/** The type of record that each admin request causes. */
+const REQUESTED_RECORDS: Readonly<Record<string, MetadataRecord['type']>> = {
+  CreateTopics: 'TopicRecord',
+  DeleteTopics: 'RemoveTopicRecord',
+  CreatePartitions: 'PartitionRecord',
+  IncrementalAlterConfigs: 'ConfigRecord',
+  AlterConfigs: 'ConfigRecord',
+  ElectLeaders: 'PartitionChangeRecord',
+  AlterPartitionReassignments: 'PartitionChangeRecord',
+  AddRaftVoter: 'VotersRecord',
+  RemoveRaftVoter: 'VotersRecord',
+};
+
+/** The leader also writes other batches while a request waits. */
+function mineOf(controllers: readonly Controller[], { requestedBatches }: RaftHistory): RaftView['mine'] {
+  const groups = controllers.flatMap(({ node }) => node.groups);
+  const batch = requestedBatches.findLast(({ from, epoch, api }) =>
+    groups.some(
+      (group) => group.batchOffset === from && group.epoch === epoch && group.record.type === REQUESTED_RECORDS[api],
+    ),
+  );
+  return batch === undefined ? null : { from: batch.from, end: batch.end, epoch: batch.epoch };
 }
 
 function forwardedOf(servers: readonly KRaftServerState[]): RaftView['forwarded'] {

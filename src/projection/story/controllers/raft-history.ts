@@ -32,15 +32,15 @@ export class RaftHistory {
   /** The highest high watermark that any node has replayed up to. */
   highWatermark: Offset = -1;
   rise: RaftView['rise'] = null;
-  /** The batch that the leader wrote for the user's request. */
-  mine: RaftView['mine'] = null;
+  /** The batches that the leader wrote while it had the user's request. */
+  readonly requestedBatches: (NonNullable<RaftView['mine']> & { readonly api: string })[] = [];
   private readonly appendedUs = new Map<string, InstantUs>();
   private readonly committedUs = new Map<Offset, InstantUs>();
   private readonly leaders = new Map<LeaderEpoch, HostName>();
   /** When each request for a vote was sent, by its exchange. */
   private readonly askedUs = new Map<string | null, InstantUs>();
-  /** The user's request, from when it is sent to the leader until that writes a batch or responds. */
-  private request: { readonly server: HostName; readonly arrivesUs: InstantUs } | null = null;
+  /** The user's request, from when it is sent to the leader until that responds. */
+  private request: { readonly server: HostName; readonly api: string; readonly arrivesUs: InstantUs } | null = null;
 
   takeEvent({ id: { atUs }, host, event }: TraceRecord): void {
     switch (event.type) {
@@ -58,8 +58,8 @@ export class RaftHistory {
         // A leader that was elected after the loss of a disk can lack committed records, and writes others in their place.
         if (this.leaders.get(event.epoch) === host) this.highWatermark = Math.min(this.highWatermark, event.baseOffset);
         if (host !== this.request?.server || atUs < this.request.arrivesUs) return;
-        this.mine = { from: event.baseOffset, end: event.endOffset, epoch: event.epoch };
-        this.request = null;
+        const { baseOffset: from, endOffset: end, epoch } = event;
+        this.requestedBatches.push({ from, end, epoch, api: this.request.api });
         return;
       }
       case 'MetadataReplayed':
@@ -92,7 +92,7 @@ export class RaftHistory {
         .get(client)
         ?.responses.push({ voter: server, isPreVote, epoch, isGranted: message.isGranted, askedUs, arrivesUs });
     }
-    if (message.type === 'change' && isOfUser) this.request = { server, arrivesUs };
+    if (message.type === 'change' && isOfUser) this.request = { server, api: message.api, arrivesUs };
     if (asked?.type === 'change') this.request = null;
   }
 

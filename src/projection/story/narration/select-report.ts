@@ -58,6 +58,12 @@ export function alarmOf(input: NarrationInput): string {
   return isAlarm(report) ? alarmUnder(input, situation, report) : '';
 }
 
+/** Returns the partition's recent loss of records in a few words, or an empty string if it has none. */
+export function lossOf(input: NarrationInput): string {
+  const { kind } = recentSituation(input);
+  return kind === 'lost' || kind === 'rolledBack' ? alarmOf(input) : '';
+}
+
 function recentSituation({ view, partition, openedUs }: NarrationInput): Situation {
   return situationOf({ view, partition, oldestUs: Math.max(view.nowUs - RECENT_US, openedUs) });
 }
