@@ -72,7 +72,7 @@ class FailoverMeter {
     const { failover } = this;
     if (failover === null || host !== this.host) return;
     const totalUs = atUs - failover.electedUs;
-    if (event.type === 'LeaderElected' && event.strategy === 'offline')
+    if (event.type === 'LeaderElected')
       this.failover = { ...failover, totalUs, leaderCount: failover.leaderCount + (event.leader >= 0 ? 1 : 0) };
     if (event.type === 'ControllerActivated' && atUs === this.takeoverUs) {
       this.failover = { ...failover, totalUs };

@@ -259,7 +259,8 @@ export const controllersEn = {
     ofController: (id: number) => `Controller ${id} took over`,
     duration: (us: number) => millisecondsText(us, ' ms'),
     read: (count: number) => `Loaded the state with ${counted(count, 'read')}`,
-    elected: (count: number) => (count === 0 ? 'Elected no leader' : `Elected and wrote ${counted(count, 'leader')}`),
+    elected: (count: number) =>
+      count === 0 ? 'Elected no leader' : `Updated the ISRs and elected ${counted(count, 'leader')}`,
     hadLog: (count: number) => `Loaded nothing, because it already had the log’s ${counted(count, 'record')}`,
     committed: 'Committed the start of its epoch',
   },

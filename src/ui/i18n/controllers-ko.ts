@@ -235,7 +235,7 @@ export const controllersKo: PanelStrings['controllers'] = {
     ofController: (id) => `컨트롤러 ${id}에서 이어받음`,
     duration: (us) => millisecondsText(us, '밀리초'),
     read: (count) => `읽기 ${countText(count)}번으로 상태를 불러옴`,
-    elected: (count) => (count === 0 ? '선출한 리더 없음' : `리더 ${countText(count)}개를 선출해 기록`),
+    elected: (count) => (count === 0 ? '선출한 리더 없음' : `ISR을 갱신하고 리더 ${countText(count)}개를 선출`),
     hadLog: (count) => `로그의 레코드 ${countText(count)}개를 이미 갖고 있어 불러올 것이 없음`,
     committed: '자기 에포크의 시작을 커밋',
   },

@@ -46,7 +46,7 @@ function Failover({ failover, longestUs }: { readonly failover: FailoverView; re
     logEndOffset === null
       ? ([
           { look: 'load', text: strings.read(readCount), us: loadUs },
-          { look: 'write', text: strings.elected(leaderCount), us: totalUs - loadUs },
+          { look: 'write', text: strings.elected(leaderCount), us: roundedUs(totalUs) - roundedUs(loadUs) },
         ] as const)
       : ([
           { look: 'load', text: strings.hadLog(logEndOffset), us: 0 },
@@ -75,4 +75,9 @@ function Failover({ failover, longestUs }: { readonly failover: FailoverView; re
       </dl>
     </section>
   );
+}
+
+/** Rounds to the whole milliseconds that are shown, so that the parts add up to the total. */
+function roundedUs(us: number): number {
+  return Math.round(us / 1000) * 1000;
 }

@@ -161,10 +161,10 @@ describe('with ZooKeeper', () => {
     expect(page.texts('.failover :is(h3, dt)')).toEqual([
       '6 partitions',
       'Loaded the state with 15 reads',
-      'Elected and wrote 1 leader',
+      'Updated the ISRs and elected 1 leader',
       '66 partitions',
       'Loaded the state with 76 reads',
-      'Elected and wrote 22 leaders',
+      'Updated the ISRs and elected 22 leaders',
     ]);
     const [small = 0, large = 0] = page.all('.failover-bar > .load').map(({ style }) => parseFloat(style.width));
     expect(large).toBeGreaterThan(2 * small);
