@@ -279,7 +279,7 @@ function waitsAreExplained({ narrator, status, level, text: pageText }: Screen, 
     check(/waiting for|cannot|unavailable|acks=all/.test(text), 'stalled commits are reported', text);
   if (/^(?:All|You|Broker)[^.]*\. The partition is unavailable|^\S+ has no leader and/.test(narrator))
     check(
-      /To get a leader|To restore the quorum|unavailable until|(?:will|would) elect|are electing|Waiting for|shutdown can finish|only an unclean/.test(
+      /To get a leader|To restore the quorum|unavailable until|(?:will|would) elect|are electing|Waiting for|shutdown can finish|only an unclean|have lost their disks/.test(
         narrator,
       ),
       'an outage says what it waits for',

@@ -21,6 +21,8 @@ export interface SentMessage {
   receivedUs: number;
   /** The request that a response answers. */
   readonly request: SentMessage | undefined;
+  /** For a request to ZooKeeper, its position in the broker's call, counting from 1, and the size of that call. */
+  readonly place: { readonly position: number; readonly count: number } | undefined;
 }
 
 /** One event that a ZooKeeper-mode controller has processed. */
@@ -85,11 +87,23 @@ export class ControlRecording {
     if (message === null || message.kind === 'zabPing' || message.kind === 'zabPong') return;
     const { nowUs: sentUs, topology } = this.world;
     const [from = '', to = ''] = [topology.hosts[packet.from], topology.hosts[packet.to]];
-    const sent = { packet, message, from, to, sentUs, receivedUs: Infinity, request: this.requestOf(packet) };
+    const [request, place] = [this.requestOf(packet), this.placeOf(packet)];
+    const sent = { packet, message, from, to, sentUs, receivedUs: Infinity, request, place };
     this.messages.push(sent);
     this.inFlight.set(packet, sent);
     const id = message.kind === 'request' ? message.correlationId : message.kind === 'zkRequest' ? message.xid : null;
     if (id !== null) this.requests.set(`${packet.from} ${packet.fromSocket} ${id}`, sent);
+  }
+
+  private placeOf({ from, message }: Packet): SentMessage['place'] {
+    const process = this.world.runners[from]?.state.process.state;
+    if (process?.kind !== 'kafka' || message?.kind !== 'zkRequest') return undefined;
+    const {
+      call,
+      results = [],
+      sent = [],
+    } = process.state.session.calls.find((one) => one.sent.includes(message.xid)) ?? {};
+    return call && { position: results.length + sent.indexOf(message.xid) + 1, count: call.operations.length };
   }
 
   private takeArrival({ state }: Runner, { atUs, input }: MachineEvent): void {

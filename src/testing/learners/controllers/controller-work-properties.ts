@@ -3,7 +3,7 @@ import { check } from '../properties.ts';
 import { numbersIn } from '../statements.ts';
 import type { TracedEvent } from './control-oracle.ts';
 import type { ProcessedEvent, SentMessage } from './control-recording.ts';
-import { all, numberAt, textOf } from './drawn.ts';
+import { all, countIn, numberAt, textOf } from './drawn.ts';
 import { partsOf, type EnsembleOracle } from './ensemble-oracle.ts';
 
 /** A new controller's reads, as its requests and ZooKeeper's responses show them. */
@@ -166,10 +166,6 @@ export function checkControllerWork(scene: Element, ensemble: EnsembleOracle): v
     'the progress bar is made of real requests',
     `${text}, but ${JSON.stringify(load)}`,
   );
-}
-
-export function countIn(text = ''): number {
-  return Number(text.replaceAll(',', ''));
 }
 
 /** The controller's pending call must consist of that many writes, and ZooKeeper must have answered the first of them. */

@@ -17,6 +17,11 @@ export function numberAt(element: Element, attribute: string): number {
   return Number(element.getAttribute(attribute));
 }
 
+/** Reads a count such as `1,200`. */
+export function countIn(text = ''): number {
+  return Number(text.replaceAll(',', ''));
+}
+
 /** Checks a label that must match at least one of the statements, so that a new kind of label cannot go unchecked. */
 export function checkLabel<Of>(statements: readonly Statement<Of>[], text: string, subject: Of): void {
   check(

@@ -11,15 +11,16 @@ const FIRED_US = 1_000_000;
 /** Compares ZooKeeper's servers, znodes, watches and sessions with the engine. */
 export function checkEnsemble(scene: Element, ensemble: EnsembleOracle): void {
   for (const card of all(scene, '[data-server]'))
-    checkLabel(SERVER_STATEMENTS, textOf(card), { ensemble, host: card.getAttribute('aria-label') ?? '' });
+    for (const label of all(card, '.server-role, .zxid > span:not([role=img])'))
+      checkLabel(SERVER_STATEMENTS, textOf(label), { ensemble, host: card.getAttribute('aria-label') ?? '' });
   checkWrite(scene, ensemble);
   for (const znode of all(scene, '[data-znode]:not(.epoch)')) checkEphemeral(znode, ensemble);
   checkStateZnode(scene.querySelector('.znode.state'), ensemble);
   for (const watches of all(scene, '[data-watched]')) checkWatches(watches, ensemble);
   for (const card of all(scene, '[data-broker]')) {
     const id = numberAt(card, 'data-broker');
-    const text = textOf(scene.querySelector(`[data-session="b${id}"]`)) + textOf(card).slice(1);
-    checkLabel(SESSION_STATEMENTS, text, { ensemble, id });
+    for (const label of [...all(scene, `[data-session="b${id}"]`), ...all(card, '.role-chip, .control-note')])
+      checkLabel(SESSION_STATEMENTS, textOf(label), { ensemble, id });
   }
 }
 

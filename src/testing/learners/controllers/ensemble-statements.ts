@@ -1,6 +1,7 @@
 import { mapGet, mapValues } from '../../../engine/kernel/persistent-map.ts';
 import { numbersIn, type Statement } from '../statements.ts';
-import { countIn, isTotalOf, loadOf, processedBy } from './controller-work-properties.ts';
+import { isTotalOf, loadOf, processedBy } from './controller-work-properties.ts';
+import { countIn } from './drawn.ts';
 import { partsOf, type EnsembleOracle } from './ensemble-oracle.ts';
 
 const PHASES: Readonly<Record<string, string>> = { Leader: 'leading', Follower: 'following', Looking: 'looking' };

@@ -67,10 +67,12 @@ function ensembleFailovers(ensemble: EnsembleOracle): readonly Failover[] {
         (type) => ensemble.events(type).filter((one) => one.host === host),
       );
       if (endings.some((one) => one.atUs === event.untilUs)) return [];
-      const elections = writesIn(ensemble, event).filter((one) => one.type === 'LeaderElected' && one.leader >= 0);
+      // An election can also end with writing that a partition has no leader.
+      const elections = writesIn(ensemble, event).filter((one) => one.type === 'LeaderElected');
+      const leaderCount = elections.filter(({ leader }) => leader >= 0).length;
       const endUs = Math.max(load.endUs, ...elections.map((one) => one.atUs));
-      const [totalMs, loadMs, writeMs] = [endUs - atUs, load.endUs - atUs, endUs - load.endUs].map(milliseconds);
-      const numbers = [brokerId, totalMs, load.doneCount, loadMs, elections.length, writeMs].map(Number);
+      const [totalMs, loadMs] = [milliseconds(endUs - atUs), milliseconds(load.endUs - atUs)];
+      const numbers = [brokerId, totalMs, load.doneCount, loadMs, leaderCount, totalMs - loadMs];
       return { electedUs: atUs, numbers };
     });
 }

@@ -5,12 +5,16 @@ import type { ApiName, RequestBodies, ResponseBodies } from '../../../engine/pro
 import type { WireMessage } from '../../../engine/protocol/wire.ts';
 import type { WireOperation } from '../../../engine/protocol/zookeeper-types.ts';
 import type { Statement } from '../statements.ts';
+import type { SentMessage } from './control-recording.ts';
+import { countIn } from './drawn.ts';
 import { partsOf } from './ensemble-oracle.ts';
 
 /** A drawn message, and the request that it answers. */
 export interface LabelledMessage {
   readonly message: WireMessage;
   readonly request: WireMessage | undefined;
+  /** That of the message or of its request. */
+  readonly place: SentMessage['place'];
 }
 
 function requestBody<Api extends ApiName>(message: WireMessage | undefined, api: Api): RequestBodies[Api] | undefined {
@@ -46,7 +50,7 @@ function isState(
   return state.leader === +leader && state.isr.join() === isr;
 }
 
-/** The text on a batch, and the start of the type of a record that it must contain. */
+/** The text on a batch, and the type of a record that it must contain. */
 const CARGO: Readonly<Record<string, RegExp>> = {
   Broker: /Broker/,
   Controller: /Controller/,
@@ -200,11 +204,12 @@ export const MESSAGE_STATEMENTS: readonly Statement<LabelledMessage>[] = [
   ],
   [/^Read (\/\S*)$/g, ({ message }, path) => !isWrite(message) && operationIn(message)?.path === path],
   [
-    /^Read [\d,]+ partition states?$/g,
-    ({ message }) => !isWrite(message) && operationIn(message)?.path?.endsWith('/state') === true,
+    /^Read ([\d,]+) partition states?$/g,
+    ({ message, place }, count) =>
+      place?.count === countIn(count) && !isWrite(message) && operationIn(message)?.path?.endsWith('/state') === true,
   ],
   [/^Write (\/\S*)$/g, ({ message }, path) => isWrite(message) && operationIn(message)?.path === path],
-  [/^Write [\d,]+ znodes$/g, ({ message }) => isWrite(message)],
+  [/^Write ([\d,]+) znodes$/g, ({ message, place }, count) => isWrite(message) && place?.count === countIn(count)],
   [
     /^Write a partition’s state$/g,
     ({ message }) => isWrite(message) && operationIn(message)?.path?.endsWith('/state') === true,
@@ -215,7 +220,11 @@ export const MESSAGE_STATEMENTS: readonly Statement<LabelledMessage>[] = [
       isWrite(message) &&
       isState(JSON.parse(String(operationIn(message)?.data)) as Parameters<typeof isState>[0], leader, isr),
   ],
-  [/^Response [\d,]+ of [\d,]+$/g, ({ message }) => message.kind === 'zkReply'],
+  [
+    /^Response ([\d,]+) of ([\d,]+)$/g,
+    ({ message, place }, position, count) =>
+      message.kind === 'zkReply' && place?.position === countIn(position) && place.count === countIn(count),
+  ],
   [
     /^Rejected: old controller epoch$/g,
     ({ message, request }) =>

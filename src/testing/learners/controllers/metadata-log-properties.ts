@@ -1,8 +1,10 @@
 import { isSameReplica } from '../../../engine/control-plane/kraft/raft/raft-state.ts';
+import type { MetadataRecord } from '../../../engine/control-plane/kraft/records/metadata-record.ts';
+import type { Command } from '../../../engine/world/command.ts';
 import { serversOf } from '../../../engine/world/cluster-image.ts';
 import { check } from '../properties.ts';
 import { numbersIn } from '../statements.ts';
-import { all, checkLabel, numberAt, textOf } from './drawn.ts';
+import { all, checkLabel, countIn, numberAt, textOf } from './drawn.ts';
 import { recordsOf, type RaftOracle, type TracedLog } from './raft-oracle.ts';
 import { RECORD_TITLES } from './record-titles.ts';
 
@@ -64,6 +66,8 @@ function checkRows(card: Element, raft: RaftOracle, knownEnd: number | null): vo
       place,
     );
     checkLabel(RECORD_TITLES, row.getAttribute('title') ?? '', { raft, epoch, records: records.slice(from, end) });
+    if (row.classList.contains('mine'))
+      check(isRequested(raft, log, from), 'a marked row is the change that the user asked for', place);
     const isCommitted = raft.isCommitted(log, end - 1);
     if (row.classList.contains('committed'))
       check(isCommitted && raft.isOnMajority(end - 1), 'a row that is drawn as committed is on a majority', place);
@@ -84,6 +88,29 @@ function checkRows(card: Element, raft: RaftOracle, knownEnd: number | null): vo
     nextOffset = end;
   }
   check(nextOffset === log.length, 'a log shows its end', `${nextOffset} on controller ${id}, but ${log.length}`);
+}
+
+const REQUESTED_RECORDS: Readonly<Partial<Record<Command['type'], MetadataRecord['type']>>> = {
+  createTopic: 'TopicRecord',
+  deleteTopic: 'RemoveTopicRecord',
+  createPartitions: 'PartitionRecord',
+  alterConfig: 'ConfigRecord',
+  electLeaders: 'PartitionChangeRecord',
+  alterPartitionReassignments: 'PartitionChangeRecord',
+  addRaftVoter: 'VotersRecord',
+  removeRaftVoter: 'VotersRecord',
+};
+
+/** Returns whether a batch has the kind of record that one of the user's earlier commands asked for. */
+function isRequested(raft: RaftOracle, log: TracedLog, offset: number): boolean {
+  const { baseOffset, epoch, records = [] } = log[offset] ?? {};
+  const appended = raft
+    .events('MetadataBatchAppended')
+    .find((one) => one.baseOffset === baseOffset && one.epoch === epoch);
+  return raft.oracle.world.commands.some(
+    ({ atUs, command }) =>
+      atUs < (appended?.atUs ?? 0) && records.some(({ type }) => type === REQUESTED_RECORDS[command.type]),
+  );
 }
 
 /** Without a leader, either of two records that are not committed can still win. */
@@ -170,7 +197,7 @@ function checkObserver(observer: Element, raft: RaftOracle): void {
     `${text}, but below ${raft.replayedEnd(id)}`,
   );
   const [, behind] = /([\d,]+) behind/.exec(text) ?? [];
-  const lacking = Number(behind?.replace(',', '')) + raft.replayedEnd(id);
+  const lacking = countIn(behind) + raft.replayedEnd(id);
   check(
     behind === undefined || (lacking <= raft.committed.length && lacking >= (knownEndOf(raft) ?? 0)),
     'a log counts the committed records that it lacks',

@@ -3,6 +3,7 @@ import { isSameReplica, type ReplicaKey } from '../../../engine/control-plane/kr
 import type { MetadataBatch } from '../../../engine/control-plane/kraft/records/metadata-batch.ts';
 import type { MetadataRecord } from '../../../engine/control-plane/kraft/records/metadata-record.ts';
 import { assert, required } from '../../../engine/kernel/assert.ts';
+import { uuidToBase64 } from '../../../engine/log/partition-metadata.ts';
 import type { TraceRecord } from '../../../engine/machine/contract.ts';
 import { programOf } from '../../../engine/machine/runner.ts';
 import { metadataLogPrefix } from '../../../engine/process/kraft/kraft-config.ts';
@@ -149,10 +150,11 @@ export class RaftOracle extends ControlOracle {
     return [...this.events('MetadataSnapshotWritten'), ...this.events('MetadataSnapshotFetched')];
   }
 
-  topicName(topicId: string): string | undefined {
+  /** Returns a topic's id as Kafka prints it, and its name. A snapshot has no name for a topic that was deleted. */
+  namesOf(topicId: string): readonly string[] {
     const records = [...this.recording.batches.values()].flatMap((batch) => batch.records);
-    return records.filter((one) => one.type === 'TopicRecord').findLast(({ data }) => data.topicId === topicId)?.data
-      .name;
+    const topics = records.filter((one) => one.type === 'TopicRecord').filter(({ data }) => data.topicId === topicId);
+    return [uuidToBase64(topicId), ...topics.map(({ data }) => data.name)];
   }
 
   protected voterHosts(): readonly string[] {

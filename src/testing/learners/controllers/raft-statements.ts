@@ -105,6 +105,10 @@ export const RAFT_STATEMENTS: readonly Statement<RaftOracle>[] = [
   [/\((\d+) of (\d+)\) has every record below it/g, isMajority],
   [/will be committed once (\d+) of (\d+) controllers/g, isMajority],
   [/which needs (\d+) of (\d+) controllers/g, isMajority],
+  [
+    /Too many voters have lost their disks/g,
+    (raft) => raft.voters.filter(({ id }) => raft.hasVote(id)).length < raft.majority,
+  ],
   [/With fewer than three voters/g, (raft) => raft.voterCount < 3],
   [/the only voter/g, (raft) => raft.voterCount === 1],
   [/Controller (\d+) is the only voter/g, (raft, id) => raft.hasVote(+id) && raft.leaderId === +id && raft.hasQuorum()],

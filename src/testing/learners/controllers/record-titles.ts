@@ -1,5 +1,6 @@
 import type { MetadataRecord } from '../../../engine/control-plane/kraft/records/metadata-record.ts';
 import { numbersIn, type Statement } from '../statements.ts';
+import { countIn } from './drawn.ts';
 import type { RaftOracle } from './raft-oracle.ts';
 
 /** The records that one title stands for. */
@@ -21,12 +22,16 @@ function are<Type extends MetadataRecord['type']>(
     subject.records.some(({ data }) => holds(data as Data<Type>, subject, ...groups));
 }
 
-function keyOf({ topicId, partitionId }: Data<'PartitionRecord' | 'PartitionChangeRecord'>, raft: RaftOracle): string {
-  return `${raft.topicName(topicId)}-${partitionId}`;
+function hasKey(
+  { topicId, partitionId }: Data<'PartitionRecord' | 'PartitionChangeRecord'>,
+  raft: RaftOracle,
+  key = '',
+): boolean {
+  return raft.namesOf(topicId).some((name) => `${name}-${partitionId}` === key);
 }
 
 function hasCount({ records }: TitledRecords, count: string): boolean {
-  return records.length === Number(count.replace(',', ''));
+  return records.length === countIn(count);
 }
 
 const BROKER_CHANGE = 'BrokerRegistrationChangeRecord';
@@ -44,13 +49,16 @@ export const RECORD_TITLES: readonly Statement<TitledRecords>[] = [
   [/^Update broker (\d+)$/g, are(BROKER_CHANGE, ({ brokerId }, _, id) => brokerId === +id)],
   [/^Unregister broker (\d+)$/g, are('UnregisterBrokerRecord', ({ brokerId }, _, id) => brokerId === +id)],
   [/^Topic (\S+)$/g, are('TopicRecord', ({ name }, _, topic) => name === topic)],
-  [/^Delete (\S+)$/g, are('RemoveTopicRecord', ({ topicId }, { raft }, topic) => raft.topicName(topicId) === topic)],
+  [
+    /^Delete (\S+)$/g,
+    are('RemoveTopicRecord', ({ topicId }, { raft }, topic) => raft.namesOf(topicId).includes(topic)),
+  ],
   [
     /^Partition (\S+)$/g,
     ({ raft, records: [record, ...more] }, key) =>
       more.length === 0 &&
       (record?.type === 'PartitionRecord' || record?.type === 'PartitionChangeRecord') &&
-      keyOf(record.data, raft) === key,
+      hasKey(record.data, raft, key),
   ],
   [/^([\d,]+) partitions?$/g, are('PartitionRecord', (_, subject, count) => hasCount(subject, count))],
   [/^Change ([\d,]+) partitions?$/g, are('PartitionChangeRecord', (_, subject, count) => hasCount(subject, count))],
@@ -59,7 +67,7 @@ export const RECORD_TITLES: readonly Statement<TitledRecords>[] = [
     are(
       'PartitionChangeRecord',
       (data, { raft }, field, key) =>
-        keyOf(data, raft) === key && (field === 'ISR' ? data.isr !== null : data.leader >= -1),
+        hasKey(data, raft, key) && (field === 'ISR' ? data.isr !== null : data.leader >= -1),
     ),
   ],
   [
