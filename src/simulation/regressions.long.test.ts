@@ -44,6 +44,14 @@ const PATHS: Readonly<Record<string, (run: RegressionScript) => void>> = {
     run.next('BecameLeader', { ...carts, brokerId: 1 });
     expect(run.earlier('IsrExpanded', carts).flatMap(({ added }) => added)).not.toContain(2);
   },
+  'coordinator-loads-uncommitted-state'(run) {
+    const state = { topic: '__transaction_state', partition: 1, brokerId: 2 };
+    const loaded = run.next('BecameLeader', state);
+    expect(loaded.highWatermark).toBeLessThan(loaded.logEndOffset);
+    expect(run.next('BecameLeader', state).logEndOffset).toBe(loaded.highWatermark);
+    expect(run.next('TransactionStateChanged', { state: 'PrepareCommit' }).partitions).toEqual(['orders-0']);
+    expect(run.next('TransactionCommitted').partitions).toEqual(['orders-0', 'orders-1']);
+  },
   'deposed-controller-reports-late'(run) {
     run.next('ProcessResumed');
     run.next('LeaderElected', ({ topic, partition, leaderEpoch }) =>

@@ -35,6 +35,8 @@ const OTHERS = [
   'deposed-coordinator',
   // A newly started ZooKeeper-mode coordinator may have skipped a marker for a partition that its metadata lacked.
   'skipped-marker',
+  // A transaction coordinator loaded records above the high watermark, as Kafka's does, and its successor lacks them.
+  'uncommitted-state',
   // A broker no longer remembered a retried batch, so the producer sent it again in a new epoch.
   'forgotten-retry',
   // A batch that the producer reported as failed was committed.

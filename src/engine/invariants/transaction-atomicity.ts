@@ -43,6 +43,10 @@ export interface AtomicityState {
   readonly startedUs: Map<string, number>;
   /** The partitions for which a coordinator may have skipped a marker. */
   readonly skipped: Set<string>;
+  /** The log end offset up to which the latest coordinator loaded each partition of `__transaction_state`. */
+  readonly loadedEnds: Map<number, number>;
+  /** The partitions that a coordinator may have forgotten to be in a transaction. */
+  readonly forgotten: Set<string>;
   /** Whether a coordinator may have decided a transaction again, because its log lost committed records. */
   hasLostDecisions: boolean;
 }
@@ -55,6 +59,8 @@ export function newAtomicityState(): AtomicityState {
     knownSinceUs: new Map(),
     startedUs: new Map(),
     skipped: new Set(),
+    loadedEnds: new Map(),
+    forgotten: new Set(),
     hasLostDecisions: false,
   };
 }
@@ -106,8 +112,7 @@ export function checkAtomicity(
         atomicity.skipped.add(partitionKey(event));
       return null;
     case 'BecameLeader':
-      if (event.topic === '__transaction_state' && exemptShortLeader(checkerState, event))
-        atomicity.hasLostDecisions = true;
+      if (event.topic === '__transaction_state') onNewCoordinator(atomicity, event, checkerState);
       return null;
     case 'RecordsAppended':
       if (event.role === 'leader' && event.producer !== null && event.producer.marker !== null)
@@ -138,6 +143,22 @@ function maySkipMarker(
   return [...checkerState.states.partitions].some(
     ([name, { leader }]) => name.startsWith('__transaction_state') && leader === checkerState.brokerOfHost.get(host),
   );
+}
+
+/**
+ * A coordinator loads its log to the end, and lets a producer write to the partitions that it finds there
+ * (TransactionStateManager.loadTransactionMetadata). If those records are never committed, the next one writes no marker there.
+ */
+function onNewCoordinator(
+  atomicity: AtomicityState,
+  event: Extract<TraceRecord['event'], { type: 'BecameLeader' }>,
+  checkerState: CheckerState,
+): void {
+  if (exemptShortLeader(checkerState, event)) atomicity.hasLostDecisions = true;
+  if (event.leaderEpoch < (checkerState.isr.get(partitionKey(event))?.leaderEpoch ?? 0)) return;
+  if (event.logEndOffset < (atomicity.loadedEnds.get(event.partition) ?? 0))
+    for (const [key, shares] of atomicity.unended) if (shares.length > 0) atomicity.forgotten.add(key);
+  atomicity.loadedEnds.set(event.partition, event.logEndOffset);
 }
 
 function onAcknowledged(atomicity: AtomicityState, event: Extract<ClientTrace, { type: 'RecordsAcknowledged' }>): void {
@@ -197,13 +218,14 @@ function agrees(
 }
 
 function exemptMarkers(
-  { hasLostDecisions, skipped }: AtomicityState,
+  { hasLostDecisions, skipped, forgotten }: AtomicityState,
   { shares, client }: Transaction,
   checkerState: CheckerState,
 ): boolean {
   return exempt(checkerState, {
     'lost-commits': hasLostDecisions,
     'skipped-marker': [...skipped].some((key) => shares.has(key)),
+    'uncommitted-state': [...forgotten].some((key) => shares.has(key)),
     'injected-error': checkerState.misledProducers.has(client),
   });
 }
