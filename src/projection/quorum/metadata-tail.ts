@@ -140,10 +140,12 @@ export const divergenceOf = memoize((log: ComparableLog, other: ComparableLog): 
 
 /** Returns whether `divergenceOf` can speak for the records of a log that the other has replaced with a snapshot. */
 export function isComparable(log: ComparableLog, other: ComparableLog): boolean {
-  const start = other.tail.logStartOffset;
-  if (start <= log.tail.logStartOffset) return true;
-  // Two logs that have the same record, or end in the same epoch, also agree on all earlier records.
-  return log.tail.logEndOffset > start ? divergenceOf(log, other) !== start : log.lastEpoch === other.lastEpoch;
+  // Two logs that have the same batch, or end in the same epoch, also agree on all earlier records.
+  return (
+    other.tail.logStartOffset <= log.tail.logStartOffset ||
+    log.lastEpoch === other.lastEpoch ||
+    Object.entries(other.checksums).some(([offset, checksum]) => log.checksums[Number(offset)] === checksum)
+  );
 }
 
 /** Returns whether a log has records at an offset that are not the batch with this checksum. */

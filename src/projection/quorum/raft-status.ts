@@ -10,7 +10,8 @@ export function cannotFetch({ quorum, links }: View, { role, host, leaderId }: R
 }
 
 /** Returns whether a controller runs and follows the leader, which it can reach. */
-export function isFetching(view: View, { leaderId }: RaftView, node: RaftNodeView): boolean {
+export function isFetching(view: View, { nodes, leaderId }: RaftView, node: RaftNodeView): boolean {
   const isPaused = view.quorum.servers.some(({ host, process }) => host === node.host && process === 'paused');
-  return node.role === 'Follower' && node.leaderId === leaderId && !isPaused && !cannotFetch(view, node);
+  const epoch = nodes.find(({ id }) => id === leaderId)?.epoch;
+  return node.role === 'Follower' && node.epoch === epoch && !isPaused && !cannotFetch(view, node);
 }

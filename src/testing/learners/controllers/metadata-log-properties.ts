@@ -81,8 +81,9 @@ function checkRows(card: Element, raft: RaftOracle, knownEnd: number | null): vo
       );
       check(!isReplaced(raft, log, from), 'a replaced row is drawn as diverged', place);
     } else {
-      // A record cannot be compared with the snapshot that has replaced its offset in another log.
-      const isCompacted = raft.snapshots().some(({ nodeId, endOffset }) => nodeId !== id && endOffset > from);
+      // A log cannot be compared with a snapshot that has replaced this offset, or the one at which the logs diverged.
+      const offset = Math.min(from, raft.divergenceOf(log));
+      const isCompacted = raft.snapshots().some(({ nodeId, endOffset }) => nodeId !== id && endOffset > offset);
       check((knownEnd ?? -1) < 0 || isCompacted, 'a row says whether it is committed', place);
     }
     nextOffset = end;
