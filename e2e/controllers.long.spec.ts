@@ -72,10 +72,11 @@ for (const name of CONTROLLERS_FRAMES)
       await resize(page, 1366, 650);
       await loadPage(page, `/?paused&${look}#/1/${link}`);
       await expect(drawing).toBeVisible();
-      expect.soft(await findings(page, '.controllers-stage')).toEqual([]);
       for (const [width, height] of SIZES) {
         await resize(page, width, height);
         await expectNoProblems(problems, { message: `${look} at ${width}`, settleMs: 3000 });
+        // A narrow row has a shorter text, which its accessible name must contain.
+        expect.soft(await findings(page, '.controllers-stage'), `${look} at ${width}`).toEqual([]);
       }
     }
     await page.setViewportSize({ width: 600, height: 400 });

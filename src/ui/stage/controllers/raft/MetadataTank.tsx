@@ -140,7 +140,7 @@ function Row({ id, row, width, isMine: isOwn, isChosen, showsDetails, onClick }:
       id={id}
       role="option"
       aria-selected={isChosen}
-      aria-label={`${range}: ${title}, ${strings.rowLooks[look]}`}
+      aria-label={[range, fitting, epoch, strings.rowLooks[look]].filter(Boolean).join(', ')}
       title={title}
       className={classes.filter(Boolean).join(' ')}
       style={{ '--at': level } as CSSProperties}
