@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { paymentsTopic } from './course/operations/payments-topic.ts';
+import { replacingAController } from './course/operations/replacing-a-controller.ts';
 import { highWatermark } from './course/first-steps/high-watermark.ts';
 import { lastReplicaStanding } from './course/operations/last-replica-standing.ts';
 import { Learner } from './detours.test-support.ts';
@@ -18,6 +19,19 @@ test('a crash in place of the graceful shutdown is explained, and rewinding keep
   learner.rewind();
   learner.step(false);
   expect(learner.open.reached.map((atUs) => atUs !== null)).toEqual([true, false, false, false]);
+  expect(learner.follow()).toBe('solved');
+});
+
+test.each([
+  { type: 'removeRaftVoter', controllerId: 101 },
+  { type: 'replaceDisk', machine: 'c101' },
+] as const)('a quorum that $type has lost for good is explained', (command) => {
+  const learner = new Learner(replacingAController);
+  learner.follow(() => learner.open.reached[0] !== null);
+  learner.run.give(command);
+  for (let i = 0; i < 10; i++) learner.step(false);
+  expect(learner.deadEnd()?.reason?.en).toContain('no majority');
+  learner.rewind();
   expect(learner.follow()).toBe('solved');
 });
 

@@ -1,4 +1,4 @@
-import type { Selected } from '../../scenario/links/view-state.ts';
+import { openedLevelOf, type Selected } from '../../scenario/links/view-state.ts';
 import { inspected } from '../store/inspected.ts';
 import { sidePanelOf, withPanel } from '../store/panels.ts';
 import {
@@ -47,7 +47,7 @@ export function toSharedUiState(state: PlaygroundState): SharedUiState {
 /** Applies a link's UI state and leaves other settings unchanged. A question is sent later, once the run is open. */
 export function applySharedUiState(store: PlaygroundStore, shared: SharedUiState): void {
   const { language, selected, group, flow, flowOf, znode, why, file } = shared;
-  const stage = shared.quorum === true ? 'controllers' : shared.stage;
+  const stage = openedLevelOf(shared);
   const partition = shared.partition ?? (selected?.kind === 'partition' ? selected.key : undefined);
   if (language !== undefined) changePreferences(store, { language });
   if (why !== undefined) store.setState({ why: { question: why, isAnswered: false, answer: null } });

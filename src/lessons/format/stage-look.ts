@@ -1,6 +1,6 @@
 import { flag, integer, object, oneOf, optional, text, type Parser } from '../../scenario/format/schema.ts';
 import type { SharedUiState } from '../../scenario/links/shared-run.ts';
-import { CODEC_SAMPLES, LEVELS, type Level } from '../../scenario/links/view-state.ts';
+import { CODEC_SAMPLES, LEVELS, openedLevelOf, type Level } from '../../scenario/links/view-state.ts';
 import type { Lesson, ScriptStep } from './lesson.ts';
 
 /** The level that a step of a lesson shows, with its subject and Details. The fields are those of a link. */
@@ -28,7 +28,7 @@ export const stageLookParser: Parser<StageLook> = object({
 
 /** Returns the level, subject and Details in a link's or a lesson's UI state. */
 export function stageLookOf({
-  stage = 'replicas',
+  stage,
   details,
   partition,
   topics,
@@ -40,7 +40,7 @@ export function stageLookOf({
   quorum,
 }: SharedUiState = {}): StageLook {
   return {
-    stage: quorum === true ? 'controllers' : stage,
+    stage: openedLevelOf({ stage, quorum }) ?? 'replicas',
     ...(details === undefined ? {} : { details }),
     ...(partition === undefined ? {} : { partition }),
     ...(topics === undefined ? {} : { topics }),

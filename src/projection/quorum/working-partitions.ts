@@ -3,12 +3,17 @@ import { brokerById, replicaOn, shownPartitions } from '../lookup.ts';
 import { memoize } from '../memoize.ts';
 import type { MetadataView, PartitionKey, PartitionView, View } from '../view.ts';
 
-/** Returns the user's partitions by whether they acknowledge writes with acks=all. */
-export function workingPartitionsOf(view: View): Readonly<Record<'writable' | 'failing', readonly PartitionKey[]>> {
-  const rows = shownPartitions(view.partitions, null).filter(({ leader }) => leader !== null);
-  const keys = (wanted: boolean): PartitionKey[] =>
-    rows.filter((row) => isWritable(view, row) === wanted).map(({ key }) => key);
-  return { writable: keys(true), failing: keys(false) };
+/** A `failing` partition can be read, but acknowledges no write with acks=all. An `offline` one has no working leader. */
+type Service = 'writable' | 'failing' | 'offline';
+
+/** Returns the user's partitions by what they can still do. */
+export function workingPartitionsOf(view: View): Readonly<Record<Service, readonly PartitionKey[]>> {
+  const keys: Record<Service, PartitionKey[]> = { writable: [], failing: [], offline: [] };
+  for (const row of shownPartitions(view.partitions, null)) {
+    const isOffline = diagnosisOf(row, view).kind === 'unavailable';
+    keys[isOffline ? 'offline' : isWritable(view, row) ? 'writable' : 'failing'].push(row.key);
+  }
+  return keys;
 }
 
 /** A restarted member of the ISR fetches nothing until a controller has told it who the leader is. */

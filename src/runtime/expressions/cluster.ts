@@ -1,7 +1,7 @@
 import { FEATURES } from '../../engine/protocol/features.ts';
 import { mapGet } from '../../engine/kernel/persistent-map.ts';
 import { mostAdvancedLoader } from '../../engine/world/quorum-image.ts';
-import { hasQuorum, type BrokerView, type ProcessView, type View } from '../../projection/view.ts';
+import { hasQuorum, voterCountOf, type BrokerView, type ProcessView, type View } from '../../projection/view.ts';
 import type { ExpressionFunction } from './functions.ts';
 import { configRows } from '../../projection/configs/config-rows.ts';
 import { TRAFFIC_KINDS } from '../../projection/zones-view.ts';
@@ -59,6 +59,12 @@ export const CLUSTER_FUNCTIONS = {
   },
   quorum: { min: 0, max: 0, read: ({ view }) => hasQuorum(view.quorum) },
   inQuorum: { min: 0, max: 0, read: ({ view }) => view.quorum.inQuorumCount },
+  voterCount: { min: 0, max: 0, read: ({ view }) => voterCountOf(view.quorum) },
+  lostVotes: {
+    min: 0,
+    max: 0,
+    read: ({ view }) => view.quorum.servers.filter((one) => one.hasLostVote === true).length,
+  },
   process: { min: 1, max: 1, read: ({ view }, [host]) => processOf(view, host) },
   zone: {
     min: 1,

@@ -159,6 +159,7 @@ test.each([
 
 test.each([
   [{ stage: 'replicas', quorum: true }, 'controllers'],
+  [{ stage: 'disk', quorum: true }, 'disk'],
   [{ stage: 'cluster', quorum: false }, 'cluster'],
 ] as const)('an earlier release’s link with the look %j opens %s', (look, level) => {
   const encoded = encodeLink({ ...SHARED, look });

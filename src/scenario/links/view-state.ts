@@ -80,3 +80,14 @@ export interface FlowUiState {
   /** Times within the collapsed intervals that the user expanded. */
   readonly unfolded: readonly number[];
 }
+
+/** Returns the level that a UI state opens. Earlier releases wrote `quorum` for cards that no close-up drew. */
+export function openedLevelOf({
+  stage,
+  quorum,
+}: {
+  readonly stage?: Level | undefined;
+  readonly quorum?: boolean | undefined;
+}): Level | undefined {
+  return quorum === true && (stage === undefined || !isCloseUp(stage)) ? 'controllers' : stage;
+}

@@ -34,6 +34,8 @@ export const controllersEn = {
     label: 'Meanwhile',
     works: (keys: readonly string[]) => `Writes and reads: ${partitions(keys)}`,
     fails: (keys: readonly string[]) => `Writes with acks=all: ${partitions(keys)}`,
+    offline: (keys: readonly string[]) => `Any write or read: ${partitions(keys)}`,
+    signs: { good: 'Works', bad: 'Does not work' },
     frozen: 'New topics, leaders and ISRs',
   },
 
@@ -82,8 +84,8 @@ export const controllersEn = {
   records: {
     RegisterBrokerRecord: (id: number) => `Register broker ${id}`,
     UnregisterBrokerRecord: (id: number) => `Unregister broker ${id}`,
-    RegisterControllerRecord: (id: number) => `Register ${id}`,
-    UnregisterControllerRecord: (id: number) => `Unregister ${id}`,
+    RegisterControllerRecord: (id: number) => `Register controller ${id}`,
+    UnregisterControllerRecord: (id: number) => `Unregister controller ${id}`,
     fence: (id: number) => `Fence broker ${id}`,
     unfence: (id: number) => `Unfence broker ${id}`,
     shutDown: (id: number) => `Broker ${id} stops`,

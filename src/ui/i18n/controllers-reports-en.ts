@@ -17,7 +17,7 @@ export const controllersReportsEn = {
   raft: {
     idle: (id: number, needed: number, count: number) => ({
       headline: `Controller ${id} is active, and the others fetch its metadata log.`,
-      detail: `A record is committed once a majority has it, which is any ${needed} of the ${count} voters. Brokers fetch it too, but do not count.`,
+      detail: `A record is committed once a majority has it, which is any ${needed} of the ${count} voters. A broker that only fetches it does not count.`,
     }),
     alone: (id: number) => ({
       headline: `Controller ${id} is the only voter, so it commits each record alone.`,
@@ -137,7 +137,7 @@ export const controllersReportsEn = {
     }),
     electing: (keys: readonly string[]) => ({
       headline: 'ZooKeeper has no leader with a majority yet.',
-      detail: `Its servers vote for the one with the newest transaction. No znode changes meanwhile.${stillWorks(keys)}`,
+      detail: `Each server that notices this votes for the one with the newest transaction. No znode changes meanwhile.${stillWorks(keys)}`,
     }),
     silent: (id: number, isController: boolean) => ({
       headline: `ZooKeeper gets no pings from ${isController ? `the controller, broker ${id}` : `broker ${id}`}.`,
@@ -176,7 +176,7 @@ export const controllersReportsEn = {
       headline: 'The controller writes each changed partition’s state to ZooKeeper.',
       detail: isOfTopic
         ? 'A new partition’s leader is its first live replica.'
-        : 'Dead brokers leave the stored ISR. A partition that lost its leader gets the first live replica that is in that ISR.',
+        : 'Dead brokers leave the stored ISR, but its last member stays. A new leader comes from that ISR, unless the election is unclean.',
     }),
     sending: {
       headline: 'The controller tells the brokers with LeaderAndIsr.',

@@ -15,7 +15,7 @@ export const controllersReportsKo: PanelStrings['controllersReports'] = {
   raft: {
     idle: (id, needed, count) => ({
       headline: koreanText`컨트롤러 ${id}(이)가 액티브이고, 나머지는 그 메타데이터 로그를 가져갑니다.`,
-      detail: `레코드는 과반수, 곧 투표자 ${count}대 중 아무 ${needed}대가 받으면 커밋됩니다. 브로커도 가져가지만 세지 않습니다.`,
+      detail: `레코드는 과반수, 곧 투표자 ${count}대 중 아무 ${needed}대가 받으면 커밋됩니다. 가져가기만 하는 브로커는 세지 않습니다.`,
     }),
     alone: (id) => ({
       headline: koreanText`컨트롤러 ${id}(이)가 유일한 투표자여서 레코드를 혼자 커밋합니다.`,
@@ -132,7 +132,7 @@ export const controllersReportsKo: PanelStrings['controllersReports'] = {
     }),
     electing: (keys) => ({
       headline: '주키퍼에 과반수가 따르는 리더가 아직 없습니다.',
-      detail: `서버들은 가장 최신 트랜잭션을 가진 서버에 투표합니다. 그동안 znode는 바뀌지 않습니다.${stillWorks(keys)}`,
+      detail: `이를 알아챈 서버는 가장 최신 트랜잭션을 가진 서버에 투표합니다. 그동안 znode는 바뀌지 않습니다.${stillWorks(keys)}`,
     }),
     silent: (id, isController) => ({
       headline: `주키퍼가 ${isController ? '컨트롤러인 ' : ''}브로커 ${id}의 핑을 받지 못합니다.`,
@@ -164,7 +164,7 @@ export const controllersReportsKo: PanelStrings['controllersReports'] = {
       headline: '컨트롤러가 바뀐 파티션마다 그 상태를 주키퍼에 씁니다.',
       detail: isOfTopic
         ? '새 파티션의 리더는 살아 있는 첫 번째 복제본입니다.'
-        : '다운된 브로커는 저장된 ISR에서 빠집니다. 리더를 잃은 파티션은 그 ISR에 있는 살아 있는 첫 복제본을 리더로 받습니다.',
+        : '다운된 브로커는 저장된 ISR에서 빠지지만 마지막 한 대는 남습니다. 언클린 선출이 아니면 새 리더는 그 ISR에서 나옵니다.',
     }),
     sending: {
       headline: '컨트롤러가 LeaderAndIsr로 브로커에 알립니다.',

@@ -1,4 +1,5 @@
 import { brokerIdOf } from '../../engine/metadata/hosts.ts';
+import { isServing } from '../../projection/leading-replica.ts';
 import type { EnsembleView } from '../../projection/quorum/ensemble-view.ts';
 import { majorityOf } from '../../projection/quorum/raft-view.ts';
 import { sessionStateOf } from '../../projection/quorum/session-state.ts';
@@ -72,7 +73,9 @@ function electionReports(
   const atUs = deletion?.atUs ?? 0;
   if (controller?.status === 'unaware')
     return [controlStep(texts.won(controller.brokerId, controller.epoch), atUs, ...CONTROLLER_ZNODE)];
-  if (controller !== null || deletion === undefined) return [];
+  // Without a broker that could take over, the cluster's story says what to restart.
+  if (controller !== null || deletion === undefined || !view.brokers.some(({ process }) => isServing(process)))
+    return [];
   const racing = view.brokers.filter(
     ({ brokerId, process }) =>
       process !== 'paused' && brokers.some((one) => one.brokerId === brokerId && one.isClaiming),

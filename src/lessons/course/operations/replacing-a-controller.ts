@@ -33,8 +33,8 @@ export const replacingAController: Lesson = {
   reveals: ['controlPlane', 'quorum'],
   situation: [
     {
-      en: 'The disk of controller 103, a standby, is failing. It holds that controller’s replica of the metadata log, and the vote that it last cast.',
-      ko: '스탠바이인 컨트롤러 103의 디스크가 고장 나기 직전입니다. 이 디스크에는 메타데이터 로그의 복제본이 있고, 마지막으로 누구에게 투표했는지도 적혀 있습니다.',
+      en: 'The disk of controller 103, a standby, is failing. It holds that controller’s replica of the metadata log, and the file in which it records its votes.',
+      ko: '스탠바이인 컨트롤러 103의 디스크가 고장 나기 직전입니다. 이 디스크에는 메타데이터 로그의 복제본과 투표 내용을 기록하는 파일이 있습니다.',
       holds: 'inQuorum() == 3 && controller() != 103',
       at: 'c103',
     },
@@ -116,9 +116,9 @@ export const replacingAController: Lesson = {
     ],
     deadEnds: [
       {
-        en: 'Two voters have lost their disks. The one that is left is no majority, so it cannot commit a change of the voters. Replace one controller at a time.',
-        ko: '투표자 두 대가 디스크를 잃었습니다. 남은 한 대는 과반수가 아니어서 투표자 변경도 커밋할 수 없습니다. 컨트롤러는 한 번에 한 대씩 교체하세요.',
-        when: `count(${REPLACED}) > 0 && count("DiskReplaced host=c101") + count("DiskReplaced host=c102") > 0 && count(${VOTERS}) < 2 && !quorum()`,
+        en: 'The voters that still have their disks are no majority, so they cannot commit a change of the voters. Replace one controller at a time, and remove no healthy one.',
+        ko: '디스크가 남아 있는 투표자가 과반수가 아니어서 투표자 변경도 커밋할 수 없습니다. 컨트롤러는 한 번에 한 대씩 교체하고, 정상인 컨트롤러는 제거하지 마세요.',
+        when: '2 * lostVotes() >= voterCount()',
       },
     ],
   },

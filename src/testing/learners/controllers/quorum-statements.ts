@@ -14,6 +14,10 @@ function areExactly({ oracle }: ControlOracle, drawn: string, holds: (key: strin
         .join() === keys.toSorted().join();
 }
 
+function isOffline({ oracle }: ControlOracle, key: string): boolean {
+  return (oracle.workingLeader(key) ?? null) === null;
+}
+
 /** What Controllers says in both modes while the metadata cannot change. */
 export const QUORUM_STATEMENTS: readonly Statement<ControlOracle>[] = [
   [
@@ -22,6 +26,12 @@ export const QUORUM_STATEMENTS: readonly Statement<ControlOracle>[] = [
   ],
   [
     new RegExp(`Writes with acks=all: ${KEYS}`, 'g'),
-    (control, keys = '') => areExactly(control, keys, (key) => !control.isWritable(key)),
+    (control, keys = '') =>
+      areExactly(control, keys, (key) => !control.isWritable(key)) &&
+      !control.oracle.userPartitions().some(({ key }) => isOffline(control, key)),
+  ],
+  [
+    new RegExp(`Any write or read: ${KEYS}`, 'g'),
+    (control, keys = '') => areExactly(control, keys, (key) => isOffline(control, key)),
   ],
 ];

@@ -39,7 +39,7 @@ const BROKER_CHANGE = 'BrokerRegistrationChangeRecord';
 /** The titles of the rows of a metadata log. */
 export const RECORD_TITLES: readonly Statement<TitledRecords>[] = [
   [/^Register broker (\d+)$/g, are('RegisterBrokerRecord', ({ brokerId }, _, id) => brokerId === +id)],
-  [/^Register (\d+)$/g, are('RegisterControllerRecord', ({ controllerId }, _, id) => controllerId === +id)],
+  [/^Register controller (\d+)$/g, are('RegisterControllerRecord', ({ controllerId }, _, id) => controllerId === +id)],
   [/^Fence broker (\d+)$/g, are(BROKER_CHANGE, ({ brokerId, fenced }, _, id) => brokerId === +id && fenced > 0)],
   [/^Unfence broker (\d+)$/g, are(BROKER_CHANGE, ({ brokerId, fenced }, _, id) => brokerId === +id && fenced < 0)],
   [

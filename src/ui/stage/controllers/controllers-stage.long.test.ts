@@ -81,6 +81,8 @@ describe('with KRaft', () => {
     await page.click('Kill controller 102');
     await page.do({ type: 'killProcess', machine: 'b2' });
     expect(page.texts('.meanwhile .bad')).toContain('Writes with acks=all: orders-0');
+    await page.do({ type: 'killProcess', machine: 'b1' }, { type: 'killProcess', machine: 'b3' });
+    expect(page.texts('.meanwhile .bad')).toContain('Any write or read: orders-0');
   });
 
   test.each([
@@ -154,6 +156,14 @@ describe('with ZooKeeper', () => {
     const page = await ControllersPage.at('noEnsemble');
     expect(page.texts('.ensemble-head p')).toEqual(['No majority, so no writes']);
     expect(page.texts('.meanwhile span')).toEqual(MEANWHILE);
+  });
+
+  test('no watch is said to tell a broker when all are dead', async () => {
+    const page = await ControllersPage.at('sessions');
+    await page.do(...['b1', 'b2', 'b3'].map((machine) => ({ type: 'killProcess', machine }) as const));
+    await page.wait(26_000);
+    expect(page.texts('.znode.deleted').join()).toContain('/controller');
+    expect(page.narrator).not.toContain('A watch tells');
   });
 
   test('a failover with more partitions has more reads and a longer bar', async () => {

@@ -22,7 +22,9 @@ export function ofFocus(
 
 /** Controllers draws no client. With ZooKeeper, it draws the state of the partition in focus. */
 export function controllersStoryWatch(state: PlaygroundState): LevelWatch {
-  const failoversUs = state.uiState.comparesFailovers ? takeoversIn(state.view.events) : [];
+  const failoversUs = state.uiState.comparesFailovers
+    ? takeoversIn(state.view.events, state.status?.served?.historyStartUs)
+    : [];
   return { stage: 'controllers', focus: focusPartition(state)?.key ?? '', topics: [], clients: [], failoversUs };
 }
 

@@ -41,7 +41,9 @@ export function ChangeMetadata() {
 export function ControlLinks({ panel }: { readonly panel: 'metadata' | 'znodes' }) {
   const { store } = usePage().playground;
   const { failovers, all } = usePanelStrings().controllers;
-  const hasFailovers = usePlayground(({ view }) => takeoversIn(view.events).length > 1);
+  const hasFailovers = usePlayground(
+    ({ view, status }) => takeoversIn(view.events, status?.served?.historyStartUs).length > 1,
+  );
   const hasInspector = usePlayground(({ uiState }) => !uiState.isBareEmbed);
   return (
     <span className="control-links">

@@ -8,10 +8,11 @@ export function Meanwhile() {
   const strings = usePanelStrings().controllers.meanwhile;
   const { works, fails } = usePlayground(
     useShallow(({ view }) => {
-      const { writable, failing } = workingPartitionsOf(view);
+      const { writable, failing, offline } = workingPartitionsOf(view);
       return {
         works: writable.length === 0 ? null : strings.works(writable),
-        fails: failing.length === 0 ? null : strings.fails(failing),
+        // There is room only for the worse of the two failures.
+        fails: offline.length > 0 ? strings.offline(offline) : failing.length > 0 ? strings.fails(failing) : null,
       };
     }),
   );
@@ -26,7 +27,9 @@ export function Meanwhile() {
       {items.map(({ text, isGood }) =>
         text === null ? null : (
           <span key={text} className={isGood ? 'good' : 'bad'}>
-            <Icon name={isGood ? 'check' : 'cross'} size={12} />
+            <i role="img" aria-label={strings.signs[isGood ? 'good' : 'bad']}>
+              <Icon name={isGood ? 'check' : 'cross'} size={12} />
+            </i>
             {text}
           </span>
         ),
