@@ -28,6 +28,12 @@ export function reachesController(view: View, broker: BrokerView): boolean {
   return possibleControllers(view).every(({ host }) => !isCut(view.links, broker.host, host));
 }
 
+/** Returns whether a broker's requests to the current or next controller take a delayed link. */
+export function reachesControllerSlowly(view: View, { host: from }: BrokerView): boolean {
+  const controllers = view.run.mode === 'kraft' ? [quorumLeader(view)] : possibleControllers(view);
+  return controllers.some((one) => one !== undefined && isSlow(view, { from, to: one.host }));
+}
+
 /** Returns the controller of a ZooKeeper cluster, or else the brokers that may become it. */
 function possibleControllers(view: View): readonly BrokerView[] {
   const canControl = (broker: BrokerView): boolean =>

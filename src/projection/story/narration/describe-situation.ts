@@ -73,7 +73,7 @@ export function describeSituation(
           : strings[situation.areDown ? 'waitingForDown' : 'waiting'](situation.brokerIds),
         detail:
           situation.isrBlockedBy === null
-            ? strings.waitingDetail
+            ? strings[situation.isShrinkDelayed ? 'shrinkDelayed' : 'waitingDetail']
             : sentences(
                 situation.isrBlockedBy === 'quorum' ? strings.noQuorum : strings.cutFromController(situation.leader),
                 strings.isrFrozen,

@@ -54,6 +54,7 @@ export const situationEn = {
   noReplica: 'No replica is available to take over.',
   cutFromController: (id: number) => `The leader, broker ${id}, cannot reach the controller.`,
   leaderIsolated: (id: number) => `The leader, broker ${id}, is isolated, so new records cannot be committed.`,
+  shrinkDelayed: 'The leader’s link to the controller is delayed, so its request to shrink the ISR can time out.',
   isrFrozen: 'So the leader cannot shrink the ISR.',
   rolledBack: (key: string, count: number) => `${key} lost ${count} committed ${count === 1 ? 'record' : 'records'}.`,
   rolledBackDetail: (before: number, after: number) =>

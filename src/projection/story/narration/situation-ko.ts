@@ -49,6 +49,7 @@ export const situationKo: typeof situationEn = {
   noReplica: '리더를 맡을 수 있는 복제본이 없습니다.',
   cutFromController: (id) => `리더인 ${brokers(id, '(이)가')} 컨트롤러에 연결할 수 없습니다.`,
   leaderIsolated: (id) => `리더인 ${brokers(id, '(이)가')} 격리되어 새 레코드를 커밋할 수 없습니다.`,
+  shrinkDelayed: '리더와 컨트롤러 사이의 링크가 지연되어 ISR을 줄이려는 요청이 타임아웃될 수 있습니다.',
   isrFrozen: '그래서 리더가 ISR을 줄일 수 없습니다.',
   rolledBack: (key, count) => `${key}에서 커밋된 레코드 ${count}개가 유실되었습니다.`,
   rolledBackDetail: (before, after) =>

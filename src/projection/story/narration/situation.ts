@@ -2,6 +2,7 @@ import { partitionOf } from '../../narration/event-subject.ts';
 import type { BrokerView, ElectionEvent, EventView, PartitionView, View } from '../../view.ts';
 import type { WhyQuestion } from '../../why/why-view.ts';
 import { isFault } from '../../event-classes.ts';
+import { reachesControllerSlowly } from '../../diagnosis/reachability.ts';
 import { isDown } from '../../leading-replica.ts';
 import {
   diagnosisOf,
@@ -51,6 +52,7 @@ export type Situation =
       readonly isLeaderIsolated: boolean;
       readonly leader: number;
       readonly isrBlockedBy: Availability['isrBlockedBy'];
+      readonly isShrinkDelayed: boolean;
     }
   | { readonly kind: 'notifying'; readonly key: string; readonly brokerId: number }
   | { readonly kind: 'catchingUp' | 'rejoined'; readonly key: string; readonly brokerId: number; readonly atUs: number }
@@ -142,6 +144,7 @@ export function situationOf(input: SituationInput): Situation {
       leader,
       brokerIds,
       isrBlockedBy,
+      isShrinkDelayed: view.brokers.some((one) => one.brokerId === leader && reachesControllerSlowly(view, one)),
       areDown: downAmong(view, brokerIds).length === brokerIds.length,
       isLeaderIsolated:
         (isrBlockedBy === 'controllerLink' ||
