@@ -142,11 +142,14 @@ class Learner {
   private async perform(action: Action, prng: Prng): Promise<void> {
     const { session, playground } = this.page;
     const before = session.shown.line.world.commands.at(-1);
+    const startUs = session.nowUs;
     await action.perform(prng);
     const issued = session.shown.line.world.commands.at(-1);
     if (issued !== before) session.advance(1);
     await this.look();
-    if (issued !== undefined && issued !== before && isAction(issued)) checkAcknowledged(this.page, action.id);
+    // A command that is rejected in the past leaves an earlier one as the last.
+    if (issued !== undefined && issued !== before && issued.atUs >= startUs && isAction(issued))
+      checkAcknowledged(this.page, action.id);
     if (playground.store.getState().why === null) return;
     check(this.screen.why.includes('|'), 'Why? has an answer', `${action.id}: ${this.screen.why}`);
     await this.readKorean();

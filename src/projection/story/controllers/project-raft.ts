@@ -133,7 +133,8 @@ function controllerOf(runner: Runner, image: MetadataImage): Controller | null {
 /** An election timeout is random, and at most twice the configured one. */
 function timerOf(raft: RaftState): RaftNodeView['timer'] {
   const { role, deadlineUs, config } = raft;
-  if (role.name === 'Leader' || !isRaftVoter(raft) || deadlineUs === Infinity) return null;
+  // A voter that is shutting down starts no election.
+  if (role.name === 'Leader' || !isRaftVoter(raft) || raft.shuttingDown || deadlineUs === Infinity) return null;
   return {
     atUs: deadlineUs,
     timeoutMs: role.name === 'Follower' ? config.fetchTimeoutMs : 2 * config.electionTimeoutMs,

@@ -174,7 +174,7 @@ export const ENSEMBLE_STATEMENTS: readonly Statement<EnsembleOracle>[] = [
     },
   ],
   [
-    /The controller writes each changed partition’s state to ZooKeeper\. ?(A new partition)?/g,
+    /The controller writes each changed partition’s state to ZooKeeper\.([^|]*A new partition)?/g,
     (ensemble, isOfTopic) =>
       isActive(ensemble) &&
       (isOfTopic === undefined ? ['BrokerChange', 'Elect', 'ControllerChange'] : ['TopicChange']).includes(
