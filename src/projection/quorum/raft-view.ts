@@ -43,7 +43,7 @@ export interface RaftNodeView extends MetadataLogTail {
   readonly highWatermark: Offset;
   /** The first offset whose record the newest log has replaced, or null. */
   readonly divergedFrom: Offset | null;
-  /** The first offset whose record may have been replaced, because the newest log has only a snapshot to compare it with. */
+  /** The first offset whose record has an unknown fate, because a snapshot or a lost disk has taken what to compare it with. */
   readonly unknownFrom: Offset | null;
   /** The records that it last removed in this story. */
   readonly truncation: (OffsetRange & { readonly atUs: InstantUs }) | null;

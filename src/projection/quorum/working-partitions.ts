@@ -6,10 +6,10 @@ import type { MetadataView, PartitionKey, PartitionView, View } from '../view.ts
 /** A `failing` partition can be read, but acknowledges no write with acks=all. An `offline` one has no working leader. */
 type Service = 'writable' | 'failing' | 'offline';
 
-/** Returns the user's partitions by what they can still do. */
+/** Returns the user's partitions by what they can still do, without those that are still being created. */
 export function workingPartitionsOf(view: View): Readonly<Record<Service, readonly PartitionKey[]>> {
   const keys: Record<Service, PartitionKey[]> = { writable: [], failing: [], offline: [] };
-  for (const row of shownPartitions(view.partitions, null)) {
+  for (const row of shownPartitions(view.partitions, null).filter(({ leader }) => leader !== null)) {
     const isOffline = diagnosisOf(row, view).kind === 'unavailable';
     keys[isOffline ? 'offline' : isWritable(view, row) ? 'writable' : 'failing'].push(row.key);
   }

@@ -3,7 +3,14 @@ import { decodeMetadataBatch } from '../../../engine/control-plane/kraft/records
 import type { InstantUs } from '../../../engine/kernel/units.ts';
 import { batchesBetween } from '../../../engine/log/read.ts';
 import type { KRaftServerState } from '../../../engine/process/kraft/kraft-state.ts';
-import { majorityOf, WON_US, type Ballot, type CandidateView, type ElectionView } from '../../quorum/raft-view.ts';
+import {
+  majorityOf,
+  WON_US,
+  type Ballot,
+  type CandidateView,
+  type ElectionView,
+  type RaftNodeView,
+} from '../../quorum/raft-view.ts';
 import type { RaftHistory } from './raft-history.ts';
 
 /** The result of an election stays for this long, although a controller that missed it may still ask for pre-votes. */
@@ -12,6 +19,8 @@ const RESULT_US = 10_000_000;
 export interface ElectionInput {
   /** The controllers whose processes run, and are not paused. */
   readonly running: readonly KRaftServerState[];
+  /** All controllers. A vote can still arrive from one that was paused or killed after it had voted. */
+  readonly nodes: readonly Pick<RaftNodeView, 'id' | 'epoch' | 'votedFor'>[];
   readonly leader: KRaftServerState | null;
   readonly history: RaftHistory;
   readonly nowUs: InstantUs;
@@ -67,11 +76,12 @@ function roundInProgress(nominees: readonly Nominee[], input: ElectionInput): El
 }
 
 /** Returns whether a candidate has been rejected, and the running voters that have yet to answer are too few. */
-function hasLost({ raft }: Nominee, { running }: ElectionInput): boolean {
+function hasLost({ raft, config: own }: Nominee, { running, nodes }: ElectionInput): boolean {
   const voters = votersOf(raft);
   const possible = voters.filter(
     ({ id }) =>
       raft.role.granted.includes(id) ||
+      nodes.some((node) => node.id === id && node.epoch === raft.epoch && node.votedFor === own.nodeId) ||
       (!raft.role.rejected.includes(id) && running.some(({ config }) => config.nodeId === id)),
   );
   return raft.role.rejected.length > 0 && possible.length < majorityOf(voters.length);

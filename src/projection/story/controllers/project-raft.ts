@@ -55,6 +55,8 @@ export function projectRaft(world: World, history: RaftHistory): RaftView {
   const servers = kraftServersOf(world);
   const highWatermark = highWatermarkOf(world, newest, history);
   const running = controllers.flatMap(({ server, isPaused }) => (server === null || isPaused ? [] : [server]));
+  // A record that was committed with the help of a lost disk may or may not survive the next election.
+  const doubtfulFrom = leader === null && mayHaveLostCommits(world) ? highWatermark : null;
   return {
     mode: 'kraft',
     nodes: controllers.map(({ node, log }) => {
@@ -64,7 +66,7 @@ export function projectRaft(world: World, history: RaftHistory): RaftView {
       return {
         ...node,
         divergedFrom: isDecided ? divergedFrom : null,
-        unknownFrom: isComparable(log, newest.log) ? null : Math.max(node.snapshotOffset, node.highWatermark),
+        unknownFrom: isComparable(log, newest.log) ? doubtfulFrom : Math.max(node.snapshotOffset, node.highWatermark),
         truncation: history.truncations.get(node.host) ?? null,
       };
     }),
@@ -73,7 +75,13 @@ export function projectRaft(world: World, history: RaftHistory): RaftView {
     highWatermark,
     rise: history.highWatermark === highWatermark ? history.rise : null,
     posts: leader === null ? [] : postsOf(leader.raft),
-    election: projectElection({ running, leader, history, nowUs: world.nowUs }),
+    election: projectElection({
+      running,
+      nodes: controllers.map(({ node }) => node),
+      leader,
+      history,
+      nowUs: world.nowUs,
+    }),
     change: changeOf(newest.log, highWatermark ?? (role?.name === 'Leader' ? role.epochStartOffset : null), history),
     mine: mineOf(controllers, history),
     forwarded: forwardedOf(servers),

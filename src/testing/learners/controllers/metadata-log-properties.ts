@@ -84,7 +84,8 @@ function checkRows(card: Element, raft: RaftOracle, knownEnd: number | null): vo
       // A log cannot be compared with a snapshot that has replaced this offset, or the one at which the logs diverged.
       const offset = Math.min(from, raft.divergenceOf(log));
       const isCompacted = raft.snapshots().some(({ nodeId, endOffset }) => nodeId !== id && endOffset > offset);
-      check((knownEnd ?? -1) < 0 || isCompacted, 'a row says whether it is committed', place);
+      const isInDoubt = raft.hasLostDisk && raft.leaderId === null;
+      check((knownEnd ?? -1) < 0 || isCompacted || isInDoubt, 'a row says whether it is committed', place);
     }
     nextOffset = end;
   }

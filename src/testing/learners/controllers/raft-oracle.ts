@@ -24,6 +24,7 @@ export class RaftOracle extends ControlOracle {
   readonly committed: MetadataBatch[] = [];
   /** Whether a controller has removed a committed record although no disk was lost. */
   hasTruncatedCommit = false;
+  hasLostDisk = false;
   /** The latest election, whether or not its winner still leads. */
   readonly lastElection: TracedEvent<'RaftRoleChanged'> | undefined;
   readonly roleChanges = this.events('RaftRoleChanged');
@@ -33,7 +34,6 @@ export class RaftOracle extends ControlOracle {
   private readonly logs = new Map<number, MetadataBatch[]>();
   private readonly replayedEnds = new Map<number, number>();
   private winnerId = -1;
-  private hasLostDisk = false;
 
   constructor(oracle: Oracle, recording: ControlRecording) {
     super(oracle, recording);

@@ -53,7 +53,8 @@ export const ROLE_STATEMENTS: readonly Statement<ShownController>[] = [
     /Fetch timeout: (\d+) s|(\d+) s left/g,
     ({ raft, id }, long, short) =>
       !raft.fetchesFrom(id, raft.role(id)?.leaderId ?? id) &&
-      Math.ceil(((raft.server(id)?.raft.deadlineUs ?? NaN) - raft.nowUs) / 1e6) === Number(long ?? short),
+      // A voter that waits for a flush acts on its timeout only afterwards.
+      Math.max(0, Math.ceil(((raft.server(id)?.raft.deadlineUs ?? NaN) - raft.nowUs) / 1e6)) === Number(long ?? short),
   ],
   [/\|paused\|/g, ({ raft, id }) => raft.oracle.status(id) === 'paused'],
   [/\|empty disk\|/g, ({ raft, id }) => raft.log(id).length === 0],
