@@ -67,7 +67,13 @@ export function FaultBadge({ links, hasText = true, style }: BadgeProps) {
       style={style}
     >
       {links.length === 1 ? (
-        <button type="button" aria-label={first.text} title={first.text} aria-haspopup="menu" onClick={first.press}>
+        <button
+          type="button"
+          aria-label={hasText && !first.text.includes(text) ? `${text}: ${first.text}` : first.text}
+          title={first.text}
+          aria-haspopup="menu"
+          onClick={first.press}
+        >
           {face}
         </button>
       ) : (

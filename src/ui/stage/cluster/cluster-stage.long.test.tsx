@@ -89,7 +89,7 @@ test('faulty links are drawn up to three, then counted, and a split of neighbour
   await send(cut('b1', 'b2'), { type: 'cutLink', from: 'b4', to: 'b3', oneWay: true }, cut('producer-2', 'b1'));
   await play(10);
   expect(text('[aria-label=producer-2] .fault-badge')).toBe('Link cut');
-  await click('[aria-label="Link cut from broker 4 to broker 3"]');
+  await click('[aria-label="Cut one way: Link cut from broker 4 to broker 3"]');
   expect(store.getState().uiState.menu).toMatchObject({ kind: 'link', host: 'b3', peer: 'b4' });
   await send(cut('b1', 'b4'), cut('b3', 'b2'));
   await play(10);

@@ -36,6 +36,13 @@ function reveal(area: HTMLElement | null, name: string | null): void {
     if (list === null) continue;
     const [inner, outer] = [card.getBoundingClientRect(), list.getBoundingClientRect()];
     const covered = list.querySelector('.current-message')?.clientHeight ?? 0;
-    list.scrollTop += Math.min(inner.top - outer.top, Math.max(0, inner.bottom - outer.bottom + covered));
+    const needed = inner.bottom - outer.bottom + covered;
+    // A list of its own scrolls by whole cards, so that its upper edge cuts no text.
+    const tops = list.matches('[data-scrolls]')
+      ? [...list.querySelectorAll('.simple-card, [data-link-end]')].map(
+          (one) => one.getBoundingClientRect().top - outer.top,
+        )
+      : [needed];
+    list.scrollTop += Math.min(inner.top - outer.top, ...(needed > 0 ? tops.filter((top) => top >= needed) : [0]));
   }
 }
