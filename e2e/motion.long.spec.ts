@@ -46,7 +46,9 @@ test(
     await holdMachines(page);
     for (const lesson of ['two-replicas', 'one-record', 'nearest-follower']) {
       await loadPage(page, `/#/1/lesson/${lesson}`);
-      await expect(page.locator('.stage-frame[aria-busy=false] .story-messages')).toBeAttached();
+      await expect(
+        page.locator('.stage-frame[aria-busy=false] :is(.story-messages, .failover-comparison)'),
+      ).toBeAttached();
       await toPrediction(page);
       await expect(page.locator('.stage-frame')).toContainText('takes writes');
       await expect.poll(() => storyProblems(page)).toEqual([]);
@@ -54,7 +56,7 @@ test(
   },
 );
 
-/** Set `HIGHWATER_LEARNERS` to a range such as `1..200` for a larger sample, and pass `--timeout 0`. */
+/** Set `HIGHWATER_LEARNERS` to seeds such as `1..200` or `7 15` for a larger sample, and pass `--timeout 0`. */
 test(
   "the busiest moments of random learners' visits fit on a laptop's screen",
   { tag: '@sweep-only' },
@@ -62,7 +64,11 @@ test(
     test.slow();
     // Seed 4 visits a share group, and seed 5 Cluster.
     const seeds = process.env['HIGHWATER_LEARNERS'] ?? '1..8';
-    const { stdout } = await promisify(execFile)(process.execPath, ['scripts/test-learners.mjs', '--links', seeds]);
+    const { stdout } = await promisify(execFile)(process.execPath, [
+      'scripts/test-learners.mjs',
+      '--links',
+      ...seeds.split(' '),
+    ]);
     const links = stdout.trim().split('\n');
     expect(links[0]).toContain('#/1/');
     let clusterCount = 0;
@@ -70,7 +76,9 @@ test(
     for (const link of links) {
       await loadPage(page, `/?paused${link}`);
       await expect(playhead(page)).toHaveText(/[1-9]/);
-      await expect(page.locator('.stage-frame[aria-busy=false] .story-messages')).toBeAttached();
+      await expect(
+        page.locator('.stage-frame[aria-busy=false] :is(.story-messages, .failover-comparison)'),
+      ).toBeAttached();
       await waitForFrames(page, 4);
       await expectNoProblems(() => storyProblems(page), { message: link, settleMs: 15_000 });
       expect.soft(await findings(page, '.stage-frame'), link).toEqual([]);

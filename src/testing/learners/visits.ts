@@ -62,7 +62,16 @@ const MAX_WAITS_MS = [1, 1, 1000, 1000, 3000, 3000, 10_000, 16_000];
 
 /** Returns the kind of a seed in a mixed sample. The cycle has an odd length, so that every kind meets both modes. */
 export function visitKindOf(seed: number): VisitKind {
-  const cycle = ['replicas', 'partitions', 'zones', 'partitions', 'share', 'cluster', 'cluster'] as const;
+  const cycle = [
+    'replicas',
+    'partitions',
+    'zones',
+    'partitions',
+    'share',
+    'cluster',
+    'cluster',
+    'controllers',
+  ] as const;
   return required(cycle[seed % cycle.length], 'a kind of visit');
 }
 

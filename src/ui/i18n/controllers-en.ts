@@ -112,7 +112,7 @@ export const controllersEn = {
     others: (count: number) => `The row has ${counted(count, 'more record')} of this type.`,
     committed: 'Committed.',
     uncommitted: 'Not committed yet.',
-    diverged: 'The newest log has another record at this offset.',
+    diverged: 'The newest log does not have this record.',
   },
   posts: {
     caption: 'Its view of each log',

@@ -92,7 +92,7 @@ export const controllersKo: PanelStrings['controllers'] = {
     others: (count) => `같은 종류가 ${countText(count)}개 더 있습니다.`,
     committed: '커밋되었습니다.',
     uncommitted: '아직 커밋 전입니다.',
-    diverged: '가장 최신인 로그에는 이 오프셋에 다른 레코드가 있습니다.',
+    diverged: '가장 최신인 로그에는 이 레코드가 없습니다.',
   },
   posts: {
     caption: '액티브가 아는 각 로그의 끝',

@@ -215,8 +215,7 @@ function checkRecordLine(scene: Element, raft: RaftOracle): void {
   if (offset === undefined) return;
   const isTrueOf = (log: TracedLog): boolean => {
     if (recordsOf(log)[+offset]?.type !== type) return false;
-    if (text.includes('another record at this offset'))
-      return log[+offset] !== (raft.newestLog[+offset] ?? log[+offset]);
+    if (text.includes('does not have this record')) return log[+offset] !== raft.newestLog[+offset];
     if (text.includes('Committed.')) return raft.isCommitted(log, +offset);
     return !text.includes('Not committed') || !raft.isCommitted(log, +offset) || type === 'NoOpRecord';
   };

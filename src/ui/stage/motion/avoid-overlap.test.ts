@@ -19,3 +19,8 @@ test('a label in its own row stays there', () => {
   const label = { at: { x: 100, y: 28 }, width: 120, height: 24 };
   expect(clearOf(label, [{ ...label, at: { x: 100, y: 0 } }])).toEqual(label.at);
 });
+
+test('a label at the top of the stage gives way downwards', () => {
+  const label = { at: { x: 100, y: 32 }, width: 80, height: 24 };
+  expect(clearOf(label, [{ ...label, at: { x: 100, y: 33 } }]).y).toBeGreaterThan(33);
+});

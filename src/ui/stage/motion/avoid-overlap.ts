@@ -22,8 +22,11 @@ export function clearOf(label: LabelBox, others: readonly LabelBox[], side?: 'ab
     ((label.height + other.height) / 2 + GAP) * clamp(1 - gapX(label, other) / APPROACH, 0, 1);
   const isFree = (y: number): boolean => near.every((other) => Math.abs(y - other.at.y) >= reach(other) - 0.01);
   const { x, y: own } = label.at;
+  // A label that may go either way does not leave the stage at its top.
+  const isAllowed = (place: number): boolean =>
+    side === 'above' ? place <= own : place >= (side === 'below' ? own : Math.min(own, label.height / 2));
   const [y = own] = [own, ...near.flatMap((other) => [other.at.y - reach(other), other.at.y + reach(other)])]
-    .filter((place) => isFree(place) && (side === undefined || (side === 'above' ? place <= own : place >= own)))
+    .filter((place) => isFree(place) && isAllowed(place))
     .sort((a, b) => Math.abs(a - own) - Math.abs(b - own));
   return { x, y };
 }
