@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { diskFrameLink, producerFrameLink, sceneLink } from './bundled.ts';
+import { controllersFrameLink, diskFrameLink, producerFrameLink, sceneLink } from './bundled.ts';
 import { toPrediction } from './page-actions.ts';
 import { DEFAULT_CLUSTER, failover, healthy, lostRecord, processedTwice, rebalancing } from './scenes.ts';
 import { spreadCutLink, spreadFailover, spreadOverZones } from './spread-links.ts';
@@ -130,6 +130,18 @@ export const SCREENSHOT_SCENES: readonly ScreenshotScene[] = [
     screenshot: 'en-light-desk',
     link: () => producerFrameLink('duplicate'),
     filled: '.verdict.duplicate',
+  },
+  {
+    name: 'controllers-majority',
+    screenshot: 'en-light-desk',
+    link: () => controllersFrameLink('uncommitted'),
+    filled: '.metadata-row.mine',
+  },
+  {
+    name: 'controllers-watch',
+    screenshot: 'ko-dark-desk',
+    link: () => controllersFrameLink('watch'),
+    filled: '.znode.deleted',
   },
   {
     name: 'disk-lookup',
