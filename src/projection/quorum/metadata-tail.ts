@@ -116,7 +116,7 @@ const runsOf = memoize((batch: Uint8Array): readonly Run[] => {
   });
 });
 
-/** A record of the user's own topic stands for a run, if it has one. */
+/** A run is named after a record of the user's own topic, if it has one. */
 function groupOf({ records, ...run }: Run, names: ReadonlyMap<string, string>): RecordGroup {
   const own = records.findIndex((record) => topicOf(record, names)?.startsWith('__') === false);
   const record = records[own] ?? records[0];
@@ -124,7 +124,7 @@ function groupOf({ records, ...run }: Run, names: ReadonlyMap<string, string>): 
 }
 
 /** Returns the item whose record says most about them all, such as the fencing that comes with many new leaders. */
-export function mostTelling<Item>(
+export function mostSignificant<Item>(
   items: readonly Item[],
   typeOf: (item: Item) => MetadataRecord['type'],
 ): Item | undefined {

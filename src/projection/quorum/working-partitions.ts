@@ -16,7 +16,7 @@ export function workingPartitionsOf(view: View): Readonly<Record<Service, readon
   return keys;
 }
 
-/** A restarted member of the ISR fetches nothing until a controller has told it who the leader is. */
+/** A restarted member of the ISR fetches nothing until it has received the leader's id from a controller. */
 function isWritable(view: View, partition: PartitionView): boolean {
   const { key, isr, leader } = partition;
   const diagnosis = diagnosisOf(partition, view);

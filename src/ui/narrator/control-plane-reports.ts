@@ -30,6 +30,6 @@ export function controlState(text: ReportText, ...about: About): CloseUpReport {
 }
 
 /** Returns a report on a quorum that has no majority or no leader. */
-export function quorumTrouble(text: ReportText, ...about: About): CloseUpReport {
+export function quorumOutage(text: ReportText, ...about: About): CloseUpReport {
   return { ...controlEvent(text, 0, ...about), question: { kind: 'quorum' } };
 }

@@ -12,7 +12,7 @@ import { hasQuorum, type BrokerView, type PartitionView, type View } from '../..
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { controlMessageOf } from '../stage/controllers/parts/control-label.ts';
 import type { CloseUpReport } from './close-up-report.ts';
-import { controlEvent, controlState, controlStep, quorumTrouble } from './control-plane-reports.ts';
+import { controlEvent, controlState, controlStep, quorumOutage } from './control-plane-reports.ts';
 
 type Texts = PanelDictionary['controllersReports']['zookeeper'];
 
@@ -40,7 +40,7 @@ export function ensembleReports(shown: Shown, ensemble: EnsembleView, texts: Tex
     const text = canElectQuorumLeader(view)
       ? texts.electing(writable)
       : texts.noMajority(majorityOf(count), count, writable);
-    return [quorumTrouble(text, 'ensemble')];
+    return [quorumOutage(text, 'ensemble')];
   }
   return [
     ...rejectionReports(shown, texts),

@@ -9,7 +9,7 @@ import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 import { machineName } from '../menus/menu-entries.ts';
 import { recordTitle } from '../stage/controllers/raft/record-title.ts';
 import type { CloseUpReport } from './close-up-report.ts';
-import { controlEvent, controlState, controlStep, quorumTrouble } from './control-plane-reports.ts';
+import { controlEvent, controlState, controlStep, quorumOutage } from './control-plane-reports.ts';
 
 /** A commit has the headline for this long. So has a truncation or a snapshot, and then as long again unless more happens. */
 const SHOWN_US = 4_000_000;
@@ -47,11 +47,7 @@ function electionReports({ view, raft, texts, voterCount }: Context): readonly C
   const { writable } = workingPartitionsOf(view);
   if (!canElectQuorumLeader(view))
     return [
-      quorumTrouble(
-        texts.noMajority(majorityOf(voterCount), voterCount, writable),
-        'metadataHighWatermark',
-        'election',
-      ),
+      quorumOutage(texts.noMajority(majorityOf(voterCount), voterCount, writable), 'metadataHighWatermark', 'election'),
     ];
   if (election !== null && election.stage !== 'won') {
     const ids = election.candidates.map(({ id }) => id);
@@ -64,7 +60,7 @@ function electionReports({ view, raft, texts, voterCount }: Context): readonly C
   );
   if (silent !== undefined && !nodes.some((node) => node.timer !== null && isFetching(view, raft, node)))
     return [controlStep(texts.cannotFetch(silent.leaderId), 0, 'election')];
-  return raft.leaderId === null ? [quorumTrouble(texts.noLeader(writable), 'election')] : [];
+  return raft.leaderId === null ? [quorumOutage(texts.noLeader(writable), 'election')] : [];
 }
 
 function repairReports({ view, raft: { nodes, fetchedSnapshot }, strings, texts }: Context): readonly CloseUpReport[] {

@@ -6,7 +6,7 @@ import { batchError } from '../../../engine/protocol/record-batch.ts';
 import type { RequestFrame, ResponseFrame, ResponseFrameOf, WireMessage } from '../../../engine/protocol/wire.ts';
 import { isMetadataFetch } from '../../metadata-fetch.ts';
 import type { ControlMessage } from '../../quorum/control-message.ts';
-import { mostTelling } from '../../quorum/metadata-tail.ts';
+import { mostSignificant } from '../../quorum/metadata-tail.ts';
 
 const NAMED: ControlMessage = { type: 'named' };
 
@@ -22,7 +22,7 @@ export function describeRaftMessage(message: WireMessage): ControlMessage | null
   return message.kind === 'request' ? describeRequest(message) : describeResponse(message);
 }
 
-/** A broker that is also the active controller forwards a change to itself, so the client's own request stands for that. */
+/** A broker that is also the active controller forwards a change to itself, so the client's own request is drawn instead. */
 export function describeAdminMessage(message: WireMessage, server: Runner | undefined): ControlMessage | null {
   const process = server?.state.process.state;
   if (process?.kind !== 'kraft') return null;
@@ -107,7 +107,7 @@ function describeFetched({ body }: ResponseFrameOf<'Fetch'>): ControlMessage | n
       return { type: 'diverged', epoch: divergingEpoch.epoch, offset: divergingEpoch.endOffset };
     const batches = (partition.records ?? []).filter((batch) => batchError(batch) === null).map(decodeMetadataBatch);
     const newest = batches.findLast(({ records }) => records.some(({ type }) => type !== 'NoOpRecord')) ?? batches[0];
-    const record = mostTelling(newest?.records ?? [], ({ type }) => type)?.type;
+    const record = mostSignificant(newest?.records ?? [], ({ type }) => type)?.type;
     return record === undefined
       ? { type: 'highWatermark', offset: highWatermark }
       : { type: 'fetched', from: batches[0]?.baseOffset ?? 0, end: batches.at(-1)?.endOffset ?? 0, record };

@@ -25,7 +25,7 @@ import {
   divergenceOf,
   hasOtherBatch,
   isComparable,
-  mostTelling,
+  mostSignificant,
   runningLogOf,
   storedLogOf,
   type ComparableLog,
@@ -185,7 +185,7 @@ function changeOf(
   const isCommitted = end <= highWatermark;
   if (isCommitted && committedUs === null) return null;
   const batch = changes.filter((group) => group.batchOffset === batchOffset);
-  const group = mostTelling(batch, ({ record }) => record.type) ?? last;
+  const group = mostSignificant(batch, ({ record }) => record.type) ?? last;
   return { from: batchOffset, end, group, appendedUs: appendedUs ?? 0, isCommitted, committedUs };
 }
 

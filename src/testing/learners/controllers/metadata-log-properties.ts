@@ -153,7 +153,7 @@ function checkMarks(card: Element, raft: RaftOracle, highWatermark: number | nul
   }
 }
 
-/** The leader knows of each voter's log what the latest valid Fetch request of its epoch has told it. */
+/** The leader takes each voter's log end offset from its latest valid Fetch request in this epoch. */
 function checkPosts(card: Element, raft: RaftOracle): void {
   const id = numberAt(card, 'data-controller');
   const posts = all(card, '[data-post]');

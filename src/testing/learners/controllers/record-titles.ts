@@ -3,7 +3,7 @@ import { numbersIn, type Statement } from '../statements.ts';
 import { countIn } from './drawn.ts';
 import type { RaftOracle } from './raft-oracle.ts';
 
-/** The records that one title stands for. */
+/** The records that one title describes. */
 export interface TitledRecords {
   readonly raft: RaftOracle;
   readonly records: readonly MetadataRecord[];

@@ -1,28 +1,23 @@
-import { onTestFinished } from 'vitest';
 import { applySharedUiState } from '../../../app/sharing/shared-ui-state.ts';
-import { required } from '../../../engine/kernel/assert.ts';
 import type { Command } from '../../../engine/world/command.ts';
 import { EvaluatedRun } from '../../../runtime/expressions/evaluated-run.ts';
 import { scenarioOfRun } from '../../../scenario/links/exported-scenario.ts';
 import { decodeLink } from '../../../scenario/links/link.ts';
 import { controllersFrameLink, type ControllersFrameName } from '../../../testing/controllers-frames.ts';
 import { checkControllers } from '../../../testing/learners/controllers/controllers-properties.ts';
-import { LearnerPage } from '../../../testing/learners/learner-page.test-support.tsx';
 import { LearnerSession } from '../../../testing/learners/learner-session.ts';
 import { readScreen } from '../../../testing/learners/screen.ts';
 import { checkStory, checkStoryIsPure } from '../../../testing/learners/story-properties.ts';
+import { CloseUpPage } from '../close-up-page.test-support.ts';
 
 /** This is shorter than any trip of a message. */
 const STEP_MS = 80;
 const MAX_WAIT_MS = 60_000;
 
 /** The inside of the control plane. Every frame that it draws is compared with the engine. */
-export class ControllersPage {
-  readonly page: LearnerPage;
-
+export class ControllersPage extends CloseUpPage {
   private constructor(run: EvaluatedRun) {
-    this.page = new LearnerPage(new LearnerSession(run.shown), undefined, 1366);
-    onTestFinished(() => this.page.close());
+    super(new LearnerSession(run.shown));
   }
 
   static async at(frame: ControllersFrameName, stage = 'controllers'): Promise<ControllersPage> {
@@ -62,28 +57,7 @@ export class ControllersPage {
     return seen.map((texts) => [...texts]);
   }
 
-  /** Clicks a button of the page, or an entry of an open menu. */
-  async click(name: string): Promise<void> {
-    const button = this.all('button').find((one) => (one.getAttribute('aria-label') ?? one.textContent) === name);
-    required(button, `a button named ${name}`).click();
-    await this.wait(1);
-    await this.wait(1);
-  }
-
-  /** A menu opens outside the page's container. */
-  all(selector: string): HTMLElement[] {
-    return [this.page.container, document.body].flatMap((root) => [...root.querySelectorAll<HTMLElement>(selector)]);
-  }
-
-  texts(selector: string): string[] {
-    return this.all(selector).map(({ textContent }) => textContent.replaceAll(/\s/g, ' '));
-  }
-
   get ballots(): string[] {
     return this.all('[data-ballot]').map(({ dataset }) => dataset['ballot'] ?? '');
-  }
-
-  get narrator(): string {
-    return this.texts('.narrator :is(h1, p)').join(' ');
   }
 }

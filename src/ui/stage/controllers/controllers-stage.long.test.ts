@@ -158,7 +158,7 @@ describe('with ZooKeeper', () => {
     expect(page.texts('.meanwhile span')).toEqual(MEANWHILE);
   });
 
-  test('no watch is said to tell a broker when all are dead', async () => {
+  test('the narrator reports no watch notification when all brokers are dead', async () => {
     const page = await ControllersPage.at('sessions');
     await page.do(...['b1', 'b2', 'b3'].map((machine) => ({ type: 'killProcess', machine }) as const));
     await page.wait(26_000);

@@ -1,27 +1,23 @@
-import { onTestFinished } from 'vitest';
 import { showLevel } from '../../../app/store/levels.ts';
 import { required } from '../../../engine/kernel/assert.ts';
 import type { Command } from '../../../engine/world/command.ts';
 import type { ClusterMode } from '../../../engine/world/scenario.ts';
 import type { SenderView } from '../../../projection/producer/sender-view.ts';
 import { bootedRun, type ClusterName } from '../../../testing/learners/clusters.ts';
-import { LearnerPage } from '../../../testing/learners/learner-page.test-support.tsx';
 import { LearnerSession } from '../../../testing/learners/learner-session.ts';
 import { Oracle } from '../../../testing/learners/oracle.ts';
 import { checkProducer } from '../../../testing/learners/producer-properties.ts';
 import { readScreen } from '../../../testing/learners/screen.ts';
 import { checkStory, checkStoryIsPure } from '../../../testing/learners/story-properties.ts';
+import { CloseUpPage } from '../close-up-page.test-support.ts';
 
 const MAX_WAIT_MS = 150_000;
 const client = 'producer-1';
 
 /** The inside of a producer. Every frame that it draws is compared with the engine. */
-export class ProducerPage {
-  readonly page: LearnerPage;
-
+export class ProducerPage extends CloseUpPage {
   private constructor(cluster: ClusterName, mode: ClusterMode) {
-    this.page = new LearnerPage(new LearnerSession(bootedRun(cluster, mode).shown), undefined, 1366);
-    onTestFinished(() => this.page.close());
+    super(new LearnerSession(bootedRun(cluster, mode).shown));
   }
 
   static async open(cluster: ClusterName = 'default', mode: ClusterMode = 'kraft'): Promise<ProducerPage> {
@@ -86,26 +82,5 @@ export class ProducerPage {
       session.advance(50);
     }
     await this.draw();
-  }
-
-  /** Clicks a button of the page, or of an open form. */
-  async click(name: string): Promise<void> {
-    const button = this.all('button').find((one) => (one.getAttribute('aria-label') ?? one.textContent) === name);
-    required(button, `a button named ${name}`).click();
-    await this.wait(1);
-    await this.wait(1);
-  }
-
-  /** A form opens outside the page's container. */
-  all(selector: string): HTMLElement[] {
-    return [this.page.container, document.body].flatMap((root) => [...root.querySelectorAll<HTMLElement>(selector)]);
-  }
-
-  texts(selector: string): string[] {
-    return this.all(selector).map(({ textContent }) => textContent.replaceAll(/\s/g, ' '));
-  }
-
-  get narrator(): string {
-    return this.texts('.narrator :is(h1, p)').join(' ');
   }
 }

@@ -83,7 +83,7 @@ function Observer({ broker, highWatermark, changeEnd }: ObserverProps & { readon
   const offset = registration?.metadataOffset ?? null;
   const isBehind = offset !== null && (registration?.isStale === true || offset + 1 < changeEnd);
   const behindCount = isBehind ? (highWatermark ?? 0) - 1 - offset : 0;
-  const trouble = [
+  const warnings = [
     behindCount > 0 ? controllers.marks.behind(behindCount) : null,
     secondsLeft !== null
       ? strings.fencedIn(secondsLeft)
@@ -103,7 +103,7 @@ function Observer({ broker, highWatermark, changeEnd }: ObserverProps & { readon
           </>
         )}
       </p>
-      <p className="trouble">{trouble.join(' · ')}</p>
+      <p className="observer-status">{warnings.join(' · ')}</p>
     </div>
   );
 }

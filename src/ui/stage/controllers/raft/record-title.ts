@@ -7,7 +7,7 @@ type Strings = PanelDictionary['controllers']['records'];
 export function recordTitle(strings: Strings, group: RecordGroup, count = group.end - group.from): string {
   const { type, data } = group.record;
   const topic = group.topic ?? '';
-  // A row can be one record of a longer run, and need not be the one that stands for the run.
+  // A row can be one record of a longer run, and need not be the one that the run is named after.
   const isRun = group.end - group.from > 1;
   switch (type) {
     case 'RegisterBrokerRecord':

@@ -21,7 +21,7 @@ interface ServersProps extends Pick<EnsembleView, 'write' | 'zxids'> {
 export const Servers = memo(function Servers({ frame, write, zxids }: ServersProps) {
   const strings = usePanelStrings().controllers.ensemble;
   const servers = usePlayground(({ view }) => view.quorum.servers);
-  const trouble = usePlayground(({ view }) =>
+  const outage = usePlayground(({ view }) =>
     hasQuorum(view.quorum) ? null : canElectQuorumLeader(view) ? 'electing' : 'noMajority',
   );
   const subject = useSubject({ kind: 'ensemble' });
@@ -36,8 +36,8 @@ export const Servers = memo(function Servers({ frame, write, zxids }: ServersPro
             {strings.pending(pending.serverIds.length, count, needed)}
           </p>
         ) : (
-          <p className={trouble === null ? 'control-note' : 'control-note bad'}>
-            {trouble === null ? strings.rule(needed, count) : strings[trouble]}
+          <p className={outage === null ? 'control-note' : 'control-note bad'}>
+            {outage === null ? strings.rule(needed, count) : strings[outage]}
           </p>
         )}
       </header>
