@@ -9,6 +9,7 @@ import type { ProcessCommandInput, ProcessSpec, ProcessState, ProcessTrace } fro
 import type { RequestFault, RequestFaults, RequestFaultTrace } from './request-fault.ts';
 import type { Network } from '../networks/network.ts';
 import type { ConnectionStep } from './connection-progress.ts';
+import type { Hardware } from '../kernel/hardware.ts';
 
 /** One segment of a TCP-like connection between two machines. Socket ids are per machine and never reused. */
 export interface Packet {
@@ -58,6 +59,8 @@ export interface MachineProfile {
   readonly memoryBytes: number;
   /** The maximum sequential read-ahead (/sys/block/.../queue/read_ahead_kb). */
   readonly readAheadKb: number;
+  /** The cluster's hardware, or null. With it, every machine has TCP flow control, and brokers have its limits. */
+  readonly hardware: Hardware | null;
 }
 
 export interface MachineSpec {

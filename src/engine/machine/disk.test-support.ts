@@ -30,6 +30,7 @@ export const TEST_DISK_PROFILE: MachineProfile = {
   dirtyRatio: 0,
   memoryBytes: 0,
   readAheadKb: 32,
+  hardware: null,
 };
 
 /** A test harness for one machine's disk without a process. */

@@ -21,6 +21,7 @@ export const TEST_PROFILE: MachineProfile = {
   dirtyRatio: 20,
   memoryBytes: 8_000_000_000,
   readAheadKb: 128,
+  hardware: null,
 };
 
 /** Builds a topology in which ranks follow the list order and all links are the same. */

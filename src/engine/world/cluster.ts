@@ -18,6 +18,7 @@ import { validateClientConfigs, withStartError } from './validate-config.ts';
 import { DATABASE_HOST } from '../client/database/database-state.ts';
 import { memberOf } from '../networks/network.ts';
 import { clusterNetwork, programInNetwork } from './cluster-network.ts';
+import { hardwareOf, withBrokerHardware } from './hardware.ts';
 
 /** The host of the admin client. */
 export const ADMIN_HOST = 'admin';
@@ -39,7 +40,8 @@ export interface BuiltCluster {
  */
 export function buildCluster(scenario: Scenario): BuiltCluster {
   const { cluster } = scenario;
-  const profile = timingProfile(cluster.timing, cluster.mode);
+  const timing = timingProfile(cluster.timing, cluster.mode);
+  const profile = { ...timing, machine: { ...timing.machine, hardware: hardwareOf(cluster) } };
   const controllers = controllersOf(cluster);
   const machines: BuiltMachine[] = [];
   const add = (role: MachineRole, host: string, process: ProcessSpec, startMs = 0): void => {
@@ -72,7 +74,7 @@ export function buildCluster(scenario: Scenario): BuiltCluster {
 /** Returns a machine's profile. Processes other than brokers start in a quarter of the time. */
 export function profileOf(profile: TimingProfile, role: MachineRole): TimingProfile['machine'] {
   return role === 'broker'
-    ? profile.machine
+    ? withBrokerHardware(profile.machine)
     : { ...profile.machine, processStartUs: Math.floor(profile.machine.processStartUs / 4) };
 }
 
@@ -110,7 +112,7 @@ export function machineOfTopologyCommand(world: World, command: Command): BuiltM
         rank,
         host: brokerHost(command.brokerId),
         process: brokerProcess(scenario, profile, command),
-        profile: profile.machine,
+        profile: profileOf(profile, 'broker'),
       });
     case 'addExternalClient':
       return toBuiltMachine(world, 'client', {

@@ -9,6 +9,7 @@ import type { LocalizedText } from '../kernel/language.ts';
 import type { ApplicationSpec } from '../client/application/application-spec.ts';
 import type { DatabaseSpec } from '../client/database/database-state.ts';
 import type { MemberSpec } from '../networks/network.ts';
+import type { Hardware } from '../kernel/hardware.ts';
 
 /** Version 1 of the scenario format, which includes claims that tests verify. */
 export interface Scenario {
@@ -119,6 +120,8 @@ export interface ClusterSpec {
   /** Switches for older behaviour. Omitted ones behave as in the mode's release. */
   readonly features?: FeatureSwitches;
   readonly timing: TimingName;
+  /** The limits of the machines. Without them, only the links' latencies limit the throughput. */
+  readonly hardware?: Hardware;
   /** The epoch milliseconds at simulated time zero. */
   readonly epochMs: number;
   /** The seed of the cluster id and the topic ids. The default is the run's seed. */

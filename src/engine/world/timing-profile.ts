@@ -64,6 +64,7 @@ const KAFKA: TimingProfile = {
     dirtyRatio: 20,
     memoryBytes: 8_589_934_592,
     readAheadKb: 128,
+    hardware: null,
   },
   links: {
     zookeeperToZookeeper: { latencyUs: 500, jitterUs: 100, lossPerMillion: 0, bytesPerSecond: LAN_BYTES_PER_SECOND },

@@ -55,6 +55,7 @@ import { APPLICATION_SPEC, DATABASE_SPEC } from '../../engine/world/application-
 import { DATABASE_HOST } from '../../engine/client/database/database-state.ts';
 import { NETWORK_SPEC } from '../../engine/world/network-spec.ts';
 import { validateNetwork } from '../../engine/world/cluster-network.ts';
+import { HARDWARE_SPEC } from '../../engine/world/hardware.ts';
 
 export const MAX_MACHINES = 50;
 export const MAX_TOPICS = 200;
@@ -111,6 +112,7 @@ export const clusterParser: Parser<ClusterSpec> = refine(
     brokerConfigs: parserOf(CONFIGS),
     features: optional(featuresParser),
     timing: oneOf('classroom', 'kafka', 'fast'),
+    hardware: optional(parserOf(HARDWARE_SPEC)),
     epochMs: integer({ min: 0, max: 8_640_000_000_000_000 }),
     idSeed: optional(integer({ min: 0, max: 2 ** 32 - 1 })),
     topics: list(topicSpec, MAX_TOPICS),
