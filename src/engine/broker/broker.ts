@@ -164,6 +164,7 @@ function onInput(state: BrokerState, input: BrokerInput, scope: BrokerScope): Br
       return state.share.connections.size === 0 ? state : onShareInput(state, input, scope);
     case 'signal':
     case 'accepted':
+    case 'written':
       return state;
     case 'timer':
     case 'connected':

@@ -132,7 +132,7 @@ export function onLogManagerTimer(state: BrokerState, name: string, scope: Broke
     case LOG_FLUSHER:
       again(config.logFlushSchedulerIntervalMs);
       return updateHostedLogs(state, ({ log }) =>
-        scope.context.nowMs - log.lastFlushedMs >= log.config.flushMs ? flushLog(log, scope) : log,
+        scope.context.nowMs - log.lastFlushedMs >= log.config.flushMs ? flushLog(log, scope, 'scheduler') : log,
       );
     case PRODUCER_EXPIRATION:
       again(config.producerIdExpirationCheckIntervalMs);

@@ -14,6 +14,8 @@ export interface StepContext {
   allocate(sizeBytes: number): Uint8Array;
   /** Compression that gives the same bytes on every host. */
   readonly codecs: Codecs;
+  /** Whether a send can have to wait for its receiver. A sender can then request a `written` input for it. */
+  readonly hasFlowControl?: boolean;
   /** Returns a connection id that this process has not used before. */
   nextConnection(): number;
   /**

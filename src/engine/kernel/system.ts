@@ -19,7 +19,13 @@ export type SystemEffect<Message, Event> =
       readonly isAdvertised?: true;
     }
   | { readonly type: 'listen'; readonly port: number }
-  | { readonly type: 'send'; readonly connection: ConnectionId; readonly message: Message }
+  | {
+      readonly type: 'send';
+      readonly connection: ConnectionId;
+      readonly message: Message;
+      /** Requests a `written` input once the message has left the machine. */
+      readonly reportsWritten?: true;
+    }
   | { readonly type: 'close'; readonly connection: ConnectionId }
   | { readonly type: 'setTimer'; readonly owner: string; readonly name: string; readonly atUs: InstantUs }
   | { readonly type: 'cancelTimer'; readonly owner: string; readonly name: string }
@@ -45,7 +51,14 @@ export type DiskEffect =
   | { readonly type: 'delete'; readonly path: string }
   /** Sets the time at which the file was last modified. */
   | { readonly type: 'utimes'; readonly path: string; readonly modifiedMs: EpochMs }
-  | { readonly type: 'flush'; readonly owner: string; readonly operation: number; readonly path: string }
+  | {
+      readonly type: 'flush';
+      readonly owner: string;
+      readonly operation: number;
+      readonly path: string;
+      /** Makes the calling thread wait: the rest of the step's messages, and its request's response, follow the flush. */
+      readonly isBlocking?: true;
+    }
   | ReadEffect;
 
 /**
@@ -89,6 +102,7 @@ export type SystemInput<Message, Command> =
       readonly listenerPort?: number | undefined;
     }
   | { readonly type: 'received'; readonly owner: string; readonly connection: ConnectionId; readonly message: Message }
+  | { readonly type: 'written'; readonly owner: string; readonly connection: ConnectionId }
   | { readonly type: 'closed'; readonly owner: string; readonly connection: ConnectionId; readonly reason: CloseReason }
   | {
       readonly type: 'diskDone';

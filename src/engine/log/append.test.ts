@@ -260,7 +260,7 @@ describe('a segment rolls', () => {
 
   test('without advancing the recovery point if the flush fails', () => {
     const disk = newTestDisk();
-    let log = flushLog(appendTestBatch(newTestLog(disk), {}, disk).log, disk.scope);
+    let log = flushLog(appendTestBatch(newTestLog(disk), {}, disk).log, disk.scope, 'scheduler');
     const operation = log.pendingFlushes[0]?.operation ?? -1;
     log = onFlushDone(log, operation, 'EIO', disk.scope);
     log = onFlushDone(onFlushDone(log, operation, null, disk.scope), operation, null, disk.scope);

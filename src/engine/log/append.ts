@@ -134,7 +134,8 @@ function checkFollowerSet(log: LogState, batches: readonly BatchEntry[], first: 
 
 /**
  * Runs the steps common to leader and follower in Kafka's order: assign epochs, check segment.bytes, roll, check
- * producers, write, and apply flush.messages. `Simplified:` the response does not wait for that flush.
+ * producers, write, and apply flush.messages. `Simplified:` a Fetch that arrives during that flush can
+ * advance the high watermark before it ends.
  */
 function appendSet(
   log: LogState,
@@ -187,7 +188,7 @@ function write(
   appended.active = appendToTxnIndex(appendToSegment(log.active, set, log.config, scope), noted.aborted, scope);
   appended.logEndOffset = set.lastOffset + 1;
   appended.producers = noted.store;
-  return unflushedCount(appended) >= log.config.flushMessages ? flushLog(appended, scope) : appended;
+  return unflushedCount(appended) >= log.config.flushMessages ? flushLog(appended, scope, 'append') : appended;
 }
 
 type ProducerOutcome =

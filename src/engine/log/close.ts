@@ -21,7 +21,7 @@ export function closeLog(log: LogState, scope: LogScope): LogState {
   const closed: LogState = assignFields(copyLog(log), { active, producers: store });
   for (let i = Math.max(0, floorSegmentIndex(log, log.recoveryPoint)); i < segmentCount(closed); i++) {
     const segment = segmentAt(closed, i);
-    if (segment !== undefined) flushSegment(segment, UNAWAITED_OPERATION, scope);
+    if (segment !== undefined) flushSegment(segment, { operation: UNAWAITED_OPERATION }, scope);
   }
   return { ...closed, recoveryPoint: log.logEndOffset, pendingFlushes: [], lastFlushedMs: scope.context.nowMs };
 }

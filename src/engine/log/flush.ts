@@ -17,23 +17,23 @@ export function logIdOfOperation(operation: number): number {
 }
 
 /** Flushes the entire log (UnifiedLog.flush). The recovery point advances when the flush completes. */
-export function flushLog(log: LogState, scope: LogScope): LogState {
-  return flushUpTo(log, log.logEndOffset, scope);
+export function flushLog(log: LogState, scope: LogScope, by: PendingFlush['by']): LogState {
+  return flushUpTo(log, log.logEndOffset, scope, by);
 }
 
 /**
  * Flushes the segments from the recovery point up to `offset`, unless that is already requested. The recovery point
- * becomes `offset` on completion. A flush caused by a roll runs in the background and does not count for
+ * becomes `offset` on completion. An append waits for the flush that it causes. A flush caused by a roll does not count for
  * `flush.messages`.
  */
-export function flushUpTo(log: LogState, offset: Offset, scope: LogScope, by: PendingFlush['by'] = 'append'): LogState {
+export function flushUpTo(log: LogState, offset: Offset, scope: LogScope, by: PendingFlush['by']): LogState {
   if (offset <= requestedRecoveryPoint(log)) return log;
   const operation = log.logId * OPERATIONS_PER_LOG + log.nextOperation;
   let filesLeft = 0;
   for (let i = Math.max(0, floorSegmentIndex(log, log.recoveryPoint)); i < segmentCount(log); i++) {
     const segment = segmentAt(log, i);
     if (segment === undefined || segment.baseOffset >= offset) break;
-    filesLeft += flushSegment(segment, operation, scope);
+    filesLeft += flushSegment(segment, by === 'append' ? { operation, isBlocking: true } : { operation }, scope);
   }
   const pending = { operation, recoveryPoint: offset, filesLeft, by };
   return assignFields(copyLog(log), {
@@ -50,13 +50,12 @@ function requestedRecoveryPoint(log: LogState): Offset {
 }
 
 /**
- * Returns the number of records that are neither flushed nor covered by a pending append flush
+ * Returns the number of records that are neither flushed nor covered by a pending flush of the entire log
  * (LocalLog.unflushedMessages).
  */
 export function unflushedCount(log: LogState): number {
   let offset = log.recoveryPoint;
-  for (const pending of log.pendingFlushes)
-    if (pending.by === 'append') offset = Math.max(offset, pending.recoveryPoint);
+  for (const pending of log.pendingFlushes) if (pending.by !== 'roll') offset = Math.max(offset, pending.recoveryPoint);
   return log.logEndOffset - offset;
 }
 

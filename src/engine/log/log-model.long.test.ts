@@ -167,7 +167,7 @@ function perform1(world: World, act: Action): void {
       world.model = { ...model, batches: [], start: act.at, end: act.at, watermark: act.at };
       return;
     case 'flush': {
-      world.log = flushLog(world.log, disk.scope);
+      world.log = flushLog(world.log, disk.scope, 'scheduler');
       for (const effect of perform(disk))
         if (effect.type === 'flush') world.log = onFlushDone(world.log, effect.operation, null, disk.scope);
       return;

@@ -55,7 +55,7 @@ export interface PendingFlush {
   /** The recovery point once this flush completes. */
   readonly recoveryPoint: Offset;
   readonly filesLeft: number;
-  readonly by: 'append' | 'roll';
+  readonly by: 'append' | 'scheduler' | 'roll';
 }
 
 export interface PendingDeletion {

@@ -409,9 +409,13 @@ export function filesOfSegment({ paths, indexFiles, txnIndex }: Segment): string
 }
 
 /** Flushes the `.log` and indexes under one operation id and returns the number of files. */
-export function flushSegment(segment: Segment, operation: number, scope: LogScope): number {
+export function flushSegment(
+  segment: Segment,
+  flush: { readonly operation: number; readonly isBlocking?: true },
+  scope: LogScope,
+): number {
   const paths = filesOfSegment(segment);
-  for (const path of paths) scope.effects.push({ type: 'flush', owner: LOG_OWNER, operation, path });
+  for (const path of paths) scope.effects.push({ type: 'flush', owner: LOG_OWNER, ...flush, path });
   return paths.length;
 }
 

@@ -144,7 +144,7 @@ describe('truncateTo', () => {
 
   test('stops a pending flush from advancing the recovery point beyond the target', () => {
     const disk = newTestDisk();
-    let log = flushLog(logOf(disk, [5, 5]), disk.scope);
+    let log = flushLog(logOf(disk, [5, 5]), disk.scope, 'scheduler');
     const flushes = perform(disk).flatMap((effect) => (effect.type === 'flush' ? [effect.operation] : []));
     log = appendTestBatch(truncateTo(log, 5, disk.scope).log, { count: 5 }, disk).log;
     for (const operation of flushes) log = onFlushDone(log, operation, null, disk.scope);

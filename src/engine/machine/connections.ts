@@ -4,13 +4,14 @@ import type { ConnectionId, HostName } from '../kernel/units.ts';
 import type { WireMessage } from '../protocol/wire.ts';
 import { EVENT_CLASS, type Packet } from './contract.ts';
 import { networkOf, nextSequence, type Draft } from './draft.ts';
-import { newSocket, removeSocket, sendOnSocket, socketOfConnection } from './network.ts';
+import { newSocket, sendOnSocket, socketOfConnection } from './network.ts';
 import { interceptRequest } from './intercept.ts';
 import type { SystemEffect } from '../kernel/system.ts';
 import { BROKER_PORT, CONTROLLER_PORT } from '../metadata/hosts.ts';
 import { memberOf } from '../networks/network.ts';
 import { routeTo } from '../networks/route.ts';
 import { clientInNetwork } from './connection-progress.ts';
+import { closeSocket, writeToSocket } from './send-buffer.ts';
 
 const NO_SOCKET = -1;
 const CLOSED_PORT = 0;
@@ -18,6 +19,7 @@ const CLOSED_PORT = 0;
 export const UNRESOLVED_PORT = -1;
 
 type ConnectEffect = Extract<SystemEffect<never, never>, { type: 'connect' }>;
+type SendEffect = Extract<SystemEffect<WireMessage, never>, { type: 'send' }>;
 
 /**
  * Sends a SYN, like connect(2). The result is `connected` or `closed`, or nothing if the peer is powered off or
@@ -89,18 +91,18 @@ function refuseLocally(draft: Draft, effect: ConnectEffect, port: number): void 
 }
 
 /** Sends a message. It is dropped if the connection is closed, because the `closed` input is already queued. */
-export function sendOnConnection(draft: Draft, connection: ConnectionId, message: WireMessage): void {
+export function sendOnConnection(draft: Draft, { connection, message, reportsWritten }: SendEffect): void {
   const socket = socketOfConnection(draft, connection);
   if (socket === undefined) return;
   assert(socket.status === 'open', 'to send on a connection only once it is connected');
-  if (draft.state.requestFaults !== null && message.kind === 'request' && interceptRequest(draft, socket, message))
-    return;
-  sendOnSocket(draft, socket, { kind: 'data', message });
+  const isIntercepted =
+    draft.state.requestFaults !== null &&
+    message.kind === 'request' &&
+    interceptRequest(draft, socket, message, reportsWritten);
+  if (!isIntercepted) writeToSocket(draft, socket, message, reportsWritten);
 }
 
 export function closeConnection(draft: Draft, connection: ConnectionId): void {
   const socket = socketOfConnection(draft, connection);
-  if (socket === undefined) return;
-  if (socket.status === 'open') sendOnSocket(draft, socket, { kind: 'fin', message: null });
-  removeSocket(draft, socket);
+  if (socket !== undefined) closeSocket(draft, socket);
 }

@@ -10,25 +10,10 @@ import type { RequestFault, RequestFaults, RequestFaultTrace } from './request-f
 import type { Network } from '../networks/network.ts';
 import type { ConnectionStep } from './connection-progress.ts';
 import type { Hardware } from '../kernel/hardware.ts';
+import type { Packet } from './packet.ts';
+import type { CardSide, Load, SocketBuffers } from './load-state.ts';
 
-/** One segment of a TCP-like connection between two machines. Socket ids are per machine and never reused. */
-export interface Packet {
-  readonly kind: 'syn' | 'synAck' | 'data' | 'fin' | 'rst';
-  readonly from: MachineRank;
-  readonly to: MachineRank;
-  readonly fromSocket: number;
-  /** This is -1 in a SYN, which names a port instead. */
-  readonly toSocket: number;
-  readonly port: number;
-  /** In a SYN that goes through a container network, the port of the broker's configured listener. */
-  readonly listenerPort?: number;
-  readonly message: WireMessage | null;
-  readonly sizeBytes: number;
-  readonly sentUs: InstantUs;
-  readonly arrivesUs: InstantUs;
-  /** The sender's sequence number, which orders packets that arrive at the same time. */
-  readonly sequence: number;
-}
+export type { Packet };
 
 /** The operating system and disk constants, which a timing profile sets. */
 export interface MachineProfile {
@@ -59,7 +44,7 @@ export interface MachineProfile {
   readonly memoryBytes: number;
   /** The maximum sequential read-ahead (/sys/block/.../queue/read_ahead_kb). */
   readonly readAheadKb: number;
-  /** The cluster's hardware, or null. With it, every machine has TCP flow control, and brokers have its limits. */
+  /** The cluster's hardware, or null. It enables TCP flow control. Only a broker's profile has the brokers' limits. */
   readonly hardware: Hardware | null;
 }
 
@@ -123,7 +108,10 @@ export interface Socket {
   readonly peer: MachineRank;
   /** This is -1 while connecting. */
   readonly peerSocket: number;
-  readonly status: 'connecting' | 'open';
+  /** The process has closed a `closing` socket, which still sends what it has buffered. */
+  readonly status: 'connecting' | 'open' | 'closing';
+  /** This is null until the socket has had to buffer a message. */
+  readonly buffers: SocketBuffers | null;
   /** The earliest arrival time of the next packet in this direction. */
   readonly lastArrivalUs: InstantUs;
 }
@@ -193,6 +181,8 @@ export interface DiskState {
   readonly counters: DiskCounters;
   /** The uncached pages and the read-ahead state of their files. */
   readonly coldPages: ColdPages;
+  /** If the page cache has a size, the pages in it, from the least recently used. */
+  readonly cachedRanges: readonly CachedRange[];
   /** This is null while the disk has no faults. */
   readonly faults: DiskFaults | null;
 }
@@ -243,6 +233,11 @@ export interface DiskCounters {
   /** The time that readers waited for the device, and that writers were throttled by the dirty limit. */
   readonly readWaitUs: number;
   readonly throttledUs: number;
+  /** The device time that reads and writes have been given. It includes the time until `deviceFreeUs`. */
+  readonly readBusyUs: number;
+  readonly writeBusyUs: number;
+  /** The bytes that the page cache has dropped for lack of memory. */
+  readonly evictedBytes: number;
 }
 
 /** The pages that are not in the page cache, which is empty after a power cut. */
@@ -257,6 +252,10 @@ export interface ColdPages {
 export interface PageRange {
   readonly from: number;
   readonly to: number;
+}
+
+export interface CachedRange extends PageRange {
+  readonly path: string;
 }
 
 export interface Reader {
@@ -321,6 +320,7 @@ export interface MachineState {
   /** The steps of the clock, oldest first, or null if there was none. */
   readonly clockSteps: readonly ClockStep[] | null;
   readonly disk: DiskState;
+  readonly load: Load;
   readonly draws: PersistentMap<number>;
   /** The packets that arrived while the machine was powered off. Their retransmissions get a reset once it is back. */
   readonly unanswered: readonly Packet[];
@@ -341,7 +341,11 @@ export interface MachineEvent {
 }
 
 export type MachineInput =
-  | { readonly type: 'packet'; readonly packet: Packet }
+  /** A packet that has waited in its socket's buffer is an input again, with `isRead`, when the process handles it. */
+  | { readonly type: 'packet'; readonly packet: Packet; readonly isRead?: true }
+  | { readonly type: 'cardDue'; readonly side: CardSide }
+  /** A wait for the disk has ended, for a socket's messages or for the thread that handles its request. */
+  | { readonly type: 'socketDue'; readonly socket: number }
   | { readonly type: 'command'; readonly command: MachineCommand }
   | {
       readonly type: 'processTimer';

@@ -33,6 +33,8 @@ export function startFlush(draft: Draft, effect: Extract<DiskEffect, { type: 'fl
     deviceFreeUs: doneUs,
     flushing: mapSet(disk.flushing, effect.path, (mapGet(disk.flushing, effect.path) ?? 0) + 1),
   });
+  count(draft, { writeBusyUs: doneUs - startsUs });
+  if (effect.isBlocking === true) draft.flushedUs = doneUs + 1;
   schedule(draft, {
     atUs: doneUs,
     class: EVENT_CLASS.disk,

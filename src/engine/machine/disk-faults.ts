@@ -2,7 +2,7 @@ import { withGeneration } from '../kernel/files.ts';
 import { emptyMap, mapGet, mapKeys, mapSet, mapValues } from '../kernel/persistent-map.ts';
 import type { DiskEffect } from '../kernel/system.ts';
 import { withFlippedBit, rotAfter, rotAfterPowerLoss, corruptibleEnd } from './bit-rot.ts';
-import { dropPage } from './cold-reads.ts';
+import { dropPage } from './cold-pages.ts';
 import type { DiskCommand, DiskFaults, DiskState, RottenBit } from './contract.ts';
 import { changeDevice } from './device.ts';
 import { spaceTaken } from './disk-failures.ts';

@@ -15,6 +15,9 @@ const NO_COUNTERS: DiskCounters = {
   randomReadCount: 0,
   readWaitUs: 0,
   throttledUs: 0,
+  readBusyUs: 0,
+  writeBusyUs: 0,
+  evictedBytes: 0,
 };
 
 export function emptyDisk(files: FileTree): DiskState {
@@ -36,6 +39,7 @@ export function emptyDisk(files: FileTree): DiskState {
     writtenBytes: 0,
     counters: NO_COUNTERS,
     coldPages: { ranges: emptyMap(), readers: emptyMap() },
+    cachedRanges: [],
     faults: null,
   };
 }
@@ -60,6 +64,7 @@ export function copyDisk(disk: DiskState): Mutable<DiskState> {
     writtenBytes: disk.writtenBytes,
     counters: disk.counters,
     coldPages: disk.coldPages,
+    cachedRanges: disk.cachedRanges,
     faults: disk.faults,
   };
 }
@@ -82,6 +87,9 @@ export function count(draft: Draft, more: Partial<DiskCounters>): void {
     randomReadCount: before.randomReadCount + (more.randomReadCount ?? 0),
     readWaitUs: before.readWaitUs + (more.readWaitUs ?? 0),
     throttledUs: before.throttledUs + (more.throttledUs ?? 0),
+    readBusyUs: before.readBusyUs + (more.readBusyUs ?? 0),
+    writeBusyUs: before.writeBusyUs + (more.writeBusyUs ?? 0),
+    evictedBytes: before.evictedBytes + (more.evictedBytes ?? 0),
   };
   draft.state.disk = disk;
 }

@@ -17,7 +17,7 @@ export interface FileStatus {
   readonly dirtySinceUs: InstantUs | null;
   /** Whether a flush or write-back is in progress. */
   readonly flushing: boolean;
-  /** The pages that are not cached because they have not been read since boot. */
+  /** The pages that are not cached because they were evicted, or have not been read since boot. */
   readonly coldPages: readonly PageRange[];
   /** Changes whenever the content does. */
   readonly version: string;

@@ -15,7 +15,10 @@ import {
 import { arrayGet } from '../kernel/persistent-array.ts';
 import { mapDelete, mapGet, mapKeys, mapSet } from '../kernel/persistent-map.ts';
 import type { DiskEffect } from '../kernel/system.ts';
-import { readPages, renameCold, trimCold } from './cold-reads.ts';
+import { renameCold, trimCold } from './cold-pages.ts';
+import { readPages } from './cold-reads.ts';
+import { renameCached, trimCached, usePages } from './page-cache.ts';
+import { pagesOf } from './page-ranges.ts';
 import type { DiskFaults, JournalEntry } from './contract.ts';
 import { startFlush } from './device.ts';
 import { changeDisk, copyDisk, storedContent, unstoredBytes } from './disk-state.ts';
@@ -104,6 +107,8 @@ function appendToCache(draft: Draft, path: string, bytes: Uint8Array): void {
   next.writtenBytes = disk.writtenBytes + bytes.length;
   if (mapGet(disk.dirtySinceUs, path) === undefined) next.dirtySinceUs = mapSet(disk.dirtySinceUs, path, draft.nowUs);
   draft.state.disk = next;
+  if (draft.environment.spec.profile.hardware !== null)
+    usePages(draft, path, pagesOf({ position: file.dataEnd, sizeBytes: bytes.length }));
   armWriteBack(draft);
   applyDirtyLimits(draft);
 }
@@ -121,10 +126,16 @@ function writeInPlace(draft: Draft, effect: Extract<DiskEffect, { type: 'write' 
   const sharedWithStored = isStored
     ? { generation: origin.generation, sharedBytes: Math.min(origin.sharedBytes, position) }
     : null;
-  writeCache(draft, path, sharedWithStored === null ? written : { ...written, origin: sharedWithStored }, bytes.length);
+  writeCache(
+    draft,
+    path,
+    sharedWithStored === null ? written : { ...written, origin: sharedWithStored },
+    bytes.length,
+    position,
+  );
 }
 
-function writeCache(draft: Draft, path: string, written: FileImage, writtenBytes: number): void {
+function writeCache(draft: Draft, path: string, written: FileImage, writtenBytes: number, position = 0): void {
   const { disk } = draft.state;
   const before = mapGet(disk.cache, path);
   const isNewContent = before === undefined || before.generation !== written.generation;
@@ -140,9 +151,15 @@ function writeCache(draft: Draft, path: string, written: FileImage, writtenBytes
   next.dirtyBytes += unstoredBytes(next, path) - unstoredBytes(disk, path);
   draft.state.disk = next;
   if (before !== undefined && after.generation !== before.generation)
-    trimCold(draft, path, entry?.op === 'cut' ? entry.sizeBytes : isOverwrite(before, after) ? after.dataEnd : 0);
+    trimPages(draft, path, entry?.op === 'cut' ? entry.sizeBytes : isOverwrite(before, after) ? after.dataEnd : 0);
+  if (writtenBytes > 0) usePages(draft, path, pagesOf({ position, sizeBytes: writtenBytes }));
   armWriteBack(draft);
   applyDirtyLimits(draft);
+}
+
+function trimPages(draft: Draft, path: string, dataEnd: number): void {
+  trimCold(draft, path, dataEnd);
+  trimCached(draft, path, dataEnd);
 }
 
 /** Returns whether the change was an in-place write rather than a full replacement. */
@@ -191,6 +208,7 @@ function renameInCache(draft: Draft, from: string, to: string): void {
   next.dirtyBytes += unstoredBytes(next, to) - missing;
   draft.state.disk = next;
   renameCold(draft, from, to);
+  renameCached(draft, from, to);
   armWriteBack(draft);
 }
 
@@ -203,6 +221,6 @@ function deleteInCache(draft: Draft, path: string): void {
   next.dirtySinceUs = mapDelete(disk.dirtySinceUs, path);
   addJournalEntry(next, { op: 'delete', path });
   draft.state.disk = next;
-  trimCold(draft, path, 0);
+  trimPages(draft, path, 0);
   armWriteBack(draft);
 }

@@ -9,6 +9,7 @@ import type { EpochMs, InstantUs } from '../kernel/units.ts';
 import type {
   MachineEffect,
   MachineEvent,
+  MachineProfile,
   MachineSpec,
   MachineState,
   MachineTrace,
@@ -19,6 +20,7 @@ import { firstFailure } from './disk-failures.ts';
 import type { Mutable } from '../kernel/mutable.ts';
 import type { ProcessTrace, Programs } from './process-kinds.ts';
 import type { Network } from '../networks/network.ts';
+import type { SocketBuffers } from './load-state.ts';
 
 /** The environment shared by a machine's steps: its spec, the network topology and the allocator. */
 export interface MachineEnvironment {
@@ -51,6 +53,10 @@ export interface Draft {
   stallUs: number;
   /** Whether this step's device changes come from an fsync. */
   flushing: boolean;
+  /** The end of the flushes that this step's appends wait for, or 0. */
+  flushedUs: InstantUs;
+  /** The private copies of the buffers that this step has changed, by socket id, or null if there are none. */
+  changedBuffers: Map<number, Mutable<SocketBuffers>> | null;
 }
 
 type DraftState = Mutable<Omit<MachineState, 'process'>> & { process: Mutable<ProcessSlot> };
@@ -65,6 +71,8 @@ export function beginDraft(environment: MachineEnvironment, state: MachineState,
     hashWordB: state.lanes.b,
     stallUs: 0,
     flushing: false,
+    flushedUs: 0,
+    changedBuffers: null,
   };
 }
 
@@ -99,6 +107,7 @@ export function copyState(state: MachineState): DraftState {
     isRealTime: state.isRealTime,
     clockSteps: state.clockSteps,
     disk: state.disk,
+    load: state.load,
     draws: state.draws,
     unanswered: state.unanswered,
     sequence: state.sequence,
@@ -138,8 +147,9 @@ export interface ReusedContext extends Mutable<StepContext> {
   draft: Draft | null;
 }
 
-export function newContext(arena: Arena, codecs: Codecs): ReusedContext {
+export function newContext(arena: Arena, codecs: Codecs, { hardware }: MachineProfile): ReusedContext {
   const context: ReusedContext = {
+    hasFlowControl: hardware !== null,
     draft: null,
     nowUs: 0,
     nowMs: 0,

@@ -57,6 +57,8 @@ export function foldInput(draft: Draft, input: MachineInput): void {
     case 'flushDone':
       fold(draft, input.operation ^ hashString(input.path));
       return;
+    case 'cardDue':
+    case 'socketDue':
     case 'writeBack':
     case 'writtenBack':
     case 'processReady':

@@ -3,10 +3,11 @@ import { decodeFrame, encodeFrame } from '../protocol/frames.ts';
 import type { RequestFrame, ResponseFrame } from '../protocol/wire.ts';
 import { EVENT_CLASS, type Packet, type Socket } from './contract.ts';
 import { schedule, trace, type Draft } from './draft.ts';
-import { hostOf, removeSocket, sendOnSocket } from './network.ts';
+import { hostOf } from './network.ts';
 import type { AcknowledgedBatch, RequestFault, RequestFaults } from './request-fault.ts';
 import { mapGet, mapHas } from '../kernel/persistent-map.ts';
 import { failableTopics } from '../protocol/injected-error.ts';
+import { closeSocket, writeToSocket } from './send-buffer.ts';
 
 type Frame = RequestFrame | ResponseFrame;
 
@@ -20,14 +21,19 @@ export function injectFault(draft: Draft, fault: RequestFault): void {
 }
 
 /** Applies a matching fault to an outgoing request. Returns false if there is none. */
-export function interceptRequest(draft: Draft, socket: Socket, request: RequestFrame): boolean {
+export function interceptRequest(
+  draft: Draft,
+  socket: Socket,
+  request: RequestFrame,
+  reportsWritten: true | undefined,
+): boolean {
   const fault = triggerFault(draft, socket, request);
   if (fault === null) return false;
   if (fault.action === 'dropRequest') dropConnection(draft, socket);
   else {
     const { stallUs } = draft;
     draft.stallUs += msToUs(fault.delayMs);
-    sendOnSocket(draft, socket, { kind: 'data', message: markedWithError(request, fault) });
+    writeToSocket(draft, socket, markedWithError(request, fault), reportsWritten);
     draft.stallUs = stallUs;
   }
   return true;
@@ -120,9 +126,8 @@ function acknowledgedBy(frame: Frame): readonly AcknowledgedBatch[] {
 }
 
 /** Closes a connection at both ends, because TCP cannot lose a message and deliver the next one. */
-function dropConnection(draft: Draft, socket: Socket): void {
-  sendOnSocket(draft, socket, { kind: 'fin', message: null });
-  removeSocket(draft, socket);
+export function dropConnection(draft: Draft, socket: Socket): void {
+  closeSocket(draft, socket);
   const { incarnation } = draft.state.process;
   schedule(draft, {
     atUs: draft.nowUs + 1,

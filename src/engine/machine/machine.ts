@@ -2,7 +2,7 @@ import { assignFields } from '../kernel/mutable.ts';
 import { emptyTree, type FileTree } from '../kernel/files.ts';
 import { INITIAL_HASH_STATE } from '../kernel/hash.ts';
 import { arrayFrom, arrayToList, emptyArray } from '../kernel/persistent-array.ts';
-import { emptyMap } from '../kernel/persistent-map.ts';
+import { emptyMap, mapValues } from '../kernel/persistent-map.ts';
 import { unreachable } from '../kernel/assert.ts';
 import type { InstantUs } from '../kernel/units.ts';
 import type { MachineCommand, MachineEffect, MachineInput, MachineState } from './contract.ts';
@@ -14,7 +14,16 @@ import { losePower, type PowerCut } from './power-loss.ts';
 import { finishWriteBack, writeBack } from './write-back.ts';
 import { beginDraft, copyState, draw, endDraft, trace, type Draft, type MachineEnvironment } from './draft.ts';
 import { foldInput } from './fold-trace.ts';
-import { copyLink, changeLink, retimeLinks, expireHeld, hostOf, sendReset, traceClosed } from './network.ts';
+import {
+  copyLink,
+  changeLink,
+  retimeLinks,
+  expireHeld,
+  hostOf,
+  removeSocket,
+  sendReset,
+  traceClosed,
+} from './network.ts';
 import {
   deliver,
   killProcess,
@@ -28,9 +37,12 @@ import {
   stoppedSlot,
   terminateProcess,
 } from './process-slot.ts';
-import { onConnectionDropped, onDelayedPacket, onPacket } from './sockets.ts';
+import { onConnectionDropped, onDelayedPacket, onPacket, onPacketRead } from './sockets.ts';
 import { holdTimer, isDue, rearm, takeTimer, type TimerInput } from './timers.ts';
 import { injectFault } from './intercept.ts';
+import { advanceSockets, dropBlockedSockets, onCardDue, onSocketDue } from './advance-sockets.ts';
+import { NO_LOAD } from './load-state.ts';
+import { stopThreads } from './request-threads.ts';
 
 /** Creates a powered-off machine with these files on its disk. */
 export function newMachine(files: FileTree = emptyTree()): MachineState {
@@ -49,6 +61,7 @@ export function newMachine(files: FileTree = emptyTree()): MachineState {
     isRealTime: false,
     clockSteps: null,
     disk: emptyDisk(files),
+    load: NO_LOAD,
     draws: emptyMap(),
     unanswered: [],
     sequence: 0,
@@ -75,6 +88,7 @@ export function stepMachine(
   const draft = beginDraft(environment, state, nowUs);
   foldInput(draft, input);
   onInput(draft, input);
+  if (draft.changedBuffers !== null || draft.state.load !== NO_LOAD) advanceSockets(draft);
   if (draft.state.isRetired && draft.state.power === 'on') switchOffWhenDone(draft);
   return { state: endDraft(draft), effects: draft.effects };
 }
@@ -90,7 +104,12 @@ function skipStaleTimer(environment: MachineEnvironment, state: MachineState, in
 
 function onInput(draft: Draft, input: MachineInput): void {
   switch (input.type) {
+    case 'cardDue':
+      return onCardDue(draft, input.side);
+    case 'socketDue':
+      return onSocketDue(draft, input.socket);
     case 'packet':
+      if (input.isRead === true) return onPacketRead(draft, input.packet);
       return draft.state.power === 'off' ? keepUnanswered(draft, input) : onPacket(draft, input.packet);
     case 'command':
       return onCommand(draft, input.command);
@@ -126,6 +145,7 @@ function keepUnanswered(draft: Draft, input: Extract<MachineInput, { type: 'pack
   const { packet } = input;
   if (
     packet.kind === 'rst' ||
+    packet.kind === 'window' ||
     draft.state.unanswered.some((other) => other.from === packet.from && other.fromSocket === packet.fromSocket)
   )
     return;
@@ -138,6 +158,7 @@ function onFlushDone(draft: Draft, input: Extract<MachineInput, { type: 'flushDo
   const failed = isFailed(draft.state.disk.faults, input.path);
   if (failed) abandonFlush(draft, input.path);
   else completeFlush(draft, input.path, input.image);
+  if (failed) dropBlockedSockets(draft);
   if (input.incarnation !== draft.state.process.incarnation) return;
   deliver(draft, {
     type: 'diskDone',
@@ -150,6 +171,7 @@ function onFlushDone(draft: Draft, input: Extract<MachineInput, { type: 'flushDo
 
 function onTcpTimeout(draft: Draft, peer: number): void {
   for (const socket of expireHeld(draft, peer)) {
+    if (socket.status === 'closing') continue;
     traceClosed(draft, peer, 'timeout');
     deliver(draft, { type: 'closed', owner: socket.owner, connection: socket.connection, reason: 'timeout' });
   }
@@ -231,7 +253,7 @@ function retire(draft: Draft): void {
 
 function switchOffWhenDone(draft: Draft): void {
   const { status } = draft.state.process;
-  if (status === 'running' || status === 'paused' || status === 'starting') return;
+  if (status === 'running' || status === 'paused' || status === 'starting' || draft.state.sockets.size > 0) return;
   switchOff(draft, { exactDevice: null, torn: false });
   trace(draft, { type: 'MachineRetired' });
 }
@@ -244,12 +266,12 @@ function powerOff(draft: Draft, cut: PowerCut): void {
 function switchOff(draft: Draft, cut: PowerCut): ReturnType<typeof losePower> {
   const loss = losePower(draft, cut);
   draw(draft, 'boot');
+  for (const socket of mapValues(draft.state.sockets)) removeSocket(draft, socket);
+  stopThreads(draft);
   const incarnation = draft.state.process.incarnation;
   Object.assign(draft.state, {
     power: 'off',
     process: assignFields(stoppedSlot('off', incarnation), { statusSinceUs: draft.nowUs }),
-    sockets: emptyMap(),
-    connections: emptyMap(),
     links: emptyLinks(draft),
   } satisfies Partial<MachineState>);
   return loss;

@@ -15,9 +15,9 @@ import {
   type Topology,
 } from './contract.ts';
 import { nextSequence, schedule, trace, type Draft } from './draft.ts';
+import { wireBytes } from './packet.ts';
+import { leaveCards } from './network-card.ts';
 
-/** Bytes that TCP and IP add to a segment. */
-const SEGMENT_OVERHEAD_BYTES = 40;
 const MAX_RETRANSMISSIONS = 12;
 
 export function socketById(draft: Draft, id: number): Socket | undefined {
@@ -32,20 +32,21 @@ export function socketOfConnection(draft: Draft, connection: ConnectionId): Sock
 export function putSocket(draft: Draft, socket: Socket): void {
   const { state } = draft;
   state.sockets = mapSet(state.sockets, String(socket.id), socket);
-  state.connections = mapSet(state.connections, String(socket.connection), socket.id);
+  if (socket.status !== 'closing') state.connections = mapSet(state.connections, String(socket.connection), socket.id);
 }
 
 export function removeSocket(draft: Draft, socket: Socket): void {
   const { state } = draft;
   state.sockets = mapDelete(state.sockets, String(socket.id));
-  state.connections = mapDelete(state.connections, String(socket.connection));
+  if (socket.status !== 'closing') state.connections = mapDelete(state.connections, String(socket.connection));
+  if (socket.buffers !== null) leaveCards(draft, socket.id);
 }
 
-export function newSocket(draft: Draft, socket: Omit<Socket, 'id' | 'lastArrivalUs'>): Socket {
+export function newSocket(draft: Draft, socket: Omit<Socket, 'id' | 'lastArrivalUs' | 'buffers'>): Socket {
   const id = draft.state.nextSocket;
   draft.state.nextSocket = id + 1;
   const { connection, owner, peer, peerSocket, status } = socket;
-  const created: Socket = { id, connection, owner, peer, peerSocket, status, lastArrivalUs: 0 };
+  const created: Socket = { id, connection, owner, peer, peerSocket, status, buffers: null, lastArrivalUs: 0 };
   putSocket(draft, created);
   return created;
 }
@@ -59,6 +60,9 @@ export function sendOnSocket(
     message: WireMessage | null;
     port?: number;
     readonly listenerPort?: number | undefined;
+    readonly byteCount?: number;
+    /** A buffered segment keeps the sequence number of the step that wrote it, which is its cause. */
+    readonly sequence?: number;
   },
 ): void {
   const packet = transmit(draft, {
@@ -68,6 +72,8 @@ export function sendOnSocket(
     toSocket: socket.peerSocket,
     port: segment.port ?? 0,
     listenerPort: segment.listenerPort,
+    byteCount: segment.byteCount,
+    sequence: segment.sequence,
     message: segment.message,
     notBeforeUs: socket.lastArrivalUs,
   });
@@ -82,8 +88,8 @@ function withLastArrival(socket: Socket, lastArrivalUs: InstantUs): Socket {
 }
 
 export function copySocket(socket: Socket): Mutable<Socket> {
-  const { id, connection, owner, peer, peerSocket, status, lastArrivalUs } = socket;
-  return { id, connection, owner, peer, peerSocket, status, lastArrivalUs };
+  const { id, connection, owner, peer, peerSocket, status, buffers, lastArrivalUs } = socket;
+  return { id, connection, owner, peer, peerSocket, status, buffers, lastArrivalUs };
 }
 
 export function copyLink(link: LinkState): Mutable<LinkState> {
@@ -101,6 +107,8 @@ export function sendReset(draft: Draft, packet: Packet): void {
     toSocket: packet.fromSocket,
     port: 0,
     listenerPort: undefined,
+    byteCount: undefined,
+    sequence: undefined,
     message: null,
     notBeforeUs: 0,
   });
@@ -113,13 +121,15 @@ interface Outgoing {
   readonly toSocket: number;
   readonly port: number;
   readonly listenerPort: number | undefined;
+  readonly byteCount: number | undefined;
+  readonly sequence: number | undefined;
   readonly message: WireMessage | null;
   readonly notBeforeUs: InstantUs;
 }
 
 function transmit(draft: Draft, outgoing: Outgoing): Packet {
   const { rank } = draft.environment.spec;
-  const sizeBytes = SEGMENT_OVERHEAD_BYTES + (outgoing.message?.sizeBytes ?? 0);
+  const sizeBytes = wireBytes(outgoing.message);
   const packet: Mutable<Packet> = {
     kind: outgoing.kind,
     from: rank,
@@ -131,8 +141,9 @@ function transmit(draft: Draft, outgoing: Outgoing): Packet {
     sizeBytes,
     sentUs: draft.nowUs + draft.stallUs,
     arrivesUs: outgoing.notBeforeUs,
-    sequence: nextSequence(draft),
+    sequence: outgoing.sequence ?? nextSequence(draft),
   };
+  if (outgoing.byteCount !== undefined) packet.byteCount = outgoing.byteCount;
   if (outgoing.listenerPort !== undefined) packet.listenerPort = outgoing.listenerPort;
   if (outgoing.to === rank) {
     packet.arrivesUs = Math.max(packet.sentUs + draft.environment.spec.profile.loopbackUs, outgoing.notBeforeUs);

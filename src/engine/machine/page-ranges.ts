@@ -3,8 +3,8 @@ import type { PageRange } from './contract.ts';
 
 export const PAGE_BYTES = 4096;
 
-/** Returns the pages that a read touches. */
-export function pagesOf(read: ReadEffect): PageRange {
+/** Returns the pages that a read or write touches. */
+export function pagesOf(read: Pick<ReadEffect, 'position' | 'sizeBytes'>): PageRange {
   return { from: Math.floor(read.position / PAGE_BYTES), to: Math.ceil((read.position + read.sizeBytes) / PAGE_BYTES) };
 }
 
@@ -31,4 +31,15 @@ export function without(ranges: readonly PageRange[], taken: PageRange): PageRan
 
 export function pageCount(ranges: readonly PageRange[]): number {
   return ranges.reduce((sum, range) => sum + range.to - range.from, 0);
+}
+
+/** Returns ascending, disjoint ranges with `added` among them. */
+export function joined(ranges: readonly PageRange[], added: PageRange): PageRange[] {
+  const all: PageRange[] = [];
+  for (const range of [...without(ranges, added), added].sort((a, b) => a.from - b.from)) {
+    const last = all.at(-1);
+    if (last?.to === range.from) all[all.length - 1] = { from: last.from, to: range.to };
+    else all.push(range);
+  }
+  return all;
 }

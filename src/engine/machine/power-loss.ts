@@ -3,7 +3,7 @@ import { truncatedFile, withGeneration, type FileTree } from '../kernel/files.ts
 import { assignFields } from '../kernel/mutable.ts';
 import { arrayToList } from '../kernel/persistent-array.ts';
 import { mapEntries, mapGet, mapKeys } from '../kernel/persistent-map.ts';
-import { allCold } from './cold-reads.ts';
+import { allCold } from './cold-pages.ts';
 import type { JournalEntry } from './contract.ts';
 import { commitEntries, writeDevice } from './device.ts';
 import { faultsAfterPowerLoss } from './disk-faults.ts';

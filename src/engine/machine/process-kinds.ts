@@ -25,6 +25,7 @@ import type { ShareConsumerConfig, ShareConsumerState } from '../client/share-co
 import { hasConsumer, hasProducer } from '../client/application/application-spec.ts';
 import type { ApplicationConfig, ApplicationState } from '../client/application/application-state.ts';
 import type { DatabaseSpec, DatabaseState } from '../client/database/database-state.ts';
+import type { AcceptedConnections } from '../process/socket-server.ts';
 
 /** Which program a machine runs, and with what configuration. */
 export type ProcessSpec =
@@ -104,6 +105,17 @@ export function withoutCommand(input: Input): SystemInput<WireMessage, never> {
 /** Returns the state of the broker in a process of either mode, or null if none has started in it. */
 export function brokerInProcess(process: ProcessState | null | undefined): BrokerState | null {
   return process?.kind === 'kafka' || process?.kind === 'kraft' ? process.state.broker : null;
+}
+
+/** Returns the connections of the socket server in a process, or null if it has none. */
+export function connectionsInProcess(process: ProcessState | null): AcceptedConnections | null {
+  return process?.kind === 'kafka' || process?.kind === 'kraft' ? process.state.connections : null;
+}
+
+/** Returns the broker that serves a port of a process. A controller's listener has threads of its own. */
+export function brokerOfListener(process: ProcessState | null, port: number): BrokerState | null {
+  const isServer = process?.kind === 'kafka' || process?.kind === 'kraft';
+  return isServer && process.state.config.port === port ? process.state.broker : null;
 }
 
 /** The startup config that brokers have in both modes. */

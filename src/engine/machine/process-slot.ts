@@ -11,7 +11,7 @@ import { networkOf, processContext, schedule, trace, type Draft } from './draft.
 import { isFailure } from './exit-code.ts';
 import { foldEffect, foldSystemInput } from './fold-trace.ts';
 import { cancelTimer, setTimer, takeHeldTimer } from './timers.ts';
-import { removeSocket, sendOnSocket } from './network.ts';
+import { awaitFlush, closeSocket, discardUnsent } from './send-buffer.ts';
 import {
   type ProcessState,
   startErrorOf,
@@ -21,6 +21,7 @@ import {
 } from './process-kinds.ts';
 import { memberOf, type Member } from '../networks/network.ts';
 import { clientInNetwork, connectionProgress, newConnectionSteps } from './connection-progress.ts';
+import { stopThreads } from './request-threads.ts';
 
 type ProcessInput = SystemInput<WireMessage, ProcessCommandInput>;
 type ProcessEffect = SystemEffect<WireMessage, ProcessTrace>;
@@ -109,6 +110,7 @@ function runProcess(draft: Draft, input: ProcessInput): void {
   const { state } = draft.state.process;
   assert(state !== null, 'a running process to have state');
   finishStep(draft, draft.environment.programs.stepProcess(state, input, processContext(draft)));
+  if (draft.flushedUs > 0) awaitFlush(draft, input, state);
   if (draft.environment.spec.network !== undefined) traceConnectionSteps(draft, state);
 }
 
@@ -155,7 +157,7 @@ function perform(draft: Draft, effect: ProcessEffect): void {
       draft.state.process.listening = [...draft.state.process.listening, effect.port];
       return;
     case 'send':
-      return sendOnConnection(draft, effect.connection, effect.message);
+      return sendOnConnection(draft, effect);
     case 'close':
       return closeConnection(draft, effect.connection);
     case 'output':
@@ -230,6 +232,7 @@ export function restartGracefully(draft: Draft): void {
 export function killProcess(draft: Draft): void {
   const { status } = draft.state.process;
   if (status !== 'running' && status !== 'paused' && status !== 'starting') return;
+  for (const socket of mapValues(draft.state.sockets)) discardUnsent(draft, socket);
   closeAllSockets(draft);
   setSlot(draft, assignFields(stoppedSlot('killed', draft.state.process.incarnation), { statusSinceUs: draft.nowUs }));
   trace(draft, { type: 'ProcessKilled' });
@@ -262,8 +265,6 @@ export function restartProcess(draft: Draft, incarnation: number): void {
 }
 
 function closeAllSockets(draft: Draft): void {
-  for (const socket of mapValues(draft.state.sockets)) {
-    if (socket.status === 'open') sendOnSocket(draft, socket, { kind: 'fin', message: null });
-    removeSocket(draft, socket);
-  }
+  for (const socket of mapValues(draft.state.sockets)) closeSocket(draft, socket);
+  stopThreads(draft);
 }

@@ -82,7 +82,7 @@ function newEnvironment(options: RunnerOptions): MachineEnvironment {
     seed,
     epochMs,
     topology,
-    context: newContext(newArena(), codecs),
+    context: newContext(newArena(), codecs, spec.profile),
     streamKeys: {},
     linkKeys: [],
   };

@@ -17,18 +17,35 @@ import {
 import { deliver } from './process-slot.ts';
 import { interceptPacket } from './intercept.ts';
 import { UNRESOLVED_PORT } from './connections.ts';
+import { bufferPacket, finishRead } from './receive-buffer.ts';
+import { openWindow } from './send-buffer.ts';
 
 export function onPacket(draft: Draft, packet: Packet): void {
   if (packet.kind === 'syn') return onSyn(draft, packet);
   const socket = socketById(draft, packet.toSocket);
-  if (socket === undefined || !belongsTo(packet, socket)) return sendReset(draft, packet);
-  if (draft.state.requestFaults === null || !interceptPacket(draft, socket, packet)) receive(draft, socket, packet);
+  if (socket === undefined || !belongsTo(packet, socket))
+    return packet.kind === 'head' || packet.kind === 'window' ? undefined : sendReset(draft, packet);
+  if (socket.status === 'closing') return packet.kind === 'rst' ? removeSocket(draft, socket) : undefined;
+  if (draft.state.requestFaults === null || !interceptPacket(draft, socket, packet)) arrive(draft, socket, packet);
 }
 
 /** Receives a packet that an injected fault has delayed, unless its socket has closed. */
 export function onDelayedPacket(draft: Draft, packet: Packet): void {
   const socket = socketById(draft, packet.toSocket);
-  if (socket !== undefined) receive(draft, socket, packet);
+  if (socket !== undefined && socket.status !== 'closing') arrive(draft, socket, packet);
+}
+
+/** Passes a packet from its socket's buffer to the process, unless the socket has closed in the meantime. */
+export function onPacketRead(draft: Draft, packet: Packet): void {
+  const socket = socketById(draft, packet.toSocket);
+  if (socket !== undefined && socket.status !== 'closing') receive(draft, socket, packet);
+  finishRead(draft, packet.toSocket);
+}
+
+function arrive(draft: Draft, socket: Socket, packet: Packet): void {
+  if (draft.environment.spec.profile.hardware === null) return receive(draft, socket, packet);
+  if (packet.kind === 'window') return openWindow(draft, socket, packet.byteCount ?? 0);
+  if (!bufferPacket(draft, socket, packet)) receive(draft, socketById(draft, socket.id) ?? socket, packet);
 }
 
 /** Notifies the process that an injected fault has closed one of its connections. */
@@ -39,7 +56,7 @@ export function onConnectionDropped(draft: Draft, { peer, owner, connection }: S
 }
 
 function receive(draft: Draft, socket: Socket, packet: Packet): void {
-  assert(packet.kind !== 'syn', 'a SYN to have no socket');
+  assert(packet.kind !== 'syn' && packet.kind !== 'head' && packet.kind !== 'window', 'a packet for the process');
   switch (packet.kind) {
     case 'synAck':
       putSocket(draft, assignFields(copySocket(socket), { peerSocket: packet.fromSocket, status: 'open' }));

@@ -48,7 +48,7 @@ export function applyDirtyLimits(draft: Draft): void {
   if (dirtyBytes <= limitBytes) return;
   if (writingBack.length === 0) writeBackAmount(draft, limitBytes);
   const excessBytes = dirtyBytes - throttleLimit(profile);
-  if (excessBytes <= 0 || draft.state.isRealTime) return;
+  if (excessBytes <= 0 || (draft.state.isRealTime && profile.hardware?.pageCacheBytes === undefined)) return;
   const waitUs = transferUs(draft, excessBytes);
   draft.stallUs = Math.max(draft.stallUs, waitUs);
   count(draft, { throttledUs: waitUs });
@@ -92,7 +92,9 @@ function submit(draft: Draft, images: readonly PathImage[]): void {
     if (missing > 0) seekCount += 1;
   }
   const seeksUs = seekCount * draft.environment.spec.profile.deviceSeekUs * slowdownFactor(draft);
-  const doneUs = Math.max(draft.nowUs, disk.deviceFreeUs) + seeksUs + transferUs(draft, sizeBytes);
+  const writeBusyUs = seeksUs + transferUs(draft, sizeBytes);
+  const doneUs = Math.max(draft.nowUs, disk.deviceFreeUs) + writeBusyUs;
+  count(draft, { writeBusyUs });
   changeDisk(draft, { deviceFreeUs: doneUs, writingBack: images });
   schedule(draft, { atUs: doneUs, class: EVENT_CLASS.disk, input: { type: 'writtenBack', boot: bootOf(draft) } });
 }

@@ -53,6 +53,8 @@ export interface InFlight {
   readonly timeoutMs: number;
   /** True for the client's own ApiVersions request, which produces no event. */
   readonly internal: boolean;
+  /** Marks a request without a response, which is in flight until it has been written to the network. */
+  readonly awaitsWrite?: true;
 }
 
 export interface NetworkResult {
@@ -162,25 +164,16 @@ function sendQueued(client: NetworkClientState, node: NodeState, scope: NetworkS
     sent += 1;
     const correlationId = current.nextCorrelationId;
     current.nextCorrelationId = nextCorrelation(correlationId);
-    send(
-      node,
-      scope,
-      makeRequest({
-        api: request.api,
-        version: request.version ?? versionOf(client, request.api),
-        correlationId,
-        clientId: client.config.clientId,
-        body: request.body,
-      }) as WireMessage,
-    );
-    if (request.expectsResponse) {
+    const { api, tag, expectsResponse } = request;
+    const version = request.version ?? versionOf(client, api);
+    const message = makeRequest({ api, version, correlationId, clientId: client.config.clientId, body: request.body });
+    const awaitsWrite = !expectsResponse && scope.context.hasFlowControl === true;
+    send(node, scope, message as WireMessage, awaitsWrite ? true : undefined);
+    if (expectsResponse || awaitsWrite) {
       const timeoutMs = request.timeoutMs ?? client.config.requestTimeoutMs;
-      inFlight = [
-        ...inFlight,
-        { correlationId, api: request.api, tag: request.tag, sentUs: scope.context.nowUs, timeoutMs, internal: false },
-      ];
-    }
-    if (!request.expectsResponse) events.push({ type: 'sent', nodeId: node.address.nodeId, tag: request.tag });
+      const entry: InFlight = { correlationId, api, tag, sentUs: scope.context.nowUs, timeoutMs, internal: false };
+      inFlight = [...inFlight, awaitsWrite ? { ...entry, awaitsWrite } : entry];
+    } else events.push({ type: 'sent', nodeId: node.address.nodeId, tag });
   }
   if (sent === 0) return { client, events };
   const next = copyNode(node);
@@ -195,9 +188,12 @@ function nextCorrelation(correlationId: number): number {
   return correlationId >= 2147483647 ? 0 : correlationId + 1;
 }
 
-function send(node: NodeState, scope: NetworkScope, message: WireMessage): void {
-  assert(node.connection !== null, 'a connection to send on');
-  scope.effects.push({ type: 'send', connection: node.connection, message });
+function send(node: NodeState, scope: NetworkScope, message: WireMessage, reportsWritten?: true): void {
+  const { connection } = node;
+  assert(connection !== null, 'a connection to send on');
+  scope.effects.push(
+    reportsWritten ? { type: 'send', connection, message, reportsWritten } : { type: 'send', connection, message },
+  );
 }
 
 /** Handles an input addressed to this client's owner. */
@@ -211,6 +207,8 @@ export function onNetworkInput(
       return onConnected(client, input.connection, scope);
     case 'received':
       return onReceived(client, input.connection, input.message, scope);
+    case 'written':
+      return onWritten(client, input.connection, scope);
     case 'closed': {
       const reason = input.reason === 'refused' || input.reason === 'unknownHost' ? input.reason : 'disconnected';
       const node = nodeOfConnection(client, input.connection);
@@ -308,6 +306,17 @@ function onReceived(
       flushed.events,
     ),
   };
+}
+
+/** Completes the oldest request without a response (NetworkClient.handleCompletedSends). */
+function onWritten(client: NetworkClientState, connection: ConnectionId, scope: NetworkScope): NetworkResult {
+  const node = nodeOfConnection(client, connection);
+  const written = node?.inFlight.find(({ awaitsWrite }) => awaitsWrite);
+  if (node === undefined || written === undefined) return { client, events: [] };
+  const { nodeId } = node.address;
+  const inFlight = node.inFlight.filter((request) => request !== written);
+  const flushed = flushNode(putNode(client, assignFields(copyNode(node), { inFlight })), nodeId, scope);
+  return { client: flushed.client, events: prependEvent({ type: 'sent', nodeId, tag: written.tag }, flushed.events) };
 }
 
 function prependEvent(event: NetworkEvent, events: readonly NetworkEvent[]): readonly NetworkEvent[] {

@@ -178,6 +178,7 @@ function onInput(work: Work, input: Input): void {
     case 'closed':
     case 'diskDone':
       return onOwnedInput(work, input);
+    case 'written':
     case 'command':
       return;
     default:

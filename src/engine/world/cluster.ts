@@ -18,7 +18,7 @@ import { validateClientConfigs, withStartError } from './validate-config.ts';
 import { DATABASE_HOST } from '../client/database/database-state.ts';
 import { memberOf } from '../networks/network.ts';
 import { clusterNetwork, programInNetwork } from './cluster-network.ts';
-import { hardwareOf, withBrokerHardware } from './hardware.ts';
+import { hardwareOf, withBrokerHardware, withoutBrokerHardware } from './hardware.ts';
 
 /** The host of the admin client. */
 export const ADMIN_HOST = 'admin';
@@ -75,7 +75,7 @@ export function buildCluster(scenario: Scenario): BuiltCluster {
 export function profileOf(profile: TimingProfile, role: MachineRole): TimingProfile['machine'] {
   return role === 'broker'
     ? withBrokerHardware(profile.machine)
-    : { ...profile.machine, processStartUs: Math.floor(profile.machine.processStartUs / 4) };
+    : { ...withoutBrokerHardware(profile.machine), processStartUs: Math.floor(profile.machine.processStartUs / 4) };
 }
 
 /** Returns the program of a simulated client. */
@@ -122,7 +122,7 @@ export function machineOfTopologyCommand(world: World, command: Command): BuiltM
           kind: 'external',
           config: { clientId: command.clientId, brokerPort: BROKER_PORT, features: scenarioFeatures(scenario) },
         },
-        profile: { ...profile.machine, processStartUs: 0 },
+        profile: { ...profileOf(profile, 'client'), processStartUs: 0 },
       });
     default:
       return null;

@@ -34,10 +34,11 @@ const SCENARIO: Scenario = {
 };
 
 class Cluster {
-  readonly world: World = newWorld(SCENARIO);
+  readonly world: World;
   readonly traces: TraceRecord[] = [];
 
-  constructor() {
+  constructor(brokerConfigs = SCENARIO.cluster.brokerConfigs) {
+    this.world = newWorld({ ...SCENARIO, cluster: { ...SCENARIO.cluster, brokerConfigs } });
     this.run(20_000_000);
   }
 
@@ -211,8 +212,7 @@ describe('disk commands', () => {
   });
 
   test('lists the torn files of a power cut with tornPages', () => {
-    const cluster = new Cluster();
-    cluster.give({ type: 'slowDisk', machine: 'b1', factor: 1000 });
+    const cluster = new Cluster({});
     cluster.run(23_000_000);
     cluster.give({ type: 'powerOff', machine: 'b1', tornPages: true });
     cluster.run(23_100_000);

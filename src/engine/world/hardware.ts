@@ -43,3 +43,8 @@ export function withBrokerHardware(profile: MachineProfile): MachineProfile {
     ...(pageCacheBytes === undefined ? {} : { memoryBytes: pageCacheBytes, dirtyBackgroundBytes: 0, dirtyBytes: 0 }),
   };
 }
+
+/** Returns the profile of another machine than a broker, which has flow control but no limits. */
+export function withoutBrokerHardware(profile: MachineProfile): MachineProfile {
+  return profile.hardware === null ? profile : { ...profile, hardware: {} };
+}

@@ -26,7 +26,7 @@ import {
 } from '../../engine/protocol/database-messages.ts';
 
 /** A kind is encoded as its index in this list. */
-const PACKET_KINDS: readonly Packet['kind'][] = ['syn', 'synAck', 'data', 'fin', 'rst'];
+const PACKET_KINDS: readonly Packet['kind'][] = ['syn', 'synAck', 'data', 'fin', 'rst', 'head', 'window'];
 const NO_MESSAGE = 0;
 const KAFKA_REQUEST = 1;
 const KAFKA_RESPONSE = 2;
@@ -35,10 +35,10 @@ const DATABASE = 4;
 
 const COUNT_BYTES = 4;
 /**
- * The header holds the packet kind, message kind, seven int32s, three float64s, API key, version, injected error, its
+ * The header holds the packet kind, message kind, eight int32s, three float64s, API key, version, injected error, its
  * topic and the message length.
  */
-const HEADER_BYTES = 1 + 1 + 7 * 4 + 3 * 8 + 3 * 2 + 2 * 4;
+const HEADER_BYTES = 1 + 1 + 8 * 4 + 3 * 8 + 3 * 2 + 2 * 4;
 
 const API_OF_KEY: ReadonlyMap<number, ApiName> = new Map(
   (Object.keys(API_KEYS) as ApiName[]).map((api) => [API_KEYS[api], api]),
@@ -85,6 +85,7 @@ function writePacket(writer: Writer, packet: Packet, message: Uint8Array): void 
   writeInt32(writer, packet.toSocket);
   writeInt32(writer, packet.port);
   writeInt32(writer, packet.listenerPort ?? -1);
+  writeInt32(writer, packet.byteCount ?? -1);
   writeInt32(writer, packet.sizeBytes);
   writeFloat64(writer, packet.sentUs);
   writeFloat64(writer, packet.arrivesUs);
@@ -130,12 +131,14 @@ function readPacket(reader: Reader): Packet {
   const toSocket = readInt32(reader);
   const port = readInt32(reader);
   const listenerPort = readInt32(reader);
+  const byteCount = readInt32(reader);
   const sizeBytes = readInt32(reader);
   const sentUs = readFloat64(reader);
   const arrivesUs = readFloat64(reader);
   const sequence = readFloat64(reader);
   const message = readMessage(reader, messageKind);
   const packet = { kind, from, to, fromSocket, toSocket, port, message, sizeBytes, sentUs, arrivesUs, sequence };
+  if (byteCount >= 0) return { ...packet, byteCount };
   return listenerPort < 0 ? packet : { ...packet, listenerPort };
 }
 

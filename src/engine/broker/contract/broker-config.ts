@@ -35,6 +35,8 @@ export interface BrokerConfig {
   readonly producerIdExpirationCheckIntervalMs: number;
   readonly logSegmentDeleteDelayMs: number;
   readonly fetchMaxBytes: number;
+  readonly numIoThreads: number;
+  readonly queuedMaxRequests: number;
   readonly maxIncrementalFetchSessionCacheSlots: number;
   /**
    * Whether `replica.selector.class` is RackAwareReplicaSelector. With any other value, consumers fetch from the leader
@@ -103,6 +105,8 @@ function resolveSources(sources: BrokerConfigSources): BrokerConfig {
     producerIdExpirationCheckIntervalMs: number('producer.id.expiration.check.interval.ms'),
     logSegmentDeleteDelayMs: resolveLogConfig(texts, {}).fileDeleteDelayMs,
     fetchMaxBytes: number('fetch.max.bytes'),
+    numIoThreads: number('num.io.threads'),
+    queuedMaxRequests: number('queued.max.requests'),
     maxIncrementalFetchSessionCacheSlots: number('max.incremental.fetch.session.cache.slots'),
     rackAwareReplicaSelector: texts['replica.selector.class']?.trim() === RACK_AWARE_REPLICA_SELECTOR,
     controllerSocketTimeoutMs: number('controller.socket.timeout.ms'),

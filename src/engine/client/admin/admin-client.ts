@@ -138,6 +138,7 @@ function onInput(work: Work, input: Input): void {
       applyNetworkResult(work, onNetworkInput(work.state.net, input, work.scope), onRequest);
       return run(work);
     case 'accepted':
+    case 'written':
     case 'diskDone':
       return;
     default:

@@ -98,6 +98,7 @@ export function onConsumerInput(work: Work, input: Input): void {
       applyNetworkResult(work, onNetworkInput(work.state.net, input, work.scope), onRequest);
       return runConsumer(work);
     case 'accepted':
+    case 'written':
     case 'diskDone':
       return;
     default:

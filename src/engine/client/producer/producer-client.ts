@@ -53,6 +53,7 @@ export function onProducerInput(work: Work, input: Input): void {
       return runProducer(work);
     case 'connected':
     case 'received':
+    case 'written':
     case 'closed':
       applyNetworkResult(work, onNetworkInput(work.state.net, input, work.scope), onRequest);
       return runProducer(work);

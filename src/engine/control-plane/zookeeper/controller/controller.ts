@@ -113,6 +113,7 @@ function onInput(work: Work, input: ControllerInput): void {
       return applyNetworkResult(work, onNetworkInput(work.state.net, input, work.scope));
     case 'signal':
     case 'accepted':
+    case 'written':
     case 'diskDone':
     case 'command':
       return;

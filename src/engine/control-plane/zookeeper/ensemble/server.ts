@@ -221,6 +221,7 @@ function onInput(work: Work, input: Input): void {
     case 'signal':
       work.scope.effects.push({ type: 'exit', code: SIGTERM_EXIT_CODE, reason: 'SIGTERM' });
       return;
+    case 'written':
     case 'command':
       return;
     default:
