@@ -4,7 +4,7 @@ import type { PageRange, Reader } from './contract.ts';
 import { changeDisk, count, slowdownFactor, transferUs } from './disk-state.ts';
 import { overlap, PAGE_BYTES, pageCount, pagesOf, without } from './page-ranges.ts';
 import type { Draft } from './draft.ts';
-import { usePages } from './page-cache.ts';
+import { touchPages } from './page-cache.ts';
 
 const NEW_READER: Reader = { nextPage: -1, windowPages: 0 };
 /** The initial read-ahead in pages. It doubles on sequential reads, up to `read_ahead_kb`. */
@@ -19,13 +19,13 @@ export function readPages(draft: Draft, effect: ReadEffect): void {
   const sendfileBytes = effect.by === 'sendfile' ? effect.sizeBytes : 0;
   if (cold === undefined) count(draft, { cacheReadBytes: effect.sizeBytes, sendfileBytes });
   else readColdPages(draft, cold, effect);
-  if (draft.environment.spec.profile.hardware !== null) usePages(draft, effect.path, pagesOf(effect));
+  if (draft.environment.spec.profile.hardware !== null) touchPages(draft, effect.path, pagesOf(effect));
 }
 
 function readColdPages(draft: Draft, cold: readonly PageRange[], effect: ReadEffect): void {
   const { deviceFreeUs } = draft.state.disk;
   const fetched = fetchRange(draft, cold, effect);
-  for (const pages of fetched.loaded) usePages(draft, effect.path, pages);
+  for (const pages of fetched.loaded) touchPages(draft, effect.path, pages);
   if (effect.by === 'start') changeDisk(draft, { deviceFreeUs });
   const deviceReadBytes = Math.min(effect.sizeBytes, fetched.neededPages * PAGE_BYTES);
   count(draft, {

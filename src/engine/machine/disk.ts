@@ -17,7 +17,7 @@ import { mapDelete, mapGet, mapKeys, mapSet } from '../kernel/persistent-map.ts'
 import type { DiskEffect } from '../kernel/system.ts';
 import { renameCold, trimCold } from './cold-pages.ts';
 import { readPages } from './cold-reads.ts';
-import { renameCached, trimCached, usePages } from './page-cache.ts';
+import { renameCached, trimCached, touchPages } from './page-cache.ts';
 import { pagesOf } from './page-ranges.ts';
 import type { DiskFaults, JournalEntry } from './contract.ts';
 import { startFlush } from './device.ts';
@@ -108,7 +108,7 @@ function appendToCache(draft: Draft, path: string, bytes: Uint8Array): void {
   if (mapGet(disk.dirtySinceUs, path) === undefined) next.dirtySinceUs = mapSet(disk.dirtySinceUs, path, draft.nowUs);
   draft.state.disk = next;
   if (draft.environment.spec.profile.hardware !== null)
-    usePages(draft, path, pagesOf({ position: file.dataEnd, sizeBytes: bytes.length }));
+    touchPages(draft, path, pagesOf({ position: file.dataEnd, sizeBytes: bytes.length }));
   armWriteBack(draft);
   applyDirtyLimits(draft);
 }
@@ -152,7 +152,7 @@ function writeCache(draft: Draft, path: string, written: FileImage, writtenBytes
   draft.state.disk = next;
   if (before !== undefined && after.generation !== before.generation)
     trimPages(draft, path, entry?.op === 'cut' ? entry.sizeBytes : isOverwrite(before, after) ? after.dataEnd : 0);
-  if (writtenBytes > 0) usePages(draft, path, pagesOf({ position, sizeBytes: writtenBytes }));
+  if (writtenBytes > 0) touchPages(draft, path, pagesOf({ position, sizeBytes: writtenBytes }));
   armWriteBack(draft);
   applyDirtyLimits(draft);
 }

@@ -13,7 +13,7 @@ const ENTRIES_PER_CACHE = 32;
  * longer fit. `Simplified:` there is one LRU list, whereas Linux protects pages that were used twice, and a write to
  * part of an evicted page does not read it first.
  */
-export function usePages(draft: Draft, path: string, pages: PageRange): void {
+export function touchPages(draft: Draft, path: string, pages: PageRange): void {
   const pageCacheBytes = draft.environment.spec.profile.hardware?.pageCacheBytes;
   if (pageCacheBytes === undefined || pages.from >= pages.to) return;
   const { cachedRanges, coldPages } = draft.state.disk;
