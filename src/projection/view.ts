@@ -1,6 +1,7 @@
 import type { BrokerConfigSources } from '../engine/configs/broker-sources.ts';
 import type { ConfigTexts } from '../engine/configs/config-def.ts';
 import type { InvariantId } from '../engine/invariants/invariant.ts';
+import type { Hardware } from '../engine/kernel/hardware.ts';
 import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../engine/kernel/units.ts';
 import type { FeatureSwitches } from '../engine/protocol/features.ts';
 import type { DiskCounters, MachineTrace } from '../engine/machine/contract.ts';
@@ -99,6 +100,8 @@ export interface RunView {
   /** This is set if the scenario can also run in the other mode. */
   readonly otherMode?: ClusterMode;
   readonly timing: 'classroom' | 'kafka';
+  /** The limits of the machines. It is omitted if they have none. */
+  readonly hardware?: Hardware;
   /** The legacy behaviours that are enabled. Empty if the run behaves like its Kafka release. */
   readonly features: FeatureSwitches;
   readonly seed: number;

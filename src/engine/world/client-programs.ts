@@ -24,7 +24,13 @@ export function producerConfigOf(
   { configs, ...workload }: ProducerSpec,
   { connection, profile }: ClientContext,
 ): ProducerConfig {
-  return { ...connection, configs: { ...profile.producerConfigs, ...normalizeClientConfigs(configs) }, workload };
+  const compressionNsPerByte = profile.machine.hardware?.compressionNsPerByte;
+  return {
+    ...connection,
+    configs: { ...profile.producerConfigs, ...normalizeClientConfigs(configs) },
+    workload,
+    ...(compressionNsPerByte === undefined ? {} : { compressionNsPerByte }),
+  };
 }
 
 export function consumerConfigOf(

@@ -84,6 +84,10 @@ const WORKLOAD_OPTIONS = {
     optional(field.boolean()),
     'Pads values such as `v-17` with random capital letters, which compress far less than the default, the repeated alphabet. It has no effect with `valueLabel`.',
   ),
+  jsonPadding: described(
+    optional(field.boolean()),
+    'Pads values with JSON text, of which lz4 leaves about a half and gzip about a third. It replaces any other padding, also that of `valueLabel`.',
+  ),
   lines: described(
     optional(list(text(0, LIMITS.valueBytes), 100_000)),
     'The values to send once each, in place of generated ones.',

@@ -85,6 +85,7 @@ export function producerCommand(config: ProducerSpec, bootstrap: string, release
     'maxValueBytes',
     'valueLabel',
     ...(usesPerfTest ? [] : (['randomPadding'] as const)),
+    'jsonPadding',
     'lines',
     'transaction',
   ]);

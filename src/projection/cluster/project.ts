@@ -172,6 +172,7 @@ function runOf(world: World, cluster: Pick<View, 'topics' | 'partitions' | 'conf
     mode,
     // The page draws every real-time profile alike.
     timing: scenario.cluster.timing === 'classroom' ? 'classroom' : 'kafka',
+    ...(world.profile.machine.hardware === null ? {} : { hardware: world.profile.machine.hardware }),
     ...otherModeOf(scenario),
     features: {
       ...legacySwitches(resolveFeatures(features, mode)),

@@ -39,6 +39,8 @@ export const codecComparisonEn = {
   },
   sources:
     'Each batch is actually encoded to find its size. CPU time is not measured here. It comes from the compression speeds in the codecs’ own benchmarks, and ignores the data.',
+  hardwareSources:
+    'Each batch is actually encoded to find its size. CPU time is that of this cluster’s machines, and ignores the data. A codec that they do not limit shows an estimate.',
   reports: {
     headlines: {
       json: 'This JSON record does not shrink alone, but a full batch does.',

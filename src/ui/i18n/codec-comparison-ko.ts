@@ -40,6 +40,8 @@ export const codecComparisonKo: PanelStrings['codecComparison'] = {
   },
   sources:
     '크기는 배치를 실제로 인코딩한 결과입니다. CPU 시간은 여기서 잰 값이 아니라, 각 코덱의 자체 벤치마크 속도로 계산한 압축 시간이며 데이터와 무관합니다.',
+  hardwareSources:
+    '크기는 배치를 실제로 인코딩한 결과입니다. CPU 시간은 이 클러스터의 서버 사양에 따른 값이며 데이터와 무관합니다. 사양에 없는 코덱은 추정치를 표시합니다.',
   reports: {
     headlines: {
       json: '이 JSON 레코드 하나는 줄지 않지만, 가득 찬 배치는 줄어듭니다.',

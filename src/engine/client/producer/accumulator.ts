@@ -1,3 +1,4 @@
+import { required } from '../../kernel/assert.ts';
 import { assignFields, type Mutable } from '../../kernel/mutable.ts';
 import { arrayFrom, arrayPush, arrayToList } from '../../kernel/persistent-array.ts';
 import { mapEntries, mapGet, mapMin, mapSet } from '../../kernel/persistent-map.ts';
@@ -23,17 +24,22 @@ import {
   type Work,
 } from './producer-state.ts';
 import { METADATA_UNSUPPORTED } from '../shared/error-messages.ts';
+import { endSend, isCompressing, startAllocation, startCompression } from './send-times.ts';
 import type { ProducerException } from './transaction-manager.ts';
 import { maybeAddPartition } from './transactions.ts';
 import { partitionName } from '../../kernel/partition-name.ts';
 
 /** This module implements RecordAccumulator. */
 
-/** Appends a record to a batch, or blocks it in order while metadata or buffer memory is unavailable. */
+/**
+ * Appends a record to a batch. It is blocked in order while it is compressed, or while metadata or buffer memory is
+ * unavailable.
+ */
 export function sendRecord(work: Work, record: OutgoingRecord): void {
   const { state } = work;
   if (state.blocked.length > 0 || !appendRecord(work, record)) {
     work.state.blocked = [...work.state.blocked, { record, sinceUs: work.scope.context.nowUs }];
+    noteAllocation(work);
   }
 }
 
@@ -43,16 +49,40 @@ export function sendRecord(work: Work, record: OutgoingRecord): void {
  */
 export function unblock(work: Work): void {
   while (work.state.blocked.length > 0) {
+    if (!finishCompression(work)) return;
     const [first, next, ...rest] = work.state.blocked;
     if (first === undefined) return;
     const { nowUs } = work.scope.context;
     const waited = nowUs - first.sinceUs;
     if (!appendRecord(work, first.record)) {
-      if (waited < msToUs(work.state.settings.maxBlockMs)) return;
+      if (isCompressing(work.state) || waited < msToUs(work.state.settings.maxBlockMs)) return noteAllocation(work);
       failBlocked(work, first.record);
     }
+    endSend(work);
     work.state.blocked = next === undefined ? [] : [{ record: next.record, sinceUs: nowUs }, ...rest];
   }
+}
+
+/** Returns when the first blocked record is compressed or times out, or Infinity if there is none. */
+export function unblockAtUs({ blocked, sendTimes: { current }, settings }: ProducerState): InstantUs {
+  if (current?.type === 'compressing') return current.untilUs;
+  return blocked[0] === undefined ? Infinity : blocked[0].sinceUs + msToUs(settings.maxBlockMs);
+}
+
+/** Returns false while the first blocked record is being compressed. That time does not count for `max.block.ms`. */
+function finishCompression(work: Work): boolean {
+  const { blocked, sendTimes } = work.state;
+  const { current } = sendTimes;
+  if (current?.type !== 'compressing') return true;
+  if (work.scope.context.nowUs < current.untilUs) return false;
+  const { record, sinceUs } = required(blocked[0], 'the record that is being compressed');
+  work.state.blocked = blocked.with(0, { record, sinceUs: sinceUs + current.untilUs - current.sinceUs });
+  startAllocation(work);
+  return true;
+}
+
+function noteAllocation(work: Work): void {
+  if (work.state.sendTimes.current === null && isMemoryExhausted(work)) startAllocation(work);
 }
 
 /** Fails a blocked record with the timeout message of KafkaProducer.waitOnMetadata or BufferPool.allocate. */
@@ -73,11 +103,13 @@ function failBlocked(work: Work, record: OutgoingRecord): void {
   failSend(work, record, { error: 'BufferExhaustedException', message });
 }
 
-/** Fails all blocked records when the producer closes (KafkaProducer.close). */
+/** Fails the blocked records when the producer closes, except one that is being compressed (KafkaProducer.close). */
 export function failAllBlocked(work: Work): void {
-  for (const { record } of work.state.blocked)
+  const keptCount = isCompressing(work.state) ? 1 : 0;
+  for (const { record } of work.state.blocked.slice(keptCount))
     failRecord(work, record, { error: 'KafkaException', message: 'Producer closed while send in progress' });
-  work.state.blocked = [];
+  work.state.blocked = work.state.blocked.slice(0, keptCount);
+  if (keptCount === 0) endSend(work);
 }
 
 /** Fails a record and makes any open transaction abort-only, as KafkaProducer.doSend does for an ApiException. */
@@ -135,6 +167,7 @@ function appendRecord(work: Work, record: OutgoingRecord): boolean {
     failRecord(work, record, { error: 'IllegalArgumentException', message });
     return true;
   }
+  if (startCompression(work, upperBound)) return false;
   const topic: Topic = { name: record.topic, partitionCount: known.partitions.length };
   const own = fixedPartition(work, record, topic.partitionCount);
   if (own !== null) return appendTo(work, record, { partition: own, upperBound }) !== null;
@@ -168,7 +201,7 @@ function metadataFor(work: Reading, record: OutgoingRecord): TopicMetadata | nul
 /** Returns whether a send() is blocked on buffer memory (BufferPool.queued). */
 export function isMemoryExhausted(work: Reading): boolean {
   const first = work.state.blocked[0];
-  return first !== undefined && metadataFor(work, first.record) !== null;
+  return first !== undefined && !isCompressing(work.state) && metadataFor(work, first.record) !== null;
 }
 
 /** Returns the error message for an oversized record, or null (KafkaProducer.ensureValidRecordSize). */

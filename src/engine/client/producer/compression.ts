@@ -1,6 +1,7 @@
 import { BATCH_OVERHEAD_BYTES } from '../../protocol/record-batch.ts';
 import { mapGet, mapSet } from '../../kernel/persistent-map.ts';
 import type { CodecName } from '../../kernel/codecs.ts';
+import type { Hardware } from '../../kernel/hardware.ts';
 import type { ProducerBatch, ProducerState, Work } from './producer-state.ts';
 
 /** The step sizes of CompressionRatioEstimator and the safety margin of MemoryRecordsBuilder. */
@@ -21,8 +22,8 @@ export const NOTHING_COMPRESSED: CompressionStats = { batchCount: 0, recordBytes
 
 /**
  * The approximate nanoseconds per KiB on one core, from the codecs' own benchmarks (zlib 6 about 40 MB/s, snappy 400,
- * lz4 600, zstd 3 about 300). `Simplified:` the cost ignores content and level. It is only displayed and takes no
- * simulated time.
+ * lz4 600, zstd 3 about 300). `Simplified:` the cost ignores content and level. It is only displayed, and only for
+ * a codec that the cluster's hardware omits, which takes no simulated time.
  */
 export const COMPRESS_NS_PER_KIB: Readonly<Record<CodecName, number>> = {
   none: 0,
@@ -31,6 +32,18 @@ export const COMPRESS_NS_PER_KIB: Readonly<Record<CodecName, number>> = {
   lz4: 1_700,
   zstd: 3_400,
 };
+
+/** Returns the time that the hardware needs for a byte of the producer's codec, or undefined if it states none. */
+export function hardwareNsPerByte({ config, settings }: ProducerState): number | undefined {
+  const { codec } = settings.compression;
+  return codec === 'none' ? undefined : config.compressionNsPerByte?.[codec];
+}
+
+/** Returns the CPU time to display for one KiB: that of the hardware if it has one, and otherwise the estimate. */
+export function displayedNsPerKib(codec: CodecName, nsPerByte: Hardware['compressionNsPerByte']): number {
+  const stated = codec === 'none' ? undefined : nsPerByte?.[codec];
+  return stated === undefined ? COMPRESS_NS_PER_KIB[codec] : stated * 1024;
+}
 
 /** Returns the expected compression ratio of a topic's next batch. */
 export function estimatedRatio(work: Work, topic: string): number {
@@ -60,11 +73,12 @@ export function recordCompression(
     observed > before ? Math.max(before + DETERIORATING_STEP, observed) : Math.max(before - IMPROVING_STEP, observed);
   work.state.compressionRatios = mapSet(work.state.compressionRatios, topic, after);
   const { batchCount, recordBytes, compressedBytes, cpuUs } = work.state.compressed;
+  const nsPerKib = displayedNsPerKib(codec, work.state.config.compressionNsPerByte);
   work.state.compressed = {
     batchCount: batchCount + 1,
     recordBytes: recordBytes + bytes.records,
     compressedBytes: compressedBytes + bytes.compressed,
-    cpuUs: cpuUs + Math.ceil((bytes.records * COMPRESS_NS_PER_KIB[codec]) / 1_024_000),
+    cpuUs: cpuUs + Math.ceil((bytes.records * nsPerKib) / 1_024_000),
   };
 }
 

@@ -7,6 +7,7 @@ import { newMetadata } from '../shared/metadata.ts';
 import { NOTHING_COMPRESSED } from './compression.ts';
 import { settingsOf } from './producer-settings.ts';
 import type { ProducerConfig, ProducerState } from './producer-state.ts';
+import { NO_SEND_TIMES } from './send-times.ts';
 import { newTransactionManager } from './transaction-manager.ts';
 import { FEATURES } from '../../protocol/features.ts';
 
@@ -39,6 +40,7 @@ export function newProducer(
     requests: emptyMap(),
     muted: [],
     blocked: [],
+    sendTimes: NO_SEND_TIMES,
     deferredCalls: [],
     sticky: emptyMap(),
     turns: emptyMap(),
@@ -53,6 +55,8 @@ export function newProducer(
     inTransaction: { count: 0, recordCount: 0 },
     successor: null,
     grid: null,
+    heldUpDueUs: null,
+    skipped: 0,
     incarnation,
     acknowledged: 0,
     failed: 0,

@@ -1,4 +1,5 @@
 import type { CodecName } from '../../kernel/codecs.ts';
+import type { Hardware } from '../../kernel/hardware.ts';
 import type { Mutable } from '../../kernel/mutable.ts';
 import type { PersistentArray } from '../../kernel/persistent-array.ts';
 import type { PersistentMap } from '../../kernel/persistent-map.ts';
@@ -14,6 +15,7 @@ import type { CompressionStats } from './compression.ts';
 import type { ClientTrace } from '../trace.ts';
 import type { StickyPartition } from './partitioner.ts';
 import type { ProducerSettings } from './producer-settings.ts';
+import type { SendTimes } from './send-times.ts';
 import type { GroupMetadata, OffsetToCommit, SequencedBatch, TransactionManager } from './transaction-manager.ts';
 import { FEATURES, type Features } from '../../protocol/features.ts';
 
@@ -26,6 +28,8 @@ export interface ProducerConfig {
   /** The features of the cluster, which a real client learns from ApiVersions. The default is Kafka 3.9. */
   readonly features?: Features;
   readonly workload: Workload;
+  /** The speed of the machine's CPU. An omitted codec takes no time. */
+  readonly compressionNsPerByte?: NonNullable<Hardware['compressionNsPerByte']>;
   /** Set inside an application, whose program calls initTransactions() itself. */
   readonly isDriven?: true;
 }
@@ -54,6 +58,8 @@ export interface Workload {
   readonly valueLabel?: string;
   /** Pads values with random capital letters, as Kafka's performance test sends. It has no effect with `valueLabel`. */
   readonly randomPadding?: boolean;
+  /** Pads values with JSON text, which compresses like typical events. It takes precedence over other padding. */
+  readonly jsonPadding?: boolean;
   /** The values to send once each, in order, instead of generated ones. */
   readonly lines?: readonly string[];
   /** The automatic transactions of a producer with a `transactional.id`. By default, commands control them. */
@@ -236,8 +242,9 @@ export interface ProducerState {
   readonly requests: PersistentMap<ProducerRequest>;
   /** The partitions with a batch in flight when only one is allowed (max.in.flight 1). */
   readonly muted: readonly string[];
-  /** The FIFO queue of records whose send() is blocked on metadata or memory. */
+  /** The FIFO queue of records whose send() has not returned. The first is being compressed, or waits for metadata or memory. */
   readonly blocked: readonly { readonly record: OutgoingRecord; readonly sinceUs: InstantUs }[];
+  readonly sendTimes: SendTimes;
   /** The FIFO queue of calls that starts with a transactional call made while send() was blocked. */
   readonly deferredCalls: readonly ProducerCall[];
   /** The sticky partition of each topic, for records without a key. */
@@ -269,6 +276,10 @@ export interface ProducerState {
    * The workload schedule, in which record n is due n intervals after `sinceUs`. It is null before the first record.
    */
   readonly grid: { readonly sinceUs: InstantUs; readonly count: number } | null;
+  /** When the workload's next record is or was due. It is set only while send() holds up the workload. */
+  readonly heldUpDueUs: InstantUs | null;
+  /** The number of records by which restarts of the schedule have put the workload behind. It may be fractional. */
+  readonly skipped: number;
   /** The number of process starts. Later incarnations include it in their values to keep them unique. */
   readonly incarnation: number;
   readonly acknowledged: number;
@@ -295,6 +306,7 @@ export function copyProducer(state: ProducerState): Mutable<ProducerState> {
     requests: state.requests,
     muted: state.muted,
     blocked: state.blocked,
+    sendTimes: state.sendTimes,
     deferredCalls: state.deferredCalls,
     sticky: state.sticky,
     turns: state.turns,
@@ -309,6 +321,8 @@ export function copyProducer(state: ProducerState): Mutable<ProducerState> {
     inTransaction: state.inTransaction,
     successor: state.successor,
     grid: state.grid,
+    heldUpDueUs: state.heldUpDueUs,
+    skipped: state.skipped,
     incarnation: state.incarnation,
     acknowledged: state.acknowledged,
     failed: state.failed,

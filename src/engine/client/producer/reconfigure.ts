@@ -4,6 +4,7 @@ import { rejectDeferredCalls } from './calls.ts';
 import { newProducer, OWNER } from './new-producer.ts';
 import type { AlterProducerCommand, ProducerConfig, Work } from './producer-state.ts';
 import { abortTransaction } from './transactions.ts';
+import { restartSchedule } from './workload.ts';
 
 /** A KafkaProducer's configs are fixed, so changing them flushes and closes it and creates a new one. */
 
@@ -11,9 +12,9 @@ import { abortTransaction } from './transactions.ts';
 export function alter(work: Work, { config, fromFirstLine }: AlterProducerCommand): void {
   if (work.state.successor === 'nobody') return;
   const before = work.state.successor ?? work.state.config;
+  restartSchedule(work);
   work.state.config = { ...work.state.config, workload: config.workload };
   if (fromFirstLine === true) work.state.linesSince = work.state.generated;
-  work.state.grid = null;
   work.state.workloadSinceUs = work.scope.context.nowUs;
   if (work.state.successor === null) {
     if (sameConfigs(before.configs, config.configs)) return;
@@ -78,6 +79,8 @@ export function replaceProducer(work: Work, config: ProducerConfig): void {
   };
   Object.assign(state, next, {
     generated,
+    skipped: state.skipped,
+    sendTimes: state.sendTimes,
     linesSince,
     acknowledged,
     failed,

@@ -1,6 +1,6 @@
 import { required } from '../../kernel/assert.ts';
 import { mapSet } from '../../kernel/persistent-map.ts';
-import { msToUs, type InstantUs, type Uuid } from '../../kernel/units.ts';
+import type { InstantUs, Uuid } from '../../kernel/units.ts';
 import { backoffEndUs, canSend, connectNode } from '../../network-client/connect-node.ts';
 import { isReady, queueRequest, versionOf } from '../../network-client/network-client.ts';
 import {
@@ -11,7 +11,7 @@ import {
 import { BATCH_OVERHEAD_BYTES, buildBatch, buildCompressedBatch, storedCrc } from '../../protocol/record-batch.ts';
 import { keepMetadataFresh, applyNetworkResult, type RequestEvent } from '../shared/client-network.ts';
 import { METADATA_TAG, nextUpdateUs, onNodeChange, topicOf } from '../shared/metadata.ts';
-import { recordsOf, takeFromQueues, takeUndrained, unblock } from './accumulator.ts';
+import { recordsOf, takeFromQueues, takeUndrained, unblock, unblockAtUs } from './accumulator.ts';
 import { resumeCalls } from './calls.ts';
 import { recordCompression } from './compression.ts';
 import { drain, updateNodeReadiness, type Drained } from './drain.ts';
@@ -50,10 +50,6 @@ export function runSender(work: Work): void {
   const awaitedUs = expireAwaitedCall(work);
   const { nextUs, unready } = transactional.waits ? { nextUs: Infinity, unready: NO_NODES } : sendReady(work);
   const reconnectUs = connectTo(work, unready);
-  const blockedUs =
-    work.state.blocked[0] === undefined
-      ? Infinity
-      : work.state.blocked[0].sinceUs + msToUs(work.state.settings.maxBlockMs);
   setSenderTimer(
     work,
     Math.min(
@@ -63,7 +59,7 @@ export function runSender(work: Work): void {
       transactional.nextUs,
       awaitedUs,
       nextUs,
-      blockedUs,
+      unblockAtUs(work.state),
       reconnectUs,
       nextUpdateUs(work.state.metadata),
     ),

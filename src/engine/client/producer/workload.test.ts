@@ -170,6 +170,16 @@ test('a value label generates readable values, padded with spaces to the value s
   expect(play({ valueLabel: 'order', valueBytes: 14 }, 2000).values[0]).toBe('order #1035   ');
 });
 
+describe('JSON padding', () => {
+  test.each([{}, { valueLabel: 'order' }])('fills each value to its size and keeps its number, with %o', (label) => {
+    const { values } = play({ ...label, jsonPadding: true, valueBytes: 1, maxValueBytes: 30 }, 20_000);
+    expect(values.map((value) => parseGeneratedValue(value)?.number)).toEqual(values.map((_, number) => number));
+    const [value = ''] = play({ ...label, jsonPadding: true, valueBytes: 1000 }, 2000).values;
+    expect(value).toHaveLength(1000);
+    expect(JSON.parse(/\{.*?\}/.exec(value)?.[0] ?? '')).toHaveProperty('traceId');
+  });
+});
+
 describe('random padding', () => {
   const workload = { randomPadding: true, valueBytes: 1000 };
 

@@ -1,4 +1,5 @@
 import { isMemoryExhausted } from '../../../engine/client/producer/accumulator.ts';
+import { isCompressing } from '../../../engine/client/producer/send-times.ts';
 import { estimatedBytes } from '../../../engine/client/producer/compression.ts';
 import { sequenceOf } from '../../../engine/client/producer/idempotence.ts';
 import type {
@@ -147,7 +148,7 @@ function insideOf(context: Context, held: readonly ProducerBatch[]): SenderInsid
       buffered.length > MAX_BLOCKS ? null : buffered.sort((a, b) => a.id - b.id).map(({ bufferBytes }) => bufferBytes),
     heldCount: recordCountOf(held),
     blocked:
-      first === undefined
+      first === undefined || isCompressing(state)
         ? null
         : {
             count: blocked.length,

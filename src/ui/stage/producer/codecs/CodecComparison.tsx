@@ -26,6 +26,7 @@ export function CodecComparison({ size, isEmbedded }: Pick<DrawingProps, 'size' 
   const { store } = usePage().playground;
   const strings = usePanelStrings().codecComparison;
   const sample = usePlayground(({ uiState }) => uiState.comparedSample ?? 'json');
+  const hasCpuSpeeds = usePlayground(({ view }) => view.run.hardware?.compressionNsPerByte !== undefined);
   const [text, setText] = useOwnText();
   const codecs = useLoadedCodecs();
   const values = useMemo(() => sampleValues(sample, text), [sample, text]);
@@ -72,7 +73,7 @@ export function CodecComparison({ size, isEmbedded }: Pick<DrawingProps, 'size' 
             {strings.legend.plain}
           </span>
         </p>
-        <p>{strings.sources}</p>
+        <p>{hasCpuSpeeds ? strings.hardwareSources : strings.sources}</p>
       </div>
     </section>
   );

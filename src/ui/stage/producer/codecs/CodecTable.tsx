@@ -8,7 +8,6 @@ import { LessonMarks } from '../../shared/CardParts.tsx';
 import { useSubject } from '../../shared/use-subject.ts';
 import { SizeBar } from './SizeBar.tsx';
 
-const MAX_CPU_MICROS = Math.max(...COMPARED_CODECS.map(cpuMicrosPerKib));
 /** The bars always have room to grow this far beyond the uncompressed size, so that the tabs share one scale. */
 const MIN_SCALE = 1.25;
 
@@ -77,7 +76,10 @@ interface CodecRowProps {
 
 function CodecRow({ codec, comparison, scale, runScale }: CodecRowProps) {
   const strings = usePanelStrings().codecComparison;
-  const cpuMicros = cpuMicrosPerKib(codec);
+  const cpuMicros = usePlayground(({ view }) => cpuMicrosPerKib(codec, view.run.hardware));
+  const maxCpuMicros = usePlayground(({ view }) =>
+    Math.max(1, ...COMPARED_CODECS.map((each) => cpuMicrosPerKib(each, view.run.hardware))),
+  );
   return (
     <tr data-codec={codec} data-subject={useSubject({ kind: 'codec', name: codec })}>
       <th scope="row" className="codec-name">
@@ -92,7 +94,7 @@ function CodecRow({ codec, comparison, scale, runScale }: CodecRowProps) {
           <span className="cpu-label">{strings.cpu} </span>
           {strings.cpuCost(cpuMicros)}
         </span>
-        <span className="cpu-bar" style={{ width: `${(100 * cpuMicros) / MAX_CPU_MICROS}%` }} />
+        <span className="cpu-bar" style={{ width: `${(100 * cpuMicros) / maxCpuMicros}%` }} />
       </td>
     </tr>
   );

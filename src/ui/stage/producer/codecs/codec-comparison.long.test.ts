@@ -2,11 +2,13 @@
 import { expect, test } from 'vitest';
 import { compareCodecs } from '../../../../app/codecs/compare-codecs.ts';
 import { sampleValues } from '../../../../app/codecs/sample-values.ts';
+import { linkOf } from '../../../../cli/simulate-report.ts';
 import { required } from '../../../../engine/kernel/assert.ts';
 import { CODEC_NAMES } from '../../../../engine/kernel/codecs.ts';
 import { codecs as lesson } from '../../../../lessons/course/applications/codecs.ts';
 import { inMode } from '../../../../lessons/modes.ts';
 import { codecs } from '../../../../runtime/compression/loaded-codecs.ts';
+import { applicationScenario } from '../../../../testing/application-run.ts';
 import { guideOf } from '../../../lessons/guide.ts';
 import { fieldOf, openLesson, openLink, textsOf, type LivePage } from '../../../lessons/live-page.test-support.tsx';
 
@@ -45,6 +47,17 @@ test('each codec has the CPU cost of the engine’s table, and a note says where
     [0, 25, 2.5, 1.7, 3.4].map((micros) => `${micros} µs`),
   );
   expect(textsOf('.codec-notes').join()).toMatch(/not measured here.*benchmarks/);
+});
+
+test('a codec has the CPU cost of the cluster’s hardware if that states one', async () => {
+  const scenario = applicationScenario({ hardware: { compressionNsPerByte: { gzip: 8000 } } });
+  const link = required(linkOf(scenario, { stage: 'producer', codecs: 'json' }), 'a link');
+  const page = await openLink(`?paused${link.slice(link.indexOf('#'))}`);
+  await page.untilText('.codec-stage[aria-busy=false]', 'gzip');
+  expect(textsOf('td.codec-cpu').map((text) => /[\d.]+ µs/.exec(text)?.[0])).toEqual(
+    [0, 8192, 2.5, 1.7, 3.4].map((micros) => `${micros} µs`),
+  );
+  expect(textsOf('.codec-notes').join()).toContain('this cluster’s machines');
 });
 
 test('the arrow keys change the data and the headline', async () => {
