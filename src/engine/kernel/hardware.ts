@@ -6,7 +6,7 @@ export interface Hardware {
   readonly networkBytesPerSecond?: number;
   /** The sequential speed of a broker's disk, which reads and writes share. */
   readonly diskBytesPerSecond?: number;
-  /** The time that the disk needs to move to another file, or to another place in one. */
+  /** What each read from the disk costs apart from its bytes. Write-back is sorted, so it does not pay this. */
   readonly diskSeekMs?: number;
   /** The time of an fsync, apart from writing its data. */
   readonly diskFlushMs?: number;

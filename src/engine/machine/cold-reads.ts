@@ -1,10 +1,11 @@
 import { mapDelete, mapGet, mapSet } from '../kernel/persistent-map.ts';
 import type { ReadEffect } from '../kernel/system.ts';
-import type { PageRange, Reader } from './contract.ts';
+import type { MachineProfile, PageRange, Reader } from './contract.ts';
 import { changeDisk, count, slowdownFactor, transferUs } from './disk-state.ts';
 import { overlap, PAGE_BYTES, pageCount, pagesOf, without } from './page-ranges.ts';
 import type { Draft } from './draft.ts';
 import { touchPages } from './page-cache.ts';
+import { msToUs } from '../kernel/units.ts';
 
 const NEW_READER: Reader = { nextPage: -1, windowPages: 0 };
 /** The initial read-ahead in pages. It doubles on sequential reads, up to `read_ahead_kb`. */
@@ -38,6 +39,7 @@ function readColdPages(draft: Draft, cold: readonly PageRange[], effect: ReadEff
     readWaitUs: effect.by === 'start' ? 0 : fetched.waitUs,
   });
   if (effect.by !== 'start') draft.stallUs = Math.max(draft.stallUs, fetched.waitUs);
+  if (effect.by === 'read') draft.blockedUs = Math.max(draft.blockedUs, fetched.waitUs);
 }
 
 interface Fetched {
@@ -75,7 +77,7 @@ function fetchRange(draft: Draft, cold: readonly PageRange[], effect: ReadEffect
     reader = { nextPage: ahead.to, windowPages };
     neededPages += to - from;
     if (sequential) sequentialCount += 1;
-    else busyUs += profile.deviceSeekUs * slowdownFactor(draft);
+    busyUs += seekUs(profile, sequential ? 'sequential' : 'random') * slowdownFactor(draft);
     busyUs += transferUs(draft, pageCount(uncached) * PAGE_BYTES);
   }
   const doneUs = Math.max(draft.nowUs, disk.deviceFreeUs) + busyUs;
@@ -96,4 +98,10 @@ function fetchRange(draft: Draft, cold: readonly PageRange[], effect: ReadEffect
     waitUs: doneUs - draft.nowUs,
     loaded,
   };
+}
+
+/** Returns a read's seek time. With `diskSeekMs`, every read pays it, as on a disk that is busy with other files. */
+function seekUs({ hardware, deviceSeekUs }: MachineProfile, access: 'sequential' | 'random'): number {
+  if (hardware?.diskSeekMs !== undefined) return msToUs(hardware.diskSeekMs);
+  return access === 'sequential' ? 0 : deviceSeekUs;
 }

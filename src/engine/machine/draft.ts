@@ -51,6 +51,8 @@ export interface Draft {
   hashWordB: number;
   /** The disk delay added to everything sent in the rest of this step. */
   stallUs: number;
+  /** The part of that delay for which the step's own thread is blocked. A wait in sendfile comes after its work. */
+  blockedUs: number;
   /** Whether this step's device changes come from an fsync. */
   flushing: boolean;
   /** The end of the flushes that this step's appends wait for, or 0. */
@@ -70,6 +72,7 @@ export function beginDraft(environment: MachineEnvironment, state: MachineState,
     hashWordA: state.lanes.a,
     hashWordB: state.lanes.b,
     stallUs: 0,
+    blockedUs: 0,
     flushing: false,
     flushedUs: 0,
     changedBuffers: null,

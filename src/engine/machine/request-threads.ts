@@ -5,7 +5,7 @@ import type { Draft } from './draft.ts';
 import { changedLoad, threadsBusyUs, type RequestThreads, type RequestTimes } from './load-state.ts';
 import { socketById } from './network.ts';
 import { brokerInProcess } from './process-kinds.ts';
-import { changeBuffers, diskWaitEndUs, scheduleSocket } from './socket-buffers.ts';
+import { changeBuffers, scheduleSocket } from './socket-buffers.ts';
 
 const NS_PER_US = 1000;
 
@@ -31,8 +31,8 @@ export function requestName(api: string, isFromBroker: boolean): string {
 
 /**
  * Gives the oldest queued request to an idle thread, and returns whether there were both. The process handles the
- * request when the thread has spent its cost. `Simplified:` every API has the same cost, a response has none, and a
- * thread also waits for the pages of a Fetch response, which in Kafka a network thread does.
+ * request when the thread has spent its cost. `Simplified:` every API has the same cost, and there are no network
+ * threads: a response costs nothing, and its wait for pages from the disk delays no other connection.
  */
 export function startNextRequest(draft: Draft): boolean {
   const { queue, running } = draft.state.load.threads;
@@ -58,7 +58,7 @@ export function scheduleRead(draft: Draft, packet: Packet, atUs: InstantUs): voi
 export function finishHandling(draft: Draft, socket: number): void {
   const { running, diskWaitUs } = draft.state.load.threads;
   if (!running.some((thread) => thread.socket === socket && thread.freeUs === Infinity)) return;
-  const freeUs = diskWaitEndUs(draft);
+  const freeUs = Math.max(draft.nowUs + draft.blockedUs, draft.flushedUs);
   const others = running.filter((thread) => thread.socket !== socket);
   if (freeUs === draft.nowUs) changeThreads(draft, { running: others });
   else {

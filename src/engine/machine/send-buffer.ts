@@ -11,7 +11,7 @@ import { copySocket, putSocket, removeSocket, sendOnSocket, socketById, socketOf
 import { wireBytes } from './packet.ts';
 import { connectionsInProcess, type ProcessState } from './process-kinds.ts';
 import { finishRequest } from './request-threads.ts';
-import { changeBuffers, diskWaitEndUs, scheduleSocket, WINDOW_BYTES } from './socket-buffers.ts';
+import { changeBuffers, scheduleSocket, WINDOW_BYTES } from './socket-buffers.ts';
 
 /** A message of at most one Ethernet frame passes the sender's card and then the receiver's, and needs no `head`. */
 const FRAME_BYTES = 1500;
@@ -43,7 +43,7 @@ function enqueue(
 ): void {
   const buffers = changeBuffers(draft, socket.id);
   buffers.blockedUntilUs = Math.max(buffers.blockedUntilUs, draft.flushedUs);
-  const notBeforeUs = Math.max(buffers.blockedUntilUs, diskWaitEndUs(draft));
+  const notBeforeUs = Math.max(buffers.blockedUntilUs, draft.nowUs + draft.stallUs);
   const sequence = nextSequence(draft);
   nextSequence(draft);
   buffers.outgoing = [...buffers.outgoing, { message, sequence, notBeforeUs, reportsWritten }];

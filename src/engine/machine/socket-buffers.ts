@@ -52,11 +52,6 @@ function copyBuffers(buffers: SocketBuffers): Mutable<SocketBuffers> {
   };
 }
 
-/** Returns the time until which the step's thread waits for the disk, which is the step's own time if it does not. */
-export function diskWaitEndUs(draft: Draft): InstantUs {
-  return Math.max(draft.nowUs + draft.stallUs, draft.flushedUs);
-}
-
 export function scheduleSocket(draft: Draft, socket: number, atUs: InstantUs): void {
   schedule(draft, { atUs, class: EVENT_CLASS.timer, input: { type: 'socketDue', socket } });
 }

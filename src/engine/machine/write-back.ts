@@ -51,6 +51,7 @@ export function applyDirtyLimits(draft: Draft): void {
   if (excessBytes <= 0 || (draft.state.isRealTime && profile.hardware?.pageCacheBytes === undefined)) return;
   const waitUs = transferUs(draft, excessBytes);
   draft.stallUs = Math.max(draft.stallUs, waitUs);
+  draft.blockedUs = Math.max(draft.blockedUs, waitUs);
   count(draft, { throttledUs: waitUs });
 }
 

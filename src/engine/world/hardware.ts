@@ -7,6 +7,7 @@ import { field, type Field } from './fields.ts';
 const MIN_BYTES_PER_SECOND = 10_000;
 const MAX_BYTES_PER_SECOND = 100_000_000_000;
 const MIN_PAGE_CACHE_BYTES = 65_536;
+const READ_AHEADS_PER_CACHE = 32;
 const MAX_OPERATION_MS = 1000;
 const NS_PER_BYTE = field.optional(field.number(0, 1_000_000));
 const SPEED = field.optional(field.integer(MIN_BYTES_PER_SECOND, MAX_BYTES_PER_SECOND));
@@ -33,15 +34,19 @@ export function hardwareOf({ hardware }: { readonly hardware?: Hardware }): Hard
 /** Returns a broker's profile with the disk and the memory of its hardware. */
 export function withBrokerHardware(profile: MachineProfile): MachineProfile {
   if (profile.hardware === null) return profile;
-  const { diskBytesPerSecond, diskSeekMs, diskFlushMs, pageCacheBytes } = profile.hardware;
+  const { diskBytesPerSecond, diskFlushMs, pageCacheBytes } = profile.hardware;
   return {
     ...profile,
     deviceBytesPerSecond: diskBytesPerSecond ?? profile.deviceBytesPerSecond,
-    deviceSeekUs: diskSeekMs === undefined ? profile.deviceSeekUs : msToUs(diskSeekMs),
     deviceFlushUs: diskFlushMs === undefined ? profile.deviceFlushUs : msToUs(diskFlushMs),
-    // The dirty limits of Linux are percentages of the memory.
-    ...(pageCacheBytes === undefined ? {} : { memoryBytes: pageCacheBytes, dirtyBackgroundBytes: 0, dirtyBytes: 0 }),
+    ...(pageCacheBytes === undefined ? {} : withMemory(profile, pageCacheBytes)),
   };
+}
+
+/** The dirty limits of Linux are percentages of the memory. The read-ahead must not evict its own pages. */
+function withMemory({ readAheadKb }: MachineProfile, memoryBytes: number): Partial<MachineProfile> {
+  const fittingKb = Math.floor(memoryBytes / 1024 / READ_AHEADS_PER_CACHE);
+  return { memoryBytes, dirtyBackgroundBytes: 0, dirtyBytes: 0, readAheadKb: Math.min(readAheadKb, fittingKb) };
 }
 
 /** Returns the profile of another machine than a broker, which has flow control but no limits. */
