@@ -15,6 +15,7 @@ import { isFailed } from './disk-failures.ts';
 import { bootOf, changeDisk, count, missingBytes, slowdownFactor, transferUs, unstoredBytes } from './disk-state.ts';
 import { schedule, type Draft } from './draft.ts';
 import { journalOf } from './journal.ts';
+import { shrinkCache } from './page-cache.ts';
 
 /** The number of device versions kept, which exceeds the device-changing steps in one window of the live host. */
 const RECENT_DEVICES = 256;
@@ -102,6 +103,7 @@ function markClean(draft: Draft, path: string): void {
   changeDisk(draft, {
     dirtySinceUs: clean ? mapDelete(disk.dirtySinceUs, path) : mapSet(disk.dirtySinceUs, path, draft.nowUs),
   });
+  shrinkCache(draft);
 }
 
 /** Commits the pending creations, renames, deletions and truncations to the device in order. */

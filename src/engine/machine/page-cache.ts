@@ -21,9 +21,17 @@ export function touchPages(draft: Draft, path: string, pages: PageRange): void {
   if (cold !== undefined && overlap(cold, pages).length > 0) setColdRanges(draft, path, without(cold, pages));
   const capacity = Math.floor(pageCacheBytes / PAGE_BYTES);
   const used = withUsed(cachedRanges, { path, from: pages.from, to: pages.to }, capacity / ENTRIES_PER_CACHE);
-  const excess = pageCount(used) - capacity;
-  const retained = excess > 0 ? evict(draft, used, excess) : used;
-  changeDisk(draft, { cachedRanges: retained });
+  changeDisk(draft, { cachedRanges: used });
+  shrinkCache(draft);
+}
+
+/** Evicts the clean pages that do not fit. Dirty pages can overfill the cache, so this also follows a write to the device. */
+export function shrinkCache(draft: Draft): void {
+  const pageCacheBytes = draft.environment.spec.profile.hardware?.pageCacheBytes;
+  if (pageCacheBytes === undefined) return;
+  const { cachedRanges } = draft.state.disk;
+  const excess = pageCount(cachedRanges) - Math.floor(pageCacheBytes / PAGE_BYTES);
+  if (excess > 0) changeDisk(draft, { cachedRanges: evict(draft, cachedRanges, excess) });
 }
 
 function withUsed(ranges: readonly CachedRange[], used: CachedRange, maxPages: number): CachedRange[] {
