@@ -1,7 +1,8 @@
 import { cleanedBelow, exemptCleaned } from './cleaned-below.ts';
 import type { TraceRecord } from '../machine/contract.ts';
 import { partitionKey, type CheckerState, type EventOf, type Invariant, type Loss } from './invariant.ts';
-import { lossCause, wasTruncated } from './lost-tails.ts';
+import { lossCause, wasLostOnlyToPowerCut, wasTruncated } from './lost-tails.ts';
+import { flushesEveryRecord } from './requested-configs.ts';
 import { lostToLegacyTruncation, usesLegacyTruncation } from './legacy-truncation.ts';
 import { isRecreated } from './topic-identities.ts';
 import { trimOldest } from './trim.ts';
@@ -10,7 +11,8 @@ import { exempt } from './exemptions.ts';
 
 /**
  * Checks that every later leader has each record acknowledged with acks=all. If an unclean election, a power cut or
- * disk corruption explains a missing record, it is recorded as a loss instead and no longer expected.
+ * disk corruption explains a missing record, it is recorded as a loss instead and no longer expected. With
+ * `flush.messages=1`, a power cut explains nothing.
  */
 export function acknowledgedRecords(): Invariant {
   /** The CRC that the producer sent, by the CRC of each batch that its leader changed. */
@@ -168,7 +170,7 @@ function dropMissing(
   const lost = new Map<Loss['kind'], Loss>();
   for (const batch of missing) {
     const kind = cause.kind(batch);
-    if (kind === null) {
+    if (kind === null || (kind !== 'unclean election' && wasLostDespiteFlush(checkerState, leader, batch))) {
       checkerState.violations.push({
         invariant: 'acknowledged-records',
         at: cause.record.id,
@@ -199,6 +201,14 @@ function dropMissing(
       at: cause.record.id,
       detail: `${key}: leader ${leader.brokerId} lacks the committed record at offset ${first.baseOffset}`,
     });
+}
+
+/** Returns whether a power cut took an acknowledged batch from a replica that had to flush it before it counted. */
+function wasLostDespiteFlush({ requested, lostTails }: CheckerState, replica: Replica, batch: ShadowBatch): boolean {
+  return (
+    flushesEveryRecord(requested, replica.topic) &&
+    wasLostOnlyToPowerCut(lostTails, partitionKey(replica), replica.brokerId, batch)
+  );
 }
 
 /** Returns the fault that explains why a leader elected from the ISR lacks an acknowledged batch, or null. */

@@ -263,3 +263,39 @@ test.each([
     ]).violations,
   ).toEqual(expected);
 });
+
+describe('a power cut that takes a record from the next leader', () => {
+  const recovery = { logEndOffset: 0, discardedBytes: 0, segments: [0], cutReason: 'none', indexProblems: [] } as const;
+  const powerCut: HostEvent[] = [
+    ['b2', { type: 'PoweredOff', lostBytes: 70, lostFiles: [], lostFileBytes: [], tornFiles: [] }],
+    ['b2', { type: 'LogRecovered', ...on(2), ...recovery }],
+    elected(2, 1, [2]),
+    leads(2, 1, 0, [2]),
+  ];
+  const committed: HostEvent[] = [
+    ['b2', { type: 'BrokerStarting', brokerId: 2, cleanShutdownFound: true, logCount: 1 }],
+    ...startsWith([1, 2]),
+    ...commits(2),
+  ];
+  const topic = { 'flush.messages': '1' };
+  const cluster = { brokerConfigs: { 'log.flush.interval.messages': '1' } };
+
+  test.each<[string, Settings]>([
+    ['the topic flushes', { topic }],
+    ['the brokers flush', { cluster }],
+  ])('is a violation if it was acknowledged and %s every record', (_, settings) => {
+    expect(violations([...committed, acknowledged(0), ...powerCut], settings)).toEqual(['acknowledged-records']);
+  });
+
+  test.each<[string, Settings]>([
+    ['by default', {}],
+    ['if the topic flushes less often than the brokers', { topic: { 'flush.messages': '2' }, cluster }],
+    ['if flushing was enabled later', { commands: [{ type: 'alterConfig', topic: 'orders', set: topic }] }],
+  ])('is no violation %s', (_, settings) => {
+    expect(violations([...committed, acknowledged(0), ...powerCut], settings)).toEqual([]);
+  });
+
+  test('is no violation before the acknowledgment, which is all that waits for the flush', () => {
+    expect(violations([...committed, ...powerCut], { topic })).toEqual([]);
+  });
+});

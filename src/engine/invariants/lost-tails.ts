@@ -204,6 +204,14 @@ export function lossCause(tails: LostTails, key: string, brokerId: number, batch
   return (own.at(-1) ?? rewrittenEpochOf(tails, key, batch))?.cause ?? null;
 }
 
+/** Returns whether a power cut is the only way in which `brokerId` has ever lost this batch. */
+export function wasLostOnlyToPowerCut(tails: LostTails, key: string, brokerId: number, batch: ShadowBatch): boolean {
+  const own = (tails.lost.get(key) ?? []).filter((tail) => isIn(tail, brokerId, batch));
+  return (
+    own.length > 0 && own.every(({ cause }) => cause === 'power cut') && !wasTruncated(tails, key, brokerId, batch)
+  );
+}
+
 /** Returns whether any replica lost this batch to a power cut or corruption. */
 export function wasLostInRecovery(tails: LostTails, key: string, batch: ShadowBatch | null): boolean {
   return batch !== null && (tails.lost.get(key) ?? []).some((tail) => isIn(tail, tail.brokerId, batch));

@@ -38,7 +38,9 @@ const MIN_ISR = 'min.insync.replicas';
 const UNCLEAN = 'unclean.leader.election.enable';
 const AUTO_CREATE = 'auto.create.topics.enable';
 const MAX_IN_FLIGHT = 'max.in.flight.requests.per.connection';
-const SERVER_CONFIGS = [MIN_ISR, UNCLEAN, AUTO_CREATE];
+const FLUSH = 'flush.messages';
+const BROKER_FLUSH = 'log.flush.interval.messages';
+const SERVER_CONFIGS = [MIN_ISR, UNCLEAN, AUTO_CREATE, FLUSH, BROKER_FLUSH];
 const LIBRARY_CONFIGS = {
   producer: ['acks', 'retries', 'enable.idempotence', MAX_IN_FLIGHT, 'request.timeout.ms'],
   consumer: ['request.timeout.ms', 'isolation.level'],
@@ -178,12 +180,23 @@ function addChanges(history: ConfigHistory, names: readonly string[], changes: C
   );
 }
 
-/** Returns the values that a topic's config may have. A topic that may be auto-created may have the brokers' values. */
-function topicValues({ topics, settledTopics, brokers }: RequestedConfigs, topic: string, name: string): string[] {
+function topicValues(requested: RequestedConfigs, topic: string, name: string): string[] {
+  return possibleValues(requested, topic, { name, brokerName: name }).filter((value) => value !== null);
+}
+
+/**
+ * Returns the values that a topic's config may have, with null for Kafka's default. A topic that may be auto-created may
+ * have the brokers' values.
+ */
+function possibleValues(
+  { topics, settledTopics, brokers }: RequestedConfigs,
+  topic: string,
+  { name, brokerName }: { readonly name: string; readonly brokerName: string },
+): (string | null)[] {
   const own = topics.get(plainName(topic))?.get(name) ?? new Set([null]);
   const mayBeAutoCreated = brokers.get(AUTO_CREATE)?.has('true') === true && !settledTopics.has(plainName(topic));
   const inherits = own.has(null) || mayBeAutoCreated;
-  return [...own, ...(inherits ? (brokers.get(name) ?? []) : [])].filter((value) => value !== null);
+  return [...[...own].filter((value) => value !== null), ...(inherits ? (brokers.get(brokerName) ?? [null]) : [])];
 }
 
 type TopicPartition = { readonly topic: string; readonly partition: number };
@@ -195,6 +208,12 @@ export function mayElectUnclean(requested: RequestedConfigs, { topic, partition 
     requested.uncleanElections.has(`${plainName(topic)}-${partition}`) ||
     topicValues(requested, topic, UNCLEAN).includes('true')
   );
+}
+
+/** Returns whether a topic has always had `flush.messages=1`, by its own config or by that of the brokers. */
+export function flushesEveryRecord(requested: RequestedConfigs, topic: string): boolean {
+  const values = possibleValues(requested, topic, { name: FLUSH, brokerName: BROKER_FLUSH });
+  return requested.run !== null && values.every((value) => value === '1');
 }
 
 /** Returns the lowest possible `min.insync.replicas` of a partition, capped at the replica counts of reassignments. */
