@@ -40,6 +40,7 @@ export interface SeedArguments {
   /** The last seed of a range, or null for a single seed, which is narrated in full. */
   readonly last: number | null;
   readonly language: Language;
+  readonly needsHardware: boolean;
 }
 
 /** Parses a duration such as `60s`, `1500ms`, `2m` or `1.5s` into milliseconds. */
@@ -103,6 +104,7 @@ export interface SimulateOptions {
   readonly faults?: readonly FaultKind[];
   readonly powerCuts?: number;
   readonly mode?: ClusterMode;
+  readonly hardware?: true;
   readonly seeds?: Pick<SeedArguments, 'seed' | 'last'>;
   readonly shard?: Shard;
   readonly seconds?: number;

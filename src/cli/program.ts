@@ -130,12 +130,16 @@ export function createProgram(io: Io, finish: (status: number) => void, hide: (e
     .description('play a swarm seed: inject random faults, repair them, then check recovery and the invariants')
     .argument('<seeds>', 'a seed such as 7, or a range such as 1..20', parseSeedRange)
     .addOption(new Option('--mode <mode>', 'the control plane').choices(['zookeeper', 'kraft']).default('zookeeper'))
+    .option('--hardware', 'give the brokers limited hardware, even if the seed draws none')
     .addOption(languageOption())
     .action(
       async (
         seeds: ReturnType<typeof parseSeedRange>,
-        { lang, mode }: { readonly lang: Language; readonly mode: ClusterMode },
-      ) => finish((await import('./seed.ts')).runSeed({ ...seeds, mode, language: lang }, io)),
+        { lang, mode, hardware }: { readonly lang: Language; readonly mode: ClusterMode; readonly hardware?: true },
+      ) =>
+        finish(
+          (await import('./seed.ts')).runSeed({ ...seeds, mode, language: lang, needsHardware: hardware === true }, io),
+        ),
     );
 
   program

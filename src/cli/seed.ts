@@ -11,12 +11,15 @@ const RECENT_EVENT_COUNT = 25;
 /** Plays and narrates one seed of the swarm. Returns 0 if the cluster recovered and no invariant was violated. */
 export function runSeed(args: SeedArguments, io: Io): ExitStatus {
   if (args.last !== null) return runSeeds(args, args.last, io);
-  const { seed, mode, language } = args;
+  const { seed, mode, language, needsHardware } = args;
   const narrate = newNarrator({ language, trace: false, scenario: null }, io);
   const recent: TraceRecord[] = [];
-  const { failure, player } = playSwarmSeed(seed, mode, (record, world) => {
-    narrate(record, world);
-    if (recent.push(record) > RECENT_EVENT_COUNT) recent.shift();
+  const { failure, player } = playSwarmSeed(seed, mode, {
+    needsHardware,
+    onTrace: (record, world) => {
+      narrate(record, world);
+      if (recent.push(record) > RECENT_EVENT_COUNT) recent.shift();
+    },
   });
   io.out('');
   for (const { kind } of lossesOf(player.checker)) io.out(`Data loss (expected with these faults): ${kind}`);
@@ -32,16 +35,16 @@ export function runSeed(args: SeedArguments, io: Io): ExitStatus {
   io.out(
     failure === null
       ? `seed ${seed}: recovered, and no invariant was violated`
-      : `seed ${seed}: FAILED. To shrink it: highwater simulate --seeds ${seed} --mode ${mode}`,
+      : `seed ${seed}: FAILED. To shrink it: highwater simulate --seeds ${seed} --mode ${mode}${needsHardware ? ' --hardware' : ''}`,
   );
   return failure === null ? 0 : 1;
 }
 
 /** Plays a range of seeds and prints one line for each. Returns 0 if the cluster recovered in all of them. */
-function runSeeds({ seed: first, mode }: SeedArguments, last: number, io: Io): ExitStatus {
+function runSeeds({ seed: first, mode, needsHardware }: SeedArguments, last: number, io: Io): ExitStatus {
   let failed = 0;
   for (let seed = first; seed <= last; seed++) {
-    const { failure, player } = playSwarmSeed(seed, mode);
+    const { failure, player } = playSwarmSeed(seed, mode, { needsHardware });
     io.out(`seed ${seed}: ${failure === null ? 'recovered' : 'FAILED'}, trace hash ${hashOf(player)}`);
     if (failure === null) continue;
     io.out(`  ${problemLine(failure)}`);

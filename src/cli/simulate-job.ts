@@ -6,7 +6,7 @@ import { type SwarmFailure, playSwarmSeed } from '../simulation/swarm.ts';
 /** What every process of a simulation does with its seeds. */
 export type Job =
   | { readonly kind: 'search'; readonly request: SearchRequest }
-  | { readonly kind: 'swarm'; readonly mode: ClusterMode | null };
+  | { readonly kind: 'swarm'; readonly mode: ClusterMode | null; readonly needsHardware: boolean };
 
 export interface SeedOutcome {
   readonly seed: number;
@@ -28,7 +28,7 @@ export function prepareJob(job: Job): PreparedJob {
     return {
       topics: null,
       play: (seed) => {
-        const { paths, exemptions, failure } = playSwarmSeed(seed, job.mode);
+        const { paths, exemptions, failure } = playSwarmSeed(seed, job.mode, { needsHardware: job.needsHardware });
         return { seed, paths, exemptions, failure };
       },
     };

@@ -34,6 +34,7 @@ export function addSimulate(program: Command, scenarioHelp: string, io: Io, fini
         'zookeeper',
       ]),
     )
+    .option('--hardware', 'give every seed of the swarm limited hardware (default: one seed in four)')
     .option('--seeds <range>', `the seeds to try (default: 1..${search}, or 1..${swarm} for the swarm)`, parseSeedRange)
     .option('--shard <I/N>', 'try only every Nth seed, starting with the Ith; I is from 1 to N', parseShard)
     .option('--seconds <n>', 'start no further seed after this time; without --seeds, run until then', parseCount)

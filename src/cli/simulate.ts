@@ -53,14 +53,16 @@ export async function simulate(argument: string | undefined, options: SimulateOp
   return found === null ? 0 : 1;
 }
 
-function jobOf(argument: string | undefined, { guarantee, faults, powerCuts, mode }: SimulateOptions): Job {
+function jobOf(argument: string | undefined, { guarantee, faults, powerCuts, mode, hardware }: SimulateOptions): Job {
   if (argument === undefined) {
     if (guarantee !== undefined || faults !== undefined || powerCuts !== undefined)
       throw new UsageError(
         '--guarantee, --faults and --power-cuts need a scenario, such as default-cluster; without one, each seed draws its own cluster and faults',
       );
-    return { kind: 'swarm', mode: mode ?? null };
+    return { kind: 'swarm', mode: mode ?? null, needsHardware: hardware === true };
   }
+  if (hardware !== undefined)
+    throw new UsageError('--hardware is only for the swarm; a scenario sets its own in cluster.hardware');
   const kinds = new Set([...(faults ?? DEFAULT_FAULT_KINDS), ...(powerCuts === undefined ? [] : ['power' as const])]);
   const scenario = findScenarioInMode(argument, mode);
   const guarantees = guarantee === undefined ? LOG_GUARANTEES : [guarantee];

@@ -14,6 +14,8 @@ import {
 } from './operator.ts';
 import { repairsOf } from './swarm-faults.ts';
 import { stopFencedProcessors } from './processors.ts';
+import { endBulkLoad, unfinishedBulkLoad } from './bulk-load.ts';
+import { undrainedQueues } from './bounded-queues.ts';
 import { exempt } from '../engine/invariants/exemptions.ts';
 
 const STEP_MS = 3000;
@@ -24,7 +26,7 @@ const MEMBER_SESSION_MS = 60_000;
 const MAX_HEALING_MS = 420_000;
 
 /**
- * Repairs whatever the faults left behind and plays until the cluster works again. Returns the liveness failures if it
+ * Repairs whatever the faults left behind, ends the load, and plays until the cluster works again. Returns the liveness failures if it
  * does not. It gives up as soon as an invariant is violated.
  */
 export function heal(host: ScheduleHost, progress: Progress): readonly string[] {
@@ -39,9 +41,14 @@ export function heal(host: ScheduleHost, progress: Progress): readonly string[] 
   };
   for (;;) {
     issue([...repairsOf(world), ...healMembers(world), ...healProducers(world), ...stopFencedProcessors(world)]);
+    issue(endBulkLoad(world));
     host.advance(nowMs(world) + STEP_MS);
     if (violationsOf(player.checker).length > 0) return [];
-    const failures = livenessFailures(player, progress, repairedMs * 1000);
+    const failures = [
+      ...livenessFailures(player, progress, repairedMs * 1000),
+      ...unfinishedBulkLoad(world),
+      ...undrainedQueues(world, repairedMs * 1000),
+    ];
     const { checkerState } = player.checker;
     if (failures.length > 0 && exempt(checkerState, { 'lost-metadata': checkerState.metadataDamage.isLost })) return [];
     if (failures.length === 0 || nowMs(world) > deadlineMs) return failures;

@@ -29,11 +29,23 @@ describe.each(['kraft', 'zookeeper'] as const)('the swarm in %s mode', (mode) =>
   const lastOfType = new Map<string, TraceRecord>();
 
   test.each(seeds)('seed %i recovers from its faults and violates no invariant', (seed) => {
-    const { failure, paths, player } = playSwarmSeed(seed, mode, (record) => lastOfType.set(record.event.type, record));
+    const { failure, paths, player } = playSwarmSeed(seed, mode, {
+      onTrace: (record) => lastOfType.set(record.event.type, record),
+    });
     for (const name of [...paths, ...player.world.commands.map(({ command }) => command.type)]) reached.add(name);
     const replay = `npm run -s highwater -- seed ${seed} --mode ${mode}`;
     expect(failure && `${failure.check}: ${failure.detail}`, replay).toBeNull();
   });
+
+  test.each(firstSeeds({ ci: 1, sweep: 10 }).map((seed) => seed + 2))(
+    'seed %i with hardware keeps its queues bounded, and recovers',
+    (seed) => {
+      const { failure, player } = playSwarmSeed(seed, mode, { needsHardware: true });
+      const replay = `npm run -s highwater -- seed ${seed} --mode ${mode} --hardware`;
+      expect(failure && `${failure.check}: ${failure.detail}`, replay).toBeNull();
+      expect(player.world.commands.map(({ command }) => command.type)).toContain('alterProducer');
+    },
+  );
 
   if (IS_SWEEP)
     test('the seeds use the main faults and reach at least three quarters of the rare paths', () => {

@@ -4,7 +4,8 @@ import { type Progress, newProgress, trackProgress } from './liveness.ts';
 import { type CopiedOffsets, trackCopiedOffsets, createSeedPlayer, abortedButCommitted } from './copied-offsets.ts';
 import type { ClusterMode, Scenario } from '../engine/world/scenario.ts';
 import { swarmSettingsOf, swarmScenario } from './swarm-scenario.ts';
-import { createPrng } from './prng.ts';
+import { createPrng, pick } from './prng.ts';
+import { issueCommand } from '../engine/world/world.ts';
 import { SURVIVABLE_SOURCES, SWARM_SOURCES } from './swarm-faults.ts';
 import { STABLE_TOPIC } from './operator.ts';
 import type { SwarmSettings } from './swarm-settings.ts';
@@ -23,13 +24,17 @@ import { describeViolation } from '../scenario/claims/describe-guarantee.ts';
 import type { TraceRecord } from '../engine/machine/contract.ts';
 import { exempt, type Exemption, isForLostData } from '../engine/invariants/exemptions.ts';
 import { recoverWithoutRepair } from './swarm-recovery.ts';
+import { overfullQueues } from './bounded-queues.ts';
+import { bulkReaderFault, burst } from './bulk-load.ts';
+import type { FaultSource } from './faults.ts';
+import { swarmLimitsOf, withLimits } from './swarm-limits.ts';
 import { errorMessage } from '../engine/kernel/error-message.ts';
 
 /** A run in which the engine misbehaved. */
 export interface SwarmFailure extends Failure {
   /**
-   * The id of the violated invariant or processing guarantee, or else `exactly-once-offsets`, `lost-data`, `recovery`,
-   * `liveness` or `crash`.
+   * The id of the violated invariant or processing guarantee, or else `bounded-queues`, `exactly-once-offsets`,
+   * `lost-data`, `recovery`, `liveness` or `crash`.
    */
   readonly check: string;
   readonly detail: string;
@@ -60,19 +65,35 @@ interface SwarmRun extends ScheduleHost {
   readonly paths: Set<string>;
   /** The events by which the processors' output is judged. */
   readonly trace: readonly TraceRecord[];
+  /** The first queue that was found above its limit. */
+  overfull: { readonly detail: string; readonly atMs: number } | null;
 }
 
 /** Faults begin when the first record has been read, or else after this time. */
 const MAX_BOOT_MS = 60_000;
 const RECENT_MS = 30_000;
+const QUEUE_CHECK_INTERVAL_US = 250_000;
 /** A replay runs this long past the step that threw, because with fewer commands the crash can come later. */
 const CRASH_MARGIN_MS = 5000;
 
+interface SeedOptions {
+  /** Whether the seed has hardware even if it would not draw any. */
+  readonly needsHardware?: boolean;
+  readonly onTrace?: PlayerOptions['onTrace'];
+}
+
 /** Plays one seed: it draws a cluster, injects faults, heals them and checks that the cluster works again. */
-export function playSwarmSeed(seed: number, mode: ClusterMode | null, onTrace?: PlayerOptions['onTrace']): SwarmReport {
+export function playSwarmSeed(
+  seed: number,
+  mode: ClusterMode | null,
+  { needsHardware = false, onTrace }: SeedOptions = {},
+): SwarmReport {
   const settings = swarmSettingsOf(seed, mode);
   const copiesOffsets = settings.isTransactional && settings.copiesOffsets;
-  return playAndHeal(swarmScenario(seed, settings), randomFaults(seed, settings), {
+  const limits = swarmLimitsOf(seed, { needsHardware });
+  const scenario = withLimits(swarmScenario(seed, settings), settings, limits);
+  const injectFaults = limits.hardware === null ? randomFaults(seed, settings) : faultsUnderLoad(seed, settings);
+  return playAndHeal(scenario, injectFaults, {
     isSurvivable: settings.isSurvivable,
     copiesOffsets,
     onTrace,
@@ -80,15 +101,32 @@ export function playSwarmSeed(seed: number, mode: ClusterMode | null, onTrace?: 
 }
 
 /** Returns the function that injects a seed's faults. */
-export function randomFaults(seed: number, settings: SwarmSettings): (host: ScheduleHost) => void {
+export function randomFaults(
+  seed: number,
+  settings: SwarmSettings,
+  moreSources: readonly FaultSource[] = [],
+): (host: ScheduleHost) => void {
+  const sources = settings.faults.map((fault) => (settings.isSurvivable ? SURVIVABLE_SOURCES : SWARM_SOURCES)[fault]);
   return (host) =>
     playSchedule(host, createPrng(seed, 'swarm-faults'), {
-      sources: settings.faults.map((fault) => (settings.isSurvivable ? SURVIVABLE_SOURCES : SWARM_SOURCES)[fault]),
+      sources: [...sources, ...moreSources],
       faultCount: settings.faultCount,
       maxPowerCuts: Infinity,
       topics: [STABLE_TOPIC],
       moments: settings.moments,
     });
+}
+
+/** Returns the function that starts a burst and then injects a seed's faults, a third of which add to the load. */
+function faultsUnderLoad(seed: number, settings: SwarmSettings): (host: ScheduleHost) => void {
+  const prng = createPrng(seed, 'swarm-load');
+  const length = Math.ceil(settings.faults.length / 2);
+  const loadSources = Array.from({ length }, () => pick(prng, [burst, burst, bulkReaderFault]));
+  return (host) => {
+    const { world } = host.player;
+    for (const command of burst({ world, prng }).commands) issueCommand(world, command);
+    randomFaults(seed, settings, loadSources)(host);
+  };
 }
 
 /** Boots a swarm's cluster, calls `injectFaults`, heals what is left and checks that the cluster works again. */
@@ -170,7 +208,16 @@ function newSwarmRun(
   const paths = new Set<string>();
   const trace: TraceRecord[] = [];
   const rarePaths = rarePathsOf(scenario.cluster.mode);
+  let queuesCheckedUs = 0;
+  const checkQueues = (): void => {
+    const { world } = player;
+    if (run.overfull !== null || world.nowUs < queuesCheckedUs + QUEUE_CHECK_INTERVAL_US) return;
+    queuesCheckedUs = world.nowUs;
+    const [detail] = overfullQueues(world);
+    if (detail !== undefined) run.overfull = { detail, atMs: nowMs(world) };
+  };
   const player = newPlayer(scenario, {
+    sink: scenario.cluster.hardware === undefined ? {} : { packets: checkQueues },
     onTrace: (record, world) => {
       trackProgress(progress, record);
       trackCopiedOffsets(copied, record);
@@ -181,12 +228,23 @@ function newSwarmRun(
     },
   });
   const advance = createSeedPlayer(player, copiesOffsets);
-  const run: SwarmRun = { isSurvivable, player, progress, copied, paths, trace, advance, watcher: null };
+  const run: SwarmRun = {
+    isSurvivable,
+    player,
+    progress,
+    copied,
+    paths,
+    trace,
+    advance,
+    watcher: null,
+    overfull: null,
+  };
   return run;
 }
 
 /** Calls `play`, which returns a lack of progress, and returns the first thing that went wrong. */
-function failureOf({ player, copied, trace, isSurvivable }: SwarmRun, play: () => Stall | null): SwarmFailure | null {
+function failureOf(run: SwarmRun, play: () => Stall | null): SwarmFailure | null {
+  const { player, copied, trace, isSurvivable } = run;
   const { world } = player;
   const failure = (check: string, detail: string, atMs: number, claims: readonly Claim[] = []): SwarmFailure => {
     const untilMs = Math.ceil((atMs + 1) / 1000) * 1000;
@@ -206,6 +264,7 @@ function failureOf({ player, copied, trace, isSurvivable }: SwarmRun, play: () =
   if (violation !== undefined) return failure(violation.invariant, violation.detail, violation.at.atUs / 1000);
 
   if (crash !== null) return failure('crash', crash, nowMs(world) + CRASH_MARGIN_MS);
+  if (run.overfull !== null) return failure('bounded-queues', run.overfull.detail, run.overfull.atMs);
   const { checkerState } = player.checker;
   // A power cut can erase an abort marker from every replica, and the next commit then includes the aborted offsets.
   const hasLostMarkers = [...checkerState.lostTails.lost.keys()].some((key) => key.startsWith('__'));

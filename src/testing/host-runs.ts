@@ -11,6 +11,8 @@ import { STABLE_TOPIC } from '../simulation/operator.ts';
 import { SWARM_SOURCES } from '../simulation/swarm-faults.ts';
 import { swarmScenario, swarmSettingsOf } from '../simulation/swarm-scenario.ts';
 import { SWARM_FAULTS } from '../simulation/swarm-settings.ts';
+import { burst } from '../simulation/bulk-load.ts';
+import { withLimits, type SwarmLimits } from '../simulation/swarm-limits.ts';
 import { worldDigest } from './world-digest.ts';
 import { createPrng } from '../simulation/prng.ts';
 
@@ -44,22 +46,38 @@ export interface HostReport {
   readonly closedClients?: number;
 }
 
-/** Odd seeds run in KRaft mode and even seeds with ZooKeeper. The last two have Kafka's timing. */
-export const HOST_SEEDS: readonly number[] = Array.from({ length: 12 }, (_, i) => i + 1);
-/** These cover both modes, both timings, and faults of processes, disks, links and clients. */
-export const CI_HOST_SEEDS: readonly number[] = [8, 9, 12];
+/** Odd seeds run in KRaft mode and even seeds with ZooKeeper. Seeds 11 and 12 have Kafka's timing, and 13 and 14 hardware. */
+export const HOST_SEEDS: readonly number[] = Array.from({ length: 14 }, (_, i) => i + 1);
+/** These cover both modes, both timings, hardware, and faults of processes, disks, links and clients. */
+export const CI_HOST_SEEDS: readonly number[] = [8, 9, 12, 13];
 const SYNC_INTERVAL_US = 4_000_000;
 const FAULTS_FROM_US = 12_000_000;
 const FAULTS_PER_RUN = 6;
+const SMALL_MACHINES: SwarmLimits = {
+  flushesEveryRecord: true,
+  hardware: {
+    networkBytesPerSecond: 100_000,
+    diskBytesPerSecond: 200_000,
+    diskSeekMs: 8,
+    diskFlushMs: 5,
+    pageCacheBytes: 65_536,
+    requestMs: 2,
+    requestNsPerByte: 1000,
+    compressionNsPerByte: { gzip: 2000, snappy: 200, lz4: 200, zstd: 500 },
+  },
+};
 
 /**
  * Generates a run by playing it once in this thread to pick valid commands. Its first fault is a power cut, and the
- * others take turns among the swarm's kinds. Each fault ends when the next one begins.
+ * others take turns among the swarm's kinds. Each fault ends when the next one begins. With hardware, a burst
+ * of records accompanies each of the first faults.
  */
 export function hostRunOf(seed: number): HostRun {
-  const timing = seed > HOST_SEEDS.length - 2 ? 'kafka' : 'classroom';
+  const timing = seed === 11 || seed === 12 ? 'kafka' : 'classroom';
   const settings = swarmSettingsOf(seed, seed % 2 === 1 ? 'kraft' : 'zookeeper');
-  const scenario = swarmScenario(seed, { ...settings, timing, brokerCount: 3, quorumSize: 3 });
+  const unlimited = swarmScenario(seed, { ...settings, timing, brokerCount: 3, quorumSize: 3 });
+  const hasHardware = seed > 12;
+  const scenario = hasHardware ? withLimits(unlimited, settings, SMALL_MACHINES) : unlimited;
   // With Kafka's timing, a live run needs hundreds of windows per virtual second, so such runs are kept short.
   const untilUs = timing === 'kafka' ? 20_000_000 : 44_000_000;
   const roundUs = Math.floor((untilUs - FAULTS_FROM_US) / FAULTS_PER_RUN);
@@ -69,6 +87,7 @@ export function hostRunOf(seed: number): HostRun {
   for (let round = 0; round < FAULTS_PER_RUN; round++) {
     runUntil(world, FAULTS_FROM_US + round * roundUs + prng.below(roundUs));
     for (const command of undo) issueCommand(world, command);
+    if (hasHardware) for (const command of burst({ world, prng }).commands) issueCommand(world, command);
     const turn = (Math.ceil(seed / 2) * (FAULTS_PER_RUN - 1) + round) % SWARM_FAULTS.length;
     const partition = clusterImage(world).partitions.find(({ topic }) => topic === STABLE_TOPIC);
     const source = SWARM_SOURCES[round === 0 ? 'power' : (SWARM_FAULTS[turn] ?? 'kill')];

@@ -16,6 +16,7 @@ import { serveMachine } from './machine-host.ts';
 import type { FromHistory, FromMachine, ToHistory, ToMachine } from './messages.ts';
 import { openDevice } from './open-device.ts';
 import { portPair } from './ports.test-support.ts';
+import { hostRunOf, playHostRun } from '../../testing/host-runs.ts';
 import { programsOf } from '../../engine/world/new-world.ts';
 
 const scenario: Scenario = { ...(builtInScenario('first-look') as Scenario), commands: [] };
@@ -144,6 +145,20 @@ async function expectAsInOneThread(
 }
 
 describe('Worker runtime', () => {
+  test.each([13, 14])('plays the overloaded machines of host seed %i as one thread does', async (seed) => {
+    const run = hostRunOf(seed);
+    const { conductor, failures } = unopened();
+    await conductor.open({ scenario: run.scenario, seed, commands: [], atUs: 0 }, async () => undefined);
+    for (const { atUs, command } of run.commands) {
+      await conductor.advanceTo(atUs);
+      expect(await conductor.command(command)).toMatchObject({ ok: true });
+    }
+    const end = playHostRun(run).marks.at(-1);
+    await conductor.advanceTo(end?.atUs ?? 0);
+    expect(failures).toEqual([]);
+    expect((await conductor.hashes()).hash).toBe(end?.hash);
+  });
+
   test('applies injected request faults as one thread does', async () => {
     const inject = { type: 'injectFault', api: 'Produce', topic: 'orders' } as const;
     const run = await live(3);

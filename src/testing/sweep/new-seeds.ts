@@ -28,14 +28,17 @@ export interface SeedBudget {
   readonly firstSeed: number;
   readonly count: number;
   readonly minutes: number;
+  /** The options of `highwater simulate` that the swarm's seeds are played with. */
+  readonly swarmOptions: readonly string[];
 }
 
 /** Plays consecutive seeds until the count or the time is used up, and prints each failure at once. */
 export async function sweepNewSeeds(
   name: keyof typeof SUITES,
-  { firstSeed, count, minutes }: SeedBudget,
+  { firstSeed, count, minutes, swarmOptions }: SeedBudget,
 ): Promise<SweepResult> {
   const { entry, nodeOptions, replayOf } = SUITES[name];
+  const programArguments = name === 'swarm' ? swarmOptions : [];
   process.env['NODE_ENV'] = 'production';
   const program = await bundleProgram(entry);
   const deadlineMs = performance.now() + 60_000 * minutes;
@@ -48,12 +51,19 @@ export async function sweepNewSeeds(
     for (const label of result.labels) labelCounts.set(label, (labelCounts.get(label) ?? 0) + 1);
     if (++playedCount % PROGRESS_EVERY === 0) printLine(`${playedCount} seeds played`);
     if (result.failure === null) return;
-    const failure = { kind: `${name}: ${result.failure.kind}`, detail: result.failure.detail, replay: replayOf(seed) };
+    const replay = [replayOf(seed), ...programArguments].join(' ');
+    const failure = { kind: `${name}: ${result.failure.kind}`, detail: result.failure.detail, replay };
     failures.push(failure);
     printLine(`FAILED ${failure.kind}\n${describeFailure(failure)}`);
   };
   printLine(`\n== ${name}, from seed ${firstSeed}`);
-  const pool = { program, nodeOptions, processCount: availableParallelism(), seedTimeoutMs: SEED_TIMEOUT_MS };
+  const pool = {
+    program,
+    programArguments,
+    nodeOptions,
+    processCount: availableParallelism(),
+    seedTimeoutMs: SEED_TIMEOUT_MS,
+  };
   await playSeeds(pool, nextSeed, onResult);
   const labels = [...labelCounts.keys()].sort().map((label) => `  ${label}: ${labelCounts.get(label)}`);
   return {

@@ -10,6 +10,7 @@ export interface SeedResult {
 export interface SeedPool {
   /** A program that responds to each seed that it is sent with a `SeedResult`. */
   readonly program: string;
+  readonly programArguments?: readonly string[];
   readonly nodeOptions: readonly string[];
   readonly processCount: number;
   readonly seedTimeoutMs: number;
@@ -17,7 +18,7 @@ export interface SeedPool {
 
 /** Plays seeds until `nextSeed` returns null. A process that exits or hangs fails its seed, and is replaced. */
 export async function playSeeds(
-  { program, nodeOptions, processCount, seedTimeoutMs }: SeedPool,
+  { program, programArguments = [], nodeOptions, processCount, seedTimeoutMs }: SeedPool,
   nextSeed: () => number | null,
   onResult: (seed: number, result: SeedResult) => void,
 ): Promise<void> {
@@ -25,7 +26,7 @@ export async function playSeeds(
     let child: ChildProcess | undefined;
     for (let seed = nextSeed(); seed !== null; seed = nextSeed()) {
       if (child === undefined || child.exitCode !== null || child.signalCode !== null)
-        child = fork(program, { execArgv: [...nodeOptions] });
+        child = fork(program, programArguments, { execArgv: [...nodeOptions] });
       onResult(seed, await playSeed(child, seed, seedTimeoutMs));
     }
     child?.kill();

@@ -5,9 +5,16 @@ import type { SeedResult } from './seed-pool.ts';
 process.on('message', (seed: number) => process.send?.(play(seed)));
 
 function play(seed: number): SeedResult {
-  const { failure, exemptions, player } = playSwarmSeed(seed, null);
+  const { failure, exemptions, player } = playSwarmSeed(seed, null, {
+    needsHardware: process.argv.includes('--hardware'),
+  });
+  const { mode, hardware } = player.world.scenario.cluster;
   return {
-    labels: [`mode ${player.world.scenario.cluster.mode}`, ...exemptions.map((name) => `exemption ${name}`)],
+    labels: [
+      `mode ${mode}`,
+      ...(hardware === undefined ? [] : ['with hardware']),
+      ...exemptions.map((name) => `exemption ${name}`),
+    ],
     failure: failure && { kind: `${failure.check}: ${kindOfDetail(failure.detail)}`, detail: failure.detail },
   };
 }

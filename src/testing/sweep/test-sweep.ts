@@ -15,6 +15,7 @@ interface SweepOptions {
   readonly minutes?: number;
   readonly count?: number;
   readonly firstSeed?: number;
+  readonly hardware?: true;
   readonly only?: readonly (typeof PARTS)[number][];
 }
 
@@ -23,6 +24,7 @@ const command = new Command('npm run test:sweep --')
   .option('--minutes <n>', 'the time for new seeds, which the swarm and the learners share', parsePositiveInteger)
   .option('--count <n>', 'the number of new seeds for the swarm, and for the learners', parsePositiveInteger)
   .option('--first-seed <n>', 'the first new seed (default: random)', parsePositiveInteger)
+  .option('--hardware', 'give every new seed of the swarm limited hardware')
   .addOption(new Option('--only <parts...>', 'the parts to run').choices(PARTS))
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
   .parse();
@@ -34,11 +36,12 @@ const parts = new Set(options.only ?? (hasBudget ? PARTS : ['repeated']));
 const suites = (['swarm', 'learners'] as const).filter((name) => parts.has(name));
 if (suites.length > 0 && !hasBudget) command.error(`error: --only ${suites.join(' ')} needs --minutes or --count`);
 
+const swarmOptions = options.hardware ? ['--hardware'] : [];
 const results: SweepResult[] = [];
 if (parts.has('repeated')) results.push(await sweepRepeatedSeeds(), await sweepBrowserTests());
 if (parts.has('properties')) results.push(await sweepProperties(firstSeed));
 for (const name of suites)
-  results.push(await sweepNewSeeds(name, { firstSeed, count, minutes: minutes / suites.length }));
+  results.push(await sweepNewSeeds(name, { firstSeed, count, minutes: minutes / suites.length, swarmOptions }));
 printLine(['\n== results', ...sweepReport(results)].join('\n'));
 process.exitCode = results.every(({ failures }) => failures.length === 0) ? 0 : 1;
 
