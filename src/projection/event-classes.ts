@@ -105,6 +105,8 @@ const EVENT_CLASSES: Readonly<Record<DisplayEvent['type'], EventClass>> = {
   RequestRefused: ['replication', 'line', 4, 'stop', 'rejection'],
   ControlRequestRefused: ['replication', 'headline', 0, 'stop', 'rejection'],
   BrokerConfigChanged: ['topics', 'quiet', 0],
+  ClientQuotaChanged: ['clients', 'quiet', 0],
+  ClientThrottled: ['clients', 'quiet', 0],
   TopicConfigChanged: ['topics', 'quiet', 0],
   HighWatermarksCheckpointed: ['disks', 'quiet', 0],
   CoordinatorLoaded: ['groups', 'line', 0, 'listed'],

@@ -11,6 +11,7 @@ const READ_ONLY_TYPES = [
   'describeCluster',
   'describeMetadataQuorum',
   'describeFeatures',
+  'describeClientQuotas',
   'listApiVersions',
   'listTransactions',
   'listGroups',

@@ -7,6 +7,7 @@ import { applyConfigs } from './configs/apply-configs.ts';
 import { stopReplicas } from './replication/stop-replicas.ts';
 import { applyPartitionStates } from './apply-partition-states.ts';
 import { updateMetadata, deletedPartitions } from './metadata/metadata-cache.ts';
+import { applyClientQuota } from './quotas/client-throttling.ts';
 
 export interface AppliedDelta {
   readonly state: BrokerState;
@@ -19,6 +20,7 @@ export function applyDelta(state: BrokerState, delta: MetadataDelta, scope: Brok
   const { controllerEpoch = state.controllerEpoch, configs = [], cluster, stoppedReplicas, partitionStates } = delta;
   let next: BrokerState = assignFields(copyBroker(state), { controllerEpoch });
   for (const change of configs) next = applyConfigs(next, change, scope);
+  for (const change of delta.clientQuotas ?? []) next = applyClientQuota(next, change, scope);
   if (cluster !== undefined) next = applyClusterChange(next, cluster);
   const stopped = stopReplicas(next, stoppedReplicas ?? [], scope);
   if (partitionStates === undefined) return stopped;

@@ -78,6 +78,8 @@ import { onDescribeTransactions, onListTransactions } from './transaction-coordi
 import { onAlterReplicaLogDirs } from './requests/log-dir-requests.ts';
 import { onShareInput } from './share-groups.ts';
 import { NO_SHARE_STATE } from './shares/share-state.ts';
+import { NO_CLIENT_QUOTAS } from './state/client-quota-state.ts';
+import { withRealClient } from './state/member-names.ts';
 
 /** The inputs that the process prepares before it starts the broker component. */
 export interface BrokerStart {
@@ -117,6 +119,7 @@ export function startBroker(start: BrokerStart, scope: BrokerScope): BrokerState
     fetchers: emptyMap(),
     failedPartitions: [],
     replicationRates: NO_REPLICATION_RATES,
+    clientQuotas: NO_CLIENT_QUOTAS,
     alterPartition: newAlterPartitionManager(config, identity.brokerId),
     isrWritesInFlight: [],
     producerIds: newProducerIdManager(config, identity.brokerId),
@@ -231,8 +234,9 @@ function onTimer(
 function onRequest(state: BrokerState, request: BrokerRequest, scope: BrokerScope): BrokerState {
   const { requestId, frame } = request;
   if (isHandledBy(frame, 'groupCoordinator'))
-    return onGroupRequest(state, { requestId, frame, clientHost: request.clientHost }, scope);
-  if (!isHandledBy(frame, 'broker') || frame.api === 'DeleteGroups') return onShareInput(state, request, scope);
+    return onGroupRequest(withRealClient(state, request), { requestId, frame, clientHost: request.clientHost }, scope);
+  if (!isHandledBy(frame, 'broker') || frame.api === 'DeleteGroups')
+    return onShareInput(withRealClient(state, request), request, scope);
   switch (frame.api) {
     case 'Produce': {
       const named = usesTopicIds(frame)

@@ -20,6 +20,7 @@ export type CommandResult =
   | { readonly kind: 'reassignments'; readonly reassignments: readonly OngoingReassignment[] }
   /** A sensitive config has no value. */
   | { readonly kind: 'configs'; readonly configs: Readonly<Record<string, string | null>> }
+  | { readonly kind: 'clientQuotas'; readonly quotas: readonly DescribedClientQuota[] }
   | { readonly kind: 'brokers'; readonly brokerIds: readonly BrokerId[] }
   | ({ readonly kind: 'metadata' } & DescribedMetadata)
   | { readonly kind: 'logDirs'; readonly logDirs: readonly DescribedLogDir[] }
@@ -36,6 +37,7 @@ export type Change =
   | 'partitionsAdded'
   | 'leaderElected'
   | 'configsAltered'
+  | 'quotasAltered'
   | 'recordsDeleted'
   | 'groupDeleted'
   | 'reassignmentStarted'
@@ -65,6 +67,12 @@ export interface DescribedMetadata {
   readonly brokers: readonly DescribedBroker[];
   readonly controllerId: BrokerId;
   readonly partitions: readonly PartitionDescription[];
+}
+
+/** The quotas of a client id by Kafka's keys. A null id means the default. */
+export interface DescribedClientQuota {
+  readonly clientId: string | null;
+  readonly values: Readonly<Record<string, number>>;
 }
 
 export interface DescribedBroker {

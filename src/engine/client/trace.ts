@@ -134,7 +134,7 @@ interface OrderInTable {
   readonly order: string;
 }
 
-/** The trace events of producers, consumers, processors and the admin client. `client` is the client.id. */
+/** The trace events of producers, consumers, processors and the admin client. `client` is the name of the machine. */
 export type ClientTrace =
   | MemberTrace
   | NetworkTrace

@@ -90,7 +90,7 @@ export function configValueText(value: ConfigValue, type: ConfigType): string {
 /**
  * Formats a number like Java's Double.toString, which uses scientific notation (`1.0E7`) outside [0.001, 10,000,000).
  */
-function doubleText(value: number): string {
+export function doubleText(value: number): string {
   const size = Math.abs(value);
   const withPoint = (digits: string): string => (digits.includes('.') ? digits : `${digits}.0`);
   if (size === 0 || (size >= 0.001 && size < 10_000_000)) return withPoint(String(value));
@@ -124,6 +124,6 @@ function parseLong(text: string): number | null {
   return Number(text);
 }
 
-function parseDouble(text: string): number | null {
+export function parseDouble(text: string): number | null {
   return /^[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?$/.test(text) ? Number(text) : null;
 }

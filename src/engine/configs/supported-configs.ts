@@ -72,6 +72,8 @@ const SUPPORTED_CONFIGS: Readonly<Record<ConfigOwner, readonly string[]>> = {
     'num.replica.fetchers',
     'leader.replication.throttled.rate',
     'follower.replication.throttled.rate',
+    'quota.window.num',
+    'quota.window.size.seconds',
     'replication.quota.window.num',
     'replication.quota.window.size.seconds',
     'max.incremental.fetch.session.cache.slots',
@@ -114,6 +116,7 @@ const SUPPORTED_CONFIGS: Readonly<Record<ConfigOwner, readonly string[]>> = {
     'transaction.partition.verification.enable',
   ],
   producer: [
+    'client.id',
     'acks',
     'batch.size',
     'linger.ms',
@@ -143,6 +146,7 @@ const SUPPORTED_CONFIGS: Readonly<Record<ConfigOwner, readonly string[]>> = {
     'socket.connection.setup.timeout.ms',
   ],
   consumer: [
+    'client.id',
     'client.rack',
     'allow.auto.create.topics',
     'auto.offset.reset',

@@ -106,6 +106,23 @@ describe('groups', () => {
     expect(check([first, assigned('c2', 2, ['orders-0']), assigned('c2', 2, ['orders-0'])]).violations).toEqual([]);
   });
 
+  test('reports two owners that share a client.id, but not a static member that has moved', () => {
+    const idOf = (digit: string): string => `app-${digit.repeat(8)}-0000-0000-0000-000000000000`;
+    const owns = (client: string, memberId: string): HostEvent => [
+      client,
+      { type: 'PartitionsAssigned', ...by(client, 1), memberId, partitions: ['orders-0'], added: [], works: true },
+    ];
+    const joins = (clientId: string, memberId: string): HostEvent => [
+      'b1',
+      { type: 'GroupMemberAdded', brokerId: 1, groupId: 'billing', memberId, clientId },
+    ];
+    const first = [joins('c1', idOf('1')), owns('c1', idOf('1'))];
+    expect(check([...first, joins('c2', idOf('2')), owns('c2', idOf('2'))]).violations).toEqual([
+      'one-owner-a-generation',
+    ]);
+    expect(check([...first, owns('c2', idOf('2'))]).violations).toEqual([]);
+  });
+
   test('allows a commit to complete after its member has lost the partition and got it back', () => {
     const returns = (type: 'PartitionsLost' | 'PartitionsRevoked'): HostEvent[] => [
       assigned('c', 1, ['orders-0']),

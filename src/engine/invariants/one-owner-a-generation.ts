@@ -7,6 +7,7 @@ const ADDED_BY_COORDINATOR = /-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
 /** A member and its client. In a KIP-848 group, only the client identifies a static member across its restarts. */
 interface Owner {
+  readonly memberId: string;
   readonly member: string;
   readonly client: string;
 }
@@ -19,6 +20,8 @@ interface Owner {
 export function oneOwnerAGeneration(): Invariant {
   const groups = new Map<string, { generation: number; readonly owners: Map<string, Owner> }>();
   const coordinators = new Map<number, Map<string, CoordinatedGroup>>();
+  /** The members that joined as new ones, and so did not take over from a static member. */
+  const added = new Set<string>();
   return {
     id: 'one-owner-a-generation',
     events: [
@@ -30,6 +33,7 @@ export function oneOwnerAGeneration(): Invariant {
       'CoordinatorLoaded',
       'GroupAssigned',
       'GroupEmptied',
+      'GroupMemberAdded',
       'GroupMemberReconciled',
       'GroupMemberRemoved',
       'OffsetsCommitted',
@@ -39,6 +43,7 @@ export function oneOwnerAGeneration(): Invariant {
       if (resetsGroups(checkerState, event)) groups.clear();
       if (event.type === 'GroupConverted') groups.delete(event.groupId);
       if (event.type === 'CoordinatorLoaded') coordinators.delete(event.brokerId);
+      if (event.type === 'GroupMemberAdded') added.add(event.memberId);
       if ('groupId' in event) {
         const coordinated = coordinators.get(event.brokerId) ?? new Map<string, CoordinatedGroup>();
         coordinators.set(event.brokerId, coordinated);
@@ -56,8 +61,10 @@ export function oneOwnerAGeneration(): Invariant {
       const member = memberId.replace(ADDED_BY_COORDINATOR, '');
       for (const partition of partitions) {
         const owner = owners.get(partition);
-        owners.set(partition, { member, client });
-        if (owner === undefined || owner.member === member || owner.client === client) continue;
+        owners.set(partition, { memberId, member, client });
+        if (owner === undefined || owner.client === client) continue;
+        // The ids of dynamic members have the same prefix if their clients share a `client.id`.
+        if (owner.member === member && !(added.has(memberId) && added.has(owner.memberId))) continue;
         checkerState.violations.push({
           invariant: 'one-owner-a-generation',
           at: record.id,

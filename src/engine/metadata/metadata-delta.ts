@@ -10,6 +10,7 @@ import type {
 } from '../kernel/units.ts';
 import type { ConfigTexts } from '../configs/config-def.ts';
 import type { Endpoint } from '../kernel/address.ts';
+import type { ClientQuota } from './client-quotas.ts';
 
 /**
  * A change of cluster metadata that a control plane delivers to one broker. It is the only way in which a broker learns
@@ -21,6 +22,7 @@ export interface MetadataDelta {
    */
   readonly controllerEpoch?: ControllerEpoch;
   readonly configs?: readonly ConfigChange[];
+  readonly clientQuotas?: readonly ClientQuotaChange[];
   readonly cluster?: ClusterChange;
   readonly stoppedReplicas?: readonly StoppedReplica[];
   readonly partitionStates?: readonly PartitionStateChange[];
@@ -36,6 +38,12 @@ export type ConfigChange =
   | { readonly resource: 'topic'; readonly topic: string; readonly configs: ConfigTexts }
   | { readonly resource: 'group'; readonly groupId: string; readonly configs: ConfigTexts }
   | { readonly resource: 'broker'; readonly brokerId: BrokerId | null; readonly configs: ConfigTexts };
+
+/** The complete quotas of one client id, or of `DEFAULT_CLIENT`. */
+export interface ClientQuotaChange {
+  readonly clientId: string;
+  readonly quota: ClientQuota;
+}
 
 /** An update of the metadata cache: the controller, all live brokers, and the topics that changed. */
 export interface ClusterChange {

@@ -25,6 +25,7 @@ export function connectNode(client: NetworkClientState, address: NodeAddress, sc
     connection,
     deadlineUs,
     failures: known?.failures ?? 0,
+    throttledUntilUs: known?.throttledUntilUs ?? 0,
     waiting: known?.waiting ?? [],
     inFlight: [],
   };
@@ -44,6 +45,7 @@ export function canSend(client: NetworkClientState, nodeId: number): boolean {
   return (
     node !== undefined &&
     node.status === 'ready' &&
+    node.throttledUntilUs === 0 &&
     node.waiting.length + node.inFlight.length < client.config.maxInFlightPerConnection
   );
 }

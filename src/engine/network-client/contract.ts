@@ -11,7 +11,9 @@ import type { Release } from '../kernel/release.ts';
 export interface NetworkClientConfig {
   /** Owner of its connections and timers in the process (`producer`, `controller`, `fetcher-2`, ...). */
   readonly owner: string;
+  /** The client's name in trace events, and its `client.id` unless it has configured another. */
   readonly clientId: string;
+  readonly configuredClientId?: string;
   readonly requestTimeoutMs: number;
   readonly reconnectBackoffMs: number;
   readonly reconnectBackoffMaxMs: number;
@@ -63,6 +65,7 @@ export type NetworkEvent =
       readonly reason: 'disconnected' | 'timeout' | 'refused';
     }
   | { readonly type: 'sent'; readonly nodeId: number; readonly tag: string }
+  /** A connection is ready for requests, after its handshake or at the end of a throttle time. */
   | {
       readonly type: 'nodeReady';
       readonly nodeId: number;

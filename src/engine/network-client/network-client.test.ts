@@ -20,6 +20,7 @@ import {
   type NetworkResult,
   type NetworkScope,
 } from './network-client.ts';
+import { produceResponse } from '../protocol/generated/produce-response.ts';
 
 const NODE = { nodeId: 1, host: 'b1', port: 9092 };
 const MAX_DRAW = 4294967295;
@@ -81,6 +82,11 @@ function newHarness(config: Partial<NetworkClientConfig> = {}) {
         request.api === 'ApiVersions'
           ? makeResponse(request, apiVersionsResponse())
           : makeResponse({ ...request, api: 'Metadata' }, metadataResponse());
+      take(onNetworkInput(client, { type: 'received', owner: 'o', connection: connections, message }, scope()));
+    },
+    throttle: (request: RequestFrame | undefined, throttleTimeMs: number) => {
+      const header = { api: 'Produce', version: 9, correlationId: request?.correlationId ?? -1 } as const;
+      const message = makeResponse(header, produceResponse({ throttleTimeMs }));
       take(onNetworkInput(client, { type: 'received', owner: 'o', connection: connections, message }, scope()));
     },
     sent: (): RequestFrame[] =>
@@ -234,4 +240,43 @@ describe('failures', () => {
     net.connected();
     expect(isReady(net.client(), 1)).toBe(false);
   });
+});
+
+describe('a throttled client', () => {
+  function throttledFor(throttleTimeMs: number) {
+    const net = newHarness();
+    for (const tag of ['a', 'b', 'c']) net.queue(tag);
+    net.connected();
+    net.throttle(net.sent()[0], throttleTimeMs);
+    return net;
+  }
+
+  test('sends nothing to the broker until the throttle time has passed', () => {
+    const net = throttledFor(700);
+    expect(net.sent()).toHaveLength(2);
+    expect(net.effects.at(-1)).toMatchObject({ type: 'setTimer', atUs: 700_000 });
+    net.atMs(700);
+    net.timer();
+    expect(net.sent()).toHaveLength(3);
+    expect(net.client()).toMatchObject({ throttleTimeMs: 700, throttledCount: 1 });
+  });
+
+  test('does not count the throttle time towards the timeout of a request in flight', () => {
+    const net = throttledFor(40_000);
+    net.atMs(69_999);
+    net.timer();
+    expect(net.tags('failed')).toEqual([]);
+    net.atMs(70_000);
+    net.timer();
+    expect(net.tags('failed')).toEqual(['b', 'c']);
+  });
+});
+
+test('a configured client.id goes into the header, and trace events keep the name of the machine', () => {
+  const net = newHarness({ configuredClientId: 'shop' });
+  net.queue('a');
+  net.connected();
+  net.closed('closed');
+  expect(net.sent()).toMatchObject([{ clientId: 'shop', machineName: 'c' }]);
+  expect(net.effects.find(({ type }) => type === 'trace')).toMatchObject({ event: { clientId: 'c' } });
 });

@@ -4,7 +4,7 @@ import { mapDelete, mapGet, mapSet, mapValues, emptyMap, type PersistentMap } fr
 import type { StepContext } from '../kernel/machine-contract.ts';
 import type { SystemInput } from '../kernel/system.ts';
 import { msToUs, type ConnectionId, type InstantUs } from '../kernel/units.ts';
-import { makeRequest } from '../protocol/frames.ts';
+import { requestFrame, throttleTimeOf } from './client-frames.ts';
 import type { ApiName } from '../protocol/generated/apis.ts';
 import type { WireMessage } from '../protocol/wire.ts';
 import type {
@@ -30,6 +30,9 @@ export interface NetworkClientState {
   readonly connections: PersistentMap<number>;
   readonly nextCorrelationId: number;
   readonly timerUs: InstantUs | null;
+  /** The sum of the throttle times in all responses, and the number of responses that had one. */
+  readonly throttleTimeMs: number;
+  readonly throttledCount: number;
 }
 
 export type ConnectionState = 'disconnected' | 'connecting' | 'checkingApiVersions' | 'ready';
@@ -41,6 +44,8 @@ export interface NodeState {
   /** The end of the backoff while disconnected, or the setup timeout while connecting. */
   readonly deadlineUs: InstantUs;
   readonly failures: number;
+  /** Nothing is sent before this time, because the broker has throttled the client. It is 0 once that has passed. */
+  readonly throttledUntilUs: InstantUs;
   readonly waiting: readonly QueuedRequest[];
   readonly inFlight: readonly InFlight[];
 }
@@ -70,7 +75,15 @@ export interface NetworkScope {
 const TIMER = 'network';
 
 export function newNetworkClient(config: NetworkClientConfig): NetworkClientState {
-  return { config, nodes: emptyMap(), connections: emptyMap(), nextCorrelationId: 0, timerUs: null };
+  return {
+    config,
+    nodes: emptyMap(),
+    connections: emptyMap(),
+    nextCorrelationId: 0,
+    timerUs: null,
+    throttleTimeMs: 0,
+    throttledCount: 0,
+  };
 }
 
 export function nodeOf(client: NetworkClientState, nodeId: number): NodeState | undefined {
@@ -89,8 +102,8 @@ function putNode(client: NetworkClientState, node: NodeState): NetworkClientStat
 }
 
 export function copyClient(client: NetworkClientState): Mutable<NetworkClientState> {
-  const { config, nodes, connections, nextCorrelationId: next, timerUs } = client;
-  return { config, nodes, connections, nextCorrelationId: next, timerUs };
+  const { config, nodes, connections, nextCorrelationId: next, timerUs, throttleTimeMs, throttledCount } = client;
+  return { config, nodes, connections, nextCorrelationId: next, timerUs, throttleTimeMs, throttledCount };
 }
 
 export function isReady(client: NetworkClientState, nodeId: number): boolean {
@@ -121,12 +134,21 @@ export function queueRequest(client: NetworkClientState, request: QueuedRequest,
 }
 
 function copyNode(node: NodeState): Mutable<NodeState> {
-  const { address, status, connection, deadlineUs, failures, waiting, inFlight } = node;
-  return { address, status, connection, deadlineUs, failures, waiting, inFlight };
+  const { address, status, connection, deadlineUs, failures, throttledUntilUs, waiting, inFlight } = node;
+  return { address, status, connection, deadlineUs, failures, throttledUntilUs, waiting, inFlight };
 }
 
 function newNode(address: NodeAddress): NodeState {
-  return { address, status: 'disconnected', connection: null, deadlineUs: 0, failures: 0, waiting: [], inFlight: [] };
+  return {
+    address,
+    status: 'disconnected',
+    connection: null,
+    deadlineUs: 0,
+    failures: 0,
+    throttledUntilUs: 0,
+    waiting: [],
+    inFlight: [],
+  };
 }
 
 /** Connects to a node that has queued requests, or sends them if it is ready. */
@@ -138,7 +160,7 @@ function flushNode(client: NetworkClientState, nodeId: number, scope: NetworkSco
       return { client: connect(client, node, scope), events: [] };
     return { client: armTimer(client, scope), events: [] };
   }
-  if (node.status !== 'ready') return { client, events: [] };
+  if (node.status !== 'ready' || node.throttledUntilUs !== 0) return { client, events: [] };
   return sendQueued(client, node, scope);
 }
 
@@ -166,9 +188,9 @@ function sendQueued(client: NetworkClientState, node: NodeState, scope: NetworkS
     current.nextCorrelationId = nextCorrelation(correlationId);
     const { api, tag, expectsResponse } = request;
     const version = request.version ?? versionOf(client, api);
-    const message = makeRequest({ api, version, correlationId, clientId: client.config.clientId, body: request.body });
+    const message = requestFrame<ApiName>(client.config, { api, version, correlationId, body: request.body });
     const awaitsWrite = !expectsResponse && scope.context.hasFlowControl === true;
-    send(node, scope, message as WireMessage, awaitsWrite ? true : undefined);
+    send(node, scope, message, awaitsWrite ? true : undefined);
     if (expectsResponse || awaitsWrite) {
       const timeoutMs = request.timeoutMs ?? client.config.requestTimeoutMs;
       const entry: InFlight = { correlationId, api, tag, sentUs: scope.context.nowUs, timeoutMs, internal: false };
@@ -239,11 +261,10 @@ function onConnected(client: NetworkClientState, connection: ConnectionId, scope
   send(
     node,
     scope,
-    makeRequest({
+    requestFrame(client.config, {
       api: 'ApiVersions',
       version: versionOf(client, 'ApiVersions'),
       correlationId,
-      clientId: client.config.clientId,
       body,
     }),
   );
@@ -298,7 +319,9 @@ function onReceived(
   const answered = copyNode(node);
   answered.inFlight = node.inFlight.slice(1);
   if (first.internal) return becomeReady(putNode(client, answered), answered, scope, message);
-  const flushed = flushNode(putNode(client, answered), node.address.nodeId, scope);
+  const throttleTimeMs = throttleTimeOf(message);
+  const next = throttleTimeMs > 0 ? throttleNode(client, answered, throttleTimeMs, scope) : putNode(client, answered);
+  const flushed = flushNode(next, node.address.nodeId, scope);
   return {
     client: flushed.client,
     events: prependEvent(
@@ -317,6 +340,27 @@ function onWritten(client: NetworkClientState, connection: ConnectionId, scope: 
   const inFlight = node.inFlight.filter((request) => request !== written);
   const flushed = flushNode(putNode(client, assignFields(copyNode(node), { inFlight })), nodeId, scope);
   return { client: flushed.client, events: prependEvent({ type: 'sent', nodeId, tag: written.tag }, flushed.events) };
+}
+
+/** Stops sending to a node for a time, which does not count towards its requests' timeouts (NetworkClient.maybeThrottle). */
+function throttleNode(
+  client: NetworkClientState,
+  node: NodeState,
+  throttleTimeMs: number,
+  scope: NetworkScope,
+): NetworkClientState {
+  const throttledUntilUs = Math.max(node.throttledUntilUs, scope.context.nowUs + msToUs(throttleTimeMs));
+  const inFlight = node.inFlight.map((request) => ({ ...request, timeoutMs: request.timeoutMs + throttleTimeMs }));
+  const next = copyClient(putNode(client, assignFields(copyNode(node), { throttledUntilUs, inFlight })));
+  next.throttleTimeMs += throttleTimeMs;
+  next.throttledCount += 1;
+  return armUntil(next, throttledUntilUs, scope);
+}
+
+function endThrottle(client: NetworkClientState, node: NodeState, scope: NetworkScope): NetworkResult {
+  const resumed: NodeState = assignFields(copyNode(node), { throttledUntilUs: 0 });
+  const next = putNode(client, resumed);
+  return node.status === 'ready' ? becomeReady(next, resumed, scope) : { client: next, events: [] };
 }
 
 function prependEvent(event: NetworkEvent, events: readonly NetworkEvent[]): readonly NetworkEvent[] {
@@ -373,14 +417,17 @@ function backOffUs(config: NetworkClientConfig, failures: number, scope: Network
   return msToUs(exponentialBackoffMs(bounds, failures - 1, scope.context.draw('reconnect-backoff')));
 }
 
-/** Closes connections whose setup or request has timed out, and reconnects nodes whose backoff has ended. */
+/** Closes connections whose setup or request has timed out, and resumes nodes whose backoff or throttle has ended. */
 function onTimer(client: NetworkClientState, scope: NetworkScope): NetworkResult {
   const events: NetworkEvent[] = [];
   let current = client;
   for (const node of mapValues(client.nodes)) {
-    if (deadlineOf(client, node) > scope.context.nowUs) continue;
-    const result =
-      node.status === 'disconnected' ? flushNode(current, node.address.nodeId, scope) : timeOut(current, node, scope);
+    const isDue = deadlineOf(client, node) <= scope.context.nowUs;
+    if (!isDue && throttleEndOf(node) > scope.context.nowUs) continue;
+    let result: NetworkResult;
+    if (!isDue) result = endThrottle(current, node, scope);
+    else if (node.status === 'disconnected') result = flushNode(current, node.address.nodeId, scope);
+    else result = timeOut(current, node, scope);
     current = result.client;
     for (const event of result.events) events.push(event);
   }
@@ -409,10 +456,15 @@ function deadlineOf(client: NetworkClientState, node: NodeState): InstantUs {
   return oldest.sentUs + msToUs(oldest.timeoutMs);
 }
 
+function throttleEndOf(node: NodeState): InstantUs {
+  return node.throttledUntilUs === 0 ? Infinity : node.throttledUntilUs;
+}
+
 /** Ensures that the timer fires no later than the earliest deadline. Firing early is harmless. */
 function armTimer(client: NetworkClientState, scope: NetworkScope): NetworkClientState {
   let earliestUs = Infinity;
-  for (const node of mapValues(client.nodes)) earliestUs = Math.min(earliestUs, deadlineOf(client, node));
+  for (const node of mapValues(client.nodes))
+    earliestUs = Math.min(earliestUs, deadlineOf(client, node), throttleEndOf(node));
   return armUntil(client, earliestUs, scope);
 }
 

@@ -312,6 +312,8 @@ function perform(work: Work, effect: ComponentEffect): void {
   switch (effect.type) {
     case 'respond':
       return kafkaSockets.respond(work, effect.requestId, effect.body);
+    case 'throttle':
+      return kafkaSockets.throttle(work, effect.requestId, effect.throttleTimeMs);
     case 'finish':
       return kafkaSockets.finishRequest(work, effect.requestId);
     case 'closeRequest':

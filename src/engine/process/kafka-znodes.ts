@@ -1,6 +1,7 @@
 import {
   BROKER_CONFIGS_PATH,
   BROKER_IDS_PATH,
+  CLIENT_CONFIGS_PATH,
   CONFIG_CHANGES_PATH,
   DELETIONS_PATH,
   ISR_CHANGES_PATH,
@@ -23,7 +24,7 @@ const PERSISTENT_PATHS: readonly string[] = [
   PRODUCER_ID_BLOCK_PATH,
   LOG_DIR_EVENTS_PATH,
   TOPIC_CONFIGS_PATH,
-  '/config/clients',
+  CLIENT_CONFIGS_PATH,
   '/config/users',
   BROKER_CONFIGS_PATH,
   '/config/ips',

@@ -1,7 +1,7 @@
-import type { ConnectionId, HostName } from '../kernel/units.ts';
+import { msToUs, type ConnectionId, type HostName } from '../kernel/units.ts';
 import type { RequestFrame, WireMessage } from '../protocol/wire.ts';
 import { type PersistentMap, mapGet, mapSet, mapDelete, mapValues } from '../kernel/persistent-map.ts';
-import type { SystemEffect, SystemInput } from '../kernel/system.ts';
+import { ACCEPTED, type CloseReason, type SystemEffect, type SystemInput } from '../kernel/system.ts';
 import type { ResponseBodies, ApiName } from '../protocol/generated/apis.ts';
 import { makeResponse } from '../protocol/frames.ts';
 import { errorResponseTo } from '../protocol/error-responses.ts';
@@ -9,6 +9,7 @@ import type { Listeners } from '../networks/listeners.ts';
 import { forListener } from '../broker/metadata/for-listener.ts';
 import type { BrokerState } from '../broker/state/broker-state.ts';
 import { handledPart, withInjectedError } from '../protocol/injected-error.ts';
+import type { StepContext } from '../kernel/machine-contract.ts';
 
 /** An accepted connection. It is muted while a request is handled, so later requests wait and responses stay in order. */
 export interface AcceptedConnection {
@@ -20,6 +21,15 @@ export interface AcceptedConnection {
   readonly listenerPort?: number | undefined;
   readonly current: RequestFrame | null;
   readonly waiting: readonly RequestFrame[];
+  /** Whether the connection is muted because its client has exceeded a quota (ThrottledChannel). */
+  readonly isThrottled: boolean;
+  /** Whether the client closed the connection while it was throttled, with requests that have yet to be handled. */
+  readonly isDraining: boolean;
+}
+
+/** Returns whether the server takes the connection's next request. It does not while one is handled, or a quota mutes it. */
+export function isReading(accepted: AcceptedConnection): boolean {
+  return accepted.current === null && !accepted.isThrottled;
 }
 
 export type AcceptedConnections = PersistentMap<AcceptedConnection>;
@@ -31,7 +41,10 @@ interface ServerWork {
     readonly config: { readonly port: number; readonly listeners?: Listeners };
     readonly broker: BrokerState | null;
   };
-  readonly scope: { readonly effects: { push(effect: SystemEffect<WireMessage, never>): unknown } };
+  readonly scope: {
+    readonly context: StepContext;
+    readonly effects: { push(effect: SystemEffect<WireMessage, never>): unknown };
+  };
 }
 
 /** What differs between kinds of servers. */
@@ -52,6 +65,8 @@ export interface SocketServer<Work> {
   readonly respond: (work: Work, requestId: number, body: ResponseBodies[ApiName]) => void;
   /** Completes the current request without a response (acks=0). */
   readonly finishRequest: (work: Work, requestId: number) => void;
+  /** Keeps a connection's next request waiting for a time. The response to the current one is not delayed (KIP-219). */
+  readonly throttle: (work: Work, requestId: number, throttleTimeMs: number) => void;
   readonly close: (work: Work, connection: ConnectionId) => void;
   /** Closes all connections of one listener (SocketServer.stopProcessingRequests). */
   readonly closeAll: (work: Work, port: number) => void;
@@ -64,13 +79,22 @@ export function createSocketServer<Work extends ServerWork>(host: SocketServerHo
 
   function put(
     work: Work,
-    { connection, peer, port, listenerPort }: Omit<AcceptedConnection, 'current' | 'waiting'>,
+    { connection, peer, port, listenerPort, isThrottled, isDraining }: Omit<AcceptedConnection, 'current' | 'waiting'>,
     current: RequestFrame | null,
     waiting: readonly RequestFrame[],
   ): void {
     host.setConnections(
       work,
-      mapSet(work.state.connections, String(connection), { connection, peer, port, listenerPort, current, waiting }),
+      mapSet(work.state.connections, String(connection), {
+        connection,
+        peer,
+        port,
+        listenerPort,
+        current,
+        waiting,
+        isThrottled,
+        isDraining,
+      }),
     );
   }
 
@@ -81,7 +105,8 @@ export function createSocketServer<Work extends ServerWork>(host: SocketServerHo
   function beginNext(work: Work, accepted: AcceptedConnection): void {
     const { waiting } = accepted;
     const first = waiting[0];
-    if (first === undefined) return put(work, accepted, null, waiting);
+    if (first === undefined && accepted.isDraining) return remove(work, accepted.connection);
+    if (first === undefined || accepted.isThrottled) return put(work, accepted, null, waiting);
     put(work, accepted, first, waiting.slice(1));
     route(work, accepted, first);
   }
@@ -89,7 +114,7 @@ export function createSocketServer<Work extends ServerWork>(host: SocketServerHo
   function onMessage(work: Work, connection: ConnectionId, message: WireMessage): void {
     const accepted = find(work, connection);
     if (accepted === undefined || message.kind !== 'request') return;
-    if (accepted.current !== null || !host.servesRequests(work))
+    if (!isReading(accepted) || !host.servesRequests(work))
       return put(work, accepted, accepted.current, [...accepted.waiting, message]);
     put(work, accepted, message, accepted.waiting);
     route(work, accepted, message);
@@ -125,16 +150,34 @@ export function createSocketServer<Work extends ServerWork>(host: SocketServerHo
   }
 
   function close(work: Work, connection: ConnectionId): void {
-    if (find(work, connection) === undefined) return;
-    work.scope.effects.push({ type: 'close', connection });
+    const accepted = find(work, connection);
+    if (accepted === undefined) return;
+    if (!accepted.isDraining) work.scope.effects.push({ type: 'close', connection });
     remove(work, connection);
+  }
+
+  /** Removes a connection. A throttled one first handles the requests with acks=0 that arrived before the client's FIN. */
+  function onClosed(work: Work, connection: ConnectionId, reason: CloseReason): void {
+    const accepted = find(work, connection);
+    const waiting = accepted?.isThrottled === true && reason === 'closed' ? accepted.waiting : [];
+    const firstWithResponse = waiting.findIndex((frame) => frame.api !== 'Produce' || frame.body.acks !== 0);
+    const unread = firstWithResponse < 0 ? waiting : waiting.slice(0, firstWithResponse);
+    if (accepted === undefined || unread.length === 0) remove(work, connection);
+    else put(work, { ...accepted, isDraining: true }, null, unread);
+  }
+
+  function onThrottleEnded(work: Work, connection: ConnectionId): void {
+    const accepted = find(work, connection);
+    if (accepted !== undefined) beginNext(work, { ...accepted, isThrottled: false });
   }
 
   return {
     onInput(work, input) {
       if (input.type === 'received') onMessage(work, input.connection, input.message);
-      else if (input.type === 'closed') remove(work, input.connection);
-      else if (input.type === 'accepted' && host.acceptsConnections(work, input.port)) put(work, input, null, []);
+      else if (input.type === 'closed') onClosed(work, input.connection, input.reason);
+      else if (input.type === 'timer') onThrottleEnded(work, Number(input.name));
+      else if (input.type === 'accepted' && host.acceptsConnections(work, input.port))
+        put(work, { ...input, isThrottled: false, isDraining: false }, null, []);
       else if (input.type === 'accepted') work.scope.effects.push({ type: 'close', connection: input.connection });
     },
     serveWaitingRequests(work) {
@@ -145,6 +188,13 @@ export function createSocketServer<Work extends ServerWork>(host: SocketServerHo
       const accepted = find(work, requestId);
       if (accepted?.current?.injectedError !== undefined) close(work, requestId);
       else if (accepted !== undefined) beginNext(work, accepted);
+    },
+    throttle(work, requestId, throttleTimeMs) {
+      const accepted = find(work, requestId);
+      if (accepted === undefined) return;
+      put(work, { ...accepted, isThrottled: true }, accepted.current, accepted.waiting);
+      const atUs = work.scope.context.nowUs + msToUs(throttleTimeMs);
+      work.scope.effects.push({ type: 'setTimer', owner: ACCEPTED, name: String(requestId), atUs });
     },
     close,
     closeAll(work, port) {

@@ -45,6 +45,8 @@ export const API_HANDLERS = {
   IncrementalAlterConfigs: 'brokerAdapter',
   AlterConfigs: 'brokerAdapter',
   DescribeConfigs: 'brokerAdapter',
+  DescribeClientQuotas: 'brokerAdapter',
+  AlterClientQuotas: 'brokerAdapter',
   CreateTopics: 'topicAdmin',
   CreatePartitions: 'topicAdmin',
   DeleteTopics: 'topicAdmin',

@@ -16,7 +16,7 @@ import type { RequestFrame, RequestFrameOf, ResponseFrame, ResponseFrameOf } fro
 
 export { LATEST_VERSIONS };
 
-const LENGTH_PREFIX_BYTES = 4;
+export const LENGTH_PREFIX_BYTES = 4;
 
 /** Returns the request header version. ControlledShutdown v0 uses header v0, which has no client id. */
 export function requestHeaderVersion(api: ApiName, version: number): number {

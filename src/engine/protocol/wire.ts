@@ -13,6 +13,8 @@ export interface RequestFrameOf<Api extends ApiName> {
   readonly clientId: string;
   readonly body: RequestBodies[Api];
   readonly sizeBytes: number;
+  /** The machine of a simulated client that has another `client.id`. It is only for traces, and is not part of the bytes. */
+  readonly machineName?: string;
   /** Makes the server fail the request. It is set by `injectFault` and is not part of the bytes. */
   readonly injectedError?: ErrorName;
   /** The position of the topic that the injected error is aimed at, or -1 for all topics. */
@@ -32,3 +34,8 @@ export interface ResponseFrameOf<Api extends ApiName> {
 
 /** Any message sent between processes. */
 export type WireMessage = RequestFrame | ResponseFrame | ZooKeeperMessage | DatabaseMessage;
+
+/** Returns the sender's name in trace events: the machine of a simulated client, or the `client.id` of a real one. */
+export function senderName(frame: Pick<RequestFrame, 'clientId' | 'machineName'>): string {
+  return frame.machineName ?? frame.clientId;
+}

@@ -26,6 +26,7 @@ export const statePath = (topic: string, partition: number): string => `${partit
 export const CONFIG_CHANGES_PATH = '/config/changes';
 export const TOPIC_CONFIGS_PATH = '/config/topics';
 export const BROKER_CONFIGS_PATH = '/config/brokers';
+export const CLIENT_CONFIGS_PATH = '/config/clients';
 export const topicConfigPath = (topic: string): string => `${TOPIC_CONFIGS_PATH}/${topic}`;
 /** Returns the config path for a broker id, or for `<default>`, the cluster-wide default. */
 export const brokerConfigPath = (entity: string): string => `${BROKER_CONFIGS_PATH}/${entity}`;

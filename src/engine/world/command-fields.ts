@@ -27,6 +27,7 @@ export const CONFIG_CHANGES = described(
   table(nullable(TEXT), LIMITS.configEntries),
   'The configs to change. Null restores the default.',
 );
+export const VALIDATE_ONLY = described(optional(field.boolean()), 'Checks the change without making it.');
 export const REPLICAS = described(list(BROKER_ID, LIMITS.replicas), 'The ids of the brokers that hold the partition.');
 export const ASSIGNMENT = described(
   table(REPLICAS, LIMITS.partitions),

@@ -16,6 +16,7 @@ import {
   WORKLOAD_CHANGE,
   CONFIG_CHANGES,
   TEXT,
+  VALIDATE_ONLY as validateOnly,
 } from './command-fields.ts';
 import { LIMITS } from '../kernel/limits.ts';
 import { TOPOLOGY_COMMANDS } from './topology-commands.ts';
@@ -25,8 +26,9 @@ import { BROKER_QUERIES } from './broker-queries.ts';
 import { EXTERNAL_CLIENT_COMMANDS } from './external-client-commands.ts';
 import { GROUP_COMMANDS } from './group-commands.ts';
 import { CONFIGURE_NETWORK } from './network-spec.ts';
+import { CONFIG_COMMANDS } from './config-commands.ts';
 
-const { described, text, integer, number, boolean, choice, numberOr, list, table, nullable, optional, object } = field;
+const { described, text, integer, number, boolean, choice, list, table, nullable, optional, object } = field;
 
 const machine = described(MACHINE, "The name of the machine, such as `b1`, `c101`, `zk1` or a client's name.");
 const flag = optional(boolean());
@@ -34,7 +36,6 @@ const from = described(MACHINE, 'The machine at one end of the link.');
 const to = described(MACHINE, 'The machine at the other end.');
 const oneWay = described(flag, 'Affects only the packets that `from` sends to `to`.');
 const dir = described(optional(text(1, 60)), "One of the broker's `log.dirs`. The default is the whole disk.");
-const validateOnly = described(flag, 'Checks the change without making it.');
 const topicPartitions = described(
   optional(list(object({ topic, partition: PARTITION }), LIMITS.partitions)),
   'The partitions. The default is all of them.',
@@ -46,19 +47,6 @@ const voter = {
     "The id of its metadata log directory. The default is the one that the quorum's leader reports.",
   ),
 };
-const configResource = {
-  topic: optional(topic),
-  broker: described(
-    optional(numberOr(BROKER_ID, 'default')),
-    'A broker id, or `default` for all brokers. Give one of this, `topic` and `group`.',
-  ),
-  group: described(optional(GROUP), 'A consumer group, which has configs of its own in KRaft mode.'),
-};
-
-const namesOneResource: Check<ObjectOf<typeof configResource>> = (resource) =>
-  [resource.topic, resource.broker, resource.group].filter((one) => one !== undefined).length !== 1
-    ? { path: '', reason: 'needs either a "topic" or a "broker" (its id, or "default" for all), or else a "group"' }
-    : null;
 
 /** What a command acts on. `commands.ts` checks and delivers commands by their target. */
 type Target = FaultTarget | 'topology' | 'network' | 'admin' | 'producer' | 'consumer' | 'application' | 'external';
@@ -196,29 +184,7 @@ export const COMMANDS = {
       totalCount: described(PARTITION_COUNT, 'The number of partitions afterwards, including the existing ones.'),
     },
   },
-  alterConfig: {
-    target: 'admin',
-    summary:
-      'Changes the configs of a topic, a group, a broker or all brokers (`default`) with IncrementalAlterConfigs.',
-    fields: {
-      ...configResource,
-      set: described(optional(CONFIGS), 'The new values by config name.'),
-      remove: described(
-        optional(list(text(0, LIMITS.nameChars), LIMITS.configEntries)),
-        'The names of the configs that return to their defaults.',
-      ),
-      append: described(optional(CONFIGS), 'The items to add to list configs, such as `cleanup.policy`.'),
-      subtract: described(optional(CONFIGS), 'The items to remove from list configs.'),
-      validateOnly,
-    },
-    check: namesOneResource,
-  },
-  describeConfigs: {
-    target: 'admin',
-    summary: 'Shows the dynamic configs of a topic, group or broker, or every config with `all`.',
-    fields: { ...configResource, all: described(flag, 'Includes static configs and defaults.') },
-    check: namesOneResource,
-  },
+  ...CONFIG_COMMANDS,
   resetOffsets: {
     target: 'admin',
     summary: 'Sets the committed offset of a group that has no members.',

@@ -52,6 +52,12 @@ export function checkCommand(world: World, command: Command): string | null {
     return typeof resolved === 'string' ? resolved : null;
   }
   if (command.type in SHARE_GROUP_COMMANDS && world.scenario.cluster.mode !== 'kraft') return NEEDS_KAFKA_4;
+  if (
+    command.type === 'alterClientQuotas' &&
+    command.producerByteRate === undefined &&
+    command.consumerByteRate === undefined
+  )
+    return 'Specify producerByteRate, consumerByteRate or both.';
   const isAboutConfigs = command.type === 'alterConfig' || command.type === 'describeConfigs';
   return isAboutConfigs &&
     [command.topic, command.broker, command.group].filter((name) => name !== undefined).length !== 1

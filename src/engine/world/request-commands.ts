@@ -9,6 +9,7 @@ import { isErrorName } from '../protocol/errors.ts';
 import { isRemoved } from './client-machines.ts';
 import type { CommandFor } from './command.ts';
 import type { World } from './world-state.ts';
+import { configuredClientIds } from './client-ids.ts';
 
 type InjectFault = CommandFor<'request'>;
 
@@ -74,7 +75,7 @@ function senderOf(world: World, { api, clientId, connection }: InjectFault): Run
         ({ environment: { spec } }) =>
           connection === undefined && spec.process.kind === 'external' && spec.process.config.clientId === clientId,
       ) ?? present.find(({ environment }) => environment.spec.host === clientId);
-    if (named === undefined) return `There is no client or machine named ${clientId}.`;
+    if (named === undefined) return senderWithClientId(present.filter(usesApi), clientId);
     return usesApi(named) ? named : `${clientId} sends no ${api} requests.`;
   }
   const clients = present.filter(
@@ -86,6 +87,16 @@ function senderOf(world: World, { api, clientId, connection }: InjectFault): Run
   if (clients.length > 1)
     return `Choose a client with "clientId": ${clients.map(({ environment }) => environment.spec.host).join(', ')}.`;
   return clients[0] ?? `No application sends ${api} requests. Name a machine with "clientId", such as admin or b1.`;
+}
+
+/** Finds the one simulated client that has configured a `client.id`. */
+function senderWithClientId(runners: readonly Runner[], clientId: string): Runner | string {
+  const matching = runners.filter(({ state, environment }) =>
+    configuredClientIds(state.program ?? environment.spec.process).includes(clientId),
+  );
+  if (matching.length > 1)
+    return `Several clients have the client.id ${clientId}. Name one of them: ${matching.map(({ environment }) => environment.spec.host).join(', ')}.`;
+  return matching[0] ?? `There is no client or machine named ${clientId}.`;
 }
 
 export function topicIdOf(world: World, topic: string): Uuid | undefined {

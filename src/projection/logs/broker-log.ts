@@ -12,6 +12,7 @@ import {
 } from './log-entry.ts';
 import type { LogMessage } from './log-view.ts';
 import { isUnexpected } from '../unexpected-errors.ts';
+import { doubleText } from '../../engine/configs/config-def.ts';
 
 interface OnReplica {
   readonly brokerId: number;
@@ -189,5 +190,12 @@ export const BROKER_LOG: LogTable = {
     ),
   BrokerConfigChanged: ({ brokerId, forAll, changes }, process) =>
     configUpdated(process, 'broker', forAll ? '<default>' : brokerId, changes),
+  ClientQuotaChanged: ({ clientId, kind, quotaBytesPerSecond: quota }, { isKafka4 }) => {
+    const subject = `${kind.toUpperCase()} quota for ${clientId === null ? 'default client-id' : `client-id ${clientId}`}`;
+    return info(
+      isKafka4 ? 'org.apache.kafka.server.quota.ClientQuotaManager' : 'kafka.server.ClientQuotaManager',
+      quota === null ? `Removing ${subject}` : `Changing ${subject} to ${doubleText(quota)}`,
+    );
+  },
   TopicConfigChanged: ({ topic, changes }, process) => configUpdated(process, 'topic', topic, changes),
 };

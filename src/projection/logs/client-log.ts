@@ -19,6 +19,7 @@ import {
 } from './log-entry.ts';
 import type { LogMessage } from './log-view.ts';
 import { isIdempotent } from '../../engine/client/producer/producer-settings.ts';
+import { clientIdOf } from '../../engine/client/shared/client-configs.ts';
 
 export const NETWORK_CLIENT = `${KAFKA}.clients.NetworkClient`;
 const PRODUCER = `${KAFKA}.clients.producer.internals`;
@@ -69,13 +70,23 @@ export function clientsCreated(process: LoggingProcess): readonly LogMessage[] {
   return [
     ...(reader === null
       ? []
-      : [configValues('consumer', { ...reader.configs, 'group.id': reader.group ?? 'null' }, process)]),
+      : [
+          configValues(
+            'consumer',
+            { ...reader.configs, 'client.id': clientIdOf(reader), 'group.id': reader.group ?? 'null' },
+            process,
+          ),
+        ]),
     ...(writer === null
       ? []
       : [
           configValues(
             'producer',
-            { ...writer.configs, 'enable.idempotence': String(isIdempotent(writer.configs)) },
+            {
+              ...writer.configs,
+              'client.id': clientIdOf(writer),
+              'enable.idempotence': String(isIdempotent(writer.configs)),
+            },
             process,
           ),
         ]),

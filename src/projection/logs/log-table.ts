@@ -8,6 +8,8 @@ import { CONTROLLER_LOG } from './controller-log.ts';
 import { COORDINATOR_LOG } from './coordinator-log.ts';
 import { info, KAFKA, nodeName, warn, type LogEntry, type LoggingProcess, type LogTable } from './log-entry.ts';
 import type { LogMessage } from './log-view.ts';
+import type { ProcessSpec } from '../../engine/machine/process-kinds.ts';
+import { configuredClientIds } from '../../engine/world/client-ids.ts';
 
 function isServer({ program }: LoggingProcess): boolean {
   return program.kind === 'kafka' || program.kind === 'kraft';
@@ -98,5 +100,13 @@ export function logMessagesOf({ id, event }: TraceRecord, world: World): readonl
   if (entry === undefined || runner === undefined) return NONE;
   const program = runner.state.program ?? runner.environment.spec.process;
   if (program.kind === 'admin' || program.kind === 'external') return NONE;
-  return [entry(event, { program, isKafka4: world.scenario.cluster.mode === 'kraft' })].flat();
+  return [entry(withClientId(event, program), { program, isKafka4: world.scenario.cluster.mode === 'kraft' })].flat();
+}
+
+/** Replaces the machine's name with the `client.id` that a log line has, if the client has configured exactly one. */
+function withClientId(event: TraceRecord['event'], program: ProcessSpec): TraceRecord['event'] {
+  const [clientId, another] = configuredClientIds(program);
+  if (clientId === undefined || another !== undefined) return event;
+  if (event.type === 'NodeDisconnected') return { ...event, clientId };
+  return 'client' in event ? { ...event, client: clientId } : event;
 }

@@ -234,6 +234,14 @@ export const english = (servers: Servers): Templates => ({
     say`Broker ${event.brokerId} applied ${event.changes.join(', ')}, set for ${event.forAll ? 'the whole cluster' : 'this broker only'}.`,
   TopicConfigChanged: (event) =>
     say`Broker ${event.brokerId} applied ${event.changes.join(', ')} to topic ${event.topic}.`,
+  ClientQuotaChanged: ({ brokerId, clientId, kind, quotaBytesPerSecond: quota }) => {
+    const subject = clientId === null ? `the default ${kind} quota` : `the ${kind} quota of client id ${clientId}`;
+    return quota === null
+      ? say`Broker ${brokerId} removed ${subject}.`
+      : say`Broker ${brokerId} set ${subject} to ${byteSize(quota)} per second.`;
+  },
+  ClientThrottled: (event) =>
+    say`Broker ${event.brokerId} throttled ${event.from} for ${event.throttleTimeMs} ms: client id ${event.clientId} exceeded its ${event.kind} quota of ${byteSize(event.quotaBytesPerSecond)} per second.`,
   ...coordinatorsInEnglish,
   ...shareGroupsInEnglish,
   ...quorumInEnglish,

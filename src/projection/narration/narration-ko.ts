@@ -238,6 +238,14 @@ export const korean = (servers: Servers): Templates => ({
     koreanSentence`브로커 ${event.brokerId}(이)가 ${event.forAll ? '클러스터 전체' : '이 브로커만의'} 새 설정 ${event.changes.join(', ')}(을)를 적용합니다.`,
   TopicConfigChanged: (event) =>
     koreanSentence`브로커 ${event.brokerId}(이)가 토픽 ${event.topic}에 새 설정 ${event.changes.join(', ')}(을)를 적용합니다.`,
+  ClientQuotaChanged: ({ brokerId, clientId, kind, quotaBytesPerSecond: quota }) => {
+    const subject = `${clientId === null ? '기본' : `클라이언트 id ${clientId}의`} ${kind === 'produce' ? '쓰기' : '읽기'}`;
+    return quota === null
+      ? koreanSentence`브로커 ${brokerId}(이)가 ${subject} 할당량을 없앱니다.`
+      : koreanSentence`브로커 ${brokerId}(이)가 ${subject} 할당량을 초당 ${byteSize(quota)}로 설정합니다.`;
+  },
+  ClientThrottled: (event) =>
+    koreanSentence`브로커 ${event.brokerId}(이)가 ${event.from}(을)를 ${event.throttleTimeMs}ms 동안 스로틀링합니다. 클라이언트 id ${event.clientId}(이)가 ${event.kind === 'produce' ? '쓰기' : '읽기'} 할당량(초당 ${byteSize(event.quotaBytesPerSecond)})을 넘었습니다.`,
   ...coordinatorsInKorean,
   ...shareGroupsInKorean,
   ...quorumInKorean,

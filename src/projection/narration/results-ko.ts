@@ -8,6 +8,7 @@ const CHANGES: Readonly<Record<Change, string>> = {
   partitionsAdded: '파티션을 늘렸습니다',
   leaderElected: '리더 선출을 마쳤습니다',
   configsAltered: '설정을 바꿨습니다',
+  quotasAltered: '할당량(quota)을 바꿨습니다',
   recordsDeleted: '레코드 삭제 요청을 처리했습니다',
   groupDeleted: '그룹을 삭제했습니다',
   reassignmentStarted: '파티션 재할당을 시작했습니다',

@@ -23,6 +23,7 @@ const REPEATED_TYPES: ReadonlySet<MetadataRecord['type']> = new Set([
   'PartitionRecord',
   'PartitionChangeRecord',
   'ConfigRecord',
+  'ClientQuotaRecord',
   'FeatureLevelRecord',
 ]);
 

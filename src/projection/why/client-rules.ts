@@ -152,7 +152,7 @@ function requiredOffset(
     if (broker?.identity.brokerId !== leader) continue;
     for (const { requester, partitions } of broker.delayedProduce.operations) {
       const status =
-        requester.kind === 'client' && requester.clientId === client
+        requester.kind === 'client' && requester.from === client
           ? partitions.find((one) => one.key === key && one.acksPending)
           : undefined;
       if (status !== undefined) return status.requiredOffset;

@@ -30,7 +30,7 @@ import { checkOnCall } from './on-call/on-call-check.ts';
  * `npm run test:kafka` checks Highwater's files and behaviour against a real Kafka.
  * `-- --record` re-records the znodes, coordinator records, metric names and transcripts.
  * `-- --differential` runs only the differential test, and `--minutes 30` prolongs it for each release.
- * `-- --share` limits the differential test to share groups.
+ * `-- --share` limits the differential test to share groups, and `-- --quotas` to client quotas.
  * `-- --plays 200` runs only that many random log sequences.
  * `-- --clusters` runs only the checks that need a running broker.
  * `-- --tools` runs only the comparison of the command-line tools.
@@ -192,9 +192,9 @@ async function checkDifferential(release: Release, folder: string, checks: Check
   if (!(minutes >= 0)) throw new Error('--minutes needs a number.');
   printLine(`Kafka ${RELEASE_VERSIONS[release]}: its responses to random requests beside ours`);
   const records = process.argv.includes('--record');
-  const suites: Suite[] = process.argv.includes('--share') ? [] : ['general'];
-  if (release === '4.4') suites.push('share');
-  for (const suite of suites)
+  const suites: readonly Suite[] = release === '4.4' ? ['general', 'share', 'quotas'] : ['general', 'quotas'];
+  const only = ['share', 'quotas'].find((suite) => process.argv.includes(`--${suite}`));
+  for (const suite of suites.filter((one) => only === undefined || one === only))
     await checkResponses(
       { release, suite, folder: mkdtempSync(join(folder, 'differential-')), minutes, records },
       checks,

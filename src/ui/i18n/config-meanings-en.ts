@@ -97,6 +97,8 @@ export const configMeaningsEn = {
       'The maximum bytes per second that a leader sends to throttled followers outside the ISR.',
     'follower.replication.throttled.rate':
       'The maximum bytes per second that throttled followers outside the ISR fetch.',
+    'quota.window.num': 'The number of time windows over which a client’s rate is averaged for its quota.',
+    'quota.window.size.seconds': 'The length of each time window for client quotas.',
     'replication.quota.window.num': 'The number of time windows over which the throttled rate is averaged.',
     'replication.quota.window.size.seconds': 'The length of each time window for replication throttling.',
     'max.incremental.fetch.session.cache.slots':
@@ -206,6 +208,7 @@ export const configMeaningsEn = {
     'add.partitions.to.txn.retry.backoff.max.ms': 'How long a broker keeps trying to add a partition to a transaction.',
   },
   producer: {
+    'client.id': 'The name that the producer sends with its requests. Producers with the same id share a quota.',
     acks: 'Which acknowledgment the producer waits for: 0 for none, 1 for the leader, all for every in-sync replica.',
     'batch.size': 'The maximum size in bytes of a batch of records for one partition.',
     'linger.ms': 'How long a batch waits for more records before it is sent.',
@@ -234,6 +237,7 @@ export const configMeaningsEn = {
       'Records without a key avoid a partition whose broker has accepted no requests for this long. 0 disables this.',
   },
   consumer: {
+    'client.id': 'The name that the consumer sends with its requests. Consumers with the same id share a quota.',
     'client.rack':
       'The consumer’s rack or zone. Brokers with a rack-aware replica selector direct it to a replica in that rack.',
     'allow.auto.create.topics':

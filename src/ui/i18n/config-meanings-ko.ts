@@ -88,6 +88,8 @@ export const configMeaningsKo: Meanings = {
     'leader.replication.throttled.rate':
       '동기화되지 않은 스로틀 대상 팔로워에게 리더가 1초에 보내는 최대 바이트 수입니다.',
     'follower.replication.throttled.rate': '동기화되지 않은 스로틀 대상 복제본이 1초에 가져오는 최대 바이트 수입니다.',
+    'quota.window.num': '할당량(quota)을 적용할 때 클라이언트의 속도를 평균 내는 시간 구간의 수입니다.',
+    'quota.window.size.seconds': '클라이언트 할당량에 쓰는 시간 구간 하나의 길이입니다.',
     'replication.quota.window.num': '스로틀한 바이트를 평균 내는 시간 구간의 수입니다.',
     'replication.quota.window.size.seconds': '복제 스로틀에 쓰는 시간 구간 하나의 길이입니다.',
     'max.incremental.fetch.session.cache.slots':
@@ -187,6 +189,7 @@ export const configMeaningsKo: Meanings = {
     'add.partitions.to.txn.retry.backoff.max.ms': '브로커가 트랜잭션에 파티션 추가를 재시도하는 최대 시간입니다.',
   },
   producer: {
+    'client.id': '프로듀서가 요청에 담아 보내는 이름입니다. id가 같은 프로듀서는 할당량을 함께 씁니다.',
     acks: '프로듀서가 누구의 ack(저장 확인)를 기다릴지 정합니다. 0은 기다리지 않고, 1은 리더만, all은 동기화된 복제본 모두입니다.',
     'batch.size': '한 파티션으로 가는 레코드를 이 크기까지 묶어 보냅니다.',
     'linger.ms': '배치를 보내기 전에 레코드를 더 기다리는 시간입니다.',
@@ -213,6 +216,7 @@ export const configMeaningsKo: Meanings = {
       '이 시간 동안 요청을 받지 못한 브로커의 파티션에는 키 없는 레코드를 보내지 않습니다. 0이면 이 기능을 끕니다.',
   },
   consumer: {
+    'client.id': '컨슈머가 요청에 담아 보내는 이름입니다. id가 같은 컨슈머는 할당량을 함께 씁니다.',
     'client.rack': '컨슈머가 있는 rack입니다. rack 인식 선택기를 쓰는 브로커는 같은 rack의 복제본에서 읽게 합니다.',
     'allow.auto.create.topics': '없는 토픽을 찾을 때 만들어도 되는지 정합니다. 브로커도 허용해야 합니다.',
     'auto.offset.reset':

@@ -105,6 +105,7 @@ export const controllersEn = {
     several: (count: number) => counted(count, 'record'),
     FeatureLevelRecord: 'Feature levels',
     ProducerIdsRecord: 'Producer ids',
+    ClientQuotaRecord: 'Client quota',
     ClearElrRecord: 'Clear the ELR',
     brief: { changes: (count: number) => counted(count, 'change'), leader: 'Leader change', isr: 'ISR change' },
   },

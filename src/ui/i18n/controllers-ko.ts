@@ -85,6 +85,7 @@ export const controllersKo: PanelStrings['controllers'] = {
     several: (count) => `레코드 ${countText(count)}개`,
     FeatureLevelRecord: '기능 레벨',
     ProducerIdsRecord: '프로듀서 id',
+    ClientQuotaRecord: '클라이언트 할당량',
     ClearElrRecord: 'ELR 비우기',
     brief: { changes: (count) => `변경 ${countText(count)}건`, leader: '리더 변경', isr: 'ISR 변경' },
   },

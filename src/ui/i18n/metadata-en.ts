@@ -28,6 +28,7 @@ export const metadataEn = {
     replicas: 'replicas',
     otherChange: 'other fields changed',
     brokerConfig: (id: string) => (id === '' ? 'All brokers' : `Broker ${id}`),
+    clientQuota: (id: string | null) => (id === null ? 'Default quota' : `Client id ${id}`),
     configRemoved: (name: string) => `${name} removed`,
     producerIds: (id: number, next: number) => `Broker ${id} got a block of producer ids below ${next}`,
     elrCleared: (topic: string) => `ELR cleared for ${topic === '' ? 'all topics' : topic}`,

@@ -30,6 +30,7 @@ export const metadataKo: PanelStrings['metadata'] = {
     replicas: '복제본',
     otherChange: '그 밖의 필드 변경',
     brokerConfig: (id) => (id === '' ? '모든 브로커' : `브로커 ${id}`),
+    clientQuota: (id) => (id === null ? '기본 할당량' : `클라이언트 id ${id}`),
     configRemoved: (name) => `${name} 삭제`,
     producerIds: (id, next) => `브로커 ${id}에 ${next} 미만의 프로듀서 ID 블록 할당`,
     elrCleared: (topic) => `${topic === '' ? '모든 토픽' : topic}의 ELR 초기화`,

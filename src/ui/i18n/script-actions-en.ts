@@ -96,6 +96,8 @@ const sentences: Sentences = {
     `Zone ${rack} ${{ powerOff: 'loses power', start: 'is powered on', isolate: 'is isolated', reconnect: 'is reconnected' }[action]}`,
   injectFault: ({ api, action }) =>
     `The next ${api} ${action.endsWith('Response') ? 'response' : 'request'} will ${action === 'error' ? 'fail' : action.startsWith('drop') ? 'be dropped' : 'be delayed'}`,
+  alterClientQuotas: ({ clientId = null }) =>
+    clientId === null ? 'The default quota is changed' : `The quota of client id ${clientId} is changed`,
   alterConfig: ({ topic, group, broker }) =>
     `The settings of ${topic ?? group ?? (broker === 'default' ? 'all brokers' : `broker ${broker}`)} are changed`,
 };

@@ -97,6 +97,8 @@ export const scriptActionsKo: typeof scriptActionsEn = {
       `영역 ${rack}의 ${{ powerOff: '전원이 차단됩니다', start: '전원이 켜집니다', isolate: '네트워크가 격리됩니다', reconnect: '네트워크가 복구됩니다' }[action]}`,
     injectFault: ({ api, action }) =>
       `다음 ${api} ${action.endsWith('Response') ? '응답이' : '요청이'} ${action === 'error' ? '실패합니다' : action.startsWith('drop') ? '유실됩니다' : '지연됩니다'}`,
+    alterClientQuotas: ({ clientId = null }) =>
+      `${clientId === null ? '기본' : `클라이언트 id ${clientId}의`} 할당량이 바뀝니다`,
     alterConfig: ({ topic, group, broker }) =>
       `${topic ?? group ?? (broker === 'default' ? '모든 브로커' : `브로커 ${broker}`)}의 설정이 바뀝니다`,
   },

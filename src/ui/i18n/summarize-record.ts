@@ -40,6 +40,8 @@ export function summarizeRecord(strings: Strings, { record, topic }: Pick<Metada
     }
     case 'ConfigRecord':
       return `${topic ?? strings.brokerConfig(data.resourceName)}: ${data.value === null ? strings.configRemoved(data.name) : `${data.name}=${data.value}`}`;
+    case 'ClientQuotaRecord':
+      return `${strings.clientQuota(data.entity[0]?.entityName ?? null)}: ${data.remove ? strings.configRemoved(data.key) : `${data.key}=${data.value}`}`;
     case 'FeatureLevelRecord':
       return `${data.name}=${data.featureLevel}`;
     case 'KRaftVersionRecord':

@@ -30,6 +30,7 @@ import { openFixture, pressAKey, typeInto, renderPage } from './palette.test-sup
 const NOT_ON_THE_PAGE: readonly Command['type'][] = [
   'addApplication',
   'addRaftVoter',
+  'alterClientQuotas',
   'alterShareGroupOffsets',
   'deleteShareGroupOffsets',
   'removeRaftVoter',

@@ -26,6 +26,8 @@ export interface BrokerConfig {
   readonly followerReplicationThrottledRate: number;
   readonly replicationQuotaWindowNum: number;
   readonly replicationQuotaWindowSizeSeconds: number;
+  readonly quotaWindowNum: number;
+  readonly quotaWindowSizeSeconds: number;
   readonly replicaHighWatermarkCheckpointIntervalMs: number;
   readonly logFlushOffsetCheckpointIntervalMs: number;
   readonly logFlushStartOffsetCheckpointIntervalMs: number;
@@ -96,6 +98,8 @@ function resolveSources(sources: BrokerConfigSources): BrokerConfig {
     followerReplicationThrottledRate: number('follower.replication.throttled.rate'),
     replicationQuotaWindowNum: number('replication.quota.window.num'),
     replicationQuotaWindowSizeSeconds: number('replication.quota.window.size.seconds'),
+    quotaWindowNum: number('quota.window.num'),
+    quotaWindowSizeSeconds: number('quota.window.size.seconds'),
     replicaHighWatermarkCheckpointIntervalMs: number('replica.high.watermark.checkpoint.interval.ms'),
     logFlushOffsetCheckpointIntervalMs: number('log.flush.offset.checkpoint.interval.ms'),
     logFlushStartOffsetCheckpointIntervalMs: number('log.flush.start.offset.checkpoint.interval.ms'),

@@ -76,6 +76,8 @@ export type BrokerEffect =
         readonly body: ResponseBodies[Api];
       };
     }[ApiName]
+  /** Mutes the connection of a request for a time, because its client has exceeded a quota. The response follows. */
+  | { readonly type: 'throttle'; readonly requestId: number; readonly throttleTimeMs: number }
   /** Completes a request without a response, for Produce with acks=0. */
   | { readonly type: 'finish'; readonly requestId: number }
   /** Closes the connection, which is the only way to report a failed Produce with acks=0. */

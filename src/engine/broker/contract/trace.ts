@@ -16,6 +16,7 @@ import type { GroupTrace } from '../groups/trace.ts';
 import type { TransactionTrace } from '../transactions/trace.ts';
 import type { ShareTrace } from '../shares/trace.ts';
 import type { NetworkTrace } from '../../network-client/contract.ts';
+import type { QuotaKind } from '../../metadata/client-quotas.ts';
 
 interface OnReplica {
   readonly brokerId: BrokerId;
@@ -197,6 +198,25 @@ export type BrokerTrace =
       readonly brokerId: BrokerId;
       readonly topic: string;
       readonly changes: readonly string[];
+    }
+  /** The broker applied a client quota. A null `clientId` means the default, and a null quota that it was removed. */
+  | {
+      readonly type: 'ClientQuotaChanged';
+      readonly brokerId: BrokerId;
+      readonly clientId: string | null;
+      readonly kind: QuotaKind;
+      readonly quotaBytesPerSecond: number | null;
+    }
+  /** A request took its `client.id` over the quota, so the connection is muted. `from` names the client's machine. */
+  | {
+      readonly type: 'ClientThrottled';
+      readonly brokerId: BrokerId;
+      readonly from: string;
+      readonly clientId: string;
+      readonly kind: QuotaKind;
+      readonly throttleTimeMs: number;
+      readonly bytesPerSecond: number;
+      readonly quotaBytesPerSecond: number;
     }
   /** A partition-level error was returned to a client or follower. */
   | (OnReplica & {

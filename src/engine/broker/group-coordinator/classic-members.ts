@@ -15,6 +15,7 @@ import { joiningMember, newMemberId, storeMember, updateMember } from './update-
 import { mapDelete, mapGet, mapHas, mapSet, mapValues } from '../../kernel/persistent-map.ts';
 import { rejectJoin } from './group-responses.ts';
 import { renewSession } from './group-timers.ts';
+import { memberName } from '../state/member-names.ts';
 
 /**
  * Handles JoinGroup in a KIP-848 group. The response names no leader, because the coordinator assigns the partitions, and
@@ -22,7 +23,8 @@ import { renewSession } from './group-timers.ts';
  */
 export function joinConsumerGroup(work: ConsumerGroupWork, join: Join): ConsumerGroupResponse | null {
   const { group, scope, state } = work;
-  const { request, groupInstanceId, clientId } = join;
+  const { request, groupInstanceId } = join;
+  const clientId = memberName(state, join);
   const isNew = join.memberId === '';
   const memberId = isNew ? newMemberId(scope) : join.memberId;
   const error = joinError(work, join);

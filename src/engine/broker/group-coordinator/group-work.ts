@@ -48,6 +48,7 @@ export function changeGroup(
   next.groupCoordinator = {
     groups,
     configs: groupCoordinator.configs,
+    realClientHosts: groupCoordinator.realClientHosts,
     expiryScheduled: groupCoordinator.expiryScheduled,
   };
   return next;

@@ -34,6 +34,7 @@ import { joinConsumerGroup } from './classic-members.ts';
 import { changeConsumerGroup } from './store-consumer-group.ts';
 import { findShareGroup } from '../shares/share-state.ts';
 import { sameElements } from '../../kernel/order.ts';
+import { memberName } from '../state/member-names.ts';
 
 const UNKNOWN_MEMBER = '';
 /**
@@ -150,7 +151,8 @@ function uuidText(scope: BrokerScope): string {
 /** Adds a member and triggers a rebalance (addMemberAndRebalance). */
 function addMember(work: GroupWork, join: Join): void {
   const { group, scope, state } = work;
-  const { memberId, clientId } = join;
+  const { memberId } = join;
+  const clientId = memberName(state, join);
   const { groupId } = group;
   if (group.state === 'PreparingRebalance' && group.generationId === 0) group.newMemberAdded = true;
   if (group.members.size === 0) group.protocolType = join.protocolType;
@@ -218,7 +220,7 @@ function rejoin(work: GroupWork, member: GroupMember, join: Join, seen: Rebalanc
   const reason = join.reason === REJOIN_AFTER_REVOKE_REASON ? 'partitionsRevoked' : seen;
   const { protocols, rebalanceTimeoutMs, sessionTimeoutMs, request } = join;
   putMember(work.group, { ...member, protocols, rebalanceTimeoutMs, sessionTimeoutMs, join: request });
-  maybePrepareRebalance(work, { reason, memberId: member.memberId, clientId: member.clientId });
+  maybePrepareRebalance(work, { reason, memberId: member.memberId, clientId: memberName(work.state, member) });
 }
 
 function sameProtocols(some: readonly MemberProtocol[], others: readonly MemberProtocol[]): boolean {

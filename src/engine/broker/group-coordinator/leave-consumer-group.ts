@@ -13,6 +13,7 @@ import { canDowngrade } from './convert-group.ts';
 import { cancelMemberTimers } from './group-timers.ts';
 import { changeConsumerGroup } from './store-consumer-group.ts';
 import { traceReconciled } from './update-member.ts';
+import { memberName } from '../state/member-names.ts';
 
 /**
  * Handles a leaving member. Epoch -1 removes it, while epoch -2 keeps a static member's assignment until its session
@@ -57,13 +58,15 @@ export function fenceMembers(work: ConsumerGroupWork, memberIds: readonly string
   const members = [...new Set(memberIds)].flatMap((memberId) => mapGet(group.members, memberId) ?? []);
   if (members[0] === undefined) return;
   for (const member of members) {
-    const { memberId, clientId } = member;
+    const { memberId } = member;
+    const clientId = memberName(state, member);
     for (const made of memberTombstones(memberId)) change(work, made);
     cancelMemberTimers(work, member);
     traceGroup(work, { type: 'GroupMemberRemoved', brokerId, groupId, memberId, clientId, reason });
   }
   if (canDowngrade(work)) {
-    const { memberId, clientId } = members[0];
+    const { memberId } = members[0];
+    const clientId = memberName(state, members[0]);
     work.downgrade = { rebalance: { reason: reason === 'sessionExpired' ? reason : 'memberLeft', memberId, clientId } };
     return;
   }

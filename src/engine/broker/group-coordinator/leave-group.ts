@@ -14,6 +14,7 @@ import type { ConsumerGroupWork } from './consumer-group-work.ts';
 import { fenceMembers } from './leave-consumer-group.ts';
 import { holderOf } from '../groups/consumer-group.ts';
 import { changeConsumerGroup } from './store-consumer-group.ts';
+import { memberName } from '../state/member-names.ts';
 
 /** Earlier versions name a single member and report its error at the top level. */
 const FIRST_VERSION_WITH_MANY_MEMBERS = 3;
@@ -27,9 +28,10 @@ const UUID_SUFFIX_CHARS = 37;
 export function onLeaveGroup(
   state: BrokerState,
   requestId: number,
-  { body, version }: RequestFrameOf<'LeaveGroup'>,
+  frame: RequestFrameOf<'LeaveGroup'>,
   scope: BrokerScope,
 ): BrokerState {
+  const { body, version } = frame;
   const leaving =
     version >= FIRST_VERSION_WITH_MANY_MEMBERS
       ? body.members
@@ -54,7 +56,7 @@ export function onLeaveGroup(
   let next = state;
   if (group !== null)
     next = changeGroup(state, group, scope, (work) => {
-      for (const member of leaving) errors.push(leave(work, member));
+      for (const member of leaving) errors.push(leave(work, member, frame.machineName));
     });
   scope.effects.push({ type: 'respond', requestId, api: 'LeaveGroup', body: responseOf(errors) });
   return next;
@@ -78,7 +80,7 @@ function removeFromConsumerGroup(work: ConsumerGroupWork, leaving: readonly Memb
   return results.map(({ error }) => error ?? 'NONE');
 }
 
-function leave(work: GroupWork, leaving: LeaveGroupRequestMemberIdentity): ErrorName {
+function leave(work: GroupWork, leaving: LeaveGroupRequestMemberIdentity, machineName: string | undefined): ErrorName {
   const { group, scope } = work;
   const { memberId, groupInstanceId } = leaving;
   if (memberId === '') {
@@ -90,7 +92,11 @@ function leave(work: GroupWork, leaving: LeaveGroupRequestMemberIdentity): Error
   if (mapHas(group.pendingMembers, memberId)) {
     // Kafka 4 rebalances even for a member that has an id but has not joined with it.
     if (work.state.features.release !== '3.9' && group.state !== 'Empty')
-      maybePrepareRebalance(work, { reason: 'memberLeft', memberId, clientId: memberId.slice(0, -UUID_SUFFIX_CHARS) });
+      maybePrepareRebalance(work, {
+        reason: 'memberLeft',
+        memberId,
+        clientId: machineName ?? memberId.slice(0, -UUID_SUFFIX_CHARS),
+      });
     removePendingMember(work, memberId);
     cancelGroupTimer(scope, { timer: 'session', groupId: group.groupId, memberId });
     return 'NONE';
@@ -123,7 +129,7 @@ function removeMember(work: GroupWork, memberId: string, reason: 'left' | 'sessi
     brokerId: state.identity.brokerId,
     groupId,
     memberId,
-    clientId: member.clientId,
+    clientId: memberName(state, member),
     reason,
   });
   if (group.state === 'PreparingRebalance') tryCompleteJoin(work);
@@ -131,7 +137,7 @@ function removeMember(work: GroupWork, memberId: string, reason: 'left' | 'sessi
     maybePrepareRebalance(work, {
       reason: reason === 'left' ? 'memberLeft' : reason,
       memberId,
-      clientId: member.clientId,
+      clientId: memberName(state, member),
     });
 }
 

@@ -17,11 +17,13 @@ import { cancelGroupTimer, setGroupTimer, traceGroup, transitionTo, type GroupWo
 import { storeGroup } from './store-group.ts';
 import { subscribedTopics } from './subscriptions.ts';
 import type { RebalanceReason } from '../groups/trace.ts';
+import { memberName } from '../state/member-names.ts';
 
 /** The reason for a rebalance and the member that triggered it. */
 export interface RebalanceCause {
   readonly reason: RebalanceReason;
   readonly memberId: string;
+  /** The member's name in trace events. */
   readonly clientId: string;
 }
 
@@ -126,14 +128,15 @@ function removeExpiredMembers(
     group,
     members.map((member) => member.memberId),
   );
-  for (const { memberId, clientId } of members) {
+  for (const member of members) {
+    const { memberId } = member;
     cancelGroupTimer(scope, { timer: 'session', groupId, memberId });
     traceGroup(work, {
       type: 'GroupMemberRemoved',
       brokerId: state.identity.brokerId,
       groupId,
       memberId,
-      clientId,
+      clientId: memberName(work.state, member),
       reason,
     });
   }
@@ -168,7 +171,7 @@ function beginGeneration(work: GroupWork): void {
     generationId,
     protocolName: group.protocolName ?? '',
     leaderId: group.leaderId ?? '',
-    leaderClientId: findMember(group, group.leaderId ?? '')?.clientId ?? '',
+    leaderClientId: memberName(state, findMember(group, group.leaderId ?? '')),
     members: members.map((member) => member.memberId),
   });
   for (const member of members) {
@@ -189,7 +192,7 @@ export function onSyncTimer(work: GroupWork): void {
   prepareRebalance(work, {
     reason: 'syncExpired',
     memberId: missing[0]?.memberId ?? '',
-    clientId: missing[0]?.clientId ?? '',
+    clientId: memberName(work.state, missing[0]),
   });
 }
 

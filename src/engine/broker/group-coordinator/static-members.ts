@@ -9,6 +9,7 @@ import type { ReplacedMember } from '../state/group-writes.ts';
 import { maybePrepareRebalance, prepareRebalance } from './rebalance.ts';
 import { storeGroup } from './store-group.ts';
 import type { Join } from './member-checks.ts';
+import { memberName } from '../state/member-names.ts';
 
 /** From this version on, the response can instruct the leader to skip the assignment (KIP-814). */
 const FIRST_VERSION_WITH_SKIPPING = 9;
@@ -27,7 +28,11 @@ export function replaceStaticMember(
   const before = renameMember(work, { from: oldMemberId, to: join.memberId });
   const { protocols, rebalanceTimeoutMs, sessionTimeoutMs, request } = join;
   putMember(group, { ...before, protocols, rebalanceTimeoutMs, sessionTimeoutMs, join: request });
-  const cause = { reason: 'protocolsChanged', memberId: join.memberId, clientId: join.clientId } as const;
+  const cause = {
+    reason: 'protocolsChanged',
+    memberId: join.memberId,
+    clientId: memberName(work.state, join),
+  } as const;
   if (group.state === 'CompletingRebalance') return prepareRebalance(work, cause);
   if (group.state !== 'Stable')
     return assert(group.state === 'PreparingRebalance', 'a group with a static member not to be empty');

@@ -22,6 +22,7 @@ import { storeGroup, storeGroupError } from './store-group.ts';
 import { syncConsumerGroup } from './classic-members.ts';
 import { changeConsumerGroup } from './store-consumer-group.ts';
 import { assignedPartitions } from '../../protocol/consumer-assignment.ts';
+import { memberName } from '../state/member-names.ts';
 
 const FIRST_VERSION_WITH_PROTOCOL = 5;
 
@@ -105,14 +106,14 @@ export function onAssignmentStored(
     return maybePrepareRebalance(work, {
       reason: 'assignmentNotStored',
       memberId: write.memberId,
-      clientId: findMember(group, write.memberId)?.clientId ?? '',
+      clientId: memberName(state, findMember(group, write.memberId)),
     });
   }
   propagateAssignment(work, new Map(write.assignment.map((each) => [each.memberId, each.assignment])));
   transitionTo(work, 'STABLE');
   const assignment = membersOf(group).map((member) => ({
     memberId: member.memberId,
-    clientId: member.clientId,
+    clientId: memberName(state, member),
     partitions: assignedPartitions(member.assignment),
   }));
   traceGroup(work, {

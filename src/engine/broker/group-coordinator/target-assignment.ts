@@ -5,6 +5,7 @@ import { change, type ConsumerGroupWork } from './consumer-group-work.ts';
 import { assignOnServer, isServerAssignor, SERVER_ASSIGNORS, type ServerAssignor } from './server-assignors.ts';
 import { compileTopicRegex } from './topic-regex.ts';
 import { sameElements } from '../../kernel/order.ts';
+import { memberName } from '../state/member-names.ts';
 
 /**
  * Refreshes the subscribed topics from the metadata cache and returns whether they changed
@@ -70,10 +71,10 @@ export function updateTarget(work: ConsumerGroupWork): void {
       groupId: group.groupId,
       groupEpoch: group.groupEpoch,
       assignor,
-      assignment: mapValues(group.members).map(({ memberId, clientId }) => ({
-        memberId,
-        clientId,
-        partitions: namesOf(group, assignment.get(memberId) ?? []),
+      assignment: mapValues(group.members).map((member) => ({
+        memberId: member.memberId,
+        clientId: memberName(state, member),
+        partitions: namesOf(group, assignment.get(member.memberId) ?? []),
       })),
     },
   });

@@ -18,6 +18,7 @@ import { mapGet } from '../../kernel/persistent-map.ts';
 import { randomUuid } from '../../kernel/random.ts';
 import { reconcileMember, type ReconcileTarget } from './reconcile-member.ts';
 import { sameElements } from '../../kernel/order.ts';
+import { memberName } from '../state/member-names.ts';
 
 export function newMemberId(scope: BrokerScope): string {
   return uuidToBase64(randomUuid(() => scope.context.draw('member-id')));
@@ -63,7 +64,7 @@ function unsubscribedKeys({ group, state }: ConsumerGroupWork, member: ConsumerM
 /** Stores a member of either protocol, and bumps the group epoch if subscriptions changed. */
 export function storeMember(work: ConsumerGroupWork, member: ConsumerMember): void {
   const { group, state } = work;
-  const { memberId, clientId } = member;
+  const { memberId } = member;
   const before = mapGet(group.members, memberId);
   const assignorBefore = preferredAssignor(work);
   if (before === undefined)
@@ -72,7 +73,7 @@ export function storeMember(work: ConsumerGroupWork, member: ConsumerMember): vo
       brokerId: state.identity.brokerId,
       groupId: group.groupId,
       memberId,
-      clientId,
+      clientId: memberName(state, member),
     });
   else if (before.classic !== member.classic) cancelMemberTimers(work, before);
   if (before === undefined || !isSameMember(member, before)) change(work, { type: 'member', memberId, member });
@@ -136,15 +137,16 @@ function reconcile(
   return next;
 }
 
-export function traceReconciled({ group, scope }: ConsumerGroupWork, member: ConsumerMember, brokerId: number): void {
-  const { memberId, instanceId, clientId, memberEpoch, state } = member;
+export function traceReconciled(work: ConsumerGroupWork, member: ConsumerMember, brokerId: number): void {
+  const { group, scope } = work;
+  const { memberId, instanceId, memberEpoch, state } = member;
   const [partitions, revoking] = [namesOf(group, member.assigned), namesOf(group, member.revoking)];
   const event = {
     type: 'GroupMemberReconciled',
     brokerId,
     groupId: group.groupId,
     memberId,
-    clientId,
+    clientId: memberName(work.state, member),
     memberEpoch,
     state,
     partitions,

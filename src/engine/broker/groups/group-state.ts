@@ -7,6 +7,8 @@ export interface GroupCoordinatorState {
   readonly groups: PersistentMap<Group>;
   /** The configs that were set for single groups, including those that other brokers coordinate. */
   readonly configs: PersistentMap<ConfigTexts>;
+  /** The hosts, such as `/shop-2`, whose members are named by their `client.id` in trace events. */
+  readonly realClientHosts: PersistentMap<true>;
   /** Whether the periodic offset expiry check has started, which happens on the first load. */
   readonly expiryScheduled: boolean;
 }
@@ -14,6 +16,7 @@ export interface GroupCoordinatorState {
 export const NEW_GROUP_COORDINATOR: GroupCoordinatorState = {
   groups: emptyMap(),
   configs: emptyMap(),
+  realClientHosts: emptyMap(),
   expiryScheduled: false,
 };
 

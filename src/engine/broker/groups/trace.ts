@@ -27,7 +27,10 @@ export interface AssignedMember {
   readonly partitions: readonly string[];
 }
 
-/** The trace events of the group coordinator. */
+/**
+ * The trace events of the group coordinator. `clientId` is the machine of a simulated member, whatever its `client.id`, and
+ * the `client.id` of a real one.
+ */
 export type GroupTrace =
   /**
    * All members must rejoin. `memberId` and `clientId` identify the trigger; both are needed because a static member's

@@ -4,17 +4,8 @@ import type { BrokerConfig } from '../contract/broker-config.ts';
 import { copyBroker, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import type { Partition } from '../partition/partition.ts';
-import {
-  bytesPerSecond,
-  NO_RATE,
-  purgeSamples,
-  idleRate,
-  recordBytes,
-  type RateWindows,
-  type ReplicationRate,
-  type ReplicationRates,
-  type ThrottledSide,
-} from '../state/replication-quota.ts';
+import { bytesPerSecond, idleRate, type ReplicationRates, type ThrottledSide } from '../state/replication-quota.ts';
+import { NO_RATE, purgeSamples, recordBytes, type RateWindows, type SampledRate } from '../state/sampled-rate.ts';
 
 export const NO_REPLICATION_RATES: ReplicationRates = { leader: NO_RATE, follower: NO_RATE };
 
@@ -92,7 +83,7 @@ export function purgeObsoleteSamples(state: BrokerState, side: ThrottledSide, sc
     : assignFields(copyBroker(state), { replicationRates: withRate(state.replicationRates, side, purged) });
 }
 
-function withRate(rates: ReplicationRates, side: ThrottledSide, rate: ReplicationRate): ReplicationRates {
+function withRate(rates: ReplicationRates, side: ThrottledSide, rate: SampledRate): ReplicationRates {
   return side === 'leader' ? { leader: rate, follower: rates.follower } : { leader: rates.leader, follower: rate };
 }
 
@@ -113,7 +104,7 @@ export function recordTransfer(
   });
 }
 
-function isStale({ samples, current }: ReplicationRate, at: RateWindows & { readonly nowMs: EpochMs }): boolean {
+function isStale({ samples, current }: SampledRate, at: RateWindows & { readonly nowMs: EpochMs }): boolean {
   const last = samples[current];
   return last === undefined || at.nowMs - last.lastEventMs >= at.sampleCount * at.windowMs;
 }

@@ -2,7 +2,7 @@ import { assignFields } from '../../kernel/mutable.ts';
 import type { Offset, PartitionId } from '../../kernel/units.ts';
 import { incrementLogStartOffset } from '../../log/retention.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
-import type { RequestFrameOf } from '../../protocol/wire.ts';
+import { senderName, type RequestFrameOf } from '../../protocol/wire.ts';
 import {
   copyBroker,
   getPartition,
@@ -40,7 +40,7 @@ export function onDeleteRecords(
       const done = deleteFromPartition(
         next,
         { topic: topic.name, partition: partitionIndex, offset },
-        { from: frame.clientId, scope },
+        { from: senderName(frame), scope },
       );
       next = done.state;
       partitions.push(checkLowWatermark(next, done.status));

@@ -1,7 +1,7 @@
 import { arrayGet } from '../../kernel/persistent-array.ts';
 import type { ErrorName } from '../../protocol/errors.ts';
 import type { FetchRequest } from '../../protocol/generated/fetch-request.ts';
-import type { RequestFrameOf } from '../../protocol/wire.ts';
+import { senderName, type RequestFrameOf } from '../../protocol/wire.ts';
 import {
   getPartition,
   putPartition,
@@ -36,6 +36,7 @@ import {
 } from '../responses/fetch-response-builder.ts';
 import { isUnchanged, type PartitionRead } from '../responses/read-partition.ts';
 import { respondToFetch } from '../responses/respond-to-fetch.ts';
+import { maxFetchBytesInQuota } from '../quotas/client-throttling.ts';
 
 const FIRST_VERSION_WITH_REPLICA_STATE = 15;
 const FIRST_VERSION_WITH_RACK = 11;
@@ -100,7 +101,8 @@ function fetchParams(state: BrokerState, frame: RequestFrameOf<'Fetch'>): FetchP
   const { body, version } = frame;
   const replicaId = version >= FIRST_VERSION_WITH_REPLICA_STATE ? body.replicaState.replicaId : body.replicaId;
   const fromFollower = replicaId >= 0;
-  const maxBytes = Math.min(body.maxBytes, state.config.fetchMaxBytes);
+  const quotaBytes = fromFollower ? body.maxBytes : maxFetchBytesInQuota(state, frame.clientId);
+  const maxBytes = Math.min(body.maxBytes, state.config.fetchMaxBytes, quotaBytes);
   return {
     version,
     replicaId,
@@ -112,7 +114,8 @@ function fetchParams(state: BrokerState, frame: RequestFrameOf<'Fetch'>): FetchP
     onlyLeader: fromFollower || version < FIRST_VERSION_WITH_RACK,
     rackId:
       fromFollower || version < FIRST_VERSION_WITH_RACK || !state.config.rackAwareReplicaSelector ? '' : body.rackId,
-    from: fromFollower ? `broker-${replicaId}` : frame.clientId,
+    clientId: frame.clientId,
+    from: fromFollower ? `broker-${replicaId}` : senderName(frame),
   };
 }
 

@@ -11,7 +11,7 @@ import { lastStableOffset } from '../../log/log-state.ts';
 import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import type { ListOffsetsRequestListOffsetsPartition } from '../../protocol/generated/list-offsets-request.ts';
 import type { ListOffsetsResponseListOffsetsPartitionResponse } from '../../protocol/generated/list-offsets-response.ts';
-import type { RequestFrameOf } from '../../protocol/wire.ts';
+import { senderName, type RequestFrameOf } from '../../protocol/wire.ts';
 import { getPartition, notHostedError, partitionKey, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { checkAccess, type Partition } from '../partition/partition.ts';
@@ -83,11 +83,11 @@ function requesterOf(frame: RequestFrameOf<'ListOffsets'>, codecs: Codecs): Requ
   const { replicaId, isolationLevel } = frame.body;
   const onlyLeader = replicaId !== DEBUGGING_REPLICA_ID;
   if (replicaId !== CONSUMER_REPLICA_ID)
-    return { bound: 'logEnd', onlyLeader, from: replicaId >= 0 ? `broker-${replicaId}` : frame.clientId, codecs };
+    return { bound: 'logEnd', onlyLeader, from: replicaId >= 0 ? `broker-${replicaId}` : senderName(frame), codecs };
   return {
     bound: isolationLevel === READ_COMMITTED ? 'txnCommitted' : 'highWatermark',
     onlyLeader,
-    from: frame.clientId,
+    from: senderName(frame),
     codecs,
   };
 }

@@ -2,7 +2,7 @@ import { endOffsetForEpoch } from '../../log/log-state.ts';
 import { errorCode, type ErrorName } from '../../protocol/errors.ts';
 import type { OffsetForLeaderEpochRequestOffsetForLeaderPartition } from '../../protocol/generated/offset-for-leader-epoch-request.ts';
 import type { OffsetForLeaderEpochResponseEpochEndOffset } from '../../protocol/generated/offset-for-leader-epoch-response.ts';
-import type { RequestFrameOf } from '../../protocol/wire.ts';
+import { senderName, type RequestFrameOf } from '../../protocol/wire.ts';
 import { getPartition, notHostedError, partitionKey, type BrokerState } from '../state/broker-state.ts';
 import type { BrokerScope } from '../contract/contract.ts';
 import { checkAccess } from '../partition/partition.ts';
@@ -18,7 +18,7 @@ export function onOffsetForLeaderEpoch(
   scope: BrokerScope,
 ): BrokerState {
   const { replicaId } = frame.body;
-  const from = replicaId >= 0 ? `broker-${replicaId}` : frame.clientId;
+  const from = replicaId >= 0 ? `broker-${replicaId}` : senderName(frame);
   const topics = frame.body.topics.map((topic) => ({
     topic: topic.topic,
     partitions: topic.partitions.map((requested) => {

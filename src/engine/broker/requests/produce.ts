@@ -19,7 +19,12 @@ import {
 import type { BrokerScope } from '../contract/contract.ts';
 import { findPartition } from '../metadata/metadata-cache.ts';
 import { checkAcks, completeAllOperations, completeFetches } from '../purgatory/completion.ts';
-import type { DelayedProduce, ProduceRequester, ProduceStatus } from '../state/delayed-operations.ts';
+import {
+  clientRequester,
+  type DelayedProduce,
+  type ProduceRequester,
+  type ProduceStatus,
+} from '../state/delayed-operations.ts';
 import { expiryUs, park } from '../state/purgatory.ts';
 import { maybeIncrementLeaderHighWatermark } from '../partition/high-watermark.ts';
 import { isUnderMinIsr, withLog, type Partition } from '../partition/partition.ts';
@@ -53,7 +58,7 @@ export function onProduce(
   return appendRecords(
     state,
     {
-      requester: { kind: 'client', requestId, clientId: frame.clientId },
+      requester: clientRequester(requestId, frame),
       acks,
       timeoutMs,
       topicData,

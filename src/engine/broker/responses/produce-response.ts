@@ -10,6 +10,7 @@ import type { BrokerScope } from '../contract/contract.ts';
 import type { ProduceRequester, ProduceStatus } from '../state/delayed-operations.ts';
 import { currentLeader, endpointsOf } from './current-leader.ts';
 import { isUnknownTopicId } from '../metadata/topic-ids.ts';
+import { chargeQuota, hasClientQuotas } from '../quotas/client-throttling.ts';
 
 export interface ProduceOutcome {
   readonly requester: ProduceRequester;
@@ -53,13 +54,21 @@ export function finishProduce(
     }));
     return enqueueCoordinatorEvent(state, { type: 'appended', write: requester.write, results });
   }
-  respondToProduce(state, { requestId: requester.requestId, clientId: requester.clientId, acks, statuses }, scope);
-  return state;
+  const { requestId, from } = requester;
+  if (!hasClientQuotas(state, 'produce')) {
+    respondToProduce(state, { requestId, from, acks, statuses, throttleTimeMs: 0 }, scope);
+    return state;
+  }
+  // Kafka charges the quota when the response is ready, so the records of a throttled request are stored.
+  const { state: charged, throttleTimeMs } = chargeQuota(state, { ...requester, kind: 'produce' }, scope);
+  respondToProduce(charged, { requestId, from, acks, statuses, throttleTimeMs }, scope);
+  return charged;
 }
 
 interface ClientOutcome {
   readonly requestId: number;
-  readonly clientId: string;
+  readonly from: string;
+  readonly throttleTimeMs: number;
   readonly acks: number;
   readonly statuses: readonly ProduceStatus[];
 }
@@ -79,7 +88,7 @@ function respondToProduce(state: BrokerState, outcome: ClientOutcome, scope: Bro
     type: 'respond',
     requestId: outcome.requestId,
     api: 'Produce',
-    body: produceBody(state, outcome.statuses),
+    body: produceBody(state, outcome),
   });
 }
 
@@ -87,13 +96,13 @@ function traceRejection(state: BrokerState, outcome: ClientOutcome, status: Prod
   const { topic, partition } = status;
   const error = errorName(status.response.errorCode);
   const replica = { brokerId: state.identity.brokerId, topic, partition };
-  const from = outcome.clientId;
+  const { from } = outcome;
   scope.effects.push({ type: 'trace', event: { type: 'RequestRefused', ...replica, api: 'Produce', error, from } });
   if (outcome.acks === 0)
     scope.effects.push({ type: 'trace', event: { type: 'ProduceConnectionClosed', ...replica, error, from } });
 }
 
-function produceBody(state: BrokerState, statuses: readonly ProduceStatus[]): ProduceResponse {
+function produceBody(state: BrokerState, { statuses, throttleTimeMs }: ClientOutcome): ProduceResponse {
   const leaders: number[] = [];
   const responses: { name: string; topicId: string; partitionResponses: ProduceResponsePartitionProduceResponse[] }[] =
     [];
@@ -107,7 +116,7 @@ function produceBody(state: BrokerState, statuses: readonly ProduceStatus[]): Pr
   }
   return {
     responses: responses satisfies ProduceResponseTopicProduceResponse[],
-    throttleTimeMs: 0,
+    throttleTimeMs,
     nodeEndpoints: endpointsOf(state, leaders),
   };
 }

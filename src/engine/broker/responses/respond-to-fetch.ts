@@ -21,14 +21,57 @@ import {
   type FetchReadState,
   type FoundPartition,
 } from './fetch-response-builder.ts';
+import { chargeQuota, hasClientQuotas } from '../quotas/client-throttling.ts';
+import { LENGTH_PREFIX_BYTES } from '../../protocol/frames.ts';
 
 const FIRST_VERSION_WITH_TOPIC_IDS = 13;
-const LENGTH_PREFIX_BYTES = 4;
 
-/** Responds to a fetch and records in its session what was sent (FetchContext.updateAndGenerateResponseData). */
+type CompletedFetch = Pick<DelayedFetch, 'requestId' | 'params' | 'context' | 'refused'>;
+
+/**
+ * Responds to a fetch. A consumer that the response would take over its quota gets an empty one instead, which leaves its
+ * session's partitions as they are and creates no session (FetchContext.getThrottledResponse).
+ */
 export function respondToFetch(
   state: BrokerState,
-  fetch: Pick<DelayedFetch, 'requestId' | 'params' | 'context' | 'refused'>,
+  fetch: CompletedFetch,
+  reading: FetchReadState,
+  scope: BrokerScope,
+): BrokerState {
+  const { requestId, context, params } = fetch;
+  if (isFromFollower(params) || !hasClientQuotas(state, 'fetch')) return sendFetched(state, fetch, reading, scope);
+  const isIncremental = context.kind === 'incremental';
+  const entries = buildPartitionResponses(
+    state,
+    isIncremental ? reading.found.filter(hasChanges) : reading.found,
+    fetch,
+  );
+  const { state: charged, throttleTimeMs } = chargeQuota(
+    state,
+    {
+      kind: 'fetch',
+      requestId,
+      clientId: params.clientId,
+      from: params.from,
+      sizeBytes: responseSize(state, entries, params),
+    },
+    scope,
+  );
+  if (throttleTimeMs === 0) return sendFetched(charged, fetch, reading, scope);
+  const empty = fetchResponseOf(charged, isIncremental ? context.session.sessionId : 0, []);
+  scope.effects.push({ type: 'respond', requestId, api: 'Fetch', body: { ...empty, throttleTimeMs } });
+  return charged;
+}
+
+/** Returns the size by which quotas count a response (FetchResponse.sizeOf). */
+function responseSize(state: BrokerState, entries: readonly PartitionResponse[], { version }: FetchParams): number {
+  return LENGTH_PREFIX_BYTES + fetchResponseCodec.size(fetchResponseOf(state, 0, entries), version);
+}
+
+/** Sends the records and notes in the session what was sent (FetchContext.updateAndGenerateResponseData). */
+function sendFetched(
+  state: BrokerState,
+  fetch: CompletedFetch,
   reading: FetchReadState,
   scope: BrokerScope,
 ): BrokerState {
@@ -67,12 +110,7 @@ function countThrottled(
     const partition = getPartition(state, requested.key);
     return partition !== null && isThrottled(partition, 'leader', state.identity.brokerId);
   });
-  return recordTransfer(
-    state,
-    'leader',
-    LENGTH_PREFIX_BYTES + fetchResponseCodec.size(fetchResponseOf(state, 0, throttled), params.version),
-    scope,
-  );
+  return recordTransfer(state, 'leader', responseSize(state, throttled, params), scope);
 }
 
 interface SessionResult {

@@ -3,7 +3,7 @@ import { mapGet, mapValues } from '../../kernel/persistent-map.ts';
 import { type ErrorName, errorName } from '../../protocol/errors.ts';
 import type { ShareAcknowledgeRequest } from '../../protocol/generated/share-acknowledge-request.ts';
 import { CLOSE_SESSION_EPOCH, sameIdPartition, isShareMemberId } from '../../protocol/share-protocol.ts';
-import type { RequestFrameOf } from '../../protocol/wire.ts';
+import { senderName, type RequestFrameOf } from '../../protocol/wire.ts';
 import {
   type ShareWork,
   setShareTimer,
@@ -28,19 +28,25 @@ import { findSharePartition, changeSharePartition, expireLocks } from './record-
 import { tryShareFetch, withFailedPartition } from './share-fetch.ts';
 import { respondToShareRequest } from './share-response.ts';
 import { advanceShareSession, carriesAcknowledgments, shareSessionOf } from './share-sessions.ts';
+import { maxFetchBytesInQuota } from '../quotas/client-throttling.ts';
 
 type Frame = RequestFrameOf<'ShareFetch'> | RequestFrameOf<'ShareAcknowledge'>;
 
 /** Handles ShareFetch and ShareAcknowledge (SharePartitionManager). The leader does not know the group's members. */
 export function onShareLeaderRequest(work: ShareWork, requestId: number, frame: Frame): void {
-  const { api, body, clientId } = frame;
-  const fetch = api === 'ShareFetch' ? body : null;
+  const { api, body, version, clientId } = frame;
+  const fetch =
+    api === 'ShareFetch'
+      ? { ...body, maxBytes: Math.min(body.maxBytes, Math.max(1, maxFetchBytesInQuota(work.state, clientId))) }
+      : null;
   const sessionEpoch = body.shareSessionEpoch;
   let request: ShareRequest = {
     requestId,
     api,
     groupId: body.groupId ?? '',
-    holder: { memberId: body.memberId ?? '', clientId },
+    version,
+    clientId,
+    holder: { memberId: body.memberId ?? '', clientId: senderName(frame) },
     sessionEpoch,
     error: NO_SHARE_ERROR,
     fetch: null,

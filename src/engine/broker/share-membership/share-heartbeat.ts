@@ -36,6 +36,7 @@ import { namedTopics, readShareGroups } from './share-group-records.ts';
 import { assignShares } from './simple-assignor.ts';
 import { lookUpShareGroup, finishGroupTask, storeShareGroup, whileInitializing } from './store-share-group.ts';
 import { isShareMemberId } from '../../protocol/share-protocol.ts';
+import { memberName } from '../state/member-names.ts';
 
 const LEAVE_EPOCH = -1;
 
@@ -108,7 +109,7 @@ export function onShareGroupHeartbeat(
       brokerId: work.state.identity.brokerId,
       groupId,
       memberId,
-      clientId,
+      clientId: memberName(work.state, updated),
     });
   if (group.assignmentEpoch !== before.assignmentEpoch) traceAssignment(work, group);
 }
@@ -248,10 +249,10 @@ function initializations(
 
 function traceAssignment(work: ShareWork, { groupId, groupEpoch, members }: ShareGroup): void {
   const { identity, metadata } = work.state;
-  const assignment = mapValues(members).map(({ memberId, clientId, target }) => ({
-    memberId,
-    clientId,
-    partitions: namedTopics(metadata, target).flatMap(({ topicName, partitions }) =>
+  const assignment = mapValues(members).map((member) => ({
+    memberId: member.memberId,
+    clientId: memberName(work.state, member),
+    partitions: namedTopics(metadata, member.target).flatMap(({ topicName, partitions }) =>
       partitions.map((partition) => partitionName(topicName, partition)),
     ),
   }));
@@ -291,7 +292,7 @@ export function removeShareMember(
     brokerId: work.state.identity.brokerId,
     groupId,
     memberId,
-    clientId: member.clientId,
+    clientId: memberName(work.state, member),
     reason: reply === null ? 'sessionExpired' : 'left',
   });
 }

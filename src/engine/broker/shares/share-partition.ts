@@ -28,6 +28,7 @@ export interface SharePartitionId {
 
 export interface RecordHolder {
   readonly memberId: string;
+  /** The member's name in trace events. */
   readonly clientId: string;
 }
 

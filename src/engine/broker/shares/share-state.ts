@@ -96,6 +96,9 @@ export interface ShareRequest {
   readonly requestId: number;
   readonly api: 'ShareFetch' | 'ShareAcknowledge';
   readonly groupId: string;
+  readonly version: number;
+  /** The `client.id` of the request, whose quota a fetch uses. */
+  readonly clientId: string;
   readonly holder: RecordHolder;
   readonly sessionEpoch: number;
   /** The error of the whole request. */

@@ -26,6 +26,7 @@ import type { TransactionCoordinator } from './transaction-coordinator-state.ts'
 import type { ReplicationRates } from './replication-quota.ts';
 import type { ProducerIdManager } from './producer-id-state.ts';
 import type { ShareState } from '../shares/share-state.ts';
+import type { ClientQuotaManagers } from './client-quota-state.ts';
 
 /**
  * The ReplicaManager, LogManager, metadata cache and purgatories of one broker, as plain data that projections read
@@ -71,6 +72,8 @@ export interface BrokerState {
   readonly failedPartitions: readonly string[];
   /** The measured byte rates of throttled replicas, as leader and as follower. */
   readonly replicationRates: ReplicationRates;
+  /** The quotas and the measured traffic of clients. Observers read them with `quotaUsages`. */
+  readonly clientQuotas: ClientQuotaManagers;
   readonly alterPartition: AlterPartitionManager;
   /** The partitions whose ISR the leader is writing directly. This replaces AlterPartition before KIP-497. */
   readonly isrWritesInFlight: readonly string[];
@@ -132,6 +135,7 @@ export function copyBroker(state: BrokerState): Mutable<BrokerState> {
     fetchers: state.fetchers,
     failedPartitions: state.failedPartitions,
     replicationRates: state.replicationRates,
+    clientQuotas: state.clientQuotas,
     alterPartition: state.alterPartition,
     isrWritesInFlight: state.isrWritesInFlight,
     producerIds: state.producerIds,

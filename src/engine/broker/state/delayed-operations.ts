@@ -4,6 +4,8 @@ import type { ProduceResponsePartitionProduceResponse } from '../../protocol/gen
 import type { CoordinatorWrite } from './inbox.ts';
 import type { FetchedPartition, FetchSession } from '../fetch-sessions/fetch-session.ts';
 import type { DelayedOperation } from './purgatory.ts';
+import { LENGTH_PREFIX_BYTES } from '../../protocol/frames.ts';
+import { senderName, type RequestFrameOf } from '../../protocol/wire.ts';
 
 /** An acks=all produce that waits for the high watermark to pass its appended batches (DelayedProduce). */
 export interface DelayedProduce extends DelayedOperation {
@@ -16,8 +18,23 @@ export interface DelayedProduce extends DelayedOperation {
  * `write` is set.
  */
 export type ProduceRequester =
-  | { readonly kind: 'client'; readonly requestId: number; readonly clientId: string }
+  | ClientRequester
   | { readonly kind: 'coordinator'; readonly write: CoordinatorWrite | null };
+
+export interface ClientRequester {
+  readonly kind: 'client';
+  readonly requestId: number;
+  readonly clientId: string;
+  /** The sender's name in trace events. */
+  readonly from: string;
+  /** The size of the request, which counts towards the client's quota. */
+  readonly sizeBytes: number;
+}
+
+export function clientRequester(requestId: number, frame: RequestFrameOf<'Produce'>): ClientRequester {
+  const { clientId, sizeBytes } = frame;
+  return { kind: 'client', requestId, clientId, from: senderName(frame), sizeBytes: sizeBytes - LENGTH_PREFIX_BYTES };
+}
 
 export interface ProduceStatus {
   readonly key: string;
@@ -91,7 +108,8 @@ export interface FetchParams {
   readonly onlyLeader: boolean;
   /** The `client.rack` of a consumer that may be redirected to a closer replica, and otherwise empty. */
   readonly rackId: string;
-  /** The sender's name in trace events: its client.id, or a name such as `broker-2`. */
+  readonly clientId: string;
+  /** The sender's name in trace events, such as `consumer-1` or `broker-2`. */
   readonly from: string;
 }
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { bytesPerSecond, NO_RATE, purgeSamples, idleRate, recordBytes } from './replication-quota.ts';
+import { bytesPerSecond, idleRate } from './replication-quota.ts';
+import { NO_RATE, purgeSamples, recordBytes } from './sampled-rate.ts';
 
 const KAFKA_DEFAULTS = { sampleCount: 11, windowMs: 1000 };
 

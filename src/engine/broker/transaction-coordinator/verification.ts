@@ -29,6 +29,7 @@ import { copyLog } from '../../log/log-state.ts';
 import { withAttempt, type VerificationState } from '../../log/verification-state.ts';
 import { withLog } from '../partition/partition.ts';
 import type { TopicPartition } from '../../kernel/partition-name.ts';
+import { clientRequester } from '../state/delayed-operations.ts';
 
 type ProducerIdAndEpoch = Pick<PendingVerification, 'producerId' | 'producerEpoch'>;
 
@@ -304,7 +305,7 @@ function append(
   const { acks, timeoutMs, topicData } = frame.body;
   return appendRecords(
     state,
-    { requester: { kind: 'client', requestId, clientId: frame.clientId }, acks, timeoutMs, topicData, refused },
+    { requester: clientRequester(requestId, frame), acks, timeoutMs, topicData, refused },
     scope,
   );
 }

@@ -11,8 +11,16 @@ import { endpointsText, quorumStatusText, quorumReplicationText, featuresText } 
 import { listTransactionsRequest } from '../../protocol/generated/list-transactions-request.ts';
 import { brokerQueryOutput } from './broker-query-text.ts';
 import { type CommandOutput, changeOutput, reportOutput } from '../command-result.ts';
+import {
+  alteredQuotasOutput,
+  alterQuotasRequest,
+  describeQuotasRequest,
+  quotasOutput,
+  type AlterClientQuotas,
+  type DescribeClientQuotas,
+} from './quota-calls.ts';
 
-/** The admin commands about the cluster's nodes, controller quorum and features. */
+/** The admin commands about the cluster's nodes, controller quorum, features and client quotas. */
 export type ClusterCommand = { readonly commandId: number } & (
   | { readonly type: 'describeCluster'; readonly report?: 'id' | 'brokers' | 'allBrokers' }
   | {
@@ -20,6 +28,8 @@ export type ClusterCommand = { readonly commandId: number } & (
       readonly report?: 'status' | 'replication' | 'relativeReplication' | 'endpoints';
     }
   | { readonly type: 'describeFeatures' }
+  | AlterClientQuotas
+  | DescribeClientQuotas
   | {
       readonly type: 'listApiVersions' | 'listTransactions' | 'listGroups' | 'listShareGroups' | 'describeLogDirs';
       readonly broker: number;
@@ -55,6 +65,8 @@ export const CLUSTER_APIS = {
   describeLogDirs: 'DescribeLogDirs',
   describeTransaction: 'DescribeTransactions',
   describeProducers: 'DescribeProducers',
+  alterClientQuotas: 'AlterClientQuotas',
+  describeClientQuotas: 'DescribeClientQuotas',
   updateFeatures: 'UpdateFeatures',
   unregisterBroker: 'UnregisterBroker',
   addRaftVoter: 'AddRaftVoter',
@@ -122,6 +134,10 @@ export function clusterRequest(
         body: { timeoutMs, featureUpdates, validateOnly: command.validateOnly === true },
       };
     }
+    case 'alterClientQuotas':
+      return { api: 'AlterClientQuotas', body: alterQuotasRequest(command) };
+    case 'describeClientQuotas':
+      return { api: 'DescribeClientQuotas', body: describeQuotasRequest(command) };
     case 'unregisterBroker':
       return { api: 'UnregisterBroker', body: { brokerId: command.brokerId } };
     case 'addRaftVoter':
@@ -179,6 +195,11 @@ export function clusterResponseError(
       const failed = frame.body.errorCode === 0 ? frame.body.topics[0]?.partitions[0] : frame.body;
       return { error: errorName(failed?.errorCode ?? -1), message: failed?.errorMessage ?? null };
     }
+    case 'AlterClientQuotas': {
+      const [entry] = frame.body.entries;
+      return { error: errorName(entry?.errorCode ?? -1), message: entry?.errorMessage ?? null };
+    }
+    case 'DescribeClientQuotas':
     case 'DescribeCluster':
     case 'UpdateFeatures':
     case 'UnregisterBroker':
@@ -221,6 +242,8 @@ export function clusterOutput(
     );
   }
   if (frame.api === 'ApiVersions') return reportOutput(featuresText(frame.body));
+  if (frame.api === 'DescribeClientQuotas') return quotasOutput(frame.body);
+  if (command.type === 'alterClientQuotas') return alteredQuotasOutput(command);
   if (command.type === 'unregisterBroker')
     return changeOutput('brokerUnregistered', command.brokerId, `Broker ${command.brokerId} is no longer registered.`);
   if (command.type === 'updateFeatures')

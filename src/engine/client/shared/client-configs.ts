@@ -37,6 +37,12 @@ export function configText(configs: Configs, defaults: Configs, name: string): s
   return configs[name] ?? defaults[name] ?? '';
 }
 
+/** Returns the `client.id` that a client sends. Unless it has configured one, that is the name of its machine. */
+export function clientIdOf({ configs, clientId }: { readonly configs: Configs; readonly clientId: string }): string {
+  const configured = configs['client.id']?.trim() ?? '';
+  return configured === '' ? clientId : configured;
+}
+
 /** Builds a client's network settings from its configs. */
 export function networkConfig(
   configs: Configs,
@@ -44,9 +50,11 @@ export function networkConfig(
   { release }: Features = FEATURES,
 ): NetworkClientConfig {
   const value = (name: string): number => configNumber(configs, CLIENT_DEFAULTS, name);
+  const configuredClientId = clientIdOf({ configs, clientId: client.clientId });
   return {
     owner: client.owner,
     clientId: client.clientId,
+    ...(configuredClientId === client.clientId ? {} : { configuredClientId }),
     requestTimeoutMs: value('request.timeout.ms'),
     reconnectBackoffMs: value('reconnect.backoff.ms'),
     // A backoff that is set without its maximum does not grow (CommonClientConfigs.postProcessReconnectBackoffConfigs).

@@ -65,6 +65,7 @@ import { takeLogDirOffline } from '../../broker/replication/log-dir-failure.ts';
 import { asControllerEpoch } from '../../control-plane/kraft/raft/raft-state.ts';
 import type { InterBrokerApi } from '../../protocol/advertised-apis.ts';
 import { listConfigResources } from '../../control-plane/kraft/broker-adapter/list-config-resources.ts';
+import { describeClientQuotas } from '../../broker/quotas/quota-requests.ts';
 
 export const REGISTRATION_TIMER = 'initial-registration';
 export const LOG_RECOVERY_TIMER = 'log-recovery';
@@ -284,6 +285,8 @@ export function onBrokerListenerRequest(
   const image = brokerServer.published;
   if (frame.api === 'ListConfigResources')
     return kraftSockets.respond(work, requestId, listConfigResources(image, frame.body, frame.version));
+  if (frame.api === 'DescribeClientQuotas')
+    return kraftSockets.respond(work, requestId, describeClientQuotas(frame.body, image.clientQuotas, '4.4'));
   if (frame.api !== 'DescribeConfigs') {
     frame.api satisfies NotForClients;
     return kraftSockets.close(work, requestId);
@@ -314,6 +317,9 @@ function performBrokerEffects(work: KRaftWork, { effects }: BrokerScope): void {
     switch (effect.type) {
       case 'respond':
         kraftSockets.respond(work, effect.requestId, effect.body);
+        break;
+      case 'throttle':
+        kraftSockets.throttle(work, effect.requestId, effect.throttleTimeMs);
         break;
       case 'finish':
         kraftSockets.finishRequest(work, effect.requestId);

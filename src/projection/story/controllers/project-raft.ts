@@ -196,6 +196,7 @@ const REQUESTED_RECORDS: Readonly<Record<string, MetadataRecord['type']>> = {
   CreatePartitions: 'PartitionRecord',
   IncrementalAlterConfigs: 'ConfigRecord',
   AlterConfigs: 'ConfigRecord',
+  AlterClientQuotas: 'ClientQuotaRecord',
   ElectLeaders: 'PartitionChangeRecord',
   AlterPartitionReassignments: 'PartitionChangeRecord',
   AddRaftVoter: 'VotersRecord',

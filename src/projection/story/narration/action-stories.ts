@@ -52,6 +52,7 @@ export const ACTION_STORIES: { readonly [Type in ActionCommand['type']]: ActionS
   createPartitions: admin.createPartitionsStory,
   deleteTopic: admin.deleteTopicStory,
   alterConfig: admin.alterConfigStory,
+  alterClientQuotas: admin.alterClientQuotasStory,
   alterPartitionReassignments: admin.reassignStory,
   electLeaders: admin.electLeadersStory,
   fetchRecords: admin.fetchRecordsStory,

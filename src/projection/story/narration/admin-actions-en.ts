@@ -63,6 +63,17 @@ export const adminActionsEn = {
       'internal.segment.bytes': ROLLS,
     },
   },
+  alterClientQuotas: {
+    cause: 'A change of a quota was requested.',
+    set: (clientId: string | null) => ({
+      headline: clientId === null ? 'The default quota was set.' : `The quota of client id ${clientId} was set.`,
+      detail: 'Each broker measures the rate by itself, and throttles a client that exceeds the quota.',
+    }),
+    removed: (clientId: string | null) => ({
+      headline: clientId === null ? 'A default quota was removed.' : `A quota of client id ${clientId} was removed.`,
+      detail: 'A client id without its own quota has the default quota, if there is one.',
+    }),
+  },
   reassign: {
     cause: (keys: Names) => `A reassignment of ${partitions(keys)} was requested.`,
     cancelling: (keys: Names) => `The reassignment of ${partitions(keys)} was called off.`,

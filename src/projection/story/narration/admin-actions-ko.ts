@@ -55,6 +55,17 @@ export const adminActionsKo: typeof adminActionsEn = {
       'internal.segment.bytes': ROLLS,
     },
   },
+  alterClientQuotas: {
+    cause: '할당량(quota) 변경을 요청했습니다.',
+    set: (clientId) => ({
+      headline: `${clientId === null ? '기본' : `클라이언트 id ${clientId}의`} 할당량을 설정했습니다.`,
+      detail: '브로커마다 속도를 따로 측정하고, 할당량을 넘은 클라이언트를 스로틀링합니다.',
+    }),
+    removed: (clientId) => ({
+      headline: `${clientId === null ? '기본' : `클라이언트 id ${clientId}의`} 할당량을 없앴습니다.`,
+      detail: '자기 할당량이 없는 클라이언트 id에는 기본 할당량이 있으면 그것을 적용합니다.',
+    }),
+  },
   reassign: {
     cause: (keys) => `${partitions(keys)}의 재할당을 요청했습니다.`,
     cancelling: (keys) => `${partitions(keys)}의 재할당 취소를 요청했습니다.`,

@@ -127,6 +127,15 @@ function changedNames({ set = {}, remove = [], append = {}, subtract = {} }: Com
   return [...Object.keys({ ...set, ...append, ...subtract }), ...remove];
 }
 
+export const alterClientQuotasStory = adminStory<CommandOf<'alterClientQuotas'>>('configs', {
+  cause: ({ strings }) => strings.admin.alterClientQuotas.cause,
+  progress: ({ command: { clientId = null, producerByteRate, consumerByteRate }, strings }) => {
+    const texts = strings.admin.alterClientQuotas;
+    const setsAny = typeof producerByteRate === 'number' || typeof consumerByteRate === 'number';
+    return ended(setsAny ? texts.set(clientId) : texts.removed(clientId));
+  },
+});
+
 export const reassignStory = adminStory<CommandOf<'alterPartitionReassignments'>>('controller', {
   cause: ({ command, commands, strings: { admin } }) =>
     admin.reassign[command.replicas === null ? 'cancelling' : 'cause'](commands.map(partitionName)),

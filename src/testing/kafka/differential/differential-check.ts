@@ -10,7 +10,7 @@ import { serveCluster } from '../../../serve/cluster.ts';
 import { brokerConfigs, SHARE_WARM_UP } from './cluster-setup.ts';
 import { playInLockstep, type Brokers } from './lockstep.ts';
 
-const SEED_COUNTS: Readonly<Record<Suite, number>> = { general: 70, share: 25 };
+const SEED_COUNTS: Readonly<Record<Suite, number>> = { general: 70, share: 25, quotas: 12 };
 /** Further seeds are played, up to this count, while an advertised version is missing. */
 const MAX_SEED_COUNT = 200;
 const SHRINK_MS = 20_000;
@@ -57,7 +57,7 @@ async function checkSeeds(
   const transcripts: Transcript[] = [];
   let comparedCount = 0;
   let seed = 0;
-  let uncovered = uncoveredVersions(release, []).filter((version) => version.includes('Share') === (suite === 'share'));
+  let uncovered = uncoveredVersions(release, []).filter((version) => suiteOf(version) === suite);
   for (; seed < (uncovered.length > 0 ? MAX_SEED_COUNT : SEED_COUNTS[suite]) || performance.now() < untilMs; seed++) {
     const run = await playInLockstep(brokers, await randomScript(release, seed, suite));
     for (const difference of run.differences) {
@@ -76,6 +76,11 @@ async function checkSeeds(
   printLine(`  Compared ${comparedCount} responses in ${seed} sequences.`);
   checks.check('every advertised version is covered', uncovered.join(', ') || null);
   if (reported.size === 0) checks.check('the responses differ only in the known ways', null);
+}
+
+function suiteOf(version: string): Suite {
+  if (version.includes('Quotas')) return 'quotas';
+  return version.includes('Share') ? 'share' : 'general';
 }
 
 /**

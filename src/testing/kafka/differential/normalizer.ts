@@ -164,7 +164,7 @@ export class Normalizer {
 }
 
 const IDENTITY =
-  /^(name|topic|topicName|groupId|transactionalId|resourceName|memberId|apiKey|index|partition(Index|Id)?)$/;
+  /^(name|topic|topicName|groupId|transactionalId|resourceName|entity|memberId|apiKey|index|partition(Index|Id)?)$/;
 
 /** Returns the fields that say which topic, partition, group or member an item of an array describes. */
 export function identityOf(item: unknown): string {

@@ -11,6 +11,7 @@ import { Model, type Moves } from './model.ts';
 import { TRANSACTION_MOVES } from './transaction-moves.ts';
 import type { Exchange, Request, Suite } from './transcript.ts';
 import { SHARE_MOVES, STATE_MOVES } from './share-moves.ts';
+import { QUOTA_MOVES, RESET_DEFAULT_QUOTAS } from './quota-moves.ts';
 
 /** The requests that one client sends in a row. */
 type Turn = readonly ApiName[];
@@ -67,6 +68,8 @@ const SHARE_THEMES: readonly (readonly Turn[])[] = [
   ],
 ];
 
+const QUOTA_THEME: readonly Turn[] = [...singles(QUOTA_MOVES), ['AlterClientQuotas', 'DescribeClientQuotas']];
+
 interface Plan {
   /** One choice in this many is unusual. */
   readonly oddity: number;
@@ -95,14 +98,14 @@ type Script = Generator<Request, void, Exchange>;
 
 /** Returns a seeded sequence of valid, stale, repeated, late and invalid requests from several producers and members. */
 export async function randomScript(release: Release, seed: number, suite: Suite): Promise<Script> {
-  const themes = suite === 'share' ? SHARE_THEMES : THEMES;
+  const themes = { general: THEMES, share: SHARE_THEMES, quotas: [QUOTA_THEME] }[suite];
   const theme = required(themes[seed % themes.length], 'a theme');
   const [plan] = await fc.sample(fc.noBias(plans(theme)), { seed, numRuns: 1 });
   return followPlan(release, required(plan, 'a plan'), suite);
 }
 
 function* followPlan(release: Release, plan: Plan, suite: Suite): Script {
-  const moves = suite === 'share' ? { ...MOVES, ...SHARE_MOVES, ...STATE_MOVES } : MOVES;
+  const moves = suite === 'share' ? { ...MOVES, ...SHARE_MOVES, ...STATE_MOVES } : { ...MOVES, ...QUOTA_MOVES };
   const m = new Model(plan.choices);
   const sent: Request[] = [];
   const learners = new Map<number, (response: never) => void>();
@@ -132,8 +135,11 @@ function* followPlan(release: Release, plan: Plan, suite: Suite): Script {
     }
   }
 
-  yield* take(['CreateTopics', 'CreateTopics']);
-  for (m.actor = 0; m.actor < 3; m.actor++) yield* take(['InitProducerId']);
+  if (suite === 'quotas') yield* send({ api: 'AlterClientQuotas', version: 1, body: RESET_DEFAULT_QUOTAS });
+  else {
+    yield* take(['CreateTopics', 'CreateTopics']);
+    for (m.actor = 0; m.actor < 3; m.actor++) yield* take(['InitProducerId']);
+  }
   if (suite === 'share') {
     m.actor = 2;
     m.batchRecords = m.pick(3, 6, 60);

@@ -10,7 +10,8 @@ const TIMEOUT_MS = 30_000;
 const CONTROLLER_TO_BROKER_MS = 20;
 const MARKER_TIMEOUT_MS = 2000;
 /** Kafka finishes the work of these requests after it has responded. */
-const CHANGES_METADATA = /^(CreateTopics|DeleteTopics|CreatePartitions|.*AlterConfigs|AlterPartitionReassignments)$/;
+const CHANGES_METADATA =
+  /^(CreateTopics|DeleteTopics|CreatePartitions|.*AlterConfigs|AlterClientQuotas|AlterPartitionReassignments)$/;
 const WRITES_MARKERS = /^(EndTxn|InitProducerId)$/;
 /** Changing these configs affects no other request. */
 const BARRIER_CONFIGS = {
@@ -92,6 +93,8 @@ export class SocketBroker {
 
   private async awaitChange(request: Request): Promise<void> {
     if (this.release === '4.4') return this.awaitMetadata();
+    // Kafka 3.9 describes quotas from ZooKeeper, not from what it has applied.
+    if (request.api === 'AlterClientQuotas') return;
     if (request.api.endsWith('Configs')) {
       // Each config change makes Kafka 3.9 reread all recent ones, so only a successful one is awaited.
       const bytes = this.arrived.find(([to]) => to === request)?.[1] ?? null;

@@ -41,21 +41,24 @@ export interface Exchange {
 
 export type Transcript = readonly Exchange[];
 
-/** Share groups have their own sequences, because their internal topic would show in the responses of the others. */
-export type Suite = 'general' | 'share';
+/**
+ * Share groups have their own sequences, because their internal topic would show in the responses of the others. So do
+ * client quotas, because a default quota would throttle the others.
+ */
+export type Suite = 'general' | 'share' | 'quotas';
 
 const fileOf = (name: string): URL => new URL(`kafka-${name}.json.br`, import.meta.url);
 
 /** Returns the transcripts of the fixed seeds, followed by those of other sequences that once differed. */
 export function readTranscripts(release: Release): readonly Transcript[] {
-  return [release, `${release}-regressions`, ...(release === '4.4' ? ['4.4-share'] : [])].flatMap(
+  return [release, `${release}-regressions`, `${release}-quotas`, ...(release === '4.4' ? ['4.4-share'] : [])].flatMap(
     (name) => JSON.parse(brotliDecompressSync(readFileSync(fileOf(name))).toString()) as Transcript[],
   );
 }
 
 export function writeTranscripts(release: Release, suite: Suite, transcripts: readonly Transcript[]): void {
   writeFileSync(
-    fileOf(suite === 'share' ? `${release}-share` : release),
+    fileOf(suite === 'general' ? release : `${release}-${suite}`),
     brotliCompressSync(JSON.stringify(transcripts)),
   );
 }

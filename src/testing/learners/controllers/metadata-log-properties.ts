@@ -97,6 +97,7 @@ const REQUESTED_RECORDS: Readonly<Partial<Record<Command['type'], MetadataRecord
   deleteTopic: 'RemoveTopicRecord',
   createPartitions: 'PartitionRecord',
   alterConfig: 'ConfigRecord',
+  alterClientQuotas: 'ClientQuotaRecord',
   electLeaders: 'PartitionChangeRecord',
   alterPartitionReassignments: 'PartitionChangeRecord',
   addRaftVoter: 'VotersRecord',

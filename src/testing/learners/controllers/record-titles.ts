@@ -80,6 +80,7 @@ export const RECORD_TITLES: readonly Statement<TitledRecords>[] = [
   [/^([\d,]+) records?$/g, (subject, count = '') => hasCount(subject, count)],
   [/^Feature levels$/g, are('FeatureLevelRecord')],
   [/^Producer ids$/g, are('ProducerIdsRecord')],
+  [/^Client quota$/g, are('ClientQuotaRecord')],
   [/^Clear the ELR$/g, are('ClearElrRecord')],
   [
     /^(KRaftVersion|BeginTransaction|EndTransaction)$/g,

@@ -45,7 +45,7 @@ function Member({ consumer, group }: { readonly consumer: ConsumerView; readonly
   const send = useSend();
   const { clients, menu, stage } = strings;
   const { host, process, application, processor } = consumer;
-  const member = group?.members.find((row) => row.clientId === host) ?? null;
+  const member = group?.members.find((row) => row.host === host) ?? null;
   const runs = process === 'running' || process === 'paused';
   const assignment = member?.assignment ?? [];
   const activity =

@@ -28,6 +28,7 @@ const FORWARDED_APIS = [
   'DeleteTopics',
   'IncrementalAlterConfigs',
   'AlterConfigs',
+  'AlterClientQuotas',
   'ElectLeaders',
   'AlterPartitionReassignments',
   'ListPartitionReassignments',

@@ -83,6 +83,9 @@ export function publishImage(
   const delta: MetadataDelta = {
     controllerEpoch: epoch,
     configs: changedConfigs(update),
+    clientQuotas: changedKeys(before.clientQuotas, after.clientQuotas)
+      .toSorted(compareStrings)
+      .map((clientId) => ({ clientId, quota: mapGet(after.clientQuotas, clientId) ?? {} })),
     cluster: clusterChangeOf(update, differences, brokerId),
     stoppedReplicas: [
       ...mapValues(state.idleLogs).filter((log) => isStrayLog(log, brokerId, after)),

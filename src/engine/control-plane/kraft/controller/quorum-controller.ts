@@ -34,6 +34,7 @@ import { createRequestedTopics, createRequestedPartitions, deleteRequestedTopics
 import { alterRequestedConfigs } from './configs.ts';
 import type { ApiOf } from '../../../protocol/api-handlers.ts';
 import { unregisterController } from './unregister-controller.ts';
+import { alterRequestedQuotas } from './client-quotas.ts';
 
 const FENCE_TIMER = 'maybeFenceStaleBroker';
 /** Kafka looks for expired sessions this many times per session timeout. */
@@ -237,6 +238,8 @@ function handleRequest(operation: ControllerOperation, frame: RequestFrame): Res
     case 'IncrementalAlterConfigs':
     case 'AlterConfigs':
       return alterRequestedConfigs(operation, frame);
+    case 'AlterClientQuotas':
+      return alterRequestedQuotas(operation, frame.body);
     case 'UpdateFeatures':
       return updateFeatureLevels(operation, frame.body);
     default:

@@ -45,7 +45,7 @@ export function updateChecksum(checksum: number, before: MetadataImage, after: M
   let sum = checksum + after.nextProducerId - before.nextProducerId;
   const hashOf = (key: string, value: unknown): number =>
     value === undefined || value === null ? 0 : hashString(key + JSON.stringify(value));
-  for (const table of ['features', 'brokers', 'controllers', 'configs'] as const)
+  for (const table of ['features', 'brokers', 'controllers', 'configs', 'clientQuotas'] as const)
     for (const key of changedKeys<unknown>(before[table], after[table]))
       sum += hashOf(key, mapGet<unknown>(after[table], key)) - hashOf(key, mapGet<unknown>(before[table], key));
   for (const difference of partitionDifferences(before, after)) {

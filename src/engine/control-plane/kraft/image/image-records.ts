@@ -3,6 +3,7 @@ import { type MetadataRecord, newRecord } from '../records/metadata-record.ts';
 import { mapEntries, mapValues } from '../../../kernel/persistent-map.ts';
 import { METADATA_VERSION } from '../records/feature-levels.ts';
 import { arrayToList } from '../../../kernel/persistent-array.ts';
+import { entityOfClient, quotaValues } from '../../../metadata/client-quotas.ts';
 
 /** Returns the records that recreate an image, in the order of Kafka's snapshots (MetadataImage.write). */
 export function recordsOfImage(image: MetadataImage): readonly MetadataRecord[] {
@@ -30,6 +31,9 @@ export function recordsOfImage(image: MetadataImage): readonly MetadataRecord[] 
       Object.entries(configs).map(([name, value]) =>
         newRecord('ConfigRecord', { ...parseResourceKey(key), name, value }),
       ),
+    ),
+    ...mapEntries(image.clientQuotas).flatMap(([clientId, quota]) =>
+      quotaValues(quota).map((value) => newRecord('ClientQuotaRecord', { entity: entityOfClient(clientId), ...value })),
     ),
     ...(image.nextProducerId === 0
       ? []

@@ -7,6 +7,7 @@ import { type PersistentArray, arrayGet, arrayForEach } from '../../../kernel/pe
 import type { BrokerConfigSources } from '../../../configs/broker-sources.ts';
 import { BROKER_RESOURCE } from '../../../broker/configs/alter-configs.ts';
 import { required } from '../../../kernel/assert.ts';
+import type { ClientQuotas } from '../../../metadata/client-quotas.ts';
 
 /** The metadata that results from replaying a prefix of the metadata log (MetadataImage). */
 export interface MetadataImage {
@@ -23,6 +24,7 @@ export interface MetadataImage {
   readonly topicOrder: readonly Uuid[];
   /** The dynamic configs by `resourceKey`. */
   readonly configs: PersistentMap<ConfigTexts>;
+  readonly clientQuotas: ClientQuotas;
   readonly nextProducerId: number;
 }
 
@@ -73,6 +75,7 @@ export const EMPTY_IMAGE: MetadataImage = {
   topicIds: emptyMap(),
   topicOrder: [],
   configs: emptyMap(),
+  clientQuotas: emptyMap(),
   nextProducerId: 0,
 };
 

@@ -25,6 +25,8 @@ import {
 import type { ConfigRecord } from '../../../protocol/generated/config-record.ts';
 import { compareStrings } from '../../../kernel/order.ts';
 import { replayError } from './replay-error.ts';
+import { clientOfEntity, putClientQuota, quotaKindOf, withQuota } from '../../../metadata/client-quotas.ts';
+import type { ClientQuotaRecord } from '../../../protocol/generated/client-quota-record.ts';
 
 /** Returns the image after one record. A record that changes nothing returns the same object (MetadataDelta.replay). */
 export function replayRecord(image: MetadataImage, { type, data }: MetadataRecord): MetadataImage {
@@ -53,6 +55,8 @@ export function replayRecord(image: MetadataImage, { type, data }: MetadataRecor
       return clearElrs(image, data.topicName);
     case 'ConfigRecord':
       return setConfig(image, data);
+    case 'ClientQuotaRecord':
+      return setClientQuota(image, data);
     case 'FeatureLevelRecord':
       return {
         ...image,
@@ -198,4 +202,11 @@ function setConfig(image: MetadataImage, { resourceType, resourceName, name, val
     configs:
       entries.length === 0 ? mapDelete(image.configs, key) : mapSet(image.configs, key, Object.fromEntries(entries)),
   };
+}
+
+function setClientQuota(image: MetadataImage, { entity, key, value, remove }: ClientQuotaRecord): MetadataImage {
+  const clientId = clientOfEntity(entity);
+  const kind = required(quotaKindOf(key), 'a kind of quota that the controller accepts');
+  const quota = withQuota(mapGet(image.clientQuotas, clientId) ?? {}, kind, remove ? null : value);
+  return { ...image, clientQuotas: putClientQuota(image.clientQuotas, clientId, quota) };
 }

@@ -41,6 +41,7 @@ import {
   unregisterControllerRecordCodec,
   unregisterControllerRecord,
 } from '../../../protocol/generated/unregister-controller-record.ts';
+import { clientQuotaRecordCodec, clientQuotaRecord } from '../../../protocol/generated/client-quota-record.ts';
 
 /** The records that the controller writes: their type id, the version that 4.4 writes, their codec and their builder. */
 const METADATA_TYPES = {
@@ -52,6 +53,7 @@ const METADATA_TYPES = {
   PartitionChangeRecord: recordType(5, 2, partitionChangeRecordCodec, partitionChangeRecord),
   RemoveTopicRecord: recordType(9, 0, removeTopicRecordCodec, removeTopicRecord),
   FeatureLevelRecord: recordType(12, 0, featureLevelRecordCodec, featureLevelRecord),
+  ClientQuotaRecord: recordType(14, 0, clientQuotaRecordCodec, clientQuotaRecord),
   ProducerIdsRecord: recordType(15, 0, producerIdsRecordCodec, producerIdsRecord),
   BrokerRegistrationChangeRecord: recordType(
     17,

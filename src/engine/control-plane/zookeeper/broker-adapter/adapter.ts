@@ -1,13 +1,7 @@
 import { type ZkBroker, withAdapter } from './adapter-state.ts';
 import { type AdapterInput, type AdapterScope, brokerScope, type AdapterEffect } from './contract.ts';
 import { finishStep, stepBroker } from '../../../broker/broker.ts';
-import {
-  listenForConfigChanges,
-  CONFIG_TAG,
-  onConfigZkResponse,
-  onAlterConfigs,
-  onDescribeConfigs,
-} from './config-manager.ts';
+import { listenForConfigChanges, onConfigZkResponse, onAlterConfigs, onDescribeConfigs } from './config-manager.ts';
 import { ISR_TAG, onIsrWriterResponse, writeIsr, propagateIsrChanges } from './isr-writer.ts';
 import { onTopicConfigs, requestTopicConfigs, onControlRequest } from './control-queue.ts';
 import { CONFIG_CHANGES_PATH } from '../../../protocol/znodes.ts';
@@ -16,6 +10,8 @@ import type { ZkResponse, ZkCall } from '../client/contract.ts';
 import type { BrokerId } from '../../../kernel/units.ts';
 import { isHandledBy } from '../../../protocol/api-handlers.ts';
 import { unreachable } from '../../../kernel/assert.ts';
+import { CONFIG_TAG } from './config-calls.ts';
+import { onAlterClientQuotas, readClientQuotas } from './client-quotas.ts';
 
 /** LogDirEventNotificationSequenceZNode: the controller watches these znodes for failed log directories. */
 const LOG_DIR_EVENT_PATH = '/log_dir_event_notification/log_dir_event_';
@@ -36,7 +32,7 @@ function onInput(state: ZkBroker, input: AdapterInput, scope: AdapterScope): ZkB
     case 'request':
       return onRequest(state, input, scope);
     case 'registered':
-      return listenForConfigChanges(passToBroker(state, input, scope), scope);
+      return readClientQuotas(listenForConfigChanges(passToBroker(state, input, scope), scope), null, scope);
     case 'zkAnswer':
       if (input.tag.startsWith(ISR_TAG)) return onIsrResponse(state, input, scope);
       return input.tag.startsWith(CONFIG_TAG)
@@ -64,6 +60,10 @@ function onRequest(state: ZkBroker, request: BrokerRequest, scope: AdapterScope)
       return onAlterConfigs(state, requestId, frame, scope);
     case 'DescribeConfigs':
       return onDescribeConfigs(state, requestId, frame, scope);
+    case 'AlterClientQuotas':
+      return onAlterClientQuotas(state, { requestId, body: frame.body }, scope);
+    case 'DescribeClientQuotas':
+      return readClientQuotas(state, { requestId, body: frame.body }, scope);
     case 'ListConfigResources':
       // Only KRaft brokers serve this API.
       scope.effects.push({ type: 'closeRequest', requestId });

@@ -1,6 +1,9 @@
 import type { ErrorName } from '../../../protocol/errors.ts';
 import type { RequestFrameOf } from '../../../protocol/wire.ts';
 import type { Alteration } from '../../../broker/configs/alter-configs.ts';
+import type { AlterClientQuotasRequest } from '../../../protocol/generated/alter-client-quotas-request.ts';
+import type { AlterClientQuotasResponse } from '../../../protocol/generated/alter-client-quotas-response.ts';
+import type { DescribeClientQuotasRequest } from '../../../protocol/generated/describe-client-quotas-request.ts';
 
 /** The pending ZooKeeper work of ZkConfigManager and of the config APIs in ZkAdminManager. */
 export interface ConfigManagerState {
@@ -14,6 +17,7 @@ export interface ConfigManagerState {
 export type ConfigCall = { readonly tag: string } & ConfigStep;
 
 export type ConfigStep =
+  | QuotaStep
   /** Lists the children of `/config/changes` and sets a watch. */
   | { readonly step: 'list' }
   /** Reads the named notifications, applies those with a number above the threshold and deletes expired ones. */
@@ -32,6 +36,24 @@ export type ConfigStep =
       readonly frame: RequestFrameOf<'DescribeConfigs'>;
       readonly topics: readonly string[];
     };
+
+/** The steps for the client quotas under `/config/clients`. */
+export type QuotaStep =
+  /** Lists the znodes, to apply all quotas or to describe them. */
+  | { readonly step: 'listQuotas'; readonly request: DescribeQuotas | null }
+  | { readonly step: 'readQuotasToDescribe'; readonly request: DescribeQuotas; readonly entities: readonly string[] }
+  | { readonly step: 'readQuotasToAlter'; readonly request: AlterQuotas; readonly entities: readonly string[] }
+  | { readonly step: 'writeQuotas'; readonly request: AlterQuotas; readonly response: AlterClientQuotasResponse };
+
+export interface DescribeQuotas {
+  readonly requestId: number;
+  readonly body: DescribeClientQuotasRequest;
+}
+
+export interface AlterQuotas {
+  readonly requestId: number;
+  readonly body: AlterClientQuotasRequest;
+}
 
 export interface AlterRequest {
   readonly requestId: number;

@@ -1,4 +1,3 @@
-import { unreachable } from '../../../kernel/assert.ts';
 import { errorCode } from '../../../protocol/errors.ts';
 import {
   alterConfigsResponse,
@@ -10,7 +9,7 @@ import {
 } from '../../../protocol/generated/incremental-alter-configs-response.ts';
 import type { RequestFrameOf } from '../../../protocol/wire.ts';
 import { configZnode } from '../../../protocol/znode-json.ts';
-import { CONFIG_CHANGES_PATH, decodeConfigs, topicConfigPath, CLUSTER_DEFAULT } from '../../../protocol/znodes.ts';
+import { CONFIG_CHANGES_PATH, topicConfigPath, CLUSTER_DEFAULT } from '../../../protocol/znodes.ts';
 import type { ZkResponse, ZkOperation, ZkResult } from '../client/contract.ts';
 import { findTopic } from '../../../broker/metadata/metadata-cache.ts';
 import {
@@ -27,11 +26,9 @@ import { type AdapterScope, brokerScope } from './contract.ts';
 import { applyDelta } from '../../../broker/apply-delta.ts';
 import type { ConfigTexts } from '../../../configs/config-def.ts';
 import type { ConfigChange } from '../../../metadata/metadata-delta.ts';
+import { call, createNotification, NOTIFICATION, storedIn } from './config-calls.ts';
+import { onQuotaStep, quotaChangesOf } from './client-quotas.ts';
 
-/** The name prefix of the znodes that notify all brokers of a config change (ZkNodeChangeNotificationListener). */
-const NOTIFICATION = 'config_change_';
-/** The tag prefix of the config manager's ZooKeeper calls. */
-export const CONFIG_TAG = 'broker-config-';
 /** Any broker that sees a notification older than this deletes it (ZkConfigManager). */
 const CHANGE_EXPIRATION_MS = 900_000;
 
@@ -138,19 +135,8 @@ function onStep(state: ZkBroker, pending: ConfigCall, results: readonly ZkResult
       return state;
     }
     default:
-      return unreachable(pending);
+      return onQuotaStep(state, pending, results, scope);
   }
-}
-
-function call(state: ZkBroker, step: ConfigStep, operations: readonly ZkOperation[], scope: AdapterScope): ZkBroker {
-  const tag = `${CONFIG_TAG}${state.adapter.configs.nextCall}`;
-  scope.effects.push({ type: 'zk', tag, operations });
-  const configs = {
-    ...state.adapter.configs,
-    nextCall: state.adapter.configs.nextCall + 1,
-    calls: [...state.adapter.configs.calls, { tag, ...step }],
-  };
-  return withAdapter(state, { configs });
 }
 
 function onList(state: ZkBroker, list: ZkResult | undefined, scope: AdapterScope): ZkBroker {
@@ -217,7 +203,8 @@ function onChanged(
   scope: AdapterScope,
 ): ZkBroker {
   const configs = entities.flatMap((entity, i) => configChangesOf(entity, storedIn(results[i])));
-  return { ...state, broker: applyDelta(state.broker, { configs }, brokerScope(scope)).state };
+  const clientQuotas = entities.flatMap((entity, i) => quotaChangesOf(entity, results[i]));
+  return { ...state, broker: applyDelta(state.broker, { configs, clientQuotas }, brokerScope(scope)).state };
 }
 
 /** Translates a path below `/config` and its stored configs. Entities other than topics and brokers are ignored. */
@@ -228,10 +215,6 @@ function configChangesOf(entity: string, configs: ConfigTexts | null): ConfigCha
   if (!entity.startsWith('brokers/')) return [];
   if (name === CLUSTER_DEFAULT) return [{ resource: 'broker', brokerId: null, configs }];
   return String(Number(name)) === name ? [{ resource: 'broker', brokerId: Number(name), configs }] : [];
-}
-
-function storedIn(result: ZkResult | undefined): ReturnType<typeof decodeConfigs> | null {
-  return result?.ok === true && result.op === 'getData' ? decodeConfigs(result.data) : null;
 }
 
 /** Applies and validates the operations, then writes each valid result together with a change notification. */
@@ -278,11 +261,6 @@ function isDuplicate(alterations: readonly Alteration[], { resourceType, resourc
   return (
     alterations.filter((other) => other.resourceType === resourceType && other.resourceName === resourceName).length > 1
   );
-}
-
-function createNotification(entity: string): ZkOperation {
-  const data = JSON.stringify({ version: 2, entity_path: entity });
-  return { op: 'create', path: `${CONFIG_CHANGES_PATH}/${NOTIFICATION}`, data, ephemeral: false, sequential: true };
 }
 
 /** Turns a failed ZooKeeper write, caused by session expiry or a deleted znode, into an error result. */

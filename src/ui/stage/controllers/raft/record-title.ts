@@ -40,6 +40,7 @@ export function recordTitle(strings: Strings, group: RecordGroup, count = group.
       return strings.noOps(count);
     case 'FeatureLevelRecord':
     case 'ProducerIdsRecord':
+    case 'ClientQuotaRecord':
     case 'ClearElrRecord':
       return strings[type];
     default:
