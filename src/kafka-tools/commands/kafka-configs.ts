@@ -13,18 +13,33 @@ import {
 import { entityWords } from '../../engine/client/admin/config-calls.ts';
 import { parseProperties } from './properties.ts';
 import { duplicatesOf } from '../../engine/kernel/duplicates.ts';
+import type { Release } from '../../engine/kernel/release.ts';
+import { unsupportedQuotaMessage } from '../../engine/metadata/client-quotas.ts';
+import { alterQuotas, describeQuotas, type ConfigChanges } from './client-quotas.ts';
 
 type Entity = { readonly topic: string } | { readonly group: string } | { readonly broker: number | 'default' };
 
 /** Maps each shorthand option to its entity type. */
-const FLAGS = { topic: 'topics', group: 'groups', broker: 'brokers', 'broker-defaults': 'brokers' } as const;
+const FLAGS = {
+  topic: 'topics',
+  group: 'groups',
+  broker: 'brokers',
+  'broker-defaults': 'brokers',
+  client: 'clients',
+  'client-defaults': 'clients',
+  user: 'users',
+  'user-defaults': 'users',
+  ip: 'ips',
+  'ip-defaults': 'ips',
+} as const;
 
-/** Implements kafka-configs.sh (ConfigCommand) for topics, groups and brokers. `line` holds the arguments as typed. */
+/** Implements kafka-configs.sh (ConfigCommand) for topics, groups, brokers and clients. `line` holds the arguments as typed. */
 export function* kafkaConfigs(options: ToolOptions, site: ToolContext, line: string): ToolRun {
   const action = options.action(['alter', 'describe'], '--describe, --alter');
   options.forbid('describe', ['add-config', 'delete-config']);
   const lines: string[] = [];
   try {
+    if (parseEntityType(options) === 'clients') return yield* runForClients(action, options, site);
     const entity = parseEntity(options);
     if (site.release !== '4.4' && parseEntityType(options) === 'groups')
       throw new ToolError('IllegalArgumentException', 'Groups have their own configs only in KRaft mode (Kafka 4).');
@@ -47,17 +62,32 @@ export function* kafkaConfigs(options: ToolOptions, site: ToolContext, line: str
   return lines;
 }
 
+function* runForClients(action: 'alter' | 'describe', options: ToolOptions, { release = '3.9' }: ToolContext): ToolRun {
+  const name = options.one('entity-name') ?? options.one('client');
+  // Kafka's tool treats an empty name as the default.
+  const isDefault = name === '' || options.has('entity-default') || options.has('client-defaults');
+  if (name !== null && name !== '' && isDefault)
+    throw new UsageError(
+      action === 'alter'
+        ? 'Exactly one entity name must be specified for every entity type'
+        : 'More entity names specified than entity types',
+    );
+  const clientId = isDefault ? null : (name ?? undefined);
+  if (action === 'describe') return yield* describeQuotas(clientId);
+  if (clientId === undefined) throw new UsageError(nameOrDefaultMessage(release));
+  return yield* alterQuotas(clientId, parseChanges(options), release);
+}
+
+function nameOrDefaultMessage(release: Release | undefined): string {
+  return `${release === '4.4' ? 'An' : 'an'} entity-name or default entity must be specified with --alter of users, clients, brokers or ips`;
+}
+
 /**
  * Returns the entity selected by the long or shorthand options (`--topic shop`, `--broker 1`, `--broker-defaults`), or
  * null for all entities of that type.
  */
 function parseEntity(options: ToolOptions): Entity | null {
   const type = parseEntityType(options);
-  if (
-    ['entity-type', 'entity-name', 'entity-default'].some((name) => options.has(name)) &&
-    Object.keys(FLAGS).some((name) => options.has(name))
-  )
-    throw new UsageError('--entity-{type,name,default} should not be used in conjunction with specific entity flags');
   const name = options.one('entity-name') ?? options.one('topic') ?? options.one('group') ?? options.one('broker');
   if (type === 'groups') return name === null ? null : { group: name };
   if (type === 'topics') return name === null ? null : { topic: name };
@@ -72,7 +102,7 @@ function parseEntity(options: ToolOptions): Entity | null {
   return name === null ? null : { broker: Number(name) };
 }
 
-function parseEntityType(options: ToolOptions): 'topics' | 'groups' | 'brokers' {
+function parseEntityType(options: ToolOptions): 'topics' | 'groups' | 'brokers' | 'clients' {
   const types = [
     ...options.all('entity-type'),
     ...Object.entries(FLAGS).flatMap(([name, type]) => (options.has(name) ? [type] : [])),
@@ -81,12 +111,19 @@ function parseEntityType(options: ToolOptions): 'topics' | 'groups' | 'brokers' 
   const duplicates = [...duplicatesOf(types)];
   if (duplicates.length > 0) throw new UsageError(`Duplicate entity type(s) specified: ${duplicates.join(',')}`);
   if (type === undefined) throw new UsageError('At least one entity type must be specified');
+  const unsupported = types.find((one) => one === 'users' || one === 'ips');
+  if (unsupported !== undefined) throw new UsageError(unsupportedQuotaMessage(`the entity type ${unsupported}`));
   if (another !== undefined) throw new UsageError("Only 'users' and 'clients' entity types may be specified together");
-  if (type !== 'topics' && type !== 'groups' && type !== 'brokers')
+  if (type !== 'topics' && type !== 'groups' && type !== 'brokers' && type !== 'clients')
     throw new ToolError(
       'IllegalArgumentException',
-      `Highwater supports configs only for topics, groups and brokers, not for ${type}`,
+      `Highwater supports configs only for topics, groups, brokers and clients, not for ${type}`,
     );
+  if (
+    ['entity-type', 'entity-name', 'entity-default'].some((name) => options.has(name)) &&
+    Object.keys(FLAGS).some((name) => options.has(name))
+  )
+    throw new UsageError('--entity-{type,name,default} should not be used in conjunction with specific entity flags');
   return type;
 }
 
@@ -122,20 +159,9 @@ function* alter(entity: Entity | null, options: ToolOptions, { release }: ToolCo
     throw new UsageError(
       parseEntityType(options) !== 'brokers'
         ? `an entity name must be specified with --alter of ${parseEntityType(options)}`
-        : 'an entity-name or default entity must be specified with --alter of users, clients, brokers or ips',
+        : nameOrDefaultMessage(release),
     );
-  if (!options.has('add-config') && !options.has('add-config-file') && !options.has('delete-config'))
-    throw new UsageError(
-      'At least one of --add-config, --add-config-file, or --delete-config must be specified with --alter',
-    );
-  if (options.has('entity-name') && options.has('entity-default'))
-    throw new UsageError('An entity name must be specified for every entity type');
-  options.forbid('add-config', ['add-config-file']);
-  const set = { ...configsToAdd(options.one('add-config')), ...parseProperties(options.one('add-config-file') ?? '') };
-  const remove = (options.one('delete-config') ?? '')
-    .split(',')
-    .map((name) => name.trim())
-    .filter((name) => name !== '');
+  const { set, remove } = parseChanges(options);
   // Kafka 4's tool sends the changes without reading the present configs (KIP-1011).
   if (release === '4.4') return [expectSuccess(yield { type: 'alterConfig', ...entity, set, remove })];
   const present = yield* dynamicConfigs(entity);
@@ -154,6 +180,22 @@ function* alter(entity: Entity | null, options: ToolOptions, { release }: ToolCo
     );
   }
   return [expectSuccess(yield { type: 'alterConfig', ...entity, set, remove })];
+}
+
+function parseChanges(options: ToolOptions): ConfigChanges {
+  if (!options.has('add-config') && !options.has('add-config-file') && !options.has('delete-config'))
+    throw new UsageError(
+      'At least one of --add-config, --add-config-file, or --delete-config must be specified with --alter',
+    );
+  if (options.has('entity-name') && options.has('entity-default'))
+    throw new UsageError('An entity name must be specified for every entity type');
+  options.forbid('add-config', ['add-config-file']);
+  const set = { ...configsToAdd(options.one('add-config')), ...parseProperties(options.one('add-config-file') ?? '') };
+  const remove = (options.one('delete-config') ?? '')
+    .split(',')
+    .map((name) => name.trim())
+    .filter((name) => name !== '');
+  return { set, remove };
 }
 
 /** Parses `a=1,b=[x,y]`. Values that contain commas are enclosed in brackets. */

@@ -38,6 +38,7 @@ const CONFIGS: Readonly<Record<'producer' | 'consumer', Readonly<Record<string, 
     acks: 'acks',
     'request.required.acks': 'acks',
     'batch.size': 'batch.size',
+    'client.id': 'client.id',
     'compression.codec': 'compression.type',
     'compression.type': 'compression.type',
     'delivery.timeout.ms': 'delivery.timeout.ms',
@@ -53,6 +54,7 @@ const CONFIGS: Readonly<Record<'producer' | 'consumer', Readonly<Record<string, 
   },
   consumer: {
     'auto.offset.reset': 'auto.offset.reset',
+    'client.id': 'client.id',
     'client.rack': 'client.rack',
     'fetch.min.bytes': 'fetch.min.bytes',
     'fetch.wait.max.ms': 'fetch.max.wait.ms',
@@ -60,11 +62,10 @@ const CONFIGS: Readonly<Record<'producer' | 'consumer', Readonly<Record<string, 
   },
 };
 const PROPERTIES = [
-  ...Object.values(CONFIGS).flatMap((table) => Object.keys(table)),
+  ...new Set(Object.values(CONFIGS).flatMap((table) => Object.keys(table))),
   'partitioner',
   'bootstrap.servers',
   'metadata.broker.list',
-  'client.id',
 ];
 
 export interface KcatOptions extends Flags {

@@ -45,7 +45,7 @@ const helpText = (
   kafka-consumer-groups        list, describe and delete groups, and reset their offsets
   kafka-console-share-consumer print records as a member of a share group (KRaft)
   kafka-share-groups           list, describe and delete share groups, and reset their offsets (KRaft)
-  kafka-configs                describe and alter the configs of topics and brokers
+  kafka-configs                describe and alter configs and client quotas
   kafka-get-offsets            print the offsets of partitions
   kafka-leader-election        elect preferred or unclean leaders
   kafka-reassign-partitions    move replicas between brokers

@@ -71,6 +71,22 @@ kafka-configs $AT --alter --topic notes --delete-config max.message.bytes
 kafka-configs $AT --alter --topic web_clicks --add-config-file $DIR/topic.properties
 kafka-configs $AT --alter --topic notes --add-config colour=red
 kafka-configs $AT --describe --broker 1
+kafka-configs $AT --describe --entity-type clients
+kafka-configs $AT --alter --entity-type clients --entity-name shop --add-config producer_byte_rate=1024,consumer_byte_rate=20000000
+kafka-configs $AT --alter --client-defaults --add-config producer_byte_rate=9000000000
+kafka-configs $AT --describe --client shop
+kafka-configs $AT --describe --entity-type clients --entity-default
+kafka-configs $AT --describe --entity-type clients
+kafka-configs $AT --describe --client absent
+kafka-configs $AT --alter --client shop --add-config colour=red
+kafka-configs $AT --alter --client shop --delete-config colour
+kafka-configs $AT --alter --client shop --add-config producer_byte_rate=fast
+kafka-configs $AT --alter --client shop --add-config producer_byte_rate=1.5
+kafka-configs $AT --alter --client shop --add-config producer_byte_rate=-1
+kafka-configs $AT --alter --client shop --delete-config producer_byte_rate
+kafka-configs $AT --alter --client shop --delete-config producer_byte_rate
+kafka-configs $AT --alter --entity-type clients --add-config producer_byte_rate=1
+kafka-configs $AT --alter --entity-type clients --entity-default --delete-config producer_byte_rate
 kafka-get-offsets $AT --topic web_clicks
 kafka-get-offsets $AT --topic notes --time 1000
 kafka-get-offsets $AT --topic-partitions notes:0,web.*:1-3 --exclude-internal-topics
