@@ -4,7 +4,7 @@ import { MAX_INT, type EpochMs, type LeaderEpoch, type Offset } from '../kernel/
 import { batchError, partitionLeaderEpoch, producerId } from '../protocol/record-batch.ts';
 import { batchEntry, producerHeader, stampForAppend } from './batch-header.ts';
 import type { BatchEntry } from './batch-list.ts';
-import { flushLog, unflushedCount } from './flush.ts';
+import { awaitAppendFlush, flushLog, unflushedCount } from './flush.ts';
 import {
   corruptMessage,
   recompressForTopic,
@@ -159,6 +159,7 @@ function appendSet(
     case 'refused':
       return reject(next, produced.error, produced.message);
     case 'duplicate':
+      awaitAppendFlush(next, scope);
       return { log: next, error: null, info: duplicateInfo(log, produced.batch, rolledTo) };
     case 'new':
       next = write(next, { set, noted: produced.noted }, scope);

@@ -42,6 +42,16 @@ export function flushUpTo(log: LogState, offset: Offset, scope: LogScope, by: Pe
   });
 }
 
+/** Returns whether an append is waiting for its flush. In Kafka, it holds the log's lock meanwhile. */
+export function isAppendFlushing(log: LogState): boolean {
+  return log.pendingFlushes.some(({ by }) => by === 'append');
+}
+
+/** Makes the calling thread wait for an earlier append's flush, by queueing another one behind it on the device. */
+export function awaitAppendFlush(log: LogState, scope: LogScope): void {
+  if (isAppendFlushing(log)) flushSegment(log.active, { operation: 0, isBlocking: true }, scope);
+}
+
 /** Returns the recovery point that results once all pending flushes complete. */
 function requestedRecoveryPoint(log: LogState): Offset {
   let offset = log.recoveryPoint;

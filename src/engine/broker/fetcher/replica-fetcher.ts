@@ -30,6 +30,7 @@ import {
   updateAndMoveToEnd,
   WORK,
 } from './fetcher-state.ts';
+import { isAppendFlushing } from '../../log/flush.ts';
 import { onListOffsetsFailed, onListOffsetsResponse } from './out-of-range.ts';
 import { fetchingFrom, truncateReplica } from './truncation.ts';
 import type { FetcherPartition, FetcherRequest, ReplicaFetcher } from '../state/replica-fetcher-state.ts';
@@ -144,6 +145,9 @@ function fetchablePartitions(
     if (!isReadyForFetch(partition, scope.context.nowUs)) continue;
     const replica = requirePartition(state, partition.key);
     if (shouldFollowerThrottle(state, replica, partition.lag, scope.context.nowMs)) continue;
+    // Kafka's fetcher thread would still be in the append. Only the connection that brought the records waits for it.
+    if (isAppendFlushing(replica.log) && (partition.lag === null || !isReady(fetcher.client, fetcher.source.nodeId)))
+      continue;
     const { logStartOffset } = replica.log;
     const known = fetcher.session.wanted[wanted.length];
     wanted.push(
