@@ -5,7 +5,7 @@ import { firstLook } from '../scenario/built-in/first-look.ts';
 import { oneBroker, orderProducer } from '../scenario/format/building-blocks.ts';
 import { CrossZoneMeter } from './cross-zone-traffic.ts';
 import { messageOf } from './messages.ts';
-import { countPacket } from './metrics/count-packets.ts';
+import { countPacket, newPendingRequests } from './metrics/count-packets.ts';
 import type { Tally } from './metrics/tally.ts';
 
 test('the records of a ShareFetch are drawn as data, and count as bytes out and across zones', () => {
@@ -26,7 +26,7 @@ test('the records of a ShareFetch are drawn as data, and count as bytes out and 
   const meter = new CrossZoneMeter(world);
   meter.sent(world, packets);
   const tally: Tally = new Map();
-  for (const packet of packets) countPacket(tally, new Map(), world, packet);
+  for (const packet of packets) countPacket(tally, newPendingRequests(), world, packet);
   const drawn = packets.flatMap((one) => (one.message === null ? [] : [messageOf(world, one, one.message, false)]));
 
   expect.soft(meter.at(world.nowUs).find(({ key }) => key === 'orders-0')?.consumers ?? 0).toBeGreaterThan(0);

@@ -63,6 +63,7 @@ export function sendOnSocket(
     readonly byteCount?: number;
     /** A buffered segment keeps the sequence number of the step that wrote it, which is its cause. */
     readonly sequence?: number;
+    readonly writtenUs?: InstantUs;
   },
 ): void {
   const packet = transmit(draft, {
@@ -74,6 +75,7 @@ export function sendOnSocket(
     listenerPort: segment.listenerPort,
     byteCount: segment.byteCount,
     sequence: segment.sequence,
+    writtenUs: segment.writtenUs,
     message: segment.message,
     notBeforeUs: socket.lastArrivalUs,
   });
@@ -109,6 +111,7 @@ export function sendReset(draft: Draft, packet: Packet): void {
     listenerPort: undefined,
     byteCount: undefined,
     sequence: undefined,
+    writtenUs: undefined,
     message: null,
     notBeforeUs: 0,
   });
@@ -123,6 +126,7 @@ interface Outgoing {
   readonly listenerPort: number | undefined;
   readonly byteCount: number | undefined;
   readonly sequence: number | undefined;
+  readonly writtenUs: InstantUs | undefined;
   readonly message: WireMessage | null;
   readonly notBeforeUs: InstantUs;
 }
@@ -144,6 +148,7 @@ function transmit(draft: Draft, outgoing: Outgoing): Packet {
     sequence: outgoing.sequence ?? nextSequence(draft),
   };
   if (outgoing.byteCount !== undefined) packet.byteCount = outgoing.byteCount;
+  if (outgoing.writtenUs !== undefined && outgoing.writtenUs < packet.sentUs) packet.writtenUs = outgoing.writtenUs;
   if (outgoing.listenerPort !== undefined) packet.listenerPort = outgoing.listenerPort;
   if (outgoing.to === rank) {
     packet.arrivesUs = Math.max(packet.sentUs + draft.environment.spec.profile.loopbackUs, outgoing.notBeforeUs);

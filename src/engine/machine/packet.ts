@@ -20,6 +20,8 @@ export interface Packet {
   readonly byteCount?: number;
   readonly message: WireMessage | null;
   readonly sizeBytes: number;
+  /** When the process wrote a message that then waited in its socket's buffer. Only observers read this. */
+  readonly writtenUs?: InstantUs;
   readonly sentUs: InstantUs;
   readonly arrivesUs: InstantUs;
   /** The sender's sequence number, which orders packets that arrive at the same time. */

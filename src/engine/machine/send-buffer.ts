@@ -120,9 +120,10 @@ function startOnCard(draft: Draft, id: number, { message, sequence }: OutgoingSe
 export function sendFirst(draft: Draft, id: number): boolean {
   const buffers = changeBuffers(draft, id);
   const socket = required(socketById(draft, id), 'a socket that sends');
-  const { message, sequence, reportsWritten } = required(buffers.outgoing[0], 'a segment to send');
+  const { message, sequence, notBeforeUs, reportsWritten } = required(buffers.outgoing[0], 'a segment to send');
   buffers.outgoing = buffers.outgoing.slice(1);
-  sendOnSocket(draft, socket, { kind: message === null ? 'fin' : 'data', message, sequence: sequence + 1 });
+  const kind = message === null ? 'fin' : 'data';
+  sendOnSocket(draft, socket, { kind, message, sequence: sequence + 1, writtenUs: notBeforeUs });
   if (message === null) removeSocket(draft, socket);
   else finishRequest(draft, id);
   return reportsWritten && socket.status === 'open';

@@ -40,7 +40,10 @@ export function chartOf(
       return { source: series.slice(0, -metric.length - 1), values: points.map(([i]) => valueAt(i)) };
     });
   const addsUp =
-    definition?.owner !== 'controller' && definition?.from.kind !== 'average' && !/max|offset$/i.test(metric);
+    definition?.owner !== 'controller' &&
+    definition?.from.kind !== 'average' &&
+    definition?.unit !== 'ratio' &&
+    !/max|offset$/i.test(metric);
   const total = points.map((_, i) => {
     const values = lines.map((line) => line.values[i] ?? Number.NaN).filter((value) => !Number.isNaN(value));
     return addsUp || values.length === 0 ? sumOf(values) : Math.max(...values);

@@ -118,7 +118,7 @@ function samplesUntil(atUs: InstantUs): number {
 /** Takes a sample, or only advances the window if the sample already exists or precedes the history. */
 function takeSample(recorder: MetricsRecorder, world: World): void {
   if (samplesUntil(world.nowUs) > sampleCount(recorder.history)) recorder.sample(world);
-  else recorder.pass(world.nowUs);
+  else recorder.pass(world);
 }
 
 /** Roughly the number of simulation steps that fit in one frame. */

@@ -1,26 +1,36 @@
 import type { ProducerRequest, ProducerState } from '../../engine/client/producer/producer-state.ts';
 import { mapValues } from '../../engine/kernel/persistent-map.ts';
-import type { Packet } from '../../engine/machine/contract.ts';
+import { msToUs, US_PER_MS, type InstantUs, type MachineRank } from '../../engine/kernel/units.ts';
+import { requestName } from '../../engine/machine/request-threads.ts';
+import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { producerInProcess } from '../../engine/machine/process-kinds.ts';
 import { baseTimestamp, recordCount, storedCrc } from '../../engine/protocol/record-batch.ts';
 import type { RequestFrame, ResponseFrame } from '../../engine/protocol/wire.ts';
 import type { World } from '../../engine/world/world-state.ts';
-import { joinedNames } from './joined-names.ts';
-import { count, countsOf, type Counts, type Tally } from './tally.ts';
+import { apiCounterName } from './joined-names.ts';
+import { countUnlimitedRequest } from './request-times.ts';
+import { count, countsOf, notePeak, type Counts, type Tally } from './tally.ts';
 import { METADATA_TOPIC_ID } from '../../engine/control-plane/kraft/raft/raft-state.ts';
 import { dateAt } from '../clock.ts';
 
-const US_PER_MS = 1000;
 /**
  * The limit on tracked requests. Requests whose connection closed never get a response, so the map is cleared at this
  * size.
  */
 const MAX_PENDING_REQUESTS = 20_000;
 
-const apiCounterName = joinedNames((counter, api) => `${counter}.${api}`);
+export interface PendingRequests {
+  /** The requests that are awaiting a response, keyed by client, socket and correlation id. */
+  readonly requests: Map<string, { readonly writtenUs: InstantUs; readonly arrivesUs: InstantUs }>;
+  /** When a broker could read on after its latest Produce response, by broker and socket. */
+  readonly mutedUntilUs: Map<string, InstantUs>;
+  /** The start of each process's latest pause. */
+  readonly pausedUs: Map<MachineRank, InstantUs>;
+}
 
-/** Requests that are awaiting a response, keyed by client, socket and correlation id. */
-export type PendingRequests = Map<string, { readonly sentUs: number; readonly arrivesUs: number }>;
+export function newPendingRequests(): PendingRequests {
+  return { requests: new Map(), mutedUntilUs: new Map(), pausedUs: new Map() };
+}
 
 /** Counts a request or response when it is sent, for both the client and the broker. */
 export function countPacket(tally: Tally, open: PendingRequests, world: World, packet: Packet): void {
@@ -38,15 +48,14 @@ function countRequest(
 ): void {
   const { hosts, roles } = world.topology;
   const sender = countsOf(tally, hosts[packet.from] ?? '');
-  if (open.size >= MAX_PENDING_REQUESTS) open.clear();
-  open.set(`${packet.from} ${packet.fromSocket} ${frame.correlationId}`, {
-    sentUs: packet.sentUs,
-    arrivesUs: packet.arrivesUs,
-  });
-  count(
-    countsOf(tally, hosts[packet.to] ?? ''),
-    apiCounterName('requests', requestName(frame.api, roles[packet.from]?.includes('broker') === true)),
-  );
+  const receiver = countsOf(tally, hosts[packet.to] ?? '');
+  const { writtenUs = packet.sentUs, arrivesUs } = packet;
+  if (open.requests.size >= MAX_PENDING_REQUESTS) open.requests.clear();
+  if (open.mutedUntilUs.size >= MAX_PENDING_REQUESTS) open.mutedUntilUs.clear();
+  if (frame.api !== 'Produce' || frame.body.acks !== 0)
+    open.requests.set(`${packet.from} ${packet.fromSocket} ${frame.correlationId}`, { writtenUs, arrivesUs });
+  else if (world.profile.machine.hardware === null) count(receiver, 'completed.Produce');
+  count(receiver, apiCounterName('requests', requestName(frame.api, roles[packet.from]?.includes('broker') === true)));
   if (roles[packet.from]?.includes('client') !== true) return;
   count(sender, 'requests');
   count(sender, apiCounterName('requests', frame.api));
@@ -66,15 +75,16 @@ function countBatch(sender: Counts, batch: Uint8Array): void {
 }
 
 /**
- * Adds up how long a request's batches waited from their creation until they were sent (ProducerBatch.queueTimeMs). This
+ * Adds up how long a request's batches waited from their creation until they were written to the socket (ProducerBatch.queueTimeMs). This
  * includes the wait for a connection, but not the time for which send() blocked. `Simplified:` with acks=0 the producer
  * no longer has the batches, so each one's first timestamp stands in for its creation.
  */
-function totalQueueMs(world: World, { from, sentUs }: Packet, batches: readonly Uint8Array[]): number {
+function totalQueueMs(world: World, packet: Packet, batches: readonly Uint8Array[]): number {
+  const { from, writtenUs = packet.sentUs } = packet;
   const inFlight = requestWith(producerInProcess(world.runners[from]?.state.process.state), batches);
   const waitsMs =
-    inFlight?.batches.map(({ createdUs }) => (sentUs - createdUs) / US_PER_MS) ??
-    batches.map((batch) => Math.max(0, dateAt(world, sentUs) - baseTimestamp(batch)));
+    inFlight?.batches.map(({ createdUs }) => (writtenUs - createdUs) / US_PER_MS) ??
+    batches.map((batch) => Math.max(0, dateAt(world, writtenUs) - baseTimestamp(batch)));
   return waitsMs.reduce((sum, waitMs) => sum + waitMs, 0);
 }
 
@@ -96,19 +106,28 @@ function countResponse(
 ): void {
   const { hosts, roles } = world.topology;
   const key = `${packet.to} ${packet.toSocket} ${frame.correlationId}`;
-  const requested = open.get(key);
-  open.delete(key);
+  const requested = open.requests.get(key);
+  open.requests.delete(key);
   const broker = countsOf(tally, hosts[packet.from] ?? '');
   const client = countsOf(tally, hosts[packet.to] ?? '');
   const toBroker = roles[packet.to]?.includes('broker') === true;
   const name = requestName(frame.api, toBroker);
-  if (requested !== undefined) {
-    count(broker, apiCounterName('answers', name));
-    count(broker, apiCounterName('totalMs', name), (packet.sentUs - requested.arrivesUs) / US_PER_MS);
-    if (!toBroker) {
-      count(client, apiCounterName('answers', frame.api));
-      count(client, apiCounterName('latencyMs', frame.api), (packet.arrivesUs - requested.sentUs) / US_PER_MS);
-    }
+  const throttleTimeMs = frame.api === 'Produce' || frame.api === 'Fetch' ? frame.body.throttleTimeMs : null;
+  if (requested !== undefined && throttleTimeMs !== null && world.profile.machine.hardware === null) {
+    const readUs = readTimeOf(open, world, packet, requested.arrivesUs);
+    countUnlimitedRequest(broker, world, { name, readUs, response: packet });
+    if (frame.api === 'Produce') open.mutedUntilUs.set(connectionKey(packet), packet.sentUs + msToUs(throttleTimeMs));
+  }
+  if (requested !== undefined && !toBroker) {
+    count(client, 'answers');
+    count(client, apiCounterName('answers', frame.api));
+    count(client, apiCounterName('latencyMs', frame.api), (packet.arrivesUs - requested.writtenUs) / US_PER_MS);
+  }
+  if (throttleTimeMs !== null && throttleTimeMs > 0) {
+    count(client, apiCounterName('throttleMs', frame.api), throttleTimeMs);
+    notePeak(client, apiCounterName('maxThrottleMs', frame.api), throttleTimeMs);
+    // A throttled Produce is counted from the trace, because with acks=0 it has no response.
+    if (frame.api === 'Fetch') count(broker, apiCounterName('throttleMs', name), throttleTimeMs);
   }
   if (frame.api !== 'Fetch' && frame.api !== 'ShareFetch') return;
   let bytes = 0;
@@ -121,7 +140,25 @@ function countResponse(
   if (!toBroker) count(client, 'bytesFetched', bytes);
 }
 
-/** Returns the RequestMetrics name, which distinguishes consumer fetches from follower fetches. */
-function requestName(api: string, byBroker: boolean): string {
-  return api === 'Fetch' ? (byBroker ? 'FetchFollower' : 'FetchConsumer') : api;
+function connectionKey({ from, fromSocket }: Packet): string {
+  return `${from} ${fromSocket}`;
+}
+
+/**
+ * Returns when a broker without hardware read the request of a response. Kafka measures from then, so it leaves out the
+ * time in the socket, behind an earlier request or while the process was paused.
+ */
+function readTimeOf(
+  { mutedUntilUs, pausedUs }: PendingRequests,
+  world: World,
+  response: Packet,
+  arrivesUs: InstantUs,
+): InstantUs {
+  const readyUs = Math.max(arrivesUs, mutedUntilUs.get(connectionKey(response)) ?? 0);
+  if (readyUs < (pausedUs.get(response.from) ?? Infinity)) return readyUs;
+  return Math.max(readyUs, world.runners[response.from]?.state.process.statusSinceUs ?? 0);
+}
+
+export function trackPause({ pausedUs }: PendingRequests, { id, event }: TraceRecord): void {
+  if (event.type === 'ProcessPaused') pausedUs.set(id.machine, id.atUs);
 }

@@ -1,4 +1,5 @@
 import { joinedNames } from './joined-names.ts';
+import { TIMED_REQUESTS } from './request-times.ts';
 import type { Release } from '../../engine/kernel/release.ts';
 import { API_VERSIONS } from '../../engine/protocol/generated/apis.ts';
 import type { ClusterMode } from '../../engine/world/scenario.ts';
@@ -23,7 +24,11 @@ export type MetricSource =
   /** Read from engine state under the metric's id. */
   | { readonly kind: 'gauge' }
   | { readonly kind: 'rate'; readonly counter: string }
-  | { readonly kind: 'average'; readonly sum: string; readonly counter: string };
+  | { readonly kind: 'average'; readonly sum: string; readonly counter: string }
+  /** The share of the time that a counter of seconds leaves over. */
+  | { readonly kind: 'idle'; readonly busySeconds: string }
+  /** The largest value of a peak, if the counter has observations. */
+  | { readonly kind: 'max'; readonly peak: string; readonly counter: string };
 
 const gauge: MetricSource = { kind: 'gauge' };
 const rate = (counter: string): MetricSource => ({ kind: 'rate', counter });
@@ -32,7 +37,7 @@ const average = (sum: string, counter: string): MetricSource => ({ kind: 'averag
 function yammer(mbean: string, fields: Omit<Metric, 'owner' | 'mbean' | 'attribute' | 'id'>): Metric {
   const name = /name=([^,]+)/.exec(mbean)?.[1] ?? '';
   const tag = /(?:request|delayedOperation)=([^,]+)/.exec(mbean)?.[1];
-  const attribute = fields.from.kind === 'gauge' ? 'Value' : fields.from.kind === 'rate' ? 'OneMinuteRate' : 'Mean';
+  const attribute = fields.from.kind === 'gauge' ? 'Value' : fields.from.kind === 'average' ? 'Mean' : 'OneMinuteRate';
   return { id: tag === undefined ? name : `${name}.${tag}`, owner: 'broker', mbean, attribute, ...fields };
 }
 
@@ -43,6 +48,19 @@ const requestMetric = (name: string, request: string): string =>
 /** Kafka tags request rates with the API version, and clients use the highest one. */
 const requestRate = (request: 'Produce' | 'FetchConsumer' | 'FetchFollower', release: Release): string =>
   `${requestMetric('RequestsPerSec', request)},version=${API_VERSIONS[release][request === 'Produce' ? 'Produce' : 'Fetch']?.[1]}`;
+/** The counter of each of a request's times. The total is the sum of the next four, and excludes the throttle time. */
+const REQUEST_TIMES = {
+  TotalTimeMs: 'totalMs',
+  RequestQueueTimeMs: 'queueMs',
+  LocalTimeMs: 'localMs',
+  RemoteTimeMs: 'remoteMs',
+  ResponseSendTimeMs: 'sendMs',
+  ThrottleTimeMs: 'throttleMs',
+};
+const requestTimes = (request: string): readonly Metric[] =>
+  Object.entries(REQUEST_TIMES).map(([name, sum]) =>
+    yammer(requestMetric(name, request), { unit: 'ms', from: average(`${sum}.${request}`, `completed.${request}`) }),
+  );
 const purgatory = (operation: string): string =>
   `kafka.server:type=DelayedOperationPurgatory,name=PurgatorySize,delayedOperation=${operation}`;
 
@@ -69,14 +87,11 @@ const brokerMetrics = (release: Release): readonly Metric[] => [
   yammer(requestRate('Produce', release), { unit: 'perSecond', from: rate('requests.Produce') }),
   yammer(requestRate('FetchConsumer', release), { unit: 'perSecond', from: rate('requests.FetchConsumer') }),
   yammer(requestRate('FetchFollower', release), { unit: 'perSecond', from: rate('requests.FetchFollower') }),
-  yammer(requestMetric('TotalTimeMs', 'Produce'), { unit: 'ms', from: average('totalMs.Produce', 'answers.Produce') }),
-  yammer(requestMetric('TotalTimeMs', 'FetchConsumer'), {
-    unit: 'ms',
-    from: average('totalMs.FetchConsumer', 'answers.FetchConsumer'),
-  }),
-  yammer(requestMetric('TotalTimeMs', 'FetchFollower'), {
-    unit: 'ms',
-    from: average('totalMs.FetchFollower', 'answers.FetchFollower'),
+  ...TIMED_REQUESTS.flatMap(requestTimes),
+  yammer('kafka.network:type=RequestChannel,name=RequestQueueSize', { unit: 'count', from: gauge }),
+  yammer('kafka.server:type=KafkaRequestHandlerPool,name=RequestHandlerAvgIdlePercent', {
+    unit: 'ratio',
+    from: { kind: 'idle', busySeconds: 'handlersBusy' },
   }),
   yammer(purgatory('Produce'), { unit: 'count', from: gauge }),
   yammer(purgatory('Fetch'), { unit: 'count', from: gauge }),
@@ -151,6 +166,13 @@ function client(
   });
 }
 
+/** Like the average, this covers the responses of all APIs (NetworkClient.handleCompletedReceives). */
+const maxThrottleTime = (api: string): MetricSource => ({
+  kind: 'max',
+  peak: `maxThrottleMs.${api}`,
+  counter: 'answers',
+});
+
 const producer = client('producer', 'producer-metrics');
 const PRODUCER: readonly Metric[] = [
   producer('record-send-rate', 'perSecond', rate('recordsSent')),
@@ -164,6 +186,9 @@ const PRODUCER: readonly Metric[] = [
   producer('requests-in-flight', 'count', gauge),
   producer('buffer-available-bytes', 'bytes', gauge),
   producer('waiting-threads', 'count', gauge),
+  producer('bufferpool-wait-ratio', 'ratio', rate('bufferWaitSeconds')),
+  producer('produce-throttle-time-avg', 'ms', average('throttleMs.Produce', 'answers')),
+  producer('produce-throttle-time-max', 'ms', maxThrottleTime('Produce')),
   producer('record-retry-rate', 'perSecond', rate('retries')),
   producer('record-error-rate', 'perSecond', rate('errors')),
 ];
@@ -176,6 +201,8 @@ const CONSUMER: readonly Metric[] = [
   fetchManager('records-lag-max', 'count', gauge),
   fetchManager('fetch-rate', 'perSecond', rate('requests.Fetch')),
   fetchManager('fetch-latency-avg', 'ms', average('latencyMs.Fetch', 'answers.Fetch')),
+  fetchManager('fetch-throttle-time-avg', 'ms', average('throttleMs.Fetch', 'answers')),
+  fetchManager('fetch-throttle-time-max', 'ms', maxThrottleTime('Fetch')),
   coordinator('assigned-partitions', 'count', gauge),
   coordinator('commit-rate', 'perSecond', rate('requests.OffsetCommit')),
   coordinator('heartbeat-rate', 'perSecond', rate('requests.Heartbeat')),

@@ -14,3 +14,6 @@ export function joinedNames(
     return name;
   };
 }
+
+/** Returns the name of a counter that is kept for each API, such as `requests.Produce`. */
+export const apiCounterName = joinedNames((counter, api) => `${counter}.${api}`);

@@ -36,7 +36,10 @@ export function readGauges(world: World, write: Write): void {
     const { host } = environment.spec;
     const own = (id: string, value: number): void => write(seriesOf(host, id), value);
     const broker = brokerInProcess(process);
-    if (broker !== null) readBroker(broker, own);
+    if (broker !== null) {
+      readBroker(broker, own);
+      own('RequestQueueSize', state.load.threads.queue.length);
+    }
     if (process?.kind === 'kafka') readZooKeeperController(process.state, own);
     else if (process?.kind === 'kraft') readKRaftServer(process.state, own);
     const producer = producerInProcess(process);

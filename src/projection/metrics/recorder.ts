@@ -1,12 +1,20 @@
-import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import type { World } from '../../engine/world/world-state.ts';
-import { countPacket, type PendingRequests } from './count-packets.ts';
+import { countPacket, newPendingRequests, trackPause } from './count-packets.ts';
+import { countTotals, type Readings } from './count-totals.ts';
 import { countTrace } from './count-traces.ts';
 import { addSample, newHistory, sampleCount, type MetricsHistory } from './history.ts';
 import { METRICS, seriesOf, type Metric, type MetricOwner } from './jmx.ts';
 import { readGauges, type Write } from './read-gauges.ts';
-import { countsOf, advanceWindow, windowIncrease, WINDOW_SAMPLES, type Counts, type Tally } from './tally.ts';
+import {
+  countsOf,
+  advanceWindow,
+  windowIncrease,
+  windowPeak,
+  WINDOW_SAMPLES,
+  type Counts,
+  type Tally,
+} from './tally.ts';
 import { type ProcessState, consumerInProcess } from '../../engine/machine/process-kinds.ts';
 
 /** The simulated time between samples. */
@@ -22,28 +30,36 @@ export interface MetricsRecorder {
   /** Takes a sample. Call it every `SAMPLE_US`, with the world at exactly that time. */
   readonly sample: (world: World) => void;
   /** Advances the rate window without taking a sample. Use it where the sample already exists. */
-  readonly pass: (atUs: InstantUs) => void;
+  readonly pass: (world: World) => void;
 }
 
 /** Creates a recorder, optionally continuing an existing history. */
 export function newMetricsRecorder(history: MetricsHistory = newHistory()): MetricsRecorder {
   const tally: Tally = new Map();
-  const open: PendingRequests = new Map();
+  const open = newPendingRequests();
+  const readings: Readings = new Map();
   return {
     history,
-    traced: (record) => countTrace(tally, record),
+    traced: (record) => {
+      countTrace(tally, record);
+      trackPause(open, record);
+    },
     sent: (world, packets) => {
       for (const packet of packets) countPacket(tally, open, world, packet);
     },
     sample: (world) => {
       const sample = sampleCount(history);
+      countTotals(tally, readings, world);
       addSample(history, world.nowUs, (write) => {
         readGauges(world, write);
         writeCounted(world, tally, { sample, write });
       });
       advanceWindow(tally, sample);
     },
-    pass: (atUs) => advanceWindow(tally, Math.round(atUs / SAMPLE_US) - 1),
+    pass: (world) => {
+      countTotals(tally, readings, world);
+      advanceWindow(tally, Math.round(world.nowUs / SAMPLE_US) - 1);
+    },
   };
 }
 
@@ -76,13 +92,17 @@ function ownersOf(process: ProcessState | null): readonly MetricOwner[] {
       : ['broker', 'controller'];
 }
 
-/** Returns the value of a rate or an average. Returns null for a gauge, or for an average with no observations. */
+/** Returns a metric's value over the window. Returns null for a gauge, or for an average or a maximum with no observations. */
 function countedValue(counts: Counts, { from }: Metric, sample: number): number | null {
   switch (from.kind) {
     case 'gauge':
       return null;
     case 'rate':
       return windowIncrease(counts, from.counter, sample) / WINDOW_S;
+    case 'idle':
+      return Math.max(0, 1 - windowIncrease(counts, from.busySeconds, sample) / WINDOW_S);
+    case 'max':
+      return windowIncrease(counts, from.counter, sample) === 0 ? null : windowPeak(counts, from.peak, sample);
     case 'average': {
       const times = windowIncrease(counts, from.counter, sample);
       return times === 0 ? null : windowIncrease(counts, from.sum, sample) / times;

@@ -11,6 +11,8 @@ interface Count {
   total: number;
   /** A ring buffer of the totals at recent samples. The oldest is at `sample % WINDOW_SAMPLES`. */
   readonly past: number[];
+  /** A peak has the largest value since the previous sample in place of a total. */
+  readonly isPeak: boolean;
 }
 
 /** The counters of one machine. */
@@ -24,8 +26,24 @@ export function countsOf(tally: Tally, host: string): Counts {
 
 export function count(counts: Counts, name: string, by = 1): void {
   const known = counts.get(name);
-  if (known === undefined) counts.set(name, { total: by, past: Array.from({ length: WINDOW_SAMPLES }, () => 0) });
+  if (known === undefined) counts.set(name, { total: by, past: emptyWindow(), isPeak: false });
   else known.total += by;
+}
+
+export function notePeak(counts: Counts, name: string, value: number): void {
+  const known = counts.get(name);
+  if (known === undefined) counts.set(name, { total: value, past: emptyWindow(), isPeak: true });
+  else known.total = Math.max(known.total, value);
+}
+
+function emptyWindow(): number[] {
+  return Array.from({ length: WINDOW_SAMPLES }, () => 0);
+}
+
+/** Returns the largest value of a peak in the window that ends at this sample. */
+export function windowPeak(counts: Counts, name: string, sample: number): number {
+  const known = counts.get(name);
+  return known === undefined ? 0 : Math.max(...known.past.with(sample % WINDOW_SAMPLES, known.total));
 }
 
 /** Returns a counter's increase over the window that ends at this sample. */
@@ -37,5 +55,8 @@ export function windowIncrease(counts: Counts, name: string, sample: number): nu
 /** Advances the window at the end of a sample. */
 export function advanceWindow(tally: Tally, sample: number): void {
   for (const counts of tally.values())
-    for (const known of counts.values()) known.past[sample % WINDOW_SAMPLES] = known.total;
+    for (const known of counts.values()) {
+      known.past[sample % WINDOW_SAMPLES] = known.total;
+      if (known.isPeak) known.total = 0;
+    }
 }

@@ -7,9 +7,12 @@ import java.util.TreeSet;
 import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -23,6 +26,7 @@ public class KafkaMetricNames {
         Thread server = new Thread(() -> kafka.Kafka.main(new String[] {args[0]}));
         server.setDaemon(true);
         server.start();
+        setQuotas(bootstrap);
         Properties producing = new Properties();
         producing.putAll(Map.of("bootstrap.servers", bootstrap, "client.id", "producer-1"));
         Properties consuming = new Properties();
@@ -38,6 +42,20 @@ public class KafkaMetricNames {
         }
         System.out.flush();
         Runtime.getRuntime().halt(0);
+    }
+
+    /** A broker has metrics for each client id only while it has quotas. */
+    private static void setQuotas(String bootstrap) throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap, "default.api.timeout.ms", "300000"))) {
+            admin.alterClientQuotas(List.of(quota("producer-1", "producer_byte_rate"), quota("consumer-1", "consumer_byte_rate"))).all().get();
+        }
+        // The broker applies the quotas shortly after it has stored them.
+        Thread.sleep(2000);
+    }
+
+    private static ClientQuotaAlteration quota(String clientId, String name) {
+        ClientQuotaEntity entity = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, clientId));
+        return new ClientQuotaAlteration(entity, List.of(new ClientQuotaAlteration.Op(name, 1e9)));
     }
 
     private static void print() throws Exception {

@@ -15,7 +15,7 @@ const NAMES: Readonly<Record<Release, string>> = {
 const PROGRAM = fileURLToPath(new URL('KafkaMetricNames.java', import.meta.url));
 
 const KINDS =
-  /^kafka\.(server:type=(BrokerTopicMetrics,name=\w+ |ReplicaManager|ReplicaFetcherManager|DelayedOperationPurgatory|group-coordinator-metrics)|network:type=RequestMetrics,name=(RequestsPerSec|TotalTimeMs),request=(Produce|Fetch(Consumer|Follower))\b|controller:type=(KafkaController|ControllerEventManager|ControllerStats,name=Unclean)|coordinator\.group:|producer:type=producer-metrics|consumer:type=consumer-(coordinator|fetch-manager)-metrics)/;
+  /^kafka\.(server:type=(BrokerTopicMetrics,name=\w+ |ReplicaManager|ReplicaFetcherManager|DelayedOperationPurgatory|group-coordinator-metrics|KafkaRequestHandlerPool|(Produce|Fetch),client-id=)|network:type=RequestChannel,name=RequestQueueSize|network:type=RequestMetrics,name=(RequestsPerSec|(Total|RequestQueue|Local|Remote|ResponseSend|Throttle)TimeMs),request=(Produce|Fetch(Consumer|Follower))\b|controller:type=(KafkaController|ControllerEventManager|ControllerStats,name=Unclean)|coordinator\.group:|producer:type=producer-metrics|consumer:type=consumer-(coordinator|fetch-manager)-metrics)/;
 const KRAFT_KINDS = /^kafka\.(server:type=(raft-metrics|broker-metadata-metrics)|controller:type=ControllerStats)/;
 const OTHER_ATTRIBUTES =
   / (\d+thPercentile|(Fifteen|Five)MinuteRate|MeanRate|Count|EventType|RateUnit|LatencyUnit|Max|Min|StdDev)$/;

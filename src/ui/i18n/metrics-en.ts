@@ -21,7 +21,7 @@ const UNITS: Readonly<Record<MetricUnit, string>> = {
   ratio: '',
 };
 
-/** The description of each metric, by series id. */
+/** The description of each metric, by its series id, or else by its MBean's name or its attribute. */
 const MEANINGS: Readonly<Record<string, string>> = {
   MessagesInPerSec: 'records appended as leader',
   BytesInPerSec: 'bytes appended as leader',
@@ -31,6 +31,15 @@ const MEANINGS: Readonly<Record<string, string>> = {
   'TotalTimeMs.Produce': 'time from request to response; with acks=all, mostly the wait for the ISR',
   'TotalTimeMs.FetchConsumer': 'high when there is nothing to read: the broker waits for fetch.min.bytes',
   'TotalTimeMs.FetchFollower': 'followers wait for new records at the leader',
+  RequestQueueTimeMs: 'wait in the request queue for one of the num.io.threads',
+  LocalTimeMs: 'time on a request thread, including its waits for the disk',
+  'RemoteTimeMs.Produce': 'with acks=all, the wait for the followers in the ISR',
+  RemoteTimeMs: 'wait for new records, until there are enough bytes or the maximum wait is over',
+  ResponseSendTimeMs: 'time to send the response; high when the network is the bottleneck',
+  ThrottleTimeMs: 'delay that a quota imposes on the client; not part of TotalTimeMs',
+  'ThrottleTimeMs.FetchFollower': 'always 0: client quotas do not apply to followers',
+  RequestQueueSize: 'requests waiting for a request thread; at most queued.max.requests',
+  RequestHandlerAvgIdlePercent: 'share of the time that the request threads are idle, from 0 to 1',
   'PurgatorySize.Produce': 'acks=all requests waiting for the ISR',
   'PurgatorySize.Fetch': 'Fetch requests waiting for records',
   UnderReplicatedPartitions: 'partitions on this leader with a replica out of the ISR; the first metric to alert on',
@@ -53,6 +62,11 @@ const MEANINGS: Readonly<Record<string, string>> = {
   'batch-size-avg': 'bytes per batch, after compression',
   'buffer-available-bytes': 'unused buffer.memory',
   'waiting-threads': 'threads blocked in send()',
+  'bufferpool-wait-ratio': 'share of the time that send() waits for buffer.memory, from 0 to 1',
+  'produce-throttle-time-avg': 'average delay that a quota imposes, per response',
+  'produce-throttle-time-max': 'longest delay that a quota has imposed',
+  'fetch-throttle-time-avg': 'average delay that a quota imposes, per response',
+  'fetch-throttle-time-max': 'longest delay that a quota has imposed',
   'records-lag-max': 'largest lag of any partition, in records',
   'fetch-latency-avg': 'high when there is nothing to read',
   'records-lag': 'records in this partition not read yet',

@@ -191,7 +191,10 @@ export function MetricChart({ metric, hosts, strings, timesUs, series }: MetricC
         <b className="mono">{name}</b> <span className="dim">{strings.metrics.units[metric.unit]}</span>
       </p>
       <p className="metric-meaning">
-        {strings.metrics.meanings[metric.id] ?? strings.metrics.meanings[metric.attribute] ?? ''}
+        {strings.metrics.meanings[metric.id] ??
+          strings.metrics.meanings[name.replace(/,.*/, '')] ??
+          strings.metrics.meanings[metric.attribute] ??
+          ''}
       </p>
       <LineChart
         label={name}
