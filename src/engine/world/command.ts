@@ -182,6 +182,10 @@ export const COMMANDS = {
     fields: {
       topic,
       totalCount: described(PARTITION_COUNT, 'The number of partitions afterwards, including the existing ones.'),
+      newReplicas: described(
+        optional(list(REPLICAS, LIMITS.partitions)),
+        'The replicas of each new partition. By default the controller places them.',
+      ),
     },
   },
   ...CONFIG_COMMANDS,

@@ -3,6 +3,7 @@ import type { NodeAddress, QueuedRequest } from '../../network-client/contract.t
 import { errorName, type ErrorName } from '../../protocol/errors.ts';
 import {
   createPartitionsRequest,
+  createPartitionsRequestCreatePartitionsAssignment,
   createPartitionsRequestCreatePartitionsTopic,
 } from '../../protocol/generated/create-partitions-request.ts';
 import {
@@ -67,6 +68,7 @@ export type AdminCommand =
   | {
       readonly type: 'createPartitions';
       readonly commandId: number;
+      readonly newReplicas?: readonly (readonly number[])[];
       readonly topic: string;
       readonly totalCount: number;
     }
@@ -164,7 +166,9 @@ export function requestOf(
         createPartitionsRequestCreatePartitionsTopic({
           name: command.topic,
           count: command.totalCount,
-          assignments: null,
+          assignments:
+            command.newReplicas?.map((brokerIds) => createPartitionsRequestCreatePartitionsAssignment({ brokerIds })) ??
+            null,
         }),
       ];
       return {
