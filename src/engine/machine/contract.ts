@@ -233,6 +233,8 @@ export interface DiskCounters {
   /** The time that readers waited for the device, and that writers were throttled by the dirty limit. */
   readonly readWaitUs: number;
   readonly throttledUs: number;
+  /** The time that appends waited for their flushes. */
+  readonly flushWaitUs: number;
   /** The device time that reads and writes have been given. It includes the time until `deviceFreeUs`. */
   readonly readBusyUs: number;
   readonly writeBusyUs: number;

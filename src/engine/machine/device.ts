@@ -34,7 +34,9 @@ export function startFlush(draft: Draft, effect: Extract<DiskEffect, { type: 'fl
     deviceFreeUs: doneUs,
     flushing: mapSet(disk.flushing, effect.path, (mapGet(disk.flushing, effect.path) ?? 0) + 1),
   });
-  count(draft, { writeBusyUs: doneUs - startsUs });
+  const flushWaitUs = effect.isBlocking === true ? doneUs + 1 - Math.max(draft.nowUs, draft.flushedUs) : 0;
+  count(draft, { writeBusyUs: doneUs - startsUs, flushWaitUs });
+  // The thread continues just after the flush, so that a failure is known before anything is sent.
   if (effect.isBlocking === true) draft.flushedUs = doneUs + 1;
   schedule(draft, {
     atUs: doneUs,

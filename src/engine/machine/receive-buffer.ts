@@ -1,6 +1,6 @@
 import { required } from '../kernel/assert.ts';
 import { mapGet } from '../kernel/persistent-map.ts';
-import { type AcceptedConnection } from '../process/socket-server.ts';
+import { isReading, type AcceptedConnection } from '../process/socket-server.ts';
 import type { Packet, Socket } from './contract.ts';
 import type { Draft } from './draft.ts';
 import { changedLoad, type SocketBuffers } from './load-state.ts';
@@ -77,7 +77,7 @@ export function isReadable(draft: Draft, socket: Socket, buffers: SocketBuffers)
   if (packet === null || buffers.isReading || draft.state.process.status !== 'running') return false;
   const accepted = acceptedOf(draft, socket);
   if (accepted === undefined || packet.kind === 'fin') return true;
-  if (accepted.current !== null || accepted.waiting.length > 0 || buffers.outgoing.length > 0) return false;
+  if (!isReading(accepted) || accepted.waiting.length > 0 || buffers.outgoing.length > 0) return false;
   const { queue, running } = draft.state.load.threads;
   const broker = brokerOfListener(draft.state.process.state, accepted.port);
   return (

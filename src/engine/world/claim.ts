@@ -3,7 +3,7 @@
  * before `atMs` and none at it. A trace claim counts events from `sinceMs` (the start by default) until just before
  * `atMs`.
  */
-export type Claim = PartitionClaim | RecordClaim | ClusterClaim | TraceClaim | SafetyClaim;
+export type Claim = PartitionClaim | RecordClaim | ClusterClaim | TraceClaim | LoadClaim | SafetyClaim;
 
 export type ClaimOf<Type extends Claim['type']> = Extract<Claim, { type: Type }>;
 
@@ -111,6 +111,29 @@ export type TraceClaim =
   | (Span & { readonly type: 'refused'; readonly error: string; readonly client?: string })
   /** A command of this type was rejected with an error or message that contains `because`. */
   | (Span & { readonly type: 'commandRefused'; readonly command: string; readonly because?: string });
+
+/** What a machine has a limited amount of. */
+const RESOURCES = ['networkIn', 'networkOut', 'disk', 'requestThreads', 'producerCpu', 'consumerProcessing'] as const;
+/** What a producer can wait for while no resource is full. If it is `stalled`, nothing is acknowledged at all. */
+const WAITS = ['followerRoundTrip', 'clientRoundTrip', 'requestHandling', 'diskWait', 'stalled'] as const;
+export const LOAD_LIMITS = ['none', ...RESOURCES, 'quota', ...WAITS] as const;
+
+export type Resource = (typeof RESOURCES)[number];
+export type Limit = (typeof LOAD_LIMITS)[number];
+
+export type LoadClaim =
+  /** What held a client back during the interval, and on exactly which machines. `network` is either side of a card. */
+  | (Required<Span> & {
+      readonly type: 'bottleneck';
+      readonly is: Limit | 'network';
+      readonly machines?: readonly string[];
+    })
+  /** The acknowledged records of the interval, compared with those of an equally long one that starts at `fromMs`. */
+  | (Required<Span> & {
+      readonly type: 'throughput';
+      readonly fromMs: number;
+      readonly is: 'higher' | 'lower' | 'unchanged';
+    });
 
 /** What users want from a topic, whether or not their settings provide it. */
 export const LOG_GUARANTEES = ['no-loss', 'no-duplicates', 'ordered', 'no-divergence'] as const;

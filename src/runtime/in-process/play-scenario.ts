@@ -11,6 +11,8 @@ import { evaluateClaim } from '../../scenario/claims/evaluate-claim.ts';
 import type { ClaimResult } from '../../scenario/claims/claim-result.ts';
 import { isExpected, rejectedCommands, type RejectedCommand } from '../../scenario/claims/rejected-commands.ts';
 import { ProcessingHistory } from '../../projection/processing/processing-history.ts';
+import { sampleLoad, type LoadSample } from '../../projection/load/load-sample.ts';
+import { required } from '../../engine/kernel/assert.ts';
 
 export interface PlayOptions {
   readonly seed?: number;
@@ -70,9 +72,11 @@ export function playScenario(scenario: Scenario, options: PlayOptions = {}): Sce
   const processing = claims.some(({ type }) => type === 'guaranteeHolds') ? new ProcessingHistory(player.world) : null;
   const judgements = new Map<Claim, ClaimResult>();
   const views = new Map<number, View>();
+  const loads = new Map<number, LoadSample>();
   for (const ms of [...new Set(claims.flatMap(claimTimes))].filter((one) => one <= untilMs).sort((a, b) => a - b)) {
     playUntil(player, ms);
-    const evidence = claimContextOf(player, { trace, views, processing: processing?.before(Infinity) ?? [] });
+    loads.set(ms, sampleLoad(player.world));
+    const evidence = claimContextOf(player, { trace, views, loads, processing: processing?.before(Infinity) ?? [] });
     views.set(ms, evidence.view);
     for (const claim of claims) if (claim.atMs === ms) judgements.set(claim, evaluateClaim(claim, evidence));
   }
@@ -94,7 +98,11 @@ export function playScenario(scenario: Scenario, options: PlayOptions = {}): Sce
 
 function claimContextOf(
   player: Player,
-  run: { readonly trace: readonly TraceRecord[]; readonly views: ReadonlyMap<number, View> } & Pick<View, 'processing'>,
+  run: {
+    readonly trace: readonly TraceRecord[];
+    readonly views: ReadonlyMap<number, View>;
+    readonly loads: ReadonlyMap<number, LoadSample>;
+  } & Pick<View, 'processing'>,
 ): ClaimContext {
   const { world, checker, rejections } = player;
   const view = projectView({ world, checkerState: checker.checkerState, events: [], processing: run.processing });
@@ -104,6 +112,7 @@ function claimContextOf(
     rejections,
     trace: run.trace,
     checkerState: checker.checkerState,
+    loadAt: (ms) => required(run.loads.get(ms), `a sample of the load at ${ms} ms`),
     viewAt: (ms) => {
       const earlier = run.views.get(ms);
       if (earlier === undefined) throw new Error(`no view was kept at ${ms} ms`);

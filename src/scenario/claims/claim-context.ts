@@ -6,6 +6,7 @@ import type { World } from '../../engine/world/world-state.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { PartitionView, ReplicaView, TraceEvent, View } from '../../projection/view.ts';
 import { GUARANTEE_EVENTS } from './guarantees.ts';
+import type { LoadSample } from '../../projection/load/load-sample.ts';
 
 /** The state of a run at one time, against which claims are evaluated. */
 export interface ClaimContext {
@@ -13,6 +14,8 @@ export interface ClaimContext {
   readonly view: View;
   /** Returns the view at an earlier time that one of the scenario's claims names. */
   readonly viewAt: (ms: number) => View;
+  /** Returns the machines' counters at the current time, or at an earlier one that a claim names. */
+  readonly loadAt: (ms: number) => LoadSample;
   /** All earlier events of the types that the claims use. */
   readonly trace: readonly TraceRecord[];
   readonly checkerState: Pick<CheckerState, 'violations' | 'losses' | 'cleanedBelow'>;
@@ -21,6 +24,7 @@ export interface ClaimContext {
 
 /** Returns the times at which a claim inspects state. */
 export function claimTimes(claim: Claim): readonly number[] {
+  if (claim.type === 'bottleneck') return [claim.sinceMs, claim.atMs];
   return claim.type === 'highWatermarkUnchanged' ? [claim.fromMs, claim.atMs] : [claim.atMs];
 }
 
@@ -38,6 +42,7 @@ export function eventsOf(claim: Claim): readonly string[] {
     case 'commandRefused':
       return ['CommandRefused'] satisfies EventType[];
     case 'acknowledged':
+    case 'throughput':
     case 'recordLost':
     case 'noAcknowledgedRecordLost':
       return ['RecordsAcknowledged'] satisfies EventType[];

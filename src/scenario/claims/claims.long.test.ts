@@ -9,6 +9,7 @@ import { describeClaim } from './describe-claim.ts';
 import type { ClaimContext } from './claim-context.ts';
 import { evaluateClaim } from './evaluate-claim.ts';
 import { passed, playScenario, type ScenarioRun } from '../../runtime/in-process/play-scenario.ts';
+import { sampleLoad } from '../../projection/load/load-sample.ts';
 
 const payments0 = { topic: 'payments', partition: 0 } as const;
 const ended = { atMs: acks1LosesData.untilMs } as const;
@@ -126,7 +127,15 @@ describe('safety claims', () => {
     const player = newPlayer(acks1LosesData);
     playUntil(player, 1000);
     const view = projectView({ world: player.world, checkerState: player.checker.checkerState, events: [] });
-    return { world: player.world, view, viewAt: () => view, trace: [], checkerState, rejections: [] };
+    return {
+      world: player.world,
+      view,
+      viewAt: () => view,
+      loadAt: () => sampleLoad(player.world),
+      trace: [],
+      checkerState,
+      rejections: [],
+    };
   }
   const at = { atUs: 1, machine: 0, step: 1 };
 

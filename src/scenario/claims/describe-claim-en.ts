@@ -1,4 +1,4 @@
-import type { Bounds, Claim, EventPattern, ClaimOf } from '../../engine/world/claim.ts';
+import type { Bounds, Claim, EventPattern, ClaimOf, Limit } from '../../engine/world/claim.ts';
 import { unreachable } from '../../engine/kernel/assert.ts';
 import { keyOf } from './claim-context.ts';
 import { listOf, patternText } from './values.ts';
@@ -16,6 +16,25 @@ export const LOSS_CAUSES_EN: Readonly<Record<LossCause, string>> = {
   'corruption on disk': 'disk corruption',
   'truncation by an older rule': 'legacy log truncation',
 };
+
+const BOTTLENECKS: Readonly<Record<Limit | 'network', string>> = {
+  none: 'there is no bottleneck',
+  network: 'the bottleneck is the network card',
+  networkIn: 'the bottleneck is the incoming side of the network card',
+  networkOut: 'the bottleneck is the outgoing side of the network card',
+  disk: 'the bottleneck is the disk',
+  requestThreads: 'the bottleneck is the request threads',
+  producerCpu: 'the bottleneck is the producer’s CPU',
+  consumerProcessing: 'the bottleneck is the consumer’s processing',
+  quota: 'only a quota holds a client back',
+  followerRoundTrip: 'the bottleneck is the round trip to the followers',
+  clientRoundTrip: 'the bottleneck is the round trip between the producer and the leaders',
+  requestHandling: 'the bottleneck is the time for each request of one connection',
+  diskWait: 'the bottleneck is each request’s wait for the disk',
+  stalled: 'a producer gets no acknowledgments although nothing is full',
+};
+
+const CHANGES = { higher: 'higher than', lower: 'lower than', unchanged: 'about the same as' } as const;
 
 /** Describes a claim in one English sentence. */
 export function claimInEnglish(claim: Claim, mode: ClusterMode): string {
@@ -79,6 +98,10 @@ export function claimInEnglish(claim: Claim, mode: ClusterMode): string {
       return `${during(claim)}, ${claim.client ?? 'a client'} receives ${claim.error}.`;
     case 'commandRefused':
       return `${during(claim)}, the command ${claim.command} is rejected${claim.because === undefined ? '' : ` (“${claim.because}”)`}.`;
+    case 'bottleneck':
+      return `${during(claim)}, ${BOTTLENECKS[claim.is]}${claim.machines === undefined ? '' : ` (${claim.machines.join(', ')})`}.`;
+    case 'throughput':
+      return `${during(claim)}, the throughput is ${CHANGES[claim.is]} from ${seconds(claim.fromMs)} to ${seconds(claim.fromMs + claim.atMs - claim.sinceMs)}.`;
     case 'noAcknowledgedRecordLost':
       return `${at}, no acknowledged record${claim.topic === undefined ? '' : ` of ${claim.topic}`} is lost${acks(claim.acks)}.`;
     case 'promiseVoided':

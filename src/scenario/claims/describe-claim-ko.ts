@@ -1,4 +1,4 @@
-import type { Bounds, Claim } from '../../engine/world/claim.ts';
+import type { Bounds, Claim, Limit } from '../../engine/world/claim.ts';
 import { unreachable } from '../../engine/kernel/assert.ts';
 import { withParticle } from '../../projection/narration/particles.ts';
 import { keyOf } from './claim-context.ts';
@@ -25,6 +25,25 @@ const PROCESSES = {
   killed: '강제 종료되어 있습니다',
   off: '전원이 꺼져 있습니다',
 } as const;
+
+const BOTTLENECKS: Readonly<Record<Limit | 'network', string>> = {
+  none: '병목이 없습니다',
+  network: '병목은 네트워크 카드입니다',
+  networkIn: '병목은 네트워크 카드의 수신 방향입니다',
+  networkOut: '병목은 네트워크 카드의 송신 방향입니다',
+  disk: '병목은 디스크입니다',
+  requestThreads: '병목은 요청 처리 스레드입니다',
+  producerCpu: '병목은 프로듀서의 CPU입니다',
+  consumerProcessing: '병목은 컨슈머의 처리 속도입니다',
+  quota: '쿼터만 클라이언트의 속도를 제한합니다',
+  followerRoundTrip: '병목은 팔로워까지의 왕복 시간입니다',
+  clientRoundTrip: '병목은 프로듀서와 리더 사이의 왕복 시간입니다',
+  requestHandling: '병목은 한 연결의 요청을 하나씩 처리하는 시간입니다',
+  diskWait: '병목은 요청마다 디스크를 기다리는 시간입니다',
+  stalled: '가득 찬 자원이 없는데도 프로듀서가 ack를 받지 못합니다',
+};
+
+const CHANGES = { higher: '보다 높습니다', lower: '보다 낮습니다', unchanged: '과 거의 같습니다' } as const;
 
 /** Describes a claim in one Korean sentence. */
 export function claimInKorean(claim: Claim, mode: ClusterMode): string {
@@ -92,6 +111,10 @@ export function claimInKorean(claim: Claim, mode: ClusterMode): string {
       return `${during(claim)} ${claim.client ?? '클라이언트'}에게 ${withParticle(claim.error, '(이)라')}는 오류가 반환됩니다.`;
     case 'commandRefused':
       return `${during(claim)} ${claim.command} 명령이 거부됩니다${claim.because === undefined ? '' : `(“${claim.because}”)`}.`;
+    case 'bottleneck':
+      return `${during(claim)} ${BOTTLENECKS[claim.is]}${claim.machines === undefined ? '' : `(${claim.machines.join(', ')})`}.`;
+    case 'throughput':
+      return `${during(claim)}의 처리량은 ${during({ sinceMs: claim.fromMs, atMs: claim.fromMs + claim.atMs - claim.sinceMs })}의 처리량${CHANGES[claim.is]}.`;
     case 'noAcknowledgedRecordLost':
       return `${at} ack를 받은 ${claim.topic === undefined ? '' : `${claim.topic} `}레코드${acks(claim.acks)} 가운데 유실된 것이 없습니다.`;
     case 'promiseVoided':

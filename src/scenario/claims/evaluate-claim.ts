@@ -2,6 +2,7 @@ import { unreachable } from '../../engine/kernel/assert.ts';
 import type {
   Claim,
   ClusterClaim,
+  LoadClaim,
   PartitionClaim,
   RecordClaim,
   SafetyClaim,
@@ -14,6 +15,7 @@ import { evaluateRecordClaim } from './evaluate-record-claims.ts';
 import { evaluateSafetyClaim } from './evaluate-safety-claims.ts';
 import { evaluateTraceClaim } from './evaluate-trace-claims.ts';
 import type { ClaimResult } from './claim-result.ts';
+import { evaluateLoadClaim } from './evaluate-load-claims.ts';
 
 /**
  * Evaluates a claim. The context must be at exactly `claim.atMs`, before any event at that time. A claim about a
@@ -44,6 +46,9 @@ export function evaluateClaim(claim: Claim, evidence: ClaimContext): ClaimResult
     case 'refused':
     case 'commandRefused':
       return evaluateTraceClaim(claim satisfies TraceClaim, evidence);
+    case 'bottleneck':
+    case 'throughput':
+      return evaluateLoadClaim(claim satisfies LoadClaim, evidence);
     case 'noAcknowledgedRecordLost':
     case 'promiseVoided':
     case 'guaranteeHolds':

@@ -51,6 +51,10 @@ export function falseVersion(claim: Claim): Claim | null {
       return { ...claim, error: 'INVALID_TOPIC_EXCEPTION' };
     case 'commandRefused':
       return { ...claim, because: 'some other reason' };
+    case 'bottleneck':
+      return { ...claim, is: claim.is === 'none' ? 'networkOut' : 'none' };
+    case 'throughput':
+      return { ...claim, is: claim.is === 'unchanged' ? 'higher' : 'unchanged' };
     case 'promiseVoided':
       return { ...claim, partition: claim.partition + 1 };
     case 'logsAgree':

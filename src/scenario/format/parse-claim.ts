@@ -5,6 +5,7 @@ import {
   type EventPattern,
   type PatternValue,
   GUARANTEES,
+  LOAD_LIMITS,
   isAboutProcessing,
 } from '../../engine/world/claim.ts';
 import { traceFieldsOf, type TraceField } from '../../projection/trace-fields.ts';
@@ -139,6 +140,26 @@ const CLAIM_PARSERS = {
       Object.hasOwn(COMMANDS, claim.command)
         ? null
         : { path: 'command', reason: `there is no command named ${JSON.stringify(claim.command)}` },
+  ),
+  bottleneck: object({
+    type: oneOf('bottleneck'),
+    atMs,
+    sinceMs: instantMs,
+    is: oneOf('network', ...LOAD_LIMITS),
+    machines: optional(list(machineName, LIMITS.replicas)),
+  }),
+  throughput: refine(
+    object({
+      type: oneOf('throughput'),
+      atMs,
+      sinceMs: instantMs,
+      fromMs: instantMs,
+      is: oneOf('higher', 'lower', 'unchanged'),
+    }),
+    (claim) =>
+      claim.sinceMs - claim.fromMs >= claim.atMs - claim.sinceMs
+        ? null
+        : { path: 'fromMs', reason: 'must be so early that the two intervals do not overlap' },
   ),
   noAcknowledgedRecordLost: object({
     type: oneOf('noAcknowledgedRecordLost'),

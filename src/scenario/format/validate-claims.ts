@@ -3,6 +3,7 @@ import type { Scenario } from '../../engine/world/scenario.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
 import { controllersOf, controlPlaneHosts } from '../../engine/world/control-plane-spec.ts';
 import { addsClient, clientsOf } from '../../engine/world/client-kinds.ts';
+import { hardwareOf } from '../../engine/world/hardware.ts';
 
 type ValidationResult = { readonly path: string; readonly reason: string } | null;
 
@@ -24,7 +25,8 @@ interface KnownNames {
 export function validateClaims(scenario: Scenario): ValidationResult {
   const known = knownOf(scenario);
   for (const [i, claim] of scenario.claims.entries()) {
-    const error = validateTime(known, claim) ?? validateClaimNames(known, claim);
+    const error =
+      validateTime(known, claim) ?? validateClaimNames(known, claim) ?? validateBottleneck(scenario, known, claim);
     if (error !== null) return { path: `claims[${i}].${error.path}`, reason: error.reason };
   }
   return null;
@@ -59,6 +61,15 @@ function validateTime(known: KnownNames, claim: Claim): ValidationResult {
   return claim.type === 'highWatermarkUnchanged' && claim.fromMs >= claim.atMs
     ? { path: 'fromMs', reason: `must be less than atMs (${claim.atMs})` }
     : null;
+}
+
+function validateBottleneck({ cluster }: Scenario, known: KnownNames, claim: Claim): ValidationResult {
+  if (claim.type !== 'bottleneck') return null;
+  if (hardwareOf(cluster) === null) return { path: 'type', reason: 'needs a cluster with "hardware"' };
+  const unknown = claim.machines?.find((machine) => !known.machines.has(machine));
+  return unknown === undefined
+    ? null
+    : { path: 'machines', reason: `there is no machine named ${JSON.stringify(unknown)}` };
 }
 
 function validateClaimNames(known: KnownNames, claim: Claim): ValidationResult {

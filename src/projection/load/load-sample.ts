@@ -1,0 +1,175 @@
+import type { ConsumerState } from '../../engine/client/consumer/state/consumer-state.ts';
+import type { ProducerState } from '../../engine/client/producer/producer-state.ts';
+import { sendTimesAt } from '../../engine/client/producer/send-times.ts';
+import { offeredCount } from '../../engine/client/producer/workload.ts';
+import type { Partition } from '../../engine/broker/partition/partition.ts';
+import { mapEntries, mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
+import type { HostName, InstantUs } from '../../engine/kernel/units.ts';
+import type { MachineState } from '../../engine/machine/contract.ts';
+import { cardBusyUs, threadsBusyUs } from '../../engine/machine/load-state.ts';
+import { brokerInProcess } from '../../engine/machine/process-kinds.ts';
+import { brokerHost } from '../../engine/metadata/hosts.ts';
+import type { NetworkClientState } from '../../engine/network-client/network-client.ts';
+import type { World } from '../../engine/world/world-state.ts';
+import { leadersOf, runningBrokers } from '../leaders.ts';
+
+/** The counters of the running brokers, producers and consumers at one time. Two samples give a measurement. */
+export interface LoadSample {
+  readonly atUs: InstantUs;
+  readonly brokers: readonly BrokerSample[];
+  readonly producers: readonly ProducerSample[];
+  readonly consumers: readonly ConsumerSample[];
+}
+
+/** `counters` only grow while the process with this incarnation runs. */
+export interface MachineSample<Counter extends string> {
+  readonly host: HostName;
+  readonly incarnation: number;
+  readonly counters: Readonly<Record<Counter, number>>;
+}
+
+export interface BrokerSample extends MachineSample<
+  | 'networkInUs'
+  | 'networkOutUs'
+  | 'diskUs'
+  | 'diskWriteWaitUs'
+  | 'diskReadWaitUs'
+  | 'threadsUs'
+  | 'threadsDiskWaitUs'
+  | 'produceLocalUs'
+  | 'produceRemoteUs'
+> {
+  readonly threadCount: number;
+}
+
+interface ClientSample {
+  /** The brokers that lead the client's partitions. */
+  readonly leaders: readonly HostName[];
+  readonly isThrottled: boolean;
+}
+
+export interface ProducerSample
+  extends
+    ClientSample,
+    MachineSample<'offered' | 'acknowledged' | 'compressionUs' | 'bufferWaitUs' | 'throttledCount'> {
+  /** With acks=all, the brokers in the ISRs of its partitions. Otherwise no follower can hold the producer back. */
+  readonly awaitedReplicas: readonly HostName[];
+  /** Whether a partition has two full batches that wait in the accumulator. */
+  readonly hasBacklog: boolean;
+}
+
+export interface ConsumerSample extends ClientSample, MachineSample<'consumed' | 'throttledCount'> {
+  readonly lag: number;
+  readonly processingMs: number;
+}
+
+type Leaders = ReadonlyMap<string, { readonly brokerId: number; readonly replica: Partition }>;
+
+export function sampleLoad(world: World): LoadSample {
+  const leaders = leadersIn(world);
+  const brokers: BrokerSample[] = [];
+  const producers: ProducerSample[] = [];
+  const consumers: ConsumerSample[] = [];
+  for (const { environment, state } of world.runners) {
+    const { state: process, incarnation } = state.process;
+    const machine = { host: environment.spec.host, incarnation };
+    const threadCount = brokerInProcess(process)?.config.numIoThreads;
+    if (threadCount !== undefined)
+      brokers.push({ ...machine, threadCount, counters: brokerCounters(state, world.nowUs) });
+    else if (process?.kind === 'producer')
+      producers.push({ ...machine, ...sampleProducer(world, leaders, process.state) });
+    else if (process?.kind === 'consumer')
+      consumers.push({ ...machine, ...sampleConsumer(world, leaders, process.state) });
+  }
+  return { atUs: world.nowUs, brokers, producers, consumers };
+}
+
+function leadersIn(world: World): Leaders {
+  const brokers = runningBrokers(world);
+  const leaders = leadersOf(brokers);
+  return new Map(
+    brokers.flatMap(({ identity: { brokerId }, partitions }) =>
+      mapValues(partitions)
+        .filter((replica) => leaders.get(replica.key) === replica)
+        .map((replica) => [replica.key, { brokerId, replica }] as const),
+    ),
+  );
+}
+
+function brokerCounters({ load, disk }: MachineState, nowUs: InstantUs): BrokerSample['counters'] {
+  const { readBusyUs, writeBusyUs, throttledUs, flushWaitUs, readWaitUs } = disk.counters;
+  const produce = load.requests['Produce'];
+  return {
+    networkInUs: cardBusyUs(load.in, nowUs),
+    networkOutUs: cardBusyUs(load.out, nowUs),
+    diskUs: readBusyUs + writeBusyUs - Math.max(0, disk.deviceFreeUs - nowUs),
+    diskWriteWaitUs: throttledUs + flushWaitUs,
+    diskReadWaitUs: readWaitUs,
+    threadsUs: threadsBusyUs(load.threads, nowUs),
+    threadsDiskWaitUs: load.threads.diskWaitUs,
+    produceLocalUs: (produce?.queueUs ?? 0) + (produce?.localUs ?? 0),
+    produceRemoteUs: produce?.remoteUs ?? 0,
+  };
+}
+
+function sampleProducer(
+  world: World,
+  leaders: Leaders,
+  producer: ProducerState,
+): Omit<ProducerSample, 'host' | 'incarnation'> {
+  const { acknowledged, config, net, queues, settings } = producer;
+  const partitions = [...leaders.values()].filter(({ replica }) => replica.topic === config.workload.topic);
+  const inSync = partitions.flatMap(({ replica: { role } }) => (role.kind === 'leader' ? role.committedIsr : []));
+  return {
+    counters: {
+      offered: offeredCount(producer, world.nowUs),
+      acknowledged,
+      ...sendTimesAt(producer, world.nowUs),
+      throttledCount: throttledCountOf(world, net, 'produce'),
+    },
+    leaders: hostsOf(partitions.map(({ brokerId }) => brokerId)),
+    awaitedReplicas: settings.acks === -1 ? hostsOf(inSync) : [],
+    hasBacklog: mapValues(queues).some((batches) => batches.length > 2),
+    isThrottled: isThrottled(net),
+  };
+}
+
+function sampleConsumer(
+  world: World,
+  leaders: Leaders,
+  { config, consumedBefore, net, partitions }: ConsumerState,
+): Omit<ConsumerSample, 'host' | 'incarnation'> {
+  let [consumed, lag] = [consumedBefore, 0];
+  const leaderIds: number[] = [];
+  for (const [key, partition] of mapEntries(partitions)) {
+    const leader = leaders.get(key);
+    consumed += partition.consumed;
+    if (leader === undefined || partition.paused) continue;
+    leaderIds.push(leader.brokerId);
+    lag += Math.max(0, leader.replica.log.highWatermark - (partition.position ?? Infinity));
+  }
+  return {
+    counters: { consumed, throttledCount: throttledCountOf(world, net, 'fetch') },
+    leaders: hostsOf(leaderIds),
+    lag,
+    processingMs: config.processingMs ?? 0,
+    isThrottled: isThrottled(net),
+  };
+}
+
+/** Counts a client's throttled requests on the brokers, because a producer with acks=0 never learns of them. */
+function throttledCountOf(world: World, { config }: NetworkClientState, kind: 'produce' | 'fetch'): number {
+  const clientId = config.configuredClientId ?? config.clientId;
+  return runningBrokers(world).reduce(
+    (sum, { clientQuotas }) => sum + (mapGet(clientQuotas[kind].sensors, clientId)?.throttledCount ?? 0),
+    0,
+  );
+}
+
+function isThrottled({ nodes }: NetworkClientState): boolean {
+  return mapValues(nodes).some(({ throttledUntilUs }) => throttledUntilUs > 0);
+}
+
+function hostsOf(brokerIds: readonly number[]): readonly HostName[] {
+  return [...new Set(brokerIds)].toSorted((a, b) => a - b).map((id) => brokerHost(id));
+}
