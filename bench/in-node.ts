@@ -10,6 +10,7 @@ import { measureScale } from './scale.ts';
 import { measureSearch } from './search.ts';
 import { measureSeek } from './seek.ts';
 import { measureControlPlanes } from './control-planes.ts';
+import { measureHardware } from './hardware.ts';
 
 /**
  * Runs the measurement named on the command line. It prints progress to stdout, and the results as JSON on the last
@@ -25,6 +26,7 @@ const MEASUREMENTS: Readonly<
   'watched-classroom': (print) => [measureWithProjection('classroom', print)],
   'watched-kafka': (print) => [measureWithProjection('kafka', print)],
   'control-planes': measureControlPlanes,
+  hardware: measureHardware,
   search: measureSearch,
   memory: measureMemory,
   clients: measureClients,

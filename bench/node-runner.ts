@@ -15,6 +15,7 @@ export const IN_NODE = [
   'invariants-kafka',
   'watched-kafka',
   'control-planes',
+  'hardware',
   'search',
   'memory',
   'scale',

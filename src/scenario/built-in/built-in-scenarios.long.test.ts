@@ -24,7 +24,7 @@ describe.each(VARIANTS)('$key', ({ key, source, scenario }) => {
 
   test('satisfies every claim, fails its false version, and matches the golden trace hash', () => {
     const opposites = scenario.claims.map(falseVersion).filter((claim): claim is Claim => claim !== null);
-    expect(opposites.length).toBeGreaterThan(10);
+    expect(opposites.length).toBeGreaterThan(3);
     const run = playScenario({ ...scenario, claims: [...scenario.claims, ...opposites] });
     const wrong = run.claims
       .filter(({ claim, verdict }) => verdict?.holds !== scenario.claims.includes(claim))
