@@ -18,7 +18,7 @@ test('a scenario may have comments and trailing commas', () => {
 });
 
 test('a scenario gets a note for a config without effect', () => {
-  const cluster = { ...firstLook.cluster, brokerConfigs: { 'num.io.threads': '2' } };
+  const cluster = { ...firstLook.cluster, brokerConfigs: { 'num.network.threads': '2' } };
   expect(parseImport(JSON.stringify({ ...firstLook, cluster }), { withProducers: false })).toMatchObject({
     notes: [{ type: 'configWarning' }],
   });

@@ -60,6 +60,8 @@ const SUPPORTED_CONFIGS: Readonly<Record<ConfigOwner, readonly string[]>> = {
     'controlled.shutdown.retry.backoff.ms',
     'controller.socket.timeout.ms',
     'request.timeout.ms',
+    'num.io.threads',
+    'queued.max.requests',
     'fetch.max.bytes',
     'replica.lag.time.max.ms',
     'replica.fetch.wait.max.ms',

@@ -141,6 +141,9 @@ function omissionsOf(run: SharedRun, view: View): readonly string[] {
     ...(run.scenario.cluster.crossZoneLatencyMs === undefined
       ? []
       : ['Omitted, because the containers share one network: crossZoneLatencyMs.']),
+    ...(run.scenario.cluster.hardware === undefined
+      ? []
+      : ['Omitted, because the containers use your own machine: hardware.']),
     ...(run.scenario.cluster.network === undefined
       ? []
       : ['Omitted, because the file has its own listeners and ports: network.']),

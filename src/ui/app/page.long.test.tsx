@@ -361,7 +361,7 @@ describe('the page', () => {
       /6000.*the ISR.*from the timing profile.*Kafka: 30000.*Read only at startup/,
     );
     expect(rowOf('log.retention.ms')).toMatch(/600000.*set for all brokers/);
-    expect(rowOf('num.io.threads')).toBe('');
+    expect(rowOf('num.network.threads')).toBe('');
     await press(labelled(/^Change log\.retention\.ms$/));
     await submit(labelled(/^New value of log\.retention\.ms$/), 'soon');
     expect(commands.at(-1)).toEqual({ type: 'alterConfig', broker: 'default', set: { 'log.retention.ms': 'soon' } });

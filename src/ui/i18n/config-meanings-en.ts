@@ -77,6 +77,9 @@ export const configMeaningsEn = {
     'controlled.shutdown.retry.backoff.ms': 'How long a broker waits before it retries a controlled shutdown.',
     'controller.socket.timeout.ms': 'The timeout for requests between the controller and the brokers.',
     'request.timeout.ms': 'How long the broker waits for the response to a request that it sent.',
+    'num.io.threads': 'The number of threads that handle requests. It matters only on machines with limits.',
+    'queued.max.requests':
+      'The number of requests that may wait for a thread. It matters only on machines with limits.',
     'fetch.max.bytes':
       'The maximum size of a response to a consumer’s Fetch request. The first batch is returned even if it is larger.',
     'replica.lag.time.max.ms':

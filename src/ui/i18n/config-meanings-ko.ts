@@ -72,6 +72,8 @@ export const configMeaningsKo: Meanings = {
     'controlled.shutdown.retry.backoff.ms': '다시 요청하기 전에 기다리는 시간입니다.',
     'controller.socket.timeout.ms': '컨트롤러와 브로커가 서로의 응답을 기다리는 시간입니다.',
     'request.timeout.ms': '브로커가 요청하는 쪽일 때 응답을 기다리는 시간입니다.',
+    'num.io.threads': '요청을 처리하는 스레드 수입니다. 성능 한도가 있는 머신에서만 영향이 있습니다.',
+    'queued.max.requests': '스레드를 기다릴 수 있는 요청 수입니다. 성능 한도가 있는 머신에서만 영향이 있습니다.',
     'fetch.max.bytes': '컨슈머의 Fetch 요청 한 번에 주는 최대 크기입니다. 첫 배치는 이보다 커도 줍니다.',
     'replica.lag.time.max.ms': '이 시간 동안 리더를 따라잡지 못한 팔로워는 ISR에서 빠집니다.',
     'replica.fetch.wait.max.ms': '새 레코드가 없을 때 리더가 팔로워의 Fetch 요청에 대한 응답을 미루는 최대 시간입니다.',

@@ -68,7 +68,7 @@ describe.each(['en', 'ko'] as const)('config descriptions in %s', (language) => 
   });
 
   test('marks unsupported and unknown configs, and names the topic config for a broker default', () => {
-    expect(describeConfig(row('broker', 'num.io.threads', false), DICTIONARIES[language])).toBe(strings.idle);
+    expect(describeConfig(row('broker', 'num.network.threads', false), DICTIONARIES[language])).toBe(strings.idle);
     expect(describeConfig(row('broker', 'no.such', false, 'UNKNOWN'), DICTIONARIES[language])).toBe(strings.unknown);
     expect(describeConfig(row('broker', 'log.retention.hours'), DICTIONARIES[language])).toContain('retention.ms');
   });
