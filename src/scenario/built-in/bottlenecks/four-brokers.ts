@@ -164,7 +164,7 @@ export const failover: Scenario = bottleneckScenario({
     {
       commands: [{ type: 'killProcess', machine: 'b1' }],
       caption: {
-        en: 'Broker 1 is killed. Broker 2 is next in the replica lists of all three partitions that it leads.',
+        en: 'Broker 1 is killed. Broker 2 is next in the replica lists of all three partitions whose leader it was.',
         ko: '브로커 1이 강제 종료됩니다. 브로커 1이 리더인 파티션 3개 모두 복제본 목록의 다음 순서는 브로커 2입니다.',
       },
       awaits: { event: 'LeaderElected topic=orders leader=2' },
@@ -172,7 +172,7 @@ export const failover: Scenario = bottleneckScenario({
       bottleneck: 'networkOut',
       machines: ['b2'],
       finding: {
-        en: 'Broker 2’s outgoing network is the bottleneck, because it now leads six of the twelve partitions.',
+        en: 'Broker 2’s outgoing network is the bottleneck, because it is now the leader of six of the twelve partitions.',
         ko: '브로커 2가 파티션 12개 중 6개의 리더가 되어, 그 송신 네트워크가 병목이 됩니다.',
       },
     },

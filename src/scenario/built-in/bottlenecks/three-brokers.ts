@@ -102,7 +102,7 @@ export const moreLeaders: Scenario = bottleneckScenario({
       throughput: 'higher',
       bottleneck: 'none',
       finding: {
-        en: 'There is no bottleneck. Each broker leads one partition, and all 60 records per second are acknowledged.',
+        en: 'There is no bottleneck. Each broker is the leader of one partition, and all 60 records per second are acknowledged.',
         ko: '병목이 없습니다. 브로커마다 파티션 하나의 리더를 맡아, 초당 레코드 60개가 모두 ack를 받습니다.',
       },
     },
