@@ -87,7 +87,12 @@ const ONE_BATCH = { 'linger.ms': '100' };
 function overwriteTail(run: RegressionScript, configs: Readonly<Record<string, string>>): void {
   const { leader, followers } = partitionOf(run);
   const producers = run.player.world.scenario.cluster.producers.map(({ name }) => name);
-  loseTailInSameEpoch(run, () => run.each('pauseProcess', ...producers));
+  loseTailInSameEpoch(run, () => {
+    run.each('pauseProcess', ...producers);
+    // The links stay up until the leader has heard from the controller. A fetch in that time would truncate the follower.
+    for (const clientId of followers)
+      run.issue({ type: 'injectFault', api: 'Fetch', action: 'dropRequest', clientId, topic: 'orders' });
+  });
   run.until(() => findTopic(brokerOn(run, leader).metadata, 'orders') !== null);
   run.links('cutLink', leader, ...followers);
   const workload = { ...ORDERS, recordsPerSecond: 1000, recordCount: 30, keyCount: 0, valueBytes: 100 };
