@@ -219,7 +219,8 @@ export class Gateway {
     const [from, to] = [runnerOf(world, client), this.brokerOf(brokerId)];
     if (from === undefined || to?.state.process.status !== 'running' || isCut(from, to)) return false;
     const socket = mapGet(from.state.sockets, String(mapGet(from.state.connections, String(id))));
-    return socket?.status === 'open' && socket.lastArrivalUs < world.nowUs;
+    if (socket?.status !== 'open' || (socket.buffers?.outgoing.length ?? 0) > 0) return false;
+    return socket.lastArrivalUs < world.nowUs;
   }
 
   private brokerOf(brokerId: number): Runner | undefined {
