@@ -11,8 +11,8 @@ import { pick, type Prng } from './prng.ts';
 
 /** The topic that receives bursts of large records. They would not fit in the stable topic's small segments. */
 const BULK_TOPIC = 'uploads';
-const BULK_PRODUCERS = ['uploader-1', 'uploader-2'];
-const BULK_READER = 'downloader';
+export const BULK_PRODUCERS = ['uploader-1', 'uploader-2'];
+export const BULK_READER = 'downloader';
 /** The smallest machines can replicate this many bursts well within the time that healing allows. */
 const MAX_BURSTS = 4;
 

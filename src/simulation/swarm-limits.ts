@@ -2,11 +2,13 @@ import type { Hardware } from '../engine/kernel/hardware.ts';
 import type { Scenario } from '../engine/world/scenario.ts';
 import { withBulkClients } from './bulk-load.ts';
 import { createPrng, oneIn, pick, type Prng } from './prng.ts';
+import { withSharedClientIds } from './quota-faults.ts';
 import type { SwarmSettings } from './swarm-settings.ts';
 
-/** What makes a seed's brokers slow. Every limit leaves room for the steady clients, so only a burst overloads them. */
+/** What slows a seed's brokers and clients. Every limit leaves room for the steady clients, so only a burst overloads them. */
 export interface SwarmLimits {
   readonly hardware: Hardware | null;
+  readonly hasQuotas: boolean;
   readonly flushesEveryRecord: boolean;
 }
 
@@ -15,7 +17,8 @@ export function swarmLimitsOf(seed: number, { needsHardware }: { readonly needsH
   const prng = createPrng(seed, 'swarm-limits');
   const hasHardware = oneIn(prng, 4) || needsHardware;
   const flushesEveryRecord = oneIn(prng, 8);
-  return { flushesEveryRecord, hardware: hasHardware ? drawHardware(prng) : null };
+  const hasQuotas = oneIn(createPrng(seed, 'swarm-quotas'), hasHardware ? 2 : 8);
+  return { flushesEveryRecord, hasQuotas, hardware: hasHardware ? drawHardware(prng) : null };
 }
 
 /** Draws each limit independently, and at least one. */
@@ -35,17 +38,22 @@ function drawHardware(prng: Prng): Hardware {
   return drawn.length === 0 ? all : Object.fromEntries(drawn);
 }
 
-/** Adds the limits to a seed's cluster and, with hardware, the clients that can overload it. */
+/** Adds the limits to a seed's cluster and, with hardware or quotas, the clients that can overload it. */
 export function withLimits(scenario: Scenario, settings: SwarmSettings, limits: SwarmLimits): Scenario {
-  const { hardware, flushesEveryRecord } = limits;
+  const { hardware, hasQuotas, flushesEveryRecord } = limits;
   const prng = createPrng(scenario.seed, 'swarm-limit-configs');
   const brokerConfigs = {
     ...scenario.cluster.brokerConfigs,
     ...(flushesEveryRecord ? { 'log.flush.interval.messages': '1' } : {}),
     ...(hardware === null ? {} : loadedBrokerConfigs(prng, settings)),
   };
-  const cluster = { ...scenario.cluster, brokerConfigs };
-  return { ...scenario, cluster: hardware === null ? cluster : withBulkClients({ ...cluster, hardware }, prng) };
+  const limited = { ...scenario.cluster, brokerConfigs, ...(hardware === null ? {} : { hardware }) };
+  const loaded = hasBursts(limits) ? withBulkClients(limited, prng) : limited;
+  return { ...scenario, cluster: hasQuotas ? withSharedClientIds(loaded, prng) : loaded };
+}
+
+export function hasBursts({ hardware, hasQuotas }: SwarmLimits): boolean {
+  return hardware !== null || hasQuotas;
 }
 
 function loadedBrokerConfigs(prng: Prng, { isCompacted, faults }: SwarmSettings): Record<string, string> {

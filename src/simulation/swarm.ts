@@ -27,7 +27,8 @@ import { recoverWithoutRepair } from './swarm-recovery.ts';
 import { overfullQueues } from './bounded-queues.ts';
 import { bulkReaderFault, burst } from './bulk-load.ts';
 import type { FaultSource } from './faults.ts';
-import { swarmLimitsOf, withLimits } from './swarm-limits.ts';
+import { quotaChange } from './quota-faults.ts';
+import { hasBursts, swarmLimitsOf, withLimits, type SwarmLimits } from './swarm-limits.ts';
 import { errorMessage } from '../engine/kernel/error-message.ts';
 
 /** A run in which the engine misbehaved. */
@@ -92,7 +93,7 @@ export function playSwarmSeed(
   const copiesOffsets = settings.isTransactional && settings.copiesOffsets;
   const limits = swarmLimitsOf(seed, { needsHardware });
   const scenario = withLimits(swarmScenario(seed, settings), settings, limits);
-  const injectFaults = limits.hardware === null ? randomFaults(seed, settings) : faultsUnderLoad(seed, settings);
+  const injectFaults = hasBursts(limits) ? faultsUnderLoad(seed, settings, limits) : randomFaults(seed, settings);
   return playAndHeal(scenario, injectFaults, {
     isSurvivable: settings.isSurvivable,
     copiesOffsets,
@@ -117,14 +118,16 @@ export function randomFaults(
     });
 }
 
-/** Returns the function that starts a burst and then injects a seed's faults, a third of which add to the load. */
-function faultsUnderLoad(seed: number, settings: SwarmSettings): (host: ScheduleHost) => void {
+/** Returns the function that starts a burst and then injects a seed's faults, a third of which change the load or a quota. */
+function faultsUnderLoad(seed: number, settings: SwarmSettings, { hasQuotas }: SwarmLimits): (host: ScheduleHost) => void {
   const prng = createPrng(seed, 'swarm-load');
   const length = Math.ceil(settings.faults.length / 2);
-  const loadSources = Array.from({ length }, () => pick(prng, [burst, burst, bulkReaderFault]));
+  const quotaSources = hasQuotas ? [quotaChange, quotaChange, quotaChange] : [];
+  const loadSources = Array.from({ length }, () => pick(prng, [burst, burst, bulkReaderFault, ...quotaSources]));
   return (host) => {
     const { world } = host.player;
-    for (const command of burst({ world, prng }).commands) issueCommand(world, command);
+    for (const source of [...quotaSources, burst])
+      for (const command of source({ world, prng }).commands) issueCommand(world, command);
     randomFaults(seed, settings, loadSources)(host);
   };
 }

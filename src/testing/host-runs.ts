@@ -12,6 +12,7 @@ import { SWARM_SOURCES } from '../simulation/swarm-faults.ts';
 import { swarmScenario, swarmSettingsOf } from '../simulation/swarm-scenario.ts';
 import { SWARM_FAULTS } from '../simulation/swarm-settings.ts';
 import { burst } from '../simulation/bulk-load.ts';
+import { quotaChange } from '../simulation/quota-faults.ts';
 import { withLimits, type SwarmLimits } from '../simulation/swarm-limits.ts';
 import { worldDigest } from './world-digest.ts';
 import { createPrng } from '../simulation/prng.ts';
@@ -55,6 +56,7 @@ const FAULTS_FROM_US = 12_000_000;
 const FAULTS_PER_RUN = 6;
 const SMALL_MACHINES: SwarmLimits = {
   flushesEveryRecord: true,
+  hasQuotas: true,
   hardware: {
     networkBytesPerSecond: 100_000,
     diskBytesPerSecond: 200_000,
@@ -69,8 +71,8 @@ const SMALL_MACHINES: SwarmLimits = {
 
 /**
  * Generates a run by playing it once in this thread to pick valid commands. Its first fault is a power cut, and the
- * others take turns among the swarm's kinds. Each fault ends when the next one begins. With hardware, a burst
- * of records accompanies each of the first faults.
+ * others take turns among the swarm's kinds. Each fault ends when the next one begins. With hardware, each
+ * also changes a quota, and the first ones start a burst of records.
  */
 export function hostRunOf(seed: number): HostRun {
   const timing = seed === 11 || seed === 12 ? 'kafka' : 'classroom';
@@ -87,7 +89,8 @@ export function hostRunOf(seed: number): HostRun {
   for (let round = 0; round < FAULTS_PER_RUN; round++) {
     runUntil(world, FAULTS_FROM_US + round * roundUs + prng.below(roundUs));
     for (const command of undo) issueCommand(world, command);
-    if (hasHardware) for (const command of burst({ world, prng }).commands) issueCommand(world, command);
+    for (const source of hasHardware ? [quotaChange, burst] : [])
+      for (const command of source({ world, prng }).commands) issueCommand(world, command);
     const turn = (Math.ceil(seed / 2) * (FAULTS_PER_RUN - 1) + round) % SWARM_FAULTS.length;
     const partition = clusterImage(world).partitions.find(({ topic }) => topic === STABLE_TOPIC);
     const source = SWARM_SOURCES[round === 0 ? 'power' : (SWARM_FAULTS[turn] ?? 'kill')];
