@@ -26,7 +26,8 @@ export function quotaChange({ world, prng }: Pick<Aim, 'world' | 'prng'>): Fault
   const clients = world.topology.hosts.filter((_, rank) => world.topology.roles[rank]?.includes('client') === true);
   const clientId = pick(prng, oneIn(prng, 2) ? bulkIds : clients);
   const isBulk = bulkIds.includes(clientId);
-  const rateOf = (rates: readonly number[]): number | null => (oneIn(prng, 5) ? null : pick(prng, isBulk ? BULK_RATES : rates));
+  const rateOf = (rates: readonly number[]): number | null =>
+    oneIn(prng, 5) ? null : pick(prng, isBulk ? BULK_RATES : rates);
   const rates = { producerByteRate: rateOf(STEADY_PRODUCER_RATES), consumerByteRate: rateOf(STEADY_CONSUMER_RATES) };
   const removal = { type: 'alterClientQuotas', clientId, producerByteRate: null, consumerByteRate: null } as const;
   return { commands: [{ ...removal, ...rates }], undo: oneIn(prng, 2) ? [removal] : [] };

@@ -119,7 +119,11 @@ export function randomFaults(
 }
 
 /** Returns the function that starts a burst and then injects a seed's faults, a third of which change the load or a quota. */
-function faultsUnderLoad(seed: number, settings: SwarmSettings, { hasQuotas }: SwarmLimits): (host: ScheduleHost) => void {
+function faultsUnderLoad(
+  seed: number,
+  settings: SwarmSettings,
+  { hasQuotas }: SwarmLimits,
+): (host: ScheduleHost) => void {
   const prng = createPrng(seed, 'swarm-load');
   const length = Math.ceil(settings.faults.length / 2);
   const quotaSources = hasQuotas ? [quotaChange, quotaChange, quotaChange] : [];

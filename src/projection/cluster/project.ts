@@ -14,6 +14,7 @@ import { externalsOf } from '../clients/project-externals.ts';
 import { groupsOf } from '../groups/project-groups.ts';
 import { linksOf } from '../links.ts';
 import { lossesOf } from '../losses.ts';
+import { meteredClientsOf } from '../metered-clients.ts';
 import { messagesOf } from '../messages.ts';
 import { effectiveMinIsr, minIsrOf } from '../min-isr.ts';
 import { memoize } from '../memoize.ts';
@@ -204,6 +205,7 @@ function brokerOf(runner: Runner, partitions: readonly PartitionView[], codecs: 
   const source = { cache: disk.cache, device: disk.device, codecs };
   const replicas: readonly ReplicaView[] =
     broker === null ? replicasOfFiles(source, logDirs, partitions) : replicasOfRunning(broker, source, partitions);
+  const meteredClients = broker === null ? [] : meteredClientsOf(broker);
   const view: BrokerView = {
     host: spec.host,
     brokerId: program.brokerId,
@@ -217,6 +219,7 @@ function brokerOf(runner: Runner, partitions: readonly PartitionView[], codecs: 
     disk: diskOf(disk),
     logDirs: logDirs.map((dir) => dir.path),
     offlineLogDirs: broker === null ? [] : broker.logDirs.offline.map((dir) => dir.path),
+    ...(meteredClients.length === 0 ? {} : { meteredClients }),
     replicas,
   };
   return [view];

@@ -1,4 +1,5 @@
 import type { TraceRecord } from '../../engine/machine/contract.ts';
+import { quotaMetricId } from './jmx.ts';
 import { count, countsOf, type Tally } from './tally.ts';
 import { isUnexpected } from '../unexpected-errors.ts';
 
@@ -16,6 +17,10 @@ export function countTrace(tally: Tally, { host, event }: TraceRecord): void {
       return add('isrExpands');
     case 'RequestRefused':
       return isUnexpected(event) ? add(`failed.${event.api}`) : undefined;
+    case 'ClientThrottled':
+      if (event.kind === 'produce') add('throttleMs.Produce', event.throttleTimeMs);
+      add(quotaMetricId('throttled', event.kind, event.clientId));
+      return add(quotaMetricId('throttleMs', event.kind, event.clientId), event.throttleTimeMs);
     case 'OffsetsCommitted':
       return add('offsetsCommitted', event.offsets.length);
     case 'GroupAssigned':

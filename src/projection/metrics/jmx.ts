@@ -1,5 +1,6 @@
 import { joinedNames } from './joined-names.ts';
 import { TIMED_REQUESTS } from './request-times.ts';
+import type { QuotaKind } from '../../engine/metadata/client-quotas.ts';
 import type { Release } from '../../engine/kernel/release.ts';
 import { API_VERSIONS } from '../../engine/protocol/generated/apis.ts';
 import type { ClusterMode } from '../../engine/world/scenario.ts';
@@ -238,6 +239,30 @@ export function partitionMetrics(partition: string): readonly Metric[] {
     unit: 'count',
     from: gauge,
   }));
+}
+
+const QUOTA_TYPES: Readonly<Record<QuotaKind, string>> = { produce: 'Produce', fetch: 'Fetch' };
+
+/** Returns the id of a broker's metric or counter for one client id, such as `byte-rate.Produce producer-1`. */
+export function quotaMetricId(name: string, kind: QuotaKind, clientId: string): string {
+  return `${name}.${QUOTA_TYPES[kind]} ${clientId}`;
+}
+
+/** Returns a broker's metrics for one client id. As in Kafka, the throttle time is the average of the throttled requests. */
+export function quotaMetrics(kind: QuotaKind, clientId: string): readonly Metric[] {
+  const idOf = (name: string): string => quotaMetricId(name, kind, clientId);
+  const metric = (attribute: string, unit: MetricUnit, from: MetricSource): Metric => ({
+    id: idOf(attribute),
+    owner: 'broker',
+    mbean: `kafka.server:type=${QUOTA_TYPES[kind]},client-id=${clientId}`,
+    attribute,
+    unit,
+    from,
+  });
+  return [
+    metric('byte-rate', 'bytesPerSecond', gauge),
+    metric('throttle-time', 'ms', average(idOf('throttleMs'), idOf('throttled'))),
+  ];
 }
 
 /** Returns the series name of a machine's metric. */

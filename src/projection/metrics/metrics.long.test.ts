@@ -5,11 +5,11 @@ import { firstLook } from '../../scenario/built-in/first-look.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { countTrace } from './count-traces.ts';
 import { MAX_SAMPLES, addSample, newHistory, packHistory } from './history.ts';
-import { METRICS, offsetSeries, partitionMetrics, positionSeries, seriesOf } from './jmx.ts';
+import { METRICS, offsetSeries, partitionMetrics, positionSeries, quotaMetrics, seriesOf } from './jmx.ts';
 import { metricsSince } from './metrics-since.ts';
 import { applyMetrics, type MetricsView } from './metrics-view.ts';
 import { newMetricsRecorder, SAMPLE_US, type MetricsRecorder, WINDOW_US } from './recorder.ts';
-import type { Tally } from './tally.ts';
+import { advanceWindow, countsOf, notePeak, windowPeak, type Tally } from './tally.ts';
 import type { ClusterSpec } from '../../engine/world/scenario.ts';
 import { timeOf } from '../../testing/scenes.ts';
 
@@ -69,7 +69,12 @@ describe('metrics', () => {
       const names = new Set(
         readFileSync(new URL(`../../testing/${folder}/metrics/names.txt`, import.meta.url), 'utf8').split('\n'),
       );
-      const all = [...Object.values(METRICS[mode]).flat(), ...partitionMetrics('orders-0')];
+      const all = [
+        ...Object.values(METRICS[mode]).flat(),
+        ...partitionMetrics('orders-0'),
+        ...quotaMetrics('produce', 'producer-1'),
+        ...quotaMetrics('fetch', 'consumer-1'),
+      ];
       const unknown = all
         .map(({ mbean, owner, attribute }) => `${mbean.replace('{client}', `${owner}-1`)} ${attribute}`)
         .filter((name) => !names.has(name));
@@ -183,6 +188,18 @@ describe('metrics', () => {
       recordCount: 7,
     } as const;
     expect(counted([retried, { ...retried, recordCount: 2 }], 'retries')).toBe(9);
+  });
+
+  test('forgets a maximum once it has left the window', () => {
+    const tally: Tally = new Map();
+    const counts = countsOf(tally, 'p');
+    const maxima = [9, 5, 0, 0, 0, 0, 0, 0, 0, 0].map((value, sample) => {
+      notePeak(counts, 'peak', value);
+      const max = windowPeak(counts, 'peak', sample);
+      advanceWindow(tally, sample);
+      return max;
+    });
+    expect(maxima).toEqual([9, 9, 9, 9, 9, 9, 9, 9, 5, 0]);
   });
 
   test('rebuilds the retained samples from deltas', () => {

@@ -10,7 +10,19 @@ import type { World } from '../../engine/world/world-state.ts';
 import { lagOf } from '../clients/project-machines.ts';
 import { groupsOf } from '../groups/project-groups.ts';
 import { leadersOf, runningBrokers } from '../leaders.ts';
-import { committedSeries, lagSeries, leadSeries, offsetSeries, positionSeries, seriesOf } from './jmx.ts';
+import {
+  committedSeries,
+  lagSeries,
+  leadSeries,
+  offsetSeries,
+  positionSeries,
+  quotaMetricId,
+  seriesOf,
+} from './jmx.ts';
+import { quotaUsages } from '../../engine/broker/quotas/client-throttling.ts';
+import type { EpochMs } from '../../engine/kernel/units.ts';
+import { QUOTA_KINDS } from '../../engine/metadata/client-quotas.ts';
+import { dateAt } from '../clock.ts';
 import { brokerInProcess, consumerInProcess, producerInProcess } from '../../engine/machine/process-kinds.ts';
 import type { KRaftServerState } from '../../engine/process/kraft/kraft-state.ts';
 import { partitionsWhere } from '../../engine/control-plane/kraft/image/metadata-image.ts';
@@ -39,6 +51,7 @@ export function readGauges(world: World, write: Write): void {
     if (broker !== null) {
       readBroker(broker, own);
       own('RequestQueueSize', state.load.threads.queue.length);
+      readQuotaRates(broker, Math.floor(dateAt(world, world.nowUs)), own);
     }
     if (process?.kind === 'kafka') readZooKeeperController(process.state, own);
     else if (process?.kind === 'kraft') readKRaftServer(process.state, own);
@@ -103,6 +116,12 @@ function readBroker(broker: BrokerState, own: Write): void {
   readGroups(mapValues(broker.groupCoordinator.groups), own);
   own('PurgatorySize.Produce', broker.delayedProduce.operations.length);
   own('PurgatorySize.Fetch', broker.delayedFetch.operations.length);
+}
+
+function readQuotaRates(broker: BrokerState, nowMs: EpochMs, own: Write): void {
+  for (const kind of QUOTA_KINDS)
+    for (const { clientId, bytesPerSecond } of quotaUsages(broker, kind, nowMs))
+      own(quotaMetricId('byte-rate', kind, clientId), bytesPerSecond);
 }
 
 const COUNTED_STATES: readonly GroupState[] = ['PreparingRebalance', 'CompletingRebalance', 'Stable', 'Empty'];

@@ -2,9 +2,10 @@ import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { countPacket, newPendingRequests, trackPause } from './count-packets.ts';
 import { countTotals, type Readings } from './count-totals.ts';
+import { meteredClientsOf } from '../metered-clients.ts';
 import { countTrace } from './count-traces.ts';
 import { addSample, newHistory, sampleCount, type MetricsHistory } from './history.ts';
-import { METRICS, seriesOf, type Metric, type MetricOwner } from './jmx.ts';
+import { METRICS, quotaMetrics, seriesOf, type Metric, type MetricOwner } from './jmx.ts';
 import { readGauges, type Write } from './read-gauges.ts';
 import {
   countsOf,
@@ -15,7 +16,7 @@ import {
   type Counts,
   type Tally,
 } from './tally.ts';
-import { type ProcessState, consumerInProcess } from '../../engine/machine/process-kinds.ts';
+import { type ProcessState, brokerInProcess, consumerInProcess } from '../../engine/machine/process-kinds.ts';
 
 /** The simulated time between samples. */
 export const SAMPLE_US = 500_000;
@@ -71,11 +72,16 @@ function writeCounted(
   for (const { environment, state } of world.runners) {
     const { host } = environment.spec;
     const counts = countsOf(tally, host);
-    for (const owner of ownersOf(state.process.state))
-      for (const metric of METRICS[world.scenario.cluster.mode][owner]) {
+    const writeAll = (metrics: readonly Metric[]): void => {
+      for (const metric of metrics) {
         const value = countedValue(counts, metric, sample);
         if (value !== null) write(seriesOf(host, metric.id), value);
       }
+    };
+    for (const owner of ownersOf(state.process.state)) writeAll(METRICS[world.scenario.cluster.mode][owner]);
+    const broker = brokerInProcess(state.process.state);
+    if (broker !== null)
+      for (const { kind, clientId } of meteredClientsOf(broker)) writeAll(quotaMetrics(kind, clientId));
   }
 }
 
@@ -105,7 +111,7 @@ function countedValue(counts: Counts, { from }: Metric, sample: number): number 
       return windowIncrease(counts, from.counter, sample) === 0 ? null : windowPeak(counts, from.peak, sample);
     case 'average': {
       const times = windowIncrease(counts, from.counter, sample);
-      return times === 0 ? null : windowIncrease(counts, from.sum, sample) / times;
+      return times <= 0 ? null : windowIncrease(counts, from.sum, sample) / times;
     }
   }
 }

@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import type { TraceRecord } from '../../engine/machine/contract.ts';
+import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import type { Scenario } from '../../engine/world/scenario.ts';
 import { loadedScenario, type LoadedCluster } from '../../testing/loaded-cluster.ts';
 import { BackfillRecorder } from './backfill-recorder.ts';
@@ -118,5 +120,64 @@ describe('without hardware', () => {
     ]);
     expect(at('b1', 'TotalTimeMs.Produce')).toBe(0);
     expect(at('p', 'request-latency-avg')).toBeGreaterThan(100);
+  });
+});
+
+describe.each([{}, { hardware: { networkBytesPerSecond: 10_000_000 } }])('a quota with %j', (hardware) => {
+  const QUOTA = 20_000;
+
+  /** Plays a producer that offers five times the quota, and returns the finite samples of a metric and the throttle times. */
+  function throttled(rates: object, acks: string) {
+    const producer = { recordsPerSecond: 25, valueBytes: 4000, configs: { acks, 'client.id': 'shop' } };
+    const scenario: Scenario = {
+      ...loadedScenario({ ...hardware, assignment: [[1, 2]], producer, cluster: READER }),
+      commands: [{ atMs: 5000, command: { type: 'alterClientQuotas', ...rates } }],
+    };
+    const untilMs = 22_000;
+    const history = record(scenario, { untilMs }).whole();
+    const timesMs: number[] = [];
+    const onTrace = ({ event }: TraceRecord): void => {
+      if (event.type === 'ClientThrottled') timesMs.push(event.throttleTimeMs);
+    };
+    playUntil(newPlayer(scenario, { onTrace, unchecked: true }), untilMs);
+    const samples = (host: string, id: string): number[] =>
+      valuesOf(history, seriesOf(host, id), { from: 0, to: history.timesUs.length }).filter(Number.isFinite);
+    return {
+      samples,
+      peak: (host: string, id: string) => Math.max(...samples(host, id)),
+      longestMs: Math.max(...timesMs),
+    };
+  }
+
+  test('shows as the throttle time of the producer and of the broker, but not in the total time', () => {
+    const { samples, peak, longestMs } = throttled({ producerByteRate: QUOTA }, '1');
+    expect(peak('p', 'produce-throttle-time-max')).toBe(longestMs);
+    for (const [host, id] of [
+      ['p', 'produce-throttle-time-avg'],
+      ['b1', 'ThrottleTimeMs.Produce'],
+      ['b1', 'throttle-time.Produce shop'],
+    ] as const) {
+      expect(peak(host, id), id).toBeGreaterThan(100);
+      expect(peak(host, id), id).toBeLessThanOrEqual(longestMs + 0.001);
+    }
+    expect(peak('b1', 'TotalTimeMs.Produce')).toBeLessThan(1);
+    expect(peak('b1', 'byte-rate.Produce shop') / QUOTA).toBeCloseTo(1.2, 0);
+    expect([peak('c', 'fetch-throttle-time-max'), samples('b1', 'byte-rate.Fetch c')]).toEqual([0, []]);
+  });
+
+  test('shows only on the broker with acks=0', () => {
+    const { peak } = throttled({ producerByteRate: QUOTA }, '0');
+    expect(peak('b1', 'ThrottleTimeMs.Produce')).toBeGreaterThan(100);
+    expect(peak('p', 'produce-throttle-time-max')).toBe(0);
+  });
+
+  test('shows for a consumer, and not for a follower', () => {
+    const { peak, longestMs } = throttled({ consumerByteRate: QUOTA }, '1');
+    expect(peak('c', 'fetch-throttle-time-max')).toBe(longestMs);
+    expect(peak('c', 'fetch-throttle-time-avg')).toBeGreaterThan(0);
+    expect(peak('b1', 'ThrottleTimeMs.FetchConsumer')).toBeGreaterThan(0);
+    expect(peak('b1', 'throttle-time.Fetch c')).toBeGreaterThan(0);
+    expect(peak('b1', 'byte-rate.Fetch c') / QUOTA).toBeCloseTo(1, 0);
+    expect(peak('b1', 'ThrottleTimeMs.FetchFollower')).toBe(0);
   });
 });

@@ -13,7 +13,8 @@ function play(seed: number): SeedResult {
   return {
     labels: [
       `mode ${mode}`,
-      ...(hardware === undefined ? [] : ['with hardware']), ...(hasQuotas ? ['with quotas'] : []),
+      ...(hardware === undefined ? [] : ['with hardware']),
+      ...(hasQuotas ? ['with quotas'] : []),
       ...exemptions.map((name) => `exemption ${name}`),
     ],
     failure: failure && { kind: `${failure.check}: ${kindOfDetail(failure.detail)}`, detail: failure.detail },

@@ -40,6 +40,8 @@ const MEANINGS: Readonly<Record<string, string>> = {
   'ThrottleTimeMs.FetchFollower': 'always 0: client quotas do not apply to followers',
   RequestQueueSize: 'requests waiting for a request thread; at most queued.max.requests',
   RequestHandlerAvgIdlePercent: 'share of the time that the request threads are idle, from 0 to 1',
+  'byte-rate': 'this client.id’s traffic on each broker, as its quota measures it; only while the cluster has quotas',
+  'throttle-time': 'average delay of this client.id’s throttled requests',
   'PurgatorySize.Produce': 'acks=all requests waiting for the ISR',
   'PurgatorySize.Fetch': 'Fetch requests waiting for records',
   UnderReplicatedPartitions: 'partitions on this leader with a replica out of the ISR; the first metric to alert on',

@@ -34,6 +34,8 @@ export const metricsKo: PanelStrings['metrics'] = {
     'ThrottleTimeMs.FetchFollower': '항상 0. 클라이언트 할당량은 팔로워에 적용되지 않습니다',
     RequestQueueSize: '요청 처리 스레드를 기다리는 요청. 최대 queued.max.requests개',
     RequestHandlerAvgIdlePercent: '요청 처리 스레드가 쉬는 시간의 비율(0~1)',
+    'byte-rate': '브로커가 할당량과 비교하는 이 client.id의 트래픽. 클러스터에 할당량이 있을 때만 측정합니다',
+    'throttle-time': '이 client.id의 요청이 스로틀링된 평균 시간',
     'PurgatorySize.Produce': 'ISR을 기다리는 acks=all 요청',
     'PurgatorySize.Fetch': '레코드를 기다리는 Fetch 요청',
     UnderReplicatedPartitions: '이 브로커가 리더인 복제 부족 파티션. 가장 먼저 경보를 걸 지표',

@@ -230,6 +230,19 @@ test('a consumer’s chart is labelled with that consumer’s own number', async
   expect([page.body.includes('C2'), page.body.includes('C1')]).toEqual([true, false]);
 });
 
+test('a broker’s metrics include those of each client id once there is a quota', async () => {
+  page = new InspectorPage('default', 'kraft');
+  await show(null, 'metrics');
+  expect(page.body).not.toContain('kafka.server:type=Produce');
+  await page.play(8000, { type: 'alterClientQuotas', producerByteRate: 1000 });
+  await page.click('kafka.server:type=Produce');
+  expect(page.texts('.metric b').slice(-2)).toEqual([
+    'byte-rate,client-id=producer-1',
+    'throttle-time,client-id=producer-1',
+  ]);
+  expect(page.body).toContain('average delay of this client.id’s throttled requests');
+});
+
 test('the expanded flow keeps its subject while a message is inspected, and leads back to the stage', async () => {
   page = new InspectorPage('group', 'kraft', <Page />);
   await show(machine('b2'), 'flow');

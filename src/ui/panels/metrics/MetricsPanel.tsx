@@ -1,5 +1,12 @@
 import { useMemo, useState } from 'react';
-import { METRICS, partitionMetrics, seriesOf, type Metric, type MetricOwner } from '../../../projection/metrics/jmx.ts';
+import {
+  METRICS,
+  partitionMetrics,
+  quotaMetrics,
+  seriesOf,
+  type Metric,
+  type MetricOwner,
+} from '../../../projection/metrics/jmx.ts';
 import { focusKey } from '../../../app/store/selectors.ts';
 import { usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { usePaletteHandle } from '../../context/palette-handles.ts';
@@ -11,6 +18,7 @@ import { consumerName, peerStyleOf, shortName } from './line-styles.ts';
 import { groupMetrics } from './metric-groups.ts';
 import { offsetLines, offsetSeriesNames, useReaders } from './offset-lines.ts';
 import type { Selected } from '../../../scenario/links/view-state.ts';
+import type { MeteredClient } from '../../../projection/metered-clients.ts';
 import type { View } from '../../../projection/view.ts';
 import { RadioSwitch } from '../../components/RadioSwitch.tsx';
 import { hostsOf, partitionsOf } from '../../subject/subjects.ts';
@@ -119,14 +127,19 @@ function MetricGroups({ owner, hosts }: { readonly owner: MetricOwner; readonly 
   const strings = usePanelStrings();
   const focus = usePlayground(focusKey);
   const mode = usePlayground(({ view }) => view.run.mode);
+  const metered = useDerived(({ view }) => (owner === 'broker' ? meteredClientsOn(view, hosts) : []));
   const [closed, setClosed] = useState<readonly string[]>([]);
   const groups = useMemo(
     () =>
       groupMetrics(
-        [...METRICS[mode][owner], ...(owner === 'consumer' && focus !== null ? partitionMetrics(focus) : [])],
+        [
+          ...METRICS[mode][owner],
+          ...(owner === 'consumer' && focus !== null ? partitionMetrics(focus) : []),
+          ...metered.flatMap(({ kind, clientId }) => quotaMetrics(kind, clientId)),
+        ],
         strings.metrics.keyMetrics,
       ),
-    [mode, owner, focus, strings],
+    [mode, owner, focus, metered, strings],
   );
   const first = groups[0]?.name;
   const isOpen = (name: string): boolean => (name === first) !== closed.includes(name);
@@ -163,6 +176,20 @@ function MetricGroups({ owner, hosts }: { readonly owner: MetricOwner; readonly 
   ));
 }
 
+/** Returns the client ids that any of these brokers has metrics for, each once. */
+function meteredClientsOn({ brokers }: View, hosts: readonly string[]): readonly MeteredClient[] {
+  const all = brokers.flatMap(({ host, meteredClients = [] }) => (hosts.includes(host) ? meteredClients : []));
+  return [...new Map(all.map((one) => [`${one.kind} ${one.clientId}`, one])).values()];
+}
+
+/** Returns a chart's title. A broker's metric for a client is named after that client too. */
+function titleOf({ mbean, attribute, owner }: Metric): string {
+  const clientTag = owner === 'broker' ? /,client-id=.*/.exec(mbean)?.[0] : undefined;
+  return clientTag === undefined
+    ? (/name=(.*?)(?:,clientId=.*)?$/.exec(mbean)?.[1] ?? attribute)
+    : attribute + clientTag;
+}
+
 interface MetricChartProps {
   readonly metric: Metric;
   readonly hosts: readonly string[];
@@ -172,7 +199,7 @@ interface MetricChartProps {
 }
 
 export function MetricChart({ metric, hosts, strings, timesUs, series }: MetricChartProps) {
-  const name = /name=(.*?)(?:,clientId=.*)?$/.exec(metric.mbean)?.[1] ?? metric.attribute;
+  const name = titleOf(metric);
   const consumers = useDerived(({ view }) => view.consumers.map(({ host }) => host));
   const lines = useMemo(
     () =>
