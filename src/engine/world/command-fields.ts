@@ -80,6 +80,10 @@ const WORKLOAD_OPTIONS = {
   ),
   maxValueBytes: described(optional(VALUE_BYTES), 'Makes the sizes of values random, from `valueBytes` up to this.'),
   reportsLatency: described(optional(field.boolean()), 'Adds the latency of each record to `RecordsAcknowledged`.'),
+  repeatable: described(
+    optional(field.boolean()),
+    'Removes noise from a short measurement. The producer connects to the leaders before its first record, and chooses partitions for records without a key by weighted round-robin instead of at random. It still favours short queues.',
+  ),
   valueLabel: described(optional(text(1, 60)), 'The label for readable values, such as `order #1042`.'),
   randomPadding: described(
     optional(field.boolean()),

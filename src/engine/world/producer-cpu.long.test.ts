@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { issueCommandNow, newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { applicationScenario } from '../../testing/application-run.ts';
+import { isNear } from '../../testing/is-near.ts';
 import { sendTimesAt } from '../client/producer/send-times.ts';
 import { offeredCount } from '../client/producer/workload.ts';
 import { violationsOf } from '../invariants/checker.ts';
@@ -15,6 +16,7 @@ const GZIP = { 'compression.type': 'gzip' };
 /** A value of 991 bytes makes a record of 1,000 bytes, which takes 8 ms. */
 const WORKLOAD = { topic: 'orders', keyCount: 0, valueBytes: 991, recordsPerSecond: 0 };
 const CLIENT = 'p';
+const TOLERANCE = 0.02;
 
 /** Starts a cluster whose producer is connected, and then gives it the workload. */
 function start(spec: Partial<ProducerSpec>, parts: Partial<ClusterSpec> = {}) {
@@ -45,17 +47,13 @@ function start(spec: Partial<ProducerSpec>, parts: Partial<ClusterSpec> = {}) {
   return { issue, wait, stateOf, totals };
 }
 
-function expectNear(actual: number, expected: number, share = 0.02): void {
-  expect(Math.abs(actual - expected), `${actual} is near ${expected}`).toBeLessThanOrEqual(expected * share);
-}
-
 describe('a workload with compression', () => {
   test('sends no faster than the CPU compresses, and counts what it offered', () => {
     const { wait, totals } = start({ recordsPerSecond: 500 });
     wait(4000);
-    expectNear(totals().acknowledged, 500);
-    expectNear(totals().offered, 2000);
-    expectNear(totals().compressionUs, 4_000_000, 0.001);
+    expect(totals().acknowledged).toSatisfy(isNear(500, TOLERANCE));
+    expect(totals().offered).toSatisfy(isNear(2000, TOLERANCE));
+    expect(totals().compressionUs).toSatisfy(isNear(4_000_000, 0.001));
     expect(totals().bufferWaitUs).toBe(0);
   });
 
@@ -65,16 +63,16 @@ describe('a workload with compression', () => {
       const slow = start({ recordsPerSecond: 100, arrivals });
       const free = start({ recordsPerSecond: 100, arrivals, configs: {} });
       for (const { wait } of [slow, free]) wait(9990);
-      expectNear(slow.totals().acknowledged, free.totals().acknowledged);
-      expectNear(slow.totals().offered, free.totals().offered);
-      expectNear(slow.totals().compressionUs, 8000 * slow.totals().acknowledged);
+      expect(slow.totals().acknowledged).toSatisfy(isNear(free.totals().acknowledged, TOLERANCE));
+      expect(slow.totals().offered).toSatisfy(isNear(free.totals().offered, TOLERANCE));
+      expect(slow.totals().compressionUs).toSatisfy(isNear(8000 * slow.totals().acknowledged, TOLERANCE));
     },
   );
 
   test('spends no time on a codec that the hardware omits', () => {
     const { wait, totals } = start({ recordsPerSecond: 500, configs: { 'compression.type': 'lz4' } });
     wait(1000);
-    expectNear(totals().acknowledged, 500);
+    expect(totals().acknowledged).toSatisfy(isNear(500, TOLERANCE));
     expect(totals().compressionUs).toBe(0);
   });
 
@@ -88,7 +86,7 @@ describe('a workload with compression', () => {
   test('is charged for the time that is displayed', () => {
     const { wait, stateOf, totals } = start({ recordsPerSecond: 500, recordCount: 100 });
     wait(1000);
-    expectNear(stateOf().compressed.cpuUs, totals().compressionUs);
+    expect(stateOf().compressed.cpuUs).toSatisfy(isNear(totals().compressionUs, TOLERANCE));
   });
 
   test('commits each transaction after its last record', () => {
@@ -108,9 +106,9 @@ describe('a workload with compression', () => {
     wait(2000);
     issue({ type: 'alterProducer', client: CLIENT, configs: { 'compression.type': 'lz4' } });
     wait(2000);
-    expectNear(totals().compressionUs, 2_000_000);
-    expectNear(totals().offered, 2000);
-    expectNear(totals().acknowledged, 1250);
+    expect(totals().compressionUs).toSatisfy(isNear(2_000_000, TOLERANCE));
+    expect(totals().offered).toSatisfy(isNear(2000, TOLERANCE));
+    expect(totals().acknowledged).toSatisfy(isNear(1250, TOLERANCE));
   });
 });
 
@@ -146,7 +144,7 @@ test('a processor writes no faster than its CPU compresses', () => {
     { processors: [{ name: 'copy', config: { ...config, commitDelayMs: 0, consumerConfigs } }] },
   );
   wait(8000);
-  expectNear(stateOf('copy').acknowledged, 1000, 0.1);
+  expect(stateOf('copy').acknowledged).toSatisfy(isNear(1000, 0.1));
 });
 
 test.each([{}, GZIP])('a full buffer counts as waiting, and the workload as offered, with %o', (codec) => {
@@ -157,11 +155,11 @@ test.each([{}, GZIP])('a full buffer counts as waiting, and the workload as offe
   const paused = totals();
   issue({ type: 'resumeProcess', machine: 'b1' });
   wait(1);
-  expectNear(paused.bufferWaitUs, 3_000_000, 0.1);
-  expectNear(paused.offered, 300);
+  expect(paused.bufferWaitUs).toSatisfy(isNear(3_000_000, 0.1));
+  expect(paused.offered).toSatisfy(isNear(300, TOLERANCE));
   wait(100);
   expect(totals().bufferWaitUs).toBeGreaterThanOrEqual(paused.bufferWaitUs);
-  expectNear(totals().offered, 310);
+  expect(totals().offered).toSatisfy(isNear(310, TOLERANCE));
 });
 
 test.each([
@@ -172,5 +170,5 @@ test.each([
   const { wait, stateOf } = start({ recordsPerSecond: 100, jsonPadding: true, configs }, { hardware: {} });
   wait(1000);
   const { compressedBytes, recordBytes } = stateOf().compressed;
-  expectNear(compressedBytes / recordBytes, ratio, 0.08);
+  expect(compressedBytes / recordBytes).toSatisfy(isNear(ratio, 0.08));
 });

@@ -86,6 +86,7 @@ export function producerCommand(config: ProducerSpec, bootstrap: string, release
     'valueLabel',
     ...(usesPerfTest ? [] : (['randomPadding'] as const)),
     'jsonPadding',
+    'repeatable',
     'lines',
     'transaction',
   ]);

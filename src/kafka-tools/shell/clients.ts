@@ -1,4 +1,7 @@
+import { findConfig } from '../../engine/configs/config-tables.ts';
 import type { Command } from '../../engine/world/command.ts';
+import { releaseOfMode } from '../../engine/world/scenario-features.ts';
+import { timingProfile } from '../../engine/world/timing-profile.ts';
 import type { ConsumerView, ProducerView } from '../../projection/machines-view.ts';
 import { UsageError, type ToolOptions } from '../commands/tool-options.ts';
 import { advance, issue, ShellError, type Process } from './process.ts';
@@ -59,6 +62,15 @@ export async function withMeasuringClient<Result>(
 ): Promise<Result> {
   await waitForPropagation(process);
   return withClient(process, { ...addition, realTime: true }, work);
+}
+
+/** Returns Kafka's defaults for the configs that the run's timing changes, such as `request.timeout.ms`. */
+export function kafkaDefaults(library: 'producer' | 'consumer', { host }: Process): Record<string, string> {
+  const { timing, mode } = host.view().run;
+  const changed = Object.keys(timingProfile(timing)[`${library}Configs`]);
+  return Object.fromEntries(
+    changed.map((name) => [name, findConfig(library, name, releaseOfMode(mode))?.defaultText ?? '']),
+  );
 }
 
 /** Prints the warning of Kafka's clients, without which a misspelled topic would look like an empty one. */

@@ -2,9 +2,17 @@ import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 import { UsageError, type ToolOptions } from '../commands/tool-options.ts';
 import type { ExitStatus } from '../output.ts';
 import { logTime } from './admin-tools.ts';
-import { exceptionText, propertiesOf, requireAlive, withMeasuringClient, withoutAddress } from './clients.ts';
+import {
+  exceptionText,
+  kafkaDefaults,
+  propertiesOf,
+  requireAlive,
+  withMeasuringClient,
+  withoutAddress,
+} from './clients.ts';
 import { hasCaughtUp, STALLED_US } from './console-consumer.ts';
 import { followTrace } from './host.ts';
+import { consumerNote, STALLED_NOTE } from './perf-test-notes.ts';
 import { advance, type Process } from './process.ts';
 
 const COLUMNS =
@@ -40,7 +48,6 @@ export function consumerPerfTest(options: ToolOptions, process: Process): Promis
       let [reported, caughtUpUs] = [start, Infinity];
       while (total.count < wanted) {
         await advance(process);
-        const isAssigned = host.view().consumers.some((one) => one.host === client && one.positions.length > 0);
         for (const { atUs, event } of await newEvents()) {
           if (event.client !== client || total.count >= wanted) continue;
           if (event.type === 'ConsumerFailed') throw new UsageError(exceptionText(event));
@@ -53,7 +60,7 @@ export function consumerPerfTest(options: ToolOptions, process: Process): Promis
           process.out(`${timeOf(total, process)}, 0, ${figures(reported, total)}`);
           reported = { ...total };
         }
-        if (!isAssigned && total.count === 0) total.joinUs = host.nowUs() - start.atUs;
+        if (total.count === 0 && !isAssigned(process, client)) total.joinUs = host.nowUs() - start.atUs;
         process.countRecords(total.count);
         requireAlive(process, client);
         if (caughtUpUs === Infinity && hasCaughtUp(process, client)) caughtUpUs = host.nowUs();
@@ -67,9 +74,20 @@ export function consumerPerfTest(options: ToolOptions, process: Process): Promis
         );
       }
       if (!isDetailed) process.out(`${timeOf(start, process)}, ${timeOf(total, process)}, ${figures(start, total)}`);
+      const note =
+        total.count >= wanted
+          ? consumerNote(total.atUs - start.atUs - total.joinUs)
+          : caughtUpUs === Infinity && isAssigned(process, client)
+            ? STALLED_NOTE
+            : null;
+      if (note !== null) process.note(`${process.name}: ${note}`);
       return 0;
     },
   );
+}
+
+function isAssigned({ host }: Process, client: string): boolean {
+  return host.view().consumers.some((one) => one.host === client && one.positions.length > 0);
 }
 
 function consumerOf(options: ToolOptions, process: Process): ConsumerSpec {
@@ -79,7 +97,12 @@ function consumerOf(options: ToolOptions, process: Process): ConsumerSpec {
   configs['auto.offset.reset'] = options.has('from-latest') ? 'latest' : 'earliest';
   configs['max.partition.fetch.bytes'] = options.one('fetch-size') ?? '1048576';
   const group = options.one('group') ?? `perf-consumer-${Math.floor(process.host.nowUs() / 1000) % 100_000}`;
-  return { configs, topic: options.one('topic') ?? '', group, console: {} };
+  return {
+    configs: { ...kafkaDefaults('consumer', process), ...configs },
+    topic: options.one('topic') ?? '',
+    group,
+    console: {},
+  };
 }
 
 function timeOf({ atUs }: Progress, { host }: Process): string {

@@ -71,7 +71,7 @@ describe.each(['kraft', 'zookeeper'] as const)('a course lab in %s mode', (mode)
         'kafka-console-consumer --topic hellos --from-beginning --max-messages 1 2>/dev/null',
         'kafka-consumer-perf-test --topic hellos --messages 1 | cut -d, -f5',
       ),
-    ).toEqual(['hello', ' data.consumed.in.nMsg', ' 1']);
+    ).toEqual(['hello', ' data.consumed.in.nMsg', expect.stringContaining('fetching took only'), ' 1']);
   });
 });
 

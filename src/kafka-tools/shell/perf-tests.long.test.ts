@@ -3,9 +3,13 @@ import { testShell } from './shell.test-support.ts';
 
 const PERF = 'kafka-producer-perf-test.sh --topic load';
 
-/** Returns the records per second and the average latency of a test's last line. */
+const NOTE = expect.stringMatching(/^kafka-producer-perf-test: /);
+
+/** Returns the records per second and the average latency of a test's result. */
 function figuresOf(lines: readonly string[]): { readonly rate: number; readonly latencyMs: number } {
-  const [, rate, latencyMs] = /([\d.]+) records\/sec .*?([\d.]+) ms avg/.exec(lines.at(-1) ?? '') ?? [];
+  const [, rate, latencyMs] =
+    /([\d.]+) records\/sec .*?([\d.]+) ms avg/.exec(lines.findLast((line) => line.includes('records sent')) ?? '') ??
+    [];
   return { rate: Number(rate), latencyMs: Number(latencyMs) };
 }
 
@@ -19,7 +23,7 @@ describe.each(['kraft', 'zookeeper'] as const)('the performance tests in %s mode
       const lines = await run(
         `${PERF} --num-records 3000 --record-size 1024 --throughput -1 --producer-props acks=${acks}`,
       );
-      expect(lines).toEqual([expect.stringMatching(/^3000 records sent/)]);
+      expect(lines).toEqual([expect.stringMatching(/^3000 records sent/), NOTE]);
       rates.push(figuresOf(lines).rate);
     }
     const [all = 0, one = 0] = rates;
@@ -49,7 +53,7 @@ describe.each(['kraft', 'zookeeper'] as const)('the performance tests in %s mode
     ]);
     expect(await run(raised)).toEqual([expect.stringMatching(/RecordTooLargeException: .*the server/), nothingSent]);
     await run('kafka-configs.sh --alter --topic load --add-config max.message.bytes=3000000', 'sleep 3');
-    expect(await run(raised)).toEqual([expect.stringMatching(/^1 records sent/)]);
+    expect(await run(raised)).toEqual([expect.stringMatching(/^1 records sent/), NOTE]);
   });
 
   test("keep the user's network delay, and restore slow motion afterwards", async () => {

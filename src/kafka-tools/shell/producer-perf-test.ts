@@ -1,20 +1,38 @@
-import { findConfig } from '../../engine/configs/config-tables.ts';
 import { LIMITS } from '../../engine/kernel/limits.ts';
-import { releaseOfMode } from '../../engine/world/scenario-features.ts';
-import { timingProfile } from '../../engine/world/timing-profile.ts';
 import { UsageError, type ToolOptions } from '../commands/tool-options.ts';
 import type { ExitStatus } from '../output.ts';
-import { propertiesOf, requireAlive, withMeasuringClient, withoutAddress, exceptionText } from './clients.ts';
+import {
+  kafkaDefaults,
+  propertiesOf,
+  requireAlive,
+  withMeasuringClient,
+  withoutAddress,
+  exceptionText,
+} from './clients.ts';
 import { followTrace } from './host.ts';
+import { EXPIRED_NOTE, exceedsTestSize, MAX_TEST_SIZE, producerNote, type ProducerTest } from './perf-test-notes.ts';
 import { advance, issue, ShellError, type Process } from './process.ts';
 
 const REPORT_INTERVAL_US = 5_000_000;
-/** This is below the bandwidth of a link, because a simulated socket never blocks a producer with acks=0. */
+/** This is below the bandwidth of a link, because without hardware a socket never blocks a producer with acks=0. */
 const MAX_BYTES_PER_SECOND = 100_000_000;
+/** The producer gets its metadata and its producer id in this time, which may need retries. */
+const STARTUP_US = 1_000_000;
+
+/** What a test has measured. */
+interface Measurement {
+  readonly latenciesMs: readonly number[];
+  readonly startUs: number;
+  readonly endUs: number;
+  readonly failedCount: number;
+  readonly hasExpired: boolean;
+}
 
 /**
- * Implements kafka-producer-perf-test.sh (ProducerPerformance) in virtual time. `Simplified:` no CPU time is simulated,
- * so fixed rates of records and bytes limit the tool. Each value starts with its number, which the invariants need.
+ * Implements kafka-producer-perf-test.sh (ProducerPerformance) in virtual time. `Simplified:` only compression can take
+ * CPU time, so fixed rates of records and bytes limit the tool. Its tests are far smaller than real ones, so
+ * it leaves out two sources of noise: the producer's startup, and chance in the choice of partitions.
+ * Each value starts with its number, which the invariants need.
  */
 export function producerPerfTest(options: ToolOptions, process: Process): Promise<ExitStatus> {
   options.require('topic', 'num-records', 'throughput', 'record-size');
@@ -23,68 +41,87 @@ export function producerPerfTest(options: ToolOptions, process: Process): Promis
   const throughput = options.number('throughput') ?? -1;
   if (recordCount < 1 || throughput === 0) throw new UsageError('--num-records and --throughput must not be 0.');
   if (valueBytes < 0) throw new UsageError('--record-size should be greater than zero');
-  // Every replica keeps its records in memory.
-  if (recordCount > LIMITS.boundedRecords || recordCount * valueBytes > LIMITS.boundedBytes)
+  if (exceedsTestSize(recordCount, valueBytes))
     throw new ShellError(
-      `${process.name}: a test may send at most ${LIMITS.boundedRecords} records and ${LIMITS.boundedBytes} bytes. Lower --num-records or --record-size.`,
+      `${process.name}: a test may send at most ${MAX_TEST_SIZE}. Lower --num-records or --record-size.`,
     );
-  const recordsPerSecond = Math.min(
-    throughput < 0 ? Infinity : throughput,
-    LIMITS.boundedRecordsPerSecond,
-    MAX_BYTES_PER_SECOND / valueBytes,
-  );
+  const maxRate = Math.min(LIMITS.boundedRecordsPerSecond, MAX_BYTES_PER_SECOND / valueBytes);
+  const isCapped = throughput < 0 || throughput > maxRate;
+  const load = { recordsPerSecond: isCapped ? maxRate : throughput, recordCount, valueBytes };
+  const config = {
+    configs: configsOf(options, process),
+    topic: options.one('topic') ?? '',
+    recordsPerSecond: 0,
+    keyCount: 0,
+    valueBytes: 0,
+    repeatable: true,
+  };
+  return withMeasuringClient(process, { type: 'addProducer', name: 'perf-producer', config }, async (client) => {
+    await waitUntil(process, process.host.nowUs() + STARTUP_US);
+    const { latenciesMs, startUs, endUs, failedCount, hasExpired } = await measure(process, client, load);
+    // Kafka's throttler also waits after the last record, so a test never exceeds its throughput.
+    const elapsedUs = Math.max(endUs - startUs, (recordCount * 1_000_000) / load.recordsPerSecond);
+    await waitUntil(process, startUs + elapsedUs);
+    process.out(`${summary(latenciesMs, elapsedUs, valueBytes, 2)}, ${percentiles(latenciesMs)}.`);
+    const note = hasExpired ? EXPIRED_NOTE : failedCount > 0 ? null : producerNote({ ...load, isCapped, elapsedUs });
+    if (note !== null) process.note(`${process.name}: ${note}`);
+    return failedCount === 0 ? 0 : 1;
+  });
+}
+
+async function waitUntil(process: Process, atUs: number): Promise<void> {
+  while (process.host.nowUs() < atUs) await advance(process);
+}
+
+/** Starts the workload, and prints failures and periodic reports until every record is acknowledged or has failed. */
+async function measure(
+  process: Process,
+  client: string,
+  load: Pick<ProducerTest, 'recordsPerSecond' | 'recordCount' | 'valueBytes'>,
+): Promise<Measurement> {
+  requireAlive(process, client);
+  const newEvents = followTrace(process.host);
+  const workload = { ...load, randomPadding: true, reportsLatency: true };
+  await issue(process, { type: 'alterProducer', client, workload });
+  const latenciesMs: number[] = [];
+  let startUs = process.host.nowUs();
+  let window = { startUs, firstIndex: 0 };
+  let endUs = startUs;
+  let failedCount = 0;
+  let hasExpired = false;
+  while (latenciesMs.length + failedCount < load.recordCount) {
+    await advance(process);
+    for (const { atUs, event } of await newEvents()) {
+      if (event.client !== client) continue;
+      if (event.type === 'CommandDone') window.startUs = startUs = atUs;
+      if (event.type === 'RecordsFailed') {
+        failedCount += event.recordCount;
+        // A record that has no partition has timed out in send(), before it reached the buffer.
+        hasExpired ||= event.error === 'TimeoutException' && event.partition >= 0;
+        endUs = atUs;
+        process.err(exceptionText(event));
+      }
+      if (event.type !== 'RecordsAcknowledged') continue;
+      for (const latencyMs of event.latenciesMs ?? []) latenciesMs.push(latencyMs);
+      endUs = atUs;
+      if (atUs - window.startUs < REPORT_INTERVAL_US) continue;
+      process.out(`${summary(latenciesMs.slice(window.firstIndex), atUs - window.startUs, load.valueBytes, 1)}.`);
+      window = { startUs: atUs, firstIndex: latenciesMs.length };
+    }
+    process.countRecords(latenciesMs.length);
+    requireAlive(process, client);
+  }
+  return { latenciesMs, startUs, endUs, failedCount, hasExpired };
+}
+
+function configsOf(options: ToolOptions, process: Process): Record<string, string> {
   const stated = withoutAddress(
     propertiesOf(options, process, {
       files: ['producer.config', 'command-config'],
       inline: ['producer-props', 'command-property'],
     }),
   );
-  const configs = withKafkaDefaults(stated, process);
-  const config = { configs, topic: options.one('topic') ?? '', recordsPerSecond: 0, keyCount: 0, valueBytes: 0 };
-  return withMeasuringClient(process, { type: 'addProducer', name: 'perf-producer', config }, async (client) => {
-    const newEvents = followTrace(process.host);
-    const workload = { recordsPerSecond, recordCount, valueBytes, randomPadding: true, reportsLatency: true };
-    await issue(process, { type: 'alterProducer', client, workload });
-    const latenciesMs: number[] = [];
-    let startUs = process.host.nowUs();
-    let window = { startUs, firstIndex: 0 };
-    let endUs = startUs;
-    let failedCount = 0;
-    while (latenciesMs.length + failedCount < recordCount) {
-      await advance(process);
-      for (const { atUs, event } of await newEvents()) {
-        if (event.client !== client) continue;
-        if (event.type === 'CommandDone') window.startUs = startUs = atUs;
-        if (event.type === 'RecordsFailed') {
-          failedCount += event.recordCount;
-          endUs = atUs;
-          process.err(exceptionText(event));
-        }
-        if (event.type !== 'RecordsAcknowledged') continue;
-        for (const latencyMs of event.latenciesMs ?? []) latenciesMs.push(latencyMs);
-        endUs = atUs;
-        if (atUs - window.startUs < REPORT_INTERVAL_US) continue;
-        process.out(`${summary(latenciesMs.slice(window.firstIndex), atUs - window.startUs, valueBytes, 1)}.`);
-        window = { startUs: atUs, firstIndex: latenciesMs.length };
-      }
-      process.countRecords(latenciesMs.length);
-      requireAlive(process, client);
-    }
-    // Kafka's throttler also waits after the last record, so a test never exceeds its throughput.
-    const elapsedUs = Math.max(endUs - startUs, (recordCount * 1_000_000) / recordsPerSecond);
-    while (process.host.nowUs() < startUs + elapsedUs) await advance(process);
-    process.out(`${summary(latenciesMs, elapsedUs, valueBytes, 2)}, ${percentiles(latenciesMs)}.`);
-    return failedCount === 0 ? 0 : 1;
-  });
-}
-
-/** Adds Kafka's defaults for the configs that slow motion changes, such as `linger.ms`. */
-function withKafkaDefaults(stated: Readonly<Record<string, string>>, { host }: Process): Record<string, string> {
-  const { timing, mode } = host.view().run;
-  const defaults = Object.keys(timingProfile(timing).producerConfigs).map(
-    (name) => [name, findConfig('producer', name, releaseOfMode(mode))?.defaultText ?? ''] as const,
-  );
-  const configs = { ...Object.fromEntries(defaults), ...stated };
+  const configs = { ...kafkaDefaults('producer', process), ...stated };
   // Kafka raises a default delivery timeout that is too short for the other settings.
   const neededMs = Number(configs['linger.ms']) + Number(configs['request.timeout.ms']);
   return 'delivery.timeout.ms' in stated || !(neededMs > Number(configs['delivery.timeout.ms']))

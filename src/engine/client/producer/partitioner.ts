@@ -13,7 +13,11 @@ import { partitionName } from '../../kernel/partition-name.ts';
 export interface StickyPartition {
   readonly partition: number;
   readonly producedBytes: number;
+  /** How many turns each partition is owed. It is empty unless the workload is `repeatable`. */
+  readonly credits: readonly number[];
 }
+
+const NO_CREDITS: readonly number[] = [];
 
 export interface Topic {
   readonly name: string;
@@ -43,9 +47,9 @@ export function stickyPartition(work: Work, topic: Topic): number {
     (known.producedBytes < work.state.settings.batchSizeBytes || !areAllFull(work, topic, known.partition))
   )
     return known.partition;
-  const partition = nextPartition(work, topic);
-  work.state.sticky = mapSet(work.state.sticky, topic.name, { partition, producedBytes: 0 });
-  return partition;
+  const next = nextSticky(work, topic, known?.credits ?? NO_CREDITS);
+  work.state.sticky = mapSet(work.state.sticky, topic.name, next);
+  return next.partition;
 }
 
 /** Returns whether all queued batches are full, which depends only on the last (RecordAccumulator.allBatchesFull). */
@@ -85,9 +89,28 @@ export function updateStickyPartition(
   const producedBytes = known.producedBytes + produced.bytes;
   const moves = (producedBytes >= batchSizeBytes && produced.batchIsFull) || producedBytes >= batchSizeBytes * 2;
   const next = moves
-    ? { partition: nextPartition(work, topic), producedBytes: 0 }
-    : { partition: known.partition, producedBytes };
+    ? nextSticky(work, topic, known.credits)
+    : { partition: known.partition, producedBytes, credits: known.credits };
   work.state.sticky = mapSet(work.state.sticky, topic.name, next);
+}
+
+/**
+ * Switches to a random partition. A `repeatable` workload gives each partition the same share without chance, by smooth
+ * weighted round-robin: every partition is credited with its probability, and the one that is owed most takes the turn.
+ */
+function nextSticky(work: Work, topic: Topic, before: readonly number[]): StickyPartition {
+  if (work.state.config.workload.repeatable !== true)
+    return { partition: nextPartition(work, topic), producedBytes: 0, credits: NO_CREDITS };
+  const weighted = work.state.settings.partitioner.isAdaptive ? weightsOf(work, topic) : null;
+  const partitions = weighted?.partitions ?? availablePartitions(work, topic);
+  const upTo = weighted?.upTo ?? partitions.map((_, i) => i + 1);
+  const credits = Array.from({ length: topic.partitionCount }, (_, i) => before[i] ?? 0);
+  const creditOf = (partition: number): number => credits[partition] ?? 0;
+  for (const [i, partition] of partitions.entries())
+    credits[partition] = creditOf(partition) + ((upTo[i] ?? 0) - (upTo[i - 1] ?? 0)) / (upTo.at(-1) ?? 1);
+  const partition = partitions.reduce((best, each) => (creditOf(each) > creditOf(best) ? each : best));
+  credits[partition] = creditOf(partition) - 1;
+  return { partition, producedBytes: 0, credits };
 }
 
 /** Picks a random partition, favouring those with short queues if the queues differ. */

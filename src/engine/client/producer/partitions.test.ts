@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Codecs } from '../../kernel/codecs.ts';
+import { isReady } from '../../network-client/network-client.ts';
 import { recordCount } from '../../protocol/record-batch.ts';
 import { newTestBrokers, valuesOf, type TestBrokers } from '../shared/brokers.test-support.ts';
 import type { Handler } from '../shared/cluster.test-support.ts';
@@ -44,6 +45,25 @@ describe('partitions', () => {
     expect(
       Math.max(...produces(cluster).flatMap((request) => request.batches.map((batch) => batch.length))),
     ).toBeGreaterThan(3);
+  });
+});
+
+describe('a repeatable workload', () => {
+  test('connects to every leader before its first record', () => {
+    const connectedCount = (repeatable: boolean): number => {
+      const { net } = start(newTestBrokers([1, 2, 3], 3), { workload: { repeatable } }).state();
+      return [1, 2, 3].filter((nodeId) => isReady(net, nodeId)).length;
+    };
+    expect(connectedCount(true)).toBe(3);
+    expect(connectedCount(false)).toBeLessThan(3);
+  });
+
+  test('spreads records without a key evenly', () => {
+    const brokers = newTestBrokers([1], 6);
+    const workload = { repeatable: true, recordsPerSecond: 10, recordCount: 120, valueBytes: 100 };
+    start(brokers, { configs: { 'batch.size': '1' }, workload }).runUntilMs(15_000);
+    for (const partition of brokers.partitions)
+      expect(Math.abs(valuesOf(partition).length - 20)).toBeLessThanOrEqual(1);
   });
 });
 

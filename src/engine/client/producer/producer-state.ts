@@ -48,6 +48,8 @@ export interface Workload {
   readonly recordCount?: number;
   /** Whether `RecordsAcknowledged` has the latency of each record. */
   readonly reportsLatency?: boolean;
+  /** Connects to the leaders before the first record, and chooses sticky partitions by weighted round-robin, not at random. */
+  readonly repeatable?: boolean;
   /** The arrival pattern. The default is a constant rate. */
   readonly arrivals?: Arrivals;
   /** The Zipf exponent. 0, the default, is uniform, and 1 makes the second key half as frequent as the first. */

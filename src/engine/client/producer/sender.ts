@@ -49,7 +49,7 @@ export function runSender(work: Work): void {
   const transactional = runTransactionManager(work);
   const awaitedUs = expireAwaitedCall(work);
   const { nextUs, unready } = transactional.waits ? { nextUs: Infinity, unready: NO_NODES } : sendReady(work);
-  const reconnectUs = connectTo(work, unready);
+  const reconnectUs = connectTo(work, awaitsFirstRecord(work) ? unconnectedLeaders(work) : unready);
   setSenderTimer(
     work,
     Math.min(
@@ -67,6 +67,16 @@ export function runSender(work: Work): void {
 }
 
 const NO_NODES: readonly number[] = [];
+
+/** Returns whether a repeatable workload is still to start. Its producer connects early, so that no leader has a head start. */
+function awaitsFirstRecord({ state }: Work): boolean {
+  return state.config.workload.repeatable === true && state.nextBatchId === 1;
+}
+
+function unconnectedLeaders({ state }: Work): readonly number[] {
+  const partitions = topicOf(state.metadata, state.config.workload.topic)?.partitions ?? [];
+  return [...new Set(partitions.map(({ leader }) => leader))].filter((nodeId) => !isReady(state.net, nodeId));
+}
 
 /**
  * Sends producer id and transaction requests, which take priority over records (Sender.runOnce). Reports whether
