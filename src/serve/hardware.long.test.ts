@@ -33,5 +33,6 @@ test('a served cluster with a slow card stops reading from a real producer with 
     socket.write(encodeFrame(makeRequest({ api: 'Produce', version: 9, correlationId, clientId: 'flood', body })));
   await vi.waitFor(() => expect(appendedCount).toBe(REQUEST_COUNT), { timeout: 30_000 });
   expect(mostBuffered).toBeGreaterThan(0);
-  expect(mostBuffered).toBeLessThanOrEqual(GATEWAY_LIMITS.pendingRequests);
+  // The latest request may count as delivered before the machine has handled its command.
+  expect(mostBuffered).toBeLessThanOrEqual(GATEWAY_LIMITS.pendingRequests + 1);
 }, 60_000);
