@@ -12,7 +12,7 @@ const TURNS = 30;
 
 /** Compares the CPU time of runs with and without hardware. No run is overloaded, so both acknowledge the same records. */
 export function measureHardware(): Measurement[] {
-  const { hardware: _, ...unlimited } = scaledCluster(1);
+  const unlimited = { ...scaledCluster(1), hardware: {} };
   const unbatched = { ...benchScenario('kafka').cluster, mode: 'kraft' } as const;
   const ratios: readonly (readonly [string, ClusterSpec, ClusterSpec])[] = [
     ['a batched record on small machines, relative to no hardware', scaledCluster(1), unlimited],

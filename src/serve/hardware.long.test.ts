@@ -19,7 +19,9 @@ test('a served cluster with a slow card stops reading from a real producer with 
   onTestFinished(() => cluster.stop());
   let [mostBuffered, appendedCount] = [0, 0];
   run.subscribe({
-    trace: ({ event }) => void (event.type === 'RecordsAppended' && event.topic === 'orders' && appendedCount++),
+    trace: ({ event }) => {
+      if (event.type === 'RecordsAppended' && event.topic === 'orders') appendedCount += 1;
+    },
     advanced: () => {
       for (const { state } of run.world.runners)
         for (const { buffers } of mapValues(state.sockets))

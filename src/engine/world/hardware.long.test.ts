@@ -89,10 +89,9 @@ describe('a network card', () => {
 
   test('sends heartbeats beside a Fetch response that takes longer than the broker’s session', () => {
     const fenced: TraceRecord[] = [];
-    const player = steadyPlayer(
-      { hardware: CARD, assignment: ONE_REPLICA },
-      (record) => void (record.event.type === 'BrokerFenced' && fenced.push(record)),
-    );
+    const player = steadyPlayer({ hardware: CARD, assignment: ONE_REPLICA }, (record) => {
+      if (record.event.type === 'BrokerFenced') fenced.push(record);
+    });
     playFor(player, 10_000);
     issue(player, { type: 'killProcess', machine: 'p' });
     const configs = { 'auto.offset.reset': 'earliest', 'max.partition.fetch.bytes': '1500000' };

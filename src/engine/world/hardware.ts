@@ -7,6 +7,7 @@ import { field, type Field } from './fields.ts';
 const MIN_BYTES_PER_SECOND = 10_000;
 const MAX_BYTES_PER_SECOND = 100_000_000_000;
 const MIN_PAGE_CACHE_BYTES = 65_536;
+const MAX_PAGE_CACHE_BYTES = 1_000_000_000_000;
 const READ_AHEADS_PER_CACHE = 32;
 const MAX_OPERATION_MS = 1000;
 const NS_PER_BYTE = field.optional(field.number(0, 1_000_000));
@@ -18,7 +19,7 @@ export const HARDWARE_SPEC: Field<Hardware> = field.object({
   diskBytesPerSecond: SPEED,
   diskSeekMs: OPERATION_MS,
   diskFlushMs: OPERATION_MS,
-  pageCacheBytes: field.optional(field.integer(MIN_PAGE_CACHE_BYTES, 2 ** 40)),
+  pageCacheBytes: field.optional(field.integer(MIN_PAGE_CACHE_BYTES, MAX_PAGE_CACHE_BYTES)),
   requestMs: OPERATION_MS,
   requestNsPerByte: NS_PER_BYTE,
   compressionNsPerByte: field.optional(

@@ -19,7 +19,7 @@ function measure(cluster: LoadedCluster, commands: readonly TimedCommand[] = [])
   const player = newPlayer({ ...loadedScenario(cluster), commands }, { unchecked: true });
   playUntil(player, STEADY_MS);
   const before = sampleLoad(player.world);
-  playUntil(player, STEADY_MS + 8000);
+  playUntil(player, STEADY_MS + 15_000);
   expect(player.rejections).toEqual([]);
   return measureLoad(before, sampleLoad(player.world));
 }

@@ -19,8 +19,8 @@ import { rollingRestart } from './rolling-restart.ts';
 import { transactions } from './transactions.ts';
 import { zombieController } from './zombie-controller.ts';
 import { zookeeperMajority } from './zookeeper-majority.ts';
-import { compression, moreLeaders, networkOut, requestThreads } from './bottlenecks/three-brokers.ts';
-import { failover, newBroker, quota, replay } from './bottlenecks/four-brokers.ts';
+import { compression, moreLeaders, networkOut, requestThreads } from './bottlenecks-of-three-brokers.ts';
+import { failover, newBroker, quota, replay } from './bottlenecks-of-four-brokers.ts';
 
 /** All built-in scenarios in menu order. Links refer to them by name, so names must not change. */
 export const builtInScenarios: readonly Scenario[] = [

@@ -1,8 +1,10 @@
 import type { ClaimOf, LoadClaim } from '../../engine/world/claim.ts';
 import { findBottleneck } from '../../projection/load/bottleneck.ts';
-import { measureLoad } from '../../projection/load/measure-load.ts';
+import { measureLoad, type LoadMeasurement } from '../../projection/load/measure-load.ts';
 import { eventsWithin, type ClaimContext } from './claim-context.ts';
 import { finding, type ClaimResult } from './claim-result.ts';
+import type { LoadSample } from '../../projection/load/load-sample.ts';
+import { compareStrings } from '../../engine/kernel/order.ts';
 
 /** A rate that changes by at most this part counts as unchanged. */
 const UNCHANGED = 0.1;
@@ -14,16 +16,25 @@ export function evaluateLoadClaim(claim: LoadClaim, evidence: ClaimContext): Cla
 }
 
 function evaluateBottleneck(claim: ClaimOf<'bottleneck'>, { loadAt }: ClaimContext): ClaimResult {
-  const load = measureLoad(loadAt(claim.sinceMs), loadAt(claim.atMs));
-  if (load.producers.length + load.consumers.length === 0)
+  const [before, after] = [loadAt(claim.sinceMs), loadAt(claim.atMs)];
+  const load = measureLoad(before, after);
+  const measuredCount = clientCount(load);
+  // A client that was not measured may have been held back.
+  if (measuredCount === 0 || measuredCount < Math.max(clientCount(before), clientCount(after)))
     return { holds: false, found: finding((words) => words.noSteadyClient) };
   const { limit, hosts } = findBottleneck(load) ?? { limit: 'none', hosts: [] };
   const { is, machines } = claim;
   const isNamed = is === 'network' ? limit === 'networkIn' || limit === 'networkOut' : is === limit;
   return {
-    holds: isNamed && (machines === undefined || machines.toSorted().join() === hosts.toSorted().join()),
+    holds:
+      isNamed &&
+      (machines === undefined || machines.toSorted(compareStrings).join() === hosts.toSorted(compareStrings).join()),
     found: finding((words) => words.bottleneck(limit, hosts.join(', '))),
   };
+}
+
+function clientCount({ producers, consumers }: LoadSample | LoadMeasurement): number {
+  return producers.length + consumers.length;
 }
 
 function evaluateThroughput({ fromMs, sinceMs, atMs, is }: ClaimOf<'throughput'>, evidence: ClaimContext): ClaimResult {

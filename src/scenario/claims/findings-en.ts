@@ -29,7 +29,7 @@ export const findingsEn = {
   noMachine: 'there is no such machine',
   acknowledged: (count: number) => `${count} acknowledged`,
   bottleneck: (limit: string, hosts: string) => (hosts === '' ? limit : `${limit} (${hosts})`),
-  noSteadyClient: 'no producer or consumer ran for the entire interval',
+  noSteadyClient: 'there is no producer or consumer, or one did not run for the entire interval',
   rates: (before: number, after: number) => `${before} records per second before, and ${after} afterwards`,
   noPosition: (client: string) => `${client} has no position yet`,
   position: (offset: number) => `position ${offset}`,

@@ -30,7 +30,7 @@ export const findingsKo: typeof findingsEn = {
   noMachine: '그런 머신이 없습니다',
   acknowledged: (count) => `ack를 받은 레코드 ${count}개`,
   bottleneck: (limit, hosts) => (hosts === '' ? limit : `${limit}(${hosts})`),
-  noSteadyClient: '구간 내내 실행된 프로듀서나 컨슈머가 없음',
+  noSteadyClient: '프로듀서나 컨슈머가 없거나, 구간 내내 실행되지 않은 것이 있음',
   rates: (before, after) => `이전에는 초당 레코드 ${before}개, 이후에는 ${after}개`,
   noPosition: (client) => `${client}에 아직 위치가 없습니다`,
   position: (offset) => `위치 ${offset}`,

@@ -1,6 +1,6 @@
-import type { Command } from '../../../engine/world/command.ts';
-import type { Scenario } from '../../../engine/world/scenario.ts';
-import { smallMachines, smallProducer } from '../../format/small-machines.ts';
+import type { Command } from '../../engine/world/command.ts';
+import type { Scenario } from '../../engine/world/scenario.ts';
+import { smallMachines, smallProducer } from '../format/small-machines.ts';
 import { bottleneckScenario } from './bottleneck-scenario.ts';
 
 const ONE_PARTITION = [[1, 2, 3]];

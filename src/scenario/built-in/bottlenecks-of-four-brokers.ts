@@ -1,6 +1,6 @@
-import type { Command } from '../../../engine/world/command.ts';
-import type { Scenario } from '../../../engine/world/scenario.ts';
-import { smallConsumer, smallMachines, smallProducer } from '../../format/small-machines.ts';
+import type { Command } from '../../engine/world/command.ts';
+import type { Scenario } from '../../engine/world/scenario.ts';
+import { smallConsumer, smallMachines, smallProducer } from '../format/small-machines.ts';
 import { bottleneckScenario } from './bottleneck-scenario.ts';
 
 /** Returns twelve partitions whose replicas are consecutive brokers, so that broker 2 is next in all of broker 1's. */

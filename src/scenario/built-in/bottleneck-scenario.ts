@@ -1,10 +1,10 @@
-import type { LocalizedText } from '../../../engine/kernel/language.ts';
-import type { Claim, ClaimOf } from '../../../engine/world/claim.ts';
-import type { Command } from '../../../engine/world/command.ts';
-import type { ClusterSpec, Scenario } from '../../../engine/world/scenario.ts';
-import { after, type Cued, type Wait } from '../../format/cue.ts';
-import { builtIn } from '../built-in.ts';
-import { story } from '../story.ts';
+import type { LocalizedText } from '../../engine/kernel/language.ts';
+import type { Claim, ClaimOf } from '../../engine/world/claim.ts';
+import type { Command } from '../../engine/world/command.ts';
+import type { ClusterSpec, Scenario } from '../../engine/world/scenario.ts';
+import { after, type Cued, type Wait } from '../format/cue.ts';
+import { builtIn } from './built-in.ts';
+import { story } from './story.ts';
 
 /** A state of the cluster that lasts long enough to be measured. */
 interface Phase {
