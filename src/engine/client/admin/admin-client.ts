@@ -11,6 +11,7 @@ import {
   queueRequest,
   type NetworkClientState,
   isReady,
+  nodeOf,
   disconnectNode,
 } from '../../network-client/network-client.ts';
 import { exponentialBackoffMs } from '../../network-client/exponential-backoff.ts';
@@ -191,8 +192,11 @@ function run(work: Work): void {
  * which is a new process that starts from `--bootstrap-server`.
  */
 function maybeRebootstrap(work: Work): void {
-  const { metadata, net } = work.state;
-  if (metadata.failures === 0 || metadata.brokers.length === 0) return;
+  const { metadata, net, calls } = work.state;
+  // No metadata request can fail while no connection can be made. A broker's first failure may be a mere disconnection.
+  const cannotConnect =
+    calls.length > 0 && metadata.brokers.every(({ nodeId }) => (nodeOf(net, nodeId)?.failures ?? 0) > 1);
+  if ((metadata.failures === 0 && !cannotConnect) || metadata.brokers.length === 0) return;
   if (metadata.brokers.some(({ nodeId }) => isReady(net, nodeId))) return;
   // A response with a leaderless partition also counts as a failure, but its brokers have yet to be tried.
   const { lastSuccessUs, lastRefreshUs } = metadata;
