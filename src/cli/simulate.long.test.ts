@@ -140,6 +140,7 @@ test.each([
   [['--guarantee', 'no-loss'], 'need a scenario'],
   [[acksOne, '--faults', 'kill,flood'], '"flood" is not one of'],
   [['--shard', '0/2'], 'I from 1 to N'],
+  [[acksOne, '--hardware'], 'only for the swarm'],
   [[acksOne, '--out', join(folder, 'missing', 'found.json')], 'cannot be written'],
   [[noTopics], 'no topic to write to'],
 ])('invalid arguments %# exit with 2 and name the cause', async (args, cause) => {
