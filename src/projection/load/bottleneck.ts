@@ -19,6 +19,8 @@ export interface Bottleneck {
 const FULL = 0.8;
 /** A resource that is this busy would be full after a small rise of the rate. */
 const TIED = 0.7;
+/** A disk holds a client back only if its reads or writes wait for at least this part of the time. */
+const NOTICEABLE_WAIT = 0.2;
 
 /** Returns the bottleneck of a cluster with hardware, or null if every client keeps up. */
 export function findBottleneck(load: LoadMeasurement): Bottleneck | null {
@@ -42,7 +44,10 @@ function producerBottleneck(load: LoadMeasurement, producer: ProducerLoad): Bott
     return isLeader || (isAwaited && gauge.resource !== 'requestThreads');
   });
   const fullest = fullestOf(load, needed, { client: host, diskWait: 'diskWriteWaitUs' });
-  if (fullest === null) return longestWait(load, producer);
+  if (fullest === null) {
+    const tiedWith = [...new Set(needed.filter(({ use }) => use >= TIED).map(({ resource }) => resource))];
+    return { ...longestWait(load, producer), tiedWith };
+  }
   const handled = connectionsOf(load, producer).find(({ localShare }) => localShare >= TIED);
   return handled === undefined ? fullest : { ...fullest, tiedWith: [...fullest.tiedWith, handled.localWait] };
 }
@@ -69,7 +74,8 @@ function fullestOf(
     .filter(({ use }) => use >= TIED)
     .map((gauge): Gauge => (waitsForDisk(load, gauge) ? { ...gauge, resource: 'disk' } : gauge));
   const holding = busy.filter(
-    ({ resource, host, use }) => use >= FULL && (resource !== 'disk' || (sharesOf(load, host)?.[diskWait] ?? 0) > 0),
+    ({ resource, host, use }) =>
+      use >= FULL && (resource !== 'disk' || (sharesOf(load, host)?.[diskWait] ?? 0) >= NOTICEABLE_WAIT),
   );
   const limit = holding.toSorted((a, b) => b.use - a.use)[0]?.resource;
   if (limit === undefined) return null;
