@@ -77,7 +77,8 @@ export function sendOnSocket(
     sequence: segment.sequence,
     writtenUs: segment.writtenUs,
     message: segment.message,
-    notBeforeUs: socket.lastArrivalUs,
+    // A buffered segment's sequence number can be older than a retransmitted one's, so it must not arrive at the same time.
+    notBeforeUs: socket.lastArrivalUs + (segment.sequence === undefined ? 0 : 1),
   });
   const { state } = draft;
   state.sockets = mapSet(state.sockets, String(socket.id), withLastArrival(socket, packet.arrivesUs));

@@ -181,6 +181,18 @@ describe.each([{}, { hardware: { networkBytesPerSecond: 10_000_000 } }])('flush.
     expect(rateOf(steadyPlayer({ ...cluster, ...flushing }))).toBeLessThan(rateOf(steadyPlayer(cluster)) / 4);
   });
 
+  test('keeps the order of responses that were held by a cut link and of those that still wait for a flush', () => {
+    const producer = { recordsPerSecond: 300, configs: { 'batch.size': '1200' } };
+    const player = steadyPlayer({ ...flushing, assignment: ONE_REPLICA, producer });
+    for (let cutMs = 1; cutMs < 20; cutMs++) {
+      issue(player, { type: 'cutLink', from: 'b1', to: 'p' });
+      playFor(player, cutMs);
+      issue(player, { type: 'healLink', from: 'b1', to: 'p' });
+      playFor(player, 300);
+    }
+    expect(rateOf(player)).toBeGreaterThan(50);
+  });
+
   /** Returns the records that a slow disk of `host` has not stored, but that were acknowledged, at each of many times. */
   function unflushedAcknowledged(cluster: LoadedCluster, host: string): number[] {
     const player = steadyPlayer({ ...cluster, ...flushing, producer: { recordsPerSecond: 20, ...cluster.producer } });
