@@ -114,7 +114,7 @@ export type TraceClaim =
 
 /** What a machine has a limited amount of. */
 const RESOURCES = ['networkIn', 'networkOut', 'disk', 'requestThreads', 'producerCpu', 'consumerProcessing'] as const;
-/** What a producer can wait for while no resource is full. If it is `stalled`, nothing is acknowledged at all. */
+/** What a client can wait for apart from a full resource. More capacity does not help one that is `stalled`. */
 const WAITS = ['followerRoundTrip', 'clientRoundTrip', 'requestHandling', 'diskWait', 'stalled'] as const;
 export const LOAD_LIMITS = ['none', ...RESOURCES, 'quota', ...WAITS] as const;
 

@@ -15,6 +15,14 @@ const ONE_REPLICA = [[1]];
 const THREE_REPLICAS = [[1, 2, 3]];
 const THREE_LEADERS = [...THREE_REPLICAS, [2, 3, 1], [3, 1, 2]];
 
+const FAR_PRODUCER = {
+  topic: 'orders',
+  recordsPerSecond: 20,
+  keyCount: 0,
+  valueBytes: 1000,
+  configs: { 'batch.size': '0', 'max.in.flight.requests.per.connection': '1' },
+};
+
 function measure(cluster: LoadedCluster, commands: readonly TimedCommand[] = []): LoadMeasurement {
   const player = newPlayer({ ...loadedScenario(cluster), commands }, { unchecked: true });
   playUntil(player, STEADY_MS);
@@ -49,7 +57,7 @@ describe('findBottleneck', () => {
     ],
     [
       'only the incoming side with acks=1, although both are full',
-      { limit: 'networkIn', hosts: ['b1'], tiedWith: [] },
+      { limit: 'networkIn', hosts: ['b1'], tiedWith: ['networkOut'] },
       { hardware: CARD, assignment: THREE_REPLICAS, producer: { configs: { acks: '1' } } },
     ],
     [
@@ -95,6 +103,60 @@ describe('findBottleneck', () => {
       { limit: 'stalled' },
       { hardware: CARD, assignment: ONE_REPLICA },
       [{ atMs: 9000, command: { type: 'killProcess', machine: 'b1' } }],
+    ],
+    [
+      'a stall of a slow producer, whose records all fit into one batch',
+      { limit: 'stalled' },
+      { hardware: CARD, assignment: ONE_REPLICA, producer: { recordsPerSecond: 5, valueBytes: 10 } },
+      [{ atMs: 9000, command: { type: 'killProcess', machine: 'b1' } }],
+    ],
+    [
+      'a stall if one of two partitions has no leader',
+      { limit: 'stalled' },
+      { hardware: CARD, assignment: [[1], [2]], producer: { recordsPerSecond: 5, keyCount: 50 } },
+      [{ atMs: 9000, command: { type: 'killProcess', machine: 'b2' } }],
+    ],
+    [
+      'a stall if every record is rejected',
+      { limit: 'stalled' },
+      {
+        hardware: CARD,
+        assignment: ONE_REPLICA,
+        topicConfigs: { 'max.message.bytes': '200' },
+        producer: { recordsPerSecond: 5 },
+      },
+    ],
+    [
+      'the round trip of a distant consumer whose lag grows',
+      { limit: 'clientRoundTrip', client: 'c' },
+      {
+        hardware: CARD,
+        assignment: ONE_REPLICA,
+        producer: { recordsPerSecond: 30 },
+        cluster: consumer({ configs: { 'max.partition.fetch.bytes': '1100' } }),
+      },
+      [{ atMs: 8000, command: { type: 'slowLink', from: 'c', to: 'b1', latencyMs: 100 } }],
+    ],
+    [
+      'the round trip of a distant producer, although another one almost fills the card',
+      { limit: 'clientRoundTrip', client: 'far', tiedWith: ['networkIn'] },
+      { hardware: CARD, assignment: ONE_REPLICA, producer: { recordsPerSecond: 70 } },
+      [
+        { atMs: 5000, command: { type: 'addProducer', name: 'far', config: FAR_PRODUCER } },
+        { atMs: 6000, command: { type: 'slowLink', from: 'far', to: 'b1', latencyMs: 100 } },
+      ],
+    ],
+    [
+      'the card, if a quota applied only at the very end',
+      { limit: 'networkIn' },
+      { hardware: CARD, assignment: ONE_REPLICA },
+      [{ atMs: 24_500, command: { type: 'alterClientQuotas', producerByteRate: 1000 } }],
+    ],
+    [
+      'a quota that holds back a few small records',
+      { limit: 'quota' },
+      { hardware: CARD, assignment: ONE_REPLICA, producer: { recordsPerSecond: 100, valueBytes: 10 } },
+      quota({ producerByteRate: 200 }),
     ],
     [
       'the producer’s CPU',

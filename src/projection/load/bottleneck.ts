@@ -22,6 +22,10 @@ const TIED = 0.7;
 /** A disk holds a client back only if its reads or writes wait for at least this part of the time. */
 const NOTICEABLE_WAIT = 0.2;
 
+type Found = Pick<Bottleneck, 'limit' | 'hosts'>;
+
+const STALLED: Found = { limit: 'stalled', hosts: [] };
+
 /** Returns the bottleneck of a cluster with hardware, or null if every client keeps up. */
 export function findBottleneck(load: LoadMeasurement): Bottleneck | null {
   const found = [
@@ -34,57 +38,75 @@ export function findBottleneck(load: LoadMeasurement): Bottleneck | null {
 
 function producerBottleneck(load: LoadMeasurement, producer: ProducerLoad): Bottleneck {
   const { host, leaders, awaitedReplicas } = producer;
-  if (producer.isThrottled) return waitOf('quota', [host], host);
-  const needed = load.gauges.filter((gauge) => {
-    if (gauge.resource === 'producerCpu') return gauge.host === host;
-    const isLeader = leaders.includes(gauge.host);
-    const isAwaited = awaitedReplicas.includes(gauge.host);
-    // A leader's responses to a producer are small, so its outgoing side matters only for the copies to followers.
-    if (gauge.resource === 'networkOut') return isLeader && awaitedReplicas.some((other) => other !== gauge.host);
-    return isLeader || (isAwaited && gauge.resource !== 'requestThreads');
-  });
-  const fullest = fullestOf(load, needed, { client: host, diskWait: 'diskWriteWaitUs' });
-  if (fullest === null) {
-    const tiedWith = [...new Set(needed.filter(({ use }) => use >= TIED).map(({ resource }) => resource))];
-    return { ...longestWait(load, producer), tiedWith };
-  }
-  const handled = connectionsOf(load, producer).find(({ localShare }) => localShare >= TIED);
-  return handled === undefined ? fullest : { ...fullest, tiedWith: [...fullest.tiedWith, handled.localWait] };
+  const involved = gaugesOn(load, [host, ...leaders, ...awaitedReplicas]);
+  const fullest = fullestOf(involved.filter((gauge) => holdsProducer(load, producer, gauge)));
+  const found = producerLimit(load, producer, fullest);
+  const handled = connectionsOf(load, producer).filter(({ localShare }) => localShare >= TIED);
+  return withTies(found, host, [...busyResources(involved), ...handled.map(({ localWait }) => localWait)]);
 }
 
-function consumerBottleneck(load: LoadMeasurement, { host, leaders, isThrottled }: ConsumerLoad): Bottleneck | null {
-  if (isThrottled) return waitOf('quota', [host], host);
-  const needed = load.gauges.filter((gauge) => {
-    if (gauge.resource === 'consumerProcessing') return gauge.host === host;
-    return gauge.resource !== 'networkIn' && leaders.includes(gauge.host);
-  });
-  return fullestOf(load, needed, { client: host, diskWait: 'diskReadWaitUs' });
+function producerLimit(load: LoadMeasurement, producer: ProducerLoad, fullest: Found | null): Found {
+  if (producer.isThrottled) return { limit: 'quota', hosts: [producer.host] };
+  if (producer.isStalled) return STALLED;
+  return fullest ?? (producer.isFailing ? STALLED : longestWait(load, producer));
 }
 
-/**
- * Returns the fullest of the resources that a client needs, if one is full. A full disk that the client does not wait for
- * is only tied with it, because the page cache still hides it.
- */
-function fullestOf(
-  load: LoadMeasurement,
-  needed: readonly Gauge[],
-  { client, diskWait }: { readonly client: HostName; readonly diskWait: 'diskWriteWaitUs' | 'diskReadWaitUs' },
-): Bottleneck | null {
-  const busy = needed
-    .filter(({ use }) => use >= TIED)
-    .map((gauge): Gauge => (waitsForDisk(load, gauge) ? { ...gauge, resource: 'disk' } : gauge));
-  const holding = busy.filter(
-    ({ resource, host, use }) =>
-      use >= FULL && (resource !== 'disk' || (sharesOf(load, host)?.[diskWait] ?? 0) >= NOTICEABLE_WAIT),
+/** Returns whether a producer's records wait for a resource of one of its machines when that is full. */
+function holdsProducer(load: LoadMeasurement, producer: ProducerLoad, { resource, host }: Gauge): boolean {
+  const isLeader = producer.leaders.includes(host);
+  if (resource === 'disk') return waitsNoticeably(load, host, 'diskWriteWaitUs');
+  if (resource === 'requestThreads') return isLeader;
+  if (resource === 'producerCpu') return true;
+  // A card is shared fairly, so it does not limit a connection that moves far less than one that keeps up.
+  const isOutdone = load.producers.some(
+    (other) =>
+      !other.isHeldBack && other.leaders.includes(host) && other.valueBytesPerSecond > 2 * producer.valueBytesPerSecond,
   );
-  const limit = holding.toSorted((a, b) => b.use - a.use)[0]?.resource;
+  // A leader's responses to a producer are small, so its outgoing side matters only for the copies to followers.
+  const sendsCopies = isLeader && producer.awaitedReplicas.some((other) => other !== host);
+  return !isOutdone && (resource === 'networkIn' || sendsCopies);
+}
+
+/** Returns null for a consumer that is behind, but that is catching up while nothing is full. */
+function consumerBottleneck(load: LoadMeasurement, consumer: ConsumerLoad): Bottleneck | null {
+  const { host, leaders, isThrottled, isLagGrowing, consumedPerSecond } = consumer;
+  const involved = gaugesOn(load, [host, ...leaders]);
+  const needed = involved.filter((gauge) =>
+    gauge.resource === 'disk' ? waitsNoticeably(load, gauge.host, 'diskReadWaitUs') : gauge.resource !== 'networkIn',
+  );
+  const wait: Found = consumedPerSecond === 0 ? STALLED : { limit: 'clientRoundTrip', hosts: [host] };
+  const found: Found | null = isThrottled
+    ? { limit: 'quota', hosts: [host] }
+    : (fullestOf(needed) ?? (isLagGrowing ? wait : null));
+  return found === null ? null : withTies(found, host, busyResources(involved));
+}
+
+/** Returns some machines' gauges. Request threads that mostly wait for the disk count as that disk. */
+function gaugesOn(load: LoadMeasurement, hosts: readonly HostName[]): readonly Gauge[] {
+  return load.gauges
+    .filter(({ host }) => hosts.includes(host))
+    .map((gauge): Gauge => (waitsForDisk(load, gauge) ? { ...gauge, resource: 'disk' } : gauge));
+}
+
+/** Returns the fullest resource, with all machines on which it is full, or null if none is. */
+function fullestOf(gauges: readonly Gauge[]): Found | null {
+  const full = gauges.filter(({ use }) => use >= FULL);
+  const limit = full.toSorted((a, b) => b.use - a.use)[0]?.resource;
   if (limit === undefined) return null;
-  return {
-    limit,
-    hosts: [...new Set(holding.filter(({ resource }) => resource === limit).map(({ host }) => host))],
-    client,
-    tiedWith: [...new Set(busy.map(({ resource }) => resource).filter((resource) => resource !== limit))],
-  };
+  return { limit, hosts: [...new Set(full.filter(({ resource }) => resource === limit).map(({ host }) => host))] };
+}
+
+function busyResources(gauges: readonly Gauge[]): readonly Limit[] {
+  return gauges.filter(({ use }) => use >= TIED).map(({ resource }) => resource);
+}
+
+function withTies(found: Found, client: HostName, reached: readonly Limit[]): Bottleneck {
+  return { ...found, client, tiedWith: [...new Set(reached)].filter((limit) => limit !== found.limit) };
+}
+
+/** The page cache can hide a full disk, which then holds no client back. */
+function waitsNoticeably(load: LoadMeasurement, host: HostName, wait: 'diskWriteWaitUs' | 'diskReadWaitUs'): boolean {
+  return (sharesOf(load, host)?.[wait] ?? 0) >= NOTICEABLE_WAIT;
 }
 
 /** Returns whether a gauge is that of request threads which spend most of their busy time waiting for the disk. */
@@ -123,17 +145,12 @@ function connectionsOf({ brokers, producers }: LoadMeasurement, { leaders }: Pro
 }
 
 /** Names what a producer's requests wait for although nothing is full. Its busiest connection sets the pace. */
-function longestWait(load: LoadMeasurement, producer: ProducerLoad): Bottleneck {
-  const { host, acknowledgedPerSecond } = producer;
+function longestWait(load: LoadMeasurement, producer: ProducerLoad): Found {
   const [busiest] = connectionsOf(load, producer);
-  if (busiest === undefined || acknowledgedPerSecond === 0) return waitOf('stalled', [], host);
+  if (busiest === undefined) return STALLED;
   const { leader, localShare, remoteShare, localWait } = busiest;
-  if (localShare + remoteShare < 1 / 2) return waitOf('clientRoundTrip', [host], host);
-  return waitOf(remoteShare > localShare ? 'followerRoundTrip' : localWait, [leader], host);
-}
-
-function waitOf(limit: Bottleneck['limit'], hosts: readonly HostName[], client: HostName): Bottleneck {
-  return { limit, hosts, client, tiedWith: [] };
+  if (localShare + remoteShare < 1 / 2) return { limit: 'clientRoundTrip', hosts: [producer.host] };
+  return { limit: remoteShare > localShare ? 'followerRoundTrip' : localWait, hosts: [leader] };
 }
 
 function sharesOf({ brokers }: LoadMeasurement, host: HostName): BrokerLoad['shares'] | undefined {

@@ -4,7 +4,7 @@ import { sendTimesAt } from '../../engine/client/producer/send-times.ts';
 import { offeredCount } from '../../engine/client/producer/workload.ts';
 import type { Partition } from '../../engine/broker/partition/partition.ts';
 import { mapEntries, mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
-import type { HostName, InstantUs } from '../../engine/kernel/units.ts';
+import { msToUs, type HostName, type InstantUs } from '../../engine/kernel/units.ts';
 import type { MachineState } from '../../engine/machine/contract.ts';
 import { cardBusyUs, threadsBusyUs } from '../../engine/machine/load-state.ts';
 import { brokerInProcess } from '../../engine/machine/process-kinds.ts';
@@ -45,20 +45,24 @@ export interface BrokerSample extends MachineSample<
 interface ClientSample {
   /** The brokers that lead the client's partitions. */
   readonly leaders: readonly HostName[];
-  readonly isThrottled: boolean;
 }
 
 export interface ProducerSample
   extends
     ClientSample,
-    MachineSample<'offered' | 'acknowledged' | 'compressionUs' | 'bufferWaitUs' | 'throttledCount'> {
+    MachineSample<'offered' | 'acknowledged' | 'failed' | 'compressionUs' | 'bufferWaitUs' | 'throttledUs'> {
   /** With acks=all, the brokers in the ISRs of its partitions. Otherwise no follower can hold the producer back. */
   readonly awaitedReplicas: readonly HostName[];
   /** Whether a partition has two full batches that wait in the accumulator. */
   readonly hasBacklog: boolean;
+  /** How much longer than `linger.ms` its oldest unacknowledged batch has waited. */
+  readonly overdueUs: number;
+  /** Whether a batch waits for a partition that has no running leader. */
+  readonly lacksLeader: boolean;
+  readonly valueBytes: number;
 }
 
-export interface ConsumerSample extends ClientSample, MachineSample<'consumed' | 'throttledCount'> {
+export interface ConsumerSample extends ClientSample, MachineSample<'consumed' | 'throttledUs'> {
   readonly lag: number;
   readonly processingMs: number;
 }
@@ -117,20 +121,27 @@ function sampleProducer(
   leaders: Leaders,
   producer: ProducerState,
 ): Omit<ProducerSample, 'host' | 'incarnation'> {
-  const { acknowledged, config, net, queues, settings } = producer;
+  const { acknowledged, config, failed, net, queues, requests, settings } = producer;
   const partitions = [...leaders.values()].filter(({ replica }) => replica.topic === config.workload.topic);
   const inSync = partitions.flatMap(({ replica: { role } }) => (role.kind === 'leader' ? role.committedIsr : []));
+  const oldest = [...mapValues(queues), ...mapValues(requests).map(({ batches }) => batches)].flatMap(
+    (batches) => batches[0] ?? [],
+  );
+  const createdUs = Math.min(world.nowUs, ...oldest.map((batch) => batch.createdUs));
   return {
     counters: {
       offered: offeredCount(producer, world.nowUs),
       acknowledged,
+      failed,
       ...sendTimesAt(producer, world.nowUs),
-      throttledCount: throttledCountOf(world, net, 'produce'),
+      throttledUs: throttledUsOf(world, net, 'produce'),
     },
     leaders: hostsOf(partitions.map(({ brokerId }) => brokerId)),
     awaitedReplicas: settings.acks === -1 ? hostsOf(inSync) : [],
     hasBacklog: mapValues(queues).some((batches) => batches.length > 2),
-    isThrottled: isThrottled(net),
+    overdueUs: world.nowUs - createdUs - msToUs(settings.lingerMs),
+    lacksLeader: mapEntries(queues).some(([key, batches]) => batches.length > 0 && !leaders.has(key)),
+    valueBytes: config.workload.valueBytes,
   };
 }
 
@@ -149,25 +160,21 @@ function sampleConsumer(
     lag += Math.max(0, leader.replica.log.highWatermark - (partition.position ?? Infinity));
   }
   return {
-    counters: { consumed, throttledCount: throttledCountOf(world, net, 'fetch') },
+    counters: { consumed, throttledUs: throttledUsOf(world, net, 'fetch') },
     leaders: hostsOf(leaderIds),
     lag,
     processingMs: config.processingMs ?? 0,
-    isThrottled: isThrottled(net),
   };
 }
 
-/** Counts a client's throttled requests on the brokers, because a producer with acks=0 never learns of them. */
-function throttledCountOf(world: World, { config }: NetworkClientState, kind: 'produce' | 'fetch'): number {
+/** Returns the throttle time that has passed. The brokers count it, because a producer with acks=0 never learns of it. */
+function throttledUsOf(world: World, { config, nodes }: NetworkClientState, kind: 'produce' | 'fetch'): number {
   const clientId = config.configuredClientId ?? config.clientId;
-  return runningBrokers(world).reduce(
-    (sum, { clientQuotas }) => sum + (mapGet(clientQuotas[kind].sensors, clientId)?.throttledCount ?? 0),
-    0,
-  );
-}
-
-function isThrottled({ nodes }: NetworkClientState): boolean {
-  return mapValues(nodes).some(({ throttledUntilUs }) => throttledUntilUs > 0);
+  let throttledUs = 0;
+  for (const { clientQuotas } of runningBrokers(world))
+    throttledUs += msToUs(mapGet(clientQuotas[kind].sensors, clientId)?.throttleTimeMs ?? 0);
+  for (const { throttledUntilUs } of mapValues(nodes)) throttledUs -= Math.max(0, throttledUntilUs - world.nowUs);
+  return throttledUs;
 }
 
 function hostsOf(brokerIds: readonly number[]): readonly HostName[] {

@@ -35,17 +35,25 @@ export interface ProducerLoad extends ClientLoad {
   readonly awaitedReplicas: readonly HostName[];
   readonly offeredPerSecond: number;
   readonly acknowledgedPerSecond: number;
+  readonly valueBytesPerSecond: number;
+  /** Whether nothing was acknowledged, or a batch waits for a partition without a leader. */
+  readonly isStalled: boolean;
+  readonly isFailing: boolean;
 }
 
 export interface ConsumerLoad extends ClientLoad {
   readonly consumedPerSecond: number;
   readonly lag: number;
+  readonly isLagGrowing: boolean;
 }
 
 const US_PER_SECOND = 1_000_000;
 const MS_PER_SECOND = 1000;
 /** A producer keeps up if this part of its records is acknowledged, and send() is not blocked for this part of the time. */
 const KEEPING_UP = 0.95;
+/** A client that is throttled for this part of the time is limited by its quota. */
+const THROTTLED = 0.25;
+const OVERDUE_US = 2_000_000;
 /** A consumer is behind if its lag is more than it reads in this time. */
 const BEHIND_SECONDS = 1;
 
@@ -82,6 +90,7 @@ export function measureLoad(before: LoadSample, after: LoadSample): LoadMeasurem
 interface Increase<Sample extends MachineSample<never>> {
   readonly first: Sample;
   readonly last: Sample;
+  readonly durationUs: number;
   /** Each counter's increase in a microsecond. */
   readonly perUs: Sample['counters'];
 }
@@ -99,33 +108,42 @@ function increases<Sample extends MachineSample<never>>(
       name,
       Math.max(0, total - (earlier[name] ?? 0)) / durationUs,
     ]);
-    return [{ first, last, perUs: Object.fromEntries(rates) as Sample['counters'] }];
+    return [{ first, last, durationUs, perUs: Object.fromEntries(rates) as Sample['counters'] }];
   });
 }
 
 function producerLoad({ first, last, perUs }: Increase<ProducerSample>): ProducerLoad {
   const isBlocked = perUs.bufferWaitUs > 1 - KEEPING_UP;
-  const isFallingBehind = perUs.acknowledged < KEEPING_UP * perUs.offered;
-  const isCpuBound = perUs.compressionUs > KEEPING_UP && isFallingBehind;
+  const isThrottled = perUs.throttledUs >= THROTTLED;
+  const isFailing = perUs.failed > (1 - KEEPING_UP) * perUs.offered;
+  // Records that only linger can make the counts differ too, so a shortfall needs a second sign.
+  const isFallingBehind =
+    perUs.acknowledged < KEEPING_UP * perUs.offered &&
+    (last.hasBacklog || last.overdueUs > OVERDUE_US || perUs.compressionUs > KEEPING_UP || isThrottled);
   return {
     host: last.host,
     leaders: last.leaders,
     awaitedReplicas: last.awaitedReplicas,
     offeredPerSecond: perUs.offered * US_PER_SECOND,
     acknowledgedPerSecond: perUs.acknowledged * US_PER_SECOND,
-    isHeldBack: isBlocked || isCpuBound || (last.hasBacklog && (first.hasBacklog || isFallingBehind)),
-    isThrottled: perUs.throttledCount > 0 || first.isThrottled,
+    valueBytesPerSecond: perUs.acknowledged * US_PER_SECOND * last.valueBytes,
+    isHeldBack: isBlocked || isFailing || isFallingBehind || (first.hasBacklog && last.hasBacklog),
+    isThrottled,
+    isStalled: perUs.acknowledged === 0 || last.lacksLeader,
+    isFailing,
   };
 }
 
-function consumerLoad({ first, last, perUs }: Increase<ConsumerSample>): ConsumerLoad {
+function consumerLoad({ first, last, perUs, durationUs }: Increase<ConsumerSample>): ConsumerLoad {
   const consumedPerSecond = perUs.consumed * US_PER_SECOND;
+  const consumed = perUs.consumed * durationUs;
   return {
     host: last.host,
     leaders: last.leaders,
     consumedPerSecond,
     lag: last.lag,
-    isHeldBack: first.lag > 0 && last.lag > consumedPerSecond * BEHIND_SECONDS,
-    isThrottled: perUs.throttledCount > 0 || first.isThrottled,
+    isHeldBack: last.lag > consumedPerSecond * BEHIND_SECONDS && (first.lag > 0 || last.lag > consumed / 2),
+    isLagGrowing: consumed < KEEPING_UP * (consumed + last.lag - first.lag - consumedPerSecond * BEHIND_SECONDS),
+    isThrottled: perUs.throttledUs >= THROTTLED,
   };
 }

@@ -87,7 +87,7 @@ export const newBroker: Scenario = bottleneckScenario({
       commands: THROTTLED_MOVE,
       caption: {
         en: 'A throttled reassignment moves replicas of two of broker 1’s partitions to broker 4.',
-        ko: '스로틀을 건 재할당으로, 브로커 1이 리더인 파티션 2개의 복제본을 브로커 4로 옮깁니다.',
+        ko: '스로틀링을 적용한 재할당으로, 브로커 1이 리더인 파티션 2개의 복제본을 브로커 4로 옮깁니다.',
       },
       throughput: 'lower',
       bottleneck: 'networkOut',
@@ -125,10 +125,10 @@ export const replay: Scenario = bottleneckScenario({
 
 export const quota: Scenario = bottleneckScenario({
   name: 'bottleneck-quota',
-  title: { en: 'Under load: a quota', ko: '부하: 쿼터' },
+  title: { en: 'Under load: a quota', ko: '부하: 할당량(quota)' },
   summary: {
     en: 'A quota slows one client down, so that the others get their throughput back.',
-    ko: '쿼터로 클라이언트 하나의 속도를 낮추면 나머지가 처리량을 되찾습니다.',
+    ko: '할당량으로 클라이언트 하나의 속도를 낮추면 나머지가 처리량을 되찾습니다.',
   },
   cluster: FOUR_BROKERS,
   setUp: { afterMs: HISTORY_MS + 20_000, commands: [ADD_AUDIT] },
@@ -145,7 +145,7 @@ export const quota: Scenario = bottleneckScenario({
       machines: ['audit'],
       finding: {
         en: 'The producer’s whole load is acknowledged again. Only audit is throttled, and falls behind.',
-        ko: '프로듀서의 부하 전체가 다시 ack를 받습니다. audit만 스로틀되어 뒤처집니다.',
+        ko: '프로듀서의 부하 전체가 다시 ack를 받습니다. audit만 스로틀링되어 뒤처집니다.',
       },
     },
   ],

@@ -25,7 +25,7 @@ export const requestThreads: Scenario = bottleneckScenario({
     bottleneck: 'none',
     finding: {
       en: 'These machines are small on purpose. The producer sends 3 records per second, each in its own request.',
-      ko: '이 머신들은 일부러 작게 만들었습니다. 프로듀서는 초당 레코드 3개를 각각 별도의 요청으로 보냅니다.',
+      ko: '일부러 저사양 서버를 씁니다. 프로듀서는 초당 레코드 3개를 각각 별도의 요청으로 보냅니다.',
     },
   },
   changes: [

@@ -28,10 +28,10 @@ const BOTTLENECKS: Readonly<Record<Limit | 'network', string>> = {
   consumerProcessing: 'the bottleneck is the consumer’s processing',
   quota: 'only a quota holds a client back',
   followerRoundTrip: 'the bottleneck is the round trip to the followers',
-  clientRoundTrip: 'the bottleneck is the round trip between the producer and the leaders',
+  clientRoundTrip: 'the bottleneck is the round trip between a client and the leaders',
   requestHandling: 'the bottleneck is the time for each request of one connection',
   diskWait: 'the bottleneck is each request’s wait for the disk',
-  stalled: 'a producer gets no acknowledgments although nothing is full',
+  stalled: 'a client is stalled',
 };
 
 const CHANGES = { higher: 'higher than', lower: 'lower than', unchanged: 'about the same as' } as const;

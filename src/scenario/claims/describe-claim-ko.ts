@@ -35,12 +35,12 @@ const BOTTLENECKS: Readonly<Record<Limit | 'network', string>> = {
   requestThreads: '병목은 요청 처리 스레드입니다',
   producerCpu: '병목은 프로듀서의 CPU입니다',
   consumerProcessing: '병목은 컨슈머의 처리 속도입니다',
-  quota: '쿼터만 클라이언트의 속도를 제한합니다',
+  quota: '할당량(quota)만 클라이언트의 속도를 제한합니다',
   followerRoundTrip: '병목은 팔로워까지의 왕복 시간입니다',
-  clientRoundTrip: '병목은 프로듀서와 리더 사이의 왕복 시간입니다',
+  clientRoundTrip: '병목은 클라이언트와 리더 사이의 왕복 시간입니다',
   requestHandling: '병목은 한 연결의 요청을 하나씩 처리하는 시간입니다',
   diskWait: '병목은 요청마다 디스크를 기다리는 시간입니다',
-  stalled: '가득 찬 자원이 없는데도 프로듀서가 ack를 받지 못합니다',
+  stalled: '클라이언트가 진행하지 못합니다',
 };
 
 const CHANGES = { higher: '보다 높습니다', lower: '보다 낮습니다', unchanged: '과 거의 같습니다' } as const;
