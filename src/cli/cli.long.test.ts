@@ -278,7 +278,7 @@ describe('--describe-group', () => {
   test("prints an active group's committed offsets and lag in the columns of Kafka’s tool", async () => {
     const scenario = file('group.json', {
       ...oneConsumerTooMany,
-      untilMs: 45_000,
+      untilMs: (oneConsumerTooMany.commands[0]?.atMs ?? 0) + 15_000,
       commands: oneConsumerTooMany.commands.slice(0, 1),
       claims: [],
     });

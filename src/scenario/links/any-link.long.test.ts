@@ -16,6 +16,7 @@ import { packJson, unpackJson, writePacked } from './packed-link.ts';
 import type { SharedUiState, SharedRun } from './shared-run.ts';
 import { INSPECTOR_TABS, MAIN_VIEWS, PANEL_TABS } from './view-state.ts';
 import { seedCount } from '../../testing/sweep/seeds.ts';
+import { withoutSecrets } from '../../engine/configs/secret-configs.ts';
 
 const LESSON = '#/1/lesson/';
 
@@ -280,7 +281,8 @@ function problemOf(link: string): string | null {
     const again = encodeLink(decoded.run);
     if (!again.ok) return again.reason;
     if (!/^#\/1\/[\w~?=&:;()%,.@/!*-]+$/.test(again.link)) return `unsafe: ${again.link}`;
-    return isDeepStrictEqual(decodeLink(again.link), decoded) ? null : `another run comes of ${link}`;
+    // A mutation can make a config unknown, and a new link hides such a value because it might be a password.
+    return isDeepStrictEqual(decodeLink(again.link), withoutSecrets(decoded)) ? null : `another run comes of ${link}`;
   }
   return decoded.reason !== '' && decoded.position >= 0 && decoded.position <= link.length
     ? null

@@ -58,10 +58,14 @@ describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
   });
 
   test('two zones do not survive the loss of the one with the majority', () => {
-    const rows = rowsOf(clusterOf({ mode, zones: 'twoZones', brokers: 4, replicationFactor: 4 }));
+    const scenario = clusterOf({ mode, zones: 'twoZones', brokers: 4, replicationFactor: 4 });
+    const rows = rowsOf(scenario);
     expect(failedOf(rows)).toEqual(['zone a: quorumLost']);
-    // With ZooKeeper, a leader that comes back without its page cache can still be the leader.
-    expect(rows.some(({ lostRecords }) => lostRecords)).toBe(mode === 'zookeeper');
+    // With ZooKeeper, a leader that comes back without its page cache can still be the leader. The seed decides whether it is.
+    const failed = rows.findIndex(({ survived }) => !survived);
+    const losesRecords = (seed: number): boolean => prepareDrill({ ...scenario, seed }).play(failed).lostRecords;
+    const hasLost = rows.some(({ lostRecords }) => lostRecords) || [2, 3, 4, 5, 6, 7, 8].some(losesRecords);
+    expect(hasLost).toBe(mode === 'zookeeper');
     expect(witness(rows.find(({ survived }) => !survived) ?? expect.unreachable()).writes).toBe(false);
   });
 

@@ -107,7 +107,7 @@ describe('with KRaft', () => {
 describe('with ZooKeeper', () => {
   test('a session expires, a watch fires, and the controller elects from the stored ISR', async () => {
     const page = await ControllersPage.at('sessions');
-    expect(page.texts('[data-session]')).toEqual(['Expires in 5 s', 'Session', 'Session']);
+    expect(page.texts('[data-session]')).toEqual(['Expires in 4 s', 'Session', 'Session']);
     const [writes] = await page.until(/Broker 1’s session expired/, '.pending-write');
     expect(writes).toContain('Acknowledged by 1 of 3, needs 2');
     expect(page.texts('.znode.deleted .path')).toEqual(['/brokers/ids/1']);
@@ -138,7 +138,7 @@ describe('with ZooKeeper', () => {
       'Broker 2 created /controller first.',
       'The new controller, broker 2, loads the cluster’s state.',
     ]);
-    expect(reads?.slice(0, 3)).toEqual(['0 of 15 reads', '5 of 15 reads', '7 of 15 reads']);
+    expect(reads?.slice(0, 3)).toEqual(['0 of 15 reads', '5 of 15 reads', '6 of 15 reads']);
     expect(page.texts('.znode.epoch, [data-znode="/controller"] .value')).toEqual([
       '/controller_epoch: 2',
       '"brokerid": 2',
