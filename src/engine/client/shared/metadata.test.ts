@@ -78,6 +78,11 @@ describe('cached metadata', () => {
     expect(leaderOf(after, 'orders', 0)?.host).toBe('b2');
   });
 
+  test('accepts a response without a leader epoch, as before KIP-320', () => {
+    const after = applyMetadata(metadataFrom(responseWith(2, 5)), responseWith(1, -1), 1000);
+    expect(partitionOf(after, 'orders', 0)).toMatchObject({ leader: 1, leaderEpoch: -1 });
+  });
+
   test('accepts epoch 0 for a recreated topic', () => {
     const after = applyMetadata(metadataFrom(responseWith(2, 5)), responseWith(1, 0, 'b'.repeat(32)), 1000);
     expect(partitionOf(after, 'orders', 0)).toMatchObject({ leader: 1, leaderEpoch: 0 });

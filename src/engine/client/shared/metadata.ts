@@ -263,7 +263,10 @@ export function onUpdateFailed(metadata: ClientMetadata, nowUs: InstantUs): Clie
   });
 }
 
-/** Applies a Metadata response. A partition never goes back to an older leader epoch. */
+/**
+ * Applies a Metadata response. A partition never goes back to an older leader epoch, but a response without epochs, as
+ * before KIP-320, always applies (Metadata.updateLatestMetadata).
+ */
 export function applyMetadata(metadata: ClientMetadata, response: MetadataResponse, nowUs: InstantUs): ClientMetadata {
   if (errorName(response.errorCode) === 'REBOOTSTRAP_REQUIRED' && metadata.config.rebootstrapTriggerMs !== undefined)
     return { ...onUpdateFailed(metadata, nowUs), recovery: { usesBootstrap: true, sinceUs: nowUs } };
@@ -300,7 +303,8 @@ export function applyMetadata(metadata: ClientMetadata, response: MetadataRespon
         offlineReplicas: part.offlineReplicas,
         error: errorName(part.errorCode),
       };
-      partitions[part.partitionIndex] = known !== undefined && known.leaderEpoch > update.leaderEpoch ? known : update;
+      const isStale = known !== undefined && update.leaderEpoch >= 0 && update.leaderEpoch < known.leaderEpoch;
+      partitions[part.partitionIndex] = isStale ? known : update;
       if (part.errorCode !== 0 || part.leaderId < 0) incomplete = true;
     }
     for (let partition = 0; partition < partitions.length; partition++) {
