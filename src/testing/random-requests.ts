@@ -31,6 +31,7 @@ const ODD_NUMBERS: Readonly<Record<string, readonly number[]>> = {
   uint16: [9092],
   int32: [-MAX_INT - 1, -2, 3, 30_000, 30_000, MAX_INT],
   int64: [-(2 ** 63), -6, -3, -2, 1000, 2 ** 62, MAX_LONG],
+  float64: [Number.NaN, -Infinity, Infinity, -1, 0.5, 1e300],
 };
 
 /** Generates well-formed requests for every served API and version, with a mix of usual and extreme field values. */
