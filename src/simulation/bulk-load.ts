@@ -97,7 +97,7 @@ export function endBulkLoad(world: World): Command[] {
   ];
 }
 
-/** Checks that the bulk producers have freed their buffers, and that the reader has reached the end of each partition. */
+/** Checks that the bulk producers have freed their buffers, and that the consumer has reached the end of each partition. */
 export function unfinishedBulkLoad(world: World): string[] {
   const stateOf = (host: string) => runnerOf(world, host)?.state.process.state;
   const reader = consumerInProcess(stateOf(BULK_READER));

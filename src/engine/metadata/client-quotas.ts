@@ -13,7 +13,7 @@ export type ClientQuota = { readonly [Kind in QuotaKind]?: number };
 /** The quotas by client id. An entry has at least one quota. */
 export type ClientQuotas = PersistentMap<ClientQuota>;
 
-/** Stands for the default of all client ids. Kafka rejects a quota for an empty client id, so the two cannot collide. */
+/** The key of the default quota for all client ids. Kafka rejects a quota for an empty client id, so the two cannot collide. */
 export const DEFAULT_CLIENT = '';
 
 /** The entity type of a client id (ClientQuotaEntity.CLIENT_ID). */
